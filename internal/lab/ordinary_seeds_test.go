@@ -30,6 +30,7 @@ func TestOrdinaryCases(t *testing.T) {
 		{"two runs log no roles", "paper", 802248891, true},
 		{"the nodes are shut down by different clocks", "etcd", 708617544, false},
 		{"the nodes' logs follow each other in one file", "etcd", 708618121, false},
+		{"the leader falls silent with a full window", "etcd", 9700735, false},
 		{"the only voter logs no entries", "etcd", 708617636, true},
 		{"the leader ignores one follower's responses", "etcd", 708617860, true},
 		{"followers pause before their responses leave", "etcd", 708618189, false},

@@ -19,18 +19,28 @@ type stall []*stalledEntry
 
 // accountForEntries returns the spans in which a leader's writes do not commit. It is the ledger's half of the account of writes.
 //
-// Voters that do not run decide the failure point, whatever the leader does. Otherwise a frozen loop does, since where an entry waits
-// meanwhile is chance.
+// The first break leads its incident. A leader that waits for responses falls silent once its window is full, and so looks frozen. But
+// where an entry waits that arrives during a freeze is chance, unless too few voters run for any entry to commit.
 func (in *input) accountForEntries() []*span {
-	var withoutVoters, others []*span
+	freezes := in.timeline.Freezes(in.patience)
+
+	var first, later []*span
 	for _, s := range in.listStalls() {
-		if r := in.newStallSpan(s); r.lacksVoters() {
-			withoutVoters = append(withoutVoters, r)
+		r := in.newStallSpan(s)
+		covers := func(f timeline.Freeze) bool { return f.Tenure.Lane == r.Stall.Tenure.Lane && f.Covers(r.Stall.From) }
+		if slices.ContainsFunc(freezes, covers) && !r.lacksVoters() {
+			later = append(later, r)
 		} else {
-			others = append(others, r)
+			first = append(first, r)
 		}
 	}
-	return slices.Concat(withoutVoters, in.findFrozenLoops(), others, in.findDroppedProposals())
+
+	for _, f := range freezes {
+		if r := in.judgeFreeze(f); r != nil {
+			first = append(first, r)
+		}
+	}
+	return slices.Concat(first, later, in.findDroppedProposals())
 }
 
 func (in *input) listStalls() (stalls []stall) {

@@ -11,15 +11,6 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// findFrozenLoops looks for leaders whose loop does nothing while proposals come in.
-func (in *input) findFrozenLoops() (spans []*span) {
-	for _, f := range in.timeline.Freezes(in.patience) {
-		if s := in.judgeFreeze(f); s != nil {
-			spans = append(spans, s)
-		}
-	}
-	return spans
-}
 
 // judgeFreeze returns the span of a leader whose loop does nothing while proposals come in, or nil if its log would not show that.
 func (in *input) judgeFreeze(f timeline.Freeze) *span {
