@@ -208,7 +208,7 @@ func (l *Logs) Judge(o Options) *raftdiag.Report {
 }
 
 func (l *Logs) judgeOptions(o Options) hypotheses.Options {
-	libraries := findLibraries(l.Inputs)
+	libraries := l.findLibraries()
 	detected := map[string]raftdiag.System{} // the judges ask several times for each group
 	isHeuristic := map[string]bool{}
 	for _, in := range l.Inputs {
@@ -258,6 +258,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 
 func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
 	l.withdrawBadGuess(r)
+	l.withdrawMixedGroups(r)
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes = append(r.Notes, l.Notes...)

@@ -89,10 +89,15 @@ func (l *Logs) withdrawBadGuess(r *raftdiag.Report) {
 		return
 	}
 
+	l.withdraw(r, "the guessed reading of these logs fails its check: "+problem,
+		"say what the lines mean in a mapping (raftdiag formats learn --mapping LOG...)", problem)
+}
+
+// withdraw replaces the groups of a report by undecided ones. badGuess is empty unless a guess is the reason.
+func (l *Logs) withdraw(r *raftdiag.Report, summary, ask, badGuess string) {
 	for i, was := range r.Groups {
-		r.Groups[i] = hypotheses.Unjudged("the guessed reading of these logs fails its check: "+problem,
-			"say what the lines mean in a mapping (raftdiag formats learn --mapping LOG...)")
-		r.Groups[i].Group, r.Groups[i].TestRun, r.Groups[i].BadGuess = was.Group, was.TestRun, problem
+		r.Groups[i] = hypotheses.Unjudged(summary, ask)
+		r.Groups[i].Group, r.Groups[i].TestRun, r.Groups[i].BadGuess = was.Group, was.TestRun, badGuess
 	}
 
 	r.Harmless = r.Harmless[:0]

@@ -8,12 +8,13 @@ import (
 
 // findLibraries returns, by source, the Raft library that wrote some of its lines. An input that also has
 // event lines has no system, and only its list of formats shows the library.
-func findLibraries(inputs []raftdiag.Input) map[string]raftdiag.System {
+func (l *Logs) findLibraries() map[string]raftdiag.System {
 	found := map[string]raftdiag.System{}
-	for _, in := range inputs {
+	for _, in := range l.Inputs {
 		switch {
 		case in.System.IsLibrary():
 			found[in.Source] = in.System
+		case l.isDeclared(in.Source) && !strings.Contains(in.Format, "events"): // the parser has weighed its other lines
 		case strings.Contains(in.Format, "hashicorp/raft"):
 			found[in.Source] = raftdiag.HashicorpRaft
 		case strings.Contains(in.Format, "dragonboat"):
@@ -21,4 +22,9 @@ func findLibraries(inputs []raftdiag.Input) map[string]raftdiag.System {
 		}
 	}
 	return found
+}
+
+// isDeclared reports whether the reading of a source rests on the statements or on a mapping.
+func (l *Logs) isDeclared(source string) bool {
+	return l.Records(source).IsStated || l.Verification(source).IsMapped
 }

@@ -38,7 +38,8 @@ func (l *Logs) explainReading(r *raftdiag.Report) {
 
 	list := l.Statements()
 	missing, quotes := l.Verification(sources[0]).Missing(list), quoteUnread(list, l.End())
-	if len(quotes) == 0 || missing == 0 && !isUnverified {
+	mayBeUnread := missing != 0 && (!l.Records(sources[0]).IsStated || skipsStage(list, missing))
+	if len(quotes) == 0 || !mayBeUnread && !isUnverified {
 		return
 	}
 	for i := range quotes {
@@ -64,6 +65,24 @@ func (l *Logs) explainReading(r *raftdiag.Report) {
 			explain(g.Answer)
 		}
 	}
+}
+
+// skipsStage reports whether the statements show a stage of an append, or a commit, that comes after a missing one. Otherwise the
+// missing stages may never have happened, and the program's other lines do not hide them.
+func skipsStage(list []parser.Statement, missing parser.Stages) bool {
+	var shown parser.Stages
+	for _, x := range list {
+		shown |= x.Stages
+	}
+
+	isSkipped := false
+	for _, stage := range []parser.Stages{parser.AppendSent, parser.AppendReceived, parser.ResponseSent, parser.ResponseReceived} {
+		if isSkipped && shown&stage != 0 {
+			return true
+		}
+		isSkipped = isSkipped || missing&stage != 0
+	}
+	return isSkipped && slices.ContainsFunc(list, func(x parser.Statement) bool { return x.Kind == raftdiag.Committed.String() })
 }
 
 // mayLackStage reports whether an answer is undecided for lack of lines about the stages of a write. a may be nil.

@@ -12,9 +12,10 @@ type census struct {
 	exact   int   // lines in a known dialect
 	panicAt int64 // the line of the panic with which the items end, or 0
 
-	packOfRaft, packOfOther dialect.ID // of the last line that showsRaft, and of the last other one
+	packs, libraries packLines // of all distinctive dialects, and of those of libraries
 
 	usesLibrary  bool // a pack has recognised the Raft that runs, so the other lines are about something else
+	isOnLibrary  bool // that pack is a library's, and no server's
 	hasExactLine bool // a line matched a dialect, a process exited, or a test harness reported a violation
 	hasExactRaft bool // a dialect shows a role, a leader, an election or a message
 }
@@ -38,7 +39,7 @@ func (c *census) addItem(it *item.Item, line int64) {
 	case it.Dialect == dialect.Freeform:
 		c.hasExactLine = c.hasExactLine || it.Role == item.HarnessLine
 	case it.Dialect == dialect.Openraft: // the program's other lines are not those of a Raft
-		c.hasExactLine, c.hasExactRaft, c.usesLibrary = true, true, true
+		c.hasExactLine, c.hasExactRaft, c.usesLibrary, c.isOnLibrary = true, true, true, true
 	case it.Dialect == dialect.None, it.Role == item.FileHead, e.Kind == raftdiag.Garbled, sign == raftdiag.NoiseLine:
 	case e.Kind == raftdiag.Panicked, sign == raftdiag.Died:
 		c.hasExactLine, c.panicAt = true, line
@@ -46,21 +47,29 @@ func (c *census) addItem(it *item.Item, line int64) {
 		c.exact++
 		c.hasExactLine = true
 		c.hasExactRaft = c.hasExactRaft || showsRaft(e.Kind, sign)
-		if it.IsDistinctive {
-			c.addPackLine(it.Dialect, showsRaft(e.Kind, sign) || sign == raftdiag.VoteGot)
+
+		isOfElection := showsRaft(e.Kind, sign) || sign == raftdiag.VoteGot
+		if it.IsDistinctive && c.packs.add(it.Dialect, isOfElection) {
+			c.usesLibrary = true
+		}
+		if it.IsDistinctive && it.IsOfLibraryPack && c.libraries.add(it.Dialect, isOfElection) {
+			c.isOnLibrary = true
 		}
 	}
 }
 
-// addPackLine notes a line of a distinctive dialect. A hand-written Raft may word its roles and elections as a library does, as in
-// "became leader" and "vote granted", so a library is recognised only by a line of another kind as well.
-func (c *census) addPackLine(d dialect.ID, showsRaft bool) {
-	if showsRaft {
-		c.packOfRaft = d
+// packLines has the dialects of the last line about a role or an election, and of the last other one.
+type packLines struct{ ofElection, ofOther dialect.ID }
+
+// add notes a line, and reports whether its dialect is recognised. A hand-written Raft may word its roles and elections as a library
+// does, as in "became leader" and "vote granted", so that takes a line of another kind as well.
+func (p *packLines) add(d dialect.ID, isOfElection bool) bool {
+	if isOfElection {
+		p.ofElection = d
 	} else {
-		c.packOfOther = d
+		p.ofOther = d
 	}
-	c.usesLibrary = c.usesLibrary || c.packOfRaft == c.packOfOther
+	return p.ofElection == p.ofOther
 }
 
 func showsRaft(kind raftdiag.Kind, sign raftdiag.Sign) bool {

@@ -194,6 +194,9 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 	if it.Role == item.UnreadLine {
 		return
 	}
+	if it.NamesLibrary {
+		r.src.namesLibrary[it.Dialect] = true
+	}
 	if it.Version != nil && !r.firstPass {
 		r.src.addVersion(e.Writer, it.Version)
 	}

@@ -31,6 +31,7 @@
 //	record    scans a line into words and slots, in any notation; vocabulary has their meanings
 //	mapped    reads lines by the user's mapping, before all other readers; pattern finds its patterns in the lines of flat
 //	kinds     sorts lines into the kinds that a mapping is written from
+//	groupkey  tests whether an unknown key of the statements separates several groups
 //	envelope  strips nested envelopes: a container's, journald's, zap's
 //
 // A documented statement is read before the packs' rules and the heuristics, and after the user's

@@ -71,6 +71,7 @@ type source struct {
 	sniffed                int64
 	hasTextLine            bool // it begins with a line without control bytes
 	formats                [dialect.Count][envelope.Count]int64
+	namesLibrary           [dialect.Count]bool // it has a line that only the library of that dialect prints
 	alarms                 map[uint16]*alarmCount
 	versions               rules.Versions
 	writerVersions         map[string]rules.Versions // by Event.Writer
@@ -90,6 +91,7 @@ type source struct {
 	damage        Damage
 	cutWidth      int  // see findDamage
 	hasOwnRaft    bool // see meaning.Reading.HasOwnRaft
+	isOnLibrary   bool // see meaning.Reading.IsOnLibrary
 	isSkipped     bool // it is the log of another program; see passOver
 	hasBystanders bool // other programs write in it too; see markBystanders
 

@@ -164,7 +164,7 @@ func (f *streamJob) countExact(log *meaning.Log) {
 	}
 
 	delete(x.Nodes, 0)
-	x.Lines, x.UsesLibrary = c.exact, c.usesLibrary
+	x.Lines, x.UsesLibrary, x.IsOnLibrary = c.exact, c.usesLibrary, c.isOnLibrary
 	if c.panicAt > 0 { // the stack trace after a final panic does not count
 		log.Total = c.panicAt
 	}
@@ -317,7 +317,7 @@ func (p *workerPool) decide(batch []*streamJob) bool {
 		}
 		f.again, f.held, f.hasSample, f.waits = append(again, f.again...), nil, false, false
 		for _, s := range f.r.st.sources {
-			s.hasOwnRaft = p.reading.HasOwnRaft(f.r.order())
+			s.hasOwnRaft, s.isOnLibrary = p.reading.HasOwnRaft(f.r.order()), p.reading.IsOnLibrary
 		}
 	}
 	return len(p.jobs) > 0

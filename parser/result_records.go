@@ -29,6 +29,9 @@ type RecordStats struct {
 	// IsStated is set if the log has documented statements, and those outrank all guesses, even if it has no message.
 	IsStated bool `json:",omitempty"`
 
+	// HasOtherKeys is set if a statement has a key without a meaning. See [Result.FindGroupKey].
+	HasOtherKeys bool `json:",omitempty"`
+
 	Unread    Doubt `json:",omitzero"` // lines that look like messages and were not read
 	Ambiguous Doubt `json:",omitzero"` // messages that were read without one of their fields
 }
@@ -76,7 +79,7 @@ func (s *RecordStats) addMessage(it *item.Item) {
 func (s *RecordStats) addStatement(it *item.Item) {
 	e, shape := &it.Event, it.Shape
 	isProposal := e.Kind == raftdiag.Proposing || e.Kind == raftdiag.Proposed || e.Type == raftdiag.MsgProp
-	s.HasProposals = s.HasProposals || isProposal
+	s.HasProposals, s.HasOtherKeys = s.HasProposals || isProposal, s.HasOtherKeys || shape.HasOtherKeys
 	if shape.IsDocumented || shape.IsWhole || shape.IsMapped || shape.IsAdditional {
 		return
 	}

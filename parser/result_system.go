@@ -6,6 +6,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/dialect"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -54,21 +56,48 @@ func (s *source) system() raftdiag.System {
 	if s.restored != nil {
 		return s.restored.system
 	}
-	if s.hasOwnRaft { // a marker is a word that any Raft may use
-		system := s.described.packsInForce().Detect(&s.formats, nil, s.statusSystem)
-		_, isBuiltIn := raftdiag.SystemByName(string(system))
-		if s.recordStats.IsStated && isBuiltIn && !system.IsLibrary() { // no server logs the statements, whatever other lines resemble
-			return raftdiag.UnknownSystem
-		}
-		return system
-	}
 
-	// The server has no documented statements. A program that does may import its transport and its WAL.
-	system := s.described.packsInForce().Detect(&s.formats, s.markers, s.statusSystem)
-	if system == raftdiag.Etcd && s.recordStats.IsStated {
+	markers := s.markers
+	if s.hasOwnRaft { // a marker is a word that any Raft may use
+		markers = nil
+	}
+	system := s.described.packsInForce().Detect(&s.formats, markers, s.statusSystem)
+
+	// No server logs the statements. A program that does may import a server's packages, or share its words and its logger.
+	_, isBuiltIn := raftdiag.SystemByName(string(system))
+	isOfUser := !isBuiltIn && system != raftdiag.UnknownSystem
+	isDeclared := s.recordStats.IsStated || s.hasOwnRaft && s.mapped.Lines > 0
+	switch {
+	case !isDeclared, isOfUser:
+		return system
+	case system == raftdiag.Etcd && !s.hasOwnRaft: // its transport and its WAL work only with its library
 		return raftdiag.EtcdRaft
 	}
-	return system
+	return s.findLibrary(markers)
+}
+
+// libraryDialects are those of the libraries' packs.
+var libraryDialects = []dialect.ID{dialect.EtcdRaft, dialect.HashicorpRaft, dialect.RaftRs, dialect.Dragonboat, dialect.Openraft}
+
+// findLibrary returns the library that the messages of a program identify, or the lines that only it prints.
+func (s *source) findLibrary(markers []int32) raftdiag.System {
+	counted := []dialect.ID{dialect.ReadyLoop, dialect.Events, dialect.Describe, dialect.StateTrace, dialect.Fields}
+	for _, d := range libraryDialects {
+		if s.isOnLibrary || s.namesLibrary[d] {
+			counted = append(counted, d)
+		}
+	}
+
+	// The lines count without their envelopes, since a logger identifies nothing.
+	var formats [dialect.Count][envelope.Count]int64
+	for _, d := range counted {
+		for _, n := range s.formats[d] {
+			formats[d][envelope.Bare] += n
+		}
+	}
+
+	packs := s.described.packsInForce()
+	return packs.Detect(&formats, packs.KeepLibraries(markers), raftdiag.UnknownSystem)
 }
 
 // SystemOf returns the system that wrote an input.

@@ -2,7 +2,7 @@
 name: hashicorp-raft
 title: a program on hashicorp/raft
 library: true
-detect: ['STREAM: raft', hraftd]  # NATS Streaming, and an example server whose store logs as rqlite's does
+detect: ['STREAM: raft', hraftd]  # NATS Streaming, and an example server with rqlite's ports
 writes: [hashicorp/raft, NATS]
 assumed_for: [hashicorp/raft]
 election_timeout: 1s  # ElectionTimeout

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../docs/system.schema.json
 name: rqlite
 title: rqlite
-detect: ['[rqlited]', '[store] ', rqlite, ':4002']
+detect: ['[rqlited]', rqlite, ':4002']
 writes: [hashicorp/raft]  # its lines are in ../consul/lines.yaml
 logging: -raft-log-level=INFO; the default, WARN, does not log the leader.
 probes:

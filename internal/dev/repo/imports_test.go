@@ -71,7 +71,7 @@ var stacks = map[string]stack{
 		{"internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},
 		{"internal/scan", "internal/shape", "internal/stamp", "internal/template", "internal/vocabulary"},
 		{"internal/envelope", "internal/flat", "internal/pattern"},
-		{"internal/kinds"},
+		{"internal/kinds", "internal/groupkey"},
 		{"internal/mapped"},
 		{"internal/item", "internal/record"},
 		{"internal/events", "internal/rules", "internal/guess", "internal/exact", "internal/meaning"},

@@ -5805,7 +5805,7 @@ var Table = systems.Table{Order: systems.Order{Systems: []raftdiag.System{"etcd"
 		}},
 	}},
 	{Name: "rke2", Runs: "etcd", Detection: systems.Detection{Detect: []string{"rancher/rke2", "rke2[", "rke2-server"}}},
-	{Name: "rqlite", Detection: systems.Detection{Detect: []string{"[rqlited]", "[store] ", "rqlite", ":4002"}, Writes: []string{"hashicorp/raft"}}},
+	{Name: "rqlite", Detection: systems.Detection{Detect: []string{"[rqlited]", "rqlite", ":4002"}, Writes: []string{"hashicorp/raft"}}},
 	{Name: "sofa-jraft", Detection: systems.Detection{Detect: []string{"com.alipay.sofa.jraft.core.NodeImpl"}}, Dialects: []systems.Dialect{
 		{Name: "SOFAJRaft", Doc: "SOFAJRaft, with the related lines of Nacos and Seata: startup, elections, leaders, quorum loss, rejected appends, failed RPCs, storage, membership, snapshots. Node <group/address> identifies the group and the node.", Family: "Raft", Finish: "splitSofaNodes", Rules: []systems.Rule{
 			{Text: "Node <{self:word}> got error: {err}", Effect: systems.Effect{Sign: "storage_broken", Raises: "error-state"}, Cases: []systems.Case{{If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}ERROR_TYPE_STATE_MACHINE{}"}}}, Effect: systems.Effect{Sign: "apply_broken"}}, {If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}Corrupted entry at index{}"}}}, Effect: systems.Effect{Sign: "storage_broken", Trouble: "corrupted"}}, {If: systems.Pairs[[]string]{{Key: "message", Value: []string{"{}ERROR_TYPE_{}"}}}, Effect: systems.Effect{Sign: "storage_broken"}}}},

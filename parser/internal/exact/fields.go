@@ -40,7 +40,9 @@ func (f *Finder) readFields() (lacks stage.Key, value []byte, ok bool) {
 	}
 
 	own := f.record.Slots[node-1].Key.Parent
-	f.take(stage.Group, f.findInContext(stage.Group, own))
+	if !f.take(stage.Group, f.findInContext(stage.Group, own)) {
+		st.At[v.Group] = f.findOtherGroupKey(own)
+	}
 	st.At[v.Time] = f.findSlot(func(k *record.Key) bool { return k.Field == v.Time && isOfRecord(k.Parent) })
 	if st.Stage.IsMessage() && f.readLibraryMessage() {
 		return 0, nil, true

@@ -74,6 +74,9 @@ func (f *Finder) Find(rec *envelope.Record) (m Match, ok bool) {
 	return m, true
 }
 
+// Record returns the fields of the last line in which Find has found a text.
+func (f *Finder) Record() *record.Record { return f.record }
+
 // scan reads the fields of a line. The prefix is left out, so that nothing in it can change how they are read.
 func (f *Finder) scan(rec *envelope.Record, at place) {
 	part := envelope.Record{Msg: at.text, IsCut: rec.IsCut, Envelope: rec.Envelope}

@@ -65,6 +65,8 @@ type Item struct {
 	Fact *mapped.Fact
 	// IsDistinctive marks a wording of one library or server, as opposed to one that hand-written Rafts use too.
 	IsDistinctive bool
+	// IsOfLibraryPack is set if the rule of a Raft library has matched, and NamesLibrary if only that library prints the line.
+	IsOfLibraryPack, NamesLibrary bool
 }
 
 // A Version is the release of a system, as a line states it.

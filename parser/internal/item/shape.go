@@ -48,6 +48,7 @@ type Statement struct {
 	IsNew        bool   // it was not in the sample, so only its words have decided its meaning
 
 	IsDocumented bool // it is one of package stage, and is read exactly
+	HasOtherKeys bool // it is documented, and has a key without a meaning that may name its group
 	IsVariant    bool // it has the text and the meaning of a documented one, with other keys or another name of a type
 	IsMapped     bool // the user has named its text
 	Flaws        []StatementFlaw

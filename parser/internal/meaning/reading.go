@@ -16,11 +16,12 @@ type Reading struct {
 
 	CountsFromZero  bool // 0 is a node, whereas to a library it means none
 	AddressesItself bool // a node's broadcasts include itself
+	IsOnLibrary     bool // the lines or the messages of a Raft library identify it
 	IsShifted       bool // the first entry has index 0, so events have each index plus one
 
 	Stated item.Facts // what the documented statements in the sample show
 
-	lacksMessages bool // a program on a library logs statements, and neither those nor its other lines show a message
+	lacksMessages bool // a program logs statements, and neither those nor its other lines show a message
 
 	Cluster *mapped.Cluster // nil unless a mapping has matched; see [Close]
 

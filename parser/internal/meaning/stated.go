@@ -68,9 +68,7 @@ func (p *Reader) newStatedShape(r *record.Record) *shape {
 	for f, i := range st.At {
 		s.at[f] = slot(i)
 	}
-	if !s.has(v.Group) {
-		s.at[v.Group] = p.findGroupSlot(r)
-	}
+	s.at[v.Group] = p.reading.findGroupSlot(r)
 
 	s.Text, s.wording, s.typeSlot = st.Stage.Text, st.Stage.Text, s.at[v.Type]
 	if st.Stage.IsMessage() {
@@ -90,18 +88,28 @@ func (p *Reader) newStatedShape(r *record.Record) *shape {
 	return s
 }
 
-// findGroupSlot returns the slot of another key for the group, such as shard, or 0.
-func (p *Reader) findGroupSlot(r *record.Record) slot {
-	return slot(1 + slices.IndexFunc(r.Slots, func(x record.Slot) bool {
-		isOfCollector := x.Key.Scope == v.OfContext && !strings.HasPrefix(x.Key.Path, "span")
-		return p.reading.fieldOf(x.Key) == v.Group && !isOfCollector && p.isValid(&x, v.Group, r)
-	}))
+// findGroupSlot returns the slot of the group, or 0. Only messages define groups, so a synonym that they lack is none, and beside
+// guessed messages a statement follows the key of those.
+func (r *Reading) findGroupSlot(x *record.Record) slot {
+	i := x.Stated.At[v.Group]
+	if i == 0 {
+		return slot(1 + slices.IndexFunc(x.Slots, func(o record.Slot) bool { return r.keys[o.Key.Path] == v.Group }))
+	}
+
+	k := x.Slots[i-1].Key
+	if lesson, isLearned := r.keys[k.Path]; isLearned && lesson != v.Group && k.Spelling != stage.Group.String() {
+		return 0
+	}
+	return slot(i)
 }
 
 // describeStated fills the statement for the user.
 func (s *shape) describeStated() {
 	st, p := &s.example.Stated, s.plans[0]
 	s.Meaning, s.Stages, s.Flaws = p.name(), p.stages(), listFlaws(s.example)
+	for range s.example.OtherKeys() {
+		s.HasOtherKeys = true
+	}
 	if p.IsMessage {
 		s.Message = st.Type.String()
 	}

@@ -37,6 +37,7 @@ type Exact struct {
 	Named map[raftdiag.NodeID]bool
 
 	UsesLibrary      bool // a pack has recognised the Raft that runs
+	IsOnLibrary      bool // that pack is a library's, and no server's
 	KnowsTypeNumbers bool // it is etcd's raft or raft-rs
 	HasCommits       bool
 	HasMessages      bool

@@ -10,17 +10,24 @@ import (
 
 func (l *line) isAppend() bool { return l.isExchanged() && l.e.Type == raftdiag.MsgApp }
 
-// findGroupKey decides which key tells the Raft groups apart. Only messages define groups.
-func (s *survey) findGroupKey() {
+// ignoreGroupKeys takes their meaning from the keys for a group if no message has one. Only messages define groups.
+func (s *survey) ignoreGroupKeys() {
 	messages := filter(s.lines, (*line).isExchanged)
-	if len(messages) < fewLines {
+	if len(messages) < fewLines || slices.ContainsFunc(messages, func(l *line) bool { return l.e.Group != "" }) {
 		return
 	}
 
-	if !slices.ContainsFunc(messages, func(l *line) bool { return l.e.Group != "" }) {
-		for _, c := range columns(s.lines, func(x *record.Slot) bool { return s.fieldOf(x.Key) == v.Group }) {
-			s.learnKey(c.key, v.None)
-		}
+	for _, c := range columns(s.lines, func(x *record.Slot) bool { return s.fieldOf(x.Key) == v.Group }) {
+		s.learnKey(c.key, v.None)
+	}
+}
+
+// findGroupKey decides which key tells the Raft groups of guessed messages apart.
+func (s *survey) findGroupKey() {
+	s.ignoreGroupKeys()
+	messages := filter(s.lines, (*line).isExchanged)
+	if len(messages) < fewLines {
+		return
 	}
 
 	appends := filter(messages, (*line).isAppend)
@@ -29,7 +36,7 @@ func (s *survey) findGroupKey() {
 		return
 	}
 	for _, c := range columns(appends, func(x *record.Slot) bool {
-		return s.isUnused(x) && x.Class.IsToken() && x.Key.Field != v.Self && x.Key.Origin != record.InProse
+		return s.isUnused(x) && x.Class.IsToken() && x.Key.Field != v.Self && x.Key.Origin != record.InProse && !x.Key.IsSourcePlace()
 	}) {
 		hasFewValues := fewLines*c.distinct() <= len(c.lines)
 		if isMost(len(c.lines), len(appends)) && hasFewValues && countReturns(c) >= fewLines &&

@@ -46,8 +46,12 @@ func (s *survey) chooseLogs(previous *Reading) {
 		s.keyed |= counts[l.voice.log].add(l, s.logs[l.voice.log.Order])
 	}
 
-	usesLibrary := slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.UsesLibrary }) ||
+	s.IsOnLibrary = s.IsOnLibrary || slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.IsOnLibrary }) ||
 		slices.ContainsFunc(s.lines, func(l *line) bool { return l.isExchanged() && l.plan.IsOfLibrary && l.shape.Naming == v.OfLibrary })
+
+	// No server logs the statements, whatever the other lines resemble.
+	isServer := !s.IsStated() && slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.UsesLibrary })
+	usesLibrary := s.IsOnLibrary || isServer
 
 	// The logs of one program are read alike. A follower's may have too few statements on its own.
 	for _, logs := range s.listPrograms() {

@@ -22,18 +22,17 @@ func (s *survey) listStated() {
 		s.Stated |= item.StatedBy(&l.e, l.plan.IsOfLibrary)
 	}
 
-	// A library that is never ticked, or has no voters, sends nothing. Its own lines must not make the program pass for a server.
-	isOnLibrary := slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.UsesLibrary || l.Exact.KnowsTypeNumbers })
+	// A node that crashes at once, is never ticked or has no voters sends nothing. Its statements are exact all the same.
 	hasStatements := slices.ContainsFunc(s.lines, func(l *line) bool { return l.shape.showsRaft() })
 	hasMessages := s.Exact&Sent != 0 || slices.ContainsFunc(s.lines, (*line).isExchanged)
-	s.lacksMessages = isOnLibrary && hasStatements && !hasMessages && !s.isFrozen
+	s.lacksMessages = hasStatements && !hasMessages && !s.isFrozen
 }
 
 // identifyByStatements takes the lessons on identity from the statements alone.
 func (s *survey) identifyByStatements() {
 	all := s.lines
 	s.lines, s.isStale = filter(all, (*line).isStated), true
-	s.run(s.findStatedBase, s.findNodeZero, s.joinOwnEnds, s.findGroupKey, s.joinNames, s.listNodes, s.findStatedFirstIndex)
+	s.run(s.findStatedBase, s.findNodeZero, s.joinOwnEnds, s.ignoreGroupKeys, s.joinNames, s.listNodes, s.findStatedFirstIndex)
 
 	s.read()
 	s.members = maps.Clone(s.members)

@@ -249,6 +249,10 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 		stage, isGeneric := exchangeStages[k], s.wordings[st.wording] || st.typeSlot != 0
 		logsVotes := !l.isReplication() || isGeneric && !s.IsStated() // beside statements, its votes are repeats
 		agrees := l.isReplication() && agreeing&stage != 0 || logsVotes && electing&stage != 0
+
+		// The frames of a traceback agree in number too, and may have the words of a message. A message has a term or a peer.
+		isBare := s.IsStated() && !l.e.Has(raftdiag.HasTerm) && l.peer == 0
+		agrees = agrees && (st.IsDocumented || !isBare)
 		if s.IsVerified && (agrees || isExact && !s.IsStated()) {
 			s.learn(st, func(l *lesson) { l.isVerified = true })
 		}

@@ -3,6 +3,7 @@ package record
 import (
 	"bytes"
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -23,6 +24,20 @@ type Key struct {
 	Inside vocabulary.Scope // of its children
 
 	children map[string]*Key
+}
+
+// sourcePlaces are the spellings of the keys with which loggers say where a statement is in the code.
+var sourcePlaces = []string{"source", "src", "callsite", "location", "origin", "code", "file", "filename", "pathname",
+	"line", "lineno", "linenumber", "func", "funcname", "function", "method", "class", "module", "target"}
+
+// IsSourcePlace reports whether a key, or an object around it, has a place in the program's source.
+func (k *Key) IsSourcePlace() bool {
+	for ; k != nil; k = k.Parent {
+		if slices.Contains(sourcePlaces, strings.TrimPrefix(k.Spelling, "caller")) || k.Spelling == "caller" {
+			return true
+		}
+	}
+	return false
 }
 
 // An Origin is the part of a line that names a value.

@@ -3,6 +3,7 @@ package record
 import (
 	"bytes"
 	"iter"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stage"
@@ -43,6 +44,31 @@ func (st *Stated) SlotOf(key stage.Key) *uint8 {
 		return &st.Done
 	}
 	return &st.At[FieldOf(key)]
+}
+
+// uses reports whether a slot has a documented key, with a good value or a bad one.
+func (st *Stated) uses(slot uint8) bool {
+	others := [...]uint8{st.Learners, st.OutgoingVoters, st.EntryTerm, st.Hash, st.Done}
+	return slices.Contains(st.At[:], slot) || slices.Contains(others[:], slot) || slices.Contains(st.Bad[:], slot)
+}
+
+// OtherKeys yields the slots of a statement that have no meaning, and so may name its group after all.
+func (r *Record) OtherKeys() iter.Seq[Slot] {
+	return func(yield func(Slot) bool) {
+		for i, x := range r.Slots {
+			if mayNameGroup(x) && !r.Stated.uses(uint8(i+1)) && !yield(x) {
+				return
+			}
+		}
+	}
+}
+
+// mayNameGroup rules out the keys of the logger and of the library's message, and the places in the source.
+func mayNameGroup(x Slot) bool {
+	k := x.Key
+	isOfMessage := k.Parent != nil && k.Parent.Spelling == stage.Raft.String()
+	isKnown := k.Field != vocabulary.None && k.Field != vocabulary.ID && k.Field != vocabulary.Group
+	return k.Origin == InField && x.Class.IsToken() && !isKnown && !isOfMessage && !k.IsSourcePlace()
 }
 
 // FieldOf returns the field under which a documented key is in [Stated.At], or None.

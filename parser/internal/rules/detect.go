@@ -119,6 +119,11 @@ func (p *Reader) NoteMarker(r *Rule) {
 	}
 }
 
+// KeepLibraries returns those of some markers that identify a library.
+func (s *PackSet) KeepLibraries(markers []int32) []int32 {
+	return slices.DeleteFunc(slices.Clone(markers), func(n int32) bool { return !s.detector.markers[n].system.IsLibrary() })
+}
+
 // Detect returns the system that wrote a log. formats counts its lines by dialect and envelope, markers
 // are the numbers of its markers in order, and statusSystem is that of the status outputs in it.
 func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers []int32, statusSystem raftdiag.System) raftdiag.System {

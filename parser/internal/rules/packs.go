@@ -53,9 +53,12 @@ func (s *PackSet) Dialects() (list []packDialect) {
 func (s *PackSet) compile() (sets []*ruleSet) {
 	for _, d := range s.Dialects() {
 		set := newRuleSet(d.Dialect, familyOf(d.Dialect))
-		set.pack = d.Pack
+		set.pack, set.isOfLibrary = d.Pack, d.Pack.IsLibrary()
 		if d.Family == "" {
 			set.marker, set.isForAllHeads = s.detector.markerOfRules(d.Pack), true
+		}
+		for i := range set.rules {
+			set.rules[i].namesLibrary = set.rules[i].isOnlyOfLibrary()
 		}
 		markHarmless(set, d.Pack, s.harmless)
 		sets = append(sets, set)

@@ -47,7 +47,7 @@ func (p *Reader) Accept(r *Rule, rec *envelope.Record, it *item.Item) {
 	if r.StatesFact() && it.Event.Group == "" {
 		it.Role = item.Ungrouped(r.kind)
 	}
-	it.IsDistinctive = r.of.isDistinctive
+	it.IsDistinctive, it.IsOfLibraryPack, it.NamesLibrary = r.of.isDistinctive, r.of.isOfLibrary, r.namesLibrary
 	it.Harmless = r.findHarmless(&it.Event)
 	p.NoteMarker(r)
 }

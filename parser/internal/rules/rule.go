@@ -31,6 +31,7 @@ type ruleSet struct {
 	isForAllHeads bool
 	// isDistinctive is set if the dialect is marked so, or a built-in one of its family is.
 	isDistinctive bool
+	isOfLibrary   bool // its pack is that of a library
 }
 
 // A Rule matches one kind of log line.
@@ -62,6 +63,7 @@ type Rule struct {
 	mayKey   keyFilter // of its keys and its dialect's
 	harmless uint16    // 1-based index of its harmlessKind; 0 for none
 
+	namesLibrary     bool // only its library prints the line
 	appliesByText    bool // see alternatives.comparesOnlyText
 	isHarmlessByNote bool // harmless applies only to warnings that remain noise
 }
@@ -126,6 +128,13 @@ func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) Rule {
 		r.cases = append(r.cases, ruleCase{c, newCondition(c.If), newEffect(&c.Effect)})
 	}
 	return r
+}
+
+// isOnlyOfLibrary reports whether no other program prints the line of a library's rule. Hand-written Rafts share short phrases with
+// the libraries, such as "snapshot installed" or "vote granted", but no whole sentences.
+func (r *Rule) isOnlyOfLibrary() bool {
+	const shortestSentence = 32 // bytes, without the values
+	return r.of.isOfLibrary && r.t != nil && r.t.Weight >= shortestSentence
 }
 
 // statesFact reports whether a rule gives an event of another kind than a symptom.
