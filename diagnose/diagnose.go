@@ -129,7 +129,8 @@ type Logs struct {
 func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	defer recovered(&err)
 
-	paths, staged, err := takeJournal(paths)
+	var run journalSearch
+	paths, err = run.replaceFolder(paths)
 	if err != nil {
 		return nil, err
 	}
@@ -145,7 +146,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		}
 	}
 
-	if staged != nil {
+	if run.found != nil {
 		open, resume = preferTraces(open), preferTraces(resume)
 	}
 
@@ -165,6 +166,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		Held:     o.Held,
 		Progress: o.Progress,
 
+		Skip:      run.skipFolder,
 		Intercept: o.Intercept,
 	})
 
@@ -180,7 +182,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 
 	store.Discard(result.IsLeftOut)
 	store.DiscardSpeakers(result.IsBystander)
-	return &Logs{result, store.Finish(result.Node), calls, staged}, nil
+	return &Logs{result, store.Finish(result.Node), calls, run.found}, nil
 }
 
 // Report judges the logs. Of o it uses Groups, Patience, Complete, IsOneRun, Test, Workers and

@@ -118,8 +118,8 @@ func TestReading(t *testing.T) {
 	for name, c := range map[string]screenCase{
 		"a long start-up": {log: strings.Repeat("time=2026-01-01T09:59:59Z level=INFO msg=loading file=a\n",
 			17000) + lost.String(), says: isLost},
-		"a shard in other records":      {log: rewrite(lost, `^(.*)msg="proposed".*\n`, "$0${1}msg=cache shard=7 hits=3\n"), says: isLost},
-		"a group under a synonym": {log: interleaved.String(), says: []string{"OK", "2 groups"}},
+		"a shard in other records": {log: rewrite(lost, `^(.*)msg="proposed".*\n`, "$0${1}msg=cache shard=7 hits=3\n"), says: isLost},
+		"a group under a synonym":  {log: interleaved.String(), says: []string{"OK", "2 groups"}},
 		"threads": {log: rewrite(lost, `^time=(\S+)(\d)Z level=INFO msg="(.*)" node=(\d)`,
 			"${1}${2}Z [pool-$2] [node-$4] INFO $3"), says: isLost},
 		"peers as addresses": {says: []string{"DOWN H3", "received 0 of 80"}, lack: []string{"missing"},

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
@@ -14,7 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/scene"
-	"github.com/raftdiag/raftdiag/internal/stress/journal"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -46,7 +44,7 @@ func (l *Logs) sceneInput(g *raftdiag.Group, lives []*timeline.Timeline) scene.I
 	in := scene.Input{Group: cmp.Or(g, &raftdiag.Group{}), Lives: lives}
 	faults, _ := l.StagedFaults()
 	for _, f := range faults {
-		in.Faults = append(in.Faults, scene.Fault{Saying: f, Log: journal.LogOf(filepath.Dir(f.Event.Pos.Source), f.Node)})
+		in.Faults = append(in.Faults, scene.Fault{Saying: f, Log: l.journal.LogOf(f.Node)})
 	}
 	return in
 }

@@ -4,34 +4,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
 )
-
-// takeJournal replaces the folder or the journal of a run of raftdiag stress by the logs of that run. j is nil if paths have neither.
-func takeJournal(paths []string) (logs []string, j *journal.Journal, err error) {
-	taken := ""
-	for _, path := range paths {
-		switch found, err := journal.Find(path); {
-		case err != nil:
-			return nil, nil, exit.Usagef("%w", err)
-		case found == "":
-			logs = append(logs, path)
-		case taken == "":
-			taken = found
-		case found != taken:
-			return nil, nil, exit.Usagef("%s and %s are different runs of raftdiag stress (hint: pass one at a time)", taken, found)
-		}
-	}
-	if taken == "" {
-		return paths, nil, nil
-	}
-
-	if j, err = journal.Read(taken); err != nil {
-		return nil, nil, exit.Usagef("%w", err)
-	}
-	return append(logs, j.Logs...), j, nil
-}
 
 // preferTraces keeps the logs of a traced run from repeating its traces.
 func preferTraces(open func(string, int) func(*raftdiag.Event)) func(string, int) func(*raftdiag.Event) {

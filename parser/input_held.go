@@ -92,6 +92,32 @@ func (r *Result) hold(all []*source) []Held {
 	return files
 }
 
+// skip returns the sources without those that choose names. choose may be nil; see [Options.Skip].
+func (r *Result) skip(all []*source, choose func([]Held) ([]string, error)) ([]*source, error) {
+	if choose == nil {
+		return all, nil
+	}
+
+	var files []Held
+	for _, s := range all {
+		if s.err == nil && !s.pipe {
+			files = append(files, Held{Name: s.name, Open: s.openOrFail})
+		}
+	}
+
+	names, err := choose(files)
+	isSkipped := map[string]bool{}
+	for _, name := range names {
+		isSkipped[name] = true
+	}
+
+	drop := func(s *source) bool { return isSkipped[s.name] }
+	for _, a := range r.archives {
+		a.logs = slices.DeleteFunc(a.logs, drop)
+	}
+	return slices.DeleteFunc(all, drop), err
+}
+
 // openOrFail is open for [Held], which reports an error only when it is read.
 func (s *source) openOrFail() io.ReadSeekCloser {
 	f, err := s.open()

@@ -45,6 +45,9 @@ type Options struct {
 	Converted func()
 	// Progress, if set, is called with the bytes read so far and the total, which is 0 if unknown.
 	Progress func(done, total int64)
+	// Skip, if set, is offered the files that were found, with the logs of an archive in its place, and returns the names of those
+	// not to read. They have only Name and Open, which gives a compressed file as it is stored. An error ends Read.
+	Skip func([]Held) (names []string, err error)
 	// Intercept, if set, is offered the inputs before they are parsed, with the logs of an archive in its place. If it returns
 	// true, nothing is parsed, and they can be opened until the result is closed. A compressed file is offered as it is stored.
 	// It is not called if an input is unreadable, labelled, converted from an export, or a pipe of plain text.
@@ -106,6 +109,10 @@ func Read(ctx context.Context, inputs []string, o Options) (*Result, error) {
 
 	res := &Result{sources: map[string]*source{}, streams: map[*source]*resolver{}, cursors: map[string]*cursor{}}
 	all := res.openArchives(ctx, applyRename(o.Rename, res.openSegments(expand(inputs, o.Held...))), &o)
+	all, err := res.skip(all, o.Skip)
+	if err != nil {
+		return nil, errors.Join(err, res.Close())
+	}
 	if o.Intercept != nil {
 		if files := res.hold(all); files != nil && o.Intercept(files) {
 			return res, nil

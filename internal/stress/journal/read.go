@@ -2,13 +2,9 @@ package journal
 
 import (
 	"bufio"
-	"bytes"
 	"encoding/json"
 	"fmt"
-	"io"
-	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -28,73 +24,26 @@ type Journal struct {
 	Origin Origin
 
 	path      string
+	files     Files
 	steps     []Record       // that began one
 	ackStep   map[int]string // of each acknowledged write, by $N
 	isRunning map[string]bool
 	staged    []string // in the present step
 }
 
-// Find returns the path of the journal that an input is or contains, or the empty string. Another program's file of that name is none.
-//
-// One that cannot be read is an error, since the logs alone may look healthy after a run that lost writes.
-func Find(input string) (string, error) {
-	path := input
-	if filepath.Base(input) != FileName {
-		path = filepath.Join(input, FileName)
-	}
-
-	// An input that is itself missing or unreadable is reported with the logs.
-	if _, err := os.Lstat(path); err != nil {
-		return "", nil
-	}
-
-	// Reading a pipe would take its first bytes from the parser.
-	if info, err := os.Stat(path); err == nil && !info.Mode().IsRegular() {
-		return "", nil
-	}
-	head, err := readHead(path)
-	if err != nil {
-		return "", fmt.Errorf("%w (hint: only the user who ran raftdiag stress may read its journal; or pass only the logs)", err)
-	}
-
-	var header struct{ Schema string }
-	switch {
-	case json.NewDecoder(bytes.NewReader(head)).Decode(&header) == nil && strings.HasPrefix(header.Schema, schemaFamily):
-		return path, nil
-	case isDamaged(head):
-		return "", fmt.Errorf("read %s: the first line is missing or damaged (hint: copy the journal again, or pass only the logs)", path)
-	}
-	return "", nil
-}
-
-func readHead(path string) ([]byte, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-
-	return io.ReadAll(io.LimitReader(file, longestLine))
-}
-
-// ownRecord matches a part of a record that other programs do not write.
-var ownRecord = regexp.MustCompile(`"schema":"` + schemaFamily + `|"what":"[a-z-]+","(?:processes|step|outcome)":`)
-
-// isDamaged reports whether a file without a header is a journal all the same.
-// A full disk or a power loss leaves its first bytes, or zeros.
-func isDamaged(head []byte) bool {
-	return bytes.HasPrefix([]byte(`{"schema":"`+schemaFamily), bytes.TrimRight(head, "\x00\n")) || ownRecord.Match(head)
-}
-
 // Read reads the journal at path. One that breaks off is that of an unfinished run.
-func Read(path string) (*Journal, error) {
-	file, err := os.Open(path)
+func Read(path string) (*Journal, error) { return ReadIn(Disk, path) }
+
+// ReadIn is [Read] among some files, such as those of an archive.
+func ReadIn(files Files, path string) (*Journal, error) {
+	file, err := open(files, path)
 	if err != nil {
 		return nil, err
 	}
 	defer file.Close()
 
-	j := &Journal{path: path, isRunning: map[string]bool{}, Run: raftdiag.StressRun{Outcome: raftdiag.StressUnfinished, Passed: []string{}}}
+	j := &Journal{path: path, files: files, isRunning: map[string]bool{},
+		Run: raftdiag.StressRun{Outcome: raftdiag.StressUnfinished, Passed: []string{}}}
 	lines := bufio.NewScanner(file)
 	lines.Buffer(nil, longestLine)
 	for line := int64(1); lines.Scan(); line++ {
@@ -167,7 +116,7 @@ func (j *Journal) add(r Record, line int64) error {
 			run.AcknowledgedIn = j.listAckSteps(r.Writes)
 		}
 		if r.Line > 0 && len(r.Nodes) > 0 {
-			run.Evidence = []raftdiag.Quote{{Source: LogOf(filepath.Dir(j.path), r.Nodes[0]), Line: r.Line, Says: "its last line"}}
+			run.Evidence = []raftdiag.Quote{{Source: j.LogOf(r.Nodes[0]), Line: r.Line, Says: "its last line"}}
 		}
 	}
 	return nil
@@ -192,7 +141,7 @@ func (j *Journal) addAction(r Record, line int64) {
 func (j *Journal) finish() {
 	run := &j.Run
 	for _, node := range run.Nodes {
-		log := LogOf(filepath.Dir(j.path), node)
+		log := j.LogOf(node)
 		if _, wasStarted := j.isRunning[node]; wasStarted || len(j.isRunning) == 0 {
 			j.Logs = append(j.Logs, log)
 			j.Logs = append(j.Logs, ListSegments(filepath.Dir(j.path), node)...)
