@@ -24,6 +24,7 @@ func TestHideMasksCredentials(t *testing.T) {
 
 	for line := range strings.SplitSeq(`Post "https://⟦bob:hunter2⟧@n2/raft?token=⟦abc⟧": connection refused
 {"error":"dial redis:\/\/⟦:hunter2⟧@n2"}
+apiKey=⟦ZZQWERTY⟧, user=bob
 dial nats://⟦s3cr3t⟧@n2:4222
 cannot log in with password=⟦hunter⟧: connection refused.
 password: ⟦hunter⟧ user=bob
@@ -50,6 +51,8 @@ rejected ⟦ghp_0123⟧...`, "\n") {
 
 func TestHideKeepsOrdinaryText(t *testing.T) {
 	for line := range strings.SplitSeq(`failed to renew token: permission denied
+RequestHeader(apiKey=BEGIN_QUORUM_EPOCH, apiVersion=0, clientId=raft-client-2)
+{api_key=52,api_version=0}
 failed to get token: Post "https://n2:8200/v1/auth": EOF
 cannot load credentials: x509: certificate has expired
 cannot read private key: /etc/kv/peer.key

@@ -19,6 +19,10 @@ var (
 	// publicName matches the tokens that grant no access. Members with different cluster tokens form different clusters.
 	publicName = regexp.MustCompile(`(?i)(?:initial.cluster|fenc(?:e|ing)|unexpected|unrecognized).?token\W*$`)
 
+	// kafkaKey and kafkaRequest match the type of a request in Kafka's header: apiKey=VOTE, apiVersion=0.
+	kafkaKey     = regexp.MustCompile(`\b(?:apiKey|api_key)=$`)
+	kafkaRequest = regexp.MustCompile(`^(?:[A-Z][A-Z_]*|\d{1,3}), ?(?:apiVersion|api_version)=`)
+
 	// urlFlag matches a -u that has a URL, and no user.
 	urlFlag = regexp.MustCompile(`-u ["']?(?:rediss?|https?):$`)
 
@@ -57,6 +61,8 @@ func (m match) isNextField() bool {
 func (m match) isOrdinary() bool {
 	switch {
 	case noValue.MatchString(m.value), publicName.MatchString(m.before), quotedObject.MatchString(m.before):
+		return true
+	case kafkaKey.MatchString(m.before) && kafkaRequest.MatchString(m.value+m.after):
 		return true
 	case strings.TrimSpace(m.before) == "":
 		return hash.MatchString(m.value) || errorName.MatchString(m.value)

@@ -2,6 +2,7 @@
 package logtext
 
 import (
+	"net/netip"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -131,8 +132,14 @@ func escape(s string) int {
 // runners also find behind white space.
 func Defuse(line string) string {
 	trimmed := strings.TrimLeftFunc(line, unicode.IsSpace)
-	if strings.HasPrefix(trimmed, "::") {
-		return line[:len(line)-len(trimmed)] + ": :" + trimmed[2:]
+	if !strings.HasPrefix(trimmed, "::") {
+		return line
 	}
-	return line
+
+	// An address such as ::1 is the name of no command, and a wrapped quote may begin a row with it.
+	first, _, _ := strings.Cut(trimmed, " ")
+	if address, err := netip.ParseAddr(strings.TrimRight(first, `,;.)]"'`)); err == nil && address.Zone() == "" && !address.IsUnspecified() {
+		return line
+	}
+	return line[:len(line)-len(trimmed)] + ": :" + trimmed[2:]
 }
