@@ -121,9 +121,11 @@ func hasTypography(s []byte) bool {
 // replaceTypography replaces typographic spaces, quotes and hyphens with those of ASCII.
 func replaceTypography(s []byte) []byte {
 	return bytes.Map(func(r rune) rune {
-		switch r {
-		case '\u00a0', '\u2002', '\u2003', '\u2007', '\u2009', '\u202f', '\u3000':
+		if isTypographicSpace(r) {
 			return ' '
+		}
+
+		switch r {
 		case '\u201c', '\u201d', '\u201e', '\u201f':
 			return '"'
 		case '\u2018', '\u2019':
@@ -135,6 +137,24 @@ func replaceTypography(s []byte) []byte {
 		}
 		return r
 	}, s)
+}
+
+func isTypographicSpace(r rune) bool {
+	return strings.ContainsRune("\u00a0\u2002\u2003\u2007\u2009\u202f\u3000", r)
+}
+
+// replaceSpaces returns s with spaces of ASCII for typographic ones. A line with those may still parse, with one in a key or a value.
+func replaceSpaces(s []byte) []byte {
+	if ascii.Valid(s) || !bytes.ContainsFunc(s, isTypographicSpace) {
+		return s
+	}
+
+	return ascii.WithSpareCapacity(bytes.Map(func(r rune) rune {
+		if isTypographicSpace(r) {
+			return ' '
+		}
+		return r
+	}, s))
 }
 
 // unescapeOnce removes one level of backslash escaping, up to the closing quote.

@@ -17,6 +17,7 @@ import (
 
 // readDocumentedLine reads a line that has a statement inside its envelopes. Otherwise it leaves it unchanged.
 func (p *reader) readDocumentedLine(s []byte, it *item.Item) bool {
+	s = replaceSpaces(s)
 	mayMatch := p.exact.MayMatch(withoutJournalBytes(s))
 	if !mayMatch || bytes.Contains(s, []byte(`"kind":"`)) && p.isEventLine(s) {
 		return false

@@ -170,3 +170,21 @@ func TestResultsBesideHelper(t *testing.T) {
 		}
 	}
 }
+
+// A web page or a chat puts no-break spaces into a line, also where JSON allows none.
+func TestStatementWithNoBreakSpaces(t *testing.T) {
+	const line = `{"time": "2026-04-01T10:00:04Z", "msg": "proposal done", "node": 1, "index": 7, "app": "kv"}`
+	variants := []string{strings.ReplaceAll(line, " ", "\u00a0")}
+	for i := range line {
+		if line[i] == ' ' {
+			variants = append(variants, line[:i]+"\u00a0"+line[i+1:])
+		}
+	}
+
+	for _, v := range variants {
+		got := eventsOfKinds(t, beats(1, 1)+v+"\n"+v+"\n", raftdiag.Replied)
+		if len(got) != 2 || got[1].Node != 1 || got[1].Index != 7 || got[1].Time.String() != "2026-04-01T10:00:04Z" {
+			t.Errorf("%q: got %+v", v, got)
+		}
+	}
+}

@@ -38,9 +38,14 @@ func (s *source) countBadStatement(text string, flaw item.StatementFlaw, at int6
 		return b.Text == text && b.Key == flaw.Key.String() && b.IsMissing == flaw.IsMissing
 	})
 	if i < 0 {
+		want := flaw.Key.Form().String()
+		if flaw.Key.Form() == stage.NodeList {
+			want += ", with each node once"
+		}
+
 		i = len(s.badStatements)
 		s.badStatements = append(s.badStatements, BadStatement{At: raftdiag.Position{Source: s.name, Line: s.originalLine(at)},
-			Text: text, Key: flaw.Key.String(), Value: flaw.Value, Want: flaw.Key.Form().String(), IsMissing: flaw.IsMissing})
+			Text: text, Key: flaw.Key.String(), Value: flaw.Value, Want: want, IsMissing: flaw.IsMissing})
 	}
 	s.badStatements[i].Lines++
 }

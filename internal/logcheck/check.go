@@ -56,7 +56,7 @@ func (c *Collector) Read(ctx context.Context, paths []string, o diagnose.Options
 func (c *Collector) Check(read *parser.Result) *Result {
 	in := c.join(read)
 	r := &Result{Groups: len(in.groups), Nodes: in.countByNode(), Guessed: []string{}, Mistakes: []Finding{}, Hints: []Finding{},
-		Implied: in.implied, Missing: in.findMissing(), Run: in.summariseRun()}
+		Implied: in.implied, Missing: in.findMissing(), Run: in.summariseRun(), WithoutStatements: in.listWithoutStatements()}
 
 	var all tally
 	for _, f := range in.feeds {

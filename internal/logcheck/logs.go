@@ -70,6 +70,25 @@ func (c *Collector) join(read *parser.Result) *logs {
 	return in
 }
 
+// listWithoutStatements returns the inputs without a statement, if a peer or a voter logs none. Otherwise they are of other programs.
+func (in *logs) listWithoutStatements() (sources []string) {
+	hasSilentMember := func(g *group) bool {
+		isSilent := func(n raftdiag.NodeID) bool { return !g.writers[n] }
+		hasSilentVoter := func(l *lane) bool { return slices.ContainsFunc(l.voters, isSilent) }
+		return len(g.silentPeers(g.writers)) > 0 || slices.ContainsFunc(g.lanes, hasSilentVoter)
+	}
+	if !slices.ContainsFunc(in.groups, hasSilentMember) {
+		return nil
+	}
+
+	for _, input := range slices.Concat(in.read.Inputs, in.read.PassedOver) {
+		if !slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.source == input.Source }) {
+			sources = append(sources, input.Source)
+		}
+	}
+	return sources
+}
+
 func (in *logs) addLane(l *lane) {
 	l.indexes.compare() // the log may end in an idle period
 	in.lanes = append(in.lanes, l)

@@ -14,6 +14,9 @@ type Result struct {
 	Groups  int     `json:"groups"`
 	Nodes   []Node  `json:"nodes"`
 
+	// WithoutStatements has the inputs that have no statement, if some member logs none. They may be its log.
+	WithoutStatements []string `json:"without_statements,omitempty"`
+
 	// Guessed has the statements for which only lines in the program's own words were found, and "votes" for those messages.
 	Guessed []string `json:"guessed"`
 
@@ -97,6 +100,9 @@ func (r *Result) Redact(text, file func(string) string) {
 	}
 	for i := range r.Nodes {
 		r.Nodes[i].Node = text(r.Nodes[i].Node)
+	}
+	for i, source := range r.WithoutStatements {
+		r.WithoutStatements[i] = file(source)
 	}
 	if r.Run != nil {
 		r.Run.Headline = text(r.Run.Headline)

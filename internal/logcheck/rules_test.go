@@ -129,6 +129,8 @@ func TestRules(t *testing.T) {
 		"another value at one end": {healthyRun().change(sentAppends, set("prev_log_term", 7)), "ends-disagree", "", "disagree on prev_log_term"},
 		"a key at one end only":    {run: healthyRun().change(sentAppends, set("prev_log_term", nil))},
 
+		"a voter that is listed twice": {healthyRun().change(starts, set("voters", []int{1, 1, 2})), "bad-value", "", "each node once"},
+
 		// Fields.
 		"no line has fields": {healthyRun().change(all, dropFields), "dropped-fields", "", "without the field node"},
 		"only messages are logged, without fields": {

@@ -201,7 +201,7 @@ func (r *Result) writeHeadline(p *page) {
 		text += "."
 	case r.Lines == 0:
 		t, label, text = warn, "UNKNOWN", "These logs have none of the statements."
-	case slices.Contains(r.Guessed, stage.Sending.Text) || slices.Contains(r.Guessed, stage.Received.Text):
+	case len(r.WithoutStatements) > 0, slices.Contains(r.Guessed, stage.Sending.Text) || slices.Contains(r.Guessed, stage.Received.Text):
 		t, label, text = warn, "UNKNOWN", "No logging mistakes found in "+read+"."
 	}
 
@@ -209,6 +209,14 @@ func (r *Result) writeHeadline(p *page) {
 	p.wrap(t, label+"  ", text, indent, 0)
 	note := func(text string) { p.wrap(plain, strings.Repeat(" ", indent), text, indent, 0) }
 
+	if n := len(r.WithoutStatements); n > 0 {
+		const mostNames = 3
+		names := slices.Clone(r.WithoutStatements[:min(n, mostNames)])
+		if n > mostNames {
+			names = append(names, phrase.CountOf(n-mostNames, "other log"))
+		}
+		note("No statement was read in " + phrase.List(names) + ".")
+	}
 	if len(r.Guessed) > 0 {
 		note("Guessed from other words, not read as documented statements: " + strings.Join(r.Guessed, ", ") + ".")
 	}

@@ -161,3 +161,24 @@ func TestSharedDir(t *testing.T) {
 		}
 	}
 }
+
+func TestLogsWithoutStatements(t *testing.T) {
+	mute := func(l line) line {
+		l = dropFields(l)
+		l.text = "listening"
+		return l
+	}
+
+	r := healthyRun().change(writtenBy(2).or(writtenBy(3)), mute).check(t)
+	got := screenOf(t, r, report.Options{})
+	if !strings.HasPrefix(got, "UNKNOWN") || !strings.Contains(got, "No statement was read in node2.log and node3.log.") {
+		t.Errorf("got\n%s", got)
+	}
+
+	// The log of a client lacks nothing.
+	withClient := healthyRun()
+	withClient.log(9, "listening")
+	if r := withClient.change(writtenBy(9), mute).check(t); len(r.WithoutStatements) > 0 {
+		t.Errorf("got %q", r.WithoutStatements)
+	}
+}

@@ -367,12 +367,15 @@ func isName(s []byte) bool {
 	return len(s) > 0 && len(s) <= longestName && s[0] != '-' && !slices.ContainsFunc(s, isSeparator)
 }
 
-// isNodeList accepts a list in brackets, and one whose brackets a language does not print: 1,2,3.
+// isNodeList accepts a list in brackets, and one whose brackets a language does not print: 1,2,3. With a node that is listed twice,
+// the size of the quorum is unknown.
 func isNodeList(x *record.Slot) bool {
+	seen := map[string]bool{}
 	for name := range record.Names(x) {
-		if !isName(name) {
+		if !isName(name) || seen[string(name)] {
 			return false
 		}
+		seen[string(name)] = true
 	}
 	return x.Class == record.List || bytes.IndexByte(x.Value, ',') > 0
 }
