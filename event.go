@@ -56,19 +56,20 @@ type Event struct {
 
 // A Message is the header of a Raft message; payloads are never kept.
 type Message struct {
-	Type      MessageType
-	Reject    bool
-	Done      bool // MsgSnap: it is the last chunk of its snapshot
-	From      NodeID
-	To        NodeID
-	Term      Term
-	LogTerm   Term  // MsgApp: term at Index; MsgVote: the candidate's last term
-	Index     Index // MsgApp: the previous index; MsgAppResp: the last acknowledged index, or the rejected previous index
-	Commit    Index
-	Entries   uint64 // the number of entries
-	EntryTerm Term   // term of the last entry; of Applied, that of the entry at Index
-	Hint      Index  // the index that a rejection suggests
-	Snapshot  Index  // the index of the snapshot that a MsgSnap carries, or that is restored at boot or applied
+	Type       MessageType
+	Reject     bool
+	Done       bool // MsgSnap: it is the last chunk of its snapshot
+	OfSnapshot bool // MsgAppResp: it responds to a snapshot, and not to an append; etcd's raft does not say so
+	From       NodeID
+	To         NodeID
+	Term       Term
+	LogTerm    Term  // MsgApp: term at Index; MsgVote: the candidate's last term
+	Index      Index // MsgApp: the previous index; MsgAppResp: the last acknowledged index, or the rejected previous index
+	Commit     Index
+	Entries    uint64 // the number of entries
+	EntryTerm  Term   // term of the last entry; of Applied, that of the entry at Index
+	Hint       Index  // the index that a rejection suggests
+	Snapshot   Index  // the index of the snapshot that a MsgSnap carries, or that is restored at boot or applied
 }
 
 // A Progress is a leader's replication state for one peer.
@@ -201,6 +202,9 @@ func (e *Event) message(w *words) {
 	if e.Has(HasDone) {
 		w.add("Done:" + strconv.FormatBool(e.Done))
 	}
+	if e.OfSnapshot {
+		w.add("OfSnapshot")
+	}
 }
 
 // String describes the event in Raft's terms, without its position, time, node and group.
@@ -324,7 +328,7 @@ type KindInfo struct {
 }
 
 const messageFields = HasType | HasFrom | HasTo | HasTerm | HasLogTerm | HasIndex | HasCommit |
-	HasEntries | HasEntryTerm | HasReject | HasHint | HasSnapshot | HasDone
+	HasEntries | HasEntryTerm | HasReject | HasHint | HasSnapshot | HasDone | HasOfSnapshot
 
 var kindTable = [numKinds]KindInfo{
 	NoKind: {NoKind, "none", 0, "no event; never emitted"},
@@ -493,6 +497,7 @@ const (
 	InferredOrder
 
 	HasDone
+	HasOfSnapshot
 )
 
 // inferredKeys maps the Inferred bits to the JSON keys of their fields.

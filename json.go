@@ -99,6 +99,7 @@ var fieldTable = []fieldInfo{
 	number(HasSnapshot, "snapshot", "Snapshot", "index of the snapshot that is sent, restored at boot or applied",
 		func(e *Event) *Index { return &e.Snapshot }),
 	flag(HasDone, "done", "Done", "false for each chunk of a snapshot but the last", func(e *Event) *bool { return &e.Done }),
+	flag(HasOfSnapshot, "of_snapshot", "OfSnapshot", "the MsgAppResp responds to a snapshot", func(e *Event) *bool { return &e.OfSnapshot }),
 	nodeID(HasPeer, "peer", "Peer", "the other node", func(e *Event) *NodeID { return &e.Peer }),
 	number(HasMatch, "match", "Match", "highest index known to be in the peer's log", func(e *Event) *Index { return &e.Match }),
 	number(HasNext, "next", "Next", "index of the next entry to send", func(e *Event) *Index { return &e.Next }),

@@ -197,9 +197,9 @@ func listLosses(links []timeline.Link, g *raftdiag.Group) (list []raftdiag.Sayin
 			continue
 		}
 
-		s := say(l.FirstLoss, raftdiag.Ailing, "%s to %s is lost", answer.NameMessage(g, l.Type), phrase.NodeID(l.To))
+		s := say(l.FirstLoss, raftdiag.Ailing, "%s to %s is lost", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(l.To))
 		if l.Lost == 0 {
-			s.Says = fmt.Sprintf("%s to %s is not sent", answer.NameMessage(g, l.Type), phrase.NodeID(l.To))
+			s.Says = fmt.Sprintf("%s to %s is not sent", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(l.To))
 		}
 		s.Times, s.Until = l.Lost+l.NotSent, l.LastLoss.Lane.StampNear(l.LastLoss.I)
 

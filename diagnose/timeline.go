@@ -58,8 +58,9 @@ func nameLinks(links []timeline.Link, t *timeline.Timeline) (named []report.Link
 	}
 
 	for _, l := range links {
-		named = append(named, report.Link{From: name(l.From), To: name(l.To), Type: l.Type, Sent: l.Sent, Delivered: l.Delivered,
-			Lost: l.Lost, NotSent: l.NotSent, InFlight: l.InFlight, Unknown: l.Unknown, Median: l.Median, Resolution: t.Resolution()})
+		named = append(named, report.Link{From: name(l.From), To: name(l.To), Type: l.Type, OfSnapshot: l.OfSnapshot,
+			Sent: l.Sent, Delivered: l.Delivered, Lost: l.Lost, NotSent: l.NotSent, InFlight: l.InFlight, Unknown: l.Unknown,
+			Median: l.Median, Resolution: t.Resolution()})
 	}
 	return named
 }

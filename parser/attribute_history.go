@@ -201,7 +201,7 @@ func (n *nodeHistory) addRequest(e *raftdiag.Event) {
 func (n *nodeHistory) completeResponse(e *raftdiag.Event) {
 	for k, types := range requestTypes {
 		t, list := types.request, n.pending[k]
-		if types.response != e.Type || len(list) == 0 {
+		if types.response != e.Type || len(list) == 0 || e.OfSnapshot && t != raftdiag.MsgSnap {
 			continue
 		}
 

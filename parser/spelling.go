@@ -30,6 +30,9 @@ func SpellType(line string, t raftdiag.MessageType) string {
 			continue
 		}
 
+		if isResponse && name.Type == raftdiag.MsgSnap { // it shares its type with the response to an append
+			continue
+		}
 		if isResponse {
 			name.Type = vocabulary.Responses[name.Type]
 		}

@@ -75,13 +75,14 @@ func (b *builder) messages() {
 
 	var rows []row
 	whys := map[string]int16{"": 0}
-	types := map[raftdiag.MessageType]bool{}
+	types := map[namedType]bool{}
 	for p := range b.Messages {
 		r, ok := b.row(&p)
 		if !ok {
 			continue
 		}
-		types[cmp.Or(p.Sent, p.Received).Type] = true
+		e := cmp.Or(p.Sent, p.Received)
+		types[namedType{e.Type, e.OfSnapshot}] = true
 
 		why, known := whys[p.Why]
 		if !known && len(m.Whys) < 1<<10 {
@@ -113,16 +114,22 @@ func (b *builder) messages() {
 	}
 }
 
+// A namedType is a kind of message that has a name of its own.
+type namedType struct {
+	raftdiag.MessageType
+	isOfSnapshot bool
+}
+
 // nameTypes gives the types that occur the program's own names. Those that share a column value, like appends and snapshots, keep
 // their common label.
-func (b *builder) nameTypes(types map[raftdiag.MessageType]bool) {
+func (b *builder) nameTypes(types map[namedType]bool) {
 	sharers := map[int]int{}
 	for t := range types {
-		sharers[typeOf(t)]++
+		sharers[typeOf(t.MessageType)]++
 	}
 	for t := range types {
-		if sharers[typeOf(t)] == 1 {
-			b.m.Messages.Names[typeOf(t)] = answer.NameMessage(b.Group, t)
+		if sharers[typeOf(t.MessageType)] == 1 {
+			b.m.Messages.Names[typeOf(t.MessageType)] = answer.NameLine(b.Group, t.MessageType, t.isOfSnapshot)
 		}
 	}
 }

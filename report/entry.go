@@ -88,6 +88,8 @@ type messageGroup struct {
 	term     raftdiag.Term
 	reject   bool
 	fate     raftdiag.Fate
+
+	isOfSnapshot bool
 }
 
 // writeMessageGroups writes the messages in groups, in about as many rows as are left. Messages
@@ -97,7 +99,7 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, g *raftdiag.Group, ro
 	groups := map[messageGroup][]*raftdiag.Event{}
 	for i := range list {
 		if e := sendOrReceive(&list[i]); e != nil {
-			k := messageGroup{cmp.Or(e.From, e.Node), cmp.Or(e.To, e.Node), e.Type, e.Term, e.Reject, list[i].Fate}
+			k := messageGroup{cmp.Or(e.From, e.Node), cmp.Or(e.To, e.Node), e.Type, e.Term, e.Reject, list[i].Fate, e.OfSnapshot}
 			groups[k] = append(groups[k], e)
 			if len(groups[k]) == 1 {
 				order = append(order, k)
@@ -128,7 +130,7 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, g *raftdiag.Group, ro
 			last = p.clockTime(events[len(events)-1])
 		}
 
-		message := fmt.Sprintf("%s->%s %s", k.from, k.to, answer.NameMessage(g, k.kind))
+		message := fmt.Sprintf("%s->%s %s", k.from, k.to, answer.NameLine(g, k.kind, k.isOfSnapshot))
 		if k.reject {
 			message += " rejected"
 		}

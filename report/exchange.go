@@ -67,7 +67,7 @@ func (in *ExchangeInput) describeOutcome() string {
 	x := in.Exchange
 	first := cmp.Or(x.Request, x.Response)
 	e := sendOrReceive(first)
-	text := fmt.Sprintf("%s from %s to %s: %s.", answer.NameMessage(in.Group, e.Type), nameEnd(e.From), nameEnd(e.To), nameFate(first))
+	text := fmt.Sprintf("%s from %s to %s: %s.", answer.NameLine(in.Group, e.Type, e.OfSnapshot), nameEnd(e.From), nameEnd(e.To), nameFate(first))
 
 	isRequest := !e.Type.IsResponse() && e.Type.IsNetwork()
 	switch {
@@ -100,7 +100,7 @@ func nameFate(p *raftdiag.Passage) string {
 
 func (in *ExchangeInput) describeMessage(p *raftdiag.Passage) ExchangeMessage {
 	e := sendOrReceive(p)
-	why := strings.ReplaceAll(p.Why, e.Type.String(), answer.NameMessage(in.Group, e.Type))
+	why := strings.ReplaceAll(p.Why, e.Type.String(), answer.NameLine(in.Group, e.Type, e.OfSnapshot))
 	if p.Ambiguous && why == "" {
 		why = "equal messages on this link may be mistaken for it"
 	}

@@ -17,7 +17,7 @@ func describeHeader(e *raftdiag.Event, g *raftdiag.Group) string {
 		}
 		return id.String()
 	}
-	words := []string{node(raftdiag.HasFrom, e.From) + "->" + node(raftdiag.HasTo, e.To), answer.NameMessage(g, e.Type)}
+	words := []string{node(raftdiag.HasFrom, e.From) + "->" + node(raftdiag.HasTo, e.To), answer.NameLine(g, e.Type, e.OfSnapshot)}
 
 	add := func(key string, value uint64, isShown bool) {
 		if isShown {

@@ -12,8 +12,9 @@ import (
 
 // A Link sums up the messages of one type from one node to another.
 type Link struct {
-	From, To string // both are empty for the sum over several links
-	Type     raftdiag.MessageType
+	From, To   string // both are empty for the sum over several links
+	Type       raftdiag.MessageType
+	OfSnapshot bool // see [raftdiag.Message]
 
 	Sent, Delivered, Lost, NotSent, InFlight, Unknown int
 
@@ -52,14 +53,14 @@ func foldLinks(links []Link, leader string) []Link {
 			continue
 		}
 
-		k := slices.IndexFunc(sums, func(sum Link) bool { return sum.Type == l.Type })
+		k := slices.IndexFunc(sums, func(sum Link) bool { return sum.Type == l.Type && sum.OfSnapshot == l.OfSnapshot })
 		if k < 0 {
 			sums = append(sums, l)
 			continue
 		}
 		sum := sums[k]
-		sums[k] = Link{Type: l.Type, Sent: sum.Sent + l.Sent, Delivered: sum.Delivered + l.Delivered, Lost: sum.Lost + l.Lost,
-			NotSent: sum.NotSent + l.NotSent, InFlight: sum.InFlight + l.InFlight, Unknown: sum.Unknown + l.Unknown}
+		sums[k] = Link{Type: l.Type, OfSnapshot: l.OfSnapshot, Sent: sum.Sent + l.Sent, Delivered: sum.Delivered + l.Delivered,
+			Lost: sum.Lost + l.Lost, NotSent: sum.NotSent + l.NotSent, InFlight: sum.InFlight + l.InFlight, Unknown: sum.Unknown + l.Unknown}
 	}
 	return append(kept, sums...)
 }
@@ -68,11 +69,15 @@ func foldLinks(links []Link, leader string) []Link {
 var typeOrder = []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat,
 	raftdiag.MsgHeartbeatResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp, raftdiag.MsgVote, raftdiag.MsgVoteResp}
 
-func rankType(t raftdiag.MessageType) int {
-	if k := slices.Index(typeOrder, t); k >= 0 {
+// rank returns the place of a link's type in the table. The responses to snapshots share that of the snapshots, and follow them.
+func (l *Link) rank() int {
+	if l.OfSnapshot {
+		return slices.Index(typeOrder, raftdiag.MsgSnap)
+	}
+	if k := slices.Index(typeOrder, l.Type); k >= 0 {
 		return k
 	}
-	return len(typeOrder) + int(t)
+	return len(typeOrder) + int(l.Type)
 }
 
 // A linkColumn is a column of the table of links.
@@ -88,7 +93,8 @@ func (p *page) writeLinks(links []Link, g *raftdiag.Group, w *WritePath) {
 	links = slices.Clone(links)
 	slices.SortStableFunc(links, func(a, b Link) int {
 		sumsLast := cmp.Compare(min(len(b.From), 1), min(len(a.From), 1))
-		return cmp.Or(cmp.Compare(rankType(a.Type), rankType(b.Type)), sumsLast, compareNames(a.From, b.From), compareNames(a.To, b.To))
+		byType := cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(b.Type, a.Type))
+		return cmp.Or(byType, sumsLast, compareNames(a.From, b.From), compareNames(a.To, b.To))
 	})
 
 	columns := slices.DeleteFunc(listLinkColumns(links, g, w), func(c linkColumn) bool {
@@ -146,7 +152,7 @@ func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn
 
 	return []linkColumn{
 		{title: "LINK", cell: func(l *Link) span { return styled(strong, nameLink(l, links)) }},
-		{title: "TYPE", cell: func(l *Link) span { return styled(normal, answer.NameMessage(g, l.Type)) }},
+		{title: "TYPE", cell: func(l *Link) span { return styled(normal, answer.NameLine(g, l.Type, l.OfSnapshot)) }},
 		count(sent, normal, false, func(l *Link) int { return l.Sent }),
 		count("NOT SENT", badStrong, true, func(l *Link) int { return l.NotSent }),
 		count("DELIVERED", normal, false, func(l *Link) int { return l.Delivered }),
@@ -180,7 +186,7 @@ func (w *WritePath) countWaiting(l *Link) string {
 	leader := w.findLeader()
 	for _, n := range w.Nodes {
 		switch x := n.Traffic; {
-		case x == nil:
+		case x == nil, l.OfSnapshot:
 		case l.Type == raftdiag.MsgApp && l.From == leader && l.To == n.Name:
 			return formatCounts(x.AppendsReceived, x.AppendsSent)
 		case l.Type == raftdiag.MsgAppResp && l.From == n.Name && l.To == leader:

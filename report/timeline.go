@@ -275,7 +275,7 @@ func (p *page) writePassage(x *raftdiag.Passage, g *raftdiag.Group, messages int
 		gap = 2
 	}
 	if x.Why != "" {
-		why := strings.ReplaceAll(x.Why, e.Type.String(), answer.NameMessage(g, e.Type))
+		why := strings.ReplaceAll(x.Why, e.Type.String(), answer.NameLine(g, e.Type, e.OfSnapshot))
 		line = append(line, withLeadingSpaces(gap, styled(faint, why)))
 		gap = 2
 	}

@@ -41,6 +41,9 @@ const (
 	flagHasDone = flagRecent
 	flagDone    = flagLearner
 
+	// flagOfSnapshot stands for OfSnapshot, in the place of the type of an entry, which no message has.
+	flagOfSnapshot = 1 << entryShift
+
 	extendedBit = 1 << 46
 	wideBit     = 1 << 47
 	setMask     = 1<<46 - 1
@@ -57,6 +60,9 @@ func (r *record) isReject() bool            { return r.flags&flagReject != 0 }
 
 // isLoose reports whether an author has placed the line, so that it may precede or follow its step.
 func (r *record) isLoose() bool { return r.flags&flagLoose != 0 && r.kind != raftdiag.ProgressRow }
+
+// isOfSnapshot reports whether the record of a message responds to a snapshot.
+func (r *record) isOfSnapshot() bool { return r.flags&flagOfSnapshot != 0 }
 
 // isMessage reports whether the record is a sent or received message.
 func (r *record) isMessage() bool {
@@ -112,7 +118,7 @@ func packUint32s(hi, lo uint64) (uint64, bool) {
 func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	set := e.Set
 	if e.Kind != raftdiag.ProgressRow {
-		set &^= raftdiag.InferredOrder | raftdiag.HasDone
+		set &^= raftdiag.InferredOrder | raftdiag.HasDone | raftdiag.HasOfSnapshot
 	}
 
 	fitsHeader := uint64(e.Pos.Line) < 1<<32 && set <= setMask
@@ -159,6 +165,9 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 		}
 		if e.Done {
 			r.flags |= flagDone
+		}
+		if e.OfSnapshot {
+			r.flags |= flagOfSnapshot
 		}
 
 		r.from, r.to = f.internNode(from), f.internNode(to)
@@ -273,6 +282,9 @@ func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []strin
 
 		if r.flags&flagHasDone != 0 {
 			e.Done, e.Set = r.flags&flagDone != 0, e.Set|raftdiag.HasDone
+		}
+		if r.isOfSnapshot() {
+			e.OfSnapshot, e.EntryType, e.Set = true, 0, e.Set|raftdiag.HasOfSnapshot
 		}
 
 		e.To = to

@@ -10,6 +10,8 @@ import (
 // A Link sums up the messages of one channel. Sent, Delivered and the sum of Lost and NotSent are those of [Timeline.Ledgers].
 type Link struct {
 	Channel
+	OfSnapshot bool // it has the channel's responses to snapshots, and another Link has those to appends
+
 	Sent      int // or only created, if the log does not tell those apart
 	Delivered int // also those whose send is not logged
 	Lost      int
@@ -34,22 +36,36 @@ func (t *Timeline) Links(f Filter) (links []Link) {
 		r := t.pairLink(w.from, w.to)
 		offset, isComparable := t.Offset(w.from, w.to)
 		for _, p := range r.pairings {
-			link, delays := r.sumUp(p, f)
-			if isComparable && len(delays) > 0 {
-				slices.Sort(delays)
-				link.Median = new(max(delays[len(delays)/2]-offset, 0))
-			}
-			if link.Sent+link.Delivered > 0 {
-				links = append(links, link)
+			for _, sum := range r.sumUp(p, f) {
+				if isComparable && len(sum.delays) > 0 {
+					slices.Sort(sum.delays)
+					sum.Median = new(max(sum.delays[len(sum.delays)/2]-offset, 0))
+				}
+				if sum.Sent+sum.Delivered > 0 {
+					links = append(links, sum.Link)
+				}
 			}
 		}
 	}
 	return links
 }
 
-// sumUp counts the messages of a channel in the time range of f. delays are the differences of their timestamps.
-func (r *directedLink) sumUp(p *Pairing, f Filter) (link Link, delays []time.Duration) {
-	link.Channel = p.Channel
+// A linkSum is a Link with the differences between the timestamps of its messages.
+type linkSum struct {
+	Link
+	delays []time.Duration
+}
+
+// sumUp counts the messages of a channel in the time range of f. The second sum has the responses to snapshots.
+func (r *directedLink) sumUp(p *Pairing, f Filter) (sums [2]linkSum) {
+	sums[0].Link, sums[1].Link = Link{Channel: p.Channel}, Link{Channel: p.Channel, OfSnapshot: true}
+	sumOf := func(l *Lane, i int32) *linkSum {
+		if l.rec(int(i)).isOfSnapshot() {
+			return &sums[1]
+		}
+		return &sums[0]
+	}
+
 	sends, receives := r.decideFates(p)
 
 	for k, j := range p.ReceiveOf {
@@ -61,22 +77,23 @@ func (r *directedLink) sumUp(p *Pairing, f Filter) (link Link, delays []time.Dur
 			continue
 		}
 
-		link.count(&m)
+		sum := sumOf(p.From, m.sent)
+		sum.count(&m)
 		if j < 0 || m.verdict.ambiguous {
 			continue
 		}
 		if sent, received := p.From.rec(int(m.sent)).time, p.To.rec(int(m.received)).time; sent != 0 && received != 0 {
-			delays = append(delays, time.Duration(received-sent))
+			sum.delays = append(sum.delays, time.Duration(received-sent))
 		}
 	}
 
 	for j, v := range receives {
 		m := tracedMessage{p.From, p.To, -1, p.Receives[j], v, p.Channel}
 		if v.isExtraArrival() && m.isInTimeRange(f.Since, f.Until) {
-			link.Delivered++
+			sumOf(p.To, m.received).Delivered++
 		}
 	}
-	return link, delays
+	return sums
 }
 
 // count adds a message whose send is logged.

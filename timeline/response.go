@@ -2,6 +2,7 @@ package timeline
 
 import (
 	"iter"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 )
@@ -57,6 +58,17 @@ func (l *Lane) pairResponses(d Direction, appends, responses []int32, known link
 
 		r := l.rec(int(at))
 		found := response{at: at, outcome: l.outcomeOf(d, r)}
+
+		// The reply to a snapshot responds to no append.
+		if r.isOfSnapshot() {
+			k := slices.IndexFunc(pending, func(k int) bool { return l.rec(int(appends[k])).mtype == raftdiag.MsgSnap })
+			if k >= 0 {
+				paired[pending[k]] = found
+				pending = slices.Delete(pending, k, k+1)
+			}
+			continue
+		}
+
 		if len(pending) == 0 {
 			unpaired = append(unpaired, found)
 			continue

@@ -40,6 +40,14 @@ func NameMessage(g *raftdiag.Group, t raftdiag.MessageType) string {
 	return t.String()
 }
 
+// NameLine is [NameMessage] for the message of one line, which may say that it responds to a snapshot.
+func NameLine(g *raftdiag.Group, t raftdiag.MessageType, isOfSnapshot bool) string {
+	if isOfSnapshot {
+		return "InstallSnapshotReply"
+	}
+	return NameMessage(g, t)
+}
+
 func uses(g *raftdiag.Group, library raftdiag.System) bool {
 	return g != nil && (g.Library == library || deref(g.Replay).Contract == string(library))
 }

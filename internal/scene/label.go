@@ -54,7 +54,7 @@ func (l *label) addOutcome(key string, e *raftdiag.Event) {
 func describe(s *raftdiag.SceneStep, e *raftdiag.Event, g *raftdiag.Group) {
 	l := &label{logged: stage.LoggedFields(e)}
 	if isMessage(e) {
-		l.words = []string{answer.NameMessage(g, e.Type)}
+		l.words = []string{answer.NameLine(g, e.Type, e.OfSnapshot)}
 		l.addHeader(e)
 	} else {
 		l.words = []string{nameAction(e)}

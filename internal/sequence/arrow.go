@@ -87,7 +87,11 @@ func (a *arrow) absent(state State, remark string) Step {
 			kind = e.Type
 		}
 	}
-	return Step{From: a.from, To: a.to, Name: answer.NameMessage(a.Group, kind), Detail: remark, State: state}
+
+	// A program with the paper's names has a reply of its own for a snapshot.
+	request := cmp.Or(a.link.Lines[sent], a.link.Lines[received])
+	isOfSnapshot := kind == raftdiag.MsgAppResp && request != nil && request.Type == raftdiag.MsgSnap && answer.UsesPaperNames(a.Group)
+	return Step{From: a.from, To: a.to, Name: answer.NameLine(a.Group, kind, isOfSnapshot), Detail: remark, State: state}
 }
 
 // index formats the entries that the message is about, if its lines state them. A response without an index has those of its request.

@@ -54,6 +54,8 @@ type Type struct {
 	Message  raftdiag.MessageType // of its events
 	Keys     []Key
 	Optional []Key // as of a [Stage]
+
+	OfSnapshot bool // of its events
 }
 
 // An Addition is something optional that a program can log.

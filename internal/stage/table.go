@@ -107,7 +107,7 @@ var Types = []*Type{
 	{Name: "PreVote", Message: raftdiag.MsgPreVote, Keys: []Key{LastLogIndex, LastLogTerm}},
 	{Name: "PreVoteReply", Message: raftdiag.MsgPreVoteResp, Keys: []Key{Granted}},
 	{Name: "InstallSnapshot", Message: raftdiag.MsgSnap, Keys: []Key{LastIncludedIndex, LastIncludedTerm}, Optional: []Key{Done}},
-	{Name: "InstallSnapshotReply", Message: raftdiag.MsgAppResp}, // as in etcd's raft, which has no type for it
+	{Name: "InstallSnapshotReply", Message: raftdiag.MsgAppResp, OfSnapshot: true}, // as in etcd's raft, which has no type for it
 	{Name: "Heartbeat", Message: raftdiag.MsgHeartbeat},
 	{Name: "HeartbeatReply", Message: raftdiag.MsgHeartbeatResp},
 	{Name: "TimeoutNow", Message: raftdiag.MsgTimeoutNow},

@@ -112,6 +112,7 @@ var meanings = func() map[string]meaning {
 		"hint":             {raftdiag.HasHint, asNumber, unsafe.Offsetof(e.Hint)},
 		"snapshot":         {raftdiag.HasSnapshot, asNumber, unsafe.Offsetof(e.Snapshot)},
 		"done":             {raftdiag.HasDone, asFlag, unsafe.Offsetof(e.Done)},
+		"of_snapshot":      {raftdiag.HasOfSnapshot, asFlag, unsafe.Offsetof(e.OfSnapshot)},
 		"peer":             {raftdiag.HasPeer, asID, unsafe.Offsetof(e.Peer)},
 		"match":            {raftdiag.HasMatch, asNumber, unsafe.Offsetof(e.Match)},
 		"next":             {raftdiag.HasNext, asNumber, unsafe.Offsetof(e.Next)},

@@ -268,7 +268,8 @@ func (f *Finder) take(key stage.Key, i uint8) bool {
 
 	switch key {
 	case stage.MessageType:
-		st.Type = typeOf(x.Value).Message
+		t := typeOf(x.Value)
+		st.Type, st.OfSnapshot = t.Message, t.OfSnapshot
 	case stage.Error:
 		x.Value = f.withRestOfError(x.Value)
 	}

@@ -102,7 +102,7 @@ func (p *Reader) newMappedShape(rules *mapped.Rules, f *mapped.Fact, kind mapped
 		st.Stage = stage.Proposing
 	}
 	if f.Meaning.Type != nil {
-		st.Type = f.Meaning.Type.Message
+		st.Type, st.OfSnapshot = f.Meaning.Type.Message, f.Meaning.Type.OfSnapshot
 	}
 
 	s := &mappedShape{mappedKind: kind, shape: &shape{reading: p.reading, example: r}}

@@ -211,6 +211,9 @@ func (s *shape) planStatedMessage(p *plan) {
 	if st.IsWhole {
 		e.Set |= header
 	}
+	if st.OfSnapshot {
+		e.OfSnapshot, e.Set = true, e.Set|raftdiag.HasOfSnapshot
+	}
 
 	switch {
 	case st.IsOfLibrary:

@@ -23,6 +23,7 @@ type Stated struct {
 	// The guesser's vocabulary has no field for these.
 	Learners, OutgoingVoters, EntryTerm, Hash, Done uint8
 
+	OfSnapshot  bool // it responds to a snapshot
 	IsOfLibrary bool // its message is a raftpb.Message, with the fields and the IDs of that
 	IsWhole     bool // an encoder has printed that message, so a field that is missing is zero
 

@@ -18,8 +18,13 @@ func (in *input) findMessageNames() map[string]string {
 	spell := func(t raftdiag.MessageType) string {
 		for _, l := range in.timeline.Lanes {
 			for _, c := range l.Channels(timeline.Out) {
-				if c.Type == t {
-					return in.shows.Spell(timeline.Proof{Lane: l, I: int(l.Sends(c)[0])}, t)
+				if c.Type != t {
+					continue
+				}
+				for _, i := range l.Sends(c) {
+					if p := (timeline.Proof{Lane: l, I: int(i)}); !p.Event().OfSnapshot {
+						return in.shows.Spell(p, t)
+					}
 				}
 			}
 		}
