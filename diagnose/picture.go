@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -49,7 +50,8 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 		}
 
 		last := lives[len(lives)-1]
-		in.Messages, in.Proposals = last.Passages(timeline.Filter{}), last.Proposals(timeline.Filter{})
+		in.Messages, in.LeftMessages = last.PassagesNear(l.listMoments(in.Group), picture.MostMessages)
+		in.Proposals = last.Proposals(timeline.Filter{})
 		in.Text, in.Mask, in.Writer = l.Text, l.MaskMapped, last.Writer
 		if len(in.Group.Ledgers.Pairs) > 0 {
 			in.Sequence = l.findSubject(r, in.Group, lives, Options{}).drawer(lives)
@@ -62,6 +64,25 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 		}
 	}
 	return picture.Build(in)
+}
+
+// listMoments returns the times around which a long log is drawn in detail: its end, the answer's evidence, and both ends of
+// the first episode and of the newest ones.
+func (l *Logs) listMoments(g *raftdiag.Group) []raftdiag.Stamp {
+	const mostEpisodes = 50 // each end then has some thousand messages
+
+	moments := []raftdiag.Stamp{l.End()}
+	for i, e := range g.Episodes {
+		if i == 0 || i >= len(g.Episodes)-mostEpisodes {
+			moments = append(moments, phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End))
+		}
+	}
+	if g.Answer != nil {
+		for _, q := range g.Answer.Proof {
+			moments = append(moments, phrase.DecodeStamp(&q.Time))
+		}
+	}
+	return slices.DeleteFunc(moments, func(at raftdiag.Stamp) bool { return at == raftdiag.NoStamp })
 }
 
 // recordLanes records the lines that the lanes of one source have kept. The recorder of the reading has also seen those of stopped

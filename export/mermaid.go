@@ -25,9 +25,9 @@ const (
 // one arrow until something else happens. What is left out is counted in a note.
 func Mermaid(w io.Writer, r *Run) error {
 	d := &diagram{excerpt: r.excerpt(), used: map[int]bool{}}
-	steps := d.merge(func(x, y *step) bool { return false })
+	steps := d.merge(false)
 	if len(steps) > maxSteps {
-		steps = d.merge(func(x, y *step) bool { return x.link == y.link })
+		steps = d.merge(true)
 	}
 
 	steps, cut := cutMiddle(steps, maxSteps)
@@ -49,8 +49,8 @@ type diagram struct {
 }
 
 // merge combines similar messages into one arrow, but never across a note. Adjacent ones are always merged, and others if
-// far returns true.
-func (d *diagram) merge(far func(x, y *step) bool) []step {
+// mergesFar is set.
+func (d *diagram) merge(mergesFar bool) []step {
 	var out []step
 	since := 0 // the first arrow after the last note
 	for _, s := range d.steps {
@@ -61,12 +61,12 @@ func (d *diagram) merge(far func(x, y *step) bool) []step {
 		}
 
 		k := len(out) - 1
+		if mergesFar {
+			k = since + slices.IndexFunc(out[since:], func(o step) bool { return o.link == s.link })
+		}
 		if k < since || out[k].link != s.link {
-			k = since + slices.IndexFunc(out[since:], func(o step) bool { return far(&o, &s) })
-			if k < since {
-				out = append(out, s)
-				continue
-			}
+			out = append(out, s)
+			continue
 		}
 
 		out[k].times++

@@ -23,9 +23,11 @@ type Input struct {
 	LoggedAs  *string                                            // its name in the events, if the report has renamed it
 	Recorder  *Recorder                                          // of the run that read the inputs
 	Node      func(source, writer, group string) raftdiag.NodeID // attributes lines that name no node; may be nil
-	Messages  iter.Seq[raftdiag.Passage]                         // all messages of the group; nil where the logs have none
+	Messages  iter.Seq[raftdiag.Passage]                         // those of the group; nil where the logs have none
 	Proposals iter.Seq[raftdiag.ProposalPath]                    // all entries of the group; nil as above
 	Sayings   []raftdiag.Saying                                  // the chronology of everything other than messages
+
+	LeftMessages int // those that Messages leaves out; see [MostMessages]
 
 	IsOnlyLanes bool // the model is for [Model.Lanes], and needs no screen, proof or diagram
 

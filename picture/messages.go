@@ -2,10 +2,13 @@ package picture
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/screen"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // The types of messages as the page names them.
@@ -46,8 +49,8 @@ const (
 	fateNotSent
 )
 
-// maxMessages keeps the page below 20 MB. Beyond it, only the messages around the incident are kept.
-const maxMessages = 1_000_000
+// MostMessages is how many messages an [Input] should have. They take 10 MB of the page, and 300 MiB while it is built.
+const MostMessages = 500_000
 
 // A row is one message while the columns are made.
 type row struct {
@@ -73,6 +76,12 @@ func (b *builder) messages() {
 		return
 	}
 
+	if m.Left = int64(b.LeftMessages); m.Left > 0 && b.m.Screen != nil {
+		b.m.Screen.Notes = append(b.m.Screen.Notes, screen.Note{Kind: screen.InputNote, Text: fmt.Sprintf(
+			"The timeline has the messages nearest to the incidents and to the end of the logs, and leaves out %s others. "+
+				"raftdiag timeline --full --since TIME lists those of any period.", phrase.Count(b.LeftMessages))})
+	}
+
 	var rows []row
 	whys := map[string]int16{"": 0}
 	types := map[namedType]bool{}
@@ -96,11 +105,6 @@ func (b *builder) messages() {
 
 	b.nameTypes(types)
 	slices.SortStableFunc(rows, func(x, y row) int { return cmp.Compare(x.at, y.at) })
-	if len(rows) > maxMessages {
-		all := len(rows)
-		rows = b.nearby(rows)
-		m.Left = int64(all - len(rows))
-	}
 
 	b.losses(rows)
 	last := int64(0)
@@ -176,30 +180,6 @@ func (b *builder) isDuringStall(at int64) bool {
 		}
 	}
 	return false
-}
-
-// nearby keeps the messages of the incident, with as much before and after as
-// there is room for.
-func (b *builder) nearby(rows []row) []row {
-	from, to := len(rows)-maxMessages, len(rows)
-	if e := b.incident(); e != nil {
-		begin, _ := slices.BinarySearchFunc(rows, e.From, func(r row, t int64) int { return cmp.Compare(r.at, t) })
-		from = min(max(begin-maxMessages/4, 0), from)
-		to = from + maxMessages
-	}
-	return rows[from:to]
-}
-
-// incident is the first episode that cost a write, else the first, or nil.
-func (b *builder) incident() *Episode {
-	list := b.m.Episodes
-	if i := slices.IndexFunc(list, func(e Episode) bool { return e.Impact != string(raftdiag.NoImpact) }); i >= 0 {
-		return &list[i]
-	}
-	if len(list) > 0 {
-		return &list[0]
-	}
-	return nil
 }
 
 // A loss is a run of messages of one node to another that did not arrive.

@@ -215,7 +215,7 @@ type Messages struct {
 	Names    []string `json:"names"`  // the same in the program's own words, where one message type has that label
 	Fates    []string `json:"fates"`
 	Whys     []string `json:"whys"`
-	Left     int64    `json:"left"` // messages outside of the incident that are not in the columns
+	Left     int64    `json:"left"` // messages far from the incidents that are not in the columns
 }
 
 // noTime is the latency of a message that is not known to have arrived.

@@ -60,6 +60,7 @@ const (
 	topicTenureCommits
 	topicHighestAccept
 	topicClock
+	topicMessagesByTerm
 )
 
 // shortList is the number of items up to which a scan costs about as much as a look-up in a memo. Most groups of a large

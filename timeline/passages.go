@@ -3,6 +3,7 @@ package timeline
 import (
 	"cmp"
 	"iter"
+	"math"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -12,13 +13,53 @@ import (
 // and ignores f.Limit.
 func (t *Timeline) Passages(f Filter) iter.Seq[raftdiag.Passage] {
 	return func(yield func(raftdiag.Passage) bool) {
-		clocks, ticks := t.clocksAndResolutions()
-		for _, m := range t.sequenceMessages(f).filter(f) {
-			if !yield(m.toPassage(t.Lanes, clocks, ticks)) {
-				return
-			}
+		t.yieldPassages(t.sequenceMessages(f).filter(f), yield)
+	}
+}
+
+func (t *Timeline) yieldPassages(messages []tracedMessage, yield func(raftdiag.Passage) bool) {
+	clocks, ticks := t.clocksAndResolutions()
+	for _, m := range messages {
+		if !yield(m.toPassage(t.Lanes, clocks, ticks)) {
+			return
 		}
 	}
+}
+
+// PassagesNear is Passages for at most limit messages: those that are closest in time to any of some moments. left counts the others.
+func (t *Timeline) PassagesNear(moments []raftdiag.Stamp, limit int) (near iter.Seq[raftdiag.Passage], left int) {
+	moments = slices.Sorted(slices.Values(moments))
+	distance := func(m tracedMessage) raftdiag.Stamp {
+		at, nearest := raftdiag.Stamp(m.rec().time), raftdiag.Stamp(math.MaxInt64)
+		next, _ := slices.BinarySearch(moments, at)
+		for _, moment := range moments[max(next-1, 0):min(next+1, len(moments))] {
+			nearest = min(nearest, max(at-moment, moment-at))
+		}
+		return nearest
+	}
+
+	var distances []raftdiag.Stamp
+	t.eachMessage(func(m tracedMessage) { push(&distances, distance(m)) })
+	if len(distances) <= limit {
+		return t.Passages(Filter{}), 0
+	}
+
+	// Messages at the greatest distance that is kept fill the room that the nearer ones leave.
+	slices.Sort(distances)
+	reach := distances[limit]
+	nearer, _ := slices.BinarySearch(distances, reach)
+
+	return func(yield func(raftdiag.Passage) bool) {
+		room := limit - nearer
+		s := t.sequenceSelected(func(m tracedMessage) bool {
+			d := distance(m)
+			if d == reach {
+				room--
+			}
+			return d < reach || d == reach && room >= 0
+		})
+		t.yieldPassages(s.messages, yield)
+	}, len(distances) - limit
 }
 
 // Around returns the narrowest time filter around at in which some lane has the given number of rows on each side. A side is
@@ -58,10 +99,10 @@ func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 	return func(yield func(raftdiag.ProposalPath) bool) {
 		tenures := t.Tenures()
 		progress := make([]*tenureProgress, len(tenures))
-		var later []laterTenure
+		var later *laterTenure
 		for k := len(tenures) - 1; k >= 0; k-- {
 			progress[k] = t.newTenureProgress(tenures[k], later)
-			later = progress[k].prependTo(slices.Clone(later))
+			later = progress[k].prependTo(later)
 		}
 
 		for _, c := range progress {

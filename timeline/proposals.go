@@ -23,7 +23,7 @@ const (
 func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left int) {
 	out = []raftdiag.ProposalPath{}
 	tenures := t.Tenures()
-	var later []laterTenure
+	var later *laterTenure
 	for k := len(tenures) - 1; k >= 0; k-- {
 		c := t.newTenureProgress(tenures[k], later)
 		lo, hi := c.first, c.last
@@ -66,7 +66,7 @@ type tenureProgress struct {
 	configs     []int32
 	voters      map[int]*Voters
 	stuck       []Stall
-	later       []laterTenure // the tenures after it, the next one last
+	later       *laterTenure // the tenures after it, the next one first; may be nil
 	commitEnd   raftdiag.Index
 }
 
@@ -81,18 +81,19 @@ type peerProgress struct {
 type laterTenure struct {
 	term        raftdiag.Term
 	own, commit raftdiag.Index
+	next        *laterTenure // earlier tenures share the rest of the list
 }
 
 // prependTo returns later with c's tenure in front.
-func (c *tenureProgress) prependTo(later []laterTenure) []laterTenure {
+func (c *tenureProgress) prependTo(later *laterTenure) *laterTenure {
 	commit, _ := c.l.CommitAt(c.ten.End)
 	if c.own == 0 {
 		return later
 	}
-	for len(later) > 0 && later[len(later)-1].commit <= commit {
-		later = later[:len(later)-1]
+	for later != nil && later.commit <= commit {
+		later = later.next
 	}
-	return append(later, laterTenure{c.ten.Term, c.own, commit})
+	return &laterTenure{c.ten.Term, c.own, commit, later}
 }
 
 // appendIfHigher appends a step if v raises the running maximum.
@@ -112,7 +113,7 @@ func positionReaching(steps []Step, i raftdiag.Index) int {
 	return int(steps[k].At)
 }
 
-func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenureProgress {
+func (t *Timeline) newTenureProgress(ten *Tenure, later *laterTenure) *tenureProgress {
 	l := ten.Lane
 	c := &tenureProgress{t: t, ten: ten, l: l, own: t.OwnTerm(ten), later: later, voters: map[int]*Voters{},
 		proposed: map[raftdiag.Index]int32{}, replied: map[raftdiag.Index]int32{}}
@@ -185,12 +186,12 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later []laterTenure) *tenurePr
 func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 	p := peerProgress{node: n, lane: c.t.Lane(n)}
 	leader, term := c.ten.Leader, c.ten.Term
-	appends := func(l *Lane, x *traffic, lo, hi int) (steps []Step) {
-		positions := slices.Concat(positionsIn(x.positionsOf(Channel{leader, n, raftdiag.MsgApp}), lo, hi),
-			positionsIn(x.positionsOf(Channel{leader, n, raftdiag.MsgSnap}), lo, hi))
+	appends := func(l *Lane, d Direction, lo, hi int) (steps []Step) {
+		positions := slices.Concat(positionsIn(l.messagesInTerm(d, Channel{leader, n, raftdiag.MsgApp}, term), lo, hi),
+			positionsIn(l.messagesInTerm(d, Channel{leader, n, raftdiag.MsgSnap}, term), lo, hi))
 		slices.Sort(positions)
 		for _, i := range positions {
-			if r := l.rec(int(i)); r.mayHaveTerm(term) && (r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot)) {
+			if r := l.rec(int(i)); r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot) {
 				steps = appendIfHigher(steps, i, lastIndexCarried(r))
 			}
 		}
@@ -211,7 +212,7 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 	}
 
 	back := Channel{n, leader, raftdiag.MsgAppResp}
-	p.sent = appends(c.l, &c.l.sends, c.ten.Begin, c.ten.End)
+	p.sent = appends(c.l, Out, c.ten.Begin, c.ten.End)
 	p.heard = accepts(c.l, positionsIn(c.l.Receives(back), c.ten.Begin, c.ten.End))
 	var matched []Step
 	for _, i := range positionsIn(c.l.progressRows(n), c.ten.Begin, c.ten.End) {
@@ -228,10 +229,38 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 	}
 
 	if p.lane != nil {
-		p.received = appends(p.lane, &p.lane.receives, p.lane.lo, p.lane.hi)
-		p.answered = accepts(p.lane, p.lane.Sends(back))
+		p.received = appends(p.lane, In, p.lane.lo, p.lane.hi)
+		p.answered = accepts(p.lane, p.lane.messagesInTerm(Out, back, term))
 	}
 	return p
+}
+
+// messagesInTerm returns the positions of a channel's messages that may be of a term, in order. Callers must not change them.
+func (l *Lane) messagesInTerm(d Direction, c Channel, term raftdiag.Term) []int32 {
+	type index struct {
+		byTerm      map[raftdiag.Term][]int32
+		withoutTerm []int32
+	}
+
+	all := l.messagesOf(d, c)
+	x := remember(&l.memo, memoKey{topic: topicMessagesByTerm, direction: d, channel: c}, len(all), func() index {
+		x := index{byTerm: map[raftdiag.Term][]int32{}}
+		for _, i := range all {
+			if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
+				x.byTerm[r.term()] = append(x.byTerm[r.term()], i)
+			} else {
+				x.withoutTerm = append(x.withoutTerm, i)
+			}
+		}
+		return x
+	})
+
+	if len(x.byTerm[term]) == 0 {
+		return x.withoutTerm
+	}
+	positions := slices.Concat(x.byTerm[term], x.withoutTerm)
+	slices.Sort(positions)
+	return positions
 }
 
 // firstPositionOf returns the position at which the leader's log first shows entry i.
@@ -322,8 +351,7 @@ func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 		return fateCommitted
 	}
 
-	for k := len(c.later) - 1; k >= 0; k-- {
-		o := c.later[k]
+	for o := c.later; o != nil; o = o.next {
 		switch {
 		case o.commit < i:
 		case o.own <= i && o.term > c.ten.Term:

@@ -100,12 +100,18 @@ func (t *Timeline) sequenceMessages(f Filter) *messageSequence {
 // sequenceSelected collects and orders the messages that keep accepts.
 func (t *Timeline) sequenceSelected(keep func(tracedMessage) bool) *messageSequence {
 	s := &messageSequence{}
-	add := func(m tracedMessage) {
+	t.eachMessage(func(m tracedMessage) {
 		if keep(m) {
 			push(&s.messages, m)
 		}
-	}
+	})
 
+	s.sortCausally(t.Lanes)
+	return s
+}
+
+// eachMessage calls add for all messages, link by link.
+func (t *Timeline) eachMessage(add func(tracedMessage)) {
 	for _, w := range t.nodePairs() {
 		r := t.pairLink(w.from, w.to)
 		for _, p := range r.pairings {
@@ -144,9 +150,6 @@ func (t *Timeline) sequenceSelected(keep func(tracedMessage) bool) *messageSeque
 			}
 		}
 	}
-
-	s.sortCausally(t.Lanes)
-	return s
 }
 
 // A messageEnd is the send or the receive of a message in its lane.
