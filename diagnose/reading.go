@@ -37,8 +37,13 @@ func (l *Logs) explainReading(r *raftdiag.Report) {
 	}
 
 	list := l.Statements()
-	missing, quotes := l.Verification(sources[0]).Missing(list), quoteUnread(list, l.End())
-	mayBeUnread := missing != 0 && (!l.Records(sources[0]).IsStated || skipsStage(list, missing))
+	missing := l.Verification(sources[0]).Missing(list)
+	mayBeUnread := missing != 0
+	if l.Records(sources[0]).IsStated && !isUnverified {
+		mayBeUnread, list = skipsStage(list, missing), withoutRareKinds(list)
+	}
+
+	quotes := quoteUnread(list, l.End())
 	if len(quotes) == 0 || !mayBeUnread && !isUnverified {
 		return
 	}
@@ -83,6 +88,19 @@ func skipsStage(list []parser.Statement, missing parser.Stages) bool {
 		isSkipped = isSkipped || missing&stage != 0
 	}
 	return isSkipped && slices.ContainsFunc(list, func(x parser.Statement) bool { return x.Kind == raftdiag.Committed.String() })
+}
+
+// withoutRareKinds drops the kinds of line that are too rare to be a stage of the appends that the statements show.
+func withoutRareKinds(list []parser.Statement) []parser.Statement {
+	const appendsPerLine = 4 // a line may stand for a broadcast
+
+	var appends int64
+	for _, x := range list {
+		if x.IsDocumented && x.Type != "" && x.Stages != 0 {
+			appends = max(appends, x.Lines)
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(list), func(x parser.Statement) bool { return appendsPerLine*x.Lines < appends })
 }
 
 // mayLackStage reports whether an answer is undecided for lack of lines about the stages of a write. a may be nil.

@@ -123,7 +123,8 @@ func (r *resolver) admitsGuess(it *item.Item) bool {
 
 	isUnverified := s.NeedsVerification(e) && !s.IsVerified
 	mayStartOtherPart := e.Kind == raftdiag.Booted && e.Set&(raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasConfig) == 0
-	return !isRepeat && !isUnverified && !mayStartOtherPart && r.namesOnlyMembers(e)
+	maySetOtherQuorum := e.Kind == raftdiag.ConfigChanged && !s.IsVariant // no count can verify a list of voters
+	return !isRepeat && !isUnverified && !mayStartOtherPart && !maySetOtherQuorum && r.namesOnlyMembers(e)
 }
 
 func (r *resolver) isMember(n raftdiag.NodeID) bool {

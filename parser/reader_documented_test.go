@@ -188,3 +188,15 @@ func TestStatementWithNoBreakSpaces(t *testing.T) {
 		}
 	}
 }
+
+// A new wording after the first sample starts another round, which must not take the log for prose.
+func TestStatementsOutlastLaterSample(t *testing.T) {
+	log := strings.Repeat(beats(1, 1), 1000) + "2026-04-01T10:00:02Z INFO Node a received TimeoutNowRequest from 10.0.0.2:7848, term=7.\n" +
+		strings.Repeat("2026-04-01T10:00:02Z INFO became leader at term 7, commit index 3\n", 3)
+	path := write(t, "kv.log", []byte(log+beats(3, 1)))
+
+	r, _ := collect(t, []string{path}, Options{})
+	if r.Inputs[0].IsHeuristic || r.ByWords(path) {
+		t.Errorf("got %+v, want an exact reading", r.Inputs[0])
+	}
+}

@@ -2,7 +2,6 @@ package parser
 
 import (
 	"bytes"
-	"strings"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
@@ -10,7 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/events"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
-	"github.com/raftdiag/raftdiag/parser/internal/rules"
 )
 
 // This file passes the lines that no rule has matched to package meaning.
@@ -62,7 +60,10 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 	}
 
 	if (readsAll || p.meaning.IsCertain()) && p.meaning.Read(rec, it, p.log) {
-		return true
+		if !p.isRemarkOnStranger(rec, it) {
+			return true
+		}
+		*it = item.Item{Line: it.Line, Row: -1}
 	}
 
 	p.noteFlawedStatement(rec, scansAll)
@@ -71,19 +72,6 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 		p.unread.Shape, p.unread.Event.Node = p.meaning.Unread()
 	}
 	return false
-}
-
-// isOwnWording reports whether the rule r, which has filled it, matches by chance. A hand-written Raft words its roles and elections
-// as the libraries do, as in "became leader", and has none of the faults that only one product has. A library's routine line, such as
-// "accepted connection", would only attribute the log to that library.
-func (p *reader) isOwnWording(r *rules.Rule, rec *envelope.Record, it *item.Item) bool {
-	y := it.Event.Symptom
-	if !p.reading.HasOwnRaft(p.log) || y == nil || rec.IsKnownSystem() {
-		return false
-	}
-	isOfProduct := r.Pack() != "" && strings.HasPrefix(r.Raises, string(r.Pack())+"/")
-	isLibraryNoise := r.Pack().IsLibrary() && y.Sign == raftdiag.NoiseLine
-	return showsRaft(it.Event.Kind, y.Sign) || signsOfVotes[y.Sign] || isOfProduct || isLibraryNoise
 }
 
 // header returns the text that the envelopes have taken from the start of the current line.
@@ -142,7 +130,8 @@ func (p *reader) addPanicViolation(it *item.Item) {
 
 // readRepeatedRecord is the fast path for a line of a program that is like an earlier one.
 func (p *reader) readRepeatedRecord(s []byte, it *item.Item) bool {
-	return p.use.IsOfProgram() && p.meaning.ReadRepeated(s, it, p.log)
+	isSampled := p.sampled != nil && p.reading.IsStated() // the other lines of a sample are verified against its statements
+	return p.use.IsOfProgram() && !isSampled && p.meaning.ReadRepeated(s, it, p.log)
 }
 
 // rememberRecord lets readRepeatedRecord read the lines that are like s, unless other numbers could make a rule match them.

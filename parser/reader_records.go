@@ -95,9 +95,12 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		}
 	}
 
-	if r := p.rules.Match(rec, &it.Event); r != nil && (p.isOwnWording(r, rec, it) || p.isLeftToMapping(it)) {
+	if r := p.rules.Match(rec, &it.Event); r != nil && p.matchesByChance(r, rec, it) {
 		it.Event = raftdiag.Event{}
 	} else if r != nil {
+		if p.isServerRuleOnProgram(r, rec) {
+			dropIdentity(&it.Event)
+		}
 		if r.Dialect().Messages && p.readWholeMessage(rec, it) {
 			return item.Raft
 		}

@@ -31,7 +31,8 @@ var (
 )
 
 // Promise 23: a logger's prefix, and the program's other lines, change no event that a documented statement gives. Nor do
-// they change the state, the hypothesis or the members. Other names for the nodes change only the names.
+// they change the state, the hypothesis or the members. Other names for the nodes change only the names. Only a line that
+// names a library may change the advice.
 func TestPromiseStatements(t *testing.T) {
 	t.Parallel()
 	for seed := *statementsSeed; seed < *statementsSeed+sweep.Size(1, *statementsRuns); seed++ {
@@ -80,19 +81,31 @@ func listStatementLaws(seed uint64, logs statementlog.Logs) []statementLaw {
 	plain := statementlog.Plain()
 	plain.Messages = drawn.Messages
 	var want *reading
-	compare := func(t tester, style statementlog.Style, noise statementlog.Noise) {
+	readPlain := func(t tester) *reading {
 		if want == nil {
 			want = readStatements(t, "plain", logs, plain)
 		}
+		return want
+	}
+
+	compare := func(t tester, style statementlog.Style, noise statementlog.Noise) {
+		want := readPlain(t)
 		got := readStatements(t, "drawn", logs.AddNoise(seed, noise), style)
 		if difference := cmp.Or(want.compareEvents(got), want.compareAnswer(got)); difference != "" {
 			t.Fatalf("%v, with other lines %v:\n%s", style, noise, difference)
 		}
 	}
 
+	withSource, withNested := drawn, drawn
+	withSource.HasSource, withNested.HasNested = true, true
+
 	laws := []statementLaw{
 		{"prefix", func(t tester) { compare(t, drawn, 0) }},
 		{"other-lines", func(t tester) { compare(t, drawn, statementlog.DrawNoise(seed)) }},
+		{"source", func(t tester) { compare(t, withSource, 0) }},
+		{"nested-keys", func(t tester) { compare(t, withNested, 0) }},
+		{"routine-lines-of-servers", func(t tester) { checkRoutineLines(t, seed, logs, readPlain(t)) }},
+		{"any-lines-of-packs", func(t tester) { checkAnyLines(t, seed, logs, readPlain(t)) }},
 	}
 	if drawn.Messages != statementlog.AsFields {
 		return laws // a whole message has the library's IDs

@@ -3,6 +3,7 @@ package statementlog
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -73,6 +74,22 @@ func (logs Logs) AddNoise(seed uint64, set Noise) (noisy Logs) {
 				}
 			}
 			lines = append(lines, l)
+		}
+		noisy = append(noisy, Log{log.Node, lines})
+	}
+	return noisy
+}
+
+// AddTexts returns the logs with each of some texts in front of a few statements of each node. The program's logger prints them.
+func (logs Logs) AddTexts(seed uint64, texts []string) (noisy Logs) {
+	const times = 2
+	rng := rand.New(rand.NewPCG(seed, noiseStream))
+	for _, log := range logs {
+		lines := slices.Clone(log.Lines)
+		for _, text := range slices.Repeat(texts, times) {
+			if at := rng.IntN(len(lines) + 1); at < len(lines) && lines[at].Stage != nil {
+				lines = slices.Insert(lines, at, lines[at].printf("%s", text)...)
+			}
 		}
 		noisy = append(noisy, Log{log.Node, lines})
 	}

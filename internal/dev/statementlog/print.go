@@ -3,6 +3,7 @@ package statementlog
 import (
 	"encoding/json"
 	"fmt"
+	"hash/crc32"
 	"slices"
 	"strconv"
 	"strings"
@@ -40,7 +41,7 @@ func (p printer) print(node NodeID, l *Line) string {
 	}
 
 	text, fields := p.split(node, l)
-	fields = slices.Concat(p.Constants, fields)
+	fields = slices.Concat(p.Constants, p.context(l), fields)
 	at := l.Time.Truncate(p.Resolution)
 
 	switch {
@@ -55,6 +56,36 @@ func (p printer) print(node NodeID, l *Line) string {
 		text += " " + p.formatJSON(fields)
 	}
 	return p.Prefix.text(at, l.level()) + text
+}
+
+// context returns the keys that a logger adds to a line, and whose values vary.
+func (p printer) context(l *Line) (pairs []Pair) {
+	// A statement has a place for each type of message, so its line separates what a group would.
+	place := int64(crc32.ChecksumIEEE(fmt.Append(nil, l.Format, slices.Index(stage.All, l.Stage), l.Fields[stage.MessageType])) % 900)
+	if p.HasSource {
+		pairs = append(pairs, Pair{"source", []Pair{{"function", "main.(*Raft).step"}, {"file", "/src/kv/raft.go"}, {"line", place}}})
+	}
+	if p.HasNested {
+		turn := l.Time.UnixMilli() % 3
+		pairs = append(pairs, Pair{"client", []Pair{
+			{"node", fmt.Sprint("edge-", turn)}, {"group", fmt.Sprint("team-", turn)}, {"shard", turn}, {"term", turn}, {"index", place},
+		}})
+	}
+
+	if p.Notation == KeyValue {
+		return flatten(pairs)
+	}
+	return pairs
+}
+
+// flatten joins the keys of objects with dots.
+func flatten(objects []Pair) (pairs []Pair) {
+	for _, object := range objects {
+		for _, member := range object.Value.([]Pair) {
+			pairs = append(pairs, Pair{object.Key + "." + member.Key, member.Value})
+		}
+	}
+	return pairs
 }
 
 // split returns the text of a line, and its fields in the order of the manual.

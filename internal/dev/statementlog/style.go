@@ -18,6 +18,8 @@ type Style struct {
 	Resolution time.Duration // of the clock; the prefix may print less
 
 	Constants []Pair // keys that each line has, before its own
+	HasSource bool   // each line has its place in the code, as with slog's AddSource
+	HasNested bool   // each line has an object of the program's, with keys that a statement has too
 	Naming    Naming
 	Messages  MessageForm
 

@@ -37,7 +37,7 @@ func (s *survey) chooseLogs(previous *Reading) {
 	counts := map[*Log]*census{}
 	for _, log := range s.sample {
 		counts[log] = &census{}
-		s.logs[log.Order].hasCommits = log.Exact.HasCommits
+		s.logs[log.Order].hasCommits = log.Exact.HasCommits || previous.IsStated() && previous.HasCommits(log.Order)
 	}
 	for _, vo := range s.voices {
 		counts[vo.log].addCounters(vo)
@@ -64,7 +64,12 @@ func (s *survey) chooseLogs(previous *Reading) {
 		if use == AsRecords && !isStructured(keyed, others) && !usesLibrary {
 			use = AsProse
 		}
-		if s.IsStated() && slices.ContainsFunc(logs, func(l *Log) bool { return counts[l].stated > 0 }) {
+
+		// A later sample begins at a new wording, and need not have a statement.
+		hasStatements := func(l *Log) bool {
+			return counts[l].stated > 0 || previous.IsStated() && previous.UseOf(l.Order) == AsRecords
+		}
+		if s.IsStated() && slices.ContainsFunc(logs, hasStatements) {
 			use = AsRecords
 		}
 

@@ -50,10 +50,15 @@ func (s *PackSet) Dialects() (list []packDialect) {
 	return list
 }
 
+// commonPack has the lines of any process, such as those of systemd and the kernel.
+const commonPack raftdiag.System = "common"
+
 func (s *PackSet) compile() (sets []*ruleSet) {
 	for _, d := range s.Dialects() {
 		set := newRuleSet(d.Dialect, familyOf(d.Dialect))
 		set.pack, set.isOfLibrary = d.Pack, d.Pack.IsLibrary()
+		isBuiltIn := slices.ContainsFunc(builtin.Table.Entries, func(e systems.Entry) bool { return e.Name == d.Pack })
+		set.isOfServer = isBuiltIn && !set.isOfLibrary && d.Pack != commonPack
 		if d.Family == "" {
 			set.marker, set.isForAllHeads = s.detector.markerOfRules(d.Pack), true
 		}

@@ -32,6 +32,7 @@ type ruleSet struct {
 	// isDistinctive is set if the dialect is marked so, or a built-in one of its family is.
 	isDistinctive bool
 	isOfLibrary   bool // its pack is that of a library
+	isOfServer    bool // its pack is built in, and neither a library's nor the common one
 }
 
 // A Rule matches one kind of log line.
@@ -178,6 +179,9 @@ func (s *ruleSet) appliesTo(p *Reader, rec *envelope.Record) bool {
 
 // Pack is the pack that holds the rule; empty for a format file.
 func (r *Rule) Pack() raftdiag.System { return r.of.pack }
+
+// IsOfServer reports whether the rule is in the built-in pack of a server.
+func (r *Rule) IsOfServer() bool { return r.of.isOfServer }
 
 // Dialect is the dialect that holds the rule.
 func (r *Rule) Dialect() *systems.Dialect { return r.of.Dialect }

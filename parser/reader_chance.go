@@ -1,0 +1,63 @@
+package parser
+
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/envelope"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/rules"
+)
+
+// The packs have thousands of rules, and some fit the lines of any program. This file decides which matches count in a program's log.
+
+// matchesByChance reports whether the match of the rule r, which has filled it, does not count.
+func (p *reader) matchesByChance(r *rules.Rule, rec *envelope.Record, it *item.Item) bool {
+	if p.isServerRuleOnProgram(r, rec) && !isAboutFault(r, &it.Event) {
+		return true
+	}
+	return p.isOwnWording(r, rec, it) || p.isLeftToMapping(it)
+}
+
+// isServerRuleOnProgram reports whether a server's rule fits a line of a program whose reading is declared. No server logs the
+// statements. A line in a server's own format is that of a package which the program imports, such as etcd's transport.
+func (p *reader) isServerRuleOnProgram(r *rules.Rule, rec *envelope.Record) bool {
+	isDeclared := p.reading.IsStated() || p.reading.IsClosed() && p.reading.HasOwnRaft(p.log)
+	return isDeclared && p.use.IsOfProgram() && r.IsOfServer() && !rec.IsKnownSystem()
+}
+
+// isAboutFault reports whether an event is an error, which counts in any program, or the end of one in etcd's transport.
+func isAboutFault(r *rules.Rule, e *raftdiag.Event) bool {
+	y := e.Symptom
+	if y == nil || showsRaft(e.Kind, y.Sign) || signsOfVotes[y.Sign] {
+		return false
+	}
+	endsError := y.Sign == raftdiag.LinkUp && r.Pack() == raftdiag.Etcd
+	return y.Level >= raftdiag.Warn || y.Trouble != 0 || y.Sign == raftdiag.Died || endsError
+}
+
+// dropIdentity takes the group and the members from a symptom, since only the statements say which there are.
+func dropIdentity(e *raftdiag.Event) {
+	e.Group, e.Symptom.Self, e.Symptom.Members = "", nil, nil
+}
+
+// isOwnWording reports whether the rule r, which has filled it, matches by chance. A hand-written Raft words its roles and elections
+// as the libraries do, as in "became leader", and has none of the faults that only one product has. A library's routine line, such as
+// "accepted connection", would only attribute the log to that library.
+func (p *reader) isOwnWording(r *rules.Rule, rec *envelope.Record, it *item.Item) bool {
+	y := it.Event.Symptom
+	if !p.reading.HasOwnRaft(p.log) || y == nil || rec.IsKnownSystem() {
+		return false
+	}
+	isOfProduct := r.Pack() != "" && strings.HasPrefix(r.Raises, string(r.Pack())+"/")
+	isLibraryNoise := r.Pack().IsLibrary() && y.Sign == raftdiag.NoiseLine
+	return showsRaft(it.Event.Kind, y.Sign) || signsOfVotes[y.Sign] || isOfProduct || isLibraryNoise
+}
+
+// isRemarkOnStranger reports whether a guessed failure to handle a message has neither a sender nor the level of a warning. Beside
+// statements that is no error, as in "ignoring PreVote from 10.0.0.2:7848", and must not displace the cause that those show.
+func (p *reader) isRemarkOnStranger(rec *envelope.Record, it *item.Item) bool {
+	e := &it.Event
+	isRoutine := rec.Level != raftdiag.UnknownLevel && rec.Level < raftdiag.Warn
+	return p.reading.IsStated() && it.Shape.IsFailure && e.Kind == raftdiag.Received && e.From == 0 && isRoutine
+}
