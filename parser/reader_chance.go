@@ -19,11 +19,10 @@ func (p *reader) matchesByChance(r *rules.Rule, rec *envelope.Record, it *item.I
 	return p.isOwnWording(r, rec, it) || p.isLeftToMapping(it)
 }
 
-// isServerRuleOnProgram reports whether a server's rule fits a line of a program whose reading is declared. No server logs the
-// statements. A line in a server's own format is that of a package which the program imports, such as etcd's transport.
+// isServerRuleOnProgram reports whether a server's rule fits a line of a program with the statements, which no server logs.
+// A line in a server's own format is that of a package which the program imports, such as etcd's transport.
 func (p *reader) isServerRuleOnProgram(r *rules.Rule, rec *envelope.Record) bool {
-	isDeclared := p.reading.IsStated() || p.reading.IsClosed() && p.reading.HasOwnRaft(p.log)
-	return isDeclared && p.use.IsOfProgram() && r.IsOfServer() && !rec.IsKnownSystem()
+	return p.reading.IsStated() && !p.reading.IsClosed() && p.use.IsOfProgram() && r.IsOfServer() && !rec.IsKnownSystem()
 }
 
 // isAboutFault reports whether an event is an error, which counts in any program, or the end of one in etcd's transport.

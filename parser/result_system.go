@@ -83,7 +83,9 @@ var libraryDialects = []dialect.ID{dialect.EtcdRaft, dialect.HashicorpRaft, dial
 func (s *source) findLibrary(markers []int32) raftdiag.System {
 	counted := []dialect.ID{dialect.ReadyLoop, dialect.Events, dialect.Describe, dialect.StateTrace, dialect.Fields}
 	for _, d := range libraryDialects {
-		if s.isOnLibrary || s.namesLibrary[d] {
+		// A library that is never ticked logs only its role, behind the node's ID. No message then says that the Raft is hand-written.
+		mayBeIdle := !s.hasOwnRaft && (d == dialect.EtcdRaft || d == dialect.RaftRs)
+		if s.isOnLibrary || s.namesLibrary[d] || mayBeIdle {
 			counted = append(counted, d)
 		}
 	}
