@@ -72,7 +72,7 @@ func (l *Logs) explainReading(r *raftdiag.Report) {
 	}
 }
 
-// skipsStage reports whether the statements show a stage of an append, or a commit, that comes after a missing one. Otherwise the
+// skipsStage reports whether the statements show a stage of an append that comes after a missing one. Otherwise the
 // missing stages may never have happened, and the program's other lines do not hide them.
 func skipsStage(list []parser.Statement, missing parser.Stages) bool {
 	var shown parser.Stages
@@ -87,7 +87,7 @@ func skipsStage(list []parser.Statement, missing parser.Stages) bool {
 		}
 		isSkipped = isSkipped || missing&stage != 0
 	}
-	return isSkipped && slices.ContainsFunc(list, func(x parser.Statement) bool { return x.Kind == raftdiag.Committed.String() })
+	return false
 }
 
 // withoutRareKinds drops the kinds of line that are too rare to be a stage of the appends that the statements show.

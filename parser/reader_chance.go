@@ -13,7 +13,7 @@ import (
 
 // matchesByChance reports whether the match of the rule r, which has filled it, does not count.
 func (p *reader) matchesByChance(r *rules.Rule, rec *envelope.Record, it *item.Item) bool {
-	if p.isServerRuleOnProgram(r, rec) && !isAboutFault(r, &it.Event) {
+	if p.isServerRuleOnProgram(r, rec) && !countsInProgram(r, &it.Event) {
 		return true
 	}
 	return p.isOwnWording(r, rec, it) || p.isLeftToMapping(it)
@@ -25,14 +25,14 @@ func (p *reader) isServerRuleOnProgram(r *rules.Rule, rec *envelope.Record) bool
 	return p.reading.IsStated() && !p.reading.IsClosed() && p.use.IsOfProgram() && r.IsOfServer() && !rec.IsKnownSystem()
 }
 
-// isAboutFault reports whether an event is an error, which counts in any program, or the end of one in etcd's transport.
-func isAboutFault(r *rules.Rule, e *raftdiag.Event) bool {
+// countsInProgram reports whether an event is an error, or a line of etcd's transport or WAL that ends one or is known to be harmless.
+func countsInProgram(r *rules.Rule, e *raftdiag.Event) bool {
 	y := e.Symptom
 	if y == nil || showsRaft(e.Kind, y.Sign) || signsOfVotes[y.Sign] {
 		return false
 	}
-	endsError := y.Sign == raftdiag.LinkUp && r.Pack() == raftdiag.Etcd
-	return y.Level >= raftdiag.Warn || y.Trouble != 0 || y.Sign == raftdiag.Died || endsError
+	isOfImport := r.Pack() == raftdiag.Etcd && (y.Sign == raftdiag.LinkUp || y.Sign == raftdiag.NoiseLine)
+	return y.Level >= raftdiag.Warn || y.Trouble != 0 || y.Sign == raftdiag.Died || isOfImport
 }
 
 // dropIdentity takes the group and the members from a symptom, since only the statements say which there are.

@@ -50,21 +50,26 @@ func (l *Lane) pairResponses(d Direction, appends, responses []int32, known link
 	var pending []int
 	isByOrder := make([]bool, len(appends))
 
+	// Where a snapshot has a reply of its own, neither kind of reply responds to the other kind of request.
+	hasSnapshotReplies := slices.ContainsFunc(responses, func(at int32) bool { return l.rec(int(at)).isOfSnapshot() })
+	var snapshots []int
+
 	next := 0
 	for _, at := range responses {
 		for ; next < len(appends) && appends[next] < at; next++ {
-			pending = append(pending, next)
+			if hasSnapshotReplies && l.rec(int(appends[next])).mtype == raftdiag.MsgSnap {
+				snapshots = append(snapshots, next)
+			} else {
+				pending = append(pending, next)
+			}
 		}
 
 		r := l.rec(int(at))
 		found := response{at: at, outcome: l.outcomeOf(d, r)}
-
-		// The reply to a snapshot responds to no append.
 		if r.isOfSnapshot() {
-			k := slices.IndexFunc(pending, func(k int) bool { return l.rec(int(appends[k])).mtype == raftdiag.MsgSnap })
-			if k >= 0 {
-				paired[pending[k]] = found
-				pending = slices.Delete(pending, k, k+1)
+			if newest := len(snapshots) - 1; newest >= 0 {
+				paired[snapshots[newest]], isByOrder[snapshots[newest]] = found, true
+				snapshots = snapshots[:newest]
 			}
 			continue
 		}
