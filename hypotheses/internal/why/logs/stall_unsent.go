@@ -11,7 +11,6 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-
 // judgeFreeze returns the span of a leader whose loop does nothing while proposals come in, or nil if its log would not show that.
 func (in *input) judgeFreeze(f timeline.Freeze) *span {
 	if in.shows.IsOwnRaft() && in.shows.Log(f.Last.Lane).MayHideMessages || in.patience.Untrusted.Has(timeline.Sent) {
