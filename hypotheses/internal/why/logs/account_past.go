@@ -118,7 +118,7 @@ func (in *input) readDisturbance(p period, d timeline.Disturbance) *span {
 		if d.Node != 0 {
 			return s.IsOngoing() && !s.affectsWrites() && slices.Contains(s.Nodes, d.Node)
 		}
-		return s.IsOngoing() && s.State == check.Down && !s.isDoubt()
+		return s.IsOngoing() && s.State == check.Down && !s.isDoubt() && !s.isInterrupted
 	})
 	if k < 0 {
 		return nil

@@ -4,8 +4,10 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/owed"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // listSpans returns the spans of a whole life.
@@ -46,14 +48,33 @@ func (in *input) readAccounts() []*span {
 	return append(spans, in.enter(raftdiag.WritesAccount, in.findUncovered(spans))...)
 }
 
-// readOutages returns the spans of writes and of leadership. Elections that begin while an entry is stuck are its consequence, and
-// clients fail for either.
+// readOutages returns the spans of writes and of leadership, the first break before its echoes. Elections that begin while an entry is
+// stuck are its consequence, and clients fail for either.
 func (in *input) readOutages() []*span {
-	return slices.Concat(
-		in.enter(raftdiag.WritesAccount, in.accountForEntries()),
-		in.enter(raftdiag.LeadershipAccount, in.accountForLeadership()),
-		in.enter(raftdiag.WritesAccount, in.accountForClients()),
-	)
+	entries := in.enter(raftdiag.WritesAccount, in.accountForEntries())
+	leadership := in.enter(raftdiag.LeadershipAccount, in.accountForLeadership())
+
+	var breaks, echoes []*span
+	for _, s := range entries {
+		s.isInterrupted = slices.ContainsFunc(leadership, s.isInterruptedBy)
+		if s.isInterrupted {
+			echoes = append(echoes, s)
+		} else {
+			breaks = append(breaks, s)
+		}
+	}
+	return slices.Concat(breaks, leadership, echoes, in.enter(raftdiag.WritesAccount, in.accountForClients()))
+}
+
+// isInterruptedBy reports whether a stall only shows how far its entry got before the next of many elections: the leaders commit between
+// those, and a voter was in a later term before the append arrived.
+func (s *span) isInterruptedBy(elections *span) bool {
+	if len(s.entries) == 0 || elections.State != check.Delayed || !slices.Contains(elections.LeaderTerms, s.term()) {
+		return false
+	}
+
+	isInLaterTerm := func(p *timeline.Place) bool { return termAt(p.Receipt) > s.term() }
+	return len(elections.LeaderTerms) > 1 && slices.ContainsFunc(s.entries[0].blocked, isInLaterTerm)
 }
 
 // readWholeLife returns the spans that no part of a life can show. The reply to a client may come much later, and an impossible state

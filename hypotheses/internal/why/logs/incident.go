@@ -134,6 +134,8 @@ func (s *span) isSameFault(o *span) bool {
 // blocksSameWrites reports whether the writes of o wait for s, which overlaps it.
 func (s *span) blocksSameWrites(o *span) bool {
 	switch {
+	case o.isInterrupted && s.account == raftdiag.LeadershipAccount:
+		return true
 	case s.Stall != nil && o.Stall != nil && s.in == o.in && !o.IsOngoing():
 		return false // something has committed between them
 	case o.Point() == catalogue.ApplyStalled && o.Assumes == "" && o.fault() != causes.FollowerLagging:

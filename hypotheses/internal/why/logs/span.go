@@ -24,12 +24,13 @@ type span struct {
 	Nodes   []raftdiag.NodeID // that owe it; empty if the whole cluster does
 	Note    *raftdiag.Note    // goes to the group
 
-	outcome     raftdiag.WriteOutcome // of the newest writes, if the clients' results show it
-	closedBy    *period               // at whose end every voter is in step again, if no line of its own closes it
-	isPartial   bool                  // other writes succeed meanwhile
-	isOwnFault  bool                  // of a member's process or storage, and so no effect of an outage
-	isBreach    bool                  // it shows or suggests an impossible state, which is reported whatever else happens
-	isAftermath bool                  // no write has been made since an outage, so nothing shows that it is over
+	outcome       raftdiag.WriteOutcome // of the newest writes, if the clients' results show it
+	closedBy      *period               // at whose end every voter is in step again, if no line of its own closes it
+	isPartial     bool                  // other writes succeed meanwhile
+	isOwnFault    bool                  // of a member's process or storage, and so no effect of an outage
+	isBreach      bool                  // it shows or suggests an impossible state, which is reported whatever else happens
+	isInterrupted bool                  // its entry waits only because leaders keep changing
+	isAftermath   bool                  // no write has been made since an outage, so nothing shows that it is over
 }
 
 // A basis is what an account has read to open a span. The explainers start from it.
