@@ -118,7 +118,7 @@ func (r round) events(isEtcdInGuide bool) []event {
 		{"type": "MsgPreVote", "index": lastLogIndex, "log_term": lastLogTerm},
 		{"type": "MsgPreVoteResp", "reject": !r.isAccepted},
 		{"type": "MsgSnap", "snapshot": lastIncludedIndex, "log_term": lastIncludedTerm},
-		{"type": "MsgAppResp"},
+		{"type": "MsgAppResp", "of_snapshot": true},
 		{"type": "MsgHeartbeat"},
 		{"type": "MsgHeartbeatResp"},
 		{"type": "MsgTimeoutNow"},
