@@ -67,7 +67,8 @@ func (in *ExchangeInput) describeOutcome() string {
 	x := in.Exchange
 	first := cmp.Or(x.Request, x.Response)
 	e := sendOrReceive(first)
-	text := fmt.Sprintf("%s from %s to %s: %s.", answer.NameLine(in.Group, e.Type, e.OfSnapshot), nameEnd(e.From), nameEnd(e.To), nameFate(first))
+	message := answer.NameLine(in.Group, e.Type, e.OfSnapshot)
+	text := fmt.Sprintf("%s from %s to %s: %s.", message, nameEnd(e.From), nameEnd(e.To), nameFate(first))
 
 	isRequest := !e.Type.IsResponse() && e.Type.IsNetwork()
 	switch {

@@ -43,7 +43,8 @@ func (in *input) absenceCause(a *absence) cause {
 		if c, ok := in.repeatedErrorCause(f, leader, lo, hi); ok && a.covers(len(f.Failures(leader, lo, hi))) {
 			return in.blameAbsence(a, c.name, c.summary, c.evidence)
 		}
-		return blame(causes.OneWayPartition, nil, "node %s responds, but %d of its responses do not reach leader %s", n, a.exchange.Unheard, leader)
+		return blame(causes.OneWayPartition, nil,
+			"node %s responds, but %d of its responses do not reach leader %s", n, a.exchange.Unheard, leader)
 
 	case a.hasFailingSends():
 		text := a.failure.Event().Text
@@ -54,7 +55,8 @@ func (in *input) absenceCause(a *absence) cause {
 	case a.covers(a.exchange.Lost):
 		return blame(causes.Partition, nil, "%d requests from leader %s do not reach node %s", a.exchange.Lost, leader, n)
 	}
-	return blame(causes.Partition, nil, "node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, leader)
+	return blame(causes.Partition, nil,
+		"node %s keeps running, but its messages to and from leader %s are delayed until afterwards", n, leader)
 }
 
 // unsentResponseCause explains a member that gets the leader's requests, and sends no response. f is its log.
@@ -80,6 +82,7 @@ func (in *input) unsentResponseCause(a *absence, f *timeline.Lane) cause {
 
 // blameAbsence returns a cause whose proof stands between the first and the last line of an absence.
 func (in *input) blameAbsence(a *absence, name, summary string, proof []raftdiag.Quote) cause {
-	lines := slices.Concat(in.quote(a.First, "the first request without a response"), proof, in.quote(a.Back, "node %s responds again", a.Node))
+	first := in.quote(a.First, "the first request without a response")
+	lines := slices.Concat(first, proof, in.quote(a.Back, "node %s responds again", a.Node))
 	return cause{name, []raftdiag.NodeID{a.Node}, summary, check.AddQuotes(nil, lines...)}
 }
