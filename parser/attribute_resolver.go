@@ -27,6 +27,7 @@ type resolver struct {
 	src           *source
 	srcNo         int
 	tail          string // the writer named by the latest heading
+	defaultWriter string // of the lines that name none
 	isBelowPrompt bool   // that heading is a prompt
 	folder        string // the process name from the path; see folderName
 	db            string // the OVN database that the source is named after
@@ -119,11 +120,12 @@ func (r *resolver) beginSource(s *source) {
 	}
 
 	r.before += r.line
-	r.src, r.line, r.tail, r.row = s, 0, "", lastRow{}
+	r.src, r.line, r.row = s, 0, lastRow{}
 	r.folder = ""
 	if !s.pipe && s.label == "" {
 		r.folder = folderName(s.name)
 	}
+	r.setTail("")
 
 	r.srcNo++
 	dir, name := filepath.Split(s.name)
@@ -151,16 +153,53 @@ func (r *resolver) addBlock(b *block, total int64) {
 	r.line += b.lines
 }
 
-// addItem sets an item's position, group and node, and emits it.
+// addItem emits an item whose time is known.
 func (r *resolver) addItem(it *item.Item, at int64) {
-	e := &it.Event
 	r.at = r.before + at
-	if r.reading.IsClosed() && r.completeMapped(it, at) {
-		return
+	switch {
+	case r.reading.IsClosed() && r.completeMapped(it, at):
+	case it.Shape != nil && it.Shape.IsDocumented && it.Role != item.UnreadLine:
+		r.addDeclared(it, at)
+	default:
+		r.addUndeclared(it, at)
 	}
+}
+
+// setTail starts the section of a writer, or ends it.
+func (r *resolver) setTail(writer string) {
+	label := r.src.label
+	if r.src.node != 0 {
+		label = ""
+	}
+	r.tail, r.defaultWriter = writer, cmp.Or(writer, label, r.src.writerName, r.folder)
+}
+
+// placeLine gives an item its position, and notes what it shows of its writer. It returns the part of that writer which has it.
+func (r *resolver) placeLine(w *writer, it *item.Item, at int64) *writer {
+	e := &it.Event
+	w = r.advanceWriter(w, e.Time)
+	w.all.isServer = w.all.isServer || provesServer(it)
+	w.all.isDated = w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &item.OtherLine
+
+	// Some loggers print whole seconds between the finer timestamps of others. Such a line is no older than the previous one.
+	const whole = raftdiag.Stamp(1e9)
+	mayBeCoarse := it.Envelope == envelope.GoLog || e.Kind == raftdiag.SymptomSeen
+	isCoarse := mayBeCoarse && e.Time != raftdiag.NoStamp && e.Time%whole == 0
+	if isCoarse && w.latest > e.Time && w.latest < e.Time+whole {
+		e.Time = w.latest
+	}
+
+	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
+	return w
+}
+
+// addUndeclared sets an item's position, group and node, and emits it.
+func (r *resolver) addUndeclared(it *item.Item, at int64) {
+	e := &it.Event
 	if it.Role == item.FileHead {
 		if it.Row != belowPrompt || r.src.label == "" {
-			r.tail, r.isBelowPrompt = e.Writer, it.Row == belowPrompt
+			r.setTail(e.Writer)
+			r.isBelowPrompt = it.Row == belowPrompt
 		}
 		return
 	}
@@ -222,17 +261,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 	if w.isPrivateCopy || e.Symptom != nil {
 		w.skipPrivateCopy(it)
 	}
-	w = r.advanceWriter(w, e.Time)
-	w.all.isServer, w.all.isDated = w.all.isServer || provesServer(it), w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &item.OtherLine
-	// Some loggers print whole seconds between the finer timestamps of others. Such a line is no older than the previous
-	// one.
-	const whole = raftdiag.Stamp(1e9)
-	mayBeCoarse := it.Envelope == envelope.GoLog || e.Kind == raftdiag.SymptomSeen
-	isCoarse := mayBeCoarse && e.Time != raftdiag.NoStamp && e.Time%whole == 0
-	if isCoarse && w.latest > e.Time && w.latest < e.Time+whole {
-		e.Time = w.latest
-	}
-	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
+	w = r.placeLine(w, it, at)
 	if it.Effect != crash.None {
 		if !r.firstPass {
 			r.addCrashItem(w, it)
@@ -257,7 +286,7 @@ func (r *resolver) addItem(it *item.Item, at int64) {
 		return
 	}
 	if it.Shape != nil {
-		r.addStatement(w, it)
+		r.addGuess(w, it)
 		return
 	}
 	if r.reading.UseOf(r.order()) == meaning.AsRecords && it.Dialect == dialect.RaftRs && e.Kind == raftdiag.Sent {
@@ -359,13 +388,7 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 		id = w.ident(e.Group)
 	}
 
-	if !id.noted {
-		id.noted = true
-		if e.Group != "" {
-			r.noteGroup(w, e.Group)
-		}
-	}
-
+	r.noteIdentity(id)
 	if e.Node == 0 || it.Dialect.SometimesNamesNode() {
 		id.learn(e)
 	}
@@ -382,9 +405,6 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 
 	r.countRuns(it, id)
 	switch {
-	case w.all.merged && namesItsNode(it) && len(w.blocks) == 0: // no Ready is there to be interleaved with
-		r.noteStatedLink(w, e)
-		r.emitInOrder(it, id, nil)
 	case w.all.merged:
 		r.attributeMerged(w, h, it)
 	default:
@@ -432,6 +452,14 @@ func (r *resolver) emitSymptom(it *item.Item) {
 func (r *resolver) isOtherSection(writer string) bool {
 	w := r.writers[writer]
 	return r.tail != "" && w != nil && !w.symptoms
+}
+
+// noteIdentity notes the group of an identity, once.
+func (r *resolver) noteIdentity(id *identity) {
+	if !id.noted && id.group != "" {
+		r.noteGroup(id.w, id.group)
+	}
+	id.noted = true
 }
 
 // noteGroup notes that a writer names a group.

@@ -9,17 +9,15 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 )
 
-// addStatement completes an item of package meaning with what the earlier lines have shown, and emits it.
-func (r *resolver) addStatement(w *writer, it *item.Item) {
+// addGuess completes a guessed item with what the earlier lines have shown, and emits it.
+func (r *resolver) addGuess(w *writer, it *item.Item) {
 	e, s := &it.Event, it.Shape
 	if w.describer != nil {
 		r.flush(w)
 	}
 
 	switch {
-	case s.IsDocumented:
-		r.addDocumented(w, it)
-	case !r.admitsGuess(it):
+	case !r.admitsGuess(w, it):
 		r.addSignOfLife(it)
 	case e.Kind == raftdiag.SymptomSeen:
 		if !r.firstPass {
@@ -42,14 +40,18 @@ func (r *resolver) addFact(w *writer, it *item.Item) {
 		e.Node = r.leader // "S4 not accepted, nextIndex[4]: 3" is the leader's line about S4
 	}
 
-	// Without this, a log that has no commit index would seem stuck at its first entry.
 	if e.Kind == raftdiag.Applied && !r.reading.HasCommits(r.order()) {
-		commit := *it
-		commit.Event.Kind = raftdiag.EntryCommitted
-		commit.Event.Set |= raftdiag.InferredIndex
-		r.emitStatement(w, &commit)
+		r.emitStatement(w, inferCommit(it))
 	}
 	r.emitStatement(w, it)
+}
+
+// inferCommit returns the commit of an applied entry. Without it, a log that has no commit index would seem stuck at its first entry.
+func inferCommit(applied *item.Item) *item.Item {
+	commit := *applied
+	commit.Event.Kind = raftdiag.EntryCommitted
+	commit.Event.Set |= raftdiag.InferredIndex
+	return &commit
 }
 
 // addHarnessLine emits a violation that a test harness states. One without a node concerns the group, and any lane can hold it.
@@ -66,12 +68,7 @@ func (r *resolver) addHarnessLine(w *writer, it *item.Item) {
 // addStatedMessage decides the direction and the stage of a message.
 func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 	e := &it.Event
-	if markStorageThreads(it) || e.From == e.To && e.From != 0 && it.Shape.IsOfLibrary {
-		it.Dialect = dialectOf(it)
-		r.resolveDirection(w, w.openDescriber(), it)
-		return
-	}
-	if isLocal(e.Type) {
+	if r.addMessageToItself(w, it) || isLocal(e.Type) {
 		return
 	}
 
@@ -84,18 +81,16 @@ func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 		return
 	}
 
-	hasPeer := e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTo) || e.Kind == raftdiag.Received && e.Has(raftdiag.HasFrom)
 	isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary // its request has the receiver
 
 	// The broadcast of a vote is one of these.
-	isHarmless := it.Shape.IsVerified && !it.Shape.IsDocumented || r.reading.IsVerified && it.Shape.Stages == 0
-	isMapped := it.Shape.Rule > 0 // the user wants it read, and check asks for its peer
+	isHarmless := it.Shape.IsVerified || r.reading.IsVerified && it.Shape.Stages == 0
 
 	switch {
 	case e.Kind == raftdiag.NoKind:
 		r.skipMessage(it, `nothing says whether they were sent or received; add "direction" or "node"`)
-	case !hasPeer && !isReturned && !isHarmless && !isMapped && it.Dialect == dialect.Fields:
-		r.skipMessage(it, `no field has the other node; add "to" and "from"`)
+	case !hasPeer(e) && !isReturned && !isHarmless && it.Dialect == dialect.Fields:
+		r.skipMessage(it, lacksPeer)
 	case it.Shape.IsFailure:
 		r.addFailedMessage(w, it)
 	default:
@@ -104,6 +99,25 @@ func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 		}
 		r.emitStage(w, it)
 	}
+}
+
+const lacksPeer = `no field has the other node; add "to" and "from"`
+
+func hasPeer(e *raftdiag.Event) bool {
+	return e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTo) || e.Kind == raftdiag.Received && e.Has(raftdiag.HasFrom)
+}
+
+// addMessageToItself reports whether a library sends a message to its own node or to a storage thread, and emits what that shows.
+func (r *resolver) addMessageToItself(w *writer, it *item.Item) bool {
+	e := &it.Event
+	isToItself := e.From == e.To && e.From != 0 && it.Shape.IsOfLibrary
+	if !markStorageThreads(it) && !isToItself {
+		return false
+	}
+
+	it.Dialect = dialectOf(it)
+	r.resolveDirection(w, w.openDescriber(), it)
+	return true
 }
 
 // isLocal reports whether messages of a type never leave their node.
@@ -141,7 +155,11 @@ func (r *resolver) setDirection(w *writer, it *item.Item) {
 	if namesRequester && e.Has(raftdiag.HasFrom) {
 		e.To, e.From, e.Set = e.From, e.Node, e.Set|raftdiag.HasTo
 	}
+	setOwnEnd(e)
+}
 
+// setOwnEnd fills in the writer's end of a message.
+func setOwnEnd(e *raftdiag.Event) {
 	switch {
 	case e.Node == 0:
 	case e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasFrom):
@@ -178,11 +196,6 @@ func (r *resolver) addFailedMessage(w *writer, it *item.Item) {
 
 // emitStage emits a message, unless an earlier line has reported the same step of its path.
 func (r *resolver) emitStage(w *writer, it *item.Item) {
-	if it.Shape.IsDocumented { // each line is one message
-		r.emitStatement(w, it)
-		return
-	}
-
 	switch w.stages.add(it) {
 	case firstStage:
 		r.emitStatement(w, it)
@@ -205,25 +218,16 @@ func (r *resolver) emitStatement(w *writer, it *item.Item) {
 	if e.Group == "" && item.Ungrouped(e.Kind) == item.OnlyGroup && !r.setOnlyGroup(w, e) {
 		return
 	}
-	if id := w.ident(e.Group); e.Node != 0 { // a process may have another ID in each group
-		id.named = cmp.Or(id.named, e.Node)
-		if e.Group == "" || id.named != e.Node {
-			w.noteNamedNode(id.named)
-			w.noteNamedNode(e.Node)
-		}
-	}
 
+	w.ident(e.Group).noteWriter(e)
 	if !r.firstPass {
 		r.src.recordStats.addStatement(it)
 	}
 
 	isProse := it.Dialect == dialect.Freeform
-	isOfRPC := it.Shape.IsDocumented && it.Shape.IsMessage && !it.Shape.IsOfLibrary
-	needsHistory := !r.firstPass && (isProse || isOfRPC || r.reading.HasRPCs(r.order()))
+	needsHistory := !r.firstPass && (isProse || r.reading.HasRPCs(r.order()))
 	commits := needsHistory && r.completeFromHistory(w, it) && isProse
-	if e.Node != 0 && (e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type)) {
-		r.leader = e.Node
-	}
+	r.noteLeader(e)
 	if isProse {
 		r.noteMentions(e)
 		if !r.firstPass {
@@ -238,6 +242,12 @@ func (r *resolver) emitStatement(w *writer, it *item.Item) {
 		x.Event = raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Time: e.Time, Writer: e.Writer, Pos: e.Pos,
 			Node: e.Node, Group: e.Group, Message: raftdiag.Message{Commit: e.Commit}}
 		r.attribute(w, nil, &x)
+	}
+}
+
+func (r *resolver) noteLeader(e *raftdiag.Event) {
+	if e.Node != 0 && (e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type)) {
+		r.leader = e.Node
 	}
 }
 

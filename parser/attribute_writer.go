@@ -1,6 +1,7 @@
 package parser
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 	"unsafe"
@@ -244,6 +245,19 @@ func (w *writer) noteNamedNode(n raftdiag.NodeID) {
 	}
 	if w.namedNode != n {
 		w.all.merged = true
+	}
+}
+
+// noteWriter notes the node that an event names as its writer, if any. A process may have another ID in each group.
+func (id *identity) noteWriter(e *raftdiag.Event) {
+	if e.Node == 0 {
+		return
+	}
+
+	id.named = cmp.Or(id.named, e.Node)
+	if e.Group == "" || id.named != e.Node {
+		id.w.noteNamedNode(id.named)
+		id.w.noteNamedNode(e.Node)
 	}
 }
 

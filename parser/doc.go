@@ -35,8 +35,8 @@
 //	envelope  strips nested envelopes: a container's, journald's, zap's
 //
 // A documented statement is read before the packs' rules and the heuristics, and after the user's
-// formats. The files named *_documented.go read it, drop other lines about the same fact, and
-// report bad values.
+// formats. The files named *_documented.go read it and report bad values. attribute_declared.go emits
+// it, as it does a mapped line, and attribute_beside.go drops other lines about the same fact.
 //
 // A crash has several lines and no node, so the files named *_crash.go read it in the order of its stream.
 //

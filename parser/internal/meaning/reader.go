@@ -184,13 +184,12 @@ func (p *Reader) WantsSurvey(use Use) bool {
 		return startsMessages || !use.IsOfProgram() && (s.IsNew || p.reading.IsStated())
 	}
 	if !s.IsNew || len(s.plans) == 0 {
-		return s.IsNew && s.IsUnread
+		return s.IsNew && (s.IsUnread || s.startsMessages)
 	}
 
 	plan := s.plans[0]
 	if p.reading.IsStated() {
-		isOfWrite := plan.IsMessage || plan.stages()&item.Proposed != 0 || plan.event.Kind == raftdiag.ProgressRow
-		return isOfWrite && plan.NeedsVerification(&plan.event) && !plan.Repeats(&plan.event, p.reading.Stated)
+		return plan.NeedsVerification(&plan.event)
 	}
 
 	isOpen := !use.IsOfProgram() || !p.reading.IsVerified || plan.event.Kind == raftdiag.NoKind && !plan.sets(raftdiag.HasTo)

@@ -188,3 +188,40 @@ func (r *Reading) teach(id string, change func(*lesson)) {
 	change(&l)
 	r.statements[id] = l
 }
+
+// IsStated reports whether the reading rests on the documented statements: they show the messages, or nothing does.
+func (r *Reading) IsStated() bool { return r.statesMessages() || r.lacksMessages }
+
+// IsDeclared reports whether a mapping or any documented statement is read.
+func (r *Reading) IsDeclared() bool { return r.Stated != 0 || r.IsClosed() }
+
+func (r *Reading) statesMessages() bool { return r.Stated&item.Messages != 0 }
+
+// statedStages returns the stages of an append that have a statement.
+func (r *Reading) statedStages() (stages item.Stages) {
+	for k, fact := range [...]item.Facts{item.SentAppends, item.ReceivedAppends, item.SentResponses, item.ReceivedResponses} {
+		if r.Stated&fact != 0 {
+			stages |= exchangeStages[k]
+		}
+	}
+	return stages
+}
+
+// IsMember reports whether the statements of the sample name a node.
+func (r *Reading) IsMember(n raftdiag.NodeID) bool { return r.members[n] }
+
+// SecondNames returns the names that were tied to a node, each with the usual name of that node.
+func (r *Reading) SecondNames() map[string]string {
+	spelt := func(n raftdiag.NodeID) string {
+		if name := r.names[n]; name != "" {
+			return name
+		}
+		return n.String()
+	}
+
+	names := map[string]string{}
+	for name, node := range r.aliases {
+		names[spelt(name)] = spelt(node)
+	}
+	return names
+}

@@ -328,19 +328,3 @@ func (s *shape) showsRaft() bool {
 	}
 	return true
 }
-
-// compareWithStatements notes how a guessed shape relates to the documented statements.
-func (s *shape) compareWithStatements() {
-	i := slices.IndexFunc(stage.All, func(st *stage.Stage) bool { return st.Text == s.Text })
-	s.IsMapped = s.mapped != nil
-
-	// A chat server's "sending message" may have a numbered type.
-	if i >= 0 && len(s.plans) > 0 {
-		s.IsVariant = s.plans[0].event.Kind == stage.All[i].Kind && !s.isNumbered
-	}
-
-	// No line in other words can hide a stage that has a statement.
-	if s.IsUnread && i < 0 && !s.IsMapped && s.reading.statedStages() == Sent|Received|Answered|Heard {
-		s.IsUnread, s.Problem = false, ""
-	}
-}

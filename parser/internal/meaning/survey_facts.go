@@ -10,37 +10,6 @@ import (
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
-// commit returns the index that a line shows to be committed.
-func (l *line) commit() (raftdiag.Index, bool) {
-	if l.e.Kind == raftdiag.Applied {
-		return l.e.Index, true
-	}
-	return l.e.Commit, l.e.Has(raftdiag.HasCommit) && l.e.Kind != raftdiag.Booted
-}
-
-// findProgress returns how often the commit index of the busiest node rises, and when that of any node last does.
-func (s *survey) findProgress() (rises int, until raftdiag.Stamp) {
-	type replica struct {
-		node  raftdiag.NodeID
-		group string
-	}
-
-	highest, counts := map[replica]raftdiag.Index{}, map[replica]int{}
-	for _, l := range s.lines {
-		at := replica{l.node, l.e.Group}
-		index, ok := l.commit()
-		was, isSeen := highest[at]
-		if ok && index >= was {
-			highest[at] = index
-		}
-		if ok && isSeen && index > was {
-			counts[at]++
-			rises, until = max(rises, counts[at]), max(until, l.Time)
-		}
-	}
-	return rises, until
-}
-
 // checkCommits ignores the statements whose number is no commit index, since that rarely falls.
 func (s *survey) checkCommits() {
 	type replica struct {

@@ -10,18 +10,6 @@ import (
 
 func (l *line) isAppend() bool { return l.isExchanged() && l.e.Type == raftdiag.MsgApp }
 
-// ignoreGroupKeys takes their meaning from the keys for a group if no message has one. Only messages define groups.
-func (s *survey) ignoreGroupKeys() {
-	messages := filter(s.lines, (*line).isExchanged)
-	if len(messages) < fewLines || slices.ContainsFunc(messages, func(l *line) bool { return l.e.Group != "" }) {
-		return
-	}
-
-	for _, c := range columns(s.lines, func(x *record.Slot) bool { return s.fieldOf(x.Key) == v.Group }) {
-		s.learnKey(c.key, v.None)
-	}
-}
-
 // findGroupKey decides which key tells the Raft groups of guessed messages apart.
 func (s *survey) findGroupKey() {
 	s.ignoreGroupKeys()
@@ -279,19 +267,4 @@ func isPrevious(appends []*line, index, entries measure) bool {
 		n, _ := entries(l)
 		return n == 0 && uint64(l.e.Commit) > i+1
 	})
-}
-
-// findFirstIndex recognises a log whose first entry has index 0. Its indexes are shifted only if that entry may be the stuck one.
-func (s *survey) findFirstIndex() {
-	startsBelowZero, commits := false, false
-	for _, l := range s.lines {
-		for _, f := range [...]v.Field{v.PrevIndex, v.Commit} {
-			_, isMinusOne, _ := record.ParseNumber(l.value(f))
-			startsBelowZero = startsBelowZero || isMinusOne && l.isAppend()
-		}
-		commits = commits || l.e.Commit > 0 || l.e.Kind == raftdiag.Applied && l.e.Index > 0
-	}
-	if startsBelowZero && !commits && !s.isFrozen {
-		s.IsShifted, s.isStale = true, true
-	}
 }

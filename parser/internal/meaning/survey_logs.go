@@ -32,12 +32,12 @@ type census struct {
 	ups, downs int // of the counters
 }
 
-// chooseLogs decides how far each log is used.
-func (s *survey) chooseLogs(previous *Reading) {
+// takeCensus counts the lines of each log, and notes which logs show a commit index.
+func (s *sample) takeCensus() map[*Log]*census {
 	counts := map[*Log]*census{}
-	for _, log := range s.sample {
+	for _, log := range s.samples {
 		counts[log] = &census{}
-		s.logs[log.Order].hasCommits = log.Exact.HasCommits || previous.IsStated() && previous.HasCommits(log.Order)
+		s.logs[log.Order].hasCommits = log.Exact.HasCommits
 	}
 	for _, vo := range s.voices {
 		counts[vo.log].addCounters(vo)
@@ -45,13 +45,14 @@ func (s *survey) chooseLogs(previous *Reading) {
 	for _, l := range s.lines {
 		s.keyed |= counts[l.voice.log].add(l, s.logs[l.voice.log.Order])
 	}
+	return counts
+}
 
-	s.IsOnLibrary = s.IsOnLibrary || slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.IsOnLibrary }) ||
-		slices.ContainsFunc(s.lines, func(l *line) bool { return l.isExchanged() && l.plan.IsOfLibrary && l.shape.Naming == v.OfLibrary })
-
-	// No server logs the statements, whatever the other lines resemble.
-	isServer := !s.IsStated() && slices.ContainsFunc(s.sample, func(l *Log) bool { return l.Exact.UsesLibrary })
-	usesLibrary := s.IsOnLibrary || isServer
+// chooseLogs decides how far each log is used.
+func (s *survey) chooseLogs(previous *Reading) {
+	counts := s.takeCensus()
+	s.findLibrary()
+	usesLibrary := s.IsOnLibrary || slices.ContainsFunc(s.samples, func(l *Log) bool { return l.Exact.UsesLibrary })
 
 	// The logs of one program are read alike. A follower's may have too few statements on its own.
 	for _, logs := range s.listPrograms() {
@@ -65,14 +66,6 @@ func (s *survey) chooseLogs(previous *Reading) {
 			use = AsProse
 		}
 
-		// A later sample begins at a new wording, and need not have a statement.
-		hasStatements := func(l *Log) bool {
-			return counts[l].stated > 0 || previous.IsStated() && previous.UseOf(l.Order) == AsRecords
-		}
-		if s.IsStated() && slices.ContainsFunc(logs, hasStatements) {
-			use = AsRecords
-		}
-
 		for _, log := range logs {
 			c, r := counts[log], s.logs[log.Order]
 			if r.use = use; !use.IsOfProgram() || use == AsProse && log.Exact.UsesLibrary {
@@ -82,33 +75,6 @@ func (s *survey) chooseLogs(previous *Reading) {
 			r.hasOwnRaft = r.use.IsOfProgram() && r.hasRPCs && !usesLibrary
 		}
 	}
-}
-
-// listPrograms returns the logs in groups that share statements with a meaning.
-func (s *survey) listPrograms() (programs [][]*Log) {
-	first := map[*Log]*Log{} // of its group
-	for _, log := range s.sample {
-		first[log] = log
-	}
-
-	for _, st := range s.statements {
-		for _, l := range st.lines {
-			if was, now := first[l.voice.log], first[st.lines[0].voice.log]; was != now && l.plan != nil {
-				for log, f := range first {
-					if f == was {
-						first[log] = now
-					}
-				}
-			}
-		}
-	}
-
-	for _, log := range s.sample {
-		if first[log] == log {
-			programs = append(programs, slices.DeleteFunc(slices.Clone(s.sample), func(o *Log) bool { return first[o] != log }))
-		}
-	}
-	return programs
 }
 
 // isStructured reports whether nearly all messages have keys. If one of the four steps of an RPC is only in prose, they do not.

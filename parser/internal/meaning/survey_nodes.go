@@ -2,6 +2,7 @@ package meaning
 
 import (
 	"cmp"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -102,7 +103,7 @@ func (s *survey) findWriters() {
 	covered := 0
 	for _, k := range proposed {
 		// In the logs of single nodes, a key with several values has the subject of its line, or a thread.
-		isOfOthers := len(s.sample) > 1 && !k.isConstant && !k.isConfirmed() && (k.isShared || 2*k.covers < ofRaft)
+		isOfOthers := len(s.samples) > 1 && !k.isConstant && !k.isConfirmed() && (k.isShared || 2*k.covers < ofRaft)
 		isOutranked := slices.ContainsFunc(proposed, func(o *writerKey) bool { return o.outranks(k) })
 		if k.isRefuted() || isOfOthers || isOutranked || k.isConstant && k.isShared && k.key.Origin == record.InHead && !k.recurs {
 			s.learnKey(k.key, v.None)
@@ -256,118 +257,6 @@ func (s *survey) weighWriter(c *column, users map[raftdiag.NodeID][]*column) *wr
 	return k
 }
 
-// findNodeZero decides whether 0 is a node.
-func (s *survey) findNodeZero() {
-	if !s.isFrozen {
-		s.isStale, s.CountsFromZero = true, slices.ContainsFunc(s.lines, func(l *line) bool {
-			isPeer := l.isExchanged() && l.peer == raftdiag.NodeZero || l.e.Peer == raftdiag.NodeZero
-			return isPeer || l.isOfRaft() && l.e.Node == raftdiag.NodeZero
-		})
-	}
-}
-
-// joinOwnEnds compares the writer with its end of each message, and names the voices that are one node.
-func (s *survey) joinOwnEnds() {
-	ends := map[raftdiag.NodeID]raftdiag.NodeID{}
-	isHost := map[raftdiag.NodeID]bool{} // the name is that of a host that runs several nodes
-	lead := 0                            // of the lines in which the two differ
-	areLoneEndsOwn := s.areLoneEndsOwn()
-	for _, l := range s.lines {
-		e, own := &l.e, l.ownEnd()
-		switch {
-		case e.Node == 0 || !l.isExchanged() || !l.hasBothEnds() && (own == 0 || !areLoneEndsOwn):
-		case e.Node == own:
-			lead--
-		case own == 0 && e.Kind == raftdiag.NoKind, own != 0 && e.Node != l.peer:
-			lead++
-			if was := ends[e.Node]; own != 0 && was != 0 && was != own {
-				isHost[e.Node] = true
-			}
-			ends[e.Node] = cmp.Or(own, ends[e.Node])
-			s.noteNames(e)
-		}
-	}
-
-	if lead > 0 {
-		for name, node := range ends {
-			if s.writers[name] = node; isHost[name] {
-				s.writers[name] = 0
-			}
-		}
-		s.isStale = true
-		s.read()
-	}
-
-	for _, vo := range s.voices {
-		var nodes []raftdiag.NodeID
-		for _, l := range vo.lines {
-			if n := cmp.Or(l.e.Node, l.ownEnd()); n != 0 && l.isOfRaft() && !slices.Contains(nodes, n) && len(nodes) < 2 {
-				nodes = append(nodes, n)
-			}
-		}
-		if len(nodes) == 0 && vo.log.Label != 0 {
-			nodes = append(nodes, vo.log.Label)
-		}
-		if len(nodes) == 1 {
-			vo.node, vo.isAnonymous, s.isStale = nodes[0], false, true
-		}
-	}
-}
-
-// areLoneEndsOwn reports whether the messages that have only their writer's end, such as receipts with a recipient, give each writer
-// one name of its own. That takes three writers, since two may name each other.
-func (s *survey) areLoneEndsOwn() bool {
-	endOf, writerOf := map[raftdiag.NodeID]raftdiag.NodeID{}, map[raftdiag.NodeID]raftdiag.NodeID{}
-	for _, l := range s.lines {
-		writer, end := l.e.Node, l.ownEnd()
-		if writer == 0 || end == 0 || end == writer || l.hasBothEnds() {
-			continue
-		}
-		if cmp.Or(endOf[writer], end) != end || cmp.Or(writerOf[end], writer) != writer {
-			return false
-		}
-		endOf[writer], writerOf[end] = end, writer
-	}
-	return len(endOf) > 2
-}
-
-// ownEnd returns the end of a message at which its line is written, or 0.
-func (l *line) ownEnd() raftdiag.NodeID {
-	switch {
-	case !l.isExchanged():
-	case l.e.Kind == raftdiag.Sent:
-		return l.e.From
-	case l.e.Kind == raftdiag.Received:
-		return l.e.To
-	}
-	return 0
-}
-
-// noteNames keeps the names behind the hashed IDs of an event.
-func (s *survey) noteNames(e *raftdiag.Event) {
-	if e.Trace.Names != nil {
-		for _, name := range *e.Trace.Names {
-			s.names[raftdiag.HashName(name)] = name
-		}
-	}
-}
-
-// writerSet returns the nodes that write lines about Raft, including placeholders.
-func (s *survey) writerSet() map[raftdiag.NodeID]bool {
-	set := map[raftdiag.NodeID]bool{}
-	for _, l := range s.lines {
-		if l.isOfRaft() && (l.e.Node != 0 || l.ownEnd() != 0 || !l.voice.isMerged()) {
-			set[l.node] = true
-		}
-	}
-	return set
-}
-
-// isMerged reports whether the lines of a voice name several writers.
-func (vo *voice) isMerged() bool {
-	return vo.isAnonymous && slices.ContainsFunc(vo.lines[:min(len(vo.lines), 64)], func(l *line) bool { return l.e.Node != 0 })
-}
-
 var address = regexp.MustCompile(`^(\w+://|/)?([\w.-]+|\[[\da-f:]+\]):\d+/?$`)
 
 // findPeers gives the lines that lack a far end the key whose values are the other nodes.
@@ -441,6 +330,70 @@ func (s *survey) findEnds(found []*column) {
 			s.learnKey(c.key, v.From)
 		case changes > 0 && !shape.has(v.To):
 			s.learnKey(c.key, v.To)
+		}
+	}
+}
+
+// nameVoices takes the name of a writer from its own requests, which have a field for the leader or the candidate.
+func (s *survey) nameVoices() {
+	writers := s.writerSet()
+	names := map[raftdiag.NodeID]raftdiag.NodeID{} // by writer; 0 if it has several
+	voices := map[raftdiag.NodeID]*voice{}
+	for _, l := range s.lines {
+		if !l.isExchanged() || l.e.Kind != raftdiag.Sent || l.e.Type.IsResponse() {
+			continue
+		}
+
+		var e raftdiag.Event
+		if f := requester(l.e.Type); l.shape.has(f) {
+			name := s.reader.parseNode(l.value(f), asEnd, &e)
+			if was, ok := names[l.node]; ok && was != name {
+				name = 0
+			}
+			names[l.node], voices[l.node] = name, l.voice
+			s.noteNames(&e)
+			s.noteNames(&l.e)
+		}
+	}
+
+	for _, node := range slices.Sorted(maps.Keys(names)) {
+		if name := names[node]; name != 0 && !writers[name] {
+			s.join(name, node, voices[node])
+			writers[name] = true
+		}
+	}
+}
+
+// refutePeers takes the far end from the statements in which it is the writer itself, or the port of a connection.
+func (s *survey) refutePeers() {
+	known := s.writerSet()
+	for _, l := range s.lines {
+		if l.isExchanged() && l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() {
+			known[l.peer] = true
+		}
+	}
+	hasOtherNames := slices.ContainsFunc(s.lines, func(l *line) bool {
+		return l.isExchanged() && l.peer != l.node && l.peer != 0 &&
+			known[l.peer]
+	})
+
+	for _, st := range s.statements {
+		first := st.lines[0]
+		if !first.isExchanged() || first.peer == 0 || first.hasBothEnds() || !hasOtherNames {
+			continue
+		}
+
+		own := len(filter(st.lines, func(l *line) bool { return l.peer == l.node }))
+		unknown := len(filter(st.lines, func(l *line) bool { return !known[l.peer] && !slices.Contains(s.unjoined, l.peer) }))
+		isPort := unknown == len(st.lines) && first.e.Trace.Names != nil && len(known) > len(s.voices)/2 && len(s.voices) > 1
+		if !isMost(own, len(st.lines)) && !isPort {
+			continue
+		}
+
+		for _, step := range first.plan.steps {
+			if step.form == endForm {
+				s.learn(st, func(l *lesson) { l.notPeer = st.slot(step.slot).Key.Path })
+			}
 		}
 	}
 }

@@ -2,7 +2,6 @@ package meaning
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -42,94 +41,14 @@ const (
 
 var exchangeStages = [...]item.Stages{Sent, Received, Answered, Heard}
 
-// stage returns the index of a message's stage in exchangeStages, or -1.
-func (l *line) stage() int {
-	if !l.isExchanged() || l.e.Kind == raftdiag.NoKind {
-		return -1
-	}
-	return 2*int(flagByte(l.e.Type.IsResponse())) + int(flagByte(l.e.Kind == raftdiag.Received))
-}
-
-// A tally counts the lines of each stage, for one kind of exchange with one responder, or with any.
-type tally [len(exchangeStages)]int
-
-type tallyKey struct {
-	responder raftdiag.NodeID
-	requester v.Field
-}
-
-// count returns the tallies of a period. withEntries leaves out the appends that have none, for statements that do so too.
-func (s *survey) count(from, until raftdiag.Stamp, withEntries bool) map[tallyKey]*tally {
-	tallies := map[tallyKey]*tally{}
-	for _, l := range s.lines {
-		k := l.stage()
-		isEmpty := l.e.Type == raftdiag.MsgHeartbeat || l.e.Type == raftdiag.MsgHeartbeatResp ||
-			l.e.Type == raftdiag.MsgApp && l.e.Has(raftdiag.HasEntries) && l.e.Entries == 0
-		if k < 0 || l.Time < from || l.Time > until || withEntries && isEmpty {
-			continue
-		}
-
-		responder := l.peer
-		if exchangeStages[k]&(Received|Answered) != 0 {
-			responder = l.node
-		}
-		for _, n := range slices.Compact([]raftdiag.NodeID{0, responder}) {
-			key := tallyKey{n, requester(l.e.Type)}
-			if tallies[key] == nil {
-				tallies[key] = &tally{}
-			}
-			tallies[key][k]++
-		}
-	}
-	return tallies
-}
-
-// agree allows for messages in flight at both ends of the period, and for some loss.
-func agree(a, b int) bool { return min(a, b) > 0 && max(a, b)-min(a, b) <= 1+max(a, b)/4 }
-
-// findOverlap returns the period that the samples of all logs with messages span.
-func (s *survey) findOverlap() (from, until raftdiag.Stamp) {
-	first, last := map[*voice]raftdiag.Stamp{}, map[*voice]raftdiag.Stamp{}
-	for _, l := range filter(s.lines, (*line).isExchanged) {
-		first[l.voice], last[l.voice] = l.voice.start(), max(last[l.voice], l.Time)
-	}
-
-	until = math.MaxInt64
-	for vo := range first {
-		from, until = max(from, first[vo]), min(until, last[vo])
-	}
-	return from, until
-}
-
-// verify compares the counts of the stages while the commit index advances, over the elections, and in the whole sample.
+// verify decides how far the counts of the stages bear out the guesses.
 func (s *survey) verify() {
-	rises, progress := s.findProgress()
-	from, until := s.findOverlap()
-	var agreeing, electing item.Stages
-	for _, period := range [][2]raftdiag.Stamp{{math.MinInt64, math.MaxInt64}, {from, until}, {from, min(until, progress)}} {
-		for _, withEntries := range []bool{false, true} {
-			for key, t := range s.count(period[0], period[1], withEntries) {
-				if key.requester == v.Leader {
-					agreeing |= t.agreeing()
-				} else {
-					electing |= t.agreeing()
-				}
-			}
-		}
-	}
+	c := s.compareStages()
+	s.findContradictions(c.busy, c.agreeing)
+	s.agreeing |= c.agreeing
 
-	messages := filter(s.lines, (*line).isExchanged)
-	isInferred := slices.ContainsFunc(messages, func(l *line) bool { return !l.plan.IsOfLibrary || !l.plan.IsCertain })
-	isExact := (len(messages) > 0 || s.Exact&Sent != 0) && !isInferred
-	busy := s.count(from, min(until, progress), false)[tallyKey{0, v.Leader}]
-	if rises < fewLines || busy == nil || isExact {
-		busy = &tally{}
-	}
-
-	s.findContradictions(busy, agreeing)
-	s.agreeing |= agreeing
-	isConsistent := agreeing|electing != 0 || isExact || s.hasRisingCommit || rises >= fewLines
-	s.IsVerified = s.isFrozen || s.IsStated() || s.Problem == "" && isConsistent
+	isConsistent := c.agreeing|c.electing != 0 || c.isExact || s.hasRisingCommit || c.rises >= fewLines
+	s.IsVerified = s.isFrozen || s.Problem == "" && isConsistent
 	if !s.IsVerified && s.Problem == "" {
 		s.Problem = nothingAgrees
 	}
@@ -137,19 +56,7 @@ func (s *survey) verify() {
 		s.Problem = ""
 	}
 
-	s.markStatements(busy, agreeing, electing, isExact)
-}
-
-// agreeing returns the stages whose count agrees with that of another.
-func (t *tally) agreeing() (stages item.Stages) {
-	for i, a := range t {
-		for k, b := range t[:i] {
-			if agree(a, b) {
-				stages |= exchangeStages[i] | exchangeStages[k]
-			}
-		}
-	}
-	return stages
+	s.markStatements(c)
 }
 
 // findContradictions looks for what no cluster does, however broken it is. busy is the tally while the commit index advances.
@@ -158,7 +65,7 @@ func (s *survey) findContradictions(busy *tally, agreeing item.Stages) {
 	for _, st := range s.statements {
 		first := st.lines[0]
 		k := first.stage()
-		if k < 0 || st.IsDocumented || !first.isReplication() || len(st.lines) < fewLines {
+		if k < 0 || !first.isReplication() || len(st.lines) < fewLines {
 			continue
 		}
 
@@ -236,7 +143,7 @@ func (st *statement) listMappings() (entries []string) {
 }
 
 // markStatements gives each statement and each stage its trust.
-func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isExact bool) {
+func (s *survey) markStatements(c stageCounts) {
 	var found, showAll, ofAppends item.Stages
 	var outcomes [len(exchangeStages)][2]bool
 	for _, st := range s.statements {
@@ -247,13 +154,9 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 		}
 
 		stage, isGeneric := exchangeStages[k], s.wordings[st.wording] || st.typeSlot != 0
-		logsVotes := !l.isReplication() || isGeneric && !s.IsStated() // beside statements, its votes are repeats
-		agrees := l.isReplication() && agreeing&stage != 0 || logsVotes && electing&stage != 0
-
-		// The frames of a traceback agree in number too, and may have the words of a message. A message has a term or a peer.
-		isBare := s.IsStated() && !l.e.Has(raftdiag.HasTerm) && l.peer == 0
-		agrees = agrees && (st.IsDocumented || !isBare)
-		if s.IsVerified && (agrees || isExact && !s.IsStated()) {
+		logsVotes := !l.isReplication() || isGeneric
+		agrees := l.isReplication() && c.agreeing&stage != 0 || logsVotes && c.electing&stage != 0
+		if s.IsVerified && (agrees || c.isExact) {
 			s.learn(st, func(l *lesson) { l.isVerified = true })
 		}
 		if isGeneric && s.IsVerified && agrees {
@@ -270,13 +173,10 @@ func (s *survey) markStatements(busy *tally, agreeing, electing item.Stages, isE
 		if isGeneric || !l.e.Type.IsResponse() || !l.plan.hasFixedOutcome() || outcomes[k] == [2]bool{true, true} {
 			showAll |= stage
 		}
-		if busy[k] > 0 && agreeing&stage == 0 && busy[k] < slices.Max(busy[:]) {
-			s.Untrusted |= stage
-		}
 	}
 
-	s.Untrusted |= found &^ showAll
-	doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & agreeing) &^ s.statedStages()
+	s.Untrusted |= found&^showAll | c.findSparse()
+	doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & c.agreeing)
 	for _, st := range s.statements {
 		// A statement with the fields of an append may be the stage that seems to be missing, whatever else it is read as.
 		if !st.lines[0].isMessage() && !st.IsRepeat && st.has(v.PrevIndex) && st.has(v.Term) && len(st.lines) >= fewLines {
@@ -311,7 +211,7 @@ const LinesPerOwnLine = 100
 // isRareInServer reports whether a statement has so few lines beside those of a pack that it logs no message.
 func (s *survey) isRareInServer(st *statement) bool {
 	ofPacks := 0
-	for _, log := range s.sample {
+	for _, log := range s.samples {
 		ofPacks += log.Exact.Lines
 	}
 	return len(st.lines) <= ofPacks/LinesPerOwnLine

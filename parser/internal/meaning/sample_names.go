@@ -3,7 +3,6 @@ package meaning
 import (
 	"bytes"
 	"cmp"
-	"fmt"
 	"maps"
 	"math"
 	"slices"
@@ -21,38 +20,8 @@ import (
 //
 // A stranger is a far end that writes no line under that name. It is a second name, or a node whose log was not passed.
 
-// nameVoices takes the name of a writer from its own requests, which have a field for the leader or the candidate.
-func (s *survey) nameVoices() {
-	writers := s.writerSet()
-	names := map[raftdiag.NodeID]raftdiag.NodeID{} // by writer; 0 if it has several
-	voices := map[raftdiag.NodeID]*voice{}
-	for _, l := range s.lines {
-		if !l.isExchanged() || l.e.Kind != raftdiag.Sent || l.e.Type.IsResponse() {
-			continue
-		}
-
-		var e raftdiag.Event
-		if f := requester(l.e.Type); l.shape.has(f) {
-			name := s.reader.parseNode(l.value(f), asEnd, &e)
-			if was, ok := names[l.node]; ok && was != name {
-				name = 0
-			}
-			names[l.node], voices[l.node] = name, l.voice
-			s.noteNames(&e)
-			s.noteNames(&l.e)
-		}
-	}
-
-	for _, node := range slices.Sorted(maps.Keys(names)) {
-		if name := names[node]; name != 0 && !writers[name] {
-			s.join(name, node, voices[node])
-			writers[name] = true
-		}
-	}
-}
-
 // join makes name another name of a node, or the name of a voice that has none.
-func (s *survey) join(name, node raftdiag.NodeID, vo *voice) {
+func (s *sample) join(name, node raftdiag.NodeID, vo *voice) {
 	s.isStale = true
 	if !vo.isAnonymous || vo.node != node {
 		s.aliases[name] = node
@@ -87,7 +56,7 @@ func (m *match) beats(o *match) bool {
 }
 
 // joinNames gives each stranger to the node at which its messages have their other end.
-func (s *survey) joinNames() {
+func (s *sample) joinNames() {
 	for range fewNodes * 2 { // each node may have two names
 		s.read()
 		matches := s.listMatches()
@@ -116,7 +85,7 @@ func (s *survey) joinNames() {
 
 // listMisspelt returns the receivers of requests whose names have another form than those of the writers that are never
 // addressed. They are second names of those writers.
-func (s *survey) listMisspelt() (names []raftdiag.NodeID) {
+func (s *sample) listMisspelt() (names []raftdiag.NodeID) {
 	writers, unaddressed := s.writerSet(), s.writerSet()
 	requests := filter(s.lines, func(l *line) bool { return l.isExchanged() && l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() })
 	for _, l := range requests {
@@ -152,7 +121,7 @@ func (s *survey) listMisspelt() (names []raftdiag.NodeID) {
 }
 
 // hasTooManyNames reports whether the logs of several nodes have more names than any node has peers, beside its own.
-func (s *survey) hasTooManyNames() bool {
+func (s *sample) hasTooManyNames() bool {
 	names, peers := s.writerSet(), map[raftdiag.NodeID]map[raftdiag.NodeID]bool{}
 	writers, most := len(names), 0
 	for _, l := range s.lines {
@@ -170,14 +139,14 @@ func (s *survey) hasTooManyNames() bool {
 
 // shareStatement reports whether another stranger that fits the node of m is named by the same writer in the same statement, so
 // that only one of the two can be that node.
-func (s *survey) shareStatement(matches []*match, m *match) bool {
+func (s *sample) shareStatement(matches []*match, m *match) bool {
 	return slices.ContainsFunc(matches, func(o *match) bool {
 		return o.node == m.node && o.name != m.name && !m.beats(o) && s.areDistinct(m.name, o.name)
 	})
 }
 
 // areDistinct reports whether a writer uses both names in one statement, or has one of them itself.
-func (s *survey) areDistinct(a, b raftdiag.NodeID) bool {
+func (s *sample) areDistinct(a, b raftdiag.NodeID) bool {
 	for _, st := range s.statements {
 		peers := map[raftdiag.NodeID]raftdiag.NodeID{}
 		for _, l := range st.lines {
@@ -194,7 +163,7 @@ func (s *survey) areDistinct(a, b raftdiag.NodeID) bool {
 }
 
 // listMatches returns the nodes that each stranger may be.
-func (s *survey) listMatches() (matches []*match) {
+func (s *sample) listMatches() (matches []*match) {
 	writers := s.writerSet()
 	byName, byNode := map[raftdiag.NodeID][]*line{}, map[raftdiag.NodeID][]*line{}
 	for _, l := range s.lines {
@@ -283,7 +252,7 @@ func (m *match) correlate(naming, own []*line, writers map[raftdiag.NodeID]bool)
 
 // isHinted reports whether the log of a node is named after the stranger, or is the only one to mention it outside of messages
 // without ever addressing it, as in "listening on :7002".
-func (s *survey) isHinted(m *match) bool {
+func (s *sample) isHinted(m *match) bool {
 	if m.voice.isAnonymous && !m.voice.isConcatenated && m.voice.log.NodeOf(m.voice.writer) == m.name {
 		return true
 	}
@@ -302,7 +271,7 @@ func (s *survey) isHinted(m *match) bool {
 
 // listMentions returns the nodes that log a value as they start, and never address the stranger with that name. A node that listens
 // there outranks those that only connect to it.
-func (s *survey) listMentions(name raftdiag.NodeID, isName func([]byte) bool) (nodes []raftdiag.NodeID) {
+func (s *sample) listMentions(name raftdiag.NodeID, isName func([]byte) bool) (nodes []raftdiag.NodeID) {
 	const startUpLines = 64 // of each node
 	lines := map[raftdiag.NodeID]int{}
 	var listeners []raftdiag.NodeID
@@ -328,98 +297,4 @@ func (s *survey) listMentions(name raftdiag.NodeID, isName func([]byte) bool) (n
 	}
 	slices.Sort(nodes)
 	return slices.Compact(nodes)
-}
-
-// refutePeers takes the far end from the statements in which it is the writer itself, or the port of a connection.
-func (s *survey) refutePeers() {
-	known := s.writerSet()
-	for _, l := range s.lines {
-		if l.isExchanged() && l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() {
-			known[l.peer] = true
-		}
-	}
-	hasOtherNames := slices.ContainsFunc(s.lines, func(l *line) bool {
-		return l.isExchanged() && l.peer != l.node && l.peer != 0 &&
-			known[l.peer]
-	})
-
-	for _, st := range s.statements {
-		first := st.lines[0]
-		if !first.isExchanged() || first.peer == 0 || first.hasBothEnds() || !hasOtherNames {
-			continue
-		}
-
-		own := len(filter(st.lines, func(l *line) bool { return l.peer == l.node }))
-		unknown := len(filter(st.lines, func(l *line) bool { return !known[l.peer] && !slices.Contains(s.unjoined, l.peer) }))
-		isPort := unknown == len(st.lines) && first.e.Trace.Names != nil && len(known) > len(s.voices)/2 && len(s.voices) > 1
-		if !isMost(own, len(st.lines)) && !isPort {
-			continue
-		}
-
-		for _, step := range first.plan.steps {
-			if step.form == endForm {
-				s.learn(st, func(l *lesson) { l.notPeer = st.slot(step.slot).Key.Path })
-			}
-		}
-	}
-}
-
-// listNodes lists the members, and takes their meaning from the keys that name none of them.
-func (s *survey) listNodes() {
-	members := s.writerSet()
-	messages := filter(s.lines, func(l *line) bool { return l.isExchanged() && l.peer != 0 })
-	requests := filter(messages, func(l *line) bool { return l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() })
-	if len(requests) == 0 {
-		requests = messages
-	}
-	for _, l := range requests {
-		members[l.peer] = true
-	}
-
-	// Any other name is a member only if it is spelt like them.
-	for _, vo := range s.voices {
-		if vo.isAnonymous {
-			delete(members, vo.node)
-		}
-	}
-	for _, l := range s.lines {
-		s.noteNames(&l.e)
-	}
-	for n := range members {
-		s.nodes[n] = true
-		if len(messages) > 0 {
-			s.forms[formOf([]byte(s.names[n]))] = true
-		}
-	}
-	for _, l := range messages {
-		s.nodes[l.peer] = s.nodes[l.peer] || s.forms[formOf([]byte(s.names[l.peer]))]
-	}
-	if i := slices.IndexFunc(requests, func(l *line) bool { return l.peer == l.node && !l.plan.IsOfLibrary }); i >= 0 {
-		s.AddressesItself = s.AddressesItself || requests[i].e.Kind == raftdiag.Sent && requests[i].hasEcho()
-	}
-	s.isStale = true
-
-	for _, c := range columns(s.lines, func(x *record.Slot) bool { f := s.fieldOf(x.Key); return f >= v.Leader && f <= v.Vote }) {
-		isNode := func(x *record.Slot) bool {
-			return isNodeID(x.Value, x.Class) && s.nodes[s.reader.parseNode(x.Value, asEnd, &raftdiag.Event{})]
-		}
-		if len(messages) > 0 && !slices.ContainsFunc(c.slots, isNode) && c.distinct() > 1 {
-			s.learnKey(c.key, v.None)
-		}
-	}
-}
-
-// hasEcho reports whether the same process logs the receipt of a message that it has sent to its own name.
-func (l *line) hasEcho() bool {
-	return slices.ContainsFunc(l.voice.lines, func(o *line) bool {
-		return o.isExchanged() && o.e.Kind == raftdiag.Received && o.e.Type == l.e.Type && o.node == l.node && o.peer == l.node
-	})
-}
-
-// describeNode returns the name of a node for the user.
-func (s *survey) describeNode(n raftdiag.NodeID) string {
-	if name := s.names[n]; name != "" {
-		return fmt.Sprintf("%q", name)
-	}
-	return n.String()
 }

@@ -1,0 +1,158 @@
+package meaning
+
+import (
+	"math"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/parser/internal/item"
+	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
+)
+
+// This file counts the lines of each stage of an exchange, and the advances of the commit index.
+
+// stage returns the index of a message's stage in exchangeStages, or -1.
+func (l *line) stage() int {
+	if !l.isExchanged() || l.e.Kind == raftdiag.NoKind {
+		return -1
+	}
+	return 2*int(flagByte(l.e.Type.IsResponse())) + int(flagByte(l.e.Kind == raftdiag.Received))
+}
+
+// A tally counts the lines of each stage, for one kind of exchange with one responder, or with any.
+type tally [len(exchangeStages)]int
+
+type tallyKey struct {
+	responder raftdiag.NodeID
+	requester v.Field
+}
+
+// count returns the tallies of a period. withEntries leaves out the appends that have none, for statements that do so too.
+func (s *sample) count(from, until raftdiag.Stamp, withEntries bool) map[tallyKey]*tally {
+	tallies := map[tallyKey]*tally{}
+	for _, l := range s.lines {
+		k := l.stage()
+		isEmpty := l.e.Type == raftdiag.MsgHeartbeat || l.e.Type == raftdiag.MsgHeartbeatResp ||
+			l.e.Type == raftdiag.MsgApp && l.e.Has(raftdiag.HasEntries) && l.e.Entries == 0
+		if k < 0 || l.Time < from || l.Time > until || withEntries && isEmpty {
+			continue
+		}
+
+		responder := l.peer
+		if exchangeStages[k]&(Received|Answered) != 0 {
+			responder = l.node
+		}
+		for _, n := range slices.Compact([]raftdiag.NodeID{0, responder}) {
+			key := tallyKey{n, requester(l.e.Type)}
+			if tallies[key] == nil {
+				tallies[key] = &tally{}
+			}
+			tallies[key][k]++
+		}
+	}
+	return tallies
+}
+
+// agree allows for messages in flight at both ends of the period, and for some loss.
+func agree(a, b int) bool { return min(a, b) > 0 && max(a, b)-min(a, b) <= 1+max(a, b)/4 }
+
+// findOverlap returns the period that the samples of all logs with messages span.
+func (s *sample) findOverlap() (from, until raftdiag.Stamp) {
+	first, last := map[*voice]raftdiag.Stamp{}, map[*voice]raftdiag.Stamp{}
+	for _, l := range filter(s.lines, (*line).isExchanged) {
+		first[l.voice], last[l.voice] = l.voice.start(), max(last[l.voice], l.Time)
+	}
+
+	until = math.MaxInt64
+	for vo := range first {
+		from, until = max(from, first[vo]), min(until, last[vo])
+	}
+	return from, until
+}
+
+// agreeing returns the stages whose count agrees with that of another.
+func (t *tally) agreeing() (stages item.Stages) {
+	for i, a := range t {
+		for k, b := range t[:i] {
+			if agree(a, b) {
+				stages |= exchangeStages[i] | exchangeStages[k]
+			}
+		}
+	}
+	return stages
+}
+
+// stageCounts is how the stages of a sample compare.
+type stageCounts struct {
+	rises              int         // of the commit index
+	agreeing, electing item.Stages // those whose count agrees with another, for replication and for elections
+	busy               *tally      // of replication while the commit index advances; empty if it proves nothing
+	isExact            bool        // the messages are whole ones of a library
+}
+
+// compareStages counts the stages while the commit index advances, over the elections, and in the whole sample.
+func (s *sample) compareStages() (c stageCounts) {
+	rises, progress := s.findProgress()
+	from, until := s.findOverlap()
+	for _, period := range [][2]raftdiag.Stamp{{math.MinInt64, math.MaxInt64}, {from, until}, {from, min(until, progress)}} {
+		for _, withEntries := range []bool{false, true} {
+			for key, t := range s.count(period[0], period[1], withEntries) {
+				if key.requester == v.Leader {
+					c.agreeing |= t.agreeing()
+				} else {
+					c.electing |= t.agreeing()
+				}
+			}
+		}
+	}
+
+	messages := filter(s.lines, (*line).isExchanged)
+	isInferred := slices.ContainsFunc(messages, func(l *line) bool { return !l.plan.IsOfLibrary || !l.plan.IsCertain })
+	c.rises, c.isExact = rises, (len(messages) > 0 || s.Exact&Sent != 0) && !isInferred
+	c.busy = s.count(from, min(until, progress), false)[tallyKey{0, v.Leader}]
+	if rises < fewLines || c.busy == nil || c.isExact {
+		c.busy = &tally{}
+	}
+	return c
+}
+
+// findSparse returns the stages that log only some of the messages of a working cluster.
+func (c *stageCounts) findSparse() (sparse item.Stages) {
+	for k, lines := range c.busy {
+		if lines > 0 && c.agreeing&exchangeStages[k] == 0 && lines < slices.Max(c.busy[:]) {
+			sparse |= exchangeStages[k]
+		}
+	}
+	return sparse
+}
+
+// commit returns the index that a line shows to be committed.
+func (l *line) commit() (raftdiag.Index, bool) {
+	if l.e.Kind == raftdiag.Applied {
+		return l.e.Index, true
+	}
+	return l.e.Commit, l.e.Has(raftdiag.HasCommit) && l.e.Kind != raftdiag.Booted
+}
+
+// findProgress returns how often the commit index of the busiest node rises, and when that of any node last does.
+func (s *sample) findProgress() (rises int, until raftdiag.Stamp) {
+	type replica struct {
+		node  raftdiag.NodeID
+		group string
+	}
+
+	highest, counts := map[replica]raftdiag.Index{}, map[replica]int{}
+	for _, l := range s.lines {
+		at := replica{l.node, l.e.Group}
+		index, ok := l.commit()
+		was, isSeen := highest[at]
+		if ok && index >= was {
+			highest[at] = index
+		}
+		if ok && isSeen && index > was {
+			counts[at]++
+			rises, until = max(rises, counts[at]), max(until, l.Time)
+		}
+	}
+	return rises, until
+}
