@@ -35,7 +35,9 @@ func (r *resolver) admitsGuess(w *writer, it *item.Item) bool {
 
 	isUnverified := s.NeedsVerification(e) && !s.IsVerified
 	mayStartOtherPart := e.Kind == raftdiag.Booted && e.Set&(raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasConfig) == 0
-	return !isRepeat && !isUnverified && !mayStartOtherPart && r.namesOnlyMembers(e)
+	maySetOtherQuorum := e.Kind == raftdiag.ConfigChanged && !s.IsVariant // no count can verify a list of voters
+	isDoubtful := isUnverified || mayStartOtherPart || maySetOtherQuorum
+	return !isRepeat && !isDoubtful && r.namesOnlyMembers(e)
 }
 
 func (r *resolver) isMember(n raftdiag.NodeID) bool {

@@ -140,8 +140,17 @@ func NodesOf(e *raftdiag.Event) iter.Seq[raftdiag.NodeID] {
 	}
 }
 
-// NeedsVerification reports whether an event is a guessed proposal, which counts beside statements only if those bear it out.
+// NeedsVerification reports whether a guessed event counts beside statements only if those bear it out. No count can verify an
+// error, a start or a stop.
 func (s *Shape) NeedsVerification(e *raftdiag.Event) bool {
-	isGuessed := !s.IsDocumented && !s.IsMapped && !s.IsVariant
-	return isGuessed && FactOf(e) == Proposals
+	if s.IsDocumented || s.IsMapped || s.IsVariant {
+		return false
+	}
+
+	switch e.Kind {
+	case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.ProgressRow, raftdiag.State, raftdiag.LogRow,
+		raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied:
+		return true
+	}
+	return s.IsMessage && !s.IsFailure
 }

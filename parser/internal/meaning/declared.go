@@ -116,20 +116,18 @@ func (d *declaration) listMembers() {
 
 // trustStages says at which stages a missing line is a missing message. No count withholds the verification of an exact reading.
 func (d *declaration) trustStages() {
-	const all = Sent | Received | Answered | Heard
-
 	counts := d.compareStages()
 	d.agreeing, d.Untrusted = d.agreeing|counts.agreeing, d.Untrusted|counts.findSparse()
 	d.IsVerified, d.Problem = true, ""
 	if len(d.unjoined) > 0 {
 		d.IsVerified, d.Problem = false, fmt.Sprintf("nothing shows which node has the name %s", d.describeNode(d.unjoined[0]))
-		d.Untrusted = all
+		d.Untrusted = allStages
 		return
 	}
 
 	// The program may have no statement for its messages. A library's helper logs them without one.
 	if d.lacksMessages && !slices.ContainsFunc(d.samples, func(l *Log) bool { return l.Exact.HasMessages }) {
-		d.Untrusted = all
+		d.Untrusted = allStages
 		return
 	}
 

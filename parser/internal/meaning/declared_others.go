@@ -8,24 +8,25 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
-// Beside the statements, a line in the program's own words supplies no message, role, index, start or member:
+// Beside the statements, a line in the program's own words supplies only an error, or a fact that has no statement:
 //
-//	apply failed: disk full index=7          an error counts
-//	client write accepted key=a              a proposal counts if no statement has those, and the counts verify it
-//	sending message from=1 to=2 type=MsgApp  a variant of a statement counts, as does a text that the user has named
-//	sending heartbeat to 2                   this only shows that its node runs
+//	apply failed: disk full index=7   an error counts
+//	sending heartbeat to 2            beside "sending message", this only shows that its node runs
+//	became candidate term=4           without "role changed", this counts if the statements bear it out
+//
+// Without the last kind, a program that has only some of the statements would get a false all-clear.
 
-// compareWithStatements takes its plans from a guessed shape if the statements show its fact, or leave no room for guesses.
+// compareWithStatements takes its plans from a guessed shape if the statements show its fact.
 func (s *shape) compareWithStatements() {
 	r := s.reading
 	i := slices.IndexFunc(stage.All, func(st *stage.Stage) bool { return st.Text == s.Text })
 	s.IsMapped = s.mapped != nil
 
 	// No line in other words can hide a stage that has a statement.
-	if s.IsUnread && i < 0 && !s.IsMapped && r.statedStages() == Sent|Received|Answered|Heard {
+	if s.IsUnread && i < 0 && !s.IsMapped && r.statedStages() == allStages {
 		s.IsUnread, s.Problem = false, ""
 	}
-	if len(s.plans) == 0 || s.IsMapped {
+	if len(s.plans) == 0 {
 		return
 	}
 
@@ -33,41 +34,52 @@ func (s *shape) compareWithStatements() {
 	first := s.plans[0]
 	s.IsVariant = i >= 0 && first.event.Kind == stage.All[i].Kind && !s.isNumbered
 
-	// The state of a node may have more than its role.
+	// The state of a node may have more than its role. An error stays one, and the resolver drops it.
 	mayAddToRole := first.event.Kind == raftdiag.State && !r.IsStated()
-	switch {
-	case first.isError():
-	case first.Repeats(&first.event, r.Stated) && !mayAddToRole:
+	isError := first.IsFailure || isFailure(first.event.Kind)
+	if first.Repeats(&first.event, r.Stated) && !mayAddToRole && !isError {
 		s.plans, s.IsRepeat = nil, true
-	case r.IsStated() && !s.IsVariant && !first.isProposal():
-		s.plans, s.startsMessages = nil, first.IsMessage && r.lacksMessages
-	}
-
-	if r.IsStated() {
-		s.plans = s.plans[:min(len(s.plans), 1)] // without the role and the indexes that the line mentions
 	}
 }
 
-func (p *plan) isError() bool {
-	kind := p.event.Kind
-	return p.IsFailure || isFailure(kind) || kind == raftdiag.RuleBroken || kind == raftdiag.SymptomSeen
-}
-
-func (p *plan) isProposal() bool {
-	return p.event.Kind == raftdiag.Proposing || p.event.Kind == raftdiag.Proposed
-}
-
-// readOtherLines decides on the lines beside the statements that need more than their words.
+// readOtherLines guesses the meaning of the lines beside the statements. It changes nothing that those have decided.
 func (s *survey) readOtherLines() {
-	if s.Stated&item.Proposals == 0 {
-		s.run(s.findProposals, s.verifyProposals)
+	covered := s.Generic | s.statedStages()
+	s.run(s.findWriters, s.ignoreStrayWriters)
+
+	isOtherMessage := func(l *line) bool { return l.isExchanged() && !l.isStated() }
+	if covered != allStages || slices.ContainsFunc(s.lines, isOtherMessage) {
+		s.run(s.findPeers, s.findLabels, s.findDirections, s.findFlags, s.findOmittedZeros, s.findPositions, s.chooseStatements,
+			func() { s.verifyOtherMessages(covered) })
 	}
-	s.run(s.ignoreOtherTypes)
+
+	s.run(s.checkCommits, s.checkStarts, s.findProposals, s.verifyOtherFacts, func() { s.ignoreUnverified(covered) }, s.ignoreOtherTypes)
 	s.read()
 }
 
-// verifyProposals keeps the proposals in the program's own words that the appends in the statements bear out, and ignores the others.
-func (s *survey) verifyProposals() {
+// verifyOtherMessages gives their trust to the stages that the statements do not cover.
+func (s *survey) verifyOtherMessages(covered item.Stages) {
+	c := s.compareStages()
+	c.covered, c.isExact = covered, false
+	c.electing &^= s.stagesOf(item.SentVoteRequests, item.ReceivedVoteRequests, item.SentVotes, item.ReceivedVotes)
+
+	declared := s.Verification
+	s.findContradictions(c.busy, c.agreeing)
+
+	// The frames of a traceback agree in number too, and may have the words of a message. A message has a term or a peer.
+	others := &survey{sample: new(*s.sample)}
+	others.statements = slices.DeleteFunc(slices.Clone(s.statements), func(st *statement) bool {
+		first := st.lines[0]
+		return st.IsDocumented || first.isExchanged() && !first.e.Has(raftdiag.HasTerm) && first.peer == 0
+	})
+	others.markStatements(c)
+
+	s.Problem, s.Untrusted = declared.Problem, declared.Untrusted|s.Untrusted&^covered
+	s.agreeing, s.isStale = s.agreeing|c.agreeing, true
+}
+
+// verifyOtherFacts verifies the guessed lines about proposals, match indexes and states by the statements.
+func (s *survey) verifyOtherFacts() {
 	stated := &survey{sample: &sample{lines: filter(s.lines, (*line).isStated)}}
 	leaders := map[tenure]raftdiag.NodeID{}
 	var highest raftdiag.Index
@@ -81,18 +93,38 @@ func (s *survey) verifyProposals() {
 
 	entries := stated.listNewEntries(leaders)
 	for _, st := range s.statements {
-		first := st.lines[0]
-		if first.plan == nil || !first.plan.NeedsVerification(&first.e) {
-			continue
-		}
+		byLeader := len(filter(st.lines, func(l *line) bool { return leaders[l.tenure()] == l.node }))
+		isOfLeader := isMost(byLeader, len(st.lines))
 
-		isVerified := st.precedes(entries) || st.agreesWith(entries)
-		if first.e.Kind == raftdiag.Proposed {
-			byLeader := len(filter(st.lines, func(l *line) bool { return leaders[l.tenure()] == l.node }))
-			isVerified = isMost(byLeader, len(st.lines)) && (st.precedes(entries) || st.countsUpFrom(highest))
+		isVerified := false
+		switch st.lines[0].e.Kind {
+		case raftdiag.Proposing:
+			isVerified = st.precedes(entries) || st.agreesWith(entries)
+		case raftdiag.Proposed:
+			isVerified = isOfLeader && (st.precedes(entries) || st.countsUpFrom(highest))
+		case raftdiag.ProgressRow:
+			isVerified = isOfLeader && !slices.ContainsFunc(st.lines, func(l *line) bool { return l.e.Match > highest })
+		case raftdiag.State:
+			isVerified = st.agreesOnRoles(leaders) || !st.statesRole() && s.Stated&item.CommitIndexes == 0 && st.hasRisingCommit()
 		}
-		s.learn(st, func(l *lesson) { l.isVerified, l.isIgnored = isVerified, !isVerified })
+		if isVerified {
+			s.learn(st, func(l *lesson) { l.isVerified = true })
+		}
 	}
+}
+
+// agreesOnRoles reports whether a statement has a role and a term, and no leader but the senders of appends.
+func (st *statement) agreesOnRoles(leaders map[tenure]raftdiag.NodeID) bool {
+	return st.statesRole() && !slices.ContainsFunc(st.lines, func(l *line) bool {
+		isRival := l.e.Role == raftdiag.Leader && leaders[l.tenure()] != 0 && leaders[l.tenure()] != l.node
+		return isRival || !l.e.Has(raftdiag.HasRole|raftdiag.HasTerm)
+	})
+}
+
+// hasRisingCommit reports whether the commit index in a statement rises on some node.
+func (st *statement) hasRisingCommit() bool {
+	rises, _ := (&sample{lines: st.lines}).findProgress()
+	return rises >= fewLines
 }
 
 // agreesWith reports whether a statement has about one line for each new entry, up to the last of those.
@@ -114,4 +146,17 @@ func (st *statement) countsUpFrom(highest raftdiag.Index) bool {
 
 	const ownEntries = 1 // a new leader may append one
 	return steps >= fewLines && isMost(steps+1, len(st.lines)) && st.lines[0].e.Index <= highest+1+ownEntries
+}
+
+// ignoreUnverified ignores the guessed lines that nothing has verified.
+func (s *survey) ignoreUnverified(covered item.Stages) {
+	for _, st := range s.statements {
+		l := st.lines[0]
+		if l.plan == nil || !l.plan.NeedsVerification(&l.e) || s.Reading.statements[st.id].isVerified {
+			continue
+		}
+
+		s.learn(st, func(l *lesson) { l.isIgnored = true })
+		s.Untrusted |= l.plan.stages() & allStages &^ covered
+	}
 }

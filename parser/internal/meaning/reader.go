@@ -184,12 +184,13 @@ func (p *Reader) WantsSurvey(use Use) bool {
 		return startsMessages || !use.IsOfProgram() && (s.IsNew || p.reading.IsStated())
 	}
 	if !s.IsNew || len(s.plans) == 0 {
-		return s.IsNew && (s.IsUnread || s.startsMessages)
+		return s.IsNew && s.IsUnread
 	}
 
 	plan := s.plans[0]
 	if p.reading.IsStated() {
-		return plan.NeedsVerification(&plan.event)
+		isOfWrite := plan.IsMessage || plan.stages()&item.Proposed != 0 || plan.event.Kind == raftdiag.ProgressRow
+		return isOfWrite && plan.NeedsVerification(&plan.event) && !plan.Repeats(&plan.event, p.reading.Stated)
 	}
 
 	isOpen := !use.IsOfProgram() || !p.reading.IsVerified || plan.event.Kind == raftdiag.NoKind && !plan.sets(raftdiag.HasTo)

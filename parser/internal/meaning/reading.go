@@ -198,8 +198,13 @@ func (r *Reading) IsDeclared() bool { return r.Stated != 0 || r.IsClosed() }
 func (r *Reading) statesMessages() bool { return r.Stated&item.Messages != 0 }
 
 // statedStages returns the stages of an append that have a statement.
-func (r *Reading) statedStages() (stages item.Stages) {
-	for k, fact := range [...]item.Facts{item.SentAppends, item.ReceivedAppends, item.SentResponses, item.ReceivedResponses} {
+func (r *Reading) statedStages() item.Stages {
+	return r.stagesOf(item.SentAppends, item.ReceivedAppends, item.SentResponses, item.ReceivedResponses)
+}
+
+// stagesOf returns the stages that have a statement, given the fact of each in turn.
+func (r *Reading) stagesOf(facts ...item.Facts) (stages item.Stages) {
+	for k, fact := range facts {
 		if r.Stated&fact != 0 {
 			stages |= exchangeStages[k]
 		}

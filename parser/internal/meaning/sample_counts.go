@@ -87,6 +87,7 @@ type stageCounts struct {
 	rises              int         // of the commit index
 	agreeing, electing item.Stages // those whose count agrees with another, for replication and for elections
 	busy               *tally      // of replication while the commit index advances; empty if it proves nothing
+	covered            item.Stages // those that documented statements show, so that no other line can hide them
 	isExact            bool        // the messages are whole ones of a library
 }
 

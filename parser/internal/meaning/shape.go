@@ -30,14 +30,13 @@ type shape struct {
 	lesson  lesson
 	mapped  *mappedStage // by the user; may be nil
 
-	at, rivals     [v.NumFields]slot // each field's best slot, and another of the same rank
-	typeSlot       slot              // 0 if the text has the type
-	typeIn         *record.Key       // the object that has the type
-	isNumbered     bool              // its type is a number, which means nothing unless the library is known
-	isSpecific     bool              // only Raft has its type's name or one of its fields
-	isRemarkOnly   bool              // see plan.isRemark
-	startsMessages bool              // it would be the first message of a log that has only other statements
-	used           []v.Field         // by slot: what its events take it for
+	at, rivals   [v.NumFields]slot // each field's best slot, and another of the same rank
+	typeSlot     slot              // 0 if the text has the type
+	typeIn       *record.Key       // the object that has the type
+	isNumbered   bool              // its type is a number, which means nothing unless the library is known
+	isSpecific   bool              // only Raft has its type's name or one of its fields
+	isRemarkOnly bool              // see plan.isRemark
+	used         []v.Field         // by slot: what its events take it for
 
 	plans  []*plan
 	unread *item.Shape // see Reader.Unread

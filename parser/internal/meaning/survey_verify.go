@@ -37,6 +37,8 @@ const (
 	Received = item.Received
 	Answered = item.Answered
 	Heard    = item.Heard
+
+	allStages = Sent | Received | Answered | Heard
 )
 
 var exchangeStages = [...]item.Stages{Sent, Received, Answered, Heard}
@@ -65,7 +67,8 @@ func (s *survey) findContradictions(busy *tally, agreeing item.Stages) {
 	for _, st := range s.statements {
 		first := st.lines[0]
 		k := first.stage()
-		if k < 0 || !first.isReplication() || len(st.lines) < fewLines {
+		isGuessedReplication := k >= 0 && !st.IsDocumented && first.isReplication()
+		if !isGuessedReplication || len(st.lines) < fewLines {
 			continue
 		}
 
@@ -176,7 +179,7 @@ func (s *survey) markStatements(c stageCounts) {
 	}
 
 	s.Untrusted |= found&^showAll | c.findSparse()
-	doubtful := (Sent | Received | Answered | Heard) &^ (ofAppends & c.agreeing)
+	doubtful := allStages &^ (ofAppends & c.agreeing) &^ c.covered
 	for _, st := range s.statements {
 		// A statement with the fields of an append may be the stage that seems to be missing, whatever else it is read as.
 		if !st.lines[0].isMessage() && !st.IsRepeat && st.has(v.PrevIndex) && st.has(v.Term) && len(st.lines) >= fewLines {
