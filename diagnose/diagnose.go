@@ -228,6 +228,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Test:            l.Test(o.Test),
 		Stress:          l.stressRun(),
 		Text:            l.Text,
+		Search:          l.Search,
 		Groups:          o.Groups,
 		Workers:         o.Workers,
 		System:          l.System(),

@@ -30,6 +30,9 @@ type Options struct {
 	Groups   []string                       // only these; nil means all
 	Workers  int                            // 0 means one for each processor
 
+	// Search is a faster way than Text to find lines, such as the method of that name in package parser. It may be nil.
+	Search func(source string, from, to int64, has func(text string) bool) map[int64]string
+
 	// IsOneRun says that the logs are of one run of separate processes, so an empty restart of all nodes is a loss, and no new run.
 	IsOneRun bool
 
@@ -96,7 +99,7 @@ func (o Options) forChecks() check.Options {
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
 		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
-		IsOneRun: o.IsOneRun || o.Stress != nil, Journal: o.journal(), SkipsExplainers: o.SkipsExplainers,
+		IsOneRun: o.IsOneRun || o.Stress != nil, Journal: o.journal(), SkipsExplainers: o.SkipsExplainers, Search: o.Search,
 		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
 }
 

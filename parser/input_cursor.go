@@ -35,6 +35,16 @@ func (c *cursor) close() {
 // seek returns a line, starting at the nearest mark in a plain file, or reading sequentially in a compressed one. The line is
 // valid until the next call.
 func (c *cursor) seek(s *source, line int64) ([]byte, error) {
+	if isNext := c.file != nil && c.line == line; !isNext {
+		if err := c.moveBefore(s, line); err != nil {
+			return nil, err
+		}
+	}
+	return c.readUpTo(line)
+}
+
+// moveBefore opens the source if necessary, and goes to a place that is not after the start of a line.
+func (c *cursor) moveBefore(s *source, line int64) error {
 	i := sort.Search(len(s.marks), func(i int) bool { return s.marks[i].line >= line }) - 1
 	at := mark{}
 	if i >= 0 {
@@ -45,7 +55,7 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 	switch {
 	case canSeek && (c.line > line || at.line+1 > c.line):
 		if _, err := c.file.Seek(at.offset, io.SeekStart); err != nil {
-			return nil, err
+			return err
 		}
 		c.r.Reset(c.file)
 		c.line = at.line + 1
@@ -53,20 +63,20 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 		c.close()
 		f, err := s.open()
 		if err != nil {
-			return nil, err
+			return err
 		}
 
 		c.file, c.done = f, func() error { return nil }
 		c.seekable = s.kind == intake.Unpacked
 		if c.seekable {
 			if _, err := f.Seek(at.offset, io.SeekStart); err != nil {
-				return nil, err
+				return err
 			}
 			c.r, c.line = bufio.NewReaderSize(f, 1<<15), at.line+1
 		} else {
 			z, err := intake.Unpack(f, s.kind)
 			if err != nil {
-				return nil, err
+				return err
 			}
 			c.r, c.line, c.done = bufio.NewReaderSize(z, 1<<16), 1, z.Close
 		}
@@ -75,7 +85,10 @@ func (c *cursor) seek(s *source, line int64) ([]byte, error) {
 	if c.seekable {
 		c.skipTo(line)
 	}
+	return nil
+}
 
+func (c *cursor) readUpTo(line int64) ([]byte, error) {
 	for {
 		kept := c.buffer[:0]
 		for {

@@ -27,7 +27,7 @@ var colourCode = regexp.MustCompile(`(?:\x1b|\\u001[bB])(?:\[[0-9;]*m\x0f?|\(B)`
 func findTestFailure(data []byte) int64 {
 	const reach = 256 // bytes on either side; it bounds the work on a long line
 	for from := 0; ; {
-		at := bytes.Index(data[from:], []byte("FAIL"))
+		at := indexByLast(data[from:], "FAIL") // each INFO has its first letter
 		if at < 0 {
 			return 0
 		}

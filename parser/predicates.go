@@ -42,3 +42,16 @@ func isOneOf(c byte, set string) bool { return strings.IndexByte(set, c) >= 0 }
 func containsOneOf(text []byte, words ...string) bool {
 	return slices.ContainsFunc(words, func(w string) bool { return bytes.Contains(text, ascii.Bytes(w)) })
 }
+
+// indexByLast is [bytes.Index] for a word whose last byte is rarer than its first.
+func indexByLast(s []byte, word string) int {
+	for end := 0; ; {
+		n := bytes.IndexByte(s[end:], word[len(word)-1])
+		if n < 0 {
+			return -1
+		}
+		if end += n + 1; ascii.HasSuffix(s[:end], word) {
+			return end - len(word)
+		}
+	}
+}

@@ -2,6 +2,7 @@ package parser
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"testing"
@@ -198,5 +199,89 @@ func TestStatementsOutlastLaterSample(t *testing.T) {
 	r, _ := collect(t, []string{path}, Options{})
 	if r.Inputs[0].IsHeuristic || r.ByWords(path) {
 		t.Errorf("got %+v, want an exact reading", r.Inputs[0])
+	}
+}
+
+// Only the statements say which nodes there are, and where their logs begin.
+func TestIdentityFromStatements(t *testing.T) {
+	const at = "2026-04-01T10:00:01.000Z INFO "
+	exchanges := func(peer string, prevs ...string) (lines string) {
+		for _, prev := range prevs {
+			lines += at + "sending message node=0 peer=" + peer + " type=AppendEntries term=1 prev_log_index=" + prev + " entries=1\n" +
+				at + "received message node=1 peer=0 type=AppendEntries term=1 prev_log_index=" + prev + " entries=1\n"
+		}
+		return lines
+	}
+
+	for name, c := range map[string]struct {
+		log      string
+		from, to raftdiag.NodeID
+		index    raftdiag.Index
+	}{
+		"node 0":      {exchanges("1", "4"), raftdiag.NodeZero, 1, 4},
+		"first index": {exchanges("1", "-1", "0"), raftdiag.NodeZero, 1, 1},
+		"second name": {exchanges("10.0.0.7:7000", "2", "3", "4"), raftdiag.NodeZero, 1, 4},
+		"hexadecimal": {at + `sending message node=10 raft="10->11 MsgApp Term:1 Log:1/4 Commit:4"` + "\n", 0x10, 0x11, 4},
+	} {
+		sent := eventsOfKinds(t, c.log, raftdiag.Sent)
+		if len(sent) == 0 {
+			t.Fatalf("%s: no message is read", name)
+		}
+		e := sent[len(sent)-1]
+		if hasEnds := e.Node == c.from && e.From == c.from && e.To == c.to; !hasEnds || e.Index != c.index {
+			t.Errorf("%s: got %v of node %v, want %v to %v after index %d", name, e.String(), e.Node, c.from, c.to, c.index)
+		}
+	}
+
+	// Only its base shows that the peer of a statement is the receiver of the library's message.
+	hex := at + `sending message node=10 raft="10->11 MsgApp Term:1 Log:1/4 Commit:4"` + "\n" + at + "progress node=10 peer=11 match=4\n"
+	if got := eventsOfKinds(t, hex, raftdiag.ProgressRow); len(got) != 1 || got[0].Peer != 0x11 {
+		t.Errorf("got %v, want the match index of node 0x11", got)
+	}
+
+	// An error in other words may name node 0 too.
+	failed := eventsOfKinds(t, exchanges("1", "4")+at+"failed to send AppendEntries node=1 peer=0 error=EOF\n", raftdiag.SendFailed)
+	if len(failed) != 1 || failed[0].Peer != raftdiag.NodeZero {
+		t.Errorf("got %v, want a failed send to node 0", failed)
+	}
+}
+
+// In the log of one node, a line in other words cannot make another node its writer.
+func TestErrorBesideStatementsKeepsItsWriter(t *testing.T) {
+	log := startOf(0, 1) + beats(1, 1) + "2026-04-01T10:00:02Z ERROR failed to apply entry node=2 index=3 error=EOF\n"
+	got := eventsOfKinds(t, log, raftdiag.ApplyFailed)
+	if len(got) != 1 || got[0].Node != 1 {
+		t.Errorf("got %v, want an error of node 1", got)
+	}
+}
+
+// The note prints whole seconds, so it must not deny an overlap that those show.
+func TestTimesOverlapWithinOneSecond(t *testing.T) {
+	for later, want := range map[string]bool{"01.900": false, "02.100": true} {
+		r, _ := collect(t, []string{
+			write(t, "a.log", []byte("2026-04-01T10:00:01.100Z INFO starting node node=1 term=1 voters=[1,2]\n")),
+			write(t, "b.log", []byte("2026-04-01T10:00:"+later+"Z INFO starting node node=2 term=1 voters=[1,2]\n")),
+		}, Options{})
+		if got := strings.Contains(strings.Join(r.Notes, "\n"), "do not overlap"); got != want {
+			t.Errorf("%s: got the notes %q", later, r.Notes)
+		}
+	}
+}
+
+func TestSearchAgreesWithText(t *testing.T) {
+	path := write(t, "kv.log", []byte(strings.Repeat(beats(1, 1)+"2026-04-01T10:00:02Z \x1b[31mERROR\x1b[0m disk full\n", 400)))
+	r, _ := collect(t, []string{path}, Options{})
+	has := func(text string) bool { return strings.Contains(text, "ERROR") }
+
+	for _, from := range []int64{700, -3, r.Inputs[0].Lines - 10} {
+		want := map[int64]string{}
+		for line := from; line < from+64; line++ {
+			if text := r.Text(raftdiag.Position{Source: path, Line: line}); has(text) {
+				want[line] = text
+			}
+		}
+		if got := r.Search(path, from, from+64, has); len(want) == 0 || !maps.Equal(got, want) {
+			t.Errorf("from line %d: got %v, want %v", from, got, want)
+		}
 	}
 }

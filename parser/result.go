@@ -456,7 +456,8 @@ func (r *Result) noteDisjointTimes(all []*source) {
 			if i == j {
 				continue
 			}
-			if a.first <= b.last && b.first <= a.last {
+			const printed = raftdiag.Stamp(time.Second) // the note has no finer times, and a node may crash before its peer starts
+			if a.first/printed <= b.last/printed && b.first/printed <= a.last/printed {
 				alone = false
 				break
 			}

@@ -15,9 +15,22 @@ func Times(lines []string, formats *Described) []raftdiag.Stamp {
 		it = item.Item{}
 		out[i] = raftdiag.NoStamp
 		if len(line) > 0 {
-			reader.readLine([]byte(line), &it)
+			reader.readQuotedLine([]byte(line), &it)
 			out[i] = it.Event.Time
 		}
 	}
 	return out
+}
+
+// readQuotedLine is readLine with the fast path for statements, of which a report on many incidents quotes thousands.
+func (p *reader) readQuotedLine(s []byte, it *item.Item) {
+	if p.meaning.ReadRepeated(s, it, 0) {
+		return
+	}
+
+	p.Extra = p.Extra[:0]
+	p.readLine(s, it)
+	if isOnlyStatement := it.Shape != nil && it.Shape.IsDocumented && len(p.Extra) == 0; isOnlyStatement && p.mapper == nil {
+		p.meaning.Remember(s, it, 0)
+	}
 }

@@ -74,9 +74,9 @@ func (b *builder) applyAbsences(tracks [][]*track) {
 			continue
 		}
 
-		n := &b.m.Nodes[i]
+		n, episodes := &b.m.Nodes[i], b.listEpisodesOf(name)
 		for _, gap := range b.listAbsences(tracks[i]) {
-			isDown, isAbsent := b.explainAbsence(name, gap)
+			isDown, isAbsent := explainAbsence(episodes, gap)
 			if isDown && !b.Group.IsStatusInferred {
 				n.splitRun(gap)
 			}
@@ -88,8 +88,14 @@ func (b *builder) applyAbsences(tracks [][]*track) {
 	}
 }
 
-// explainAbsence returns whether an episode has a node down during a silence, and whether it has it down, paused or silent.
-func (b *builder) explainAbsence(name string, gap absence) (isDown, isAbsent bool) {
+// An episodeOfNode is an episode that may have a node down, paused or silent.
+type episodeOfNode struct {
+	from, to int64
+	cause    string
+	isSilent bool
+}
+
+func (b *builder) listEpisodesOf(name string) (list []episodeOfNode) {
 	for _, e := range b.Group.Episodes {
 		cause := findFirstCause(e, name)
 		isSilent := slices.ContainsFunc(e.Followers, func(p raftdiag.Place) bool {
@@ -104,15 +110,24 @@ func (b *builder) explainAbsence(name string, gap absence) (isDown, isAbsent boo
 		if end, ok := parse(e.End); ok {
 			to = b.at(end)
 		}
+		if hasStart {
+			list = append(list, episodeOfNode{from, to, cause, isSilent})
+		}
+	}
+	return list
+}
 
+// explainAbsence returns whether an episode has a node down during a silence, and whether it has it down, paused or silent.
+func explainAbsence(episodes []episodeOfNode, gap absence) (isDown, isAbsent bool) {
+	for _, e := range episodes {
 		// The pauses between heartbeats are silences too. An episode outlasts the one that it is about by the time to recover.
-		overlap := min(to, gap.to) - max(from, gap.from)
-		if !hasStart || overlap <= 0 || 3*overlap < to-from {
+		overlap := min(e.to, gap.to) - max(e.from, gap.from)
+		if overlap <= 0 || 3*overlap < e.to-e.from {
 			continue
 		}
 
-		isDown = isDown || causes.Has(cause, causes.NodeIsDown)
-		isAbsent = isAbsent || isDown || isSilent || cause == causes.ProcessPaused
+		isDown = isDown || causes.Has(e.cause, causes.NodeIsDown)
+		isAbsent = isAbsent || isDown || e.isSilent || e.cause == causes.ProcessPaused
 	}
 	return isDown, isAbsent
 }

@@ -5,25 +5,68 @@ import (
 	"iter"
 	"math"
 	"slices"
+	"sort"
 
 	"github.com/raftdiag/raftdiag"
 )
 
+// mostOrdered is how many messages are put in order at once, at about 200 bytes each.
+const mostOrdered = 500_000
+
 // Passages yields the messages that match f, in the order of Transcript. It builds each Passage on demand to save memory,
-// and ignores f.Limit.
+// and ignores f.Limit. More than 500,000 messages come in periods of time, each in that order.
 func (t *Timeline) Passages(f Filter) iter.Seq[raftdiag.Passage] {
+	return t.passagesInPeriods(f, mostOrdered)
+}
+
+// passagesInPeriods is Passages with periods of about most messages. Those with the same time share one.
+func (t *Timeline) passagesInPeriods(f Filter, most int) iter.Seq[raftdiag.Passage] {
 	return func(yield func(raftdiag.Passage) bool) {
-		t.yieldPassages(t.sequenceMessages(f).filter(f), yield)
+		var times []raftdiag.Stamp
+		s := t.sequenceSelected(func(m tracedMessage) bool {
+			if !m.isInTimeRange(f.Since, f.Until) {
+				return false
+			}
+			times = append(times, m.firstTime())
+			return len(times) <= most
+		})
+		if len(times) <= most {
+			t.yieldPassages(s.filter(f), yield)
+			return
+		}
+
+		slices.Sort(times)
+		for len(times) > 0 {
+			from, to := times[0], times[min(most, len(times))-1]
+			s = t.sequenceSelected(func(m tracedMessage) bool {
+				at := m.firstTime()
+				return from <= at && at <= to && m.isInTimeRange(f.Since, f.Until)
+			})
+			if !t.yieldPassages(s.filter(f), yield) {
+				return
+			}
+			times = times[sort.Search(len(times), func(i int) bool { return times[i] > to }):]
+		}
 	}
 }
 
-func (t *Timeline) yieldPassages(messages []tracedMessage, yield func(raftdiag.Passage) bool) {
+// firstTime returns the time of the send, or of the receipt if the send is not logged.
+func (m *tracedMessage) firstTime() raftdiag.Stamp {
+	if m.sent >= 0 {
+		return m.sender.StampNear(int(m.sent))
+	}
+	return m.receiver.StampNear(int(m.received))
+}
+
+// yieldPassages reports whether the caller wants more.
+func (t *Timeline) yieldPassages(messages []tracedMessage, yield func(raftdiag.Passage) bool) bool {
 	clocks, ticks := t.clocksAndResolutions()
 	for _, m := range messages {
 		if !yield(m.toPassage(t.Lanes, clocks, ticks)) {
-			return
+			return false
 		}
 	}
+	return true
 }
 
 // PassagesNear is Passages for at most limit messages: those that are closest in time to any of some moments. left counts the others.

@@ -259,7 +259,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	var minimal *evidence.Slice
 	var drawn *picture.Model
 	var traffic iter.Seq[export.Traffic]
-	draws := slices.ContainsFunc(outs, func(o output) bool { return o.format == "html" || slices.Contains(exportNames(), o.format) })
+	draws := slices.ContainsFunc(outs, func(o output) bool { return o.needsPicture() || o.format == "csv" })
 	lanes := slices.ContainsFunc(outs, func(o output) bool { return o.format == "json" })
 	if draws || lanes {
 		q.Recorder = &picture.Recorder{}
@@ -326,8 +326,10 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 
 			if draws {
 				pods.Rewrite(rep)
-				drawn = r.Picture(rep, judged.Recorder)
 				traffic = listTraffic(r, q.Groups, since, until)
+			}
+			if slices.ContainsFunc(outs, output.needsPicture) {
+				drawn = r.Picture(rep, judged.Recorder)
 			}
 			return nil
 		})

@@ -31,6 +31,11 @@ func exportNames() []string {
 	return names
 }
 
+// needsPicture reports whether an output is drawn from the model of the HTML report.
+func (o output) needsPicture() bool {
+	return o.format == "html" || o.format != "csv" && slices.Contains(exportNames(), o.format)
+}
+
 // writeExport writes an analysis in the named format. ok is false if the format is not an export.
 func writeExport(name string, w io.Writer, r *export.Run) (ok bool, err error) {
 	for _, e := range exports {

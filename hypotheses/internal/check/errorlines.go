@@ -38,16 +38,25 @@ func (o *Options) readErrorBlock(first raftdiag.Position) map[int64]string {
 		}
 	}
 
-	block := map[int64]string{}
-	for at := first; at.Line < first.Line+errorBlock; at.Line++ {
-		text := o.Text(at)
-		if errorWords.IsIn(text) {
-			block[at.Line] = text
-		}
+	search := o.Search
+	if search == nil {
+		search = o.searchTexts
 	}
 
+	block := search(first.Source, first.Line, first.Line+errorBlock, errorWords.IsIn)
 	if o.ErrorLines != nil {
 		o.ErrorLines.blocks.Store(first, block)
 	}
 	return block
+}
+
+// searchTexts stands in for Search.
+func (o *Options) searchTexts(source string, from, to int64, has func(string) bool) map[int64]string {
+	found := map[int64]string{}
+	for line := from; line < to; line++ {
+		if text := o.Text(raftdiag.Position{Source: source, Line: line}); has(text) {
+			found[line] = text
+		}
+	}
+	return found
 }

@@ -10,6 +10,9 @@ import (
 
 // Options are those of hypotheses.Options that the judges need.
 type Options struct {
+	// Search returns the texts of the lines from from to to-1 that satisfy has. It may be nil.
+	Search func(source string, from, to int64, has func(text string) bool) map[int64]string
+
 	IsOneRun bool
 	Patience int                            // rounds; 0 means the default of three
 	Complete bool                           // the end of the input is final

@@ -31,7 +31,7 @@ type sampleOf struct {
 	cpu, wall time.Duration // cpu is user and system time of all its threads
 	speed     float64       // MB per CPU-second
 	ratio     float64       // of speed, to that of wc -l in the same turn
-	peak      int64         // resident bytes; 0 if the OS does not report it
+	peak      int64         // resident bytes; 0 if unknown
 }
 
 func (c *command) run(ctx context.Context) (s sampleOf, err error) {
@@ -47,7 +47,7 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
 	begin := time.Now()
-	err = cmd.Run()
+	s.peak, err = peak.Run(cmd)
 	s.wall = time.Since(begin)
 	if ctx.Err() != nil {
 		return s, errors.New("interrupted")
@@ -62,7 +62,6 @@ func (c *command) run(ctx context.Context) (s sampleOf, err error) {
 	}
 
 	s.cpu = cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-	s.peak = peak.Of(cmd.ProcessState)
 	s.speed = float64(c.bytes) / 1e6 / max(s.cpu.Seconds(), 1e-3)
 	return s, nil
 }

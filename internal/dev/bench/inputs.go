@@ -102,7 +102,6 @@ func generatedIncidents(n int) writer {
 			return nil, 0, err
 		}
 
-		// A log in memory would count towards the peak of each later command; see [peak.Of].
 		size, err := loggen.WriteIncidents(f, min(n, int(o.size/loggen.IncidentSize)), o.size)
 		return []string{path}, size, errors.Join(err, f.Close())
 	}

@@ -48,8 +48,12 @@ var (
 	digits     = regexp.MustCompile(`0x[0-9a-f]+|\d+`)
 )
 
-// errorParts has a part of each text that exception and errorLevel match. It spares warnings those two searches.
-var errorParts = wordset.New("rror", "ERROR", "Exception", "panic", "fatal", "FATAL", "CRITICAL", "ssertion")
+// Each match of exception, errorLevel and warnLevel has one of these parts. A key named error has none.
+var (
+	exceptionParts  = wordset.New("Error", "Exception", "panic", "fatal error", "ssertion")
+	errorLevelParts = wordset.New("ERROR", "FATAL", "CRITICAL", "fatal", "=error", ":error", `="error`, `:"error`, "|error", "merror")
+	warnLevelParts  = wordset.New("WARN", "warn")
+)
 
 // findOwnError returns the error that begins with a symptom, or nil. f is the finding that explains it, and may be nil.
 func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError) {
@@ -243,10 +247,9 @@ func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
 		}
 
 		_, isHandled := crash.FindHandled(text)
-		mayBeError := errorParts.IsIn(text)
-		isException := isHandled || mayBeError && exception.MatchString(text)
-		isError := isException || mayBeError && errorLevel.MatchString(text)
-		if !isError && !warnLevel.MatchString(text) {
+		isException := isHandled || exceptionParts.IsIn(text) && exception.MatchString(text)
+		isError := isException || errorLevelParts.IsIn(text) && errorLevel.MatchString(text)
+		if !isError && !(warnLevelParts.IsIn(text) && warnLevel.MatchString(text)) {
 			continue
 		}
 

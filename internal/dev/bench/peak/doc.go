@@ -1,2 +1,2 @@
-// Package peak reports the peak memory use of a process that has exited.
+// Package peak measures the peak memory use of a command.
 package peak

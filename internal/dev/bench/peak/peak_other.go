@@ -2,7 +2,7 @@
 
 package peak
 
-import "os"
+import "os/exec"
 
-// Of returns 0: this OS does not report the peak.
-func Of(*os.ProcessState) int64 { return 0 }
+// Run runs a command, and returns 0: this OS does not report its peak.
+func Run(cmd *exec.Cmd) (bytes int64, err error) { return 0, cmd.Run() }

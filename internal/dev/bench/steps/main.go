@@ -135,7 +135,8 @@ func (m *meter) run(step string, args ...string) error {
 	cmd := exec.Command(m.bin, args...)
 	var errs bytes.Buffer
 	cmd.Stderr = &errs
-	if err := cmd.Run(); err != nil {
+	resident, err := peak.Run(cmd)
+	if err != nil {
 		exit := (*exec.ExitError)(nil)
 		if !errors.As(err, &exit) || exit.ExitCode() > 3 { // up to 3 they are verdicts
 			return fmt.Errorf("%s: %w\n%s", step, err, errs.String())
@@ -150,7 +151,7 @@ func (m *meter) run(step string, args ...string) error {
 	}
 
 	m.cpu[step] += cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
-	m.peak[step] = max(m.peak[step], peak.Of(cmd.ProcessState))
+	m.peak[step] = max(m.peak[step], resident)
 	return nil
 }
 
