@@ -146,9 +146,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 		}
 	}
 
-	if run.found != nil {
-		open, resume = preferTraces(open), preferTraces(resume)
-	}
+	open, resume = run.preferTraces(open), run.preferTraces(resume)
 
 	ctx, stop := context.WithCancelCause(ctx)
 	defer stop(nil)

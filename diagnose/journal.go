@@ -96,6 +96,16 @@ type foundFiles map[string]parser.Held
 
 func (f foundFiles) Name(path string) string { return f[path].Name }
 
+func (f foundFiles) List(folder string) (names []string) {
+	for path, file := range f {
+		if filepath.Dir(path) == folder {
+			names = append(names, file.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
 func (f foundFiles) Open(name string) (io.ReadCloser, error) {
 	return f[filepath.Clean(name)].Open(), nil
 }

@@ -138,3 +138,31 @@ func TestTwoStressRunsInOneFolder(t *testing.T) {
 		t.Errorf("got %v", err)
 	}
 }
+
+// A node's trace replaces the Raft lines of its log, wherever the folder lies.
+func TestTracedStressFolderInAnyPacking(t *testing.T) {
+	run := lossyRun()
+	for _, node := range []string{"1", "2", "3"} {
+		run["node"+node+".trace/calls-etcd-"+node+"-1-1-0000000001.jsonl"] =
+			`{"time":"2026-01-01T10:00:02Z","node":"` + node + `","kind":"committed","commit":77}` + "\n"
+	}
+
+	for name, c := range map[string]struct {
+		files map[string]string
+		input string
+	}{
+		"plain":      {run, "."},
+		"compressed": {moved(t, run, "", ".log", ".jsonl"), "."},
+		"archived":   {archive(t, moved(t, run, "out/", ".jsonl")), "run.tar.gz"},
+		"nested":     {moved(t, run, "ci/out/"), "."},
+	} {
+		r, err := diagnose.Files(t.Context(), filepath.Join(writeTree(t, c.files), c.input))
+		if err != nil {
+			t.Fatal(name, err)
+		}
+		if len(r.Inputs) != 6 || len(r.Groups[0].Ledgers.Pairs) > 0 {
+			t.Errorf("%s: got %d inputs and %d links, want 3 traces beside 3 logs without their messages",
+				name, len(r.Inputs), len(r.Groups[0].Ledgers.Pairs))
+		}
+	}
+}

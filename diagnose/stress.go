@@ -4,13 +4,15 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/stress/journal"
 )
 
-// preferTraces keeps the logs of a traced run from repeating its traces.
-func preferTraces(open func(string, int) func(*raftdiag.Event)) func(string, int) func(*raftdiag.Event) {
+// preferTraces keeps the logs of a traced run from repeating its traces. A run in an archive is found only once the reading has begun.
+func (s *journalSearch) preferTraces(open opener) opener {
 	return func(source string, order int) func(*raftdiag.Event) {
-		return journal.PreferTrace(source, open(source, order))
+		if s.found == nil {
+			return open(source, order)
+		}
+		return s.found.PreferTrace(source, open(source, order))
 	}
 }
 

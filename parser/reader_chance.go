@@ -22,7 +22,8 @@ func (p *reader) matchesByChance(r *rules.Rule, rec *envelope.Record, it *item.I
 // isServerRuleOnProgram reports whether a server's rule fits a line of a program with the statements, which no server logs.
 // A line in a server's own format is that of a package which the program imports, such as etcd's transport.
 func (p *reader) isServerRuleOnProgram(r *rules.Rule, rec *envelope.Record) bool {
-	return p.reading.IsStated() && !p.reading.IsClosed() && p.use.IsOfProgram() && r.IsOfServer() && !rec.IsKnownSystem()
+	hasStatements := p.reading.IsStated() && !p.reading.IsClosed() && p.use.IsOfProgram()
+	return hasStatements && r.IsOfServer() && !rec.IsKnownSystem()
 }
 
 // countsInProgram reports whether an event is an error, or a line of etcd's transport or WAL that ends one or is known to be harmless.
@@ -58,5 +59,6 @@ func (p *reader) isOwnWording(r *rules.Rule, rec *envelope.Record, it *item.Item
 func (p *reader) isRemarkOnStranger(rec *envelope.Record, it *item.Item) bool {
 	e := &it.Event
 	isRoutine := rec.Level != raftdiag.UnknownLevel && rec.Level < raftdiag.Warn
-	return p.reading.IsStated() && it.Shape.IsFailure && e.Kind == raftdiag.Received && e.From == 0 && isRoutine
+	isOfStranger := it.Shape.IsFailure && e.Kind == raftdiag.Received && e.From == 0
+	return p.reading.IsStated() && isOfStranger && isRoutine
 }

@@ -285,3 +285,18 @@ func TestSearchAgreesWithText(t *testing.T) {
 		}
 	}
 }
+
+// The statement that logs votes would log appends too, so no line in other words can be a hidden one.
+func TestOtherLinesHideNoStage(t *testing.T) {
+	const at = "2026-04-01T10:00:01.000Z INFO "
+	log := strings.Repeat(at+"sending message node=1 peer=2 type=RequestVote term=1\n"+
+		at+"received message node=2 peer=1 type=RequestVote term=1\n"+
+		at+"sending message node=2 peer=1 type=RequestVoteReply term=1 granted=true\n"+
+		at+"received message node=1 peer=2 type=RequestVoteReply term=1 granted=true\n"+
+		at+"gossip node=1 other=2 term=1 round=4 size=9\n", 4)
+
+	path := write(t, "kv.log", []byte(log))
+	if r, _ := collect(t, []string{path}, Options{}); r.Verification(path).Untrusted != 0 {
+		t.Errorf("got %+v, want each stage trusted", r.Verification(path))
+	}
+}

@@ -15,10 +15,10 @@ import (
 func BenchmarkAnalyze(b *testing.B) {
 	forms := []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.UnknownPrefix, loggen.EtcdInfo, loggen.EtcdDebug, loggen.Consul,
 		loggen.NATS, loggen.Slog, loggen.Statements}
-	for _, form := range forms {
-		b.Run(strings.ReplaceAll(form.String(), " ", "-"), func(b *testing.B) {
+	analyze := func(form loggen.Form, flags ...string) func(*testing.B) {
+		return func(b *testing.B) {
 			dir := b.TempDir()
-			args := []string{"analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json")}
+			args := append([]string{"analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json")}, flags...)
 			var outs [loggen.Nodes + 1]*os.File
 			for id := 1; id <= loggen.Nodes; id++ {
 				name := filepath.Join(dir, fmt.Sprintf("node%d.log", id))
@@ -42,8 +42,13 @@ func BenchmarkAnalyze(b *testing.B) {
 				}
 			}
 			b.ReportMetric(float64(b.Elapsed().Nanoseconds())/float64(b.N)/float64(stats.Lines), "ns/line")
-		})
+		}
 	}
+
+	for _, form := range forms {
+		b.Run(strings.ReplaceAll(form.String(), " ", "-"), analyze(form))
+	}
+	b.Run("mapped", analyze(loggen.Statements, "--format-file=../../internal/dev/bench/mapping.yaml"))
 
 	b.Run("calls", func(b *testing.B) {
 		trace := filepath.Join(b.TempDir(), "trace.log")

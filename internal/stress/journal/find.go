@@ -20,6 +20,8 @@ import (
 type Files interface {
 	// Name returns the name under which a clean path is known, or the empty string if there is no such file.
 	Name(path string) string
+	// List returns the names of the files in a folder, sorted.
+	List(folder string) []string
 	Open(name string) (io.ReadCloser, error)
 }
 
@@ -37,6 +39,14 @@ func (disk) Name(path string) string {
 		return ""
 	}
 	return path
+}
+
+func (disk) List(folder string) (names []string) {
+	entries, _ := os.ReadDir(folder) // most runs have no trace
+	for _, e := range entries {
+		names = append(names, filepath.Join(folder, e.Name()))
+	}
+	return names
 }
 
 func (disk) Open(name string) (io.ReadCloser, error) { return os.Open(name) }

@@ -144,7 +144,7 @@ func (j *Journal) finish() {
 		log := j.LogOf(node)
 		if _, wasStarted := j.isRunning[node]; wasStarted || len(j.isRunning) == 0 {
 			j.Logs = append(j.Logs, log)
-			j.Logs = append(j.Logs, ListSegments(filepath.Dir(j.path), node)...)
+			j.Logs = append(j.Logs, listSegments(j.files, filepath.Dir(j.path), node)...)
 		}
 		if !j.isRunning[node] {
 			run.Stopped = append(run.Stopped, log)

@@ -1,8 +1,6 @@
 package journal
 
 import (
-	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -15,12 +13,14 @@ const traceSuffix = ".trace"
 func TraceOf(dir, node string) string { return filepath.Join(dir, node+traceSuffix) }
 
 // ListSegments returns the files of a node's recording, if it has one.
-func ListSegments(dir, node string) (paths []string) {
-	folder := TraceOf(dir, node)
-	names, _ := fs.Glob(os.DirFS(folder), "calls-*.jsonl*") // the pattern is valid
-	for _, name := range names {
-		if !strings.HasSuffix(name, ".failed") { // an empty mark of the recorder
-			paths = append(paths, filepath.Join(folder, name))
+func ListSegments(dir, node string) []string { return listSegments(Disk, dir, node) }
+
+func listSegments(files Files, dir, node string) (paths []string) {
+	for _, path := range files.List(TraceOf(dir, node)) {
+		isSegment, _ := filepath.Match("calls-*.jsonl*", filepath.Base(path)) // the pattern is valid
+		isMark := strings.Contains(filepath.Base(path), ".failed")            // an empty file of the recorder
+		if isSegment && !isMark {
+			paths = append(paths, path)
 		}
 	}
 	return paths
@@ -37,7 +37,16 @@ func LogBeside(path string) string {
 // PreferTrace returns the function that takes the events of a file of a run, and passes them on to next. If the file is the log of a
 // node that has a trace, only its crashes and errors are passed on: its other lines would show each message a second time.
 func PreferTrace(path string, next func(*raftdiag.Event)) func(*raftdiag.Event) {
-	if LogBeside(path) != path || len(ListSegments(filepath.Dir(path), NodeOf(path))) == 0 {
+	return preferTrace(Disk, path, next)
+}
+
+// PreferTrace is the function of that name for the files among which the journal was found.
+func (j *Journal) PreferTrace(path string, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+	return preferTrace(j.files, path, next)
+}
+
+func preferTrace(files Files, path string, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+	if LogBeside(path) != path || len(listSegments(files, filepath.Dir(path), NodeOf(path))) == 0 {
 		return next
 	}
 

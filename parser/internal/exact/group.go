@@ -29,7 +29,8 @@ func (f *Finder) findOtherGroupKey(own *record.Key) uint8 {
 		// A cloud's region differs between the members of one group. That of TiKV is a number.
 		isPlace := k.Spelling == "region" && x.Class != record.Number
 		isIDOfField := k.Spelling == "id" && k.Parent.Parent != nil && isBeside(k.Parent, own)
-		if k.IsMapped || !isPlace && (isBeside(k, own) || isIDOfField || isOfSpan(k)) {
+		isOfStatement := isBeside(k, own) || isIDOfField || isOfSpan(k)
+		if k.IsMapped || isOfStatement && !isPlace {
 			return uint8(i + 1)
 		}
 	}

@@ -24,7 +24,8 @@ func (s *survey) findGroupKey() {
 		return
 	}
 	for _, c := range columns(appends, func(x *record.Slot) bool {
-		return s.isUnused(x) && x.Class.IsToken() && x.Key.Field != v.Self && x.Key.Origin != record.InProse && !x.Key.IsSourcePlace()
+		mayNameGroup := x.Key.Field != v.Self && x.Key.Origin != record.InProse && !x.Key.IsSourcePlace()
+		return s.isUnused(x) && x.Class.IsToken() && mayNameGroup
 	}) {
 		hasFewValues := fewLines*c.distinct() <= len(c.lines)
 		if isMost(len(c.lines), len(appends)) && hasFewValues && countReturns(c) >= fewLines &&

@@ -69,7 +69,8 @@ func mayNameGroup(x Slot) bool {
 	k := x.Key
 	isOfMessage := k.Parent != nil && k.Parent.Spelling == stage.Raft.String()
 	isKnown := k.Field != vocabulary.None && k.Field != vocabulary.ID && k.Field != vocabulary.Group
-	return k.Origin == InField && x.Class.IsToken() && !isKnown && !isOfMessage && !k.IsSourcePlace()
+	isOtherField := k.Origin == InField && !isKnown && !isOfMessage
+	return isOtherField && x.Class.IsToken() && !k.IsSourcePlace()
 }
 
 // FieldOf returns the field under which a documented key is in [Stated.At], or None.
