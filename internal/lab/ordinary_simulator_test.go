@@ -20,8 +20,10 @@ func TestOrdinarySimulators(t *testing.T) {
 // The kills, restarts and pauses that mutants get do no harm to the correct program.
 func TestStressIsHarmless(t *testing.T) {
 	for seed := range sweep.Size[uint64](3, 30) {
-		if truth, _ := ordinary.DrawStress(seed).Run(); !truth.IsHealthy() || truth.IsVisible {
-			t.Errorf("seed %d: %v, lost %v, diverged %v\n%s", seed, truth.Harm, truth.Outcome.Lost, truth.Outcome.Diverged, truth.Story)
+		for _, s := range []*ordinary.Stress{ordinary.DrawStress(seed), ordinary.DrawServer(seed)} {
+			if truth, _ := s.Run(); !truth.IsHealthy() || truth.IsVisible {
+				t.Errorf("seed %d: %v, lost %v, diverged %v\n%s", seed, truth.Harm, truth.Outcome.Lost, truth.Outcome.Diverged, truth.Story)
+			}
 		}
 	}
 }

@@ -28,13 +28,13 @@ var paperParts = map[string]string{
 	"commit":    "advanceCommit isMajority commitTo",
 	"apply":     "startApplier applyCommitted apply",
 	"client":    "serveWrite answer failWaiters apply",
-	"snapshot":  "makeSnapshot handleSnapshot install",
+	"snapshot":  "makeSnapshot handleSnapshot install compactIfDue",
 	"persist":   "load save replyAfterSync",
 }
 
 var (
 	// The records are the logging and the truth. The rest injects faults, or serves the truth.
-	simulatorCode = regexp.MustCompile(`^(n\.record\(|n\.sim\.inject|m\.(Fits|Match|IsIgnored)\b)`)
+	simulatorCode = regexp.MustCompile(`^(n\.record\(|n\.sim\.(inject|relayResult|failsToStore)|m\.(Fits|Match|IsIgnored)\b)`)
 	designedBug   = regexp.MustCompile(`\bn\.(has|fault)\(`)
 
 	// indexOrTerm matches the values that an author gets wrong by one, or forgets to fill in.
@@ -157,7 +157,7 @@ func listSimulatorCode(body ast.Node, source func(ast.Node) string) (list []ast.
 				list = append(list, n.Cond, n.Body)
 			}
 		case *ast.CaseClause:
-			if len(n.List) == 1 && needsBug(n.List[0]) {
+			if len(n.List) == 1 && (needsBug(n.List[0]) || simulatorCode.MatchString(source(n.List[0]))) {
 				list = append(list, n)
 			}
 		case *ast.ExprStmt, *ast.AssignStmt:

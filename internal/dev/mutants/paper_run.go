@@ -97,7 +97,7 @@ func drawRuns(o options, dir string, out io.Writer) error {
 func findHarm(m *mutant, rng *rand.Rand) (found *paperRun, isRunaway bool) {
 	for range triesPerMutant {
 		seed := uint64(rng.Uint32())
-		s := ordinary.DrawStress(seed)
+		s := ordinary.DrawServer(seed)
 		s.Mutate(m.number)
 
 		truth, logs := s.Run()
@@ -109,7 +109,7 @@ func findHarm(m *mutant, rng *rand.Rand) (found *paperRun, isRunaway bool) {
 		}
 
 		// Harm that the schedule does anyway is not the mutant's.
-		if control, _ := ordinary.DrawStress(seed).Run(); !control.IsHealthy() {
+		if control, _ := ordinary.DrawServer(seed).Run(); !control.IsHealthy() {
 			continue
 		}
 

@@ -42,6 +42,7 @@ const (
 	stressStream
 	backlogStream
 	journalStream
+	serverStream
 )
 
 func stream(seed, aspect uint64) *rand.Rand { return rand.New(rand.NewPCG(seed, aspect)) }

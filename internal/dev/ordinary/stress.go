@@ -58,6 +58,26 @@ func DrawStress(seed uint64) *Stress {
 	return s
 }
 
+// DrawServer is DrawStress for a program with some of the habits of real servers.
+func DrawServer(seed uint64) *Stress {
+	s, rng := DrawStress(seed), stream(seed, serverStream)
+	c := &s.Config
+
+	// In one heartbeat interval, a leader must get through the replies to a burst of writes.
+	const repliesOfPeer = 8
+	c.Server = paperraft.Server{
+		LockWait:      pick(rng, 0, c.Heartbeat/20, c.Heartbeat/2),
+		HandlerTime:   pick(rng, 0, c.Heartbeat/time.Duration(repliesOfPeer*c.Nodes)),
+		FailsOneIn:    pick(rng, 0, 0, 20),
+		ForwardsOneIn: pick(rng, 0, 1, 3),
+		SnapshotEvery: pick[paperraft.Index](rng, 0, 3, 10),
+	}
+	if c.Dialect.RPC {
+		c.Dialect.CallTimeout += 2 * c.Server.LockWait
+	}
+	return s
+}
+
 // DrawLateBug returns a run without other failures than the scenario of a bug, which sets in after the first writes have succeeded.
 // It ends at a random time after a stall could show.
 func DrawLateBug(bug paperraft.Bug, seed uint64) *Stress {
@@ -144,7 +164,7 @@ func (s *Stress) Run() (*StressTruth, statementlog.Logs) {
 func (s *Stress) findTruth(run *paperraft.Run, logs statementlog.Logs) *StressTruth {
 	h, o := run.Harm(), run.Outcome()
 	t := &StressTruth{Harm: h, Outcome: o, PrintsFromZero: run.Logging.FromZero}
-	t.Story = fmt.Sprintf("%v; %v at %v; %+v; statements %v", run.Config, run.Scenario, run.ScenarioAt, run.Phases, s.placed)
+	t.Story = fmt.Sprintf("%v; %v at %v; %+v; %+v; statements %v", run.Config, run.Scenario, run.ScenarioAt, run.Phases, run.Server, s.placed)
 
 	// Later writes may still be in flight.
 	until, half := run.End-run.LongestElection(), (run.End-h.Since)/2

@@ -39,6 +39,7 @@ type Config struct {
 	Phases []Phase // in the order of time; each replaces Latency and Jitter
 
 	Slowness Slowness
+	Server   Server
 
 	// Linger makes the run a test: a stopped node goes on logging for this long, and all are stopped at the end.
 	Linger time.Duration

@@ -97,12 +97,12 @@ func (n *node) receive(m *Message) {
 		return
 	}
 	m.Fate = Handled
-	n.locked(func() { n.handle(m) })
+	n.dispatch(m)
 }
 
 // expireCall gives up a call that has not returned. The timeout is above the round trip, so only a pause or a partition delays a reply.
 func (n *node) expireCall(request *Message) {
-	if request.Reply != nil && request.Reply.hasArrived() {
+	if request.hasFailed || request.Reply != nil && request.Reply.hasArrived() {
 		return
 	}
 

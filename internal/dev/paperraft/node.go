@@ -33,6 +33,8 @@ type node struct {
 	unsynced Index         // how many of a leader's last entries are not
 	withheld Index         // how many of them it does not send yet; see [SlowSend]
 
+	busyUntil time.Duration // see [Server.HandlerTime]
+
 	deferred []func() // while it is paused
 
 	// A timer is cancelled by raising the counter that it was set under.
@@ -116,7 +118,7 @@ func (n *node) stop(how Effect) {
 	n.progress = nil
 	n.lock = lock{}
 	n.knownLeader = 0
-	n.waiters = nil
+	n.waiters, n.busyUntil = nil, 0
 
 	if how == Kill {
 		n.record(Record{Kind: Crashed})
@@ -303,6 +305,11 @@ func (n *node) handleAppend(m *Message) {
 	switch {
 	case !n.followSender(m):
 	case n.fault(RejectAppends) != nil:
+		reply.IsRefusal = true
+	case n.sim.failsToStore(m):
+		if n.sim.returnsError(m) {
+			return
+		}
 		reply.IsRefusal = true
 	case n.has(panics) && m.Index > n.last():
 		n.crash("AppendEntries", fmt.Sprintf("runtime error: index out of range [%d] with length %d", m.Index-1, n.last()))

@@ -91,7 +91,9 @@ const (
 	// These need [Config.HasService].
 	WriteArrived
 	Applied
-	Answered // a client got its result
+	Answered  // a client got its result
+	Forwarded // a follower took a write, and passed it on
+	Relayed   // it got the result of that write, or gave up
 )
 
 // A Role is the state of a node in the paper.
@@ -155,6 +157,7 @@ type Message struct {
 	IsIgnored bool  // this acknowledgement did not raise the match index, because of a fault
 	IsRefusal bool  // this rejection is due to a fault
 
+	hasFailed   bool // its handler has returned an error
 	isAbandoned bool // see [Dialect.DropsLateReplies]
 }
 

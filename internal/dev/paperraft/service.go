@@ -67,6 +67,7 @@ func (n *node) answer(w *waiter, failure string) {
 	w.isAnswered = true
 	n.waiters = slices.DeleteFunc(n.waiters, func(other *waiter) bool { return other == w })
 	n.record(Record{Kind: Answered, Write: w.write, Index: w.index, Error: failure})
+	n.sim.relayResult(w, failure)
 }
 
 // failWaiters answers the clients of a node that no longer leads.
@@ -94,6 +95,7 @@ func (n *node) applyCommitted(commit Index) {
 		}
 		n.applied = last
 	}
+	n.compactIfDue()
 }
 
 func (n *node) apply(index Index) {

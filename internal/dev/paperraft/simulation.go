@@ -23,6 +23,7 @@ type simulation struct {
 	awaitingLeader []Fault
 	isWriteWaiting bool // for a leader
 	lastWrite      WriteID
+	relays         map[WriteID]*relay
 
 	work int // of a mutant in this step; see [node.ActiveMutant]
 }
@@ -65,7 +66,7 @@ func newStoppedCluster(c Config) *simulation {
 	s := &simulation{Run: &Run{Config: c, End: c.Duration}, rng: rand.New(rand.NewPCG(c.Seed, 1))}
 	s.Members = c.bootstrap()
 	s.configs = []configEntry{{members: s.Members}}
-	s.changes = c.Changes
+	s.changes, s.relays = c.Changes, map[WriteID]*relay{}
 	s.arrivals = map[[2]NodeID]time.Duration{}
 
 	for i := range c.Nodes {
@@ -181,9 +182,10 @@ func (s *simulation) submitWrite() {
 		return
 	}
 
-	if s.HasService {
-		leader.serveWrite()
-	} else {
+	switch {
+	case !s.HasService:
 		leader.propose(0)
+	case !s.forwardsWrite(leader):
+		leader.serveWrite()
 	}
 }

@@ -107,7 +107,7 @@ func (w *paperWriter) write(r paperraft.Record) {
 		log(stage.SendFailed, Fields{stage.Peer: NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: r.Error})
 	case paperraft.Panicked:
 		w.lines[NodeID(r.Node)] = append(w.lines[NodeID(r.Node)], Panic(w.run.Clock(r.Node, r.At), r.Function, r.Error)...)
-	case paperraft.WriteArrived, paperraft.Applied, paperraft.Answered:
+	case paperraft.WriteArrived, paperraft.Applied, paperraft.Answered, paperraft.Forwarded, paperraft.Relayed:
 		w.writeService(r)
 	case paperraft.Proposed:
 		w.addEntry(r)

@@ -16,6 +16,8 @@ func (w *paperWriter) writeService(r paperraft.Record) {
 	switch {
 	case r.Kind == paperraft.WriteArrived:
 		w.arrive(r.Node, r.At, r.Last+1)
+	case r.Kind == paperraft.Forwarded:
+		log(stage.Proposing, nil)
 	case r.Kind == paperraft.Applied:
 		f := Fields{stage.Index: w.index(r.Index), stage.EntryTerm: int64(r.EntryTerm)}
 		if !r.IsSnapshot {
