@@ -48,6 +48,16 @@ func TestBreachStays(t *testing.T) {
 	})
 }
 
+// Overlapping and queued requests, errors of the store, forwarded writes and frequent snapshots break no invariant.
+func TestCorrectServerHasNoBreach(t *testing.T) {
+	forSeeds(t, "server", auditSeeds.list(), func(t *testing.T, seed uint64) {
+		w := runStress(ordinary.DrawServer(seed), nil)
+		if r := reportOnLogs(t, w.logs); listViolations(r) != nil {
+			t.Errorf("got %v: %s\n%s", listViolations(r), r.Answer.Headline, w.story)
+		}
+	})
+}
+
 // A correct program breaks no invariant under kills, restarts and pauses, wherever each log ends and whatever the clocks say.
 func TestCorrectRunHasNoBreach(t *testing.T) {
 	forSeeds(t, "restarts", auditSeeds.list(), func(t *testing.T, seed uint64) {

@@ -33,6 +33,8 @@ type follower struct {
 	stored entry // the end of its log by an Appended event
 	tail   tail
 
+	shortened sighting // the end of the newest accepted append that ends before held
+
 	// These are upper bounds.
 	mostLast    int64
 	mostLogTerm int64
@@ -73,6 +75,7 @@ type carriedEntries struct {
 type request struct {
 	at                              timeline.Proof
 	term, previous, logTerm, commit int64
+	hasEntries                      bool
 
 	usedTerm sighting
 	mostLast sighting
@@ -97,7 +100,7 @@ func (n *node) follow(l *line, k *link) {
 	}
 	if o.count == 0 {
 		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
-		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
+		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), l.entries() > 0, n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
 		o.carried = carriedEntries{}
 	}
 	if l.entries() > 0 && l.leastEnd() > o.carried.last {
@@ -197,6 +200,8 @@ func (n *node) hold(l *line, o *openAppends, isSingle bool) {
 	}
 	if index > n.held.index {
 		n.held = entry{o.mostTerm, index, l.at}
+	} else if index < n.held.index {
+		n.shortened = sighting{index, l.at}
 	}
 
 	// Below the commit index, the previous entry may be compacted, and is then not compared.
@@ -264,7 +269,8 @@ func (n *node) isCertain(reply timeline.Proof) bool {
 
 func (n *node) checkOldTerm(reply *line, q *request) {
 	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything.
-	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, raftdiag.MsgHeartbeat)
+	isBlankBeat := q.previous == 0 && !q.hasEntries && n.findNumbering().hasBlankBeats
+	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, raftdiag.MsgHeartbeat) || isBlankBeat
 	mayOnlyInform := reply.term() != q.term && (reply.index() == 0 || reply.index() == unknown && isLikeEtcd)
 	if mayOnlyInform || q.term <= 0 || !n.showsStarts || !n.isCertain(reply.at) {
 		return

@@ -68,10 +68,11 @@ var ApplyOutOfOrder = &Invariant{
 
 // An applier is the part of a process that commits and applies.
 type applier struct {
-	committed sighting // the highest
-	applied   sighting // the last
-	snapshot  int64    // the highest index of any that it has received
-	mayBeTold bool     // a message may have had a commit index that its line lacks
+	committed   sighting // the highest
+	applied     sighting // the last
+	appliedTerm int64    // of that entry
+	snapshot    int64    // the highest index of any that it has received
+	mayBeTold   bool     // a message may have had a commit index that its line lacks
 
 	inOrder int      // how many entries in a row have followed their predecessors
 	skipped sighting // the last of those, if the node has since skipped ahead
@@ -151,6 +152,7 @@ func (n *node) apply(l *line) {
 	n.compareApplied(l)
 	n.noteOlderEntry(l)
 	n.noteLateCommit(l)
+	n.noteReplacedWrite(l)
 	n.checkApplyOrder(l, index)
 	n.applied = sighting{index, l.at}
 
@@ -251,6 +253,7 @@ func (n *node) showsEachCommit() bool {
 
 func (n *node) checkApplyOrder(l *line, index int64) {
 	was, skipped := n.applied, n.skipped
+	wasSkipped := skipped.at.OK() && skipped.value < index && index < was.value
 	switch {
 	case !was.at.OK():
 		n.inOrder, n.skipped = 0, sighting{}
@@ -260,11 +263,11 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 		n.inOrder, n.skipped = 0, was
 	case index > was.value:
 		n.inOrder = 0
-	case skipped.at.OK() && index > skipped.value && index < was.value && n.shows.IsAllGuessed():
-		n.blame(ApplyOutOfOrder, was.at, n.term.value, fmt.Sprintf("node %s applied entry %d before entry %d", n.id, was.value, index),
-			mark(skipped.at, "entry %d is applied", skipped.value), mark(was.at, "then entry %d", was.value),
-			mark(l.at, "and only then entry %d", index))
+	case wasSkipped && n.shows.IsAllGuessed():
+		n.reportSkip(ApplyOutOfOrder, l, was)
 	case !n.isComparable(was, l), index <= n.snapshot: // an outdated snapshot may be handed over, and then be declined
+	case wasSkipped && index == skipped.value+1:
+		n.reportSkip(ApplyAgain, l, was)
 	case index < was.value:
 		n.reportRepeat(ApplyAgain, l, was)
 	case n.committed.value > index+1:
@@ -272,6 +275,13 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 			n.reportRepeat(applyStuck, l, was)
 		}
 	}
+}
+
+func (n *node) reportSkip(broken *Invariant, l *line, ahead sighting) {
+	n.report(Breach{Invariant: broken, Nodes: []raftdiag.NodeID{n.id}, At: ahead.at, Term: raftdiag.Term(n.term.value), isConclusive: true,
+		Says: fmt.Sprintf("node %s applied entry %d before entry %d", n.id, ahead.value, l.Index),
+		Lines: []Mark{mark(n.skipped.at, "entry %d is applied", n.skipped.value), mark(ahead.at, "then entry %d", ahead.value),
+			mark(l.at, "and only then entry %d", l.Index)}})
 }
 
 func (n *node) reportRepeat(broken *Invariant, l *line, was sighting) {

@@ -41,6 +41,9 @@ type Breach struct {
 	UsesReplyIndex bool
 
 	step string // replaces that of the invariant, if set
+
+	precedesElections bool // so no other breach has caused it
+	isConclusive      bool // threads that log out of order cannot imitate it, so it need not repeat
 }
 
 // A Mark is a line with what it shows.
@@ -84,6 +87,7 @@ type run struct {
 	votes          map[ballot]vote
 	olderEntries   map[ballot]olderEntry
 	grants         []grant
+	forwarded      []forwardedAnswer
 	rivals         []rivalry // that a follower hears
 	configs        map[*timeline.Lane][]timeline.Proof
 	committedTerms map[int64]*committedRange // by the term of the entries
@@ -119,6 +123,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkElections()
 	r.checkOldTermCommits()
 	r.checkSuccession()
+	r.checkForwardedAnswers()
 	r.checkCommittedTerms()
 	r.checkDeliveries()
 	r.checkEmptyRestart(previous)
@@ -131,7 +136,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.adviseOnUnexplainedHarms()
 
 	result := r.Result
-	result.Suspects = generic.Filter(r.Breaches, func(b *Breach) bool { return b.Count >= b.least })
+	result.Suspects = generic.Filter(r.Breaches, func(b *Breach) bool { return b.Count >= b.least || b.isConclusive })
 	result.Breaches = generic.Filter(result.Suspects, func(b *Breach) bool { return !b.onlyExplains })
 	slices.SortStableFunc(result.Breaches, func(a, b *Breach) int { return a.rank() - b.rank() })
 	return &result
@@ -152,6 +157,9 @@ func (r *run) report(b Breach) {
 
 	key := accusation{b.Invariant, slices.Min(b.Nodes), slices.Max(b.Nodes)}
 	if first := r.found[key]; first != nil {
+		if b.isConclusive && !first.isConclusive && first.Count < first.least {
+			first.At, first.Says, first.Lines, first.isConclusive = b.At, b.Says, b.Lines, true
+		}
 		first.Count++
 		return
 	}

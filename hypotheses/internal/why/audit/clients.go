@@ -2,6 +2,7 @@ package audit
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -57,6 +58,7 @@ func (n *node) answerClient(l *line) {
 	switch {
 	case g == nil:
 		n.answerLate(l)
+		n.noteForwardedAnswer(l)
 	case l.Text == "" && n.isOwn(index) && index >= g.firstOwn().value:
 		g.acknowledged.raise(index, l.at)
 		g.successes = append(g.successes, int32(l.at.I))
@@ -78,25 +80,73 @@ func (n *node) answerLate(l *line) {
 	}
 	if proposal := n.proposals[index%recentWrites]; proposal.value == index && proposal.at.I >= g.begin && index > g.lateAnswer.value {
 		g.lateAnswer, g.lateProposal = sighting{index, l.at}, proposal.at
+		g.appliedAtAnswer = entry{n.appliedTerm, n.applied.value, n.applied.at}
 	}
 }
 
-// checkLateAnswer checks the late success of a reign against the next leader that commits an entry of its own.
+// noteReplacedWrite reads an applied entry, which may have the index of a write of the node's last reign, and a later term.
+func (n *node) noteReplacedWrite(l *line) {
+	n.appliedTerm = l.entryTerm()
+	g := n.lastReign
+	if g == nil || l.entryTerm() <= g.term || g.replaced.at.OK() {
+		return
+	}
+	if g.firstWrite.at.OK() && g.firstWrite.value <= l.index() && l.index() <= g.lastWrite.value {
+		g.replaced = entry{l.entryTerm(), l.index(), l.at}
+	}
+}
+
+// checkLateAnswer checks the late success of a reign against what its node has applied, or else against the next leader that commits an
+// entry of its own.
 func (r *run) checkLateAnswer(old *reign, later []*reign) {
 	answer := old.lateAnswer
 	if !answer.at.OK() {
 		return
 	}
 
-	for _, g := range later[:min(len(later), mostRivals)] {
+	later = later[:min(len(later), mostRivals)]
+	if other := old.replaced; other.at.OK() && other.index <= answer.value && other.at.I < answer.at.I {
+		replacement := mark(other.at, "entry %d is of term %d", other.index, other.term)
+		if mayBeRetried(old, later) {
+			r.blameReplacedAnswer(old, other.term, replacement)
+		} else {
+			r.blameLostAnswer(old, other.term, replacement)
+		}
+		return
+	}
+
+	for _, g := range later {
 		first := g.replacesFrom()
 		if g.term > old.term && first.value <= min(answer.value, g.commit.value-r.commitSlack()) && areOfOneCluster(g.lane, old.lane) {
-			r.blame(ReplacedAnswer, answer.at, g.term,
-				fmt.Sprintf("node %s acknowledged write %d after term %d had replaced its entry: that write is lost, unless the new entry is its retry",
-					old.lane.Node, answer.value, g.term),
-				mark(old.lateProposal, "the write"), mark(first.at, "term %d has other entries from index %d on", g.term, first.value),
-				mark(answer.at, "should fail"))
+			r.blameReplacedAnswer(old, g.term, mark(first.at, "term %d has other entries from index %d on", g.term, first.value))
 			return
 		}
 	}
+}
+
+func (r *run) blameReplacedAnswer(old *reign, term int64, replacement Mark) {
+	answer := old.lateAnswer
+	r.blame(ReplacedAnswer, answer.at, term,
+		fmt.Sprintf("node %s acknowledged write %d after term %d had replaced its entry: that write is lost, unless a later entry is its retry",
+			old.lane.Node, answer.value, term),
+		mark(old.lateProposal, "the write"), replacement, mark(answer.at, "should fail"))
+}
+
+// mayBeRetried reports whether a deposed leader may have applied a retry of its write by the time of the success. It has not if all
+// that it has applied since precedes the first write of the leader that replaced the entry.
+func mayBeRetried(old *reign, later []*reign) bool {
+	applied := old.appliedAtAnswer
+	return applied.term != old.replaced.term || !slices.ContainsFunc(later, func(g *reign) bool {
+		return g.term == applied.term && g.firstWrite.at.OK() && g.firstWrite.value > applied.index
+	})
+}
+
+// blameLostAnswer reports a late success for an entry that a no-op or another entry without a write has replaced.
+func (r *run) blameLostAnswer(old *reign, term int64, replacement Mark) {
+	answer, write := old.lateAnswer, mark(old.lateProposal, "the write")
+	r.blame(WriteLost, answer.at, term, fmt.Sprintf("an acknowledged write was lost: entry %d was replaced", answer.value),
+		write, replacement, mark(answer.at, "acknowledged"))
+	r.blame(ReplacedAnswer, answer.at, term,
+		fmt.Sprintf("node %s acknowledged write %d after it had applied an entry of term %d in its place", old.lane.Node, answer.value, term),
+		write, replacement, mark(answer.at, "should fail"))
 }

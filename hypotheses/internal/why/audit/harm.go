@@ -27,7 +27,7 @@ var WriteLost = &Invariant{
 		Paper: "figure 3, Leader Completeness",
 	},
 	IsHarm: true, Needs: stage.NewEntries | stage.ResultIndexes,
-	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer, IndexReused}, lossCauses...),
+	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer, IndexReused, ReplacedAnswer}, lossCauses...),
 }
 
 // LeaderIncomplete is broken where a leader lacks an entry that an earlier term has committed:
@@ -78,7 +78,7 @@ func (r *run) adviseOnUnexplainedHarms() {
 	}
 
 	for _, b := range r.Breaches {
-		if i := slices.IndexFunc(b.CausedBy, func(v *Invariant) bool { return !r.Facts.Has(v.Needs) }); i >= 0 {
+		if i := slices.IndexFunc(b.CausedBy, func(v *Invariant) bool { return !r.Facts.Has(v.Needs) }); i >= 0 && b.step == "" {
 			b.step = b.NextStep(false) + " To name the bug, also log " + phrase.List((b.CausedBy[i].Needs &^ r.Facts).List()) + "."
 		}
 	}
@@ -106,6 +106,7 @@ func (r *run) checkSuccession() {
 		}
 		r.checkLateAnswer(g, r.reigns[k+1:])
 		r.checkLateWrite(g, r.reigns[k+1:])
+		r.checkEarlySend(g)
 		r.checkOlderEntries(g)
 		r.noteCommitsOf(g)
 	}
@@ -290,6 +291,8 @@ func (r *run) reportConflict(old, later entry) {
 type command struct {
 	hash uint64
 	at   timeline.Proof
+
+	isInitial bool // the node had it before its first start
 }
 
 // compareApplied compares an applied entry with those of the other nodes, and of this node before a restart.
@@ -303,14 +306,31 @@ func (n *node) compareApplied(l *line) {
 		return
 	}
 
+	isInitial := l.entryTerm() == 0 && index <= n.countInitialEntries() // term 0 alone may be a placeholder
 	first, isKnown := n.commands[index]
 	switch {
 	case !isKnown:
-		put(&n.commands, index, command{l.Trace.Hash, l.at})
+		put(&n.commands, index, command{l.Trace.Hash, l.at, isInitial})
 	case first.hash != l.Trace.Hash && (!n.showsMessages || areOfOneCluster(first.at.Lane, n.lane)):
 		nodes := slices.Compact([]raftdiag.NodeID{first.at.Lane.Node, n.id})
-		n.report(Breach{Invariant: CommandsDiffer, Nodes: nodes, At: l.at,
+		b := Breach{Invariant: CommandsDiffer, Nodes: nodes, At: l.at,
 			Says:  fmt.Sprintf("%s applied different commands at index %d", phrase.NodeIDs(nodes), index),
-			Lines: []Mark{mark(first.at, ""), mark(l.at, "another command")}})
+			Lines: []Mark{mark(first.at, ""), mark(l.at, "another command")}}
+		if first.isInitial && isInitial {
+			b.Says += ", which each had in its log before the first election"
+			b.precedesElections, b.step = true, "Bootstrap every node with the same first entries, or bootstrap one node and add the others."
+		}
+		n.report(b)
 	}
+}
+
+// countInitialEntries returns the last index with which the node's first process started in term 0, or 0.
+func (n *node) countInitialEntries() int64 {
+	if n.Begin > 0 || !n.start.OK() || n.startLast == unbounded {
+		return 0
+	}
+	if start := lineAt(n.start); start.term() != 0 {
+		return 0
+	}
+	return n.startLast
 }

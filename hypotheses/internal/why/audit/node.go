@@ -16,8 +16,9 @@ type node struct {
 	outruns map[raftdiag.NodeID]int // see isPaired
 	reached map[ballot]int64        // see mayHaveReceived
 
-	proposals      [recentWrites]sighting // by index
-	hasHeardAccept bool
+	proposals        [recentWrites]sighting // by index
+	hasHeardAccept   bool
+	forwardedAnswers int // see noteForwardedAnswer
 
 	process
 }

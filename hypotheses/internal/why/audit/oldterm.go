@@ -65,7 +65,7 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 		row := p.Event()
 		return row.Peer != l.Node && row.Match > last
 	})
-	if then > last || isMatched || isAcceptedBetween(l, shown.I, rise.I, last+1) {
+	if then > last || isMatched || isAcceptedBetween(l, shown.I, rise.I, last+1) || r.isOnEveryVoter(ten, rise) {
 		return
 	}
 
@@ -73,6 +73,23 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 		fmt.Sprintf("leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term",
 			l.Node, ten.Term, now),
 		mark(old, "entry %d is from a term before %d", last, ten.Term), mark(rise, "the commit index is %d", now))
+}
+
+// isOnEveryVoter reports whether each voter has sent a leader an accept before a commit. No later leader can lack an entry that all
+// voters store (section 5.4.2).
+func (r *run) isOnEveryVoter(ten *timeline.Tenure, commit timeline.Proof) bool {
+	l := ten.Lane
+	voters := r.fewestVoters(commit)
+	if voters == nil {
+		voters = r.timeline.Nodes
+	}
+
+	index, _ := l.CommitAt(commit.I + 1)
+	mayCover := func(reply *line) bool { return orUnbounded(reply.index()) >= int64(index) }
+	return !slices.ContainsFunc(voters, func(voter raftdiag.NodeID) bool {
+		replies := timeline.Channel{From: voter, To: l.Node, Type: raftdiag.MsgAppResp}
+		return voter != l.Node && !isAcceptedOn(l, replies, ten.Begin, commit.I, mayCover)
+	})
 }
 
 // findFirstCommit returns the first line of a leadership that prints the leader's commit index.
@@ -116,18 +133,21 @@ func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timelin
 
 // isAcceptedBetween reports whether l receives an acknowledgement of at least index between two positions.
 func isAcceptedBetween(l *timeline.Lane, from, to int, index raftdiag.Index) bool {
-	for _, c := range l.Channels(timeline.In) {
-		if c.Type != raftdiag.MsgAppResp {
-			continue
+	covers := func(reply *line) bool { return reply.Index >= index }
+	return slices.ContainsFunc(l.Channels(timeline.In), func(c timeline.Channel) bool {
+		return c.Type == raftdiag.MsgAppResp && isAcceptedOn(l, c, from, to, covers)
+	})
+}
+
+// isAcceptedOn reports whether l receives a fitting acknowledgement from one follower between two positions.
+func isAcceptedOn(l *timeline.Lane, replies timeline.Channel, from, to int, fits func(*line) bool) bool {
+	positions := l.Receives(replies)
+	for _, i := range positions[sort.Search(len(positions), func(k int) bool { return int(positions[k]) > from }):] {
+		if int(i) > to {
+			break
 		}
-		positions := l.Receives(c)
-		for _, i := range positions[sort.Search(len(positions), func(k int) bool { return int(positions[k]) > from }):] {
-			if int(i) > to {
-				break
-			}
-			if e := l.Event(int(i)); !e.Reject && e.Index >= index {
-				return true
-			}
+		if reply := lineAt(l.Proof(int(i))); !reply.Reject && fits(&reply) {
+			return true
 		}
 	}
 	return false

@@ -49,10 +49,13 @@ type reign struct {
 	acknowledged          sighting // the highest index of a write that has succeeded
 	successes             []int32  // the positions of those results
 
-	lateAnswer   sighting // the same after the reign
-	lateProposal timeline.Proof
-	lateWrite    entry    // the first that it proposes in a later term, without leading that
-	lateCommit   sighting // see noteLateCommit
+	lateAnswer      sighting // the same after the reign
+	lateProposal    timeline.Proof
+	replaced        entry // the lowest index of its writes that it has applied with a later term
+	appliedAtAnswer entry // the last that it had applied by lateAnswer
+	earlySend       earlySend
+	lateWrite       entry    // the first that it proposes in a later term, without leading that
+	lateCommit      sighting // see noteLateCommit
 
 	base   int64 // the commit index that it may have had before its term
 	backed int64 // the highest index that is known to need no further check
@@ -189,6 +192,8 @@ func (n *node) propose(l *line) {
 	first := &n.proposals[index%recentWrites]
 	if first.at.OK() && first.at.I >= g.begin && first.value == index {
 		n.checkReuse(l, first.at)
+	} else if g.sent.value >= index && g.sent.at.OK() && !g.earlySend.proposal.at.OK() {
+		g.earlySend = earlySend{sighting{index, l.at}, g.sent}
 	}
 	*first = sighting{index, l.at}
 
@@ -208,6 +213,31 @@ func (n *node) checkReuse(l *line, first timeline.Proof) {
 	}
 }
 
+// An earlySend is the first write of a reign whose index had been sent before it was proposed.
+type earlySend struct{ proposal, sent sighting }
+
+// checkEarlySend blames a leader for a write that took the index of an entry without a line, such as its no-op. A proposal that is logged
+// late looks the same, so that takes two commands with its index and its term.
+func (r *run) checkEarlySend(g *reign) {
+	write, sent := g.earlySend.proposal, g.earlySend.sent
+	if write.at.OK() && r.hasDiverged(g.lane.Node, entry{g.term, write.value, write.at}) {
+		r.blame(IndexReused, write.at, g.term,
+			fmt.Sprintf("leader %s gave a write the index %d, which it had already sent in term %d", g.lane.Node, write.value, g.term),
+			mark(sent.at, "entries up to %d are sent", sent.value), mark(write.at, "index should be above %d", sent.value))
+	}
+}
+
+// hasDiverged reports whether a node and another have applied different commands with the index and the term of a write.
+func (r *run) hasDiverged(node raftdiag.NodeID, write entry) bool {
+	isOtherEntry := func(m Mark) bool {
+		applied := lineAt(m.At)
+		return applied.index() != write.index || applied.entryTerm() != write.term
+	}
+	return slices.ContainsFunc(r.Breaches, func(b *Breach) bool {
+		return b.Invariant == CommandsDiffer && slices.Contains(b.Nodes, node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
+	})
+}
+
 // checkLateWrite blames a deposed leader for a write in its successor's term. A forwarded write has the same line, so that takes two
 // commands with its index and its term.
 //
@@ -222,14 +252,7 @@ func (r *run) checkLateWrite(old *reign, later []*reign) {
 		return
 	}
 
-	isOtherEntry := func(m Mark) bool {
-		applied := lineAt(m.At)
-		return applied.index() != write.index || applied.entryTerm() != write.term
-	}
-	hasDiverged := slices.ContainsFunc(r.Breaches, func(b *Breach) bool {
-		return b.Invariant == CommandsDiffer && slices.Contains(b.Nodes, old.lane.Node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
-	})
-	if hasDiverged {
+	if r.hasDiverged(old.lane.Node, write) {
 		r.blame(UnelectedLeader, write.at, write.term,
 			fmt.Sprintf("node %s appended write %d in term %d, which another node leads", old.lane.Node, write.index, write.term),
 			mark(old.firstSend, "it led term %d", old.term), mark(write.at, "should be refused"))

@@ -54,6 +54,13 @@ func (n *node) checkRetraction(reply *line, q *request) {
 		return
 	}
 
+	// A follower also refuses entries that its store fails to write. So something must have been able to remove the accepted ones.
+	mayBeLostInRestart := n.held.at.I < n.Begin && (n.startLast == unbounded || n.startLast < q.previous)
+	mayBeTruncated := n.shortened.at.I > n.held.at.I && n.shortened.value < q.previous
+	if q.hasEntries && !mayBeLostInRestart && !mayBeTruncated {
+		return
+	}
+
 	n.retraction = retraction{n.held, q.at, reply.at, q.previous}
 	if mayBeCompacted := n.mayBeTold || q.previous <= max(n.told.value, n.committed.value); !mayBeCompacted {
 		n.reportRetraction()

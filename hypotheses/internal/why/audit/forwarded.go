@@ -1,0 +1,122 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/majority"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// A follower that forwards a write breaks [EarlyAnswer] if it reports success before the leader can know of a majority. Its next reply
+// to the leader orders the two logs:
+//
+//	node2.log  proposal done    index=7
+//	node2.log  sending message  peer=1 type=AppendEntriesReply
+//	node1.log  received message peer=2 type=AppendEntriesReply     and no accept of entry 7 has arrived before this
+
+// A forwardedAnswer is the success of a write on a follower that does not have its entry yet. A slow follower may log that rightly.
+type forwardedAnswer struct {
+	entry     // with the term of the follower
+	begin int // of the follower's process
+}
+
+const (
+	mostForwardedAnswers = 16   // of each node; a program that answers early does so for most writes
+	longestRound         = 4096 // lines of the leader, from a proposal to the follower's next reply
+)
+
+func (n *node) noteForwardedAnswer(l *line) {
+	lacksEntry := l.Text == "" && l.index() > n.mostLast
+	if !lacksEntry || n.forwardedAnswers >= mostForwardedAnswers || !n.start.OK() {
+		return
+	}
+
+	// The replies of a term can be counted only if this process has sent them all.
+	if start := lineAt(n.start); start.term() != unknown && start.term() < n.term.value {
+		n.forwardedAnswers++
+		n.forwarded = append(n.forwarded, forwardedAnswer{entry{n.term.value, l.index(), l.at}, n.Begin})
+	}
+}
+
+// checkForwardedAnswers blames a follower whose successes repeatedly precede the majority. Once may be a receipt that is logged late.
+func (r *run) checkForwardedAnswers() {
+	early := map[raftdiag.NodeID]int{}
+	for _, answer := range r.forwarded {
+		k := slices.IndexFunc(r.reigns, func(g *reign) bool { return g.term == answer.term })
+		if k < 0 || r.reigns[k].lane == answer.at.Lane {
+			continue
+		}
+
+		g, follower := r.reigns[k], answer.at.Lane.Node
+		sent, received := findNextReply(answer, g)
+		if !received.OK() || !r.lacksMajority(g, answer.index, received) {
+			continue
+		}
+		if !r.isComplete(g.lane, g.begin, received.I) || !r.isComplete(sent.Lane, answer.begin, sent.I) {
+			continue
+		}
+
+		if early[follower]++; early[follower] >= repeated {
+			r.blame(EarlyAnswer, answer.at, g.term,
+				fmt.Sprintf("follower %s acknowledged write %d before leader %s had heard a majority accept it", follower, answer.index, g.lane.Node),
+				mark(answer.at, "too early"), mark(sent, "its next reply"), mark(received, "no majority before this"))
+		}
+	}
+}
+
+// findNextReply returns the first reply that a follower sends after a success, and a receipt of the leader that cannot precede it: one
+// more than the follower had sent until then. The receipt is not OK if there is none, or if the network repeats messages.
+func findNextReply(answer forwardedAnswer, g *reign) (sent, received timeline.Proof) {
+	follower := answer.at.Lane
+	replies := timeline.Channel{From: follower.Node, To: g.lane.Node, Type: raftdiag.MsgAppResp}
+	sends := follower.MessagesAround(timeline.Out, replies, raftdiag.Term(g.term))
+	receipts := g.lane.MessagesAround(timeline.In, replies, raftdiag.Term(g.term))
+
+	next, _ := slices.BinarySearch(sends, int32(answer.at.I))
+	if next >= len(receipts) || len(receipts) > len(sends) {
+		return sent, received
+	}
+
+	sent, received = follower.Proof(int(sends[next])), g.lane.Proof(int(receipts[next]))
+	isOfTerm := func(l *timeline.Lane, i int32) bool { return int64(l.Event(int(i)).Term) == g.term }
+	if !isOfTerm(follower, sends[0]) || !isOfTerm(g.lane, receipts[0]) {
+		return sent, timeline.Proof{}
+	}
+	return sent, received
+}
+
+// lacksMajority reports whether a leader has proposed an index before a line, and has neither committed it nor heard a majority accept it.
+func (r *run) lacksMajority(g *reign, index int64, before timeline.Proof) bool {
+	var l line
+	accepts := map[raftdiag.NodeID]bool{} // by peer, from the end
+	copies := map[raftdiag.NodeID]bool{g.lane.Node: true}
+	for i := before.I - 1; i >= max(g.begin, before.I-longestRound); i-- {
+		switch l.read(g.lane.Proof(i)); {
+		case l.commit() >= index, l.Kind == raftdiag.Applied && l.index() >= index:
+			return false
+		case l.is(raftdiag.Received, raftdiag.MsgAppResp) && !l.Reject:
+			accepts[l.From] = true
+		case l.Kind == raftdiag.Sent && accepts[l.To] && r.mostEnd(&l) >= index:
+			copies[l.To] = true
+		case l.Kind == raftdiag.Proposed && l.index() == index:
+			voters := r.fewestVoters(l.at)
+			return len(voters) > 0 && !majority.Reached(len(copies), len(voters)) && !r.isOfferedBefore(g, index, i)
+		}
+	}
+	return false
+}
+
+// isOfferedBefore reports whether the last append to some peer before position i reaches an index, as where a proposal is logged late.
+func (r *run) isOfferedBefore(g *reign, index int64, i int) bool {
+	return slices.ContainsFunc(g.lane.Channels(timeline.Out), func(c timeline.Channel) bool {
+		sends := g.lane.Sends(c)
+		next, _ := slices.BinarySearch(sends, int32(i))
+		if c.Type != raftdiag.MsgApp || next == 0 {
+			return false
+		}
+		last := lineAt(g.lane.Proof(int(sends[next-1])))
+		return r.mostEnd(&last) >= index
+	})
+}
