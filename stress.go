@@ -27,6 +27,8 @@ type StressRun struct {
 	Data     *StressData    `json:"data,omitempty"`
 	Stacks   []StressStacks `json:"stacks,omitzero"`
 
+	FirstLost *StressLoss `json:"first_lost,omitempty"`
+
 	// These times are in RFC 3339, and empty if there is none.
 	LastAction  string `json:"last_action,omitempty"`  // at which it last started, killed, paused or resumed a node
 	LastSuccess string `json:"last_success,omitempty"` // at which the newest write that succeeded began
@@ -34,6 +36,13 @@ type StressRun struct {
 
 	Acknowledged int `json:"acknowledged"` // writes
 	ReadBack     int `json:"read_back"`    // those of them that a read has found
+}
+
+// A StressLoss is the oldest of the lost writes, where a read has shown that it took effect.
+type StressLoss struct {
+	Began        string   `json:"began"`
+	Acknowledged string   `json:"acknowledged"`
+	MissingIn    []string `json:"missing_in"` // the logs of the nodes that do not find it
 }
 
 // StressData is the folder that has the $DATA of each node after a failure.

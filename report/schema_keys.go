@@ -523,6 +523,12 @@ var docs = map[string]string{
 	"StressStacks.file":    "has the dump",
 	"StressStacks.blocked": "the call that they show to be blocked",
 
+	"StressRun.first_lost":    "set if a read has found the oldest lost write, earlier or through another node",
+	"StressLoss":              "a write that took effect, and is lost",
+	"StressLoss.began":        "when its client started",
+	"StressLoss.acknowledged": "when that client reported success",
+	"StressLoss.missing_in":   "the logs of the nodes that do not find it",
+
 	"Group.accounts":          "set for a program's exactly read logs with timestamps; absent where members is",
 	"Accounts":                "what became of the writes, and where the members stand at the end of the logs; they decide the state",
 	"Accounts.writes":         "the writes of the last run of the cluster",

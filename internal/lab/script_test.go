@@ -30,10 +30,11 @@ func newScript(omitted ...string) *script {
 	return s
 }
 
+func (s *script) clock() time.Time { return time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC).Add(s.now) }
+
 func (s *script) print(node int, line string) {
 	s.now += time.Millisecond
-	at := time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC).Add(s.now)
-	fmt.Fprintf(&s.logs[node], "%s %s\n", at.Format("2006-01-02T15:04:05.000Z"), line)
+	fmt.Fprintf(&s.logs[node], "%s %s\n", s.clock().Format("2006-01-02T15:04:05.000Z"), line)
 }
 
 func (s *script) log(node int, text, keys string, args ...any) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
@@ -161,7 +162,7 @@ func (r *run) describeFirstLost(w write, isFoundElsewhere bool) string {
 	case isFoundElsewhere:
 		return text + "."
 	case r.readBack[w.n]:
-		return text + "; an earlier read found it."
+		return text + "; " + journal.FoundEarlier
 	}
 	return text + "; no read has found it."
 }

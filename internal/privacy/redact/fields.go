@@ -61,6 +61,7 @@ var rules = map[string]rule{
 	"raftdiag.Quote.Source":          file,
 	"raftdiag.Location.File":         file,
 	"raftdiag.StressRun.Stopped":     file,
+	"raftdiag.StressLoss.MissingIn":  file,
 	"raftdiag.Location.Source":       omitted,
 	"raftdiag.Location.Before":       omitted,
 	"raftdiag.Location.After":        omitted,

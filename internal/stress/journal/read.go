@@ -25,8 +25,8 @@ type Journal struct {
 
 	path      string
 	files     Files
-	steps     []Record       // that began one
-	ackStep   map[int]string // of each acknowledged write, by $N
+	steps     []Record    // that began one
+	acks      map[int]ack // by $N
 	isRunning map[string]bool
 	staged    []string // in the present step
 }
@@ -78,7 +78,7 @@ func (j *Journal) add(r Record, line int64) error {
 	run := &j.Run
 	run.End = formatTime(r.Time)
 	if line == 1 {
-		j.ackStep = map[int]string{}
+		j.acks = map[int]ack{}
 	}
 
 	switch r.Kind {
@@ -98,7 +98,7 @@ func (j *Journal) add(r Record, line int64) error {
 	case Wrote:
 		if r.OK {
 			run.Acknowledged++
-			j.ackStep[r.N] = run.Step
+			j.acks[r.N] = ack{run.Step, r.Since, r.Time}
 		}
 
 		// Clients run side by side, so a slow write may be recorded after a newer one.
@@ -113,7 +113,7 @@ func (j *Journal) add(r Record, line int64) error {
 		run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, r.ReadBack
 		run.Untested, run.Data, run.Lacking = r.Untested, r.Data, r.Lacking
 		if r.Outcome == raftdiag.StressLost {
-			run.AcknowledgedIn = j.listAckSteps(r.Writes)
+			run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
 		}
 		if r.Line > 0 && len(r.Nodes) > 0 {
 			run.Evidence = []raftdiag.Quote{{Source: j.LogOf(r.Nodes[0]), Line: r.Line, Says: "its last line"}}

@@ -10,7 +10,7 @@ import (
 // listAckSteps returns the steps in which some writes were acknowledged, each once.
 func (j *Journal) listAckSteps(writes []int) (steps []string) {
 	for _, n := range writes {
-		if step := j.ackStep[n]; step != "" && !slices.Contains(steps, step) {
+		if step := j.acks[n].step; step != "" && !slices.Contains(steps, step) {
 			steps = append(steps, step)
 		}
 	}

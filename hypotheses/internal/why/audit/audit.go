@@ -127,6 +127,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkCommittedTerms()
 	r.checkDeliveries()
 	r.checkEmptyRestart(previous)
+	r.checkFirstLost()
 
 	if len(r.Breaches) > 0 && r.findNumbering().hasBlankBeats {
 		r.IsOnLibrary = true

@@ -66,6 +66,7 @@ var All = []*Invariant{
 	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
 	IndexReused, OvercountedCommit, MinorityCommit, EarlyAnswer, LogLost, OldTermCommitted, ReplacedAnswer,
 	OldTermAccepted, MismatchAccepted, ConflictKept, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
+	SnapshotNotLoaded, StateNotRestored,
 	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
 }
 

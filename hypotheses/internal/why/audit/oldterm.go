@@ -82,6 +82,12 @@ func (r *run) isOnEveryVoter(ten *timeline.Tenure, commit timeline.Proof) bool {
 	voters := r.fewestVoters(commit)
 	if voters == nil {
 		voters = r.timeline.Nodes
+
+		// Hardly any cluster has two voters, so these logs show only a part of theirs.
+		const smallestCluster = 3
+		if len(voters) < smallestCluster {
+			return false
+		}
 	}
 
 	index, _ := l.CommitAt(commit.I + 1)

@@ -1,0 +1,172 @@
+package audit
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/rule"
+	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// SnapshotNotLoaded is broken where a node lacks a write that a received snapshot should have brought. These lines are legal, so it takes
+// a stress run whose reads miss that write:
+//
+//	applied          index=25
+//	received message type=InstallSnapshot last_included_index=36
+//	applied          index=37
+var SnapshotNotLoaded = &Invariant{
+	Rule: &rule.Rule{
+		Name: "snapshot-not-loaded", Part: rules.SnapshotPart, IsMust: true,
+		Title: "load a received snapshot into the state machine",
+		Step:  loadSnapshot,
+		Paper: "figure 13",
+	},
+	Needs: stage.Applies, IsLikely: true, OnLibrary: loadSnapshot,
+}
+
+// StateNotRestored is the same for a write that precedes the first entry which a node applies after a restart:
+//
+//	applied       index=5
+//	starting node last_index=5
+//	applied       index=6
+var StateNotRestored = &Invariant{
+	Rule: &rule.Rule{
+		Name: "state-not-restored", Part: rules.PersistPart, IsMust: true,
+		Title: "restore the state machine after a restart",
+		Step:  restoreState,
+		Paper: "section 7",
+	},
+	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, IsLikely: true, OnLibrary: restoreState,
+}
+
+const (
+	loadSnapshot = "Check that the node loads a received snapshot into its state machine, and that a snapshot has every write up to its index"
+	restoreState = "After a restart, load the stored state or snapshot, and apply every committed entry that it does not have"
+)
+
+// checkFirstLost explains the first lost write of a stress run, if each node that lacks it has taken its entry from a snapshot or
+// from its stored state. The run and its nodes share one clock.
+func (r *run) checkFirstLost() {
+	j, t := r.options.Journal, r.timeline
+	if j == nil || j.FirstLost == nil || t.Life < t.Lives-1 {
+		return
+	}
+
+	// The entry follows all that were applied when the write began, and some node applied it before the success.
+	first, last := r.findAppliedBy(j.FirstLost.Began)+1, r.findAppliedBy(j.FirstLost.Acknowledged)
+	if first > last {
+		return
+	}
+
+	var found []Breach
+	for _, log := range j.FirstLost.MissingIn {
+		k := slices.IndexFunc(t.Lanes, func(l *timeline.Lane) bool {
+			return l.Len() > 0 && journal.LogBeside(l.End().Position().Source) == log
+		})
+		if k < 0 {
+			return
+		}
+
+		b, ok := explainMissing(t.Lanes[k], first, last)
+		if !ok {
+			return
+		}
+		found = append(found, b)
+	}
+	for _, b := range found {
+		r.report(b)
+	}
+}
+
+// findAppliedBy returns the highest index that any node has applied by a time in RFC 3339.
+func (r *run) findAppliedBy(time string) (highest int64) {
+	at := raftdiag.Stamp(phrase.ParseTime(&time).UnixNano())
+	for _, l := range r.timeline.Lanes {
+		end, _ := l.PlaceAt(at + 1)
+		if applied, ok := l.Last(raftdiag.Applied, end); ok {
+			highest = max(highest, int64(applied.Event().Index))
+		}
+	}
+	return highest
+}
+
+// explainMissing returns what should have given a node's last process a write whose index lies in [first, last], unless that process
+// may have applied it.
+func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
+	write := fmt.Sprintf("the first lost write, entry %d", first)
+	if first < last {
+		write = fmt.Sprintf("the first lost write, one of entries %d to %d", first, last)
+	}
+
+	process := lane.Incarnations[len(lane.Incarnations)-1]
+	b := Breach{Nodes: []raftdiag.NodeID{lane.Node}}
+	if snapshot := findLastSnapshot(lane, process); snapshot.value >= last {
+		next, _ := lane.First(raftdiag.Applied, snapshot.at.I, process.End)
+		b.Invariant, b.At = SnapshotNotLoaded, snapshot.at
+		b.Says = fmt.Sprintf("node %s received a snapshot at index %d, which should have brought %s", lane.Node, snapshot.value, write)
+		b.Lines = []Mark{mark(snapshot.at, ""), mark(next, "it goes on after the snapshot")}
+		return b, next.OK() && int64(next.Event().Index) > last
+	}
+
+	// A process may replay its log before it logs its start.
+	sent, _ := lane.Last(raftdiag.Sent, process.Begin)
+	received, _ := lane.Last(raftdiag.Received, process.Begin)
+	before, hasApplied := lane.Last(raftdiag.Applied, process.Begin)
+	next, goesOn := lane.First(raftdiag.Applied, process.Begin, process.End)
+	if process.Opened != "boot" || !hasApplied || !goesOn || hasReplayed(lane, max(sent.I, received.I), process.Begin) {
+		return b, false
+	}
+
+	resumed := int64(next.Event().Index)
+	b.Invariant, b.At = StateNotRestored, next
+	b.Says = fmt.Sprintf("node %s restarted and went on applying at entry %d, so its stored state should have had %s",
+		lane.Node, resumed, write)
+	b.Lines = []Mark{mark(before, ""), mark(lane.Proof(process.Begin), "it restarts"), mark(next, "the first since the restart")}
+	return b, resumed > last && int64(before.Event().Index) >= last && !appliesBatches(lane, process)
+}
+
+// findLastSnapshot returns the newest snapshot that a process has received ahead of its applied index. It may ignore an older one.
+func findLastSnapshot(lane *timeline.Lane, process timeline.Incarnation) (newest sighting) {
+	for _, c := range lane.Channels(timeline.In) {
+		if c.Type != raftdiag.MsgSnap {
+			continue
+		}
+		for _, i := range lane.Receives(c) {
+			at := lane.Proof(int(i))
+			index := at.Event().Snapshot
+			if applied, _ := lane.AppliedAt(at.I); at.I >= process.Begin && index > applied {
+				newest.raise(int64(index), at)
+			}
+		}
+	}
+	return newest
+}
+
+// hasReplayed reports whether the applied index falls between two positions.
+func hasReplayed(lane *timeline.Lane, from, to int) bool {
+	previous, _ := lane.Last(raftdiag.Applied, from)
+	for _, at := range lane.All(raftdiag.Applied, from, to) {
+		if previous.OK() && at.Event().Index < previous.Event().Index {
+			return true
+		}
+		previous = at
+	}
+	return false
+}
+
+// appliesBatches reports whether a process may log only the last index of a batch, and so of a replay. A few skips are entries without
+// a command.
+func appliesBatches(lane *timeline.Lane, process timeline.Incarnation) bool {
+	applies, skips := lane.All(raftdiag.Applied, process.Begin, process.End), 0
+	for k := 1; k < len(applies); k++ {
+		if applies[k].Event().Index > applies[k-1].Event().Index+2 {
+			skips++
+		}
+	}
+	return skips >= repeated
+}
