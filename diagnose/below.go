@@ -1,11 +1,13 @@
 package diagnose
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/crash"
 )
 
 // Some errors say where or why they happened only several lines further down. Each line may have a collector's prefix.
@@ -54,8 +56,9 @@ func (l *Logs) linesBelow(q raftdiag.Quote, count int64) (lines []string) {
 	return lines
 }
 
-// findPanicFrame describes the frame that caused a panic, from the lines below its message. It is empty if they have none.
-func findPanicFrame(lines []string) string {
+// findPanicFrame describes the frame that caused a panic, from the lines below its message: the first outside the dependencies, or else
+// the first. It is empty if they have none.
+func findPanicFrame(lines []string) (first string) {
 	const longestMessage = 5 // lines; a later stack is that of another panic
 	start := slices.IndexFunc(lines, func(line string) bool {
 		return strings.Contains(line, "goroutine ") && strings.Contains(line, "[running")
@@ -73,9 +76,15 @@ func findPanicFrame(lines []string) string {
 
 		// A deferred function that panics again is listed above the first panic.
 		isDeferred := len(frames) > 2 && strings.Contains(" "+frames[2], " panic(")
-		if !relaysPanic.MatchString(call[1]) && !isDeferred {
-			return "in " + call[1] + ", " + location[1]
+		if relaysPanic.MatchString(call[1]) || isDeferred {
+			continue
 		}
+
+		frame := "in " + call[1] + ", " + location[1]
+		if !crash.IsOfDependency(frames[1]) {
+			return frame
+		}
+		first = cmp.Or(first, frame)
 	}
-	return ""
+	return first
 }

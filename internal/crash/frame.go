@@ -55,6 +55,9 @@ func readFrame(previous, s string) (own *raftdiag.Location, isFrame bool) {
 	return nil, false
 }
 
+// IsOfDependency reports whether the file of a frame belongs to a module, package or crate that the program depends on.
+func IsOfDependency(file string) bool { return foreignFile.MatchString(file) }
+
 // newOwnFrame returns nil for a file that is not the user's.
 func newOwnFrame(file, line, function string) *raftdiag.Location {
 	if foreignFile.MatchString(file) {

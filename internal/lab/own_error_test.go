@@ -3,6 +3,8 @@ package lab_test
 import (
 	"strings"
 	"testing"
+
+	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
 func traceback(function, exception string) string {
@@ -38,6 +40,16 @@ func TestCrashHasMessageAndOwnFrame(t *testing.T) {
 		s := newScript().serve(4)
 		s.logs[3].WriteString(output)
 		expectOnScreen(t, s.serveBeside(12, func() {}), true, "torn page", frame)
+	}
+}
+
+func TestPanicBesideLibraryLinesHasOwnFrame(t *testing.T) {
+	log := `2026-03-02T08:00:00.101Z [INFO]  raft: entering follower state: follower="Node at 127.0.0.1:9002 [Follower]" leader-id=` +
+		"\npanic: torn page\n\ngoroutine 9 [running]:\nexample.org/db.(*Tx).Put(0x1)\n" +
+		"\t/go/pkg/mod/example.org/db@v1.2.0/tx.go:7 +0x1\nmain.(*Node).store(0x1)\n\t/srv/node.go:31 +0x2\n"
+	screen := render(t, analyze(t, "library-panic", []lab.File{{Name: "node2.log", Data: []byte(log)}}), "screen")
+	if !strings.Contains(screen, "node.go:31") {
+		t.Errorf("the frame of the program is missing:\n%s", screen)
 	}
 }
 

@@ -69,6 +69,40 @@ func TestPremises(t *testing.T) {
 			s.now += scriptBeat
 			s.retry(15, func(n int) { s.append(n, 4, 0) })
 		}},
+		{name: "the leader handles its replies late", state: down, rule: "loop-blocked", says: "late", play: func(s *script) {
+			s.serve(4).propose()
+			for round := range 60 {
+				if round == 20 {
+					s.commitTo(5)
+					s.propose()
+				}
+				for _, n := range s.followers {
+					s.append(n, s.last-1, 1)
+					if round%4 == 0 {
+						s.log(1, "progress", "peer=%d match=5", n)
+					}
+				}
+				s.now += scriptBeat
+			}
+		}},
+		{name: "a follower rejects what it accepted long ago", state: down, rule: "match-rejected", play: func(s *script) {
+			s.serve(4).propose()
+			s.followers = []int{2}
+			for range 4500 {
+				s.log(2, "received message", "%s peer=1", s.offer(2, 4))
+				s.deliver(2, 1, "type=AppendEntriesReply term=1 success=false")
+			}
+		}},
+		{name: "a client's handler fails for want of a leader", state: down, rule: "win-unused", play: func(s *script) {
+			for range 15 {
+				s.now += time.Second
+				s.log(1, "role changed", "role=candidate term=%d", s.term+1)
+				s.log(2, "proposing", "")
+				s.log(2, "proposal failed", "error=KeyError")
+				s.logs[2].WriteString(traceback("put", "KeyError: 'leader'"))
+				s.elect(1)
+			}
+		}},
 		{name: "the leader's disk lags", state: down, play: func(s *script) {
 			s.serve(4).followers = []int{2}
 			s.stall(10, func() { s.log(1, "progress", "peer=1 match=4") })

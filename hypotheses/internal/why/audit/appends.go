@@ -69,6 +69,9 @@ type carriedEntries struct {
 	older          entry // the highest of those indexes that is applied with a term below the leader's
 	awaited        int   // the appends that were open then, less the accepts since
 	mayBeRejected  bool
+
+	mostCommit  int64          // the highest index that one of the open appends both reaches and announces as committed
+	earlyCommit timeline.Proof // see olderEntry
 }
 
 // A request is a received append, with the state in which it found the node.
@@ -106,6 +109,7 @@ func (n *node) follow(l *line, k *link) {
 	if l.entries() > 0 && l.leastEnd() > o.carried.last {
 		o.carried.previous, o.carried.last = l.index(), l.leastEnd()
 	}
+	o.carried.mostCommit = max(o.carried.mostCommit, min(orUnbounded(l.commit()), end))
 	o.count++
 	o.total++
 	o.leastEnd, o.mostEnd = min(o.leastEnd, l.leastEnd()), max(o.mostEnd, end)

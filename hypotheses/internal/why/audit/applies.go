@@ -187,7 +187,12 @@ func (n *node) showsUncommitted(index int64, i int) bool {
 }
 
 // An olderEntry is the highest that a follower applies with a term below that of the leader from which it has accepted that index.
-type olderEntry struct{ applied, held entry }
+type olderEntry struct {
+	applied, held entry
+
+	// earlyCommit is its commit, if an append that ends before the entry has brought that while the one with the entry was still open.
+	earlyCommit timeline.Proof
+}
 
 func (n *node) noteOlderEntry(l *line) {
 	term := l.entryTerm()
@@ -197,11 +202,14 @@ func (n *node) noteOlderEntry(l *line) {
 
 	applied := entry{term, l.index(), l.at}
 	if term < n.held.term && applied.index <= n.held.index && n.held.at.OK() {
-		put(&n.olderEntries, ballot{n.id, n.held.term}, olderEntry{applied, n.held})
+		put(&n.olderEntries, ballot{n.id, n.held.term}, olderEntry{applied: applied, held: n.held})
 	}
 	for _, k := range n.links {
 		if c := &k.appends.carried; term < k.appends.leastTerm && c.previous < applied.index && applied.index <= c.last {
-			c.older, c.awaited = applied, k.appends.count
+			c.older, c.awaited, c.earlyCommit = applied, k.appends.count, timeline.Proof{}
+			if k.appends.total > 1 && applied.index > c.mostCommit && n.committed.at.I > k.appends.first.at.I {
+				c.earlyCommit = n.committed.at
+			}
 		}
 	}
 }
@@ -211,7 +219,7 @@ func (n *node) confirmOlderEntry(reply *line, o *openAppends) {
 	c := &o.carried
 	c.awaited--
 	if c.awaited == 0 && !c.mayBeRejected {
-		put(&n.olderEntries, ballot{n.id, o.mostTerm}, olderEntry{c.older, entry{o.mostTerm, c.last, reply.at}})
+		put(&n.olderEntries, ballot{n.id, o.mostTerm}, olderEntry{c.older, entry{o.mostTerm, c.last, reply.at}, c.earlyCommit})
 	}
 }
 
@@ -220,7 +228,15 @@ func (r *run) checkOlderEntries(g *reign) {
 	first := g.replacesFrom()
 	for _, lane := range r.timeline.Lanes {
 		x, isKnown := r.olderEntries[ballot{lane.Node, g.term}]
-		if isKnown && x.applied.index >= first.value && x.held.at.Event().To == g.lane.Node {
+		switch {
+		case !isKnown || x.applied.index < first.value || x.held.at.Event().To != g.lane.Node:
+		case x.earlyCommit.OK():
+			r.blame(CommitUnconfirmed, x.earlyCommit, g.term,
+				fmt.Sprintf("node %s committed its own entry %d of term %d on an append that ends before it", lane.Node, x.applied.index,
+					x.applied.term),
+				mark(x.earlyCommit, "no append so far both reaches and commits entry %d", x.applied.index),
+				mark(x.applied.at, "entry_term should be %d", g.term), mark(x.held.at, "only now does it accept that entry"))
+		default:
 			r.blame(ConflictKept, x.applied.at, g.term,
 				fmt.Sprintf("node %s accepted entry %d of term %d, but kept and applied its own of term %d", lane.Node, x.applied.index, g.term,
 					x.applied.term),

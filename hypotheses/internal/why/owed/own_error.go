@@ -179,6 +179,18 @@ func stopsSending(s *rules.Symptom, last *recent.Line) bool {
 	return s.Facts.Has(stage.Sends) && len(later.Sent()) == 0 && slices.ContainsFunc(later, callsForMessage)
 }
 
+// isOfLeaderlessClient reports whether an error directly follows a client's write that has failed while nobody led, and its node runs
+// on. That is the handler's way to fail for want of a leader. last may be nil.
+func isOfLeaderlessClient(s *rules.Symptom, last *recent.Line) bool {
+	hasFailed := last != nil && last.Kind == raftdiag.Replied && last.Text != ""
+	if !hasFailed || s.HasLeader() {
+		return false
+	}
+
+	wasLedSince := s.Reign != nil && s.Reign.Lines.Last().At >= last.At
+	return !wasLedSince && s.Runs(last.Node)
+}
+
 // A logFile is a source with recent lines.
 type logFile struct {
 	source string
@@ -268,7 +280,7 @@ func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
 
 			// The thread of one connection may end with its peer. The thread that sends to all peers must not.
 			endsSender := found.EndsThread && stopsSending(s, last)
-			if !isHandled && !endsSender && isRoutineError(text) {
+			if !isHandled && !endsSender && isRoutineError(text) || isOfLeaderlessClient(s, last) {
 				continue
 			}
 

@@ -139,3 +139,24 @@ func (log *Log) CommitAt(at time.Duration) int64 {
 	}
 	return max(log.Empty, committed, announced)
 }
+
+// HeldBefore is [Held] for what a follower has accepted in a term and in its last run, before the first of its kept lines.
+func (log *Log) HeldBefore(n raftdiag.NodeID, term int64) (index int64, response *Line) {
+	index = Unknown
+	first := log.Run(n).First()
+	if first == nil {
+		return index, nil
+	}
+
+	lane := first.Proof.Lane
+	for pair := range lane.Pairs(lane.Incarnations[len(lane.Incarnations)-1].Begin, first.Proof.I) {
+		sent, answered := lane.Event(pair.Request), lane.Event(pair.Response)
+		request, reply := newLine(&sent), newLine(&answered)
+		isAccepted := pair.IsCertain && request.Kind == raftdiag.Received && reply.Succeeds()
+		if isAccepted && request.Term == term && request.End() > index {
+			reply.Proof, reply.At = lane.Proof(pair.Response), first.At
+			index, response = request.End(), new(reply)
+		}
+	}
+	return index, response
+}

@@ -218,6 +218,9 @@ func findRejectedMatch(k *link) *Finding {
 	}
 
 	held, ack := recent.Held(k.own.Until(rejected.Last().At))
+	if earlier, earlierAck := k.HeldBefore(k.follower, k.Reign.Term); earlier > held {
+		held, ack = earlier, earlierAck
+	}
 	wrong := rejected.Where(func(l *recent.Line) bool { return l.Index != recent.Unknown && l.Index <= max(held, k.Empty) })
 	if len(wrong) < repeated {
 		return nil

@@ -1,13 +1,16 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/errclass"
+	"github.com/raftdiag/raftdiag/internal/rule"
 	"github.com/raftdiag/raftdiag/internal/stage"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
 )
 
 // Several rules fit most symptoms. One is named as the cause only if the premises in this file hold.
@@ -44,9 +47,7 @@ func (s *Symptom) Admit(c *Claim) *Claim {
 	if earlier := s.findWrongInput(c); earlier != nil {
 		return earlier
 	}
-	if hang := s.findHang(c); hang != nil {
-		c = hang
-	}
+	c = cmp.Or(s.findHang(c), s.findBacklog(c), c)
 	if s.followsCrash(c) {
 		return nil
 	}
@@ -185,6 +186,50 @@ func (s *Symptom) findHang(c *Claim) *Claim {
 	f.Step = "Take a stack dump of that node, and look for an endless loop or a wait in the handler of the quoted message"
 	f.Says = "{Node} did not act on a reply, and has taken no message since"
 	return &Claim{Rule: LoopBlocked, Finding: f.in(HangPart, c.Parts[0])}
+}
+
+// findBacklog returns the claim that a leader handles a follower's replies late, if it is blamed for not counting an accept. It then
+// still logs a row for each of the earlier accepts, which have a lower index, and falls behind the later ones.
+//
+//	node1.log  received message peer=2 type=AppendEntriesReply match=3    50 times
+//	node1.log  received message peer=2 type=AppendEntriesReply match=4    100 times
+//	node1.log  progress         peer=2 match=3                            30 times among them
+func (s *Symptom) findBacklog(c *Claim) *Claim {
+	if c.Rule != AckNotCounted || c.Site == nil || s.Reign == nil {
+		return nil
+	}
+
+	link := s.Reign.Lines.With(c.Site.Peer)
+	row := link.Of(raftdiag.ProgressRow).Last()
+	if row == nil {
+		return nil
+	}
+
+	// Some leaders log a row for the reply to a heartbeat too.
+	accepted := link.Sent(raftdiag.MsgApp).Where((*recent.Line).IsAccepted)
+	handled := accepted.Where(func(l *recent.Line) bool { return l.End() < row.Match })
+	if lower := link.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match < row.Match }); len(lower) < len(handled) {
+		accepted = accepted.Where((*recent.Line).HasEntries)
+	}
+
+	earlier := accepted.Where(func(l *recent.Line) bool { return l.End() == row.Match })
+	later := accepted.Where(func(l *recent.Line) bool { return l.End() > row.Match })
+	if len(later) == 0 {
+		return nil
+	}
+
+	rows := link.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match == row.Match })
+	rowsSince := rows.After(later[0].Reply)
+	fallsBehind := len(rowsSince) >= repeated && len(rowsSince) < len(later)
+	if !fallsBehind || len(rows) > len(earlier) {
+		return nil
+	}
+
+	values := rule.Values{"peer": phrase.NodeIDs([]raftdiag.NodeID{row.Peer}), "count": len(earlier), "got.index": row.Match}
+	f := blame(row, len(later), values, mark(later[0].Reply, "it accepts entry %d", later[0].End()), mark(row, "its newest match index"))
+	f.Says = "{Leader} handles the replies of {peer} late: it was still working through the {count} that accept entry {got.index}"
+	f.Step = "Measure how long the handler of a reply waits and runs. Send a follower no further append while one is unanswered"
+	return &Claim{Rule: LoopBlocked, Finding: f.in(HangPart, LockPart)}
 }
 
 // followsCrash reports whether the program's own uncaught error comes before a deviation, which is then its effect.
