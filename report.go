@@ -131,7 +131,7 @@ type Input struct {
 	LastText *Quote `json:"last_text,omitempty"`
 }
 
-// WithoutRaft describes a program that elects a leader in another way, such as ZooKeeper.
+// WithoutRaft describes a program that elects a leader in another way, such as ZooKeeper, or a test runner's output in which no node ran.
 type WithoutRaft struct {
 	Program string `json:"program"`
 	Says    string `json:"says"` // whole sentences
@@ -755,12 +755,32 @@ const (
 // IsFinished reports whether the run has ended, so that its output is complete.
 func (o TestOutcome) IsFinished() bool { return o == TestPassed || o == TestFailed }
 
-// A TestRun is one run of a Go or Rust test. The zero value means that the logs do not come from a test.
+// A TestRunner is the program that ran a test which is in neither Go nor Rust.
+type TestRunner string
+
+// The runners. More may be added.
+const (
+	Pytest       TestRunner = "pytest"
+	Maven        TestRunner = "maven"
+	Gradle       TestRunner = "gradle"
+	JUnitReport  TestRunner = "junit"   // any other that wrote JUnit XML
+	PlainCommand TestRunner = "command" // only the exit code of a command is known, and it may have run no test
+)
+
+// A TestRun is one run of a test. The zero value means that the logs do not come from a test.
 type TestRun struct {
 	Outcome TestOutcome `json:"outcome"`
 	Package string      `json:"package,omitempty"`
-	Name    string      `json:"name,omitempty"` // TestA or TestA/case; empty if unknown
-	IsRust  bool        `json:"rust,omitempty"` // Package is then the crate name of a cargo target, or nextest's ID for that
+	Name    string      `json:"name,omitempty"`   // TestA or TestA/case; empty if unknown
+	IsRust  bool        `json:"rust,omitempty"`   // Package is then the crate name of a cargo target, or nextest's ID for that
+	Runner  TestRunner  `json:"runner,omitempty"` // under Pytest, Package is the test's file
+
+	// Rerun is the shell command that runs a failed test alone. It is empty if that is not known, and in a redacted report.
+	Rerun string `json:"rerun,omitempty"`
+
+	// Unsplit is set if the output does not show which test printed the lines, so that they may be another test's. It says how to
+	// get an output that does.
+	Unsplit string `json:"unsplit,omitempty"`
 
 	// These are set where the output shows several runs of the test, as with go test -count.
 	Number   int `json:"number,omitempty"` // of this run, from 1
@@ -810,5 +830,5 @@ type BlockedCall struct {
 	IsTest     bool // it is the goroutine of a test function
 }
 
-// IsOfTest reports whether the group's lines come from a Go test, whatever its outcome.
+// IsOfTest reports whether the group's lines come from a test, whatever its outcome.
 func (g *Group) IsOfTest() bool { return g.Test != "" || g.TestRun.Outcome != NoTest }

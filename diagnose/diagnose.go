@@ -26,6 +26,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -282,6 +283,7 @@ func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
 		if g.TestRun.Outcome == raftdiag.TestFailed {
 			g.Test = cmp.Or(g.TestRun.Name, g.TestRun.Package, "The test")
 		}
+		g.TestRun.Rerun = gotest.Rerun(g.TestRun)
 	}
 	return r
 }

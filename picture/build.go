@@ -169,6 +169,9 @@ func listRows(s *screen.Screen) []Row {
 	for _, line := range s.Lines {
 		rows = append(rows, Row{Text: line, Run: []string{}})
 	}
+	if s.Rerun != "" {
+		rows = append(rows, Row{Label: "Rerun", Text: "Run the failed test alone.", Run: []string{s.Rerun}})
+	}
 
 	for _, n := range slices.Concat(s.Notes, s.Details) {
 		rows = append(rows, Row{Label: string(n.Kind), Text: n.Text, Run: []string{}})

@@ -152,6 +152,9 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	}
 
 	f.addSteps(s)
+	if s.Rerun != "" && !o.hasOwnRerun {
+		f.offer(rankMore, f.add(moreSection, nil), func(p *page) { p.writeRerun(s.Rerun) })
+	}
 	f.addMore(s, o)
 	return f
 }

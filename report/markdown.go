@@ -250,6 +250,9 @@ func (d *document) head(s *screen.Screen) {
 	for _, line := range s.Lines {
 		lines = append(lines, d.inline([]span{styled(normal, line)}))
 	}
+	if s.Rerun != "" {
+		lines = append(lines, "Rerun: "+codeSpan(s.Rerun))
+	}
 	if len(lines) > 0 {
 		d.addBlocks(strings.Join(lines, "  \n")) // two spaces break the line
 	}

@@ -22,6 +22,8 @@ type Options struct {
 	ASCII   bool   // for terminals that do not take UTF-8
 	Version string // of the program, for the last line; may be empty
 
+	hasOwnRerun bool // the caller writes the command for the failed test below the report
+
 	// ShowCredentials turns off their masking in timelines, writes and exchanges. For a report, call [ShowPayloads].
 	ShowCredentials bool
 
@@ -155,12 +157,13 @@ type page struct {
 	short   screen.ShortIDs
 	stated  string // the headline at its top, which no title repeats
 
-	resolution time.Duration // of the timestamps; 0 shows milliseconds
+	resolution  time.Duration // of the timestamps; 0 shows milliseconds
+	hasOwnRerun bool          // see Options
 }
 
 func newPage(o Options) *page {
 	w := cmp.Or(o.Width, 100)
-	p := &page{width: min(max(w, minWidth), maxWidth), ascii: o.ASCII, links: o.Links}
+	p := &page{width: min(max(w, minWidth), maxWidth), ascii: o.ASCII, links: o.Links, hasOwnRerun: o.hasOwnRerun}
 	if o.Names != nil {
 		p.names = *o.Names
 	}

@@ -108,7 +108,7 @@ func (p *page) writeKind(k *failureKind, write func(io.Writer, *raftdiag.Report,
 	if first.Report != nil {
 		// The screen would drop a long path, or print it twice, so its last rows are written here.
 		below.writeMore(first)
-		o.Command, o.Arguments = "", ""
+		o.Command, o.Arguments, o.hasOwnRerun = "", "", true
 		if isLast { // the command has scrolled off, so only the prompt needs a row
 			o.Rows = min(screenRows, screenRows+1-below.terminalRows())
 		}
@@ -140,14 +140,27 @@ func (p *page) writeMore(r *FailedRun) {
 		}
 	}
 
+	rerun := ""
+	if _, g := hypotheses.AnswersOf(r.Report).OfReport(); g != nil {
+		rerun = g.TestRun.Rerun
+	}
+	if len(commands) > 0 || rerun != "" {
+		p.blank()
+	}
+	if rerun != "" {
+		p.writeRerun(rerun)
+	}
+
 	label := "More: "
-	for i, command := range commands {
-		if i == 0 {
-			p.blank()
-		}
+	for _, command := range commands {
 		p.line(styled(strong, label), span{text: command, whole: true})
 		label = strings.Repeat(" ", len(label))
 	}
+}
+
+// writeRerun writes the command that runs a failed test alone.
+func (p *page) writeRerun(command string) {
+	p.line(styled(strong, "Rerun: "), span{text: command, whole: true})
 }
 
 // terminalRows counts the rows of the page once the terminal has wrapped its long lines.
@@ -341,6 +354,8 @@ func describePassed(runs []FailedRun) string {
 	tool := "go test"
 	if len(runs) > 0 && runs[0].IsRust {
 		tool = "cargo test"
+	} else if len(runs) > 0 && runs[0].Runner != "" {
+		tool = "The runner"
 	}
 
 	if passed == 0 {

@@ -67,6 +67,10 @@ func (p *page) head(s *screen.Screen) {
 	for _, line := range s.Lines {
 		p.subline(s, line, 0)
 	}
+	if s.Rerun != "" && !p.hasOwnRerun {
+		p.blank()
+		p.writeRerun(s.Rerun)
+	}
 
 	if s.Code != nil {
 		p.blank()

@@ -63,7 +63,7 @@ func (x *timelineRequest) chooseRun(tests *testrun.Diagnosis) *analysis.Query {
 		return tests.QueryAt(x.line)
 	case len(x.query.Groups) == 1:
 		return tests.QueryOf(x.query.Groups[0])
-	case len(x.query.Groups) > 1:
+	case len(x.query.Groups) > 1, tests.Report.Answer == nil:
 		return nil
 	}
 

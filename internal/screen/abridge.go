@@ -6,9 +6,11 @@ import (
 	"github.com/raftdiag/raftdiag"
 )
 
-// NamesFailedTest reports whether s.Lines[i] has the name and the message of a test that failed.
+// NamesFailedTest reports whether s.Lines[i] has the name and the message of a test that failed, or the caveat that the lines may be
+// another test's.
 func (s *Screen) NamesFailedTest(i int) bool {
-	return s.testRun.Outcome == raftdiag.TestFailed && i == s.testLine
+	isCaveat := s.testRun.Unsplit != "" && i == s.testLine+1
+	return s.testRun.Outcome == raftdiag.TestFailed && (i == s.testLine || isCaveat)
 }
 
 // Abridge returns a shorter form of one of s.Lines, for a screen that is short of rows. The line with a test's failure loses
@@ -35,6 +37,8 @@ func describePackage(run raftdiag.TestRun) string {
 	switch {
 	case run.Name == "" || run.Package == "":
 		return ""
+	case run.Runner == raftdiag.Pytest:
+		return ", in " + run.Package
 	case run.IsRust:
 		return ", in target " + run.Package
 	}

@@ -33,7 +33,8 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 		when = ""
 	}
 
-	lines = []string{cause, b.describePossibleCauses(), strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeGroup()}
+	lines = []string{cause, b.describePossibleCauses(), strings.TrimSpace(a.Detail + " " + when), b.describeTest(), b.describeUnsplit(),
+		b.describeGroup()}
 	return headline, slices.DeleteFunc(lines, func(line string) bool { return line == "" })
 }
 
@@ -191,7 +192,7 @@ func (b *builder) describeGroup() string {
 	return fmt.Sprintf("%s; %s of %s groups %s a problem.", name, phrase.Count(b.Unhealthy), phrase.Count(b.Groups), verb)
 }
 
-// describeTest names the run of a Go test that the group's lines come from, and its outcome.
+// describeTest names the run of a test that the group's lines come from, and its outcome.
 func (b *builder) describeTest() string {
 	g := b.group
 	if !g.IsOfTest() {
@@ -200,6 +201,9 @@ func (b *builder) describeTest() string {
 
 	run, runs := g.TestRun, b.testRuns()
 	if len(runs) > 1 && b.answer.State == raftdiag.Fine {
+		if slices.ContainsFunc(runs, func(r raftdiag.TestRun) bool { return r.Unsplit != "" }) { // a test may start several
+			return fmt.Sprintf("No test failed. Each of their %s clusters was analysed separately.", phrase.Count(len(b.report.Groups)))
+		}
 		if slices.ContainsFunc(runs, func(r raftdiag.TestRun) bool { return r.Outcome != raftdiag.TestPassed }) {
 			return fmt.Sprintf("%s test runs, each analysed separately. Not all of them finished.", phrase.Count(len(runs)))
 		}
@@ -221,6 +225,9 @@ func (b *builder) describeTest() string {
 	if b.isOfCalls() && run.Name+run.Package == "" { // it may be a server or a script
 		text = "The run " + outcome
 	}
+	if run.Runner != "" && run.Name == "" {
+		text = nameUnnamed(run) + " " + outcome
+	}
 	if run.Runs > 1 {
 		text += fmt.Sprintf(" in run %d of %d", run.Number, run.Runs)
 	}
@@ -234,6 +241,26 @@ func (b *builder) describeTest() string {
 		return text + ": " + f.Message
 	}
 	return text + "."
+}
+
+// nameUnnamed returns the subject for a run whose runner has not named its test.
+func nameUnnamed(run raftdiag.TestRun) string {
+	switch {
+	case run.Runner == raftdiag.PlainCommand:
+		return "The command"
+	case run.Outcome == raftdiag.TestFailed:
+		return "A test"
+	}
+	return "The tests"
+}
+
+// describeUnsplit is the caveat on a fault that the lines of any of several tests may show.
+func (b *builder) describeUnsplit() string {
+	step := b.group.TestRun.Unsplit
+	if step == "" || b.answer.State == raftdiag.Fine || len(b.group.Nodes) == 0 {
+		return ""
+	}
+	return "The output does not show which test printed these lines. To find out, " + step
 }
 
 // describeTestRuns counts the report's test runs that have the same finding.

@@ -43,6 +43,8 @@ type Screen struct {
 	// Next is the one next step. It is nil if there is nothing to do, or if that destroys data: the first pointer then names it.
 	Next     *Procedure `json:"next"`
 	Pointers []Pointer  `json:"pointers"`
+	// Rerun is the command that runs the failed test alone. It may be empty.
+	Rerun string `json:"rerun,omitempty"`
 	// More are commands that show more. The last narrows an answer without a cause, and is otherwise that of the full report.
 	More []string `json:"more"`
 	// Narrow is the command that narrows an answer without a cause, without the program and the inputs. It is empty for any other.
@@ -146,6 +148,7 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	}
 
 	s.Headline, s.Lines = b.head(s)
+	s.Rerun = g.TestRun.Rerun
 	s.testLine = slices.Index(s.Lines, b.describeTest())
 	s.EvidenceTitle, s.Evidence = b.evidence()
 	s.Notes, s.Details = b.notes(s)

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -15,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/analysis"
 	"github.com/raftdiag/raftdiag/internal/causes"
 	"github.com/raftdiag/raftdiag/internal/evidence"
+	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/internal/testrun/testfail"
 	"github.com/raftdiag/raftdiag/parser"
@@ -44,7 +46,12 @@ type Diagnosis struct {
 
 	kept *os.File // see keep; may be nil
 
+	args           []string // of the command under run
+	isSuite        bool     // some run has a Runner
+	hasBuildFailed bool     // and no test ran
+
 	silent        []silentRun
+	unsplit       []silentRun                      // see suiteTest
 	sharedReports map[*gotest.Run]*raftdiag.Report // by gotest.Run.Shared
 }
 
@@ -56,6 +63,7 @@ type judgedRun struct {
 	note   string // a caveat on the attribution of lines to the run
 
 	isMixed bool     // see gotest.Run.Mixed
+	toSplit string   // the step that gives an output which is not mixed; empty for Go
 	trace   string   // the path of its logs, if these are not in the output
 	groups  []string // only these are judged; nil means all
 
@@ -89,20 +97,27 @@ const (
 		"(hint: log to t.Output(), or use go test -json -parallel 1)"
 )
 
-// tests diagnoses the runs in outputs of go test, and reports whether there are any.
+// tests diagnoses the runs in the outputs of tests, and reports whether there are any.
 func (d *Diagnosis) tests(ctx context.Context, outputs []analysis.Output) (bool, error) {
 	var all []*gotest.Run
 	runs, seen := make([][]*gotest.Run, len(outputs)), map[string]bool{}
 	for i, o := range outputs {
 		sum := sha256.New()
 		read, err := gotest.Read(io.TeeReader(io.NewSectionReader(o.Text, 0, o.Text.Size()), sum))
-		if err != nil {
-			return false, fmt.Errorf("read %s: %w", o.Name, err)
+		if errors.Is(err, gotest.ErrBuildFailed) {
+			d.hasBuildFailed = true
+		} else if err != nil {
+			return false, exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("read %s: %w", o.Name, err)}
 		}
 		if key := string(sum.Sum(nil)); !seen[key] { // a copy of an output holds no further runs
 			runs[i], seen[key] = read, true
 		}
 		all = append(all, runs[i]...)
+	}
+
+	for _, r := range all {
+		useLauncher(r, d.args)
+		d.isSuite = d.isSuite || r.Runner != ""
 	}
 
 	gotest.Number(all)
@@ -118,6 +133,9 @@ func (d *Diagnosis) tests(ctx context.Context, outputs []analysis.Output) (bool,
 	}
 
 	if err := d.silentTests(ctx, nil); err != nil {
+		return false, err
+	}
+	if err := d.unsplitTests(ctx); err != nil {
 		return false, err
 	}
 	return len(all) > 0, d.conclude(ctx, outputs, all)
@@ -167,6 +185,9 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 
 	if r.IsRust {
 		return d.rustTest(ctx, o, r)
+	}
+	if r.Runner != "" {
+		return d.suiteTest(ctx, o, r)
 	}
 	if r.Reported {
 		d.selfReported++
@@ -291,7 +312,7 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 	}
 	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
-			"run the test again with go test -v or -json")
+			cmp.Or(run.toSplit, "run the test again with go test -v or -json"))
 	} else if q.KeepsRuns && slices.ContainsFunc(run.report.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 }) {
 		run.query, err = d.keep(q)
 	}

@@ -155,7 +155,11 @@ func (r judgedRun) readAgain(ctx context.Context, rec *picture.Recorder) (*analy
 // Draw returns the page of the report, with the timeline of the run that its answer is about, and the logs of that run. They are nil if
 // its lines are not known, and must otherwise be closed.
 func (d *Diagnosis) Draw(ctx context.Context) (*picture.Model, *analysis.Logs, error) {
-	run, g := d.findGroup(d.Report.Answer.Group)
+	var run *judgedRun
+	var g *raftdiag.Group
+	if a := d.Report.Answer; a != nil {
+		run, g = d.findGroup(a.Group)
+	}
 	if run == nil {
 		return picture.Build(picture.Input{Report: d.Report}), nil, nil
 	}

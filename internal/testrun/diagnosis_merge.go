@@ -83,6 +83,7 @@ func (d *Diagnosis) unjudged(r *gotest.Run) judgedRun {
 func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 	g := hypotheses.Unjudged(summary, ask)
 	g.TestRun = run
+	g.TestRun.Rerun = gotest.Rerun(run)
 	if run.Outcome == raftdiag.TestFailed {
 		g.Test = cmp.Or(run.Name, run.Package)
 	}
@@ -99,8 +100,12 @@ func (d *Diagnosis) name(r raftdiag.TestRun) string {
 		base += fmt.Sprintf("#%d", r.Number)
 	}
 
+	if r.Unsplit != "" && base == "" {
+		base = "cluster"
+	}
+
 	name := base
-	if d.names[name] && r.Package != "" {
+	if d.names[name] && r.Package != "" && r.Unsplit == "" {
 		name = r.Package + "." + base
 	}
 

@@ -3,6 +3,7 @@ package testrun
 import (
 	"bytes"
 	"cmp"
+	"errors"
 	"fmt"
 	"io"
 	"path/filepath"
@@ -18,7 +19,12 @@ import (
 
 // TakeTestOutput handles inputs that consist of traces and one output of go test. The output is not a node's log, so it is
 // removed from the inputs and supplies only the test's name, outcome and failure.
+// It first handles JUnit reports: see takeJUnit.
 func TakeTestOutput(q *analysis.Query) error {
+	if err := takeJUnit(q); err != nil {
+		return err
+	}
+
 	traces, output := splitTestOutput(q.Inputs)
 	if len(traces) == 0 || output == "" {
 		return nil
@@ -31,7 +37,7 @@ func TakeTestOutput(q *analysis.Query) error {
 	defer release()
 
 	runs, err := gotest.Read(io.NewSectionReader(text, 0, text.Size()))
-	if err != nil {
+	if err != nil && !errors.Is(err, gotest.ErrBuildFailed) {
 		return fmt.Errorf("read %s: %w", output, err)
 	}
 

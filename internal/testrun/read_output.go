@@ -105,12 +105,46 @@ func endsLikeTests(logs *analysis.Logs, inputs []string) bool {
 func diagnoseRuns(ctx context.Context, q *analysis.Query, outputs []analysis.Output, evidenceOut string) (*Diagnosis, error) {
 	d := &Diagnosis{q: *q, evidenceOut: evidenceOut}
 	d.q.Groups, d.q.Recorder, d.q.Progress = nil, nil, nil
-	if _, err := d.tests(ctx, outputs); err != nil || d.Report == nil {
+	hasRuns, err := d.tests(ctx, outputs)
+	if err == nil && d.Report == nil {
+		d.Report = d.reportNoRaft(outputs, hasRuns)
+	}
+	if err != nil || d.Report == nil {
 		d.Close()
 		q.UnreadFailure = d.firstFailure
 		return nil, err
 	}
 	return d, filterGroups(d.Report, q.Groups)
+}
+
+// reportNoRaft returns the report on outputs that must not be read as logs, since their errors are not those of a node. It returns
+// nil for others.
+func (d *Diagnosis) reportNoRaft(outputs []analysis.Output, hasRuns bool) *raftdiag.Report {
+	why := raftdiag.WithoutRaft{Program: "tests"}
+	switch {
+	case d.hasBuildFailed && !hasRuns:
+		why.Says, why.Hint = "The tests did not build, so there is nothing to diagnose.", "Fix the errors in that output."
+	case d.isSuite || len(outputs) > 0 && !hasRuns && isJUnit(outputs[0]):
+		why.Says = "No test failed, and the output has no Raft lines."
+		why.Hint = "To check passing tests, keep their output: pytest -rP, gradle --info, or a JUnit report that includes it."
+	default:
+		return nil
+	}
+
+	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
+	for _, o := range outputs {
+		in := raftdiag.Input{Source: o.Name, WithoutRaft: &why}
+		_ = (&excerpt{Output: o}).eachLine(func([]byte, int64) { in.Lines++ }) // it has been read before
+		r.Inputs = append(r.Inputs, in)
+	}
+	hypotheses.Decide(r)
+	return r
+}
+
+func isJUnit(o analysis.Output) bool {
+	head := make([]byte, sniffSize)
+	n, _ := o.Text.ReadAt(head, 0) // it may be shorter
+	return gotest.IsJUnit(head[:n])
 }
 
 // filterGroups restricts a report to the wanted groups. An empty list keeps all.

@@ -20,7 +20,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/process/stream"
 	"github.com/raftdiag/raftdiag/internal/testrun/gotest"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
-	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -56,7 +55,7 @@ func Run(c *Command, q analysis.Query, evidenceOut string, s Settings) error {
 		c.Args = rusttrace.WithColor(c.Args)
 	}
 
-	r := runner{Diagnosis: Diagnosis{q: q, evidenceOut: evidenceOut, stderr: c.Stderr}, Settings: s}
+	r := runner{Diagnosis: Diagnosis{q: q, evidenceOut: evidenceOut, stderr: c.Stderr, args: c.Args}, Settings: s}
 	defer r.Close()
 
 	if s.IsTraced {
@@ -72,6 +71,9 @@ type runner struct {
 	Settings
 
 	watcher *watcher // nil with --logs
+
+	isInterrupted bool // a signal has ended the command, which therefore did not fail
+	lacksReport   bool // --logs names JUnit XML that the command did not write
 
 	// These are set by --trace.
 	tracesGo bool
@@ -105,6 +107,7 @@ func (r *runner) run(c *Command) error {
 	}
 
 	code, err := c.run()
+	r.isInterrupted = c.isInterrupted.Load()
 
 	if r.watcher != nil {
 		r.watcher.finish()
@@ -281,9 +284,12 @@ func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
 	}
 
 	w := r.watcher
+	isUnexplained := hasFailed && !r.isInterrupted
 	switch {
 	case w == nil:
-		return r.files(ctx, r.Logs)
+		return r.diagnoseLogs(ctx, isUnexplained)
+	case len(w.kept) == 0 && r.hasSuiteResult(hasFailed):
+		return cmp.Or(r.diagnoseConsole(ctx), w.err)
 	case w.total+w.unattributable+len(w.kept) > 0 || w.interrupted != nil:
 		if err := r.failures(ctx, w); err != nil {
 			return err
@@ -293,8 +299,7 @@ func (r *runner) analyze(ctx context.Context, hasFailed bool) error {
 		return w.err
 	}
 
-	r.q.Held = []parser.Held{(&excerpt{Output: analysis.Output{Name: "output", Text: w.output.Reader()}}).held()}
-	if err := r.files(ctx, nil); err != nil {
+	if err := r.diagnoseOutput(ctx, analysis.Output{Name: "output", Text: w.output.Reader()}, isUnexplained); err != nil {
 		return err
 	}
 	if r.Report != nil && w.output.IsCut {

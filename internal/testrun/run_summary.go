@@ -77,6 +77,11 @@ func (r *runner) writeChecked() {
 		fmt.Fprintf(r.stderr, "raftdiag: no safety violation in %s\n", phrase.CountOf(tally.traces, "trace"))
 	case total > 0 && len(checked) > 0:
 		fmt.Fprintf(r.stderr, "raftdiag: %s; no safety violation in %s\n", passed, strings.Join(checked, " and "))
+	case r.isSuite && len(r.runs) > 0:
+		r.writeCheckedSuite()
+	case r.isSuite:
+		r.warn("safety was not checked: the output has no Raft lines of the tests that passed " +
+			"(hint: pytest -rP, gradle --info, or --logs with a JUnit report that has their output)")
 	case tally.cut > 0: // the warning below is all that can be said
 	case r.watcher != nil && r.watcher.hasRust:
 		r.warn("safety was not checked: no test has Raft logs of its own in the output " +
@@ -93,5 +98,17 @@ func (r *runner) writeChecked() {
 
 	if tally.cut > 0 {
 		r.warn(fmt.Sprintf("safety was not checked in what was cut from %s", phrase.CountOf(tally.cut, "trace")))
+	}
+}
+
+// writeCheckedSuite is writeChecked for tests with a Runner.
+func (r *runner) writeCheckedSuite() {
+	unjudged := slices.DeleteFunc(slices.Clone(r.runs), func(j judgedRun) bool { return len(j.report.Inputs) > 0 })
+	if checked := len(r.runs) - len(unjudged); checked > 0 {
+		fmt.Fprintf(r.stderr, "raftdiag: no safety violation in the Raft logs of %s\n", phrase.CountOf(checked, "cluster"))
+	}
+	if len(unjudged) > 0 {
+		r.warn(fmt.Sprintf("safety was not checked in %s, whose lines may be mixed with others (hint: %s)",
+			phrase.CountOf(len(unjudged), "cluster"), unjudged[0].Unsplit))
 	}
 }

@@ -102,6 +102,10 @@ func (r *runner) write(code int) error {
 
 // writeFailedRuns writes one report for each kind of failure, and their summary.
 func (r *runner) writeFailedRuns(write reportWriter, o report.Options) error {
+	if r.isSuite { // not every runner names the tests that pass, and it has printed its own totals
+		return report.TestRuns(r.stderr, 0, r.results, write, o)
+	}
+
 	w := r.watcher
 	total := w.total
 
@@ -123,6 +127,10 @@ func (r *runner) explainNoReport() string {
 	switch {
 	case w != nil && w.splitter.HasBuildFailed:
 		return "the tests did not build; see the errors above"
+	case r.lacksReport:
+		return "the command failed before it wrote the JUnit report; see the errors above"
+	case r.isSuite:
+		return "the command failed, but no test did; see the errors above"
 	case r.selfReported > 0:
 		return fmt.Sprintf("the diagnosis is in the output above, after %q", gotest.Reported)
 	case w != nil && w.err != nil:

@@ -37,8 +37,9 @@ type watcher struct {
 	unattributable int // runs whose lines may be those of other tests
 	hasRust        bool
 	kept           []savedRun
-	interrupted    *savedRun // a run that neither passed nor failed; may be nil
-	err            error     // the first error in saving a run
+	suite          []*gotest.Run // the runs that have a Runner, once the command has ended
+	interrupted    *savedRun     // a run that neither passed nor failed; may be nil
+	err            error         // the first error in saving a run
 
 	checker *safetyChecker // nil if passing runs are not checked
 	traces  *goTrace       // nil unless Go is traced
@@ -173,7 +174,7 @@ func copyFile(to io.Writer, path string) error {
 
 // finish is called when the command has ended. It waits for the safety checks, and leaves in kept the failed and the unsafe runs.
 func (w *watcher) finish() {
-	w.splitter.Finish()
+	w.suite = w.splitter.Finish()
 	if w.output.Err != nil {
 		w.err = cmp.Or(w.err, fmt.Errorf("keep a copy of the output: %w", w.output.Err))
 	}

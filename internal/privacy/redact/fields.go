@@ -138,12 +138,16 @@ var rules = map[string]rule{
 	"raftdiag.MemberRow.From":        fixed,
 	"raftdiag.ClockRow.Grade":        fixed,
 	"raftdiag.Slowdown.Since":        fixed,
+	"raftdiag.TestRun.Runner":        fixed,
+	"raftdiag.TestRun.Unsplit":       fixed,
+	"raftdiag.TestRun.Rerun":         omitted,
 
 	"report.WriteStop.LastSeen": place,
 	"report.Instant.Source":     file,
 
 	"screen.Screen.NoStall":        fixed,
 	"screen.Screen.Narrow":         fixed,
+	"screen.Screen.Rerun":          omitted,
 	"screen.Screen.More":           arguments,
 	"screen.IncidentTable.Columns": fixed,
 	"screen.LatencyTable.Columns":  fixed,

@@ -61,8 +61,7 @@ func IsCargoBuild(head []byte) bool {
 
 // line keeps a binary open until the next begins: cargo writes to standard error and the tests to standard output,
 // so cargo's lines may overtake theirs.
-func (c *cargoReader) line(at span, line []byte) {
-	text := plainText(line)
+func (c *cargoReader) line(at span, text string) {
 	begins, target := cargoBegins.FindStringSubmatch(text), cargoTarget.FindStringSubmatch(text)
 	switch {
 	case begins != nil && begins[1] == "":

@@ -33,6 +33,9 @@ func (r *Run) Copy(w io.Writer, output io.ReaderAt, withSubtests bool) (before i
 	if r.IsRust {
 		return r.copyRust(w, output)
 	}
+	if r.Runner != "" {
+		return r.copySuite(w, output)
+	}
 
 	before = spans[0].line - 1
 	c := copier{out: bufio.NewWriter(w), in: bufio.NewReader(nil), written: before}

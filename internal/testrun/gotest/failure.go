@@ -41,6 +41,9 @@ func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program
 	if r.IsRust {
 		return r.readRustFailure(output, source)
 	}
+	if r.Runner != "" {
+		return r.quoteException(source)
+	}
 
 	if r.Witness != nil && r.Witness.Message != "" {
 		return r.quoteWitness(output, source)

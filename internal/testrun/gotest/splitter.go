@@ -3,6 +3,7 @@ package gotest
 import (
 	"bytes"
 	"regexp"
+	"slices"
 )
 
 // buildFailed matches the result of a package that did not build, in JSON or not.
@@ -15,6 +16,7 @@ const maxLine = 1 << 20
 type Splitter struct {
 	// Ended, if set, is called with each run of a top-level test once all its lines are written. The
 	// Splitter then forgets the run, so its memory does not grow with their number.
+	// It is not called for a run with a Runner, since those runners report on their tests at the end.
 	Ended func(*Run)
 	// Rest, if set, is called with the text of go test -json that belongs to no run: build errors,
 	// the output of TestMain, the result of each package, and lines that are not JSON.
@@ -22,12 +24,13 @@ type Splitter struct {
 
 	HasBuildFailed bool // of some package, which therefore has no runs
 
-	plain plainReader
-	json  jsonReader
-	cargo cargoReader
-	at    span   // of the last complete line
-	line  []byte // the beginning of the current one
-	size  int64  // of the current one so far
+	plain  plainReader
+	json   jsonReader
+	cargo  cargoReader
+	suites suiteReader
+	at     span   // of the last complete line
+	line   []byte // the beginning of the current one
+	size   int64  // of the current one so far
 }
 
 // Write implements io.Writer. It never fails.
@@ -55,8 +58,10 @@ func (s *Splitter) endLine() {
 		case len(s.json.packages) == 0:
 			s.plain.line(s.at, withoutColour(trimCIPrefix(s.line)))
 			if len(s.plain.t.active) == 0 { // a Go test may run cargo
-				s.cargo.line(s.at, s.line)
-				s.HasBuildFailed = s.HasBuildFailed || s.cargo.hasBuildFailed
+				text := plainText(s.line)
+				s.cargo.line(s.at, text)
+				s.suites.line(s.at, text)
+				s.HasBuildFailed = s.HasBuildFailed || s.cargo.hasBuildFailed || s.suites.hasBuildFailed
 			}
 		}
 	}
@@ -72,5 +77,5 @@ func (s *Splitter) Finish() []*Run {
 	if len(s.json.packages) > 0 {
 		return append(s.cargo.t.runs, s.json.finish()...)
 	}
-	return append(s.cargo.t.runs, s.plain.finish()...)
+	return slices.Concat(s.cargo.t.runs, s.plain.finish(), s.suites.finish())
 }

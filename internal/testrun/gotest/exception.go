@@ -1,0 +1,89 @@
+package gotest
+
+import (
+	"cmp"
+	"path"
+	"regexp"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// An exception is why a test failed under a Runner. It is the test's symptom, so it never counts as the crash of a node.
+type exception struct {
+	text  string // its type and the start of its message
+	site  string // FILE:LINE; may be empty
+	shown raftdiag.Quote
+
+	isFallback bool   // any other message is better
+	isOpen     bool   // the next line may continue its message
+	class      string // of a Java test
+	hasFrames  bool
+}
+
+var (
+	pythonSite   = regexp.MustCompile(`^(?:(\S+\.py):(\d+):(?: |$)|  File "(.+)", line (\d+))`)
+	pythonRaised = regexp.MustCompile(`^(?:[\w.]*(?:Error|Exception|Timeout)|Failed)(?:$|: )`)
+
+	javaFrame   = regexp.MustCompile(`^\s+at (?:\S*/)?([\w.$]+)\.[^.(]+\((\S+:\d+)?`)
+	javaBrief   = regexp.MustCompile(`^([\w.$]+) at (\S+:\d+)$`) // Gradle's default form
+	javaType    = regexp.MustCompile(`^(?:[a-z_]\w*\.)+([A-Z][\w$]*)`)
+	javaTrailer = regexp.MustCompile(`^(\s|Caused by:)`)
+
+	// assertionType matches a type that adds nothing to the message after it.
+	assertionType = regexp.MustCompile(`^(Assertion(Failed)?Error|ComparisonFailure): +`)
+)
+
+// readPython reads a line of a traceback in any of pytest's styles. Of chained exceptions, the last has failed the test.
+// The site is the last in a test file, since an error often comes from the depths of a library.
+func (e *exception) readPython(q raftdiag.Quote) {
+	marked, isMarked := strings.CutPrefix(q.Text, "E  ")
+	switch m := pythonSite.FindStringSubmatch(q.Text); {
+	case m != nil:
+		if file := path.Base(m[1] + m[3]); strings.Contains(file, "test") && !strings.Contains(m[1]+m[3], "site-packages") {
+			e.site = file + ":" + m[2] + m[4]
+		}
+	case isMarked && !e.isOpen, !isMarked && pythonRaised.MatchString(q.Text):
+		e.text, e.shown = strings.TrimSpace(marked), q
+	}
+	e.isOpen = isMarked || e.isOpen && q.Text == "E"
+}
+
+// readJava reads a line of a stack trace, and reports whether it is one. The site is the first frame in the test's class.
+func (e *exception) readJava(q raftdiag.Quote) bool {
+	frame := javaFrame.FindStringSubmatch(q.Text)
+	switch {
+	case frame != nil:
+		outer := func(class string) string {
+			name, _, _ := strings.Cut(class[strings.LastIndexByte(class, '.')+1:], "$")
+			return name
+		}
+		if outer(frame[1]) == outer(e.class) {
+			e.site = cmp.Or(e.site, frame[2])
+		}
+		e.hasFrames = true
+	case e.text == "":
+		e.text, e.shown = javaType.ReplaceAllString(strings.TrimSpace(q.Text), "$1"), q
+		if m := javaBrief.FindStringSubmatch(e.text); m != nil {
+			e.text, e.site, e.hasFrames = m[1], m[2], true
+		}
+	case e.hasFrames || q.Text == "" && !strings.HasSuffix(e.text, ":"):
+		e.hasFrames = true
+		return javaTrailer.MatchString(q.Text)
+	case len(e.text) < maxMessage: // a message of several lines
+		e.text = strings.TrimSpace(e.text + " " + strings.TrimSpace(q.Text))
+	}
+	return true
+}
+
+// quoteException returns the failure of a run with a Runner, or nil if the output does not show it.
+func (r *Run) quoteException(source string) *raftdiag.TestFailure {
+	e := r.thrown
+	if e == nil || e.text == "" {
+		return nil
+	}
+
+	message := strings.TrimPrefix(e.site+": "+assertionType.ReplaceAllString(e.text, ""), ": ")
+	shown := raftdiag.Quote{Source: source, Line: e.shown.Line, Text: truncate(strings.TrimSpace(e.shown.Text), maxMessage)}
+	return &raftdiag.TestFailure{Message: truncate(message, maxMessage), Shown: shown}
+}

@@ -1,0 +1,94 @@
+package gotest
+
+import (
+	"encoding/xml"
+	"regexp"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// A junitDialect is how one runner fills in JUnit XML.
+type junitDialect struct {
+	name      func(class, name string) raftdiag.TestRun // from the attributes of a testcase
+	toCapture string                                    // see Run.ToCapture
+}
+
+var (
+	plainDialect = &junitDialect{nameAnyTest,
+		"have the runner write each test's output to its JUnit report (Gradle: reports.junitXml.outputPerTestCase = true)"}
+	pytestDialect = &junitDialect{namePytest, "run pytest without -s, and with -o junit_logging=all --log-level=INFO"}
+
+	surefireDialect = &junitDialect{nameMavenTest(false), "let the nodes log to standard output"}
+	failsafeDialect = &junitDialect{nameMavenTest(true), surefireDialect.toCapture}
+
+	vitestDialect = &junitDialect{func(file, name string) raftdiag.TestRun {
+		return nameScript(name, rerunByPattern(strings.ReplaceAll(name, " > ", " "), "npx", "vitest", "run", file, "-t"))
+	}, "let the nodes log with console.log"}
+	jestDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
+		return nameScript(name, rerunByPattern(strings.TrimSpace(name), "npx", "jest", "-t"))
+	}, "log with console.log, set JEST_JUNIT_INCLUDE_CONSOLE_OUTPUT=true, and run the test alone"}
+	nodeDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
+		return nameScript(name, rerunByPattern(name, "node", "--test", "--test-name-pattern"))
+	}, "let the nodes log with t.diagnostic, or run the test alone under raftdiag run"}
+	ctestDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
+		return nameScript(name, rerunByPattern(name, "ctest", "--output-on-failure", "-R"))
+	}, "let the nodes log to standard output, and raise ctest's --test-output-size-failed"}
+)
+
+// findDialect returns the dialect that an element shows.
+func findDialect(e xml.StartElement) *junitDialect {
+	name, schema := attribute(e, "name"), attribute(e, "noNamespaceSchemaLocation")
+	isSuite := strings.HasPrefix(e.Name.Local, "testsuite")
+	isCase := e.Name.Local == "testcase"
+
+	switch status := attribute(e, "status"); {
+	case isSuite && name == "pytest":
+		return pytestDialect
+	case isSuite && name == "vitest tests":
+		return vitestDialect
+	case isSuite && name == "jest tests":
+		return jestDialect
+	case strings.Contains(schema, "failsafe"):
+		return failsafeDialect
+	case strings.Contains(schema, "surefire"):
+		return surefireDialect
+	case isCase && attribute(e, "classname") == "test":
+		return nodeDialect
+	case isCase && attribute(e, "classname") == name && (status == "run" || status == "fail"):
+		return ctestDialect
+	}
+	return plainDialect
+}
+
+func nameAnyTest(class, name string) raftdiag.TestRun {
+	if strings.Contains(name, class) {
+		class = ""
+	}
+	return nameJavaTest(raftdiag.JUnitReport, class, name)
+}
+
+func nameScript(name, rerun string) raftdiag.TestRun {
+	return raftdiag.TestRun{Runner: raftdiag.JUnitReport, Name: strings.TrimSpace(name), Rerun: rerun}
+}
+
+func nameMavenTest(isFailsafe bool) func(class, name string) raftdiag.TestRun {
+	return func(class, name string) raftdiag.TestRun {
+		run := nameJavaTest(raftdiag.Maven, class, name)
+		run.Rerun = rerunMaven(class, name, "", isFailsafe)
+		return run
+	}
+}
+
+// pytestClass splits tests.test_log.TestAppend into its module and its classes, whose names begin with a capital.
+var pytestClass = regexp.MustCompile(`^(.*?)((?:\.[A-Z]\w*)*)$`)
+
+func namePytest(class, name string) raftdiag.TestRun {
+	run := raftdiag.TestRun{Runner: raftdiag.Pytest, Name: name}
+	if m := pytestClass.FindStringSubmatch(class); m != nil && class != "" { // a module that could not be imported has no class
+		run.Package = strings.ReplaceAll(m[1], ".", "/") + ".py"
+		run.Name = strings.TrimPrefix(strings.ReplaceAll(m[2]+".", ".", "::")+name, "::")
+		run.Rerun = rerunPytest(run.Package, run.Name)
+	}
+	return run
+}

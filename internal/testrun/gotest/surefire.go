@@ -1,0 +1,198 @@
+package gotest
+
+import (
+	"cmp"
+	"regexp"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+)
+
+// The lines of Maven's Surefire and Failsafe. Before Surefire 2.20 they have no level, and the name of a failed test has had three forms:
+//
+//	write(example.ClusterTest)  Time elapsed: 3.1 sec  <<< FAILURE!
+//	write  Time elapsed: 3.1 s  <<< FAILURE!
+//	example.ClusterTest.write -- Time elapsed: 3.1 s <<< ERROR!
+var (
+	mavenLevel     = regexp.MustCompile(`^\[(?:INFO|WARNING|ERROR)\] ?`)
+	mavenPlugin    = regexp.MustCompile(`^--- (?:maven-)?(surefire|failsafe)(?:-plugin)?:\S+ \(.*\) @ (\S+) ---$`)
+	surefireBegins = regexp.MustCompile(`^Running ((?:\w+\.)*[A-Z][\w$]*)$`)
+	surefireCounts = regexp.MustCompile(`^Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)(, Time elapsed: .*?(?:- in (.+))?)?` +
+		`(?:, Flakes: \d+)?$`)
+	surefireFailed = regexp.MustCompile(`^(\S.*?)(?: --| ) Time elapsed: [\d.,]+ s(?:ec)? +<<< (?:FAILURE|ERROR)!$`)
+	surefireOld    = regexp.MustCompile(`^(.+)\(((?:\w+\.)+[A-Z][\w$]*)\)$`)
+	surefireFull   = regexp.MustCompile(`^((?:[a-z_]\w*\.)*[A-Z][\w$]*)(?:\.(.+))?$`)
+)
+
+const captureMaven = "pass Surefire's reports: raftdiag analyze target/surefire-reports/TEST-*.xml"
+
+// A surefireReader reads the console of Maven. That shows where each class begins and ends, but not each of its tests.
+type surefireReader struct {
+	runs  []*Run
+	loose Run // the lines outside of classes; with -q, all
+
+	open   int    // classes that have begun and not ended: they nest, or run in parallel
+	class  string // that began or ended last
+	block  *Run   // the lines since the first of those began; nil before that
+	tests  int    // that ran in the block
+	failed []*Run // among them
+
+	thrown *exception // whose stack trace is read; may be nil
+
+	total      int // the tests of all modules, by their totals
+	isOver     bool
+	isReactor  bool // the build has several modules
+	module     string
+	isFailsafe bool
+	hasBanner  bool
+}
+
+func (s *surefireReader) line(at span, line string) {
+	level := mavenLevel.FindString(line)
+	text := line[len(level):]
+
+	if m := surefireBegins.FindStringSubmatch(text); m != nil && (s.hasBanner || level != "" && strings.Contains(m[1], ".")) {
+		s.begin(m[1])
+	} else if m := surefireCounts.FindStringSubmatch(text); m != nil {
+		s.count(m)
+	} else if m := match(surefireFailed, "<<< ", []byte(text)); m != nil {
+		s.fail(string(m[1]))
+	} else if level != "" || s.thrown == nil || !s.thrown.readJava(raftdiag.Quote{Line: at.line, Text: line}) {
+		s.thrown = nil
+		s.print(at, text, level != "")
+	}
+
+	if s.open > 0 && strings.HasPrefix(text, "BUILD FAILURE") {
+		s.crash()
+	}
+}
+
+// print reads any other line. One with a level may be Maven's, or a node's.
+func (s *surefireReader) print(at span, text string, hasLevel bool) {
+	if m := mavenPlugin.FindStringSubmatch(text); m != nil {
+		s.isFailsafe, s.module = m[1] == "failsafe", m[2]
+	}
+	s.isReactor = s.isReactor || text == "Reactor Build Order:"
+	s.hasBanner = s.hasBanner || text == " T E S T S"
+
+	// The results repeat the messages of the tests, and the build's own errors follow them.
+	hasResults := s.isOver || len(s.failed) > 0
+	switch {
+	case s.open > 0:
+		s.block.add(at)
+	case !hasLevel || !hasResults:
+		s.loose.add(at)
+	}
+}
+
+func (s *surefireReader) begin(class string) {
+	if s.open == 0 {
+		s.flush()
+		s.block = &Run{TestRun: nameJavaTest(raftdiag.Maven, class, ""), ToCapture: s.toCapture()}
+	}
+	s.class, s.thrown, s.isOver = class, nil, false
+	s.open++
+}
+
+func (s *surefireReader) toCapture() string {
+	if s.isFailsafe {
+		return strings.Replace(strings.Replace(captureMaven, "Surefire", "Failsafe", 1), "surefire", "failsafe", 1)
+	} else if s.isReactor {
+		return strings.Replace(captureMaven, "target/", "*/target/", 1)
+	}
+	return captureMaven
+}
+
+// count reads the result of a class, or the totals of a module.
+func (s *surefireReader) count(m []string) {
+	tests, _ := strconv.Atoi(m[1])
+	skipped, _ := strconv.Atoi(m[4])
+	s.thrown = nil
+
+	if isOfClass := m[5] != ""; isOfClass {
+		s.class, s.tests, s.open = cmp.Or(m[6], s.class), s.tests+tests-skipped, max(s.open-1, 0)
+		return
+	}
+
+	s.flush()
+	s.total, s.isOver = s.total+tests-skipped, true
+}
+
+func (s *surefireReader) fail(name string) {
+	class, method := s.class, name
+	if m := surefireOld.FindStringSubmatch(name); m != nil {
+		class, method = m[2], m[1]
+	} else if m := surefireFull.FindStringSubmatch(name); m != nil && (m[2] != "" || m[1] == s.class) {
+		class, method = m[1], m[2]
+	}
+
+	s.thrown = &exception{class: class}
+	r := &Run{TestRun: nameJavaTest(raftdiag.Maven, class, method), thrown: s.thrown, ToCapture: s.toCapture()}
+	r.Outcome, r.Rerun = raftdiag.TestFailed, s.rerun(class, method)
+	s.failed = append(s.failed, r)
+}
+
+func (s *surefireReader) rerun(class, method string) string {
+	module := ""
+	if s.isReactor {
+		module = s.module
+	}
+	return rerunMaven(class, method, module, s.isFailsafe)
+}
+
+// crash fails the class during which the forked JVM has exited.
+func (s *surefireReader) crash() {
+	r := &Run{TestRun: nameJavaTest(raftdiag.Maven, s.class, ""), Aborted: true, ToCapture: s.toCapture()}
+	r.Outcome = raftdiag.TestFailed
+	s.failed, s.open, s.tests, s.isOver = append(s.failed, r), 0, 0, true
+	s.flush()
+}
+
+// flush ends the block. Its lines are a test's own only if no other test has run in it.
+func (s *surefireReader) flush() {
+	block, failed := s.block, s.failed
+	switch {
+	case block == nil:
+	case s.open > 0:
+		block.Outcome = raftdiag.TestUnfinished
+		failed = append(failed, &Run{TestRun: block.TestRun, Aborted: true, Mixed: true})
+	case len(failed) == 0:
+		block.Outcome = raftdiag.TestPassed
+		failed = []*Run{{TestRun: block.TestRun, Mixed: s.tests != 1}}
+	}
+
+	for _, r := range failed {
+		if s.tests == 1 && len(failed) == 1 {
+			r.take(block)
+		} else {
+			r.Shared = block
+		}
+	}
+	s.runs = append(s.runs, failed...)
+	s.block, s.failed, s.tests = nil, nil, 0
+}
+
+func (s *surefireReader) finish() []*Run {
+	s.flush()
+	if len(s.runs) == 0 && s.total == 0 {
+		return nil
+	}
+
+	s.loose.Runner, s.loose.ToCapture = raftdiag.Maven, s.toCapture()
+	return shareLoose(s.runs, &s.loose, s.total == 1, s.isOver)
+}
+
+// nameJavaTest names a method, or a whole class if that is empty.
+func nameJavaTest(runner raftdiag.TestRunner, class, method string) raftdiag.TestRun {
+	run := raftdiag.TestRun{Runner: runner, Name: class}
+	if m := javaClass.FindStringSubmatch(class); m != nil {
+		run.Package, run.Name = m[1], m[2]
+	}
+	if method != "" {
+		run.Name = strings.TrimPrefix(run.Name+"."+strings.TrimSuffix(method, "()"), ".")
+	}
+	return run
+}
+
+var javaClass = regexp.MustCompile(`^((?:\w+\.)*\w+)\.([A-Z][\w$]*)$`)
