@@ -287,7 +287,9 @@ func (b *builder) describeTestRuns() string {
 	}
 
 	runs := "test runs"
-	if b.group.Test != "" {
+	if slices.ContainsFunc(b.testRuns(), func(r raftdiag.TestRun) bool { return r.Unsplit != "" }) { // a test may start several
+		runs = "clusters"
+	} else if b.group.Test != "" {
 		runs = "failed runs with Raft logs"
 	}
 	if slices.ContainsFunc(b.report.Groups,

@@ -228,6 +228,12 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 		}
 	}
 
+	if len(r.Subtests) > 0 && len(failed) > 0 {
+		if run.groups, err = d.findOwnGroups(ctx, p, failed); err != nil {
+			return err
+		}
+	}
+
 	if r.Interleaved {
 		run.note = interleavedNote
 	}
@@ -254,6 +260,20 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 		}
 	}
 	return d.judgeExcerpt(ctx, run, p)
+}
+
+// findOwnGroups returns the groups in p that are named after some subtests. Any others may be those of their siblings.
+func (d *Diagnosis) findOwnGroups(ctx context.Context, p *excerpt, subtests []*gotest.Run) (groups []string, err error) {
+	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *raftdiag.Event) {
+		isOwn := func(r *gotest.Run) bool { return strings.Contains(r.Name, "/") && isNamedAfter(e.Group, r.Name) }
+		if !slices.Contains(groups, e.Group) && slices.ContainsFunc(subtests, isOwn) {
+			groups = append(groups, e.Group)
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	return groups, res.Close()
 }
 
 // judgeExcerpt adds the report on a run's lines, without the text of the test.

@@ -1,7 +1,10 @@
 package testrun
 
 import (
+	"cmp"
 	"context"
+	"errors"
+	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag"
@@ -21,20 +24,73 @@ func (d *Diagnosis) suiteTest(ctx context.Context, o analysis.Output, r *gotest.
 		return nil
 	}
 
-	p, err := d.copyOnce(ctx, o, r)
+	p, own, err := d.copyOnce(ctx, o, r)
 	if err != nil {
 		return err
 	}
 	defer p.close()
 
 	before := len(d.runs)
-	if p != nil {
+	switch {
+	case p == nil:
+	case !own.isTimed && r.Outcome == raftdiag.TestFailed:
+		err = d.judgeUntimed(ctx, o, r, p, own)
+	default:
 		err = d.judgeExcerpt(ctx, judgedRun{TestRun: r.TestRun}, p)
 	}
 	if len(d.runs) == before {
 		d.unsplit = append(d.unsplit, silentRun{r, o})
+	} else if r.Outcome == raftdiag.TestFailed {
+		d.runs[before].noteException(own.logged)
 	}
 	return err
+}
+
+// judgeUntimed judges a failed test whose lines p have no times, as pytest captures them by default. Without times, no wait can be measured.
+func (d *Diagnosis) judgeUntimed(ctx context.Context, o analysis.Output, r *gotest.Run, p *excerpt, own *testStream) error {
+	if isJudged, err := d.judgeTimedCopy(ctx, o, r, own); isJudged || err != nil {
+		return err
+	}
+
+	before := len(d.runs)
+	if err := d.judgeExcerpt(ctx, judgedRun{TestRun: r.TestRun}, p); err != nil || len(d.runs) == before {
+		return err
+	}
+
+	if run := &d.runs[before]; run.report.Answer.State == raftdiag.Open && !run.isUnsafe() {
+		ask := "log the time of each line, with milliseconds"
+		if r.Runner == raftdiag.Pytest {
+			ask = "run pytest with --log-format='%(asctime)s.%(msecs)03d %(message)s'"
+		}
+		inputs := run.report.Inputs
+		run.report = openReport(r.TestRun, "the Raft lines of this test have no times, so they cannot show a stall", ask)
+		run.report.Inputs = inputs
+	}
+	return nil
+}
+
+// judgeTimedCopy looks for the events of a test among the lines that were not captured, and judges the cluster that has just those.
+func (d *Diagnosis) judgeTimedCopy(ctx context.Context, o analysis.Output, r *gotest.Run, own *testStream) (bool, error) {
+	if r.Shared == nil {
+		return false, nil
+	}
+	p, shared, err := d.copyOnce(ctx, o, r.Shared)
+	defer p.close()
+	if p == nil || !shared.isTimed {
+		return false, err
+	}
+
+	s, err := separate(ctx, p.held(), d.q.Formats)
+	if err != nil {
+		return false, err
+	}
+
+	// Two tests with the same IDs can log nearly the same, so only one cluster may fit.
+	copies := slices.DeleteFunc(slices.Clone(s.all), func(c *testCluster) bool { return c.isParallel || !maps.Equal(c.events, own.events) })
+	if len(copies) != 1 {
+		return false, nil
+	}
+	return true, d.judgeCluster(ctx, unsplitOutput{s, p, r.Shared}, copies[0], r.TestRun)
 }
 
 // leaveOpen gives a failed test a report with its name and its message.
@@ -50,14 +106,19 @@ type testStream struct {
 	events  map[eventKey]int
 	total   int
 	isTimed bool
+
+	logged *raftdiag.Quote // its first exception; may be nil
 }
 
 // An eventKey is equal for the copies of a line, whatever their prefixes.
 type eventKey struct {
-	kind        raftdiag.Kind
-	node        raftdiag.NodeID
-	term, index uint64
+	kind  raftdiag.Kind
+	node  raftdiag.NodeID
+	term  raftdiag.Term
+	index raftdiag.Index
 }
+
+func keyOf(e *raftdiag.Event) eventKey { return eventKey{e.Kind, e.Node, e.Term, e.Index} }
 
 // repeats reports whether most events of the shorter of two streams are in the other too. A few differ if a node logs while the
 // runner changes its capture.
@@ -78,15 +139,18 @@ func (s *testStream) isBetterThan(o *testStream) bool {
 }
 
 // copyOnce returns the lines of a run without the streams that repeat another, or nil if no line is about Raft.
+// It also returns the stream with the most events, and with the first exception of any.
 // The caller must close the excerpt.
-func (d *Diagnosis) copyOnce(ctx context.Context, o analysis.Output, r *gotest.Run) (*excerpt, error) {
+func (d *Diagnosis) copyOnce(ctx context.Context, o analysis.Output, r *gotest.Run) (*excerpt, *testStream, error) {
 	var kept []*testStream
+	var logged *raftdiag.Quote
 	for _, run := range r.Streams() {
 		s, err := d.readStream(ctx, o, run)
 		if err != nil {
-			return nil, err
+			return nil, nil, err
 		}
 
+		logged = cmp.Or(logged, s.logged)
 		if i := slices.IndexFunc(kept, s.repeats); i < 0 {
 			kept = append(kept, s)
 		} else if s.isBetterThan(kept[i]) {
@@ -95,14 +159,18 @@ func (d *Diagnosis) copyOnce(ctx context.Context, o analysis.Output, r *gotest.R
 	}
 
 	if !slices.ContainsFunc(kept, func(s *testStream) bool { return s.total > 0 }) {
-		return nil, nil
+		return nil, nil, nil
 	}
 
 	var streams []*gotest.Run
 	for _, s := range kept {
 		streams = append(streams, s.Run)
 	}
-	return copyRun(o, r.Join(streams), false)
+
+	main := slices.MaxFunc(kept, func(a, b *testStream) int { return a.total - b.total })
+	main.logged = logged
+	p, err := copyRun(o, r.Join(streams), false)
+	return p, main, err
 }
 
 func (d *Diagnosis) readStream(ctx context.Context, o analysis.Output, r *gotest.Run) (*testStream, error) {
@@ -115,7 +183,7 @@ func (d *Diagnosis) readStream(ctx context.Context, o analysis.Output, r *gotest
 	s := &testStream{Run: r, events: map[eventKey]int{}}
 	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *raftdiag.Event) {
 		if isAboutRaft(e) {
-			s.events[eventKey{e.Kind, e.Node, uint64(e.Term), uint64(e.Index)}]++
+			s.events[keyOf(e)]++
 			s.total++
 			s.isTimed = s.isTimed || e.Time != raftdiag.NoStamp
 		}
@@ -123,5 +191,6 @@ func (d *Diagnosis) readStream(ctx context.Context, o analysis.Output, r *gotest
 	if err != nil {
 		return nil, err
 	}
-	return s, res.Close()
+	s.logged, err = findLoggedException(p)
+	return s, errors.Join(err, res.Close())
 }

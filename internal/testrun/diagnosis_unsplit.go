@@ -32,7 +32,7 @@ func (d *Diagnosis) unsplitTests(ctx context.Context) error {
 			continue
 		}
 
-		p, err := d.copyOnce(ctx, b.output, b.Run)
+		p, _, err := d.copyOnce(ctx, b.output, b.Run)
 		if p == nil && err == nil {
 			waiting[b.Shared] = append(waiting[b.Shared], tests...)
 			continue

@@ -15,7 +15,7 @@ import (
 // A testCluster is one of those.
 type testCluster struct {
 	from, to int64 // its first and last line
-	events   int
+	events   map[eventKey]int
 
 	names   map[raftdiag.NodeID]bool // its nodes, and the members that they list
 	running map[raftdiag.NodeID]bool // by each node that has logged; false after its stop
@@ -102,7 +102,7 @@ func (s *separation) observe(e *raftdiag.Event) {
 	}
 
 	c.to = e.Pos.Line
-	c.events++
+	c.events[keyOf(e)]++
 	if _, hasLogged := c.running[e.Node]; !hasLogged || e.Kind == raftdiag.Booted || e.Kind == raftdiag.Stopped {
 		c.running[e.Node] = e.Kind != raftdiag.Stopped
 	}
@@ -167,7 +167,7 @@ func (s *separation) beginsCluster(e *raftdiag.Event, newest *testCluster, isRes
 
 func (s *separation) add(e *raftdiag.Event) *testCluster {
 	c := &testCluster{from: e.Pos.Line, names: map[raftdiag.NodeID]bool{}, running: map[raftdiag.NodeID]bool{},
-		sent: map[[2]raftdiag.NodeID]bool{}}
+		sent: map[[2]raftdiag.NodeID]bool{}, events: map[eventKey]int{}}
 	s.all = append(s.all, c)
 	return c
 }
@@ -186,7 +186,9 @@ func (s *separation) joinSender(c *testCluster, e *raftdiag.Event) {
 	}
 
 	sender.joined = c
-	c.events += sender.events
+	for key, n := range sender.events {
+		c.events[key] += n
+	}
 	c.mayOverlap = c.mayOverlap || sender.mayOverlap
 	for n, isRunning := range sender.running {
 		c.running[n], c.names[n] = isRunning, true

@@ -10,8 +10,8 @@ import (
 var (
 	// nextestStatus matches "TRY 2 FAIL [   0.009s] (2/7) BINARY TEST". Retries abbreviate the status.
 	nextestStatus = regexp.MustCompile(`^ *(?:TRY \d+ )?(START|RETRY|DELAY|SKIP|SLOW|TERMINATING|TRMNTG|FLAKY|PASS|LEAK|TIMEOUT-PASS|TMPASS|` +
-		`X?FAIL|FAIL \+ LEAK|FL\+LK|LEAK-FAIL|LKFAIL|TIMEOUT|TMT|ABORT|SIG[A-Z]+|ABRT|SEGV|KILL|TERM|INT)(?: \d+/\d+)?` +
-		`(?: \[([> \d.s]+)\]| {12})(?: \[[ \d/]+\])?(?: \([^)]*\))? +(\S+) +(\S+)$`)
+		`SLOW \+ LEAK|SLOW\+TMPASS|FLKY-FL|X?FAIL|FAIL \+ LEAK|FL\+LK|LEAK-FAIL|LKFAIL|TIMEOUT|TMT|ABORT|SIG[A-Z]+|ABRT|SEGV|KILL|TERM|INT)` +
+		`(?: \d+/\d+)?(?: \[([> \d.s]+)\]| {12})(?: \[[ \d/]+\])?(?: \([^)]*\))? +(\S+) +(\S+)$`)
 	// nextestHeading matches the line above a test's output, which is indented in the first form only.
 	nextestHeading = regexp.MustCompile(`^(?:  (stdout|stderr|output) (?:───|---)|(?:────|---) (?:TRY \d+ )?(?:STDOUT|STDERR|OUTPUT):)`)
 	nextestOther   = regexp.MustCompile(`^(─{12}$|-{12}$| +Cancell?ing due to |error: test run failed|warning: \d+/\d+ tests? )`)
@@ -55,7 +55,7 @@ func (n *nextestReader) line(at span, text string) bool {
 func (n *nextestReader) status(at span, status string, test [2]string) {
 	r := n.newest[test]
 	switch status {
-	case "DELAY", "SKIP", "SLOW", "TERMINATING", "TRMNTG", "FLAKY":
+	case "DELAY", "SKIP", "SLOW", "TERMINATING", "TRMNTG", "FLAKY", "FLKY-FL": // the attempts of a flaky test have results of their own
 		return
 	}
 
@@ -78,7 +78,7 @@ func (n *nextestReader) status(at span, status string, test [2]string) {
 		r.Aborted, n.isOpen = true, true // until its result
 	case "SIGINT", "INT":
 		r.Aborted = true
-	case "PASS", "LEAK", "TIMEOUT-PASS", "TMPASS":
+	case "PASS", "LEAK", "TIMEOUT-PASS", "TMPASS", "SLOW + LEAK", "SLOW+TMPASS":
 		r.Outcome = raftdiag.TestPassed
 	default:
 		r.Outcome = raftdiag.TestFailed

@@ -82,6 +82,15 @@ two
 --- STDERR:              kv::net b ---
 two
 `, "kv a failed 5:one = Error: no leader|kv a passed|kv::net b failed 13:two = nextest reports TIMEOUT after 2.001s"},
+	{"nextest's rarer results", `    Starting 3 tests across 1 binary
+ SLOW + LEAK [   1.019s] (1/3) kv a
+ SLOW+TMPASS [   2.019s] (2/3) kv b
+  TRY 1 FAIL [   0.019s] (───) kv c
+  TRY 2 PASS [   0.019s] (3/3) kv c
+  stdout ───
+    one
+ FLKY-FL 2/2 [   0.019s] (3/3) kv c
+`, "kv a passed|kv b passed|kv c failed|kv c passed 7:one"},
 	{"another program", "running 3 tests\none\n", ""},
 }
 

@@ -14,7 +14,7 @@ import (
 //	{"msg":"proposing","group":"TestFailover","node":1}
 //	msg=proposing group=TestFailover/shard-2 node=1
 
-var groupValue = regexp.MustCompile(`^group"?[=:] ?"?([^\s",}]+)`)
+var groupValue = regexp.MustCompile(`^group"?[=:] ?(?:"([^\s"]+)|([^\s",}]+))`)
 
 // findGroup returns the group of a line, or "".
 func findGroup(line []byte) string {
@@ -26,7 +26,7 @@ func findGroup(line []byte) string {
 			return ""
 		}
 		if m := groupValue.FindSubmatch(line[i:min(i+longest, len(line))]); m != nil {
-			return string(m[1])
+			return string(m[1]) + string(m[2])
 		}
 		line = line[i+1:]
 	}

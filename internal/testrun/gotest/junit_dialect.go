@@ -65,6 +65,8 @@ func nameAnyTest(class, name string) raftdiag.TestRun {
 	if strings.Contains(name, class) {
 		class = ""
 	}
+
+	// Gradle's report has no mark of its own, so its runner is not known.
 	return nameJavaTest(raftdiag.JUnitReport, class, name)
 }
 

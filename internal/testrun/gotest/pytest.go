@@ -38,12 +38,12 @@ type pytestReader struct {
 	runs  []*Run
 	loose Run // the lines that no test is known to have printed
 
-	part       string // the title of the current part of the report; empty during the progress
-	isPytest   bool   // the output has a line that only pytest prints
-	isOver     bool
-	tests      int // that ran, by the totals
-	failures   int
-	lastResult int64 // a line
+	part             string // the title of the current part of the report; empty during the progress
+	isPytest         bool   // the output has a line that only pytest prints
+	isOver           bool
+	tests            int // that ran, by the totals
+	failures, passes int
+	lastResult       int64 // a line
 
 	current *Run   // whose progress or report is read; may be nil
 	stream  origin // of the current section of its report, or 0 within its traceback
@@ -79,6 +79,8 @@ func (p *pytestReader) addTotals(counts string) {
 		p.tests += n
 		if m[2] == "failed" {
 			p.failures += n
+		} else if m[2] != "error" {
+			p.passes += n
 		}
 	}
 
@@ -148,19 +150,10 @@ func (p *pytestReader) progress(at span, text string) {
 		r.add(at)
 	case r != nil && (r.Aborted || p.isOwn || p.isLive):
 		p.isOwn = true
-		p.addPrinted(r, at)
+		r.add(at)
 	default:
 		p.loose.add(at)
 	}
-}
-
-// addPrinted adds a line of the progress. One that continues a live record, as a traceback does, belongs to that stream.
-func (p *pytestReader) addPrinted(r *Run, at span) {
-	isDirect := func(s span) bool { return s.origin == direct }
-	if n := len(r.spans); n > 0 && r.spans[n-1].origin == live && r.spans[n-1].lines > 1 && !slices.ContainsFunc(r.spans, isDirect) {
-		at.origin = live
-	}
-	r.add(at)
 }
 
 func (p *pytestReader) end(r *Run, result string, line int64) {
@@ -269,7 +262,7 @@ func (p *pytestReader) finish() []*Run {
 		failed := raftdiag.TestRun{Runner: raftdiag.Pytest, Outcome: raftdiag.TestFailed}
 		runs = append(runs, &Run{TestRun: failed, ToCapture: capturePytest})
 	}
-	if p.isOver && p.tests == 0 {
+	if p.isOver && len(runs) == 0 && p.passes == 0 { // no test ran, as after an error in an import
 		return nil
 	}
 

@@ -115,6 +115,9 @@ func (s *surefireReader) count(m []string) {
 		return
 	}
 
+	if s.open > 0 {
+		s.crash()
+	}
 	s.flush()
 	s.total, s.isOver = s.total+tests-skipped, true
 }
@@ -144,7 +147,7 @@ func (s *surefireReader) rerun(class, method string) string {
 // crash fails the class during which the forked JVM has exited.
 func (s *surefireReader) crash() {
 	r := &Run{TestRun: nameJavaTest(raftdiag.Maven, s.class, ""), Aborted: true, ToCapture: s.toCapture()}
-	r.Outcome = raftdiag.TestFailed
+	r.Outcome, r.Rerun = raftdiag.TestFailed, s.rerun(s.class, "")
 	s.failed, s.open, s.tests, s.isOver = append(s.failed, r), 0, 0, true
 	s.flush()
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"sort"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -98,9 +99,21 @@ func (n *node) askForVote(l *line, k *link) {
 	if b.term > max(n.heardTerm, n.lastVote.value) && c.isFromStart && n.logs(timeline.In, raftdiag.MsgVoteResp) {
 		n.ownTerm = b.term
 	}
-	if n.ownTerm == b.term && n.IsOfProgram {
+	if n.ownTerm == b.term && n.IsOfProgram && !n.mayBeOfPredecessor(l) {
 		n.voteForItself(b.term, l.at)
 	}
+}
+
+// mayBeOfPredecessor reports whether a vote request also fits the instance that was stopped before this one started: its timer fires once
+// more, in the next term and with the log that it has left. Some harnesses deliver that request.
+func (n *node) mayBeOfPredecessor(request *line) bool {
+	if lo, _ := n.lane.Bounds(); !n.hasLateLines || !n.start.OK() || n.start.I == lo {
+		return false
+	}
+
+	const lastTimer = 3 * time.Second // above the usual election timeouts
+	start := lineAt(n.start)
+	return request.term() == start.term()+1 && request.index() == n.startLast && elapsed(n.lane, n.start.I, request.at.I) < lastTimer
 }
 
 // hearLeader checks that a term's messages come from one leader. That also proves that their voters overlap.

@@ -128,7 +128,7 @@ var stepsOfOwed = map[raftdiag.Owed]rules.Steps{
 	raftdiag.OwedLeader:         rules.Elected | rules.Steady,
 	raftdiag.OwedRedirect:       rules.Appended,
 	raftdiag.OwedSuccess:        rules.Replicated | rules.Applied | rules.Told,
-	raftdiag.OwedSteadyLeader:   rules.Replicated,
+	raftdiag.OwedSteadyLeader:   rules.Steady | rules.Replicated,
 	raftdiag.OwedCommit:         rules.Steady | rules.Replicated,
 	raftdiag.OwedFollowerCommit: rules.Learned,
 	raftdiag.OwedApply:          rules.Applied,

@@ -1,6 +1,7 @@
 package owed
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -26,7 +27,8 @@ type Failure struct {
 	log         *recent.Log   // of the connected nodes
 	reign       *recent.Reign // of the one that leads at the failure, or nil
 	hasMajority bool
-	debt        *overdue // may be nil
+	debt        *overdue       // may be nil
+	disputed    timeline.Proof // see Disputes
 }
 
 // Failure returns nil unless the logs are those of a failed test, and show both ends of its messages. j may be nil.
@@ -60,8 +62,9 @@ func (j *Judge) newFailure() *Failure {
 	f.hasMajority = j.isQuorum(f.has) && (f.reign != nil || !followsOutsider)
 
 	if f.hasMajority && f.kind.MayBeWait() {
-		f.debt = f.findDebt()
+		f.debt = cmp.Or(f.findDebt(), f.findDeposedLeader())
 	}
+	f.debt = cmp.Or(f.findDispute(log), f.debt)
 	return f
 }
 
@@ -133,9 +136,14 @@ func (f *Failure) narrow(s *rules.Symptom) {
 	if f == nil || s.Steps&rules.Safe != 0 || slices.ContainsFunc(f.t.Lanes, hasCrashed) {
 		return
 	}
-	s.Since = max(s.Since, f.begin)
+	s.Since, s.IsOfTest = max(s.Since, f.begin), true
 	if !f.hasMajority {
 		return
+	}
+
+	// Without a write, only the elections can be at fault.
+	if f.debt != nil && f.debt.owed == raftdiag.OwedSteadyLeader && len(f.log.All.Of(raftdiag.Proposing, raftdiag.Proposed)) == 0 {
+		s.Steps &= rules.Elected | rules.Steady
 	}
 
 	// The rules look at what is older than the grace, so that must be shorter than the test's wait.

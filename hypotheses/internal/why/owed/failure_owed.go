@@ -19,11 +19,11 @@ import (
 func (f *Failure) findDebt() *overdue {
 	switch {
 	case f.reign == nil:
-		return cmp.Or(f.findMissingLeader(), f.findBriefLeaders())
+		return cmp.Or(f.findMissingLeader(), f.findBriefLeaders(), f.findUncommitted(f.log.LastReign()))
 	case f.end-max(f.begin, f.reign.Start()) < f.patience():
 		return f.findBriefLeaders()
 	}
-	return cmp.Or(f.findUncommitted(), f.findLaggards())
+	return cmp.Or(f.findUncommitted(f.reign), f.findLaggards())
 }
 
 // findMissingLeader allows a whole grace, since a correct election may take several timeouts.
@@ -65,17 +65,26 @@ func (f *Failure) findBriefLeaders() *overdue {
 		lines: []mark{{writes[0].Proof, "no commit follows"}, {reigns[len(reigns)-1].Lines[0].Proof, "the last of those leaders"}}}
 }
 
-// findUncommitted finds an entry of the leader's term that has waited while the commit index stood still.
-func (f *Failure) findUncommitted() *overdue {
-	due, commit := f.end-f.patience(), f.log.CommitAt(f.end)
-	entry := f.reign.Lines.Until(due).Of(raftdiag.Proposed).Find(func(l *recent.Line) bool { return l.Index > commit })
-	if entry == nil || commit > f.log.CommitAt(due) || !entry.Proof.Lane.WouldShowCommit(entry.Proof.I) {
+// findUncommitted finds an entry of the last leader's term that has waited while the commit index stood still. r may be nil. Followers
+// that cannot use its appends often depose it just before the test gives up, and that does not end the stall.
+func (f *Failure) findUncommitted(r *recent.Reign) *overdue {
+	if r == nil {
 		return nil
 	}
 
+	end := f.end
+	if r != f.reign {
+		end = r.Lines.Last().At
+	}
+
+	due, commit := end-f.patience(), f.log.CommitAt(f.end)
+	entry := r.Lines.Until(due).Of(raftdiag.Proposed).Find(func(l *recent.Line) bool { return l.Index > commit })
+	if entry == nil || due < f.begin || commit > f.log.CommitAt(due) || !entry.Proof.Lane.WouldShowCommit(entry.Proof.I) {
+		return nil
+	}
 	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedCommit, lines: []mark{{entry.Proof, "no commit follows"}},
-		says: fmt.Sprintf("leader %s reaches a majority, and has not committed entry %d in %s", f.reign.Leader, entry.Index,
-			phrase.Duration(f.end-max(f.begin, entry.At)))}
+		says: fmt.Sprintf("leader %s reaches a majority, and has not committed entry %d in %s", r.Leader, entry.Index,
+			phrase.Duration(end-max(f.begin, entry.At)))}
 }
 
 // findLaggards finds the connected nodes that stay behind a committed write in the same way.

@@ -64,13 +64,15 @@ func (j *Judge) describe(d *overdue) Span {
 	case d.point != nil:
 		r.RuleOutAll("proposals fail at another point: " + d.point.Title)
 		r.Confirm(d.point, proof)
+	case d.owed == raftdiag.OwedSteadyLeader && r.State == check.Impaired:
+		r.RuleOutAll("the leader changes, and no write is stuck under one")
 	case r.State == check.Impaired || d.owed == raftdiag.OwedResult:
 		r.RuleOutAll("entries commit")
 	}
 
 	for _, h := range catalogue.Points {
 		if f := r.Finding(h); r.State == check.Open && !f.IsRuledOut {
-			f.Ask = "add the complete logs of all nodes, up to the results of later writes"
+			f.Ask = cmp.Or(d.step, "add the complete logs of all nodes, up to the results of later writes")
 		}
 	}
 

@@ -136,7 +136,7 @@ func (r *replay) wereSplit(t term) bool {
 // requestVote checks a RequestVote against its sender's state.
 func (r *replay) requestVote(n, peer *node, m *message) {
 	n.link(peer).wasAsked = true
-	if m.term < n.term { // it was built before the term changed
+	if m.term < n.term || m.term > 0 && m.term == n.repeatedTerm { // it was built before the term changed, or follows from OldTermKept
 		return
 	}
 

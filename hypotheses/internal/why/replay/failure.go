@@ -105,7 +105,12 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 		f = r.explainService(fit)
 	case kind.IsStall():
 		f = p.explainWait(kind, fit)
-	case kind == testfail.Unknown, kind == testfail.Panic, kind == testfail.OverBudget:
+	case kind == testfail.Unknown:
+		// As with the statements, a broken invariant is the answer even if it has left no damage: the test may check just that.
+		if f = r.explain(fit); len(f.path) == 0 {
+			f.path = generic.Filter(fit, r.breaksInvariant)
+		}
+	case kind == testfail.Panic, kind == testfail.OverBudget:
 		f = r.explain(fit)
 	default:
 		// The test saw damage. If that remains in the trace, the cause is as certain as the trace makes it.
@@ -126,6 +131,11 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 		f.certainty = raftdiag.Possible
 	}
 	return f
+}
+
+// breaksInvariant is isViolation, except that the term of a committed entry is known even if some messages are not.
+func (r *replay) breaksInvariant(d *deviation) bool {
+	return r.isViolation(d) || d.rule == rules.OldTermCommitted && d.violation == provenIfComplete
 }
 
 // explainService blames Raft only for what a service can observe: wrong deliveries, or none.

@@ -309,6 +309,13 @@ func (r *replay) checkBackOff(n, peer *node, q *request) {
 		n.endStreak(rules.NoBackOff, peer)
 		return
 	}
+
+	// A leader rightly continues after a snapshot that the follower has acknowledged.
+	if q.prev.index <= f.matched && peer.wasOffered(q.prev.index) && peer.log.last < q.prev.index && r.covers(rules.CoversLog) {
+		n.endStreak(rules.NoBackOff, peer)
+		r.repeat(peer, rules.NoInstall, deviation{peer: n, request: q, want: q.prev, because: peer.logAt})
+		return
+	}
 	d := deviation{also: rules.AppendPart, peer: peer, request: q, got: q.prev}
 
 	// Backing off by one entry at a time is legal (section 5.3). It matters only if it outlasts the patience.

@@ -82,6 +82,8 @@ type flaws struct {
 	unsavedTerm, unsavedVote, unsavedLog *deviation
 	forgotten, oldTerm, truncation, gap  *deviation
 	blocked                              *deviation
+
+	repeatedTerm term // in which it has campaigned because it had not adopted that term from a request
 }
 
 // node returns the model of a node, which is created when it is first mentioned.

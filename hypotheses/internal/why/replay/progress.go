@@ -67,6 +67,7 @@ func (p *progress) observe(n *node) {
 		own.sentAt = p.r.now
 		if isValid(e) && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap) {
 			p.observeRequest(n, p.r.node(e.To))
+			p.observeEntries(p.r.node(e.To), e)
 		}
 	case raftdiag.Received:
 		own.receivedAt = p.r.now
@@ -124,6 +125,14 @@ func (p *progress) observeRequest(sender, follower *node) {
 
 	to.request = p.r.line
 	to.requestedAt = p.r.now
+}
+
+// observeEntries ends the count of a follower's acknowledgements once an append carries the entry that it lacks.
+func (p *progress) observeEntries(follower *node, e *raftdiag.Event) {
+	d := &p.nodes[follower.number].acks
+	if e.Type == raftdiag.MsgApp && e.Index < d.want.index && d.want.index <= e.Index+index(e.Entries) {
+		*d = deviation{}
+	}
 }
 
 // observeNext finds the line at which a leader backs off.

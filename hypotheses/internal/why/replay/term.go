@@ -71,6 +71,15 @@ func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
 		n.voteIn(now.term).isOwnShown = true
 	}
 
+	// A node that has answered a request of a term without adopting it increments its own term rightly, and reaches that one again.
+	wasAsked := slices.Contains([]rules.Part{rules.VotePart, rules.AppendPart}, n.termRaised.handler)
+	isBehind := r.tracesMemory() && wasAsked && before.term < now.term && now.term <= n.term
+	if isBehind && now.vote == n.id && handler == "" {
+		n.repeatedTerm = now.term
+		r.deviate(n, rules.OldTermKept, deviation{also: n.termRaised.handler, site: n.termRaised.at, because: n.termRaised.at,
+			got: entry{term: before.term}, want: entry{term: n.term}})
+	}
+
 	n.shownState = now
 	if handler != "" || n.leads == nil { // otherwise a leader is about to campaign, which startCampaign must see
 		r.raiseTerm(n, now.term, handler, r.line)

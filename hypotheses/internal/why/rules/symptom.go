@@ -42,6 +42,7 @@ type Symptom struct {
 	Since     time.Duration     // when it began
 	Until     time.Duration     // when it ended; 0 if it lasts
 	IsDown    bool              // writes fail, and not only some members
+	IsOfTest  bool              // a test has failed with it, so a single deviation may explain it
 	Reign     *recent.Reign     // of the last leader, or nil
 	Followers []raftdiag.NodeID // the voters that it may be about, without that leader
 

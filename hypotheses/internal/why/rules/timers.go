@@ -198,19 +198,95 @@ func findNeedlessElections(s *Symptom) *Finding {
 		return nil
 	}
 
+	if f, _ := s.findUnprovoked(); f != nil && s.IsOfTest {
+		return f
+	}
+
 	return s.findInTakeovers(2, func(t takeover) *Finding {
 		last := t.heard.Last()
 		if last == nil || t.ask.At-last.At > t.usualGap()*6/5 {
 			return nil
 		}
-		values := rule.Values{"delay": phrase.Duration(t.ask.At - last.At), "response": "receiving " + NameRPC(last.Type) + " from",
-			"sender": phrase.NodeID(last.Peer)}
-		f := blame(t.ask, 0, values, expect(last, "this should reset the timer"), mark(t.ask, ""))
+		f := t.blameCampaignAfter(last)
 		if last.Type == raftdiag.MsgApp && !last.IsAccepted() { // the handler may return before it gets to the timer
 			return f.in(TimerPart, AppendPart)
 		}
 		return f
 	})
+}
+
+func (t takeover) blameCampaignAfter(heard *recent.Line) *Finding {
+	values := rule.Values{"delay": phrase.Duration(t.ask.At - heard.At), "response": "receiving " + NameRPC(heard.Type) + " from",
+		"sender": phrase.NodeID(heard.Peer)}
+	return blame(t.ask, 1, values, expect(heard, "this should reset the timer"), mark(t.ask, ""))
+}
+
+// FindUnprovoked returns the last campaign that no timing can excuse, from shortly before some time on, and the reign that it ends.
+// Both may be nil.
+func FindUnprovoked(log *recent.Log, since time.Duration) (*recent.Line, *recent.Reign) {
+	s := &Symptom{Log: log, Since: since}
+	if f, t := s.findUnprovoked(); f != nil && s.Resolution < time.Second {
+		return t.ask, t.reign
+	}
+	return nil, nil
+}
+
+func (s *Symptom) findUnprovoked() (*Finding, takeover) {
+	for _, t := range slices.Backward(s.listTakeovers()) {
+		// A transfer of leadership skips the timer and the pre-vote.
+		own := s.Run(t.ask.Node).Before(t.ask)
+		if len(own.Since(t.reign.Start()).Received(raftdiag.MsgTimeoutNow)) > 0 {
+			continue
+		}
+		if f := cmp.Or(t.findStalePreVote(own), t.findIgnoredHeartbeat(s.Beat)); f != nil {
+			return f, t
+		}
+	}
+	return nil, takeover{}
+}
+
+// findStalePreVote takes the challenger's lines before its campaign. It finds one that follows the leader, and then acts on a pre-vote
+// that it had begun before:
+//
+//	sending message  type=PreVote term=1
+//	sending message  type=RequestVoteReply term=1 granted=true
+//	received message type=PreVoteReply granted=true
+//	sending message  type=RequestVote term=2
+func (t takeover) findStalePreVote(own recent.Lines) *Finding {
+	preVote := own.Sent(raftdiag.MsgPreVote).Last()
+	if preVote == nil {
+		return nil
+	}
+
+	follows := own.After(preVote).Sent(raftdiag.MsgVoteResp, raftdiag.MsgAppResp).With(t.reign.Leader).Find((*recent.Line).Succeeds)
+	if follows == nil {
+		return nil
+	}
+
+	// A campaign long after that grant is one of a new timeout.
+	grant := own.After(follows).Received(raftdiag.MsgPreVoteResp).Where((*recent.Line).Succeeds).Last()
+	if grant == nil || t.ask.At-grant.At > handling {
+		return nil
+	}
+
+	values := rule.Values{"term": t.ask.Term, "sender": phrase.NodeID(t.reign.Leader)}
+	return blame(t.ask, 1, values, mark(preVote, "its pre-vote begins"), mark(follows, "this should end it"), expect(t.ask, "no new pre-vote")).
+		saying("{Node} campaigned in term {term} on a pre-vote that it had begun before it followed {sender}").
+		advising("When the replies to a pre-vote arrive, check that the term, the vote and the known leader have not changed since it began").
+		in(CampaignPart)
+}
+
+// findIgnoredHeartbeat finds a campaign within a steady series of accepted appends. A timer that is reset cannot expire there, whereas
+// after a pause it may fire just as the next append arrives.
+func (t takeover) findIgnoredHeartbeat(beat time.Duration) *Finding {
+	const steady = 6 // appends, so that they span more than a usual election timeout
+
+	heard := t.heard.Newest(steady)
+	isSteady := len(heard) == steady && t.usualGap() <= beat*3/2 && t.ask.At-heard.Last().At <= beat*3/2
+	if !isSteady || heard[:steady-1].Any(func(l *recent.Line) bool { return !l.IsAccepted() }) {
+		return nil
+	}
+	return t.blameCampaignAfter(heard.Last())
 }
 
 // LeaderCampaigns is broken where leaders depose themselves:
