@@ -19,6 +19,7 @@ type instance struct {
 
 	term, led       raftdiag.Term // the highest that others have seen or sent, and the last in which it sent a leader's message
 	commit, applied raftdiag.Index
+	sent            raftdiag.Index // the highest index that its appends have reached
 	told            raftdiag.Index // the highest index that a leader has called committed
 
 	campaign  raftdiag.Term          // its last
@@ -54,6 +55,7 @@ type lateFinder struct {
 	// Several predecessors may run on. These are the terms that they have reached, and the commit index in each that they lead.
 	reached map[raftdiag.Term]bool
 	leading map[raftdiag.Term]raftdiag.Index
+	lateEnd raftdiag.Index // the index that the last late append follows
 
 	campaigns, commits, applies []suspect
 
@@ -244,16 +246,19 @@ func (f *lateFinder) visitLeadersMessage(i int, e *raftdiag.Event) {
 	fits := own.isElected || e.Term == own.led || own.answered[e.Term]
 	commit, continues := f.leading[e.Term]
 
-	// The same node may lead the same term in two tests. Then only the commit index tells them apart.
+	// The same node may lead the same term in two tests. Then only the indexes tell them apart.
 	hasOldCommit := e.Commit > 0 && e.Commit == commit && e.Commit != own.commit
-	isOfPredecessor := hasOldCommit || !fits && (continues || f.mayFollowAny(e))
+	repeatsLate := continues && e.Commit == commit && e.Index == f.lateEnd
+	hasOldLog := repeatsLate && (e.Index > max(own.sent, own.start.Last) || e.Commit < own.commit)
+	isOfPredecessor := hasOldCommit || hasOldLog || !fits && (continues || f.mayFollowAny(e))
 	if isOfPredecessor && !f.isDelivered(f.l, i) {
-		f.leading[e.Term], f.reached[e.Term] = e.Commit, true
+		f.leading[e.Term], f.reached[e.Term], f.lateEnd = e.Commit, true, e.Index
 		f.drop(i, e)
 		return
 	}
 
 	own.led, own.commit = e.Term, max(own.commit, e.Commit)
+	own.sent = max(own.sent, e.Index+raftdiag.Index(e.Entries))
 	if len(f.campaigns) > 0 && f.isDelivered(f.l, i) {
 		f.settleCampaigns(e.Term + 1)
 	}

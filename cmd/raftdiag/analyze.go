@@ -181,7 +181,7 @@ func judgeFlags(cmd *cobra.Command, q *analysis.Query) {
 	flags.IntVar(&q.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
 	flags.BoolVar(&q.Complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
 	flags.StringVar((*string)(&q.GivenOutcome), "test-outcome", "",
-		"the logs are from one Go test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
+		"the logs are from one test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
 	complete(cmd, "test-outcome", testOutcomes)
 }
 

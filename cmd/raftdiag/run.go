@@ -33,16 +33,17 @@ func newRun() *cobra.Command {
 
 	cmd := &cobra.Command{
 		Use:   "run [flags] -- COMMAND [ARG...]",
-		Short: "Run a command such as go test or cargo test, and diagnose it if it fails",
+		Short: "Run a command such as go test or pytest, and diagnose it if it fails",
 		Long: `run runs a command and passes its input, output, signals and exit code through.
 If the command fails, run diagnoses the Raft logs in its output and prints the
 first screen of the report to standard error.
 
-Each run of a Go or Rust test is analyzed separately, from its output or the logs
-that rafttrace or raftdiagtest recorded. Failed runs are grouped by diagnosis,
-or by the broken rule and its line of code, with one screen per kind. Their logs
-are kept in $RAFTDIAG_ARTIFACTS or the temporary directory. After a timeout, run
-lists the calls that were blocked.
+Each test of go test, cargo test, pytest, Maven or Gradle is analyzed separately,
+from its output or the logs that rafttrace or raftdiagtest recorded. For another
+runner, pass the JUnit XML that it writes with --logs. Failed runs are grouped by
+diagnosis, or by the broken rule and its line of code, with one screen per kind.
+Their logs are kept in $RAFTDIAG_ARTIFACTS or the temporary directory. After a
+timeout of go test, run lists the calls that were blocked.
 
 In Go 1.19 or later, --trace compiles traced copies of etcd's raft, hashicorp/raft,
 or a hand-written Raft on gRPC, net/rpc, other RPCs or the MIT 6.5840 (6.824) labs.
@@ -71,6 +72,7 @@ If the nodes log to files, pass them with --logs, and the command's output is
 ignored. Up to 1 GiB of output is diagnosed per test run. The output goes
 through a pipe, so the command may turn off colour.`,
 		Example: `  raftdiag run -- go test ./...
+  raftdiag run --logs 'target/surefire-reports/TEST-*.xml' -- mvn test
   raftdiag run --trace -- go test -race -run 3B
   raftdiag run --trace -- cargo test
   raftdiag run --fail-on unsafe -- go test -count=500 -timeout=2h ./...
@@ -142,7 +144,7 @@ through a pipe, so the command may turn off colour.`,
 	flags := cmd.Flags()
 	flags.Lookup("output").Usage = "write the report of a failure, as `FORMAT=PATH`: " + strings.Join(formatNames(), ", ") + "; repeatable"
 	flags.StringArrayVar(&s.Logs, "logs", nil,
-		"read the logs from `INPUT` (file, directory or glob) instead of the command's output; repeatable")
+		"read the logs from `INPUT` (file, directory, glob or JUnit XML) instead of the command's output; repeatable")
 	flags.StringVar(&evidenceOut, "evidence-out", "", "write the fewest log lines that reproduce the verdict to `DIR`")
 	flags.StringVar(&failOn, "fail-on", "never",
 		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))

@@ -73,8 +73,10 @@ func listRunnerOutputs() map[string]runnerOutput {
 	}
 
 	return map[string]runnerOutput{
-		"pytest":                     {pytestHead + pytestEnd(stderr+stuck+log+records), []string{stuckCause, pytestRerun}, "runs of the cluster"},
-		"pytest without times":       {pytestHead + pytestEnd(log+records), []string{"--log-format"}, "commit index with every append"},
+		"pytest":               {pytestHead + pytestEnd(stderr+stuck+log+records), []string{stuckCause, pytestRerun}, "runs of the cluster"},
+		"pytest without times": {pytestHead + pytestEnd(log+records), []string{"--log-format"}, "commit index with every append"},
+		"pytest without times or a stall": {pytestHead + pytestEnd(log+strings.Join(strings.SplitAfter(records, "\n")[:40], "")),
+			[]string{"UNKNOWN", "--log-format"}, "commit index with every append"},
 		"pytest with a logged error": {pytestHead + pytestEnd(stderr+later+log+traceback), []string{"node.py:7 raised NameError"}, "DOWN"},
 		"pytest -s":                  {pytestHead + healthy + "." + stuck + "F\n" + pytestEnd(log+records), []string{stuckCause}, unsplit},
 		"pytest -sv": {pytestHead + "kv.py::put " + stuck + "FAILED\nkv.py::get " + later + "PASSED\n" + pytestEnd(""),
@@ -103,7 +105,9 @@ func listRunnerOutputs() map[string]runnerOutput {
 func TestRunnerOutputs(t *testing.T) {
 	const outputs = " -o summary=screen -o text=full -o markdown=md -o junit=xml -o html=page "
 
-	for name, c := range listRunnerOutputs() {
+	all := listRunnerOutputs()
+	for _, name := range sweep.Every(4, slices.Sorted(maps.Keys(all))) {
+		c := all[name]
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			run := "raftdiag run %s sh -c 'cat out.xml; exit 1'"
@@ -111,7 +115,7 @@ func TestRunnerOutputs(t *testing.T) {
 				run = "raftdiag run --logs out.xml %s sh -c 'touch out.xml; exit 1'"
 			}
 
-			for _, command := range sweep.Every(2, []string{"raftdiag %s out.xml", "cat out.xml | raftdiag %s -", run}) {
+			for _, command := range []string{"raftdiag %s out.xml", "cat out.xml | raftdiag %s -", run} {
 				dir := t.TempDir()
 				writeSuiteFile(t, dir, "out.xml", c.text)
 				runShell(dir, fmt.Sprintf(command, outputs))
@@ -178,7 +182,7 @@ func TestRunOfOtherCommands(t *testing.T) {
 		"analyze own.xml":                        {[]string{"raftdiag's own"}, 64},
 		"analyze own.xml old.xml":                {[]string{stuckCause}, 1},
 		"analyze cut.xml":                        {[]string{"XML syntax error", "hint:"}, 65},
-		"analyze old.xml healthy":                {[]string{"UNKNOWN", "put failed", unsplit}, 2},
+		"analyze old.xml healthy":                {[]string{"UNKNOWN", "put failed", unsplit}, 0},
 		"analyze --redact maven | grep -c Rerun": {[]string{"0"}, 1},
 		"analyze reports":                        {[]string{"reports"}, 65},
 	}

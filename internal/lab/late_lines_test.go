@@ -42,6 +42,9 @@ func TestLateLines(t *testing.T) {
 			-sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=7 commit=7
 			-send failed node=1 peer=2 type=AppendEntries error=closed
 			sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=2 commit=2`,
+		"the earlier leader of the same term has committed nothing": start + `
+			-sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=7 commit=0` + elect + beat + `
+			-sending message node=1 peer=2 type=AppendEntries term=1 prev_log_index=7 commit=0`,
 		"the earlier leader steps down": start + `
 			-role changed node=1 role=follower term=2` + elect,
 		"both instances campaign in the same term": start + `

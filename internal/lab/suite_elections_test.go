@@ -37,7 +37,8 @@ func TestShortFailures(t *testing.T) {
 			for range times {
 				pause(s)
 				s.elect(1)
-				s.idle(1)
+				s.log(1, "role changed", "role=leader term=%d", s.term)
+				s.idle(3)
 			}
 		}
 	}
@@ -83,14 +84,14 @@ func TestShortFailures(t *testing.T) {
 			s.propose()
 			s.depose(2)
 		}},
-		"leaders keep changing":    {play: changeLeaders(3), isIdle: true, state: raftdiag.Impaired, says: "and had 4 leaders"},
-		"the leader changes twice": {play: changeLeaders(2), isIdle: true, state: raftdiag.Open},
+		"leaders keep changing":    {play: changeLeaders(4), isIdle: true, state: raftdiag.Impaired, says: "and had 4 leaders"},
+		"the leader changes twice": {play: changeLeaders(3), isIdle: true, state: raftdiag.Open},
 		"the leaders have settled": {state: raftdiag.Open, isIdle: true, play: func(s *script) {
-			changeLeaders(3)(s)
+			changeLeaders(4)(s)
 			s.idle(15)
 		}},
 		"writes commit under changing leaders": {state: raftdiag.Open, isIdle: true, play: func(s *script) {
-			changeLeaders(3)(s)
+			changeLeaders(4)(s)
 			s.serve(1)
 		}},
 		"a stalled leader is deposed at the end": {state: raftdiag.Down, rule: "request-unanswered", play: func(s *script) {

@@ -57,14 +57,19 @@ func (d *Diagnosis) judgeUntimed(ctx context.Context, o analysis.Output, r *gote
 		return err
 	}
 
-	if run := &d.runs[before]; run.report.Answer.State == raftdiag.Open && !run.isUnsafe() {
-		ask := "log the time of each line, with milliseconds"
-		if r.Runner == raftdiag.Pytest {
-			ask = "run pytest with --log-format='%(asctime)s.%(msecs)03d %(message)s'"
-		}
+	ask := "log the time of each line, with milliseconds"
+	if r.Runner == raftdiag.Pytest {
+		ask = "run pytest with --log-format='%(asctime)s.%(msecs)03d %(message)s'"
+	}
+
+	switch run := &d.runs[before]; {
+	case run.breaksRule():
+	case run.report.Answer.State == raftdiag.Open:
 		inputs := run.report.Inputs
 		run.report = openReport(r.TestRun, "the Raft lines of this test have no times, so they cannot show a stall", ask)
 		run.report.Inputs = inputs
+	default:
+		run.report.Notes = slices.Insert(run.report.Notes, 0, "the rules that name a bug need times (hint: "+ask+")")
 	}
 	return nil
 }

@@ -1,13 +1,20 @@
-// Package testrun diagnoses the runs of Go and Rust tests, each on its own.
+// Package testrun diagnoses the runs of tests, each on its own.
 //
 // A run arrives in one of two ways. [Run] wraps a command, follows its output and its traces, and keeps the runs that fail
 // (run*.go, command*.go and watcher.go). [DiagnoseOutputs] and [ReadRecorded] find the runs in files that were saved earlier,
 // such as the output of go test or a CI artifact (read_*.go). Both pass them to a [Diagnosis], which judges each run and merges
 // the reports (diagnosis*.go).
 //
-// The packages below this one read the parts of a run, and the judges may import them: gotest splits the output of go test and
-// cargo test, godump parses goroutine dumps, stacks explains a panic or a hang, testfail classifies a failure message, and
+// The packages below this one read the parts of a run, and the judges may import them: gotest splits the output of every
+// runner, godump parses goroutine dumps, stacks explains a panic or a hang, testfail classifies a failure message, and
 // testrecord stores a test's outcome in its trace.
+//
+// # Tests of other runners
+//
+// A test of pytest, Maven, Gradle or a JUnit report is judged by its own lines, without the streams that repeat another
+// (diagnosis_suite.go). If it has none, the lines that it shares with other tests are separated into clusters (unsplit_clusters.go).
+// It gets the one that its group or its place among the results identifies. Failing that, the failed tests get the clusters that break
+// a rule, in order and with a caveat (diagnosis_unsplit.go). A failed command without a known runner counts as one such test.
 //
 // # Lines that are left out
 //

@@ -58,7 +58,7 @@ func disputeOrder(own recent.Lines, index int64) *overdue {
 
 	switch n := applied.Node; {
 	case previous != nil && previous.Index == index-1 && start != nil && timeOf(applied.Proof) < timeOf(start.Proof):
-		return &overdue{owed: raftdiag.OwedApply, outcome: raftdiag.WriteNotShown,
+		return &overdue{owed: raftdiag.OwedMember, outcome: raftdiag.WriteNotShown,
 			says:  fmt.Sprintf("node %s applied entry %d in order, before its restart; the test has checked it after the restart", n, index),
 			step:  "check that the test ignores what a stopped instance has handed over, and that a node hands over nothing once it is stopped",
 			lines: []mark{{applied.Proof, "its time precedes the start"}, {start.Proof, ""}}}
@@ -66,7 +66,7 @@ func disputeOrder(own recent.Lines, index int64) *overdue {
 		return &overdue{owed: raftdiag.OwedMember, nodes: []raftdiag.NodeID{n},
 			says:  fmt.Sprintf("node %s applied entry %d right after its snapshot at %d, but its service lacks that snapshot", n, index, index-1),
 			step:  "check that a snapshot's data is saved with its index, is sent with that index, and is restored to the service at a restart",
-			lines: []mark{{snapshot.Proof, ""}, {applied.Proof, "the next entry"}}}
+			lines: []mark{{applied.Proof, "the entry after the snapshot"}, {snapshot.Proof, ""}}}
 	}
 	return nil
 }

@@ -172,8 +172,10 @@ func (r *replay) checkLeaderCommit(n *node, fresh span) {
 	// If commits are traced entry by entry, entries of earlier terms legally come first.
 	if !mayEqual(e.term, n.term) && !r.mayBeMajority(n, r.acknowledgers(l, l.firstOwnIndex())) {
 		isEverywhere := acknowledged.size() >= r.countVoters(n) // which section 5.4.2 calls safe
+		heard := r.nodesWhere(func(o *node) bool { return l.follower(o).matched >= e.index }).with(n)
 		r.deviate(n, rules.OldTermCommitted, deviation{got: e, because: l.at, damage: fresh, leader: l,
-			violation: provenIfComplete.onlyIf(!isEverywhere)})
+			isUnchecked: heard.size() < r.countVoters(n),
+			violation:   provenIfComplete.onlyIf(!isEverywhere)})
 	}
 }
 

@@ -61,6 +61,7 @@ type deviation struct {
 
 	// Inputs of replay.isIdle.
 	seemsHarmless bool // as judged when it happened; fixed once it is recorded
+	isUnchecked   bool // it may be legal, but its node could not know that
 	misledPeer    bool // its wrong field decided a peer's response
 	wasUndone     bool // the entries that it removed are back
 	isStreak      bool

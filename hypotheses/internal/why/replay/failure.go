@@ -133,10 +133,8 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 	return f
 }
 
-// breaksInvariant is isViolation, except that the term of a committed entry is known even if some messages are not.
-func (r *replay) breaksInvariant(d *deviation) bool {
-	return r.isViolation(d) || d.rule == rules.OldTermCommitted && d.violation == provenIfComplete
-}
+// breaksInvariant is isViolation, but also holds for a node that was only lucky.
+func (r *replay) breaksInvariant(d *deviation) bool { return r.isViolation(d) || d.isUnchecked }
 
 // explainService blames Raft only for what a service can observe: wrong deliveries, or none.
 func (r *replay) explainService(fit []*deviation) failure {

@@ -16,6 +16,9 @@ func TestFailureSelectsCause(t *testing.T) {
 		early                  = "running; propose 1 2/1; commit 1 2/1"
 		stuck                  = "running; propose 1 2/1; replicate 1 2 1 1/1 2; replicate 1 3 1 1/1 2\n" +
 			"25 times: wait 100ms; heartbeat 1 2 1 2/1 1; heartbeat 1 3 1 2/1 1"
+		rejected = "ahead; apply 1 3; snapshot 1 3 1 3; accept 3 1 1 3; apply 3 3; log 1 4/1; 1 proposed index=4 term=1 hash=aa; " +
+			"replicate 1 2 1 3/1 4; commit 1 4/1; 1 applied index=4 hash=aa; heartbeat 1 2 1 4/1 4; commit 2 4/1; apply 2 4\n" +
+			"20 times: wait 100ms; snapshot 1 3 1 3; accept 3 1 1 3; append 1 3 1 3/1 1 4; reject 3 1 1 3; heartbeat 1 2 1 4/1 4"
 	)
 	hashed := strings.NewReplacer("apply 1 1", "1 applied index=1 hash=aa", "apply 2 1", "2 applied index=1 hash=aa",
 		"apply 3 1", "3 applied index=1 hash=aa").Replace(macros["running"])
@@ -43,6 +46,7 @@ func TestFailureSelectsCause(t *testing.T) {
 			"append 1 2 1 0/0 1 0; 2 log last=1 log_term=1; accept 2 1 1 1\n" +
 			"25 times: wait 100ms; heartbeat 1 2 1 1/1 0", noAgreement, "no-commit likely no-commit-advance"},
 		{"one acknowledgement across terms", acrossTerms, noAgreement, "entries-withheld likely no-broadcast"},
+		{"rejected entries are not withheld", rejected, noAgreement, "snapshot-not-installed likely"},
 		{"service", hashed, notLinear, "service"},
 		{"commands unknown", "running", notLinear, ""},
 		{"applied twice", hashed + "; 2 applied index=1 hash=aa", notLinear, ""},
