@@ -82,5 +82,5 @@ func (l *Logs) testNotes(run raftdiag.TestRun) []string {
 		return nil
 	}
 	return []string{fmt.Sprintf("%s:%d reports a failed test, and all lines were read as that run "+
-		"(hint: pass only the output of go test -v or cargo test, without prefixes)", at.Source, at.Line)}
+		"(hint: pass only the output of the test runner, without prefixes)", at.Source, at.Line)}
 }

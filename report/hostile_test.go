@@ -192,7 +192,7 @@ func shorten(v reflect.Value, name string) {
 		switch name {
 		case "Source":
 			v.SetString("é n.log")
-		case "Run", "Collect", "Repeat", "RepeatFrom": // commands stay whole
+		case "Run", "Collect", "Repeat", "RepeatFrom", "Rerun": // commands stay whole
 			v.SetString("ls é")
 		}
 	}

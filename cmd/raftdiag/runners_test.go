@@ -84,9 +84,11 @@ func listRunnerOutputs() map[string]runnerOutput {
 		"pytest -sv in two pipes": {pytestHead + stuck + "kv.py::put FAILED\n" + later + "kv.py::get PASSED\n" + pytestEnd(""),
 			[]string{stuckCause}, unsplit},
 
-		"Maven with one test":       {maven(1, stuck), []string{stuckCause, "-Dtest=kv.KVTest#put"}, unsplit},
-		"Maven":                     {maven(3, healthy+stuck+later), []string{stuckCause, unsplit, "surefire-reports"}, "runs of the cluster"},
-		"Maven without a Raft bug":  {maven(2, healthy+later), []string{"UNKNOWN", "surefire-reports"}, "OK "},
+		"Maven with one test":      {maven(1, stuck), []string{stuckCause, "-Dtest=kv.KVTest#put"}, unsplit},
+		"Maven":                    {maven(3, healthy+stuck+later), []string{stuckCause, unsplit, "surefire-reports"}, "runs of the cluster"},
+		"Maven without a Raft bug": {maven(2, healthy+later), []string{"do not show why the test failed", "surefire-reports"}, "OK "},
+		"Maven without dates": {maven(1, asPlainLog(stuck, func(stamp string) string { return stamp[11:23] + " INFO " })),
+			[]string{stuckCause}, "no year"},
 		"Maven with groups":         {maven(2, simulateParallel("get", "put")), []string{stuckCause}, unsplit},
 		"Maven with parallel tests": {maven(2, simulateParallel("", "")), []string{"UNKNOWN", "ran at once"}, "UNSAFE"},
 

@@ -43,6 +43,17 @@ func TestShortFailures(t *testing.T) {
 		}
 	}
 
+	afterTimeout := func(timeout time.Duration) func(*script) {
+		return func(s *script) {
+			*s = script{followers: s.followers}
+			s.start()
+			s.now += timeout
+			s.elect(1)
+			s.idle(3)
+			s.depose(2)
+		}
+	}
+
 	for name, c := range map[string]struct {
 		play       func(*script)
 		state      raftdiag.AnswerState
@@ -58,6 +69,12 @@ func TestShortFailures(t *testing.T) {
 			s.idle(40)
 			s.depose(2)
 		}},
+		"the same in a test that never writes": {state: raftdiag.Impaired, rule: "needless-election", isIdle: true, play: func(s *script) {
+			s.idle(40)
+			s.depose(2)
+		}},
+		"a campaign after three fast heartbeats": {state: raftdiag.Impaired, rule: "needless-election", play: afterTimeout(4 * scriptBeat)},
+		"the heartbeats are near the timeout":    {state: raftdiag.Open, play: afterTimeout(2 * scriptBeat)},
 		"a timer fires as a late heartbeat arrives": {state: raftdiag.Open, play: func(s *script) {
 			s.idle(40)
 			pause(s)

@@ -72,3 +72,5 @@ func (b *builder) sayMissingLogs() string {
 // isRoutineReading reports whether a note on the inputs says how they were read, with no line of a log lost or guessed.
 // A stored report has these notes only as text. An unknown one may limit the answer.
 var isRoutineReading = regexp.MustCompile(`\d other files? skipped$|was read only once$|it was read in reverse$`).MatchString
+
+var isAboutYear = regexp.MustCompile(`has no year in its timestamps; \d+ was assumed$`).MatchString

@@ -260,7 +260,7 @@ func (b *builder) describeUnsplit() string {
 	if step == "" || b.answer.State == raftdiag.Fine || len(b.group.Nodes) == 0 {
 		return ""
 	}
-	return "The output does not show which test printed these lines. To find out, " + step
+	return "The output does not show which test printed these lines. To find out, " + step + "."
 }
 
 // describeTestRuns counts the report's test runs that have the same finding.

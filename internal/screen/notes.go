@@ -134,7 +134,10 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))
 	}
 
-	shown := slices.IndexFunc(b.report.Notes, func(text string) bool { return !s.Label.isFault() || !isRoutineReading(text) })
+	shown := slices.IndexFunc(b.report.Notes, func(text string) bool {
+		isOfShortRun := b.group.IsOfTest() && isAboutYear(text) // no figure of a test depends on the year
+		return !isOfShortRun && (!s.Label.isFault() || !isRoutineReading(text))
+	})
 	for i, text := range b.report.Notes {
 		add(i == shown, InputNote, text)
 	}

@@ -86,6 +86,9 @@ func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 	g.TestRun.Rerun = gotest.Rerun(run)
 	if run.Outcome == raftdiag.TestFailed {
 		g.Test = cmp.Or(run.Name, run.Package)
+		if run.Runner != "" {
+			g.Test = cmp.Or(g.Test, "The test")
+		}
 	}
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: []raftdiag.Group{g}}
 	hypotheses.SetVerdict(r)

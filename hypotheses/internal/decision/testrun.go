@@ -85,6 +85,8 @@ func findSubject(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 // relateToTest says how the answer on a failed test's exactly read logs relates to the failure.
 func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
 	switch {
+	case g.TestRun.Runner != "" && g.Test != "" && len(g.Nodes) == 0: // no line is known to be the test's
+		leaveOpen(a, g, answer.Say("test-open", phrase.Values{}))
 	case !isJudgedByFailure(g):
 	case len(a.Deviations) > 0 && a.Deviations[0].IsInvariant && a.Episode == nil:
 		if !replay.CanCause(&a.Deviations[0], g.TestRun.Failure) {

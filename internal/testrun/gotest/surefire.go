@@ -25,8 +25,6 @@ var (
 	surefireFull   = regexp.MustCompile(`^((?:[a-z_]\w*\.)*[A-Z][\w$]*)(?:\.(.+))?$`)
 )
 
-const captureMaven = "pass Surefire's reports: raftdiag analyze target/surefire-reports/TEST-*.xml"
-
 // A surefireReader reads the console of Maven. That shows where each class begins and ends, but not each of its tests.
 type surefireReader struct {
 	runs  []*Run
@@ -96,12 +94,14 @@ func (s *surefireReader) begin(class string) {
 }
 
 func (s *surefireReader) toCapture() string {
+	reports := "target/surefire-reports/TEST-*.xml"
 	if s.isFailsafe {
-		return strings.Replace(strings.Replace(captureMaven, "Surefire", "Failsafe", 1), "surefire", "failsafe", 1)
-	} else if s.isReactor {
-		return strings.Replace(captureMaven, "target/", "*/target/", 1)
+		reports = "target/failsafe-reports/TEST-*.xml"
 	}
-	return captureMaven
+	if s.isReactor {
+		reports = "*/" + reports
+	}
+	return "pass " + reports + " to analyze, or to run with --logs"
 }
 
 // count reads the result of a class, or the totals of a module.

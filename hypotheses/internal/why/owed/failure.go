@@ -142,7 +142,7 @@ func (f *Failure) narrow(s *rules.Symptom) {
 	}
 
 	// Without a write, only the elections can be at fault.
-	if f.debt != nil && f.debt.owed == raftdiag.OwedSteadyLeader && len(f.log.All.Of(raftdiag.Proposing, raftdiag.Proposed)) == 0 {
+	if f.debt != nil && f.debt.owed == raftdiag.OwedSteadyLeader && !f.hasWrites() {
 		s.Steps &= rules.Elected | rules.Steady
 	}
 

@@ -38,12 +38,18 @@ func (f *Failure) findDeposedLeader() *overdue {
 			phrase.Duration(f.end-first.At))}
 }
 
-// mayBeHarmedBy reports whether the test can have failed on the campaign that ends a reign: it has interrupted a write, or the test says
-// that the terms are unstable. A later write that commits shows that the test went on.
+// mayBeHarmedBy reports whether the test can have failed on the campaign that ends a reign: it has interrupted a write, or the test is
+// about leadership, as it says or as it writes nothing. A later write that commits shows that the test went on.
 func (f *Failure) mayBeHarmedBy(ask *recent.Line, r *recent.Reign) bool {
 	commit := f.log.CommitAt(ask.At)
 	isPending := r.Lines.Of(raftdiag.Proposed).Any(func(l *recent.Line) bool { return l.Index > commit })
-	return (isPending || f.kind == testfail.UnstableTerms) && !f.commitsWriteAfter(r.Lines.Last())
+	isAboutLeaders := f.kind == testfail.UnstableTerms || !f.hasWrites()
+	return (isPending || isAboutLeaders) && !f.commitsWriteAfter(r.Lines.Last())
+}
+
+// hasWrites reports whether any line shows a write. A program that logs no proposals still shows their entries.
+func (f *Failure) hasWrites() bool {
+	return len(f.log.All.Of(raftdiag.Proposing, raftdiag.Proposed)) > 0 || f.log.All.Any((*recent.Line).HasEntries)
 }
 
 func (f *Failure) commitsWriteAfter(l *recent.Line) bool {

@@ -238,7 +238,7 @@ func (s *Symptom) findUnprovoked() (*Finding, takeover) {
 		if len(own.Since(t.reign.Start()).Received(raftdiag.MsgTimeoutNow)) > 0 {
 			continue
 		}
-		if f := cmp.Or(t.findStalePreVote(own), t.findIgnoredHeartbeat(s.Beat)); f != nil {
+		if f := cmp.Or(t.findStalePreVote(own), t.findIgnoredHeartbeat(s)); f != nil {
 			return f, t
 		}
 	}
@@ -278,15 +278,35 @@ func (t takeover) findStalePreVote(own recent.Lines) *Finding {
 
 // findIgnoredHeartbeat finds a campaign within a steady series of accepted appends. A timer that is reset cannot expire there, whereas
 // after a pause it may fire just as the next append arrives.
-func (t takeover) findIgnoredHeartbeat(beat time.Duration) *Finding {
-	const steady = 6 // appends, so that they span more than a usual election timeout
+func (t takeover) findIgnoredHeartbeat(s *Symptom) *Finding {
+	const (
+		few  = 3 // appends that show a pace
+		many = 6 // appends that a follower is unlikely to wait for by luck, if its random timeout is near their interval
+	)
 
-	heard := t.heard.Newest(steady)
-	isSteady := len(heard) == steady && t.usualGap() <= beat*3/2 && t.ask.At-heard.Last().At <= beat*3/2
-	if !isSteady || heard[:steady-1].Any(func(l *recent.Line) bool { return !l.IsAccepted() }) {
+	// A random timeout is up to twice the shortest, so a third of one is too short.
+	gap, heard := t.usualGap(), t.heard.Newest(many)
+	isFast := len(heard) >= few && gap < s.findFirstTimeout()/3
+	isSteady := len(heard) == many && gap <= s.Beat*3/2
+	if !isFast && !isSteady || t.ask.At-heard.Last().At > gap*3/2 {
+		return nil
+	}
+	if heard[:len(heard)-1].Any(func(l *recent.Line) bool { return !l.IsAccepted() }) {
 		return nil
 	}
 	return t.blameCampaignAfter(heard.Last())
+}
+
+// findFirstTimeout returns how long after the last of the starts the first campaign began, or 0.
+func (s *Symptom) findFirstTimeout() time.Duration {
+	ask := s.All.Sent(recent.Campaigns...).First()
+	if ask == nil {
+		return 0
+	}
+	if start := s.All.Until(ask.At).Of(raftdiag.Booted).Last(); start != nil {
+		return ask.At - start.At
+	}
+	return 0
 }
 
 // LeaderCampaigns is broken where leaders depose themselves:
