@@ -59,6 +59,7 @@ func listRunnerOutputs() map[string]runnerOutput {
 			"<<< FAILURE! -- in kv.KVTest\n[ERROR] kv.KVTest.put -- Time elapsed: 3 s <<< FAILURE!\njava.lang.AssertionError: %s\n"+
 			"\tat kv.KVTest.put(KVTest.java:9)\n\n[INFO] BUILD FAILURE\n", lines, tests, suiteMessage)
 	}
+	const uncaught = "Exception in thread \"commit\" java.lang.NullPointerException\n\tat kv.Node.commit(Node.java:7)\n"
 	indent := func(lines string) string { return "    " + strings.ReplaceAll(lines, "\n", "\n    ") + "\n" }
 	const gradleEnd = "KVTest > put() FAILED\n    java.lang.AssertionError: " + suiteMessage + "\nBUILD FAILED in 6s\n"
 
@@ -74,7 +75,7 @@ func listRunnerOutputs() map[string]runnerOutput {
 
 	return map[string]runnerOutput{
 		"pytest":               {pytestHead + pytestEnd(stderr+stuck+log+records), []string{stuckCause, pytestRerun}, "runs of the cluster"},
-		"pytest without times": {pytestHead + pytestEnd(log+records), []string{"--log-format"}, "commit index with every append"},
+		"pytest without times": {pytestHead + pytestEnd(log+records), []string{"H5 no commit advance"}, stuckCause},
 		"pytest without times or a stall": {pytestHead + pytestEnd(log+strings.Join(strings.SplitAfter(records, "\n")[:40], "")),
 			[]string{"UNKNOWN", "--log-format"}, "commit index with every append"},
 		"pytest with a logged error": {pytestHead + pytestEnd(stderr+later+log+traceback), []string{"node.py:7 raised NameError"}, "DOWN"},
@@ -89,6 +90,8 @@ func listRunnerOutputs() map[string]runnerOutput {
 		"Maven without a Raft bug": {maven(2, healthy+later), []string{"do not show why the test failed", "surefire-reports"}, "OK "},
 		"Maven without dates": {maven(1, asPlainLog(stuck, func(stamp string) string { return stamp[11:23] + " INFO " })),
 			[]string{stuckCause}, "no year"},
+		"Maven with an uncaught exception": {maven(1, strings.Join(slices.Insert(strings.SplitAfter(stuck, "\n"), 100, uncaught), "")),
+			[]string{"NullPointerException"}, unsplit},
 		"Maven with groups":         {maven(2, simulateParallel("get", "put")), []string{stuckCause}, unsplit},
 		"Maven with parallel tests": {maven(2, simulateParallel("", "")), []string{"UNKNOWN", "ran at once"}, "UNSAFE"},
 
@@ -161,7 +164,8 @@ func TestRunOfOtherCommands(t *testing.T) {
 		"build":  "[ERROR] COMPILATION ERROR : \n[ERROR] RaftNode.java:[3,1] cannot find symbol: leader\n[INFO] BUILD FAILURE\n",
 		"maven":  outputs["Maven with one test"].text, "old.xml": outputs["JUnit XML"].text,
 		"own.xml": `<testsuites name="raftdiag"></testsuites>`, "cut.xml": `<testsuite><testcase name="put">`,
-		"mvnw": "cat maven; exit 1",
+		"untimed": outputs["pytest without times"].text,
+		"mvnw":    "cat maven; exit 1",
 	}
 
 	cases := map[string]struct {
@@ -178,8 +182,10 @@ func TestRunOfOtherCommands(t *testing.T) {
 		"run --fail-on unsafe cat passed":        {[]string{"no safety violation in the Raft logs of 2 clusters"}, 0},
 		"run sh -c 'cat build; exit 1'":          {[]string{"the tests did not build"}, 1},
 		"run --logs old.xml false":               {[]string{"before it wrote the JUnit report"}, 1},
+		"run --logs 'TEST-*.xml' false":          {[]string{"before it wrote the JUnit report"}, 1},
 		"run sh ./mvnw":                          {[]string{"Rerun: sh ./mvnw test"}, 1},
 		"analyze passed":                         {[]string{"OK", "Each of their 2 clusters"}, 0},
+		"analyze --full untimed":                 {[]string{"--log-format"}, 1},
 		"analyze build":                          {[]string{"The tests did not build"}, 65},
 		"analyze own.xml":                        {[]string{"raftdiag's own"}, 64},
 		"analyze own.xml old.xml":                {[]string{stuckCause}, 1},

@@ -188,8 +188,8 @@ func describeClusters(all []*testCluster) string {
 	switch {
 	case slices.ContainsFunc(all, func(c *testCluster) bool { return c.isParallel }):
 		return "several clusters ran at once"
-	case len(all) == 1:
-		return "its one cluster shows no broken rule"
+	case len(all) <= 1:
+		return "those lines show no broken rule"
 	}
 	return "none of its " + phrase.Count(len(all)) + " clusters shows a broken rule"
 }

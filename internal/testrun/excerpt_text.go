@@ -26,8 +26,8 @@ var (
 	logRecord = regexp.MustCompile(`^\s*(\S+\.go:\d+: )?(\{|(time|ts|level)=|\d{10}|\S{0,24}( +\d+ | )?\d\d:\d\d:\d\d|` +
 		`\W?(TRACE|DEBUG|INFO|WARN|ERROR))`)
 	testFileMessage = regexp.MustCompile(`^ +\S+_test\.go:\d+:`)
-	crashBegins     = regexp.MustCompile(`^(panic: |fatal error: |goroutine \d+ |thread '|WARNING: DATA RACE)`)
-	mayBeNodesLine  = regexp.MustCompile(`\d\d:\d\d:\d\d|(?i:error)`)
+	crashBegins     = regexp.MustCompile(`^(panic: |fatal error: |goroutine \d+ |thread '|WARNING: DATA RACE|Traceback \(most)`)
+	mayBeNodesLine  = regexp.MustCompile(`\d\d:\d\d:\d\d|(?i:error)|Exception`)
 )
 
 func isStatement(line []byte) bool {

@@ -53,7 +53,10 @@ func (r *runner) diagnoseConsole(ctx context.Context) error {
 // diagnoseLogs diagnoses the files of --logs.
 func (r *runner) diagnoseLogs(ctx context.Context, hasFailed bool) error {
 	reports, others := findJUnit(r.Logs)
-	if len(others) > 0 || len(reports) == 0 {
+	isUnwritten := func(input string) bool {
+		return strings.HasSuffix(input, ".xml") && !slices.ContainsFunc(parser.Find([]string{input}), isUnlabelledFile)
+	}
+	if len(slices.DeleteFunc(others, isUnwritten)) > 0 {
 		r.q.Inputs = r.Logs
 		if err := takeJUnit(&r.q); err != nil {
 			return err
@@ -140,7 +143,7 @@ func (r *runner) diagnoseOutput(ctx context.Context, o analysis.Output, hasFaile
 // diagnoseWhole diagnoses some logs, or else the command's output, without regard to tests.
 func (r *runner) diagnoseWhole(ctx context.Context, logs []string, hasFailed bool) error {
 	if hasFailed && r.q.Test.Outcome == raftdiag.NoTest {
-		// Servers' logs are judged as those of an incident, unless that would call a failure OK.
+		// An outage explains the failure by itself, and so does any incident of servers. Other logs are judged as a failed test's.
 		q := r.q
 		q.Inputs = logs
 		first, err := r.diagnose(ctx, q, "")
@@ -149,7 +152,8 @@ func (r *runner) diagnoseWhole(ctx context.Context, logs []string, hasFailed boo
 		}
 
 		isStated := slices.ContainsFunc(first.Groups, func(g raftdiag.Group) bool { return g.Accounts != nil })
-		if isStated || first.Answer.State == raftdiag.Fine {
+		isOutage := first.Answer.State == raftdiag.Down && !first.Answer.Unsafe
+		if isStated && !isOutage || first.Answer.State == raftdiag.Fine {
 			r.q.Test = raftdiag.TestRun{Runner: raftdiag.PlainCommand, Outcome: raftdiag.TestFailed}
 		} else if r.evidenceOut == "" {
 			r.q.Inputs, r.Report = logs, first

@@ -77,6 +77,8 @@ func (r *runner) writeChecked() {
 		fmt.Fprintf(r.stderr, "raftdiag: no safety violation in %s\n", phrase.CountOf(tally.traces, "trace"))
 	case total > 0 && len(checked) > 0:
 		fmt.Fprintf(r.stderr, "raftdiag: %s; no safety violation in %s\n", passed, strings.Join(checked, " and "))
+	case r.lacksReport:
+		r.warn("safety was not checked: the command wrote no JUnit report that --logs names")
 	case r.isSuite && len(r.runs) > 0:
 		r.writeCheckedSuite()
 	case r.isSuite:

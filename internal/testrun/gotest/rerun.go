@@ -26,7 +26,7 @@ func Rerun(r raftdiag.TestRun) string {
 	case r.IsRust && strings.Contains(r.Name, " - "): // a doctest, whose name is no filter
 		return ""
 	case r.IsRust:
-		return shell.Join([]string{"cargo", "test", r.Name, "--", "--exact"})
+		return shell.Join([]string{"cargo", "test", "--workspace", r.Name, "--", "--exact"})
 	case !goTestName.MatchString(r.Name):
 		return ""
 	}

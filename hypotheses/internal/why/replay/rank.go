@@ -189,11 +189,20 @@ func (r *replay) explainStall(all []*deviation, since time.Duration) failure {
 	for _, isCutOff := range []bool{false, true} {
 		for _, s := range stalls {
 			if path := generic.Filter(recent, func(d *deviation) bool { return d.rule.Stalls&s != 0 && d.isCutOff == isCutOff }); len(path) > 0 {
-				return failure{stall: stalls[0], path: path}
+				return failure{stall: stalls[0], path: withoutEffects(path)}
 			}
 		}
 	}
 	return failure{}
+}
+
+// withoutEffects leaves out that a node does not commit or apply, if it also rejects appends that match its log. It may do that first,
+// but the mistake is then in its handler. The rules for the statements have the same order.
+func withoutEffects(path []*deviation) []*deviation {
+	return generic.Filter(path, func(d *deviation) bool {
+		isLater := d.rule == rules.CommitNotLearned || d.rule == rules.NoApply
+		return !isLater || !slices.ContainsFunc(path, func(o *deviation) bool { return o.rule == rules.MatchRejected && o.node == d.node })
+	})
 }
 
 // explain finds what is wrong at the end: damage that remains, or else a stall. Only those in fit can be its cause.
