@@ -56,6 +56,8 @@ type Answer struct {
 
 	// Deviations are the rules that a program broke, best first. Its logs give one and the breaches, and a server's give none.
 	Deviations []Deviation `json:"deviations,omitzero"`
+	// TestFailure is the message of the failed test that the answer is about. It is the symptom, and not the cause. It may be nil.
+	TestFailure *TestFailure `json:"test_failure,omitempty"`
 	// Pending is the oldest work that was still open when a traced test failed, if nothing explains that.
 	Pending []Obligation `json:"pending,omitzero"`
 

@@ -569,8 +569,9 @@ var docs = map[string]string{
 	"Violation.explanation": "as in an episode",
 	"Quote.decisive":        "the line of a broken rule that has the wrong value, or the program's own error; absent otherwise",
 
-	"Answer.deviations": "the rules that a program broke, best first; absent if neither a trace nor exactly read logs show one",
-	"Group.replay":      "absent unless the logs are the trace of a hand-written Raft, or of the calls into a library",
+	"Answer.test_failure": "the message of the failed test that the answer is about; absent otherwise",
+	"Answer.deviations":   "the rules that a program broke, best first; absent if neither a trace nor exactly read logs show one",
+	"Group.replay":        "absent unless the logs are the trace of a hand-written Raft, or of the calls into a library",
 
 	"Replay":            "the result of checking a trace against the rules of the Raft paper, or the contract of a library",
 	"Replay.deviations": "best first",

@@ -233,5 +233,8 @@ func TestSiblingSubtests(t *testing.T) {
 		if want := `go test -run '^TestKV$/^n=3,get$' kv`; r.Answer.State != raftdiag.Open || r.Groups[0].TestRun.Rerun != want {
 			t.Errorf("%s: %s; %s", r.Answer.Group, r.Answer.Headline, r.Groups[0].TestRun.Rerun)
 		}
+		if f := r.Answer.TestFailure; f == nil || !strings.HasSuffix(f.Message, "want 8") {
+			t.Errorf("the answer has the message %+v", f)
+		}
 	}
 }

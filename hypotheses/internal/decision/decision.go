@@ -83,6 +83,8 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 		return dc.ofJournal(g)
 	}
 
+	a.TestFailure = g.TestRun.Failure
+
 	// The remedies may have added steps since Weigh.
 	answer.GuardUnjustifiedLosses(&a, g)
 	dc.NameLastError(&a)

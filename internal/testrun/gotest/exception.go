@@ -17,6 +17,7 @@ type exception struct {
 
 	isFallback bool   // any other message is better
 	isOpen     bool   // the next line may continue its message
+	file       string // of the outermost frame in Python, which is the test's own
 	class      string // of a Java test
 	hasFrames  bool
 }
@@ -40,6 +41,7 @@ func (e *exception) readPython(q raftdiag.Quote) {
 	marked, isMarked := strings.CutPrefix(q.Text, "E  ")
 	switch m := pythonSite.FindStringSubmatch(q.Text); {
 	case m != nil:
+		e.file = cmp.Or(e.file, m[1])
 		if file := path.Base(m[1] + m[3]); strings.Contains(file, "test") && !strings.Contains(m[1]+m[3], "site-packages") {
 			e.site = file + ":" + m[2] + m[4]
 		}

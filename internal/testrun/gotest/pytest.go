@@ -94,7 +94,10 @@ func (p *pytestReader) find(heading string, fits func(*Run) bool) *Run {
 		return p.byHeading[heading][i]
 	}
 	if p.byHeading == nil {
-		p.byHeading, p.reported = map[string][]*Run{}, map[*Run]string{}
+		p.byHeading = map[string][]*Run{}
+	}
+	if p.reported == nil {
+		p.reported = map[*Run]string{}
 	}
 
 	r := &Run{TestRun: raftdiag.TestRun{Runner: raftdiag.Pytest, Name: heading, Outcome: raftdiag.TestUnfinished}, ToCapture: capturePytest}
@@ -250,6 +253,17 @@ func (p *pytestReader) summary(at span, text string) {
 	}
 }
 
+// findFile completes a test that no ID has named, as with -rP, from its traceback. That of a fixture begins in another file.
+func (p *pytestReader) findFile(r *Run) {
+	if r.Package != "" || r.thrown == nil || r.thrown.file == "" || p.reported[r] != "" {
+		return
+	}
+
+	path, _, _ := strings.Cut(r.Name, "[")
+	r.Package, r.Name = r.thrown.file, strings.ReplaceAll(path, ".", "::")+r.Name[len(path):]
+	r.Rerun = rerunPytest(r.Package, r.Name)
+}
+
 func (p *pytestReader) finish() []*Run {
 	if !p.isPytest {
 		return nil
@@ -258,6 +272,9 @@ func (p *pytestReader) finish() []*Run {
 	// A test that was skipped, or expected to fail, is neither a pass nor a failure.
 	runs := slices.DeleteFunc(p.runs, func(r *Run) bool { return r.Outcome == raftdiag.TestUnfinished && !r.Aborted })
 	runs = slices.DeleteFunc(runs, func(r *Run) bool { return r.Name == "" && p.isOver })
+	for _, r := range runs {
+		p.findFile(r)
+	}
 	if p.failures > 0 && len(Failed(runs)) == 0 { // the options hide their names
 		failed := raftdiag.TestRun{Runner: raftdiag.Pytest, Outcome: raftdiag.TestFailed}
 		runs = append(runs, &Run{TestRun: failed, ToCapture: capturePytest})

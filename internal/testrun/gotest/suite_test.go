@@ -71,6 +71,9 @@ E   assert 1 == 2
 one
 === 1 failed, 1 error in 0.27s ===
 `, "test_b failed 11:one = assert 1 == 2"},
+	{"pytest without a summary", session + "=== FAILURES ===\n___ TestA.test_b[x.y] ___\ntest_a.py:9: in test_b\nkv.py:2: in f\n" +
+		"E   KeyError\n=== 1 failed, 1 passed in 0.27s ===\n",
+		"test_a.py TestA::test_b[x.y] failed = test_a.py:9: KeyError $ pytest 'test_a.py::TestA::test_b[x.y]'"},
 	{"pytest hides the names", session + "=== 2 failed in 0.27s ===\n", "failed"},
 	{"pytest-timeout ends the process", session + "a.py::test_a one\n+++ Timeout +++\n",
 		"a.py test_a failed 2:one = pytest-timeout ended the test $ pytest a.py::test_a"},
