@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"path"
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
@@ -36,6 +37,8 @@ func (s *Screen) Abridge(line string) string {
 func describePackage(run raftdiag.TestRun) string {
 	switch {
 	case run.Name == "" || run.Package == "":
+		return ""
+	case run.Runner == raftdiag.Pytest && strings.HasPrefix(deref(run.Failure).Message, path.Base(run.Package)+":"):
 		return ""
 	case run.Runner == raftdiag.Pytest:
 		return ", in " + run.Package

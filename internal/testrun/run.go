@@ -73,6 +73,7 @@ type runner struct {
 	watcher *watcher // nil with --logs
 
 	isInterrupted bool // a signal has ended the command, which therefore did not fail
+	hasError      bool // the diagnosis has ended with one
 	lacksReport   bool // --logs names JUnit XML that the command did not write
 
 	// These are set by --trace.
@@ -164,6 +165,7 @@ func (r *runner) reportOutcome(code int) error {
 	}
 
 	// After an error, what was diagnosed before it is still written.
+	r.hasError = err != nil
 	writeErr := r.write(code)
 	for _, err := range []error{err, writeErr} {
 		if err != nil {

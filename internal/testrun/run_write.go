@@ -133,7 +133,7 @@ func (r *runner) explainNoReport() string {
 		return "the command failed, but no test did; see the errors above"
 	case r.selfReported > 0:
 		return fmt.Sprintf("the diagnosis is in the output above, after %q", gotest.Reported)
-	case w != nil && w.err != nil:
+	case r.hasError, w != nil && w.err != nil:
 		return ""
 	case w != nil && w.total > 0 && len(w.kept) == 0:
 		return fmt.Sprintf("the command failed after %s passed; no test failed", phrase.CountOf(w.total, "run"))

@@ -27,7 +27,7 @@ var (
 	}, "let the nodes log with console.log"}
 	jestDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
 		return nameScript(name, rerunByPattern(strings.TrimSpace(name), "npx", "jest", "-t"))
-	}, "log with console.log, set JEST_JUNIT_INCLUDE_CONSOLE_OUTPUT=true, and run the test alone"}
+	}, "run the test alone, with --verbose=false and JEST_JUNIT_INCLUDE_CONSOLE_OUTPUT=true"}
 	nodeDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
 		return nameScript(name, rerunByPattern(name, "node", "--test", "--test-name-pattern"))
 	}, "let the nodes log with t.diagnostic, or run the test alone under raftdiag run"}
