@@ -144,8 +144,8 @@ func TestRunnerOutputs(t *testing.T) {
 // Behind a prefix that the splitter does not know, the runner's line about the failure still forbids OK.
 func TestPrefixedRunnersAreNeverOK(t *testing.T) {
 	healthy := simulateTest(&statementlog.Suite{}, "", false)
-	for _, line := range []string{"FAILED kv.py::put", "Tests run: 1, Failures: 1 <<< FAILURE!", "KVTest > put() FAILED", "FAIL src/kv.test.ts",
-		"The following tests FAILED:"} {
+	for _, line := range []string{"FAILED kv.py::put", "Tests run: 1, Failures: 1 <<< FAILURE!", "KVTest > put() FAILED",
+		"FAIL src/kv.test.ts", "The following tests FAILED:"} {
 		if a := analyze(t, t.TempDir(), []byte(healthy+"ci-1 | "+line+"\n"), "-").report.Answer; a.State == raftdiag.Fine {
 			t.Errorf("%s: %s", line, a.Headline)
 		}

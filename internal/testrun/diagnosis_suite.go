@@ -46,7 +46,8 @@ func (d *Diagnosis) suiteTest(ctx context.Context, o analysis.Output, r *gotest.
 	return err
 }
 
-// judgeUntimed judges a failed test whose lines p have no times, as pytest captures them by default. Without times, no wait can be measured.
+// judgeUntimed judges a failed test whose lines p have no times, as pytest captures them by default. Without times, no wait
+// can be measured.
 func (d *Diagnosis) judgeUntimed(ctx context.Context, o analysis.Output, r *gotest.Run, p *excerpt, own *testStream) error {
 	if isJudged, err := d.judgeTimedCopy(ctx, o, r, own); isJudged || err != nil {
 		return err

@@ -161,7 +161,8 @@ func (s *separation) beginsCluster(e *raftdiag.Event, newest *testCluster, isRes
 	}
 
 	members := listMembers(e)
-	isRelated := newest.names[e.Node] || len(members) == 0 || slices.ContainsFunc(members, func(n raftdiag.NodeID) bool { return newest.names[n] })
+	isKnown := func(n raftdiag.NodeID) bool { return newest.names[n] }
+	isRelated := isKnown(e.Node) || len(members) == 0 || slices.ContainsFunc(members, isKnown)
 	return !isRelated || isEmpty && newest.isStopped()
 }
 

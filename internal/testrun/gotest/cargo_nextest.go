@@ -10,7 +10,8 @@ import (
 var (
 	// nextestStatus matches "TRY 2 FAIL [   0.009s] (2/7) BINARY TEST". Retries abbreviate the status.
 	nextestStatus = regexp.MustCompile(`^ *(?:TRY \d+ )?(START|RETRY|DELAY|SKIP|SLOW|TERMINATING|TRMNTG|FLAKY|PASS|LEAK|TIMEOUT-PASS|TMPASS|` +
-		`SLOW \+ LEAK|SLOW\+TMPASS|FLKY-FL|X?FAIL|FAIL \+ LEAK|FL\+LK|LEAK-FAIL|LKFAIL|TIMEOUT|TMT|ABORT|SIG[A-Z]+|ABRT|SEGV|KILL|TERM|INT)` +
+		`SLOW \+ LEAK|SLOW\+TMPASS|FLKY-FL|X?FAIL|FAIL \+ LEAK|FL\+LK|LEAK-FAIL|LKFAIL|` +
+		`TIMEOUT|TMT|ABORT|SIG[A-Z]+|ABRT|SEGV|KILL|TERM|INT)` +
 		`(?: \d+/\d+)?(?: \[([> \d.s]+)\]| {12})(?: \[[ \d/]+\])?(?: \([^)]*\))? +(\S+) +(\S+)$`)
 	// nextestHeading matches the line above a test's output, which is indented in the first form only.
 	nextestHeading = regexp.MustCompile(`^(?:  (stdout|stderr|output) (?:───|---)|(?:────|---) (?:TRY \d+ )?(?:STDOUT|STDERR|OUTPUT):)`)

@@ -1,5 +1,6 @@
 // Package gotest splits the output of a test runner into the runs of its tests: go test, plain, with -v or with -json, cargo test,
-// nextest, pytest, Maven Surefire, Gradle, and any report in JUnit XML. Each run has a cluster of its own, so their logs must not be merged.
+// nextest, pytest, Maven Surefire, Gradle, and any report in JUnit XML. Each run has a cluster of its own, so their logs must
+// not be merged.
 //
 // splitter.go cuts the output into lines, plain.go and json.go read the two formats, and
 // tracker.go and group.go assign lines to runs. copy.go and save.go write the lines of one run.

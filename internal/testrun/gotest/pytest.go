@@ -14,15 +14,17 @@ const pytestResults = `PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN`
 
 // The lines of pytest's terminal reporter. With -s it prints a test's ID, its output and its result without a line break between them.
 var (
-	pytestID      = regexp.MustCompile(`^([^\s:]+\.py)::([\w:]+(?:\[.*?\])?)(?: <- \S+)?(?: |$)`)
-	pytestResult  = regexp.MustCompile(`^(` + pytestResults + `)(?:(?: \(.*\))? *(?:\[ *[\d/%]+\])?$|([^\s:\]].*))`)
-	pytestWorker  = regexp.MustCompile(`^\[gw\d+\] (?:\[ *[\d/%]+\] )?(` + pytestResults + `) `)
-	pytestMarks   = regexp.MustCompile(`^(?:\S+\.py )?(?:[.FEsxXR]*(?: *\[ *[\d/%]+\])?$|[.FEsxXR]*(\d\d[\d:].*|[{\[].*)|\.+(.*))`)
-	pytestPart    = regexp.MustCompile(`^=+ (test session starts|FAILURES|ERRORS|X?PASSES|XFAILURES|(?:warnings|\w+ test) summary.*|slowest .*) =+$`)
+	pytestID     = regexp.MustCompile(`^([^\s:]+\.py)::([\w:]+(?:\[.*?\])?)(?: <- \S+)?(?: |$)`)
+	pytestResult = regexp.MustCompile(`^(` + pytestResults + `)(?:(?: \(.*\))? *(?:\[ *[\d/%]+\])?$|([^\s:\]].*))`)
+	pytestWorker = regexp.MustCompile(`^\[gw\d+\] (?:\[ *[\d/%]+\] )?(` + pytestResults + `) `)
+	pytestMarks  = regexp.MustCompile(`^(?:\S+\.py )?(?:[.FEsxXR]*(?: *\[ *[\d/%]+\])?$|[.FEsxXR]*(\d\d[\d:].*|[{\[].*)|\.+(.*))`)
+	pytestPart   = regexp.MustCompile(`^=+ (test session starts|FAILURES|ERRORS|X?PASSES|XFAILURES` +
+		`|(?:warnings|\w+ test) summary.*|slowest .*) =+$`)
 	pytestHeading = regexp.MustCompile(`^_+ (?:ERROR at (setup|call|teardown) of )?([^_ ].*?|_\w.*?) _+$`)
 	pytestSection = regexp.MustCompile(`^-+ (Captured|live) (stdout|stderr|log) \w+ -+$`)
 	pytestListed  = regexp.MustCompile(`^(PASSED|FAILED|ERROR) ([^\s:]+\.py)::([\w:]+(?:\[.*?\])?)(?: - (.*))?$`)
-	pytestTotals  = regexp.MustCompile(`^(?:=+ )?((?:\d+ (?:failed|passed|errors?|skipped|deselected|xfailed|xpassed|warnings?|rerun)(?:, )?)+)` +
+	pytestTotals  = regexp.MustCompile(`^(?:=+ )?((?:\d+ (?:failed|passed|errors?|skipped|deselected` +
+		`|xfailed|xpassed|warnings?|rerun)(?:, )?)+)` +
 		` in [\d.]+s(?: \([\d:]+\))?(?: =+)?$`)
 	pytestCount   = regexp.MustCompile(`(\d+) (failed|passed|error|xfailed|xpassed)`)
 	pytestTimeout = regexp.MustCompile(`\+{3,} Timeout \+{3,}$`) // of the plugin pytest-timeout, which may then end the process

@@ -13,8 +13,9 @@ import (
 
 var (
 	// suiteBegins has no line that Maven or Gradle also prints before it starts a server, whose log would then be read only at its end.
-	suiteBegins = regexp.MustCompile(`^(=+ test session starts =+|(\[INFO\] )? T E S T S|\[INFO\] Running [\w.$]+(Tests?|IT)|> Task \S*:test)$`)
-	suiteEnds   = regexp.MustCompile(pytestTotals.String() + `|^=+ short test summary info =+$|^(\[\w+\] )?Tests run: \d+, Failures: ` +
+	suiteBegins = regexp.MustCompile(`^(=+ test session starts =+|(\[INFO\] )? T E S T S` +
+		`|\[INFO\] Running [\w.$]+(Tests?|IT)|> Task \S*:test)$`)
+	suiteEnds = regexp.MustCompile(pytestTotals.String() + `|^=+ short test summary info =+$|^(\[\w+\] )?Tests run: \d+, Failures: ` +
 		`|^\[INFO\] BUILD (FAILURE|SUCCESS)$|^\[ERROR\] Failed to execute goal |^BUILD (FAILED|SUCCESSFUL) in \d`)
 
 	suiteBuildFailed = regexp.MustCompile(`^(_+ ERROR collecting .+ _+$|ImportError while loading conftest ` +
@@ -44,8 +45,8 @@ func (s *suiteReader) finish() []*Run {
 	return slices.Concat(s.pytest.finish(), s.surefire.finish(), s.gradle.finish())
 }
 
-// shareLoose makes the lines outside of all tests the last resort of each run, and returns the runs. If only one test ran, they are its own.
-// A runner need not name the tests that passed, so isOver with no runs gives one without a name.
+// shareLoose makes the lines outside of all tests the last resort of each run, and returns the runs. If only one test ran,
+// they are its own. A runner need not name the tests that passed, so isOver with no runs gives one without a name.
 func shareLoose(runs []*Run, loose *Run, isAlone, isOver bool) []*Run {
 	if isAlone && len(runs) == 1 {
 		runs[0].take(runs[0].Shared, loose)

@@ -56,7 +56,8 @@ FAILED c.py::test_b
 		"a.py test_a passed 2:one 3:two|a.py test_b failed 6:three 7:ERROR four $ pytest a.py::test_b"},
 	{"pytest -s", session + "a.py 10:00 one\n.10:01 two\nF\n=== short test summary info ===\nFAILED a.py::test_b\n" +
 		"=== 1 failed, 1 passed in 0.27s ===\n", "a.py test_b failed $ pytest a.py::test_b + 2:10:00 one 3:10:01 two"},
-	{"pytest with one test owns all lines", "one\n" + session + "a.py::test_a PASSED\n=== 1 passed in 0.27s ===\n", "a.py test_a passed 1:one"},
+	{"pytest with one test owns all lines", "one\n" + session + "a.py::test_a PASSED\n=== 1 passed in 0.27s ===\n",
+		"a.py test_a passed 1:one"},
 	{"pytest-xdist", session + "a.py::test_a \na.py::test_b \n[gw1] [ 50%] FAILED a.py::test_b \n[gw0] [100%] PASSED a.py::test_a \n" +
 		"=== 1 failed, 1 passed in 0.27s ===\n", "a.py test_a passed|a.py test_b failed $ pytest a.py::test_b"},
 	{"a failed teardown repeats the output", session + `=== ERRORS ===

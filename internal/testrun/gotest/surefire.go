@@ -18,8 +18,8 @@ var (
 	mavenLevel     = regexp.MustCompile(`^\[(?:INFO|WARNING|ERROR)\] ?`)
 	mavenPlugin    = regexp.MustCompile(`^--- (?:maven-)?(surefire|failsafe)(?:-plugin)?:\S+ \(.*\) @ (\S+) ---$`)
 	surefireBegins = regexp.MustCompile(`^Running ((?:\w+\.)*[A-Z][\w$]*)$`)
-	surefireCounts = regexp.MustCompile(`^Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)(, Time elapsed: .*?(?:- in (.+))?)?` +
-		`(?:, Flakes: \d+)?$`)
+	surefireCounts = regexp.MustCompile(`^Tests run: (\d+), Failures: (\d+), Errors: (\d+), Skipped: (\d+)` +
+		`(, Time elapsed: .*?(?:- in (.+))?)?(?:, Flakes: \d+)?$`)
 	surefireFailed = regexp.MustCompile(`^(\S.*?)(?: --| ) Time elapsed: [\d.,]+ s(?:ec)? +<<< (?:FAILURE|ERROR)!$`)
 	surefireOld    = regexp.MustCompile(`^(.+)\(((?:\w+\.)+[A-Z][\w$]*)\)$`)
 	surefireFull   = regexp.MustCompile(`^((?:[a-z_]\w*\.)*[A-Z][\w$]*)(?:\.(.+))?$`)

@@ -270,7 +270,8 @@ func (t takeover) findStalePreVote(own recent.Lines) *Finding {
 	}
 
 	values := rule.Values{"term": t.ask.Term, "sender": phrase.NodeID(t.reign.Leader)}
-	return blame(t.ask, 1, values, mark(preVote, "its pre-vote begins"), mark(follows, "this should end it"), expect(t.ask, "no new pre-vote")).
+	return blame(t.ask, 1, values, mark(preVote, "its pre-vote begins"), mark(follows, "this should end it"),
+		expect(t.ask, "no new pre-vote")).
 		saying("{Node} campaigned in term {term} on a pre-vote that it had begun before it followed {sender}").
 		advising("When the replies to a pre-vote arrive, check that the term, the vote and the known leader have not changed since it began").
 		in(CampaignPart)
