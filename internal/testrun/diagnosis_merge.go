@@ -83,8 +83,12 @@ func (d *Diagnosis) unjudged(r *gotest.Run) judgedRun {
 func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
 	g := hypotheses.Unjudged(summary, ask)
 	g.TestRun = run
+	g.TestRun.Rerun = gotest.Rerun(run)
 	if run.Outcome == raftdiag.TestFailed {
 		g.Test = cmp.Or(run.Name, run.Package)
+		if run.Runner != "" {
+			g.Test = cmp.Or(g.Test, "The test")
+		}
 	}
 	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: []raftdiag.Group{g}}
 	hypotheses.SetVerdict(r)
@@ -99,8 +103,12 @@ func (d *Diagnosis) name(r raftdiag.TestRun) string {
 		base += fmt.Sprintf("#%d", r.Number)
 	}
 
+	if r.Unsplit != "" && base == "" {
+		base = "cluster"
+	}
+
 	name := base
-	if d.names[name] && r.Package != "" {
+	if d.names[name] && r.Package != "" && r.Unsplit == "" {
 		name = r.Package + "." + base
 	}
 

@@ -105,7 +105,12 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 		f = r.explainService(fit)
 	case kind.IsStall():
 		f = p.explainWait(kind, fit)
-	case kind == testfail.Unknown, kind == testfail.Panic, kind == testfail.OverBudget:
+	case kind == testfail.Unknown:
+		// As with the statements, a broken invariant is the answer even if it has left no damage: the test may check just that.
+		if f = r.explain(fit); len(f.path) == 0 {
+			f.path = generic.Filter(fit, r.breaksInvariant)
+		}
+	case kind == testfail.Panic, kind == testfail.OverBudget:
 		f = r.explain(fit)
 	default:
 		// The test saw damage. If that remains in the trace, the cause is as certain as the trace makes it.
@@ -127,6 +132,9 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 	}
 	return f
 }
+
+// breaksInvariant is isViolation, but also holds for a node that was only lucky.
+func (r *replay) breaksInvariant(d *deviation) bool { return r.isViolation(d) || d.isUnchecked }
 
 // explainService blames Raft only for what a service can observe: wrong deliveries, or none.
 func (r *replay) explainService(fit []*deviation) failure {
