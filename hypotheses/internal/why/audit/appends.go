@@ -159,9 +159,12 @@ func (n *node) answerAppend(l *line, k *link) {
 		o.total, o.leastEnd, o.leastTerm, o.mostTerm = 0, l.index(), l.term(), l.term()
 	}
 	o.carried.mayBeRejected = o.carried.mayBeRejected || !isOpen || !l.succeeds()
+
+	// A follower that enters a later term while it stores entries keeps them, and rejects their append.
+	isRefused := o.total == 1 && l.term() <= o.first.term
 	if !l.Reject {
 		n.confirmed = max(n.confirmed, o.mostEnd)
-	} else if o.total == 1 && n.grown == o.first.at && n.mostLast == o.mostEnd && !n.hasOpenAppends() {
+	} else if isRefused && n.grown == o.first.at && n.mostLast == o.mostEnd && !n.hasOpenAppends() {
 		n.mostLast, n.grown = o.first.mostLast.value, o.first.mostLast.at
 	}
 	if l.term() > n.held.term && o.mostTerm != n.held.term {
@@ -272,9 +275,9 @@ func (n *node) isCertain(reply timeline.Proof) bool {
 }
 
 func (n *node) checkOldTerm(reply *line, q *request) {
-	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything.
-	isBlankBeat := q.previous == 0 && !q.hasEntries && n.findNumbering().hasBlankBeats
-	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, raftdiag.MsgHeartbeat) || isBlankBeat
+	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything. So may the
+	// reply to a blank heartbeat.
+	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, raftdiag.MsgHeartbeat) || n.findNumbering().hasBlankBeats
 	mayOnlyInform := reply.term() != q.term && (reply.index() == 0 || reply.index() == unknown && isLikeEtcd)
 	if mayOnlyInform || q.term <= 0 || !n.showsStarts || !n.isCertain(reply.at) {
 		return

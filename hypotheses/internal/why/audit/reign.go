@@ -125,7 +125,9 @@ func (n *node) lead(l *line, k *link) {
 }
 
 func (n *node) noteAppend(l *line, g *reign) {
-	if !g.firstAppend.at.OK() {
+	// A heartbeat that is full of zeros does not show the commit index with which the reign began.
+	isBlank := max(l.index(), l.entries(), l.commit()) <= 0 && g.campaign != nil && g.campaign.index > 0
+	if !g.firstAppend.at.OK() && !isBlank {
 		g.firstAppend = sighting{n.mostEnd(l), l.at}
 		if c := g.campaign; c != nil {
 			g.base = max(n.told.value, n.committed.value, min(n.startLast, orUnbounded(c.index)), l.commit())
