@@ -80,6 +80,7 @@ type request struct {
 	term, previous, logTerm, commit int64
 	hasEntries                      bool
 
+	ownTerm  int64
 	usedTerm sighting
 	mostLast sighting
 	tail     tail
@@ -103,7 +104,8 @@ func (n *node) follow(l *line, k *link) {
 	}
 	if o.count == 0 {
 		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
-		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), l.entries() > 0, n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
+		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), l.entries() > 0,
+			n.term.value, n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
 		o.carried = carriedEntries{}
 	}
 	if l.entries() > 0 && l.leastEnd() > o.carried.last {
@@ -161,7 +163,7 @@ func (n *node) answerAppend(l *line, k *link) {
 	o.carried.mayBeRejected = o.carried.mayBeRejected || !isOpen || !l.succeeds()
 
 	// A follower that enters a later term while it stores entries keeps them, and rejects their append.
-	isRefused := o.total == 1 && l.term() <= o.first.term
+	isRefused := o.total == 1 && l.term() <= max(o.first.term, o.first.ownTerm)
 	if !l.Reject {
 		n.confirmed = max(n.confirmed, o.mostEnd)
 	} else if isRefused && n.grown == o.first.at && n.mostLast == o.mostEnd && !n.hasOpenAppends() {
