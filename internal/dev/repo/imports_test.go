@@ -115,6 +115,7 @@ var thirdParty = map[string][]string{
 	"internal/analysis":           {"github.com/charmbracelet/x/ansi"},
 	"internal/privacy/redact":     {"github.com/tidwall/gjson"},
 	"internal/process/stream":     {"golang.org/x/term", "golang.org/x/sys/unix"},
+	"internal/stress/network":     {"github.com/mdlayher/", "golang.org/x/net/bpf", "golang.org/x/sys/unix"},
 	"internal/testrun":            {"golang.org/x/sys/unix"},
 	"internal/datadir":            {"go.etcd.io/raft/v3/raftpb", "google.golang.org/protobuf"},
 	"internal/testrun/gotest":     {"github.com/tidwall/gjson"},
