@@ -40,7 +40,7 @@ func (r *Raft) startElection() {
 				return
 			}
 			votes++
-			if votes >= majority {
+			if votes >= r.majority() {
 				r.becomeLeader()
 			}
 		}()

@@ -30,11 +30,13 @@ const (
 	replacedWrite    fault = "replaced-write"    // a client waits long, and is told of success whichever entry is applied at its index
 	lazyCatchUp      fault = "lazy-catch-up"     // the leader sends entries only when a client writes
 	unloadedSnapshot fault = "unloaded-snapshot" // a follower takes the index of a snapshot, and not its values
+
+	deposedRead fault = "deposed-read" // a leader serves linearizable reads without confirming that it still leads
 )
 
 var faults = []fault{
 	noFault, omittedEntries, blockedHandler, lostAppends, lostReplies, ignoredAcks, stuckCommit, killedFollowers,
-	lowMatch, keptVote, lostWakeup, forgottenLog, earlyAnswer, noTruncation, replacedWrite, lazyCatchUp, unloadedSnapshot,
+	lowMatch, keptVote, lostWakeup, forgottenLog, earlyAnswer, noTruncation, replacedWrite, lazyCatchUp, unloadedSnapshot, deposedRead,
 }
 
 func (f *fault) choose(name string) error {

@@ -20,13 +20,16 @@ func main() {
 	f := noFault
 	flag.Func("fault", fmt.Sprintf("the `fault` that starts after %d writes, one of %v", healthyWrites, faults), f.choose)
 	id := flag.Int("node", 0, "run only the node with this `ID`")
-	peers := flag.String("peers", "", "with -node: the `addresses` of all three nodes, separated by commas")
+	peers := flag.String("peers", "", "with -node: the `addresses` of all nodes, at least three, separated by commas")
 	data := flag.String("data", "", "with -peers: the `folder` for the node's state")
+	reads := flag.String("reads", "local", "with -peers: local reads, which may be stale, or linearizable ones")
 	flag.Parse()
 
 	addresses, isAlone := strings.Split(*peers, ","), *peers+*data != ""
-	lacksFlag := isAlone && (*id == 0 || *data == "" || len(addresses) != clusterSize)
-	if flag.NArg() > 0 || *id < 0 || *id > clusterSize || lacksFlag {
+	lacksFlag := isAlone && (*id == 0 || *data == "" || len(addresses) < clusterSize)
+	isUnknownNode := *id < 0 || *id > max(clusterSize, len(addresses))
+	isUnknownMode := *reads != "local" && *reads != "linearizable"
+	if flag.NArg() > 0 || isUnknownNode || isUnknownMode || lacksFlag {
 		flag.Usage()
 		os.Exit(2)
 	}
@@ -34,7 +37,7 @@ func main() {
 	var err error
 	switch {
 	case isAlone:
-		err = serveAlone(*id, f, addresses, *data)
+		err = serveAlone(*id, f, addresses, *data, *reads == "linearizable" || f == deposedRead)
 	case *id == 0:
 		err = launch(f)
 	default:

@@ -10,8 +10,7 @@ import (
 )
 
 const (
-	clusterSize       = 3
-	majority          = clusterSize/2 + 1
+	clusterSize       = 3 // of the launcher; a Procfile may have more nodes
 	heartbeatInterval = 100 * time.Millisecond
 	electionTimeout   = time.Second // the shortest; the longest is twice that
 )
@@ -89,6 +88,9 @@ func (r *Raft) stop() {
 	r.mu.Lock()
 	r.logger.Info("stopping node")
 }
+
+// majority counts this node too.
+func (r *Raft) majority() int { return (len(r.peers)+1)/2 + 1 }
 
 func (r *Raft) lastIndex() int { return r.snapshot.Index + len(r.log) - 1 }
 

@@ -26,7 +26,7 @@ func (r *Raft) sendHeartbeats() {
 		if next <= r.snapshot.Index {
 			r.sendSnapshot(peer)
 		} else {
-			r.sendAppend(peer, nil)
+			r.sendAppend(peer, nil, nil)
 		}
 	}
 }
@@ -39,11 +39,12 @@ func (r *Raft) replicate() {
 		}
 
 		last := r.fault.limit(omittedEntries, min(r.lastIndex(), next+maxEntries-1))
-		r.sendAppend(peer, r.entries(next, last))
+		r.sendAppend(peer, r.entries(next, last), nil)
 	}
 }
 
-func (r *Raft) sendAppend(peer int, entries []Entry) {
+// sendAppend tells followed, unless that is nil, if the peer responds in the same term. The channel must have room.
+func (r *Raft) sendAppend(peer int, entries []Entry, followed chan<- struct{}) {
 	prev := r.nextIndex[peer] - 1
 	args := AppendEntriesArgs{
 		Term: r.currentTerm, LeaderID: r.id, PrevLogIndex: prev, PrevLogTerm: r.entry(prev).Term,
@@ -58,6 +59,9 @@ func (r *Raft) sendAppend(peer int, entries []Entry) {
 			return
 		}
 		r.logReceived(peer, reply)
+		if followed != nil && reply.Term == args.Term {
+			followed <- struct{}{}
+		}
 
 		r.mu.Lock()
 		defer r.mu.Unlock()
@@ -100,7 +104,7 @@ func (r *Raft) advanceCommit() {
 			}
 		}
 
-		if copies >= majority && r.entry(index).Term == r.currentTerm {
+		if copies >= r.majority() && r.entry(index).Term == r.currentTerm {
 			r.commit(index)
 			return
 		}

@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"net"
@@ -35,11 +36,11 @@ func serveLaunched(id int, f fault) error {
 		defer stop()
 		_, _ = io.Copy(io.Discard, os.Stdin) // an error ends it too
 	}()
-	return serve(ctx, listener, id, f, addresses, "")
+	return serve(ctx, listener, id, f, addresses, "", false)
 }
 
 // serveAlone runs a node that stores its state in dir, until it is interrupted.
-func serveAlone(id int, f fault, addresses []string, dir string) error {
+func serveAlone(id int, f fault, addresses []string, dir string, isLinearizable bool) error {
 	listener, err := net.Listen("tcp", addresses[id-1])
 	if err != nil {
 		return err
@@ -47,11 +48,11 @@ func serveAlone(id int, f fault, addresses []string, dir string) error {
 
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
 	defer stop()
-	return serve(ctx, listener, id, f, addresses, dir)
+	return serve(ctx, listener, id, f, addresses, dir, isLinearizable)
 }
 
 // serve handles the RPCs of the other nodes and the HTTP requests of clients on one port.
-func serve(ctx context.Context, listener net.Listener, id int, f fault, addresses []string, dir string) error {
+func serve(ctx context.Context, listener net.Listener, id int, f fault, addresses []string, dir string, isLinearizable bool) error {
 	r, err := newRaft(id, newConnections(addresses, id), f, dir, newLogger(os.Stderr).With("node", id))
 	if err != nil {
 		return fmt.Errorf("load the state: %w", err)
@@ -61,7 +62,12 @@ func serve(ctx context.Context, listener net.Listener, id int, f fault, addresse
 	}
 	http.Handle("CONNECT "+rpc.DefaultRPCPath, rpc.DefaultServer)
 	http.HandleFunc("POST /{key}", r.handlePost)
-	http.HandleFunc("GET /{key}", r.handleGet)
+
+	read := r.readLocal
+	if isLinearizable {
+		read = r.readLinearizable
+	}
+	http.Handle("GET /{key}", handleGet(read))
 
 	failed := make(chan error, 1)
 	go func() { failed <- http.Serve(listener, nil) }()
@@ -89,15 +95,15 @@ func (r *Raft) handlePost(w http.ResponseWriter, request *http.Request) {
 	}
 }
 
-// handleGet returns this node's value, which may be stale.
-func (r *Raft) handleGet(w http.ResponseWriter, request *http.Request) {
-	r.mu.Lock()
-	value, ok := r.values[request.PathValue("key")]
-	r.mu.Unlock()
-
-	if !ok {
-		http.NotFound(w, request)
-		return
+func handleGet(read func(key string) (string, error)) http.HandlerFunc {
+	return func(w http.ResponseWriter, request *http.Request) {
+		switch value, err := read(request.PathValue("key")); {
+		case errors.Is(err, errNotFound):
+			http.NotFound(w, request)
+		case err != nil:
+			http.Error(w, err.Error(), http.StatusServiceUnavailable)
+		default:
+			fmt.Fprintln(w, value)
+		}
 	}
-	fmt.Fprintln(w, value)
 }
