@@ -4,15 +4,20 @@ package raftdiag
 type StressRun struct {
 	Outcome StressOutcome `json:"outcome"`
 	Nodes   []string      `json:"nodes"`
-	Passed  []string      `json:"passed"`           // steps, in order
-	Step    string        `json:"step,omitempty"`   // that failed or did not finish
-	Staged  string        `json:"staged,omitempty"` // what that step did, as a clause
-	Stopped []string      `json:"stopped,omitzero"` // the logs of the nodes that it had killed, paused or not started by its end
-	Others  []string      `json:"others,omitzero"`  // the processes of the Procfile that are no members
+	Passed  []string      `json:"passed"`            // steps, in order
+	Step    string        `json:"step,omitempty"`    // that failed or did not finish
+	Staged  string        `json:"staged,omitempty"`  // what that step did, as a clause
+	Stopped []string      `json:"stopped,omitzero"`  // the logs of the nodes that it had killed, paused or not started by its end
+	CutOff  string        `json:"cut_off,omitempty"` // the log of the node that it had isolated at its end
+	Others  []string      `json:"others,omitzero"`   // the processes of the Procfile that are no members
 
 	// A step may only reveal what an earlier one has caused.
 	AcknowledgedIn []string `json:"acknowledged_in,omitzero"` // the steps in which the lost writes were acknowledged
 	BreachIn       string   `json:"breach_in,omitempty"`      // the step in which the first breach was logged
+
+	Faults  []StressFault  `json:"faults,omitzero"`   // all that it staged, by their beginning
+	Witness *StressWitness `json:"witness,omitempty"` // set if reads and writes were not linearizable
+	Shrunk  *StressShrink  `json:"shrunk,omitempty"`
 
 	Summary  string  `json:"summary,omitempty"` // how it failed, as a sentence
 	Lacking  string  `json:"lacking,omitempty"` // the node that does not find the lost writes, while another does
@@ -28,12 +33,88 @@ type StressRun struct {
 	Stacks   []StressStacks `json:"stacks,omitzero"`
 
 	// These times are in RFC 3339, and empty if there is none.
-	LastAction  string `json:"last_action,omitempty"`  // at which it last started, killed, paused or resumed a node
+	Start       string `json:"start,omitempty"`
+	LastAction  string `json:"last_action,omitempty"`  // at which it last started, killed, paused or resumed a node, or changed a link
 	LastSuccess string `json:"last_success,omitempty"` // at which the newest write that succeeded began
 	End         string `json:"end,omitempty"`          // of its last record
 
 	Acknowledged int `json:"acknowledged"` // writes
 	ReadBack     int `json:"read_back"`    // those of them that a read has found
+
+	CheckedReads int `json:"checked_reads,omitempty"` // that returned a value of one of the keys of --linearizable
+}
+
+// A StressFault is a period in which a run has stopped nodes, or impaired links.
+type StressFault struct {
+	Kind  StressFaultKind `json:"kind"`
+	Nodes []string        `json:"nodes"`
+	Peers []string        `json:"peers,omitzero"` // at the other end of the links
+	From  string          `json:"from"`
+	Until string          `json:"until,omitempty"` // empty if it lasted to the end
+}
+
+// A StressFaultKind says what a fault does to its nodes.
+type StressFaultKind string
+
+// The kinds.
+const (
+	StressKilled   StressFaultKind = "killed"
+	StressPaused   StressFaultKind = "paused"
+	StressIsolated StressFaultKind = "isolated" // the node exchanges nothing with any other
+	StressOneWay   StressFaultKind = "one-way"  // what they send does not reach the peers
+	StressSplit    StressFaultKind = "split"    // they exchange nothing with the peers, while some node reaches both sides
+	StressDelayed  StressFaultKind = "delayed"  // what they exchange with the peers is late
+)
+
+// A StressWitness shows that the reads and writes of a key were not linearizable.
+type StressWitness struct {
+	Key string `json:"key"`
+
+	// Operations are those on the key at about that time, by their beginning. No order explains the two to four that are marked.
+	Operations []StressOperation `json:"operations"`
+
+	// Leaders led by their own logs when the wrong read began, the oldest term first. That needs exactly read logs.
+	Leaders []StressLeader `json:"leaders,omitzero"`
+}
+
+// WrongRead returns the operation that has returned the wrong value.
+func (w *StressWitness) WrongRead() StressOperation {
+	for _, o := range w.Operations {
+		if o.IsWrong {
+			return o
+		}
+	}
+	return StressOperation{}
+}
+
+// A StressOperation is a run of --put, or one of --get that has shown the state of its key.
+type StressOperation struct {
+	Node  string `json:"node"`
+	IsPut bool   `json:"put"`
+	Value int    `json:"value"` // the $N of its put; 0 if a get has found none
+	Began string `json:"began"`
+	Ended string `json:"ended,omitempty"` // empty for a put that was not acknowledged, and so may take effect at any later time
+
+	IsWitness bool `json:"witness,omitempty"`
+	IsWrong   bool `json:"wrong,omitempty"`
+}
+
+// A StressLeader is a node that leads a term.
+type StressLeader struct {
+	Node string `json:"node"`
+	Term uint64 `json:"term"`
+}
+
+// StressShrink is the result of --shrink. The run is that of the shortest list of steps.
+type StressShrink struct {
+	From int `json:"from"` // the steps up to the first failure
+	To   int `json:"to"`
+
+	// The shortest list was then run again.
+	Runs     int `json:"runs"`
+	Failures int `json:"failures"` // in the same way
+
+	IsCutShort bool `json:"cut_short,omitempty"` // the search has not tried all its lists
 }
 
 // StressData is the folder that has the $DATA of each node after a failure.
@@ -64,6 +145,8 @@ const (
 	StressUnreliable StressOutcome = "unreliable"  // reads of some writes keep failing, in a way that proves no loss
 	StressLost       StressOutcome = "lost"
 	StressBreach     StressOutcome = "breach"
+
+	StressNonlinearizable StressOutcome = "nonlinearizable" // as by a stale read
 )
 
 // Verdict returns the least severe verdict that a run with this outcome can have.
@@ -73,7 +156,7 @@ func (o StressOutcome) Verdict() RunVerdict {
 		return Healthy
 	case StressUnfinished:
 		return Undecided
-	case StressLost:
+	case StressLost, StressNonlinearizable:
 		return Unsafe
 	}
 	return Fault

@@ -452,6 +452,7 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 
 	annotateQuotes(quotes, r.Inputs, formats)
 	l.dateBreach(r)
+	l.findLeaders(r)
 	hypotheses.Decide(r)
 	l.addPackAdvice(r, quotes, formats)
 	l.addLastErrors(r, formats)

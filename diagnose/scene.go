@@ -110,7 +110,10 @@ func listFindings(a *raftdiag.Answer, g *raftdiag.Group) (list []scene.Finding) 
 		main.IsOfEntries = main.IsOfEntries || d.IsInvariant
 		others = others[1:]
 	}
-	if a.State != raftdiag.Fine || a.Unsafe {
+
+	// No message between the nodes shows a wrong read.
+	isOfWitness := g.Stress != nil && g.Stress.Witness != nil && len(main.Proof) == 0
+	if (a.State != raftdiag.Fine || a.Unsafe) && !isOfWitness {
 		list = append(list, main)
 	}
 

@@ -1,10 +1,14 @@
 package diagnose
 
 import (
+	"cmp"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
+	"github.com/raftdiag/raftdiag/internal/text/phrase"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // preferTraces keeps the logs of a traced run from repeating its traces.
@@ -22,6 +26,14 @@ func (l *Logs) StagedFaults() (faults []raftdiag.Saying, ok bool) {
 	return l.journal.Faults, true
 }
 
+// WitnessCalls returns the operations by which raftdiag stress has found that reads are not linearizable, if it has.
+func (l *Logs) WitnessCalls() []raftdiag.Saying {
+	if l.journal == nil {
+		return nil
+	}
+	return l.journal.Calls
+}
+
 // stressRun returns a copy of the run in the journal, or nil if the logs have none.
 func (l *Logs) stressRun() *raftdiag.StressRun {
 	if l.journal == nil {
@@ -32,6 +44,9 @@ func (l *Logs) stressRun() *raftdiag.StressRun {
 	run.Evidence = slices.Clone(run.Evidence)
 	for i, q := range run.Evidence {
 		run.Evidence[i].Text = l.Text(q.Position())
+	}
+	if run.Witness != nil {
+		run.Witness = new(*run.Witness)
 	}
 	return &run
 }
@@ -44,4 +59,62 @@ func (l *Logs) dateBreach(r *raftdiag.Report) {
 			g.Stress.BreachIn = l.journal.FindStep(breaches[0].Proof)
 		}
 	}
+}
+
+// findLeaders adds to a witness who led when its wrong read began. Only logs with accounts are read exactly enough for that.
+func (l *Logs) findLeaders(r *raftdiag.Report) {
+	if len(r.Groups) != 1 || r.Groups[0].Accounts == nil {
+		return
+	}
+	run := r.Groups[0].Stress
+	if run == nil || run.Witness == nil {
+		return
+	}
+	lives := l.Timelines.Build(r.Groups[0].Group)
+	if len(lives) != 1 {
+		return
+	}
+
+	began := run.Witness.WrongRead().Began
+
+	var leaders []raftdiag.StressLeader
+	for _, lane := range lives[0].Lanes {
+		if lane.Len() == 0 {
+			continue
+		}
+		node := journal.NodeOf(lane.End().Position().Source)
+		if term, ok := findTermLed(lane, node, began, run); ok {
+			leaders = append(leaders, raftdiag.StressLeader{Node: node, Term: uint64(term)})
+		}
+	}
+
+	slices.SortFunc(leaders, func(a, b raftdiag.StressLeader) int { return cmp.Compare(a.Term, b.Term) })
+	run.Witness.Leaders = leaders
+}
+
+// findTermLed returns the term that a node led at a time of the journal, if its timestamps show that.
+func findTermLed(lane *timeline.Lane, node, moment string, run *raftdiag.StressRun) (raftdiag.Term, bool) {
+	// A node may log local time without a zone, or no date. Its lines then lie outside of the run.
+	lo, hi := lane.Bounds()
+	first, last := lane.StampNear(lo).Time(), lane.StampNear(hi-1).Time()
+	if first.Before(phrase.ParseTime(&run.Start).Add(-time.Second)) || last.After(phrase.ParseTime(&run.End).Add(time.Second)) {
+		return 0, false
+	}
+
+	// A coarse timestamp may be that of a later line.
+	at := phrase.DecodeStamp(&moment)
+	after, _ := lane.PlaceAt(at)
+	before, _ := lane.PlaceAt(at - raftdiag.Stamp(lane.Grain(min(after, hi-1))))
+	i := slices.IndexFunc(lane.Tenures(), func(t *timeline.Tenure) bool { return t.Begin < before && after <= t.End })
+	if i < 0 {
+		return 0, false
+	}
+
+	// The tenure of a node that was killed lasts until its next line.
+	tenure := lane.Tenures()[i]
+	since := lane.StampNear(tenure.Begin).Time().UTC().Format(time.RFC3339Nano)
+	wasKilled := slices.ContainsFunc(journal.ListFaults(run, since, moment), func(f raftdiag.StressFault) bool {
+		return f.Kind == raftdiag.StressKilled && f.Nodes[0] == node
+	})
+	return tenure.Term, !wasKilled
 }

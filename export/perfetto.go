@@ -63,6 +63,8 @@ func Perfetto(w io.Writer, r *Run) error {
 
 	t.put(traceEvent{Name: "process_name", Phase: "M", PID: 1, TID: 1, Args: map[string]any{"name": name}})
 	t.incidents()
+	t.periods("Staged cuts", r.Model.Cuts)
+	t.periods("Witness", r.Model.Calls)
 	tracks := make([]int, len(r.Model.Nodes))
 	for i := range r.Model.Nodes {
 		tracks[i] = t.node(i)
@@ -99,6 +101,18 @@ func (t *trace) put(e traceEvent) {
 
 	t.w.WriteByte('\n')
 	t.w.Write(report.Harmless(data))
+}
+
+// periods adds what a stress run did, on a track for each node. One that overlaps the one before gets a new track.
+func (t *trace) periods(title string, list []picture.Period) {
+	tracks, ends := map[int]int{}, map[int]int64{} // by node
+	for _, p := range list {
+		if tracks[p.Node] == 0 || p.From < ends[p.Node] {
+			tracks[p.Node] = t.track(title + ": " + report.Safe(phrase.Node(t.Model.Nodes[p.Node].Name)))
+		}
+		ends[p.Node] = p.To
+		t.put(traceEvent{Name: report.Safe(p.Says), Cat: "stress", Phase: "X", At: p.From, Dur: new(p.To - p.From), PID: 1, TID: tracks[p.Node]})
+	}
 }
 
 // track adds a track below the existing ones.

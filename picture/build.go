@@ -107,6 +107,7 @@ func buildWhole(in Input) *Model {
 	}
 
 	b.history()
+	b.staged()
 	if !b.answer.IsNoStall() {
 		b.m.Stuck = b.stuck(b.main)
 	}

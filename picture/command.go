@@ -55,7 +55,8 @@ func (b *builder) timelineCommand() string {
 		}
 	}
 
-	if len(files) > maxCommandFiles {
+	// Only the folder of a stress run has its journal, and so its faults and its witness.
+	if len(files) > maxCommandFiles || b.Group.Stress != nil {
 		files = []string{cmp.Or(shared, ".")}
 		if filepath.IsAbs(shared) {
 			files[0] = path.Base(filepath.ToSlash(shared)) + "/"

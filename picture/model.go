@@ -54,6 +54,9 @@ type Model struct {
 	Entries  []Entry      `json:"entries"`
 	Stages   []Stage      `json:"stages"`
 
+	Cuts  []Period `json:"cuts,omitzero"`  // that a stress run has staged
+	Calls []Period `json:"calls,omitzero"` // the operations of its witness
+
 	Remedies   []Remedy   `json:"remedies"` // for the system that wrote the logs, safest first
 	Hypotheses []Finding  `json:"hypotheses"`
 	Harmless   []Harmless `json:"harmless"`

@@ -87,6 +87,7 @@ const (
 	headSection = iota
 	codeSection
 	tableSection
+	witnessSection
 	evidenceSection
 	noteSection
 	nextSection
@@ -131,6 +132,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	}
 
 	f.addCentre(s)
+	f.addWitness(s.Witness)
 	f.addEvidence(s)
 	i := 0 // a slowdown and the notes that limit the answer are always shown, and do not take the first note's rank
 	for _, n := range s.Notes[:min(len(s.Notes), screenNotes)] {

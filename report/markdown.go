@@ -276,6 +276,11 @@ func (d *document) head(s *screen.Screen) {
 		d.table(t.Columns, memberRows(t))
 		d.paragraph(styled(normal, t.Folded))
 	}
+
+	if w := s.Witness; w != nil {
+		d.paragraph(styled(strong, w.Title))
+		d.table(screen.WitnessColumns, witnessRows(w.Rows))
+	}
 }
 
 // code writes a location with its line of source, and with so many lines on each side if they are known.

@@ -78,6 +78,11 @@ func (p *page) head(s *screen.Screen) {
 		p.blank()
 		p.writeCentre(s)
 	}
+
+	if s.Witness != nil {
+		p.blank()
+		p.witness(s.Witness)
+	}
 }
 
 func (p *page) code(c *screen.Code) {
@@ -189,15 +194,19 @@ func (p *page) table(head []string, rows [][]span) {
 		titles = append(titles, styled(faint, strings.ToUpper(title)))
 	}
 
-	rows = slices.Insert(slices.Clone(rows), 0, titles)
-	widths := make([]int, len(head))
+	p.tableBody(slices.Insert(slices.Clone(rows), 0, titles))
+}
+
+// tableBody writes a table without a head. It must have a row.
+func (p *page) tableBody(rows [][]span) {
+	widths := make([]int, len(rows[0]))
 	for _, row := range rows {
 		for i, cell := range row {
 			widths[i] = max(widths[i], lipgloss.Width(p.cellText(cell)))
 		}
 	}
 
-	last := len(head) - 1
+	last := len(widths) - 1
 	used := func() (n int) {
 		for _, w := range widths[:last] {
 			n += w + 2

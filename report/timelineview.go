@@ -26,6 +26,9 @@ type TimelineView struct {
 
 	// LeadsWithAnswer is set if the answer rests on more than the logs, so that no write can stand for it.
 	LeadsWithAnswer bool
+
+	// Stress may be a run with a witness. If that is the answer, it takes the place of the write.
+	Stress *raftdiag.StressRun
 }
 
 // A TimelinePart is one group, from one bootstrap to the next.
@@ -50,7 +53,7 @@ func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 	p := v.newPage(o)
 	for i := range v.Parts {
 		part := &v.Parts[i]
-		if isAnotherLife := i > 0 && v.Parts[i-1].Transcript.Group == part.Transcript.Group; !isAnotherLife {
+		if isAnotherLife := i > 0 && v.Parts[i-1].Transcript.Group == part.Transcript.Group; !isAnotherLife && !v.isOfWitness() {
 			brief := *part
 			brief.Scenes = part.Scenes[:min(len(part.Scenes), 1)]
 			if len(brief.Scenes) > 0 && brief.Scenes[0].IsSecondary {
@@ -149,8 +152,15 @@ func (v *TimelineView) newPage(o Options) *page {
 		// A write that commits, or is merely under way, would read as an all-clear.
 		p.writeState(a)
 	}
+
+	if v.isOfWitness() {
+		p.separate()
+		p.witnessInContext(screen.WitnessOf(v.Stress))
+	}
 	return p
 }
+
+func (v *TimelineView) isOfWitness() bool { return screen.IsOfWitness(v.Answer, v.Stress) }
 
 // writeState writes the label and the headline of an answer.
 func (p *page) writeState(a *raftdiag.Answer) {
@@ -248,6 +258,10 @@ func (v *TimelineView) chooseEvents(n int) []raftdiag.Saying {
 
 // findStart returns when the stuck write was appended, or when the incident began, or the time of the last write. It may be NoStamp.
 func (v *TimelineView) findStart() raftdiag.Stamp {
+	if v.isOfWitness() {
+		return phrase.DecodeStamp(&v.Stress.Witness.Operations[0].Began)
+	}
+
 	var w *WritePath
 	if len(v.Parts) > 0 && v.Parts[0].Write != nil && v.Parts[0].Write.Appended != nil {
 		w = v.Parts[0].Write

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/process/interrupt"
+	"github.com/raftdiag/raftdiag/internal/stress/network"
 	"github.com/raftdiag/raftdiag/internal/testrun"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
@@ -21,9 +22,9 @@ func main() {
 	os.Exit(run(prepareProcess(), os.Args[1:], os.Stdin, os.Stdout, os.Stderr))
 }
 
-// exitIfTool serves the other names under which run --trace links this program, such as go and cargo.
+// exitIfTool serves the other names under which run --trace links this program, such as go and cargo, and the switch of stress.
 func exitIfTool() {
-	for _, tool := range []func([]string, io.Writer) (int, bool){rusttrace.RunTool, goshim.RunTool, testrun.WrapTestBinary} {
+	for _, tool := range []func([]string, io.Writer) (int, bool){rusttrace.RunTool, goshim.RunTool, testrun.WrapTestBinary, network.RunTool} {
 		if code, isTool := tool(os.Args, os.Stderr); isTool {
 			os.Exit(code)
 		}

@@ -5,12 +5,15 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/analysis"
@@ -30,40 +33,53 @@ type stressFlags struct {
 	steps, outputs   []string
 	out, from, color string
 
-	isFull, isQuiet, isConfirmed bool
+	seed       uint64
+	shrinkTime time.Duration
+
+	isFull, isQuiet, isConfirmed, shrinks bool
+}
+
+func listSteps(steps ...stress.Step) string {
+	var text strings.Builder
+	for _, s := range steps {
+		fmt.Fprintf(&text, "  %-17s %s\n", s.Name, s.Does)
+	}
+	return text.String()
 }
 
 func newStress() *cobra.Command {
-	var steps strings.Builder
-	for _, s := range append(stress.AllSteps(), stress.EachLeader) {
-		fmt.Fprintf(&steps, "  %-17s %s\n", s.Name, s.Does)
-	}
-
 	var f stressFlags
 	cmd := &cobra.Command{
 		Use:   "stress PROCFILE --put COMMAND --get COMMAND",
-		Short: "Put your cluster through kills, restarts and pauses, and diagnose the first failure",
+		Short: "Put your cluster through kills, pauses and partitions, and diagnose the first failure",
 		Long: fmt.Sprintf(`stress starts the nodes of a Procfile, which has a line NAME: COMMAND for each, and
-runs these steps while clients write test data. It stages no partitions or disk faults.
+runs these steps while clients write test data. It stages no disk faults.
 
 %s
+These run only if --steps names them:
+
+%s
+Partitions need Linux with user namespaces, or root. Elsewhere, a default or random
+run skips them, and says so.
+
 Each command gets $I, the position of a node from 1. A node gets $DATA, a new folder
 that survives its restarts. Clients get a new key $K and value $V for each write:
 --put must exit with 0 only if it succeeded, and --get must print the value. For
 other services, --write and --read get a new number $N, and exit with 0 on success.
 
 A step fails if writes do not resume, a node exits or does not catch up, a write
-succeeds without a majority, an acknowledged write cannot be read back, or the logs
-show a broken invariant. To name the bug, stress needs the statements of "raftdiag
-explain logging", or --trace. The logs, of at most %d MiB each, are kept for analyze
-and timeline.
+succeeds without a majority, an acknowledged write cannot be read back, a read is
+stale under --linearizable, or the logs show a broken invariant. To name the bug,
+stress needs the statements of "raftdiag explain logging", or --trace. The logs, of
+at most %d MiB each, are kept for analyze and timeline.
 
 The exit code is 0 if all steps pass, 3 for lost data or UNSAFE, and 1 for another
-failed step.`, &steps, stress.MaxLogMiB),
+failed step.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listSteps(append(stress.ExtraSteps(), stress.Random)...),
+			stress.MaxLogMiB),
 		Example: `  raftdiag stress Procfile --put 'curl -fs localhost:800$I/$K -d $V' \
-    --get 'curl -fs localhost:800$I/$K'
+    --get 'curl -fs localhost:800$I/$K' --linearizable
   raftdiag stress Procfile --write ./put.sh --steps leader-restart:5
-  raftdiag stress --from logs`,
+  raftdiag stress --from logs --steps random:20 --shrink`,
 		Args: oneArg,
 		RunE: f.run,
 	}
@@ -72,6 +88,9 @@ failed step.`, &steps, stress.MaxLogMiB),
 	f.stressCluster.define(flags)
 	outputFlag(cmd, &f.outputs, analyzeFormats())
 	flags.StringSliceVar(&f.steps, "steps", nil, "run only these `STEPS`, separated by commas; NAME:5 repeats one")
+	flags.Uint64Var(&f.seed, "seed", 0, "the `NUMBER` that draws the steps of random:N (default a new one)")
+	flags.BoolVar(&f.shrinks, "shrink", false, "after a failure, look for the fewest steps that fail in the same way")
+	flags.DurationVar(&f.shrinkTime, "shrink-time", 10*time.Minute, "longest `DURATION` of --shrink")
 	flags.StringVar(&f.from, "from", "", "repeat the run whose journal is in `DIR`; other flags override it")
 	flags.BoolVar(&f.isConfirmed, "yes", false, "with --from: run the commands of another user or machine without asking")
 	flags.StringVar(&f.out, "out", "", "keep the logs and the journal in `DIR` (default a new one in the temporary directory)")
@@ -152,12 +171,15 @@ func (f *stressFlags) load(cmd *cobra.Command) (o *stress.Options, notes []strin
 	if o, err = f.listOptions(); err != nil {
 		return nil, nil, err
 	}
-	if o.Steps, err = stress.ParseSteps(f.steps, o.Read != ""); err != nil {
-		return nil, nil, exit.Usagef("--steps: %w", err)
+	if notes, err = f.planSteps(cmd.Flags(), o); err != nil {
+		return nil, nil, err
 	}
-	if notes, err = o.LoadEnvironment(f.resolve(f.envFile)); err != nil {
+
+	more, err := o.LoadEnvironment(f.resolve(f.envFile))
+	if err != nil {
 		return nil, nil, exit.Usagef("%w", err)
 	}
+	notes = append(notes, more...)
 
 	folder, _ := os.Getwd() // without it, a repeat uses its own
 	o.Origin.Folder, o.Origin.Owner = cmp.Or(f.folder, folder), identifyOwner()
@@ -167,6 +189,33 @@ func (f *stressFlags) load(cmd *cobra.Command) (o *stress.Options, notes []strin
 		err = earlier.approve(cmd, o, f.isConfirmed)
 	}
 	return o, notes, err
+}
+
+// planSteps sets the steps of o and the time for shrinking them, and returns a note with the seed if that was used.
+func (f *stressFlags) planSteps(flags *pflag.FlagSet, o *stress.Options) (notes []string, err error) {
+	if o.Steps, err = stress.ParseSteps(f.steps, o.Read != ""); err != nil {
+		return nil, exit.Usagef("--steps: %w", err)
+	}
+
+	if !flags.Changed("seed") {
+		const seeds = 1_000_000 // few enough to type
+		f.seed = rand.Uint64N(seeds)
+	}
+	if stress.DrawSteps(o.Steps, f.seed) {
+		notes = append(notes, fmt.Sprint("Seed: ", f.seed))
+	} else if flags.Changed("seed") {
+		return nil, exit.Usagef("--seed needs random steps (hint: add --steps random:20)")
+	}
+
+	switch {
+	case f.shrinkTime <= 0:
+		return nil, exit.Usagef("--shrink-time must be positive")
+	case f.shrinks:
+		o.ShrinkTime = f.shrinkTime
+	case flags.Changed("shrink-time"):
+		return nil, exit.Usagef("--shrink-time needs --shrink")
+	}
+	return notes, nil
 }
 
 // prepareOutputs makes the folder of the run, and checks the outputs, which may be in it.

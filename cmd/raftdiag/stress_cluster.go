@@ -24,10 +24,11 @@ type stressCluster struct {
 
 	put, get, write, read, setup, build string
 
-	nodes    []string
-	lag      int
-	timeout  time.Duration
-	isTraced bool
+	nodes   []string
+	lag     int
+	timeout time.Duration
+
+	isTraced, isLinearizable bool
 }
 
 // mostLag catches a mistyped count. So many writes take about half an hour.
@@ -38,6 +39,7 @@ func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringVar(&c.get, "get", "", "shell `COMMAND` that prints the value of $K through node $I")
 	flags.StringVar(&c.write, "write", "", "in place of --put: shell `COMMAND` that writes $N through node $I")
 	flags.StringVar(&c.read, "read", "", "in place of --get: shell `COMMAND` that succeeds if node $I has the write $N")
+	flags.BoolVar(&c.isLinearizable, "linearizable", false, "also overwrite and read a few keys through each node, and fail on a stale read")
 	flags.StringVar(&c.setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
 	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start")
 	flags.BoolVar(&c.isTraced, "trace", false, "trace etcd's raft, hashicorp/raft or raft-rs in what --build or the nodes build")
@@ -106,7 +108,7 @@ func (c *stressCluster) resolveAll(paths []string) (resolved []string) {
 // listOptions checks the arguments, and reads the files that they name.
 func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 	o = &stress.Options{Write: cmp.Or(c.put, c.write), Read: cmp.Or(c.get, c.read), HasKeys: c.put != "",
-		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout}
+		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout, IsLinearizable: c.isLinearizable}
 
 	switch {
 	case !stress.IsSupported:
@@ -115,6 +117,8 @@ func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 		return nil, exit.Usagef("stress needs a Procfile and --put or --write (hint: raftdiag stress --help)")
 	case c.put+c.get != "" && c.write+c.read != "":
 		return nil, exit.Usagef("--put and --get cannot be combined with --write or --read (hint: each of them gets $K, $V and $N)")
+	case c.isLinearizable && (c.put == "" || strings.TrimSpace(c.get) == ""):
+		return nil, exit.Usagef("--linearizable needs --put and --get")
 	case c.timeout <= 0:
 		return nil, exit.Usagef("--timeout must be positive")
 	case c.lag < 1 || c.lag > mostLag:

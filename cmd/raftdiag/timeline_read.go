@@ -366,7 +366,10 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 	}
 
 	if faults, ok := logs.StagedFaults(); ok {
-		view.Events, view.LeadsWithAnswer = sortInRange(slices.Concat(view.Events, faults), f), true
+		view.Events, view.LeadsWithAnswer = sortInRange(slices.Concat(view.Events, faults, logs.WitnessCalls()), f), true
+	}
+	if g := answer.MainGroup(rep); g != nil && f == (timeline.Filter{}) {
+		view.Stress = g.Stress
 	}
 	return view
 }

@@ -35,7 +35,8 @@ func TestStress(t *testing.T) {
 	slots := make(chan struct{}, 4)
 	ports := 2000 + rand.N(1000)
 	for _, c := range []stressCase{
-		{noFault, "", `^OK The cluster passed 16 steps.*Not tested: partitions, disk faults and stale reads(\.|; the final|; some reads)`,
+		{noFault, "", `^OK The cluster passed (18 steps.*Not tested:|16 steps.*Not tested: partitions \((namespaces cannot|only Linux).*\);) ` +
+			`disk faults and stale reads(\.|; the final|; some reads)`,
 			0, ""},
 		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Step: all-restart.*Kept: the nodes' data`, 3, ""},
 		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1, ""},

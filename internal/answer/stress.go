@@ -14,15 +14,18 @@ import (
 func OfStress(g *raftdiag.Group) raftdiag.Answer {
 	run := g.Stress
 	a := raftdiag.Answer{Scope: raftdiag.ClusterScope, Certainty: raftdiag.Proven, Group: g.Group,
-		Unsafe: run.Outcome == raftdiag.StressLost, Proof: run.Evidence}
+		Unsafe: IsUnsafeToClients(run), Proof: run.Evidence}
 	Conclude(&a, g, Subject{Topic: Journal})
 	if run.Outcome == raftdiag.StressPassed {
 		a.Detail = sayReadBack(run)
 	}
+	if run.Witness != nil {
+		a.Detail = sayCircumstances(run)
+	}
 
 	if breaches := g.Breaches(); len(breaches) > 0 {
 		a.Also = []string{SayDeviation(&breaches[0])}
-	} else if g.Audit != nil {
+	} else if g.Audit != nil && run.Witness == nil { // the audit sees no reads
 		a.Detail = strings.TrimSpace(a.Detail + " The audit found no broken invariant.")
 	}
 	if advice := AdviseOnStress(run); advice != "" {
@@ -37,6 +40,11 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 		a.Deviations, a.Steps = []raftdiag.Deviation{d}, []raftdiag.AnswerStep{{Says: d.NextStep}}
 	}
 	return a
+}
+
+// IsUnsafeToClients reports whether the clients of a run have seen a breach of safety, which needs no line of a log. run may be nil.
+func IsUnsafeToClients(run *raftdiag.StressRun) bool {
+	return run != nil && run.Outcome.Verdict() == raftdiag.Unsafe
 }
 
 // ExplainRun completes an answer whose headline is what the clients of a stress run have seen. The subject's finding explains that.
@@ -80,7 +88,12 @@ func sayReadBack(run *raftdiag.StressRun) string {
 	if run.ReadBack == 0 {
 		return writes + " succeeded. Pass --get or --read to check that none is lost."
 	}
-	return fmt.Sprintf("%s succeeded, and none of the %s that were read back was lost.", writes, phrase.Count(run.ReadBack))
+
+	text := fmt.Sprintf("%s succeeded, and none of the %s that were read back was lost.", writes, phrase.Count(run.ReadBack))
+	if run.CheckedReads > 0 {
+		text += fmt.Sprintf(" All %s reads of overwritten keys were linearizable.", phrase.Count(run.CheckedReads))
+	}
+	return text
 }
 
 // AdviseOnStress returns the next step after a failure whose cause the logs do not show, or the empty string if there is none.
@@ -102,6 +115,8 @@ func AdviseOnStress(run *raftdiag.StressRun) string {
 			"and that the server reports success only after the entry is applied."
 	case raftdiag.StressUnreliable:
 		return "Find out from the client's output why the reads fail. If that is by design, retry in the read command, or raise --timeout."
+	case raftdiag.StressNonlinearizable:
+		return adviseOnWitness(run)
 	case raftdiag.StressLost:
 		if run.Lacking != "" {
 			return "Check how " + run.Lacking + " gets its state: that it loads each snapshot that it receives or has stored, " +
@@ -119,6 +134,8 @@ func adviseOnNoWrites(run *raftdiag.StressRun) string {
 		return "Check the write command against its output. If the cluster needs all nodes for its first start, omit late-start from --steps."
 	case run.Acknowledged == 0:
 		return "Check the write command against its output, and that the nodes form a cluster."
+	case run.CutOff != "":
+		return "Check that elections, commits and replies need only a majority, and that each call to the node that is cut off has a timeout."
 	case len(run.Stopped) > 0:
 		return "Check that elections, commits and replies need only a majority, and that no call to the stopped node blocks the others."
 	}

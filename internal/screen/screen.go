@@ -35,6 +35,7 @@ type Screen struct {
 	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
 	NoStall    string       `json:"no_stall,omitempty"` // the sentence that replaces hypotheses which do not apply
 	Members    *Table       `json:"members,omitempty"`
+	Witness    *Witness     `json:"witness,omitempty"` // of a stress run whose reads are not linearizable
 
 	EvidenceTitle string     `json:"evidence_title"`
 	Evidence      []Evidence `json:"evidence"` // the strongest first
@@ -143,6 +144,12 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 	}
 	if !s.IsOfRows {
 		s.Members = b.table()
+	}
+
+	// No entry is stuck, and the members are as the step has left them.
+	if s.Witness = WitnessOf(g.Stress); IsOfWitness(a, g.Stress) {
+		s.NoStall, s.Hypotheses, s.IsOfRows, s.Members = "", nil, false, nil
+		s.Witness.IsAnswer = true
 	}
 
 	s.Headline, s.Lines = b.head(s)

@@ -18,6 +18,7 @@ const (
 	ClientOutputNote NoteKind = "Client"
 	StacksNote       NoteKind = "Stacks"
 	NamesNote        NoteKind = "Names"
+	ShrunkNote       NoteKind = "Shrunk"
 	KeptDataNote     NoteKind = "Kept"
 	NotTestedNote    NoteKind = "Not tested"
 	RepeatNote       NoteKind = "Repeat" // a command, which must not be wrapped
@@ -50,6 +51,10 @@ func (b *builder) stressNotes() (notes []Note) {
 			notes = append(notes, Note{Kind: StacksNote, Text: describeStacks(run.Stacks), IsOfStress: namesCall})
 		}
 		add(NamesNote, b.describeNames())
+	}
+
+	if run.Shrunk != nil {
+		add(ShrunkNote, describeShrink(run.Shrunk))
 	}
 
 	// A stored report of 0.11 has only the whole command.
@@ -90,12 +95,31 @@ func (b *builder) describeStep(run *raftdiag.StressRun) string {
 	// The headline has the loss already. A breach is the answer itself, and no client has seen it.
 	saw := run.Summary
 	switch {
+	case IsOfWitness(b.answer, run):
+		return text + "."
 	case len(run.AcknowledgedIn) > 0:
 		saw = "Reads miss what was acknowledged in " + phrase.List(run.AcknowledgedIn) + "."
 	case saw == "" || saw == b.answer.Headline || run.Outcome == raftdiag.StressBreach:
 		saw = fmt.Sprintf("Clients saw %s succeed in this run.", phrase.CountOf(run.Acknowledged, "write"))
 	}
 	return text + ". " + saw
+}
+
+func describeShrink(s *raftdiag.StressShrink) string {
+	text := fmt.Sprintf("from %s to %d", phrase.CountOf(s.From, "step"), s.To)
+	if s.From == 1 {
+		text = "it took only one step"
+	} else if s.To >= s.From {
+		text = "no shorter list failed alike"
+	}
+	if s.IsCutShort {
+		text += ", in an unfinished search"
+	}
+
+	if s.Runs == 0 {
+		return text + ". No further run finished."
+	}
+	return fmt.Sprintf("%s. The list failed again in %d of %s.", text, s.Failures, phrase.CountOf(s.Runs, "run"))
 }
 
 // describeStacks names the calls that are blocked, and where the stacks are.

@@ -32,9 +32,9 @@ func (o *Options) build(ctx context.Context) error {
 	}
 	g.close() // a build tool's daemon may stay
 
-	if ctx.Err() != nil || cmd.ProcessState.Success() {
+	if ctx.Err() != nil || g.exit.Code == 0 {
 		return context.Cause(ctx)
 	}
 	_, _ = io.WriteString(o.Errors, secrets.Hide(strings.ToValidUTF8(string(output), "?"))) // the error follows in any case
-	return exit.Usagef("--build failed: %v (hint: it runs in the Procfile's folder)", cmd.ProcessState)
+	return exit.Usagef("--build failed: %v (hint: it runs in the Procfile's folder)", g.exit.Status)
 }

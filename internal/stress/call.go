@@ -1,7 +1,6 @@
 package stress
 
 import (
-	"bytes"
 	"cmp"
 	"fmt"
 	"regexp"
@@ -22,11 +21,11 @@ const (
 
 // A result is how a client's command ended.
 type result struct {
-	ok         bool // the write succeeded, or the read found it
-	code       int
-	showsValue bool
-	text       string // the start of its output, on one line
-	output     string // text, with the variables and the exit status
+	ok     bool // the write succeeded, or the read found it
+	code   int
+	values []int  // the $N of each value in its output
+	text   string // the start of its output, on one line
+	output string // text, with the variables and the exit status
 }
 
 // A head keeps the first bytes that are written to it.
@@ -37,13 +36,13 @@ func (h *head) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// call runs a command for a node and a $N, and kills it after limit.
-func (c *clients) call(command string, target *node, n int, limit time.Duration) result {
-	cmd := shellCommand(command, slices.Concat(c.Env, target.variables, c.workload.variables(n))...)
+// call runs a command for a node and an item, and kills it after limit.
+func (c *clients) call(command string, target *node, x item, limit time.Duration) result {
+	cmd := shellCommand(command, slices.Concat(c.Env, target.variables, c.workload.variables(x))...)
 	cmd.Dir = c.Origin.Folder
 
 	var output head
-	g, err := startGroup(cmd, &output)
+	g, err := c.siteOf(clientNamespace).startGroup(cmd, &output)
 	if err != nil {
 		c.abort(fmt.Errorf("start a client: %w", err))
 		return result{code: noExit}
@@ -52,24 +51,24 @@ func (c *clients) call(command string, target *node, n int, limit time.Duration)
 	code, status := noExit, "no exit within "+phrase.Duration(limit)
 	select {
 	case <-g.exited:
-		code, status = cmd.ProcessState.ExitCode(), cmd.ProcessState.String()
+		code, status = g.exit.Code, g.exit.Status
 	case <-time.After(limit):
 	case <-c.ctx.Done():
 	}
 	g.close()
 
-	r := result{ok: code == 0, code: code, showsValue: bytes.Contains(output, []byte(c.workload.value(n)))}
+	r := result{ok: code == 0, code: code, values: c.workload.findValues(output)}
 	r.text = strings.Join(strings.Fields(string(output[:min(len(output), mostQuoted)])), " ")
-	r.output = fmt.Sprintf("I=%d %s, %s: %s", target.position, c.label(n), status, cmp.Or(r.text, "no output"))
+	r.output = fmt.Sprintf("I=%d %s, %s: %s", target.position, c.label(x), status, cmp.Or(r.text, "no output"))
 	return r
 }
 
 // label returns the variable by which the user's commands know a write.
-func (c *clients) label(n int) string {
+func (c *clients) label(x item) string {
 	if c.HasKeys {
-		return "K=" + c.workload.key(n)
+		return "K=" + x.key
 	}
-	return fmt.Sprint("N=", n)
+	return fmt.Sprint("N=", x.n)
 }
 
 // An ending is what stays the same among calls that end for the same reason.

@@ -3,6 +3,7 @@ package stress
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -12,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/process/exit"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
+	"github.com/raftdiag/raftdiag/internal/stress/network"
 )
 
 const (
@@ -39,7 +41,9 @@ type clients struct {
 	journal  *journal.Writer
 	workload workload
 	writers  atomic.Int32 // how many are to write now
+	numbered atomic.Int64 // the writes so far, including the puts of the registers
 	running  sync.WaitGroup
+	network  atomic.Pointer[network.Network] // nil while commands run on the host
 
 	mu           sync.Mutex
 	writes       []write       // by $N
@@ -51,7 +55,7 @@ type clients struct {
 // flagOf returns the flag that has the command for writes or for reads.
 func (o *Options) flagOf(kind journal.Kind) string {
 	switch {
-	case kind == journal.Wrote && o.HasKeys:
+	case kind == journal.Put, kind == journal.Wrote && o.HasKeys:
 		return "--put"
 	case kind == journal.Wrote:
 		return "--write"
@@ -62,13 +66,13 @@ func (o *Options) flagOf(kind journal.Kind) string {
 }
 
 // record adds a call to the journal. It ends the run if the command has never worked, and the shell cannot run it.
-func (c *clients) record(kind journal.Kind, target *node, n int, began time.Time, r result) {
+func (c *clients) record(kind journal.Kind, target *node, x item, began time.Time, r result) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
-	record := journal.Record{Kind: kind, N: n, Nodes: []string{target.name}, Since: began.UTC(), OK: r.ok}
+	record := journal.Record{Kind: kind, N: x.n, Nodes: []string{target.name}, Since: began.UTC(), OK: r.ok}
 	if c.HasKeys {
-		record.Key = c.workload.key(n)
+		record.Key = x.key
 	}
 	if r.code != noExit {
 		record.Exit = &r.code
@@ -92,12 +96,12 @@ func (c *clients) read(target *node, n int, deadline time.Time) result {
 		return result{code: noExit}
 	}
 
-	began := time.Now()
-	r := c.call(c.Read, target, n, max(time.Until(deadline), c.grace()))
+	began, x := time.Now(), c.workload.item(n)
+	r := c.call(c.Read, target, x, max(time.Until(deadline), c.grace()))
 	if c.HasKeys {
-		r.ok = r.ok && r.showsValue
+		r.ok = r.ok && slices.Contains(r.values, n)
 	}
-	c.record(journal.ReadFrom, target, n, began, r)
+	c.record(journal.ReadFrom, target, x, began, r)
 	return r
 }
 
@@ -108,16 +112,16 @@ func (c *clients) beginWithin(target *node, limit time.Duration) <-chan result {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
-	i := len(c.writes)
-	w := write{n: c.workload.first + i, node: target, began: time.Now()}
+	i, x := len(c.writes), c.workload.item(c.takeNumber())
+	w := write{n: x.n, node: target, began: time.Now()}
 	c.writes = append(c.writes, w)
 
 	done := make(chan result, 1)
 	c.running.Go(func() {
 		defer abort.ExitOnPanic()
-		w.result = c.call(c.Write, target, w.n, limit)
+		w.result = c.call(c.Write, target, x, limit)
 		w.ended = time.Now()
-		c.record(journal.Wrote, target, w.n, w.began, w.result)
+		c.record(journal.Wrote, target, x, w.began, w.result)
 
 		c.mu.Lock()
 		defer c.mu.Unlock()
@@ -129,6 +133,9 @@ func (c *clients) beginWithin(target *node, limit time.Duration) <-chan result {
 	})
 	return done
 }
+
+// takeNumber returns a new $N.
+func (c *clients) takeNumber() int { return c.workload.first + int(c.numbered.Add(1)) - 1 }
 
 // startWriters starts all writers, of which c.writers are active.
 func (c *clients) startWriters() {
@@ -153,11 +160,13 @@ func (c *clients) useWriters(count int) (restore func()) {
 // try reports whether a write to a node succeeds promptly. A slow one keeps running while the writer turns to the next node, so that
 // a node that hangs holds up no writer, and a late acknowledgement still counts.
 func (c *clients) try(target *node) bool {
-	// A paused node gets one write, which it handles with outdated state when it resumes.
-	if target.isPaused.Load() && len(c.list(func(w write) bool { return w.node == target && w.ended.IsZero() })) == 0 {
+	// A paused node gets one write, which it handles with outdated state when it resumes. A node that is cut off gets one at a time.
+	// Its success may be that of a redirect, or of a write that will be lost, so no writer stays with it.
+	isApart := target.isPaused.Load() || target.isCutOff.Load()
+	if isApart && len(c.list(func(w write) bool { return w.node == target && w.ended.IsZero() })) == 0 {
 		c.begin(target)
 	}
-	if !target.isRunning() || target.isOther.Load() {
+	if isApart || !target.isUp.Load() || target.isOther.Load() {
 		return false
 	}
 	return c.probe(target, c.patience()).ok
@@ -194,6 +203,11 @@ func (c *clients) acknowledged() []write { return c.acknowledgedSince(time.Time{
 // acknowledgedSince returns the writes that began after t and have succeeded.
 func (c *clients) acknowledgedSince(t time.Time) []write {
 	return c.list(func(w write) bool { return w.ok && w.began.After(t) })
+}
+
+// servedSince is acknowledgedSince without the writes through a node that is cut off.
+func (c *clients) servedSince(t time.Time) []write {
+	return filter(c.acknowledgedSince(t), func(w write) bool { return !w.node.isCutOff.Load() })
 }
 
 // describeFailures returns the last output of a write at each of some nodes, since only one of them is the leader's.

@@ -28,8 +28,11 @@ func (r *run) checkProcesses() error {
 // explainExit distinguishes a node that has failed from a command that is unfit for a Procfile, and from one that is no member.
 // It returns nil if the run can go on.
 func (r *run) explainExit(n *node) error {
-	state := n.group.command.ProcessState
-	code := state.ExitCode()
+	if err := r.clients.checkSwitch(); err != nil {
+		return err
+	}
+
+	code, state := n.group.exit.Code, n.group.exit.Status
 	isUnrunnable := code == notExecutable || code == notFound
 
 	switch {

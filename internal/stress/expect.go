@@ -16,7 +16,7 @@ const someWrites = 3
 func (r *run) expectWrites(count int) error {
 	since := time.Now()
 	for done := range count {
-		ok, waited, err := r.awaitThroughElections(func() bool { return len(r.clients.acknowledgedSince(since)) > done })
+		ok, waited, err := r.awaitThroughElections(func() bool { return len(r.clients.servedSince(since)) > done })
 		if err != nil {
 			return err
 		}
@@ -32,6 +32,10 @@ func (r *run) describeNoWrites(waited time.Duration) *failure {
 		phrase.Duration(waited), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
 	if paused := filter(r.nodes, func(n *node) bool { return n.isPaused.Load() }); len(paused) > 0 {
 		f.Summary += " Calls to a paused node block, so check that nothing waits for " + phrase.List(namesOf(paused)) + "."
+	}
+	if cutOff := filter(r.nodes, func(n *node) bool { return n.isCutOff.Load() }); len(cutOff) > 0 {
+		f.Summary = fmt.Sprintf("No write succeeded through the other nodes within %s, while %s was cut off.",
+			phrase.Duration(waited), cutOff[0].name)
 	}
 	if len(r.clients.acknowledged()) > 0 {
 		return f
@@ -117,6 +121,11 @@ func (r *run) expectRecovery(cover coverage) error {
 	// This comes before the audit's result, since it shows whether a breach has lost data.
 	if r.Read != "" {
 		if err := r.expectReads(since, cover); err != nil {
+			return err
+		}
+	}
+	if r.IsLinearizable {
+		if err := r.expectCheckedRead(since); err != nil {
 			return err
 		}
 	}

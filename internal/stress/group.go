@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/process/abort"
+	"github.com/raftdiag/raftdiag/internal/stress/network"
 )
 
 type signal int
@@ -23,11 +24,13 @@ const (
 // The group's leader is a guard, a shell that kills the group when its input ends, and so even if raftdiag is killed. Only close reaps
 // the guard, so until then no other group can get its ID.
 type group struct {
-	guard, command *exec.Cmd
-	lifeline       io.Closer // the guard's input
-	output         *os.File
-	exited         chan struct{} // closed when the command has exited
-	drained        chan struct{} // closed when no process has its output open, and all of that is copied
+	guard    *exec.Cmd
+	command  network.Process
+	exit     network.Exit // set once it has exited
+	lifeline io.Closer    // the guard's input
+	output   *os.File
+	exited   chan struct{} // closed when the command has exited
+	drained  chan struct{} // closed when no process has its output open, and all of that is copied
 }
 
 const guardScript = `trap '' HUP INT TERM; read _; kill -s KILL 0`
@@ -41,15 +44,37 @@ func shellCommand(script string, env ...string) *exec.Cmd {
 	return cmd
 }
 
+// A site is where commands run: a namespace of a network, or the host if that is nil.
+type site struct {
+	network   *network.Network
+	namespace int
+}
+
+func (s site) start(cmd *exec.Cmd, groupID int) (network.Process, error) {
+	if s.network != nil {
+		return s.network.Start(s.namespace, cmd, groupID)
+	}
+
+	joinGroup(cmd, groupID)
+	wait := func() network.Exit {
+		_ = cmd.Wait() // ProcessState has the result
+		return network.Exit{Code: cmd.ProcessState.ExitCode(), Status: cmd.ProcessState.String()}
+	}
+	return network.Process{Wait: wait, Kill: func() { _ = cmd.Process.Kill() }}, cmd.Start() // a kill fails only after the exit
+}
+
+// startGroup starts command on the host.
+func startGroup(command *exec.Cmd, w io.Writer) (*group, error) { return site{}.startGroup(command, w) }
+
 // startGroup starts command, and copies both of its outputs to w.
-func startGroup(command *exec.Cmd, w io.Writer) (*group, error) {
+func (s site) startGroup(command *exec.Cmd, w io.Writer) (*group, error) {
 	output, input, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
 	defer input.Close()
 
-	g := &group{guard: shellCommand(guardScript), command: command, output: output, exited: make(chan struct{}), drained: make(chan struct{})}
+	g := &group{guard: shellCommand(guardScript), output: output, exited: make(chan struct{}), drained: make(chan struct{})}
 	joinGroup(g.guard, 0)
 	if g.lifeline, err = g.guard.StdinPipe(); err == nil {
 		err = g.guard.Start()
@@ -58,9 +83,8 @@ func startGroup(command *exec.Cmd, w io.Writer) (*group, error) {
 		return nil, errors.Join(err, output.Close())
 	}
 
-	joinGroup(command, g.guard.Process.Pid)
 	command.Stdout, command.Stderr = input, input
-	if err := command.Start(); err != nil {
+	if g.command, err = s.start(command, g.guard.Process.Pid); err != nil {
 		g.signal(sigKill)
 		_ = g.guard.Wait() // it reports the signal
 		return nil, errors.Join(err, output.Close())
@@ -69,7 +93,7 @@ func startGroup(command *exec.Cmd, w io.Writer) (*group, error) {
 	go func() {
 		defer abort.ExitOnPanic()
 		defer close(g.exited)
-		_ = command.Wait() // ProcessState has the result
+		g.exit = g.command.Wait()
 	}()
 	go func() {
 		defer abort.ExitOnPanic()
@@ -92,8 +116,8 @@ func (g *group) signal(s signal) {
 // close kills the group, which must not be used again. It reports whether a process outside the group still has its output open.
 func (g *group) close() (hasEscaped bool) {
 	g.signal(sigKill)
-	_ = g.command.Process.Kill() // it may have left the group
-	_ = g.guard.Wait()           // it reports the signal
+	g.command.Kill()   // it may have left the group
+	_ = g.guard.Wait() // it reports the signal
 
 	select {
 	case <-g.drained:

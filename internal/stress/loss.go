@@ -154,7 +154,7 @@ func (r *run) describeLeader() string {
 }
 
 func (r *run) describeFirstLost(w write, isFoundElsewhere bool) string {
-	text := fmt.Sprintf("The first is %s, sent to %s", r.clients.label(w.n), w.node.name)
+	text := fmt.Sprintf("The first is %s, sent to %s", r.clients.label(r.clients.workload.item(w.n)), w.node.name)
 
 	// This tells a write that may never have committed from one that was applied, and lost afterwards.
 	switch {

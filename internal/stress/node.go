@@ -24,6 +24,8 @@ type node struct {
 
 	isUp, isPaused atomic.Bool
 	isOther        atomic.Bool // it is no member
+	isCutOff       atomic.Bool // from all other nodes
+	input          *os.File    // our end of its standard input
 	group          *group      // nil while it is down
 	pausedAt       time.Time
 
@@ -114,11 +116,15 @@ func (r *run) launch(n *node) error {
 	n.returnedAt, n.isRestarted = n.log.size().lines, n.hasPassed
 
 	// A server with a console exits at the end of its input.
-	_, err := cmd.StdinPipe()
-	if err == nil {
-		n.group, err = startGroup(cmd, n.log)
-	}
+	stdin, input, err := os.Pipe()
 	if err != nil {
+		return fmt.Errorf("start %s: %w", n.name, err)
+	}
+	defer stdin.Close()
+
+	cmd.Stdin, n.input = stdin, input
+	if n.group, err = r.clients.siteOf(n.position).startGroup(cmd, n.log); err != nil {
+		input.Close()
 		return fmt.Errorf("start %s: %w", n.name, err)
 	}
 	n.isUp.Store(true)
@@ -169,6 +175,14 @@ func (r *run) resume(nodes ...*node) error {
 		return err
 	}
 
+	// A leader that resumes handles these reads before it has heard of its successor.
+	if r.IsLinearizable {
+		r.registers.readAll(nodes...)
+		if err := r.linger(r.clients.writeTime()); err != nil {
+			return err
+		}
+	}
+
 	r.journal.Add(journal.Record{Kind: journal.Resumed, Nodes: namesOf(nodes)})
 	for _, n := range nodes {
 		n.returnedAt = n.log.size().lines
@@ -200,6 +214,7 @@ const foregroundHint = "(hint: run the server in the foreground, without &, sets
 // release kills what is left of a node, and completes its log.
 func (n *node) release(wasKilled bool) error {
 	hasEscaped := n.group.close()
+	n.input.Close()
 	n.group = nil
 	n.isUp.Store(false)
 	n.log.endProcess(wasKilled)

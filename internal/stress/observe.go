@@ -18,7 +18,8 @@ import (
 // An observation is what the logs show so far.
 type observation struct {
 	hasBreach bool
-	leader    *node // nil if unknown
+	rule      string // of the first breach
+	leader    *node  // nil if unknown
 
 	hasAllVoters bool // they are enough for a cluster, and each has written the log of a process
 
@@ -69,6 +70,10 @@ func (r *run) observe() error {
 	}
 
 	seen.hasBreach = slices.ContainsFunc(report.Groups, func(g raftdiag.Group) bool { return answer.FailsAudit(&g) })
+
+	if g := answer.GroupOfVerdict(report); g != nil && len(g.Breaches()) > 0 {
+		seen.rule = g.Breaches()[0].Rule
+	}
 
 	// A guessed leader may be the wrong node. Accounts need exact messages, whatever other lines are guessed.
 	if len(report.Groups) == 1 && (report.Answer.Guess == nil || report.Groups[0].Accounts != nil) {

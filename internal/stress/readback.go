@@ -136,7 +136,7 @@ func (r *run) checkReadCommand(readers []*node) error {
 		hint = "print only what the node returns, and not $V"
 	}
 	return exit.Usagef("%s succeeds for I=%d %s, which was never written (hint: %s)",
-		r.flagOf(journal.ReadFrom), wrong[0].position, r.clients.label(unused), hint)
+		r.flagOf(journal.ReadFrom), wrong[0].position, r.clients.label(r.clients.workload.item(unused)), hint)
 }
 
 // readOnce reads the writes that precede a node's marker, the newest first. What it does not get to within the timeout stays due.

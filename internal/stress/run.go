@@ -1,7 +1,8 @@
 // Package stress runs a cluster from a Procfile, and stages failures while clients write to it.
 //
-// It checks only what a client and a supervisor can see (expect.go, catchup.go, readback.go, loss.go). What it needs to know of Raft
-// comes from package diagnose (observe.go). Its result is a folder with the logs and a journal, which is analyzed like any other input.
+// It checks only what a client and a supervisor can see (expect.go, catchup.go, readback.go, loss.go, history.go).
+// What it needs to know of Raft comes from package diagnose (observe.go). Its result is a folder with the logs and a journal, which is
+// analyzed like any other input.
 package stress
 
 import (
@@ -15,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/process/abort"
 	"github.com/raftdiag/raftdiag/internal/stress/journal"
+	"github.com/raftdiag/raftdiag/internal/stress/network"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/parser"
 )
@@ -34,6 +36,9 @@ type Options struct {
 	Lag     int           // the writes that a follower misses in long-lag
 	Timeout time.Duration // of each wait
 	Formats *parser.Described
+
+	IsLinearizable bool          // needs HasKeys and Read
+	ShrinkTime     time.Duration // for shorter lists of steps after a failure; 0 to try none
 
 	Dir      string         // an empty folder for the logs and the journal
 	Origin   journal.Origin // clients run in its folder
@@ -61,7 +66,12 @@ type run struct {
 	ctx       context.Context
 	processes []*node
 	clients   *clients
+	registers *registers
 	journal   *journal.Writer
+
+	network      *network.Network // nil until a step needs it
+	misfit       string           // how the first step has failed in namespaces, if this run repeats it on the host
+	noPartitions string           // why no step can cut a link, as a clause; empty unless that is known
 
 	nodes             []*node // the processes that are members, or may be
 	areMembersSettled bool
@@ -70,6 +80,7 @@ type run struct {
 	readBack   map[int]bool // by $N
 	passes     int          // over the writes, to read them back
 	usualCodes []int        // with which a write through each node ended after the last step
+	begun      []Step       // that have passed or failed
 	untested   []string     // what the steps had to leave out
 
 	// These are how long writes have failed after the leader was stopped, and after the start or the stop of any other node.
@@ -91,9 +102,27 @@ func Run(ctx context.Context, o Options) error {
 		return err
 	}
 
+	first, err := o.runAnywhere(ctx)
+	if err != nil || o.ShrinkTime == 0 || first.outcome == raftdiag.StressPassed {
+		return err
+	}
+	return o.shrink(ctx, first)
+}
+
+// A summary is what the shrinker needs to know of a run.
+type summary struct {
+	outcome raftdiag.StressOutcome
+	rule    string // of the breach, if that is the outcome
+	steps   []Step // that it began
+	data    *raftdiag.StressData
+	took    time.Duration
+}
+
+// runOnce runs the steps on new nodes. misfit may say how an earlier start has failed in namespaces.
+func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	data, err := abort.MkdirTemp("raftdiag-data-")
 	if err != nil {
-		return explainStorage(err)
+		return summary{}, explainStorage(err)
 	}
 	var end journal.Record
 	defer func() {
@@ -105,11 +134,12 @@ func Run(ctx context.Context, o Options) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
 
-	r := &run{Options: &o, ctx: ctx, seen: &observation{}, readBack: map[int]bool{}}
+	began := time.Now()
+	r := &run{Options: o, ctx: ctx, seen: &observation{}, readBack: map[int]bool{}, misfit: misfit}
 	for i := range o.Procfile.Names {
 		n, err := r.newNode(i, data)
 		if err != nil {
-			return explainStorage(err)
+			return summary{}, explainStorage(err)
 		}
 		defer n.log.file.Close()
 		r.processes = append(r.processes, n)
@@ -117,53 +147,102 @@ func Run(ctx context.Context, o Options) error {
 	r.nodes = r.processes
 
 	if r.journal, err = journal.Create(o.Dir, o.Procfile.Names, o.Origin); err != nil {
-		return explainStorage(err)
+		return summary{}, explainStorage(err)
 	}
-	r.clients = &clients{Options: &o, ctx: ctx, abort: cancel, nodes: r.processes, journal: r.journal,
-		workload: newWorkload(time.Now()), quoted: map[ending]bool{}, hasSucceeded: map[journal.Kind]bool{}}
+	r.clients = &clients{Options: o, ctx: ctx, abort: cancel, nodes: r.processes, journal: r.journal,
+		workload: newWorkload(began), quoted: map[ending]bool{}, hasSucceeded: map[journal.Kind]bool{}}
+	r.registers = &registers{clients: r.clients, origin: began}
 	r.clients.startWriters()
+	if o.IsLinearizable {
+		r.registers.startClients()
+	}
 
 	// A process that has escaped was never stopped, which voids the result.
 	err = r.runSteps()
 	err = cmp.Or(r.stopProcesses(err), context.Cause(ctx), err)
 	cancel(nil)
 	r.clients.running.Wait()
+	if r.network != nil {
+		r.network.Close()
+	}
 
 	end, err = r.describeEnd(err, data)
 	r.journal.Add(end)
-	return cmp.Or(err, explainStorage(r.journal.Close()))
+
+	result := summary{outcome: end.Outcome, steps: r.begun, data: end.Data, took: time.Since(began)}
+	if end.Outcome == raftdiag.StressBreach {
+		result.rule = r.seen.rule
+	}
+	return result, cmp.Or(err, explainStorage(r.journal.Close()))
 }
 
 func (r *run) runSteps() error {
+	if err := r.chooseSite(); err != nil {
+		return err
+	}
 	if err := r.startOthers(); err != nil {
 		return err
 	}
 
-	for _, s := range r.Steps {
+	for i, s := range r.Steps {
+		if s.cutsLinks {
+			if err := r.enterNamespaces(); err != nil {
+				return err
+			}
+		}
+		if s.cutsLinks && r.noPartitions != "" {
+			fmt.Fprintf(r.Progress, "skip  %s\n", s.Name)
+			continue
+		}
+
 		began := time.Now()
 		err := r.settleMembersAfter(r.runStep(s))
+		if s.isFirst {
+			err = r.blameNamespaces(err)
+		}
 
-		status := "ok"
-		if _, hasFailed := errors.AsType[*failure](err); hasFailed {
-			status = "FAIL"
-		} else if err != nil {
+		// The journal must not count a read that the last check has not seen.
+		if i == len(r.Steps)-1 {
+			r.registers.stop()
+		}
+		if err := r.concludeStep(s, began, err); err != nil {
 			return err
 		}
 
 		if s.isFirst {
-			r.warnIfUntraced()
+			if err := r.checkSite(); err != nil {
+				return err
+			}
 		}
+	}
+	return nil
+}
 
-		writes := phrase.CountOf(len(r.clients.acknowledgedSince(began)), "write")
-		fmt.Fprintf(r.Progress, "%-4s  %-16s  %5.1f s  %s\n", status, s.Name, time.Since(began).Seconds(), writes)
-		if err != nil {
-			return err
-		}
+// concludeStep reports and records how a step has ended, and returns its error.
+func (r *run) concludeStep(s Step, began time.Time, err error) error {
+	r.begun = append(r.begun, s)
+	err = r.checkHistory(err)
 
-		r.journal.Add(journal.Record{Kind: journal.StepPassed, Step: s.Name})
-		for _, n := range r.nodes {
-			n.hasPassed = true
-		}
+	status := "ok"
+	if _, hasFailed := errors.AsType[*failure](err); hasFailed {
+		status = "FAIL"
+	} else if err != nil {
+		return err
+	}
+
+	if s.isFirst {
+		r.warnIfUntraced()
+	}
+
+	writes := phrase.CountOf(len(r.clients.acknowledgedSince(began))+r.registers.countPuts(began), "write")
+	fmt.Fprintf(r.Progress, "%-4s  %-16s  %5.1f s  %s\n", status, s.Name, time.Since(began).Seconds(), writes)
+	if err != nil {
+		return err
+	}
+
+	r.journal.Add(journal.Record{Kind: journal.StepPassed, Step: s.Name})
+	for _, n := range r.nodes {
+		n.hasPassed = true
 	}
 	return nil
 }

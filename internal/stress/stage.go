@@ -13,6 +13,10 @@ type roles struct {
 	followers []*node
 }
 
+func chooseLeader(x roles) *node { return x.leader }
+
+func chooseFollower(x roles) *node { return x.followers[0] }
+
 // An action stops nodes, or brings them back.
 type action func(*run, ...*node) error
 
@@ -177,5 +181,17 @@ func (r *run) restartAll(roles) error {
 	if err := r.kill(r.nodes...); err != nil {
 		return err
 	}
-	return r.start(r.nodes...)
+	return r.readBeforeWrites(func() error { return r.start(r.nodes...) })
+}
+
+func (r *run) restartLeader(x roles) error {
+	if !r.IsLinearizable {
+		return stopOne(chooseLeader, (*run).kill, (*run).start)(r, x)
+	}
+
+	// The outage includes the wait for the reads, so it does not time the election.
+	if err := r.readBeforeWrites(func() error { return r.kill(x.leader) }); err != nil {
+		return err
+	}
+	return r.bringBack((*run).start, x.leader)
 }

@@ -32,7 +32,8 @@ func (r *run) runSetup() error {
 	}
 
 	defer r.announce(r.Timeout, "waiting for --setup")()
-	if result := r.clients.call(r.Setup, r.nodes[0], r.clients.workload.unused(unusedCount-1), r.Timeout); !result.ok {
+	unused := r.clients.workload.item(r.clients.workload.unused(unusedCount - 1))
+	if result := r.clients.call(r.Setup, r.nodes[0], unused, r.Timeout); !result.ok {
 		return exit.Usagef("--setup failed: %q (hint: it runs once, so let it retry until the nodes are ready)", secrets.Hide(result.output))
 	}
 	return nil
@@ -94,7 +95,7 @@ func (r *run) timeElection(stopped *node) error {
 		return err
 	}
 
-	first := slices.MinFunc(r.clients.acknowledgedSince(since), func(a, b write) int { return a.ended.Compare(b.ended) })
+	first := slices.MinFunc(r.clients.servedSince(since), func(a, b write) int { return a.ended.Compare(b.ended) })
 	if took := first.ended.Sub(since); wasLeader {
 		r.shortestFailover = min(cmp.Or(r.shortestFailover, took), took) // a longer one may have had a split vote
 	} else {

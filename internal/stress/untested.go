@@ -9,11 +9,24 @@ import (
 
 // listUntested returns what a run that has passed did not exercise.
 func (r *run) listUntested() []string {
-	list := []string{"partitions, disk faults and stale reads"}
+	hasCut := slices.ContainsFunc(r.begun, func(s Step) bool { return s.cutsLinks })
+	kinds := []string{"disk faults"}
+	if !hasCut && r.noPartitions == "" {
+		kinds = slices.Insert(kinds, 0, "partitions")
+	}
+	if !r.IsLinearizable {
+		kinds = append(kinds, "stale reads")
+	}
+
+	list := []string{phrase.List(kinds)}
+	if r.noPartitions != "" {
+		list = slices.Insert(list, 0, "partitions ("+r.noPartitions+")")
+	}
 
 	// Each step but the first stages something of its own.
 	omitted := filter(AllSteps()[1:], func(s Step) bool {
-		return !slices.ContainsFunc(r.Steps, func(ran Step) bool { return ran.Name == s.Name })
+		isListed := s.cutsLinks && !hasCut
+		return !isListed && !slices.ContainsFunc(r.begun, func(ran Step) bool { return ran.Name == s.Name })
 	})
 	if len(omitted) > 0 {
 		list = append(list, phrase.CountOf(len(omitted), "step")+" that --steps omits")

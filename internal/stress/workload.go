@@ -3,6 +3,8 @@ package stress
 import (
 	"crypto/rand"
 	"fmt"
+	"slices"
+	"strconv"
 	"strings"
 	"time"
 )
@@ -46,6 +48,30 @@ func (w workload) value(n int) string {
 	return fmt.Sprintf("v%s%d%sz", w.tag, n, strings.Repeat("x", n*paddingFactor%mostPadding))
 }
 
-func (w workload) variables(n int) []string {
-	return []string{fmt.Sprint("N=", n), "K=" + w.key(n), "V=" + w.value(n)}
+// findValues returns the $N of each value of this run in a client's output, once.
+func (w workload) findValues(output []byte) (numbers []int) {
+	for _, rest := range strings.Split(string(output), "v"+w.tag)[1:] {
+		n, err := strconv.Atoi(rest[:len(rest)-len(strings.TrimLeft(rest, "0123456789"))])
+		if err == nil && strings.HasPrefix("v"+w.tag+rest, w.value(n)) {
+			numbers = append(numbers, n)
+		}
+	}
+	slices.Sort(numbers)
+	return slices.Compact(numbers)
+}
+
+// An item is the $K and the $N of a call.
+type item struct {
+	key string
+	n   int
+}
+
+// item returns that of a key which is written once.
+func (w workload) item(n int) item { return item{w.key(n), n} }
+
+// register returns the i-th key of --linearizable, which is overwritten.
+func (w workload) register(i int) string { return fmt.Sprintf("r%d%s", i+1, w.tag) }
+
+func (w workload) variables(x item) []string {
+	return []string{fmt.Sprint("N=", x.n), "K=" + x.key, "V=" + w.value(x.n)}
 }

@@ -28,14 +28,19 @@ func (j Journal) EndsInStall() bool {
 	return false
 }
 
-// StatusOf returns the final status of the process that wrote a log or a trace: unreachable if the run has killed or paused it, or
-// not started it. Any process that has not logged a Raft line may be the one with the empty source.
+// OwnsNetwork reports whether the run has cut a link. It is then the nodes' whole network, which has no faults but the staged ones.
+func (j Journal) OwnsNetwork() bool {
+	return slices.ContainsFunc(j.Faults, func(f raftdiag.StressFault) bool { return len(f.Peers) > 0 })
+}
+
+// StatusOf returns the final status of the process that wrote a log or a trace: unreachable if the run has killed, paused or
+// isolated it, or not started it. Any process that has not logged a Raft line may be the one with the empty source.
 func (j Journal) StatusOf(source string) raftdiag.MemberStatus {
 	source = journal.LogBeside(source)
 	switch {
 	case slices.ContainsFunc(j.Evidence, func(q raftdiag.Quote) bool { return q.Source == source }):
 		return raftdiag.MemberDown
-	case slices.Contains(j.Stopped, source), source == "" && len(j.Stopped) > 0:
+	case slices.Contains(j.Stopped, source), source == "" && len(j.Stopped) > 0, source != "" && source == j.CutOff:
 		return raftdiag.MemberUnreachable
 	}
 	return raftdiag.MemberRunning

@@ -53,7 +53,7 @@ func showsWhyRunFailed(g *raftdiag.Group) bool {
 // the journal, and the verifier may withdraw what any logs seemed to show.
 func saysLessThanJournal(a *raftdiag.Answer, run *raftdiag.StressRun) bool {
 	hidesOutage := run.Outcome == raftdiag.StressNoWrites && a.State != raftdiag.Down
-	return !a.Unsafe && (a.State == raftdiag.Open || hidesOutage || run.Outcome == raftdiag.StressLost)
+	return !a.Unsafe && (a.State == raftdiag.Open || hidesOutage || answer.IsUnsafeToClients(run))
 }
 
 // fitsBreach reports whether the first breach can explain how the step failed. A commit index that falls removes no entry, and an

@@ -111,8 +111,8 @@ func (in *Input) listClaims() (claims []raftdiag.Claim) {
 		lasts = isOpenInLines || isFailing && e.IsOngoing()
 	}
 
-	isLossOfClients := in.Group.Stress != nil && in.Group.Stress.Outcome == raftdiag.StressLost // that needs no line
-	add(in.Unsafe && !isLossOfClients, raftdiag.ClaimUnsafe)
+	isSeenByClients := in.Group.Stress != nil && in.Group.Stress.Outcome.Verdict() == raftdiag.Unsafe // that needs no line
+	add(in.Unsafe && !isSeenByClients, raftdiag.ClaimUnsafe)
 	add(in.State == raftdiag.Fine, raftdiag.ClaimFine)
 	add(in.State == raftdiag.Recovered, raftdiag.ClaimRecovered)
 	add(isFailing, raftdiag.ClaimVerdict)

@@ -47,10 +47,15 @@ const (
 	Killed     Kind = "killed"      // Nodes
 	Paused     Kind = "paused"      // Nodes
 	Resumed    Kind = "resumed"     // Nodes
+	Cut        Kind = "cut"         // Links, Nodes, Peers
+	Healed     Kind = "healed"      // it ends all cuts
 	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Step, Fault, and Output for the first error of its kind
 	ReadFrom   Kind = "read"        // the same; OK says that it found the write
+	Put        Kind = "put"         // as Wrote, for a key of --linearizable
+	Got        Kind = "get"         // the same; OK says that it showed the state of the key, and N is the value, if there was one
 	Dumped     Kind = "stacks"      // Nodes, Summary; the runner sent SIGQUIT, so the dump is no crash
-	Ended      Kind = "ended"       // Outcome, ReadBack, Untested, and for a failure Summary, Output, Nodes, Line, Writes, Lacking, Data
+	Ended      Kind = "ended"       // Outcome, ReadBack, Untested; if it failed, Summary, Output, Nodes, Line, Writes, Lacking, Witness, Data
+	Shrunk     Kind = "shrunk"      // Shrink; it follows the end
 )
 
 // A Record is one line of a journal.
@@ -63,6 +68,9 @@ type Record struct {
 
 	Origin
 	Lines map[string]int64 `json:"lines,omitempty"` // in the log of each node
+
+	Links raftdiag.StressFaultKind `json:"links,omitempty"`
+	Peers []string                 `json:"peers,omitempty"`
 
 	N     int       `json:"n,omitempty"`
 	Key   string    `json:"key,omitempty"`
@@ -80,6 +88,9 @@ type Record struct {
 	ReadBack int                    `json:"read_back,omitempty"`
 	Untested []string               `json:"untested,omitempty"`
 	Data     *raftdiag.StressData   `json:"data,omitempty"`
+
+	Witness *raftdiag.StressWitness `json:"witness,omitempty"`
+	Shrink  *raftdiag.StressShrink  `json:"shrink,omitempty"`
 }
 
 // An Origin is what it takes to start a run again. The journals of 0.11 have only the arguments.

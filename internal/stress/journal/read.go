@@ -21,6 +21,7 @@ type Journal struct {
 	Run    raftdiag.StressRun // its evidence has positions, and no text
 	Logs   []string           // of the nodes that were started, or of all if none was
 	Faults []raftdiag.Saying  // the staged ones, for a timeline
+	Calls  []raftdiag.Saying  // the operations of the witness, likewise
 	Origin Origin
 
 	path      string
@@ -68,14 +69,21 @@ func ReadIn(files Files, path string) (*Journal, error) {
 }
 
 func (j *Journal) add(r Record, line int64) error {
-	if i := slices.IndexFunc(r.Nodes, func(name string) bool { return !NodeName.MatchString(name) }); i >= 0 {
-		return fmt.Errorf("%q is not the name of a node", r.Nodes[i])
+	for _, name := range slices.Concat(r.Nodes, r.Peers) {
+		if !NodeName.MatchString(name) {
+			return fmt.Errorf("%q is not the name of a node", name)
+		}
 	}
 	if line == 1 && r.Schema != schema {
 		return fmt.Errorf("unknown version %q (hint: upgrade raftdiag, or pass only the logs)", r.Schema)
 	}
 
 	run := &j.Run
+	if r.Kind == Shrunk { // it is written long after the end
+		run.Shrunk = r.Shrink
+		return nil
+	}
+
 	run.End = formatTime(r.Time)
 	if line == 1 {
 		j.ackStep = map[int]string{}
@@ -83,7 +91,7 @@ func (j *Journal) add(r Record, line int64) error {
 
 	switch r.Kind {
 	case Began:
-		run.Nodes, j.Origin = r.Nodes, r.Origin
+		run.Nodes, run.Start, j.Origin = r.Nodes, run.End, r.Origin
 	case NoMembers:
 		run.Others = append(run.Others, r.Nodes...)
 		run.Nodes = slices.DeleteFunc(run.Nodes, func(name string) bool { return slices.Contains(r.Nodes, name) })
@@ -95,7 +103,17 @@ func (j *Journal) add(r Record, line int64) error {
 	case Started, Killed, Paused, Resumed:
 		run.LastAction = run.End
 		j.addAction(r, line)
-	case Wrote:
+	case Cut:
+		run.LastAction = run.End
+		j.addCut(r, line)
+	case Healed:
+		run.LastAction = run.End
+		j.addHeal(r, line)
+	case Got:
+		if r.OK {
+			run.CheckedReads++
+		}
+	case Wrote, Put:
 		if r.OK {
 			run.Acknowledged++
 			j.ackStep[r.N] = run.Step
@@ -115,27 +133,12 @@ func (j *Journal) add(r Record, line int64) error {
 		if r.Outcome == raftdiag.StressLost {
 			run.AcknowledgedIn = j.listAckSteps(r.Writes)
 		}
+		j.addWitness(r.Witness, line)
 		if r.Line > 0 && len(r.Nodes) > 0 {
 			run.Evidence = []raftdiag.Quote{{Source: j.LogOf(r.Nodes[0]), Line: r.Line, Says: "its last line"}}
 		}
 	}
 	return nil
-}
-
-func (j *Journal) addAction(r Record, line int64) {
-	j.staged = append(j.staged, string(r.Kind)+" "+phrase.List(r.Nodes))
-
-	at := raftdiag.Stamp(r.Time.UnixNano())
-	for _, node := range r.Nodes {
-		j.isRunning[node] = r.Kind == Started || r.Kind == Resumed
-		if r.Kind == Started { // its own log shows that
-			continue
-		}
-
-		event := &raftdiag.Event{Kind: raftdiag.Injected, Time: at, Pos: raftdiag.Position{Source: j.path, Line: line}}
-		j.Faults = append(j.Faults, raftdiag.Saying{Node: node, Says: fmt.Sprintf("is %s by the step %s", r.Kind, j.Run.Step),
-			Mood: raftdiag.Routine, Times: 1, Event: event, Until: at})
-	}
 }
 
 func (j *Journal) finish() {

@@ -17,6 +17,9 @@ const (
 
 	// MostRepeats is the highest count of a step. It catches a mistyped one: a thousand steps take about an hour.
 	MostRepeats = 1000
+
+	// mostListed is more than the steps of a default run. A random list may be longer than the screen.
+	mostListed = 20
 )
 
 // ListSteps returns the items of --steps for each step that the run began. A failure may need any of them.
@@ -49,6 +52,11 @@ func (j *Journal) formatRepeats() (whole, short string) {
 	steps := []string{"--steps", strings.Join(j.ListSteps(), ",")}
 	whole = repeatStart + shell.Join(slices.Concat(j.Origin.Arguments, steps))
 	short = repeatStart + "--from " + shell.Files(filepath.Dir(j.path)) + " " + shell.Join(steps)
+
+	// Without --steps, --from takes the same list from the journal.
+	if len(j.ListSteps()) > mostListed {
+		short = repeatStart + "--from " + shell.Files(filepath.Dir(j.path))
+	}
 	return whole, short
 }
 

@@ -20,6 +20,7 @@ type Writer struct {
 	err     error
 	step    string
 	stopped map[string]Kind // by node
+	cuts    []string
 }
 
 // Create begins the journal in dir, which must have none. Only its owner may read it, since the arguments may have passwords.
@@ -32,6 +33,18 @@ func Create(dir string, nodes []string, origin Origin) (*Writer, error) {
 	w := &Writer{file: file, stopped: map[string]Kind{}}
 	w.Add(Record{Schema: schema, Kind: Began, Nodes: nodes, Origin: origin})
 	return w, nil
+}
+
+// Append adds a record to the journal of a run that has ended.
+func Append(dir string, r Record) error {
+	file, err := os.OpenFile(filepath.Join(dir, FileName), os.O_WRONLY|os.O_APPEND, 0)
+	if err != nil {
+		return err
+	}
+
+	w := &Writer{file: file}
+	w.Add(r)
+	return w.Close()
 }
 
 // Add writes r with the present time, and a read or a write also with the present step and fault.
@@ -50,7 +63,11 @@ func (w *Writer) Add(r Record) {
 		for _, node := range r.Nodes {
 			delete(w.stopped, node)
 		}
-	case Wrote, ReadFrom:
+	case Cut:
+		w.cuts = append(w.cuts, describeCut(r))
+	case Healed:
+		w.cuts = nil
+	case Wrote, ReadFrom, Put, Got:
 		r.Step, r.Fault = w.step, w.describeFault()
 	}
 
@@ -65,7 +82,7 @@ func (w *Writer) describeFault() string {
 	for _, node := range slices.Sorted(maps.Keys(w.stopped)) {
 		clauses = append(clauses, string(w.stopped[node])+" "+node)
 	}
-	return strings.Join(clauses, ", ")
+	return strings.Join(append(clauses, w.cuts...), ", ")
 }
 
 // Err returns the first error of Add.

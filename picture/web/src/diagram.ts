@@ -15,6 +15,9 @@ const FATES: Record<string, string> = {
 /** The time, in microseconds, that is shown before and after a moment of a long log. */
 export const LEAST_ROOM = 3e7;
 
+/** The same for the witness of a stress run. */
+const WITNESS_ROOM = 3e6;
+
 export class Diagram {
   private frame = 0;
   private pinned = false;
@@ -87,6 +90,8 @@ export class Diagram {
   /** Opens a short incident in a long log with a margin around it. */
   private opening(): [number, number] {
     const s = this.scene, e = s.model.episodes.find(x => x.main && (x.impact !== "none" || s.model.history.length));
+    const calls = s.model.calls?.flatMap(c => [c.from, c.to]);
+    if (calls) return [Math.min(...calls) - WITNESS_ROOM, Math.max(...calls) + WITNESS_ROOM];
     if (!e) return s.whole;
     const times = s.model.proof.flatMap(p => p.at ?? []).concat(e.from, e.to), from = Math.min(...times), to = Math.max(...times);
     const room = Math.max((to - from) * .6, Math.min(s.model.end * .02, LEAST_ROOM));

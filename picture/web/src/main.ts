@@ -11,6 +11,7 @@ import { evidence, report } from "./report";
 import { Scene } from "./scene";
 import { drawSequence } from "./sequence";
 import { Names, duration } from "./text";
+import { drawWitness } from "./witness";
 
 declare global {
   /** For tests: what is drawn. */
@@ -48,13 +49,14 @@ async function start() {
 
   const size = () => {
     // Links and roles at the end of the logs would contradict a table of nodes at the moment of a deviation.
-    const hasRing = hasTimes && !model.deviation && !model.stuck && !model.scenes?.[0]?.moment;
+    const hasRing = hasTimes && !model.deviation && !model.stuck && !model.scenes?.[0]?.moment && !model.screen?.witness;
     $("reach").hidden = true;
     reach = hasRing ? guard("reach", "ring of nodes", () => drawReach(model, names)) : null;
     if (diagram) guard("diagram", "timeline", () => diagram.resize());
   };
   const drawAnswer = () => {
     guard("status", "answer", () => report(model, names));
+    guard("witness", "witness", () => drawWitness(model.screen?.witness));
     guard("evidence", "evidence", () => evidence(model, names, diagram));
     guard("deviation", "diagram of the finding", () => drawDeviation(model));
     guard("sequence", "diagram of the write", () => drawSequence(model.sequence));

@@ -5,13 +5,14 @@ export interface Model {
   screen: Screen | null; label: string; unread?: string[]; group: string; headline: string; command: string;
   nodes: Node[]; clock: number; culprits: number[]; episodes: Episode[]; history: HistoryRow[]; stuck: Stuck | null; deviation?: Deviation;
   scenes?: SceneData[]; sequence?: Sequence; incidents?: Incident[]; latency?: Latency;
-  proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[];
+  proof: Proof[]; troubles: Trouble[]; messages: Columns; entries: Entry[]; cuts?: Period[]; calls?: Period[];
   groups: { name: string; verdict: string; says: string; alike: number }[];
 }
 
 // These are the types of internal/screen.
 export interface Screen {
   label: string; headline: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; no_stall?: string; members?: Members;
+  witness?: Witness;
   evidence_title: string; evidence: { file: string; line: number; text: string; note?: string }[];
   notes: Note[]; details: Note[]; incidents?: Incidents; latency?: LatencyTable;
   next: Procedure | null; pointers: { procedure: number; text: string; destructive: boolean }[]; procedures: Procedure[];
@@ -20,6 +21,11 @@ export interface Hypothesis { id: string; name: string; mark: "passed" | "failed
 export interface Members { columns: string[]; rows: { status: string; cells: string[] }[]; folded?: string }
 export interface Incidents { title: string; columns: string[]; rows: { cells: string[]; main?: boolean }[] }
 export interface LatencyTable { title: string; columns: string[]; rows: string[][]; note: string }
+export interface Witness {
+  title: string; nodes: string[]; calls: WitnessSpan[]; faults: WitnessSpan[];
+  rows: { time: string; node: string; says: string; fault?: boolean; wrong?: boolean }[];
+}
+export interface WitnessSpan { node: string; from: number; to: number | null; says: string; label?: string; put?: boolean; wrong?: boolean }
 export interface Note { kind: string; text: string }
 export interface Procedure {
   number: number; title: string; run: string[]; steps: { text: string; run: string[] }[];
@@ -67,6 +73,7 @@ export interface Incident { from: number; to: number; main: boolean; sequence?: 
 export interface View {
   screen: Screen; proof: Proof[]; culprits: number[]; stuck: Stuck | null; command: string; episode: number; scenes?: SceneData[];
 }
+export interface Period { node: number; from: number; to: number; says: string }
 export interface Stuck { index: number; leader: number }
 export interface Proof { at: number | null; node: number; says: string; text: string; place: string }
 export interface Trouble { node: number; peers: number[]; from: number; to: number; until: number; times: number; kind: string; says: string }

@@ -1,5 +1,6 @@
 import type { Episode } from "./model";
 import type { Scene } from "./scene";
+import { drawCalls, drawCuts } from "./staged";
 import { DAY, clamp, duration } from "./text";
 import { drawTraffic } from "./traffic";
 
@@ -21,12 +22,14 @@ export function paint(s: Scene) {
   g.beginPath();
   g.rect(s.gutter, 0, s.width - s.gutter, s.height - 20);
   g.clip();
+  drawCuts(s);
   runs(s);
   roles(s);
   troubles(s);
   const discs = layOutDiscs(s);
   s.reserved = discs.map(d => ({ x: d.x - 18, y: d.y, width: 36 })); // they are drawn over the messages, whose labels must avoid them
   if (s.messages.count) drawTraffic(s);
+  drawCalls(s);
   drawDiscs(s, discs);
   g.restore();
   labels(s);

@@ -311,8 +311,13 @@ func (in *input) findIsolatedNode(n raftdiag.NodeID) []*span {
 			return one(in.judgeSingleLog(v))
 		}
 
-		r := in.newDegraded(l.Proof(v.From), nil,
-			fmt.Sprintf("node %s was isolated and campaigned %s while the others had a leader", n, phrase.Times(v.Campaigns)))
+		// A stress run knows that it has healed its cuts.
+		did := "was isolated and campaigned"
+		if j := in.options.Journal; j != nil && j.OwnsNetwork() {
+			did = "campaigned"
+		}
+
+		r := in.newDegraded(l.Proof(v.From), nil, fmt.Sprintf("node %s %s %s while the others had a leader", n, did, phrase.Times(v.Campaigns)))
 		r.vacancies = []timeline.Vacancy{v}
 		last := l.Vacancies()[len(l.Vacancies())-1]
 		if !last.Open && (l.Commits(last.To) > 0 || isFollowing(l, last.To)) {

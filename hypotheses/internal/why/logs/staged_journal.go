@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/causes"
+	"github.com/raftdiag/raftdiag/internal/stress/journal"
 	"github.com/raftdiag/raftdiag/internal/text/phrase"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -30,9 +31,14 @@ func (in *input) statusInJournal(n raftdiag.NodeID) raftdiag.MemberStatus {
 	return j.StatusOf(l.End().Position().Source)
 }
 
-// isStopped reports whether a stress run has killed or paused a node, or has not started it yet.
+// isStopped reports whether a stress run has killed, paused or isolated a node, or has not started it yet.
 func (in *input) isStopped(n raftdiag.NodeID) bool {
 	return in.statusInJournal(n) == raftdiag.MemberUnreachable
+}
+
+func (in *input) isCutOff(n raftdiag.NodeID) bool {
+	l := in.life.timeline.Lane(n)
+	return l != nil && journal.LogBeside(l.End().Position().Source) == in.options.Journal.CutOff
 }
 
 func (in *input) isRunning(n raftdiag.NodeID) bool {
@@ -51,6 +57,9 @@ func (c *stalledEntry) excuseStopped() {
 	for i := range c.Places {
 		if p, l := &c.Places[i], c.Stall.Tenure.Lane; l != nil && !p.Leader && !p.Down.OK() && c.in.isStopped(p.Node) {
 			p.Down, p.DownWhy = l.Proof(c.Stall.From), "the stress run has stopped it"
+			if c.in.isCutOff(p.Node) {
+				p.DownWhy = "the stress run has cut it off"
+			}
 			p.Ledger.Stopped = p.Down
 		}
 	}
@@ -112,6 +121,8 @@ func (in *input) restatesJournal(c raftdiag.Cause) bool {
 		return true
 	case causes.Has(c.Name, causes.EndsProcess|causes.NodeIsDown):
 		return slices.ContainsFunc(nodes, in.isRunning)
+	case causes.Has(c.Name, causes.BlamesNetwork) && in.options.Journal.OwnsNetwork():
+		return !causes.Has(c.Name, causes.IsObservation) // the program may lose messages itself
 	}
 	return stopped > 0 && causes.Has(c.Name, causes.IsInjectable)
 }
