@@ -21,4 +21,5 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
+      - run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0 # for the partitions of raftdiag stress
       - run: .ci/run
