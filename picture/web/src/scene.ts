@@ -162,7 +162,7 @@ export class Scene {
       y = last + (this.messages.count ? crowded ? 36 : 76 : crowded ? 8 : 26);
       return lane;
     });
-    this.height = last + 42;
+    this.height = last + 42 + (model.calls ? 12 : 0); // the labels of a witness are below the lanes
     const gaps = Math.max(open.length - 1, 1), top = this.canvas.getBoundingClientRect().top + scrollY;
     const spare = this.width < 600 || crowded ? 0 : clamp((innerHeight - top - this.height - 64) / gaps, 0, this.messages.count ? 70 : 44);
     let k = 0;
