@@ -105,7 +105,7 @@ func (n *node) follow(l *line, k *link) {
 	if o.count == 0 {
 		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
 		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), l.entries() > 0,
-			n.term.value, n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
+			max(n.term.value, n.ownTerm), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
 		o.carried = carriedEntries{}
 	}
 	if l.entries() > 0 && l.leastEnd() > o.carried.last {
