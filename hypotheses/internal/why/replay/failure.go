@@ -125,6 +125,10 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 		}
 	}
 
+	if f.stall != 0 {
+		f.path = preferWrongInputs(f.path, all)
+	}
+
 	// The trace proves the deviation, but not that the test failed because of it.
 	f.certainty = raftdiag.Likely
 	if kind == testfail.OverBudget {

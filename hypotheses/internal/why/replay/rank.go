@@ -205,6 +205,22 @@ func withoutEffects(path []*deviation) []*deviation {
 	})
 }
 
+// preferWrongInputs replaces a deviation by one that has given its node wrong input meanwhile, if its rule declares that premise for the
+// statements. A leader rightly ignores replies of a wrong term, and so does not commit.
+func preferWrongInputs(path, all []*deviation) (causes []*deviation) {
+	for _, d := range path {
+		inputs := generic.Filter(all, func(o *deviation) bool {
+			isRequired := d.rule.InLogs != nil && slices.Contains(d.rule.InLogs.Requires, o.rule)
+			return isRequired && o.node != d.node && o.time <= d.until && o.until >= d.time
+		})
+		if len(inputs) == 0 {
+			inputs = []*deviation{d}
+		}
+		causes = append(causes, generic.Filter(inputs, func(o *deviation) bool { return !slices.Contains(causes, o) })...)
+	}
+	return causes
+}
+
 // explain finds what is wrong at the end: damage that remains, or else a stall. Only those in fit can be its cause.
 func (r *replay) explain(fit []*deviation) failure {
 	for _, h := range r.listHarms(fit) {
