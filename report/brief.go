@@ -50,6 +50,7 @@ type screenPart struct {
 	rows    int
 
 	isIndependent bool // it may be shown without the parts before it
+	isTitle       bool // it is shown only with another part of its section
 }
 
 // An upgrade is a fuller form of a part. Those of lower rank get the room first.
@@ -289,7 +290,9 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 
 // addProof adds lines that keep their order, of which the decisive ones get the room first.
 func (f *fitter) addProof(title string, list []screen.Evidence, column int) {
-	f.offer(rankFirstEvidence, f.add(evidenceSection, nil), func(p *page) { p.line(styled(strong, title)) })
+	head := f.add(evidenceSection, nil)
+	head.isTitle = true
+	f.offer(rankFirstEvidence, head, func(p *page) { p.line(styled(strong, title)) })
 	for _, x := range list {
 		rank := rankSecondEvidence
 		if x.IsDecisive {
@@ -484,7 +487,8 @@ func (f *fitter) arePredecessorsShown(x *screenPart) bool {
 func (f *fitter) compose(b *strings.Builder) (rows int) {
 	section := headSection
 	for _, x := range f.parts {
-		if x.text == "" {
+		hasContent := func(o *screenPart) bool { return o.section == x.section && o != x && o.text != "" }
+		if x.text == "" || x.isTitle && !slices.ContainsFunc(f.parts, hasContent) {
 			continue
 		}
 		gap := ""

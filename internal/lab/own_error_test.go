@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/report"
 )
 
 func traceback(function, exception string) string {
@@ -124,4 +125,19 @@ func TestIgnoredSnapshotIsNoRestore(t *testing.T) {
 		s.log(1, "progress", "peer=3 match=0 next=1")
 	}
 	expectOnScreen(t, s, true, "whose member list lacks it")
+}
+
+func TestEvidenceTitleNeedsALine(t *testing.T) {
+	s := newScript()
+	s.ignoreAccepts(15, 0)
+	r := analyze(t, "short-screen", s.files())
+	for rows := 6; rows <= 24; rows++ {
+		var screen strings.Builder
+		if err := report.Brief(&screen, r, report.Options{Rows: rows}); err != nil {
+			t.Fatal(err)
+		}
+		if _, below, hasTitle := strings.Cut(screen.String(), "Evidence\n"); hasTitle && !strings.HasPrefix(below, "  ") {
+			t.Errorf("in %d rows:\n%s", rows, &screen)
+		}
+	}
 }
