@@ -250,7 +250,8 @@ func (f *lateFinder) visitLeadersMessage(i int, e *raftdiag.Event) {
 	hasOldCommit := e.Commit > 0 && e.Commit == commit && e.Commit != own.commit
 	repeatsLate := continues && e.Commit == commit && e.Index == f.lateEnd
 	hasOldLog := repeatsLate && (e.Index > max(own.sent, own.start.Last) || e.Commit < own.commit)
-	isOfPredecessor := hasOldCommit || hasOldLog || !fits && (continues || f.mayFollowAny(e))
+	hasOldTerm := !fits && (continues || f.mayFollowAny(e))
+	isOfPredecessor := hasOldCommit || hasOldLog || hasOldTerm
 	if isOfPredecessor && !f.isDelivered(f.l, i) {
 		f.leading[e.Term], f.reached[e.Term], f.lateEnd = e.Commit, true, e.Index
 		f.drop(i, e)

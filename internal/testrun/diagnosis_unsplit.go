@@ -140,7 +140,8 @@ func isNamedAfter(group, test string) bool {
 	short := test[strings.LastIndexAny(test, ".:")+1:]
 	return short != "" && slices.ContainsFunc([]string{test, short}, func(name string) bool {
 		rest, ok := strings.CutPrefix(group, name)
-		return ok && (rest == "" || rest == "()" || rest[0] == '/' || rest[0] == '-')
+		endsName := rest == "" || rest == "()" || rest[0] == '/' || rest[0] == '-'
+	return ok && endsName
 	})
 }
 

@@ -136,7 +136,8 @@ func Explain(breaches []*Breach) (harm, cause *Breach) {
 // isLater reports whether a is known to follow b in one life.
 func isLater(a, b *Breach) bool {
 	isOfElection := b.Invariant == WriteLost || b.Invariant == LeaderIncomplete
-	return b.precedesElections || b.Term > 0 && (a.Term > b.Term || isOfElection && findRejoinedTerm(a.At) >= b.Term)
+	isOfLaterTerm := b.Term > 0 && (a.Term > b.Term || isOfElection && findRejoinedTerm(a.At) >= b.Term)
+	return isOfLaterTerm || b.precedesElections
 }
 
 // compareOrder orders breaches by their terms. Within a term, no clock is compared, and a cause comes before its effects.

@@ -21,7 +21,8 @@ func (f *Failure) Disputes(report timeline.Proof) bool {
 }
 
 // findDispute sets f.disputed, and returns what the statements show instead, or nil. An "applied" line may mean only a
-// hand-over, so a run of them in order does not refute the test. A snapshot or a stopped instance must account for the gap that it has seen.
+// hand-over, so a run of them in order does not refute the test. A snapshot or a stopped instance must account for the gap
+// that it has seen.
 func (f *Failure) findDispute(log *recent.Log) *overdue {
 	for _, lane := range f.t.Lanes {
 		lo, hi := lane.Bounds()
