@@ -141,7 +141,7 @@ func isNamedAfter(group, test string) bool {
 	return short != "" && slices.ContainsFunc([]string{test, short}, func(name string) bool {
 		rest, ok := strings.CutPrefix(group, name)
 		endsName := rest == "" || rest == "()" || rest[0] == '/' || rest[0] == '-'
-	return ok && endsName
+		return ok && endsName
 	})
 }
 
