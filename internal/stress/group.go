@@ -126,6 +126,13 @@ func (g *group) close() (hasEscaped bool) {
 	}
 	_ = g.output.Close()
 	<-g.drained
+
+	// A command that cannot be killed is still to be reaped by its own Wait.
+	select {
+	case <-g.exited:
+		reapOrphans(g.guard.Process.Pid)
+	case <-time.After(drainTime):
+	}
 	return hasEscaped
 }
 

@@ -102,6 +102,7 @@ func Run(ctx context.Context, o Options) error {
 		return err
 	}
 
+	defer adoptOrphans()()
 	first, err := o.runAnywhere(ctx)
 	if err != nil || o.ShrinkTime == 0 || first.outcome == raftdiag.StressPassed {
 		return err

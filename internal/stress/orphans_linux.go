@@ -1,0 +1,31 @@
+package stress
+
+import (
+	"errors"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// A killed server whose shell has died too is a zombie until init reaps it. In a container that may take seconds, or never happen.
+// Its PID file then still names a process, which misleads its successor and its clients.
+
+// adoptOrphans makes this process the parent of its descendants whose own parent exits, until release is called.
+func adoptOrphans() (release func()) {
+	set := func(isOn uintptr) { _ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, isOn, 0, 0, 0) } // otherwise init reaps them
+	set(1)
+	return func() { set(0) }
+}
+
+// reapOrphans waits for the adopted processes of a group that was killed. All that were started directly must have been reaped.
+func reapOrphans(groupID int) {
+	for deadline := time.Now().Add(drainTime); time.Now().Before(deadline); {
+		pid, err := unix.Wait4(-groupID, nil, unix.WNOHANG, nil)
+		switch {
+		case errors.Is(err, unix.ECHILD):
+			return
+		case pid <= 0:
+			time.Sleep(time.Millisecond)
+		}
+	}
+}
