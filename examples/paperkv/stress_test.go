@@ -43,7 +43,7 @@ func TestStress(t *testing.T) {
 		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Step: stale-leader`, 3, ""},
 		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*acknowledged in deposed-leader`, 3, ""},
 		{lazyCatchUp, "steady,idle", `^IMPAIRED .*while no client writes`, 1, "15s"},
-		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*loads each snapshot`, 3, ""},
+		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*Likely cause: node \d received a snapshot.*loads a received snapshot`, 3, ""},
 		{blockedHandler, "steady", `^DOWN H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`, 1, "15s"},
 	} {
 		slots <- struct{}{}

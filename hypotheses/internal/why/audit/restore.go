@@ -109,7 +109,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 		next, _ := lane.First(raftdiag.Applied, snapshot.at.I, process.End)
 		b.Invariant, b.At = SnapshotNotLoaded, snapshot.at
 		b.Says = fmt.Sprintf("node %s received a snapshot at index %d, which should have brought %s", lane.Node, snapshot.value, write)
-		b.Lines = []Mark{mark(snapshot.at, ""), mark(next, "it goes on after the snapshot")}
+		b.Lines = []Mark{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
 		return b, next.OK() && int64(next.Event().Index) > last
 	}
 
