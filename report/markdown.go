@@ -250,8 +250,8 @@ func (d *document) head(s *screen.Screen) {
 	for _, line := range s.Lines {
 		lines = append(lines, d.inline([]span{styled(normal, line)}))
 	}
-	if s.Rerun != "" {
-		lines = append(lines, "Rerun: "+codeSpan(s.Rerun))
+	if s.Rerun != "" && len(lines) > 0 { // one of them names the test, and a job's summary has no row to spare
+		lines[len(lines)-1] += " · Rerun: " + codeSpan(s.Rerun)
 	}
 	if len(lines) > 0 {
 		d.addBlocks(strings.Join(lines, "  \n")) // two spaces break the line

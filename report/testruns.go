@@ -144,11 +144,12 @@ func (p *page) writeMore(r *FailedRun) {
 	if _, g := hypotheses.AnswersOf(r.Report).OfReport(); g != nil {
 		rerun = g.TestRun.Rerun
 	}
-	if len(commands) > 0 || rerun != "" {
-		p.blank()
-	}
+
+	// The command for the test completes the next step. It takes the place of the blank row, and so costs no line of evidence.
 	if rerun != "" {
 		p.writeRerun(rerun)
+	} else if len(commands) > 0 {
+		p.blank()
 	}
 
 	label := "More: "

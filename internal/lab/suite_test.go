@@ -121,8 +121,15 @@ func TestBreachInFailedTest(t *testing.T) {
 		s := newScript().serve(2)
 		s.propose()
 		s.elect(1)
-		s.replicate(s.last) // by counting the replicas of an older term's entry
+
+		// It commits by counting the replicas of an older term's entry, which node 3 does not have yet.
+		s.followers = []int{2}
+		s.replicate(s.last)
 		s.commitTo(s.last)
+		s.followers = []int{2, 3}
+		s.append(3, s.last-1, 1)
+		s.log(3, "committed", "commit=%d", s.last)
+		s.log(3, "applied", "index=%d", s.last)
 		s.idle(2)
 		s.commitOnLeader()
 		s.idle(rounds)

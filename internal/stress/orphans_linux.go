@@ -2,9 +2,8 @@ package stress
 
 import (
 	"errors"
+	"syscall"
 	"time"
-
-	"golang.org/x/sys/unix"
 )
 
 // A killed server whose shell has died too is a zombie until init reaps it. In a container that may take seconds, or never happen.
@@ -12,7 +11,8 @@ import (
 
 // adoptOrphans makes this process the parent of its descendants whose own parent exits, until release is called.
 func adoptOrphans() (release func()) {
-	set := func(isOn uintptr) { _ = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, isOn, 0, 0, 0) } // otherwise init reaps them
+	const setChildSubreaper = 36 // in linux/prctl.h
+	set := func(isOn uintptr) { _, _, _ = syscall.RawSyscall(syscall.SYS_PRCTL, setChildSubreaper, isOn, 0) } // or else init reaps them
 	set(1)
 	return func() { set(0) }
 }
@@ -20,9 +20,9 @@ func adoptOrphans() (release func()) {
 // reapOrphans waits for the adopted processes of a group that was killed. All that were started directly must have been reaped.
 func reapOrphans(groupID int) {
 	for deadline := time.Now().Add(drainTime); time.Now().Before(deadline); {
-		pid, err := unix.Wait4(-groupID, nil, unix.WNOHANG, nil)
+		pid, err := syscall.Wait4(-groupID, nil, syscall.WNOHANG, nil)
 		switch {
-		case errors.Is(err, unix.ECHILD):
+		case errors.Is(err, syscall.ECHILD):
 			return
 		case pid <= 0:
 			time.Sleep(time.Millisecond)
