@@ -26,7 +26,9 @@ type packedProgram struct {
 
 // pack names the program by its hash, so that a cached one never runs with a newer page.
 func pack(program []byte) (packedProgram, error) {
-	encoder, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedBestCompression), zstd.WithEncoderConcurrency(1))
+	const window = 32 << 20 // the most that the decoder of the page allows
+	encoder, err := zstd.NewWriter(nil, zstd.WithEncoderLevel(zstd.SpeedBestCompression), zstd.WithEncoderConcurrency(1),
+		zstd.WithWindowSize(window))
 	if err != nil {
 		return packedProgram{}, err
 	}

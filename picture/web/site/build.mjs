@@ -13,8 +13,9 @@ const go = (args, env) => execFileSync(process.env.GO ?? "go", args, { cwd: join
 const wasm = join(out, "raftdiag.wasm");
 // Inlining makes the download larger, and pays only in the packages that parse and store each line.
 const coldPackages = [
-  ...["hypotheses/...", "internal/...", "diagnose", "picture", "remedies", "report", "status", "systems"].map(path => `./${path}`),
-  "github.com/charmbracelet/...", "github.com/muesli/...", "github.com/lucasb-eyer/...", "go.yaml.in/...",
+  ...["hypotheses/...", "internal/...", "parser/internal/meaning", "diagnose", "picture", "remedies", "report", "status", "systems"]
+    .map(path => `./${path}`),
+  "github.com/charmbracelet/...", "github.com/muesli/...", "github.com/lucasb-eyer/...", "go.yaml.in/...", "github.com/klauspost/...",
   "archive/...", "encoding/json", "encoding/xml", "image/...", "math/big", "net/...", "os/...", "regexp/syntax", "text/...",
   "crypto/...", "fmt", "reflect", "syscall/...", "compress/bzip2", "github.com/ulikunitz/...", "golang.org/x/...", "github.com/rivo/...",
 ];
