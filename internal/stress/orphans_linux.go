@@ -11,7 +11,7 @@ import (
 
 // adoptOrphans makes this process the parent of its descendants whose own parent exits, until release is called.
 func adoptOrphans() (release func()) {
-	const setChildSubreaper = 36 // in linux/prctl.h
+	const setChildSubreaper = 36                                                                              // in linux/prctl.h
 	set := func(isOn uintptr) { _, _, _ = syscall.RawSyscall(syscall.SYS_PRCTL, setChildSubreaper, isOn, 0) } // or else init reaps them
 	set(1)
 	return func() { set(0) }

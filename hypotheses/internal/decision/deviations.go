@@ -22,7 +22,7 @@ func (dc *Decider) deriveReplayed(g *raftdiag.Group) (a raftdiag.Answer) {
 	switch d := answer.MainDeviation(g); {
 	case d != nil:
 		a = dc.ofDeviation(g, d)
-		others = others[1:]
+		others = others[min(1, len(others)):] // a deviation from stacks may be the only one
 		if a.Unsafe && !d.Unsafe {
 			others = addViolation(&a, g, others)
 		}
