@@ -50,7 +50,8 @@ func indexByLast(s []byte, word string) int {
 		if n < 0 {
 			return -1
 		}
-		if end += n + 1; ascii.HasSuffix(s[:end], word) {
+		end += n + 1
+		if ascii.HasSuffix(s[:end], word) {
 			return end - len(word)
 		}
 	}

@@ -58,7 +58,8 @@ func (r *run) checkForwardedAnswers() {
 			continue
 		}
 
-		if early[follower]++; early[follower] >= repeated {
+		early[follower]++
+		if early[follower] >= repeated {
 			r.blame(EarlyAnswer, answer.at, g.term,
 				fmt.Sprintf("follower %s acknowledged write %d before leader %s had heard a majority accept it", follower, answer.index, g.lane.Node),
 				mark(answer.at, "too early"), mark(sent, "its next reply"), mark(received, "no majority before this"))
