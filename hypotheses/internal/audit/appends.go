@@ -207,6 +207,9 @@ func (n *node) hold(l *line, o *openAppends, isSingle bool) {
 	if o.mostTerm != n.held.term {
 		n.held, n.agreed = entry{term: o.mostTerm}, entry{}
 	}
+	if isSingle {
+		n.noteResend(&o.first)
+	}
 	if index > n.held.index {
 		n.held = entry{o.mostTerm, index, l.at}
 	} else if index < n.held.index {

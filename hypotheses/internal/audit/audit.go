@@ -87,6 +87,7 @@ type run struct {
 	configs        map[*timeline.Lane][]timeline.Proof
 	committedTerms map[int64]*committedRange // by the term of the entries
 	commands       map[int64]command         // by index
+	resends        map[logEnd]resend
 
 	blankStarts map[timeline.Proof]bool // restarts in term 0 with an empty log
 	hasRestored bool                    // some restart has a term and entries
@@ -121,6 +122,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkSuccession()
 	r.checkForwardedAnswers()
 	r.checkCommittedTerms()
+	r.checkResends()
 	r.checkBlindReplays()
 	r.checkDeliveries()
 	r.checkEmptyRestart(previous)

@@ -3,6 +3,7 @@ package audit
 import (
 	"fmt"
 
+	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -15,6 +16,8 @@ import (
 //	applied index=9
 //	applied index=7
 //	applied index=11
+//
+// A program that logs the position in its log applies the old command at a new index. See [run.checkResends].
 var EntryMisplaced = &Invariant{
 	Rule: &rule.Rule{
 		Name: "entry-misplaced", Part: rules.AppendPart, IsMust: true,
@@ -58,4 +61,43 @@ func (n *node) checkMisplaced(l *line, index int64) {
 		r.lastGap = index - 1
 	}
 	r.furthest, r.repeats = sighting{index, l.at}, 0
+}
+
+// A logEnd is the last index that a node had accepted at some time.
+type logEnd struct {
+	node  raftdiag.NodeID
+	index int64
+}
+
+// A resend is the first accepted append that repeats entries of a log.
+type resend struct {
+	from int64 // its first entry
+	at   timeline.Proof
+}
+
+func (n *node) noteResend(q *request) {
+	end := logEnd{n.id, n.held.index}
+	if _, isKnown := n.resends[end]; !isKnown && q.hasEntries && q.previous < n.held.index {
+		put(&n.resends, end, resend{q.previous + 1, q.at})
+	}
+}
+
+// checkResends explains different commands at an index, if one of them is the first of a resend that found the log to end just before.
+func (r *run) checkResends() {
+	for _, b := range r.Breaches {
+		if b.Invariant != CommandsDiffer {
+			continue
+		}
+
+		for _, m := range b.Lines {
+			l, node := lineAt(m.At), m.At.Lane.Node
+			again, isResent := r.resends[logEnd{node, l.index() - 1}]
+			original := r.commands[again.from]
+			if isResent && again.at.I < l.at.I && original.hash == l.Trace.Hash {
+				r.blame(EntryMisplaced, again.at, l.entryTerm(),
+					fmt.Sprintf("node %s was sent entry %d again, and applied its command at index %d", node, again.from, l.index()),
+					mark(again.at, "it already has entry %d", again.from), mark(original.at, ""), mark(l.at, "the same hash"))
+			}
+		}
+	}
 }
