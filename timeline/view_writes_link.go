@@ -10,11 +10,11 @@ import (
 
 // A WriteLink is the way of a write to one follower and back.
 //
-// It lasts from the first append with the entry to the first acknowledgement, so the time of resends counts as the network's.
+// It lasts from the first append with the entry to the first acknowledgement, so the time to resend a lost append counts as the network's.
 type WriteLink struct {
 	Node  raftdiag.NodeID
 	Lines [NumGates]Proof     // from Sent to Heard; none where no line is known to belong to the write
-	Steps []raftdiag.StepTime // add up to the round trip; nil if that is unknown
+	Steps []raftdiag.StepTime // add up to the round trip; nil if that is unknown, or has a rejection
 
 	left int32 // the position at which the append went to the transport
 }
@@ -80,7 +80,7 @@ func (v *linkWrites) follow(w *Write) WriteLink {
 	}
 	link.Lines[Answered], link.Lines[Heard] = v.follower.lane.proofAt(answer), v.l.proofAt(heard)
 
-	v.complete(&link, w.Index)
+	v.complete(&link)
 	return link
 }
 
@@ -225,7 +225,7 @@ func (v *linkWrites) findOrigin(received, heard int32, longest time.Duration) in
 }
 
 // complete adds the follower's response if only the leader's line shows which one it is, and splits the round trip.
-func (v *linkWrites) complete(link *WriteLink, index raftdiag.Index) {
+func (v *linkWrites) complete(link *WriteLink) {
 	lines := &link.Lines
 	if !lines[Heard].OK() || lines[Heard].I >= v.ten.End {
 		lines[Heard] = Proof{}
@@ -246,7 +246,12 @@ func (v *linkWrites) complete(link *WriteLink, index raftdiag.Index) {
 		lines[Answered] = v.follower.lane.proofAt(v.findOrigin(int32(lines[Received].I), int32(lines[Heard].I), longest))
 	}
 
-	handling, isKnown := v.measureFollower(lines, index)
+	// The time after a rejection includes the leader's wait before it resends.
+	if v.leader.hasRejection(link.left, int32(lines[Heard].I)) {
+		return
+	}
+
+	handling, isKnown := v.measureFollower(lines)
 	if !isKnown || handling < 0 || handling > longest {
 		link.Steps = []raftdiag.StepTime{{Step: raftdiag.RoundTripStep, Node: v.node, Took: roundTrip}}
 		return
@@ -259,31 +264,21 @@ func (v *linkWrites) complete(link *WriteLink, index raftdiag.Index) {
 	}
 }
 
-// measureFollower returns the time from the follower's receipt of the entry until its response leaves. It does not count the time for
-// which the follower rejected the entry.
-func (v *linkWrites) measureFollower(lines *[NumGates]Proof, index raftdiag.Index) (took time.Duration, isKnown bool) {
+// measureFollower returns the time from the follower's receipt of the entry until its response leaves.
+func (v *linkWrites) measureFollower(lines *[NumGates]Proof) (took time.Duration, isKnown bool) {
 	if !v.separatesFollower || !lines[Answered].OK() {
 		return 0, false
 	}
 
 	f, received, answer := v.follower.lane, int32(lines[Received].I), int32(lines[Answered].I)
-	for _, i := range slices.Backward(positionsIn(v.follower.responsesAfter(received), int(received), int(answer))) {
-		if !f.rec(int(i)).isReject() {
-			continue
-		}
-
-		later := positionsIn(v.follower.requests, int(i), int(answer))
-		k := slices.IndexFunc(later, func(at int32) bool { return v.isCarrier(f.rec(int(at)), index) })
-		if k < 0 {
-			return 0, false
-		}
-		received = later[k]
-		break
-	}
-
 	left := f.departure(answer)
 	if left == absent || f.rec(int(received)).time == 0 || f.rec(int(left)).time == 0 {
 		return 0, false
 	}
 	return f.between(received, left), true
+}
+
+// hasRejection reports whether a response between two positions rejects an append.
+func (d *dialogue) hasRejection(from, to int32) bool {
+	return slices.ContainsFunc(positionsIn(d.responses, int(from), int(to)), func(i int32) bool { return d.lane.rec(int(i)).isReject() })
 }

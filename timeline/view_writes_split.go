@@ -98,7 +98,7 @@ func (x *tenureWrites) findTrigger(w *Write) *WriteLink {
 		_, isOfLink := slices.BinarySearch(v.back.Receives, int32(response.I))
 		if isOfLink && link.left != absent && int(link.left) < response.I {
 			link.Lines[Heard], link.Steps = response, nil
-			v.complete(link, w.Index)
+			v.complete(link)
 			return link
 		}
 	}

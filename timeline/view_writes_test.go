@@ -87,10 +87,10 @@ func TestWriteSteps(t *testing.T) {
 			`1 .5 > 4+0; 1 1 > 4+1; 1 1.402 <; 1 1.402 progress peer=2 match=5; 1 1.403 committed commit=5
 			2 50.501 > 4+0; 2 51.001 > 4+1; 2 51.401 <; 2 51.9 <`,
 			"403ms from the send: network 2ms, follower 400ms, commit 1ms"},
-		{"a rejection, whose repair is not the follower's time",
+		{"a rejection, whose repair is neither the follower's time nor the network's",
 			`1 1 > 4+1; 1 1.1 < index=4 reject; 1 1.101 > 3+2; 1 1.2 < index=5; 1 1.201 committed commit=5
 			2 51.05 > 4+1; 2 51.051 < index=4 reject; 2 51.15 > 3+2; 2 51.152 < index=5`,
-			"201ms from the send: network 198ms, follower 2ms, commit 1ms"},
+			"201ms from the send: leader+network+follower 200ms, commit 1ms"},
 		{"an entry without an applied line of its own",
 			`1 1 proposed index=5; 1 1.004 committed commit=5; 1 9 proposed index=6; 1 9.004 committed commit=6; 1 9.005 applied index=6`,
 			"4ms: leader+network+follower+commit 4ms"},
