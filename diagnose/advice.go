@@ -31,7 +31,11 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 		}
 	}
 
-	if errors := l.listUnknownErrors(r.Inputs, formats, false); a.UnknownError == nil && len(errors) > 0 {
+	errors := l.listUnknownErrors(r.Inputs, formats, false)
+	if slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Stress != nil }) { // its clients also write to followers
+		errors = slices.DeleteFunc(errors, func(e hypotheses.UnknownError) bool { return errclass.IsRedirect(e.Message) })
+	}
+	if a.UnknownError == nil && len(errors) > 0 {
 		a.UnknownError = &errors[0].ErrorLine
 	}
 	if a.UnknownError != nil {

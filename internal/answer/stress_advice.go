@@ -3,6 +3,7 @@ package answer
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -74,6 +75,20 @@ func adviseOnNoWrites(run *raftdiag.StressRun, byHand string) string {
 		return "Read the leader's stacks for the call in which a write waits."
 	}
 	return "Repeat the run, and take a stack dump of the leader while a write waits."
+}
+
+var toSavedStacks = strings.NewReplacer("Take a stack dump", "Read the saved stacks", "take a stack dump", "read the saved stacks")
+
+// ReferToSavedStacks keeps the steps from asking for a stack dump that a run has taken. run may be nil.
+func ReferToSavedStacks(a *raftdiag.Answer, run *raftdiag.StressRun) {
+	if run == nil || len(run.Stacks) == 0 {
+		return
+	}
+
+	a.Steps = slices.Clone(a.Steps)
+	for i := range a.Steps {
+		a.Steps[i].Says = toSavedStacks.Replace(a.Steps[i].Says)
+	}
 }
 
 func adviseOnLoss(run *raftdiag.StressRun) string {

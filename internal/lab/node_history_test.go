@@ -195,3 +195,28 @@ func TestCrashWhileStartingIsAboutStoredState(t *testing.T) {
 		}
 	}
 }
+
+func TestPassOmitsRefusalsOfFollowers(t *testing.T) {
+	for message, isShown := range map[string]bool{"not leader": false, "torn page": true} {
+		s := newScript().serve(2)
+		s.print(2, "ERROR command failed: "+message)
+		end := journal.Record{Kind: journal.Ended, Time: s.serve(4).clock(), Outcome: raftdiag.StressPassed}
+
+		screen := render(t, analyze(t, "refusals", append(s.files(), formatJournal(t, end))), "screen")
+		if strings.Contains(screen, message) != isShown {
+			t.Errorf("want %q on the screen: %t\n%s", message, isShown, screen)
+		}
+	}
+}
+
+func TestExitAtStartAsksForNoStatements(t *testing.T) {
+	for outcome, asks := range map[raftdiag.StressOutcome]bool{raftdiag.StressExited: false, raftdiag.StressNoWrites: true} {
+		log := lab.File{Name: "node1.log", Data: []byte("FATAL cannot open the data directory\n")}
+		end := journal.Record{Kind: journal.Ended, Time: new(script).clock(), Outcome: outcome, Nodes: []string{"node1"}}
+
+		screen := render(t, analyze(t, "exit-at-start", []lab.File{log, formatJournal(t, end)}), "screen")
+		if strings.Contains(screen, "log the statements") != asks {
+			t.Errorf("want a hint on the statements: %t\n%s", asks, screen)
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
 // offer logs that the leader sends a follower the entries after previous.
@@ -139,6 +140,16 @@ func TestRoleWrapperIsNoPlace(t *testing.T) {
 		leadMutely(s, func() {})
 		expectOnScreen(t, s, !isShared, "near "+place)
 	}
+}
+
+func TestHungNodeIsNotAskedForSavedStacks(t *testing.T) {
+	s := newScript().serve(4)
+	leadMutely(s, func() {})
+	dumped := journal.Record{Kind: journal.Dumped, Time: s.clock(), Nodes: []string{"node2"}}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites}
+
+	expectStory(t, append(s.files(), formatJournal(t, dumped, end)), "read the saved stacks of that node")
+	expectStory(t, append(s.files(), formatJournal(t, end)), "take a stack dump of that node")
 }
 
 // The statement of a send that has worked is not near the code that hangs later.

@@ -96,6 +96,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 		dc.addRuling(&a, g)
 	}
 	answer.AskToExplain(&a, answer.FindStall(&a, g))
+	answer.ReferToSavedStacks(&a, g.Stress)
 	answer.SpellMessages(&a, g)
 	return &a
 }

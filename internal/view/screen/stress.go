@@ -73,7 +73,10 @@ func (b *builder) stressNotes() (notes []Note) {
 		verb := phrase.Plural(len(run.Others), " is no member, and was", " are no members, and were")
 		add(InputNote, phrase.List(run.Others)+verb+" left alone.")
 	}
-	if b.group.Audit == nil && !b.isTraced() {
+
+	// A process that exits before the first write may have statements that it has not reached.
+	exitsAtStart := run.Outcome == raftdiag.StressExited && run.Acknowledged == 0
+	if b.group.Audit == nil && !b.isTraced() && !exitsAtStart {
 		add(HintNote, `to name a bug, log the statements of "raftdiag explain logging", or try --trace.`)
 	}
 	return notes
