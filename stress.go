@@ -1,5 +1,7 @@
 package raftdiag
 
+import "time"
+
 // A StressRun is what the journal of raftdiag stress says of a run. It calls nodes by their names in the Procfile.
 type StressRun struct {
 	Outcome StressOutcome `json:"outcome"`
@@ -32,9 +34,10 @@ type StressRun struct {
 	Data     *StressData    `json:"data,omitempty"`
 	Stacks   []StressStacks `json:"stacks,omitzero"`
 
-	FirstLost *StressLoss     `json:"first_lost,omitempty"`
-	Successes []StressSuccess `json:"-"`               // by their end
-	Frame     *Location       `json:"frame,omitempty"` // the innermost in the program's own code, if a node has crashed
+	FirstLost      *StressLoss     `json:"first_lost,omitempty"`
+	Successes      []StressSuccess `json:"-"`               // by their end
+	SlowestFailure time.Duration   `json:"-"`               // of a write through a running node, since the last success or action; 0 if none has failed
+	Frame          *Location       `json:"frame,omitempty"` // the innermost in the program's own code, if a node has crashed
 
 	// These times are in RFC 3339, and empty if there is none.
 	Start       string `json:"start,omitempty"`

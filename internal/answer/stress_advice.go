@@ -65,12 +65,18 @@ func adviseToMeasure(run *raftdiag.StressRun, quotesError bool) string {
 	return ""
 }
 
+// shortestWait tells a write that waits for a commit from one that is refused. Few servers time a write out sooner.
+const shortestWait = 500 * time.Millisecond
+
 func adviseOnNoWrites(run *raftdiag.StressRun, byHand string) string {
 	switch {
 	case run.Acknowledged == 0 && len(run.Stopped) > 0:
 		return byHand + " If the cluster needs all nodes for its first start, omit late-start from --steps."
 	case run.Acknowledged == 0:
 		return byHand
+	case 0 < run.SlowestFailure && run.SlowestFailure < shortestWait:
+		return fmt.Sprintf("Find out why the running nodes refuse writes: each write has failed within %s. Start from the clients' errors.",
+			phrase.Duration(run.SlowestFailure))
 	case len(run.Stacks) > 0:
 		return "Read the leader's stacks for the call in which a write waits."
 	}

@@ -220,3 +220,17 @@ func TestExitAtStartAsksForNoStatements(t *testing.T) {
 		}
 	}
 }
+
+func TestRefusedWritesAreNotSaidToWait(t *testing.T) {
+	for took, step := range map[time.Duration]string{20 * time.Millisecond: "each write has failed within 20 ms", 5 * time.Second: "a write waits"} {
+		s := newScript().serve(2)
+		write := s.recordWrite(3, "node1", func() { s.serve(1) })
+		s.idle(80)
+
+		paused := journal.Record{Kind: journal.Paused, Time: s.clock().Add(-6 * time.Second), Nodes: []string{"node3"}}
+		failed := journal.Record{Kind: journal.Wrote, Time: s.clock(), Since: s.clock().Add(-took), Nodes: []string{"node1"}}
+		blocked := journal.Record{Kind: journal.Wrote, Time: s.clock(), Since: paused.Time, Nodes: paused.Nodes}
+		end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites}
+		expectStory(t, append(s.files(), formatJournal(t, write, paused, failed, blocked, end)), step)
+	}
+}

@@ -152,7 +152,13 @@ func (k *errorKind) isSendError() bool {
 
 // isStaged reports whether k is what each node that a stress run has stopped makes its peers print. run may be nil.
 func (k *errorKind) isStaged(run *raftdiag.StressRun) bool {
-	return run != nil && errclass.Of(k.first.Text).InTransport == causes.ConnectionRefused
+	if run == nil {
+		return false
+	}
+
+	hasSilentNode := len(run.Stopped) > 0 || run.CutOff != ""
+	isCallTimeout := aboutSending.MatchString(k.first.Text) && errclass.Trouble(k.first.Text) == raftdiag.TimedOut
+	return errclass.Of(k.first.Text).InTransport == causes.ConnectionRefused || hasSilentNode && isCallTimeout
 }
 
 // quoteOwnErrors adds the panics and errors in the program's output to a report on its calls. They often state what the hooks

@@ -106,3 +106,10 @@ func TestRefusedConnectionsOfStressAreStaged(t *testing.T) {
 		t.Error("want only a refused connection under stress to count as staged")
 	}
 }
+
+func TestTimeoutIsStagedOnlyBesideSilentNode(t *testing.T) {
+	timeout := errorKind{first: raftdiag.Quote{Text: "failed to reach peer 1: i/o timeout"}}
+	if !timeout.isStaged(&raftdiag.StressRun{Stopped: []string{"node1.log"}}) || timeout.isStaged(&raftdiag.StressRun{}) {
+		t.Error("a timeout is staged if and only if a node is stopped")
+	}
+}

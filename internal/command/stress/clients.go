@@ -210,11 +210,11 @@ func (c *clients) servedSince(t time.Time) []write {
 	return filter(c.acknowledgedSince(t), func(w write) bool { return !w.node.isCutOff.Load() })
 }
 
-// describeFailures returns the last output of a write at each of some nodes, since only one of them is the leader's.
-func (c *clients) describeFailures(nodes []*node) string {
+// describeFailures returns the last output of a write after t at each of some nodes, since only one of them is the leader's.
+func (c *clients) describeFailures(nodes []*node, t time.Time) string {
 	var outputs []string
 	for _, n := range nodes {
-		if ended := c.list(func(w write) bool { return w.node == n && !w.ended.IsZero() }); len(ended) > 0 {
+		if ended := c.list(func(w write) bool { return w.node == n && !w.ok && w.ended.After(t) }); len(ended) > 0 {
 			outputs = append(outputs, ended[len(ended)-1].output)
 		}
 	}

@@ -21,13 +21,13 @@ func (r *run) expectWrites(count int) error {
 			return err
 		}
 		if !ok {
-			return r.describeNoWrites(waited)
+			return r.describeNoWrites(since, waited)
 		}
 	}
 	return nil
 }
 
-func (r *run) describeNoWrites(waited time.Duration) *failure {
+func (r *run) describeNoWrites(since time.Time, waited time.Duration) *failure {
 	f := fail(raftdiag.StressNoWrites, "No write succeeded within %s, with %d of %d nodes running.",
 		phrase.Duration(waited), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
 	if paused := filter(r.nodes, func(n *node) bool { return n.isPaused.Load() }); len(paused) > 0 {
@@ -37,11 +37,11 @@ func (r *run) describeNoWrites(waited time.Duration) *failure {
 		f.Summary = fmt.Sprintf("No write succeeded through the other nodes within %s, while %s was cut off.",
 			phrase.Duration(waited), cutOff[0].name)
 	}
+
+	f.Output = r.clients.describeFailures(filter(r.nodes, func(n *node) bool { return n.isRunning() && !n.isCutOff.Load() }), since)
 	if len(r.clients.acknowledged()) > 0 {
 		return f
 	}
-
-	f.Output = r.clients.describeFailures(r.nodes)
 
 	// Some programs log only the writes that arrive at a leader.
 	if r.seen.showsMembers && r.seen.leader != nil && !r.seen.showsArrival {
@@ -168,7 +168,7 @@ func (r *run) expectService() error {
 	if !ok {
 		f := fail(raftdiag.StressBehind, "%s did not come back: for %s after the restart, writes through %s ended as none did before.",
 			nameProcesses(pending), phrase.Duration(r.Timeout), phrase.Plural(len(pending), "it", "them"))
-		f.Nodes, f.Output = namesOf(pending), r.clients.describeFailures(pending)
+		f.Nodes, f.Output = namesOf(pending), r.clients.describeFailures(pending, time.Time{})
 		return f
 	}
 

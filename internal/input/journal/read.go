@@ -93,6 +93,10 @@ func (j *Journal) add(r Record, line int64) error {
 		j.acks = map[int]ack{}
 	}
 
+	if slices.Contains([]Kind{Started, Killed, Paused, Resumed, Cut, Healed}, r.Kind) {
+		run.LastAction, run.SlowestFailure = run.End, 0
+	}
+
 	switch r.Kind {
 	case Began:
 		run.Nodes, run.Start, j.Origin = r.Nodes, run.End, r.Origin
@@ -105,16 +109,13 @@ func (j *Journal) add(r Record, line int64) error {
 	case StepPassed:
 		run.Passed = append(run.Passed, r.Step)
 	case Started, Killed, Paused, Resumed:
-		run.LastAction = run.End
 		j.addAction(r, line)
 		if r.Kind == Started {
 			j.noteStart(r.Nodes)
 		}
 	case Cut:
-		run.LastAction = run.End
 		j.addCut(r, line)
 	case Healed:
-		run.LastAction = run.End
 		j.addHeal(r, line)
 	case Got:
 		if r.OK {
@@ -125,6 +126,9 @@ func (j *Journal) add(r Record, line int64) error {
 	case Wrote, Put:
 		if r.OK {
 			j.addSuccess(r)
+			run.SlowestFailure = 0
+		} else if j.isReachable(r.Nodes) {
+			run.SlowestFailure = max(run.SlowestFailure, r.Time.Sub(r.Since))
 		}
 
 		// Clients run side by side, so a slow write may be recorded after a newer one.
@@ -147,6 +151,11 @@ func (j *Journal) add(r Record, line int64) error {
 		}
 	}
 	return nil
+}
+
+// isReachable reports whether the node of a call is running, and is not cut off.
+func (j *Journal) isReachable(nodes []string) bool {
+	return len(nodes) > 0 && j.isRunning[nodes[0]] && j.Run.CutOff != j.LogOf(nodes[0])
 }
 
 func (j *Journal) finish() {

@@ -28,6 +28,7 @@ func TestDescribe(t *testing.T) {
 		handler = "main.(*Raft).Append(0xc1) /none/kv/raft.go:40"
 		rpc     = "net/rpc.(*service).call(0xc2) /none/go/src/net/rpc/server.go:383"
 		library = "github.com/hashicorp/raft.(*Raft).run(0xc3) /none/raft@v1.7.3/raft.go:150"
+		call    = "net/rpc.(*Client).Call(0xc4) /none/go/src/net/rpc/client.go:321"
 		lock    = "sync.(*Mutex).lockSlow(0xc1) /none/go/src/sync/mutex.go:173"
 	)
 	waiter := javaThread("BLOCKED", "at kv.Node.append(Node.java:20)", "- waiting to lock <0x1> (a kv.Node)")
@@ -37,6 +38,9 @@ func TestDescribe(t *testing.T) {
 		{"handlers pile up", goroutines(4, "select", handler, rpc), "4 goroutines are blocked in Append at raft.go:40 (select)"},
 		{"behind a loop", goroutines(4, "select", handler, rpc) + goroutines(1, "chan send", "main.signal() /none/kv/peer.go:49"),
 			"1 goroutine is blocked in signal at peer.go:49 (chan send), and 4 goroutines are"},
+		{"a join", strings.Replace(goroutines(1, "select", call, "main.main() /none/kv/main.go:73"), "goroutine 60", "goroutine 1", 1),
+			"the main goroutine waits for an outgoing call in main at main.go:73"},
+		{"a call to a peer", goroutines(1, "select", call, "main.replicate() /none/kv/peer.go:73"), ""},
 		{"a send alone", goroutines(1, "chan send", "main.signal() /none/kv/peer.go:49"), ""},
 		{"calls in flight", goroutines(2, "select", handler, rpc), ""},
 		{"idle workers", goroutines(8, "chan receive", "main.work() /none/kv/pool.go:9"), ""},

@@ -24,12 +24,25 @@ func describeGo(dump string) string {
 		return callback
 	}
 
+	if i := slices.IndexFunc(all, isMainCallingOut); i >= 0 {
+		own := all[i].Own()
+		return "the main goroutine waits for an outgoing call in " + formatPlace(own[len(own)-1].Location())
+	}
+
 	// Handlers mostly pile up behind one of the server's own goroutines.
 	pile := describePile(countWaits(all, isHeldUp), leastPile, "goroutine")
 	if own := describePile(countWaits(all, isStuckSending), 1, "goroutine"); pile != "" && own != "" && own != pile {
 		return own + ", and " + pile
 	}
 	return pile
+}
+
+// outgoingCalls are the functions in which a client waits for another process.
+var outgoingCalls = []string{"grpc.(*ClientConn).Invoke", "grpc.DialContext", "rpc.(*Client).Call", "rpc.DialHTTPPath", "http.(*Client).do"}
+
+// isMainCallingOut reports whether the function main waits for a peer, as when it joins a cluster before it serves clients.
+func isMainCallingOut(g *godump.Goroutine) bool {
+	return g.ID == 1 && len(g.Own()) > 0 && slices.ContainsFunc(outgoingCalls, g.Calls)
 }
 
 // isStuckSending reports whether a goroutine that handles no request waits to send on a channel.
