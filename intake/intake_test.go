@@ -366,6 +366,14 @@ func TestErrorAfterLongestObjectIsNoWrap(t *testing.T) {
 	}
 }
 
+func TestPrintAfterLongestStatementIsNoWrap(t *testing.T) {
+	const short, print = "2025-01-02T03:04:05Z INFO committed node=1 commit=7\n", "comparing the terms: same\n"
+	const long = "2025-01-02T03:04:05Z INFO received message node=1 peer=2 type=AppendEntries term=1\n"
+	if w := wrapOf([]byte(strings.Repeat(short+print+long+print+strings.Repeat(short, 9), 4))); w != nil {
+		t.Errorf("taken for lines that were broken at column %d", w.columns)
+	}
+}
+
 func TestTwoLoggersInTurnAreNoWrap(t *testing.T) {
 	const pair = "2025/03/04 05:06:07 cannot send to node 2: dial tcp 10.0.0.2:7000: connect: connection refused\nraft2025/03/04 05:06:07 INFO: 1 became candidate at term 4\n"
 	if found := look(t, "n1.log", []byte(strings.Repeat(pair, 9))); found != nil {

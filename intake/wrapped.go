@@ -33,6 +33,9 @@ func startOf(line []byte) (s [8]byte) {
 	return s
 }
 
+// beginningOf returns enough of a line to tell one print statement from the middle of a record.
+func beginningOf(line []byte) string { return string(line[:min(len(line), 16)]) }
+
 // stampFirst matches a line that begins with a date and a time: a record of a second logger,
 // and not the rest of the line above.
 var stampFirst = regexp.MustCompile(`^\D{0,8}[\d/-]{4,10}[T ]\d\d:\d\d:\d\d`)
@@ -78,11 +81,13 @@ func wrapOf(head []byte) *lineWrap {
 	}
 
 	starts, short, full := map[[8]byte]int{}, 0, 0
+	ownLines := map[string]bool{} // the beginnings of lines that continue none
 	for i, line := range lines[1:] {
 		if w.fillsRow(lines[i]) || isBanner(line) {
 			continue
 		}
 		short++
+		ownLines[beginningOf(line)] = true
 		s := startOf(line)
 		starts[s]++
 		if starts[s] > starts[w.start] {
@@ -103,7 +108,7 @@ func wrapOf(head []byte) *lineWrap {
 		if startOf(lines[i]) == w.start {
 			records++
 		}
-		if startOf(line) != w.start && !stampFirst.Match(line) {
+		if startOf(line) != w.start && !stampFirst.Match(line) && !ownLines[beginningOf(line)] {
 			rest++
 			if len(line) > 0 && (line[0] == ' ' || line[0] == '\t') {
 				indented++
