@@ -234,3 +234,12 @@ func TestRefusedWritesAreNotSaidToWait(t *testing.T) {
 		expectStory(t, append(s.files(), formatJournal(t, write, paused, failed, blocked, end)), step)
 	}
 }
+
+func TestSuccessesThatNoClientSees(t *testing.T) {
+	s := newScript().serve(2)
+	write := s.recordWrite(3, "node1", func() { s.serve(1) })
+	s.serve(40)
+
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites}
+	expectStory(t, append(s.files(), formatJournal(t, write, end)), "Node 1 logged 40 proposals as done", "where the reply waits")
+}

@@ -57,12 +57,36 @@ func (j *Judge) ExplainRun() *raftdiag.Explanation {
 
 	if w := j.writes; run.Acknowledged == 0 && w.Stage == raftdiag.ToCommit && w.Succeeded > 0 {
 		x.History = phrase.CountOf(w.Succeeded, "write") + " committed, and no client saw a success."
+	} else if run.Outcome == raftdiag.StressNoWrites && len(run.Successes) > 0 {
+		j.addUnseenSuccesses(x)
 	}
 
 	if x.History == "" && x.Errors == nil {
 		return nil
 	}
 	return x
+}
+
+// addUnseenSuccesses says so if a node has kept logging successes while no client saw one.
+func (j *Judge) addUnseenSuccesses(x *raftdiag.Explanation) {
+	run := j.options.Journal
+	since := max(phrase.DecodeStamp(&run.LastAction), run.Successes[len(run.Successes)-1].Ended)
+	for _, lane := range j.t.Lanes {
+		from, _ := lane.PlaceAt(since)
+		_, hi := lane.Bounds()
+		done := generic.Filter(lane.All(raftdiag.Replied, from, hi), func(p timeline.Proof) bool { return p.Event().Text == "" })
+		if !j.isLasting(done) {
+			continue
+		}
+
+		x.History = fmt.Sprintf("Node %s logged %s as done in that time.", lane.Node, phrase.CountOf(len(done), "proposal"))
+		x.HistoryLines = j.quote([]mark{{done[len(done)-1], "no client saw a success"}})
+		x.NextStep = "Follow a write from the quoted statement to its client, and find where the reply waits or is lost."
+		if len(run.Stopped) > 0 || run.CutOff != "" {
+			x.NextStep += " Look first for a wait on the unreachable node."
+		}
+		return
+	}
 }
 
 // addHistoryOfLoss tells the history of the node that lacks a write which others have. If none has it, that is the node that took it.
