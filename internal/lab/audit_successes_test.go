@@ -55,6 +55,11 @@ func TestSuccessNeedsEntry(t *testing.T) {
 			}
 			return writes
 		}},
+		"a follower's commit index is too high": {play: func(s *script) []journal.Record {
+			s.perform("2 committed: commit=9")
+			s.idle(2)
+			return []journal.Record{s.recordWrite(7, "node1", func() { s.serve(1) })}
+		}},
 		"forwarded": {says: "not when the write is queued or forwarded", play: func(s *script) []journal.Record {
 			return []journal.Record{s.recordWrite(7, "node2", answerAtOnce(s, 2))}
 		}},

@@ -123,6 +123,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkForwardedAnswers()
 	r.checkCommittedTerms()
 	r.checkResends()
+	r.checkReloads()
 	r.checkBlindReplays()
 	r.checkDeliveries()
 	r.checkEmptyRestart(previous)

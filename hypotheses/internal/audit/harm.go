@@ -58,7 +58,7 @@ var lossCauses = []*Invariant{TwoLeaders, MinorityLeader, UnelectedLeader, Stale
 var CommittedConflict = &Invariant{
 	Rule: &rules.CommittedConflict.Rule, IsHarm: true, Needs: stage.AppliedTerms,
 	Severity: Unsafe, Violation: causes.CommittedConflict, SuitsAnyLog: true,
-	CausedBy: append([]*Invariant{ConflictKept, CommitUnconfirmed, ApplyUncommitted}, lossCauses...),
+	CausedBy: append([]*Invariant{LogAltered, ConflictKept, CommitUnconfirmed, ApplyUncommitted}, lossCauses...),
 }
 
 // CommandsDiffer is broken where different commands are applied at one index:

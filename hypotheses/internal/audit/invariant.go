@@ -66,7 +66,7 @@ var All = []*Invariant{
 	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
 	IndexReused, OvercountedCommit, MinorityCommit, EarlyAnswer, SuccessWithoutEntry, LogLost, OldTermCommitted, ReplacedAnswer,
 	OldTermAccepted, MismatchAccepted, ConflictKept, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
-	EntryMisplaced, SnapshotNotLoaded, StateNotRestored,
+	LogAltered, EntryMisplaced, SnapshotNotLoaded, StateNotRestored,
 	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
 }
 

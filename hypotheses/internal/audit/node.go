@@ -61,8 +61,8 @@ type link struct {
 	match sighting // of the newest Progress row; see isLeftBehind
 
 	// These are upper bounds, within the present reign.
-	offered, accepted int64
-	lastOffer         timeline.Proof
+	offered, accepted        int64
+	lastOffer, lastRejection timeline.Proof
 }
 
 func (p *process) linkTo(peer raftdiag.NodeID) *link {

@@ -128,7 +128,9 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 	if proposal := n.proposals[index%recentWrites]; proposal.value == index && n.IsOfProgram {
 		lines = append(lines, mark(proposal.at, ""))
 	}
-	if lacking.OK() && lacking != l.at {
+	if slices.ContainsFunc(n.links, func(k *link) bool { return k.lastRejection.OK() && k.lastRejection.I == n.lastMessage }) {
+		lines = append(lines, mark(n.lane.Proof(n.lastMessage), "its last message is a rejection, which must not count"))
+	} else if lacking.OK() && lacking != l.at {
 		says := "no accept has arrived"
 		if offer := lineAt(lacking); offer.Kind == raftdiag.ProgressRow {
 			says = "its last match index"

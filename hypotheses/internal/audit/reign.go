@@ -167,11 +167,14 @@ func (n *node) checkOverwrite(l *line, g *reign) {
 
 // countAccept takes an accept for the reply to the longest append so far, which is the most generous pairing.
 func (n *node) countAccept(l *line, k *link) {
-	if !l.Reject {
-		k.accepted = max(k.accepted, k.offered, l.index())
-		n.confirmed = max(n.confirmed, k.accepted)
-		n.hasHeardAccept = n.hasHeardAccept || !k.hasSnapshot
+	if l.Reject {
+		k.lastRejection = l.at
+		return
 	}
+
+	k.accepted = max(k.accepted, k.offered, l.index())
+	n.confirmed = max(n.confirmed, k.accepted)
+	n.hasHeardAccept = n.hasHeardAccept || !k.hasSnapshot
 }
 
 // recentWrites is how many of the newest proposals are kept, to find the first use of an index.

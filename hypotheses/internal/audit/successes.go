@@ -133,7 +133,7 @@ func (r *run) listRises() (created, committed rises) {
 			l.read(lane.Proof(i))
 
 			// Where entries count from zero, a commit index of 0 may also stand for none.
-			if l.Kind != raftdiag.SendFailed && l.commit() > max(commit, 0) {
+			if l.commit() > max(commit, 0) && isCommitOfLeader(&l) {
 				commit = l.commit()
 				committed = append(committed, rise{l.at.Time(), sighting{l.commit(), l.at}})
 			}
@@ -144,6 +144,19 @@ func (r *run) listRises() (created, committed rises) {
 		}
 	}
 	return newRises(created), newRises(committed)
+}
+
+// isCommitOfLeader reports whether the commit index of a line is a leader's. A follower's may be too high, and binds no later write.
+func isCommitOfLeader(l *line) bool {
+	isMessage := l.Kind == raftdiag.Sent || l.Kind == raftdiag.Received
+	if isMessage {
+		return l.Type == raftdiag.MsgApp || l.Type == raftdiag.MsgHeartbeat
+	}
+	return l.Kind != raftdiag.SendFailed && leadsAt(l.at)
+}
+
+func leadsAt(p timeline.Proof) bool {
+	return slices.ContainsFunc(p.Lane.Tenures(), func(t *timeline.Tenure) bool { return t.Begin <= p.I && p.I < t.End })
 }
 
 // mostIndex returns the highest entry that a line can stand for, or unknown.

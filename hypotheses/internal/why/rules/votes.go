@@ -19,7 +19,7 @@ var DoubleVote = &Rule{
 		Name: causes.DoubleVote, Part: VotePart, Cause: causes.DoubleVote, IsMust: true, IsUnsafe: true,
 		Title: "vote at most once per term",
 		Says:  "{Node} voted for {rival} and for {sender} in term {request.term}",
-		Step:  "Grant a vote only if votedFor is empty or names this candidate, and reset votedFor only when the term increases",
+		Step:  "Record each vote in votedFor, grant none to another candidate while it is set, and reset it only when the term increases",
 		Paper: "figure 2, RequestVote",
 	},
 	Proof: "the first vote", Needs: CoversVote | CoversTerm, Violation: causes.DoubleVote,
