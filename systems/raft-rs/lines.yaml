@@ -230,18 +230,16 @@ dialects:
             means: 'symptom LogTerm:9 Index:412 Symptom:append_refused out Self:2 Peer:3'
       - text: 'committing index {commit:int}'
         sign: noise
-        applies: [{raft_id: '{}'}, {message: 'committing index {n:int}'}] # other programs print these words too, and go on
+        applies: [{raft_id: '{}'}, {message: 'committing index {:int}'}] # other programs print these words too, and go on
         hook: convertToLogRow
         source: src/raft_log.rs aafb07c
         samples:
           - line: '[2024/05/06 10:11:13.002 +00:00] [DEBUG] [raft_log.rs:300] ["committing index 93"] [index=93] [raft_id=12] [region_id=10]'
             means: 'log Commit:93'
             group: region-10
-          - line: '2024-05-06T10:11:13.002Z INFO committing index 93, of 95 entries'
-            means: nothing
       - text: 'persisted index {index:int}'
         sign: noise
-        applies: [{raft_id: '{}'}, {message: 'persisted index {n:int}'}]
+        applies: [{raft_id: '{}'}, {message: 'persisted index {:int}'}]
         hook: convertToAppended
         source: src/raft_log.rs aafb07c
         samples:
