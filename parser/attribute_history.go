@@ -99,7 +99,9 @@ func (r *resolver) completeFromHistory(w *writer, it *item.Item) (commits bool) 
 			break
 		}
 
-		hasNodeTerm := e.Kind == raftdiag.Sent || e.Type.IsResponse()
+		// A transfer may outlast the term in which its node led.
+		isOfFormerLeader := e.Type == raftdiag.MsgSnap && n.Has(raftdiag.HasRole) && n.Role != raftdiag.Leader
+		hasNodeTerm := e.Kind == raftdiag.Sent && !isOfFormerLeader || e.Type.IsResponse()
 		switch {
 		case isPreVote(e.Type):
 		case e.Has(raftdiag.HasTerm):
