@@ -142,10 +142,10 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 			rank = rankWarning
 		}
 		switch {
-		case n.IsOfStress:
-			rank = rankMore
-		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote:
+		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote, n.Kind == screen.KeptDataNote:
 			rank = rankWarning
+		case n.IsOfStress, n.ExplainsIndexes():
+			rank = rankMore
 		case n.Kind == screen.LatencyNote:
 			rank = rankNotes
 		default:
@@ -239,8 +239,13 @@ func firstEvidence(s *screen.Screen) []screen.Evidence {
 func (f *fitter) addEvidence(s *screen.Screen) {
 	list := firstEvidence(s)
 	column := f.page.positionColumn(list)
-	if slices.ContainsFunc(list, func(x screen.Evidence) bool { return x.IsDecisive }) && s.Label != screen.Unsafe {
-		f.addProof(s.EvidenceTitle, list, column)
+	hasDecisive := slices.ContainsFunc(list, func(x screen.Evidence) bool { return x.IsDecisive })
+	switch {
+	case hasDecisive && s.Label != screen.Unsafe:
+		f.addProof(s.EvidenceTitle, list, column, rankSecondEvidence)
+		return
+	case hasDecisive && slices.ContainsFunc(s.Notes, func(n screen.Note) bool { return n.IsOfStress }): // which leave little room
+		f.addProof(s.EvidenceTitle, list, column, rankWarning)
 		return
 	}
 
@@ -289,12 +294,12 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 }
 
 // addProof adds lines that keep their order, of which the decisive ones get the room first.
-func (f *fitter) addProof(title string, list []screen.Evidence, column int) {
+func (f *fitter) addProof(title string, list []screen.Evidence, column, rankOfOthers int) {
 	head := f.add(evidenceSection, nil)
 	head.isTitle = true
 	f.offer(rankFirstEvidence, head, func(p *page) { p.line(styled(strong, title)) })
 	for _, x := range list {
-		rank := rankSecondEvidence
+		rank := rankOfOthers
 		if x.IsDecisive {
 			rank = rankFirstEvidence
 		}
