@@ -45,6 +45,8 @@ func TestReadBack(t *testing.T) {
 			outcome: lost, says: "The first is K=k"},
 		"encoded values": {write: "echo $V >$K", read: "tr a-z A-Z <$K", edit: withKeys, timeout: short,
 			outcome: raftdiag.StressUnreadable, says: "if that is encoded"},
+		"a failed get has no value to decode": {write: "true", read: "echo missing; false", edit: withKeys, timeout: short,
+			outcome: raftdiag.StressUnreadable, says: `^[^-]*missing`},
 		"get prints $V": {write: "true", read: "echo $V", edit: withKeys, outcome: unfinished, says: "--get succeeds for .*never written"},
 	})
 }

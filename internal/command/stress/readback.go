@@ -56,7 +56,9 @@ func (r *run) describeUnreadable(w write) *failure {
 	if !last.ok {
 		f.Output = last.output
 	}
-	if r.HasKeys && !last.ok && len(r.readBack) == 0 {
+
+	hasOtherOutput := !last.ok && last.code == 0
+	if r.HasKeys && hasOtherOutput && len(r.readBack) == 0 {
 		f.Summary += " No output of --get has had its value: if that is encoded, as in base64, decode it in the command."
 	}
 	return f
