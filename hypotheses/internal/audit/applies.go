@@ -304,6 +304,14 @@ func (n *node) reportSkip(broken *Invariant, l *line, ahead sighting) {
 }
 
 func (n *node) reportRepeat(broken *Invariant, l *line, was sighting) {
-	n.blame(broken, l.at, n.term.value, fmt.Sprintf("node %s applied entry %d when it had already applied up to %d", n.id, l.Index, was.value),
-		mark(was.at, ""), mark(l.at, "should be %d", was.value+1))
+	b := Breach{Invariant: broken, Nodes: []raftdiag.NodeID{n.id}, At: l.at, Term: raftdiag.Term(max(n.term.value, 0)),
+		Says:  fmt.Sprintf("node %s applied entry %d when it had already applied up to %d", n.id, l.Index, was.value),
+		Lines: []Mark{mark(was.at, ""), mark(l.at, "should be %d", was.value+1)}}
+
+	// An entry that had no line is late, and not repeated.
+	if l.index() == n.lastGap && n.lastGap > 0 && !n.IsOnLibrary {
+		b.Lines[1].Says = "should come before it"
+		b.step = "Apply entries in one thread, or under one lock, from lastApplied + 1 on."
+	}
+	n.report(b)
 }

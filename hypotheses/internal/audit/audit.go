@@ -37,6 +37,8 @@ type Breach struct {
 
 	firstTerm raftdiag.Term // of the entries that a harm is about, so that its cause is no older; 0 if that is unknown
 
+	lastTerm raftdiag.Term // the later of those terms, for two commands
+
 	precedesElections bool // so no other breach has caused it
 	isConclusive      bool // threads that log out of order cannot imitate it, so it need not repeat
 }

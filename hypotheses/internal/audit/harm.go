@@ -78,14 +78,20 @@ func (r *run) adviseOnUnexplainedHarms() {
 		return
 	}
 
+	// A program with heartbeats of their own may announce its commit index only in those.
+	facts := r.Facts
+	if r.logs(timeline.Out, raftdiag.MsgHeartbeat) {
+		facts |= stage.AppendCommits
+	}
+
 	for _, b := range r.Breaches {
 		if !b.IsHarm || b.step != "" {
 			continue
 		}
 
-		i := slices.IndexFunc(b.CausedBy, func(v *Invariant) bool { return !r.Facts.Has(v.Needs) })
+		i := slices.IndexFunc(b.CausedBy, func(v *Invariant) bool { return !facts.Has(v.Needs) })
 		if at := lineAt(b.At); i >= 0 && !r.IsOnLibrary {
-			b.Measurement = "To name the bug, also log " + phrase.List((b.CausedBy[i].Needs &^ r.Facts).List()) + ", and run it again."
+			b.Measurement = "To name the bug, also log " + phrase.List((b.CausedBy[i].Needs &^ facts).List()) + ", and run it again."
 		} else if at.index() > 0 {
 			b.Measurement = fmt.Sprintf("Compare how each node got entry %d: pass the same logs to raftdiag timeline --index %[1]d.", at.index())
 		} else {
@@ -331,6 +337,7 @@ func (n *node) compareApplied(l *line) {
 			Lines: []Mark{mark(first.at, ""), mark(l.at, "another command")}}
 		if other := lineAt(first.at); other.entryTerm() > 0 && l.entryTerm() > 0 {
 			b.firstTerm = raftdiag.Term(min(other.entryTerm(), l.entryTerm()))
+			b.lastTerm = raftdiag.Term(max(other.entryTerm(), l.entryTerm()))
 		}
 		if first.isInitial && isInitial {
 			b.Says += ", which each had in its log before the first election"

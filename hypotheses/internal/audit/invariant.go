@@ -124,7 +124,7 @@ func Explain(breaches []*Breach) (harm, cause *Breach) {
 	for chain := []*Breach{harm}; len(chain) > 0; chain = chain[1:] {
 		effect := chain[0]
 		for _, broken := range effect.CausedBy {
-			fitting := generic.Filter(breaches, func(b *Breach) bool { return b.Invariant == broken && b.Life == harm.Life && !isLater(b, effect) })
+			fitting := generic.Filter(breaches, func(b *Breach) bool { return b.Invariant == broken && b.Life == harm.Life && mayCause(b, effect) })
 			if len(fitting) == 0 {
 				continue
 			}
@@ -148,6 +148,13 @@ func compareFlags(a, b bool) int {
 		return -1
 	}
 	return 1
+}
+
+// mayCause reports whether a breach can reach an effect. What a third node accepts after both entries were created changes neither.
+func mayCause(b, effect *Breach) bool {
+	isOfThirdNode := b.Invariant == MismatchAccepted && !slices.Contains(effect.Nodes, b.Nodes[0])
+	followsEntries := effect.lastTerm > 0 && b.Term > effect.lastTerm
+	return !isLater(b, effect) && !(isOfThirdNode && followsEntries)
 }
 
 // isLater reports whether a is known to follow b in one life.

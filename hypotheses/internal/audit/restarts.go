@@ -76,6 +76,9 @@ func (n *node) restart(k int) {
 			mark(restart.Promise, "it voted or responded in term %d", restart.Promised),
 			mark(restart.TermRow, "after a restart its term is %d", restart.Term))
 	}
+	if old.tail.at.OK() && old.tail.index == n.startLast {
+		n.tail = old.tail
+	}
 	if old.held.at.OK() && n.timeline.HasLeft(old.held.at) {
 		n.held, n.agreed = old.held, old.agreed
 	}
