@@ -46,6 +46,42 @@ func missLastSnapshot(s *script) {
 	s.serve(8)
 }
 
+// ignoreOldSnapshots has node 3 reject each append, or fail with an error if there is one, after which
+// the leader sends a snapshot at an index.
+func ignoreOldSnapshots(index int, failure string) func(*script) {
+	return func(s *script) {
+		s.serve(10).serveBeside(20, func() {
+			s.deliver(1, 3, "type=AppendEntries term=1 prev_log_index=%d prev_log_term=1 entries=1 commit=%d", s.last-1, s.commit)
+			if failure == "" {
+				s.deliver(3, 1, "type=AppendEntriesReply term=1 success=false")
+			} else {
+				s.log(1, "send failed", "peer=3 type=AppendEntries error=%q", failure)
+			}
+
+			s.deliver(1, 3, "type=InstallSnapshot term=1 last_included_index=%d last_included_term=1", index)
+			if failure == "" {
+				s.deliver(3, 1, "type=InstallSnapshotReply term=1")
+			} else {
+				s.log(1, "send failed", `peer=3 type=InstallSnapshot error="rpc error: code = Unknown desc = too old"`)
+			}
+		})
+	}
+}
+
+func TestCommittedSnapshotMayBeIgnored(t *testing.T) {
+	for index, isBlamed := range map[int]bool{5: false, 11: true} {
+		s := newScript()
+		ignoreOldSnapshots(index, "")(s)
+		expectOnScreen(t, s, isBlamed, "did not install")
+	}
+}
+
+func TestFirstErrorReplyIsQuoted(t *testing.T) {
+	s := newScript()
+	ignoreOldSnapshots(5, "rpc error: code = Unknown desc = no such entry")(s)
+	expectOnScreen(t, s, true, "with an error", "no such entry")
+}
+
 func TestSnapshots(t *testing.T) {
 	const refused, fewWrites, manyWrites = "request-fails", 20, 200 // the rules read only the newest lines of the latter
 

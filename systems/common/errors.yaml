@@ -399,7 +399,8 @@ client_errors:
 
 # The errors of a send that the peer itself has returned. A proxy returns 502 to 504 for a peer that is down, so those are none.
 error_replies:
-  of_handler: [internal server error, status 500, status code 500, http 500, http error 500]
+  of_handler: [internal server error, status 500, status code 500, http 500, http error 500,
+    code = unknown desc, exception calling application]
   other: [status 4*, status code 4*, http 4*, http error 4*, payload too large, entity too large, bad request,
     unimplemented, unknown service, unknown method, method not found]
   # An error of no class that has none of these words, nor those of about_network, is not the transport's own.

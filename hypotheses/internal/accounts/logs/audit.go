@@ -96,6 +96,10 @@ func (in *input) quoteBreach(b *audit.Breach) (quotes []raftdiag.Quote) {
 			delete(in.inferred, e.Pos)
 		}
 	}
+
+	for i := range quotes {
+		quotes[i].IsDecisive = quotes[i].Position() == b.At.Position()
+	}
 	return quotes
 }
 
@@ -105,9 +109,6 @@ func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
 		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary)}
 	for _, part := range b.Advice.Parts() {
 		d.Parts = append(d.Parts, string(part))
-	}
-	for i := range d.Proof {
-		d.Proof[i].IsDecisive = d.Proof[i].Position() == b.At.Position()
 	}
 
 	if b.Violation != "" {

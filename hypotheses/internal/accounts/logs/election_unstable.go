@@ -156,6 +156,16 @@ func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
 	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, raftdiag.MsgAppResp, in.patience) != timeline.NotLogged
 }
 
+// isRejectedAtOnce reports whether the first response to a leader's appends has deposed it. It has had no time for a heartbeat.
+func isRejectedAtOnce(ten *timeline.Tenure) bool {
+	n, by, isDeposed := ten.Deposer()
+	if !isDeposed || by.Event().Type != raftdiag.MsgAppResp {
+		return false
+	}
+	first, hasResponded := ten.FirstResponse(n)
+	return !ten.IsAccepted() && (!hasResponded || first.I >= by.I)
+}
+
 // findFlappingLeaders looks for consecutive leaders that commit nothing, and for logs that end with a series of brief
 // leaderships.
 func (in *input) findFlappingLeaders() (spans []*span) {
@@ -247,6 +257,9 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 	if own := first.Lane.Receives(timeline.Channel{From: first.Leader, To: first.Leader, Type: raftdiag.MsgApp}); len(own) > 0 {
 		isSilent = false // a leader that steps down for its own append has no time for a heartbeat
 		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
+	}
+	if slices.ContainsFunc(run, isRejectedAtOnce) {
+		isSilent = false
 	}
 	if isSilent && in.shows.Library != raftdiag.HashicorpRaft { // it runs its own timers
 		found.name = causes.NoTick

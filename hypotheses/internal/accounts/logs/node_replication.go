@@ -91,6 +91,9 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*span {
 	if p.Stop == timeline.Committed || isCatchingUp || p.Ledger.Silent.OK() { // a silent voter is reported as absent
 		return nil
 	}
+	if p.Stop == timeline.Sent && in.hasCommitted(n, s.Last) { // a new leader has no match index for it, and it lacks nothing
+		return nil
+	}
 	if p.Marks[p.Stop].Answer != timeline.No {
 		return in.findStuckProgress(&s, n)
 	}
@@ -114,6 +117,16 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*span {
 	r.Assumes = p.Marks[p.Stop].Assumes
 	r.stopMember(p.Stop, ten.Leader)
 	return one(r)
+}
+
+// hasCommitted reports whether a node's own log ends with a commit index that covers an entry.
+func (in *input) hasCommitted(n raftdiag.NodeID, index raftdiag.Index) bool {
+	l := in.timeline.Lane(n)
+	if l == nil {
+		return false
+	}
+	commit, isKnown := l.CommitAt(l.End().I + 1)
+	return isKnown && commit >= index
 }
 
 // isProbingBackwards reports whether each of a leader's last appends to a node starts below the one before. That repairs its log,

@@ -111,8 +111,11 @@ func (in *input) canFailStep(s *span) bool {
 	isAfterCommit := what == raftdiag.OwedApply || what == raftdiag.OwedFollowerCommit || s.MemberPoint == causes.ApplyStalled
 	isOfBystander := isAfterCommit && len(s.Nodes) > 0 && in.life.areFollowers(s.Nodes)
 
+	// What a leader has lacked ends with its own stop.
+	isOfStoppedLeader := len(s.absences) > 0 && in.isStopped(s.absences[0].Tenure.Leader)
+
 	switch {
-	case !j.EndsInStall(), !s.IsOngoing(), s.isDoubt(), isBack:
+	case !j.EndsInStall(), !s.IsOngoing(), s.isDoubt(), isBack, isOfStoppedLeader:
 		return false
 	case j.Outcome == raftdiag.StressNoWrites && isOfBystander:
 		return false
@@ -125,9 +128,13 @@ func (in *input) canFailStep(s *span) bool {
 	return !isOfStopped && !in.isServedInJournal(s)
 }
 
-// isServedInJournal reports whether a write has begun and succeeded after an outage opened, which closes that.
+// isServedInJournal reports whether a write has begun and succeeded after an outage opened, which closes that. A success that
+// no read confirms may have come without a commit.
 func (in *input) isServedInJournal(s *span) bool {
 	success := in.options.Journal.LastSuccess
+	if in.options.Journal.Outcome == raftdiag.StressUnreadable && in.options.Journal.ReadBack == 0 {
+		return false
+	}
 	return s.State == check.Down && in.cutAtRecord(success) != nil && phrase.ParseTime(s.From.Time).Before(phrase.ParseTime(&success))
 }
 

@@ -59,6 +59,8 @@ func (j *Judge) ExplainRun() *raftdiag.Explanation {
 		x.History = phrase.CountOf(w.Succeeded, "write") + " committed, and no client saw a success."
 	} else if run.Outcome == raftdiag.StressNoWrites && len(run.Successes) > 0 {
 		j.addUnseenSuccesses(x)
+	} else if run.Outcome == raftdiag.StressBehind {
+		j.addRemovals(x)
 	}
 
 	if x.History == "" && x.Errors == nil {
@@ -87,6 +89,18 @@ func (j *Judge) addUnseenSuccesses(x *raftdiag.Explanation) {
 		}
 		return
 	}
+}
+
+// addRemovals names the members that the program has removed by itself. A stress run changes no membership.
+func (j *Judge) addRemovals(x *raftdiag.Explanation) {
+	removed := generic.Filter(j.t.Nodes, j.isRemoved)
+	if len(removed) == 0 {
+		return
+	}
+
+	x.History = fmt.Sprintf("The cluster has removed %s from its members.", phrase.NodeIDs(removed))
+	x.HistoryLines = j.quote([]mark{{j.config.At, "the final voters"}})
+	x.NextStep = "Find the code that removes a member, such as after failed calls. A node that returns must stay one, or be added again."
 }
 
 // addHistoryOfLoss tells the history of the node that lacks a write which others have. If none has it, that is the node that took it.

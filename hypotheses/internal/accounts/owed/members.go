@@ -46,11 +46,17 @@ func (j *Judge) Members(table raftdiag.Members) (accounts []raftdiag.MemberAccou
 	return accounts, spans
 }
 
+func (j *Judge) isListed(n raftdiag.NodeID) bool {
+	return j.config.From != "config" || j.config.Has(n) || slices.Contains(j.config.Learners, n)
+}
+
+func (j *Judge) isRemoved(n raftdiag.NodeID) bool { return !j.isListed(n) && j.wasMember(n) }
+
 // findStanding returns where a node stands and, if that is a fault, what it owes. The sentence of that is a template for its nodes.
 func (j *Judge) findStanding(n raftdiag.NodeID, status raftdiag.MemberStatus) (raftdiag.MemberStanding, *overdue) {
 	l, ten := j.t.Lane(n), j.lastingTenure()
-	isListed := j.config.From != "config" || j.config.Has(n) || slices.Contains(j.config.Learners, n)
-	if !isListed && j.wasMember(n) {
+	isListed := j.isListed(n)
+	if j.isRemoved(n) {
 		return raftdiag.StandingRemoved, nil
 	}
 

@@ -32,6 +32,7 @@ type ownError struct {
 	isCrash   bool            // an exception or a panic that nothing handled
 	isHandled bool            // a panic from which a handler recovered
 	isLast    bool            // the log of a dead node ends with it
+	isOlder   bool            // it was also logged long before the symptom
 	isOnPath  bool            // it repeats on the node at which writes stop
 	node      raftdiag.NodeID // 0 if several nodes log to its file
 	crash.Stack
@@ -51,7 +52,7 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 		if found == nil || !found.isCrash {
 			found = cmp.Or(j.findLastWords(s, file.writer), found)
 		}
-		if found == nil {
+		if found == nil || !j.checkOnset(found, file) {
 			continue
 		}
 
@@ -352,6 +353,8 @@ func (e *ownError) quote() []raftdiag.Quote {
 	q.Says, q.IsDecisive = "begins with the symptom", true
 	if e.isLast {
 		q.Says = "its log ends with this line"
+	} else if e.isOlder {
+		q.Says = "also logged before the symptom"
 	}
 	if e.count > 1 {
 		q.Says += ", at least " + phrase.Times(e.count)

@@ -204,9 +204,18 @@ func (j *Judge) findFruitlessLeaders() *overdue {
 		return nil
 	}
 
+	// The first of them may have made the last commit.
+	later = slices.DeleteFunc(later, func(ten *timeline.Tenure) bool {
+		return j.committed.OK() && ten.Begin < j.placeAfter(ten.Lane, j.committed)
+	})
+	if len(later) == 0 {
+		return nil
+	}
+
 	last := later[len(later)-1]
 	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedSteadyLeader, point: catalogue.NoLeader,
-		says:  fmt.Sprintf("%d leaders in a row have committed none of %s", len(later), phrase.CountOf(len(writes), "proposal")),
+		says: fmt.Sprintf("%s have arrived since the last commit, and %s been elected", phrase.CountOf(len(writes), "write"),
+			phrase.CountOf(len(later), "leader")+phrase.Plural(len(later), " has", " have")),
 		lines: []mark{{writes[0], "no commit follows"}, {last.Lane.Proof(last.Begin), "the last of those leaders"}}}
 }
 

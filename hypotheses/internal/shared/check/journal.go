@@ -56,8 +56,11 @@ func (j Journal) StatusOf(source string) raftdiag.MemberStatus {
 func (j Journal) Correct(table raftdiag.Members) raftdiag.Members {
 	table = slices.Clone(table)
 	for i, m := range table {
-		if status := j.StatusOf(generic.Deref(m.LastLine).Source); status.IsAbsent() && !m.Status.IsAbsent() {
+		switch status := j.StatusOf(generic.Deref(m.LastLine).Source); {
+		case status.IsAbsent() && !m.Status.IsAbsent():
 			table[i].Status, table[i].Role = status, nil
+		case !status.IsAbsent() && m.Status == raftdiag.MemberUnreachable && !m.Voter: // a removed node is silent, since no peer calls it
+			table[i].Status = status
 		}
 	}
 	return table

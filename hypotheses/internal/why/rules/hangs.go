@@ -164,8 +164,9 @@ var LoopBlocked = &Rule{
 		Docs: "{doc.ready}",
 	},
 	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findBlockedLoop), Part: HangPart,
-		Says: "{Node} kept receiving requests, and stopped sending anything{after}",
-		Step: "Take a stack dump of that node, and look for a lock that is never released, or a channel that nobody reads",
+		NeedsReturn: true,
+		Says:        "{Node} kept receiving requests, and stopped sending anything{after}",
+		Step:        "Take a stack dump of that node, and look for a lock that is never released, or a channel that nobody reads",
 		OnLibrary: "Take a stack dump of that node, and look for what blocks the loop that drives the library: " +
 			"applying, a lock, a channel, or a step of that loop that was skipped"},
 }

@@ -79,7 +79,7 @@ var NoInstall = &Rule{
 func findUninstalledSnapshot(k *link) *Finding {
 	_, received := k.listSnapshots()
 	snapshot := received.First()
-	if snapshot == nil || snapshot.Index == recent.Unknown || !k.Runs(k.follower) {
+	if snapshot == nil || snapshot.Index == recent.Unknown || !k.Runs(k.follower) || k.hasCommitted(snapshot) {
 		return nil
 	}
 
@@ -99,6 +99,18 @@ func findUninstalledSnapshot(k *link) *Finding {
 	}
 	return blame(snapshot, len(received), rule.Values{"want.index": snapshot.Index, "elapsed": ""},
 		mark(snapshot, ""), proof)
+}
+
+// hasCommitted reports whether the follower had committed all that a snapshot has, and has not restarted with less. It may then ignore it.
+func (k *link) hasCommitted(snapshot *recent.Line) bool {
+	lane, at := snapshot.Proof.Lane, snapshot.Proof.I
+	commit, hasCommitted := lane.Last(raftdiag.Committed, at)
+	if !hasCommitted || int64(commit.Event().Commit) < snapshot.Index {
+		return false
+	}
+
+	start, hasStarted := lane.Last(raftdiag.Booted, at)
+	return !hasStarted || start.I < commit.I || int64(start.Event().Last) >= snapshot.Index
 }
 
 // SnapshotRepeated is broken if the leader sends a snapshot again that the follower has applied:

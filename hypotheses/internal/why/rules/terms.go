@@ -58,10 +58,7 @@ func findOldTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 //	sending message  peer=2 type=RequestVote term=7
 func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
 	// A node that has a leader may disregard candidates (Raft section 6). Once it campaigns, it has none.
-	run := s.Run(n)
-	if led := run.Where(func(l *recent.Line) bool { return slices.Contains(recent.FromLeader, l.Type) }).Last(); led != nil {
-		run = run.After(led)
-	}
+	run := findLeaderlessLines(s, n)
 	campaigns := run.Sent(raftdiag.MsgVote)
 	if len(campaigns) == 0 || !s.hasRunningMajority() {
 		return nil
@@ -71,7 +68,7 @@ func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
 	terms := map[int64]bool{}
 	for _, b := range listBallots(run.After(campaigns[0])) {
 		// A refusal explains nothing if a leader was elected in spite of it.
-		isOvercome := s.Reign != nil && s.Reign.Term >= b.request.Term
+		isOvercome := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool { return r.Term >= b.request.Term && r.Start() < campaigns.Last().At })
 		if isOvercome || b.reply == nil || !b.reply.Fails() || b.reply.Term <= 0 {
 			continue
 		}
@@ -89,6 +86,20 @@ func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
 	}
 	found.Step = "On a RequestVote with a higher term, set currentTerm and reset votedFor before deciding on the vote"
 	return found.in(StepDownPart, VotePart)
+}
+
+// findLeaderlessLines returns the lines of a node since it last had a leader. If it had none for most of the symptom, and brief ones at
+// the end, they are those of that period.
+func findLeaderlessLines(s *Symptom, n raftdiag.NodeID) recent.Lines {
+	run := s.Run(n)
+	for _, led := range run.Where(func(l *recent.Line) bool { return slices.Contains(recent.FromLeader, l.Type) }) {
+		before := run.Before(led).Since(s.Since)
+		if s.IsDown && len(before) > 0 && 2*before.Span() > s.End-s.Since {
+			return before
+		}
+		run = run.After(led)
+	}
+	return run
 }
 
 // findKeptTerm returns a test for a node that keeps its term after several messages of some types with a higher one.

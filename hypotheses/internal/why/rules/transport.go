@@ -105,6 +105,9 @@ func findErrorReplies(s *Symptom) *Finding {
 		return nil
 	}
 
+	// Requests of another type may only be the sender's reaction to the first failure.
+	last = failures.Where(func(l *recent.Line) bool { return l.Type == failures[0].Type }).Last()
+
 	f := &Finding{Nodes: []raftdiag.NodeID{last.Peer}, Count: len(failures),
 		Values: rule.Values{"count": len(failures), "sender": phrase.NodeID(last.Node)},
 		Lines:  []Mark{mark(link.Before(last).Sent().Last(), ""), expect(last, "an error reply, so the node is reachable")}}
