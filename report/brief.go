@@ -142,10 +142,10 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 			rank = rankWarning
 		}
 		switch {
-		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote, n.Kind == screen.KeptDataNote:
-			rank = rankWarning
 		case n.IsOfStress, n.ExplainsIndexes():
 			rank = rankMore
+		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote:
+			rank = rankWarning
 		case n.Kind == screen.LatencyNote:
 			rank = rankNotes
 		default:

@@ -185,7 +185,7 @@ func TestKeptTermBeforeBriefLeader(t *testing.T) {
 func TestCrowdedScreenKeepsWhatProvesIt(t *testing.T) {
 	crowd := func(s *script, outcome raftdiag.StressOutcome) []journal.Record {
 		end := s.end(outcome)
-		end.Summary, end.Data = strings.Repeat("No write succeeded. ", 24), &raftdiag.StressData{Path: "data"}
+		end.Summary, end.Data = strings.Repeat("No write succeeded. ", 30), &raftdiag.StressData{Path: "data"}
 		return []journal.Record{end}
 	}
 
