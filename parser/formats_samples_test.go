@@ -115,9 +115,9 @@ func TestSampleWithoutItsTimeAndLevel(t *testing.T) {
 
 func TestOwnPrintIsNoLineOfRaftRs(t *testing.T) {
 	for line, isRead := range map[string]bool{
-		"committing index 93, index: 93, raft_id: 1": true, "committing index 93, of 95": false, "persisted index 93 to a file": false,
+		"committing index 93": true, "committing index 93, of 95": false, "persisted index 93 to a file": false,
 	} {
-		if _, ok := loadAllPacks(t).ReadLine("Jun 11 20:15:21.626 DEBG " + line); ok != isRead {
+		if _, ok := loadAllPacks(t).ReadLine("[worker 1] " + line); ok != isRead {
 			t.Errorf("%q is read: %t", line, ok)
 		}
 	}

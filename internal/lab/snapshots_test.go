@@ -76,6 +76,17 @@ func TestCommittedSnapshotMayBeIgnored(t *testing.T) {
 	}
 }
 
+func TestRejectionAtCommittedSnapshotBlamesInstall(t *testing.T) {
+	s := newScript()
+	s.serve(10).serveBeside(20, func() {
+		s.deliver(1, 3, "type=InstallSnapshot term=1 last_included_index=10 last_included_term=1")
+		s.deliver(3, 1, "type=InstallSnapshotReply term=1")
+		s.deliver(1, 3, "type=AppendEntries term=1 prev_log_index=10 prev_log_term=1 entries=1 commit=%d", s.commit)
+		s.deliver(3, 1, "type=AppendEntriesReply term=1 success=false")
+	})
+	expectOnScreen(t, s, true, "did not install")
+}
+
 func TestFirstErrorReplyIsQuoted(t *testing.T) {
 	s := newScript()
 	ignoreOldSnapshots(5, "rpc error: code = Unknown desc = no such entry")(s)

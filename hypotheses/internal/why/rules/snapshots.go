@@ -79,12 +79,16 @@ var NoInstall = &Rule{
 func findUninstalledSnapshot(k *link) *Finding {
 	_, received := k.listSnapshots()
 	snapshot := received.First()
-	if snapshot == nil || snapshot.Index == recent.Unknown || !k.Runs(k.follower) || k.hasCommitted(snapshot) {
+	if snapshot == nil || snapshot.Index == recent.Unknown || !k.Runs(k.follower) {
 		return nil
 	}
 
 	later := k.own.After(snapshot)
 	rejected := later.Received(raftdiag.MsgApp).Where((*recent.Line).IsRejected)
+	if k.hasCommitted(snapshot) && !rejected.Any(func(l *recent.Line) bool { return l.Index <= snapshot.Index }) {
+		return nil // it may ignore that snapshot, and no rejection shows that it needs it
+	}
+
 	isApplied := later.Of(raftdiag.Applied).Highest(recent.IndexOf) >= snapshot.Index
 	if isRefuted := len(rejected) >= repeated || len(received) >= repeated || k.Facts.Has(stage.Applies) && !isApplied; !isRefuted {
 		return nil
@@ -101,7 +105,7 @@ func findUninstalledSnapshot(k *link) *Finding {
 		mark(snapshot, ""), proof)
 }
 
-// hasCommitted reports whether the follower had committed all that a snapshot has, and has not restarted with less. It may then ignore it.
+// hasCommitted reports whether the follower had committed all that a snapshot has, and has not restarted with less.
 func (k *link) hasCommitted(snapshot *recent.Line) bool {
 	lane, at := snapshot.Proof.Lane, snapshot.Proof.I
 	commit, hasCommitted := lane.Last(raftdiag.Committed, at)
