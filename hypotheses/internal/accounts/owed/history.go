@@ -84,9 +84,6 @@ func (j *Judge) addUnseenSuccesses(x *raftdiag.Explanation) {
 		x.History = fmt.Sprintf("Node %s logged %s as done in that time.", lane.Node, phrase.CountOf(len(done), "proposal"))
 		x.HistoryLines = j.quote([]mark{{done[len(done)-1], "no client saw a success"}})
 		x.NextStep = "Follow a write from the quoted statement to its client, and find where the reply waits or is lost."
-		if len(run.Stopped) > 0 || run.CutOff != "" {
-			x.NextStep += " Look first for a wait on the unreachable node."
-		}
 		return
 	}
 }
