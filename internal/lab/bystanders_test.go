@@ -110,6 +110,7 @@ func TestStoppedLeaderLacksNoResponse(t *testing.T) {
 	records := []journal.Record{s.record(journal.Killed, "node2", "node3")}
 	for range 30 {
 		s.now += scriptBeat
+		s.propose()
 		for _, n := range s.followers {
 			s.offer(n, 4)
 			s.log(1, "send failed", `peer=%d type=AppendEntries error="connection refused"`, n)
@@ -119,7 +120,8 @@ func TestStoppedLeaderLacksNoResponse(t *testing.T) {
 	records = append(records, s.record(journal.Killed, "node1"), s.record(journal.Started, "node2", "node3"))
 	for _, line := range []string{"wait 1", "23 starting node: term=1 last_index=4 voters=[1,2,3]", "23 role changed: role=candidate term=2",
 		"2>3 ask term=2 last=4/1", "3>2 ask term=2 last=4/1",
-		"2>3 type=RequestVoteReply term=2 granted=false", "3>2 type=RequestVoteReply term=2 granted=false"} {
+		"2>3 type=RequestVoteReply term=2 granted=false", "3>2 type=RequestVoteReply term=2 granted=false",
+		"2-1 ask term=2 last=4/1", "3-1 ask term=2 last=4/1", `23 send failed: peer=1 type=RequestVote error="connection refused"`} {
 		s.perform(line)
 	}
 	for range 30 {
@@ -128,6 +130,7 @@ func TestStoppedLeaderLacksNoResponse(t *testing.T) {
 		s.perform("23 proposal failed: error=no leader")
 	}
 	expectInRun(t, s, append(records, s.end(raftdiag.StressNoWrites)), true, "No leader")
+	expectOnScreen(t, s, false, "are down")
 }
 
 func TestRemovedMemberIsNotUnreachable(t *testing.T) {

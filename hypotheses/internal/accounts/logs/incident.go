@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -22,7 +23,7 @@ func (x incident) lead() *span { return x[0] }
 
 // join returns the incidents of a life's spans, in the order of time. An earlier span in the list leads a later one of its class.
 func (in *input) join(spans []*span) (incidents []incident) {
-	spans = slices.Clone(spans)
+	spans = slices.Concat(slices.DeleteFunc(slices.Clone(spans), (*span).isOutdated), generic.Filter(spans, (*span).isOutdated))
 	slices.SortStableFunc(spans, func(a, b *span) int { return cmp.Compare(a.class(), b.class()) })
 
 	// Trying each pair would be quadratic in a long log. An incident that has ended has spans only of its own period, and its aftermath
@@ -65,6 +66,33 @@ func (in *input) join(spans []*span) (incidents []incident) {
 		return cmp.Or(a.Period-b.Period, cmp.Compare(a.term(), b.term()), a.At.I-b.At.I)
 	})
 	return incidents
+}
+
+// isOutdated reports whether a span is still open only because its leader's log ends, and the voters that it missed have restarted since.
+// It then leads only if no other span says why writes still fail.
+func (s *span) isOutdated() bool {
+	if !s.IsOngoing() || !s.affectsWrites() || !s.At.OK() {
+		return false
+	}
+
+	var leader raftdiag.NodeID
+	var missed []raftdiag.NodeID
+	switch {
+	case len(s.absences) > 0:
+		leader, missed = s.absences[0].Tenure.Leader, s.Nodes
+	case len(s.entries) > 0:
+		leader, missed = s.entries[0].Stall.Tenure.Leader, where.NodesOf(s.entries[0].DownVoters())
+	}
+
+	hasRestarted := func(n raftdiag.NodeID) bool {
+		l := s.in.timeline.Lane(n)
+		if l == nil || s.in.isDown(n) {
+			return false
+		}
+		start, hasStart := l.Last(raftdiag.Booted, l.End().I+1)
+		return hasStart && start.Time() > s.At.Time()
+	}
+	return slices.ContainsFunc(missed, hasRestarted) && (s.in.isDown(leader) || s.in.isStopped(leader))
 }
 
 // A class says how much a span proves.

@@ -111,11 +111,8 @@ func (in *input) canFailStep(s *span) bool {
 	isAfterCommit := what == raftdiag.OwedApply || what == raftdiag.OwedFollowerCommit || s.MemberPoint == causes.ApplyStalled
 	isOfBystander := isAfterCommit && len(s.Nodes) > 0 && in.life.areFollowers(s.Nodes)
 
-	// What a leader has lacked ends with its own stop.
-	isOfStoppedLeader := len(s.absences) > 0 && in.isStopped(s.absences[0].Tenure.Leader)
-
 	switch {
-	case !j.EndsInStall(), !s.IsOngoing(), s.isDoubt(), isBack, isOfStoppedLeader:
+	case !j.EndsInStall(), !s.IsOngoing(), s.isDoubt(), isBack:
 		return false
 	case j.Outcome == raftdiag.StressNoWrites && isOfBystander:
 		return false
