@@ -36,7 +36,7 @@ type StressRun struct {
 
 	FirstLost      *StressLoss     `json:"first_lost,omitempty"`
 	Successes      []StressSuccess `json:"-"`               // by their end
-	SlowestFailure time.Duration   `json:"-"`               // of a write through a running node, since the last success or action; 0 if none has failed
+	SlowestFailure time.Duration   `json:"-"`               // of a write through a running node, since the last success or action
 	Frame          *Location       `json:"frame,omitempty"` // the innermost in the program's own code, if a node has crashed
 
 	// These times are in RFC 3339, and empty if there is none.

@@ -26,7 +26,8 @@ func describeGo(dump string) string {
 
 	if i := slices.IndexFunc(all, isMainCallingOut); i >= 0 {
 		own := all[i].Own()
-		return "the main goroutine waits for an outgoing call in " + formatPlace(own[len(own)-1].Location())
+		caller := max(0, slices.IndexFunc(own, func(f godump.Frame) bool { return !strings.HasSuffix(f.Location().File, ".pb.go") }))
+		return "the main goroutine waits for an outgoing call in " + formatPlace(own[caller].Location())
 	}
 
 	// Handlers mostly pile up behind one of the server's own goroutines.
@@ -40,7 +41,7 @@ func describeGo(dump string) string {
 // outgoingCalls are the functions in which a client waits for another process.
 var outgoingCalls = []string{"grpc.(*ClientConn).Invoke", "grpc.DialContext", "rpc.(*Client).Call", "rpc.DialHTTPPath", "http.(*Client).do"}
 
-// isMainCallingOut reports whether the function main waits for a peer, as when it joins a cluster before it serves clients.
+// isMainCallingOut reports whether the main goroutine waits for a peer, as when it joins a cluster before it serves clients.
 func isMainCallingOut(g *godump.Goroutine) bool {
 	return g.ID == 1 && len(g.Own()) > 0 && slices.ContainsFunc(outgoingCalls, g.Calls)
 }
