@@ -242,4 +242,10 @@ func TestSuccessesThatNoClientSees(t *testing.T) {
 
 	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites}
 	expectStory(t, append(s.files(), formatJournal(t, write, end)), "Node 1 logged 40 proposals as done", "where the reply waits")
+
+	// The logs are in another zone, so each of their successes seems to follow the last that a client saw.
+	ahead := newScript()
+	ahead.now += time.Hour
+	ahead.serve(40)
+	expectInRun(t, ahead, []journal.Record{write, end}, false, "as done")
 }

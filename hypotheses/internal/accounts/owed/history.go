@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -55,11 +56,12 @@ func (j *Judge) ExplainRun() *raftdiag.Explanation {
 		x.Errors = j.quoteLastingError()
 	}
 
-	if w := j.writes; run.Acknowledged == 0 && w.Stage == raftdiag.ToCommit && w.Succeeded > 0 {
+	switch w := j.writes; {
+	case run.Acknowledged == 0 && w.Stage == raftdiag.ToCommit && w.Succeeded > 0:
 		x.History = phrase.CountOf(w.Succeeded, "write") + " committed, and no client saw a success."
-	} else if run.Outcome == raftdiag.StressNoWrites && len(run.Successes) > 0 {
+	case run.Outcome == raftdiag.StressNoWrites && len(run.Successes) > 0:
 		j.addUnseenSuccesses(x)
-	} else if run.Outcome == raftdiag.StressBehind {
+	case run.Outcome == raftdiag.StressBehind:
 		j.addRemovals(x)
 	}
 
@@ -75,9 +77,9 @@ func (j *Judge) addUnseenSuccesses(x *raftdiag.Explanation) {
 	since := max(phrase.DecodeStamp(&run.LastAction), run.Successes[len(run.Successes)-1].Ended)
 	for _, lane := range j.t.Lanes {
 		from, _ := lane.PlaceAt(since)
-		_, hi := lane.Bounds()
+		lo, hi := lane.Bounds()
 		done := generic.Filter(lane.All(raftdiag.Replied, from, hi), func(p timeline.Proof) bool { return p.Event().Text == "" })
-		if !j.isLasting(done) {
+		if !j.isLasting(done) || !journal.SharesClock(run.StressRun, lane.StampNear(lo), lane.StampNear(hi-1)) {
 			continue
 		}
 

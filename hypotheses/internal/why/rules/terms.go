@@ -68,7 +68,9 @@ func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
 	terms := map[int64]bool{}
 	for _, b := range listBallots(run.After(campaigns[0])) {
 		// A refusal explains nothing if a leader was elected in spite of it.
-		isOvercome := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool { return r.Term >= b.request.Term && r.Start() < campaigns.Last().At })
+		isOvercome := slices.ContainsFunc(s.Reigns, func(r recent.Reign) bool {
+			return r.Term >= b.request.Term && r.Start() < run.Last().At
+		})
 		if isOvercome || b.reply == nil || !b.reply.Fails() || b.reply.Term <= 0 {
 			continue
 		}
