@@ -232,8 +232,8 @@ func (r *run) checkGrants() {
 			ends += fmt.Sprintf(" of term %d", request.LogTerm)
 		}
 		r.blame(StaleLogVote, g.reply, g.term,
-			fmt.Sprintf("node %s had index %d of term %d, yet voted for node %s, which gave %s as its last entry",
-				g.reply.Lane.Node, own.index, own.term, request.From, ends),
+			fmt.Sprintf("node %s voted for node %s, which gave %s as its last entry, although the voter had index %d of term %d",
+				g.reply.Lane.Node, request.From, ends, own.index, own.term),
 			mark(own.at, "it has index %d of term %d", own.index, own.term),
 			mark(g.request, "it gives index %d as the candidate's last", request.Index), mark(g.reply, "it grants the vote"))
 	}
