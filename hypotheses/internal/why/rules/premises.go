@@ -20,7 +20,7 @@ import (
 //  3. It still holds, and no line refutes it: refutes.
 //  4. Its values are logged, and the pairing is certain: hasLoggedValues, hasCertainPairs.
 //  5. It precedes the symptom, and reaches it: isUnrelated.
-//  6. The program's own error comes first: followsCrash, findFailedHandler.
+//  6. The program's own error comes first: followsCrash, blamesFailingHandler.
 //  7. The step fits the evidence: fitStep.
 
 // A Claim is a possible cause. Its Rule is nil if it blames no code, such as a full disk or a lost connection.
@@ -55,7 +55,10 @@ func (s *Symptom) Admit(c *Claim) *Claim {
 	if earlier := s.findWrongInput(c); earlier != nil {
 		return earlier
 	}
-	c = cmp.Or(s.findHang(c), s.findBacklog(c), s.findFailedHandler(c), c)
+	if s.blamesFailingHandler(c) {
+		return s.Test(RequestFails)
+	}
+	c = cmp.Or(s.findHang(c), s.findBacklog(c), c)
 	if s.followsCrash(c) {
 		return nil
 	}
@@ -155,7 +158,8 @@ func (s *Symptom) refutes(c *Claim) bool {
 	return c.quotes(isFailure) && !c.quotes(stands)
 }
 
-// isUnrelated reports whether a broken rule cannot have led to the symptom: its lines all follow the end of that, or it is of a bystander.
+// isUnrelated reports whether a broken rule cannot have led to the symptom: its lines all follow the end of that, or it is of a node or
+// a request that writes do not depend on.
 func (s *Symptom) isUnrelated(c *Claim) bool {
 	if c.Rule == nil {
 		return false
@@ -163,7 +167,7 @@ func (s *Symptom) isUnrelated(c *Claim) bool {
 
 	hasLines := c.quotes(func(*recent.Line) bool { return true })
 	isLater := s.IsOver() && hasLines && !c.quotes(func(l *recent.Line) bool { return l.At <= s.Until })
-	return isLater || s.isBystander(c)
+	return isLater || s.isBystander(c) || c.Rule == RequestFails && c.quotes(s.isOffWritePath)
 }
 
 // isBystander reports whether a claim blames only followers for an entry that the leader already counts on a majority.
@@ -173,6 +177,53 @@ func (s *Symptom) isBystander(c *Claim) bool {
 	}
 	blamesFollowers := len(c.Nodes) > 0 && !slices.Contains(c.Nodes, s.Reign.Leader)
 	return blamesFollowers && s.countsMajorityAt(s.CommitAt(s.End)+1)
+}
+
+// isOffWritePath reports whether a line is a failed request without which a lasting leader could commit. Where leaders change, any
+// failed request may have started an election.
+func (s *Symptom) isOffWritePath(failure *recent.Line) bool {
+	if failure.Kind != raftdiag.SendFailed || !s.IsDown || !s.HasLeader() || !s.isLasting(s.Reign) {
+		return false
+	}
+	if failure.Node != s.Reign.Leader { // a follower's responses and forwarded writes are on the path
+		return failure.Type == raftdiag.MsgVote || failure.Type == raftdiag.MsgPreVote
+	}
+
+	return s.hasResponsiveMajority() || failsOnlyHeartbeats(s.Reign.Lines.Since(s.Since).With(failure.Peer))
+}
+
+// hasResponsiveMajority reports whether the leader and the voters that respond to it without an error or a rejection are a majority.
+func (s *Symptom) hasResponsiveMajority() bool {
+	count := 1
+	for _, n := range s.Voters {
+		link := s.Reign.Lines.Since(s.Due()).With(n)
+		responses := link.Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp)
+		hasTrouble := len(link.Of(raftdiag.SendFailed)) > 0 || responses.Any((*recent.Line).Fails)
+		if len(responses) > 0 && !hasTrouble {
+			count++
+		}
+	}
+	return count >= s.Majority()
+}
+
+// failsOnlyHeartbeats reports whether a leader sends a follower entries, and only its requests without any fail. One that sends no
+// entries may be waiting for the response to a probe.
+func failsOnlyHeartbeats(link recent.Lines) bool {
+	var request *recent.Line // the newest append, until a response arrives: a later error may be that of an earlier append
+	for _, l := range link {
+		switch {
+		case l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgApp:
+			request = l
+		case l.Kind == raftdiag.Received && l.Type == raftdiag.MsgAppResp:
+			request = nil
+		case l.Kind == raftdiag.SendFailed:
+			isOfEmptyAppend := l.Type == raftdiag.MsgApp && request != nil && request.Entries == 0
+			if l.Type != raftdiag.MsgHeartbeat && !isOfEmptyAppend {
+				return false
+			}
+		}
+	}
+	return link.Sent(raftdiag.MsgApp).Any((*recent.Line).HasEntries)
 }
 
 // isRetired reports whether the peer of a failed send keeps responding after the last such failure.
@@ -267,15 +318,14 @@ func (s *Symptom) findBacklog(c *Claim) *Claim {
 	return &Claim{Rule: LoopBlocked, Finding: f.in(HangPart, LockPart)}
 }
 
-// findFailedHandler returns the claim that a node answers with errors, if it is blamed for what that handler leaves undone.
-func (s *Symptom) findFailedHandler(c *Claim) *Claim {
+// blamesFailingHandler reports whether a node that answers with errors is blamed for what that handler leaves undone. The errors refute
+// the claim even if they are not the cause.
+func (s *Symptom) blamesFailingHandler(c *Claim) bool {
 	if !c.test().NeedsReturn {
-		return nil
+		return false
 	}
-	if failure := s.Test(RequestFails); failure != nil && slices.Contains(c.Nodes, failure.Nodes[0]) {
-		return failure
-	}
-	return nil
+	failure := findErrorReplies(s)
+	return failure != nil && slices.Contains(c.Nodes, failure.Nodes[0])
 }
 
 // followsCrash reports whether the program's own uncaught error comes before a deviation, which is then its effect.

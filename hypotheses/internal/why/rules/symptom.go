@@ -162,6 +162,11 @@ func (s *Symptom) HasLeader() bool {
 	return s.Reign != nil && s.Runs(s.Reign.Leader) && s.Reign.Lines.Last() == s.Of(s.Reign.Leader).Last()
 }
 
+// isLasting reports whether a reign began before the symptom, or is long enough to show it by itself.
+func (s *Symptom) isLasting(r *recent.Reign) bool {
+	return r.Start() <= s.Since || r.Lines.Span() >= 2*s.Grace
+}
+
 // A link is the lines of the last leader and one running follower.
 type link struct {
 	*Symptom
@@ -200,7 +205,7 @@ func forEachReign(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 			}
 
 			// An earlier leader is of no interest once one has lasted.
-			if during.Reign.Start() <= s.Since || during.Reign.Lines.Span() >= 2*s.Grace {
+			if s.isLasting(during.Reign) {
 				break
 			}
 		}
