@@ -70,6 +70,17 @@ func TestErrorRepliesMustReachStall(t *testing.T) {
 		acceptEmpty(s, n)
 		s.returnError(1, n, "AppendEntries")
 	}
+	failRarely := func(s *script, n int) {
+		if s.last < 10 { // the next retry is due after the logs end
+			failEntries(s, n)
+		}
+	}
+	answerAtFirst := func(s *script, n int) {
+		if s.last < 10 {
+			answerHeartbeat(s, n)
+		}
+	}
+	callSelf := func(s *script, _ int) { s.append(1, s.last, 0) }
 	failPreVote := func(s *script, n int) {
 		s.deliver(n, 2, "type=PreVote term=2 last_log_index=4 last_log_term=1")
 		s.returnError(n, 2, "PreVote")
@@ -88,6 +99,9 @@ func TestErrorRepliesMustReachStall(t *testing.T) {
 		{name: "entries fail between heartbeats", state: down, rule: fails, play: stallWith(failEntriesSlowly, failEntriesSlowly)},
 		{name: "the other follower is silent", state: down, rule: fails, play: stallWith(loseEntries, failEntries)},
 		{name: "the other follower rejects", state: down, rule: fails, play: stallWith(reject, failEntries)},
+		{name: "the other follower is retried rarely", state: down, rule: fails, play: stallWith(inTurn(failRarely, acceptEmpty), failEntries)},
+		{name: "the other follower falls silent", state: down, rule: fails, play: stallWith(inTurn(answerAtFirst, loseEntries), failEntries)},
+		{name: "the leader calls itself", state: down, rule: fails, play: stallWith(inTurn(callSelf, loseEntries), failEntries)},
 		{name: "forwarded writes fail", state: down, rule: fails, play: func(s *script) {
 			s.serve(4)
 			for range 30 {

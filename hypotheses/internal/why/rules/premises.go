@@ -167,7 +167,8 @@ func (s *Symptom) isUnrelated(c *Claim) bool {
 
 	hasLines := c.quotes(func(*recent.Line) bool { return true })
 	isLater := s.IsOver() && hasLines && !c.quotes(func(l *recent.Line) bool { return l.At <= s.Until })
-	return isLater || s.isBystander(c) || c.Rule == RequestFails && c.quotes(s.isOffWritePath)
+	isOfUnneededRequest := c.Rule == RequestFails && c.quotes(s.isOffWritePath)
+	return isLater || isOfUnneededRequest || s.isBystander(c)
 }
 
 // isBystander reports whether a claim blames only followers for an entry that the leader already counts on a majority.
@@ -193,13 +194,14 @@ func (s *Symptom) isOffWritePath(failure *recent.Line) bool {
 }
 
 // hasResponsiveMajority reports whether the leader and the voters that respond to it without an error or a rejection are a majority.
+// Any failure since the symptom began counts, because the leader may retry rarely.
 func (s *Symptom) hasResponsiveMajority() bool {
 	count := 1
 	for _, n := range s.Voters {
-		link := s.Reign.Lines.Since(s.Due()).With(n)
+		link := s.Reign.Lines.Since(s.Since).With(n)
 		responses := link.Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp)
 		hasTrouble := len(link.Of(raftdiag.SendFailed)) > 0 || responses.Any((*recent.Line).Fails)
-		if len(responses) > 0 && !hasTrouble {
+		if len(responses.Since(s.Due())) > 0 && !hasTrouble {
 			count++
 		}
 	}
