@@ -6,7 +6,7 @@ CHECKS      ?= 200
 PORT        ?= 8080
 VERSION     ?= $(shell git describe --tags --always --dirty 2>/dev/null)
 
-.PHONY: rust build test full race lint golden fixtures fuzz promises same api bench profile picture accuracy long real examples prune mutants clauses drills soak integration web site site-serve screenshots release ci nightly busy clean
+.PHONY: rust build test full race lint golden fixtures fuzz promises same bench profile picture accuracy long real examples prune mutants clauses drills soak integration web site site-serve screenshots release ci nightly busy clean
 
 build: ## bin/raftdiag
 	$(GO) build -trimpath -ldflags "-X main.version=$(VERSION)" -o bin/raftdiag ./cmd/raftdiag
@@ -51,9 +51,6 @@ profile: ## regenerate the PGO profile of releases and benchmarks; run it after 
 
 same: ## list the outputs that differ from those of BASE (the merge base with main); ARGS='-sample -diff FOLDER'
 	$(GO) run ./internal/dev/same -base "$(BASE)" $(ARGS)
-
-api: ## check that the exported names of all releases still work
-	.ci/api
 
 accuracy: ## grade at length and print the lab's full tables; an hour on two cores
 	$(GO) run ./cmd/raftdiag grade --full -o markdown

@@ -19,6 +19,7 @@
 //	guides         the code that raftdiag explain logging prints
 //	integration *  real servers: Kubernetes nodes, OpenSearch, S3 and Spark
 //	loggers *      real Go loggers, and random styles of logging
+//	manual         the Go examples of the user docs, in a module outside the checkout
 //	real *         recordings, drills and the soak test on real Raft systems
 //	recorder       traced builds, as they record without raftdiag
 //	repo           the tree itself: its imports, names and documentation
