@@ -460,24 +460,32 @@ func keepsFields(is, was any, key string, changing []string) bool {
 // additions/ have every optional addition to the statements, with the events that it read. Never write them again.
 const releasedStress = "testdata/released/524daaf8"
 
+// The binary of 0.12 wrote the same, with a stale read across a partition, a shrunk list of steps, and the stacks of hung nodes.
+// Its additions/ have the reply to a snapshot.
+const releasedClients = "testdata/released/2a811da8"
+
 func TestReleasedAdditions(t *testing.T) {
 	checkReleasedLogs(t, releasedFolder(t, releasedStress, "additions"), 2)
+	checkReleasedLogs(t, releasedFolder(t, releasedClients, "additions"), 1)
 }
 
 func TestReleasedStress(t *testing.T) {
 	// These have wording, a choice of evidence, or a judgement. Only their type is stable.
-	changing := []string{"summary", "next_step", "staged", "repeat", "says", "text", "source", "line", "time", "standing"}
+	changing := []string{"summary", "next_step", "staged", "repeat", "repeat_from", "says", "text", "source", "line", "time", "standing"}
 
-	for name, code := range map[string]int{"passed": 0, "stalled": 1, "lost": 3} {
-		t.Run(name, func(t *testing.T) {
-			stored := readUnpacked(t, filepath.Join(releasedStress, name+".json.gz"))
+	for folder, code := range map[string]int{
+		releasedStress + "/passed": 0, releasedStress + "/stalled": 1, releasedStress + "/lost": 3,
+		releasedClients + "/stale": 3, releasedClients + "/shrunk": 3, releasedClients + "/hung": 1,
+	} {
+		t.Run(filepath.Base(folder), func(t *testing.T) {
+			stored := readUnpacked(t, folder+".json.gz")
 			decoder := json.NewDecoder(bytes.NewReader(stored))
 			decoder.DisallowUnknownFields()
 			if err := decoder.Decode(&raftdiag.Report{}); err != nil {
 				t.Errorf("the stored report: %v", err)
 			}
 
-			dir := unpackReleased(t, filepath.Join(releasedStress, name, "*.gz"))
+			dir := unpackReleased(t, filepath.Join(folder, "*.gz"))
 			result := Run(t, dir, nil, "analyze", ".", "-o", "json")
 			var is, was struct{ Groups []map[string]any }
 			if err := errors.Join(json.Unmarshal(result.Out, &is), json.Unmarshal(stored, &was)); err != nil || result.Code != code {
