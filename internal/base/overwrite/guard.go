@@ -59,9 +59,8 @@ func (in Inputs) CheckDir(flag, dir string) error {
 type origin uint8
 
 const (
-	named     origin = iota // by its own path, or as a part of a directory that is read whole
-	matched                 // by a glob or by the command
-	amongLogs               // in a directory of logs
+	named   origin = iota // by its own path, or as a part of a directory that is read whole
+	matched               // by a glob, in a directory of logs, or by the command
 )
 
 type visit struct {
@@ -87,7 +86,7 @@ func (s *search) find(in Inputs) string {
 		}
 	}
 	for _, path := range in.Found {
-		if name := s.inPath(path, matched, amongLogs); name != "" {
+		if name := s.inPath(path, matched, matched); name != "" {
 			return name
 		}
 	}
@@ -106,12 +105,12 @@ func (s *search) inLog(log string, stdin io.Reader) string {
 	}
 
 	if _, err := os.Stat(log); err == nil {
-		return s.inPath(log, named, amongLogs)
+		return s.inPath(log, named, matched)
 	}
 
 	matches, _ := filepath.Glob(strings.TrimRight(log, "/")) // the parser reports a bad pattern
 	for _, path := range matches {
-		if name := s.inPath(path, matched, amongLogs); name != "" {
+		if name := s.inPath(path, matched, matched); name != "" {
 			return name
 		}
 	}
@@ -130,7 +129,7 @@ func (s *search) inPath(path string, own, below origin) string {
 		return ""
 	case info.IsDir():
 		return s.inDir(path, below)
-	case !s.isTarget(info), own == amongLogs && isNeverRead(path), own != named && isEarlierOutput(path):
+	case !s.isTarget(info), own != named && isEarlierOutput(path):
 		return ""
 	}
 	return "the input " + path
@@ -159,15 +158,16 @@ func (s *search) isTarget(info fs.FileInfo) bool {
 	return slices.ContainsFunc(s.targets, func(target fs.FileInfo) bool { return os.SameFile(target, info) })
 }
 
-// isNeverRead reports whether a file has the extension of a report that the parser skips in a directory. It skips others too, but
-// those may be read as a node's data or as source code.
-func isNeverRead(path string) bool {
-	return slices.Contains([]string{".md", ".html", ".xml"}, strings.ToLower(filepath.Ext(path)))
-}
-
-// ownHead matches the start of a JSON report, of our SARIF, and of a file of scan or judge. Event lines are logs, and do not match.
-var ownHead = regexp.MustCompile(`^(?:raftdiag steps \d+\n|\{\s*"schema":\s*"raftdiag/|` +
-	`\{\s*"\$schema":\s*"[^"]*sarif(?s:.*)"name":\s*"raftdiag")`)
+// ownHead matches the start of what raftdiag has written. Event lines are logs, and do not match. Neither does text, which quotes
+// logs and is read as one.
+var ownHead = regexp.MustCompile(`^(?:` + strings.Join([]string{
+	`raftdiag steps \d+\n`,        // of scan and judge
+	`\{\s*"schema":\s*"raftdiag/`, // JSON
+	`\{\s*"\$schema":\s*"[^"]*sarif(?s:.*)"name":\s*"raftdiag"`,
+	`<\?xml [^>]*>\s*<testsuites name="raftdiag"`,
+	`<!doctype html>(?s:.*)<title>raftdiag</title>`,
+	`## (?:DOWN|IMPAIRED|RECOVERED|OK|UNKNOWN|UNSAFE|NOTHING READ|NO RAFT) · `, // Markdown
+}, "|") + `)`)
 
 func isEarlierOutput(path string) bool {
 	f, err := os.Open(path)

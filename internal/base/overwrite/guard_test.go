@@ -13,7 +13,9 @@ func enterTree(t *testing.T) {
 	for path, text := range map[string]string{
 		"logs/a.log": "x", "logs/deep/b.log": "x", "logs/member/snap/db.db": "x", "logs/.pods.json": "x", "logs/.git/c": "x",
 		"logs/events.json": `{"time":"2026-03-04T10:00:00Z","kind":"proposing"}`,
-		"logs/report.json": "{\n  \"schema\": \"raftdiag/report/v1\"", "logs/report.md": "x", "logs/a.facts": "raftdiag steps 1\n",
+		"logs/report.json": "{\n  \"schema\": \"raftdiag/report/v1\"", "logs/report.md": "## DOWN · H3", "logs/notes.md": "## DOWN again",
+		"logs/junit.xml": `<?xml version="1.0"?><testsuites name="pytest">`, "logs/index.html": "<!doctype html><title>coverage</title>",
+		"logs/a.facts":      "raftdiag steps 1\n",
 		"logs/report.sarif": `{"$schema":"https://example.com/sarif-schema-2.1.0.json","runs":[{"tool":{"driver":{"name":"raftdiag"`,
 		"elsewhere/c.log":   "x", "pack/notes.md": "x", "k=v.log": "x", "other.log": "x",
 	} {
@@ -52,7 +54,8 @@ func TestCheck(t *testing.T) {
 		{logs("logs"), []string{"hard.md", "logs/deep/b.log", "elsewhere/c.log", "logs/member/snap/db.db", "logs/.pods.json", "logs/events.json"},
 			[]string{"logs/new.log", "logs/report.json", "logs/report.md", "logs/report.sarif", "logs/a.facts", "logs/.git/c", "other.log"}},
 		{logs("2=l*/"), []string{"logs/deep/b.log"}, []string{"logs/report.md"}},
-		{logs("logs/report.*"), []string{"logs/report.md"}, []string{"logs/report.json", "logs/a.log"}},
+		{logs("logs"), []string{"logs/notes.md", "logs/junit.xml", "logs/index.html"}, nil},
+		{logs("logs/*.md"), []string{"logs/notes.md"}, []string{"logs/report.md", "logs/a.log"}},
 		{logs("logs", "logs/report.json"), []string{"logs/report.json"}, nil},
 		{Inputs{Logs: []string{"pack"}, Files: []string{"pack", "other.log"}}, []string{"pack/notes.md", "other.log"}, []string{"logs/a.log"}},
 		{Inputs{Found: []string{"logs/a.log", "logs/report.json"}}, []string{"soft.md"}, []string{"logs/report.json"}},
