@@ -22,6 +22,9 @@ func (r Range) String() string {
 	return "from " + r.Since.UTC().Format(layout) + " to " + r.Until.UTC().Format(layout)
 }
 
+// DefaultUntil is the default of --until. Collectors deliver late, and a node whose newest lines are missing looks stopped.
+const DefaultUntil = "1m"
+
 // ParseRange parses the values of --since and --until. Each is a time or a duration: since counts back from the end of the
 // range, and until from now. An empty until means now.
 func ParseRange(since, until string, now time.Time) (Range, error) {

@@ -96,7 +96,7 @@ func appendTo(path string, text *bytes.Buffer) error {
 	if text.Len() == 0 {
 		return nil
 	}
-	out, err := os.OpenFile(path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o666)
+	out, err := os.OpenFile(path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}

@@ -24,7 +24,7 @@ func (j *job) flags(cmd *cobra.Command) {
 	f.SortFlags = false
 	f.StringVar(&j.since, "since", "1h",
 		"start of the range: a `TIME` (2026-12-01T15:04:05Z; UTC if it has no zone), or a duration before the end")
-	f.StringVar(&j.until, "until", "", "end of the range: a `TIME`, or how long ago (default: now)")
+	f.StringVar(&j.until, "until", fetch.DefaultUntil, "end of the range: a `TIME`, or how long ago; 0s is now")
 	f.StringVarP(&j.out, "output", "o", "", "write one file per node to `DIRECTORY` (default: standard output, with the node as a prefix)")
 }
 

@@ -4,11 +4,15 @@ import (
 	"bytes"
 	"context"
 	"errors"
+	"io"
 	"os"
 	"path/filepath"
+	"runtime"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/spf13/cobra"
 
 	"github.com/raftdiag/raftdiag/fetch"
 )
@@ -48,6 +52,26 @@ func (s source) Fetch(_ context.Context, r fetch.Range, to fetch.Sink) error {
 		}
 	}
 	return s.err
+}
+
+// By default, the range ends before the lines that a collector may not have delivered, and the copy is private.
+func TestDefaults(t *testing.T) {
+	var j job
+	j.flags(&cobra.Command{})
+
+	now := time.Now()
+	if r, err := fetch.ParseRange(j.since, j.until, now); err != nil || now.Sub(r.Until) != time.Minute {
+		t.Errorf("got %s, %v; want an end one minute ago", r, err)
+	}
+
+	j.out = filepath.Join(t.TempDir(), "logs")
+	if err := j.run(t.Context(), io.Discard, nil, source{lines: 1}); err != nil {
+		t.Fatal(err)
+	}
+	info, err := os.Stat(filepath.Join(j.out, "etcd-0.log"))
+	if err != nil || runtime.GOOS != "windows" && info.Mode().Perm() != 0o600 {
+		t.Errorf("got %v, %v; want a file that only its owner can read", info, err)
+	}
 }
 
 // An incomplete result is never visible to raftdiag.

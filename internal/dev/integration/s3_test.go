@@ -56,7 +56,7 @@ func TestS3(t *testing.T) {
 	server := startSeaweedFS(t)
 	fetch := func(t *testing.T, secret string, args ...string) *exec.Cmd {
 		env := []string{"AWS_ACCESS_KEY_ID=" + s3AccessKey, "AWS_SECRET_ACCESS_KEY=" + secret}
-		return fetchCommand(t, env, append([]string{"s3", "--endpoint-url", string(server)}, args...)...)
+		return fetchCommand(t, env, append([]string{"s3", "--endpoint-url", string(server), "--until", "0s"}, args...)...)
 	}
 	for _, shape := range bucketShapes {
 		for _, name := range storedRecordings {

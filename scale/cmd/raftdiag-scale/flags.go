@@ -44,7 +44,7 @@ func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 	own.StringVar(&job.Kafka.Properties, "command-config", "", "Kafka: a client's properties `FILE`, at the same path on all workers")
 	own.StringVar(&job.Kafka.By, "by", "", "Kafka: `FIELD` that identifies the node, or key\n(default the pod, else the host)")
 	since := own.String("since", "1h", "Kafka: start of the range, a `TIME` or a duration\nbefore its end")
-	until := own.String("until", "", "Kafka: end of the range, a `TIME` or how long ago (default now)")
+	until := own.String("until", fetch.DefaultUntil, "Kafka: end of the range, a `TIME` or how long ago; 0s is now")
 	own.VisitAll(func(f *flag.Flag) { flag.Var(f.Value, f.Name, f.Usage) })
 
 	*runners.Runner = "prism"
