@@ -15,6 +15,14 @@ type UntestedInvariant struct {
 	Needs []string `json:"needs"` // what to log
 }
 
+// An AllowedFinding is a broken rule or an impossible state that a program has by design.
+type AllowedFinding struct {
+	Rule     string   `json:"rule"` // as the user has named it
+	Nodes    []string `json:"nodes"`
+	Summary  string   `json:"summary"` // one or more whole sentences
+	Evidence []Quote  `json:"evidence"`
+}
+
 // Breaches returns those of the group's audit, if it has one.
 func (g *Group) Breaches() []Deviation {
 	if g.Audit == nil {

@@ -14,8 +14,8 @@ type RunVerdict string
 // The run verdicts, worst first.
 const (
 	Unsafe    RunVerdict = "unsafe"    // a safety property of Raft is broken
-	Fault     RunVerdict = "fault"     // a failure point is confirmed or narrowed to its open points, healed or not
-	Undecided RunVerdict = "undecided" // a stall is proven but not its failure point, or no proposal is shown to commit
+	Fault     RunVerdict = "fault"     // a failure point is confirmed or narrowed to its open points, healed or not, or an invariant is broken
+	Undecided RunVerdict = "undecided" // a stall is proven but not its failure point, the state is down or open, or a test has failed
 	Degraded  RunVerdict = "degraded"  // a fault that cost no write
 	Healthy   RunVerdict = "healthy"   // the logs show no fault
 )
@@ -149,6 +149,9 @@ type Group struct {
 	// BadGuess is set if its findings were withdrawn, and says why. The answer has it as the problem of its [Guess].
 	BadGuess string `json:"-"`
 
+	// VerdictOfFindings is set if its answer has made Verdict worse. The answer is made from this one.
+	VerdictOfFindings RunVerdict `json:"-"`
+
 	Group      string      `json:"group"`
 	Verdict    RunVerdict  `json:"verdict"`
 	Summary    string      `json:"summary"`
@@ -182,6 +185,9 @@ type Group struct {
 
 	// Audit is nil unless the logs are those of a program, are read exactly, and are no trace. It is also nil where Members is.
 	Audit *Audit `json:"audit,omitempty"`
+
+	// Allowed has the findings that the user has accepted. They count for neither the verdict nor the answer.
+	Allowed []AllowedFinding `json:"allowed,omitzero"`
 
 	// IsStatusInferred is set if Members comes from the logs of an untested or unidentified server. No recording confirms
 	// such statuses, so screens show each member's LastRole in their place.

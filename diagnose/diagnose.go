@@ -67,6 +67,8 @@ type Options struct {
 	Complete bool
 	// IsOneRun says that the logs are of one run of separate processes, so an empty restart of all nodes is a loss, and no new run.
 	IsOneRun bool
+	// Allowed names the rules that the program breaks by design. Their findings move to [raftdiag.Group.Allowed].
+	Allowed []string
 
 	// SkipsExplainers reports the incidents of logs with messages without a search for their causes.
 	SkipsExplainers bool
@@ -184,7 +186,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	return &Logs{result, store.Finish(result.Node), calls, run.found}, nil
 }
 
-// Report judges the logs. Of o it uses Groups, Patience, Complete, IsOneRun, Test, Workers and
+// Report judges the logs. Of o it uses Groups, Patience, Complete, IsOneRun, Allowed, Test, Workers and
 // Formats.
 func (l *Logs) Report(o Options) (r *raftdiag.Report, err error) {
 	defer recovered(&err)
@@ -222,6 +224,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Patience:        o.Patience,
 		Complete:        o.Complete,
 		IsOneRun:        o.IsOneRun,
+		Allowed:         o.Allowed,
 		SkipsExplainers: o.SkipsExplainers,
 		Quiet:           o.Quiet,
 		Test:            l.Test(o.Test),
@@ -420,6 +423,10 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 
 		for _, d := range g.Breaches() {
 			cite(d.Proof)
+		}
+
+		for _, allowed := range g.Allowed {
+			cite(allowed.Evidence)
 		}
 
 		explanation(g.Explanation)

@@ -30,6 +30,9 @@ type Options struct {
 	Groups   []string                       // only these; nil means all
 	Workers  int                            // 0 means one for each processor
 
+	// Allowed names the rules and the impossible states that the program breaks by design; see [AllowableNames].
+	Allowed []string
+
 	// Search is a faster way than Text to find errors, such as the method of that name in package parser. It may be nil.
 	Search func(source string, from, to int64, has func(text string) bool) map[int64]string
 
@@ -200,6 +203,7 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	for i := range groups {
 		g := &groups[i]
 		g.TestRun = o.Test
+		decision.Allow(g, o.Allowed)
 		restoreLatency(g, latencies[g.Group])
 		if j := o.journal(); j != nil {
 			g.Members, g.Latency = j.Correct(g.Members), nil // its latencies are those of the staged faults
@@ -252,7 +256,7 @@ func countUnattributed(t *timeline.Timelines) (n int64) {
 
 // shortenHealthy reduces a healthy group to its summary, to bound the size of a report.
 func shortenHealthy(g *raftdiag.Group) {
-	if g.Verdict == raftdiag.Healthy {
+	if g.Verdict == raftdiag.Healthy && len(g.Allowed) == 0 {
 		*g = raftdiag.Group{Group: g.Group, Verdict: g.Verdict, Summary: g.Summary, Alike: g.Alike}
 	}
 }

@@ -68,6 +68,28 @@ func Rules() []Rule {
 	return describeRules(all, raftdiag.UnknownSystem)
 }
 
+// AllowableNames lists the rules and the impossible states that [Options.Allowed] can name. A hang or a data race is none:
+// it fails its test in any case.
+func AllowableNames() (names []string) {
+	for _, r := range slices.Concat(Rules(), ContractRules(), EtcdRules(), HashicorpRules(), ProbeRules()) {
+		if !slices.ContainsFunc(testfail.Rules, func(ofTest *rule.Rule) bool { return ofTest.Name == r.Name }) {
+			names = append(names, r.Name)
+		}
+	}
+
+	for _, v := range audit.All {
+		names = append(names, v.Rule.Name)
+	}
+	for _, d := range Catalogue() {
+		if d.Class == "violation" {
+			names = append(names, d.Name)
+		}
+	}
+
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
 // A LogRule says when a program's logs are checked against a rule. That happens only to explain a symptom.
 type LogRule struct {
 	Name  string

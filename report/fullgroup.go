@@ -44,6 +44,12 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		}
 	}
 
+	for _, allowed := range g.Allowed {
+		f.title("Allowed: " + allowed.Rule + answer.DescribeNodes(allowed.Nodes))
+		f.writeSentence(allowed.Summary)
+		f.writeEvidence(allowed.Evidence, maxQuotes)
+	}
+
 	if e != nil {
 		f.writeEpisode(h, e)
 	}
@@ -53,6 +59,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		f.writeEpisodeList(h)
 		f.writeLeaders(g)
 		f.writeNodes(g)
+		f.writeBreaches(g)
 		f.writeUntested(g)
 	}
 
@@ -521,6 +528,19 @@ func describeNode(n *raftdiag.NodeState) string {
 		also += " and " + phrase.Count(more) + " more"
 	}
 	return strings.TrimPrefix(summary+"; "+also, "; ")
+}
+
+// writeBreaches gives the names of the broken invariants, which explain and --allow take.
+func (f *fullReport) writeBreaches(g *raftdiag.Group) {
+	var names []string
+	for _, d := range g.Breaches() {
+		names = append(names, d.Rule)
+	}
+
+	if len(names) > 0 {
+		f.title("Broken invariants")
+		f.paragraph(styled(normal, phrase.List(names)+". If the program breaks one by design, pass --allow with its name."))
+	}
 }
 
 // writeUntested lists the invariants that the audit could not test.

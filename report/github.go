@@ -66,8 +66,26 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 		writeAnnotation(&b, "notice", "", 0, "Raft: failed tests", failures...)
 	}
 
+	if allowed := listAllowed(r); len(allowed) > 0 {
+		writeAnnotation(&b, "notice", "", 0, "Raft: allowed findings", allowed...)
+	}
+
 	_, err := io.WriteString(w, b.String())
 	return err
+}
+
+// listAllowed describes the first accepted finding of each rule.
+func listAllowed(r *raftdiag.Report) (texts []string) {
+	isListed := map[string]bool{}
+	for i := range r.Groups {
+		for _, f := range r.Groups[i].Allowed {
+			if !isListed[f.Rule] {
+				isListed[f.Rule] = true
+				texts = append(texts, capText("Allowed "+f.Rule+": "+f.Summary))
+			}
+		}
+	}
+	return texts
 }
 
 // annotateAnswer writes a group's first screen, at the code at fault or else at its first line of proof.

@@ -74,6 +74,9 @@ func newSuite(h head) suite {
 		s.cases = append(s.cases, hypothesisCase(g, x))
 	}
 	s.cases = append(s.cases, violationCases(g)...)
+	for _, f := range g.Allowed {
+		s.cases = append(s.cases, testcase{name: "allowed " + f.Rule, kind: f.Rule, result: "skipped", message: f.Summary})
+	}
 
 	for i := range s.cases {
 		s.cases[i].class = "raftdiag." + name

@@ -121,6 +121,10 @@ func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
 		notify("note", capText(text))
 	}
 
+	for _, text := range listAllowed(r) {
+		notify("note", text)
+	}
+
 	left, seen := 0, annotated{}
 	for _, g := range groupsWorstFirst(r) {
 		if r.Verdict == nil {

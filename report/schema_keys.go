@@ -607,6 +607,13 @@ var docs = map[string]string{
 	"UntestedInvariant.needs": "what to log",
 	"Deviation.invariant":     "the audit of the whole run found it",
 
+	"Group.allowed":           "the findings that --allow has accepted; they count for neither the verdict nor the answer",
+	"AllowedFinding":          "a broken rule or an impossible state that a program has by design",
+	"AllowedFinding.rule":     "the value of --allow",
+	"AllowedFinding.nodes":    "the nodes that broke it",
+	"AllowedFinding.summary":  "what they did, in whole sentences",
+	"AllowedFinding.evidence": "the lines that show it",
+
 	"Explanation":               "what the rules of Raft and the program's own errors say of an ongoing finding in its logs",
 	"Explanation.deviation":     "the first broken rule of the step at which writes stop; absent if none is",
 	"Explanation.errors":        "the program's own errors that begin with the finding",

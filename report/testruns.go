@@ -18,7 +18,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/view/screen"
 )
 
-// A FailedRun is a run of a test that failed, or that passed with a safety violation.
+// A FailedRun is a run of a test that failed, or that passed and broke an invariant.
 type FailedRun struct {
 	raftdiag.TestRun
 	Report  *raftdiag.Report      // nil if the run has no Raft logs
@@ -77,8 +77,12 @@ func (p *page) writeSingleRun(total int, k *failureKind) {
 		p.wrap(nil, styled(badStrong, summarizeRuns(total, []FailedRun{*run}, []*failureKind{k})))
 		p.wrap([]span{styled(normal, "  ")}, styled(normal, nameRuns(k.runs)))
 	case run.Outcome == raftdiag.TestPassed:
+		finding := "broke an invariant of Raft"
+		if run.answer().Unsafe {
+			finding = "violated the safety of Raft"
+		}
 		p.blank()
-		p.wrap(nil, styled(badStrong, countRuns(total, 1)+" violated the safety of Raft, although its test passed."))
+		p.wrap(nil, styled(badStrong, countRuns(total, 1)+" "+finding+", although its test passed."))
 	case total > 1:
 		p.blank()
 		p.wrap(nil, styled(badStrong, countRuns(total, 1)+" failed."))
@@ -332,6 +336,10 @@ func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
 	for _, k := range kinds {
 		parts = append(parts, phrase.Count(len(k.runs))+" "+k.label())
 	}
+
+	if !slices.ContainsFunc(runs, func(r FailedRun) bool { return r.Outcome != raftdiag.TestPassed }) {
+		return countRuns(total, len(runs)) + " passed, but broke an invariant: " + strings.Join(parts, ", ") + "."
+	}
 	return countRuns(total, len(runs)) + " failed: " + strings.Join(parts, ", ") + "." + describePassed(runs)
 }
 
@@ -343,7 +351,7 @@ func countRuns(total, some int) string {
 	return phrase.CountOf(some, "run")
 }
 
-// describePassed returns a further sentence if some runs failed only by a safety violation.
+// describePassed returns a further sentence if some runs failed only by a broken invariant.
 func describePassed(runs []FailedRun) string {
 	passed := 0
 	for _, r := range runs {

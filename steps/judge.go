@@ -185,6 +185,7 @@ func (p *Partial) Scans() []string { return p.partial.Scans }
 type MergeOptions struct {
 	Workers int
 	Formats *parser.Described // as given to Scan
+	Allowed []string          // as in diagnose.Options
 }
 
 // A Merged is the report of a whole cluster.
@@ -280,6 +281,7 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 	first := by[0]
 	m := &Merged{ctx: ctx, scanSet: l, logs: &diagnose.Logs{Result: l.result, Timelines: t},
 		options: JudgeOptions{Patience: first.Patience, Complete: first.Complete, Workers: o.Workers, Formats: o.Formats}.options()}
+	m.options.Allowed = o.Allowed
 	m.clusters, l.result.Notes = by[callsPart].Clusters, append(l.result.Notes, by[callsPart].Notes...)
 	m.Report, err = m.logs.Conclude(groups, m.options)
 	if lost := l.quoteError(); lost != nil {

@@ -42,6 +42,10 @@ func listRisks(r *raftdiag.Report) (list []Incident) {
 func incidentOfRisk(group string, d *raftdiag.Deviation) Incident {
 	x := Incident{Groups: []string{group}, Verdict: raftdiag.Degraded, What: d.Summary, Cause: d.Rule, Nodes: d.Nodes, State: true,
 		label: screen.Impaired, next: answer.Uncapitalize(d.NextStep, nil)}
+	if answer.IsFirmBreach(*d) {
+		x.Verdict = raftdiag.Fault
+	}
+
 	for i := range d.Proof {
 		if q := &d.Proof[i]; q.IsDecisive {
 			x.setEvidence(q)
@@ -50,6 +54,21 @@ func incidentOfRisk(group string, d *raftdiag.Deviation) Incident {
 		}
 	}
 	return x
+}
+
+// Verdict returns that of the look's report, which must have one, or that of a risk if it is worse.
+func (l *Look) Verdict() raftdiag.RunVerdict {
+	worst := *l.Report.Verdict
+	if l.risks == nil {
+		return worst
+	}
+
+	for _, x := range *l.risks {
+		if x.Verdict.Worse(worst) {
+			worst = x.Verdict
+		}
+	}
+	return worst
 }
 
 // observeRisks records the risks of the newest report. One that vanishes before it is announced came from logs that were out of step.

@@ -26,6 +26,7 @@ type Options struct {
 	Hold     int64     // bytes of text to buffer for all logs; 0 means DefaultHold
 	Groups   []string  // only these; nil means all
 	Patience int       // as in diagnose.Options
+	Allowed  []string  // likewise
 	Formats  *parser.Described
 	Picture  bool // build the diagram with each diagnosis
 
@@ -277,7 +278,7 @@ func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet ti
 		return l
 	}
 
-	o := diagnose.Options{Groups: w.Groups, Patience: w.Patience, Formats: w.Formats, Held: held, Workers: 1}
+	o := diagnose.Options{Groups: w.Groups, Patience: w.Patience, Allowed: w.Allowed, Formats: w.Formats, Held: held, Workers: 1}
 	rec := &picture.Recorder{}
 	if w.Picture {
 		o.Tap = rec.Tap

@@ -77,7 +77,8 @@ The exit code reflects the verdict on the whole log, in every output format (see
 "raftdiag explain exit-codes"). --fail-on sets the least severe verdict that
 fails. --fail-on down and --fail-on impaired test the state at the end of the logs
 instead: they exit with 1 if the screen shows that state or a worse one, with 3
-for UNSAFE, and otherwise with 0, even for UNKNOWN.
+for UNSAFE, and otherwise with 0, even for UNKNOWN. A broken invariant is at least
+a fault; --allow accepts one that the program has by design.
 
 While analyze reads a pipe, a terminal shows a line for each incident and recovery,
 and the current state. If you interrupt analyze while it is reading, it reports on
@@ -183,6 +184,7 @@ func judgeFlags(cmd *cobra.Command, q *analysis.Query) {
 	flags.StringVar((*string)(&q.GivenOutcome), "test-outcome", "",
 		"the logs are from one test run with this `OUTCOME`: "+strings.Join(testOutcomes, ", "))
 	complete(cmd, "test-outcome", testOutcomes)
+	allowFlag(cmd, &q.Allowed)
 }
 
 // checkJudgeFlags rejects their invalid values, and gives the test its outcome.

@@ -35,6 +35,7 @@ func listArguments(q analysis.Query, w window) string {
 
 	add("--format-file", q.FormatFiles...)
 	add("--group", q.Groups...)
+	add("--allow", q.Allowed...)
 	add("--since", w.since)
 	add("--until", w.until)
 	add("--test-outcome", string(q.GivenOutcome))

@@ -133,6 +133,7 @@ they have moved.`,
 	flags.IntVar(&o.Workers, "jobs", 0, "use `N` CPUs (default all)")
 	flags.BoolVar(&full, "full", false, "print every finding, not just the first screen")
 	failOnFlag(cmd, &failOn)
+	allowFlag(cmd, &o.Allowed)
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress warnings")
 	colorFlags(cmd, &color)
 	return cmd

@@ -178,6 +178,7 @@ same code as analyze (see "raftdiag explain exit-codes").`,
 	formatFileFlag(cmd, &formats)
 	flags := cmd.Flags()
 	flags.StringArrayVar(&o.Groups, "group", nil, "analyze only this `GROUP` (repeatable)")
+	allowFlag(cmd, &o.Allowed)
 	flags.IntVar(&o.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections before a wait counts as stuck (default 3)")
 	flags.IntVar(&keep, "keep", watch.DefaultHold>>20, "`MB` of log text to keep and analyze")
 	flags.StringVar(&until, "until", "",
@@ -347,7 +348,7 @@ func (s *watchReporter) result(u watch.Update) error {
 	case u.Look == nil || u.Report == nil || u.Report.Verdict == nil:
 		return analysis.NoEventError()
 	case s.until == "":
-		return exit.With(verdictCode(u.Report.Verdict))
+		return exit.With(verdictCode(new(u.Look.Verdict())))
 	case s.until == string(raftdiag.Healthy) && s.reached:
 		return nil
 	case s.until == string(raftdiag.Healthy):

@@ -182,3 +182,8 @@ func PassesHeartbeats(f *raftdiag.Place) bool {
 
 // IsRisk reports whether a deviation is a breach that only puts writes at risk, and so is no violation.
 func IsRisk(d raftdiag.Deviation) bool { return d.IsInvariant && d.Cause == nil }
+
+// IsFirmBreach reports whether d is a broken invariant that is more than possible.
+func IsFirmBreach(d raftdiag.Deviation) bool {
+	return d.IsInvariant && d.Certainty != raftdiag.Possible
+}

@@ -31,7 +31,9 @@ func NewSource(r *raftdiag.Report) *Source {
 			continue
 		}
 		s.groups += max(g.Alike, 1)
-		if g.Verdict != raftdiag.Healthy {
+
+		// A group is undecided if its test has failed, which shows no problem of that group.
+		if cmp.Or(g.VerdictOfFindings, g.Verdict) != raftdiag.Healthy {
 			s.unhealthy += max(g.Alike, 1)
 		}
 	}

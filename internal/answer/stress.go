@@ -77,11 +77,9 @@ func (about Subject) ExplainRun(a *raftdiag.Answer, g *raftdiag.Group) {
 
 // FailsAudit reports whether the logs of a group fail a step of raftdiag stress. A breach that is only possible does not.
 func FailsAudit(g *raftdiag.Group) bool {
-	isFirm := func(d raftdiag.Deviation) bool { return d.Certainty != raftdiag.Possible }
-
 	// A call that only stops progress fails a step by its effect.
 	hasUnsafeCall := g.Replay.IsExplained() && g.Replay.Deviations[0].Must
-	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), isFirm) || hasUnsafeCall
+	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), IsFirmBreach) || hasUnsafeCall
 }
 
 // SayStress returns the sentence for the outcome of a run.

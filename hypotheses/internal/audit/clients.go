@@ -40,7 +40,7 @@ var ReplacedAnswer = &Invariant{
 		Step:  checkEntry,
 		Paper: "section 8",
 	},
-	Needs: stage.Proposals | stage.NewEntries | stage.ResultIndexes, IsLikely: true, OnLibrary: checkEntry,
+	Needs: stage.Proposals | stage.NewEntries | stage.ResultIndexes, Certainty: raftdiag.Likely, OnLibrary: checkEntry,
 }
 
 const checkEntry = "Before answering a waiting client, check that the applied entry has the term or the request ID of its proposal"

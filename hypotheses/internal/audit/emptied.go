@@ -23,7 +23,7 @@ var ClusterEmptied = &Invariant{
 		Title: "keep the log when all nodes restart",
 		Step:  "If this is one run, store the term, the vote and the log, and load them at startup. Otherwise analyse each run on its own",
 	},
-	Needs: stage.Starts, IsLikely: true,
+	Needs: stage.Starts, Certainty: raftdiag.Possible,
 	OnLibrary: "If this is one run, give the library durable storage, and bootstrap only once. Otherwise analyse each run on its own",
 }
 

@@ -40,7 +40,9 @@ type Invariant struct {
 	OnLibrary string // the step for a program on a library; checkSetup if empty
 
 	SuitsAnyLog bool // it is also tested on servers' logs and on guessed lines
-	IsLikely    bool // its lines have a second, harmless reading
+
+	// Certainty is set if its lines have a second, harmless reading. A breach that is only possible fails nothing.
+	Certainty raftdiag.Certainty
 
 	least        int  // how often it must occur, if threads that log out of order can imitate it
 	onlyExplains bool // a correct program can log the same, so it is no breach; see [Result.Suspects]

@@ -24,7 +24,7 @@ var SnapshotNotLoaded = &Invariant{
 		Step:  loadSnapshot,
 		Paper: "figure 13",
 	},
-	Needs: stage.Applies, IsLikely: true, OnLibrary: loadSnapshot,
+	Needs: stage.Applies, Certainty: raftdiag.Likely, OnLibrary: loadSnapshot,
 }
 
 // StateNotRestored is the same for a write that precedes the first entry which a node applies after a restart:
@@ -39,7 +39,7 @@ var StateNotRestored = &Invariant{
 		Step:  restoreState,
 		Paper: "section 7",
 	},
-	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, IsLikely: true, OnLibrary: restoreState,
+	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, Certainty: raftdiag.Likely, OnLibrary: restoreState,
 }
 
 const (

@@ -123,6 +123,7 @@ func DropRisks(g *raftdiag.Group) bool {
 		return false
 	}
 
+	restoreVerdict(g)
 	if g.Verdict == raftdiag.Degraded {
 		g.Verdict = g.Rank()
 	}

@@ -29,9 +29,14 @@ func New(r *raftdiag.Report, isVerified bool) *Decider {
 	return &Decider{Source: answer.NewSource(r), report: r, isVerified: isVerified, isUntested: isUntested}
 }
 
-// Fill sets the answers and the headlines of the report and of its groups. Shortened groups get no answer.
+// Fill sets the answers and the headlines of the report and of its groups, and raises each verdict to what its answer reports.
+// Shortened groups get no answer.
 func (dc *Decider) Fill() {
 	r := dc.report
+	for i := range r.Groups {
+		restoreVerdict(&r.Groups[i])
+	}
+
 	r.Answer = nil
 	if r.Verdict != nil {
 		r.Answer, _ = dc.findWorst(func(g *raftdiag.Group) *raftdiag.Answer {
@@ -43,6 +48,7 @@ func (dc *Decider) Fill() {
 		})
 	}
 	setHeadlines(r)
+	raiseVerdicts(r)
 }
 
 // OfReport returns the answer that Fill has set or would set, and its group.

@@ -136,7 +136,11 @@ func (dc *Decider) sayFine(g *raftdiag.Group) raftdiag.Answer {
 	}
 
 	if g.Audit != nil && why == noDoubt {
-		a.Detail = strings.TrimSpace(a.Detail + " The audit found no broken invariant.")
+		found := "The audit found no broken invariant."
+		if len(g.Allowed) > 0 {
+			found = "The audit found only what is allowed."
+		}
+		a.Detail = strings.TrimSpace(a.Detail + " " + found)
 	}
 
 	switch {

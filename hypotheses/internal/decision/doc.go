@@ -2,6 +2,8 @@
 //
 // [Combine] makes a group, with its verdict, from what the judges found in its messages, states and calls (combine*.go).
 // The Merge functions add the results of the other judges (merge_*.go). No other package writes a verdict (verdict.go).
+// [Allow] sets aside what the user has accepted (allow.go). The finished answer then raises the verdict, from which the exit code and the
+// levels of all CI formats follow (verdict_answer.go).
 //
 // An answer is made in one of two ways, and is verified where it is made:
 //

@@ -61,12 +61,14 @@ func LeaveUndecided(g *raftdiag.Group, doubt *check.Result) {
 
 // SumUpRest updates a group from which some findings were removed.
 func SumUpRest(g *raftdiag.Group, removed int) {
+	g.Accounts = nil // they may be about a removed finding
 	sumUpAgain(g, fmt.Sprintf("no fault in this time range; findings outside it: %d", removed), "confirmed only outside this time range")
 }
 
 // sumUpAgain is SumUpRest with the summary if no finding is left, and the reason for which a hypothesis is then no longer confirmed.
 func sumUpAgain(g *raftdiag.Group, summary, unconfirmed string) {
-	g.Answer, g.Accounts = nil, nil // they may be about a removed finding
+	g.Answer = nil
+	restoreVerdict(g)
 	if rest := g.Rank(); g.Verdict.Worse(rest) {
 		g.Verdict = rest
 	}

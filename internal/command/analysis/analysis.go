@@ -30,6 +30,7 @@ type Query struct {
 	Groups   []string // only these; nil means all
 	Patience int      // rounds; 0 means the default
 	Complete bool
+	Allowed  []string // the values of --allow
 	Test     raftdiag.TestRun
 	Jobs     int // 0 means one for each processor
 	Formats  *parser.Described
@@ -53,7 +54,7 @@ type Query struct {
 	Module     gotest.Module // under test; the only source that is quoted
 	Started    time.Time     // when run started its command; otherwise zero
 	Notes      []string      // for the report
-	Refusals   []string      // notes about input beyond a limit; they come first, since the first screen shows only one
+	Refusals   []string      // notes about input that is left unread; they come first, since the first screen shows only one
 
 	UnreadFailure string // the message of a failed test whose output has no Raft lines
 }
@@ -65,6 +66,7 @@ func (q Query) options() library.Options {
 		Groups:   q.Groups,
 		Patience: q.Patience,
 		Complete: q.Complete,
+		Allowed:  q.Allowed,
 		Test:     q.Test,
 		Workers:  q.Jobs,
 		Formats:  q.Formats,

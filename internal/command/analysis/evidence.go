@@ -58,6 +58,9 @@ func DescribeEvidence(s *evidence.Slice, q Query, dir string) string {
 	if q.Test.Outcome != raftdiag.NoTest {
 		command += " --test-outcome " + string(q.Test.Outcome)
 	}
+	for _, rule := range q.Allowed {
+		command += " --allow " + rule
+	}
 	if q.Patience > 0 {
 		command += fmt.Sprintf(" --patience %d", q.Patience)
 	}

@@ -96,7 +96,7 @@ func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *
 		if err != nil {
 			return undo(err)
 		}
-		got := l.Judge(o)
+		got := judge(l, o)
 		l.Close()
 		if verdictOf(want).withoutGroupName() == verdictOf(got).withoutGroupName() {
 			return nil

@@ -87,7 +87,7 @@ func (c *cutter) reproducesFrom(dir string) bool {
 		return false
 	}
 	defer l.Close()
-	return verdictOf(l.Judge(c.Options)) == c.want
+	return verdictOf(judge(l, c.Options)) == c.want
 }
 
 // isExhausted reports whether the search must end.

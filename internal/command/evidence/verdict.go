@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 )
 
@@ -27,6 +29,15 @@ func (v verdict) withoutGroupName() verdict {
 		v.group = "named"
 	}
 	return v
+}
+
+// judge returns a report with the final verdict. That needs the answer, unless the findings alone give a fault or worse.
+func judge(l *diagnose.Logs, o diagnose.Options) *raftdiag.Report {
+	r := l.Judge(o)
+	if r.Verdict != nil && !r.Verdict.Worse(raftdiag.Undecided) {
+		hypotheses.Decide(r)
+	}
+	return r
 }
 
 func verdictOf(r *raftdiag.Report) verdict {

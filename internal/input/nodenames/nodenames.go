@@ -70,6 +70,11 @@ func (n Restorer) Group(g *raftdiag.Group) {
 
 	n.explanation(g.Explanation)
 	each(g.Breaches(), n.deviation)
+	each(g.Allowed, func(f *raftdiag.AllowedFinding) {
+		n.texts(&f.Summary)
+		n.lists(&f.Nodes)
+		each(f.Evidence, n.quote)
+	})
 	each(g.Violations, func(v *raftdiag.Violation) {
 		n.texts(&v.Summary, &v.Remedy, &v.Title)
 		n.lists(&v.Nodes)

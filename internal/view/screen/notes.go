@@ -34,6 +34,7 @@ const (
 	FiguresNote  NoteKind = "Stored"
 	BugNote      NoteKind = "Known bug"
 	AlsoNote     NoteKind = "Also"
+	AllowedNote  NoteKind = "Allowed"
 	OutputNote   NoteKind = "Program output"
 	PendingNote  NoteKind = "Pending"
 	HintNote     NoteKind = "Hint"
@@ -58,7 +59,7 @@ func (n Note) ExplainsIndexes() bool { return n.Kind == InputNote && isAboutShif
 
 // LimitsAnswer reports whether the answer would seem more certain or more complete than it is without the note.
 func (n Note) LimitsAnswer() bool {
-	return n.IsOfIncidents || slices.Contains([]NoteKind{GuessedNote, UntestedNote, VersionsNote}, n.Kind)
+	return n.IsOfIncidents || slices.Contains([]NoteKind{AllowedNote, GuessedNote, UntestedNote, VersionsNote}, n.Kind)
 }
 
 // notes returns the remarks of the first screen, and those of the full report only.
@@ -95,6 +96,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(true, BugNote, describeBug(bug))
 	}
 
+	add(true, AllowedNote, b.describeAllowed())
 	add(true, GuessedNote, describeGuess(a.Guess))
 	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, raftdiag.System.Info)))
 
@@ -145,6 +147,36 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		add(i == shown || s.Label.isFault() && isAboutShift(text), InputNote, text)
 	}
 	return notes, details
+}
+
+// describeAllowed names the accepted findings of all groups that the screen stands for, or returns "".
+func (b *builder) describeAllowed() string {
+	found := b.group.Allowed
+	if b.Groups > 1 {
+		found = nil
+		for i := range b.report.Groups {
+			found = append(found, b.report.Groups[i].Allowed...)
+		}
+	}
+
+	var rules, texts []string
+	for _, f := range found {
+		if slices.Contains(rules, f.Rule) {
+			continue
+		}
+
+		text := f.Rule
+		if len(f.Evidence) > 0 {
+			decisive := max(0, slices.IndexFunc(f.Evidence, func(q raftdiag.Quote) bool { return q.IsDecisive }))
+			text += " (" + position(f.Evidence[decisive]) + ")"
+		}
+		rules, texts = append(rules, f.Rule), append(texts, text)
+	}
+
+	if len(texts) == 0 {
+		return ""
+	}
+	return phrase.List(texts) + "."
 }
 
 // isAskedAbout reports whether harmless lines are probably why the user brought healthy logs: they are errors, or much of the input.

@@ -106,16 +106,13 @@ func (in *input) quoteBreach(b *audit.Breach) (quotes []raftdiag.Quote) {
 func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
 	d := raftdiag.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == audit.Unsafe, Count: b.Count,
 		Node: b.Nodes[0].String(), Nodes: formatIDs(b.Nodes), Parts: []string{}, Proof: in.quoteBreach(b),
-		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary)}
+		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary), Certainty: b.Certainty}
 	for _, part := range b.Advice.Parts() {
 		d.Parts = append(d.Parts, string(part))
 	}
 
 	if b.Violation != "" {
 		d.Cause = new(b.Violation)
-	}
-	if b.IsLikely {
-		d.Certainty = raftdiag.Likely
 	}
 	if in.options.Text != nil && !b.IsHarm {
 		d.Location = owed.LocateStatement(b.At, in.options.Text)

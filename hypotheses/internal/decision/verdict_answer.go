@@ -1,0 +1,66 @@
+package decision
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
+)
+
+// The exit code and the levels of JUnit, SARIF and the annotations all follow the verdict. This file keeps the verdict from passing
+// what the answer reports.
+
+// leastVerdict returns the mildest verdict that agrees with the answer of g.
+func leastVerdict(g *raftdiag.Group) raftdiag.RunVerdict {
+	a := g.Answer
+	breaksInvariant := slices.ContainsFunc(slices.Concat(g.Breaches(), a.Deviations), answer.IsFirmBreach)
+
+	switch {
+	case a.Unsafe:
+		return raftdiag.Unsafe
+	case breaksInvariant:
+		return raftdiag.Fault
+	case a.State == raftdiag.Down, a.State == raftdiag.Open, g.TestRun.Outcome == raftdiag.TestFailed:
+		return raftdiag.Undecided
+	case a.State == raftdiag.Impaired:
+		return raftdiag.Degraded
+	}
+	return raftdiag.Healthy
+}
+
+// raiseVerdicts gives each group, and then the report, at least the verdict of its answer.
+func raiseVerdicts(r *raftdiag.Report) {
+	isOfStress := slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Stress != nil })
+
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		if g.Answer == nil {
+			continue
+		}
+
+		// The other groups of a stress run may only be waiting for a node that it has stopped.
+		least := leastVerdict(g)
+		isBystander := isOfStress && g.Stress == nil && !least.Worse(raftdiag.Undecided)
+		if isBystander || !least.Worse(g.Verdict) {
+			continue
+		}
+
+		// Without an episode or a violation, the headline would say that all is well.
+		if len(g.Episodes)+len(g.Violations) == 0 {
+			g.Headline = answer.Uncapitalize(strings.TrimSuffix(g.Answer.Headline, "."), g.Answer.Nodes)
+		}
+		g.VerdictOfFindings, g.Verdict = g.Verdict, least
+	}
+
+	if worst := answer.GroupOfVerdict(r); worst != nil && worst.VerdictOfFindings != "" && !r.Verdict.Worse(worst.Verdict) {
+		r.Verdict, r.Summary, r.Headline = new(worst.Verdict), worst.Summary, worst.Headline
+	}
+}
+
+// restoreVerdict undoes [raiseVerdicts] for a group, so that an answer never rests on an earlier one.
+func restoreVerdict(g *raftdiag.Group) {
+	if g.VerdictOfFindings != "" {
+		g.Verdict, g.VerdictOfFindings = g.VerdictOfFindings, ""
+	}
+}
