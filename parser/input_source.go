@@ -308,51 +308,18 @@ func fileSource(name, label string, info fs.FileInfo) *source {
 
 func walk(dir, label string, add func(*source)) {
 	found := 0
-	// Links to directories are followed, each directory once.
-	visited := map[string]bool{}
-	var visit func(dir string) error
-	visit = func(dir string) error {
-		real, err := filepath.EvalSymlinks(dir)
-		if err != nil {
-			return err
-		}
-		if visited[real] {
-			return nil
-		}
-
-		visited[real] = true
-		entries, err := os.ReadDir(dir)
-		if err != nil {
-			return err
-		}
-
-		for _, d := range entries {
-			path := filepath.Join(dir, d.Name())
-			if strings.HasPrefix(d.Name(), ".") {
-				continue
-			}
-
-			info, err := os.Stat(path)
-			switch {
-			case err != nil:
-				continue
-			case info.IsDir():
-				if err := visit(path); err != nil {
-					add(&source{name: path, err: fmt.Errorf("read %s: %w", path, unwrapPath(err))})
-				}
-				continue
-			case !info.Mode().IsRegular(), intake.NoLog(filepath.Ext(path)):
-				continue
-			}
-
+	addLog := func(path string, info fs.FileInfo) {
+		if !intake.NoLog(filepath.Ext(path)) {
 			found++
 			add(fileSource(path, label, info))
 		}
-		return nil
+	}
+	addError := func(path string, err error) {
+		add(&source{name: path, err: fmt.Errorf("read %s: %w", path, unwrapPath(err))})
 	}
 
-	if err := visit(dir); err != nil {
-		add(&source{name: dir, err: fmt.Errorf("read %s: %w", dir, unwrapPath(err))})
+	if err := eachFile(dir, map[string]bool{}, addLog, addError); err != nil {
+		addError(dir, err)
 	} else if found == 0 {
 		add(&source{name: dir,
 			err: fmt.Errorf("read %s: no logs in this directory (hint: hidden files, executables and data files are skipped; "+

@@ -62,8 +62,9 @@ If the command succeeds, --trace prints one line with the state of the nodes tha
 ran outside of tests, as under go run or in a script. If writes were stuck at the
 end, it prints the first screen and keeps the trace. The exit code stays 0.
 
---fail-on unsafe also checks passing runs, and exits with 3 if the command
-succeeds although a run violated Raft safety.
+run also prints a broken invariant of a test that passed, if it sees that test's
+output or trace. With --fail-on unsafe, it exits with 3 if the command succeeds
+although a run violated Raft safety.
 
 With --trace, --fail-on unsafe or a -count above 1, run adds -json to a go test
 command that has neither -v nor -json, and prints only the output of failed runs.
@@ -118,7 +119,7 @@ through a pipe, so the command may turn off colour.`,
 
 			q.FormatFiles = formats
 			q.StuckWrites, q.KeepsRuns = stuckWritesFor(outs), hasFormat(outs, "html")
-			s.ChecksSafety = failOn == string(raftdiag.Unsafe)
+			s.FailsIfUnsafe = failOn == string(raftdiag.Unsafe)
 			s.ScreenOptions = renderOptions(cmd.ErrOrStderr(), color)
 			s.WriteReports = func(r *raftdiag.Report, drawn *picture.Model, o report.Options) error {
 				inputs.Found = sourcesOf(r).Found
@@ -149,6 +150,7 @@ through a pipe, so the command may turn off colour.`,
 	flags.StringVar(&failOn, "fail-on", "never",
 		"fail a successful command whose logs have this `VERDICT`: "+strings.Join(runFailNames, ", "))
 	complete(cmd, "fail-on", runFailNames)
+	allowFlag(cmd, &q.Allowed)
 	flags.BoolVar(&s.IsTraced, "trace", false, "trace a Go or Rust program's Raft, without edits")
 	flags.BoolVar(&redacts, "redact", false,
 		"redact the diagnosis, reports and evidence as analyze does, but not the command's output or kept logs")

@@ -89,7 +89,7 @@ func (t *stressTracer) close() (root string) {
 	}
 
 	t.print(t.rust.BuildWarnings())
-	for _, path := range append(t.golang.Recorders(), t.rust.TracedPrograms()...) {
+	for _, path := range append(t.golang.Recorders(), t.rust.TakePrograms()...) {
 		t.print([]string{path + " was built with tracing; the next plain build replaces it"})
 	}
 

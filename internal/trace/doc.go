@@ -19,6 +19,7 @@
 //
 //	shim       lets the raftdiag binary stand in for a build tool
 //	inject     adds a runtime to the user's build; host/ is its view of the process, and segment/ names its files
+//	leftover   names the traced programs that outlast a command, and has a plain build replace them
 //	calltrace  reads the calls that libtrace and rusttrace record, and joins their nodes into clusters
 //
 // Of the other groups of internal/, these packages may import base, catalog and input. The judges import only calltrace.

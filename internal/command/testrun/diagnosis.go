@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
@@ -28,6 +29,8 @@ type Diagnosis struct {
 	q           analysis.Query
 	evidenceOut string // directory for evidence; empty for none
 	stderr      io.Writer
+
+	seeksBreaches bool // the command has succeeded, so nothing else needs evidence
 
 	Report        *raftdiag.Report // nil if no line is about Raft
 	selfReported  int              // failed tests that printed a report of their own
@@ -71,6 +74,15 @@ type judgedRun struct {
 }
 
 func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
+
+// hasBreach reports whether the run is worth a report even if it has passed. The merged logs of two correct clusters also seem to
+// break invariants; [Diagnosis.judge] has kept only those safety violations that cannot be such an artefact.
+func (r judgedRun) hasBreach() bool { return r.isUnsafe() || !r.isMixed && showsBreach(r.report) }
+
+// showsBreach reports whether r has a safety violation or a broken invariant.
+func showsBreach(r *raftdiag.Report) bool {
+	return slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Verdict == raftdiag.Unsafe || answer.FailsAudit(&g) })
+}
 
 // hasOwnViolation reports whether a violation cannot be an artefact of mixing in another test's lines: either the program
 // reported it, or a node restarted with its log but without its term, which no node of a new cluster does.
@@ -371,6 +383,9 @@ func (d *Diagnosis) addUnattributed(ctx context.Context, outputs []analysis.Outp
 func (d *Diagnosis) diagnose(ctx context.Context, q analysis.Query, evidenceOut string) (*raftdiag.Report, error) {
 	return analysis.DiagnoseThen(ctx, q, func(r *analysis.Logs, rep *raftdiag.Report) error {
 		if evidenceOut == "" || rep.Verdict == nil || *rep.Verdict == raftdiag.Healthy {
+			return nil
+		}
+		if d.seeksBreaches && !showsBreach(rep) {
 			return nil
 		}
 		if err := os.MkdirAll(filepath.Dir(evidenceOut), 0o777); err != nil {

@@ -11,7 +11,7 @@ import (
 )
 
 // merge combines the runs into one report with a group for each, or returns nil if there are none. If any run failed, the
-// report covers only the failed runs, with a note for each other run that is unsafe.
+// report covers only the failed runs, with a note for each other run that breaks an invariant.
 func (d *Diagnosis) merge() *raftdiag.Report {
 	if len(d.runs) == 0 {
 		return nil
@@ -32,6 +32,8 @@ func (d *Diagnosis) merge() *raftdiag.Report {
 				runs = append(runs, run)
 			} else if run.isUnsafe() {
 				note(fmt.Sprintf("%s did not fail, but its logs show a safety violation: %s", run.name, run.report.Summary))
+			} else if run.hasBreach() {
+				note(fmt.Sprintf("%s did not fail, but its logs show a broken invariant: %s", run.name, run.report.Summary))
 			}
 		}
 		if len(runs) == 0 {

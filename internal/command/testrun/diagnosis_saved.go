@@ -103,7 +103,7 @@ func (d *Diagnosis) saved(ctx context.Context, r savedRun) error {
 	return d.test(ctx, analysis.Output{Name: r.path, Text: text}, r.Run)
 }
 
-// resultsOf returns one result for each failed or unsafe test among a run and its subtests, or else one without a report.
+// resultsOf returns one result for each test among a run and its subtests that failed or has a breach, or else one without a report.
 func resultsOf(r savedRun, judged []judgedRun) (results []report.FailedRun) {
 	result := report.FailedRun{TestRun: r.TestRun, Logs: r.path, Arguments: shell.Files(r.path)}
 	if f, err := os.Open(r.path); err == nil {
@@ -114,7 +114,7 @@ func resultsOf(r savedRun, judged []judgedRun) (results []report.FailedRun) {
 	// A test may have several traces, of which an unsafe one is shown.
 	isReported := map[string]bool{}
 	hasFailed := func(j judgedRun) bool { return j.Outcome == raftdiag.TestFailed }
-	for _, isWanted := range []func(judgedRun) bool{judgedRun.isUnsafe, hasFailed} {
+	for _, isWanted := range []func(judgedRun) bool{judgedRun.isUnsafe, hasFailed, judgedRun.hasBreach} {
 		for _, j := range judged {
 			if isWanted(j) && !isReported[j.Name] {
 				isReported[j.Name] = true

@@ -36,10 +36,10 @@ const cutNote = "the output exceeded the size limit, so its beginning was not an
 
 // Settings are the options of raftdiag run, apart from those of the analysis.
 type Settings struct {
-	Logs         []string // read in place of the command's output
-	IsTraced     bool
-	ChecksSafety bool // passing runs are diagnosed too
-	Full         bool // print every finding, not just the first screen
+	Logs          []string // read in place of the command's output
+	IsTraced      bool
+	FailsIfUnsafe bool // a safety violation fails a command that succeeds
+	Full          bool // print every finding, not just the first screen
 
 	ScreenOptions report.Options // for standard error
 
@@ -47,8 +47,8 @@ type Settings struct {
 	WriteReports func(*raftdiag.Report, *picture.Model, report.Options) error
 }
 
-// Run runs a command and diagnoses it if it fails. It returns the command's exit code, or that of a safety violation, as an
-// [exit.Error]. If evidenceOut is not empty, the evidence is written to that directory.
+// Run runs a command, and diagnoses it if it fails or breaks an invariant. It returns the command's exit code, or that of a safety
+// violation, as an [exit.Error]. If evidenceOut is not empty, the evidence is written to that directory.
 func Run(c *Command, q analysis.Query, evidenceOut string, s Settings) error {
 	q.Module, q.Started = gotest.FindModule(workingDir(c.Args)), time.Now()
 	if stream.IsTerminal(c.Stderr) && s.ScreenOptions.Color {
@@ -80,6 +80,8 @@ type runner struct {
 	tracesGo bool
 	goTrace  *goTrace   // nil for cargo, or if it could not start
 	rust     *rustTrace // nil for go
+
+	recorders []string // the Go programs that stay
 }
 
 // run returns the command's exit code, or that of a safety violation, as an error.
@@ -87,13 +89,13 @@ func (r *runner) run(c *Command) error {
 	if self, err := os.Executable(); err == nil && os.Getenv(programVariable) == "" {
 		c.env = append(c.env, programVariable+"="+self)
 	}
-	if r.ChecksSafety {
+	if r.FailsIfUnsafe {
 		c.env = append(c.env, gotest.FailOnVariable+"="+string(raftdiag.Unsafe))
 	}
 
 	if len(r.Logs) == 0 {
 		err := r.watch(c)
-		if err != nil && r.ChecksSafety {
+		if err != nil && r.FailsIfUnsafe {
 			return fmt.Errorf("run: keep a copy of the output: %w", err)
 		} else if err != nil {
 			return r.runPlain(c, err)
@@ -122,6 +124,7 @@ func (r *runner) run(c *Command) error {
 		r.rust.IsInterrupted = c.isInterrupted.Load()
 		r.warnOfRust()
 	}
+	r.announcePrograms()
 
 	if err != nil {
 		return notRunError(code, err)
@@ -129,21 +132,21 @@ func (r *runner) run(c *Command) error {
 	return r.reportOutcome(code)
 }
 
+// hasBreach reports whether the logs of any run, or of the whole command, show a broken invariant.
+func (r *runner) hasBreach() bool {
+	if len(r.runs) > 0 {
+		return slices.ContainsFunc(r.runs, judgedRun.hasBreach)
+	}
+	return r.Report != nil && showsBreach(r.Report)
+}
+
 func notRunError(code int, err error) error {
 	return exit.Error{Code: cmp.Or(code, exit.Internal), Err: fmt.Errorf("run: %w", err)}
 }
 
-// reportOutcome diagnoses a command that has exited with code, if it failed or its safety is checked. It returns our own exit code.
+// reportOutcome diagnoses a command that has exited with code. It returns our own exit code.
 func (r *runner) reportOutcome(code int) error {
-	// A loop exits with the code of its last run, so a test may have failed although the command succeeded.
-	hasFailed := code != 0 || r.goTrace != nil && r.goTrace.hasFailure
-	hasLostReader := code == exit.Signal+int(syscall.SIGPIPE)
-	if !hasFailed && !r.ChecksSafety || hasLostReader {
-		r.writePassed(code)
-		r.keepRustTraces()
-		if code == 0 {
-			r.judgeUnowned()
-		}
+	if hasLostReader := code == exit.Signal+int(syscall.SIGPIPE); hasLostReader {
 		return exit.With(code)
 	}
 
@@ -151,15 +154,22 @@ func (r *runner) reportOutcome(code int) error {
 	ctx, stop := interrupt.Context()
 	defer stop()
 
+	// A loop exits with the code of its last run, so a test may have failed although the command succeeded.
+	hasFailed := code != 0 || r.goTrace != nil && r.goTrace.hasFailure
+	r.seeksBreaches = !hasFailed
+
 	err := r.analyze(ctx, hasFailed)
-	isUnsafe := r.Report != nil && *r.Report.Verdict == raftdiag.Unsafe
-	isGate := code == 0 && r.ChecksSafety // our check decides the exit code
+	isUnsafe := r.Report != nil && *r.Report.Verdict == raftdiag.Unsafe || slices.ContainsFunc(r.runs, judgedRun.isUnsafe)
+	isGate := code == 0 && r.FailsIfUnsafe // our check decides the exit code
 
 	switch {
 	case isGate && !isUnsafe && err != nil:
 		return fmt.Errorf("run: the command succeeded, but its safety was not checked: %w", err)
-	case !hasFailed && !isUnsafe:
-		r.writePassed(code)
+	case !hasFailed && !r.hasBreach():
+		if err != nil {
+			r.warn("the command succeeded, but its logs were not checked: " + err.Error())
+		}
+		r.writePassed()
 		r.judgeUnowned()
 		return nil
 	}
@@ -206,7 +216,7 @@ func (r *runner) watch(c *Command) error {
 
 	// With -json added, the watcher prints the failed runs in place of the command's own output.
 	var echo io.Writer
-	c.Args, c.isCaptured = withJSON(c.Args, r.ChecksSafety || r.tracesGo)
+	c.Args, c.isCaptured = withJSON(c.Args, r.FailsIfUnsafe || r.tracesGo)
 	if c.isCaptured {
 		echo = c.Stdout
 	}
@@ -216,9 +226,7 @@ func (r *runner) watch(c *Command) error {
 	if r.rust != nil {
 		r.rust.follow(r.watcher)
 	}
-	if r.ChecksSafety {
-		r.watcher.checker = newSafetyChecker(r.q)
-	}
+	r.watcher.checker = newSafetyChecker(r.q)
 
 	c.copy = output
 	c.dumpFile = filepath.Join(dir, "stacks.txt")

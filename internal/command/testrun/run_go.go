@@ -136,9 +136,9 @@ func (g *goTrace) checks(r *gotest.Run) bool {
 	return g != nil && g.IsTracing() && g.Records(r.Package, r.Name)
 }
 
-// dismiss removes the traces of a test that did not fail, after a safety check if that is asked for.
+// dismiss removes the traces of a test that did not fail, after a safety check.
 func (g *goTrace) dismiss(t *goshim.Test, number int) {
-	isChecked := g.watcher.checker != nil && t.Outcome == raftdiag.TestPassed
+	isChecked := t.Outcome == raftdiag.TestPassed
 	t.IsDiscarded = !isChecked && os.Getenv(keepVariable) == ""
 	g.Finish(t)
 	if t.IsDiscarded {
@@ -285,10 +285,10 @@ func (g *goTrace) replace(r savedRun, tests []*goshim.Test) bool {
 	return true
 }
 
-// checkOutside has the safety of the nodes outside of tests checked, if that is asked for and no report covers them.
+// checkOutside has the safety of the nodes outside of tests checked, if no report covers them.
 func (g *goTrace) checkOutside() {
 	for _, t := range g.outside() {
-		if g.watcher.checker == nil || t.Trace() == "" || g.isReported(t) {
+		if t.Trace() == "" || g.isReported(t) {
 			continue
 		}
 

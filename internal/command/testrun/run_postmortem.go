@@ -18,6 +18,17 @@ func (r *runner) forFiles(rep *raftdiag.Report, o report.Options) report.Options
 	return o
 }
 
+// repeatFlags returns the flags without which analyze would give another answer, each followed by a space.
+func (r *runner) repeatFlags() (flags string) {
+	for _, file := range r.q.FormatFiles {
+		flags += "--format-file " + shell.Quote(file) + " "
+	}
+	for _, rule := range r.q.Allowed {
+		flags += "--allow " + rule + " "
+	}
+	return flags
+}
+
 // findArguments returns the arguments with which raftdiag analyze reads the logs behind the answer of rep, or "" if they are not kept.
 func (r *runner) findArguments(rep *raftdiag.Report) string {
 	if rep.Answer == nil {
@@ -26,10 +37,7 @@ func (r *runner) findArguments(rep *raftdiag.Report) string {
 
 	// The report is on files, and not on runs of tests.
 	if len(r.q.Inputs) > 0 && r.q.Redactor == nil {
-		flags := ""
-		for _, file := range r.q.FormatFiles {
-			flags += "--format-file " + shell.Quote(file) + " "
-		}
+		flags := r.repeatFlags()
 		if outcome := r.q.Test.Outcome; outcome != raftdiag.NoTest {
 			flags += "--test-outcome " + string(outcome) + " "
 		}

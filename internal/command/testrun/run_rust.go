@@ -23,7 +23,7 @@ import (
 type rustTrace struct {
 	*rusttrace.Session
 	tests   rusttrace.Tests
-	checked checkTally // by --fail-on unsafe
+	checked checkTally
 }
 
 // runRust runs the command so that cargo compiles its Raft library with hooks.
@@ -52,10 +52,9 @@ func (r *runner) runRust(c *Command) error {
 	return result
 }
 
-// warnOfRust says what was not traced, and which programs now have hooks. That comes before the diagnosis, which must stay on
-// the screen.
+// warnOfRust says what was not traced. That comes before the diagnosis, which must stay on the screen.
 func (r *runner) warnOfRust() {
-	if err := r.rust.MarkGaps(); err != nil && r.ChecksSafety {
+	if err := r.rust.MarkGaps(); err != nil && r.FailsIfUnsafe {
 		r.watcher.err = cmp.Or(r.watcher.err, err)
 	} else if err != nil {
 		r.warn(err.Error())
@@ -70,19 +69,6 @@ func (r *runner) warnOfRust() {
 	for _, text := range warnings {
 		r.warn(text)
 	}
-
-	programs := r.rust.TracedPrograms()
-	r.announcePrograms(programs, slices.ContainsFunc(programs, rusttrace.CanRecord))
-}
-
-// keepRustTraces writes the traces of a command that succeeded, if the user wants all of them.
-func (r *runner) keepRustTraces() {
-	if r.rust == nil || os.Getenv(keepVariable) == "" {
-		return
-	}
-	if _, err := r.attachRustTraces(context.Background(), false); err != nil {
-		r.warn("keep the traces: " + err.Error())
-	}
 }
 
 // follow records the names of the tests that a watcher sees, because it forgets those that pass.
@@ -94,7 +80,7 @@ func (t *rustTrace) follow(w *watcher) {
 	}
 }
 
-// attachRustTraces makes the traces the logs of the failed tests, and checks the others if safety is checked.
+// attachRustTraces makes the traces the logs of the failed tests, and checks the others.
 // If no test failed, it returns the traces that explain the command as a whole.
 func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []rusttrace.Part, err error) {
 	w := r.watcher
@@ -110,7 +96,7 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 			return failed.fileUnder(run, o), true
 		}
 		hasUnassigned = hasUnassigned || o.Test == ""
-		return o, isWhole(o) || r.ChecksSafety || os.Getenv(keepVariable) != ""
+		return o, true
 	})
 
 	for _, p := range parts {
@@ -123,7 +109,7 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 			err = cmp.Or(err, r.recordRustTest(run, p))
 		case isWhole(p.Owner):
 			whole = append(whole, p)
-		case r.ChecksSafety:
+		default:
 			err = cmp.Or(err, r.checkPassed(ctx, p))
 		}
 	}
@@ -174,7 +160,7 @@ func (r *runner) attachUnowned(failed []*gotest.Run) {
 	}
 }
 
-// checkPassed judges a trace that belongs to no failed test, and keeps it as a run only if it is unsafe.
+// checkPassed judges a trace that belongs to no failed test, and keeps it as a run only if it has a breach.
 func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
 	test := raftdiag.TestRun{Name: p.Test, Package: p.Crate, Outcome: raftdiag.TestPassed, IsRust: true}
 	run := savedRun{Run: &gotest.Run{TestRun: test, Logs: []string{p.Path}}, path: filepath.Join(filepath.Dir(p.Path), "output.log")}
@@ -191,7 +177,7 @@ func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
 		r.rust.checked.add(d.runs)
 	}
 
-	if slices.ContainsFunc(d.runs, judgedRun.isUnsafe) {
+	if slices.ContainsFunc(d.runs, judgedRun.hasBreach) {
 		r.watcher.kept = append(r.watcher.kept, run)
 	} else if os.Getenv(keepVariable) == "" {
 		return p.Remove()

@@ -52,11 +52,11 @@ func (r *runner) diagnoseConsole(ctx context.Context) error {
 
 // diagnoseLogs diagnoses the files of --logs.
 func (r *runner) diagnoseLogs(ctx context.Context, hasFailed bool) error {
-	reports, others := findJUnit(r.Logs)
+	in := findJUnit(r.Logs, r.q.Formats)
 	isUnwritten := func(input string) bool {
 		return strings.HasSuffix(input, ".xml") && !slices.ContainsFunc(parser.Find([]string{input}), isUnlabelledFile)
 	}
-	if len(slices.DeleteFunc(others, isUnwritten)) > 0 {
+	if len(slices.DeleteFunc(in.others, isUnwritten)) > 0 {
 		r.q.Inputs = r.Logs
 		if err := takeJUnit(&r.q); err != nil {
 			return err
@@ -64,16 +64,12 @@ func (r *runner) diagnoseLogs(ctx context.Context, hasFailed bool) error {
 		return r.diagnoseWhole(ctx, r.q.Inputs, hasFailed)
 	}
 
-	// A build that fails leaves the reports of the previous run. File times may be rounded down to the second.
-	reports = slices.DeleteFunc(reports, func(name string) bool {
-		info, err := os.Stat(name)
-		return err == nil && info.ModTime().Unix() < r.q.Started.Unix()
-	})
+	reports := slices.DeleteFunc(in.reports, func(name string) bool { return isOutdated(name, r.q.Started) })
 	r.lacksReport = len(reports) == 0
 	return r.diagnoseSuites(ctx, reports)
 }
 
-// diagnoseSuites sets the report on the tests in some files, and the result of each that failed or is unsafe.
+// diagnoseSuites sets the report on the tests in some files, and the result of each that failed or has a breach.
 func (r *runner) diagnoseSuites(ctx context.Context, paths []string) error {
 	var outputs []analysis.Output
 	for _, path := range paths {
@@ -90,7 +86,7 @@ func (r *runner) diagnoseSuites(ctx context.Context, paths []string) error {
 	}
 
 	for _, j := range r.runs {
-		if j.Outcome != raftdiag.TestFailed && !j.isUnsafe() {
+		if j.Outcome != raftdiag.TestFailed && !j.hasBreach() {
 			continue
 		}
 

@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 )
 
-// A checkTally counts the passing runs in which --fail-on unsafe found Raft events, by what it read.
+// A checkTally counts the passing runs in which the safety check found Raft events, by what it read.
 type checkTally struct {
 	traces  int
 	outputs int // Raft logs in the output of a test
@@ -36,11 +36,10 @@ func (r judgedRun) isCut() bool {
 }
 
 // writePassed reports which checks ran for a command that succeeded.
-func (r *runner) writePassed(code int) {
+func (r *runner) writePassed() {
 	w := r.watcher
 	switch {
-	case code != 0:
-	case r.ChecksSafety:
+	case r.FailsIfUnsafe:
 		r.writeChecked()
 	case w != nil && w.progress.isRepeated:
 		fmt.Fprintf(r.stderr, "raftdiag: %s passed\n", phrase.CountOf(w.total, "run"))

@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 	"github.com/raftdiag/raftdiag/internal/trace/instrument"
+	"github.com/raftdiag/raftdiag/internal/trace/leftover"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace/follow"
 	"github.com/raftdiag/raftdiag/internal/trace/locktrace"
@@ -93,11 +94,11 @@ func (r *runner) closeGo() {
 		r.warn("tracing may have caused a skip or a failure: the test's output quotes the tracer's " + g.ownFrame +
 			" (hint: run the test again without --trace)")
 	}
-	if r.ChecksSafety && g.WriteError() != nil {
+	if r.FailsIfUnsafe && g.WriteError() != nil {
 		r.watcher.err = cmp.Or(r.watcher.err, errors.New("a trace could not be written"))
 	}
 
-	r.announcePrograms(g.Recorders(), true)
+	r.recorders = g.Recorders()
 	removed, err := g.Close()
 	for _, path := range removed {
 		fmt.Fprintf(r.stderr, "raftdiag: removed %s, which was built with tracing\n", report.Safe(path))
@@ -110,12 +111,23 @@ func (r *runner) closeGo() {
 	}
 }
 
-// announcePrograms names the traced programs that stay, so that nobody deploys one unawares.
-func (r *runner) announcePrograms(paths []string, canRecord bool) {
-	for _, path := range paths {
-		fmt.Fprintf(r.stderr, "raftdiag: %s was built with tracing; the next plain build replaces it\n", report.Safe(path))
+// announcePrograms names the traced programs that a command leaves, and has the next plain build replace them.
+func (r *runner) announcePrograms() {
+	programs, canRecord := r.recorders, len(r.recorders) > 0
+	if r.rust != nil {
+		built := r.rust.TakePrograms()
+		programs, canRecord = append(programs, built...), canRecord || slices.ContainsFunc(built, rusttrace.CanRecord)
 	}
-	if len(paths) > 0 && canRecord {
+
+	// Only a script puts them elsewhere.
+	if isScript := r.rust != nil && r.goTrace != nil; isScript && (r.goTrace.IsTracing() || r.rust.RanRust()) {
+		programs = append(programs, leftover.Find(workingDir(r.args), r.q.Started)...)
+	}
+
+	for _, note := range leftover.Outdate(programs) {
+		fmt.Fprintf(r.stderr, "raftdiag: %s\n", report.Safe(note))
+	}
+	if canRecord {
 		fmt.Fprintf(r.stderr, "raftdiag: to record on any host, start it with %s=FOLDER; then run raftdiag FOLDER\n", host.RecordVariable)
 	}
 }

@@ -71,6 +71,7 @@ func (r *runner) reportEnd(ctx context.Context, trace string) (isNeeded bool) {
 
 	// Only now is it known that the evidence is wanted.
 	if r.evidenceOut != "" {
+		r.seeksBreaches = false
 		_, err = r.diagnose(ctx, q, r.evidenceOut)
 	}
 	if err = cmp.Or(err, r.writeStuck(rep, trace)); err != nil {
@@ -106,7 +107,7 @@ func (r *runner) writeStuck(rep *raftdiag.Report, trace string) error {
 	if err := write(r.stderr, rep, brief); err != nil {
 		return err
 	}
-	arguments := shell.Files(trace)
+	arguments := r.repeatFlags() + shell.Files(trace)
 	if r.q.Redactor != nil {
 		arguments = "--redact " + arguments
 	}

@@ -66,6 +66,12 @@ func (r *runner) rendering() (*raftdiag.Report, report.Options, reportWriter) {
 
 // write writes the diagnosis of a command that exited with code, and the reports that were asked for.
 func (r *runner) write(code int) error {
+	for i := range r.results {
+		if f := &r.results[i]; f.Arguments != "" {
+			f.Arguments = r.repeatFlags() + f.Arguments
+		}
+	}
+
 	fmt.Fprint(r.stderr, r.EvidenceNotes)
 	rep, o, write := r.rendering()
 	w := r.watcher
@@ -79,7 +85,11 @@ func (r *runner) write(code int) error {
 			fmt.Fprintf(r.stderr, "\nraftdiag: %s\n", text)
 		}
 	case code == 0:
-		fmt.Fprint(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show a safety violation:\n")
+		finding := "a broken invariant"
+		if *rep.Verdict == raftdiag.Unsafe {
+			finding = "a safety violation"
+		}
+		fmt.Fprintf(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show %s:\n", finding)
 		err = write(r.stderr, rep, o)
 	case w != nil && w.interrupted != nil && len(r.runs) > 0:
 		fmt.Fprintf(r.stderr, "\nraftdiag: %s did not finish; diagnosis of %s:\n", report.Safe(cmp.Or(w.interrupted.Name, "a test")),

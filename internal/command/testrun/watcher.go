@@ -23,7 +23,7 @@ import (
 )
 
 // A watcher follows the output of go test while the command runs. It saves each failed run to a file and
-// forgets the others, after a safety check if that is asked for. Failed runs are diagnosed when the command
+// forgets the others, after a safety check. Failed runs are diagnosed when the command
 // has ended, so that the diagnosis does not change the timing of the tests.
 type watcher struct {
 	splitter gotest.Splitter
@@ -41,7 +41,7 @@ type watcher struct {
 	interrupted    *savedRun     // a run that neither passed nor failed; may be nil
 	err            error         // the first error in saving a run
 
-	checker *safetyChecker // nil if passing runs are not checked
+	checker *safetyChecker // nil for the output of one traced binary, whose passing runs are checked by their traces
 	traces  *goTrace       // nil unless Go is traced
 }
 
@@ -172,7 +172,7 @@ func copyFile(to io.Writer, path string) error {
 	return nil
 }
 
-// finish is called when the command has ended. It waits for the safety checks, and leaves in kept the failed and the unsafe runs.
+// finish is called when the command has ended. It waits for the safety checks, and leaves in kept the failed runs and those with a breach.
 func (w *watcher) finish() {
 	w.suite = w.splitter.Finish()
 	if w.output.Err != nil {
@@ -190,14 +190,14 @@ func (w *watcher) finish() {
 	if c := w.checker; c != nil {
 		close(c.queue)
 		c.done.Wait()
-		for _, r := range c.unsafe {
+		for _, r := range c.breaches {
 			if r.test == nil {
 				r.AddTotals()
 			} else {
 				w.traces.addTotals(r.Run)
 			}
 		}
-		w.kept = append(w.kept, c.unsafe...)
+		w.kept = append(w.kept, c.breaches...)
 		w.err = cmp.Or(w.err, c.err)
 	}
 
@@ -205,14 +205,14 @@ func (w *watcher) finish() {
 	slices.SortFunc(w.kept, func(a, b savedRun) int { return a.order - b.order })
 }
 
-// A safetyChecker diagnoses passing runs in the background, and removes the files of those without a safety violation.
+// A safetyChecker diagnoses passing runs in the background, and removes the files of those without a breach.
 type safetyChecker struct {
 	queue chan savedRun // when it is full, the command waits
 	done  sync.WaitGroup
 
 	checkTally
-	unsafe []savedRun
-	err    error
+	breaches []savedRun
+	err      error
 }
 
 func newSafetyChecker(q analysis.Query) *safetyChecker {
@@ -227,8 +227,8 @@ func newSafetyChecker(q analysis.Query) *safetyChecker {
 			c.err = cmp.Or(c.err, err)
 			c.add(d.runs)
 
-			if slices.ContainsFunc(d.runs, judgedRun.isUnsafe) {
-				c.unsafe = append(c.unsafe, r)
+			if slices.ContainsFunc(d.runs, judgedRun.hasBreach) {
+				c.breaches = append(c.breaches, r)
 			} else if err == nil {
 				_ = os.Remove(r.path) // a leftover file does no harm
 				if r.test != nil {

@@ -91,7 +91,7 @@ func TestGo(t *testing.T) {
 				os.WriteFile(filepath.Join(b.source, "go.mod"), []byte("module server\ngo 1.19\nrequire "+l.module), 0o666)))
 
 			b.expect(b.shell(`go list -mod=mod -deps >/dev/null && raftdiag run --trace -- go build && mv server "$server"`), built)
-			b.test(t, common, l.loop, l.own, cases{"race": slow(testRace)})
+			b.test(t, common, l.loop, l.own, cases{"race": slow(testRace), "make": testMake})
 		})
 	}
 }
@@ -113,6 +113,15 @@ func testRace(t *trial) {
 	t.expect(t.shell(`raftdiag run --trace -- go build -race -o "$server"`), built)
 	t.run("5 kill")
 	t.expect(t.run("200 stall idle kill", t.wrap), "^$")
+}
+
+// make compares only times, and a recipe may move what it has built.
+func testMake(t *trial) {
+	const makefile = `server: main.go\n\tgo build -o server\nmoved: main.go\n\tgo build -o new && mv new moved\n`
+
+	traced := `cp -r . "$dir/source" && cd "$dir/source" && printf '` + makefile + `' >Makefile && raftdiag run --trace -- make server moved`
+	t.expect(t.shell(traced), built+"; source/server was built with tracing; source/moved was built with tracing")
+	t.expect(t.shell(`cd "$dir/source" && make server moved && ! grep -l RAFTDIAG_RECORD server moved`), "exit 0")
 }
 
 func testOtherSystems(t *trial) {

@@ -63,7 +63,7 @@ var stacks = map[string]stack{
 		{"internal/view/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/trace/inject"},
-		{"internal/trace/goshim"},
+		{"internal/trace/goshim", "internal/trace/leftover"},
 		{"parser", "timeline", "internal/input/datadir", "internal/input/gotest", "internal/answer", "internal/lab",
 			"internal/trace/instrument", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace",
 			"internal/command/collect"},

@@ -17,7 +17,7 @@
 //   - a check for leaked goroutines: the tracer has one timer, which runs only while a node or a synctest bubble runs, or a mutex
 //     is held. If a skip or a failure quotes the tracer's code, a warning says so
 //   - a script calls go by its full path: it is traced through GOFLAGS. raftdiag cannot see its arguments, so it instruments ./...
-//     with the default build flags, and does not remove the binaries
+//     with the default build flags, and only names the binaries that it finds in the working directory
 //   - a binary from "go test -c": it restarts once, so imported packages initialise twice
 //   - your own -overlay, or another GOOS: that call runs untraced, with the reason
 package goshim

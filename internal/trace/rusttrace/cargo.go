@@ -46,7 +46,7 @@ func runCargo(args []string) error {
 	}
 
 	if c.subcommand == "install" {
-		note(warningNotes, "cargo install ran with tracing (hint: install again without --trace before you deploy the program)")
+		c.noteInstall()
 	}
 
 	for _, setting := range append(env, fmt.Sprint(separateVariable, "=", isSeparate)) {

@@ -16,21 +16,23 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/segment"
+	"github.com/raftdiag/raftdiag/internal/trace/leftover"
 	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 const (
-	dirVariable         = "RAFTDIAG_TRACE_DIR"    // where the hooks write: the session's directory, or testsDir in it
-	sessionVariable     = "RAFTDIAG_RUST_SESSION" // the session's directory, where dirVariable is empty
-	limitVariable       = host.LimitVariable      // the size cap for each process; the user may set it
-	hooksVariable       = "RAFTDIAG_HOOKS"        // see hooksVersion
-	nextWrapperVariable = "RAFTDIAG_NEXT_WRAPPER" // the rustc wrapper that cargo would have used
-	ownWrapperVariable  = "RAFTDIAG_OWN_WRAPPER"  // the user's RUSTC_WRAPPER, if that is set
-	separateVariable    = "RAFTDIAG_SEPARATE"     // see isBuildSeparate
+	dirVariable         = leftover.RustDirVariable // where the hooks write: the session's directory, or testsDir in it
+	sessionVariable     = "RAFTDIAG_RUST_SESSION"  // the session's directory, where dirVariable is empty
+	limitVariable       = host.LimitVariable       // the size cap for each process; the user may set it
+	hooksVariable       = "RAFTDIAG_HOOKS"         // see hooksVersion
+	nextWrapperVariable = "RAFTDIAG_NEXT_WRAPPER"  // the rustc wrapper that cargo would have used
+	ownWrapperVariable  = "RAFTDIAG_OWN_WRAPPER"   // the user's RUSTC_WRAPPER, if that is set
+	separateVariable    = "RAFTDIAG_SEPARATE"      // see isBuildSeparate
 )
 
 // The content of a session's directory, besides the traces. The tools report through files, because cargo would replay their
@@ -39,10 +41,10 @@ const (
 	toolDir      = "bin"
 	testsDir     = "tests" // the traces of tests, and of the processes that they start
 	testNotes    = "test-commands"
-	programNotes = "programs" // those that had hooks before the command
 	warningNotes = "warnings"
 	rootNotes    = "workspaces"
 	targetNotes  = "targets"
+	installNotes = "installs" // the folders into which cargo install has put programs
 )
 
 // A Session traces one command.
@@ -53,6 +55,7 @@ type Session struct {
 	IsInterrupted bool // a signal has ended the command, which explains a missing trace; set it before Warnings
 
 	dir            string
+	began          time.Time
 	onlyBuilds     bool // the command is not meant to write a trace
 	hasFailedWrite bool
 }
@@ -82,7 +85,7 @@ func Prepare(self string, args []string) (*Session, error) {
 	}
 	abort.Claim(dir)
 
-	s := &Session{Args: slices.Clone(args), dir: dir}
+	s := &Session{Args: slices.Clone(args), dir: dir, began: time.Now()}
 	s.onlyBuilds = shim.Name(args[0]) == shimName && parseCargo(args[1:]).onlyBuilds()
 	if err := s.linkTools(self); err != nil {
 		return nil, errors.Join(err, s.Close())
@@ -196,14 +199,6 @@ func (s *Session) Root() string {
 		}
 	}
 	return ""
-}
-
-// TracedPrograms returns the programs that this command has given hooks. They keep them until cargo builds them again.
-func (s *Session) TracedPrograms() (paths []string) {
-	for _, target := range s.notes(targetNotes) {
-		paths = append(paths, tracedPrograms(target, s.notes(programNotes))...)
-	}
-	return paths
 }
 
 // Warnings explains what was not traced.

@@ -9,8 +9,6 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"github.com/raftdiag/raftdiag/internal/trace/shim"
 )
 
 // A workspace is where a cargo command builds.
@@ -37,13 +35,6 @@ func (c cargoCommand) workspace() (w workspace, err error) {
 		return w, err
 	}
 
-	// The first cargo of the session has built nothing yet.
-	if session := (&Session{dir: sessionDir()}); !slices.Contains(session.notes(targetNotes), w.Target) {
-		for _, path := range tracedPrograms(w.Target, nil) {
-			note(programNotes, path)
-		}
-	}
-
 	note(rootNotes, w.Root)
 	note(targetNotes, w.Target)
 	return w, nil
@@ -64,19 +55,6 @@ func (w workspace) evictPlain() {
 			_ = os.Remove(filepath.Join(filepath.Dir(path), "lib"+stem+".rlib")) // if it stays, the session reports the missing trace
 		}
 	})
-}
-
-// tracedPrograms returns the programs with hooks that a user could take from a target directory. It leaves out the known ones,
-// and those that only cargo runs, which have a hash in their names.
-func tracedPrograms(target string, known []string) (paths []string) {
-	walkFiles(target, []string{"deps", "build", "tmp"}, func(path string) {
-		isProgram := slices.Contains([]string{"", ".exe", ".so", ".dylib", ".dll", ".a"}, filepath.Ext(path))
-		_, isHashed := crateOf(shim.Name(path))
-		if isProgram && !isHashed && !slices.Contains(known, path) && fileContains(path, dirVariable) {
-			paths = append(paths, path)
-		}
-	})
-	return paths
 }
 
 // walkFiles visits the readable files of a target directory, except in cargo's caches and the skipped directories.
