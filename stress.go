@@ -26,6 +26,9 @@ type StressRun struct {
 	Evidence []Quote `json:"evidence,omitzero"`
 	Output   string  `json:"output,omitempty"` // of clients whose command may be at fault, one on each line
 
+	// MayNeedHost says that the first step has failed in the run's own network namespace, in a way that a lack of the host's can cause.
+	MayNeedHost bool `json:"may_need_host,omitempty"`
+
 	// Both commands run all steps up to the failure again.
 	Repeat     string `json:"repeat,omitempty"`      // has the user's commands
 	RepeatFrom string `json:"repeat_from,omitempty"` // takes them from the journal

@@ -565,6 +565,7 @@ var docs = map[string]string{
 	"StressStacks.file":    "has the dump",
 	"StressStacks.blocked": "the call that they show to be blocked",
 
+	"StressRun.may_need_host": "the first step failed in the run's own network namespace, perhaps for lack of the host's network",
 	"StressRun.first_lost":    "the oldest lost write",
 	"StressRun.frame":         "if a node has crashed, the innermost frame in the program's own code",
 	"StressLoss":              "an acknowledged write that is lost",

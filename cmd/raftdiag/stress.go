@@ -36,7 +36,7 @@ type stressFlags struct {
 	seed       uint64
 	shrinkTime time.Duration
 
-	isFull, isQuiet, isConfirmed, shrinks bool
+	isFull, isQuiet, isConfirmed, shrinks, showsPayloads bool
 }
 
 func listSteps(steps ...stress.Step) string {
@@ -59,8 +59,10 @@ runs these steps while clients write test data. It stages no disk faults.
 These run only if --steps names them:
 
 %s
-Partitions need Linux with user namespaces, or root. Elsewhere, a default or random
-run skips them, and says so.
+On Linux with user namespaces, or as root, nodes and clients reach only each other.
+Download in --build, or pass --host-network. With that flag, and elsewhere, stress
+refuses to start if a port of the commands is in use, or a server responds to --get.
+Partitions need namespaces too. Without them, a default or random run skips them.
 
 Each command gets $I, the position of a node from 1. A node gets $DATA, a new folder
 that survives its restarts. Clients get a new key $K and value $V for each write:
@@ -96,6 +98,7 @@ failed step.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listS
 	flags.StringVar(&f.out, "out", "", "keep the logs and the journal in `DIR` (default a new one in the temporary directory)")
 	flags.BoolVar(&f.isFull, "full", false, "print every finding, not just the first screen")
 	flags.BoolVarP(&f.isQuiet, "quiet", "q", false, "suppress progress and warnings")
+	payloadsFlag(cmd, &f.showsPayloads)
 	colorFlags(cmd, &f.color)
 	return cmd
 }
@@ -109,7 +112,7 @@ func (f *stressFlags) run(cmd *cobra.Command, args []string) error {
 	if err != nil {
 		return err
 	}
-	outs, err := f.prepareOutputs()
+	outs, err := f.prepareOutputs(o)
 	if err != nil {
 		return err
 	}
@@ -134,7 +137,7 @@ func (f *stressFlags) run(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	q := analysis.Query{Inputs: []string{o.Dir}, Formats: o.Formats, FormatFiles: f.resolveAll(f.formatFiles), Module: module}
-	return runAnalyze(ctx, q, window{}, outs, "", failLevel(raftdiag.Fault), cmd.OutOrStdout(), stderr, f.isQuiet, f.color, analyzeExtras{})
+	return runAnalyze(ctx, q, window{}, outs, "", failLevel(raftdiag.Fault), cmd.OutOrStdout(), stderr, f.isQuiet, f.color, analyzeExtras{showsPayloads: f.showsPayloads})
 }
 
 // runSteps runs the cluster, and returns the module whose source the report may quote.
@@ -219,13 +222,13 @@ func (f *stressFlags) planSteps(flags *pflag.FlagSet, o *stress.Options) (notes 
 }
 
 // prepareOutputs makes the folder of the run, and checks the outputs, which may be in it.
-func (f *stressFlags) prepareOutputs() (outs []output, err error) {
+func (f *stressFlags) prepareOutputs(o *stress.Options) (outs []output, err error) {
 	_, missing := os.Lstat(f.out)
 	if err := f.makeDir(); err != nil {
 		return nil, err
 	}
 
-	inputs := f.resolveAll(slices.Concat([]string{f.procfile, f.envFile}, f.formatFiles))
+	inputs := slices.Concat(f.resolveAll([]string{f.procfile, f.envFile}), f.resolveAll(f.formatFiles), o.ListFiles())
 	if outs, err = parseAnalyzeOutputs(f.outputs, f.isFull); err == nil {
 		err = refuseOverwritingInputs(outs, overwrite.Inputs{Files: append(inputs, f.earlierJournal()), Logs: []string{f.from}})
 	}

@@ -6,6 +6,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -24,11 +25,12 @@ type stressCluster struct {
 
 	put, get, write, read, setup, build string
 
-	nodes   []string
-	lag     int
-	timeout time.Duration
+	nodes       []string
+	sharedPorts []int
+	lag         int
+	timeout     time.Duration
 
-	isTraced, isLinearizable bool
+	isTraced, isLinearizable, usesHostNetwork bool
 }
 
 // mostLag catches a mistyped count. So many writes take about half an hour.
@@ -41,7 +43,9 @@ func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringVar(&c.read, "read", "", "in place of --get: shell `COMMAND` that succeeds if node $I has the write $N")
 	flags.BoolVar(&c.isLinearizable, "linearizable", false, "also overwrite and read a few keys through each node, and fail on a stale read")
 	flags.StringVar(&c.setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
-	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start")
+	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start, on the host's network")
+	flags.BoolVar(&c.usesHostNetwork, "host-network", false, "let nodes and clients reach this machine's network, and not only each other")
+	flags.IntSliceVar(&c.sharedPorts, "shared-port", nil, "on the host's network: a `PORT` that may be in use, since it is no node's (repeatable)")
 	flags.BoolVar(&c.isTraced, "trace", false, "trace etcd's raft, hashicorp/raft or raft-rs in what --build or the nodes build")
 	flags.StringSliceVar(&c.nodes, "nodes", nil, "the `NAMES` of the members in the Procfile; other processes are only started")
 	flags.StringVar(&c.envFile, "env", "", "load all variables of `FILE`, in place of those that the Procfile needs from .env")
@@ -108,7 +112,8 @@ func (c *stressCluster) resolveAll(paths []string) (resolved []string) {
 // listOptions checks the arguments, and reads the files that they name.
 func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 	o = &stress.Options{Write: cmp.Or(c.put, c.write), Read: cmp.Or(c.get, c.read), HasKeys: c.put != "",
-		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout, IsLinearizable: c.isLinearizable}
+		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout, IsLinearizable: c.isLinearizable,
+		UsesHostNetwork: c.usesHostNetwork, SharedPorts: c.sharedPorts}
 
 	switch {
 	case !stress.IsSupported:
@@ -123,6 +128,8 @@ func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 		return nil, exit.Usagef("--timeout must be positive")
 	case c.lag < 1 || c.lag > mostLag:
 		return nil, exit.Usagef("--lag must be from 1 to %d", mostLag)
+	case slices.ContainsFunc(c.sharedPorts, func(port int) bool { return port < 1 || port > stress.HighestPort }):
+		return nil, exit.Usagef("--shared-port must be from 1 to %d", stress.HighestPort)
 	}
 
 	if o.Procfile, err = stress.ReadProcfile(c.resolve(c.procfile)); err != nil {

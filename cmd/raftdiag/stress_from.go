@@ -129,7 +129,12 @@ func (e *earlierRun) approve(cmd *cobra.Command, o *stress.Options, isConfirmed 
 }
 
 func printCommands(w io.Writer, o *stress.Options, showsCredentials bool) {
-	fmt.Fprintf(w, "Commands, in %s:\n", shell.Files(o.Origin.Folder))
+	place := shell.Files(o.Origin.Folder)
+	if o.UsesHostNetwork {
+		place += ", with --host-network"
+	}
+
+	fmt.Fprintf(w, "Commands, in %s:\n", place)
 	for _, command := range o.ListCommands() {
 		text := command.Text
 		if !showsCredentials {

@@ -43,7 +43,7 @@ type clients struct {
 	writers  atomic.Int32 // how many are to write now
 	numbered atomic.Int64 // the writes so far, including the puts of the registers
 	running  sync.WaitGroup
-	network  atomic.Pointer[network.Network] // nil while commands run on the host
+	network  atomic.Pointer[network.Network] // for partitions; nil while commands run at home
 
 	mu           sync.Mutex
 	writes       []write       // by $N

@@ -5,28 +5,14 @@ import (
 	"fmt"
 	"io/fs"
 	"maps"
-	"net"
 	"os"
-	"path/filepath"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
-
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 )
 
 // ownVariables are set by the runner, whatever the environment has.
 var ownVariables = []string{"I", "N", "K", "V", "DATA"}
-
-const (
-	portVariable = "PORT"
-
-	// As in foreman, honcho and goreman, so that a Procfile can name its peers' ports.
-	defaultPort = 5000
-	portStep    = 100
-	highestPort = 65535
-)
 
 // A mention is $NAME, ${NAME...}, or $((... NAME ...)), where a name needs no dollar sign.
 var (
@@ -60,7 +46,7 @@ func isSet(name string) bool {
 	return ok
 }
 
-// LoadEnvironment sets o.Env, o.Ports and the variables of o.Origin, and returns what the user should know about them.
+// LoadEnvironment sets o.Env, the first $PORT and the variables of o.Origin, and returns what the user should know about them.
 //
 // It loads all of file. If that is empty, it takes from the .env beside the Procfile only the unset variables that the Procfile
 // mentions, since a project's .env may name production servers.
@@ -71,7 +57,7 @@ func (o *Options) LoadEnvironment(file string) (notes []string, err error) {
 	if file != "" {
 		values, err = readEnvFile(file, true)
 	} else {
-		file = filepath.Join(o.Procfile.Dir, ".env")
+		file = o.Procfile.envFile()
 		values, err = readMentioned(file, listMentioned(o.Procfile.Commands))
 	}
 	if err != nil {
@@ -90,13 +76,27 @@ func (o *Options) LoadEnvironment(file string) (notes []string, err error) {
 		return isSet(name) && !isInFile
 	})
 
-	if slices.Contains(mentioned, portVariable) && !isSet(portVariable) {
-		if o.Ports, err = choosePorts(values[portVariable], len(o.Procfile.Names)); err != nil {
-			return nil, err
-		}
-		notes = append(notes, "$PORT: "+phrase.List(o.Ports))
+	base, hasBase := values[portVariable]
+	if !hasBase {
+		base, hasBase = os.LookupEnv(portVariable)
 	}
-	return notes, nil
+
+	switch {
+	case slices.Contains(mentioned, portVariable):
+		err = o.setFirstPort(base)
+	case hasBase: // a server may read it itself
+		_ = o.setFirstPort(base) // one that is no port is meant for another program
+	}
+	return notes, err
+}
+
+// listNodeVariables returns the variables of the i-th process and its clients. ports may be nil.
+func listNodeVariables(i int, ports []int) []string {
+	variables := []string{fmt.Sprint("I=", i+1)}
+	if len(ports) > 0 {
+		variables = append(variables, fmt.Sprint(portVariable, "=", ports[i]))
+	}
+	return variables
 }
 
 func readMentioned(file string, mentioned []string) (map[string]string, error) {
@@ -110,32 +110,4 @@ func readMentioned(file string, mentioned []string) (map[string]string, error) {
 	values, err := readEnvFile(file, false)
 	maps.DeleteFunc(values, func(name, _ string) bool { return !slices.Contains(needed, name) })
 	return values, err
-}
-
-// choosePorts returns a port for each process, from base or else the default. If one is taken, all move up: clients must not write
-// to another server.
-func choosePorts(base string, count int) ([]string, error) {
-	first := defaultPort
-	if base != "" {
-		var err error
-		if first, err = strconv.Atoi(base); err != nil || first < 1 {
-			return nil, fmt.Errorf("PORT is %q, which is no port", base)
-		}
-	}
-
-	for ; first+(count-1)*portStep <= highestPort; first += count * portStep {
-		var ports []string
-		for i := range count {
-			ports = append(ports, strconv.Itoa(first+i*portStep))
-		}
-		if !slices.ContainsFunc(ports, isTaken) {
-			return ports, nil
-		}
-	}
-	return nil, fmt.Errorf("no %d ports are free for $PORT (hint: set a lower PORT in .env)", count)
-}
-
-func isTaken(port string) bool {
-	listener, err := net.Listen("tcp", net.JoinHostPort("127.0.0.1", port))
-	return err != nil || listener.Close() != nil
 }

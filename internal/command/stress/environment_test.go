@@ -42,7 +42,7 @@ func TestLoadEnvironment(t *testing.T) {
 
 	o := newOptions()
 	notes, err := o.LoadEnvironment("")
-	if got := fmt.Sprint(o.Env, o.Origin.Variables, o.Ports, err); got != "[STRESS_BASE=1 STRESS_PEERS=a,b] [STRESS_SET] [] <nil>" {
+	if got := fmt.Sprint(o.Env, o.Origin.Variables, o.ports, err); got != "[STRESS_BASE=1 STRESS_PEERS=a,b] [STRESS_SET] [] <nil>" {
 		t.Errorf("got %s", got)
 	}
 	if len(notes) != 1 || !strings.HasSuffix(notes[0], ": STRESS_BASE, STRESS_PEERS") {

@@ -41,10 +41,7 @@ type node struct {
 
 func (r *run) newNode(i int, data string) (n *node, err error) {
 	n = &node{name: r.Procfile.Names[i], command: r.Procfile.Commands[i], position: i + 1, hasFound: map[int]bool{}}
-	n.variables = []string{fmt.Sprint("I=", n.position)}
-	if len(r.Ports) > 0 {
-		n.variables = append(n.variables, portVariable+"="+r.Ports[i])
-	}
+	n.variables = listNodeVariables(i, r.ports)
 
 	if n.data, err = filepath.Abs(filepath.Join(data, n.name)); err != nil {
 		return nil, err

@@ -51,6 +51,8 @@ func ReadProcfile(path string) (*Procfile, error) {
 	return p, nil
 }
 
+func (p *Procfile) envFile() string { return filepath.Join(p.Dir, ".env") }
+
 // CheckMembers returns an error unless names is empty, or selects enough processes for a cluster.
 func (p *Procfile) CheckMembers(names []string) error {
 	for _, name := range names {

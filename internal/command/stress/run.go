@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
@@ -27,7 +28,9 @@ type Options struct {
 	Members  []string // the processes that are nodes; if it is empty, the logs decide
 	Env      []string // additions to the environment of each command
 	TraceEnv []string // further ones for the build and the nodes, if those are traced
-	Ports    []string // the $PORT of each process; may be empty
+
+	UsesHostNetwork bool  // the run gets no network namespace of its own
+	SharedPorts     []int // are no node's, so they may be in use on the host
 
 	Write, Read, Setup, Build string // shell commands; only Write is required
 	HasKeys                   bool   // Write and Read are those of --put and --get
@@ -44,14 +47,22 @@ type Options struct {
 	Origin   journal.Origin // clients run in its folder
 	Progress io.Writer      // gets a line for each step, and for each long wait
 	Errors   io.Writer      // gets warnings, and the output of a build that fails
+
+	firstPort int              // the first choice of $PORT; 0 if the commands get none
+	ports     []int            // the $PORT of each process; may be empty
+	home      *network.Network // where nodes and clients run outside of partitions; nil for the host's network
 }
 
 // A Command is one of the user's shell commands, with its flag or its label in the Procfile.
 type Command struct{ Name, Text string }
 
+const buildFlag = "--build"
+
+func (c Command) isOfProcess() bool { return strings.HasSuffix(c.Name, ":") }
+
 // ListCommands returns all that a run executes.
 func (o *Options) ListCommands() []Command {
-	list := []Command{{"--build", o.Build}}
+	list := []Command{{buildFlag, o.Build}}
 	for i, name := range o.Procfile.Names {
 		list = append(list, Command{name + ":", o.Procfile.Commands[i]})
 	}
@@ -70,11 +81,12 @@ type run struct {
 	journal   *journal.Writer
 
 	network      *network.Network // nil until a step needs it
-	misfit       string           // how the first step has failed in namespaces, if this run repeats it on the host
+	misfit       string           // how the first step has failed in the namespaces for partitions, if this run repeats it at home
 	noPartitions string           // why no step can cut a link, as a clause; empty unless that is known
 
 	nodes             []*node // the processes that are members, or may be
 	areMembersSettled bool
+	isStarting        bool // processes were started, and the first step has not passed
 
 	seen       *observation // the newest
 	readBack   map[int]bool // by $N
@@ -103,6 +115,12 @@ func Run(ctx context.Context, o Options) error {
 	}
 
 	defer adoptOrphans()()
+	release, err := o.chooseNetwork(ctx)
+	if err != nil {
+		return err
+	}
+	defer release()
+
 	first, err := o.runAnywhere(ctx)
 	if err != nil || o.ShrinkTime == 0 || first.outcome == raftdiag.StressPassed {
 		return err
@@ -160,7 +178,7 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 
 	// A process that has escaped was never stopped, which voids the result.
 	err = r.runSteps()
-	err = cmp.Or(r.stopProcesses(err), context.Cause(ctx), err)
+	err = cmp.Or(r.stopProcesses(err), r.adviseOnIsolation(cmp.Or(context.Cause(ctx), err)))
 	cancel(nil)
 	r.clients.running.Wait()
 	if r.network != nil {
@@ -181,6 +199,8 @@ func (r *run) runSteps() error {
 	if err := r.chooseSite(); err != nil {
 		return err
 	}
+
+	r.isStarting = true
 	if err := r.startOthers(); err != nil {
 		return err
 	}
@@ -211,6 +231,7 @@ func (r *run) runSteps() error {
 		}
 
 		if s.isFirst {
+			r.isStarting = false
 			if err := r.checkSite(); err != nil {
 				return err
 			}
@@ -279,8 +300,9 @@ func (r *run) describeEnd(err error, data string) (journal.Record, error) {
 	var end journal.Record
 	switch f, hasFailed := errors.AsType[*failure](err); {
 	case hasFailed:
-		end, err = f.Record, nil
-		end.Data = keepData(data)
+		end = f.Record
+		end.MayNeedHost, end.Data = r.mayNeedHost(f), keepData(data)
+		err = nil
 	case err != nil:
 		end.Outcome = raftdiag.StressUnfinished
 	default:

@@ -15,33 +15,38 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
-// For partitions, each process runs in the network namespace of its position, from which it reaches nothing outside of the run. So a
-// default run moves there only for its last steps, and any other run with a partition starts there. Whatever fails in namespaces before
-// the first cut is tried again on the host, and counts only there.
+// For partitions, each process runs in the network namespace of its position, behind a switch that not every cluster tolerates. So a
+// default run moves there only for its last steps, and any other run with a partition starts there. Whatever fails in those namespaces
+// before the first cut is tried again at home, and counts only there. Home is the network that isolation.go has chosen for the run.
 
 const clientNamespace = 0
 
-func (c *clients) siteOf(namespace int) site { return site{c.network.Load(), namespace} }
+func (c *clients) siteOf(namespace int) site {
+	if n := c.network.Load(); n != nil {
+		return site{n, namespace}
+	}
+	return site{network: c.home}
+}
 
 // checkSwitch returns an error if the process has ended through which commands run in namespaces. They then only seem to exit.
 func (c *clients) checkSwitch() error {
-	if n := c.network.Load(); n != nil {
+	if n := c.siteOf(clientNamespace).network; n != nil {
 		return n.Err()
 	}
 	return nil
 }
 
-// A misfit is the error of a first step that may only have lacked the host's network.
+// A misfit is the error of a first step that may have failed only because of the namespaces for partitions.
 type misfit struct{ error }
 
-// explain returns why there are no partitions, once the same step has passed on the host.
+// explain returns why there are no partitions, once the same step has passed at home.
 func (m misfit) explain() string {
 	what, _, _ := strings.Cut(m.Error(), " (hint: ")
 	what, _, _ = strings.Cut(what, ". ")
-	return fmt.Sprintf("the cluster passed on the host, but not in network namespaces: %q", strings.TrimSuffix(what, "."))
+	return fmt.Sprintf("the cluster passed in one network, but not with a namespace for each node: %q", strings.TrimSuffix(what, "."))
 }
 
-// runAnywhere is runOnce, with a new start on the host if the first step needs that.
+// runAnywhere is runOnce, with a new start at home if the first step needs that.
 func (o *Options) runAnywhere(ctx context.Context) (summary, error) {
 	result, err := o.runOnce(ctx, "")
 	m, isMisfit := errors.AsType[misfit](err)
@@ -49,24 +54,28 @@ func (o *Options) runAnywhere(ctx context.Context) (summary, error) {
 		return result, err
 	}
 
-	fmt.Fprintln(o.Progress, "The first step failed in network namespaces. Starting again on the host.")
+	fmt.Fprintln(o.Progress, "The first step failed with a namespace for each node. Starting again without them.")
 	if err := o.removeFiles(); err != nil {
 		return summary{}, explainStorage(err)
 	}
 	return o.runOnce(ctx, m.explain())
 }
 
-// blameNamespaces returns a misfit for an error that an unreachable host can cause. A loss or a breach is the cluster's own.
-func (r *run) blameNamespaces(err error) error {
-	if r.clients.network.Load() == nil || r.ctx.Err() != nil {
-		return err
-	}
-
-	f, hasFailed := errors.AsType[*failure](err)
-	_, isUnusable := errors.AsType[exit.Error](err)
+// isOutage reports whether a step has ended with an error that an unreachable address can cause. A loss or a breach is the cluster's own.
+func isOutage(err error) bool {
 	outages := []raftdiag.StressOutcome{raftdiag.StressNoWrites, raftdiag.StressExited, raftdiag.StressBehind, raftdiag.StressUnreadable,
 		raftdiag.StressUnreliable}
-	if isOutage := hasFailed && slices.Contains(outages, f.Outcome); !isOutage && !isUnusable {
+	if f, hasFailed := errors.AsType[*failure](err); hasFailed {
+		return slices.Contains(outages, f.Outcome)
+	}
+
+	_, isUnusable := errors.AsType[exit.Error](err)
+	return isUnusable
+}
+
+// blameNamespaces returns a misfit for an outage in the namespaces for partitions.
+func (r *run) blameNamespaces(err error) error {
+	if r.clients.network.Load() == nil || r.ctx.Err() != nil || !isOutage(err) {
 		return err
 	}
 
@@ -108,7 +117,7 @@ func (r *run) checkSite() error {
 	return nil
 }
 
-const misfitHint = "in namespaces, nodes and clients reach only each other; download in --build, and put other services into the Procfile"
+const misfitHint = "partitions pass only TCP and UDP among nodes and clients; download in --build, and put other services into the Procfile"
 
 // checkTraffic gives up partitions unless each voter has exchanged data with another node.
 func (r *run) checkTraffic() error {
@@ -153,7 +162,7 @@ func (r *run) enterNamespaces() error {
 		return err
 	}
 
-	fmt.Fprintln(r.Progress, "Restarting the nodes in network namespaces")
+	fmt.Fprintln(r.Progress, "Restarting each node in a network namespace of its own")
 	others := filter(r.processes, func(n *node) bool { return n.isOther.Load() && !isClosed(n.group.exited) })
 	began := time.Now()
 	err := r.blameNamespaces(r.moveTo(r.network, others))
@@ -162,7 +171,7 @@ func (r *run) enterNamespaces() error {
 	}
 
 	if m, isMisfit := errors.AsType[misfit](err); isMisfit {
-		fmt.Fprintln(r.Progress, "That failed. Restarting them on the host")
+		fmt.Fprintln(r.Progress, "That failed. Restarting them as before")
 		if err = r.moveTo(nil, others); err == nil {
 			return r.forgoPartitions(m.explain(), misfitHint)
 		}
@@ -170,7 +179,7 @@ func (r *run) enterNamespaces() error {
 	return r.concludeStep(allRestart, began, err)
 }
 
-// moveTo restarts the nodes and some other processes in the namespaces of a network, or on the host for nil.
+// moveTo restarts the nodes and some other processes in the namespaces of a network, or at home for nil.
 func (r *run) moveTo(site *network.Network, others []*node) error {
 	restart := allRestart
 	restart.stage = func(r *run, _ roles) (err error) {

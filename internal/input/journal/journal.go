@@ -19,6 +19,9 @@ const (
 	schema       = schemaFamily + "v1"
 )
 
+// IsolationHint follows a start that has failed in the network namespace of a run.
+const IsolationHint = "nodes and clients reach only each other: if they need more, download in --build, or pass --host-network"
+
 // NodeName matches the names that a Procfile may give its nodes. Each is safe as the name of a file.
 var NodeName = regexp.MustCompile(`^[\w-]+$`)
 
@@ -88,6 +91,8 @@ type Record struct {
 	ReadBack int                    `json:"read_back,omitempty"`
 	Untested []string               `json:"untested,omitempty"`
 	Data     *raftdiag.StressData   `json:"data,omitempty"`
+
+	MayNeedHost bool `json:"may_need_host,omitempty"` // the start has failed in the run's own network namespace
 
 	Witness *raftdiag.StressWitness `json:"witness,omitempty"`
 	Shrink  *raftdiag.StressShrink  `json:"shrink,omitempty"`

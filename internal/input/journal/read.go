@@ -141,7 +141,7 @@ func (j *Journal) add(r Record, line int64) error {
 		}
 	case Ended:
 		run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, r.ReadBack
-		run.Untested, run.Data, run.Lacking = r.Untested, r.Data, r.Lacking
+		run.Untested, run.Data, run.Lacking, run.MayNeedHost = r.Untested, r.Data, r.Lacking, r.MayNeedHost
 		if r.Outcome == raftdiag.StressLost {
 			run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
 		}

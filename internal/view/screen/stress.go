@@ -18,6 +18,7 @@ const (
 	ClientOutputNote NoteKind = "Client"
 	StacksNote       NoteKind = "Stacks"
 	NamesNote        NoteKind = "Names"
+	NetworkNote      NoteKind = "Network"
 	ShrunkNote       NoteKind = "Shrunk"
 	KeptDataNote     NoteKind = "Kept"
 	NotTestedNote    NoteKind = "Not tested"
@@ -54,6 +55,12 @@ func (b *builder) stressNotes() (notes []Note) {
 			notes = append(notes, Note{Kind: StacksNote, Text: describeStacks(run.Stacks), IsOfStress: namesCall})
 		}
 		add(NamesNote, b.describeNames())
+
+		// After a write has succeeded, a cause that the logs name is more likely.
+		if run.MayNeedHost {
+			isLikely := run.Acknowledged == 0 || run.Outcome == raftdiag.StressExited || len(b.answer.Deviations) == 0
+			notes = append(notes, Note{Kind: NetworkNote, Text: journal.IsolationHint + ".", IsOfStress: isLikely})
+		}
 	}
 
 	if run.Shrunk != nil {

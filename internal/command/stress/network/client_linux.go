@@ -34,6 +34,7 @@ type action int
 
 const (
 	create action = iota
+	createPlain
 	start
 	impair
 	heal
@@ -56,22 +57,23 @@ type Network struct {
 
 // Open creates namespaces, and tests them. Its error says in a clause why this machine does not allow them.
 func Open(namespaces int) (*Network, error) {
-	// In a user namespace, root would lose its access to other users' files. It needs one only if it lacks CAP_SYS_ADMIN.
-	if os.Geteuid() == 0 {
-		if n, err := open(namespaces, &syscall.SysProcAttr{}); err == nil {
-			return n, nil
-		}
-	}
-
-	return open(namespaces, &syscall.SysProcAttr{
-		Cloneflags:  unix.CLONE_NEWUSER,
-		UidMappings: []syscall.SysProcIDMap{{ContainerID: os.Geteuid(), HostID: os.Geteuid(), Size: 1}},
-		GidMappings: []syscall.SysProcIDMap{{ContainerID: os.Getegid(), HostID: os.Getegid(), Size: 1}},
-		AmbientCaps: []uintptr{unix.CAP_SYS_ADMIN, unix.CAP_NET_ADMIN, unix.CAP_NET_RAW},
-	})
+	return open(request{Action: create, Namespaces: namespaces})
 }
 
-func open(namespaces int, attributes *syscall.SysProcAttr) (*Network, error) {
+// OpenPlain is [Open] for a plain network. That has the namespace 0, and no links to impair, heal or count.
+func OpenPlain() (*Network, error) { return open(request{Action: createPlain}) }
+
+func open(creation request) (n *Network, err error) {
+	creation.Addresses = ListOwnAddresses()
+	for _, attributes := range listPrivileges() {
+		if n, err = openWith(attributes, creation); err == nil {
+			break
+		}
+	}
+	return n, err
+}
+
+func openWith(attributes *syscall.SysProcAttr, creation request) (*Network, error) {
 	control, far, err := newSocketPair(unix.SOCK_SEQPACKET)
 	if err != nil {
 		return nil, err
@@ -95,22 +97,11 @@ func open(namespaces int, attributes *syscall.SysProcAttr) (*Network, error) {
 		_ = n.server.Wait() // Err reports it
 	}()
 
-	if _, err := n.ask(request{Action: create, Namespaces: namespaces, Addresses: listOwnAddresses()}); err != nil {
+	if _, err := n.ask(creation); err != nil {
 		n.Close()
 		return nil, err
 	}
 	return n, nil
-}
-
-// listOwnAddresses returns the addresses that a node may advertise, apart from those of the loopback interface.
-func listOwnAddresses() (list []net.IP) {
-	addresses, _ := net.InterfaceAddrs() // without them, such a cluster works only on the host
-	for _, a := range addresses {
-		if subnet, ok := a.(*net.IPNet); ok && subnet.IP.IsGlobalUnicast() {
-			list = append(list, subnet.IP)
-		}
-	}
-	return list
 }
 
 func newSocketPair(kind int) (near *net.UnixConn, far *os.File, err error) {

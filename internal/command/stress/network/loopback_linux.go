@@ -1,6 +1,7 @@
 package network
 
 import (
+	"fmt"
 	"net"
 
 	"github.com/mdlayher/netlink"
@@ -43,6 +44,25 @@ func configureLoopback(addresses []net.IP) error {
 	return nil
 }
 
+// configurePlainLoopback brings up the lo of this thread's namespace. A node that advertises one of addresses is reached there too.
+func configurePlainLoopback(addresses []net.IP) error {
+	conn, err := netlink.Dial(unix.NETLINK_ROUTE, nil)
+	if err != nil {
+		return err
+	}
+	defer conn.Close()
+
+	if err := change(conn, unix.RTM_SETLINK, 0, loopbackUp, netlink.NewAttributeEncoder()); err != nil {
+		return fmt.Errorf("configure lo: %w", err)
+	}
+	for _, ip := range addresses {
+		_ = addAddress(conn, ip) // IPv6 may be off
+	}
+	return nil
+}
+
+var loopbackUp = unix.IfInfomsg{Index: loopbackIndex, Flags: unix.IFF_UP, Change: unix.IFF_UP}
+
 func bringUp(conn *netlink.Conn) error {
 	attributes := netlink.NewAttributeEncoder()
 	attributes.Nested(unix.IFLA_AF_SPEC, func(families *netlink.AttributeEncoder) error {
@@ -57,7 +77,7 @@ func bringUp(conn *netlink.Conn) error {
 		})
 		return nil
 	})
-	return change(conn, unix.RTM_SETLINK, 0, unix.IfInfomsg{Index: loopbackIndex, Flags: unix.IFF_UP, Change: unix.IFF_UP}, attributes)
+	return change(conn, unix.RTM_SETLINK, 0, loopbackUp, attributes)
 }
 
 func addForeignNeighbour(conn *netlink.Conn, ip net.IP) error {

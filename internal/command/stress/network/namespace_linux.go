@@ -23,8 +23,8 @@ type namespace struct {
 	sockets *netlink.Conn // for sock_diag
 }
 
-// newNamespace creates the i-th of count namespaces.
-func newNamespace(i, count int, addresses []net.IP) (*namespace, error) {
+// newNamespace creates a namespace, and runs setUp in it.
+func newNamespace(setUp func(*namespace) error) (*namespace, error) {
 	ns := &namespace{jobs: make(chan func())}
 	go func() {
 		defer abort.ExitOnPanic()
@@ -34,7 +34,7 @@ func newNamespace(i, count int, addresses []net.IP) (*namespace, error) {
 		}
 	}()
 
-	return ns, ns.do(func() (err error) {
+	return ns, ns.do(func() error {
 		if err := unix.Unshare(unix.CLONE_NEWNET); err != nil {
 			return os.NewSyscallError("unshare", err)
 		}
@@ -43,17 +43,22 @@ func newNamespace(i, count int, addresses []net.IP) (*namespace, error) {
 		if err := unix.Prctl(unix.PR_CAP_AMBIENT, unix.PR_CAP_AMBIENT_CLEAR_ALL, 0, 0, 0); err != nil {
 			return os.NewSyscallError("prctl", err)
 		}
-
-		tune(i, count)
-		if err := configureLoopback(addresses); err != nil {
-			return fmt.Errorf("configure lo: %w", err)
-		}
-		if ns.sockets, err = netlink.Dial(unix.NETLINK_SOCK_DIAG, nil); err != nil {
-			return err
-		}
-		ns.tap, err = openTap()
-		return err
+		return setUp(ns)
 	})
+}
+
+// attach sets up the i-th of count namespaces of a switch. It must run in that namespace.
+func (ns *namespace) attach(i, count int, addresses []net.IP) (err error) {
+	tune(i, count)
+	if err := configureLoopback(addresses); err != nil {
+		return fmt.Errorf("configure lo: %w", err)
+	}
+
+	if ns.sockets, err = netlink.Dial(unix.NETLINK_SOCK_DIAG, nil); err != nil {
+		return err
+	}
+	ns.tap, err = openTap()
+	return err
 }
 
 // do runs job in the namespace.

@@ -5,11 +5,16 @@
 // and only a packet socket sees it (namespace_linux.go). The switch writes it to the lo of the namespace that has a socket for it
 // (switch_linux.go). That rests on the kernel's behaviour, so each start tests it (selftest_linux.go).
 //
+// A plain network has one namespace with an ordinary lo, and forwards nothing. It only keeps its processes from the host's network.
+//
 // A Go program cannot enter a user namespace once it runs. So the switch is a second process of the same binary (server_linux.go),
 // which also starts the commands. It never has the host's network, and its namespaces end with it and with those commands.
 package network
 
-import "time"
+import (
+	"net"
+	"time"
+)
 
 // A Link carries the packets from one namespace to another. Namespaces are numbered from 0.
 type Link struct{ From, To int }
@@ -35,4 +40,15 @@ type Exit struct {
 type Process struct {
 	Wait func() Exit // must be called once
 	Kill func()
+}
+
+// ListOwnAddresses returns the addresses that a node may advertise, apart from those of the loopback interface.
+func ListOwnAddresses() (list []net.IP) {
+	addresses, _ := net.InterfaceAddrs() // without them, such a cluster works only on the host
+	for _, a := range addresses {
+		if subnet, ok := a.(*net.IPNet); ok && subnet.IP.IsGlobalUnicast() {
+			list = append(list, subnet.IP)
+		}
+	}
+	return list
 }

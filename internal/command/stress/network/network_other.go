@@ -16,6 +16,9 @@ type Network struct{}
 // Open returns an error.
 func Open(int) (*Network, error) { return nil, errNoNamespaces }
 
+// OpenPlain returns an error.
+func OpenPlain() (*Network, error) { return nil, errNoNamespaces }
+
 // Start returns an error.
 func (*Network) Start(int, *exec.Cmd, int) (Process, error) { return Process{}, errNoNamespaces }
 

@@ -87,6 +87,8 @@ func (s *server) serve(socket *os.File, files []*os.File) {
 	switch q.Action {
 	case create:
 		err = s.create(q)
+	case createPlain:
+		err = s.createPlain(q)
 	case start:
 		cmd, err = s.start(q, files)
 	case impair:
@@ -111,7 +113,7 @@ func (s *server) serve(socket *os.File, files []*os.File) {
 func (s *server) create(q request) error {
 	var ports []port
 	for i := range q.Namespaces {
-		ns, err := newNamespace(i, q.Namespaces, q.Addresses)
+		ns, err := newNamespace(func(ns *namespace) error { return ns.attach(i, q.Namespaces, q.Addresses) })
 		if err != nil {
 			return fmt.Errorf("namespaces cannot be set up: %w", err)
 		}
@@ -134,6 +136,15 @@ func (s *server) create(q request) error {
 		return fmt.Errorf("the self-test of the namespaces failed: %w", err)
 	}
 	s.packets.forget()
+	return nil
+}
+
+func (s *server) createPlain(q request) error {
+	ns, err := newNamespace(func(*namespace) error { return configurePlainLoopback(q.Addresses) })
+	if err != nil {
+		return fmt.Errorf("namespaces cannot be set up: %w", err)
+	}
+	s.namespaces = []*namespace{ns}
 	return nil
 }
 
