@@ -162,7 +162,7 @@ type StressOutcome string
 // The outcomes. All but the first two are failures of a step.
 const (
 	StressPassed     StressOutcome = "passed"
-	StressUnfinished StressOutcome = "unfinished" // it was interrupted, or a command was unusable
+	StressUnfinished StressOutcome = "unfinished" // it was interrupted, or a command was unusable, before any failure
 	StressNoWrites   StressOutcome = "no-writes"
 	StressExited     StressOutcome = "exited"
 	StressBehind     StressOutcome = "behind"
@@ -174,6 +174,9 @@ const (
 
 	StressNonlinearizable StressOutcome = "nonlinearizable" // as by a stale read
 )
+
+// IsFailure reports whether the cluster has failed a step.
+func (o StressOutcome) IsFailure() bool { return o != StressPassed && o != StressUnfinished }
 
 // Verdict returns the least severe verdict that a run with this outcome can have.
 func (o StressOutcome) Verdict() RunVerdict {

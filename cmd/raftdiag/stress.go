@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -127,17 +128,45 @@ func (f *stressFlags) run(cmd *cobra.Command, args []string) error {
 	}
 
 	module, err := f.runSteps(ctx, o)
-	interrupt.ExitIfInterrupted(ctx)
 	if err != nil {
-		return err
+		return f.concludeUnfinished(cmd, o, outs, module, err)
 	}
-	fmt.Fprintln(o.Progress)
+	return f.writeReport(cmd, o, outs, module)
+}
 
+// writeReport analyzes the folder of the run. Only a second interrupt ends that, since the first would lose what the run has found.
+func (f *stressFlags) writeReport(cmd *cobra.Command, o *stress.Options, outs []output, module gotest.Module) error {
+	fmt.Fprintln(o.Progress)
 	if err := refuseOverwritingInputs(outs, overwrite.Inputs{Files: []string{filepath.Join(o.Dir, journal.FileName)}}); err != nil {
 		return err
 	}
+
+	ctx, stderr := context.WithoutCancel(cmd.Context()), cmd.ErrOrStderr()
 	q := analysis.Query{Inputs: []string{o.Dir}, Formats: o.Formats, FormatFiles: f.resolveAll(f.formatFiles), Module: module}
-	return runAnalyze(ctx, q, window{}, outs, "", failLevel(raftdiag.Fault), cmd.OutOrStdout(), stderr, f.isQuiet, f.color, analyzeExtras{showsPayloads: f.showsPayloads})
+	return runAnalyze(ctx, q, window{}, outs, "", failLevel(raftdiag.Fault), cmd.OutOrStdout(), stderr, f.isQuiet, f.color,
+		analyzeExtras{showsPayloads: f.showsPayloads})
+}
+
+// concludeUnfinished reports what a run has found before it ended with cause. Without a finding, it ends by the interrupt or with cause.
+func (f *stressFlags) concludeUnfinished(cmd *cobra.Command, o *stress.Options, outs []output, module gotest.Module, cause error) error {
+	ctx := cmd.Context()
+	j, unreadable := journal.Read(filepath.Join(o.Dir, journal.FileName))
+
+	// After an interrupt, the logs may have a breach that no step has audited yet.
+	isInterrupted := ctx.Err() != nil
+	if unreadable == nil && (isInterrupted || j.Run.Outcome.IsFailure()) {
+		if !isInterrupted {
+			fmt.Fprintln(o.Errors, "raftdiag: warning: the run did not finish:", report.Safe(cause.Error()))
+		}
+
+		err := f.writeReport(cmd, o, outs, module)
+		if e, ok := errors.AsType[exit.Error](err); ok && (e.Code == exit.Fault || e.Code == exit.Unsafe) {
+			return err
+		}
+	}
+
+	interrupt.ExitIfInterrupted(ctx)
+	return cause
 }
 
 // runSteps runs the cluster, and returns the module whose source the report may quote.

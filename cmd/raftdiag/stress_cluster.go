@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/stress"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
 // stressCluster has the arguments that say how to run a cluster and to read its logs. The journal keeps them for --from.
@@ -50,7 +51,7 @@ func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringSliceVar(&c.nodes, "nodes", nil, "the `NAMES` of the members in the Procfile; other processes are only started")
 	flags.StringVar(&c.envFile, "env", "", "load all variables of `FILE`, in place of those that the Procfile needs from .env")
 	flags.IntVar(&c.lag, "lag", 100, "the `NUMBER` of writes that a follower misses in long-lag")
-	flags.DurationVar(&c.timeout, "timeout", 30*time.Second, "longest `DURATION` of each wait")
+	flags.DurationVar(&c.timeout, "timeout", journal.DefaultTimeout, "longest `DURATION` of each wait")
 	flags.StringArrayVar(&c.formatFiles, "format-file", nil,
 		"load a custom log format or pack from `FILE` (repeatable; see raftdiag formats --help)")
 }

@@ -10,7 +10,6 @@
 //	pipestatus      the current state of a cluster, while its logs are still being piped in
 //	stress          stress: runs a cluster, and stages failures while clients write to it
 //	stress/blocked  names the blocked call in the stacks of a hung Go or Java node
-//	stress/linear   the check of linearizability
 //	stress/network  the network namespaces, and the switch that cuts their links
 //	testrun         run, and the reading of saved test runs
 //

@@ -46,9 +46,9 @@ type clients struct {
 	network  atomic.Pointer[network.Network] // for partitions; nil while commands run at home
 
 	mu           sync.Mutex
-	writes       []write       // by $N
-	fastest      time.Duration // of those that succeeded
-	quoted       map[ending]bool
+	writes       []write        // by $N
+	fastest      time.Duration  // of those that succeeded
+	endings      map[ending]int // of failed calls, numbered from 1
 	hasSucceeded map[journal.Kind]bool
 }
 
@@ -77,9 +77,8 @@ func (c *clients) record(kind journal.Kind, target *node, x item, began time.Tim
 	if r.code != noExit {
 		record.Exit = &r.code
 	}
-	if !r.ok && !c.quoted[r.ending()] && len(c.quoted) < mostErrors {
-		c.quoted[r.ending()] = true
-		record.Output = r.text
+	if !r.ok {
+		record.Ending, record.Output = c.numberEnding(r)
 	}
 	c.journal.Add(record)
 
@@ -88,6 +87,21 @@ func (c *clients) record(kind journal.Kind, target *node, x item, began time.Tim
 		c.abort(exit.Usagef("%s cannot be run: %q (hint: it runs under /bin/sh, in the working folder)",
 			c.flagOf(kind), secrets.Hide(r.output)))
 	}
+}
+
+// numberEnding returns the number of a failed call's ending, and its output if the journal is to quote that. It needs c.mu.
+func (c *clients) numberEnding(r result) (number int, quote string) {
+	end := r.ending()
+	if number, isKnown := c.endings[end]; isKnown {
+		return number, ""
+	}
+
+	number = len(c.endings) + 1
+	c.endings[end] = number
+	if number > mostErrors {
+		return number, ""
+	}
+	return number, r.text
 }
 
 // read looks for a write through a node. It may take until deadline, and always for the grace.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
 // someWrites is how many successes show that writes have resumed.
@@ -78,12 +79,20 @@ func (r *run) awaitThroughElections(holds func() bool) (ok bool, waited time.Dur
 func (r *run) expectNoWrites(leader *node, limit time.Duration) error {
 	defer r.announce(limit, "waiting for %s to respond to a write", leader.name)()
 
-	since := time.Now()
+	stopped := filter(r.nodes, func(n *node) bool { return !n.isRunning() })
+	since := r.noteMajorityStopped(stopped)
 	response := r.clients.begin(leader)
 	if _, err := r.await(limit, func() bool { return len(response) > 0 && time.Since(since) > r.grace() }); err != nil {
 		return err
 	}
-	return r.checkNoneSucceeded(since, filter(r.nodes, func(n *node) bool { return !n.isRunning() }))
+	return r.checkNoneSucceeded(since, stopped)
+}
+
+// noteMajorityStopped returns the time from which no write may begin and succeed. The journal has it in case the run breaks off.
+func (r *run) noteMajorityStopped(stopped []*node) time.Time {
+	since := time.Now()
+	r.journal.Add(journal.Record{Kind: journal.MajorityStopped, Nodes: namesOf(stopped)})
+	return since
 }
 
 // checkNoneSucceeded returns a failure if a write has begun and succeeded since a majority was stopped.
@@ -93,9 +102,8 @@ func (r *run) checkNoneSucceeded(since time.Time, stopped []*node) error {
 		return nil
 	}
 
-	f := fail(raftdiag.StressNoMajority, "%s began and succeeded without a majority, while %s were stopped.",
-		phrase.CountOf(len(succeeded), "write"), phrase.List(namesOf(stopped)))
-	f.Writes, f.Output = numbersOf(succeeded), succeeded[0].output
+	f := &failure{*journal.DescribeNoMajority(numbersOf(succeeded), namesOf(stopped))}
+	f.Output = succeeded[0].output
 	return f
 }
 

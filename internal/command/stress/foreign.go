@@ -102,7 +102,7 @@ func (o *Options) hasReachedServer(read result, control *result) bool {
 
 	// The command may ask a service on a shared port where the nodes are.
 	hasConnected := control != nil && control.hasReachedNothing() && len(o.SharedPorts) == 0
-	hasGotMore := control != nil && read.ok && control.text == ""
+	printsOnlyOnHost := control != nil && read.ok && read.text != "" && control.text == ""
 
-	return hasSucceeded || hasHTTPStatus || hasConnected || hasGotMore || saysNoKey.MatchString(read.text)
+	return hasSucceeded || hasHTTPStatus || hasConnected || printsOnlyOnHost || saysNoKey.MatchString(read.text)
 }

@@ -1,14 +1,13 @@
 package stress
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/command/stress/linear"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
 // checkHistory returns the error with which a step ends, given that of its other checks. A history that is not linearizable outranks
@@ -19,73 +18,19 @@ func (r *run) checkHistory(err error) error {
 		return err
 	}
 
-	var first *failure
-	var firstKind linear.Kind
-	var firstEnd time.Duration
+	var histories []*journal.History
 	for key := range registerCount {
-		history := r.registers.list(key)
-		var operations []linear.Operation
-		for _, o := range history {
-			operations = append(operations, o.Operation)
+		h := &journal.History{Key: r.registers.workload.register(key), Origin: r.registers.origin}
+		for _, o := range r.registers.list(key) {
+			h.Add(o.node.name, o.Operation)
 		}
-
-		v := linear.Check(operations)
-		if v != nil && (first == nil || cmp.Or(cmp.Compare(v.Kind, firstKind), cmp.Compare(history[v.Read].Ended, firstEnd)) < 0) {
-			first, firstKind, firstEnd = r.registers.describeViolation(key, history, v), v.Kind, history[v.Read].Ended
-		}
+		histories = append(histories, h)
 	}
 
-	if first == nil {
-		return err
+	if violation := journal.FindViolation(histories); violation != nil {
+		return &failure{*violation}
 	}
-	return first
-}
-
-func (g *registers) describeViolation(key int, history []operation, v *linear.Violation) *failure {
-	read := history[v.Read]
-	summary := "Stale read through " + read.node.name + ": it returned a value that had been overwritten."
-	switch {
-	case v.Kind == linear.Unwritten:
-		summary = "A read through " + read.node.name + " returned a value before that was written."
-	case v.Kind == linear.Reordered:
-		summary = "Reads are not linearizable: they show two writes of a key in both orders."
-	case read.Value == linear.Missing:
-		summary = "Stale read through " + read.node.name + ": it found no value for a key that had one."
-	}
-
-	f := fail(raftdiag.StressNonlinearizable, "%s", summary)
-	f.Nodes, f.Witness = []string{read.node.name}, &raftdiag.StressWitness{Key: g.workload.register(key)}
-	for _, i := range selectContext(history, v.Witness) {
-		o := history[i]
-		shown := raftdiag.StressOperation{Node: o.node.name, IsPut: o.IsWrite, Value: o.Value, Began: g.formatTime(o.Began),
-			IsWitness: slices.Contains(v.Witness, i), IsWrong: i == v.Read}
-		if !o.IsOpen {
-			shown.Ended = g.formatTime(o.Ended)
-		}
-		f.Witness.Operations = append(f.Witness.Operations, shown)
-	}
-	return f
-}
-
-func (g *registers) formatTime(d time.Duration) string {
-	return g.origin.Add(d).UTC().Format(time.RFC3339Nano)
-}
-
-// selectContext returns the indexes of a witness and of the operations around it, by their beginning.
-func selectContext(history []operation, witness []int) []int {
-	const margin, most = time.Second, 200 // enough for one picture
-
-	from, to := history[witness[0]].Began-margin, history[witness[len(witness)-1]].Began+margin
-	var around []int
-	for i, o := range history {
-		if o.Began >= from && o.Began <= to && !slices.Contains(witness, i) {
-			around = append(around, i)
-		}
-	}
-
-	selected := slices.Concat(around[max(len(around)-most, 0):], witness)
-	slices.SortStableFunc(selected, func(a, b int) int { return cmp.Compare(history[a].Began, history[b].Began) })
-	return selected
+	return err
 }
 
 // expectCheckedRead waits until a get returns the value of a put that began after since. A history without one is linearizable whatever

@@ -164,7 +164,7 @@ func (r *run) describeFirstLost(w write, isFoundElsewhere bool) string {
 	case r.readBack[w.n]:
 		return text + "; " + journal.FoundEarlier
 	}
-	return text + "; no read has found it."
+	return text + "; " + journal.NeverFound
 }
 
 func (r *run) describeUnreliable(n *node, t *trial, failing []*suspect) *failure {

@@ -29,6 +29,7 @@ type node struct {
 	group          *group      // nil while it is down
 	pausedAt       time.Time
 
+	hasEscaped  bool // a process of it has left its group
 	hasPassed   bool // any step
 	isRestarted bool // since it last served a client
 	hasLed      bool // while all writes were read back
@@ -217,6 +218,7 @@ func (n *node) release(wasKilled bool) error {
 	n.log.endProcess(wasKilled)
 
 	if hasEscaped {
+		n.hasEscaped = true
 		return exit.Usagef("%s daemonizes: a process has left its process group and still runs, so stop it yourself %s", n.name, foregroundHint)
 	}
 	return nil

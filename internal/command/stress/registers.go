@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
-	"github.com/raftdiag/raftdiag/internal/command/stress/linear"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/internal/input/journal/linear"
 )
 
 const (
@@ -204,7 +204,10 @@ func (g *registers) examineBlank(n *node, key int) {
 	// At least one of those gets has missed the key in truth, so the operation spans them all.
 	g.historyMu.Lock()
 	defer g.historyMu.Unlock()
-	g.addGet(n, key, linear.Missing, began, time.Now())
+	if !g.isStopped {
+		g.addGet(n, key, linear.Missing, began, time.Now())
+		g.record(journal.Got, n, item{g.workload.register(key), linear.Missing}, began, result{ok: true, code: noExit})
+	}
 }
 
 // stop keeps further gets out of the history and the journal.

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
@@ -109,6 +110,7 @@ func fail(outcome raftdiag.StressOutcome, format string, args ...any) *failure {
 }
 
 // Run runs the steps up to the first that fails, which is no error: the journal has the outcome. It leaves no process behind.
+// The end of ctx is an error only before that failure, and otherwise ends the shrinking.
 func Run(ctx context.Context, o Options) error {
 	if err := o.build(ctx); err != nil {
 		return err
@@ -169,16 +171,20 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 		return summary{}, explainStorage(err)
 	}
 	r.clients = &clients{Options: o, ctx: ctx, abort: cancel, nodes: r.processes, journal: r.journal,
-		workload: newWorkload(began), quoted: map[ending]bool{}, hasSucceeded: map[journal.Kind]bool{}}
+		workload: newWorkload(began), endings: map[ending]int{}, hasSucceeded: map[journal.Kind]bool{}}
 	r.registers = &registers{clients: r.clients, origin: began}
 	r.clients.startWriters()
 	if o.IsLinearizable {
 		r.registers.startClients()
 	}
 
-	// A process that has escaped was never stopped, which voids the result.
+	// An interrupt kills the clients, and so voids a failure that is found after it, but no earlier one.
 	err = r.runSteps()
-	err = cmp.Or(r.stopProcesses(err), r.adviseOnIsolation(cmp.Or(context.Cause(ctx), err)))
+	err = r.adviseOnIsolation(cmp.Or(context.Cause(ctx), err))
+	r.recordFailure(err)
+
+	// A process that has escaped was never stopped, which voids the result.
+	err = cmp.Or(r.stopProcesses(err), err)
 	cancel(nil)
 	r.clients.running.Wait()
 	if r.network != nil {
@@ -186,6 +192,7 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	}
 
 	end, err = r.describeEnd(err, data)
+	end.HasEscaped = slices.ContainsFunc(r.processes, func(n *node) bool { return n.hasEscaped })
 	r.journal.Add(end)
 
 	result := summary{outcome: end.Outcome, steps: r.begun, data: end.Data, took: time.Since(began)}
@@ -295,14 +302,21 @@ func (r *run) runStep(s Step) error {
 	return nil
 }
 
+// recordFailure adds err to the journal if it is a failure. Taking the stacks may last longer than the runner is allowed to.
+func (r *run) recordFailure(err error) {
+	if f, hasFailed := errors.AsType[*failure](err); hasFailed {
+		f.Kind, f.MayNeedHost = journal.Failed, r.mayNeedHost(f)
+		r.journal.Add(f.Record)
+	}
+}
+
 // describeEnd returns the record of how the steps ended, and err unless that is a failure. A failure keeps the folder data.
 func (r *run) describeEnd(err error, data string) (journal.Record, error) {
 	var end journal.Record
 	switch f, hasFailed := errors.AsType[*failure](err); {
 	case hasFailed:
-		end = f.Record
-		end.MayNeedHost, end.Data = r.mayNeedHost(f), keepData(data)
-		err = nil
+		end, err = f.Record, nil
+		end.Data = keepData(data)
 	case err != nil:
 		end.Outcome = raftdiag.StressUnfinished
 	default:

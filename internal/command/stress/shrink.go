@@ -25,7 +25,7 @@ type shrinker struct {
 	best summary
 }
 
-// shrink follows a failure. It takes o.ShrinkTime at most.
+// shrink follows a failure. It takes o.ShrinkTime at most, and keeps the shortest failure so far if ctx ends.
 func (o *Options) shrink(ctx context.Context, first summary) error {
 	s := &shrinker{o, first}
 	result := raftdiag.StressShrink{From: countSteps(first.steps)}
@@ -49,9 +49,6 @@ func (o *Options) shrink(ctx context.Context, first summary) error {
 		}
 	}
 
-	if err := context.Cause(ctx); err != nil {
-		return err
-	}
 	return explainStorage(journal.Append(o.Dir, journal.Record{Kind: journal.Shrunk, Shrink: &result}))
 }
 

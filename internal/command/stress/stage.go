@@ -82,7 +82,7 @@ func (r *run) stageDeposedLeader(x roles) error {
 
 	// These clients have to outlast each wait of this step.
 	const keptTimeouts = 10
-	since := time.Now()
+	since := r.noteMajorityStopped(x.followers)
 	var responses []<-chan result
 	for range someWrites {
 		responses = append(responses, r.clients.beginWithin(x.leader, keptTimeouts*r.Timeout))

@@ -3,6 +3,8 @@ package stress
 import (
 	"slices"
 	"time"
+
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
 // A trial tells lost writes from reads that fail, on one node. Each of its rounds reads, in random order:
@@ -31,40 +33,26 @@ const (
 
 	// With so many controls, reads that never fail prove a loss in seven rounds, and those that fail half the time in about thirty.
 	controlsPerRound = 6
-
-	// mostChance is the probability of a false claim in one trial. A run has up to a hundred trials.
-	mostChance = 1e-6
 )
 
 func (t *trial) window() []*suspect { return t.suspects[:min(len(t.suspects), mostSuspects)] }
 
-// isMiss reports whether a read has ended like those of keys that were never written. Those may fail for other reasons too, so a rare
-// ending does not count.
+// isMiss reports whether a read has ended like those of keys that were never written.
 func (t *trial) isMiss(r result) bool {
-	const rarest = 3 // one in so many
-
 	end := r.ending()
 	alike := len(filter(t.unused, func(e ending) bool { return e == end }))
-	return !r.ok && r.code != noExit && alike > 0 && alike*rarest >= len(t.unused)
+	return !r.ok && r.code != noExit && journal.IsUsualEnding(alike, len(t.unused))
 }
 
 // isProven reports whether a suspect's misses cannot be chance. Reads that end in another way say nothing about their key.
 func (t *trial) isProven(s *suspect) bool {
 	controls := slices.Concat(t.controls[len(t.controls)-len(s.reads):]...)
-	found := len(filter(controls, func(r result) bool { return r.ok }))
-	missed := len(filter(controls, t.isMiss))
-
-	return chanceOfMisses(len(filter(s.reads, t.isMiss)), found, missed)*float64(t.examined) < mostChance
-}
-
-// chanceOfMisses returns the probability that so many reads of one key all miss, if they are no different from the controls. This is
-// Fisher's exact test, which needs no estimate of the failure rate.
-func chanceOfMisses(misses, controlsFound, controlsMissed int) float64 {
-	chance := 1.0
-	for i := 1; i <= misses; i++ {
-		chance *= float64(controlsMissed+i) / float64(controlsFound+controlsMissed+i)
-	}
-	return chance
+	return journal.Misses{
+		OfSuspect:      len(filter(s.reads, t.isMiss)),
+		ControlsFound:  len(filter(controls, func(r result) bool { return r.ok })),
+		ControlsMissed: len(filter(controls, t.isMiss)),
+		Suspects:       t.examined,
+	}.AreProof()
 }
 
 // isFlawless reports whether each control was found so far, and each read of the first suspect has missed.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
 )
 
 const (
@@ -17,8 +18,7 @@ const (
 	probeInterval = 300 * time.Millisecond // for a condition that reads all logs, or runs clients
 )
 
-// grace is how long a follower may take to learn of a commit: 2 s with the default timeout.
-func (o *Options) grace() time.Duration { return o.Timeout / 15 }
+func (o *Options) grace() time.Duration { return journal.Grace(o.Timeout) }
 
 // poll reports whether a condition comes to hold within limit. It returns an error if the run is interrupted or a node exits.
 func (r *run) poll(limit, interval time.Duration, holds func() (bool, error)) (bool, error) {

@@ -52,13 +52,17 @@ const (
 	Resumed    Kind = "resumed"     // Nodes
 	Cut        Kind = "cut"         // Links, Nodes, Peers
 	Healed     Kind = "healed"      // it ends all cuts
-	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Step, Fault, and Output for the first error of its kind
+	Wrote      Kind = "write"       // N, Key, Nodes, Since, OK, Exit, Ending, Step, Fault, and Output for the first error of its kind
 	ReadFrom   Kind = "read"        // the same; OK says that it found the write
 	Put        Kind = "put"         // as Wrote, for a key of --linearizable
 	Got        Kind = "get"         // the same; OK says that it showed the state of the key, and N is the value, if there was one
 	Dumped     Kind = "stacks"      // Nodes, Summary; the runner sent SIGQUIT, so the dump is no crash
+	Failed     Kind = "failed"      // as Ended, which repeats it once the stacks are taken and the nodes are stopped
 	Ended      Kind = "ended"       // Outcome, ReadBack, Untested; if it failed, Summary, Output, Nodes, Line, Writes, Lacking, Witness, Data
 	Shrunk     Kind = "shrunk"      // Shrink; it follows the end
+
+	// MajorityStopped says that its Nodes are confirmed to be stopped. No write may begin and succeed until one of them returns.
+	MajorityStopped Kind = "majority-stopped"
 )
 
 // A Record is one line of a journal.
@@ -82,6 +86,9 @@ type Record struct {
 	Exit  *int      `json:"exit,omitempty"`  // nil if the client did not exit by itself
 	Fault string    `json:"fault,omitempty"` // in force when it ended, such as "killed a, paused b"
 
+	// Ending is the same for the calls of a run that have failed with the same exit code and error. It counts from 1.
+	Ending int `json:"ending,omitempty"`
+
 	Outcome  raftdiag.StressOutcome `json:"outcome,omitempty"`
 	Summary  string                 `json:"summary,omitempty"`
 	Output   string                 `json:"output,omitempty"`
@@ -93,6 +100,7 @@ type Record struct {
 	Data     *raftdiag.StressData   `json:"data,omitempty"`
 
 	MayNeedHost bool `json:"may_need_host,omitempty"` // the start has failed in the run's own network namespace
+	HasEscaped  bool `json:"escaped,omitempty"`       // a process has left its group, so the run is unfinished
 
 	Witness *raftdiag.StressWitness `json:"witness,omitempty"`
 	Shrink  *raftdiag.StressShrink  `json:"shrink,omitempty"`

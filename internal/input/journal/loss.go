@@ -45,6 +45,9 @@ func SharesClock(run *raftdiag.StressRun, first, last raftdiag.Stamp) bool {
 // FoundEarlier ends the summary of a loss whose first write an earlier read has found.
 const FoundEarlier = "an earlier read found it."
 
+// NeverFound ends the summary of any other loss that no node has.
+const NeverFound = "no read has found it."
+
 // foundBefore is how the journals of 0.11, which record no reads, say that any read has found that write.
 const foundBefore = "another read has found it."
 

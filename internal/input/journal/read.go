@@ -33,9 +33,14 @@ type Journal struct {
 
 	firstPuts    map[string]time.Time // when each key of --linearizable was first written
 	linesAtStart map[string]int64     // see [Journal.FindLastStart]
+
+	// These are for a run without an outcome.
+	log        callLog
+	failure    *Record // that the runner has found
+	hasEscaped bool
 }
 
-// Read reads the journal at path. One that breaks off is that of an unfinished run.
+// Read reads the journal at path. One that breaks off is that of an unfinished run, unless it proves a failure.
 func Read(path string) (*Journal, error) { return ReadIn(Disk, path) }
 
 // ReadIn is [Read] among some files, such as those of an archive.
@@ -97,6 +102,7 @@ func (j *Journal) add(r Record, line int64) error {
 		run.LastAction, run.SlowestFailure = run.End, 0
 	}
 
+	j.log.add(r, line)
 	switch r.Kind {
 	case Began:
 		run.Nodes, run.Start, j.Origin = r.Nodes, run.End, r.Origin
@@ -139,18 +145,28 @@ func (j *Journal) add(r Record, line int64) error {
 		for _, node := range r.Nodes {
 			run.Stacks = append(run.Stacks, raftdiag.StressStacks{Node: node, File: StacksOf(filepath.Dir(j.path), node), Blocked: r.Summary})
 		}
+	case Failed:
+		j.failure = &r
 	case Ended:
-		run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, r.ReadBack
-		run.Untested, run.Data, run.Lacking, run.MayNeedHost = r.Untested, r.Data, r.Lacking, r.MayNeedHost
-		if r.Outcome == raftdiag.StressLost {
-			run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
-		}
-		j.addWitness(r.Witness, line)
-		if r.Line > 0 && len(r.Nodes) > 0 {
-			run.Evidence = []raftdiag.Quote{{Source: j.LogOf(r.Nodes[0]), Line: r.Line, Says: "its last line"}}
-		}
+		j.hasEscaped = r.HasEscaped
+		j.setOutcome(r, line)
 	}
 	return nil
+}
+
+// setOutcome takes the fields of the record of an end. line is the one that has its witness.
+func (j *Journal) setOutcome(r Record, line int64) {
+	run := &j.Run
+	run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, max(run.ReadBack, r.ReadBack)
+	run.Untested, run.Data, run.Lacking, run.MayNeedHost = r.Untested, r.Data, r.Lacking, r.MayNeedHost
+	if r.Outcome == raftdiag.StressLost {
+		run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
+	}
+
+	j.addWitness(r.Witness, line)
+	if r.Line > 0 && len(r.Nodes) > 0 {
+		run.Evidence = []raftdiag.Quote{{Source: j.LogOf(r.Nodes[0]), Line: r.Line, Says: "its last line"}}
+	}
 }
 
 // isReachable reports whether the node of a call is running, and is not cut off.
@@ -159,6 +175,9 @@ func (j *Journal) isReachable(nodes []string) bool {
 }
 
 func (j *Journal) finish() {
+	j.judgeUnfinished()
+	j.log = callLog{}
+
 	run := &j.Run
 	for _, node := range run.Nodes {
 		log := j.LogOf(node)

@@ -16,7 +16,7 @@ type Journal struct{ *raftdiag.StressRun }
 
 // HasFailed reports whether the cluster has failed a step. j may be nil.
 func (j *Journal) HasFailed() bool {
-	return j != nil && j.Outcome != raftdiag.StressPassed && j.Outcome != raftdiag.StressUnfinished
+	return j != nil && j.Outcome.IsFailure()
 }
 
 // EndsInStall reports whether the run failed in a way that the end of the logs can explain. Lost writes need a breach, and in a run
