@@ -63,7 +63,7 @@ These run only if --steps names them:
 On Linux with user namespaces, or as root, nodes and clients reach only each other.
 Download in --build, or pass --host-network. With that flag, and elsewhere, stress
 refuses to start if a port of the commands is in use, or a server responds to --get.
-Partitions need namespaces too. Without them, a default or random run skips them.
+Without namespaces, a default or random run also skips partitions, and says so.
 
 Each command gets $I, the position of a node from 1. A node gets $DATA, a new folder
 that survives its restarts. Clients get a new key $K and value $V for each write:

@@ -46,7 +46,8 @@ func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringVar(&c.setup, "setup", "", "shell `COMMAND` to run once after the first start, as for joins")
 	flags.StringVar(&c.build, "build", "", "shell `COMMAND` to run once before the first start, on the host's network")
 	flags.BoolVar(&c.usesHostNetwork, "host-network", false, "let nodes and clients reach this machine's network, and not only each other")
-	flags.IntSliceVar(&c.sharedPorts, "shared-port", nil, "on the host's network: a `PORT` that may be in use, since it is no node's (repeatable)")
+	flags.IntSliceVar(&c.sharedPorts, "shared-port", nil,
+		"on the host's network: a `PORT` that may be in use, since it is no node's (repeatable)")
 	flags.BoolVar(&c.isTraced, "trace", false, "trace etcd's raft, hashicorp/raft or raft-rs in what --build or the nodes build")
 	flags.StringSliceVar(&c.nodes, "nodes", nil, "the `NAMES` of the members in the Procfile; other processes are only started")
 	flags.StringVar(&c.envFile, "env", "", "load all variables of `FILE`, in place of those that the Procfile needs from .env")

@@ -38,6 +38,7 @@ func TestPartitions(t *testing.T) {
 		{name: "linearizable", env: "READS=linearizable", flags: withReads + "--steps isolate-leader",
 			output: `OK The cluster passed 3 steps.*were linearizable.*Not tested: disk faults;`},
 		{name: "deposed-read", env: "FAULT=deposed-read", flags: withReads + "--steps isolate-leader", code: 3, output: staleRead},
+		{name: "same ports", flags: "--steps start", output: `OK The cluster passed 1 step`},
 	}
 	if os.Geteuid() == 0 {
 		const nobody = 65534
@@ -92,8 +93,12 @@ func runAll(t *testing.T, cases []partitionCase) {
 	var runs sync.WaitGroup
 	ports := 2100
 	for _, c := range cases {
-		ports = findFreePorts(ports + 1)
-		prefix := fmt.Sprint("127.0.0.1:", ports)
+		// Runs with namespaces can share their ports.
+		prefix := "127.0.0.1:2100"
+		if c.isRestricted {
+			ports = findFreePorts(ports + 1)
+			prefix = fmt.Sprint("127.0.0.1:", ports)
+		}
 		runs.Go(func() { t.Run(c.name, func(t *testing.T) { c.check(t, dir, prefix) }) })
 	}
 	runs.Wait()

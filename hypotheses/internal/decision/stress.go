@@ -26,7 +26,7 @@ func SetStress(r *raftdiag.Report, run *raftdiag.StressRun) {
 
 	g := answer.GroupOfVerdict(r)
 	g.Stress = run
-	if run.Outcome == raftdiag.StressPassed && answer.FailsAudit(g) { // in the lines after the last audit
+	if !run.Outcome.IsFailure() && answer.FailsAudit(g) { // in the lines after the last audit
 		run.Outcome = raftdiag.StressBreach
 	}
 	if len(g.Episodes)+len(g.Violations) == 0 {

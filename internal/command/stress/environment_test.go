@@ -2,7 +2,6 @@ package stress
 
 import (
 	"fmt"
-	"net"
 	"os"
 	"path/filepath"
 	"slices"
@@ -42,7 +41,7 @@ func TestLoadEnvironment(t *testing.T) {
 
 	o := newOptions()
 	notes, err := o.LoadEnvironment("")
-	if got := fmt.Sprint(o.Env, o.Origin.Variables, o.ports, err); got != "[STRESS_BASE=1 STRESS_PEERS=a,b] [STRESS_SET] [] <nil>" {
+	if got := fmt.Sprint(o.Env, o.Origin.Variables, err); got != "[STRESS_BASE=1 STRESS_PEERS=a,b] [STRESS_SET] <nil>" {
 		t.Errorf("got %s", got)
 	}
 	if len(notes) != 1 || !strings.HasSuffix(notes[0], ": STRESS_BASE, STRESS_PEERS") {
@@ -56,21 +55,5 @@ func TestLoadEnvironment(t *testing.T) {
 	o = newOptions()
 	if _, err := o.LoadEnvironment(writeEnv(t, "STRESS_OTHER=1")); err != nil || !slices.Equal(o.Env, []string{"STRESS_OTHER=1"}) {
 		t.Errorf("got %q from a whole file: %v", o.Env, err)
-	}
-}
-
-func TestTakenPortIsAvoided(t *testing.T) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer listener.Close()
-
-	taken := listener.Addr().(*net.TCPAddr).Port
-	if taken > highestPort-10*portStep {
-		t.Skip("the port leaves no room above it")
-	}
-	if ports, err := choosePorts(fmt.Sprint(taken-portStep), 3); len(ports) != 3 || slices.Contains(ports, fmt.Sprint(taken)) {
-		t.Errorf("got %v while %d is taken: %v", ports, taken, err)
 	}
 }

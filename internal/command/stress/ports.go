@@ -110,8 +110,8 @@ func (o *Options) findNamedPorts(ports []int) map[int]string {
 }
 
 var (
-	// token matches a word, which includes an IP address or a version, and what may announce a port before it.
-	token = regexp.MustCompile(`(?i)(:|(?:\bport|_port|\s-p)[\s="']+)?([\w.]+)`)
+	// token matches a word, which includes an IP address or a version, and what may announce a port before it. The :: of IPv6 does not.
+	token = regexp.MustCompile(`(?i)(?:::|(:|(?:\bport|_port|\s-p)[\s="']+))?([\w.]+)`)
 
 	// attachedPort matches an option such as -p8001.
 	attachedPort = regexp.MustCompile(`(\s-[pP])(\d)`)

@@ -1,7 +1,6 @@
 package stress
 
 import (
-	"os"
 	"slices"
 	"testing"
 
@@ -10,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
-func TestFallbackToHost(t *testing.T) {
+func TestFallbackToHome(t *testing.T) {
 	sweep.OnlyFull(t)
 	n, err := network.Open(2)
 	if err != nil {
@@ -18,12 +17,14 @@ func TestFallbackToHost(t *testing.T) {
 	}
 	n.Close()
 
-	host, _ := os.Readlink("/proc/self/ns/net")
-	isOnHost := `[ "$(readlink /proc/self/ns/net)" = "` + host + `" ]`
-	as := func(how choice) func(*Options) { return func(o *Options) { o.Steps = chosen(how, o.Steps) } }
+	// On the host's network, a command can tell whether it is at home.
+	isOnHost := testForHost(t)
+	as := func(how choice) func(*Options) {
+		return func(o *Options) { o.Steps, o.UsesHostNetwork = chosen(how, o.Steps), true }
+	}
 	const (
 		steps    = "steady,isolate-leader,steady"
-		hostOnly = `partitions \(the cluster passed on the host, but not in network namespaces: .*exited`
+		hostOnly = `partitions \(the cluster passed in one network, but not with a namespace for each node: .*exited`
 	)
 	needsHost := isOnHost + " || exit 1; " + mockNode
 
@@ -33,11 +34,14 @@ func TestFallbackToHost(t *testing.T) {
 
 		"needs the host, by default": {node: needsHost, steps: steps, edit: as(byDefault), outcome: passed, says: hostOnly},
 		"needs the host, at random":  {node: needsHost, steps: steps, edit: as(byDraw), outcome: passed, says: hostOnly},
-		"needs the host, by name":    {node: needsHost, steps: steps, outcome: unfinished, says: "cannot be staged: the cluster passed on"},
+		"needs the host, by name": {node: needsHost, steps: steps, edit: onHost, outcome: unfinished,
+			says: "cannot be staged: the cluster passed"},
 		"setup needs the host": {setup: isOnHost, steps: steps, timeout: short, edit: as(byDraw), outcome: passed,
-			says: "not in network namespaces: .*--setup failed"},
+			says: "not with a namespace for each node: .*--setup failed"},
 		"a proxy moves too": {fourth: isOnHost + " || : >moved; exec sleep 600", write: isOnHost + " || [ -e moved ]", steps: steps,
-			edit:    func(o *Options) { o.Members, o.Steps = []string{"a", "b", "c"}, chosen(byDefault, o.Steps) },
+			edit: func(o *Options) {
+				o.Members, o.Steps, o.UsesHostNetwork = []string{"a", "b", "c"}, chosen(byDefault, o.Steps), true
+			},
 			outcome: passed, says: "has exchanged no"},
 
 		"no start anywhere":   {node: "exit 1", steps: steps, outcome: raftdiag.StressExited},

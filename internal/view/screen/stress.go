@@ -28,6 +28,8 @@ const (
 // mostClientOutput keeps the output of a client within two rows.
 const mostClientOutput = 140
 
+const mostClientsOfStart = 3
+
 // stressNotes returns the step that failed, what its clients saw, and the command that repeats it. For a pass, they say what it
 // does not prove.
 func (b *builder) stressNotes() (notes []Note) {
@@ -44,8 +46,14 @@ func (b *builder) stressNotes() (notes []Note) {
 	if run.Step != "" {
 		add(StepNote, b.describeStep(run))
 
+		// The first screen has room for only some notes, and the one on the network must not displace the last.
+		outputs := slices.Collect(strings.Lines(strings.TrimSpace(run.Output)))
+		if run.MayNeedHost {
+			outputs = outputs[:min(len(outputs), mostClientsOfStart)]
+		}
+
 		// Where the logs name a cause, its evidence comes before what the clients have printed.
-		for line := range strings.Lines(strings.TrimSpace(run.Output)) {
+		for _, line := range outputs {
 			text := fmt.Sprintf("%.*s", mostClientOutput, strings.TrimSpace(line))
 			notes = append(notes, Note{Kind: ClientOutputNote, Text: text, IsOfStress: len(b.answer.Deviations) == 0})
 		}
