@@ -19,7 +19,7 @@ inputs:
     description: More arguments for raftdiag analyze, one per line, such as --complete.
     default: ""
   artifact:
-    description: Name of the artifact with the reports and the few log lines that prove the finding. If empty, nothing is uploaded. In a matrix, the default becomes raftdiag-JOB-INDEX.
+    description: Name of the artifact with the reports and the few log lines that prove the finding. Credentials and payloads in them are masked, unless args has --payloads. If empty, nothing is uploaded. In a matrix, the default becomes raftdiag-JOB-INDEX.
     default: raftdiag
   releases:
     description: Base URL of the releases, for mirrors.

@@ -27,7 +27,7 @@ func (l *Logs) PictureAs(r *raftdiag.Report, rec *picture.Recorder, logged strin
 func (l *Logs) Lanes(r *raftdiag.Report, rec *picture.Recorder) {
 	if g := picture.Worst(r); g != nil {
 		whole := *r
-		whole.ShowsPayloads = true // the lanes are for JSON
+		whole.ShowsPayloads = true // they become a part of the report, which is masked when it is written
 		g.Lanes = l.draw(picture.Input{Report: &whole, Recorder: rec, IsOnlyLanes: true}).Lanes()
 	}
 }

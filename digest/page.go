@@ -68,7 +68,7 @@ func (p *page) nameNodes() {
 	uses := map[string]int{}
 	for _, n := range p.nodes {
 		file := strings.TrimSuffix(p.redactPath(strings.TrimPrefix(n.log, p.dir)), ".log")
-		n.name = cmp.Or(p.redactText(n.writer), file)
+		n.name = cmp.Or(p.quote(n.writer), file)
 		if n.writer == "" && n.log == "-" {
 			n.name = "stdin"
 		}
@@ -80,7 +80,7 @@ func (p *page) nameNodes() {
 
 	for _, n := range p.nodes {
 		if uses[n.name] > 1 && n.writer != "" {
-			n.name = p.redactText(n.writer) + ":" + p.redactPath(strings.TrimPrefix(n.log, p.dir))
+			n.name = p.quote(n.writer) + ":" + p.redactPath(strings.TrimPrefix(n.log, p.dir))
 		}
 		n.name = shorten(n.name, 2*maxValueShown)
 	}
@@ -165,7 +165,7 @@ func (p *page) writeTitle(b *strings.Builder) {
 
 	b.WriteString(". It makes no diagnosis.\n")
 	if len(p.hasOwn) > 1 {
-		fmt.Fprintf(b, "%s groups, first %s\n", phrase.Count(len(p.hasOwn)), shorten(p.redactText(strings.Join(p.groups, ", ")), 160))
+		fmt.Fprintf(b, "%s groups, first %s\n", phrase.Count(len(p.hasOwn)), shorten(p.quote(strings.Join(p.groups, ", ")), 160))
 	}
 	b.WriteString("\nNODES\n")
 }

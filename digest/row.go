@@ -54,7 +54,7 @@ func (p *page) makeRow(k *kind) row {
 	for _, s := range all {
 		name := s.node.name
 		if s.group != "" && len(p.hasOwn) > 1 {
-			name += " (" + shorten(p.redactText(s.group), maxValueShown) + ")"
+			name += " (" + shorten(p.quote(s.group), maxValueShown) + ")"
 		}
 		text := name + " " + p.formatRuns(s.node, s.runs)
 		if notes := p.findNotes(k, s); len(notes) > 0 {

@@ -48,10 +48,19 @@ func CSV(w io.Writer, r *Run) error {
 		return err
 	}
 
+	// Millions of rows have the same few names.
+	hidden := map[string]string{}
+	hideName := func(name string) string {
+		if _, isKnown := hidden[name]; !isKnown {
+			hidden[name] = secrets.Hide(name)
+		}
+		return hidden[name]
+	}
+
 	rows := 0
 	put := func(x *tableRow) bool {
-		if x.note != "" && !r.Report.ShowsPayloads {
-			x.note = secrets.Hide(x.note)
+		if !r.Report.ShowsPayloads {
+			x.group, x.node, x.peer, x.note = hideName(x.group), hideName(x.node), hideName(x.peer), secrets.Hide(x.note)
 		}
 
 		rows++

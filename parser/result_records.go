@@ -130,15 +130,9 @@ func (s *source) mappingHint() string {
 // quoteRecord returns a line of a structured log with all its fields, which are the evidence.
 func (r *Result) quoteRecord(c *cursor, s *source, line int64, raw []byte) string {
 	const limit = 3 * maxQuote
-	switch {
-	case ascii.HasPrefix(raw, `{"resourceLogs"`): // most of it is markup
-		p := r.formats.reader()
-		if rec := p.openRecord(raw); len(p.envelopes.Waiting) == 0 {
-			raw = fmt.Appendf(nil, "%s %s", rec.Time, rec.Msg)
-			for _, f := range rec.Fields {
-				raw = fmt.Appendf(raw, " %s=%.256s", f.Key, f.Value)
-			}
-		}
+	switch flat, isOTLP := r.formats.flattenOTLP(raw); {
+	case isOTLP:
+		raw = flat
 	case isPinoHead(raw):
 		raw = bytes.Clone(raw)
 		for line++; line <= s.lines && len(raw) < limit; line++ {
@@ -150,6 +144,25 @@ func (r *Result) quoteRecord(c *cursor, s *source, line int64, raw []byte) strin
 		}
 	}
 	return sanitizeUpTo(raw, limit)
+}
+
+// flattenOTLP returns a line with one record of OpenTelemetry as key=value, since most of it is markup. f may be nil.
+func (f *Described) flattenOTLP(raw []byte) (flat []byte, ok bool) {
+	if !ascii.HasPrefix(raw, `{"resourceLogs"`) {
+		return nil, false
+	}
+
+	p := f.reader()
+	rec := p.openRecord(raw)
+	if len(p.envelopes.Waiting) > 0 {
+		return nil, false
+	}
+
+	flat = fmt.Appendf(nil, "%s %s", rec.Time, rec.Msg)
+	for _, field := range rec.Fields {
+		flat = fmt.Appendf(flat, " %s=%.256s", field.Key, field.Value)
+	}
+	return flat, true
 }
 
 // maxFreeformExamples limits the examples in freeformNote.

@@ -143,7 +143,7 @@ func (b *builder) head() {
 		return
 	}
 
-	b.m.Screen = screen.New(b.Report, a, g, screen.Options{})
+	b.m.Screen = screen.New(b.Report, a, b.withShownCommands(g), screen.Options{})
 	b.m.Label = string(b.m.Screen.Label)
 	b.m.State, b.m.Headline, b.m.Rows = string(a.State), b.m.Screen.Headline, listRows(b.m.Screen)
 	if a.Unsafe {
@@ -152,6 +152,18 @@ func (b *builder) head() {
 	if a.Cause != nil {
 		b.m.Cause = *a.Cause
 	}
+}
+
+// withShownCommands returns g with the commands that the page may offer. In the model they are mere texts, so masking it cannot
+// replace them. g may be nil.
+func (b *builder) withShownCommands(g *raftdiag.Group) *raftdiag.Group {
+	if g == nil || b.Report.ShowsPayloads {
+		return g
+	}
+
+	shown := *g
+	shown.TestRun, shown.Stress = redact.HideCredentials(g.TestRun), redact.HideCredentials(g.Stress)
+	return &shown
 }
 
 // nothingRead fills in the screen of inputs without Raft events.
@@ -171,7 +183,7 @@ func listRows(s *screen.Screen) []Row {
 		rows = append(rows, Row{Text: line, Run: []string{}})
 	}
 	if s.Rerun != "" {
-		rows = append(rows, Row{Label: "Rerun", Text: "Run the failed test alone.", Run: []string{s.Rerun}})
+		rows = append(rows, Row{Label: "Rerun", Text: "Run the failed test again.", Run: []string{s.Rerun}})
 	}
 
 	for _, n := range slices.Concat(s.Notes, s.Details) {

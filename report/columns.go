@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 )
@@ -158,7 +159,7 @@ func (c *Columns) Say(list []raftdiag.Saying) {
 		c.nodes[k].name = s.Node // prefer the name to the numeric ID
 		at := c.newCell(k, s.Event)
 		at.times, at.until = max(s.Times, 1), max(s.Until, s.Event.Time)
-		text := secrets.Hide(s.Says)
+		text := s.Says
 		if s.Longest > 0 {
 			text += ", " + formatDuration(s.Longest)
 		}
@@ -248,6 +249,10 @@ func (x *cell) compare(y *cell) int {
 // Write draws the columns, and below them match and next of each follower over
 // time where the logs print them.
 func (c *Columns) Write(w io.Writer, o Options) error {
+	if !o.ShowCredentials {
+		c = c.masked()
+	}
+
 	p := newPage(o)
 	p.line(styled(strong, groupTitle(c.Group)))
 	if len(c.cells) == 0 {
@@ -262,6 +267,21 @@ func (c *Columns) Write(w io.Writer, o Options) error {
 
 	_, err := io.WriteString(w, p.b.String())
 	return err
+}
+
+// masked returns a copy of c without credentials and payloads.
+func (c *Columns) masked() *Columns {
+	shown := *c
+	shown.Group, shown.nodes, shown.cells = secrets.Hide(c.Group), nil, slices.Clone(c.cells)
+	for _, n := range c.nodes {
+		renamed := *n
+		renamed.name = secrets.Hide(n.name)
+		shown.nodes = append(shown.nodes, &renamed)
+	}
+	for i := range shown.cells {
+		shown.cells[i].text = secrets.Hide(payload.Mask(shown.cells[i].text))
+	}
+	return &shown
 }
 
 const (

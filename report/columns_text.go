@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 )
 
 // A statement is the description of an event in a column.
@@ -122,7 +121,7 @@ func reasonSuffix(e *raftdiag.Event) string {
 	if e.Text == "" {
 		return ""
 	}
-	return ": " + secrets.Hide(e.Text)
+	return ": " + e.Text
 }
 
 // describeState describes what changed in a sample of a node's state.

@@ -35,7 +35,7 @@ func IntroduceSlowest(writes int) string {
 
 // WriteEntry writes the write of each part with the positions of its lines, and its messages in groups.
 func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
-	v = hideCredentials(v, o)
+	v = maskInput(v, o)
 	parts := v.Parts
 	isAbsent := func(part TimelinePart) bool { return part.Write.Outcome == WriteAbsent }
 	if shown := slices.DeleteFunc(slices.Clone(parts), isAbsent); len(shown) > 0 {

@@ -155,7 +155,7 @@ func (in *ExchangeInput) describeTimes(responder string) string {
 
 // Exchange writes the fate of each message of an exchange, with its lines and their times.
 func Exchange(w io.Writer, x *ExchangePath, o Options) error {
-	x = hideCredentials(x, o)
+	x = maskInput(x, o)
 	p := newPage(o)
 	p.resolution = x.Resolution
 	p.wrap(nil, styled(strong, x.Title))

@@ -14,11 +14,17 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/internal/view/redact"
 )
 
 // JSON writes the report as docs/report.schema.json describes it. Lists are never null. Anything that a terminal or a CI
-// runner could interpret as a command is JSON-escaped, so it decodes unchanged.
+// runner could interpret as a command is JSON-escaped, so it decodes unchanged. Credentials and payloads are masked, unless
+// [ShowPayloads] was called.
 func JSON(w io.Writer, r *raftdiag.Report) error {
+	if !r.ShowsPayloads {
+		r = redact.Mask(r)
+	}
+
 	// Group by group, since there may be many.
 	head := *r
 	head.Groups, head.HealthyGroups = nil, slices.Clip(r.HealthyGroups)

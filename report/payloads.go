@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 )
 
-// ShowPayloads makes the outputs for people quote the lines of r whole. By default they mask the contents of Raft entries,
+// ShowPayloads makes all outputs quote the lines of r whole. By default they mask the contents of Raft entries,
 // and recognised credentials.
 func ShowPayloads(r *raftdiag.Report) {
 	if r != nil {
@@ -15,10 +15,10 @@ func ShowPayloads(r *raftdiag.Report) {
 	payload.EachQuote(r, func(q *raftdiag.Quote) { q.ShowsPayload = true })
 }
 
-// hideCredentials returns the input of an output that has no report, as o wants it shown.
-func hideCredentials[T any](v T, o Options) T {
+// maskInput returns the input of an output that has no report, as o wants it shown.
+func maskInput[T any](v T, o Options) T {
 	if o.ShowCredentials {
 		return v
 	}
-	return redact.HideCredentials(v)
+	return redact.Mask(v)
 }

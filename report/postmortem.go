@@ -34,7 +34,7 @@ func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
 
 	var scenes []raftdiag.Scene
 	if o.Scenes != nil {
-		scenes = *hideCredentials(o.Scenes, Options{ShowCredentials: r.ShowsPayloads})
+		scenes = *maskInput(o.Scenes, Options{ShowCredentials: r.ShowsPayloads})
 	}
 
 	d := &document{dir: screen.SharedDir(r.Inputs), names: screen.WithHexIDs(nil, r)}

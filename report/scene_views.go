@@ -20,7 +20,7 @@ type SceneView struct {
 
 // Write writes an election with its votes. For a line, it writes the steps around it if there are any, and each node's state.
 func (v *SceneView) Write(w io.Writer, o Options) error {
-	v = hideCredentials(v, o)
+	v = maskInput(v, o)
 	p := newPage(o)
 	p.dir = positionSpan(screen.SharedDir(v.Inputs), 0).text
 

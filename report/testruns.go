@@ -40,7 +40,7 @@ type failureKind struct {
 //
 // A test's message and the path of its logs appear once: in its report, or else in the summary.
 func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *raftdiag.Report, Options) error, o Options) error {
-	runs = hideCredentials(runs, o)
+	runs = maskInput(runs, o)
 	kinds := sortIntoKinds(runs)
 	p := newPage(o)
 

@@ -18,7 +18,7 @@ import (
 // of each group in order, the progress of each proposal, and the clock offsets. The
 // other events of the logs follow.
 func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag.Saying, o Options) error {
-	transcripts, sayings = hideCredentials(transcripts, o), hideCredentials(sayings, o)
+	transcripts, sayings = maskInput(transcripts, o), maskInput(sayings, o)
 	p := newPage(o)
 	if len(transcripts) == 0 && len(sayings) == 0 {
 		p.line(styled(warn, noMessages))

@@ -49,7 +49,7 @@ const (
 
 // WriteSummary writes the write and the links of the first part of each group, and then the events around the start of the incident.
 func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
-	v = hideCredentials(v, o)
+	v = maskInput(v, o)
 	p := v.newPage(o)
 	for i := range v.Parts {
 		part := &v.Parts[i]
@@ -86,7 +86,7 @@ func (v *TimelineView) WriteSummary(w io.Writer, o Options) error {
 
 // WriteFull writes the summary with every link and event, and then every message and proposal.
 func (v *TimelineView) WriteFull(w io.Writer, o Options) error {
-	v = hideCredentials(v, o)
+	v = maskInput(v, o)
 	p := v.newPage(o)
 	for i := range v.Parts {
 		p.writePart(&v.Parts[i], v.Parts[i].Links)

@@ -8,7 +8,7 @@ import (
 
 // Write writes what became of one write, where its time went, and the positions of its lines.
 func Write(w io.Writer, path *WritePath, o Options) error {
-	path = hideCredentials(path, o)
+	path = maskInput(path, o)
 	p := newPage(o)
 	p.writeDiagram(path)
 	p.writeLines(path)

@@ -16,7 +16,7 @@ import (
 
 // StuckWrite writes what became of a write, and a table of its steps to each node. A nil path writes nothing.
 func StuckWrite(w io.Writer, path *WritePath, o Options) error {
-	path = hideCredentials(path, o)
+	path = maskInput(path, o)
 	p := newPage(o)
 	p.writePath(path)
 	_, err := io.WriteString(w, p.b.String())
@@ -25,7 +25,7 @@ func StuckWrite(w io.Writer, path *WritePath, o Options) error {
 
 // Diagram is [StuckWrite] with the sequence diagram in place of the table, if the write has one that a terminal can show.
 func Diagram(w io.Writer, path *WritePath, o Options) error {
-	path = hideCredentials(path, o)
+	path = maskInput(path, o)
 	p := newPage(o)
 	if path != nil {
 		p.writeDiagram(path)

@@ -44,6 +44,8 @@ type Options struct {
 	Complete bool   // as in steps.JudgeOptions
 	Format   []byte // the content of a format file; may be empty
 	Tasks    int    // how many run at once in one process; 0 means one for each processor
+
+	ShowsPayloads bool // the reports have credentials and payloads; see report.ShowPayloads
 }
 
 func (o Options) formats() (*parser.Described, error) {

@@ -60,7 +60,17 @@ class Job:
         partial = self.work / f"part-{part}"
         flags = ["--jobs=1", f"--part={part}", f"--output={partial}", *self.common_flags, *self.judge_flags]
         self.run("judge", str(self.work / "scan"), *flags)
+        self.share_with_driver(partial)
+        if part == 0:  # all scans have finished, and merge reads their files too
+            self.share_with_driver(*(self.work / "scan").iterdir())
         return str(partial)
+
+    def share_with_driver(self, *files: Path) -> None:
+        """Let the readers of the shared directory read private files, if the driver runs as another user."""
+        work = self.work.stat()
+        for file in files:
+            if file.stat().st_uid != work.st_uid:
+                file.chmod(0o600 | work.st_mode & 0o044)
 
 
 class ArgumentParser(argparse.ArgumentParser):

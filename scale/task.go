@@ -17,6 +17,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/steps"
 )
 
@@ -149,5 +150,10 @@ type mergeFn struct {
 }
 
 func (f *mergeFn) ProcessElement(ctx context.Context, _ int, files func(*chunk) bool) error {
-	return f.Options.merge(ctx, files, func(m *steps.Merged) error { return writeOutput(ctx, f.Output, m) })
+	return f.Options.merge(ctx, files, func(m *steps.Merged) error {
+		if f.Options.ShowsPayloads {
+			report.ShowPayloads(m.Report)
+		}
+		return writeOutput(ctx, f.Output, m)
+	})
 }

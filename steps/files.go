@@ -33,7 +33,7 @@ type File interface {
 // Dir is an output directory. It is created with the first file.
 type Dir string
 
-// Create implements Out. The file has a temporary name until it is committed.
+// Create implements Out. The file has a temporary name until it is committed. Only its owner can read it, since nothing in it is masked.
 func (d Dir) Create(name string) (File, error) {
 	if err := os.MkdirAll(string(d), 0o777); err != nil {
 		return nil, err
@@ -53,8 +53,7 @@ type diskFile struct {
 
 func (f *diskFile) Commit() error {
 	f.done = true
-	err := f.File.Chmod(0o644)
-	if err := errors.Join(err, f.File.Close()); err != nil {
+	if err := f.File.Close(); err != nil {
 		return errors.Join(err, os.Remove(f.File.Name()))
 	}
 	return os.Rename(f.File.Name(), f.name)

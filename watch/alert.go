@@ -7,8 +7,8 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
 )
 
@@ -164,9 +164,6 @@ type alerter struct {
 func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) {
 	names := screen.WithHexIDs(nil, t.report)
 	next := &Alert{State: a.State, Summary: names.Replace(summarize(a)), Answer: a, point: tracedPoint(t.report, a)}
-	if t.report == nil || !t.report.ShowsPayloads { // the summary is for a pager or a chat
-		next.Summary = secrets.Hide(next.Summary)
-	}
 	if silence != nil && a.State != raftdiag.Down {
 		next.State, next.Summary = StateSilent, silence.What
 	}
@@ -206,5 +203,10 @@ func (t *alerter) takeDue(now time.Time, final bool) *Alert {
 		a.Previous = t.sent.State
 	}
 	t.sent, t.pending = a, nil
+
+	// It goes to a pager or a chat. Later answers are compared with the whole one.
+	if t.report == nil || !t.report.ShowsPayloads {
+		return redact.Mask(a)
+	}
 	return a
 }

@@ -1,18 +1,30 @@
 package watch
 
 import (
+	"slices"
 	"strconv"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/view/redact"
 )
 
 // addLatencies adds the latencies of the lines that are held, for as many groups as a report has tables.
 func (m *metrics) addLatencies(r *raftdiag.Report) {
 	var groups []*raftdiag.Group
 	for i := range r.Groups {
-		if r.Groups[i].Latency != nil && len(groups) < raftdiag.MostTables {
-			groups = append(groups, &r.Groups[i])
+		if r.Groups[i].Latency == nil || len(groups) == raftdiag.MostTables {
+			continue
+		}
+
+		g := &raftdiag.Group{Group: r.Groups[i].Group, Latency: r.Groups[i].Latency}
+		if !r.ShowsPayloads {
+			g = redact.Mask(g)
+		}
+
+		// Two names may differ only in a credential, and Prometheus rejects a series that occurs twice.
+		if !slices.ContainsFunc(groups, func(other *raftdiag.Group) bool { return other.Group == g.Group }) {
+			groups = append(groups, g)
 		}
 	}
 	if len(groups) == 0 {

@@ -32,6 +32,18 @@ type action struct {
 	}
 }
 
+func readAction(t *testing.T) action {
+	data, err := os.ReadFile("../../action.yml")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var a action
+	if err := yaml.Unmarshal(data, &a); err != nil {
+		t.Fatal(err)
+	}
+	return a
+}
+
 // step runs a step of the action as a runner does, with some inputs set, and returns
 // its output.
 func (a action) step(t *testing.T, name string, inputs, env map[string]string) (string, error) {
@@ -68,14 +80,7 @@ func TestAction(t *testing.T) {
 			t.Skip(err)
 		}
 	}
-	data, err := os.ReadFile("../../action.yml")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var a action
-	if err := yaml.Unmarshal(data, &a); err != nil {
-		t.Fatal(err)
-	}
+	a := readAction(t)
 	program, err := exec.LookPath("raftdiag")
 	if err != nil {
 		t.Fatal(err)

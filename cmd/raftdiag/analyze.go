@@ -68,6 +68,9 @@ messages and proposals.
 --evidence-out writes a small subset of the lines that reproduces the verdict, one
 file per log, for a ticket or a test.
 
+Credentials and the data of entries are masked in every format and in the evidence,
+unless you pass --payloads.
+
 --redact replaces addresses, long IDs, keys, values and the names of hosts, nodes,
 groups, users and files with pseudonyms in all output. It keeps times, terms,
 indexes, small Raft IDs, ports, versions and the application's free text. Review
@@ -238,10 +241,6 @@ type analyzeExtras struct {
 	showsPayloads bool
 
 	areLogsTemporary bool // they are removed at the end, so no output may offer a command that reads them
-}
-
-func payloadsFlag(cmd *cobra.Command, shows *bool) {
-	cmd.Flags().BoolVar(shows, "payloads", false, "show credentials and the data of entries")
 }
 
 func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, evidenceOut string, threshold failLevel,
@@ -440,7 +439,7 @@ func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
 		}
 		bad++
 		if bad <= maxListed {
-			text, _, _ := strings.Cut(report.Safe(*in.Error), " (hint: ") // the report has the hints
+			text, _, _ := strings.Cut(report.Safe(secrets.Hide(*in.Error)), " (hint: ") // the report has the hints
 			fmt.Fprintf(w, "raftdiag: warning: %s\n", text)
 		}
 	}

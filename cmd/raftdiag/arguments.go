@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 )
@@ -34,7 +35,9 @@ func listArguments(q analysis.Query, w window) string {
 	}
 
 	add("--format-file", q.FormatFiles...)
-	add("--group", q.Groups...)
+	if q.ShowsPayloads || !slices.ContainsFunc(q.Groups, hasCredential) { // a masked name would select nothing
+		add("--group", q.Groups...)
+	}
 	add("--allow", q.Allowed...)
 	add("--since", w.since)
 	add("--until", w.until)
@@ -55,3 +58,5 @@ func listArguments(q analysis.Query, w window) string {
 	}
 	return strings.Join(words, " ")
 }
+
+func hasCredential(text string) bool { return secrets.Hide(text) != text }

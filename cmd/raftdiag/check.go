@@ -1,7 +1,6 @@
 package main
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -15,7 +14,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/logcheck"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -25,6 +23,7 @@ type checkFlags struct {
 	maxGroups        int
 	color            string
 	full, quiet      bool
+	showsPayloads    bool
 }
 
 var checkFormats = []string{"text", "json"}
@@ -65,6 +64,7 @@ check, "raftdiag check" analyzes that; write "raftdiag check -" then.`,
 	outputFlag(cmd, &f.outputs, checkFormats)
 	formatFileFlag(cmd, &f.formats)
 	maxGroupsFlag(cmd, &f.maxGroups)
+	payloadsFlag(cmd, &f.showsPayloads)
 	cmd.Flags().BoolVar(&f.full, "full", false, "print every node and finding, not just one screen")
 	cmd.Flags().BoolVarP(&f.quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &f.color)
@@ -88,7 +88,7 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 		return err
 	}
 
-	events := logcheck.Collector{Diagnoses: true}
+	events := logcheck.Collector{Diagnoses: true, ShowsPayloads: f.showsPayloads}
 	m := newMeter(cmd.ErrOrStderr(), f.quiet)
 	m.announceWait(inputs, "")
 	logs, err := events.Read(cmd.Context(), inputs,
@@ -103,7 +103,7 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 		return err
 	}
 
-	result := events.Check(logs.Result)
+	result := maskUnless(f.showsPayloads, events.Check(logs.Result))
 	if result.Lines == 0 && allAbsent(inputs) {
 		return exit.Error{Code: exit.NoEvent, Err: fmt.Errorf("no such file: %s", report.Safe(strings.Join(inputs, ", ")))}
 	}
@@ -117,11 +117,11 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 	err = writeAll(outs, cmd.OutOrStdout(), o, func(format string, w io.Writer, o report.Options) error {
 		switch {
 		case format == "json":
-			return writeCheckJSON(w, result)
+			return writeJSON(w, result)
 		case f.full:
-			return redact.HideCredentials(result).Text(w, o)
+			return result.Text(w, o)
 		}
-		return redact.HideCredentials(result).Screen(w, o)
+		return result.Screen(w, o)
 	})
 
 	switch {
@@ -133,17 +133,4 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 		return analysis.NoEventError()
 	}
 	return nil
-}
-
-func writeCheckJSON(w io.Writer, r *logcheck.Result) error {
-	var b strings.Builder
-	e := json.NewEncoder(&b)
-	e.SetEscapeHTML(false)
-	e.SetIndent("", "  ")
-	if err := e.Encode(r); err != nil {
-		return err
-	}
-
-	_, err := w.Write(report.Harmless([]byte(b.String())))
-	return err
 }

@@ -116,6 +116,7 @@ With --voice transport, only the verdict and the failure point are compared.`,
 	flags.DurationVar(&d.config.Duration, "for", demoTime, "how long the cluster runs; a few faults need longer, and get that by default")
 	flags.StringVar(&d.keep, "keep", "", "keep the logs in `DIR` (by default they are removed)")
 	flags.StringVar(&voice, "voice", cluster.Events.String(), "logging `STYLE` of the nodes: "+strings.Join(voiceNames(), ", "))
+	payloadsFlag(cmd, &d.showsPayloads)
 	colorFlags(cmd, &d.color)
 	complete(cmd, "voice", voiceNames())
 	return cmd
@@ -129,6 +130,8 @@ type demo struct {
 	repeat string // the arguments that run it again, each with a space after it
 	keep   string
 	color  string
+
+	showsPayloads bool
 
 	reports []output // those of -o, other than the demo's screen
 }
@@ -287,9 +290,9 @@ func (d *demo) diagnose(ctx context.Context, dir string,
 	}
 
 	// The reports are those of analyze. The logs are small, so reading them twice costs little.
-	q := analysis.Query{Inputs: logs}
+	q := analysis.Query{Inputs: logs, ShowsPayloads: d.showsPayloads}
 	if len(reports) > 0 {
-		x := analyzeExtras{areLogsTemporary: d.keep == ""}
+		x := analyzeExtras{showsPayloads: d.showsPayloads, areLogsTemporary: d.keep == ""}
 		if err := runAnalyze(ctx, q, window{}, reports, "", failNever, stdout, stderr, true, d.color, x); err != nil {
 			return nil, nil, err
 		}

@@ -2,7 +2,6 @@ package main
 
 import (
 	"context"
-	"encoding/json"
 	"fmt"
 	"io"
 	"iter"
@@ -17,7 +16,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -92,11 +90,12 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 				return err
 			}
 
+			r = maskUnless(q.ShowsPayloads, r)
 			err = writeAll(outs, cmd.OutOrStdout(), report.Options{}, func(format string, w io.Writer, _ report.Options) error {
 				if format == "json" {
-					return diffJSON(w, r)
+					return writeJSON(w, r)
 				}
-				return diffText(w, redact.HideCredentials(r))
+				return diffText(w, r)
 			})
 
 			if err != nil || r.Same {
@@ -112,6 +111,7 @@ diff exits with 0 if nothing differs, 1 if something does, 64 for a usage error 
 	flags.StringArrayVar(&q.Groups, "group", nil, "compare only this `GROUP` (repeatable)")
 	flags.IntVar(&q.Jobs, "jobs", 0, "use `N` CPUs (default all)")
 	flags.DurationVar(&minSlowdown, "slower", slowerBy, "minimum extra `TIME` for a stage to count as slower")
+	payloadsFlag(cmd, &q.ShowsPayloads)
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	return cmd
 }
@@ -155,15 +155,6 @@ func listProposals(r *analysis.Logs, group string) iter.Seq[raftdiag.ProposalPat
 			}
 		}
 	}
-}
-
-func diffJSON(w io.Writer, r *diff.Result) error {
-	data, err := json.MarshalIndent(r, "", "  ")
-	if err != nil {
-		return err
-	}
-	_, err = w.Write(append(report.Harmless(data), '\n'))
-	return err
 }
 
 func diffText(w io.Writer, r *diff.Result) error {

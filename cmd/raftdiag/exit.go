@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/limit"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 )
@@ -51,7 +52,7 @@ func exitCode(err error, errOut io.Writer) int {
 	}
 	errors.As(err, &c)
 	if c.Err != nil {
-		fmt.Fprintf(errOut, "raftdiag: %v\n", err)
+		fmt.Fprintf(errOut, "raftdiag: %s\n", secrets.Hide(err.Error()))
 	}
 	return c.Code
 }

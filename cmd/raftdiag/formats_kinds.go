@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/assistant"
 	"github.com/raftdiag/raftdiag/parser"
@@ -55,7 +56,7 @@ func (p *page) kind(k *parser.LineKind, details []string) {
 		}
 	}
 	for _, detail := range details {
-		row(detail)
+		row(secrets.Hide(detail))
 	}
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/parser"
 )
@@ -21,10 +20,11 @@ var draftComment = regexp.MustCompile(`(?m)^ *#.*`)
 func maskSamples(draft string) string {
 	draft = draftComment.ReplaceAllStringFunc(draft, secrets.Hide)
 	mapping := draftSample.ReplaceAllString(draft, "")
+	masker := parser.NewMasker(nil)
 	return draftSample.ReplaceAllStringFunc(draft, func(sample string) string {
 		parts := draftSample.FindStringSubmatch(sample)
 		line, _ := strconv.Unquote(parts[2]) // the parser has quoted it
-		sample = parts[1] + strconv.Quote(secrets.Hide(payload.Mask(line))) + parts[3]
+		sample = parts[1] + strconv.Quote(string(masker.Mask([]byte(line)))) + parts[3]
 
 		f, err := parser.ParseFormats("the draft", []byte(mapping+sample))
 		if err != nil || slices.ContainsFunc(f.Try(), func(t parser.Trial) bool { return len(t.Problems) > 0 }) {

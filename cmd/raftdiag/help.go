@@ -59,6 +59,7 @@ var commonFlags = map[string][]string{
 	"cluster":  {"fault", "list-faults", "for", "out", "nodes", "virtual"},
 	"collect":  {"by", "namespace", "selector", "minutes"},
 	"demo":     {"output", "keep", "for"},
+	"diff":     {"output", "group", "slower"},
 	"grade":    {"faults", "seeds", "damage", "verbose"},
 	"kube":     {"namespace", "selector", "context", "dry-run", "minutes"},
 	"merge":    {"full", "output", "fail-on", "scan"},

@@ -28,7 +28,8 @@ and writes a partial report for merge. Parts are numbered from 0. Run judge for
 every part, in any order and on any machine, after the last scan has finished.
 
 judge quotes log lines, which it reads from the paths that scan used. If it cannot
-reach those paths, run scan with --keep-lines.`,
+reach those paths, run scan with --keep-lines. The partial report has those lines
+unmasked, so only you can read it.`,
 		Example: `  raftdiag judge scan --part 0 -o part-0
   seq 0 15 | parallel raftdiag judge scan --part {} -o part-{}`,
 		Args: cobra.ArbitraryArgs,
@@ -59,6 +60,7 @@ reach those paths, run scan with --keep-lines.`,
 
 			write := func(w io.Writer) error { return steps.Judge(cmd.Context(), scans, part, w, o) }
 			if out == "-" {
+				restrictToOwner(cmd.OutOrStdout())
 				return buffered(cmd.OutOrStdout(), write)
 			}
 
@@ -66,7 +68,7 @@ reach those paths, run scan with --keep-lines.`,
 			if err := inputs.Check("-o "+out, out); err != nil {
 				return err
 			}
-			return writeFile(out, write)
+			return writePrivateFile(out, write)
 		},
 	}
 

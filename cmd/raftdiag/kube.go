@@ -59,6 +59,7 @@ type kubeRun struct {
 	isDryRun bool
 	isAll    bool // --all-namespaces was given
 	isFull   bool
+	extras   analyzeExtras
 	dir      string
 	color    string
 
@@ -123,6 +124,7 @@ running them. The exit code is that of analyze for the worst affected cluster.`,
 	f.String("as-uid", "", "`UID` to impersonate")
 	f.DurationVar(&k.kubectl.timeout, "request-timeout", 7*time.Second, "give up if the API server is not ready within this `DURATION`")
 	f.BoolVar(&k.isFull, "full", false, "print every finding, not just the first screen")
+	payloadsFlag(cmd, &k.extras.showsPayloads)
 	f.StringVar(&k.dir, "dir", "", "new `DIR` for the collected files (default raftdiag-TIME)")
 	addRequestFlags(cmd, &k.options)
 	colorFlags(cmd, &k.color)
@@ -327,7 +329,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 
 	const quiet = true // the script has already listed the failed requests
 	return runAnalyze(ctx, analysis.Query{Inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
-		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color, analyzeExtras{})
+		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color, k.extras)
 }
 
 // forbiddenPattern matches the verb and the resource in the API server's refusal.

@@ -31,6 +31,8 @@ func newMerge() *cobra.Command {
 		color   string
 		quiet   bool
 		full    bool
+
+		showsPayloads bool
 	)
 
 	cmd := &cobra.Command{
@@ -92,7 +94,7 @@ they have moved.`,
 				return err
 			}
 
-			r, drawn, err := mergeParts(cmd.Context(), dirs, partials, o, w, outs)
+			r, drawn, err := mergeParts(cmd.Context(), dirs, partials, o, w, outs, showsPayloads)
 			if err != nil {
 				return err
 			}
@@ -132,6 +134,7 @@ they have moved.`,
 	flags.StringVar(&w.until, "until", "", "ignore incidents that began after `TIME`")
 	flags.IntVar(&o.Workers, "jobs", 0, "use `N` CPUs (default all)")
 	flags.BoolVar(&full, "full", false, "print every finding, not just the first screen")
+	payloadsFlag(cmd, &showsPayloads)
 	failOnFlag(cmd, &failOn)
 	allowFlag(cmd, &o.Allowed)
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress warnings")
@@ -157,7 +160,7 @@ func readPartials(names []string) ([]*steps.Partial, error) {
 
 // mergeParts builds the report, and the lanes and picture if an output needs them.
 func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o steps.MergeOptions,
-	w window, outs []output) (r *raftdiag.Report, drawn *picture.Model, err error) {
+	w window, outs []output, showsPayloads bool) (r *raftdiag.Report, drawn *picture.Model, err error) {
 	scans, _, err := scanDirs(dirs)
 	if err != nil {
 		return nil, nil, err
@@ -187,6 +190,9 @@ func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o
 		return nil, nil, err
 	}
 
+	if showsPayloads {
+		report.ShowPayloads(m.Report)
+	}
 	if wants("html") {
 		if drawn, err = m.Picture(); err != nil {
 			return nil, nil, err

@@ -19,6 +19,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
@@ -199,6 +200,26 @@ func buffered(w io.Writer, write func(io.Writer) error) error {
 // writeFile replaces a file atomically. Special files, such as a FIFO, are written in place. So is an open descriptor such as
 // /dev/stdout that the shell has redirected to a file, after the text that is already there.
 func writeFile(path string, write func(io.Writer) error) error {
+	return replaceFile(path, 0o777, write)
+}
+
+// writePrivateFile is writeFile for a file that only its owner may read.
+func writePrivateFile(path string, write func(io.Writer) error) error {
+	if stream := ownStream(path); stream != nil {
+		restrictToOwner(stream)
+	}
+	return replaceFile(path, 0o700, write)
+}
+
+// restrictToOwner makes w private if the shell has redirected it to a file.
+func restrictToOwner(w io.Writer) {
+	if f, ok := w.(*os.File); ok && isRegularFile(f) {
+		_ = f.Chmod(0o600) // another user's file stays as its owner has chosen
+	}
+}
+
+// replaceFile is writeFile with a limit on the permissions of the new file.
+func replaceFile(path string, allowed fs.FileMode, write func(io.Writer) error) error {
 	if stream := ownStream(path); stream != nil {
 		return buffered(stream, write)
 	}
@@ -220,6 +241,7 @@ func writeFile(path string, write func(io.Writer) error) error {
 	if serr == nil {
 		mode = info.Mode().Perm()
 	}
+	mode &= allowed
 
 	var f *os.File
 	unfinished, err := abort.Track(func() (name string, err error) {
@@ -388,7 +410,7 @@ func pagerWidth() int {
 func quoteFirstFew(names []string) string {
 	quoted := make([]string, 0, 5)
 	for _, n := range names[:min(5, len(names))] {
-		quoted = append(quoted, strconv.Quote(n))
+		quoted = append(quoted, strconv.Quote(secrets.Hide(n)))
 	}
 	s := strings.Join(quoted, ", ")
 	if more := len(names) - 5; more > 0 {

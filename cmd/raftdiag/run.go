@@ -42,8 +42,9 @@ Each test of go test, cargo test, pytest, Maven or Gradle is analyzed separately
 from its output or the logs that rafttrace or raftdiagtest recorded. For another
 runner, pass the JUnit XML that it writes with --logs. Failed runs are grouped by
 diagnosis, or by the broken rule and its line of code, with one screen per kind.
-Their logs are kept in $RAFTDIAG_ARTIFACTS or the temporary directory. After a
-timeout of go test, run lists the calls that were blocked.
+Their logs are kept in $RAFTDIAG_ARTIFACTS or the temporary directory, unmasked and
+readable only by you. After a timeout of go test, run lists the calls that were
+blocked.
 
 In Go 1.19 or later, --trace compiles traced copies of etcd's raft, hashicorp/raft,
 or a hand-written Raft on gRPC, net/rpc, other RPCs or the MIT 6.5840 (6.824) labs.
@@ -154,6 +155,7 @@ through a pipe, so the command may turn off colour.`,
 	flags.BoolVar(&s.IsTraced, "trace", false, "trace a Go or Rust program's Raft, without edits")
 	flags.BoolVar(&redacts, "redact", false,
 		"redact the diagnosis, reports and evidence as analyze does, but not the command's output or kept logs")
+	payloadsFlag(cmd, &q.ShowsPayloads)
 	flags.BoolVar(&s.Full, "full", false, "print every finding, not just the first screen")
 	colorFlags(cmd, &color)
 	return cmd

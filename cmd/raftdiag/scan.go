@@ -45,6 +45,8 @@ run on several machines and write to one directory or several, but all need the 
 --parts. Pass all files of one log to the same scan; --list shows which belong
 together. A killed scan leaves no partial output, and a repeated scan writes identical bytes.
 
+Nothing in the files is masked, so only you can read them.
+
 docs/SCALE.md shows how to run the steps on several machines, and what they cost.`,
 		Example: `  raftdiag scan /var/log/etcd.log --under $(hostname) -o /shared/scan
   raftdiag scan logs/ -o scan --keep-lines

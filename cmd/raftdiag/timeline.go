@@ -1,8 +1,6 @@
 package main
 
 import (
-	"bytes"
-	"encoding/json"
 	"io"
 	"slices"
 	"strings"
@@ -152,9 +150,9 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 
 			stdout := cmd.OutOrStdout()
 			return writeAll(outs, stdout, renderOptions(stdout, color), func(format string, w io.Writer, o report.Options) error {
-				o.Names = &found.names
+				o.Names, o.ShowCredentials = new(maskUnless(q.ShowsPayloads, found.names)), q.ShowsPayloads
 				if format == "json" {
-					return writeTranscripts(w, found.transcripts, found.sayings)
+					return writeJSON(w, maskUnless(q.ShowsPayloads, newTimelineJSON(found)))
 				}
 				if err := request.writeText(w, found, o); err != nil || found.scene == nil {
 					return err
@@ -183,6 +181,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 	judgeFlags(cmd, &q)
 	maxGroupsFlag(cmd, &q.MaxGroups)
 	flags.IntVar(&q.Jobs, "jobs", 0, "use `N` CPUs (default all)")
+	payloadsFlag(cmd, &q.ShowsPayloads)
 	flags.BoolVarP(&quiet, "quiet", "q", false, "suppress progress and warnings")
 	colorFlags(cmd, &color)
 	return cmd
@@ -211,27 +210,15 @@ func hasFormat(outs []output, format string) bool {
 	return slices.ContainsFunc(outs, func(o output) bool { return o.format == format })
 }
 
-func writeTranscripts(w io.Writer, list []raftdiag.Transcript, sayings []raftdiag.Saying) error {
-	if sayings == nil {
-		sayings = []raftdiag.Saying{}
-	}
+// timelineJSON is the output of -o json.
+type timelineJSON struct {
+	Schema      string                `json:"schema"`
+	Transcripts []raftdiag.Transcript `json:"transcripts"`
+	Sayings     []raftdiag.Saying     `json:"sayings"`
+}
 
-	var b bytes.Buffer
-	enc := json.NewEncoder(&b)
-	enc.SetIndent("", "  ")
-	enc.SetEscapeHTML(false)
-	err := enc.Encode(struct {
-		Schema      string                `json:"schema"`
-		Transcripts []raftdiag.Transcript `json:"transcripts"`
-		Sayings     []raftdiag.Saying     `json:"sayings"`
-	}{timelineSchema, list, sayings})
-
-	if err != nil {
-		return err
-	}
-
-	_, err = w.Write(report.Harmless(b.Bytes()))
-	return err
+func newTimelineJSON(found *timelineResult) timelineJSON {
+	return timelineJSON{timelineSchema, found.transcripts, append([]raftdiag.Saying{}, found.sayings...)}
 }
 
 // end returns the latest timestamp in the inputs.

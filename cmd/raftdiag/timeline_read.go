@@ -12,6 +12,7 @@ import (
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -102,7 +103,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	}
 
 	if line != nil && line.Index == 0 {
-		return describeLine(logs, rep, line), nil
+		return describeLine(logs, rep, line, x.query.ShowsPayloads), nil
 	}
 
 	names := screen.WithHexIDs(all.Names, rep)
@@ -186,7 +187,7 @@ func (x *timelineRequest) chooseGroups(groups []string, rep *raftdiag.Report) []
 	worst := answer.MainGroup(rep)
 	others := slices.DeleteFunc(slices.Clone(groups), func(g string) bool { return g == worst.Group })
 	fmt.Fprintf(x.warnings, "raftdiag: group %s (%s); other groups: %s (hint: --group)\n",
-		report.Safe(strconv.Quote(worst.Group)), worst.Verdict, report.Safe(quoteFirstFew(others)))
+		report.Safe(strconv.Quote(secrets.Hide(worst.Group))), worst.Verdict, report.Safe(quoteFirstFew(others)))
 	return []string{worst.Group}
 }
 
@@ -245,7 +246,7 @@ func (x *timelineRequest) checkNodes(lives []*timeline.Timeline, names raftdiag.
 		if !isNumber || !x.hasJSON {
 			return err
 		}
-		fmt.Fprintf(x.warnings, "raftdiag: warning: %s\n", err)
+		fmt.Fprintf(x.warnings, "raftdiag: warning: %s\n", secrets.Hide(err.Error()))
 	}
 	return nil
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
@@ -71,11 +72,11 @@ func (x *timelineRequest) chooseRun(tests *testrun.Diagnosis) *analysis.Query {
 	chosen := a.Group
 	if tests.QueryOf(chosen) == nil && len(a.Steps) > 0 {
 		fmt.Fprintf(x.warnings, "raftdiag: warning: no Raft line is known to belong to %s. %s\n",
-			report.Safe(chosen), report.Safe(a.Steps[0].Says))
+			report.Safe(secrets.Hide(chosen)), report.Safe(secrets.Hide(a.Steps[0].Says)))
 	}
 	if others := slices.DeleteFunc(tests.Groups(), func(g string) bool { return g == chosen }); len(others) > 0 {
 		fmt.Fprintf(x.warnings, "raftdiag: test run %s; other runs: %s (hint: --group)\n",
-			report.Safe(strconv.Quote(chosen)), report.Safe(quoteFirstFew(others)))
+			report.Safe(strconv.Quote(secrets.Hide(chosen))), report.Safe(quoteFirstFew(others)))
 	}
 	return tests.QueryOf(chosen)
 }

@@ -54,14 +54,14 @@ func newSceneResult(life *timeline.Timeline, view *report.SceneView) *timelineRe
 }
 
 // describeLine returns the result for a line that belongs to no entry.
-func describeLine(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line) *timelineResult {
+func describeLine(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line, showsPayloads bool) *timelineResult {
 	found := newSceneResult(line.Life, logs.DescribeStates(rep, line))
 	if line.Exchange == nil {
 		return found
 	}
 
 	t := &found.transcripts[0]
-	t.Exchange, found.exchange = line.Exchange, logs.DescribeExchange(rep, line, false)
+	t.Exchange, found.exchange = line.Exchange, logs.DescribeExchange(rep, line, showsPayloads)
 	for _, p := range []*raftdiag.Passage{line.Exchange.Request, line.Exchange.Response} {
 		if p != nil {
 			t.Passages = append(t.Passages, *p)

@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
@@ -300,7 +301,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 		}
 		if !s.printed[key] {
 			s.printed[key] = true
-			fmt.Fprintf(s.warn, "raftdiag: %s\n", report.Safe(fmt.Sprintf(format, args...)))
+			fmt.Fprintf(s.warn, "raftdiag: %s\n", report.Safe(secrets.Hide(fmt.Sprintf(format, args...))))
 		}
 	}
 

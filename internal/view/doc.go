@@ -1,7 +1,7 @@
 // Package view has no code. The packages below it prepare what the outputs show. Packages report and picture render it.
 //
 //	lookup    explains one line, error message or state, for raftdiag explain and the site
-//	redact    replaces what identifies people, machines and data by pseudonyms
+//	redact    masks the secrets in an output, and replaces what identifies people, machines and data by pseudonyms
 //	scene     the diagram of a finding, a term or a line; scene/finding.go says which value each rule marks
 //	screen    the layout of the first screen, which all formats share
 //	sequence  the sequence diagram of the stuck write

@@ -44,7 +44,7 @@ type Query struct {
 
 	Intercept func([]parser.Held) bool // see parser.Options; may be nil
 
-	ShowsPayloads bool // in the report, and in the drawings of StuckWrites
+	ShowsPayloads bool // in the report, its evidence, and the drawings of StuckWrites
 	KeepsRuns     bool // the lines of each test run are needed again, for a timeline, a diagram or a time range
 
 	GivenOutcome raftdiag.TestOutcome // by --test-outcome

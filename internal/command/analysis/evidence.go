@@ -18,14 +18,14 @@ import (
 )
 
 // WriteEvidence searches for a minimal set of input lines that reproduces the report's verdict, and writes it to dir. The lines
-// are redacted if q has a redactor.
+// are masked unless q shows payloads, and redacted if it has a redactor.
 func (r *Logs) WriteEvidence(ctx context.Context, q Query, rep *raftdiag.Report, dir string, e evidence.Effort) (*evidence.Slice, error) {
 	// The directory was empty at the start, but the command of run may have written its logs there.
 	if err := (overwrite.Inputs{Logs: q.Inputs}).CheckDir(dir, dir); err != nil {
 		return nil, err
 	}
 
-	search := evidence.Search{Inputs: q.Inputs, Held: q.Held, Options: q.options(), Dir: dir, Effort: e}
+	search := evidence.Search{Inputs: q.Inputs, Held: q.Held, Options: q.options(), Dir: dir, Effort: e, ShowsPayloads: q.ShowsPayloads}
 	if q.Redactor == nil {
 		return evidence.Cut(ctx, r.Logs, rep, search)
 	}

@@ -48,7 +48,12 @@ func (c *cutter) write(units []unit, dir string) error {
 		if err := abort.Delay(func() error { return os.MkdirAll(filepath.Dir(name), 0o777) }); err != nil {
 			return err
 		}
-		if err := os.WriteFile(name, texts[i].Bytes(), 0o666); err != nil {
+
+		text := texts[i].Bytes()
+		if c.masker != nil {
+			text = c.masker.Mask(text)
+		}
+		if err := os.WriteFile(name, text, 0o666); err != nil {
 			return err
 		}
 
@@ -87,7 +92,12 @@ func (c *cutter) reproducesFrom(dir string) bool {
 		return false
 	}
 	defer l.Close()
-	return verdictOf(judge(l, c.Options)) == c.want
+
+	got := verdictOf(judge(l, c.Options))
+	if c.masker != nil {
+		return got.withoutCredentials() == c.want.withoutCredentials()
+	}
+	return got == c.want
 }
 
 // isExhausted reports whether the search must end.

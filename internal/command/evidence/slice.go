@@ -5,6 +5,7 @@ package evidence
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -34,6 +35,8 @@ type Search struct {
 	Options diagnose.Options // that they were read and judged with
 	Dir     string
 	Effort  Effort
+
+	ShowsPayloads bool // the lines are written whole, with their credentials and payloads
 }
 
 // A Slice is a small part of the inputs that gives the same verdict.
@@ -91,8 +94,11 @@ type cutter struct {
 	out  *Slice
 	by   map[string]int // index in out.sources, by name
 	end  time.Time
-	tmp  string // directory for candidates
-	err  error
+	tmp  string // directory for candidates, which only its owner can read
+
+	masker *parser.Masker // nil while the lines are written whole
+
+	err error
 }
 
 // Cut writes the smallest subset of the logs that it can find that reproduces the report's verdict.
@@ -104,17 +110,15 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 	defer abort.RemoveAll(tmp)
 
 	c := &cutter{Search: s, ctx: ctx, logs: logs, want: verdictOf(rep), out: &Slice{},
-		by: map[string]int{}, end: time.Now().Add(s.Effort.Time), tmp: tmp}
+		by: map[string]int{}, tmp: tmp}
 	c.Options.Stdin, c.Options.Progress, c.Options.Tap = nil, nil, nil
 	c.assignPaths(rep)
-	units, err := c.start(rep)
+	units, err := c.find(rep)
+	if err == nil && !s.ShowsPayloads {
+		units, err = c.findMasked(rep, units)
+	}
 	if err != nil {
 		return nil, err
-	}
-
-	units = c.reduce(units)
-	if c.err != nil {
-		return nil, c.err
 	}
 
 	for _, u := range units {
@@ -135,6 +139,43 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 	return c.out, cmp.Or(c.err,
 		fmt.Errorf("the lines in %s do not reproduce the verdict from that directory (hint: choose a name without a number)", s.Dir))
 }
+
+// find returns as few units as it can find that reproduce the verdict.
+func (c *cutter) find(rep *raftdiag.Report) ([]unit, error) {
+	c.end, c.out.analyses, c.out.Minimal = time.Now().Add(c.Effort.Time), 0, false
+	units, err := c.start(rep)
+	if err != nil {
+		return nil, err
+	}
+
+	units = c.reduce(units)
+	return units, c.err
+}
+
+// findMasked turns on the masking of all lines that are written. It returns units that still reproduce the verdict, which are usually
+// those found among the whole lines. That search comes first, since masking a line costs more than analysing it.
+func (c *cutter) findMasked(rep *raftdiag.Report, units []unit) ([]unit, error) {
+	c.masker = parser.NewMasker(c.Options.Formats)
+	if err := c.write(units, c.tmp); err != nil {
+		return nil, err
+	}
+	if c.reproducesFrom(c.tmp) || c.err != nil {
+		return units, c.err
+	}
+
+	// Two lines that differed only in a payload have become one, for example. Others may take their place.
+	units, err := c.find(rep)
+	if errors.Is(err, errNoSubset) {
+		err = errMaskChangesVerdict
+	}
+	return units, err
+}
+
+var (
+	errNoSubset           = errors.New("no subset of the logs reproduces this verdict")
+	errMaskChangesVerdict = errors.New("with credentials and payloads masked, the lines do not reproduce the verdict, " +
+		"so they were not written (hint: --payloads writes them whole)")
+)
 
 // assignPaths gives each source a path in the directory: its name or, for a non-local name, enough of it to be unique.
 func (c *cutter) assignPaths(rep *raftdiag.Report) {

@@ -3,7 +3,6 @@ package evidence
 import (
 	"bytes"
 	"cmp"
-	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -182,7 +181,7 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			}
 		}
 	}
-	return nil, errors.New("no subset of the logs reproduces this verdict")
+	return nil, errNoSubset
 }
 
 // A position is a line of a source.

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 )
 
 // A verdict is the part of a report that a slice must reproduce; see [SameVerdict].
@@ -38,6 +39,14 @@ func judge(l *diagnose.Logs, o diagnose.Options) *raftdiag.Report {
 		hypotheses.Decide(r)
 	}
 	return r
+}
+
+// withoutCredentials is for masked lines, in which the name of a group or of a node may have lost a credential.
+func (v verdict) withoutCredentials() verdict {
+	for _, text := range []*string{&v.group, &v.worst, &v.first, &v.impossible} {
+		*text = secrets.Hide(*text)
+	}
+	return v
 }
 
 func verdictOf(r *raftdiag.Report) verdict {

@@ -79,7 +79,7 @@ func (c *Collector) Check(read *parser.Result) *Result {
 		r.Untested = hypotheses.UntestedInvariants(facts)
 	}
 	if in.mapping != nil {
-		r.Mapping = summariseMapping(in.mapping)
+		r.Mapping = in.summariseMapping(in.mapping)
 	}
 	if in.mapping != nil && !in.isMapped() { // all else is about guessed lines
 		r.Lines, r.Seconds, r.Nodes, r.Guessed, r.Missing = 0, 0, []Node{}, []string{}, nil

@@ -18,6 +18,9 @@ type Collector struct {
 	// Diagnoses has the events stored and judged too, as by analyze. Otherwise memory does not grow with the length of a log.
 	Diagnoses bool
 
+	// ShowsPayloads leaves the payloads in the lines that the result quotes.
+	ShowsPayloads bool
+
 	mu      sync.Mutex
 	feeds   []*feed
 	mapping *parser.MappingOutcome // nil without a mapping

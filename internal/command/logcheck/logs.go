@@ -21,6 +21,8 @@ type logs struct {
 	names  raftdiag.NodeNames
 	bad    []parser.BadStatement // of all logs together
 
+	showsPayloads bool
+
 	mapping *parser.MappingOutcome // nil without one
 	report  *raftdiag.Report       // without an answer if the logs cannot be diagnosed
 
@@ -35,6 +37,7 @@ type logs struct {
 func (c *Collector) join(read *parser.Result) *logs {
 	in := &logs{read: read, names: raftdiag.NodeNames{}, lines: map[*stage.Stage]int64{}, fields: map[channelKey]raftdiag.Field{}}
 	in.mapping, in.report = c.mapping, cmp.Or(c.report, &raftdiag.Report{})
+	in.showsPayloads = c.ShowsPayloads
 	slices.SortStableFunc(c.feeds, func(a, b *feed) int { return cmp.Compare(a.order, b.order) })
 
 	byGroup := map[string][]*lane{}
@@ -232,10 +235,13 @@ func (in *logs) quote(positions ...raftdiag.Position) []Quote {
 	for _, at := range slices.Compact(positions) {
 		switch {
 		case in.isMapped():
-			quotes = append(quotes, quoteFlat(parser.MappedLine{At: at, Text: parser.Flatten(in.read.Text(at))})...)
+			quotes = append(quotes, in.quoteFlat(parser.MappedLine{At: at, Text: parser.Flatten(in.read.Text(at))})...)
 		case !at.IsZero():
 			text := in.read.Text(at)
-			quotes = append(quotes, Quote{Source: at.Source, Line: at.Line, Text: cmp.Or(in.read.MaskMapped(text), payload.Mask(text))})
+			if !in.showsPayloads {
+				text = cmp.Or(in.read.MaskMapped(text), payload.Mask(text))
+			}
+			quotes = append(quotes, Quote{Source: at.Source, Line: at.Line, Text: text})
 		}
 	}
 	return quotes

@@ -26,11 +26,11 @@ type MappingRule struct {
 	Read   string `json:"read"`   // the holes of the sample
 }
 
-func summariseMapping(o *parser.MappingOutcome) *Mapping {
+func (in *logs) summariseMapping(o *parser.MappingOutcome) *Mapping {
 	m := &Mapping{File: o.File}
 	for _, r := range o.Rules {
 		row := MappingRule{Number: r.Number, Is: r.Is, Lines: r.Lines, Read: r.Read}
-		if quotes := quoteFlat(r.Sample); len(quotes) > 0 {
+		if quotes := in.quoteFlat(r.Sample); len(quotes) > 0 {
 			row.Sample = &quotes[0]
 		}
 		m.Rules = append(m.Rules, row)
@@ -39,10 +39,13 @@ func summariseMapping(o *parser.MappingOutcome) *Mapping {
 }
 
 // quoteFlat returns some lines as the patterns see them.
-func quoteFlat(lines ...parser.MappedLine) (quotes []Quote) {
+func (in *logs) quoteFlat(lines ...parser.MappedLine) (quotes []Quote) {
 	const longest = 600 // runes; the rest of a longer line is payload
 	for _, l := range lines {
-		text := payload.MaskSample(l.Text)
+		text := l.Text
+		if !in.showsPayloads {
+			text = payload.MaskSample(text)
+		}
 		if runes := []rune(text); len(runes) > longest {
 			text = string(runes[:longest]) + "…"
 		}

@@ -20,7 +20,7 @@ func ofFlaws(describe func(*logs, parser.RuleOutcome, parser.RuleFlaw) *Finding,
 					continue
 				}
 				if f := describe(in, r, flaw); f != nil && !slices.Contains(remedies, f.Remedy) {
-					f.Text, f.Evidence = nameRule(r)+" "+f.Text, quoteFlat(flaw.Line)
+					f.Text, f.Evidence = nameRule(r)+" "+f.Text, in.quoteFlat(flaw.Line)
 					found, remedies = append(found, *f), append(remedies, f.Remedy)
 				}
 			}
@@ -127,7 +127,7 @@ func describeHighIndex(_ *logs, _ parser.RuleOutcome, flaw parser.RuleFlaw) *Fin
 // timeUnit points to numeric times that give the logs an unlikely span.
 var timeUnit = &rule{name: "time-unit", isHint: true, find: ofMapping(findWrongUnit)}
 
-func findWrongUnit(_ *logs, o *parser.MappingOutcome) []Finding {
+func findWrongUnit(in *logs, o *parser.MappingOutcome) []Finding {
 	var lines int64
 	for _, r := range o.Rules {
 		lines += r.Lines

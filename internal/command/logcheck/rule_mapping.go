@@ -25,14 +25,14 @@ func ofMapping(find func(*logs, *parser.MappingOutcome) []Finding) func(*logs) [
 // matchesNothing finds a mapping that gives no event. Other commands only warn of it, and read the logs without it.
 var matchesNothing = &rule{name: "mapping-matches-nothing", find: ofMapping(findNoMatch)}
 
-func findNoMatch(_ *logs, o *parser.MappingOutcome) []Finding {
+func findNoMatch(in *logs, o *parser.MappingOutcome) []Finding {
 	if o.Files > 0 {
 		return nil
 	}
 
 	f := Finding{Text: "The mapping matches no line.", Remedy: "Write each pattern for a line as raftdiag formats shows it."}
 	if len(o.Unread) > 0 {
-		f.Evidence = quoteFlat(o.Unread[0].Line)
+		f.Evidence = in.quoteFlat(o.Unread[0].Line)
 	}
 	return []Finding{f}
 }
@@ -40,13 +40,13 @@ func findNoMatch(_ *logs, o *parser.MappingOutcome) []Finding {
 // shadowedRule finds a rule whose lines all go to an earlier one.
 var shadowedRule = &rule{name: "shadowed-rule", find: ofMapping(findShadowedRules)}
 
-func findShadowedRules(_ *logs, o *parser.MappingOutcome) (found []Finding) {
+func findShadowedRules(in *logs, o *parser.MappingOutcome) (found []Finding) {
 	for _, r := range o.Rules {
 		if r.TakenBy > 0 {
 			found = append(found, Finding{
 				Text:     fmt.Sprintf("%s gets no line, since rule %d fits them first.", nameRule(r), r.TakenBy),
 				Remedy:   fmt.Sprintf("Move it up, or give rule %d an unless.", r.TakenBy),
-				Evidence: quoteFlat(r.Taken),
+				Evidence: in.quoteFlat(r.Taken),
 			})
 		}
 	}
@@ -56,14 +56,14 @@ func findShadowedRules(_ *logs, o *parser.MappingOutcome) (found []Finding) {
 // unusedPattern points to a pattern that matches nothing, and says how far it gets. It may be for a fault that the logs lack.
 var unusedPattern = &rule{name: "unused-pattern", isHint: true, find: ofMapping(findUnusedPatterns)}
 
-func findUnusedPatterns(_ *logs, o *parser.MappingOutcome) (found []Finding) {
+func findUnusedPatterns(in *logs, o *parser.MappingOutcome) (found []Finding) {
 	const remedy = "Correct it, unless it is for lines that this run lacks, such as errors."
 	add := func(subject, lines string, miss parser.PatternMiss) {
 		text := fmt.Sprintf("%s: '%s' is in %s", subject, miss.Pattern, lines)
 		if miss.UpTo != "" {
 			text += fmt.Sprintf("; it matches up to '%s'", miss.UpTo)
 		}
-		found = append(found, Finding{Text: text + ".", Remedy: remedy, Evidence: quoteFlat(miss.Line)})
+		found = append(found, Finding{Text: text + ".", Remedy: remedy, Evidence: in.quoteFlat(miss.Line)})
 	}
 
 	for _, miss := range o.Misses {
@@ -88,7 +88,7 @@ func findUnusedPatterns(_ *logs, o *parser.MappingOutcome) (found []Finding) {
 // unreadVariant points to lines that differ from those of a rule in a word or two, as a heartbeat without its entries does.
 var unreadVariant = &rule{name: "unread-variant", isHint: true, find: ofMapping(findUnreadVariants)}
 
-func findUnreadVariants(_ *logs, o *parser.MappingOutcome) (found []Finding) {
+func findUnreadVariants(in *logs, o *parser.MappingOutcome) (found []Finding) {
 	var seen []int
 	for _, u := range o.Unread {
 		if u.Like == 0 || slices.Contains(seen, u.Like) {
@@ -99,7 +99,7 @@ func findUnreadVariants(_ *logs, o *parser.MappingOutcome) (found []Finding) {
 		found = append(found, Finding{
 			Text:     fmt.Sprintf("%s misses lines that resemble its own.", nameRule(o.Rules[u.Like-1])),
 			Remedy:   "If a field is optional, move it to maybe. If they are no such messages, add a rule with is: ignore.",
-			Evidence: quoteFlat(u.Line),
+			Evidence: in.quoteFlat(u.Line),
 		})
 	}
 	return found
@@ -122,7 +122,7 @@ var wantedMeanings = []struct {
 // unmappedStage points to the stages without a rule, if some unread line has their words.
 var unmappedStage = &rule{name: "unmapped-stage", isHint: true, find: ofMapping(findUnmappedStages)}
 
-func findUnmappedStages(_ *logs, o *parser.MappingOutcome) []Finding {
+func findUnmappedStages(in *logs, o *parser.MappingOutcome) []Finding {
 	var names []string
 	var lines []parser.MappedLine
 	for _, wanted := range wantedMeanings {
@@ -146,6 +146,6 @@ func findUnmappedStages(_ *logs, o *parser.MappingOutcome) []Finding {
 	return []Finding{{
 		Text:     fmt.Sprintf("No line is read as %s, and some unread ones have such words.", phrase.Or(names)),
 		Remedy:   "Add a rule if a line shows that stage. Leave it out if none does.",
-		Evidence: quoteFlat(lines...),
+		Evidence: in.quoteFlat(lines...),
 	}}
 }

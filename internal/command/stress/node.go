@@ -52,7 +52,7 @@ func (r *run) newNode(i int, data string) (n *node, err error) {
 	}
 
 	n.log = &nodeLog{limit: MaxLogMiB << 20}
-	n.log.file, err = os.OpenFile(journal.LogOf(r.Dir, n.name), os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o666)
+	n.log.file, err = os.OpenFile(journal.LogOf(r.Dir, n.name), os.O_RDWR|os.O_CREATE|os.O_EXCL, 0o600) // it is not masked
 	return n, err
 }
 

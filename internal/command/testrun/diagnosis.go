@@ -14,6 +14,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
@@ -325,7 +326,7 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 	case d.evidenceRuns == maxEvidenceRuns, len(d.failed) > 0 && run.Outcome != raftdiag.TestFailed:
 		evidenceOut = ""
 	case evidenceOut != "" && !d.isAlone:
-		evidenceOut = filepath.Join(evidenceOut, fileName(run.name))
+		evidenceOut = unusedPath(filepath.Join(evidenceOut, fileName(run.name)), "")
 	}
 
 	q := d.q
@@ -407,12 +408,21 @@ func (d *Diagnosis) diagnose(ctx context.Context, q analysis.Query, evidenceOut 
 	})
 }
 
-// fileName converts a test name to a portable file name.
+// showPayloads turns off the masking in o and in all reports, also in those that were merged or made without logs.
+func (d *Diagnosis) showPayloads(o *report.Options) {
+	o.ShowCredentials = true
+	report.ShowPayloads(d.Report)
+	for _, result := range d.results {
+		report.ShowPayloads(result.Report)
+	}
+}
+
+// fileName converts a test name to a portable file name. That has no credential, since no output could recognise one in it.
 func fileName(test string) string {
 	return strings.Trim(strings.Map(func(c rune) rune {
 		if strings.ContainsRune(`/\:*?"<>|=# `, c) || c < ' ' {
 			return '_'
 		}
 		return c
-	}, test), ".")
+	}, secrets.Hide(test)), ".")
 }

@@ -168,7 +168,7 @@ func discardTraces(top *goshim.Test) {
 func (g *goTrace) silentRun(t *goshim.Test, number int) savedRun {
 	run := &gotest.Run{TestRun: raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: t.Outcome, Number: number}}
 	path := outputPath(g.Artifacts, run)
-	g.err = cmp.Or(g.err, os.WriteFile(path, nil, 0o666))
+	g.err = cmp.Or(g.err, os.WriteFile(path, nil, 0o600))
 	return savedRun{Run: run, path: path, order: g.total, test: t}
 }
 

@@ -164,7 +164,7 @@ func (r *runner) attachUnowned(failed []*gotest.Run) {
 func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
 	test := raftdiag.TestRun{Name: p.Test, Package: p.Crate, Outcome: raftdiag.TestPassed, IsRust: true}
 	run := savedRun{Run: &gotest.Run{TestRun: test, Logs: []string{p.Path}}, path: filepath.Join(filepath.Dir(p.Path), "output.log")}
-	if err := os.WriteFile(run.path, nil, 0o666); err != nil { // cargo does not show the output of a passing test
+	if err := os.WriteFile(run.path, nil, 0o600); err != nil { // cargo does not show the output of a passing test
 		return err
 	}
 	d := Diagnosis{q: r.q, names: map[string]bool{}, readsTraces: true}

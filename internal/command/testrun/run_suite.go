@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
@@ -118,7 +119,8 @@ func (r *runner) selectRun(j judgedRun, paths []string, own string) string {
 	others := slices.DeleteFunc(slices.Clone(r.runs), func(o judgedRun) bool {
 		return o.name == j.name || o.Outcome != j.Outcome || len(paths) > 1 && !isOfFile(o)
 	})
-	if len(others) == 0 {
+	hasCredential := secrets.Hide(j.name) != j.name && !r.q.ShowsPayloads // masked, the name would select nothing
+	if len(others) == 0 || hasCredential {
 		return shell.Files(own)
 	}
 	return "--group " + shell.Quote(j.nameGroup(j.report.Answer.Group)) + " " + shell.Files(own)

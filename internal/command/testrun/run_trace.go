@@ -9,6 +9,7 @@ import (
 	"strings"
 	"syscall"
 
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
@@ -141,7 +142,7 @@ func (r *runner) isRustCommand() bool {
 }
 
 func (r *runner) warn(text string) {
-	fmt.Fprintf(r.stderr, "raftdiag: warning: %s\n", report.Safe(text))
+	fmt.Fprintf(r.stderr, "raftdiag: warning: %s\n", report.Safe(secrets.Hide(text)))
 }
 
 // suggestTrace offers --trace after tests that failed without any Raft logs.

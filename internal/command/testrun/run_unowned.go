@@ -86,6 +86,7 @@ func (r *runner) writeState(rep *raftdiag.Report) {
 		with.LearnReport(rep)
 		rep = redact.Copy(with, rep)
 	}
+	rep = redact.ShownReport(rep)
 	fmt.Fprintf(r.stderr, "raftdiag: %s  %s\n", screen.LabelOf(rep.Answer), report.Safe(rep.Answer.Headline))
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
@@ -54,6 +55,9 @@ type reportWriter = func(io.Writer, *raftdiag.Report, report.Options) error
 func (r *runner) rendering() (*raftdiag.Report, report.Options, reportWriter) {
 	rep, o := r.Report, r.ScreenOptions
 	o.Command, o.SourceRoot = "raftdiag run", r.q.Module.Root
+	if r.q.ShowsPayloads {
+		r.showPayloads(&o)
+	}
 	if r.q.Redactor != nil {
 		rep, o.Links, o.Files, o.SourceRoot = r.redact(), nil, nil, ""
 	}
@@ -92,7 +96,7 @@ func (r *runner) write(code int) error {
 		fmt.Fprintf(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show %s:\n", finding)
 		err = write(r.stderr, rep, o)
 	case w != nil && w.interrupted != nil && len(r.runs) > 0:
-		fmt.Fprintf(r.stderr, "\nraftdiag: %s did not finish; diagnosis of %s:\n", report.Safe(cmp.Or(w.interrupted.Name, "a test")),
+		fmt.Fprintf(r.stderr, "\nraftdiag: %s did not finish; diagnosis of %s:\n", report.Safe(cmp.Or(secrets.Hide(w.interrupted.Name), "a test")),
 			report.Safe(cmp.Or(r.runs[0].trace, w.interrupted.path)))
 		o.Rows = 20 // leaves the path on the screen
 		err = write(r.stderr, rep, o)

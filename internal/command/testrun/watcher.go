@@ -125,20 +125,31 @@ func outputPath(dir string, r *gotest.Run) string {
 		name += "-" + strconv.Itoa(r.Number)
 	}
 
-	path := filepath.Join(dir, name+".log")
-	for n := 2; ; n++ { // another package or process may have a test of that name
+	return unusedPath(filepath.Join(dir, name), ".log")
+}
+
+// unusedPath returns base+extension, with a number between them if that exists. Another package or process may have a test of the same
+// name, and two names may differ only in what fileName replaces.
+func unusedPath(base, extension string) string {
+	path := base + extension
+	for n := 2; ; n++ {
 		if _, err := os.Stat(path); err != nil {
 			return path
 		}
-		path = filepath.Join(dir, fmt.Sprintf("%s.%d.log", name, n))
+		path = fmt.Sprintf("%s.%d%s", base, n, extension)
 	}
+}
+
+// createPrivate creates a file that only its owner can read, also after it is moved out of its folder. The output in it is not masked.
+func createPrivate(path string) (*os.File, error) {
+	return os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
 }
 
 // save writes a run to a file.
 func (w *watcher) save(r *gotest.Run) (savedRun, error) {
 	w.saved++
 	path := outputPath(w.dir, r)
-	f, err := os.Create(path)
+	f, err := createPrivate(path)
 	if err != nil {
 		return savedRun{}, err
 	}
@@ -149,7 +160,7 @@ func (w *watcher) save(r *gotest.Run) (savedRun, error) {
 // saveWhole writes the output of all runs to a file, and returns its path.
 func (w *watcher) saveWhole() (string, error) {
 	path := outputPath(w.dir, &gotest.Run{TestRun: raftdiag.TestRun{Name: "output"}})
-	f, err := os.Create(path)
+	f, err := createPrivate(path)
 	if err != nil {
 		return "", err
 	}

@@ -6,6 +6,8 @@
 // Then it rewrites reports ([Copy]), log lines ([Redactor.Text]) and the names of files
 // ([Redactor.Path]). Equal words get equal pseudonyms, of the same shape: an address stays
 // an address and a hexadecimal id stays one, so that rewritten lines can be analysed.
+//
+// Without a Redactor, outputs still pass through [Mask] or [HideCredentials], which need to learn nothing.
 package redact
 
 import (

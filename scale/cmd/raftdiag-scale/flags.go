@@ -38,6 +38,7 @@ func parseFlags(args []string) (job scale.Job, verbose bool, err error) {
 	own.DurationVar(&job.Settle, "settle", 0, "start once no file has appeared or grown for this `DURATION`")
 	own.IntVar(&job.Patience, "patience", 0, "`ROUNDS` of heartbeats, retries or elections\nbefore a wait counts as stuck (default 3)")
 	own.BoolVar(&job.Complete, "complete", false, "treat the logs as complete: anything pending at their end is stuck")
+	own.BoolVar(&job.ShowsPayloads, "payloads", false, "show credentials and the data of entries")
 	own.BoolVar(&verbose, "verbose", false, "print the local runner's log and complete errors")
 	format := own.String("format-file", "", "load a custom log format from `FILE`")
 	brokers := own.String("bootstrap-server", "", "Kafka: comma-separated brokers, as `HOST:PORT`")

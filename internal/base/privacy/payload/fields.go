@@ -41,6 +41,11 @@ const writeTexts = `proposing|proposed|proposal done|proposal failed|applied|com
 
 // findWriteText returns the position of the text of a statement about one write, or -1.
 func findWriteText(line string) int {
+	mayHaveText := strings.Contains(line, "propos") || strings.Contains(line, "applied") || strings.Contains(line, "committed")
+	if !mayHaveText { // the pattern is slow
+		return -1
+	}
+
 	m := writeText.FindStringSubmatchIndex(line)
 	if m == nil {
 		return -1

@@ -20,14 +20,16 @@ const separator = `(?:\\*["'])?(?:=|:(?: ?(?:b?\\*["']|[\[{(]|\w+[({])|\S))`
 
 var (
 	// aboutEntries matches the lines that may have a payload. In others, data and command mean a directory or a program.
-	aboutEntries = regexp.MustCompile(`(?i)propos|entr(y|ies)|append|appl(y|ied)|commit|submit|\bMsg[A-Z]|client.?request|` +
-		`(?:sending|received) message`)
+	aboutEntries = newSearch(`(?i)propos|entr(y|ies)|append|appl(y|ied)|commit|submit|\bMsg[A-Z]|client.?request|`+
+		`(?:sending|received) message`,
+		"propos", "entr", "append", "appl", "commit", "submit", "msg", "client", "sending", "received")
 
 	// key matches what precedes a payload.
-	key = regexp.MustCompile(`(?i)(?:\b(?:data|payload|command|cmd|proposal)` + separator + `|\bEntry(?:Normal|ConfChange|ConfChangeV2) \\*")`)
+	key = newSearch(`(?i)(?:\b(?:data|payload|command|cmd|proposal)`+separator+`|\bEntry(?:Normal|ConfChange|ConfChangeV2) \\*")`,
+		"data", "payload", "command", "cmd", "proposal", "entrynormal", "entryconf")
 
 	// proposalKey matches the further names that a payload has in a line about a proposal, in any words.
-	proposalKey = regexp.MustCompile(`(?i)\b(?:key|value|val|args|content)` + separator)
+	proposalKey = newSearch(`(?i)\b(?:key|value|val|args|content)`+separator, "key", "val", "args", "content")
 
 	// formatted matches the start of an entry that raft.DescribeMessage prints with the program's own formatter, so without quotes.
 	// nextEntry matches what follows one that is not the last.
@@ -35,10 +37,11 @@ var (
 	nextEntry = regexp.MustCompile(`(?:,|\\n|\s)*\b\d+/\d+ Entry(?:Normal|ConfChange)`)
 
 	// list matches the start of a list of entries, or of one entry.
-	list = regexp.MustCompile(`(?i)\b(?:entries|ents|entry)(?:\\*["'])?[:=] ?(?:\\*")?[\[{]`)
+	list = newSearch(`(?i)\b(?:entries|ents|entry)(?:\\*["'])?[:=] ?(?:\\*")?[\[{]`, "entr", "ents")
 
 	// innerKey matches the further names that a payload has within an entry.
-	innerKey = regexp.MustCompile(`(?i)\b(?:key|value|val|op|operation|args|body|content|item|bytes)(?:\\*["'])?[:=]`)
+	innerKey = newSearch(`(?i)\b(?:key|value|val|op|operation|args|body|content|item|bytes)(?:\\*["'])?[:=]`,
+		"key", "val", "op", "args", "body", "content", "item", "bytes")
 
 	// These match a payload without a key: a string in a list, a list of bytes, or what follows the numbers of a struct dump.
 	unnamedString = regexp.MustCompile(`([\[,] ?)(\\*["'])[^"']*?\\*["']( ?:)?`)
@@ -49,12 +52,15 @@ var (
 
 // Mask returns a line without the payloads of its entries. The line may be cut short.
 func Mask(line string) string {
-	if !aboutEntries.MatchString(line) {
+	if aboutEntries.find(line) == nil {
 		return line
 	}
 
 	// Colours would separate the keys from their values.
-	plain := colour.ReplaceAllString(line, "")
+	plain := line
+	if strings.Contains(line, "\x1b") || strings.Contains(line, `\u001`) { // the pattern is slow
+		plain = colour.ReplaceAllString(line, "")
+	}
 	if masked := maskEntries(maskWrite(plain)); masked != plain {
 		return masked
 	}
@@ -79,7 +85,7 @@ func maskWrite(line string) string {
 func maskEntries(line string) string {
 	var b strings.Builder
 	for line = maskFormatted(line); ; {
-		at := list.FindStringIndex(line)
+		at := list.find(line)
 		if at == nil {
 			return b.String() + line
 		}
@@ -163,7 +169,7 @@ func maskUnnamed(entries string) string {
 }
 
 // maskAfter masks the value that follows each match of a key.
-func maskAfter(key *regexp.Regexp, text string) string {
+func maskAfter(key search, text string) string {
 	var b strings.Builder
 	for {
 		begin, end, ok := findValue(key, text)
@@ -181,8 +187,8 @@ func maskAfter(key *regexp.Regexp, text string) string {
 }
 
 // findValue returns the value that follows the first match of a key.
-func findValue(key *regexp.Regexp, text string) (begin, end int, ok bool) {
-	at := key.FindStringIndex(text)
+func findValue(key search, text string) (begin, end int, ok bool) {
+	at := key.find(text)
 	if at == nil {
 		return 0, 0, false
 	}

@@ -7,7 +7,7 @@ import (
 
 var (
 	// sampleKey matches the keys of a write in any line, since a table of samples shows the state machine's lines too.
-	sampleKey = regexp.MustCompile(`(?i)\b(?:key|value|val|body|args|content)` + separator)
+	sampleKey = newSearch(`(?i)\b(?:key|value|val|body|args|content)`+separator, "key", "val", "body", "args", "content")
 
 	// anyKey matches all keys after which Mask hides a value.
 	anyKey = regexp.MustCompile(`(?i)\b(?:data|payload|command|cmd|proposal|args|content|body)` + separator)

@@ -101,7 +101,7 @@ func (f finder) hide(text string) string {
 
 		found := match{before: text[max(from-context, 0):from], value: text[from:to], after: text[to:min(to+context, len(text))]}
 		switch {
-		case found.isNextField() && m[2*f.group] > 0: // the search goes on in that field, which may have a secret itself
+		case (found.isNextField() || found.isInPath()) && m[2*f.group] > 0: // the search goes on there, since a secret may follow
 			at = from
 		case maskedWord.MatchString(found.value): // and here in the next command
 			at = from + len(Mask)

@@ -48,6 +48,8 @@ var (
 	// firstField matches a key with a value, and not the padding of base64.
 	firstField = regexp.MustCompile(`^[a-z][\w.-]{1,15}=(?:[\w\[{<*]|\\*"\w)`)
 
+	pathBefore = regexp.MustCompile(`\w:$`)
+
 	// namesValue matches a flag or a header, after which even a word is the value.
 	namesValue = regexp.MustCompile(`(?:(?:^|\s)--?[\w.-]+|\bX-[\w-]+:|[A-Z]_[A-Z]+:) +$`)
 )
@@ -55,6 +57,11 @@ var (
 // isNextField reports whether the match is the first field after a message, as in hclog's `cannot resolve token: err="EOF"`.
 func (m match) isNextField() bool {
 	return strings.HasSuffix(m.before, ": ") && firstField.MatchString(m.value+m.after)
+}
+
+// isInPath reports whether the match continues a path of names, as in Rust's token::refresh or pytest's TestToken::test_put.
+func (m match) isInPath() bool {
+	return pathBefore.MatchString(m.before) && strings.HasPrefix(m.value, ":")
 }
 
 // isOrdinary reports whether the match is no credential after all.

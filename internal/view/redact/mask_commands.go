@@ -1,0 +1,97 @@
+package redact
+
+import (
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/internal/input/journal"
+)
+
+// A command with *** in the place of a credential would run no test, or fail for another reason. So a command is shown whole, or one
+// that does not need the credential takes its place.
+
+// shownRepeat returns the Repeat of a run. If that has a credential, it returns the command that reads it from the journal, or "".
+func shownRepeat(run raftdiag.StressRun) string {
+	words, ok := journal.SplitRepeat(run.Repeat)
+	if !ok {
+		words = []string{run.Repeat}
+	}
+
+	// The user's commands are single words, whose quoting would disguise a credential.
+	if slices.ContainsFunc(words, hasCredential) {
+		return run.RepeatFrom
+	}
+	return run.Repeat
+}
+
+// shownRerun returns the Rerun of a test. If that has a credential, it returns a command for the tests whose names begin alike, or "".
+//
+//	pytest 'kv.py::test_put[https://bob:pw@n1]'      pytest kv.py::test_put
+//	go test -run '^TestPut$/^token=abc1$' ./...      go test -run '^TestPut$' ./...
+//	npx jest -t '^puts with token=abc1$'             npx jest -t '^puts with '
+func shownRerun(run raftdiag.TestRun) string {
+	isNameMasked := secrets.Hide(run.Name) != run.Name
+	if !isNameMasked && !hasCredential(run.Rerun) {
+		return run.Rerun
+	}
+
+	words, ok := shell.Split(run.Rerun)
+	if !ok {
+		return ""
+	}
+
+	last := &words[len(words)-1]
+	switch {
+	case run.Runner == raftdiag.Pytest:
+		*last = withoutParameters(*last)
+	case run.Runner == raftdiag.Maven, run.Runner == raftdiag.Gradle, run.IsRust: // they select by identifiers
+	case run.Runner == "" && len(words) > 3 && words[2] == "-run":
+		words[3], _, _ = strings.Cut(words[3], "/")
+	case strings.HasPrefix(*last, "^"):
+		*last = matchBeforeMask(*last)
+	default:
+		return ""
+	}
+
+	wider := shell.Join(words)
+	if *last == "" || hasCredential(wider) || slices.ContainsFunc(words, hasCredential) {
+		return ""
+	}
+	return wider
+}
+
+func hasCredential(command string) bool { return secrets.HideInCommand(command) != command }
+
+// withoutParameters takes the ID of a test of pytest, as in kv.py::test_put[a-1].
+func withoutParameters(id string) string {
+	file, name, ok := strings.Cut(id, "::")
+	if !ok {
+		return id
+	}
+	name, _, _ = strings.Cut(name, "[")
+	return file + "::" + name
+}
+
+var quotedMeta = regexp.MustCompile(`\\(.)`)
+
+// matchBeforeMask takes a pattern for a whole name. It returns one for the words before its first credential, or "" if there are none.
+func matchBeforeMask(pattern string) string {
+	name := quotedMeta.ReplaceAllString(strings.TrimSuffix(pattern[1:], "$"), "$1")
+	hidden := secrets.Hide(name)
+
+	same := 0
+	for same < min(len(name), len(hidden)) && name[same] == hidden[same] {
+		same++
+	}
+
+	// The rest of the credential's word, such as token=, would make a credential of whatever follows the pattern.
+	begin := name[:strings.LastIndexByte(name[:same], ' ')+1]
+	if begin == "" {
+		return ""
+	}
+	return "^" + regexp.QuoteMeta(begin)
+}

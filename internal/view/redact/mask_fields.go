@@ -1,0 +1,69 @@
+package redact
+
+import (
+	"reflect"
+	"sync"
+)
+
+// A content is what a field holds, as far as masking it depends on that.
+type content uint8
+
+const (
+	anyText       content = iota
+	quotedLine            // the Text of a Quote
+	loggedMessage         // a part of a line, which may have a payload
+	rerunCommand          // see shownRerun
+	repeatCommand         // see shownRepeat
+)
+
+// contents are the fields that need more than [secrets.Hide].
+var contents = map[string]content{
+	"raftdiag.Quote.Text":          quotedLine,
+	"raftdiag.ErrorLine.Message":   loggedMessage,
+	"raftdiag.LastError.Message":   loggedMessage,
+	"raftdiag.TestFailure.Message": loggedMessage,
+	"raftdiag.Complaint.Says":      loggedMessage,
+	"raftdiag.Saying.Says":         loggedMessage,
+	"raftdiag.Event.Text":          loggedMessage,
+	"raftdiag.Symptom.What":        loggedMessage,
+	"raftdiag.TestRun.Rerun":       rerunCommand,
+	"raftdiag.StressRun.Repeat":    repeatCommand,
+}
+
+// A textField is a field of a struct that may have text from a log.
+type textField struct {
+	index int
+	holds content
+}
+
+// textFields caches the results of listTextFields.
+var textFields sync.Map
+
+// listTextFields returns the fields of a struct that masking has to visit. Most fields are numbers, times or constants.
+func listTextFields(t reflect.Type) (fields []textField) {
+	if known, ok := textFields.Load(t); ok {
+		return known.([]textField)
+	}
+
+	for i := range t.NumField() {
+		f := t.Field(i)
+		holds := contents[t.String()+"."+f.Name]
+		mayBeLogged := holds != anyText || ruleOf(t, f.Name).mayQuoteLogs()
+		if f.IsExported() && mayBeLogged && mayHaveText(f.Type) {
+			fields = append(fields, textField{i, holds})
+		}
+	}
+	textFields.Store(t, fields)
+	return fields
+}
+
+func mayHaveText(t reflect.Type) bool {
+	switch t.Kind() {
+	case reflect.Pointer, reflect.Slice, reflect.Map:
+		return mayHaveText(t.Elem())
+	}
+	return t.Kind() == reflect.String || t.Kind() == reflect.Struct
+}
+
+// mayQuoteLogs is false for constants, for the names of files, and for source code, in which "token := next()" has no secret.
+func (r rule) mayQuoteLogs() bool { return r == text || r == command || r == advice }
