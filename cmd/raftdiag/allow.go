@@ -6,16 +6,23 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
 )
 
 // allowFlag adds --allow with its completion.
 func allowFlag(cmd *cobra.Command, rules *[]string) {
-	cmd.Flags().Var((*allowedRules)(rules), "allow",
-		"accept a `RULE` that the program breaks by design: list it, and do not fail; repeatable")
+	defineAllow(cmd.Flags(), rules)
+	completeAllow(cmd)
+}
 
-	// The catalogue is listed only on demand, so that no command pays for it at its start.
+func defineAllow(flags *pflag.FlagSet, rules *[]string) {
+	flags.Var((*allowedRules)(rules), "allow", "accept a `RULE` that the program breaks by design: list it, and do not fail; repeatable")
+}
+
+// completeAllow lists the catalogue only on demand, so that no command pays for it at its start.
+func completeAllow(cmd *cobra.Command) {
 	err := cmd.RegisterFlagCompletionFunc("allow", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		return hypotheses.AllowableNames(), cobra.ShellCompDirectiveNoFileComp
 	})

@@ -16,6 +16,10 @@ type failLevel string
 
 const failNever failLevel = "never"
 
+// failAfterSteps is the level of stress, and no value of --fail-on. Its clients settle what the logs leave undecided, unless the screen
+// still says DOWN or UNKNOWN.
+const failAfterSteps failLevel = "steps"
+
 // failLevels are the values of --fail-on: the verdicts, then the states, each worst first.
 var failLevels = []string{
 	string(failNever), string(raftdiag.Unsafe), string(raftdiag.Fault), string(raftdiag.Undecided), string(raftdiag.Degraded),
@@ -46,6 +50,11 @@ func (l failLevel) exitCode(r *raftdiag.Report) int {
 		return exit.Healthy
 	case verdict == raftdiag.Unsafe:
 		return exit.Unsafe
+	case l == failAfterSteps:
+		isSettled := r.Answer != nil && r.Answer.State != raftdiag.Down && r.Answer.State != raftdiag.Open
+		if verdict == raftdiag.Undecided && isSettled {
+			return exit.Healthy
+		}
 	case state == raftdiag.Down || state == raftdiag.Impaired:
 		if r.Answer != nil && (r.Answer.State == state || r.Answer.State == raftdiag.Down) {
 			return exit.Fault

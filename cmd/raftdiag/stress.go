@@ -16,7 +16,6 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
@@ -89,6 +88,7 @@ failed step.`, listSteps(append(stress.AllSteps(), stress.EachLeader)...), listS
 
 	flags := cmd.Flags()
 	f.stressCluster.define(flags)
+	completeAllow(cmd)
 	outputFlag(cmd, &f.outputs, analyzeFormats())
 	flags.StringSliceVar(&f.steps, "steps", nil, "run only these `STEPS`, separated by commas; NAME:5 repeats one")
 	flags.Uint64Var(&f.seed, "seed", 0, "the `NUMBER` that draws the steps of random:N (default a new one)")
@@ -142,8 +142,9 @@ func (f *stressFlags) writeReport(cmd *cobra.Command, o *stress.Options, outs []
 	}
 
 	ctx, stderr := context.WithoutCancel(cmd.Context()), cmd.ErrOrStderr()
-	q := analysis.Query{Inputs: []string{o.Dir}, Formats: o.Formats, FormatFiles: f.resolveAll(f.formatFiles), Module: module}
-	return runAnalyze(ctx, q, window{}, outs, "", failLevel(raftdiag.Fault), cmd.OutOrStdout(), stderr, f.isQuiet, f.color,
+	q := analysis.Query{Inputs: []string{o.Dir}, Formats: o.Formats, FormatFiles: f.resolveAll(f.formatFiles), Module: module,
+		Allowed: o.Allowed}
+	return runAnalyze(ctx, q, window{}, outs, "", failAfterSteps, cmd.OutOrStdout(), stderr, f.isQuiet, f.color,
 		analyzeExtras{showsPayloads: f.showsPayloads})
 }
 

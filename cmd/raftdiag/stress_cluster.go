@@ -27,6 +27,7 @@ type stressCluster struct {
 	put, get, write, read, setup, build string
 
 	nodes       []string
+	allowed     []string
 	sharedPorts []int
 	lag         int
 	timeout     time.Duration
@@ -53,6 +54,7 @@ func (c *stressCluster) define(flags *pflag.FlagSet) {
 	flags.StringVar(&c.envFile, "env", "", "load all variables of `FILE`, in place of those that the Procfile needs from .env")
 	flags.IntVar(&c.lag, "lag", 100, "the `NUMBER` of writes that a follower misses in long-lag")
 	flags.DurationVar(&c.timeout, "timeout", journal.DefaultTimeout, "longest `DURATION` of each wait")
+	defineAllow(flags, &c.allowed)
 	flags.StringArrayVar(&c.formatFiles, "format-file", nil,
 		"load a custom log format or pack from `FILE` (repeatable; see raftdiag formats --help)")
 }
@@ -115,7 +117,7 @@ func (c *stressCluster) resolveAll(paths []string) (resolved []string) {
 func (c *stressCluster) listOptions() (o *stress.Options, err error) {
 	o = &stress.Options{Write: cmp.Or(c.put, c.write), Read: cmp.Or(c.get, c.read), HasKeys: c.put != "",
 		Setup: c.setup, Build: c.build, Members: c.nodes, Lag: c.lag, Timeout: c.timeout, IsLinearizable: c.isLinearizable,
-		UsesHostNetwork: c.usesHostNetwork, SharedPorts: c.sharedPorts}
+		UsesHostNetwork: c.usesHostNetwork, SharedPorts: c.sharedPorts, Allowed: c.allowed}
 
 	switch {
 	case !stress.IsSupported:

@@ -9,11 +9,13 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/stress"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/internal/trace/leftover"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace/follow"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
@@ -26,12 +28,14 @@ type stressTracer struct {
 	golang  goshim.Session
 	rust    *rusttrace.Session
 	scratch string
+	dir     string // in which the builds run
+	began   time.Time
 	stderr  io.Writer
 }
 
 // startTracer sets o.TraceEnv. If it succeeds, the caller must close the tracer.
 func startTracer(ctx context.Context, o *stress.Options, stderr io.Writer) (t *stressTracer, err error) {
-	t = &stressTracer{stderr: stderr}
+	t = &stressTracer{dir: o.Procfile.Dir, began: time.Now(), stderr: stderr}
 	t.golang.Tracers, t.golang.Print = []goshim.Tracer{&libtrace.Tracer{}, &follow.Tracer{}}, t.print
 
 	self, err := os.Executable()
@@ -89,11 +93,9 @@ func (t *stressTracer) close() (root string) {
 	}
 
 	t.print(t.rust.BuildWarnings())
-	for _, path := range append(t.golang.Recorders(), t.rust.TakePrograms()...) {
-		t.print([]string{path + " was built with tracing; the next plain build replaces it"})
-	}
-
+	programs := append(t.golang.Recorders(), t.rust.TakePrograms()...)
 	removed, err := t.golang.Close()
+	t.print(leftover.Outdate(append(programs, leftover.Find(t.dir, t.began)...)))
 	for _, path := range removed {
 		t.print([]string{"removed " + path + ", which was built with tracing"})
 	}

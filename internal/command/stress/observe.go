@@ -53,6 +53,7 @@ func (r *run) observe() error {
 	r.seen = seen
 
 	o := diagnose.Options{Formats: r.Formats, IsOneRun: true}
+	o.Allowed = r.Allowed
 	var traces []string
 	for _, n := range r.nodes {
 		traces = append(traces, journal.ListSegments(r.Dir, n.name)...)

@@ -30,6 +30,8 @@ type Options struct {
 	Env      []string // additions to the environment of each command
 	TraceEnv []string // further ones for the build and the nodes, if those are traced
 
+	Allowed []string // the rules whose breach fails no step
+
 	UsesHostNetwork bool  // the run gets no network namespace of its own
 	SharedPorts     []int // are no node's, so they may be in use on the host
 
