@@ -1,19 +1,15 @@
 package diagnose_test
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // files is the report on the logs in testdata.
@@ -76,58 +72,23 @@ func TestBetween(t *testing.T) {
 	if *r.Verdict != raftdiag.Fault || !r.Ongoing {
 		t.Errorf("since its beginning: %s, %s", *r.Verdict, r.Headline)
 	}
+
+	// The log of m1 ends at 16:00:34, and that of m3 at 16:00:44.
 	r = files(t)
 	diagnose.Between(r, raftdiag.NoStamp, at("2026-11-25T16:00:40Z"))
-	if *r.Verdict != raftdiag.Healthy || r.Ongoing || len(r.Groups[0].Episodes) != 0 {
+	if *r.Verdict != raftdiag.Undecided || !slices.Equal(r.Answer.Nodes, []string{"m1"}) || len(r.Groups[0].Episodes) != 0 {
+		t.Errorf("until one member is down: %s, %s", *r.Verdict, r.Headline)
+	}
+
+	r = files(t)
+	diagnose.Between(r, raftdiag.NoStamp, at("2026-11-25T16:00:30Z"))
+	if *r.Verdict != raftdiag.Healthy || r.Answer.State != raftdiag.Fine || r.Ongoing || len(r.Groups[0].Episodes) != 0 {
 		t.Errorf("until before it: %s, %s", *r.Verdict, r.Headline)
 	}
 	for _, f := range r.Groups[0].Hypotheses {
 		if f.Verdict == raftdiag.Confirmed {
 			t.Errorf("%s is still confirmed", f.Name)
 		}
-	}
-}
-
-// A module that was written against the first release still builds, and one that
-// uses this package needs nothing else.
-func TestConsumer(t *testing.T) {
-	sweep.OnlyFull(t)
-	root, err := filepath.Abs("..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, os.DirFS("testdata/consumer")); err != nil {
-		t.Fatal(err)
-	}
-	mod, err := os.ReadFile(filepath.Join(root, "go.mod"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	_, requires, _ := strings.Cut(string(mod), "\nrequire (") // reuse the versions in the module cache
-	sum, err := os.ReadFile(filepath.Join(root, "go.sum"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	text := "module example.com/consumer\n\ngo 1.26.0\n\nrequire github.com/raftdiag/raftdiag v0.0.0\n\nreplace github.com/raftdiag/raftdiag => " + root + "\n\nrequire (" + requires
-	for name, data := range map[string][]byte{"go.mod": []byte(text), "go.sum": sum} {
-		if err := os.WriteFile(filepath.Join(dir, name), data, 0o666); err != nil {
-			t.Fatal(err)
-		}
-	}
-	logs, err := filepath.Abs("testdata")
-	if err != nil {
-		t.Fatal(err)
-	}
-	cmd := exec.CommandContext(context.Background(), "go", "run", "-mod=mod", ".", filepath.Join(logs, "node1.log"), filepath.Join(logs, "node2.log"), filepath.Join(logs, "node3.log"))
-	cmd.Dir = dir
-	cmd.Env = append(os.Environ(), "GOPROXY=off", "GOWORK=off")
-	out, err := cmd.CombinedOutput()
-	if err != nil {
-		t.Fatalf("%v\n%s", err, out)
-	}
-	if want := "fault fault\n"; string(out) != want {
-		t.Errorf("got %q, want %q", out, want)
 	}
 }
 

@@ -2,6 +2,7 @@ package hypotheses
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
@@ -32,6 +33,7 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		dropLaterSlowdown(g, until)
+		dropLaterAbsences(g, until)
 
 		episodes, states := len(g.Episodes), len(g.Violations)
 		g.Episodes = slices.DeleteFunc(g.Episodes,
@@ -47,6 +49,22 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 
 	decision.SetReportVerdict(r, 0)
 	Decide(r)
+}
+
+// dropLaterAbsences forgets that a member is absent at the end of the logs, if it still logged after until and no incident in the range
+// is ongoing.
+func dropLaterAbsences(g *raftdiag.Group, until raftdiag.Stamp) {
+	isOngoingInRange := func(e raftdiag.Episode) bool { return e.IsOngoing() && phrase.DecodeStamp(e.Start) <= until }
+	if until == raftdiag.NoStamp || slices.ContainsFunc(g.Episodes, isOngoingInRange) {
+		return
+	}
+
+	g.Members = slices.Clone(g.Members)
+	for i := range g.Members {
+		if m := &g.Members[i]; m.Status.IsAbsent() && m.LastLine != nil && m.LastLine.Time.After(time.Unix(0, int64(until))) {
+			m.Status, m.Evidence = raftdiag.MemberUnknown, nil
+		}
+	}
 }
 
 // dropDeviations removes the deviations outside the range, except one that explains a remaining episode, and returns their

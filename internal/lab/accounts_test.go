@@ -262,7 +262,8 @@ func TestLostConnectionIsNoCrash(t *testing.T) {
 	s.logs[3].WriteString("Exception in thread Thread-4:\nTraceback (most recent call last):\n" +
 		"  File \"link.py\", line 9, in read\nOSError: short read\n")
 
-	if r := analyze(t, "lost-connection", s.files()); *r.Verdict != raftdiag.Healthy {
+	r := analyze(t, "lost-connection", s.files())
+	if r.Answer.State != raftdiag.Open || *r.Verdict != raftdiag.Undecided || len(r.Groups[0].Episodes) > 0 {
 		t.Errorf("got the verdict %s:\n%s", *r.Verdict, render(t, r, "screen"))
 	}
 }

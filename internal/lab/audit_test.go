@@ -162,7 +162,7 @@ func TestRiskIsAnnouncedOnce(t *testing.T) {
 		announcer.Observe(r, false, now)
 		news = append(news, announcer.Changes(now)...)
 	}
-	if len(news) != 1 || news[0].Cause != "commit-lowered" || *r.Verdict != raftdiag.Degraded {
+	if len(news) != 1 || news[0].Cause != "commit-lowered" || *r.Verdict != raftdiag.Fault {
 		t.Errorf("got %+v and the verdict %s", news, *r.Verdict)
 	}
 

@@ -176,7 +176,8 @@ func TestLossIsExplainedOnlyByWhatCanLoseWrites(t *testing.T) {
 		{raftdiag.StressLost, "apply-again", "commands-differ", false, false},
 		{raftdiag.StressNoWrites, "apply-again", "answered-before-commit", false, false},
 	} {
-		g := &raftdiag.Group{Stress: newStaging(c.outcome).run, Audit: &raftdiag.Audit{Breaches: []raftdiag.Deviation{{Rule: c.breach}},
+		g := &raftdiag.Group{Stress: newStaging(c.outcome).run, Audit: &raftdiag.Audit{
+			Breaches: []raftdiag.Deviation{{Rule: c.breach, IsInvariant: true}},
 			Untested: []raftdiag.UntestedInvariant{{Rule: c.untested, Needs: []string{"an index"}}}}}
 		a := New(&raftdiag.Report{}, true).decide(g)
 		if showsWhyRunFailed(g) != c.isExplained || strings.Contains(a.Steps[0].Says, "an index") != c.asks {
