@@ -32,7 +32,7 @@ type filter struct {
 
 // A knownShape has the models of lines with one shape, such as one for each peer.
 type knownShape struct {
-	models  []*model // the newest first
+	models  []*lineModel // the newest first
 	misses  int      // lines that no model matched, since the last attempt to learn
 	backoff int      // the misses before the next attempt; it grows while models do not help
 }
@@ -77,7 +77,7 @@ func (p *reader) readFiltered(s []byte, it *item.Item) verdict {
 	if known.misses >= known.backoff && f.debt < maxDebt {
 		known.misses, known.backoff, f.debt = 0, 3*known.backoff, f.debt+modelCost
 		if m := p.learnModel(s); m != nil {
-			used := slices.DeleteFunc(known.models, func(old *model) bool { return !old.wasUsed })
+			used := slices.DeleteFunc(known.models, func(old *lineModel) bool { return !old.wasUsed })
 			known.models = slices.Insert(used[:min(len(used), maxModels-1)], 0, m)
 			f.size += 2*len(s) + len(m.items)*int(unsafe.Sizeof(item.Item{})) + int(unsafe.Sizeof(*m))
 		}

@@ -14,12 +14,12 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// A model is a parsed line and its result. A matching line has the same result, apart from the time.
+// A lineModel is a parsed line and its result. A matching line has the same result, apart from the time.
 //
 // Times of day may always differ. If no rule's text matches the line, other numbers and IDs may differ too, except for
 // dates, the writer's name and digits that a rule requires. Before a model is used, it must predict the results of two lines
 // with different digits in all these positions.
-type model struct {
+type lineModel struct {
 	line, mask []byte // a line matches if it has the same shape, and the same bits under the mask
 	setting    setting
 	written    time.Time // of its source
@@ -54,12 +54,12 @@ const maxStamps = 4
 
 // isFor reports whether the model holds for the reader's block. The pieces of a rotated log share
 // their models, unless a year or a day is guessed from when the piece was written.
-func (m *model) isFor(p *reader) bool {
+func (m *lineModel) isFor(p *reader) bool {
 	return m.setting == p.setting && (!m.isGuessed || m.written.Equal(p.Clock.Written))
 }
 
 // repeat applies the model's result to a matching line. It reports false if a timestamp or JSON number is invalid.
-func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
+func (m *lineModel) repeat(p *reader, s []byte, it *item.Item) bool {
 	at, zone, ok := m.readTime(s)
 	if !ok || slices.ContainsFunc(m.numbers, func(i int) bool { return (s[i] == '0') != (m.line[i] == '0') }) {
 		return false
@@ -81,7 +81,7 @@ func (m *model) repeat(p *reader, s []byte, it *item.Item) bool {
 }
 
 // readTime returns the time of a matching line, and the zone offset between its timestamps.
-func (m *model) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool) {
+func (m *lineModel) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool) {
 	for _, i := range m.stamps {
 		if !isValidTimeOfDay(s[i:]) {
 			return 0, 0, false
@@ -98,7 +98,7 @@ func (m *model) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool)
 }
 
 // copyItem makes a copy of an item of the model, at another time.
-func (m *model) copyItem(to *item.Item, i int, at raftdiag.Stamp, zone stamp.Zone) {
+func (m *lineModel) copyItem(to *item.Item, i int, at raftdiag.Stamp, zone stamp.Zone) {
 	*to = m.items[i]
 	if to.Event.Time != raftdiag.NoStamp {
 		to.Event.Time, to.Zone = at, zone
@@ -119,8 +119,8 @@ func readTimeOfDay(s []byte) raftdiag.Stamp {
 func isValidTimeOfDay(s []byte) bool { return ascii.TwoDigits(s) < 24 && s[3] < '6' && s[6] < '6' }
 
 // learnModel returns a model of a line, or nil if its result cannot be repeated.
-func (p *reader) learnModel(s []byte) *model {
-	m := &model{line: ascii.CloneWithSpareCapacity(s), setting: p.setting, written: p.Clock.Written, stamps: findTimesOfDay(s)}
+func (p *reader) learnModel(s []byte) *lineModel {
+	m := &lineModel{line: ascii.CloneWithSpareCapacity(s), setting: p.setting, written: p.Clock.Written, stamps: findTimesOfDay(s)}
 	var ok bool
 	if m.parsed, ok = p.parseIsolated(m.line); !ok || len(m.stamps) > maxStamps {
 		return nil
@@ -229,7 +229,7 @@ func fillBytes(s []byte, c byte) {
 }
 
 // maskStamps lets the times of day differ. The date and the zone around them must stay.
-func (m *model) maskStamps() {
+func (m *lineModel) maskStamps() {
 	const dateBytes = len("2006-01-02, ")
 	for _, at := range m.stamps {
 		_, n := stamp.ReadTimeOfDay(m.line[at:])
@@ -261,7 +261,7 @@ func keepWhereFound(mask, s, text []byte) {
 }
 
 // keepRequiredDigits requires an exact match wherever different digits could match a rule, an error class or a timestamp.
-func (m *model) keepRequiredDigits(texts []rules.DigitText) {
+func (m *lineModel) keepRequiredDigits(texts []rules.DigitText) {
 	s := shape.Fold(m.line)
 	keepWhereFound(m.mask, s, []byte("00:00:00"))
 	for _, t := range texts {
@@ -275,7 +275,7 @@ func (m *model) keepRequiredDigits(texts []rules.DigitText) {
 
 // findClock finds the timestamp that determines the items' time. It reports whether the model then predicts its own line and
 // two variants that differ in every variable position.
-func (m *model) findClock(p *reader) bool {
+func (m *lineModel) findClock(p *reader) bool {
 	lines, results := [][]byte{m.line}, []parsed{m.parsed}
 	for _, digit := range []byte("01") { // ten ones are a valid Unix time
 		line := m.vary(digit)
@@ -306,7 +306,7 @@ func (m *model) findClock(p *reader) bool {
 
 // vary returns the model's line with digit in every variable position. Its timestamps are a few seconds apart, by a
 // different amount for each digit.
-func (m *model) vary(digit byte) []byte {
+func (m *lineModel) vary(digit byte) []byte {
 	line := ascii.CloneWithSpareCapacity(m.line)
 	for i, bits := range m.mask {
 		if bits == sameByte {
@@ -326,7 +326,7 @@ func (m *model) vary(digit byte) []byte {
 }
 
 // predicts reports whether the model gives a line the result that parsing gave.
-func (m *model) predicts(line []byte, r parsed) bool {
+func (m *lineModel) predicts(line []byte, r parsed) bool {
 	at, zone, _ := m.readTime(line)
 	if m.verdict != r.verdict || m.hit != r.hit || m.yearless != r.yearless || len(m.items) != len(r.items) {
 		return false

@@ -176,8 +176,8 @@ func entryOf(file *systems.FormatFile) (entry systems.Entry, isOfPack bool) {
 	isOfPack = len(file.Harmless) > 0
 	for _, d := range file.Dialects {
 		isOfPack = isOfPack || d.Family != ""
-		if model, ok := BuiltinDialect(d.Name); ok && d.Family != "" {
-			entry = builtin.Table.Entries[slices.IndexFunc(builtin.Table.Entries, func(e systems.Entry) bool { return e.Name == model.Pack })]
+		if original, ok := BuiltinDialect(d.Name); ok && d.Family != "" {
+			entry = builtin.Table.Entries[slices.IndexFunc(builtin.Table.Entries, func(e systems.Entry) bool { return e.Name == original.Pack })]
 		}
 	}
 	entry.Dialects, entry.Harmless = file.Dialects, file.Harmless
@@ -209,9 +209,9 @@ func (f *Formats) addLines(file *systems.FormatFile) {
 // resolveLikes copies conditions, cases and hooks from the built-in dialect and rules named by like, which appears in files
 // that earlier releases printed.
 func (c *checker) resolveLikes(d *systems.Dialect) {
-	model, ok := BuiltinDialect(d.Like)
+	original, ok := BuiltinDialect(d.Like)
 	if ok {
-		d.Applies, d.Hook, d.Finish, d.Otherwise, d.Messages = model.Applies, model.Hook, model.Finish, model.Otherwise, model.Messages
+		d.Applies, d.Hook, d.Finish, d.Otherwise, d.Messages = original.Applies, original.Hook, original.Finish, original.Otherwise, original.Messages
 	} else if d.Like != "" {
 		c.report(d.At.Of("like"), "no built-in dialect of rules is called %q (there are %s)", d.Like, strings.Join(BuiltinNames(), ", "))
 		return
@@ -227,20 +227,20 @@ func (c *checker) resolveLikes(d *systems.Dialect) {
 			continue
 		}
 
-		k := slices.IndexFunc(model.Rules, func(m systems.Rule) bool { return m.Text == r.Like })
+		k := slices.IndexFunc(original.Rules, func(m systems.Rule) bool { return m.Text == r.Like })
 		if k < 0 { // an unused hole may have lost its name since that release
 			holeNames := regexp.MustCompile(`\{\w+`)
-			k = slices.IndexFunc(model.Rules, func(m systems.Rule) bool {
+			k = slices.IndexFunc(original.Rules, func(m systems.Rule) bool {
 				return holeNames.ReplaceAllString(m.Text, "{") == holeNames.ReplaceAllString(r.Like, "{")
 			})
 		}
 
 		if k < 0 {
-			c.report(r.At.Of("like"), "%s has no rule with this text (hint: raftdiag formats show %q)", model.Name, model.Name)
+			c.report(r.At.Of("like"), "%s has no rule with this text (hint: raftdiag formats show %q)", original.Name, original.Name)
 			continue
 		}
 
-		m := &model.Rules[k]
+		m := &original.Rules[k]
 		r.Applies, r.Read, r.Cases, r.Hook, r.Quote, r.Set = m.Applies, m.Read, m.Cases, m.Hook, m.Quote, slices.Concat(r.Set, m.Set)
 	}
 }
