@@ -11,7 +11,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
@@ -30,12 +30,12 @@ func catalogue() []FaultInfo {
 	return []FaultInfo{
 		{
 			Name: "healthy", Doc: "no fault",
-			Verdict: raftdiag.Healthy, Example: "healthy",
+			Verdict: model.Healthy, Example: "healthy",
 		},
 		{
 			Name: "leader-transfer", Doc: "leadership is transferred; not a fault",
 			Params: []Param{{"to", "follower", "the new leader", nodeSet}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Healthy, Example: "leader-transfer:to=3",
+			At:     defaultAt, Verdict: model.Healthy, Example: "leader-transfer:to=3",
 			perGroup: true, leader: true,
 			inject: func(s *injection) {
 				l := s.leader() // a slow machine may have lost it
@@ -48,14 +48,14 @@ func catalogue() []FaultInfo {
 		// proposal-dropped
 		{
 			Name: "forwarding-disabled", Doc: "followers drop proposals instead of forwarding them to the leader",
-			Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"forwarding-disabled", "not-leader"},
+			Verdict: model.Fault, Hypothesis: "proposal-dropped", Causes: []string{"forwarding-disabled", "not-leader"},
 			Example: "forwarding-disabled",
 			build:   func(_ *Fault, o *options) { o.noForwarding = true },
 		},
 		{
 			Name: "not-leader", Doc: "the application rejects proposals on nodes other than the leader",
 			Params: []Param{on("all", "the nodes that reject proposals"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"not-leader"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "proposal-dropped", Causes: []string{"not-leader"},
 			Example: "not-leader", perGroup: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -71,7 +71,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "forward-lost", Doc: "proposals that followers forward do not reach the leader",
 			Params: []Param{{"from", "followers", "the nodes whose forwarded proposals are lost", nodeSet}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"forward-lost"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "proposal-dropped", Causes: []string{"forward-lost"},
 			Example: "forward-lost:from=2", perGroup: true, leader: true,
 			inject: func(s *injection) { s.loseOnWire("from", raftpb.MsgProp) },
 		},
@@ -79,7 +79,7 @@ func catalogue() []FaultInfo {
 			Name: "uncommitted-limit", Doc: "the leader accepts one uncommitted entry at a time, and appends are slow",
 			Params: []Param{{"limit", "1", "bytes of uncommitted entries that the leader accepts", count},
 				{"delay", "150ms", "latency of each append and response", duration}, paramGroup},
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", OrHypothesis: []string{"no-delivery"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "proposal-dropped", OrHypothesis: []string{"no-delivery"},
 			Causes:  []string{"uncommitted-limit", "slow-network"},
 			Example: "uncommitted-limit:delay=200ms", perGroup: true, leader: true,
 			build:  func(f *Fault, o *options) { o.maxUncommitted, _ = strconv.ParseUint(f.param("limit"), 10, 64) },
@@ -88,7 +88,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "transfer-in-progress", Doc: "leadership is repeatedly transferred to a node that is down",
 			Params: []Param{{"to", "follower", "the stopped node that is the transfer's target", nodeSet}},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"transfer-in-progress", "node-down"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "proposal-dropped", Causes: []string{"transfer-in-progress", "node-down"},
 			Example: "transfer-in-progress", leader: true,
 			inject: func(s *injection) {
 				to := s.nodes["to"]
@@ -108,7 +108,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "election-storm", Doc: "latency exceeds the election timeout, so no candidate ever wins",
 			Params:  []Param{{"delay", "600ms", "latency of each message", duration}, paramGroup},
-			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", "no-delivery", "no-response"},
+			Verdict: model.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", "no-delivery", "no-response"},
 			Causes:  []string{"election-storm", "slow-network", "leader-flapping", "split-vote", "disruptive-node"},
 			Example: "election-storm:delay=800ms", perGroup: true,
 			inject: func(s *injection) {
@@ -120,7 +120,7 @@ func catalogue() []FaultInfo {
 			Name: "quorum-lost", Doc: "so many nodes are killed, including the leader, that no leader can be elected; with at=0s they never start",
 			Params: []Param{{"keep", "",
 				"the surviving nodes, one less than a quorum; by default followers, or with at=0s the first nodes", nodeSet}},
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-leader", "proposal-dropped"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-leader", "proposal-dropped"},
 			Causes:  []string{"quorum-lost", "dead-voters", "node-down", "connection-refused"},
 			Example: "quorum-lost:keep=1",
 			first: func(f *Fault, c *cluster) {
@@ -162,7 +162,7 @@ func catalogue() []FaultInfo {
 			Name:    "split-vote",
 			Doc:     "all nodes repeatedly campaign at the same time, as they would without randomised election timeouts, and each votes for itself",
 			Params:  []Param{{"delay", "20ms", "latency of a vote request, long enough for the others to become candidates", duration}, paramGroup},
-			Verdict: raftdiag.Fault, Hypothesis: "no-leader", Causes: []string{"split-vote", "election-storm"},
+			Verdict: model.Fault, Hypothesis: "no-leader", Causes: []string{"split-vote", "election-storm"},
 			Example: "split-vote:delay=40ms", perGroup: true,
 			check: withoutPreVote,
 			inject: func(s *injection) {
@@ -186,20 +186,20 @@ func catalogue() []FaultInfo {
 		},
 		{
 			Name: "empty-voters", Doc: "the nodes are bootstrapped without voters",
-			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"empty-voters"},
+			Verdict: model.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"empty-voters"},
 			Example: "empty-voters",
 			build:   func(_ *Fault, o *options) { o.votersOf = func(uint64) []uint64 { return nil } },
 		},
 		{
 			Name: "one-node-groups", Doc: "each node is bootstrapped with itself as the only voter",
-			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{""}, Causes: []string{"one-node-groups"},
+			Verdict: model.Fault, Hypothesis: "no-leader", OrHypothesis: []string{""}, Causes: []string{"one-node-groups"},
 			Example: "one-node-groups",
 			build:   func(_ *Fault, o *options) { o.votersOf = func(id uint64) []uint64 { return []uint64{id} } },
 		},
 		{
 			Name: "ghost-bootstrap", Doc: "the nodes are bootstrapped with so many nonexistent voters that no candidate can win",
 			Params:  []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}},
-			Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-leader", "proposal-dropped"},
+			Verdict: model.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-leader", "proposal-dropped"},
 			Causes: []string{"ghost-voters", "quorum-lost"}, Example: "ghost-bootstrap:ids=11+12+13",
 			build: func(f *Fault, o *options) {
 				real, ghosts := o.votersOf, ghosts(f, o.Nodes)
@@ -209,7 +209,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "duplicate-id", Doc: "every process runs as node 1",
 			Params:  []Param{{"id", "1", "the ID that all nodes use", count}},
-			Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"duplicate-id"},
+			Verdict: model.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped"}, Causes: []string{"duplicate-id"},
 			Example: "duplicate-id",
 			check: func(f *Fault, o *options) error {
 				if id, _ := strconv.Atoi(f.param("id")); id < 1 || id > o.Nodes {
@@ -226,7 +226,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "disruptive-node", Doc: "a follower can send but not receive: it campaigns in ever higher terms and deposes each leader",
 			Params: []Param{on("follower", "the nodes that receive nothing")},
-			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Degraded},
 			Hypothesis: "no-leader", OrHypothesis: []string{"", "no-delivery"},
 			Causes: []string{"disruptive-node", "election-storm", "leader-flapping", "one-way-partition",
 				"partition"}, Example: "disruptive-node:on=3",
@@ -241,7 +241,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "dropped-before-send", Doc: "the leader's appends are dropped between Ready and the transport; heartbeats continue",
 			Params: []Param{on("leader", "the nodes that drop appends"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"dropped-before-send", "ready-not-drained"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-broadcast", Causes: []string{"dropped-before-send", "ready-not-drained"},
 			Example: "dropped-before-send:for=2s", perGroup: true, leader: true,
 			inject: func(s *injection) { s.loseBefore("on", raftpb.MsgApp, raftpb.MsgSnap) },
 		},
@@ -249,7 +249,7 @@ func catalogue() []FaultInfo {
 			Name: "progress-paused", Doc: "the leader keeps its followers paused in Probe: they are reported unreachable, " +
 				"one append is dropped before the transport, and the heartbeat responses that would resume them are not stepped",
 			Params: []Param{on("followers", "the followers that stay paused"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"progress-paused", "dropped-before-send"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-broadcast", Causes: []string{"progress-paused", "dropped-before-send"},
 			Example: "progress-paused", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				lead := s.c.host(s.lead)
@@ -272,7 +272,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "inflight-full", Doc: "the inflight window is small, and the leader does not step the responses that would free it",
 			Params: []Param{{"window", "4", "appends in flight", count}, on("leader", "the nodes that do not step responses"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-broadcast"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-broadcast"},
 			Causes:  []string{"inflight-full", "progress-uninitialised", "progress-paused"},
 			Example: "inflight-full:window=2", perGroup: true, leader: true,
 			check: func(f *Fault, _ *options) error {
@@ -288,7 +288,7 @@ func catalogue() []FaultInfo {
 			Name: "snapshot-pending", Doc: "a follower twice misses appends that are then compacted: the first snapshot arrives, " +
 				"but the second is never sent and no failure is reported; the other followers are removed, so the quorum needs this one",
 			Params: []Param{on("follower", "the follower that needs a snapshot"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast",
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-broadcast",
 			Causes: []string{"snapshot-pending", "dropped-before-send"}, Example: "snapshot-pending",
 			leader: true,
 			inject: pendSnapshot,
@@ -297,7 +297,7 @@ func catalogue() []FaultInfo {
 			Name: "not-a-voter", Doc: "a node starts as a voter but was never added to the others' configuration, " +
 				"so no leader sends it anything; PreVote and CheckQuorum keep it from deposing the leader",
 			Params: []Param{{"ids", "", "the nodes missing from the configuration; by default the last one", idList}},
-			At:     defaultAt, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
+			At:     defaultAt, Verdict: model.Degraded, OrVerdict: []model.RunVerdict{model.Fault},
 			OrHypothesis: []string{"no-broadcast", "proposal-dropped", "no-leader"},
 			Causes:       []string{"not-a-voter"}, Example: "not-a-voter:ids=3", leader: true,
 			check: func(f *Fault, o *options) error {
@@ -334,7 +334,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "ready-not-drained", Doc: "the nodes stop consuming Ready, although ticks and messages still reach Raft",
 			Params: []Param{on("all", "the nodes that do not consume Ready"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"proposal-dropped",
 				"no-leader", "apply-stalled"},
 			Causes: []string{"ready-not-drained", "leader-stalled"}, Example: "ready-not-drained:on=leader",
 			perGroup: true, leader: true,
@@ -349,7 +349,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "leader-stalled", Doc: "the leader's Raft loop stalls while its port keeps receiving; the others elect a new leader",
 			Params: []Param{on("leader", "the nodes whose loop stalls"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-leader"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-broadcast", OrHypothesis: []string{"no-leader"},
 			Causes: []string{"leader-stalled", "ready-not-drained", "loop-stalled"}, Example: "leader-stalled:for=2s",
 			perGroup: true, leader: true,
 			inject: func(s *injection) { s.freeze("on") },
@@ -359,21 +359,21 @@ func catalogue() []FaultInfo {
 		{
 			Name: "drop-requests", Doc: "the network drops the leader's appends; heartbeats get through",
 			Params: []Param{{"from", "leader", "the nodes whose appends are lost", nodeSet}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
 			Example: "drop-requests:at=2s,for=3s", perGroup: true, leader: true,
 			inject: func(s *injection) { s.loseOnWire("from", raftpb.MsgApp, raftpb.MsgSnap) },
 		},
 		{
 			Name: "drop-responses", Doc: "the network drops the followers' append responses; heartbeats and their responses get through",
 			Params: []Param{{"from", "followers", "the nodes whose responses are lost", nodeSet}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "one-way-partition", "partition"},
 			Example: "drop-responses:from=1+3,at=2s,for=3s", perGroup: true, leader: true,
 			inject: func(s *injection) { s.loseOnWire("from", raftpb.MsgAppResp) },
 		},
 		{
 			Name: "packet-loss", Doc: "a fraction of appends and their responses is dropped at random; heartbeats get through",
 			Params: []Param{{"share", "0.95", "the fraction that is dropped", fraction}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Degraded},
 			Hypothesis: "no-delivery", OrHypothesis: []string{"no-quorum"},
 			Causes: []string{"packet-loss", "flapping-link", "partition", "one-way-partition", "rejected"}, Example: "packet-loss:share=0.99",
 			perGroup: true, leader: true,
@@ -387,7 +387,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "undecodable", Doc: "the leader's appends arrive garbled",
 			Params: []Param{{"from", "leader", "the nodes whose appends are garbled", nodeSet}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery",
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery",
 			OrHypothesis: []string{"no-response"}, Causes: []string{"undecodable"},
 			Example: "undecodable:for=2s", perGroup: true, leader: true,
 			inject: func(s *injection) {
@@ -399,7 +399,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "partition", Doc: "a network partition separates two sets of nodes in both directions",
 			Params: []Param{{"a", "all", "one side", nodeSet}, {"b", "all", "the other side", nodeSet}},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"partition", "one-way-partition"},
 			Example: "partition:a=leader,b=followers", leader: true,
 			inject: func(s *injection) {
@@ -412,7 +412,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "one-way-partition", Doc: "messages are dropped in one direction only",
 			Params: []Param{{"from", "followers", "the senders", nodeSet}, {"to", "leader", "the recipients that they cannot reach", nodeSet}},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"one-way-partition", "partition"},
 			Example: "one-way-partition:from=leader,to=followers", leader: true,
 			inject: func(s *injection) {
@@ -424,7 +424,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "no-address", Doc: "nodes lose the addresses of their peers",
 			Params: []Param{on("all", "the nodes that lose addresses"), {"peer", "all", "the peers whose addresses are lost", nodeSet}},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"no-address"},
 			Example: "no-address:on=followers,peer=leader", leader: true,
 			inject: func(s *injection) {
@@ -440,7 +440,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "wrong-peer-address", Doc: "the followers have another follower's address for the leader, so their responses go there",
 			Params: []Param{on("followers", "the nodes with the wrong address"), {"peer", "leader", "the peer whose address is wrong", nodeSet}},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"wrong-peer-address"},
 			Example: "wrong-peer-address:on=2+3,peer=1", leader: true,
 			check: func(_ *Fault, o *options) error {
@@ -462,7 +462,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "connection-refused", Doc: "a running node has closed its port",
 			Params: []Param{on("leader", "the nodes whose port is closed")},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"connection-refused"},
 			Example: "connection-refused:on=leader,for=2s", leader: true,
 			inject: func(s *injection) {
@@ -484,7 +484,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "tls-failure", Doc: "certificates expire and connections are re-established, so the handshakes fail",
 			Params: []Param{on("all", "the nodes whose certificates expire")},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"tls-failure"},
 			Example: "tls-failure:on=followers", leader: true,
 			build: func(_ *Fault, o *options) { o.tls = true },
@@ -503,7 +503,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "cluster-id-mismatch", Doc: "each affected node has a different cluster ID: it rejects messages, and its own are rejected",
 			Params: []Param{on("followers", "the nodes with a different cluster ID")},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped",
 				"no-leader"}, Causes: []string{"cluster-id-mismatch"},
 			Example: "cluster-id-mismatch:on=leader", leader: true,
 			inject: func(s *injection) {
@@ -517,7 +517,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "flapping-link", Doc: "appends and their responses are dropped for half of each period; heartbeats get through",
 			Params: []Param{{"period", "1.2s", "length of one cycle of loss and delivery", duration}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Degraded},
 			Hypothesis: "no-delivery", OrHypothesis: []string{"", "no-quorum"},
 			Causes: []string{"flapping-link", "packet-loss", "partition", "one-way-partition"}, Example: "flapping-link:period=2s",
 			perGroup: true, leader: true,
@@ -534,7 +534,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "slow-network", Doc: "latency is high but below the election timeout, so commits are slow",
 			Params: []Param{{"delay", "120ms", "latency of each message", duration}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Fault},
+			At:     defaultAt, Verdict: model.Healthy, OrVerdict: []model.RunVerdict{model.Degraded, model.Fault},
 			OrHypothesis: []string{"no-delivery"}, Causes: []string{"slow-network"},
 			Example: "slow-network:delay=200ms", perGroup: true, leader: true,
 			inject: func(s *injection) {
@@ -545,7 +545,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "sender-blocked", Doc: "the followers' transport accepts messages but blocks before sending them",
 			Params: []Param{on("followers", "the nodes whose transport blocks")},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"sender-blocked", "one-way-partition", "partition"},
 			Example: "sender-blocked:for=2s", leader: true,
 			inject: func(s *injection) {
@@ -557,7 +557,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "buffer-full", Doc: "the followers' transport blocks, and its small buffer fills up and rejects messages",
 			Params: []Param{on("followers", "the nodes whose transport blocks"), {"queue", "4", "buffer size per peer, in messages", count}},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"buffer-full", "sender-blocked"},
 			Example: "buffer-full:queue=8", leader: true,
 			build: func(f *Fault, o *options) { o.queue, _ = strconv.Atoi(f.param("queue")) },
@@ -573,7 +573,7 @@ func catalogue() []FaultInfo {
 			Name: "step-error", Doc: "the followers receive appends but do not step them; heartbeats are stepped",
 			Params: []Param{on("followers", "the nodes that do not step appends"),
 				{"say", "no", "yes: they log an error each time", word}, paramGroup},
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"step-error"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-response", Causes: []string{"step-error"},
 			Example: "step-error:say=yes", words: []string{"no", "yes"}, perGroup: true, leader: true,
 			inject: func(s *injection) {
 				var err error
@@ -587,14 +587,14 @@ func catalogue() []FaultInfo {
 			Name:   "answer-not-sent",
 			Doc:    "the followers store appends, but their responses are dropped before the transport; heartbeat responses continue",
 			Params: []Param{on("followers", "the nodes that do not send responses"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"answer-not-sent"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-response", Causes: []string{"answer-not-sent"},
 			Example: "answer-not-sent", perGroup: true, leader: true,
 			inject: func(s *injection) { s.loseBefore("on", raftpb.MsgAppResp) },
 		},
 		{
 			Name: "loop-stalled", Doc: "the followers' Raft loops stall while their ports keep receiving",
 			Params: []Param{on("followers", "the nodes whose loop stalls"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped"},
 			Causes:  []string{"loop-stalled"},
 			Example: "loop-stalled:for=2s", perGroup: true, leader: true,
 			inject: func(s *injection) { s.freeze("on") },
@@ -603,7 +603,7 @@ func catalogue() []FaultInfo {
 			Name:   "term-mismatch",
 			Doc:    "the followers campaign and their vote requests are lost, so they silently ignore the leader's appends from the earlier term",
 			Params: []Param{on("followers", "the nodes that campaign"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped", "no-leader"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"term-mismatch", "wrong-state", "disruptive-node", "election-storm"}, Example: "term-mismatch",
 			perGroup: true, leader: true,
 			check: withoutPreVote,
@@ -621,7 +621,7 @@ func catalogue() []FaultInfo {
 			Name:   "log-mismatch",
 			Doc:    "the followers' application drops one incoming append, so the next ones do not match, and it discards their rejections",
 			Params: []Param{on("followers", "the nodes whose rejections are discarded"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", Causes: []string{"log-mismatch", "step-error"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-response", Causes: []string{"log-mismatch", "step-error"},
 			Example: "log-mismatch:for=2s", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -644,7 +644,7 @@ func catalogue() []FaultInfo {
 			Name: "rejected", Doc: "the followers' storage reports wrong terms for the newest entries, so they reject every append",
 			Params: []Param{on("followers", "the nodes with the faulty storage"),
 				{"delay", "40ms", "latency of an append and its response; Raft retries immediately, in a loop", duration}, paramGroup},
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"rejected", "log-corrupt", "log-lost"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", Causes: []string{"rejected", "log-corrupt", "log-lost"},
 			Example: "rejected:for=2s", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				s.slowAppends()
@@ -665,7 +665,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "stale-answer", Doc: "the followers respond with a stale index",
 			Params: []Param{on("followers", "the nodes that send stale responses"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"stale-answer"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", Causes: []string{"stale-answer"},
 			Example: "stale-answer", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				var old uint64
@@ -689,7 +689,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "progress-uninitialised", Doc: "the leader receives responses but does not step them",
 			Params: []Param{on("leader", "the nodes that do not step responses"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"progress-uninitialised", "step-error"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", Causes: []string{"progress-uninitialised", "step-error"},
 			Example: "progress-uninitialised", perGroup: true, leader: true,
 			inject: func(s *injection) { s.swallow("on", nil, raftpb.MsgAppResp) },
 		},
@@ -697,7 +697,7 @@ func catalogue() []FaultInfo {
 			Name: "dead-voters", Doc: "so many nodes are killed that no quorum is left; the leader keeps running",
 			Params: []Param{on("majority", "the nodes that are killed"),
 				{"how", "kill", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"proposal-dropped", "no-leader"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"dead-voters", "node-down", "quorum-lost"}, Example: "dead-voters:on=2+3",
 			words: []string{"kill", "stop", "panic"}, leader: true,
 			inject: func(s *injection) { s.stop(s.hosts("on"), stopReason(s.f)) },
@@ -705,7 +705,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "ghost-voters", Doc: "so many nonexistent voters are added that the real nodes are no longer a quorum",
 			Params: []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"ghost-voters", "no-address", "dead-voters"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", Causes: []string{"ghost-voters", "no-address", "dead-voters"},
 			Example: "ghost-voters:ids=11+12+13", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				for _, id := range ghosts(s.f, s.c.o.Nodes) {
@@ -718,7 +718,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "joint-half", Doc: "the cluster enters a joint configuration whose new voters, apart from the leader, do not exist",
 			Params: []Param{{"ids", "11+12", "the nonexistent voters", idList}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", Causes: []string{"joint-half", "ghost-voters", "no-address"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", Causes: []string{"joint-half", "ghost-voters", "no-address"},
 			Example: "joint-half", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				cc := raftpb.ConfChangeV2{Transition: raftpb.ConfChangeTransitionJointExplicit}
@@ -739,7 +739,7 @@ func catalogue() []FaultInfo {
 			Name: "wrong-quorum", Doc: "the leader's application applies a configuration change that was never committed, " +
 				"so only the leader counts some nonexistent voters",
 			Params: []Param{{"ids", "", "the nonexistent voters; by default as many as there are nodes, starting at 11", idList}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-commit-advance"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{"no-commit-advance"},
 			Causes:  []string{"wrong-quorum", "ghost-voters"},
 			Example: "wrong-quorum:ids=11+12+13", perGroup: true, leader: true,
 			check: withoutPreVote,
@@ -754,7 +754,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "leader-unmatched", Doc: "the leader never appends its entries to its storage",
 			Params: []Param{on("leader", "the nodes that do not append"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", Causes: []string{"leader-unmatched", "log-regressed"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-commit-advance", Causes: []string{"leader-unmatched", "log-regressed"},
 			Example: "leader-unmatched", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -765,7 +765,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "log-regressed", Doc: "the leader's storage loses its uncommitted entries after every append",
 			Params: []Param{on("leader", "the nodes whose storage loses entries"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-commit-advance", Causes: []string{"log-regressed", "leader-unmatched"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-commit-advance", Causes: []string{"log-regressed", "leader-unmatched"},
 			Example: "log-regressed", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -784,7 +784,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "state-machine-blocked", Doc: "the state machine stops accepting entries",
 			Params: []Param{on("leader", "the nodes whose state machine is blocked"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"state-machine-blocked"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "apply-stalled", Causes: []string{"state-machine-blocked"},
 			Example: "state-machine-blocked:on=all", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				s.blockApply()
@@ -794,7 +794,7 @@ func catalogue() []FaultInfo {
 			Name: "slow-apply", Doc: "the state machine applies entries more slowly than they arrive",
 			Params: []Param{on("leader", "the nodes whose state machine is slow"),
 				{"delay", "400ms", "time to apply each entry", duration}, paramGroup},
-			At: defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At: defaultAt, Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Degraded},
 			Hypothesis: "apply-stalled", OrHypothesis: []string{""},
 			Causes: []string{"slow-apply", "state-machine-blocked"}, Example: "slow-apply:delay=1s",
 			perGroup: true, leader: true,
@@ -812,7 +812,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "waiter-not-notified", Doc: "entries are applied, but the waiting clients are not notified",
 			Params: []Param{on("all", "the nodes that do not notify clients"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "apply-stalled", Causes: []string{"waiter-not-notified"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "apply-stalled", Causes: []string{"waiter-not-notified"},
 			Example: "waiter-not-notified", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -827,7 +827,7 @@ func catalogue() []FaultInfo {
 			Params: []Param{on("leader", "the nodes with the slow disk"), {"delay", "120ms", "duration of each write", duration}},
 			// Under load, responses queue behind the leader's writes and clients time out, so entries can stop before the
 			// gate "matched".
-			At: defaultAt, Verdict: raftdiag.Degraded, OrHypothesis: []string{"no-quorum"}, Causes: []string{"slow-disk"},
+			At: defaultAt, Verdict: model.Degraded, OrHypothesis: []string{"no-quorum"}, Causes: []string{"slow-disk"},
 			Example: "slow-disk:delay=300ms", leader: true,
 			inject: func(s *injection) {
 				d := s.f.duration("delay")
@@ -840,7 +840,7 @@ func catalogue() []FaultInfo {
 			Name: "overloaded", Doc: "processes are starved of CPU most of the time: ticks, responses and applies are all late",
 			Params: []Param{on("follower", "the starved nodes"), {"starve", "350ms", "duration of each period without CPU", duration},
 				{"run", "15ms", "how long they run in between", duration}},
-			At: defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"overloaded", "process-paused"},
+			At: defaultAt, Verdict: model.Degraded, Causes: []string{"overloaded", "process-paused"},
 			Example: "overloaded:on=leader,starve=200ms", leader: true,
 			build: func(_ *Fault, o *options) { o.watchTicks = true },
 			inject: func(s *injection) {
@@ -862,7 +862,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "disk-full", Doc: "writes fail for lack of space, and the node exits",
 			Params: []Param{on("follower", "the nodes whose disk is full")},
-			At:     defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"disk-full", "node-down"},
+			At:     defaultAt, Verdict: model.Degraded, Causes: []string{"disk-full", "node-down"},
 			Example: "disk-full", leader: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -877,7 +877,7 @@ func catalogue() []FaultInfo {
 				"the entries it needs next are compacted before they can be sent",
 			Params: []Param{on("follower", "the nodes behind the slow link"),
 				{"delay", "250ms", "latency of appends and snapshots to them", duration}, paramGroup},
-			At: defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"snapshot-loop"},
+			At: defaultAt, Verdict: model.Degraded, Causes: []string{"snapshot-loop"},
 			Example: "snapshot-loop:delay=400ms", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				d := s.f.duration("delay")
@@ -910,7 +910,7 @@ func catalogue() []FaultInfo {
 			Name: "clock-step", Doc: "the clock of a node jumps, which does not affect Raft",
 			Params: []Param{on("follower", "the nodes whose clock jumps"), {"by", "2s", "size of the jump", duration},
 				{"way", "back", "back or ahead", word}},
-			At: 2500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At: 2500 * time.Millisecond, Verdict: model.Healthy, OrVerdict: []model.RunVerdict{model.Degraded},
 			Causes:  []string{"clock-step"},
 			Example: "clock-step:by=1m0s,way=ahead", words: []string{"back", "ahead"}, leader: true,
 			inject: func(s *injection) {
@@ -927,7 +927,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "process-paused", Doc: "a process is paused, including its port, and later resumes",
 			Params: []Param{on("follower", "the paused nodes")},
-			At:     defaultAt, For: 1500 * time.Millisecond, Verdict: raftdiag.Degraded, Causes: []string{"process-paused"},
+			At:     defaultAt, For: 1500 * time.Millisecond, Verdict: model.Degraded, Causes: []string{"process-paused"},
 			Example: "process-paused:on=followers,for=2s", leader: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -939,7 +939,7 @@ func catalogue() []FaultInfo {
 			Name: "node-down", Doc: "one follower exits; the others keep running",
 			Params: []Param{on("follower", "the nodes that exit"),
 				{"how", "kill", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
-			At: defaultAt, Verdict: raftdiag.Degraded, Causes: []string{"node-down"},
+			At: defaultAt, Verdict: model.Degraded, Causes: []string{"node-down"},
 			Example: "node-down:how=stop", words: []string{"kill", "stop", "panic"}, leader: true,
 			inject: func(s *injection) { s.stop(s.hosts("on"), stopReason(s.f)) },
 		},
@@ -947,7 +947,7 @@ func catalogue() []FaultInfo {
 			Name: "node-restart", Doc: "a follower exits and restarts with its data",
 			Params: []Param{on("follower", "the nodes that are restarted"),
 				{"how", "stop", "kill: exit without logging; stop: shut down cleanly; panic: exit with a panic", word}},
-			At: defaultAt, For: 500 * time.Millisecond, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At: defaultAt, For: 500 * time.Millisecond, Verdict: model.Healthy, OrVerdict: []model.RunVerdict{model.Degraded},
 			Example: "node-restart:how=kill",
 			words:   []string{"kill", "stop", "panic"}, leader: true,
 			inject: func(s *injection) { s.stop(s.hosts("on"), stopReason(s.f)) },
@@ -955,7 +955,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "member-removed", Doc: "a follower is removed from the group and exits; it rejoins as a member when the fault ends",
 			Params: []Param{on("follower", "the node that is removed")},
-			At:     defaultAt, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded},
+			At:     defaultAt, Verdict: model.Healthy, OrVerdict: []model.RunVerdict{model.Degraded},
 			Causes: []string{"member-removed", "member-added", "node-down", "node-restart"}, Example: "member-removed:for=1s", leader: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -978,7 +978,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "log-corrupt", Doc: "a follower's file is corrupted while it is down, so it fails to start",
 			Params: []Param{on("follower", "the nodes whose files are corrupted")},
-			At:     defaultAt, Verdict: raftdiag.Degraded, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault},
+			At:     defaultAt, Verdict: model.Degraded, OrVerdict: []model.RunVerdict{model.Fault},
 			Causes:  []string{"log-corrupt", "node-down"},
 			Example: "log-corrupt:on=3", leader: true,
 			inject: func(s *injection) {
@@ -999,7 +999,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "log-lost", Doc: "a follower restarts without its entries, but keeps its term and vote",
 			Params: []Param{on("follower", "the nodes that lose their entries")},
-			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, OrHypothesis: []string{"no-quorum"},
+			At:     defaultAt, Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Degraded}, OrHypothesis: []string{"no-quorum"},
 			Causes: []string{"log-lost", "node-down"}, Example: "log-lost:on=3", leader: true,
 			inject: func(s *injection) {
 				s.lose(func(b *host) error { return s.c.disks.empty(b.id) })
@@ -1009,7 +1009,7 @@ func catalogue() []FaultInfo {
 			Name:   "hardstate-unpersisted",
 			Doc:    "no node persists its HardState, and a follower restarts with its log but without its term, vote and commit index",
 			Params: []Param{on("follower", "the nodes that are restarted"), {"down", "300ms", "how long they are down", duration}},
-			At:     defaultAt, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
+			At:     defaultAt, Verdict: model.Unsafe, OrVerdict: []model.RunVerdict{model.Fault, model.Degraded},
 			Causes:  []string{"hardstate-unpersisted"},
 			Example: "hardstate-unpersisted:on=3", leader: true,
 			first: func(_ *Fault, c *cluster) {
@@ -1035,7 +1035,7 @@ func catalogue() []FaultInfo {
 		{
 			Name: "disk-wiped", Doc: "a follower restarts without its files, losing both its vote and its entries",
 			Params: []Param{on("follower", "the nodes that lose their files")},
-			At:     defaultAt, Verdict: raftdiag.Unsafe, OrVerdict: []raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Degraded},
+			At:     defaultAt, Verdict: model.Unsafe, OrVerdict: []model.RunVerdict{model.Fault, model.Degraded},
 			OrHypothesis: []string{"no-quorum"},
 			Causes:       []string{"log-lost", "node-down"}, Example: "disk-wiped:on=3", leader: true,
 			inject: func(s *injection) {

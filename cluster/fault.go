@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Fault is one thing that goes wrong in a run. Its text form names it, then
@@ -57,11 +57,11 @@ type FaultInfo struct {
 	At     time.Duration // default injection time
 	For    time.Duration // 0: until the end
 
-	Verdict      raftdiag.RunVerdict
-	OrVerdict    []raftdiag.RunVerdict // also acceptable
-	Hypothesis   string                // the failure point, or empty if there is none
-	OrHypothesis []string              // also acceptable
-	Causes       []string              // acceptable names for the cause
+	Verdict      model.RunVerdict
+	OrVerdict    []model.RunVerdict // also acceptable
+	Hypothesis   string             // the failure point, or empty if there is none
+	OrHypothesis []string           // also acceptable
+	Causes       []string           // acceptable names for the cause
 	Example      string
 
 	words    []string // the values of a parameter of kind word

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -17,8 +17,8 @@ import (
 func harmless() []FaultInfo {
 	benign := func(name, doc string, params []Param, inject func(s *injection)) FaultInfo {
 		return FaultInfo{
-			Name: name, Doc: doc, Params: append(params, paramGroup), At: defaultAt, Verdict: raftdiag.Healthy,
-			OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded}, Example: name, perGroup: true, leader: true, inject: inject,
+			Name: name, Doc: doc, Params: append(params, paramGroup), At: defaultAt, Verdict: model.Healthy,
+			OrVerdict: []model.RunVerdict{model.Degraded}, Example: name, perGroup: true, leader: true, inject: inject,
 		}
 	}
 
@@ -294,7 +294,7 @@ func (s *injection) loseOnce(t raftpb.MessageType) {
 
 // degrading returns the event with degraded as its usual verdict: one member is affected for long enough to be reported.
 func (i FaultInfo) degrading() FaultInfo {
-	i.Verdict, i.OrVerdict = raftdiag.Degraded, []raftdiag.RunVerdict{raftdiag.Healthy}
+	i.Verdict, i.OrVerdict = model.Degraded, []model.RunVerdict{model.Healthy}
 	return i
 }
 

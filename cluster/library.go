@@ -5,14 +5,14 @@ import (
 	"log/slog"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 )
 
 // A LibraryLine is a line that the Raft library prints through its Logger, or
 // that the transport prints.
 type LibraryLine struct {
-	Time  raftdiag.Stamp // by the node's clock
+	Time  model.Stamp // by the node's clock
 	Group string
 	Level slog.Level
 	Text  string
@@ -69,7 +69,7 @@ func (n *node) report(listen func(uint64, LibraryLine), group string, level slog
 		}
 	}
 
-	line := LibraryLine{raftdiag.Stamp(at.UnixNano() + b.skew.Load()), group, level, text}
+	line := LibraryLine{model.Stamp(at.UnixNano() + b.skew.Load()), group, level, text}
 	n.processLog.mu.Lock()
 	ended := n.processLog.closed
 	n.processLog.mu.Unlock()

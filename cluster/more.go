@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -17,7 +17,7 @@ func more() []FaultInfo {
 		{
 			Name: "late-addresses", Doc: "the nodes start without their peers' addresses, which are registered later",
 			Params: []Param{{"on", "all", "the nodes without addresses", nodeSet}}, For: 3 * time.Second,
-			Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy},
+			Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Degraded, model.Healthy},
 			Hypothesis: "no-leader", OrHypothesis: []string{"no-delivery", "proposal-dropped", ""}, Causes: []string{"no-address", "quorum-lost"},
 			Example: "late-addresses:for=2s",
 			first: func(_ *Fault, c *cluster) {
@@ -43,7 +43,7 @@ func more() []FaultInfo {
 		},
 		{
 			Name: "votes-lost", Doc: "the leader is killed, and the network drops all vote requests",
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", "no-quorum", "no-delivery"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", "no-quorum", "no-delivery"},
 			Causes:  []string{"packet-loss", "quorum-lost", "node-down", "election-storm", "one-way-partition", "partition"},
 			Example: "votes-lost", leader: true,
 			inject: func(s *injection) {
@@ -55,7 +55,7 @@ func more() []FaultInfo {
 		},
 		{
 			Name: "leader-flapping", Doc: "leadership moves constantly, as by an overeager balancer",
-			At: defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Healthy},
+			At: defaultAt, Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Degraded, model.Healthy},
 			Hypothesis: "no-leader", OrHypothesis: []string{"proposal-dropped", ""},
 			Causes:  []string{"leader-flapping", "transfer-in-progress", "not-leader"},
 			Params:  []Param{{"by", "transfer", "transfer: the leader hands over; campaign: a follower deposes it", word}, paramGroup},
@@ -83,7 +83,7 @@ func more() []FaultInfo {
 		{
 			Name: "quota-exceeded", Doc: "the application rejects every proposal because its quota is exceeded",
 			Params: []Param{on("all", "the nodes that reject proposals"), paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "proposal-dropped", Causes: []string{"quota-exceeded"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "proposal-dropped", Causes: []string{"quota-exceeded"},
 			Example: "quota-exceeded", perGroup: true,
 			inject: func(s *injection) {
 				for _, b := range s.hosts("on") {
@@ -99,7 +99,7 @@ func more() []FaultInfo {
 		{
 			Name: "followers-paused", Doc: "the followers' processes are paused, including their ports",
 			Params: []Param{on("followers", "the paused nodes")},
-			At:     defaultAt, Verdict: raftdiag.Fault, OrVerdict: []raftdiag.RunVerdict{raftdiag.Undecided},
+			At:     defaultAt, Verdict: model.Fault, OrVerdict: []model.RunVerdict{model.Undecided},
 			Hypothesis: "no-quorum", OrHypothesis: []string{"no-delivery", "no-response", "proposal-dropped"},
 			Causes:  []string{"process-paused", "sender-blocked", "partition", "one-way-partition", "loop-stalled", "slow-network"},
 			Example: "followers-paused:for=2s", leader: true,
@@ -114,7 +114,7 @@ func more() []FaultInfo {
 			Params: []Param{on("followers", "the nodes whose disk hangs"), {"delay", "30s", "duration of each write", duration}},
 			// A follower of one group may lead another. With asynchronous writes it keeps leading while its own match lags.
 			// The leader counts as a voter, so entries can then stop at the gate "matched".
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped", "no-quorum"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-response", OrHypothesis: []string{"proposal-dropped", "no-quorum"},
 			Causes:  []string{"loop-stalled", "slow-disk", "answer-not-sent"},
 			Example: "disk-hangs", leader: true,
 			inject: func(s *injection) {
@@ -128,7 +128,7 @@ func more() []FaultInfo {
 			Name:   "big-appends-lost",
 			Doc:    "the network drops appends above a certain size, as with a wrong MTU; the first lost append blocks the rest",
 			Params: []Param{{"bytes", "1", "most bytes of entries in an append that gets through", count}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "partition", "one-way-partition"},
+			At:     defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", Causes: []string{"packet-loss", "partition", "one-way-partition"},
 			Example: "big-appends-lost:bytes=1000", perGroup: true, leader: true,
 			inject: func(s *injection) {
 				limit := s.f.number("bytes")
@@ -143,7 +143,7 @@ func more() []FaultInfo {
 		},
 		{
 			Name: "leader-isolated", Doc: "the leader is partitioned from the others, which elect a new leader",
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped", "no-leader"},
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-delivery", OrHypothesis: []string{"proposal-dropped", "no-leader"},
 			Causes: []string{"partition", "one-way-partition", "forward-lost"}, Example: "leader-isolated:for=2s", leader: true,
 			inject: func(s *injection) {
 				s.onHeal(s.c.wires.cuts.add(func(from, to uint64) bool { return from != to && (from == s.lead || to == s.lead) }))
@@ -152,7 +152,7 @@ func more() []FaultInfo {
 		{
 			Name: "answers-late", Doc: "the followers' responses are delayed by several heartbeat intervals",
 			Params: []Param{{"delay", "700ms", "latency of a response", duration}, paramGroup},
-			At:     defaultAt, Verdict: raftdiag.Healthy, OrVerdict: []raftdiag.RunVerdict{raftdiag.Degraded, raftdiag.Fault},
+			At:     defaultAt, Verdict: model.Healthy, OrVerdict: []model.RunVerdict{model.Degraded, model.Fault},
 			OrHypothesis: []string{"no-delivery"},
 			Causes:       []string{"slow-network"}, Example: "answers-late:delay=900ms", perGroup: true, leader: true,
 			inject: func(s *injection) {
@@ -170,7 +170,7 @@ func more() []FaultInfo {
 			Params: []Param{{"type", "MsgApp", "MsgApp, MsgAppResp or MsgSnap", word},
 				{"where", "ready", "ready: before they are logged; wire: on the network; step: after they arrive", word},
 				{"from", "all", "their senders", nodeSet}, paramGroup},
-			At: defaultAt, Verdict: raftdiag.Fault, Hypothesis: "no-broadcast", Causes: []string{"ready-not-drained",
+			At: defaultAt, Verdict: model.Fault, Hypothesis: "no-broadcast", Causes: []string{"ready-not-drained",
 				"dropped-before-send", "inflight-full"},
 			Example: "messages-lost:type=MsgAppResp,where=wire,at=0s", perGroup: true,
 			words: []string{"MsgApp", "MsgAppResp", "MsgSnap", "ready", "wire", "step"},

@@ -11,7 +11,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/grpc/codes"
@@ -587,7 +587,7 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 	}
 
 	if err != nil {
-		e := raftdiag.Event{Kind: raftdiag.StepFailed, Set: raftdiag.HasText, Node: raftdiag.NodeID(n.host.raft), Group: group, Text: err.Error()}
+		e := model.Event{Kind: model.StepFailed, Set: model.HasText, Node: model.NodeID(n.host.raft), Group: group, Text: err.Error()}
 		n.sink.Emit(&e)
 		n.logTransport(group, slog.LevelWarn, "failed to process raft message: %v", err)
 		return refused(codes.InvalidArgument, err)

@@ -7,7 +7,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog"
 )
 
@@ -101,12 +101,12 @@ type skewedSink struct {
 	skew *atomic.Int64
 }
 
-func (s *skewedSink) Emit(e *raftdiag.Event) {
+func (s *skewedSink) Emit(e *model.Event) {
 	s.addSkew(e)
 	s.Sink.Emit(e)
 }
 
-func (s *skewedSink) EmitBlock(events []*raftdiag.Event) {
+func (s *skewedSink) EmitBlock(events []*model.Event) {
 	for _, e := range events {
 		s.addSkew(e)
 	}
@@ -119,9 +119,9 @@ func (s *skewedSink) EmitBlock(events []*raftdiag.Event) {
 	}
 }
 
-func (s *skewedSink) addSkew(e *raftdiag.Event) {
-	if d := s.skew.Load(); d != 0 && e.Time == raftdiag.NoStamp {
-		e.Time = raftdiag.Stamp(time.Now().UnixNano() + d)
+func (s *skewedSink) addSkew(e *model.Event) {
+	if d := s.skew.Load(); d != 0 && e.Time == model.NoStamp {
+		e.Time = model.Stamp(time.Now().UnixNano() + d)
 	}
 }
 
@@ -135,7 +135,7 @@ type virtualSink struct {
 
 func (s *virtualSink) Enabled() bool { return s.sink.Enabled() }
 
-func (s *virtualSink) Emit(e *raftdiag.Event) {
+func (s *virtualSink) Emit(e *model.Event) {
 	b := s.host
 	b.lastLineAt = max(b.lastLineAt+int64(time.Microsecond), s.c.clock.Now().UnixNano())
 	at := time.Unix(0, b.lastLineAt).UTC()
@@ -143,8 +143,8 @@ func (s *virtualSink) Emit(e *raftdiag.Event) {
 		at = f(b.id, at)
 	}
 
-	e.Time = raftdiag.Stamp(at.UnixNano() + b.skew.Load())
-	sent := e.Kind == raftdiag.Sent
+	e.Time = model.Stamp(at.UnixNano() + b.skew.Load())
+	sent := e.Kind == model.Sent
 	before := b.out.count()
 	s.sink.Emit(e)
 	if !sent {

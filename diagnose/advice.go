@@ -4,18 +4,18 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // addPackAdvice adds the packs' note on the first quoted line, and known bugs that match any of quotes, to the report's
 // answer. An unrecognised error that did not decide the answer becomes a footnote.
-func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, formats *parser.Described) {
+func (l *Logs) addPackAdvice(r *model.Report, quotes []*model.Quote, formats *parser.Described) {
 	if r.Answer == nil {
 		return
 	}
@@ -25,14 +25,14 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 	if len(a.Deviations) == 0 { // a deviation has its own location
 		a.Proof = l.addLinesBelow(a.Proof)
 	}
-	if len(a.Proof) > 0 && a.State != raftdiag.Fine {
+	if len(a.Proof) > 0 && a.State != model.Fine {
 		if reading, ok := formats.ReadLine(a.Proof[0].Text); ok && reading.Rule != nil {
 			a.Means = reading.Rule.Note
 		}
 	}
 
 	errors := l.listUnknownErrors(r.Inputs, formats, false)
-	if slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Stress != nil }) { // its clients also write to followers
+	if slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Stress != nil }) { // its clients also write to followers
 		errors = slices.DeleteFunc(errors, func(e hypotheses.UnknownError) bool { return errclass.IsRedirect(e.Message) })
 	}
 	if a.UnknownError == nil && len(errors) > 0 {
@@ -41,7 +41,7 @@ func (l *Logs) addPackAdvice(r *raftdiag.Report, quotes []*raftdiag.Quote, forma
 	if a.UnknownError != nil {
 		quotes = append(quotes, &a.UnknownError.Last)
 	}
-	if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == a.Group }); i >= 0 {
+	if i := slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == a.Group }); i >= 0 {
 		a.Untested = answer.SayUntested(r, &a, &r.Groups[i], systems.Set(formats.Packs()).Info)
 	}
 
@@ -57,7 +57,7 @@ const oldestError = 24 * time.Hour
 
 // listUnknownErrors returns the last unrecognised error of each log. Those with a known reason come first. withExits adds the
 // line with which a program has ended. That prevents an all-clear, and any other answer has it among its last errors.
-func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Described, withExits bool) []hypotheses.UnknownError {
+func (l *Logs) listUnknownErrors(inputs []model.Input, formats *parser.Described, withExits bool) []hypotheses.UnknownError {
 	var classified, others []hypotheses.UnknownError
 	for _, in := range inputs {
 		errors := l.UnknownErrors(in.Source)
@@ -72,20 +72,20 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 			continue
 		}
 
-		last := raftdiag.Quote{Source: in.Source, Line: errors.Last}
+		last := model.Quote{Source: in.Source, Line: errors.Last}
 		last.Text = l.Text(last.Position())
-		annotateQuotes([]*raftdiag.Quote{&last}, inputs, formats)
+		annotateQuotes([]*model.Quote{&last}, inputs, formats)
 		at, message := phrase.DecodeStamp(&last.Time), formats.ReadMessage(last.Text)
-		if message == "" || at != raftdiag.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-at) > oldestError {
+		if message == "" || at != model.NoStamp && time.Duration(phrase.DecodeStamp(in.Last)-at) > oldestError {
 			continue
 		}
-		if t := parser.Times([]string{last.Text}, formats)[0]; at == raftdiag.NoStamp && in.Last != nil && t > phrase.DecodeStamp(in.Last) {
+		if t := parser.Times([]string{last.Text}, formats)[0]; at == model.NoStamp && in.Last != nil && t > phrase.DecodeStamp(in.Last) {
 			at = t // the error follows the last recognised line
 		}
 
-		e := hypotheses.UnknownError{ErrorLine: raftdiag.ErrorLine{Lines: errors.Lines, Last: last, Message: message}, At: at,
+		e := hypotheses.UnknownError{ErrorLine: model.ErrorLine{Lines: errors.Lines, Last: last, Message: message}, At: at,
 			IsExit: exit == last.Line}
-		if class := errclass.Trouble(message); class != raftdiag.TimedOut || errclass.IsAboutNetwork(message) {
+		if class := errclass.Trouble(message); class != model.TimedOut || errclass.IsAboutNetwork(message) {
 			e.Reason = hypotheses.ExplainError(class).Means
 		}
 
@@ -100,15 +100,15 @@ func (l *Logs) listUnknownErrors(inputs []raftdiag.Input, formats *parser.Descri
 
 // findBugs lists the bugs whose signature is quoted from a log of a version that has them.
 // Those that lose data come first.
-func (l *Logs) findBugs(quotes []*raftdiag.Quote, packs systems.Set) (found []raftdiag.KnownBug) {
+func (l *Logs) findBugs(quotes []*model.Quote, packs systems.Set) (found []model.KnownBug) {
 	for _, q := range quotes {
 		for _, version := range l.Versions(q.Source) {
 			for _, pack := range packs.Lineage(l.SystemOf(q.Source)) {
 				bugs, _ := pack.Bugs() // checked when the pack was loaded
 				for _, bug := range bugs {
 					fix := bug.FindFix(version)
-					if fix != "" && bug.IsShownBy(q.Text) && !slices.ContainsFunc(found, func(b raftdiag.KnownBug) bool { return b.Says == bug.Says }) {
-						found = append(found, raftdiag.KnownBug{Product: pack.Title, Version: string(version), Fixed: string(fix), Says: bug.Says,
+					if fix != "" && bug.IsShownBy(q.Text) && !slices.ContainsFunc(found, func(b model.KnownBug) bool { return b.Says == bug.Says }) {
+						found = append(found, model.KnownBug{Product: pack.Title, Version: string(version), Fixed: string(fix), Says: bug.Says,
 							LosesData: bug.LosesData, Source: bug.Source, Shown: *q})
 					}
 				}
@@ -116,6 +116,6 @@ func (l *Logs) findBugs(quotes []*raftdiag.Quote, packs systems.Set) (found []ra
 		}
 	}
 
-	losing := slices.DeleteFunc(slices.Clone(found), func(b raftdiag.KnownBug) bool { return !b.LosesData })
-	return append(losing, slices.DeleteFunc(found, func(b raftdiag.KnownBug) bool { return b.LosesData })...)
+	losing := slices.DeleteFunc(slices.Clone(found), func(b model.KnownBug) bool { return !b.LosesData })
+	return append(losing, slices.DeleteFunc(found, func(b model.KnownBug) bool { return b.LosesData })...)
 }

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A hand-written Raft may print one of a library's routine lines. It is not judged by that library's behaviour.
@@ -20,7 +20,7 @@ func TestRoutineLineIdentifiesNoLibrary(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if in := r.Inputs[0]; in.System != raftdiag.UnknownSystem || strings.Contains(in.Format, "hashicorp") {
+	if in := r.Inputs[0]; in.System != model.UnknownSystem || strings.Contains(in.Format, "hashicorp") {
 		t.Errorf("the log is attributed to %q, with the format %q", in.System, in.Format)
 	}
 }
@@ -41,7 +41,7 @@ func TestStrayLineInServerLog(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r.Verdict == nil || *r.Verdict != raftdiag.Healthy {
+	if r.Verdict == nil || *r.Verdict != model.Healthy {
 		t.Errorf("want a healthy cluster, got %q", r.Headline)
 	}
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Some errors say where or why they happened only several lines further down. Each line may have a collector's prefix.
@@ -29,9 +29,9 @@ var (
 )
 
 // addLinesBelow notes the frame of the first Go panic among quotes, and adds the reason of a failed request to Vault's API.
-func (l *Logs) addLinesBelow(quotes []raftdiag.Quote) []raftdiag.Quote {
-	all := []raftdiag.Quote{}
-	firstPanic := slices.IndexFunc(quotes, func(q raftdiag.Quote) bool { return goPanic.MatchString(q.Text) })
+func (l *Logs) addLinesBelow(quotes []model.Quote) []model.Quote {
+	all := []model.Quote{}
+	firstPanic := slices.IndexFunc(quotes, func(q model.Quote) bool { return goPanic.MatchString(q.Text) })
 	for i, q := range quotes {
 		if i == firstPanic && q.Says == "" {
 			q.Says = findPanicFrame(l.linesBelow(q, 30)) // a logger's frames take up to half of these
@@ -41,17 +41,17 @@ func (l *Logs) addLinesBelow(quotes []raftdiag.Quote) []raftdiag.Quote {
 		if strings.HasSuffix(q.Text, "Error making API request.") {
 			lines := l.linesBelow(q, 6) // the example, and a line for the namespace
 			n := slices.IndexFunc(lines, apiReason.MatchString)
-			if n >= 0 && !slices.ContainsFunc(quotes, func(o raftdiag.Quote) bool { return o.Text == lines[n] }) {
-				all = append(all, raftdiag.Quote{Source: q.Source, Line: q.Line + 1 + int64(n), Text: lines[n], Says: "the reason"})
+			if n >= 0 && !slices.ContainsFunc(quotes, func(o model.Quote) bool { return o.Text == lines[n] }) {
+				all = append(all, model.Quote{Source: q.Source, Line: q.Line + 1 + int64(n), Text: lines[n], Says: "the reason"})
 			}
 		}
 	}
 	return all
 }
 
-func (l *Logs) linesBelow(q raftdiag.Quote, count int64) (lines []string) {
+func (l *Logs) linesBelow(q model.Quote, count int64) (lines []string) {
 	for n := range count {
-		lines = append(lines, strings.TrimSpace(l.Text(raftdiag.Position{Source: q.Source, Line: q.Line + 1 + n})))
+		lines = append(lines, strings.TrimSpace(l.Text(model.Position{Source: q.Source, Line: q.Line + 1 + n})))
 	}
 	return lines
 }

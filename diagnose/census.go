@@ -7,8 +7,8 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/limit"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A census counts groups, servers and nodes while the logs are read, and stops the reading at the first limit that is exceeded.
@@ -19,21 +19,21 @@ type census struct {
 
 	mu                     sync.Mutex
 	groups, servers, names map[string]bool
-	nodes                  map[raftdiag.NodeID]bool
+	nodes                  map[model.NodeID]bool
 	err                    error
 }
 
 func newCensus(maxGroups int, stop context.CancelCauseFunc) *census {
 	return &census{maxGroups: cmp.Or(max(maxGroups, 0), DefaultMaxGroups), stop: stop,
-		groups: map[string]bool{}, servers: map[string]bool{}, names: map[string]bool{}, nodes: map[raftdiag.NodeID]bool{}}
+		groups: map[string]bool{}, servers: map[string]bool{}, names: map[string]bool{}, nodes: map[model.NodeID]bool{}}
 }
 
 // counting returns open with the events of each source counted. Beyond a limit they are dropped.
 func (c *census) counting(open opener) opener {
-	return func(source string, order int) func(*raftdiag.Event) {
+	return func(source string, order int) func(*model.Event) {
 		next := open(source, order)
 		var seen sourceCensus
-		return func(e *raftdiag.Event) {
+		return func(e *model.Event) {
 			if c.isOver.Load() {
 				return
 			}
@@ -45,7 +45,7 @@ func (c *census) counting(open opener) opener {
 	}
 }
 
-func (c *census) add(e *raftdiag.Event) {
+func (c *census) add(e *model.Event) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
@@ -85,26 +85,26 @@ func addName(set map[string]bool, name string) {
 }
 
 // nodesOf includes the ends of a message, since a field with very many values is not read as the writer.
-func nodesOf(e *raftdiag.Event) [3]raftdiag.NodeID { return [...]raftdiag.NodeID{e.Node, e.From, e.To} }
+func nodesOf(e *model.Event) [3]model.NodeID { return [...]model.NodeID{e.Node, e.From, e.To} }
 
 // serverOf returns the writer of an event that only a server logs, or "". The lines of clients and of other programs may come from any
 // number of pods, and are left out later.
-func serverOf(e *raftdiag.Event) string {
-	if e.Kind != raftdiag.SymptomSeen {
+func serverOf(e *model.Event) string {
+	if e.Kind != model.SymptomSeen {
 		return ""
 	}
 
 	y := e.Symptom
-	isUnspecific := y.Sign == raftdiag.OtherLine || y.Sign == raftdiag.NoiseLine || y.Sign == raftdiag.UnknownError
-	if isUnspecific || y.What == raftdiag.Hint || y.What == raftdiag.ClientLink || y.What == raftdiag.ClientRequest {
+	isUnspecific := y.Sign == model.OtherLine || y.Sign == model.NoiseLine || y.Sign == model.UnknownError
+	if isUnspecific || y.What == model.Hint || y.What == model.ClientLink || y.What == model.ClientRequest {
 		return ""
 	}
 	return e.Writer
 }
 
 // selfOf returns the first name by which a line calls its own node, or "".
-func selfOf(e *raftdiag.Event) string {
-	if e.Kind != raftdiag.SymptomSeen || len(e.Symptom.Self) == 0 {
+func selfOf(e *model.Event) string {
+	if e.Kind != model.SymptomSeen || len(e.Symptom.Self) == 0 {
 		return ""
 	}
 	return e.Symptom.Self[0]
@@ -113,11 +113,11 @@ func selfOf(e *raftdiag.Event) string {
 // A sourceCensus remembers what one source has reported, so that few events need the census's lock.
 type sourceCensus struct {
 	groups, servers, names seenSet[string]
-	nodes                  seenSet[raftdiag.NodeID]
-	recentNodes            [8]raftdiag.NodeID // direct-mapped, since the nodes of a merged log take turns
+	nodes                  seenSet[model.NodeID]
+	recentNodes            [8]model.NodeID // direct-mapped, since the nodes of a merged log take turns
 }
 
-func (s *sourceCensus) isNews(e *raftdiag.Event) bool {
+func (s *sourceCensus) isNews(e *model.Event) bool {
 	isNews := s.groups.add(e.Group)
 	for _, n := range nodesOf(e) {
 		if recent := &s.recentNodes[n%8]; n != 0 && *recent != n {
@@ -125,7 +125,7 @@ func (s *sourceCensus) isNews(e *raftdiag.Event) bool {
 			isNews = s.nodes.add(n) || isNews
 		}
 	}
-	if e.Kind == raftdiag.SymptomSeen {
+	if e.Kind == model.SymptomSeen {
 		isNews = s.servers.add(serverOf(e)) || isNews
 		isNews = s.names.add(selfOf(e)) || isNews
 	}

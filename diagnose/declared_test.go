@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // withKey appends to each line the fields that a function gives it.
@@ -118,11 +118,11 @@ func TestLibraryComesFromItsOwnLines(t *testing.T) {
 	const start = at + "[INFO]  raft: initial configuration: index=0 servers=[]\n" +
 		at + `[INFO]  raft: entering follower state: follower="Node at 10.0.0.1:7000 [Follower]" leader-address= leader-id=` + "\n"
 
-	for others, want := range map[string]raftdiag.System{
-		at + "INFO snapshot installed\n":                                                raftdiag.UnknownSystem,
-		at + "[ERROR] raft: failed to take snapshot: error=busy\n":                      raftdiag.UnknownSystem,
-		at + "[WARN]  raft: failed to contact quorum of nodes, stepping down\n":         raftdiag.HashicorpRaft,
-		start + "[store] 2026/01/01 10:00:00 listening on :4002, as consul: would do\n": raftdiag.HashicorpRaft,
+	for others, want := range map[string]model.System{
+		at + "INFO snapshot installed\n":                                                model.UnknownSystem,
+		at + "[ERROR] raft: failed to take snapshot: error=busy\n":                      model.UnknownSystem,
+		at + "[WARN]  raft: failed to contact quorum of nodes, stepping down\n":         model.HashicorpRaft,
+		start + "[store] 2026/01/01 10:00:00 listening on :4002, as consul: would do\n": model.HashicorpRaft,
 	} {
 		r := diagnoseText(t, others+ledBy(1, 0, 5))
 		if r.System != want || r.Groups[0].Library != want {
@@ -130,7 +130,7 @@ func TestLibraryComesFromItsOwnLines(t *testing.T) {
 		}
 	}
 
-	if r := diagnoseText(t, start+"[store] 2026/01/01 10:00:00 opened\n"); r.System != raftdiag.HashicorpRaft {
+	if r := diagnoseText(t, start+"[store] 2026/01/01 10:00:00 opened\n"); r.System != model.HashicorpRaft {
 		t.Errorf("got the system %q for a logger's prefix", r.System)
 	}
 }

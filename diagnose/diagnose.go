@@ -18,7 +18,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
@@ -27,6 +26,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/internal/input/nodenames"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -67,7 +67,7 @@ type Options struct {
 	Complete bool
 	// IsOneRun says that the logs are of one run of separate processes, so an empty restart of all nodes is a loss, and no new run.
 	IsOneRun bool
-	// Allowed names the rules that the program breaks by design. Their findings move to [raftdiag.Group.Allowed].
+	// Allowed names the rules that the program breaks by design. Their findings move to [model.Group.Allowed].
 	Allowed []string
 
 	// SkipsExplainers reports the incidents of logs with messages without a search for their causes.
@@ -77,7 +77,7 @@ type Options struct {
 	Quiet time.Duration
 	// Test is the run of a Go test that wrote the logs. The answer is then for its author.
 	// The default is the run that the logs record; see [Logs.Test].
-	Test raftdiag.TestRun
+	Test model.TestRun
 	// MaxGroups is how many Raft groups the logs may have; 0 means [DefaultMaxGroups]. With more, [Open] stops and returns an error.
 	MaxGroups int
 	// Workers is how many processors to use; 0 means all.
@@ -92,10 +92,10 @@ type Options struct {
 	Progress func(done, total int64)
 	// Tap, if set, is called for each source and returns a function that is called
 	// with its events, in the order of the lines, and passes them on to next.
-	Tap func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event)
+	Tap func(source string, order int, next func(*model.Event)) func(*model.Event)
 	// TapCall, if set, is called with each traced call into a library, from several goroutines. Tap gets only the events that
 	// are derived from those.
-	TapCall func(*raftdiag.Event)
+	TapCall func(*model.Event)
 }
 
 // Files reads logs and diagnoses the cluster that wrote them. A path is a file, a directory, a glob, or NODE=FILE to name
@@ -103,12 +103,12 @@ type Options struct {
 // rather than returned.
 //
 // If ctx is cancelled, reading stops and the report covers the lines read so far.
-func Files(ctx context.Context, paths ...string) (*raftdiag.Report, error) {
+func Files(ctx context.Context, paths ...string) (*model.Report, error) {
 	return Read(ctx, paths, Options{})
 }
 
 // Read is Files with options.
-func Read(ctx context.Context, paths []string, o Options) (*raftdiag.Report, error) {
+func Read(ctx context.Context, paths []string, o Options) (*model.Report, error) {
 	l, err := Open(ctx, paths, o)
 	if err != nil {
 		return nil, err
@@ -141,10 +141,10 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 	store := timeline.New()
 	open, resume := store.Open, store.Continue
 	if o.Tap != nil {
-		open = func(source string, order int) func(*raftdiag.Event) {
+		open = func(source string, order int) func(*model.Event) {
 			return o.Tap(source, order, store.Open(source, order))
 		}
-		resume = func(source string, order int) func(*raftdiag.Event) {
+		resume = func(source string, order int) func(*model.Event) {
 			return o.Tap(source, order, store.Continue(source, order))
 		}
 	}
@@ -188,7 +188,7 @@ func Open(ctx context.Context, paths []string, o Options) (l *Logs, err error) {
 
 // Report judges the logs. Of o it uses Groups, Patience, Complete, IsOneRun, Allowed, Test, Workers and
 // Formats.
-func (l *Logs) Report(o Options) (r *raftdiag.Report, err error) {
+func (l *Logs) Report(o Options) (r *model.Report, err error) {
 	defer recovered(&err)
 	if err := l.checkSize(); err != nil {
 		return nil, err
@@ -206,13 +206,13 @@ func (l *Logs) Report(o Options) (r *raftdiag.Report, err error) {
 
 // Judge is a cheaper Report for repeated calls: it omits the report's answer, headlines, titles and the times of quotes. It
 // does not recover from panics or validate o.Groups.
-func (l *Logs) Judge(o Options) *raftdiag.Report {
+func (l *Logs) Judge(o Options) *model.Report {
 	return l.addInputs(hypotheses.Judge(l.Timelines, l.judgeOptions(o)), o)
 }
 
 func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	libraries := l.findLibraries()
-	detected := map[string]raftdiag.System{} // the judges ask several times for each group
+	detected := map[string]model.System{} // the judges ask several times for each group
 	isHeuristic := map[string]bool{}
 	for _, in := range l.Inputs {
 		isHeuristic[in.Source] = isHeuristic[in.Source] || in.IsHeuristic || l.Verification(in.Source).Problem != ""
@@ -234,8 +234,8 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		Groups:          o.Groups,
 		Workers:         o.Workers,
 		System:          l.System(),
-		SystemOf:        func(source string) raftdiag.System { return detected[source] },
-		LibraryOf:       func(source string) raftdiag.System { return libraries[source] },
+		SystemOf:        func(source string) model.System { return detected[source] },
+		LibraryOf:       func(source string) model.System { return libraries[source] },
 		Packs:           o.Formats.Packs(),
 		Alarms:          l.Alarms(),
 		LastVersion:     l.LastVersion,
@@ -261,7 +261,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 	}
 }
 
-func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
+func (l *Logs) addInputs(r *model.Report, o Options) *model.Report {
 	l.withdrawBadGuess(r)
 	l.withdrawMixedGroups(r)
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
@@ -272,7 +272,7 @@ func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
 		nodenames.Restorer(names).Report(r)
 	}
 
-	if slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool {
+	if slices.ContainsFunc(l.Inputs, func(in model.Input) bool {
 		return in.Format == "events" && phrase.ParseTime(in.First).Year() == 1970
 	}) {
 		r.Notes = append(r.Notes, "these logs use simulated time; a tick count is shown as milliseconds")
@@ -282,7 +282,7 @@ func (l *Logs) addInputs(r *raftdiag.Report, o Options) *raftdiag.Report {
 
 	for i := range r.Groups {
 		g := &r.Groups[i]
-		if g.TestRun.Outcome == raftdiag.TestFailed {
+		if g.TestRun.Outcome == model.TestFailed {
 			g.Test = cmp.Or(g.TestRun.Name, g.TestRun.Package, "The test")
 		}
 		g.TestRun.Rerun = gotest.Rerun(g.TestRun)
@@ -312,7 +312,7 @@ func listEventless(r *parser.Result) (sources []string) {
 func listUnread(r *parser.Result) []hypotheses.Unread {
 	var out []hypotheses.Unread
 	// Most lines of a host's log are about other programs, so unknown ones say nothing about the cluster.
-	hasServerLog := slices.ContainsFunc(r.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 && !logpath.IsOfHost(in.Source) })
+	hasServerLog := slices.ContainsFunc(r.Inputs, func(in model.Input) bool { return in.Events > 0 && !logpath.IsOfHost(in.Source) })
 	for _, name := range r.Incomplete() {
 		out = append(out, hypotheses.Unread{Source: name, Incomplete: true})
 	}
@@ -368,7 +368,7 @@ func (l *Logs) checkGroups(wanted []string) error {
 
 // nameWriters labels each input with the name that the groups use for its node, such as an etcd member's name instead of its
 // ID.
-func nameWriters(r *raftdiag.Report) {
+func nameWriters(r *model.Report) {
 	writers := map[string]string{}
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
@@ -390,26 +390,26 @@ func nameWriters(r *raftdiag.Report) {
 }
 
 // finish adds titles and the origin of each quote, which the answer copies, and then has the answer decided.
-func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
+func (l *Logs) finish(r *model.Report, formats *parser.Described) {
 	title := func(name string) string {
 		d, _ := hypotheses.Lookup(name)
 		return d.Title
 	}
 
-	var quotes []*raftdiag.Quote
-	cite := func(list []raftdiag.Quote) {
+	var quotes []*model.Quote
+	cite := func(list []model.Quote) {
 		for i := range list {
 			quotes = append(quotes, &list[i])
 		}
 	}
 
-	findings := func(list []raftdiag.Finding) {
+	findings := func(list []model.Finding) {
 		for i := range list {
 			cite(list[i].Evidence)
 		}
 	}
 
-	explanation := func(x *raftdiag.Explanation) {
+	explanation := func(x *model.Explanation) {
 		for _, list := range x.Quotes() {
 			cite(list)
 		}
@@ -476,9 +476,9 @@ func (l *Logs) finish(r *raftdiag.Report, formats *parser.Described) {
 }
 
 // maskQuotes gives each quote that a mapping reads its text without payloads. Most lines are quoted several times.
-func maskQuotes(r *raftdiag.Report, formats *parser.Described) {
+func maskQuotes(r *model.Report, formats *parser.Described) {
 	masked := map[string]string{}
-	payload.EachQuote(r, func(q *raftdiag.Quote) {
+	payload.EachQuote(r, func(q *model.Quote) {
 		if _, isKnown := masked[q.Text]; !isKnown {
 			masked[q.Text] = formats.MaskMapped(q.Text)
 		}
@@ -487,10 +487,10 @@ func maskQuotes(r *raftdiag.Report, formats *parser.Described) {
 }
 
 // annotateQuotes sets the time and the node of each quote, where they are known.
-func annotateQuotes(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *parser.Described) {
+func annotateQuotes(quotes []*model.Quote, inputs []model.Input, formats *parser.Described) {
 	type input struct {
-		*raftdiag.Input
-		first, last raftdiag.Stamp
+		*model.Input
+		first, last model.Stamp
 	}
 
 	of := map[string]*input{}
@@ -520,7 +520,7 @@ func annotateQuotes(quotes []*raftdiag.Quote, inputs []raftdiag.Input, formats *
 			quotes[i].Node = *in.Node
 		}
 		// A line read alone may lack the year that its log has.
-		if t != raftdiag.NoStamp && t >= in.first && t <= in.last {
+		if t != model.NoStamp && t >= in.first && t <= in.last {
 			quotes[i].Time = t.String()
 		}
 	}
@@ -534,10 +534,10 @@ func recovered(err *error) {
 }
 
 // Between limits a report to a time range, as [hypotheses.Between] does.
-func Between(r *raftdiag.Report, since, until raftdiag.Stamp) { hypotheses.Between(r, since, until) }
+func Between(r *model.Report, since, until model.Stamp) { hypotheses.Between(r, since, until) }
 
 // Between is [Between] for the report on l. It also limits the latencies to the time range, which needs the logs.
-func (l *Logs) Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
+func (l *Logs) Between(r *model.Report, since, until model.Stamp) {
 	for i := range r.Groups {
 		hypotheses.LimitLatency(&r.Groups[i], r.Groups[i].Group, l.Timelines, since, until)
 	}

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // files is the report on the logs in testdata.
-func files(t *testing.T) *raftdiag.Report {
+func files(t *testing.T) *model.Report {
 	t.Helper()
 	r, err := diagnose.Files(t.Context(), "testdata/*.log")
 	if err != nil {
@@ -60,33 +60,33 @@ func TestPanicIsAnError(t *testing.T) {
 
 // Findings outside the time range are removed.
 func TestBetween(t *testing.T) {
-	at := func(s string) raftdiag.Stamp {
+	at := func(s string) model.Stamp {
 		stamp, err := time.Parse(time.RFC3339Nano, s)
 		if err != nil {
 			t.Fatal(err)
 		}
-		return raftdiag.Stamp(stamp.UnixNano())
+		return model.Stamp(stamp.UnixNano())
 	}
 	r := files(t)
-	diagnose.Between(r, at(*r.Groups[0].Episodes[0].Start), raftdiag.NoStamp)
-	if *r.Verdict != raftdiag.Fault || !r.Ongoing {
+	diagnose.Between(r, at(*r.Groups[0].Episodes[0].Start), model.NoStamp)
+	if *r.Verdict != model.Fault || !r.Ongoing {
 		t.Errorf("since its beginning: %s, %s", *r.Verdict, r.Headline)
 	}
 
 	// The log of m1 ends at 16:00:34, and that of m3 at 16:00:44.
 	r = files(t)
-	diagnose.Between(r, raftdiag.NoStamp, at("2026-11-25T16:00:40Z"))
-	if *r.Verdict != raftdiag.Undecided || !slices.Equal(r.Answer.Nodes, []string{"m1"}) || len(r.Groups[0].Episodes) != 0 {
+	diagnose.Between(r, model.NoStamp, at("2026-11-25T16:00:40Z"))
+	if *r.Verdict != model.Undecided || !slices.Equal(r.Answer.Nodes, []string{"m1"}) || len(r.Groups[0].Episodes) != 0 {
 		t.Errorf("until one member is down: %s, %s", *r.Verdict, r.Headline)
 	}
 
 	r = files(t)
-	diagnose.Between(r, raftdiag.NoStamp, at("2026-11-25T16:00:30Z"))
-	if *r.Verdict != raftdiag.Healthy || r.Answer.State != raftdiag.Fine || r.Ongoing || len(r.Groups[0].Episodes) != 0 {
+	diagnose.Between(r, model.NoStamp, at("2026-11-25T16:00:30Z"))
+	if *r.Verdict != model.Healthy || r.Answer.State != model.Fine || r.Ongoing || len(r.Groups[0].Episodes) != 0 {
 		t.Errorf("until before it: %s, %s", *r.Verdict, r.Headline)
 	}
 	for _, f := range r.Groups[0].Hypotheses {
-		if f.Verdict == raftdiag.Confirmed {
+		if f.Verdict == model.Confirmed {
 			t.Errorf("%s is still confirmed", f.Name)
 		}
 	}
@@ -102,7 +102,7 @@ func TestTooManyNodes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if *r.Verdict != raftdiag.Undecided || !strings.Contains(r.Summary, "501 nodes") {
+	if *r.Verdict != model.Undecided || !strings.Contains(r.Summary, "501 nodes") {
 		t.Errorf("%s: %s", *r.Verdict, r.Summary)
 	}
 }

@@ -5,8 +5,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A long run has more latencies than a survey keeps. Those that it keeps must cover the whole run.
@@ -14,18 +14,18 @@ func TestSurveySamplesLongRun(t *testing.T) {
 	const entries = 200_000
 
 	// Entry i takes i microseconds.
-	paths := func(yield func(raftdiag.ProposalPath) bool) {
-		proposed, committed := &raftdiag.Event{Time: 1}, &raftdiag.Event{}
-		steps := []raftdiag.Step{{Gate: "proposed", At: proposed}, {Gate: "committed", At: committed}}
+	paths := func(yield func(model.ProposalPath) bool) {
+		proposed, committed := &model.Event{Time: 1}, &model.Event{}
+		steps := []model.Step{{Gate: "proposed", At: proposed}, {Gate: "committed", At: committed}}
 		for i := range entries {
-			committed.Time = proposed.Time + raftdiag.Stamp(time.Duration(i)*time.Microsecond)
-			if !yield(raftdiag.ProposalPath{Steps: steps}) {
+			committed.Time = proposed.Time + model.Stamp(time.Duration(i)*time.Microsecond)
+			if !yield(model.ProposalPath{Steps: steps}) {
 				return
 			}
 		}
 	}
-	r := &raftdiag.Report{Groups: []raftdiag.Group{{}}, Verdict: new(raftdiag.Undecided)}
-	run := diff.Survey(r, func(string) iter.Seq[raftdiag.ProposalPath] { return paths })
+	r := &model.Report{Groups: []model.Group{{}}, Verdict: new(model.Undecided)}
+	run := diff.Survey(r, func(string) iter.Seq[model.ProposalPath] { return paths })
 
 	got := diff.Compare(run, run, 0).Good.Commit
 	if got.Median.Round(time.Millisecond) != 100*time.Millisecond || got.Most.Round(time.Millisecond) != 180*time.Millisecond {

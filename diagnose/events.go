@@ -5,16 +5,16 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // listEvents returns what the lanes show apart from messages and entries, and when each link lost messages. g gives the names of
 // the messages, and may be nil.
-func listEvents(t *timeline.Timeline, links []timeline.Link, g *raftdiag.Group, f timeline.Filter) (all []raftdiag.Saying) {
-	hasLeader := map[raftdiag.Term]bool{}
+func listEvents(t *timeline.Timeline, links []timeline.Link, g *model.Group, f timeline.Filter) (all []model.Saying) {
+	hasLeader := map[model.Term]bool{}
 	for _, c := range t.Leaders() {
 		hasLeader[c.Term] = true
 	}
@@ -36,25 +36,25 @@ func listEvents(t *timeline.Timeline, links []timeline.Link, g *raftdiag.Group, 
 }
 
 // say returns the event at a position of a lane, as one occurrence.
-func say(at timeline.Proof, mood raftdiag.Mood, format string, args ...any) raftdiag.Saying {
+func say(at timeline.Proof, mood model.Mood, format string, args ...any) model.Saying {
 	e := at.Lane.Event(at.I)
-	return raftdiag.Saying{Node: at.Lane.Node.String(), Says: fmt.Sprintf(format, args...), Mood: mood, Times: 1, Event: &e, Until: e.Time}
+	return model.Saying{Node: at.Lane.Node.String(), Says: fmt.Sprintf(format, args...), Mood: mood, Times: 1, Event: &e, Until: e.Time}
 }
 
 // repeat adds a later occurrence to s.
-func repeat(s *raftdiag.Saying, later raftdiag.Saying) {
+func repeat(s *model.Saying, later model.Saying) {
 	s.Times += later.Times
 	s.Until = max(s.Until, later.Until)
 	s.Longest = max(s.Longest, later.Longest)
 }
 
-func listAll(l *timeline.Lane, k raftdiag.Kind) []timeline.Proof {
+func listAll(l *timeline.Lane, k model.Kind) []timeline.Proof {
 	lo, hi := l.Bounds()
 	return l.All(k, lo, hi)
 }
 
 // withReason appends the text of an event, if it has one.
-func withReason(says string, e *raftdiag.Event) string {
+func withReason(says string, e *model.Event) string {
 	if e.Text == "" {
 		return says
 	}
@@ -62,23 +62,23 @@ func withReason(says string, e *raftdiag.Event) string {
 }
 
 // listLifeEvents returns the starts and exits of a node, what a test did to it, and the snapshots that replaced its state.
-func listLifeEvents(l *timeline.Lane) (list []raftdiag.Saying) {
-	for _, kind := range []raftdiag.Kind{raftdiag.Booted, raftdiag.Stopped, raftdiag.Panicked, raftdiag.Injected, raftdiag.SnapshotInstalled} {
+func listLifeEvents(l *timeline.Lane) (list []model.Saying) {
+	for _, kind := range []model.Kind{model.Booted, model.Stopped, model.Panicked, model.Injected, model.SnapshotInstalled} {
 		for _, at := range listAll(l, kind) {
-			s := say(at, raftdiag.Routine, "")
+			s := say(at, model.Routine, "")
 			switch e := s.Event; kind {
-			case raftdiag.Booted:
+			case model.Booted:
 				s.Says = "starts"
-				if e.Has(raftdiag.HasTerm) && e.Term > 0 {
+				if e.Has(model.HasTerm) && e.Term > 0 {
 					s.Says += fmt.Sprintf(" in term %d", e.Term)
 				}
-			case raftdiag.Stopped:
+			case model.Stopped:
 				s.Says = "stops"
-			case raftdiag.Panicked:
-				s.Says, s.Mood = withReason("panics", e), raftdiag.Ailing
-			case raftdiag.Injected:
+			case model.Panicked:
+				s.Says, s.Mood = withReason("panics", e), model.Ailing
+			case model.Injected:
 				s.Says = "is " + e.Text + " by the test"
-			case raftdiag.SnapshotInstalled:
+			case model.SnapshotInstalled:
 				s.Says = fmt.Sprintf("installs the snapshot at index %d", e.Index)
 			}
 			list = append(list, s)
@@ -89,51 +89,51 @@ func listLifeEvents(l *timeline.Lane) (list []raftdiag.Saying) {
 
 // listElections returns when a node campaigned, became the leader and stepped down. Campaigns are one event until the node follows
 // a leader.
-func listElections(l *timeline.Lane, hasLeader map[raftdiag.Term]bool) (list []raftdiag.Saying) {
+func listElections(l *timeline.Lane, hasLeader map[model.Term]bool) (list []model.Saying) {
 	var before timeline.RoleStep
-	var first, last raftdiag.Term // of the campaigns that the newest event counts
+	var first, last model.Term // of the campaigns that the newest event counts
 	isCampaigning := false
 
 	for _, r := range l.Roles() {
 		at := l.Proof(int(r.At))
-		isCandidate := r.Role == raftdiag.Candidate || r.Role == raftdiag.PreCandidate
+		isCandidate := r.Role == model.Candidate || r.Role == model.PreCandidate
 
 		switch {
 		case r.Role == before.Role && r.Term == before.Term: // only the known leader has changed
 		case isCandidate && !isCampaigning:
 			first, last = r.Term, r.Term
-			list = append(list, say(at, raftdiag.Routine, "campaigns in term %d", r.Term))
-			if r.Role == raftdiag.PreCandidate {
+			list = append(list, say(at, model.Routine, "campaigns in term %d", r.Term))
+			if r.Role == model.PreCandidate {
 				first++
 				list[len(list)-1].Says = fmt.Sprintf("starts a pre-vote for term %d", first)
 			}
-		case r.Role == raftdiag.Candidate && r.Term == first:
+		case r.Role == model.Candidate && r.Term == first:
 			last = r.Term
 			list[len(list)-1].Says = fmt.Sprintf("campaigns in term %d", r.Term)
-		case r.Role == raftdiag.Candidate && r.Term > last:
+		case r.Role == model.Candidate && r.Term > last:
 			last = r.Term
-			repeat(&list[len(list)-1], say(at, raftdiag.Routine, ""))
+			repeat(&list[len(list)-1], say(at, model.Routine, ""))
 			list[len(list)-1].Says = fmt.Sprintf("campaigns in terms %d to %d", first, last)
-		case r.Role == raftdiag.Leader:
-			list = append(list, say(at, raftdiag.Ruling, "is the leader in term %d", r.Term))
-		case before.Role == raftdiag.Leader && r.Role == raftdiag.Follower && !l.RestartBetween(int(before.At), int(r.At)+1):
-			list = append(list, say(at, raftdiag.Routine, "steps down, and is a follower in term %d", r.Term))
+		case r.Role == model.Leader:
+			list = append(list, say(at, model.Ruling, "is the leader in term %d", r.Term))
+		case before.Role == model.Leader && r.Role == model.Follower && !l.RestartBetween(int(before.At), int(r.At)+1):
+			list = append(list, say(at, model.Routine, "steps down, and is a follower in term %d", r.Term))
 		}
 
-		isCampaigning = isCandidate || isCampaigning && r.Role == raftdiag.Follower && !hasLeader[r.Term]
+		isCampaigning = isCandidate || isCampaigning && r.Role == model.Follower && !hasLeader[r.Term]
 		before = r
 	}
 	return list
 }
 
 // listConfigs returns the changes of a node's membership after it first saw a leader. Those before replay the bootstrap.
-func listConfigs(l *timeline.Lane) (list []raftdiag.Saying) {
+func listConfigs(l *timeline.Lane) (list []model.Saying) {
 	roles := l.Roles()
-	first := slices.IndexFunc(roles, func(r timeline.RoleStep) bool { return r.Lead != 0 || r.Role == raftdiag.Leader })
+	first := slices.IndexFunc(roles, func(r timeline.RoleStep) bool { return r.Lead != 0 || r.Role == model.Leader })
 
 	before := ""
-	for _, at := range listAll(l, raftdiag.ConfigChanged) {
-		s := say(at, raftdiag.Routine, "")
+	for _, at := range listAll(l, model.ConfigChanged) {
+		s := say(at, model.Routine, "")
 		now := s.Event.Config.String()
 		if first >= 0 && at.I > int(roles[first].At) && now != before {
 			s.Says = "has " + now
@@ -146,31 +146,31 @@ func listConfigs(l *timeline.Lane) (list []raftdiag.Saying) {
 
 // errorKinds are the events that report an error, with what they say.
 var errorKinds = []struct {
-	kind raftdiag.Kind
+	kind model.Kind
 	says string
 }{
-	{raftdiag.SendFailed, "fails to send"},
-	{raftdiag.StepFailed, "fails to step a message"},
-	{raftdiag.ProposalDropped, "drops a proposal"},
-	{raftdiag.ProposalTimedOut, "times out waiting for a proposal"},
-	{raftdiag.StorageFailed, "fails to persist"},
-	{raftdiag.ApplyFailed, "fails to apply an entry"},
-	{raftdiag.SnapshotFailed, "fails to take or open a snapshot"},
-	{raftdiag.Misconfigured, "is misconfigured"},
-	{raftdiag.RuleBroken, "reports a violation"},
-	{raftdiag.Slow, "is slow"},
+	{model.SendFailed, "fails to send"},
+	{model.StepFailed, "fails to step a message"},
+	{model.ProposalDropped, "drops a proposal"},
+	{model.ProposalTimedOut, "times out waiting for a proposal"},
+	{model.StorageFailed, "fails to persist"},
+	{model.ApplyFailed, "fails to apply an entry"},
+	{model.SnapshotFailed, "fails to take or open a snapshot"},
+	{model.Misconfigured, "is misconfigured"},
+	{model.RuleBroken, "reports a violation"},
+	{model.Slow, "is slow"},
 }
 
 // listErrors returns one event for each kind of error of a node and each peer, with the reason of the first.
-func listErrors(l *timeline.Lane) (list []raftdiag.Saying) {
+func listErrors(l *timeline.Lane) (list []model.Saying) {
 	for _, k := range errorKinds {
-		byPeer := map[raftdiag.NodeID]int{}
+		byPeer := map[model.NodeID]int{}
 		for _, at := range listAll(l, k.kind) {
-			s := say(at, raftdiag.Ailing, "%s", k.says)
+			s := say(at, model.Ailing, "%s", k.says)
 			s.Longest = s.Event.Duration
 
-			var peer raftdiag.NodeID
-			if k.kind == raftdiag.SendFailed {
+			var peer model.NodeID
+			if k.kind == model.SendFailed {
 				peer = cmp.Or(s.Event.To, s.Event.Peer)
 			}
 			if i, isRepeat := byPeer[peer]; isRepeat {
@@ -190,14 +190,14 @@ func listErrors(l *timeline.Lane) (list []raftdiag.Saying) {
 }
 
 // listLosses returns one event for each pair of nodes between which messages are lost. The links are sorted by their nodes.
-func listLosses(links []timeline.Link, g *raftdiag.Group) (list []raftdiag.Saying) {
+func listLosses(links []timeline.Link, g *model.Group) (list []model.Saying) {
 	var before timeline.Channel
 	for _, l := range links {
 		if !l.FirstLoss.OK() {
 			continue
 		}
 
-		s := say(l.FirstLoss, raftdiag.Ailing, "%s to %s is lost", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(l.To))
+		s := say(l.FirstLoss, model.Ailing, "%s to %s is lost", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(l.To))
 		if l.Lost == 0 {
 			s.Says = fmt.Sprintf("%s to %s is not sent", answer.NameLine(g, l.Type, l.OfSnapshot), phrase.NodeID(l.To))
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A fatal record often has several lines, and its first one gives no reason.
@@ -16,11 +16,11 @@ var (
 
 // completeFatalRecords returns the quotes with the line after a crash handler's banner in place of the banner, and with the
 // operands and the message of a failed assertion.
-func (l *Logs) completeFatalRecords(quotes []raftdiag.Quote) []raftdiag.Quote {
+func (l *Logs) completeFatalRecords(quotes []model.Quote) []model.Quote {
 	quotes = slices.Clone(quotes)
 	for i := range quotes {
 		q := &quotes[i]
-		below := func(n int64) string { return l.Text(raftdiag.Position{Source: q.Source, Line: q.Line + n}) }
+		below := func(n int64) string { return l.Text(model.Position{Source: q.Source, Line: q.Line + n}) }
 		switch {
 		case crashBanner.MatchString(q.Text) && strings.Contains(strings.ToLower(below(1)), "fatal"):
 			q.Text, q.Line = below(1), q.Line+1

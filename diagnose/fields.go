@@ -4,37 +4,37 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // neededFields are those of an append and of its response without which a write cannot be followed.
 var neededFields = []struct {
-	field                raftdiag.Field
+	field                model.Field
 	ofAppend, ofResponse string
 }{
-	{raftdiag.HasTerm, `"term"`, ""},
-	{raftdiag.HasIndex, `"prev_log_index"`, ""},
-	{raftdiag.HasEntries, `"entries"`, ""},
-	{raftdiag.HasCommit, `"commit"`, ""},
-	{raftdiag.HasReject, "", `"reject"`},
+	{model.HasTerm, `"term"`, ""},
+	{model.HasIndex, `"prev_log_index"`, ""},
+	{model.HasEntries, `"entries"`, ""},
+	{model.HasCommit, `"commit"`, ""},
+	{model.HasReject, "", `"reject"`},
 }
 
 // askForFields makes it the next step of an undecided answer to add the fields that the program's records lack.
-func (l *Logs) askForFields(r *raftdiag.Report) {
+func (l *Logs) askForFields(r *model.Report) {
 	step := l.describeMissingFields()
 	if step == "" {
 		return
 	}
 
 	// The ledger of a stuck entry names the one statement that would decide.
-	ask := func(a *raftdiag.Answer) {
+	ask := func(a *model.Answer) {
 		if a == nil || a.Unsafe || len(a.OpenPoints) > 0 {
 			return
 		}
 
-		isUndecided := a.State == raftdiag.Open || a.State == raftdiag.Down && a.FailurePoint == nil
+		isUndecided := a.State == model.Open || a.State == model.Down && a.FailurePoint == nil
 		if isUndecided && (len(a.Steps) == 0 || a.Steps[0].Says != step) {
-			a.Steps = slices.Concat([]raftdiag.AnswerStep{{Says: step, Run: []string{}}}, a.Steps)
+			a.Steps = slices.Concat([]model.AnswerStep{{Says: step, Run: []string{}}}, a.Steps)
 		}
 	}
 
@@ -46,7 +46,7 @@ func (l *Logs) askForFields(r *raftdiag.Report) {
 
 // describeMissingFields returns the step, or "" if no field is missing.
 func (l *Logs) describeMissingFields() string {
-	var ofAppends, ofResponses raftdiag.Field
+	var ofAppends, ofResponses model.Field
 	for _, in := range l.Inputs {
 		stats := l.Records(in.Source)
 		ofAppends |= stats.OfAppends

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // withdrawMixedGroups accuses nobody if a key that raftdiag does not know separates the statements of several Raft groups. Read as
 // one group, they would break almost every invariant.
-func (l *Logs) withdrawMixedGroups(r *raftdiag.Report) {
-	if r.Verdict == nil || *r.Verdict == raftdiag.Healthy {
+func (l *Logs) withdrawMixedGroups(r *model.Report) {
+	if r.Verdict == nil || *r.Verdict == model.Healthy {
 		return
 	}
 
@@ -21,9 +21,9 @@ func (l *Logs) withdrawMixedGroups(r *raftdiag.Report) {
 }
 
 // listAccusingLines returns the first few lines that the findings of a report rest on.
-func listAccusingLines(r *raftdiag.Report) (lines []raftdiag.Position) {
+func listAccusingLines(r *model.Report) (lines []model.Position) {
 	const mostLines = 8 // the lines around each are read again
-	add := func(quotes []raftdiag.Quote) {
+	add := func(quotes []model.Quote) {
 		for _, q := range quotes {
 			if len(lines) < mostLines && !slices.Contains(lines, q.Position()) {
 				lines = append(lines, q.Position())

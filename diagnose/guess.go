@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -57,8 +57,8 @@ func (l *Logs) findGuess() *guess {
 }
 
 // findProblem returns the test that the guess fails, as a clause, or the empty string.
-func (g *guess) findProblem(r *raftdiag.Report) string {
-	hidesWrites := g.GuessedAppends != 0 && !g.GuessedAppends.Has(raftdiag.HasEntries) && !g.HasProposals
+func (g *guess) findProblem(r *model.Report) string {
+	hidesWrites := g.GuessedAppends != 0 && !g.GuessedAppends.Has(model.HasEntries) && !g.HasProposals
 	switch {
 	case g.unreadLog != "":
 		return fmt.Sprintf("no line of %s was read, although many look like Raft messages", g.unreadLog)
@@ -66,20 +66,20 @@ func (g *guess) findProblem(r *raftdiag.Report) string {
 		return g.contradiction
 	case len(r.Groups) == 1 && hasSpareNode(r.Groups[0].Nodes, len(g.sources)):
 		return fmt.Sprintf("%d logs give %d nodes, so some number or name is probably taken for a node", len(g.sources), len(g.sources)+1)
-	case hidesWrites && *r.Verdict == raftdiag.Healthy:
+	case hidesWrites && *r.Verdict == model.Healthy:
 		return "no line was read as a write or as the entries of an append, so a stuck cluster would look idle"
 	}
 	return ""
 }
 
 // hasSpareNode reports whether there is one node more than an odd number of logs. Clusters seldom have four or six.
-func hasSpareNode(nodes []raftdiag.NodeState, logs int) bool {
+func hasSpareNode(nodes []model.NodeState, logs int) bool {
 	const smallestCluster = 3
 	return logs >= smallestCluster && logs%2 == 1 && len(nodes) == logs+1
 }
 
 // withdrawBadGuess replaces the groups of a report by undecided ones if its guess has a problem.
-func (l *Logs) withdrawBadGuess(r *raftdiag.Report) {
+func (l *Logs) withdrawBadGuess(r *model.Report) {
 	g := l.findGuess()
 	if g == nil || r.Verdict == nil || slices.ContainsFunc(r.Groups, isStatedFault) {
 		return
@@ -94,7 +94,7 @@ func (l *Logs) withdrawBadGuess(r *raftdiag.Report) {
 }
 
 // withdraw replaces the groups of a report by undecided ones. badGuess is empty unless a guess is the reason.
-func (l *Logs) withdraw(r *raftdiag.Report, summary, ask, badGuess string) {
+func (l *Logs) withdraw(r *model.Report, summary, ask, badGuess string) {
 	for i, was := range r.Groups {
 		r.Groups[i] = hypotheses.Unjudged(summary, ask)
 		r.Groups[i].Group, r.Groups[i].TestRun, r.Groups[i].BadGuess = was.Group, was.TestRun, badGuess
@@ -110,20 +110,20 @@ func (l *Logs) withdraw(r *raftdiag.Report, summary, ask, badGuess string) {
 }
 
 // isStatedFault reports whether a line states what is wrong with a group, as a panic or a test's own check does. That is no guess.
-func isStatedFault(g raftdiag.Group) bool {
-	isStated := func(c raftdiag.Cause) bool { return c.Kind == raftdiag.StatedCause }
-	return g.Answer != nil && g.Answer.CauseKind == raftdiag.StatedCause ||
-		slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return slices.ContainsFunc(e.Causes, isStated) })
+func isStatedFault(g model.Group) bool {
+	isStated := func(c model.Cause) bool { return c.Kind == model.StatedCause }
+	return g.Answer != nil && g.Answer.CauseKind == model.StatedCause ||
+		slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return slices.ContainsFunc(e.Causes, isStated) })
 }
 
 // declareGuess says in the answers that they rest on guessed lines. If there is a problem, they show how to go on.
-func (l *Logs) declareGuess(r *raftdiag.Report) {
+func (l *Logs) declareGuess(r *model.Report) {
 	g := l.findGuess()
 	if g == nil || r.Answer == nil {
 		return
 	}
 
-	answers, problem := []*raftdiag.Answer{r.Answer}, ""
+	answers, problem := []*model.Answer{r.Answer}, ""
 	for _, group := range r.Groups {
 		problem = group.BadGuess
 		if group.Answer != nil {
@@ -131,49 +131,49 @@ func (l *Logs) declareGuess(r *raftdiag.Report) {
 		}
 	}
 
-	var stopped []raftdiag.Quote
+	var stopped []model.Quote
 	if problem != "" {
 		stopped = append(l.quoteCrash(), l.quoteStopped()...)
 	}
 	for _, a := range answers {
-		a.Guess = &raftdiag.Guess{Lines: g.Guessed, Problem: problem}
+		a.Guess = &model.Guess{Lines: g.Guessed, Problem: problem}
 		if problem != "" {
-			a.Proof, a.Steps = stopped, []raftdiag.AnswerStep{askForMapping("Say what the lines mean in a mapping.", g.sources)}
+			a.Proof, a.Steps = stopped, []model.AnswerStep{askForMapping("Say what the lines mean in a mapping.", g.sources)}
 		}
 	}
 }
 
 // askForMapping returns the step that continues from lines that were not understood.
-func askForMapping(says string, sources []string) raftdiag.AnswerStep {
+func askForMapping(says string, sources []string) model.AnswerStep {
 	files := shell.Files(sources...)
-	return raftdiag.AnswerStep{Says: says, Run: []string{"raftdiag formats learn --mapping " + files + " > mapping.yaml",
+	return model.AnswerStep{Says: says, Run: []string{"raftdiag formats learn --mapping " + files + " > mapping.yaml",
 		"raftdiag analyze --format-file mapping.yaml " + files}}
 }
 
 // quoteCrash returns the last crash of the first log that has one, which no guess is needed to see.
-func (l *Logs) quoteCrash() []raftdiag.Quote {
+func (l *Logs) quoteCrash() []model.Quote {
 	for _, in := range l.Inputs {
-		if at := (raftdiag.Position{Source: in.Source, Line: l.LastCrash(in.Source)}); at.Line > 0 {
-			return []raftdiag.Quote{{Source: at.Source, Line: at.Line, Text: l.Text(at), Says: "a crash"}}
+		if at := (model.Position{Source: in.Source, Line: l.LastCrash(in.Source)}); at.Line > 0 {
+			return []model.Quote{{Source: at.Source, Line: at.Line, Text: l.Text(at), Says: "a crash"}}
 		}
 	}
-	return []raftdiag.Quote{}
+	return []model.Quote{}
 }
 
 // quoteStopped returns the last lines of the regular kinds that stop before the logs end. They need no meaning to hint at a stall.
-func (l *Logs) quoteStopped() []raftdiag.Quote {
+func (l *Logs) quoteStopped() []model.Quote {
 	const mostQuotes = 3
-	stops, quotes := l.StoppedKinds(context.Background()), []raftdiag.Quote{}
+	stops, quotes := l.StoppedKinds(context.Background()), []model.Quote{}
 	for _, stop := range stops[:min(len(stops), mostQuotes)] {
-		quotes = append(quotes, raftdiag.Quote{Source: stop.Last.Source, Line: stop.Last.Line, Text: l.Text(stop.Last),
+		quotes = append(quotes, model.Quote{Source: stop.Last.Source, Line: stop.Last.Line, Text: l.Text(stop.Last),
 			Says: fmt.Sprintf("the last of %s, %s before the logs end", phrase.CountOf(int(stop.Lines), "such line"), phrase.Duration(stop.Before))})
 	}
 	return quotes
 }
 
 // explainNothingRead gives a report without a verdict the kinds of line that stopped, unless the logs are of a known program.
-func (l *Logs) explainNothingRead(r *raftdiag.Report) {
-	if r.Verdict != nil || slices.ContainsFunc(r.Inputs, func(in raftdiag.Input) bool { return in.WithoutRaft != nil }) {
+func (l *Logs) explainNothingRead(r *model.Report) {
+	if r.Verdict != nil || slices.ContainsFunc(r.Inputs, func(in model.Input) bool { return in.WithoutRaft != nil }) {
 		return
 	}
 
@@ -182,6 +182,6 @@ func (l *Logs) explainNothingRead(r *raftdiag.Report) {
 		sources = append(sources, in.Source)
 	}
 	if quotes := l.quoteStopped(); len(quotes) > 0 {
-		r.Stopped = &raftdiag.StoppedLines{Lines: quotes, Run: askForMapping("", sources).Run}
+		r.Stopped = &model.StoppedLines{Lines: quotes, Run: askForMapping("", sources).Run}
 	}
 }

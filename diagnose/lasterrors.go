@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -18,19 +18,19 @@ const mostSearched = 8
 
 // addLastErrors completes the last errors of the group that the answer is about, and adds those of the inputs in which nothing
 // was recognised.
-func (l *Logs) addLastErrors(r *raftdiag.Report, formats *parser.Described) {
-	isOfAnswer := func(g raftdiag.Group) bool { return r.Answer != nil && g.Group == r.Answer.Group }
+func (l *Logs) addLastErrors(r *model.Report, formats *parser.Described) {
+	isOfAnswer := func(g model.Group) bool { return r.Answer != nil && g.Group == r.Answer.Group }
 	if i := slices.IndexFunc(r.Groups, isOfAnswer); i >= 0 {
 		g := &r.Groups[i]
 		for k := range g.LastErrors {
 			l.completeError(&g.LastErrors[k])
 		}
 		if g.Replay == nil {
-			g.LastErrors = append(g.LastErrors, l.listPanics(r.Inputs, g, r.Answer.State == raftdiag.Fine)...)
+			g.LastErrors = append(g.LastErrors, l.listPanics(r.Inputs, g, r.Answer.State == model.Fine)...)
 		}
 	}
 
-	var unread []*raftdiag.LastError
+	var unread []*model.LastError
 	searched := 0
 	for i := range r.Inputs {
 		in := &r.Inputs[i]
@@ -39,7 +39,7 @@ func (l *Logs) addLastErrors(r *raftdiag.Report, formats *parser.Described) {
 		}
 
 		searched++
-		in.LastError = cmp.Or(l.quoteExit(in), l.findLastError(in, raftdiag.Error))
+		in.LastError = cmp.Or(l.quoteExit(in), l.findLastError(in, model.Error))
 		if in.LastError != nil {
 			unread = append(unread, in.LastError)
 		}
@@ -51,15 +51,15 @@ func (l *Logs) addLastErrors(r *raftdiag.Report, formats *parser.Described) {
 
 	// Nobody has seen what a pipe has swallowed, so its last line is quoted even if it is no error.
 	if in := r.Inputs; r.Answer == nil && len(in) == 1 && in[0].Source == "-" && in[0].LastError == nil && in[0].Lines > 0 {
-		at := raftdiag.Position{Source: "-", Line: in[0].Lines}
+		at := model.Position{Source: "-", Line: in[0].Lines}
 		if text := l.Text(at); strings.TrimSpace(text) != "" {
-			in[0].LastText = &raftdiag.Quote{Source: at.Source, Line: at.Line, Text: text}
+			in[0].LastText = &model.Quote{Source: at.Source, Line: at.Line, Text: text}
 		}
 	}
 }
 
 // findExit returns the line of an input that says why a program has crashed or failed, or 0. A server's pack knows its own errors.
-func (l *Logs) findExit(in *raftdiag.Input) int64 {
+func (l *Logs) findExit(in *model.Input) int64 {
 	if answer.IsProduct(in.System) {
 		return 0
 	}
@@ -67,13 +67,13 @@ func (l *Logs) findExit(in *raftdiag.Input) int64 {
 }
 
 // quoteExit returns that line as the last error of an input, or nil.
-func (l *Logs) quoteExit(in *raftdiag.Input) *raftdiag.LastError {
-	at := raftdiag.Position{Source: in.Source, Line: l.findExit(in)}
+func (l *Logs) quoteExit(in *model.Input) *model.LastError {
+	at := model.Position{Source: in.Source, Line: l.findExit(in)}
 	if at.Line == 0 {
 		return nil
 	}
 
-	e := &raftdiag.LastError{Line: raftdiag.Quote{Source: at.Source, Line: at.Line, Text: l.Text(at)}}
+	e := &model.LastError{Line: model.Quote{Source: at.Source, Line: at.Line, Text: l.Text(at)}}
 	e.IsCrash = at.Line == l.LastCrash(in.Source)
 	if e.IsCrash {
 		l.completeError(e)
@@ -85,18 +85,18 @@ func (l *Logs) quoteExit(in *raftdiag.Input) *raftdiag.LastError {
 
 // listPanics returns the fatal lines near the ends of a program's logs. The judges know only those that they can attribute to
 // a node, which a panic in a process of several nodes is not. If all is well, it returns only crashes, such as that of one task.
-func (l *Logs) listPanics(inputs []raftdiag.Input, g *raftdiag.Group, isFine bool) (list []raftdiag.LastError) {
+func (l *Logs) listPanics(inputs []model.Input, g *model.Group, isFine bool) (list []model.LastError) {
 	searched := 0
 	for i := range inputs {
 		in := &inputs[i]
 		isOfProgram := in.Events > 0 && (g.IsInstrumented || l.ByWords(in.Source))
-		isKnown := slices.ContainsFunc(g.LastErrors, func(e raftdiag.LastError) bool { return e.Line.Source == in.Source })
+		isKnown := slices.ContainsFunc(g.LastErrors, func(e model.LastError) bool { return e.Line.Source == in.Source })
 		if !isOfProgram || isKnown || searched == mostSearched || isFine && l.LastCrash(in.Source) == 0 {
 			continue
 		}
 
 		searched++
-		if e := cmp.Or(l.quoteExit(in), l.findLastError(in, raftdiag.Fatal)); e != nil && !isOnlyProminent(in, e) {
+		if e := cmp.Or(l.quoteExit(in), l.findLastError(in, model.Fatal)); e != nil && !isOnlyProminent(in, e) {
 			list = append(list, *e)
 		}
 	}
@@ -109,27 +109,27 @@ var failureWord = regexp.MustCompile(`(?i)err|fail|fatal|panic|exception|abort|a
 
 // isOnlyProminent reports whether a line has the highest level only to stand out, as some programs log a change of their role. It
 // names no failure, and its process goes on logging.
-func isOnlyProminent(in *raftdiag.Input, e *raftdiag.LastError) bool {
+func isOnlyProminent(in *model.Input, e *model.LastError) bool {
 	const lastWords = 3 // lines that a process may log while it exits
 	return !e.IsCrash && in.Lines-e.Line.Line > lastWords && !failureWord.MatchString(e.Line.Text+" "+e.Message)
 }
 
 // findLastError returns the last line near the end of an input that has at least the given level, or nil.
-func (l *Logs) findLastError(in *raftdiag.Input, least raftdiag.Level) *raftdiag.LastError {
-	at := raftdiag.Position{Source: in.Source, Line: l.FindLastError(in.Source, least)}
+func (l *Logs) findLastError(in *model.Input, least model.Level) *model.LastError {
+	at := model.Position{Source: in.Source, Line: l.FindLastError(in.Source, least)}
 	if at.Line == 0 {
 		return nil
 	}
 
-	e := &raftdiag.LastError{Line: raftdiag.Quote{Source: at.Source, Line: at.Line, Text: l.Text(at)}}
+	e := &model.LastError{Line: model.Quote{Source: at.Source, Line: at.Line, Text: l.Text(at)}}
 	l.completeError(e)
 	return e
 }
 
 // completeError sets the whole message of an error.
-func (l *Logs) completeError(e *raftdiag.LastError) {
+func (l *Logs) completeError(e *model.LastError) {
 	// The other records of several lines are joined in the quote already.
-	joined := l.completeFatalRecords([]raftdiag.Quote{e.Line})[0]
+	joined := l.completeFatalRecords([]model.Quote{e.Line})[0]
 	if joined != e.Line {
 		e.Line = joined
 		return
@@ -139,7 +139,7 @@ func (l *Logs) completeError(e *raftdiag.LastError) {
 
 // explainErrors adds what raftdiag explain knows about each error: a well-known message in it, or else its class. A rule
 // that merely resembles the line is left out, since nothing shows which system wrote it.
-func explainErrors(list []*raftdiag.LastError, formats *parser.Described) {
+func explainErrors(list []*model.LastError, formats *parser.Described) {
 	index, err := lookup.NewMessageIndex(formats)
 	if err != nil {
 		return // the packs were checked when they were loaded
@@ -148,7 +148,7 @@ func explainErrors(list []*raftdiag.LastError, formats *parser.Described) {
 	for _, e := range list {
 		text := cmp.Or(e.Message, e.Line.Text)
 		known := hypotheses.ExplainError(parser.ClassifyError(text))
-		if entries := index.FindMessages(text, raftdiag.UnknownSystem); len(entries) > 0 {
+		if entries := index.FindMessages(text, model.UnknownSystem); len(entries) > 0 {
 			known = entries[0].Explanation
 		}
 		e.Means, e.Step, e.Run = known.Means, cmp.Or(known.Step, e.Step), known.Run

@@ -3,7 +3,7 @@ package diagnose
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestProminentLineIsNoLastError(t *testing.T) {
@@ -16,8 +16,8 @@ func TestProminentLineIsNoLastError(t *testing.T) {
 		{"CRITICAL now following node 2", 100, false},
 		{"CRITICAL cannot write the log", 5, false},
 	} {
-		e := &raftdiag.LastError{Line: raftdiag.Quote{Text: c.text, Line: c.line}}
-		if got := isOnlyProminent(&raftdiag.Input{Lines: 100}, e); got != c.want {
+		e := &model.LastError{Line: model.Quote{Text: c.text, Line: c.line}}
+		if got := isOnlyProminent(&model.Input{Lines: 100}, e); got != c.want {
 			t.Errorf("%q at line %d of 100: got %t", c.text, c.line, got)
 		}
 	}

@@ -4,27 +4,27 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer/latency"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // WriteTime returns the time by step of the entry at an index of a life of g, or nil if the logs do not show it. g may be nil.
-func WriteTime(t *timeline.Timeline, g *raftdiag.Group, index raftdiag.Index) *raftdiag.WriteTime {
+func WriteTime(t *timeline.Timeline, g *model.Group, index model.Index) *model.WriteTime {
 	return latency.Reconcile(t.Writes().Find(index), g)
 }
 
 // describeTimes returns the steps of a write as the outputs show them. It returns nil if w is nil.
-func describeTimes(t *timeline.Timeline, g *raftdiag.Group, w *timeline.Write) *sequence.Times {
+func describeTimes(t *timeline.Timeline, g *model.Group, w *timeline.Write) *sequence.Times {
 	if w == nil {
 		return nil
 	}
 
 	hexIDs := screen.HexIDs(g)
-	name := func(id raftdiag.NodeID) string { return hexIDs.Replace(t.Names.Replace(id.String())) }
+	name := func(id model.NodeID) string { return hexIDs.Replace(t.Names.Replace(id.String())) }
 	return sequence.NewTimes(uint64(w.Index), latency.Reconcile(w, g), name, w.Resolution)
 }
 

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -58,7 +58,7 @@ func (l *mergedLog) write(network, disk time.Duration, followers ...int) {
 	l.now = next
 }
 
-func (l *mergedLog) open(t *testing.T) (*diagnose.Logs, *raftdiag.Report, *picture.Model) {
+func (l *mergedLog) open(t *testing.T) (*diagnose.Logs, *model.Report, *picture.Model) {
 	t.Helper()
 	file, rec := filepath.Join(t.TempDir(), "cluster.log"), &picture.Recorder{}
 	if err := os.WriteFile(file, []byte(l.String()), 0o666); err != nil {
@@ -83,11 +83,11 @@ func TestSlowdownInEveryOutput(t *testing.T) {
 	const fast, slow = 4 * time.Millisecond, 300 * time.Millisecond
 	for _, c := range []struct {
 		network, disk time.Duration
-		step          raftdiag.LatencyStep
+		step          model.LatencyStep
 		sentence      string
 	}{
-		{slow, fast, raftdiag.NetworkStep, "the network round trip to nodes 2 and 3, from 4 ms to 300 ms"},
-		{fast, slow, raftdiag.FollowerStep, "the follower's time to respond on nodes 2 and 3, from 4 ms to 300 ms"},
+		{slow, fast, model.NetworkStep, "the network round trip to nodes 2 and 3, from 4 ms to 300 ms"},
+		{fast, slow, model.FollowerStep, "the follower's time to respond on nodes 2 and 3, from 4 ms to 300 ms"},
 	} {
 		l := &mergedLog{leader: 1, term: 1}
 		for range 20 {
@@ -98,7 +98,7 @@ func TestSlowdownInEveryOutput(t *testing.T) {
 		}
 
 		_, r, page := l.open(t)
-		if r.Answer.State != raftdiag.Fine {
+		if r.Answer.State != model.Fine {
 			t.Errorf("%s: the state is %s", c.step, r.Answer.State)
 		}
 
@@ -129,7 +129,7 @@ func TestSlowdownInEveryOutput(t *testing.T) {
 			t.Errorf("%s: the last point of the plot has %+v", c.step, times)
 		}
 
-		diagnose.Between(r, raftdiag.NoStamp, raftdiag.Stamp(time.Date(2025, 10, 20, 10, 0, 5, 0, time.UTC).UnixNano()))
+		diagnose.Between(r, model.NoStamp, model.Stamp(time.Date(2025, 10, 20, 10, 0, 5, 0, time.UTC).UnixNano()))
 		if s := r.Groups[0].Latency.Slowdown; s != nil {
 			t.Errorf("a report that ends before the slowdown has %+v", s)
 		}
@@ -170,8 +170,8 @@ func TestWriteTimeAgreesWithItsIncident(t *testing.T) {
 
 	logs, _, _ := l.open(t)
 	life := logs.Timelines.Build("")[0]
-	for point, want := range map[string]raftdiag.LatencyStep{"no-delivery": raftdiag.LeaderStep, "no-quorum": raftdiag.UnsplitStep} {
-		g := &raftdiag.Group{Episodes: []raftdiag.Episode{{FailurePoint: &point, Start: new("2025-10-20T10:00:00Z")}}}
+	for point, want := range map[string]model.LatencyStep{"no-delivery": model.LeaderStep, "no-quorum": model.UnsplitStep} {
+		g := &model.Group{Episodes: []model.Episode{{FailurePoint: &point, Start: new("2025-10-20T10:00:00Z")}}}
 		if w := diagnose.WriteTime(life, g, 5); w.Steps[0].Step != want || w.Total() != 301*time.Millisecond {
 			t.Errorf("%s: got %+v", point, w)
 		}

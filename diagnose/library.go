@@ -3,22 +3,22 @@ package diagnose
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findLibraries returns, by source, the Raft library that wrote some of its lines. An input that also has
 // event lines has no system, and only its list of formats shows the library.
-func (l *Logs) findLibraries() map[string]raftdiag.System {
-	found := map[string]raftdiag.System{}
+func (l *Logs) findLibraries() map[string]model.System {
+	found := map[string]model.System{}
 	for _, in := range l.Inputs {
 		switch {
 		case in.System.IsLibrary():
 			found[in.Source] = in.System
 		case l.isDeclared(in.Source) && !strings.Contains(in.Format, "events"): // the parser has weighed its other lines
 		case strings.Contains(in.Format, "hashicorp/raft"):
-			found[in.Source] = raftdiag.HashicorpRaft
+			found[in.Source] = model.HashicorpRaft
 		case strings.Contains(in.Format, "dragonboat"):
-			found[in.Source] = raftdiag.Dragonboat
+			found[in.Source] = model.Dragonboat
 		}
 	}
 	return found

@@ -7,34 +7,34 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Line is what one line of the logs belongs to: an exchange of messages, an entry, or neither.
 type Line struct {
-	At   raftdiag.Position
+	At   model.Position
 	Life *timeline.Timeline
 
-	Exchange *raftdiag.Exchange // nil if the line is about no message
-	Index    raftdiag.Index     // 0 for a message, and for a line such as a start or a change of role
+	Exchange *model.Exchange // nil if the line is about no message
+	Index    model.Index     // 0 for a message, and for a line such as a start or a change of role
 }
 
 // ParsePosition reads FILE:LINE.
-func ParsePosition(text string) (raftdiag.Position, error) {
+func ParsePosition(text string) (model.Position, error) {
 	cut := strings.LastIndexByte(text, ':')
 	line, err := strconv.ParseInt(text[cut+1:], 10, 64)
 	if cut <= 0 || err != nil || line < 1 {
-		return raftdiag.Position{}, fmt.Errorf("%q is not FILE:LINE (hint: as in node1.log:120)", text)
+		return model.Position{}, fmt.Errorf("%q is not FILE:LINE (hint: as in node1.log:120)", text)
 	}
-	return raftdiag.Position{Source: text[:cut], Line: line}, nil
+	return model.Position{Source: text[:cut], Line: line}, nil
 }
 
 // FindLine looks up a line. Its file may be named by the end of its path, as on the screens. The errors are for the user.
-func (l *Logs) FindLine(at raftdiag.Position) (*Line, error) {
+func (l *Logs) FindLine(at model.Position) (*Line, error) {
 	in, err := l.findInput(at.Source)
 	if err != nil {
 		return nil, err
@@ -62,8 +62,8 @@ func (l *Logs) FindLine(at raftdiag.Position) (*Line, error) {
 }
 
 // findInput returns the one input whose name is name, or ends with it.
-func (l *Logs) findInput(name string) (*raftdiag.Input, error) {
-	var found []*raftdiag.Input
+func (l *Logs) findInput(name string) (*model.Input, error) {
+	var found []*model.Input
 	for i := range l.Inputs {
 		in := &l.Inputs[i]
 		if in.Source == name {
@@ -89,7 +89,7 @@ func (l *Logs) findInput(name string) (*raftdiag.Input, error) {
 }
 
 // explainLine returns what a line of one of the lives belongs to.
-func explainLine(lives []*timeline.Timeline, at raftdiag.Position) *Line {
+func explainLine(lives []*timeline.Timeline, at model.Position) *Line {
 	t := lives[slices.IndexFunc(lives, func(t *timeline.Timeline) bool { return t.FindLine(at).OK() })]
 	p := t.FindLine(at)
 
@@ -101,16 +101,16 @@ func explainLine(lives []*timeline.Timeline, at raftdiag.Position) *Line {
 }
 
 // findIndex returns the entry that a line is about, or 0. Of several, it is the last.
-func findIndex(t *timeline.Timeline, p timeline.Proof) raftdiag.Index {
+func findIndex(t *timeline.Timeline, p timeline.Proof) model.Index {
 	switch e := p.Event(); e.Kind {
-	case raftdiag.Proposed, raftdiag.Waiting, raftdiag.ProposalTimedOut, raftdiag.Appended, raftdiag.EntryCommitted, raftdiag.Applied,
-		raftdiag.ApplyFailed, raftdiag.Replied, raftdiag.RuleBroken:
+	case model.Proposed, model.Waiting, model.ProposalTimedOut, model.Appended, model.EntryCommitted, model.Applied,
+		model.ApplyFailed, model.Replied, model.RuleBroken:
 		return e.Index
-	case raftdiag.Committed, raftdiag.HardStateSaved:
+	case model.Committed, model.HardStateSaved:
 		return max(e.Commit, e.Last)
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		return e.Match
-	case raftdiag.Proposing:
+	case model.Proposing:
 		for w := range t.Writes().All(timeline.Filter{Since: e.Time, Until: e.Time}) {
 			if w.Start == p {
 				return w.Index
@@ -121,11 +121,11 @@ func findIndex(t *timeline.Timeline, p timeline.Proof) raftdiag.Index {
 }
 
 // DescribeExchange returns the exchange of a line with its quotes. r is the report on the logs.
-func (l *Logs) DescribeExchange(r *raftdiag.Report, line *Line, showsPayloads bool) *report.ExchangePath {
-	g := cmp.Or(findGroup(r, line.Life.Group), &raftdiag.Group{})
-	quote := func(at raftdiag.Position) raftdiag.Quote {
+func (l *Logs) DescribeExchange(r *model.Report, line *Line, showsPayloads bool) *report.ExchangePath {
+	g := cmp.Or(findGroup(r, line.Life.Group), &model.Group{})
+	quote := func(at model.Position) model.Quote {
 		text := l.Text(at)
-		return raftdiag.Quote{Source: at.Source, Line: at.Line, Text: text, Masked: l.MaskMapped(text), ShowsPayload: showsPayloads}
+		return model.Quote{Source: at.Source, Line: at.Line, Text: text, Masked: l.MaskMapped(text), ShowsPayload: showsPayloads}
 	}
 	return report.NewExchangePath(report.ExchangeInput{Exchange: line.Exchange, Selected: line.At, Group: g, Quote: quote,
 		Names: screen.WithHexIDs(line.Life.Names, r), Resolution: line.Life.Resolution()})

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -23,8 +23,8 @@ func openText(t *testing.T, log string) (*diagnose.Logs, *timeline.Timeline) {
 
 func TestMessagesNearMoments(t *testing.T) {
 	logs, life := openText(t, ledBy(1, 0, 40))
-	start := raftdiag.Stamp(emptyPaperLog().now.UnixNano())
-	moments := []raftdiag.Stamp{start + raftdiag.Stamp(15*time.Second), start + raftdiag.Stamp(3*time.Second)}
+	start := model.Stamp(emptyPaperLog().now.UnixNano())
+	moments := []model.Stamp{start + model.Stamp(15*time.Second), start + model.Stamp(3*time.Second)}
 
 	all := 0
 	for range life.Passages(timeline.Filter{}) {

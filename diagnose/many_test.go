@@ -9,10 +9,10 @@ import (
 	"sync/atomic"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/limit"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -61,14 +61,14 @@ func TestVeryManyGroups(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if len(r.Groups) != c.groups || r.Verdict == nil || *r.Verdict == raftdiag.Healthy {
+		if len(r.Groups) != c.groups || r.Verdict == nil || *r.Verdict == model.Healthy {
 			t.Fatalf("%d groups, verdict %v", len(r.Groups), r.Summary)
 		}
 		var b, again bytes.Buffer
 		if err := report.JSON(&b, r); err != nil {
 			t.Fatal(err)
 		}
-		var back raftdiag.Report
+		var back model.Report
 		if err := json.Unmarshal(b.Bytes(), &back); err != nil {
 			t.Fatal(err)
 		}

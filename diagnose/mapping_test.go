@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -38,7 +38,7 @@ const ownMapping = `mapping:
 `
 
 // readByNode diagnoses a file for each node of a log, and returns the report and its first screen. mapping may be empty.
-func readByNode(t *testing.T, log, mapping string) (*raftdiag.Report, string) {
+func readByNode(t *testing.T, log, mapping string) (*model.Report, string) {
 	t.Helper()
 	dir := t.TempDir()
 	for _, n := range []string{"1", "2", "3"} {
@@ -155,7 +155,7 @@ func TestBadGuessIsWithdrawn(t *testing.T) {
 		screenCase{says: []string{"UNKNOWN", problem, "formats learn --mapping"}, lack: []string{"H1", "✗"}}.check(t, screen)
 
 		a := r.Answer
-		if a.Guess == nil || a.Guess.Problem == "" || *r.Verdict != raftdiag.Undecided || len(a.OpenPoints)+len(a.Members) > 0 || a.FailurePoint != nil {
+		if a.Guess == nil || a.Guess.Problem == "" || *r.Verdict != model.Undecided || len(a.OpenPoints)+len(a.Members) > 0 || a.FailurePoint != nil {
 			t.Errorf("%s: got the verdict %v and the answer %+v", problem, *r.Verdict, a)
 		}
 	}

@@ -4,8 +4,8 @@ import (
 	"iter"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -18,9 +18,9 @@ const mostMessages = 200
 const rowsAround = 1 << 13
 
 // Messages adds the messages around the start of the main incident to the report, if the logs have messages and timestamps.
-func (l *Logs) Messages(r *raftdiag.Report) {
+func (l *Logs) Messages(r *model.Report) {
 	g := picture.Worst(r)
-	if g == nil || g.Verdict == raftdiag.Healthy || len(g.Ledgers.Pairs) == 0 {
+	if g == nil || g.Verdict == model.Healthy || len(g.Ledgers.Pairs) == 0 {
 		return
 	}
 
@@ -43,10 +43,10 @@ func (l *Logs) Messages(r *raftdiag.Report) {
 }
 
 // beginning is when the worst incident of a group begins.
-func beginning(g *raftdiag.Group) (raftdiag.Stamp, bool) {
-	var first *raftdiag.Episode
+func beginning(g *model.Group) (model.Stamp, bool) {
+	var first *model.Episode
 	for i := range g.Episodes {
-		if e := &g.Episodes[i]; first == nil || first.Impact == raftdiag.NoImpact && e.Impact != raftdiag.NoImpact {
+		if e := &g.Episodes[i]; first == nil || first.Impact == model.NoImpact && e.Impact != model.NoImpact {
 			first = e
 		}
 	}
@@ -57,9 +57,9 @@ func beginning(g *raftdiag.Group) (raftdiag.Stamp, bool) {
 }
 
 // window yields the last messages from before a moment, and then the next ones.
-func window(all iter.Seq[raftdiag.Passage], begins raftdiag.Stamp) iter.Seq[raftdiag.Passage] {
-	return func(yield func(raftdiag.Passage) bool) {
-		var before []raftdiag.Passage
+func window(all iter.Seq[model.Passage], begins model.Stamp) iter.Seq[model.Passage] {
+	return func(yield func(model.Passage) bool) {
+		var before []model.Passage
 		left := mostMessages
 		for p := range all {
 			if left == mostMessages && at(&p) < begins {
@@ -92,35 +92,35 @@ func window(all iter.Seq[raftdiag.Passage], begins raftdiag.Stamp) iter.Seq[raft
 	}
 }
 
-func at(p *raftdiag.Passage) raftdiag.Stamp {
+func at(p *model.Passage) model.Stamp {
 	if p.Sent != nil {
 		return p.Sent.Time
 	}
 	return p.Received.Time
 }
 
-func row(p *raftdiag.Passage) raftdiag.MessageRow {
+func row(p *model.Passage) model.MessageRow {
 	e := p.Sent
 	if e == nil {
 		e = p.Received
 	}
 
-	out := raftdiag.MessageRow{Type: e.Type.String(), From: e.From.String(), To: e.To.String(), Fate: p.Fate}
-	if e.Has(raftdiag.HasTerm) {
+	out := model.MessageRow{Type: e.Type.String(), From: e.From.String(), To: e.To.String(), Fate: p.Fate}
+	if e.Has(model.HasTerm) {
 		out.Term = new(uint64(e.Term))
 	}
-	if e.Has(raftdiag.HasIndex) {
+	if e.Has(model.HasIndex) {
 		out.Index = new(uint64(e.Index))
 	}
 
-	end := func(e *raftdiag.Event) (when *string, where *raftdiag.Where) {
+	end := func(e *model.Event) (when *string, where *model.Where) {
 		if e == nil {
 			return nil, nil
 		}
-		if e.Time != raftdiag.NoStamp {
+		if e.Time != model.NoStamp {
 			when = new(e.Time.Time().UTC().Format(time.RFC3339Nano))
 		}
-		return when, &raftdiag.Where{Source: e.Pos.Source, Line: e.Pos.Line}
+		return when, &model.Where{Source: e.Pos.Source, Line: e.Pos.Line}
 	}
 
 	out.Sent, out.SentAt = end(p.Sent)

@@ -3,8 +3,8 @@ package diagnose_test
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A report lists the messages around the start of its incident, each with its outcome.
@@ -28,7 +28,7 @@ func TestMessages(t *testing.T) {
 			if m.Sent != nil && *m.Sent < *r.Groups[0].Episodes[0].Start {
 				before++
 			}
-			if m.Type == lost && m.Fate == raftdiag.LostOnWay {
+			if m.Type == lost && m.Fate == model.LostOnWay {
 				gone++
 			}
 		}

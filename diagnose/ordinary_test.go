@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -303,10 +303,10 @@ func TestEventLinesOfOwnRaft(t *testing.T) {
 func asEventLines(t *testing.T, log string, isBare bool) string {
 	var lines []byte
 	o := parser.Options{Workers: 1, Stdin: strings.NewReader(log)}
-	o.Open = func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) {
+	o.Open = func(string, int) func(*model.Event) {
+		return func(e *model.Event) {
 			if isBare {
-				e.Set &^= raftdiag.InferredOrder
+				e.Set &^= model.InferredOrder
 			}
 			lines = append(e.AppendJSON(lines), '\n')
 		}
@@ -392,7 +392,7 @@ func TestNamesInTwoKindsOfInput(t *testing.T) {
 		"leader.log":    regexp.MustCompile(`.*node=raft-[23].*\n`).ReplaceAllString(named, ""),
 		"followers.log": regexp.MustCompile(`.*"node":"raft-1".*\n`).ReplaceAllString(events, ""),
 	})
-	if nodes := r.Groups[0].Nodes; len(nodes) != 3 || r.Answer.State != raftdiag.Fine {
+	if nodes := r.Groups[0].Nodes; len(nodes) != 3 || r.Answer.State != model.Fine {
 		t.Errorf("got %d nodes and %q", len(nodes), r.Answer.Headline)
 	}
 }
@@ -469,7 +469,7 @@ func TestBurstsOnSlowCluster(t *testing.T) {
 	screenCase{says: []string{"OK"}}.check(t, firstScreen(t, queued.String()))
 }
 
-func diagnoseFiles(t *testing.T, files map[string]string) *raftdiag.Report {
+func diagnoseFiles(t *testing.T, files map[string]string) *model.Report {
 	dir := t.TempDir()
 	for name, text := range files {
 		if err := os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600); err != nil {

@@ -4,27 +4,27 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Picture builds the HTML model for the report's worst group. rec must have been attached with Options.Tap.
-func (l *Logs) Picture(r *raftdiag.Report, rec *picture.Recorder) *picture.Model {
+func (l *Logs) Picture(r *model.Report, rec *picture.Recorder) *picture.Model {
 	return l.draw(picture.Input{Report: r, Recorder: rec})
 }
 
 // PictureAs is Picture for a report that has renamed its groups, as one on several test runs does. logged is the name of the worst group
 // in these logs.
-func (l *Logs) PictureAs(r *raftdiag.Report, rec *picture.Recorder, logged string) *picture.Model {
+func (l *Logs) PictureAs(r *model.Report, rec *picture.Recorder, logged string) *picture.Model {
 	return l.draw(picture.Input{Report: r, Recorder: rec, LoggedAs: &logged})
 }
 
 // Lanes sets the lanes of the report's worst group. It is much cheaper than Picture, which pairs the messages, and takes the
 // same rec.
-func (l *Logs) Lanes(r *raftdiag.Report, rec *picture.Recorder) {
+func (l *Logs) Lanes(r *model.Report, rec *picture.Recorder) {
 	if g := picture.Worst(r); g != nil {
 		whole := *r
 		whole.ShowsPayloads = true // they become a part of the report, which is masked when it is written
@@ -56,7 +56,7 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 		if len(in.Group.Ledgers.Pairs) > 0 {
 			in.Sequence = l.findSubject(r, in.Group, lives, Options{}).drawer(lives)
 		}
-		in.Scenes = func(a *raftdiag.Answer, hasWrite bool) []raftdiag.Scene {
+		in.Scenes = func(a *model.Answer, hasWrite bool) []model.Scene {
 			return l.drawFindings(a, in.Group, lives, hasWrite)
 		}
 		if in.Group.Latency != nil {
@@ -68,10 +68,10 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 
 // listMoments returns the times around which a long log is drawn in detail: its end, the answer's evidence, and both ends of
 // the first episode and of the newest ones.
-func (l *Logs) listMoments(g *raftdiag.Group) []raftdiag.Stamp {
+func (l *Logs) listMoments(g *model.Group) []model.Stamp {
 	const mostEpisodes = 50 // each end then has some thousand messages
 
-	moments := []raftdiag.Stamp{l.End()}
+	moments := []model.Stamp{l.End()}
 	for i, e := range g.Episodes {
 		if i == 0 || i >= len(g.Episodes)-mostEpisodes {
 			moments = append(moments, phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End))
@@ -82,7 +82,7 @@ func (l *Logs) listMoments(g *raftdiag.Group) []raftdiag.Stamp {
 			moments = append(moments, phrase.DecodeStamp(&q.Time))
 		}
 	}
-	return slices.DeleteFunc(moments, func(at raftdiag.Stamp) bool { return at == raftdiag.NoStamp })
+	return slices.DeleteFunc(moments, func(at model.Stamp) bool { return at == model.NoStamp })
 }
 
 // recordLanes records the lines that the lanes of one source have kept. The recorder of the reading has also seen those of stopped
@@ -99,8 +99,8 @@ func recordLanes(lives []*timeline.Timeline) *picture.Recorder {
 	slices.SortStableFunc(rows, func(a, b timeline.Proof) int { return cmp.Compare(a.Position().Line, b.Position().Line) })
 
 	rec := &picture.Recorder{}
-	add := rec.Tap(rows[0].Position().Source, 0, func(*raftdiag.Event) {})
-	var e raftdiag.Event
+	add := rec.Tap(rows[0].Position().Source, 0, func(*model.Event) {})
+	var e model.Event
 	for _, p := range rows {
 		p.Lane.ReadEvent(p.I, &e)
 		add(&e)

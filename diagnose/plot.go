@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -46,8 +46,8 @@ func (c *plotColumn) add(w *timeline.Write) {
 func compareTotals(a, b *timeline.Write) int { return cmp.Compare(a.Total(), b.Total()) }
 
 // plotWrites returns the median write of each part of the logs, and the few that took much longer than theirs.
-func plotWrites(t *timeline.Timeline, g *raftdiag.Group) (points []picture.TimedWrite) {
-	var from, to raftdiag.Stamp
+func plotWrites(t *timeline.Timeline, g *model.Group) (points []picture.TimedWrite) {
+	var from, to model.Stamp
 	for _, ten := range t.Tenures() {
 		begin := ten.Lane.StampNear(ten.Begin)
 		from, to = min(cmp.Or(from, begin), begin), max(to, ten.Lane.StampNear(ten.End-1))
@@ -55,7 +55,7 @@ func plotWrites(t *timeline.Timeline, g *raftdiag.Group) (points []picture.Timed
 
 	var columns [plotColumns]plotColumn
 	width := max(to-from, 0)/plotColumns + 1
-	columnOf := func(w *timeline.Write) raftdiag.Stamp { return min(max((w.Start.Time()-from)/width, 0), plotColumns-1) }
+	columnOf := func(w *timeline.Write) model.Stamp { return min(max((w.Start.Time()-from)/width, 0), plotColumns-1) }
 	period := timeline.Filter{Since: phrase.DecodeStamp(&g.Latency.Since), Until: phrase.DecodeStamp(&g.Latency.Until)}
 	for w := range t.Writes().All(period) {
 		columns[columnOf(w)].add(w)

@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -113,7 +113,7 @@ func TestPrintsWithoutTimestamps(t *testing.T) {
 
 // In a merged log without timestamps, the order of the lines shows that a node's log ends long before the others.
 func TestOutlivedWithoutTimestamps(t *testing.T) {
-	for rounds, want := range map[int]raftdiag.MemberStatus{2: raftdiag.MemberRunning, 40: raftdiag.MemberUnknown} {
+	for rounds, want := range map[int]model.MemberStatus{2: model.MemberRunning, 40: model.MemberUnknown} {
 		l := newPaperLog()
 		for range rounds {
 			l.pass(2, 4, "AppendEntries", "prev_log_index=5 entries=0 leader_commit=5", "success=true")

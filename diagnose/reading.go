@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -22,7 +22,7 @@ func (l *Logs) trust(source string) (untrusted, generic timeline.Gates) {
 }
 
 // explainReading adds to an undecided answer what was not understood, if that may be why it is undecided.
-func (l *Logs) explainReading(r *raftdiag.Report) {
+func (l *Logs) explainReading(r *model.Report) {
 	var sources []string
 	isUnverified := false
 	for _, in := range l.Inputs {
@@ -52,7 +52,7 @@ func (l *Logs) explainReading(r *raftdiag.Report) {
 	}
 
 	step := askForMapping("If a line that was not read shows a stage, name it in a mapping.", sources)
-	explain := func(a *raftdiag.Answer) {
+	explain := func(a *model.Answer) {
 		if missing != 0 {
 			a.Detail = strings.TrimSpace(a.Detail + " No kind of line was read as " + phrase.Or(missing.Names()) + ".")
 		}
@@ -61,7 +61,7 @@ func (l *Logs) explainReading(r *raftdiag.Report) {
 		if len(rest) > 0 && len(rest[0].Run) == 0 && rest[0].Heading == nil && !isUnverified {
 			first.Says, rest = first.Says+" Otherwise, "+strings.ToLower(rest[0].Says[:1])+rest[0].Says[1:], rest[1:]
 		}
-		a.Steps, a.Proof = slices.Concat([]raftdiag.AnswerStep{first}, rest), slices.Concat(quotes, a.Proof)
+		a.Steps, a.Proof = slices.Concat([]model.AnswerStep{first}, rest), slices.Concat(quotes, a.Proof)
 	}
 
 	explain(r.Answer)
@@ -104,23 +104,23 @@ func withoutRareKinds(list []parser.Statement) []parser.Statement {
 }
 
 // mayLackStage reports whether an answer is undecided for lack of lines about the stages of a write. a may be nil.
-func mayLackStage(a *raftdiag.Answer) bool {
-	if a == nil || a.Unsafe || a.State != raftdiag.Open && (a.State != raftdiag.Down || a.FailurePoint != nil) {
+func mayLackStage(a *model.Answer) bool {
+	if a == nil || a.Unsafe || a.State != model.Open && (a.State != model.Down || a.FailurePoint != nil) {
 		return false
 	}
 
-	isProven := a.Certainty == raftdiag.Proven
-	if a.State == raftdiag.Down && isProven && a.Cause != nil || a.State == raftdiag.Open && !isProven {
+	isProven := a.Certainty == model.Proven
+	if a.State == model.Down && isProven && a.Cause != nil || a.State == model.Open && !isProven {
 		return false // it is about a finding, whose lines are the better evidence
 	}
 
-	isUndecided := func(h raftdiag.HypothesisRow) bool { return h.Mark != raftdiag.MarkShown }
+	isUndecided := func(h model.HypothesisRow) bool { return h.Mark != model.MarkShown }
 	return len(a.Hypotheses) == 0 || slices.ContainsFunc(a.Hypotheses, isUndecided)
 }
 
 // quoteUnread returns the last lines of the regular statements without a meaning that stop before end, or else of the most
 // frequent ones.
-func quoteUnread(list []parser.Statement, end raftdiag.Stamp) []raftdiag.Quote {
+func quoteUnread(list []parser.Statement, end model.Stamp) []model.Quote {
 	// A statement is regular with this many lines, and has stopped once as many more are overdue.
 	const regularLines, mostQuotes = 5, 3
 
@@ -133,12 +133,12 @@ func quoteUnread(list []parser.Statement, end raftdiag.Stamp) []raftdiag.Quote {
 		list = slices.DeleteFunc(list, func(x parser.Statement) bool { return !isLikely(x) })
 	}
 
-	var stopped, frequent []raftdiag.Quote
+	var stopped, frequent []model.Quote
 	for _, x := range list {
 		last := slices.MaxFunc(x.Writers, func(a, b parser.StatementCount) int { return cmp.Compare(a.Last, b.Last) })
-		q := raftdiag.Quote{Source: last.LastAt.Source, Line: last.LastAt.Line}
-		interval := (last.Last - last.First) / raftdiag.Stamp(max(last.Lines-1, 1))
-		if wait := end - last.Last; last.Last != raftdiag.NoStamp && interval > 0 && wait > regularLines*interval {
+		q := model.Quote{Source: last.LastAt.Source, Line: last.LastAt.Line}
+		interval := (last.Last - last.First) / model.Stamp(max(last.Lines-1, 1))
+		if wait := end - last.Last; last.Last != model.NoStamp && interval > 0 && wait > regularLines*interval {
 			q.Says = fmt.Sprintf("not read; the last of %s, %s before the logs end", phrase.CountOf(int(x.Lines), "such line"),
 				phrase.Duration(end.Time().Sub(last.Last.Time())))
 			stopped = append(stopped, q)

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/scene"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -24,7 +24,7 @@ const mostScenes = 5
 
 // Scenes draws the findings of the answer of r from their evidence, the main one first. It returns nil for logs without messages and for
 // traces. o are the options of the report.
-func (l *Logs) Scenes(r *raftdiag.Report, o Options) []raftdiag.Scene {
+func (l *Logs) Scenes(r *model.Report, o Options) []model.Scene {
 	g := picture.Worst(r)
 	if g == nil || l.Timelines.CountNodes(g.Group) > hypotheses.MostNodes {
 		return nil
@@ -40,8 +40,8 @@ func (l *Logs) Scenes(r *raftdiag.Report, o Options) []raftdiag.Scene {
 // hasDiagram reports whether the subject is a write that is drawn.
 func (s *subject) hasDiagram() bool { return s.stall != nil && s.drawStall() != nil }
 
-func (l *Logs) sceneInput(g *raftdiag.Group, lives []*timeline.Timeline) scene.Input {
-	in := scene.Input{Group: cmp.Or(g, &raftdiag.Group{}), Lives: lives}
+func (l *Logs) sceneInput(g *model.Group, lives []*timeline.Timeline) scene.Input {
+	in := scene.Input{Group: cmp.Or(g, &model.Group{}), Lives: lives}
 	faults, _ := l.StagedFaults()
 	for _, f := range faults {
 		in.Faults = append(in.Faults, scene.Fault{Saying: f, Log: l.journal.LogOf(f.Node)})
@@ -51,7 +51,7 @@ func (l *Logs) sceneInput(g *raftdiag.Group, lives []*timeline.Timeline) scene.I
 
 // drawFindings draws an answer on g. Both may be nil. hasWrite says that its stuck write is drawn, which shows the same messages. Its
 // scene is then left out unless it adds a broken rule, the nodes' logs, or a start or an exit.
-func (l *Logs) drawFindings(a *raftdiag.Answer, g *raftdiag.Group, lives []*timeline.Timeline, hasWrite bool) (list []raftdiag.Scene) {
+func (l *Logs) drawFindings(a *model.Answer, g *model.Group, lives []*timeline.Timeline, hasWrite bool) (list []model.Scene) {
 	if a == nil || g.Replay != nil || len(g.Ledgers.Pairs) == 0 && g.Accounts == nil {
 		return nil
 	}
@@ -64,7 +64,7 @@ func (l *Logs) drawFindings(a *raftdiag.Answer, g *raftdiag.Group, lives []*time
 
 		s.IsSecondary = i > 0
 
-		hasProcess := slices.ContainsFunc(s.Steps, func(s raftdiag.SceneStep) bool { return s.IsOfProcess })
+		hasProcess := slices.ContainsFunc(s.Steps, func(s model.SceneStep) bool { return s.IsOfProcess })
 		addsToWrite := f.Rule != "" || s.Moment != "" || hasProcess
 		if !hasWrite || addsToWrite {
 			l.explainIndexes(s)
@@ -77,15 +77,15 @@ func (l *Logs) drawFindings(a *raftdiag.Answer, g *raftdiag.Group, lives []*time
 var minusOne = regexp.MustCompile(`[=:] ?-1\b`)
 
 // explainIndexes says where the numbers of a scene are not those of its lines, as in a program whose first entry has index 0.
-func (l *Logs) explainIndexes(s *raftdiag.Scene) {
+func (l *Logs) explainIndexes(s *model.Scene) {
 	if slices.Contains(l.Notes, parser.ShiftNote) {
 		s.Notes = append(s.Notes, "Each index is the logged one plus 1, since the first entry has index 0.")
 	}
 
 	// Reading a line again is slow in a compressed log.
-	if slices.ContainsFunc(s.Steps, func(x raftdiag.SceneStep) bool {
+	if slices.ContainsFunc(s.Steps, func(x model.SceneStep) bool {
 		mayDiffer := strings.Contains(x.Label, "=?") || strings.Contains(x.Label, "=0")
-		return mayDiffer && minusOne.MatchString(l.Text(raftdiag.Position(x.At)))
+		return mayDiffer && minusOne.MatchString(l.Text(model.Position(x.At)))
 	}) {
 		s.Notes = append(s.Notes, "A logged -1 is drawn as 0, or as unknown.")
 	}
@@ -95,13 +95,13 @@ func (l *Logs) explainIndexes(s *raftdiag.Scene) {
 var causesOfEntries = []string{causes.LogLost, causes.LogMismatch, causes.CommittedConflict, causes.CommittedTruncated}
 
 // listFindings returns what an answer states, and then its other deviations. a may be nil.
-func listFindings(a *raftdiag.Answer, g *raftdiag.Group) (list []scene.Finding) {
+func listFindings(a *model.Answer, g *model.Group) (list []scene.Finding) {
 	if a == nil {
 		return nil
 	}
 
 	e := answer.FindIncident(a, g)
-	isLost := e != nil && e.Impact == raftdiag.Lost || a.Cause != nil && slices.Contains(causesOfEntries, *a.Cause)
+	isLost := e != nil && e.Impact == model.Lost || a.Cause != nil && slices.Contains(causesOfEntries, *a.Cause)
 	main := scene.Finding{Title: a.Headline, Proof: a.Proof, IsOfEntries: a.Unsafe || isLost}
 	others := a.Deviations
 	if len(others) > 0 && others[0].Explains {
@@ -113,7 +113,7 @@ func listFindings(a *raftdiag.Answer, g *raftdiag.Group) (list []scene.Finding) 
 
 	// No message between the nodes shows a wrong read.
 	isOfWitness := g.Stress != nil && g.Stress.Witness != nil && len(main.Proof) == 0
-	if (a.State != raftdiag.Fine || a.Unsafe) && !isOfWitness {
+	if (a.State != model.Fine || a.Unsafe) && !isOfWitness {
 		list = append(list, main)
 	}
 
@@ -124,8 +124,8 @@ func listFindings(a *raftdiag.Answer, g *raftdiag.Group) (list []scene.Finding) 
 }
 
 // DescribeTerm returns the election of a term in the lives of one group of r. The errors are for the user.
-func (l *Logs) DescribeTerm(r *raftdiag.Report, lives []*timeline.Timeline, term raftdiag.Term) (*report.SceneView, error) {
-	var terms []raftdiag.Term
+func (l *Logs) DescribeTerm(r *model.Report, lives []*timeline.Timeline, term model.Term) (*report.SceneView, error) {
+	var terms []model.Term
 	for _, t := range lives {
 		for _, c := range t.Leaders() {
 			terms = append(terms, c.Term)
@@ -150,22 +150,22 @@ func (l *Logs) DescribeTerm(r *raftdiag.Report, lives []*timeline.Timeline, term
 }
 
 // DescribeStates returns each node's state at a line. If that belongs to no exchange or entry, it adds the lines around it.
-func (l *Logs) DescribeStates(r *raftdiag.Report, line *Line) *report.SceneView {
+func (l *Logs) DescribeStates(r *model.Report, line *Line) *report.SceneView {
 	text := l.Text(line.At)
-	q := raftdiag.Quote{Source: line.At.Source, Line: line.At.Line, Text: text, Masked: l.MaskMapped(text), Says: "this line"}
+	q := model.Quote{Source: line.At.Source, Line: line.At.Line, Text: text, Masked: l.MaskMapped(text), Says: "this line"}
 	in := l.sceneInput(findGroup(r, line.Life.Group), []*timeline.Timeline{line.Life})
 
-	s := scene.OfFinding(in, scene.Finding{Proof: []raftdiag.Quote{q}, HasStates: true})
+	s := scene.OfFinding(in, scene.Finding{Proof: []model.Quote{q}, HasStates: true})
 	if line.Exchange != nil || line.Index != 0 {
-		s = &raftdiag.Scene{Nodes: s.Nodes, Steps: []raftdiag.SceneStep{}}
+		s = &model.Scene{Nodes: s.Nodes, Steps: []model.SceneStep{}}
 	}
 	l.explainIndexes(s)
 	return &report.SceneView{Scene: s, IsOfLine: true, Inputs: r.Inputs}
 }
 
 // findGroup returns the group of r with a name, or nil.
-func findGroup(r *raftdiag.Report, name string) *raftdiag.Group {
-	if k := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == name }); k >= 0 {
+func findGroup(r *model.Report, name string) *model.Group {
+	if k := slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == name }); k >= 0 {
 		return &r.Groups[k]
 	}
 	return nil

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func screenOf(t *testing.T, fixture string) *screen.Screen {
@@ -82,7 +82,7 @@ func TestStepsBeforeAViolationAreCounted(t *testing.T) {
 	g := &r.Groups[0]
 	e := &g.Episodes[*r.Answer.Episode]
 	r.Answer.Hypotheses = nil
-	e.Followers, g.Violations = nil, []raftdiag.Violation{{Name: e.Causes[0].Name}}
+	e.Followers, g.Violations = nil, []model.Violation{{Name: e.Causes[0].Name}}
 	e.Causes[0].Nodes = []string{*e.Leader}
 	marks := ""
 	a, _ := hypotheses.AnswersOf(r).OfReport()
@@ -96,7 +96,7 @@ func TestStepsBeforeAViolationAreCounted(t *testing.T) {
 
 // An error is shown once: not again as the note of its own quote, nor as the line of another layer.
 func TestErrorIsNotRepeated(t *testing.T) {
-	if x := screen.Quote(raftdiag.Quote{Text: "probe failed: certificate has expired or is…", Says: "certificate has exp..."}, ""); x.Note != "" {
+	if x := screen.Quote(model.Quote{Text: "probe failed: certificate has expired or is…", Says: "certificate has exp..."}, ""); x.Note != "" {
 		t.Errorf("the note repeats the quote: %+v", x)
 	}
 	s := screenOf(t, "real/etcd-log-corrupt")

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -20,7 +20,7 @@ func (s *subject) drawStall() *sequence.Diagram {
 		OpenPoints: s.openPoints, IsWaiting: s.outcome == report.WriteWaiting && len(s.openPoints) == 0}}
 
 	if k := slices.IndexFunc(t.Tenures(), func(ten *timeline.Tenure) bool { return isTenureOf(e, ten, t.Names) }); k >= 0 {
-		ten, index := t.Tenures()[k], raftdiag.Index(*e.Index)
+		ten, index := t.Tenures()[k], model.Index(*e.Index)
 		drawer := newEntryDrawer(t, s.group)
 		in.Stuck = drawer.convert(t.StuckExchanges(ten, index, phrase.DecodeStamp(e.End), s.patience))
 		in.Committed = drawer.convertCommitted(t.CommittedExchanges(ten, max(index, 1)-1, s.patience))
@@ -30,7 +30,7 @@ func (s *subject) drawStall() *sequence.Diagram {
 
 // drawCommitted returns the sequence diagram of the last write up to an index that committed in t, or nil. If the leader has since lost
 // its majority or sends nothing, it shows where the next write would stop.
-func (s *subject) drawCommitted(t *timeline.Timeline, index raftdiag.Index) *sequence.Diagram {
+func (s *subject) drawCommitted(t *timeline.Timeline, index model.Index) *sequence.Diagram {
 	tenures := t.Tenures()
 	if len(tenures) == 0 || s.group == nil {
 		return nil
@@ -53,13 +53,13 @@ func (s *subject) drawCommitted(t *timeline.Timeline, index raftdiag.Index) *seq
 // An entryDrawer gives the entries of one life the form that outputs can import.
 type entryDrawer struct {
 	t      *timeline.Timeline
-	group  *raftdiag.Group
+	group  *model.Group
 	writes *timeline.Writes
-	skews  map[[2]raftdiag.NodeID]*time.Duration // each takes a pass over the messages of its link
+	skews  map[[2]model.NodeID]*time.Duration // each takes a pass over the messages of its link
 }
 
-func newEntryDrawer(t *timeline.Timeline, g *raftdiag.Group) *entryDrawer {
-	return &entryDrawer{t: t, group: g, writes: t.Writes(), skews: map[[2]raftdiag.NodeID]*time.Duration{}}
+func newEntryDrawer(t *timeline.Timeline, g *model.Group) *entryDrawer {
+	return &entryDrawer{t: t, group: g, writes: t.Writes(), skews: map[[2]model.NodeID]*time.Duration{}}
 }
 
 // findWrite returns the times of the entry of some exchanges, or nil. Another leader may have committed another entry at its index.
@@ -109,7 +109,7 @@ func (d *entryDrawer) convert(x *timeline.EntryExchanges) *sequence.Entry {
 		return nil
 	}
 
-	event := func(p timeline.Proof) *raftdiag.Event {
+	event := func(p timeline.Proof) *model.Event {
 		if !p.OK() {
 			return nil
 		}
@@ -120,7 +120,7 @@ func (d *entryDrawer) convert(x *timeline.EntryExchanges) *sequence.Entry {
 	e := &sequence.Entry{Index: uint64(x.Index), Leader: t.Names.Replace(leader.String()),
 		Start: event(x.Start), Committed: event(x.Committed), Times: describeTimes(t, d.group, d.findWrite(x))}
 	for _, l := range x.Links {
-		ends := [2]raftdiag.NodeID{leader, l.Node}
+		ends := [2]model.NodeID{leader, l.Node}
 		if _, isKnown := d.skews[ends]; !isKnown {
 			d.skews[ends] = findSkew(t, leader, l.Node)
 		}
@@ -137,7 +137,7 @@ func (d *entryDrawer) convert(x *timeline.EntryExchanges) *sequence.Entry {
 
 // findSkew returns by how much the clocks of two nodes differ at most. It returns nil if their messages do not bound that, or
 // prove that they differ.
-func findSkew(t *timeline.Timeline, a, b raftdiag.NodeID) *time.Duration {
+func findSkew(t *timeline.Timeline, a, b model.NodeID) *time.Duration {
 	if t.HasOneClock() {
 		return new(time.Duration(0))
 	}

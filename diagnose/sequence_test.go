@@ -10,8 +10,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -79,7 +79,7 @@ func drawTimeline(t *testing.T, input string) (drawn, hypothesis string) {
 	}
 
 	var b strings.Builder
-	part := report.TimelinePart{Transcript: new(raftdiag.Transcript), Write: logs.StuckWrite(r, diagnose.Options{})}
+	part := report.TimelinePart{Transcript: new(model.Transcript), Write: logs.StuckWrite(r, diagnose.Options{})}
 	view := report.TimelineView{Parts: []report.TimelinePart{part}}
 	if err := view.WriteSummary(&b, report.Options{Width: 80}); err != nil {
 		t.Fatal(err)

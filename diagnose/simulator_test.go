@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A simulation writes the trace of three nodes, with a heartbeat at each tick.
@@ -72,7 +72,7 @@ func (s *simulation) run(fault string) {
 	}
 }
 
-func diagnoseText(t *testing.T, text string) *raftdiag.Report {
+func diagnoseText(t *testing.T, text string) *model.Report {
 	t.Helper()
 	r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(text)})
 	if err != nil {
@@ -103,7 +103,7 @@ func TestSimulators(t *testing.T) {
 				if got != want {
 					t.Errorf("%s, %v: got %q, want %q", name, ids, got, want)
 				}
-				if text, _ := json.Marshal(r); strings.Contains(string(text), raftdiag.HashName(ids[1]).String()) {
+				if text, _ := json.Marshal(r); strings.Contains(string(text), model.HashName(ids[1]).String()) {
 					t.Errorf("%s, %s: the report has a hashed ID", name, fault)
 				}
 			}
@@ -117,7 +117,7 @@ func TestTwoClustersInOneLog(t *testing.T) {
 	s.ids = [3]string{"11", "12", "13"}
 	s.run("unsent")
 	r := diagnoseText(t, s.String())
-	if len(r.Groups) != 2 || r.Groups[0].Verdict != raftdiag.Healthy || r.Answer.Group != "nodes-11-12-13" {
+	if len(r.Groups) != 2 || r.Groups[0].Verdict != model.Healthy || r.Answer.Group != "nodes-11-12-13" {
 		t.Errorf("%d groups; %s: %s", len(r.Groups), r.Answer.Group, r.Answer.Headline)
 	}
 }

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -34,7 +34,7 @@ func TestSnapshotReplyIsNoAppendReply(t *testing.T) {
 	life := logs.Timelines.Build("")[0]
 	counts := map[bool]int{}
 	for _, link := range life.Links(timeline.Filter{From: 2}) {
-		if link.Type == raftdiag.MsgAppResp {
+		if link.Type == model.MsgAppResp {
 			counts[link.OfSnapshot] = link.Delivered
 		}
 	}

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // preferTraces keeps the logs of a traced run from repeating its traces. A run in an archive is found only once the reading has begun.
 func (s *journalSearch) preferTraces(open opener) opener {
-	return func(source string, order int) func(*raftdiag.Event) {
+	return func(source string, order int) func(*model.Event) {
 		if s.found == nil {
 			return open(source, order)
 		}
@@ -23,7 +23,7 @@ func (s *journalSearch) preferTraces(open opener) opener {
 }
 
 // StagedFaults returns what raftdiag stress did to the nodes. ok is false if the logs are not those of such a run.
-func (l *Logs) StagedFaults() (faults []raftdiag.Saying, ok bool) {
+func (l *Logs) StagedFaults() (faults []model.Saying, ok bool) {
 	if l.journal == nil {
 		return nil, false
 	}
@@ -31,7 +31,7 @@ func (l *Logs) StagedFaults() (faults []raftdiag.Saying, ok bool) {
 }
 
 // WitnessCalls returns the operations by which raftdiag stress has found that reads are not linearizable, if it has.
-func (l *Logs) WitnessCalls() []raftdiag.Saying {
+func (l *Logs) WitnessCalls() []model.Saying {
 	if l.journal == nil {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (l *Logs) WitnessCalls() []raftdiag.Saying {
 }
 
 // stressRun returns a copy of the run in the journal, or nil if the logs have none.
-func (l *Logs) stressRun() *raftdiag.StressRun {
+func (l *Logs) stressRun() *model.StressRun {
 	if l.journal == nil {
 		return nil
 	}
@@ -49,7 +49,7 @@ func (l *Logs) stressRun() *raftdiag.StressRun {
 	for i, q := range run.Evidence {
 		run.Evidence[i].Text = l.Text(q.Position())
 	}
-	if run.Outcome == raftdiag.StressExited && len(run.Evidence) > 0 {
+	if run.Outcome == model.StressExited && len(run.Evidence) > 0 {
 		l.quoteCrashOfRun(&run)
 	}
 	if run.Witness != nil {
@@ -59,20 +59,20 @@ func (l *Logs) stressRun() *raftdiag.StressRun {
 }
 
 // quoteCrashOfRun replaces the last line of a node that has exited, if that ends the report of a crash, with the message of the crash.
-func (l *Logs) quoteCrashOfRun(run *raftdiag.StressRun) {
+func (l *Logs) quoteCrashOfRun(run *model.StressRun) {
 	last := run.Evidence[0]
 	line := l.LastCrash(last.Source)
 	if line == 0 || line <= l.journal.FindLastStart(last.Source) {
 		return
 	}
 
-	read := func(n int64) string { return l.Text(raftdiag.Position{Source: last.Source, Line: n}) }
-	run.Evidence[0] = raftdiag.Quote{Source: last.Source, Line: line, Text: read(line), IsDecisive: true}
+	read := func(n int64) string { return l.Text(model.Position{Source: last.Source, Line: n}) }
+	run.Evidence[0] = model.Quote{Source: last.Source, Line: line, Text: read(line), IsDecisive: true}
 	run.Frame = crash.FindStack(line, read).Frame
 }
 
 // dateBreach looks up in the journal during which step the first breach was logged. It needs the times of the quotes.
-func (l *Logs) dateBreach(r *raftdiag.Report) {
+func (l *Logs) dateBreach(r *model.Report) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if breaches := g.Breaches(); l.journal != nil && g.Stress != nil && len(breaches) > 0 {
@@ -82,7 +82,7 @@ func (l *Logs) dateBreach(r *raftdiag.Report) {
 }
 
 // findLeaders adds to a witness who led when its wrong read began. Only logs with accounts are read exactly enough for that.
-func (l *Logs) findLeaders(r *raftdiag.Report) {
+func (l *Logs) findLeaders(r *model.Report) {
 	if len(r.Groups) != 1 || r.Groups[0].Accounts == nil {
 		return
 	}
@@ -97,23 +97,23 @@ func (l *Logs) findLeaders(r *raftdiag.Report) {
 
 	began := run.Witness.WrongRead().Began
 
-	var leaders []raftdiag.StressLeader
+	var leaders []model.StressLeader
 	for _, lane := range lives[0].Lanes {
 		if lane.Len() == 0 {
 			continue
 		}
 		node := journal.NodeOf(lane.End().Position().Source)
 		if term, ok := findTermLed(lane, node, began, run); ok {
-			leaders = append(leaders, raftdiag.StressLeader{Node: node, Term: uint64(term)})
+			leaders = append(leaders, model.StressLeader{Node: node, Term: uint64(term)})
 		}
 	}
 
-	slices.SortFunc(leaders, func(a, b raftdiag.StressLeader) int { return cmp.Compare(a.Term, b.Term) })
+	slices.SortFunc(leaders, func(a, b model.StressLeader) int { return cmp.Compare(a.Term, b.Term) })
 	run.Witness.Leaders = leaders
 }
 
 // findTermLed returns the term that a node led at a time of the journal, if its timestamps show that.
-func findTermLed(lane *timeline.Lane, node, moment string, run *raftdiag.StressRun) (raftdiag.Term, bool) {
+func findTermLed(lane *timeline.Lane, node, moment string, run *model.StressRun) (model.Term, bool) {
 	lo, hi := lane.Bounds()
 	if !journal.SharesClock(run, lane.StampNear(lo), lane.StampNear(hi-1)) {
 		return 0, false
@@ -122,7 +122,7 @@ func findTermLed(lane *timeline.Lane, node, moment string, run *raftdiag.StressR
 	// A coarse timestamp may be that of a later line.
 	at := phrase.DecodeStamp(&moment)
 	after, _ := lane.PlaceAt(at)
-	before, _ := lane.PlaceAt(at - raftdiag.Stamp(lane.Grain(min(after, hi-1))))
+	before, _ := lane.PlaceAt(at - model.Stamp(lane.Grain(min(after, hi-1))))
 	i := slices.IndexFunc(lane.Tenures(), func(t *timeline.Tenure) bool { return t.Begin < before && after <= t.End })
 	if i < 0 {
 		return 0, false
@@ -131,8 +131,8 @@ func findTermLed(lane *timeline.Lane, node, moment string, run *raftdiag.StressR
 	// The tenure of a node that was killed lasts until its next line.
 	tenure := lane.Tenures()[i]
 	since := lane.StampNear(tenure.Begin).Time().UTC().Format(time.RFC3339Nano)
-	wasKilled := slices.ContainsFunc(journal.ListFaults(run, since, moment), func(f raftdiag.StressFault) bool {
-		return f.Kind == raftdiag.StressKilled && f.Nodes[0] == node
+	wasKilled := slices.ContainsFunc(journal.ListFaults(run, since, moment), func(f model.StressFault) bool {
+		return f.Kind == model.StressKilled && f.Nodes[0] == node
 	})
 	return tenure.Term, !wasKilled
 }

@@ -6,15 +6,15 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Logs that record several tests have the worst of their outcomes.
 func TestOutcomeOfSeveralTests(t *testing.T) {
-	const passed, unfinished, failed = raftdiag.TestPassed, raftdiag.TestUnfinished, raftdiag.TestFailed
+	const passed, unfinished, failed = model.TestPassed, model.TestUnfinished, model.TestFailed
 
-	for want, outcomes := range map[raftdiag.TestOutcome][]raftdiag.TestOutcome{
+	for want, outcomes := range map[model.TestOutcome][]model.TestOutcome{
 		passed:     {passed, passed},
 		unfinished: {passed, unfinished},
 		failed:     {unfinished, failed, passed},
@@ -34,7 +34,7 @@ func TestOutcomeOfSeveralTests(t *testing.T) {
 		}
 		defer logs.Close()
 
-		if got := logs.Test(raftdiag.TestRun{}); got != (raftdiag.TestRun{Outcome: want}) {
+		if got := logs.Test(model.TestRun{}); got != (model.TestRun{Outcome: want}) {
 			t.Errorf("%v: got %+v, want %s", outcomes, got, want)
 		}
 	}

@@ -3,8 +3,8 @@ package diagnose
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -13,7 +13,7 @@ import (
 // of the stuck write first, and then from the newest. Their transcripts have no messages or proposals yet.
 //
 // It also returns the events of the nodes, in no order. With f.Index, it follows that entry and returns nothing else.
-func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeline.Filter, o Options) ([]report.TimelinePart, []raftdiag.Saying) {
+func (l *Logs) Timeline(r *model.Report, lives []*timeline.Timeline, f timeline.Filter, o Options) ([]report.TimelinePart, []model.Saying) {
 	if len(lives) == 0 {
 		return nil, nil
 	}
@@ -22,9 +22,9 @@ func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeli
 	s := l.findSubject(r, g, lives, o)
 
 	var parts []report.TimelinePart
-	var events []raftdiag.Saying
+	var events []model.Saying
 	for _, t := range lives {
-		part := report.TimelinePart{Judged: g, Transcript: &raftdiag.Transcript{Group: t.Group}, Life: t.Life, Lives: t.Lives}
+		part := report.TimelinePart{Judged: g, Transcript: &model.Transcript{Group: t.Group}, Life: t.Life, Lives: t.Lives}
 		if g != nil && t.Life == t.Lives-1 {
 			part.Transcript.Losses = answer.ListLosses(g)
 		}
@@ -50,7 +50,7 @@ func (l *Logs) Timeline(r *raftdiag.Report, lives []*timeline.Timeline, f timeli
 }
 
 func nameLinks(links []timeline.Link, t *timeline.Timeline) (named []report.Link) {
-	name := func(id raftdiag.NodeID) string {
+	name := func(id model.NodeID) string {
 		if id == 0 {
 			return "?"
 		}

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
 // hasUnreadMember reports whether an input without events is named like one that has some, apart from its digits.
 func (l *Logs) hasUnreadMember() bool {
-	pattern := func(in raftdiag.Input) string {
+	pattern := func(in model.Input) string {
 		return strings.Join(strings.FieldsFunc(in.Source, unicode.IsDigit), "#")
 	}
 
@@ -25,7 +25,7 @@ func (l *Logs) hasUnreadMember() bool {
 	}
 
 	// An empty log is no unread one: its node may never have started.
-	return slices.ContainsFunc(l.Inputs, func(in raftdiag.Input) bool {
+	return slices.ContainsFunc(l.Inputs, func(in model.Input) bool {
 		return in.Events == 0 && in.Lines > 0 && isRead[pattern(in)] && !l.IsPieceOfReadLog(in.Source)
 	})
 }

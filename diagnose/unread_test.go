@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Events that cannot be read may be the fault: the run does not pass for healthy.
@@ -34,7 +34,7 @@ func TestUnreadEvents(t *testing.T) {
 		if err != nil && !errors.Is(err, diagnose.ErrNothingRead) {
 			t.Fatal(err)
 		}
-		healthy := r.Verdict != nil && *r.Verdict == raftdiag.Healthy
+		healthy := r.Verdict != nil && *r.Verdict == model.Healthy
 		if healthy != (listUnread == 0) || r.Inputs[0].Garbled != int64(listUnread) {
 			t.Errorf("with %d unread events: %s, %d garbled", listUnread, r.Headline, r.Inputs[0].Garbled)
 		}
@@ -51,7 +51,7 @@ func TestIncompleteInput(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, whole := range map[string][]byte{"node1.log.gz": log, "logs.tar": archive.Bytes()} {
-		for want, content := range map[raftdiag.RunVerdict][]byte{raftdiag.Healthy: whole, raftdiag.Undecided: whole[:len(whole)*3/4]} {
+		for want, content := range map[model.RunVerdict][]byte{model.Healthy: whole, model.Undecided: whole[:len(whole)*3/4]} {
 			path := filepath.Join(t.TempDir(), name)
 			if err := os.WriteFile(path, content, 0o600); err != nil {
 				t.Fatal(err)

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/scene"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -16,7 +16,7 @@ import (
 
 // StuckWrite returns the write that the answer of r is about, or else the last committed write of its group. It returns nil if
 // the logs show no messages or no write. o are the options of the report.
-func (l *Logs) StuckWrite(r *raftdiag.Report, o Options) *report.WritePath {
+func (l *Logs) StuckWrite(r *model.Report, o Options) *report.WritePath {
 	g := picture.Worst(r)
 	if g == nil || len(g.Ledgers.Pairs) == 0 || l.Timelines.CountNodes(g.Group) > hypotheses.MostNodes {
 		return nil
@@ -32,24 +32,24 @@ func (l *Logs) StuckWrite(r *raftdiag.Report, o Options) *report.WritePath {
 
 // A subject is the write that the answer on a group is about.
 type subject struct {
-	group   *raftdiag.Group    // may be nil
+	group   *model.Group       // may be nil
 	life    *timeline.Timeline // that has the stall, or the last one
-	stall   *raftdiag.Episode  // nil if the answer follows no entry
+	stall   *model.Episode     // nil if the answer follows no entry
 	outcome report.WriteOutcome
 
 	// The hypotheses of the answer, which the diagram marks. outage is its episode, even if that follows no entry.
 	point      string
 	openPoints []string
-	outage     *raftdiag.Episode
+	outage     *model.Episode
 
-	harm []raftdiag.Quote // the proof of a safety violation
+	harm []model.Quote // the proof of a safety violation
 
 	patience    timeline.Patience
 	isUncounted bool // the rows H1 to H3 count another period than the wait of the write
 }
 
 // answerOn returns the answer on a group of r, or nil. g may be nil.
-func answerOn(r *raftdiag.Report, g *raftdiag.Group) *raftdiag.Answer {
+func answerOn(r *model.Report, g *model.Group) *model.Answer {
 	switch {
 	case g == nil:
 		return nil
@@ -60,7 +60,7 @@ func answerOn(r *raftdiag.Report, g *raftdiag.Group) *raftdiag.Answer {
 }
 
 // findSubject chooses the same write as the rows H1 to H5 do. lives must not be empty.
-func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timeline.Timeline, o Options) *subject {
+func (l *Logs) findSubject(r *model.Report, g *model.Group, lives []*timeline.Timeline, o Options) *subject {
 	s := &subject{group: g, life: lives[len(lives)-1]}
 	s.patience = hypotheses.Patience(s.life, l.judgeOptions(o))
 	a := answerOn(r, g)
@@ -88,10 +88,10 @@ func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timel
 	// A trace without a stall of its own shows the write that waits at its end, unless it is healthy.
 	e := s.outage
 	hasOwnStall := e != nil && e.Index != nil && (len(e.Followers) > 0 || a.FailurePoint != nil)
-	if !hasOwnStall && (a.State != raftdiag.Fine || !answer.ShowsCommit(g)) {
+	if !hasOwnStall && (a.State != model.Fine || !answer.ShowsCommit(g)) {
 		if waiting := hypotheses.WaitingWrite(g, lives, l.judgeOptions(o)); waiting != nil {
 			s.stall, s.outcome, s.isUncounted = waiting, report.WriteWaiting, a.FailurePoint != nil
-			if a.State == raftdiag.Down && a.FailurePoint != nil && causes.Get(*a.FailurePoint).ID != "" {
+			if a.State == model.Down && a.FailurePoint != nil && causes.Get(*a.FailurePoint).ID != "" {
 				s.outcome = report.WriteStuck // a broken rule stops writes at one of H1 to H5
 			}
 			return s
@@ -107,7 +107,7 @@ func (l *Logs) findSubject(r *raftdiag.Report, g *raftdiag.Group, lives []*timel
 }
 
 // findLife returns the life in which the leader of an episode led, or else the last one.
-func findLife(lives []*timeline.Timeline, e *raftdiag.Episode) *timeline.Timeline {
+func findLife(lives []*timeline.Timeline, e *model.Episode) *timeline.Timeline {
 	for _, t := range slices.Backward(lives) {
 		if slices.ContainsFunc(t.Tenures(), func(ten *timeline.Tenure) bool { return isTenureOf(e, ten, t.Names) }) {
 			return t
@@ -116,17 +116,17 @@ func findLife(lives []*timeline.Timeline, e *raftdiag.Episode) *timeline.Timelin
 	return lives[len(lives)-1]
 }
 
-func isTenureOf(e *raftdiag.Episode, ten *timeline.Tenure, names raftdiag.NodeNames) bool {
+func isTenureOf(e *model.Episode, ten *timeline.Tenure, names model.NodeNames) bool {
 	return e.Term != nil && *e.Term == uint64(ten.Term) && e.Leader != nil && *e.Leader == names.Replace(ten.Leader.String())
 }
 
-func outcomeOf(e *raftdiag.Episode, a *raftdiag.Answer) report.WriteOutcome {
+func outcomeOf(e *model.Episode, a *model.Answer) report.WriteOutcome {
 	switch {
-	case e.Impact == raftdiag.Lost:
+	case e.Impact == model.Lost:
 		return report.WriteReplaced
 	case !e.IsOngoing():
 		return report.WriteDelayed
-	case e.IsTentative, a.State == raftdiag.Open:
+	case e.IsTentative, a.State == model.Open:
 		return report.WriteWaiting
 	}
 	return report.WriteStuck
@@ -135,11 +135,11 @@ func outcomeOf(e *raftdiag.Episode, a *raftdiag.Answer) report.WriteOutcome {
 // follow returns the path of the write at f.Index, or else of the subject, or else of the last write that committed in the time
 // range of f. It returns nil if there is none.
 func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WritePath {
-	var stall *raftdiag.Episode
+	var stall *model.Episode
 	index, outcome := f.Index, report.WriteSelected
 	switch {
-	case t == s.life && s.stall != nil && (index == 0 || index == raftdiag.Index(*s.stall.Index)):
-		index, outcome, stall = raftdiag.Index(*s.stall.Index), s.outcome, s.stall
+	case t == s.life && s.stall != nil && (index == 0 || index == model.Index(*s.stall.Index)):
+		index, outcome, stall = model.Index(*s.stall.Index), s.outcome, s.stall
 	case index == 0:
 		index, outcome = findLastWrite(t, f)
 	}
@@ -147,7 +147,7 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 		return nil
 	}
 
-	x := &raftdiag.Transcript{Group: t.Group, Names: t.Names, Entry: t.Entry(index)}
+	x := &model.Transcript{Group: t.Group, Names: t.Names, Entry: t.Entry(index)}
 	if s.group != nil && t.Life == t.Lives-1 {
 		x.Losses = answer.ListLosses(s.group)
 	}
@@ -181,15 +181,15 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 
 // findLastWrite returns the highest index that some node commits in the time range of f. If no commit is logged, it returns the
 // last index of the last leader, or 0.
-func findLastWrite(t *timeline.Timeline, f timeline.Filter) (last raftdiag.Index, outcome report.WriteOutcome) {
+func findLastWrite(t *timeline.Timeline, f timeline.Filter) (last model.Index, outcome report.WriteOutcome) {
 	// valueIn returns the value at the end of a range of positions, cut to the time range, if it changed within that.
-	valueIn := func(l *timeline.Lane, lo, hi int, valueAt func(int) (raftdiag.Index, bool)) raftdiag.Index {
-		after := func(at raftdiag.Stamp) int {
+	valueIn := func(l *timeline.Lane, lo, hi int, valueAt func(int) (model.Index, bool)) model.Index {
+		after := func(at model.Stamp) int {
 			return lo + sort.Search(hi-lo, func(k int) bool { return l.StampNear(lo+k) > at })
 		}
 
 		end := hi
-		if f.Until != raftdiag.NoStamp {
+		if f.Until != model.NoStamp {
 			end = after(f.Until)
 		}
 		if end == lo {
@@ -197,7 +197,7 @@ func findLastWrite(t *timeline.Timeline, f timeline.Filter) (last raftdiag.Index
 		}
 		value, _ := valueAt(end)
 
-		if begin := after(f.Since); f.Since != raftdiag.NoStamp && begin > lo {
+		if begin := after(f.Since); f.Since != model.NoStamp && begin > lo {
 			if before, _ := valueAt(begin); before >= value {
 				return 0
 			}
@@ -239,7 +239,7 @@ func findResult(w *report.WritePath, t *timeline.Timeline) *report.WriteResult {
 	if w.Appended == nil {
 		return nil
 	}
-	p := t.FindLine(raftdiag.Position{Source: w.Appended.Source, Line: w.Appended.Line})
+	p := t.FindLine(model.Position{Source: w.Appended.Source, Line: w.Appended.Line})
 	if !p.OK() {
 		return nil
 	}
@@ -247,11 +247,11 @@ func findResult(w *report.WritePath, t *timeline.Timeline) *report.WriteResult {
 	_, hi := p.Lane.Bounds()
 	for i := p.I + 1; i < hi; i++ {
 		e := p.Lane.Event(i)
-		isOwn, isTimeout := uint64(e.Index) == w.Index, e.Kind == raftdiag.ProposalTimedOut
+		isOwn, isTimeout := uint64(e.Index) == w.Index, e.Kind == model.ProposalTimedOut
 		switch {
-		case e.Kind == raftdiag.Booted, isOwn && e.Kind == raftdiag.Proposed:
+		case e.Kind == model.Booted, isOwn && e.Kind == model.Proposed:
 			return nil
-		case isOwn && (isTimeout || e.Kind == raftdiag.Replied):
+		case isOwn && (isTimeout || e.Kind == model.Replied):
 			return &report.WriteResult{Instant: report.Instant{Time: e.Time, Source: e.Pos.Source, Line: e.Pos.Line},
 				Node: w.Leader, HasFailed: isTimeout || e.Text != "", IsTimeout: isTimeout}
 		}
@@ -264,7 +264,7 @@ func (s *subject) disputes(w *report.WritePath, t *timeline.Timeline) bool {
 	if len(s.harm) > 0 && w.Earlier > 0 {
 		return true
 	}
-	return slices.ContainsFunc(s.harm, func(q raftdiag.Quote) bool {
+	return slices.ContainsFunc(s.harm, func(q model.Quote) bool {
 		p := t.FindLine(q.Position())
 		return p.OK() && uint64(findIndex(t, p)) == w.Index
 	})

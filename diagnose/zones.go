@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // removeZones shifts the inputs' times by the time zones that the judge inferred, and drops the notes about their clock
 // offsets.
-func (l *Logs) removeZones(r *raftdiag.Report) {
+func (l *Logs) removeZones(r *model.Report) {
 	zones := map[string]time.Duration{}
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
@@ -25,7 +25,7 @@ func (l *Logs) removeZones(r *raftdiag.Report) {
 		if in.Node == nil || zones[*in.Node] == 0 || in.First == nil {
 			continue
 		}
-		setBack := func(t string) string { return (phrase.DecodeStamp(&t) - raftdiag.Stamp(zones[*in.Node])).String() }
+		setBack := func(t string) string { return (phrase.DecodeStamp(&t) - model.Stamp(zones[*in.Node])).String() }
 		in.First, in.Last = new(setBack(*in.First)), new(setBack(*in.Last))
 		if in.LastLine != "" {
 			in.LastLine = setBack(in.LastLine)

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Schema is the version of the JSON form of a Result.
@@ -28,9 +28,9 @@ type Result struct {
 
 // A Side summarises one run.
 type Side struct {
-	Verdict  raftdiag.RunVerdict `json:"verdict"`
-	Headline string              `json:"headline"`
-	Commit   Times               `json:"commit"` // latency from proposal to commit; zero if the logs show no entries
+	Verdict  model.RunVerdict `json:"verdict"`
+	Headline string           `json:"headline"`
+	Commit   Times            `json:"commit"` // latency from proposal to commit; zero if the logs show no entries
 }
 
 // A Group holds the differences in one Raft group.
@@ -85,17 +85,17 @@ func side(r *Run) Side {
 }
 
 // A pair is one group in both runs; one side may lack it.
-type pair struct{ good, bad *raftdiag.Group }
+type pair struct{ good, bad *model.Group }
 
 // pairs matches groups by name. If the runs share no name, it matches them by position, since names may be generated for
 // each run.
-func pairs(good, bad []raftdiag.Group) []pair {
+func pairs(good, bad []model.Group) []pair {
 	indexes := make(map[string]int, len(good))
 	for i, g := range good {
 		indexes[g.Group] = i
 	}
 
-	renamed := !slices.ContainsFunc(bad, func(g raftdiag.Group) bool { _, ok := indexes[g.Group]; return ok })
+	renamed := !slices.ContainsFunc(bad, func(g model.Group) bool { _, ok := indexes[g.Group]; return ok })
 	var out []pair
 	taken := make([]bool, len(good))
 	for i := range bad {
@@ -120,9 +120,9 @@ func pairs(good, bad []raftdiag.Group) []pair {
 }
 
 // changes lists the verdicts and findings that only one side has. A missing group counts as healthy.
-func changes(good, bad *raftdiag.Group) []Change {
+func changes(good, bad *model.Group) []Change {
 	out := []Change{}
-	a, b := raftdiag.Healthy, raftdiag.Healthy
+	a, b := model.Healthy, model.Healthy
 	if good != nil {
 		a = good.Verdict
 	}
@@ -149,8 +149,8 @@ func changes(good, bad *raftdiag.Group) []Change {
 }
 
 // findings returns the names of a group's violations, failure points and causes.
-func findings(g *raftdiag.Group) []string {
-	if g == nil || g.Verdict == raftdiag.Healthy {
+func findings(g *model.Group) []string {
+	if g == nil || g.Verdict == model.Healthy {
 		return nil
 	}
 
@@ -174,7 +174,7 @@ func findings(g *raftdiag.Group) []string {
 }
 
 // names returns the failure point and the causes of an episode.
-func names(e *raftdiag.Episode) []string {
+func names(e *model.Episode) []string {
 	var out []string
 	if e.FailurePoint != nil {
 		out = append(out, *e.FailurePoint)

@@ -4,19 +4,19 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Divergence is the first point at which BAD behaved differently from GOOD.
 type Divergence struct {
-	Term         *uint64         `json:"term"`          // of BAD; nil if unknown
-	Index        *uint64         `json:"index"`         // nil if no particular entry is involved
-	Gate         *string         `json:"gate"`          // at which the entry stopped, or was late
-	FailurePoint *string         `json:"failure_point"` // nil if none is confirmed
-	At           *raftdiag.Where `json:"at"`            // in the logs of BAD
-	Bad          string          `json:"bad"`           // what happened
-	Good         string          `json:"good"`          // what GOOD did there; empty if nothing corresponds
-	Followers    []Passed        `json:"followers"`     // the entry's progress; empty if the logs do not show it
+	Term         *uint64      `json:"term"`          // of BAD; nil if unknown
+	Index        *uint64      `json:"index"`         // nil if no particular entry is involved
+	Gate         *string      `json:"gate"`          // at which the entry stopped, or was late
+	FailurePoint *string      `json:"failure_point"` // nil if none is confirmed
+	At           *model.Where `json:"at"`            // in the logs of BAD
+	Bad          string       `json:"bad"`           // what happened
+	Good         string       `json:"good"`          // what GOOD did there; empty if nothing corresponds
+	Followers    []Passed     `json:"followers"`     // the entry's progress; empty if the logs do not show it
 }
 
 // Passed counts the voting followers for which an entry passed a gate.
@@ -28,17 +28,17 @@ type Passed struct {
 
 // diverges finds the first incident of BAD that GOOD does not have, preferring one that affected writes.
 func diverges(p pair, good, bad *groupStats) *Divergence {
-	if p.bad.Verdict == raftdiag.Healthy {
+	if p.bad.Verdict == model.Healthy {
 		return nil
 	}
 
-	known, isGoodHealthy := findings(p.good), p.good == nil || p.good.Verdict == raftdiag.Healthy
-	var first *raftdiag.Episode
+	known, isGoodHealthy := findings(p.good), p.good == nil || p.good.Verdict == model.Healthy
+	var first *model.Episode
 	for i := range p.bad.Episodes {
 		e := &p.bad.Episodes[i]
 		isNew := slices.ContainsFunc(names(e), func(n string) bool { return !slices.Contains(known, n) }) ||
 			len(names(e)) == 0 && isGoodHealthy // an undecided one
-		isPreferred := first == nil || first.Impact == raftdiag.NoImpact && e.Impact != raftdiag.NoImpact
+		isPreferred := first == nil || first.Impact == model.NoImpact && e.Impact != model.NoImpact
 		if isNew && isPreferred {
 			first = e
 		}
@@ -52,7 +52,7 @@ func diverges(p pair, good, bad *groupStats) *Divergence {
 		Bad: first.Summary, Followers: passed(first.Followers)}
 	if first.Index != nil && *first.Index > 0 {
 		d.Index = first.Index
-		d.Good = good.entry(raftdiag.Index(*d.Index), bad.ordinal(d.Term))
+		d.Good = good.entry(model.Index(*d.Index), bad.ordinal(d.Term))
 	}
 	if d.Good == "" && p.good != nil {
 		d.Good = leadership(p, d.Term)
@@ -61,7 +61,7 @@ func diverges(p pair, good, bad *groupStats) *Divergence {
 }
 
 // passed counts the followers at each of their gates.
-func passed(places []raftdiag.Place) []Passed {
+func passed(places []model.Place) []Passed {
 	out := []Passed{}
 	for _, gate := range []string{"sent", "received", "answered", "heard", "matched"} {
 		row := Passed{Gate: gate}
@@ -87,7 +87,7 @@ func (w *groupStats) ordinal(term *uint64) int {
 }
 
 // entry describes the outcome of entry i in the term with the given ordinal.
-func (w *groupStats) entry(i raftdiag.Index, ordinal int) string {
+func (w *groupStats) entry(i model.Index, ordinal int) string {
 	if ordinal < 0 || ordinal >= len(w.terms) {
 		return ""
 	}
@@ -103,15 +103,15 @@ func (w *groupStats) entry(i raftdiag.Index, ordinal int) string {
 // leadership describes GOOD's leader in the term that corresponds to term in BAD, if it served until the end of the logs.
 // Terms without a leader are skipped.
 func leadership(p pair, term *uint64) string {
-	led := func(rows []raftdiag.TermRow) []raftdiag.TermRow {
-		return slices.DeleteFunc(slices.Clone(rows), func(t raftdiag.TermRow) bool { return t.Leader == nil })
+	led := func(rows []model.TermRow) []model.TermRow {
+		return slices.DeleteFunc(slices.Clone(rows), func(t model.TermRow) bool { return t.Leader == nil })
 	}
 	good, bad := led(p.good.Ledgers.Leadership), led(p.bad.Ledgers.Leadership)
-	ordinal := slices.IndexFunc(bad, func(t raftdiag.TermRow) bool { return term != nil && t.Term == *term })
+	ordinal := slices.IndexFunc(bad, func(t model.TermRow) bool { return term != nil && t.Term == *term })
 	if ordinal < 0 || ordinal >= len(good) {
 		ordinal = len(good) - 1
 	}
-	if ordinal >= 0 && good[ordinal].Ended == raftdiag.LogEnd {
+	if ordinal >= 0 && good[ordinal].Ended == model.LogEnd {
 		return fmt.Sprintf("the leader of term %d served until the end of the logs", good[ordinal].Term)
 	}
 	return ""

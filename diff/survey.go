@@ -6,19 +6,19 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Run is the summary of one run of a cluster. It does not retain the logs.
 type Run struct {
-	report *raftdiag.Report
+	report *model.Report
 	stats  map[string]*groupStats // by group
 	commit Times                  // latency from proposal to commit, across all groups
 }
 
 // Survey summarises a run. It iterates once over each group's entries, in order. entries yields nothing for a group whose
 // logs show none.
-func Survey(r *raftdiag.Report, entries func(group string) iter.Seq[raftdiag.ProposalPath]) *Run {
+func Survey(r *model.Report, entries func(group string) iter.Seq[model.ProposalPath]) *Run {
 	run := &Run{report: r, stats: map[string]*groupStats{}}
 	var commits sample
 	for _, g := range r.Groups {
@@ -39,11 +39,11 @@ type groupStats struct {
 // A span is the entries of one term.
 type span struct {
 	term            uint64
-	last, committed raftdiag.Index // the highest, and the highest that committed; 0 if none did
+	last, committed model.Index // the highest, and the highest that committed; 0 if none did
 }
 
 // walk summarises the entries of a group, and adds their commit latencies to commits.
-func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *groupStats {
+func walk(entries iter.Seq[model.ProposalPath], commits *sample) *groupStats {
 	w := &groupStats{took: map[stage]Times{}, resolution: time.Second}
 	took := map[stage]*sample{}
 	for p := range entries {
@@ -78,23 +78,23 @@ func walk(entries iter.Seq[raftdiag.ProposalPath], commits *sample) *groupStats 
 }
 
 // times yields how long an entry took from gate to gate.
-func times(p *raftdiag.ProposalPath, yield func(stage, time.Duration)) {
-	between := func(s stage, from, to raftdiag.Stamp) {
-		if from != raftdiag.NoStamp && to != raftdiag.NoStamp && to >= from {
+func times(p *model.ProposalPath, yield func(stage, time.Duration)) {
+	between := func(s stage, from, to model.Stamp) {
+		if from != model.NoStamp && to != model.NoStamp && to >= from {
 			yield(s, time.Duration(to-from))
 		}
 	}
 
 	proposed, committed, applied := at(p.Steps, "proposed"), at(p.Steps, "committed"), at(p.Steps, "applied")
-	var sent, heard []raftdiag.Stamp
+	var sent, heard []model.Stamp
 	for _, peer := range p.Peers {
 		s, h := at(peer.Steps, "sent"), at(peer.Steps, "heard")
 		between(sentToHeard, s, h)
 		between(receivedToAnswered, at(peer.Steps, "received"), at(peer.Steps, "answered"))
-		if s != raftdiag.NoStamp {
+		if s != model.NoStamp {
 			sent = append(sent, s)
 		}
-		if h != raftdiag.NoStamp {
+		if h != model.NoStamp {
 			heard = append(heard, h)
 		}
 	}
@@ -106,7 +106,7 @@ func times(p *raftdiag.ProposalPath, yield func(stage, time.Duration)) {
 
 	// The leader itself counts towards the majority.
 	if needed := (len(p.Peers) + 1) / 2; needed > 0 && len(heard) >= needed {
-		slices.SortFunc(heard, cmp.Compare[raftdiag.Stamp])
+		slices.SortFunc(heard, cmp.Compare[model.Stamp])
 		between(heardToCommitted, heard[needed-1], committed)
 	}
 
@@ -114,11 +114,11 @@ func times(p *raftdiag.ProposalPath, yield func(stage, time.Duration)) {
 	between(appliedToReplied, applied, at(p.Steps, "replied"))
 }
 
-func at(steps []raftdiag.Step, gate string) raftdiag.Stamp {
+func at(steps []model.Step, gate string) model.Stamp {
 	for _, s := range steps {
 		if s.Gate == gate {
 			return s.At.Time
 		}
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }

@@ -4,9 +4,9 @@ import (
 	"bytes"
 	"regexp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -42,11 +42,11 @@ type nodeKey struct {
 
 // An aggregator groups lines by kind.
 type aggregator struct {
-	since, until  raftdiag.Stamp
+	since, until  model.Stamp
 	group         string
 	namesGroup    *regexp.Regexp
-	offsets       map[string]raftdiag.Stamp // by source; see findClockOffsets
-	redactor      *redact.Redactor          // may be nil
+	offsets       map[string]model.Stamp // by source; see findClockOffsets
+	redactor      *redact.Redactor       // may be nil
 	showsPayloads bool
 	formats       *parser.Described // may be nil
 
@@ -82,19 +82,19 @@ var crash = regexp.MustCompile(`^(?i:panic|fatal|error)\b|^thread '.*' panicked|
 const maxContinuedBytes = 500
 
 func (f *aggregator) addLine(l *parser.Line) {
-	if l.Level == raftdiag.UnknownLevel && crash.Match(l.Message[:min(len(l.Message), 80)]) {
-		l.Level = raftdiag.Fatal
+	if l.Level == model.UnknownLevel && crash.Match(l.Message[:min(len(l.Message), 80)]) {
+		l.Level = model.Fatal
 		if l.HasStamp && l.Message[0]|0x20 == 'e' {
-			l.Level = raftdiag.Error // a logger without levels
+			l.Level = model.Error // a logger without levels
 		}
 	}
 
-	if l.Time != raftdiag.NoStamp {
+	if l.Time != model.NoStamp {
 		l.Time -= f.offsets[l.Pos.Source]
 	}
 
-	inheritsTime := !l.HasStamp && l.Time != raftdiag.NoStamp
-	isBare := inheritsTime && !l.IsKnown && l.Level == raftdiag.UnknownLevel
+	inheritsTime := !l.HasStamp && l.Time != model.NoStamp
+	isBare := inheritsTime && !l.IsKnown && l.Level == model.UnknownLevel
 	if continues := isBare && l.Pos.Source == f.pending.Pos.Source && l.Writer == f.pending.Writer; continues {
 		if f.isPending && len(f.shape.text) < maxContinuedBytes {
 			text := bytes.TrimSpace(l.Message[:min(len(l.Message), 200)])
@@ -111,8 +111,8 @@ func (f *aggregator) addLine(l *parser.Line) {
 
 	f.flush()
 	f.pending = *l
-	isAfterWindow := f.until != raftdiag.NoStamp && l.Time > f.until
-	if l.Time != raftdiag.NoStamp && (l.Time < f.since || isAfterWindow) {
+	isAfterWindow := f.until != model.NoStamp && l.Time > f.until
+	if l.Time != model.NoStamp && (l.Time < f.since || isAfterWindow) {
 		f.outsideWindow++
 		return
 	}
@@ -137,7 +137,7 @@ func (f *aggregator) flush() {
 
 	f.isPending = false
 	l := &f.pending
-	n, at := f.findNode(nodeKey{l.Log, l.Writer, l.Time != raftdiag.NoStamp}), int64(l.Time)
+	n, at := f.findNode(nodeKey{l.Log, l.Writer, l.Time != model.NoStamp}), int64(l.Time)
 	n.relevance = l.Relevance
 	if !n.isDated {
 		at = l.Pos.Line
@@ -213,7 +213,7 @@ func (f *aggregator) findKind() *kind {
 		}
 	}
 
-	isFull := f.series >= maxSeries || f.series >= maxSeries/2 && k.level < raftdiag.Warn
+	isFull := f.series >= maxSeries || f.series >= maxSeries/2 && k.level < model.Warn
 	if isFull || f.isUnrelatedFull() {
 		return nil
 	}

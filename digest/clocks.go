@@ -3,17 +3,17 @@ package digest
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findClockOffsets returns, by source, how far the diagnosis found its timestamps to be ahead,
 // because of a time zone or clock skew. A source that several nodes share has no offset.
-func findClockOffsets(r *raftdiag.Report) map[string]raftdiag.Stamp {
-	offsets := map[string]raftdiag.Stamp{}
+func findClockOffsets(r *model.Report) map[string]model.Stamp {
+	offsets := map[string]model.Stamp{}
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
 			for _, source := range n.Sources {
-				offset := raftdiag.Stamp(time.Duration(n.ZoneSeconds) * time.Second)
+				offset := model.Stamp(time.Duration(n.ZoneSeconds) * time.Second)
 				if other, isShared := offsets[source]; isShared && other != offset {
 					offset = 0
 				}
@@ -25,7 +25,7 @@ func findClockOffsets(r *raftdiag.Report) map[string]raftdiag.Stamp {
 }
 
 // findEnd returns the latest time in the inputs of r, which is corrected for clock offsets.
-func findEnd(r *raftdiag.Report) (end time.Time) {
+func findEnd(r *model.Report) (end time.Time) {
 	for _, in := range r.Inputs {
 		for _, text := range []*string{in.Last, &in.LastLine} {
 			if text == nil {

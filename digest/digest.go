@@ -17,10 +17,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/text/moment"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -76,7 +76,7 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	read := diagnose.Options{Stdin: o.Stdin, Held: o.Held, Formats: o.Formats, Progress: o.Progress}
 	if o.Redact {
 		f.redactor = redact.New(o.RedactKey)
-		read.Tap = func(_ string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) { return f.redactor.Tap(next) }
+		read.Tap = func(_ string, _ int, next func(*model.Event)) func(*model.Event) { return f.redactor.Tap(next) }
 	}
 
 	logs, err := diagnose.Open(ctx, inputs, read)
@@ -89,7 +89,7 @@ func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	// The diagnosis knows the nodes' names and clock offsets. The digest does not depend on its success.
 	if r, _ := logs.Report(read); r != nil {
 		f.offsets = findClockOffsets(r)
-		if slices.ContainsFunc(slices.Collect(maps.Values(f.offsets)), func(d raftdiag.Stamp) bool { return d != 0 }) {
+		if slices.ContainsFunc(slices.Collect(maps.Values(f.offsets)), func(d model.Stamp) bool { return d != 0 }) {
 			end = findEnd(r)
 		}
 		if o.Redact {

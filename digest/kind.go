@@ -4,13 +4,13 @@ import (
 	"bytes"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
 // A kind is the lines that differ only in their slots.
 type kind struct {
-	level    raftdiag.Level
+	level    model.Level
 	isKnown  bool
 	isPooled bool // its lines share only a prefix
 	variant  int  // the number of earlier kinds with the same prefix
@@ -22,7 +22,7 @@ type kind struct {
 type example struct {
 	node *node
 	at   int64
-	pos  raftdiag.Position
+	pos  model.Position
 	text string
 
 	slots []span // where the values of the kind's slots are in text

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -65,9 +65,9 @@ func (p *page) score(k *kind, hasNotes bool) float64 {
 		holds  bool
 		weight float64
 	}{
-		{k.level >= raftdiag.Warn, 2},
-		{k.level >= raftdiag.Error, 1},
-		{k.level >= raftdiag.Fatal, 6},
+		{k.level >= model.Warn, 2},
+		{k.level >= model.Error, 1},
+		{k.level >= model.Fatal, 6},
 		{k.isKnown, 2},
 		{isNew, 2},
 		{isAtEnd, 2},

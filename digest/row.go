@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A row is the page's entry for one kind of line.
@@ -34,7 +34,7 @@ func (p *page) makeRow(k *kind) row {
 	})
 	var b strings.Builder
 	level := ""
-	if k.level != raftdiag.UnknownLevel {
+	if k.level != model.UnknownLevel {
 		level = strings.ToUpper(k.level.String()) + " "
 	}
 

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -18,9 +18,9 @@ import (
 // A Traffic is the messages and proposals of one group.
 type Traffic struct {
 	Group     string
-	Messages  iter.Seq[raftdiag.Passage]
-	Proposals iter.Seq[raftdiag.ProposalPath]
-	Names     raftdiag.NodeNames // of the nodes whose IDs are hashes; may be nil
+	Messages  iter.Seq[model.Passage]
+	Proposals iter.Seq[model.ProposalPath]
+	Names     model.NodeNames // of the nodes whose IDs are hashes; may be nil
 }
 
 // columns are the first row of the table.
@@ -32,10 +32,10 @@ var columns = []string{"record", "group", "node", "direction", "peer", "type", "
 type tableRow struct {
 	record, group, node, direction, peer, kind string
 	term, index, entries                       *uint64
-	start, end                                 raftdiag.Stamp
+	start, end                                 model.Stamp
 	fate                                       string
 	latency                                    *time.Duration
-	from, to                                   *raftdiag.Event
+	from, to                                   *model.Event
 	note                                       string
 }
 
@@ -80,7 +80,7 @@ func CSV(w io.Writer, r *Run) error {
 			}
 		}
 
-		nodeName := func(n raftdiag.NodeID) string {
+		nodeName := func(n model.NodeID) string {
 			return cmp.Or(names[n.String()], t.Names[n.String()], n.String())
 		}
 
@@ -117,7 +117,7 @@ func (r *Run) explainNoMessages() string {
 }
 
 // messageRow describes a message from its sender's log, or from its receiver's if the send is not logged.
-func messageRow(group string, p *raftdiag.Passage, nodeName func(raftdiag.NodeID) string) *tableRow {
+func messageRow(group string, p *model.Passage, nodeName func(model.NodeID) string) *tableRow {
 	x := &tableRow{record: "message", group: group, direction: "sent", fate: string(p.Fate), from: p.Sent, to: p.Received, note: p.Why}
 	one := p.Sent
 	if one == nil {
@@ -140,13 +140,13 @@ func messageRow(group string, p *raftdiag.Passage, nodeName func(raftdiag.NodeID
 
 	x.kind = one.Type.String()
 	term, index, entries := uint64(one.Term), uint64(one.Index), one.Entries
-	if one.Has(raftdiag.HasTerm) {
+	if one.Has(model.HasTerm) {
 		x.term = &term
 	}
-	if one.Has(raftdiag.HasIndex) {
+	if one.Has(model.HasIndex) {
 		x.index = &index
 	}
-	if one.Has(raftdiag.HasEntries) {
+	if one.Has(model.HasEntries) {
 		x.entries = &entries
 	}
 
@@ -155,7 +155,7 @@ func messageRow(group string, p *raftdiag.Passage, nodeName func(raftdiag.NodeID
 }
 
 // proposalRow is an entry from its proposal to its commit, in the leader's log.
-func proposalRow(group string, p *raftdiag.ProposalPath, nodeName func(raftdiag.NodeID) string) *tableRow {
+func proposalRow(group string, p *model.ProposalPath, nodeName func(model.NodeID) string) *tableRow {
 	index := uint64(p.Index)
 	x := &tableRow{record: "proposal", group: group, node: nodeName(p.Leader), direction: "proposed", kind: "entry",
 		term: p.Term, index: &index, fate: p.Fate, latency: p.ToCommit}
@@ -179,7 +179,7 @@ func proposalRow(group string, p *raftdiag.ProposalPath, nodeName func(raftdiag.
 
 // measure sets the latency, unless the clocks of the two nodes differ by more.
 func (x *tableRow) measure() {
-	if x.start != raftdiag.NoStamp && x.end != raftdiag.NoStamp && x.end >= x.start {
+	if x.start != model.NoStamp && x.end != model.NoStamp && x.end >= x.start {
 		x.latency = new(time.Duration(x.end - x.start))
 	}
 }
@@ -196,7 +196,7 @@ func (x *tableRow) cells() []string {
 		x.start.String(), x.end.String(), cell(x.fate), latency, source, line, peerSource, peerLine, cell(x.note)}
 }
 
-func position(e *raftdiag.Event) (source, line string) {
+func position(e *model.Event) (source, line string) {
 	if e == nil {
 		return "", ""
 	}

@@ -10,9 +10,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/export"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -57,12 +57,12 @@ func TestCSV(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			var want raftdiag.Transcript
+			var want model.Transcript
 			run := &export.Run{Report: r, Traffic: func(yield func(export.Traffic) bool) {
 				for _, g := range logs.Timelines.Groups() {
 					for _, life := range logs.Timelines.Build(g) {
 						s := life.Transcript(timeline.Filter{})
-						if got := slices.Collect(life.Proposals(timeline.Filter{})); !reflect.DeepEqual(got, append([]raftdiag.ProposalPath(nil), s.Proposals...)) {
+						if got := slices.Collect(life.Proposals(timeline.Filter{})); !reflect.DeepEqual(got, append([]model.ProposalPath(nil), s.Proposals...)) {
 							t.Errorf("group %s: Proposals and Transcript differ", g)
 						}
 						want.Passages, want.Proposals = append(want.Passages, s.Passages...), append(want.Proposals, s.Proposals...)
@@ -89,13 +89,13 @@ func TestCSV(t *testing.T) {
 
 func TestCSVFormulas(t *testing.T) {
 	for _, text := range []string{"=1+1", "+1", "-1", "@SUM(A1)", "\t=1", "\r=1", "\n=1", " =1", "＝1", "\x1b[31m=1", "a,\"b\"\r\n=1"} {
-		e := &raftdiag.Event{Kind: raftdiag.Sent, Pos: raftdiag.Position{Source: text, Line: 1}, Message: raftdiag.Message{From: 1, To: 2}}
-		messages := func(yield func(raftdiag.Passage) bool) {
-			yield(raftdiag.Passage{Sent: e, Received: e, Fate: raftdiag.Fate(text), Why: text})
+		e := &model.Event{Kind: model.Sent, Pos: model.Position{Source: text, Line: 1}, Message: model.Message{From: 1, To: 2}}
+		messages := func(yield func(model.Passage) bool) {
+			yield(model.Passage{Sent: e, Received: e, Fate: model.Fate(text), Why: text})
 		}
-		run := &export.Run{Report: &raftdiag.Report{Groups: []raftdiag.Group{{Group: text, Nodes: []raftdiag.NodeState{{Node: text, Also: []string{"1", "2"}}}}}},
+		run := &export.Run{Report: &model.Report{Groups: []model.Group{{Group: text, Nodes: []model.NodeState{{Node: text, Also: []string{"1", "2"}}}}}},
 			Traffic: func(yield func(export.Traffic) bool) {
-				yield(export.Traffic{Group: text, Messages: messages, Proposals: func(func(raftdiag.ProposalPath) bool) {}})
+				yield(export.Traffic{Group: text, Messages: messages, Proposals: func(func(model.ProposalPath) bool) {}})
 			}}
 		if rows := table(t, run); len(rows) != 1 || !strings.Contains(rows[0]["node"], "1") {
 			t.Errorf("%q: %v", text, rows)
@@ -104,8 +104,8 @@ func TestCSVFormulas(t *testing.T) {
 }
 
 func TestCSVWithoutMessages(t *testing.T) {
-	v := raftdiag.Healthy
-	run := &export.Run{Report: &raftdiag.Report{Verdict: &v}, Traffic: iter.Seq[export.Traffic](func(func(export.Traffic) bool) {})}
+	v := model.Healthy
+	run := &export.Run{Report: &model.Report{Verdict: &v}, Traffic: iter.Seq[export.Traffic](func(func(export.Traffic) bool) {})}
 	if rows := table(t, run); len(rows) != 1 || rows[0]["record"] != "note" || !strings.Contains(rows[0]["note"], "no messages") {
 		t.Errorf("%v", rows)
 	}
@@ -113,22 +113,22 @@ func TestCSVWithoutMessages(t *testing.T) {
 
 // The messages of a failed go test are not kept.
 func TestCSVWithoutTraffic(t *testing.T) {
-	v := raftdiag.Unsafe
-	if rows := table(t, &export.Run{Report: &raftdiag.Report{Verdict: &v}}); len(rows) != 1 || !strings.Contains(rows[0]["note"], "failed tests") {
+	v := model.Unsafe
+	if rows := table(t, &export.Run{Report: &model.Report{Verdict: &v}}); len(rows) != 1 || !strings.Contains(rows[0]["note"], "failed tests") {
 		t.Errorf("%v", rows)
 	}
 }
 
 func TestCSVNames(t *testing.T) {
-	north, east := raftdiag.HashName("north"), raftdiag.HashName("east")
-	names := raftdiag.NodeNames{}
+	north, east := model.HashName("north"), model.HashName("east")
+	names := model.NodeNames{}
 	names.Add("north")
 	names.Add("east")
 
-	sent := &raftdiag.Event{Kind: raftdiag.Sent, Message: raftdiag.Message{From: north, To: east}}
-	messages := slices.Values([]raftdiag.Passage{{Sent: sent, Why: "node " + east.String() + "'s log ends too soon"}})
-	traffic := export.Traffic{Messages: messages, Proposals: slices.Values([]raftdiag.ProposalPath{}), Names: names}
-	row := table(t, &export.Run{Report: &raftdiag.Report{}, Traffic: slices.Values([]export.Traffic{traffic})})[0]
+	sent := &model.Event{Kind: model.Sent, Message: model.Message{From: north, To: east}}
+	messages := slices.Values([]model.Passage{{Sent: sent, Why: "node " + east.String() + "'s log ends too soon"}})
+	traffic := export.Traffic{Messages: messages, Proposals: slices.Values([]model.ProposalPath{}), Names: names}
+	row := table(t, &export.Run{Report: &model.Report{}, Traffic: slices.Values([]export.Traffic{traffic})})[0]
 	if row["node"] != "north" || row["peer"] != "east" || row["note"] != "node east's log ends too soon" {
 		t.Error(row)
 	}

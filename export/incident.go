@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 )
 
@@ -16,7 +16,7 @@ import (
 type link struct {
 	from, to int
 	kind     string
-	fate     raftdiag.Fate
+	fate     model.Fate
 }
 
 // A step is an arrow between two nodes, or a note over one, or over all (from -1).

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -131,9 +131,9 @@ func (d *diagram) write(steps []step, cut int) string {
 // arrow is solid for a message that arrived, ends in a cross for one that did not, and is dotted if its fate is unknown.
 func arrow(s *step) string {
 	switch s.fate {
-	case raftdiag.LostOnWay, raftdiag.NotSent:
+	case model.LostOnWay, model.NotSent:
 		return "-x"
-	case raftdiag.Delivered, raftdiag.Duplicated, raftdiag.Reordered, raftdiag.Unsent:
+	case model.Delivered, model.Duplicated, model.Reordered, model.Unsent:
 		return "->>"
 	}
 	return "--)"

@@ -9,14 +9,14 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // A Run is one analysis.
 type Run struct {
-	Report *raftdiag.Report
+	Report *model.Report
 	Model  *picture.Model // of the worst group
 	// Traffic yields the messages of each group; nil if they were not kept.
 	Traffic iter.Seq[Traffic]
@@ -63,18 +63,18 @@ func formatPosition(file string, line int64) string {
 }
 
 // fateWords describe the messages that are not known to have arrived.
-var fateWords = map[raftdiag.Fate]string{
-	raftdiag.LostOnWay:  "lost",
-	raftdiag.NotSent:    "never sent",
-	raftdiag.CannotTell: "arrival unknown",
-	raftdiag.InFlight:   "in flight when the logs end",
-	raftdiag.Superseded: "superseded",
-	raftdiag.Unsent:     "send not logged",
+var fateWords = map[model.Fate]string{
+	model.LostOnWay:  "lost",
+	model.NotSent:    "never sent",
+	model.CannotTell: "arrival unknown",
+	model.InFlight:   "in flight when the logs end",
+	model.Superseded: "superseded",
+	model.Unsent:     "send not logged",
 }
 
 // failed reports whether a message is known not to have arrived.
 func failed(m *picture.Message) bool {
-	return m.Fate == raftdiag.LostOnWay || m.Fate == raftdiag.NotSent
+	return m.Fate == model.LostOnWay || m.Fate == model.NotSent
 }
 
 // routine reports whether a message is a heartbeat that arrived.
@@ -111,7 +111,7 @@ func (r *Run) messages(limit int) (kept []picture.Message, left int64) {
 func (r *Run) incident() *picture.Episode {
 	list := r.Model.Episodes
 	for i := range list {
-		if list[i].Impact != string(raftdiag.NoImpact) {
+		if list[i].Impact != string(model.NoImpact) {
 			return &list[i]
 		}
 	}

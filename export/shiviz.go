@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -113,7 +113,7 @@ func (s *shiviz) step(x *step, sends map[send]*hostEvent) {
 			at = m.Received
 		}
 		text := x.describeMessage() + " from " + s.nodeName(m.From)
-		if m.Fate == raftdiag.Unsent {
+		if m.Fate == model.Unsent {
 			text += x.describeFate()
 		}
 		s.add(m.To, &hostEvent{at: at, line: m.ReadLine, text: text, cause: sent})

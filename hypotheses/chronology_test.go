@@ -5,20 +5,20 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestChronology(t *testing.T) {
 	c := newLogBuilder()
 	c.self("a.log", 0, "8e9e05c52164694d", "etcd-0")
 	c.self("b.log", 0, "91bc3c398fb3c146", "etcd-1")
-	c.put("b.log", 1, inTerm(2, raftdiag.Leader, &raftdiag.Symptom{Sign: raftdiag.RoleTaken}))
+	c.put("b.log", 1, inTerm(2, model.Leader, &model.Symptom{Sign: model.RoleTaken}))
 	for at := 3.0; at < 60; at += 7 {
-		c.put("a.log", at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: raftdiag.Refused, Peer: []string{"91bc3c398fb3c146"}}})
+		c.put("a.log", at, model.Event{Symptom: &model.Symptom{Sign: model.LinkDown, Trouble: model.Refused, Peer: []string{"91bc3c398fb3c146"}}})
 	}
-	c.put("a.log", 61, inTerm(2, 0, &raftdiag.Symptom{Sign: raftdiag.CampaignBegun}))
-	c.put("a.log", 62, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: raftdiag.Refused, Peer: []string{"91bc3c398fb3c146"}}})
-	c.put("b.log", 2, raftdiag.Event{Group: "other", Symptom: &raftdiag.Symptom{Sign: raftdiag.QuorumLost}})
+	c.put("a.log", 61, inTerm(2, 0, &model.Symptom{Sign: model.CampaignBegun}))
+	c.put("a.log", 62, model.Event{Symptom: &model.Symptom{Sign: model.LinkDown, Trouble: model.Refused, Peer: []string{"91bc3c398fb3c146"}}})
+	c.put("b.log", 2, model.Event{Group: "other", Symptom: &model.Symptom{Sign: model.QuorumLost}})
 	processes := c.processes() // a store is finished once
 	render := func(groups ...string) string {
 		var out strings.Builder

@@ -3,30 +3,30 @@ package hypotheses
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Repeatedly rejected proposals prevent a healthy verdict, unless the node accepted more than it rejected.
 func TestUnserved(t *testing.T) {
-	commit := func(i raftdiag.Index) raftdiag.Event {
-		return raftdiag.Event{Kind: raftdiag.State, Node: 1, Set: raftdiag.HasCommit | raftdiag.HasTerm, Message: raftdiag.Message{Term: 2, Commit: i}}
+	commit := func(i model.Index) model.Event {
+		return model.Event{Kind: model.State, Node: 1, Set: model.HasCommit | model.HasTerm, Message: model.Message{Term: 2, Commit: i}}
 	}
-	refused := raftdiag.Event{Kind: raftdiag.ProposalTimedOut, Node: 1}
-	taken := raftdiag.Event{Kind: raftdiag.Replied, Node: 1}
-	events := []raftdiag.Event{commit(1), commit(2), commit(3), commit(4)}
-	served := append([]raftdiag.Event{}, events...)
-	spread := append([]raftdiag.Event{}, events...)
+	refused := model.Event{Kind: model.ProposalTimedOut, Node: 1}
+	taken := model.Event{Kind: model.Replied, Node: 1}
+	events := []model.Event{commit(1), commit(2), commit(3), commit(4)}
+	served := append([]model.Event{}, events...)
+	spread := append([]model.Event{}, events...)
 	for i := range 6 {
-		spread = append(spread, raftdiag.Event{Kind: raftdiag.ProposalTimedOut, Node: raftdiag.NodeID(1 + i%2)})
+		spread = append(spread, model.Event{Kind: model.ProposalTimedOut, Node: model.NodeID(1 + i%2)})
 		events = append(events, refused)
 		served = append(served, refused, taken, taken)
 	}
 	for _, c := range []struct {
 		name    string
-		events  []raftdiag.Event
-		verdict raftdiag.RunVerdict
-	}{{"refused", events, raftdiag.Undecided}, {"refused by two nodes", spread, raftdiag.Undecided}, {"mostly served", served, raftdiag.Healthy}} {
+		events  []model.Event
+		verdict model.RunVerdict
+	}{{"refused", events, model.Undecided}, {"refused by two nodes", spread, model.Undecided}, {"mostly served", served, model.Healthy}} {
 		if r := judged(c.events...); r.Verdict == nil || *r.Verdict != c.verdict {
 			t.Errorf("%s: %v, and not %s", c.name, generic.Deref(r.Verdict), c.verdict)
 		}

@@ -4,20 +4,20 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Logs under one id whose times overlap are two processes only if both are shown alive at one time.
 func TestTwoProcesses(t *testing.T) {
 	const id, here, there = "8e9e05c52164694d", "10.0.0.1:2380", "10.0.0.2:2380"
-	write := func(c *logBuilder, log string, sign raftdiag.Sign, from, to float64) {
+	write := func(c *logBuilder, log string, sign model.Sign, from, to float64) {
 		for at := from; at <= to; at += 3 {
-			c.put(log, at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: sign, Self: []string{id}}})
+			c.put(log, at, model.Event{Symptom: &model.Symptom{Sign: sign, Self: []string{id}}})
 		}
 	}
 	run := func(c *logBuilder, log, address string, from, to float64) {
-		c.put(log, from, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.StartedUp, Self: []string{id, address}}})
-		write(c, log, raftdiag.CampaignBegun, from+1, to)
+		c.put(log, from, model.Event{Symptom: &model.Symptom{Sign: model.StartedUp, Self: []string{id, address}}})
+		write(c, log, model.CampaignBegun, from+1, to)
 	}
 	for _, x := range []struct {
 		name  string
@@ -29,7 +29,7 @@ func TestTwoProcesses(t *testing.T) {
 			run(c, "b.log", here, 20, 80)
 		}},
 		{"the original's log begins after its start", true, func(c *logBuilder) {
-			write(c, "a.log", raftdiag.CampaignBegun, 1, 90)
+			write(c, "a.log", model.CampaignBegun, 1, 90)
 			run(c, "b.log", there, 20, 80)
 		}},
 		{"both logs are in one file", true, func(c *logBuilder) {
@@ -43,16 +43,16 @@ func TestTwoProcesses(t *testing.T) {
 		}},
 		{"two loggers write their own files", false, func(c *logBuilder) {
 			run(c, "server.log", here, 0, 90)
-			write(c, "controller.log", raftdiag.LeaderKnown, 2, 80)
+			write(c, "controller.log", model.LeaderKnown, 2, 80)
 		}},
 		{"the last stamp of the first run is hours ahead", false, func(c *logBuilder) {
 			run(c, "a.log", here, 0, 18)
-			write(c, "a.log", raftdiag.CampaignBegun, 7200, 7200)
+			write(c, "a.log", model.CampaignBegun, 7200, 7200)
 			run(c, "b.log", there, 20, 80)
 		}},
 		{"the clock goes back within a file", false, func(c *logBuilder) {
 			run(c, "a.log", here, 0, 90)
-			write(c, "a.log", raftdiag.CampaignBegun, 20, 80)
+			write(c, "a.log", model.CampaignBegun, 20, 80)
 		}},
 		{"a second file has the same lines in another zone", false, func(c *logBuilder) {
 			run(c, "a.log", here, 0, 2000)

@@ -1,9 +1,9 @@
 package hypotheses
 
 import (
-	"github.com/raftdiag/raftdiag"
 	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -12,12 +12,12 @@ import (
 type Explanation = released.Explanation
 
 // ExplainEvent explains the event of a line without the lines around it. packs are the user's, or nil.
-func ExplainEvent(e *raftdiag.Event, packs systems.Set) Explanation {
+func ExplainEvent(e *model.Event, packs systems.Set) Explanation {
 	return conditions.ExplainEvent(e, packs)
 }
 
 // ExplainError explains a class of errors. Means is empty if the class has no specific meaning.
-func ExplainError(t raftdiag.Trouble) Explanation { return conditions.ExplainError(t) }
+func ExplainError(t model.Trouble) Explanation { return conditions.ExplainError(t) }
 
 // DescribeExcuse builds the sentence on a line that is usually harmless from two clauses: the reason and the exception.
 func DescribeExcuse(why, unless string) string { return conditions.DescribeExcuse(why, unless) }

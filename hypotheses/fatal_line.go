@@ -5,14 +5,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // judgeFatalLines adds a result for a server's log that ends in a fatal error, although no rule recognises any of its
 // lines. The conditions cover the other logs. With several groups, nothing shows which one the process belongs to.
-func judgeFatalLines(groups []raftdiag.Group, ends check.Endings, unknown []*timeline.Speaker, o Options) {
+func judgeFatalLines(groups []model.Group, ends check.Endings, unknown []*timeline.Speaker, o Options) {
 	if len(groups) != 1 || o.Text == nil {
 		return
 	}
@@ -34,7 +34,7 @@ func endsProcess(sp *timeline.Speaker, s *timeline.Sighting, o Options) bool {
 		return false
 	}
 	end := sp.Spans[len(sp.Spans)-1]
-	if s.Symptom.Sign == raftdiag.Died {
+	if s.Symptom.Sign == model.Died {
 		return time.Duration(end.To-s.Until) < time.Second
 	}
 	isLast := s.LastPos.Source == end.ToPos.Source && s.LastPos.Line >= end.ToPos.Line
@@ -42,17 +42,17 @@ func endsProcess(sp *timeline.Speaker, s *timeline.Sighting, o Options) bool {
 }
 
 func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
-	a := raftdiag.Answer{State: raftdiag.Down, Headline: "The process that wrote " + filepath.Base(s.LastPos.Source) + " exited with an error.",
-		Proof:   []raftdiag.Quote{{Source: s.LastPos.Source, Line: s.LastPos.Line, Text: text}},
+	a := model.Answer{State: model.Down, Headline: "The process that wrote " + filepath.Base(s.LastPos.Source) + " exited with an error.",
+		Proof:   []model.Quote{{Source: s.LastPos.Source, Line: s.LastPos.Line, Text: text}},
 		Unknown: []string{"These logs do not show whether the other members have a leader."},
-		Steps:   []raftdiag.AnswerStep{{Says: "Read this error and the lines before it. Back up the data directory before any repair.", Run: []string{}}}}
+		Steps:   []model.AnswerStep{{Says: "Read this error and the lines before it. Back up the data directory before any repair.", Run: []string{}}}}
 
 	// Only the operating system's errors mean the same in every program.
 	switch class := s.Symptom.Trouble; class {
-	case raftdiag.PortInUse, raftdiag.AddressNotLocal, raftdiag.DiskFull, raftdiag.OutOfMemory:
+	case model.PortInUse, model.AddressNotLocal, model.DiskFull, model.OutOfMemory:
 		x := ExplainError(class)
-		a.Cause, a.Certainty, a.Because = &x.Cause, raftdiag.Likely, x.Means
-		a.Steps = []raftdiag.AnswerStep{{Says: x.Step, Run: x.Run}}
+		a.Cause, a.Certainty, a.Because = &x.Cause, model.Likely, x.Means
+		a.Steps = []model.AnswerStep{{Says: x.Step, Run: x.Run}}
 	}
 	return check.NewClaim(check.FatalLine, a)
 }

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -24,11 +24,11 @@ func FuzzJudge(f *testing.F) {
 		f.Add(r.Few(4))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		var events []raftdiag.Event
+		var events []model.Event
 		var names []string
 		lines := map[string]int64{}
 		for line := range bytes.Lines(text) {
-			var e raftdiag.Event
+			var e model.Event
 			if len(events) == 300 || e.UnmarshalJSON(line) != nil {
 				continue
 			}
@@ -50,13 +50,13 @@ func FuzzJudge(f *testing.F) {
 					}
 				}
 			}
-			r := Judge(s.Finish(func(string, string, string) raftdiag.NodeID { return 0 }), Options{})
+			r := Judge(s.Finish(func(string, string, string) model.NodeID { return 0 }), Options{})
 			if r.Verdict == nil {
 				return ""
 			}
 			for _, g := range r.Groups {
 				for _, h := range g.Hypotheses {
-					if h.Verdict != raftdiag.Confirmed && h.Verdict != raftdiag.RuledOut && h.Verdict != raftdiag.Unknown {
+					if h.Verdict != model.Confirmed && h.Verdict != model.RuledOut && h.Verdict != model.Unknown {
 						t.Errorf("%s is %q", h.Name, h.Verdict)
 					}
 				}

@@ -1,28 +1,28 @@
 package hypotheses
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/logs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // judgeCalls judges all lives of a group from a trace of calls.
-func judgeCalls(lives []*timeline.Timeline, o check.Options, results *callResults) raftdiag.Group {
+func judgeCalls(lives []*timeline.Timeline, o check.Options, results *callResults) model.Group {
 	calls := results.rules
 	o.Trace = check.CallTrace
-	o.LibraryOf = func(string) raftdiag.System { return raftdiag.System(calls.Library) }
+	o.LibraryOf = func(string) model.System { return model.System(calls.Library) }
 	o.Complete = o.Complete && calls.Gap == nil
 
-	isBystander := o.Test == raftdiag.TestFailed && (calls.IsFinished || calls.StartsAfterFailure())
+	isBystander := o.Test == model.TestFailed && (calls.IsFinished || calls.StartsAfterFailure())
 
 	// The test was content with a cluster that it left behind, in whatever state.
-	if calls.IsFinished && o.Test == raftdiag.TestFailed {
-		o.Test = raftdiag.TestPassed
+	if calls.IsFinished && o.Test == model.TestFailed {
+		o.Test = model.TestPassed
 	}
 
 	followed := results.findFollowed(o)
@@ -34,14 +34,14 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, results *callResult
 
 	g := decision.Combine(ev)
 	if isBystander {
-		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.NotAtFailure, Evidence: []raftdiag.Quote{},
+		g.Notes = append(g.Notes, model.Note{Name: answer.NotAtFailure, Evidence: []model.Quote{},
 			Summary: "the test was not using this cluster at its first failure"})
 	}
 	return g
 }
 
 // judgeMessages judges all lives of a group by their messages and states.
-func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
+func judgeMessages(lives []*timeline.Timeline, o check.Options) model.Group {
 	profile := replay.ProfileOf(lives, o)
 	if profile.IsReplayable() {
 		o.Trace = check.PaperTrace
@@ -58,13 +58,13 @@ func judgeMessages(lives []*timeline.Timeline, o check.Options) raftdiag.Group {
 
 	// Without a failed test, only a stuck write says what there is to explain.
 	if o.Trace == check.PaperTrace && ev.Paper == nil {
-		_, e := answer.MainFinding(&raftdiag.Group{Episodes: ev.Logs.Episodes, Violations: ev.Logs.Violations, Ledgers: ev.Logs.Ledgers})
+		_, e := answer.MainFinding(&model.Group{Episodes: ev.Logs.Episodes, Violations: ev.Logs.Violations, Ledgers: ev.Logs.Ledgers})
 		ev.Paper = replay.Judge(lives, o, where.OngoingPoint(e))
 	}
 
 	g := decision.Combine(ev)
 	if skipped := profile.DescribeSkipped(); skipped != "" {
-		g.Notes = append(g.Notes, raftdiag.Note{Name: "skipped-rules", Summary: skipped, Evidence: []raftdiag.Quote{}})
+		g.Notes = append(g.Notes, model.Note{Name: "skipped-rules", Summary: skipped, Evidence: []model.Quote{}})
 	}
 	return g
 }

@@ -8,13 +8,13 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer/latency"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -22,13 +22,13 @@ import (
 
 // Options configure the judges.
 type Options struct {
-	Patience int                            // rounds; 0 means the default of three
-	Complete bool                           // the logs are complete, so an entry still pending at their end is stuck
-	Quiet    time.Duration                  // for how long no line has followed the last one; 0 if unknown
-	Test     raftdiag.TestRun               // the run of a Go test that wrote the logs; zero for other logs
-	Text     func(raftdiag.Position) string // the line at a position, for quotes; nil leaves them out
-	Groups   []string                       // only these; nil means all
-	Workers  int                            // 0 means one for each processor
+	Patience int                         // rounds; 0 means the default of three
+	Complete bool                        // the logs are complete, so an entry still pending at their end is stuck
+	Quiet    time.Duration               // for how long no line has followed the last one; 0 if unknown
+	Test     model.TestRun               // the run of a Go test that wrote the logs; zero for other logs
+	Text     func(model.Position) string // the line at a position, for quotes; nil leaves them out
+	Groups   []string                    // only these; nil means all
+	Workers  int                         // 0 means one for each processor
 
 	// Allowed names the rules and the impossible states that the program breaks by design; see [AllowableNames].
 	Allowed []string
@@ -40,23 +40,23 @@ type Options struct {
 	IsOneRun bool
 
 	// System and SystemOf select the remedies, for all logs and for one source. Both are optional.
-	System   raftdiag.System
-	SystemOf func(source string) raftdiag.System
+	System   model.System
+	SystemOf func(source string) model.System
 	Packs    systems.Set              // a user's packs, whose timeouts and advice come before the built-in
 	ByWords  func(source string) bool // whether any line of a source was parsed heuristically; may be nil
 	Unread   []Unread                 // logs with too many unrecognised lines to support a healthy verdict
 	Errors   []UnknownError           // the last unrecognised error of each log, the most informative first
-	Alarms   []raftdiag.Alarm         // lines that look alarming; the report names those that are harmless
+	Alarms   []model.Alarm            // lines that look alarming; the report names those that are harmless
 
 	// LibraryOf returns the Raft library whose own lines an input has beside its trace. It may be nil.
-	LibraryOf func(source string) raftdiag.System
+	LibraryOf func(source string) model.System
 	Eventless []string // inputs in which no line was recognised
 
 	// HasUnreadMember is set if one of those may be the log of a member, so that the members that are seen may not be all.
 	HasUnreadMember bool
 
 	// LastVersion returns the last version of a system that a writer states in the log of a source. It may be nil.
-	LastVersion func(system raftdiag.System, source, writer string) systems.Version
+	LastVersion func(system model.System, source, writer string) systems.Version
 
 	// IsHeuristic reports whether no line of a source matched an exact rule. Such a source cannot prove a safety
 	// violation. It may be nil.
@@ -77,15 +77,15 @@ type Options struct {
 	Trust func(source string) (untrusted, generic timeline.Gates)
 
 	// EndOf returns the last timestamp of a source, even if that line was not recognised. It may be nil.
-	EndOf func(source string) raftdiag.Stamp
+	EndOf func(source string) model.Stamp
 
 	// HasPaperNames reports whether a source logs messages, and not as etcd's raft or raft-rs print them. SpellType then returns
 	// the word with which one of its lines names a type of message, or the empty string. Both may be nil.
 	HasPaperNames func(source string) bool
-	SpellType     func(line string, t raftdiag.MessageType) string
+	SpellType     func(line string, t model.MessageType) string
 
 	// Stress is the run of raftdiag stress that wrote the logs, or nil. What it has staged is no finding.
-	Stress *raftdiag.StressRun
+	Stress *model.StressRun
 
 	// SkipsExplainers leaves out the search for the causes of incidents in logs with messages. The states, the incidents and their
 	// times stay the same.
@@ -114,7 +114,7 @@ func (o Options) journal() *check.Journal {
 }
 
 // Judge evaluates every group. The caller then adds the report's inputs and notes, and calls [Decide].
-func Judge(t *timeline.Timelines, o Options) *raftdiag.Report {
+func Judge(t *timeline.Timelines, o Options) *model.Report {
 	return Conclude(t, Alone(t, o, len(t.Groups())), o)
 }
 
@@ -122,8 +122,8 @@ func Judge(t *timeline.Timelines, o Options) *raftdiag.Report {
 const MostNodes = 500
 
 // Alone evaluates each group by its messages and states: the part of Judge that can be distributed. atLeast is a lower bound
-// on the cluster's number of groups; above [raftdiag.MostWhole], healthy groups may be shortened.
-func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
+// on the cluster's number of groups; above [model.MostWhole], healthy groups may be shortened.
+func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 	names := t.Groups()
 	if o.Groups != nil {
 		names = slices.DeleteFunc(slices.Clone(names), func(n string) bool { return !slices.Contains(o.Groups, n) })
@@ -133,9 +133,9 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		o.Workers = runtime.GOMAXPROCS(0)
 	}
 
-	groups := make([]raftdiag.Group, len(names))
+	groups := make([]model.Group, len(names))
 	// Shortening early saves memory, but Conclude needs whole groups if it has other evidence to merge.
-	alone := atLeast > raftdiag.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
+	alone := atLeast > model.MostWhole && len(t.Speakers())+len(t.Answers())+len(o.Unread)+len(o.Errors) == 0
 	calls := checkCalls(o.Calls)
 	laterUnsafe := judgeUncut(o)
 	checks := o.forChecks()
@@ -158,7 +158,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 				groups[i] = judgeMessages(lives, checks)
 			}
 
-			if i == 0 || atLeast <= raftdiag.MostTables || groups[i].Verdict != raftdiag.Healthy {
+			if i == 0 || atLeast <= model.MostTables || groups[i].Verdict != model.Healthy {
 				groups[i].Latency = latency.Measure(lives[len(lives)-1], &groups[i], timeline.Filter{})
 			}
 		})
@@ -167,7 +167,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 		}
 
 		nameNodes(&groups[i], t.Names)
-		if g, ok := laterUnsafe[names[i]]; ok && groups[i].Verdict != raftdiag.Unsafe {
+		if g, ok := laterUnsafe[names[i]]; ok && groups[i].Verdict != model.Unsafe {
 			groups[i] = g
 		}
 		if alone && i > 0 {
@@ -179,7 +179,7 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []raftdiag.Group {
 
 // Conclude builds the report from the groups that [Alone] returned, sorted by name. It adds the evidence that spans groups:
 // server logs, status outputs, stored data and unrecognised lines. It does not need the lanes of t.
-func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdiag.Report {
+func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Report {
 	ends, latencies := check.Endings{}, listLatencies(groups)
 	groups, histories := mergeServerLogs(groups, ends, t.Speakers(), o)
 	groups = mergeStatuses(groups, t.Answers(), o)
@@ -214,13 +214,13 @@ func Conclude(t *timeline.Timelines, groups []raftdiag.Group, o Options) *raftdi
 	}
 
 	dropHealthyTables(groups)
-	if len(groups) > raftdiag.MostWhole {
+	if len(groups) > model.MostWhole {
 		for i := range groups[1:] {
 			shortenHealthy(&groups[1+i])
 		}
 	}
 
-	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: groups, Inputs: []raftdiag.Input{}, Notes: []string{}}
+	r := &model.Report{Schema: model.ReportSchema, Groups: groups, Inputs: []model.Input{}, Notes: []string{}}
 	decision.SetReportVerdict(r, countUnattributed(t))
 	if o.Stress != nil {
 		decision.SetStress(r, o.Stress)
@@ -255,9 +255,9 @@ func countUnattributed(t *timeline.Timelines) (n int64) {
 }
 
 // shortenHealthy reduces a healthy group to its summary, to bound the size of a report.
-func shortenHealthy(g *raftdiag.Group) {
-	if g.Verdict == raftdiag.Healthy && len(g.Allowed) == 0 {
-		*g = raftdiag.Group{Group: g.Group, Verdict: g.Verdict, Summary: g.Summary, Alike: g.Alike}
+func shortenHealthy(g *model.Group) {
+	if g.Verdict == model.Healthy && len(g.Allowed) == 0 {
+		*g = model.Group{Group: g.Group, Verdict: g.Verdict, Summary: g.Summary, Alike: g.Alike}
 	}
 }
 

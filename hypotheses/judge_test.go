@@ -7,11 +7,11 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func brief(r *raftdiag.Report) string {
+func brief(r *model.Report) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%s: %s\n", *r.Verdict, r.Summary)
 	for _, g := range r.Groups {
@@ -53,7 +53,7 @@ func brief(r *raftdiag.Report) string {
 			for _, p := range e.Followers {
 				fmt.Fprintf(&b, "  node %s %s at %s: %s\n", p.Node, p.Status, p.Gate, p.Summary)
 			}
-			if e.FailurePoint == nil && e.Impact != raftdiag.NoImpact {
+			if e.FailurePoint == nil && e.Impact != model.NoImpact {
 				for _, s := range e.Suspects {
 					fmt.Fprintf(&b, "  suspect %s %.2f\n", s.Name, s.Score)
 				}
@@ -71,7 +71,7 @@ func brief(r *raftdiag.Report) string {
 }
 
 // briefAnswer returns the headline and the rows of the answer, and checks the laws of those.
-func briefAnswer(t *testing.T, r *raftdiag.Report) string {
+func briefAnswer(t *testing.T, r *model.Report) string {
 	Decide(r)
 	a, g := AnswersOf(r).OfReport()
 	for _, breach := range corpus.CheckRows(a, g) {
@@ -96,7 +96,7 @@ func TestJudge(t *testing.T) {
 				d.ScanArgs(t, "test", (*string)(&o.Test.Outcome))
 			}
 			if d.HasArg("raft-rs") {
-				o.LibraryOf = func(string) raftdiag.System { return raftdiag.RaftRs }
+				o.LibraryOf = func(string) model.System { return model.RaftRs }
 			}
 			r := Judge(lines, o)
 			return brief(r) + briefAnswer(t, r)

@@ -4,17 +4,17 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer/latency"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The latency of a group is a measurement, and no judge reads it. This file only keeps it with its group.
 
 // listLatencies returns the latencies of the groups by their names.
-func listLatencies(groups []raftdiag.Group) map[string]*raftdiag.Latency {
-	latencies := map[string]*raftdiag.Latency{}
+func listLatencies(groups []model.Group) map[string]*model.Latency {
+	latencies := map[string]*model.Latency{}
 	for i := range groups {
 		if g := &groups[i]; g.Latency != nil {
 			latencies[g.Group] = g.Latency
@@ -24,13 +24,13 @@ func listLatencies(groups []raftdiag.Group) map[string]*raftdiag.Latency {
 }
 
 // restoreLatency gives a group that was made from its servers' logs the latency that its messages show, under the servers' names.
-func restoreLatency(g *raftdiag.Group, l *raftdiag.Latency) {
+func restoreLatency(g *model.Group, l *model.Latency) {
 	if g.Latency != nil || l == nil {
 		return
 	}
 
 	g.Latency = l
-	for _, rows := range [][]raftdiag.StepLatency{l.Nodes, l.SlowFollowers} {
+	for _, rows := range [][]model.StepLatency{l.Nodes, l.SlowFollowers} {
 		for i := range rows {
 			rows[i].Node = findName(g, rows[i].Node)
 		}
@@ -52,21 +52,21 @@ func restoreLatency(g *raftdiag.Group, l *raftdiag.Latency) {
 }
 
 // LimitLatency measures the latency of g again, if it has one, for the writes that begin in a time range. logged is its name in all.
-func LimitLatency(g *raftdiag.Group, logged string, all *timeline.Timelines, since, until raftdiag.Stamp) {
-	if g.Latency == nil || since == raftdiag.NoStamp && until == raftdiag.NoStamp {
+func LimitLatency(g *model.Group, logged string, all *timeline.Timelines, since, until model.Stamp) {
+	if g.Latency == nil || since == model.NoStamp && until == model.NoStamp {
 		return
 	}
 
 	g.Latency = nil
 	all.Visit(logged, func(lives []*timeline.Timeline) {
-		measured := raftdiag.Group{Latency: latency.Measure(lives[len(lives)-1], g, timeline.Filter{Since: since, Until: until})}
+		measured := model.Group{Latency: latency.Measure(lives[len(lives)-1], g, timeline.Filter{Since: since, Until: until})}
 		nameNodes(&measured, all.Names)
 		restoreLatency(g, measured.Latency)
 	})
 }
 
 // findName returns the name of the node with an ID, which its own log may print in hexadecimal. Without one, it returns the ID.
-func findName(g *raftdiag.Group, id string) string {
+func findName(g *model.Group, id string) string {
 	number, err := strconv.ParseUint(id, 10, 64)
 	for _, n := range g.Nodes {
 		if slices.Contains(n.Also, id) || err == nil && slices.Contains(n.Also, strconv.FormatUint(number, 16)) {
@@ -77,9 +77,9 @@ func findName(g *raftdiag.Group, id string) string {
 }
 
 // dropLaterSlowdown removes a slowdown that begins after until, which may be NoStamp.
-func dropLaterSlowdown(g *raftdiag.Group, until raftdiag.Stamp) {
+func dropLaterSlowdown(g *model.Group, until model.Stamp) {
 	l := g.Latency
-	if l == nil || l.Slowdown == nil || until == raftdiag.NoStamp {
+	if l == nil || l.Slowdown == nil || until == model.NoStamp {
 		return
 	}
 	if phrase.DecodeStamp(&l.Slowdown.Since) > until {

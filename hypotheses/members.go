@@ -3,15 +3,15 @@ package hypotheses
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // completeTables merges the evidence from server logs, status outputs and data directories into each member table.
-func completeTables(groups []raftdiag.Group, histories history.Histories, outputs []*raftdiag.Event, o Options) {
+func completeTables(groups []model.Group, histories history.Histories, outputs []*model.Event, o Options) {
 	logs := map[*history.History]*members.Logs{}
 	for i := range groups {
 		g := &groups[i]
@@ -24,12 +24,12 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 		}
 		// Messages identify a node only by ID, so a row under another name could duplicate a member.
 		rowOf := members.IndexRows(g.Members)
-		isUnlisted := func(m raftdiag.MemberState) bool {
+		isUnlisted := func(m model.MemberState) bool {
 			_, isListed := rowOf[m.Name]
 			return !isListed
 		}
 		rows := slices.DeleteFunc(logs[h].OfGroup(name), isUnlisted)
-		rows = slices.DeleteFunc(rows, func(m raftdiag.MemberState) bool { return precedesExit(m, g.Members[rowOf[m.Name]]) })
+		rows = slices.DeleteFunc(rows, func(m model.MemberState) bool { return precedesExit(m, g.Members[rowOf[m.Name]]) })
 		g.Members = members.Merge(g.Members, rows)
 		g.LastErrors = logs[h].ListLastErrors(name)
 	}
@@ -46,15 +46,15 @@ func completeTables(groups []raftdiag.Group, histories history.Histories, output
 
 // precedesExit reports whether a library's line shows a member running before the line with which it went down. A panic has no time of
 // its own, so only their order in the file says so.
-func precedesExit(library, own raftdiag.MemberState) bool {
+func precedesExit(library, own model.MemberState) bool {
 	a, b := library.Evidence, own.Evidence
-	isContradiction := library.Status == raftdiag.MemberRunning && own.Status == raftdiag.MemberDown
+	isContradiction := library.Status == model.MemberRunning && own.Status == model.MemberDown
 	isSameLog := a != nil && b != nil && a.Source == b.Source
 	return isContradiction && isSameLog && a.Line < b.Line
 }
 
 // dropHealthyTables keeps a report of many groups small.
-func dropHealthyTables(groups []raftdiag.Group) {
+func dropHealthyTables(groups []model.Group) {
 	for i := range groups {
 		if !keepsTable(groups, i) {
 			groups[i].Members, groups[i].LastErrors, groups[i].Latency, groups[i].Accounts = nil, nil, nil, nil
@@ -63,6 +63,6 @@ func dropHealthyTables(groups []raftdiag.Group) {
 	}
 }
 
-func keepsTable(groups []raftdiag.Group, i int) bool {
-	return i == 0 || len(groups) <= raftdiag.MostTables || groups[i].Verdict != raftdiag.Healthy
+func keepsTable(groups []model.Group, i int) bool {
+	return i == 0 || len(groups) <= model.MostTables || groups[i].Verdict != model.Healthy
 }

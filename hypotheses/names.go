@@ -4,25 +4,25 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/nodenames"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // nameNodes replaces hashed IDs by their names, and sorts the lists that were in the order of the hashes.
-func nameNodes(g *raftdiag.Group, names raftdiag.NodeNames) {
+func nameNodes(g *model.Group, names model.NodeNames) {
 	if len(names) == 0 {
 		return
 	}
 
 	nodenames.Restorer(names).Group(g)
 	slices.Sort(g.Voters)
-	slices.SortFunc(g.Nodes, func(a, b raftdiag.NodeState) int { return cmp.Compare(a.Node, b.Node) })
-	slices.SortFunc(g.Members, func(a, b raftdiag.MemberState) int { return cmp.Compare(a.Name, b.Name) })
+	slices.SortFunc(g.Nodes, func(a, b model.NodeState) int { return cmp.Compare(a.Node, b.Node) })
+	slices.SortFunc(g.Members, func(a, b model.MemberState) int { return cmp.Compare(a.Name, b.Name) })
 	if a := g.Accounts; a != nil {
-		slices.SortFunc(a.Members, func(a, b raftdiag.MemberAccount) int { return cmp.Compare(a.Name, b.Name) })
+		slices.SortFunc(a.Members, func(a, b model.MemberAccount) int { return cmp.Compare(a.Name, b.Name) })
 	}
 	for _, e := range g.Episodes {
-		slices.SortFunc(e.Followers, func(a, b raftdiag.Place) int { return cmp.Compare(a.Node, b.Node) })
+		slices.SortFunc(e.Followers, func(a, b model.Place) int { return cmp.Compare(a.Node, b.Node) })
 		for _, c := range e.Causes {
 			slices.Sort(c.Nodes)
 		}

@@ -7,7 +7,7 @@ import (
 	"math/rand/v2"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // 100,000 random symptoms get an answer that is no all-clear and covers every group. A quadratic judge would also time out.
@@ -21,7 +21,7 @@ func TestSymptomPiles(t *testing.T) {
 		t.Run(x.name, func(t *testing.T) {
 			c, r := newLogBuilder(), rand.New(rand.NewPCG(1, 2))
 			name := func(i int) string { return fmt.Sprintf("n%d", i+1) }
-			term := raftdiag.Term(1)
+			term := model.Term(1)
 			for i := range x.lines {
 				e := randomSymptom(r, x.groups)
 				if y := e.Symptom; y != nil {
@@ -29,19 +29,19 @@ func TestSymptomPiles(t *testing.T) {
 					if len(y.Peer) > 0 {
 						y.Peer = []string{name(r.IntN(x.nodes))}
 					}
-					if y.Sign == raftdiag.NamesItself || y.Sign == raftdiag.StartedUp {
+					if y.Sign == model.NamesItself || y.Sign == model.StartedUp {
 						y.Self = []string{name(i % x.nodes)}
 					}
 				}
 				if e.Term != 0 {
-					term += raftdiag.Term(r.IntN(20) / 19)
+					term += model.Term(r.IntN(20) / 19)
 					e.Term = term
 				}
 				c.put(name(i%x.nodes)+".log", float64(i)*x.gap, e)
 			}
 			report := Judge(c.store.Finish(nil), Options{})
 			Decide(report)
-			if a := report.Answer; a == nil || a.State == raftdiag.Fine || *report.Verdict == raftdiag.Healthy {
+			if a := report.Answer; a == nil || a.State == model.Fine || *report.Verdict == model.Healthy {
 				t.Fatalf("logs full of errors got the answer %+v", a)
 			}
 			groups := 0

@@ -3,7 +3,6 @@ package hypotheses
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
@@ -11,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Rule is a requirement of the Raft paper, or of a Raft library, that traces and logs are checked against.
@@ -24,18 +24,18 @@ type Rule struct {
 }
 
 // ContractRules lists the rules of the Ready contract, in the words of raft-rs.
-func ContractRules() []Rule { return describeRules(contract.Rules(raftdiag.RaftRs), raftdiag.RaftRs) }
+func ContractRules() []Rule { return describeRules(contract.Rules(model.RaftRs), model.RaftRs) }
 
 // EtcdRules lists the rules of the Ready contract that apply to etcd's raft, in its words.
-func EtcdRules() []Rule { return describeRules(contract.Rules(raftdiag.EtcdRaft), raftdiag.EtcdRaft) }
+func EtcdRules() []Rule { return describeRules(contract.Rules(model.EtcdRaft), model.EtcdRaft) }
 
 // HashicorpRules lists the rules for a program on hashicorp/raft.
 func HashicorpRules() []Rule {
-	return describeRules(contract.Rules(raftdiag.HashicorpRaft), raftdiag.HashicorpRaft)
+	return describeRules(contract.Rules(model.HashicorpRaft), model.HashicorpRaft)
 }
 
 // ProbeRules lists the rules that the probes of run --trace check in a Go program's own code.
-func ProbeRules() []Rule { return describeRules(follow.Rules, raftdiag.UnknownSystem) }
+func ProbeRules() []Rule { return describeRules(follow.Rules, model.UnknownSystem) }
 
 // Rules lists the rules for a hand-written Raft, by part.
 func Rules() []Rule {
@@ -65,7 +65,7 @@ func Rules() []Rule {
 	for _, v := range audit.All {
 		add(v.Rule)
 	}
-	return describeRules(all, raftdiag.UnknownSystem)
+	return describeRules(all, model.UnknownSystem)
 }
 
 // AllowableNames lists the rules and the impossible states that [Options.Allowed] can name. A hang or a data race is none:
@@ -111,7 +111,7 @@ func LogRules() (list []LogRule) {
 
 // UntestedInvariants lists the invariants that the audit cannot test in logs with some statements and keys, which are worded as in
 // [LogRule.Needs]. For none, it lists each invariant with all that it needs.
-func UntestedInvariants(logged []string) (list []raftdiag.UntestedInvariant) {
+func UntestedInvariants(logged []string) (list []model.UntestedInvariant) {
 	for _, v := range audit.Untested(0) {
 		v.Needs = slices.DeleteFunc(v.Needs, func(need string) bool { return slices.Contains(logged, need) })
 		if len(v.Needs) > 0 {
@@ -127,7 +127,7 @@ func IsTracedRule(name string) bool {
 		slices.ContainsFunc(testfail.Rules, func(r *rule.Rule) bool { return r.Name == name })
 }
 
-func describeRules(list []*rule.Rule, library raftdiag.System) (described []Rule) {
+func describeRules(list []*rule.Rule, library model.System) (described []Rule) {
 	for _, r := range list {
 		described = append(described, Rule{r.Name, string(r.Part), r.Title, r.NextStep(library), r.IsMust, r.IsUnsafe})
 	}

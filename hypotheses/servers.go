@@ -3,7 +3,6 @@ package hypotheses
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
@@ -12,21 +11,22 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/openraft"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // mergeServerLogs judges the server logs, and has their groups merged with those found in messages. It also returns each
 // cluster's history.
-func mergeServerLogs(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker,
-	o Options) ([]raftdiag.Group, history.Histories) {
+func mergeServerLogs(groups []model.Group, ends check.Endings, processes []*timeline.Speaker,
+	o Options) ([]model.Group, history.Histories) {
 	results, histories := serverlogs.Judge(processes, o.forChecks())
 	return decision.MergeServerLogs(groups, ends, results, o.forChecks()), histories
 }
 
 // mergeStatuses judges the status outputs, and has each group's findings merged with those of its logs. It appends the groups
 // that have no logs.
-func mergeStatuses(groups []raftdiag.Group, events []*raftdiag.Event, o Options) []raftdiag.Group {
-	byGroup := statuses.SortByGroup(generic.Filter(events, func(e *raftdiag.Event) bool { return e.Status.Stored == nil }))
+func mergeStatuses(groups []model.Group, events []*model.Event, o Options) []model.Group {
+	byGroup := statuses.SortByGroup(generic.Filter(events, func(e *model.Event) bool { return e.Status.Stored == nil }))
 	for _, name := range generic.SortedKeys(byGroup) {
 		isWanted := o.Groups == nil || slices.Contains(o.Groups, name)
 		at := statuses.FindGroup(groups, name, byGroup[name])
@@ -49,8 +49,8 @@ func mergeStatuses(groups []raftdiag.Group, events []*raftdiag.Event, o Options)
 }
 
 // judgeStored is [stored.Judge], with a verdict for each group that it appends.
-func judgeStored(groups []raftdiag.Group, ends check.Endings, histories history.Histories, events []*raftdiag.Event,
-	o Options) ([]raftdiag.Group, map[int]stored.Data) {
+func judgeStored(groups []model.Group, ends check.Endings, histories history.Histories, events []*model.Event,
+	o Options) ([]model.Group, map[int]stored.Data) {
 	all, data := stored.Judge(groups, ends, histories, events, o.forChecks())
 	for i := len(groups); i < len(all); i++ {
 		decision.SetVerdict(&all[i])
@@ -59,7 +59,7 @@ func judgeStored(groups []raftdiag.Group, ends check.Endings, histories history.
 }
 
 // mergeOpenraft judges openraft's own log, and has its faults merged into the groups.
-func mergeOpenraft(groups []raftdiag.Group, ends check.Endings, processes []*timeline.Speaker, o Options) {
+func mergeOpenraft(groups []model.Group, ends check.Endings, processes []*timeline.Speaker, o Options) {
 	if j := o.journal(); j != nil && !j.EndsInStall() {
 		return
 	}

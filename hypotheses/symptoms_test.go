@@ -9,56 +9,56 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A logBuilder builds logs of symptoms for a test.
 type logBuilder struct {
 	store *timeline.Store
-	feeds map[string]func(*raftdiag.Event)
+	feeds map[string]func(*model.Event)
 	lines map[string]int64
 }
 
-const logStart = raftdiag.Stamp(1_700_000_000_000_000_000)
+const logStart = model.Stamp(1_700_000_000_000_000_000)
 
 func newLogBuilder() *logBuilder {
-	return &logBuilder{store: timeline.New(), feeds: map[string]func(*raftdiag.Event){}, lines: map[string]int64{}}
+	return &logBuilder{store: timeline.New(), feeds: map[string]func(*model.Event){}, lines: map[string]int64{}}
 }
 
 // put appends an event to a log, at an offset in seconds from logStart.
-func (c *logBuilder) put(log string, at float64, e raftdiag.Event) {
+func (c *logBuilder) put(log string, at float64, e model.Event) {
 	if c.feeds[log] == nil {
 		c.feeds[log] = c.store.Open(log, len(c.feeds))
 	}
 	c.lines[log]++
-	e.Pos = raftdiag.Position{Source: log, Line: c.lines[log]}
-	e.Kind = cmp.Or(e.Kind, raftdiag.SymptomSeen)
-	if e.Time == raftdiag.NoStamp && at >= 0 {
-		e.Time = logStart + raftdiag.Stamp(at*1e9)
+	e.Pos = model.Position{Source: log, Line: c.lines[log]}
+	e.Kind = cmp.Or(e.Kind, model.SymptomSeen)
+	if e.Time == model.NoStamp && at >= 0 {
+		e.Time = logStart + model.Stamp(at*1e9)
 	}
 	c.feeds[log](&e)
 }
 
 // say writes a plain symptom about a peer.
-func (c *logBuilder) say(log string, at float64, sign raftdiag.Sign, peer ...string) {
-	c.put(log, at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: sign, Peer: peer}})
+func (c *logBuilder) say(log string, at float64, sign model.Sign, peer ...string) {
+	c.put(log, at, model.Event{Symptom: &model.Symptom{Sign: sign, Peer: peer}})
 }
 
 func (c *logBuilder) processes() []*timeline.Speaker { return c.store.Finish(nil).Speakers() }
 
-func (c *logBuilder) judge() *raftdiag.Report { return Judge(c.store.Finish(nil), Options{}) }
+func (c *logBuilder) judge() *model.Report { return Judge(c.store.Finish(nil), Options{}) }
 
 var (
-	oddSigns     = raftdiag.Signs()
+	oddSigns     = model.Signs()
 	oddWords     = []string{"n1", "n2", "n3", "8e9e05c52164694d", "91bc3c398fb3c146", "10.0.0.1:2380", "10.0.0.2:2380", "127.0.0.1:2380", "localhost:1", "", "\x00", "0.0.0.0:9", "aB3dE5gH"}
-	errorClasses = len(raftdiag.Troubles()) + 1
+	errorClasses = len(model.Troubles()) + 1
 )
 
 // randomSymptom draws an arbitrary symptom.
-func randomSymptom(r *rand.Rand, groups int) raftdiag.Event {
+func randomSymptom(r *rand.Rand, groups int) model.Event {
 	word := func() []string {
 		list := make([]string, r.IntN(3))
 		for i := range list {
@@ -66,46 +66,46 @@ func randomSymptom(r *rand.Rand, groups int) raftdiag.Event {
 		}
 		return list
 	}
-	y := &raftdiag.Symptom{Sign: oddSigns[r.IntN(len(oddSigns))].Sign, Trouble: raftdiag.Trouble(r.IntN(errorClasses)), Way: raftdiag.Way(r.IntN(3)),
-		Level: raftdiag.Level(r.IntN(7)), Self: word(), Peer: word()}
+	y := &model.Symptom{Sign: oddSigns[r.IntN(len(oddSigns))].Sign, Trouble: model.Trouble(r.IntN(errorClasses)), Way: model.Way(r.IntN(3)),
+		Level: model.Level(r.IntN(7)), Self: word(), Peer: word()}
 	if r.IntN(20) == 0 {
-		y.Members = []raftdiag.Member{{Words: word()}, {Words: word(), Learner: r.IntN(2) == 0}}
+		y.Members = []model.Member{{Words: word()}, {Words: word(), Learner: r.IntN(2) == 0}}
 	}
-	e := raftdiag.Event{Symptom: y, Kind: raftdiag.SymptomSeen}
+	e := model.Event{Symptom: y, Kind: model.SymptomSeen}
 	switch r.IntN(40) {
 	case 0:
-		e.Kind, e.Symptom = raftdiag.Panicked, nil
+		e.Kind, e.Symptom = model.Panicked, nil
 	case 1:
-		e.Kind, e.Symptom = raftdiag.Booted, nil
+		e.Kind, e.Symptom = model.Booted, nil
 	case 2:
-		e.Kind, e.Symptom = raftdiag.Stopped, nil
+		e.Kind, e.Symptom = model.Stopped, nil
 	case 3:
-		e.Kind, e.Symptom = raftdiag.ConfigChanged, nil
+		e.Kind, e.Symptom = model.ConfigChanged, nil
 	}
-	set := func(f raftdiag.Field) bool {
+	set := func(f model.Field) bool {
 		if r.IntN(3) > 0 {
 			return false
 		}
 		e.Set |= f
 		return true
 	}
-	if set(raftdiag.HasTerm) {
-		e.Term = raftdiag.Term(r.IntN(9))
+	if set(model.HasTerm) {
+		e.Term = model.Term(r.IntN(9))
 	}
-	if set(raftdiag.HasIndex) {
-		e.Index = raftdiag.Index(r.IntN(9))
+	if set(model.HasIndex) {
+		e.Index = model.Index(r.IntN(9))
 	}
-	if set(raftdiag.HasLast) {
-		e.Last = raftdiag.Index(r.IntN(9))
+	if set(model.HasLast) {
+		e.Last = model.Index(r.IntN(9))
 	}
-	if set(raftdiag.HasCommit) {
-		e.Commit = raftdiag.Index(r.IntN(9))
+	if set(model.HasCommit) {
+		e.Commit = model.Index(r.IntN(9))
 	}
-	if set(raftdiag.HasRole) || y.Sign == raftdiag.RoleTaken {
-		e.Set |= raftdiag.HasRole
-		e.Role = raftdiag.Role(r.IntN(5))
+	if set(model.HasRole) || y.Sign == model.RoleTaken {
+		e.Set |= model.HasRole
+		e.Role = model.Role(r.IntN(5))
 	}
-	if set(raftdiag.HasDuration) {
+	if set(model.HasDuration) {
 		e.Duration = time.Duration(r.Int64N(int64(20*time.Second))) - time.Second
 	}
 	if groups > 0 {
@@ -129,7 +129,7 @@ func FuzzSymptoms(f *testing.F) {
 		stamps := r.IntN(5)
 		type line struct {
 			log string
-			e   raftdiag.Event
+			e   model.Event
 		}
 		var all []line
 		at := logStart
@@ -140,13 +140,13 @@ func FuzzSymptoms(f *testing.F) {
 			case 1: // equal
 				e.Time = logStart
 			case 2: // occasionally decreasing
-				at += raftdiag.Stamp(r.Int64N(4e9)) - 1e9
+				at += model.Stamp(r.Int64N(4e9)) - 1e9
 				e.Time = at
 			case 3:
-				at += raftdiag.Stamp(r.Int64N(2e9))
+				at += model.Stamp(r.Int64N(2e9))
 				e.Time = at
 			default: // some have none
-				at += raftdiag.Stamp(r.Int64N(20e9))
+				at += model.Stamp(r.Int64N(20e9))
 				if r.IntN(4) > 0 {
 					e.Time = at
 				}
@@ -199,7 +199,7 @@ func words(w ...string) []string { return w }
 
 // self logs the aliases of the process that writes a log.
 func (c *logBuilder) self(log string, at float64, w ...string) {
-	c.put(log, at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.NamesItself, Self: w}})
+	c.put(log, at, model.Event{Symptom: &model.Symptom{Sign: model.NamesItself, Self: w}})
 }
 
 func TestMembers(t *testing.T) {
@@ -210,8 +210,8 @@ func TestMembers(t *testing.T) {
 	}{
 		{"a line that names id and address joins them", func(c *logBuilder) {
 			c.self("a.log", 0, "8e9e05c52164694d", "etcd-0")
-			c.say("a.log", 1, raftdiag.NamesPeer, "91bc3c398fb3c146", "10.0.0.2:2380")
-			c.say("a.log", 2, raftdiag.LinkDown, "10.0.0.2:2380")
+			c.say("a.log", 1, model.NamesPeer, "91bc3c398fb3c146", "10.0.0.2:2380")
+			c.say("a.log", 2, model.LinkDown, "10.0.0.2:2380")
 		}, "91bc3c398fb3c146 [10.0.0.2:2380 91bc3c398fb3c146]\netcd-0 [8e9e05c52164694d etcd-0] a.log\n"},
 		{"what every host listens at means nobody", func(c *logBuilder) {
 			c.self("a.log", 0, "n1", "0.0.0.0:2380")
@@ -248,17 +248,17 @@ func TestMembers(t *testing.T) {
 		}, "8e9e05c52164694d [8e9e05c52164694d] a.log b.log\n"},
 		{"whoever is never addressed writes the log", func(c *logBuilder) {
 			for at := range 3 {
-				c.say("x.log", float64(at), raftdiag.VoteAsked, "n2")
-				c.say("x.log", float64(at), raftdiag.VoteAsked, "n3")
-				c.say("y.log", float64(at), raftdiag.VoteGranted, "n1")
-				c.say("y.log", float64(at), raftdiag.LinkDown, "n3")
+				c.say("x.log", float64(at), model.VoteAsked, "n2")
+				c.say("x.log", float64(at), model.VoteAsked, "n3")
+				c.say("y.log", float64(at), model.VoteGranted, "n1")
+				c.say("y.log", float64(at), model.LinkDown, "n3")
 			}
 		}, "n1 [n1] x.log\nn2 [n2] y.log\nn3 [n3]\n"},
 		{"two that are left decide nothing", func(c *logBuilder) {
-			c.say("x.log", 0, raftdiag.VoteAsked, "n2")
-			c.say("y.log", 0, raftdiag.VoteGranted, "n1")
-			c.say("y.log", 1, raftdiag.LinkUp, "n3")
-			c.say("z.log", 1, raftdiag.LinkUp, "n4")
+			c.say("x.log", 0, model.VoteAsked, "n2")
+			c.say("y.log", 0, model.VoteGranted, "n1")
+			c.say("y.log", 1, model.LinkUp, "n3")
+			c.say("z.log", 1, model.LinkUp, "n4")
 		}, "n1 [n1]\nn2 [n2]\nn3 [n3]\nn4 [n4]\nx [] x.log\ny [] y.log\nz [] z.log\n"},
 		{"a stream of several nodes is cut by who speaks", func(c *logBuilder) {
 			for at := range 6 {
@@ -268,8 +268,8 @@ func TestMembers(t *testing.T) {
 		}, "8e9e05c52164694d [8e9e05c52164694d]\n91bc3c398fb3c146 [91bc3c398fb3c146]\n"},
 		{"empty words name nobody", func(c *logBuilder) {
 			c.self("a.log", 0, "", "n1")
-			c.say("a.log", 1, raftdiag.LinkDown, "", "n2")
-			c.say("a.log", 1, raftdiag.LinkDown, "")
+			c.say("a.log", 1, model.LinkDown, "", "n2")
+			c.say("a.log", 1, model.LinkDown, "")
 		}, "n1 [n1] a.log\nn2 [n2]\n"},
 	} {
 		t.Run(x.name, func(t *testing.T) {
@@ -283,11 +283,11 @@ func TestMembers(t *testing.T) {
 }
 
 // inTerm is a symptom that names a term, and a role if there is one.
-func inTerm(term raftdiag.Term, role raftdiag.Role, y *raftdiag.Symptom) raftdiag.Event {
-	e := raftdiag.Event{Kind: raftdiag.SymptomSeen, Symptom: y}
-	e.Set, e.Term = raftdiag.HasTerm, term
+func inTerm(term model.Term, role model.Role, y *model.Symptom) model.Event {
+	e := model.Event{Kind: model.SymptomSeen, Symptom: y}
+	e.Set, e.Term = model.HasTerm, term
 	if role != 0 {
-		e.Set, e.Role = e.Set|raftdiag.HasRole, role
+		e.Set, e.Role = e.Set|model.HasRole, role
 	}
 	return e
 }
@@ -296,22 +296,22 @@ func inTerm(term raftdiag.Term, role raftdiag.Role, y *raftdiag.Symptom) raftdia
 func TestClockOffsets(t *testing.T) {
 	write := func(off float64) *history.Evidence {
 		c := newLogBuilder()
-		vote := func(log string, at float64, sign raftdiag.Sign, self, peer string, term raftdiag.Term) {
-			c.put(log, at, inTerm(term, 0, &raftdiag.Symptom{Sign: sign, Self: words(self), Peer: words(peer)}))
+		vote := func(log string, at float64, sign model.Sign, self, peer string, term model.Term) {
+			c.put(log, at, inTerm(term, 0, &model.Symptom{Sign: sign, Self: words(self), Peer: words(peer)}))
 		}
 		c.self("n3.log", 0, "n3")
 		for i, leader := range []string{"n1", "n2"} {
-			at, term := float64(10+20*i), raftdiag.Term(i+2)
+			at, term := float64(10+20*i), model.Term(i+2)
 			for _, o := range []string{"n1", "n2", "n3"} {
 				clock := map[string]float64{"n2": off}
 				if o == leader {
 					continue
 				}
-				vote(leader+".log", at+clock[leader], raftdiag.VoteAsked, leader, o, term)
-				vote(o+".log", at+0.001+clock[o], raftdiag.VoteGranted, o, leader, term)
-				vote(leader+".log", at+0.002+clock[leader], raftdiag.VoteGot, leader, o, term)
+				vote(leader+".log", at+clock[leader], model.VoteAsked, leader, o, term)
+				vote(o+".log", at+0.001+clock[o], model.VoteGranted, o, leader, term)
+				vote(leader+".log", at+0.002+clock[leader], model.VoteGot, leader, o, term)
 			}
-			c.put(leader+".log", at+0.003+map[string]float64{"n2": off}[leader], inTerm(term, raftdiag.Leader, &raftdiag.Symptom{Sign: raftdiag.RoleTaken, Self: words(leader)}))
+			c.put(leader+".log", at+0.003+map[string]float64{"n2": off}[leader], inTerm(term, model.Leader, &model.Symptom{Sign: model.RoleTaken, Self: words(leader)}))
 		}
 		return history.GatherEvidence(c.processes(), check.Options{})
 	}

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Unread is a log with so many unrecognised Raft lines that the rest is no evidence of health.
@@ -33,7 +33,7 @@ type Unread struct {
 }
 
 // judgeUnread adds results to each group of which a log is mostly unread. A log of no known node counts for all groups.
-func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
+func judgeUnread(groups []model.Group, ends check.Endings, unread []Unread) {
 	if len(unread) == 0 {
 		return
 	}
@@ -53,7 +53,7 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 			if u.Nodeless != "" {
 				return u.Group == g.Group
 			}
-			return !placed[u.Source] || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return slices.Contains(n.Sources, u.Source) })
+			return !placed[u.Source] || slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return slices.Contains(n.Sources, u.Source) })
 		})
 		if at < 0 {
 			continue
@@ -66,23 +66,23 @@ func judgeUnread(groups []raftdiag.Group, ends check.Endings, unread []Unread) {
 			if u.CutStarts {
 				lost = "The starts of the lines are truncated, which is where timestamps and levels appear."
 			}
-			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, raftdiag.Answer{Unknown: []string{lost}}))
+			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, model.Answer{Unknown: []string{lost}}))
 		}
 	}
 }
 
 // judgeLeaderless prevents an all-clear for logs that list the voters, but show no leader and no progress in any group.
-func judgeLeaderless(groups []raftdiag.Group, ends check.Endings) {
-	if slices.ContainsFunc(groups, func(g raftdiag.Group) bool {
+func judgeLeaderless(groups []model.Group, ends check.Endings) {
+	if slices.ContainsFunc(groups, func(g model.Group) bool {
 		isActive := len(g.Ledgers.Leadership)+len(g.Ledgers.Pairs) > 0 ||
-			slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Commit != nil || n.Applied != nil })
+			slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Commit != nil || n.Applied != nil })
 
 		// A static commit index is the one that the nodes started with. It is enough only for a whole run without a warning.
-		hasShutDown := slices.ContainsFunc(g.Members, func(m raftdiag.MemberState) bool { return m.Status == raftdiag.MemberStopped })
+		hasShutDown := slices.ContainsFunc(g.Members, func(m model.MemberState) bool { return m.Status == model.MemberStopped })
 		if g.IsCommitStatic && !hasShutDown {
-			isActive = slices.ContainsFunc(g.Ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
+			isActive = slices.ContainsFunc(g.Ledgers.Leadership, func(t model.TermRow) bool { return t.Leader != nil })
 		}
-		return g.Verdict != raftdiag.Healthy || len(g.Voters) < 2 || isActive
+		return g.Verdict != model.Healthy || len(g.Voters) < 2 || isActive
 	}) {
 		return
 	}
@@ -127,7 +127,7 @@ func (u Unread) describe() (summary, ask string) {
 
 // newDoubt returns the result for logs that could not be judged. ask says what to do about it.
 func newDoubt(summary, ask string) *check.Result {
-	r := check.NewClaim(check.Unread, raftdiag.Answer{})
+	r := check.NewClaim(check.Unread, model.Answer{})
 	r.Says = summary
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
@@ -138,7 +138,7 @@ func newDoubt(summary, ask string) *check.Result {
 
 // Unjudged returns an undecided group of which no line could be judged. summary says why,
 // and ask what to do about it.
-func Unjudged(summary, ask string) raftdiag.Group {
+func Unjudged(summary, ask string) model.Group {
 	g := check.NewGroup("")
 	decision.LeaveUndecided(&g, newDoubt(summary, ask))
 	return g
@@ -146,7 +146,7 @@ func Unjudged(summary, ask string) raftdiag.Group {
 
 // matchUnreadLogs gives each node without events the input that is named after it. Its log was passed, and
 // must not be reported as missing.
-func matchUnreadLogs(groups []raftdiag.Group, sources []string) {
+func matchUnreadLogs(groups []model.Group, sources []string) {
 	for _, g := range groups {
 		for i, n := range g.Nodes {
 			for _, source := range sources {

@@ -1,10 +1,10 @@
 package hypotheses
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/logs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -12,7 +12,7 @@ import (
 // voter. It returns nil if no write waits, or g is not from a trace. lives are the timelines of g.
 //
 // The result confirms no hypothesis. Only its leader, term, index, gate and followers are set, and its nodes are IDs.
-func WaitingWrite(g *raftdiag.Group, lives []*timeline.Timeline, o Options) *raftdiag.Episode {
+func WaitingWrite(g *model.Group, lives []*timeline.Timeline, o Options) *model.Episode {
 	if g.LastWrite == nil || len(lives) == 0 {
 		return nil
 	}

@@ -4,27 +4,27 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Between removes the findings that ended before since or began after until, and updates the verdicts and answers. The logs
 // were evaluated whole, so earlier events still explain an incident in the range. NoStamp leaves a bound open. Findings
 // without a timestamp are kept.
-func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
-	if since == raftdiag.NoStamp && until == raftdiag.NoStamp || r.Verdict == nil {
+func Between(r *model.Report, since, until model.Stamp) {
+	if since == model.NoStamp && until == model.NoStamp || r.Verdict == nil {
 		return
 	}
 
-	outside := func(from, to raftdiag.Stamp) bool {
-		endsBefore := since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < since
-		beginsAfter := until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > until
+	outside := func(from, to model.Stamp) bool {
+		endsBefore := since != model.NoStamp && to != model.NoStamp && to < since
+		beginsAfter := until != model.NoStamp && from != model.NoStamp && from > until
 		return endsBefore || beginsAfter
 	}
 
-	isAllOutside := func(quotes []raftdiag.Quote) bool {
-		return len(quotes) > 0 && !slices.ContainsFunc(quotes, func(q raftdiag.Quote) bool {
+	isAllOutside := func(quotes []model.Quote) bool {
+		return len(quotes) > 0 && !slices.ContainsFunc(quotes, func(q model.Quote) bool {
 			t := phrase.DecodeStamp(&q.Time)
 			return !outside(t, t)
 		})
@@ -37,9 +37,9 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 
 		episodes, states := len(g.Episodes), len(g.Violations)
 		g.Episodes = slices.DeleteFunc(g.Episodes,
-			func(e raftdiag.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
-		g.Violations = slices.DeleteFunc(g.Violations, func(v raftdiag.Violation) bool { return isAllOutside(v.Evidence) })
-		breaches := decision.DropBreaches(g, func(d raftdiag.Deviation) bool { return isAllOutside(d.Proof) })
+			func(e model.Episode) bool { return outside(phrase.DecodeStamp(e.Start), phrase.DecodeStamp(e.End)) })
+		g.Violations = slices.DeleteFunc(g.Violations, func(v model.Violation) bool { return isAllOutside(v.Evidence) })
+		breaches := decision.DropBreaches(g, func(d model.Deviation) bool { return isAllOutside(d.Proof) })
 		if removed := max(episodes+states-len(g.Episodes)-len(g.Violations), dropDeviations(g, isAllOutside), breaches); removed > 0 {
 			decision.SumUpRest(g, removed)
 		} else if g.Answer != nil && outside(phrase.DecodeStamp(g.Answer.Since), phrase.DecodeStamp(g.Answer.Until)) {
@@ -53,27 +53,27 @@ func Between(r *raftdiag.Report, since, until raftdiag.Stamp) {
 
 // dropLaterAbsences forgets that a member is absent at the end of the logs, if it still logged after until and no incident in the range
 // is ongoing.
-func dropLaterAbsences(g *raftdiag.Group, until raftdiag.Stamp) {
-	isOngoingInRange := func(e raftdiag.Episode) bool { return e.IsOngoing() && phrase.DecodeStamp(e.Start) <= until }
-	if until == raftdiag.NoStamp || slices.ContainsFunc(g.Episodes, isOngoingInRange) {
+func dropLaterAbsences(g *model.Group, until model.Stamp) {
+	isOngoingInRange := func(e model.Episode) bool { return e.IsOngoing() && phrase.DecodeStamp(e.Start) <= until }
+	if until == model.NoStamp || slices.ContainsFunc(g.Episodes, isOngoingInRange) {
 		return
 	}
 
 	g.Members = slices.Clone(g.Members)
 	for i := range g.Members {
 		if m := &g.Members[i]; m.Status.IsAbsent() && m.LastLine != nil && m.LastLine.Time.After(time.Unix(0, int64(until))) {
-			m.Status, m.Evidence = raftdiag.MemberUnknown, nil
+			m.Status, m.Evidence = model.MemberUnknown, nil
 		}
 	}
 }
 
 // dropDeviations removes the deviations outside the range, except one that explains a remaining episode, and returns their
 // number.
-func dropDeviations(g *raftdiag.Group, isAllOutside func([]raftdiag.Quote) bool) int {
+func dropDeviations(g *model.Group, isAllOutside func([]model.Quote) bool) int {
 	if g.Replay == nil || len(g.Replay.Deviations) == 0 {
 		return 0
 	}
-	isDropped := func(d raftdiag.Deviation) bool { return isAllOutside(d.Proof) && !(d.Explains && len(g.Episodes) > 0) }
+	isDropped := func(d model.Deviation) bool { return isAllOutside(d.Proof) && !(d.Explains && len(g.Episodes) > 0) }
 	before := g.Replay.Deviations
 	g.Replay.Deviations = slices.DeleteFunc(slices.Clone(before), isDropped)
 	if isDropped(before[0]) {

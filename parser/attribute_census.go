@@ -1,7 +1,7 @@
 package parser
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
@@ -23,15 +23,15 @@ type census struct {
 // addItem counts an item found at the given line.
 func (c *census) addItem(it *item.Item, line int64) {
 	e := &it.Event
-	if it.Dialect == dialect.None && e.Time == raftdiag.NoStamp {
+	if it.Dialect == dialect.None && e.Time == model.NoStamp {
 		return
 	}
 	if line > c.panicAt {
 		c.panicAt = 0
 	}
 
-	sign := raftdiag.OtherLine
-	if e.Kind == raftdiag.SymptomSeen {
+	sign := model.OtherLine
+	if e.Kind == model.SymptomSeen {
 		sign = e.Symptom.Sign
 	}
 
@@ -40,15 +40,15 @@ func (c *census) addItem(it *item.Item, line int64) {
 		c.hasExactLine = c.hasExactLine || it.Role == item.HarnessLine
 	case it.Dialect == dialect.Openraft: // the program's other lines are not those of a Raft
 		c.hasExactLine, c.hasExactRaft, c.usesLibrary, c.isOnLibrary = true, true, true, true
-	case it.Dialect == dialect.None, it.Role == item.FileHead, e.Kind == raftdiag.Garbled, sign == raftdiag.NoiseLine:
-	case e.Kind == raftdiag.Panicked, sign == raftdiag.Died:
+	case it.Dialect == dialect.None, it.Role == item.FileHead, e.Kind == model.Garbled, sign == model.NoiseLine:
+	case e.Kind == model.Panicked, sign == model.Died:
 		c.hasExactLine, c.panicAt = true, line
 	default:
 		c.exact++
 		c.hasExactLine = true
 		c.hasExactRaft = c.hasExactRaft || showsRaft(e.Kind, sign)
 
-		isOfElection := showsRaft(e.Kind, sign) || sign == raftdiag.VoteGot
+		isOfElection := showsRaft(e.Kind, sign) || sign == model.VoteGot
 		if it.IsDistinctive && c.packs.add(it.Dialect, isOfElection) {
 			c.usesLibrary = true
 		}
@@ -72,12 +72,12 @@ func (p *packLines) add(d dialect.ID, isOfElection bool) bool {
 	return p.ofElection == p.ofOther
 }
 
-func showsRaft(kind raftdiag.Kind, sign raftdiag.Sign) bool {
+func showsRaft(kind model.Kind, sign model.Sign) bool {
 	switch sign {
-	case raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.LeaderLost, raftdiag.CampaignBegun:
+	case model.RoleTaken, model.LeaderKnown, model.LeaderLost, model.CampaignBegun:
 		return true
 	}
-	return kind == raftdiag.Sent || kind == raftdiag.Received || kind == raftdiag.State
+	return kind == model.Sent || kind == model.Received || kind == model.State
 }
 
 // order identifies the stream in a reading.

@@ -3,7 +3,7 @@ package parser
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -19,16 +19,16 @@ func (w *writer) skipPrivateCopy(it *item.Item) {
 	y := e.Symptom
 	switch {
 	case y != nil && y.What == privateCopy:
-		w.isPrivateCopy = y.Sign != raftdiag.ShuttingDown
-	case y != nil && y.Sign == raftdiag.StartedUp:
+		w.isPrivateCopy = y.Sign != model.ShuttingDown
+	case y != nil && y.Sign == model.StartedUp:
 		w.isPrivateCopy = false
 		return
-	case !w.isPrivateCopy, e.Kind == raftdiag.Panicked, y != nil && slices.Contains(failuresOfData, y.Sign), y == nil && e.Kind == raftdiag.NoKind:
+	case !w.isPrivateCopy, e.Kind == model.Panicked, y != nil && slices.Contains(failuresOfData, y.Sign), y == nil && e.Kind == model.NoKind:
 		return
 	}
 
-	*it = item.Item{Line: it.Line, Row: -1, Envelope: it.Envelope, Event: raftdiag.Event{Time: e.Time, Writer: e.Writer}}
+	*it = item.Item{Line: it.Line, Row: -1, Envelope: it.Envelope, Event: model.Event{Time: e.Time, Writer: e.Writer}}
 	it.SetOtherLine(e.Time, it.Envelope)
 }
 
-var failuresOfData = []raftdiag.Sign{raftdiag.Died, raftdiag.StorageBroken, raftdiag.RequestFailed, raftdiag.UnknownError}
+var failuresOfData = []model.Sign{model.Died, model.StorageBroken, model.RequestFailed, model.UnknownError}

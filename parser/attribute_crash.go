@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -24,25 +24,25 @@ import (
 
 // crashesSoFar has the crashes of a stream that wait, and the nodes that they may belong to.
 type crashesSoFar struct {
-	isRead  bool            // the log is that of a program with statements or a mapping
-	nodeOf  raftdiag.NodeID // of a log without any of those, by its name
+	isRead  bool         // the log is that of a program with statements or a mapping
+	nodeOf  model.NodeID // of a log without any of those, by its name
 	nodes   []lastEvent
 	pending []*pendingCrash
-	now     raftdiag.Stamp
+	now     model.Stamp
 }
 
 // A lastEvent is the newest event of a node.
 type lastEvent struct {
-	node     raftdiag.NodeID
+	node     model.NodeID
 	writer   string
-	time     raftdiag.Stamp
+	time     model.Stamp
 	hasEnded bool
 }
 
 type pendingCrash struct {
 	item.Item
-	time     raftdiag.Stamp    // of the last line before it
-	suspects []raftdiag.NodeID // they logged just before it, and have not since
+	time     model.Stamp    // of the last line before it
+	suspects []model.NodeID // they logged just before it, and have not since
 
 	isBare     bool // it has no prefix, whereas a logger may name a host or a thread
 	isShared   bool // several nodes log under its writer's name
@@ -52,7 +52,7 @@ type pendingCrash struct {
 
 const (
 	// longestPause is for how long a running node may log nothing. Heartbeats are more frequent.
-	longestPause = raftdiag.Stamp(2 * time.Second)
+	longestPause = model.Stamp(2 * time.Second)
 
 	// These bound the work for each line.
 	mostCrashNodes, mostPendingCrashes = 32, 16
@@ -85,18 +85,18 @@ func (r *resolver) addCrashItem(w *writer, it *item.Item) {
 }
 
 // addDetail completes a crash. A library's message about its commit index has been read already.
-func addDetail(e, detail *raftdiag.Event) {
+func addDetail(e, detail *model.Event) {
 	e.Trace.Site = cmp.Or(e.Trace.Site, detail.Trace.Site)
-	if !e.Has(raftdiag.HasCommit) {
+	if !e.Has(model.HasCommit) {
 		e.Text = cmp.Or(detail.Text, e.Text)
 	}
 }
 
 // emitSurvived emits a crash as an error of a node that goes on.
-func (r *resolver) emitSurvived(it *item.Item, at raftdiag.Stamp) {
+func (r *resolver) emitSurvived(it *item.Item, at model.Stamp) {
 	e := &it.Event
-	e.Kind, e.Time, e.Set, it.Dialect = raftdiag.SymptomSeen, at, e.Set|raftdiag.HasSymptom, dialect.None
-	e.Symptom = &raftdiag.Symptom{Sign: raftdiag.UnknownError, Level: raftdiag.Error, What: crash.Survived, Trouble: errclass.Trouble(e.Text)}
+	e.Kind, e.Time, e.Set, it.Dialect = model.SymptomSeen, at, e.Set|model.HasSymptom, dialect.None
+	e.Symptom = &model.Symptom{Sign: model.UnknownError, Level: model.Error, What: crash.Survived, Trouble: errclass.Trouble(e.Text)}
 	r.emitSymptom(it)
 }
 
@@ -147,16 +147,16 @@ func (r *resolver) mayBeOfTest(c *pendingCrash) bool {
 }
 
 // noteEvent settles the crashes that the next event of a node decides.
-func (r *resolver) noteEvent(e *raftdiag.Event) {
+func (r *resolver) noteEvent(e *model.Event) {
 	all := &r.crashes
-	if len(all.pending) > 0 && e.Kind != raftdiag.Panicked {
+	if len(all.pending) > 0 && e.Kind != model.Panicked {
 		all.pending = slices.DeleteFunc(slices.Clone(all.pending), func(c *pendingCrash) bool {
 			return c.isOf(e.Writer) && r.settleCrash(c, e)
 		})
 	}
 
 	all.now = cmp.Or(e.Time, all.now)
-	last := lastEvent{e.Node, e.Writer, all.now, e.Kind == raftdiag.Stopped || e.Kind == raftdiag.Panicked}
+	last := lastEvent{e.Node, e.Writer, all.now, e.Kind == model.Stopped || e.Kind == model.Panicked}
 	for i := range all.nodes {
 		if all.nodes[i].node == e.Node {
 			all.nodes[i] = last
@@ -169,13 +169,13 @@ func (r *resolver) noteEvent(e *raftdiag.Event) {
 }
 
 // settleCrash reports whether the next event decides a crash, and emits it if so.
-func (r *resolver) settleCrash(c *pendingCrash, next *raftdiag.Event) bool {
+func (r *resolver) settleCrash(c *pendingCrash, next *model.Event) bool {
 	if c.isShared {
 		return r.settleSharedCrash(c, next)
 	}
 
 	// A program need not log its start, or may replay its entries first.
-	hasRestarted := next.Kind == raftdiag.Booted || c.Effect == crash.EndsMain && next.Time-c.time > longestPause
+	hasRestarted := next.Kind == model.Booted || c.Effect == crash.EndsMain && next.Time-c.time > longestPause
 	if hasRestarted || !c.mayBeSurvived() {
 		r.emitCrash(c, next.Node)
 	} else {
@@ -185,11 +185,11 @@ func (r *resolver) settleCrash(c *pendingCrash, next *raftdiag.Event) bool {
 	return true
 }
 
-func (r *resolver) settleSharedCrash(c *pendingCrash, next *raftdiag.Event) bool {
+func (r *resolver) settleSharedCrash(c *pendingCrash, next *model.Event) bool {
 	switch {
 	case !slices.Contains(c.suspects, next.Node):
 		return false
-	case next.Kind != raftdiag.Booted:
+	case next.Kind != model.Booted:
 		c.isOutlived = true
 		c.acquit(next.Node)
 	case !c.isOutlived || r.hasCrashForEachSuspect(c):
@@ -205,8 +205,8 @@ func (r *resolver) settleSharedCrash(c *pendingCrash, next *raftdiag.Event) bool
 	return isSettled
 }
 
-func (c *pendingCrash) acquit(node raftdiag.NodeID) {
-	c.suspects = slices.DeleteFunc(c.suspects, func(n raftdiag.NodeID) bool { return n == node })
+func (c *pendingCrash) acquit(node model.NodeID) {
+	c.suspects = slices.DeleteFunc(c.suspects, func(n model.NodeID) bool { return n == node })
 }
 
 // hasCrashForEachSuspect reports whether it does not matter which suspect gets a crash, as when two followers die of one append.
@@ -247,7 +247,7 @@ func (r *resolver) settleOldestCrash() {
 }
 
 // emitCrash emits a crash as an event of a node.
-func (r *resolver) emitCrash(c *pendingCrash, node raftdiag.NodeID) {
+func (r *resolver) emitCrash(c *pendingCrash, node model.NodeID) {
 	it := c.Item
 	it.Event.Node, c.isPlaced = node, true
 	if name := r.reading.NameOf(node); name != "" {
@@ -256,7 +256,7 @@ func (r *resolver) emitCrash(c *pendingCrash, node raftdiag.NodeID) {
 
 	if c.isShared {
 		// Behind later lines, its time would look like the start of another log.
-		it.Event.Time, it.Event.Set = raftdiag.NoStamp, it.Event.Set|raftdiag.InferredNode
+		it.Event.Time, it.Event.Set = model.NoStamp, it.Event.Set|model.InferredNode
 		for _, other := range r.crashes.pending {
 			other.acquit(node)
 		}

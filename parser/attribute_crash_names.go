@@ -5,7 +5,7 @@ import (
 	"path"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
@@ -13,7 +13,7 @@ import (
 // node3.log beside node1.log and node2.log is a node, and client3.log is not.
 
 // findSilentNode returns the node of a crash whose writer has logged no event, or 0.
-func (r *resolver) findSilentNode(c *pendingCrash) raftdiag.NodeID {
+func (r *resolver) findSilentNode(c *pendingCrash) model.NodeID {
 	if c.isBare {
 		return r.crashes.nodeOf
 	}
@@ -28,12 +28,12 @@ func (r *resolver) findSilentNode(c *pendingCrash) raftdiag.NodeID {
 // A namedLog is the number in the name of a log, and the node that its statements name.
 type namedLog struct {
 	nameNumber
-	node raftdiag.NodeID
+	node model.NodeID
 }
 
 // findNodeAmong returns the node for the name of a log, or 0. If the node has another log too, nothing shows when it crashed.
-func (r *resolver) findNodeAmong(siblings []namedLog, name string, number nameNumber) raftdiag.NodeID {
-	node := raftdiag.HashName(name)
+func (r *resolver) findNodeAmong(siblings []namedLog, name string, number nameNumber) model.NodeID {
+	node := model.HashName(name)
 	isKnown := r.reading.IsMember(node)
 	if !isKnown {
 		node = vocabulary.NodeID(number.n)
@@ -53,7 +53,7 @@ func (r *resolver) findNodeAmong(siblings []namedLog, name string, number nameNu
 }
 
 // findFirstNode returns the writer of the first statement in the held blocks, or 0.
-func (f *streamJob) findFirstNode() raftdiag.NodeID {
+func (f *streamJob) findFirstNode() model.NodeID {
 	for _, b := range f.held {
 		for i := range b.items {
 			if it := &b.items[i]; isDeclared(it) && it.Event.Node != 0 {

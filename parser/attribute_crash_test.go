@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // beats returns a message of each node, at a second of the log.
@@ -52,7 +52,7 @@ func expectCrashes(t *testing.T, want []string, logs ...string) {
 			if e.Trace.Site != nil {
 				text += " @" + e.Trace.Site.String()
 			}
-			if e.Kind == raftdiag.Panicked {
+			if e.Kind == model.Panicked {
 				got = append(got, fmt.Sprintf("%s died: %s", e.Node, text))
 			} else if e.Symptom != nil && e.Symptom.What == crash.Survived {
 				got = append(got, fmt.Sprintf("%s survived: %s", e.Node, text))
@@ -153,8 +153,8 @@ func TestErrorsBesideMapping(t *testing.T) {
 		"2026-04-01 10:00:02.000 ERROR self=2 dial: connection refused\n2026-04-01 10:00:03.000 INFO self=2 idle\n"+pythonCrash))
 	r, events := collect(t, []string{path}, Options{Formats: formats})
 
-	isError := func(e raftdiag.Event) bool {
-		return e.Node == 2 && e.Symptom != nil && e.Symptom.Trouble == raftdiag.Refused
+	isError := func(e model.Event) bool {
+		return e.Node == 2 && e.Symptom != nil && e.Symptom.Trouble == model.Refused
 	}
 	if !slices.ContainsFunc(events, isError) || r.UnknownErrors(path).Lines != 1 {
 		t.Errorf("the error does not count: %v", events)
@@ -162,7 +162,7 @@ func TestErrorsBesideMapping(t *testing.T) {
 	if end := r.EndOf(path).String(); end != "2026-04-01T10:00:03Z" {
 		t.Errorf("the log ends at %s, and not at its last line", end)
 	}
-	if last := events[len(events)-1]; last.Kind != raftdiag.Panicked || last.Node != 2 {
+	if last := events[len(events)-1]; last.Kind != model.Panicked || last.Node != 2 {
 		t.Errorf("got %s, want the crash of node 2", last.Line())
 	}
 }

@@ -1,8 +1,8 @@
 package parser
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 )
@@ -14,24 +14,24 @@ import (
 // statedSoFar is what the statements of a stream have shown.
 type statedSoFar struct {
 	facts   item.Facts
-	members map[raftdiag.NodeID]bool     // the writers of messages, and the nodes in a start or a membership
-	recent  [cachedNodes]raftdiag.NodeID // some of the members
+	members map[model.NodeID]bool     // the writers of messages, and the nodes in a start or a membership
+	recent  [cachedNodes]model.NodeID // some of the members
 
 	lastSend struct {
-		raftdiag.Message
+		model.Message
 		group string
-		time  raftdiag.Stamp
+		time  model.Stamp
 		line  int64
 	}
 }
 
-func (s *statedSoFar) addMember(n raftdiag.NodeID) {
+func (s *statedSoFar) addMember(n model.NodeID) {
 	cached := &s.recent[n%cachedNodes]
 	if n == *cached {
 		return
 	}
 	if s.members == nil {
-		s.members = map[raftdiag.NodeID]bool{}
+		s.members = map[model.NodeID]bool{}
 	}
 	s.members[n], *cached = true, n
 }
@@ -58,7 +58,7 @@ func (r *resolver) addDeclared(it *item.Item, at int64) {
 
 	r.stated.facts |= item.StatedBy(e, shape.IsOfLibrary)
 	r.src.recordStats.IsStated = r.reading.IsStated()
-	r.hasSends = r.hasSends || e.Has(raftdiag.HasType) && e.Kind != raftdiag.Received
+	r.hasSends = r.hasSends || e.Has(model.HasType) && e.Kind != model.Received
 	if shape.IsMessage {
 		r.addDeclaredMessage(w, it)
 	} else {
@@ -80,7 +80,7 @@ func (r *resolver) addDeclaredMessage(w *writer, it *item.Item) {
 
 	// A response has its receiver in its request. The user wants a mapped line read, and check asks for its peer.
 	if !hasPeer(e) {
-		isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !shape.IsOfLibrary
+		isReturned := e.Kind == model.Sent && e.Type.IsResponse() && !shape.IsOfLibrary
 		isOutsideLedger := r.reading.IsVerified && shape.Stages == 0
 		if !isReturned && !isOutsideLedger && shape.Rule == 0 {
 			r.skipMessage(it, lacksPeer)
@@ -97,23 +97,23 @@ func (r *resolver) addDeclaredMessage(w *writer, it *item.Item) {
 func (r *resolver) addDeclaredFact(w *writer, it *item.Item) {
 	e := &it.Event
 	switch e.Kind {
-	case raftdiag.SendFailed:
+	case model.SendFailed:
 		r.completeFailedSend(it)
 
-	case raftdiag.Booted, raftdiag.ConfigChanged:
+	case model.Booted, model.ConfigChanged:
 		w.all.heading.apply(it)
 		for n := range item.NodesOf(e) {
 			r.stated.addMember(n)
 		}
 
-		if e.Kind == raftdiag.Booted {
+		if e.Kind == model.Booted {
 			w.all.starts.add(it)
 		} else if isBeforeBootstrap := e.Config == nil; isBeforeBootstrap {
 			r.addSignOfLife(it)
 			return
 		}
 
-	case raftdiag.Applied:
+	case model.Applied:
 		if !r.reading.HasCommits(r.order()) {
 			r.emitDeclared(w, inferCommit(it))
 		}
@@ -128,10 +128,10 @@ func (r *resolver) completeFailedSend(it *item.Item) {
 		e.Node = 0
 	}
 
-	if e.Has(raftdiag.HasType | raftdiag.HasPeer) {
-		e.From, e.To, e.Set = e.Node, e.Peer, e.Set|raftdiag.HasTo
+	if e.Has(model.HasType | model.HasPeer) {
+		e.From, e.To, e.Set = e.Node, e.Peer, e.Set|model.HasTo
 		if e.From != 0 {
-			e.Set |= raftdiag.HasFrom
+			e.Set |= model.HasFrom
 		}
 	}
 }
@@ -161,7 +161,7 @@ func (r *resolver) emitDeclared(w *writer, it *item.Item) {
 	}
 
 	r.noteIdentity(id)
-	if e.Kind == raftdiag.Sent && e.From != id.self && !shape.IsWhole {
+	if e.Kind == model.Sent && e.From != id.self && !shape.IsWhole {
 		id.learn(e)
 	}
 	if r.firstPass {
@@ -180,10 +180,10 @@ func (r *resolver) emitDeclared(w *writer, it *item.Item) {
 }
 
 // noteStatedLink tracks the message of a statement for the send errors that name no node. A duplicated line counts once.
-func (r *resolver) noteStatedLink(w *writer, e *raftdiag.Event) {
-	if e.Kind == raftdiag.Sent {
+func (r *resolver) noteStatedLink(w *writer, e *model.Event) {
+	if e.Kind == model.Sent {
 		last := &r.stated.lastSend
-		isAtOnce := e.Time == last.time && e.Time != raftdiag.NoStamp && r.at == last.line+1
+		isAtOnce := e.Time == last.time && e.Time != model.NoStamp && r.at == last.line+1
 		last.line = r.at
 		if isAtOnce && e.Message == last.Message && e.Group == last.group {
 			return

@@ -3,7 +3,7 @@ package parser
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -23,12 +23,12 @@ import (
 //
 // Each line is parsed alone into one such part. This file gives it the node, the time and the direction of the lines above it.
 type describerState struct {
-	node          raftdiag.NodeID // owner of the following lines, 0 if unknown
-	isUnderHeader bool            // under a transcript header, which applies until the next one
+	node          model.NodeID // owner of the following lines, 0 if unknown
+	isUnderHeader bool         // under a transcript header, which applies until the next one
 	section       item.Section
 	command       item.Section // section of the latest command, until its output begins
-	commandNode   raftdiag.NodeID
-	time          raftdiag.Stamp
+	commandNode   model.NodeID
+	time          model.Stamp
 	group         string
 	lastLine      int64 // line of the latest part, counted over all sources
 	writerLines   int   // the writer's line count at that point
@@ -50,14 +50,14 @@ type describerState struct {
 // A printedMessage is a recent message that may be logged again with different wording: first in a Ready's list, then when
 // it is sent.
 type printedMessage struct {
-	raftdiag.Message
-	kind        raftdiag.Kind
+	model.Message
+	kind        model.Kind
 	wording     int64
 	wasRepeated bool
 }
 
 // isRepeat reports whether the message was already logged with different wording. If not, it remembers the message.
-func (d *describerState) isRepeat(e *raftdiag.Event, wording int64) bool {
+func (d *describerState) isRepeat(e *model.Event, wording int64) bool {
 	for i := range min(d.recentCount, len(d.recent)) {
 		p := &d.recent[i]
 		if p.wasRepeated || p.wording == wording {
@@ -75,16 +75,16 @@ func (d *describerState) isRepeat(e *raftdiag.Event, wording int64) bool {
 }
 
 type describerKey struct {
-	node  raftdiag.NodeID
+	node  model.NodeID
 	group string
 }
 
 // A describerNode is the known state of one node in one group.
 type describerNode struct {
 	isLeader bool
-	acked    raftdiag.Index // the highest index that it acknowledged
-	state    raftdiag.Event // the newest state that a trace printed
-	config   *raftdiag.Config
+	acked    model.Index // the highest index that it acknowledged
+	state    model.Event // the newest state that a trace printed
+	config   *model.Config
 	hasState bool
 }
 
@@ -98,7 +98,7 @@ func (w *writer) openDescriber() *describerState {
 	return w.describer
 }
 
-func (d *describerState) stateOf(e *raftdiag.Event) *describerNode {
+func (d *describerState) stateOf(e *model.Event) *describerNode {
 	key := describerKey{e.Node, e.Group}
 	node := d.states[key]
 	if node == nil {
@@ -130,7 +130,7 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 	}
 
 	d.lastLine, d.writerLines = r.at, w.lines
-	if e.Time == raftdiag.NoStamp && continuesBlock {
+	if e.Time == model.NoStamp && continuesBlock {
 		e.Time = d.time // the logger timestamps only the first line
 	} else {
 		d.time = e.Time
@@ -176,7 +176,7 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 	case item.HardState:
 		if d.hasSoft && !d.hasMsg {
 			it.Event.Role, it.Event.Lead = d.soft.Event.Role, d.soft.Event.Lead
-			it.Event.Set |= raftdiag.HasRole | raftdiag.HasLead
+			it.Event.Set |= model.HasRole | model.HasLead
 			d.hasSoft = false
 		}
 		r.flush(w)
@@ -192,8 +192,8 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 			d.isInResponses = it.Row == item.ResponsesOpen
 		}
 	case item.SnapshotPart:
-		if d.hasMsg && d.msg.Event.Type == raftdiag.MsgSnap {
-			d.msg.Event.Snapshot, d.msg.Event.Set = e.Index, d.msg.Event.Set|raftdiag.HasSnapshot
+		if d.hasMsg && d.msg.Event.Type == model.MsgSnap {
+			d.msg.Event.Snapshot, d.msg.Event.Set = e.Index, d.msg.Event.Set|model.HasSnapshot
 			r.flush(w)
 			return
 		}
@@ -205,7 +205,7 @@ func (r *resolver) addDescriberPart(w *writer, it *item.Item) {
 			r.emitPart(w, d, it)
 			if c != nil {
 				derived := *it
-				derived.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig | raftdiag.HasIndex, Config: c,
+				derived.Event = model.Event{Kind: model.ConfigChanged, Set: model.HasConfig | model.HasIndex, Config: c,
 					Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
 				derived.Event.Index = e.Index
 				r.emitPart(w, d, &derived)
@@ -233,21 +233,21 @@ func (r *resolver) emitPart(w *writer, d *describerState, it *item.Item) {
 	r.setSectionNode(w, d, it)
 	e := &it.Event
 	switch e.Kind {
-	case raftdiag.State, raftdiag.RoleChanged:
-		if e.Has(raftdiag.HasRole) {
-			d.stateOf(e).isLeader = e.Role == raftdiag.Leader
+	case model.State, model.RoleChanged:
+		if e.Has(model.HasRole) {
+			d.stateOf(e).isLeader = e.Role == model.Leader
 		}
-	case raftdiag.Sent:
+	case model.Sent:
 		switch e.Type {
-		case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
+		case model.MsgApp, model.MsgHeartbeat, model.MsgSnap:
 			d.stateOf(e).isLeader = true
-		case raftdiag.MsgAppResp:
+		case model.MsgAppResp:
 			node := d.stateOf(e)
 			node.isLeader = false
 			if !e.Reject && e.Index > node.acked {
 				node.acked = e.Index
 			}
-		case raftdiag.MsgVote, raftdiag.MsgPreVote, raftdiag.MsgHeartbeatResp:
+		case model.MsgVote, model.MsgPreVote, model.MsgHeartbeatResp:
 			d.stateOf(e).isLeader = false
 		}
 	}
@@ -278,7 +278,7 @@ func (r *resolver) flush(w *writer) {
 		it := d.msg
 		isListOpen := d.isInEntries && d.msg.Row&item.EntriesOpen != 0 && !d.isInResponses
 		if isListOpen && it.Event.Entries == 0 {
-			it.Event.Set &^= raftdiag.HasEntries
+			it.Event.Set &^= model.HasEntries
 		}
 		d.isInEntries, d.isInResponses, d.waitedLines = false, false, 0
 		r.resolveDirection(w, d, &it)
@@ -297,12 +297,12 @@ func (r *resolver) addEntry(w *writer, d *describerState, it *item.Item) {
 		if d.msg.Row&(item.ToThread|item.FromThread) != 0 && m.Entries == 0 {
 			m.Index = max(e.Index, 1) - 1
 		}
-		if e.Index != m.Index+raftdiag.Index(m.Entries)+1 {
+		if e.Index != m.Index+model.Index(m.Entries)+1 {
 			return // not contiguous, so it belongs to something else
 		}
 
 		m.Entries++
-		m.EntryTerm, m.Set = e.Term, m.Set|raftdiag.HasEntryTerm
+		m.EntryTerm, m.Set = e.Term, m.Set|model.HasEntryTerm
 		return
 	}
 
@@ -315,12 +315,12 @@ func (r *resolver) addEntry(w *writer, d *describerState, it *item.Item) {
 		node := d.stateOf(e)
 		switch {
 		case node.isLeader && it.Row > 0:
-			e.Kind, e.Set, e.EntryType = raftdiag.Proposed, raftdiag.HasTerm|raftdiag.HasIndex, 0
+			e.Kind, e.Set, e.EntryType = model.Proposed, model.HasTerm|model.HasIndex, 0
 			r.emitPart(w, d, it)
 		case !node.isLeader && e.Index >= node.acked:
 			// Record the last index, unless a truncation may have moved it below what the node has acknowledged.
 			last := e.Index
-			e.Kind, e.Set, e.EntryType, e.Term, e.Index = raftdiag.LogRow, raftdiag.HasLast, 0, 0, 0
+			e.Kind, e.Set, e.EntryType, e.Term, e.Index = model.LogRow, model.HasLast, 0, 0, 0
 			e.Last = last
 			r.emitPart(w, d, it)
 		}
@@ -338,7 +338,7 @@ func (r *resolver) addMessage(w *writer, d *describerState, it *item.Item) {
 	if r.firstPass && it.Row&(item.ToThread|item.FromThread) == 0 {
 		w.all.noteEnds(e.From, e.To)
 	}
-	if it.Row&item.EntriesOpen != 0 || e.Type == raftdiag.MsgSnap && !e.Has(raftdiag.HasSnapshot) {
+	if it.Row&item.EntriesOpen != 0 || e.Type == model.MsgSnap && !e.Has(model.HasSnapshot) {
 		d.msg, d.hasMsg, d.isInEntries = *it, true, it.Row&item.EntriesOpen != 0
 		return
 	}
@@ -350,34 +350,34 @@ func (r *resolver) addMessage(w *writer, d *describerState, it *item.Item) {
 // resolveDirection decides whether a message was sent or received, and emits it.
 func (r *resolver) resolveDirection(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
-	if e.Kind == raftdiag.NoKind {
+	if e.Kind == model.NoKind {
 		switch d.section {
 		case item.MessagesSection, item.ResponsesSection:
-			e.Kind = raftdiag.Sent
+			e.Kind = model.Sent
 			if self := r.knownNode(w, d, e); self != 0 && it.Row&(item.FromThread|item.ToThread) == 0 && e.From != self {
 				// Another node's message: the list has ended.
-				e.Kind = raftdiag.NoKind
+				e.Kind = model.NoKind
 			}
 		case item.ReceivingSection:
-			e.Kind = raftdiag.Received
+			e.Kind = model.Received
 		case item.ProcessingSection:
 			r.addStorageWork(w, d, it)
 			return
 		case item.NoSection, item.ReadySection, item.OtherSection, item.EntriesSection, item.CommittedSection, item.StatusSection:
 		}
 
-		if e.Kind == raftdiag.NoKind {
+		if e.Kind == model.NoKind {
 			switch self := r.knownNode(w, d, e); {
 			case self == 0 || e.From == e.To:
 			case e.From == self:
-				e.Kind = raftdiag.Sent
+				e.Kind = model.Sent
 				if it.Row&item.Failing != 0 {
-					e.Kind = raftdiag.SendFailed
+					e.Kind = model.SendFailed
 				}
 			case e.To == self:
-				e.Kind = raftdiag.Received
+				e.Kind = model.Received
 				if it.Row&item.Failing != 0 {
-					e.Kind = raftdiag.StepFailed
+					e.Kind = model.StepFailed
 				}
 			}
 		}
@@ -387,7 +387,7 @@ func (r *resolver) resolveDirection(w *writer, d *describerState, it *item.Item)
 		return
 	}
 
-	if e.Kind == raftdiag.NoKind {
+	if e.Kind == model.NoKind {
 		if !r.firstPass && it.Row&item.FromThread == 0 {
 			r.src.undirected++
 		}
@@ -395,7 +395,7 @@ func (r *resolver) resolveDirection(w *writer, d *describerState, it *item.Item)
 	}
 
 	r.setSectionNode(w, d, it)
-	if e.Kind == raftdiag.Received && e.Node == 0 && d.isUnderHeader {
+	if e.Kind == model.Received && e.Node == 0 && d.isUnderHeader {
 		e.Node = e.To
 	}
 
@@ -403,26 +403,26 @@ func (r *resolver) resolveDirection(w *writer, d *describerState, it *item.Item)
 	case it.Row&item.FromThread != 0, e.From == e.To && e.From != 0:
 		r.addSelfMessage(w, d, it)
 		return
-	case e.Kind == raftdiag.SendFailed:
+	case e.Kind == model.SendFailed:
 		// Raft created the message, even if only its failure is logged.
 		made := *it
-		made.Event.Kind, made.Event.Text, made.Event.Set = raftdiag.Sent, "", e.Set&^raftdiag.HasText
+		made.Event.Kind, made.Event.Text, made.Event.Set = model.Sent, "", e.Set&^model.HasText
 		if !d.isRepeat(&made.Event, it.Row&item.WordingBits) {
 			r.emitPart(w, d, &made)
 		}
-		e.Peer, e.Set = e.To, e.Set|raftdiag.HasPeer
+		e.Peer, e.Set = e.To, e.Set|model.HasPeer
 	}
 
 	// A send that is logged twice was first created in a Ready, and then given to the transport.
-	hasDirection := e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received
+	hasDirection := e.Kind == model.Sent || e.Kind == model.Received
 	if hasDirection && it.Dialect == dialect.Describe && d.isRepeat(e, it.Row&item.WordingBits) {
-		if e.Kind == raftdiag.Received {
+		if e.Kind == model.Received {
 			return
 		}
-		e.Kind = raftdiag.HandedOver
+		e.Kind = model.HandedOver
 	}
 
-	if d.section == item.MessagesSection && d.node == 0 && e.Kind == raftdiag.Sent && e.Type.IsNetwork() {
+	if d.section == item.MessagesSection && d.node == 0 && e.Kind == model.Sent && e.Type.IsNetwork() {
 		d.node = e.From
 	}
 	r.emitPart(w, d, it)
@@ -431,7 +431,7 @@ func (r *resolver) resolveDirection(w *writer, d *describerState, it *item.Item)
 // addSelfMessage converts a node's message to itself, which reports how far the log is stored or applied.
 func (r *resolver) addSelfMessage(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
-	if e.Kind != raftdiag.Received {
+	if e.Kind != model.Received {
 		return
 	}
 	if e.Node == 0 {
@@ -439,24 +439,24 @@ func (r *resolver) addSelfMessage(w *writer, d *describerState, it *item.Item) {
 	}
 
 	switch {
-	case e.Type == raftdiag.MsgAppResp && !e.Reject && e.Index > 0:
-		e.Kind, e.Set = raftdiag.Appended, raftdiag.HasTerm|raftdiag.HasIndex
-	case e.Type == raftdiag.MsgStorageAppendResp && e.Index > 0:
-		e.Kind, e.Term, e.Set = raftdiag.Appended, e.LogTerm, raftdiag.HasTerm|raftdiag.HasIndex
-	case e.Type == raftdiag.MsgStorageApplyResp && e.Entries > 0:
+	case e.Type == model.MsgAppResp && !e.Reject && e.Index > 0:
+		e.Kind, e.Set = model.Appended, model.HasTerm|model.HasIndex
+	case e.Type == model.MsgStorageAppendResp && e.Index > 0:
+		e.Kind, e.Term, e.Set = model.Appended, e.LogTerm, model.HasTerm|model.HasIndex
+	case e.Type == model.MsgStorageApplyResp && e.Entries > 0:
 		last := e.LastIndex()
-		e.Kind, e.Set, e.Index = raftdiag.Applied, raftdiag.HasIndex, last
+		e.Kind, e.Set, e.Index = model.Applied, model.HasIndex, last
 	default:
 		return
 	}
 
-	acked := e.Type == raftdiag.MsgAppResp
-	e.Message = raftdiag.Message{Term: e.Term, Index: e.Index}
+	acked := e.Type == model.MsgAppResp
+	e.Message = model.Message{Term: e.Term, Index: e.Index}
 	r.emitPart(w, d, it)
 	if acked && d.stateOf(e).isLeader {
 		// A leader tracks its own acknowledgement like those of its peers.
 		derived := *it
-		derived.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Set: raftdiag.HasPeer | raftdiag.HasMatch,
+		derived.Event = model.Event{Kind: model.ProgressRow, Set: model.HasPeer | model.HasMatch,
 			Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
 		derived.Event.Peer, derived.Event.Match = e.Node, e.Index
 		r.attribute(w, nil, &derived)
@@ -466,17 +466,17 @@ func (r *resolver) addSelfMessage(w *writer, d *describerState, it *item.Item) {
 // addStorageWork extracts the saved HardState from an append that the storage thread processes.
 func (r *resolver) addStorageWork(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
-	if e.Type != raftdiag.MsgStorageAppend || it.Row&item.ToThread == 0 || e.Term == 0 {
+	if e.Type != model.MsgStorageAppend || it.Row&item.ToThread == 0 || e.Term == 0 {
 		return
 	}
 	r.setSectionNode(w, d, it)
-	e.Kind, e.Set = raftdiag.HardStateSaved, raftdiag.HasTerm|raftdiag.HasCommit
-	e.Message = raftdiag.Message{Term: e.Term, Commit: e.Commit}
+	e.Kind, e.Set = model.HardStateSaved, model.HasTerm|model.HasCommit
+	e.Message = model.Message{Term: e.Term, Commit: e.Commit}
 	r.emitPart(w, d, it)
 }
 
 // knownNode returns the node that certainly logged e, or 0.
-func (r *resolver) knownNode(w *writer, d *describerState, e *raftdiag.Event) raftdiag.NodeID {
+func (r *resolver) knownNode(w *writer, d *describerState, e *model.Event) model.NodeID {
 	switch {
 	case e.Node != 0:
 		return e.Node
@@ -502,20 +502,20 @@ func (r *resolver) knownNode(w *writer, d *describerState, e *raftdiag.Event) ra
 }
 
 // noteEnds narrows p.ends to the sender and receiver of a message.
-func (p *writerParts) noteEnds(from, to raftdiag.NodeID) {
+func (p *writerParts) noteEnds(from, to model.NodeID) {
 	if from == 0 || to == 0 || from == to {
 		return
 	}
 	if !p.hasEnds {
-		p.hasEnds, p.ends = true, []raftdiag.NodeID{from, to}
+		p.hasEnds, p.ends = true, []model.NodeID{from, to}
 		return
 	}
-	p.ends = slices.DeleteFunc(p.ends, func(n raftdiag.NodeID) bool { return n != from && n != to })
+	p.ends = slices.DeleteFunc(p.ends, func(n model.NodeID) bool { return n != from && n != to })
 }
 
 // nodeByEnds returns the node that the log is named after, if it sends or receives every message. Names may count from 0, so
 // it returns 0 if the next higher node would fit too.
-func (p *writerParts) nodeByEnds() raftdiag.NodeID {
+func (p *writerParts) nodeByEnds() model.NodeID {
 	if p.namedNode != 0 && slices.Contains(p.ends, p.namedNode) && !slices.Contains(p.ends, p.namedNode+1) {
 		return p.namedNode
 	}
@@ -527,7 +527,7 @@ func (r *resolver) addTraceState(w *writer, d *describerState, it *item.Item) {
 	e := &it.Event
 	config := e.Config
 	node := d.stateOf(e)
-	boot := e.Kind == raftdiag.Booted
+	boot := e.Kind == model.Booted
 	if boot {
 		node.hasState = false
 	}
@@ -536,10 +536,10 @@ func (r *resolver) addTraceState(w *writer, d *describerState, it *item.Item) {
 	if config != nil && (hasNoBaseline || !sameConfig(node.config, config)) {
 		node.config = config
 		if boot {
-			e.Set |= raftdiag.HasConfig
+			e.Set |= model.HasConfig
 		} else if len(config.Voters) > 0 {
 			derived := *it
-			derived.Event = raftdiag.Event{Kind: raftdiag.ConfigChanged, Set: raftdiag.HasConfig, Config: config,
+			derived.Event = model.Event{Kind: model.ConfigChanged, Set: model.HasConfig, Config: config,
 				Pos: e.Pos, Time: e.Time, Writer: e.Writer, Group: e.Group, Node: e.Node}
 			r.attribute(w, nil, &derived)
 		}
@@ -547,16 +547,16 @@ func (r *resolver) addTraceState(w *writer, d *describerState, it *item.Item) {
 
 	if !boot {
 		e.Config = nil
-		now := raftdiag.Event{Role: e.Role, Vote: e.Vote, Last: e.Last, Message: raftdiag.Message{Term: e.Term, Commit: e.Commit}}
+		now := model.Event{Role: e.Role, Vote: e.Vote, Last: e.Last, Message: model.Message{Term: e.Term, Commit: e.Commit}}
 		if node.hasState && node.state == now {
 			return
 		}
 		node.state, node.hasState = now, true
-		node.isLeader = e.Role == raftdiag.Leader
+		node.isLeader = e.Role == model.Leader
 	}
 	r.attribute(w, nil, it)
 }
 
-func sameConfig(a, b *raftdiag.Config) bool {
+func sameConfig(a, b *model.Config) bool {
 	return slices.Equal(a.Voters, b.Voters) && slices.Equal(a.VotersOutgoing, b.VotersOutgoing)
 }

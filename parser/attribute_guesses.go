@@ -1,7 +1,7 @@
 package parser
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -14,10 +14,10 @@ func (r *resolver) acceptsFailures(w *writer) bool {
 		return false
 	}
 	system := r.src.system()
-	if system == raftdiag.Etcd { // also detected for an application that merely logs like etcd
+	if system == model.Etcd { // also detected for an application that merely logs like etcd
 		return !r.hasDialect(dialect.EtcdServer)
 	}
-	return system == raftdiag.UnknownSystem || system == raftdiag.Fabric || system.IsLibrary()
+	return system == model.UnknownSystem || system == model.Fabric || system.IsLibrary()
 }
 
 // hasDialect reports whether the log has had a line of a dialect so far, in this file or an earlier piece.
@@ -28,18 +28,18 @@ func (r *resolver) hasDialect(d dialect.ID) bool { return r.earlierDialects[d] |
 func (r *resolver) acceptsHint(it *item.Item) bool {
 	y := it.Event.Symptom
 	if r.isProse() {
-		return y.Sign == raftdiag.Died
+		return y.Sign == model.Died
 	}
 	if r.census.exact == 0 && r.src.events == 0 {
-		isKnownSystemExit := y.Sign == raftdiag.Died && len(r.src.markers) > 0
+		isKnownSystemExit := y.Sign == model.Died && len(r.src.markers) > 0
 		return r.src.hasServerText || it.Envelope == envelope.CockroachDB || isKnownSystemExit
 	}
 	if it.Role == item.Hint || r.hasDialect(dialect.ReadyLoop) || r.hasDialect(dialect.Events) {
 		return false
 	}
 
-	hasErrorClass := y.Trouble != raftdiag.UnclearTrouble && y.Trouble != raftdiag.NoTrouble
-	return it.Role == item.ModuleHint || y.Sign != raftdiag.UnknownError || hasErrorClass
+	hasErrorClass := y.Trouble != model.UnclearTrouble && y.Trouble != model.NoTrouble
+	return it.Role == item.ModuleHint || y.Sign != model.UnknownError || hasErrorClass
 }
 
 func (s *source) hasDialect(d dialect.ID) bool { return s.formats[d] != [envelope.Count]int64{} }

@@ -3,7 +3,7 @@ package parser
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -23,15 +23,15 @@ type ring struct {
 type head struct {
 	group   string
 	id      *identity
-	time    raftdiag.Stamp
+	time    model.Stamp
 	touched int64 // the line of the head or of its newest row, counted over all sources
 	next    int64 // number of the next row
 	total   int64 // announced number of rows, or -1
-	first   raftdiag.Index
-	seen    [8]raftdiag.NodeID
+	first   model.Index
+	seen    [8]model.NodeID
 	nseen   int
-	node    raftdiag.NodeID // the node named in the header, or 0
-	over    bool            // the group's Ready loop has moved past this list
+	node    model.NodeID // the node named in the header, or 0
+	over    bool         // the group's Ready loop has moved past this list
 	block   *readyBlock
 }
 
@@ -102,24 +102,24 @@ func (h *head) contradicts(it *item.Item) bool {
 }
 
 // canCheck reports whether message e can be checked against the node's role and term.
-func (id *identity) canCheck(e *raftdiag.Event) bool {
-	return id.states && e.Has(raftdiag.HasType) && e.Type.IsNetwork()
+func (id *identity) canCheck(e *model.Event) bool {
+	return id.states && e.Has(model.HasType) && e.Type.IsNetwork()
 }
 
 // isLate reports whether the row was logged unusually long after the head.
 func (h *head) isLate(it *item.Item) bool {
-	return it.Event.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && it.Event.Time-h.time > raftdiag.Stamp(10*time.Millisecond)
+	return it.Event.Time != model.NoStamp && h.time != model.NoStamp && it.Event.Time-h.time > model.Stamp(10*time.Millisecond)
 }
 
-func isOtherTerm(id *identity, e *raftdiag.Event) bool {
-	return e.Has(raftdiag.HasTerm) && uint64(e.Term) != id.now[0] && !isPreVote(e.Type)
+func isOtherTerm(id *identity, e *model.Event) bool {
+	return e.Has(model.HasTerm) && uint64(e.Term) != id.now[0] && !isPreVote(e.Type)
 }
 
 // score rates how well a row matches the known state of the head's group. Higher is better.
 func (h *head) score(it *item.Item) int {
 	const plausible = 100
 	e, id := &it.Event, h.id
-	if e.Time != raftdiag.NoStamp && h.time != raftdiag.NoStamp && e.Time < h.time {
+	if e.Time != model.NoStamp && h.time != model.NoStamp && e.Time < h.time {
 		return 1 // no row is older than its head
 	}
 
@@ -137,20 +137,20 @@ func (h *head) score(it *item.Item) int {
 			if isOtherTerm(id, e) {
 				grade -= 50
 			}
-			if e.Has(raftdiag.HasCommit) && uint64(e.Commit) == id.now[1] {
+			if e.Has(model.HasCommit) && uint64(e.Commit) == id.now[1] {
 				grade++
 			}
 		}
 
-		if !id.rows || !e.Has(raftdiag.HasIndex|raftdiag.HasType) || e.Reject {
+		if !id.rows || !e.Has(model.HasIndex|model.HasType) || e.Reject {
 			return grade
 		}
 
 		covers := e.Index
 		switch e.Type {
-		case raftdiag.MsgApp:
+		case model.MsgApp:
 			covers = e.LastIndex()
-		case raftdiag.MsgAppResp, raftdiag.MsgVote, raftdiag.MsgPreVote:
+		case model.MsgAppResp, model.MsgVote, model.MsgPreVote:
 		default:
 			return grade
 		}
@@ -162,7 +162,7 @@ func (h *head) score(it *item.Item) int {
 			grade += 5
 		}
 	case item.ProgressRow:
-		if id.rows && e.Has(raftdiag.HasNext) {
+		if id.rows && e.Has(model.HasNext) {
 			switch {
 			case e.Next > id.last+1:
 				grade -= 40
@@ -188,8 +188,8 @@ func (h *head) fits(it *item.Item) (exact, may bool) {
 		return false, false
 	}
 
-	canCheckIndex := it.Role == item.EntryRow && h.first > 0 && it.Event.Has(raftdiag.HasIndex)
-	if canCheckIndex && it.Event.Index != h.first+raftdiag.Index(it.Row) {
+	canCheckIndex := it.Role == item.EntryRow && h.first > 0 && it.Event.Has(model.HasIndex)
+	if canCheckIndex && it.Event.Index != h.first+model.Index(it.Row) {
 		return false, false
 	}
 	return it.Row == h.next, it.Row >= h.next
@@ -210,10 +210,10 @@ type lastRow struct {
 	by   *writer
 	line int64
 	role item.Role
-	time raftdiag.Stamp
+	time model.Stamp
 	head *head
-	raftdiag.Message
-	raftdiag.Progress
+	model.Message
+	model.Progress
 }
 
 func (l *lastRow) isRepeatedBy(w *writer, it *item.Item, at int64) bool {

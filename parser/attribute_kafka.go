@@ -1,7 +1,7 @@
 package parser
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -45,11 +45,11 @@ func (r *resolver) checkKafkaMode(it *item.Item) {
 	}
 
 	isOfKafka := it.Dialect == dialect.KRaft
-	isFatal := e.Symptom != nil && e.Symptom.Sign == raftdiag.Died // a server may exit before any line shows KRaft
+	isFatal := e.Symptom != nil && e.Symptom.Sign == model.Died // a server may exit before any line shows KRaft
 	isUnconfirmed := isOfKafka && mode == item.AnyKafka && !isFatal
 	isFromZooKeeperBroker := mode == item.WithZooKeeper && (isOfKafka || !isExact(it.Dialect))
 	if isUnconfirmed || it.Kafka == item.WithZooKeeper || isFromZooKeeperBroker {
-		*it = item.Item{Line: it.Line, Row: -1, Envelope: it.Envelope, Event: raftdiag.Event{Time: e.Time, Writer: e.Writer}}
+		*it = item.Item{Line: it.Line, Row: -1, Envelope: it.Envelope, Event: model.Event{Time: e.Time, Writer: e.Writer}}
 		it.SetOtherLine(e.Time, it.Envelope)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A line of code that all Kafka processes share counts only if the log shows KRaft, before or after it.
@@ -27,9 +27,9 @@ func TestKafkaModes(t *testing.T) {
 		{"one of each", "a-1  | " + shared + "a-1  | " + zooKeeper + "b-1  | " + kraft, 1},
 	} {
 		got := 0
-		res, err := Read(context.Background(), []string{write(t, "server.log", []byte(c.log))}, Options{Open: func(string, int) func(*raftdiag.Event) {
-			return func(e *raftdiag.Event) {
-				if e.Symptom.Sign != raftdiag.OtherLine {
+		res, err := Read(context.Background(), []string{write(t, "server.log", []byte(c.log))}, Options{Open: func(string, int) func(*model.Event) {
+			return func(e *model.Event) {
+				if e.Symptom.Sign != model.OtherLine {
 					got++
 				}
 			}

@@ -3,7 +3,7 @@ package parser
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // openLinks finds the author of a send error in a merged stream. The line names only the peer, so the author is the node
@@ -12,7 +12,7 @@ type openLinks []openLink
 
 // An openLink is a direction between two nodes whose latest messages have no receipt yet.
 type openLink struct {
-	from, to raftdiag.NodeID
+	from, to model.NodeID
 	messages int
 	line     int64 // of the latest one
 }
@@ -21,20 +21,20 @@ type openLink struct {
 const failingMessages = 3
 
 // attribute tracks the message of e, or sets its node if it is a send error. line is its position in the stream.
-func (links *openLinks) attribute(e *raftdiag.Event, line int64) {
+func (links *openLinks) attribute(e *model.Event, line int64) {
 	switch {
-	case e.Kind == raftdiag.Received:
+	case e.Kind == model.Received:
 		links.remove(e, 0)
-	case e.Kind == raftdiag.Sent && hasNetworkSender(e):
+	case e.Kind == model.Sent && hasNetworkSender(e):
 		earlier := links.remove(e, line-blockLife)
 		*links = append(*links, openLink{e.From, e.To, earlier + 1, line})
-	case e.Kind == raftdiag.SendFailed && e.Node == 0:
+	case e.Kind == model.SendFailed && e.Node == 0:
 		e.Node = links.findSender(cmp.Or(e.Peer, e.To))
 	}
 }
 
 // remove drops the link of a message, and those that were last used before a line. It returns the messages of that link.
-func (links *openLinks) remove(e *raftdiag.Event, before int64) (messages int) {
+func (links *openLinks) remove(e *model.Event, before int64) (messages int) {
 	kept := (*links)[:0]
 	for _, o := range *links {
 		if o.from == e.From && o.to == e.To {
@@ -48,7 +48,7 @@ func (links *openLinks) remove(e *raftdiag.Event, before int64) (messages int) {
 }
 
 // findSender returns the latest node whose message to peer is outstanding, if it is the only one or its link keeps failing.
-func (links openLinks) findSender(peer raftdiag.NodeID) raftdiag.NodeID {
+func (links openLinks) findSender(peer model.NodeID) model.NodeID {
 	var latest openLink
 	senders := 0
 	for _, o := range links {

@@ -3,7 +3,7 @@ package parser
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
@@ -11,7 +11,7 @@ import (
 
 // mappedSoFar is what the earlier lines of a stream give to those that a mapping reads.
 type mappedSoFar struct {
-	time, firstTime raftdiag.Stamp
+	time, firstTime model.Stamp
 	history         mapped.History
 	events          *meaning.Reader // makes the events of completed facts
 }
@@ -34,7 +34,7 @@ func (r *resolver) completeMapped(it *item.Item, at int64) bool {
 
 	cluster := r.reading.Cluster
 	m.history.Complete(cluster, *it.Fact, e.Writer, e.Time, func(f *mapped.Fact) {
-		x := item.Item{Line: it.Line, Row: -1, Event: raftdiag.Event{Time: e.Time, Writer: e.Writer}}
+		x := item.Item{Line: it.Line, Row: -1, Event: model.Event{Time: e.Time, Writer: e.Writer}}
 		if !m.events.ReadFact(cluster.Rules, f, &x) {
 			setSignOfLife(&x)
 		}

@@ -3,7 +3,7 @@ package parser
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -19,9 +19,9 @@ type blockKey struct {
 // the same group.
 type readyBlock struct {
 	begin    int64
-	id       raftdiag.NodeID
-	role     raftdiag.Role
-	term     raftdiag.Term
+	id       model.NodeID
+	role     model.Role
+	term     model.Term
 	hasTerm  bool
 	doubtful bool // lines of several nodes are interleaved
 	closed   bool
@@ -29,7 +29,7 @@ type readyBlock struct {
 	rows     int
 	// The nodes named by this group's other lines, after and before the latest line of this Ready. A different node in
 	// within means that lines are interleaved.
-	after, within []raftdiag.NodeID
+	after, within []model.NodeID
 	announced     [2]int64 // messages before and after the append, as EXTRACTING counts them, or -1
 	sent          int64
 }
@@ -53,8 +53,8 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 
 	// A duplicated line gets the same node as its first copy.
 	content := *e
-	content.Pos, content.Config = raftdiag.Position{}, nil
-	if c := &r.claimed; e.Time != raftdiag.NoStamp && r.at == c.line+1 && content == c.ev {
+	content.Pos, content.Config = model.Position{}, nil
+	if c := &r.claimed; e.Time != model.NoStamp && r.at == c.line+1 && content == c.ev {
 		c.line = r.at
 		e.Node = c.node
 		if e.Node == 0 && c.block != nil && c.block.closed {
@@ -65,9 +65,9 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 	}
 
 	switch {
-	case e.Kind == raftdiag.State:
+	case e.Kind == model.State:
 		prev := w.blocks[key]
-		b = &readyBlock{begin: r.at, announced: [2]int64{-1, -1}, role: e.Role, term: e.Term, hasTerm: e.Has(raftdiag.HasTerm)}
+		b = &readyBlock{begin: r.at, announced: [2]int64{-1, -1}, role: e.Role, term: e.Term, hasTerm: e.Has(model.HasTerm)}
 		if prev != nil {
 			prev.closed = true
 			// This log has more than a header per Ready, so two headers in a row come from two nodes, and the following
@@ -75,7 +75,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 			b.doubtful = w.seenExtracting && prev.extracts == 0 && r.at-prev.begin < blockLife
 		}
 
-		if e.Role == raftdiag.Leader && e.Has(raftdiag.HasLead) && e.Lead != 0 {
+		if e.Role == model.Leader && e.Has(model.HasLead) && e.Lead != 0 {
 			b.id = e.Lead
 			if e.Node == 0 {
 				e.Node = e.Lead
@@ -86,11 +86,11 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		}
 		w.blocks[key] = b
 	case e.Node != 0:
-	case e.Kind == raftdiag.Received:
-		if e.Has(raftdiag.HasTo) {
+	case e.Kind == model.Received:
+		if e.Has(model.HasTo) {
 			e.Node = e.To
 		}
-	case it.Role == item.MessageRow || e.Kind == raftdiag.Sent || e.Kind == raftdiag.HandedOver:
+	case it.Role == item.MessageRow || e.Kind == model.Sent || e.Kind == model.HandedOver:
 		b = r.openBlock(w, key)
 		if hasNetworkSender(e) {
 			e.Node = e.From
@@ -113,25 +113,25 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		if h != nil {
 			h.block = b
 		}
-	case e.Kind == raftdiag.Ready:
+	case e.Kind == model.Ready:
 		b = r.openBlock(w, key)
 		if b != nil {
 			b.extracts++
 			w.seenExtracting = true
-			if e.Has(raftdiag.HasImmediate) {
+			if e.Has(model.HasImmediate) {
 				b.announced[0] = int64(min(e.Immediate, 1<<40))
 			}
-			if e.Has(raftdiag.HasPersisted) {
+			if e.Has(model.HasPersisted) {
 				b.announced[1] = int64(min(e.Persisted, 1<<40))
 			}
-			if b.id == 0 && b.role == raftdiag.Candidate && b.hasTerm && e.Term == b.term {
+			if b.id == 0 && b.role == model.Candidate && b.hasTerm && e.Term == b.term {
 				b.id = e.Vote // a candidate votes for itself, which identifies it even if it sends nothing
 			}
 			if b.extracts > 1 {
 				b.doubtful = true
 			}
 		}
-	case e.Kind == raftdiag.LogRow:
+	case e.Kind == model.LogRow:
 		b = r.openBlock(w, key)
 		if b != nil {
 			b.rows++
@@ -143,7 +143,7 @@ func (r *resolver) attributeMerged(w *writer, h *head, it *item.Item) {
 		if h != nil { // the Ready of its head
 			b = h.block
 		}
-	case e.Kind == raftdiag.Committed:
+	case e.Kind == model.Committed:
 		b = r.openBlock(w, key)
 		if b != nil && w.seenExtracting && b.extracts == 0 {
 			b = nil // entries follow EXTRACTING, so these belong to another node
@@ -204,7 +204,7 @@ func (b *readyBlock) addLine() {
 }
 
 // writer returns the node that logged the Ready, or 0 if its lines are inconsistent.
-func (b *readyBlock) writer() raftdiag.NodeID {
+func (b *readyBlock) writer() model.NodeID {
 	if b.doubtful {
 		return 0
 	}
@@ -225,7 +225,7 @@ func (b *readyBlock) writer() raftdiag.NodeID {
 	return b.id
 }
 
-func appendNode(list []raftdiag.NodeID, n raftdiag.NodeID) []raftdiag.NodeID {
+func appendNode(list []model.NodeID, n model.NodeID) []model.NodeID {
 	if len(list) >= 8 || slices.Contains(list, n) {
 		return list
 	}
@@ -242,17 +242,17 @@ func (r *resolver) openBlock(w *writer, key blockKey) *readyBlock {
 }
 
 // addMessage notes that the Ready sends this message.
-func (b *readyBlock) addMessage(e *raftdiag.Event, row bool) {
+func (b *readyBlock) addMessage(e *model.Event, row bool) {
 	if row {
 		b.sent++
 	}
 
 	b.addLine()
-	carriesOwnTerm := e.Has(raftdiag.HasTerm) && !isPreVote(e.Type) && !e.Reject
+	carriesOwnTerm := e.Has(model.HasTerm) && !isPreVote(e.Type) && !e.Reject
 	switch {
 	case b.id != 0 && b.id != e.From:
 		b.doubtful = true
-	case b.role != raftdiag.UnknownRole && e.Has(raftdiag.HasType) && !canSend(b.role, e.Type),
+	case b.role != model.UnknownRole && e.Has(model.HasType) && !canSend(b.role, e.Type),
 		b.hasTerm && carriesOwnTerm && e.Term != b.term:
 		b.doubtful = true
 	}
@@ -263,14 +263,14 @@ func (b *readyBlock) addMessage(e *raftdiag.Event, row bool) {
 }
 
 // canSend reports whether a node in this role sends messages of this type.
-func canSend(r raftdiag.Role, t raftdiag.MessageType) bool {
+func canSend(r model.Role, t model.MessageType) bool {
 	switch t {
-	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
-		return r == raftdiag.Leader
-	case raftdiag.MsgVote:
-		return r == raftdiag.Candidate || r == raftdiag.Leader
-	case raftdiag.MsgPreVote:
-		return r == raftdiag.PreCandidate
+	case model.MsgApp, model.MsgHeartbeat, model.MsgSnap:
+		return r == model.Leader
+	case model.MsgVote:
+		return r == model.Candidate || r == model.Leader
+	case model.MsgPreVote:
+		return r == model.PreCandidate
 	}
 	return true
 }

@@ -8,7 +8,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readyLines is one Ready of a node, as a list of lines.
@@ -45,8 +45,8 @@ func readyLines(t *rapid.T, node, leader uint64, g string, term, index int) []st
 // wrong one and none.
 func attributed(t interface{ Fatal(args ...any) }, log []string, wrote []uint64) (right, wrong, open int, why string) {
 	res, err := Read(context.Background(), []string{"-"}, Options{Workers: 1, Stdin: strings.NewReader(strings.Join(log, "\n") + "\n"),
-		Open: func(string, int) func(*raftdiag.Event) {
-			return func(e *raftdiag.Event) {
+		Open: func(string, int) func(*model.Event) {
+			return func(e *model.Event) {
 				switch uint64(e.Node) {
 				case wrote[e.Pos.Line-1]:
 					right++

@@ -6,15 +6,15 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )
 
 // numberIn returns the number at the end of a name: 2 for node2, n2, raft-2 and 2.
-func numberIn(name string) raftdiag.NodeID {
+func numberIn(name string) model.NodeID {
 	i := len(name)
 	for i > 0 && ascii.IsDigit(name[i-1]) {
 		i--
@@ -28,7 +28,7 @@ func numberIn(name string) raftdiag.NodeID {
 	if err != nil {
 		return 0
 	}
-	return raftdiag.NodeID(n)
+	return model.NodeID(n)
 }
 
 // A nameNumber is the node number in a name; stem is the rest of the name. If the numbers of a stem start at 0, they are

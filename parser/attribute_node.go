@@ -3,7 +3,7 @@ package parser
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
@@ -11,7 +11,7 @@ import (
 // in order of precedence: a label (2=app.log); the sender of its messages (from=, or leader= while it leads); lines of the
 // same writer that name their node; the prefix; the file name; the sender in the writer's other groups; the common receiver
 // of all incoming messages. Sent messages outrank file names, which only show how a log was collected.
-func (r *Result) Node(source, writer, group string) raftdiag.NodeID {
+func (r *Result) Node(source, writer, group string) model.NodeID {
 	s := r.sources[source]
 	if s == nil {
 		return 0
@@ -21,7 +21,7 @@ func (r *Result) Node(source, writer, group string) raftdiag.NodeID {
 }
 
 // node is Node, and also returns which evidence decided.
-func (r *Result) node(s *source, writerName, group string) (raftdiag.NodeID, string) {
+func (r *Result) node(s *source, writerName, group string) (model.NodeID, string) {
 	n, how := r.nodeByEvidence(s, writerName, group)
 	if n == 0 && how == "" {
 		if res := r.streams[s]; res != nil && res.writers[writerName] != nil {
@@ -35,7 +35,7 @@ func (r *Result) node(s *source, writerName, group string) (raftdiag.NodeID, str
 }
 
 // nodeByEvidence is node without the numbers that unnamed logs were given.
-func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.NodeID, string) {
+func (r *Result) nodeByEvidence(s *source, writerName, group string) (model.NodeID, string) {
 	res := r.streams[s]
 	if res == nil {
 		return 0, ""
@@ -82,7 +82,7 @@ func (r *Result) nodeByEvidence(s *source, writerName, group string) (raftdiag.N
 	}
 
 	if group == "" {
-		var all raftdiag.NodeID
+		var all model.NodeID
 		for _, other := range w.idents {
 			if !other.toAll || all != 0 && all != other.to {
 				return 0, ""
@@ -106,8 +106,8 @@ func (p *writerParts) firstSender() *writer {
 }
 
 // nodes returns the distinct sender IDs of a writer's parts.
-func (p *writerParts) nodes() []raftdiag.NodeID {
-	var out []raftdiag.NodeID
+func (p *writerParts) nodes() []model.NodeID {
+	var out []model.NodeID
 	for _, w := range p.list {
 		if n := w.self(); n != 0 && !slices.Contains(out, n) {
 			out = append(out, n)
@@ -117,15 +117,15 @@ func (p *writerParts) nodes() []raftdiag.NodeID {
 }
 
 // self returns the sender ID that all the writer's groups share, or 0.
-func (w *writer) self() raftdiag.NodeID {
+func (w *writer) self() model.NodeID {
 	if !w.isComplete {
 		return w.findSelf()
 	}
 	return w.sends
 }
 
-func (w *writer) findSelf() raftdiag.NodeID {
-	var all raftdiag.NodeID
+func (w *writer) findSelf() model.NodeID {
+	var all model.NodeID
 	for _, id := range w.idents {
 		if id.self == 0 {
 			continue
@@ -139,14 +139,14 @@ func (w *writer) findSelf() raftdiag.NodeID {
 }
 
 // nodeByName derives the node from the prefix, or else from the file name.
-func (r *Result) nodeByName(s *source, writer string) (raftdiag.NodeID, string) {
+func (r *Result) nodeByName(s *source, writer string) (model.NodeID, string) {
 	zeros := r.streams[s] != nil && r.streams[s].countsFromZero() // its program counts nodes from 0
 	if n := writerNumber(writer); n.ok {
 		if zeros {
 			return vocabulary.NodeID(n.n), "prefix"
 		}
 		if n.n != 0 && !r.zeros[n.stem] {
-			return raftdiag.NodeID(n.n), "prefix"
+			return model.NodeID(n.n), "prefix"
 		}
 		return 0, ""
 	}
@@ -158,7 +158,7 @@ func (r *Result) nodeByName(s *source, writer string) (raftdiag.NodeID, string) 
 	if n := s.nameNumber(); n.ok && zeros {
 		return vocabulary.NodeID(n.n), "file name"
 	} else if n.ok && n.n != 0 && !r.zeros[n.stem] {
-		return raftdiag.NodeID(n.n), "file name"
+		return model.NodeID(n.n), "file name"
 	}
 	return 0, ""
 }

@@ -1,7 +1,7 @@
 package parser
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -17,22 +17,22 @@ type NodelessFailures struct {
 }
 
 // noteNodeless updates the counts of the event's group. In a log that has groups, no commit would end a timeout without one.
-func (s *source) noteNodeless(e *raftdiag.Event, hasGroups bool) {
+func (s *source) noteNodeless(e *model.Event, hasGroups bool) {
 	if e.Node != 0 && len(s.nodeless) == 0 {
 		return
 	}
 
 	n := s.nodeless[e.Group]
 	switch {
-	case e.Role == raftdiag.Leader, e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type):
+	case e.Role == model.Leader, e.Kind == model.Sent && isAppendOrHeartbeat(e.Type):
 		n.Leaderless = 0
-	case e.Kind == raftdiag.Committed, e.Kind == raftdiag.EntryCommitted, e.Kind == raftdiag.Applied:
+	case e.Kind == model.Committed, e.Kind == model.EntryCommitted, e.Kind == model.Applied:
 		n.Timeouts = 0
 	case e.Node != 0:
 		return
-	case e.Kind == raftdiag.State && (e.Role == raftdiag.Candidate || e.Role == raftdiag.PreCandidate):
+	case e.Kind == model.State && (e.Role == model.Candidate || e.Role == model.PreCandidate):
 		n.Leaderless++
-	case e.Kind == raftdiag.ProposalTimedOut && (e.Group != "" || !hasGroups):
+	case e.Kind == model.ProposalTimedOut && (e.Group != "" || !hasGroups):
 		n.Timeouts++
 	}
 
@@ -56,24 +56,24 @@ func (r *Result) Nodeless(source string) map[string]NodelessFailures {
 
 // A roleChange is the last one that raft-rs logged, with the node's ID. The Ready that follows has that role and term.
 type roleChange struct {
-	node raftdiag.NodeID
-	role raftdiag.Role
-	term raftdiag.Term
+	node model.NodeID
+	role model.Role
+	term model.Term
 	line int64
 }
 
 func (c *roleChange) note(it *item.Item, line int64) {
 	e := &it.Event
-	if it.Dialect != dialect.RaftRs || e.Symptom.Sign != raftdiag.RoleTaken || len(e.Symptom.Self) == 0 {
+	if it.Dialect != dialect.RaftRs || e.Symptom.Sign != model.RoleTaken || len(e.Symptom.Self) == 0 {
 		return
 	}
 	if n, ok := ascii.ParseUint([]byte(e.Symptom.Self[0])); ok {
-		*c = roleChange{raftdiag.NodeID(n), e.Role, e.Term, line}
+		*c = roleChange{model.NodeID(n), e.Role, e.Term, line}
 	}
 }
 
 // take returns the node whose new role the state e shows, or 0.
-func (c *roleChange) take(e *raftdiag.Event, line int64) raftdiag.NodeID {
+func (c *roleChange) take(e *model.Event, line int64) model.NodeID {
 	const linesOfCampaign = 4 // the library logs its vote requests in between
 	was := *c
 	*c = roleChange{}

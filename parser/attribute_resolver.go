@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"path/filepath"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -40,12 +40,12 @@ type resolver struct {
 	held          []heldItem
 	calendar      stamp.Calendar
 	undated       []undatedItem
-	firstTime     raftdiag.Stamp // of its first line with a timestamp
+	firstTime     model.Stamp // of its first line with a timestamp
 	row           lastRow
 	claimed       struct { // the newest event of a merged stream
-		ev    raftdiag.Event
+		ev    model.Event
 		line  int64
-		node  raftdiag.NodeID
+		node  model.NodeID
 		block *readyBlock
 	}
 	panic   *item.Item // held back because its next lines may add detail
@@ -53,7 +53,7 @@ type resolver struct {
 	kafka   map[string]item.KafkaMode // by writer; kept after the first pass
 	failure heldFailure
 	crashes crashesSoFar
-	node    raftdiag.NodeID // from the label
+	node    model.NodeID    // from the label
 	named   map[string]bool // groups seen
 	only    string          // the group, if named has exactly one
 
@@ -63,8 +63,8 @@ type resolver struct {
 	mapped    mappedSoFar
 	census    census
 	histories map[historyKey]*nodeHistory
-	leader    raftdiag.NodeID // the node that most recently logged a line as leader
-	hasSends  bool            // the window shows messages being sent
+	leader    model.NodeID // the node that most recently logged a line as leader
+	hasSends  bool         // the window shows messages being sent
 	unnamed   unnamedLogs
 
 	earlierDialects [dialect.Count]bool // of the sources before src
@@ -72,8 +72,8 @@ type resolver struct {
 
 func newResolver(st *stream, window int64) *resolver {
 	r := &resolver{st: st, window: window, kafka: map[string]item.KafkaMode{}, named: map[string]bool{}}
-	r.unnamed.mentioned, r.unnamed.loggingNodes = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
-	r.unnamed.senders = map[raftdiag.NodeID]bool{}
+	r.unnamed.mentioned, r.unnamed.loggingNodes = map[model.NodeID]bool{}, map[model.NodeID]bool{}
+	r.unnamed.senders = map[model.NodeID]bool{}
 	r.reset()
 	for _, s := range st.sources {
 		if s.node != 0 {
@@ -89,7 +89,7 @@ func (r *resolver) reset() {
 	r.writers = map[string]*writerParts{}
 	r.recent, r.tail = nil, ""
 	r.calendar.Rewind()
-	r.firstTime = raftdiag.NoStamp
+	r.firstTime = model.NoStamp
 	r.src, r.srcNo, r.line = nil, -1, 0
 	r.stated, r.mapped = statedSoFar{}, mappedSoFar{time: r.mapped.firstTime}
 	r.histories, r.leader = map[historyKey]*nodeHistory{}, 0
@@ -179,17 +179,17 @@ func (r *resolver) placeLine(w *writer, it *item.Item, at int64) *writer {
 	e := &it.Event
 	w = r.advanceWriter(w, e.Time)
 	w.all.isServer = w.all.isServer || provesServer(it)
-	w.all.isDated = w.all.isDated || e.Time != raftdiag.NoStamp && e.Symptom != &item.OtherLine
+	w.all.isDated = w.all.isDated || e.Time != model.NoStamp && e.Symptom != &item.OtherLine
 
 	// Some loggers print whole seconds between the finer timestamps of others. Such a line is no older than the previous one.
-	const whole = raftdiag.Stamp(1e9)
-	mayBeCoarse := it.Envelope == envelope.GoLog || e.Kind == raftdiag.SymptomSeen
-	isCoarse := mayBeCoarse && e.Time != raftdiag.NoStamp && e.Time%whole == 0
+	const whole = model.Stamp(1e9)
+	mayBeCoarse := it.Envelope == envelope.GoLog || e.Kind == model.SymptomSeen
+	isCoarse := mayBeCoarse && e.Time != model.NoStamp && e.Time%whole == 0
 	if isCoarse && w.latest > e.Time && w.latest < e.Time+whole {
 		e.Time = w.latest
 	}
 
-	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
+	e.Pos = model.Position{Source: r.src.name, Line: r.src.originalLine(at)}
 	return w
 }
 
@@ -203,7 +203,7 @@ func (r *resolver) addUndeclared(it *item.Item, at int64) {
 		}
 		return
 	}
-	isStatusCommand := r.isBelowPrompt && e.Kind == raftdiag.StatusSeen // it may query any node
+	isStatusCommand := r.isBelowPrompt && e.Kind == model.StatusSeen // it may query any node
 	if r.tail != "" && e.Writer == "" && !isStatusCommand {
 		e.Writer = r.tail
 	}
@@ -216,7 +216,7 @@ func (r *resolver) addUndeclared(it *item.Item, at int64) {
 	if e.Writer == "" {
 		e.Writer = r.src.writerName
 	}
-	if e.Kind == raftdiag.StatusSeen {
+	if e.Kind == model.StatusSeen {
 		r.writer(e.Writer).all.isServer = true
 		r.addStatusOutput(it, at)
 		return
@@ -268,10 +268,10 @@ func (r *resolver) addUndeclared(it *item.Item, at int64) {
 		}
 		return
 	}
-	if e.Kind == raftdiag.Booted {
+	if e.Kind == model.Booted {
 		w.all.starts.add(it)
 	}
-	r.hasSends = r.hasSends || e.Has(raftdiag.HasType) && e.Kind != raftdiag.Received && e.Kind != raftdiag.SymptomSeen
+	r.hasSends = r.hasSends || e.Has(model.HasType) && e.Kind != model.Received && e.Kind != model.SymptomSeen
 	if it.Part != item.NoPart {
 		r.addDescriberPart(w, it)
 		return
@@ -289,13 +289,13 @@ func (r *resolver) addUndeclared(it *item.Item, at int64) {
 		r.addGuess(w, it)
 		return
 	}
-	if r.reading.UseOf(r.order()) == meaning.AsRecords && it.Dialect == dialect.RaftRs && e.Kind == raftdiag.Sent {
+	if r.reading.UseOf(r.order()) == meaning.AsRecords && it.Dialect == dialect.RaftRs && e.Kind == model.Sent {
 		w.stages.addOfLibrary(e)
 	}
-	if w.describer != nil && e.Kind != raftdiag.SymptomSeen {
+	if w.describer != nil && e.Kind != model.SymptomSeen {
 		r.flush(w)
 	}
-	if e.Kind == raftdiag.SymptomSeen {
+	if e.Kind == model.SymptomSeen {
 		r.setOVNGroup(it)
 		w.all.starts.muteLibrary(it)
 		if r.reading.IsClosed() && isUnexplainedError(e.Symptom) && !w.all.merged {
@@ -313,11 +313,11 @@ func (r *resolver) addUndeclared(it *item.Item, at int64) {
 	var h *head
 	switch it.Role {
 	case item.ProgressHead, item.MessageHead, item.EntryHead:
-		total, first := int64(-1), raftdiag.Index(0)
-		if e.Has(raftdiag.HasCount) {
+		total, first := int64(-1), model.Index(0)
+		if e.Has(model.HasCount) {
 			total = int64(min(e.Count, 1<<40))
 		}
-		if e.Has(raftdiag.HasFirst) {
+		if e.Has(model.HasFirst) {
 			first = e.First
 		}
 
@@ -362,7 +362,7 @@ func (r *resolver) addUndeclared(it *item.Item, at int64) {
 		}
 	default:
 		switch e.Kind {
-		case raftdiag.State, raftdiag.Ready, raftdiag.LogRow:
+		case model.State, model.Ready, model.LogRow:
 			if e.Group != "" {
 				w.endProgressList(it.Thread, e.Group)
 			}
@@ -408,7 +408,7 @@ func (r *resolver) attribute(w *writer, h *head, it *item.Item) {
 	case w.all.merged:
 		r.attributeMerged(w, h, it)
 	default:
-		isOwnMessage := it.Dialect == dialect.Freeform && e.Kind == raftdiag.Received && e.From == id.self
+		isOwnMessage := it.Dialect == dialect.Freeform && e.Kind == model.Received && e.From == id.self
 		if e.Node == 0 && id.other == 0 && !isOwnMessage {
 			e.Node = id.self
 		}
@@ -438,7 +438,7 @@ func (r *resolver) emitSymptom(it *item.Item) {
 		if isUnexplainedError(e.Symptom) && it.Dialect != dialect.Freeform {
 			e.Symptom.Condition = "unknown-error" // a rule identified the system, so the error counts without other evidence
 		}
-	} else if e.Time != raftdiag.NoStamp && !r.isOtherSection(e.Writer) {
+	} else if e.Time != model.NoStamp && !r.isOtherSection(e.Writer) {
 		s.lastOther = max(s.lastOther, e.Time)
 	}
 
@@ -476,7 +476,7 @@ func (r *resolver) noteGroup(w *writer, group string) {
 
 // setOnlyGroup assigns an event without a group to the only group of its writer, or of the stream if the writer has none. If
 // there are several, it counts the event as an orphan and reports false.
-func (r *resolver) setOnlyGroup(w *writer, e *raftdiag.Event) bool {
+func (r *resolver) setOnlyGroup(w *writer, e *model.Event) bool {
 	named, only := w.named, w.only
 	if len(named) == 0 {
 		named, only = r.named, r.only
@@ -503,7 +503,7 @@ func (r *resolver) emitOrHoldPanic(it *item.Item, id *identity) {
 			r.panicAt = it.Event.Pos.Line
 			e := &p.Event
 			e.Node = cmp.Or(it.Event.Node, e.Node)
-			if !e.Has(raftdiag.HasCommit) && it.Event.Has(raftdiag.HasCommit) {
+			if !e.Has(model.HasCommit) && it.Event.Has(model.HasCommit) {
 				e.Commit, e.Last = it.Event.Commit, it.Event.Last
 				e.Set |= it.Event.Set
 				e.Text = it.Event.Text
@@ -547,7 +547,7 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 	s := r.src
 	s.events++
 	s.formats[it.Dialect][it.Envelope]++
-	if e.Kind == raftdiag.Garbled {
+	if e.Kind == model.Garbled {
 		s.events--
 		s.garbled++
 		if it.Dialect == dialect.Events {
@@ -566,7 +566,7 @@ func (r *resolver) emit(it *item.Item, id *identity) {
 	if id != nil && id.w.all.merged {
 		s.noteNodeless(e, len(r.named) > 0)
 	}
-	if e.Node == 0 && e.Kind != raftdiag.Garbled && e.Kind != raftdiag.Called { // the pulse of a process has no node
+	if e.Node == 0 && e.Kind != model.Garbled && e.Kind != model.Called { // the pulse of a process has no node
 		for len(id.zero) <= r.srcNo {
 			id.zero = append(id.zero, 0)
 		}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -18,10 +18,10 @@ import (
 
 // readCompactSlog reads such a heading, or a line of raft-rs below it. It leaves any other record unchanged.
 func (p *reader) readCompactSlog(rec *envelope.Record, it *item.Item) bool {
-	if value, ok := bytes.CutPrefix(rec.Msg, []byte("raft_id: ")); ok && rec.Level == raftdiag.UnknownLevel {
+	if value, ok := bytes.CutPrefix(rec.Msg, []byte("raft_id: ")); ok && rec.Level == model.UnknownLevel {
 		id, ok := ascii.ParseUint(value)
 		if ok {
-			it.Event, it.Role = raftdiag.Event{Node: raftdiag.NodeID(id), Writer: rec.Writer}, item.SlogHead
+			it.Event, it.Role = model.Event{Node: model.NodeID(id), Writer: rec.Writer}, item.SlogHead
 			it.SetOtherLine(rec.Time, rec.Envelope)
 		}
 		return ok
@@ -46,7 +46,7 @@ func (p *reader) readCompactSlog(rec *envelope.Record, it *item.Item) bool {
 
 // A slogHeading is the last raft_id heading of a writer.
 type slogHeading struct {
-	node raftdiag.NodeID
+	node model.NodeID
 	// isContradicted is set once a line below a heading is from another node. Processes that share one stream do not repeat
 	// their headings, so those identify no line. It is kept after the first pass.
 	isContradicted bool
@@ -55,11 +55,11 @@ type slogHeading struct {
 // apply attributes a line of raft-rs that names no node to the heading's.
 func (h *slogHeading) apply(it *item.Item) {
 	e := &it.Event
-	isOfLibrary := it.Dialect == dialect.RaftRs || e.Kind == raftdiag.Booted || e.Kind == raftdiag.ConfigChanged
-	isVote := e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTerm) // raft-rs logs the term of votes only
+	isOfLibrary := it.Dialect == dialect.RaftRs || e.Kind == model.Booted || e.Kind == model.ConfigChanged
+	isVote := e.Kind == model.Sent && e.Has(model.HasTerm) // raft-rs logs the term of votes only
 	if h.isContradicted && isOfLibrary && isVote {
 		// Its outcome is in a line without a node, so the election would appear never to end.
-		*e = raftdiag.Event{Time: e.Time, Writer: e.Writer}
+		*e = model.Event{Time: e.Time, Writer: e.Writer}
 		it.SetOtherLine(e.Time, it.Envelope)
 	}
 
@@ -68,7 +68,7 @@ func (h *slogHeading) apply(it *item.Item) {
 	}
 
 	name, s := h.node.String(), e.Symptom
-	isVoteForIt := s != nil && s.Sign == raftdiag.VoteGranted && slices.Contains(s.Peer, name)
+	isVoteForIt := s != nil && s.Sign == model.VoteGranted && slices.Contains(s.Peer, name)
 	h.isContradicted = isVoteForIt || e.Node != 0 && e.Node != h.node
 	if h.isContradicted {
 		return

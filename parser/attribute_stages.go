@@ -3,7 +3,7 @@ package parser
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -35,9 +35,9 @@ type messageStages struct {
 }
 
 type stagedMessage struct {
-	raftdiag.Message
-	set      raftdiag.Field
-	kind     raftdiag.Kind
+	model.Message
+	set      model.Field
+	kind     model.Kind
 	group    string
 	isQueued bool
 	wordings [4]uint32
@@ -57,7 +57,7 @@ func (s *messageStages) add(it *item.Item) pathStage {
 		if m := s.find(e, wording); m != nil {
 			m.wordings[m.stages] = wording
 			m.stages++
-			if m.isQueued && e.Kind == raftdiag.Sent && !shape.IsQueued {
+			if m.isQueued && e.Kind == model.Sent && !shape.IsQueued {
 				m.isQueued = false
 				return handOver
 			}
@@ -77,8 +77,8 @@ func (s *messageStages) add(it *item.Item) pathStage {
 }
 
 // noteWording records the wording of e, and returns the index of its direction in wordings.
-func (s *messageStages) noteWording(e *raftdiag.Event, wording uint32) (way int) {
-	if e.Kind == raftdiag.Received {
+func (s *messageStages) noteWording(e *model.Event, wording uint32) (way int) {
+	if e.Kind == model.Received {
 		way = 1
 	}
 
@@ -90,7 +90,7 @@ func (s *messageStages) noteWording(e *raftdiag.Event, wording uint32) (way int)
 }
 
 // begin records the first line of a message.
-func (s *messageStages) begin(e *raftdiag.Event, wording uint32) *stagedMessage {
+func (s *messageStages) begin(e *model.Event, wording uint32) *stagedMessage {
 	if len(s.recent) < stagedMessages {
 		s.recent = append(s.recent, stagedMessage{})
 	}
@@ -101,7 +101,7 @@ func (s *messageStages) begin(e *raftdiag.Event, wording uint32) *stagedMessage 
 }
 
 // find returns the newest message that agrees with e and has not been logged in its words, or nil.
-func (s *messageStages) find(e *raftdiag.Event, wording uint32) *stagedMessage {
+func (s *messageStages) find(e *model.Event, wording uint32) *stagedMessage {
 	for i := s.count - 1; i >= s.count-len(s.recent); i-- {
 		m := &s.recent[i%stagedMessages]
 		if m.wordings[0] != wording && m.stages < len(m.wordings) && m.agrees(e) && !slices.Contains(m.wordings[:], wording) {
@@ -112,25 +112,25 @@ func (s *messageStages) find(e *raftdiag.Event, wording uint32) *stagedMessage {
 }
 
 // agrees reports whether the fields that both lines have are equal.
-func (m *stagedMessage) agrees(e *raftdiag.Event) bool {
+func (m *stagedMessage) agrees(e *model.Event) bool {
 	if m.kind != e.Kind || m.Type != e.Type || m.group != e.Group {
 		return false
 	}
 
 	both := m.set & e.Set
-	differs := both.Has(raftdiag.HasFrom) && m.From != e.From ||
-		both.Has(raftdiag.HasTo) && m.To != e.To ||
-		both.Has(raftdiag.HasTerm) && m.Term != e.Term ||
-		both.Has(raftdiag.HasIndex) && m.Index != e.Index ||
-		both.Has(raftdiag.HasCommit) && m.Commit != e.Commit ||
-		both.Has(raftdiag.HasEntries) && m.Entries != e.Entries ||
-		both.Has(raftdiag.HasReject) && m.Reject != e.Reject
+	differs := both.Has(model.HasFrom) && m.From != e.From ||
+		both.Has(model.HasTo) && m.To != e.To ||
+		both.Has(model.HasTerm) && m.Term != e.Term ||
+		both.Has(model.HasIndex) && m.Index != e.Index ||
+		both.Has(model.HasCommit) && m.Commit != e.Commit ||
+		both.Has(model.HasEntries) && m.Entries != e.Entries ||
+		both.Has(model.HasReject) && m.Reject != e.Reject
 	return !differs
 }
 
 // addOfLibrary records a message that a library has logged at its creation, so that the program's line for it is no second one.
 // The library's line is never a later stage of an equal message.
-func (s *messageStages) addOfLibrary(e *raftdiag.Event) {
+func (s *messageStages) addOfLibrary(e *model.Event) {
 	const wording = uint32(item.WordingBits>>item.WordingShift) + 1
 
 	s.noteWording(e, wording)

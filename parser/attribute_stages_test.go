@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // raft-rs logs a message when it creates it. The program's line for the same message is no second send.
@@ -20,7 +20,7 @@ func TestMessageOfLibraryAndProgram(t *testing.T) {
 
 		sends := 0
 		for _, e := range events {
-			if e.Kind == raftdiag.Sent {
+			if e.Kind == model.Sent {
 				sends++
 			}
 		}

@@ -3,7 +3,7 @@ package parser
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -18,7 +18,7 @@ import (
 
 // declaredStarts is what the statements and event lines of one writer show of its nodes.
 type declaredStarts struct {
-	first      raftdiag.NodeID
+	first      model.NodeID
 	areSeveral bool
 }
 
@@ -36,8 +36,8 @@ func (s *declaredStarts) muteLibrary(it *item.Item) {
 	}
 
 	e, sign := &it.Event, it.Event.Symptom.Sign
-	if sign == raftdiag.StartedUp || sign == raftdiag.ShuttingDown || showsRaft(e.Kind, sign) || signsOfVotes[sign] {
-		noise := &raftdiag.Symptom{Sign: raftdiag.NoiseLine, Level: e.Symptom.Level}
-		*e = raftdiag.Event{Kind: e.Kind, Set: raftdiag.HasSymptom, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Symptom: noise}
+	if sign == model.StartedUp || sign == model.ShuttingDown || showsRaft(e.Kind, sign) || signsOfVotes[sign] {
+		noise := &model.Symptom{Sign: model.NoiseLine, Level: e.Symptom.Level}
+		*e = model.Event{Kind: e.Kind, Set: model.HasSymptom, Pos: e.Pos, Time: e.Time, Writer: e.Writer, Symptom: noise}
 	}
 }

@@ -3,7 +3,7 @@ package parser
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
@@ -19,14 +19,14 @@ func (r *resolver) addGuess(w *writer, it *item.Item) {
 	switch {
 	case !r.admitsGuess(w, it):
 		r.addSignOfLife(it)
-	case e.Kind == raftdiag.SymptomSeen:
+	case e.Kind == model.SymptomSeen:
 		if !r.firstPass {
 			r.src.countFreeform(e)
 			r.emitInOrder(it, nil, nil)
 		}
 	case s.IsMessage:
 		r.addStatedMessage(w, it)
-	case r.census.usesLibrary && (e.Kind == raftdiag.Booted || e.Kind == raftdiag.ConfigChanged):
+	case r.census.usesLibrary && (e.Kind == model.Booted || e.Kind == model.ConfigChanged):
 		// The library logs these itself, and a second boot would be a restart.
 	case s.RepeatsRole && (r.firstPass || r.historyOf(w, e).isRoleRedundant(e)):
 	default:
@@ -36,11 +36,11 @@ func (r *resolver) addGuess(w *writer, it *item.Item) {
 
 func (r *resolver) addFact(w *writer, it *item.Item) {
 	e := &it.Event
-	if e.Kind == raftdiag.ProgressRow && e.Peer == e.Node && r.leader != 0 && !e.Has(raftdiag.HasMatch) {
+	if e.Kind == model.ProgressRow && e.Peer == e.Node && r.leader != 0 && !e.Has(model.HasMatch) {
 		e.Node = r.leader // "S4 not accepted, nextIndex[4]: 3" is the leader's line about S4
 	}
 
-	if e.Kind == raftdiag.Applied && !r.reading.HasCommits(r.order()) {
+	if e.Kind == model.Applied && !r.reading.HasCommits(r.order()) {
 		r.emitStatement(w, inferCommit(it))
 	}
 	r.emitStatement(w, it)
@@ -49,8 +49,8 @@ func (r *resolver) addFact(w *writer, it *item.Item) {
 // inferCommit returns the commit of an applied entry. Without it, a log that has no commit index would seem stuck at its first entry.
 func inferCommit(applied *item.Item) *item.Item {
 	commit := *applied
-	commit.Event.Kind = raftdiag.EntryCommitted
-	commit.Event.Set |= raftdiag.InferredIndex
+	commit.Event.Kind = model.EntryCommitted
+	commit.Event.Set |= model.InferredIndex
 	return &commit
 }
 
@@ -58,7 +58,7 @@ func inferCommit(applied *item.Item) *item.Item {
 func (r *resolver) addHarnessLine(w *writer, it *item.Item) {
 	e := &it.Event
 	if e.Node == 0 {
-		e.Node, e.Set = cmp.Or(r.leader, w.namedNode, 1), e.Set|raftdiag.InferredNode
+		e.Node, e.Set = cmp.Or(r.leader, w.namedNode, 1), e.Set|model.InferredNode
 	} else {
 		w.noteNamedNode(e.Node)
 	}
@@ -73,21 +73,21 @@ func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 	}
 
 	r.setDirection(w, it)
-	if isToItself := e.From == e.To && e.From != 0; isToItself && e.Type == raftdiag.MsgProp { // a client's request to its own node
-		e.Kind, e.Node, e.Message, e.Set = raftdiag.Proposing, e.To, raftdiag.Message{}, 0
+	if isToItself := e.From == e.To && e.From != 0; isToItself && e.Type == model.MsgProp { // a client's request to its own node
+		e.Kind, e.Node, e.Message, e.Set = model.Proposing, e.To, model.Message{}, 0
 		r.emitStatement(w, it)
 		return
 	} else if isToItself && r.reading.AddressesItself {
 		return
 	}
 
-	isReturned := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary // its request has the receiver
+	isReturned := e.Kind == model.Sent && e.Type.IsResponse() && !it.Shape.IsOfLibrary // its request has the receiver
 
 	// The broadcast of a vote is one of these.
 	isHarmless := it.Shape.IsVerified || r.reading.IsVerified && it.Shape.Stages == 0
 
 	switch {
-	case e.Kind == raftdiag.NoKind:
+	case e.Kind == model.NoKind:
 		r.skipMessage(it, `nothing says whether they were sent or received; add "direction" or "node"`)
 	case !hasPeer(e) && !isReturned && !isHarmless && it.Dialect == dialect.Fields:
 		r.skipMessage(it, lacksPeer)
@@ -103,8 +103,8 @@ func (r *resolver) addStatedMessage(w *writer, it *item.Item) {
 
 const lacksPeer = `no field has the other node; add "to" and "from"`
 
-func hasPeer(e *raftdiag.Event) bool {
-	return e.Kind == raftdiag.Sent && e.Has(raftdiag.HasTo) || e.Kind == raftdiag.Received && e.Has(raftdiag.HasFrom)
+func hasPeer(e *model.Event) bool {
+	return e.Kind == model.Sent && e.Has(model.HasTo) || e.Kind == model.Received && e.Has(model.HasFrom)
 }
 
 // addMessageToItself reports whether a library sends a message to its own node or to a storage thread, and emits what that shows.
@@ -121,8 +121,8 @@ func (r *resolver) addMessageToItself(w *writer, it *item.Item) bool {
 }
 
 // isLocal reports whether messages of a type never leave their node.
-func isLocal(t raftdiag.MessageType) bool {
-	return t < raftdiag.MsgProp || t >= raftdiag.MsgUnreachable && t <= raftdiag.MsgCheckQuorum
+func isLocal(t model.MessageType) bool {
+	return t < model.MsgProp || t >= model.MsgUnreachable && t <= model.MsgCheckQuorum
 }
 
 // markStorageThreads replaces the IDs that etcd's raft reserves for its storage threads by flags, and reports whether it did.
@@ -143,7 +143,7 @@ func markStorageThreads(it *item.Item) bool {
 // setDirection decides by the writer's ID what the words leave open, and fills in the writer's end of the message.
 func (r *resolver) setDirection(w *writer, it *item.Item) {
 	e := &it.Event
-	if e.Kind == raftdiag.NoKind || it.Shape.HasWeakDirection {
+	if e.Kind == model.NoKind || it.Shape.HasWeakDirection {
 		if r.firstPass {
 			w.all.noteEnds(e.From, e.To)
 		}
@@ -151,21 +151,21 @@ func (r *resolver) setDirection(w *writer, it *item.Item) {
 	}
 
 	// "replying to AppendEntries from=1" names the sender of the request.
-	namesRequester := e.Kind == raftdiag.Sent && e.Type.IsResponse() && !e.Has(raftdiag.HasTo) && e.Node != 0 && e.From != e.Node
-	if namesRequester && e.Has(raftdiag.HasFrom) {
-		e.To, e.From, e.Set = e.From, e.Node, e.Set|raftdiag.HasTo
+	namesRequester := e.Kind == model.Sent && e.Type.IsResponse() && !e.Has(model.HasTo) && e.Node != 0 && e.From != e.Node
+	if namesRequester && e.Has(model.HasFrom) {
+		e.To, e.From, e.Set = e.From, e.Node, e.Set|model.HasTo
 	}
 	setOwnEnd(e)
 }
 
 // setOwnEnd fills in the writer's end of a message.
-func setOwnEnd(e *raftdiag.Event) {
+func setOwnEnd(e *model.Event) {
 	switch {
 	case e.Node == 0:
-	case e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasFrom):
-		e.From, e.Set = e.Node, e.Set|raftdiag.HasFrom
-	case e.Kind == raftdiag.Received && !e.Has(raftdiag.HasTo):
-		e.To, e.Set = e.Node, e.Set|raftdiag.HasTo
+	case e.Kind == model.Sent && !e.Has(model.HasFrom):
+		e.From, e.Set = e.Node, e.Set|model.HasFrom
+	case e.Kind == model.Received && !e.Has(model.HasTo):
+		e.To, e.Set = e.Node, e.Set|model.HasTo
 	}
 }
 
@@ -173,23 +173,23 @@ func setOwnEnd(e *raftdiag.Event) {
 func (r *resolver) addFailedMessage(w *writer, it *item.Item) {
 	e := &it.Event
 	switch {
-	case e.Kind == raftdiag.Sent:
+	case e.Kind == model.Sent:
 		// Raft created the message, even if only its failure is logged.
 		made := *it
 		made.Event.Text = ""
-		made.Event.Set &^= raftdiag.HasText
+		made.Event.Set &^= model.HasText
 		isLogged := r.statedFacts()&item.FactOf(e) != 0
-		if e.Has(raftdiag.HasTerm) && it.Dialect == dialect.Fields && !isLogged && w.stages.add(&made) == firstStage {
+		if e.Has(model.HasTerm) && it.Dialect == dialect.Fields && !isLogged && w.stages.add(&made) == firstStage {
 			r.emitStatement(w, &made)
 		}
-		e.Kind, e.Peer, e.Set = raftdiag.SendFailed, e.To, e.Set|raftdiag.HasPeer
+		e.Kind, e.Peer, e.Set = model.SendFailed, e.To, e.Set|model.HasPeer
 	case e.Type.IsResponse() && !it.Shape.IsOfLibrary: // a call has returned an error, so no response arrived
-		e.Kind, e.Peer, e.Message, e.Set = raftdiag.SendFailed, e.From, raftdiag.Message{}, e.Set&raftdiag.HasText|raftdiag.HasPeer
+		e.Kind, e.Peer, e.Message, e.Set = model.SendFailed, e.From, model.Message{}, e.Set&model.HasText|model.HasPeer
 	default:
-		e.Kind = raftdiag.StepFailed
+		e.Kind = model.StepFailed
 	}
 
-	if e.Kind != raftdiag.SendFailed || e.Peer != 0 {
+	if e.Kind != model.SendFailed || e.Peer != 0 {
 		r.emitStatement(w, it)
 	}
 }
@@ -200,14 +200,14 @@ func (r *resolver) emitStage(w *writer, it *item.Item) {
 	case firstStage:
 		r.emitStatement(w, it)
 	case handOver:
-		it.Event.Kind = raftdiag.HandedOver
+		it.Event.Kind = model.HandedOver
 		r.emitStatement(w, it)
 	}
 }
 
 // skipMessage counts a line that looks like a message and cannot be read. Without a term it may be of another protocol.
 func (r *resolver) skipMessage(it *item.Item, why string) {
-	if s := it.Shape; !r.firstPass && !s.IsFailure && (it.Event.Has(raftdiag.HasTerm) || s.IsOfLibrary) && it.Dialect == dialect.Fields {
+	if s := it.Shape; !r.firstPass && !s.IsFailure && (it.Event.Has(model.HasTerm) || s.IsOfLibrary) && it.Dialect == dialect.Fields {
 		r.src.recordStats.Unread.add(it.Event.Pos.Line, cmp.Or(s.Problem, why))
 	}
 }
@@ -239,14 +239,14 @@ func (r *resolver) emitStatement(w *writer, it *item.Item) {
 	r.attribute(w, nil, it)
 	if commits {
 		x := *it
-		x.Event = raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Time: e.Time, Writer: e.Writer, Pos: e.Pos,
-			Node: e.Node, Group: e.Group, Message: raftdiag.Message{Commit: e.Commit}}
+		x.Event = model.Event{Kind: model.Committed, Set: model.HasCommit, Time: e.Time, Writer: e.Writer, Pos: e.Pos,
+			Node: e.Node, Group: e.Group, Message: model.Message{Commit: e.Commit}}
 		r.attribute(w, nil, &x)
 	}
 }
 
-func (r *resolver) noteLeader(e *raftdiag.Event) {
-	if e.Node != 0 && (e.Role == raftdiag.Leader || e.Kind == raftdiag.Sent && isAppendOrHeartbeat(e.Type)) {
+func (r *resolver) noteLeader(e *model.Event) {
+	if e.Node != 0 && (e.Role == model.Leader || e.Kind == model.Sent && isAppendOrHeartbeat(e.Type)) {
 		r.leader = e.Node
 	}
 }

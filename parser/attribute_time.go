@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -23,12 +23,12 @@ func fillStampLine(l *stamp.Line, it *item.Item) {
 	l.Time, l.Guess, l.Zone, l.Writer = e.Time, it.Guess, it.Zone, e.Writer
 	l.Format = stamp.FormatOf(uint8(it.Envelope), it.Style, it.Guess)
 	l.IsOther = e.Symptom == &item.OtherLine || it.Role == item.Hint
-	l.IsNoise = e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine
+	l.IsNoise = e.Symptom != nil && e.Symptom.Sign == model.NoiseLine
 }
 
 // dateItem resolves an item's time and passes it to addItem, preserving line order.
 func (r *resolver) dateItem(it *item.Item, at int64) {
-	if it.Role == item.FileHead || it.Event.Kind == raftdiag.StatusSeen { // neither continues the lines above
+	if it.Role == item.FileHead || it.Event.Kind == model.StatusSeen { // neither continues the lines above
 		r.releaseItems(true)
 		r.calendar.Restart()
 	}
@@ -42,7 +42,7 @@ func (r *resolver) dateItem(it *item.Item, at int64) {
 	}
 
 	r.undated = append(r.undated, undatedItem{*it, at})
-	r.releaseItems(it.Event.Kind == raftdiag.StatusSeen)
+	r.releaseItems(it.Event.Kind == model.StatusSeen)
 }
 
 // releaseItems processes the waiting items whose time is now known, or all of them if isEnd.
@@ -63,7 +63,7 @@ func (r *resolver) releaseItems(isEnd bool) {
 
 // alignStarts puts the logs whose times have no date on one calendar. They still hold their first blocks.
 func alignStarts(jobs []*streamJob) {
-	starts := map[*streamJob]raftdiag.Stamp{}
+	starts := map[*streamJob]model.Stamp{}
 	for _, f := range jobs {
 		if first := f.findFirstTimed(); first != nil && first.Guess == stamp.DayGuessed && f.rounds == 1 {
 			starts[f] = first.Event.Time
@@ -83,7 +83,7 @@ func alignStarts(jobs []*streamJob) {
 func (f *streamJob) findFirstTimed() *item.Item {
 	for _, b := range f.held {
 		for i := range b.items {
-			if b.items[i].Event.Time != raftdiag.NoStamp {
+			if b.items[i].Event.Time != model.NoStamp {
 				return &b.items[i]
 			}
 		}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Events and the lines of a digest get the same times, whatever the size of the blocks.
@@ -62,9 +62,9 @@ func TestTimesOfLines(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, block := range []int{16, defaultBlock} {
-			ofEvents := map[int64]raftdiag.Stamp{}
-			res, err := Read(context.Background(), []string{path}, Options{block: block, Open: func(string, int) func(*raftdiag.Event) {
-				return func(e *raftdiag.Event) { ofEvents[e.Pos.Line] = e.Time }
+			ofEvents := map[int64]model.Stamp{}
+			res, err := Read(context.Background(), []string{path}, Options{block: block, Open: func(string, int) func(*model.Event) {
+				return func(e *model.Event) { ofEvents[e.Pos.Line] = e.Time }
 			}})
 			if err != nil {
 				t.Fatal(err)
@@ -74,7 +74,7 @@ func TestTimesOfLines(t *testing.T) {
 				if at, ok := ofEvents[l.Pos.Line]; ok && at != l.Time {
 					t.Errorf("%s: line %d is at %s, its event at %s", name, l.Pos.Line, l.Time, at)
 				}
-				if l.Time != raftdiag.NoStamp {
+				if l.Time != model.NoStamp {
 					got = append(got, strings.TrimSuffix(strings.TrimPrefix(l.Time.String(), "2025-03-04T"), "Z"))
 				}
 			})

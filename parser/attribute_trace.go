@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -37,7 +37,7 @@ func isStackFrame(msg []byte) bool {
 
 // findException returns the exception that a record consists of, without its package, or nil.
 func findException(rec *envelope.Record) []byte {
-	if rec.Level != raftdiag.UnknownLevel && !rec.IsWrapped {
+	if rec.Level != model.UnknownLevel && !rec.IsWrapped {
 		return nil // the program's own line begins with an exception
 	}
 
@@ -60,7 +60,7 @@ func findException(rec *envelope.Record) []byte {
 
 // setTraceLine fills in the item for a trace line that matches no rule. exception is nil for a stack frame.
 func (p *reader) setTraceLine(rec *envelope.Record, it *item.Item, exception []byte) item.Outcome {
-	it.Event = raftdiag.Event{Writer: rec.Writer}
+	it.Event = model.Event{Writer: rec.Writer}
 	it.SetOtherLine(rec.Time, rec.Envelope)
 	it.Role = item.TraceLine
 	p.SetText(&it.Event, exception)
@@ -73,7 +73,7 @@ type heldFailure struct {
 	isHeld     bool
 	end        int64 // the last line of its trace so far
 	reason     string
-	errorClass raftdiag.Trouble // of the reason
+	errorClass model.Trouble // of the reason
 }
 
 // maxTraceGap is how far apart the lines of one trace can be. Nacos prints empty lines
@@ -83,12 +83,12 @@ const maxTraceGap = 6
 // canHaveTrace reports whether an item is a failure that a Java or Erlang program may have logged.
 func canHaveTrace(it *item.Item) bool {
 	s := it.Event.Symptom
-	if s == nil || s.Sign == raftdiag.OtherLine {
+	if s == nil || s.Sign == model.OtherLine {
 		return false
 	}
 	switch it.Dialect {
 	case dialect.KRaft, dialect.RabbitMQ, dialect.OtherRaft, dialect.Custom, dialect.None:
-		return s.Level >= raftdiag.Warn || it.Role == item.TraceLine
+		return s.Level >= model.Warn || it.Role == item.TraceLine
 	}
 	return false
 }
@@ -117,14 +117,14 @@ func (r *resolver) emitOrHoldFailure(it *item.Item) {
 }
 
 // addTraceLine keeps the innermost exception, unless only an outer one is of a known class.
-func (f *heldFailure) addTraceLine(e *raftdiag.Event) {
+func (f *heldFailure) addTraceLine(e *model.Event) {
 	f.end = e.Pos.Line
-	if !e.Has(raftdiag.HasText) {
+	if !e.Has(model.HasText) {
 		return
 	}
 
 	errorClass := e.Symptom.Trouble
-	if errorClass == raftdiag.NoTrouble {
+	if errorClass == model.NoTrouble {
 		errorClass = scan.Trouble(ascii.Bytes(e.Text))
 	}
 	if scan.IsSpecific(errorClass) || !scan.IsSpecific(f.errorClass) {
@@ -141,18 +141,18 @@ func (r *resolver) flushFailure() {
 
 	f.isHeld = false
 	e, s := &f.Event, *f.Event.Symptom
-	if s.Sign == raftdiag.NoiseLine && rules.RevokeNoise(&s, f.errorClass) {
-		f.errorClass, s.Trouble, f.Harmless = s.Trouble, raftdiag.NoTrouble, 0 // the reason is added below
+	if s.Sign == model.NoiseLine && rules.RevokeNoise(&s, f.errorClass) {
+		f.errorClass, s.Trouble, f.Harmless = s.Trouble, model.NoTrouble, 0 // the reason is added below
 	}
 
-	if f.reason != "" && s.Sign != raftdiag.NoiseLine && !scan.IsSpecific(s.Trouble) {
-		if s.Trouble == raftdiag.NoTrouble || scan.IsSpecific(f.errorClass) {
+	if f.reason != "" && s.Sign != model.NoiseLine && !scan.IsSpecific(s.Trouble) {
+		if s.Trouble == model.NoTrouble || scan.IsSpecific(f.errorClass) {
 			s.Trouble = f.errorClass
 		}
 		if head := strings.TrimRight(e.Text, ".: "); head != "" {
 			f.reason = head + ": " + f.reason
 		}
-		e.Symptom, e.Text, e.Set = &s, f.reason, e.Set|raftdiag.HasText
+		e.Symptom, e.Text, e.Set = &s, f.reason, e.Set|model.HasText
 	}
 	r.emitSymptom(&f.Item)
 }

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -29,7 +29,7 @@ var erlangReasonHeads = []string{"exception exit: ", "exception error: ", "excep
 
 // isErlangDetail reports whether a record is a continuation line of an Erlang report.
 func isErlangDetail(rec *envelope.Record) bool {
-	if rec.Envelope != envelope.Erlang || rec.Level < raftdiag.Warn {
+	if rec.Envelope != envelope.Erlang || rec.Level < model.Warn {
 		return false
 	}
 	return rec.IsIndented || hasErlangReasonHead(rec.Msg) || isErlangTerm(rec.Msg)
@@ -51,8 +51,8 @@ func findErlangReason(msg []byte) []byte {
 
 	if bytes.Contains(msg, []byte(",e")) {
 		switch scan.Trouble(msg) {
-		case raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.PermissionDenied, raftdiag.TooManyFiles,
-			raftdiag.OutOfMemory, raftdiag.PortInUse, raftdiag.AddressNotLocal:
+		case model.DiskFull, model.DiskBroken, model.PermissionDenied, model.TooManyFiles,
+			model.OutOfMemory, model.PortInUse, model.AddressNotLocal:
 			return msg
 		}
 	}
@@ -63,7 +63,7 @@ func findErlangReason(msg []byte) []byte {
 // process reports it.
 func (p *reader) readErlangDetail(rec *envelope.Record, it *item.Item) item.Outcome {
 	reason := findErlangReason(rec.Msg)
-	if t := scan.Trouble(reason); (t == raftdiag.DiskFull || t == raftdiag.DiskBroken) && p.guess.ReadError(rec, it) {
+	if t := scan.Trouble(reason); (t == model.DiskFull || t == model.DiskBroken) && p.guess.ReadError(rec, it) {
 		it.Role = item.TraceLine
 		return item.Raft
 	}

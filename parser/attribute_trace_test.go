@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A failure gets the reason from its stack trace, whatever the size of the reads, and the
@@ -38,8 +38,8 @@ func TestJavaTraces(t *testing.T) {
 	} {
 		for _, size := range []int{1, 100, 1 << 16} {
 			var got []string
-			res, err := Read(context.Background(), []string{write(t, "n1.log", []byte(c.log))}, Options{block: size, Open: func(string, int) func(*raftdiag.Event) {
-				return func(e *raftdiag.Event) {
+			res, err := Read(context.Background(), []string{write(t, "n1.log", []byte(c.log))}, Options{block: size, Open: func(string, int) func(*model.Event) {
+				return func(e *model.Event) {
 					got = append(got, fmt.Sprintf("%d %s %s %s", e.Pos.Line, e.Symptom.Sign, e.Symptom.Trouble, e.Text))
 				}
 			}})

@@ -5,30 +5,30 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An unnamedLog is a heuristically parsed writer that never identifies its node.
 type unnamedLog struct {
 	name            string // of its first source and its prefix
-	node            raftdiag.NodeID
+	node            model.NodeID
 	isOnlyCandidate bool // it is the only node that is left
 }
 
 // unnamedLogs has the nodes that the debug prints of a stream name, from which its writers without a name get theirs.
 type unnamedLogs struct {
-	mentioned, loggingNodes map[raftdiag.NodeID]bool
-	senders                 map[raftdiag.NodeID]bool // of the messages that it receives without naming itself
+	mentioned, loggingNodes map[model.NodeID]bool
+	senders                 map[model.NodeID]bool // of the messages that it receives without naming itself
 	list                    []unnamedLog
 }
 
-func (r *resolver) noteMentions(e *raftdiag.Event) {
+func (r *resolver) noteMentions(e *model.Event) {
 	if e.Node != 0 {
 		r.unnamed.loggingNodes[e.Node] = true
-	} else if e.Kind == raftdiag.Received {
+	} else if e.Kind == model.Received {
 		r.unnamed.senders[e.From] = true
 	}
-	for _, n := range [...]raftdiag.NodeID{e.Node, e.From, e.To, e.Peer, e.Lead, e.Vote} {
+	for _, n := range [...]model.NodeID{e.Node, e.From, e.To, e.Peer, e.Lead, e.Vote} {
 		if n != 0 {
 			r.unnamed.mentioned[n] = true
 		}
@@ -45,7 +45,7 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 	}
 
 	var left []unnamed
-	mentioned, claimed := map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
+	mentioned, claimed := map[model.NodeID]bool{}, map[model.NodeID]bool{}
 	done := map[*resolver]bool{}
 	for _, s := range all {
 		res := r.streams[s]
@@ -78,7 +78,7 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 	}
 
 	slices.SortFunc(left, func(a, b unnamed) int { return strings.Compare(a.name, b.name) })
-	var free []raftdiag.NodeID
+	var free []model.NodeID
 	for n := range mentioned {
 		if !claimed[n] && !left[0].res.unnamed.senders[n] {
 			free = append(free, n)
@@ -88,7 +88,7 @@ func (r *Result) numberUnnamedLogs(all []*source) {
 		return
 	}
 
-	next := raftdiag.NodeID(1)
+	next := model.NodeID(1)
 	for _, u := range left {
 		g := unnamedLog{name: u.name}
 		if len(left) == 1 && len(free) == 1 {

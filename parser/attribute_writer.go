@@ -6,8 +6,8 @@ import (
 	"strings"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -18,17 +18,17 @@ import (
 type writerParts struct {
 	heading     slogHeading
 	list        []*writer
-	merged      bool              // lines of several nodes are interleaved
-	hasUnnamed  bool              // some event in the window does not name its node
-	namedNode   raftdiag.NodeID   // from the prefix, file name or label, or 0
-	selves      []raftdiag.NodeID // the sender ID of each part in the window
-	symptoms    bool              // a rule matched one of its lines as a symptom
-	isServer    bool              // see provesServer
-	isDated     bool              // some event has a time
-	isBystander bool              // it is another program in a bundle
+	merged      bool           // lines of several nodes are interleaved
+	hasUnnamed  bool           // some event in the window does not name its node
+	namedNode   model.NodeID   // from the prefix, file name or label, or 0
+	selves      []model.NodeID // the sender ID of each part in the window
+	symptoms    bool           // a rule matched one of its lines as a symptom
+	isServer    bool           // see provesServer
+	isDated     bool           // some event has a time
+	isBystander bool           // it is another program in a bundle
 	starts      declaredStarts
 	hasEnds     bool
-	ends        []raftdiag.NodeID // the nodes that send or receive every described message in the window
+	ends        []model.NodeID // the nodes that send or receive every described message in the window
 }
 
 // maxParts limits the concatenated logs in a source.
@@ -39,7 +39,7 @@ type writer struct {
 	name           string
 	all            *writerParts
 	part           int
-	begin, latest  raftdiag.Stamp
+	begin, latest  model.Stamp
 	lines          int
 	idents         map[string]*identity
 	unused         []identity  // preallocated; see newIdent
@@ -52,15 +52,15 @@ type writer struct {
 	blocks         map[blockKey]*readyBlock
 	links          openLinks
 	panics         int
-	lastCrash      raftdiag.Position
+	lastCrash      model.Position
 	openRun        bool
 	named          map[string]bool // groups seen
 	only           string          // the group, if named has exactly one
-	namedNode      raftdiag.NodeID // node_id=, 0 if none
+	namedNode      model.NodeID    // node_id=, 0 if none
 	isComplete     bool            // the stream has been read to its end
-	sends          raftdiag.NodeID // caches self once isComplete
-	terms          map[termKey]raftdiag.Term
-	assignedNode   raftdiag.NodeID // see numberUnnamedLogs
+	sends          model.NodeID    // caches self once isComplete
+	terms          map[termKey]model.Term
+	assignedNode   model.NodeID // see numberUnnamedLogs
 	roleChange     roleChange
 	stages         messageStages
 	describer      *describerState // nil until Describe output is seen
@@ -72,17 +72,17 @@ type writer struct {
 type identity struct {
 	group string
 	w     *writer
-	self  raftdiag.NodeID // from= of its messages, or leader= while it leads
-	other raftdiag.NodeID // a conflicting value for self
-	to    raftdiag.NodeID // to= of the messages that it receives
-	named raftdiag.NodeID // the first writer that its statements name
-	last  raftdiag.Index  // last index in its latest log row
-	noted bool            // noteGroup has been called
-	toAll bool            // all received messages agree on to
+	self  model.NodeID // from= of its messages, or leader= while it leads
+	other model.NodeID // a conflicting value for self
+	to    model.NodeID // to= of the messages that it receives
+	named model.NodeID // the first writer that its statements name
+	last  model.Index  // last index in its latest log row
+	noted bool         // noteGroup has been called
+	toAll bool         // all received messages agree on to
 
 	// states means that role and now are valid, rows that last is.
 	states, rows bool
-	role         raftdiag.Role
+	role         model.Role
 	sampled      bool
 	openRun      bool
 
@@ -96,7 +96,7 @@ type identity struct {
 }
 
 // A messageEnds is a message's sender and receiver.
-type messageEnds struct{ from, to raftdiag.NodeID }
+type messageEnds struct{ from, to model.NodeID }
 
 func newWriter(name string, all *writerParts) *writer {
 	w := &writer{name: name, all: all, part: len(all.list),
@@ -122,32 +122,32 @@ func (r *resolver) writer(name string) *writer {
 }
 
 // nodeByName derives a writer's node from the label, the prefix or the file name.
-func (r *resolver) nodeByName(name string) raftdiag.NodeID {
+func (r *resolver) nodeByName(name string) model.NodeID {
 	if r.node != 0 {
 		return r.node
 	}
 	if n := writerNumber(name); n.ok {
-		return raftdiag.NodeID(n.n)
+		return model.NodeID(n.n)
 	}
 	if s := r.st.sources[0]; !s.pipe {
-		return raftdiag.NodeID(s.nameNumber().n)
+		return model.NodeID(s.nameNumber().n)
 	}
 	return 0
 }
 
 // advanceWriter records a line's timestamp. It starts a new part if the clock jumps back far enough to indicate a
 // concatenated log.
-func (r *resolver) advanceWriter(w *writer, t raftdiag.Stamp) *writer {
-	const minJump = raftdiag.Stamp(2e9)
+func (r *resolver) advanceWriter(w *writer, t model.Stamp) *writer {
+	const minJump = model.Stamp(2e9)
 	w.lines++
 	isRewound := w.latest-t > minJump && w.lines > 20 && t-w.begin < (w.latest-w.begin)/2
 	switch {
-	case t == raftdiag.NoStamp:
+	case t == model.NoStamp:
 	case isRewound && !w.all.merged && len(w.all.list) < maxParts:
 		w = newWriter(w.name, w.all)
 		w.lines, w.begin, w.latest = 1, t, t
 		r.recent = w
-	case w.latest == raftdiag.NoStamp:
+	case w.latest == model.NoStamp:
 		w.begin, w.latest = t, t
 	case t > w.latest:
 		w.latest = t
@@ -205,23 +205,23 @@ const maxCachedGroups = 1 << 18
 
 type termKey struct {
 	group string
-	node  raftdiag.NodeID
+	node  model.NodeID
 }
 
 // rememberTerm remembers the term of a node of raft-rs, which logs a line each time
 // that it changes.
 func (w *writer) rememberTerm(it *item.Item) {
 	e := &it.Event
-	isRoleChange := it.Dialect == dialect.RaftRs && e.Symptom.Sign == raftdiag.RoleTaken
-	if !isRoleChange || !e.Has(raftdiag.HasTerm) || len(e.Symptom.Self) == 0 {
+	isRoleChange := it.Dialect == dialect.RaftRs && e.Symptom.Sign == model.RoleTaken
+	if !isRoleChange || !e.Has(model.HasTerm) || len(e.Symptom.Self) == 0 {
 		return
 	}
 
 	if n, ok := ascii.ParseUint([]byte(strings.TrimPrefix(e.Symptom.Self[0], "tikv-peer-"))); ok {
 		if w.terms == nil {
-			w.terms = map[termKey]raftdiag.Term{}
+			w.terms = map[termKey]model.Term{}
 		}
-		w.terms[termKey{e.Group, raftdiag.NodeID(n)}] = e.Term
+		w.terms[termKey{e.Group, model.NodeID(n)}] = e.Term
 	}
 }
 
@@ -229,17 +229,17 @@ func (w *writer) rememberTerm(it *item.Item) {
 // carry their own.
 func (w *writer) addTerm(it *item.Item) {
 	e := &it.Event
-	lacksTerm := e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasTerm) && e.Type.IsNetwork()
-	if !lacksTerm || e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgPreVote {
+	lacksTerm := e.Kind == model.Sent && !e.Has(model.HasTerm) && e.Type.IsNetwork()
+	if !lacksTerm || e.Type == model.MsgVote || e.Type == model.MsgPreVote {
 		return
 	}
 	if t := w.terms[termKey{e.Group, e.Node}]; t > 0 {
-		e.Term, e.Set = t, e.Set|raftdiag.HasTerm
+		e.Term, e.Set = t, e.Set|model.HasTerm
 	}
 }
 
 // noteNamedNode notes the node that a line names as its own.
-func (w *writer) noteNamedNode(n raftdiag.NodeID) {
+func (w *writer) noteNamedNode(n model.NodeID) {
 	if w.namedNode == 0 {
 		w.namedNode = n
 	}
@@ -249,7 +249,7 @@ func (w *writer) noteNamedNode(n raftdiag.NodeID) {
 }
 
 // noteWriter notes the node that an event names as its writer, if any. A process may have another ID in each group.
-func (id *identity) noteWriter(e *raftdiag.Event) {
+func (id *identity) noteWriter(e *model.Event) {
 	if e.Node == 0 {
 		return
 	}
@@ -262,28 +262,28 @@ func (id *identity) noteWriter(e *raftdiag.Event) {
 }
 
 // learn updates the identity from one of its events.
-func (id *identity) learn(e *raftdiag.Event) {
-	var self raftdiag.NodeID
+func (id *identity) learn(e *model.Event) {
+	var self model.NodeID
 	switch e.Kind {
-	case raftdiag.Sent, raftdiag.HandedOver:
+	case model.Sent, model.HandedOver:
 		if hasNetworkSender(e) {
 			self = e.From
 		}
-	case raftdiag.LogRow:
-		if e.Has(raftdiag.HasLast) {
+	case model.LogRow:
+		if e.Has(model.HasLast) {
 			id.last, id.rows = e.Last, true
 		}
 		return
-	case raftdiag.State:
-		id.role, id.states = e.Role, e.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasRole)
+	case model.State:
+		id.role, id.states = e.Role, e.Has(model.HasTerm|model.HasCommit|model.HasRole)
 		if id.states {
 			id.now = [2]uint64{uint64(e.Term), uint64(e.Commit)}
 		}
-		if e.Role == raftdiag.Leader && e.Has(raftdiag.HasLead) {
+		if e.Role == model.Leader && e.Has(model.HasLead) {
 			self = e.Lead
 		}
-	case raftdiag.Received:
-		if e.Has(raftdiag.HasTo) && e.To != 0 {
+	case model.Received:
+		if e.Has(model.HasTo) && e.To != 0 {
 			if id.to == 0 {
 				id.to, id.toAll = e.To, true
 			} else if id.to != e.To {
@@ -325,7 +325,7 @@ func (id *identity) detectMerged() {
 		return
 	}
 
-	var at raftdiag.NodeID
+	var at model.NodeID
 	for _, x := range id.sent {
 		switch {
 		case x.from != id.self || x.to == id.self || x.to == at:
@@ -341,22 +341,22 @@ func (id *identity) detectMerged() {
 func (r *resolver) countRuns(it *item.Item, id *identity) {
 	e := &it.Event
 	switch e.Kind {
-	case raftdiag.Booted:
+	case model.Booted:
 		if id.openRun {
 			id.runs++
 			id.openRun = false
 		}
 		id.sampled = false
 		return
-	case raftdiag.Panicked: // ends the run of every group
+	case model.Panicked: // ends the run of every group
 		if id.w.openRun && !errclass.IsThreadPanic(e.Text) {
 			id.w.panics++
 			id.w.openRun = false
 		}
 		return
-	case raftdiag.State:
+	case model.State:
 		isAttributedElsewhere := e.Node != 0 && it.Dialect != dialect.ReadyLoop
-		if id.w.all.merged || !e.Has(raftdiag.HasTerm|raftdiag.HasCommit) || isAttributedElsewhere {
+		if id.w.all.merged || !e.Has(model.HasTerm|model.HasCommit) || isAttributedElsewhere {
 			break
 		}
 		term, commit := uint64(e.Term), uint64(e.Commit)

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Lines with only a syslog timestamp are aligned with lines that have their own, whatever the file's year and the host's
@@ -22,8 +22,8 @@ May  6 18:11:13 alpha-1 etcd[825]: raft: 3b5c7d9e1f20a4b6 became follower at ter
 		t.Fatal(err)
 	}
 	var got []string
-	res, err := Read(context.Background(), []string{name}, Options{Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) { got = append(got, e.Time.String()) }
+	res, err := Read(context.Background(), []string{name}, Options{Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) { got = append(got, e.Time.String()) }
 	}})
 	if err != nil {
 		t.Fatal(err)

@@ -9,8 +9,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -76,10 +76,10 @@ func eventsLog(b testing.TB, size int) []byte {
 		b.Fatal(err)
 	}
 	var out []byte
-	res, err := Read(context.Background(), []string{name}, Options{Workers: 1, Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) {
+	res, err := Read(context.Background(), []string{name}, Options{Workers: 1, Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) {
 			c := *e
-			c.Pos = raftdiag.Position{}
+			c.Pos = model.Position{}
 			out = append(c.AppendJSON(out), '\n')
 		}
 	}})
@@ -152,8 +152,8 @@ func BenchmarkRead(b *testing.B) {
 				b.ReportAllocs()
 				var events int64
 				for b.Loop() {
-					res, err := Read(context.Background(), []string{name}, Options{Workers: workers, Open: func(string, int) func(*raftdiag.Event) {
-						return func(e *raftdiag.Event) { events += int64(e.Kind) }
+					res, err := Read(context.Background(), []string{name}, Options{Workers: workers, Open: func(string, int) func(*model.Event) {
+						return func(e *model.Event) { events += int64(e.Kind) }
 					}})
 					if err != nil {
 						b.Fatal(err)

@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // TestContainers states the law of containers: the events of a log in any container, in either order of time, are those of the
@@ -206,7 +206,7 @@ func shipLines(pod string, texts []string) (lines []shippedLine) {
 	p := newReader()
 	for _, text := range texts {
 		rec := p.openRecord([]byte(text))
-		if rec.Time == raftdiag.NoStamp && !p.envelopes.FindRecordStamp(rec) {
+		if rec.Time == model.NoStamp && !p.envelopes.FindRecordStamp(rec) {
 			continue
 		}
 		if collected := rec.Time.Time().Add(3 * time.Millisecond); collected.After(latest) {
@@ -261,13 +261,13 @@ func eventsIn(t *testing.T, c container, lines []shippedLine) (events []string) 
 	}
 
 	var mu sync.Mutex
-	var all []raftdiag.Event
-	res, err := Read(t.Context(), slices.Sorted(maps.Keys(files)), Options{Workers: 1, Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) {
+	var all []model.Event
+	res, err := Read(t.Context(), slices.Sorted(maps.Keys(files)), Options{Workers: 1, Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) {
 			mu.Lock()
 			defer mu.Unlock()
-			var kept raftdiag.Event
-			if e.Kind != raftdiag.SymptomSeen || e.Symptom.Sign != raftdiag.OtherLine {
+			var kept model.Event
+			if e.Kind != model.SymptomSeen || e.Symptom.Sign != model.OtherLine {
 				_ = kept.UnmarshalJSON(e.AppendJSON(nil)) // a deep copy
 				kept.Pos, kept.Writer = e.Pos, e.Writer
 				all = append(all, kept)
@@ -279,16 +279,16 @@ func eventsIn(t *testing.T, c container, lines []shippedLine) (events []string) 
 	}
 	defer res.Close()
 
-	podOf := func(e raftdiag.Event) string {
+	podOf := func(e model.Event) string {
 		if c.hasPods {
 			return e.Writer
 		}
 		return filepath.Base(e.Pos.Source)
 	}
-	slices.SortStableFunc(all, func(a, b raftdiag.Event) int { return cmp.Compare(podOf(a), podOf(b)) })
+	slices.SortStableFunc(all, func(a, b model.Event) int { return cmp.Compare(podOf(a), podOf(b)) })
 	for _, e := range all {
 		e.Node = cmp.Or(e.Node, res.Node(e.Pos.Source, e.Writer, e.Group))
-		e.Pos, e.Writer = raftdiag.Position{}, ""
+		e.Pos, e.Writer = model.Position{}, ""
 		if e.Symptom != nil {
 			slices.Sort(e.Symptom.Self) // the names follow the order of the keys
 		}

@@ -6,7 +6,7 @@ import (
 	"context"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -51,7 +51,7 @@ type Share struct {
 type Shape struct {
 	Text  string
 	Lines int64
-	First raftdiag.Position
+	First model.Position
 }
 
 // maxShapes limits the shapes tracked per source. Lines with further shapes still count as missed.
@@ -208,7 +208,7 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 		if len(c.shapes) >= maxShapes {
 			return
 		}
-		s = &Shape{Text: string(c.buf), First: raftdiag.Position{Source: c.src.name, Line: c.c.Lines}}
+		s = &Shape{Text: string(c.buf), First: model.Position{Source: c.src.name, Line: c.c.Lines}}
 		c.shapes[s.Text] = s
 	}
 	s.Lines++
@@ -217,8 +217,8 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 // isRoutine reports whether a line is below warning level. A line without a level is routine if it continues another, or is
 // script or banner output that mentions no failure.
 func isRoutine(line []byte, rec *envelope.Record) bool {
-	if rec.Level != raftdiag.UnknownLevel {
-		return rec.Level < raftdiag.Warn
+	if rec.Level != model.UnknownLevel {
+		return rec.Level < model.Warn
 	}
 	isIndented := bytes.HasPrefix(line, []byte("\t")) || bytes.Contains(line, []byte(" \t"))
 	return isIndented || findTimeOfDay(line) < 0 && guess.IsUneventful(rec.Msg)

@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -16,9 +16,9 @@ import (
 
 // A Reading is the result of parsing one line in isolation.
 type Reading struct {
-	Event raftdiag.Event
+	Event model.Event
 	// Pack and Rule identify the matching rule. Rule is nil if Go code parsed the line.
-	Pack    raftdiag.System
+	Pack    model.System
 	Dialect string // of the rule, or the format that the code reads
 	Rule    *systems.Rule
 }
@@ -74,7 +74,7 @@ func DescribeTemplate(text string) string {
 }
 
 // Families lists the formats under which the lines of a pack are counted.
-func (f *Described) Families(pack raftdiag.System) (families []string) {
+func (f *Described) Families(pack model.System) (families []string) {
 	for _, e := range f.packsInForce().Entries {
 		for i := range e.Dialects {
 			if family := e.Dialects[i].Family; e.Name == pack && !slices.Contains(families, family) {

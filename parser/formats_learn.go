@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -118,8 +118,8 @@ func (d *draft) addTexts() {
 
 // isPlain reports whether the kind alone reproduces the reading of a statement. That is not so for a line that only implies a message.
 func (x *Statement) isPlain() bool {
-	kind, _ := raftdiag.KindByName(x.Kind)
-	return x.isNamed && kind != raftdiag.RuleBroken && kind != raftdiag.SymptomSeen && kind != raftdiag.ApplyFailed
+	kind, _ := model.KindByName(x.Kind)
+	return x.isNamed && kind != model.RuleBroken && kind != model.SymptomSeen && kind != model.ApplyFailed
 }
 
 func (x *Statement) describeCounts() string {

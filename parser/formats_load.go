@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
@@ -115,7 +115,7 @@ func ShowFormat(name string) (string, bool, error) {
 		packName, file = string(d.Pack), ""
 	}
 
-	pack := systems.Builtin(raftdiag.System(packName))
+	pack := systems.Builtin(model.System(packName))
 	if pack == nil {
 		return "", false, nil
 	}
@@ -132,4 +132,4 @@ func ShowFormat(name string) (string, bool, error) {
 func Shown() (names []string) { return rules.BuiltinNames() }
 
 // Holes returns the valid hole names in a rule for events of kind k.
-func Holes(k raftdiag.Kind) []string { return slices.Clone(rules.Holes(k)) }
+func Holes(k model.Kind) []string { return slices.Clone(rules.Holes(k)) }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -94,7 +94,7 @@ func TestDescribed(t *testing.T) {
 	} {
 		p, it := f.reader(), item.Item{}
 		got := "nothing"
-		if p.readLine([]byte(c.line), &it) == item.Raft && !(it.Event.Kind == raftdiag.SymptomSeen && it.Event.Symptom.Sign == raftdiag.OtherLine) {
+		if p.readLine([]byte(c.line), &it) == item.Raft && !(it.Event.Kind == model.SymptomSeen && it.Event.Symptom.Sign == model.OtherLine) {
 			got = strings.TrimPrefix(it.Event.Line(), ":0 ")
 			check(t, &it)
 		}

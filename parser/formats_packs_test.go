@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -43,7 +43,7 @@ func readLog(t *testing.T, f *Described, log string) *Result {
 	if err := os.WriteFile(file, []byte(log+"\n"), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	r, err := Read(context.Background(), []string{file}, Options{Formats: f, Open: func(string, int) func(*raftdiag.Event) { return func(*raftdiag.Event) {} }})
+	r, err := Read(context.Background(), []string{file}, Options{Formats: f, Open: func(string, int) func(*model.Event) { return func(*model.Event) {} }})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -135,11 +135,11 @@ func TestUserPackIsDetected(t *testing.T) {
 	}
 	for _, c := range []struct {
 		name, system, log string
-		want              raftdiag.System
+		want              model.System
 	}{
 		{"by its rules", "", lost, "ferry"},
-		{"not without its lines", "", etcd, raftdiag.Etcd},
-		{"not by its text in another system's log", many, etcd, raftdiag.Etcd},
+		{"not without its lines", "", etcd, model.Etcd},
+		{"not by its text in another system's log", many, etcd, model.Etcd},
 		{"a distribution, by the last of many texts", "runs: etcd\n" + many, etcd, "ferry"},
 	} {
 		if got := readLog(t, mustLoadPack(t, ferrySystem+c.system, lines), c.log).System(); got != c.want {
@@ -176,7 +176,7 @@ func TestUserPackReplacesBuiltin(t *testing.T) {
 	if got := meaningOf(f, elected); got != "nothing" || meaningOf(nil, elected) == "nothing" {
 		t.Errorf("a rule of the built-in pack is still in force: %s", got)
 	}
-	if alarms := readLog(t, f, slow).Alarms(); len(alarms) != 1 || alarms[0].Why != "our disks are slow" || alarms[0].System != raftdiag.OVN {
+	if alarms := readLog(t, f, slow).Alarms(); len(alarms) != 1 || alarms[0].Why != "our disks are slow" || alarms[0].System != model.OVN {
 		t.Errorf("the harmless lines are %+v", alarms)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -125,7 +125,7 @@ func (f *Described) tryLine(p *reader, d *systems.Dialect, r *systems.Rule, s sy
 }
 
 // timeProblem compares a parsed time with the one that a sample expects.
-func timeProblem(want string, got raftdiag.Stamp) []string {
+func timeProblem(want string, got model.Stamp) []string {
 	if want == "" {
 		return nil
 	}
@@ -134,7 +134,7 @@ func timeProblem(want string, got raftdiag.Stamp) []string {
 	if err != nil {
 		return []string{fmt.Sprintf("time: %q is not written as 2025-10-20T12:00:00.123Z", want)}
 	}
-	if raftdiag.Stamp(w.UnixNano()) != got {
+	if model.Stamp(w.UnixNano()) != got {
 		return []string{fmt.Sprintf("time is %s, not %s", orNone(got.String()), want)}
 	}
 	return nil
@@ -185,7 +185,7 @@ func (f *Described) tryEnvelope(e *envelope.Custom, s systems.EnvelopeSample) Tr
 		case part == "time":
 			t.Problems = append(t.Problems, timeProblem(want, r.Time)...)
 		case part == "level":
-			if l, _ := raftdiag.LevelByName(want); l != r.Level {
+			if l, _ := model.LevelByName(want); l != r.Level {
 				t.Problems = append(t.Problems, fmt.Sprintf("level is %s, not %s", orNone(r.Level.String()), want))
 			}
 		case got[part] != want:

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // This file words the table of statements, for raftdiag formats and the MCP server. The texts quote logs, and are not sanitised.
@@ -45,7 +45,7 @@ func (x *Statement) Details(sampleRunes int) (rows []string) {
 	}
 	for _, w := range x.Writers {
 		text := fmt.Sprintf("%s: %d", w.Node, w.Lines)
-		if w.Last != raftdiag.NoStamp {
+		if w.Last != model.NoStamp {
 			text += " until " + phrase.FormatTime(w.Last.Time(), time.TimeOnly)
 		}
 		writers = append(writers, text)

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -54,13 +54,13 @@ func check(t *testing.T, it *item.Item) {
 	if it.Role == item.ProgressHead || it.Role == item.FileHead || it.Part != item.NoPart && it.Part != item.TracePart {
 		return // their kind depends on the surrounding lines
 	}
-	if e.Kind == raftdiag.NoKind {
+	if e.Kind == model.NoKind {
 		t.Fatal("an event without a kind")
 	}
 	if extra := e.Set &^ e.Kind.Info().Fields; extra != 0 {
 		t.Fatalf("%s sets fields that its kind has not: %x", e, uint64(extra))
 	}
-	var back raftdiag.Event
+	var back model.Event
 	if err := back.UnmarshalJSON(e.AppendJSON(nil)); err != nil {
 		t.Fatalf("%s: %v", e, err)
 	}
@@ -86,7 +86,7 @@ func FuzzEnvelope(f *testing.F) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		res.Text(raftdiag.Position{Source: name, Line: 1})
+		res.Text(model.Position{Source: name, Line: 1})
 		res.Close()
 	})
 }

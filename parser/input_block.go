@@ -9,8 +9,8 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/flat"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -483,7 +483,7 @@ func (b *block) keepItems(p *reader, got item.Outcome, line []byte, it *item.Ite
 	case item.NotRaft:
 		b.items = b.items[:n]
 	case item.Unreadable:
-		*it = item.Item{Event: raftdiag.Event{Kind: raftdiag.Garbled, Time: it.Event.Time, Writer: it.Event.Writer, Node: it.Event.Node},
+		*it = item.Item{Event: model.Event{Kind: model.Garbled, Time: it.Event.Time, Writer: it.Event.Writer, Node: it.Event.Node},
 			Line: it.Line, Envelope: it.Envelope, Dialect: it.Dialect, Flaw: it.Flaw, Row: -1}
 		p.SetText(&it.Event, bytes.TrimRight(bytes.ToValidUTF8(line[:min(len(line), 160)], []byte("?")), " \t"))
 	}

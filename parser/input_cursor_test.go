@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Quotes from a compressed log cost a few passes over it, however many they are.
@@ -35,7 +35,7 @@ func TestQuotesOfCompressedLog(t *testing.T) {
 	}
 	defer r.Close()
 	for n := int64(lines); n > 0; n -= 7 {
-		if got := r.Text(raftdiag.Position{Source: name, Line: n}); got != line(n) {
+		if got := r.Text(model.Position{Source: name, Line: n}); got != line(n) {
 			t.Fatalf("line %d: %q", n, got)
 		}
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestLostHead(t *testing.T) {
@@ -38,8 +38,8 @@ W241103 09:06:03.265061 1341 storage/replica_write.go:199  [n2,s2,r2/4:/System/N
 		t.Fatal(err)
 	}
 	var got []string
-	res, err := Read(context.Background(), []string{name}, Options{Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) { got = append(got, e.Time.String()) }
+	res, err := Read(context.Background(), []string{name}, Options{Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) { got = append(got, e.Time.String()) }
 	}})
 	if err != nil {
 		t.Fatal(err)

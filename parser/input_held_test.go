@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 type closing struct{ *bytes.Reader }
@@ -22,9 +22,9 @@ func TestHeld(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	events := func(inputs []string, held ...Held) (list []raftdiag.Event, res *Result) {
-		res, err := Read(t.Context(), inputs, Options{Workers: 1, Held: held, Open: func(string, int) func(*raftdiag.Event) {
-			return func(e *raftdiag.Event) {
+	events := func(inputs []string, held ...Held) (list []model.Event, res *Result) {
+		res, err := Read(t.Context(), inputs, Options{Workers: 1, Held: held, Open: func(string, int) func(*model.Event) {
+			return func(e *model.Event) {
 				c := *e
 				c.Config = nil
 				list = append(list, c)

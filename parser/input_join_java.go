@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // By default, java.util.logging writes each record on two lines:
@@ -30,12 +30,12 @@ func javaRecord(head, line []byte) []byte {
 		return nil
 	}
 
-	level, ok := raftdiag.LevelByName(string(line[:colon]))
+	level, ok := model.LevelByName(string(line[:colon]))
 	switch string(line[:colon]) {
 	case "SEVERE":
-		level, ok = raftdiag.Error, true
+		level, ok = model.Error, true
 	case "CONFIG":
-		level, ok = raftdiag.Debug, true
+		level, ok = model.Debug, true
 	}
 
 	if !ok {

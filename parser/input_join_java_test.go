@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The two lines of Java's own logger are one record, whatever the size of the reads.
@@ -21,8 +21,8 @@ func TestJavaRecords(t *testing.T) {
 		"6 2019-04-22T00:16:24Z send_failed 1->3 MsgVote Peer:3 \"Connection refused\"]"
 	for _, size := range []int{1, 100, 200, 1 << 16} {
 		var got []string
-		res, err := Read(context.Background(), []string{write(t, "n1.log", []byte(log))}, Options{block: size, Open: func(string, int) func(*raftdiag.Event) {
-			return func(e *raftdiag.Event) { got = append(got, fmt.Sprint(e.Pos.Line, " ", e.Time, " ", e)) }
+		res, err := Read(context.Background(), []string{write(t, "n1.log", []byte(log))}, Options{block: size, Open: func(string, int) func(*model.Event) {
+			return func(e *model.Event) { got = append(got, fmt.Sprint(e.Pos.Line, " ", e.Time, " ", e)) }
 		}})
 		if err != nil {
 			t.Fatal(err)

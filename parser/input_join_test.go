@@ -10,7 +10,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The prefilter never rejects a line that is continued.
@@ -35,8 +35,8 @@ func TestMoreTags(t *testing.T) {
 		"2024-05-06T10:11:12.130000000Z stderr F:c der at term 7\n" +
 		"2024-05-06T10:11:13.130000000Z stderr F:c raft2024/05/06 10:11:13 INFO: 3b5c7d9e1f20a4b6 became follower at term 8\n"
 	var got []string
-	res, err := Read(context.Background(), []string{write(t, "n1.log", []byte(log))}, Options{Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) { got = append(got, fmt.Sprint(e.Role, e.Term)) }
+	res, err := Read(context.Background(), []string{write(t, "n1.log", []byte(log))}, Options{Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) { got = append(got, fmt.Sprint(e.Role, e.Term)) }
 	}})
 	if err != nil || res.Inputs[0].Error != nil || fmt.Sprint(got) != "[Leader 7 Follower 8]" {
 		t.Errorf("%v, %v", got, err)
@@ -56,8 +56,8 @@ func TestDockerPartsAmongOtherStream(t *testing.T) {
 
 	for _, size := range []int{100, 17000, 33100, 1 << 16} {
 		var got []string
-		res, err := Read(t.Context(), []string{name}, Options{block: size, Open: func(string, int) func(*raftdiag.Event) {
-			return func(e *raftdiag.Event) { got = append(got, fmt.Sprint(e.Pos.Line, " ", e.Role, " ", e.Term)) }
+		res, err := Read(t.Context(), []string{name}, Options{block: size, Open: func(string, int) func(*model.Event) {
+			return func(e *model.Event) { got = append(got, fmt.Sprint(e.Pos.Line, " ", e.Role, " ", e.Term)) }
 		}})
 		if err != nil {
 			t.Fatal(err)
@@ -83,8 +83,8 @@ func TestPartsAmongOtherStream(t *testing.T) {
 	}
 	for _, size := range []int{1, 100, 250, 350, 1 << 16} {
 		var got []string
-		res, err := Read(context.Background(), []string{name}, Options{block: size, Open: func(string, int) func(*raftdiag.Event) {
-			return func(e *raftdiag.Event) { got = append(got, fmt.Sprint(e.Pos.Line, " ", e.Role, " ", e.Term)) }
+		res, err := Read(context.Background(), []string{name}, Options{block: size, Open: func(string, int) func(*model.Event) {
+			return func(e *model.Event) { got = append(got, fmt.Sprint(e.Pos.Line, " ", e.Role, " ", e.Term)) }
 		}})
 		if err != nil {
 			t.Fatal(err)

@@ -11,9 +11,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -25,8 +25,8 @@ import (
 // outside the directory counts, so a Unit is joined in the same way when it is read alone.
 
 const (
-	pieceSample = 16 << 10                    // bytes that are parsed at each end of a file
-	seamOverlap = raftdiag.Stamp(time.Second) // threads and loggers write slightly out of order
+	pieceSample = 16 << 10                 // bytes that are parsed at each end of a file
+	seamOverlap = model.Stamp(time.Second) // threads and loggers write slightly out of order
 )
 
 // dateFolders matches the directories in which a shipper files its uploads: 2025/04/08/06.
@@ -37,7 +37,7 @@ func pieceFolder(s *source) string { return dateFolders.ReplaceAllString(logpath
 // A piece is a file, summarised from its first and last lines.
 type piece struct {
 	src         *source
-	first, last raftdiag.Stamp
+	first, last model.Stamp
 	rank        int             // how reliable the lines with these times are
 	envelopes   []envelope.Kind // of these lines
 	selves      map[string]bool // the names by which its writer identifies itself
@@ -278,9 +278,9 @@ func (x *piece) addLines(p *reader, data []byte) {
 		}
 
 		if y := it.Event.Symptom; y != nil {
-			x.hasStart = x.hasStart || y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.NamesItself
-			isExit := y.Sign == raftdiag.Died || y.Sign == raftdiag.ShuttingDown
-			x.hasFailure = x.hasFailure || y.Level >= raftdiag.Error || isExit
+			x.hasStart = x.hasStart || y.Sign == model.StartedUp || y.Sign == model.NamesItself
+			isExit := y.Sign == model.Died || y.Sign == model.ShuttingDown
+			x.hasFailure = x.hasFailure || y.Level >= model.Error || isExit
 		}
 
 		rank := 1
@@ -290,7 +290,7 @@ func (x *piece) addLines(p *reader, data []byte) {
 		if it.Guess == stamp.Exact {
 			rank++
 		}
-		if it.Event.Time == raftdiag.NoStamp || rank < x.rank {
+		if it.Event.Time == model.NoStamp || rank < x.rank {
 			continue
 		}
 		if rank > x.rank {

@@ -10,8 +10,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Close closes open files and removes the temporary copies of pipes.
@@ -117,7 +117,7 @@ const (
 
 // Text rereads the line at p for display: truncated, and without colours or control characters. It returns "" if the line is
 // no longer available.
-func (r *Result) Text(p raftdiag.Position) string {
+func (r *Result) Text(p model.Position) string {
 	s := r.sources[p.Source]
 	if s == nil || p.Line <= 0 {
 		return ""

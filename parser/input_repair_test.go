@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -83,7 +83,7 @@ func TestFramedLines(t *testing.T) {
 func TestCutID(t *testing.T) {
 	var it item.Item
 	newReader().readLine(ascii.WithSpareCapacity([]byte(`{"level":"warn","ts":"2024-05-06T10:11:12.5Z","msg":"peer became inactive (message send to peer failed)","peer-id":"3b5c7>`)), &it)
-	if y := it.Event.Symptom; y == nil || y.Sign != raftdiag.LinkDown || len(y.Peer) > 0 {
+	if y := it.Event.Symptom; y == nil || y.Sign != model.LinkDown || len(y.Peer) > 0 {
 		t.Errorf("got %s", it.Event.String())
 	}
 }

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The compiler's diagnostics and the test results yield no events, whatever their colours and the size of the reads. Other lines are not affected.
@@ -31,8 +31,8 @@ func TestRustcDiagnostics(t *testing.T) {
 	for _, log := range []string{plain, colored} {
 		for _, size := range []int{1, 100, 1 << 16} {
 			var got []string
-			visit := func(e *raftdiag.Event) { got = append(got, fmt.Sprint(e.Pos.Line, ":", e.Kind)) }
-			options := Options{block: size, Open: func(string, int) func(*raftdiag.Event) { return visit }}
+			visit := func(e *model.Event) { got = append(got, fmt.Sprint(e.Pos.Line, ":", e.Kind)) }
+			options := Options{block: size, Open: func(string, int) func(*model.Event) { return visit }}
 			res, err := Read(t.Context(), []string{write(t, "output.log", []byte(log))}, options)
 			if err != nil {
 				t.Fatal(err)

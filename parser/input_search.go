@@ -1,7 +1,7 @@
 package parser
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -11,7 +11,7 @@ import (
 func (r *Result) Search(source string, from, to int64, has func(text string) bool) map[int64]string {
 	found := map[int64]string{}
 	for _, line := range r.listCandidates(r.sources[source], from, to, has) {
-		if text := r.Text(raftdiag.Position{Source: source, Line: line}); has(text) {
+		if text := r.Text(model.Position{Source: source, Line: line}); has(text) {
 			found[line] = text
 		}
 	}
@@ -53,7 +53,7 @@ func (c *cursor) mayHave(s *source, line int64, has func(text string) bool) bool
 
 // hasNoError reports whether the item of a message line shows no error. A search skips such lines, which are most of a busy log.
 func hasNoError(it *item.Item) bool {
-	return it.Event.Text == "" && it.Event.Kind != raftdiag.Panicked && it.Role != item.PanicPart
+	return it.Event.Text == "" && it.Event.Kind != model.Panicked && it.Role != item.PanicPart
 }
 
 // A lineSet has one bit for each line, counted from 0.

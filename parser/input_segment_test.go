@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestSegmentsThatVanish(t *testing.T) {
@@ -27,16 +27,16 @@ func TestSegmentsThatVanish(t *testing.T) {
 		t.Errorf("%d segments are left, want the one with a line", len(left))
 	}
 
-	r, err := Read(t.Context(), []string{dir}, Options{Open: func(source string, _ int) func(*raftdiag.Event) {
+	r, err := Read(t.Context(), []string{dir}, Options{Open: func(source string, _ int) func(*model.Event) {
 		os.Remove(source)
-		return func(*raftdiag.Event) {}
+		return func(*model.Event) {}
 	}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer r.Close()
 
-	if got := r.Text(raftdiag.Position{Source: path(1), Line: 1}); got != line || len(r.Inputs) != 1 || r.Inputs[0].Lines != 1 {
+	if got := r.Text(model.Position{Source: path(1), Line: 1}); got != line || len(r.Inputs) != 1 || r.Inputs[0].Lines != 1 {
 		t.Errorf("quoted %q of %+v", got, r.Inputs)
 	}
 }

@@ -15,8 +15,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -29,11 +29,11 @@ type source struct {
 	name       string // as the user gave it, or as a directory or glob expands it
 	path       string // the file to open; for a pipe, its copy, or empty if there is none
 	label      string
-	node       raftdiag.NodeID // from the label
-	copies     []string        // names of files with the same name and bytes
-	writerName string          // derived from the path
-	piece      int             // 1-based index among the files that joinPieces found to be one log
-	firstPiece string          // the name of the first of them
+	node       model.NodeID // from the label
+	copies     []string     // names of files with the same name and bytes
+	writerName string       // derived from the path
+	piece      int          // 1-based index among the files that joinPieces found to be one log
+	firstPiece string       // the name of the first of them
 	order      int
 	info       fs.FileInfo
 	pipe       bool
@@ -44,7 +44,7 @@ type source struct {
 	copy       *spool       // the saved content of a pipe
 	log        *intake.Log  // set if the text had to be converted
 	archive    *archive     // the archive that it is in
-	emit       func(*raftdiag.Event)
+	emit       func(*model.Event)
 	marks      []mark
 
 	hasRuleLines  atomic.Bool                 // rules matched lines in the window
@@ -61,8 +61,8 @@ type source struct {
 	undirected             int64 // messages not marked as sent or received
 	capped                 int64 // lines longer than maxLine
 	yearless               int64 // timestamps without a year
-	first, last            raftdiag.Stamp
-	lastOther              raftdiag.Stamp // latest time of the lines unrelated to Raft
+	first, last            model.Stamp
+	lastOther              model.Stamp // latest time of the lines unrelated to Raft
 	stamped                int64
 	firstLine              int64 // of the first line that is not empty, 0 if there is none
 	export                 bool  // journalctl's export form
@@ -79,13 +79,13 @@ type source struct {
 	tests                  []TestLine
 	failedTest             int64 // the position of the first line that reports a failed test, or 0
 	ending                 ending
-	hasServerText          bool            // see guess.Reader.IsServerText
-	markers                []int32         // sorted IDs of the system markers found in it
-	described              *Described      // the formats by which it is read
-	statusSystem           raftdiag.System // the system of its status outputs
-	outputs                []lineRange     // the lines of its status outputs
-	diagnostics            []lineRange     // those of the Rust compiler, as far as a survey reads
-	routine                lineSet         // see hasNoError
+	hasServerText          bool         // see guess.Reader.IsServerText
+	markers                []int32      // sorted IDs of the system markers found in it
+	described              *Described   // the formats by which it is read
+	statusSystem           model.System // the system of its status outputs
+	outputs                []lineRange  // the lines of its status outputs
+	diagnostics            []lineRange  // those of the Rust compiler, as far as a survey reads
+	routine                lineSet      // see hasNoError
 	err                    error
 	coverage               *Coverage // of its first lines; set if few lines were recognised
 
@@ -117,12 +117,12 @@ func (s *source) written() time.Time {
 }
 
 // countStamp widens the time range of the source to t, the time of one of its events.
-func (s *source) countStamp(t raftdiag.Stamp) {
-	if t == raftdiag.NoStamp {
+func (s *source) countStamp(t model.Stamp) {
+	if t == model.NoStamp {
 		return
 	}
 	s.stamped++
-	if s.first == raftdiag.NoStamp || t < s.first {
+	if s.first == model.NoStamp || t < s.first {
 		s.first = t
 	}
 	s.last = max(s.last, t)

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -39,7 +39,7 @@ func packed(t *testing.T, text string) []byte {
 	return b.Bytes()
 }
 
-func wantError(t *testing.T, in raftdiag.Input, part string) {
+func wantError(t *testing.T, in model.Input, part string) {
 	t.Helper()
 	if in.Error == nil || !strings.Contains(*in.Error, part) {
 		t.Errorf("error %v, want one that says %q", in.Error, part)
@@ -58,7 +58,7 @@ func TestTruncatedGzip(t *testing.T) {
 		t.Errorf("%d events", len(events))
 	}
 	for i, e := range events { // the truncated line yields no event
-		if e.Pos.Line != int64(i+1) || !e.Has(raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable) {
+		if e.Pos.Line != int64(i+1) || !e.Has(model.HasLast|model.HasCommit|model.HasApplied|model.HasUnstable) {
 			t.Fatalf("event %d: %s", i, e.Line())
 		}
 	}
@@ -78,10 +78,10 @@ func TestLongLines(t *testing.T) {
 		if len(res.Notes) == 0 || !strings.Contains(res.Notes[0], "2 lines longer") {
 			t.Errorf("block %d: notes %q", block, res.Notes)
 		}
-		if got := res.Text(raftdiag.Position{Source: name, Line: 4}); got != strings.TrimSpace(aRow) {
+		if got := res.Text(model.Position{Source: name, Line: 4}); got != strings.TrimSpace(aRow) {
 			t.Errorf("text %q", got)
 		}
-		if got := res.Text(raftdiag.Position{Source: name, Line: 2}); len(got) > 2*maxQuote || !strings.HasSuffix(got, "…") {
+		if got := res.Text(model.Position{Source: name, Line: 2}); len(got) > 2*maxQuote || !strings.HasSuffix(got, "…") {
 			t.Errorf("text of %d bytes", len(got))
 		}
 	}
@@ -91,9 +91,9 @@ func TestLongLines(t *testing.T) {
 func TestVanishing(t *testing.T) {
 	a, b := write(t, "node1.log", []byte(aRow)), write(t, "node2.log", []byte(aRow))
 	n := 0
-	res, err := Read(context.Background(), []string{a, b}, Options{Open: func(source string, _ int) func(*raftdiag.Event) {
+	res, err := Read(context.Background(), []string{a, b}, Options{Open: func(source string, _ int) func(*model.Event) {
 		os.Remove(a)
-		return func(*raftdiag.Event) { n++ }
+		return func(*model.Event) { n++ }
 	}})
 	if err != nil {
 		t.Fatal(err)
@@ -127,14 +127,14 @@ func TestCancel(t *testing.T) {
 		cancel()
 	}()
 	n := 0
-	res, err := Read(ctx, []string{"-"}, Options{Stdin: r, Open: func(string, int) func(*raftdiag.Event) { return func(*raftdiag.Event) { n++ } }})
+	res, err := Read(ctx, []string{"-"}, Options{Stdin: r, Open: func(string, int) func(*model.Event) { return func(*model.Event) { n++ } }})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if n != 2 || res.Inputs[0].Error != nil {
 		t.Errorf("%d events, %v", n, res.Inputs[0].Error)
 	}
-	if got := res.Text(raftdiag.Position{Source: "-", Line: 2}); got != strings.TrimSpace(aRow) {
+	if got := res.Text(model.Position{Source: "-", Line: 2}); got != strings.TrimSpace(aRow) {
 		t.Errorf("text %q", got)
 	}
 	spool := res.spools[0].file.Name()

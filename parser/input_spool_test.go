@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Piped input can be quoted with or without a temporary file, and its copy is removed at the end.
@@ -28,7 +28,7 @@ func TestPipeIsKept(t *testing.T) {
 			t.Errorf("TMPDIR %s: %d lines, error %v", tmp, in.Lines, in.Error)
 		}
 		for _, line := range []int64{1, 2999, 40} {
-			if text := r.Text(raftdiag.Position{Source: "-", Line: line}); !strings.Contains(text, fmt.Sprintf(`"a%d"`, line-1)) {
+			if text := r.Text(model.Position{Source: "-", Line: line}); !strings.Contains(text, fmt.Sprintf(`"a%d"`, line-1)) {
 				t.Errorf("TMPDIR %s: line %d is quoted as %q", tmp, line, text)
 			}
 		}

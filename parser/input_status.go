@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/status"
@@ -27,7 +27,7 @@ func (b *block) readStatusOutput(p *reader, lineEnd int, rest *[]byte) bool {
 	for i := range out.Events {
 		it := b.add()
 		it.Event, it.Line, it.Row, it.Dialect = out.Events[i], first+out.Events[i].Pos.Line-1, first, dialect.Status
-		it.Event.Pos = raftdiag.Position{}
+		it.Event.Pos = model.Position{}
 	}
 
 	*rest = b.data[from+out.Bytes:]
@@ -49,7 +49,7 @@ func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 	}
 
 	position := func(line int64) int64 { return r.src.originalLine(before + line) }
-	e.Pos = raftdiag.Position{Source: r.src.name, Line: r.src.originalLine(at)}
+	e.Pos = model.Position{Source: r.src.name, Line: r.src.originalLine(at)}
 	s.Begin = position(s.Begin)
 	if s.LeaderLine > 0 {
 		s.LeaderLine = position(s.LeaderLine)
@@ -69,13 +69,13 @@ func (r *resolver) addStatusOutput(it *item.Item, at int64) {
 		}
 	}
 
-	if e.Time == raftdiag.NoStamp {
+	if e.Time == model.NoStamp {
 		if w := r.src.written(); !w.IsZero() {
-			s.Saved = raftdiag.Stamp(w.UnixNano())
+			s.Saved = model.Stamp(w.UnixNano())
 		}
 	}
 
-	if r.src.statusSystem == raftdiag.UnknownSystem {
+	if r.src.statusSystem == model.UnknownSystem {
 		r.src.statusSystem = s.System
 	}
 	r.emitInOrder(it, nil, nil)

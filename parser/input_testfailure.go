@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // testFailure matches the lines in which a test runner reports a failure, behind any prefix and inside any JSON string:
@@ -59,10 +59,10 @@ func findTestFailure(data []byte) int64 {
 }
 
 // FailedTest returns the first line of the inputs in which a test runner reports a failure, if there is one.
-func (r *Result) FailedTest() (at raftdiag.Position, ok bool) {
+func (r *Result) FailedTest() (at model.Position, ok bool) {
 	for _, in := range slices.Concat(r.Inputs, r.PassedOver) {
 		if s := r.sources[in.Source]; s != nil && s.failedTest > 0 {
-			return raftdiag.Position{Source: s.name, Line: s.failedTest}, true
+			return model.Position{Source: s.name, Line: s.failedTest}, true
 		}
 	}
 	return at, false

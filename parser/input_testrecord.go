@@ -3,15 +3,15 @@ package parser
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/testrecord"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A RecordedTest is a test run that a line of the input records. run --trace ends each trace with such a line.
 type RecordedTest struct {
-	raftdiag.TestRun
-	At raftdiag.Position
+	model.TestRun
+	At model.Position
 }
 
 // A TestLine is the undecoded form of a [RecordedTest].
@@ -33,7 +33,7 @@ func (r *Result) Tests() []RecordedTest {
 				l.Line += s.held.Before
 			}
 			if run, ok := testrecord.Decode(l.Text); ok {
-				tests = append(tests, RecordedTest{run, raftdiag.Position{Source: s.name, Line: l.Line}})
+				tests = append(tests, RecordedTest{run, model.Position{Source: s.name, Line: l.Line}})
 			}
 		}
 	}

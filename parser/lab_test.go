@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // labLogs returns the logs of two short lab runs, in every style.
@@ -34,8 +34,8 @@ func FuzzRead(f *testing.F) {
 		var last, earlier, events int64
 		r, err := Read(context.Background(), []string{"-"}, Options{
 			Stdin: bytes.NewReader(log), Workers: 1,
-			Open: func(string, int) func(*raftdiag.Event) {
-				return func(e *raftdiag.Event) {
+			Open: func(string, int) func(*model.Event) {
+				return func(e *model.Event) {
 					events++
 					if e.Pos.Line < last {
 						earlier = e.Pos.Line

@@ -16,8 +16,8 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -71,8 +71,8 @@ func drawLog(t *rapid.T) string {
 // readAll returns the events of a log as text, and the inputs' rows.
 func readAll(t interface{ Fatal(args ...any) }, o Options, input string) (events, inputs string) {
 	var out []string
-	o.Open = func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) {
+	o.Open = func(string, int) func(*model.Event) {
+		return func(e *model.Event) {
 			c := *e
 			c.Pos.Source = ""
 			out = append(out, string(c.AppendJSON(nil)))
@@ -157,7 +157,7 @@ func TestText(t *testing.T) {
 		for range 10 {
 			n := rapid.IntRange(1, len(want)).Draw(t, "line")
 			for _, source := range []string{plain, zipped, "-"} {
-				if got := res.Text(raftdiag.Position{Source: source, Line: int64(n)}); got != sanitize([]byte(want[n-1])) {
+				if got := res.Text(model.Position{Source: source, Line: int64(n)}); got != sanitize([]byte(want[n-1])) {
 					t.Fatalf("%s:%d: %q, want %q", source, n, got, want[n-1])
 				}
 			}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A panic of a worker, here in the caller's own function, reaches the caller of
@@ -19,9 +19,9 @@ func TestPanicReachesCaller(t *testing.T) {
 					t.Errorf("after %d events: %v", at, p)
 				}
 			}()
-			_, err := Read(context.Background(), files, Options{Workers: 3, block: 1000, window: 10, Open: func(string, int) func(*raftdiag.Event) {
+			_, err := Read(context.Background(), files, Options{Workers: 3, block: 1000, window: 10, Open: func(string, int) func(*model.Event) {
 				n := 0
-				return func(*raftdiag.Event) {
+				return func(*model.Event) {
 					n++
 					if n == at {
 						panic("enough")

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 )
@@ -14,27 +14,27 @@ import (
 func isExact(d dialect.ID) bool { return d != dialect.None && d != dialect.Freeform }
 
 // isPreVote reports whether t is a pre-vote request or response. These may carry a term that the sender has not entered.
-func isPreVote(t raftdiag.MessageType) bool {
-	return t == raftdiag.MsgPreVote || t == raftdiag.MsgPreVoteResp
+func isPreVote(t model.MessageType) bool {
+	return t == model.MsgPreVote || t == model.MsgPreVoteResp
 }
 
-func isAppendOrHeartbeat(t raftdiag.MessageType) bool {
-	return t == raftdiag.MsgApp || t == raftdiag.MsgHeartbeat
+func isAppendOrHeartbeat(t model.MessageType) bool {
+	return t == model.MsgApp || t == model.MsgHeartbeat
 }
 
 // hasNetworkSender reports whether a message has a sender and is not known to be local to its node.
-func hasNetworkSender(e *raftdiag.Event) bool {
-	return e.Has(raftdiag.HasFrom) && (!e.Has(raftdiag.HasType) || e.Type.IsNetwork())
+func hasNetworkSender(e *model.Event) bool {
+	return e.Has(model.HasFrom) && (!e.Has(model.HasType) || e.Type.IsNetwork())
 }
 
 // isSameWriter reports whether two events come from the same process in the same source.
-func isSameWriter(a, b *raftdiag.Event) bool {
+func isSameWriter(a, b *model.Event) bool {
 	return a.Writer == b.Writer && a.Pos.Source == b.Pos.Source
 }
 
 // isUnexplainedError reports whether y is an error for which no rule names a condition. y may be nil.
-func isUnexplainedError(y *raftdiag.Symptom) bool {
-	return y != nil && y.Sign == raftdiag.UnknownError && y.Condition == ""
+func isUnexplainedError(y *model.Symptom) bool {
+	return y != nil && y.Sign == model.UnknownError && y.Condition == ""
 }
 
 func isOneOf(c byte, set string) bool { return strings.IndexByte(set, c) >= 0 }

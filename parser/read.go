@@ -12,10 +12,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/intern"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 )
@@ -28,10 +28,10 @@ type Options struct {
 	// higher order come later. The function that it returns is called in the
 	// order of the lines, by one goroutine at a time, and must not keep the
 	// event. A crash may come late, but precedes the next event of its node.
-	Open func(source string, order int) func(*raftdiag.Event)
+	Open func(source string, order int) func(*model.Event)
 	// Continue, if set, is called instead of Open for a source that is the next
 	// piece of the same log, as after a rotation.
-	Continue func(source string, order int) func(*raftdiag.Event)
+	Continue func(source string, order int) func(*model.Event)
 	// Workers is the number of parsing goroutines; 0 means one per processor.
 	Workers int
 	// Formats are the user's formats, which take precedence over the built-in ones. It may be nil.
@@ -61,10 +61,10 @@ type Options struct {
 
 // A Result holds everything that Read learned apart from the events.
 type Result struct {
-	Inputs []raftdiag.Input
+	Inputs []model.Input
 	// PassedOver are the files that were skipped because they are not logs of Raft servers. Files inside archives are not
 	// listed.
-	PassedOver []raftdiag.Input
+	PassedOver []model.Input
 	// Notes are warnings with hints, for example about unattributed lines or logs that do not overlap in time.
 	Notes []string
 
@@ -520,7 +520,7 @@ func (p *progress) notify() {
 }
 
 // formatTimeRange prints a range of time for a note.
-func formatTimeRange(first, last raftdiag.Stamp) string {
+func formatTimeRange(first, last model.Stamp) string {
 	const layout = "2006-01-02 15:04:05"
 	a, b := first.Time(), last.Time()
 	if a.Truncate(24 * time.Hour).Equal(b.Truncate(24 * time.Hour)) {

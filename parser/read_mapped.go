@@ -6,8 +6,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 )
@@ -99,7 +99,7 @@ func (p *workerPool) closeReading(batch []*streamJob) bool {
 // addLeaders tells a cluster when the nodes of a stream have led. A file is read to its end for that, and a pipe as far as it is held.
 func (f *streamJob) addLeaders(p *reader, c *mapped.Cluster) {
 	var history mapped.History
-	var at raftdiag.Stamp
+	var at model.Stamp
 	add := func(b *block) {
 		p.eachFact(b, func(_ int64, fact *mapped.Fact) {
 			at = cmp.Or(p.mapper.time, at)

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
@@ -123,7 +123,7 @@ func (f *streamJob) takeSample(p *reader, isListed bool) bool {
 func (f *streamJob) countExact(log *meaning.Log) {
 	var c census
 	x := &log.Exact
-	x.Nodes = map[raftdiag.NodeID]bool{}
+	x.Nodes = map[model.NodeID]bool{}
 	var before int64
 	for _, b := range f.held {
 		for i := range b.items {
@@ -141,18 +141,18 @@ func (f *streamJob) countExact(log *meaning.Log) {
 				x.Described++
 				x.Stages |= item.Sent | item.Received | item.Answered | item.Heard | item.Committed
 			}
-			if e.Kind == raftdiag.Proposing || e.Kind == raftdiag.Proposed || e.Type == raftdiag.MsgProp {
+			if e.Kind == model.Proposing || e.Kind == model.Proposed || e.Type == model.MsgProp {
 				x.Stages |= item.Proposed
 			}
-			if e.Kind == raftdiag.SymptomSeen {
+			if e.Kind == model.SymptomSeen {
 				continue
 			}
 
 			if e.Trace.Names != nil {
 				x.AddNames(*e.Trace.Names)
 			}
-			x.HasMessages = x.HasMessages || e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received
-			x.HasCommits = x.HasCommits || e.Kind != raftdiag.Booted && e.Has(raftdiag.HasCommit)
+			x.HasMessages = x.HasMessages || e.Kind == model.Sent || e.Kind == model.Received
+			x.HasCommits = x.HasCommits || e.Kind != model.Booted && e.Has(model.HasCommit)
 			x.Nodes[e.Node], x.Nodes[e.From], x.Nodes[e.To] = true, true, true
 			if e.Config != nil {
 				for _, n := range e.Config.Voters {

@@ -11,22 +11,22 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // collect reads the inputs and returns every event, by source and in order.
-func collect(t testing.TB, inputs []string, o Options) (*Result, []raftdiag.Event) {
+func collect(t testing.TB, inputs []string, o Options) (*Result, []model.Event) {
 	t.Helper()
 	type one struct {
 		order  int
-		events []raftdiag.Event
+		events []model.Event
 	}
 	var all []*one
-	o.Open = func(_ string, order int) func(*raftdiag.Event) {
+	o.Open = func(_ string, order int) func(*model.Event) {
 		s := &one{order: order}
 		all = append(all, s)
-		return func(e *raftdiag.Event) {
-			if e.Symptom == nil || e.Symptom.Sign != raftdiag.OtherLine {
+		return func(e *model.Event) {
+			if e.Symptom == nil || e.Symptom.Sign != model.OtherLine {
 				s.events = append(s.events, *e)
 			}
 		}
@@ -37,7 +37,7 @@ func collect(t testing.TB, inputs []string, o Options) (*Result, []raftdiag.Even
 	}
 	t.Cleanup(func() { res.Close() })
 	sort.SliceStable(all, func(i, j int) bool { return all[i].order < all[j].order })
-	var out []raftdiag.Event
+	var out []model.Event
 	for _, s := range all {
 		out = append(out, s.events...)
 	}
@@ -130,7 +130,7 @@ func TestRead(t *testing.T) {
 					name, line, _ := strings.Cut(a.Key, ":")
 					var n int64
 					fmt.Sscan(line, &n)
-					fmt.Fprintf(&b, "%s: %q\n", a.Key, last.Text(raftdiag.Position{Source: name, Line: n}))
+					fmt.Fprintf(&b, "%s: %q\n", a.Key, last.Text(model.Position{Source: name, Line: n}))
 				}
 				return b.String()
 			}
@@ -141,13 +141,13 @@ func TestRead(t *testing.T) {
 }
 
 // wording formats an event: its position, time, node (with ~ if inferred by Result.Node), writer, group and fact.
-func wording(r *Result, e *raftdiag.Event) string {
+func wording(r *Result, e *model.Event) string {
 	s := e.Pos.String()
 	if e.Pos.Source == "-" {
 		s = fmt.Sprint(e.Pos.Line)
 	}
 	s += ":"
-	if e.Time != raftdiag.NoStamp {
+	if e.Time != model.NoStamp {
 		s += " " + e.Time.String()
 	}
 	if e.Node != 0 {
@@ -164,7 +164,7 @@ func wording(r *Result, e *raftdiag.Event) string {
 	return s + " " + e.String()
 }
 
-func describeInput(in raftdiag.Input) string {
+func describeInput(in model.Input) string {
 	text := func(s *string) string {
 		if s == nil {
 			return "?"

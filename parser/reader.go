@@ -3,8 +3,8 @@ package parser
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/testrecord"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -145,10 +145,10 @@ func (p *reader) readAndGuess(s []byte, it *item.Item) verdict {
 	}
 
 	if p.rec.Msg != nil {
-		isUnread := got == item.NotRaft || it.Dialect == dialect.Freeform && it.Event.Kind != raftdiag.SendFailed &&
+		isUnread := got == item.NotRaft || it.Dialect == dialect.Freeform && it.Event.Kind != model.SendFailed &&
 			(it.Shape == nil || !it.Shape.IsFailure)
 		isGuessed := it.Dialect == dialect.None || item.IsUnrecognised(it) && p.hit == nil
-		mayBeHint := p.rec.Level >= raftdiag.Warn || p.isAtStart
+		mayBeHint := p.rec.Level >= model.Warn || p.isAtStart
 		known := len(p.Extra)
 		p.guess.AddFailures(&p.rec, guess.Wanted{
 			OwnFailure:   isUnread || it.Event.Symptom == &item.OtherLine,
@@ -199,7 +199,7 @@ func (p *reader) readAnyLine(s []byte, it *item.Item) item.Outcome {
 		got = p.readBuiltin(s, it)
 	}
 
-	if got == item.Raft && it.Event.Kind == raftdiag.Panicked {
+	if got == item.Raft && it.Event.Kind == model.Panicked {
 		p.addPanicViolation(it)
 	}
 	return got
@@ -247,7 +247,7 @@ func (p *reader) readBuiltin(s []byte, it *item.Item) item.Outcome {
 
 	p.Extra = append(p.Extra[:before], p.Extra[extra:]...)
 	*it = other
-	if it.Event.Time == raftdiag.NoStamp && s[0] != '{' && repaired[0] == '{' { // repair dropped a partial timestamp
+	if it.Event.Time == model.NoStamp && s[0] != '{' && repaired[0] == '{' { // repair dropped a partial timestamp
 		head, _, _ := bytes.Cut(s, []byte(`,"`))
 		if at := bytes.IndexByte(head, ':') - 2; at >= 0 {
 			if since, n := stamp.ReadTimeOfDay(head[at:]); n > 0 {
@@ -321,10 +321,10 @@ func (p *reader) readAsWritten(s []byte, it *item.Item) item.Outcome {
 		if got == item.Raft {
 			return got
 		}
-		it.Event = raftdiag.Event{Time: stamp, Writer: writer}
+		it.Event = model.Event{Time: stamp, Writer: writer}
 	} else if got == item.Unreadable && p.readsAsMessage(s, it) {
 		return item.Raft
-	} else if (got == item.Unreadable || it.Event.Kind == raftdiag.SendFailed) && messages.HasDescribedMessage(s) {
+	} else if (got == item.Unreadable || it.Event.Kind == model.SendFailed) && messages.HasDescribedMessage(s) {
 		// DescribeMessage output after a Ready loop's text has more detail.
 		other := item.Item{Line: it.Line, Row: -1}
 		if p.readRecord(s, &other) == item.Raft && other.Part == item.MessagePart {

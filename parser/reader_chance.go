@@ -3,7 +3,7 @@ package parser
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
@@ -27,17 +27,17 @@ func (p *reader) isServerRuleOnProgram(r *rules.Rule, rec *envelope.Record) bool
 }
 
 // countsInProgram reports whether an event is an error, or a line of etcd's transport or WAL that ends one or is known to be harmless.
-func countsInProgram(r *rules.Rule, e *raftdiag.Event) bool {
+func countsInProgram(r *rules.Rule, e *model.Event) bool {
 	y := e.Symptom
 	if y == nil || showsRaft(e.Kind, y.Sign) || signsOfVotes[y.Sign] {
 		return false
 	}
-	isOfImport := r.Pack() == raftdiag.Etcd && (y.Sign == raftdiag.LinkUp || y.Sign == raftdiag.NoiseLine)
-	return y.Level >= raftdiag.Warn || y.Trouble != 0 || y.Sign == raftdiag.Died || isOfImport
+	isOfImport := r.Pack() == model.Etcd && (y.Sign == model.LinkUp || y.Sign == model.NoiseLine)
+	return y.Level >= model.Warn || y.Trouble != 0 || y.Sign == model.Died || isOfImport
 }
 
 // dropIdentity takes the group and the members from a symptom, since only the statements say which there are.
-func dropIdentity(e *raftdiag.Event) {
+func dropIdentity(e *model.Event) {
 	e.Group, e.Symptom.Self, e.Symptom.Members = "", nil, nil
 }
 
@@ -50,7 +50,7 @@ func (p *reader) isOwnWording(r *rules.Rule, rec *envelope.Record, it *item.Item
 		return false
 	}
 	isOfProduct := r.Pack() != "" && strings.HasPrefix(r.Raises, string(r.Pack())+"/")
-	isLibraryNoise := r.Pack().IsLibrary() && y.Sign == raftdiag.NoiseLine
+	isLibraryNoise := r.Pack().IsLibrary() && y.Sign == model.NoiseLine
 	return showsRaft(it.Event.Kind, y.Sign) || signsOfVotes[y.Sign] || isOfProduct || isLibraryNoise
 }
 
@@ -58,7 +58,7 @@ func (p *reader) isOwnWording(r *rules.Rule, rec *envelope.Record, it *item.Item
 // statements that is no error, as in "ignoring PreVote from 10.0.0.2:7848", and must not displace the cause that those show.
 func (p *reader) isRemarkOnStranger(rec *envelope.Record, it *item.Item) bool {
 	e := &it.Event
-	isRoutine := rec.Level != raftdiag.UnknownLevel && rec.Level < raftdiag.Warn
-	isOfStranger := it.Shape.IsFailure && e.Kind == raftdiag.Received && e.From == 0
+	isRoutine := rec.Level != model.UnknownLevel && rec.Level < model.Warn
+	isOfStranger := it.Shape.IsFailure && e.Kind == model.Received && e.From == 0
 	return p.reading.IsStated() && isOfStranger && isRoutine
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -26,11 +26,11 @@ func TestCollectorEnvelopes(t *testing.T) {
 		}
 		for _, inner := range []struct {
 			text string
-			kind raftdiag.Kind
+			kind model.Kind
 			part item.Part
 		}{
-			{"ready() HAS_READY for a-0: raft_state=Leader, term=1, commit=0, leader=2", raftdiag.State, item.NoPart},
-			{"sending 2->1 MsgApp Term:1 Log:1/2 Commit:2", raftdiag.Sent, item.MessagePart},
+			{"ready() HAS_READY for a-0: raft_state=Leader, term=1, commit=0, leader=2", model.State, item.NoPart},
+			{"sending 2->1 MsgApp Term:1 Log:1/2 Commit:2", model.Sent, item.MessagePart},
 		} {
 			line := wrap(s.Line, inner.text)
 			it := item.Item{}

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -125,11 +125,11 @@ const mostEnvelopes = 8
 // readFirstLine reports whether a line begins a crash, and opens its trace.
 func (c *crashReader) readFirstLine(p *reader, src *source, n int64, line, previous []byte) (found crash.Report, isFirst bool) {
 	text, _ := p.stripEnvelopes(previous, mostEnvelopes)
-	isLogged := p.rec.Level >= raftdiag.Warn || ascii.HasPrefix(ascii.Bytes(text), "-----") // unittest rules off each failure
+	isLogged := p.rec.Level >= model.Warn || ascii.HasPrefix(ascii.Bytes(text), "-----") // unittest rules off each failure
 
 	for depth, hasMore := 0, true; hasMore && depth <= mostEnvelopes; depth++ {
 		text, hasMore = p.stripEnvelopes(line, depth)
-		if p.rec.Level != raftdiag.UnknownLevel { // a runtime prints none
+		if p.rec.Level != model.UnknownLevel { // a runtime prints none
 			continue
 		}
 		if t, found := crash.Begin(n, text, isLogged); t != nil {
@@ -166,7 +166,7 @@ func (p *reader) stripEnvelopes(line []byte, n int) (text string, hasMore bool) 
 // newCrashItem returns the item for the line in p.rec. Its block follows the given number of lines.
 func (p *reader) newCrashItem(found crash.Report, lines int64) item.Item {
 	it := item.Item{Line: found.Line - lines, Row: -1, Role: item.PanicPart, Dialect: dialect.Fields, Effect: found.Effect}
-	it.Event.Kind, it.Event.Writer, it.Event.Trace.Site = raftdiag.Panicked, p.rec.Writer, found.Frame
+	it.Event.Kind, it.Event.Writer, it.Event.Trace.Site = model.Panicked, p.rec.Writer, found.Frame
 	it.Envelope = p.rec.Envelope
 	p.SetText(&it.Event, []byte(found.Text))
 	return it

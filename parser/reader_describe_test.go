@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -134,8 +134,8 @@ func TestDescribe(t *testing.T) {
 func eventsOf(t *testing.T, name string) []string {
 	t.Helper()
 	var out []string
-	res, err := parser.Read(context.Background(), []string{name}, parser.Options{Workers: 1, Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) { out = append(out, strconv.FormatUint(uint64(e.Node), 10)+" "+e.String()) }
+	res, err := parser.Read(context.Background(), []string{name}, parser.Options{Workers: 1, Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) { out = append(out, strconv.FormatUint(uint64(e.Node), 10)+" "+e.String()) }
 	}})
 	if err != nil {
 		t.Fatal(err)

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -45,14 +45,14 @@ func (p *reader) readDescribed(s []byte, it *item.Item) item.Outcome {
 	}
 
 	p.outer = envelope.Record{}
-	if it.Event.Time == raftdiag.NoStamp {
+	if it.Event.Time == model.NoStamp {
 		it.Event.Time = within.Time
 	}
 	if it.Event.Writer == "" {
 		it.Event.Writer = within.Writer
 	}
 
-	if got == item.Raft && it.Event.Kind != raftdiag.SymptomSeen && within.Envelope != envelope.Bare {
+	if got == item.Raft && it.Event.Kind != model.SymptomSeen && within.Envelope != envelope.Bare {
 		if it.Event.Node == 0 && len(within.Self) > 0 {
 			it.Event.Node, _ = p.Node(f.NodeWord(within.Self), false)
 		}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A statement with a known layout gives the same event as on the general path, whatever its numbers are.
@@ -43,8 +43,8 @@ func TestDirectPlans(t *testing.T) {
 		}
 
 		path := write(t, "app.log", []byte(log.String()))
-		slow := readRecords(t, path, Options{parsesAll: true}, (*raftdiag.Event).Line)
-		fast := readRecords(t, path, Options{}, (*raftdiag.Event).Line)
+		slow := readRecords(t, path, Options{parsesAll: true}, (*model.Event).Line)
+		fast := readRecords(t, path, Options{}, (*model.Event).Line)
 		if len(slow) < 100 || len(fast) != len(slow) {
 			t.Fatalf("%s: %d events on the general path, and %d on the fast one", name, len(slow), len(fast))
 		}

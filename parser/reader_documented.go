@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/exact"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -86,14 +86,14 @@ func (p *reader) readDocumented(rec *envelope.Record, it *item.Item) bool {
 
 // dateByPrefix takes the time of a record from a prefix that no envelope knows. It outranks that of a collector if it is complete.
 func (p *reader) dateByPrefix(rec *envelope.Record, prefix []byte) {
-	if len(prefix) == 0 || rec.Body != nil && rec.Time != raftdiag.NoStamp {
+	if len(prefix) == 0 || rec.Body != nil && rec.Time != model.NoStamp {
 		return
 	}
 
-	around := p.envelopes.ParsePrefix(prefix, rec.Time != raftdiag.NoStamp)
-	if around.Time != raftdiag.NoStamp && (rec.Time == raftdiag.NoStamp || around.Guess == stamp.Exact) {
+	around := p.envelopes.ParsePrefix(prefix, rec.Time != model.NoStamp)
+	if around.Time != model.NoStamp && (rec.Time == model.NoStamp || around.Guess == stamp.Exact) {
 		rec.Time, rec.Guess = around.Time, around.Guess
-	} else if rec.Time == raftdiag.NoStamp {
+	} else if rec.Time == model.NoStamp {
 		rec.Time, _ = p.meaning.ReadTime(bytes.TrimLeft(prefix, "[ "))
 	}
 	rec.Level = cmp.Or(rec.Level, around.Level)

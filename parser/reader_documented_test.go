@@ -8,13 +8,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // eventsOfKinds reads one log, and returns its events of some kinds.
-func eventsOfKinds(t *testing.T, log string, kinds ...raftdiag.Kind) []raftdiag.Event {
+func eventsOfKinds(t *testing.T, log string, kinds ...raftdiag.Kind) []model.Event {
 	_, events := collect(t, []string{write(t, "kv.log", []byte(log))}, Options{})
-	return slices.DeleteFunc(events, func(e raftdiag.Event) bool { return !slices.Contains(kinds, e.Kind) })
+	return slices.DeleteFunc(events, func(e model.Event) bool { return !slices.Contains(kinds, e.Kind) })
 }
 
 func TestStatementsWithoutMessages(t *testing.T) {
@@ -24,7 +24,7 @@ raft2026/04/01 10:00:00 INFO: newRaft 1 [peers: [1,2,3], term: 1, commit: 0, app
 2026-04-01T10:00:01.000Z INFO proposing node=1
 2026-04-01T10:00:04.000Z WARN proposal failed node=1 error=timeout
 `
-	if got := eventsOfKinds(t, log, raftdiag.Booted, raftdiag.Proposing, raftdiag.ProposalTimedOut); len(got) != 3 {
+	if got := eventsOfKinds(t, log, model.Booted, model.Proposing, model.ProposalTimedOut); len(got) != 3 {
 		t.Errorf("got %d events, want one for each statement", len(got))
 	}
 
@@ -39,7 +39,7 @@ raft2026/04/01 10:00:00 INFO: newRaft 1 [peers: [1,2,3], term: 1, commit: 0, app
 	}
 
 	path = write(t, "kv.log", []byte(log+"2026-04-01 10:00:05.000000 I | rafthttp: started peer 2\n2026-04-01 10:00:05.000000 I | etcdserver: x\n"))
-	if r, _ := collect(t, []string{path}, Options{}); r.SystemOf(path) != raftdiag.EtcdRaft {
+	if r, _ := collect(t, []string{path}, Options{}); r.SystemOf(path) != model.EtcdRaft {
 		t.Errorf("got the system %q for a program that imports etcd's packages", r.SystemOf(path))
 	}
 }
@@ -58,12 +58,12 @@ func TestFailedProposalHasText(t *testing.T) {
 		`{"node":1,"error":{"message":"disk full"}}`: "disk full",
 	} {
 		line := "2026-04-01T10:00:04.000Z WARN proposal failed " + fields + "\n"
-		got := eventsOfKinds(t, beats(1, 1)+line+line, raftdiag.Replied)
+		got := eventsOfKinds(t, beats(1, 1)+line+line, model.Replied)
 		if len(got) != 2 {
 			t.Errorf("%s: got %d events of 2", fields, len(got))
 		}
 		for _, e := range got {
-			if !e.Has(raftdiag.HasText) || e.Text != want {
+			if !e.Has(model.HasText) || e.Text != want {
 				t.Errorf("%s: got %q, want %q", fields, e.Text, want)
 			}
 		}
@@ -80,7 +80,7 @@ func TestListsWithoutBrackets(t *testing.T) {
 		"voters=3,term=4":         "voters=?",
 	} {
 		line := "2026-04-01T10:00:04.000Z INFO starting node node=1 " + fields + "\n"
-		got := eventsOfKinds(t, beats(1, 1)+line+line, raftdiag.Booted)
+		got := eventsOfKinds(t, beats(1, 1)+line+line, model.Booted)
 		if len(got) != 2 || got[0].Config.String() != want || got[1].Config.String() != want {
 			t.Errorf("%s: got %v, want %s twice", fields, got, want)
 		}
@@ -96,7 +96,7 @@ func TestStatementInCollectors(t *testing.T) {
 		`{"@t":"2026-04-01T10:00:04.5Z","@m":"committed node=1 commit=7"}`,
 		`{"instant":{"epochSecond":1775037604,"nanoOfSecond":500000000},"level":"INFO","message":"committed node=1 commit=7"}`,
 	} {
-		got := eventsOfKinds(t, line+"\n", raftdiag.Committed)
+		got := eventsOfKinds(t, line+"\n", model.Committed)
 		if len(got) != 1 || got[0].Commit != 7 || got[0].Time.String() != "2026-04-01T10:00:04.5Z" {
 			t.Errorf("%s: got %v", line, got)
 		}
@@ -112,7 +112,7 @@ func TestFailedSendBehindRustLoggers(t *testing.T) {
 		"[2026-04-01T10:00:04Z] ERROR [kv::net] ":          1,
 		"[2026-04-01T10:00:04Z ERROR kv::net] user wrote ": 0,
 	} {
-		if got := eventsOfKinds(t, prefix+"Failed to send message to peer 2: timed out\n", raftdiag.SendFailed); len(got) != want {
+		if got := eventsOfKinds(t, prefix+"Failed to send message to peer 2: timed out\n", model.SendFailed); len(got) != want {
 			t.Errorf("%s: got %d events, want %d", prefix, len(got), want)
 		}
 	}
@@ -139,7 +139,7 @@ func TestTimesOfDayPassMidnight(t *testing.T) {
 		}
 
 		_, events := collect(t, paths, Options{})
-		var times []raftdiag.Stamp
+		var times []model.Stamp
 		for _, e := range events {
 			times = append(times, e.Time)
 		}
@@ -152,8 +152,8 @@ func TestTimesOfDayPassMidnight(t *testing.T) {
 func TestLibraryStartsInMergedStream(t *testing.T) {
 	const start = "2026-04-01T10:00:01.000Z [INFO]  raft: initial configuration: index=0 servers=[]\n"
 	for second, want := range map[int]bool{1: true, 2: false} {
-		symptoms := eventsOfKinds(t, startOf(1, 1)+start+startOf(1, second)+start+beats(2, 1), raftdiag.SymptomSeen)
-		if got := slices.ContainsFunc(symptoms, func(e raftdiag.Event) bool { return e.Symptom.Sign == raftdiag.StartedUp }); got != want {
+		symptoms := eventsOfKinds(t, startOf(1, 1)+start+startOf(1, second)+start+beats(2, 1), model.SymptomSeen)
+		if got := slices.ContainsFunc(symptoms, func(e model.Event) bool { return e.Symptom.Sign == model.StartedUp }); got != want {
 			t.Errorf("nodes 1 and %d: the library's starts count: %t, want %t", second, got, want)
 		}
 	}
@@ -166,7 +166,7 @@ func TestResultsBesideHelper(t *testing.T) {
 		result = "2026-04-01T10:00:04.000Z  INFO kv: proposal done node=1 index=7\n"
 	)
 	for log, want := range map[string]int{strings.Repeat(ready, 20) + result: 1, result: 0} {
-		if got := eventsOfKinds(t, log, raftdiag.Replied); len(got) != want {
+		if got := eventsOfKinds(t, log, model.Replied); len(got) != want {
 			t.Errorf("got %d results, want %d, from\n%s", len(got), want, log)
 		}
 	}
@@ -183,7 +183,7 @@ func TestStatementWithNoBreakSpaces(t *testing.T) {
 	}
 
 	for _, v := range variants {
-		got := eventsOfKinds(t, beats(1, 1)+v+"\n"+v+"\n", raftdiag.Replied)
+		got := eventsOfKinds(t, beats(1, 1)+v+"\n"+v+"\n", model.Replied)
 		if len(got) != 2 || got[1].Node != 1 || got[1].Index != 7 || got[1].Time.String() != "2026-04-01T10:00:04Z" {
 			t.Errorf("%q: got %+v", v, got)
 		}
@@ -215,15 +215,15 @@ func TestIdentityFromStatements(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		log      string
-		from, to raftdiag.NodeID
-		index    raftdiag.Index
+		from, to model.NodeID
+		index    model.Index
 	}{
-		"node 0":      {exchanges("1", "4"), raftdiag.NodeZero, 1, 4},
-		"first index": {exchanges("1", "-1", "0"), raftdiag.NodeZero, 1, 1},
-		"second name": {exchanges("10.0.0.7:7000", "2", "3", "4"), raftdiag.NodeZero, 1, 4},
+		"node 0":      {exchanges("1", "4"), model.NodeZero, 1, 4},
+		"first index": {exchanges("1", "-1", "0"), model.NodeZero, 1, 1},
+		"second name": {exchanges("10.0.0.7:7000", "2", "3", "4"), model.NodeZero, 1, 4},
 		"hexadecimal": {at + `sending message node=10 raft="10->11 MsgApp Term:1 Log:1/4 Commit:4"` + "\n", 0x10, 0x11, 4},
 	} {
-		sent := eventsOfKinds(t, c.log, raftdiag.Sent)
+		sent := eventsOfKinds(t, c.log, model.Sent)
 		if len(sent) == 0 {
 			t.Fatalf("%s: no message is read", name)
 		}
@@ -235,13 +235,13 @@ func TestIdentityFromStatements(t *testing.T) {
 
 	// Only its base shows that the peer of a statement is the receiver of the library's message.
 	hex := at + `sending message node=10 raft="10->11 MsgApp Term:1 Log:1/4 Commit:4"` + "\n" + at + "progress node=10 peer=11 match=4\n"
-	if got := eventsOfKinds(t, hex, raftdiag.ProgressRow); len(got) != 1 || got[0].Peer != 0x11 {
+	if got := eventsOfKinds(t, hex, model.ProgressRow); len(got) != 1 || got[0].Peer != 0x11 {
 		t.Errorf("got %v, want the match index of node 0x11", got)
 	}
 
 	// An error in other words may name node 0 too.
-	failed := eventsOfKinds(t, exchanges("1", "4")+at+"failed to send AppendEntries node=1 peer=0 error=EOF\n", raftdiag.SendFailed)
-	if len(failed) != 1 || failed[0].Peer != raftdiag.NodeZero {
+	failed := eventsOfKinds(t, exchanges("1", "4")+at+"failed to send AppendEntries node=1 peer=0 error=EOF\n", model.SendFailed)
+	if len(failed) != 1 || failed[0].Peer != model.NodeZero {
 		t.Errorf("got %v, want a failed send to node 0", failed)
 	}
 }
@@ -249,7 +249,7 @@ func TestIdentityFromStatements(t *testing.T) {
 // In the log of one node, a line in other words cannot make another node its writer.
 func TestErrorBesideStatementsKeepsItsWriter(t *testing.T) {
 	log := startOf(0, 1) + beats(1, 1) + "2026-04-01T10:00:02Z ERROR failed to apply entry node=2 index=3 error=EOF\n"
-	got := eventsOfKinds(t, log, raftdiag.ApplyFailed)
+	got := eventsOfKinds(t, log, model.ApplyFailed)
 	if len(got) != 1 || got[0].Node != 1 {
 		t.Errorf("got %v, want an error of node 1", got)
 	}
@@ -276,7 +276,7 @@ func TestSearchAgreesWithText(t *testing.T) {
 	for _, from := range []int64{700, -3, r.Inputs[0].Lines - 10} {
 		want := map[int64]string{}
 		for line := from; line < from+64; line++ {
-			if text := r.Text(raftdiag.Position{Source: path, Line: line}); has(text) {
+			if text := r.Text(model.Position{Source: path, Line: line}); has(text) {
 				want[line] = text
 			}
 		}

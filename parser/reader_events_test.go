@@ -3,14 +3,14 @@ package parser
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // Events that other tools have re-encoded are parsed if they are unambiguous.
 func TestRespeltEvents(t *testing.T) {
 	const plain = `{"time":"2026-03-04T05:06:07.5Z","node":"3","group":"stock","kind":"sent","type":"MsgAppResp","from":"3","to":"2","term":5,"index":70,"reject":true,"source":"b.log","line":12}`
-	read := func(line string) (raftdiag.Event, item.Outcome) {
+	read := func(line string) (model.Event, item.Outcome) {
 		it := item.Item{}
 		got := newReader().readLine([]byte(line), &it)
 		return it.Event, got
@@ -45,7 +45,7 @@ func TestRespeltEvents(t *testing.T) {
 			t.Errorf("%s is read as %v", name, e)
 		}
 	}
-	if e, got := read(`{"Kind":"State","Group":"apps","Type":"Deployment","Node":"worker-1","Text":"scaled"}`); got == item.Unreadable || got == item.Raft && e.Kind == raftdiag.State {
+	if e, got := read(`{"Kind":"State","Group":"apps","Type":"Deployment","Node":"worker-1","Text":"scaled"}`); got == item.Unreadable || got == item.Raft && e.Kind == model.State {
 		t.Errorf("an object of another program is an event: %v", e)
 	}
 }

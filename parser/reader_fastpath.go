@@ -1,7 +1,7 @@
 package parser
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -21,7 +21,7 @@ func (p *reader) readMessageLine(s []byte, it *item.Item) bool {
 	if !p.events.ReadPlain(s, it) && !p.messages.ReadSameHead(s, it) && !p.messages.ReadSamePrefix(s, it) {
 		return false
 	}
-	if it.Event.Kind == raftdiag.Panicked {
+	if it.Event.Kind == model.Panicked {
 		p.addPanicViolation(it)
 	}
 	return true

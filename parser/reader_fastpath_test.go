@@ -6,8 +6,8 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -31,7 +31,7 @@ func TestFastPathsEqualGeneralPath(t *testing.T) {
 			if is, should := p.readLine(ascii.CloneWithSpareCapacity(line), &got), fresh.readBuiltin(ascii.CloneWithSpareCapacity(line), &want); is != should || is == item.Raft && !reflect.DeepEqual(got, want) {
 				t.Fatalf("%s\ngot  %+v\nwant %+v", line, got, want)
 			}
-			if got.Event.Time == raftdiag.NoStamp {
+			if got.Event.Time == model.NoStamp {
 				t.Fatalf("%s has no time", line)
 			}
 		}

@@ -14,9 +14,9 @@ import (
 
 	"github.com/rogpeppe/go-internal/diff"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -80,11 +80,11 @@ func drawRepeats(dice *rand.Rand, samples []string) string {
 }
 
 // diagnoseWith returns all events of the files, and their report with the other contents of the Result.
-func diagnoseWith(t *testing.T, hasFilter bool, files ...string) (events []raftdiag.Event, report string) {
+func diagnoseWith(t *testing.T, hasFilter bool, files ...string) (events []model.Event, report string) {
 	store := timeline.New()
-	open := func(source string, order int) func(*raftdiag.Event) {
+	open := func(source string, order int) func(*model.Event) {
 		add := store.Open(source, order)
-		return func(e *raftdiag.Event) { events = append(events, *e); add(e) }
+		return func(e *model.Event) { events = append(events, *e); add(e) }
 	}
 	res, err := parser.Read(t.Context(), files, parser.WithFilter(parser.Options{Open: open, Workers: 1}, hasFilter))
 	if err != nil {

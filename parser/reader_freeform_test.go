@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -18,9 +18,9 @@ func readFreeform(t *testing.T, text string) (events []string, res *parser.Resul
 	if err := os.WriteFile(path, []byte(text), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	res, err := parser.Read(t.Context(), []string{path}, parser.Options{Workers: 1, Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) {
-			if e.Kind != raftdiag.SymptomSeen || e.Symptom.Sign != raftdiag.OtherLine {
+	res, err := parser.Read(t.Context(), []string{path}, parser.Options{Workers: 1, Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) {
+			if e.Kind != model.SymptomSeen || e.Symptom.Sign != model.OtherLine {
 				events = append(events, "node "+e.Node.String()+" "+e.String())
 			}
 		}
@@ -130,8 +130,8 @@ func TestCommandNamesNoGroup(t *testing.T) {
 		}
 
 		var groups []string
-		open := func(string, int) func(*raftdiag.Event) {
-			return func(e *raftdiag.Event) { groups = append(groups, e.Group) }
+		open := func(string, int) func(*model.Event) {
+			return func(e *model.Event) { groups = append(groups, e.Group) }
 		}
 		if _, err := parser.Read(t.Context(), []string{path}, parser.Options{Workers: 1, Open: open}); err != nil {
 			t.Fatal(err)

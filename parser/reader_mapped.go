@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/flat"
@@ -28,7 +28,7 @@ type mapper struct {
 	// These are about the last record.
 	rule         *mapped.Rule
 	origin       mapped.Origin
-	time         raftdiag.Stamp
+	time         model.Stamp
 	guess        stamp.Guess
 	isSinceStart bool
 	joined       []byte
@@ -71,7 +71,7 @@ func (l *mappedLines) add(more mappedLines) {
 func (b *block) readMappedRecord(p *reader, line []byte, rest *[]byte, it *item.Item) bool {
 	m := p.mapper
 	if b.lines > 1 && flat.Continues(line) {
-		m.time = raftdiag.NoStamp
+		m.time = model.NoStamp
 		return false
 	}
 
@@ -134,7 +134,7 @@ func (p *reader) readMapped(record []byte, it *item.Item) bool {
 
 // setSignOfLife makes an item one that only shows that its process runs.
 func setSignOfLife(it *item.Item) {
-	it.Event, it.Shape, it.Row = raftdiag.Event{Time: it.Event.Time, Writer: it.Event.Writer}, nil, -1
+	it.Event, it.Shape, it.Row = model.Event{Time: it.Event.Time, Writer: it.Event.Writer}, nil, -1
 	it.SetOtherLine(it.Event.Time, envelope.Bare)
 }
 
@@ -149,12 +149,12 @@ func (p *reader) matchRecord(record []byte) []mapped.Fact {
 
 	p.Clock.Style = 0
 	m.time, m.guess, m.isSinceStart = m.ReadTime(&p.Clock, &facts[0])
-	if own := p.findSecondTime(text, facts[0].Values[stage.TimeHole]); own != raftdiag.NoStamp {
+	if own := p.findSecondTime(text, facts[0].Values[stage.TimeHole]); own != model.NoStamp {
 		m.time, m.guess, m.isSinceStart = own, stamp.Exact, false
 	}
-	if m.time == raftdiag.NoStamp && m.rule != nil && !m.HasTimeUnit() {
+	if m.time == model.NoStamp && m.rule != nil && !m.HasTimeUnit() {
 		rec := p.openRecord(ascii.CloneWithSpareCapacity(record))
-		if rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec) {
+		if rec.Time != model.NoStamp || p.envelopes.FindRecordStamp(rec) {
 			m.time, m.guess = rec.Time, rec.Guess
 		}
 		p.envelopes.Waiting = p.envelopes.Waiting[:0]
@@ -164,10 +164,10 @@ func (p *reader) matchRecord(record []byte) []mapped.Fact {
 
 // findSecondTime returns the time that directly follows the one with which a line begins, or NoStamp. The first is then that of a
 // collector, such as a CI job, which may print buffered output all at once.
-func (p *reader) findSecondTime(line []byte, first string) raftdiag.Stamp {
+func (p *reader) findSecondTime(line []byte, first string) model.Stamp {
 	rest, ok := bytes.CutPrefix(line, ascii.Bytes(first))
 	if !ok || first == "" {
-		return raftdiag.NoStamp
+		return model.NoStamp
 	}
 
 	own, _ := p.Clock.Read(bytes.TrimLeft(rest, " \t["))
@@ -206,7 +206,7 @@ func (p *reader) isLeftToMapping(it *item.Item) bool {
 	if y == nil || p.mapper == nil || !p.reading.IsClosed() || !p.use.IsOfProgram() || !p.mapper.Has("role") {
 		return false
 	}
-	isRoutine := y.Sign == raftdiag.StartedUp || y.Sign == raftdiag.HigherTermSeen || y.Sign == raftdiag.NoiseLine
+	isRoutine := y.Sign == model.StartedUp || y.Sign == model.HigherTermSeen || y.Sign == model.NoiseLine
 	return showsRaft(it.Event.Kind, y.Sign) || isRoutine
 }
 
@@ -222,12 +222,12 @@ func (p *reader) noticeOfMapped() notice {
 // shows that its process runs, even if no other reader has taken it. It returns the new outcome.
 func (p *reader) dateByMapping(got item.Outcome, it *item.Item) item.Outcome {
 	m := p.mapper
-	if m == nil || m.time == raftdiag.NoStamp || !p.reading.IsClosed() || !p.use.IsOfProgram() {
+	if m == nil || m.time == model.NoStamp || !p.reading.IsClosed() || !p.use.IsOfProgram() {
 		return got
 	}
 
 	if got == item.NotRaft {
-		*it = item.Item{Line: it.Line, Event: raftdiag.Event{Writer: m.origin.Writer}}
+		*it = item.Item{Line: it.Line, Event: model.Event{Writer: m.origin.Writer}}
 		setSignOfLife(it)
 		got = item.Raft
 	}

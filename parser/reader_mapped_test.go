@@ -5,10 +5,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func readByRule(t *testing.T, rule, log string) []raftdiag.Event {
+func readByRule(t *testing.T, rule, log string) []model.Event {
 	formats, err := ParseFormats("my.yaml", []byte("mapping: {every: ['^{time}', 'me={node}'], rules: ["+rule+"]}"))
 	if err != nil {
 		t.Fatal(err)

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/events"
@@ -68,7 +68,7 @@ func (p *reader) readStatement(rec *envelope.Record, it *item.Item) bool {
 
 	p.noteFlawedStatement(rec, scansAll)
 	if scansAll && p.sampled == nil {
-		p.unread = item.Item{Role: item.UnreadLine, Event: raftdiag.Event{Time: rec.Time, Writer: rec.Writer}, Guess: rec.Guess}
+		p.unread = item.Item{Role: item.UnreadLine, Event: model.Event{Time: rec.Time, Writer: rec.Writer}, Guess: rec.Guess}
 		p.unread.Shape, p.unread.Event.Node = p.meaning.Unread()
 	}
 	return false
@@ -82,17 +82,17 @@ func (p *reader) header(rec *envelope.Record) []byte {
 	return nil
 }
 
-var signsOfVotes = map[raftdiag.Sign]bool{raftdiag.VoteAsked: true, raftdiag.VoteGranted: true, raftdiag.VoteRefused: true,
-	raftdiag.VoteGot: true, raftdiag.VoteDenied: true}
+var signsOfVotes = map[model.Sign]bool{model.VoteAsked: true, model.VoteGranted: true, model.VoteRefused: true,
+	model.VoteGot: true, model.VoteDenied: true}
 
 // mayHaveMessage reports whether rules give a sign to lines that may contain a whole message.
-func mayHaveMessage(s raftdiag.Sign) bool {
-	return s == raftdiag.NoiseLine || s == raftdiag.AppendRefused || signsOfVotes[s]
+func mayHaveMessage(s model.Sign) bool {
+	return s == model.NoiseLine || s == model.AppendRefused || signsOfVotes[s]
 }
 
 // readWholeMessage replaces the symptom that a rule has made of a line, if that has a whole message or a failed check.
 func (p *reader) readWholeMessage(rec *envelope.Record, it *item.Item) bool {
-	if it.Event.Kind != raftdiag.SymptomSeen || !mayHaveMessage(it.Event.Symptom.Sign) || rec.IsNested || p.reading.IsClosed() {
+	if it.Event.Kind != model.SymptomSeen || !mayHaveMessage(it.Event.Symptom.Sign) || rec.IsNested || p.reading.IsClosed() {
 		return false
 	}
 	if s := rec.Msg; !containsOneOf(s, "erm", "ommit") || !bytes.ContainsAny(s, "{[(=") {
@@ -112,12 +112,12 @@ func (p *reader) addPanicViolation(it *item.Item) {
 	e := &it.Event
 	x := item.Item{Row: -1, Dialect: dialect.Freeform, Envelope: it.Envelope}
 	switch {
-	case e.Kind != raftdiag.Panicked || e.Text == "":
+	case e.Kind != model.Panicked || e.Text == "":
 		return
 	case e.Text == "log not found": // hashicorp/raft needs an entry that its store had acknowledged
 		x = *it
-		x.Event.Kind, x.Event.Set, x.Role = raftdiag.SymptomSeen, raftdiag.HasText|raftdiag.HasSymptom, item.Plain
-		x.Event.Symptom = &raftdiag.Symptom{Sign: raftdiag.EntriesLost, Level: raftdiag.Fatal}
+		x.Event.Kind, x.Event.Set, x.Role = model.SymptomSeen, model.HasText|model.HasSymptom, item.Plain
+		x.Event.Symptom = &model.Symptom{Sign: model.EntriesLost, Level: model.Fatal}
 	case p.guess.ReadHarnessLine([]byte(e.Text), &x):
 	case p.meaning.ReadViolation([]byte(e.Text), &x):
 	default:

@@ -11,16 +11,16 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readRecords returns the events of a log, and the warnings about its records.
-func readRecords(t *testing.T, path string, o Options, show func(*raftdiag.Event) string) (lines []string) {
+func readRecords(t *testing.T, path string, o Options, show func(*model.Event) string) (lines []string) {
 	o.Workers = 1
-	o.Open = func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) {
-			if e.Kind != raftdiag.SymptomSeen {
+	o.Open = func(string, int) func(*model.Event) {
+		return func(e *model.Event) {
+			if e.Kind != model.SymptomSeen {
 				lines = append(lines, show(e))
 			}
 		}
@@ -40,12 +40,12 @@ func TestRecords(t *testing.T) { runRecordScript(t, "testdata/records.txt", show
 
 // TestDocumented runs such a script on the documented statements, and also prints each event's time.
 func TestDocumented(t *testing.T) {
-	runRecordScript(t, "testdata/documented.txt", func(e *raftdiag.Event) string {
+	runRecordScript(t, "testdata/documented.txt", func(e *model.Event) string {
 		return e.Time.Time().Format("15:04:05.000 ") + showWithNames(e)
 	})
 }
 
-func runRecordScript(t *testing.T, script string, show func(*raftdiag.Event) string) {
+func runRecordScript(t *testing.T, script string, show func(*model.Event) string) {
 	var o Options
 	datadriven.RunTest(t, script, func(t *testing.T, d *datadriven.TestData) string {
 		path := filepath.Join(t.TempDir(), "app.log")
@@ -71,8 +71,8 @@ func runRecordScript(t *testing.T, script string, show func(*raftdiag.Event) str
 	})
 }
 
-func showWithNames(e *raftdiag.Event) string {
-	names := raftdiag.NodeNames{}
+func showWithNames(e *model.Event) string {
+	names := model.NodeNames{}
 	if e.Trace.Names != nil {
 		for _, name := range *e.Trace.Names {
 			names.Add(name)
@@ -89,8 +89,8 @@ func TestLayoutsChangeNothing(t *testing.T) {
 	}
 
 	for _, path := range sweep.Every(8, paths) {
-		slow := readRecords(t, path, Options{parsesAll: true}, (*raftdiag.Event).Line)
-		fast := readRecords(t, path, Options{block: 1000}, (*raftdiag.Event).Line)
+		slow := readRecords(t, path, Options{parsesAll: true}, (*model.Event).Line)
+		fast := readRecords(t, path, Options{block: 1000}, (*model.Event).Line)
 		if len(slow) == 0 || !slices.Equal(slow, fast) {
 			t.Errorf("%s: the %d events of the general path differ from the %d of the fast one", path, len(slow), len(fast))
 		}
@@ -117,8 +117,8 @@ func TestLayoutsOfStatements(t *testing.T) {
 		}
 
 		path := write(t, "app.log", []byte(log.String()))
-		slow := readRecords(t, path, Options{parsesAll: true}, (*raftdiag.Event).Line)
-		fast := readRecords(t, path, Options{}, (*raftdiag.Event).Line)
+		slow := readRecords(t, path, Options{parsesAll: true}, (*model.Event).Line)
+		fast := readRecords(t, path, Options{}, (*model.Event).Line)
 		if len(slow) != 40 || !slices.Equal(slow, fast) {
 			t.Errorf("%sthe general path gives\n%s\nand the fast one\n%s", notation, strings.Join(slow, "\n"), strings.Join(fast, "\n"))
 		}

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
@@ -26,12 +26,12 @@ type lineModel struct {
 	wasUsed    bool
 	parsed
 
-	numbers   []int          // where bare numbers of JSON with several digits begin: a leading zero would make the line invalid
-	stamps    []int          // where the times of day begin
-	clock     int            // which of them gives the items their time; -1 if they have none
-	midnight  raftdiag.Stamp // added to that time of day
-	isGuessed bool           // a timestamp lacks its year or day
-	hasZone   bool           // the first timestamp is syslog's, and reveals the time zone
+	numbers   []int       // where bare numbers of JSON with several digits begin: a leading zero would make the line invalid
+	stamps    []int       // where the times of day begin
+	clock     int         // which of them gives the items their time; -1 if they have none
+	midnight  model.Stamp // added to that time of day
+	isGuessed bool        // a timestamp lacks its year or day
+	hasZone   bool        // the first timestamp is syslog's, and reveals the time zone
 }
 
 // parsed is the complete result of parsing one line.
@@ -81,7 +81,7 @@ func (m *lineModel) repeat(p *reader, s []byte, it *item.Item) bool {
 }
 
 // readTime returns the time of a matching line, and the zone offset between its timestamps.
-func (m *lineModel) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok bool) {
+func (m *lineModel) readTime(s []byte) (at model.Stamp, zone stamp.Zone, ok bool) {
 	for _, i := range m.stamps {
 		if !isValidTimeOfDay(s[i:]) {
 			return 0, 0, false
@@ -98,21 +98,21 @@ func (m *lineModel) readTime(s []byte) (at raftdiag.Stamp, zone stamp.Zone, ok b
 }
 
 // copyItem makes a copy of an item of the model, at another time.
-func (m *lineModel) copyItem(to *item.Item, i int, at raftdiag.Stamp, zone stamp.Zone) {
+func (m *lineModel) copyItem(to *item.Item, i int, at model.Stamp, zone stamp.Zone) {
 	*to = m.items[i]
-	if to.Event.Time != raftdiag.NoStamp {
+	if to.Event.Time != model.NoStamp {
 		to.Event.Time, to.Zone = at, zone
 	}
 
 	// Noise is most of a debug log. No later stage edits its symptom, so all its lines share one.
-	if y := to.Event.Symptom; y != nil && y != &item.OtherLine && y.Sign != raftdiag.NoiseLine {
+	if y := to.Event.Symptom; y != nil && y != &item.OtherLine && y.Sign != model.NoiseLine {
 		to.Event.Symptom = new(*y)
 	}
 }
 
-func readTimeOfDay(s []byte) raftdiag.Stamp {
+func readTimeOfDay(s []byte) model.Stamp {
 	since, _ := stamp.ReadTimeOfDay(s)
-	return raftdiag.Stamp(since)
+	return model.Stamp(since)
 }
 
 // isValidTimeOfDay reports whether the digits of 10:11:12 are within their ranges.
@@ -167,7 +167,7 @@ func (p *reader) parseIsolated(s []byte) (r parsed, ok bool) {
 
 	for i := range r.items {
 		if isDropped := i == 0 && r.verdict.outcome == item.NotRaft; !isDropped {
-			ok = ok && (r.items[i].Event.Kind == raftdiag.SymptomSeen || r.items[i].Role == item.UnreadLine) && r.items[i].Part == item.NoPart
+			ok = ok && (r.items[i].Event.Kind == model.SymptomSeen || r.items[i].Role == item.UnreadLine) && r.items[i].Part == item.NoPart
 		}
 	}
 
@@ -286,8 +286,8 @@ func (m *lineModel) findClock(p *reader) bool {
 		lines, results = slices.Insert(lines, 0, line), slices.Insert(results, 0, r) // a variant refutes a wrong model sooner
 	}
 
-	at := raftdiag.NoStamp
-	if i := slices.IndexFunc(m.items, func(it item.Item) bool { return it.Event.Time != raftdiag.NoStamp }); i >= 0 {
+	at := model.NoStamp
+	if i := slices.IndexFunc(m.items, func(it item.Item) bool { return it.Event.Time != model.NoStamp }); i >= 0 {
 		at = m.items[i].Event.Time
 	}
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
@@ -31,7 +31,7 @@ func TestRecognised(t *testing.T) {
 			for line := range strings.SplitSeq(strings.TrimRight(string(text), "\n"), "\n") {
 				p, it := newReader(), item.Item{}
 				all++
-				if p.readLine([]byte(line), &it) == item.Raft && (it.Event.Kind != raftdiag.SymptomSeen || it.Event.Symptom.Sign != raftdiag.OtherLine) {
+				if p.readLine([]byte(line), &it) == item.Raft && (it.Event.Kind != model.SymptomSeen || it.Event.Symptom.Sign != model.OtherLine) {
 					known++
 				} else {
 					missed = append(missed, line)

@@ -3,7 +3,7 @@ package parser
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -96,7 +96,7 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	}
 
 	if r := p.rules.Match(rec, &it.Event); r != nil && p.matchesByChance(r, rec, it) {
-		it.Event = raftdiag.Event{}
+		it.Event = model.Event{}
 	} else if r != nil {
 		if p.isServerRuleOnProgram(r, rec) {
 			dropIdentity(&it.Event)
@@ -136,8 +136,8 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 		return p.setTraceLine(rec, it, exception)
 	}
 
-	dated := rec.Time != raftdiag.NoStamp || p.envelopes.FindRecordStamp(rec)
-	mayBeOfTest := (!dated || rec.Level >= raftdiag.Error || p.use.IsOfProgram() || p.isSampling) && !rec.IsNested && !rec.IsKnownSystem()
+	dated := rec.Time != model.NoStamp || p.envelopes.FindRecordStamp(rec)
+	mayBeOfTest := (!dated || rec.Level >= model.Error || p.use.IsOfProgram() || p.isSampling) && !rec.IsNested && !rec.IsKnownSystem()
 	if mayBeOfTest && p.guess.ReadHarnessLine(rec.Msg, it) {
 		it.CopyEnvelope(rec)
 		return item.Raft
@@ -148,15 +148,15 @@ func (p *reader) readOpened(rec *envelope.Record, it *item.Item) item.Outcome {
 	if !dated {
 		return item.NotRaft
 	}
-	if rec.Level >= raftdiag.Error && p.guess.ReadError(rec, it) {
+	if rec.Level >= model.Error && p.guess.ReadError(rec, it) {
 		return item.Raft
 	}
-	if rec.Level >= raftdiag.Error && p.reading.IsClosed() && p.use.IsOfProgram() {
+	if rec.Level >= model.Error && p.reading.IsClosed() && p.use.IsOfProgram() {
 		p.guess.ReadAnyError(rec, it)
 		return item.Raft
 	}
 
-	it.Event = raftdiag.Event{}
+	it.Event = model.Event{}
 	it.Event.Writer = rec.Writer
 	it.SetOtherLine(rec.Time, rec.Envelope)
 	return item.Raft

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -22,7 +22,7 @@ var endsAtMessage = [envelope.Count]bool{envelope.JSON: true, envelope.ZapConsol
 // readAfterPrefix parses a record in which a known message or a nested record follows an unknown prefix.
 func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Outcome {
 	s := outer.Msg
-	hasNoPrefix := outer.Level != raftdiag.UnknownLevel && endsAtMessage[outer.Envelope]
+	hasNoPrefix := outer.Level != model.UnknownLevel && endsAtMessage[outer.Envelope]
 	if len(s) < 12 || outer.IsNested || hasNoPrefix {
 		return item.NotRaft
 	}
@@ -42,7 +42,7 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 		before = s[:object]
 	}
 
-	around := p.envelopes.ParsePrefix(before, outer.Time != raftdiag.NoStamp)
+	around := p.envelopes.ParsePrefix(before, outer.Time != model.NoStamp)
 	try := func(from int, rec envelope.Record) bool {
 		inner := &p.deeper
 		fields := inner.Fields[:0]
@@ -56,16 +56,16 @@ func (p *reader) readAfterPrefix(outer *envelope.Record, it *item.Item) item.Out
 			p.envelopes.Open(inner)
 		}
 
-		if inner.Time == raftdiag.NoStamp {
+		if inner.Time == model.NoStamp {
 			inner.Time, inner.Guess = around.Time, around.Guess
-			if inner.Time == raftdiag.NoStamp {
+			if inner.Time == model.NoStamp {
 				inner.Time, inner.Guess = outer.Time, outer.Guess
 			}
 		}
 
-		if inner.Level == raftdiag.UnknownLevel {
+		if inner.Level == model.UnknownLevel {
 			inner.Level = around.Level
-			if inner.Level == raftdiag.UnknownLevel {
+			if inner.Level == model.UnknownLevel {
 				inner.Level = outer.Level
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -29,7 +29,7 @@ func TestWords(t *testing.T) {
 		for s := bufio.NewScanner(f); s.Scan(); {
 			it := item.Item{}
 			lines++
-			if p.readLine(s.Bytes(), &it) == item.Raft && (it.Event.Kind != raftdiag.SymptomSeen || it.Event.Symptom.Sign != raftdiag.OtherLine) {
+			if p.readLine(s.Bytes(), &it) == item.Raft && (it.Event.Kind != model.SymptomSeen || it.Event.Symptom.Sign != model.OtherLine) {
 				known++
 			} else {
 				t.Logf("%s: not recognised: %s", name, s.Text())

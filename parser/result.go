@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -60,8 +60,8 @@ func isZoneOffset(d time.Duration) bool {
 	return d > 55*time.Minute && d < 15*time.Hour && (d-d.Round(30*time.Minute)).Abs() < 2*time.Minute
 }
 
-func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
-	in := raftdiag.Input{Source: s.name, Format: s.fullFormat(), Lines: s.originalLines(), Events: s.events,
+func (r *Result) input(s *source, cancelled bool) model.Input {
+	in := model.Input{Source: s.name, Format: s.fullFormat(), Lines: s.originalLines(), Events: s.events,
 		Garbled: s.garbled, Incarnation: 0, System: s.system()}
 	if res := r.streams[s]; res != nil {
 		in.IsHeuristic = res.isHeuristicOnly()
@@ -70,7 +70,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	if s.stamped > 0 && !r.IsLeftOut(s.name) {
 		first, last := s.first.String(), s.last.String()
 		in.First, in.Last = &first, &last
-		in.IsDateGuessed = s.yearless > 0 && r.streams[s] != nil && r.streams[s].calendar.LatestWithYear == raftdiag.NoStamp
+		in.IsDateGuessed = s.yearless > 0 && r.streams[s] != nil && r.streams[s].calendar.LatestWithYear == model.NoStamp
 		if s.lastOther > max(s.last, 0) && !isZoneOffset(time.Duration(s.lastOther-s.last)) {
 			in.LastLine = s.lastOther.String()
 		}
@@ -83,7 +83,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 	in.Unknown = s.orphans
 	if res := r.streams[s]; res != nil {
 		no := slices.Index(res.st.sources, s)
-		nodes := map[raftdiag.NodeID]bool{}
+		nodes := map[model.NodeID]bool{}
 		for _, all := range res.writers {
 			if all.isBystander {
 				continue
@@ -132,7 +132,7 @@ func (r *Result) input(s *source, cancelled bool) raftdiag.Input {
 		if s.coverage != nil {
 			in.Missed = s.coverage.Missed
 			if p := s.coverage.Program; p != nil {
-				in.WithoutRaft = &raftdiag.WithoutRaft{Program: p.Name, Says: p.Says, Hint: p.Hint}
+				in.WithoutRaft = &model.WithoutRaft{Program: p.Name, Says: p.Says, Hint: p.Hint}
 			}
 		}
 	}
@@ -238,7 +238,7 @@ func (s *source) format() string {
 }
 
 // addNotes adds the warnings about a source.
-func (r *Result) addNotes(s *source, in raftdiag.Input) {
+func (r *Result) addNotes(s *source, in model.Input) {
 	res := r.streams[s]
 	if res == nil || s.events == 0 {
 		return
@@ -293,7 +293,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		case !w.all.merged:
 			add("%s contains the concatenated logs of %d nodes%s; a new log is assumed wherever the clock jumps back (hint: "+
 				"pass one log per node to avoid ambiguity)", s.name, len(nodes), byWriter(w))
-		case s.system() == raftdiag.Etcd: // it logs no messages, and a restore changes its ID
+		case s.system() == model.Etcd: // it logs no messages, and a restore changes its ID
 			add("%s has several member IDs%s: the member was restored or replaced, or the file mixes logs", s.name, byWriter(w))
 		case w.all.hasUnnamed:
 			add("%s contains lines from several nodes%s; they were attributed by sender and recipient (hint: pass one log per node, "+
@@ -333,7 +333,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 		add("%s: %s longer than %d KiB; only the beginning was read", s.name, count(s.capped, "line"), maxLine>>10)
 	}
 
-	if res.calendar.LatestWithYear == raftdiag.NoStamp && s.yearless > 0 && s.stamped > 0 {
+	if res.calendar.LatestWithYear == model.NoStamp && s.yearless > 0 && s.stamped > 0 {
 		switch {
 		case s.written().IsZero():
 			add("%s has no year in its timestamps; %d was assumed", s.name, stamp.UnknownYear)
@@ -358,7 +358,7 @@ func (r *Result) addNotes(s *source, in raftdiag.Input) {
 			continue
 		}
 
-		reported := map[raftdiag.NodeID]bool{}
+		reported := map[model.NodeID]bool{}
 		for _, group := range slices.Sorted(maps.Keys(w.idents)) {
 			id := w.idents[group]
 			if id.self == 0 || reported[id.self] {
@@ -422,7 +422,7 @@ func (r *Result) DoubtsTimeOf(note, source string) bool {
 func (r *Result) noteDisjointTimes(all []*source) {
 	type times struct {
 		name        string
-		first, last raftdiag.Stamp
+		first, last model.Stamp
 	}
 
 	var list []times
@@ -456,7 +456,7 @@ func (r *Result) noteDisjointTimes(all []*source) {
 			if i == j {
 				continue
 			}
-			const printed = raftdiag.Stamp(time.Second) // the note has no finer times, and a node may crash before its peer starts
+			const printed = model.Stamp(time.Second) // the note has no finer times, and a node may crash before its peer starts
 			if a.first/printed <= b.last/printed && b.first/printed <= a.last/printed {
 				alone = false
 				break

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The statistics that decide whether an alarm is harmless are kept per input.
@@ -21,7 +21,7 @@ func TestAlarms(t *testing.T) {
 	if err := os.WriteFile(file, []byte(log), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	r, err := Read(context.Background(), []string{file}, Options{Open: func(string, int) func(*raftdiag.Event) { return func(*raftdiag.Event) {} }})
+	r, err := Read(context.Background(), []string{file}, Options{Open: func(string, int) func(*model.Event) { return func(*model.Event) {} }})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -34,7 +34,7 @@ func TestAlarms(t *testing.T) {
 		a.Gap != 150*time.Second || a.Longest != 240*time.Millisecond || a.End.Time().Minute() != 9 || a.Level != "warn" {
 		t.Errorf("counted as %+v", a)
 	}
-	if a := all[1]; a.Kind != "rejected connection" || a.Times != 1 || a.Only != raftdiag.AnyTime {
+	if a := all[1]; a.Kind != "rejected connection" || a.Times != 1 || a.Only != model.AnyTime {
 		t.Errorf("counted as %+v", a)
 	}
 }

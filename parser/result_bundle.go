@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -21,24 +21,24 @@ func provesServer(it *item.Item) bool {
 	switch {
 	case it.Part != item.NoPart:
 		return it.Part == item.MessagePart || it.Part == item.TracePart
-	case it.Dialect == dialect.Freeform, e.Kind == raftdiag.Garbled, e.Kind == raftdiag.Stopped:
+	case it.Dialect == dialect.Freeform, e.Kind == model.Garbled, e.Kind == model.Stopped:
 		return false
-	case e.Kind == raftdiag.Panicked:
-		return e.Has(raftdiag.HasLast)
-	case e.Kind != raftdiag.SymptomSeen:
+	case e.Kind == model.Panicked:
+		return e.Has(model.HasLast)
+	case e.Kind != model.SymptomSeen:
 		return true
-	case y.What == raftdiag.ClientLink || y.What == raftdiag.ClientRequest || y.What == raftdiag.Hint:
+	case y.What == model.ClientLink || y.What == model.ClientRequest || y.What == model.Hint:
 		return false
 	}
 
 	isSpecific := len(y.Self) > 0 || y.Condition != ""
 	switch y.Sign {
-	case raftdiag.OtherLine, raftdiag.UnknownError:
+	case model.OtherLine, model.UnknownError:
 		return false
-	case raftdiag.Died, raftdiag.StorageBroken:
-		return isSpecific || y.What != "" || y.Trouble == raftdiag.Corrupted
-	case raftdiag.NoiseLine, raftdiag.Serving, raftdiag.ShuttingDown, raftdiag.LinkUp,
-		raftdiag.LinkDown, raftdiag.RequestFailed, raftdiag.RequestSlow:
+	case model.Died, model.StorageBroken:
+		return isSpecific || y.What != "" || y.Trouble == model.Corrupted
+	case model.NoiseLine, model.Serving, model.ShuttingDown, model.LinkUp,
+		model.LinkDown, model.RequestFailed, model.RequestSlow:
 		return isSpecific
 	}
 	return true
@@ -181,7 +181,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 			lines[s.archive] += s.originalLines()
 			if s.archive == nil {
 				why := fmt.Sprintf("read %s: skipped, because it is not the log of a Raft server", s.name)
-				r.PassedOver = append(r.PassedOver, raftdiag.Input{Source: s.name, Lines: s.originalLines(), Error: &why, IsPassedOver: true})
+				r.PassedOver = append(r.PassedOver, model.Input{Source: s.name, Lines: s.originalLines(), Error: &why, IsPassedOver: true})
 			}
 			continue
 		}
@@ -204,7 +204,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 			continue
 		}
 
-		in := raftdiag.Input{Source: h.name, Format: h.found.Form, Lines: lines[h]}
+		in := model.Input{Source: h.name, Format: h.found.Form, Lines: lines[h]}
 		if !cancelled {
 			text := fmt.Sprintf("read %s: no line of the %s in this archive was recognised (hint: check that it contains the nodes' logs)",
 				h.name, count(others, "file"))
@@ -226,7 +226,7 @@ func (r *Result) noteBystanders(s *source) {
 	}
 
 	var others int64
-	var first, last raftdiag.Stamp
+	var first, last model.Stamp
 	for name, all := range res.writers {
 		if all.isBystander {
 			s.hasBystanders = true
@@ -237,7 +237,7 @@ func (r *Result) noteBystanders(s *source) {
 		}
 		for _, w := range all.list {
 			last = max(last, w.latest)
-			if w.begin != raftdiag.NoStamp && (first == raftdiag.NoStamp || w.begin < first) {
+			if w.begin != model.NoStamp && (first == model.NoStamp || w.begin < first) {
 				first = w.begin
 			}
 		}
@@ -251,7 +251,7 @@ func (r *Result) noteBystanders(s *source) {
 	}
 
 	r.Notes = append(r.Notes, fmt.Sprintf("%s: the lines of %s were skipped", s.name, count(others, "other program")))
-	if first != raftdiag.NoStamp && len(res.st.sources) == 1 {
+	if first != model.NoStamp && len(res.st.sources) == 1 {
 		s.first, s.last, s.lastOther = max(s.first, first), min(s.last, last), min(s.lastOther, last)
 	}
 }

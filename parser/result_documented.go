@@ -6,14 +6,14 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // A BadStatement counts the lines of one log that have the text of a documented statement, and a problem with one key.
 type BadStatement struct {
-	At    raftdiag.Position // the first
+	At    model.Position // the first
 	Lines int64
 	Text  string
 	Key   string
@@ -44,7 +44,7 @@ func (s *source) countBadStatement(text string, flaw item.StatementFlaw, at int6
 		}
 
 		i = len(s.badStatements)
-		s.badStatements = append(s.badStatements, BadStatement{At: raftdiag.Position{Source: s.name, Line: s.originalLine(at)},
+		s.badStatements = append(s.badStatements, BadStatement{At: model.Position{Source: s.name, Line: s.originalLine(at)},
 			Text: text, Key: flaw.Key.String(), Value: flaw.Value, Want: want, IsMissing: flaw.IsMissing})
 	}
 	s.badStatements[i].Lines++

@@ -3,8 +3,8 @@ package parser
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -21,7 +21,7 @@ var mixedEnvelopes = [envelope.Count]bool{envelope.Klog: true, envelope.Logfmt: 
 
 // isUnknownError reports whether the newest line, which gave an item, is an error that no rule explains.
 func (p *reader) isUnknownError(got item.Outcome, it *item.Item) bool {
-	if p.rec.Msg == nil || p.rec.Level < raftdiag.Error {
+	if p.rec.Msg == nil || p.rec.Level < model.Error {
 		return false
 	}
 	if p.hit != nil {
@@ -69,4 +69,4 @@ func (r *Result) UnknownErrors(source string) UnknownErrors {
 }
 
 // ClassifyError returns the class of the error in a text.
-func ClassifyError(text string) raftdiag.Trouble { return errclass.Trouble(text) }
+func ClassifyError(text string) model.Trouble { return errclass.Trouble(text) }

@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // exitLines is how many lines at the end of an output are searched for the reason of its end. A compiler prints several errors, each
@@ -24,7 +24,7 @@ var (
 )
 
 // fatalTroubles are the errors after which a server does not run, whichever program logs them.
-var fatalTroubles = []raftdiag.Trouble{raftdiag.PortInUse, raftdiag.AddressNotLocal, raftdiag.OutOfMemory}
+var fatalTroubles = []model.Trouble{model.PortInUse, model.AddressNotLocal, model.OutOfMemory}
 
 // FindExit returns the number of the line that says why a program, or its build, has failed, or 0. Such a line usually has no level,
 // and no rule reads it. A crash is left to [Result.LastCrash]. A file is only read again if it has a sign of an exit.
@@ -41,7 +41,7 @@ func (r *Result) FindExit(source string) (found int64) {
 		raw = bytes.TrimSpace(raw)
 		level := p.openRecord(raw).Level
 		mayBeReason := len(raw) > 0 && !testSummary.Match(raw) && !stackFrame.Match(raw) &&
-			(level >= raftdiag.Error || level == raftdiag.UnknownLevel && raw[0] != '{')
+			(level >= model.Error || level == model.UnknownLevel && raw[0] != '{')
 
 		switch {
 		case compilerError.Match(raw):
@@ -50,7 +50,7 @@ func (r *Result) FindExit(source string) (found int64) {
 			found = cmp.Or(found, reason)
 		case bytes.HasPrefix(raw, []byte("Node.js v")):
 			found = cmp.Or(lastThrown, found)
-		case line == s.lines && (level == raftdiag.Fatal || lastWords.Match(raw)),
+		case line == s.lines && (level == model.Fatal || lastWords.Match(raw)),
 			mayBeReason && slices.Contains(fatalTroubles, errclass.Trouble(string(raw))):
 			found = line
 		case lastWords.Match(raw):

@@ -3,7 +3,7 @@ package parser
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/events"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -16,7 +16,7 @@ type flawedEvents struct {
 }
 
 func (s *source) countFlaw(it *item.Item) {
-	key, isInvalid := events.FlawKey(it.Flaw), it.Event.Kind == raftdiag.Garbled
+	key, isInvalid := events.FlawKey(it.Flaw), it.Event.Kind == model.Garbled
 	if key == "node" && !isInvalid && s.label != "" {
 		return
 	}

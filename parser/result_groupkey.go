@@ -4,20 +4,20 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/groupkey"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
 // FindGroupKey returns a key of the statements that has no known meaning and separates several Raft groups, or the empty string.
 // It reads the start of the logs again, and the lines around some positions.
-func (r *Result) FindGroupKey(around []raftdiag.Position) string {
+func (r *Result) FindGroupKey(around []model.Position) string {
 	const mostLogs = 16 // all nodes run the same code
 
 	var lines []groupkey.Line
 	logs := 0
 	for _, s := range r.all {
-		isAccused := slices.ContainsFunc(around, func(p raftdiag.Position) bool { return p.Source == s.name })
+		isAccused := slices.ContainsFunc(around, func(p model.Position) bool { return p.Source == s.name })
 		if s.recordStats.HasOtherKeys && (isAccused || logs < mostLogs) {
 			lines, logs = append(lines, r.rereadStatements(s, around)...), logs+1
 		}
@@ -28,7 +28,7 @@ func (r *Result) FindGroupKey(around []raftdiag.Position) string {
 }
 
 // rereadStatements returns the statements at the start of a source, and around those of some positions that are in it.
-func (r *Result) rereadStatements(s *source, around []raftdiag.Position) (lines []groupkey.Line) {
+func (r *Result) rereadStatements(s *source, around []model.Position) (lines []groupkey.Line) {
 	const reach = 500 // lines on each side; some dozen exchanges
 
 	centres := []int64{reach}
@@ -78,9 +78,9 @@ func (p *reader) readOtherKeys(line []byte) (l groupkey.Line, ok bool) {
 	}
 
 	switch l.Kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		l.From = cmp.Or(l.From, l.Node)
-	case raftdiag.Received:
+	case model.Received:
 		l.To = cmp.Or(l.To, l.Node)
 	}
 	return l, true

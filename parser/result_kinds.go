@@ -7,7 +7,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/guess"
@@ -52,11 +52,11 @@ func (r *Result) UnknownKinds(ctx context.Context) (t *KindTable, details map[st
 func (r *Result) collectKinds(ctx context.Context, label func(p *reader, record []byte) (string, bool)) *KindTable {
 	var c kinds.Collector
 	var logs []string
-	r.eachLog(ctx, func(p *reader, st *stream) func(raftdiag.Position, []byte) {
+	r.eachLog(ctx, func(p *reader, st *stream) func(model.Position, []byte) {
 		line := kinds.Line{Log: len(logs)}
 		logs = append(logs, st.sources[len(st.sources)-1].name)
 
-		return func(at raftdiag.Position, record []byte) {
+		return func(at model.Position, record []byte) {
 			var isCounted bool
 			if line.Label, isCounted = label(p, record); !isCounted {
 				return
@@ -72,7 +72,7 @@ func (r *Result) collectKinds(ctx context.Context, label func(p *reader, record 
 }
 
 // eachLog reads the logs again. open gets a reader for each, and returns the function that takes its records.
-func (r *Result) eachLog(ctx context.Context, open func(*reader, *stream) func(at raftdiag.Position, record []byte)) {
+func (r *Result) eachLog(ctx context.Context, open func(*reader, *stream) func(at model.Position, record []byte)) {
 	for _, st := range r.rewind() {
 		res := r.streams[st.sources[0]]
 		if st.sources = slices.DeleteFunc(st.sources, (*source).isBinary); len(st.sources) == 0 || res == nil {
@@ -92,7 +92,7 @@ func (r *Result) eachLog(ctx context.Context, open func(*reader, *stream) func(a
 			}
 			b.log = res.order()
 			before += p.eachRecord(b, func(line int64, record []byte) {
-				each(raftdiag.Position{Source: src.name, Line: src.originalLine(before + line + 1)}, record)
+				each(model.Position{Source: src.name, Line: src.originalLine(before + line + 1)}, record)
 			})
 		})
 	}

@@ -8,10 +8,10 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/guess"
 )
 
@@ -38,7 +38,7 @@ var (
 
 // FindLastError returns the number of the last line near the end of a source that has at least the given level, or 0. It needs
 // no rule. Without a level, a panic is fatal, and a line with a word for a failure is an error.
-func (r *Result) FindLastError(source string, least raftdiag.Level) (last int64) {
+func (r *Result) FindLastError(source string, least model.Level) (last int64) {
 	s := r.sources[source]
 	if s == nil || s.isBinary() || r.isJSONData(s) {
 		return 0
@@ -51,7 +51,7 @@ func (r *Result) FindLastError(source string, least raftdiag.Level) (last int64)
 		message := bytes.TrimSpace(rec.Msg)
 
 		// The patterns below are slow, and most lines would change nothing whichever of them matched.
-		isBelowLevel := rec.Level < least && (rec.Level != raftdiag.UnknownLevel || least > raftdiag.Error)
+		isBelowLevel := rec.Level < least && (rec.Level != model.UnknownLevel || least > model.Error)
 		if isBelowLevel && !isInTrace && !mayBePanic(raw) {
 			return true
 		}
@@ -60,15 +60,15 @@ func (r *Result) FindLastError(source string, least raftdiag.Level) (last int64)
 		case testSummary.Match(raw), settingLine.Match(bytes.TrimSpace(raw)) && !javaException.Match(message):
 		case panicLine.Match(raw):
 			last, isInTrace = line, true
-		case least <= raftdiag.Error && compilerLine.Match(raw):
+		case least <= model.Error && compilerLine.Match(raw):
 			last, isInTrace = line, false
-		case rec.Level != raftdiag.UnknownLevel:
+		case rec.Level != model.UnknownLevel:
 			isInTrace = rec.Level >= least
 			if isInTrace {
 				last = line
 			}
 		case stackFrame.Match(message), isInTrace && javaException.Match(message): // it belongs to the error above
-		case least <= raftdiag.Error && (guess.NamesFailure(message) || javaException.Match(message)):
+		case least <= model.Error && (guess.NamesFailure(message) || javaException.Match(message)):
 			last, isInTrace = line, true
 		}
 		return true
@@ -94,7 +94,7 @@ func (r *Result) isJSONData(s *source) bool {
 
 	if json.Valid([]byte(first)) {
 		rec := r.formats.reader().openRecord([]byte(first))
-		return s.lines == 1 && rec.Level == raftdiag.UnknownLevel && rec.Time == raftdiag.NoStamp
+		return s.lines == 1 && rec.Level == model.UnknownLevel && rec.Time == model.NoStamp
 	}
 
 	const blankLines = 8 // that may follow it
@@ -112,7 +112,7 @@ func mayBePanic(line []byte) bool {
 
 // WholeMessage rereads the line at p without its time and level. Unlike [Result.Text], it keeps the end of a long line, and
 // adds the exception and the innermost cause from a Java stack trace below it. It returns "" if the line is not available.
-func (r *Result) WholeMessage(p raftdiag.Position) string {
+func (r *Result) WholeMessage(p model.Position) string {
 	s := r.sources[p.Source]
 	if s == nil || p.Line <= 0 {
 		return ""

@@ -7,8 +7,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -17,16 +17,16 @@ import (
 
 // A Line is one line of a log without its envelopes, whether or not a rule knows it.
 type Line struct {
-	Pos    raftdiag.Position
+	Pos    model.Position
 	Log    string // the name that the rotated files of one log share
 	Writer string // the process name from a prefix, a label or the path; may be empty
 	Group  string // as a rule read it; may be empty
 
 	// Time is that of the line before if HasStamp is false, and NoStamp if the log prints no times.
-	Time     raftdiag.Stamp
+	Time     model.Stamp
 	HasStamp bool
 
-	Level   raftdiag.Level
+	Level   model.Level
 	Logger  []byte
 	Message []byte
 	Fields  []LineField
@@ -62,8 +62,8 @@ func (r *Result) relevanceOf(s *source) Relevance {
 type LineField struct{ Key, Value []byte }
 
 // End returns the latest time that any line prints, or NoStamp.
-func (r *Result) End() raftdiag.Stamp {
-	var end raftdiag.Stamp
+func (r *Result) End() model.Stamp {
+	var end model.Stamp
 	for _, s := range r.all {
 		end = max(end, s.last, s.lastOther)
 	}
@@ -71,11 +71,11 @@ func (r *Result) End() raftdiag.Stamp {
 }
 
 // EndOf is End for one source.
-func (r *Result) EndOf(source string) raftdiag.Stamp {
+func (r *Result) EndOf(source string) model.Stamp {
 	if s := r.sources[source]; s != nil {
 		return max(s.last, s.lastOther)
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }
 
 // Lines rereads the logs and calls each for every non-empty line: log by log, rotated files oldest first. The line is valid
@@ -125,8 +125,8 @@ type lineReader struct {
 	p          *reader
 	each       func(*Line)
 	calendar   stamp.Calendar
-	time       raftdiag.Stamp // of the newest line that was passed on
-	undated    []*Line        // wait for the calendar; nil for a line that is left out
+	time       model.Stamp // of the newest line that was passed on
+	undated    []*Line     // wait for the calendar; nil for a line that is left out
 	line       Line
 	src        *source
 	hasServer  bool
@@ -183,15 +183,15 @@ func (l *lineReader) readLine(text []byte, number int64) {
 
 	rec := p.openRecord(text)
 	p.envelopes.Waiting = p.envelopes.Waiting[:0]
-	if e.Time == raftdiag.NoStamp {
+	if e.Time == model.NoStamp {
 		e.Time, it.Guess = rec.Time, rec.Guess
 	}
 
 	var printed stamp.Line
 	fillStampLine(&printed, &it)
-	out.HasStamp = e.Time != raftdiag.NoStamp
-	out.Pos = raftdiag.Position{Source: l.src.name, Line: l.src.originalLine(number)}
-	isContinuation := !out.HasStamp && l.time != raftdiag.NoStamp && number != 1
+	out.HasStamp = e.Time != model.NoStamp
+	out.Pos = model.Position{Source: l.src.name, Line: l.src.originalLine(number)}
+	isContinuation := !out.HasStamp && l.time != model.NoStamp && number != 1
 	if named := cmp.Or(e.Writer, rec.Writer); named != "" || !isContinuation {
 		out.Writer = cmp.Or(named, l.heading, l.src.label, l.src.writerName)
 	}
@@ -207,7 +207,7 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		out.Group = cmp.Or(e.Group, string(rec.Group))
 	}
 
-	isNoise := e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine
+	isNoise := e.Symptom != nil && e.Symptom.Sign == model.NoiseLine
 	out.IsKnown = got == item.Raft && isExact(it.Dialect) && !isNoise
 	out.Level, out.Logger, out.Message, out.Fields = rec.Level, rec.Logger, rec.Msg, out.Fields[:0]
 	if got == item.Raft && it.Dialect == dialect.Events {
@@ -219,7 +219,7 @@ func (l *lineReader) readLine(text []byte, number int64) {
 		return
 	}
 
-	if rec.Time == raftdiag.NoStamp && out.HasStamp { // no known envelope stripped the timestamp
+	if rec.Time == model.NoStamp && out.HasStamp { // no known envelope stripped the timestamp
 		if m, ok := p.Clock.Find(rec.Msg, 0); ok {
 			out.Message = append(bytes.Clone(rec.Msg[:m.From]), rec.Msg[m.To:]...)
 		}
@@ -258,7 +258,7 @@ func (l *lineReader) release(isEnd bool) {
 	}
 }
 
-func (l *lineReader) emit(line *Line, t raftdiag.Stamp) {
+func (l *lineReader) emit(line *Line, t model.Stamp) {
 	l.time = cmp.Or(t, l.time)
 	if line != nil {
 		line.Time = l.time

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 )
@@ -90,13 +90,13 @@ func (r *Result) TryMapping(ctx context.Context) *MappingOutcome {
 
 	empty := r.formats.byWords().EmptyCluster(rules)
 	trial := mapped.NewTrial(empty)
-	r.eachLog(ctx, func(p *reader, st *stream) func(raftdiag.Position, []byte) {
+	r.eachLog(ctx, func(p *reader, st *stream) func(model.Position, []byte) {
 		m, cluster := p.mapper, cmp.Or(p.reading.Cluster, empty)
 		trial.AddFile(st.sources[0].name)
 
 		var history mapped.History
-		var time raftdiag.Stamp
-		return func(at raftdiag.Position, record []byte) {
+		var time model.Stamp
+		return func(at model.Position, record []byte) {
 			facts := p.matchRecord(record)
 			time = cmp.Or(m.time, time)
 			record = p.withoutRuntimeEnvelope(record)

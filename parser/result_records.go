@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -18,13 +18,13 @@ type RecordStats struct {
 	OfPaper    int64 `json:",omitempty"` // those without the types and the fields of etcd's raft and raft-rs
 
 	// The fields that any append has, and any response to one.
-	OfAppends, OfResponses raftdiag.Field `json:",omitempty"`
+	OfAppends, OfResponses model.Field `json:",omitempty"`
 
 	// Guessed counts the lines whose meaning was guessed, and GuessedWrites the messages and proposals among them.
-	Guessed, GuessedWrites int64          `json:",omitempty"`
-	GuessedMessages        int64          `json:",omitempty"` // the messages alone
-	GuessedAppends         raftdiag.Field `json:",omitempty"` // the fields that any guessed append has
-	HasProposals           bool           `json:",omitempty"` // guessed or not
+	Guessed, GuessedWrites int64       `json:",omitempty"`
+	GuessedMessages        int64       `json:",omitempty"` // the messages alone
+	GuessedAppends         model.Field `json:",omitempty"` // the fields that any guessed append has
+	HasProposals           bool        `json:",omitempty"` // guessed or not
 
 	// IsStated is set if the log has documented statements, and those outrank all guesses, even if it has no message.
 	IsStated bool `json:",omitempty"`
@@ -68,9 +68,9 @@ func (s *RecordStats) addMessage(it *item.Item) {
 	}
 
 	switch e.Type {
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		s.OfAppends |= e.Set
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		s.OfResponses |= e.Set
 	}
 }
@@ -78,7 +78,7 @@ func (s *RecordStats) addMessage(it *item.Item) {
 // addStatement notes the event of a statement or of a guess.
 func (s *RecordStats) addStatement(it *item.Item) {
 	e, shape := &it.Event, it.Shape
-	isProposal := e.Kind == raftdiag.Proposing || e.Kind == raftdiag.Proposed || e.Type == raftdiag.MsgProp
+	isProposal := e.Kind == model.Proposing || e.Kind == model.Proposed || e.Type == model.MsgProp
 	s.HasProposals, s.HasOtherKeys = s.HasProposals || isProposal, s.HasOtherKeys || shape.HasOtherKeys
 	if shape.IsDocumented || shape.IsWhole || shape.IsMapped || shape.IsAdditional {
 		return
@@ -88,7 +88,7 @@ func (s *RecordStats) addStatement(it *item.Item) {
 	if shape.IsMessage || isProposal {
 		s.GuessedWrites++
 	}
-	if shape.IsMessage && e.Type == raftdiag.MsgApp {
+	if shape.IsMessage && e.Type == model.MsgApp {
 		s.GuessedAppends |= e.Set
 	}
 }
@@ -169,7 +169,7 @@ func (f *Described) flattenOTLP(raw []byte) (flat []byte, ok bool) {
 const maxFreeformExamples = 3
 
 // countFreeform counts heuristically parsed lines, and keeps a few of different kinds as examples.
-func (s *source) countFreeform(e *raftdiag.Event) {
+func (s *source) countFreeform(e *model.Event) {
 	if e.Pos.Line != s.lastFreeformLine {
 		s.freeformLines++
 		s.lastFreeformLine = e.Pos.Line

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/systems"
@@ -47,20 +47,20 @@ type SourceState struct {
 
 	Converted, Turned, Counted bool   `json:",omitempty"`
 	Format                     string `json:",omitempty"`
-	System                     raftdiag.System
-	Alarms                     []raftdiag.Alarm                    `json:",omitempty"`
-	UnknownErrors              UnknownErrors                       `json:",omitzero"`
-	Versions                   map[raftdiag.System]systems.Version `json:",omitempty"`
-	WriterVersions             map[string]rules.Versions           `json:",omitempty"`
-	Tests                      []TestLine                          `json:",omitempty"`
-	FailedTest                 int64                               `json:",omitempty"`
-	Ending                     ending                              `json:",omitzero"`
-	Mapped                     mappedLines                         `json:",omitzero"`
+	System                     model.System
+	Alarms                     []model.Alarm                    `json:",omitempty"`
+	UnknownErrors              UnknownErrors                    `json:",omitzero"`
+	Versions                   map[model.System]systems.Version `json:",omitempty"`
+	WriterVersions             map[string]rules.Versions        `json:",omitempty"`
+	Tests                      []TestLine                       `json:",omitempty"`
+	FailedTest                 int64                            `json:",omitempty"`
+	Ending                     ending                           `json:",omitzero"`
+	Mapped                     mappedLines                      `json:",omitzero"`
 
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
 	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
-	First, Last                                                               raftdiag.Stamp
-	LastOther                                                                 raftdiag.Stamp              `json:",omitempty"`
+	First, Last                                                               model.Stamp
+	LastOther                                                                 model.Stamp                 `json:",omitempty"`
 	EitherDay                                                                 bool                        `json:",omitempty"`
 	Damage                                                                    Damage                      `json:",omitempty"`
 	Nodeless                                                                  map[string]NodelessFailures `json:",omitempty"`
@@ -126,8 +126,8 @@ type Trace struct {
 type restored struct {
 	originalLines int64 // 0 if as many as lines
 	format        string
-	system        raftdiag.System
-	alarms        []raftdiag.Alarm
+	system        model.System
+	alarms        []model.Alarm
 	unknownErrors UnknownErrors
 	freeformNote  string
 	written       time.Time
@@ -248,7 +248,7 @@ func (s *source) state() SourceState {
 
 func (res *resolver) state() StreamState {
 	out := StreamState{Node: uint64(res.node), Zero: res.countsFromZero(), Speaks: res.isProse(),
-		Dated:     res.calendar.LatestWithYear != raftdiag.NoStamp,
+		Dated:     res.calendar.LatestWithYear != model.NoStamp,
 		WordsOnly: res.isHeuristicOnly(), Exact: res.census.hasExactRaft,
 		Reading: res.verification(), Mentioned: numbers(res.unnamed.mentioned), Speakers: numbers(res.unnamed.loggingNodes)}
 
@@ -270,7 +270,7 @@ func (res *resolver) state() StreamState {
 func (id *identity) trace() Trace { return Trace{uint64(id.self), uint64(id.to), id.toAll} }
 
 // numbers returns the sorted IDs as integers, which keeps NodeZero distinct from 0 in JSON.
-func numbers(ids map[raftdiag.NodeID]bool) []uint64 {
+func numbers(ids map[model.NodeID]bool) []uint64 {
 	var out []uint64
 	for _, n := range slices.Sorted(maps.Keys(ids)) {
 		out = append(out, uint64(n))
@@ -329,7 +329,7 @@ func (r *Result) Follow(source, writer, group string, t Trace) {
 	if res := r.streams[r.sources[source]]; res != nil && res.writers[writer] != nil {
 		w := res.writers[writer].firstSender()
 		if w.idents[group] == nil {
-			w.idents[group] = &identity{group: group, w: w, self: raftdiag.NodeID(t.Self), to: raftdiag.NodeID(t.To), toAll: t.ToAll}
+			w.idents[group] = &identity{group: group, w: w, self: model.NodeID(t.Self), to: model.NodeID(t.To), toAll: t.ToAll}
 		}
 	}
 }
@@ -409,7 +409,7 @@ func comparePaths(a, b string) int {
 
 func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 	s := &source{
-		name: x.Name, path: x.Path, label: x.Label, node: raftdiag.NodeID(x.Node), pipe: x.Pipe,
+		name: x.Name, path: x.Path, label: x.Label, node: model.NodeID(x.Node), pipe: x.Pipe,
 		copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
 		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
@@ -446,19 +446,19 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 }
 
 func (x *StreamState) resolver() *resolver {
-	res := &resolver{node: raftdiag.NodeID(x.Node), writers: map[string]*writerParts{}}
+	res := &resolver{node: model.NodeID(x.Node), writers: map[string]*writerParts{}}
 	res.stored, res.census.hasExactLine, res.census.hasExactRaft = *x, !x.WordsOnly, x.Exact
 	if x.Dated {
 		res.calendar.LatestWithYear = 1
 	}
 
-	res.unnamed.mentioned, res.unnamed.loggingNodes = map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]bool{}
+	res.unnamed.mentioned, res.unnamed.loggingNodes = map[model.NodeID]bool{}, map[model.NodeID]bool{}
 	for _, n := range x.Mentioned {
-		res.unnamed.mentioned[raftdiag.NodeID(n)] = true
+		res.unnamed.mentioned[model.NodeID(n)] = true
 	}
 
 	for _, n := range x.Speakers {
-		res.unnamed.loggingNodes[raftdiag.NodeID(n)] = true
+		res.unnamed.loggingNodes[model.NodeID(n)] = true
 	}
 
 	for _, w := range x.Writers {
@@ -466,10 +466,10 @@ func (x *StreamState) resolver() *resolver {
 		res.writers[w.Name] = all
 		for _, p := range w.Parts {
 			part := newWriter(w.Name, all)
-			part.namedNode, part.panics = raftdiag.NodeID(p.Said), p.Panics
+			part.namedNode, part.panics = model.NodeID(p.Said), p.Panics
 			for _, t := range p.Traces {
-				part.idents[t.Group] = &identity{group: t.Group, w: part, self: raftdiag.NodeID(t.Self),
-					to: raftdiag.NodeID(t.To), toAll: t.ToAll, runs: t.Runs, zero: t.Zero}
+				part.idents[t.Group] = &identity{group: t.Group, w: part, self: model.NodeID(t.Self),
+					to: model.NodeID(t.To), toAll: t.ToAll, runs: t.Runs, zero: t.Zero}
 			}
 		}
 	}

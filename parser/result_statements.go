@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 )
@@ -49,8 +49,8 @@ type FieldUse struct{ Key, Meaning string }
 type StatementCount struct {
 	Node        string // the name of the writer or the log if the node is unknown
 	Lines       int64
-	First, Last raftdiag.Stamp
-	LastAt      raftdiag.Position
+	First, Last model.Stamp
+	LastAt      model.Position
 }
 
 // Stages is a set of the steps of a write: an append is sent and received, its response is sent and received, and before and
@@ -152,11 +152,11 @@ type statementTally struct {
 }
 
 type writerTally struct {
-	node        raftdiag.NodeID
+	node        model.NodeID
 	names       *[]string
 	writer      string
 	lines, line int64
-	first, last raftdiag.Stamp
+	first, last model.Stamp
 }
 
 // countStatement counts an item of package meaning at a line of the source.
@@ -269,7 +269,7 @@ func (r *Result) listStatements(s *source) (list []Statement) {
 		}
 		for _, w := range t.writers {
 			x.Writers = append(x.Writers, StatementCount{r.nameWriter(s, w), w.lines, w.first, w.last,
-				raftdiag.Position{Source: s.name, Line: s.originalLine(w.line)}})
+				model.Position{Source: s.name, Line: s.originalLine(w.line)}})
 		}
 		list = append(list, x)
 	}

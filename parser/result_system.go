@@ -5,7 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/systems"
@@ -52,7 +52,7 @@ func (st *stream) addMarkers(from *source, numbers []int32) {
 }
 
 // system is the system that wrote the source.
-func (s *source) system() raftdiag.System {
+func (s *source) system() model.System {
 	if s.restored != nil {
 		return s.restored.system
 	}
@@ -64,15 +64,15 @@ func (s *source) system() raftdiag.System {
 	system := s.described.packsInForce().Detect(&s.formats, markers, s.statusSystem)
 
 	// No server logs the statements. A program that does may import a server's packages, or share its words and its logger.
-	_, isBuiltIn := raftdiag.SystemByName(string(system))
-	isOfUser := !isBuiltIn && system != raftdiag.UnknownSystem
+	_, isBuiltIn := model.SystemByName(string(system))
+	isOfUser := !isBuiltIn && system != model.UnknownSystem
 	isDeclared := s.recordStats.IsStated || s.hasOwnRaft && s.mapped.Lines > 0
 	switch {
 	case !isDeclared, isOfUser:
 		return system
-	case system == raftdiag.Etcd && s.isOnLibrary && !s.hasOwnRaft:
+	case system == model.Etcd && s.isOnLibrary && !s.hasOwnRaft:
 		// Its transport and its WAL work only with its library. Their words alone prove none: any Raft may log "bootstrapping cluster".
-		return raftdiag.EtcdRaft
+		return model.EtcdRaft
 	}
 	return s.findLibrary(markers)
 }
@@ -81,7 +81,7 @@ func (s *source) system() raftdiag.System {
 var libraryDialects = []dialect.ID{dialect.EtcdRaft, dialect.HashicorpRaft, dialect.RaftRs, dialect.Dragonboat, dialect.Openraft}
 
 // findLibrary returns the library that the messages of a program identify, or the lines that only it prints.
-func (s *source) findLibrary(markers []int32) raftdiag.System {
+func (s *source) findLibrary(markers []int32) model.System {
 	counted := []dialect.ID{dialect.ReadyLoop, dialect.Events, dialect.Describe, dialect.StateTrace, dialect.Fields}
 	for _, d := range libraryDialects {
 		// A library that is never ticked logs only its role, behind the node's ID. No message then says that the Raft is hand-written.
@@ -100,21 +100,21 @@ func (s *source) findLibrary(markers []int32) raftdiag.System {
 	}
 
 	packs := s.described.packsInForce()
-	return packs.Detect(&formats, packs.KeepLibraries(markers), raftdiag.UnknownSystem)
+	return packs.Detect(&formats, packs.KeepLibraries(markers), model.UnknownSystem)
 }
 
 // SystemOf returns the system that wrote an input.
-func (r *Result) SystemOf(source string) raftdiag.System {
+func (r *Result) SystemOf(source string) model.System {
 	if s := r.sources[source]; s != nil {
 		return s.system()
 	}
-	return raftdiag.UnknownSystem
+	return model.UnknownSystem
 }
 
 // System returns the system that the inputs have in common. If one shows a distribution and others only the server that it
 // embeds, the distribution wins.
-func (r *Result) System() raftdiag.System {
-	var all, ofServers []raftdiag.System
+func (r *Result) System() model.System {
+	var all, ofServers []model.System
 	for _, in := range r.Inputs {
 		all = append(all, in.System)
 		if r.streams[r.sources[in.Source]].hasServer() {
@@ -127,7 +127,7 @@ func (r *Result) System() raftdiag.System {
 	}
 
 	s, _ := systems.Set(r.formats.Packs()).CommonSystem(all)
-	if s != raftdiag.Etcd {
+	if s != model.Etcd {
 		return s
 	}
 

@@ -3,7 +3,7 @@ package parser
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A line's time comes from its header, not from a date in its message.
@@ -27,7 +27,7 @@ func TestDateInText(t *testing.T) {
 		"alpha " + stamp + " the lease expires at 2031-01-01T00:00:00Z":                stamp,
 	} {
 		got := ""
-		if at := Times([]string{line}, nil)[0]; at != raftdiag.NoStamp {
+		if at := Times([]string{line}, nil)[0]; at != model.NoStamp {
 			got = at.String()
 		}
 		if got != want {

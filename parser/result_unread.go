@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )
@@ -24,7 +24,7 @@ func (r *Result) Unread(source string) int64 {
 	events, system := s.events, s.system()
 	for _, piece := range r.listLaterPieces(s) {
 		events += piece.events
-		if system == raftdiag.UnknownSystem {
+		if system == model.UnknownSystem {
 			system = piece.system()
 		}
 	}
@@ -50,8 +50,8 @@ func (r *Result) listLaterPieces(s *source) []*source {
 
 // countDoubtful returns how many of the missed lines may report a fault. A system with a pack logs its faults as warnings or
 // errors, or in lines that the pack recognises.
-func (c *Coverage) countDoubtful(system raftdiag.System) int64 {
-	if system == raftdiag.UnknownSystem {
+func (c *Coverage) countDoubtful(system model.System) int64 {
+	if system == model.UnknownSystem {
 		return c.Missed
 	}
 	return c.Missed - c.Routine

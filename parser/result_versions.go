@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/systems"
@@ -49,7 +49,7 @@ func (r *Result) Versions(source string) []systems.Version {
 
 // LastVersion returns the last version of a system that one writer states in a source, or in the other pieces of the same log.
 // It is empty if there is none.
-func (r *Result) LastVersion(system raftdiag.System, source, writer string) systems.Version {
+func (r *Result) LastVersion(system model.System, source, writer string) systems.Version {
 	log := r.streams[r.sources[source]]
 	if log == nil {
 		return ""

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
@@ -16,7 +16,7 @@ var (
 
 // SpellType returns the word with which a line names a type of message, or the empty string if it has no word for that type
 // alone. A plain word such as "append" may just be prose, and does not count.
-func SpellType(line string, t raftdiag.MessageType) string {
+func SpellType(line string, t model.MessageType) string {
 	isSeparator := func(c rune) bool { return c > unicode.MaxASCII || !unicode.IsLetter(c) && c != '_' }
 	for word := range strings.FieldsFuncSeq(line, isSeparator) {
 		whole := strings.ToLower(strings.ReplaceAll(word, "_", ""))
@@ -30,7 +30,7 @@ func SpellType(line string, t raftdiag.MessageType) string {
 			continue
 		}
 
-		if isResponse && name.Type == raftdiag.MsgSnap { // it shares its type with the response to an append
+		if isResponse && name.Type == model.MsgSnap { // it shares its type with the response to an append
 			continue
 		}
 		if isResponse {

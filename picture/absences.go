@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A node that is killed logs nothing about it, and may not log its next start either. In logs with messages, a running node is never
@@ -26,8 +26,8 @@ func (b *builder) listAbsences(tracks []*track) (list []absence) {
 	}
 	slices.SortFunc(activities, func(x, y *activity) int { return cmp.Compare(x.first, y.first) })
 
-	last := raftdiag.NoStamp
-	lastThrough := make([]raftdiag.Stamp, len(activities)) // the latest line of the activities up to each
+	last := model.NoStamp
+	lastThrough := make([]model.Stamp, len(activities)) // the latest line of the activities up to each
 	for k, v := range activities {
 		last = max(last, v.last)
 		lastThrough[k] = last
@@ -98,7 +98,7 @@ type episodeOfNode struct {
 func (b *builder) listEpisodesOf(name string) (list []episodeOfNode) {
 	for _, e := range b.Group.Episodes {
 		cause := findFirstCause(e, name)
-		isSilent := slices.ContainsFunc(e.Followers, func(p raftdiag.Place) bool {
+		isSilent := slices.ContainsFunc(e.Followers, func(p model.Place) bool {
 			return p.Node == name && (p.IsSilent || p.Status == "down")
 		})
 		if cause == "" && !isSilent {

@@ -7,25 +7,25 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // An Input holds the data that a model is built from.
 type Input struct {
-	Report    *raftdiag.Report
-	Group     *raftdiag.Group                                    // the one to draw; nil means the worst of the report
-	LoggedAs  *string                                            // its name in the events, if the report has renamed it
-	Recorder  *Recorder                                          // of the run that read the inputs
-	Node      func(source, writer, group string) raftdiag.NodeID // attributes lines that name no node; may be nil
-	Messages  iter.Seq[raftdiag.Passage]                         // those of the group; nil where the logs have none
-	Proposals iter.Seq[raftdiag.ProposalPath]                    // all entries of the group; nil as above
-	Sayings   []raftdiag.Saying                                  // the chronology of everything other than messages
+	Report    *model.Report
+	Group     *model.Group                                    // the one to draw; nil means the worst of the report
+	LoggedAs  *string                                         // its name in the events, if the report has renamed it
+	Recorder  *Recorder                                       // of the run that read the inputs
+	Node      func(source, writer, group string) model.NodeID // attributes lines that name no node; may be nil
+	Messages  iter.Seq[model.Passage]                         // those of the group; nil where the logs have none
+	Proposals iter.Seq[model.ProposalPath]                    // all entries of the group; nil as above
+	Sayings   []model.Saying                                  // the chronology of everything other than messages
 
 	LeftMessages int // those that Messages leaves out; see [MostMessages]
 
@@ -33,28 +33,28 @@ type Input struct {
 
 	// These need the logs, and are nil for a stored report.
 	Sequence func(*sequence.Subject) *sequence.Diagram // draws a write, or the answer's for nil
-	Text     func(raftdiag.Position) string            // rereads a line
-	Mask     func(line string) string                  // gives a line its [raftdiag.Quote.Masked]
-	Writer   func(raftdiag.Position) raftdiag.NodeID   // attributes a line of a log that several nodes share
+	Text     func(model.Position) string               // rereads a line
+	Mask     func(line string) string                  // gives a line its [model.Quote.Masked]
+	Writer   func(model.Position) model.NodeID         // attributes a line of a log that several nodes share
 	Writes   []TimedWrite                              // for the plot of latencies
 
 	// Scenes draws the findings of an answer. hasWrite says that the page has its stuck write. It may be nil.
-	Scenes func(a *raftdiag.Answer, hasWrite bool) []raftdiag.Scene
+	Scenes func(a *model.Answer, hasWrite bool) []model.Scene
 }
 
 // Worst returns the group that the report's answer is about. Without an answer it is the
 // group with the worst verdict, the first of several, or nil.
-func Worst(r *raftdiag.Report) *raftdiag.Group { return answer.MainGroup(r) }
+func Worst(r *model.Report) *model.Group { return answer.MainGroup(r) }
 
 // A builder holds what the parts of the model share.
 type builder struct {
 	Input
 	m      *Model
-	answer *raftdiag.Answer  // nil if nothing was read
-	main   *raftdiag.Episode // the episode that the page is about
-	names  []string          // of the lanes
-	lane   map[string]int    // by each alias of a node
-	start  raftdiag.Stamp
+	answer *model.Answer  // nil if nothing was read
+	main   *model.Episode // the episode that the page is about
+	names  []string       // of the lanes
+	lane   map[string]int // by each alias of a node
+	start  model.Stamp
 
 	writers map[string][]string // the nodes that write into each source
 }
@@ -76,7 +76,7 @@ func buildWhole(in Input) *Model {
 	}
 
 	for _, g := range in.Report.Groups {
-		if !b.m.Unproven && b.m.Verdict == string(raftdiag.Healthy) {
+		if !b.m.Unproven && b.m.Verdict == string(model.Healthy) {
 			b.m.Unproven = len(g.Nodes) > 0 && !report.SeesCommits(&g)
 		}
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
@@ -156,7 +156,7 @@ func (b *builder) head() {
 
 // withShownCommands returns g with the commands that the page may offer. In the model they are mere texts, so masking it cannot
 // replace them. g may be nil.
-func (b *builder) withShownCommands(g *raftdiag.Group) *raftdiag.Group {
+func (b *builder) withShownCommands(g *model.Group) *model.Group {
 	if g == nil || b.Report.ShowsPayloads {
 		return g
 	}
@@ -224,7 +224,7 @@ func (b *builder) order() {
 
 	for i, n := range b.names {
 		for _, w := range aliasesOf[n] {
-			b.lane[w], b.lane[raftdiag.HashName(w).String()] = i, i
+			b.lane[w], b.lane[model.HashName(w).String()] = i, i
 		}
 	}
 }
@@ -279,7 +279,7 @@ func (b *builder) writer(t *track) int {
 }
 
 // at converts a timestamp to the time of the model, in microseconds after its start.
-func (b *builder) at(t raftdiag.Stamp) int64 { return int64(t-b.start) / 1000 }
+func (b *builder) at(t model.Stamp) int64 { return int64(t-b.start) / 1000 }
 
 func (b *builder) episodes() {
 	for i, e := range b.Group.Episodes {
@@ -307,7 +307,7 @@ func (b *builder) history() {
 }
 
 // stuck follows the entry of an episode that did not commit, or was late. Both may be nil.
-func (b *builder) stuck(e *raftdiag.Episode) *Stuck {
+func (b *builder) stuck(e *model.Episode) *Stuck {
 	if e == nil || e.Leader == nil || len(e.Followers) == 0 {
 		return nil
 	}
@@ -333,7 +333,7 @@ func (b *builder) stuck(e *raftdiag.Episode) *Stuck {
 }
 
 // proof places the evidence of an answer's screen on the lanes. Both may be nil.
-func (b *builder) proof(a *raftdiag.Answer, s *screen.Screen) []Proof {
+func (b *builder) proof(a *model.Answer, s *screen.Screen) []Proof {
 	list := []Proof{}
 	if a == nil {
 		return list
@@ -345,8 +345,8 @@ func (b *builder) proof(a *raftdiag.Answer, s *screen.Screen) []Proof {
 	}
 
 	for _, x := range s.Evidence {
-		q := raftdiag.Quote{Source: x.Source, Line: x.Line, Text: x.Text, Says: x.Note, ShowsPayload: true} // as the screen has it
-		if i := slices.IndexFunc(quotes, func(q raftdiag.Quote) bool { return q.Source == x.Source && q.Line == x.Line }); i >= 0 {
+		q := model.Quote{Source: x.Source, Line: x.Line, Text: x.Text, Says: x.Note, ShowsPayload: true} // as the screen has it
+		if i := slices.IndexFunc(quotes, func(q model.Quote) bool { return q.Source == x.Source && q.Line == x.Line }); i >= 0 {
 			q = quotes[i]
 		}
 		list = append(list, b.quote(q))
@@ -355,7 +355,7 @@ func (b *builder) proof(a *raftdiag.Answer, s *screen.Screen) []Proof {
 }
 
 // culprits returns the lanes of the first cause of an episode, which may be nil.
-func (b *builder) culprits(e *raftdiag.Episode) []int {
+func (b *builder) culprits(e *model.Episode) []int {
 	lanes := []int{}
 	if e == nil || len(e.Causes) == 0 {
 		return lanes
@@ -420,7 +420,7 @@ func (b *builder) texts() {
 }
 
 // quote positions a line of evidence on the lanes.
-func (b *builder) quote(q raftdiag.Quote) Proof {
+func (b *builder) quote(q model.Quote) Proof {
 	p := Proof{Node: b.laneOf(q.Node), Says: q.Says, Text: screen.ShownText(q), Place: path.Base(q.Source) + ":" + number(uint64(q.Line))}
 	if p.Node < 0 && b.Writer != nil {
 		p.Node = b.laneOf(b.Writer(q.Position()).String())

@@ -3,7 +3,7 @@ package picture
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestTimelineCommand(t *testing.T) {
@@ -19,12 +19,12 @@ func TestTimelineCommand(t *testing.T) {
 		{[]string{"/srv/all.tar.gz/1.log", "/srv/all.tar.gz/2.log"}, "", "all.tar.gz"},
 		{[]string{"/srv/d/1", "/srv/d/2", "/srv/d/3", "/srv/d/4", "/srv/d/5", "/srv/d/6", "/srv/d/7"}, "", "d/"},
 	} {
-		b := &builder{Input: Input{Report: &raftdiag.Report{}, Group: &raftdiag.Group{}}}
+		b := &builder{Input: Input{Report: &model.Report{}, Group: &model.Group{}}}
 		for _, source := range c.inputs {
-			b.Report.Inputs = append(b.Report.Inputs, raftdiag.Input{Source: source, Events: 1})
+			b.Report.Inputs = append(b.Report.Inputs, model.Input{Source: source, Events: 1})
 		}
 		if c.ofRun != "" {
-			b.Group.Test, b.Group.Nodes = "TestA", []raftdiag.NodeState{{Sources: []string{c.ofRun}}}
+			b.Group.Test, b.Group.Nodes = "TestA", []model.NodeState{{Sources: []string{c.ofRun}}}
 		}
 
 		if got := b.timelineCommand(); got != "raftdiag timeline "+c.want {

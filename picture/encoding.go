@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // This file serialises a Recorder group by group, so that another process can load only the group that it draws.
@@ -24,12 +24,12 @@ func (r *Recorder) Source(name string, order int) *Source { return &Source{r.fee
 
 // Track begins the track of a writer, group and node with its first event that has a
 // time.
-func (s *Source) Track(e *raftdiag.Event, writer, group string) *Track {
+func (s *Source) Track(e *model.Event, writer, group string) *Track {
 	return &Track{s.f.begin(trackKey{e.Node, writer, group}, e.Time)}
 }
 
 // Add records an event that has a time.
-func (t *Track) Add(e *raftdiag.Event) { t.t.add(e) }
+func (t *Track) Add(e *model.Event) { t.t.add(e) }
 
 // AppendTo appends the encoded track to b.
 func (t *Track) AppendTo(b []byte) []byte {
@@ -92,7 +92,7 @@ func decodeAuthor(name string) author {
 	if err != nil {
 		return author{writer: name}
 	}
-	return author{writer, raftdiag.NodeID(node)}
+	return author{writer, model.NodeID(node)}
 }
 
 // ReadVoices reads what AppendVoices wrote.
@@ -114,9 +114,9 @@ func (s *Source) ReadVoices(b []byte) ([]byte, error) {
 func (s *Source) ReadTrack(b []byte, group string) ([]byte, error) {
 	r := &wire{b: b}
 	t := &track{source: s.f.source}
-	t.writer, t.group, t.node = r.text(), r.text(), raftdiag.NodeID(r.number())
+	t.writer, t.group, t.node = r.text(), r.text(), model.NodeID(r.number())
 	for n := r.number(); n > 0 && !r.bad; n-- {
-		m := mark{at: r.stamp(), what: change(r.byte()), role: raftdiag.Role(r.byte()), term: raftdiag.Term(r.number())}
+		m := mark{at: r.stamp(), what: change(r.byte()), role: model.Role(r.byte()), term: model.Term(r.number())}
 		m.down = silence{r.stamp(), r.stamp()}
 		m.word = r.text()
 		t.marks = append(t.marks, m)
@@ -159,9 +159,9 @@ func (r *wire) number() uint64 {
 	return v
 }
 
-func (r *wire) stamp() raftdiag.Stamp {
+func (r *wire) stamp() model.Stamp {
 	v := r.number()
-	return raftdiag.Stamp(int64(v>>1) ^ -int64(v&1))
+	return model.Stamp(int64(v>>1) ^ -int64(v&1))
 }
 
 func (r *wire) byte() byte {

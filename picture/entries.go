@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxEntries is how many proposals the page can follow: those of the incident and some
@@ -25,7 +25,7 @@ func (b *builder) entries() {
 	}
 
 	var took waits
-	var before, since []raftdiag.ProposalPath // relative to the start of the incident
+	var before, since []model.ProposalPath // relative to the start of the incident
 	for p := range b.Proposals {
 		took.add(&p)
 		if len(since) > 0 || b.startOf(&p) >= begin || p.Fate != "committed" {
@@ -64,18 +64,18 @@ func (b *builder) entries() {
 }
 
 // startOf returns the time of an entry's first gate, or the earliest possible time if no gate has one.
-func (b *builder) startOf(p *raftdiag.ProposalPath) int64 {
+func (b *builder) startOf(p *model.ProposalPath) int64 {
 	for _, s := range p.Steps {
-		if s.At != nil && s.At.Time != raftdiag.NoStamp {
+		if s.At != nil && s.At.Time != model.NoStamp {
 			return b.at(s.At.Time)
 		}
 	}
 	return math.MinInt64
 }
 
-func (b *builder) steps(out []Step, node int, list []raftdiag.Step) []Step {
+func (b *builder) steps(out []Step, node int, list []model.Step) []Step {
 	for _, s := range list {
-		if s.At != nil && s.At.Time != raftdiag.NoStamp {
+		if s.At != nil && s.At.Time != model.NoStamp {
 			out = append(out, Step{node, s.Gate, b.at(s.At.Time)})
 		}
 	}
@@ -85,14 +85,14 @@ func (b *builder) steps(out []Step, node int, list []raftdiag.Step) []Step {
 // waits are latencies measured on the leader, so they need no clock alignment.
 type waits struct {
 	commit, apply []int64
-	deciders      map[raftdiag.NodeID]int
+	deciders      map[model.NodeID]int
 }
 
-func (w *waits) add(p *raftdiag.ProposalPath) {
+func (w *waits) add(p *model.ProposalPath) {
 	if p.ToCommit != nil {
 		w.commit = append(w.commit, p.ToCommit.Microseconds())
 		if w.deciders == nil {
-			w.deciders = map[raftdiag.NodeID]int{}
+			w.deciders = map[model.NodeID]int{}
 		}
 		w.deciders[p.Decider]++
 	}
@@ -103,7 +103,7 @@ func (w *waits) add(p *raftdiag.ProposalPath) {
 
 // stages sums up how long entries took.
 func (b *builder) stages(w *waits) {
-	decider, most := raftdiag.NodeID(0), 0
+	decider, most := model.NodeID(0), 0
 	for n, times := range w.deciders {
 		isBetter := times > most || times == most && n < decider
 		if n != 0 && isBetter {

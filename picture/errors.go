@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // loggedErrors adds the errors that the nodes logged. Lost messages are added by losses.
@@ -14,7 +14,7 @@ func (b *builder) loggedErrors() {
 	links, waits := map[[2]int]*linkReports{}, b.waits()
 	for _, s := range b.Sayings {
 		node := b.laneOf(s.Node)
-		if node < 0 || s.Event == nil || s.Event.Time == raftdiag.NoStamp {
+		if node < 0 || s.Event == nil || s.Event.Time == model.NoStamp {
 			continue
 		}
 
@@ -25,12 +25,12 @@ func (b *builder) loggedErrors() {
 				if links[pair] == nil {
 					links[pair] = &linkReports{}
 				}
-				links[pair].list = append(links[pair].list, linkReport{from, to, y.Sign == raftdiag.LinkUp, s.Times, errclass.For(y.Trouble).Label})
+				links[pair].list = append(links[pair].list, linkReport{from, to, y.Sign == model.LinkUp, s.Times, errclass.For(y.Trouble).Label})
 				continue
 			}
 		}
 
-		if s.Mood != raftdiag.Ailing {
+		if s.Mood != model.Ailing {
 			continue
 		}
 
@@ -43,7 +43,7 @@ func (b *builder) loggedErrors() {
 		}
 
 		t := Trouble{Node: node, Peers: []int{}, From: max(from, 0), To: to, Until: to, Times: s.Times, Kind: kind, Says: s.Says}
-		if kind == raftdiag.RequestSlow.String() && isCovered(t, waits) {
+		if kind == model.RequestSlow.String() && isCovered(t, waits) {
 			continue
 		}
 		b.m.Troubles = append(b.m.Troubles, t)
@@ -59,8 +59,8 @@ func (b *builder) loggedErrors() {
 	})
 }
 
-func isAboutLink(s raftdiag.Sign) bool {
-	return s == raftdiag.LinkDown || s == raftdiag.ContactLost || s == raftdiag.LinkUp
+func isAboutLink(s model.Sign) bool {
+	return s == model.LinkDown || s == model.ContactLost || s == model.LinkUp
 }
 
 // peer returns the lane of the node with one of the given aliases.
@@ -74,12 +74,12 @@ func (b *builder) peer(words []string) int {
 }
 
 // slow reports whether e is logged at the end of the wait that it reports.
-func slow(e *raftdiag.Event) bool {
+func slow(e *model.Event) bool {
 	if e.Symptom == nil {
 		return false
 	}
 	switch e.Symptom.Sign {
-	case raftdiag.RequestSlow, raftdiag.ApplySlow, raftdiag.DiskSlow, raftdiag.AppendSlow, raftdiag.ReadSlow:
+	case model.RequestSlow, model.ApplySlow, model.DiskSlow, model.AppendSlow, model.ReadSlow:
 		return true
 	}
 	return false
@@ -89,7 +89,7 @@ func slow(e *raftdiag.Event) bool {
 func (b *builder) waits() (out []Episode) {
 	for _, e := range slices.SortedFunc(slices.Values(b.m.Episodes), func(x, y Episode) int { return cmp.Compare(x.From, y.From) }) {
 		switch n := len(out); {
-		case e.Impact == string(raftdiag.NoImpact):
+		case e.Impact == string(model.NoImpact):
 		case n > 0 && e.From <= out[n-1].To:
 			out[n-1].To = max(out[n-1].To, e.To)
 		default:

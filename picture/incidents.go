@@ -5,11 +5,11 @@ import (
 	"path"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // incidents adds the diagram of the answer's write, and the incidents of the screen's table.
@@ -50,7 +50,7 @@ func (b *builder) incidents() {
 }
 
 // viewOf returns what the page shows of an incident whose answer is a.
-func (b *builder) viewOf(source *answer.Source, a *raftdiag.Answer, x *raftdiag.Incident) *View {
+func (b *builder) viewOf(source *answer.Source, a *model.Answer, x *model.Incident) *View {
 	// The members' present states, the latency and the other incidents are no part of this one.
 	g := *b.Group
 	g.Incidents, g.Latency = nil, nil
@@ -66,7 +66,7 @@ func (b *builder) viewOf(source *answer.Source, a *raftdiag.Answer, x *raftdiag.
 	// The model leaves out the episodes without a time.
 	if _, ok := parse(e.Start); ok {
 		earlier := slices.Clone(b.Group.Episodes[:x.Episodes[0]])
-		v.Episode = len(slices.DeleteFunc(earlier, func(e raftdiag.Episode) bool { return e.Start == nil }))
+		v.Episode = len(slices.DeleteFunc(earlier, func(e model.Episode) bool { return e.Start == nil }))
 	}
 	return v
 }
@@ -81,7 +81,7 @@ func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
 	}
 
 	// Below a bad headline, a committed write alone would read as an all-clear.
-	if d == nil || d.Finding == "" && (b.answer.State != raftdiag.Fine || b.answer.Unsafe) {
+	if d == nil || d.Finding == "" && (b.answer.State != model.Fine || b.answer.Unsafe) {
 		return nil
 	}
 
@@ -90,7 +90,7 @@ func (b *builder) drawWrite(x *sequence.Subject) *sequence.Diagram {
 }
 
 // drawScenes returns the scenes of an answer. write is its diagram, or nil.
-func (b *builder) drawScenes(a *raftdiag.Answer, write *sequence.Diagram) []raftdiag.Scene {
+func (b *builder) drawScenes(a *model.Answer, write *sequence.Diagram) []model.Scene {
 	if b.Scenes == nil {
 		return nil
 	}
@@ -112,8 +112,8 @@ func (b *builder) drawScenes(a *raftdiag.Answer, write *sequence.Diagram) []raft
 
 // quoteSequence gives the lines of a diagram their text.
 func (b *builder) quoteSequence(d *sequence.Diagram) {
-	showsPayloads := slices.ContainsFunc(b.answer.Proof, func(q raftdiag.Quote) bool { return q.ShowsPayload })
-	d.Quote(func(q raftdiag.Quote) raftdiag.Quote {
+	showsPayloads := slices.ContainsFunc(b.answer.Proof, func(q model.Quote) bool { return q.ShowsPayload })
+	d.Quote(func(q model.Quote) model.Quote {
 		if q.Text == "" && b.Text != nil {
 			q.Text = b.Text(q.Position())
 		}
@@ -121,7 +121,7 @@ func (b *builder) quoteSequence(d *sequence.Diagram) {
 			q.Masked = b.Mask(q.Text)
 		}
 		q.ShowsPayload = showsPayloads
-		return raftdiag.Quote{Source: path.Base(q.Source), Line: q.Line, Text: screen.ShownText(q), Says: q.Says}
+		return model.Quote{Source: path.Base(q.Source), Line: q.Line, Text: screen.ShownText(q), Says: q.Says}
 	})
 }
 
@@ -133,6 +133,6 @@ func (b *builder) drawFromReport(x *sequence.Subject) *sequence.Diagram {
 	return sequence.New(sequence.Input{Group: b.Group, Subject: *x})
 }
 
-func newSubject(e *raftdiag.Episode, point *string, open []string) *sequence.Subject {
+func newSubject(e *model.Episode, point *string, open []string) *sequence.Subject {
 	return &sequence.Subject{Stall: e, Point: *cmp.Or(point, new("")), OpenPoints: open, IsWaiting: e != nil && e.IsTentative}
 }

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Lanes returns each node's process runs, roles and errors, for the JSON report. It returns nil if the logs have no
 // timestamps.
-func (m *Model) Lanes() []raftdiag.Lane {
+func (m *Model) Lanes() []model.Lane {
 	if m.End == 0 {
 		return nil
 	}
@@ -21,26 +21,26 @@ func (m *Model) Lanes() []raftdiag.Lane {
 	}
 
 	at := func(us int64) string { return time.UnixMicro(m.Start + us).UTC().Format(time.RFC3339Nano) }
-	var out []raftdiag.Lane
+	var out []model.Lane
 	for i, n := range m.Nodes {
-		l := raftdiag.Lane{Node: n.Name}
+		l := model.Lane{Node: n.Name}
 		for _, r := range n.Runs {
-			l.Lives = append(l.Lives, raftdiag.Life{From: at(r.From), To: at(r.To), LastLine: at(r.Last), End: r.End})
+			l.Lives = append(l.Lives, model.Life{From: at(r.From), To: at(r.To), LastLine: at(r.Last), End: r.End})
 		}
 
 		for _, r := range n.Roles {
-			l.Roles = append(l.Roles, raftdiag.RoleTime{From: at(r.From), To: at(r.To), Role: r.Role, Term: r.Term, Campaigns: r.Times})
+			l.Roles = append(l.Roles, model.RoleTime{From: at(r.From), To: at(r.To), Role: r.Role, Term: r.Term, Campaigns: r.Times})
 		}
 
 		if n.Pause != nil {
-			l.Paused = &raftdiag.Span{From: at(n.Pause[0]), To: at(n.Pause[1])}
+			l.Paused = &model.Span{From: at(n.Pause[0]), To: at(n.Pause[1])}
 		}
 
 		for _, t := range troubles[i] {
 			if t.Kind == "lost" { // the ledger counts lost messages
 				continue
 			}
-			c := raftdiag.Complaint{From: at(t.From), To: at(t.To), Until: at(t.Until), Kind: t.Kind, Times: t.Times, Says: t.Says}
+			c := model.Complaint{From: at(t.From), To: at(t.To), Until: at(t.Until), Kind: t.Kind, Times: t.Times, Says: t.Says}
 			for _, p := range t.Peers {
 				c.Peers = append(c.Peers, m.Nodes[p].Name)
 			}
@@ -49,6 +49,6 @@ func (m *Model) Lanes() []raftdiag.Lane {
 		out = append(out, l)
 	}
 
-	slices.SortFunc(out, func(x, y raftdiag.Lane) int { return cmp.Compare(x.Node, y.Node) })
+	slices.SortFunc(out, func(x, y model.Lane) int { return cmp.Compare(x.Node, y.Node) })
 	return out
 }

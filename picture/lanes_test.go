@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A follower with nothing to log is not drawn as dead, even though a partitioned node cannot reach it. A node that never
@@ -51,7 +51,7 @@ func TestLanes(t *testing.T) {
 	if died != 2 {
 		t.Errorf("%d nodes died", died)
 	}
-	if !slices.ContainsFunc(lanes[1].Troubles, func(c raftdiag.Complaint) bool {
+	if !slices.ContainsFunc(lanes[1].Troubles, func(c model.Complaint) bool {
 		return c.Kind == "link" && slices.Equal(c.Peers, []string{"m3"}) && c.Says == "cannot reach m3: connection closed"
 	}) {
 		t.Errorf("m2 misses m3: %+v", lanes[1].Troubles)

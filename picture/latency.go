@@ -1,14 +1,14 @@
 package picture
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A TimedWrite is a committed write for the plot of latencies.
 type TimedWrite struct {
-	Start     raftdiag.Stamp
-	From, To  raftdiag.Stamp    // the period of the logs that it stands for
+	Start     model.Stamp
+	From, To  model.Stamp       // the period of the logs that it stands for
 	IsOutlier bool              // it took much longer than the writes around it; any other is their median
 	Sequence  *sequence.Diagram // of this write alone, with its times
 }

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The types of messages as the page names them.
@@ -19,29 +19,29 @@ var messageLabels = []string{
 	"append", "append response", "heartbeat", "heartbeat response", "vote request", "vote response", "proposal", "other",
 }
 
-func typeOf(t raftdiag.MessageType) int {
+func typeOf(t model.MessageType) int {
 	switch t {
-	case raftdiag.MsgApp, raftdiag.MsgSnap:
+	case model.MsgApp, model.MsgSnap:
 		return 0
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		return 1
-	case raftdiag.MsgHeartbeat:
+	case model.MsgHeartbeat:
 		return 2
-	case raftdiag.MsgHeartbeatResp:
+	case model.MsgHeartbeatResp:
 		return 3
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgVote, model.MsgPreVote:
 		return 4
-	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
+	case model.MsgVoteResp, model.MsgPreVoteResp:
 		return 5
-	case raftdiag.MsgProp:
+	case model.MsgProp:
 		return 6
 	}
 	return len(messageTypes) - 1
 }
 
 // The fates in the order that the page expects. Two of them are drawn as broken lines.
-var messageFates = []raftdiag.Fate{raftdiag.Delivered, raftdiag.LostOnWay, raftdiag.NotSent, raftdiag.CannotTell, raftdiag.InFlight,
-	raftdiag.Superseded, raftdiag.Unsent, raftdiag.Duplicated, raftdiag.Reordered}
+var messageFates = []model.Fate{model.Delivered, model.LostOnWay, model.NotSent, model.CannotTell, model.InFlight,
+	model.Superseded, model.Unsent, model.Duplicated, model.Reordered}
 
 const (
 	fateDelivered = iota
@@ -120,7 +120,7 @@ func (b *builder) messages() {
 
 // A namedType is a kind of message that has a name of its own.
 type namedType struct {
-	raftdiag.MessageType
+	model.MessageType
 	isOfSnapshot bool
 }
 
@@ -139,12 +139,12 @@ func (b *builder) nameTypes(types map[namedType]bool) {
 }
 
 // row is a message as the columns hold it.
-func (b *builder) row(p *raftdiag.Passage) (row, bool) {
+func (b *builder) row(p *model.Passage) (row, bool) {
 	one := p.Sent
 	if one == nil {
 		one = p.Received
 	}
-	if one == nil || one.Time == raftdiag.NoStamp {
+	if one == nil || one.Time == model.NoStamp {
 		return row{}, false
 	}
 
@@ -161,12 +161,12 @@ func (b *builder) row(p *raftdiag.Passage) (row, bool) {
 
 	if p.Received != nil {
 		r.inLine = p.Received.Pos.Line
-		if p.Received.Time != raftdiag.NoStamp {
+		if p.Received.Time != model.NoStamp {
 			r.latency = b.at(p.Received.Time) - r.at
 		}
 	}
 
-	if p.Fate == raftdiag.Superseded && p.Received == nil && b.isDuringStall(r.at) {
+	if p.Fate == model.Superseded && p.Received == nil && b.isDuringStall(r.at) {
 		r.fate = fateLost // it did not arrive while writes waited for it
 	}
 	return r, true
@@ -175,7 +175,7 @@ func (b *builder) row(p *raftdiag.Passage) (row, bool) {
 // isDuringStall reports whether writes were waiting at the given time.
 func (b *builder) isDuringStall(at int64) bool {
 	for _, e := range b.m.Episodes {
-		if e.Impact != string(raftdiag.NoImpact) && at >= e.From && at <= e.To {
+		if e.Impact != string(model.NoImpact) && at >= e.From && at <= e.To {
 			return true
 		}
 	}

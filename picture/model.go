@@ -1,9 +1,9 @@
 package picture
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Model is the data that the page draws. Times are microseconds after Start, as logged. Nodes are referred to by their
@@ -33,8 +33,8 @@ type Model struct {
 	// Proof has an element for each line of its evidence, in the same order.
 	Screen *screen.Screen `json:"screen"`
 
-	Deviation *Deviation       `json:"deviation,omitempty"` // nil unless a replay has found one
-	Scenes    []raftdiag.Scene `json:"scenes,omitzero"`     // of the findings in logs, the main one first
+	Deviation *Deviation    `json:"deviation,omitempty"` // nil unless a replay has found one
+	Scenes    []model.Scene `json:"scenes,omitzero"`     // of the findings in logs, the main one first
 
 	Sequence  *sequence.Diagram `json:"sequence,omitempty"` // of the write that the answer is about; may be nil
 	Incidents []Incident        `json:"incidents,omitzero"` // one for each row of Screen.Incidents
@@ -72,9 +72,9 @@ type CountScale struct {
 
 // A Deviation is the step at which a hand-written Raft broke a rule.
 type Deviation struct {
-	Node    string          `json:"node"` // empty for a panic
-	Summary string          `json:"summary"`
-	Scene   *raftdiag.Scene `json:"scene"`
+	Node    string       `json:"node"` // empty for a panic
+	Summary string       `json:"summary"`
+	Scene   *model.Scene `json:"scene"`
 }
 
 // An Incident is the period of a row in the screen's table of incidents, with its write.
@@ -95,7 +95,7 @@ type View struct {
 	Command  string         `json:"command"`
 	Episode  int            `json:"episode"` // the index of the main one in Model.Episodes, or -1
 
-	Scenes []raftdiag.Scene `json:"scenes,omitzero"`
+	Scenes []model.Scene `json:"scenes,omitzero"`
 }
 
 // A Row is one labelled part of the answer.
@@ -149,13 +149,13 @@ type Episode struct {
 
 // A HistoryRow counts the incidents or events of one kind.
 type HistoryRow struct {
-	Name      string              `json:"name"`
-	Says      string              `json:"says"` // of incidents
-	IsRoutine bool                `json:"routine"`
-	Count     int                 `json:"count"`
-	Last      int64               `json:"last"` // when the newest began
-	Days      []raftdiag.DayCount `json:"days"`
-	Nodes     string              `json:"nodes"` // with their counts
+	Name      string           `json:"name"`
+	Says      string           `json:"says"` // of incidents
+	IsRoutine bool             `json:"routine"`
+	Count     int              `json:"count"`
+	Last      int64            `json:"last"` // when the newest began
+	Days      []model.DayCount `json:"days"`
+	Nodes     string           `json:"nodes"` // with their counts
 }
 
 // Stuck is how far one entry got.

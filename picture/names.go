@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // decimalID converts a hexadecimal ID from a log to the decimal form that events use.
@@ -19,7 +19,7 @@ func decimalID(word string) (string, bool) {
 }
 
 // Names maps every alias of a group's nodes (names, addresses and decimal IDs) to the node's name in the report.
-func Names(g *raftdiag.Group) map[string]string {
+func Names(g *model.Group) map[string]string {
 	names := map[string]string{}
 	for _, n := range g.Nodes {
 		for _, w := range append([]string{n.Node}, n.Also...) {
@@ -35,12 +35,12 @@ func Names(g *raftdiag.Group) map[string]string {
 func number(n uint64) string { return strconv.FormatUint(n, 10) }
 
 // parse reads a time of the report.
-func parse(s *string) (raftdiag.Stamp, bool) {
+func parse(s *string) (model.Stamp, bool) {
 	if s == nil {
 		return 0, false
 	}
 	t, err := time.Parse(time.RFC3339Nano, *s)
-	return raftdiag.Stamp(t.UnixNano()), err == nil
+	return model.Stamp(t.UnixNano()), err == nil
 }
 
 // nodeName returns a node's name for use in a sentence.

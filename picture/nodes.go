@@ -6,16 +6,16 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // nodes draws the lanes: when each process ran, and which role it had.
 func (b *builder) nodes() {
 	tracks := make([][]*track, len(b.names))
-	first, last := raftdiag.Stamp(math.MaxInt64), raftdiag.NoStamp
+	first, last := model.Stamp(math.MaxInt64), model.NoStamp
 	if b.Recorder != nil {
 		feeds := slices.Clone(b.Recorder.feeds)
 		slices.SortStableFunc(feeds, func(x, y *feed) int { return cmp.Compare(x.order, y.order) })
@@ -45,7 +45,7 @@ func (b *builder) nodes() {
 		}
 	}
 
-	if last != raftdiag.NoStamp {
+	if last != model.NoStamp {
 		b.start = first
 		b.m.Start, b.m.End = int64(first)/1000, int64(last-first)/1000
 		if phrase.Counter(first.Time()) != "" {
@@ -53,7 +53,7 @@ func (b *builder) nodes() {
 		}
 	}
 
-	states := map[string]raftdiag.NodeState{}
+	states := map[string]model.NodeState{}
 	for _, s := range b.Group.Nodes {
 		states[s.Node] = s
 	}
@@ -90,8 +90,8 @@ func (n *Node) interrupt() {
 }
 
 // missed returns for each lane when other nodes could not reach it.
-func (b *builder) missed(tracks [][]*track) [][]raftdiag.Stamp {
-	out := make([][]raftdiag.Stamp, len(b.names))
+func (b *builder) missed(tracks [][]*track) [][]model.Stamp {
+	out := make([][]model.Stamp, len(b.names))
 	for by, list := range tracks {
 		for _, t := range list {
 			for _, m := range t.marks {
@@ -115,7 +115,7 @@ func (b *builder) missed(tracks [][]*track) [][]raftdiag.Stamp {
 const longestGap = 600e6
 
 // addRuns splits a node's tracks into process runs and roles.
-func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
+func (b *builder) addRuns(n *Node, tracks []*track, missed []model.Stamp) {
 	var marks []mark
 	first, last := tracks[0].activity.first, tracks[0].activity.last
 	for _, t := range tracks {
@@ -147,7 +147,7 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 		case began:
 			if said[m.word] || run.End != "runs" {
 				run.Last = b.at(m.down.from)
-				if run.End == "runs" && m.word != raftdiag.EndsSilently {
+				if run.End == "runs" && m.word != model.EndsSilently {
 					run.End = "died"
 				} else if run.End == "runs" {
 					run.End = "stopped"
@@ -189,7 +189,7 @@ func (b *builder) addRuns(n *Node, tracks []*track, missed []raftdiag.Stamp) {
 
 // estimateExit estimates when a process ended between its last line and its next start. It uses the time at which peers
 // first failed to reach it, since a healthy server may log nothing for a long time.
-func (b *builder) estimateExit(last, next int64, missed []raftdiag.Stamp) int64 {
+func (b *builder) estimateExit(last, next int64, missed []model.Stamp) int64 {
 	i := sort.Search(len(missed), func(i int) bool { return b.at(missed[i]) >= last-1000 })
 	if i < len(missed) && b.at(missed[i]) <= next {
 		return max(b.at(missed[i]), last)
@@ -201,7 +201,7 @@ func (b *builder) estimateExit(last, next int64, missed []raftdiag.Stamp) int64 
 func (b *builder) enterRole(n *Node, role *Role, m mark, closeRole func(int64)) *Role {
 	at := b.at(m.at)
 	switch m.role {
-	case raftdiag.Leader:
+	case model.Leader:
 		isLeading := role != nil && role.Role == "leader"
 		if isLeading && (role.Term == uint64(m.term) || m.term == 0 || role.Term == 0) {
 			role.Term = max(role.Term, uint64(m.term))
@@ -209,7 +209,7 @@ func (b *builder) enterRole(n *Node, role *Role, m mark, closeRole func(int64)) 
 		}
 		closeRole(at)
 		return &Role{From: at, Role: "leader", Term: uint64(m.term)}
-	case raftdiag.Candidate, raftdiag.PreCandidate:
+	case model.Candidate, model.PreCandidate:
 		if role != nil && role.Role == "candidate" {
 			if uint64(m.term) > role.Term && role.Term > 0 {
 				role.Times++
@@ -251,7 +251,7 @@ func (b *builder) down(name string, last Run) bool {
 
 // end decides how the last run ended. A process that the report finds down ran until peers first failed to reach it; any
 // other may just have had nothing to log.
-func (b *builder) end(run *Run, missed []raftdiag.Stamp, down bool) {
+func (b *builder) end(run *Run, missed []model.Stamp, down bool) {
 	switch {
 	case run.End != "runs":
 	case down:
@@ -262,7 +262,7 @@ func (b *builder) end(run *Run, missed []raftdiag.Stamp, down bool) {
 }
 
 // findFirstCause returns the name of the first cause of e that names a node, or "".
-func findFirstCause(e raftdiag.Episode, node string) string {
+func findFirstCause(e model.Episode, node string) string {
 	for _, c := range e.Causes {
 		if slices.Contains(c.Nodes, node) {
 			return c.Name
@@ -274,7 +274,7 @@ func findFirstCause(e raftdiag.Episode, node string) string {
 // pause returns when a node was paused, if that is the report's first cause for it.
 func (b *builder) pause(name string, tracks []*track) *[2]int64 {
 	isOfPause := func(s silence) bool {
-		return slices.ContainsFunc(b.Group.Episodes, func(e raftdiag.Episode) bool {
+		return slices.ContainsFunc(b.Group.Episodes, func(e model.Episode) bool {
 			if b.Group.IsStatusInferred || findFirstCause(e, name) != causes.ProcessPaused {
 				return false
 			}

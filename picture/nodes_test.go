@@ -3,14 +3,14 @@ package picture
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The screen shows no status for the members of an untested server, so the diagram must not mark one as down.
 func TestUntestedMemberIsNotDrawnDown(t *testing.T) {
 	for _, isInferred := range []bool{false, true} {
-		outage := raftdiag.Episode{Ongoing: true, Causes: []raftdiag.Cause{{Name: "node-down", Nodes: []string{"m1"}}}}
-		b := &builder{Input: Input{Group: &raftdiag.Group{IsStatusInferred: isInferred, Episodes: []raftdiag.Episode{outage}}}}
+		outage := model.Episode{Ongoing: true, Causes: []model.Cause{{Name: "node-down", Nodes: []string{"m1"}}}}
+		b := &builder{Input: Input{Group: &model.Group{IsStatusInferred: isInferred, Episodes: []model.Episode{outage}}}}
 		if b.down("m1", Run{}) == isInferred {
 			t.Errorf("with an inferred status (%t), m1 is down: %[1]t", isInferred)
 		}

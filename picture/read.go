@@ -3,7 +3,7 @@ package picture
 import (
 	"iter"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Message is one message of a model, in microseconds after Model.Start on the
@@ -15,7 +15,7 @@ type Message struct {
 	From, To int    // indexes into Model.Nodes
 	Type     string // one of Messages.Types
 	Label    string // the display name of Type
-	Fate     raftdiag.Fate
+	Fate     model.Fate
 	Why      string
 	Term     uint64
 	Index    uint64
@@ -31,7 +31,7 @@ func (m *Model) All() iter.Seq[Message] {
 		for i := range c.Sent {
 			at += c.Sent[i]
 			x := Message{From: c.From[i], To: c.To[i], Type: c.Types[c.Type[i]], Label: messageLabels[c.Type[i]],
-				Fate: raftdiag.Fate(c.Fates[c.Fate[i]]), Why: c.Whys[c.Why[i]],
+				Fate: model.Fate(c.Fates[c.Fate[i]]), Why: c.Whys[c.Why[i]],
 				Term: c.Term[i], Index: c.Index[i], Entries: c.Entries[i], SentLine: c.SentLine[i], ReadLine: c.ReadLine[i]}
 			x.Sent = m.Aligned(x.From, at)
 			if x.SentLine == 0 {

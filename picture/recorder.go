@@ -5,7 +5,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Recorder keeps the process runs and roles of every node while logs are read.
@@ -28,17 +28,17 @@ type feed struct {
 // An author is a writer of a source. It has a node only where several nodes share that writer, as in a merged log.
 type author struct {
 	writer string
-	node   raftdiag.NodeID
+	node   model.NodeID
 }
 
 // An activity records when one author logged anything.
 type activity struct {
-	node     raftdiag.NodeID // the first that its lines name
-	isShared bool            // they name several, each of which has an activity of its own
+	node     model.NodeID // the first that its lines name
+	isShared bool         // they name several, each of which has an activity of its own
 
-	first, last raftdiag.Stamp
-	silences    []silence      // the longest ones
-	shortest    raftdiag.Stamp // no silence in a full list is shorter
+	first, last model.Stamp
+	silences    []silence   // the longest ones
+	shortest    model.Stamp // no silence in a full list is shorter
 	recent      [bannerLines]silence
 	lines       int
 }
@@ -47,14 +47,14 @@ type activity struct {
 const bannerLines = 16
 
 // A silence is a time between two lines of one writer.
-type silence struct{ from, to raftdiag.Stamp }
+type silence struct{ from, to model.Stamp }
 
 // maxSilences is how many silences of an author are kept: one for each incident that the page lists.
 const maxSilences = 30
 
 // A trackKey identifies the author of a line, as far as the line itself does.
 type trackKey struct {
-	node          raftdiag.NodeID
+	node          model.NodeID
 	writer, group string
 }
 
@@ -64,23 +64,23 @@ type track struct {
 	source   string
 	activity *activity
 	marks    []mark
-	took     roleIn        // of the newest mark, if that is a role change
-	term     raftdiag.Term // the highest of the marks of this run
+	took     roleIn     // of the newest mark, if that is a role change
+	term     model.Term // the highest of the marks of this run
 }
 
 // A roleIn is a role in a term.
 type roleIn struct {
-	role  raftdiag.Role
-	term  raftdiag.Term
+	role  model.Role
+	term  model.Term
 	known bool
 }
 
 // A mark is a change in a node's state.
 type mark struct {
-	at   raftdiag.Stamp
+	at   model.Stamp
 	what change
-	role raftdiag.Role
-	term raftdiag.Term
+	role model.Role
+	term model.Term
 	down silence // began: from the last line of the previous run to the first of this one
 	word string  // began: identifies the startup line; unreachable: the peer
 }
@@ -100,9 +100,9 @@ const (
 const maxMarks = 1 << 14
 
 // Tap returns a function that records each event of a source and passes it to next.
-func (r *Recorder) Tap(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+func (r *Recorder) Tap(source string, order int, next func(*model.Event)) func(*model.Event) {
 	f := r.feed(source, order)
-	return func(e *raftdiag.Event) {
+	return func(e *model.Event) {
 		f.add(e)
 		next(e)
 	}
@@ -116,8 +116,8 @@ func (r *Recorder) feed(source string, order int) *feed {
 	return f
 }
 
-func (f *feed) add(e *raftdiag.Event) {
-	if e.Time == raftdiag.NoStamp {
+func (f *feed) add(e *model.Event) {
+	if e.Time == model.NoStamp {
 		return
 	}
 	if t := f.newest; t != nil && t.isOf(e) {
@@ -144,7 +144,7 @@ func (f *feed) add(e *raftdiag.Event) {
 	t.add(e)
 }
 
-func (t *track) isOf(e *raftdiag.Event) bool {
+func (t *track) isOf(e *model.Event) bool {
 	return t.node == e.Node && same(t.group, e.Group) && same(t.writer, e.Writer)
 }
 
@@ -154,7 +154,7 @@ func same(a, b string) bool {
 }
 
 // begin creates a track. at is the time of its first line.
-func (f *feed) begin(key trackKey, at raftdiag.Stamp) *track {
+func (f *feed) begin(key trackKey, at model.Stamp) *track {
 	v := f.activityOf(author{writer: key.writer}, at)
 	switch {
 	case key.node == 0:
@@ -173,7 +173,7 @@ func (f *feed) begin(key trackKey, at raftdiag.Stamp) *track {
 }
 
 // activityOf returns the activity of an author. If that is new, at is the time of its first line.
-func (f *feed) activityOf(a author, at raftdiag.Stamp) *activity {
+func (f *feed) activityOf(a author, at model.Stamp) *activity {
 	if f.activities[a] == nil {
 		f.activities[a] = &activity{first: at, last: at}
 	}
@@ -191,15 +191,15 @@ func (f *feed) share(writer string, v *activity) {
 	}
 }
 
-func (t *track) add(e *raftdiag.Event) {
+func (t *track) add(e *model.Event) {
 	t.activity.observe(e.Time)
 	if changeKinds>>e.Kind&1 == 0 && !t.mayShowRole(e) {
 		return
 	}
-	if e.Symptom != nil && (e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.NoiseLine) {
+	if e.Symptom != nil && (e.Symptom.Sign == model.OtherLine || e.Symptom.Sign == model.NoiseLine) {
 		return
 	}
-	if e.Kind == raftdiag.State && t.took == (roleIn{e.Role, e.Term, true}) {
+	if e.Kind == model.State && t.took == (roleIn{e.Role, e.Term, true}) {
 		return // the common case
 	}
 
@@ -228,27 +228,27 @@ func (t *track) add(e *raftdiag.Event) {
 }
 
 // mayShowRole reports whether an event may show a role that no line has stated. It is cheap, and false for nearly all.
-func (t *track) mayShowRole(e *raftdiag.Event) bool {
-	if e.Kind != raftdiag.Sent && e.Kind != raftdiag.Received {
+func (t *track) mayShowRole(e *model.Event) bool {
+	if e.Kind != model.Sent && e.Kind != model.Received {
 		return false
 	}
-	return e.Term > t.term || t.took.role == raftdiag.Candidate && e.Term == t.term && e.Term > 0
+	return e.Term > t.term || t.took.role == model.Candidate && e.Term == t.term && e.Term > 0
 }
 
 // inferRole returns the role that an event shows, for programs that log none: only a leader sends appends, and only a candidate
 // requests votes.
-func (t *track) inferRole(e *raftdiag.Event) (mark, bool) {
+func (t *track) inferRole(e *model.Event) (mark, bool) {
 	m := mark{what: took, term: max(e.Term, t.term)}
-	isOfLeader := e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat || e.Type == raftdiag.MsgSnap
+	isOfLeader := e.Type == model.MsgApp || e.Type == model.MsgHeartbeat || e.Type == model.MsgSnap
 	switch {
-	case !e.Has(raftdiag.HasType):
+	case !e.Has(model.HasType):
 		return m, false
-	case e.Kind == raftdiag.Sent && isOfLeader:
-		m.role = raftdiag.Leader
-	case e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgVote:
-		m.role = raftdiag.Candidate
-	case isOfLeader, e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgVoteResp && e.Term > t.term:
-		m.role = raftdiag.Follower
+	case e.Kind == model.Sent && isOfLeader:
+		m.role = model.Leader
+	case e.Kind == model.Sent && e.Type == model.MsgVote:
+		m.role = model.Candidate
+	case isOfLeader, e.Kind == model.Sent && e.Type == model.MsgVoteResp && e.Term > t.term:
+		m.role = model.Follower
 	default:
 		return m, false
 	}
@@ -256,7 +256,7 @@ func (t *track) inferRole(e *raftdiag.Event) (mark, bool) {
 }
 
 // observe records that a line was written at t.
-func (v *activity) observe(t raftdiag.Stamp) {
+func (v *activity) observe(t model.Stamp) {
 	if t <= v.last {
 		v.first = min(v.first, t)
 		return
@@ -290,7 +290,7 @@ func (v *activity) observe(t raftdiag.Stamp) {
 // restart returns the downtime before a startup that the newest line reports. Among the gaps between the last few lines, it
 // is the newest one that is not much shorter than the longest.
 func (v *activity) restart() silence {
-	longest := raftdiag.Stamp(0)
+	longest := model.Stamp(0)
 	for _, s := range v.recent {
 		longest = max(longest, s.to-s.from)
 	}
@@ -303,22 +303,22 @@ func (v *activity) restart() silence {
 }
 
 // changeKinds is the set of event kinds in which changeIn can find a change.
-const changeKinds uint64 = 1<<raftdiag.Booted | 1<<raftdiag.Stopped | 1<<raftdiag.Panicked | 1<<raftdiag.RoleChanged | 1<<raftdiag.State | 1<<raftdiag.SymptomSeen
+const changeKinds uint64 = 1<<model.Booted | 1<<model.Stopped | 1<<model.Panicked | 1<<model.RoleChanged | 1<<model.State | 1<<model.SymptomSeen
 
 // changeIn returns the change that an event states, if it states one.
-func changeIn(e *raftdiag.Event) (mark, bool) {
+func changeIn(e *model.Event) (mark, bool) {
 	m := mark{role: e.Role, term: e.Term}
 	switch e.Kind {
-	case raftdiag.Booted:
+	case model.Booted:
 		m.what, m.word = began, "boot"
-	case raftdiag.Stopped:
+	case model.Stopped:
 		m.what = ended
-	case raftdiag.Panicked:
+	case model.Panicked:
 		m.what = died
-	case raftdiag.RoleChanged, raftdiag.State:
+	case model.RoleChanged, model.State:
 		m.what = took
-		return m, e.Has(raftdiag.HasRole)
-	case raftdiag.SymptomSeen:
+		return m, e.Has(model.HasRole)
+	case model.SymptomSeen:
 		return symptomChange(e, m)
 	default:
 		return m, false
@@ -326,22 +326,22 @@ func changeIn(e *raftdiag.Event) (mark, bool) {
 	return m, true
 }
 
-func symptomChange(e *raftdiag.Event, m mark) (mark, bool) {
+func symptomChange(e *model.Event, m mark) (mark, bool) {
 	switch e.Symptom.Sign {
-	case raftdiag.StartedUp:
+	case model.StartedUp:
 		m.what, m.word = began, e.Symptom.What
-	case raftdiag.ShuttingDown:
+	case model.ShuttingDown:
 		m.what = ended
-	case raftdiag.Died:
+	case model.Died:
 		m.what = died
-	case raftdiag.RoleTaken:
+	case model.RoleTaken:
 		m.what = took
-		return m, e.Has(raftdiag.HasRole)
-	case raftdiag.CampaignBegun:
-		m.what, m.role = campaigned, raftdiag.Candidate
-	case raftdiag.QuorumLost:
-		m.what, m.role = took, raftdiag.Follower
-	case raftdiag.LinkDown:
+		return m, e.Has(model.HasRole)
+	case model.CampaignBegun:
+		m.what, m.role = campaigned, model.Candidate
+	case model.QuorumLost:
+		m.what, m.role = took, model.Follower
+	case model.LinkDown:
 		if len(e.Symptom.Peer) == 0 {
 			return m, false
 		}

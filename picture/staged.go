@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Period is something that a stress run did to a node, by the clock of its journal.
@@ -32,7 +32,7 @@ func (b *builder) staged() {
 	}
 
 	// The lanes show kills and pauses already.
-	for _, f := range slices.DeleteFunc(slices.Clone(run.Faults), func(f raftdiag.StressFault) bool { return len(f.Peers) == 0 }) {
+	for _, f := range slices.DeleteFunc(slices.Clone(run.Faults), func(f model.StressFault) bool { return len(f.Peers) == 0 }) {
 		for _, process := range f.Nodes {
 			add(&b.m.Cuts, process, f.From, cmp.Or(f.Until, run.End), journal.DescribeState(f))
 		}
@@ -49,7 +49,7 @@ func (b *builder) staged() {
 }
 
 // hasClockOf reports whether the logs lie within a run. They do not if they have local time without a zone, or no date.
-func (b *builder) hasClockOf(run *raftdiag.StressRun) bool {
+func (b *builder) hasClockOf(run *model.StressRun) bool {
 	first, last := b.start.Time(), b.start.Time().Add(time.Duration(b.m.End)*time.Microsecond)
 	const slack = time.Second // for timestamps in whole seconds
 	return b.m.End > 0 && first.After(phrase.ParseTime(&run.Start).Add(-slack)) && last.Before(phrase.ParseTime(&run.End).Add(slack))

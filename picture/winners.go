@@ -1,6 +1,6 @@
 package picture
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // markWins makes a candidate the leader of each term that the report has it win. A leader that sends nothing and logs no role shows only
 // in the count of its votes. Its band begins with the campaign, so it is one round trip too long.
@@ -33,7 +33,7 @@ func (b *builder) markWins(n *Node, name string, tracks []*track) {
 		delete(isUndrawn, r.Term)
 
 		won := Role{From: r.From, To: r.To, Role: "leader", Term: r.Term}
-		if at, ok := campaigns[raftdiag.Term(r.Term)]; ok {
+		if at, ok := campaigns[model.Term(r.Term)]; ok {
 			won.From = min(max(won.From, b.at(at)), won.To)
 		}
 
@@ -47,11 +47,11 @@ func (b *builder) markWins(n *Node, name string, tracks []*track) {
 }
 
 // listCampaigns returns when a node first became a candidate in each term.
-func listCampaigns(tracks []*track) map[raftdiag.Term]raftdiag.Stamp {
-	campaigns := map[raftdiag.Term]raftdiag.Stamp{}
+func listCampaigns(tracks []*track) map[model.Term]model.Stamp {
+	campaigns := map[model.Term]model.Stamp{}
 	for _, t := range tracks {
 		for _, m := range t.marks {
-			if _, isKnown := campaigns[m.term]; m.role == raftdiag.Candidate && !isKnown {
+			if _, isKnown := campaigns[m.term]; m.role == model.Candidate && !isKnown {
 				campaigns[m.term] = m.at
 			}
 		}

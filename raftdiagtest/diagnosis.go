@@ -7,9 +7,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -19,7 +19,7 @@ const (
 )
 
 // diagnosis reads the logs of a test and returns what to print, and the verdict, which is empty if nothing was read.
-func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict raftdiag.RunVerdict) {
+func (r *Recorder) diagnosis(outcome model.TestOutcome) (text string, verdict model.RunVerdict) {
 	var b strings.Builder
 	size, err := r.size()
 	if err != nil {
@@ -38,7 +38,7 @@ func (r *Recorder) diagnosis(outcome raftdiag.TestOutcome) (text string, verdict
 	defer stop()
 
 	o := r.Options
-	o.Test = raftdiag.TestRun{Outcome: outcome, Name: r.t.Name()}
+	o.Test = model.TestRun{Outcome: outcome, Name: r.t.Name()}
 	arguments := "--test-outcome " + string(outcome) + " " + shell.Files(dir)
 	if rep, err := diagnose.Read(ctx, []string{dir}, o); err == nil || errors.Is(err, diagnose.ErrNothingRead) { // the report explains it
 		_ = report.Brief(&b, rep, report.Options{Width: width, Arguments: arguments}) // a strings.Builder never fails

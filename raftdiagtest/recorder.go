@@ -44,9 +44,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Recorder keeps the logs of a cluster's nodes while a test runs.
@@ -77,7 +77,7 @@ type Recorder struct {
 func New(t testing.TB) *Recorder {
 	t.Helper()
 	r := &Recorder{t: t, nodes: map[string]*Node{}, files: map[string]bool{}}
-	r.FailIfUnsafe = os.Getenv(gotest.FailOnVariable) == string(raftdiag.Unsafe)
+	r.FailIfUnsafe = os.Getenv(gotest.FailOnVariable) == string(model.Unsafe)
 	if f := flag.Lookup("test.artifacts"); f != nil && f.Value.String() == "true" {
 		r.artifacts = t.ArtifactDir()
 	}
@@ -155,15 +155,15 @@ func (r *Recorder) finish() {
 	r.verdict.Do(func() { isFirst = true })
 	if r.t.Failed() || isPanicking() {
 		if isFirst {
-			text, _ := r.diagnosis(raftdiag.TestFailed)
+			text, _ := r.diagnosis(model.TestFailed)
 			r.t.Log(r.t.Name() + " failed; " + gotest.Reported + "\n" + text)
 		}
 		return
 	}
 
 	if r.FailIfUnsafe {
-		switch text, verdict := r.diagnosis(raftdiag.TestPassed); verdict {
-		case raftdiag.Unsafe:
+		switch text, verdict := r.diagnosis(model.TestPassed); verdict {
+		case model.Unsafe:
 			r.t.Error(r.t.Name() + " passed its own checks but violated Raft safety; " + gotest.Reported + "\n" + text)
 			return
 		case "":
@@ -198,7 +198,7 @@ func isPanicking() bool {
 func (r *Recorder) timeout() {
 	r.verdict.Do(func() {
 		head := r.t.Name() + " is about to run into the timeout of go test; " + gotest.Reported
-		text, _ := r.diagnosis(raftdiag.TestFailed)
+		text, _ := r.diagnosis(model.TestFailed)
 		_, _ = os.Stderr.WriteString(head + "\n" + text + "\n")
 	})
 }

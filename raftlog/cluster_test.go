@@ -11,7 +11,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -21,28 +21,28 @@ var quiet raft.Logger = &raft.DefaultLogger{Logger: log.New(io.Discard, "", 0)}
 // A keeper is a Sink that keeps copies of events.
 type keeper struct {
 	mu     sync.Mutex
-	events []raftdiag.Event
+	events []model.Event
 }
 
 func (k *keeper) Enabled() bool { return true }
 
-func (k *keeper) Emit(e *raftdiag.Event) {
+func (k *keeper) Emit(e *model.Event) {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.events = append(k.events, *e)
 }
 
-func (k *keeper) EmitBlock(events []*raftdiag.Event) {
+func (k *keeper) EmitBlock(events []*model.Event) {
 	for _, e := range events {
 		k.Emit(e)
 	}
 }
 
 // of returns the events of the kind.
-func (k *keeper) of(kind raftdiag.Kind) []raftdiag.Event {
+func (k *keeper) of(kind model.Kind) []model.Event {
 	k.mu.Lock()
 	defer k.mu.Unlock()
-	var out []raftdiag.Event
+	var out []model.Event
 	for _, e := range k.events {
 		if e.Kind == kind {
 			out = append(out, e)
@@ -54,8 +54,8 @@ func (k *keeper) of(kind raftdiag.Kind) []raftdiag.Event {
 // off is a disabled Sink.
 type off struct{}
 
-func (off) Enabled() bool        { return false }
-func (off) Emit(*raftdiag.Event) { panic("emitted while off") }
+func (off) Enabled() bool     { return false }
+func (off) Emit(*model.Event) { panic("emitted while off") }
 
 // A peer is one node of a cluster in memory.
 type peer struct {
@@ -269,13 +269,13 @@ func TestJSONLinesReadBackEqual(t *testing.T) {
 		if len(lines) != len(kept.events) {
 			t.Fatalf("%d lines for %d events", len(lines), len(kept.events))
 		}
-		seen := map[raftdiag.Kind]bool{}
+		seen := map[model.Kind]bool{}
 		for i, want := range kept.events {
-			var got raftdiag.Event
+			var got model.Event
 			if err := got.UnmarshalJSON(lines[i]); err != nil {
 				t.Fatalf("%s: %v", lines[i], err)
 			}
-			if got.Time == raftdiag.NoStamp {
+			if got.Time == model.NoStamp {
 				t.Errorf("no time: %s", lines[i])
 			}
 			got.Time = want.Time
@@ -290,12 +290,12 @@ func TestJSONLinesReadBackEqual(t *testing.T) {
 		if bytes.Contains(out.Bytes(), []byte("secret")) {
 			t.Error("a payload or a context was logged")
 		}
-		for _, k := range raftdiag.Kinds() {
+		for _, k := range model.Kinds() {
 			switch k.Kind {
-			case raftdiag.Outgoing, raftdiag.Misconfigured, raftdiag.Garbled, raftdiag.RuleBroken, raftdiag.SymptomSeen, raftdiag.StatusSeen:
+			case model.Outgoing, model.Misconfigured, model.Garbled, model.RuleBroken, model.SymptomSeen, model.StatusSeen:
 			// Only parsers of other formats produce these.
-			case raftdiag.Injected, raftdiag.Untraced, raftdiag.SnapshotFailed, raftdiag.SnapshotRestoring, raftdiag.SnapshotReported,
-				raftdiag.Called:
+			case model.Injected, model.Untraced, model.SnapshotFailed, model.SnapshotRestoring, model.SnapshotReported,
+				model.Called:
 				// Only tracers write these.
 			default:
 				if !seen[k.Kind] {
@@ -321,33 +321,33 @@ func TestSamplesNeverFallOrContradict(t *testing.T) {
 				*was = now
 			}
 			switch e.Kind {
-			case raftdiag.State:
+			case model.State:
 				check("term", &term[n], uint64(e.Term))
 				check("commit", &commit[n], uint64(e.Commit))
 				check("applied", &applied[n], uint64(e.Applied))
-			case raftdiag.LogRow:
+			case model.LogRow:
 				check("commit", &commit[n], uint64(e.Commit))
 				check("applied", &applied[n], uint64(e.Applied))
-				if !e.Has(raftdiag.HasUnstable) || e.Commit > e.Last {
+				if !e.Has(model.HasUnstable) || e.Commit > e.Last {
 					t.Errorf("async=%v node %d: %s", async, n, e.String())
 				}
-			case raftdiag.Sent, raftdiag.HandedOver:
+			case model.Sent, model.HandedOver:
 				if e.From != n || e.To == n || e.To > 3 || e.To == 0 {
 					t.Errorf("async=%v node %d: %s", async, n, e.String())
 				}
-			case raftdiag.Received:
+			case model.Received:
 				if e.To != n || e.From == n || e.From > 3 {
 					t.Errorf("async=%v node %d: %s", async, n, e.String())
 				}
 			}
 		}
 		announced, listed := uint64(0), uint64(0)
-		for _, e := range kept.of(raftdiag.Ready) {
+		for _, e := range kept.of(model.Ready) {
 			announced += e.Immediate + e.Persisted
 		}
-		listed = uint64(len(kept.of(raftdiag.Sent)))
-		if announced != listed || listed != uint64(len(kept.of(raftdiag.HandedOver))) {
-			t.Errorf("async=%v: %d messages announced, %d listed, %d handed over", async, announced, listed, len(kept.of(raftdiag.HandedOver)))
+		listed = uint64(len(kept.of(model.Sent)))
+		if announced != listed || listed != uint64(len(kept.of(model.HandedOver))) {
+			t.Errorf("async=%v: %d messages announced, %d listed, %d handed over", async, announced, listed, len(kept.of(model.HandedOver)))
 		}
 	}
 }
@@ -356,14 +356,14 @@ func TestRejectionsAndSnapshotsAreLogged(t *testing.T) {
 	kept := &keeper{}
 	newCluster(t, 3, false, func(id uint64) *Log { return New(kept, id, "g") }).story()
 	var rejects, snaps int
-	for _, e := range kept.of(raftdiag.Received) {
-		if e.Reject && e.Type == raftdiag.MsgAppResp {
+	for _, e := range kept.of(model.Received) {
+		if e.Reject && e.Type == model.MsgAppResp {
 			rejects++
-			if !e.Has(raftdiag.HasHint | raftdiag.HasIndex) {
+			if !e.Has(model.HasHint | model.HasIndex) {
 				t.Errorf("a rejection without a hint: %s", e.String())
 			}
 		}
-		if e.Type == raftdiag.MsgSnap {
+		if e.Type == model.MsgSnap {
 			snaps++
 			if e.Snapshot == 0 {
 				t.Errorf("a snapshot without its index: %s", e.String())
@@ -376,7 +376,7 @@ func TestRejectionsAndSnapshotsAreLogged(t *testing.T) {
 	if rejects == 0 {
 		t.Error("the story has no rejection")
 	}
-	last := kept.of(raftdiag.ConfigChanged)
+	last := kept.of(model.ConfigChanged)
 	if len(last) == 0 || len(last[len(last)-1].Config.Learners) != 1 {
 		t.Errorf("configurations: %v", last)
 	}

@@ -5,14 +5,14 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog/internal/eventlog"
 )
 
 // message leaves out payloads and contexts: they are never looked at.
 func message(m *raftpb.Message) eventlog.Message {
 	out := eventlog.Message{
-		Type: raftdiag.MessageType(m.Type), From: m.From, To: m.To, Term: m.Term, LogTerm: m.LogTerm, Index: m.Index,
+		Type: model.MessageType(m.Type), From: m.From, To: m.To, Term: m.Term, LogTerm: m.LogTerm, Index: m.Index,
 		Commit: m.Commit, Reject: m.Reject, RejectHint: m.RejectHint, Entries: len(m.Entries),
 	}
 
@@ -57,7 +57,7 @@ func fillReady(out *eventlog.Ready, rd *raft.Ready) {
 
 	for i := range rd.CommittedEntries {
 		e := &rd.CommittedEntries[i]
-		out.Committed = append(out.Committed, eventlog.Entry{Index: e.Index, Term: e.Term, Type: raftdiag.EntryType(e.Type), Size: len(e.Data)})
+		out.Committed = append(out.Committed, eventlog.Entry{Index: e.Index, Term: e.Term, Type: model.EntryType(e.Type), Size: len(e.Data)})
 	}
 
 	for i := range rd.Messages {
@@ -95,32 +95,32 @@ func fillStatus(out *eventlog.Status, st *raft.Status) {
 	}
 }
 
-func confState(cs *raftpb.ConfState) *raftdiag.Config {
+func confState(cs *raftpb.ConfState) *model.Config {
 	return eventlog.Config(cs.Voters, cs.VotersOutgoing, cs.Learners, cs.LearnersNext, cs.AutoLeave)
 }
 
-func role(s raft.StateType) raftdiag.Role {
+func role(s raft.StateType) model.Role {
 	switch s {
 	case raft.StateFollower:
-		return raftdiag.Follower
+		return model.Follower
 	case raft.StatePreCandidate:
-		return raftdiag.PreCandidate
+		return model.PreCandidate
 	case raft.StateCandidate:
-		return raftdiag.Candidate
+		return model.Candidate
 	case raft.StateLeader:
-		return raftdiag.Leader
+		return model.Leader
 	}
-	return raftdiag.UnknownRole
+	return model.UnknownRole
 }
 
-func progressState(s tracker.StateType) raftdiag.ProgressState {
+func progressState(s tracker.StateType) model.ProgressState {
 	switch s {
 	case tracker.StateProbe:
-		return raftdiag.Probe
+		return model.Probe
 	case tracker.StateReplicate:
-		return raftdiag.Replicate
+		return model.Replicate
 	case tracker.StateSnapshot:
-		return raftdiag.Snapshot
+		return model.Snapshot
 	}
-	return raftdiag.UnknownProgress
+	return model.UnknownProgress
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // blocks returns the code blocks of the language in a guide.
@@ -60,7 +60,7 @@ func TestGoGuide(t *testing.T) {
 		}
 	}
 	for line := range strings.Lines(blocks(GoGuide, "text")[0]) {
-		var e raftdiag.Event
+		var e model.Event
 		if err := e.UnmarshalJSON([]byte(line)); err != nil {
 			t.Errorf("%v in %s", err, line)
 		}

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -145,7 +145,7 @@ func TestLogRowHasOnlyKnownFields(t *testing.T) {
 	} {
 		kept := &keeper{}
 		c.do(New(kept, 1, "g"))
-		rows := kept.of(raftdiag.LogRow)
+		rows := kept.of(model.LogRow)
 		if len(rows) != c.rows || c.rows > 0 && rows[len(rows)-1].String() != c.row {
 			t.Errorf("%s: %d rows, %v, want %s", c.name, len(rows), rows, c.row)
 		}
@@ -165,10 +165,10 @@ func TestTookLogsRaftAsOfTheReady(t *testing.T) {
 	st.ID, st.Term, st.Commit, st.RaftState = 1, 9, 99, raft.StateCandidate
 	c := newCluster(t, 1, false, func(uint64) *Log { return nil })
 	l.Took(full, stale{st}, c.peers[0].storage)
-	if got := kept.of(raftdiag.State)[0].String(); got != "state Role:Leader Term:2 Vote:1 Lead:1 Commit:5 Applied:0" {
+	if got := kept.of(model.State)[0].String(); got != "state Role:Leader Term:2 Vote:1 Lead:1 Commit:5 Applied:0" {
 		t.Errorf("state: %s", got)
 	}
-	if got := kept.of(raftdiag.LogRow)[0].String(); got != "log First:2 Last:6 Commit:5 Applied:0 Unstable:2" {
+	if got := kept.of(model.LogRow)[0].String(); got != "log First:2 Last:6 Commit:5 Applied:0 Unstable:2" {
 		t.Errorf("log row: %s", got)
 	}
 }
@@ -207,7 +207,7 @@ func TestPanicIsLoggedAndPropagates(t *testing.T) {
 		defer l.Recover()
 		panic("tocommit(7) is out of range [lastIndex(1)]. Was the raft log corrupted, truncated, or lost?")
 	}()
-	if got := kept.events[0]; got.Commit != 7 || got.Last != 1 || !got.Has(raftdiag.HasText|raftdiag.HasCommit|raftdiag.HasLast) {
+	if got := kept.events[0]; got.Commit != 7 || got.Last != 1 || !got.Has(model.HasText|model.HasCommit|model.HasLast) {
 		t.Errorf("stated: %s", got.String())
 	}
 	var none *Log

@@ -6,7 +6,7 @@ import (
 	"io"
 	"log/slog"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog/internal/eventlog"
 )
 
@@ -17,7 +17,7 @@ type Sink interface {
 	// builds an event, so Enabled should cost a few nanoseconds.
 	Enabled() bool
 	// Emit writes one event. It must not keep the event after it returns.
-	Emit(*raftdiag.Event)
+	Emit(*model.Event)
 }
 
 // A BlockSink is a Sink that writes the events of one Ready together, so that
@@ -25,7 +25,7 @@ type Sink interface {
 type BlockSink interface {
 	Sink
 	// EmitBlock writes the events in order. It must not keep them.
-	EmitBlock([]*raftdiag.Event)
+	EmitBlock([]*model.Event)
 }
 
 // Tee returns a Sink that passes each event to all enabled sinks.

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxCauses is how many causes of an episode get remedies.
 const maxCauses = 3
 
 // Advise is Advisor.Advise with the built-in packs.
-func Advise(r *raftdiag.Report, system func(source string) raftdiag.System) {
+func Advise(r *model.Report, system func(source string) model.System) {
 	Advisor{}.Advise(r, system)
 }
 
@@ -23,16 +23,16 @@ func Advise(r *raftdiag.Report, system func(source string) raftdiag.System) {
 // report.
 //
 // Advice that depends on the system or on the number of voters also replaces the catalogue's sentence in the Remedy fields.
-func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.System) {
+func (a Advisor) Advise(r *model.Report, system func(source string) model.System) {
 	if system == nil {
-		system = func(string) raftdiag.System { return raftdiag.UnknownSystem }
+		system = func(string) model.System { return model.UnknownSystem }
 	}
-	a.guessed = map[*raftdiag.Group]bool{}
+	a.guessed = map[*model.Group]bool{}
 
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		whole := a.systemOfGroup(g, system)
-		if whole == raftdiag.Etcd && r.System.Info().Runs == whole { // only a status output shows the distribution
+		if whole == model.Etcd && r.System.Info().Runs == whole { // only a status output shows the distribution
 			whole = r.System
 		}
 
@@ -60,7 +60,7 @@ func (a Advisor) Advise(r *raftdiag.Report, system func(source string) raftdiag.
 }
 
 // adviseEpisode adds the remedies of an episode, for an operator or for the program's author.
-func (a Advisor) adviseEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
+func (a Advisor) adviseEpisode(g *model.Group, e *model.Episode) {
 	if g.IsInstrumented {
 		addCodeRemedies(e, answer.LibraryOf(g, e.System))
 		return
@@ -76,8 +76,8 @@ func (a Advisor) adviseEpisode(g *raftdiag.Group, e *raftdiag.Episode) {
 }
 
 // addCodeRemedies gives each cause of an instrumented program's episode the step that points at the code.
-func addCodeRemedies(e *raftdiag.Episode, library raftdiag.System) {
-	e.Remedies = []raftdiag.Remedy{}
+func addCodeRemedies(e *model.Episode, library model.System) {
+	e.Remedies = []model.Remedy{}
 	point := e.MemberPoint
 	if e.FailurePoint != nil {
 		point = *e.FailurePoint
@@ -93,18 +93,18 @@ func addCodeRemedies(e *raftdiag.Episode, library raftdiag.System) {
 			e.Remedy = step
 		}
 		c.Remedy = step
-		if step != "" && !slices.ContainsFunc(e.Remedies, func(o raftdiag.Remedy) bool { return o.Title == step }) {
-			e.Remedies = append(e.Remedies, raftdiag.Remedy{Cause: c.Name, Title: step, Steps: []raftdiag.RemedyStep{}})
+		if step != "" && !slices.ContainsFunc(e.Remedies, func(o model.Remedy) bool { return o.Title == step }) {
+			e.Remedies = append(e.Remedies, model.Remedy{Cause: c.Name, Title: step, Steps: []model.RemedyStep{}})
 		}
 	}
 }
 
-func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
-	e.Remedies = []raftdiag.Remedy{}
-	c := Cluster{System: e.System, Voters: countVoters(g), Stuck: slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool {
+func (a Advisor) addRemedies(g *model.Group, e *model.Episode) {
+	e.Remedies = []model.Remedy{}
+	c := Cluster{System: e.System, Voters: countVoters(g), Stuck: slices.ContainsFunc(e.Causes, func(c model.Cause) bool {
 		return causes.Has(c.Name, causes.LacksQuorum)
 	})}
-	add := func(cause string, nodes []string, evidence []raftdiag.Quote) (found bool) {
+	add := func(cause string, nodes []string, evidence []model.Quote) (found bool) {
 		s := a.newScene(g, e.System, cause, addDamaged(g, cause, findConcerned(g, cause, nodes)))
 		c.AllDamaged, c.Quoted = s.isAllDamaged(), joinQuotes(evidence)
 		list := withoutUnmet(a.fillRemedies(s, c), s)
@@ -112,11 +112,11 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 			list = withoutQuorumLoss(list, cause)
 		}
 		if s.isGuessed || isDamageUnproven(g, e, cause) {
-			list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" })
+			list = slices.DeleteFunc(list, func(r model.Remedy) bool { return r.Destroys != "" })
 		}
 
 		for _, r := range list {
-			if cause == causes.NodeDown && slices.ContainsFunc(e.Causes, func(o raftdiag.Cause) bool {
+			if cause == causes.NodeDown && slices.ContainsFunc(e.Causes, func(o model.Cause) bool {
 				return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)
 			}) {
 				if r.When == "" {
@@ -124,7 +124,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 					r.Title = "If " + r.When + ": " + r.Action
 				}
 			}
-			if !slices.ContainsFunc(e.Remedies, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {
+			if !slices.ContainsFunc(e.Remedies, func(o model.Remedy) bool { return o.Title == r.Title }) {
 				e.Remedies = append(e.Remedies, r)
 			}
 		}
@@ -134,7 +134,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	top := e.Causes[:min(len(e.Causes), maxCauses)]
 	for i := range top {
 		c := &top[i]
-		if causes.Has(c.Name, causes.NeedsStart) && slices.ContainsFunc(top, func(o raftdiag.Cause) bool {
+		if causes.Has(c.Name, causes.NeedsStart) && slices.ContainsFunc(top, func(o model.Cause) bool {
 			return causes.Has(o.Name, causes.PreventsStart) && containsAll(o.Nodes, c.Nodes)
 		}) {
 			continue
@@ -150,12 +150,12 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 		from := len(e.Remedies)
 		if !add(c.Name, c.Nodes, c.Evidence) {
 			if c.Remedy != "" {
-				e.Remedies = append(e.Remedies, raftdiag.Remedy{Cause: c.Name, Title: c.Remedy, Steps: []raftdiag.RemedyStep{}})
+				e.Remedies = append(e.Remedies, model.Remedy{Cause: c.Name, Title: c.Remedy, Steps: []model.RemedyStep{}})
 			}
 			continue
 		}
 
-		if from < len(e.Remedies) && (e.System != raftdiag.UnknownSystem || countVoters(g) == 1) {
+		if from < len(e.Remedies) && (e.System != model.UnknownSystem || countVoters(g) == 1) {
 			old := c.Remedy
 			c.Remedy = summarize(e.Remedies[from])
 			if e.Remedy == old {
@@ -167,7 +167,7 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 	if len(e.Causes) == 0 && e.FailurePoint != nil {
 		noneKnownAbsent := causes.Has(*e.FailurePoint, causes.NamesObservers) && len(absentVoters(g, nil)) == 0
 		// If every node of an unknown system has a log, there is no node to start.
-		hasNothingToStart := noneKnownAbsent && e.System == raftdiag.UnknownSystem && len(g.Nodes) > 1
+		hasNothingToStart := noneKnownAbsent && e.System == model.UnknownSystem && len(g.Nodes) > 1
 		if !hasNothingToStart {
 			if noneKnownAbsent {
 				e.Remedies = append(e.Remedies, a.askCluster(e.System)...)
@@ -185,35 +185,35 @@ func (a Advisor) addRemedies(g *raftdiag.Group, e *raftdiag.Episode) {
 }
 
 // isDamageUnproven reports whether a cause of an episode is a lost or corrupt log that is only one of several explanations.
-func isDamageUnproven(g *raftdiag.Group, e *raftdiag.Episode, cause string) bool {
+func isDamageUnproven(g *model.Group, e *model.Episode, cause string) bool {
 	if cause != causes.LogLost && cause != causes.LogCorrupt {
 		return false
 	}
 
 	a := g.Answer
 	isOfAnswer := a != nil && a.Cause != nil && *a.Cause == cause
-	isSuggested := slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return c.Name == cause && c.Suggested })
-	return isSuggested || isOfAnswer && a.Certainty == raftdiag.Possible
+	isSuggested := slices.ContainsFunc(e.Causes, func(c model.Cause) bool { return c.Name == cause && c.Suggested })
+	return isSuggested || isOfAnswer && a.Certainty == model.Possible
 }
 
 // askCluster returns the status command that shows the running members and the leader, for an episode whose cause is
 // unknown.
-func (a Advisor) askCluster(system raftdiag.System) []raftdiag.Remedy {
+func (a Advisor) askCluster(system model.System) []model.Remedy {
 	probe := a.chooseProbe(system, []string{causes.QuorumLost, causes.NoLeader}, nil)
 	if probe == nil {
 		return nil
 	}
 	c := newCommand(probe)
 	action := "check " + c.Shows
-	return []raftdiag.Remedy{{Title: "Query the cluster for its running members and its leader",
-		Steps: []raftdiag.RemedyStep{{Run: c.Run, Does: "on " + c.On + ": " + action,
+	return []model.Remedy{{Title: "Query the cluster for its running members and its leader",
+		Steps: []model.RemedyStep{{Run: c.Run, Does: "on " + c.On + ": " + action,
 			Place: "on " + c.On, On: c.On, Action: action, ReadOnly: true}}}}
 }
 
 // findConcerned returns the nodes to repair. Some causes may name their observers instead; for those, it returns the named
 // nodes if none of them has a log, and otherwise the absent voters.
-func findConcerned(g *raftdiag.Group, cause string, nodes []string) []string {
-	hasLog := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged && slices.Contains(nodes, n.Node) })
+func findConcerned(g *model.Group, cause string, nodes []string) []string {
+	hasLog := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Logged && slices.Contains(nodes, n.Node) })
 	if causes.Has(cause, causes.NamesObservers) && (hasLog || len(nodes) == 0) {
 		return absentVoters(g, nodes)
 	}
@@ -222,14 +222,14 @@ func findConcerned(g *raftdiag.Group, cause string, nodes []string) []string {
 
 // absentVoters returns the voters that have no log, responded neither to a peer nor to a status command, and are not in
 // present. It returns nil if no node has a log.
-func absentVoters(g *raftdiag.Group, present []string) []string {
+func absentVoters(g *model.Group, present []string) []string {
 	var out []string
-	if !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged }) {
+	if !slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Logged }) {
 		return nil
 	}
 
 	for _, n := range g.Nodes {
-		responds := n.Commit != nil || g.Members.StatusOf(n.Node) == raftdiag.MemberRunning
+		responds := n.Commit != nil || g.Members.StatusOf(n.Node) == model.MemberRunning
 		if !n.Logged && !responds && slices.Contains(g.Voters, n.Node) && !slices.Contains(present, n.Node) {
 			out = append(out, n.Node)
 		}
@@ -243,7 +243,7 @@ func containsAll(all, some []string) bool {
 
 // countVoters returns the number of voters in the group's configuration, or 0 if no log shows it: the nodes that were merely
 // seen may be a subset.
-func countVoters(g *raftdiag.Group) int {
+func countVoters(g *model.Group) int {
 	n := 0
 	for _, m := range g.Ledgers.Membership {
 		if m.From == "config" {
@@ -254,7 +254,7 @@ func countVoters(g *raftdiag.Group) int {
 }
 
 // summarize describes a remedy in one or two sentences, starting with what it destroys.
-func summarize(r raftdiag.Remedy) string {
+func summarize(r model.Remedy) string {
 	s := strings.TrimSuffix(r.Title, ".") + "."
 	if r.Destroys != "" {
 		s = "Loses " + strings.TrimSuffix(r.Destroys, ".") + ". " + s
@@ -263,8 +263,8 @@ func summarize(r raftdiag.Remedy) string {
 }
 
 // systemOfGroup returns the system that wrote most of the group's inputs.
-func (a Advisor) systemOfGroup(g *raftdiag.Group, system func(string) raftdiag.System) raftdiag.System {
-	var all []raftdiag.System
+func (a Advisor) systemOfGroup(g *model.Group, system func(string) model.System) model.System {
+	var all []model.System
 	for _, n := range g.Nodes {
 		for _, s := range n.Sources {
 			all = append(all, system(s))
@@ -275,8 +275,8 @@ func (a Advisor) systemOfGroup(g *raftdiag.Group, system func(string) raftdiag.S
 }
 
 // systemOfEpisode returns the system that wrote the episode's evidence.
-func (a Advisor) systemOfEpisode(e *raftdiag.Episode, system func(string) raftdiag.System) raftdiag.System {
-	var all []raftdiag.System
+func (a Advisor) systemOfEpisode(e *model.Episode, system func(string) model.System) model.System {
+	var all []model.System
 	if e.StartAt != nil {
 		all = append(all, system(e.StartAt.Source))
 	}

@@ -3,11 +3,11 @@ package remedies
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // All lists the remedies of a cause in a system for clusters of every size and state and for every error, each once.
-func (a Advisor) All(cause string, system raftdiag.System) []raftdiag.Remedy {
+func (a Advisor) All(cause string, system model.System) []model.Remedy {
 	clusters := []Cluster{{}, {Stuck: true}}
 	if isDamage(cause) {
 		clusters = append(clusters, Cluster{AllDamaged: true})
@@ -22,11 +22,11 @@ func (a Advisor) All(cause string, system raftdiag.System) []raftdiag.Remedy {
 		}
 	}
 
-	var list []raftdiag.Remedy
+	var list []model.Remedy
 	for _, c := range clusters {
 		c.System = system
 		for _, r := range a.For(cause, c) {
-			if !slices.ContainsFunc(list, func(o raftdiag.Remedy) bool { return o.Title == r.Title }) {
+			if !slices.ContainsFunc(list, func(o model.Remedy) bool { return o.Title == r.Title }) {
 				list = append(list, r)
 			}
 		}

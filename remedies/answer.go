@@ -5,17 +5,17 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addSteps adds the system's steps to the answer that a judge has set, after the judge's own.
-func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
+func (a Advisor) addSteps(g *model.Group, system model.System) {
 	found := g.Answer
 	defer clearMarks(found)
 
-	if found.State == raftdiag.Fine || found.State == raftdiag.Recovered {
+	if found.State == model.Fine || found.State == model.Recovered {
 		return
 	}
 	if len(found.PossibleCauses) > 0 {
@@ -35,7 +35,7 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		nodes = found.CauseNodes // the other nodes of the answer only report it
 	}
 
-	isNodeOutage := name == causes.NodeDown && found.State == raftdiag.Down
+	isNodeOutage := name == causes.NodeDown && found.State == model.Down
 	if absent := g.Members.AbsentVoters(); isNodeOutage && len(absent) > 1 && g.Members.LacksQuorum() {
 		name, nodes = causes.DeadVoters, absent // its remedies cover the permanent loss of those voters
 	}
@@ -60,11 +60,11 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		}
 	}
 
-	if d := found.Data; d != nil && d.Risk != raftdiag.NoRisk {
+	if d := found.Data; d != nil && d.Risk != model.NoRisk {
 		// Most remedies assume that the majority's data is right. Those tested in drills name the side that they keep.
 		isKept := len(s.voters) > 1 && slices.ContainsFunc(nodes, func(n string) bool { return slices.Contains(d.Keep, n) })
-		list = slices.DeleteFunc(list, func(r raftdiag.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
-		readerChooses := d.Risk == raftdiag.DataForced || c.AllDamaged || name == causes.OneNodeGroups
+		list = slices.DeleteFunc(list, func(r model.Remedy) bool { return r.Tried == "" || r.Destroys == "" && len(s.voters) > 1 })
+		readerChooses := d.Risk == model.DataForced || c.AllDamaged || name == causes.OneNodeGroups
 		lacksSide := len(d.Keep) == 0 && !readerChooses
 		if isKept || len(list) == 0 || lacksSide {
 			return
@@ -72,10 +72,10 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 	}
 
 	if c.AllDamaged && name == causes.LogCorrupt && len(found.Steps) == 1 { // the judge's backup names one member
-		found.Steps = []raftdiag.AnswerStep{answer.CopyFirst()}
+		found.Steps = []model.AnswerStep{answer.CopyFirst()}
 	}
 
-	q := &raftdiag.Question{Logs: askForLogs(g, system)}
+	q := &model.Question{Logs: askForLogs(g, system)}
 	if answer.IsUnexplainedDelay(found) { // the metrics come first, where the system has them
 		a.addCommand(q, g, system, []string{causes.SlowNetwork}, nil)
 		if q.Run != "" {
@@ -84,13 +84,13 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 		if found.Cause == nil {
 			return
 		}
-		q = &raftdiag.Question{Logs: q.Logs}
+		q = &model.Question{Logs: q.Logs}
 	}
 
 	a.addCommand(q, g, system, []string{name, causes.Get(name).RemediesOf}, []string{causes.NoLeader, causes.NoQuorum})
 	answer.AddAdvice(found, g, list, q)
 	fixBeforeStart(g, name, nodes)
-	if s.isGuessed || found.Certainty == raftdiag.Possible {
+	if s.isGuessed || found.Certainty == model.Possible {
 		answer.DropLosses(found)
 	}
 
@@ -101,29 +101,29 @@ func (a Advisor) addSteps(g *raftdiag.Group, system raftdiag.System) {
 }
 
 // clearMarks removes what only orders the steps, so that an answer equals its stored form.
-func clearMarks(a *raftdiag.Answer) {
+func clearMarks(a *model.Answer) {
 	for i := range a.Steps {
 		a.Steps[i].IsFromQuote = false
 	}
 }
 
 // isStuck reports whether no majority of the voters is known to be healthy at the end of the logs.
-func isStuck(g *raftdiag.Group, s *scene) bool {
+func isStuck(g *model.Group, s *scene) bool {
 	found, voters := g.Answer, cmp.Or(countVoters(g), len(g.Voters))
 	switch {
 	case voters > 1 && causes.Has(s.cause, causes.StopsNode) && 2*len(s.roles[concerned]) >= voters:
 		return true
 	case s.cause == causes.ForcedNewCluster: // the old members are no longer voters
 		return len(s.roles[others]) > 0 || len(s.roles[remaining]) > 2
-	case found.State != raftdiag.Down || s.cause == causes.QuotaExceeded: // the leader itself refuses the writes
+	case found.State != model.Down || s.cause == causes.QuotaExceeded: // the leader itself refuses the writes
 		return false
 	}
-	return found.Scope == raftdiag.ClusterScope || causes.Has(s.cause, causes.LacksQuorum)
+	return found.Scope == model.ClusterScope || causes.Has(s.cause, causes.LacksQuorum)
 }
 
 // adviseOperator replaces the catalogue's advice on violations, which is for those who can change the code, with the packs'
 // advice for operators.
-func (a Advisor) adviseOperator(g *raftdiag.Group, system raftdiag.System) {
+func (a Advisor) adviseOperator(g *model.Group, system model.System) {
 	for i := range g.Violations {
 		v := &g.Violations[i]
 		if list := a.fillRemedies(a.newScene(g, system, v.Name, v.Nodes), Cluster{System: system, Voters: countVoters(g)}); len(list) > 0 {
@@ -139,7 +139,7 @@ var (
 )
 
 // dropLinuxCommands leaves only the description of a step whose commands do not exist on the server's operating system.
-func dropLinuxCommands(a *raftdiag.Answer) {
+func dropLinuxCommands(a *model.Answer) {
 	if !windowsText.MatchString(joinQuotes(a.Proof)) {
 		return
 	}

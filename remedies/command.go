@@ -3,8 +3,8 @@ package remedies
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -25,11 +25,11 @@ type Command struct {
 }
 
 // Commands is Advisor.Commands with the built-in packs.
-func Commands(system raftdiag.System) []Command { return Advisor{}.Commands(system) }
+func Commands(system model.System) []Command { return Advisor{}.Commands(system) }
 
 // Commands lists a system's status commands, the one to start with first. A distribution without its own inherits those of
 // the system that it runs. UnknownSystem has the commands that work for any process.
-func (a Advisor) Commands(system raftdiag.System) []Command {
+func (a Advisor) Commands(system model.System) []Command {
 	probes, _ := a.Packs.Probes(system)
 	var list []Command
 	for _, p := range probes {
@@ -49,7 +49,7 @@ func newCommand(p *systems.Probe) Command {
 
 // CollectCommand returns the command that prints the script for a system, or "" if
 // there is no script.
-func (a Advisor) CollectCommand(system raftdiag.System) string {
+func (a Advisor) CollectCommand(system model.System) string {
 	if !a.Packs.CanCollect(system) {
 		return ""
 	}
@@ -64,7 +64,7 @@ func (a Advisor) CollectCommand(system raftdiag.System) string {
 
 // chooseProbe returns the probe that decides the most of causes (likely but unproven, best first) and suspects (hypotheses).
 // The first probe wins a tie. It returns nil if none decides anything.
-func (a Advisor) chooseProbe(system raftdiag.System, causes, suspects []string) *systems.Probe {
+func (a Advisor) chooseProbe(system model.System, causes, suspects []string) *systems.Probe {
 	probes, _ := a.Packs.Probes(system)
 	var best *systems.Probe
 	most := 0

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -16,9 +16,9 @@ var changes = regexp.MustCompile(`\b(rm|mv|stop|start|restart|remove|kick|reset|
 
 // Every command is read-only, states where it runs, and decides only names from the catalogue.
 func TestCommands(t *testing.T) {
-	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
+	for _, s := range append(model.Systems(), model.SystemInfo{}) {
 		list := remedies.Commands(s.System)
-		if len(list) == 0 && !s.System.IsLibrary() && s.System != raftdiag.Nacos && s.System != "sofa-jraft" { // they ship no client
+		if len(list) == 0 && !s.System.IsLibrary() && s.System != model.Nacos && s.System != "sofa-jraft" { // they ship no client
 			t.Errorf("%s has no command", s.System)
 		}
 		for _, c := range list {
@@ -42,32 +42,32 @@ func TestCommands(t *testing.T) {
 }
 
 // open is a report on an episode whose failure point is not known.
-func open(system raftdiag.System, names ...string) *raftdiag.Report {
-	e := raftdiag.Episode{Impact: raftdiag.Blocked}
+func open(system model.System, names ...string) *model.Report {
+	e := model.Episode{Impact: model.Blocked}
 	for _, n := range names {
-		e.Hypotheses = append(e.Hypotheses, raftdiag.Finding{Name: n, Verdict: raftdiag.Unknown})
+		e.Hypotheses = append(e.Hypotheses, model.Finding{Name: n, Verdict: model.Unknown})
 	}
-	return &raftdiag.Report{System: system, Groups: []raftdiag.Group{{Verdict: raftdiag.Undecided, Voters: []string{"red", "green", "blue"}, Episodes: []raftdiag.Episode{e},
-		Ledgers: raftdiag.Ledgers{Membership: []raftdiag.MemberRow{{Voters: []string{"red", "green", "blue"}, From: "config"}}}}}}
+	return &model.Report{System: system, Groups: []model.Group{{Verdict: model.Undecided, Voters: []string{"red", "green", "blue"}, Episodes: []model.Episode{e},
+		Ledgers: model.Ledgers{Membership: []model.MemberRow{{Voters: []string{"red", "green", "blue"}, From: "config"}}}}}}
 }
 
 // An open verdict offers the command that decides it, for the group's system and nodes. If there is none, it asks for logs.
 func TestQuestion(t *testing.T) {
 	for _, c := range []struct {
-		system raftdiag.System
+		system model.System
 		open   []string
 		run    string
 	}{
-		{raftdiag.Etcd, []string{"no-quorum", "no-commit-advance"}, "/debug/vars"},
-		{raftdiag.Etcd, []string{"apply-stalled"}, "/metrics"},
-		{raftdiag.Kubeadm, []string{"no-commit-advance"}, "--cacert /etc/kubernetes/pki/etcd/ca.crt"},
-		{raftdiag.Kubespray, []string{"no-commit-advance"}, "/debug/vars"},
-		{raftdiag.Consul, []string{"no-quorum"}, "consul info"},
-		{raftdiag.NATS, []string{"no-commit-advance"}, "/raftz"},
-		{raftdiag.OVN, []string{"no-commit-advance"}, "cluster/status"},
-		{raftdiag.Etcd, []string{"no-broadcast", "no-response"}, ""},
-		{raftdiag.HashicorpRaft, []string{"no-quorum"}, ""},
-		{raftdiag.UnknownSystem, []string{"no-quorum"}, ""},
+		{model.Etcd, []string{"no-quorum", "no-commit-advance"}, "/debug/vars"},
+		{model.Etcd, []string{"apply-stalled"}, "/metrics"},
+		{model.Kubeadm, []string{"no-commit-advance"}, "--cacert /etc/kubernetes/pki/etcd/ca.crt"},
+		{model.Kubespray, []string{"no-commit-advance"}, "/debug/vars"},
+		{model.Consul, []string{"no-quorum"}, "consul info"},
+		{model.NATS, []string{"no-commit-advance"}, "/raftz"},
+		{model.OVN, []string{"no-commit-advance"}, "cluster/status"},
+		{model.Etcd, []string{"no-broadcast", "no-response"}, ""},
+		{model.HashicorpRaft, []string{"no-quorum"}, ""},
+		{model.UnknownSystem, []string{"no-quorum"}, ""},
 	} {
 		r := open(c.system, c.open...)
 		remedies.Advise(r, nil)
@@ -83,8 +83,8 @@ func TestQuestion(t *testing.T) {
 	}
 
 	// The judge knows best which log is missing.
-	r := open(raftdiag.Etcd, "no-quorum")
-	r.Groups[0].Episodes[0].ToDecide = &raftdiag.Question{Logs: "Give the log of green"}
+	r := open(model.Etcd, "no-quorum")
+	r.Groups[0].Episodes[0].ToDecide = &model.Question{Logs: "Give the log of green"}
 	remedies.Advise(r, nil)
 	if q := r.Groups[0].Episodes[0].ToDecide; q.Logs != "Give the log of green" || q.Run == "" {
 		t.Errorf("got %+v", q)
@@ -92,10 +92,10 @@ func TestQuestion(t *testing.T) {
 
 	// A judge that has read status outputs reports where one is missing, or that more would not help.
 	for _, c := range []struct {
-		by raftdiag.Question
+		by model.Question
 		on string
-	}{{raftdiag.Question{On: "green and blue"}, "green and blue"}, {raftdiag.Question{Logs: "Log the messages", Read: true}, ""}} {
-		r := open(raftdiag.Etcd, "no-quorum")
+	}{{model.Question{On: "green and blue"}, "green and blue"}, {model.Question{Logs: "Log the messages", Read: true}, ""}} {
+		r := open(model.Etcd, "no-quorum")
 		r.Groups[0].Episodes[0].ToDecide = &c.by
 		remedies.Advise(r, nil)
 		if q := r.Groups[0].Episodes[0].ToDecide; q.On != c.on || (q.Run == "") != (c.on == "") {
@@ -104,17 +104,17 @@ func TestQuestion(t *testing.T) {
 	}
 
 	// A past incident cannot be queried.
-	r = open(raftdiag.Etcd, "no-quorum")
-	r.Groups[0].Episodes[0].EndAt = &raftdiag.Where{Source: "a.log", Line: 9}
+	r = open(model.Etcd, "no-quorum")
+	r.Groups[0].Episodes[0].EndAt = &model.Where{Source: "a.log", Line: 9}
 	remedies.Advise(r, nil)
 	if q := r.Groups[0].Episodes[0].ToDecide; q.Run != "" {
 		t.Errorf("asks today's cluster for what is over: %s", q.Run)
 	}
 
 	// A confirmed failure point needs no question.
-	r = open(raftdiag.Etcd)
+	r = open(model.Etcd)
 	point := "no-quorum"
-	r.Groups[0].Verdict, r.Groups[0].Episodes[0].FailurePoint = raftdiag.Fault, &point
+	r.Groups[0].Verdict, r.Groups[0].Episodes[0].FailurePoint = model.Fault, &point
 	remedies.Advise(r, nil)
 	if g := r.Groups[0]; g.ToDecide != nil || g.Episodes[0].ToDecide != nil {
 		t.Errorf("asks what is confirmed: %+v, %+v", g.ToDecide, g.Episodes[0].ToDecide)
@@ -124,11 +124,11 @@ func TestQuestion(t *testing.T) {
 // The command contains the name of the affected group.
 func TestQuestionNamesTheGroup(t *testing.T) {
 	for _, c := range []struct {
-		system      raftdiag.System
+		system      model.System
 		group, want string
 	}{
-		{raftdiag.CockroachDB, "r12955/3", "RANGE_ID"}, {raftdiag.CockroachDB, "r12955", "/range/12955'"},
-		{raftdiag.RabbitMQ, "%2F_orders", "quorum_status orders --vhost / "}, {raftdiag.RabbitMQ, "%2F_a;reboot", "quorum_status QUEUE --vhost VHOST "},
+		{model.CockroachDB, "r12955/3", "RANGE_ID"}, {model.CockroachDB, "r12955", "/range/12955'"},
+		{model.RabbitMQ, "%2F_orders", "quorum_status orders --vhost / "}, {model.RabbitMQ, "%2F_a;reboot", "quorum_status QUEUE --vhost VHOST "},
 	} {
 		r := open(c.system, "no-quorum")
 		r.Groups[0].Group = c.group

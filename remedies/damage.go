@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // isDamage reports whether a cause leaves a node without usable data.
@@ -15,7 +15,7 @@ func isDamage(cause string) bool {
 }
 
 // addDamaged returns the nodes that have such a cause, and those whose data is damaged in another way.
-func addDamaged(g *raftdiag.Group, cause string, nodes []string) []string {
+func addDamaged(g *model.Group, cause string, nodes []string) []string {
 	if !isDamage(cause) || g.Answer == nil || g.Answer.Data == nil || len(nodes) == 0 {
 		return nodes
 	}
@@ -42,17 +42,17 @@ func (s *scene) mayBeAlone() bool {
 }
 
 // offerRestore points a reader who may have no intact peer to the restore, before the first step that relies on one.
-func offerRestore(a *raftdiag.Answer, system raftdiag.System) {
-	at := slices.IndexFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.Destroys })
+func offerRestore(a *model.Answer, system model.System) {
+	at := slices.IndexFunc(a.Steps, func(s model.AnswerStep) bool { return s.Destroys })
 	if at < 0 {
 		return
 	}
-	a.Steps = slices.Insert(a.Steps, at, answer.RemedySteps(&raftdiag.Remedy{When: "no other member has intact data", Action: "restore the cluster",
-		Steps: []raftdiag.RemedyStep{{Does: "print the procedures", Run: "raftdiag explain restore --system " + string(system), ReadOnly: true}}})...)
+	a.Steps = slices.Insert(a.Steps, at, answer.RemedySteps(&model.Remedy{When: "no other member has intact data", Action: "restore the cluster",
+		Steps: []model.RemedyStep{{Does: "print the procedures", Run: "raftdiag explain restore --system " + string(system), ReadOnly: true}}})...)
 }
 
 // joinQuotes returns the text of some log lines, including the errors that were cut from them.
-func joinQuotes(quotes []raftdiag.Quote) string {
+func joinQuotes(quotes []model.Quote) string {
 	var texts []string
 	for _, q := range quotes {
 		texts = append(texts, q.Text, q.Says)

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // A step that moves or deletes data comes from the system's own pack, which has drilled it or cites the vendor.
 func TestNoInheritedStepMovesData(t *testing.T) {
 	moves := regexp.MustCompile(`\b(mv|rm) |\baside\b|(into|member with|members with)( an)? empty data`)
-	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
+	each(func(cause string, c remedies.Cluster, list []model.Remedy) {
 		for _, r := range list {
 			for _, s := range r.Steps {
 				if r.Source == "" && r.Tried == "" && moves.MatchString(s.Run+" "+s.Does) {
@@ -25,9 +25,9 @@ func TestNoInheritedStepMovesData(t *testing.T) {
 }
 
 func TestDestructiveRemedyMustBeAdopted(t *testing.T) {
-	for system, want := range map[raftdiag.System]bool{raftdiag.Kubeadm: true, "talos": false} {
+	for system, want := range map[model.System]bool{model.Kubeadm: true, "talos": false} {
 		list := remedies.For("quota-exceeded", remedies.Cluster{System: system})
-		if got := slices.ContainsFunc(list, func(r raftdiag.Remedy) bool { return r.Destroys != "" }); got != want || len(list) == 0 {
+		if got := slices.ContainsFunc(list, func(r model.Remedy) bool { return r.Destroys != "" }); got != want || len(list) == 0 {
 			t.Errorf("%s compacts: %t, want %t: %+v", system, got, want, list)
 		}
 	}
@@ -35,7 +35,7 @@ func TestDestructiveRemedyMustBeAdopted(t *testing.T) {
 
 // A step that tells the reader to wipe something declares the loss.
 func TestWipeIsDeclared(t *testing.T) {
-	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
+	each(func(cause string, c remedies.Cluster, list []model.Remedy) {
 		for _, r := range list {
 			for _, s := range r.Steps {
 				if (strings.HasPrefix(s.Action, "wipe ") || strings.HasPrefix(s.Does, "wipe ")) && s.Destroys == "" {
@@ -47,10 +47,10 @@ func TestWipeIsDeclared(t *testing.T) {
 }
 
 func TestEveryDistributionClearsQuotaAlarm(t *testing.T) {
-	disarms := func(s raftdiag.RemedyStep) bool { return strings.Contains(s.Run, "alarm disarm") }
-	for _, s := range raftdiag.Systems() {
+	disarms := func(s model.RemedyStep) bool { return strings.Contains(s.Run, "alarm disarm") }
+	for _, s := range model.Systems() {
 		list := remedies.For("quota-exceeded", remedies.Cluster{System: s.System})
-		if s.Runs == raftdiag.Etcd && !slices.ContainsFunc(list[0].Steps, disarms) {
+		if s.Runs == model.Etcd && !slices.ContainsFunc(list[0].Steps, disarms) {
 			t.Errorf("%s: %+v", s.System, list[0])
 		}
 	}
@@ -58,7 +58,7 @@ func TestEveryDistributionClearsQuotaAlarm(t *testing.T) {
 
 // An inherited remedy counts as tested only in the distribution whose drill ran it.
 func TestInheritedRemedyKeepsOnlyItsOwnDrill(t *testing.T) {
-	for system, want := range map[raftdiag.System]string{raftdiag.Kubeadm: "kubeadm 1.34 with etcd 3.6", "minikube": "", "k3s": ""} {
+	for system, want := range map[model.System]string{model.Kubeadm: "kubeadm 1.34 with etcd 3.6", "minikube": "", "k3s": ""} {
 		if got := remedies.For("quota-exceeded", remedies.Cluster{System: system})[0].Tried; got != want {
 			t.Errorf("%s: tried on %q, want %q", system, got, want)
 		}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -23,10 +23,10 @@ var (
 )
 
 // fillRemedy returns r with its placeholders replaced by the scene's nodes and values.
-func (s *scene) fillRemedy(r systems.Remedy) raftdiag.Remedy {
+func (s *scene) fillRemedy(r systems.Remedy) model.Remedy {
 	fill := func(text string) string { return s.fillProse(text, s.roles[concerned]) }
-	out := raftdiag.Remedy{Cause: s.cause, Title: fill(r.Title), If: fill(r.If), Destroys: fill(r.Destroys), NotWhen: fill(r.NotWhen), Keep: fill(r.Keep),
-		Versions: r.Versions, Source: r.Source, Tried: strings.Join(r.Tried, ", "), Steps: []raftdiag.RemedyStep{}}
+	out := model.Remedy{Cause: s.cause, Title: fill(r.Title), If: fill(r.If), Destroys: fill(r.Destroys), NotWhen: fill(r.NotWhen), Keep: fill(r.Keep),
+		Versions: r.Versions, Source: r.Source, Tried: strings.Join(r.Tried, ", "), Steps: []model.RemedyStep{}}
 	if when, action, isSpecialCase := r.SplitTitle(); when != "" {
 		out.When, out.Action, out.IsSpecialCase = fill(when), fill(action), isSpecialCase
 	}
@@ -43,7 +43,7 @@ func (s *scene) fillRemedy(r systems.Remedy) raftdiag.Remedy {
 }
 
 // fillBlock fills steps that have the same Each. They are repeated for each node of that role.
-func (s *scene) fillBlock(block []systems.Step) (out []raftdiag.RemedyStep) {
+func (s *scene) fillBlock(block []systems.Step) (out []model.RemedyStep) {
 	each := role(block[0].Each)
 	nodes := s.roles[each]
 	if each == "" || nodes == nil {
@@ -71,7 +71,7 @@ func (s *scene) fillBlock(block []systems.Step) (out []raftdiag.RemedyStep) {
 var nodeWord = regexp.MustCompile(`\bNODE\b`)
 
 // fillStep fills a step, with subject as NODE. done lists the nodes that its block has already handled.
-func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.RemedyStep {
+func (s *scene) fillStep(step systems.Step, subject, done []string) model.RemedyStep {
 	run := placeholder.ReplaceAllStringFunc(step.Run, func(word string) string {
 		if value := s.findValue(word, subject, done); value != "" && !s.isGuessed {
 			return value
@@ -80,7 +80,7 @@ func (s *scene) fillStep(step systems.Step, subject, done []string) raftdiag.Rem
 	})
 
 	fill := func(text string) string { return s.fillProse(text, subject) }
-	out := raftdiag.RemedyStep{Run: run, Does: fill(step.Does), Destroys: fill(step.Destroys), ReadOnly: step.IsReadOnly()}
+	out := model.RemedyStep{Run: run, Does: fill(step.Does), Destroys: fill(step.Destroys), ReadOnly: step.IsReadOnly()}
 	if place, on, action := step.SplitDoes(); place != "" {
 		out.Place, out.On, out.Action = fill(place), fill(on), fill(action)
 	}
@@ -168,8 +168,8 @@ func (s *scene) formatPeer(node string) string {
 
 // fillDataDir fills in the data directory if the logs give the same one for all available members. Otherwise it uses a shell
 // variable, and inserts a step that sets it before its first use.
-func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
-	first := slices.IndexFunc(r.Steps, func(step raftdiag.RemedyStep) bool { return dataDirWord.MatchString(step.Run) })
+func (s *scene) fillDataDir(r *model.Remedy, proof []model.Quote) {
+	first := slices.IndexFunc(r.Steps, func(step model.RemedyStep) bool { return dataDirWord.MatchString(step.Run) })
 	dir := s.findDataDir()
 	if dir == "" && r.Destroys == "" { // a path from an error never goes into a command that moves data
 		dir = findDirInPaths(s.dataFolder, proof)
@@ -190,13 +190,13 @@ func (s *scene) fillDataDir(r *raftdiag.Remedy, proof []raftdiag.Quote) {
 		for i := range r.Steps {
 			r.Steps[i].Run = dataDirWord.ReplaceAllString(r.Steps[i].Run, `"$${$1:?}"`)
 		}
-		r.Steps = slices.Insert(r.Steps, first, raftdiag.RemedyStep{Run: word + "=$(" + s.settings.FindDataDir + `); echo "$` + word + `"`,
+		r.Steps = slices.Insert(r.Steps, first, model.RemedyStep{Run: word + "=$(" + s.settings.FindDataDir + `); echo "$` + word + `"`,
 			Does: "on " + on + ": " + action, Place: "on " + on, On: on, Action: action})
 	}
 }
 
 // findNodesOfDataDir returns where the steps need the data directory: one place if all name it, else all available members.
-func (s *scene) findNodesOfDataDir(steps []raftdiag.RemedyStep) string {
+func (s *scene) findNodesOfDataDir(steps []model.RemedyStep) string {
 	var places []string
 	for _, step := range steps {
 		if dataDirWord.MatchString(step.Run) {
@@ -214,7 +214,7 @@ func (s *scene) findNodesOfDataDir(steps []raftdiag.RemedyStep) string {
 // findDirInPaths takes the data directory from the first line with a path into its folder:
 //
 //	write /var/lib/etcd/member/wal/0.tmp: no space left on device
-func findDirInPaths(folder string, lines []raftdiag.Quote) string {
+func findDirInPaths(folder string, lines []model.Quote) string {
 	for _, q := range lines {
 		for _, path := range absolutePath.FindAllStringSubmatch(q.Text, -1) {
 			if dir, _, found := strings.Cut(path[1]+"/", "/"+folder+"/"); found && folder != "" && isSafeDir(dir) {

@@ -6,20 +6,20 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // episodeQuestion returns the evidence that would identify an episode's failure point: the missing logs and, while the
 // episode lasts, a status command. A judge that has already read status outputs sets ToDecide.On to where one is still
 // missing, or ToDecide.Read if more would not help.
-func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Question {
-	if e.FailurePoint != nil || e.Impact == raftdiag.NoImpact {
+func (a Advisor) episodeQuestion(g *model.Group, e *model.Episode) *model.Question {
+	if e.FailurePoint != nil || e.Impact == model.NoImpact {
 		return nil
 	}
 
-	q := &raftdiag.Question{Decides: []string{}}
+	q := &model.Question{Decides: []string{}}
 	on, asked := "", false
 	if e.ToDecide != nil {
 		q.Logs, on, asked = e.ToDecide.Logs, e.ToDecide.On, e.ToDecide.Read
@@ -46,20 +46,20 @@ func (a Advisor) episodeQuestion(g *raftdiag.Group, e *raftdiag.Episode) *raftdi
 }
 
 // groupQuestion returns the evidence that would decide a group's unknown hypotheses.
-func (a Advisor) groupQuestion(g *raftdiag.Group, system raftdiag.System) *raftdiag.Question {
+func (a Advisor) groupQuestion(g *model.Group, system model.System) *model.Question {
 	open := unknownHypotheses(g.Hypotheses)
-	if len(open) == 0 && g.Verdict != raftdiag.Undecided {
+	if len(open) == 0 && g.Verdict != model.Undecided {
 		return nil
 	}
-	q := &raftdiag.Question{Logs: askForLogs(g, system), Decides: []string{}}
+	q := &model.Question{Logs: askForLogs(g, system), Decides: []string{}}
 	a.addCommand(q, g, system, nil, open)
 	return q
 }
 
-func unknownHypotheses(findings []raftdiag.Finding) []string {
+func unknownHypotheses(findings []model.Finding) []string {
 	var names []string
 	for _, f := range findings {
-		if f.Verdict == raftdiag.Unknown {
+		if f.Verdict == model.Unknown {
 			names = append(names, f.Name)
 		}
 	}
@@ -67,7 +67,7 @@ func unknownHypotheses(findings []raftdiag.Finding) []string {
 }
 
 // addCommand adds the command that decides the most open causes and hypotheses.
-func (a Advisor) addCommand(q *raftdiag.Question, g *raftdiag.Group, system raftdiag.System, causes, open []string) {
+func (a Advisor) addCommand(q *model.Question, g *model.Group, system model.System, causes, open []string) {
 	probe := a.chooseProbe(system, causes, open)
 	if probe == nil || g.IsInstrumented {
 		return
@@ -88,8 +88,8 @@ func (a Advisor) addCommand(q *raftdiag.Question, g *raftdiag.Group, system raft
 var kubernetesWord = regexp.MustCompile(`\.svc\b|\.cluster\.local|\b(pods?|namespaces)/|^[a-z][a-z0-9-]*-0(\.|$)`)
 
 // runsOnKubernetes reports whether a name, an address or the path of a log shows Kubernetes.
-func runsOnKubernetes(g *raftdiag.Group) bool {
-	return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+func runsOnKubernetes(g *model.Group) bool {
+	return slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
 		return slices.ContainsFunc(slices.Concat([]string{n.Node}, n.Also, n.Sources), kubernetesWord.MatchString)
 	})
 }
@@ -97,7 +97,7 @@ func runsOnKubernetes(g *raftdiag.Group) bool {
 var everyNode = regexp.MustCompile(`^every [a-z]+`)
 
 // nameVoters names the voters, if the logs list them, they are few and their names short.
-func nameVoters(g *raftdiag.Group) string {
+func nameVoters(g *model.Group) string {
 	if n := countVoters(g); n < 2 || n > 5 || n != len(g.Voters) {
 		return ""
 	}
@@ -109,7 +109,7 @@ func nameVoters(g *raftdiag.Group) string {
 
 // askForLogs requests the most useful missing logs: those of nodes without one, or else message logging, if the program can
 // add it.
-func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
+func askForLogs(g *model.Group, system model.System) string {
 	if ask := askAboutUnreadLog(g); ask != "" {
 		return ask
 	}
@@ -128,14 +128,14 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 		return "Add the log of " + phrase.Node(unlogged[0]) + ", starting a few minutes before the incident."
 	case len(unlogged) > 1:
 		return "Add the logs of " + phrase.SomeNodes(unlogged, "") + ", starting a few minutes before the incident."
-	case len(g.Ledgers.Pairs) == 0 && system != raftdiag.UnknownSystem && !system.IsLibrary():
+	case len(g.Ledgers.Pairs) == 0 && system != model.UnknownSystem && !system.IsLibrary():
 		return "Add longer logs, from a few minutes before the incident until now."
 	case len(g.Ledgers.Pairs) == 0:
 		return askForMessages(system)
 	}
 
 	for _, f := range g.Hypotheses {
-		if f.Verdict == raftdiag.Unknown && f.Ask != "" {
+		if f.Verdict == model.Unknown && f.Ask != "" {
 			return strings.ToUpper(f.Ask[:1]) + f.Ask[1:]
 		}
 	}
@@ -143,7 +143,7 @@ func askForLogs(g *raftdiag.Group, system raftdiag.System) string {
 }
 
 // askAboutUnreadLog returns the advice for a member's log that was given but not recognised, or "" if there is none.
-func askAboutUnreadLog(g *raftdiag.Group) string {
+func askAboutUnreadLog(g *model.Group) string {
 	for _, n := range g.Nodes {
 		if n.UnreadLog != "" {
 			return "Read " + n.UnreadLog + ", in which no Raft line was recognised. To describe its format, see raftdiag explain format-files."

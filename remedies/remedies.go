@@ -10,9 +10,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -24,12 +24,12 @@ type Advisor struct {
 	// ByWords reports whether an input was parsed heuristically, as debug prints are. It may be nil.
 	ByWords func(source string) bool
 
-	guessed map[*raftdiag.Group]bool // caches isGuessed, which every episode asks; nil outside Advise
+	guessed map[*model.Group]bool // caches isGuessed, which every episode asks; nil outside Advise
 }
 
 // A Cluster holds the facts that determine which remedies apply.
 type Cluster struct {
-	System raftdiag.System
+	System model.System
 	Voters int  // 0 if unknown, which is treated as several
 	Stuck  bool // no majority of the voters is running
 
@@ -69,17 +69,17 @@ func (c Cluster) quotes(texts []string) bool {
 }
 
 // For is Advisor.For with the built-in packs.
-func For(cause string, c Cluster) []raftdiag.Remedy { return Advisor{}.For(cause, c) }
+func For(cause string, c Cluster) []model.Remedy { return Advisor{}.For(cause, c) }
 
 // For lists the remedies of a cause, those that destroy nothing first. Where the system
 // has none of its own, they are those of the system that it runs, as far as they work
 // there, and then those for any system. The list is empty for a cause that no pack has.
-func (a Advisor) For(cause string, c Cluster) []raftdiag.Remedy {
-	return a.fillRemedies(a.newScene(&raftdiag.Group{}, c.System, cause, nil), c)
+func (a Advisor) For(cause string, c Cluster) []model.Remedy {
+	return a.fillRemedies(a.newScene(&model.Group{}, c.System, cause, nil), c)
 }
 
 // fillRemedies returns the remedies of a scene's cause, with its nodes and values.
-func (a Advisor) fillRemedies(s *scene, c Cluster) (list []raftdiag.Remedy) {
+func (a Advisor) fillRemedies(s *scene, c Cluster) (list []model.Remedy) {
 	c.isOfOtherNode = len(s.group.Nodes) > 0 && !s.concernsLeader()
 	found := a.findRemedies(s.cause, c)
 	if nearest := causes.Get(s.cause).RemediesOf; len(found) == 0 && nearest != "" {
@@ -93,11 +93,11 @@ func (a Advisor) fillRemedies(s *scene, c Cluster) (list []raftdiag.Remedy) {
 }
 
 // Systems is Advisor.Systems with the built-in packs.
-func Systems(cause string) []raftdiag.System { return Advisor{}.Systems(cause) }
+func Systems(cause string) []model.System { return Advisor{}.Systems(cause) }
 
 // Systems lists the systems that have remedies of their own for a cause.
-func (a Advisor) Systems(cause string) []raftdiag.System {
-	var names []raftdiag.System
+func (a Advisor) Systems(cause string) []model.System {
+	var names []model.System
 	for _, s := range a.Packs.Systems() {
 		if len(remediesOf(a.Packs.Find(s.System), cause)) > 0 {
 			names = append(names, s.System)
@@ -150,7 +150,7 @@ func (a Advisor) findRemedies(cause string, c Cluster) []systems.Remedy {
 
 // triedIn returns the drills of an inherited remedy that ran in this distribution. Those of the system that it runs say
 // nothing about its containers and paths.
-func triedIn(r systems.Remedy, distribution raftdiag.System) []string {
+func triedIn(r systems.Remedy, distribution model.System) []string {
 	return slices.DeleteFunc(slices.Clone(r.Tried), func(server string) bool { return !strings.HasPrefix(server, string(distribution)+" ") })
 }
 
@@ -181,7 +181,7 @@ func inheritSteps(steps []systems.Step, client string, setup *systems.Step) ([]s
 }
 
 // sortSafestFirst moves the remedies that destroy something after the others.
-func sortSafestFirst(list []raftdiag.Remedy) {
-	risk := func(r raftdiag.Remedy) int { return min(len(r.Destroys), 1) }
-	slices.SortStableFunc(list, func(a, b raftdiag.Remedy) int { return risk(a) - risk(b) })
+func sortSafestFirst(list []model.Remedy) {
+	risk := func(r model.Remedy) int { return min(len(r.Destroys), 1) }
+	slices.SortStableFunc(list, func(a, b model.Remedy) int { return risk(a) - risk(b) })
 }

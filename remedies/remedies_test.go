@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // each calls f for every cause, system and sort of cluster.
-func each(f func(cause string, c remedies.Cluster, list []raftdiag.Remedy)) {
-	systems := append(raftdiag.Systems(), raftdiag.SystemInfo{})
+func each(f func(cause string, c remedies.Cluster, list []model.Remedy)) {
+	systems := append(model.Systems(), model.SystemInfo{})
 	for _, d := range hypotheses.Catalogue() {
 		if d.Class != "cause" {
 			continue
@@ -33,7 +33,7 @@ var deletes = regexp.MustCompile(`\brm -|--force-new-cluster|--cluster-reset|res
 
 // A remedy states its cost up front, and keeps its steps reversible where possible.
 func TestRemediesSayWhatTheyDestroy(t *testing.T) {
-	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
+	each(func(cause string, c remedies.Cluster, list []model.Remedy) {
 		if (cause == "dead-voters" || cause == "quorum-lost") && (len(list) == 0 || list[0].Destroys != "") {
 			t.Errorf("%s in %q: the first advice is not to start the old disks: %+v", cause, c.System, list)
 		}
@@ -75,7 +75,7 @@ func TestRemediesSayWhatTheyDestroy(t *testing.T) {
 // impossible.
 func TestRemediesFitTheCluster(t *testing.T) {
 	peers := regexp.MustCompile(`member remove|remove-peer|remove-member|add it again|add it back|rejoin|join again|from its peers|\bwipe it`)
-	each(func(cause string, c remedies.Cluster, list []raftdiag.Remedy) {
+	each(func(cause string, c remedies.Cluster, list []model.Remedy) {
 		if !slices.Contains([]string{"log-lost", "log-corrupt", "disk-failed"}, cause) {
 			return
 		}
@@ -83,7 +83,7 @@ func TestRemediesFitTheCluster(t *testing.T) {
 			t.Errorf("%s has no remedy in %+v", cause, c)
 		}
 		for _, r := range list {
-			for _, s := range append(r.Steps, raftdiag.RemedyStep{Run: r.Title}) {
+			for _, s := range append(r.Steps, model.RemedyStep{Run: r.Title}) {
 				if c.Voters == 1 && peers.MatchString(s.Run+" "+s.Does) {
 					t.Errorf("%s in %s, one voter: %s: %s", cause, c.System, s.Run, s.Does)
 				}
@@ -99,10 +99,10 @@ func TestRemediesFitTheCluster(t *testing.T) {
 func TestAllDamagedIsRestored(t *testing.T) {
 	needsPeer := regexp.MustCompile(`(?i)healthy member|others have a leader|member remove|remove-peer|undamaged|FORCE_NEW_CLUSTER`)
 	restores := regexp.MustCompile(`(?i)restore|recover from`)
-	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
+	for _, s := range append(model.Systems(), model.SystemInfo{}) {
 		for _, cause := range []string{"log-lost", "log-corrupt"} {
 			list := remedies.For(cause, remedies.Cluster{System: s.System, Voters: 3, Stuck: true, AllDamaged: true})
-			if !slices.ContainsFunc(list, func(r raftdiag.Remedy) bool { return restores.MatchString(r.Title) }) {
+			if !slices.ContainsFunc(list, func(r model.Remedy) bool { return restores.MatchString(r.Title) }) {
 				t.Errorf("%s in %q: no remedy restores: %+v", cause, s.System, list)
 			}
 			for _, r := range list {
@@ -117,15 +117,15 @@ func TestAllDamagedIsRestored(t *testing.T) {
 }
 
 // incident returns a report of one group, whose episode has one cause.
-func incident(cause raftdiag.Cause, voters []string, nodes ...raftdiag.NodeState) *raftdiag.Report {
-	return &raftdiag.Report{System: raftdiag.Etcd, Groups: []raftdiag.Group{{Voters: voters, Nodes: nodes,
-		Episodes: []raftdiag.Episode{{Causes: []raftdiag.Cause{cause}, Remedy: cause.Remedy}}}}}
+func incident(cause model.Cause, voters []string, nodes ...raftdiag.NodeState) *model.Report {
+	return &model.Report{System: model.Etcd, Groups: []model.Group{{Voters: voters, Nodes: nodes,
+		Episodes: []model.Episode{{Causes: []model.Cause{cause}, Remedy: cause.Remedy}}}}}
 }
 
 // Commands name the nodes of the incident, provided that the names are shell-safe.
 func TestAdviseNamesTheNodes(t *testing.T) {
-	r := incident(raftdiag.Cause{Name: "log-lost", Nodes: []string{"red"}, Remedy: "old"}, []string{"red", "green", "blue"},
-		raftdiag.NodeState{Node: "red", Also: []string{"10.4.0.1:2380", "7c1d09e2b4a86f35"}}, raftdiag.NodeState{Node: "green", Role: "Leader", Logged: true})
+	r := incident(model.Cause{Name: "log-lost", Nodes: []string{"red"}, Remedy: "old"}, []string{"red", "green", "blue"},
+		model.NodeState{Node: "red", Also: []string{"10.4.0.1:2380", "7c1d09e2b4a86f35"}}, model.NodeState{Node: "green", Role: "Leader", Logged: true})
 	remedies.Advise(r, nil)
 	e := r.Groups[0].Episodes[0]
 	var runs []string
@@ -137,11 +137,11 @@ func TestAdviseNamesTheNodes(t *testing.T) {
 			t.Errorf("no step runs %q: %q", want, runs)
 		}
 	}
-	if e.System != raftdiag.Etcd || !strings.HasPrefix(e.Remedy, "Loses ") || e.Causes[0].Remedy != e.Remedy {
+	if e.System != model.Etcd || !strings.HasPrefix(e.Remedy, "Loses ") || e.Causes[0].Remedy != e.Remedy {
 		t.Errorf("the older fields do not say the same: %q, %q, %q", e.System, e.Remedy, e.Causes[0].Remedy)
 	}
 
-	r = incident(raftdiag.Cause{Name: "log-lost", Nodes: []string{"red;reboot"}}, nil, raftdiag.NodeState{Node: "red;reboot", Also: []string{"$(reboot)"}})
+	r = incident(model.Cause{Name: "log-lost", Nodes: []string{"red;reboot"}}, nil, model.NodeState{Node: "red;reboot", Also: []string{"$(reboot)"}})
 	remedies.Advise(r, nil)
 	for _, s := range r.Groups[0].Episodes[0].Remedies[0].Steps {
 		if strings.Contains(s.Run, "reboot") {
@@ -156,8 +156,8 @@ func TestAdviseAlwaysAnswers(t *testing.T) {
 		if d.Class != "cause" {
 			continue
 		}
-		r := incident(raftdiag.Cause{Name: d.Name, Remedy: d.Remedy}, nil)
-		r.System = raftdiag.UnknownSystem
+		r := incident(model.Cause{Name: d.Name, Remedy: d.Remedy}, nil)
+		r.System = model.UnknownSystem
 		remedies.Advise(r, nil)
 		if len(r.Groups[0].Episodes[0].Remedies) == 0 {
 			t.Errorf("%s has no remedy for an unknown system", d.Name)
@@ -171,15 +171,15 @@ func TestAdviseCountsVoters(t *testing.T) {
 		config []string
 		want   string
 	}{{[]string{"red"}, "This is the only member"}, {[]string{"red", "green", "blue"}, "If the other members have a leader"}, {nil, "If the other members have a leader"}} {
-		r := incident(raftdiag.Cause{Name: "log-lost", Nodes: []string{"red"}}, []string{"red"})
+		r := incident(model.Cause{Name: "log-lost", Nodes: []string{"red"}}, []string{"red"})
 		g := &r.Groups[0]
-		g.Episodes[0].Causes = append(g.Episodes[0].Causes, raftdiag.Cause{Name: "node-down", Nodes: []string{"red"}})
+		g.Episodes[0].Causes = append(g.Episodes[0].Causes, model.Cause{Name: "node-down", Nodes: []string{"red"}})
 		if c.config != nil {
-			g.Ledgers.Membership = []raftdiag.MemberRow{{Node: "red", Voters: c.config, From: "config"}}
+			g.Ledgers.Membership = []model.MemberRow{{Node: "red", Voters: c.config, From: "config"}}
 		}
 		remedies.Advise(r, nil)
 		list := g.Episodes[0].Remedies
-		if len(list) == 0 || !strings.HasPrefix(list[0].Title, c.want) || slices.ContainsFunc(list, func(r raftdiag.Remedy) bool { return r.Cause != "log-lost" }) {
+		if len(list) == 0 || !strings.HasPrefix(list[0].Title, c.want) || slices.ContainsFunc(list, func(r model.Remedy) bool { return r.Cause != "log-lost" }) {
 			t.Errorf("configuration %v: %+v", c.config, list)
 		}
 	}
@@ -187,24 +187,24 @@ func TestAdviseCountsVoters(t *testing.T) {
 
 // A lost quorum names its observers; the other nodes are the ones to start.
 func TestAdviseStartsTheMissing(t *testing.T) {
-	r := incident(raftdiag.Cause{Name: "quorum-lost", Nodes: []string{"red"}}, []string{"red", "green", "blue"},
-		raftdiag.NodeState{Node: "red", Logged: true}, raftdiag.NodeState{Node: "green"}, raftdiag.NodeState{Node: "blue"})
+	r := incident(model.Cause{Name: "quorum-lost", Nodes: []string{"red"}}, []string{"red", "green", "blue"},
+		model.NodeState{Node: "red", Logged: true}, model.NodeState{Node: "green"}, model.NodeState{Node: "blue"})
 	remedies.Advise(r, nil)
 	if got := r.Groups[0].Episodes[0].Remedies[0].Title; !strings.Contains(got, "blue and green") || strings.Contains(got, "red") {
 		t.Errorf("advice: %s", got)
 	}
 
 	// With one observer, a node that is down looks like one that is cut off.
-	r = incident(raftdiag.Cause{Name: "node-down", Nodes: []string{"green"}}, nil)
+	r = incident(model.Cause{Name: "node-down", Nodes: []string{"green"}}, nil)
 	e := &r.Groups[0].Episodes[0]
-	e.Causes = append(e.Causes, raftdiag.Cause{Name: "partition", Nodes: []string{"green"}})
+	e.Causes = append(e.Causes, model.Cause{Name: "partition", Nodes: []string{"green"}})
 	remedies.Advise(r, nil)
 	if !strings.HasPrefix(e.Remedies[0].Title, "If it is not running: start etcd on green") {
 		t.Errorf("advice: %s", e.Remedies[0].Title)
 	}
 
 	// Without a cause, the advice is a status command.
-	r = incident(raftdiag.Cause{}, nil)
+	r = incident(model.Cause{}, nil)
 	r.Groups[0].Episodes[0].Causes = nil
 	remedies.Advise(r, nil)
 	if e := r.Groups[0].Episodes[0]; len(e.Remedies) != 1 || !strings.Contains(e.Remedies[0].Steps[0].Run, "endpoint status") {
@@ -216,29 +216,29 @@ func TestAdviseStartsTheMissing(t *testing.T) {
 func TestRemediesHaveNeededSteps(t *testing.T) {
 	stuck, single, spare := remedies.Cluster{Voters: 3, Stuck: true}, remedies.Cluster{Voters: 1}, remedies.Cluster{Voters: 3}
 	for _, c := range []struct {
-		system  raftdiag.System
+		system  model.System
 		cause   string
 		cluster remedies.Cluster
 		want    string // a pattern over the steps of one remedy
 	}{
-		{raftdiag.Vault, "dead-voters", stuck, `^vault status.*systemctl start vault.*vault operator unseal.*list-peers`},
-		{raftdiag.Vault, "dead-voters", stuck, `cp -a STORAGE_PATH STORAGE_PATH.copy.*STORAGE_PATH/raft/peers.json.*start vault.*operator unseal.*raft recovery initiated`},
-		{raftdiag.Vault, "log-corrupt", spare, `remove-peer.*mv STORAGE_PATH/\* .*raft join.*operator unseal`},
-		{raftdiag.Vault, "log-corrupt", single, `mv STORAGE_PATH/\* .*operator init.*operator unseal.*snapshot restore.*operator unseal`},
-		{raftdiag.Rqlite, "dead-voters", stuck, `cp -a DATA_DIR DATA_DIR.copy.*DATA_DIR/raft/peers.json.*attempting node recovery using`},
-		{raftdiag.Consul, "dead-voters", stuck, `peers.json.*started empty must not get the file`},
-		{raftdiag.Etcd, "dead-voters", stuck, `grep newRaft.*member/snap/db.*snapshot restore.*chown -R.*systemctl start`},
-		{raftdiag.Etcd, "ghost-voters", remedies.Cluster{Voters: 2}, `cp -a.*ETCD_FORCE_NEW_CLUSTER=true.*unset-environment ETCD_FORCE_NEW_CLUSTER`},
-		{raftdiag.Etcd, "log-corrupt", single, `cp -a.*snapshot status`},
-		{raftdiag.Etcd, "log-corrupt", single, `snapshot restore.*--bump-revision.*chown -R.*systemctl start`},
-		{raftdiag.Etcd, "log-corrupt", single, `\.snap.*stop here.*mv DATA_DIR/member/snap/db`},
-		{raftdiag.Kubeadm, "log-corrupt", single, `snapshot status.*snapshot restore.*--bump-revision 1000000000 --mark-compacted`},
-		{raftdiag.Etcd, "tls-failure", spare, `renew.*systemctl restart`},
-		{raftdiag.Etcd, "quota-exceeded", spare, `defrag [^|]*--endpoints=`}, // --cluster waits for a member that is down
-		{raftdiag.Consul, "bad-config", remedies.Cluster{Quoted: "no installed keys could decrypt the message"}, `encrypt.*keyring.*start`},
-		{raftdiag.Vault, "start-failed", remedies.Cluster{Quoted: "open vault.db: permission denied"}, `chown -R.*start vault.*unseal`},
-		{raftdiag.Consul, "log-corrupt", stuck, `cp -a.*peers.json.*list-peers.*stop here.*mv DATA_DIR/raft `},
-		{raftdiag.Etcd, "member-removed", spare, `member add.*mv DATA_DIR/member.*STATE=existing`},
+		{model.Vault, "dead-voters", stuck, `^vault status.*systemctl start vault.*vault operator unseal.*list-peers`},
+		{model.Vault, "dead-voters", stuck, `cp -a STORAGE_PATH STORAGE_PATH.copy.*STORAGE_PATH/raft/peers.json.*start vault.*operator unseal.*raft recovery initiated`},
+		{model.Vault, "log-corrupt", spare, `remove-peer.*mv STORAGE_PATH/\* .*raft join.*operator unseal`},
+		{model.Vault, "log-corrupt", single, `mv STORAGE_PATH/\* .*operator init.*operator unseal.*snapshot restore.*operator unseal`},
+		{model.Rqlite, "dead-voters", stuck, `cp -a DATA_DIR DATA_DIR.copy.*DATA_DIR/raft/peers.json.*attempting node recovery using`},
+		{model.Consul, "dead-voters", stuck, `peers.json.*started empty must not get the file`},
+		{model.Etcd, "dead-voters", stuck, `grep newRaft.*member/snap/db.*snapshot restore.*chown -R.*systemctl start`},
+		{model.Etcd, "ghost-voters", remedies.Cluster{Voters: 2}, `cp -a.*ETCD_FORCE_NEW_CLUSTER=true.*unset-environment ETCD_FORCE_NEW_CLUSTER`},
+		{model.Etcd, "log-corrupt", single, `cp -a.*snapshot status`},
+		{model.Etcd, "log-corrupt", single, `snapshot restore.*--bump-revision.*chown -R.*systemctl start`},
+		{model.Etcd, "log-corrupt", single, `\.snap.*stop here.*mv DATA_DIR/member/snap/db`},
+		{model.Kubeadm, "log-corrupt", single, `snapshot status.*snapshot restore.*--bump-revision 1000000000 --mark-compacted`},
+		{model.Etcd, "tls-failure", spare, `renew.*systemctl restart`},
+		{model.Etcd, "quota-exceeded", spare, `defrag [^|]*--endpoints=`}, // --cluster waits for a member that is down
+		{model.Consul, "bad-config", remedies.Cluster{Quoted: "no installed keys could decrypt the message"}, `encrypt.*keyring.*start`},
+		{model.Vault, "start-failed", remedies.Cluster{Quoted: "open vault.db: permission denied"}, `chown -R.*start vault.*unseal`},
+		{model.Consul, "log-corrupt", stuck, `cp -a.*peers.json.*list-peers.*stop here.*mv DATA_DIR/raft `},
+		{model.Etcd, "member-removed", spare, `member add.*mv DATA_DIR/member.*STATE=existing`},
 		{"k3s", "dead-voters", stuck, `cluster-reset.*unit's arguments.*token.*mv \S+/db`},
 		{"k3s", "log-corrupt", spare, `unit's arguments.*token.*mv \S+/db`},
 		{"rke2", "dead-voters", stuck, `rke2-killall.sh.*cp -a`},
@@ -247,10 +247,10 @@ func TestRemediesHaveNeededSteps(t *testing.T) {
 		{"kafka", "no-leader", stuck, `start --no-block kafka.*describe --replication`},
 		{"kafka", "log-corrupt", remedies.Cluster{Quoted: "Quorum status from the file"}, `stop here.*mv \S+/quorum-state`},
 		{"rabbitmq", "dead-voters", stuck, `cp -a.*force_standalone_khepri_boot.*force_all_queues_shrink_member_to_current_member`},
-		{raftdiag.Etcd, "snapshot-loop", spare, `--snapshot-catchup-entries`},
+		{model.Etcd, "snapshot-loop", spare, `--snapshot-catchup-entries`},
 	} {
 		c.cluster.System = c.system
-		if !slices.ContainsFunc(remedies.For(c.cause, c.cluster), func(r raftdiag.Remedy) bool {
+		if !slices.ContainsFunc(remedies.For(c.cause, c.cluster), func(r model.Remedy) bool {
 			var steps strings.Builder
 			for _, s := range r.Steps {
 				steps.WriteString(s.Run + " " + s.Does + " ")

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -32,8 +32,8 @@ var roleWords = map[string]string{"NODE": "the node", "MISSING": "the missing me
 // A scene holds the values for one cause's placeholders: the nodes in each role, with their IDs, addresses and directories.
 type scene struct {
 	cause  string
-	group  *raftdiag.Group
-	nodes  map[string]*raftdiag.NodeState // those of the group; nil until one is needed
+	group  *model.Group
+	nodes  map[string]*model.NodeState // those of the group; nil until one is needed
 	voters []string
 	roles  map[role][]string // nil if unknown; empty if no node has the role
 
@@ -43,7 +43,7 @@ type scene struct {
 }
 
 // newScene finds the roles for a cause that concerns these nodes.
-func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause string, nodes []string) *scene {
+func (a Advisor) newScene(g *model.Group, system model.System, cause string, nodes []string) *scene {
 	s := &scene{cause: cause, group: g, voters: g.Voters, roles: map[role][]string{}, isGuessed: a.isGuessed(g)}
 	for i, p := range slices.Backward(a.Packs.Lineage(system)) {
 		if p.DataFolder != "" {
@@ -54,7 +54,7 @@ func (a Advisor) newScene(g *raftdiag.Group, system raftdiag.System, cause strin
 		}
 	}
 
-	if len(nodes) == 0 || slices.Contains(nodes, raftdiag.NodeID(0).String()) { // no line identifies the node
+	if len(nodes) == 0 || slices.Contains(nodes, model.NodeID(0).String()) { // no line identifies the node
 		return s
 	}
 
@@ -138,7 +138,7 @@ func (s *scene) concernsLeader() bool {
 func (s *scene) findSuccessor() []string {
 	for _, m := range s.group.Members {
 		mayVote := m.Voter || s.group.Members.CountVoters() == 0
-		if mayVote && m.Status == raftdiag.MemberRunning && !slices.Contains(s.roles[concerned], m.Name) {
+		if mayVote && m.Status == model.MemberRunning && !slices.Contains(s.roles[concerned], m.Name) {
 			return []string{m.Name}
 		}
 	}
@@ -146,7 +146,7 @@ func (s *scene) findSuccessor() []string {
 }
 
 // findEmpty returns the nodes that are known to have no entry.
-func findEmpty(g *raftdiag.Group) map[string]bool {
+func findEmpty(g *model.Group) map[string]bool {
 	isEmpty := map[string]bool{}
 	if g.Answer != nil && g.Answer.Data != nil {
 		for _, n := range g.Answer.Data.Nodes {
@@ -158,7 +158,7 @@ func findEmpty(g *raftdiag.Group) map[string]bool {
 
 // findNewest returns the candidate whose data to keep, or "". Where the nodes differ, the
 // reader chooses a side, and the candidates are that side.
-func findNewest(g *raftdiag.Group, candidates []string) string {
+func findNewest(g *model.Group, candidates []string) string {
 	switch {
 	case len(candidates) == 1:
 		return candidates[0]
@@ -168,7 +168,7 @@ func findNewest(g *raftdiag.Group, candidates []string) string {
 	if node := g.Answer.Data.FindNewest(candidates); node != "" {
 		return node
 	}
-	return (&raftdiag.Data{Risk: raftdiag.NoRisk, Nodes: g.Answer.Data.Nodes}).FindNewest(candidates)
+	return (&model.Data{Risk: model.NoRisk, Nodes: g.Answer.Data.Nodes}).FindNewest(candidates)
 }
 
 var (
@@ -201,9 +201,9 @@ func (s *scene) fillProse(text string, subject []string) string {
 	})
 }
 
-func (s *scene) findNode(name string) *raftdiag.NodeState {
+func (s *scene) findNode(name string) *model.NodeState {
 	if s.nodes == nil {
-		s.nodes = map[string]*raftdiag.NodeState{}
+		s.nodes = map[string]*model.NodeState{}
 		for i := range slices.Backward(s.group.Nodes) {
 			s.nodes[s.group.Nodes[i].Node] = &s.group.Nodes[i]
 		}
@@ -212,7 +212,7 @@ func (s *scene) findNode(name string) *raftdiag.NodeState {
 	if n := s.nodes[name]; n != nil {
 		return n
 	}
-	return &raftdiag.NodeState{Node: name}
+	return &model.NodeState{Node: name}
 }
 
 // findName returns a node's name if it may be used in a command.
@@ -242,7 +242,7 @@ func (s *scene) findAlias(node string, forms ...*regexp.Regexp) string {
 // findPeerURL returns a node's address with the scheme that it, or else another member, started with.
 func (s *scene) findPeerURL(node string) string {
 	at := s.findAlias(node, address)
-	for _, n := range append([]raftdiag.NodeState{*s.findNode(node)}, s.group.Nodes...) {
+	for _, n := range append([]model.NodeState{*s.findNode(node)}, s.group.Nodes...) {
 		if scheme := n.PeerScheme; at != "" && (scheme == "http" || scheme == "https") {
 			return scheme + "://" + at
 		}

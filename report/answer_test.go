@@ -6,25 +6,25 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // A failed run has one failure, however many groups it has and whatever their verdicts are.
 func TestJUnitFailsEachRunOnce(t *testing.T) {
 	for _, c := range []struct {
-		verdicts []raftdiag.RunVerdict
+		verdicts []model.RunVerdict
 		failures int
 	}{
-		{[]raftdiag.RunVerdict{raftdiag.Healthy}, 1},
-		{[]raftdiag.RunVerdict{raftdiag.Undecided, raftdiag.Undecided, raftdiag.Healthy}, 1},
-		{[]raftdiag.RunVerdict{raftdiag.Undecided, raftdiag.Fault}, 1},
-		{[]raftdiag.RunVerdict{raftdiag.Fault, raftdiag.Fault}, 2},
+		{[]model.RunVerdict{model.Healthy}, 1},
+		{[]model.RunVerdict{model.Undecided, model.Undecided, model.Healthy}, 1},
+		{[]model.RunVerdict{model.Undecided, model.Fault}, 1},
+		{[]model.RunVerdict{model.Fault, model.Fault}, 2},
 	} {
 		r := run(c.verdicts[0], "x")
 		for i, v := range c.verdicts {
 			g := group(strings.Repeat("g", i+1), v, "x")
-			g.TestRun = raftdiag.TestRun{Outcome: raftdiag.TestFailed, Name: "TestA"}
+			g.TestRun = model.TestRun{Outcome: model.TestFailed, Name: "TestA"}
 			r.Groups = append(r.Groups, g)
 		}
 
@@ -40,19 +40,19 @@ func TestJUnitFailsEachRunOnce(t *testing.T) {
 
 // The rule of a result says no more than its answer, and has what GitHub asks for.
 func TestSARIFRules(t *testing.T) {
-	guess := raftdiag.Answer{State: raftdiag.Open, Cause: ptr("partition"), Certainty: raftdiag.Possible}
-	located := raftdiag.Answer{State: raftdiag.Down, Cause: ptr("partition"), Certainty: raftdiag.Possible, FailurePoint: ptr("no-delivery")}
-	for want, a := range map[string]raftdiag.Answer{
-		"disk-full":            {State: raftdiag.Down, Cause: ptr("disk-full"), Certainty: raftdiag.Proven},
+	guess := model.Answer{State: model.Open, Cause: ptr("partition"), Certainty: model.Possible}
+	located := model.Answer{State: model.Down, Cause: ptr("partition"), Certainty: model.Possible, FailurePoint: ptr("no-delivery")}
+	for want, a := range map[string]model.Answer{
+		"disk-full":            {State: model.Down, Cause: ptr("disk-full"), Certainty: model.Proven},
 		"no-delivery":          located,
-		"unclear":              {State: raftdiag.Down, OpenPoints: []string{"no-response", "no-delivery"}},
-		"unexplained-incident": {State: raftdiag.Impaired},
+		"unclear":              {State: model.Down, OpenPoints: []string{"no-response", "no-delivery"}},
+		"unexplained-incident": {State: model.Impaired},
 		"unknown-state":        guess,
 	} {
-		a.Headline, a.Proof = "A headline.", []raftdiag.Quote{quote("m2.log", 8, "", "a line")}
-		g := group("", raftdiag.Fault, "x")
+		a.Headline, a.Proof = "A headline.", []model.Quote{quote("m2.log", 8, "", "a line")}
+		g := group("", model.Fault, "x")
 		g.Answer = &a
-		r := run(raftdiag.Fault, "x", g)
+		r := run(model.Fault, "x", g)
 		r.Answer = &a
 
 		var b bytes.Buffer
@@ -85,13 +85,13 @@ func TestSARIFRules(t *testing.T) {
 
 // For servers' logs, the answer's episode can be a bare summary of their end. The full report must still have the incident's causes.
 func TestFullReportDescribesWorstEpisode(t *testing.T) {
-	outage := episode(raftdiag.Blocked, "writes were blocked")
-	outage.Causes = []raftdiag.Cause{{Name: "disk-full", Summary: "the volume of node 2 was full"}}
+	outage := episode(model.Blocked, "writes were blocked")
+	outage.Causes = []model.Cause{{Name: "disk-full", Summary: "the volume of node 2 was full"}}
 
-	g := group("", raftdiag.Fault, "x")
-	g.Episodes = []raftdiag.Episode{outage, episode(raftdiag.NoImpact, "a member is down")}
-	g.Answer = &raftdiag.Answer{State: raftdiag.Impaired, Headline: "A member is down.", Episode: new(1)}
-	r := run(raftdiag.Fault, "x", g)
+	g := group("", model.Fault, "x")
+	g.Episodes = []model.Episode{outage, episode(model.NoImpact, "a member is down")}
+	g.Answer = &model.Answer{State: model.Impaired, Headline: "A member is down.", Episode: new(1)}
+	r := run(model.Fault, "x", g)
 	r.Answer = g.Answer
 
 	if out := text(t, r, report.Options{}); !strings.Contains(out, outage.Causes[0].Summary) {

@@ -8,10 +8,10 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -24,7 +24,7 @@ const (
 
 // Brief writes the first screen of a report, in at most 22 rows: the headline, the five hypotheses, a member
 // table, quoted evidence and one next step. A procedure is shown whole or as a pointer. Text writes everything.
-func Brief(w io.Writer, r *raftdiag.Report, o Options) error {
+func Brief(w io.Writer, r *model.Report, o Options) error {
 	r = redact.ShownReport(r)
 	p := newPage(o)
 	how := screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(cmp.Or(o.Arguments, o.PipeArguments), "--")}

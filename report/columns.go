@@ -11,10 +11,10 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Topic is a category of events. Topics form a bit set: a lost append is both a replication event and an error.
@@ -68,8 +68,8 @@ func TopicByName(name string) (Topic, bool) {
 // their rendered text is kept.
 type Columns struct {
 	Group        string
-	Topics       Topic          // only events about one of these; 0 means all
-	Since, Until raftdiag.Stamp // only events in this range; NoStamp means unbounded
+	Topics       Topic       // only events about one of these; 0 means all
+	Since, Until model.Stamp // only events in this range; NoStamp means unbounded
 
 	nodes   []*columnNode
 	cells   []cell
@@ -80,29 +80,29 @@ type Columns struct {
 
 // A columnNode is a column and the latest logged state of its node.
 type columnNode struct {
-	id     raftdiag.NodeID // 0 for a node that is known by a name only
+	id     model.NodeID // 0 for a node that is known by a name only
 	name   string
-	last   raftdiag.Stamp // the latest timestamp, used to preserve log order
+	last   model.Stamp    // the latest timestamp, used to preserve log order
 	recent map[string]int // index into cells, by text
 	shown  int            // how many cells the node has
 
-	role             raftdiag.Role
-	term             raftdiag.Term
-	lead             raftdiag.NodeID
-	vote             raftdiag.NodeID
-	commit, applied  raftdiag.Index
+	role             model.Role
+	term             model.Term
+	lead             model.NodeID
+	vote             model.NodeID
+	commit, applied  model.Index
 	sends            bool // its log prints the messages that Raft generates
-	progress, before map[raftdiag.NodeID]progressCell
-	touched          map[raftdiag.NodeID]bool // since the progress row began
-	at               cell                     // the position of that row
+	progress, before map[model.NodeID]progressCell
+	touched          map[model.NodeID]bool // since the progress row began
+	at               cell                  // the position of that row
 }
 
 // A cell is one event, or several with the same text.
 type cell struct {
-	order        raftdiag.Stamp // sort key: the time, clamped so that it never decreases within a log
+	order        model.Stamp // sort key: the time, clamped so that it never decreases within a log
 	source, line int
 	node         int
-	time, until  raftdiag.Stamp
+	time, until  model.Stamp
 	topics       Topic
 	text         string
 	times        int
@@ -114,7 +114,7 @@ const mergeWindow = 8
 
 // Add appends the events of a node's lane. fate returns the outcome of the message logged at a position, or "" if it was
 // delivered or its outcome is unknown.
-func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate func(raftdiag.Position) raftdiag.Fate) {
+func (c *Columns) Add(id model.NodeID, events iter.Seq[model.Event], fate func(model.Position) model.Fate) {
 	k := slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.id == id })
 	if k < 0 {
 		name := id.String()
@@ -137,7 +137,7 @@ func (c *Columns) Add(id raftdiag.NodeID, events iter.Seq[raftdiag.Event], fate 
 }
 
 // Say adds the events that are not messages. If a log already has a column, its events go there.
-func (c *Columns) Say(list []raftdiag.Saying) {
+func (c *Columns) Say(list []model.Saying) {
 	for i := range list {
 		s := &list[i]
 		k, read := c.writers[c.sourceIndex(s.Event)]
@@ -167,13 +167,13 @@ func (c *Columns) Say(list []raftdiag.Saying) {
 	}
 }
 
-func (c *Columns) addColumn(id raftdiag.NodeID, name string) int {
+func (c *Columns) addColumn(id model.NodeID, name string) int {
 	c.nodes = append(c.nodes, &columnNode{id: id, name: name, recent: map[string]int{}})
 	return len(c.nodes) - 1
 }
 
 // sourceIndex returns the index of the input that e was read from.
-func (c *Columns) sourceIndex(e *raftdiag.Event) int {
+func (c *Columns) sourceIndex(e *model.Event) int {
 	if c.sources == nil {
 		c.sources, c.writers = map[string]int{}, map[int]int{}
 	}
@@ -186,7 +186,7 @@ func (c *Columns) sourceIndex(e *raftdiag.Event) int {
 }
 
 // newCell returns a cell with the sort position of a node's event.
-func (c *Columns) newCell(node int, e *raftdiag.Event) cell {
+func (c *Columns) newCell(node int, e *model.Event) cell {
 	source := c.sourceIndex(e)
 	order := e.Time
 	if e.Symptom == nil { // symptoms are added after the lanes
@@ -203,9 +203,9 @@ func (c *Columns) newCell(node int, e *raftdiag.Event) cell {
 }
 
 // isInRange reports whether a time span is in the requested range.
-func (c *Columns) isInRange(from, to raftdiag.Stamp) bool {
-	endsBefore := c.Since != raftdiag.NoStamp && to < c.Since
-	startsAfter := c.Until != raftdiag.NoStamp && from > c.Until
+func (c *Columns) isInRange(from, to model.Stamp) bool {
+	endsBefore := c.Since != model.NoStamp && to < c.Since
+	startsAfter := c.Until != model.NoStamp && from > c.Until
 	return !endsBefore && !startsAfter
 }
 
@@ -234,8 +234,8 @@ func (c *Columns) addCell(n *columnNode, at cell, s statement) {
 }
 
 // pausedBefore reports whether a regularly repeated event stopped for a while before t.
-func (x *cell) pausedBefore(t raftdiag.Stamp) bool {
-	if x.times < 3 || t == raftdiag.NoStamp || x.time == raftdiag.NoStamp {
+func (x *cell) pausedBefore(t model.Stamp) bool {
+	if x.times < 3 || t == model.NoStamp || x.time == model.NoStamp {
 		return false
 	}
 	return t-x.until > mergeWindow*max((x.until-x.time)/raftdiag.Stamp(x.times-1), 1e6)
@@ -329,7 +329,7 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 
 	var stamps resolutionFinder
 	for i := range c.cells {
-		stamps.add(&raftdiag.Event{Time: c.cells[i].time})
+		stamps.add(&model.Event{Time: c.cells[i].time})
 	}
 	p.resolution = stamps.resolution()
 
@@ -346,7 +346,7 @@ func (c *Columns) draw(w io.Writer, p *page) error {
 	day, clock, rows := "", "", 0
 	for i := range c.cells {
 		x := &c.cells[i]
-		e := &raftdiag.Event{Time: x.time}
+		e := &model.Event{Time: x.time}
 		if rows%headEvery == 0 {
 			p.blank()
 			c.writeHeader(p, order, at)
@@ -468,45 +468,45 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 
 // A progressCell is a leader's view of one follower.
 type progressCell struct {
-	match, next raftdiag.Index
-	has         raftdiag.Field
-	state       raftdiag.ProgressState
+	match, next model.Index
+	has         model.Field
+	state       model.ProgressState
 }
 
 // A progressRow is a leader's view of its followers at one time.
 type progressRow struct {
 	at        cell // its node is the leader
-	peers     map[raftdiag.NodeID]progressCell
-	regressed map[raftdiag.NodeID]bool // match is lower than in the row before
+	peers     map[model.NodeID]progressCell
+	regressed map[model.NodeID]bool // match is lower than in the row before
 }
 
 // addProgress collects a leader's progress lines, with one row each time the numbers change.
-func (c *Columns) addProgress(n *columnNode, at cell, e *raftdiag.Event) {
-	hasIndexes := e.Has(raftdiag.HasMatch) || e.Has(raftdiag.HasNext)
-	if e.Kind != raftdiag.ProgressRow || e.Peer == n.id || !hasIndexes {
+func (c *Columns) addProgress(n *columnNode, at cell, e *model.Event) {
+	hasIndexes := e.Has(model.HasMatch) || e.Has(model.HasNext)
+	if e.Kind != model.ProgressRow || e.Peer == n.id || !hasIndexes {
 		return
 	}
-	if n.role != raftdiag.Leader && n.role != raftdiag.UnknownRole {
+	if n.role != model.Leader && n.role != model.UnknownRole {
 		return // progress is stale on any node but the leader
 	}
 	if n.touched[e.Peer] || n.touched != nil && at.time != n.at.time {
 		c.closeRow(n)
 	}
 	if n.touched == nil {
-		n.touched, n.at = map[raftdiag.NodeID]bool{}, at
+		n.touched, n.at = map[model.NodeID]bool{}, at
 	}
 
 	if n.progress == nil {
-		n.progress = map[raftdiag.NodeID]progressCell{}
+		n.progress = map[model.NodeID]progressCell{}
 	}
 
 	n.touched[e.Peer] = true
-	n.progress[e.Peer] = progressCell{e.Match, e.Next, e.Set & (raftdiag.HasMatch | raftdiag.HasNext), e.State}
+	n.progress[e.Peer] = progressCell{e.Match, e.Next, e.Set & (model.HasMatch | model.HasNext), e.State}
 }
 
 // supersedes reports whether r may replace prev: the same leader logged both in one millisecond, and neither shows a regression.
 func (r *progressRow) supersedes(prev *progressRow) bool {
-	isSameMillisecond := r.at.time != raftdiag.NoStamp && r.at.time/1e6 == prev.at.time/1e6
+	isSameMillisecond := r.at.time != model.NoStamp && r.at.time/1e6 == prev.at.time/1e6
 	return isSameMillisecond && r.at.node == prev.at.node && len(r.regressed)+len(prev.regressed) == 0
 }
 
@@ -521,11 +521,11 @@ func (c *Columns) closeRow(n *columnNode) {
 		return
 	}
 
-	row := progressRow{at: n.at, peers: maps.Clone(n.progress), regressed: map[raftdiag.NodeID]bool{}}
+	row := progressRow{at: n.at, peers: maps.Clone(n.progress), regressed: map[model.NodeID]bool{}}
 	for peer, now := range n.progress {
 		was := n.before[peer]
-		bothHaveMatch := now.has&was.has&raftdiag.HasMatch != 0
-		if bothHaveMatch && now.match < was.match && n.role == raftdiag.Leader {
+		bothHaveMatch := now.has&was.has&model.HasMatch != 0
+		if bothHaveMatch && now.match < was.match && n.role == model.Leader {
 			row.regressed[peer] = true
 		}
 	}
@@ -542,21 +542,21 @@ func (c *Columns) closeRow(n *columnNode) {
 // each other as fit.
 func (c *Columns) drawProgress(p *page) {
 	slices.SortStableFunc(c.rows, func(a, b progressRow) int { return a.at.compare(&b.at) })
-	peers, leaders, width, regressed := map[raftdiag.NodeID]bool{}, len("leader"), 0, false
-	name := func(id raftdiag.NodeID) string {
+	peers, leaders, width, regressed := map[model.NodeID]bool{}, len("leader"), 0, false
+	name := func(id model.NodeID) string {
 		if k := slices.IndexFunc(c.nodes, func(n *columnNode) bool { return n.id == id && n.name != id.String() }); k >= 0 {
 			return p.displayText(c.nodes[k].name)
 		}
 		return "node " + id.String()
 	}
 
-	text := func(r *progressRow, peer raftdiag.NodeID) string {
+	text := func(r *progressRow, peer model.NodeID) string {
 		x, ok := r.peers[peer]
 		if !ok {
 			return ""
 		}
-		t := indexOr(x.has.Has(raftdiag.HasMatch), x.match) + "/" + indexOr(x.has.Has(raftdiag.HasNext), x.next)
-		if x.state != raftdiag.UnknownProgress && x.state != raftdiag.Replicate {
+		t := indexOr(x.has.Has(model.HasMatch), x.match) + "/" + indexOr(x.has.Has(model.HasNext), x.next)
+		if x.state != model.UnknownProgress && x.state != model.Replicate {
 			t += " " + strings.ToLower(x.state.String())
 		}
 		if r.regressed[peer] {
@@ -593,7 +593,7 @@ func (c *Columns) drawProgress(p *page) {
 		var before string
 		for i := range c.rows {
 			r := &c.rows[i]
-			e := &raftdiag.Event{Time: r.at.time}
+			e := &model.Event{Time: r.at.time}
 			runs := []span{{text: pad(p.displayText(c.nodes[r.at.node].name), leaders)}}
 			for _, peer := range list {
 				t := normal
@@ -615,7 +615,7 @@ func (c *Columns) drawProgress(p *page) {
 	}
 }
 
-func indexOr(known bool, i raftdiag.Index) string {
+func indexOr(known bool, i model.Index) string {
 	if !known {
 		return "?"
 	}

@@ -9,60 +9,60 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // columnsOf builds an election followed by appends, of which those to node 3 are lost.
 func columnsOf(topics report.Topic) *report.Columns {
 	const ms = 1_000_000
-	start := raftdiag.Stamp(1_760_961_600_000 * ms)
-	logs := map[raftdiag.NodeID][]raftdiag.Event{}
-	add := func(node raftdiag.NodeID, at int, e raftdiag.Event) {
-		e.Node, e.Time = node, start+raftdiag.Stamp(at)*ms
-		e.Pos = raftdiag.Position{Source: "node" + node.String() + ".log", Line: int64(len(logs[node]) + 1)}
+	start := model.Stamp(1_760_961_600_000 * ms)
+	logs := map[model.NodeID][]model.Event{}
+	add := func(node model.NodeID, at int, e model.Event) {
+		e.Node, e.Time = node, start+model.Stamp(at)*ms
+		e.Pos = model.Position{Source: "node" + node.String() + ".log", Line: int64(len(logs[node]) + 1)}
 		logs[node] = append(logs[node], e)
 	}
-	send := func(from, to raftdiag.NodeID, at int, set raftdiag.Field, m raftdiag.Message, arrives bool) {
+	send := func(from, to model.NodeID, at int, set model.Field, m model.Message, arrives bool) {
 		m.From, m.To, m.Term = from, to, 2
-		set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm
-		add(from, at, raftdiag.Event{Kind: raftdiag.Sent, Set: set, Message: m})
+		set |= model.HasType | model.HasFrom | model.HasTo | model.HasTerm
+		add(from, at, model.Event{Kind: model.Sent, Set: set, Message: m})
 		if arrives {
-			add(to, at+1, raftdiag.Event{Kind: raftdiag.Received, Set: set, Message: m})
+			add(to, at+1, model.Event{Kind: model.Received, Set: set, Message: m})
 		}
 	}
-	role := func(node raftdiag.NodeID, at int, r raftdiag.Role, lead raftdiag.NodeID) {
-		add(node, at, raftdiag.Event{Kind: raftdiag.RoleChanged, Set: raftdiag.HasRole | raftdiag.HasTerm | raftdiag.HasLead, Role: r, Lead: lead, Message: raftdiag.Message{Term: 2}})
+	role := func(node model.NodeID, at int, r model.Role, lead model.NodeID) {
+		add(node, at, model.Event{Kind: model.RoleChanged, Set: model.HasRole | model.HasTerm | model.HasLead, Role: r, Lead: lead, Message: model.Message{Term: 2}})
 	}
-	progress := func(at int, peer raftdiag.NodeID, match, next raftdiag.Index) {
-		add(1, at, raftdiag.Event{Kind: raftdiag.ProgressRow, Set: raftdiag.HasPeer | raftdiag.HasMatch | raftdiag.HasNext, Progress: raftdiag.Progress{Peer: peer, Match: match, Next: next}})
+	progress := func(at int, peer model.NodeID, match, next model.Index) {
+		add(1, at, model.Event{Kind: model.ProgressRow, Set: model.HasPeer | model.HasMatch | model.HasNext, Progress: model.Progress{Peer: peer, Match: match, Next: next}})
 	}
-	role(1, 0, raftdiag.Candidate, 0)
-	send(1, 2, 1, 0, raftdiag.Message{Type: raftdiag.MsgVote}, true)
-	send(2, 1, 3, 0, raftdiag.Message{Type: raftdiag.MsgVoteResp}, true)
-	role(1, 5, raftdiag.Leader, 1)
+	role(1, 0, model.Candidate, 0)
+	send(1, 2, 1, 0, model.Message{Type: model.MsgVote}, true)
+	send(2, 1, 3, 0, model.Message{Type: model.MsgVoteResp}, true)
+	role(1, 5, model.Leader, 1)
 	progress(5, 2, 0, 8)
 	progress(5, 3, 0, 8)
 	for i := range 5 {
-		send(1, 2, 10+100*i, 0, raftdiag.Message{Type: raftdiag.MsgHeartbeat}, true)
+		send(1, 2, 10+100*i, 0, model.Message{Type: model.MsgHeartbeat}, true)
 	}
-	entry := raftdiag.HasIndex | raftdiag.HasEntries
-	send(1, 2, 500, entry, raftdiag.Message{Type: raftdiag.MsgApp, Index: 7, Entries: 2}, true)
-	send(1, 3, 500, entry, raftdiag.Message{Type: raftdiag.MsgApp, Index: 7, Entries: 2}, false)
-	role(2, 502, raftdiag.Follower, 1)
-	send(2, 1, 503, raftdiag.HasIndex, raftdiag.Message{Type: raftdiag.MsgAppResp, Index: 9}, true)
+	entry := model.HasIndex | model.HasEntries
+	send(1, 2, 500, entry, model.Message{Type: model.MsgApp, Index: 7, Entries: 2}, true)
+	send(1, 3, 500, entry, model.Message{Type: model.MsgApp, Index: 7, Entries: 2}, false)
+	role(2, 502, model.Follower, 1)
+	send(2, 1, 503, model.HasIndex, model.Message{Type: model.MsgAppResp, Index: 9}, true)
 	progress(505, 2, 9, 10)
 	progress(505, 3, 0, 10)
-	add(1, 506, raftdiag.Event{Kind: raftdiag.State, Set: raftdiag.HasCommit, Message: raftdiag.Message{Commit: 9}})
-	add(3, 900, raftdiag.Event{Kind: raftdiag.Panicked, Set: raftdiag.HasText, Text: "write wal: no space left on device"})
+	add(1, 506, model.Event{Kind: model.State, Set: model.HasCommit, Message: model.Message{Commit: 9}})
+	add(3, 900, model.Event{Kind: model.Panicked, Set: model.HasText, Text: "write wal: no space left on device"})
 	progress(950, 2, 4, 5)
 
 	c := &report.Columns{Group: "orders", Topics: topics}
-	for _, n := range []raftdiag.NodeID{3, 1, 2} {
-		c.Add(n, slices.Values(logs[n]), func(p raftdiag.Position) raftdiag.Fate {
+	for _, n := range []model.NodeID{3, 1, 2} {
+		c.Add(n, slices.Values(logs[n]), func(p model.Position) model.Fate {
 			for _, e := range logs[n] {
 				if e.Pos == p && e.To == 3 {
-					return raftdiag.LostOnWay
+					return model.LostOnWay
 				}
 			}
 			return ""
@@ -113,14 +113,14 @@ func TestColumnsDescribeEvents(t *testing.T) {
 		`"kind":"apply_failed","text":"bad key"`:                     "apply error: bad key",
 		`"kind":"garbled"`:                                           "malformed line",
 	} {
-		var e raftdiag.Event
+		var e model.Event
 		if err := json.Unmarshal([]byte(`{"node":1,"source":"n1.log","line":1,`+fields+`}`), &e); err != nil {
 			t.Errorf("%s: %v", fields, err)
 			continue
 		}
 
 		c := &report.Columns{}
-		c.Add(1, slices.Values([]raftdiag.Event{e}), func(raftdiag.Position) raftdiag.Fate { return "" })
+		c.Add(1, slices.Values([]model.Event{e}), func(model.Position) model.Fate { return "" })
 		if got := drawn(t, c, report.Options{Width: 100}); !strings.Contains(got, want) {
 			t.Errorf("%s: want %q in\n%s", fields, want, got)
 		}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A statement is the description of an event in a column.
@@ -18,106 +18,106 @@ type statement struct {
 
 // describeEvent describes an event and the state changes that it shows. An event with nothing new
 // yields no statement.
-func (n *columnNode) describeEvent(e *raftdiag.Event, fate func(raftdiag.Position) raftdiag.Fate) []statement {
+func (n *columnNode) describeEvent(e *model.Event, fate func(model.Position) model.Fate) []statement {
 	var out []statement
 	add := func(t Topic, format string, args ...any) {
 		out = append(out, statement{topics: t, text: fmt.Sprintf(format, args...)})
 	}
 	switch e.Kind {
-	case raftdiag.Booted:
-		n.role, n.lead, n.term, n.vote, n.commit, n.applied = raftdiag.UnknownRole, 0, e.Term, e.Vote, e.Commit, e.Applied
+	case model.Booted:
+		n.role, n.lead, n.term, n.vote, n.commit, n.applied = model.UnknownRole, 0, e.Term, e.Vote, e.Commit, e.Applied
 		n.progress, n.before, n.touched = nil, nil, nil
 		text := "starts"
 		for _, f := range [...]struct {
-			has  raftdiag.Field
+			has  model.Field
 			name string
 			n    uint64
 		}{
-			{raftdiag.HasTerm, "term", uint64(e.Term)},
-			{raftdiag.HasLast, "last", uint64(e.Last)},
-			{raftdiag.HasCommit, "commit", uint64(e.Commit)},
+			{model.HasTerm, "term", uint64(e.Term)},
+			{model.HasLast, "last", uint64(e.Last)},
+			{model.HasCommit, "commit", uint64(e.Commit)},
 		} {
 			if e.Has(f.has) {
 				text += fmt.Sprintf(", %s %d", f.name, f.n)
 			}
 		}
 		return []statement{{topics: Nodes, text: text, isRoleChange: true}}
-	case raftdiag.Stopped:
+	case model.Stopped:
 		add(Nodes, "stops%s", reasonSuffix(e))
-	case raftdiag.Panicked:
+	case model.Panicked:
 		add(Nodes|Trouble, "panics%s", reasonSuffix(e))
-	case raftdiag.State, raftdiag.Ready, raftdiag.HardStateSaved, raftdiag.RoleChanged, raftdiag.LogRow:
+	case model.State, model.Ready, model.HardStateSaved, model.RoleChanged, model.LogRow:
 		out = n.describeState(e)
-	case raftdiag.Sent:
+	case model.Sent:
 		n.sends = true
-		out = append(out, n.describeMessage(e, "→", e.To, e.Has(raftdiag.HasTo), fate(e.Pos)))
-	case raftdiag.HandedOver:
-		if e.Has(raftdiag.HasType) && !n.sends {
-			out = append(out, n.describeMessage(e, "→", e.To, e.Has(raftdiag.HasTo), fate(e.Pos)))
+		out = append(out, n.describeMessage(e, "→", e.To, e.Has(model.HasTo), fate(e.Pos)))
+	case model.HandedOver:
+		if e.Has(model.HasType) && !n.sends {
+			out = append(out, n.describeMessage(e, "→", e.To, e.Has(model.HasTo), fate(e.Pos)))
 		}
-	case raftdiag.Received:
-		out = append(out, n.describeMessage(e, "←", e.From, e.Has(raftdiag.HasFrom), ""))
-	case raftdiag.SendFailed, raftdiag.StepFailed:
+	case model.Received:
+		out = append(out, n.describeMessage(e, "←", e.From, e.Has(model.HasFrom), ""))
+	case model.SendFailed, model.StepFailed:
 		arrow, peer, failed := "→", e.To, "send failed"
-		if e.Kind == raftdiag.StepFailed {
+		if e.Kind == model.StepFailed {
 			arrow, peer, failed = "←", e.From, "step failed"
-		} else if !e.Has(raftdiag.HasTo) {
+		} else if !e.Has(model.HasTo) {
 			peer = e.Peer
 		}
 		s := n.describeMessage(e, arrow, peer, true, "")
 		add(s.topics|Trouble, "%s %s%s", s.text, failed, reasonSuffix(e))
-	case raftdiag.Appended:
+	case model.Appended:
 		if last := max(e.Index, e.Last); last > 0 {
 			add(Replication, "appends up to %d", last)
 		}
-	case raftdiag.Proposed:
-		if e.Has(raftdiag.HasIndex) {
+	case model.Proposed:
+		if e.Has(model.HasIndex) {
 			add(Replication, "proposes %d", e.Index)
 		}
-	case raftdiag.ProposalDropped:
+	case model.ProposalDropped:
 		add(Replication|Trouble, "drops a proposal%s", reasonSuffix(e))
-	case raftdiag.ProposalTimedOut:
+	case model.ProposalTimedOut:
 		text := "proposal times out"
-		if e.Has(raftdiag.HasIndex) {
+		if e.Has(model.HasIndex) {
 			text += fmt.Sprintf(" at %d", e.Index)
 		}
 		add(Commits|Trouble, "%s%s", text, reasonSuffix(e))
-	case raftdiag.Committed:
+	case model.Committed:
 		out = n.describeCommit(max(e.Last, e.Commit), false)
-	case raftdiag.EntryCommitted:
+	case model.EntryCommitted:
 		out = n.describeCommit(e.Index, false)
-	case raftdiag.Applied:
+	case model.Applied:
 		if e.Index != n.applied {
 			n.applied = e.Index
 			add(Commits, "applied %d", e.Index)
 		}
-	case raftdiag.Replied:
+	case model.Replied:
 		add(Commits, "notifies the client of %d", e.Index)
-	case raftdiag.ConfigChanged:
+	case model.ConfigChanged:
 		add(Nodes, "%s", e.Config)
-	case raftdiag.SnapshotCreated:
+	case model.SnapshotCreated:
 		add(Replication, "creates snapshot %d", e.Index)
-	case raftdiag.SnapshotReceived:
+	case model.SnapshotReceived:
 		add(Replication, "receives snapshot %d", e.Index)
-	case raftdiag.SnapshotInstalled:
+	case model.SnapshotInstalled:
 		add(Replication, "installs snapshot %d", e.Index)
-	case raftdiag.Misconfigured:
+	case model.Misconfigured:
 		add(Nodes|Trouble, "is misconfigured%s", reasonSuffix(e))
-	case raftdiag.Slow:
+	case model.Slow:
 		add(Trouble, "slow, %s%s", formatDuration(e.Duration), reasonSuffix(e))
-	case raftdiag.StorageFailed:
+	case model.StorageFailed:
 		add(Replication|Trouble, "storage error%s", reasonSuffix(e))
-	case raftdiag.ApplyFailed:
+	case model.ApplyFailed:
 		add(Commits|Trouble, "apply error%s", reasonSuffix(e))
-	case raftdiag.Garbled:
+	case model.Garbled:
 		add(Trouble, "malformed line%s", reasonSuffix(e))
-	case raftdiag.RuleBroken:
+	case model.RuleBroken:
 		add(Trouble, "violation%s", reasonSuffix(e))
 	}
 	return out
 }
 
-func reasonSuffix(e *raftdiag.Event) string {
+func reasonSuffix(e *model.Event) string {
 	if e.Text == "" {
 		return ""
 	}
@@ -125,16 +125,16 @@ func reasonSuffix(e *raftdiag.Event) string {
 }
 
 // describeState describes what changed in a sample of a node's state.
-func (n *columnNode) describeState(e *raftdiag.Event) []statement {
+func (n *columnNode) describeState(e *model.Event) []statement {
 	var out []statement
 	role, term, lead := n.role, n.term, n.lead
-	if e.Has(raftdiag.HasRole) && e.Role != raftdiag.UnknownRole {
+	if e.Has(model.HasRole) && e.Role != model.UnknownRole {
 		role = e.Role
 	}
-	if e.Has(raftdiag.HasTerm) && e.Term != 0 {
+	if e.Has(model.HasTerm) && e.Term != 0 {
 		term = e.Term
 	}
-	if e.Has(raftdiag.HasLead) {
+	if e.Has(model.HasLead) {
 		lead = e.Lead
 	}
 
@@ -145,9 +145,9 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 
 		n.role, n.term, n.lead = role, term, lead
 		text := "term " + fmt.Sprint(uint64(term))
-		if role != raftdiag.UnknownRole {
+		if role != model.UnknownRole {
 			text = strings.ToLower(role.String())
-			if role == raftdiag.Follower && lead != 0 {
+			if role == model.Follower && lead != 0 {
 				text += " of " + lead.String()
 			}
 			if term != 0 {
@@ -157,7 +157,7 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 		out = append(out, statement{topics: Elections, text: text, isRoleChange: true})
 	}
 
-	if e.Has(raftdiag.HasVote) && e.Vote != 0 && e.Vote != n.vote {
+	if e.Has(model.HasVote) && e.Vote != 0 && e.Vote != n.vote {
 		who := e.Vote.String()
 		if e.Vote == n.id {
 			who = "itself"
@@ -165,18 +165,18 @@ func (n *columnNode) describeState(e *raftdiag.Event) []statement {
 		out = append(out, statement{topics: Elections, text: fmt.Sprintf("votes for %s, term %d", who, n.term)})
 	}
 
-	if e.Has(raftdiag.HasVote) {
+	if e.Has(model.HasVote) {
 		n.vote = e.Vote
 	}
-	if e.Has(raftdiag.HasCommit) {
+	if e.Has(model.HasCommit) {
 		// A saved hard state or a Ready may be older than the last state sample.
-		out = append(out, n.describeCommit(e.Commit, e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow)...)
+		out = append(out, n.describeCommit(e.Commit, e.Kind == model.State || e.Kind == model.LogRow)...)
 	}
 	return out
 }
 
 // describeCommit describes a new commit index. A lower one counts only in a state sample.
-func (n *columnNode) describeCommit(to raftdiag.Index, sample bool) []statement {
+func (n *columnNode) describeCommit(to model.Index, sample bool) []statement {
 	was := n.commit
 	switch {
 	case to > was:
@@ -190,11 +190,11 @@ func (n *columnNode) describeCommit(to raftdiag.Index, sample bool) []statement 
 }
 
 // describeMessage describes a message, with an arrow to or from its peer.
-func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftdiag.NodeID, known bool, f raftdiag.Fate) statement {
+func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.NodeID, known bool, f model.Fate) statement {
 	s := statement{topics: Replication}
-	areTermsKnown := e.Has(raftdiag.HasTerm) && e.Term != 0 && n.term != 0
+	areTermsKnown := e.Has(model.HasTerm) && e.Term != 0 && n.term != 0
 	term := areTermsKnown && e.Term != n.term
-	entries := e.Has(raftdiag.HasEntries)
+	entries := e.Has(model.HasEntries)
 	answer := func(yes, no string) string {
 		if e.Reject {
 			return no
@@ -203,50 +203,50 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftd
 	}
 
 	switch e.Type {
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		switch {
 		case entries && e.Entries == 0:
 			s.text = fmt.Sprintf("empty append at %d", e.Index)
-		case entries && e.Has(raftdiag.HasIndex) && e.Entries == 1:
+		case entries && e.Has(model.HasIndex) && e.Entries == 1:
 			s.text = fmt.Sprintf("append %d", e.LastIndex())
-		case entries && e.Has(raftdiag.HasIndex):
+		case entries && e.Has(model.HasIndex):
 			s.text = fmt.Sprintf("append %d-%d", e.Index+1, e.LastIndex())
-		case e.Has(raftdiag.HasIndex):
+		case e.Has(model.HasIndex):
 			s.text = fmt.Sprintf("append after %d", e.Index)
 		default:
 			s.text = "append"
 		}
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		s.text = answer("ack", "reject")
-		if e.Has(raftdiag.HasIndex) {
+		if e.Has(model.HasIndex) {
 			s.text += fmt.Sprintf(" %d", e.Index)
 		}
-		if e.Reject && e.Has(raftdiag.HasHint) {
+		if e.Reject && e.Has(model.HasHint) {
 			s.text += fmt.Sprintf(" (hint %d)", e.Hint)
 		}
-	case raftdiag.MsgHeartbeat:
+	case model.MsgHeartbeat:
 		s.text, s.isPeriodic = "heartbeat", true
-	case raftdiag.MsgHeartbeatResp:
+	case model.MsgHeartbeatResp:
 		s.text, s.isPeriodic = "heartbeat ack", true
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		s.text = "snapshot"
-		if e.Has(raftdiag.HasSnapshot) {
+		if e.Has(model.HasSnapshot) {
 			s.text += fmt.Sprintf(" %d", e.Snapshot)
 		}
-	case raftdiag.MsgVote, raftdiag.MsgPreVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
-		s.topics, term = Elections, e.Has(raftdiag.HasTerm)
-		s.text = map[raftdiag.MessageType]string{
-			raftdiag.MsgVote: "vote request", raftdiag.MsgPreVote: "pre-vote request",
-			raftdiag.MsgVoteResp:    answer("vote", "vote rejected"),
-			raftdiag.MsgPreVoteResp: answer("pre-vote", "pre-vote rejected"),
+	case model.MsgVote, model.MsgPreVote, model.MsgVoteResp, model.MsgPreVoteResp:
+		s.topics, term = Elections, e.Has(model.HasTerm)
+		s.text = map[model.MessageType]string{
+			model.MsgVote: "vote request", model.MsgPreVote: "pre-vote request",
+			model.MsgVoteResp:    answer("vote", "vote rejected"),
+			model.MsgPreVoteResp: answer("pre-vote", "pre-vote rejected"),
 		}[e.Type]
-	case raftdiag.MsgProp:
+	case model.MsgProp:
 		s.text, term = "proposal", false
-	case raftdiag.MsgTimeoutNow, raftdiag.MsgTransferLeader:
+	case model.MsgTimeoutNow, model.MsgTransferLeader:
 		s.topics, s.text = Elections, e.Type.String()
 	default:
 		s.text = "message"
-		if e.Has(raftdiag.HasType) {
+		if e.Has(model.HasType) {
 			s.text = e.Type.String()
 		}
 	}
@@ -267,29 +267,29 @@ func (n *columnNode) describeMessage(e *raftdiag.Event, arrow string, peer raftd
 }
 
 // signTopics gives the topics of signs beyond those implied by their Mood.
-var signTopics = map[raftdiag.Sign]Topic{
-	raftdiag.QuorumLost: Elections, raftdiag.NoLeaderKnown: Elections, raftdiag.TransferFailed: Elections,
-	raftdiag.ContactLost: Replication, raftdiag.SendDropped: Replication, raftdiag.AppendSlow: Replication,
-	raftdiag.EntriesLost: Replication, raftdiag.LogRecovered: Replication,
-	raftdiag.AppendRefused: Replication, raftdiag.LogConflict: Replication,
-	raftdiag.SnapshotMade: Replication, raftdiag.SnapshotSent: Replication, raftdiag.SnapshotSendFailed: Replication,
-	raftdiag.SnapshotArrived: Replication, raftdiag.SnapshotApplied: Replication,
-	raftdiag.ApplySlow: Commits, raftdiag.ApplyBroken: Commits, raftdiag.ApplyBehind: Commits,
-	raftdiag.CommitStuck: Commits, raftdiag.RequestFailed: Commits,
-	raftdiag.Died: Nodes, raftdiag.SelfRemoved: Nodes, raftdiag.MembershipRefused: Nodes,
-	raftdiag.JoinFailed: Nodes, raftdiag.IDConflict: Nodes,
+var signTopics = map[model.Sign]Topic{
+	model.QuorumLost: Elections, model.NoLeaderKnown: Elections, model.TransferFailed: Elections,
+	model.ContactLost: Replication, model.SendDropped: Replication, model.AppendSlow: Replication,
+	model.EntriesLost: Replication, model.LogRecovered: Replication,
+	model.AppendRefused: Replication, model.LogConflict: Replication,
+	model.SnapshotMade: Replication, model.SnapshotSent: Replication, model.SnapshotSendFailed: Replication,
+	model.SnapshotArrived: Replication, model.SnapshotApplied: Replication,
+	model.ApplySlow: Commits, model.ApplyBroken: Commits, model.ApplyBehind: Commits,
+	model.CommitStuck: Commits, model.RequestFailed: Commits,
+	model.Died: Nodes, model.SelfRemoved: Nodes, model.MembershipRefused: Nodes,
+	model.JoinFailed: Nodes, model.IDConflict: Nodes,
 }
 
-func sayingTopics(s *raftdiag.Saying) Topic {
+func sayingTopics(s *model.Saying) Topic {
 	var t Topic
 	if s.Event.Symptom != nil {
 		t = signTopics[s.Event.Symptom.Sign]
 	}
 
 	switch s.Mood {
-	case raftdiag.Ruling:
+	case model.Ruling:
 		t |= Elections
-	case raftdiag.Ailing:
+	case model.Ailing:
 		t |= Trouble
 	}
 

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // messageRows is the room for the messages of one entry: two thirds of a screen.
@@ -18,7 +18,7 @@ const messageRows = 15
 
 // Entry writes, for each transcript that has an Entry, how far that entry got on each node, and its
 // messages with the resends grouped. Timeline lists every message.
-func Entry(w io.Writer, transcripts []raftdiag.Transcript, o Options) error {
+func Entry(w io.Writer, transcripts []model.Transcript, o Options) error {
 	var view TimelineView
 	for i := range transcripts {
 		if t := &transcripts[i]; t.Entry != nil {
@@ -74,8 +74,8 @@ func (v *TimelineView) WriteEntry(w io.Writer, o Options) error {
 func (p *page) height() int { return strings.Count(p.b.String(), "\n") }
 
 // clockTime is an event's time of day, or its line in a log without timestamps.
-func (p *page) clockTime(e *raftdiag.Event) string {
-	if e.Time == raftdiag.NoStamp {
+func (p *page) clockTime(e *model.Event) string {
+	if e.Time == model.NoStamp {
 		return fmt.Sprintf("line %d", e.Pos.Line)
 	}
 	return p.timeOf(e)
@@ -83,20 +83,20 @@ func (p *page) clockTime(e *raftdiag.Event) string {
 
 // A messageGroup identifies the messages of one type, term and fate from one node to another.
 type messageGroup struct {
-	from, to raftdiag.NodeID
-	kind     raftdiag.MessageType
-	term     raftdiag.Term
+	from, to model.NodeID
+	kind     model.MessageType
+	term     model.Term
 	reject   bool
-	fate     raftdiag.Fate
+	fate     model.Fate
 
 	isOfSnapshot bool
 }
 
 // writeMessageGroups writes the messages in groups, in about as many rows as are left. Messages
 // that were not delivered get the room first.
-func (p *page) writeMessageGroups(list []raftdiag.Passage, g *raftdiag.Group, room int) {
+func (p *page) writeMessageGroups(list []model.Passage, g *model.Group, room int) {
 	var order []messageGroup
-	groups := map[messageGroup][]*raftdiag.Event{}
+	groups := map[messageGroup][]*model.Event{}
 	for i := range list {
 		if e := sendOrReceive(&list[i]); e != nil {
 			k := messageGroup{cmp.Or(e.From, e.Node), cmp.Or(e.To, e.Node), e.Type, e.Term, e.Reject, list[i].Fate, e.OfSnapshot}
@@ -139,7 +139,7 @@ func (p *page) writeMessageGroups(list []raftdiag.Passage, g *raftdiag.Group, ro
 		}
 
 		word, _, t := describeFate(k.fate)
-		if k.fate == raftdiag.InFlight { // it may not have been sent yet
+		if k.fate == model.InFlight { // it may not have been sent yet
 			word = "logs end first"
 		}
 

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An ExchangePath is a request and its response, with their lines on both nodes. Its nodes have their names.
@@ -24,7 +24,7 @@ type ExchangePath struct {
 // An ExchangeMessage is one message of an exchange.
 type ExchangeMessage struct {
 	Header string
-	Fate   raftdiag.Fate
+	Fate   model.Fate
 	Why    string // may be empty
 	Lines  []ExchangeLine
 }
@@ -32,18 +32,18 @@ type ExchangeMessage struct {
 // An ExchangeLine is the send or the receipt of a message.
 type ExchangeLine struct {
 	Says       string // such as "sent by node 1"
-	Time       raftdiag.Stamp
+	Time       model.Stamp
 	Quote      screen.Evidence
 	IsSelected bool
 }
 
 // An ExchangeInput is what an [ExchangePath] is made from.
 type ExchangeInput struct {
-	Exchange   *raftdiag.Exchange
-	Selected   raftdiag.Position
-	Group      *raftdiag.Group
-	Names      raftdiag.NodeNames
-	Quote      func(raftdiag.Position) raftdiag.Quote
+	Exchange   *model.Exchange
+	Selected   model.Position
+	Group      *model.Group
+	Names      model.NodeNames
+	Quote      func(model.Position) model.Quote
 	Resolution time.Duration
 }
 
@@ -51,7 +51,7 @@ type ExchangeInput struct {
 func NewExchangePath(in ExchangeInput) *ExchangePath {
 	x := in.Exchange
 	path := &ExchangePath{Title: in.Names.Replace(in.describeOutcome()), Resolution: in.Resolution}
-	for _, p := range []*raftdiag.Passage{x.Request, x.Response} {
+	for _, p := range []*model.Passage{x.Request, x.Response} {
 		if p != nil {
 			path.Messages = append(path.Messages, in.describeMessage(p))
 		}
@@ -84,22 +84,22 @@ func (in *ExchangeInput) describeOutcome() string {
 	return text
 }
 
-func nameEnd(id raftdiag.NodeID) string {
+func nameEnd(id model.NodeID) string {
 	if id == 0 {
 		return "an unnamed node"
 	}
 	return phrase.NodeID(id)
 }
 
-func nameFate(p *raftdiag.Passage) string {
-	if p.Fate == raftdiag.CannotTell {
+func nameFate(p *model.Passage) string {
+	if p.Fate == model.CannotTell {
 		return "delivery unknown"
 	}
 	word, _, _ := describeFate(p.Fate)
 	return strings.ToLower(word)
 }
 
-func (in *ExchangeInput) describeMessage(p *raftdiag.Passage) ExchangeMessage {
+func (in *ExchangeInput) describeMessage(p *model.Passage) ExchangeMessage {
 	e := sendOrReceive(p)
 	why := strings.ReplaceAll(p.Why, e.Type.String(), answer.NameLine(in.Group, e.Type, e.OfSnapshot))
 	if p.Ambiguous && why == "" {
@@ -107,7 +107,7 @@ func (in *ExchangeInput) describeMessage(p *raftdiag.Passage) ExchangeMessage {
 	}
 	m := ExchangeMessage{Header: in.Names.Replace(describeHeader(e, in.Group)), Fate: p.Fate, Why: in.Names.Replace(why)}
 
-	add := func(verb string, e *raftdiag.Event) {
+	add := func(verb string, e *model.Event) {
 		if e != nil {
 			m.Lines = append(m.Lines, ExchangeLine{Says: in.Names.Replace(verb + " by " + phrase.NodeID(e.Node)), Time: e.Time,
 				Quote: screen.QuoteIn(in.Group, in.Quote(e.Pos), ""), IsSelected: e.Pos == in.Selected})
@@ -131,7 +131,7 @@ func (in *ExchangeInput) listNotes() (notes []string) {
 	if text := in.describeTimes(nameEnd(e.To)); text != "" {
 		notes = append(notes, text)
 	}
-	if e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && e.Entries > 0 {
+	if e.Type == model.MsgApp && e.Has(model.HasIndex) && e.Entries > 0 {
 		notes = append(notes, fmt.Sprintf("To follow the entry, select index %d.", e.Index+1))
 	}
 	return notes
@@ -182,7 +182,7 @@ func (p *page) writeExchangeLine(line *ExchangeLine) {
 	const quotedRows = 3
 
 	says := line.Says
-	if line.Time != raftdiag.NoStamp {
+	if line.Time != model.NoStamp {
 		says += " at " + formatClock(line.Time, p.resolution)
 	}
 	spans := []span{styled(normal, says), withLeadingSpaces(2, positionSpan(line.Quote.Source, line.Quote.Line))}

@@ -5,17 +5,17 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
-func reportFailedTest() *raftdiag.Report {
+func reportFailedTest() *model.Report {
 	long := strings.Repeat("Words fill the rows. ", 9)
-	a := &raftdiag.Answer{State: raftdiag.Down, Headline: "Writes fail.", Because: long, Detail: long,
-		Proof: []raftdiag.Quote{{Source: "a.log", Line: 1, Text: long}}}
-	run := raftdiag.TestRun{Name: "TestAgree", Outcome: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: "no agreement"}}
-	return &raftdiag.Report{Verdict: new(raftdiag.Fault), Answer: a,
-		Groups: []raftdiag.Group{{Verdict: raftdiag.Fault, Answer: a, Test: run.Name, TestRun: run}}}
+	a := &model.Answer{State: model.Down, Headline: "Writes fail.", Because: long, Detail: long,
+		Proof: []model.Quote{{Source: "a.log", Line: 1, Text: long}}}
+	run := model.TestRun{Name: "TestAgree", Outcome: model.TestFailed, Failure: &model.TestFailure{Message: "no agreement"}}
+	return &model.Report{Verdict: new(model.Fault), Answer: a,
+		Groups: []model.Group{{Verdict: model.Fault, Answer: a, Test: run.Name, TestRun: run}}}
 }
 
 func TestFailedTestIsNeverDropped(t *testing.T) {
@@ -31,9 +31,9 @@ func TestFailedTestIsNeverDropped(t *testing.T) {
 func TestSecondarySceneIsNotFirst(t *testing.T) {
 	const title = "Node 2 voted twice"
 	for _, isSecondary := range []bool{false, true} {
-		scenes := []raftdiag.Scene{{Title: title, IsSecondary: isSecondary, Nodes: []raftdiag.SceneNode{{Node: "2"}},
-			Steps: []raftdiag.SceneStep{{From: "2", Label: "votes"}}}}
-		view := report.TimelineView{Parts: []report.TimelinePart{{Transcript: &raftdiag.Transcript{}, Scenes: scenes}}}
+		scenes := []model.Scene{{Title: title, IsSecondary: isSecondary, Nodes: []model.SceneNode{{Node: "2"}},
+			Steps: []model.SceneStep{{From: "2", Label: "votes"}}}}
+		view := report.TimelineView{Parts: []report.TimelinePart{{Transcript: &model.Transcript{}, Scenes: scenes}}}
 
 		var page, summary strings.Builder
 		o := report.Options{Scenes: &scenes}

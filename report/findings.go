@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Locator knows which inputs are files of the repository that CI has checked out.
@@ -17,21 +17,21 @@ type Locator interface {
 
 // A head is the answer with which every output begins.
 type head struct {
-	report  *raftdiag.Report
+	report  *model.Report
 	answers hypotheses.Answers
 	source  *answer.Source
-	answer  *raftdiag.Answer // nil if nothing was read
-	group   *raftdiag.Group  // nil if the report has none
+	answer  *model.Answer // nil if nothing was read
+	group   *model.Group  // nil if the report has none
 }
 
-func headOf(r *raftdiag.Report) head {
+func headOf(r *model.Report) head {
 	h := head{report: r, answers: hypotheses.AnswersOf(r), source: answer.NewSource(r)}
 	h.answer, h.group = h.answers.OfReport()
 	return h
 }
 
 // forGroup returns the head of one group of the same report.
-func (h head) forGroup(g *raftdiag.Group) head {
+func (h head) forGroup(g *model.Group) head {
 	if g != h.group {
 		h.answer, h.group = h.answers.OfGroup(g), g
 	}
@@ -40,7 +40,7 @@ func (h head) forGroup(g *raftdiag.Group) head {
 
 // statedCause returns the name of the cause that the answer states as proven or likely, or "".
 func (h head) statedCause() string {
-	if h.answer.Certainty == raftdiag.Possible {
+	if h.answer.Certainty == model.Possible {
 		return ""
 	}
 	return deref(h.answer.Cause)
@@ -58,7 +58,7 @@ func (h head) hasStepFor(name string) bool {
 }
 
 // describeFailure returns a failed test's name and message, or "" if the message is unknown.
-func describeFailure(r raftdiag.TestRun) string {
+func describeFailure(r model.TestRun) string {
 	if r.Failure == nil {
 		return ""
 	}
@@ -66,7 +66,7 @@ func describeFailure(r raftdiag.TestRun) string {
 }
 
 // listFailures describes each distinct failure of a test in the report.
-func listFailures(r *raftdiag.Report) (texts []string) {
+func listFailures(r *model.Report) (texts []string) {
 	for i := range r.Groups {
 		if text := describeFailure(r.Groups[i].TestRun); text != "" && !slices.Contains(texts, text) {
 			texts = append(texts, text)

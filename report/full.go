@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -25,7 +25,7 @@ const (
 // A medium is what the full report is written on: a terminal page or a Markdown document. It sanitises all text.
 type medium interface {
 	head(*screen.Screen)
-	rule(group string, v raftdiag.RunVerdict) // v may be empty
+	rule(group string, v model.RunVerdict) // v may be empty
 	title(string)
 	directory(string) // that the positions leave out; may be empty
 	blank()
@@ -42,22 +42,22 @@ type medium interface {
 type fullReport struct {
 	medium
 	main  head
-	group *raftdiag.Group // that is being written
+	group *model.Group // that is being written
 
 	// These record what was written.
-	quoted     map[raftdiag.Position]bool
+	quoted     map[model.Position]bool
 	said       map[sentence]bool
 	procedures []screen.Procedure
 }
 
 // A sentence is a text about one group, in lower case and without its full stop.
 type sentence struct {
-	group *raftdiag.Group
+	group *model.Group
 	text  string
 }
 
-func newFullReport(m medium, r *raftdiag.Report) *fullReport {
-	f := &fullReport{medium: m, main: headOf(r), quoted: map[raftdiag.Position]bool{}, said: map[sentence]bool{}}
+func newFullReport(m medium, r *model.Report) *fullReport {
+	f := &fullReport{medium: m, main: headOf(r), quoted: map[model.Position]bool{}, said: map[sentence]bool{}}
 	f.group = f.main.group
 	return f
 }
@@ -97,7 +97,7 @@ func (f *fullReport) takeNotes(list []screen.Note) []screen.Note {
 // takeEvidence returns the lines that are new, with their whole paths, and records them as written.
 func (f *fullReport) takeEvidence(list []screen.Evidence) (fresh []screen.Evidence) {
 	for _, x := range list {
-		at := raftdiag.Position{Source: x.Source, Line: x.Line}
+		at := model.Position{Source: x.Source, Line: x.Line}
 		if !f.quoted[at] {
 			x.File = x.Source
 			fresh = append(fresh, x)
@@ -118,7 +118,7 @@ func (f *fullReport) writeAnswer(s *screen.Screen, evidenceTitle string) {
 	}
 
 	verdict := string(*f.main.report.Verdict)
-	if worst := answer.GroupOfVerdict(f.main.report); worst != nil && worst.Verdict != raftdiag.Healthy {
+	if worst := answer.GroupOfVerdict(f.main.report); worst != nil && worst.Verdict != model.Healthy {
 		verdict += " (" + describeProblem(worst) + ")"
 	}
 
@@ -246,7 +246,7 @@ func (f *fullReport) writeGroups() {
 
 	shown := 0
 	for _, k := range kinds {
-		if k.verdict == raftdiag.Healthy && len(kinds) > 1 {
+		if k.verdict == model.Healthy && len(kinds) > 1 {
 			continue
 		}
 		for _, g := range k.groups {
@@ -254,7 +254,7 @@ func (f *fullReport) writeGroups() {
 			if shown <= maxKinds {
 				f.writeGroup(g, k)
 			}
-			if k.verdict != raftdiag.Healthy {
+			if k.verdict != model.Healthy {
 				break
 			}
 		}
@@ -302,7 +302,7 @@ func (f *fullReport) writeItems(title string, items [][]span) {
 }
 
 // writeEvidence writes at most limit lines that were not quoted yet.
-func (f *fullReport) writeEvidence(list []raftdiag.Quote, limit int) {
+func (f *fullReport) writeEvidence(list []model.Quote, limit int) {
 	var all []screen.Evidence
 	for _, q := range list {
 		if !f.quoted[q.Position()] { // shortening a line is costly
@@ -317,7 +317,7 @@ func (f *fullReport) writeEvidence(list []raftdiag.Quote, limit int) {
 }
 
 // writeHistory writes how often each kind of event happened on the last days on which any did. The logs of one day have no such table.
-func (f *fullReport) writeHistory(list []raftdiag.HistoryRow) {
+func (f *fullReport) writeHistory(list []model.HistoryRow) {
 	seen := map[string]bool{}
 	for _, h := range list {
 		for _, d := range h.Days {
@@ -353,15 +353,15 @@ func (f *fullReport) writeHistory(list []raftdiag.HistoryRow) {
 }
 
 // listLogs returns the inputs without the files of other programs, which a note counts.
-func listLogs(r *raftdiag.Report) []raftdiag.Input {
-	return slices.DeleteFunc(slices.Clone(r.Inputs), func(in raftdiag.Input) bool { return in.IsPassedOver })
+func listLogs(r *model.Report) []model.Input {
+	return slices.DeleteFunc(slices.Clone(r.Inputs), func(in model.Input) bool { return in.IsPassedOver })
 }
 
 // writeInputs lists the inputs. If there are very many, those with errors come first.
 func (f *fullReport) writeInputs() {
 	list := listLogs(f.main.report)
 	if len(list) > maxInputs {
-		slices.SortStableFunc(list, func(a, b raftdiag.Input) int { return cmp.Compare(inputSeverity(b), inputSeverity(a)) })
+		slices.SortStableFunc(list, func(a, b model.Input) int { return cmp.Compare(inputSeverity(b), inputSeverity(a)) })
 	}
 
 	var items, notes [][]span
@@ -384,7 +384,7 @@ func (f *fullReport) writeInputs() {
 	f.writeItems("Notes on the inputs", notes)
 }
 
-func inputSeverity(in raftdiag.Input) int {
+func inputSeverity(in model.Input) int {
 	switch {
 	case in.Error != nil:
 		return 2
@@ -394,7 +394,7 @@ func inputSeverity(in raftdiag.Input) int {
 	return 0
 }
 
-func describeInput(in raftdiag.Input) []span {
+func describeInput(in model.Input) []span {
 	var facts []string
 	add := func(is bool, text string) {
 		if is {

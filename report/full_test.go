@@ -6,15 +6,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // If not all inputs are listed, those with an error come first, and then those with malformed lines.
 func TestManyInputsListProblemsFirst(t *testing.T) {
-	r := &raftdiag.Report{}
+	r := &model.Report{}
 	for i := range 40 {
-		r.Inputs = append(r.Inputs, raftdiag.Input{Source: fmt.Sprintf("n%02d.log", i), Lines: 10})
+		r.Inputs = append(r.Inputs, model.Input{Source: fmt.Sprintf("n%02d.log", i), Lines: 10})
 	}
 	r.Inputs[38].Garbled = 1
 	r.Inputs[39].Error = new("permission denied")

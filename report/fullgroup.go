@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // writeGroup writes the details of one group, which represents its class unless that is healthy.
-func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
+func (f *fullReport) writeGroup(g *model.Group, k groupClass) {
 	f.group = g
 	h, isOnly := f.main.forGroup(g), len(f.main.report.Groups) == 1
 	if isOnly { // its verdict is the report's
@@ -22,10 +22,10 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		f.rule(groupName(g.Group), g.Verdict)
 	}
 
-	if others := k.size() - 1; others > 0 && g.Verdict != raftdiag.Healthy {
+	if others := k.size() - 1; others > 0 && g.Verdict != model.Healthy {
 		f.paragraph(styledf(faint, "Same finding in %s. Select one with --group NAME.", countOf(others, "more group")))
 	}
-	if g != f.main.group && g.Verdict != raftdiag.Healthy {
+	if g != f.main.group && g.Verdict != model.Healthy {
 		f.writeOtherAnswer(h)
 	}
 
@@ -54,7 +54,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		f.writeEpisode(h, e)
 	}
 
-	if g.Verdict != raftdiag.Healthy || isOnly {
+	if g.Verdict != model.Healthy || isOnly {
 		f.writeHypotheses(h)
 		f.writeEpisodeList(h)
 		f.writeLeaders(g)
@@ -63,7 +63,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 		f.writeUntested(g)
 	}
 
-	if g.Verdict != raftdiag.Healthy || g == f.main.group || g.Latency != nil && g.Latency.Slowdown != nil {
+	if g.Verdict != model.Healthy || g == f.main.group || g.Latency != nil && g.Latency.Slowdown != nil {
 		f.writeLatency(screen.ListLatencies(g))
 	}
 
@@ -80,7 +80,7 @@ func (f *fullReport) writeGroup(g *raftdiag.Group, k groupClass) {
 
 // describedEpisode returns the episode that the full report describes, or nil: that of the screen if a list has the others, and else
 // the one behind the verdict.
-func describedEpisode(h head) *raftdiag.Episode {
+func describedEpisode(h head) *model.Episode {
 	if len(h.group.Incidents) > 1 {
 		return answer.ShownEpisode(h.answer, h.group)
 	}
@@ -134,7 +134,7 @@ func (f *fullReport) writeRemedy(label, remedy string) {
 	}
 }
 
-func (f *fullReport) writeEpisode(h head, e *raftdiag.Episode) {
+func (f *fullReport) writeEpisode(h head, e *model.Episode) {
 	f.title("Incident: " + episodeTitle(e))
 	f.writeSentence(e.Summary)
 	f.paragraph(append([]span{styled(strong, "Impact:"), styled(normal, describeImpact(e)+", from")}, describeSpan(e)...)...)
@@ -152,7 +152,7 @@ func (f *fullReport) writeEpisode(h head, e *raftdiag.Episode) {
 	}
 
 	// Equal scores rank nothing, and the hypotheses say which are undecided.
-	isRanked := slices.ContainsFunc(e.Suspects, func(x raftdiag.Suspect) bool { return x.Score != e.Suspects[0].Score })
+	isRanked := slices.ContainsFunc(e.Suspects, func(x model.Suspect) bool { return x.Score != e.Suspects[0].Score })
 	if e.FailurePoint == nil && isRanked {
 		var rows [][]span
 		for _, x := range e.Suspects {
@@ -166,15 +166,15 @@ func (f *fullReport) writeEpisode(h head, e *raftdiag.Episode) {
 }
 
 // writeCause writes one cause of an episode. It gives no advice that competes with the answer's next step.
-func (f *fullReport) writeCause(h head, e *raftdiag.Episode, c *raftdiag.Cause) {
-	isViolation := slices.ContainsFunc(h.group.Violations, func(v raftdiag.Violation) bool { return v.Name == c.Name && v.Summary == c.Summary })
+func (f *fullReport) writeCause(h head, e *model.Episode, c *model.Cause) {
+	isViolation := slices.ContainsFunc(h.group.Violations, func(v model.Violation) bool { return v.Name == c.Name && v.Summary == c.Summary })
 	isNew := f.take(c.Summary)
 	if isViolation || h.isOfDeviation() && !isNew {
 		return
 	}
 
 	label := labelCause(h, e, c)
-	if c.Kind != "" && c.Kind != raftdiag.ProvenCause && !h.isOfDeviation() { // that kind would read as a second certainty
+	if c.Kind != "" && c.Kind != model.ProvenCause && !h.isOfDeviation() { // that kind would read as a second certainty
 		label += " (" + string(c.Kind) + ")"
 	}
 
@@ -190,34 +190,34 @@ func (f *fullReport) writeCause(h head, e *raftdiag.Episode, c *raftdiag.Cause) 
 	}
 	f.writeRule(c.Rule)
 
-	hasProcedure := slices.ContainsFunc(e.Remedies, func(m raftdiag.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 })
+	hasProcedure := slices.ContainsFunc(e.Remedies, func(m model.Remedy) bool { return m.Cause == c.Name && len(m.Steps) > 0 })
 	if !hasProcedure && !h.hasStepFor(c.Name) {
 		f.writeRemedy("For this cause:", c.Remedy)
 	}
 }
 
 // labelCause says how a cause of an episode relates to the answer, and is never more certain than that.
-func labelCause(h head, e *raftdiag.Episode, c *raftdiag.Cause) string {
+func labelCause(h head, e *model.Episode, c *model.Cause) string {
 	isAnswers := c.Name == deref(h.answer.Cause) && e == answer.FindIncident(h.answer, h.group)
 	switch {
 	case h.isOfDeviation():
 		return "Symptom"
 	case causes.Has(c.Name, causes.IsObservation) && h.group.IsInstrumented, isAnswers && len(h.answer.PossibleCauses) > 0 && !c.Suggested:
 		return "Observed"
-	case c.Suggested, isAnswers && h.answer.Certainty == raftdiag.Possible:
+	case c.Suggested, isAnswers && h.answer.Certainty == model.Possible:
 		return "Possible cause"
-	case isAnswers && h.answer.Certainty == raftdiag.Likely:
+	case isAnswers && h.answer.Certainty == model.Likely:
 		return "Likely cause"
 	case isAnswers:
 		return "Cause"
-	case c.Proven, c.Kind == raftdiag.StatedCause, c.Kind == raftdiag.ProvenCause:
+	case c.Proven, c.Kind == model.StatedCause, c.Kind == model.ProvenCause:
 		return "Other cause"
 	}
 	return "Possible cause"
 }
 
 // describeSpan gives the start and the end of an episode.
-func describeSpan(e *raftdiag.Episode) (out []span) {
+func describeSpan(e *model.Episode) (out []span) {
 	if e.Start != nil {
 		out = append(out, keepTogether(normal, formatTime(*e.Start)))
 	}
@@ -242,7 +242,7 @@ func describeSpan(e *raftdiag.Episode) (out []span) {
 }
 
 // writeFollowers writes how far the entry got on each node.
-func (f *fullReport) writeFollowers(e *raftdiag.Episode) {
+func (f *fullReport) writeFollowers(e *model.Episode) {
 	for i, x := range sortedPlaces(e.Followers)[:min(len(e.Followers), maxInputs)] {
 		if i == 0 {
 			f.title("Progress of the entry on each node")
@@ -293,7 +293,7 @@ func (f *fullReport) writeHypotheses(h head) {
 		}
 
 		verdict, reason := cmp.Or(verdicts[x.mark], string(x.mark)), x.reason
-		if x.Verdict == raftdiag.Unknown {
+		if x.Verdict == model.Unknown {
 			verdict = "unknown"
 		}
 		if reason == before && reason != "" {
@@ -316,10 +316,10 @@ func (f *fullReport) writeHypotheses(h head) {
 }
 
 // writeMissingEvidence writes what the logs lack, and how to get it.
-func (f *fullReport) writeMissingEvidence(g *raftdiag.Group) {
+func (f *fullReport) writeMissingEvidence(g *model.Group) {
 	var texts []string
 	for _, h := range g.Hypotheses {
-		if h.Verdict != raftdiag.Unknown {
+		if h.Verdict != model.Unknown {
 			continue
 		}
 		texts = append(texts, h.Missing...)
@@ -328,7 +328,7 @@ func (f *fullReport) writeMissingEvidence(g *raftdiag.Group) {
 		}
 	}
 
-	if g.Verdict == raftdiag.Healthy && !g.Short() {
+	if g.Verdict == model.Healthy && !g.Short() {
 		texts = listUnlogged(g)
 	}
 
@@ -342,14 +342,14 @@ func (f *fullReport) writeMissingEvidence(g *raftdiag.Group) {
 }
 
 // listUnlogged returns what the logs of a healthy group do not show.
-func listUnlogged(g *raftdiag.Group) (out []string) {
+func listUnlogged(g *model.Group) (out []string) {
 	var nodes []string
 	var hasRole, hasApplied bool
 	for _, n := range g.Nodes {
 		if !n.Logged {
 			nodes = append(nodes, n.Node)
 		}
-		hasRole = hasRole || n.Role != "" && n.Role != raftdiag.UnknownRole.String()
+		hasRole = hasRole || n.Role != "" && n.Role != model.UnknownRole.String()
 		hasApplied = hasApplied || n.Applied != nil
 	}
 
@@ -419,7 +419,7 @@ func (f *fullReport) writeEpisodeList(h head) {
 }
 
 // writeLeaders lists who led in which term. Of a long list it has the first and the last terms.
-func (f *fullReport) writeLeaders(g *raftdiag.Group) {
+func (f *fullReport) writeLeaders(g *model.Group) {
 	const first, last = 3, 9
 	terms := g.Ledgers.Leadership
 	var rows [][]span
@@ -448,7 +448,7 @@ func (f *fullReport) writeLeaders(g *raftdiag.Group) {
 }
 
 // describeTenure gives the period of a leadership, if the logs have timestamps, and how it ended.
-func describeTenure(t *raftdiag.TermRow) string {
+func describeTenure(t *model.TermRow) string {
 	from, to := phrase.ParseTime(t.From), phrase.ParseTime(t.To)
 	switch {
 	case from.IsZero():
@@ -462,7 +462,7 @@ func describeTenure(t *raftdiag.TermRow) string {
 // describeEnd puts the value of TermRow.Ended into words. The other values are words already.
 func describeEnd(ended string) string {
 	switch ended {
-	case raftdiag.LogEnd, "log ends":
+	case model.LogEnd, "log ends":
 		return "to the end of the log"
 	case "stop":
 		return "until it shut down"
@@ -481,7 +481,7 @@ func describeEnd(ended string) string {
 }
 
 // writeNodes writes the state of each node at the end of its log, without the columns that no node fills.
-func (f *fullReport) writeNodes(g *raftdiag.Group) {
+func (f *fullReport) writeNodes(g *model.Group) {
 	head := []string{"node", "role", "term", "commit", "last", "applied"}
 	var rows, remarks [][]span
 	for _, n := range g.Nodes[:min(len(g.Nodes), maxInputs)] {
@@ -516,7 +516,7 @@ func (f *fullReport) writeNodes(g *raftdiag.Group) {
 }
 
 // describeNode returns a node's summary and its other names.
-func describeNode(n *raftdiag.NodeState) string {
+func describeNode(n *model.NodeState) string {
 	const most = 4 // a store has a name in each of its regions
 	summary := screen.DescribeNode(n)
 	if len(n.Also) == 0 {
@@ -531,7 +531,7 @@ func describeNode(n *raftdiag.NodeState) string {
 }
 
 // writeBreaches gives the names of the broken invariants, which explain and --allow take.
-func (f *fullReport) writeBreaches(g *raftdiag.Group) {
+func (f *fullReport) writeBreaches(g *model.Group) {
 	var names []string
 	for _, d := range g.Breaches() {
 		names = append(names, d.Rule)
@@ -544,7 +544,7 @@ func (f *fullReport) writeBreaches(g *raftdiag.Group) {
 }
 
 // writeUntested lists the invariants that the audit could not test.
-func (f *fullReport) writeUntested(g *raftdiag.Group) {
+func (f *fullReport) writeUntested(g *model.Group) {
 	if g.Audit != nil && len(g.Audit.Untested) > 0 {
 		f.title("Invariants that these logs cannot test")
 		for _, text := range answer.SayUntestedInvariants(g.Audit.Untested) {

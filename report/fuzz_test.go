@@ -8,7 +8,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -26,7 +26,7 @@ func FuzzReport(f *testing.F) {
 		f.Add(small.Bytes())
 	}
 	f.Fuzz(func(t *testing.T, raw []byte) {
-		var r, again raftdiag.Report
+		var r, again model.Report
 		if json.Unmarshal(raw, &r) != nil {
 			return
 		}

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // GitHub shows at most ten annotations of one level for each step.
@@ -23,7 +23,7 @@ const (
 
 // GitHub writes the answers of the worst groups as workflow commands, which GitHub Actions turns into annotations: an error
 // for a fault, a warning for an undecided group, and a notice for a degraded one. A healthy cluster gets none.
-func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
+func GitHub(w io.Writer, r *model.Report, o Options) error {
 	r = redact.ShownReport(r)
 	var b strings.Builder
 	h := headOf(r)
@@ -40,7 +40,7 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 
 	shown, more, seen := 0, 0, annotated{}
 	for _, g := range groups {
-		if r.Verdict == nil || g.Verdict == raftdiag.Healthy {
+		if r.Verdict == nil || g.Verdict == model.Healthy {
 			continue
 		}
 		if seen.repeats(answer.AnnotatedDeviation(g), g.Verdict) {
@@ -75,7 +75,7 @@ func GitHub(w io.Writer, r *raftdiag.Report, o Options) error {
 }
 
 // listAllowed describes the first accepted finding of each rule.
-func listAllowed(r *raftdiag.Report) (texts []string) {
+func listAllowed(r *model.Report) (texts []string) {
 	isListed := map[string]bool{}
 	for i := range r.Groups {
 		for _, f := range r.Groups[i].Allowed {
@@ -106,11 +106,11 @@ func annotateAnswer(b *strings.Builder, h head, o Options) {
 	writeAnnotation(b, annotationLevel(h.group.Verdict), file, line, title, h.plain(maxAnnotation))
 }
 
-func annotationLevel(v raftdiag.RunVerdict) string {
+func annotationLevel(v model.RunVerdict) string {
 	switch v {
-	case raftdiag.Unsafe, raftdiag.Fault:
+	case model.Unsafe, model.Fault:
 		return "error"
-	case raftdiag.Degraded, raftdiag.Healthy:
+	case model.Degraded, model.Healthy:
 		return "notice"
 	}
 	return "warning"
@@ -169,7 +169,7 @@ func (o Options) repositoryPath(source string) string {
 }
 
 // codePath returns the path in the repository of the code that a deviation points to, or "". d may be nil.
-func (o Options) codePath(d *raftdiag.Deviation) string {
+func (o Options) codePath(d *model.Deviation) string {
 	if d == nil || d.Location == nil || !filepath.IsLocal(d.Location.File) {
 		return ""
 	}
@@ -180,7 +180,7 @@ func (o Options) codePath(d *raftdiag.Deviation) string {
 type annotated map[string]bool
 
 // repeats records d, which may be nil, and reports whether its line of code has that annotation already.
-func (a annotated) repeats(d *raftdiag.Deviation, v raftdiag.RunVerdict) bool {
+func (a annotated) repeats(d *model.Deviation, v model.RunVerdict) bool {
 	if d == nil || d.Location == nil {
 		return false
 	}

@@ -13,12 +13,12 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
-func text(t *testing.T, r *raftdiag.Report, o report.Options) string {
+func text(t *testing.T, r *model.Report, o report.Options) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := report.Text(&b, r, o); err != nil {
@@ -59,7 +59,7 @@ func TestGolden(t *testing.T) {
 			golden(t, "testdata/"+s.name+".json", b.Bytes())
 		})
 	}
-	for name, write := range map[string]func(io.Writer, *raftdiag.Report, report.Options) error{"github": report.GitHub, "sarif": report.SARIF} {
+	for name, write := range map[string]func(io.Writer, *model.Report, report.Options) error{"github": report.GitHub, "sarif": report.SARIF} {
 		r := lostAnswers()
 		report.Headlines(r)
 		var b bytes.Buffer
@@ -73,7 +73,7 @@ func TestGolden(t *testing.T) {
 	golden(t, "testdata/lost-answers-color.txt", []byte(text(t, lostAnswers(), report.Options{Width: 80, Color: true})))
 	for _, w := range []int{80, 130} {
 		var b bytes.Buffer
-		if err := report.Timeline(&b, []raftdiag.Transcript{transcript()}, sayings(), report.Options{Width: w}); err != nil {
+		if err := report.Timeline(&b, []model.Transcript{transcript()}, sayings(), report.Options{Width: w}); err != nil {
 			t.Fatal(err)
 		}
 		golden(t, "testdata/timeline-"+strconv.Itoa(w)+".txt", b.Bytes())
@@ -112,7 +112,7 @@ func TestHead(t *testing.T) {
 			if err := write(&b); err != nil {
 				t.Fatal(err)
 			}
-			isSilent := name == "github" && *r.Verdict == raftdiag.Healthy
+			isSilent := name == "github" && *r.Verdict == model.Healthy
 			if !isSilent && !strings.Contains(strings.Join(strings.Fields(b.String()), " "), r.Answer.Headline) {
 				t.Errorf("%s: %s lacks %q", s.name, name, r.Answer.Headline)
 			}
@@ -120,7 +120,7 @@ func TestHead(t *testing.T) {
 	}
 }
 
-func screen(t *testing.T, r *raftdiag.Report, width int) string {
+func screen(t *testing.T, r *model.Report, width int) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := report.Brief(&b, r, report.Options{Width: width, Command: "raftdiag analyze"}); err != nil {
@@ -139,11 +139,11 @@ func TestBriefFits(t *testing.T) {
 			if n := strings.Count(out, "\n"); n > 22 || lipgloss.Width(out) > width {
 				t.Errorf("%s at %d: %d lines of up to %d columns:\n%s", s.name, width, n, lipgloss.Width(out), out)
 			}
-			if r.Answer == nil || r.Answer.State == raftdiag.Fine {
+			if r.Answer == nil || r.Answer.State == model.Fine {
 				continue
 			}
 			want := []string{"--full"}
-			if r.Answer.State != raftdiag.Recovered {
+			if r.Answer.State != model.Recovered {
 				want = append(want, "\nNext step: ")
 			}
 			if len(r.Answer.Proof) > 0 {
@@ -166,18 +166,18 @@ func TestProcedureIsWholeOrPointer(t *testing.T) {
 		steps, shown int
 		destroys     string
 	}{{2, 2, ""}, {12, 0, ""}, {2, 0, "the last writes"}} {
-		a := &raftdiag.Answer{State: raftdiag.Down, Cause: ptr("disk-full"), Certainty: raftdiag.Possible, Headline: "m2 is not running.",
-			Because: "Its disk is full.", Steps: []raftdiag.AnswerStep{{Says: "Repair it.", When: ptr("the disk is full"),
+		a := &model.Answer{State: model.Down, Cause: ptr("disk-full"), Certainty: model.Possible, Headline: "m2 is not running.",
+			Because: "Its disk is full.", Steps: []model.AnswerStep{{Says: "Repair it.", When: ptr("the disk is full"),
 				Destroys: c.destroys != "",
-				Heading:  &raftdiag.Heading{Title: "Repair it.", Destroys: c.destroys}}},
-			Proof: []raftdiag.Quote{quote("m2.log", 812, "", "2025-10-20 12:00:05.1 E | "+strings.Repeat("failed to save: ", 80)+"ENOSPC")}}
+				Heading:  &model.Heading{Title: "Repair it.", Destroys: c.destroys}}},
+			Proof: []model.Quote{quote("m2.log", 812, "", "2025-10-20 12:00:05.1 E | "+strings.Repeat("failed to save: ", 80)+"ENOSPC")}}
 		for i := range c.steps {
-			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: "Take step " + strconv.Itoa(i) + ".", Run: []string{long}, IsPart: true,
+			a.Steps = append(a.Steps, model.AnswerStep{Says: "Take step " + strconv.Itoa(i) + ".", Run: []string{long}, IsPart: true,
 				When: a.Steps[0].When, Destroys: c.destroys != ""})
 		}
-		g := group("", raftdiag.Fault, "x")
+		g := group("", model.Fault, "x")
 		g.Answer = a
-		r := run(raftdiag.Fault, "x", g)
+		r := run(model.Fault, "x", g)
 		out, rows := screen(t, r, 80), 0
 		for line := range strings.Lines(out) {
 			rows += (len([]rune(line))-2)/80 + 1
@@ -204,7 +204,7 @@ func TestReportWithoutAnswer(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var stored raftdiag.Report
+	var stored model.Report
 	if err := json.Unmarshal(bytes.Replace(data, []byte(`"answer": null,`), nil, 1), &stored); err != nil {
 		t.Fatal(err)
 	}
@@ -224,7 +224,7 @@ func (linker) Link(source string, _ int64) string { return "file:///" + source }
 
 // Positions link to their files if the caller supplies URLs.
 func TestLinks(t *testing.T) {
-	for _, write := range []func(io.Writer, *raftdiag.Report, report.Options) error{report.Text, report.Brief} {
+	for _, write := range []func(io.Writer, *model.Report, report.Options) error{report.Text, report.Brief} {
 		var with, without bytes.Buffer
 		if err := write(&with, lostAnswers(), report.Options{Width: 100, Links: linker{}}); err != nil {
 			t.Fatal(err)
@@ -261,7 +261,7 @@ func TestWidth(t *testing.T) {
 	}
 	for width := 40; width <= 200; width++ {
 		var b bytes.Buffer
-		if err := report.Timeline(&b, []raftdiag.Transcript{transcript()}, sayings(), report.Options{Width: width}); err != nil {
+		if err := report.Timeline(&b, []model.Transcript{transcript()}, sayings(), report.Options{Width: width}); err != nil {
 			t.Fatal(err)
 		}
 		for _, line := range strings.Split(b.String(), "\n") {
@@ -280,7 +280,7 @@ func TestJSONRoundTrip(t *testing.T) {
 		if err := report.JSON(&b, want); err != nil {
 			t.Fatal(err)
 		}
-		var got raftdiag.Report
+		var got model.Report
 		if err := json.Unmarshal(b.Bytes(), &got); err != nil {
 			t.Fatal(err)
 		}
@@ -289,7 +289,7 @@ func TestJSONRoundTrip(t *testing.T) {
 		}
 	}
 	var b bytes.Buffer
-	if err := report.JSON(&b, &raftdiag.Report{Groups: []raftdiag.Group{{}}}); err != nil {
+	if err := report.JSON(&b, &model.Report{Groups: []model.Group{{}}}); err != nil {
 		t.Fatal(err)
 	}
 	if got := b.String(); strings.Count(got, "null") != 2 {

@@ -17,9 +17,9 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/draws"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -92,8 +92,8 @@ func fill(t *rapid.T, v reflect.Value, s *rapid.Generator[string], name string, 
 	}
 }
 
-func drawReport(t *rapid.T, s *rapid.Generator[string]) *raftdiag.Report {
-	r := &raftdiag.Report{}
+func drawReport(t *rapid.T, s *rapid.Generator[string]) *model.Report {
+	r := &model.Report{}
 	fill(t, reflect.ValueOf(r).Elem(), s, "", 0)
 	return r
 }
@@ -204,7 +204,7 @@ func shorten(v reflect.Value, name string) {
 func TestHostileTimeline(t *testing.T) {
 	draws.Sample(t)
 	rapid.Check(t, func(t *rapid.T) {
-		var x raftdiag.Transcript
+		var x model.Transcript
 		fill(t, reflect.ValueOf(&x).Elem(), hostile(false), "", 0)
 		y := sayings()
 		for i := range y {
@@ -212,7 +212,7 @@ func TestHostileTimeline(t *testing.T) {
 		}
 		o := report.Options{Width: rapid.IntRange(-5, 250).Draw(t, "width"), ASCII: rapid.Bool().Draw(t, "ascii")}
 		var b bytes.Buffer
-		if err := report.Timeline(&b, []raftdiag.Transcript{x, {}}, y, o); err != nil {
+		if err := report.Timeline(&b, []model.Transcript{x, {}}, y, o); err != nil {
 			t.Fatal(err)
 		}
 		clean(t, b.String())
@@ -232,7 +232,7 @@ func TestHostileJSON(t *testing.T) {
 			t.Fatal(err)
 		}
 		clean(t, b.String())
-		var got raftdiag.Report
+		var got model.Report
 		if err := json.Unmarshal(b.Bytes(), &got); err != nil {
 			t.Fatal(err)
 		}
@@ -477,7 +477,7 @@ func withoutCode(line string) string {
 // Markdown stays within the size limit of job summaries, and notes that it was truncated.
 func TestMarkdownIsBounded(t *testing.T) {
 	sweep.OnlyFull(t)
-	var groups []raftdiag.Group
+	var groups []model.Group
 	for i := range 300 {
 		g := lostAnswers().Groups[0]
 		g.Group = fmt.Sprintf("g%d", i)
@@ -488,12 +488,12 @@ func TestMarkdownIsBounded(t *testing.T) {
 			e.Causes[0].Evidence[k].Text = strings.Repeat("`<@x ", 1<<16)
 		}
 		for range 300 {
-			g.Violations = append(g.Violations, raftdiag.Violation{Name: "log-lost", Summary: e.Summary, Evidence: e.Causes[0].Evidence})
+			g.Violations = append(g.Violations, model.Violation{Name: "log-lost", Summary: e.Summary, Evidence: e.Causes[0].Evidence})
 		}
 		groups = append(groups, g)
 	}
 	var b bytes.Buffer
-	if err := report.Markdown(&b, run(raftdiag.Fault, "much", groups...)); err != nil {
+	if err := report.Markdown(&b, run(model.Fault, "much", groups...)); err != nil {
 		t.Fatal(err)
 	}
 	if b.Len() > 65536 {

@@ -12,15 +12,15 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // JSON writes the report as docs/report.schema.json describes it. Lists are never null. Anything that a terminal or a CI
 // runner could interpret as a command is JSON-escaped, so it decodes unchanged. Credentials and payloads are masked, unless
 // [ShowPayloads] was called.
-func JSON(w io.Writer, r *raftdiag.Report) error {
+func JSON(w io.Writer, r *model.Report) error {
 	if !r.ShowsPayloads {
 		r = redact.Mask(r)
 	}
@@ -28,11 +28,11 @@ func JSON(w io.Writer, r *raftdiag.Report) error {
 	// Group by group, since there may be many.
 	head := *r
 	head.Groups, head.HealthyGroups = nil, slices.Clip(r.HealthyGroups)
-	short := func(i int) bool { return len(r.Groups) > raftdiag.MostWhole && r.Groups[i].Short() }
+	short := func(i int) bool { return len(r.Groups) > model.MostWhole && r.Groups[i].Short() }
 	for i := range r.Groups {
 		if short(i) {
 			g := &r.Groups[i]
-			head.HealthyGroups = append(head.HealthyGroups, raftdiag.HealthyGroup{Group: g.Group, Summary: g.Summary})
+			head.HealthyGroups = append(head.HealthyGroups, model.HealthyGroup{Group: g.Group, Summary: g.Summary})
 		}
 	}
 

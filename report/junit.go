@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // JUnit writes the report as JUnit XML that also fits the schema of Jenkins' xUnit plugin. Each group is a suite, with a
@@ -21,7 +21,7 @@ import (
 //
 // The case "decided" has an error if any other group is undecided, because skipped cases alone would look green. A report
 // without any Raft event is a single case with an error.
-func JUnit(w io.Writer, r *raftdiag.Report) error {
+func JUnit(w io.Writer, r *model.Report) error {
 	r = redact.ShownReport(r)
 	suites := listSuites(headOf(r))
 
@@ -97,7 +97,7 @@ func (s *suite) countAttributes(without ...string) []string {
 }
 
 // junitTimestamp returns the earliest time of the inputs in the format of the JUnit schema.
-func junitTimestamp(r *raftdiag.Report) string {
+func junitTimestamp(r *model.Report) string {
 	var first time.Time
 	for _, in := range r.Inputs {
 		if in.First == nil {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // listSuites returns a suite for each group.
@@ -20,9 +20,9 @@ func listSuites(h head) (suites []suite) {
 	}
 
 	// A failed run without a faulty group fails in its worst one.
-	worstOfRun := map[string]*raftdiag.Group{}
+	worstOfRun := map[string]*model.Group{}
 	for _, g := range groupsWorstFirst(r) {
-		if g.TestRun.Outcome == raftdiag.TestFailed {
+		if g.TestRun.Outcome == model.TestFailed {
 			worstOfRun[nameRun(g)] = cmp.Or(worstOfRun[nameRun(g)], g)
 		}
 	}
@@ -32,11 +32,11 @@ func listSuites(h head) (suites []suite) {
 		worst := worstOfRun[nameRun(g)]
 		s := newSuite(h.forGroup(g))
 		switch {
-		case g.Verdict == raftdiag.Fault || g.Verdict == raftdiag.Unsafe || g == worst:
+		case g.Verdict == model.Fault || g.Verdict == model.Unsafe || g == worst:
 			s.fail(h.forGroup(g))
-		case g.Verdict == raftdiag.Undecided && worst != nil:
+		case g.Verdict == model.Undecided && worst != nil:
 			s.cases[0].result, s.cases[0].message = "skipped", h.forGroup(g).summary()
-		case g.Verdict == raftdiag.Undecided:
+		case g.Verdict == model.Undecided:
 			s.cases[0].report("error", h.forGroup(g))
 		}
 		suites = append(suites, s)
@@ -45,7 +45,7 @@ func listSuites(h head) (suites []suite) {
 }
 
 // nameRun returns what the groups of one run of a test have in common.
-func nameRun(g *raftdiag.Group) string {
+func nameRun(g *model.Group) string {
 	run := g.TestRun
 	name := fmt.Sprintln(run.Outcome, run.Package, run.Name, run.Number, run.LastLine)
 
@@ -67,7 +67,7 @@ func newSuite(h head) suite {
 	}
 
 	s.cases = []testcase{{name: "decided", kind: string(g.Verdict)}}
-	if d := answer.MainDeviation(g); d != nil && g.Verdict.Worse(raftdiag.Degraded) {
+	if d := answer.MainDeviation(g); d != nil && g.Verdict.Worse(model.Degraded) {
 		s.cases = append(s.cases, testcase{name: "rule " + d.Rule, kind: d.Rule, result: "skipped", message: d.Summary, isFound: true})
 	}
 	for _, x := range markHypotheses(a, g) {
@@ -84,17 +84,17 @@ func newSuite(h head) suite {
 	return s
 }
 
-func hypothesisCase(g *raftdiag.Group, x markedHypothesis) testcase {
+func hypothesisCase(g *model.Group, x markedHypothesis) testcase {
 	c := testcase{name: visibleNameOr(answer.WithID(x.Name), "hypothesis without a name"), kind: x.Name, result: "skipped", message: x.reason}
 	switch {
 	case x.mark == screen.Failed:
 		c.isFound = true
-	case x.Verdict == raftdiag.Confirmed: // in another incident than that of the answer
+	case x.Verdict == model.Confirmed: // in another incident than that of the answer
 		c.isFound, c.message = true, x.Summary
-	case x.mark == screen.Passed, !x.isRow && x.Verdict == raftdiag.RuledOut && !answer.IsConsequence(g.WorstEpisode(), x.Finding):
+	case x.mark == screen.Passed, !x.isRow && x.Verdict == model.RuledOut && !answer.IsConsequence(g.WorstEpisode(), x.Finding):
 		c.result = ""
 	case x.isRow:
-	case x.Verdict == raftdiag.RuledOut:
+	case x.Verdict == model.RuledOut:
 		c.message = "a consequence of the failure point; " + c.message
 	case x.Ask != "":
 		c.message += " (" + x.Ask + ")"
@@ -102,7 +102,7 @@ func hypothesisCase(g *raftdiag.Group, x markedHypothesis) testcase {
 	return c
 }
 
-func violationCases(g *raftdiag.Group) (cases []testcase) {
+func violationCases(g *model.Group) (cases []testcase) {
 	names := slices.Clone(stateNames)
 	for _, v := range g.Violations {
 		if !slices.Contains(names, v.Name) {

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Link sums up the messages of one type from one node to another.
 type Link struct {
 	From, To   string // both are empty for the sum over several links
-	Type       raftdiag.MessageType
-	OfSnapshot bool // see [raftdiag.Message]
+	Type       model.MessageType
+	OfSnapshot bool // see [model.Message]
 
 	Sent, Delivered, Lost, NotSent, InFlight, Unknown int
 
@@ -38,8 +38,8 @@ func foldLinks(links []Link, leader string) []Link {
 	}
 
 	replicates := func(l Link) bool {
-		isRequest := l.Type == raftdiag.MsgApp || l.Type == raftdiag.MsgSnap
-		return isRequest && l.From == leader || l.Type == raftdiag.MsgAppResp && l.To == leader
+		isRequest := l.Type == model.MsgApp || l.Type == model.MsgSnap
+		return isRequest && l.From == leader || l.Type == model.MsgAppResp && l.To == leader
 	}
 	isKept := func(l Link) bool { return replicates(l) || l.hasLoss() }
 	if kept := slices.DeleteFunc(slices.Clone(links), func(l Link) bool { return !isKept(l) }); len(kept) > maxLinkRows {
@@ -66,13 +66,13 @@ func foldLinks(links []Link, leader string) []Link {
 }
 
 // typeOrder is the order of the table: replication, heartbeats and elections, and then all other types.
-var typeOrder = []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat,
-	raftdiag.MsgHeartbeatResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp, raftdiag.MsgVote, raftdiag.MsgVoteResp}
+var typeOrder = []model.MessageType{model.MsgApp, model.MsgSnap, model.MsgAppResp, model.MsgHeartbeat,
+	model.MsgHeartbeatResp, model.MsgPreVote, model.MsgPreVoteResp, model.MsgVote, model.MsgVoteResp}
 
 // rank returns the place of a link's type in the table. The responses to snapshots share that of the snapshots, and follow them.
 func (l *Link) rank() int {
 	if l.OfSnapshot {
-		return slices.Index(typeOrder, raftdiag.MsgSnap)
+		return slices.Index(typeOrder, model.MsgSnap)
 	}
 	if k := slices.Index(typeOrder, l.Type); k >= 0 {
 		return k
@@ -89,7 +89,7 @@ type linkColumn struct {
 }
 
 // writeLinks writes the table of links. g and w may be nil.
-func (p *page) writeLinks(links []Link, g *raftdiag.Group, w *WritePath) {
+func (p *page) writeLinks(links []Link, g *model.Group, w *WritePath) {
 	links = slices.Clone(links)
 	slices.SortStableFunc(links, func(a, b Link) int {
 		sumsLast := cmp.Compare(min(len(b.From), 1), min(len(a.From), 1))
@@ -128,7 +128,7 @@ func (p *page) writeLinks(links []Link, g *raftdiag.Group, w *WritePath) {
 	p.width = width
 }
 
-func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn {
+func listLinkColumns(links []Link, g *model.Group, w *WritePath) []linkColumn {
 	count := func(title string, t tone, isOptional bool, figure func(*Link) int) linkColumn {
 		return linkColumn{title: title, isOptional: isOptional, isNumber: true, cell: func(l *Link) span {
 			if figure(l) == 0 {
@@ -170,8 +170,8 @@ func listLinkColumns(links []Link, g *raftdiag.Group, w *WritePath) []linkColumn
 
 // showsCreation reports whether g, which may be nil, is from the trace of a library that leaves the sending to the program. Such
 // a trace shows a message when Raft creates it.
-func showsCreation(g *raftdiag.Group) bool {
-	return g != nil && g.Replay != nil && slices.Contains([]raftdiag.System{raftdiag.EtcdRaft, raftdiag.RaftRs}, raftdiag.System(g.Replay.Contract))
+func showsCreation(g *model.Group) bool {
+	return g != nil && g.Replay != nil && slices.Contains([]model.System{model.EtcdRaft, model.RaftRs}, model.System(g.Replay.Contract))
 }
 
 // waitColumn is the title of the counts that the rows H1 to H3 are based on.
@@ -187,9 +187,9 @@ func (w *WritePath) countWaiting(l *Link) string {
 	for _, n := range w.Nodes {
 		switch x := n.Traffic; {
 		case x == nil, l.OfSnapshot:
-		case l.Type == raftdiag.MsgApp && l.From == leader && l.To == n.Name:
+		case l.Type == model.MsgApp && l.From == leader && l.To == n.Name:
 			return formatCounts(x.AppendsReceived, x.AppendsSent)
-		case l.Type == raftdiag.MsgAppResp && l.From == n.Name && l.To == leader:
+		case l.Type == model.MsgAppResp && l.From == n.Name && l.To == leader:
 			return formatCounts(x.ResponsesReceived, x.ResponsesSent)
 		}
 	}

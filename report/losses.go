@@ -3,13 +3,13 @@ package report
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // writeLosses writes the statements at which the messages of a transcript end.
-func (p *page) writeLosses(t *raftdiag.Transcript) {
+func (p *page) writeLosses(t *model.Transcript) {
 	indent := []span{styled(normal, "  ")}
-	writePlace := func(label string, at *raftdiag.Location) {
+	writePlace := func(label string, at *model.Location) {
 		place := strings.TrimSpace(label + " " + at.String())
 		if at.Function != "" {
 			place += ", in " + at.Function

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -27,8 +27,8 @@ type document struct {
 	hasAnswer bool // the report's own is written
 
 	b       strings.Builder
-	dir     string             // that positions leave out
-	names   raftdiag.NodeNames // see Options
+	dir     string          // that positions leave out
+	names   model.NodeNames // see Options
 	cut     int
 	section string   // the newest heading
 	cutFrom []string // the first few headings of truncated sections
@@ -325,7 +325,7 @@ func excerpt(c *screen.Code, context int) (lines []string) {
 }
 
 // stacks writes the goroutines of a hang or a data race.
-func (d *document) stacks(all []raftdiag.Stack) {
+func (d *document) stacks(all []model.Stack) {
 	p := newUnwrappedPage()
 	p.stacks(all)
 	d.drawing("Goroutines", p.b.String())
@@ -339,7 +339,7 @@ func (d *document) drawing(title, text string) {
 	}
 }
 
-func (d *document) nothingRead(r *raftdiag.Report) {
+func (d *document) nothingRead(r *model.Report) {
 	label, headline, _ := splitPlain(headOf(r).plain(maxPlain))
 	d.addBlocks("## " + label + " · " + escapeMarkdown(headline))
 
@@ -359,7 +359,7 @@ func (d *document) nothingRead(r *raftdiag.Report) {
 	d.addBlocks(codeBlock(strings.Trim(belowHeadline, "\n")))
 }
 
-func (d *document) rule(group string, v raftdiag.RunVerdict) {
+func (d *document) rule(group string, v model.RunVerdict) {
 	if v != "" {
 		group += ": verdict " + string(v)
 	}

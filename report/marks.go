@@ -3,15 +3,15 @@ package report
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A markedHypothesis is one of a group's eight hypotheses, in agreement with the rows of its answer.
 type markedHypothesis struct {
-	*raftdiag.Finding
+	*model.Finding
 	mark   screen.Mark
 	reason string
 	isRow  bool // the answer has a row for it, which gives the mark and the reason
@@ -21,22 +21,22 @@ type markedHypothesis struct {
 var stepsBeforeRows = []string{causes.ProposalDropped, causes.NoLeader}
 
 // markHypotheses returns the hypotheses of a group, given its answer.
-func markHypotheses(a *raftdiag.Answer, g *raftdiag.Group) (list []markedHypothesis) {
-	reachesRows := slices.ContainsFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool {
-		return r.ID != "" && (r.Mark == raftdiag.MarkShown || r.Mark == raftdiag.MarkBroken)
+func markHypotheses(a *model.Answer, g *model.Group) (list []markedHypothesis) {
+	reachesRows := slices.ContainsFunc(a.Hypotheses, func(r model.HypothesisRow) bool {
+		return r.ID != "" && (r.Mark == model.MarkShown || r.Mark == model.MarkBroken)
 	})
 
 	for i := range g.Hypotheses {
 		f := &g.Hypotheses[i]
 		h := markedHypothesis{Finding: f, mark: screen.MarkOf(hypotheses.MarkOf(g, f)), reason: f.Summary}
 
-		row := slices.IndexFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool { return r.Point == f.Name })
+		row := slices.IndexFunc(a.Hypotheses, func(r model.HypothesisRow) bool { return r.Point == f.Name })
 		switch {
 		case row >= 0:
 			h.mark, h.reason, h.isRow = screen.MarkOf(a.Hypotheses[row].Mark), a.Hypotheses[row].Counts, true
 		case h.mark == screen.NotReached && reachesRows && slices.Contains(stepsBeforeRows, f.Name):
 			h.mark = screen.Passed
-		case h.mark == screen.NotLogged && f.Verdict == raftdiag.RuledOut: // its summary argues from another hypothesis
+		case h.mark == screen.NotLogged && f.Verdict == model.RuledOut: // its summary argues from another hypothesis
 			h.reason = "no line bears on it"
 		}
 		list = append(list, h)

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -20,8 +20,8 @@ const (
 const listedInputs = 5
 
 // nothingRead is the screen for inputs in which no line was recognised.
-func (p *page) nothingRead(r *raftdiag.Report) {
-	i := slices.IndexFunc(r.Inputs, func(in raftdiag.Input) bool { return in.WithoutRaft != nil })
+func (p *page) nothingRead(r *model.Report) {
+	i := slices.IndexFunc(r.Inputs, func(in model.Input) bool { return in.WithoutRaft != nil })
 	if i >= 0 && isOfOneProgram(r.Inputs, r.Inputs[i].WithoutRaft) {
 		p.wrapToWidth([]span{styled(warnStrong, "NO RAFT"), styled(normal, "  ")}, p.measure, 0, styled(strong, r.Inputs[i].WithoutRaft.Says))
 		p.blank()
@@ -77,7 +77,7 @@ func (p *page) nothingRead(r *raftdiag.Report) {
 }
 
 // addStopped adds the kinds of line that stop before the logs end, as many as fit.
-func (f *fitter) addStopped(r *raftdiag.Report) {
+func (f *fitter) addStopped(r *model.Report) {
 	var list []screen.Evidence
 	for _, q := range r.Stopped.Lines {
 		list = append(list, screen.Quote(q, screen.SharedDir(r.Inputs)))
@@ -95,7 +95,7 @@ func (f *fitter) addStopped(r *raftdiag.Report) {
 }
 
 // listUnread says for each input why it has no events, in at most limit entries.
-func (p *page) listUnread(inputs []raftdiag.Input, limit int) {
+func (p *page) listUnread(inputs []model.Input, limit int) {
 	for i, in := range inputs {
 		if i == limit-1 && len(inputs) > limit {
 			p.line(styledf(faint, "  and %s more", phrase.Count(len(inputs)-i)))
@@ -111,7 +111,7 @@ func (p *page) listUnread(inputs []raftdiag.Input, limit int) {
 }
 
 // chooseLastError returns the first of the inputs' last errors that can be explained, or else the first, or nil.
-func chooseLastError(inputs []raftdiag.Input) (first *raftdiag.LastError) {
+func chooseLastError(inputs []model.Input) (first *model.LastError) {
 	for _, in := range inputs {
 		if e := in.LastError; e != nil && (first == nil || first.Means == "" && e.Means != "") {
 			first = e
@@ -121,7 +121,7 @@ func chooseLastError(inputs []raftdiag.Input) (first *raftdiag.LastError) {
 }
 
 // addLastError adds the error of an input, as much of it as fits, and what it means.
-func (f *fitter) addLastError(e *raftdiag.LastError, dir string) {
+func (f *fitter) addLastError(e *model.LastError, dir string) {
 	x := screen.QuoteError(*e, dir)
 	draw := func(rows int) func(*page) {
 		return func(p *page) {
@@ -141,8 +141,8 @@ func (f *fitter) addLastError(e *raftdiag.LastError, dir string) {
 
 // isOfOneProgram reports whether the inputs show only that program: none is empty, unreadable, about Raft or from another
 // one.
-func isOfOneProgram(inputs []raftdiag.Input, program *raftdiag.WithoutRaft) bool {
-	return !slices.ContainsFunc(inputs, func(in raftdiag.Input) bool {
+func isOfOneProgram(inputs []model.Input, program *model.WithoutRaft) bool {
+	return !slices.ContainsFunc(inputs, func(in model.Input) bool {
 		if in.WithoutRaft != nil {
 			return *in.WithoutRaft != *program
 		}

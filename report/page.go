@@ -10,9 +10,9 @@ import (
 	"github.com/charmbracelet/lipgloss"
 	"github.com/muesli/termenv"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Options control how text is rendered.
@@ -28,7 +28,7 @@ type Options struct {
 	ShowCredentials bool
 
 	// Names are shown in the place of hashed node IDs in transcripts. It may be nil.
-	Names *raftdiag.NodeNames
+	Names *model.NodeNames
 
 	// Command is the command that produced the report, such as "raftdiag analyze". If it or Arguments is set, Brief ends
 	// with a hint on how to see the full report.
@@ -51,7 +51,7 @@ type Options struct {
 	// StuckWrite is the write whose timeline PostMortem shows. It may be nil.
 	StuckWrite *WritePath
 	// Scenes are the findings that PostMortem draws. All but the headline's are folded. It may be nil.
-	Scenes *[]raftdiag.Scene
+	Scenes *[]model.Scene
 }
 
 // A Linker provides the URLs of inputs.
@@ -92,8 +92,8 @@ type span struct {
 	keep    bool // in one piece if it fits in a line
 	lead    int  // in prose: spaces before it, where it does not begin a line; 0 means one
 
-	at  raftdiag.Where // what a position names
-	url string         // where it leads
+	at  model.Where // what a position names
+	url string      // where it leads
 }
 
 // withLeadingSpaces returns sp with n spaces before it.
@@ -114,7 +114,7 @@ func positionSpan(source string, line int64) span {
 	if line > 0 {
 		text = fmt.Sprintf("%s:%d", text, line)
 	}
-	return span{text: strings.ReplaceAll(text, " ", "\u00A0"), tone: place, whole: true, at: raftdiag.Where{Source: source, Line: line}}
+	return span{text: strings.ReplaceAll(text, " ", "\u00A0"), tone: place, whole: true, at: model.Where{Source: source, Line: line}}
 }
 
 // longDir is the length from which a shared directory is printed only once.
@@ -122,7 +122,7 @@ const longDir = 24
 
 // commonDir returns the directory that all inputs share, with a trailing slash, if it is long. It is formatted as in
 // positions.
-func commonDir(inputs []raftdiag.Input) string {
+func commonDir(inputs []model.Input) string {
 	var dir string
 	for i, in := range inputs {
 		name := positionSpan(in.Source, 0).text
@@ -153,7 +153,7 @@ type page struct {
 	dir     string                    // the result of commonDir, which positions omit
 	styles  *[numTones]lipgloss.Style // nil without colour
 	links   Linker
-	names   raftdiag.NodeNames
+	names   model.NodeNames
 	short   screen.ShortIDs
 	stated  string // the headline at its top, which no title repeats
 

@@ -3,7 +3,7 @@ package report
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestCommonDir(t *testing.T) {
@@ -20,9 +20,9 @@ func TestCommonDir(t *testing.T) {
 		{[]string{"/a.log", long + "b.log"}, ""},
 		{nil, ""},
 	} {
-		var in []raftdiag.Input
+		var in []model.Input
 		for _, s := range c.sources {
-			in = append(in, raftdiag.Input{Source: s})
+			in = append(in, model.Input{Source: s})
 		}
 		if got := commonDir(in); got != c.want {
 			t.Errorf("%q: %q, want %q", c.sources, got, c.want)

@@ -1,18 +1,18 @@
 package report
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ShowPayloads makes all outputs quote the lines of r whole. By default they mask the contents of Raft entries,
 // and recognised credentials.
-func ShowPayloads(r *raftdiag.Report) {
+func ShowPayloads(r *model.Report) {
 	if r != nil {
 		r.ShowsPayloads = true
 	}
-	payload.EachQuote(r, func(q *raftdiag.Quote) { q.ShowsPayload = true })
+	payload.EachQuote(r, func(q *model.Quote) { q.ShowsPayload = true })
 }
 
 // maskInput returns the input of an output that has no report, as o wants it shown.

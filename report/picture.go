@@ -6,9 +6,9 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A gateMark is what a lane shows at a gate.
@@ -64,7 +64,7 @@ type picture struct {
 //
 // The leader's own append is a lane beside the followers': proposed, then matched. A row below shows the outcome for the
 // quorum, if there is a gate to show.
-func newPicture(e *raftdiag.Episode) picture {
+func newPicture(e *model.Episode) picture {
 	p := picture{gates: gateNames[1:]}
 	if e.Gate != nil && *e.Gate == "forwarded" {
 		p.gates = gateNames
@@ -129,7 +129,7 @@ func newPicture(e *raftdiag.Episode) picture {
 
 // quorumLane returns the row for the quorum: passed where a majority passed, and the gate at which
 // the majority is lost.
-func quorumLane(e *raftdiag.Episode, lanes []lane, gates []string) lane {
+func quorumLane(e *model.Episode, lanes []lane, gates []string) lane {
 	l := lane{label: "quorum", tone: strong, marks: make([]gateMark, len(gates))}
 	if len(e.Followers) == 0 {
 		l.label = "entry"
@@ -158,7 +158,7 @@ func quorumLane(e *raftdiag.Episode, lanes []lane, gates []string) lane {
 
 		switch {
 		case g == "forwarded" && r != end:
-		case r == end && e.Impact == raftdiag.SlowedBy:
+		case r == end && e.Impact == model.SlowedBy:
 			l.marks[i] = late
 		case r == end:
 			l.marks[i] = blocked
@@ -178,9 +178,9 @@ func quorumLane(e *raftdiag.Episode, lanes []lane, gates []string) lane {
 }
 
 // sortedPlaces has the leader first.
-func sortedPlaces(places []raftdiag.Place) []raftdiag.Place {
+func sortedPlaces(places []model.Place) []model.Place {
 	out := slices.Clone(places)
-	slices.SortStableFunc(out, func(a, b raftdiag.Place) int {
+	slices.SortStableFunc(out, func(a, b model.Place) int {
 		switch {
 		case a.Leader && !b.Leader:
 			return -1

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 
 // Plain writes the first screen for a display that wraps lines itself: without colours, a width or a limit on rows.
 // Its first line is the label, two spaces and the headline.
-func Plain(w io.Writer, r *raftdiag.Report) error {
+func Plain(w io.Writer, r *model.Report) error {
 	r = redact.ShownReport(r)
 	_, err := io.WriteString(w, headOf(r).plain(maxPlain)+"\n")
 	return err

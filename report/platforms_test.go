@@ -9,12 +9,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/draws"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
-func github(t fataler, r *raftdiag.Report) string {
+func github(t fataler, r *model.Report) string {
 	var b bytes.Buffer
 	if err := report.GitHub(&b, r, report.Options{}); err != nil {
 		t.Fatalf("%v", err)
@@ -40,7 +40,7 @@ func TestHostileGitHub(t *testing.T) {
 			t.Fatalf("%d annotations", len(lines))
 		}
 		for i := range r.Groups {
-			if (r.Verdict == nil || r.Groups[i].Verdict != raftdiag.Healthy) && out == "" {
+			if (r.Verdict == nil || r.Groups[i].Verdict != model.Healthy) && out == "" {
 				t.Fatalf("nothing tells of %+v", r.Groups[i])
 			}
 		}
@@ -55,8 +55,8 @@ func TestGitHubLevels(t *testing.T) {
 		level, _, _ := strings.Cut(github(t, r), " ")
 		want := "::error"
 		if r.Verdict != nil {
-			want = map[raftdiag.RunVerdict]string{raftdiag.Healthy: "", raftdiag.Degraded: "::notice", raftdiag.Undecided: "::warning"}[*r.Verdict]
-			if *r.Verdict == raftdiag.Fault || *r.Verdict == raftdiag.Unsafe {
+			want = map[model.RunVerdict]string{model.Healthy: "", model.Degraded: "::notice", model.Undecided: "::warning"}[*r.Verdict]
+			if *r.Verdict == model.Fault || *r.Verdict == model.Unsafe {
 				want = "::error"
 			}
 		}
@@ -89,7 +89,7 @@ type sarifLog struct {
 	}
 }
 
-func sarif(t fataler, r *raftdiag.Report, o report.Options) sarifLog {
+func sarif(t fataler, r *model.Report, o report.Options) sarifLog {
 	var b bytes.Buffer
 	if err := report.SARIF(&b, r, o); err != nil {
 		t.Fatalf("%v", err)
@@ -125,7 +125,7 @@ func TestHostileSARIF(t *testing.T) {
 			}
 		}
 		for i := range r.Groups {
-			if r.Verdict != nil && r.Groups[i].Verdict != raftdiag.Healthy && len(run.Results) == 0 {
+			if r.Verdict != nil && r.Groups[i].Verdict != model.Healthy && len(run.Results) == 0 {
 				t.Fatalf("nothing tells of %+v", r.Groups[i])
 			}
 		}
@@ -159,12 +159,12 @@ func TestSARIFLocations(t *testing.T) {
 
 // An undecided group is not green, although all of its hypotheses are skipped.
 func TestJUnitUndecided(t *testing.T) {
-	for _, v := range []raftdiag.RunVerdict{raftdiag.Undecided, raftdiag.Healthy, raftdiag.Fault} {
+	for _, v := range []model.RunVerdict{model.Undecided, model.Healthy, model.Fault} {
 		var b bytes.Buffer
 		if err := report.JUnit(&b, run(v, "x", group("g", v, "x"))); err != nil {
 			t.Fatal(err)
 		}
-		if got := strings.Contains(b.String(), `<error message="UNKNOWN  These logs do not show whether writes commit." type="undecided">`); got != (v == raftdiag.Undecided) {
+		if got := strings.Contains(b.String(), `<error message="UNKNOWN  These logs do not show whether writes commit." type="undecided">`); got != (v == model.Undecided) {
 			t.Errorf("%s:\n%s", v, b.String())
 		}
 	}

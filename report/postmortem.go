@@ -8,18 +8,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxOpenProcedure is how many lines of Markdown the next step may take outside the fold: half a page.
 const maxOpenProcedure = 25
 
 // Markdown is [PostMortem] without options, and so without the stuck write's timeline and the command.
-func Markdown(w io.Writer, r *raftdiag.Report) error { return PostMortem(w, r, Options{}) }
+func Markdown(w io.Writer, r *model.Report) error { return PostMortem(w, r, Options{}) }
 
 // PostMortem writes about one page of Markdown: the first screen with its source excerpt, the timeline of o.StuckWrite, the scene
 // of the headline's finding, and the command that o.Arguments complete. Other incidents and the rest follow in one fold.
@@ -27,12 +27,12 @@ func Markdown(w io.Writer, r *raftdiag.Report) error { return PostMortem(w, r, O
 // Paths are relative to the directory that the inputs share. All text that may come from logs is escaped or formatted as
 // code. The document has at most 65,536 characters, so that it fits into a GitHub comment, and lists the sections that were
 // truncated.
-func PostMortem(w io.Writer, r *raftdiag.Report, o Options) error {
+func PostMortem(w io.Writer, r *model.Report, o Options) error {
 	if !r.ShowsPayloads {
 		r, o.StuckWrite = redact.HideCredentials(r), redact.HideCredentials(o.StuckWrite)
 	}
 
-	var scenes []raftdiag.Scene
+	var scenes []model.Scene
 	if o.Scenes != nil {
 		scenes = *maskInput(o.Scenes, Options{ShowCredentials: r.ShowsPayloads})
 	}

@@ -3,17 +3,17 @@ package report
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A resolutionFinder detects logs that print whole seconds, whose times must not be shown with milliseconds.
 type resolutionFinder struct{ hasStamp, hasFraction bool }
 
 // add takes note of the timestamp of e, which may be nil.
-func (f *resolutionFinder) add(e *raftdiag.Event) {
-	if e != nil && e.Time != raftdiag.NoStamp {
+func (f *resolutionFinder) add(e *model.Event) {
+	if e != nil && e.Time != model.NoStamp {
 		f.hasStamp = true
-		f.hasFraction = f.hasFraction || e.Time%raftdiag.Stamp(time.Second) != 0
+		f.hasFraction = f.hasFraction || e.Time%model.Stamp(time.Second) != 0
 	}
 }
 

@@ -12,10 +12,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -95,7 +95,7 @@ type (
 
 // SARIF writes the findings as a SARIF 2.1.0 log. A finding has locations where the code at fault
 // or the lines that prove it are in files of the repository (Options.Files).
-func SARIF(w io.Writer, r *raftdiag.Report, o Options) error {
+func SARIF(w io.Writer, r *model.Report, o Options) error {
 	r = redact.ShownReport(r)
 	run := sarifRun{Results: []sarifResult{}, Invocations: []sarifInvocation{{Successful: r.Verdict != nil}}}
 	run.Tool.Driver = sarifDriver{Name: "raftdiag", InformationURI: "https://github.com/raftdiag/raftdiag", Version: Safe(o.Version), Rules: []sarifRule{}}
@@ -240,11 +240,11 @@ func locate(path string, line int64, text string) (l sarifLocation) {
 
 // sarifLevel returns the level of a finding. An undecided one counts as a failure too, because other kinds of results have
 // no level, and platforms treat them as passed.
-func sarifLevel(v raftdiag.RunVerdict) string {
+func sarifLevel(v model.RunVerdict) string {
 	switch v {
-	case raftdiag.Unsafe, raftdiag.Fault:
+	case model.Unsafe, model.Fault:
 		return "error"
-	case raftdiag.Degraded:
+	case model.Degraded:
 		return "note"
 	}
 	return "warning"

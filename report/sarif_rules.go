@@ -5,28 +5,28 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const manual = "https://github.com/raftdiag/raftdiag/blob/main/docs/"
 
 // A sarifFinding is one result with its rule.
 type sarifFinding struct {
-	*raftdiag.Answer
-	verdict   raftdiag.RunVerdict // its severity
+	*model.Answer
+	verdict   model.RunVerdict // its severity
 	text      string
 	rule      sarifRule
-	deviation *raftdiag.Deviation // that it is about; may be nil
+	deviation *model.Deviation // that it is about; may be nil
 }
 
 // listSARIFFindings returns the findings of a group. The first is its answer, and only that has a next step. A healthy group has none.
 func listSARIFFindings(h head) []sarifFinding {
 	g := h.group
-	if g.Verdict == raftdiag.Healthy {
+	if g.Verdict == model.Healthy {
 		return nil
 	}
 
@@ -36,7 +36,7 @@ func listSARIFFindings(h head) []sarifFinding {
 	}
 	list := []sarifFinding{main}
 
-	add := func(a raftdiag.Answer, verdict raftdiag.RunVerdict) {
+	add := func(a model.Answer, verdict model.RunVerdict) {
 		other := h
 		other.answer = &a
 		text := string(screen.LabelOf(&a)) + "  " + screen.Summary(&a)
@@ -77,10 +77,10 @@ func ruleOfAnswer(h head) sarifRule {
 	case len(a.OpenPoints) > 0:
 		return newSARIFRule("unclear", "writes are stuck, and the logs do not show at which step",
 			"A write is stuck at one of several steps. The logs lack the lines that decide between them.", followStep, "CAUSES.md")
-	case a.State != raftdiag.Open:
+	case a.State != model.Open:
 		return newSARIFRule("unexplained-incident", "the logs show an incident, but not its cause",
 			"The cluster or a member has had a problem. No line states or proves why.", followStep, "REPORT.md")
-	case h.group.TestRun.Outcome == raftdiag.TestFailed:
+	case h.group.TestRun.Outcome == model.TestFailed:
 		return newSARIFRule("unexplained-failure", "the test failed, and its Raft logs do not show why",
 			"No finding in the logs or the trace explains the failure. The fault may be outside Raft.", followStep, "TESTING.md")
 	}
@@ -89,7 +89,7 @@ func ruleOfAnswer(h head) sarifRule {
 }
 
 // ruleOfDeviation returns the rule that a traced program broke.
-func ruleOfDeviation(d *raftdiag.Deviation) sarifRule {
+func ruleOfDeviation(d *model.Deviation) sarifRule {
 	name := capText(d.Rule)
 	if strings.TrimSpace(name) == "" {
 		name = "deviation"

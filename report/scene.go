@@ -6,8 +6,8 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The terminal draws a scene with one lifeline for each node, and the labels at their right:
@@ -30,7 +30,7 @@ type sceneLayout struct {
 }
 
 // writeScenes writes the title, the steps and the logs of each scene.
-func (p *page) writeScenes(scenes []raftdiag.Scene) {
+func (p *page) writeScenes(scenes []model.Scene) {
 	for i, s := range scenes {
 		p.separate()
 		if s.Title != p.stated {
@@ -41,7 +41,7 @@ func (p *page) writeScenes(scenes []raftdiag.Scene) {
 	}
 }
 
-func (p *page) writeSceneBody(s *raftdiag.Scene) {
+func (p *page) writeSceneBody(s *model.Scene) {
 	x := p.layOutScene(s)
 	x.writeNames()
 
@@ -62,12 +62,12 @@ func (p *page) writeSceneBody(s *raftdiag.Scene) {
 
 	p.blank()
 	p.writeSymbols(explainStrokes(s.Steps), s.Notes...)
-	if slices.ContainsFunc(s.Nodes, func(n raftdiag.SceneNode) bool { return n.Log != nil }) {
+	if slices.ContainsFunc(s.Nodes, func(n model.SceneNode) bool { return n.Log != nil }) {
 		p.writeLogs(s)
 	}
 }
 
-func (p *page) layOutScene(s *raftdiag.Scene) *sceneLayout {
+func (p *page) layOutScene(s *model.Scene) *sceneLayout {
 	x := &sceneLayout{p: p, left: gridGap, spacing: laneSpacing}
 	for _, n := range s.Nodes {
 		if len(s.Nodes) <= maxSequenceNodes { // of more, only those with a step are drawn
@@ -129,7 +129,7 @@ func (x *sceneLayout) writeNames() {
 	}
 }
 
-func toneOfStep(s *raftdiag.SceneStep) tone {
+func toneOfStep(s *model.SceneStep) tone {
 	switch {
 	case s.IsOffending:
 		return badStrong
@@ -141,7 +141,7 @@ func toneOfStep(s *raftdiag.SceneStep) tone {
 	return normal
 }
 
-func (x *sceneLayout) drawStep(s *raftdiag.SceneStep) *cellRow {
+func (x *sceneLayout) drawStep(s *model.SceneStep) *cellRow {
 	r, t := x.newRow("│"), toneOfStep(s)
 	from, to := x.column(slices.Index(x.nodes, s.From)), x.column(slices.Index(x.nodes, s.To))
 	switch {
@@ -172,7 +172,7 @@ func (x *sceneLayout) drawStep(s *raftdiag.SceneStep) *cellRow {
 }
 
 // writeLabel writes the row of a step with its label. A line of evidence gets its position, and its caption below the wrong value.
-func (x *sceneLayout) writeLabel(r *cellRow, s *raftdiag.SceneStep) {
+func (x *sceneLayout) writeLabel(r *cellRow, s *model.SceneStep) {
 	t := toneOfStep(s)
 	label, caption := []span{styled(t, s.Label), styled(t, s.Text)}, []span{styled(t, s.Caption)}
 	if s.Count > 1 {
@@ -248,21 +248,21 @@ func (x *sceneLayout) writeWords(r *cellRow, column int, words []span) {
 	x.p.writeRuns(runs)
 }
 
-func explainStrokes(steps []raftdiag.SceneStep) (notes []string) {
-	add := func(text string, applies func(raftdiag.SceneStep) bool) {
+func explainStrokes(steps []model.SceneStep) (notes []string) {
+	add := func(text string, applies func(model.SceneStep) bool) {
 		if slices.ContainsFunc(steps, applies) {
 			notes = append(notes, text)
 		}
 	}
 
-	add("─✗ not received", func(s raftdiag.SceneStep) bool { return s.IsLost })
-	add("··► delivery unknown", func(s raftdiag.SceneStep) bool { return s.IsUnconfirmed })
-	add("┆ lines skipped", func(s raftdiag.SceneStep) bool { return s.FollowsGap })
+	add("─✗ not received", func(s model.SceneStep) bool { return s.IsLost })
+	add("··► delivery unknown", func(s model.SceneStep) bool { return s.IsUnconfirmed })
+	add("┆ lines skipped", func(s model.SceneStep) bool { return s.FollowsGap })
 	return notes
 }
 
 // scene writes a scene as a block of text. Mermaid can neither mark a value nor draw the logs.
-func (d *document) scene(s *raftdiag.Scene) {
+func (d *document) scene(s *model.Scene) {
 	p := newPage(Options{Width: blockWidth, Names: &d.names})
 	p.dir = positionSpan(d.dir, 0).text
 	p.writeSceneBody(s)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // writeLogs writes the nodes' logs side by side, as figure 7 of the Raft paper does:
@@ -15,7 +15,7 @@ import (
 //	1     [1]  [1]  [1]   12      leader, term 1
 //	3     [1]   2    ·    4       leader, term 2
 //	           ^^^
-func (p *page) writeLogs(s *raftdiag.Scene) {
+func (p *page) writeLogs(s *model.Scene) {
 	columns := splitIndexes(slices.Concat(s.Before, s.Nodes))
 	if len(columns) == 0 {
 		return
@@ -40,7 +40,7 @@ func (p *page) writeLogs(s *raftdiag.Scene) {
 }
 
 // splitIndexes returns the ranges in which no node's term or commit state changes.
-func splitIndexes(nodes []raftdiag.SceneNode) (columns []raftdiag.EntryRange) {
+func splitIndexes(nodes []model.SceneNode) (columns []model.EntryRange) {
 	ends := []uint64{0}
 	for _, n := range nodes {
 		ends = append(ends, n.Commit)
@@ -52,19 +52,19 @@ func splitIndexes(nodes []raftdiag.SceneNode) (columns []raftdiag.EntryRange) {
 	ends = slices.Compact(ends)
 
 	for k := 1; k < len(ends); k++ {
-		columns = append(columns, raftdiag.EntryRange{First: ends[k-1] + 1, Last: ends[k]})
+		columns = append(columns, model.EntryRange{First: ends[k-1] + 1, Last: ends[k]})
 	}
 	return columns
 }
 
-func findEntry(n *raftdiag.SceneNode, index uint64) *raftdiag.EntryRange {
-	if k := slices.IndexFunc(n.Log, func(r raftdiag.EntryRange) bool { return r.First <= index && index <= r.Last }); k >= 0 {
+func findEntry(n *model.SceneNode, index uint64) *model.EntryRange {
+	if k := slices.IndexFunc(n.Log, func(r model.EntryRange) bool { return r.First <= index && index <= r.Last }); k >= 0 {
 		return &n.Log[k]
 	}
 	return nil
 }
 
-func haveOtherTerms(nodes []raftdiag.SceneNode, index uint64) bool {
+func haveOtherTerms(nodes []model.SceneNode, index uint64) bool {
 	terms := map[uint64]bool{}
 	for i := range nodes {
 		if r := findEntry(&nodes[i], index); r != nil && r.Term != nil {
@@ -74,7 +74,7 @@ func haveOtherTerms(nodes []raftdiag.SceneNode, index uint64) bool {
 	return len(terms) > 1
 }
 
-func tabulateLogs(s *raftdiag.Scene, columns []raftdiag.EntryRange) [][]span {
+func tabulateLogs(s *model.Scene, columns []model.EntryRange) [][]span {
 	head, marks := []span{styled(faint, "NODE")}, make([]span, 1+len(columns))
 	for k, c := range columns {
 		title := fmt.Sprint(c.First, "-", c.Last)
@@ -88,7 +88,7 @@ func tabulateLogs(s *raftdiag.Scene, columns []raftdiag.EntryRange) [][]span {
 	}
 
 	rows := [][]span{append(head, styled(faint, "COMMIT"), styled(faint, "LAST SEEN AS"))}
-	add := func(name span, n *raftdiag.SceneNode) {
+	add := func(name span, n *model.SceneNode) {
 		row := []span{name}
 		for k, c := range columns {
 			row = append(row, formatEntry(n, c.First, marks[1+k].text != ""))
@@ -102,7 +102,7 @@ func tabulateLogs(s *raftdiag.Scene, columns []raftdiag.EntryRange) [][]span {
 	}
 
 	for _, n := range s.Nodes {
-		if k := slices.IndexFunc(s.Before, func(x raftdiag.SceneNode) bool { return x.Node == n.Node }); k >= 0 {
+		if k := slices.IndexFunc(s.Before, func(x model.SceneNode) bool { return x.Node == n.Node }); k >= 0 {
 			add(styled(warn, n.Node+" before"), &s.Before[k])
 		}
 		add(styled(strong, n.Node), &n)
@@ -120,7 +120,7 @@ func formatKnown(n uint64, isUnknown bool) string {
 	return fmt.Sprint(n)
 }
 
-func formatEntry(n *raftdiag.SceneNode, index uint64, isConflict bool) span {
+func formatEntry(n *model.SceneNode, index uint64, isConflict bool) span {
 	var cell span
 	switch r := findEntry(n, index); {
 	case r == nil && n.IsEndUnknown:

@@ -6,16 +6,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A SceneView is the reply to a question about a finding, a term or a line.
 type SceneView struct {
-	Scene    *raftdiag.Scene
-	Election *raftdiag.Election // nil unless it is about a term
+	Scene    *model.Scene
+	Election *model.Election // nil unless it is about a term
 	IsOfLine bool
-	Inputs   []raftdiag.Input // positions omit the directory that these share
+	Inputs   []model.Input // positions omit the directory that these share
 }
 
 // Write writes an election with its votes. For a line, it writes the steps around it if there are any, and each node's state.
@@ -54,7 +54,7 @@ func listTitles(titles ...string) (row []span) {
 	return row
 }
 
-func (p *page) writeCandidates(list []raftdiag.Candidacy) {
+func (p *page) writeCandidates(list []model.Candidacy) {
 	if len(list) == 0 {
 		p.writeNote("No line shows a request for votes in this term.")
 		return
@@ -86,7 +86,7 @@ func (p *page) writeCandidates(list []raftdiag.Candidacy) {
 	}
 }
 
-func (p *page) writeStates(nodes []raftdiag.SceneNode) {
+func (p *page) writeStates(nodes []model.SceneNode) {
 	rows := [][]span{listTitles("NODE", "ROLE", "TERM", "COMMIT", "APPLIED", "AS OF")}
 	for _, n := range nodes {
 		asOf := "no line yet"

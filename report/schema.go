@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const draft = "https://json-schema.org/draft/2020-12/schema"
@@ -67,7 +67,7 @@ func marshalIndented(o object) []byte {
 const maxUint64 = json.Number("18446744073709551615")
 
 // EventSchema is docs/event.schema.json, made from the kinds and fields of the
-// root package. Keys that it does not name are allowed, and readers ignore
+// package model. Keys that it does not name are allowed, and readers ignore
 // them: a logger adds keys of its own.
 func EventSchema() []byte {
 	id := object{{"description", "a node id: etcd's exceed what a JSON number holds, so they are written as strings"},
@@ -86,13 +86,13 @@ func EventSchema() []byte {
 		{"line", object{{"description", "the line there, from 1"}, {"type", "integer"}, {"minimum", 1}}},
 	}
 
-	fields := raftdiag.FieldList()
+	fields := model.FieldList()
 	for _, f := range fields {
 		v := object{{"description", f.Doc}}
 		switch f.Type {
 		case "integer":
 			v = append(v, member{"type", "integer"})
-			if f.Bit != raftdiag.HasDuration {
+			if f.Bit != model.HasDuration {
 				v = append(v, member{"minimum", 0}, member{"maximum", maxUint64})
 			}
 		case "id", "config", "symptom", "status":
@@ -109,7 +109,7 @@ func EventSchema() []byte {
 	var names []string
 	var kinds []any
 
-	for _, k := range raftdiag.Kinds() {
+	for _, k := range model.Kinds() {
 		names = append(names, k.Name)
 		sets := []string{}
 		for _, f := range fields {
@@ -167,7 +167,7 @@ func traceSchema() (props object) {
 func symptomSchema() object {
 	var signs []string
 	var docs []any
-	for _, s := range raftdiag.Signs() {
+	for _, s := range model.Signs() {
 		signs = append(signs, s.Name)
 		docs = append(docs, object{{"title", s.Name}, {"description", s.Doc}, {"const", s.Name}})
 	}
@@ -175,7 +175,7 @@ func symptomSchema() object {
 	words := object{{"type", "array"}, {"items", object{{"type", "string"}}}}
 	return object{{"type", "object"}, {"required", []string{"sign"}}, {"properties", object{
 		{"sign", object{{"type", "string"}, {"enum", signs}, {"oneOf", docs}}},
-		{"trouble", object{{"description", "the class of the error"}, {"type", "string"}, {"enum", raftdiag.Troubles()}}},
+		{"trouble", object{{"description", "the class of the error"}, {"type", "string"}, {"enum", model.Troubles()}}},
 		{"level", object{{"type", "string"}}},
 		{"way", object{{"description", "the direction of a link, seen from the node that speaks"}, {"type", "string"}, {"enum", []string{"out", "in"}}}},
 		{"self", append(object{{"description", "what the line calls the node that wrote it, the best word first"}}, words...)},
@@ -263,7 +263,7 @@ func statusSchema() object {
 func ReportSchema() []byte {
 	defs := object{}
 	known := map[string]bool{}
-	root := structSchema(reflect.TypeFor[raftdiag.Report](), &defs, known)
+	root := structSchema(reflect.TypeFor[model.Report](), &defs, known)
 	top := object{
 		{"$schema", draft},
 		{"$id", "https://github.com/raftdiag/raftdiag/docs/report.schema.json"},
@@ -314,7 +314,7 @@ func fieldSchema(path string, t reflect.Type, defs *object, known map[string]boo
 		out := object{{"type", "array"}, {"items", fieldSchema("", t.Elem(), defs, known)}}
 
 		// A list of findings has every hypothesis. An answer has only its rows.
-		if strings.HasSuffix(path, ".hypotheses") && t.Elem() == reflect.TypeFor[raftdiag.Finding]() {
+		if strings.HasSuffix(path, ".hypotheses") && t.Elem() == reflect.TypeFor[model.Finding]() {
 			out = append(out, member{"minItems", len(hypothesisNames)}, member{"maxItems", len(hypothesisNames)})
 		}
 		return out

@@ -1,16 +1,16 @@
 package report
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // enums are the closed sets of values, by type and key.
 var enums = map[string][]string{
-	"Report.schema":   {raftdiag.ReportSchema},
+	"Report.schema":   {model.ReportSchema},
 	"Report.verdict":  verdictNames(),
 	"Group.verdict":   verdictNames(),
-	"TestRun.outcome": {string(raftdiag.TestUnfinished), string(raftdiag.TestPassed), string(raftdiag.TestFailed)},
+	"TestRun.outcome": {string(model.TestUnfinished), string(model.TestPassed), string(model.TestFailed)},
 	"Finding.id":      {"H1", "H2", "H3", "H4", "H5"},
 	"Finding.name":    hypothesisNames,
-	"Finding.verdict": {string(raftdiag.Confirmed), string(raftdiag.RuledOut), string(raftdiag.Unknown)},
+	"Finding.verdict": {string(model.Confirmed), string(model.RuledOut), string(model.Unknown)},
 	"Violation.name":  stateNames,
 	"Suspect.name":    hypothesisNames,
 	"Place.gate":      gateNames,
@@ -19,47 +19,47 @@ var enums = map[string][]string{
 	"RoleTime.role":   {"leader", "candidate"},
 	"MessageRow.fate": {"delivered", "lost", "duplicated", "reordered", "in_flight", "superseded", "not_sent", "unseen_send",
 		"unknown"},
-	"Episode.impact":        {string(raftdiag.NoImpact), string(raftdiag.SlowedBy), string(raftdiag.Blocked), string(raftdiag.Lost)},
+	"Episode.impact":        {string(model.NoImpact), string(model.SlowedBy), string(model.Blocked), string(model.Lost)},
 	"Episode.failure_point": hypothesisNames,
-	"Overdue.what": {string(raftdiag.OwedLeader), string(raftdiag.OwedSteadyLeader), string(raftdiag.OwedEntry), string(raftdiag.OwedCommit),
-		string(raftdiag.OwedDurability), string(raftdiag.OwedFollowerCommit), string(raftdiag.OwedApply), string(raftdiag.OwedResult),
-		string(raftdiag.OwedRedirect), string(raftdiag.OwedSuccess), string(raftdiag.OwedMember)},
-	"WriteAccount.newest": {string(raftdiag.NoWrite), string(raftdiag.WriteSucceeded), string(raftdiag.WriteRefused),
-		string(raftdiag.WriteDegraded), string(raftdiag.WriteFailed), string(raftdiag.WriteOverdue), string(raftdiag.WriteNotShown),
-		string(raftdiag.WriteUncovered)},
-	"WriteAccount.stage":  {string(raftdiag.ToResult), string(raftdiag.ToCommit), string(raftdiag.EntriesOnly)},
-	"AccountSpan.account": {string(raftdiag.WritesAccount), string(raftdiag.LeadershipAccount), string(raftdiag.MembersAccount)},
-	"AccountSpan.state":   {string(raftdiag.Down), string(raftdiag.Impaired), string(raftdiag.Open)},
-	"StressRun.outcome": {string(raftdiag.StressPassed), string(raftdiag.StressUnfinished), string(raftdiag.StressNoWrites),
-		string(raftdiag.StressExited), string(raftdiag.StressBehind), string(raftdiag.StressNoMajority), string(raftdiag.StressUnreadable),
-		string(raftdiag.StressUnreliable), string(raftdiag.StressLost), string(raftdiag.StressBreach), string(raftdiag.StressNonlinearizable)},
-	"StressFault.kind": {string(raftdiag.StressKilled), string(raftdiag.StressPaused), string(raftdiag.StressIsolated),
-		string(raftdiag.StressOneWay), string(raftdiag.StressSplit), string(raftdiag.StressDelayed)},
-	"MemberAccount.standing": {string(raftdiag.StandingLevel), string(raftdiag.StandingCatchingUp), string(raftdiag.StandingStalled),
-		string(raftdiag.StandingSilent), string(raftdiag.StandingCrashed), string(raftdiag.StandingStopped), string(raftdiag.StandingRemoved),
-		string(raftdiag.StandingOutside), string(raftdiag.StandingDegraded), string(raftdiag.StandingNotShown)},
+	"Overdue.what": {string(model.OwedLeader), string(model.OwedSteadyLeader), string(model.OwedEntry), string(model.OwedCommit),
+		string(model.OwedDurability), string(model.OwedFollowerCommit), string(model.OwedApply), string(model.OwedResult),
+		string(model.OwedRedirect), string(model.OwedSuccess), string(model.OwedMember)},
+	"WriteAccount.newest": {string(model.NoWrite), string(model.WriteSucceeded), string(model.WriteRefused),
+		string(model.WriteDegraded), string(model.WriteFailed), string(model.WriteOverdue), string(model.WriteNotShown),
+		string(model.WriteUncovered)},
+	"WriteAccount.stage":  {string(model.ToResult), string(model.ToCommit), string(model.EntriesOnly)},
+	"AccountSpan.account": {string(model.WritesAccount), string(model.LeadershipAccount), string(model.MembersAccount)},
+	"AccountSpan.state":   {string(model.Down), string(model.Impaired), string(model.Open)},
+	"StressRun.outcome": {string(model.StressPassed), string(model.StressUnfinished), string(model.StressNoWrites),
+		string(model.StressExited), string(model.StressBehind), string(model.StressNoMajority), string(model.StressUnreadable),
+		string(model.StressUnreliable), string(model.StressLost), string(model.StressBreach), string(model.StressNonlinearizable)},
+	"StressFault.kind": {string(model.StressKilled), string(model.StressPaused), string(model.StressIsolated),
+		string(model.StressOneWay), string(model.StressSplit), string(model.StressDelayed)},
+	"MemberAccount.standing": {string(model.StandingLevel), string(model.StandingCatchingUp), string(model.StandingStalled),
+		string(model.StandingSilent), string(model.StandingCrashed), string(model.StandingStopped), string(model.StandingRemoved),
+		string(model.StandingOutside), string(model.StandingDegraded), string(model.StandingNotShown)},
 	"Episode.gate": gateNames,
-	"Answer.state": {string(raftdiag.Down), string(raftdiag.Impaired), string(raftdiag.Open), string(raftdiag.Recovered),
-		string(raftdiag.Fine)},
-	"Incident.state":         {string(raftdiag.Down), string(raftdiag.Impaired), string(raftdiag.Open)},
-	"Incident.certainty":     {string(raftdiag.Proven), string(raftdiag.Likely), string(raftdiag.Possible)},
+	"Answer.state": {string(model.Down), string(model.Impaired), string(model.Open), string(model.Recovered),
+		string(model.Fine)},
+	"Incident.state":         {string(model.Down), string(model.Impaired), string(model.Open)},
+	"Incident.certainty":     {string(model.Proven), string(model.Likely), string(model.Possible)},
 	"Incident.failure_point": hypothesisNames,
-	"Answer.scope":           {string(raftdiag.NodeScope), string(raftdiag.ClusterScope)},
-	"Answer.certainty":       {string(raftdiag.Proven), string(raftdiag.Likely), string(raftdiag.Possible)},
+	"Answer.scope":           {string(model.NodeScope), string(model.ClusterScope)},
+	"Answer.certainty":       {string(model.Proven), string(model.Likely), string(model.Possible)},
 	"Answer.cause_kind":      causeKinds,
 	"Cause.kind":             causeKinds,
 	"Answer.failure_point":   hypothesisNames,
-	"MemberState.status": {string(raftdiag.MemberRunning), string(raftdiag.MemberDown), string(raftdiag.MemberStopped),
-		string(raftdiag.MemberUnreachable), string(raftdiag.MemberUnknown)},
+	"MemberState.status": {string(model.MemberRunning), string(model.MemberDown), string(model.MemberStopped),
+		string(model.MemberUnreachable), string(model.MemberUnknown)},
 	"HypothesisRow.failure_point": hypothesisNames,
-	"HypothesisRow.mark": {string(raftdiag.MarkShown), string(raftdiag.MarkBroken), string(raftdiag.MarkUndecided),
-		string(raftdiag.MarkNotReached)},
+	"HypothesisRow.mark": {string(model.MarkShown), string(model.MarkBroken), string(model.MarkUndecided),
+		string(model.MarkNotReached)},
 	"StepLatency.step":  latencyStepNames(),
 	"SlowStep.step":     latencyStepNames(),
 	"MemberState.joint": {"old", "new"},
 	"MemberState.role":  {"leader", "follower", "candidate", "pre-candidate"},
 	"LoggedRole.role":   {"leader", "follower", "candidate", "pre-candidate", "leaderless", "started", "stopped", "failed"},
-	"Data.risk":         {string(raftdiag.NoRisk), string(raftdiag.DataLost), string(raftdiag.DataDiverged), string(raftdiag.DataForced)},
+	"Data.risk":         {string(model.NoRisk), string(model.DataLost), string(model.DataDiverged), string(model.DataForced)},
 }
 
 func verdictNames() []string {
@@ -71,7 +71,7 @@ func verdictNames() []string {
 }
 
 func latencyStepNames() (names []string) {
-	for _, s := range raftdiag.LatencySteps() {
+	for _, s := range model.LatencySteps() {
 		names = append(names, string(s))
 	}
 	return names
@@ -939,4 +939,4 @@ var docs = map[string]string{
 	"ClockRow.steps":     "clock jumps found",
 }
 
-var causeKinds = []string{string(raftdiag.StatedCause), string(raftdiag.ProvenCause), string(raftdiag.InferredCause)}
+var causeKinds = []string{string(model.StatedCause), string(model.ProvenCause), string(model.InferredCause)}

@@ -10,8 +10,8 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -88,25 +88,25 @@ func TestPublishedSchemas(t *testing.T) {
 }
 
 // full sets every field that the kind may set.
-func full(k raftdiag.KindInfo) *raftdiag.Event {
-	return &raftdiag.Event{
-		Kind: k.Kind, Set: k.Fields, Pos: raftdiag.Position{Source: "n1.log", Line: 7}, Time: 1760961605120000000, Node: 1<<64 - 1, Group: "g", Writer: "w",
-		Message:  raftdiag.Message{Type: raftdiag.MsgApp, From: 1, To: 2, Term: 1<<64 - 1, LogTerm: 2, Index: 3, Commit: 2, Entries: 1, EntryTerm: 3, Hint: 1, Snapshot: 9},
-		Progress: raftdiag.Progress{Peer: 2, Match: 1, Next: 2, State: raftdiag.Probe, Paused: true},
-		Role:     raftdiag.Leader, OldRole: raftdiag.Candidate, Vote: 1, Lead: 1, Applied: 1, First: 1, Last: 2, Unstable: 1, Count: 1, Immediate: 1, Persisted: 1,
-		EntryType: raftdiag.EntryConfChange, Size: 3, Duration: -1, Config: &raftdiag.Config{Voters: []raftdiag.NodeID{1, 2}, Learners: []raftdiag.NodeID{3}, AutoLeave: true}, Text: "why",
-		Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: raftdiag.Refused, Level: raftdiag.Warn, Way: raftdiag.Inbound, Self: []string{"a"}, Peer: []string{"b", "b:1"}, What: "stream"},
-		Status: &raftdiag.Status{System: raftdiag.OVN, Format: "cluster/status", Begin: 3, Self: []string{"a"}, Leader: []string{"b"}, Complete: true, Waiting: new(uint64), Election: 1e9,
-			Peers:   []raftdiag.Standing{{Words: []string{"b", "b:1"}, Match: new(raftdiag.Index), Next: new(raftdiag.Index), State: "Replicate", Contact: &raftdiag.Contact{Ago: 1e9}, Down: true, Line: 4}},
-			Contact: &raftdiag.Contact{Never: true}, Troubles: []string{"quota-exceeded"}, Failed: "timeout", Refused: true, Lines: []int64{5}, Saved: 1},
+func full(k model.KindInfo) *model.Event {
+	return &model.Event{
+		Kind: k.Kind, Set: k.Fields, Pos: model.Position{Source: "n1.log", Line: 7}, Time: 1760961605120000000, Node: 1<<64 - 1, Group: "g", Writer: "w",
+		Message:  model.Message{Type: model.MsgApp, From: 1, To: 2, Term: 1<<64 - 1, LogTerm: 2, Index: 3, Commit: 2, Entries: 1, EntryTerm: 3, Hint: 1, Snapshot: 9},
+		Progress: model.Progress{Peer: 2, Match: 1, Next: 2, State: model.Probe, Paused: true},
+		Role:     model.Leader, OldRole: model.Candidate, Vote: 1, Lead: 1, Applied: 1, First: 1, Last: 2, Unstable: 1, Count: 1, Immediate: 1, Persisted: 1,
+		EntryType: model.EntryConfChange, Size: 3, Duration: -1, Config: &model.Config{Voters: []model.NodeID{1, 2}, Learners: []model.NodeID{3}, AutoLeave: true}, Text: "why",
+		Symptom: &model.Symptom{Sign: model.LinkDown, Trouble: model.Refused, Level: model.Warn, Way: model.Inbound, Self: []string{"a"}, Peer: []string{"b", "b:1"}, What: "stream"},
+		Status: &model.Status{System: model.OVN, Format: "cluster/status", Begin: 3, Self: []string{"a"}, Leader: []string{"b"}, Complete: true, Waiting: new(uint64), Election: 1e9,
+			Peers:   []model.Standing{{Words: []string{"b", "b:1"}, Match: new(model.Index), Next: new(model.Index), State: "Replicate", Contact: &model.Contact{Ago: 1e9}, Down: true, Line: 4}},
+			Contact: &model.Contact{Never: true}, Troubles: []string{"quota-exceeded"}, Failed: "timeout", Refused: true, Lines: []int64{5}, Saved: 1},
 	}
 }
 
 // Events of every kind fit the schema, both bare and with all their fields. Other objects do not.
 func TestEventsFitTheSchema(t *testing.T) {
 	s := compile(t, report.EventSchema())
-	for _, k := range raftdiag.Kinds() {
-		for _, e := range []*raftdiag.Event{{Kind: k.Kind}, full(k)} {
+	for _, k := range model.Kinds() {
+		for _, e := range []*model.Event{{Kind: k.Kind}, full(k)} {
 			raw := e.AppendJSON(nil)
 			if err := s.Validate(instance(t, raw)); err != nil {
 				t.Errorf("%s: %v", raw, err)

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -23,7 +23,7 @@ func lostResponse(leader, follower, message string) *report.WritePath {
 func drawMermaid(t *testing.T, w *report.WritePath) string {
 	t.Helper()
 	var b strings.Builder
-	if err := report.PostMortem(&b, &raftdiag.Report{}, report.Options{StuckWrite: w}); err != nil {
+	if err := report.PostMortem(&b, &model.Report{}, report.Options{StuckWrite: w}); err != nil {
 		t.Fatal(err)
 	}
 	_, rest, _ := strings.Cut(b.String(), "```mermaid\n")
@@ -50,7 +50,7 @@ func TestSequenceEscapesNames(t *testing.T) {
 	}
 
 	var b strings.Builder
-	view := report.TimelineView{Parts: []report.TimelinePart{{Transcript: &raftdiag.Transcript{}, Write: w}}}
+	view := report.TimelineView{Parts: []report.TimelinePart{{Transcript: &model.Transcript{}, Write: w}}}
 	if err := view.WriteSummary(&b, report.Options{Width: 40, ASCII: true}); err != nil {
 		t.Fatal(err)
 	}
@@ -63,7 +63,7 @@ func TestSequenceEscapesNames(t *testing.T) {
 
 func TestInheritedWriteNamesBothLeaders(t *testing.T) {
 	for appender, isNamed := range map[string]bool{"1": false, "2": true} {
-		w := &report.WritePath{Index: 7, Outcome: report.WriteStuck, Leader: appender, Appended: &report.Instant{Time: raftdiag.NoStamp},
+		w := &report.WritePath{Index: 7, Outcome: report.WriteStuck, Leader: appender, Appended: &report.Instant{Time: model.NoStamp},
 			Nodes: []report.WriteNode{{Name: "1", IsLeader: true}, {Name: "2"}}}
 
 		var b strings.Builder

@@ -10,19 +10,19 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A FailedRun is a run of a test that failed, or that passed and broke an invariant.
 type FailedRun struct {
-	raftdiag.TestRun
-	Report  *raftdiag.Report      // nil if the run has no Raft logs
-	Timeout *raftdiag.TestTimeout // nil unless go test's -timeout ended it
+	model.TestRun
+	Report  *model.Report      // nil if the run has no Raft logs
+	Timeout *model.TestTimeout // nil unless go test's -timeout ended it
 
 	Logs      string // the path of its kept logs
 	Arguments string // Options.Arguments for its report
@@ -39,7 +39,7 @@ type failureKind struct {
 // that is unknown. With a single run the report comes last, so that it stays on the screen.
 //
 // A test's message and the path of its logs appear once: in its report, or else in the summary.
-func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *raftdiag.Report, Options) error, o Options) error {
+func TestRuns(w io.Writer, total int, runs []FailedRun, write func(io.Writer, *model.Report, Options) error, o Options) error {
 	runs = maskInput(runs, o)
 	kinds := sortIntoKinds(runs)
 	p := newPage(o)
@@ -76,7 +76,7 @@ func (p *page) writeSingleRun(total int, k *failureKind) {
 		p.blank()
 		p.wrap(nil, styled(badStrong, summarizeRuns(total, []FailedRun{*run}, []*failureKind{k})))
 		p.wrap([]span{styled(normal, "  ")}, styled(normal, nameRuns(k.runs)))
-	case run.Outcome == raftdiag.TestPassed:
+	case run.Outcome == model.TestPassed:
 		finding := "broke an invariant of Raft"
 		if run.answer().Unsafe {
 			finding = "violated the safety of Raft"
@@ -103,7 +103,7 @@ func (p *page) writeUnreported(k *failureKind) {
 
 // writeKind writes the report on the first run of a kind, and the commands that say more. If isLast is set, all of that fits on
 // one screen.
-func (p *page) writeKind(k *failureKind, write func(io.Writer, *raftdiag.Report, Options) error, o Options, isLast bool) error {
+func (p *page) writeKind(k *failureKind, write func(io.Writer, *model.Report, Options) error, o Options, isLast bool) error {
 	first, below := k.runs[0], newPage(o)
 	if d := first.deviation(); first.Timeout != nil && (d == nil || len(d.Stacks) == 0) {
 		below.writeTestTimeout(first.Timeout)
@@ -233,9 +233,9 @@ func sortIntoKinds(runs []FailedRun) (kinds []*failureKind) {
 	return kinds
 }
 
-func (r *FailedRun) answer() *raftdiag.Answer {
+func (r *FailedRun) answer() *model.Answer {
 	if r.Report == nil || r.Report.Answer == nil {
-		return &raftdiag.Answer{}
+		return &model.Answer{}
 	}
 	return r.Report.Answer
 }
@@ -244,7 +244,7 @@ func (r *FailedRun) answer() *raftdiag.Answer {
 func (r *FailedRun) isCutOff() bool { return r.Timeout != nil && !r.Timeout.IsHang() }
 
 // deviation returns the broken rule that the run's answer is about, or nil.
-func (r *FailedRun) deviation() *raftdiag.Deviation {
+func (r *FailedRun) deviation() *model.Deviation {
 	if len(r.answer().Deviations) == 0 || r.isCutOff() && !r.answer().Unsafe {
 		return nil
 	}
@@ -265,7 +265,7 @@ func (r *FailedRun) key() string {
 }
 
 // deviationKey returns the rule and its location: "double-vote at raft.go:171".
-func deviationKey(d *raftdiag.Deviation) string {
+func deviationKey(d *model.Deviation) string {
 	if d.Location == nil {
 		return d.Rule
 	}
@@ -337,7 +337,7 @@ func summarizeRuns(total int, runs []FailedRun, kinds []*failureKind) string {
 		parts = append(parts, phrase.Count(len(k.runs))+" "+k.label())
 	}
 
-	if !slices.ContainsFunc(runs, func(r FailedRun) bool { return r.Outcome != raftdiag.TestPassed }) {
+	if !slices.ContainsFunc(runs, func(r FailedRun) bool { return r.Outcome != model.TestPassed }) {
 		return countRuns(total, len(runs)) + " passed, but broke an invariant: " + strings.Join(parts, ", ") + "."
 	}
 	return countRuns(total, len(runs)) + " failed: " + strings.Join(parts, ", ") + "." + describePassed(runs)
@@ -355,7 +355,7 @@ func countRuns(total, some int) string {
 func describePassed(runs []FailedRun) string {
 	passed := 0
 	for _, r := range runs {
-		if r.Outcome == raftdiag.TestPassed {
+		if r.Outcome == model.TestPassed {
 			passed++
 		}
 	}
@@ -396,7 +396,7 @@ func nameRuns(runs []*FailedRun) string {
 }
 
 // writeTestTimeout writes where the goroutines of a test that timed out are blocked.
-func (p *page) writeTestTimeout(t *raftdiag.TestTimeout) {
+func (p *page) writeTestTimeout(t *model.TestTimeout) {
 	const most = 4
 	p.blank()
 	if !t.IsHang() {

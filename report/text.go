@@ -9,15 +9,15 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Text writes the full report for a terminal. It begins with the answer, of which Brief shows what fits on a screen.
-func Text(w io.Writer, r *raftdiag.Report, o Options) error {
+func Text(w io.Writer, r *model.Report, o Options) error {
 	r = redact.ShownReport(r)
 	p := newPage(o)
 	p.dir = commonDir(listLogs(r))
@@ -100,7 +100,7 @@ func (p *page) code(c *screen.Code) {
 }
 
 // stacks writes the goroutines of a hang or a data race.
-func (p *page) stacks(all []raftdiag.Stack) {
+func (p *page) stacks(all []model.Stack) {
 	for _, s := range all {
 		p.blank()
 		p.wrap(indent, styled(strong, capText(fmt.Sprintf("%s [%s]: %s", countOf(s.Count, "goroutine"), s.State, s.Label))))
@@ -373,7 +373,7 @@ func (p *page) section(name string) {
 }
 
 // rule opens a group: its name and verdict on a line across the page. v may be empty.
-func (p *page) rule(name string, v raftdiag.RunVerdict) {
+func (p *page) rule(name string, v model.RunVerdict) {
 	verdict := ""
 	if v != "" {
 		verdict = " verdict " + string(v) + " "
@@ -392,11 +392,11 @@ func (p *page) directory(dir string) {
 	}
 }
 
-func verdictTone(v raftdiag.RunVerdict) tone {
+func verdictTone(v model.RunVerdict) tone {
 	switch v {
-	case raftdiag.Unsafe, raftdiag.Fault:
+	case model.Unsafe, model.Fault:
 		return badStrong
-	case raftdiag.Healthy:
+	case model.Healthy:
 		return goodStrong
 	}
 	return warnStrong

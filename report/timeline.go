@@ -9,15 +9,15 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Timeline writes transcripts: the table of an entry if one was asked for, the messages
 // of each group in order, the progress of each proposal, and the clock offsets. The
 // other events of the logs follow.
-func Timeline(w io.Writer, transcripts []raftdiag.Transcript, sayings []raftdiag.Saying, o Options) error {
+func Timeline(w io.Writer, transcripts []model.Transcript, sayings []model.Saying, o Options) error {
 	transcripts, sayings = maskInput(transcripts, o), maskInput(sayings, o)
 	p := newPage(o)
 	if len(transcripts) == 0 && len(sayings) == 0 {
@@ -68,7 +68,7 @@ func (p *page) flush(w io.Writer, size int) error {
 
 // writeListing writes every message and proposal of a transcript, its clock offsets and its notes. g gives the names of the
 // messages, and may be nil.
-func (p *page) writeListing(w io.Writer, t *raftdiag.Transcript, g *raftdiag.Group) error {
+func (p *page) writeListing(w io.Writer, t *model.Transcript, g *model.Group) error {
 	day := ""
 	if len(t.Passages) > 0 {
 		p.section("Messages")
@@ -103,7 +103,7 @@ func (p *page) writeListing(w io.Writer, t *raftdiag.Transcript, g *raftdiag.Gro
 }
 
 // writeEvents writes a chronology under its heading, unless it is empty.
-func (p *page) writeEvents(w io.Writer, sayings []raftdiag.Saying) error {
+func (p *page) writeEvents(w io.Writer, sayings []model.Saying) error {
 	if len(sayings) == 0 {
 		return nil
 	}
@@ -126,13 +126,13 @@ func (p *page) writeEvents(w io.Writer, sayings []raftdiag.Saying) error {
 }
 
 // writeChronologyLine writes a line of the chronology. names is the width of the node column.
-func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, day *string) {
+func (p *page) writeChronologyLine(s *model.Saying, names int, groups bool, day *string) {
 	p.writeDateChange(s.Event, day)
 	glyph, t, text := "·", faint, normal
 	switch s.Mood {
-	case raftdiag.Ruling:
+	case model.Ruling:
 		glyph, t = "●", good
-	case raftdiag.Ailing:
+	case model.Ailing:
 		glyph, t, text = "✗", bad, bad
 	}
 
@@ -166,35 +166,35 @@ func (p *page) writeChronologyLine(s *raftdiag.Saying, names int, groups bool, d
 }
 
 // describeFate returns the word, glyph and tone of a message's fate.
-func describeFate(f raftdiag.Fate) (word, glyph string, t tone) {
+func describeFate(f model.Fate) (word, glyph string, t tone) {
 	switch f {
-	case raftdiag.Delivered:
+	case model.Delivered:
 		return "delivered", "●", good
-	case raftdiag.LostOnWay:
+	case model.LostOnWay:
 		return "LOST", "✗", badStrong
-	case raftdiag.NotSent:
+	case model.NotSent:
 		return "NOT SENT", "✗", badStrong
-	case raftdiag.Duplicated:
+	case model.Duplicated:
 		return "duplicated", "◐", warn
-	case raftdiag.Reordered:
+	case model.Reordered:
 		return "reordered", "◐", warn
-	case raftdiag.InFlight:
+	case model.InFlight:
 		return "in flight", "·", faint
-	case raftdiag.Superseded:
+	case model.Superseded:
 		return "superseded", "·", faint
-	case raftdiag.Unsent:
+	case model.Unsent:
 		return "send not logged", "◐", faint
-	case raftdiag.CannotTell:
+	case model.CannotTell:
 		return "unknown", "?", warn
 	}
 	return string(f), "?", warn
 }
 
 // writeTotals counts the fates and the proposals.
-func (p *page) writeTotals(t *raftdiag.Transcript) {
-	fates := []raftdiag.Fate{raftdiag.Delivered, raftdiag.LostOnWay, raftdiag.NotSent, raftdiag.Duplicated, raftdiag.Reordered,
-		raftdiag.InFlight, raftdiag.Superseded, raftdiag.Unsent, raftdiag.CannotTell}
-	n := map[raftdiag.Fate]int{}
+func (p *page) writeTotals(t *model.Transcript) {
+	fates := []model.Fate{model.Delivered, model.LostOnWay, model.NotSent, model.Duplicated, model.Reordered,
+		model.InFlight, model.Superseded, model.Unsent, model.CannotTell}
+	n := map[model.Fate]int{}
 	for i := range t.Passages {
 		n[t.Passages[i].Fate]++
 	}
@@ -213,7 +213,7 @@ func (p *page) writeTotals(t *raftdiag.Transcript) {
 }
 
 // messageWidth returns the width of the message column, so that the fates line up if there is room.
-func (p *page) messageWidth(list []raftdiag.Passage, g *raftdiag.Group) int {
+func (p *page) messageWidth(list []model.Passage, g *model.Group) int {
 	most := p.width - 18 - 24
 	n := 0
 	for i := range list {
@@ -227,14 +227,14 @@ func (p *page) messageWidth(list []raftdiag.Passage, g *raftdiag.Group) int {
 }
 
 // sendOrReceive returns the send of a passage, or the receive if no send was logged.
-func sendOrReceive(x *raftdiag.Passage) *raftdiag.Event {
+func sendOrReceive(x *model.Passage) *model.Event {
 	if x.Sent != nil {
 		return x.Sent
 	}
 	return x.Received
 }
 
-func (p *page) writePassage(x *raftdiag.Passage, g *raftdiag.Group, messages int, day *string) {
+func (p *page) writePassage(x *model.Passage, g *model.Group, messages int, day *string) {
 	e := sendOrReceive(x)
 	if e == nil {
 		return
@@ -258,7 +258,7 @@ func (p *page) writePassage(x *raftdiag.Passage, g *raftdiag.Group, messages int
 	}
 
 	end := word
-	if x.Fate == raftdiag.Delivered {
+	if x.Fate == model.Delivered {
 		end = "" // the normal case needs only the glyph
 	}
 	if l := formatLatency(x.Low, x.High); l != "" {
@@ -281,7 +281,7 @@ func (p *page) writePassage(x *raftdiag.Passage, g *raftdiag.Group, messages int
 	}
 
 	if t == badStrong || p.width >= 110 {
-		for _, o := range []*raftdiag.Event{x.Sent, x.Received} {
+		for _, o := range []*model.Event{x.Sent, x.Received} {
 			if o != nil && !o.Pos.IsZero() {
 				line = append(line, withLeadingSpaces(gap, positionSpan(o.Pos.Source, o.Pos.Line)))
 				gap = 2
@@ -292,8 +292,8 @@ func (p *page) writePassage(x *raftdiag.Passage, g *raftdiag.Group, messages int
 }
 
 // writeDateChange writes the date where it changes.
-func (p *page) writeDateChange(e *raftdiag.Event, day *string) {
-	if e.Time == raftdiag.NoStamp {
+func (p *page) writeDateChange(e *model.Event, day *string) {
+	if e.Time == model.NoStamp {
 		return
 	}
 	if d := e.Time.Time().Format("2006-01-02"); d != *day && phrase.Counter(e.Time.Time()) == "" {
@@ -303,9 +303,9 @@ func (p *page) writeDateChange(e *raftdiag.Event, day *string) {
 }
 
 // timeOf formats the time of day in a fixed number of columns.
-func (p *page) timeOf(e *raftdiag.Event) string {
+func (p *page) timeOf(e *model.Event) string {
 	width := len(formatClock(0, p.resolution))
-	if e == nil || e.Time == raftdiag.NoStamp {
+	if e == nil || e.Time == model.NoStamp {
 		return pad("", width)
 	}
 	return pad(formatClock(e.Time, p.resolution), width)
@@ -334,7 +334,7 @@ func formatLatency(low, high *time.Duration) string {
 	return ""
 }
 
-func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
+func (p *page) writeProposal(x *model.ProposalPath, day *string) {
 	t := warn
 	switch x.Fate {
 	case "committed":
@@ -386,7 +386,7 @@ func (p *page) writeProposal(x *raftdiag.ProposalPath, day *string) {
 }
 
 // writeSteps writes the steps of one node with their times.
-func (p *page) writeSteps(who string, names int, steps []raftdiag.Step) {
+func (p *page) writeSteps(who string, names int, steps []model.Step) {
 	label := []span{styled(normal, "      "), styled(normal, pad(truncate(who, names, p.ellipsis()), names)), styled(normal, "  ")}
 	var line []span
 	for _, s := range steps {
@@ -406,9 +406,9 @@ func (p *page) writeSteps(who string, names int, steps []raftdiag.Step) {
 	p.wrapToWidth(label, p.width, 0, line...)
 }
 
-func (p *page) writeClocks(rows []raftdiag.ClockRow) {
+func (p *page) writeClocks(rows []model.ClockRow) {
 	// Nodes of one process have no offset to report.
-	rows = slices.DeleteFunc(slices.Clone(rows), func(r raftdiag.ClockRow) bool {
+	rows = slices.DeleteFunc(slices.Clone(rows), func(r model.ClockRow) bool {
 		return r.Low != nil && r.High != nil && *r.Low == 0 && *r.High == 0
 	})
 	if len(rows) == 0 {

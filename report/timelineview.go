@@ -7,17 +7,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A TimelineView is what the timeline command shows: the stuck write, the links and the events.
 type TimelineView struct {
-	Answer *raftdiag.Answer // may be nil
+	Answer *model.Answer // may be nil
 	Parts  []TimelinePart
-	Events []raftdiag.Saying // by time
-	Inputs []raftdiag.Input  // positions omit the directory that these share
+	Events []model.Saying // by time
+	Inputs []model.Input  // positions omit the directory that these share
 
 	Heading      string // says how the entry of WriteEntry was chosen; may be empty
 	HasTimeRange bool   // the user has chosen one, so the summary lists all its events
@@ -28,16 +28,16 @@ type TimelineView struct {
 	LeadsWithAnswer bool
 
 	// Stress may be a run with a witness. If that is the answer, it takes the place of the write.
-	Stress *raftdiag.StressRun
+	Stress *model.StressRun
 }
 
 // A TimelinePart is one group, from one bootstrap to the next.
 type TimelinePart struct {
-	Judged     *raftdiag.Group      // may be nil
-	Transcript *raftdiag.Transcript // only the summary does without its messages and proposals
-	Write      *WritePath           // nil if the logs show none
+	Judged     *model.Group      // may be nil
+	Transcript *model.Transcript // only the summary does without its messages and proposals
+	Write      *WritePath        // nil if the logs show none
 	Links      []Link
-	Scenes     []raftdiag.Scene // of the findings on its group, the main one first
+	Scenes     []model.Scene // of the findings on its group, the main one first
 
 	Life, Lives int // Life counts from 0
 }
@@ -124,7 +124,7 @@ func (v *TimelineView) shortenIDs() screen.ShortIDs {
 
 	short := screen.ShortenIDs(v.Parts[0].Judged)
 	maps.DeleteFunc(short, func(id, _ string) bool {
-		return slices.ContainsFunc(v.Inputs, func(in raftdiag.Input) bool { return strings.Contains(in.Source, id) })
+		return slices.ContainsFunc(v.Inputs, func(in model.Input) bool { return strings.Contains(in.Source, id) })
 	})
 	return short
 }
@@ -163,7 +163,7 @@ func (v *TimelineView) newPage(o Options) *page {
 func (v *TimelineView) isOfWitness() bool { return screen.IsOfWitness(v.Answer, v.Stress) }
 
 // writeState writes the label and the headline of an answer.
-func (p *page) writeState(a *raftdiag.Answer) {
+func (p *page) writeState(a *model.Answer) {
 	label := screen.LabelOf(a)
 	p.wrap([]span{styled(labelTone(label), string(label)), styled(normal, "  ")}, styled(strong, a.Headline))
 	p.stated = a.Headline
@@ -230,7 +230,7 @@ func (v *TimelineView) describeRest(omitted int) string {
 }
 
 // fitEvents returns as many events as fit below the text of p.
-func (v *TimelineView) fitEvents(p *page, o Options) []raftdiag.Saying {
+func (v *TimelineView) fitEvents(p *page, o Options) []model.Saying {
 	const frame = 3 // two blank lines and the footer
 	for n := min(len(v.Events), timelineRows); ; n-- {
 		events := v.chooseEvents(n)
@@ -246,10 +246,10 @@ func (v *TimelineView) fitEvents(p *page, o Options) []raftdiag.Saying {
 }
 
 // chooseEvents returns n consecutive events: a quarter from before the incident, or else the newest.
-func (v *TimelineView) chooseEvents(n int) []raftdiag.Saying {
+func (v *TimelineView) chooseEvents(n int) []model.Saying {
 	first := len(v.Events) - n
-	if start := v.findStart(); start != raftdiag.NoStamp {
-		if k := slices.IndexFunc(v.Events, func(s raftdiag.Saying) bool { return s.Event.Time >= start }); k >= 0 {
+	if start := v.findStart(); start != model.NoStamp {
+		if k := slices.IndexFunc(v.Events, func(s model.Saying) bool { return s.Event.Time >= start }); k >= 0 {
 			first = min(first, max(k-n/4, 0))
 		}
 	}
@@ -257,7 +257,7 @@ func (v *TimelineView) chooseEvents(n int) []raftdiag.Saying {
 }
 
 // findStart returns when the stuck write was appended, or when the incident began, or the time of the last write. It may be NoStamp.
-func (v *TimelineView) findStart() raftdiag.Stamp {
+func (v *TimelineView) findStart() model.Stamp {
 	if v.isOfWitness() {
 		return phrase.DecodeStamp(&v.Stress.Witness.Operations[0].Began)
 	}
@@ -271,7 +271,7 @@ func (v *TimelineView) findStart() raftdiag.Stamp {
 		return phrase.DecodeStamp(v.Answer.Since)
 	}
 	if w == nil {
-		return raftdiag.NoStamp
+		return model.NoStamp
 	}
 	return w.Appended.Time
 }

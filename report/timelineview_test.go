@@ -6,28 +6,28 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // stuckView returns the timeline of a write whose one follower responds in vain, and whose clock is an hour ahead.
 func stuckView(leader, follower string) *report.TimelineView {
-	const start = raftdiag.Stamp(1_760_000_000 * time.Second)
+	const start = model.Stamp(1_760_000_000 * time.Second)
 	at := func(d time.Duration) *report.Instant {
-		return &report.Instant{Time: start + raftdiag.Stamp(d), Line: 1}
+		return &report.Instant{Time: start + model.Stamp(d), Line: 1}
 	}
 
 	n := report.WriteNode{Name: follower, IsLogged: true, Offset: time.Hour,
 		Stop:    &report.WriteStop{Step: report.StepAcknowledged, LastSeen: "raft.go:506"},
-		Traffic: &raftdiag.Traffic{ResponsesSent: new(23), ResponsesReceived: new(0)}}
+		Traffic: &model.Traffic{ResponsesSent: new(23), ResponsesReceived: new(0)}}
 	n.Steps[report.StepSent], n.Steps[report.StepReceived] = at(0), at(time.Hour+2100*time.Microsecond)
 	n.Steps[report.StepAnswered] = at(time.Hour + 2200*time.Microsecond)
 
 	write := &report.WritePath{Index: 5, Outcome: report.WriteStuck, Leader: leader, Term: new(uint64(2)), Appended: at(0),
 		Nodes: []report.WriteNode{{Name: leader, IsLeader: true}, n}}
-	link := report.Link{From: follower, To: leader, Type: raftdiag.MsgAppResp, Sent: 31, Delivered: 8, Lost: 19, InFlight: 4}
-	return &report.TimelineView{Parts: []report.TimelinePart{{Transcript: &raftdiag.Transcript{}, Write: write, Links: []report.Link{link}}}}
+	link := report.Link{From: follower, To: leader, Type: model.MsgAppResp, Sent: 31, Delivered: 8, Lost: 19, InFlight: 4}
+	return &report.TimelineView{Parts: []report.TimelinePart{{Transcript: &model.Transcript{}, Write: write, Links: []report.Link{link}}}}
 }
 
 func TestTimelineSummary(t *testing.T) {
@@ -58,10 +58,10 @@ func TestTimelineSummary(t *testing.T) {
 }
 
 func TestTimelineShowsCounts(t *testing.T) {
-	at := raftdiag.Stamp(phrase.TimeOfCount(42).UnixNano())
+	at := model.Stamp(phrase.TimeOfCount(42).UnixNano())
 	view := stuckView("1", "2")
 	view.Parts[0].Write.Appended.Time = at
-	view.Events = []raftdiag.Saying{{Event: &raftdiag.Event{Time: at, Node: 1}, Node: "1", Says: "starts", Times: 1}}
+	view.Events = []model.Saying{{Event: &model.Event{Time: at, Node: 1}, Node: "1", Says: "starts", Times: 1}}
 
 	var b strings.Builder
 	if err := view.WriteSummary(&b, report.Options{Width: 100}); err != nil {
@@ -75,8 +75,8 @@ func TestTimelineShowsCounts(t *testing.T) {
 func TestTimelineShortensLongIDs(t *testing.T) {
 	const leader, follower = "0c0ffee0-1111-4222-8333-444455556666", "deadbea7-1111-4222-8333-444455556666"
 	view := stuckView(leader, follower)
-	view.Parts[0].Judged = &raftdiag.Group{Voters: []string{leader, follower}}
-	view.Inputs = []raftdiag.Input{{Source: follower + ".log"}}
+	view.Parts[0].Judged = &model.Group{Voters: []string{leader, follower}}
+	view.Inputs = []model.Input{{Source: follower + ".log"}}
 
 	var b strings.Builder
 	if err := view.WriteSummary(&b, report.Options{Width: 130}); err != nil {
@@ -88,7 +88,7 @@ func TestTimelineShortensLongIDs(t *testing.T) {
 }
 
 func TestEntrySkipsTranscriptsWithoutOne(t *testing.T) {
-	transcripts := []raftdiag.Transcript{{Group: "users"}, {Group: "orders", Entry: &raftdiag.EntryPath{Index: 5}}}
+	transcripts := []model.Transcript{{Group: "users"}, {Group: "orders", Entry: &model.EntryPath{Index: 5}}}
 
 	var b strings.Builder
 	if err := report.Entry(&b, transcripts, report.Options{Width: 100}); err != nil {

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The gates and hypotheses by the names that reports use, in order.
@@ -21,13 +21,13 @@ var (
 	stateNames = []string{causes.TwoLeaders, causes.CommittedConflict, causes.DoubleVote,
 		causes.TermRegressed, causes.CommitRegressed, causes.LogRegressed,
 		causes.LogLost, causes.LeaderUnmatched, causes.ProgressBroken, causes.AppliedAhead, causes.WrongPeerAddress, causes.DuplicateID}
-	runVerdicts = []raftdiag.RunVerdict{raftdiag.Unsafe, raftdiag.Fault, raftdiag.Undecided, raftdiag.Degraded, raftdiag.Healthy}
+	runVerdicts = []model.RunVerdict{model.Unsafe, model.Fault, model.Undecided, model.Degraded, model.Healthy}
 )
 
 func gateRank(name string) int { return slices.Index(gateNames, name) }
 
 // Worst returns the group that the report's answer is about, and that group's worst episode. Either may be nil.
-func Worst(r *raftdiag.Report) (*raftdiag.Group, *raftdiag.Episode) {
+func Worst(r *model.Report) (*model.Group, *model.Episode) {
 	g := answer.MainGroup(r)
 	if g == nil {
 		return nil, nil
@@ -36,18 +36,18 @@ func Worst(r *raftdiag.Report) (*raftdiag.Group, *raftdiag.Episode) {
 }
 
 // groupsWorstFirst returns the groups, worst first and otherwise in their original order.
-func groupsWorstFirst(r *raftdiag.Report) []*raftdiag.Group {
-	out := make([]*raftdiag.Group, len(r.Groups))
+func groupsWorstFirst(r *model.Report) []*model.Group {
+	out := make([]*model.Group, len(r.Groups))
 	for i := range r.Groups {
 		out[i] = &r.Groups[i]
 	}
-	slices.SortStableFunc(out, func(a, b *raftdiag.Group) int {
+	slices.SortStableFunc(out, func(a, b *model.Group) int {
 		return cmp.Compare(verdictRank(a.Verdict), verdictRank(b.Verdict))
 	})
 	return out
 }
 
-func verdictRank(v raftdiag.RunVerdict) int {
+func verdictRank(v model.RunVerdict) int {
 	if i := slices.Index(runVerdicts, v); i >= 0 {
 		return i
 	}
@@ -56,15 +56,15 @@ func verdictRank(v raftdiag.RunVerdict) int {
 
 // A groupClass is a set of groups with the same problem.
 type groupClass struct {
-	verdict raftdiag.RunVerdict
+	verdict model.RunVerdict
 	title   string
-	groups  []*raftdiag.Group
+	groups  []*model.Group
 }
 
 // size counts the class's groups, including those that another group represents.
 func (c groupClass) size() int { return countGroups(c.groups) }
 
-func countGroups(groups []*raftdiag.Group) int {
+func countGroups(groups []*model.Group) int {
 	n := 0
 	for _, g := range groups {
 		n += max(g.Alike, 1)
@@ -73,7 +73,7 @@ func countGroups(groups []*raftdiag.Group) int {
 }
 
 // classifyGroups partitions the groups by problem, worst first.
-func classifyGroups(groups []*raftdiag.Group) []groupClass {
+func classifyGroups(groups []*model.Group) []groupClass {
 	var out []groupClass
 	known := map[string]int{}
 	for _, g := range groups {
@@ -92,7 +92,7 @@ func classifyGroups(groups []*raftdiag.Group) []groupClass {
 
 // describeProblem names a group's problem: its safety violations, the failure point with its first cause, the suspects, or
 // the cause of an episode without impact.
-func describeProblem(g *raftdiag.Group) string {
+func describeProblem(g *model.Group) string {
 	var unsafe, states []string
 	for _, v := range g.Violations {
 		if v.Unsafe && !slices.Contains(unsafe, v.Name) {
@@ -106,19 +106,19 @@ func describeProblem(g *raftdiag.Group) string {
 	if len(unsafe) > 0 {
 		return strings.Join(unsafe, ", ")
 	}
-	if e := g.WorstEpisode(); e != nil && (e.Verdict() == raftdiag.Fault || len(states) == 0) {
+	if e := g.WorstEpisode(); e != nil && (e.Verdict() == model.Fault || len(states) == 0) {
 		return episodeTitle(e)
 	}
 	if len(states) > 0 {
 		return strings.Join(states, ", ")
 	}
-	if hasOtherFinding := g.Replay != nil || g.Stress != nil || len(g.Breaches()) > 0; hasOtherFinding && g.Verdict != raftdiag.Healthy {
+	if hasOtherFinding := g.Replay != nil || g.Stress != nil || len(g.Breaches()) > 0; hasOtherFinding && g.Verdict != model.Healthy {
 		return g.Summary
 	}
 	return "no fault found"
 }
 
-func episodeTitle(e *raftdiag.Episode) string {
+func episodeTitle(e *model.Episode) string {
 	cause := ""
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
@@ -131,9 +131,9 @@ func episodeTitle(e *raftdiag.Episode) string {
 		return answer.WithID(*e.FailurePoint) + " · " + cause
 	case e.FailurePoint != nil:
 		return answer.WithID(*e.FailurePoint)
-	case e.Impact == raftdiag.NoImpact && cause != "":
+	case e.Impact == model.NoImpact && cause != "":
 		return cause
-	case e.Impact == raftdiag.NoImpact:
+	case e.Impact == model.NoImpact:
 		return "no writes were blocked"
 	case len(e.Suspects) > 0:
 		names := make([]string, 0, 3)
@@ -217,24 +217,24 @@ func formatDuration(d time.Duration) string {
 
 // describeImpact describes the impact of an episode. Without an entry to follow, no commit index is
 // known.
-func describeImpact(e *raftdiag.Episode) string {
+func describeImpact(e *model.Episode) string {
 	switch {
-	case e.Impact == raftdiag.SlowedBy && e.Index == nil && e.FailurePoint == nil:
+	case e.Impact == model.SlowedBy && e.Index == nil && e.FailurePoint == nil:
 		return "writes may be slow"
-	case e.Impact == raftdiag.SlowedBy && e.Index == nil:
+	case e.Impact == model.SlowedBy && e.Index == nil:
 		return "slow writes"
-	case e.Impact == raftdiag.NoImpact && e.Served == nil:
+	case e.Impact == model.NoImpact && e.Served == nil:
 		return "no blocked write is logged"
 	}
 
 	switch e.Impact {
-	case raftdiag.NoImpact:
+	case model.NoImpact:
 		return "no write was affected"
-	case raftdiag.SlowedBy:
+	case model.SlowedBy:
 		return "committed late"
-	case raftdiag.Blocked:
+	case model.Blocked:
 		return "blocked"
-	case raftdiag.Lost:
+	case model.Lost:
 		return "lost (overwritten by another leader)"
 	}
 	return string(e.Impact)

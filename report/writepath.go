@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A WritePath is how far one write got on its way to each node and back. It holds no log text, and its nodes have their names.
@@ -90,12 +90,12 @@ type WriteNode struct {
 	Stop     *WriteStop         // nil unless the write is known not to pass some step
 
 	// Traffic counts the messages while the write waited, as the rows H1 to H3 do. It is nil if no write waited.
-	Traffic *raftdiag.Traffic
+	Traffic *model.Traffic
 }
 
 // An Instant is the line that shows a step.
 type Instant struct {
-	Time      raftdiag.Stamp
+	Time      model.Stamp
 	Source    string
 	Line      int64
 	Term      uint64 // of a message; 0 if unknown
@@ -123,7 +123,7 @@ const (
 
 // NewWritePath returns the path of t.Entry, which must not be nil. stall is the episode that follows this entry, or nil. Where
 // it has judged a step, it overrides the entry's lines, so that the path agrees with the answer.
-func NewWritePath(t *raftdiag.Transcript, stall *raftdiag.Episode, outcome WriteOutcome) *WritePath {
+func NewWritePath(t *model.Transcript, stall *model.Episode, outcome WriteOutcome) *WritePath {
 	x := t.Entry
 	w := &WritePath{Group: t.Group, Index: uint64(x.Index), Outcome: outcome}
 	if !showsEntry(x) && (stall == nil || len(stall.Followers) == 0) {
@@ -155,17 +155,17 @@ func NewWritePath(t *raftdiag.Transcript, stall *raftdiag.Episode, outcome Write
 	return w
 }
 
-func showsEntry(x *raftdiag.EntryPath) bool {
-	return len(x.Leaders) > 0 || slices.ContainsFunc(x.Nodes, func(n raftdiag.EntryProgress) bool {
+func showsEntry(x *model.EntryPath) bool {
+	return len(x.Leaders) > 0 || slices.ContainsFunc(x.Nodes, func(n model.EntryProgress) bool {
 		return n.Stopped != "" || cmp.Or(n.Sent, n.Received, n.Acknowledged, n.Committed, n.Applied) != nil
 	})
 }
 
 // chooseLeaders sets the origin of the write, and returns the leader that appended it with those that inherited it.
-func (w *WritePath) chooseLeaders(all []raftdiag.ProposalPath, stall *raftdiag.Episode, names raftdiag.NodeNames) []raftdiag.ProposalPath {
+func (w *WritePath) chooseLeaders(all []model.ProposalPath, stall *model.Episode, names model.NodeNames) []model.ProposalPath {
 	// The entries that took the place of a replaced one are other writes.
 	if w.Outcome == WriteReplaced {
-		isOfStall := func(l raftdiag.ProposalPath) bool {
+		isOfStall := func(l model.ProposalPath) bool {
 			return stall != nil && stall.Term != nil && l.Term != nil && *l.Term == *stall.Term
 		}
 		if k := slices.IndexFunc(all, isOfStall); k >= 0 {
@@ -195,20 +195,20 @@ func (w *WritePath) chooseLeaders(all []raftdiag.ProposalPath, stall *raftdiag.E
 var gateSteps = map[string]WriteStep{"sent": StepSent, "received": StepReceived, "answered": StepAnswered, "heard": StepAcknowledged}
 
 // entryStops are the stops that the fates of an entry's messages show.
-var entryStops = map[raftdiag.EntryStop]WriteStop{
-	raftdiag.AppendNotSent:   {Step: StepSent, Reason: StopNotSent},
-	raftdiag.AppendLost:      {Step: StepReceived, Reason: StopLost},
-	raftdiag.AppendRejected:  {Step: StepAnswered, Reason: StopRejected},
-	raftdiag.ResponseNotSent: {Step: StepAnswered, Reason: StopNotSent},
-	raftdiag.ResponseLost:    {Step: StepAcknowledged, Reason: StopLost},
+var entryStops = map[model.EntryStop]WriteStop{
+	model.AppendNotSent:   {Step: StepSent, Reason: StopNotSent},
+	model.AppendLost:      {Step: StepReceived, Reason: StopLost},
+	model.AppendRejected:  {Step: StepAnswered, Reason: StopRejected},
+	model.ResponseNotSent: {Step: StepAnswered, Reason: StopNotSent},
+	model.ResponseLost:    {Step: StepAcknowledged, Reason: StopLost},
 }
 
 // newWriteNode returns the steps that the lines show. If the entry was replaced, p is about its successor, and only the paths of
 // its leaders count.
-func newWriteNode(p *raftdiag.EntryProgress, leaders []raftdiag.ProposalPath, isReplaced bool) WriteNode {
+func newWriteNode(p *model.EntryProgress, leaders []model.ProposalPath, isReplaced bool) WriteNode {
 	n := WriteNode{IsLogged: p.Logged}
 	for _, l := range leaders {
-		k := slices.IndexFunc(l.Peers, func(peer raftdiag.PeerPath) bool { return peer.Node == p.Node })
+		k := slices.IndexFunc(l.Peers, func(peer model.PeerPath) bool { return peer.Node == p.Node })
 		if k < 0 {
 			continue
 		}
@@ -222,7 +222,7 @@ func newWriteNode(p *raftdiag.EntryProgress, leaders []raftdiag.ProposalPath, is
 		return n
 	}
 
-	milestones := map[WriteStep]*raftdiag.Milestone{StepSent: p.Sent, StepReceived: p.Received, StepAcknowledged: p.Acknowledged,
+	milestones := map[WriteStep]*model.Milestone{StepSent: p.Sent, StepReceived: p.Received, StepAcknowledged: p.Acknowledged,
 		StepCommitted: p.Committed, StepApplied: p.Applied}
 	for step, m := range milestones {
 		n.Steps[step] = nil
@@ -243,31 +243,31 @@ func newWriteNode(p *raftdiag.EntryProgress, leaders []raftdiag.ProposalPath, is
 	return n
 }
 
-func instantOf(e *raftdiag.Event) *Instant {
+func instantOf(e *model.Event) *Instant {
 	if e == nil {
 		return nil
 	}
 
 	at := &Instant{Time: e.Time, Source: e.Pos.Source, Line: e.Pos.Line}
-	if e.Kind == raftdiag.Sent || e.Kind == raftdiag.Received {
+	if e.Kind == model.Sent || e.Kind == model.Received {
 		at.Term = uint64(e.Term)
 	}
 	return at
 }
 
 // findPlace returns what a stall, which may be nil, says about a node, or nil.
-func findPlace(stall *raftdiag.Episode, node string, names raftdiag.NodeNames) *raftdiag.Place {
+func findPlace(stall *model.Episode, node string, names model.NodeNames) *model.Place {
 	if stall == nil {
 		return nil
 	}
-	if k := slices.IndexFunc(stall.Followers, func(p raftdiag.Place) bool { return names.Replace(p.Node) == node }); k >= 0 {
+	if k := slices.IndexFunc(stall.Followers, func(p model.Place) bool { return names.Replace(p.Node) == node }); k >= 0 {
 		return &stall.Followers[k]
 	}
 	return nil
 }
 
 // adopt takes over the counts of a place, and the step at which it is judged to stop.
-func (n *WriteNode) adopt(p *raftdiag.Place, outcome WriteOutcome) {
+func (n *WriteNode) adopt(p *model.Place, outcome WriteOutcome) {
 	n.Traffic = p.Traffic
 	switch {
 	case p.Status == "passed":
@@ -296,14 +296,14 @@ func (n *WriteNode) adopt(p *raftdiag.Place, outcome WriteOutcome) {
 }
 
 // findLastSeen returns the statement at which the messages of a step end, if the probes have found exactly one.
-func findLastSeen(losses []raftdiag.Deviation, step WriteStep) (place string) {
+func findLastSeen(losses []model.Deviation, step WriteStep) (place string) {
 	for _, d := range losses {
 		if d.Rule != answer.MessageLost || d.Loss == nil || d.Location == nil || d.IsNear {
 			continue
 		}
 
-		lost, _ := raftdiag.MessageTypeByName(d.Loss.Type)
-		if isResponse := lost == raftdiag.MsgAppResp; isResponse != (step >= StepAnswered) {
+		lost, _ := model.MessageTypeByName(d.Loss.Type)
+		if isResponse := lost == model.MsgAppResp; isResponse != (step >= StepAnswered) {
 			continue
 		}
 		if place != "" && place != d.Location.String() {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // StuckWrite writes what became of a write, and a table of its steps to each node. A nil path writes nothing.
@@ -87,7 +87,7 @@ func (w *WritePath) describeFailure() string {
 		text = "The client's write timed out on "
 	}
 	text += phrase.Node(r.Node)
-	if r.Time != raftdiag.NoStamp {
+	if r.Time != model.NoStamp {
 		text += " at " + formatClock(r.Time, w.Resolution)
 	}
 	return text + "."
@@ -168,7 +168,7 @@ func (w *WritePath) describeOrigin() string {
 	if w.Term != nil {
 		text += " in term " + formatNumber(w.Term)
 	}
-	if w.Appended.Time != raftdiag.NoStamp {
+	if w.Appended.Time != model.NoStamp {
 		text += " at " + formatClock(w.Appended.Time, w.Resolution)
 	}
 	if w.Earlier > 0 {
@@ -183,9 +183,9 @@ func (w *WritePath) describeOrigin() string {
 // A pathTable is the layout of a WritePath.
 type pathTable struct {
 	*WritePath
-	origin raftdiag.Stamp // that times are relative to
-	steps  WriteStep      // how many have a column
-	nodes  []WriteNode    // that have a row
+	origin model.Stamp // that times are relative to
+	steps  WriteStep   // how many have a column
+	nodes  []WriteNode // that have a row
 }
 
 var stepTitles = [numSteps]string{"SENT", "RECEIVED", "RESPONDED", "RESPONSE RECEIVED", "COMMITTED", "APPLIED"}
@@ -201,13 +201,13 @@ func newPathTable(w *WritePath) *pathTable {
 		t.nodes = slices.DeleteFunc(t.nodes, func(n WriteNode) bool { return n.IsLeader })
 	}
 
-	if w.Appended != nil && w.Appended.Time != raftdiag.NoStamp {
+	if w.Appended != nil && w.Appended.Time != model.NoStamp {
 		t.origin = w.Appended.Time
 		return t
 	}
 	for i := range t.nodes {
 		for step := range t.steps {
-			if at := t.nodes[i].timeOf(step); at != raftdiag.NoStamp && (t.origin == raftdiag.NoStamp || at < t.origin) {
+			if at := t.nodes[i].timeOf(step); at != model.NoStamp && (t.origin == model.NoStamp || at < t.origin) {
 				t.origin = at
 			}
 		}
@@ -222,13 +222,13 @@ func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), 
 func (s WriteStep) isOwn() bool { return s != StepSent && s != StepAcknowledged }
 
 // timeOf returns when a node passed a step, on the leader's clock, or NoStamp.
-func (n *WriteNode) timeOf(step WriteStep) raftdiag.Stamp {
+func (n *WriteNode) timeOf(step WriteStep) model.Stamp {
 	at := n.Steps[step]
 	switch {
-	case at == nil || at.Time == raftdiag.NoStamp:
-		return raftdiag.NoStamp
+	case at == nil || at.Time == model.NoStamp:
+		return model.NoStamp
 	case step.isOwn():
-		return at.Time - raftdiag.Stamp(n.Offset)
+		return at.Time - model.Stamp(n.Offset)
 	}
 	return at.Time
 }
@@ -329,7 +329,7 @@ func (t *pathTable) listCells(n *WriteNode) []span {
 // formatStep formats the time from the origin to a step, or its line in a log without timestamps.
 func (t *pathTable) formatStep(n *WriteNode, step WriteStep) string {
 	at := n.timeOf(step)
-	if at == raftdiag.NoStamp {
+	if at == model.NoStamp {
 		return fmt.Sprintf("line %d", n.Steps[step].Line)
 	}
 
@@ -432,7 +432,7 @@ func (t *pathTable) listNotes() (notes []string) {
 	if isUntraced {
 		notes = append(notes, "Messages are seen when Raft creates them, not when they are sent.")
 	}
-	if t.origin != raftdiag.NoStamp && (t.Appended == nil || t.Appended.Time != t.origin) {
+	if t.origin != model.NoStamp && (t.Appended == nil || t.Appended.Time != t.origin) {
 		notes = append(notes, "Times are from "+formatClock(t.origin, t.Resolution)+".")
 	}
 	if len(shifted) > 0 {
@@ -454,7 +454,7 @@ func (t *pathTable) listNotes() (notes []string) {
 }
 
 // formatClock formats a time of day, in UTC, from a log whose timestamps have the given resolution.
-func formatClock(s raftdiag.Stamp, resolution time.Duration) string {
+func formatClock(s model.Stamp, resolution time.Duration) string {
 	if resolution >= time.Second {
 		return phrase.FormatTime(s.Time(), time.TimeOnly)
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // dataDirectory is the output of raftdiag data. Its event is positioned at the "last entry" line.
@@ -15,7 +15,7 @@ var dataDirectory = format{
 	read: func(p *page) []*answer {
 		p.next()
 		a := p.newAnswer(1)
-		a.Stored = &raftdiag.Stored{}
+		a.Stored = &model.Stored{}
 		for {
 			line, _ := p.peek()
 			key, value, _ := strings.Cut(line, ": ")
@@ -37,7 +37,7 @@ func (a *answer) readStored(key, value string, line int64) bool {
 	figures := map[string]func(uint64){"term": a.setTerm, "commit": a.setCommit, "applied": a.setApplied}
 	switch key {
 	case "system":
-		a.System = raftdiag.System(value)
+		a.System = model.System(value)
 	case "self":
 		a.Self = strings.Fields(value)
 	case "cluster":
@@ -54,13 +54,13 @@ func (a *answer) readStored(key, value string, line int64) bool {
 			a.Pos.Line, a.Stored.IsPartial = line, key != "last entry"
 		}
 	case "entries":
-		run := raftdiag.TermRun{Line: line}
+		run := model.TermRun{Line: line}
 		if _, err := fmt.Sscanf(value, "%d to %d, term %d, checksum %s", &run.First, &run.Last, &run.Term, &run.Sum); err == nil {
 			a.Stored.Terms = append(a.Stored.Terms, run)
 		}
 	case "voter", "learner":
 		if words := strings.Fields(value); len(words) > 0 {
-			a.Peers, a.Complete = append(a.Peers, raftdiag.Standing{Words: words, Learner: key == "learner", Line: line}), true
+			a.Peers, a.Complete = append(a.Peers, model.Standing{Words: words, Learner: key == "learner", Line: line}), true
 		}
 	case "damage":
 		a.Stored.Damage, a.Stored.DamageLine = cmp.Or(a.Stored.Damage, value), cmp.Or(a.Stored.DamageLine, line)

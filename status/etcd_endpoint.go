@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // etcdctl endpoint status asks each endpoint for its own view. Its raft index is the commit index, and its raft term is that
@@ -35,7 +35,7 @@ type endpointRow struct{ endpoint, id, leads, learns, term, commit, applied, err
 
 func (p *page) newEndpointAnswer(line int, r endpointRow) *answer {
 	a := p.newAnswer(line)
-	a.System, a.Cluster = raftdiag.Etcd, r.cluster
+	a.System, a.Cluster = model.Etcd, r.cluster
 	for _, w := range []string{r.id, r.endpoint} {
 		if w != "" {
 			a.Self = append(a.Self, w)
@@ -61,7 +61,7 @@ func (p *page) newEndpointAnswer(line int, r endpointRow) *answer {
 	}
 
 	if r.learns == "true" {
-		a.Peers = []raftdiag.Standing{{Words: a.Self, Self: true, Learner: true, Line: int64(line)}}
+		a.Peers = []model.Standing{{Words: a.Self, Self: true, Learner: true, Line: int64(line)}}
 	}
 
 	a.etcdErrors(r.errors)
@@ -254,7 +254,7 @@ var endpointError = format{
 // newFailedAnswer returns the answer for an endpoint whose request failed.
 func (p *page) newFailedAnswer(line int, who, why string) *answer {
 	a := p.newAnswer(line)
-	a.System, a.Self, a.Failed = raftdiag.Etcd, []string{who}, why
+	a.System, a.Self, a.Failed = model.Etcd, []string{who}, why
 	a.Refused = strings.Contains(why, "connection refused")
 	return a
 }

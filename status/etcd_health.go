@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // etcdctl endpoint health reads through a quorum and, since 3.5, writes an entry of its
@@ -36,7 +36,7 @@ var healthText = format{
 func (p *page) newHealthAnswer(line int, who string, healthy bool, why string) *answer {
 	if healthy {
 		a := p.newAnswer(line)
-		a.System, a.Self, a.Healthy = raftdiag.Etcd, []string{who}, true
+		a.System, a.Self, a.Healthy = model.Etcd, []string{who}, true
 		return a
 	}
 	a := p.newFailedAnswer(line, who, why)
@@ -80,7 +80,7 @@ var healthPage = document{
 	is:   func(v value) bool { h := v.field("health").text(); return h == "true" || h == "false" },
 	read: func(p *page, v value) []*answer {
 		a := p.newAnswer(1)
-		a.System = raftdiag.Etcd
+		a.System = model.Etcd
 		if v.field("health").text() == "false" {
 			a.Failed = v.field("reason").text()
 			a.Failed = cmp.Or(a.Failed, "unhealthy")
@@ -136,7 +136,7 @@ var memberTable = boxed{
 
 // addMember adds a row of a member list.
 func (a *answer) addMember(line int, id, state, name, peer, client string, learner bool) {
-	s := raftdiag.Standing{Words: []string{id}, Learner: learner, Unknown: state == "unstarted", Line: int64(line)}
+	s := model.Standing{Words: []string{id}, Learner: learner, Unknown: state == "unstarted", Line: int64(line)}
 	for _, w := range []string{name, peer, client} {
 		for u := range strings.SplitSeq(w, ",") {
 			if u != "" {
@@ -156,7 +156,7 @@ func (a *answer) asMemberList() []*answer {
 	if len(a.Peers) == 0 {
 		return nil
 	}
-	a.System, a.Complete = raftdiag.Etcd, true
+	a.System, a.Complete = model.Etcd, true
 	return []*answer{a}
 }
 

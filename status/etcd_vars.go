@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // debugVars is etcd's /debug/vars, which has the Raft library's Status. Its term and commit are accurate, and the leader's
@@ -26,7 +26,7 @@ var debugVars = document{
 		section := `"commit"`
 		if s := v.field("raft.status"); s.exists() {
 			v, section = s, `"raft.status"`
-		} else if head := p.head(); len(v.field("id").text()) < 8 && head.command == "" && head.time == raftdiag.NoStamp {
+		} else if head := p.head(); len(v.field("id").text()) < 8 && head.command == "" && head.time == model.NoStamp {
 			return nil // an application logged its library's Status
 		}
 		peerLine := func(peer string) int { return p.lineWith(section, `"progress"`, `"`+peer+`"`, `"match"`) }
@@ -39,7 +39,7 @@ var debugVars = document{
 func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answer {
 	id := v.field("id").text()
 	a := p.newAnswer(line)
-	a.System, a.Self = raftdiag.Etcd, []string{id}
+	a.System, a.Self = model.Etcd, []string{id}
 	a.setRole(v.field("raftState").text())
 	v.field("term").ifNumber(a.setTerm)
 	v.field("commit").ifNumber(a.setCommit)
@@ -48,7 +48,7 @@ func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answ
 
 	for _, peer := range slices.Sorted(maps.Keys(progress)) {
 		x := value{progress[peer]}
-		s := raftdiag.Standing{Words: []string{peer}, Self: peer == id, Match: x.field("match").index(), Next: x.field("next").index(), State: x.field("state").text(),
+		s := model.Standing{Words: []string{peer}, Self: peer == id, Match: x.field("match").index(), Next: x.field("next").index(), State: x.field("state").text(),
 			Line: int64(row(peer))}
 		if s.Self && s.Match != nil {
 			a.setLast(uint64(*s.Match))
@@ -62,7 +62,7 @@ func (p *page) libraryStatus(v value, line int, row func(peer string) int) *answ
 
 // Within parses the Status of etcd's Raft library at the start of text; some programs embed it in their errors. called maps
 // its IDs to node names, and down lists the nodes that the error reports as down.
-func Within(text []byte, system raftdiag.System, called map[string]string, down []string) *raftdiag.Event {
+func Within(text []byte, system model.System, called map[string]string, down []string) *model.Event {
 	p := &page{text: text, format: &format{name: "raft status"}}
 	v, ok := p.takeJSON()
 	if !ok || !v.has("raftState", "commit") {
@@ -122,11 +122,11 @@ var noAnswer = format{
 // A webPage is a URL fragment that identifies a system's status endpoint.
 type webPage struct {
 	path   string
-	system raftdiag.System
+	system model.System
 }
 
-var pages = []webPage{{"/debug/vars", raftdiag.Etcd}, {":2379/", raftdiag.Etcd}, {":2380/", raftdiag.Etcd}, {"/raftz", raftdiag.NATS}, {"/jsz", raftdiag.NATS},
-	{"/_status/range", raftdiag.CockroachDB}, {":4001/status", raftdiag.Rqlite}, {"/status", raftdiag.UnknownSystem}}
+var pages = []webPage{{"/debug/vars", model.Etcd}, {":2379/", model.Etcd}, {":2380/", model.Etcd}, {"/raftz", model.NATS}, {"/jsz", model.NATS},
+	{"/_status/range", model.CockroachDB}, {":4001/status", model.Rqlite}, {"/status", model.UnknownSystem}}
 
 // curlError is curl's error message for a failed status request.
 var curlError = format{

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A format is one layout of a status output.
@@ -125,8 +125,8 @@ type Finder struct {
 type Output struct {
 	Lines  int // how many it has
 	Bytes  int
-	Above  int              // lines above it that belong to it: the command and the time
-	Events []raftdiag.Event // one for each answer; their lines count from 1 at the first line of the output
+	Above  int           // lines above it that belong to it: the command and the time
+	Events []model.Event // one for each answer; their lines count from 1 at the first line of the output
 }
 
 // At parses the output that starts at offset from, which must be the start of a line. It returns nil if there is none.
@@ -167,22 +167,22 @@ func (f *Finder) At(text []byte, from int) *Output {
 
 // An answer is one node's status while it is being parsed.
 type answer struct {
-	raftdiag.Event
-	raftdiag.Status
+	model.Event
+	model.Status
 }
 
 // toEvent converts the answer to an event, using the command and time in h. If it is the only answer in the output, the
 // command's target also identifies the node.
-func (a *answer) toEvent(h *heading, only bool) raftdiag.Event {
+func (a *answer) toEvent(h *heading, only bool) model.Event {
 	e, s := a.Event, a.Status
-	e.Kind, e.Set, e.Status = raftdiag.StatusSeen, e.Set|raftdiag.HasStatus, &s
-	if e.Time == raftdiag.NoStamp {
+	e.Kind, e.Set, e.Status = model.StatusSeen, e.Set|model.HasStatus, &s
+	if e.Time == model.NoStamp {
 		e.Time = h.time
 	}
 
 	s.Command, s.Typed, s.Begin = h.command, h.typed, 1
 	switch s.System { // they share formats
-	case raftdiag.UnknownSystem, raftdiag.Consul, raftdiag.Nomad, raftdiag.Vault:
+	case model.UnknownSystem, model.Consul, model.Nomad, model.Vault:
 		s.System = cmp.Or(h.askedSystem(), s.System)
 	}
 
@@ -208,26 +208,26 @@ func (p *page) newAnswer(line int) *answer {
 	return a
 }
 
-func (a *answer) setTerm(n uint64)   { a.Term, a.Set = raftdiag.Term(n), a.Set|raftdiag.HasTerm }
-func (a *answer) setLast(n uint64)   { a.Last, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasLast }
-func (a *answer) setCommit(n uint64) { a.Commit, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasCommit }
+func (a *answer) setTerm(n uint64)   { a.Term, a.Set = model.Term(n), a.Set|model.HasTerm }
+func (a *answer) setLast(n uint64)   { a.Last, a.Set = model.Index(n), a.Set|model.HasLast }
+func (a *answer) setCommit(n uint64) { a.Commit, a.Set = model.Index(n), a.Set|model.HasCommit }
 func (a *answer) setApplied(n uint64) {
-	a.Applied, a.Set = raftdiag.Index(n), a.Set|raftdiag.HasApplied
+	a.Applied, a.Set = model.Index(n), a.Set|model.HasApplied
 }
 
 // setEntry records the term of the entry at index.
 func (a *answer) setEntry(index, term uint64) {
-	a.Index, a.LogTerm, a.Set = raftdiag.Index(index), raftdiag.Term(term), a.Set|raftdiag.HasIndex|raftdiag.HasLogTerm
+	a.Index, a.LogTerm, a.Set = model.Index(index), model.Term(term), a.Set|model.HasIndex|model.HasLogTerm
 }
 
 // roles are the roles in the spellings of all systems, in lower case.
-var roles = map[string]raftdiag.Role{
-	"leader": raftdiag.Leader, "follower": raftdiag.Follower, "candidate": raftdiag.Candidate, "precandidate": raftdiag.PreCandidate, "pre_vote": raftdiag.PreCandidate,
+var roles = map[string]model.Role{
+	"leader": model.Leader, "follower": model.Follower, "candidate": model.Candidate, "precandidate": model.PreCandidate, "pre_vote": model.PreCandidate,
 }
 
 func (a *answer) setRole(name string) {
 	if r, ok := roles[strings.TrimPrefix(strings.ToLower(name), "state")]; ok {
-		a.Role, a.Set = r, a.Set|raftdiag.HasRole
+		a.Role, a.Set = r, a.Set|model.HasRole
 	}
 }
 

@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // consul info, nomad agent-info and rqlite's /status print the Stats of hashicorp/raft.
@@ -50,18 +50,18 @@ var infoBlocks = format{
 		a := p.hashiRaft(func(key string) (string, int) { return raft[key].value, raft[key].line })
 		switch {
 		case blocks["consul"] != nil:
-			a.System = raftdiag.Consul
+			a.System = model.Consul
 			if addr := blocks["consul"]["leader_addr"].value; addr != "" {
 				a.Leader, a.NoLeader = nil, false
 				a.setLeader(addr)
 				if blocks["consul"]["leader"].value == "true" {
 					a.Self = append(a.Self, addr)
 				}
-			} else if blocks["consul"]["leader_addr"].line > 0 && a.Role != raftdiag.Leader {
+			} else if blocks["consul"]["leader_addr"].line > 0 && a.Role != model.Leader {
 				a.setLeader()
 			}
 		case blocks["nomad"] != nil:
-			a.System, a.Format = raftdiag.Nomad, "nomad agent-info"
+			a.System, a.Format = model.Nomad, "nomad agent-info"
 			if addr := blocks["nomad"]["leader_addr"].value; addr != "" {
 				a.Leader, a.NoLeader = nil, false
 				a.setLeader(addr)
@@ -121,7 +121,7 @@ func (p *page) hashiRaft(get func(key string) (string, int)) *answer {
 
 	servers, at := get("latest_configuration")
 	for _, m := range serverOf.FindAllStringSubmatch(servers, -1) {
-		a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{m[2], m[3]}, Learner: m[1] != "Voter", Line: int64(at)})
+		a.Peers = append(a.Peers, model.Standing{Words: []string{m[2], m[3]}, Learner: m[1] != "Voter", Line: int64(at)})
 		a.Complete = true
 	}
 
@@ -145,9 +145,9 @@ var peerColumns = format{
 	read: func(p *page) []*answer {
 		t := p.takeColumns()
 		a := p.newAnswer(1)
-		a.System = raftdiag.Consul
+		a.System = model.Consul
 		if !t.hasColumns("RAFTPROTOCOL") {
-			a.System, a.Format = raftdiag.Vault, "vault operator raft list-peers"
+			a.System, a.Format = model.Vault, "vault operator raft list-peers"
 		}
 
 		for i, r := range t.rows {
@@ -155,7 +155,7 @@ var peerColumns = format{
 				a.Pos.Line = int64(r.line)
 			}
 
-			s := raftdiag.Standing{Learner: t.cell(r, "VOTER") == "false", Line: int64(r.line)}
+			s := model.Standing{Learner: t.cell(r, "VOTER") == "false", Line: int64(r.line)}
 			for _, column := range []string{"ID", "NODE", "ADDRESS"} {
 				if w := t.cell(r, column); w != "" && w != "(unknown)" {
 					s.Words = append(s.Words, w)
@@ -193,7 +193,7 @@ var noClusterLeader = format{
 			return nil
 		}
 		a := p.newAnswer(1)
-		a.System = raftdiag.Consul
+		a.System = model.Consul
 		a.setLeader()
 		return []*answer{a}
 	},
@@ -215,8 +215,8 @@ var autopilotState = format{
 	heads: []string{"Healthy: ", "Failure Tolerance: "},
 	read: func(p *page) []*answer {
 		a := p.newAnswer(1)
-		a.System = raftdiag.Consul
-		var now *raftdiag.Standing
+		a.System = model.Consul
+		var now *model.Standing
 		inside := false
 		for {
 			line, ok := p.peek()
@@ -238,7 +238,7 @@ var autopilotState = format{
 				inside = key == "Servers"
 			case !inside:
 			case !found:
-				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{key}, Line: int64(p.lines)})
+				a.Peers = append(a.Peers, model.Standing{Words: []string{key}, Line: int64(p.lines)})
 				now = &a.Peers[len(a.Peers)-1]
 			case now == nil:
 			default:
@@ -291,7 +291,7 @@ var vaultStatus = format{
 		}
 
 		a := p.newAnswer(max(lines["Raft Committed Index"], lines["Sealed"]))
-		a.System = raftdiag.Vault
+		a.System = model.Vault
 		ifNumber(values["Raft Committed Index"], a.setCommit)
 		ifNumber(values["Raft Applied Index"], a.setApplied)
 		switch values["HA Mode"] {
@@ -334,7 +334,7 @@ var vaultJSON = document{
 	},
 	read: func(p *page, v value) []*answer {
 		a := p.newAnswer(p.lineWith(`"sealed"`))
-		a.System = raftdiag.Vault
+		a.System = model.Vault
 		if n, ok := v.field("raft_committed_index").number(); ok && n > 0 {
 			a.setCommit(n)
 			a.Pos.Line = int64(p.lineWith(`"raft_committed_index"`))
@@ -375,9 +375,9 @@ var gossipMembers = format{
 				continue
 			}
 			a := p.newAnswer(r.line)
-			a.System = raftdiag.Consul
+			a.System = model.Consul
 			if t.column("RAFT VERSION") >= 0 {
-				a.System, a.Format = raftdiag.Nomad, "nomad server members"
+				a.System, a.Format = model.Nomad, "nomad server members"
 			}
 			a.Self, a.Failed = []string{t.cell(r, "NODE", "NAME")}, "gossip calls it failed"
 			if addr := t.cell(r, "ADDRESS"); addr != "" {

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A heading is the context above an output: the command, its target and the time.
 type heading struct {
 	command string
 	target  string // the node that the command queried, if known
-	time    raftdiag.Stamp
+	time    model.Stamp
 	typed   bool // the command is directly above, not inherited from an earlier output
 	lines   int  // lines above the output that belong to the heading
 }
@@ -41,7 +41,7 @@ func (h heading) findNext(above []byte) heading {
 		if line == "" || strings.HasPrefix(line, "```") {
 			continue
 		}
-		if t, ok := parseDateLine(line); ok && found.time == raftdiag.NoStamp {
+		if t, ok := parseDateLine(line); ok && found.time == model.NoStamp {
 			found.time, found.lines = t, len(lines)-i
 			continue
 		}
@@ -103,17 +103,17 @@ func withoutSecrets(command string) string {
 // programs maps command-line clients to their systems.
 var programs = []struct {
 	command string
-	system  raftdiag.System
-}{{"nomad", raftdiag.Nomad}, {"vault", raftdiag.Vault}, {"consul", raftdiag.Consul}}
+	system  model.System
+}{{"nomad", model.Nomad}, {"vault", model.Vault}, {"consul", model.Consul}}
 
 // askedSystem returns the system whose client the command runs, or UnknownSystem.
-func (h *heading) askedSystem() raftdiag.System {
+func (h *heading) askedSystem() model.System {
 	for _, p := range programs {
 		if strings.Contains(h.command, p.command) {
 			return p.system
 		}
 	}
-	return raftdiag.UnknownSystem
+	return model.UnknownSystem
 }
 
 var layouts = []string{
@@ -123,15 +123,15 @@ var layouts = []string{
 }
 
 // parseDateLine reads a line that is a time and nothing else, as date prints it.
-func parseDateLine(line string) (raftdiag.Stamp, bool) {
+func parseDateLine(line string) (model.Stamp, bool) {
 	line = strings.Trim(line, "#=-* ")
 	if len(line) < 15 || len(line) > 40 {
-		return raftdiag.NoStamp, false
+		return model.NoStamp, false
 	}
 	for _, l := range layouts {
 		if t, err := time.Parse(l, line); err == nil {
-			return raftdiag.Stamp(t.UnixNano()), true
+			return model.Stamp(t.UnixNano()), true
 		}
 	}
-	return raftdiag.NoStamp, false
+	return model.NoStamp, false
 }

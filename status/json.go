@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // jsonOutput covers all JSON outputs. Their keys identify the command.
@@ -259,31 +259,31 @@ func (v value) float() float64 {
 }
 
 // index returns a log index, or nil for other values.
-func (v value) index() *raftdiag.Index { return indexOf(v.text()) }
+func (v value) index() *model.Index { return indexOf(v.text()) }
 
-func indexOf(s string) *raftdiag.Index {
+func indexOf(s string) *model.Index {
 	n, err := strconv.ParseUint(strings.TrimSpace(s), 10, 64)
 	if err != nil {
 		return nil
 	}
-	return new(raftdiag.Index(n))
+	return new(model.Index(n))
 }
 
 // parseContact parses the time since the last contact: a Go duration or "never".
-func parseContact(s string) *raftdiag.Contact {
+func parseContact(s string) *model.Contact {
 	s = strings.TrimSpace(s)
 	if s == "never" {
-		return &raftdiag.Contact{Never: true}
+		return &model.Contact{Never: true}
 	}
 	if s == "0" {
-		return &raftdiag.Contact{}
+		return &model.Contact{}
 	}
 
 	d, err := time.ParseDuration(strings.ReplaceAll(s, "μ", "µ"))
 	if err != nil || d < 0 {
 		return nil
 	}
-	return &raftdiag.Contact{Ago: d}
+	return &model.Contact{Ago: d}
 }
 
 // isUnfinishedJSON reports whether a text is the beginning of an answer in JSON.

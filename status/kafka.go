@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Offsets of Kafka are exclusive: the high watermark is one above the commit, and the end
@@ -35,7 +35,7 @@ var kafkaStatus = format{
 		}
 
 		a := p.newAnswer(lines["HighWatermark"])
-		a.System = raftdiag.Kafka
+		a.System = model.Kafka
 		if id := values["LeaderId"]; id != "-1" && id != "" {
 			a.Self = []string{id}
 			a.setRole("Leader")
@@ -56,7 +56,7 @@ var kafkaStatus = format{
 			}
 
 			for _, x := range list {
-				s := raftdiag.Standing{Learner: i > 0, Line: int64(lines[column])}
+				s := model.Standing{Learner: i > 0, Line: int64(lines[column])}
 				switch x := x.(type) {
 				case float64:
 					s.Words = []string{strconv.Itoa(int(x))}
@@ -78,9 +78,9 @@ const observerSilence = 10 * time.Second
 
 // markReformatted merges an observer into the voter that has its node ID. The two differ in their directory IDs: either the
 // node was formatted again, or the observer is left over from before the voter was replaced.
-func markReformatted(peers []raftdiag.Standing) (merged []raftdiag.Standing) {
+func markReformatted(peers []model.Standing) (merged []model.Standing) {
 	for _, p := range peers {
-		i := slices.IndexFunc(merged, func(voter raftdiag.Standing) bool { return !voter.Learner && slices.Equal(voter.Words, p.Words) })
+		i := slices.IndexFunc(merged, func(voter model.Standing) bool { return !voter.Learner && slices.Equal(voter.Words, p.Words) })
 		if i < 0 {
 			merged = append(merged, p)
 		} else if isMoreRecent(p.Contact, merged[i].Contact) && p.Contact.Ago < observerSilence {
@@ -90,7 +90,7 @@ func markReformatted(peers []raftdiag.Standing) (merged []raftdiag.Standing) {
 	return merged
 }
 
-func isMoreRecent(a, b *raftdiag.Contact) bool {
+func isMoreRecent(a, b *model.Contact) bool {
 	if a == nil || b == nil {
 		return false
 	}
@@ -105,7 +105,7 @@ var kafkaTimeout = format{
 	read: func(p *page) []*answer {
 		line, _ := p.next()
 		a := p.newAnswer(1)
-		a.System = raftdiag.Kafka
+		a.System = model.Kafka
 		_, a.Failed, _ = strings.Cut(line, ": ")
 		for trace, _ := p.peek(); strings.HasSuffix(trace, line) || strings.HasPrefix(trace, "\tat "); trace, _ = p.peek() {
 			p.next()
@@ -122,7 +122,7 @@ var kafkaReplication = format{
 	read: func(p *page) []*answer {
 		t := p.takeColumns()
 		a := p.newAnswer(1)
-		a.System = raftdiag.Kafka
+		a.System = model.Kafka
 		now := int64(0)
 		for _, r := range t.rows {
 			if t.cell(r, "STATUS") == "Leader" {
@@ -131,7 +131,7 @@ var kafkaReplication = format{
 		}
 
 		for _, r := range t.rows {
-			s := raftdiag.Standing{Words: []string{t.cell(r, "NODEID")}, Learner: t.cell(r, "STATUS") == "Observer", Line: int64(r.line)}
+			s := model.Standing{Words: []string{t.cell(r, "NODEID")}, Learner: t.cell(r, "STATUS") == "Observer", Line: int64(r.line)}
 			if n := indexOf(t.cell(r, "LOGENDOFFSET")); n != nil && *n > 0 {
 				s.Match = new(*n - 1)
 			}
@@ -139,12 +139,12 @@ var kafkaReplication = format{
 			stamp := t.cell(r, "LASTFETCHTIMESTAMP")
 			if ms, ok := strings.CutSuffix(stamp, " ms ago"); ok {
 				if n, err := strconv.ParseInt(ms, 10, 64); err == nil {
-					s.Contact = &raftdiag.Contact{Ago: time.Duration(n) * time.Millisecond}
+					s.Contact = &model.Contact{Ago: time.Duration(n) * time.Millisecond}
 				}
 			} else if n, err := strconv.ParseInt(stamp, 10, 64); err == nil && n < 0 {
-				s.Contact = &raftdiag.Contact{Never: true}
+				s.Contact = &model.Contact{Never: true}
 			} else if err == nil && now > 0 {
-				s.Contact = &raftdiag.Contact{Ago: time.Duration(max(now-n, 0)) * time.Millisecond}
+				s.Contact = &model.Contact{Ago: time.Duration(max(now-n, 0)) * time.Millisecond}
 			}
 
 			if t.cell(r, "STATUS") == "Leader" {
@@ -163,7 +163,7 @@ var kafkaReplication = format{
 			return nil
 		}
 		if now > 1e12 {
-			a.Time = raftdiag.Stamp(now * 1e6)
+			a.Time = model.Stamp(now * 1e6)
 		}
 
 		a.Peers, a.Complete = markReformatted(a.Peers), true

@@ -3,7 +3,7 @@ package status
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ClickHouse Keeper answers four-letter words. target_committed_log_idx is its commit, and
@@ -18,7 +18,7 @@ var keeperLog = format{
 			return nil
 		}
 		a := p.newAnswer(lines["target_committed_log_idx"])
-		a.System = raftdiag.Keeper
+		a.System = model.Keeper
 		ifNumber(values["last_log_idx"], a.setLast)
 		ifNumber(values["target_committed_log_idx"], a.setCommit)
 		ifNumber(values["last_committed_log_idx"], a.setApplied)
@@ -53,7 +53,7 @@ var keeperMonitor = format{
 			return nil
 		}
 		a := p.newAnswer(lines["zk_server_state"])
-		a.System = raftdiag.Keeper
+		a.System = model.Keeper
 		a.setRole(values["zk_server_state"])
 		if n := indexOf(values["zk_outstanding_requests"]); n != nil {
 			a.Waiting = new(uint64(*n))
@@ -68,7 +68,7 @@ var keeperIdle = format{
 	read: func(p *page) []*answer {
 		p.next()
 		a := p.newAnswer(1)
-		a.System = raftdiag.Keeper
+		a.System = model.Keeper
 		a.setLeader()
 		return []*answer{a}
 	},
@@ -81,7 +81,7 @@ var redisRaft = format{
 	read: func(p *page) []*answer {
 		values, lines := map[string]string{}, map[string]int{}
 		a := p.newAnswer(1)
-		a.System = raftdiag.RedisRaft
+		a.System = model.RedisRaft
 		for {
 			line, ok := p.peek()
 			key, value, found := strings.Cut(line, ":")
@@ -102,7 +102,7 @@ var redisRaft = format{
 			return nil
 		}
 
-		a.System, a.Pos.Line = raftdiag.UnknownSystem, int64(lines["commit_index"])
+		a.System, a.Pos.Line = model.UnknownSystem, int64(lines["commit_index"])
 		a.setRole(values["role"])
 		ifNumber(values["current_term"], a.setTerm)
 		ifNumber(values["current_index"], a.setLast)
@@ -111,7 +111,7 @@ var redisRaft = format{
 
 		if id := values["node_id"]; id != "" {
 			a.Self = []string{id}
-			a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{id}, Self: true, Learner: values["is_voting"] == "no", Line: int64(lines["node_id"])})
+			a.Peers = append(a.Peers, model.Standing{Words: []string{id}, Self: true, Learner: values["is_voting"] == "no", Line: int64(lines["node_id"])})
 			a.Complete = true
 		}
 
@@ -126,8 +126,8 @@ var redisRaft = format{
 	},
 }
 
-func redisNode(value string, line int) raftdiag.Standing {
-	s := raftdiag.Standing{Line: int64(line)}
+func redisNode(value string, line int) model.Standing {
+	s := model.Standing{Line: int64(line)}
 	fields := map[string]string{}
 	for f := range strings.SplitSeq(value, ",") {
 		k, v, _ := strings.Cut(f, "=")

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Kubernetes only shows whether a node's process is running. Only the stopped pods of Raft systems are evidence: a running
@@ -14,11 +14,11 @@ import (
 // name.
 var raftPods = []struct {
 	name   *regexp.Regexp
-	system raftdiag.System
+	system model.System
 }{
-	{regexp.MustCompile(`^etcd-[a-z0-9.-]+$|-etcd-[0-9]+$`), raftdiag.Etcd}, {podOf("consul(-server)?"), raftdiag.Consul}, {podOf("vault"), raftdiag.Vault},
-	{podOf("nats"), raftdiag.NATS}, {podOf("rabbitmq(-server)?"), raftdiag.RabbitMQ}, {podOf("cockroachdb"), raftdiag.CockroachDB}, {podOf("tikv"), raftdiag.TiKV},
-	{podOf("keeper"), raftdiag.Keeper}, {podOf("rqlite"), raftdiag.Rqlite}, {podOf("redpanda"), raftdiag.Redpanda},
+	{regexp.MustCompile(`^etcd-[a-z0-9.-]+$|-etcd-[0-9]+$`), model.Etcd}, {podOf("consul(-server)?"), model.Consul}, {podOf("vault"), model.Vault},
+	{podOf("nats"), model.NATS}, {podOf("rabbitmq(-server)?"), model.RabbitMQ}, {podOf("cockroachdb"), model.CockroachDB}, {podOf("tikv"), model.TiKV},
+	{podOf("keeper"), model.Keeper}, {podOf("rqlite"), model.Rqlite}, {podOf("redpanda"), model.Redpanda},
 }
 
 func podOf(name string) *regexp.Regexp { return regexp.MustCompile(`(^|-)` + name + `-[0-9]+$`) }

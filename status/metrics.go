@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // slowSyncBucket is the bound of the bucket, in seconds, above which a sync counts as slow.
@@ -30,11 +30,11 @@ var prometheusText = format{
 // the committed one is 0 after a restart until something commits.
 func (p *page) newEtcdMetrics(all []series) *answer {
 	a := p.newAnswer(all[0].line)
-	a.System = raftdiag.Etcd
-	peers := map[string]*raftdiag.Standing{}
-	peer := func(id string, line int) *raftdiag.Standing {
+	a.System = model.Etcd
+	peers := map[string]*model.Standing{}
+	peer := func(id string, line int) *model.Standing {
 		if peers[id] == nil {
-			peers[id] = &raftdiag.Standing{Words: []string{id}, Line: int64(line)}
+			peers[id] = &model.Standing{Words: []string{id}, Line: int64(line)}
 		}
 		return peers[id]
 	}
@@ -92,7 +92,7 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 	}
 
 	if syncs > 0 && fast != nil {
-		a.Syncs = &raftdiag.Syncs{Count: syncs, Slow: syncs - min(*fast, syncs)}
+		a.Syncs = &model.Syncs{Count: syncs, Slow: syncs - min(*fast, syncs)}
 	}
 	if quota > 0 && size >= quota {
 		a.Troubles = append(a.Troubles, causes.QuotaExceeded)
@@ -107,8 +107,8 @@ func (p *page) newEtcdMetrics(all []series) *answer {
 	}
 
 	if len(a.Peers) > 0 && len(a.Self) > 0 {
-		a.Peers = append(a.Peers, raftdiag.Standing{Words: a.Self, Self: true})
-		a.Complete = !slices.ContainsFunc(a.Peers, func(p raftdiag.Standing) bool { return isInactive[p.Words[0]] && !isMember[p.Words[0]] })
+		a.Peers = append(a.Peers, model.Standing{Words: a.Self, Self: true})
+		a.Complete = !slices.ContainsFunc(a.Peers, func(p model.Standing) bool { return isInactive[p.Words[0]] && !isMember[p.Words[0]] })
 	}
 
 	a.addTimings(slices.DeleteFunc(all, func(s series) bool { return isRemoved(s.labels["To"]) }), etcdTimers, 0)

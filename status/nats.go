@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // /raftz has one object for each Raft group, under its account. pindex is the last index
@@ -50,7 +50,7 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 	in := []string{`"` + account + `"`, `"` + name + `"`}
 	at := func(keys ...string) int { return p.lineWith(append(slices.Clone(in), keys...)...) }
 	a := p.newAnswer(at(`"committed"`))
-	a.System, a.Group = raftdiag.NATS, name
+	a.System, a.Group = model.NATS, name
 	id := g.field("id").text()
 	a.Self = []string{id}
 	a.setRole(strings.ToLower(g.field("state").text()))
@@ -71,12 +71,12 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 	}
 
 	a.Lines = []int64{int64(at(`"pindex"`))}
-	leads := a.Role == raftdiag.Leader
-	zero := raftdiag.Index(0)
+	leads := a.Role == model.Leader
+	zero := model.Index(0)
 	peers := g.field("peers").object()
 	for _, peer := range slices.Sorted(maps.Keys(peers)) {
 		x := value{peers[peer]}
-		s := raftdiag.Standing{Words: []string{peer}, Line: int64(at(`"peers"`, `"`+peer+`"`, `"last_seen"`))}
+		s := model.Standing{Words: []string{peer}, Line: int64(at(`"peers"`, `"`+peer+`"`, `"last_seen"`))}
 		if w := x.field("name").text(); w != "" {
 			s.Words = append(s.Words, w)
 		}
@@ -90,7 +90,7 @@ func (p *page) natsGroup(account, name string, g value) *answer {
 		a.Peers = append(a.Peers, s)
 	}
 
-	own := raftdiag.Standing{Words: []string{id}, Self: true, Line: a.Pos.Line}
+	own := model.Standing{Words: []string{id}, Self: true, Line: a.Pos.Line}
 	if leads {
 		own.Match = new(a.Last)
 	}
@@ -110,14 +110,14 @@ var jsz = document{
 	read: func(p *page, v value) []*answer {
 		meta := v.field("meta_cluster")
 		a := p.newAnswer(p.lineWith(`"meta_cluster"`))
-		a.System, a.Group = raftdiag.NATS, "_meta_"
+		a.System, a.Group = model.NATS, "_meta_"
 		if id := v.field("server_id").text(); id != "" {
 			a.Self = []string{id}
 		}
 
 		a.setLeader(meta.field("leader").text())
 		if t, err := time.Parse(time.RFC3339Nano, v.field("now").text()); err == nil {
-			a.Time = raftdiag.Stamp(t.UnixNano())
+			a.Time = model.Stamp(t.UnixNano())
 		}
 		if n, ok := meta.field("pending").number(); ok {
 			a.Undone = &n
@@ -133,9 +133,9 @@ var natsMeta = boxed{
 	columns: []string{"LEADER", "CURRENT", "ACTIVE", "LAG"},
 	read: func(p *page, t *table) []*answer {
 		a := p.newAnswer(1)
-		a.System, a.Group = raftdiag.NATS, "_meta_"
+		a.System, a.Group = model.NATS, "_meta_"
 		for _, r := range t.rows {
-			s := raftdiag.Standing{Line: int64(r.line), Contact: parseContact(t.cell(r, "ACTIVE"))}
+			s := model.Standing{Line: int64(r.line), Contact: parseContact(t.cell(r, "ACTIVE"))}
 			for _, column := range []string{"ID", "CONNECTION NAME", "NAME"} {
 				if w := t.cell(r, column); w != "" {
 					s.Words = append(s.Words, w)
@@ -171,7 +171,7 @@ var noMetaLeader = format{
 	read: func(p *page) []*answer {
 		p.next()
 		a := p.newAnswer(1)
-		a.System, a.Group = raftdiag.NATS, "_meta_"
+		a.System, a.Group = model.NATS, "_meta_"
 		a.setLeader()
 		return []*answer{a}
 	},

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -23,7 +23,7 @@ var clusterStatus = format{
 	opens: func(line []byte) bool { return len(line) < 100 },
 	read: func(p *page) []*answer {
 		a := p.newAnswer(1)
-		a.System = raftdiag.OVN
+		a.System = model.OVN
 		first, _ := p.peek()
 		if group, ok := strings.CutPrefix(first, "Name: "); ok {
 			a.Group = strings.TrimSpace(group)
@@ -61,7 +61,7 @@ var clusterStatus = format{
 
 			if m := ovnServer.FindStringSubmatch(line); m != nil && strings.HasPrefix(line, " ") {
 				p.next()
-				s := raftdiag.Standing{Words: []string{m[1], strings.TrimPrefix(strings.TrimPrefix(m[3], "tcp:"), "ssl:")}, Self: strings.Contains(m[4], "(self)"),
+				s := model.Standing{Words: []string{m[1], strings.TrimPrefix(strings.TrimPrefix(m[3], "tcp:"), "ssl:")}, Self: strings.Contains(m[4], "(self)"),
 					Next: indexOf(m[5]), Match: indexOf(m[6]), Down: down[m[1]], Line: int64(p.lines)}
 				if s.Self {
 					s.Next = nil
@@ -71,7 +71,7 @@ var clusterStatus = format{
 					s.Vote = []string{vote}
 				}
 				if ms, err := strconv.ParseInt(m[7], 10, 64); err == nil {
-					s.Contact = &raftdiag.Contact{Ago: time.Duration(ms) * time.Millisecond}
+					s.Contact = &model.Contact{Ago: time.Duration(ms) * time.Millisecond}
 				}
 
 				a.Peers = append(a.Peers, s)
@@ -138,7 +138,7 @@ var clusterStatus = format{
 			a.setLeader(leader)
 		}
 
-		a.Complete = len(a.Peers) > 0 && a.Role != raftdiag.UnknownRole
+		a.Complete = len(a.Peers) > 0 && a.Role != model.UnknownRole
 		return []*answer{a}
 	},
 }

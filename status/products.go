@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The member lists and health summaries of products that show no indexes.
@@ -29,7 +29,7 @@ var rpkHealth = format{
 		}
 
 		for id := range strings.FieldsSeq(strings.Trim(all.value, "[]")) {
-			s := raftdiag.Standing{Words: []string{id}, Line: int64(all.line)}
+			s := model.Standing{Words: []string{id}, Line: int64(all.line)}
 			s.Down = strings.Contains(" "+strings.Trim(down.value, "[]")+" ", " "+id+" ")
 			if s.Down {
 				s.Line = int64(down.line)

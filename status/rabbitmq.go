@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const quorumStatus = "rabbitmq-queues quorum_status"
@@ -45,23 +45,23 @@ var replicas = boxed{
 
 // shareMemberList gives each answer the full member list. If all members responded and none leads, there is no leader.
 func shareMemberList(list []*answer) []*answer {
-	var peers []raftdiag.Standing
+	var peers []model.Standing
 	for _, a := range list {
 		learner := len(a.Peers) > 0 && a.Peers[0].Learner
-		peers = append(peers, raftdiag.Standing{Words: a.Self, Learner: learner, Line: a.Pos.Line})
+		peers = append(peers, model.Standing{Words: a.Self, Learner: learner, Line: a.Pos.Line})
 	}
 
-	mayLead := slices.ContainsFunc(list, func(a *answer) bool { return a.Role == raftdiag.Leader || a.Failed != "" })
+	mayLead := slices.ContainsFunc(list, func(a *answer) bool { return a.Role == model.Leader || a.Failed != "" })
 	for _, a := range list {
 		a.NoLeader = a.NoLeader || !mayLead
-		a.Peers, a.Complete = append([]raftdiag.Standing{}, peers...), true
+		a.Peers, a.Complete = append([]model.Standing{}, peers...), true
 	}
 	return list
 }
 
 func (p *page) newReplicaAnswer(line int, cell func(columns ...string) string) *answer {
 	a := p.newAnswer(line)
-	a.System, a.Self = raftdiag.RabbitMQ, []string{cell("NODE NAME")}
+	a.System, a.Self = model.RabbitMQ, []string{cell("NODE NAME")}
 	state := cell("RAFT STATE")
 	a.setRole(state)
 	ifNumber(cell("TERM"), a.setTerm)
@@ -75,12 +75,12 @@ func (p *page) newReplicaAnswer(line int, cell func(columns ...string) string) *
 	case state == "candidate" || state == "pre_vote":
 		a.setLeader()
 	case state == "await_condition" || state == "recover" || state == "receive_snapshot": // running, but in no Raft role
-	case a.Role == raftdiag.UnknownRole:
+	case a.Role == model.UnknownRole:
 		a.Failed = state
 	}
 
 	if m := cell("MEMBERSHIP"); m != "" && m != "voter" {
-		a.Peers = []raftdiag.Standing{{Words: a.Self, Learner: true}}
+		a.Peers = []model.Standing{{Words: a.Self, Learner: true}}
 	}
 	return a
 }
@@ -134,7 +134,7 @@ var rabbitAlarms = format{
 			}
 			p.next()
 			a := p.newAnswer(p.lines)
-			a.System, a.Self = raftdiag.RabbitMQ, []string{m[2]}
+			a.System, a.Self = model.RabbitMQ, []string{m[2]}
 			a.Troubles = []string{causes.Overloaded}
 			if m[1] == "Free disk space" {
 				a.Troubles = []string{causes.DiskFull}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // rqliteStatus is rqlite's /status: the Stats of hashicorp/raft in JSON. Its fsm_index shows what was written to SQLite, as
@@ -18,7 +18,7 @@ var rqliteStatus = document{
 		store := v.field("store")
 		raft := store.field("raft")
 		a := p.hashiRaft(func(key string) (string, int) { return raft.field(key).text(), p.lineWith(`"raft"`, `"`+key+`"`) })
-		a.System = raftdiag.Rqlite
+		a.System = model.Rqlite
 		a.Undone = nil
 		if id := store.field("node_id").text(); id != "" {
 			a.Self = []string{id}
@@ -34,7 +34,7 @@ var rqliteStatus = document{
 			a.Peers, a.Complete = nil, true
 			for _, n := range nodes {
 				id := n.field("id").text()
-				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{id, n.field("addr").text()}, Learner: n.field("suffrage").text() == "Nonvoter", Line: int64(p.lineWith(`"nodes"`, `"`+id+`"`))})
+				a.Peers = append(a.Peers, model.Standing{Words: []string{id, n.field("addr").text()}, Learner: n.field("suffrage").text() == "Nonvoter", Line: int64(p.lineWith(`"nodes"`, `"`+id+`"`))})
 			}
 		}
 		return []*answer{a}
@@ -85,7 +85,7 @@ var cockroachRange = document{
 			s := x.field("raft_state|raftState")
 			id := s.field("replica_id|replicaId").text()
 			a := p.newAnswer(p.lineWith(`"state"`, `"State`, `"progress"`))
-			a.System = raftdiag.CockroachDB
+			a.System = model.CockroachDB
 			a.Self = []string{id}
 			if key := x.field("state", "state", "desc", "range_id|rangeId").text(); key != "" {
 				a.Group = "r" + key
@@ -131,7 +131,7 @@ func replicaStates(v value) []value {
 func (a *answer) addProgress(p *page, rows value, self string) {
 	for _, peer := range slices.Sorted(maps.Keys(rows.object())) {
 		x := value{rows.object()[peer]}
-		a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{peer}, Self: peer == self, Match: x.field("match").index(), Next: x.field("next").index(), State: x.field("state").text(),
+		a.Peers = append(a.Peers, model.Standing{Words: []string{peer}, Self: peer == self, Match: x.field("match").index(), Next: x.field("next").index(), State: x.field("state").text(),
 			Paused: x.field("paused").isTrue(), Line: int64(p.lineWith(`"progress"`, `"`+peer+`"`, `"match"`))})
 	}
 	a.Complete = len(a.Peers) > 0
@@ -149,14 +149,14 @@ var tikvRegion = document{
 		for _, id := range slices.Sorted(maps.Keys(regions)) {
 			x := value{regions[id]}
 			a := p.newAnswer(p.lineWith(`"`+id+`"`, `"last_index"`))
-			a.System, a.Group = raftdiag.TiKV, "region "+id
+			a.System, a.Group = model.TiKV, "region "+id
 			hard := x.field("raft_local_state", "hard_state")
 			hard.field("term").ifNumber(a.setTerm)
 			hard.field("commit").ifNumber(a.setCommit)
 			x.field("raft_local_state", "last_index").ifNumber(a.setLast)
 			x.field("raft_apply_state", "applied_index").ifNumber(a.setApplied)
 			for _, peer := range x.field("region_local_state", "region", "peers").list() {
-				a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{"store " + peer.field("store_id").text()}, Learner: strings.Contains(peer.field("role").text(), "Learner"), Line: a.Pos.Line})
+				a.Peers = append(a.Peers, model.Standing{Words: []string{"store " + peer.field("store_id").text()}, Learner: strings.Contains(peer.field("role").text(), "Learner"), Line: a.Pos.Line})
 			}
 			a.Complete = len(a.Peers) > 0
 			out = append(out, a)
@@ -174,7 +174,7 @@ var pdRegion = document{
 	read: func(p *page, v value) []*answer {
 		id := v.field("id").text()
 		a := p.newAnswer(p.lineWith(`"peers"`))
-		a.System, a.Group = raftdiag.TiKV, "region "+id
+		a.System, a.Group = model.TiKV, "region "+id
 		if l := v.field("leader", "store_id").text(); l != "" && l != "0" {
 			a.setLeader("store " + l)
 		}
@@ -186,7 +186,7 @@ var pdRegion = document{
 
 		for _, peer := range v.field("peers").list() {
 			store := peer.field("store_id").text()
-			s := raftdiag.Standing{Words: []string{"store " + store}, Learner: peer.field("role_name|role").text() == "Learner", Down: down[store], Line: a.Pos.Line}
+			s := model.Standing{Words: []string{"store " + store}, Learner: peer.field("role_name|role").text() == "Learner", Down: down[store], Line: a.Pos.Line}
 			if s.Down {
 				s.Line = int64(p.lineWith(`"down_peers"`))
 			}
@@ -208,7 +208,7 @@ var pdStores = document{
 			store := x.field("store")
 			if state := store.field("state_name").text(); state == "Down" || state == "Disconnected" {
 				a := p.newAnswer(p.lineWith(`"`+store.field("address").text()+`"`, `"state_name"`))
-				a.System, a.Self, a.Failed = raftdiag.TiKV, []string{"store " + store.field("id").text()}, "PD reports it as "+state
+				a.System, a.Self, a.Failed = model.TiKV, []string{"store " + store.field("id").text()}, "PD reports it as "+state
 				out = append(out, a)
 			}
 		}

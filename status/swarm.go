@@ -3,7 +3,7 @@ package status
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // dockerNodes is docker node ls. Only MANAGER STATUS concerns Raft; it is empty for workers. No index is printed.
@@ -14,14 +14,14 @@ var dockerNodes = format{
 	read: func(p *page) []*answer {
 		t := p.takeColumns()
 		a := p.newAnswer(1)
-		a.System = raftdiag.Swarm
+		a.System = model.Swarm
 		for _, r := range t.rows {
 			state := t.cell(r, "MANAGER STATUS")
 			if state == "" {
 				continue
 			}
 			id, asked := strings.CutSuffix(t.cell(r, "ID"), "*")
-			s := raftdiag.Standing{Words: []string{strings.TrimSpace(id), t.cell(r, "HOSTNAME")}, Down: state == "Unreachable", Line: int64(r.line)}
+			s := model.Standing{Words: []string{strings.TrimSpace(id), t.cell(r, "HOSTNAME")}, Down: state == "Unreachable", Line: int64(r.line)}
 			if asked {
 				s.Self, a.Self = true, s.Words
 			}
@@ -54,7 +54,7 @@ var dockerError = format{
 			return nil
 		}
 		a := p.newAnswer(1)
-		a.System = raftdiag.Swarm
+		a.System = model.Swarm
 		a.setLeader()
 		return []*answer{a}
 	},

@@ -9,13 +9,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A timer is a histogram or a summary that times an operation. Only its _sum and _count are read.
 type timer struct {
 	name      string
-	kind      raftdiag.TimingKind
+	kind      model.TimingKind
 	unit      time.Duration
 	peerLabel string // of a round trip
 }
@@ -24,23 +24,23 @@ const etcdRoundTrip = "etcd_network_peer_round_trip_time_seconds"
 
 // etcd records its smoothed round-trip time to each peer twice every 30 s.
 var etcdTimers = []timer{
-	{"etcd_disk_wal_fsync_duration_seconds", raftdiag.WALFsyncTime, time.Second, ""},
-	{"etcd_disk_backend_commit_duration_seconds", raftdiag.BackendCommitTime, time.Second, ""},
-	{etcdRoundTrip, raftdiag.RoundTripTime, time.Second, "To"},
+	{"etcd_disk_wal_fsync_duration_seconds", model.WALFsyncTime, time.Second, ""},
+	{"etcd_disk_backend_commit_duration_seconds", model.BackendCommitTime, time.Second, ""},
+	{etcdRoundTrip, model.RoundTripTime, time.Second, "To"},
 }
 
 // hashicorpTimers are those of hashicorp/raft, without the product's prefix. Only the leader times round trips.
 // appendEntries is of no use for that, since it includes the follower's disk.
 var hashicorpTimers = []timer{
-	{"raft_leader_dispatchLog", raftdiag.LogAppendTime, time.Millisecond, ""},
-	{"raft_rpc_appendEntries_storeLogs", raftdiag.LogAppendTime, time.Millisecond, ""},
-	{"raft_boltdb_storeLogs", raftdiag.LogAppendTime, time.Millisecond, ""},
-	{hashicorpHeartbeat, raftdiag.RoundTripTime, time.Millisecond, "peer_id"},
+	{"raft_leader_dispatchLog", model.LogAppendTime, time.Millisecond, ""},
+	{"raft_rpc_appendEntries_storeLogs", model.LogAppendTime, time.Millisecond, ""},
+	{"raft_boltdb_storeLogs", model.LogAppendTime, time.Millisecond, ""},
+	{hashicorpHeartbeat, model.RoundTripTime, time.Millisecond, "peer_id"},
 }
 
 const hashicorpHeartbeat = "raft_replication_heartbeat"
 
-var hashicorpPrefixes = map[string]raftdiag.System{"consul": raftdiag.Consul, "vault": raftdiag.Vault, "nomad": raftdiag.Nomad}
+var hashicorpPrefixes = map[string]model.System{"consul": model.Consul, "vault": model.Vault, "nomad": model.Nomad}
 
 // addTimings adds the timers that have both a sum and a count. Those of one kind and peer are added up.
 func (a *answer) addTimings(all []series, timers []timer, period time.Duration) {
@@ -64,16 +64,16 @@ func (a *answer) addTimings(all []series, timers []timer, period time.Duration) 
 		if !ok {
 			continue
 		}
-		a.addTiming(raftdiag.Timing{Kind: t.kind, Peer: peer, Count: count, Total: time.Duration(total), Period: period, Line: int64(sum.line)})
+		a.addTiming(model.Timing{Kind: t.kind, Peer: peer, Count: count, Total: time.Duration(total), Period: period, Line: int64(sum.line)})
 	}
 }
 
-func (a *answer) addTiming(t raftdiag.Timing) {
-	if t.Peer != "" && !slices.ContainsFunc(a.Peers, func(p raftdiag.Standing) bool { return slices.Contains(p.Words, t.Peer) }) {
-		a.Peers = append(a.Peers, raftdiag.Standing{Words: []string{t.Peer}, Line: t.Line})
+func (a *answer) addTiming(t model.Timing) {
+	if t.Peer != "" && !slices.ContainsFunc(a.Peers, func(p model.Standing) bool { return slices.Contains(p.Words, t.Peer) }) {
+		a.Peers = append(a.Peers, model.Standing{Words: []string{t.Peer}, Line: t.Line})
 	}
 
-	i := slices.IndexFunc(a.Timings, func(o raftdiag.Timing) bool { return o.Kind == t.Kind && o.Peer == t.Peer })
+	i := slices.IndexFunc(a.Timings, func(o model.Timing) bool { return o.Kind == t.Kind && o.Peer == t.Peer })
 	if i < 0 {
 		a.Timings = append(a.Timings, t)
 		return
@@ -137,7 +137,7 @@ func (p *page) readHashicorpMetrics(all []series, period time.Duration) []*answe
 
 // splitHashicorpMetric returns the product of a Raft metric, and its name from "raft_" on. Users can change the prefix,
 // so a timer of hashicorp/raft counts behind any prefix; the product is then unknown.
-func splitHashicorpMetric(full string) (system raftdiag.System, name string, ok bool) {
+func splitHashicorpMetric(full string) (system model.System, name string, ok bool) {
 	prefix, name, _ := strings.Cut(full, "_")
 	if system, ok = hashicorpPrefixes[prefix]; ok && strings.HasPrefix(name, "raft_") {
 		return system, name, true
@@ -176,7 +176,7 @@ var hashicorpMetrics = document{
 
 		list := p.readHashicorpMetrics(all, 10*time.Second)
 		if at, err := time.Parse("2006-01-02 15:04:05 -0700 MST", v.field("Timestamp").text()); err == nil && list != nil {
-			list[0].Time = cmp.Or(p.head().time, raftdiag.Stamp(at.Add(10*time.Second).UnixNano()))
+			list[0].Time = cmp.Or(p.head().time, model.Stamp(at.Add(10*time.Second).UnixNano()))
 		}
 		return list
 	},

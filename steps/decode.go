@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // errDamaged is returned for malformed input.
@@ -22,22 +22,22 @@ type decoder struct {
 	lanes  []laneName
 	texts  []string
 	lane   uint64
-	time   raftdiag.Stamp
+	time   model.Stamp
 	line   int64
 	source string
-	ev     raftdiag.Event
-	traces map[string]raftdiag.EventTrace // by their shared text
+	ev     model.Event
+	traces map[string]model.EventTrace // by their shared text
 }
 
 // A laneName identifies a lane within a file.
 type laneName struct {
 	writer, group string
-	node          raftdiag.NodeID
+	node          model.NodeID
 	source        string // of its first event
 }
 
 // events calls each for every event of section b. each must not retain the event.
-func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
+func (r *decoder) events(b []byte, each func(*model.Event)) error {
 	r.b, r.bad = b, false
 	for len(r.b) > 0 && !r.bad {
 		id := r.number()
@@ -48,7 +48,7 @@ func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 		}
 
 		if id == uint64(len(r.shapes)+1) {
-			r.shapes = append(r.shapes, shape{kind: raftdiag.Kind(r.number()), set: raftdiag.Field(r.number()), what: r.number()})
+			r.shapes = append(r.shapes, shape{kind: model.Kind(r.number()), set: model.Field(r.number()), what: r.number()})
 		}
 		if id > uint64(len(r.shapes)) {
 			return errDamaged
@@ -60,7 +60,7 @@ func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 		case lane == 0:
 			lane = r.lane
 		case lane == uint64(len(r.lanes)+1):
-			r.lanes = append(r.lanes, laneName{writer: r.string(), group: r.string(), node: raftdiag.NodeID(r.number()), source: r.source})
+			r.lanes = append(r.lanes, laneName{writer: r.string(), group: r.string(), node: model.NodeID(r.number()), source: r.source})
 		}
 
 		if lane == 0 || lane > uint64(len(r.lanes)) {
@@ -68,10 +68,10 @@ func (r *decoder) events(b []byte, each func(*raftdiag.Event)) error {
 		}
 
 		r.lane = lane
-		r.time += raftdiag.Stamp(r.signed())
+		r.time += model.Stamp(r.signed())
 		r.line += r.signed()
 		l, e := &r.lanes[lane-1], &r.ev
-		*e = raftdiag.Event{Kind: s.kind, Set: s.set, Pos: raftdiag.Position{Source: r.source, Line: r.line}, Time: r.time,
+		*e = model.Event{Kind: s.kind, Set: s.set, Pos: model.Position{Source: r.source, Line: r.line}, Time: r.time,
 			Node: l.node, Group: l.group, Writer: l.writer}
 
 		for m := s.what & (1<<isReject - 1); m != 0; m &= m - 1 {
@@ -103,53 +103,53 @@ func (r *decoder) put(bit int) {
 	v, e := r.number(), &r.ev
 	switch bit {
 	case numType:
-		e.Type = raftdiag.MessageType(v)
+		e.Type = model.MessageType(v)
 	case numFrom:
-		e.From = raftdiag.NodeID(v)
+		e.From = model.NodeID(v)
 	case numTo:
-		e.To = raftdiag.NodeID(v)
+		e.To = model.NodeID(v)
 	case numTerm:
-		e.Term = raftdiag.Term(v)
+		e.Term = model.Term(v)
 	case numLogTerm:
-		e.LogTerm = raftdiag.Term(v)
+		e.LogTerm = model.Term(v)
 	case numIndex:
-		e.Index = raftdiag.Index(v)
+		e.Index = model.Index(v)
 	case numCommit:
-		e.Commit = raftdiag.Index(v)
+		e.Commit = model.Index(v)
 	case numEntries:
 		e.Entries = v
 	case numEntryTerm:
-		e.EntryTerm = raftdiag.Term(v)
+		e.EntryTerm = model.Term(v)
 	case numHint:
-		e.Hint = raftdiag.Index(v)
+		e.Hint = model.Index(v)
 	case numSnapshot:
-		e.Snapshot = raftdiag.Index(v)
+		e.Snapshot = model.Index(v)
 	case numPeer:
-		e.Peer = raftdiag.NodeID(v)
+		e.Peer = model.NodeID(v)
 	case numMatch:
-		e.Match = raftdiag.Index(v)
+		e.Match = model.Index(v)
 	case numNext:
-		e.Next = raftdiag.Index(v)
+		e.Next = model.Index(v)
 	case numState:
-		e.State = raftdiag.ProgressState(v)
+		e.State = model.ProgressState(v)
 	case numPending:
-		e.PendingSnapshot = raftdiag.Index(v)
+		e.PendingSnapshot = model.Index(v)
 	case numInflight:
 		e.Inflight = v
 	case numRole:
-		e.Role = raftdiag.Role(v)
+		e.Role = model.Role(v)
 	case numOldRole:
-		e.OldRole = raftdiag.Role(v)
+		e.OldRole = model.Role(v)
 	case numVote:
-		e.Vote = raftdiag.NodeID(v)
+		e.Vote = model.NodeID(v)
 	case numLead:
-		e.Lead = raftdiag.NodeID(v)
+		e.Lead = model.NodeID(v)
 	case numApplied:
-		e.Applied = raftdiag.Index(v)
+		e.Applied = model.Index(v)
 	case numFirst:
-		e.First = raftdiag.Index(v)
+		e.First = model.Index(v)
 	case numLast:
-		e.Last = raftdiag.Index(v)
+		e.Last = model.Index(v)
 	case numUnstable:
 		e.Unstable = v
 	case numCount:
@@ -159,7 +159,7 @@ func (r *decoder) put(bit int) {
 	case numPersisted:
 		e.Persisted = v
 	case numEntryType:
-		e.EntryType = raftdiag.EntryType(v)
+		e.EntryType = model.EntryType(v)
 	case numSize:
 		e.Size = v
 	case numDuration:
@@ -174,37 +174,37 @@ func (r *decoder) rest(what uint64) error {
 	}
 
 	if what>>hasConfig&1 != 0 {
-		c := &raftdiag.Config{}
+		c := &model.Config{}
 		e.Config = c
-		for _, list := range [...]*[]raftdiag.NodeID{&c.Voters, &c.VotersOutgoing, &c.Learners, &c.LearnersNext} {
+		for _, list := range [...]*[]model.NodeID{&c.Voters, &c.VotersOutgoing, &c.Learners, &c.LearnersNext} {
 			n := r.number()
 			if n == 0 || n-1 > uint64(len(r.b)) {
 				r.bad = r.bad || n > 0
 				continue
 			}
-			*list = make([]raftdiag.NodeID, n-1)
+			*list = make([]model.NodeID, n-1)
 			for i := range *list {
-				(*list)[i] = raftdiag.NodeID(r.number())
+				(*list)[i] = model.NodeID(r.number())
 			}
 		}
 		c.AutoLeave = r.number() != 0
 	}
 
 	if what>>hasSymptom&1 != 0 {
-		y := &raftdiag.Symptom{}
+		y := &model.Symptom{}
 		e.Symptom = y
-		y.Sign, y.Trouble = raftdiag.Sign(r.number()), raftdiag.Trouble(r.number())
-		y.Level, y.Way = raftdiag.Level(r.number()), raftdiag.Way(r.number())
+		y.Sign, y.Trouble = model.Sign(r.number()), model.Trouble(r.number())
+		y.Level, y.Way = model.Level(r.number()), model.Way(r.number())
 		y.Self, y.Peer = r.list(), r.list()
 		for n := r.length(); n > 0 && !r.bad; n-- {
-			y.Members = append(y.Members, raftdiag.Member{Words: r.list(), Learner: r.number() != 0})
+			y.Members = append(y.Members, model.Member{Words: r.list(), Learner: r.number() != 0})
 		}
 		y.What, y.Condition, _ = strings.Cut(r.text(), conditionMark)
 		y.Election, y.Heartbeat = time.Duration(r.number()), time.Duration(r.number())
 	}
 
 	if what>>hasStatus&1 != 0 {
-		e.Status = &raftdiag.Status{}
+		e.Status = &model.Status{}
 		if err := json.Unmarshal([]byte(r.string()), e.Status); err != nil {
 			return errDamaged
 		}
@@ -226,12 +226,12 @@ func (r *decoder) trace() error {
 	seq, request, hash, text := r.number(), r.number(), r.number(), r.text()
 	t, ok := r.traces[text]
 	if !ok {
-		var shared raftdiag.Event
+		var shared model.Event
 		if shared.UnmarshalJSON([]byte(text)) != nil {
 			return errDamaged
 		}
 		if r.traces == nil {
-			r.traces = map[string]raftdiag.EventTrace{}
+			r.traces = map[string]model.EventTrace{}
 		}
 		t, r.traces[text] = shared.Trace, shared.Trace
 	}

@@ -5,7 +5,7 @@ import (
 	"encoding/json"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Each event is encoded as
@@ -71,8 +71,8 @@ const (
 
 // A shape is the layout that many events share.
 type shape struct {
-	kind raftdiag.Kind
-	set  raftdiag.Field
+	kind model.Kind
+	set  model.Field
 	what uint64 // bits of the list above
 }
 
@@ -87,7 +87,7 @@ type encoder struct {
 	texts   map[string]uint32
 	lanes   uint32
 	lane    uint32 // of the newest event
-	time    raftdiag.Stamp
+	time    model.Stamp
 	line    int64
 	source  string
 	scratch []byte
@@ -104,7 +104,7 @@ func newEncoder() *encoder {
 type laneID = uint32
 
 // add writes an event. lane is the number of its lane here, which add sets if it is 0.
-func (w *encoder) add(e *raftdiag.Event, lane *laneID) {
+func (w *encoder) add(e *model.Event, lane *laneID) {
 	if e.Pos.Source != w.source {
 		w.source = strings.Clone(e.Pos.Source)
 		w.buf = append(w.buf, 0)
@@ -164,7 +164,7 @@ func (w *encoder) add(e *raftdiag.Event, lane *laneID) {
 	flag(hasSymptom, e.Symptom != nil)
 	flag(hasStatus, e.Status != nil)
 	flag(hasCall, e.Trace.Call != nil)
-	flag(hasTrace, e.Trace != raftdiag.EventTrace{})
+	flag(hasTrace, e.Trace != model.EventTrace{})
 	w.scratch = b
 
 	id, known := w.shape(s)
@@ -215,13 +215,13 @@ func (w *encoder) shape(s shape) (uint32, bool) {
 	return id, ok
 }
 
-func (w *encoder) rest(e *raftdiag.Event) {
+func (w *encoder) rest(e *model.Event) {
 	if e.Text != "" {
 		w.text(e.Text)
 	}
 
 	if c := e.Config; c != nil {
-		for _, list := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
+		for _, list := range [...][]model.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
 			if list == nil {
 				w.number(0)
 				continue
@@ -266,7 +266,7 @@ func (w *encoder) rest(e *raftdiag.Event) {
 		w.buf = appendString(w.buf, string(b))
 	}
 
-	if e.Trace != (raftdiag.EventTrace{}) {
+	if e.Trace != (model.EventTrace{}) {
 		w.trace(e.Trace)
 	}
 	if e.Trace.Call != nil {
@@ -275,11 +275,11 @@ func (w *encoder) rest(e *raftdiag.Event) {
 }
 
 // trace writes the numbers, and then the rest as one text, which many events share.
-func (w *encoder) trace(t raftdiag.EventTrace) {
+func (w *encoder) trace(t model.EventTrace) {
 	w.number(t.Seq)
 	w.number(t.Request)
 	w.number(t.Hash)
-	shared := raftdiag.Event{Kind: raftdiag.Booted, Trace: raftdiag.EventTrace{Site: t.Site, Tracer: t.Tracer, Names: t.Names}}
+	shared := model.Event{Kind: model.Booted, Trace: model.EventTrace{Site: t.Site, Tracer: t.Tracer, Names: t.Names}}
 	w.text(string(shared.AppendJSON(nil)))
 }
 

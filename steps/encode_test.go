@@ -3,7 +3,7 @@ package steps
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestTraceIsEncoded(t *testing.T) {
@@ -14,14 +14,14 @@ func TestTraceIsEncoded(t *testing.T) {
 		`{"kind":"sent","seq":3,"request":5,"at":"raft.go:7","func":"apply"}`,
 		`{"kind":"stop"}`,
 	} {
-		var e raftdiag.Event
+		var e model.Event
 		if err := e.UnmarshalJSON([]byte(line)); err != nil {
 			t.Fatal(err)
 		}
 		w.buf = nil
 		w.add(&e, &lane)
 		got := ""
-		if err := r.events(w.buf, func(e *raftdiag.Event) { got += string(e.AppendJSON(nil)) }); err != nil || got != line {
+		if err := r.events(w.buf, func(e *model.Event) { got += string(e.AppendJSON(nil)) }); err != nil || got != line {
 			t.Errorf("%s is decoded as %s, %v", line, got, err)
 		}
 	}

@@ -3,9 +3,9 @@ package steps
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -57,7 +57,7 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 
 	tap := func(next sink) sink {
 		tracks := map[laneKey]*picture.Track{}
-		return calls.Tap(func(e *raftdiag.Event) {
+		return calls.Tap(func(e *model.Event) {
 			key := (laneKey{e.Writer, e.Group, e.Node})
 			if isDerived { // the scan has drawn the others
 				if tracks[key] == nil {

@@ -13,9 +13,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -153,7 +153,7 @@ func (l *scanSet) readPart(ctx context.Context, part, workers int) (logs *diagno
 // A Partial is a partial report that was read.
 type Partial struct {
 	partial
-	groups []raftdiag.Group
+	groups []model.Group
 }
 
 // ReadPartial reads what Judge wrote. name is for errors.
@@ -164,7 +164,7 @@ func ReadPartial(in io.Reader, name string) (*Partial, error) {
 		case tagHeader:
 			return json.Unmarshal(b, &p.partial)
 		case tagGroups:
-			var some []raftdiag.Group
+			var some []model.Group
 			err := json.Unmarshal(b, &some)
 			p.groups = append(p.groups, some...)
 			return err
@@ -190,7 +190,7 @@ type MergeOptions struct {
 
 // A Merged is the report of a whole cluster.
 type Merged struct {
-	Report   *raftdiag.Report
+	Report   *model.Report
 	ctx      context.Context
 	scanSet  *scanSet
 	logs     *diagnose.Logs
@@ -263,7 +263,7 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 	store.Discard(l.result.IsLeftOut)
 	store.DiscardSpeakers(l.result.IsBystander)
 	t := store.Signs(l.result.Node)
-	var groups []raftdiag.Group
+	var groups []model.Group
 	for _, part := range slices.Sorted(maps.Keys(by)) {
 		p := by[part]
 		groups = append(groups, p.groups...)
@@ -277,7 +277,7 @@ func (l *scanSet) merge(ctx context.Context, partials []*Partial, o MergeOptions
 		groups = nil
 	}
 
-	slices.SortFunc(groups, func(a, b raftdiag.Group) int { return strings.Compare(a.Group, b.Group) })
+	slices.SortFunc(groups, func(a, b model.Group) int { return strings.Compare(a.Group, b.Group) })
 	first := by[0]
 	m := &Merged{ctx: ctx, scanSet: l, logs: &diagnose.Logs{Result: l.result, Timelines: t},
 		options: JudgeOptions{Patience: first.Patience, Complete: first.Complete, Workers: o.Workers, Formats: o.Formats}.options()}

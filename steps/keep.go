@@ -7,7 +7,7 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -42,7 +42,7 @@ func (k *keptLines) add(line int64, file int) {
 }
 
 // keep notes the lines of e that a report may quote.
-func (f *feed) keep(file int, e *raftdiag.Event) {
+func (f *feed) keep(file int, e *model.Event) {
 	if !f.s.o.KeepLines {
 		return
 	}
@@ -120,7 +120,7 @@ func (f *feed) writeLines(r *parser.Result, pack *zstd.Encoder) {
 			continue
 		}
 		line := int64(i)
-		text := r.Text(raftdiag.Position{Source: f.source, Line: line})
+		text := r.Text(model.Position{Source: f.source, Line: line})
 		put(int(code)-fileBias, line, text)
 		for _, file := range f.kept.more[line] {
 			put(file, line, text)

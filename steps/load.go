@@ -14,8 +14,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -110,12 +110,12 @@ func load(ctx context.Context, scans []fs.FS, formats *parser.Described) (*scanS
 	return l, nil
 }
 
-type sink = func(*raftdiag.Event)
+type sink = func(*model.Event)
 
 // replay adds the events in the given files of every log to store. If only is not nil, it skips all other named groups.
 // tap, which may be nil, gets the events of each source before store.
 func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int, only *string, workers int, tap func(sink) sink) error {
-	add := map[string]func(*raftdiag.Event){}
+	add := map[string]func(*model.Event){}
 	for _, t := range l.result.Turns() {
 		open := store.Open
 		if t.GoesOn {
@@ -169,11 +169,11 @@ func (l *scanSet) replay(ctx context.Context, store *timeline.Store, files []int
 	return errors.Join(errs...)
 }
 
-func (l *scanSet) replayFile(s *scanned, part int, add map[string]func(*raftdiag.Event), only *string) error {
+func (l *scanSet) replayFile(s *scanned, part int, add map[string]func(*model.Event), only *string) error {
 	name := fileName(s.name, part)
 	d := &decoder{}
 	source := ""
-	var to func(*raftdiag.Event)
+	var to func(*model.Event)
 	err := sections(s.from, name, string([]rune{tagEvents, tagTraces, tagLines}), func(tag byte, b []byte) error {
 		switch tag {
 		case tagTraces:
@@ -182,7 +182,7 @@ func (l *scanSet) replayFile(s *scanned, part int, add map[string]func(*raftdiag
 			return l.lines.add(b)
 		}
 
-		return d.events(b, func(e *raftdiag.Event) {
+		return d.events(b, func(e *model.Event) {
 			if only != nil && e.Group != "" && e.Group != *only {
 				return
 			}
@@ -231,7 +231,7 @@ func (l *scanSet) shard(store *timeline.Store, first bool) {
 	samples := map[string][]timeline.Sample{}
 	for _, s := range l.logs {
 		for _, x := range s.Samples {
-			samples[x.Source] = append(samples[x.Source], timeline.Sample{Writer: x.Writer, Group: x.Group, Node: raftdiag.NodeID(x.Node)})
+			samples[x.Source] = append(samples[x.Source], timeline.Sample{Writer: x.Writer, Group: x.Group, Node: model.NodeID(x.Node)})
 		}
 	}
 	store.Apart(first, samples)

@@ -20,8 +20,8 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -349,7 +349,7 @@ type feed struct {
 
 type laneKey struct {
 	writer, group string
-	node          raftdiag.NodeID
+	node          model.NodeID
 }
 
 // A lane holds the output state for one writer, group and node of a source.
@@ -362,20 +362,20 @@ type lane struct {
 	track  *picture.Track
 }
 
-func (l *lane) holds(e *raftdiag.Event) bool {
+func (l *lane) holds(e *model.Event) bool {
 	return l.node == e.Node && l.group == e.Group && l.writer == e.Writer
 }
 
 // open begins a source.
-func (s *scanner) open(source string, _ int) func(*raftdiag.Event) {
+func (s *scanner) open(source string, _ int) func(*model.Event) {
 	f := &feed{s: s, source: source, drawn: s.recorder.Source(source, 0), lanes: map[laneKey]*lane{}, cache: make([]*lane, 64)}
 	s.feeds = append(s.feeds, f)
 	return f.add
 }
 
-func (f *feed) add(e *raftdiag.Event) {
+func (f *feed) add(e *model.Event) {
 	s := f.s
-	if e.Kind == raftdiag.Called || e.Kind == raftdiag.Garbled && f.callLanes != nil {
+	if e.Kind == model.Called || e.Kind == model.Garbled && f.callLanes != nil {
 		f.addCall(e)
 		return
 	}
@@ -386,7 +386,7 @@ func (f *feed) add(e *raftdiag.Event) {
 		f.newest = l
 	}
 
-	if e.Time != raftdiag.NoStamp {
+	if e.Time != model.NoStamp {
 		if l.track == nil {
 			l.track = f.drawn.Track(e, l.writer, l.group)
 		}
@@ -400,9 +400,9 @@ func (f *feed) add(e *raftdiag.Event) {
 		if len(signs.buf) >= sectionSize {
 			s.flush(signsFile, signs)
 		}
-		isSymptom := e.Symptom != nil && e.Symptom.Sign != raftdiag.OtherLine
-		s.symptom = s.symptom || e.Kind == raftdiag.StatusSeen || isSymptom
-		if e.Kind == raftdiag.SymptomSeen || e.Kind == raftdiag.StatusSeen {
+		isSymptom := e.Symptom != nil && e.Symptom.Sign != model.OtherLine
+		s.symptom = s.symptom || e.Kind == model.StatusSeen || isSymptom
+		if e.Kind == model.SymptomSeen || e.Kind == model.StatusSeen {
 			return
 		}
 	}
@@ -422,7 +422,7 @@ func (f *feed) add(e *raftdiag.Event) {
 // callsPart has all calls into a library, because their groups are known only from the traces of all processes.
 const callsPart = 0
 
-func (f *feed) addCall(e *raftdiag.Event) {
+func (f *feed) addCall(e *model.Event) {
 	if f.callLanes == nil {
 		f.callLanes = map[laneKey]laneID{}
 	}
@@ -440,7 +440,7 @@ func (f *feed) addCall(e *raftdiag.Event) {
 func stringAddress(s string) uintptr { return uintptr(unsafe.Pointer(unsafe.StringData(s))) }
 
 // lane returns the lane of e. The parser interns names, so a cache keyed by their addresses nearly always hits.
-func (f *feed) lane(e *raftdiag.Event) *lane {
+func (f *feed) lane(e *model.Event) *lane {
 	at := [2]uintptr{stringAddress(e.Writer), stringAddress(e.Group)}
 	h := uint64(e.Node)*0x9e3779b97f4a7c15 ^ uint64(at[1])*0xd6e8feb86659fd93 ^ uint64(at[0])*0xa0761d6478bd642f
 	slot := &f.cache[h>>32&uint64(len(f.cache)-1)]
@@ -543,11 +543,11 @@ func (s *scanner) commit(part int, head []byte) error {
 }
 
 // trace writes the traces that identify the nodes of unattributed lanes, and adds samples to head. It returns the number of
-// groups whose node the source identifies, capped just above raftdiag.MostWhole.
+// groups whose node the source identifies, capped just above model.MostWhole.
 func (f *feed) trace(r *parser.Result, head *facts) int {
 	type sampleKey struct {
 		writer string
-		node   raftdiag.NodeID
+		node   model.NodeID
 		trace  parser.Trace
 	}
 
@@ -568,7 +568,7 @@ func (f *feed) trace(r *parser.Result, head *facts) int {
 				b = binary.AppendUvarint(b, t.To)
 				l.home.traces = binary.AppendUvarint(b, boolBit(t.ToAll))
 			}
-		} else if len(sure) <= raftdiag.MostWhole {
+		} else if len(sure) <= model.MostWhole {
 			sure[l.group] = true
 		}
 

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/steps"
@@ -44,7 +44,7 @@ func recordings(t *testing.T) [][]string {
 }
 
 // divided is the report of logs that went through the steps, divided at random.
-func divided(t *testing.T, logs []string, rng *rand.Rand) *raftdiag.Report {
+func divided(t *testing.T, logs []string, rng *rand.Rand) *model.Report {
 	t.Helper()
 	parts, keep := 1+rng.IntN(4), rng.IntN(2) == 0
 	scans := []*steps.Files{{}, {}, {}}
@@ -80,7 +80,7 @@ func divided(t *testing.T, logs []string, rng *rand.Rand) *raftdiag.Report {
 }
 
 // whole returns the report of a single-process analysis.
-func whole(t *testing.T, logs []string) *raftdiag.Report {
+func whole(t *testing.T, logs []string) *model.Report {
 	t.Helper()
 	rec := &picture.Recorder{}
 	l, err := diagnose.Open(t.Context(), logs, diagnose.Options{Tap: rec.Tap})
@@ -97,7 +97,7 @@ func whole(t *testing.T, logs []string) *raftdiag.Report {
 	return r
 }
 
-func inJSON(t *testing.T, r *raftdiag.Report) string {
+func inJSON(t *testing.T, r *model.Report) string {
 	t.Helper()
 	var b bytes.Buffer
 	if err := report.JSON(&b, r); err != nil {

@@ -5,18 +5,18 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Between limits the report to a time range, as raftdiag analyze does. To measure the latencies in the range, it reads each part that
 // has such a group again.
-func (m *Merged) Between(since, until raftdiag.Stamp) error {
-	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
+func (m *Merged) Between(since, until model.Stamp) error {
+	if since == model.NoStamp && until == model.NoStamp {
 		return nil
 	}
 
-	timed := map[int][]*raftdiag.Group{}
+	timed := map[int][]*model.Group{}
 	for i := range m.Report.Groups {
 		if g := &m.Report.Groups[i]; g.Latency != nil {
 			part := m.findPart(g.Group)

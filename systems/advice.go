@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Advice is the part of system.yaml that describes how to query a running system for its state.
@@ -191,7 +191,7 @@ func (p *Pack) CheckNames(causes, readers []string) error {
 	for _, m := range messages {
 		check(m.At, "cause", strings.Fields(m.Cause))
 		for _, name := range m.Systems {
-			if (Set{p}).Find(raftdiag.System(name)) == nil {
+			if (Set{p}).Find(model.System(name)) == nil {
 				problems = append(problems, m.At.Errorf("systems: unknown system %q (hint: raftdiag explain systems lists them)", name))
 			}
 		}

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ConditionsFile holds a pack's conditions by name. Those of CommonPack hold for any
@@ -64,11 +64,11 @@ func (c *NodeCondition) IsLike(name string) bool { return slices.Contains(c.ance
 
 // A Meaning is how a report explains a condition or an error.
 type Meaning struct {
-	Cause     string             `yaml:"cause" doc:"A name that raftdiag explain knows."`
-	Certainty raftdiag.Certainty `yaml:"certainty" doc:"proven, likely or possible."`
-	Says      string             `yaml:"says" doc:"Whole sentences, with {Node}, {peer}, {count} and {one|several}."`
-	Step      FirstStep          `yaml:"step" doc:"What to do first. It destroys nothing."`
-	Unknown   string             `yaml:"unknown" doc:"What its lines do not show."`
+	Cause     string          `yaml:"cause" doc:"A name that raftdiag explain knows."`
+	Certainty model.Certainty `yaml:"certainty" doc:"proven, likely or possible."`
+	Says      string          `yaml:"says" doc:"Whole sentences, with {Node}, {peer}, {count} and {one|several}."`
+	Step      FirstStep       `yaml:"step" doc:"What to do first. It destroys nothing."`
+	Unknown   string          `yaml:"unknown" doc:"What its lines do not show."`
 }
 
 // A FirstStep is the step with which an answer begins.
@@ -139,7 +139,7 @@ func (c *NodeCondition) check() error {
 		return fmt.Errorf("effect: want one of %s", strings.Join(Effects, ", "))
 	case i >= 0:
 		return fmt.Errorf("until: %q is not one of %s", c.Until[i], strings.Join(signals, ", "))
-	case !slices.Contains([]raftdiag.Certainty{"", raftdiag.Proven, raftdiag.Likely, raftdiag.Possible}, c.Certainty):
+	case !slices.Contains([]model.Certainty{"", model.Proven, model.Likely, model.Possible}, c.Certainty):
 		return errors.New("certainty: want proven, likely or possible")
 	case c.Says == "" && c.Effect != "none":
 		return errors.New("says: want a sentence")
@@ -151,7 +151,7 @@ func (c *NodeCondition) check() error {
 func (s Set) Condition(name string) *NodeCondition {
 	p := Builtin(CommonPack)
 	if pack, own, ok := strings.Cut(name, "/"); ok {
-		p, name = s.Find(raftdiag.System(pack)), own
+		p, name = s.Find(model.System(pack)), own
 	}
 	if p == nil {
 		return nil

@@ -12,7 +12,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"go.yaml.in/yaml/v4"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var update = flag.Bool("update", false, "write the JSON Schemas in docs/ anew")
@@ -35,17 +35,17 @@ func schemaName(file string) string { return strings.TrimSuffix(file, ".yaml") +
 func valuesOf(key string) (names []string) {
 	switch key {
 	case "sign":
-		for _, s := range raftdiag.Signs() {
+		for _, s := range model.Signs() {
 			names = append(names, s.Name)
 		}
 	case "kind":
-		for _, k := range raftdiag.Kinds() {
+		for _, k := range model.Kinds() {
 			names = append(names, k.Name)
 		}
 	case "trouble":
-		return raftdiag.Troubles()
+		return model.Troubles()
 	case "way":
-		return []string{raftdiag.Inbound.String(), raftdiag.Outbound.String()}
+		return []string{model.Inbound.String(), model.Outbound.String()}
 	}
 	return names
 }

@@ -5,19 +5,19 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // CommonPack is the pack that applies to every system.
-const CommonPack raftdiag.System = "common"
+const CommonPack model.System = "common"
 
 // A Set is a user's packs, which are found before the built-in ones and so replace
 // those of the same name. The nil Set finds only the built-in packs.
 type Set []*Pack
 
 // Find returns the pack of a system, or nil. That of UnknownSystem is CommonPack.
-func (s Set) Find(name raftdiag.System) *Pack {
-	if name == raftdiag.UnknownSystem {
+func (s Set) Find(name model.System) *Pack {
+	if name == model.UnknownSystem {
 		name = CommonPack
 	}
 	if p := s.findOwn(name); p != nil {
@@ -26,7 +26,7 @@ func (s Set) Find(name raftdiag.System) *Pack {
 	return Builtin(name)
 }
 
-func (s Set) findOwn(name raftdiag.System) *Pack {
+func (s Set) findOwn(name model.System) *Pack {
 	if i := slices.IndexFunc(s, func(p *Pack) bool { return p.Name == name }); i >= 0 {
 		return s[i]
 	}
@@ -34,7 +34,7 @@ func (s Set) findOwn(name raftdiag.System) *Pack {
 }
 
 // Info describes a system. It reads no built-in pack.
-func (s Set) Info(name raftdiag.System) raftdiag.SystemInfo {
+func (s Set) Info(name model.System) model.SystemInfo {
 	if p := s.findOwn(name); p != nil {
 		return p.Info()
 	}
@@ -46,19 +46,19 @@ func (s Set) Info(name raftdiag.System) raftdiag.SystemInfo {
 const usualTimeout = time.Second
 
 // ElectionTimeout returns the election timeout that a system has unless it is configured.
-func (s Set) ElectionTimeout(name raftdiag.System) time.Duration {
+func (s Set) ElectionTimeout(name model.System) time.Duration {
 	info := s.Info(name)
 	return cmp.Or(info.ElectionTimeout, s.Info(info.Runs).ElectionTimeout, usualTimeout)
 }
 
 // Systems lists the built-in systems, then those that the user's packs add.
-func (s Set) Systems() []raftdiag.SystemInfo {
-	list := raftdiag.Systems()
+func (s Set) Systems() []model.SystemInfo {
+	list := model.Systems()
 	for i := range list {
 		list[i] = s.Info(list[i].System)
 	}
 	for _, p := range s {
-		if p.Name != CommonPack && !slices.ContainsFunc(list, func(i raftdiag.SystemInfo) bool { return i.System == p.Name }) {
+		if p.Name != CommonPack && !slices.ContainsFunc(list, func(i model.SystemInfo) bool { return i.System == p.Name }) {
 			list = append(list, s.Info(p.Name))
 		}
 	}
@@ -79,23 +79,23 @@ func (s Set) All() []*Pack {
 	return packs
 }
 
-// CommonSystem is raftdiag.CommonSystem with the user's distributions.
-func (s Set) CommonSystem(all []raftdiag.System) (raftdiag.System, bool) {
+// CommonSystem is model.CommonSystem with the user's distributions.
+func (s Set) CommonSystem(all []model.System) (model.System, bool) {
 	for _, p := range s {
 		if slices.Contains(all, p.Name) {
-			all = slices.DeleteFunc(slices.Clone(all), func(name raftdiag.System) bool { return name == p.Runs })
+			all = slices.DeleteFunc(slices.Clone(all), func(name model.System) bool { return name == p.Runs })
 		}
 	}
-	return raftdiag.CommonSystem(all)
+	return model.CommonSystem(all)
 }
 
 // Lineage returns the pack of a system and, for a distribution, that of the system that it runs.
-func (s Set) Lineage(name raftdiag.System) []*Pack {
+func (s Set) Lineage(name model.System) []*Pack {
 	p := s.Find(name)
 	if p == nil {
 		return nil
 	}
-	if p.Runs != raftdiag.UnknownSystem {
+	if p.Runs != model.UnknownSystem {
 		if base := s.Find(p.Runs); base != nil {
 			return []*Pack{p, base}
 		}
@@ -104,7 +104,7 @@ func (s Set) Lineage(name raftdiag.System) []*Pack {
 }
 
 // Probes returns a system's probes, its own or inherited ones, and the pack that has them.
-func (s Set) Probes(name raftdiag.System) ([]Probe, *Pack) {
+func (s Set) Probes(name model.System) ([]Probe, *Pack) {
 	for _, p := range s.Lineage(name) {
 		if len(p.Probes) > 0 {
 			return p.Probes, p
@@ -114,7 +114,7 @@ func (s Set) Probes(name raftdiag.System) ([]Probe, *Pack) {
 }
 
 // Collect returns a system's own or inherited Collect and the pack that has it, or nil.
-func (s Set) Collect(name raftdiag.System) (*Collect, *Pack) {
+func (s Set) Collect(name model.System) (*Collect, *Pack) {
 	for _, p := range s.Lineage(name) {
 		if p.Collect != nil {
 			return p.Collect, p
@@ -124,7 +124,7 @@ func (s Set) Collect(name raftdiag.System) (*Collect, *Pack) {
 }
 
 // CanCollect reports whether the packs have what a script of raftdiag collect needs.
-func (s Set) CanCollect(name raftdiag.System) bool {
+func (s Set) CanCollect(name model.System) bool {
 	probes, _ := s.Probes(name)
 	collect, _ := s.Collect(name)
 	return collect != nil && hasScript(probes)

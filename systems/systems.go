@@ -24,7 +24,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The files of a pack. Only SystemFile must exist.
@@ -40,9 +40,9 @@ var embedded embed.FS
 // A System is the content of a pack's system.yaml.
 type System struct {
 	At    Position
-	Name  raftdiag.System `yaml:"name,required" doc:"The name in reports and for --system: lower-case letters, digits and hyphens."`
-	Title string          `yaml:"title,required" doc:"The name as the system's makers write it."`
-	Runs  raftdiag.System `yaml:"runs" doc:"The system of which this one is a distribution."`
+	Name  model.System `yaml:"name,required" doc:"The name in reports and for --system: lower-case letters, digits and hyphens."`
+	Title string       `yaml:"title,required" doc:"The name as the system's makers write it."`
+	Runs  model.System `yaml:"runs" doc:"The system of which this one is a distribution."`
 
 	ElectionTimeout time.Duration `yaml:"election_timeout" doc:"The election timeout as the system is shipped, as 1500ms or 5s. It is assumed where no line shows one."`
 	Library         bool          `yaml:"library" doc:"The system is a Raft library, so that reports address the author of a program and not an operator."`
@@ -54,9 +54,9 @@ type System struct {
 	Advice    `yaml:",inline"`
 }
 
-// Info returns the system's description in the root package's form.
-func (s *System) Info() raftdiag.SystemInfo {
-	return raftdiag.SystemInfo{System: s.Name, Title: s.Title, Runs: s.Runs, ElectionTimeout: s.ElectionTimeout, IsLibrary: s.Library}
+// Info returns the system's description as package model has it.
+func (s *System) Info() model.SystemInfo {
+	return model.SystemInfo{System: s.Name, Title: s.Title, Runs: s.Runs, ElectionTimeout: s.ElectionTimeout, IsLibrary: s.Library}
 }
 
 // Validate reports a name that cannot be used in a flag or a path, and a timeout that no system has.
@@ -83,8 +83,8 @@ type Pack struct {
 }
 
 // builtins holds a function for each built-in pack that reads it once.
-var builtins = sync.OnceValue(func() map[raftdiag.System]func() *Pack {
-	packs := map[raftdiag.System]func() *Pack{}
+var builtins = sync.OnceValue(func() map[model.System]func() *Pack {
+	packs := map[model.System]func() *Pack{}
 	for _, name := range Names() {
 		packs[name] = sync.OnceValue(func() *Pack {
 			files, _ := fs.Sub(embedded, string(name))
@@ -100,17 +100,17 @@ var builtins = sync.OnceValue(func() map[raftdiag.System]func() *Pack {
 })
 
 // Names lists the built-in packs in alphabetical order.
-func Names() []raftdiag.System {
+func Names() []model.System {
 	entries, _ := embedded.ReadDir(".")
-	names := make([]raftdiag.System, len(entries))
+	names := make([]model.System, len(entries))
 	for i, e := range entries {
-		names[i] = raftdiag.System(e.Name())
+		names[i] = model.System(e.Name())
 	}
 	return names
 }
 
 // Builtin returns the built-in pack of that name, or nil. The caller must not change it.
-func Builtin(name raftdiag.System) *Pack {
+func Builtin(name model.System) *Pack {
 	if read := builtins()[name]; read != nil {
 		return read()
 	}

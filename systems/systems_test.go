@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestBuiltinPacks(t *testing.T) {
@@ -20,7 +20,7 @@ func TestBuiltinPacks(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	for _, info := range raftdiag.Systems() {
+	for _, info := range model.Systems() {
 		if p := Builtin(info.System); p == nil || p.Info() != info {
 			t.Errorf("%+v has the pack %+v", info, p)
 		}
@@ -56,17 +56,17 @@ func TestLoadNamesMistakes(t *testing.T) {
 }
 
 func TestElectionTimeout(t *testing.T) {
-	own := Set{{System: System{Name: raftdiag.Etcd, ElectionTimeout: 7 * time.Second}}, {System: System{Name: "ferry", Runs: raftdiag.Consul}}}
+	own := Set{{System: System{Name: model.Etcd, ElectionTimeout: 7 * time.Second}}, {System: System{Name: "ferry", Runs: model.Consul}}}
 	for _, c := range []struct {
 		packs  Set
-		system raftdiag.System
+		system model.System
 		want   time.Duration
 	}{
-		{nil, raftdiag.UnknownSystem, time.Second},
-		{nil, raftdiag.Redpanda, 1500 * time.Millisecond},
-		{nil, raftdiag.Kubeadm, time.Second},
-		{own, raftdiag.Kubeadm, 7 * time.Second},
-		{own, raftdiag.K3s, 5 * time.Second},
+		{nil, model.UnknownSystem, time.Second},
+		{nil, model.Redpanda, 1500 * time.Millisecond},
+		{nil, model.Kubeadm, time.Second},
+		{own, model.Kubeadm, 7 * time.Second},
+		{own, model.K3s, 5 * time.Second},
 		{own, "ferry", 5 * time.Second},
 	} {
 		if got := c.packs.ElectionTimeout(c.system); got != c.want {

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 //go:generate go run ../internal/dev/packgen/generate
@@ -20,7 +20,7 @@ type Detection struct {
 
 // An Entry is the part of a pack that is needed to read a log.
 type Entry struct {
-	Name, Runs raftdiag.System
+	Name, Runs model.System
 	Detection
 	Dialects []Dialect
 	Harmless []HarmlessLine
@@ -45,9 +45,9 @@ func (p *Pack) Entry(lines *FormatFile) Entry {
 
 // An Order is the content of order.yaml, which documents each list.
 type Order struct {
-	Systems   []raftdiag.System `yaml:"systems"`
-	Dialects  []string          `yaml:"dialects"`
-	Detection []string          `yaml:"detection"`
+	Systems   []model.System `yaml:"systems"`
+	Dialects  []string       `yaml:"dialects"`
+	Detection []string       `yaml:"detection"`
 }
 
 //go:embed order.yaml
@@ -85,7 +85,7 @@ func dropSamples(d *Dialect) {
 	d.Samples = nil
 	for i := range d.Rules {
 		r := &d.Rules[i]
-		if len(r.Samples) > 0 && r.Sign != raftdiag.NoiseLine.String() && len(d.Samples) < maxListed {
+		if len(r.Samples) > 0 && r.Sign != model.NoiseLine.String() && len(d.Samples) < maxListed {
 			d.Samples = append(d.Samples, Sample{Line: r.Samples[0].Line})
 		}
 		r.Samples, r.Unverified, r.Source = nil, false, ""

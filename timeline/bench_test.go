@@ -5,10 +5,10 @@ import (
 	"runtime"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func benchEvents(n int) []raftdiag.Event {
+func benchEvents(n int) []model.Event {
 	return makeWire(rand.New(rand.NewSource(1)), n, 0.01).events
 }
 
@@ -46,7 +46,7 @@ func BenchmarkPair(b *testing.B) {
 	b.ResetTimer()
 	for b.Loop() {
 		for _, w := range tl.nodePairs() {
-			for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat} {
+			for _, mt := range []model.MessageType{model.MsgApp, model.MsgAppResp, model.MsgHeartbeat} {
 				tl.pairChannel(Channel{w.from, w.to, mt})
 			}
 		}
@@ -77,7 +77,7 @@ func TestMemory(t *testing.T) {
 	}
 	// A second source and lines without a group make lanes of several columns.
 	for i := range events {
-		if e := &events[i]; i%100 == 0 && e.Kind == raftdiag.State {
+		if e := &events[i]; i%100 == 0 && e.Kind == model.State {
 			e.Group = ""
 		} else {
 			e.Group = "g"

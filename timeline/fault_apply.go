@@ -4,14 +4,14 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An ApplyStall is a period longer than the patience in which a node's applied index lags its commit index.
 type ApplyStall struct {
-	Commit    raftdiag.Index // the first commit that was not applied in time
+	Commit    model.Index // the first commit that was not applied in time
 	CommitBy  Proof
-	Applied   raftdiag.Index
+	Applied   model.Index
 	AppliedBy Proof // the row that shows it, or the last entry that was applied
 	Failed    Proof // the state machine's error
 	Moving    bool  // the applied index advances, but too slowly
@@ -30,7 +30,7 @@ func (l *Lane) ApplyStall(p Patience) (ApplyStall, bool) {
 			return a, true
 		}
 	}
-	if l.kinds[raftdiag.Applied] > 0 {
+	if l.kinds[model.Applied] > 0 {
 		return l.lastingApplyStall(p, l.machine, nil)
 	}
 	return ApplyStall{}, false
@@ -122,7 +122,7 @@ func (l *Lane) applyStall(p Patience, commits, applies []Step, rows []int32) (Ap
 			}
 		}
 
-		if f, ok := l.First(raftdiag.ApplyFailed, int(c.At), until+1); ok {
+		if f, ok := l.First(model.ApplyFailed, int(c.At), until+1); ok {
 			a.Failed = f
 		}
 
@@ -153,16 +153,16 @@ func (l *Lane) findUnstoredCommit(p Patience, c Step, until int) Proof {
 	for i := int(c.At) + 1; i <= until && i < l.hi; i++ {
 		switch r := l.rec(i); {
 		case r.isWide():
-		case r.kind == raftdiag.Appended && max(raftdiag.Index(r.a), raftdiag.Index(r.d)) >= c.Value,
-			r.shows(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasUnstable) && raftdiag.Index(r.a-min(r.a, r.d)) >= c.Value:
+		case r.kind == model.Appended && max(model.Index(r.a), model.Index(r.d)) >= c.Value,
+			r.shows(model.LogRow, model.HasLast|model.HasUnstable) && model.Index(r.a-min(r.a, r.d)) >= c.Value:
 			if !late.OK() || l.Passed(p, 1, i, until) {
 				return Proof{}
 			}
-			if r.kind == raftdiag.Appended {
+			if r.kind == model.Appended {
 				late = Proof{l, i}
 			}
 			return late
-		case r.shows(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasUnstable) && r.d > 0, r.kind == raftdiag.Appended:
+		case r.shows(model.LogRow, model.HasLast|model.HasUnstable) && r.d > 0, r.kind == model.Appended:
 			late = Proof{l, i}
 		}
 	}
@@ -187,10 +187,10 @@ func (l *Lane) isApplyMissing(c Step, end, enough int) bool {
 
 	for i := int(c.At); i < end; i++ {
 		switch r := l.rec(i); r.kind {
-		case raftdiag.ApplyFailed:
+		case model.ApplyFailed:
 			return true
-		case raftdiag.ProposalTimedOut:
-			if r.has(raftdiag.HasIndex) && !r.isWide() && raftdiag.Index(r.a) <= c.Value {
+		case model.ProposalTimedOut:
+			if r.has(model.HasIndex) && !r.isWide() && model.Index(r.a) <= c.Value {
 				return true
 			}
 		}
@@ -202,13 +202,13 @@ func (l *Lane) isApplyMissing(c Step, end, enough int) bool {
 // the loss rate from the gaps between the logged indexes.
 func (l *Lane) beyondChance(enough int) int {
 	logged, gaps := 0, 0
-	var before raftdiag.Index
-	for _, i := range l.byKind[raftdiag.Applied] {
+	var before model.Index
+	for _, i := range l.byKind[model.Applied] {
 		if l.rec(int(i)).isWide() {
 			continue
 		}
 		e := l.Event(int(i))
-		if n := raftdiag.Index(max(e.Count, 1)); logged > 0 && e.Index > before+n && e.Index-before < 64 {
+		if n := model.Index(max(e.Count, 1)); logged > 0 && e.Index > before+n && e.Index-before < 64 {
 			gaps += int(e.Index - before - n)
 		}
 		logged, before = logged+1, max(before, e.Index)
@@ -237,13 +237,13 @@ func (l *Lane) ClientsWait(a ApplyStall) bool {
 	for i := from; i < l.hi; i++ {
 		r := l.rec(i)
 		switch r.kind {
-		case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting:
+		case model.Proposing, model.Proposed, model.Waiting:
 			if i <= a.To {
 				return true
 			}
-		case raftdiag.Replied, raftdiag.ProposalTimedOut:
+		case model.Replied, model.ProposalTimedOut:
 			e, isAffected := l.Event(i), i <= a.To
-			if e.Has(raftdiag.HasIndex) {
+			if e.Has(model.HasIndex) {
 				isAffected = e.Index > a.Applied && (e.Index <= a.Commit || i <= a.To)
 			}
 			if isAffected {
@@ -257,21 +257,21 @@ func (l *Lane) ClientsWait(a ApplyStall) bool {
 // Untold finds a client that got no reply for longer than the patience although its entry was applied on this node. It
 // returns the client's wait or timeout, and the apply.
 func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
-	if l.kinds[raftdiag.Waiting] == 0 && l.kinds[raftdiag.ProposalTimedOut] == 0 {
+	if l.kinds[model.Waiting] == 0 && l.kinds[model.ProposalTimedOut] == 0 {
 		return
 	}
 	if len(l.Incarnations) > 1 {
 		return // a restart resets the applied index and disconnects waiting clients
 	}
 
-	replied := map[raftdiag.Index]bool{}
-	for _, r := range l.byKind[raftdiag.Replied] {
+	replied := map[model.Index]bool{}
+	for _, r := range l.byKind[model.Replied] {
 		if x, ok := l.indexOf(r); ok {
 			replied[x] = true
 		}
 	}
 
-	covers := func(i raftdiag.Index, before int) (Proof, bool) {
+	covers := func(i model.Index, before int) (Proof, bool) {
 		n := sort.Search(len(l.applies), func(k int) bool { return l.applies[k].Value >= i })
 		if n == len(l.applies) || int(l.applies[n].At) >= before || !l.sameEntry(i, before) {
 			return Proof{}, false
@@ -279,7 +279,7 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 		return Proof{l, int(l.applies[n].At)}, true
 	}
 
-	for _, w := range l.byKind[raftdiag.ProposalTimedOut] {
+	for _, w := range l.byKind[model.ProposalTimedOut] {
 		x, ok := l.indexOf(w)
 		if !ok || replied[x] {
 			continue
@@ -289,11 +289,11 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 		}
 	}
 
-	if l.kinds[raftdiag.Replied] == 0 {
+	if l.kinds[model.Replied] == 0 {
 		return
 	}
 
-	for _, w := range l.byKind[raftdiag.Waiting] {
+	for _, w := range l.byKind[model.Waiting] {
 		x, ok := l.indexOf(w)
 		if !ok || replied[x] {
 			continue
@@ -308,10 +308,10 @@ func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 // sameEntry reports whether the entry applied at index i is the one that a local client waits for, rather than a later
 // leader's replacement. The index must have been assigned only once, and the term of the proposal must match the term of the
 // commit or apply, as far as they are logged.
-func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
+func (l *Lane) sameEntry(i model.Index, before int) bool {
 	at, n := -1, 0
-	var proposed raftdiag.Term
-	for _, p := range l.positionsOf(raftdiag.Proposed, l.lo, before) {
+	var proposed model.Term
+	for _, p := range l.positionsOf(model.Proposed, l.lo, before) {
 		if x, ok := l.indexOf(p); !ok || x != i {
 			continue
 		}
@@ -320,7 +320,7 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 			return false // two clients were given one index
 		}
 		at, proposed = int(p), 0
-		if e := l.Event(at); e.Has(raftdiag.HasTerm) {
+		if e := l.Event(at); e.Has(model.HasTerm) {
 			proposed = e.Term
 		}
 	}
@@ -332,7 +332,7 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 		}
 		at = int(l.lasts[k].At)
 		// An accept carries the term in which the entry arrived.
-		if r := l.rec(at); r.kind == raftdiag.Sent && !r.isWide() && r.has(raftdiag.HasTerm) {
+		if r := l.rec(at); r.kind == model.Sent && !r.isWide() && r.has(model.HasTerm) {
 			proposed = r.term()
 		}
 	}
@@ -344,9 +344,9 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 		proposed = then.Term
 	}
 
-	for _, c := range l.byKind[raftdiag.EntryCommitted] {
+	for _, c := range l.byKind[model.EntryCommitted] {
 		if x, ok := l.indexOf(c); ok && x == i {
-			if e := l.Event(int(c)); e.Has(raftdiag.HasTerm) {
+			if e := l.Event(int(c)); e.Has(model.HasTerm) {
 				return proposed == 0 || e.Term == proposed
 			}
 		}
@@ -363,13 +363,13 @@ func (l *Lane) sameEntry(i raftdiag.Index, before int) bool {
 
 // sentIn returns the term in which the node sends entry i near position at, or 0. A leader's own messages show its term more
 // reliably than a received message that Raft has not processed yet.
-func (l *Lane) sentIn(i raftdiag.Index, at int) raftdiag.Term {
+func (l *Lane) sentIn(i model.Index, at int) model.Term {
 	for k := max(l.lo, at-blockRows); k < min(l.hi, at+blockRows); k++ {
 		r := l.rec(k)
-		if r.mtype != raftdiag.MsgApp || !r.shows(raftdiag.Sent, raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasEntries) {
+		if r.mtype != model.MsgApp || !r.shows(model.Sent, model.HasTerm|model.HasIndex|model.HasEntries) {
 			continue
 		}
-		if from := r.index(); from < i && i <= from+raftdiag.Index(uint32(r.d)) {
+		if from := r.index(); from < i && i <= from+model.Index(uint32(r.d)) {
 			return r.term()
 		}
 	}
@@ -382,7 +382,7 @@ func (l *Lane) HasOutdatedCommit() bool {
 		return false
 	}
 	at := int(l.commits[len(l.commits)-1].At)
-	return l.rec(at).kind == raftdiag.Sent && l.hearsTerm(l.rec(at).term()+1, at, l.hi)
+	return l.rec(at).kind == model.Sent && l.hearsTerm(l.rec(at).term()+1, at, l.hi)
 }
 
 // Unanswered returns the first proposal after the lane's last commit, the number of such proposals, and whether they are
@@ -405,15 +405,15 @@ func (l *Lane) unansweredAfter(from int, p Patience) (Proof, int, bool) {
 	for i := from + 1; i < l.hi; i++ {
 		r := l.rec(i)
 		switch {
-		case r.kind == raftdiag.Proposing, r.kind == raftdiag.Proposed && l.kinds[raftdiag.Proposing] == 0,
-			r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgProp && l.kinds[raftdiag.Proposing]+l.kinds[raftdiag.Proposed] == 0:
+		case r.kind == model.Proposing, r.kind == model.Proposed && l.kinds[model.Proposing] == 0,
+			r.kind == model.Sent && r.mtype == model.MsgProp && l.kinds[model.Proposing]+l.kinds[model.Proposed] == 0:
 			n++
 			if n == 1 {
 				first = Proof{l, i}
 			}
-		case r.kind == raftdiag.Replied && n > 0 && l.isRefusal(i, first.I):
+		case r.kind == model.Replied && n > 0 && l.isRefusal(i, first.I):
 			n--
-		case r.kind == raftdiag.ProposalDropped:
+		case r.kind == model.ProposalDropped:
 			n--
 		}
 	}
@@ -425,7 +425,7 @@ func (l *Lane) unansweredAfter(from int, p Patience) (Proof, int, bool) {
 		return Proof{}, 0, false
 	}
 	if n < p.Rounds {
-		return first, n, l.Passed(p, timeoutFactor, first.I, l.hi) || l.Count(raftdiag.ProposalTimedOut, first.I, l.hi) > 0
+		return first, n, l.Passed(p, timeoutFactor, first.I, l.hi) || l.Count(model.ProposalTimedOut, first.I, l.hi) > 0
 	}
 	return first, n, l.Passed(p, 1, first.I, l.hi) || n >= 2*p.Rounds
 }

@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // BrokenRows returns up to two log rows that violate Raft's invariants: the first with applied > commit (after the
@@ -12,7 +12,7 @@ func (l *Lane) BrokenRows() []Proof {
 	var out []Proof
 	var applied, lost bool
 	inc, committed := -1, false
-	for _, i := range l.byKind[raftdiag.LogRow] {
+	for _, i := range l.byKind[model.LogRow] {
 		i := int(i)
 		r := l.rec(i)
 		if r.isWide() {
@@ -23,15 +23,15 @@ func (l *Lane) BrokenRows() []Proof {
 		}
 
 		last, commit, app := r.a, r.b, r.c
-		if committed && r.has(raftdiag.HasApplied|raftdiag.HasCommit) && app > commit && !applied {
+		if committed && r.has(model.HasApplied|model.HasCommit) && app > commit && !applied {
 			applied = true
 			out = append(out, Proof{l, i})
 		}
-		if r.has(raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasUnstable) && commit > last && app <= commit && !lost {
+		if r.has(model.HasLast|model.HasCommit|model.HasUnstable) && commit > last && app <= commit && !lost {
 			lost = true
 			out = append(out, Proof{l, i})
 		}
-		committed = committed || r.has(raftdiag.HasCommit) && commit > 0
+		committed = committed || r.has(model.HasCommit) && commit > 0
 	}
 	return out
 }
@@ -44,7 +44,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 	}
 
 	l := ten.Lane
-	var best raftdiag.Index
+	var best model.Index
 	var by Proof
 	for i := ten.Begin; i < ten.End; i++ {
 		r := l.rec(i)
@@ -53,21 +53,21 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 		}
 
 		switch r.kind {
-		case raftdiag.ProgressRow:
-			if p := l.store.nodes.list[r.from]; p != l.Node && r.has(raftdiag.HasMatch) && raftdiag.Index(r.a) > best {
-				best, by = raftdiag.Index(r.a), Proof{l, i}
+		case model.ProgressRow:
+			if p := l.store.nodes.list[r.from]; p != l.Node && r.has(model.HasMatch) && model.Index(r.a) > best {
+				best, by = model.Index(r.a), Proof{l, i}
 			}
-		case raftdiag.Received:
-			isAck := r.mtype == raftdiag.MsgAppResp && r.isAccept() && r.hasTerm(ten.Term)
+		case model.Received:
+			isAck := r.mtype == model.MsgAppResp && r.isAccept() && r.hasTerm(ten.Term)
 			isForLeader := r.to == 0 || l.store.nodes.list[r.to] == l.Node
 			if isAck && isForLeader && r.index() > best {
 				best, by = r.index(), Proof{l, i}
 			}
-		case raftdiag.LogRow:
-			if !r.has(raftdiag.HasLast) {
+		case model.LogRow:
+			if !r.has(model.HasLast) {
 				continue
 			}
-			if raftdiag.Index(r.a) >= best {
+			if model.Index(r.a) >= best {
 				row = Proof{}
 				continue
 			}
@@ -80,7 +80,7 @@ func (t *Timeline) BelowMatch(ten *Tenure) (row, match Proof, ok bool) {
 }
 
 // OwnMatchBehind finds a leader whose own match index stays below its last stored index for longer than the patience.
-func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match, reach raftdiag.Index, ok bool) {
+func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match, reach model.Index, ok bool) {
 	rows := positionsIn(l.progressRows(l.Node), ten.Begin, ten.End)
 	if len(rows) == 0 {
 		return
@@ -88,25 +88,25 @@ func (l *Lane) OwnMatchBehind(ten *Tenure, p Patience) (row, stored Proof, match
 
 	at := int(rows[len(rows)-1])
 	r := l.rec(at)
-	if !r.has(raftdiag.HasMatch) {
+	if !r.has(model.HasMatch) {
 		return
 	}
 
-	match = raftdiag.Index(r.a)
+	match = model.Index(r.a)
 	for i := ten.Begin; i < at; i++ {
 		o := l.rec(i)
 		if o.isWide() {
 			continue
 		}
 
-		var have raftdiag.Index
+		var have model.Index
 		switch o.kind {
-		case raftdiag.LogRow:
-			if o.has(raftdiag.HasLast|raftdiag.HasUnstable) && o.d <= o.a {
-				have = raftdiag.Index(o.a - o.d)
+		case model.LogRow:
+			if o.has(model.HasLast|model.HasUnstable) && o.d <= o.a {
+				have = model.Index(o.a - o.d)
 			}
-		case raftdiag.Appended:
-			have = max(raftdiag.Index(o.a), raftdiag.Index(o.d))
+		case model.Appended:
+			have = max(model.Index(o.a), model.Index(o.d))
 		}
 
 		if have > match && l.Rounds(i, at) >= p.Rounds {
@@ -136,14 +136,14 @@ func (l *Lane) countUnorderedFiles(i int) (n int) {
 // row, each for an append that was sent after the accept arrived.
 func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 	hasUnorderedFiles := slices.ContainsFunc(l.Incarnations, func(inc Incarnation) bool { return inc.Opened == "file" })
-	scan := func(positions []int32, enough int, answers func(by, i int, prev raftdiag.Index, already int) bool) bool {
+	scan := func(positions []int32, enough int, answers func(by, i int, prev model.Index, already int) bool) bool {
 		type refusal struct{ at, hint uint64 }
-		var best raftdiag.Index
+		var best model.Index
 		var by Proof
-		var term raftdiag.Term
+		var term model.Term
 		var before map[refusal]bool
 		n, part := 0, 0 // part numbers the files whose order is unknown
-		counted := map[raftdiag.Index]int{}
+		counted := map[model.Index]int{}
 
 		for _, i := range positions {
 			r := l.rec(int(i))
@@ -153,7 +153,7 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 				}
 			}
 
-			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasReject) || r.b == 0 {
+			if !r.has(model.HasTerm|model.HasIndex|model.HasReject) || r.b == 0 {
 				continue
 			}
 
@@ -191,14 +191,14 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 	}
 
 	for c, positions := range l.sends.all() {
-		maySendRejections := l.rejected[Out] && c.Type == raftdiag.MsgAppResp && c.From == l.Node
-		if maySendRejections && scan(positions, 1, func(int, int, raftdiag.Index, int) bool { return true }) {
+		maySendRejections := l.rejected[Out] && c.Type == model.MsgAppResp && c.From == l.Node
+		if maySendRejections && scan(positions, 1, func(int, int, model.Index, int) bool { return true }) {
 			return ack, reject, true
 		}
 	}
 
 	for c, positions := range l.receives.all() {
-		mayReceiveRejections := l.rejected[In] && c.Type == raftdiag.MsgAppResp && c.To == l.Node
+		mayReceiveRejections := l.rejected[In] && c.Type == model.MsgAppResp && c.To == l.Node
 		if mayReceiveRejections && scan(positions, 3, l.rejectionMatcher(c.From)) {
 			return ack, reject, true
 		}
@@ -209,15 +209,15 @@ func (l *Lane) TakenBack() (ack, reject Proof, ok bool) {
 // rejectionMatcher returns a function that reports whether the rejection at position i responds to an outstanding append
 // with previous index prev, sent after position by. If sends are not logged, it requires the patience to have expired, since
 // no message stays in flight that long.
-func (l *Lane) rejectionMatcher(peer raftdiag.NodeID) func(by, i int, prev raftdiag.Index, already int) bool {
-	sends := l.Sends(Channel{l.Node, peer, raftdiag.MsgApp})
-	return func(by, i int, prev raftdiag.Index, already int) bool {
+func (l *Lane) rejectionMatcher(peer model.NodeID) func(by, i int, prev model.Index, already int) bool {
+	sends := l.Sends(Channel{l.Node, peer, model.MsgApp})
+	return func(by, i int, prev model.Index, already int) bool {
 		if len(sends) == 0 {
 			return l.Rounds(by, i) >= DefaultPatience.Rounds
 		}
 		n := 0
 		for _, s := range positionsIn(sends, by, i) {
-			if r := l.rec(int(s)); r.has(raftdiag.HasIndex) && r.index() == prev {
+			if r := l.rec(int(s)); r.has(model.HasIndex) && r.index() == prev {
 				n++
 				if n > already {
 					return true

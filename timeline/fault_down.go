@@ -3,19 +3,19 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // MarkRunning records the nodes whose processes are known to run at the end of the logs, from a source other than those.
-func (t *Timeline) MarkRunning(nodes []raftdiag.NodeID) { t.running = nodes }
+func (t *Timeline) MarkRunning(nodes []model.NodeID) { t.running = nodes }
 
 // DownProof looks for evidence that n's process is down while others keep running. Either its log ends with a panic, or with
 // a stop that a peer notices, or it refuses connections and its log ends soon after its last contact.
 //
 // Without n's log, two peers must report refusals, since a single one could have the wrong port.
-func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why string) {
+func (t *Timeline) DownProof(n model.NodeID, p Patience) (by Proof, why string) {
 	if slices.Contains(t.running, n) {
 		return Proof{}, ""
 	}
@@ -28,7 +28,7 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 			if t.outlivesPeers(f, n, p) && !isMissed {
 				return Proof{}, "" // it was partitioned before it exited
 			}
-			if kind == raftdiag.Stopped && !isMissed && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
+			if kind == model.Stopped && !isMissed && !t.lastSeenRefusing(n) && !t.isSilent(n, p) {
 				return Proof{}, "" // the others stopped at the same time
 			}
 			if t.IsInFinalShutdown(f) {
@@ -89,25 +89,25 @@ func (t *Timeline) DownProof(n raftdiag.NodeID, p Patience) (by Proof, why strin
 // messages, so a refusal from the start of the cluster may be all that one logs of another. Both the clocks and the indexes must
 // show it, since a clock may be wrong and the peer may lag.
 func (l *Lane) worksAfter(line Proof) bool {
-	if l == nil || len(l.commits) < DefaultPatience.Rounds || line.Time() == raftdiag.NoStamp {
+	if l == nil || len(l.commits) < DefaultPatience.Rounds || line.Time() == model.NoStamp {
 		return false
 	}
 
 	then, _ := line.Lane.CommitAt(line.I)
 	commit := l.commits[len(l.commits)-DefaultPatience.Rounds]
-	return commit.Value > then && l.StampNear(int(commit.At))-line.Time() > raftdiag.Stamp(minOverdue)
+	return commit.Value > then && l.StampNear(int(commit.At))-line.Time() > model.Stamp(minOverdue)
 }
 
 // lastSeenRefusing reports whether some node's newest line about n is a refusal, with nothing
 // received from n since.
-func (t *Timeline) lastSeenRefusing(n raftdiag.NodeID) bool {
+func (t *Timeline) lastSeenRefusing(n model.NodeID) bool {
 	still, _ := t.Refusal(n)
 	return still
 }
 
 // Refusal reports whether some node's latest information about n is a refused connection. If n has since restarted and
 // caught up, still is false and over is the first of the outdated refusals.
-func (t *Timeline) Refusal(n raftdiag.NodeID) (still bool, over Proof) {
+func (t *Timeline) Refusal(n model.NodeID) (still bool, over Proof) {
 	for _, l := range t.Lanes {
 		fails := l.failures[n]
 		if l.Node == n || len(fails) == 0 {
@@ -155,7 +155,7 @@ func (l *Lane) firstRefusalOf(f *Lane) int {
 // outlivesPeers reports whether a node's log continues for its patience after the last message from
 // any other node. If heartbeats are not logged, an idle node's Ready blocks also precede the
 // silence, so only its campaigns count.
-func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
+func (t *Timeline) outlivesPeers(f *Lane, n model.NodeID, p Patience) bool {
 	last := f.lo
 	for c, positions := range f.receives.all() {
 		if c.From != n && len(positions) > 0 {
@@ -169,7 +169,7 @@ func (t *Timeline) outlivesPeers(f *Lane, n raftdiag.NodeID, p Patience) bool {
 		}
 	}
 
-	if f.Prints(In, raftdiag.MsgHeartbeat) == 0 {
+	if f.Prints(In, model.MsgHeartbeat) == 0 {
 		return countBetween(f.rounds[electionRound], last, f.hi) > 0
 	}
 	return f.Rounds(last, f.hi) >= p.Rounds || f.elapsed(last, f.hi) >= p.Clock
@@ -181,7 +181,7 @@ func (t *Timeline) OutlivesPeers(f *Lane, p Patience) bool { return t.outlivesPe
 // endedIdle reports whether a lane without heartbeat lines ends with an exit and has no campaign after position from. Its
 // last Ready blocks may then come from an idle node rather than a partitioned one.
 func (l *Lane) endedIdle(from int) bool {
-	if l.Prints(In, raftdiag.MsgHeartbeat)+l.Prints(Out, raftdiag.MsgHeartbeatResp) > 0 ||
+	if l.Prints(In, model.MsgHeartbeat)+l.Prints(Out, model.MsgHeartbeatResp) > 0 ||
 		countBetween(l.rounds[electionRound], from, l.hi) > 0 {
 		return false
 	}
@@ -190,7 +190,7 @@ func (l *Lane) endedIdle(from int) bool {
 
 // reachesLaterTerm reports whether n was running after the refusal: its own log, or a message from it, has a later term than the
 // refused sender had.
-func (t *Timeline) reachesLaterTerm(refusal Proof, n raftdiag.NodeID) bool {
+func (t *Timeline) reachesLaterTerm(refusal Proof, n model.NodeID) bool {
 	role, _ := refusal.Lane.RoleAt(refusal.I)
 	if f := t.Lane(n); f != nil && f.Term() > role.Term {
 		return true
@@ -211,14 +211,14 @@ func (t *Timeline) reachesLaterTerm(refusal Proof, n raftdiag.NodeID) bool {
 
 // isLogTruncated reports whether n's log lacks the last messages sent to it before the first transport error. The log is then
 // truncated, and does not show when the process ended.
-func (t *Timeline) isLogTruncated(refusal Proof, n raftdiag.NodeID) bool {
+func (t *Timeline) isLogTruncated(refusal Proof, n model.NodeID) bool {
 	// The probes of a trace of calls report an error some heartbeats late.
 	l := refusal.Lane
 	if l.IsOfCalls() {
 		return false
 	}
 
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
+	for _, mt := range []model.MessageType{model.MsgHeartbeat, model.MsgApp} {
 		p := t.Pair(Channel{l.Node, n, mt})
 		if p.To == nil || p.To.Prints(In, mt) == 0 {
 			continue
@@ -240,7 +240,7 @@ func (t *Timeline) isLogTruncated(refusal Proof, n raftdiag.NodeID) bool {
 // counted from its last message from n or its last message that n received. At the end of its log,
 // a leader expects messages from each peer, a candidate from those that it asks, and a follower
 // from its leader. A candidate's patience is counted in campaigns, since only they contact n.
-func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
+func (t *Timeline) isSilent(n model.NodeID, p Patience) bool {
 	for _, l := range t.Lanes {
 		role, ok := l.RoleAt(l.hi)
 		if l.Node == n || !ok {
@@ -250,13 +250,13 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 		heard := max(l.lastReceiptFrom(n), t.lastDeliveredSend(l, n))
 		since, asks := int(role.At), false
 		switch {
-		case role.Role == raftdiag.Leader:
+		case role.Role == model.Leader:
 			since = l.tenures[len(l.tenures)-1].Begin
 			if len(l.progressRows(n)) == 0 && !l.sendsToSince(n, since) && len(l.failures[n]) == 0 {
 				continue
 			}
 		case role.Lead == n:
-		case role.Role == raftdiag.Candidate || role.Role == raftdiag.PreCandidate || role.Lead == 0:
+		case role.Role == model.Candidate || role.Role == model.PreCandidate || role.Lead == 0:
 			v := l.Vacancies()
 			if len(v) == 0 || !v[len(v)-1].Open || v[len(v)-1].Campaigns == 0 {
 				continue
@@ -274,7 +274,7 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 			if then, ok := l.RoleAt(from + 1); ok && f.Term() > then.Term {
 				continue // n reached a later term without this peer
 			}
-			if !t.wasConnectedUntilEnd(l, f, p, role.Role == raftdiag.Leader) || t.mayReach(l, f) {
+			if !t.wasConnectedUntilEnd(l, f, p, role.Role == model.Leader) || t.mayReach(l, f) {
 				continue
 			}
 			if len(f.Incarnations) == 1 && l.Rounds(from, l.hi) <= l.usualSilence(n, since) {
@@ -291,7 +291,7 @@ func (t *Timeline) isSilent(n raftdiag.NodeID, p Patience) bool {
 }
 
 // usualSilence returns the most rounds between two consecutive messages from n, starting at position since.
-func (l *Lane) usualSilence(n raftdiag.NodeID, since int) int {
+func (l *Lane) usualSilence(n model.NodeID, since int) int {
 	var heard []int32
 	for _, c := range l.receives.channels {
 		if c.From == n {
@@ -324,7 +324,7 @@ func (t *Timeline) wasConnectedUntilEnd(l, f *Lane, p Patience, leads bool) bool
 }
 
 // lastDeliveredSend returns the position of l's last send that n logged as received, or -1.
-func (t *Timeline) lastDeliveredSend(l *Lane, n raftdiag.NodeID) int {
+func (t *Timeline) lastDeliveredSend(l *Lane, n model.NodeID) int {
 	last := -1
 	for _, c := range l.sends.channels {
 		if c.To != n {
@@ -341,7 +341,7 @@ func (t *Timeline) lastDeliveredSend(l *Lane, n raftdiag.NodeID) int {
 }
 
 // sendsToSince reports whether the lane sends anything to n after position since.
-func (l *Lane) sendsToSince(n raftdiag.NodeID, since int) bool {
+func (l *Lane) sendsToSince(n model.NodeID, since int) bool {
 	for c, positions := range l.sends.all() {
 		if c.To == n && len(positions) > 0 && int(positions[len(positions)-1]) > since {
 			return true
@@ -352,7 +352,7 @@ func (l *Lane) sendsToSince(n raftdiag.NodeID, since int) bool {
 
 // Refused reports whether a transport error means that the connection was refused.
 func Refused(text string) bool {
-	return errclass.Trouble(text) == raftdiag.Refused
+	return errclass.Trouble(text) == model.Refused
 }
 
 // endsRefused reports whether the newest of some transport errors that gives a reason

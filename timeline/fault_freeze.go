@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Freeze is a period in which a leader keeps logging proposals while its Raft loop handles no Ready and sends no message.
@@ -28,7 +28,7 @@ func (f *Freeze) Covers(i int) bool {
 // that has one append in flight at a time is then silent by design.
 func (f *Freeze) MayAwaitResponse() bool {
 	l := f.Last.Lane
-	if last := l.rec(f.Last.I); last.kind != raftdiag.Sent || last.mtype != raftdiag.MsgApp {
+	if last := l.rec(f.Last.I); last.kind != model.Sent || last.mtype != model.MsgApp {
 		return false
 	}
 	if f.Received != 1 || !f.Next.OK() {
@@ -37,7 +37,7 @@ func (f *Freeze) MayAwaitResponse() bool {
 
 	// Another node's request, such as for a vote, ends the wait. A response may have been queued while the loop was blocked.
 	r := l.rec(f.Next.I - 1)
-	return r.kind == raftdiag.Received && r.mtype != raftdiag.MsgAppResp
+	return r.kind == model.Received && r.mtype != model.MsgAppResp
 }
 
 // Freezes returns the freezes of all leaders.
@@ -61,13 +61,13 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 			}
 
 			f.Tenure = l.tenureAt(f.Last.I)
-			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != raftdiag.Leader {
+			if role, _ := l.RoleAt(f.Last.I + 1); f.Tenure == nil || role.Role != model.Leader {
 				return
 			}
 
 			// The only member has nothing to send, and a line for each entry shows that it works.
-			logsEntries := l.Count(raftdiag.Proposed, f.First.I, l.hi) >= max(1, min(p.Rounds, f.Waiting))
-			if len(t.Nodes) == 1 && l.kinds[raftdiag.Ready] == 0 && logsEntries {
+			logsEntries := l.Count(model.Proposed, f.First.I, l.hi) >= max(1, min(p.Rounds, f.Waiting))
+			if len(t.Nodes) == 1 && l.kinds[model.Ready] == 0 && logsEntries {
 				return
 			}
 			if f.States > 1 || t.isFrozen(&f, p) { // the last of the states belongs to the Ready that follows
@@ -90,8 +90,8 @@ func (t *Timeline) Freezes(p Patience) []Freeze {
 
 // hidesLoop reports whether a leader's loop can work without a line: it logs neither its state nor the appends that its followers get.
 func (l *Lane) hidesLoop() bool {
-	logsState := l.kinds[raftdiag.Ready] > 0 || l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow) > len(l.roles) // not only on a change
-	return !logsState && l.Prints(Out, raftdiag.MsgApp) == 0 && l.group.delivered.has(raftdiag.MsgApp)
+	logsState := l.kinds[model.Ready] > 0 || l.Shows(model.State)+l.Shows(model.LogRow) > len(l.roles) // not only on a change
+	return !logsState && l.Prints(Out, model.MsgApp) == 0 && l.group.delivered.has(model.MsgApp)
 }
 
 // isFrozen reports whether a leader's loop was silent for long enough that its clients or peers gave up.
@@ -101,11 +101,11 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 	if f.Next.OK() {
 		end = f.Next.I
 	}
-	if boot, ok := l.First(raftdiag.Booted, f.First.I, end); ok { // later inputs go to another process
+	if boot, ok := l.First(model.Booted, f.First.I, end); ok { // later inputs go to another process
 		end = boot.I
 	}
 
-	inputs := [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Received, raftdiag.ProposalTimedOut}
+	inputs := [...]model.Kind{model.Proposing, model.Proposed, model.Waiting, model.Received, model.ProposalTimedOut}
 	for end > f.First.I+1 && !slices.Contains(inputs[:], l.rec(end-1).kind) {
 		end--
 	}
@@ -149,7 +149,7 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 	if later {
 		return f.Received >= p.Rounds || wait >= p.Clock/2
 	}
-	return l.StampNear(f.First.I) == raftdiag.NoStamp && !f.Next.OK() && f.Received >= p.Rounds
+	return l.StampNear(f.First.I) == model.NoStamp && !f.Next.OK() && f.Received >= p.Rounds
 }
 
 // endsWithProcess reports whether the whole process pauses or stops so soon after the loop's last activity that nothing was due. The
@@ -157,7 +157,7 @@ func (t *Timeline) isFrozen(f *Freeze, p Patience) bool {
 func (f *Freeze) endsWithProcess(end int, p Patience) bool {
 	l := f.Last.Lane
 	due := time.Duration(p.Rounds) * l.HeartbeatInterval()
-	if l.Count(raftdiag.Stopped, end-1, min(end+blockRows, l.hi)) > 0 {
+	if l.Count(model.Stopped, end-1, min(end+blockRows, l.hi)) > 0 {
 		return l.elapsed(f.Last.I, end) < due
 	}
 	if !f.Next.OK() {
@@ -172,7 +172,7 @@ func (f *Freeze) endsWithProcess(end int, p Patience) bool {
 // transfersLeadership reports whether the node sends MsgTimeoutNow in (i, j), which makes the next election a planned transfer.
 func (l *Lane) transfersLeadership(i, j int) bool {
 	for k := i + 1; k < min(j, l.hi); k++ {
-		if r := l.rec(k); r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgTimeoutNow {
+		if r := l.rec(k); r.kind == model.Sent && r.mtype == model.MsgTimeoutNow {
 			return true
 		}
 	}
@@ -181,11 +181,11 @@ func (l *Lane) transfersLeadership(i, j int) bool {
 
 // hearsTerm reports whether an append or heartbeat of at least term arrives in (i, j), which shows that a leader was
 // elected.
-func (l *Lane) hearsTerm(term raftdiag.Term, i, j int) bool {
+func (l *Lane) hearsTerm(term model.Term, i, j int) bool {
 	for k := i + 1; k < j; k++ {
 		r := l.rec(k)
-		isFromLeader := r.kind == raftdiag.Received && isAppendOrHeartbeat(r.mtype)
-		if isFromLeader && r.has(raftdiag.HasTerm) && r.term() >= term {
+		isFromLeader := r.kind == model.Received && isAppendOrHeartbeat(r.mtype)
+		if isFromLeader && r.has(model.HasTerm) && r.term() >= term {
 			return true
 		}
 	}
@@ -194,11 +194,11 @@ func (l *Lane) hearsTerm(term raftdiag.Term, i, j int) bool {
 
 // idleLoops calls see, in order, for each range in which the loop does no work despite a proposal or a pending Ready.
 func (l *Lane) idleLoops(see func(Freeze)) {
-	const takes = 1<<raftdiag.Ready | 1<<raftdiag.Sent | 1<<raftdiag.HardStateSaved | 1<<raftdiag.Appended |
-		1<<raftdiag.RoleChanged | 1<<raftdiag.Committed | 1<<raftdiag.EntryCommitted
+	const takes = 1<<model.Ready | 1<<model.Sent | 1<<model.HardStateSaved | 1<<model.Appended |
+		1<<model.RoleChanged | 1<<model.Committed | 1<<model.EntryCommitted
 	taken := uint64(takes)
-	if l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Sent] == 0 { // the loop logs only its state
-		taken |= 1<<raftdiag.State | 1<<raftdiag.LogRow
+	if l.kinds[model.Ready]+l.kinds[model.Sent] == 0 { // the loop logs only its state
+		taken |= 1<<model.State | 1<<model.LogRow
 	}
 
 	last := -1 // the loop's last activity since the node started
@@ -223,25 +223,25 @@ func (l *Lane) idleLoops(see func(Freeze)) {
 		}
 
 		switch r.kind {
-		case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting:
+		case model.Proposing, model.Proposed, model.Waiting:
 			if !f.First.OK() {
 				f.First = Proof{l, i}
 				f.States = 0
 			}
-			if r.kind == raftdiag.Proposing || l.kinds[raftdiag.Proposing] == 0 && r.kind == raftdiag.Proposed {
+			if r.kind == model.Proposing || l.kinds[model.Proposing] == 0 && r.kind == model.Proposed {
 				f.Waiting++
 			}
-		case raftdiag.Received:
+		case model.Received:
 			f.Received++
-			if r.mtype == raftdiag.MsgProp && !f.First.OK() {
+			if r.mtype == model.MsgProp && !f.First.OK() {
 				f.First = Proof{l, i}
 				f.States = 0
 			}
-		case raftdiag.State, raftdiag.LogRow:
-			if r.kind == raftdiag.State || l.kinds[raftdiag.State] == 0 {
+		case model.State, model.LogRow:
+			if r.kind == model.State || l.kinds[model.State] == 0 {
 				f.States++
 			}
-		case raftdiag.Booted:
+		case model.Booted:
 			done()
 			last = -1
 		}

@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Vacancy is a period in which a node knows no leader.
@@ -47,7 +47,7 @@ func (l *Lane) findVacancies() []Vacancy {
 
 	for k, r := range l.roles {
 		switch {
-		case r.Role == raftdiag.Leader || r.Lead != 0:
+		case r.Role == model.Leader || r.Lead != 0:
 			end(int(r.At), false)
 			continue // the node has a leader until the next role change
 		case begin < 0:
@@ -83,7 +83,7 @@ func (l *Lane) leaderContacts(list, spare []int32, lo, hi int) (contacts, free [
 		list = slices.Grow(list, len(positions))
 		for _, i := range positions {
 			r := l.rec(int(i))
-			if role, ok := l.RoleAt(int(i)); !ok || !r.has(raftdiag.HasTerm) || r.term() >= role.Term {
+			if role, ok := l.RoleAt(int(i)); !ok || !r.has(model.HasTerm) || r.term() >= role.Term {
 				list = append(list, i)
 			}
 		}
@@ -94,7 +94,7 @@ func (l *Lane) leaderContacts(list, spare []int32, lo, hi int) (contacts, free [
 func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 	v := Vacancy{Lane: l, From: from, To: to, Open: open}
 	v.Campaigns = countBetween(l.rounds[electionRound], from-1, to)
-	var newest raftdiag.Term
+	var newest model.Term
 	for k := sort.Search(len(l.roles), func(k int) bool { return int(l.roles[k].At) >= from }); k < len(l.roles) &&
 		int(l.roles[k].At) < to; k++ {
 		if r := l.roles[k]; r.Term > newest {
@@ -105,16 +105,16 @@ func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 
 	v.Rounds = max(v.Campaigns, v.Terms)
 	idle := countBetween(l.rounds[idleRound], from, to)
-	if open && v.Campaigns > 0 && l.Count(raftdiag.Ready,
-		from, to)+l.Count(raftdiag.Sent, from, to) == 0 {
+	if open && v.Campaigns > 0 && l.Count(model.Ready,
+		from, to)+l.Count(model.Sent, from, to) == 0 {
 		v.Rounds = max(v.Rounds, idle/timeoutFactor) // its campaigns do not show, since nothing leaves its loop
 	}
 
 	if v.Campaigns == 0 {
 		// A node that does not campaign must print that it has no leader.
 		logged := 0
-		for _, i := range l.positionsOf(raftdiag.State, from, to) {
-			if r := l.rec(int(i)); !r.isWide() && r.has(raftdiag.HasLead) && r.to == 0 {
+		for _, i := range l.positionsOf(model.State, from, to) {
+			if r := l.rec(int(i)); !r.isWide() && r.has(model.HasLead) && r.to == 0 {
 				logged++
 			}
 		}
@@ -127,7 +127,7 @@ func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 	}
 
 	for c, positions := range l.receives.all() {
-		if (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && c.From != l.Node {
+		if (c.Type == model.MsgApp || c.Type == model.MsgHeartbeat) && c.From != l.Node {
 			v.Ignored += len(positionsIn(positions, from+1, to))
 		}
 	}
@@ -135,7 +135,7 @@ func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 }
 
 // LeadsAtEnd reports whether the lane ends as a leader, and of which term.
-func (l *Lane) LeadsAtEnd() (raftdiag.Term, bool) {
+func (l *Lane) LeadsAtEnd() (model.Term, bool) {
 	if n := len(l.tenures); n > 0 && l.tenures[n-1].End == l.hi && l.tenures[n-1].Ended == "log end" {
 		return l.tenures[n-1].Term, true
 	}
@@ -145,7 +145,7 @@ func (l *Lane) LeadsAtEnd() (raftdiag.Term, bool) {
 // EverLed reports whether the lane ever shows a leader, its node or another.
 func (l *Lane) EverLed() bool {
 	for _, r := range l.roles {
-		if r.Role == raftdiag.Leader || r.Lead != 0 {
+		if r.Role == model.Leader || r.Lead != 0 {
 			return true
 		}
 	}
@@ -154,20 +154,20 @@ func (l *Lane) EverLed() bool {
 }
 
 // Term is the highest term that the lane shows its node in.
-func (l *Lane) Term() raftdiag.Term { return l.lastTerm }
+func (l *Lane) Term() model.Term { return l.lastTerm }
 
 // Transferred reports whether any lane shows a leadership transfer into the
 // term.
-func (t *Timeline) Transferred(term raftdiag.Term) bool {
+func (t *Timeline) Transferred(term model.Term) bool {
 	for _, l := range t.Lanes {
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
 			for c, positions := range x.all() {
-				if c.Type != raftdiag.MsgTimeoutNow {
+				if c.Type != model.MsgTimeoutNow {
 					continue
 				}
 				for _, i := range positions {
 					role, _ := l.RoleAt(int(i)) // hashicorp/raft's request has no term
-					if r := l.rec(int(i)); !r.has(raftdiag.HasTerm) || r.term()+1 == term || r.term() == 0 && role.Term+1 == term {
+					if r := l.rec(int(i)); !r.has(model.HasTerm) || r.term()+1 == term || r.term() == 0 && role.Term+1 == term {
 						return true
 					}
 				}
@@ -179,7 +179,7 @@ func (t *Timeline) Transferred(term raftdiag.Term) bool {
 
 // A Tally summarizes one candidate's vote requests and their responses during a vacancy.
 type Tally struct {
-	Asked, Granted, Refused []raftdiag.NodeID
+	Asked, Granted, Refused []model.NodeID
 	Late                    []Proof // responses for an earlier term
 	Ask                     Proof   // the last request
 	Unattributed            int     // responses whose lines name no sender
@@ -189,7 +189,7 @@ type Tally struct {
 // Tally counts the votes and pre-votes that the node requested and received in [lo, hi).
 func (l *Lane) Tally(lo, hi int) Tally {
 	var t Tally
-	put := func(list *[]raftdiag.NodeID, n raftdiag.NodeID) {
+	put := func(list *[]model.NodeID, n model.NodeID) {
 		if n != 0 && n != l.Node && !slices.Contains(*list, n) {
 			*list = append(*list, n)
 		}
@@ -208,13 +208,13 @@ func (l *Lane) Tally(lo, hi int) Tally {
 	}
 
 	for c, positions := range l.receives.all() {
-		if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgPreVoteResp {
+		if c.Type != model.MsgVoteResp && c.Type != model.MsgPreVoteResp {
 			continue
 		}
 
 		for _, i := range positionsIn(positions, lo, hi) {
 			r := l.rec(int(i))
-			if role, _ := l.RoleAt(int(i)); c.Type == raftdiag.MsgVoteResp && r.has(raftdiag.HasTerm) && r.term() < role.Term {
+			if role, _ := l.RoleAt(int(i)); c.Type == model.MsgVoteResp && r.has(model.HasTerm) && r.term() < role.Term {
 				t.Late = append(t.Late, Proof{l, int(i)})
 			}
 			if c.From == 0 {
@@ -227,7 +227,7 @@ func (l *Lane) Tally(lo, hi int) Tally {
 		}
 	}
 
-	for _, m := range []raftdiag.MessageType{raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp} {
+	for _, m := range []model.MessageType{model.MsgVoteResp, model.MsgPreVoteResp} {
 		t.HearsVotes = t.HearsVotes || l.Prints(In, m) > 0
 	}
 
@@ -242,7 +242,7 @@ func (l *Lane) Tally(lo, hi int) Tally {
 func (v Vacancy) Unanswered() Vacancy {
 	l, first, shown := v.Lane, v.To, false
 	for c, positions := range l.receives.all() {
-		answers := (c.Type == raftdiag.MsgVoteResp || c.Type == raftdiag.MsgPreVoteResp) && c.From != l.Node
+		answers := (c.Type == model.MsgVoteResp || c.Type == model.MsgPreVoteResp) && c.From != l.Node
 		if own := positionsIn(positions, v.From, v.To); answers && len(own) > 0 {
 			first = min(first, int(own[0]))
 		}
@@ -262,7 +262,7 @@ func (v Vacancy) Unanswered() Vacancy {
 }
 
 // FailuresTo returns the last transport error for peer in [lo, hi).
-func (l *Lane) FailuresTo(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
+func (l *Lane) FailuresTo(peer model.NodeID, lo, hi int) (Proof, bool) {
 	list := positionsIn(l.failures[peer], lo, hi)
 	if len(list) == 0 {
 		return Proof{}, false
@@ -275,7 +275,7 @@ func (l *Lane) ShowsIn() bool { return l.messageTypes(In) != 0 }
 
 // Heard reports whether the lane received a message of one of the types from a
 // node.
-func (l *Lane) Heard(from raftdiag.NodeID, types ...raftdiag.MessageType) bool {
+func (l *Lane) Heard(from model.NodeID, types ...raftdiag.MessageType) bool {
 	for c, positions := range l.receives.all() {
 		if c.From == from && len(positions) > 0 && slices.Contains(types, c.Type) {
 			return true
@@ -285,7 +285,7 @@ func (l *Lane) Heard(from raftdiag.NodeID, types ...raftdiag.MessageType) bool {
 }
 
 // Deposer returns the sender of the higher term that ended the tenure, according to the leader's log.
-func (ten *Tenure) Deposer() (raftdiag.NodeID, Proof, bool) {
+func (ten *Tenure) Deposer() (model.NodeID, Proof, bool) {
 	l := ten.Lane
 	if l == nil || ten.Ended == "log end" {
 		return 0, Proof{}, false
@@ -298,10 +298,10 @@ func (ten *Tenure) Deposer() (raftdiag.NodeID, Proof, bool) {
 
 	for i := min(ten.End, l.hi-1); i >= ten.Begin && i > ten.End-512; i-- {
 		r := l.rec(i)
-		if r.kind != raftdiag.Received || r.isWide() || isPreVote(r.mtype) {
+		if r.kind != model.Received || r.isWide() || isPreVote(r.mtype) {
 			continue
 		}
-		if t := r.term(); r.has(raftdiag.HasTerm|raftdiag.HasFrom) && t > ten.Term && t <= after.Term {
+		if t := r.term(); r.has(model.HasTerm|model.HasFrom) && t > ten.Term && t <= after.Term {
 			return l.store.nodes.list[r.from], Proof{l, i}, true
 		}
 	}
@@ -309,9 +309,9 @@ func (ten *Tenure) Deposer() (raftdiag.NodeID, Proof, bool) {
 }
 
 // Candidates are, by term, the nodes that campaigned in it, as any lane shows.
-func (t *Timeline) Candidates() map[raftdiag.Term][]raftdiag.NodeID {
-	out := map[raftdiag.Term][]raftdiag.NodeID{}
-	put := func(term raftdiag.Term, n raftdiag.NodeID) {
+func (t *Timeline) Candidates() map[model.Term][]model.NodeID {
+	out := map[model.Term][]model.NodeID{}
+	put := func(term model.Term, n model.NodeID) {
 		if term > 0 && n != 0 && !slices.Contains(out[term], n) {
 			out[term] = append(out[term], n)
 		}
@@ -319,17 +319,17 @@ func (t *Timeline) Candidates() map[raftdiag.Term][]raftdiag.NodeID {
 
 	for _, l := range t.Lanes {
 		for _, r := range l.roles {
-			if r.Role == raftdiag.Candidate {
+			if r.Role == model.Candidate {
 				put(r.Term, l.Node)
 			}
 		}
 
 		for c, positions := range l.receives.all() {
-			if c.Type != raftdiag.MsgVote {
+			if c.Type != model.MsgVote {
 				continue
 			}
 			for _, i := range positions {
-				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
+				if r := l.rec(int(i)); r.has(model.HasTerm) {
 					put(r.term(), c.From)
 				}
 			}
@@ -359,5 +359,5 @@ func (l *Lane) WaitForFirstLeader() (time.Duration, bool) {
 		return 0, false
 	}
 	wait := l.elapsed(l.lo, int(slices.Min(contacts))+1)
-	return wait, wait >= 0 && l.StampNear(l.lo) != raftdiag.NoStamp // with whole seconds, the wait may be 0
+	return wait, wait >= 0 && l.StampNear(l.lo) != model.NoStamp // with whole seconds, the wait may be 0
 }

@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Liveness checks that apply even when no entry awaits commit: a follower must respond, a Raft loop must keep running, and
@@ -31,7 +31,7 @@ func (l *Lane) Overdue(p Patience, i, j int) bool {
 // An Absence is a period in which a leader keeps sending to a peer and gets no response.
 type Absence struct {
 	Tenure   *Tenure
-	Node     raftdiag.NodeID
+	Node     model.NodeID
 	First    Proof // the leader's first request without a response
 	Back     Proof // the peer's next message; none if the tenure ends first
 	Requests int   // appends and heartbeats sent to it meanwhile
@@ -47,19 +47,19 @@ func (a *Absence) End() int {
 }
 
 // Absences returns the absences of a peer during a tenure, in order.
-func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
+func (ten *Tenure) Absences(n model.NodeID, p Patience) (out []Absence) {
 	l := ten.Lane
 	need := timeoutFactor * p.Rounds
-	isUntimed := l.StampNear(ten.Begin) == raftdiag.NoStamp
+	isUntimed := l.StampNear(ten.Begin) == model.NoStamp
 	if countBetween(l.rounds[beatRound], ten.Begin, ten.End) < need && !isUntimed {
 		return nil
 	}
 
 	var requests, heard [][]int32
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		// The reply to a snapshot has the same type, and may be the only one that is logged.
 		replies := l.Prints(In, responseTo[mt])
-		areOfSnapshots := mt == raftdiag.MsgApp && replies > 0 && replies <= l.Prints(Out, raftdiag.MsgSnap)
+		areOfSnapshots := mt == model.MsgApp && replies > 0 && replies <= l.Prints(Out, model.MsgSnap)
 		if l.Coverage(In, responseTo[mt], p) != NotLogged && !areOfSnapshots {
 			requests = append(requests, l.Sends(Channel{l.Node, n, mt}))
 		}
@@ -114,7 +114,7 @@ func (ten *Tenure) Absences(n raftdiag.NodeID, p Patience) (out []Absence) {
 // findFirstEntry returns the position of the first append with entries that the peer is sent meanwhile, or -1.
 func (a Absence) findFirstEntry() int {
 	l := a.Tenure.Lane
-	for _, i := range positionsIn(l.Sends(Channel{l.Node, a.Node, raftdiag.MsgApp}), a.First.I, a.End()) {
+	for _, i := range positionsIn(l.Sends(Channel{l.Node, a.Node, model.MsgApp}), a.First.I, a.End()) {
 		if !l.rec(int(i)).isEmptyAppend() {
 			return int(i)
 		}
@@ -140,7 +140,7 @@ func (a Absence) endsWithFirstEntry() bool {
 // appends unanswered before its last reply too. The program then answers only entries.
 func (l *Lane) SkipsHeartbeats(a *Absence, p Patience) bool {
 	leader := a.Tenure.Leader
-	receipts, replies := l.Receives(Channel{leader, l.Node, raftdiag.MsgApp}), l.Sends(Channel{l.Node, leader, raftdiag.MsgAppResp})
+	receipts, replies := l.Receives(Channel{leader, l.Node, model.MsgApp}), l.Sends(Channel{l.Node, leader, model.MsgAppResp})
 	if len(replies) == 0 {
 		return false
 	}
@@ -162,7 +162,7 @@ func (l *Lane) SkipsHeartbeats(a *Absence, p Patience) bool {
 
 // findAbsenceUnderLoad returns the absence with which a tenure ends if appends have replaced its heartbeats, and no timestamp shows
 // how many rounds they cover. The commits that the other voters achieve meanwhile measure it instead.
-func (ten *Tenure) findAbsenceUnderLoad(n raftdiag.NodeID, requests, heard [][]int32, rounds int) (Absence, bool) {
+func (ten *Tenure) findAbsenceUnderLoad(n model.NodeID, requests, heard [][]int32, rounds int) (Absence, bool) {
 	const commitsPerRound = 3 // a commit takes one round trip, which is shorter than a heartbeat interval
 
 	l := ten.Lane
@@ -207,7 +207,7 @@ func (t *Timeline) Exchange(leader, peer *Lane, p Patience) (x Exchange) {
 	isSilent := heard >= 0 && leader.Overdue(p, heard, leader.hi-1) && peer.logsHeartbeats(p)
 	endsEarly := isSilent && t.CutAt(Proof{leader, heard}, leader.elapsed(heard, leader.hi)/2)[peer.Node] == peer.hi
 
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		there, back := Channel{leader.Node, peer.Node, mt}, Channel{peer.Node, leader.Node, responseTo[mt]}
 		if peer.Coverage(In, mt, p) == NotLogged {
 			continue
@@ -233,8 +233,8 @@ type Hang struct {
 }
 
 // loopKinds are the kinds of events that show a Raft loop at work.
-var loopKinds = [...]raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.LogRow, raftdiag.Sent, raftdiag.HandedOver,
-	raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied, raftdiag.Booted}
+var loopKinds = [...]model.Kind{model.State, model.Ready, model.LogRow, model.Sent, model.HandedOver,
+	model.Appended, model.HardStateSaved, model.Committed, model.EntryCommitted, model.Applied, model.Booted}
 
 // Hang reports whether the lane ends with a hang. A leader must send heartbeats and any other voter must respond or
 // campaign, so a loop that has exchanged messages is never silent for an election timeout.
@@ -246,28 +246,28 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 		}
 	}
 
-	if l.kinds[raftdiag.Sent] == 0 || l.Count(raftdiag.Panicked, at, l.hi) > 0 {
+	if l.kinds[model.Sent] == 0 || l.Count(model.Panicked, at, l.hi) > 0 {
 		return Hang{}, false
 	}
 
-	for _, k := range [...]raftdiag.Kind{raftdiag.Proposing, raftdiag.ProposalTimedOut, raftdiag.Received} {
+	for _, k := range [...]model.Kind{model.Proposing, model.ProposalTimedOut, model.Received} {
 		later, ok := l.Last(k, l.hi)
-		if ok && later.I > at && l.Count(raftdiag.Stopped, at, later.I) == 0 && l.Overdue(p, at, later.I) {
+		if ok && later.I > at && l.Count(model.Stopped, at, later.I) == 0 && l.Overdue(p, at, later.I) {
 			return Hang{Proof{l, at}, later}, true
 		}
 	}
 
-	if !p.OneProcess || l.Count(raftdiag.Stopped, at, l.hi) > 0 {
+	if !p.OneProcess || l.Count(model.Stopped, at, l.hi) > 0 {
 		return Hang{}, false
 	}
 
 	// A node cannot exit alone in a shared process. A request to a disconnected node fails, whereas one to a blocked node
 	// waits.
 	for _, other := range t.Lanes {
-		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgApp} {
+		for _, mt := range [...]model.MessageType{model.MsgVote, model.MsgApp} {
 			tail := t.UnpairedTail(Channel{other.Node, l.Node, mt})
 			followsHang := len(tail) > 0 && other.StampNear(tail[0].I) > l.StampNear(at)
-			if followsHang && other.Count(raftdiag.Sent, tail[0].I, other.nextFailure(l.Node, tail[0].I)) > p.Rounds {
+			if followsHang && other.Count(model.Sent, tail[0].I, other.nextFailure(l.Node, tail[0].I)) > p.Rounds {
 				return Hang{Proof{l, at}, tail[0]}, true
 			}
 		}
@@ -276,7 +276,7 @@ func (t *Timeline) Hang(l *Lane, p Patience) (Hang, bool) {
 }
 
 // nextFailure returns the position of the first transport error for peer after i, or the end of the lane.
-func (l *Lane) nextFailure(peer raftdiag.NodeID, i int) int {
+func (l *Lane) nextFailure(peer model.NodeID, i int) int {
 	_, next := neighbours([][]int32{l.failures[peer]}, i, 0, l.hi)
 	return next
 }
@@ -284,10 +284,10 @@ func (l *Lane) nextFailure(peer raftdiag.NodeID, i int) int {
 // A CommitLag is a follower that holds committed entries, keeps hearing from the leader, and
 // does not commit them.
 type CommitLag struct {
-	Index     raftdiag.Index // committed on the leader, and not on the follower
-	Committed Proof          // the leader's commit
-	Receipt   Proof          // the follower's last receipt of a message sent after it
-	Messages  int            // how many such messages it received
+	Index     model.Index // committed on the leader, and not on the follower
+	Committed Proof       // the leader's commit
+	Receipt   Proof       // the follower's last receipt of a message sent after it
+	Messages  int         // how many such messages it received
 }
 
 // CommitLag finds whether a follower's lane ends with such a lag in a tenure.
@@ -303,7 +303,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 		return lag, false
 	}
 
-	var has raftdiag.Index // in any of its runs: after a restart, a node need not log its old entries again
+	var has model.Index // in any of its runs: after a restart, a node need not log its old entries again
 	if committed := f.CommitRange(); committed != nil {
 		has = committed[1]
 	}
@@ -317,7 +317,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 
 	lag = CommitLag{Index: commits[k].Value, Committed: Proof{l, int(commits[k].At)}}
 	from, first := max(ten.FirstAccept(f.Node, lag.Index), lag.Committed.I), f.hi
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		pair := t.Pair(Channel{l.Node, f.Node, mt})
 		for n := len(pair.Sends) - 1; n >= 0 && int(pair.Sends[n]) > from; n-- {
 			if j := pair.ReceiveOf[n]; j >= 0 && int(pair.Receives[j]) >= f.Incarnations[len(f.Incarnations)-1].Begin {
@@ -333,20 +333,20 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 	known, _ := l.LastAt(lag.Committed.I + 1)
 	if k := slices.IndexFunc(f.lasts, func(s Step) bool { return s.Value > known }); k >= 0 && lag.Messages == 0 && from < l.hi {
 		first = int(f.lasts[k].At)
-		lag.Messages = f.Count(raftdiag.Received, first, f.hi)
-		lag.Receipt, _ = f.Last(raftdiag.Received, f.hi)
+		lag.Messages = f.Count(model.Received, first, f.hi)
+		lag.Receipt, _ = f.Last(model.Received, f.hi)
 	}
 
 	// Equal heartbeats pair with any send, also with one from after the end of the follower's file.
 	if f.IsOfCalls() && first < f.hi {
 		committed, _ := f.PlaceAt(lag.Committed.Time())
 		first = max(first, committed)
-		lag.Messages = min(lag.Messages, f.Count(raftdiag.Received, first, f.hi))
+		lag.Messages = min(lag.Messages, f.Count(model.Received, first, f.hi))
 	}
 
 	// A Ready loop may step many messages at once, and shows its commit index only in the next Ready. One or two more may
 	// have been prepared before.
-	awaitsReady := f.kinds[raftdiag.Ready] > 0 && f.Count(raftdiag.Ready, first, f.hi) < p.Rounds
+	awaitsReady := f.kinds[model.Ready] > 0 && f.Count(model.Ready, first, f.hi) < p.Rounds
 	if p.Whole && !awaitsReady {
 		return lag, lag.Messages >= p.Rounds
 	}
@@ -354,17 +354,17 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 }
 
 // FirstAccept returns the position of n's first accept in the tenure that covers index, or the end of the lane.
-func (ten *Tenure) FirstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
+func (ten *Tenure) FirstAccept(n model.NodeID, index model.Index) int {
 	l := ten.Lane
-	c := Channel{n, l.Node, raftdiag.MsgAppResp}
+	c := Channel{n, l.Node, model.MsgAppResp}
 	responses := positionsIn(l.Receives(c), ten.Begin, ten.End)
 
 	key := memoKey{topic: topicAcceptedIndexes, channel: c, lo: ten.Begin, hi: ten.End}
-	accepts := sequence[raftdiag.Index]{&l.memo, key, len(responses), func(k int) (raftdiag.Index, bool) {
+	accepts := sequence[model.Index]{&l.memo, key, len(responses), func(k int) (model.Index, bool) {
 		r := l.rec(int(responses[k]))
 		return r.index(), !r.isReject()
 	}}
-	if k := accepts.first(func(accepted raftdiag.Index) bool { return accepted >= index }); k < len(responses) {
+	if k := accepts.first(func(accepted model.Index) bool { return accepted >= index }); k < len(responses) {
 		return int(responses[k])
 	}
 	return l.hi
@@ -372,14 +372,14 @@ func (ten *Tenure) FirstAccept(n raftdiag.NodeID, index raftdiag.Index) int {
 
 // isAcceptedByAll reports whether every responding peer had accepted index at least the patience before the tenure ended. It
 // is false for a node with a Ready loop, where accepts may be queued.
-func (ten *Tenure) isAcceptedByAll(index raftdiag.Index, p Patience) bool {
+func (ten *Tenure) isAcceptedByAll(index model.Index, p Patience) bool {
 	l, at := ten.Lane, -1
 	for _, c := range l.receives.channels {
-		if c.Type == raftdiag.MsgAppResp {
+		if c.Type == model.MsgAppResp {
 			at = max(at, ten.FirstAccept(c.From, index))
 		}
 	}
-	return at >= 0 && l.kinds[raftdiag.Ready]+l.printed[Out][raftdiag.MsgHeartbeat] == 0 && l.Passed(p, 1, at, ten.End)
+	return at >= 0 && l.kinds[model.Ready]+l.printed[Out][model.MsgHeartbeat] == 0 && l.Passed(p, 1, at, ten.End)
 }
 
 // SentNothing reports whether the leader sent no append, heartbeat or snapshot in the whole tenure.
@@ -396,9 +396,9 @@ func (ten *Tenure) SentNothing() bool {
 func (ten *Tenure) Duration() time.Duration { return ten.Lane.elapsed(ten.Begin, ten.End+1) }
 
 // StillAddresses reports whether the leader sends a peer messages up to the end of the tenure.
-func (ten *Tenure) StillAddresses(n raftdiag.NodeID, p Patience) bool {
+func (ten *Tenure) StillAddresses(n model.NodeID, p Patience) bool {
 	l := ten.Lane
-	requests := [][]int32{l.Sends(Channel{l.Node, n, raftdiag.MsgApp}), l.Sends(Channel{l.Node, n, raftdiag.MsgHeartbeat})}
+	requests := [][]int32{l.Sends(Channel{l.Node, n, model.MsgApp}), l.Sends(Channel{l.Node, n, model.MsgHeartbeat})}
 	last, _ := neighbours(requests, ten.End, ten.Begin, 0)
 	return !l.Passed(p, 1, last, ten.End)
 }
@@ -409,9 +409,9 @@ func (ten *Tenure) Heartbeats() int {
 }
 
 // FirstResponse returns the leader's first receipt of a peer's response in the tenure.
-func (ten *Tenure) FirstResponse(n raftdiag.NodeID) (Proof, bool) {
+func (ten *Tenure) FirstResponse(n model.NodeID) (Proof, bool) {
 	l := ten.Lane
-	responses := [][]int32{l.Receives(Channel{n, l.Node, raftdiag.MsgAppResp}), l.Receives(Channel{n, l.Node, raftdiag.MsgHeartbeatResp})}
+	responses := [][]int32{l.Receives(Channel{n, l.Node, model.MsgAppResp}), l.Receives(Channel{n, l.Node, model.MsgHeartbeatResp})}
 	_, first := neighbours(responses, ten.Begin, 0, l.hi)
 	return Proof{l, first}, first < ten.End
 }
@@ -419,20 +419,20 @@ func (ten *Tenure) FirstResponse(n raftdiag.NodeID) (Proof, bool) {
 // IdleSinceBoot returns the lane's last start, if since then the node has neither exchanged a
 // message, campaigned or known a leader, nor taken or committed an entry beyond those it started with.
 func (l *Lane) IdleSinceBoot() (Proof, bool) {
-	boot, ok := l.Last(raftdiag.Booted, l.hi)
-	follows := func(k raftdiag.Kind) bool { return l.Count(k, boot.I, l.hi) > 0 }
-	activity := []raftdiag.Kind{raftdiag.Sent, raftdiag.SendFailed, raftdiag.Received, raftdiag.Proposed, raftdiag.Panicked}
+	boot, ok := l.Last(model.Booted, l.hi)
+	follows := func(k model.Kind) bool { return l.Count(k, boot.I, l.hi) > 0 }
+	activity := []model.Kind{model.Sent, model.SendFailed, model.Received, model.Proposed, model.Panicked}
 	if !ok || slices.ContainsFunc(activity, follows) {
 		return boot, false
 	}
 
 	isActive := func(r RoleStep) bool {
-		campaignsOrLeads := r.Role != raftdiag.Follower && r.Role != raftdiag.UnknownRole
+		campaignsOrLeads := r.Role != model.Follower && r.Role != model.UnknownRole
 		return int(r.At) > boot.I && (r.Lead != 0 || campaignsOrLeads)
 	}
 
 	settled := boot.I // a Ready loop commits its bootstrap entries in its first turn
-	if readies := l.positionsOf(raftdiag.Ready, boot.I, l.hi); len(readies) > 0 {
+	if readies := l.positionsOf(model.Ready, boot.I, l.hi); len(readies) > 0 {
 		settled = int(readies[0])
 	}
 	return boot, !slices.ContainsFunc(l.roles, isActive) && len(stepsBetween(l.commits, settled, l.hi)) == 0
@@ -442,13 +442,13 @@ func (l *Lane) IdleSinceBoot() (Proof, bool) {
 func (l *Lane) LongestSilence() time.Duration { return l.silence.Silence }
 
 // PlaceAt returns the first position at or after a time, if the lane has one.
-func (l *Lane) PlaceAt(at raftdiag.Stamp) (int, bool) {
+func (l *Lane) PlaceAt(at model.Stamp) (int, bool) {
 	i := l.lo + sort.Search(l.Len(), func(k int) bool { return l.StampNear(l.lo+k) >= at })
-	return i, at != raftdiag.NoStamp && i < l.hi
+	return i, at != model.NoStamp && i < l.hi
 }
 
 // PlaceAfterLine returns the first position that follows a line of the same source, or the end of the lane.
-func (l *Lane) PlaceAfterLine(line raftdiag.Position) int {
+func (l *Lane) PlaceAfterLine(line model.Position) int {
 	return l.lo + sort.Search(l.Len(), func(k int) bool {
 		at := l.Proof(l.lo + k).Position()
 		return at.Source == line.Source && at.Line > line.Line
@@ -461,7 +461,7 @@ func (l *Lane) Outlasts(i int, d time.Duration) bool { return l.elapsed(i, l.hi)
 // IsAccepted reports whether the leader received an accept from any peer in the tenure.
 func (ten *Tenure) IsAccepted() bool {
 	for _, c := range ten.Lane.receives.channels {
-		if c.Type == raftdiag.MsgAppResp && ten.FirstAccept(c.From, 0) < ten.End {
+		if c.Type == model.MsgAppResp && ten.FirstAccept(c.From, 0) < ten.End {
 			return true
 		}
 	}
@@ -469,13 +469,13 @@ func (ten *Tenure) IsAccepted() bool {
 }
 
 // IsProposedTo reports whether a client proposes on the lane's node between two times.
-func (l *Lane) IsProposedTo(from, to raftdiag.Stamp) bool {
-	positions := l.byKind[raftdiag.Proposing]
+func (l *Lane) IsProposedTo(from, to model.Stamp) bool {
+	positions := l.byKind[model.Proposing]
 	k := sort.Search(len(positions), func(k int) bool { return l.StampNear(int(positions[k])) >= from })
-	return from != raftdiag.NoStamp && k < len(positions) && l.StampNear(int(positions[k])) <= to
+	return from != model.NoStamp && k < len(positions) && l.StampNear(int(positions[k])) <= to
 }
 
 // IsHeardAfter reports whether a node's log shows the receipt of a message that was sent after a line.
-func (t *Timeline) IsHeardAfter(p Proof, n raftdiag.NodeID) bool {
+func (t *Timeline) IsHeardAfter(p Proof, n model.NodeID) bool {
 	return t.lastDeliveredSend(p.Lane, n) > p.I
 }

@@ -3,14 +3,14 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Orphans returns the stalls of leaders whose logs are missing, as seen by their followers: entries arrive, and the leader's
 // commit index stays below them for longer than the patience. An open stall counts only if no lane shows its entry
 // committed.
 func (t *Timeline) Orphans(p Patience) []Stall {
-	var committed raftdiag.Index
+	var committed model.Index
 	for _, l := range t.Lanes {
 		for _, s := range l.commits {
 			committed = max(committed, s.Value)
@@ -38,11 +38,11 @@ type heardStall struct {
 }
 
 // joinHeardStalls returns the stalls of a tenure that one lane proves, or that all of the leader's followers observe.
-func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []Stall {
+func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed model.Index) []Stall {
 	var heard []heardStall
 	followers := 0
 	for _, l := range t.Lanes {
-		if l.Heard(ten.Leader, raftdiag.MsgApp, raftdiag.MsgHeartbeat) {
+		if l.Heard(ten.Leader, model.MsgApp, model.MsgHeartbeat) {
 			followers++
 		}
 
@@ -71,13 +71,13 @@ func (t *Timeline) joinHeardStalls(ten *Tenure, p Patience, committed raftdiag.I
 
 // findHeardStalls returns the stalls that the appends and heartbeats of a tenure show in
 // a follower's lane. The entries up to committed are known to have committed in the end.
-func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index) []heardStall {
-	positions := slices.Concat(l.Receives(Channel{ten.Leader, l.Node, raftdiag.MsgApp}),
-		l.Receives(Channel{ten.Leader, l.Node, raftdiag.MsgHeartbeat}))
+func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed model.Index) []heardStall {
+	positions := slices.Concat(l.Receives(Channel{ten.Leader, l.Node, model.MsgApp}),
+		l.Receives(Channel{ten.Leader, l.Node, model.MsgHeartbeat}))
 	slices.Sort(positions)
 	var out []heardStall
 	var waiting []Step // the appends whose entries the leader has not committed
-	var commit raftdiag.Index
+	var commit model.Index
 	lastAppend, lastMessage, lastRise := 0, 0, 0
 
 	newStall := func() heardStall {
@@ -89,11 +89,11 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 
 	for _, position := range positions {
 		i, r := int(position), l.rec(int(position))
-		if !r.has(raftdiag.HasTerm|raftdiag.HasCommit) || r.term() != ten.Term {
+		if !r.has(model.HasTerm|model.HasCommit) || r.term() != ten.Term {
 			continue
 		}
 
-		if now := raftdiag.Index(r.c); now > commit {
+		if now := model.Index(r.c); now > commit {
 			if len(waiting) > 0 {
 				s := newStall()
 				if s.Rounds >= healedFactor*p.Rounds && (len(out) == 0 || out[len(out)-1].Last < s.Index) {
@@ -108,15 +108,15 @@ func (l *Lane) findHeardStalls(ten *Tenure, p Patience, committed raftdiag.Index
 		}
 
 		lastMessage = i
-		if r.mtype != raftdiag.MsgApp {
+		if r.mtype != model.MsgApp {
 			continue
 		}
 
 		lastAppend = i
-		carriesUncommitted := r.has(raftdiag.HasIndex|raftdiag.HasEntries) && lastIndexCarried(r) > commit
+		carriesUncommitted := r.has(model.HasIndex|model.HasEntries) && lastIndexCarried(r) > commit
 		if n := len(waiting); carriesUncommitted && (n == 0 || lastIndexCarried(r) > waiting[n-1].Value) {
 			// Entries that arrive in one batch have been waiting since they were forwarded.
-			forwarded := positionsIn(l.Sends(Channel{l.Node, ten.Leader, raftdiag.MsgProp}), lastRise, i)
+			forwarded := positionsIn(l.Sends(Channel{l.Node, ten.Leader, model.MsgProp}), lastRise, i)
 			if n == 0 && min(len(forwarded), int(lastIndexCarried(r)-commit)) >= p.Rounds {
 				position = forwarded[0]
 			}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Gap is a period in which a node logs nothing.
@@ -35,7 +35,7 @@ func (t *Timeline) findPause(l *Lane, rounds int) Gap {
 
 	// A node that has sent nothing since it started waits for an election, or for a leader that backs off after its downtime.
 	started := max(l.lo, l.Incarnations[l.incarnationAt(best.Last)].Begin)
-	if l.Shows(raftdiag.Sent) > 0 && l.Count(raftdiag.Sent, started, best.Last+1) == 0 {
+	if l.Shows(model.Sent) > 0 && l.Count(model.Sent, started, best.Last+1) == 0 {
 		return Gap{}
 	}
 
@@ -96,7 +96,7 @@ func (t *Timeline) findPause(l *Lane, rounds int) Gap {
 
 // hearsLeaderSoonAfter reports whether a message of a tenure's leader is among the first rows after position i.
 func (l *Lane) hearsLeaderSoonAfter(i int, ten *Tenure) bool {
-	return slices.ContainsFunc(l.positionsOf(raftdiag.Received, i+1, i+4*blockRows), func(k int32) bool {
+	return slices.ContainsFunc(l.positionsOf(model.Received, i+1, i+4*blockRows), func(k int32) bool {
 		r := l.rec(int(k))
 		return isLeaderMessage(r.mtype) && r.hasTerm(ten.Term)
 	})

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Ready row counts its messages and committed entries. These functions compare the counts with the rows that follow.
@@ -14,7 +14,7 @@ import (
 func (l *Lane) Unlisted(lo, hi int, p Patience) (Proof, bool) {
 	var first Proof
 	readies, immediate := 0, 0
-	for _, i := range l.positionsOf(raftdiag.Ready, lo, hi) {
+	for _, i := range l.positionsOf(model.Ready, lo, hi) {
 		e := l.Event(int(i))
 		if e.Persisted > 0 {
 			first, readies = cmp.Or(first, Proof{l, int(i)}), readies+1
@@ -28,14 +28,14 @@ func (l *Lane) Unlisted(lo, hi int, p Patience) (Proof, bool) {
 		return Proof{}, false
 	}
 
-	listed := l.Count(raftdiag.Sent, first.I, hi)
-	sendsUnlisted := listed == 0 && l.Count(raftdiag.HandedOver, first.I, hi)+l.Count(raftdiag.SendFailed, first.I, hi) > int(l.emptyHandOvers)
+	listed := l.Count(model.Sent, first.I, hi)
+	sendsUnlisted := listed == 0 && l.Count(model.HandedOver, first.I, hi)+l.Count(model.SendFailed, first.I, hi) > int(l.emptyHandOvers)
 	return first, listed <= immediate && !sendsUnlisted
 }
 
 // A Skip is a committed entry that Raft counts as applied, although no Ready and no row has handed it to the application.
 type Skip struct {
-	Index   raftdiag.Index
+	Index   model.Index
 	Pending Proof // the log row in which the entry is not yet persisted
 	Applied Proof // the first log row whose applied index covers it
 }
@@ -48,11 +48,11 @@ func (l *Lane) Skips(isSoleVoter bool) []Skip { return l.findSkips(isSoleVoter, 
 func (l *Lane) PossibleSkips() []Skip { return l.findSkips(false, func(int, int) bool { return true }) }
 
 func (l *Lane) findSkips(isSoleVoter bool, isComplete func(lo, hi int) bool) (skips []Skip) {
-	rows := l.byKind[raftdiag.LogRow]
-	const needed = raftdiag.HasLast | raftdiag.HasCommit | raftdiag.HasApplied | raftdiag.HasUnstable
+	rows := l.byKind[model.LogRow]
+	const needed = model.HasLast | model.HasCommit | model.HasApplied | model.HasUnstable
 	for k := 0; k < len(rows); k++ {
 		r := l.rec(int(rows[k]))
-		if !r.shows(raftdiag.LogRow, needed) || r.d == 0 || r.d > r.a {
+		if !r.shows(model.LogRow, needed) || r.d == 0 || r.d > r.a {
 			continue
 		}
 		index := r.a - r.d + 1 // the first unstable entry
@@ -60,42 +60,42 @@ func (l *Lane) findSkips(isSoleVoter bool, isComplete func(lo, hi int) bool) (sk
 			continue
 		}
 		later := rows[k+1 : min(len(rows), k+blockRows)] // the applied index follows within a Ready or two
-		n := slices.IndexFunc(later, func(i int32) bool { o := l.rec(int(i)); return o.shows(raftdiag.LogRow, needed) && o.c >= index })
-		if n >= 0 && l.omitsEntry(raftdiag.Index(index), int(rows[k]), int(later[n])) && isComplete(int(rows[k]), int(later[n])) {
-			skips = append(skips, Skip{raftdiag.Index(index), Proof{l, int(rows[k])}, Proof{l, int(later[n])}})
+		n := slices.IndexFunc(later, func(i int32) bool { o := l.rec(int(i)); return o.shows(model.LogRow, needed) && o.c >= index })
+		if n >= 0 && l.omitsEntry(model.Index(index), int(rows[k]), int(later[n])) && isComplete(int(rows[k]), int(later[n])) {
+			skips = append(skips, Skip{model.Index(index), Proof{l, int(rows[k])}, Proof{l, int(later[n])}})
 		}
 	}
 	return skips
 }
 
 // omitsEntry reports whether the lines between two log rows account for neither the entry nor the whole rise of the applied index.
-func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
+func (l *Lane) omitsEntry(index model.Index, lo, hi int) bool {
 	var counted uint64
 	for i := lo; i < hi; i++ {
 		switch e := l.Event(i); e.Kind {
-		case raftdiag.Ready:
+		case model.Ready:
 			counted += e.Count
-			if !e.Has(raftdiag.HasCount) {
+			if !e.Has(model.HasCount) {
 				return false
 			}
-		case raftdiag.Committed:
-			if e.First <= index && (index <= e.Last || !e.Has(raftdiag.HasLast)) {
+		case model.Committed:
+			if e.First <= index && (index <= e.Last || !e.Has(model.HasLast)) {
 				return false
 			}
-		case raftdiag.EntryCommitted, raftdiag.Applied, raftdiag.Replied:
-			if e.Kind == raftdiag.Replied && e.Has(raftdiag.InferredOrder) {
+		case model.EntryCommitted, model.Applied, model.Replied:
+			if e.Kind == model.Replied && e.Has(model.InferredOrder) {
 				continue
 			}
-			if e.Index == index || e.Kind == raftdiag.Applied && e.Index > index && l.kinds[raftdiag.EntryCommitted] == 0 {
+			if e.Index == index || e.Kind == model.Applied && e.Index > index && l.kinds[model.EntryCommitted] == 0 {
 				return false
 			}
-		case raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled, raftdiag.Garbled:
+		case model.SnapshotReceived, model.SnapshotInstalled, model.Garbled:
 			return false
 		}
 	}
 
 	// In etcd's raft, and with asynchronous writes, a Ready hands out the entry.
-	first, _ := l.First(raftdiag.Ready, lo, hi)
+	first, _ := l.First(model.Ready, lo, hi)
 	if !first.OK() || l.rec(lo).c+first.Event().Count >= uint64(index) || l.RestartBetween(lo, hi) {
 		return false
 	}
@@ -104,5 +104,5 @@ func (l *Lane) omitsEntry(index raftdiag.Index, lo, hi int) bool {
 
 // hasEveryReady reports whether each log row and each message in [lo, hi) has its Ready.
 func (l *Lane) hasEveryReady(lo, hi int) bool {
-	return l.Count(raftdiag.Ready, lo, hi) == l.Count(raftdiag.LogRow, lo, hi) && l.ReadyMessages(lo, hi) == l.Count(raftdiag.Sent, lo, hi)
+	return l.Count(model.Ready, lo, hi) == l.Count(model.LogRow, lo, hi) && l.ReadyMessages(lo, hi) == l.Count(model.Sent, lo, hi)
 }

@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A transport that reorders messages produces states that look broken. They are faults only while the follower makes no
@@ -13,7 +13,7 @@ import (
 
 // StuckBelowMatch returns the first Progress row of a series in which peer has next <= match and waits too long for an
 // entry. raft-rs has such rows after a stale rejection, until it sends the next append.
-func (ten *Tenure) StuckBelowMatch(peer raftdiag.NodeID, p Patience) (Proof, bool) {
+func (ten *Tenure) StuckBelowMatch(peer model.NodeID, p Patience) (Proof, bool) {
 	l := ten.Lane
 	for from := ten.Begin; ; {
 		first, ok := l.NextBehind(peer, from, ten.End)
@@ -21,9 +21,9 @@ func (ten *Tenure) StuckBelowMatch(peer raftdiag.NodeID, p Patience) (Proof, boo
 			return Proof{}, false
 		}
 
-		match, end := raftdiag.Index(l.rec(first.I).a), ten.End
+		match, end := model.Index(l.rec(first.I).a), ten.End
 		for _, i := range positionsIn(l.progressRows(peer), first.I, ten.End) {
-			if r := l.rec(int(i)); r.b > r.a || raftdiag.Index(r.a) > match {
+			if r := l.rec(int(i)); r.b > r.a || model.Index(r.a) > match {
 				end = int(i)
 				break
 			}
@@ -38,8 +38,8 @@ func (ten *Tenure) StuckBelowMatch(peer raftdiag.NodeID, p Patience) (Proof, boo
 
 // advancesAtMatch reports whether a follower's match index keeps rising while no row has a next index above it. The program then
 // counts the two in another way, and such rows show no fault.
-func (ten *Tenure) advancesAtMatch(peer raftdiag.NodeID, p Patience) bool {
-	rises, match := 0, raftdiag.Index(0)
+func (ten *Tenure) advancesAtMatch(peer model.NodeID, p Patience) bool {
+	rises, match := 0, model.Index(0)
 	for _, i := range positionsIn(ten.Lane.progressRows(peer), ten.Begin, ten.End) {
 		e := ten.Lane.Event(int(i))
 		if e.Next > e.Match {
@@ -53,7 +53,7 @@ func (ten *Tenure) advancesAtMatch(peer raftdiag.NodeID, p Patience) bool {
 }
 
 // waitsAt reports whether a follower that stays at match in [lo, hi) holds up an entry for longer than the patience.
-func (ten *Tenure) waitsAt(match raftdiag.Index, lo, hi int, p Patience) bool {
+func (ten *Tenure) waitsAt(match model.Index, lo, hi int, p Patience) bool {
 	l := ten.Lane
 	if commit, ok := l.CommitAt(hi); !ok || commit >= match { // otherwise the matched entry itself is pending
 		lo += sort.Search(hi-lo, func(k int) bool { last, _ := l.LastAt(lo + k + 1); return last > match })
@@ -75,7 +75,7 @@ func (ten *Tenure) waitsAt(match raftdiag.Index, lo, hi int, p Patience) bool {
 // log ends before the leader has had time to retry.
 func (l *Lane) MayBeReordered(responses []int32, first, last int, p Patience) bool {
 	rejection := l.rec(last)
-	isAccepted := func(index raftdiag.Index) bool {
+	isAccepted := func(index model.Index) bool {
 		return slices.ContainsFunc(responses, func(i int32) bool {
 			r := l.rec(int(i))
 			return r.accepts(index) && r.mayHaveTerm(rejection.term())
@@ -121,7 +121,7 @@ func (ten *Tenure) mayBePause(i int) bool {
 
 // endsSoonAfter reports whether a log with heartbeats and timestamps ends within settleBeats of position i.
 func (l *Lane) endsSoonAfter(i int, p Patience) bool {
-	if p.Complete || l.Prints(Out, raftdiag.MsgHeartbeat)+l.Prints(In, raftdiag.MsgHeartbeat) == 0 || l.beats(i, l.hi) >= settleBeats {
+	if p.Complete || l.Prints(Out, model.MsgHeartbeat)+l.Prints(In, model.MsgHeartbeat) == 0 || l.beats(i, l.hi) >= settleBeats {
 		return false
 	}
 	wait := l.elapsed(i, l.hi)
@@ -143,7 +143,7 @@ func (ten *Tenure) showsReordering() bool {
 
 	isReject := func(i int32) bool { return l.rec(int(i)).isReject() }
 	for c, positions := range l.receives.all() {
-		if c.Type != raftdiag.MsgAppResp {
+		if c.Type != model.MsgAppResp {
 			continue
 		}
 
@@ -157,18 +157,18 @@ func (ten *Tenure) showsReordering() bool {
 
 // rejectsAtMatch is TakenBack for rejections without an index. Only an append that starts above the match index can have
 // overtaken another, so far more rejections than such appends have another reason.
-func (ten *Tenure) rejectsAtMatch(peer raftdiag.NodeID, responses []int32) bool {
+func (ten *Tenure) rejectsAtMatch(peer model.NodeID, responses []int32) bool {
 	l := ten.Lane
 	rejections := 0
 	for _, i := range slices.Backward(responses) {
-		if r := l.rec(int(i)); !r.isReject() || r.has(raftdiag.HasIndex) {
+		if r := l.rec(int(i)); !r.isReject() || r.has(model.HasIndex) {
 			break
 		}
 		rejections++
 	}
 
 	match, _ := ten.Match(peer)
-	appends := positionsIn(l.Sends(Channel{ten.Leader, peer, raftdiag.MsgApp}), ten.Begin, ten.End)
+	appends := positionsIn(l.Sends(Channel{ten.Leader, peer, model.MsgApp}), ten.Begin, ten.End)
 	above := len(slices.DeleteFunc(slices.Clone(appends), func(i int32) bool { return l.rec(int(i)).index() <= match }))
-	return len(appends) > 0 && l.rec(int(appends[0])).has(raftdiag.HasIndex) && rejections >= above+healedFactor*DefaultPatience.Rounds
+	return len(appends) > 0 && l.rec(int(appends[0])).has(model.HasIndex) && rejections >= above+healedFactor*DefaultPatience.Rounds
 }

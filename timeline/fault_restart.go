@@ -4,20 +4,20 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Restart is what the responses of a process had promised, and the state with which its successor starts. Each line may be missing.
 type Restart struct {
 	Ack          Proof // the accept with the highest term and index
-	Acknowledged raftdiag.Index
+	Acknowledged model.Index
 	Promise      Proof // the first vote or accept of the highest term
-	Promised     raftdiag.Term
+	Promised     model.Term
 
 	LastRow Proof
-	Last    raftdiag.Index
+	Last    model.Index
 	TermRow Proof // it is unset if that line may precede the loading of the term
-	Term    raftdiag.Term
+	Term    model.Term
 }
 
 // LosesLog reports whether the node restarts without an entry that it had acknowledged.
@@ -41,20 +41,20 @@ func (t *Timeline) RestartOf(l *Lane, k int) (r Restart) {
 }
 
 func (r *Restart) readPromises(t *Timeline, l *Lane, inc Incarnation) {
-	var ackTerm raftdiag.Term
+	var ackTerm model.Term
 	for c, positions := range l.sends.all() {
-		if c.Type != raftdiag.MsgVoteResp && c.Type != raftdiag.MsgAppResp || c.From != l.Node {
+		if c.Type != model.MsgVoteResp && c.Type != model.MsgAppResp || c.From != l.Node {
 			continue
 		}
 
 		for _, i := range positionsIn(positions, inc.Begin, inc.End) {
 			sent := l.rec(int(i))
-			if sent.isReject() || !sent.has(raftdiag.HasTerm) {
+			if sent.isReject() || !sent.has(model.HasTerm) {
 				continue
 			}
 
 			isNewer := sent.term() > ackTerm || sent.term() == ackTerm && sent.index() > r.Acknowledged
-			if c.Type == raftdiag.MsgAppResp && sent.isAccept() && isNewer && t.responseWasSent(l, int(i), inc.End) {
+			if c.Type == model.MsgAppResp && sent.isAccept() && isNewer && t.responseWasSent(l, int(i), inc.End) {
 				r.Ack, r.Acknowledged, ackTerm = Proof{l, int(i)}, sent.index(), sent.term()
 			}
 			if sent.term() > r.Promised && t.responseWasSent(l, int(i), inc.End) {
@@ -68,16 +68,16 @@ func (r *Restart) readState(l *Lane, inc Incarnation) {
 	hasTerm := false
 	for i := inc.Begin; i < min(inc.End, inc.Begin+4*blockRows); i++ {
 		e := l.Event(i)
-		isStart := e.Kind == raftdiag.Booted
-		if (isStart || e.Kind == raftdiag.LogRow) && e.Has(raftdiag.HasLast) && !r.LastRow.OK() {
+		isStart := e.Kind == model.Booted
+		if (isStart || e.Kind == model.LogRow) && e.Has(model.HasLast) && !r.LastRow.OK() {
 			r.LastRow, r.Last = Proof{l, i}, e.Last
 		}
 
-		if (isStart || e.Kind == raftdiag.State) && e.Has(raftdiag.HasTerm) && !hasTerm {
+		if (isStart || e.Kind == model.State) && e.Has(model.HasTerm) && !hasTerm {
 			hasTerm = true
 
 			// An author may log the start before the term is loaded.
-			if hasLog := isStart && e.Last > 1 && !e.Has(raftdiag.InferredOrder); hasLog || e.Term > 0 {
+			if hasLog := isStart && e.Last > 1 && !e.Has(model.InferredOrder); hasLog || e.Term > 0 {
 				r.TermRow, r.Term = Proof{l, i}, e.Term
 			}
 		}
@@ -94,13 +94,13 @@ func (t *Timeline) findRestart(l *Lane, fits func(*Restart) bool) (Restart, bool
 }
 
 // LostAfterRestart returns the first restart for which [Restart.LosesLog] holds.
-func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last raftdiag.Index, ok bool) {
+func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last model.Index, ok bool) {
 	r, ok := t.findRestart(l, (*Restart).LosesLog)
 	return r.Ack, r.LastRow, r.Acknowledged, r.Last, ok
 }
 
 // TermLostAfterRestart returns the first restart for which [Restart.LosesTerm] holds.
-func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now raftdiag.Term, ok bool) {
+func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now model.Term, ok bool) {
 	r, ok := t.findRestart(l, (*Restart).LosesTerm)
 	return r.Promise, r.TermRow, r.Promised, r.Term, ok
 }
@@ -112,7 +112,7 @@ func (l *Lane) RestartBetween(i, j int) bool {
 	}
 	a, _ := l.RoleAt(i + 1)
 	b, _ := l.RoleAt(j + 1)
-	return a.Role == raftdiag.Leader && b.Role == raftdiag.Follower && a.Term == b.Term
+	return a.Role == model.Leader && b.Role == model.Follower && a.Term == b.Term
 }
 
 // WasRemovedAfter reports whether a configuration change removed the sender of an accept after that entry had committed, and

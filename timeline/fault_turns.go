@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Turns measures the queueing delay of a Raft loop by the node's own clock: the time from the first message or proposal
@@ -23,7 +23,7 @@ type Turns struct {
 
 // Turns measures the lane's Raft loop. It finds nothing unless the lane has Ready rows, heartbeats and timestamps.
 func (l *Lane) Turns() Turns {
-	if l.kinds[raftdiag.Ready] == 0 {
+	if l.kinds[model.Ready] == 0 {
 		return Turns{}
 	}
 
@@ -39,15 +39,15 @@ func (l *Lane) Turns() Turns {
 	for i := l.lo; i < l.hi; i++ {
 		r := l.rec(i)
 		switch r.kind {
-		case raftdiag.Received, raftdiag.Proposing:
-			if r.kind == raftdiag.Received && r.mtype.IsResponse() {
+		case model.Received, model.Proposing:
+			if r.kind == model.Received && r.mtype.IsResponse() {
 				response = cmp.Or(response, r.time)
 			} else {
 				arrived = cmp.Or(arrived, r.time)
 			}
-		case raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Applied:
+		case model.Appended, model.HardStateSaved, model.Applied:
 			busyUntil = r.time
-		case raftdiag.State, raftdiag.Ready:
+		case model.State, model.Ready:
 			if ready >= 0 {
 				switch wait := max(elapsed(arrived, r.time), elapsed(response, busyUntil)); {
 				case wait < t.Beat/2:
@@ -64,16 +64,16 @@ func (l *Lane) Turns() Turns {
 			}
 
 			arrived, response = 0, 0
-			if r.kind == raftdiag.State {
+			if r.kind == model.State {
 				ready = -1
 				continue
 			}
 
-			ready, writing = i, r.isWide() || r.b>>32 > 0 || r.has(raftdiag.HasCommit) // a HardState is written as well
+			ready, writing = i, r.isWide() || r.b>>32 > 0 || r.has(model.HasCommit) // a HardState is written as well
 			if writing {
 				writes++
 			}
-		case raftdiag.Booted:
+		case model.Booted:
 			ready = -1
 		}
 	}
@@ -180,5 +180,5 @@ func (l *Lane) longestGap(i, j int) time.Duration {
 
 // beatsWithAppends reports whether the node's heartbeats are appends, as in the Raft paper.
 func (l *Lane) beatsWithAppends() bool {
-	return len(l.rounds[beatRound]) > 0 && l.Prints(Out, raftdiag.MsgHeartbeat) == 0
+	return len(l.rounds[beatRound]) > 0 && l.Prints(Out, model.MsgHeartbeat) == 0
 }

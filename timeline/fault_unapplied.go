@@ -3,14 +3,14 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Unapplied finds an apply stall at the end of a lane that ApplyStall misses, because too few commits follow or the lane
 // never logs an apply. A missing line is not enough: the loop must hang, or other lines must show that the apply was due.
 func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	begin := l.Incarnations[len(l.Incarnations)-1].Begin
-	isLogged := l.kinds[raftdiag.Applied] > 0
+	isLogged := l.kinds[model.Applied] > 0
 	isAssumed := p.InfersTypes && l.BeginsWithBoot()
 	if !isLogged && !l.IsRaftlog() && !isAssumed {
 		return a, false
@@ -22,17 +22,17 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	}
 
 	var due []int32 // lines of committed entries that are not applied
-	for _, i := range slices.Backward(l.positionsOf(raftdiag.EntryCommitted, begin, l.hi)) {
+	for _, i := range slices.Backward(l.positionsOf(model.EntryCommitted, begin, l.hi)) {
 		index, _ := l.indexOf(i)
 		if index <= a.Applied {
 			break
 		}
-		if e := l.Event(int(i)); e.EntryType == raftdiag.EntryNormal && (e.Size > 0 || !e.Has(raftdiag.HasEntryType)) {
+		if e := l.Event(int(i)); e.EntryType == model.EntryNormal && (e.Size > 0 || !e.Has(model.HasEntryType)) {
 			due, a.Commit, a.CommitBy = append(due, i), index, Proof{l, int(i)} // programs skip empty entries and changes of membership
 		}
 	}
 
-	if len(due) == 0 || l.Count(raftdiag.Replied, a.CommitBy.I, l.hi) > 0 {
+	if len(due) == 0 || l.Count(model.Replied, a.CommitBy.I, l.hi) > 0 {
 		return a, false
 	}
 	if !isLogged {
@@ -43,7 +43,7 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	if l.beyondChance(1) > 1 || t.Chance(l, at, l.hi) > 1 {
 		return a, false // the log lacks lines
 	}
-	if hang, ok := t.Hang(l, p); ok && l.Count(raftdiag.Ready, at, l.hi) == 0 {
+	if hang, ok := t.Hang(l, p); ok && l.Count(model.Ready, at, l.hi) == 0 {
 		a.Hang = hang
 		return a, isLogged || len(due) == 1
 	}
@@ -57,9 +57,9 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	}
 
 	appliedElsewhere := slices.ContainsFunc(t.Lanes, func(o *Lane) bool {
-		return o.kinds[raftdiag.Applied] > 0 && len(o.machine) > 0 && o.machine[len(o.machine)-1].Value >= a.Commit
+		return o.kinds[model.Applied] > 0 && len(o.machine) > 0 && o.machine[len(o.machine)-1].Value >= a.Commit
 	})
-	timeouts, hasGrown := l.Count(raftdiag.ProposalTimedOut, at, l.hi), len(stepsBetween(l.lasts, at, l.hi)) >= p.Rounds
+	timeouts, hasGrown := l.Count(model.ProposalTimedOut, at, l.hi), len(stepsBetween(l.lasts, at, l.hi)) >= p.Rounds
 	if !isLogged {
 		lagsPeers := appliedElsewhere && (p.Whole || hasGrown)
 		return a, lagsPeers || l.TimesOut(p, at)
@@ -69,13 +69,13 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 
 // TimesOut reports whether most proposals after position i time out, including the later half, and none gets a reply.
 func (l *Lane) TimesOut(p Patience, i int) bool {
-	proposals := l.positionsOf(raftdiag.Proposing, i, l.hi)
-	if len(proposals) < p.Rounds || l.Count(raftdiag.Replied, i, l.hi) > 0 {
+	proposals := l.positionsOf(model.Proposing, i, l.hi)
+	if len(proposals) < p.Rounds || l.Count(model.Replied, i, l.hi) > 0 {
 		return false
 	}
 	half := len(proposals) / 2
-	return 3*l.Count(raftdiag.ProposalTimedOut, int(proposals[0]), l.hi) >= 2*len(proposals) &&
-		l.Count(raftdiag.ProposalTimedOut, int(proposals[half]), l.hi) >= max(p.Rounds-1, half)
+	return 3*l.Count(model.ProposalTimedOut, int(proposals[0]), l.hi) >= 2*len(proposals) &&
+		l.Count(model.ProposalTimedOut, int(proposals[half]), l.hi) >= max(p.Rounds-1, half)
 }
 
 // RepeatsReady returns the last of several Ready rows in [lo, hi) that offer entries although the log has not grown, which
@@ -85,7 +85,7 @@ func (l *Lane) RepeatsReady(p Patience, lo, hi int) (Proof, bool) {
 		lo = int(later[len(later)-1].At)
 	}
 	n, at := 0, 0
-	for _, i := range l.positionsOf(raftdiag.Ready, lo, hi) {
+	for _, i := range l.positionsOf(model.Ready, lo, hi) {
 		if r := l.rec(int(i)); !r.isWide() && r.b>>32 > 0 {
 			n, at = n+1, int(i)
 		}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Unsent is a period in which a leader receives proposals and sends heartbeats, but no
@@ -17,10 +17,10 @@ import (
 type Unsent struct {
 	Tenure      *Tenure
 	Proposals   int
-	First, Last Proof          // the first and the last proposal
-	Commit      raftdiag.Index // the commit index, which is also the last index that was sent
-	Heartbeat   Proof          // the last heartbeat that carries Commit
-	Next        Proof          // the append that ends it; none if the tenure ends first
+	First, Last Proof       // the first and the last proposal
+	Commit      model.Index // the commit index, which is also the last index that was sent
+	Heartbeat   Proof       // the last heartbeat that carries Commit
+	Next        Proof       // the append that ends it; none if the tenure ends first
 
 	// Appended is whether the proposals became entries, as the appends from Next on show.
 	Appended Answer
@@ -40,7 +40,7 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 // listWaitingProposals returns the periods in which proposals wait, and no line shows an entry for them.
 func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 	l := ten.Lane
-	if l == nil || l.Coverage(Out, raftdiag.MsgApp, p) == NotLogged {
+	if l == nil || l.Coverage(Out, model.MsgApp, p) == NotLogged {
 		return nil
 	}
 
@@ -72,7 +72,7 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 		later := stepsBetween(l.commits, from, to)
 		last, isLastKnown := l.LastAt(from)
 		showsEntries := func(k int) bool {
-			isFirstEntry := later[k].Value == 0 && l.rec(int(later[k].At)).kind == raftdiag.Committed // of a log that starts at 0
+			isFirstEntry := later[k].Value == 0 && l.rec(int(later[k].At)).kind == model.Committed // of a log that starts at 0
 			return isFirstEntry || isLastKnown && later[k].Value > last || ten.maySendEntries(from, int(later[k].At), 1)
 		}
 		if k := sort.Search(len(later), showsEntries); k < len(later) {
@@ -105,7 +105,7 @@ func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 // logsEntries reports whether the lane would show an entry that the node appends between two positions. A line with the last index
 // does so only if it is logged then, or has been the first to show most entries: a program may print it with each commit.
 func (l *Lane) logsEntries(from, to int) bool {
-	if l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Appended] > 0 || l.Count(raftdiag.LogRow, from, to) > 0 {
+	if l.kinds[model.Ready]+l.kinds[model.Appended] > 0 || l.Count(model.LogRow, from, to) > 0 {
 		return true
 	}
 
@@ -113,7 +113,7 @@ func (l *Lane) logsEntries(from, to int) bool {
 	recent = recent[max(0, len(recent)-blockRows):]
 	rows := 0
 	for _, rise := range recent {
-		if l.rec(int(rise.At)).kind == raftdiag.LogRow {
+		if l.rec(int(rise.At)).kind == model.LogRow {
 			rows++
 		}
 	}
@@ -123,9 +123,9 @@ func (l *Lane) logsEntries(from, to int) bool {
 // listProposals returns the sorted positions at which the leader receives a proposal from a client or a follower.
 func (ten *Tenure) listProposals() []int32 {
 	l := ten.Lane
-	positions := slices.Clone(l.positionsOf(raftdiag.Proposing, ten.Begin, ten.End))
+	positions := slices.Clone(l.positionsOf(model.Proposing, ten.Begin, ten.End))
 	for c, received := range l.receives.all() {
-		if c.Type == raftdiag.MsgProp {
+		if c.Type == model.MsgProp {
 			positions = append(positions, positionsIn(received, ten.Begin, ten.End)...)
 		}
 	}
@@ -149,7 +149,7 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 
 	// A leader that sends nothing at all has no rounds, but its proposals still measure the wait.
 	isOverdue := countBetween(l.rounds[beatRound], from, to) >= need
-	isMute := taken >= p.Rounds && l.Count(raftdiag.Sent, from, to) == 0 && l.Overdue(p, from, int(proposals[len(proposals)-1]))
+	isMute := taken >= p.Rounds && l.Count(model.Sent, from, to) == 0 && l.Overdue(p, from, int(proposals[len(proposals)-1]))
 	if taken == 0 || !isOverdue && !isMute || taken < p.Rounds && l.mayFollowOwnEntry(from) {
 		return Unsent{}, false
 	}
@@ -163,12 +163,12 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 
 	newest := Proof{l, int(proposals[len(proposals)-1])}
 	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: newest, Commit: commit, end: to}
-	u.Assumes = l.Coverage(Out, raftdiag.MsgApp, p).Assumption(AssumesMessage(Out, raftdiag.MsgApp))
+	u.Assumes = l.Coverage(Out, model.MsgApp, p).Assumption(AssumesMessage(Out, model.MsgApp))
 	u.mayBeSent = ten.maySendEntries(from, to, p.Rounds)
 	for c, positions := range l.sends.all() {
 		k := lastIndexBefore(positions, to)
 		isLaterHeartbeat := isAppendOrHeartbeat(c.Type) && k >= 0 && int(positions[k]) > max(from, u.Heartbeat.I)
-		if isLaterHeartbeat && raftdiag.Index(l.rec(int(positions[k])).c) == commit {
+		if isLaterHeartbeat && model.Index(l.rec(int(positions[k])).c) == commit {
 			u.Heartbeat = Proof{l, int(positions[k])}
 		}
 	}
@@ -182,9 +182,9 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 // countTaken returns how many of some proposals the leader does not refuse before position to. It is 0 if it refuses most.
 func (l *Lane) countTaken(proposals []int32, to int) int {
 	from := int(proposals[0])
-	taken := len(proposals) - l.Count(raftdiag.ProposalDropped, from, to) - l.Count(raftdiag.StepFailed, from, to)
+	taken := len(proposals) - l.Count(model.ProposalDropped, from, to) - l.Count(model.StepFailed, from, to)
 	waiting := proposals
-	for _, i := range l.positionsOf(raftdiag.Replied, from, to) {
+	for _, i := range l.positionsOf(model.Replied, from, to) {
 		if l.isRefusal(int(i), int(waiting[0])) {
 			taken--
 			waiting = waiting[min(1, len(waiting)-1):]
@@ -201,7 +201,7 @@ func (l *Lane) countTaken(proposals []int32, to int) int {
 // the two. Another thread may log the append first.
 func (l *Lane) mayFollowOwnEntry(i int) bool {
 	grown := stepsBetween(l.lasts, l.lo-1, i)
-	return len(grown) > 0 && l.Count(raftdiag.Received, int(grown[len(grown)-1].At), i) == 0
+	return len(grown) > 0 && l.Count(model.Received, int(grown[len(grown)-1].At), i) == 0
 }
 
 // checkAppended compares the proposals that waited with the entries that the leader
@@ -230,7 +230,7 @@ func (ten *Tenure) checkAppended(p Patience, u *Unsent, later []int32) Answer {
 func (ten *Tenure) maySendEntries(from, to, least int) bool {
 	l := ten.Lane
 	for c, positions := range l.sends.all() {
-		if c.Type != raftdiag.MsgApp {
+		if c.Type != model.MsgApp {
 			continue
 		}
 
@@ -240,7 +240,7 @@ func (ten *Tenure) maySendEntries(from, to, least int) bool {
 			if r.isUncounted() {
 				uncounted++
 			}
-			if uncounted >= least || r.carriesEntries() && !r.has(raftdiag.HasIndex) {
+			if uncounted >= least || r.carriesEntries() && !r.has(model.HasIndex) {
 				return true
 			}
 		}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FuzzTimeline checks that arbitrary events cause no panic, and that the order of the logs does not matter.
@@ -21,10 +21,10 @@ func FuzzTimeline(f *testing.F) {
 		f.Add(r.Few(3))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
-		var events []raftdiag.Event
+		var events []model.Event
 		lines := map[string]int64{}
 		for line := range bytes.Lines(text) {
-			var e raftdiag.Event
+			var e model.Event
 			if len(events) == 300 || e.UnmarshalJSON(line) != nil {
 				continue
 			}

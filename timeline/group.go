@@ -7,17 +7,17 @@ import (
 	"sort"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Timelines are the groups of a store, ready to be built one by one.
 type Timelines struct {
 	store  *Store
-	groups map[string]map[raftdiag.NodeID]*nodeRows
-	common map[raftdiag.NodeID][]segment // lines that name no group
+	groups map[string]map[model.NodeID]*nodeRows
+	common map[model.NodeID][]segment // lines that name no group
 	names  []string
 	// Names has the nodes whose IDs are strings.
-	Names raftdiag.NodeNames
+	Names model.NodeNames
 	// Unattributed counts, by source, the events whose node is not known.
 	Unattributed map[string]int64
 	// Mixed is set if lines from several unidentified processes could not be separated, so their groups were skipped.
@@ -28,7 +28,7 @@ type Timelines struct {
 	Dropped       int64
 	processes     []*Speaker
 	hintProcesses []*Speaker
-	answers       []*raftdiag.Event
+	answers       []*model.Event
 	pool          columnPool
 	only          []*Timeline // see buildOnlyGroup
 }
@@ -45,9 +45,9 @@ type nodeRows struct {
 //
 // Lines that name no group concern every group of their node. If no line names
 // a group, they are one group without a name.
-func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) *Timelines {
+func (s *Store) Finish(node func(source, writer, group string) model.NodeID) *Timelines {
 	t := &Timelines{
-		store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
+		store: s, groups: map[string]map[model.NodeID]*nodeRows{}, common: map[model.NodeID][]segment{},
 		Unattributed: map[string]int64{}, Dropped: s.dropped, Names: s.collectNames(),
 	}
 
@@ -93,7 +93,7 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 
 			into := t.groups[key.group]
 			if into == nil {
-				into = map[raftdiag.NodeID]*nodeRows{}
+				into = map[model.NodeID]*nodeRows{}
 				t.groups[key.group] = into
 			}
 			if into[id] == nil {
@@ -135,12 +135,12 @@ func (s *Store) Finish(node func(source, writer, group string) raftdiag.NodeID) 
 // addAnonymousLog adds the log of one process that never identifies itself, as node 0. Copies of that log count as one. Logs
 // of several such processes are indistinguishable and are omitted.
 func (t *Timelines) addAnonymousLog(segments []segment, keys []laneKey) {
-	groups := map[string]map[raftdiag.NodeID]*nodeRows{}
+	groups := map[string]map[model.NodeID]*nodeRows{}
 	first := map[string]*column{} // the first segment of each group
 	for k, seg := range segments {
 		s := groups[keys[k].group]
 		if s == nil {
-			s = map[raftdiag.NodeID]*nodeRows{0: {}}
+			s = map[model.NodeID]*nodeRows{0: {}}
 			groups[keys[k].group] = s
 		}
 
@@ -171,25 +171,25 @@ func (c *column) mixesNodes() bool {
 	falls := 0
 	for i := range c.n {
 		r := c.at(i)
-		if r.kind == raftdiag.LogRow && !r.isWide() && r.has(raftdiag.HasLast) {
+		if r.kind == model.LogRow && !r.isWide() && r.has(model.HasLast) {
 			if r.a < last {
 				falls++
 			}
 			last = r.a
 		}
 
-		if r.kind != raftdiag.State || r.isWide() {
+		if r.kind != model.State || r.isWide() {
 			continue
 		}
 
-		if r.has(raftdiag.HasTerm) {
+		if r.has(model.HasTerm) {
 			if r.a < term {
 				falls++
 			}
 			term = r.a
 		}
 
-		if r.has(raftdiag.HasLead) && r.role() == raftdiag.Leader && r.to != 0 {
+		if r.has(model.HasLead) && r.role() == model.Leader && r.to != 0 {
 			if leader != 0 && r.to != leader {
 				return true
 			}
@@ -214,8 +214,8 @@ func compareKeys(a, b laneKey) int {
 }
 
 // soleNode returns the one node that all named groups of a writer belong to, or 0.
-func (f *sourceFeed) soleNode(writer string, node func(source, writer, group string) raftdiag.NodeID) raftdiag.NodeID {
-	var id raftdiag.NodeID
+func (f *sourceFeed) soleNode(writer string, node func(source, writer, group string) model.NodeID) model.NodeID {
+	var id model.NodeID
 	for key := range f.laneKeys() {
 		if key.writer != writer || key.group == "" {
 			continue
@@ -240,15 +240,15 @@ type Timeline struct {
 	Group string
 	Life  int // counted from 0
 	Lives int
-	Lanes []*Lane            // by node
-	Nodes []raftdiag.NodeID  // all nodes that appear, with or without a lane
-	Names raftdiag.NodeNames // as in Timelines
+	Lanes []*Lane         // by node
+	Nodes []model.NodeID  // all nodes that appear, with or without a lane
+	Names model.NodeNames // as in Timelines
 
 	// IsCutOff is set if the lanes of the group end at the first failure of a test, or at its teardown, although the trace goes on.
 	IsCutOff bool
 
-	running []raftdiag.NodeID // see MarkRunning
-	whole   *Timeline         // of which this is a window, or nil
+	running []model.NodeID // see MarkRunning
+	whole   *Timeline      // of which this is a window, or nil
 	tenures []*Tenure
 	claimed sync.Once // initializes claims
 	claims  []Claim
@@ -260,7 +260,7 @@ type Timeline struct {
 }
 
 // Lane is a node's lane, or nil.
-func (t *Timeline) Lane(n raftdiag.NodeID) *Lane {
+func (t *Timeline) Lane(n model.NodeID) *Lane {
 	if k := sort.Search(len(t.Lanes), func(k int) bool { return t.Lanes[k].Node >= n }); k < len(t.Lanes) && t.Lanes[k].Node == n {
 		return t.Lanes[k]
 	}
@@ -326,7 +326,7 @@ func (t *Timelines) buildOnlyGroup(group string, isUncut bool) []*Timeline {
 func (t *Timelines) buildGroup(group string, isUncut bool, from *columnPool) []*Timeline {
 	nodes := t.groups[group]
 	lanes := make([]*Lane, 0, len(nodes))
-	add := func(id raftdiag.NodeID, st *nodeRows) {
+	add := func(id model.NodeID, st *nodeRows) {
 		if st.col == nil {
 			segments := st.segments
 			if common := t.common[id]; len(common) > 0 {
@@ -344,7 +344,7 @@ func (t *Timelines) buildGroup(group string, isUncut bool, from *columnPool) []*
 		lanes = append(lanes, l)
 	}
 
-	ids := make([]raftdiag.NodeID, 0, 16)
+	ids := make([]model.NodeID, 0, 16)
 	for id := range nodes {
 		ids = append(ids, id)
 	}
@@ -396,9 +396,9 @@ func (st *nodeRows) releaseColumn(to *columnPool) {
 // ungroupedNodes returns the nodes that have only lines without a group, but that the group's own
 // lines mention: a process that dies during start-up may never name a group. The nodes' segments
 // must be merged already.
-func (t *Timelines) ungroupedNodes(nodes map[raftdiag.NodeID]*nodeRows) []raftdiag.NodeID {
-	var out []raftdiag.NodeID
-	want := map[uint16]raftdiag.NodeID{}
+func (t *Timelines) ungroupedNodes(nodes map[model.NodeID]*nodeRows) []model.NodeID {
+	var out []model.NodeID
+	want := map[uint16]model.NodeID{}
 	for id := range t.common {
 		if nodes[id] == nil {
 			if n, ok := t.store.nodes.ids[id]; ok {
@@ -411,7 +411,7 @@ func (t *Timelines) ungroupedNodes(nodes map[raftdiag.NodeID]*nodeRows) []raftdi
 		for i := 0; i < st.col.n && len(want) > 0; i++ {
 			r := st.col.at(i)
 			switch r.kind {
-			case raftdiag.Sent, raftdiag.Received, raftdiag.ProgressRow, raftdiag.SendFailed, raftdiag.HandedOver:
+			case model.Sent, model.Received, model.ProgressRow, model.SendFailed, model.HandedOver:
 				for _, n := range [...]uint16{r.from, r.to} {
 					if id, ok := want[n]; ok {
 						delete(want, n)
@@ -427,7 +427,7 @@ func (t *Timelines) ungroupedNodes(nodes map[raftdiag.NodeID]*nodeRows) []raftdi
 // keepFirstAndLast keeps the first and the last rows of each kind, peer and text.
 func (s *Store) keepFirstAndLast(col *column) *column {
 	type what struct {
-		kind raftdiag.Kind
+		kind model.Kind
 		peer uint16
 		text uint32
 	}

@@ -8,7 +8,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The grades of a clock estimate.
@@ -39,7 +39,7 @@ const (
 //
 // A Clock is used for diagrams and latencies, never to order events.
 type Clock struct {
-	From, To raftdiag.NodeID
+	From, To model.NodeID
 	Grade    string
 	Pairs    int // messages used: unambiguously paired, with both timestamps
 	Steps    int
@@ -72,7 +72,7 @@ type clockRegime struct {
 type point struct{ x, d float64 }
 
 // Clock estimates the clock of one node against another's.
-func (t *Timeline) Clock(from, to raftdiag.NodeID) *Clock {
+func (t *Timeline) Clock(from, to model.NodeID) *Clock {
 	a, b := t.Lane(from), t.Lane(to)
 	if a == nil || b == nil || a == b {
 		return &Clock{From: from, To: to, Grade: noClock}
@@ -234,7 +234,7 @@ func (p *Pairing) findEarliestSend(j int) int32 {
 
 	equal, skipped := []int32{paired}, 0
 	for k := paired - 1; k >= max(0, paired-pairWindow); k-- {
-		if sameHeader(p.From.rec(int(p.Sends[k])), own, ^raftdiag.Field(0)) {
+		if sameHeader(p.From.rec(int(p.Sends[k])), own, ^model.Field(0)) {
 			equal = append(equal, k)
 			if p.ReceiveOf[k] < 0 || int(p.ReceiveOf[k]) > j {
 				skipped++
@@ -616,14 +616,14 @@ func (r *clockRegime) encloses(a, b int32, upper bool) bool {
 }
 
 // reportRow returns the clock as a row of the report.
-func (c *Clock) reportRow() raftdiag.ClockRow {
+func (c *Clock) reportRow() model.ClockRow {
 	ns := func(d *time.Duration) *int64 {
 		if d == nil {
 			return nil
 		}
 		return new(int64(*d))
 	}
-	return raftdiag.ClockRow{From: c.From.String(), To: c.To.String(), Low: ns(c.Low), High: ns(c.High),
+	return model.ClockRow{From: c.From.String(), To: c.To.String(), Low: ns(c.Low), High: ns(c.High),
 		DriftPM: c.Drift, Grade: c.Grade, Pairs: c.Pairs, Steps: c.Steps}
 }
 

@@ -8,9 +8,9 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/draws"
 	sampling "github.com/raftdiag/raftdiag/internal/dev/sweep" // this package has a sweep of its own
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A skew is a simulated clock, which maps true time to displayed time.
@@ -34,11 +34,11 @@ func (s skew) at(now int64) int64 {
 func (s skew) exact(now int64) int64 { s.tick = 1; return s.at(now) }
 
 // skewed returns the events with timestamps from each node's clock.
-func skewed(w *wire, clocks map[raftdiag.NodeID]skew) []raftdiag.Event {
+func skewed(w *wire, clocks map[model.NodeID]skew) []model.Event {
 	out := slices.Clone(w.events)
 	for i := range out {
 		e := &out[i]
-		e.Time = raftdiag.Stamp(clocks[e.Node].at(int64(e.Time)))
+		e.Time = model.Stamp(clocks[e.Node].at(int64(e.Time)))
 	}
 	return out
 }
@@ -85,7 +85,7 @@ func TestClockCoversTruth(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, rapid.IntRange(5, 300).Draw(t, "rounds"))
 		a, b := drawSkew(t, "a"), drawSkew(t, "b")
-		tl := load(skewed(w, map[raftdiag.NodeID]skew{1: a, 2: b, 3: a})).Build("")[0]
+		tl := load(skewed(w, map[model.NodeID]skew{1: a, 2: b, 3: a})).Build("")[0]
 		c := tl.Clock(1, 2)
 		if c.Grade == noClock || c.Grade == oneWay {
 			t.Skip("too few messages")
@@ -117,7 +117,7 @@ func TestClockStep(t *testing.T) {
 			stepped = &b
 		}
 		stepped.stepAt, stepped.step = at, step
-		tl := load(skewed(w, map[raftdiag.NodeID]skew{1: a, 2: b, 3: {tick: 1}})).Build("")[0]
+		tl := load(skewed(w, map[model.NodeID]skew{1: a, 2: b, 3: {tick: 1}})).Build("")[0]
 		c := tl.Clock(1, 2)
 		if c.Steps != 1 {
 			t.Fatalf("%d steps, want 1: %+v", c.Steps, c.Grade)
@@ -136,14 +136,14 @@ func TestLatencyCoversTruth(t *testing.T) {
 			b.stepAt, b.step = int64(w.events[len(w.events)/2].Time), rapid.SampledFrom([]int64{-1e8, 1e8}).Draw(t, "step")
 			a.tick, b.tick = 1, 1
 		}
-		when := map[raftdiag.Position]int64{}
+		when := map[model.Position]int64{}
 		for _, e := range w.events {
 			when[e.Pos] = int64(e.Time)
 		}
-		tr := load(skewed(w, map[raftdiag.NodeID]skew{1: a, 2: b, 3: a})).Build("")[0].Transcript(Filter{})
+		tr := load(skewed(w, map[model.NodeID]skew{1: a, 2: b, 3: a})).Build("")[0].Transcript(Filter{})
 		known := 0
 		for _, p := range tr.Passages {
-			if p.Sent == nil || p.Received == nil || p.Low == nil || p.High == nil || p.Sent.Type == raftdiag.MsgHeartbeat {
+			if p.Sent == nil || p.Received == nil || p.Low == nil || p.High == nil || p.Sent.Type == model.MsgHeartbeat {
 				continue
 			}
 			known++
@@ -175,7 +175,7 @@ func TestClockGrades(t *testing.T) {
 	w := makeWire(rand.New(rand.NewSource(1)), 100, 0)
 	for i := range w.events {
 		if e := &w.events[i]; e.Node == 2 {
-			e.Time += raftdiag.Stamp((e.Pos.Line % 2) * 1e10)
+			e.Time += model.Stamp((e.Pos.Line % 2) * 1e10)
 		}
 	}
 	if c := load(w.events).Build("")[0].Clock(1, 2); c.Grade != contradictory || c.Low != nil {

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // noteMembers records every member that a node's configuration has had, if its lines name no group.
-func (f *sourceFeed) noteMembers(e *raftdiag.Event) {
+func (f *sourceFeed) noteMembers(e *model.Event) {
 	if e.Group != "" || e.Node == 0 {
 		return
 	}
 	if f.members == nil {
-		f.members = map[raftdiag.NodeID][]raftdiag.NodeID{}
+		f.members = map[model.NodeID][]model.NodeID{}
 	}
 	all := slices.Concat(f.members[e.Node], e.Config.Voters, e.Config.Learners)
 	slices.Sort(all)
@@ -35,13 +35,13 @@ func (t *Timelines) splitClusters() {
 		return
 	}
 
-	groups := map[string]map[raftdiag.NodeID]*nodeRows{}
+	groups := map[string]map[model.NodeID]*nodeRows{}
 	for _, ids := range clusters {
 		if len(ids) < 2 {
 			return
 		}
 
-		rows := map[raftdiag.NodeID]*nodeRows{}
+		rows := map[model.NodeID]*nodeRows{}
 		name := []string{"nodes"}
 		for _, n := range ids {
 			rows[n] = nodes[n]
@@ -55,8 +55,8 @@ func (t *Timelines) splitClusters() {
 }
 
 // findClusters groups the nodes that are connected through their members. Each list is sorted.
-func findClusters(nodes map[raftdiag.NodeID]*nodeRows, members map[raftdiag.NodeID][]raftdiag.NodeID) (clusters [][]raftdiag.NodeID) {
-	neighbours := map[raftdiag.NodeID][]raftdiag.NodeID{}
+func findClusters(nodes map[model.NodeID]*nodeRows, members map[model.NodeID][]model.NodeID) (clusters [][]model.NodeID) {
+	neighbours := map[model.NodeID][]model.NodeID{}
 	for n := range nodes {
 		for _, m := range members[n] {
 			neighbours[n] = append(neighbours[n], m)
@@ -64,14 +64,14 @@ func findClusters(nodes map[raftdiag.NodeID]*nodeRows, members map[raftdiag.Node
 		}
 	}
 
-	isSeen := map[raftdiag.NodeID]bool{}
+	isSeen := map[model.NodeID]bool{}
 	for first := range nodes {
 		if isSeen[first] {
 			continue
 		}
 
 		isSeen[first] = true
-		reached := []raftdiag.NodeID{first}
+		reached := []model.NodeID{first}
 		for i := 0; i < len(reached); i++ {
 			for _, m := range neighbours[reached[i]] {
 				if !isSeen[m] {
@@ -82,7 +82,7 @@ func findClusters(nodes map[raftdiag.NodeID]*nodeRows, members map[raftdiag.Node
 		}
 
 		// A member without lines connects others, but has no lane.
-		reached = slices.DeleteFunc(reached, func(n raftdiag.NodeID) bool { return nodes[n] == nil })
+		reached = slices.DeleteFunc(reached, func(n model.NodeID) bool { return nodes[n] == nil })
 		slices.Sort(reached)
 		clusters = append(clusters, reached)
 	}

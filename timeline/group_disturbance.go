@@ -6,7 +6,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Disturbance is a period in which the leaders' own logs show a voter, or the quorum, out of step, and after which it is in step
@@ -15,10 +15,10 @@ import (
 // A voter is in step when it responds to the leader and is catching up or lacks no committed entry. The quorum is in step when a
 // majority is, and no entry is stuck.
 type Disturbance struct {
-	Node     raftdiag.NodeID // 0 for the quorum
-	From, To Proof           // the last line that shows it in step, and the next
-	Lasts    time.Duration   // 0 in logs without timestamps
-	Rounds   int             // set instead in such logs: the heartbeats and elections from From to To
+	Node     model.NodeID  // 0 for the quorum
+	From, To Proof         // the last line that shows it in step, and the next
+	Lasts    time.Duration // 0 in logs without timestamps
+	Rounds   int           // set instead in such logs: the heartbeats and elections from From to To
 
 	from, to place
 }
@@ -93,7 +93,7 @@ type sweep struct {
 
 	isUntimed bool // the heartbeats have no timestamps, so their number is the only measure
 
-	stuck  raftdiag.Index // the entry that an earlier leader has not committed, or 0
+	stuck  model.Index // the entry that an earlier leader has not committed, or 0
 	quorum party
 	nodes  []party // parallel to t.Nodes
 	found  []Disturbance
@@ -101,14 +101,14 @@ type sweep struct {
 
 // A party is a voter or the quorum.
 type party struct {
-	node   raftdiag.NodeID
+	node   model.NodeID
 	last   place // at which it was in step
 	isSeen bool  // last is set
 
 	// These are about the current tenure.
-	match      raftdiag.Index // the highest that it has accepted
-	advanced   int            // the position of that accept, or of the start of the tenure
-	hasReplied bool           // since the quorum was last in step
+	match      model.Index // the highest that it has accepted
+	advanced   int         // the position of that accept, or of the start of the tenure
+	hasReplied bool        // since the quorum was last in step
 	isVoter    bool
 }
 
@@ -117,7 +117,7 @@ func (s *sweep) run() bool {
 	for _, l := range s.t.Lanes {
 		if s.beat == 0 && len(l.rounds[beatRound]) > timeoutFactor*s.patience.Rounds {
 			s.beat = l.sentBeatInterval()
-			s.isUntimed = l.StampNear(int(l.rounds[beatRound][0])) == raftdiag.NoStamp
+			s.isUntimed = l.StampNear(int(l.rounds[beatRound][0])) == model.NoStamp
 		}
 	}
 	// With faster heartbeats, any delay of the machine is a disturbance, and the series of them is the incident.
@@ -138,7 +138,7 @@ func (s *sweep) run() bool {
 	return true
 }
 
-func (s *sweep) find(n raftdiag.NodeID) *party {
+func (s *sweep) find(n model.NodeID) *party {
 	if k, ok := slices.BinarySearch(s.t.Nodes, n); ok {
 		return &s.nodes[k]
 	}
@@ -160,9 +160,9 @@ func (s *sweep) visitTenure(k int) {
 
 	stalls, commits := s.t.Stalls(ten, s.patience), stepsBetween(l.commits, ten.firstAppend(), ten.End)
 	lastCommit, replies, needed := ten.Begin, 0, len(voters.All())/2
-	for _, at := range positionsIn(l.byKind[raftdiag.Received], ten.Begin, s.findEffectiveEnd(ten)) {
+	for _, at := range positionsIn(l.byKind[model.Received], ten.Begin, s.findEffectiveEnd(ten)) {
 		i, r := int(at), l.rec(int(at))
-		if r.mtype != raftdiag.MsgAppResp && r.mtype != raftdiag.MsgHeartbeatResp || r.isWide() || r.isReject() || !r.mayHaveTerm(ten.Term) {
+		if r.mtype != model.MsgAppResp && r.mtype != model.MsgHeartbeatResp || r.isWide() || r.isReject() || !r.mayHaveTerm(ten.Term) {
 			continue
 		}
 		peer := s.find(l.store.nodes.list[r.from])
@@ -233,7 +233,7 @@ func (s *sweep) hasPassedStall(ten *Tenure, i int) bool {
 // more than before, or it lacks nothing that has committed by position lastCommit.
 func (x *party) takeResponse(l *Lane, i, lastCommit int) bool {
 	r := l.rec(i)
-	if r.mtype == raftdiag.MsgAppResp {
+	if r.mtype == model.MsgAppResp {
 		index, isKnown := l.findAccepted(x.node, i)
 		if !isKnown || index > x.match {
 			x.match, x.advanced = index, i
@@ -246,7 +246,7 @@ func (x *party) takeResponse(l *Lane, i, lastCommit int) bool {
 
 	// The entry that has just committed may be the one that it accepted last.
 	has := x.match
-	if accept := l.rec(x.advanced); accept.mtype != raftdiag.MsgAppResp || !accept.has(raftdiag.HasIndex) {
+	if accept := l.rec(x.advanced); accept.mtype != model.MsgAppResp || !accept.has(model.HasIndex) {
 		has, _ = l.LastAt(x.advanced)
 	}
 	commit, _ := l.CommitAt(lastCommit + 1)
@@ -255,15 +255,15 @@ func (x *party) takeResponse(l *Lane, i, lastCommit int) bool {
 
 // findAccepted returns the index up to which the accept at position i shows a peer's log to match. If the line has none, that is the
 // previous index of the last append, which rises only as the leader counts accepts.
-func (l *Lane) findAccepted(peer raftdiag.NodeID, i int) (index raftdiag.Index, isKnown bool) {
+func (l *Lane) findAccepted(peer model.NodeID, i int) (index model.Index, isKnown bool) {
 	r := l.rec(i)
-	if !r.has(raftdiag.HasIndex) {
-		sends := l.Sends(Channel{l.Node, peer, raftdiag.MsgApp})
+	if !r.has(model.HasIndex) {
+		sends := l.Sends(Channel{l.Node, peer, model.MsgApp})
 		if k := lastIndexBefore(sends, i); k >= 0 {
 			r = l.rec(int(sends[k]))
 		}
 	}
-	return r.index(), r.has(raftdiag.HasIndex)
+	return r.index(), r.has(model.HasIndex)
 }
 
 // note records that x is in step, and the disturbance that this ends.
@@ -295,7 +295,7 @@ func (s *sweep) measure(a, b place) (lasts time.Duration, isLong bool) {
 			return 0, false
 		}
 		lasts = from.Lane.elapsed(a.i, b.i+1)
-		proposals := from.Lane.Count(raftdiag.Proposed, a.i, b.i) + from.Lane.Count(raftdiag.Proposing, a.i, b.i)
+		proposals := from.Lane.Count(model.Proposed, a.i, b.i) + from.Lane.Count(model.Proposing, a.i, b.i)
 		isActive := from.Lane.Rounds(a.i, b.i) >= need || proposals >= healedFactor*s.patience.Rounds // a leader that sends nothing
 		return lasts, isActive && lasts >= time.Duration(need)*s.beat
 	}
@@ -324,7 +324,7 @@ func (s *sweep) countRounds(a, b place) (rounds int, isLong bool) {
 }
 
 // findTerm returns the position from which the node is in a term or a later one, or else the end of the lane.
-func (l *Lane) findTerm(term raftdiag.Term) int {
+func (l *Lane) findTerm(term model.Term) int {
 	if k := sort.Search(len(l.roles), func(k int) bool { return l.roles[k].Term >= term }); k < len(l.roles) {
 		return int(l.roles[k].At)
 	}

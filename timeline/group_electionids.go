@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Some programs give each election a random ID, and log it where others log the candidate:
@@ -16,21 +16,21 @@ const (
 )
 
 // dropElectionIDs removes from the sorted nodes those that appear only in the votes of one term, under an ID unlike any log's.
-func (t *Timeline) dropElectionIDs(nodes []raftdiag.NodeID) []raftdiag.NodeID {
-	var largest raftdiag.NodeID
+func (t *Timeline) dropElectionIDs(nodes []model.NodeID) []model.NodeID {
+	var largest model.NodeID
 	for _, l := range t.Lanes {
-		if l.Node != raftdiag.NodeZero {
+		if l.Node != model.NodeZero {
 			largest = max(largest, l.Node)
 		}
 	}
 
-	isUnlike := func(n raftdiag.NodeID) bool { return n != raftdiag.NodeZero && n/electionIDRatio > largest }
+	isUnlike := func(n model.NodeID) bool { return n != model.NodeZero && n/electionIDRatio > largest }
 	if first := slices.IndexFunc(nodes, isUnlike); first < 0 || len(nodes)-first < fewElectionIDs {
 		return nodes
 	}
 
 	isOfOneElection := t.findOneTermCandidates()
-	rest := slices.DeleteFunc(slices.Clone(nodes), func(n raftdiag.NodeID) bool { return isUnlike(n) && isOfOneElection[n] })
+	rest := slices.DeleteFunc(slices.Clone(nodes), func(n model.NodeID) bool { return isUnlike(n) && isOfOneElection[n] })
 	if len(nodes)-len(rest) < fewElectionIDs {
 		return nodes
 	}
@@ -38,9 +38,9 @@ func (t *Timeline) dropElectionIDs(nodes []raftdiag.NodeID) []raftdiag.NodeID {
 }
 
 // findOneTermCandidates says of each end of a message whether it appears only as the candidate of one term.
-func (t *Timeline) findOneTermCandidates() map[raftdiag.NodeID]bool {
-	found, terms := map[raftdiag.NodeID]bool{}, map[raftdiag.NodeID]raftdiag.Term{}
-	note := func(l *Lane, peer raftdiag.NodeID, isCandidate bool, positions []int32) {
+func (t *Timeline) findOneTermCandidates() map[model.NodeID]bool {
+	found, terms := map[model.NodeID]bool{}, map[model.NodeID]model.Term{}
+	note := func(l *Lane, peer model.NodeID, isCandidate bool, positions []int32) {
 		soFar, isKnown := found[peer]
 		found[peer] = isCandidate && (soFar || !isKnown)
 		for i := 0; found[peer] && i < len(positions); i++ {
@@ -52,7 +52,7 @@ func (t *Timeline) findOneTermCandidates() map[raftdiag.NodeID]bool {
 
 	for _, l := range t.Lanes {
 		for c, positions := range l.sends.all() {
-			note(l, c.To, c.Type == raftdiag.MsgVoteResp || c.Type == raftdiag.MsgPreVoteResp, positions)
+			note(l, c.To, c.Type == model.MsgVoteResp || c.Type == model.MsgPreVoteResp, positions)
 		}
 		for c, positions := range l.receives.all() {
 			note(l, c.From, isVoteRequest(c.Type), positions)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // How the logs of a group end: with a shutdown of the whole cluster, or with some nodes falling silent before the others.
@@ -22,11 +22,11 @@ func (t *Timeline) IsInFinalShutdown(f *Lane) bool {
 	}
 
 	stop, ok := f.FinalStop()
-	if !ok || stop.Time() == raftdiag.NoStamp {
+	if !ok || stop.Time() == model.NoStamp {
 		return false
 	}
 
-	stops, ahead := []raftdiag.Stamp{stop.Time()}, t.clockOffsets(f)
+	stops, ahead := []model.Stamp{stop.Time()}, t.clockOffsets(f)
 	for _, l := range t.Lanes {
 		if _, isComparable := ahead[l]; !isComparable && l.unansweredFor(f.Node) > time.Duration(len(t.Lanes)-1)*stopInterval {
 			return false // measured on one clock, so it also holds if the nodes' clocks differ
@@ -59,7 +59,7 @@ func (t *Timeline) isLeftBehind(leader, f *Lane) bool {
 	}
 	role, _ := leader.RoleAt(heard)
 	elections := max(int(leader.Term()-role.Term), countBetween(leader.rounds[electionRound], heard, leader.hi))
-	if role.Role != raftdiag.Leader || elections < DefaultPatience.Rounds {
+	if role.Role != model.Leader || elections < DefaultPatience.Rounds {
 		return false
 	}
 	if leader.hearsTerm(role.Term+1, heard, leader.hi) { // it follows another leader, and followers exchange no messages
@@ -92,12 +92,12 @@ func (t *Timeline) ShutdownBegins() map[*Lane]int {
 }
 
 // clockOffsets returns how far each lane's clock is provably ahead of from's. Followers are compared through their leader.
-func (t *Timeline) clockOffsets(from *Lane) map[*Lane]raftdiag.Stamp {
-	ahead := map[*Lane]raftdiag.Stamp{from: 0}
+func (t *Timeline) clockOffsets(from *Lane) map[*Lane]model.Stamp {
+	ahead := map[*Lane]model.Stamp{from: 0}
 	for queue := []*Lane{from}; len(queue) > 0; queue = queue[1:] {
 		a := queue[0]
 		for _, b := range t.Lanes {
-			if _, ok := ahead[b]; ok || !a.Heard(b.Node, raftdiag.MsgApp, raftdiag.MsgAppResp) {
+			if _, ok := ahead[b]; ok || !a.Heard(b.Node, model.MsgApp, model.MsgAppResp) {
 				continue
 			}
 			ahead[b], queue = ahead[a]+t.arrivesEarlyBy(b, a)-t.arrivesEarlyBy(a, b), append(queue, b)
@@ -107,12 +107,12 @@ func (t *Timeline) clockOffsets(from *Lane) map[*Lane]raftdiag.Stamp {
 }
 
 // arrivesEarlyBy returns how long before its send the latest append or response from a appears to arrive at b, or 0.
-func (t *Timeline) arrivesEarlyBy(a, b *Lane) (early raftdiag.Stamp) {
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp} {
+func (t *Timeline) arrivesEarlyBy(a, b *Lane) (early model.Stamp) {
+	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgAppResp} {
 		p := t.Pair(Channel{a.Node, b.Node, mt})
 		for k, send := range slices.Backward(p.Sends) {
 			if p.isDelivered(k) {
-				if received := b.StampNear(int(p.Receives[p.ReceiveOf[k]])); received != raftdiag.NoStamp {
+				if received := b.StampNear(int(p.Receives[p.ReceiveOf[k]])); received != model.NoStamp {
 					early = max(early, a.StampNear(int(send))-received)
 				}
 				break
@@ -123,7 +123,7 @@ func (t *Timeline) arrivesEarlyBy(a, b *Lane) (early raftdiag.Stamp) {
 }
 
 // unansweredFor returns how long the lane keeps sending requests to n after its last message from n.
-func (l *Lane) unansweredFor(n raftdiag.NodeID) (longest time.Duration) {
+func (l *Lane) unansweredFor(n model.NodeID) (longest time.Duration) {
 	heard := l.lastReceiptFrom(n)
 	for c, positions := range l.sends.all() {
 		if late := positionsIn(positions, heard, l.hi); c.To == n && !c.Type.IsResponse() && len(late) > 0 {
@@ -135,7 +135,7 @@ func (l *Lane) unansweredFor(n raftdiag.NodeID) (longest time.Duration) {
 
 // EndsBefore reports whether n's log ends where the open vacancy v begins, or earlier, while v's node campaigns several times
 // without hearing from n. A node behind a partition would have kept logging.
-func (t *Timeline) EndsBefore(n raftdiag.NodeID, v Vacancy, p Patience) bool {
+func (t *Timeline) EndsBefore(n model.NodeID, v Vacancy, p Patience) bool {
 	l, f := v.Lane, t.Lane(n)
 	if f == nil || f == l || t.outlivesPeers(f, n, p) {
 		return false

@@ -5,21 +5,21 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Tenures returns the tenures in the leaders' own logs, sorted by term. The caller must not modify the result.
 func (t *Timeline) Tenures() []*Tenure { return t.tenures }
 
 // TenuresAfter returns those of [Timeline.Tenures] whose term is above the given one.
-func (t *Timeline) TenuresAfter(term raftdiag.Term) []*Tenure {
+func (t *Timeline) TenuresAfter(term model.Term) []*Tenure {
 	return t.tenures[sort.Search(len(t.tenures), func(k int) bool { return t.tenures[k].Term > term }):]
 }
 
 // CommitThrough returns the highest commit index that the leader of a term, or of an earlier one, reaches.
-func (t *Timeline) CommitThrough(term raftdiag.Term) raftdiag.Index {
-	highest := remember(&t.memo, memoKey{topic: topicTenureCommits}, len(t.tenures), func() []raftdiag.Index {
-		list := make([]raftdiag.Index, len(t.tenures)+1)
+func (t *Timeline) CommitThrough(term model.Term) model.Index {
+	highest := remember(&t.memo, memoKey{topic: topicTenureCommits}, len(t.tenures), func() []model.Index {
+		list := make([]model.Index, len(t.tenures)+1)
 		for k, ten := range t.tenures {
 			commit, _ := ten.Lane.CommitAt(ten.End - 1)
 			list[k+1] = max(list[k], commit)
@@ -48,8 +48,8 @@ func (t *Timeline) collectTenures() {
 
 // A Claim is a leader of a term as some node's log states it.
 type Claim struct {
-	Term   raftdiag.Term
-	Leader raftdiag.NodeID
+	Term   model.Term
+	Leader model.NodeID
 	By     Proof
 }
 
@@ -62,13 +62,13 @@ func (t *Timeline) Leaders() []Claim {
 
 func (t *Timeline) collectLeaderClaims() []Claim {
 	type key struct {
-		term   raftdiag.Term
-		leader raftdiag.NodeID
+		term   model.Term
+		leader model.NodeID
 	}
 
 	seen := map[key]bool{}
 	var out []Claim
-	claim := func(term raftdiag.Term, leader raftdiag.NodeID, by Proof) {
+	claim := func(term model.Term, leader model.NodeID, by Proof) {
 		if k := (key{term, leader}); leader != 0 && term != 0 && !seen[k] {
 			seen[k] = true
 			out = append(out, Claim{term, leader, by})
@@ -90,9 +90,9 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 			if !isLeaderMessage(c.Type) {
 				continue
 			}
-			var newest raftdiag.Term
+			var newest model.Term
 			for _, i := range positions {
-				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) && r.term() > newest {
+				if r := l.rec(int(i)); r.has(model.HasTerm) && r.term() > newest {
 					newest = r.term()
 					claim(newest, c.From, Proof{l, int(i)})
 				}
@@ -108,7 +108,7 @@ func (t *Timeline) collectLeaderClaims() []Claim {
 func recallVotersByCampaign(m *memo, lanes []*Lane) (Voters, bool) {
 	requests := 0
 	for _, l := range lanes {
-		requests += l.Prints(Out, raftdiag.MsgVote) + l.Prints(Out, raftdiag.MsgPreVote)
+		requests += l.Prints(Out, model.MsgVote) + l.Prints(Out, model.MsgPreVote)
 	}
 
 	voters := remember(m, memoKey{topic: topicCampaignVoters}, requests, func() Voters {
@@ -123,14 +123,14 @@ func recallVotersByCampaign(m *memo, lanes []*Lane) (Voters, bool) {
 // The leader's first entry follows the last index in its vote requests, which may be a placeholder of term 0. Failing that, every
 // entry qualifies in term 1. In later terms the evidence is its first append after the election, an append whose previous or last
 // entry has the term, a proposal that it accepted, or an entry that follows a proposal.
-func (t *Timeline) OwnTerm(ten *Tenure) raftdiag.Index {
+func (t *Timeline) OwnTerm(ten *Tenure) model.Index {
 	key := memoKey{topic: topicOwnTerm, channel: Channel{From: ten.Leader}, term: ten.Term, lo: ten.Begin, hi: ten.End, lane: ten.Lane}
-	return remember(&t.memo, key, ten.End-ten.Begin, func() raftdiag.Index { return t.findOwnTerm(ten) })
+	return remember(&t.memo, key, ten.End-ten.Begin, func() model.Index { return t.findOwnTerm(ten) })
 }
 
-func (t *Timeline) findOwnTerm(ten *Tenure) raftdiag.Index {
-	best := raftdiag.Index(0)
-	found := func(i raftdiag.Index) {
+func (t *Timeline) findOwnTerm(ten *Tenure) model.Index {
+	best := model.Index(0)
+	found := func(i model.Index) {
 		if i > 0 && (best == 0 || i < best) {
 			best = i
 		}
@@ -138,7 +138,7 @@ func (t *Timeline) findOwnTerm(ten *Tenure) raftdiag.Index {
 
 	votes := func(l *Lane, positions []int32) {
 		for _, i := range positions {
-			if r := l.rec(int(i)); r.has(raftdiag.HasTerm|raftdiag.HasIndex) && r.term() == ten.Term {
+			if r := l.rec(int(i)); r.has(model.HasTerm|model.HasIndex) && r.term() == ten.Term {
 				found(r.index() + 1)
 			}
 		}
@@ -146,7 +146,7 @@ func (t *Timeline) findOwnTerm(ten *Tenure) raftdiag.Index {
 
 	for _, l := range t.Lanes {
 		for c := range l.MessagesWith(In, ten.Leader) {
-			if c.Type == raftdiag.MsgVote {
+			if c.Type == model.MsgVote {
 				votes(l, l.MessagesAround(In, c, ten.Term))
 			}
 		}
@@ -155,7 +155,7 @@ func (t *Timeline) findOwnTerm(ten *Tenure) raftdiag.Index {
 	l := ten.Lane
 	if l != nil {
 		for _, c := range l.sends.channels {
-			if c.Type == raftdiag.MsgVote {
+			if c.Type == model.MsgVote {
 				votes(l, l.MessagesAround(Out, c, ten.Term))
 			}
 		}
@@ -170,33 +170,33 @@ func (t *Timeline) findOwnTerm(ten *Tenure) raftdiag.Index {
 
 	elected := ten.showsElection()
 	for c, positions := range l.sends.all() {
-		if c.Type != raftdiag.MsgApp {
+		if c.Type != model.MsgApp {
 			continue
 		}
 
 		first := true
 		for _, i := range positionsIn(positions, ten.Begin, ten.End) {
 			r := l.rec(int(i))
-			if !r.has(raftdiag.HasTerm|raftdiag.HasIndex) || r.term() != ten.Term {
+			if !r.has(model.HasTerm|model.HasIndex) || r.term() != ten.Term {
 				continue
 			}
-			if first && elected && r.has(raftdiag.HasEntries) && uint32(r.d) == 1 {
+			if first && elected && r.has(model.HasEntries) && uint32(r.d) == 1 {
 				found(r.index() + 1)
 			}
 
 			first = false
-			if r.has(raftdiag.HasLogTerm) && raftdiag.Term(uint32(r.a)) == ten.Term {
+			if r.has(model.HasLogTerm) && model.Term(uint32(r.a)) == ten.Term {
 				found(r.index())
 			}
-			if r.has(raftdiag.HasEntryTerm) && raftdiag.Term(r.d>>32) == ten.Term {
+			if r.has(model.HasEntryTerm) && model.Term(r.d>>32) == ten.Term {
 				found(lastIndexCarried(r))
 			}
 		}
 	}
 
 	for i := ten.Begin; i < ten.End && best == 0; i++ {
-		if r := l.rec(i); r.kind == raftdiag.Proposed && r.has(raftdiag.HasIndex) {
-			found(raftdiag.Index(r.a))
+		if r := l.rec(i); r.kind == model.Proposed && r.has(model.HasIndex) {
+			found(model.Index(r.a))
 		}
 	}
 	if best == 0 {
@@ -206,12 +206,12 @@ func (t *Timeline) findOwnTerm(ten *Tenure) raftdiag.Index {
 }
 
 // findProposedEntry returns the first entry that follows a proposal while the leader has nothing uncommitted, or 0.
-func (ten *Tenure) findProposedEntry() raftdiag.Index {
+func (ten *Tenure) findProposedEntry() model.Index {
 	l := ten.Lane
-	for _, i := range l.positionsOf(raftdiag.Proposing, ten.Begin, ten.End) {
+	for _, i := range l.positionsOf(model.Proposing, ten.Begin, ten.End) {
 		last, _ := l.LastAt(int(i))
 		commit, _ := l.CommitAt(int(i))
-		hasSentLog := last > 0 && l.Count(raftdiag.Sent, ten.Begin, int(i)) > 0 // so last is not a follower's outdated one
+		hasSentLog := last > 0 && l.Count(model.Sent, ten.Begin, int(i)) > 0 // so last is not a follower's outdated one
 		if later := stepsBetween(l.lasts, int(i), ten.End); hasSentLog && commit >= last && len(later) > 0 {
 			return later[0].Value
 		}
@@ -221,7 +221,7 @@ func (ten *Tenure) findProposedEntry() raftdiag.Index {
 
 // EverHeard reports whether any lane shows a message from the node, or it has
 // a lane.
-func (t *Timeline) EverHeard(n raftdiag.NodeID) bool {
+func (t *Timeline) EverHeard(n model.NodeID) bool {
 	for _, l := range t.Lanes {
 		if l.Node == n {
 			return true
@@ -274,7 +274,7 @@ func (ten *Tenure) succeeds(s *Stall) bool {
 // IsAnnounced reports whether a follower has received a commit index that covers the entry of a stall from its leader.
 func (t *Timeline) IsAnnounced(s *Stall) bool {
 	for _, l := range t.Lanes {
-		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+		for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 			if at := l.Receives(Channel{s.Tenure.Leader, l.Node, mt}); len(at) > 0 {
 				if e := l.Event(int(at[len(at)-1])); e.Term == s.Tenure.Term && e.Commit >= s.Index {
 					return true
@@ -319,13 +319,13 @@ func (l *Lane) SamplesCommit() bool { return len(l.samples) > 0 }
 // at 0.
 func (l *Lane) LogsCommitZero() bool {
 	n := len(l.samples)
-	return n == 0 || l.rec(int(l.samples[n-1])).kind != raftdiag.Sent || !l.rec(int(l.samples[n-1])).has(raftdiag.InferredCommit)
+	return n == 0 || l.rec(int(l.samples[n-1])).kind != model.Sent || !l.rec(int(l.samples[n-1])).has(model.InferredCommit)
 }
 
 // CommitRow returns the last state or log row in (from, to) that has a commit index.
 func (l *Lane) CommitRow(from, to int) (Proof, bool) {
 	for k := lastIndexBefore(l.samples, to); k >= 0 && int(l.samples[k]) > from; k-- {
-		if r := l.rec(int(l.samples[k])); r.kind != raftdiag.Sent {
+		if r := l.rec(int(l.samples[k])); r.kind != model.Sent {
 			return Proof{l, int(l.samples[k])}, true
 		}
 	}
@@ -336,7 +336,7 @@ func (l *Lane) CommitRow(from, to int) (Proof, bool) {
 func (l *Lane) LoopRow(from, to int) (Proof, bool) {
 	for i := min(to, l.hi) - 1; i > from; i-- {
 		switch l.rec(i).kind {
-		case raftdiag.State, raftdiag.Ready, raftdiag.LogRow, raftdiag.Sent:
+		case model.State, model.Ready, model.LogRow, model.Sent:
 			return Proof{l, i}, true
 		}
 	}
@@ -344,11 +344,11 @@ func (l *Lane) LoopRow(from, to int) (Proof, bool) {
 }
 
 // Match returns the highest index that a peer has acknowledged in the tenure.
-func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
+func (ten *Tenure) Match(n model.NodeID) (match model.Index, known bool) {
 	l := ten.Lane
 	if k := lastIndexBefore(l.progressRows(n), ten.End); k >= 0 && int(l.progressRows(n)[k]) >= ten.Begin {
-		if r := l.rec(int(l.progressRows(n)[k])); r.has(raftdiag.HasMatch) {
-			match, known = raftdiag.Index(r.a), true
+		if r := l.rec(int(l.progressRows(n)[k])); r.has(model.HasMatch) {
+			match, known = model.Index(r.a), true
 		}
 	}
 
@@ -364,8 +364,8 @@ func (ten *Tenure) Match(n raftdiag.NodeID) (match raftdiag.Index, known bool) {
 }
 
 // highestAccept returns the peer's accepting response with the highest index in the tenure, or nil.
-func (ten *Tenure) highestAccept(n raftdiag.NodeID) *record {
-	l, c := cmp.Or(ten.Lane.whole, ten.Lane), Channel{n, ten.Leader, raftdiag.MsgAppResp}
+func (ten *Tenure) highestAccept(n model.NodeID) *record {
+	l, c := cmp.Or(ten.Lane.whole, ten.Lane), Channel{n, ten.Leader, model.MsgAppResp}
 	count := len(positionsIn(ten.Lane.Receives(c), ten.Begin, ten.End))
 	if count == 0 {
 		return nil
@@ -400,7 +400,7 @@ func (ten *Tenure) highestAccept(n raftdiag.NodeID) *record {
 // firstAppend returns the position of the append with which the leader begins, or else the start of the tenure. The commit index in
 // that append is inherited, although no earlier line may show it.
 func (ten *Tenure) firstAppend() int {
-	if sent, ok := ten.Lane.First(raftdiag.Sent, ten.Begin, ten.End); ok && isAppendOrHeartbeat(ten.Lane.rec(sent.I).mtype) {
+	if sent, ok := ten.Lane.First(model.Sent, ten.Begin, ten.End); ok && isAppendOrHeartbeat(ten.Lane.rec(sent.I).mtype) {
 		if len(stepsBetween(ten.Lane.commits, ten.Begin, sent.I)) == 0 {
 			return sent.I
 		}
@@ -417,7 +417,7 @@ func (ten *Tenure) showsElection() bool {
 		if int(r.At) < begin {
 			break
 		}
-		if r.Role != raftdiag.Leader || r.Term < ten.Term {
+		if r.Role != model.Leader || r.Term < ten.Term {
 			return true
 		}
 	}
@@ -434,13 +434,13 @@ func (l *Lane) Transferring(i int) bool {
 	}
 
 	for c, positions := range l.sends.all() {
-		if c.Type == raftdiag.MsgTimeoutNow && len(positionsIn(positions, begin, i)) > 0 {
+		if c.Type == model.MsgTimeoutNow && len(positionsIn(positions, begin, i)) > 0 {
 			return true
 		}
 	}
 
 	for c, positions := range l.receives.all() {
-		if c.Type == raftdiag.MsgTransferLeader && len(positionsIn(positions, begin, i)) > 0 {
+		if c.Type == model.MsgTransferLeader && len(positionsIn(positions, begin, i)) > 0 {
 			return true
 		}
 	}

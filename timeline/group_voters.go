@@ -7,15 +7,15 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Voters is a group's voting membership and the evidence for it.
 type Voters struct {
-	Incoming []raftdiag.NodeID
-	Outgoing []raftdiag.NodeID // of a joint configuration
-	Learners []raftdiag.NodeID
+	Incoming []model.NodeID
+	Outgoing []model.NodeID // of a joint configuration
+	Learners []model.NodeID
 	From     string // config, campaign, progress or seen
 	At       Proof
 }
@@ -24,20 +24,20 @@ type Voters struct {
 func (v *Voters) Printed() bool { return v.From == "config" || v.From == "campaign" }
 
 // Has reports whether the node has a vote in either half.
-func (v *Voters) Has(n raftdiag.NodeID) bool {
+func (v *Voters) Has(n model.NodeID) bool {
 	_, isFound := slices.BinarySearch(v.Incoming, n) // they are sorted, unless a logged configuration is not
 	return isFound || slices.Contains(v.Incoming, n) || slices.Contains(v.Outgoing, n)
 }
 
 // All are the voters of both halves, sorted.
-func (v *Voters) All() []raftdiag.NodeID {
-	all := append(append(make([]raftdiag.NodeID, 0, len(v.Incoming)+len(v.Outgoing)), v.Incoming...), v.Outgoing...)
+func (v *Voters) All() []model.NodeID {
+	all := append(append(make([]model.NodeID, 0, len(v.Incoming)+len(v.Outgoing)), v.Incoming...), v.Outgoing...)
 	slices.Sort(all)
 	return slices.Compact(all)
 }
 
 // Vote tallies votes with etcd raft's quorum rules. A voter that is missing from the map has not voted.
-func (v *Voters) Vote(votes map[raftdiag.NodeID]bool) quorum.VoteResult {
+func (v *Voters) Vote(votes map[model.NodeID]bool) quorum.VoteResult {
 	return majority.Vote(v.Incoming, v.Outgoing, votes)
 }
 
@@ -96,8 +96,8 @@ func (l *Lane) dropNonVoters(v, asked Voters, i int) Voters {
 
 	// The rows may lag behind the commit that they allow, so only a node that misses earlier commits too is surely not counted.
 	commit := commits[max(0, len(commits)-DefaultPatience.Rounds)].Value
-	votes := map[raftdiag.NodeID]bool{l.Node: true}
-	var doubtful []raftdiag.NodeID
+	votes := map[model.NodeID]bool{l.Node: true}
+	var doubtful []model.NodeID
 	for _, n := range v.Incoming {
 		if match, isKnown := ten.Match(n); n == l.Node || !isKnown || match >= commit {
 			votes[n] = true
@@ -107,7 +107,7 @@ func (l *Lane) dropNonVoters(v, asked Voters, i int) Voters {
 	}
 
 	rest := v
-	rest.Incoming = slices.DeleteFunc(slices.Clone(v.Incoming), func(n raftdiag.NodeID) bool { return slices.Contains(doubtful, n) })
+	rest.Incoming = slices.DeleteFunc(slices.Clone(v.Incoming), func(n model.NodeID) bool { return slices.Contains(doubtful, n) })
 	if v.Vote(votes) == quorum.VoteWon || rest.Vote(votes) != quorum.VoteWon {
 		return v
 	}
@@ -130,11 +130,11 @@ func (l *Lane) votersSinceCampaign(i int) (Voters, bool) {
 // newerConfig returns v, or a later configuration from another lane if lane had committed it before position i. In that case
 // lane's own line was lost.
 func (t *Timeline) newerConfig(v Voters, lane *Lane, i int) Voters {
-	index := func(e raftdiag.Event) raftdiag.Index {
+	index := func(e model.Event) model.Index {
 		switch {
-		case e.Kind == raftdiag.Booted && e.Has(raftdiag.HasApplied):
+		case e.Kind == model.Booted && e.Has(model.HasApplied):
 			return e.Applied
-		case e.Kind == raftdiag.ConfigChanged && e.Has(raftdiag.HasIndex):
+		case e.Kind == model.ConfigChanged && e.Has(model.HasIndex):
 			return e.Index
 		}
 		return 0
@@ -149,7 +149,7 @@ func (t *Timeline) newerConfig(v Voters, lane *Lane, i int) Voters {
 	for _, l := range t.Lanes {
 		for _, k := range l.configs {
 			e := l.Event(int(k))
-			isPeersChange := l != lane && e.Kind == raftdiag.ConfigChanged
+			isPeersChange := l != lane && e.Kind == model.ConfigChanged
 			if at := index(e); isPeersChange && at > newest && at <= commit {
 				v, _ = l.configAt(int(k) + 1)
 				newest = at
@@ -167,16 +167,16 @@ func (t *Timeline) Unprinted(v Voters, lane *Lane, i int) (Proof, bool) {
 	}
 
 	by := v.At.Event()
-	if !by.Has(raftdiag.HasIndex) {
+	if !by.Has(model.HasIndex) {
 		return Proof{}, false
 	}
 
 	known := by.Index
 	commit, _ := lane.CommitAt(i)
 	for _, l := range t.Lanes {
-		for _, p := range l.All(raftdiag.EntryCommitted, l.lo, l.hi) {
+		for _, p := range l.All(model.EntryCommitted, l.lo, l.hi) {
 			e := p.Event()
-			isConfChange := e.Has(raftdiag.HasEntryType|raftdiag.HasIndex) && e.EntryType != raftdiag.EntryNormal
+			isConfChange := e.Has(model.HasEntryType|model.HasIndex) && e.EntryType != model.EntryNormal
 			if isConfChange && e.Index > known && e.Index <= commit {
 				return p, true
 			}
@@ -191,7 +191,7 @@ func (l *Lane) configAt(i int) (Voters, bool) {
 			continue
 		}
 		e := l.Event(int(l.configs[k]))
-		if len(e.Config.Voters) == 0 && e.Kind == raftdiag.Booted {
+		if len(e.Config.Voters) == 0 && e.Kind == model.Booted {
 			continue // a boot line before the configuration is known
 		}
 		return Voters{Incoming: e.Config.Voters, Outgoing: e.Config.VotersOutgoing,
@@ -205,13 +205,13 @@ func (l *Lane) configAt(i int) (Voters, bool) {
 // requests to exactly the other voters.
 func votersByCampaign(lanes []*Lane) (Voters, bool) {
 	type ask struct {
-		term raftdiag.Term
-		to   raftdiag.NodeID
+		term model.Term
+		to   model.NodeID
 		at   int
 	}
 
 	var best Voters
-	var newest raftdiag.Term
+	var newest model.Term
 	asks := make([]ask, 0, 32)
 	for _, l := range lanes {
 		asks = asks[:0]
@@ -220,7 +220,7 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 				continue
 			}
 			for _, i := range l.Sends(c) {
-				if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
+				if r := l.rec(int(i)); r.has(model.HasTerm) {
 					asks = append(asks, ask{r.term(), c.To, int(i)})
 				}
 			}
@@ -237,7 +237,7 @@ func votersByCampaign(lanes []*Lane) (Voters, bool) {
 			}
 
 			if asked > len(best.Incoming) || asked == len(best.Incoming) && term > newest {
-				all := append(make([]raftdiag.NodeID, 0, asked), l.Node)
+				all := append(make([]model.NodeID, 0, asked), l.Node)
 				for k, a := range rest[:n] {
 					if k == 0 || a.to != rest[k-1].to {
 						all = append(all, a.to)
@@ -268,7 +268,7 @@ func (l *Lane) progressVoters(i int) (Voters, bool) {
 			continue
 		}
 		if v.Incoming == nil {
-			v.Incoming = append(make([]raftdiag.NodeID, 0, 1+len(l.peers)+len(l.sends.channels)), l.Node)
+			v.Incoming = append(make([]model.NodeID, 0, 1+len(l.peers)+len(l.sends.channels)), l.Node)
 		}
 
 		v.Incoming = append(v.Incoming, p.node)

@@ -5,11 +5,11 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Cut is one moment in every lane: the position of each node's first row from then on. A nil Cut is the start or the end of the logs.
-type Cut map[raftdiag.NodeID]int
+type Cut map[model.NodeID]int
 
 // Precedes reports whether the cut is at or before a row.
 func (c Cut) Precedes(p Proof) bool { return p.OK() && c[p.Lane.Node] <= p.I }
@@ -21,13 +21,13 @@ func (t *Timeline) CutAt(p Proof, after time.Duration) Cut {
 		return nil
 	}
 
-	if p.Time() == raftdiag.NoStamp {
+	if p.Time() == model.NoStamp {
 		return t.cutByMessages(p)
 	}
 
 	cut := Cut{}
 	for _, l := range t.Lanes {
-		cut[l.Node], _ = l.PlaceAt(p.Time() + raftdiag.Stamp(after+t.offsetAt(p, l)))
+		cut[l.Node], _ = l.PlaceAt(p.Time() + model.Stamp(after+t.offsetAt(p, l)))
 	}
 	if after == 0 {
 		cut[p.Lane.Node] = p.I
@@ -54,7 +54,7 @@ func (t *Timeline) cutByMessages(p Proof) Cut {
 		}
 
 		earlier, later := l.lo, l.findTerm(role.Term+1)
-		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+		for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 			before, after := t.Pair(Channel{p.Lane.Node, l.Node, mt}).findReceiptsAround(p.I)
 			earlier = max(earlier, before)
 			if after >= 0 {
@@ -95,7 +95,7 @@ func (t *Timeline) offsetAt(p Proof, l *Lane) time.Duration {
 		return 0
 	}
 
-	pair := t.Pair(Channel{p.Lane.Node, l.Node, raftdiag.MsgApp})
+	pair := t.Pair(Channel{p.Lane.Node, l.Node, model.MsgApp})
 	before := lastIndexBefore(pair.Sends, p.I)
 
 	// A node that was paused logs its receipts late, so the smallest of several delays is the best.
@@ -199,7 +199,7 @@ func (ten *Tenure) IsCutByWindow() bool {
 }
 
 // ResumesWithStart reports whether the node's next line after a cut is from a new run of its process.
-func (t *Timeline) ResumesWithStart(n raftdiag.NodeID, cut Cut) (Proof, bool) {
+func (t *Timeline) ResumesWithStart(n model.NodeID, cut Cut) (Proof, bool) {
 	l := t.Lane(n)
 	if l == nil || cut[n] >= l.hi {
 		return Proof{}, false

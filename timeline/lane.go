@@ -5,14 +5,14 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Lane holds the events of one node in one group, in log order, for one life of the cluster.
 //
 // Invariant: only events of that node change it, so lanes can be filled concurrently and joined in any order.
 type Lane struct {
-	Node  raftdiag.NodeID
+	Node  model.NodeID
 	Group string
 
 	store *Store
@@ -70,13 +70,13 @@ type Proof struct {
 func (p Proof) OK() bool { return p.Lane != nil }
 
 // Event is the event itself.
-func (p Proof) Event() raftdiag.Event { return p.Lane.Event(p.I) }
+func (p Proof) Event() model.Event { return p.Lane.Event(p.I) }
 
 // Kind returns the kind of the event, which is faster than reading all of it.
-func (p Proof) Kind() raftdiag.Kind { return p.Lane.rec(p.I).kind }
+func (p Proof) Kind() model.Kind { return p.Lane.rec(p.I).kind }
 
 // Position returns the event's source and line number.
-func (p Proof) Position() raftdiag.Position { return p.Lane.Position(p.I) }
+func (p Proof) Position() model.Position { return p.Lane.Position(p.I) }
 
 // Len is the number of events in the lane.
 func (l *Lane) Len() int { return l.hi - l.lo }
@@ -87,13 +87,13 @@ func (l *Lane) Bounds() (lo, hi int) { return l.lo, l.hi }
 func (l *Lane) rec(i int) *record { return l.col.at(i) }
 
 // Event unpacks the event at position i.
-func (l *Lane) Event(i int) (e raftdiag.Event) {
+func (l *Lane) Event(i int) (e model.Event) {
 	l.ReadEvent(i, &e)
 	return e
 }
 
 // ReadEvent is [Lane.Event] without the copy, for a caller that reads every event.
-func (l *Lane) ReadEvent(i int, e *raftdiag.Event) {
+func (l *Lane) ReadEvent(i int, e *model.Event) {
 	r := l.rec(i)
 	switch {
 	case r.isWide():
@@ -107,18 +107,18 @@ func (l *Lane) ReadEvent(i int, e *raftdiag.Event) {
 	e.Node, e.Group = l.Node, l.Group
 	// A line may omit the local end of a message.
 	switch {
-	case e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasFrom):
+	case e.Kind == model.Sent && !e.Has(model.HasFrom):
 		e.From = l.Node
-	case e.Kind == raftdiag.Received && !e.Has(raftdiag.HasTo):
+	case e.Kind == model.Received && !e.Has(model.HasTo):
 		e.To = l.Node
 	}
 	e.Pos = l.Position(i)
 }
 
 // Position returns the source and line number of event i.
-func (l *Lane) Position(i int) raftdiag.Position {
+func (l *Lane) Position(i int) model.Position {
 	r := l.rec(i)
-	return raftdiag.Position{Source: l.store.feeds[r.source()].name, Line: int64(r.line)}
+	return model.Position{Source: l.store.feeds[r.source()].name, Line: int64(r.line)}
 }
 
 // Proof returns a reference to event i.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Coverage states whether a lane would log a kind of event if it occurred. It distinguishes "never sent" from "not
@@ -22,22 +22,22 @@ const (
 // A typeSet is a set of message types.
 type typeSet uint32
 
-func setOf(mt raftdiag.MessageType) typeSet { return 1 << (mt & 31) }
+func setOf(mt model.MessageType) typeSet { return 1 << (mt & 31) }
 
-func (s typeSet) has(mt raftdiag.MessageType) bool { return s&setOf(mt) != 0 }
+func (s typeSet) has(mt model.MessageType) bool { return s&setOf(mt) != 0 }
 
 func (s typeSet) len() int { return bits.OnesCount32(uint32(s)) }
 
 var (
-	responseTypes = setOf(raftdiag.MsgAppResp) | setOf(raftdiag.MsgHeartbeatResp) |
-		setOf(raftdiag.MsgVoteResp) | setOf(raftdiag.MsgPreVoteResp)
-	replicationTypes = setOf(raftdiag.MsgApp) | setOf(raftdiag.MsgAppResp) | setOf(raftdiag.MsgHeartbeat) | setOf(raftdiag.MsgHeartbeatResp)
+	responseTypes = setOf(model.MsgAppResp) | setOf(model.MsgHeartbeatResp) |
+		setOf(model.MsgVoteResp) | setOf(model.MsgPreVoteResp)
+	replicationTypes = setOf(model.MsgApp) | setOf(model.MsgAppResp) | setOf(model.MsgHeartbeat) | setOf(model.MsgHeartbeatResp)
 )
 
 // responseTo maps the request types to their responses.
-var responseTo = map[raftdiag.MessageType]raftdiag.MessageType{
-	raftdiag.MsgApp: raftdiag.MsgAppResp, raftdiag.MsgHeartbeat: raftdiag.MsgHeartbeatResp,
-	raftdiag.MsgVote: raftdiag.MsgVoteResp, raftdiag.MsgPreVote: raftdiag.MsgPreVoteResp,
+var responseTo = map[model.MessageType]model.MessageType{
+	model.MsgApp: model.MsgAppResp, model.MsgHeartbeat: model.MsgHeartbeatResp,
+	model.MsgVote: model.MsgVoteResp, model.MsgPreVote: model.MsgPreVoteResp,
 }
 
 // groupLogging summarizes, for one lane, which events the lanes of its timeline log.
@@ -56,7 +56,7 @@ func (t *Timeline) shareLogging() {
 		all.types[Out] |= l.messageTypes(Out)
 		all.types[In] |= l.messageTypes(In)
 		all.handed |= l.handed
-		all.commits = all.commits || l.kinds[raftdiag.Committed]+l.kinds[raftdiag.EntryCommitted] > 0
+		all.commits = all.commits || l.kinds[model.Committed]+l.kinds[model.EntryCommitted] > 0
 	}
 
 	all.isMute = len(t.Lanes) > 1 && len(t.tenures) == 0 && all.types[In] == 0
@@ -77,7 +77,7 @@ func (t *Timeline) shareLogging() {
 func (l *Lane) messageTypes(d Direction) (s typeSet) {
 	for mt, n := range l.printed[d] {
 		if n > 0 {
-			s |= setOf(raftdiag.MessageType(mt))
+			s |= setOf(model.MessageType(mt))
 		}
 	}
 	return s
@@ -86,12 +86,12 @@ func (l *Lane) messageTypes(d Direction) (s typeSet) {
 // IsRaftlog reports whether package raftlog wrote the lane, as JSON. It logs every message
 // type, and no other known source logs Ready rows together with the log's first index.
 func (l *Lane) IsRaftlog() bool {
-	rows := l.byKind[raftdiag.LogRow]
-	return l.kinds[raftdiag.Ready] > 0 && len(rows) > 0 && l.rec(int(rows[0])).has(raftdiag.HasFirst)
+	rows := l.byKind[model.LogRow]
+	return l.kinds[model.Ready] > 0 && len(rows) > 0 && l.rec(int(rows[0])).has(model.HasFirst)
 }
 
 // Coverage returns whether the lane would show messages of a type in a direction.
-func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Coverage {
+func (l *Lane) Coverage(d Direction, mt model.MessageType, p Patience) Coverage {
 	switch isRaftlog, others := l.IsRaftlog(), l.group.types[d]; {
 	case l.hidesPeer(d, mt):
 		return NotLogged
@@ -109,20 +109,20 @@ func (l *Lane) Coverage(d Direction, mt raftdiag.MessageType, p Patience) Covera
 		return Assumed
 	case !p.InfersTypes:
 		return NotLogged
-	case others.has(mt), others.len() > 1 && others&typesLike(mt) != 0, others != 0 && l.kinds[raftdiag.Ready] > 0:
+	case others.has(mt), others.len() > 1 && others&typesLike(mt) != 0, others != 0 && l.kinds[model.Ready] > 0:
 		return Assumed
 	}
 	return NotLogged
 }
 
 // hidesPeer reports whether the lane has messages of a type whose other end is not logged. They may belong to any link.
-func (l *Lane) hidesPeer(d Direction, mt raftdiag.MessageType) bool {
+func (l *Lane) hidesPeer(d Direction, mt model.MessageType) bool {
 	return slices.ContainsFunc(l.Channels(d), func(c Channel) bool { return c.Type == mt && (c.From == 0 || c.To == 0) })
 }
 
 // typesLike returns the responses for a response, and the requests for a request. An RPC's handler and its caller log those at
 // different places.
-func typesLike(mt raftdiag.MessageType) typeSet {
+func typesLike(mt model.MessageType) typeSet {
 	if responseTypes.has(mt) {
 		return responseTypes
 	}
@@ -131,28 +131,28 @@ func typesLike(mt raftdiag.MessageType) typeSet {
 
 // logsVotesLike reports whether the program logs votes at the stage at which an append or its response would show, and also logs
 // the requests of candidates and of leaders as they are sent.
-func (g *groupLogging) logsVotesLike(d Direction, mt raftdiag.MessageType) bool {
+func (g *groupLogging) logsVotesLike(d Direction, mt model.MessageType) bool {
 	switch {
-	case !g.types[Out].has(raftdiag.MsgVote) || g.types[Out]&replicationTypes&^responseTypes == 0:
+	case !g.types[Out].has(model.MsgVote) || g.types[Out]&replicationTypes&^responseTypes == 0:
 		return false
-	case mt == raftdiag.MsgApp:
-		return g.types[d].has(raftdiag.MsgVote)
+	case mt == model.MsgApp:
+		return g.types[d].has(model.MsgVote)
 	}
-	return mt == raftdiag.MsgAppResp && g.types[d].has(raftdiag.MsgVoteResp)
+	return mt == model.MsgAppResp && g.types[d].has(model.MsgVoteResp)
 }
 
 // hasInvalidLines reports whether more lines are unreadable than truncation explains. They may hide any type of message.
-func (l *Lane) hasInvalidLines() bool { return int(l.kinds[raftdiag.Garbled]) > len(l.Incarnations)+1 }
+func (l *Lane) hasInvalidLines() bool { return int(l.kinds[model.Garbled]) > len(l.Incarnations)+1 }
 
 // omitsType reports whether other lines show that the node sent or received messages of a type
 // that its lane never logs.
-func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
+func (l *Lane) omitsType(d Direction, mt model.MessageType) bool {
 	if d == Out && l.group.delivered.has(mt) {
 		return true
 	}
 
 	hasSent := l.group.delivered != 0 || l.messageTypes(In)&responseTypes != 0
-	if d == Out && hasSent && l.kinds[raftdiag.Sent] == 0 {
+	if d == Out && hasSent && l.kinds[model.Sent] == 0 {
 		return true
 	}
 	if response, isRequest := responseTo[mt]; d == In && isRequest && l.Prints(Out, response) > 0 {
@@ -165,7 +165,7 @@ func (l *Lane) omitsType(d Direction, mt raftdiag.MessageType) bool {
 	// A commit shows replication: a leader's that it sent requests and received responses, a follower's the reverse.
 	asLeader, asFollower := l.Replicated()
 	if (d == In) == responseTypes.has(mt) {
-		return asLeader && (d == In || mt == raftdiag.MsgApp)
+		return asLeader && (d == In || mt == model.MsgApp)
 	}
 	return asFollower
 }
@@ -186,7 +186,7 @@ type replication struct {
 
 func (l *Lane) findReplication() (asLeader, asFollower bool) {
 	first := l.hi
-	for _, k := range [...]raftdiag.Kind{raftdiag.Sent, raftdiag.Received} {
+	for _, k := range [...]model.Kind{model.Sent, model.Received} {
 		if positions := l.byKind[k]; len(positions) > 0 {
 			first = min(first, int(positions[0]))
 		}
@@ -212,18 +212,18 @@ func (l *Lane) findReplication() (asLeader, asFollower bool) {
 
 // HandOverCoverage returns whether the lane would show the hand-over of messages of a type
 // to the transport.
-func (l *Lane) HandOverCoverage(mt raftdiag.MessageType, p Patience) Coverage {
+func (l *Lane) HandOverCoverage(mt model.MessageType, p Patience) Coverage {
 	switch isRaftlog := l.IsRaftlog(); {
 	case l.handed.has(mt):
 		return Logged
 	case l.group.delivered.has(mt):
 		return NotLogged
-	case isRaftlog && l.handed != 0, l.emptyHandOvers > 0 && (l.handed != 0 || l.emptyHandOvers == l.kinds[raftdiag.HandedOver]):
+	case isRaftlog && l.handed != 0, l.emptyHandOvers > 0 && (l.handed != 0 || l.emptyHandOvers == l.kinds[model.HandedOver]):
 		return Logged
 	case !isRaftlog && !p.InfersTypes:
-	case l.group.handed&typesLike(mt) != 0, l.group.handed != 0 && l.kinds[raftdiag.Ready] > 0:
+	case l.group.handed&typesLike(mt) != 0, l.group.handed != 0 && l.kinds[model.Ready] > 0:
 		return Assumed
-	case l.kinds[raftdiag.Ready] > 0 && l.kinds[raftdiag.HandedOver]+l.kinds[raftdiag.SendFailed] == 0 && l.group.isMute:
+	case l.kinds[model.Ready] > 0 && l.kinds[model.HandedOver]+l.kinds[model.SendFailed] == 0 && l.group.isMute:
 		return Assumed // hand-overs are logged in the send loop, and that loop may be missing altogether
 	}
 	return NotLogged
@@ -246,12 +246,12 @@ func (l *Lane) HeldBack(c Channel, lo, hi int, p Patience) (held []Proof) {
 // The assumptions on which a finding rests where the coverage is Assumed.
 
 // AssumesMessage describes the assumption that a message type would have been logged.
-func AssumesMessage(d Direction, mt raftdiag.MessageType) string {
+func AssumesMessage(d Direction, mt model.MessageType) string {
 	return "the program logs every " + mt.String() + " that it " + [...]string{Out: "sends", In: "receives"}[d]
 }
 
 // AssumesHandOver describes the assumption that a hand-over would have been logged.
-func AssumesHandOver(mt raftdiag.MessageType) string {
+func AssumesHandOver(mt model.MessageType) string {
 	return "the program logs every " + mt.String() + " that it hands to the transport"
 }
 

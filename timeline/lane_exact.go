@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A provenance is what the tracer of a lane guarantees. It is zero for a log, which guarantees nothing.
 type provenance struct {
-	tracer *raftdiag.Tracer
+	tracer *model.Tracer
 	// clock is equal for lanes whose timestamps come from one clock. It is zero if that is unknown.
 	clock clockID
 	// isGapless is set if the lines are numbered, and none is missing after the first.
@@ -24,7 +24,7 @@ type clockID struct {
 }
 
 // noteTracer records the tracer of an event in the strip of its lane.
-func (f *sourceFeed) noteTracer(e *raftdiag.Event) {
+func (f *sourceFeed) noteTracer(e *model.Event) {
 	s, tracer := f.stripFor(e), e.Trace.Tracer
 
 	// A node that restarts in another process has two clocks.
@@ -62,7 +62,7 @@ func (s *Store) findProvenance(col *column, segments []segment) (p provenance) {
 
 // clockOf returns the clock that a tracer has read. The overlay names no process, but writes the file of a test on the
 // machine that runs it.
-func clockOf(tracer *raftdiag.Tracer, f *sourceFeed) clockID {
+func clockOf(tracer *model.Tracer, f *sourceFeed) clockID {
 	if tracer.Process == 0 && tracer.Name != "overlay" {
 		return clockID{}
 	}
@@ -160,7 +160,7 @@ func (r *directedLink) tracesReceiverAt(sent int64) bool {
 	if r.to.sharesClock(r.from) && first.time <= sent {
 		return true
 	}
-	return first.kind == raftdiag.Booted && r.from.rec(r.from.lo).kind == raftdiag.Booted
+	return first.kind == model.Booted && r.from.rec(r.from.lo).kind == model.Booted
 }
 
 // hasRequestNumbers reports whether a tracer has numbered every message of the channel, at both ends.

@@ -5,31 +5,31 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readTrace reads events as readEvents does, and makes them the trace of one process: they share a source, and each node
 // numbers its own from its boot.
-func readTrace(t *testing.T, tracer, text string) []raftdiag.Event {
+func readTrace(t *testing.T, tracer, text string) []model.Event {
 	t.Helper()
 
 	events := readEvents(t, text)
-	seq := map[raftdiag.NodeID]uint64{}
+	seq := map[model.NodeID]uint64{}
 	for i := range events {
 		e := &events[i]
-		if e.Kind == raftdiag.Booted {
+		if e.Kind == model.Booted {
 			seq[e.Node] = 0
-			e.Trace.Tracer = &raftdiag.Tracer{Name: tracer, Process: 1}
+			e.Trace.Tracer = &model.Tracer{Name: tracer, Process: 1}
 		}
 		seq[e.Node]++
 		e.Trace.Seq = seq[e.Node]
-		e.Pos = raftdiag.Position{Source: "trace.log", Line: int64(i + 1)}
+		e.Pos = model.Position{Source: "trace.log", Line: int64(i + 1)}
 	}
 	return events
 }
 
 // build returns the only timeline of events, with their lines in the order of the list.
-func build(events []raftdiag.Event) *Timeline {
+func build(events []model.Event) *Timeline {
 	events = slices.Clone(events)
 	for i := range events {
 		events[i].Pos.Line = int64(i + 1)
@@ -37,7 +37,7 @@ func build(events []raftdiag.Event) *Timeline {
 	return load(events).Build("")[0]
 }
 
-func listFates(tl *Timeline) (fates []raftdiag.Fate) {
+func listFates(tl *Timeline) (fates []model.Fate) {
 	for _, p := range tl.Transcript(Filter{}).Passages {
 		fates = append(fates, p.Fate)
 	}
@@ -61,13 +61,13 @@ const equalResponses = `
 
 func TestEqualMessagesOfATraceAreKept(t *testing.T) {
 	events := readTrace(t, "calltrace", equalResponses)
-	want := []raftdiag.Fate{raftdiag.Delivered, raftdiag.Delivered}
+	want := []model.Fate{model.Delivered, model.Delivered}
 
-	var eachTwice []raftdiag.Event
+	var eachTwice []model.Event
 	for _, e := range events {
 		eachTwice = append(eachTwice, e, e)
 	}
-	for name, events := range map[string][]raftdiag.Event{
+	for name, events := range map[string][]model.Event{
 		"once":            events,
 		"each line twice": eachTwice,
 		"the file twice":  slices.Concat(events, events),
@@ -127,15 +127,15 @@ func TestStatedRoleIsNotInferred(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		tracer, events string
-		want           raftdiag.Role
+		want           model.Role
 	}{
-		"a late pre-vote":          {"hashicorptrace", elected + "1 1 sent 1->2 MsgPreVote term=2", raftdiag.Leader},
-		"a queued vote request":    {"calltrace", deposed + "1 2 sent 1->2 MsgVote term=2", raftdiag.Follower},
-		"a queued append":          {"calltrace", deposed + "1 2 sent 1->2 MsgApp term=2", raftdiag.Follower},
-		"a follower's new term":    {"hashicorptrace", "1 0 boot\n1 1 hardstate term=3", raftdiag.Follower},
-		"calls that a user placed": {"rafttrace", deposed + "1 3 sent 1->2 MsgVote term=3", raftdiag.Candidate},
+		"a late pre-vote":          {"hashicorptrace", elected + "1 1 sent 1->2 MsgPreVote term=2", model.Leader},
+		"a queued vote request":    {"calltrace", deposed + "1 2 sent 1->2 MsgVote term=2", model.Follower},
+		"a queued append":          {"calltrace", deposed + "1 2 sent 1->2 MsgApp term=2", model.Follower},
+		"a follower's new term":    {"hashicorptrace", "1 0 boot\n1 1 hardstate term=3", model.Follower},
+		"calls that a user placed": {"rafttrace", deposed + "1 3 sent 1->2 MsgVote term=3", model.Candidate},
 		"roles that were withdrawn": {
-			"calltrace", deposed + "1 3 untraced text=role\n1 3 sent 1->2 MsgVote term=3", raftdiag.Candidate,
+			"calltrace", deposed + "1 3 untraced text=role\n1 3 sent 1->2 MsgVote term=3", model.Candidate,
 		},
 	} {
 		l := build(readTrace(t, c.tracer, c.events)).Lane(1)
@@ -154,13 +154,13 @@ func TestTraceShowsWhatWasNeverReceived(t *testing.T) {
 		1 1 sent 1->2 MsgVote term=1
 		1 3 sent 1->2 MsgVote term=2`)
 
-	want := []raftdiag.Fate{raftdiag.LostOnWay, raftdiag.InFlight}
+	want := []model.Fate{model.LostOnWay, model.InFlight}
 	if got := listFates(build(events)); !slices.Equal(got, want) {
 		t.Errorf("got the fates %v, want %v", got, want)
 	}
 
 	// A line that is missing may be the receipt.
-	want = []raftdiag.Fate{raftdiag.CannotTell, raftdiag.CannotTell}
+	want = []model.Fate{model.CannotTell, model.CannotTell}
 	if got := listFates(build(slices.Delete(events, 2, 3))); !slices.Equal(got, want) {
 		t.Errorf("with a gap: got the fates %v, want %v", got, want)
 	}
@@ -176,7 +176,7 @@ func TestRequestNumbersPairEqualHeaders(t *testing.T) {
 		2 3 received 1->2 MsgApp term=1 index=0 request=3
 		2 4 received 1->2 MsgApp term=1 index=0 request=2`))
 
-	p := tl.Pair(Channel{From: 1, To: 2, Type: raftdiag.MsgApp})
+	p := tl.Pair(Channel{From: 1, To: 2, Type: model.MsgApp})
 	if want := []int32{-1, 1, 0}; !slices.Equal(p.ReceiveOf, want) || p.Blurred {
 		t.Errorf("the sends have the receives %v (ambiguous: %v), want %v", p.ReceiveOf, p.Blurred, want)
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // blockRows is the number of rows assumed for one Ready block. Values that decrease within this distance belong to the same
@@ -31,7 +31,7 @@ type restartFinder struct {
 	live  bool // the incarnation has a row from a running Raft node
 	now   [numNumbers]sample
 	falls []Fall
-	role  raftdiag.Role // from the latest State row, as is term
+	role  model.Role // from the latest State row, as is term
 	term  uint64
 	led   uint64 // the term of the State row before that if the node was leader, or 0
 
@@ -66,16 +66,16 @@ func (l *Lane) findIncarnations() {
 		}
 
 		switch r.kind {
-		case raftdiag.Booted:
+		case model.Booted:
 			// A process and each of its groups may log a boot line for the same start.
 			if w.live || w.exit != "" || l.Incarnations[len(l.Incarnations)-1].Opened != "boot" {
 				w.openIncarnation(i, "boot")
 			}
 			runs.visitStart()
 			continue
-		case raftdiag.Panicked, raftdiag.Stopped:
+		case model.Panicked, model.Stopped:
 			w.exit, w.resumed = r.kind.String(), 0
-			w.isFatal = w.isFatal || r.kind == raftdiag.Panicked && !errclass.IsThreadPanic(l.Event(i).Text)
+			w.isFatal = w.isFatal || r.kind == model.Panicked && !errclass.IsThreadPanic(l.Event(i).Text)
 			continue
 		}
 
@@ -88,9 +88,9 @@ func (l *Lane) findIncarnations() {
 			w.live = true
 		}
 
-		if (r.kind == raftdiag.State || r.kind == raftdiag.LogRow) && !r.isWide() {
+		if (r.kind == model.State || r.kind == model.LogRow) && !r.isWide() {
 			w.visitRow(i, r)
-		} else if (r.kind == raftdiag.Sent || r.kind == raftdiag.Received) && !r.isWide() {
+		} else if (r.kind == model.Sent || r.kind == model.Received) && !r.isWide() {
 			runs.visit(i, r)
 		}
 	}
@@ -114,7 +114,7 @@ const restartGap = time.Second
 func (w *restartFinder) hasExited(i int) bool {
 	l := w.l
 	logsStarts := l.Incarnations[len(l.Incarnations)-1].Opened == "boot"
-	if w.isFatal || logsStarts || w.exit != raftdiag.Stopped.String() {
+	if w.isFatal || logsStarts || w.exit != model.Stopped.String() {
 		return w.isFatal
 	}
 	return l.elapsed(i-1, i+1) >= restartGap
@@ -128,7 +128,7 @@ func (l *Lane) isUnorderedFileStart(i int) bool {
 }
 
 func (w *restartFinder) openIncarnation(at int, how string) {
-	w.live, w.role, w.term, w.led = false, raftdiag.UnknownRole, 0, 0
+	w.live, w.role, w.term, w.led = false, model.UnknownRole, 0, 0
 	w.exit, w.isFatal = "", false
 	switch incs := w.l.Incarnations; {
 	case at > w.begin:
@@ -147,7 +147,7 @@ func (w *restartFinder) openIncarnation(at int, how string) {
 }
 
 func (w *restartFinder) visitRow(i int, r *record) {
-	put := func(f raftdiag.Field, n int, v uint64) {
+	put := func(f model.Field, n int, v uint64) {
 		if !r.has(f) {
 			return
 		}
@@ -160,22 +160,22 @@ func (w *restartFinder) visitRow(i int, r *record) {
 	}
 
 	switch r.kind {
-	case raftdiag.State:
-		if r.has(raftdiag.HasRole | raftdiag.HasTerm) {
+	case model.State:
+		if r.has(model.HasRole | model.HasTerm) {
 			w.led = 0
-			if w.role == raftdiag.Leader {
+			if w.role == model.Leader {
 				w.led = w.term
 			}
 			w.role, w.term = r.role(), r.a
 		}
-		put(raftdiag.HasTerm, termNumber, r.a)
-		put(raftdiag.HasCommit, commitNumber, r.b)
-		put(raftdiag.HasApplied, appliedNumber, r.c)
-		put(raftdiag.HasLast, lastNumber, r.d)
-	case raftdiag.LogRow:
-		put(raftdiag.HasLast, lastNumber, r.a)
-		put(raftdiag.HasCommit, commitNumber, r.b)
-		put(raftdiag.HasApplied, appliedNumber, r.c)
+		put(model.HasTerm, termNumber, r.a)
+		put(model.HasCommit, commitNumber, r.b)
+		put(model.HasApplied, appliedNumber, r.c)
+		put(model.HasLast, lastNumber, r.d)
+	case model.LogRow:
+		put(model.HasLast, lastNumber, r.a)
+		put(model.HasCommit, commitNumber, r.b)
+		put(model.HasApplied, appliedNumber, r.c)
 	}
 }
 
@@ -201,7 +201,7 @@ func (w *restartFinder) noteFall(n, i int, to uint64) {
 		toStart = toStart && w.falls[k].To <= 1
 	}
 
-	leads := w.role == raftdiag.Leader && w.led == w.term
+	leads := w.role == model.Leader && w.led == w.term
 	followsExit := w.exit != "" && n != lastNumber && !leads // a running follower may truncate its log
 	if followsExit || joint && (!leads || toStart) {
 		f.Restart = true
@@ -221,12 +221,12 @@ func (w *restartFinder) noteFall(n, i int, to uint64) {
 }
 
 // raftKinds are the kinds of rows that come from a running Raft node.
-const raftKinds uint64 = 1<<raftdiag.State | 1<<raftdiag.Ready | 1<<raftdiag.ProgressRow | 1<<raftdiag.LogRow |
-	1<<raftdiag.Sent | 1<<raftdiag.Received | 1<<raftdiag.Appended | 1<<raftdiag.HardStateSaved | 1<<raftdiag.Proposed |
-	1<<raftdiag.Committed | 1<<raftdiag.EntryCommitted | 1<<raftdiag.RoleChanged
+const raftKinds uint64 = 1<<model.State | 1<<model.Ready | 1<<model.ProgressRow | 1<<model.LogRow |
+	1<<model.Sent | 1<<model.Received | 1<<model.Appended | 1<<model.HardStateSaved | 1<<model.Proposed |
+	1<<model.Committed | 1<<model.EntryCommitted | 1<<model.RoleChanged
 
 // isRaft reports whether rows of the kind come from a running Raft node.
-func isRaft(k raftdiag.Kind) bool { return raftKinds>>k&1 != 0 }
+func isRaft(k model.Kind) bool { return raftKinds>>k&1 != 0 }
 
 // Exit returns the panic or the stop line with which the lane's last process ends.
 func (l *Lane) Exit() (Proof, bool) {
@@ -236,14 +236,14 @@ func (l *Lane) Exit() (Proof, bool) {
 	}
 
 	if crash, ok := l.Panic(); ok && crash.I > active {
-		survivesPanics := active > begin && l.Count(raftdiag.Panicked, begin, active) > 0
+		survivesPanics := active > begin && l.Count(model.Panicked, begin, active) > 0
 		if !survivesPanics || !errclass.IsThreadPanic(crash.Event().Text) {
 			return crash, true
 		}
 	}
 
 	// The Raft loop runs on during a graceful shutdown. If it does so for long, the signal did not stop the process.
-	if stop, ok := l.Last(raftdiag.Stopped, l.hi); ok && stop.I >= begin && l.elapsed(stop.I, active+1) < DefaultPatience.Clock {
+	if stop, ok := l.Last(model.Stopped, l.hi); ok && stop.I >= begin && l.elapsed(stop.I, active+1) < DefaultPatience.Clock {
 		return stop, true
 	}
 	return Proof{}, false
@@ -252,7 +252,7 @@ func (l *Lane) Exit() (Proof, bool) {
 // FinalStop is [Lane.Exit] for a clean shutdown only.
 func (l *Lane) FinalStop() (Proof, bool) {
 	exit, ok := l.Exit()
-	return exit, ok && l.rec(exit.I).kind == raftdiag.Stopped
+	return exit, ok && l.rec(exit.I).kind == model.Stopped
 }
 
 func (l *Lane) endsWithExit() bool {
@@ -264,7 +264,7 @@ func (l *Lane) endsWithExit() bool {
 func (l *Lane) BeginsWithBoot() bool {
 	for i := l.lo; i < l.hi && i < l.lo+blockRows; i++ {
 		switch k := l.rec(i).kind; {
-		case k == raftdiag.Booted:
+		case k == model.Booted:
 			return true
 		case isRaft(k):
 			return false

@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A test runs all nodes in one process, where a stopped instance of a node goes on logging. Its timers fire after its successor has
@@ -57,14 +57,14 @@ func findSharedLog(lanes []*Lane) *sharedLog {
 	for _, l := range lanes {
 		for i := range l.hi {
 			switch r := l.rec(i); r.kind {
-			case raftdiag.Booted:
-				logsStarts = logsStarts || l.Event(i).Set.Has(raftdiag.InferredOrder)
-			case raftdiag.Received:
+			case model.Booted:
+				logsStarts = logsStarts || l.Event(i).Set.Has(model.InferredOrder)
+			case model.Received:
 				logsReceipts = true
-			case raftdiag.RoleChanged:
+			case model.RoleChanged:
 				log.logsRoles = true
-			case raftdiag.Sent:
-				log.logsVotes = log.logsVotes || r.mtype == raftdiag.MsgVote
+			case model.Sent:
+				log.logsVotes = log.logsVotes || r.mtype == model.MsgVote
 			}
 		}
 	}
@@ -80,11 +80,11 @@ func (log *sharedLog) dropEarlierTest() {
 	const lastHandler = 100 * time.Millisecond // a message that was in flight at the stop may still be received
 
 	starts := map[*Lane]int{}
-	var members []raftdiag.NodeID
+	var members []model.NodeID
 	begin := log.lanes[0].rec(0).time
 	for _, l := range log.lanes {
 		begin = min(begin, l.rec(0).time)
-		if i := slices.IndexFunc(l.col.all(), func(r record) bool { return r.kind == raftdiag.Booted }); i >= 0 {
+		if i := slices.IndexFunc(l.col.all(), func(r record) bool { return r.kind == model.Booted }); i >= 0 {
 			e := l.Event(i)
 			if e.Term > 0 || e.Last > 0 || e.Config == nil {
 				return
@@ -104,9 +104,9 @@ func (log *sharedLog) dropEarlierTest() {
 
 		for i := range end {
 			r := l.rec(i)
-			isExchange := r.kind == raftdiag.Received || r.shows(raftdiag.Sent, raftdiag.HasTerm) && log.isDelivered(l, i)
+			isExchange := r.kind == model.Received || r.shows(model.Sent, model.HasTerm) && log.isDelivered(l, i)
 			isInFlight := begin != 0 && time.Duration(r.time-begin) < lastHandler
-			if isExchange && !isInFlight || r.kind == raftdiag.Panicked {
+			if isExchange && !isInFlight || r.kind == model.Panicked {
 				return
 			}
 			late[l] = append(late[l], i)
@@ -127,16 +127,16 @@ func (log *sharedLog) isDelivered(l *Lane, i int) bool {
 	if k < 0 {
 		return false
 	}
-	isEqual := func(r *record, kind raftdiag.Kind) bool {
-		return r.shows(kind, raftdiag.HasTerm) && r.mtype == sent.mtype && r.term() == sent.term() && r.index() == sent.index()
+	isEqual := func(r *record, kind model.Kind) bool {
+		return r.shows(kind, model.HasTerm) && r.mtype == sent.mtype && r.term() == sent.term() && r.index() == sent.index()
 	}
 
 	peer := log.lanes[k]
 	from := sort.Search(peer.hi, func(j int) bool { return peer.rec(j).line > sent.line })
 	for j := from; j < min(from+reach, peer.hi); j++ {
-		if receipt := peer.rec(j); isEqual(receipt, raftdiag.Received) && peer.Event(j).From == l.Node {
+		if receipt := peer.rec(j); isEqual(receipt, model.Received) && peer.Event(j).From == l.Node {
 			return !slices.ContainsFunc(l.col.rows[i+1:min(i+reach, l.hi)], func(r record) bool {
-				return r.line < receipt.line && isEqual(&r, raftdiag.Sent) && r.from == sent.from && r.to == sent.to
+				return r.line < receipt.line && isEqual(&r, model.Sent) && r.from == sent.from && r.to == sent.to
 			})
 		}
 	}

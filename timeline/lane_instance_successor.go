@@ -3,7 +3,7 @@ package timeline
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A line belongs to a node's stopped predecessor if it continues that one's term or indexes, and does not fit the successor. A campaign
@@ -15,17 +15,17 @@ const lastTimer = 3 * time.Second
 
 // An instance is what the lines of a node show of it from one start on.
 type instance struct {
-	start raftdiag.Event // zero if the log begins later
+	start model.Event // zero if the log begins later
 
-	term, led       raftdiag.Term // the highest that others have seen or sent, and the last in which it sent a leader's message
-	commit, applied raftdiag.Index
-	sent            raftdiag.Index // the highest index that its appends have reached
-	told            raftdiag.Index // the highest index that a leader has called committed
+	term, led       model.Term // the highest that others have seen or sent, and the last in which it sent a leader's message
+	commit, applied model.Index
+	sent            model.Index // the highest index that its appends have reached
+	told            model.Index // the highest index that a leader has called committed
 
-	campaign  raftdiag.Term          // its last
-	answered  map[raftdiag.Term]bool // its campaigns that reached a voter
-	ask       raftdiag.Message       // its last vote request that was delivered
-	isElected bool                   // a line says so, or it needs no votes
+	campaign  model.Term          // its last
+	answered  map[model.Term]bool // its campaigns that reached a voter
+	ask       model.Message       // its last vote request that was delivered
+	isElected bool                // a line says so, or it needs no votes
 
 	hasCampaigned, isStopped bool
 }
@@ -34,8 +34,8 @@ type instance struct {
 func (n *instance) mayHaveLed() bool { return n.isElected || n.led > 0 || len(n.answered) > 0 }
 
 // hasOtherLog reports whether a line is a vote request of the same term as the instance's own, with another last entry.
-func (n *instance) hasOtherLog(e *raftdiag.Event) bool {
-	return e.Kind == raftdiag.Sent && e.Term == n.ask.Term && (e.Index != n.ask.Index || e.LogTerm != n.ask.LogTerm)
+func (n *instance) hasOtherLog(e *model.Event) bool {
+	return e.Kind == model.Sent && e.Term == n.ask.Term && (e.Index != n.ask.Index || e.LogTerm != n.ask.LogTerm)
 }
 
 // A suspect is a row that fits both instances, with its term or index.
@@ -53,33 +53,33 @@ type lateFinder struct {
 	own, previous instance
 
 	// Several predecessors may run on. These are the terms that they have reached, and the commit index in each that they lead.
-	reached map[raftdiag.Term]bool
-	leading map[raftdiag.Term]raftdiag.Index
-	lateEnd raftdiag.Index // the index that the last late append follows
+	reached map[model.Term]bool
+	leading map[model.Term]model.Index
+	lateEnd model.Index // the index that the last late append follows
 
 	campaigns, commits, applies []suspect
 
-	requests map[raftdiag.NodeID]raftdiag.Message // the last from each peer
-	failing  map[Channel]int                      // late sends whose failure is yet to be logged
+	requests map[model.NodeID]model.Message // the last from each peer
+	failing  map[Channel]int                // late sends whose failure is yet to be logged
 }
 
 func (log *sharedLog) listLateRows(l *Lane) []int {
-	f := lateFinder{sharedLog: log, l: l, requests: map[raftdiag.NodeID]raftdiag.Message{}, failing: map[Channel]int{},
-		reached: map[raftdiag.Term]bool{}, leading: map[raftdiag.Term]raftdiag.Index{}}
-	var e raftdiag.Event
+	f := lateFinder{sharedLog: log, l: l, requests: map[model.NodeID]model.Message{}, failing: map[Channel]int{},
+		reached: map[model.Term]bool{}, leading: map[model.Term]model.Index{}}
+	var e model.Event
 	for i := range l.hi {
 		l.ReadEvent(i, &e)
-		if e.Kind == raftdiag.Booted {
+		if e.Kind == model.Booted {
 			f.restart(&e)
-		} else if f.own.start.Kind == raftdiag.Booted && !l.rec(i).isWide() {
+		} else if f.own.start.Kind == model.Booted && !l.rec(i).isWide() {
 			f.visit(i, &e)
 		}
 	}
 	return f.late
 }
 
-func (f *lateFinder) restart(e *raftdiag.Event) {
-	if e.Has(raftdiag.HasTerm) {
+func (f *lateFinder) restart(e *model.Event) {
+	if e.Has(model.HasTerm) {
 		f.settle(&f.campaigns, uint64(e.Term)+1)
 	}
 	f.campaigns, f.commits, f.applies = nil, nil, nil
@@ -90,7 +90,7 @@ func (f *lateFinder) restart(e *raftdiag.Event) {
 	}
 
 	needsNoVotes := e.Config != nil && len(e.Config.Voters) < 2
-	f.own = instance{start: *e, term: e.Term, answered: map[raftdiag.Term]bool{}, isElected: needsNoVotes || !f.logsRoles && !f.logsVotes}
+	f.own = instance{start: *e, term: e.Term, answered: map[model.Term]bool{}, isElected: needsNoVotes || !f.logsRoles && !f.logsVotes}
 }
 
 // settle gives the predecessor the suspects with at least some value, and clears the others.
@@ -103,96 +103,96 @@ func (f *lateFinder) settle(suspects *[]suspect, least uint64) {
 	*suspects = (*suspects)[:0]
 }
 
-func (f *lateFinder) isSoonAfterStart(e *raftdiag.Event) bool {
+func (f *lateFinder) isSoonAfterStart(e *model.Event) bool {
 	return time.Duration(e.Time-f.own.start.Time) < lastTimer
 }
 
 // mayFollowAny reports whether a line may continue a predecessor whose own lines precede the log, and which may be in any state.
-func (f *lateFinder) mayFollowAny(e *raftdiag.Event) bool {
-	return f.previous.start.Kind != raftdiag.Booted && f.isSoonAfterStart(e)
+func (f *lateFinder) mayFollowAny(e *model.Event) bool {
+	return f.previous.start.Kind != model.Booted && f.isSoonAfterStart(e)
 }
 
 // settleCampaigns takes a line that shows the successor not to have campaigned in a term or later.
-func (f *lateFinder) settleCampaigns(term raftdiag.Term) {
+func (f *lateFinder) settleCampaigns(term model.Term) {
 	f.settle(&f.campaigns, uint64(term))
 	f.own.campaign = min(f.own.campaign, term-1)
 }
 
-func (f *lateFinder) visit(i int, e *raftdiag.Event) {
+func (f *lateFinder) visit(i int, e *model.Event) {
 	switch e.Kind {
-	case raftdiag.Stopped:
+	case model.Stopped:
 		f.own.isStopped = true
-	case raftdiag.Received:
+	case model.Received:
 		f.visitReceipt(e)
-	case raftdiag.Sent:
+	case model.Sent:
 		f.visitSend(i, e)
-	case raftdiag.SendFailed:
+	case model.SendFailed:
 		f.visitFailure(i, e)
-	case raftdiag.RoleChanged:
+	case model.RoleChanged:
 		f.visitRole(i, e)
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		if !f.own.mayHaveLed() && f.isSoonAfterStart(e) {
 			f.late = append(f.late, i)
 		}
-	case raftdiag.Committed:
-		f.visitIndex(i, e, e.Commit, &f.commits, func(n *instance) *raftdiag.Index { return &n.commit })
-	case raftdiag.Applied:
-		f.visitIndex(i, e, e.Index, &f.applies, func(n *instance) *raftdiag.Index { return &n.applied })
+	case model.Committed:
+		f.visitIndex(i, e, e.Commit, &f.commits, func(n *instance) *model.Index { return &n.commit })
+	case model.Applied:
+		f.visitIndex(i, e, e.Index, &f.applies, func(n *instance) *model.Index { return &n.applied })
 	}
 }
 
-func (f *lateFinder) visitRole(i int, e *raftdiag.Event) {
+func (f *lateFinder) visitRole(i int, e *model.Event) {
 	// A stopped leader steps down if it checks its quorum, and a stopped candidate may give up.
 	stepsDownInOtherTerm := e.Term > f.own.term && (f.reached[e.Term] || f.mayFollowAny(e))
 
 	switch {
-	case e.Role == raftdiag.Leader:
+	case e.Role == model.Leader:
 		f.own.isElected = f.own.isElected || !f.logsVotes
 		f.own.answered[e.Term] = true
-	case e.Role == raftdiag.Candidate, stepsDownInOtherTerm:
+	case e.Role == model.Candidate, stepsDownInOtherTerm:
 		f.visitCampaign(i, e)
 	}
 }
 
-func (f *lateFinder) visitReceipt(e *raftdiag.Event) {
+func (f *lateFinder) visitReceipt(e *model.Event) {
 	own := &f.own
 	own.term, own.told = max(own.term, e.Term), max(own.told, e.Commit, e.Snapshot)
 	if !e.Type.IsResponse() {
 		f.requests[e.From] = e.Message
-	} else if e.Type == raftdiag.MsgVoteResp && own.campaign > 0 { // the voter's own lines may be missing
+	} else if e.Type == model.MsgVoteResp && own.campaign > 0 { // the voter's own lines may be missing
 		own.answered[own.campaign] = true
 	}
 }
 
-func isLeadersType(t raftdiag.MessageType) bool {
-	return isAppendOrHeartbeat(t) || t == raftdiag.MsgSnap
+func isLeadersType(t model.MessageType) bool {
+	return isAppendOrHeartbeat(t) || t == model.MsgSnap
 }
 
-func (f *lateFinder) visitSend(i int, e *raftdiag.Event) {
+func (f *lateFinder) visitSend(i int, e *model.Event) {
 	request := f.requests[e.To]
-	agrees := e.Has(raftdiag.HasReject) && !e.Reject && request.Term > 0
+	agrees := e.Has(model.HasReject) && !e.Reject && request.Term > 0
 
 	switch {
-	case !e.Has(raftdiag.HasTerm):
+	case !e.Has(model.HasTerm):
 		f.own.isElected = f.own.isElected || isLeadersType(e.Type)
 	case isLeadersType(e.Type):
 		f.visitLeadersMessage(i, e)
-	case e.Type == raftdiag.MsgVote && !f.isDelivered(f.l, i):
+	case e.Type == model.MsgVote && !f.isDelivered(f.l, i):
 		f.visitCampaign(i, e)
-	case e.Type == raftdiag.MsgVote:
+	case e.Type == model.MsgVote:
 		f.visitOwnCampaign(e)
-	case e.Type == raftdiag.MsgVoteResp && request.Type == raftdiag.MsgVote && agrees: // a candidate has voted for itself
+	case e.Type == model.MsgVoteResp && request.Type == model.MsgVote && agrees: // a candidate has voted for itself
 		f.settleCampaigns(request.Term)
 		f.settleIndexes(request.Index)
-	case e.Type == raftdiag.MsgAppResp && request.Type == raftdiag.MsgApp && agrees:
+	case e.Type == model.MsgAppResp && request.Type == model.MsgApp && agrees:
 		f.settleCampaigns(request.Term + 1)
-	case e.Type == raftdiag.MsgHeartbeatResp && e.Term == request.Term:
+	case e.Type == model.MsgHeartbeatResp && e.Term == request.Term:
 		f.settleCampaigns(request.Term + 1)
 	}
 }
 
 // visitOwnCampaign takes a vote request that is delivered.
-func (f *lateFinder) visitOwnCampaign(e *raftdiag.Event) {
+func (f *lateFinder) visitOwnCampaign(e *model.Event) {
 	own := &f.own
 	own.term, own.campaign, own.ask = max(own.term, e.Term), e.Term, e.Message
 	own.hasCampaigned, own.answered[e.Term] = true, true
@@ -207,14 +207,14 @@ func (f *lateFinder) visitOwnCampaign(e *raftdiag.Event) {
 }
 
 // visitCampaign takes a line of a campaign, other than a request that is delivered.
-func (f *lateFinder) visitCampaign(i int, e *raftdiag.Event) {
+func (f *lateFinder) visitCampaign(i int, e *model.Event) {
 	own := &f.own
-	isAtOrAfter := func(term raftdiag.Term) bool { return e.Term == term || e.Term == term+1 }
+	isAtOrAfter := func(term model.Term) bool { return e.Term == term || e.Term == term+1 }
 
 	// A start may be logged with term 0 before the state is loaded, and a request long after its campaign.
-	isUnknown := own.term == 0 || !e.Has(raftdiag.HasTerm)
+	isUnknown := own.term == 0 || !e.Has(model.HasTerm)
 	isNext := isAtOrAfter(own.term) || isAtOrAfter(own.campaign)
-	hasWonAlready := e.Role == raftdiag.Candidate && own.led > 0 && e.Term == own.led
+	hasWonAlready := e.Role == model.Candidate && own.led > 0 && e.Term == own.led
 	fits := (isUnknown || isNext || own.answered[e.Term]) && !hasWonAlready
 
 	continues := f.reached[e.Term] || f.reached[e.Term-1] || f.mayFollowAny(e)
@@ -234,14 +234,14 @@ func (f *lateFinder) visitCampaign(i int, e *raftdiag.Event) {
 }
 
 // drop gives the predecessor a row and, if that is a send, its failure.
-func (f *lateFinder) drop(i int, e *raftdiag.Event) {
+func (f *lateFinder) drop(i int, e *model.Event) {
 	f.late = append(f.late, i)
-	if e.Kind == raftdiag.Sent {
+	if e.Kind == model.Sent {
 		f.failing[Channel{To: e.To, Type: e.Type}]++
 	}
 }
 
-func (f *lateFinder) visitLeadersMessage(i int, e *raftdiag.Event) {
+func (f *lateFinder) visitLeadersMessage(i int, e *model.Event) {
 	own := &f.own
 	fits := own.isElected || e.Term == own.led || own.answered[e.Term]
 	commit, continues := f.leading[e.Term]
@@ -259,17 +259,17 @@ func (f *lateFinder) visitLeadersMessage(i int, e *raftdiag.Event) {
 	}
 
 	own.led, own.commit = e.Term, max(own.commit, e.Commit)
-	own.sent = max(own.sent, e.Index+raftdiag.Index(e.Entries))
+	own.sent = max(own.sent, e.Index+model.Index(e.Entries))
 	if len(f.campaigns) > 0 && f.isDelivered(f.l, i) {
 		f.settleCampaigns(e.Term + 1)
 	}
 }
 
 // visitFailure takes a failed send. It has no term, and a call may fail long after its instance has stopped.
-func (f *lateFinder) visitFailure(i int, e *raftdiag.Event) {
+func (f *lateFinder) visitFailure(i int, e *model.Event) {
 	c := Channel{To: max(e.To, e.Peer), Type: e.Type}
 	isOfOtherLeader := isLeadersType(e.Type) && !f.own.mayHaveLed()
-	isOfOtherCandidate := e.Type == raftdiag.MsgVote && f.logsRoles && !f.own.hasCampaigned
+	isOfOtherCandidate := e.Type == model.MsgVote && f.logsRoles && !f.own.hasCampaigned
 	if f.failing[c] > 0 || isOfOtherLeader || isOfOtherCandidate {
 		f.failing[c] = max(0, f.failing[c]-1)
 		f.late = append(f.late, i)
@@ -277,8 +277,8 @@ func (f *lateFinder) visitFailure(i int, e *raftdiag.Event) {
 }
 
 // visitIndex takes a line with the commit index or the applied index, which field selects.
-func (f *lateFinder) visitIndex(i int, e *raftdiag.Event, index raftdiag.Index, suspects *[]suspect,
-	field func(*instance) *raftdiag.Index) {
+func (f *lateFinder) visitIndex(i int, e *model.Event, index model.Index, suspects *[]suspect,
+	field func(*instance) *model.Index) {
 	isUntold := index > f.own.told && !f.own.mayHaveLed() && f.isSoonAfterStart(e)
 	isSuspect := isUntold && index > *field(&f.previous)
 	if n := len(*suspects); n > 0 && (!isSuspect || uint64(index) <= (*suspects)[n-1].value) {
@@ -293,7 +293,7 @@ func (f *lateFinder) visitIndex(i int, e *raftdiag.Event, index raftdiag.Index, 
 
 // settleIndexes takes the last index of a candidate that the successor is, or votes for. If that agrees with an empty start, the
 // successor has had nothing to commit. The start alone does not prove that, since it may be logged before the state is loaded.
-func (f *lateFinder) settleIndexes(last raftdiag.Index) {
+func (f *lateFinder) settleIndexes(last model.Index) {
 	if last == 0 && f.own.start.Last == 0 {
 		f.settle(&f.commits, 1)
 		f.settle(&f.applies, 1)

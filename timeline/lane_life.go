@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findResets returns the positions at which the node starts again with its term and its log reset.
@@ -33,23 +33,23 @@ func (l *Lane) highestTermAndIndex(inc Incarnation) (term, last uint64) {
 	for i := inc.Begin; i < inc.End; i++ {
 		r := l.rec(i)
 		if r.isWide() {
-			if e := l.store.wide.at(r.a); e.Kind == raftdiag.Booted {
+			if e := l.store.wide.at(r.a); e.Kind == model.Booted {
 				term, last = max(term, uint64(e.Term)), max(last, uint64(max(e.Last, e.Commit)))
 			}
 			continue
 		}
 
 		switch r.kind {
-		case raftdiag.State, raftdiag.HardStateSaved:
+		case model.State, model.HardStateSaved:
 			term, last = max(term, r.a), max(last, r.b)
-		case raftdiag.RoleChanged:
+		case model.RoleChanged:
 			term = max(term, r.a)
-		case raftdiag.LogRow:
+		case model.LogRow:
 			last = max(last, r.a, r.b)
-		case raftdiag.Appended:
+		case model.Appended:
 			last = max(last, r.a, r.d)
-		case raftdiag.Sent, raftdiag.Received:
-			if r.mtype == raftdiag.MsgApp && r.has(raftdiag.HasTerm) { // a log without roles
+		case model.Sent, model.Received:
+			if r.mtype == model.MsgApp && r.has(model.HasTerm) { // a log without roles
 				term = max(term, uint64(r.term()))
 			}
 		}
@@ -63,18 +63,18 @@ func (l *Lane) initialTermAndIndex(inc Incarnation) (term, last uint64, ok bool)
 	for i := inc.Begin; i < min(inc.End, inc.Begin+4*blockRows) && !(ok && logged); i++ {
 		r := l.rec(i)
 		if r.isWide() {
-			if e := l.store.wide.at(r.a); e.Kind == raftdiag.Booted && e.Has(raftdiag.HasTerm) {
+			if e := l.store.wide.at(r.a); e.Kind == model.Booted && e.Has(model.HasTerm) {
 				return uint64(e.Term), uint64(max(e.Last, e.Commit)), true
 			}
 			continue
 		}
 
 		switch r.kind {
-		case raftdiag.State:
-			if !ok && r.has(raftdiag.HasTerm) {
+		case model.State:
+			if !ok && r.has(model.HasTerm) {
 				term, last, ok = r.a, max(last, r.b), true
 			}
-		case raftdiag.LogRow:
+		case model.LogRow:
 			if !logged {
 				last, logged = max(last, r.a, r.b), true
 			}
@@ -88,7 +88,7 @@ func (l *Lane) initialTermAndIndex(inc Incarnation) (term, last uint64, ok bool)
 // lives than the cluster is marked Adrift.
 func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 	resets := make([][]int, len(lanes))
-	var lastReset raftdiag.Stamp
+	var lastReset model.Stamp
 	for k, l := range lanes {
 		if resets[k] = l.findResets(); len(resets[k]) > 0 {
 			lastReset = max(lastReset, l.StampNear(resets[k][len(resets[k])-1]))
@@ -98,7 +98,7 @@ func splitAtBootstraps(group string, lanes []*Lane) []*Timeline {
 	// A member that joins the last life has had no part in the others.
 	joinsLater := func(k int) bool {
 		startsOnce := len(resets[k]) == 0 && lanes[k].BeginsWithBoot()
-		return startsOnce && lastReset != raftdiag.NoStamp && lanes[k].StampNear(lanes[k].lo) > lastReset
+		return startsOnce && lastReset != model.NoStamp && lanes[k].StampNear(lanes[k].lo) > lastReset
 	}
 
 	// A reset of most lanes starts a new life. A reset of fewer is data loss on those nodes.
@@ -174,7 +174,7 @@ func (l *Lane) slice(lo, hi int) *Lane {
 }
 
 func (t *Timeline) finish() {
-	seen := make([]raftdiag.NodeID, 0, 64)
+	seen := make([]model.NodeID, 0, 64)
 	for _, l := range t.Lanes {
 		l.walk()
 		seen = append(seen, l.Node)

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Peers are the nodes that the lane prints Progress rows for.
-func (l *Lane) Peers() []raftdiag.NodeID {
-	var out []raftdiag.NodeID
+func (l *Lane) Peers() []model.NodeID {
+	var out []model.NodeID
 	for _, p := range l.peers {
 		if p.node != 0 {
 			out = append(out, p.node)
@@ -32,16 +32,16 @@ func (l *Lane) AnyPeer(i int) Proof {
 }
 
 // Rows returns the Progress rows for peer in [lo, hi).
-func (l *Lane) Rows(peer raftdiag.NodeID, lo, hi int) []Proof {
+func (l *Lane) Rows(peer model.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.progressRows(peer), lo, hi)
 }
 
 // NextBehind returns the first Progress row for peer in [lo, hi) with next <= match.
-func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
+func (l *Lane) NextBehind(peer model.NodeID, lo, hi int) (Proof, bool) {
 	for _, i := range positionsIn(l.progressRows(peer), lo, hi) {
 		r := l.rec(int(i))
 		mayCountFromZero := r.a == 0 && l.HasLooseLines() // match=-1 next=0 is then an empty log
-		if r.has(raftdiag.HasMatch|raftdiag.HasNext) && r.b <= r.a && !mayCountFromZero {
+		if r.has(model.HasMatch|model.HasNext) && r.b <= r.a && !mayCountFromZero {
 			return Proof{l, int(i)}, true
 		}
 	}
@@ -50,7 +50,7 @@ func (l *Lane) NextBehind(peer raftdiag.NodeID, lo, hi int) (Proof, bool) {
 
 // StartupEnd returns the position of the first message from peer if that lies before position i and the peer refused
 // connections until then, and otherwise 0. Send errors before it only show that the peer started later.
-func (l *Lane) StartupEnd(peer raftdiag.NodeID, i int) int {
+func (l *Lane) StartupEnd(peer model.NodeID, i int) int {
 	first := i
 	for _, positions := range l.MessagesWith(In, peer) {
 		if len(positions) > 0 {
@@ -64,12 +64,12 @@ func (l *Lane) StartupEnd(peer raftdiag.NodeID, i int) int {
 }
 
 // Failures returns the transport errors for peer in [lo, hi).
-func (l *Lane) Failures(peer raftdiag.NodeID, lo, hi int) []Proof {
+func (l *Lane) Failures(peer model.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.failures[peer], lo, hi)
 }
 
 // sharedFailures is [Lane.Failures] without a copy for each caller. Each stall asks for those since the start of its tenure.
-func (l *Lane) sharedFailures(peer raftdiag.NodeID, lo, hi int) []Proof {
+func (l *Lane) sharedFailures(peer model.NodeID, lo, hi int) []Proof {
 	positions := l.failures[peer]
 	n := len(positionsIn(positions, lo, hi))
 	if n <= shortList {
@@ -94,12 +94,12 @@ func (l *Lane) proofsBetween(positions []int32, lo, hi int) []Proof {
 }
 
 // Count returns the number of events of kind k in [lo, hi).
-func (l *Lane) Count(k raftdiag.Kind, lo, hi int) int {
+func (l *Lane) Count(k model.Kind, lo, hi int) int {
 	return len(l.positionsOf(k, lo, hi))
 }
 
 // First returns the first event of kind k in [lo, hi).
-func (l *Lane) First(k raftdiag.Kind, lo, hi int) (Proof, bool) {
+func (l *Lane) First(k model.Kind, lo, hi int) (Proof, bool) {
 	if list := l.positionsOf(k, lo, hi); len(list) > 0 {
 		return Proof{l, int(list[0])}, true
 	}
@@ -107,7 +107,7 @@ func (l *Lane) First(k raftdiag.Kind, lo, hi int) (Proof, bool) {
 }
 
 // Last returns the last event of kind k before position i.
-func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
+func (l *Lane) Last(k model.Kind, i int) (Proof, bool) {
 	list := l.byKind[k&63]
 	if n := lastIndexBefore(list, i); n >= 0 {
 		return Proof{l, int(list[n])}, true
@@ -116,7 +116,7 @@ func (l *Lane) Last(k raftdiag.Kind, i int) (Proof, bool) {
 }
 
 // lastReceiptFrom returns the position of the last message received from n, or -1.
-func (l *Lane) lastReceiptFrom(n raftdiag.NodeID) int {
+func (l *Lane) lastReceiptFrom(n model.NodeID) int {
 	last := -1
 	for _, positions := range l.MessagesWith(In, n) {
 		if len(positions) > 0 {
@@ -127,7 +127,7 @@ func (l *Lane) lastReceiptFrom(n raftdiag.NodeID) int {
 }
 
 // Stray returns the first message between from and to that was misdelivered to this node.
-func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
+func (l *Lane) Stray(from, to model.NodeID) (Proof, bool) {
 	if l.Node == to {
 		return Proof{}, false
 	}
@@ -146,14 +146,14 @@ func (l *Lane) Stray(from, to raftdiag.NodeID) (Proof, bool) {
 func (l *Lane) Elections(lo, hi int) int { return countBetween(l.rounds[electionRound], lo, hi) }
 
 // Grew returns the first event in [lo, hi) that shows the log reaching index i, or a Ready with entries.
-func (l *Lane) Grew(lo, hi int, i raftdiag.Index) Proof {
+func (l *Lane) Grew(lo, hi int, i model.Index) Proof {
 	for k := lo; k < hi; k++ {
 		r := l.rec(k)
 		switch {
 		case r.isWide():
-		case r.kind == raftdiag.LogRow && r.has(raftdiag.HasLast) && raftdiag.Index(r.a) >= i,
-			r.kind == raftdiag.Appended && max(raftdiag.Index(r.a), raftdiag.Index(r.d)) >= i,
-			r.kind == raftdiag.Ready && r.b>>32 > 0:
+		case r.kind == model.LogRow && r.has(model.HasLast) && model.Index(r.a) >= i,
+			r.kind == model.Appended && max(model.Index(r.a), model.Index(r.d)) >= i,
+			r.kind == model.Ready && r.b>>32 > 0:
 			return Proof{l, k}
 		}
 	}
@@ -172,7 +172,7 @@ func (l *Lane) StaysUnstable(lo, hi int) (Proof, bool) {
 	var first Proof
 	for k := lo; k < hi; k++ {
 		r := l.rec(k)
-		if r.kind != raftdiag.LogRow || r.isWide() || !r.has(raftdiag.HasUnstable) {
+		if r.kind != model.LogRow || r.isWide() || !r.has(model.HasUnstable) {
 			continue
 		}
 		if r.d == 0 {
@@ -188,20 +188,20 @@ func (l *Lane) StaysUnstable(lo, hi int) (Proof, bool) {
 }
 
 // LastRow returns the last log row in [lo, hi) that has a last index, and that index.
-func (l *Lane) LastRow(lo, hi int) (Proof, raftdiag.Index, bool) {
+func (l *Lane) LastRow(lo, hi int) (Proof, model.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
-		if r := l.rec(i); r.shows(raftdiag.LogRow, raftdiag.HasLast) {
-			return Proof{l, i}, raftdiag.Index(r.a), true
+		if r := l.rec(i); r.shows(model.LogRow, model.HasLast) {
+			return Proof{l, i}, model.Index(r.a), true
 		}
 	}
 	return Proof{}, 0, false
 }
 
 // ShortRow returns the last log row in [lo, hi) whose last index is below index.
-func (l *Lane) ShortRow(lo, hi int, index raftdiag.Index) (Proof, raftdiag.Index, bool) {
+func (l *Lane) ShortRow(lo, hi int, index model.Index) (Proof, model.Index, bool) {
 	for i := min(hi, l.hi) - 1; i >= lo; i-- {
-		if r := l.rec(i); r.shows(raftdiag.LogRow, raftdiag.HasLast) && raftdiag.Index(r.a) < index {
-			return Proof{l, i}, raftdiag.Index(r.a), true
+		if r := l.rec(i); r.shows(model.LogRow, model.HasLast) && model.Index(r.a) < index {
+			return Proof{l, i}, model.Index(r.a), true
 		}
 	}
 	return Proof{}, 0, false
@@ -209,15 +209,15 @@ func (l *Lane) ShortRow(lo, hi int, index raftdiag.Index) (Proof, raftdiag.Index
 
 // CommitFellBack finds a Ready that carries a HardState with a commit at or
 // above an index, after which rows show a lower one.
-func (l *Lane) CommitFellBack(lo, hi int, i raftdiag.Index) (Proof, bool) {
+func (l *Lane) CommitFellBack(lo, hi int, i model.Index) (Proof, bool) {
 	at := Proof{}
 	for k := lo; k < hi; k++ {
 		r := l.rec(k)
 		switch {
 		case r.isWide():
-		case r.kind == raftdiag.Ready && r.has(raftdiag.HasCommit) && raftdiag.Index(r.d) >= i:
+		case r.kind == model.Ready && r.has(model.HasCommit) && model.Index(r.d) >= i:
 			at = Proof{l, k}
-		case r.shows(raftdiag.State, raftdiag.HasCommit) && raftdiag.Index(r.b) < i && at.OK():
+		case r.shows(model.State, model.HasCommit) && model.Index(r.b) < i && at.OK():
 			return at, true
 		}
 	}
@@ -228,7 +228,7 @@ func (l *Lane) CommitFellBack(lo, hi int, i raftdiag.Index) (Proof, bool) {
 func (l *Lane) ReadyMessages(lo, hi int) int {
 	n := uint64(0)
 	for k := lo; k < hi; k++ {
-		if r := l.rec(k); r.kind == raftdiag.Ready && !r.isWide() {
+		if r := l.rec(k); r.kind == model.Ready && !r.isWide() {
 			n += r.a>>32 + uint64(uint32(r.a))
 		}
 	}
@@ -253,10 +253,10 @@ func (l *Lane) Channels(d Direction) []Channel {
 func (l *Lane) Turn(i int) int {
 	for k := i; k > l.lo && k > i-4*blockRows; k-- {
 		switch l.rec(k).kind {
-		case raftdiag.State:
+		case model.State:
 			return k
-		case raftdiag.Ready:
-			if l.kinds[raftdiag.State] == 0 {
+		case model.Ready:
+			if l.kinds[model.State] == 0 {
 				return k
 			}
 		}
@@ -271,7 +271,7 @@ func (l *Lane) Tracer() string {
 	}
 
 	// Lines without a group are copied into each group, and only their boot names the tracer.
-	boots := l.byKind[raftdiag.Booted]
+	boots := l.byKind[model.Booted]
 	for _, i := range boots[:min(len(boots), blockRows)] { // a library may log its own start first
 		if tracer := l.Event(int(i)).Trace.Tracer; tracer != nil {
 			return tracer.Name
@@ -284,10 +284,10 @@ func (l *Lane) Tracer() string {
 func (l *Lane) End() Proof { return Proof{l, l.hi - 1} }
 
 // Time is the time of the event, or of the nearest one that has a time.
-func (p Proof) Time() raftdiag.Stamp { return p.Lane.StampNear(p.I) }
+func (p Proof) Time() model.Stamp { return p.Lane.StampNear(p.I) }
 
 // Next returns the first later event of a kind for which fits is true, or no proof. A nil fits accepts any.
-func (p Proof) Next(k raftdiag.Kind, fits func(raftdiag.Event) bool) Proof {
+func (p Proof) Next(k model.Kind, fits func(model.Event) bool) Proof {
 	for _, i := range p.Lane.positionsOf(k, p.I+1, p.Lane.hi) {
 		if fits == nil || fits(p.Lane.Event(int(i))) {
 			return Proof{p.Lane, int(i)}
@@ -297,7 +297,7 @@ func (p Proof) Next(k raftdiag.Kind, fits func(raftdiag.Event) bool) Proof {
 }
 
 // Reaches returns the first event of the last incarnation after which a number such as CommitAt is at least i, or no proof.
-func (l *Lane) Reaches(valueAt func(position int) (raftdiag.Index, bool), i raftdiag.Index) Proof {
+func (l *Lane) Reaches(valueAt func(position int) (model.Index, bool), i model.Index) Proof {
 	start := l.Incarnations[len(l.Incarnations)-1].Begin
 	at := start + sort.Search(l.hi-start, func(k int) bool {
 		value, ok := valueAt(start + k + 1)
@@ -311,8 +311,8 @@ func (l *Lane) Reaches(valueAt func(position int) (raftdiag.Index, bool), i raft
 
 // RowsWithNextZero are the Progress rows whose next index is 0.
 func (l *Lane) RowsWithNextZero() (rows []Proof) {
-	for _, i := range l.byKind[raftdiag.ProgressRow] {
-		if r := l.rec(int(i)); r.has(raftdiag.HasNext) && r.b == 0 && l.Event(int(i)).Next == 0 {
+	for _, i := range l.byKind[model.ProgressRow] {
+		if r := l.rec(int(i)); r.has(model.HasNext) && r.b == 0 && l.Event(int(i)).Next == 0 {
 			rows = append(rows, Proof{l, int(i)})
 		}
 	}
@@ -320,24 +320,24 @@ func (l *Lane) RowsWithNextZero() (rows []Proof) {
 }
 
 // All returns the events of kind k in [lo, hi).
-func (l *Lane) All(k raftdiag.Kind, lo, hi int) []Proof {
+func (l *Lane) All(k model.Kind, lo, hi int) []Proof {
 	return l.proofsBetween(l.byKind[k&63], lo, hi)
 }
 
 // positionsOf returns the positions of the events of kind k in [lo, hi).
-func (l *Lane) positionsOf(k raftdiag.Kind, lo, hi int) []int32 {
+func (l *Lane) positionsOf(k model.Kind, lo, hi int) []int32 {
 	return positionsIn(l.byKind[k&63], lo, hi)
 }
 
 // indexOf returns the entry index of the event at position i. It is valid only for the kinds whose index pack stores in
 // field a.
-func (l *Lane) indexOf(i int32) (raftdiag.Index, bool) {
+func (l *Lane) indexOf(i int32) (model.Index, bool) {
 	r := l.rec(int(i))
 	if r.isWide() {
 		e := l.store.wide.at(r.a)
-		return e.Index, e.Has(raftdiag.HasIndex)
+		return e.Index, e.Has(model.HasIndex)
 	}
-	return raftdiag.Index(r.a), r.has(raftdiag.HasIndex)
+	return model.Index(r.a), r.has(model.HasIndex)
 }
 
 // Uncommitted reports whether the node is known to have uncommitted entries before position i.
@@ -348,15 +348,15 @@ func (l *Lane) Uncommitted(i int) bool {
 }
 
 // CommitRange is the first and the last commit index that the lane shows.
-func (l *Lane) CommitRange() []raftdiag.Index {
+func (l *Lane) CommitRange() []model.Index {
 	if len(l.commits) == 0 {
 		return nil
 	}
-	top := raftdiag.Index(0)
+	top := model.Index(0)
 	for _, s := range l.commits {
 		top = max(top, s.Value)
 	}
-	return []raftdiag.Index{l.commits[0].Value, top}
+	return []model.Index{l.commits[0].Value, top}
 }
 
 // Committed reports whether the lane shows any commit above 0.
@@ -373,11 +373,11 @@ func (l *Lane) FirstEntry() (Proof, string, bool) {
 			continue
 		}
 		switch {
-		case r.kind == raftdiag.Proposing, r.kind == raftdiag.Proposed, r.kind == raftdiag.Waiting:
+		case r.kind == model.Proposing, r.kind == model.Proposed, r.kind == model.Waiting:
 			return Proof{l, i}, "a proposal", true
-		case (r.kind == raftdiag.Sent || r.kind == raftdiag.Received) && r.carriesEntries():
+		case (r.kind == model.Sent || r.kind == model.Received) && r.carriesEntries():
 			return Proof{l, i}, "an append with entries", true
-		case r.kind == raftdiag.Ready && r.has(raftdiag.HasEntries) && r.b>>32 > 0:
+		case r.kind == model.Ready && r.has(model.HasEntries) && r.b>>32 > 0:
 			return Proof{l, i}, "entries in a Ready", true
 		}
 	}
@@ -388,10 +388,10 @@ func (l *Lane) FirstEntry() (Proof, string, bool) {
 // to rows events later.
 func (l *Lane) HasOldAnswer(rows int) bool {
 	for _, c := range l.Channels(In) {
-		if c.Type != raftdiag.MsgAppResp {
+		if c.Type != model.MsgAppResp {
 			continue
 		}
-		k, term := 0, raftdiag.Term(0) // the highest so far
+		k, term := 0, model.Term(0) // the highest so far
 		for _, i := range l.Receives(c) {
 			for ; k < len(l.roles) && int(l.roles[k].At) <= int(i)+rows; k++ {
 				term = max(term, l.roles[k].Term)
@@ -407,7 +407,7 @@ func (l *Lane) HasOldAnswer(rows int) bool {
 // CommittedEntries are the rows that name a committed entry.
 func (l *Lane) CommittedEntries() iter.Seq[Proof] {
 	return func(yield func(Proof) bool) {
-		for _, i := range l.byKind[raftdiag.EntryCommitted] {
+		for _, i := range l.byKind[model.EntryCommitted] {
 			if !yield(Proof{l, int(i)}) {
 				return
 			}
@@ -416,10 +416,10 @@ func (l *Lane) CommittedEntries() iter.Seq[Proof] {
 }
 
 // Panic is the lane's last panic.
-func (l *Lane) Panic() (Proof, bool) { return l.Last(raftdiag.Panicked, l.hi) }
+func (l *Lane) Panic() (Proof, bool) { return l.Last(model.Panicked, l.hi) }
 
 // CommitBetween returns the first event in (lo, hi) that shows index committed, or the zero Proof.
-func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
+func (l *Lane) CommitBetween(lo, hi int, index model.Index) Proof {
 	for _, s := range stepsBetween(l.commits, lo, hi) {
 		if s.Value >= index {
 			return Proof{l, int(s.At)}
@@ -429,22 +429,22 @@ func (l *Lane) CommitBetween(lo, hi int, index raftdiag.Index) Proof {
 }
 
 // Term returns the term of a message event, if it is logged.
-func (p Proof) Term() (raftdiag.Term, bool) {
+func (p Proof) Term() (model.Term, bool) {
 	r := p.Lane.rec(p.I)
 	if r.isWide() {
 		return 0, false
 	}
-	return r.term(), r.has(raftdiag.HasTerm)
+	return r.term(), r.has(model.HasTerm)
 }
 
 // Entry returns the index and term of a committed entry, if both are logged.
-func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
+func (p Proof) Entry() (model.Index, model.Term, bool) {
 	r := p.Lane.rec(p.I)
 	if r.isWide() {
 		e := p.Event()
-		return e.Index, e.Term, e.Has(raftdiag.HasIndex | raftdiag.HasTerm)
+		return e.Index, e.Term, e.Has(model.HasIndex | model.HasTerm)
 	}
-	return raftdiag.Index(r.a), raftdiag.Term(r.b), r.has(raftdiag.HasIndex | raftdiag.HasTerm)
+	return model.Index(r.a), model.Term(r.b), r.has(model.HasIndex | model.HasTerm)
 }
 
 // AcceptsAfter reports whether the node's last response to some leader follows r, and accepts an append in its term. Only a follower does
@@ -452,7 +452,7 @@ func (p Proof) Entry() (raftdiag.Index, raftdiag.Term, bool) {
 func (l *Lane) AcceptsAfter(r RoleStep) bool {
 	for _, c := range l.Channels(Out) {
 		sends := l.Sends(c)
-		if c.Type != raftdiag.MsgAppResp || len(sends) == 0 {
+		if c.Type != model.MsgAppResp || len(sends) == 0 {
 			continue
 		}
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestCommittedEntries(t *testing.T) {
@@ -37,7 +37,7 @@ func TestResponses(t *testing.T) {
 func TestExchangeOfTransportLine(t *testing.T) {
 	for _, line := range []string{"handed_over 1->2 MsgApp", "send_failed 1->2 MsgApp text=refused"} {
 		life := buildCase(t, "1 1 > 4+1; 1 1.001 sent 1->3 MsgApp term=1 index=2 entries=1; 1 1.002 "+line)
-		at := func(line int64) Proof { return life.FindLine(raftdiag.Position{Source: "n1.log", Line: line}) }
+		at := func(line int64) Proof { return life.FindLine(model.Position{Source: "n1.log", Line: line}) }
 
 		got, want := life.ExchangeOf(at(6)), life.ExchangeOf(at(4))
 		if want == nil || !reflect.DeepEqual(got, want) {

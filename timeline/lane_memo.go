@@ -4,7 +4,7 @@ import (
 	"sort"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A lane may have thousands of stalls, so the work for one of them must not grow with the lane. What depends on the whole lane is
@@ -22,7 +22,7 @@ type memoKey struct {
 	isReverse bool // for the search from the end of a sequence
 	direction Direction
 	channel   Channel
-	term      raftdiag.Term
+	term      model.Term
 	lo, hi    int
 	rounds    int // of the patience
 	lane      *Lane

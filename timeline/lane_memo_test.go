@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A search of a sequence finds what a scan finds, and looks at no more than shortList items once the memo is filled.
@@ -88,30 +88,30 @@ func TestLaterAnswersChangeNoPairing(t *testing.T) {
 func drawLink(random *rand.Rand) *Timeline {
 	store, line := New(), int64(0)
 	add := store.Open("trace.log", 0)
-	log := func(node raftdiag.NodeID, kind raftdiag.Kind, m raftdiag.Message, set raftdiag.Field) {
+	log := func(node model.NodeID, kind model.Kind, m model.Message, set model.Field) {
 		line++
 		if random.IntN(30) > 0 {
-			add(&raftdiag.Event{Kind: kind, Node: node, Time: raftdiag.Stamp(1e18 + line*2e6), Pos: raftdiag.Position{Line: line},
-				Set: raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm | set, Message: m})
+			add(&model.Event{Kind: kind, Node: node, Time: model.Stamp(1e18 + line*2e6), Pos: model.Position{Line: line},
+				Set: model.HasType | model.HasFrom | model.HasTo | model.HasTerm | set, Message: m})
 		}
 	}
 
-	responseFields := []raftdiag.Field{raftdiag.HasReject, raftdiag.HasReject | raftdiag.HasIndex, raftdiag.HasIndex}[random.IntN(3)]
-	var owed []raftdiag.Message
-	var index raftdiag.Index
+	responseFields := []model.Field{model.HasReject, model.HasReject | model.HasIndex, model.HasIndex}[random.IntN(3)]
+	var owed []model.Message
+	var index model.Index
 	for range 400 {
-		m := raftdiag.Message{Type: raftdiag.MsgApp, From: 1, To: 2, Term: 1, Index: index}
+		m := model.Message{Type: model.MsgApp, From: 1, To: 2, Term: 1, Index: index}
 		if random.IntN(3) > 0 {
 			m.Entries = 1
 			index++
 		}
-		log(1, raftdiag.Sent, m, raftdiag.HasIndex|raftdiag.HasEntries)
-		log(2, raftdiag.Received, m, raftdiag.HasIndex|raftdiag.HasEntries)
+		log(1, model.Sent, m, model.HasIndex|model.HasEntries)
+		log(2, model.Received, m, model.HasIndex|model.HasEntries)
 
 		isReject := random.IntN(20) == 0
-		owed = append(owed, raftdiag.Message{Type: raftdiag.MsgAppResp, From: 2, To: 1, Term: 1, Index: index, Reject: isReject})
+		owed = append(owed, model.Message{Type: model.MsgAppResp, From: 2, To: 1, Term: 1, Index: index, Reject: isReject})
 		for ; len(owed) > 0 && random.IntN(4) > 0; owed = owed[1:] {
-			log(2, raftdiag.Sent, owed[0], responseFields)
+			log(2, model.Sent, owed[0], responseFields)
 		}
 	}
 	return store.Finish(nil).Build("")[0]

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A segment is the rows of one source that belong to a lane: a strip, or a
@@ -436,7 +436,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 				if o := col.at(k); o.repeatCount() < 3 {
 					o.flags += 1 << repeatShift
 				}
-				if !fine && r.kind == raftdiag.Received && r.mtype == raftdiag.MsgProp {
+				if !fine && r.kind == model.Received && r.mtype == model.MsgProp {
 					forwards++
 				}
 				continue
@@ -460,14 +460,14 @@ func (s *Store) repeatsLines(col *column) bool {
 	unique := 0
 	for i := 1; i < col.n; i++ {
 		r := col.at(i)
-		isRequest := r.kind == raftdiag.Sent && !r.isReplication() && !r.mtype.IsResponse() && r.mtype != raftdiag.MsgProp
-		if !isRequest && r.kind != raftdiag.Committed && r.kind != raftdiag.EntryCommitted && r.mtype != raftdiag.MsgHeartbeatResp {
+		isRequest := r.kind == model.Sent && !r.isReplication() && !r.mtype.IsResponse() && r.mtype != model.MsgProp
+		if !isRequest && r.kind != model.Committed && r.kind != model.EntryCommitted && r.mtype != model.MsgHeartbeatResp {
 			continue
 		}
 
 		if col.at(i-1).time != r.time || !s.hasSameContent(col.at(i-1), r) {
 			unique++
-		} else if r.mtype != raftdiag.MsgHeartbeatResp { // a node answers delayed heartbeats in a burst
+		} else if r.mtype != model.MsgHeartbeatResp { // a node answers delayed heartbeats in a burst
 			return true
 		}
 	}
@@ -476,7 +476,7 @@ func (s *Store) repeatsLines(col *column) bool {
 
 // isReplication reports whether a row is an append or a response to one.
 func (r *record) isReplication() bool {
-	return r.isMessage() && (r.mtype == raftdiag.MsgApp || r.mtype == raftdiag.MsgAppResp)
+	return r.isMessage() && (r.mtype == model.MsgApp || r.mtype == model.MsgAppResp)
 }
 
 // A monotonicValues holds a node's latest values of the numbers that fall only if it lost state or
@@ -485,28 +485,28 @@ type monotonicValues [numNumbers]uint64
 
 // update records a row and reports whether one of its numbers fell.
 func (m *monotonicValues) update(r *record) (fell bool) {
-	if r.isWide() || r.kind != raftdiag.State && r.kind != raftdiag.LogRow {
+	if r.isWide() || r.kind != model.State && r.kind != model.LogRow {
 		return false
 	}
 
-	put := func(f raftdiag.Field, n int, v uint64) {
+	put := func(f model.Field, n int, v uint64) {
 		if r.has(f) {
 			fell = fell || v < m[n]
 			m[n] = v
 		}
 	}
 
-	if r.kind == raftdiag.State {
-		put(raftdiag.HasTerm, termNumber, r.a)
-		put(raftdiag.HasCommit, commitNumber, r.b)
-		put(raftdiag.HasApplied, appliedNumber, r.c)
-		put(raftdiag.HasLast, lastNumber, r.d)
+	if r.kind == model.State {
+		put(model.HasTerm, termNumber, r.a)
+		put(model.HasCommit, commitNumber, r.b)
+		put(model.HasApplied, appliedNumber, r.c)
+		put(model.HasLast, lastNumber, r.d)
 		return fell
 	}
 
-	put(raftdiag.HasLast, lastNumber, r.a)
-	put(raftdiag.HasCommit, commitNumber, r.b)
-	put(raftdiag.HasApplied, appliedNumber, r.c)
+	put(model.HasLast, lastNumber, r.a)
+	put(model.HasCommit, commitNumber, r.b)
+	put(model.HasApplied, appliedNumber, r.c)
 	return fell
 }
 

@@ -5,7 +5,7 @@ import (
 	"encoding/binary"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // seqOf returns the number of a row within its node's incarnation, or 0 if no tracer has numbered it.
@@ -126,7 +126,7 @@ func (s *Store) isGapless(rows []record) bool {
 // listUntraced returns the parts of Raft that a tracer has withdrawn.
 func (s *Store) listUntraced(col *column) (parts []string) {
 	for i := range col.n {
-		if r := col.at(i); r.kind == raftdiag.Untraced && !r.isWide() {
+		if r := col.at(i); r.kind == model.Untraced && !r.isWide() {
 			parts = append(parts, s.texts.list[s.textOf(r)])
 		}
 	}

@@ -1,6 +1,6 @@
 package timeline
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // One file may hold several runs of a cluster without a start line between them, as go test writes them without -v:
 //
@@ -19,11 +19,11 @@ type runFinder struct {
 	l      *Lane
 	starts []int
 
-	commit    raftdiag.Index // the highest in this run
-	term      raftdiag.Term  // of the append that carries it
-	last      raftdiag.Index // the highest that an append of this run carries
-	oldCommit raftdiag.Index // that of the run before
-	emptyLog  raftdiag.Index // the highest at which a log without writes may end; 0 before the first append
+	commit    model.Index // the highest in this run
+	term      model.Term  // of the append that carries it
+	last      model.Index // the highest that an append of this run carries
+	oldCommit model.Index // that of the run before
+	emptyLog  model.Index // the highest at which a log without writes may end; 0 before the first append
 
 	logsStarts bool // the node has logged a start, so it would log that of a new run too
 	hasStarted bool // since commit last rose
@@ -38,22 +38,22 @@ func (f *runFinder) visitStart() { f.logsStarts, f.hasStarted = true, true }
 // visit notes the message at position i.
 func (f *runFinder) visit(i int, r *record) {
 	switch r.mtype {
-	case raftdiag.MsgVote, raftdiag.MsgVoteResp:
-		if f.staleVote == 0 && f.commit > 0 && r.has(raftdiag.HasTerm) && r.term() <= f.term {
+	case model.MsgVote, model.MsgVoteResp:
+		if f.staleVote == 0 && f.commit > 0 && r.has(model.HasTerm) && r.term() <= f.term {
 			f.staleVote = i
 		}
-		if r.mtype == raftdiag.MsgVote && r.has(raftdiag.HasIndex|raftdiag.HasTerm) && r.term() > f.term && r.index() >= f.commit {
+		if r.mtype == model.MsgVote && r.has(model.HasIndex|model.HasTerm) && r.term() > f.term && r.index() >= f.commit {
 			f.staleVote = 0 // a candidate still has the old log
 		}
-	case raftdiag.MsgApp:
-		if r.has(raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasCommit) {
+	case model.MsgApp:
+		if r.has(model.HasTerm | model.HasIndex | model.HasCommit) {
 			f.visitAppend(i, r)
 		}
 	}
 }
 
 func (f *runFinder) visitAppend(i int, r *record) {
-	commit := raftdiag.Index(r.c)
+	commit := model.Index(r.c)
 	if isZero := commit == 0 && r.index() == 0 && r.isEmptyAppend(); isZero && f.commit > 0 {
 		f.hasZeroBeats = f.hasZeroBeats || f.staleVote == 0
 		if f.hasZeroBeats {
@@ -88,7 +88,7 @@ func (f *runFinder) visitAppend(i int, r *record) {
 }
 
 // boundEmptyLog returns the highest index at which a program's log may end before any write, given the previous index of its first append.
-func boundEmptyLog(first raftdiag.Index) raftdiag.Index {
+func boundEmptyLog(first model.Index) model.Index {
 	if first <= 1 {
 		return 1 // a placeholder, a configuration, or the leader's empty entry
 	}
@@ -100,9 +100,9 @@ func (f *runFinder) findStart() int {
 	start := f.staleVote
 	for i := f.staleVote - 1; i > f.lastAppend; i-- {
 		switch r := f.l.rec(i); {
-		case r.kind == raftdiag.Booted:
+		case r.kind == model.Booted:
 			return i
-		case r.kind == raftdiag.Stopped, r.kind == raftdiag.Committed, r.isMessage() && replicationTypes.has(r.mtype):
+		case r.kind == model.Stopped, r.kind == model.Committed, r.isMessage() && replicationTypes.has(r.mtype):
 			return start
 		}
 		start = i

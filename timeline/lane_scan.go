@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A scan holds the indexes that one pass over a lane builds: changes of Raft state, messages by channel, rounds, and counts
@@ -18,8 +18,8 @@ type scan struct {
 	tenures  []*Tenure
 	configs  []int32
 	peers    []peerRows
-	failures map[raftdiag.NodeID][]int32 // SendFailed rows, by receiver
-	lastTerm raftdiag.Term
+	failures map[model.NodeID][]int32 // SendFailed rows, by receiver
+	lastTerm model.Term
 	handed   typeSet // message types that are handed over one by one
 	rejected [2]bool // by direction: some MsgAppResp is a rejection
 	silence  Gap     // the longest between two rows of one incarnation
@@ -63,7 +63,7 @@ func (x *laneLists) reset() {
 
 // A peerRows is the Progress rows that a lane prints for one peer.
 type peerRows struct {
-	node raftdiag.NodeID
+	node model.NodeID
 	rows []int32
 	list int // during the pass: index in scratch.lists plus one
 }
@@ -71,12 +71,12 @@ type peerRows struct {
 // A ballot is a change of term or vote in a node's own state lines.
 type ballot struct {
 	at   int32
-	term raftdiag.Term
-	vote raftdiag.NodeID
+	term model.Term
+	vote model.NodeID
 }
 
 // progressRows returns the lane's Progress rows for a peer.
-func (l *Lane) progressRows(n raftdiag.NodeID) []int32 {
+func (l *Lane) progressRows(n model.NodeID) []int32 {
 	for k := range l.peers {
 		if l.peers[k].node == n {
 			return l.peers[k].rows
@@ -88,15 +88,15 @@ func (l *Lane) progressRows(n raftdiag.NodeID) []int32 {
 // A Step records that an index rose to Value at position At.
 type Step struct {
 	At    int32
-	Value raftdiag.Index
+	Value model.Index
 }
 
 // A RoleStep records that a node's role, term or leader changed at position At.
 type RoleStep struct {
 	At   int32
-	Role raftdiag.Role
-	Term raftdiag.Term
-	Lead raftdiag.NodeID // 0 if none is known
+	Role model.Role
+	Term model.Term
+	Lead model.NodeID // 0 if none is known
 }
 
 // The kinds of rounds in which patience is measured.
@@ -120,8 +120,8 @@ const (
 
 // A Tenure is the period in which a node's own log shows it leading a term.
 type Tenure struct {
-	Leader     raftdiag.NodeID
-	Term       raftdiag.Term
+	Leader     model.NodeID
+	Term       model.Term
 	Lane       *Lane  // nil if the leader's own log is missing
 	Begin, End int    // positions in Lane
 	Ended      string // "log end", "term", "stepped down", or the Opened of the next Incarnation
@@ -137,28 +137,28 @@ func (l *Lane) Tenures() []*Tenure { return l.tenures }
 func (l *Lane) Roles() []RoleStep { return l.roles }
 
 // Prints reports how many messages of the type the lane shows in a direction.
-func (l *Lane) Prints(d Direction, t raftdiag.MessageType) int {
+func (l *Lane) Prints(d Direction, t model.MessageType) int {
 	return int(l.printed[d][t&31])
 }
 
 // Shows is the number of events of a kind.
-func (l *Lane) Shows(k raftdiag.Kind) int { return int(l.kinds[k&63]) }
+func (l *Lane) Shows(k model.Kind) int { return int(l.kinds[k&63]) }
 
 // printsCommitAsFollower is printsCommit without the commits of the lane's own tenures, since some programs log only those.
 func (l *Lane) printsCommitAsFollower() bool {
 	k := &l.kinds
-	if l.statesCommit || k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+k[raftdiag.EntryCommitted] > 0 {
+	if l.statesCommit || k[model.Ready]+k[model.LogRow]+k[model.HardStateSaved]+k[model.EntryCommitted] > 0 {
 		return true
 	}
-	return slices.ContainsFunc(l.byKind[raftdiag.Committed], func(i int32) bool { return l.tenureAt(int(i)) == nil })
+	return slices.ContainsFunc(l.byKind[model.Committed], func(i int32) bool { return l.tenureAt(int(i)) == nil })
 }
 
 // printsCommit reports whether the lane has lines of its own for the commit index,
 // beside the messages that carry it.
 func (l *Lane) printsCommit() bool {
 	k := &l.kinds
-	return l.statesCommit || k[raftdiag.Ready]+k[raftdiag.LogRow]+k[raftdiag.HardStateSaved]+
-		k[raftdiag.Committed]+k[raftdiag.EntryCommitted] > 0
+	return l.statesCommit || k[model.Ready]+k[model.LogRow]+k[model.HardStateSaved]+
+		k[model.Committed]+k[model.EntryCommitted] > 0
 }
 
 // Sends returns the positions at which the node created messages of c.
@@ -215,7 +215,7 @@ func countBetween(positions []int32, i, j int) int {
 }
 
 // valueBefore returns the value of the last step before position i.
-func valueBefore(steps []Step, i int) (raftdiag.Index, bool) {
+func valueBefore(steps []Step, i int) (model.Index, bool) {
 	k := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) >= i })
 	if k == 0 {
 		return 0, false
@@ -224,17 +224,17 @@ func valueBefore(steps []Step, i int) (raftdiag.Index, bool) {
 }
 
 // CommitAt returns the highest known commit index before position i, within that incarnation.
-func (l *Lane) CommitAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.commits, i) }
+func (l *Lane) CommitAt(i int) (model.Index, bool) { return l.valueInIncarnation(l.commits, i) }
 
 // LastAt returns the highest known log index before position i, within that incarnation.
-func (l *Lane) LastAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.lasts, i) }
+func (l *Lane) LastAt(i int) (model.Index, bool) { return l.valueInIncarnation(l.lasts, i) }
 
 // AppliedAt returns the highest known applied index before position i, within that incarnation.
-func (l *Lane) AppliedAt(i int) (raftdiag.Index, bool) { return l.valueInIncarnation(l.applies, i) }
+func (l *Lane) AppliedAt(i int) (model.Index, bool) { return l.valueInIncarnation(l.applies, i) }
 
 // valueInIncarnation is like valueBefore, but ignores the steps of incarnations before that of row i-1. The end of a tenure may be
 // the first row of the next.
-func (l *Lane) valueInIncarnation(steps []Step, i int) (raftdiag.Index, bool) {
+func (l *Lane) valueInIncarnation(steps []Step, i int) (model.Index, bool) {
 	k := sort.Search(len(steps), func(k int) bool { return int(steps[k].At) >= i })
 	if k == 0 || int(steps[k-1].At) < l.Incarnations[l.incarnationAt(i-1)].Begin {
 		return 0, false
@@ -254,7 +254,7 @@ func (l *Lane) RoleAt(i int) (RoleStep, bool) {
 // FirstRole returns the position of the first known role, or the end of the lane.
 func (l *Lane) FirstRole() int {
 	for k, r := range l.roles {
-		if (k+1 == len(l.roles) || l.roles[k+1].At > r.At) && r.Role != raftdiag.UnknownRole {
+		if (k+1 == len(l.roles) || l.roles[k+1].At > r.At) && r.Role != model.UnknownRole {
 			return int(r.At)
 		}
 	}

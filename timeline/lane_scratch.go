@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A channelScan is what a pass over a lane records about one channel.
@@ -16,7 +16,7 @@ type channelScan struct {
 	refused         bool   // for appends: a new rejection arrived since newest
 	grown           int    // for appends without a time: how many in a row had the same index and more entries
 
-	commit raftdiag.Index // the highest that its appends carried
+	commit model.Index // the highest that its appends carried
 }
 
 // A scratch holds the pooled buffers for a pass over a lane. The lane owns it until Lane.release.
@@ -84,7 +84,7 @@ func push[T any](list *[]T, item T) {
 }
 
 // addPeer records a Progress row for peer n at position i.
-func (s *scratch) addPeer(n raftdiag.NodeID, i int) {
+func (s *scratch) addPeer(n model.NodeID, i int) {
 	for k := range s.peers {
 		if p := &s.peers[k]; p.node == n {
 			s.appendPosition(&p.list, i)

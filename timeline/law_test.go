@@ -13,16 +13,16 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/draws"
 	sampling "github.com/raftdiag/raftdiag/internal/dev/sweep" // this package has a sweep of its own
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A wire is a simulated history of three nodes whose messages are delayed or lost. Timestamps are true times.
 type wire struct {
-	events []raftdiag.Event
+	events []model.Event
 	// truth maps each receive to its send.
-	truth map[raftdiag.Position]raftdiag.Position
+	truth map[model.Position]model.Position
 }
 
 // drawWire generates n rounds of appends, responses and heartbeats, with node 1 as leader.
@@ -35,58 +35,58 @@ func drawWire(t *rapid.T, n int) *wire {
 func makeWire(r *rand.Rand, n int, loss float64) *wire {
 	type item struct {
 		at     int64
-		event  raftdiag.Event
+		event  model.Event
 		number int // of the message, 0 for none
 		sent   bool
 	}
 	var items []item
-	w := &wire{truth: map[raftdiag.Position]raftdiag.Position{}}
+	w := &wire{truth: map[model.Position]model.Position{}}
 	number := 0
 	now := base.UnixNano()
 	const us = 1000
-	state := func(node raftdiag.NodeID, role raftdiag.Role, commit raftdiag.Index) {
-		items = append(items, item{at: now, event: raftdiag.Event{Kind: raftdiag.State, Node: node, Role: role,
-			Message: raftdiag.Message{Term: 1, Commit: commit}, Set: raftdiag.HasRole | raftdiag.HasTerm | raftdiag.HasCommit}})
+	state := func(node model.NodeID, role model.Role, commit model.Index) {
+		items = append(items, item{at: now, event: model.Event{Kind: model.State, Node: node, Role: role,
+			Message: model.Message{Term: 1, Commit: commit}, Set: model.HasRole | model.HasTerm | model.HasCommit}})
 	}
 	// post sends a message and returns when it arrived, or 0.
-	post := func(at int64, m raftdiag.Message, set raftdiag.Field) int64 {
+	post := func(at int64, m model.Message, set model.Field) int64 {
 		number++
-		set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm
-		items = append(items, item{at, raftdiag.Event{Kind: raftdiag.Sent, Node: m.From, Message: m, Set: set}, number, true})
+		set |= model.HasType | model.HasFrom | model.HasTo | model.HasTerm
+		items = append(items, item{at, model.Event{Kind: model.Sent, Node: m.From, Message: m, Set: set}, number, true})
 		if r.Float64() < loss {
 			return 0
 		}
 		arrival := at + 100*us + r.Int63n(900)*us
-		items = append(items, item{arrival, raftdiag.Event{Kind: raftdiag.Received, Node: m.To, Message: m, Set: set}, number, false})
+		items = append(items, item{arrival, model.Event{Kind: model.Received, Node: m.To, Message: m, Set: set}, number, false})
 		return arrival
 	}
-	for _, to := range []raftdiag.NodeID{2, 3} {
-		if at := post(now+us*int64(to), raftdiag.Message{Type: raftdiag.MsgVote, From: 1, To: to, Term: 1}, raftdiag.HasIndex|raftdiag.HasLogTerm); at > 0 {
-			post(at+50*us, raftdiag.Message{Type: raftdiag.MsgVoteResp, From: to, To: 1, Term: 1}, raftdiag.HasReject)
+	for _, to := range []model.NodeID{2, 3} {
+		if at := post(now+us*int64(to), model.Message{Type: model.MsgVote, From: 1, To: to, Term: 1}, model.HasIndex|model.HasLogTerm); at > 0 {
+			post(at+50*us, model.Message{Type: model.MsgVoteResp, From: to, To: 1, Term: 1}, model.HasReject)
 		}
 	}
 	for i := range n {
 		now += 2000*us + r.Int63n(50)*us
-		state(1, raftdiag.Leader, raftdiag.Index(i))
-		for _, to := range []raftdiag.NodeID{2, 3} {
+		state(1, model.Leader, model.Index(i))
+		for _, to := range []model.NodeID{2, 3} {
 			if i%5 == 4 {
-				post(now+us*int64(to), raftdiag.Message{Type: raftdiag.MsgHeartbeat, From: 1, To: to, Term: 1, Commit: raftdiag.Index(i / 7)}, raftdiag.HasCommit)
+				post(now+us*int64(to), model.Message{Type: model.MsgHeartbeat, From: 1, To: to, Term: 1, Commit: model.Index(i / 7)}, model.HasCommit)
 				continue
 			}
-			m := raftdiag.Message{Type: raftdiag.MsgApp, From: 1, To: to, Term: 1, Index: raftdiag.Index(i), Entries: 1}
-			if at := post(now+us*int64(to), m, raftdiag.HasIndex|raftdiag.HasEntries); at > 0 {
-				post(at+50*us, raftdiag.Message{Type: raftdiag.MsgAppResp, From: to, To: 1, Term: 1, Index: raftdiag.Index(i + 1)}, raftdiag.HasIndex|raftdiag.HasReject)
+			m := model.Message{Type: model.MsgApp, From: 1, To: to, Term: 1, Index: model.Index(i), Entries: 1}
+			if at := post(now+us*int64(to), m, model.HasIndex|model.HasEntries); at > 0 {
+				post(at+50*us, model.Message{Type: model.MsgAppResp, From: to, To: 1, Term: 1, Index: model.Index(i + 1)}, model.HasIndex|model.HasReject)
 			}
 		}
 	}
 	slices.SortStableFunc(items, func(a, b item) int { return int(a.at - b.at) })
-	sends := map[int]raftdiag.Position{}
-	lines := map[raftdiag.NodeID]int64{}
+	sends := map[int]model.Position{}
+	lines := map[model.NodeID]int64{}
 	for k, it := range items {
 		e := it.event
 		lines[e.Node]++
-		e.Pos = raftdiag.Position{Source: fmt.Sprintf("n%d.log", e.Node), Line: lines[e.Node]}
-		e.Time = raftdiag.Stamp(it.at + int64(k%2)) // finer than a microsecond, as our own events are
+		e.Pos = model.Position{Source: fmt.Sprintf("n%d.log", e.Node), Line: lines[e.Node]}
+		e.Time = model.Stamp(it.at + int64(k%2)) // finer than a microsecond, as our own events are
 		w.events = append(w.events, e)
 		switch {
 		case it.number == 0:
@@ -121,7 +121,7 @@ func dump(t interface{ Fatal(...any) }, tls *Timelines) string {
 }
 
 // split moves the second half of each node's lines to another file.
-func split(events []raftdiag.Event) []raftdiag.Event {
+func split(events []model.Event) []model.Event {
 	total := map[string]int64{}
 	for _, e := range events {
 		total[e.Pos.Source] = max(total[e.Pos.Source], e.Pos.Line)
@@ -136,7 +136,7 @@ func split(events []raftdiag.Event) []raftdiag.Event {
 	return out
 }
 
-func sources(events []raftdiag.Event) []string {
+func sources(events []model.Event) []string {
 	var out []string
 	for _, e := range events {
 		if !slices.Contains(out, e.Pos.Source) {
@@ -167,14 +167,14 @@ func TestRepetition(t *testing.T) {
 		tick := rapid.SampledFrom([]int64{0, 1, 1e3, 1e6, 1e9}).Draw(t, "tick")
 		for i := range events {
 			if tick == 0 {
-				events[i].Time = raftdiag.NoStamp
+				events[i].Time = model.NoStamp
 			} else {
-				events[i].Time -= events[i].Time % raftdiag.Stamp(tick)
+				events[i].Time -= events[i].Time % model.Stamp(tick)
 			}
 		}
 		want := dump(t, load(events))
 		name := rapid.SampledFrom(sources(events)).Draw(t, "file")
-		var copied []raftdiag.Event
+		var copied []model.Event
 		for _, e := range events {
 			if e.Pos.Source == name {
 				copied = append(copied, e)
@@ -207,11 +207,11 @@ func TestPartition(t *testing.T) {
 			events[i+1].Group = names[i%len(names)]
 		}
 		for k := range 30 {
-			events = append(events, raftdiag.Event{Kind: raftdiag.Slow, Set: raftdiag.HasText, Node: raftdiag.NodeID(k%3 + 1), Time: events[k].Time,
-				Pos: raftdiag.Position{Source: "host.log", Line: int64(k + 1)}, Message: raftdiag.Message{}, Text: "slow"})
+			events = append(events, model.Event{Kind: model.Slow, Set: model.HasText, Node: model.NodeID(k%3 + 1), Time: events[k].Time,
+				Pos: model.Position{Source: "host.log", Line: int64(k + 1)}, Message: model.Message{}, Text: "slow"})
 		}
 		all := load(events)
-		alone := load(slices.DeleteFunc(slices.Clone(events), func(e raftdiag.Event) bool { return e.Group == "b" }), sources(events)...)
+		alone := load(slices.DeleteFunc(slices.Clone(events), func(e model.Event) bool { return e.Group == "b" }), sources(events)...)
 		show := func(tls *Timelines) string {
 			var b strings.Builder
 			for _, tl := range tls.Build("a") {
@@ -247,7 +247,7 @@ func TestClockChange(t *testing.T) {
 	draws.Sample(t)
 	rapid.Check(t, func(t *rapid.T) {
 		events := split(drawWire(t, 40).events)
-		shape := func(events []raftdiag.Event) string {
+		shape := func(events []model.Event) string {
 			var b strings.Builder
 			for _, tl := range load(events).Build("") {
 				for _, l := range tl.Lanes {
@@ -262,13 +262,13 @@ func TestClockChange(t *testing.T) {
 			return b.String()
 		}
 		want := shape(events)
-		node := raftdiag.NodeID(rapid.IntRange(1, 3).Draw(t, "node"))
+		node := model.NodeID(rapid.IntRange(1, 3).Draw(t, "node"))
 		shift := rapid.Int64Range(-1e12, 1e12).Draw(t, "shift")
 		factor := rapid.Int64Range(1, 5).Draw(t, "factor")
 		changed := slices.Clone(events)
 		for i := range changed {
 			if e := &changed[i]; e.Node == node {
-				e.Time = raftdiag.Stamp(base.UnixNano() + shift + factor*(int64(e.Time)-base.UnixNano()))
+				e.Time = model.Stamp(base.UnixNano() + shift + factor*(int64(e.Time)-base.UnixNano()))
 			}
 		}
 		if got := shape(changed); got != want {
@@ -284,7 +284,7 @@ func TestPairsAreTrue(t *testing.T) {
 		w := drawWire(t, 60)
 		for _, tl := range load(w.events).Build("") {
 			for _, m := range tl.sequenceMessages(Filter{}).messages {
-				if m.sent < 0 || m.received < 0 || m.verdict.ambiguous || m.channel.Type == raftdiag.MsgHeartbeat {
+				if m.sent < 0 || m.received < 0 || m.verdict.ambiguous || m.channel.Type == model.MsgHeartbeat {
 					continue
 				}
 				sent, received := m.sender.Event(int(m.sent)).Pos, m.receiver.Event(int(m.received)).Pos
@@ -300,14 +300,14 @@ func TestPairsAreTrue(t *testing.T) {
 func TestTruncatedLog(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 60)
-		arrived := map[raftdiag.Position]bool{}
+		arrived := map[model.Position]bool{}
 		for _, sent := range w.truth {
 			arrived[sent] = true
 		}
-		node := raftdiag.NodeID(rapid.IntRange(1, 3).Draw(t, "node"))
+		node := model.NodeID(rapid.IntRange(1, 3).Draw(t, "node"))
 		head := rapid.Int64Range(0, 100).Draw(t, "head")
 		tail := rapid.Int64Range(50, 300).Draw(t, "tail")
-		events := slices.DeleteFunc(slices.Clone(w.events), func(e raftdiag.Event) bool {
+		events := slices.DeleteFunc(slices.Clone(w.events), func(e model.Event) bool {
 			return e.Node == node && (e.Pos.Line <= head || e.Pos.Line > tail)
 		})
 		for _, tl := range load(events).Build("") {
@@ -328,11 +328,11 @@ func TestTruncatedLog(t *testing.T) {
 func TestTranscriptOrder(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		w := drawWire(t, 40)
-		events := skewed(w, map[raftdiag.NodeID]skew{1: drawSkew(t, "1"), 2: drawSkew(t, "2"), 3: drawSkew(t, "3")})
+		events := skewed(w, map[model.NodeID]skew{1: drawSkew(t, "1"), 2: drawSkew(t, "2"), 3: drawSkew(t, "3")})
 		if rapid.Bool().Draw(t, "no stamps on node 2") {
 			for i := range events {
 				if events[i].Node == 2 {
-					events[i].Time = raftdiag.NoStamp
+					events[i].Time = model.NoStamp
 				}
 			}
 		}
@@ -376,8 +376,8 @@ func TestTranscriptOrder(t *testing.T) {
 // A receiver's log that starts a thousand lines late is still paired correctly.
 func TestPairLateStart(t *testing.T) {
 	w := makeWire(rand.New(rand.NewSource(2)), 2000, 0.05)
-	events := slices.DeleteFunc(slices.Clone(w.events), func(e raftdiag.Event) bool { return e.Node == 2 && e.Pos.Line < 1200 })
-	p := load(events).Build("")[0].Pair(Channel{1, 2, raftdiag.MsgApp})
+	events := slices.DeleteFunc(slices.Clone(w.events), func(e model.Event) bool { return e.Node == 2 && e.Pos.Line < 1200 })
+	p := load(events).Build("")[0].Pair(Channel{1, 2, model.MsgApp})
 	for j, k := range p.SendOf {
 		if k < 0 || p.Twice[j] {
 			t.Fatalf("receive %d has no send", j)
@@ -392,14 +392,14 @@ func TestPairLateStart(t *testing.T) {
 // Sources can be added, and groups built, concurrently.
 func TestConcurrentUse(t *testing.T) {
 	w := makeWire(rand.New(rand.NewSource(3)), 300, 0.05)
-	var events []raftdiag.Event
+	var events []model.Event
 	for _, e := range w.events {
 		for _, g := range []string{"a", "b", "c"} {
 			e.Group = g
 			events = append(events, e)
 		}
 		if e.Pos.Line%50 == 0 {
-			e.Group, e.Kind = "", raftdiag.Slow
+			e.Group, e.Kind = "", model.Slow
 			e.Set = 0
 			events = append(events, e)
 		}
@@ -437,11 +437,11 @@ func TestConcurrentUse(t *testing.T) {
 }
 
 // drawEvent draws an event of any kind, with the fields that the kind may set.
-func drawEvent(t *rapid.T) raftdiag.Event {
-	info := rapid.SampledFrom(slices.DeleteFunc(raftdiag.Kinds(), func(k raftdiag.KindInfo) bool { return k.Kind == raftdiag.SymptomSeen || k.Kind == raftdiag.StatusSeen })).Draw(t, "kind")
+func drawEvent(t *rapid.T) model.Event {
+	info := rapid.SampledFrom(slices.DeleteFunc(model.Kinds(), func(k model.KindInfo) bool { return k.Kind == model.SymptomSeen || k.Kind == model.StatusSeen })).Draw(t, "kind")
 	number := rapid.OneOf(rapid.Uint64Range(0, 9), rapid.Uint64Range(0, 1<<31), rapid.Uint64())
 	m := map[string]any{"kind": info.Name, "time": base.Add(time.Duration(rapid.Int64Range(1, 1e9).Draw(t, "time")))}
-	for _, f := range raftdiag.FieldList() {
+	for _, f := range model.FieldList() {
 		if info.Fields&f.Bit == 0 || rapid.Bool().Draw(t, "leave out "+f.Key) {
 			continue
 		}
@@ -476,31 +476,31 @@ func drawEvent(t *rapid.T) raftdiag.Event {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var e raftdiag.Event
+	var e model.Event
 	if err := json.Unmarshal(raw, &e); err != nil {
 		t.Fatal(err)
 	}
-	e.Pos = raftdiag.Position{Source: "n1.log", Line: rapid.OneOf(rapid.Int64Range(1, 100), rapid.Int64Range(1, 1<<31)).Draw(t, "line")}
+	e.Pos = model.Position{Source: "n1.log", Line: rapid.OneOf(rapid.Int64Range(1, 100), rapid.Int64Range(1, 1<<31)).Draw(t, "line")}
 	return e
 }
 
 // normalize applies the normalizations of pack to e.
-func normalize(e raftdiag.Event) raftdiag.Event {
+func normalize(e model.Event) model.Event {
 	switch e.Kind {
-	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.StepFailed:
+	case model.Sent, model.Received, model.HandedOver, model.SendFailed, model.StepFailed:
 	default:
 		return e
 	}
-	drop := func(f raftdiag.Field) { e.Set &^= f }
-	if e.Has(raftdiag.HasPeer) && e.From != 0 && (e.To == 0 || e.To == e.Peer) {
+	drop := func(f model.Field) { e.Set &^= f }
+	if e.Has(model.HasPeer) && e.From != 0 && (e.To == 0 || e.To == e.Peer) {
 		e.To, e.Peer = e.Peer, 0
-		drop(raftdiag.HasPeer)
-		e.Set |= raftdiag.HasTo
+		drop(model.HasPeer)
+		e.Set |= model.HasTo
 	}
 	values := []struct {
-		f raftdiag.Field
+		f model.Field
 		v uint64
-	}{{raftdiag.HasEntries, e.Entries}, {raftdiag.HasHint, uint64(e.Hint)}, {raftdiag.HasSnapshot, uint64(e.Snapshot)}, {raftdiag.HasCount, e.Count}}
+	}{{model.HasEntries, e.Entries}, {model.HasHint, uint64(e.Hint)}, {model.HasSnapshot, uint64(e.Snapshot)}, {model.HasCount, e.Count}}
 	for _, one := range values {
 		if one.v == 0 {
 			continue
@@ -519,7 +519,7 @@ func TestPackIsReversible(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		e := drawEvent(t)
 		e.Node = 1
-		tls := load([]raftdiag.Event{e})
+		tls := load([]model.Event{e})
 		lanes := tls.Build("")[0].Lanes
 		got := lanes[0].Event(0)
 		if lanes[0].rec(0).isWide() {
@@ -541,7 +541,7 @@ func TestStrip(t *testing.T) {
 		draw := func() record {
 			r := record{time: int64(number.Draw(t, "time")), line: uint32(number.Draw(t, "line")),
 				a: number.Draw(t, "a"), b: number.Draw(t, "b"), c: number.Draw(t, "c"), d: number.Draw(t, "d")}
-			r.set, r.kind = rapid.Uint64Range(0, 3).Draw(t, "set"), raftdiag.Sent
+			r.set, r.kind = rapid.Uint64Range(0, 3).Draw(t, "set"), model.Sent
 			r.text = uint32(rapid.OneOf(rapid.Just(uint64(0)), number).Draw(t, "text"))
 			if !few {
 				r.setHeader(rapid.Uint64().Draw(t, "shape"))

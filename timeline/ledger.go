@@ -3,7 +3,7 @@ package timeline
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Ledger counts how far the appends with a stuck entry got on the link from a leader to one voter. It assumes no library:
@@ -48,7 +48,7 @@ type Stage struct {
 	// Ask is the step that supplies what is missing, as an imperative clause. {node} stands for AskOf, so that the steps of several
 	// voters can be joined.
 	Ask   string
-	AskOf raftdiag.NodeID
+	AskOf model.NodeID
 }
 
 // IsBroken reports whether no exchange passes the stage within the patience.
@@ -71,7 +71,7 @@ func untrustedStage(missing, note string, args ...any) Stage {
 }
 
 // asking replaces the step of a stage with one that concerns node n.
-func (s Stage) asking(n raftdiag.NodeID, ask string) Stage {
+func (s Stage) asking(n model.NodeID, ask string) Stage {
 	s.Ask, s.AskOf = ask, n
 	return s
 }
@@ -82,8 +82,8 @@ type linkView struct {
 	s      *Stall
 	pat    Patience
 	l, f   *Lane // the leader's and the voter's; either may be nil
-	term   raftdiag.Term
-	leader raftdiag.NodeID
+	term   model.Term
+	leader model.NodeID
 
 	lo, hi     int // in the leader's lane: from the start of the tenure to the end of the stall in it
 	until      int // hi, or the later position up to which the stall outlasts a short tenure
@@ -104,7 +104,7 @@ type linkView struct {
 	p      Place // the lines that explain a break; its marks are set last
 }
 
-func (t *Timeline) newLinkView(s *Stall, n raftdiag.NodeID, pat Patience) *linkView {
+func (t *Timeline) newLinkView(s *Stall, n model.NodeID, pat Patience) *linkView {
 	ten := s.Tenure
 	v := &linkView{t: t, s: s, pat: pat, l: ten.Lane, f: t.Lane(n), term: ten.Term, leader: ten.Leader,
 		lo: ten.Begin, hi: s.To, until: max(s.To, s.Until), ledger: &Ledger{Match: Match{At: -1}}}
@@ -117,8 +117,8 @@ func (t *Timeline) newLinkView(s *Stall, n raftdiag.NodeID, pat Patience) *linkV
 	return v
 }
 
-func (v *linkView) there() Channel { return Channel{v.leader, v.p.Node, raftdiag.MsgApp} }
-func (v *linkView) back() Channel  { return Channel{v.p.Node, v.leader, raftdiag.MsgAppResp} }
+func (v *linkView) there() Channel { return Channel{v.leader, v.p.Node, model.MsgApp} }
+func (v *linkView) back() Channel  { return Channel{v.p.Node, v.leader, model.MsgAppResp} }
 
 func (v *linkView) fillLedger() {
 	stages := &v.ledger.Stages
@@ -201,7 +201,7 @@ func (v *linkView) collectEvidence() {
 
 	for _, other := range v.t.Lanes {
 		for _, c := range other.receives.channels {
-			isRelevant := isLeaderMessage(c.Type) || c.Type == raftdiag.MsgAppResp || c.Type == raftdiag.MsgVote
+			isRelevant := isLeaderMessage(c.Type) || c.Type == model.MsgAppResp || c.Type == model.MsgVote
 			if positions := other.Receives(c); other != v.f && c.To == p.Node && isRelevant && len(positions) > 0 {
 				p.Strays = append(p.Strays, Proof{other, int(positions[0])})
 			}

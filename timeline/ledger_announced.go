@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The commit index in a leader's message is that leader's, whichever end logs it.
@@ -15,18 +15,18 @@ import (
 //	applied          index=15
 //	sending message  type=AppendEntries prev_log_index=15 commit=0
 func (l *Lane) dropUnannouncedCommits() {
-	if l.printsCommit() || l.kinds[raftdiag.Applied] == 0 {
+	if l.printsCommit() || l.kinds[model.Applied] == 0 {
 		return
 	}
 
-	announced, last := raftdiag.Index(0), l.lo
+	announced, last := model.Index(0), l.lo
 	for i := l.lo; i < l.hi; i++ {
 		if r := l.rec(i); r.announcesCommit() {
-			announced, last = max(announced, raftdiag.Index(r.c)), i
+			announced, last = max(announced, model.Index(r.c)), i
 		}
 	}
 
-	isAbove := func(s Step) bool { return s.Value > announced && l.rec(int(s.At)).kind == raftdiag.Applied }
+	isAbove := func(s Step) bool { return s.Value > announced && l.rec(int(s.At)).kind == model.Applied }
 	before := stepsBetween(l.commits, l.lo-1, last)
 	if k := slices.IndexFunc(before, isAbove); k >= 0 && l.elapsed(int(before[k].At), int(before[len(before)-1].At)+1) >= minOverdue {
 		l.commits = slices.DeleteFunc(l.commits, isAbove)
@@ -36,7 +36,7 @@ func (l *Lane) dropUnannouncedCommits() {
 // announcesCommit reports whether a record is a leader's message with its commit index. hashicorp/raft's heartbeats have only zeros.
 func (r *record) announcesCommit() bool {
 	isFromLeader := !r.isWide() && r.isMessage() && isAppendOrHeartbeat(r.mtype)
-	return isFromLeader && r.has(raftdiag.HasCommit) && (r.c > 0 || r.index() > 0)
+	return isFromLeader && r.has(model.HasCommit) && (r.c > 0 || r.index() > 0)
 }
 
 // addAnnouncedCommits gives each leader the commit indexes that its followers receive, if no lane shows one of its own.
@@ -52,7 +52,7 @@ func (t *Timeline) addAnnouncedCommits() {
 		}
 		slices.SortStableFunc(steps, func(a, b Step) int { return int(a.At - b.At) })
 
-		var commit raftdiag.Index
+		var commit model.Index
 		for _, s := range steps {
 			appendRise(&l.commits, &commit, l.lo, int(s.At), s.Value)
 		}
@@ -63,10 +63,10 @@ func (t *Timeline) addAnnouncedCommits() {
 // listAnnouncedTo returns the commit index of each append that f receives from l. It places each at the response to the append
 // before it, which needs no clock.
 func (l *Lane) listAnnouncedTo(f *Lane) (steps []Step) {
-	responses := l.Receives(Channel{f.Node, l.Node, raftdiag.MsgAppResp})
-	for k, i := range f.Receives(Channel{l.Node, f.Node, raftdiag.MsgApp}) {
-		if r := f.rec(int(i)); r.has(raftdiag.HasCommit) && len(responses) > 0 {
-			steps = append(steps, Step{responses[max(0, min(k, len(responses))-1)], raftdiag.Index(r.c)})
+	responses := l.Receives(Channel{f.Node, l.Node, model.MsgAppResp})
+	for k, i := range f.Receives(Channel{l.Node, f.Node, model.MsgApp}) {
+		if r := f.rec(int(i)); r.has(model.HasCommit) && len(responses) > 0 {
+			steps = append(steps, Step{responses[max(0, min(k, len(responses))-1)], model.Index(r.c)})
 		}
 	}
 	return steps

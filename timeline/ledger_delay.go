@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An entry that commits in the end has passed every stage. The break is the first stage that no exchange passed within the
@@ -119,9 +119,9 @@ func (v *linkView) firstAccept(g Gate) int32 {
 func (v *linkView) findUncountedAccept(heard int) (Gate, Stage) {
 	var below []int32
 	for _, i := range positionsIn(v.l.progressRows(v.p.Node), heard, v.hi) {
-		if r := v.l.rec(int(i)); r.has(raftdiag.HasMatch) && raftdiag.Index(r.a) >= v.s.Index {
+		if r := v.l.rec(int(i)); r.has(model.HasMatch) && model.Index(r.a) >= v.s.Index {
 			break
-		} else if r.has(raftdiag.HasMatch) {
+		} else if r.has(model.HasMatch) {
 			below = append(below, i)
 		}
 	}
@@ -192,7 +192,7 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 
 	case heard != absent && isLossless && v.isDelayedInTransit(sends[0], int32(receipt), int32(accept), int(heard)):
 		p.OnWay = true
-		if v.isOvertaken(Channel{n, v.leader, raftdiag.MsgHeartbeatResp}, int32(accept), heard) {
+		if v.isOvertaken(Channel{n, v.leader, model.MsgHeartbeatResp}, int32(accept), heard) {
 			return Heard, brokenStage(p.Reply, "node %s responded immediately, but its later messages arrived before that response", n)
 		}
 		return Received, brokenStage(head,
@@ -231,7 +231,7 @@ func (v *linkView) listShort(g Gate, end int) (short []int32) {
 // missesFirst reports whether the first appends with the entry were lost while heartbeats arrived, and more of them than log loss
 // explains.
 func (v *linkView) missesFirst(sends []int32) bool {
-	if !v.isOvertaken(Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}, sends[0], int32(v.p.Receipt.I)) {
+	if !v.isOvertaken(Channel{v.leader, v.p.Node, model.MsgHeartbeat}, sends[0], int32(v.p.Receipt.I)) {
 		return false
 	}
 	lost := positionsIn(sends, v.lo, max(int(sends[0])+1, int(v.sendOf(int32(v.p.Receipt.I)))))
@@ -259,7 +259,7 @@ func (v *linkView) findSendError(reply int) Proof {
 	r := v.f.rec(reply)
 	for _, fail := range v.f.Failures(v.leader, reply, min(reply+blockRows, v.f.hi)) {
 		o := v.f.rec(fail.I)
-		if o.has(raftdiag.HasType|raftdiag.HasIndex) && o.mtype == r.mtype && o.b == r.b {
+		if o.has(model.HasType|model.HasIndex) && o.mtype == r.mtype && o.b == r.b {
 			return fail
 		}
 	}
@@ -290,17 +290,17 @@ func (v *linkView) respondsLate(receipt, reply int) bool {
 	turns := 0
 	for i := receipt + 1; i < reply; i++ {
 		switch r := v.f.rec(i); r.kind {
-		case raftdiag.State, raftdiag.Ready:
-			announcesResponse := r.kind == raftdiag.Ready && r.has(raftdiag.HasPersisted) && uint32(r.a) > 0
+		case model.State, model.Ready:
+			announcesResponse := r.kind == model.Ready && r.has(model.HasPersisted) && uint32(r.a) > 0
 			if announcesResponse && !v.f.listsAllMessages(i, reply) {
 				return false // a response was created, but its line is missing
 			}
-			if r.kind == raftdiag.Ready || v.f.kinds[raftdiag.Ready] == 0 {
+			if r.kind == model.Ready || v.f.kinds[model.Ready] == 0 {
 				turns++
 			}
 		}
 	}
-	return turns > 1 || v.f.StampNear(receipt) != raftdiag.NoStamp || v.f.Waits(receipt, reply) >= 4*v.pat.Rounds
+	return turns > 1 || v.f.StampNear(receipt) != model.NoStamp || v.f.Waits(receipt, reply) >= 4*v.pat.Rounds
 }
 
 // isBacklog reports whether the rounds between the voter's positions i and j passed far faster than usual, as when messages
@@ -313,9 +313,9 @@ func (v *linkView) isBacklog(i, j int) bool {
 
 // countLost counts the messages between the two nodes that were sent while the entry waited and are
 // proven lost: the receiver logs their type, and equal headers are counted rather than matched.
-func (v *linkView) countLost(from, to raftdiag.NodeID, end int) int {
+func (v *linkView) countLost(from, to model.NodeID, end int) int {
 	n, sent := 0, 0
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp} {
+	for _, mt := range []model.MessageType{model.MsgApp, model.MsgAppResp, model.MsgHeartbeat, model.MsgHeartbeatResp} {
 		p := v.t.Pair(Channel{from, to, mt})
 		if p.From == nil || p.To == nil || p.To.Prints(In, mt) == 0 {
 			continue

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A follower can only use the append that continues its log. Until that one gets through, it rightly
@@ -18,7 +18,7 @@ import (
 // Those later appends and their rejections pass every stage, and say nothing of where the entry stops. Neither do heartbeats.
 
 // dropEchoes drops the exchanges that only follow from an earlier break. has is the voter's lower bound.
-func (v *linkView) dropEchoes(list []exchange, has raftdiag.Index) []exchange {
+func (v *linkView) dropEchoes(list []exchange, has model.Index) []exchange {
 	full := keep(list, (*exchange).isFull)
 	hasEntries := func(x *exchange) bool { return x.isFull() || x.request == nil || len(full) == 0 && !x.isEmpty() }
 	withEntries := keep(list, hasEntries)
@@ -139,7 +139,7 @@ func (v *linkView) ignoresRejections(usable, full, rejections []exchange) bool {
 	case v.l == nil:
 		return len(usable) > 0 && usable[len(usable)-1].received < rejections[0].received && !missesAll
 	case len(sent) == 0:
-		keepsReplicating := len(heard) > 0 && v.p.Row.OK() && v.p.Row.Event().Progress.State == raftdiag.Replicate
+		keepsReplicating := len(heard) > 0 && v.p.Row.OK() && v.p.Row.Event().Progress.State == model.Replicate
 		return keepsReplicating && !v.mayIgnoreEntries(len(heard))
 	}
 

@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An exchange is one append or snapshot, and how far it got: sent, received, responded to, response received.
@@ -26,10 +26,10 @@ const lookback = pendingWindow
 // start returns the previous index of the append. It is -1 if that is not logged, which is also the index before a log that
 // starts at 0.
 func (x *exchange) start() int64 {
-	if x.reply != nil && x.reply.isReject() && x.reply.has(raftdiag.HasIndex) {
+	if x.reply != nil && x.reply.isReject() && x.reply.has(model.HasIndex) {
 		return int64(x.reply.index())
 	}
-	if x.request == nil || x.request.mtype != raftdiag.MsgApp || !x.request.has(raftdiag.HasIndex) {
+	if x.request == nil || x.request.mtype != model.MsgApp || !x.request.has(model.HasIndex) {
 		return -1
 	}
 	return int64(x.request.index())
@@ -37,7 +37,7 @@ func (x *exchange) start() int64 {
 
 // isFull reports whether the append is known to carry entries, or is a snapshot.
 func (x *exchange) isFull() bool {
-	return x.request != nil && (x.request.carriesEntries() || x.request.mtype == raftdiag.MsgSnap)
+	return x.request != nil && (x.request.carriesEntries() || x.request.mtype == model.MsgSnap)
 }
 
 func (x *exchange) isEmpty() bool { return x.request != nil && x.request.isEmptyAppend() }
@@ -76,7 +76,7 @@ func (x *exchange) responseAt(g Gate) *response {
 
 // listExchanges returns the exchanges of the leader's term from the first append that may reach above an index, and a few
 // before it. Those with a send are in its order, and come first.
-func (v *linkView) listExchanges(above raftdiag.Index) []exchange {
+func (v *linkView) listExchanges(above model.Index) []exchange {
 	var list []exchange
 	if v.l != nil {
 		list = v.listSends(above)
@@ -92,13 +92,13 @@ func (v *linkView) listExchanges(above raftdiag.Index) []exchange {
 }
 
 // listSends returns an exchange for each of the leader's sends.
-func (v *linkView) listSends(above raftdiag.Index) []exchange {
+func (v *linkView) listSends(above model.Index) []exchange {
 	sends := v.tenureAppends()
-	reach := sequence[raftdiag.Index]{&v.l.memo, v.tenureKey(topicLastIndexes), len(sends), func(k int) (raftdiag.Index, bool) {
+	reach := sequence[model.Index]{&v.l.memo, v.tenureKey(topicLastIndexes), len(sends), func(k int) (model.Index, bool) {
 		r := v.l.rec(int(sends[k]))
 		return lastIndexCarried(r), hasLastIndex(r)
 	}}
-	first := min(reach.first(func(last raftdiag.Index) bool { return last > above }), lastIndexBefore(sends, min(v.s.From, v.hi))+1)
+	first := min(reach.first(func(last model.Index) bool { return last > above }), lastIndexBefore(sends, min(v.s.From, v.hi))+1)
 	sends = positionsIn(sends, v.lo, v.hi)
 
 	from := v.lo
@@ -147,7 +147,7 @@ func listSent(list []exchange) []int32 {
 }
 
 // addReceipts adds what the voter's lane shows to the exchanges in list, and appends those that the leader's lacks.
-func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange {
+func (v *linkView) addReceipts(list []exchange, above model.Index) []exchange {
 	sends := listSent(list)
 	key := memoKey{topic: topicAppends, direction: In, channel: v.there(), term: v.term}
 	receipts := remember(&v.f.memo, key, len(v.f.Receives(v.there())), func() []int32 { return v.appendsIn(v.f, In, v.f.lo, v.f.hi) })
@@ -173,7 +173,7 @@ func (v *linkView) addReceipts(list []exchange, above raftdiag.Index) []exchange
 		switch {
 		case isListed && list[k].received == absent:
 			list[k].received, list[k].answer = i, answer
-			if r := v.f.rec(int(i)); r.isEmptyAppend() && !list[k].request.has(raftdiag.HasEntries) { // only the voter logs that
+			if r := v.f.rec(int(i)); r.isEmptyAppend() && !list[k].request.has(model.HasEntries) { // only the voter logs that
 				list[k].request = r
 			}
 		case isListed && list[k].answer.outcome == noResponse: // the network delivered it twice
@@ -195,20 +195,20 @@ func (v *linkView) responsesAmong(l *Lane, positions []int32) []int32 {
 	return slices.DeleteFunc(slices.Clone(positions), func(i int32) bool {
 		r := l.rec(int(i))
 		mayBeLate := r.term() < v.term && r.term() > 0 && r.isReject()
-		return r.has(raftdiag.HasTerm) && (r.term() > v.term || mayBeLate)
+		return r.has(model.HasTerm) && (r.term() > v.term || mayBeLate)
 	})
 }
 
 // listUnanswered returns, for each of the sends with which a list begins, whether the voter's log shows that it has not responded.
 func (v *linkView) listUnanswered(list []exchange, sends int) []bool {
-	if v.f == nil || v.f.Prints(In, raftdiag.MsgApp) == 0 && v.f.Coverage(In, raftdiag.MsgApp, v.pat) == NotLogged {
+	if v.f == nil || v.f.Prints(In, model.MsgApp) == 0 && v.f.Coverage(In, model.MsgApp, v.pat) == NotLogged {
 		return nil
 	}
 	if slices.ContainsFunc(list[sends:], func(x exchange) bool { return x.isFull() }) {
 		return nil // appends arrive that differ from those that were sent
 	}
 
-	pair, logsResponses := v.t.Pair(v.there()), v.f.Prints(Out, raftdiag.MsgAppResp) > 0
+	pair, logsResponses := v.t.Pair(v.there()), v.f.Prints(Out, model.MsgAppResp) > 0
 	isUnanswered := make([]bool, sends)
 	for k, x := range list[:sends] {
 		if x.received == absent || logsResponses && x.answer.outcome == noResponse {
@@ -236,7 +236,7 @@ func (v *linkView) tenureAppends() []int32 {
 // appendsIn returns the appends and snapshots of the link in [lo, hi) of a lane.
 func (v *linkView) appendsIn(l *Lane, d Direction, lo, hi int) []int32 {
 	positions := positionsIn(l.MessagesAround(d, v.there(), v.term), lo, hi)
-	snapshots := positionsIn(l.MessagesAround(d, Channel{v.leader, v.p.Node, raftdiag.MsgSnap}, v.term), lo, hi)
+	snapshots := positionsIn(l.MessagesAround(d, Channel{v.leader, v.p.Node, model.MsgSnap}, v.term), lo, hi)
 	if len(snapshots) > 0 {
 		positions = slices.Concat(positions, snapshots)
 		slices.Sort(positions)
@@ -287,6 +287,6 @@ func (v *linkView) ofTerm(l *Lane, positions []int32) []int32 {
 }
 
 // reachesAbove reports whether an append or a snapshot is known to end above an index.
-func reachesAbove(r *record, index raftdiag.Index) bool {
+func reachesAbove(r *record, index model.Index) bool {
 	return hasLastIndex(r) && lastIndexCarried(r) > index
 }

@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A stall has no end in the voter's lane: a response may come any time later. To pair the rest of that lane for each stall would
@@ -121,12 +121,12 @@ func (v *linkView) pairToEnd(receipts []int32, start, from int) *laterAnswers {
 
 // findListedReceipts returns the range of the voter's receipts that matter to a stall. It begins with the first whose send is listed,
 // or that has none and reaches above an index. Only receipts without a send matter beyond its end.
-func (v *linkView) findListedReceipts(receipts []int32, above raftdiag.Index) (first, end int) {
+func (v *linkView) findListedReceipts(receipts []int32, above model.Index) (first, end int) {
 	sends := sequence[int]{&v.f.memo, v.receiptsKey(topicSends), len(receipts), func(k int) (int, bool) {
 		sent := v.sendOf(receipts[k])
 		return int(sent), sent != absent
 	}}
-	unsent := sequence[raftdiag.Index]{&v.f.memo, v.receiptsKey(topicUnsentIndexes), len(receipts), func(k int) (raftdiag.Index, bool) {
+	unsent := sequence[model.Index]{&v.f.memo, v.receiptsKey(topicUnsentIndexes), len(receipts), func(k int) (model.Index, bool) {
 		if v.sendOf(receipts[k]) != absent {
 			return 0, false
 		}
@@ -134,15 +134,15 @@ func (v *linkView) findListedReceipts(receipts []int32, above raftdiag.Index) (f
 		return lastIndexCarried(r), hasLastIndex(r)
 	}}
 	first = min(sends.first(func(sent int) bool { return sent >= v.listedFrom }),
-		unsent.first(func(last raftdiag.Index) bool { return last > above }))
+		unsent.first(func(last model.Index) bool { return last > above }))
 
 	last := sends.last(func(sent int) bool { return sent < v.hi })
 	if !v.s.Open {
 		key := v.receiptsKey(topicPreviousIndexes)
-		starts := sequence[raftdiag.Index]{&v.f.memo, key, len(receipts), func(k int) (raftdiag.Index, bool) {
+		starts := sequence[model.Index]{&v.f.memo, key, len(receipts), func(k int) (model.Index, bool) {
 			return v.f.rec(int(receipts[k])).index(), true
 		}}
-		last = max(last, starts.last(func(index raftdiag.Index) bool { return index < v.s.Index }))
+		last = max(last, starts.last(func(index model.Index) bool { return index < v.s.Index }))
 	}
 	return first, last + 1
 }

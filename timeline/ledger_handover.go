@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Ready loop logs a message when Raft creates it. Only a second line shows that it was handed to the transport.
@@ -40,15 +40,15 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 
 	torn := false
 	hands := func(o *record) bool {
-		isTransport := o.kind == raftdiag.HandedOver || o.kind == raftdiag.SendFailed
+		isTransport := o.kind == model.HandedOver || o.kind == model.SendFailed
 		switch {
 		case !isTransport || !l.isPerMessage(o) || l.peerOf(o) != l.store.nodes.list[r.to]:
 			return false
-		case o.has(raftdiag.HasType):
+		case o.has(model.HasType):
 			return o.mtype == r.mtype
 		}
-		torn = torn || o.kind == raftdiag.HandedOver // this log normally includes the type, so the line is incomplete
-		return o.kind == raftdiag.SendFailed
+		torn = torn || o.kind == model.HandedOver // this log normally includes the type, so the line is incomplete
+		return o.kind == model.SendFailed
 	}
 
 	continues := false
@@ -56,12 +56,12 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 	end := l.Incarnations[l.incarnationAt(i)].End // pending messages do not survive a restart
 	for k := i + 1; k < end && k < i+256; k++ {
 		o := l.rec(k)
-		continues = continues || o.kind == raftdiag.State || o.kind == raftdiag.Ready
-		if o.kind == raftdiag.State && k > i+64 {
+		continues = continues || o.kind == model.State || o.kind == model.Ready
+		if o.kind == model.State && k > i+64 {
 			break
 		}
 
-		hasIndexes := o.kind == raftdiag.HandedOver && o.has(raftdiag.HasIndex) && r.has(raftdiag.HasIndex)
+		hasIndexes := o.kind == model.HandedOver && o.has(model.HasIndex) && r.has(model.HasIndex)
 		switch {
 		case hasIndexes && o.index() != r.index():
 		case !hands(o):
@@ -82,14 +82,14 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 		}
 
 		o := l.rec(k)
-		hasOtherIndex := o.has(raftdiag.HasIndex) && r.has(raftdiag.HasIndex) && o.b != r.b
+		hasOtherIndex := o.has(model.HasIndex) && r.has(model.HasIndex) && o.b != r.b
 		switch {
-		case hasOtherIndex && o.kind == raftdiag.HandedOver:
+		case hasOtherIndex && o.kind == model.HandedOver:
 		case hands(o) && (k < i-16 || o.time < r.time):
 			needed++
 		case hands(o):
 			spare++
-		case o.kind != raftdiag.Sent || o.to != r.to || o.mtype != r.mtype:
+		case o.kind != model.Sent || o.to != r.to || o.mtype != r.mtype:
 		case needed > 0:
 			needed--
 		default:
@@ -108,12 +108,12 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 
 // countHandOvers counts the lines of the transport in [lo, hi) that may be about a message of c.
 func (l *Lane) countHandOvers(c Channel, lo, hi int) (n int) {
-	for _, i := range slices.Concat(l.positionsOf(raftdiag.HandedOver, lo, hi), l.positionsOf(raftdiag.SendFailed, lo, hi)) {
+	for _, i := range slices.Concat(l.positionsOf(model.HandedOver, lo, hi), l.positionsOf(model.SendFailed, lo, hi)) {
 		o := l.rec(int(i))
 		if !l.isPerMessage(o) {
 			return hi - lo // it stands for any number
 		}
-		if l.peerOf(o) == c.To && (!o.has(raftdiag.HasType) || o.mtype == c.Type) {
+		if l.peerOf(o) == c.To && (!o.has(model.HasType) || o.mtype == c.Type) {
 			n += 1 + o.repeatCount()
 		}
 	}
@@ -128,17 +128,17 @@ type laterMessages struct {
 }
 
 func (m *laterMessages) note(l *Lane, o *record) {
-	isResponse := m.of.mtype == raftdiag.MsgAppResp
+	isResponse := m.of.mtype == model.MsgAppResp
 	switch o.kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		if o.to == m.of.to && o.mtype == m.of.mtype && (isResponse || m.of.carriesEntries()) {
 			m.created++
 		}
-	case raftdiag.HandedOver:
+	case model.HandedOver:
 		if l.isPerMessage(o) && l.peerOf(o) == l.store.nodes.list[m.of.to] {
 			m.otherTypes++
 		}
-	case raftdiag.State, raftdiag.Ready, raftdiag.Received:
+	case model.State, model.Ready, model.Received:
 		if isResponse { // responses may queue for the disk, so only a hand-over that follows at once is known to be theirs
 			m.created = 0
 		}
@@ -150,7 +150,7 @@ func (m *laterMessages) accountFor(o *record) bool {
 	switch {
 	case o.repeatCount() > 0: // it stands for several equal lines
 		return false
-	case !o.has(raftdiag.HasType) && m.otherTypes > 0:
+	case !o.has(model.HasType) && m.otherTypes > 0:
 		m.otherTypes--
 	case m.created > 0:
 		m.created--
@@ -160,10 +160,10 @@ func (m *laterMessages) accountFor(o *record) bool {
 	return true
 }
 
-func (l *Lane) isPerMessage(r *record) bool { return r.has(raftdiag.HasTo) || r.has(raftdiag.HasPeer) }
+func (l *Lane) isPerMessage(r *record) bool { return r.has(model.HasTo) || r.has(model.HasPeer) }
 
-func (l *Lane) peerOf(r *record) raftdiag.NodeID {
-	if r.has(raftdiag.HasPeer) {
+func (l *Lane) peerOf(r *record) model.NodeID {
+	if r.has(model.HasPeer) {
 		return l.store.nodes.list[r.from]
 	}
 	return l.store.nodes.list[r.to]
@@ -173,15 +173,15 @@ func (l *Lane) peerOf(r *record) raftdiag.NodeID {
 // messages. If so, an unlisted message was never created.
 func (l *Lane) listsAll(i, j int) bool {
 	readies, announced, listed := 0, uint64(0), uint64(0)
-	for n := 0; n < 2*blockRows && i > l.lo && l.rec(i).kind != raftdiag.Ready; n++ {
+	for n := 0; n < 2*blockRows && i > l.lo && l.rec(i).kind != model.Ready; n++ {
 		i-- // back up to the Ready that starts this block
 	}
 
 	for k := i; k < j; k++ {
 		r := l.rec(k)
 		switch r.kind {
-		case raftdiag.Ready:
-			if !r.has(raftdiag.HasImmediate) && !r.has(raftdiag.HasPersisted) {
+		case model.Ready:
+			if !r.has(model.HasImmediate) && !r.has(model.HasPersisted) {
 				continue
 			}
 			if readies > 0 && listed < announced {
@@ -189,7 +189,7 @@ func (l *Lane) listsAll(i, j int) bool {
 			}
 			readies++
 			announced, listed = r.announcedMessages(), 0
-		case raftdiag.Sent:
+		case model.Sent:
 			listed++
 		}
 	}
@@ -203,9 +203,9 @@ func (l *Lane) listsAllMessages(ready, reply int) bool {
 	announced, listed := r.announcedMessages(), uint64(0)
 	for i := ready + 1; i < reply; i++ {
 		switch l.rec(i).kind {
-		case raftdiag.Ready:
+		case model.Ready:
 			return listed >= announced
-		case raftdiag.Sent:
+		case model.Sent:
 			listed++
 		}
 	}

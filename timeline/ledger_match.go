@@ -5,12 +5,12 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Match is a voter's match index, as far as the leader's lines show it.
 type Match struct {
-	Index raftdiag.Index
+	Index model.Index
 	By    Proof // the Progress row or the accept that gives Index; none if it is unknown
 	At    int   // the leader's first position at which a row or an accept covers the entry, or -1
 
@@ -26,12 +26,12 @@ type Match struct {
 	isUnchanged bool // By is from before the accept, and a row would have shown a change
 }
 
-func (m *Match) covers(i raftdiag.Index) bool { return m.By.OK() && m.Index >= i }
+func (m *Match) covers(i model.Index) bool { return m.By.OK() && m.Index >= i }
 
 // An acknowledgement is an accept that the leader received.
 type acknowledgement struct {
 	at    int
-	index raftdiag.Index
+	index model.Index
 }
 
 // findExchangesAndMatch lists the exchanges, and determines the match index from them and from the Progress rows.
@@ -76,14 +76,14 @@ func (v *linkView) findExchangesAndMatch() {
 func (v *linkView) listMatchRows() (rows []int32, covering int) {
 	all := positionsIn(v.l.progressRows(v.p.Node), v.lo, v.tenureEnd())
 	all = remember(&v.l.memo, v.tenureKey(topicMatchRows), len(all), func() []int32 {
-		return slices.DeleteFunc(slices.Clone(all), func(i int32) bool { return !v.l.rec(int(i)).has(raftdiag.HasMatch) })
+		return slices.DeleteFunc(slices.Clone(all), func(i int32) bool { return !v.l.rec(int(i)).has(model.HasMatch) })
 	})
-	matches := sequence[raftdiag.Index]{&v.l.memo, v.tenureKey(topicMatchIndexes), len(all), func(k int) (raftdiag.Index, bool) {
+	matches := sequence[model.Index]{&v.l.memo, v.tenureKey(topicMatchIndexes), len(all), func(k int) (model.Index, bool) {
 		return v.matchOf(all[k]), true
 	}}
 
 	rows = positionsIn(all, v.lo, v.hi)
-	if k := matches.first(func(match raftdiag.Index) bool { return match >= v.s.Index }); k < len(rows) {
+	if k := matches.first(func(match model.Index) bool { return match >= v.s.Index }); k < len(rows) {
 		return rows, int(rows[k])
 	}
 	return rows, absent
@@ -95,12 +95,12 @@ func (v *linkView) precedesEntry(row int) bool {
 	if row == absent {
 		return false
 	}
-	created, ok := v.l.First(raftdiag.Proposed, row, v.hi)
-	return ok && v.l.rec(created.I).has(raftdiag.HasIndex) && created.Event().Index == v.s.Index &&
+	created, ok := v.l.First(model.Proposed, row, v.hi)
+	return ok && v.l.rec(created.I).has(model.HasIndex) && created.Event().Index == v.s.Index &&
 		v.l.elapsed(row, created.I+1) > time.Duration(minBeatInterval)
 }
 
-func (v *linkView) matchOf(row int32) raftdiag.Index { return raftdiag.Index(v.l.rec(int(row)).a) }
+func (v *linkView) matchOf(row int32) model.Index { return model.Index(v.l.rec(int(row)).a) }
 
 // listStatedAccepts returns the accepts of the tenure before position end that have an index, and raise it. The list is shared.
 func (v *linkView) listStatedAccepts(end int) []acknowledgement {
@@ -141,7 +141,7 @@ func (v *linkView) listPairedAccepts() []acknowledgement {
 		}
 
 		// Without its request, nothing suggests that a response without a flag is a rejection.
-		if heard.outcome == unknownOutcome && (x.request == nil && v.l.rec(int(heard.at)).has(raftdiag.HasIndex) || x.outcome() == accepted) {
+		if heard.outcome == unknownOutcome && (x.request == nil && v.l.rec(int(heard.at)).has(model.HasIndex) || x.outcome() == accepted) {
 			heard.outcome = accepted
 		}
 		if index, ok := v.l.acknowledged(heard, x.request); ok {
@@ -185,16 +185,16 @@ func (v *linkView) setMatch(rows []int32, covering int, accepts []acknowledgemen
 
 // findIgnoringRow returns the last Progress row of a peer in [lo, hi), if it shows that the leader has ignored the peer's last accept:
 // the row is logged well after the accept, is below it, and stays the last for the patience.
-func (l *Lane) findIgnoringRow(peer raftdiag.NodeID, lo, hi int, p Patience) (row int, ok bool) {
+func (l *Lane) findIgnoringRow(peer model.NodeID, lo, hi int, p Patience) (row int, ok bool) {
 	rows := positionsIn(l.progressRows(peer), lo, hi)
-	responses := positionsIn(l.Receives(Channel{peer, l.Node, raftdiag.MsgAppResp}), lo, hi)
+	responses := positionsIn(l.Receives(Channel{peer, l.Node, model.MsgAppResp}), lo, hi)
 	if len(rows) == 0 || len(responses) == 0 {
 		return 0, false
 	}
 
 	row, at := int(rows[len(rows)-1]), int(responses[len(responses)-1])
 	r, accept := l.rec(row), l.rec(at)
-	if at > row || !r.has(raftdiag.HasMatch) || !accept.isAccept() || accept.index() <= raftdiag.Index(r.a) {
+	if at > row || !r.has(model.HasMatch) || !accept.isAccept() || accept.index() <= model.Index(r.a) {
 		return 0, false
 	}
 
@@ -206,15 +206,15 @@ func (l *Lane) findIgnoringRow(peer raftdiag.NodeID, lo, hi int, p Patience) (ro
 
 // capsHeartbeatsAt reports whether the last of several heartbeats to a peer between a Progress row and position hi carries the row's
 // match index, although more has committed. A library caps the commit index of a heartbeat at the match index.
-func (l *Lane) capsHeartbeatsAt(peer raftdiag.NodeID, row, hi int, p Patience) bool {
-	beats := positionsIn(l.Sends(Channel{l.Node, peer, raftdiag.MsgHeartbeat}), row, hi)
+func (l *Lane) capsHeartbeatsAt(peer model.NodeID, row, hi int, p Patience) bool {
+	beats := positionsIn(l.Sends(Channel{l.Node, peer, model.MsgHeartbeat}), row, hi)
 	if !p.HasHeartbeatType || len(beats) < p.Rounds {
 		return false
 	}
 
 	last, match := l.rec(int(beats[len(beats)-1])), l.rec(row).a
 	commit, _ := l.CommitAt(int(beats[len(beats)-p.Rounds]))
-	return last.has(raftdiag.HasCommit) && last.c == match && uint64(commit) > match
+	return last.has(model.HasCommit) && last.c == match && uint64(commit) > match
 }
 
 // trustLastRow takes a Progress row from before the accept of the entry for the match index, if the leader logs one as soon as an
@@ -236,7 +236,7 @@ func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement, total i
 	responses := v.l.Receives(v.back())
 	for _, i := range rows[max(0, len(rows)-v.pat.Rounds):] {
 		before := positionsIn(responses, int(i)-blockRows, int(i))
-		if len(before) == 0 || v.l.Count(raftdiag.Sent, int(before[len(before)-1]), int(i)) > 0 ||
+		if len(before) == 0 || v.l.Count(model.Sent, int(before[len(before)-1]), int(i)) > 0 ||
 			int64(v.l.elapsed(int(before[len(before)-1]), int(i)+1)) >= minBeatInterval {
 			return
 		}
@@ -253,10 +253,10 @@ func (v *linkView) capMatchByWindow() {
 	}
 
 	row := v.p.Row.Event()
-	if row.Has(raftdiag.HasMatch) || !row.Has(raftdiag.HasNext|raftdiag.HasInflight) || row.Next <= raftdiag.Index(row.Inflight) {
+	if row.Has(model.HasMatch) || !row.Has(model.HasNext|model.HasInflight) || row.Next <= model.Index(row.Inflight) {
 		return
 	}
-	if most := row.Next - raftdiag.Index(row.Inflight) - 1; most < v.s.Index {
+	if most := row.Next - model.Index(row.Inflight) - 1; most < v.s.Index {
 		*m = Match{Index: most, By: v.p.Row, At: -1}
 	}
 }
@@ -274,9 +274,9 @@ func (v *linkView) findResends() {
 		return
 	}
 
-	beats := len(positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}), m.At, v.hi))
+	beats := len(positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, model.MsgHeartbeat}), m.At, v.hi))
 	accepts := v.listPairedAccepts()
-	var acknowledged raftdiag.Index
+	var acknowledged model.Index
 	var again []int32
 	isProven := false
 	for _, i := range v.ofTerm(v.l, positionsIn(v.l.Sends(v.there()), m.At, v.hi)) {
@@ -285,10 +285,10 @@ func (v *linkView) findResends() {
 		}
 
 		r := v.l.rec(int(i))
-		repeatsEntry := r.carriesEntries() && (r.index() < v.s.Index || !r.has(raftdiag.HasIndex) && v.l.printsAppendIndexes)
-		isAcknowledged := r.has(raftdiag.HasIndex) && (lastIndexCarried(r) <= acknowledged || r.index() < acknowledged)
+		repeatsEntry := r.carriesEntries() && (r.index() < v.s.Index || !r.has(model.HasIndex) && v.l.printsAppendIndexes)
+		isAcknowledged := r.has(model.HasIndex) && (lastIndexCarried(r) <= acknowledged || r.index() < acknowledged)
 		bringsNothing := (beats > 0 || v.pat.HasHeartbeatType) && isAcknowledged
-		repeatsEntry = repeatsEntry && (r.has(raftdiag.HasIndex) || v.s.Commit == 0)
+		repeatsEntry = repeatsEntry && (r.has(model.HasIndex) || v.s.Commit == 0)
 		if repeatsEntry || bringsNothing {
 			again, isProven = append(again, i), beats > 0 || repeatsEntry
 		}
@@ -306,14 +306,14 @@ func (v *linkView) findResends() {
 // the entry then. The match index becomes the one from which it resends.
 func (v *linkView) findEarlierResends() {
 	m := v.match
-	if !v.s.Open || !m.By.OK() || v.l.rec(m.By.I).kind != raftdiag.Received {
+	if !v.s.Open || !m.By.OK() || v.l.rec(m.By.I).kind != model.Received {
 		return
 	}
 
 	sends := v.appendsIn(v.l, Out, m.By.I, v.hi)
 	isNew := func(i int32) bool {
 		r := v.l.rec(int(i))
-		return !r.carriesEntries() || !r.has(raftdiag.HasIndex) || reachesAbove(r, m.Index)
+		return !r.carriesEntries() || !r.has(model.HasIndex) || reachesAbove(r, m.Index)
 	}
 	if n := len(sends); n >= v.pat.Rounds && !slices.ContainsFunc(sends, isNew) && v.isOverdue(v.l, m.By.I, int(sends[n-1])+1) {
 		m.Resent, m.IsResent = Proof{v.l, int(sends[n-1])}, true
@@ -329,7 +329,7 @@ func (v *linkView) retractsMatch() bool {
 		if !r.mayHaveTerm(v.term) {
 			continue
 		}
-		if !r.isReject() || !r.has(raftdiag.HasIndex) || r.index() > v.match.Index || r.hintCovers(v.s.Index) {
+		if !r.isReject() || !r.has(model.HasIndex) || r.index() > v.match.Index || r.hintCovers(v.s.Index) {
 			break
 		}
 		n++
@@ -363,7 +363,7 @@ func (v *linkView) weighMatch() Stage {
 		return untrustedStage("", "node %s lost its leadership before it had found where the log of node %s matches", v.leader, n)
 	case m.By.OK():
 		return brokenStage(m.By, "the match index is %d, below entry %d", m.Index, v.s.Index)
-	case v.l.Coverage(In, raftdiag.MsgAppResp, v.pat) == NotLogged:
+	case v.l.Coverage(In, model.MsgAppResp, v.pat) == NotLogged:
 		return v.lacksStatement(Heard)
 	}
 	return brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.s.Index)
@@ -381,7 +381,7 @@ func (v *linkView) mayAcknowledgeEntry() bool {
 		}
 
 		_, isKnown := v.l.acknowledged(x.heard, x.request)
-		isExact := isKnown && (v.l.rec(int(x.heard.at)).has(raftdiag.HasIndex) || !x.request.isUncounted())
+		isExact := isKnown && (v.l.rec(int(x.heard.at)).has(model.HasIndex) || !x.request.isUncounted())
 		if !isExact && first == absent {
 			first = x.heard.at
 		}
@@ -400,7 +400,7 @@ func (v *linkView) weighOwnMatch() Stage {
 	if rows := positionsIn(l.progressRows(v.leader), v.lo, v.hi); len(rows) > 0 {
 		row := Proof{l, int(rows[len(rows)-1])}
 		v.p.Row = row
-		if e := row.Event(); e.Has(raftdiag.HasMatch) {
+		if e := row.Event(); e.Has(model.HasMatch) {
 			v.match.Index, v.match.By = e.Match, row
 			if e.Match >= s.Index {
 				return passedStage(row, "its own match index is %d", e.Match)
@@ -416,7 +416,7 @@ func (v *linkView) weighOwnMatch() Stage {
 		return passedStage(Proof{}, "nothing in its log suggests that its own append failed")
 	}
 
-	switch unstable := raftdiag.Index(row.Event().Unstable); {
+	switch unstable := model.Index(row.Event().Unstable); {
 	case last < s.Index:
 		return brokenStage(row, "the leader's own log ends at %d, below entry %d", last, s.Index)
 	case unstable > 0 && last-min(unstable, last) < s.Index:
@@ -428,9 +428,9 @@ func (v *linkView) weighOwnMatch() Stage {
 }
 
 // acceptsByOrder reports whether a peer's last response is an accept without an index, and its request covers an entry.
-func (ten *Tenure) acceptsByOrder(n raftdiag.NodeID, index raftdiag.Index) bool {
+func (ten *Tenure) acceptsByOrder(n model.NodeID, index model.Index) bool {
 	l := ten.Lane
-	responses := positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End)
+	responses := positionsIn(l.Receives(Channel{n, ten.Leader, model.MsgAppResp}), ten.Begin, ten.End)
 	if len(responses) == 0 || l.outcomeOf(In, l.rec(int(responses[len(responses)-1]))) != accepted {
 		return false
 	}
@@ -440,18 +440,18 @@ func (ten *Tenure) acceptsByOrder(n raftdiag.NodeID, index raftdiag.Index) bool 
 }
 
 // lastAcknowledged returns the highest index that the newest accepts of a peer acknowledge, if those have no index of their own.
-func (ten *Tenure) lastAcknowledged(n raftdiag.NodeID) (match raftdiag.Index, isKnown bool) {
+func (ten *Tenure) lastAcknowledged(n model.NodeID) (match model.Index, isKnown bool) {
 	l := ten.Lane
-	responses := positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End)
+	responses := positionsIn(l.Receives(Channel{n, ten.Leader, model.MsgAppResp}), ten.Begin, ten.End)
 	end := len(responses)
 	for end > 0 && l.rec(int(responses[end-1])).isReject() {
 		end--
 	}
-	if end == 0 || l.rec(int(responses[end-1])).has(raftdiag.HasIndex) {
+	if end == 0 || l.rec(int(responses[end-1])).has(model.HasIndex) {
 		return 0, false
 	}
 
-	appends := positionsIn(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp}), ten.Begin, int(responses[end-1]))
+	appends := positionsIn(l.Sends(Channel{ten.Leader, n, model.MsgApp}), ten.Begin, int(responses[end-1]))
 	appends = appends[max(0, len(appends)-blockRows):] // a response without an index belongs to one of the newest
 	if len(appends) == 0 {
 		return 0, false

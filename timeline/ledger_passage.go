@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A line at a stage proves passage, whether or not the stage is trusted. The exceptions are lines that are written before their
@@ -40,7 +40,7 @@ func (v *linkView) describeHeard() Stage {
 	switch r := v.l.rec(last.I); {
 	case r.isReject():
 		return passedStage(last, "its rejection arrived")
-	case r.has(raftdiag.HasIndex):
+	case r.has(model.HasIndex):
 		return passedStage(last, "%d responses arrived, none of which covers it", len(heard))
 	}
 	return passedStage(last, "its response arrived")
@@ -141,7 +141,7 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage Stage, isBlocked boo
 		v.p.Reply = reply
 		return brokenStage(v.p.Receipt, "node %s received it, but responded only after the leader had lost leadership", n), true
 	}
-	if v.f.handed.has(raftdiag.MsgAppResp) {
+	if v.f.handed.has(model.MsgAppResp) {
 		return stage, false
 	}
 
@@ -166,16 +166,16 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage Stage, isBlocked boo
 // findUnstoredRow returns the voter's newest row if it shows unpersisted entries: since the receipt, the stored log ends below
 // the entry and does not grow. stays reports whether that lasts for the voter's patience, with as many rows as it has rounds.
 func (v *linkView) findUnstoredRow(receipt int) (row Proof, stays bool) {
-	var stored raftdiag.Index
+	var stored model.Index
 	var rows []int
-	for _, q := range v.f.All(raftdiag.LogRow, receipt, v.f.hi) {
+	for _, q := range v.f.All(model.LogRow, receipt, v.f.hi) {
 		e := q.Event()
 		predatesAppend := e.Unstable == 0 && len(rows) == 0
-		if !e.Has(raftdiag.HasLast|raftdiag.HasUnstable) || predatesAppend {
+		if !e.Has(model.HasLast|model.HasUnstable) || predatesAppend {
 			continue
 		}
 
-		now := e.Last - raftdiag.Index(e.Unstable)
+		now := e.Last - model.Index(e.Unstable)
 		if e.Unstable == 0 || now >= v.s.Index || len(rows) > 0 && now != stored {
 			return Proof{}, false
 		}
@@ -193,7 +193,7 @@ func (v *linkView) findUnstoredRow(receipt int) (row Proof, stays bool) {
 // are fewer than Patience.Rounds, or if the Raft loop logs anything after the first of them.
 func (v *linkView) countUnprocessed(reply int) int {
 	var arrived []int32
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		if v.f.Prints(Out, responseTo[mt]) > 0 {
 			receipts := v.f.MessagesAround(In, Channel{v.leader, v.p.Node, mt}, v.term)
 			arrived = append(arrived, v.ofTerm(v.f, positionsIn(receipts, reply, v.f.hi))...)
@@ -222,7 +222,7 @@ func (v *linkView) isDeliveredTooLate() bool {
 
 // isStaleAppend reports whether the voter was in a later term when it received the append at position i.
 func (v *linkView) isStaleAppend(i int) bool {
-	if v.f.kinds[raftdiag.Ready] > 0 || len(v.f.samples) > 0 { // the state after the receipt shows it
+	if v.f.kinds[model.Ready] > 0 || len(v.f.samples) > 0 { // the state after the receipt shows it
 		i += blockRows
 	}
 	role, ok := v.f.RoleAt(i)
@@ -238,7 +238,7 @@ func (v *linkView) followPausedProbe() {
 		return
 	}
 
-	back := Channel{n, v.leader, raftdiag.MsgHeartbeatResp}
+	back := Channel{n, v.leader, model.MsgHeartbeatResp}
 	responses := v.messagesOfTerm(v.f, Out, back)
 	coverage := v.l.Coverage(In, back.Type, v.pat)
 	noneArrived := coverage != NotLogged && len(positionsIn(v.l.Receives(back), v.lo, v.hi)) == 0
@@ -275,7 +275,7 @@ func (v *linkView) findStrippedEntries() {
 	isEmptyAtStart := func(l *Lane, positions []int32) []int32 {
 		return slices.DeleteFunc(slices.Clone(positions), func(i int32) bool {
 			r := l.rec(int(i))
-			return !r.isEmptyAppend() || !r.has(raftdiag.HasIndex) || r.index() != start
+			return !r.isEmptyAppend() || !r.has(model.HasIndex) || r.index() != start
 		})
 	}
 

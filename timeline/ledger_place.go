@@ -3,7 +3,7 @@ package timeline
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Gate is a step that an entry passes on its way to commit.
@@ -57,17 +57,17 @@ type Mark struct {
 type Place struct {
 	Ledger *Ledger
 
-	Node   raftdiag.NodeID
+	Node   model.NodeID
 	Leader bool
 	Lane   *Lane // nil if the voter's log is missing
 	Marks  [NumGates]Mark
 	Stop   Gate // the first gate from Sent to Matched without a yes, or Committed if all have one
 
-	MatchAt  int            // the leader's first position at which the match index covers the entry, or -1
-	Match    raftdiag.Index // the voter's match index on the leader
+	MatchAt  int         // the leader's first position at which the match index covers the entry, or -1
+	Match    model.Index // the voter's match index on the leader
 	MatchBy  Proof
 	Head     Proof // the oldest append above the match, on the leader
-	HeadLast raftdiag.Index
+	HeadLast model.Index
 	Attempts int     // appends that cover the head
 	Row      Proof   // the leader's newest Progress row for the voter
 	Receipt  Proof   // the voter's receipt of the head
@@ -94,7 +94,7 @@ type Place struct {
 }
 
 // Place returns the ledger of voter n in a stall, as one mark for each gate.
-func (t *Timeline) Place(s *Stall, n raftdiag.NodeID, pat Patience) Place {
+func (t *Timeline) Place(s *Stall, n model.NodeID, pat Patience) Place {
 	v := t.newLinkView(s, n, pat)
 	v.fillLedger()
 

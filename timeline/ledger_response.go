@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A reply of the Raft paper has a term and a flag, and no index. What it acknowledges follows from its request, which is an
@@ -57,7 +57,7 @@ func (l *Lane) pairResponses(d Direction, appends, responses []int32, known link
 	next := 0
 	for _, at := range responses {
 		for ; next < len(appends) && appends[next] < at; next++ {
-			if hasSnapshotReplies && l.rec(int(appends[next])).mtype == raftdiag.MsgSnap {
+			if hasSnapshotReplies && l.rec(int(appends[next])).mtype == model.MsgSnap {
 				snapshots = append(snapshots, next)
 			} else {
 				pending = append(pending, next)
@@ -98,7 +98,7 @@ func (l *Lane) outcomeOf(d Direction, r *record) outcome {
 	switch {
 	case r.isReject():
 		return rejected
-	case r.has(raftdiag.HasReject), l.rejected[d]:
+	case r.has(model.HasReject), l.rejected[d]:
 		return accepted
 	}
 	return unknownOutcome
@@ -109,7 +109,7 @@ func (l *Lane) outcomeOf(d Direction, r *record) outcome {
 // A rejection has the index at which its append starts, and an accept the index at which that ends.
 func (l *Lane) findRequest(r *record, found *response, appends []int32, pending []int) (k int, isByValue bool) {
 	newest := len(pending) - 1
-	if !r.has(raftdiag.HasIndex) {
+	if !r.has(model.HasIndex) {
 		return newest, false
 	}
 
@@ -123,7 +123,7 @@ func (l *Lane) findRequest(r *record, found *response, appends []int32, pending 
 	}
 
 	if found.outcome != accepted {
-		if k := search(func(a *record) bool { return a.mtype == raftdiag.MsgApp && a.index() == r.index() }); k >= 0 {
+		if k := search(func(a *record) bool { return a.mtype == model.MsgApp && a.index() == r.index() }); k >= 0 {
 			return k, true
 		}
 	}
@@ -147,11 +147,11 @@ func (l *Lane) findRequest(r *record, found *response, appends []int32, pending 
 }
 
 // acknowledged returns the index up to which a response shows the follower's log to match. request may be nil.
-func (l *Lane) acknowledged(r response, request *record) (raftdiag.Index, bool) {
+func (l *Lane) acknowledged(r response, request *record) (model.Index, bool) {
 	if r.outcome != accepted && r.outcome != fallsShort {
 		return 0, false
 	}
-	if line := l.rec(int(r.at)); line.has(raftdiag.HasIndex) {
+	if line := l.rec(int(r.at)); line.has(model.HasIndex) {
 		return line.index(), true
 	}
 	if r.isAmbiguous || request == nil || !hasLastIndex(request) {
@@ -187,11 +187,11 @@ func (l *Lane) Pairs(lo, hi int) iter.Seq[ResponsePair] {
 		for _, d := range [...]Direction{Out, In} {
 			back := map[Direction]Direction{Out: In, In: Out}[d]
 			for _, c := range l.Channels(d) {
-				if c.Type != raftdiag.MsgApp {
+				if c.Type != model.MsgApp {
 					continue
 				}
 
-				all, responses := l.messagesOf(d, c), l.messagesOf(back, Channel{c.To, c.From, raftdiag.MsgAppResp})
+				all, responses := l.messagesOf(d, c), l.messagesOf(back, Channel{c.To, c.From, model.MsgAppResp})
 				appends := positionsIn(all, lo, hi)
 				paired, _ := l.pairResponses(back, appends, positionsIn(responses, lo, hi), linkFacts{})
 				for k, r := range paired {

@@ -3,7 +3,7 @@ package timeline
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // linkFacts are what is known of a link beyond the lines that are being paired.
@@ -26,7 +26,7 @@ func (l *Lane) markGuesses(d Direction, appends []int32, paired []response, isBy
 		// Appends from the same index get equal rejections, so only the index of an accept identifies its append.
 		if r := &paired[k]; isUnanswered && r.outcome != noResponse {
 			line := l.rec(int(r.at))
-			r.isAmbiguous = r.isAmbiguous || !line.has(raftdiag.HasIndex) || line.isReject()
+			r.isAmbiguous = r.isAmbiguous || !line.has(model.HasIndex) || line.isReject()
 		}
 	}
 }
@@ -85,7 +85,7 @@ func (l *Lane) markOutnumbered(d Direction, appends []int32, paired []response) 
 	for k := inOrder + 1; k <= last; k++ {
 		r, answered := l.rec(int(appends[k])), l.rec(int(appends[inOrder]))
 		isCovered := hasLastIndex(r) && hasLastIndex(answered) && lastIndexCarried(answered) >= lastIndexCarried(r)
-		isGuess := paired[k].outcome == accepted && !l.rec(int(paired[k].at)).has(raftdiag.HasIndex)
+		isGuess := paired[k].outcome == accepted && !l.rec(int(paired[k].at)).has(model.HasIndex)
 		isSettled := !isPipelined && r.carriesEntries() && hasLastIndex(r) && lastIndexCarried(r) <= commit
 		if isGuess && !isCovered && !isSettled {
 			paired[k].isAmbiguous = true
@@ -106,7 +106,7 @@ func (l *Lane) markOutnumbered(d Direction, appends []int32, paired []response) 
 func (l *Lane) countInFlight(d Direction, appends []int32, paired []response, last int) (count int, isPipelined bool) {
 	fallsSilent := len(appends)-1-last >= DefaultPatience.Rounds
 	for k := max(0, last-pendingWindow); k < last; k++ {
-		mayRejectLater := paired[k].outcome == rejected && paired[k].at > appends[k+1] && !l.rec(int(paired[k].at)).has(raftdiag.HasIndex)
+		mayRejectLater := paired[k].outcome == rejected && paired[k].at > appends[k+1] && !l.rec(int(paired[k].at)).has(model.HasIndex)
 		if paired[k].outcome != noResponse && !mayRejectLater {
 			continue
 		}

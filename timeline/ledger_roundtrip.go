@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Slow is not stuck: the patience also covers the recent round trips. A message that is younger than a few of them is in flight.
@@ -37,13 +37,13 @@ func (p *pace) steady() int { return slices.Min(p.waits[:]) }
 
 // roundTrip returns the shortest time that a peer took to acknowledge one of its last entries in the tenure. It is 0 if the lines do
 // not show that, or if it is so long that the peer was catching up.
-func (ten *Tenure) roundTrip(n raftdiag.NodeID) time.Duration {
+func (ten *Tenure) roundTrip(n model.NodeID) time.Duration {
 	l := ten.Lane
 	lines := positionsIn(l.progressRows(n), ten.Begin, ten.End)
-	matchAt := func(k int) raftdiag.Index { return raftdiag.Index(l.rec(int(lines[k])).a) }
+	matchAt := func(k int) model.Index { return model.Index(l.rec(int(lines[k])).a) }
 	if len(lines) == 0 {
-		lines = positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), ten.Begin, ten.End)
-		matchAt = func(k int) raftdiag.Index { return l.rec(int(lines[k])).index() }
+		lines = positionsIn(l.Receives(Channel{n, ten.Leader, model.MsgAppResp}), ten.Begin, ten.End)
+		matchAt = func(k int) model.Index { return l.rec(int(lines[k])).index() }
 	}
 
 	entries := stepsBetween(l.lasts, ten.Begin-1, ten.End)
@@ -72,7 +72,7 @@ func (ten *Tenure) commitTime(i int, early time.Duration) time.Duration {
 	for _, c := range commits[max(0, len(commits)-steadyTrips):] {
 		// An entry that only its match index shows has an unknown age.
 		created := positionReaching(entries, c.Value)
-		if created >= 0 && created < int(c.At) && l.rec(created).kind != raftdiag.ProgressRow {
+		if created >= 0 && created < int(c.At) && l.rec(created).kind != model.ProgressRow {
 			times = append(times, l.elapsed(created, int(c.At)+1))
 		}
 	}
@@ -90,7 +90,7 @@ func (ten *Tenure) commitTime(i int, early time.Duration) time.Duration {
 func (ten *Tenure) electionTime() time.Duration {
 	l, asked := ten.Lane, ten.Begin
 	for c, positions := range l.sends.all() {
-		if k := lastIndexBefore(positions, ten.Begin); c.Type == raftdiag.MsgVote && k >= 0 && l.rec(int(positions[k])).hasTerm(ten.Term) {
+		if k := lastIndexBefore(positions, ten.Begin); c.Type == model.MsgVote && k >= 0 && l.rec(int(positions[k])).hasTerm(ten.Term) {
 			asked = min(asked, int(positions[k]))
 		}
 	}
@@ -105,7 +105,7 @@ func (ten *Tenure) isInFlight(from, to int) bool {
 
 	var slowest time.Duration
 	for _, c := range l.receives.channels {
-		if c.Type == raftdiag.MsgAppResp && usual > 0 {
+		if c.Type == model.MsgAppResp && usual > 0 {
 			slowest = max(slowest, ten.roundTrip(c.From))
 		}
 	}
@@ -149,9 +149,9 @@ func (ten *Tenure) heartbeatLag(from, to int) time.Duration {
 	return slices.Min(lags)
 }
 
-var heartbeatAnsweredBy = map[raftdiag.MessageType]raftdiag.MessageType{
-	raftdiag.MsgHeartbeatResp: raftdiag.MsgHeartbeat,
-	raftdiag.MsgAppResp:       raftdiag.MsgApp,
+var heartbeatAnsweredBy = map[model.MessageType]model.MessageType{
+	model.MsgHeartbeatResp: model.MsgHeartbeat,
+	model.MsgAppResp:       model.MsgApp,
 }
 
 // isUsualWait reports whether an entry that has committed waited no longer than a burst of writes does at the pace before it.
@@ -161,8 +161,8 @@ func (ten *Tenure) isUsualWait(from, to int) bool {
 }
 
 // isRejectedSince reports whether a peer's rejection arrives after position i. Its answer is then no longer in flight.
-func (ten *Tenure) isRejectedSince(n raftdiag.NodeID, i int) bool {
+func (ten *Tenure) isRejectedSince(n model.NodeID, i int) bool {
 	l := ten.Lane
-	responses := positionsIn(l.Receives(Channel{n, ten.Leader, raftdiag.MsgAppResp}), i, ten.End)
+	responses := positionsIn(l.Receives(Channel{n, ten.Leader, model.MsgAppResp}), i, ten.End)
 	return slices.ContainsFunc(responses, func(at int32) bool { return l.rec(int(at)).isReject() })
 }

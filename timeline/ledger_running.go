@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Whether the voter was running while the entry waited. A later stop, such as a teardown or Ctrl-C, explains nothing.
@@ -42,7 +42,7 @@ func (v *linkView) findPause() Proof {
 	before, after := v.findDeliveriesAround(gap.Last + 1)
 	coversWait := before >= v.lo && !v.isOverdue(v.l, v.s.From, before) && after > v.s.From
 	resumesReceiving := after < v.l.hi // a voter that is cut off is also silent, until it campaigns
-	if !coversWait || !resumesReceiving || v.f.Count(raftdiag.Sent, request, gap.Last+1) == 0 {
+	if !coversWait || !resumesReceiving || v.f.Count(model.Sent, request, gap.Last+1) == 0 {
 		return Proof{}
 	}
 
@@ -82,7 +82,7 @@ func (v *linkView) findRestart() Proof {
 
 		// The last message to arrive before the break was sent before the entry was overdue, and the first after it later.
 		before, after := v.findDeliveriesAround(run.Begin)
-		heard, _ := neighbours([][]int32{v.f.byKind[raftdiag.Received]}, run.Begin-1, v.f.lo, v.f.hi)
+		heard, _ := neighbours([][]int32{v.f.byKind[model.Received]}, run.Begin-1, v.f.lo, v.f.hi)
 		wasConnected := before >= v.lo && v.f.Elections(heard, run.Begin) == 0
 		if wasConnected && !v.isOverdue(v.l, v.s.From, before) && after > v.s.From {
 			return Proof{v.f, run.Begin}
@@ -95,7 +95,7 @@ func (v *linkView) findRestart() Proof {
 // receives from there on. They default to just outside the leader's lane.
 func (v *linkView) findDeliveriesAround(i int) (before, after int) {
 	before, after = v.l.lo-1, v.l.hi
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		p := v.t.Pair(Channel{v.leader, v.p.Node, mt})
 		for j, k := range p.SendOf {
 			switch {
@@ -192,7 +192,7 @@ func (v *linkView) findSilence() {
 	}
 
 	// The leader's transport reports the same errors for a process that has ended.
-	if by := stages[Received].By; stages[Received].IsBroken() && by.Lane == v.l && by.Event().Kind == raftdiag.SendFailed && !p.Refused {
+	if by := stages[Received].By; stages[Received].IsBroken() && by.Lane == v.l && by.Event().Kind == model.SendFailed && !p.Refused {
 		stages[Received] = v.endsTooSoon(p.Node, "node %s's log ends as the leader's sends to it begin to fail", p.Node)
 	}
 	if !stages[Sent].IsBroken() && !stages[Received].IsBroken() {
@@ -202,7 +202,7 @@ func (v *linkView) findSilence() {
 
 // logsHeartbeats reports whether the lane shows the heartbeats that its node receives.
 func (l *Lane) logsHeartbeats(p Patience) bool {
-	return len(l.rounds[heardRound]) > 0 && (!p.HasHeartbeatType || l.Prints(In, raftdiag.MsgHeartbeat) > 0)
+	return len(l.rounds[heardRound]) > 0 && (!p.HasHeartbeatType || l.Prints(In, model.MsgHeartbeat) > 0)
 }
 
 // silentTimeouts is for how many election timeouts the leader's log must outlast a silent voter's. A randomised timeout is up to
@@ -222,10 +222,10 @@ func (v *linkView) isSilentSince(heard int) bool {
 	isAsked := v.l.sendsToSince(v.p.Node, heard) || len(v.p.Failures) > 0
 	showsCampaign := func(l *Lane) bool {
 		return slices.ContainsFunc(l.roles, func(r RoleStep) bool {
-			return !l.rec(int(r.At)).isMessage() && (r.Role == raftdiag.Candidate || r.Role == raftdiag.PreCandidate)
+			return !l.rec(int(r.At)).isMessage() && (r.Role == model.Candidate || r.Role == model.PreCandidate)
 		})
 	}
-	if !isAsked && (v.f.Shows(raftdiag.RoleChanged)+v.f.Shows(raftdiag.State) == 0 ||
+	if !isAsked && (v.f.Shows(model.RoleChanged)+v.f.Shows(model.State) == 0 ||
 		v.pat.MayUseCalls && !slices.ContainsFunc(v.t.Lanes, showsCampaign)) {
 		return false
 	}
@@ -237,7 +237,7 @@ func (v *linkView) isSilentSince(heard int) bool {
 			request = max(request, int(positions[len(positions)-1]))
 		}
 	}
-	leavesNoReceipt := v.f.Count(raftdiag.Sent, request, v.f.hi) > 0 && len(v.lines[Answered]) >= len(v.lines[Received])
+	leavesNoReceipt := v.f.Count(model.Sent, request, v.f.hi) > 0 && len(v.lines[Answered]) >= len(v.lines[Received])
 
 	// One whose responses were lost for a while before its log ends had another fault first.
 	undelivered := 0
@@ -300,7 +300,7 @@ func (t *Timeline) EstimateElectionTimeout(leader *Lane) time.Duration {
 
 // waitBefore returns the time from the last message, start or campaign before position i, or 0.
 func (l *Lane) waitBefore(i int) time.Duration {
-	lists := [][]int32{l.byKind[raftdiag.Received], l.byKind[raftdiag.Sent], l.byKind[raftdiag.Booted], l.rounds[electionRound]}
+	lists := [][]int32{l.byKind[model.Received], l.byKind[model.Sent], l.byKind[model.Booted], l.rounds[electionRound]}
 	from, _ := neighbours(lists, i-1, l.lo, l.hi)
 	return l.elapsed(from, i+1)
 }

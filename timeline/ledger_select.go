@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // selectExchanges sets the exchanges that concern the entry, and their lines.
@@ -51,16 +51,16 @@ func (v *linkView) dropHeartbeats(list []exchange) []exchange {
 
 // matchByHeartbeat returns the commit index of the leader's last heartbeat to the voter. A library caps it at the voter's match index,
 // so it shows that index where the accepts are missing from the log.
-func (v *linkView) matchByHeartbeat() raftdiag.Index {
+func (v *linkView) matchByHeartbeat() model.Index {
 	if v.l == nil || !v.pat.HasHeartbeatType || !v.s.Open {
 		return 0
 	}
 
-	beats := positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}), v.lo, v.hi)
+	beats := positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, model.MsgHeartbeat}), v.lo, v.hi)
 	if len(beats) == 0 || !v.mayLackLines(v.l, v.lo, v.hi, 1) {
 		return 0
 	}
-	return min(raftdiag.Index(v.l.rec(int(beats[len(beats)-1])).c), v.s.Index-1)
+	return min(model.Index(v.l.rec(int(beats[len(beats)-1])).c), v.s.Index-1)
 }
 
 // dropAnsweredBefore drops the first appends if they precede the entry, and were answered without a flag before the leader went on to
@@ -80,9 +80,9 @@ func (v *linkView) dropAnsweredBefore(list []exchange) []exchange {
 
 // listRejectedProbes returns the appends of the stall, if the voter has accepted none since it rejected one that
 // continues its log. A leader need not send the stuck entry until the two logs match.
-func (v *linkView) listRejectedProbes(has raftdiag.Index) []exchange {
+func (v *linkView) listRejectedProbes(has model.Index) []exchange {
 	refused := slices.IndexFunc(v.all, func(x exchange) bool {
-		return x.sent != absent && x.request.has(raftdiag.HasIndex) && x.request.index() <= has && x.outcome() == rejected
+		return x.sent != absent && x.request.has(model.HasIndex) && x.request.index() <= has && x.outcome() == rejected
 	})
 	if refused < 0 || slices.ContainsFunc(v.all[refused:], func(x exchange) bool { return x.outcome() == accepted }) {
 		return nil
@@ -102,7 +102,7 @@ func (v *linkView) rejectsOnlyEchoes() bool {
 		if x.received == absent {
 			return false
 		}
-		return x.answer.outcome == rejected || v.f.Prints(Out, raftdiag.MsgAppResp) == 0 && reachesAbove(x.request, v.s.Index-1)
+		return x.answer.outcome == rejected || v.f.Prints(Out, model.MsgAppResp) == 0 && reachesAbove(x.request, v.s.Index-1)
 	})
 	refused = refused[len(refused)/2:] // the first may precede the stall
 	return len(refused) > 0 && !slices.ContainsFunc(refused, func(x exchange) bool { return x.start() < int64(v.s.Index) })
@@ -131,13 +131,13 @@ func keep(list []exchange, fits func(*exchange) bool) (kept []exchange) {
 }
 
 // lowerBound returns the index up to which the leader need not send the voter anything.
-func (v *linkView) lowerBound() raftdiag.Index {
+func (v *linkView) lowerBound() model.Index {
 	switch {
 	case v.l == nil, !v.s.Open:
 		return v.s.Index - 1
 	case v.match.By.OK():
 		return min(v.match.Index, v.s.Index-1)
-	case v.l.Prints(In, raftdiag.MsgAppResp) > 0 && len(positionsIn(v.l.Receives(v.back()), v.lo, v.hi)) == 0:
+	case v.l.Prints(In, model.MsgAppResp) > 0 && len(positionsIn(v.l.Receives(v.back()), v.lo, v.hi)) == 0:
 		return 0 // the voter never responded, so the leader still waits for its first append
 	}
 
@@ -147,7 +147,7 @@ func (v *linkView) lowerBound() raftdiag.Index {
 	if sends := positionsIn(v.l.Sends(v.there()), v.lo, v.hi); len(sends) > 0 && awaitsAccept {
 		at := int(sends[len(sends)-1])
 		commit, _ := v.l.CommitAt(at + 1)
-		if r := v.l.rec(at); r.carriesEntries() && r.has(raftdiag.HasIndex) && lastIndexCarried(r) <= commit {
+		if r := v.l.rec(at); r.carriesEntries() && r.has(model.HasIndex) && lastIndexCarried(r) <= commit {
 			return r.index()
 		}
 	}
@@ -156,7 +156,7 @@ func (v *linkView) lowerBound() raftdiag.Index {
 
 // mayReachAbove reports whether a sent append may end above an index. If its fields do not tell, any that follows the entry may,
 // and so may one whose response the leader still waits for.
-func (v *linkView) mayReachAbove(x *exchange, index raftdiag.Index) bool {
+func (v *linkView) mayReachAbove(x *exchange, index model.Index) bool {
 	r := x.request
 	switch {
 	case reachesAbove(r, index):
@@ -165,9 +165,9 @@ func (v *linkView) mayReachAbove(x *exchange, index raftdiag.Index) bool {
 		return false
 	}
 
-	isAwaited := r.carriesEntries() && v.l.Prints(In, raftdiag.MsgAppResp)+v.l.Prints(In, raftdiag.MsgVoteResp) > 0 &&
+	isAwaited := r.carriesEntries() && v.l.Prints(In, model.MsgAppResp)+v.l.Prints(In, model.MsgVoteResp) > 0 &&
 		len(positionsIn(v.l.Receives(v.back()), int(x.sent), v.hi)) == 0
-	return int(x.sent) >= v.s.From || r.mtype == raftdiag.MsgSnap || isAwaited
+	return int(x.sent) >= v.s.From || r.mtype == model.MsgSnap || isAwaited
 }
 
 // coversHead reports whether an exchange without a logged send is known to reach as far as the first append that counts.
@@ -184,11 +184,11 @@ func (v *linkView) coversHead(x *exchange) bool {
 
 // keepPendingSnapshot keeps only the snapshots if the voter's Progress is in StateSnapshot, in which the leader sends no appends.
 func (v *linkView) keepPendingSnapshot(list []exchange) []exchange {
-	isPending := v.p.Row.OK() && v.p.Row.Event().Progress.State == raftdiag.Snapshot
-	if !isPending || len(v.l.Sends(Channel{v.leader, v.p.Node, raftdiag.MsgSnap})) == 0 {
+	isPending := v.p.Row.OK() && v.p.Row.Event().Progress.State == model.Snapshot
+	if !isPending || len(v.l.Sends(Channel{v.leader, v.p.Node, model.MsgSnap})) == 0 {
 		return list
 	}
-	return keep(list, func(x *exchange) bool { return x.request.mtype == raftdiag.MsgSnap })
+	return keep(list, func(x *exchange) bool { return x.request.mtype == model.MsgSnap })
 }
 
 // dropSettled drops the exchanges up to the last response that does not acknowledge the entry, if that is long past. The

@@ -5,7 +5,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Patience is how long an entry may wait before it counts as stuck.
@@ -41,14 +41,14 @@ const healedFactor = 3
 // A Stall is a period in which a leader's entries remain uncommitted for longer than the patience.
 type Stall struct {
 	Tenure   *Tenure
-	Index    raftdiag.Index // the first stuck entry
-	Last     raftdiag.Index // the last index known when the stall ended
-	From, To int            // positions in the leader's lane: from the entry's first appearance to its commit or the end of the tenure
-	Open     bool           // not committed within the tenure
+	Index    model.Index // the first stuck entry
+	Last     model.Index // the last index known when the stall ended
+	From, To int         // positions in the leader's lane: from the entry's first appearance to its commit or the end of the tenure
+	Open     bool        // not committed within the tenure
 	Rounds   int
-	Unlogged bool           // no node logs a commit, so the entry may have committed
-	ByClock  bool           // the wait has no rounds and was measured by timestamps
-	Commit   raftdiag.Index // the commit index while it lasted
+	Unlogged bool        // no node logs a commit, so the entry may have committed
+	ByClock  bool        // the wait has no rounds and was measured by timestamps
+	Commit   model.Index // the commit index while it lasted
 
 	// Until is set if the tenure is too short for a stall, and nothing commits under the next leaders either. It is the position up
 	// to which the leader's lane shows that.
@@ -65,7 +65,7 @@ type Stall struct {
 type wait struct {
 	from, to     int
 	still        int // from, or the last commit after it: the entries of a backlog are old, and not stuck
-	commit, last raftdiag.Index
+	commit, last model.Index
 	open         bool
 	steady       int // the rounds that the entries before it waited
 }
@@ -84,7 +84,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 	last, _ := l.LastAt(ten.Begin + 1)
 	type pendingEntry struct {
 		at   int
-		last raftdiag.Index
+		last model.Index
 	}
 
 	var queue []pendingEntry
@@ -165,7 +165,7 @@ func (ten *Tenure) Stalls(p Patience) []Stall {
 }
 
 // After returns the wait of the first entry above an index within the stall, if that outlasts the patience too.
-func (s Stall) After(index raftdiag.Index, p Patience) (Stall, bool) {
+func (s Stall) After(index model.Index, p Patience) (Stall, bool) {
 	l := s.Tenure.Lane
 	lasts := stepsBetween(l.lasts, s.From-1, s.To)
 	k := slices.IndexFunc(lasts, func(st Step) bool { return st.Value > index })
@@ -179,7 +179,7 @@ func (s Stall) After(index raftdiag.Index, p Patience) (Stall, bool) {
 
 // commitAt is [Lane.CommitAt] within the tenure. A log that shows no commit index may still show that nothing has committed: it
 // begins at boot, or it has the election and no commit index at all. A program may omit a zero, or start from -1.
-func (ten *Tenure) commitAt(i int, p Patience) (commit raftdiag.Index, isKnown bool) {
+func (ten *Tenure) commitAt(i int, p Patience) (commit model.Index, isKnown bool) {
 	l := ten.Lane
 	if commit, isKnown = l.CommitAt(i); isKnown || !p.InfersTypes && !p.InfersStages {
 		return commit, isKnown
@@ -211,7 +211,7 @@ func (ten *Tenure) findWaiting(p Patience) (Stall, bool) {
 }
 
 // findEntryAbove returns the position at which the leader's log first grows beyond an index, or else the start of the tenure.
-func (ten *Tenure) findEntryAbove(index raftdiag.Index) int {
+func (ten *Tenure) findEntryAbove(index model.Index) int {
 	return max(ten.Begin, positionReaching(stepsBetween(ten.Lane.lasts, ten.Begin-1, ten.End), index+1))
 }
 
@@ -285,9 +285,9 @@ func (ten *Tenure) evaluateStall(p Patience, usual int, w wait) (Stall, bool) {
 			clock *= healedFactor
 		}
 		s.ByClock = true
-		proposal, _ := l.Last(raftdiag.Proposed, to)
-		keepsProposing := open && l.Count(raftdiag.Proposed, from, to) >= p.Rounds && l.Overdue(p, from, proposal.I)
-		keepsTimingOut := open && l.Count(raftdiag.ProposalTimedOut, from, to) > 1 // one may be that of an earlier write
+		proposal, _ := l.Last(model.Proposed, to)
+		keepsProposing := open && l.Count(model.Proposed, from, to) >= p.Rounds && l.Overdue(p, from, proposal.I)
+		keepsTimingOut := open && l.Count(model.ProposalTimedOut, from, to) > 1 // one may be that of an earlier write
 		return s, (wait >= clock || keepsProposing || keepsTimingOut) && l.confirmsCommit(w.from, to, 0, w.commit)
 	}
 	return s, false
@@ -296,12 +296,12 @@ func (ten *Tenure) evaluateStall(p Patience, usual int, w wait) (Stall, bool) {
 // isBurst reports whether the rounds between i and j passed within one heartbeat interval. An implementation without
 // MsgHeartbeat resends its appends on every proposal and rejection.
 func (l *Lane) isBurst(i, j int) bool {
-	return l.Prints(Out, raftdiag.MsgHeartbeat) == 0 && l.kinds[raftdiag.Ready] == 0 && l.atOnce(i, j)
+	return l.Prints(Out, model.MsgHeartbeat) == 0 && l.kinds[model.Ready] == 0 && l.atOnce(i, j)
 }
 
 // confirmsCommit reports whether the lane shows the commit index unchanged at least need rounds into (from, to), or would have
 // logged a change.
-func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
+func (l *Lane) confirmsCommit(from, to, need int, commit model.Index) bool {
 	mayBeHidden := l.mayHideCommit(from, to, commit)
 	for k := sort.Search(len(l.samples), func(k int) bool { return int(l.samples[k]) >= to }) - 1; k >= 0 && int(l.samples[k]) > from; k-- {
 		i := int(l.samples[k])
@@ -321,36 +321,36 @@ func (l *Lane) confirmsCommit(from, to, need int, commit raftdiag.Index) bool {
 	}
 
 	// A node that logs its commits would have logged this one.
-	logsCommits := l.kinds[raftdiag.Committed] > 0 || l.kinds[raftdiag.EntryCommitted] > 0 || l.repliesAfterCommits()
+	logsCommits := l.kinds[model.Committed] > 0 || l.kinds[model.EntryCommitted] > 0 || l.repliesAfterCommits()
 	return logsCommits || l.hidesCommits()
 }
 
 // sendsNothingAbove reports whether the leader keeps sending in [from, to), and no append carries an entry above commit. No follower can
 // then have one.
-func (l *Lane) sendsNothingAbove(commit raftdiag.Index, from, to int) bool {
-	sent := l.positionsOf(raftdiag.Sent, from, to)
-	showsEntryAndAppends := l.rec(from).kind == raftdiag.Proposed && l.Prints(Out, raftdiag.MsgApp) > 0
+func (l *Lane) sendsNothingAbove(commit model.Index, from, to int) bool {
+	sent := l.positionsOf(model.Sent, from, to)
+	showsEntryAndAppends := l.rec(from).kind == model.Proposed && l.Prints(Out, model.MsgApp) > 0
 	if !showsEntryAndAppends || len(sent) < blockRows {
 		return false
 	}
 
 	// Another thread may log the send before the entry.
-	return !slices.ContainsFunc(l.positionsOf(raftdiag.Sent, max(l.lo, from-blockRows), to), func(i int32) bool {
+	return !slices.ContainsFunc(l.positionsOf(model.Sent, max(l.lo, from-blockRows), to), func(i int32) bool {
 		r := l.rec(int(i))
-		return r.isWide() || r.mtype == raftdiag.MsgApp && !r.isEmptyAppend() && (!hasLastIndex(r) || lastIndexCarried(r) > commit)
+		return r.isWide() || r.mtype == model.MsgApp && !r.isEmptyAppend() && (!hasLastIndex(r) || lastIndexCarried(r) > commit)
 	})
 }
 
 // hearsOnlyOlderAccepts reports whether responses keep arriving in [from, to) and none exceeds commit, in which case nothing
 // more can have committed.
-func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
+func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit model.Index) bool {
 	n := 0
 	for c, positions := range l.receives.all() {
-		if c.Type != raftdiag.MsgAppResp {
+		if c.Type != model.MsgAppResp {
 			continue
 		}
 		for _, i := range positionsIn(positions, from, to) {
-			if r := l.rec(int(i)); !r.has(raftdiag.HasIndex) || !r.isReject() && r.index() > commit {
+			if r := l.rec(int(i)); !r.has(model.HasIndex) || !r.isReject() && r.index() > commit {
 				return false
 			}
 			n++
@@ -362,10 +362,10 @@ func (l *Lane) hearsOnlyOlderAccepts(from, to int, commit raftdiag.Index) bool {
 // heartbeatsConfirm reports whether the latest heartbeats to all peers, at least need rounds after from, carry no index above
 // commit. Each is capped at its receiver's match index, so one proves nothing, but a commit would appear in at least one of
 // them.
-func (l *Lane) heartbeatsConfirm(from, to, need int, commit raftdiag.Index) bool {
+func (l *Lane) heartbeatsConfirm(from, to, need int, commit model.Index) bool {
 	confirmed := false
 	for _, c := range l.Channels(Out) {
-		if c.Type != raftdiag.MsgHeartbeat {
+		if c.Type != model.MsgHeartbeat {
 			continue
 		}
 
@@ -377,7 +377,7 @@ func (l *Lane) heartbeatsConfirm(from, to, need int, commit raftdiag.Index) bool
 		if l.Waits(from, int(positions[k])+1) < need {
 			return false
 		}
-		if r := l.rec(int(positions[k])); !r.has(raftdiag.HasCommit) || raftdiag.Index(r.c) > commit {
+		if r := l.rec(int(positions[k])); !r.has(model.HasCommit) || model.Index(r.c) > commit {
 			return false
 		}
 		confirmed = true
@@ -403,20 +403,20 @@ func (l *Lane) elapsed(i, j int) time.Duration {
 }
 
 // StampNear returns the timestamp of row i or of the nearest row that has one, searching up to 63 rows each way.
-func (l *Lane) StampNear(i int) raftdiag.Stamp {
+func (l *Lane) StampNear(i int) model.Stamp {
 	for d := 0; d < 64; d++ {
 		if i-d >= l.lo && i-d < l.hi {
 			if t := l.rec(i - d).time; t != 0 {
-				return raftdiag.Stamp(t)
+				return model.Stamp(t)
 			}
 		}
 		if i+d < l.hi && i+d >= l.lo {
 			if t := l.rec(i + d).time; t != 0 {
-				return raftdiag.Stamp(t)
+				return model.Stamp(t)
 			}
 		}
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }
 
 // Passed reports whether factor times the patience expired between positions i and j. It counts rounds, or uses timestamps
@@ -437,7 +437,7 @@ func (l *Lane) atOnce(i, j int) bool {
 
 // Behind returns a stall of voter n alone, if its match index stands still below the leader's commit index for longer than the
 // patience and until the end of the tenure.
-func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
+func (ten *Tenure) Behind(n model.NodeID, p Patience) (Stall, bool) {
 	l := ten.Lane
 	commit, ok := l.CommitAt(ten.End)
 	if !ok {
@@ -446,9 +446,9 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 
 	match, known := ten.Match(n)
 	if row, ok := ten.Lane.findIgnoringRow(n, ten.Begin, ten.End, p); ok {
-		match = raftdiag.Index(l.rec(row).a)
+		match = model.Index(l.rec(row).a)
 	}
-	isPeer := known || len(l.Sends(Channel{ten.Leader, n, raftdiag.MsgApp})) > 0 || len(l.failures[n]) > 0
+	isPeer := known || len(l.Sends(Channel{ten.Leader, n, model.MsgApp})) > 0 || len(l.failures[n]) > 0
 	acceptsUnknownIndex := !known && ten.FirstAccept(n, 0) < ten.End
 	if !isPeer || match >= commit || acceptsUnknownIndex {
 		return Stall{}, false
@@ -477,11 +477,11 @@ func (ten *Tenure) Behind(n raftdiag.NodeID, p Patience) (Stall, bool) {
 
 // MatchedAt returns the position at which a voter's match index reaches a value. If its accepts have no index, that is no earlier
 // than the first append that ends there.
-func (ten *Tenure) MatchedAt(n raftdiag.NodeID, match raftdiag.Index) int {
+func (ten *Tenure) MatchedAt(n model.NodeID, match model.Index) int {
 	if at := ten.FirstAccept(n, match); at < ten.End {
 		return at
 	}
-	for _, i := range positionsIn(ten.Lane.Sends(Channel{ten.Leader, n, raftdiag.MsgApp}), ten.Begin, ten.End) {
+	for _, i := range positionsIn(ten.Lane.Sends(Channel{ten.Leader, n, model.MsgApp}), ten.Begin, ten.End) {
 		if r := ten.Lane.rec(int(i)); r.carriesEntries() && lastIndexCarried(r) == match {
 			return int(i)
 		}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Traffic counts the appends and responses between the leader and one follower during a stall. It returns nil if p describes
@@ -12,7 +12,7 @@ import (
 //
 // The stall is an interval of the leader's log. The follower's interval begins where it receives the first of those appends,
 // and ends where it receives a later one, so no clocks are compared.
-func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
+func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *model.Traffic {
 	l, f, leader := s.Tenure.Lane, p.Lane, s.Tenure.Leader
 	if l == nil || p.Leader {
 		return nil
@@ -23,7 +23,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		lo = min(lo, p.Head.I)
 	}
 
-	count := func(l *Lane, d Direction, mt raftdiag.MessageType, n int) *int {
+	count := func(l *Lane, d Direction, mt model.MessageType, n int) *int {
 		if n == 0 && l.Coverage(d, mt, pat) == NotLogged {
 			return nil
 		}
@@ -31,12 +31,12 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	}
 
 	v := linkView{term: s.Tenure.Term}
-	appends, responses := Channel{leader, p.Node, raftdiag.MsgApp}, Channel{p.Node, leader, raftdiag.MsgAppResp}
-	out := &raftdiag.Traffic{
-		AppendsSent:        count(l, Out, raftdiag.MsgApp, len(positionsIn(l.Sends(appends), lo, hi))),
+	appends, responses := Channel{leader, p.Node, model.MsgApp}, Channel{p.Node, leader, model.MsgAppResp}
+	out := &model.Traffic{
+		AppendsSent:        count(l, Out, model.MsgApp, len(positionsIn(l.Sends(appends), lo, hi))),
 		AppendsHeld:        t.countHeld(appends, lo, hi, pat),
-		SnapshotsSent:      len(positionsIn(l.Sends(Channel{leader, p.Node, raftdiag.MsgSnap}), lo, hi)),
-		HeartbeatResponses: len(positionsIn(l.Receives(Channel{p.Node, leader, raftdiag.MsgHeartbeatResp}), lo, hi)),
+		SnapshotsSent:      len(positionsIn(l.Sends(Channel{leader, p.Node, model.MsgSnap}), lo, hi)),
+		HeartbeatResponses: len(positionsIn(l.Receives(Channel{p.Node, leader, model.MsgHeartbeatResp}), lo, hi)),
 	}
 
 	out.IsAcknowledged = s.Tenure.FirstAccept(p.Node, s.Index) < hi || s.Open && s.Tenure.acceptsByOrder(p.Node, s.Index)
@@ -63,10 +63,10 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 			from = int(receipts[0])
 		}
 
-		out.AppendsReceived = count(f, In, raftdiag.MsgApp, f.countMessages(receipts, out.AppendsSent))
+		out.AppendsReceived = count(f, In, model.MsgApp, f.countMessages(receipts, out.AppendsSent))
 		if from < to {
 			sent := positionsIn(f.Sends(responses), from, to)
-			out.ResponsesSent = count(f, Out, raftdiag.MsgAppResp, f.countMessages(sent, out.AppendsReceived))
+			out.ResponsesSent = count(f, Out, model.MsgAppResp, f.countMessages(sent, out.AppendsReceived))
 			out.ResponsesHeld = t.countHeld(responses, from, to, pat)
 			if len(sent) > 0 {
 				heard = t.Pair(responses).receivesOf(from, to, heard)
@@ -74,7 +74,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 		}
 	}
 
-	out.ResponsesReceived = count(l, In, raftdiag.MsgAppResp, l.countMessages(heard, out.ResponsesSent))
+	out.ResponsesReceived = count(l, In, model.MsgAppResp, l.countMessages(heard, out.ResponsesSent))
 
 	// A message that was changed in transit has no pair, but was sent.
 	if out.ResponsesSent != nil {
@@ -89,7 +89,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 	}
 
 	for _, i := range heard {
-		if r := l.rec(int(i)); r.has(raftdiag.HasReject) && r.isReject() {
+		if r := l.rec(int(i)); r.has(model.HasReject) && r.isReject() {
 			out.Rejections++
 		}
 	}
@@ -97,7 +97,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *raftdiag.Traffic {
 }
 
 // countExchanges returns the counts of the stages at which all shows that messages are logged.
-func (x *Ledger) countExchanges(all *raftdiag.Traffic) *raftdiag.ExchangeCounts {
+func (x *Ledger) countExchanges(all *model.Traffic) *model.ExchangeCounts {
 	count := func(g Gate, ofAll *int) *int {
 		s := &x.Stages[g]
 		if isZeroKnown := s.IsBroken() || ofAll != nil && !s.IsPassed; s.Count == 0 && !isZeroKnown || x.isAmbiguous[g] && !s.IsBroken() {
@@ -105,7 +105,7 @@ func (x *Ledger) countExchanges(all *raftdiag.Traffic) *raftdiag.ExchangeCounts 
 		}
 		return new(s.Count)
 	}
-	return &raftdiag.ExchangeCounts{Sent: count(Sent, all.AppendsSent), Received: count(Received, all.AppendsReceived),
+	return &model.ExchangeCounts{Sent: count(Sent, all.AppendsSent), Received: count(Received, all.AppendsReceived),
 		Answered: count(Answered, all.ResponsesSent), Heard: count(Heard, all.ResponsesReceived)}
 }
 

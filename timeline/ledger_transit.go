@@ -3,13 +3,13 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Trips counts the fully logged round trips (append and accept) to voter n during a stall, and those that were in transit
 // for longer than the patience. slow is 0 if either direction has a gap, since a lost message and its retransmission could
 // pass for one slow message.
-func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all int) {
+func (t *Timeline) Trips(s *Stall, n model.NodeID, pat Patience) (slow, all int) {
 	v := t.newLinkView(s, n, pat)
 	if v.l == nil || v.f == nil {
 		return 0, 0
@@ -34,7 +34,7 @@ func (t *Timeline) Trips(s *Stall, n raftdiag.NodeID, pat Patience) (slow, all i
 }
 
 // HasSlowTrips reports whether most of the [Timeline.Trips] to voter n were slow, and at least as many as the patience has rounds.
-func (t *Timeline) HasSlowTrips(s *Stall, n raftdiag.NodeID, pat Patience) bool {
+func (t *Timeline) HasSlowTrips(s *Stall, n model.NodeID, pat Patience) bool {
 	// Trips lists the exchanges of the whole tenure. The pairing of the two logs mostly rules slow ones out without that.
 	if v := t.newLinkView(s, n, pat); v.countCertainResponses() < pat.Rounds || v.hasGaps() {
 		return false
@@ -61,8 +61,8 @@ func (v *linkView) countCertainResponses() (n int) {
 // have responded within a quarter of that time, and both nodes must have kept logging, since a paused process or loop also
 // logs its receipts late. It needs timestamps, but compares them only within a lane.
 func (v *linkView) isDelayedInTransit(send, receipt, reply int32, heard int) bool {
-	there := v.t.Pair(Channel{v.leader, v.p.Node, raftdiag.MsgApp})
-	back := v.t.Pair(Channel{v.p.Node, v.leader, raftdiag.MsgAppResp})
+	there := v.t.Pair(Channel{v.leader, v.p.Node, model.MsgApp})
+	back := v.t.Pair(Channel{v.p.Node, v.leader, model.MsgAppResp})
 	isRoundTrip := there.isCertainPair(send, receipt) && reply >= receipt && back.isCertainPair(reply, int32(heard))
 	if !isRoundTrip || !v.isOverdue(v.l, int(send), heard) {
 		return false
@@ -88,7 +88,7 @@ func (v *linkView) hasGaps() bool {
 	})
 }
 
-func (p *Pairing) hasGaps(term raftdiag.Term) bool {
+func (p *Pairing) hasGaps(term model.Term) bool {
 	if p.From == nil {
 		return false
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A missing line is a missing message only at a trusted stage. That takes four things of the log that would have the line:
@@ -28,13 +28,13 @@ func (s Gates) With(g Gate) Gates { return s | 1<<(g-Sent) }
 // stageLines are the lines that show each stage.
 var stageLines = [NumGates]struct {
 	d    Direction
-	mt   raftdiag.MessageType
+	mt   model.MessageType
 	verb string
 }{
-	Sent:     {Out, raftdiag.MsgApp, "sent"},
-	Received: {In, raftdiag.MsgApp, "received"},
-	Answered: {Out, raftdiag.MsgAppResp, "sent"},
-	Heard:    {In, raftdiag.MsgAppResp, "received"},
+	Sent:     {Out, model.MsgApp, "sent"},
+	Received: {In, model.MsgApp, "received"},
+	Answered: {Out, model.MsgAppResp, "sent"},
+	Heard:    {In, model.MsgAppResp, "received"},
 }
 
 // weighAbsence returns a stage at which no counted exchange has a line.
@@ -137,7 +137,7 @@ func (v *linkView) doubtFields(g Gate) (stage Stage, isDoubtful bool) {
 // isUnplaced reports whether an exchange without a send has a line at a stage during the stall, and no index to place it by.
 func (v *linkView) isUnplaced(x *exchange, g Gate) bool {
 	at := x.line(g)
-	if x.sent != absent || at == absent || v.laneAt(g).rec(int(at)).has(raftdiag.HasIndex) {
+	if x.sent != absent || at == absent || v.laneAt(g).rec(int(at)).has(model.HasIndex) {
 		return false
 	}
 
@@ -197,7 +197,7 @@ func (v *linkView) doubtCatchUp() {
 	}
 }
 
-func (v *linkView) lacksLog(n raftdiag.NodeID) Stage {
+func (v *linkView) lacksLog(n model.NodeID) Stage {
 	stage := untrustedStage(fmt.Sprintf("node %s's log", n), "node %s's log was not provided", n)
 	if n == v.leader {
 		stage.Note = "the leader's log was not provided"
@@ -222,7 +222,7 @@ func (v *linkView) lacksStatement(g Gate) Stage {
 		asking(l.Node, fmt.Sprintf("on {node}, log each %s %s", line.verb, line.mt))
 }
 
-func (v *linkView) endsTooSoon(n raftdiag.NodeID, note string, args ...any) Stage {
+func (v *linkView) endsTooSoon(n model.NodeID, note string, args ...any) Stage {
 	return untrustedStage(fmt.Sprintf("more of node %s's log", n), note, args...).asking(n, "add more of the {log|logs} of {node}")
 }
 
@@ -250,7 +250,7 @@ func (v *linkView) weighUnsent() Stage {
 	}
 
 	by := Proof{v.l, s.From}
-	if r, ok := v.l.Last(raftdiag.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, raftdiag.MsgApp) == 0 {
+	if r, ok := v.l.Last(model.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, model.MsgApp) == 0 {
 		by = r // a Ready row states its number of messages
 	}
 
@@ -264,12 +264,12 @@ func (v *linkView) weighUnsent() Stage {
 // mayHaveSteppedDown reports whether the leader would not log that it steps down, and takes no proposal after its heartbeats end.
 func (v *linkView) mayHaveSteppedDown() bool {
 	l := v.l
-	if l.Count(raftdiag.Sent, v.s.From, v.hi) > 0 || l.Shows(raftdiag.RoleChanged)+l.Shows(raftdiag.State) > 0 {
+	if l.Count(model.Sent, v.s.From, v.hi) > 0 || l.Shows(model.RoleChanged)+l.Shows(model.State) > 0 {
 		return false
 	}
 
-	sent, _ := l.Last(raftdiag.Sent, v.s.From)
-	proposal, _ := neighbours([][]int32{l.byKind[raftdiag.Proposing], l.byKind[raftdiag.Proposed]}, v.hi-1, v.s.From, v.hi)
+	sent, _ := l.Last(model.Sent, v.s.From)
+	proposal, _ := neighbours([][]int32{l.byKind[model.Proposing], l.byKind[model.Proposed]}, v.hi-1, v.s.From, v.hi)
 	return l.elapsed(sent.I, proposal+1) <= l.HeartbeatInterval()
 }
 
@@ -278,11 +278,11 @@ func (v *linkView) mayHaveSteppedDown() bool {
 func (v *linkView) countExpectedAppends(end int) int {
 	most := 1
 	for _, c := range v.l.sends.channels {
-		if c.Type == raftdiag.MsgApp && c.To != v.p.Node {
+		if c.Type == model.MsgApp && c.To != v.p.Node {
 			most = max(most, len(positionsIn(v.l.Sends(c), v.s.From, end)))
 		}
 	}
-	return max(most, len(positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, raftdiag.MsgHeartbeatResp}), v.s.From, end)))
+	return max(most, len(positionsIn(v.l.Receives(Channel{v.p.Node, v.leader, model.MsgHeartbeatResp}), v.s.From, end)))
 }
 
 // mayIgnoreHeartbeats reports whether the voter responded to some appends before the stall, and left a large share unanswered. A program
@@ -318,7 +318,7 @@ func (v *linkView) showsEntryCreation() bool {
 	// The stall's first rows may themselves create the entry.
 	for i := s.From; want >= s.Index && i < v.hi && i < s.From+blockRows; i++ {
 		e := v.l.Event(i)
-		if e.Kind == raftdiag.Proposed && e.Index >= want || e.Kind == raftdiag.Ready && e.Entries > 0 {
+		if e.Kind == model.Proposed && e.Index >= want || e.Kind == model.Ready && e.Entries > 0 {
 			return true
 		}
 	}
@@ -346,7 +346,7 @@ func (v *linkView) findOtherSignOfDelivery() (stage Stage, ok bool) {
 	if k < 0 {
 		return stage, false
 	}
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} {
+	for _, mt := range [...]model.MessageType{model.MsgAppResp, model.MsgHeartbeatResp} {
 		if len(positionsIn(v.l.Receives(Channel{p.Node, v.leader, mt}), p.Failures[len(p.Failures)-1].I, v.hi)) > 0 {
 			return stage, false
 		}
@@ -364,7 +364,7 @@ func (v *linkView) findOtherSignOfDelivery() (stage Stage, ok bool) {
 // if it is not answered, or if its response is lost.
 func (v *linkView) showsLoss(failure Proof) bool {
 	text := failure.Event().Text
-	return !v.pat.MayUseCalls || errclass.Trouble(text) != raftdiag.TimedOut || strings.Contains(text, "dial")
+	return !v.pat.MayUseCalls || errclass.Trouble(text) != model.TimedOut || strings.Contains(text, "dial")
 }
 
 // findLogGrowth returns a row that shows the voter's log grown past the head within the leader's term.
@@ -384,7 +384,7 @@ func (v *linkView) findLogGrowth() Proof {
 	for _, s := range stepsBetween(v.f.lasts, begin-1, v.f.hi) {
 		role, _ := v.f.RoleAt(int(s.At) + 1)
 		isResponse := v.f.rec(int(s.At)).isMessage() // the exchanges have those, with their outcomes
-		if s.Value >= v.p.HeadLast && !isResponse && role.Term == v.term && role.Role != raftdiag.Leader {
+		if s.Value >= v.p.HeadLast && !isResponse && role.Term == v.term && role.Role != model.Leader {
 			return Proof{v.f, int(s.At)}
 		}
 	}
@@ -402,7 +402,7 @@ func (v *linkView) weighUnreceived() Stage {
 
 	// Undelivered heartbeats that follow the head count as missing receipts too.
 	missing := len(v.lines[Sent])
-	beats := v.t.Pair(Channel{v.leader, n, raftdiag.MsgHeartbeat})
+	beats := v.t.Pair(Channel{v.leader, n, model.MsgHeartbeat})
 	k, _ := slices.BinarySearch(beats.Sends, int32(v.p.Head.I))
 	for ; k < len(beats.Sends) && int(beats.Sends[k]) < v.hi && beats.ReceiveOf[k] < 0; k++ {
 		missing++
@@ -421,7 +421,7 @@ func (v *linkView) weighUnreceived() Stage {
 // lastHeard returns the position of the voter's last message from the leader in its term, or -1.
 func (v *linkView) lastHeard() int {
 	at := -1
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat, model.MsgSnap} {
 		if positions := v.messagesOfTerm(v.f, In, Channel{v.leader, v.p.Node, mt}); len(positions) > 0 {
 			at = max(at, int(positions[len(positions)-1]))
 		}
@@ -470,7 +470,7 @@ func (v *linkView) countDelivered(sentAfter, receivedAfter int) (n int) {
 	mayPairEarlier := v.l != nil && v.t.missingShare(v.l) > 0 &&
 		v.t.CutAt(Proof{v.l, sentAfter}, v.l.elapsed(sentAfter, v.l.hi)/2)[v.p.Node] == v.f.hi
 
-	for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgApp} {
+	for _, mt := range [...]model.MessageType{model.MsgHeartbeat, model.MsgApp} {
 		p := v.t.Pair(Channel{v.leader, v.p.Node, mt})
 		for k := len(p.Sends) - 1; k >= 0 && int(p.Sends[k]) > sentAfter; k-- {
 			mayBeEarlier := mayPairEarlier && p.Vague(k)
@@ -484,7 +484,7 @@ func (v *linkView) countDelivered(sentAfter, receivedAfter int) (n int) {
 
 // findVote returns the position at which the voter voted for the leader or entered its term, or -1.
 func (v *linkView) findVote() int {
-	for _, i := range v.ofTerm(v.f, v.f.Sends(Channel{v.p.Node, v.leader, raftdiag.MsgVoteResp})) {
+	for _, i := range v.ofTerm(v.f, v.f.Sends(Channel{v.p.Node, v.leader, model.MsgVoteResp})) {
 		if !v.f.rec(int(i)).isReject() {
 			return int(i)
 		}
@@ -503,10 +503,10 @@ func (v *linkView) findVote() int {
 func (v *linkView) beginsBeforeHead() bool {
 	f := v.f
 	hasEarlierTerm := len(f.roles) > 0 && f.roles[0].Term > 0 && f.roles[0].Term < v.term
-	hasVoted := slices.ContainsFunc(f.Sends(Channel{v.p.Node, v.leader, raftdiag.MsgVoteResp}), func(i int32) bool {
+	hasVoted := slices.ContainsFunc(f.Sends(Channel{v.p.Node, v.leader, model.MsgVoteResp}), func(i int32) bool {
 		return f.rec(int(i)).hasTerm(v.term)
 	})
-	if hasEarlierTerm || hasVoted || f.kinds[raftdiag.Booted] > 0 {
+	if hasEarlierTerm || hasVoted || f.kinds[model.Booted] > 0 {
 		return true
 	}
 
@@ -521,14 +521,14 @@ func (v *linkView) beginsBeforeHead() bool {
 			return false
 		}
 		sent := v.sendOf(i)
-		return r.has(raftdiag.HasIndex) && lastIndexCarried(r) < v.p.HeadLast || sent != absent && int(sent) < v.p.Head.I
+		return r.has(model.HasIndex) && lastIndexCarried(r) < v.p.HeadLast || sent != absent && int(sent) < v.p.Head.I
 	}
 	if slices.ContainsFunc(v.messagesOfTerm(f, In, v.there()), isEarlier) {
 		return true
 	}
 
 	// If more heartbeats arrived than were sent after the head, some predate it.
-	c := Channel{v.leader, v.p.Node, raftdiag.MsgHeartbeat}
+	c := Channel{v.leader, v.p.Node, model.MsgHeartbeat}
 	return len(v.messagesOfTerm(f, In, c)) > len(positionsIn(v.l.Sends(c), v.p.Head.I, v.l.hi))
 }
 
@@ -561,7 +561,7 @@ func (v *linkView) rejectsInLaterTerm(i int) bool {
 		return false
 	}
 	r := v.f.rec(int(responses[0]))
-	return r.isReject() && r.has(raftdiag.HasTerm) && r.term() > v.term
+	return r.isReject() && r.has(model.HasTerm) && r.term() > v.term
 }
 
 // staysInTerm reports whether the voter stays in the leader's term after position i for long enough to respond: a quarter of an
@@ -621,7 +621,7 @@ func (v *linkView) resumesAt(line Proof) bool {
 		return false
 	}
 
-	resumed, _ := v.f.PlaceAt(line.Time() - raftdiag.Stamp(half))
+	resumed, _ := v.f.PlaceAt(line.Time() - model.Stamp(half))
 	return v.f.logsHeartbeats(v.pat) && v.f.longestGap(max(v.f.lo, resumed-1), line.I+1) > max(half, slowFactor*v.l.HeartbeatInterval())
 }
 

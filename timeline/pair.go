@@ -5,7 +5,7 @@ import (
 	"sort"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Pairing matches the receives of one channel to their sends.
@@ -87,8 +87,8 @@ func (t *Timeline) pairChannel(c Channel) *Pairing {
 	}
 
 	// Fast path: everything arrived, in order, with the same fields.
-	mask := raftdiag.Field(p.From.rec(int(p.Sends[0])).set&p.To.rec(int(p.Receives[0])).set) & headerFields
-	numbers := raftdiag.Field(0)
+	mask := model.Field(p.From.rec(int(p.Sends[0])).set&p.To.rec(int(p.Receives[0])).set) & headerFields
+	numbers := model.Field(0)
 	if p.hasRequestNumbers() {
 		numbers = byRequest
 	}
@@ -175,7 +175,7 @@ func (m *pairMemory) emptyTallies() map[uint64]tally {
 }
 
 // inOrder pairs the longest prefix of messages that log and agree in the fields f, and returns its length.
-func (p *Pairing) inOrder(f raftdiag.Field) int {
+func (p *Pairing) inOrder(f model.Field) int {
 	n := 0
 	for ; n < len(p.Sends) && n < len(p.Receives); n++ {
 		s, r := p.From.rec(int(p.Sends[n])), p.To.rec(int(p.Receives[n]))
@@ -190,14 +190,14 @@ func (p *Pairing) inOrder(f raftdiag.Field) int {
 	return n
 }
 
-const headerFields = raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries |
-	raftdiag.HasEntryTerm | raftdiag.HasReject | raftdiag.HasHint | raftdiag.HasSnapshot
+const headerFields = model.HasTerm | model.HasLogTerm | model.HasIndex | model.HasCommit | model.HasEntries |
+	model.HasEntryTerm | model.HasReject | model.HasHint | model.HasSnapshot
 
 // byRequest joins the header fields where a tracer has numbered the requests. It tells equal headers apart.
-const byRequest raftdiag.Field = 1 << 63
+const byRequest model.Field = 1 << 63
 
 // commonFields returns the header fields that every line on both sides has.
-func (p *Pairing) commonFields() raftdiag.Field {
+func (p *Pairing) commonFields() model.Field {
 	mask := uint64(headerFields)
 	for _, i := range p.Sends {
 		mask &= p.From.rec(int(i)).set
@@ -205,19 +205,19 @@ func (p *Pairing) commonFields() raftdiag.Field {
 	for _, i := range p.Receives {
 		mask &= p.To.rec(int(i)).set
 	}
-	return raftdiag.Field(mask)
+	return model.Field(mask)
 }
 
 // sameHeader reports whether two messages of a channel agree in the fields.
-func sameHeader(s, r *record, f raftdiag.Field) bool {
+func sameHeader(s, r *record, f model.Field) bool {
 	switch {
-	case f&raftdiag.HasIndex != 0 && s.b != r.b,
-		f&raftdiag.HasCommit != 0 && s.c != r.c,
-		f&raftdiag.HasTerm != 0 && s.a>>32 != r.a>>32,
-		f&raftdiag.HasLogTerm != 0 && uint32(s.a) != uint32(r.a),
-		f&(raftdiag.HasEntries|raftdiag.HasHint|raftdiag.HasSnapshot) != 0 && uint32(s.d) != uint32(r.d),
-		f&raftdiag.HasEntryTerm != 0 && s.d>>32 != r.d>>32,
-		f&raftdiag.HasReject != 0 && s.isReject() != r.isReject():
+	case f&model.HasIndex != 0 && s.b != r.b,
+		f&model.HasCommit != 0 && s.c != r.c,
+		f&model.HasTerm != 0 && s.a>>32 != r.a>>32,
+		f&model.HasLogTerm != 0 && uint32(s.a) != uint32(r.a),
+		f&(model.HasEntries|model.HasHint|model.HasSnapshot) != 0 && uint32(s.d) != uint32(r.d),
+		f&model.HasEntryTerm != 0 && s.d>>32 != r.d>>32,
+		f&model.HasReject != 0 && s.isReject() != r.isReject():
 		return false
 	}
 	return true
@@ -388,32 +388,32 @@ func findResync(in, keys []uint64, need int) int {
 }
 
 // appendHeaderKeys appends a key for each message, made of the header fields f.
-func appendHeaderKeys(out []uint64, l *Lane, positions []int32, f raftdiag.Field) []uint64 {
+func appendHeaderKeys(out []uint64, l *Lane, positions []int32, f model.Field) []uint64 {
 	out = slices.Grow(out, len(positions))
 	for _, i := range positions {
 		r := l.rec(int(i))
 		h := uint64(14695981039346656037)
 		add := func(v uint64) { h = (h ^ v) * 1099511628211; h ^= h >> 29 }
-		if f&raftdiag.HasTerm != 0 {
+		if f&model.HasTerm != 0 {
 			add(r.a >> 32)
 		}
-		if f&raftdiag.HasLogTerm != 0 {
+		if f&model.HasLogTerm != 0 {
 			add(r.a & 0xffffffff)
 		}
-		if f&raftdiag.HasIndex != 0 {
+		if f&model.HasIndex != 0 {
 			add(r.b)
 		}
 
-		if f&raftdiag.HasCommit != 0 {
+		if f&model.HasCommit != 0 {
 			add(r.c)
 		}
-		if f&(raftdiag.HasEntries|raftdiag.HasHint|raftdiag.HasSnapshot) != 0 {
+		if f&(model.HasEntries|model.HasHint|model.HasSnapshot) != 0 {
 			add(r.d & 0xffffffff)
 		}
-		if f&raftdiag.HasEntryTerm != 0 {
+		if f&model.HasEntryTerm != 0 {
 			add(r.d >> 32)
 		}
-		if f&raftdiag.HasReject != 0 && r.isReject() {
+		if f&model.HasReject != 0 && r.isReject() {
 			add(1)
 		}
 

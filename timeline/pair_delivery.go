@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // LostSends returns the messages of c that are proven lost: the receiver logs their type, and logs both an earlier and a
@@ -59,7 +59,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	}
 
 	n := len(covered) - len(p.Receives)
-	if c.Type == raftdiag.MsgProp {
+	if c.Type == model.MsgProp {
 		n -= p.To.col.forwards
 	}
 	if n <= 0 {
@@ -128,7 +128,7 @@ func (t *Timeline) mayBeLogLoss(c Channel, sends []Proof) bool {
 // type.
 func (t *Timeline) isLinkLossy(c Channel, n, all int) bool {
 	sent, missing := 0, 0
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp} {
+	for _, mt := range []model.MessageType{model.MsgApp, model.MsgAppResp, model.MsgHeartbeat, model.MsgHeartbeatResp} {
 		if mt == c.Type {
 			continue
 		}
@@ -156,9 +156,9 @@ func (t *Timeline) isLinkLossy(c Channel, n, all int) bool {
 
 // LossRuns counts how often messages between two nodes stopped arriving: runs of at least three lost messages after a
 // delivered one. It returns the highest count among heartbeats, appends and their responses.
-func (t *Timeline) LossRuns(from, to raftdiag.NodeID) int {
+func (t *Timeline) LossRuns(from, to model.NodeID) int {
 	most := 0
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp, raftdiag.MsgApp, raftdiag.MsgAppResp} {
+	for _, mt := range []model.MessageType{model.MsgHeartbeat, model.MsgHeartbeatResp, model.MsgApp, model.MsgAppResp} {
 		p := t.Pair(Channel{from, to, mt})
 		if len(p.Receives) > 0 {
 			most = max(most, remember(&t.memo, memoKey{topic: topicLossRuns, channel: p.Channel}, len(p.Sends), p.countLossRuns))
@@ -187,8 +187,8 @@ func (p *Pairing) countLossRuns() int {
 }
 
 // LosesOnlyEntries reports whether, from the first lost append on, none with entries arrives on a link, while empty ones do.
-func (t *Timeline) LosesOnlyEntries(from, to raftdiag.NodeID) bool {
-	p := t.Pair(Channel{from, to, raftdiag.MsgApp})
+func (t *Timeline) LosesOnlyEntries(from, to model.NodeID) bool {
+	p := t.Pair(Channel{from, to, model.MsgApp})
 	return remember(&t.memo, memoKey{topic: topicLosesOnlyEntries, channel: p.Channel}, len(p.Sends), p.losesOnlyEntries)
 }
 
@@ -208,7 +208,7 @@ func (p *Pairing) losesOnlyEntries() bool {
 }
 
 // GoesOn reports whether n's log continues for the patience after its last message from node from.
-func (t *Timeline) GoesOn(n, from raftdiag.NodeID, p Patience) bool {
+func (t *Timeline) GoesOn(n, from model.NodeID, p Patience) bool {
 	l := t.Lane(n)
 	return l != nil && l.Passed(p, 1, max(l.lo, l.lastReceiptFrom(from)), l.hi)
 }

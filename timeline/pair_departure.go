@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // responseWasSent reports whether a response left the node before its incarnation ended. A response
@@ -12,7 +12,7 @@ import (
 // that the lane continues.
 func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 	r := l.rec(i)
-	if ready, ok := l.Last(raftdiag.Ready, i); ok && ready.Event().Persisted > 0 {
+	if ready, ok := l.Last(model.Ready, i); ok && ready.Event().Persisted > 0 {
 		// A program may take raft-rs's persisted messages early, and hold them until its write completes.
 		return t.isReceived(l, i) || t.isMatched(l, i, end)
 	}
@@ -22,19 +22,19 @@ func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 	if t.isReceived(l, i) || t.isMatched(l, i, end) { // replies without an index look alike, so the last may stay unpaired
 		return true
 	}
-	if l.IsRaftlog() && l.kinds[raftdiag.HardStateSaved] == 0 {
+	if l.IsRaftlog() && l.kinds[model.HardStateSaved] == 0 {
 		return false // with asynchronous storage writes the loop continues while responses wait for the disk
 	}
 
-	loop := l.kinds[raftdiag.Ready]+l.kinds[raftdiag.State] > 0
+	loop := l.kinds[model.Ready]+l.kinds[model.State] > 0
 	// raft-rs's own log continues while the response waits, until it reports the entry as persisted.
-	awaitsStorage := !loop && !l.ShowsIn() && l.kinds[raftdiag.Appended] > 0 && r.mtype == raftdiag.MsgAppResp
+	awaitsStorage := !loop && !l.ShowsIn() && l.kinds[model.Appended] > 0 && r.mtype == model.MsgAppResp
 	for k := i + 1; k < end; k++ {
 		switch kind := l.rec(k).kind; {
-		case awaitsStorage && (kind != raftdiag.Appended || l.Event(k).Index < r.index()):
-		case kind == raftdiag.Ready, kind == raftdiag.State:
+		case awaitsStorage && (kind != model.Appended || l.Event(k).Index < r.index()):
+		case kind == model.Ready, kind == model.State:
 			return true
-		case !loop && isRaft(kind) && kind != raftdiag.Sent:
+		case !loop && isRaft(kind) && kind != model.Sent:
 			return true
 		}
 	}
@@ -45,7 +45,7 @@ func (t *Timeline) responseWasSent(l *Lane, i, end int) bool {
 // on can account for that.
 func (t *Timeline) isMatched(l *Lane, i, end int) bool {
 	r := l.rec(i)
-	if r.mtype != raftdiag.MsgAppResp {
+	if r.mtype != model.MsgAppResp {
 		return false
 	}
 

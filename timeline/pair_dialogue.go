@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A dialogue is the requests of one channel and their responses, as one log shows them in one term.
@@ -21,7 +21,7 @@ type dialogue struct {
 }
 
 // newDialogue returns the dialogue of a channel of requests in the lane of either end. A nil lane gives an empty one.
-func newDialogue(l *Lane, c Channel, term raftdiag.Term) dialogue {
+func newDialogue(l *Lane, c Channel, term model.Term) dialogue {
 	if l == nil {
 		return dialogue{}
 	}
@@ -44,7 +44,7 @@ func newDialogue(l *Lane, c Channel, term raftdiag.Term) dialogue {
 
 // findTermEnd returns the position at which the responses to the requests of a term end. The first of a later term is among them, since
 // a rejection has its sender's own term.
-func (l *Lane) findTermEnd(d Direction, c Channel, term raftdiag.Term) int {
+func (l *Lane) findTermEnd(d Direction, c Channel, term model.Term) int {
 	positions := l.messagesOf(d, c)
 	if _, end := l.findTermSpan(d, c, term); end+1 < len(positions) {
 		return int(positions[end+1])
@@ -69,7 +69,7 @@ func (l *Lane) withRepeats(positions []int32) []int32 {
 
 // statesIndex reports whether a response has an index of its own. An inferred one comes from counting too.
 func (r *record) statesIndex() bool {
-	return r.has(raftdiag.HasIndex) && !r.has(raftdiag.InferredIndex)
+	return r.has(model.HasIndex) && !r.has(model.InferredIndex)
 }
 
 // statesIndexes reports whether the accepts that follow a position have an index.
@@ -83,13 +83,13 @@ func (d *dialogue) statesIndexes(at int32) bool {
 }
 
 // responseTypeOf has the type that responds to each type of request.
-var responseTypeOf = map[raftdiag.MessageType]raftdiag.MessageType{
-	raftdiag.MsgApp:       raftdiag.MsgAppResp,
-	raftdiag.MsgSnap:      raftdiag.MsgAppResp,
-	raftdiag.MsgHeartbeat: raftdiag.MsgHeartbeatResp,
-	raftdiag.MsgVote:      raftdiag.MsgVoteResp,
-	raftdiag.MsgPreVote:   raftdiag.MsgPreVoteResp,
-	raftdiag.MsgReadIndex: raftdiag.MsgReadIndexResp,
+var responseTypeOf = map[model.MessageType]model.MessageType{
+	model.MsgApp:       model.MsgAppResp,
+	model.MsgSnap:      model.MsgAppResp,
+	model.MsgHeartbeat: model.MsgHeartbeatResp,
+	model.MsgVote:      model.MsgVoteResp,
+	model.MsgPreVote:   model.MsgPreVoteResp,
+	model.MsgReadIndex: model.MsgReadIndexResp,
 }
 
 // inOrder returns the position of the response to request k if all requests get one, and in their order. It may be absent.
@@ -151,7 +151,7 @@ func (l *Lane) departure(at int32) int32 {
 		return at
 	}
 
-	handOvers := l.positionsOf(raftdiag.HandedOver, int(at), l.hi)
+	handOvers := l.positionsOf(model.HandedOver, int(at), l.hi)
 	for _, i := range handOvers[:min(len(handOvers), pendingWindow)] {
 		if l.isAbout(l.rec(int(i)), r) {
 			return i
@@ -166,15 +166,15 @@ func (l *Lane) isAbout(line, message *record) bool {
 		return false
 	}
 
-	hasOtherType := line.has(raftdiag.HasType) && line.mtype != message.mtype
-	hasOtherIndex := line.has(raftdiag.HasIndex) && message.has(raftdiag.HasIndex) && line.index() != message.index()
+	hasOtherType := line.has(model.HasType) && line.mtype != message.mtype
+	hasOtherIndex := line.has(model.HasIndex) && message.has(model.HasIndex) && line.index() != message.index()
 	return !hasOtherType && !hasOtherIndex
 }
 
 // logsDepartures reports whether the lane shows when messages of a type leave. A Ready loop creates a response before it writes the
 // entries, so the time after that line is the disk's as much as the network's.
-func (l *Lane) logsDepartures(mt raftdiag.MessageType) bool {
-	isOfReady := l.kinds[raftdiag.Ready]+l.kinds[raftdiag.Outgoing] > 0 || slices.Contains([]string{"calltrace", "etcdtrace"}, l.Tracer())
+func (l *Lane) logsDepartures(mt model.MessageType) bool {
+	isOfReady := l.kinds[model.Ready]+l.kinds[model.Outgoing] > 0 || slices.Contains([]string{"calltrace", "etcdtrace"}, l.Tracer())
 	return l.handed.has(mt) || !isOfReady
 }
 

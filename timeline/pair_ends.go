@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Ends finds the two lines of single messages. It decides the fates on a channel once, and is not safe for concurrent use.
@@ -26,7 +26,7 @@ func (x *Ends) Send(p Proof, c Channel) Proof {
 }
 
 // Receipt is the reverse of Send, and also returns the fate of the message.
-func (x *Ends) Receipt(p Proof, c Channel) (Proof, raftdiag.Fate) {
+func (x *Ends) Receipt(p Proof, c Channel) (Proof, model.Fate) {
 	link := x.t.pairLink(c.From, c.To)
 	for _, pair := range link.pairings {
 		k, ok := slices.BinarySearch(pair.Sends, int32(p.I))
@@ -44,5 +44,5 @@ func (x *Ends) Receipt(p Proof, c Channel) (Proof, raftdiag.Fate) {
 		}
 		return Proof{}, fate
 	}
-	return Proof{}, raftdiag.CannotTell
+	return Proof{}, model.CannotTell
 }

@@ -3,13 +3,13 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findFailedSends returns the numbers of the sends that must not take the receive of a later resend, in order.
 // A send_failed line belongs to the latest send with its header. The call may also have lost only its response,
 // so no more sends are returned than are left over. a and b are the keys of the sends and the receives.
-func (p *Pairing) findFailedSends(a, b []uint64, mask raftdiag.Field) (failed []int) {
+func (p *Pairing) findFailedSends(a, b []uint64, mask model.Field) (failed []int) {
 	failures := slices.DeleteFunc(slices.Clone(p.From.failures[p.Channel.To]), func(i int32) bool {
 		r := p.From.rec(int(i))
 		return r.mtype != p.Channel.Type || r.isWide() || !r.has(mask&headerFields)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A messageFate is the outcome of one message and the reason for it. It is kept small because every message has one.
@@ -30,8 +30,8 @@ const (
 	undetermined
 )
 
-var fateNames = [...]raftdiag.Fate{raftdiag.Delivered, raftdiag.LostOnWay, raftdiag.Duplicated, raftdiag.Reordered, raftdiag.InFlight,
-	raftdiag.Superseded, raftdiag.NotSent, raftdiag.Unsent, raftdiag.CannotTell}
+var fateNames = [...]model.Fate{model.Delivered, model.LostOnWay, model.Duplicated, model.Reordered, model.InFlight,
+	model.Superseded, model.NotSent, model.Unsent, model.CannotTell}
 
 func (f fateCode) String() string { return string(fateNames[f]) }
 
@@ -137,7 +137,7 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 type directedLink struct {
 	t         *Timeline
 	from, to  *Lane // nil if that log is missing
-	a, b      raftdiag.NodeID
+	a, b      model.NodeID
 	pairings  []*Pairing // by message type
 	first     int32      // position in from of the first delivered send, or -1
 	newest    [3]int32   // positions of the last three delivered sends, newest first, or -1
@@ -149,11 +149,11 @@ type directedLink struct {
 }
 
 // pairLink pairs all messages from a to b.
-func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
+func (t *Timeline) pairLink(a, b model.NodeID) *directedLink {
 	r := &directedLink{t: t, from: t.Lane(a), to: t.Lane(b), a: a, b: b, first: -1, newest: [3]int32{-1, -1, -1}, heard: -1}
 	var types [256]bool
 	several := 0
-	note := func(mt raftdiag.MessageType) {
+	note := func(mt model.MessageType) {
 		if !types[mt] {
 			types[mt] = true
 			several++
@@ -182,7 +182,7 @@ func (t *Timeline) pairLink(a, b raftdiag.NodeID) *directedLink {
 		if !types[mt] {
 			continue
 		}
-		p := t.Pair(Channel{a, b, raftdiag.MessageType(mt)})
+		p := t.Pair(Channel{a, b, model.MessageType(mt)})
 		r.pairings = append(r.pairings, p)
 		r.noteArrivals(p)
 		if n := len(p.Receives); n > 0 {
@@ -252,7 +252,7 @@ func (r *directedLink) receiverLogHadStarted(s int, rec *record) bool {
 		return true
 	}
 	term := rec.term()
-	if !rec.has(raftdiag.HasTerm) || !rec.mtype.IsNetwork() || isPreVote(rec.mtype) {
+	if !rec.has(model.HasTerm) || !rec.mtype.IsNetwork() || isPreVote(rec.mtype) {
 		return false
 	}
 	return len(r.to.roles) > 0 && r.to.roles[0].Term > 0 && r.to.roles[0].Term < term
@@ -315,8 +315,8 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 	}
 
 	var later struct {
-		term  raftdiag.Term
-		index raftdiag.Index
+		term  model.Term
+		index model.Index
 		ok    bool
 	}
 
@@ -325,7 +325,7 @@ func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 	for k := len(p.Sends) - 1; k >= 0; k-- {
 		s := int(p.Sends[k])
 		rec := r.from.rec(s)
-		accept := mt == raftdiag.MsgAppResp && !rec.isReject() && rec.has(raftdiag.HasIndex|raftdiag.HasTerm)
+		accept := mt == model.MsgAppResp && !rec.isReject() && rec.has(model.HasIndex|model.HasTerm)
 		term, index := rec.term(), rec.index()
 		if p.ReceiveOf[k] >= 0 {
 			if accept {
@@ -435,10 +435,10 @@ func (r *directedLink) findTransportError(p *Pairing, k int) int32 {
 		e := r.from.Event(int(f))
 		switch {
 		case e.Trace.Request != 0 && sent.Trace.Request != 0 && e.Trace.Request != sent.Trace.Request,
-			e.Has(raftdiag.HasType) && e.Type != sent.Type,
-			e.Has(raftdiag.HasIndex) && sent.Has(raftdiag.HasIndex) && e.Index != sent.Index,
-			e.Has(raftdiag.HasTerm) && sent.Has(raftdiag.HasTerm) && e.Term != sent.Term,
-			!e.Has(raftdiag.HasType) && f >= next:
+			e.Has(model.HasType) && e.Type != sent.Type,
+			e.Has(model.HasIndex) && sent.Has(model.HasIndex) && e.Index != sent.Index,
+			e.Has(model.HasTerm) && sent.Has(model.HasTerm) && e.Term != sent.Term,
+			!e.Has(model.HasType) && f >= next:
 			continue
 		}
 		return f
@@ -477,18 +477,18 @@ func (r *directedLink) findMisdelivered(p *Pairing) map[int]int32 {
 
 // isNetworkMessage reports whether messages of this type pass between nodes, rather than between
 // Raft and its local application or storage.
-func isNetworkMessage(mt raftdiag.MessageType) bool {
+func isNetworkMessage(mt model.MessageType) bool {
 	switch mt {
-	case raftdiag.MsgHup, raftdiag.MsgBeat, raftdiag.MsgUnreachable, raftdiag.MsgSnapStatus, raftdiag.MsgCheckQuorum,
-		raftdiag.MsgStorageAppend, raftdiag.MsgStorageAppendResp, raftdiag.MsgStorageApply, raftdiag.MsgStorageApplyResp,
-		raftdiag.MsgForgetLeader:
+	case model.MsgHup, model.MsgBeat, model.MsgUnreachable, model.MsgSnapStatus, model.MsgCheckQuorum,
+		model.MsgStorageAppend, model.MsgStorageAppendResp, model.MsgStorageApply, model.MsgStorageApplyResp,
+		model.MsgForgetLeader:
 		return false
 	}
 	return true
 }
 
 // A nodePair is the sender and the receiver of messages.
-type nodePair struct{ from, to raftdiag.NodeID }
+type nodePair struct{ from, to model.NodeID }
 
 // nodePairs returns the sorted pairs of nodes between which any lane shows messages or failed
 // sends.

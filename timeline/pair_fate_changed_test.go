@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // changedResponses returns a log in which node 2 acknowledges entries 2 and 3, then entry 4 n times, and then entry 5 in a later
@@ -42,7 +42,7 @@ func TestChangedMessagesAreNotLost(t *testing.T) {
 			t.Errorf("%s: the link has %d delivered, %d lost and %d unknown", name, l.Delivered, l.Lost, l.Unknown)
 		}
 
-		var row raftdiag.PairRow
+		var row model.PairRow
 		link := tl.pairLink(2, 1)
 		link.countFates(link.pairings[0], &row)
 		if int(row.Delivered) != c.delivered || int(row.Lost) != c.lost {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A missingLines describes the lines that one lane lacks: messages that other lanes received from
@@ -41,7 +41,7 @@ func (t *Timeline) lossesOf(l *Lane) *missingLines {
 			if c.From != l.Node || c.To != other.Node || l.Prints(Out, c.Type) == 0 {
 				continue
 			}
-			if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgAppResp {
+			if c.Type != model.MsgApp && c.Type != model.MsgAppResp {
 				continue // other types repeat their headers, so the missing line cannot be located
 			}
 
@@ -124,7 +124,7 @@ func (t *Timeline) Chance(l *Lane, lo, hi int) int {
 
 	x := t.lossesOf(l)
 	if len(x.gaps) == 0 {
-		return 1 + l.Count(raftdiag.Garbled, lo, hi)
+		return 1 + l.Count(model.Garbled, lo, hi)
 	}
 	if x.overlapsHole(lo, hi) {
 		return math.MaxInt
@@ -220,7 +220,7 @@ func (t *Timeline) Lacking(l *Lane) (head, tail, within, shown int) {
 }
 
 // expectedReceiveRange returns the range of the receiver's lane in which the sends at positions i to k would arrive.
-func (t *Timeline) expectedReceiveRange(from, to raftdiag.NodeID, i, k int) (lo, hi int) {
+func (t *Timeline) expectedReceiveRange(from, to model.NodeID, i, k int) (lo, hi int) {
 	f, l := t.Lane(from), t.Lane(to)
 	if f == nil || l == nil {
 		return 0, 0

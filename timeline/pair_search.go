@@ -4,7 +4,7 @@ import (
 	"iter"
 	"math"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // arrivals returns, by send, the position at which each message of p arrived, or may have.
@@ -45,18 +45,18 @@ func (t *Timeline) SendBounds(c Channel, begin, end int) (lo, hi int) {
 
 // SendsArriving returns a range [first, end) of the [Pairing.Sends] of c. It has all those that certainly arrived between two times
 // of the receiver's clock, both included, and may have others.
-func (t *Timeline) SendsArriving(c Channel, since, until raftdiag.Stamp) (first, end int) {
+func (t *Timeline) SendsArriving(c Channel, since, until model.Stamp) (first, end int) {
 	p := t.Pair(c)
 	key := memoKey{topic: topicArrivalTimes, channel: c}
-	times := sequence[raftdiag.Stamp]{&t.memo, key, len(p.Sends), func(k int) (raftdiag.Stamp, bool) {
+	times := sequence[model.Stamp]{&t.memo, key, len(p.Sends), func(k int) (model.Stamp, bool) {
 		if !p.isDelivered(k) {
-			return raftdiag.NoStamp, false
+			return model.NoStamp, false
 		}
 		return p.To.StampNear(int(p.Receives[p.ReceiveOf[k]])), true
 	}}
 
-	first = times.first(func(came raftdiag.Stamp) bool { return came >= since })
-	return first, max(first, times.last(func(came raftdiag.Stamp) bool { return came <= until })+1)
+	first = times.first(func(came model.Stamp) bool { return came >= since })
+	return first, max(first, times.last(func(came model.Stamp) bool { return came <= until })+1)
 }
 
 // CountArrivals returns how many of the range [first, end) of the [Pairing.Sends] of c have a receipt.

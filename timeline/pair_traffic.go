@@ -6,13 +6,13 @@ import (
 	"math"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Channel is one message type from one node to another.
 type Channel struct {
-	From, To raftdiag.NodeID
-	Type     raftdiag.MessageType
+	From, To model.NodeID
+	Type     model.MessageType
 }
 
 func compareChannels(a, b Channel) int {
@@ -75,19 +75,19 @@ func (l *Lane) messagesOf(d Direction, c Channel) []int32 {
 
 // MessagesAround returns the positions of the lane's sends or receipts on a channel, from the first that may be of a term to the last.
 // Messages of other terms may be among them.
-func (l *Lane) MessagesAround(d Direction, c Channel, term raftdiag.Term) []int32 {
+func (l *Lane) MessagesAround(d Direction, c Channel, term model.Term) []int32 {
 	first, end := l.findTermSpan(d, c, term)
 	return l.messagesOf(d, c)[first:max(first, end)]
 }
 
 // findTermSpan returns bounds in [Lane.messagesOf]: the messages before first are of earlier terms, and those from end on of later
 // ones. A message whose row has no term may be of any.
-func (l *Lane) findTermSpan(d Direction, c Channel, term raftdiag.Term) (first, end int) {
+func (l *Lane) findTermSpan(d Direction, c Channel, term model.Term) (first, end int) {
 	positions := l.messagesOf(d, c)
-	terms := func(ifUnlogged raftdiag.Term) sequence[raftdiag.Term] {
+	terms := func(ifUnlogged model.Term) sequence[model.Term] {
 		key := memoKey{topic: topicTerms, direction: d, channel: c}
-		return sequence[raftdiag.Term]{&l.memo, key, len(positions), func(k int) (raftdiag.Term, bool) {
-			if r := l.rec(int(positions[k])); r.has(raftdiag.HasTerm) && !r.isWide() {
+		return sequence[model.Term]{&l.memo, key, len(positions), func(k int) (model.Term, bool) {
+			if r := l.rec(int(positions[k])); r.has(model.HasTerm) && !r.isWide() {
 				return r.term(), true
 			}
 			return ifUnlogged, true
@@ -101,17 +101,17 @@ func (l *Lane) findTermSpan(d Direction, c Channel, term raftdiag.Term) (first, 
 	// The first and the last term of a lane need no pass over it.
 	end = len(positions)
 	if oldest, _ := terms(math.MaxUint64).value(0); oldest < term {
-		first = terms(math.MaxUint64).first(func(t raftdiag.Term) bool { return t >= term })
+		first = terms(math.MaxUint64).first(func(t model.Term) bool { return t >= term })
 	}
 	if newest, _ := terms(0).value(end - 1); newest > term {
-		end = terms(0).last(func(t raftdiag.Term) bool { return t <= term }) + 1
+		end = terms(0).last(func(t model.Term) bool { return t <= term }) + 1
 	}
 	return first, end
 }
 
 // MessagesWith yields the channels on which the lane sends to a peer (d is Out) or receives from it, in order, each with the positions
 // of its messages.
-func (l *Lane) MessagesWith(d Direction, peer raftdiag.NodeID) iter.Seq2[Channel, []int32] {
+func (l *Lane) MessagesWith(d Direction, peer model.NodeID) iter.Seq2[Channel, []int32] {
 	return func(yield func(Channel, []int32) bool) {
 		x, first, end := l.findChannelsWith(d, peer)
 		for k := first; k < end; k++ {
@@ -123,7 +123,7 @@ func (l *Lane) MessagesWith(d Direction, peer raftdiag.NodeID) iter.Seq2[Channel
 }
 
 // findChannelsWith returns the lane's traffic in one direction, and a range of it that has all channels of a peer.
-func (l *Lane) findChannelsWith(d Direction, peer raftdiag.NodeID) (x *traffic, first, end int) {
+func (l *Lane) findChannelsWith(d Direction, peer model.NodeID) (x *traffic, first, end int) {
 	x = &l.sends
 	if d == In {
 		x = &l.receives
@@ -139,7 +139,7 @@ func (l *Lane) findChannelsWith(d Direction, peer raftdiag.NodeID) (x *traffic, 
 }
 
 // peer returns the other end of the channel, for the node that logs it in direction d.
-func (c Channel) peer(d Direction) raftdiag.NodeID {
+func (c Channel) peer(d Direction) model.NodeID {
 	if d == In {
 		return c.From
 	}

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Store collects events by lane in a compact encoding. Beyond 128 MiB it spills them to a temporary file.
@@ -16,10 +16,10 @@ type Store struct {
 	mu         sync.Mutex
 	feeds      []*sourceFeed
 	logs       int // number of logs, counting a rotated log once
-	nodes      internTable[raftdiag.NodeID, uint16]
+	nodes      internTable[model.NodeID, uint16]
 	texts      internTable[string, uint32]
-	names      map[string]string    // interned writer and group names
-	sites      []*raftdiag.Location // the first is nil
+	names      map[string]string // interned writer and group names
+	sites      []*model.Location // the first is nil
 	siteIDs    map[string]uint64
 	wide       wideEvents
 	contentIDs []uint64 // by wide event: index of the first with the same content
@@ -32,11 +32,11 @@ type Store struct {
 func New() *Store {
 	return &Store{
 		parts: &allocator{limit: fullLimit},
-		nodes: newIntern[raftdiag.NodeID, uint16](1<<16 - 1),
+		nodes: newIntern[model.NodeID, uint16](1<<16 - 1),
 		texts: newIntern[string, uint32](1 << 17),
 		names: map[string]string{},
 
-		sites:   []*raftdiag.Location{nil},
+		sites:   []*model.Location{nil},
 		siteIDs: map[string]uint64{},
 	}
 }
@@ -70,7 +70,7 @@ func (in *internTable[T, N]) id(v T) (N, bool) {
 // A laneKey identifies a lane within a source.
 type laneKey struct {
 	writer, group string
-	node          raftdiag.NodeID
+	node          model.NodeID
 }
 
 // A sourceFeed collects the events of one source.
@@ -86,18 +86,18 @@ type sourceFeed struct {
 	cache     []*strip    // direct-mapped; it grows with the number of lanes
 	newest    *strip      // the lane of the newest event
 	row       record      // the newest event
-	nodes     map[raftdiag.NodeID]uint16
+	nodes     map[model.NodeID]uint16
 	texts     map[string]uint32
 	// A direct-mapped cache of nodes.
-	lastNode  [8]raftdiag.NodeID
+	lastNode  [8]model.NodeID
 	lastNodeN [8]uint16
 	processes *processSet // shared by the pieces of a rotated log
-	answers   []*raftdiag.Event
-	nodeNames map[string]bool                       // see noteNames
-	members   map[raftdiag.NodeID][]raftdiag.NodeID // see noteMembers
+	answers   []*model.Event
+	nodeNames map[string]bool                 // see noteNames
+	members   map[model.NodeID][]model.NodeID // see noteMembers
 
 	extensions []byte
-	sites      map[*raftdiag.Location]uint64
+	sites      map[*model.Location]uint64
 }
 
 // copyName returns a copy of name, which may be part of a large buffer.
@@ -118,13 +118,13 @@ const (
 )
 
 // Continue is like Open for the next file of a rotated log. The previous file is the source at order-1.
-func (s *Store) Continue(name string, order int) func(*raftdiag.Event) {
+func (s *Store) Continue(name string, order int) func(*model.Event) {
 	return s.openFeed(name, order, true).add
 }
 
 // Open begins a source and returns the function that takes its events, in order. The store retains no pointer into an event
 // except Config, the pointers in Trace and the group name.
-func (s *Store) Open(name string, order int) func(*raftdiag.Event) {
+func (s *Store) Open(name string, order int) func(*model.Event) {
 	return s.openFeed(name, order, false).add
 }
 
@@ -134,7 +134,7 @@ func (s *Store) openFeed(name string, order int, continues bool) *sourceFeed {
 
 	f := &sourceFeed{
 		name: name, order: order, index: len(s.feeds), continues: continues, store: s, strips: map[laneKey]*strip{},
-		nodes: map[raftdiag.NodeID]uint16{}, texts: map[string]uint32{}, cache: make([]*strip, firstCache),
+		nodes: map[model.NodeID]uint16{}, texts: map[string]uint32{}, cache: make([]*strip, firstCache),
 	}
 
 	if n := len(s.feeds); continues && n > 0 && s.feeds[n-1].order == order-1 {
@@ -165,14 +165,14 @@ func (s *Store) DiscardSpeakers(unwanted func(source, writer string) bool) {
 	}
 }
 
-func (f *sourceFeed) internNode(n raftdiag.NodeID) uint16 {
+func (f *sourceFeed) internNode(n model.NodeID) uint16 {
 	if slot := n % 8; f.lastNode[slot] == n {
 		return f.lastNodeN[slot]
 	}
 	return f.findNode(n)
 }
 
-func (f *sourceFeed) findNode(n raftdiag.NodeID) uint16 {
+func (f *sourceFeed) findNode(n model.NodeID) uint16 {
 	id, ok := f.nodes[n]
 	if !ok {
 		f.store.mu.Lock()
@@ -204,7 +204,7 @@ func (f *sourceFeed) internText(t string) uint32 {
 
 // stripFor returns the strip of e's lane. Consecutive lines belong to few lanes, so the cache nearly always hits. It hashes
 // the addresses of the names, which the parser interns, because that is cheaper than reading them.
-func (f *sourceFeed) stripFor(e *raftdiag.Event) *strip {
+func (f *sourceFeed) stripFor(e *model.Event) *strip {
 	if f.newest != nil && f.newest.holdsLaneOf(e) {
 		return f.newest
 	}
@@ -239,23 +239,23 @@ func (f *sourceFeed) stripFor(e *raftdiag.Event) *strip {
 // stringAddress returns the address of a string's bytes.
 func stringAddress(s string) uintptr { return uintptr(unsafe.Pointer(unsafe.StringData(s))) }
 
-func (f *sourceFeed) add(e *raftdiag.Event) {
-	if e.Kind == raftdiag.StatusSeen {
+func (f *sourceFeed) add(e *model.Event) {
+	if e.Kind == model.StatusSeen {
 		f.addStatus(e)
 		return
 	}
 
 	if isProcessEvent(e.Kind) {
 		f.processes.add(f, e)
-		if e.Kind == raftdiag.SymptomSeen {
+		if e.Kind == model.SymptomSeen {
 			return
 		}
 	}
 
 	if e.From == unnamed {
-		e.From, e.Set = 0, e.Set&^raftdiag.HasFrom
+		e.From, e.Set = 0, e.Set&^model.HasFrom
 	} else if e.To == unnamed {
-		e.To, e.Set = 0, e.Set&^raftdiag.HasTo
+		e.To, e.Set = 0, e.Set&^model.HasTo
 	}
 
 	if e.Trace.Names != nil {

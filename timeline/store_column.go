@@ -3,7 +3,7 @@ package timeline
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A record is one event in 64 bytes without pointers, so that the garbage collector need not scan millions of them. The
@@ -12,8 +12,8 @@ import (
 type record struct {
 	time  int64
 	line  uint32
-	kind  raftdiag.Kind
-	mtype raftdiag.MessageType
+	kind  model.Kind
+	mtype model.MessageType
 	flags uint16
 	set   uint64 // fields in the low 46 bits, extended in bit 46, wide in bit 47, the source in the high 16
 	from  uint16 // interned node: sender, vote or peer
@@ -50,27 +50,27 @@ const (
 	srcShift    = 48
 )
 
-func (r *record) source() int               { return int(r.set >> srcShift) }
-func (r *record) has(f raftdiag.Field) bool { return raftdiag.Field(r.set&setMask)&f == f }
-func (r *record) isWide() bool              { return r.set&wideBit != 0 }
-func (r *record) isExtended() bool          { return r.set&extendedBit != 0 }
-func (r *record) role() raftdiag.Role       { return raftdiag.Role(r.flags >> roleShift & 7) }
-func (r *record) repeatCount() int          { return int(r.flags >> repeatShift) }
-func (r *record) isReject() bool            { return r.flags&flagReject != 0 }
+func (r *record) source() int            { return int(r.set >> srcShift) }
+func (r *record) has(f model.Field) bool { return model.Field(r.set&setMask)&f == f }
+func (r *record) isWide() bool           { return r.set&wideBit != 0 }
+func (r *record) isExtended() bool       { return r.set&extendedBit != 0 }
+func (r *record) role() model.Role       { return model.Role(r.flags >> roleShift & 7) }
+func (r *record) repeatCount() int       { return int(r.flags >> repeatShift) }
+func (r *record) isReject() bool         { return r.flags&flagReject != 0 }
 
 // isLoose reports whether an author has placed the line, so that it may precede or follow its step.
-func (r *record) isLoose() bool { return r.flags&flagLoose != 0 && r.kind != raftdiag.ProgressRow }
+func (r *record) isLoose() bool { return r.flags&flagLoose != 0 && r.kind != model.ProgressRow }
 
 // isOfSnapshot reports whether the record of a message responds to a snapshot.
 func (r *record) isOfSnapshot() bool { return r.flags&flagOfSnapshot != 0 }
 
 // isMessage reports whether the record is a sent or received message.
 func (r *record) isMessage() bool {
-	return r.kind == raftdiag.Sent || r.kind == raftdiag.Received || r.kind == raftdiag.HandedOver
+	return r.kind == model.Sent || r.kind == model.Received || r.kind == model.HandedOver
 }
 
 // shows reports whether the record is a packed event of kind k with the fields f.
-func (r *record) shows(k raftdiag.Kind, f raftdiag.Field) bool {
+func (r *record) shows(k model.Kind, f model.Field) bool {
 	return r.kind == k && !r.isWide() && r.has(f)
 }
 
@@ -115,10 +115,10 @@ func packUint32s(hi, lo uint64) (uint64, bool) {
 //
 // It normalizes messages in two ways. If the sender is known, the peer becomes the receiver. Entries, hint, snapshot and
 // count share one field, since no message has more than one of them.
-func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
+func (f *sourceFeed) pack(r *record, e *model.Event) bool {
 	set := e.Set
-	if e.Kind != raftdiag.ProgressRow {
-		set &^= raftdiag.InferredOrder | raftdiag.HasDone | raftdiag.HasOfSnapshot
+	if e.Kind != model.ProgressRow {
+		set &^= model.InferredOrder | model.HasDone | model.HasOfSnapshot
 	}
 
 	fitsHeader := uint64(e.Pos.Line) < 1<<32 && set <= setMask
@@ -135,7 +135,7 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 	if e.Reject {
 		r.flags |= flagReject
 	}
-	if e.Has(raftdiag.InferredOrder) {
+	if e.Has(model.InferredOrder) {
 		r.flags |= flagLoose
 	}
 	if e.Text != "" {
@@ -144,23 +144,23 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 
 	ok1, ok2 := true, true
 	switch e.Kind {
-	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.StepFailed:
+	case model.Sent, model.Received, model.HandedOver, model.SendFailed, model.StepFailed:
 		from, to := e.From, e.To
-		if e.Has(raftdiag.HasPeer) {
+		if e.Has(model.HasPeer) {
 			if from != 0 && to != 0 && to != e.Peer {
 				return false // the transport's peer differs from the addressee
 			}
 			if to == 0 && from != 0 {
 				to = e.Peer
-				r.set = r.set&^uint64(raftdiag.HasPeer) | uint64(raftdiag.HasTo)
+				r.set = r.set&^uint64(model.HasPeer) | uint64(model.HasTo)
 			} else if from == 0 {
 				from = e.Peer
 			} else {
-				r.set &^= uint64(raftdiag.HasPeer)
+				r.set &^= uint64(model.HasPeer)
 			}
 		}
 
-		if e.Has(raftdiag.HasDone) {
+		if e.Has(model.HasDone) {
 			r.flags |= flagHasDone
 		}
 		if e.Done {
@@ -173,12 +173,12 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 		r.from, r.to = f.internNode(from), f.internNode(to)
 		r.a, ok1 = packUint32s(uint64(e.Term), uint64(e.LogTerm))
 		r.b, r.c = uint64(e.Index), uint64(e.Commit)
-		tail, others := e.Entries, uint64(raftdiag.HasHint|raftdiag.HasSnapshot|raftdiag.HasCount)
+		tail, others := e.Entries, uint64(model.HasHint|model.HasSnapshot|model.HasCount)
 		if uint64(e.Hint)|uint64(e.Snapshot)|e.Count != 0 {
 			for _, x := range [...]struct {
 				n   uint64
-				bit raftdiag.Field
-			}{{uint64(e.Hint), raftdiag.HasHint}, {uint64(e.Snapshot), raftdiag.HasSnapshot}, {e.Count, raftdiag.HasCount}} {
+				bit model.Field
+			}{{uint64(e.Hint), model.HasHint}, {uint64(e.Snapshot), model.HasSnapshot}, {e.Count, model.HasCount}} {
 				if x.n == 0 {
 					continue
 				}
@@ -193,15 +193,15 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 			r.set &^= others
 		}
 		r.d, ok2 = packUint32s(uint64(e.EntryTerm), tail)
-	case raftdiag.State, raftdiag.RoleChanged, raftdiag.HardStateSaved:
+	case model.State, model.RoleChanged, model.HardStateSaved:
 		r.from, r.to = f.internNode(e.Vote), f.internNode(e.Lead)
 		r.a, r.b, r.c, r.d = uint64(e.Term), uint64(e.Commit), uint64(e.Applied), uint64(e.Last)
-	case raftdiag.Ready:
+	case model.Ready:
 		r.from, r.to = f.internNode(e.Vote), f.internNode(e.Lead)
 		r.a, ok1 = packUint32s(e.Immediate, e.Persisted)
 		r.b, ok2 = packUint32s(e.Entries, e.Count)
 		r.c, r.d = uint64(e.Term), uint64(e.Commit)
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		r.from = f.internNode(e.Peer)
 		if e.Paused {
 			r.flags |= flagPaused
@@ -213,40 +213,40 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 			r.flags |= flagLearner
 		}
 		r.a, r.b, r.c, r.d = uint64(e.Match), uint64(e.Next), uint64(e.PendingSnapshot), e.Inflight
-	case raftdiag.LogRow:
+	case model.LogRow:
 		if e.First >= 1<<32 || e.Text != "" {
 			return false
 		}
 		r.text = uint32(e.First) // a LogRow has no text
 		r.a, r.b, r.c, r.d = uint64(e.Last), uint64(e.Commit), uint64(e.Applied), e.Unstable
-	case raftdiag.Committed:
+	case model.Committed:
 		r.a, r.b, r.c = uint64(e.First), uint64(e.Last), uint64(e.Commit)
 		r.d, ok1 = packUint32s(uint64(e.Term), e.Count)
-	case raftdiag.EntryCommitted, raftdiag.Proposed, raftdiag.Proposing, raftdiag.Waiting, raftdiag.Replied,
-		raftdiag.Applied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Slow, raftdiag.ApplyFailed:
+	case model.EntryCommitted, model.Proposed, model.Proposing, model.Waiting, model.Replied,
+		model.Applied, model.ProposalDropped, model.ProposalTimedOut, model.Slow, model.ApplyFailed:
 		r.to = f.internNode(e.Lead)
 		r.a, r.b, r.c = uint64(e.Index), uint64(e.Term), e.Size|e.Count
 		// Size and Count share field c, and HasCount selects between them.
 		displaced := e.Count
-		if e.Has(raftdiag.HasCount) {
+		if e.Has(model.HasCount) {
 			displaced = e.Size
 		}
 		if displaced != 0 || e.Duration < 0 {
 			return false
 		}
 		r.d = uint64(e.Duration)
-		if e.Has(raftdiag.HasEntryTerm) { // of Applied, which has no duration
+		if e.Has(model.HasEntryTerm) { // of Applied, which has no duration
 			r.d = uint64(e.EntryTerm)
 		}
-	case raftdiag.Appended, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled:
+	case model.Appended, model.SnapshotCreated, model.SnapshotReceived, model.SnapshotInstalled:
 		r.a, r.b, r.c, r.d = uint64(e.Index), uint64(e.Term), e.Count, uint64(e.Last)
-	case raftdiag.Outgoing:
+	case model.Outgoing:
 		r.a = e.Count
-	case raftdiag.Panicked:
+	case model.Panicked:
 		r.a, r.b, r.c, r.d = uint64(e.Index), uint64(e.Term), uint64(e.Commit), uint64(e.Last)
-	case raftdiag.Misconfigured:
+	case model.Misconfigured:
 		r.from = f.internNode(e.Peer)
-	case raftdiag.Stopped, raftdiag.StorageFailed, raftdiag.Garbled, raftdiag.Injected, raftdiag.Untraced:
+	case model.Stopped, model.StorageFailed, model.Garbled, model.Injected, model.Untraced:
 	default:
 		return false
 	}
@@ -254,102 +254,102 @@ func (f *sourceFeed) pack(r *record, e *raftdiag.Event) bool {
 }
 
 // unpack is the inverse of pack. It does not set the source, node or group.
-func unpack(r *record, e *raftdiag.Event, nodes []raftdiag.NodeID, texts []string) {
-	*e = raftdiag.Event{} // a literal with fields would be built apart, and copied
-	e.Kind, e.Set, e.Time, e.Role = r.kind, raftdiag.Field(r.set&setMask), raftdiag.Stamp(r.time), r.role()
-	e.OldRole, e.EntryType = raftdiag.Role(r.flags>>oldRoleShift&7), raftdiag.EntryType(r.flags>>entryShift&3)
+func unpack(r *record, e *model.Event, nodes []model.NodeID, texts []string) {
+	*e = model.Event{} // a literal with fields would be built apart, and copied
+	e.Kind, e.Set, e.Time, e.Role = r.kind, model.Field(r.set&setMask), model.Stamp(r.time), r.role()
+	e.OldRole, e.EntryType = model.Role(r.flags>>oldRoleShift&7), model.EntryType(r.flags>>entryShift&3)
 
-	if r.kind == raftdiag.LogRow {
-		e.First = raftdiag.Index(r.text)
+	if r.kind == model.LogRow {
+		e.First = model.Index(r.text)
 	} else {
 		e.Text = texts[r.text]
 	}
 
 	if r.isLoose() {
-		e.Set |= raftdiag.InferredOrder
+		e.Set |= model.InferredOrder
 	}
 
 	e.Pos.Line = int64(r.line)
 	e.Type, e.Reject = r.mtype, r.isReject()
 	from, to := nodes[r.from], nodes[r.to]
 	switch r.kind {
-	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.StepFailed:
-		if e.Has(raftdiag.HasPeer) {
+	case model.Sent, model.Received, model.HandedOver, model.SendFailed, model.StepFailed:
+		if e.Has(model.HasPeer) {
 			e.Peer = from
 		} else {
 			e.From = from
 		}
 
 		if r.flags&flagHasDone != 0 {
-			e.Done, e.Set = r.flags&flagDone != 0, e.Set|raftdiag.HasDone
+			e.Done, e.Set = r.flags&flagDone != 0, e.Set|model.HasDone
 		}
 		if r.isOfSnapshot() {
-			e.OfSnapshot, e.EntryType, e.Set = true, 0, e.Set|raftdiag.HasOfSnapshot
+			e.OfSnapshot, e.EntryType, e.Set = true, 0, e.Set|model.HasOfSnapshot
 		}
 
 		e.To = to
-		e.Term, e.LogTerm = raftdiag.Term(r.a>>32), raftdiag.Term(uint32(r.a))
-		e.Index, e.Commit = raftdiag.Index(r.b), raftdiag.Index(r.c)
-		e.EntryTerm = raftdiag.Term(r.d >> 32)
+		e.Term, e.LogTerm = model.Term(r.a>>32), model.Term(uint32(r.a))
+		e.Index, e.Commit = model.Index(r.b), model.Index(r.c)
+		e.EntryTerm = model.Term(r.d >> 32)
 		tail := uint64(uint32(r.d))
 
 		switch {
-		case e.Has(raftdiag.HasHint) && tail != 0:
-			e.Hint = raftdiag.Index(tail)
-		case e.Has(raftdiag.HasSnapshot) && tail != 0:
-			e.Snapshot = raftdiag.Index(tail)
-		case e.Has(raftdiag.HasCount) && tail != 0:
+		case e.Has(model.HasHint) && tail != 0:
+			e.Hint = model.Index(tail)
+		case e.Has(model.HasSnapshot) && tail != 0:
+			e.Snapshot = model.Index(tail)
+		case e.Has(model.HasCount) && tail != 0:
 			e.Count = tail
 		default:
 			e.Entries = tail
 		}
-	case raftdiag.State, raftdiag.RoleChanged, raftdiag.HardStateSaved:
+	case model.State, model.RoleChanged, model.HardStateSaved:
 		e.Vote, e.Lead = from, to
-		e.Term, e.Commit, e.Applied, e.Last = raftdiag.Term(r.a), raftdiag.Index(r.b), raftdiag.Index(r.c), raftdiag.Index(r.d)
-	case raftdiag.Ready:
+		e.Term, e.Commit, e.Applied, e.Last = model.Term(r.a), model.Index(r.b), model.Index(r.c), model.Index(r.d)
+	case model.Ready:
 		e.Vote, e.Lead = from, to
 		e.Immediate, e.Persisted = r.a>>32, uint64(uint32(r.a))
 		e.Entries, e.Count = r.b>>32, uint64(uint32(r.b))
-		e.Term, e.Commit = raftdiag.Term(r.c), raftdiag.Index(r.d)
-	case raftdiag.ProgressRow:
+		e.Term, e.Commit = model.Term(r.c), model.Index(r.d)
+	case model.ProgressRow:
 		e.Peer = from
-		e.Progress.State = raftdiag.ProgressState(r.flags >> stateShift & 3)
+		e.Progress.State = model.ProgressState(r.flags >> stateShift & 3)
 		e.Paused, e.RecentActive, e.Learner = r.flags&flagPaused != 0, r.flags&flagRecent != 0, r.flags&flagLearner != 0
-		e.Match, e.Next, e.PendingSnapshot, e.Inflight = raftdiag.Index(r.a), raftdiag.Index(r.b), raftdiag.Index(r.c), r.d
-	case raftdiag.LogRow:
-		e.Last, e.Commit, e.Applied = raftdiag.Index(r.a), raftdiag.Index(r.b), raftdiag.Index(r.c)
+		e.Match, e.Next, e.PendingSnapshot, e.Inflight = model.Index(r.a), model.Index(r.b), model.Index(r.c), r.d
+	case model.LogRow:
+		e.Last, e.Commit, e.Applied = model.Index(r.a), model.Index(r.b), model.Index(r.c)
 		e.Unstable = r.d
-	case raftdiag.Committed:
-		e.First, e.Last, e.Commit = raftdiag.Index(r.a), raftdiag.Index(r.b), raftdiag.Index(r.c)
-		e.Term, e.Count = raftdiag.Term(r.d>>32), uint64(uint32(r.d))
-	case raftdiag.EntryCommitted, raftdiag.Proposed, raftdiag.Proposing, raftdiag.Waiting, raftdiag.Replied,
-		raftdiag.Applied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Slow, raftdiag.ApplyFailed:
+	case model.Committed:
+		e.First, e.Last, e.Commit = model.Index(r.a), model.Index(r.b), model.Index(r.c)
+		e.Term, e.Count = model.Term(r.d>>32), uint64(uint32(r.d))
+	case model.EntryCommitted, model.Proposed, model.Proposing, model.Waiting, model.Replied,
+		model.Applied, model.ProposalDropped, model.ProposalTimedOut, model.Slow, model.ApplyFailed:
 		e.Lead = to
-		e.Index, e.Term = raftdiag.Index(r.a), raftdiag.Term(r.b)
-		if e.Has(raftdiag.HasCount) {
+		e.Index, e.Term = model.Index(r.a), model.Term(r.b)
+		if e.Has(model.HasCount) {
 			e.Count = r.c
 		} else {
 			e.Size = r.c
 		}
-		if e.Has(raftdiag.HasEntryTerm) {
-			e.EntryTerm = raftdiag.Term(r.d)
+		if e.Has(model.HasEntryTerm) {
+			e.EntryTerm = model.Term(r.d)
 		} else {
 			e.Duration = time.Duration(r.d)
 		}
-	case raftdiag.Appended, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled:
-		e.Index, e.Term, e.Count, e.Last = raftdiag.Index(r.a), raftdiag.Term(r.b), r.c, raftdiag.Index(r.d)
-	case raftdiag.Outgoing:
+	case model.Appended, model.SnapshotCreated, model.SnapshotReceived, model.SnapshotInstalled:
+		e.Index, e.Term, e.Count, e.Last = model.Index(r.a), model.Term(r.b), r.c, model.Index(r.d)
+	case model.Outgoing:
 		e.Count = r.a
-	case raftdiag.Panicked:
-		e.Index, e.Term, e.Commit, e.Last = raftdiag.Index(r.a), raftdiag.Term(r.b), raftdiag.Index(r.c), raftdiag.Index(r.d)
-	case raftdiag.Misconfigured:
+	case model.Panicked:
+		e.Index, e.Term, e.Commit, e.Last = model.Index(r.a), model.Term(r.b), model.Index(r.c), model.Index(r.d)
+	case model.Misconfigured:
 		e.Peer = from
 	}
 }
 
 // setHeader unpacks the header of a rowShape into r.
 func (r *record) setHeader(x uint64) {
-	r.kind, r.mtype, r.flags = raftdiag.Kind(x), raftdiag.MessageType(x>>8), uint16(x>>16)
+	r.kind, r.mtype, r.flags = model.Kind(x), model.MessageType(x>>8), uint16(x>>16)
 	r.from, r.to = uint16(x>>32), uint16(x>>48)
 }
 

@@ -3,7 +3,7 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // cutoffText marks the line of a trace at which a test first failed, or began its teardown. After it the cluster may recover, or
@@ -17,7 +17,7 @@ func findCutoff(lanes []*Lane) (last *record) {
 			continue
 		}
 		for i := l.lo; i < l.hi; i++ {
-			if r := l.rec(i); r.kind == raftdiag.Injected && l.Event(i).Text == cutoffText && (last == nil || r.line > last.line) {
+			if r := l.rec(i); r.kind == model.Injected && l.Event(i).Text == cutoffText && (last == nil || r.line > last.line) {
 				last = r
 			}
 		}

@@ -6,7 +6,7 @@ import (
 	"hash/crc32"
 	"math"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An extension holds the fields of tracers, and the hash of an applied entry, so that the records of other logs stay at 64 bytes.
@@ -24,17 +24,17 @@ const (
 )
 
 // extensionValue returns the field of e that its record has no room for, or nil.
-func extensionValue(e *raftdiag.Event) *uint64 {
+func extensionValue(e *model.Event) *uint64 {
 	switch e.Kind {
-	case raftdiag.LogRow:
+	case model.LogRow:
 		return (*uint64)(&e.LogTerm)
-	case raftdiag.Applied:
+	case model.Applied:
 		return (*uint64)(&e.Snapshot)
 	}
 	return nil
 }
 
-func needsExtension(e *raftdiag.Event) bool {
+func needsExtension(e *model.Event) bool {
 	if t := &e.Trace; t.Seq|t.Request|t.Hash != 0 || t.Site != nil {
 		return true
 	}
@@ -43,7 +43,7 @@ func needsExtension(e *raftdiag.Event) bool {
 }
 
 // extend stores the extension of the packed record r. It reports false if there is no room.
-func (f *sourceFeed) extend(r *record, e *raftdiag.Event) bool {
+func (f *sourceFeed) extend(r *record, e *model.Event) bool {
 	offset := len(f.extensions)
 	if uint64(offset) > math.MaxUint32 {
 		return false
@@ -66,7 +66,7 @@ func (f *sourceFeed) extend(r *record, e *raftdiag.Event) bool {
 }
 
 // internSite numbers locations by their content; nil is 0.
-func (f *sourceFeed) internSite(site *raftdiag.Location) uint64 {
+func (f *sourceFeed) internSite(site *model.Location) uint64 {
 	if id, ok := f.sites[site]; ok || site == nil {
 		return id
 	}
@@ -82,7 +82,7 @@ func (f *sourceFeed) internSite(site *raftdiag.Location) uint64 {
 		s.siteIDs[key], s.sites = id, append(s.sites, site)
 	}
 	if f.sites == nil || len(f.sites) == maxShared {
-		f.sites = map[*raftdiag.Location]uint64{}
+		f.sites = map[*model.Location]uint64{}
 	}
 
 	f.sites[site] = id
@@ -121,11 +121,11 @@ func (s *Store) textKey(r *record) uint32 {
 }
 
 // unpackExtended is unpack for a record with an extension.
-func (s *Store) unpackExtended(r *record, e *raftdiag.Event) {
+func (s *Store) unpackExtended(r *record, e *model.Event) {
 	x, plain := s.extensionOf(r), *r
 	plain.text = uint32(x[extText])
 	unpack(&plain, e, s.nodes.list, s.texts.list)
-	e.Trace = raftdiag.EventTrace{Seq: x[extSeq], Request: x[extRequest], Hash: x[extHash], Site: s.sites[x[extSite]]}
+	e.Trace = model.EventTrace{Seq: x[extSeq], Request: x[extRequest], Hash: x[extHash], Site: s.sites[x[extSite]]}
 	if value := extensionValue(e); value != nil {
 		*value = x[extValue]
 	}

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // flapPeriod is the longest interval at which a symptom has to recur to be part of flapping.
 // A longer outage, or a longer time without errors, keeps its first and last lines.
-const flapPeriod = raftdiag.Stamp(120e9)
+const flapPeriod = model.Stamp(120e9)
 
 // exactCycles is the number of occurrences kept before a symptom is aggregated. Flapping is detected from these cycles.
 const exactCycles = 16
@@ -29,7 +29,7 @@ func (proc *openProcess) foldFlapping() {
 
 	for i := range proc.Seen {
 		s := &proc.Seen[i]
-		isNoise := s.Symptom != nil && s.Symptom.Sign == raftdiag.NoiseLine && s.Symptom.Condition == ""
+		isNoise := s.Symptom != nil && s.Symptom.Sign == model.NoiseLine && s.Symptom.Condition == ""
 		if isNoise && !isPeriodic[i] {
 			kept = append(kept, *s) // it changes no state
 			continue
@@ -81,9 +81,9 @@ func (proc *openProcess) foldFlapping() {
 func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 	type key struct {
 		subject
-		sign         raftdiag.Sign
-		errorClass   raftdiag.Trouble
-		term         raftdiag.Term
+		sign         model.Sign
+		errorClass   model.Trouble
+		term         model.Term
 		what, others string
 	}
 
@@ -97,7 +97,7 @@ func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 	for i := range seen {
 		s := &seen[i]
 		symptoms[i] = i
-		if s.Symptom == nil || s.Time == raftdiag.NoStamp {
+		if s.Symptom == nil || s.Time == model.NoStamp {
 			continue
 		}
 
@@ -120,15 +120,15 @@ func findPeriodic(seen []Sighting) (symptoms []int, isPeriodic []bool) {
 }
 
 // isRecovery reports whether a symptom shows that a link works again, or that the node has a leader.
-func isRecovery(e *raftdiag.Event) bool {
+func isRecovery(e *model.Event) bool {
 	sign := e.Symptom.Sign
-	becomesFollower := sign == raftdiag.RoleTaken && e.Role == raftdiag.Follower
-	return sign == raftdiag.LinkUp || sign == raftdiag.LeaderKnown || becomesFollower
+	becomesFollower := sign == model.RoleTaken && e.Role == model.Follower
+	return sign == model.LinkUp || sign == model.LeaderKnown || becomesFollower
 }
 
 // isFailure reports whether a symptom is one that a flapping link causes each time it fails, or is routine.
-func isFailure(e *raftdiag.Event) bool {
+func isFailure(e *model.Event) bool {
 	sign := e.Symptom.Sign
-	isElectionEffect := sign == raftdiag.LeaderLost || sign == raftdiag.VoteIgnored
+	isElectionEffect := sign == model.LeaderLost || sign == model.VoteIgnored
 	return isOngoing(e) || routine[sign] || isElectionEffect
 }

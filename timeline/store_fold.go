@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // condense makes room for more sightings. It tries these steps in order, until half are removed:
@@ -16,7 +16,7 @@ import (
 //  4. Keep more sightings, up to maxSeen.
 //  5. Ignore all terms and indexes, and finally drop the oldest quarter.
 func (proc *openProcess) condense() {
-	const day = raftdiag.Stamp(24 * 3600e9)
+	const day = model.Stamp(24 * 3600e9)
 	proc.folded = true
 	proc.foldRepeats(proc.fold, nil)
 	for len(proc.Seen) > proc.full/2 && proc.fold < day {
@@ -40,7 +40,7 @@ func (proc *openProcess) condense() {
 		return
 	}
 
-	proc.foldRepeats(day, func(*raftdiag.Event) bool { return true })
+	proc.foldRepeats(day, func(*model.Event) bool { return true })
 	if n := len(proc.Seen); n > maxSeen*3/4 {
 		proc.Dropped += n / 4
 		proc.Seen = slices.Delete(proc.Seen, 0, n/4)
@@ -50,7 +50,7 @@ func (proc *openProcess) condense() {
 
 // foldRepeats merges equal sightings that are at most gap apart. It ignores the terms and indexes of those that isCoarse
 // selects, except in the newest sightings. isCoarse may be nil.
-func (proc *openProcess) foldRepeats(gap raftdiag.Stamp, isCoarse func(*raftdiag.Event) bool) {
+func (proc *openProcess) foldRepeats(gap model.Stamp, isCoarse func(*model.Event) bool) {
 	clear(proc.runs)
 	kept := proc.Seen[:0]
 	for i := range proc.Seen {
@@ -80,7 +80,7 @@ type openRuns map[subject][]int
 const maxRuns = 32
 
 // find returns the open run among seen that e repeats, or nil.
-func (r openRuns) find(seen []Sighting, e *raftdiag.Event, coarse bool) *Sighting {
+func (r openRuns) find(seen []Sighting, e *model.Event, coarse bool) *Sighting {
 	for _, at := range r[subjectOf(e)] {
 		if seen[at].repeats(e, coarse) {
 			return &seen[at]
@@ -91,7 +91,7 @@ func (r openRuns) find(seen []Sighting, e *raftdiag.Event, coarse bool) *Sightin
 
 // begin opens a run for e, which the caller appends to seen. It closes the subject's other runs, unless they and e are
 // different messages about an ongoing fault. With coarse, a different error class counts as a different message.
-func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
+func (r openRuns) begin(seen []Sighting, e *model.Event, coarse bool) {
 	about := subjectOf(e)
 	open := slices.DeleteFunc(r[about], func(at int) bool {
 		if !isOngoing(e) || !isOngoing(&seen[at].Event) {
@@ -108,23 +108,23 @@ func (r openRuns) begin(seen []Sighting, e *raftdiag.Event, coarse bool) {
 
 // ongoingSigns are the signs that a node repeats for as long as a fault lasts. None of them ends another.
 var ongoingSigns = [256]bool{
-	raftdiag.NamesPeer: true, raftdiag.NamesItself: true, raftdiag.UnknownError: true, raftdiag.RequestFailed: true,
-	raftdiag.LinkDown: true, raftdiag.ContactLost: true, raftdiag.SendDropped: true, raftdiag.PeerRefuses: true, raftdiag.PeerRefused: true,
-	raftdiag.LinkSlow: true, raftdiag.ClockSkew: true, raftdiag.HeartbeatLate: true,
-	raftdiag.SnapshotSendFailed: true, raftdiag.AppendRefused: true,
-	raftdiag.DiskSlow: true, raftdiag.LoopSlow: true, raftdiag.Overload: true, raftdiag.StorageBroken: true, raftdiag.QuotaExceeded: true,
-	raftdiag.ApplyBehind: true, raftdiag.CommitStuck: true, raftdiag.JoinFailed: true, raftdiag.MembershipRefused: true,
-	raftdiag.CampaignBegun: true, raftdiag.CampaignBarred: true, raftdiag.NoLeaderKnown: true, raftdiag.VoteAsked: true,
-	raftdiag.VoteGranted: true, raftdiag.VoteRefused: true, raftdiag.VoteGot: true, raftdiag.VoteDenied: true, raftdiag.LowerTermIgnored: true,
+	model.NamesPeer: true, model.NamesItself: true, model.UnknownError: true, model.RequestFailed: true,
+	model.LinkDown: true, model.ContactLost: true, model.SendDropped: true, model.PeerRefuses: true, model.PeerRefused: true,
+	model.LinkSlow: true, model.ClockSkew: true, model.HeartbeatLate: true,
+	model.SnapshotSendFailed: true, model.AppendRefused: true,
+	model.DiskSlow: true, model.LoopSlow: true, model.Overload: true, model.StorageBroken: true, model.QuotaExceeded: true,
+	model.ApplyBehind: true, model.CommitStuck: true, model.JoinFailed: true, model.MembershipRefused: true,
+	model.CampaignBegun: true, model.CampaignBarred: true, model.NoLeaderKnown: true, model.VoteAsked: true,
+	model.VoteGranted: true, model.VoteRefused: true, model.VoteGot: true, model.VoteDenied: true, model.LowerTermIgnored: true,
 }
 
 // isOngoing reports whether a symptom can repeat during a fault without indicating recovery.
-func isOngoing(e *raftdiag.Event) bool {
+func isOngoing(e *model.Event) bool {
 	switch y := e.Symptom; y.Sign {
-	case raftdiag.RoleTaken:
-		return e.Role == raftdiag.Candidate || e.Role == raftdiag.PreCandidate
-	case raftdiag.NoiseLine:
-		return y.Condition == "" || y.Level >= raftdiag.Warn
+	case model.RoleTaken:
+		return e.Role == model.Candidate || e.Role == model.PreCandidate
+	case model.NoiseLine:
+		return y.Condition == "" || y.Level >= model.Warn
 	default:
 		return ongoingSigns[y.Sign]
 	}
@@ -134,16 +134,16 @@ func isOngoing(e *raftdiag.Event) bool {
 // aggregated even when interleaved.
 type subject struct {
 	group, peer string
-	sign        raftdiag.Sign
+	sign        model.Sign
 }
 
 // subjectOf is the subject of e. Elections and leaders concern the node itself,
 // whichever peer the line names.
-func subjectOf(e *raftdiag.Event) subject {
+func subjectOf(e *model.Event) subject {
 	switch y := e.Symptom; {
 	case routine[y.Sign]:
 		return subject{e.Group, y.What, y.Sign}
-	case len(y.Peer) == 0 || y.Sign >= raftdiag.CampaignBegun && y.Sign <= raftdiag.NoLeaderKnown:
+	case len(y.Peer) == 0 || y.Sign >= model.CampaignBegun && y.Sign <= model.NoLeaderKnown:
 		return subject{group: e.Group}
 	default:
 		return subject{group: e.Group, peer: y.Peer[0]}
@@ -151,7 +151,7 @@ func subjectOf(e *raftdiag.Event) subject {
 }
 
 // isSameMessage reports whether the symptom of e is that of s, apart from its error and its numbers.
-func (s *Sighting) isSameMessage(e *raftdiag.Event) bool {
+func (s *Sighting) isSameMessage(e *model.Event) bool {
 	a, b := s.Symptom, e.Symptom
 	if a.Sign != b.Sign || a.What != b.What || a.Condition != b.Condition {
 		return false
@@ -161,15 +161,15 @@ func (s *Sighting) isSameMessage(e *raftdiag.Event) bool {
 }
 
 // repeats reports whether e has the same symptom as s. With coarse, terms and indexes may differ.
-func (s *Sighting) repeats(e *raftdiag.Event, coarse bool) bool {
+func (s *Sighting) repeats(e *model.Event, coarse bool) bool {
 	ignoresNumbers := coarse || routine[s.Symptom.Sign]
 	numbersMatch := ignoresNumbers || s.Term == e.Term && s.Index == e.Index
 	return s.Symptom.Trouble == e.Symptom.Trouble && numbersMatch && s.isSameMessage(e)
 }
 
 // near reports whether next is at most gap later.
-func (s *Sighting) near(next *Sighting, gap raftdiag.Stamp) bool {
-	if s.Time == raftdiag.NoStamp || next.Time == raftdiag.NoStamp {
+func (s *Sighting) near(next *Sighting, gap model.Stamp) bool {
+	if s.Time == model.NoStamp || next.Time == model.NoStamp {
 		return s.Time == next.Time
 	}
 	return next.Time >= s.Until && next.Time-s.Until <= gap
@@ -177,12 +177,12 @@ func (s *Sighting) near(next *Sighting, gap raftdiag.Stamp) bool {
 
 // routine holds the signs that a busy server logs continually for individual requests and snapshots.
 var routine = [256]bool{
-	raftdiag.RequestSlow: true, raftdiag.ReadSlow: true, raftdiag.ApplySlow: true, raftdiag.AppendSlow: true, raftdiag.SnapshotMade: true,
+	model.RequestSlow: true, model.ReadSlow: true, model.ApplySlow: true, model.AppendSlow: true, model.SnapshotMade: true,
 }
 
 // extendsRun tries to add e to an open run, and reports whether it did. Routine symptoms qualify after someSeen sightings,
 // and all others once the log has been condensed.
-func (proc *openProcess) extendsRun(e *raftdiag.Event) bool {
+func (proc *openProcess) extendsRun(e *model.Event) bool {
 	if e.Symptom == nil {
 		clear(proc.runs) // a start, stop or membership change
 		return false
@@ -191,7 +191,7 @@ func (proc *openProcess) extendsRun(e *raftdiag.Event) bool {
 		return false
 	}
 
-	if s := proc.runs.find(proc.Seen, e, false); s != nil && e.Time != raftdiag.NoStamp {
+	if s := proc.runs.find(proc.Seen, e, false); s != nil && e.Time != model.NoStamp {
 		since := s.Time
 		if proc.folded {
 			since = s.Until
@@ -223,7 +223,7 @@ func (proc *openProcess) endRuns() {
 
 	var last []Sighting
 	for _, at := range slices.Sorted(slices.Values(slices.Concat(slices.Collect(maps.Values(proc.runs))...))) {
-		if run := &proc.Seen[at]; run.Times > 1 && run.Until != raftdiag.NoStamp {
+		if run := &proc.Seen[at]; run.Times > 1 && run.Until != model.NoStamp {
 			line := *run
 			line.Time, line.Pos, line.Times, line.Recurrences = run.Until, run.LastPos, 1, 0
 			last = append(last, line)

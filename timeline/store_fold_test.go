@@ -3,7 +3,7 @@ package timeline
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Endlessly alternating kinds of slow requests are all counted, and do not evict the earlier election.
@@ -11,18 +11,18 @@ func TestRoutineSymptomsDisplaceNothing(t *testing.T) {
 	const lines = 2 * maxSeen
 	s := New()
 	add := s.Open("etcd.log", 0)
-	emit := func(i int, sign raftdiag.Sign) {
-		add(&raftdiag.Event{Kind: raftdiag.SymptomSeen, Time: raftdiag.Stamp(i+1) * 1e9, Symptom: &raftdiag.Symptom{Sign: sign}})
+	emit := func(i int, sign model.Sign) {
+		add(&model.Event{Kind: model.SymptomSeen, Time: model.Stamp(i+1) * 1e9, Symptom: &model.Symptom{Sign: sign}})
 	}
-	emit(0, raftdiag.CampaignBegun)
+	emit(0, model.CampaignBegun)
 	for i := range lines {
-		emit(1+i, []raftdiag.Sign{raftdiag.ReadSlow, raftdiag.RequestSlow}[i%2])
+		emit(1+i, []model.Sign{model.ReadSlow, model.RequestSlow}[i%2])
 	}
 	proc, n := s.Finish(nil).Speakers()[0], 0
 	for _, seen := range proc.Seen[1:] {
 		n += seen.Times
 	}
-	if proc.Seen[0].Symptom.Sign != raftdiag.CampaignBegun || n != lines {
+	if proc.Seen[0].Symptom.Sign != model.CampaignBegun || n != lines {
 		t.Errorf("first %v, %d of %d lines counted", proc.Seen[0].Symptom.Sign, n, lines)
 	}
 }
@@ -31,18 +31,18 @@ func TestRoutineSymptomsDisplaceNothing(t *testing.T) {
 // sighting.
 func TestLongLogKeepsChanges(t *testing.T) {
 	s := New()
-	add, at := s.Open("etcd.log", 0), raftdiag.Stamp(0)
-	emit := func(sign raftdiag.Sign, times int) {
+	add, at := s.Open("etcd.log", 0), model.Stamp(0)
+	emit := func(sign model.Sign, times int) {
 		for range times {
 			at += 4e9
-			add(&raftdiag.Event{Kind: raftdiag.SymptomSeen, Time: at, Symptom: &raftdiag.Symptom{Sign: sign, Peer: []string{"m3"}}})
+			add(&model.Event{Kind: model.SymptomSeen, Time: at, Symptom: &model.Symptom{Sign: sign, Peer: []string{"m3"}}})
 		}
 	}
-	emit(raftdiag.LinkDown, 3*manySeen)
-	emit(raftdiag.LinkUp, 1)
-	emit(raftdiag.LinkDown, 7)
+	emit(model.LinkDown, 3*manySeen)
+	emit(model.LinkUp, 1)
+	emit(model.LinkDown, 7)
 	seen := s.Finish(nil).Speakers()[0].Seen
-	if len(seen) != 4 || seen[0].Times != 3*manySeen || seen[1].Symptom.Sign != raftdiag.LinkUp || seen[2].Times != 6 || seen[3].Times != 1 || seen[3].Time != at {
+	if len(seen) != 4 || seen[0].Times != 3*manySeen || seen[1].Symptom.Sign != model.LinkUp || seen[2].Times != 6 || seen[3].Times != 1 || seen[3].Time != at {
 		t.Errorf("%d runs, the first ones: %+v", len(seen), seen[:min(len(seen), 3)])
 	}
 }
@@ -53,19 +53,19 @@ func TestLastingFaultStaysSmall(t *testing.T) {
 	for _, step := range []int{0, 1} {
 		l := newLongLog()
 		for i := range rounds {
-			term := raftdiag.Message{Term: raftdiag.Term(2 + i*step)}
-			for _, e := range []raftdiag.Event{
-				{Message: term, Symptom: &raftdiag.Symptom{Sign: raftdiag.CampaignBegun}},
-				{Message: term, Role: raftdiag.Candidate, Symptom: &raftdiag.Symptom{Sign: raftdiag.RoleTaken}},
-				{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}, What: "stream"}},
-				{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}, What: "probe", Trouble: []raftdiag.Trouble{raftdiag.Refused, raftdiag.Closed}[i%2]}},
+			term := model.Message{Term: model.Term(2 + i*step)}
+			for _, e := range []model.Event{
+				{Message: term, Symptom: &model.Symptom{Sign: model.CampaignBegun}},
+				{Message: term, Role: model.Candidate, Symptom: &model.Symptom{Sign: model.RoleTaken}},
+				{Symptom: &model.Symptom{Sign: model.LinkDown, Peer: []string{"b"}, What: "stream"}},
+				{Symptom: &model.Symptom{Sign: model.LinkDown, Peer: []string{"b"}, What: "probe", Trouble: []model.Trouble{model.Refused, model.Closed}[i%2]}},
 			} {
 				l.write(float64(i)*1.5, e)
 			}
 		}
-		proc, campaigns, newest := l.process(t), 0, raftdiag.Term(0)
+		proc, campaigns, newest := l.process(t), 0, model.Term(0)
 		for _, s := range proc.Seen {
-			if s.Symptom.Sign == raftdiag.CampaignBegun {
+			if s.Symptom.Sign == model.CampaignBegun {
 				campaigns, newest = campaigns+s.Times, s.Term
 			}
 		}

@@ -5,33 +5,33 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An OpenraftLog is the state of the openraft nodes of one process at the end of its log. A debug log has hundreds of
 // lines for each write, so they update this state and are not kept. systems/openraft/lines.yaml marks them by their What.
 type OpenraftLog struct {
 	Nodes []*OpenraftNode
-	End   raftdiag.Stamp
-	Panic raftdiag.Position // the first panic of a runtime thread since the last start
+	End   model.Stamp
+	Panic model.Position // the first panic of a runtime thread since the last start
 
 	groups   map[string][]*OpenraftNode
-	starting []raftdiag.Event // the lines of a start, until one gives the node's ID
-	members  raftdiag.Event   // the last call of Raft::initialize, until a campaign shows that it was accepted
-	quitting []*OpenraftNode  // the nodes whose RaftCore has left its loop, and has not yet logged the error
-	backlog  int              // ticks and requests that were queued, less those that a RaftCore took
+	starting []model.Event   // the lines of a start, until one gives the node's ID
+	members  model.Event     // the last call of Raft::initialize, until a campaign shows that it was accepted
+	quitting []*OpenraftNode // the nodes whose RaftCore has left its loop, and has not yet logged the error
+	backlog  int             // ticks and requests that were queued, less those that a RaftCore took
 }
 
 // An OpenraftNode is one Raft instance since its last start.
 type OpenraftNode struct {
 	Group, ID   string // the ID is empty for the lines that cannot be attributed, such as most info lines of a test
 	Starts      int
-	Initialized []raftdiag.Event // the first two accepted calls of Raft::initialize, in any run
+	Initialized []model.Event // the first two accepted calls of Raft::initialize, in any run
 
 	Start, Stop, Seen Streak
-	Metrics           raftdiag.Event // the last report; debug level only
-	Vote              raftdiag.Event // the last campaign, or line that names the leader
-	Voters            []raftdiag.Member
+	Metrics           model.Event // the last report; debug level only
+	Vote              model.Event // the last campaign, or line that names the leader
+	Voters            []model.Member
 	Faults            map[string]*Streak // by condition
 	Links             map[string]*OpenraftLink
 
@@ -39,35 +39,35 @@ type OpenraftNode struct {
 	Blocked, Flush, Apply, Commit Streak
 	HasTicks                      bool
 
-	core              raftdiag.Event // RaftCore's last line
-	backlog, applying int            // the log's backlog at that line; unfinished calls of apply
+	core              model.Event // RaftCore's last line
+	backlog, applying int         // the log's backlog at that line; unfinished calls of apply
 }
 
 // An OpenraftLink holds a node's calls to one peer.
 type OpenraftLink struct {
-	Errors    Streak         // since the last success
-	Responded raftdiag.Stamp // debug level only
-	Batch     uint64         // entries in the request that failed first; debug level only
+	Errors    Streak      // since the last success
+	Responded model.Stamp // debug level only
+	Batch     uint64      // entries in the request that failed first; debug level only
 
-	prev, last, failed raftdiag.Index // the range of the last request; where the failed one began
+	prev, last, failed model.Index // the range of the last request; where the failed one began
 }
 
 // A Streak is a series of lines about one state. It is empty if Times is 0.
 type Streak struct {
-	First, Last raftdiag.Event
+	First, Last model.Event
 	Times       int
-	LongestGap  raftdiag.Stamp
+	LongestGap  model.Stamp
 }
 
 // Length returns the time from the first line to the last.
-func (s *Streak) Length() raftdiag.Stamp { return s.Last.Time - s.First.Time }
+func (s *Streak) Length() model.Stamp { return s.Last.Time - s.First.Time }
 
 // Lasts reports whether the lines may still be repeating at the given time. Retries back off, to a few seconds.
-func (s *Streak) Lasts(at raftdiag.Stamp) bool {
+func (s *Streak) Lasts(at model.Stamp) bool {
 	return s.Times > 0 && at-s.Last.Time <= max(2*s.LongestGap, 1e9)
 }
 
-func (s *Streak) add(e *raftdiag.Event) {
+func (s *Streak) add(e *model.Event) {
 	s.Times++
 	if s.Times == 1 {
 		s.First = *e
@@ -78,7 +78,7 @@ func (s *Streak) add(e *raftdiag.Event) {
 }
 
 // repeat adds an error, and begins again after a longer break than any retry or election timeout.
-func (s *Streak) repeat(e *raftdiag.Event) {
+func (s *Streak) repeat(e *model.Event) {
 	if gap := e.Time - s.Last.Time; gap > 30e9 || s.Times > 3 && gap > max(4*s.LongestGap, 2e9) {
 		*s = Streak{}
 	}
@@ -86,7 +86,7 @@ func (s *Streak) repeat(e *raftdiag.Event) {
 }
 
 // wait extends a wait, or ends it if there was progress.
-func (s *Streak) wait(e *raftdiag.Event, isWaiting, hasProgressed bool) {
+func (s *Streak) wait(e *model.Event, isWaiting, hasProgressed bool) {
 	if !isWaiting || hasProgressed {
 		*s = Streak{}
 	}
@@ -96,9 +96,9 @@ func (s *Streak) wait(e *raftdiag.Event, isWaiting, hasProgressed bool) {
 }
 
 // followOpenraft updates the process's OpenraftLog, and returns what to keep of e as a symptom.
-func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
+func (proc *Speaker) followOpenraft(e *model.Event) *model.Event {
 	y := e.Symptom
-	isOwnPanic := e.Kind == raftdiag.Panicked && strings.Contains(e.Text, "openraft") && !strings.Contains(e.Text, "tests")
+	isOwnPanic := e.Kind == model.Panicked && strings.Contains(e.Text, "openraft") && !strings.Contains(e.Text, "tests")
 	isOwnLine := y != nil && (strings.HasPrefix(y.What, "openraft") || strings.HasPrefix(y.Condition, "openraft/"))
 	if proc.Openraft == nil {
 		if !isOwnLine && !isOwnPanic {
@@ -111,11 +111,11 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 	l.End = max(l.End, e.Time)
 
 	// Another line reports the same start or stop, or the same error with its peer.
-	repeatsError := !isOwnLine && y != nil && y.Sign == raftdiag.LinkDown && len(y.Peer) == 0
-	if repeatsError || e.Kind == raftdiag.Booted || e.Kind == raftdiag.Stopped {
-		return &raftdiag.Event{Kind: raftdiag.SymptomSeen, Symptom: &raftdiag.Symptom{Sign: raftdiag.OtherLine}}
+	repeatsError := !isOwnLine && y != nil && y.Sign == model.LinkDown && len(y.Peer) == 0
+	if repeatsError || e.Kind == model.Booted || e.Kind == model.Stopped {
+		return &model.Event{Kind: model.SymptomSeen, Symptom: &model.Symptom{Sign: model.OtherLine}}
 	}
-	if !isOwnLine && e.Kind != raftdiag.Panicked {
+	if !isOwnLine && e.Kind != model.Panicked {
 		return e
 	}
 
@@ -126,15 +126,15 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 			l.Panic = e.Pos
 		}
 		if isOwnPanic {
-			line.Text, line.Symptom = "", &raftdiag.Symptom{Sign: raftdiag.Died, Condition: "openraft/panicked"}
+			line.Text, line.Symptom = "", &model.Symptom{Sign: model.Died, Condition: "openraft/panicked"}
 			l.add(&line)
 		}
 		return e
 	}
 
 	l.add(&line)
-	if y.Sign == raftdiag.NoiseLine && len(y.Members) > 0 {
-		line.Symptom = &raftdiag.Symptom{Sign: y.Sign, Level: y.Level, Self: y.Self} // or each report of metrics would be kept
+	if y.Sign == model.NoiseLine && len(y.Members) > 0 {
+		line.Symptom = &model.Symptom{Sign: y.Sign, Level: y.Level, Self: y.Self} // or each report of metrics would be kept
 		return new(line)
 	}
 	return e
@@ -142,11 +142,11 @@ func (proc *Speaker) followOpenraft(e *raftdiag.Event) *raftdiag.Event {
 
 // mayBeLate reports whether an old timestamp can belong to this log, which may be nil. Processes that share a full pipe
 // write their lines seconds late. Another log would begin with a start.
-func (l *OpenraftLog) mayBeLate(e *raftdiag.Event) bool {
+func (l *OpenraftLog) mayBeLate(e *model.Event) bool {
 	return l != nil && len(l.Nodes) > 1 && (e.Symptom == nil || e.Symptom.What != "openraft stored")
 }
 
-func (l *OpenraftLog) add(e *raftdiag.Event) {
+func (l *OpenraftLog) add(e *model.Event) {
 	y := e.Symptom
 	step := strings.TrimPrefix(y.What, "openraft ")
 	switch {
@@ -160,16 +160,16 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 	}
 
 	// Elsewhere the ID comes from a span, which may be the program's.
-	statesID := y.Sign == raftdiag.StartedUp || slices.Contains([]string{"identity", "metrics", "heartbeat"}, step) || e.Duration > 0
+	statesID := y.Sign == model.StartedUp || slices.Contains([]string{"identity", "metrics", "heartbeat"}, step) || e.Duration > 0
 	n := l.followExit(l.findNode(e, statesID), e)
-	startsAsLeader := step == "identity" && y.Sign != raftdiag.CampaignBegun &&
-		slices.ContainsFunc(l.starting, func(s raftdiag.Event) bool { return s.Symptom.Sign == raftdiag.StartedUp })
+	startsAsLeader := step == "identity" && y.Sign != model.CampaignBegun &&
+		slices.ContainsFunc(l.starting, func(s model.Event) bool { return s.Symptom.Sign == model.StartedUp })
 
-	if y.Sign == raftdiag.StartedUp || startsAsLeader {
+	if y.Sign == model.StartedUp || startsAsLeader {
 		*n = OpenraftNode{Group: n.Group, ID: n.ID, Starts: n.Starts + 1, Initialized: n.Initialized}
 		for _, hasVote := range []bool{true, false} { // one line of each kind, since the starts of several nodes may overlap
 			for i, line := range slices.Backward(l.starting) {
-				if line.Has(raftdiag.HasTerm) == hasVote {
+				if line.Has(model.HasTerm) == hasVote {
 					n.Start.add(&line)
 					n.add(&line, "")
 					l.starting = slices.Delete(l.starting, i, i+1)
@@ -178,12 +178,12 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 			}
 		}
 		n.Start.add(e)
-		l.Panic = raftdiag.Position{}
+		l.Panic = model.Position{}
 	}
 
-	if y.Sign == raftdiag.CampaignBegun && e.Term == 1 && l.members.Symptom != nil && len(n.Initialized) < 2 {
+	if y.Sign == model.CampaignBegun && e.Term == 1 && l.members.Symptom != nil && len(n.Initialized) < 2 {
 		call := l.members
-		if !slices.EqualFunc(call.Symptom.Members, y.Members, func(a, b raftdiag.Member) bool { return slices.Equal(a.Words[:1], b.Words) }) {
+		if !slices.EqualFunc(call.Symptom.Members, y.Members, func(a, b model.Member) bool { return slices.Equal(a.Words[:1], b.Words) }) {
 			call = *e // the last call was another node's
 		}
 		n.Initialized = append(n.Initialized, call)
@@ -213,7 +213,7 @@ func (l *OpenraftLog) add(e *raftdiag.Event) {
 
 // followExit returns the node of RaftCore's fatal error, which has no ID, and n for any other line. RaftCore reports its
 // metrics once more outside its span, and then logs the error. Nodes that fail at once are paired in that order.
-func (l *OpenraftLog) followExit(n *OpenraftNode, e *raftdiag.Event) *OpenraftNode {
+func (l *OpenraftLog) followExit(n *OpenraftNode, e *model.Event) *OpenraftNode {
 	switch y := e.Symptom; {
 	case y.What == "openraft metrics":
 		l.quitting = slices.DeleteFunc(l.quitting, func(o *OpenraftNode) bool { return o == n })
@@ -231,7 +231,7 @@ func (l *OpenraftLog) followExit(n *OpenraftNode, e *raftdiag.Event) *OpenraftNo
 }
 
 // findNode returns the node that logged e. A line without an ID or a group belongs to the only one, if there is only one.
-func (l *OpenraftLog) findNode(e *raftdiag.Event, statesID bool) *OpenraftNode {
+func (l *OpenraftLog) findNode(e *model.Event, statesID bool) *OpenraftNode {
 	group, self, id := e.Group, e.Symptom.Self, ""
 	if len(l.groups) == 1 {
 		first := l.Nodes[0].Group
@@ -266,7 +266,7 @@ func (l *OpenraftLog) findNode(e *raftdiag.Event, statesID bool) *OpenraftNode {
 	return n
 }
 
-func (n *OpenraftNode) add(e *raftdiag.Event, step string) {
+func (n *OpenraftNode) add(e *model.Event, step string) {
 	y := e.Symptom
 	n.Seen.add(e)
 	if len(y.Members) > 0 && step != "initialize" {
@@ -277,11 +277,11 @@ func (n *OpenraftNode) add(e *raftdiag.Event, step string) {
 	}
 
 	switch y.Sign {
-	case raftdiag.ShuttingDown:
+	case model.ShuttingDown:
 		n.Stop.add(e)
-	case raftdiag.CampaignBegun:
+	case model.CampaignBegun:
 		n.Vote = *e
-	case raftdiag.LeaderKnown:
+	case model.LeaderKnown:
 		n.Vote = *e
 		if !slices.Contains(y.Peer, n.ID) {
 			n.Links = nil // a follower calls nobody
@@ -293,7 +293,7 @@ func (n *OpenraftNode) add(e *raftdiag.Event, step string) {
 		n.HasTicks = true
 	case "metrics":
 		n.Apply.wait(e, n.applying > 0, false)
-		n.Commit.wait(e, e.Role == raftdiag.Leader && e.Last > e.Applied, e.Applied != n.Metrics.Applied)
+		n.Commit.wait(e, e.Role == model.Leader && e.Last > e.Applied, e.Applied != n.Metrics.Applied)
 		n.Metrics = *e
 	case "flushed":
 		n.Flush.wait(e, e.Text != "", e.Text != n.Flush.Last.Text)
@@ -307,7 +307,7 @@ func (n *OpenraftNode) add(e *raftdiag.Event, step string) {
 	}
 }
 
-func (k *OpenraftLink) add(e *raftdiag.Event, step string) {
+func (k *OpenraftLink) add(e *model.Event, step string) {
 	switch {
 	case step == "batch":
 		k.prev, k.last = e.Index, max(e.Index, e.Last)
@@ -316,7 +316,7 @@ func (k *OpenraftLink) add(e *raftdiag.Event, step string) {
 		if k.Batch == 0 || e.Index > k.failed { // heartbeats may pass while entries fail
 			k.Errors, k.Batch = Streak{}, 0
 		}
-	case e.Symptom.Sign == raftdiag.LinkDown:
+	case e.Symptom.Sign == model.LinkDown:
 		k.Errors.repeat(e)
 		if k.Errors.Times == 1 && step == "append" {
 			k.Batch, k.failed = uint64(k.last-k.prev), k.prev

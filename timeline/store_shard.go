@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A cluster's groups can be sharded across stores. Each store gets the events of its own groups and all events without a
@@ -23,7 +23,7 @@ const MostSampled = manyGroups + 1
 // A Sample is a group that occurs in a source, with the writer and node of its lines.
 type Sample struct {
 	Writer, Group string
-	Node          raftdiag.NodeID // 0 if the lines do not name it
+	Node          model.NodeID // 0 if the lines do not name it
 }
 
 // Apart makes the store one of several shards. samples lists groups of all shards by source, up to MostSampled for each
@@ -54,7 +54,7 @@ func (a *remoteGroups) hasNamedGroup() bool {
 }
 
 // hasKnownNode reports whether the node of any line in any store is known.
-func (a *remoteGroups) hasKnownNode(node func(source, writer, group string) raftdiag.NodeID) bool {
+func (a *remoteGroups) hasKnownNode(node func(source, writer, group string) model.NodeID) bool {
 	if a == nil {
 		return false
 	}
@@ -66,7 +66,7 @@ func (a *remoteGroups) hasKnownNode(node func(source, writer, group string) raft
 	return false
 }
 
-func nodeOfLane(source string, k laneKey, node func(source, writer, group string) raftdiag.NodeID) raftdiag.NodeID {
+func nodeOfLane(source string, k laneKey, node func(source, writer, group string) model.NodeID) model.NodeID {
 	if k.node == 0 && node != nil {
 		return node(source, k.writer, k.group)
 	}
@@ -74,7 +74,7 @@ func nodeOfLane(source string, k laneKey, node func(source, writer, group string
 }
 
 // countGroups counts the groups of all stores, exactly up to manyGroups.
-func (a *remoteGroups) countGroups(own []string, node func(source, writer, group string) raftdiag.NodeID) int {
+func (a *remoteGroups) countGroups(own []string, node func(source, writer, group string) model.NodeID) int {
 	if a == nil {
 		return len(own)
 	}
@@ -115,8 +115,8 @@ func (f *sourceFeed) laneKeys() iter.Seq[laneKey] {
 
 // Signs replaces Finish for a store that received only the events that [Speaks] selects. The result has Speakers and
 // Answers, but no groups.
-func (s *Store) Signs(node func(source, writer, group string) raftdiag.NodeID) *Timelines {
-	t := &Timelines{store: s, groups: map[string]map[raftdiag.NodeID]*nodeRows{}, common: map[raftdiag.NodeID][]segment{},
+func (s *Store) Signs(node func(source, writer, group string) model.NodeID) *Timelines {
+	t := &Timelines{store: s, groups: map[string]map[model.NodeID]*nodeRows{}, common: map[model.NodeID][]segment{},
 		Unattributed: map[string]int64{}}
 	t.collectProcesses(s.feeds, node)
 	t.collectStatuses(s.feeds)
@@ -129,4 +129,4 @@ func (t *Timelines) Hear(from *Timelines) {
 }
 
 // Speaks reports whether events of kind k contribute to [Timelines.Speakers] or [Timelines.Answers].
-func Speaks(k raftdiag.Kind) bool { return isProcessEvent(k) || k == raftdiag.StatusSeen }
+func Speaks(k model.Kind) bool { return isProcessEvent(k) || k == model.StatusSeen }

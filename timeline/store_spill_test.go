@@ -8,7 +8,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // filled returns the timelines of three sources that were added concurrently.
@@ -16,13 +16,13 @@ func filled(limit int) *Timelines {
 	s := New()
 	s.parts.limit = limit
 	var wg sync.WaitGroup
-	for node := range raftdiag.NodeID(3) {
+	for node := range model.NodeID(3) {
 		add := s.Open(fmt.Sprint("node", node+1), int(node))
 		wg.Go(func() {
 			groups := []string{"a", "b", "a", "c", "a"}
 			for i := range 30000 {
-				add(&raftdiag.Event{Kind: raftdiag.Applied, Set: raftdiag.HasIndex, Node: node + 1, Group: groups[i%len(groups)],
-					Message: raftdiag.Message{Index: raftdiag.Index(i + 1)}, Time: raftdiag.Stamp(1e9 + i*1e6), Pos: raftdiag.Position{Line: int64(i + 1)}})
+				add(&model.Event{Kind: model.Applied, Set: model.HasIndex, Node: node + 1, Group: groups[i%len(groups)],
+					Message: model.Message{Index: model.Index(i + 1)}, Time: model.Stamp(1e9 + i*1e6), Pos: model.Position{Line: int64(i + 1)}})
 			}
 		})
 	}

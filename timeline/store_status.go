@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxStatuses limits the status outputs kept per source. The oldest are dropped.
@@ -13,7 +13,7 @@ const maxStatuses = 1 << 14
 
 // addStatus stores a node's response to a status command. It belongs to no lane: a status output
 // shows no messages, so their absence from it proves nothing.
-func (f *sourceFeed) addStatus(e *raftdiag.Event) {
+func (f *sourceFeed) addStatus(e *model.Event) {
 	if len(f.answers) == maxStatuses {
 		f.answers = slices.Delete(f.answers, 0, maxStatuses/4)
 	}
@@ -32,4 +32,4 @@ func (t *Timelines) collectStatuses(feeds []*sourceFeed) {
 }
 
 // Answers returns the nodes' responses to status commands, as status events in input order.
-func (t *Timelines) Answers() []*raftdiag.Event { return t.answers }
+func (t *Timelines) Answers() []*model.Event { return t.answers }

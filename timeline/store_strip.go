@@ -6,7 +6,7 @@ import (
 	"sync"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A strip holds one lane's rows from one source, encoded in about 20 bytes per 64-byte record. The cost of data that is
@@ -17,7 +17,7 @@ import (
 type strip struct {
 	// The fields used for every row share one cache line, which is usually cold when there are many lanes.
 	group     string // the parser's interned string
-	node      raftdiag.NodeID
+	node      model.NodeID
 	part      []byte // being filled
 	time      int64  // of the newest row
 	line      uint32
@@ -33,12 +33,12 @@ type strip struct {
 
 	first, peak uint32 // the lowest line number, and the highest that a lower one followed
 
-	tracer       *raftdiag.Tracer // the latest; nil in a log
-	hasTwoClocks bool             // see noteTracer
+	tracer       *model.Tracer // the latest; nil in a log
+	hasTwoClocks bool          // see noteTracer
 }
 
 // holdsLaneOf reports whether the event belongs to the lane.
-func (s *strip) holdsLaneOf(e *raftdiag.Event) bool {
+func (s *strip) holdsLaneOf(e *model.Event) bool {
 	if s.node != e.Node || len(s.group) != len(e.Group) || int(s.writerLen) != len(e.Writer) {
 		return false
 	}
@@ -57,7 +57,7 @@ type rowShape struct {
 
 // shapeOf returns the shape of r. kind and mtype are passed separately because loading both from r, just after they were
 // stored individually, would stall on store forwarding.
-func shapeOf(r *record, kind raftdiag.Kind, mtype raftdiag.MessageType) rowShape {
+func shapeOf(r *record, kind model.Kind, mtype model.MessageType) rowShape {
 	return rowShape{r.set, uint64(kind) | uint64(mtype)<<8 | uint64(r.flags)<<16 | uint64(r.from)<<32 | uint64(r.to)<<48}
 }
 

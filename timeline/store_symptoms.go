@@ -7,8 +7,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Speaker is one process, identified by its source and line prefix, with its symptoms in log order.
@@ -16,17 +16,17 @@ type Speaker struct {
 	Source  string   // the first of its sources
 	Later   []string // the later files of a rotated log
 	Writer  string   // the log collector's name for it, or empty
-	Node    raftdiag.NodeID
+	Node    model.NodeID
 	Seen    []Sighting
-	Hints   []Sighting // see raftdiag.Hint; also the errors of harmless lines
+	Hints   []Sighting // see model.Hint; also the errors of harmless lines
 	Spans   []Span     // the periods in which it logged, in order
 	Dropped int        // number of old sightings discarded to bound memory
 
 	Openraft *OpenraftLog // nil if it has no line of openraft
 
-	fold  raftdiag.Stamp // repeats up to this far apart are one sighting; it grows with the log
-	full  int            // the length of Seen that triggers condense
-	total int            // number of symptoms logged, including those not kept
+	fold  model.Stamp // repeats up to this far apart are one sighting; it grows with the log
+	full  int         // the length of Seen that triggers condense
+	total int         // number of symptoms logged, including those not kept
 
 	symptoms bool // it wrote more than starts, stops and configurations
 }
@@ -36,9 +36,9 @@ type Speaker struct {
 //
 // The longer the log, the further apart the occurrences in a run may be.
 type Sighting struct {
-	raftdiag.Event
-	Until   raftdiag.Stamp
-	LastPos raftdiag.Position
+	model.Event
+	Until   model.Stamp
+	LastPos model.Position
 	Times   int // number of occurrences
 
 	// Recurrences counts how often the symptom returned after a recovery within the run. It is 0 unless the run aggregates
@@ -48,17 +48,17 @@ type Sighting struct {
 
 // A Span is a period in which a log was never silent for more than half a second.
 type Span struct {
-	From, To       raftdiag.Stamp
-	FromPos, ToPos raftdiag.Position
+	From, To       model.Stamp
+	FromPos, ToPos model.Position
 }
 
 const (
-	pause     = raftdiag.Stamp(5e8) // the longest silence within a Span
-	runGap    = raftdiag.Stamp(2e9) // the initial interval for aggregating repeats in a long log
-	exactSeen = 1 << 10             // the newest sightings, which keep their terms and indexes
-	someSeen  = 1 << 12             // sightings after which routine symptoms are aggregated
-	manySeen  = 1 << 14             // sightings after which all repeats are aggregated
-	maxSeen   = 1 << 18             // maximum sightings per process
+	pause     = model.Stamp(5e8) // the longest silence within a Span
+	runGap    = model.Stamp(2e9) // the initial interval for aggregating repeats in a long log
+	exactSeen = 1 << 10          // the newest sightings, which keep their terms and indexes
+	someSeen  = 1 << 12          // sightings after which routine symptoms are aggregated
+	manySeen  = 1 << 14          // sightings after which all repeats are aggregated
+	maxSeen   = 1 << 18          // maximum sightings per process
 
 	fewLogs = 8  // manySeen is halved for each further fewLogs logs,
 	fewSeen = 64 // down to this many sightings
@@ -96,7 +96,7 @@ type nameKey struct{ group, self, peer string }
 
 // processOf returns the process that logged e. The next file of a rotated log continues a process unless its timestamps jump
 // back.
-func (s *processSet) processOf(f *sourceFeed, e *raftdiag.Event) *openProcess {
+func (s *processSet) processOf(f *sourceFeed, e *model.Event) *openProcess {
 	proc := s.newest
 	if proc == nil || proc.Writer != e.Writer {
 		proc = s.by[e.Writer]
@@ -119,9 +119,9 @@ func (s *processSet) processOf(f *sourceFeed, e *raftdiag.Event) *openProcess {
 	return proc
 }
 
-func (proc *Speaker) continuesAt(t raftdiag.Stamp) bool {
+func (proc *Speaker) continuesAt(t model.Stamp) bool {
 	if n := len(proc.Spans); n > 0 {
-		return t == raftdiag.NoStamp || t >= proc.Spans[n-1].To-pause
+		return t == model.NoStamp || t >= proc.Spans[n-1].To-pause
 	}
 	return proc.isBanner()
 }
@@ -130,24 +130,24 @@ func (proc *Speaker) continuesAt(t raftdiag.Stamp) bool {
 // timestamps.
 func (proc *Speaker) isBanner() bool {
 	return len(proc.Seen) > 0 && !slices.ContainsFunc(proc.Seen, func(s Sighting) bool {
-		return s.Symptom == nil || !slices.Contains([]raftdiag.Sign{raftdiag.StartedUp, raftdiag.NamesItself, raftdiag.Serving}, s.Symptom.Sign)
+		return s.Symptom == nil || !slices.Contains([]model.Sign{model.StartedUp, model.NamesItself, model.Serving}, s.Symptom.Sign)
 	})
 }
 
-func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
+func (s *processSet) add(f *sourceFeed, e *model.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 
 	proc := s.processOf(f, e)
 	proc.noteActivity(e)
 	e = proc.followOpenraft(e)
-	if e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
+	if e.Kind == model.SymptomSeen && e.Symptom.Sign == model.OtherLine {
 		return
 	}
 
 	y := e.Symptom
-	isHint, isNoise := y != nil && y.What == raftdiag.Hint, y != nil && y.Sign == raftdiag.NoiseLine
-	if isHint || isNoise && y.Trouble != raftdiag.NoTrouble {
+	isHint, isNoise := y != nil && y.What == model.Hint, y != nil && y.Sign == model.NoiseLine
+	if isHint || isNoise && y.Trouble != model.NoTrouble {
 		proc.addHint(e)
 		if isHint {
 			return
@@ -187,8 +187,8 @@ func (s *processSet) add(f *sourceFeed, e *raftdiag.Event) {
 }
 
 // hasLine reports whether e duplicates a recent line with the same timestamp.
-func (proc *Speaker) hasLine(e *raftdiag.Event) bool {
-	if e.Symptom == nil || e.Time == raftdiag.NoStamp {
+func (proc *Speaker) hasLine(e *model.Event) bool {
+	if e.Symptom == nil || e.Time == model.NoStamp {
 		return false
 	}
 
@@ -207,9 +207,9 @@ func (proc *Speaker) hasLine(e *raftdiag.Event) bool {
 
 // startsAnotherLog reports whether t is so far in the past that another log must start here, as in
 // concatenated files.
-func (proc *Speaker) startsAnotherLog(t raftdiag.Stamp) bool {
+func (proc *Speaker) startsAnotherLog(t model.Stamp) bool {
 	n := len(proc.Spans)
-	if t == raftdiag.NoStamp || n == 0 || proc.total < 8 {
+	if t == model.NoStamp || n == 0 || proc.total < 8 {
 		return false
 	}
 	begin, latest := proc.Spans[0].From, proc.Spans[n-1].To
@@ -217,13 +217,13 @@ func (proc *Speaker) startsAnotherLog(t raftdiag.Stamp) bool {
 }
 
 // withoutInvalidNames returns the symptom without names that are empty or start with the byte reserved for internal names.
-func withoutInvalidNames(y *raftdiag.Symptom) *raftdiag.Symptom {
+func withoutInvalidNames(y *model.Symptom) *model.Symptom {
 	odd := func(w string) bool { return w == "" || w[0] == 0 }
 	if y == nil {
 		return nil
 	}
 	if !slices.ContainsFunc(y.Self, odd) && !slices.ContainsFunc(y.Peer, odd) &&
-		!slices.ContainsFunc(y.Members, func(m raftdiag.Member) bool { return slices.ContainsFunc(m.Words, odd) }) {
+		!slices.ContainsFunc(y.Members, func(m model.Member) bool { return slices.ContainsFunc(m.Words, odd) }) {
 		return y
 	}
 
@@ -237,8 +237,8 @@ func withoutInvalidNames(y *raftdiag.Symptom) *raftdiag.Symptom {
 }
 
 // noteActivity records that the process logged a line.
-func (proc *Speaker) noteActivity(e *raftdiag.Event) {
-	if e.Time == raftdiag.NoStamp {
+func (proc *Speaker) noteActivity(e *model.Event) {
+	if e.Time == model.NoStamp {
 		return
 	}
 
@@ -259,9 +259,9 @@ func (proc *Speaker) noteActivity(e *raftdiag.Event) {
 
 // isProcessEvent reports whether events of kind k are recorded per process. Starts, stops and membership changes are
 // recorded in the lane as well.
-func isProcessEvent(k raftdiag.Kind) bool {
+func isProcessEvent(k model.Kind) bool {
 	switch k {
-	case raftdiag.SymptomSeen, raftdiag.Panicked, raftdiag.Stopped, raftdiag.Booted, raftdiag.ConfigChanged:
+	case model.SymptomSeen, model.Panicked, model.Stopped, model.Booted, model.ConfigChanged:
 		return true
 	}
 	return false
@@ -271,22 +271,22 @@ func isProcessEvent(k raftdiag.Kind) bool {
 // line counts only if it identifies the node, the step that failed or the state of the Raft log.
 func isRaftEvidence(s Sighting) bool {
 	switch y := s.Symptom; {
-	case s.Kind == raftdiag.Panicked:
-		return s.Pos.Line <= firstLines && (s.Has(raftdiag.HasLast) || errclass.OfPanic(s.Text) != raftdiag.NoTrouble)
-	case s.Kind != raftdiag.SymptomSeen:
+	case s.Kind == model.Panicked:
+		return s.Pos.Line <= firstLines && (s.Has(model.HasLast) || errclass.OfPanic(s.Text) != model.NoTrouble)
+	case s.Kind != model.SymptomSeen:
 		return false
 	case y.Condition != "":
 		return true
-	case y.Sign == raftdiag.Died, y.Sign == raftdiag.StorageBroken:
-		describesLog := y.Trouble == raftdiag.Corrupted || s.Has(raftdiag.HasCommit) || s.Has(raftdiag.HasLast)
+	case y.Sign == model.Died, y.Sign == model.StorageBroken:
+		describesLog := y.Trouble == model.Corrupted || s.Has(model.HasCommit) || s.Has(model.HasLast)
 		return describesLog || y.What != "" || len(y.Self) > 0
 	default:
-		return y.Sign != raftdiag.UnknownError
+		return y.Sign != model.UnknownError
 	}
 }
 
 // collectProcesses gathers the processes of all sources in input order.
-func (t *Timelines) collectProcesses(feeds []*sourceFeed, node func(source, writer, group string) raftdiag.NodeID) {
+func (t *Timelines) collectProcesses(feeds []*sourceFeed, node func(source, writer, group string) model.NodeID) {
 	feeds = slices.Clone(feeds)
 	slices.SortStableFunc(feeds, func(a, b *sourceFeed) int { return cmp.Compare(a.order, b.order) })
 	for i, f := range feeds {

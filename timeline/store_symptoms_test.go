@@ -5,14 +5,14 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	sampling "github.com/raftdiag/raftdiag/internal/dev/sweep" // this package has a sweep of its own
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A longLog writes a log of symptoms into a store of its own.
 type longLog struct {
 	store *Store
-	add   func(*raftdiag.Event)
+	add   func(*model.Event)
 	lines int64
 }
 
@@ -21,10 +21,10 @@ func newLongLog() *longLog {
 	return &longLog{store: store, add: store.Open("n1.log", 0)}
 }
 
-func (l *longLog) write(at float64, e raftdiag.Event) {
+func (l *longLog) write(at float64, e model.Event) {
 	l.lines++
-	e.Kind, e.Time = raftdiag.SymptomSeen, raftdiag.Stamp(1_700_000_000e9+int64(at*1e9))
-	e.Pos = raftdiag.Position{Source: "n1.log", Line: l.lines}
+	e.Kind, e.Time = model.SymptomSeen, model.Stamp(1_700_000_000e9+int64(at*1e9))
+	e.Pos = model.Position{Source: "n1.log", Line: l.lines}
 	l.add(&e)
 }
 
@@ -54,7 +54,7 @@ func TestManySightings(t *testing.T) {
 	const lines, peers = 1 << 20, 1 << 10
 	l := newLongLog()
 	down := func(at float64, peer string) {
-		l.write(at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Trouble: raftdiag.Closed, Peer: []string{peer}}})
+		l.write(at, model.Event{Symptom: &model.Symptom{Sign: model.LinkDown, Trouble: model.Closed, Peer: []string{peer}}})
 	}
 	for i := range lines {
 		down(float64(i)/100, fmt.Sprintf("a%d", i%peers))
@@ -79,21 +79,21 @@ func TestFlappingLinkIsAggregated(t *testing.T) {
 	const rounds, outageRound, outage = 3 * manySeen, manySeen, 3600
 	l, at, outageLine := newLongLog(), 0.0, int64(0)
 	for i := range rounds {
-		l.write(at, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{"b"}}})
+		l.write(at, model.Event{Symptom: &model.Symptom{Sign: model.LinkDown, Peer: []string{"b"}}})
 		if i == outageRound {
 			at, outageLine = at+outage, l.lines
 		}
-		l.write(at+5, raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkUp, Peer: []string{"b"}}})
+		l.write(at+5, model.Event{Symptom: &model.Symptom{Sign: model.LinkUp, Peer: []string{"b"}}})
 		at += 10
 	}
 	proc, failures, outages := l.process(t), 0, 0
 	for i, s := range proc.Seen {
-		if s.Symptom.Sign == raftdiag.LinkUp {
+		if s.Symptom.Sign == model.LinkUp {
 			continue
 		}
 		failures += 1 + s.Recurrences
 		next := proc.Seen[i+1]
-		if next.Symptom.Sign != raftdiag.LinkUp {
+		if next.Symptom.Sign != model.LinkUp {
 			t.Errorf("no recovery follows the failure at line %d", s.Pos.Line)
 		} else if next.Time-s.Time > flapPeriod {
 			outages++
@@ -116,7 +116,7 @@ func TestManySightingsKeepTheEnd(t *testing.T) {
 	const lines = maxSeen * 5 / 4
 	l := newLongLog()
 	for i := range lines {
-		l.write(float64(i), raftdiag.Event{Symptom: &raftdiag.Symptom{Sign: raftdiag.LinkDown, Peer: []string{fmt.Sprint("p", i)}}})
+		l.write(float64(i), model.Event{Symptom: &model.Symptom{Sign: model.LinkDown, Peer: []string{fmt.Sprint("p", i)}}})
 	}
 	proc := l.process(t)
 	if last := proc.Seen[len(proc.Seen)-1]; last.Pos.Line != lines || len(proc.Seen)+proc.Dropped != lines || len(proc.Seen) > maxSeen {

@@ -4,33 +4,33 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A wideEvents holds the events that do not fit into a record. Every replica of every group has one
 // for its start; these differ in only a few numbers, so they share the rest.
 type wideEvents struct {
 	rows    []wideRow
-	rests   []*raftdiag.Event
-	shared  map[raftdiag.Event]uint32 // the rests that have a configuration
-	configs map[string]*raftdiag.Config
+	rests   []*model.Event
+	shared  map[model.Event]uint32 // the rests that have a configuration
+	configs map[string]*model.Config
 	key     []byte
 }
 
 // A wideRow has no pointers, so the garbage collector does not scan it.
 type wideRow struct {
 	rest                         uint32
-	time                         raftdiag.Stamp
-	term                         raftdiag.Term
-	commit, applied, first, last raftdiag.Index
+	time                         model.Stamp
+	term                         model.Term
+	commit, applied, first, last model.Index
 }
 
 // add stores an event and returns its index. It omits the position, group and writer, which the record and the lane hold.
-func (w *wideEvents) add(event *raftdiag.Event) uint64 {
+func (w *wideEvents) add(event *model.Event) uint64 {
 	e := *event
 	row := wideRow{time: e.Time, term: e.Term, commit: e.Commit, applied: e.Applied, first: e.First, last: e.Last}
 	e.Time, e.Term, e.Commit, e.Applied, e.First, e.Last = 0, 0, 0, 0, 0, 0
-	e.Pos, e.Group, e.Writer = raftdiag.Position{}, "", ""
+	e.Pos, e.Group, e.Writer = model.Position{}, "", ""
 	known := false
 	if e.Config != nil {
 		e.Config = w.internConfig(e.Config)
@@ -54,13 +54,13 @@ func (w *wideEvents) add(event *raftdiag.Event) uint64 {
 const maxShared = 1 << 15
 
 // internConfig returns the first configuration that was equal to c.
-func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
+func (w *wideEvents) internConfig(c *model.Config) *model.Config {
 	if w.configs == nil {
-		w.configs, w.shared = map[string]*raftdiag.Config{}, map[raftdiag.Event]uint32{}
+		w.configs, w.shared = map[string]*model.Config{}, map[model.Event]uint32{}
 	}
 
 	w.key = w.key[:0]
-	for _, list := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
+	for _, list := range [...][]model.NodeID{c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext} {
 		w.key = binary.AppendUvarint(w.key, uint64(len(list)))
 		for _, n := range list {
 			w.key = binary.AppendUvarint(w.key, uint64(n))
@@ -80,7 +80,7 @@ func (w *wideEvents) internConfig(c *raftdiag.Config) *raftdiag.Config {
 }
 
 // at returns event n.
-func (w *wideEvents) at(n uint64) raftdiag.Event {
+func (w *wideEvents) at(n uint64) model.Event {
 	row := &w.rows[n]
 	e := *w.rests[row.rest]
 	e.Time, e.Term, e.Commit, e.Applied, e.First, e.Last = row.time, row.term, row.commit, row.applied, row.first, row.last
@@ -93,8 +93,8 @@ func (w *wideEvents) contentIDs() []uint64 {
 	w.shared, w.configs = nil, nil
 	contentIDs := make([]uint64, len(w.rows))
 	type moment struct {
-		time raftdiag.Stamp
-		kind raftdiag.Kind
+		time model.Stamp
+		kind model.Kind
 	}
 
 	// Most events have a unique time and kind, and need not be serialized for comparison.

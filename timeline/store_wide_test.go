@@ -4,22 +4,22 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Events that share storage are restored unchanged, and only equal ones get the same content ID.
 func TestWideEvents(t *testing.T) {
-	boot := func(node raftdiag.NodeID, last raftdiag.Index, c raftdiag.Config) raftdiag.Event {
-		return raftdiag.Event{Kind: raftdiag.Booted, Set: raftdiag.HasConfig | raftdiag.HasLast, Time: 7, Node: node, Last: last, Config: &c}
+	boot := func(node model.NodeID, last model.Index, c model.Config) model.Event {
+		return model.Event{Kind: model.Booted, Set: model.HasConfig | model.HasLast, Time: 7, Node: node, Last: last, Config: &c}
 	}
-	two := []raftdiag.NodeID{1, 2}
-	events := []raftdiag.Event{
-		boot(1, 10, raftdiag.Config{Voters: two}),
-		boot(1, 20, raftdiag.Config{Voters: two}),
-		boot(1, 10, raftdiag.Config{Voters: two}),
-		boot(2, 10, raftdiag.Config{Voters: two}),
-		boot(1, 10, raftdiag.Config{Voters: two[:1], Learners: two[1:]}),
-		boot(1, 10, raftdiag.Config{Voters: two, AutoLeave: true}),
+	two := []model.NodeID{1, 2}
+	events := []model.Event{
+		boot(1, 10, model.Config{Voters: two}),
+		boot(1, 20, model.Config{Voters: two}),
+		boot(1, 10, model.Config{Voters: two}),
+		boot(2, 10, model.Config{Voters: two}),
+		boot(1, 10, model.Config{Voters: two[:1], Learners: two[1:]}),
+		boot(1, 10, model.Config{Voters: two, AutoLeave: true}),
 	}
 	var w wideEvents
 	for i := range events {

@@ -12,7 +12,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // base is the origin of the timestamps in the test cases.
@@ -26,10 +26,10 @@ var base = time.Date(2025, 10, 20, 10, 0, 0, 0, time.UTC)
 // The columns are the node, optionally with its source (n1.log) and group; seconds
 // after base, or - for no timestamp; the kind; and fields by their JSON names.
 // Node 0 is unknown, and ?NAME gives a writer instead of a node.
-func readEvents(t testing.TB, text string) []raftdiag.Event {
+func readEvents(t testing.TB, text string) []model.Event {
 	t.Helper()
 	lines := map[string]int64{}
-	var out []raftdiag.Event
+	var out []model.Event
 	for _, line := range strings.Split(text, "\n") {
 		words := strings.Fields(line)
 		if len(words) == 0 || strings.HasPrefix(line, "#") {
@@ -88,7 +88,7 @@ func readEvents(t testing.TB, text string) []raftdiag.Event {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var e raftdiag.Event
+		var e model.Event
 		if err := json.Unmarshal(raw, &e); err != nil {
 			t.Fatalf("event %q: %v", line, err)
 		}
@@ -99,7 +99,7 @@ func readEvents(t testing.TB, text string) []raftdiag.Event {
 
 // load fills a store, sources in the order of their first event unless order
 // names them.
-func load(events []raftdiag.Event, order ...string) *Timelines {
+func load(events []model.Event, order ...string) *Timelines {
 	if len(order) == 0 {
 		for _, e := range events {
 			if !slices.Contains(order, e.Pos.Source) {
@@ -116,9 +116,9 @@ func load(events []raftdiag.Event, order ...string) *Timelines {
 			}
 		}
 	}
-	return s.Finish(func(source, writer, group string) raftdiag.NodeID {
+	return s.Finish(func(source, writer, group string) model.NodeID {
 		n, _ := strconv.ParseUint(strings.TrimPrefix(writer, "node"), 10, 64)
-		return raftdiag.NodeID(n)
+		return model.NodeID(n)
 	})
 }
 
@@ -230,14 +230,14 @@ func show(t *testing.T, b *strings.Builder, tl *Timeline, d *datadriven.TestData
 			if err != nil {
 				t.Fatal(err)
 			}
-			at := raftdiag.Stamp(base.Add(time.Duration(n * 1e9)).UnixNano())
+			at := model.Stamp(base.Add(time.Duration(n * 1e9)).UnixNano())
 			switch a.Key {
 			case "index":
-				f.Index = raftdiag.Index(n)
+				f.Index = model.Index(n)
 			case "from":
-				f.From = raftdiag.NodeID(n)
+				f.From = model.NodeID(n)
 			case "to":
-				f.To = raftdiag.NodeID(n)
+				f.To = model.NodeID(n)
 			case "since":
 				f.Since = at
 			case "until":
@@ -283,7 +283,7 @@ func showMessage(b *strings.Builder, tl *Timeline, m *tracedMessage) {
 	b.WriteByte('\n')
 }
 
-func showSummary(t *testing.T, b *strings.Builder, l raftdiag.Ledgers) {
+func showSummary(t *testing.T, b *strings.Builder, l model.Ledgers) {
 	for _, rows := range [][]string{jsonRows(t, l.Pairs), jsonRows(t, l.Leadership), jsonRows(t, l.Membership), jsonRows(t, l.Clocks)} {
 		for _, r := range rows {
 			b.WriteString(r + "\n")
@@ -303,9 +303,9 @@ func jsonRows[T any](t *testing.T, rows []T) []string {
 	return out
 }
 
-func showTranscript(b *strings.Builder, tr raftdiag.Transcript) {
+func showTranscript(b *strings.Builder, tr model.Transcript) {
 	for _, p := range tr.Passages {
-		pos := func(e *raftdiag.Event) string {
+		pos := func(e *model.Event) string {
 			if e == nil {
 				return "?"
 			}
@@ -321,7 +321,7 @@ func showTranscript(b *strings.Builder, tr raftdiag.Transcript) {
 		}
 		b.WriteByte('\n')
 	}
-	steps := func(steps []raftdiag.Step) {
+	steps := func(steps []model.Step) {
 		for _, s := range steps {
 			fmt.Fprintf(b, " %s@%s", s.Gate, s.At.Pos)
 		}
@@ -353,8 +353,8 @@ func showTranscript(b *strings.Builder, tr raftdiag.Transcript) {
 
 // The files of a rotated log keep their order even if a clock step makes their timestamps overlap.
 func TestRotatedLog(t *testing.T) {
-	row := func(add func(*raftdiag.Event), second int64, last raftdiag.Index) {
-		add(&raftdiag.Event{Kind: raftdiag.LogRow, Set: raftdiag.HasLast, Time: raftdiag.Stamp(second * 1e9), Node: 1, Group: "g", Last: last})
+	row := func(add func(*model.Event), second int64, last model.Index) {
+		add(&model.Event{Kind: model.LogRow, Set: model.HasLast, Time: model.Stamp(second * 1e9), Node: 1, Group: "g", Last: last})
 	}
 	s := New()
 	old := s.Open("app.log.1", 0)
@@ -363,13 +363,13 @@ func TestRotatedLog(t *testing.T) {
 	next := s.Continue("app.log", 1)
 	row(next, 105, 3)
 	row(next, 110, 4)
-	lane := s.Finish(func(string, string, string) raftdiag.NodeID { return 0 }).Build("g")[0].Lane(1)
-	var got []raftdiag.Index
+	lane := s.Finish(func(string, string, string) model.NodeID { return 0 }).Build("g")[0].Lane(1)
+	var got []model.Index
 	lo, hi := lane.Bounds()
 	for i := lo; i < hi; i++ {
 		got = append(got, lane.Event(i).Last)
 	}
-	if !slices.Equal(got, []raftdiag.Index{1, 2, 3, 4}) {
+	if !slices.Equal(got, []model.Index{1, 2, 3, 4}) {
 		t.Errorf("last index: %v", got)
 	}
 }

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // EntryExchanges are the lines that show how one leader replicated one entry: one exchange for each follower.
 type EntryExchanges struct {
 	Tenure    *Tenure
-	Index     raftdiag.Index
+	Index     model.Index
 	Start     Proof // the leader's first line with the entry; may be none
 	Committed Proof // the leader's first line whose commit index covers it; may be none
 	Links     []LinkExchange
@@ -19,7 +19,7 @@ type EntryExchanges struct {
 
 // A LinkExchange is the first exchange on one link that got furthest. It stands for the repeats that follow.
 type LinkExchange struct {
-	Node       raftdiag.NodeID
+	Node       model.NodeID
 	Lines      [NumGates]Proof // from Sent to Heard; none where the stage has no line
 	Counts     [NumGates]int   // the exchanges of the ledger that have a line at each stage
 	IsRejected bool
@@ -30,7 +30,7 @@ type LinkExchange struct {
 
 // StuckExchanges returns the exchanges that the ledgers count for an entry that waited in a tenure. until is when the wait ended,
 // or NoStamp. It returns nil without the leader's log.
-func (t *Timeline) StuckExchanges(ten *Tenure, index raftdiag.Index, until raftdiag.Stamp, pat Patience) *EntryExchanges {
+func (t *Timeline) StuckExchanges(ten *Tenure, index model.Index, until model.Stamp, pat Patience) *EntryExchanges {
 	if ten.Lane == nil || index == 0 {
 		return nil
 	}
@@ -66,7 +66,7 @@ func (t *Timeline) StuckExchanges(ten *Tenure, index raftdiag.Index, until raftd
 }
 
 // findStallOf returns the stall of an entry. A follower may lag without one, since a quorum commits without it.
-func (t *Timeline) findStallOf(ten *Tenure, index raftdiag.Index, until raftdiag.Stamp, pat Patience) Stall {
+func (t *Timeline) findStallOf(ten *Tenure, index model.Index, until model.Stamp, pat Patience) Stall {
 	for _, s := range t.Stalls(ten, pat) {
 		if s.Index == index || s.Index < index && index <= s.Last && index == t.OwnTerm(ten) {
 			s.Index = index
@@ -76,7 +76,7 @@ func (t *Timeline) findStallOf(ten *Tenure, index raftdiag.Index, until raftdiag
 
 	l := ten.Lane
 	s := Stall{Tenure: ten, Index: index, Last: index, From: max(ten.firstWith(index), ten.Begin), To: ten.End, Open: true, Commit: index - 1}
-	if until != raftdiag.NoStamp {
+	if until != model.NoStamp {
 		s.To = s.From + sort.Search(ten.End-s.From, func(k int) bool { return k > 0 && l.StampNear(s.From+k) > until })
 	}
 	return s
@@ -84,7 +84,7 @@ func (t *Timeline) findStallOf(ten *Tenure, index raftdiag.Index, until raftdiag
 
 // CommittedExchanges returns the exchanges of the newest entry up to an index that committed in a tenure, or in one before it. It
 // returns nil if no message of that entry is logged.
-func (t *Timeline) CommittedExchanges(last *Tenure, index raftdiag.Index, pat Patience) *EntryExchanges {
+func (t *Timeline) CommittedExchanges(last *Tenure, index model.Index, pat Patience) *EntryExchanges {
 	for _, ten := range slices.Backward(t.Tenures()) {
 		if ten.Lane == nil || ten.Term > last.Term {
 			continue
@@ -100,7 +100,7 @@ func (t *Timeline) CommittedExchanges(last *Tenure, index raftdiag.Index, pat Pa
 	return nil
 }
 
-func (t *Timeline) followCommitted(ten *Tenure, index raftdiag.Index, pat Patience) *EntryExchanges {
+func (t *Timeline) followCommitted(ten *Tenure, index model.Index, pat Patience) *EntryExchanges {
 	out := newEntryExchanges(ten, index)
 	if !out.Committed.OK() {
 		return nil
@@ -129,7 +129,7 @@ func (t *Timeline) followCommitted(ten *Tenure, index raftdiag.Index, pat Patien
 
 // followCarriers returns the exchange that brought a committed entry to a follower, at any time in the tenure. An append without
 // an index counts if it was sent between s.From and the commit.
-func (t *Timeline) followCarriers(s *Stall, n raftdiag.NodeID, commitAt int, pat Patience) LinkExchange {
+func (t *Timeline) followCarriers(s *Stall, n model.NodeID, commitAt int, pat Patience) LinkExchange {
 	v := t.newLinkView(&Stall{Tenure: s.Tenure, Index: s.Index, From: s.From, To: s.Tenure.End}, n, pat)
 	v.all = v.listExchanges(s.Index - 1)
 
@@ -139,7 +139,7 @@ func (t *Timeline) followCarriers(s *Stall, n raftdiag.NodeID, commitAt int, pat
 	}))
 }
 
-func newEntryExchanges(ten *Tenure, index raftdiag.Index) *EntryExchanges {
+func newEntryExchanges(ten *Tenure, index model.Index) *EntryExchanges {
 	l, out := ten.Lane, &EntryExchanges{Tenure: ten, Index: index}
 	if at := ten.firstWith(index); at != absent {
 		out.Start = Proof{l, at}
@@ -151,7 +151,7 @@ func newEntryExchanges(ten *Tenure, index raftdiag.Index) *EntryExchanges {
 }
 
 // firstWith returns the position at which the leader's log grows to an index, or absent if it had the entry before the tenure.
-func (ten *Tenure) firstWith(index raftdiag.Index) int {
+func (ten *Tenure) firstWith(index model.Index) int {
 	if last, _ := ten.Lane.LastAt(ten.Begin); last >= index {
 		return absent
 	}
@@ -159,17 +159,17 @@ func (ten *Tenure) firstWith(index raftdiag.Index) int {
 }
 
 // followersOf returns the voters other than the leader, at the end of a stall.
-func (t *Timeline) followersOf(s *Stall) []raftdiag.NodeID {
+func (t *Timeline) followersOf(s *Stall) []model.NodeID {
 	voters := t.VotersOf(s.Tenure.Lane, s.To)
-	return slices.DeleteFunc(slices.Clone(voters.All()), func(n raftdiag.NodeID) bool { return n == s.Tenure.Leader })
+	return slices.DeleteFunc(slices.Clone(voters.All()), func(n model.NodeID) bool { return n == s.Tenure.Leader })
 }
 
 // carries reports whether the append or snapshot is known to contain an entry.
-func (x *exchange) carries(index raftdiag.Index) bool {
+func (x *exchange) carries(index model.Index) bool {
 	if !x.isFull() || !reachesAbove(x.request, index-1) {
 		return false
 	}
-	return x.request.mtype == raftdiag.MsgSnap || x.request.index() < index
+	return x.request.mtype == model.MsgSnap || x.request.index() < index
 }
 
 // reach returns the last stage at which the exchange has a line, or 0.

@@ -3,11 +3,11 @@ package timeline
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FindLine returns the event of a line, or no proof.
-func (t *Timeline) FindLine(at raftdiag.Position) Proof {
+func (t *Timeline) FindLine(at model.Position) Proof {
 	for _, l := range t.Lanes {
 		for i := l.lo; i < l.hi; i++ {
 			if int64(l.rec(i).line) == at.Line && l.Position(i) == at {
@@ -19,7 +19,7 @@ func (t *Timeline) FindLine(at raftdiag.Position) Proof {
 }
 
 // Writer returns the node that logged the event at a position, or 0.
-func (t *Timeline) Writer(at raftdiag.Position) raftdiag.NodeID {
+func (t *Timeline) Writer(at model.Position) model.NodeID {
 	if p := t.FindLine(at); p.OK() {
 		return p.Lane.Node
 	}
@@ -28,7 +28,7 @@ func (t *Timeline) Writer(at raftdiag.Position) raftdiag.NodeID {
 
 // ExchangeOf returns the exchange that a line belongs to, or nil if it is about no message. A line of the transport belongs to the
 // message before it.
-func (t *Timeline) ExchangeOf(line Proof) *raftdiag.Exchange {
+func (t *Timeline) ExchangeOf(line Proof) *model.Exchange {
 	own := t.findMessage(line.findMessageLine())
 	if own == nil {
 		return nil
@@ -42,7 +42,7 @@ func (t *Timeline) ExchangeOf(line Proof) *raftdiag.Exchange {
 	}
 
 	clocks, ticks := t.clocksAndResolutions()
-	x := &raftdiag.Exchange{IsUncertain: !isCertain}
+	x := &model.Exchange{IsUncertain: !isCertain}
 	if request != nil {
 		x.Request = new(request.toPassage(t.Lanes, clocks, ticks))
 	}
@@ -58,11 +58,11 @@ func (t *Timeline) ExchangeOf(line Proof) *raftdiag.Exchange {
 // findMessageLine returns the send that a line of the transport is about, or else p itself.
 func (p Proof) findMessageLine() Proof {
 	r := p.Lane.rec(p.I)
-	if r.kind != raftdiag.HandedOver && r.kind != raftdiag.SendFailed {
+	if r.kind != model.HandedOver && r.kind != model.SendFailed {
 		return p
 	}
 
-	for _, i := range slices.Backward(p.Lane.positionsOf(raftdiag.Sent, p.I-pendingWindow, p.I)) {
+	for _, i := range slices.Backward(p.Lane.positionsOf(model.Sent, p.I-pendingWindow, p.I)) {
 		if p.Lane.isAbout(r, p.Lane.rec(int(i))) {
 			return Proof{p.Lane, int(i)}
 		}
@@ -137,7 +137,7 @@ type dialoguePair struct {
 
 // pairDialogue returns the requests of a channel and a term that have a response in the lane. Indexes decide, and then counts. If neither
 // does, the response is the one that the ledger would take.
-func (l *Lane) pairDialogue(c Channel, term raftdiag.Term) (pairs []dialoguePair) {
+func (l *Lane) pairDialogue(c Channel, term model.Term) (pairs []dialoguePair) {
 	d, back := newDialogue(l, c, term), Out
 	if l.Node == c.From {
 		back = In
@@ -179,7 +179,7 @@ func (d *dialogue) pairByIndex() map[int32]int32 {
 	responseTo, isTaken := map[int32]int32{}, map[int32]bool{}
 	for _, at := range d.requests {
 		request := d.lane.rec(int(at))
-		if !request.carriesEntries() || !request.has(raftdiag.HasIndex) {
+		if !request.carriesEntries() || !request.has(model.HasIndex) {
 			continue
 		}
 
@@ -200,7 +200,7 @@ func (d *dialogue) pairByIndex() map[int32]int32 {
 }
 
 // timeExchange sets the times that the lines of an exchange prove.
-func timeExchange(x *raftdiag.Exchange, request, response *tracedMessage) {
+func timeExchange(x *model.Exchange, request, response *tracedMessage) {
 	if f := response.sender; request.received != absent && response.sent != absent && f.logsDepartures(response.channel.Type) {
 		x.Handling = f.measureRows(request.received, f.departure(response.sent))
 	}

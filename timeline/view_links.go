@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Link sums up the messages of one channel. Sent, Delivered and the sum of Lost and NotSent are those of [Timeline.Summary].
@@ -122,7 +122,7 @@ func (link *Link) count(m *tracedMessage) {
 
 // Offset returns what to subtract from the timestamps of node to, so that they can be compared with those of node from. It is 0
 // unless their messages prove that the clocks differ, and then the middle of the bounds. ok is false without both bounds.
-func (t *Timeline) Offset(from, to raftdiag.NodeID) (offset time.Duration, ok bool) {
+func (t *Timeline) Offset(from, to model.NodeID) (offset time.Duration, ok bool) {
 	c := t.Clock(from, to)
 	if c.Low == nil || c.High == nil {
 		return 0, false

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostOrdered is how many messages are put in order at once, at about 200 bytes each.
@@ -15,14 +15,14 @@ const mostOrdered = 500_000
 
 // Passages yields the messages that match f, in the order of Transcript. It builds each Passage on demand to save memory,
 // and ignores f.Limit. More than 500,000 messages come in periods of time, each in that order.
-func (t *Timeline) Passages(f Filter) iter.Seq[raftdiag.Passage] {
+func (t *Timeline) Passages(f Filter) iter.Seq[model.Passage] {
 	return t.passagesInPeriods(f, mostOrdered)
 }
 
 // passagesInPeriods is Passages with periods of about most messages. Those with the same time share one.
-func (t *Timeline) passagesInPeriods(f Filter, most int) iter.Seq[raftdiag.Passage] {
-	return func(yield func(raftdiag.Passage) bool) {
-		var times []raftdiag.Stamp
+func (t *Timeline) passagesInPeriods(f Filter, most int) iter.Seq[model.Passage] {
+	return func(yield func(model.Passage) bool) {
+		var times []model.Stamp
 		s := t.sequenceSelected(func(m tracedMessage) bool {
 			if !m.isInTimeRange(f.Since, f.Until) {
 				return false
@@ -51,7 +51,7 @@ func (t *Timeline) passagesInPeriods(f Filter, most int) iter.Seq[raftdiag.Passa
 }
 
 // firstTime returns the time of the send, or of the receipt if the send is not logged.
-func (m *tracedMessage) firstTime() raftdiag.Stamp {
+func (m *tracedMessage) firstTime() model.Stamp {
 	if m.sent >= 0 {
 		return m.sender.StampNear(int(m.sent))
 	}
@@ -59,7 +59,7 @@ func (m *tracedMessage) firstTime() raftdiag.Stamp {
 }
 
 // yieldPassages reports whether the caller wants more.
-func (t *Timeline) yieldPassages(messages []tracedMessage, yield func(raftdiag.Passage) bool) bool {
+func (t *Timeline) yieldPassages(messages []tracedMessage, yield func(model.Passage) bool) bool {
 	clocks, ticks := t.clocksAndResolutions()
 	for _, m := range messages {
 		if !yield(m.toPassage(t.Lanes, clocks, ticks)) {
@@ -70,10 +70,10 @@ func (t *Timeline) yieldPassages(messages []tracedMessage, yield func(raftdiag.P
 }
 
 // PassagesNear is Passages for at most limit messages: those that are closest in time to any of some moments. left counts the others.
-func (t *Timeline) PassagesNear(moments []raftdiag.Stamp, limit int) (near iter.Seq[raftdiag.Passage], left int) {
+func (t *Timeline) PassagesNear(moments []model.Stamp, limit int) (near iter.Seq[model.Passage], left int) {
 	moments = slices.Sorted(slices.Values(moments))
-	distance := func(m tracedMessage) raftdiag.Stamp {
-		at, nearest := raftdiag.Stamp(m.rec().time), raftdiag.Stamp(math.MaxInt64)
+	distance := func(m tracedMessage) model.Stamp {
+		at, nearest := model.Stamp(m.rec().time), model.Stamp(math.MaxInt64)
 		next, _ := slices.BinarySearch(moments, at)
 		for _, moment := range moments[max(next-1, 0):min(next+1, len(moments))] {
 			nearest = min(nearest, max(at-moment, moment-at))
@@ -81,7 +81,7 @@ func (t *Timeline) PassagesNear(moments []raftdiag.Stamp, limit int) (near iter.
 		return nearest
 	}
 
-	var distances []raftdiag.Stamp
+	var distances []model.Stamp
 	t.eachMessage(func(m tracedMessage) { push(&distances, distance(m)) })
 	if len(distances) <= limit {
 		return t.Passages(Filter{}), 0
@@ -92,7 +92,7 @@ func (t *Timeline) PassagesNear(moments []raftdiag.Stamp, limit int) (near iter.
 	reach := distances[limit]
 	nearer, _ := slices.BinarySearch(distances, reach)
 
-	return func(yield func(raftdiag.Passage) bool) {
+	return func(yield func(model.Passage) bool) {
 		room := limit - nearer
 		s := t.sequenceSelected(func(m tracedMessage) bool {
 			d := distance(m)
@@ -107,17 +107,17 @@ func (t *Timeline) PassagesNear(moments []raftdiag.Stamp, limit int) (near iter.
 
 // Around returns the narrowest time filter around at in which some lane has the given number of rows on each side. A side is
 // unbounded if no lane has enough rows there.
-func (t *Timeline) Around(at raftdiag.Stamp, rows int) (f Filter) {
+func (t *Timeline) Around(at model.Stamp, rows int) (f Filter) {
 	for _, l := range t.Lanes {
 		i := l.lo
-		for i < l.hi && raftdiag.Stamp(l.rec(i).time) < at {
+		for i < l.hi && model.Stamp(l.rec(i).time) < at {
 			i++
 		}
 		if i-rows > l.lo {
 			f.Since = max(f.Since, l.StampNear(i-rows))
 		}
 		if i+rows < l.hi {
-			if x := l.StampNear(i + rows); x > at && (f.Until == raftdiag.NoStamp || x < f.Until) {
+			if x := l.StampNear(i + rows); x > at && (f.Until == model.NoStamp || x < f.Until) {
 				f.Until = x
 			}
 		}
@@ -138,8 +138,8 @@ func (t *Timeline) clocksAndResolutions() (map[nodePair]*Clock, map[*Lane]int64)
 }
 
 // Proposals yields the proposals that match f, in the order of Transcript. It builds them on demand, and ignores f.Limit.
-func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
-	return func(yield func(raftdiag.ProposalPath) bool) {
+func (t *Timeline) Proposals(f Filter) iter.Seq[model.ProposalPath] {
+	return func(yield func(model.ProposalPath) bool) {
 		tenures := t.Tenures()
 		progress := make([]*tenureProgress, len(tenures))
 		var later *laterTenure
@@ -163,10 +163,10 @@ func (t *Timeline) Proposals(f Filter) iter.Seq[raftdiag.ProposalPath] {
 }
 
 // nextProposal returns the index after i. It skips the rest of a batch that is too large to be real, such as a garbled count.
-func (c *tenureProgress) nextProposal(i raftdiag.Index) raftdiag.Index {
+func (c *tenureProgress) nextProposal(i model.Index) model.Index {
 	const largestBatch = 1 << 20
 	if c.last-i > largestBatch {
-		k, _ := slices.BinarySearchFunc(c.lasts, i, func(s Step, i raftdiag.Index) int { return cmp.Compare(s.Value, i) })
+		k, _ := slices.BinarySearchFunc(c.lasts, i, func(s Step, i model.Index) int { return cmp.Compare(s.Value, i) })
 		if end := c.lasts[k].Value; end-i > largestBatch {
 			return end + 1
 		}

@@ -8,7 +8,7 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The fates of a proposal.
@@ -20,8 +20,8 @@ const (
 )
 
 // traceProposals follows the entries of every leader whose log is available. left counts those omitted because of f.Limit.
-func (t *Timeline) traceProposals(f Filter) (out []raftdiag.ProposalPath, left int) {
-	out = []raftdiag.ProposalPath{}
+func (t *Timeline) traceProposals(f Filter) (out []model.ProposalPath, left int) {
+	out = []model.ProposalPath{}
 	tenures := t.Tenures()
 	var later *laterTenure
 	for k := len(tenures) - 1; k >= 0; k-- {
@@ -55,23 +55,23 @@ type tenureProgress struct {
 	t           *Timeline
 	ten         *Tenure
 	l           *Lane
-	own         raftdiag.Index // the lowest index known to be of the tenure's own term, or 0
-	first, last raftdiag.Index // entries that were proposed or waited in the tenure
+	own         model.Index // the lowest index known to be of the tenure's own term, or 0
+	first, last model.Index // entries that were proposed or waited in the tenure
 	lasts       []Step
 	commits     []Step
 	applies     []Step
-	proposed    map[raftdiag.Index]int32
-	replied     map[raftdiag.Index]int32
+	proposed    map[model.Index]int32
+	replied     map[model.Index]int32
 	peers       []peerProgress
 	configs     []int32
 	voters      map[int]*Voters
 	stuck       []Stall
 	later       *laterTenure // the tenures after it, the next one first; may be nil
-	commitEnd   raftdiag.Index
+	commitEnd   model.Index
 }
 
 type peerProgress struct {
-	node                                     raftdiag.NodeID
+	node                                     model.NodeID
 	lane                                     *Lane
 	sent, received, answered, heard, matched []Step
 }
@@ -79,8 +79,8 @@ type peerProgress struct {
 // A laterTenure is a later tenure that committed more than those in between: its term, its lowest
 // own entry and its commit index.
 type laterTenure struct {
-	term        raftdiag.Term
-	own, commit raftdiag.Index
+	term        model.Term
+	own, commit model.Index
 	next        *laterTenure // earlier tenures share the rest of the list
 }
 
@@ -97,7 +97,7 @@ func (c *tenureProgress) prependTo(later *laterTenure) *laterTenure {
 }
 
 // appendIfHigher appends a step if v raises the running maximum.
-func appendIfHigher(steps []Step, i int32, v raftdiag.Index) []Step {
+func appendIfHigher(steps []Step, i int32, v model.Index) []Step {
 	if n := len(steps); n == 0 || v > steps[n-1].Value {
 		return append(steps, Step{i, v})
 	}
@@ -105,7 +105,7 @@ func appendIfHigher(steps []Step, i int32, v raftdiag.Index) []Step {
 }
 
 // positionReaching returns the position of the first step that reaches index i, or -1.
-func positionReaching(steps []Step, i raftdiag.Index) int {
+func positionReaching(steps []Step, i model.Index) int {
 	k := sort.Search(len(steps), func(k int) bool { return steps[k].Value >= i })
 	if k == len(steps) {
 		return -1
@@ -116,7 +116,7 @@ func positionReaching(steps []Step, i raftdiag.Index) int {
 func (t *Timeline) newTenureProgress(ten *Tenure, later *laterTenure) *tenureProgress {
 	l := ten.Lane
 	c := &tenureProgress{t: t, ten: ten, l: l, own: t.OwnTerm(ten), later: later, voters: map[int]*Voters{},
-		proposed: map[raftdiag.Index]int32{}, replied: map[raftdiag.Index]int32{}}
+		proposed: map[model.Index]int32{}, replied: map[model.Index]int32{}}
 	begin, lastKnown := l.LastAt(ten.Begin + 1)
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
 	steps := stepsBetween(l.lasts, ten.Begin, ten.End)
@@ -138,15 +138,15 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later *laterTenure) *tenurePro
 
 	for i := ten.Begin; i < ten.End; i++ {
 		r := l.rec(i)
-		if !r.shows(raftdiag.Proposed, raftdiag.HasIndex) && !r.shows(raftdiag.Replied, raftdiag.HasIndex) {
+		if !r.shows(model.Proposed, model.HasIndex) && !r.shows(model.Replied, model.HasIndex) {
 			continue
 		}
 		m := c.proposed
-		if r.kind == raftdiag.Replied {
+		if r.kind == model.Replied {
 			m = c.replied
 		}
-		if _, ok := m[raftdiag.Index(r.a)]; !ok {
-			m[raftdiag.Index(r.a)] = int32(i)
+		if _, ok := m[model.Index(r.a)]; !ok {
+			m[model.Index(r.a)] = int32(i)
 		}
 	}
 
@@ -156,7 +156,7 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later *laterTenure) *tenurePro
 	}
 
 	r := l.rec(ten.Begin)
-	if r.kind == raftdiag.Sent && r.mtype == raftdiag.MsgApp && ten.Begin > l.lo && c.own > 0 {
+	if r.kind == model.Sent && r.mtype == model.MsgApp && ten.Begin > l.lo && c.own > 0 {
 		c.first = min(c.first, max(c.own, r.index()+1)) // the append that shows the leadership carries its first entries
 	}
 
@@ -183,15 +183,15 @@ func (t *Timeline) newTenureProgress(ten *Tenure, later *laterTenure) *tenurePro
 	return c
 }
 
-func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
+func (c *tenureProgress) tracePeer(n model.NodeID) peerProgress {
 	p := peerProgress{node: n, lane: c.t.Lane(n)}
 	leader, term := c.ten.Leader, c.ten.Term
 	appends := func(l *Lane, d Direction, lo, hi int) (steps []Step) {
-		positions := slices.Concat(positionsIn(l.messagesInTerm(d, Channel{leader, n, raftdiag.MsgApp}, term), lo, hi),
-			positionsIn(l.messagesInTerm(d, Channel{leader, n, raftdiag.MsgSnap}, term), lo, hi))
+		positions := slices.Concat(positionsIn(l.messagesInTerm(d, Channel{leader, n, model.MsgApp}, term), lo, hi),
+			positionsIn(l.messagesInTerm(d, Channel{leader, n, model.MsgSnap}, term), lo, hi))
 		slices.Sort(positions)
 		for _, i := range positions {
-			if r := l.rec(int(i)); r.has(raftdiag.HasIndex) || r.has(raftdiag.HasSnapshot) {
+			if r := l.rec(int(i)); r.has(model.HasIndex) || r.has(model.HasSnapshot) {
 				steps = appendIfHigher(steps, i, lastIndexCarried(r))
 			}
 		}
@@ -204,20 +204,20 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 			if n := len(steps); n > 0 && r.index() <= steps[n-1].Value {
 				continue
 			}
-			if r.mayHaveTerm(term) && r.isAccept() && (r.kind != raftdiag.Sent || c.t.isHandedOver(l, int(i))) {
+			if r.mayHaveTerm(term) && r.isAccept() && (r.kind != model.Sent || c.t.isHandedOver(l, int(i))) {
 				steps = appendIfHigher(steps, i, r.index())
 			}
 		}
 		return steps
 	}
 
-	back := Channel{n, leader, raftdiag.MsgAppResp}
+	back := Channel{n, leader, model.MsgAppResp}
 	p.sent = appends(c.l, Out, c.ten.Begin, c.ten.End)
 	p.heard = accepts(c.l, positionsIn(c.l.Receives(back), c.ten.Begin, c.ten.End))
 	var matched []Step
 	for _, i := range positionsIn(c.l.progressRows(n), c.ten.Begin, c.ten.End) {
-		if r := c.l.rec(int(i)); r.has(raftdiag.HasMatch) {
-			matched = append(matched, Step{i, raftdiag.Index(r.a)})
+		if r := c.l.rec(int(i)); r.has(model.HasMatch) {
+			matched = append(matched, Step{i, model.Index(r.a)})
 		}
 	}
 
@@ -236,17 +236,17 @@ func (c *tenureProgress) tracePeer(n raftdiag.NodeID) peerProgress {
 }
 
 // messagesInTerm returns the positions of a channel's messages that may be of a term, in order. Callers must not change them.
-func (l *Lane) messagesInTerm(d Direction, c Channel, term raftdiag.Term) []int32 {
+func (l *Lane) messagesInTerm(d Direction, c Channel, term model.Term) []int32 {
 	type index struct {
-		byTerm      map[raftdiag.Term][]int32
+		byTerm      map[model.Term][]int32
 		withoutTerm []int32
 	}
 
 	all := l.messagesOf(d, c)
 	x := remember(&l.memo, memoKey{topic: topicMessagesByTerm, direction: d, channel: c}, len(all), func() index {
-		x := index{byTerm: map[raftdiag.Term][]int32{}}
+		x := index{byTerm: map[model.Term][]int32{}}
 		for _, i := range all {
-			if r := l.rec(int(i)); r.has(raftdiag.HasTerm) {
+			if r := l.rec(int(i)); r.has(model.HasTerm) {
 				x.byTerm[r.term()] = append(x.byTerm[r.term()], i)
 			} else {
 				x.withoutTerm = append(x.withoutTerm, i)
@@ -264,28 +264,28 @@ func (l *Lane) messagesInTerm(d Direction, c Channel, term raftdiag.Term) []int3
 }
 
 // firstPositionOf returns the position at which the leader's log first shows entry i.
-func (c *tenureProgress) firstPositionOf(i raftdiag.Index) int {
+func (c *tenureProgress) firstPositionOf(i model.Index) int {
 	shown := positionReaching(c.lasts, i)
 
 	// The proposal's line may follow its Ready. After an exchange with the peers, it is that of another entry with this index.
-	if at, ok := c.proposed[i]; ok && (shown < 0 || shown >= int(at) || c.l.Count(raftdiag.Received, shown, int(at)) == 0) {
+	if at, ok := c.proposed[i]; ok && (shown < 0 || shown >= int(at) || c.l.Count(model.Received, shown, int(at)) == 0) {
 		return int(at)
 	}
 	return max(shown, c.ten.Begin)
 }
 
-func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.ProposalPath {
+func (c *tenureProgress) proposalPath(i model.Index, at int) model.ProposalPath {
 	l := c.l
-	p := raftdiag.ProposalPath{Index: i, Leader: c.ten.Leader, Steps: []raftdiag.Step{}, Peers: []raftdiag.PeerPath{}}
+	p := model.ProposalPath{Index: i, Leader: c.ten.Leader, Steps: []model.Step{}, Peers: []model.PeerPath{}}
 	if c.own > 0 && i >= c.own {
 		p.Term = new(uint64(c.ten.Term))
 	}
 
-	step := func(steps []raftdiag.Step, gate Gate, l *Lane, at int) []raftdiag.Step {
+	step := func(steps []model.Step, gate Gate, l *Lane, at int) []model.Step {
 		if at < 0 {
 			return steps
 		}
-		return append(steps, raftdiag.Step{Gate: gate.String(), At: new(l.Event(at))})
+		return append(steps, model.Step{Gate: gate.String(), At: new(l.Event(at))})
 	}
 
 	inherited := c.isInherited(i)
@@ -298,12 +298,12 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 	p.Steps = step(p.Steps, Committed, l, committed)
 	p.Steps = step(p.Steps, Applied, l, applied)
 	if r, ok := c.replied[i]; ok {
-		p.Steps = append(p.Steps, raftdiag.Step{Gate: "replied", At: new(l.Event(int(r)))})
+		p.Steps = append(p.Steps, model.Step{Gate: "replied", At: new(l.Event(int(r)))})
 	}
 
 	for k := range c.peers {
 		q := &c.peers[k]
-		path := raftdiag.PeerPath{Node: q.node, Steps: []raftdiag.Step{}}
+		path := model.PeerPath{Node: q.node, Steps: []model.Step{}}
 		path.Steps = step(path.Steps, Sent, l, positionReaching(q.sent, i))
 		if q.lane != nil {
 			path.Steps = step(path.Steps, Received, q.lane, positionReaching(q.received, i))
@@ -329,7 +329,7 @@ func (c *tenureProgress) proposalPath(i raftdiag.Index, at int) raftdiag.Proposa
 
 // isInherited reports whether the entry was already in the leader's log, so that its proposal time
 // is unknown.
-func (c *tenureProgress) isInherited(i raftdiag.Index) bool {
+func (c *tenureProgress) isInherited(i model.Index) bool {
 	if c.own > 0 {
 		return i < c.own
 	}
@@ -346,7 +346,7 @@ func (c *tenureProgress) elapsed(i, j int) *time.Duration {
 }
 
 // entryFate returns the outcome of an entry of the tenure.
-func (c *tenureProgress) entryFate(i raftdiag.Index) string {
+func (c *tenureProgress) entryFate(i model.Index) string {
 	if i <= c.commitEnd {
 		return fateCommitted
 	}
@@ -371,14 +371,14 @@ func (c *tenureProgress) entryFate(i raftdiag.Index) string {
 
 // decidingPeer returns the peer whose match completed the quorum, in the order of the leader's log.
 // It returns 0 if that is not logged, or if the leader's own append came last.
-func (c *tenureProgress) decidingPeer(i raftdiag.Index, committed int) raftdiag.NodeID {
+func (c *tenureProgress) decidingPeer(i model.Index, committed int) model.NodeID {
 	v := c.votersAt(committed)
 	if v == nil || !v.Printed() && v.From != "progress" {
 		return 0
 	}
 
 	type match struct {
-		node raftdiag.NodeID
+		node model.NodeID
 		at   int
 	}
 
@@ -390,7 +390,7 @@ func (c *tenureProgress) decidingPeer(i raftdiag.Index, committed int) raftdiag.
 	}
 
 	slices.SortStableFunc(list, func(a, b match) int { return cmp.Compare(a.at, b.at) })
-	votes := map[raftdiag.NodeID]bool{c.ten.Leader: true}
+	votes := map[model.NodeID]bool{c.ten.Leader: true}
 	for _, m := range list {
 		votes[m.node] = true
 		if v.Vote(votes) == quorum.VoteWon {

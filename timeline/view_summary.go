@@ -5,15 +5,15 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Summary returns the group's summary tables: message counts, leadership by term, each node's view of the voters, and clock
 // offsets.
-func (t *Timeline) Summary() raftdiag.Ledgers {
-	out := raftdiag.Ledgers{Pairs: t.pairRows(), Leadership: t.termRows(), Membership: t.memberRows()}
+func (t *Timeline) Summary() model.Ledgers {
+	out := model.Ledgers{Pairs: t.pairRows(), Leadership: t.termRows(), Membership: t.memberRows()}
 	clocks := t.Clocks()
-	out.Clocks = make([]raftdiag.ClockRow, 0, len(clocks))
+	out.Clocks = make([]model.ClockRow, 0, len(clocks))
 	for _, c := range clocks {
 		out.Clocks = append(out.Clocks, c.reportRow())
 	}
@@ -23,18 +23,18 @@ func (t *Timeline) Summary() raftdiag.Ledgers {
 // Ledgers is the released name of [Timeline.Summary]. It is unrelated to [Ledger].
 //
 // Deprecated: Use [Timeline.Summary].
-func (t *Timeline) Ledgers() raftdiag.Ledgers { return t.Summary() }
+func (t *Timeline) Ledgers() model.Ledgers { return t.Summary() }
 
 // anyType labels the row for messages of unknown type.
 const anyType = "any"
 
 // pairRows counts the messages of each channel. Lost counts proven losses, and Refused those with a transport error. A send
 // whose fate is unknown is Open, as is a response that a later one supersedes, since it may never have been sent.
-func (t *Timeline) pairRows() []raftdiag.PairRow {
+func (t *Timeline) pairRows() []model.PairRow {
 	channels := t.channels()
-	out := make([]raftdiag.PairRow, 0, len(channels))
-	ends := make([]raftdiag.Where, 0, 2*len(channels)) // one allocation for all First and Last pointers
-	fromTo := func(a *Lane, i int32, b *Lane, j int32) (from, to *raftdiag.Where) {
+	out := make([]model.PairRow, 0, len(channels))
+	ends := make([]model.Where, 0, 2*len(channels)) // one allocation for all First and Last pointers
+	fromTo := func(a *Lane, i int32, b *Lane, j int32) (from, to *model.Where) {
 		ends = append(ends, a.sourcePosition(i), b.sourcePosition(j))
 		return &ends[len(ends)-2], &ends[len(ends)-1]
 	}
@@ -44,7 +44,7 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 		refused := int64(0)
 		from, to := w.from.String(), w.to.String()
 		for _, p := range r.pairings {
-			row := raftdiag.PairRow{From: from, To: to, Type: p.Channel.Type.String(), Sent: int64(len(p.Sends))}
+			row := model.PairRow{From: from, To: to, Type: p.Channel.Type.String(), Sent: int64(len(p.Sends))}
 			if p.isComplete() {
 				row.Delivered = row.Sent
 			} else {
@@ -69,7 +69,7 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 
 		// Errors that belong to no message that the log shows.
 		if fails := r.from.failures[w.to]; int64(len(fails)) > refused {
-			out = append(out, raftdiag.PairRow{From: from, To: to, Type: anyType,
+			out = append(out, model.PairRow{From: from, To: to, Type: anyType,
 				Refused: int64(len(fails)) - refused, First: wherePtr(r.from, fails[0]), Last: wherePtr(r.from, fails[len(fails)-1])})
 		}
 	}
@@ -77,7 +77,7 @@ func (t *Timeline) pairRows() []raftdiag.PairRow {
 }
 
 // countFates sums up the fates of a channel.
-func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
+func (r *directedLink) countFates(p *Pairing, row *model.PairRow) {
 	sends, receives := r.decideFates(p)
 	for _, v := range sends {
 		switch v.fate {
@@ -100,19 +100,19 @@ func (r *directedLink) countFates(p *Pairing, row *raftdiag.PairRow) {
 	}
 }
 
-func wherePtr(l *Lane, i int32) *raftdiag.Where {
+func wherePtr(l *Lane, i int32) *model.Where {
 	return new(l.sourcePosition(i))
 }
 
 // sourcePosition returns the source and line number of event i.
-func (l *Lane) sourcePosition(i int32) raftdiag.Where {
-	return raftdiag.Where(l.Position(int(i)))
+func (l *Lane) sourcePosition(i int32) model.Where {
+	return model.Where(l.Position(int(i)))
 }
 
 // A termSummary collects the election and leadership events of one term.
 type termSummary struct {
-	leader     raftdiag.NodeID
-	candidates []raftdiag.NodeID
+	leader     model.NodeID
+	candidates []model.NodeID
 	grants     []nodePair // voter, candidate
 	refusals   []nodePair
 	tenures    []*Tenure
@@ -120,9 +120,9 @@ type termSummary struct {
 }
 
 // termRows returns a row for each term with a campaign, a vote or a leader.
-func (t *Timeline) termRows() []raftdiag.TermRow {
-	summaries := map[raftdiag.Term]*termSummary{}
-	summaryOf := func(term raftdiag.Term, by Proof) *termSummary {
+func (t *Timeline) termRows() []model.TermRow {
+	summaries := map[model.Term]*termSummary{}
+	summaryOf := func(term model.Term, by Proof) *termSummary {
 		b := summaries[term]
 		if b == nil {
 			b = &termSummary{at: by}
@@ -139,14 +139,14 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 		}
 
 		for _, r := range l.roles {
-			if r.Role == raftdiag.Candidate {
+			if r.Role == model.Candidate {
 				appendUnlessLast(&summaryOf(r.Term, Proof{l, int(r.At)}).candidates, l.Node)
 			}
 		}
 
 		for _, x := range [...]*traffic{&l.sends, &l.receives} {
 			for c, positions := range x.all() {
-				if c.Type == raftdiag.MsgVote || c.Type == raftdiag.MsgVoteResp {
+				if c.Type == model.MsgVote || c.Type == model.MsgVoteResp {
 					l.recordVoteMessages(c, positions, summaryOf)
 				}
 			}
@@ -161,7 +161,7 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 		}
 	}
 
-	var terms []raftdiag.Term
+	var terms []model.Term
 	for term := range summaries {
 		if term > 0 {
 			terms = append(terms, term)
@@ -169,10 +169,10 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 	}
 
 	slices.Sort(terms)
-	out := []raftdiag.TermRow{}
+	out := []model.TermRow{}
 	for _, term := range terms {
 		b := summaries[term]
-		row := raftdiag.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
+		row := model.TermRow{Term: uint64(term), Candidates: sortedNodeNames(b.candidates), Grants: votesOf(b.grants),
 			Refusals: votesOf(b.refusals)}
 		if b.leader != 0 {
 			row.Leader = new(b.leader.String())
@@ -190,11 +190,11 @@ func (t *Timeline) termRows() []raftdiag.TermRow {
 // a message.
 func (l *Lane) firstFrom(claim Claim) Proof {
 	best := claim.By
-	if l.rec(best.I).kind != raftdiag.Received {
+	if l.rec(best.I).kind != model.Received {
 		return best
 	}
 
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+	for _, mt := range []model.MessageType{model.MsgApp, model.MsgHeartbeat, model.MsgSnap} {
 		for _, i := range l.Receives(Channel{claim.Leader, l.Node, mt}) {
 			if int(i) >= best.I {
 				break
@@ -209,18 +209,18 @@ func (l *Lane) firstFrom(claim Claim) Proof {
 }
 
 // recordVoteMessages adds the vote messages of one channel to the summaries of their terms.
-func (l *Lane) recordVoteMessages(c Channel, positions []int32, summaryOf func(raftdiag.Term, Proof) *termSummary) {
+func (l *Lane) recordVoteMessages(c Channel, positions []int32, summaryOf func(model.Term, Proof) *termSummary) {
 	for _, i := range positions {
 		r := l.rec(int(i))
-		if !r.has(raftdiag.HasTerm) {
+		if !r.has(model.HasTerm) {
 			continue
 		}
 
 		b := summaryOf(r.term(), Proof{l, int(i)})
 		switch {
-		case c.Type == raftdiag.MsgVote:
+		case c.Type == model.MsgVote:
 			appendUnlessLast(&b.candidates, c.From)
-		case !r.has(raftdiag.HasReject): // unknown whether the vote was granted
+		case !r.has(model.HasReject): // unknown whether the vote was granted
 		case r.isReject():
 			appendUnlessLast(&b.refusals, nodePair{c.From, c.To})
 		default:
@@ -230,7 +230,7 @@ func (l *Lane) recordVoteMessages(c Channel, positions []int32, summaryOf func(r
 }
 
 // recordOwnVotes records the votes in the node's own state lines.
-func (l *Lane) recordOwnVotes(summaryOf func(raftdiag.Term, Proof) *termSummary) {
+func (l *Lane) recordOwnVotes(summaryOf func(model.Term, Proof) *termSummary) {
 	for _, b := range l.voted {
 		if b.vote != l.Node {
 			appendUnlessLast(&summaryOf(b.term, Proof{l, int(b.at)}).grants, nodePair{l.Node, b.vote})
@@ -246,7 +246,7 @@ func appendUnlessLast[T comparable](list *[]T, v T) {
 	}
 }
 
-func sortedNodeNames(ids []raftdiag.NodeID) []string {
+func sortedNodeNames(ids []model.NodeID) []string {
 	slices.Sort(ids)
 	ids = slices.Compact(ids)
 	if len(ids) > 0 && ids[0] == 0 {
@@ -255,7 +255,7 @@ func sortedNodeNames(ids []raftdiag.NodeID) []string {
 	return nodeNames(ids)
 }
 
-func nodeNames(ids []raftdiag.NodeID) []string {
+func nodeNames(ids []model.NodeID) []string {
 	out := make([]string, len(ids))
 	for i, n := range ids {
 		out[i] = n.String()
@@ -301,7 +301,7 @@ func (b *termSummary) describeEnd(t *Timeline) string {
 		}
 		return "log ends"
 	case "term":
-		term := raftdiag.Term(0)
+		term := model.Term(0)
 		if role, ok := l.RoleAt(ten.EndedBy.I + 1); ok {
 			term = role.Term
 		}
@@ -316,11 +316,11 @@ func (b *termSummary) describeEnd(t *Timeline) string {
 }
 
 // transferee returns the recipient of a MsgTimeoutNow sent shortly before the end of the tenure, or 0.
-func (l *Lane) transferee(ten *Tenure) raftdiag.NodeID {
-	var to raftdiag.NodeID
+func (l *Lane) transferee(ten *Tenure) model.NodeID {
+	var to model.NodeID
 	at := -1
 	for c, positions := range l.sends.all() {
-		if c.Type != raftdiag.MsgTimeoutNow {
+		if c.Type != model.MsgTimeoutNow {
 			continue
 		}
 		if in := positionsIn(positions, ten.Begin, ten.End); len(in) > 0 && int(in[len(in)-1]) > at {
@@ -335,9 +335,9 @@ func (l *Lane) transferee(ten *Tenure) raftdiag.NodeID {
 }
 
 // raisedBy returns the sender of the last message of term received at or shortly before position i, or 0.
-func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
+func (l *Lane) raisedBy(i int, term model.Term) model.NodeID {
 	for k := min(i, l.hi-1); k >= l.lo && k > i-4*blockRows; k-- {
-		if r := l.rec(k); r.shows(raftdiag.Received, raftdiag.HasTerm) && r.term() == term && r.mtype.IsNetwork() {
+		if r := l.rec(k); r.shows(model.Received, model.HasTerm) && r.term() == term && r.mtype.IsNetwork() {
 			return l.store.nodes.list[r.from]
 		}
 	}
@@ -345,8 +345,8 @@ func (l *Lane) raisedBy(i int, term raftdiag.Term) raftdiag.NodeID {
 }
 
 // memberRows returns each node's view of the voters, based only on its own log.
-func (t *Timeline) memberRows() []raftdiag.MemberRow {
-	out := make([]raftdiag.MemberRow, 0, len(t.Lanes))
+func (t *Timeline) memberRows() []model.MemberRow {
+	out := make([]model.MemberRow, 0, len(t.Lanes))
 	for k, l := range t.Lanes {
 		v, ok := l.configAt(l.hi)
 		if !ok {
@@ -362,7 +362,7 @@ func (t *Timeline) memberRows() []raftdiag.MemberRow {
 			v = l.knownNodes()
 		}
 
-		row := raftdiag.MemberRow{Node: l.Node.String(), Voters: nodeNames(v.All()), From: v.From}
+		row := model.MemberRow{Node: l.Node.String(), Voters: nodeNames(v.All()), From: v.From}
 		if v.At.OK() {
 			row.At = wherePtr(v.At.Lane, int32(v.At.I))
 		}
@@ -386,10 +386,10 @@ func (l *Lane) lastVoteRequest() Proof {
 
 // knownNodes returns the lane's own node and those that it exchanges messages with.
 func (l *Lane) knownNodes() Voters {
-	v := Voters{Incoming: append(make([]raftdiag.NodeID, 0, 1+2*len(l.sends.channels)+2*len(l.receives.channels)), l.Node), From: "seen"}
+	v := Voters{Incoming: append(make([]model.NodeID, 0, 1+2*len(l.sends.channels)+2*len(l.receives.channels)), l.Node), From: "seen"}
 	for _, x := range [...]*traffic{&l.sends, &l.receives} {
 		for _, c := range x.channels {
-			for _, n := range []raftdiag.NodeID{c.From, c.To} {
+			for _, n := range []model.NodeID{c.From, c.To} {
 				if n != 0 && c.Type.IsNetwork() {
 					v.Incoming = append(v.Incoming, n)
 				}

@@ -6,21 +6,21 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Filter selects the content of a transcript. Zero fields match everything.
 type Filter struct {
-	Index        raftdiag.Index // messages and proposals that concern this entry
-	From, To     raftdiag.NodeID
-	Since, Until raftdiag.Stamp
+	Index        model.Index // messages and proposals that concern this entry
+	From, To     model.NodeID
+	Since, Until model.Stamp
 	Limit        int // maximum number of messages, and of proposals, keeping the newest; 0 means 50000
 }
 
 const defaultLimit = 50000
 
-func (f Filter) includesTime(at raftdiag.Stamp) bool {
-	isEarly, isLate := f.Since != raftdiag.NoStamp && at < f.Since, f.Until != raftdiag.NoStamp && at > f.Until
+func (f Filter) includesTime(at model.Stamp) bool {
+	isEarly, isLate := f.Since != model.NoStamp && at < f.Since, f.Until != model.NoStamp && at > f.Until
 	return !isEarly && !isLate
 }
 
@@ -28,13 +28,13 @@ func (f Filter) includesTime(at raftdiag.Stamp) bool {
 //
 // The order of the messages is consistent with every node's log, and none is received before it is sent. Timestamps only
 // break ties.
-func (t *Timeline) Transcript(f Filter) raftdiag.Transcript {
+func (t *Timeline) Transcript(f Filter) model.Transcript {
 	if f.Limit <= 0 {
 		f.Limit = defaultLimit
 	}
 
-	out := raftdiag.Transcript{Group: t.Group, Names: t.Names, Passages: []raftdiag.Passage{}, Proposals: []raftdiag.ProposalPath{},
-		Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
+	out := model.Transcript{Group: t.Group, Names: t.Names, Passages: []model.Passage{}, Proposals: []model.ProposalPath{},
+		Clocks: []model.ClockRow{}, Notes: []string{}}
 	note := func(format string, args ...any) { out.Notes = append(out.Notes, fmt.Sprintf(format, args...)) }
 	clocks, ticks := t.clocksAndResolutions()
 	for _, c := range t.Clocks() {
@@ -269,7 +269,7 @@ func (s *messageSequence) sortCausally(lanes []*Lane) {
 // filter returns the messages that match f.
 func (s *messageSequence) filter(f Filter) []tracedMessage {
 	var carry map[Channel]map[uint64]bool // previous indexes of appends that carry the entry, by their channel
-	acked := map[Channel]raftdiag.Term{}
+	acked := map[Channel]model.Term{}
 	if f.Index > 0 {
 		carry = map[Channel]map[uint64]bool{}
 	}
@@ -296,8 +296,8 @@ func (m *tracedMessage) rec() *record {
 }
 
 // isInTimeRange reports whether either end of the message lies in a time range.
-func (m *tracedMessage) isInTimeRange(since, until raftdiag.Stamp) bool {
-	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
+func (m *tracedMessage) isInTimeRange(since, until model.Stamp) bool {
+	if since == model.NoStamp && until == model.NoStamp {
 		return true
 	}
 
@@ -306,8 +306,8 @@ func (m *tracedMessage) isInTimeRange(since, until raftdiag.Stamp) bool {
 			return false
 		}
 		x := l.StampNear(int(i))
-		isLate := until != raftdiag.NoStamp && x > until
-		return x != raftdiag.NoStamp && x >= since && !isLate
+		isLate := until != model.NoStamp && x > until
+		return x != model.NoStamp && x >= since && !isLate
 	}
 	return within(m.sender, m.sent) || within(m.receiver, m.received)
 }
@@ -315,26 +315,26 @@ func (m *tracedMessage) isInTimeRange(since, until raftdiag.Stamp) bool {
 // concernsEntry reports whether the message carries an entry or responds to one that does: the
 // appends and snapshots with it, their rejections, and the accepts up to the first that arrived
 // from each follower in each term.
-func (m *tracedMessage) concernsEntry(i raftdiag.Index, carry map[Channel]map[uint64]bool, acked map[Channel]raftdiag.Term) bool {
+func (m *tracedMessage) concernsEntry(i model.Index, carry map[Channel]map[uint64]bool, acked map[Channel]model.Term) bool {
 	r := m.rec()
-	if !r.has(raftdiag.HasIndex) && r.mtype != raftdiag.MsgSnap {
+	if !r.has(model.HasIndex) && r.mtype != model.MsgSnap {
 		return false
 	}
 
 	switch r.mtype {
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		if r.index() >= i || lastIndexCarried(r) < i {
 			return false
 		}
-		back := Channel{m.channel.To, m.channel.From, raftdiag.MsgAppResp}
+		back := Channel{m.channel.To, m.channel.From, model.MsgAppResp}
 		if carry[back] == nil {
 			carry[back] = map[uint64]bool{}
 		}
 		carry[back][r.b] = true
 		return true
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		return lastIndexCarried(r) >= i
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		if r.isReject() {
 			return carry[m.channel][r.b]
 		}
@@ -351,8 +351,8 @@ func (m *tracedMessage) concernsEntry(i raftdiag.Index, carry map[Channel]map[ui
 }
 
 // toPassage returns the message with its events and its latency.
-func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, ticks map[*Lane]int64) raftdiag.Passage {
-	p := raftdiag.Passage{Fate: fateNames[m.verdict.fate], Why: m.verdict.explain(m.channel, m.sender, lanes), Ambiguous: m.verdict.ambiguous}
+func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, ticks map[*Lane]int64) model.Passage {
+	p := model.Passage{Fate: fateNames[m.verdict.fate], Why: m.verdict.explain(m.channel, m.sender, lanes), Ambiguous: m.verdict.ambiguous}
 	if m.sent >= 0 {
 		p.Sent = new(m.sender.Event(int(m.sent)))
 	}
@@ -361,7 +361,7 @@ func (m *tracedMessage) toPassage(lanes []*Lane, clocks map[nodePair]*Clock, tic
 	}
 
 	isPaired := p.Sent != nil && p.Received != nil && !p.Ambiguous
-	if !isPaired || p.Sent.Time == raftdiag.NoStamp || p.Received.Time == raftdiag.NoStamp {
+	if !isPaired || p.Sent.Time == model.NoStamp || p.Received.Time == model.NoStamp {
 		return p
 	}
 

@@ -6,8 +6,8 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Writes are the entries that a leader is seen to append and to commit, in order. Each is measured when it is asked for, with a few
@@ -19,9 +19,9 @@ type Writes struct {
 
 // A Write is one committed entry, with its time by step.
 type Write struct {
-	raftdiag.WriteTime
+	model.WriteTime
 	Tenure *Tenure
-	Index  raftdiag.Index
+	Index  model.Index
 
 	Resolution time.Duration // of the leader's timestamps
 
@@ -52,14 +52,14 @@ func (w *Writes) At(k int) *Write {
 	return x.measure(index)
 }
 
-func (w *Writes) locate(k int) (*tenureWrites, raftdiag.Index) {
+func (w *Writes) locate(k int) (*tenureWrites, model.Index) {
 	x := w.tenures[sort.Search(len(w.tenures), func(n int) bool { return w.tenures[n].before > k })-1]
-	return x, x.first + raftdiag.Index(k-x.before)
+	return x, x.first + model.Index(k-x.before)
 }
 
 // Range returns the numbers [first, end) of the writes that are appended in the time range of f.
 func (w *Writes) Range(f Filter) (first, end int) {
-	countBefore := func(at raftdiag.Stamp) int {
+	countBefore := func(at model.Stamp) int {
 		return sort.Search(w.count, func(k int) bool {
 			x, index := w.locate(k)
 			return x.l.StampNear(positionReaching(x.lasts, index)) >= at
@@ -67,17 +67,17 @@ func (w *Writes) Range(f Filter) (first, end int) {
 	}
 
 	end = w.count
-	if f.Since != raftdiag.NoStamp {
+	if f.Since != model.NoStamp {
 		first = countBefore(f.Since)
 	}
-	if f.Until != raftdiag.NoStamp {
+	if f.Until != model.NoStamp {
 		end = max(first, countBefore(f.Until+1))
 	}
 	return first, end
 }
 
 // Find measures the write at an index. It returns nil if there is none, or the lines do not show its time.
-func (w *Writes) Find(index raftdiag.Index) *Write {
+func (w *Writes) Find(index model.Index) *Write {
 	for _, x := range slices.Backward(w.tenures) {
 		if x.first <= index && index <= x.last {
 			return x.measure(index)
@@ -111,7 +111,7 @@ type tenureWrites struct {
 	l          *Lane
 	resolution time.Duration
 
-	first, last             raftdiag.Index
+	first, last             model.Index
 	before                  int // the writes of earlier tenures
 	lasts, commits, applies []Step
 
@@ -143,21 +143,21 @@ func (t *Timeline) newTenureWrites(ten *Tenure) *tenureWrites {
 		return nil
 	}
 
-	for _, k := range [...]raftdiag.Kind{raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Ready, raftdiag.HardStateSaved} {
+	for _, k := range [...]model.Kind{model.Committed, model.EntryCommitted, model.Ready, model.HardStateSaved} {
 		x.logsCommits = x.logsCommits || l.Count(k, ten.Begin, ten.End) > 0
 	}
 	return x
 }
 
 // measure returns nil if the lines do not show the time of the entry.
-func (x *tenureWrites) measure(index raftdiag.Index) *Write {
+func (x *tenureWrites) measure(index model.Index) *Write {
 	start, committed := x.findStart(index), positionReaching(x.commits, index)
 	if start == absent || committed <= start {
 		return nil
 	}
 
 	w := &Write{Tenure: x.ten, Index: index, Resolution: x.resolution, Start: Proof{x.l, start}, Committed: Proof{x.l, committed}}
-	w.StartsAtSend, w.EndsAtQuorum = x.l.rec(start).kind == raftdiag.Sent, !x.logsCommits
+	w.StartsAtSend, w.EndsAtQuorum = x.l.rec(start).kind == model.Sent, !x.logsCommits
 
 	if x.links == nil {
 		x.links, x.voters = x.listLinks(), map[int]*Voters{}
@@ -174,21 +174,21 @@ func (x *tenureWrites) measure(index raftdiag.Index) *Write {
 }
 
 // findStart returns the position at which the time of an entry begins, or absent.
-func (x *tenureWrites) findStart(index raftdiag.Index) int {
+func (x *tenureWrites) findStart(index model.Index) int {
 	k := sort.Search(len(x.lasts), func(k int) bool { return x.lasts[k].Value >= index })
 	if k == 0 || k == len(x.lasts) {
 		return absent
 	}
 
 	previous, shown := x.lasts[k-1], x.lasts[k]
-	if x.l.rec(int(shown.At)).kind == raftdiag.ProgressRow { // a follower has it already
+	if x.l.rec(int(shown.At)).kind == model.ProgressRow { // a follower has it already
 		return absent
 	}
 
 	// A proposal without an index belongs to the entry if each one since the previous entry has become an entry.
-	proposals := x.l.positionsOf(raftdiag.Proposing, int(previous.At), int(shown.At))
-	areAllAppended := raftdiag.Index(len(proposals)) == shown.Value-previous.Value
-	if areAllAppended && x.l.Count(raftdiag.ProposalDropped, int(previous.At), int(shown.At)) == 0 {
+	proposals := x.l.positionsOf(model.Proposing, int(previous.At), int(shown.At))
+	areAllAppended := model.Index(len(proposals)) == shown.Value-previous.Value
+	if areAllAppended && x.l.Count(model.ProposalDropped, int(previous.At), int(shown.At)) == 0 {
 		return int(proposals[index-previous.Value-1])
 	}
 	return int(shown.At)

@@ -5,16 +5,16 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A WriteLink is the way of a write to one follower and back.
 //
 // It lasts from the first append with the entry to the first acknowledgement, so the time to resend a lost append counts as the network's.
 type WriteLink struct {
-	Node  raftdiag.NodeID
-	Lines [NumGates]Proof     // from Sent to Heard; none where no line is known to belong to the write
-	Steps []raftdiag.StepTime // add up to the round trip; nil if that is unknown, or has a rejection
+	Node  model.NodeID
+	Lines [NumGates]Proof  // from Sent to Heard; none where no line is known to belong to the write
+	Steps []model.StepTime // add up to the round trip; nil if that is unknown, or has a rejection
 
 	left int32 // the position at which the append went to the transport
 }
@@ -22,7 +22,7 @@ type WriteLink struct {
 // linkWrites has the messages between a leader and one follower.
 type linkWrites struct {
 	*tenureWrites
-	node             raftdiag.NodeID
+	node             model.NodeID
 	leader, follower dialogue
 	there, back      *Pairing
 	progress         []int32
@@ -35,7 +35,7 @@ type linkWrites struct {
 func (x *tenureWrites) listLinks() []*linkWrites {
 	links := []*linkWrites{}
 	for _, c := range x.l.sends.channels {
-		if c.Type != raftdiag.MsgApp || c.From != x.l.Node || c.To == c.From || c.To == 0 {
+		if c.Type != model.MsgApp || c.From != x.l.Node || c.To == c.From || c.To == 0 {
 			continue
 		}
 
@@ -49,9 +49,9 @@ func (x *tenureWrites) listLinks() []*linkWrites {
 
 		links = append(links, &linkWrites{tenureWrites: x, node: c.To, coarsest: coarsest,
 			leader: newDialogue(x.l, c, x.ten.Term), follower: newDialogue(f, c, x.ten.Term),
-			there: x.t.Pair(c), back: x.t.Pair(Channel{c.To, c.From, raftdiag.MsgAppResp}),
+			there: x.t.Pair(c), back: x.t.Pair(Channel{c.To, c.From, model.MsgAppResp}),
 			progress:          positionsIn(x.l.progressRows(c.To), x.ten.Begin, x.ten.End),
-			separatesFollower: isFine && f.logsDepartures(raftdiag.MsgAppResp) && x.l.logsDepartures(raftdiag.MsgApp)})
+			separatesFollower: isFine && f.logsDepartures(model.MsgAppResp) && x.l.logsDepartures(model.MsgApp)})
 	}
 	return links
 }
@@ -93,7 +93,7 @@ func (l *Lane) proofAt(i int32) Proof {
 }
 
 // isCarrier reports whether an append of the leader's term is known to contain an entry.
-func (v *linkWrites) isCarrier(r *record, index raftdiag.Index) bool {
+func (v *linkWrites) isCarrier(r *record, index model.Index) bool {
 	return r.mayHaveTerm(v.ten.Term) && (&exchange{request: r}).carries(index)
 }
 
@@ -103,7 +103,7 @@ func (v *linkWrites) findCarrier(w *Write) int {
 	first, _ := slices.BinarySearch(sends, int32(w.Start.I))
 	for k := first; k < min(len(sends), first+longestSearch); k++ {
 		r := v.l.rec(int(sends[k]))
-		if !r.has(raftdiag.HasIndex | raftdiag.HasEntries) {
+		if !r.has(model.HasIndex | model.HasEntries) {
 			break
 		}
 		if v.isCarrier(r, w.Index) && v.l.departure(sends[k]) != absent {
@@ -114,7 +114,7 @@ func (v *linkWrites) findCarrier(w *Write) int {
 }
 
 // findReceipt returns the number of the follower's receipt of append k, or of the entry's first resend that arrives. It may be absent.
-func (v *linkWrites) findReceipt(k int, index raftdiag.Index) int {
+func (v *linkWrites) findReceipt(k int, index model.Index) int {
 	if len(v.follower.requests) == 0 {
 		return absent
 	}
@@ -131,7 +131,7 @@ func (v *linkWrites) findReceipt(k int, index raftdiag.Index) int {
 }
 
 // findAccept returns the position of the response that accepts the entry of request k, as far as one log decides that, or absent.
-func (v *linkWrites) findAccept(d *dialogue, k int, index raftdiag.Index) int32 {
+func (v *linkWrites) findAccept(d *dialogue, k int, index model.Index) int32 {
 	if d.statesIndexes(d.requests[k]) {
 		return v.findStatedAccept(d, d.requests[k], index)
 	}
@@ -142,7 +142,7 @@ func (v *linkWrites) findAccept(d *dialogue, k int, index raftdiag.Index) int32 
 }
 
 // findStatedAccept returns the position of the first response after from whose own index covers the entry, or absent.
-func (v *linkWrites) findStatedAccept(d *dialogue, from int32, index raftdiag.Index) int32 {
+func (v *linkWrites) findStatedAccept(d *dialogue, from int32, index model.Index) int32 {
 	if !d.statesIndexes(from) {
 		return absent
 	}
@@ -157,14 +157,14 @@ func (v *linkWrites) findStatedAccept(d *dialogue, from int32, index raftdiag.In
 
 // findAcknowledgement returns the position of the response with which the leader learns that the follower has the entry of append k, as
 // far as its own log decides that, or absent.
-func (v *linkWrites) findAcknowledgement(k int, index raftdiag.Index) int32 {
+func (v *linkWrites) findAcknowledgement(k int, index model.Index) int32 {
 	sent, accept := v.leader.requests[k], v.findAccept(&v.leader, k, index)
 	if v.leader.statesIndexes(sent) {
 		return accept
 	}
 
 	// The match index rises right after its response, unless the leader has ignored an earlier one.
-	n := sort.Search(len(v.progress), func(n int) bool { return raftdiag.Index(v.l.rec(int(v.progress[n])).a) >= index })
+	n := sort.Search(len(v.progress), func(n int) bool { return model.Index(v.l.rec(int(v.progress[n])).a) >= index })
 	if n == len(v.progress) {
 		return accept
 	}
@@ -253,14 +253,14 @@ func (v *linkWrites) complete(link *WriteLink) {
 
 	handling, isKnown := v.measureFollower(lines)
 	if !isKnown || handling < 0 || handling > longest {
-		link.Steps = []raftdiag.StepTime{{Step: raftdiag.RoundTripStep, Node: v.node, Took: roundTrip}}
+		link.Steps = []model.StepTime{{Step: model.RoundTripStep, Node: v.node, Took: roundTrip}}
 		return
 	}
 
 	handling = min(handling, roundTrip)
-	link.Steps = []raftdiag.StepTime{
-		{Step: raftdiag.NetworkStep, Node: v.node, Took: roundTrip - handling},
-		{Step: raftdiag.FollowerStep, Node: v.node, Took: handling},
+	link.Steps = []model.StepTime{
+		{Step: model.NetworkStep, Node: v.node, Took: roundTrip - handling},
+		{Step: model.FollowerStep, Node: v.node, Took: handling},
 	}
 }
 

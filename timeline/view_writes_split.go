@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // split sets the latency and the steps of a write whose links are known. It reports false if the lines do not show a latency.
@@ -15,25 +15,25 @@ func (x *tenureWrites) split(w *Write) bool {
 	isTimed := l.rec(int(at)).time != 0
 
 	// advance ends a step of the leader at a position. A clock that is set back spoils the whole write.
-	advance := func(step raftdiag.LatencyStep, to int32) {
+	advance := func(step model.LatencyStep, to int32) {
 		took := l.between(at, to)
 		isTimed = isTimed && took >= 0
-		w.Steps = append(w.Steps, raftdiag.StepTime{Step: step, Node: l.Node, Took: took})
+		w.Steps = append(w.Steps, model.StepTime{Step: step, Node: l.Node, Took: took})
 		at = to
 	}
 
-	last := raftdiag.CommitStep
+	last := model.CommitStep
 	switch link := x.findDecider(w); {
 	case link == nil && w.EndsAtQuorum:
 		return false
 	case link == nil && len(x.t.Nodes) > 1:
-		last = raftdiag.UnsplitStep
+		last = model.UnsplitStep
 	case link == nil: // a single node
 	case link.Steps == nil:
-		advance(raftdiag.ReplicationStep, int32(link.Lines[Heard].I))
+		advance(model.ReplicationStep, int32(link.Lines[Heard].I))
 	default:
 		if link.left != at {
-			advance(raftdiag.LeaderStep, link.left)
+			advance(model.LeaderStep, link.left)
 		}
 		w.Steps, at = append(w.Steps, link.Steps...), int32(link.Lines[Heard].I)
 	}
@@ -44,9 +44,9 @@ func (x *tenureWrites) split(w *Write) bool {
 	w.Latency = w.Total()
 
 	if applied := x.findApply(w); applied >= at && w.EndsAtQuorum {
-		advance(raftdiag.CommitApplyStep, applied)
+		advance(model.CommitApplyStep, applied)
 	} else if applied >= at {
-		advance(raftdiag.ApplyStep, applied)
+		advance(model.ApplyStep, applied)
 	}
 	return isTimed
 }
@@ -61,7 +61,7 @@ func (x *tenureWrites) findDecider(w *Write) *WriteLink {
 	}
 	slices.SortFunc(inTime, func(a, b *WriteLink) int { return a.Lines[Heard].I - b.Lines[Heard].I })
 
-	voters, votes := x.votersAt(w.Committed.I), map[raftdiag.NodeID]bool{x.l.Node: true}
+	voters, votes := x.votersAt(w.Committed.I), map[model.NodeID]bool{x.l.Node: true}
 	if voters.Vote(votes) == quorum.VoteWon {
 		return nil
 	}
@@ -82,13 +82,13 @@ func (x *tenureWrites) findTrigger(w *Write) *WriteLink {
 		handlerTime  = time.Millisecond // that it takes; a wait for the leader's own disk is longer
 	)
 
-	response, ok := x.l.Last(raftdiag.Received, w.Committed.I)
+	response, ok := x.l.Last(model.Received, w.Committed.I)
 	if !ok || w.EndsAtQuorum || w.Committed.I-response.I > handlerLines {
 		return nil
 	}
 
 	r := x.l.rec(response.I)
-	isBareAccept := r.mtype == raftdiag.MsgAppResp && !r.isReject() && !r.statesIndex()
+	isBareAccept := r.mtype == model.MsgAppResp && !r.isReject() && !r.statesIndex()
 	if !isBareAccept || r.isWide() || x.l.between(int32(response.I), int32(w.Committed.I)) > max(handlerTime, x.resolution) {
 		return nil
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // elected makes node 1 the leader of two voters, with entry 4 committed. Node 2's clock is 50 s ahead.
@@ -134,7 +134,7 @@ func TestExchangeOf(t *testing.T) {
 	life := buildCase(t, `1 1 > 4+1; 1 1.001 > 5+1; 1 1.403 < index=5; 1 1.5 > 6+1; 1 1.6 > 7+0; 1 1.603 < index=6
 		2 51.001 > 4+1; 2 51.002 > 5+1; 2 51.401 < index=5; 2 51.402 < index=6 commit=1; 2 51.601 > 7+0; 2 51.602 < index=6`)
 
-	for _, at := range []raftdiag.Position{{Source: "n1.log", Line: 4}, {Source: "n2.log", Line: 2}, {Source: "n2.log", Line: 4},
+	for _, at := range []model.Position{{Source: "n1.log", Line: 4}, {Source: "n2.log", Line: 2}, {Source: "n2.log", Line: 4},
 		{Source: "n1.log", Line: 6}} {
 		x := life.ExchangeOf(life.FindLine(at))
 		if x == nil || x.RoundTrip == nil || x.Handling == nil {
@@ -148,11 +148,11 @@ func TestExchangeOf(t *testing.T) {
 		}
 	}
 
-	lost := life.FindLine(raftdiag.Position{Source: "n1.log", Line: 7})
-	if x := life.ExchangeOf(lost); x.Request.Fate != raftdiag.LostOnWay || x.Response != nil {
+	lost := life.FindLine(model.Position{Source: "n1.log", Line: 7})
+	if x := life.ExchangeOf(lost); x.Request.Fate != model.LostOnWay || x.Response != nil {
 		t.Errorf("a lost append: got %+v", x)
 	}
-	if x := life.ExchangeOf(life.FindLine(raftdiag.Position{Source: "n1.log", Line: 2})); x != nil {
+	if x := life.ExchangeOf(life.FindLine(model.Position{Source: "n1.log", Line: 2})); x != nil {
 		t.Errorf("a change of role: got %+v", x)
 	}
 }

@@ -5,24 +5,24 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // StateSilent is the state of an alert when all logs have stopped. It replaces every state except down, since old lines do
 // not show that a cluster still works.
-const StateSilent raftdiag.AnswerState = "silent"
+const StateSilent model.AnswerState = "silent"
 
 // An Alert announces a change in the answer's state, cause, certainty, group, nodes or source line.
 type Alert struct {
-	Time     time.Time            `json:"time"`     // when it was announced, by this machine's clock
-	State    raftdiag.AnswerState `json:"state"`    // that of Answer, or StateSilent
-	Previous raftdiag.AnswerState `json:"previous"` // the state of the previous alert; empty in the first
-	Summary  string               `json:"summary"`  // one or two sentences, and the source line that they are about
-	Answer   *raftdiag.Answer     `json:"answer"`
+	Time     time.Time         `json:"time"`     // when it was announced, by this machine's clock
+	State    model.AnswerState `json:"state"`    // that of Answer, or StateSilent
+	Previous model.AnswerState `json:"previous"` // the state of the previous alert; empty in the first
+	Summary  string            `json:"summary"`  // one or two sentences, and the source line that they are about
+	Answer   *model.Answer     `json:"answer"`
 
 	point string // see tracedPoint
 }
@@ -33,12 +33,12 @@ func (a *Alert) isChangeFrom(earlier *Alert) bool {
 		return true
 	}
 	now, before := a.Answer, earlier.Answer
-	if a.State == raftdiag.Recovered && before.Until != nil && phrase.ParseTime(now.Until).Sub(phrase.ParseTime(before.Until)) > settleEnd {
+	if a.State == model.Recovered && before.Until != nil && phrase.ParseTime(now.Until).Sub(phrase.ParseTime(before.Until)) > settleEnd {
 		return true // another incident began and ended in between
 	}
 
 	// The peers of one faulty member notice it one after another.
-	isAboutCause := a.State == raftdiag.Impaired && len(now.CauseNodes) > 0
+	isAboutCause := a.State == model.Impaired && len(now.CauseNodes) > 0
 	isSameSubject := now.Scope == before.Scope && now.Group == before.Group && (isAboutCause || slices.Equal(now.Nodes, before.Nodes))
 	isSameCause := causeOf(now) == causeOf(before) && now.Certainty == before.Certainty && slices.Equal(now.CauseNodes, before.CauseNodes)
 	return !isSameSubject || !isSameCause || isNew(placeOf(now), placeOf(before)) || isNew(a.point, earlier.point)
@@ -51,13 +51,13 @@ func (a *Alert) isMilderThan(earlier *Alert) bool {
 	case earlier == nil:
 		return false
 	case a.State != earlier.State:
-		return a.State == raftdiag.Impaired && earlier.State == raftdiag.Down
+		return a.State == model.Impaired && earlier.State == model.Down
 	}
 	return earlier.Answer.Cause != nil && (a.Answer.Cause == nil || isLessCertain(a.Answer.Certainty, earlier.Answer.Certainty))
 }
 
 // summarize adds to the summary of an answer the source line that the first screen has below it.
-func summarize(a *raftdiag.Answer) string {
+func summarize(a *model.Answer) string {
 	d := locatedDeviation(a)
 	if d == nil {
 		return screen.Summary(a)
@@ -71,7 +71,7 @@ func summarize(a *raftdiag.Answer) string {
 }
 
 // describePlace returns the sentence that names the line of a deviation, with its text if that is known.
-func describePlace(d *raftdiag.Deviation) string {
+func describePlace(d *model.Deviation) string {
 	text := " At " + d.Location.String()
 	if d.IsNear {
 		text = " Near " + d.Location.String()
@@ -86,7 +86,7 @@ func describePlace(d *raftdiag.Deviation) string {
 }
 
 // abridge returns shorter forms of an answer's summary, the longest first. The source line is the last thing to go.
-func abridge(a *raftdiag.Answer) []string {
+func abridge(a *model.Answer) []string {
 	observed := *a
 	observed.PossibleCauses, observed.Because = nil, ""
 	if len(a.PossibleCauses) == 0 {
@@ -115,7 +115,7 @@ func abridge(a *raftdiag.Answer) []string {
 }
 
 // locatedDeviation returns the deviation that an answer blames or suspects, if its line is known, or nil.
-func locatedDeviation(a *raftdiag.Answer) *raftdiag.Deviation {
+func locatedDeviation(a *model.Answer) *model.Deviation {
 	if len(a.Deviations) == 0 || answer.IsAllClear(a) {
 		return nil
 	}
@@ -126,7 +126,7 @@ func locatedDeviation(a *raftdiag.Answer) *raftdiag.Deviation {
 }
 
 // placeOf returns FILE:LINE of that deviation, or "".
-func placeOf(a *raftdiag.Answer) string {
+func placeOf(a *model.Answer) string {
 	if d := locatedDeviation(a); d != nil {
 		return d.Location.String()
 	}
@@ -134,8 +134,8 @@ func placeOf(a *raftdiag.Answer) string {
 }
 
 // tracedPoint returns the failure point of an answer on a trace, or "". It may become known later than the cause. r may be nil.
-func tracedPoint(r *raftdiag.Report, a *raftdiag.Answer) string {
-	if r == nil || a.FailurePoint == nil || !slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Replay != nil }) {
+func tracedPoint(r *model.Report, a *model.Answer) string {
+	if r == nil || a.FailurePoint == nil || !slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Replay != nil }) {
 		return ""
 	}
 	return *a.FailurePoint
@@ -144,7 +144,7 @@ func tracedPoint(r *raftdiag.Report, a *raftdiag.Answer) string {
 // isNew reports whether a value has become known or has changed.
 func isNew(now, before string) bool { return now != "" && now != before }
 
-func causeOf(a *raftdiag.Answer) string {
+func causeOf(a *model.Answer) string {
 	if a.Cause == nil {
 		return ""
 	}
@@ -153,7 +153,7 @@ func causeOf(a *raftdiag.Answer) string {
 
 // An alerter debounces answers: it decides when one has been stable long enough to announce.
 type alerter struct {
-	report  *raftdiag.Report // of the newest answer; may be nil
+	report  *model.Report // of the newest answer; may be nil
 	sent    *Alert
 	pending *Alert    // the newest answer, if it is a change
 	changed time.Time // since when the answers have differed from the last alert
@@ -161,10 +161,10 @@ type alerter struct {
 }
 
 // observe records the newest answer. silence is nil unless all logs have stopped.
-func (t *alerter) observe(a *raftdiag.Answer, silence *Incident, now time.Time) {
+func (t *alerter) observe(a *model.Answer, silence *Incident, now time.Time) {
 	names := screen.WithHexIDs(nil, t.report)
 	next := &Alert{State: a.State, Summary: names.Replace(summarize(a)), Answer: a, point: tracedPoint(t.report, a)}
-	if silence != nil && a.State != raftdiag.Down {
+	if silence != nil && a.State != model.Down {
 		next.State, next.Summary = StateSilent, silence.What
 	}
 
@@ -186,7 +186,7 @@ func (t *alerter) isDue(now time.Time) bool {
 	case t.pending == nil:
 		return false
 	case t.pending.isMilderThan(t.sent):
-	case t.pending.State == raftdiag.Down || t.pending.State == raftdiag.Impaired || t.pending.State == StateSilent:
+	case t.pending.State == model.Down || t.pending.State == model.Impaired || t.pending.State == StateSilent:
 		return now.Sub(t.changed) >= settle
 	}
 	return now.Sub(t.entered) >= settleEnd

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Each case is the answer of each second, as STATE[/CAUSE][*SECONDS], with a ! in front
@@ -41,7 +41,7 @@ func TestAlerts(t *testing.T) {
 			_, _ = fmt.Sscan(times, &n)
 			for range n {
 				now := time.Unix(second, 0)
-				alerts.observe(&raftdiag.Answer{State: raftdiag.AnswerState(state), Cause: &cause, Headline: now.String()}, silence, now)
+				alerts.observe(&model.Answer{State: model.AnswerState(state), Cause: &cause, Headline: now.String()}, silence, now)
 				if a := alerts.takeDue(now, false); a != nil {
 					got = append(got, fmt.Sprintf("%d:%s>%s/%s", a.Time.Unix(), a.Previous, a.State, causeOf(a.Answer)))
 				}
@@ -57,8 +57,8 @@ func TestAlerts(t *testing.T) {
 func TestMetrics(t *testing.T) {
 	s := newServer(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 8080}, "127.0.0.1")
 	cause := "node-down"
-	down := &Alert{State: raftdiag.Down, Answer: &raftdiag.Answer{Cause: &cause, Certainty: raftdiag.Proven, Scope: raftdiag.ClusterScope, Group: "a\"b\\\n\x1b\a\xff", CauseNodes: []string{"m1", "m2"}}}
-	fine := &Alert{State: raftdiag.Fine, Answer: &raftdiag.Answer{}}
+	down := &Alert{State: model.Down, Answer: &model.Answer{Cause: &cause, Certainty: model.Proven, Scope: model.ClusterScope, Group: "a\"b\\\n\x1b\a\xff", CauseNodes: []string{"m1", "m2"}}}
+	fine := &Alert{State: model.Fine, Answer: &model.Answer{}}
 	for _, c := range []struct {
 		update      Update
 		state, want string

@@ -3,8 +3,8 @@ package watch
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Announcer turns the successive reports on growing logs into the changes of [Run], for a caller that reads and diagnoses the
@@ -12,7 +12,7 @@ import (
 type Announcer struct{ incidents incidentTracker }
 
 // Observe takes the newest report. isPartial says that the oldest lines of its logs have been dropped.
-func (a *Announcer) Observe(r *raftdiag.Report, isPartial bool, now time.Time) {
+func (a *Announcer) Observe(r *model.Report, isPartial bool, now time.Time) {
 	a.incidents.observeRisks(listRisks(r), now)
 	a.incidents.observeReport(r, isPartial, 0, now)
 }
@@ -21,7 +21,7 @@ func (a *Announcer) Observe(r *raftdiag.Report, isPartial bool, now time.Time) {
 func (a *Announcer) Changes(now time.Time) []Change { return a.incidents.takeChanges(now, false) }
 
 // observeReport records the incidents of a report. quiet is how long ago its last line arrived, or 0.
-func (l *incidentTracker) observeReport(r *raftdiag.Report, isPartial bool, quiet time.Duration, now time.Time) {
+func (l *incidentTracker) observeReport(r *model.Report, isPartial bool, quiet time.Duration, now time.Time) {
 	found := listIncidents(r)
 	for i := range found {
 		found[i].quiet = quiet
@@ -40,7 +40,7 @@ func (l *incidentTracker) observeReport(r *raftdiag.Report, isPartial bool, quie
 
 // restoreStart gives the answer of a report the start of its ongoing incident, if the lines that show it have been dropped. It reports
 // whether it did.
-func (l *incidentTracker) restoreStart(r *raftdiag.Report) bool {
+func (l *incidentTracker) restoreStart(r *model.Report) bool {
 	for _, e := range l.entries {
 		if a := r.Answer; a != nil && e.isMain && e.Open && l.hasLostStart(e) && e.Start.Before(phrase.ParseTime(a.Since)) {
 			a.Since, a.IsStartUnknown = new(e.Start.UTC().Format(time.RFC3339Nano)), false

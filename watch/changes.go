@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A News is the type of a [Change].
@@ -47,8 +47,8 @@ func (x *Incident) endedRecently() bool {
 
 // isUnproven reports whether the lines do not show yet what an incident means for writes, as in the first seconds of a lost link.
 func (x *Incident) isUnproven() bool {
-	return x.Verdict == raftdiag.Undecided && !(x.isListed && x.label == screen.Down) ||
-		x.Verdict == raftdiag.Degraded && x.label == screen.Unknown
+	return x.Verdict == model.Undecided && !(x.isListed && x.label == screen.Down) ||
+		x.Verdict == model.Degraded && x.label == screen.Unknown
 }
 
 // saysSameAs ignores the sentence if both name the same source line, since a trace's counts and durations change with each diagnosis.
@@ -225,7 +225,7 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		switch {
 		case isSuperseded:
 			needs = 0
-		case e.lacksEvidence(), e.announced == nil && e.Cause == causes.Stopped && e.Verdict == raftdiag.Degraded: // most are planned restarts
+		case e.lacksEvidence(), e.announced == nil && e.Cause == causes.Stopped && e.Verdict == model.Degraded: // most are planned restarts
 			needs = settleVague
 		case e.announced == nil && (e.early || e.isUnproven()):
 			needs = settleEarly
@@ -278,15 +278,15 @@ func (e *trackedIncident) mayBeRecovering() bool {
 }
 
 // isLessCertain reports whether a is below b. The empty certainty, of an incident without a cause, is the lowest.
-func isLessCertain(a, b raftdiag.Certainty) bool {
-	order := []raftdiag.Certainty{raftdiag.Possible, raftdiag.Likely, raftdiag.Proven}
+func isLessCertain(a, b model.Certainty) bool {
+	order := []model.Certainty{model.Possible, model.Likely, model.Proven}
 	return slices.Index(order, a) < slices.Index(order, b)
 }
 
 // hasNewCause reports whether the cause became known or changed, the state became known or down, or a second fault appeared. For an
 // incident that was already over when announced, only the first counts.
 func (e *trackedIncident) hasNewCause() bool {
-	if !e.announced.Open && !e.State && e.announced.Verdict != raftdiag.Undecided {
+	if !e.announced.Open && !e.State && e.announced.Verdict != model.Undecided {
 		return false
 	}
 	hasNewVerdict := e.announced.Verdict != e.Verdict && (e.Cause == "" || e.Verdict.Worse(e.announced.Verdict))

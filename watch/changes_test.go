@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Each case is a series of diagnoses, a second apart, and the expected changes. A diagnosis lists incidents as
@@ -81,7 +81,7 @@ func parse(t *testing.T, look string, start time.Time) []Incident {
 	for _, word := range strings.Fields(look) {
 		cause, span, _ := strings.Cut(word, ":")
 		from, to, _ := strings.Cut(span, "-")
-		x := Incident{Groups: []string{"g"}, Cause: cause, What: cause, Verdict: raftdiag.Fault, Open: to == "", Start: after(t, start, from)}
+		x := Incident{Groups: []string{"g"}, Cause: cause, What: cause, Verdict: model.Fault, Open: to == "", Start: after(t, start, from)}
 		if cause == "disk-full" {
 			x.stated = "The disk was full."
 		}
@@ -111,7 +111,7 @@ func TestIncidentInRing(t *testing.T) {
 		now := start.Add(time.Duration(second) * time.Second)
 		var found []Incident
 		if second < 10 {
-			found = []Incident{{Groups: []string{""}, Verdict: raftdiag.Fault, What: now.String(), Start: now, Open: true,
+			found = []Incident{{Groups: []string{""}, Verdict: model.Fault, What: now.String(), Start: now, Open: true,
 				place: "kv.go:7", mayVanish: true}}
 		}
 

@@ -16,9 +16,9 @@ import (
 
 	"github.com/klauspost/compress/gzip"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // recorded are the logs of some incidents, by name.
@@ -59,7 +59,7 @@ func logsIn(t *testing.T, dir string) map[string][]byte {
 }
 
 // findings are a report as text.
-func findings(t *testing.T, r *raftdiag.Report, err error) string {
+func findings(t *testing.T, r *model.Report, err error) string {
 	t.Helper()
 	if err != nil && !errors.Is(err, diagnose.ErrNothingRead) {
 		t.Fatal(err)

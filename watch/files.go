@@ -14,8 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -526,7 +526,7 @@ func (f *fileSet) size() int64 {
 }
 
 // markNonRaftFiles records which files have no Raft lines.
-func (f *fileSet) markNonRaftFiles(r *raftdiag.Report) {
+func (f *fileSet) markNonRaftFiles(r *model.Report) {
 	events := map[string]int64{}
 	for _, in := range r.Inputs {
 		events[in.Source] += in.Events

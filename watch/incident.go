@@ -4,54 +4,54 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Incident is a period in which a cluster had a problem, or a state that Raft does not allow.
 type Incident struct {
 	Groups  []string // the Raft groups that it concerns
-	Verdict raftdiag.RunVerdict
+	Verdict model.RunVerdict
 	What    string   // in one or two sentences
 	Cause   string   // a name from the cause catalogue; empty if unknown
 	Nodes   []string // the nodes that the cause applies to
 	Do      string   // the first command of its steps, empty if there is none
-	Proof   raftdiag.Where
+	Proof   model.Where
 	Quote   string    // the line at Proof, without the payloads of entries; empty if it is not known
 	Start   time.Time // zero if unknown
 	End     time.Time // zero while it lasts, or where the logs print no times
 	Open    bool      // it is ongoing at the end of the logs
 	State   bool      // it is a state that Raft does not allow, and has no duration
 
-	label     screen.Label       // the state while it lasts
-	after     screen.Label       // the state of its group once it is over, if that is an all-clear
-	next      string             // the next step of its answer, if that has no command
-	stated    string             // its cause in the past tense, if that is proven and more specific than a missing node or quorum
-	place     string             // the source line that its answer names
-	point     string             // see tracedPoint
-	also      string             // a second, concurrent fault
-	library   raftdiag.System    // of its first group
-	isMain    bool               // the answer of its group is about it
-	seen      time.Time          // the newest line when it was found
-	quiet     time.Duration      // how long ago that line arrived, if known
-	certainty raftdiag.Certainty // of its cause
-	shorter   []string           // shorter forms of What, the longest first
-	isListed  bool               // it is one of the report's incidents, which have messages
-	mayVanish bool               // the trace no longer shows it once it is over
-	early     bool               // it began with the logs
+	label     screen.Label    // the state while it lasts
+	after     screen.Label    // the state of its group once it is over, if that is an all-clear
+	next      string          // the next step of its answer, if that has no command
+	stated    string          // its cause in the past tense, if that is proven and more specific than a missing node or quorum
+	place     string          // the source line that its answer names
+	point     string          // see tracedPoint
+	also      string          // a second, concurrent fault
+	library   model.System    // of its first group
+	isMain    bool            // the answer of its group is about it
+	seen      time.Time       // the newest line when it was found
+	quiet     time.Duration   // how long ago that line arrived, if known
+	certainty model.Certainty // of its cause
+	shorter   []string        // shorter forms of What, the longest first
+	isListed  bool            // it is one of the report's incidents, which have messages
+	mayVanish bool            // the trace no longer shows it once it is over
+	early     bool            // it began with the logs
 }
 
 // listIncidents returns the incidents of a report, earliest first. A problem shared by many groups
 // is one incident.
-func listIncidents(r *raftdiag.Report) []Incident {
+func listIncidents(r *model.Report) []Incident {
 	r = redact.ShownReport(r)
 
 	var out []Incident
-	add := func(g *raftdiag.Group, x Incident) {
+	add := func(g *model.Group, x Incident) {
 		group := g.Group
 		x.Groups, x.library = []string{group}, g.Library
 		for i := range out {
@@ -128,8 +128,8 @@ func listIncidents(r *raftdiag.Report) []Incident {
 }
 
 // incidentsOfEpisodes returns the incidents that a group lists, and one for each of its other episodes.
-func incidentsOfEpisodes(source *answer.Source, r *raftdiag.Report, g *raftdiag.Group, main *raftdiag.Episode) (out []Incident) {
-	listed := map[int]*raftdiag.Incident{}
+func incidentsOfEpisodes(source *answer.Source, r *model.Report, g *model.Group, main *model.Episode) (out []Incident) {
+	listed := map[int]*model.Incident{}
 	for i := range g.Incidents {
 		for _, k := range g.Incidents[i].Episodes {
 			listed[k] = &g.Incidents[i]
@@ -143,12 +143,12 @@ func incidentsOfEpisodes(source *answer.Source, r *raftdiag.Report, g *raftdiag.
 		}
 
 		a := source.OfEpisode(g, e)
-		isAnswered := e == main && g.Answer != nil && g.Answer.State != raftdiag.Fine
+		isAnswered := e == main && g.Answer != nil && g.Answer.State != model.Fine
 		switch isLast := k == len(g.Episodes)-1; {
 		case isAnswered && e.Ongoing:
 			a = *g.Answer
 		case whole != nil:
-			a = raftdiag.Answer{FailurePoint: whole.FailurePoint, Nodes: whole.Nodes, Cause: whole.Cause, Certainty: whole.Certainty,
+			a = model.Answer{FailurePoint: whole.FailurePoint, Nodes: whole.Nodes, Cause: whole.Cause, Certainty: whole.Certainty,
 				Proof: whole.Evidence}
 			answer.Conclude(&a, g, answer.Subject{Topic: answer.Listed, Incident: whole})
 		case isAnswered && isLast && explainsRecovery(g.Answer):
@@ -177,7 +177,7 @@ func incidentsOfEpisodes(source *answer.Source, r *raftdiag.Report, g *raftdiag.
 }
 
 // takeListed gives the incident of a main episode the times and the state of all its episodes.
-func (x *Incident) takeListed(whole *raftdiag.Incident) {
+func (x *Incident) takeListed(whole *model.Incident) {
 	x.Start, x.End, x.isListed = phrase.ParseTime(whole.Start), phrase.ParseTime(whole.End), true
 	x.label, x.after = screen.LabelOfState(whole.State), screen.Recovered
 	if whole.FailurePoint != nil {
@@ -187,13 +187,13 @@ func (x *Incident) takeListed(whole *raftdiag.Incident) {
 
 // isPartOfOutage reports whether e is about one member of a recorded cluster that is down. Such episodes come and go as the rings
 // wrap, and their lines would read as if the outage had eased or been withdrawn.
-func isPartOfOutage(g *raftdiag.Group, e *raftdiag.Episode) bool {
-	isDown := g.Answer != nil && g.Answer.State == raftdiag.Down
-	return isDown && answer.MayLackStart(g) && e.Ongoing && e.Verdict() == raftdiag.Degraded
+func isPartOfOutage(g *model.Group, e *model.Episode) bool {
+	isDown := g.Answer != nil && g.Answer.State == model.Down
+	return isDown && answer.MayLackStart(g) && e.Ongoing && e.Verdict() == model.Degraded
 }
 
-func explainsRecovery(a *raftdiag.Answer) bool {
-	return a.State == raftdiag.Recovered && a.Because != ""
+func explainsRecovery(a *model.Answer) bool {
+	return a.State == model.Recovered && a.Because != ""
 }
 
 func isSubset(some, all []string) bool {
@@ -201,7 +201,7 @@ func isSubset(some, all []string) bool {
 }
 
 // incidentOfEpisode converts an episode to an incident, worded as in its answer a.
-func incidentOfEpisode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
+func incidentOfEpisode(e *model.Episode, a model.Answer) Incident {
 	x := Incident{Verdict: e.Verdict(), What: summarize(&a), Do: answer.FirstCommand(&a), Start: phrase.ParseTime(e.Start),
 		End: phrase.ParseTime(e.End), Open: e.Ongoing, place: placeOf(&a), shorter: abridge(&a)}
 	if e.StartAt != nil {
@@ -213,7 +213,7 @@ func incidentOfEpisode(e *raftdiag.Episode, a raftdiag.Answer) Incident {
 	return x
 }
 
-func incidentOfDeviation(g *raftdiag.Group, d *raftdiag.Deviation) Incident {
+func incidentOfDeviation(g *model.Group, d *model.Deviation) Incident {
 	x := Incident{Verdict: g.Verdict, What: summarize(g.Answer), Open: true, isMain: true, place: placeOf(g.Answer), mayVanish: true,
 		shorter: abridge(g.Answer)}
 	x.takeCause(g, g.Answer)
@@ -224,7 +224,7 @@ func incidentOfDeviation(g *raftdiag.Group, d *raftdiag.Deviation) Incident {
 	return x
 }
 
-func incidentOfViolation(v *raftdiag.Violation, a raftdiag.Answer) Incident {
+func incidentOfViolation(v *model.Violation, a model.Answer) Incident {
 	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true, label: screen.LabelOf(&a)}
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
@@ -243,18 +243,18 @@ func (x *Incident) takeAnswer(s *screen.Screen) {
 	}
 }
 
-func (x *Incident) setEvidence(q *raftdiag.Quote) {
-	x.Proof, x.Quote = raftdiag.Where{Source: q.Source, Line: q.Line}, screen.ShownText(*q)
+func (x *Incident) setEvidence(q *model.Quote) {
+	x.Proof, x.Quote = model.Where{Source: q.Source, Line: q.Line}, screen.ShownText(*q)
 }
 
 // takeCause gives an incident the cause of its answer.
-func (x *Incident) takeCause(g *raftdiag.Group, a *raftdiag.Answer) {
+func (x *Incident) takeCause(g *model.Group, a *model.Answer) {
 	if a.Cause == nil {
 		return
 	}
 
 	x.Cause, x.Nodes, x.certainty = *a.Cause, answer.CauseNodes(a), a.Certainty
-	if a.Certainty != raftdiag.Proven || causes.Has(x.Cause, causes.EndsProcess|causes.IsConsequence|causes.LooksLikeDown|causes.IsInferred) {
+	if a.Certainty != model.Proven || causes.Has(x.Cause, causes.EndsProcess|causes.IsConsequence|causes.LooksLikeDown|causes.IsInferred) {
 		return
 	}
 

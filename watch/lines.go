@@ -7,9 +7,9 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -132,8 +132,8 @@ const labelSilent screen.Label = "SILENT"
 // formatLabel returns the state during the incident, in the words of the first screen. For an incident that another package
 // has built, that follows from the verdict.
 func (x *Incident) formatLabel() screen.Label {
-	byVerdict := map[raftdiag.RunVerdict]screen.Label{
-		raftdiag.Unsafe: screen.Unsafe, raftdiag.Fault: screen.Down, raftdiag.Degraded: screen.Impaired, raftdiag.Healthy: screen.OK,
+	byVerdict := map[model.RunVerdict]screen.Label{
+		model.Unsafe: screen.Unsafe, model.Fault: screen.Down, model.Degraded: screen.Impaired, model.Healthy: screen.OK,
 	}
 	return cmp.Or(x.label, byVerdict[x.Verdict], screen.Unknown)
 }

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // writeMetrics responds in Prometheus' text format, version 0.0.4. The state is that of the newest alert, so that all
@@ -19,15 +19,15 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 	s.mu.Unlock()
 
 	var m metrics
-	var state raftdiag.AnswerState
+	var state model.AnswerState
 	if alert != nil {
 		state = alert.State
 	}
-	if u.Final && state != raftdiag.Down { // the server outlasts a pipe that has ended
+	if u.Final && state != model.Down { // the server outlasts a pipe that has ended
 		state = StateSilent
 	}
 	m.beginMetric("raftdiag_state", "gauge", "1 for the current state; all are 0 until the first diagnosis.")
-	for _, each := range []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, StateSilent, raftdiag.Open, raftdiag.Recovered, raftdiag.Fine} {
+	for _, each := range []model.AnswerState{model.Down, model.Impaired, StateSilent, model.Open, model.Recovered, model.Fine} {
 		value := int64(0)
 		if each == state {
 			value = 1

@@ -5,25 +5,25 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addLatencies adds the latencies of the lines that are held, for as many groups as a report has tables.
-func (m *metrics) addLatencies(r *raftdiag.Report) {
-	var groups []*raftdiag.Group
+func (m *metrics) addLatencies(r *model.Report) {
+	var groups []*model.Group
 	for i := range r.Groups {
-		if r.Groups[i].Latency == nil || len(groups) == raftdiag.MostTables {
+		if r.Groups[i].Latency == nil || len(groups) == model.MostTables {
 			continue
 		}
 
-		g := &raftdiag.Group{Group: r.Groups[i].Group, Latency: r.Groups[i].Latency}
+		g := &model.Group{Group: r.Groups[i].Group, Latency: r.Groups[i].Latency}
 		if !r.ShowsPayloads {
 			g = redact.Mask(g)
 		}
 
 		// Two names may differ only in a credential, and Prometheus rejects a series that occurs twice.
-		if !slices.ContainsFunc(groups, func(other *raftdiag.Group) bool { return other.Group == g.Group }) {
+		if !slices.ContainsFunc(groups, func(other *model.Group) bool { return other.Group == g.Group }) {
 			groups = append(groups, g)
 		}
 	}

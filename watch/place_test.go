@@ -6,24 +6,24 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An alert goes to a pager, so its summary must name the source line itself.
 func TestSummaryNamesSourceLine(t *testing.T) {
-	bare := &raftdiag.Location{File: "node.go", Line: 12}
-	whole := &raftdiag.Location{File: "node.go", Line: 12, Function: "apply", Source: "n.done <- e"}
+	bare := &model.Location{File: "node.go", Line: 12}
+	whole := &model.Location{File: "node.go", Line: 12, Function: "apply", Source: "n.done <- e"}
 
 	for _, c := range []struct {
-		deviation raftdiag.Deviation
+		deviation model.Deviation
 		want      string
 	}{
-		{raftdiag.Deviation{Explains: true, Location: whole}, "Writes are stuck. At node.go:12, in apply: n.done <- e"},
-		{raftdiag.Deviation{Explains: true, Location: bare, IsNear: true}, "Writes are stuck. Near node.go:12."},
-		{raftdiag.Deviation{IsSuspect: true, Location: bare, Summary: "A send blocks."}, "Writes are stuck. Suspect: A send blocks. At node.go:12."},
-		{raftdiag.Deviation{Location: bare}, "Writes are stuck."},
+		{model.Deviation{Explains: true, Location: whole}, "Writes are stuck. At node.go:12, in apply: n.done <- e"},
+		{model.Deviation{Explains: true, Location: bare, IsNear: true}, "Writes are stuck. Near node.go:12."},
+		{model.Deviation{IsSuspect: true, Location: bare, Summary: "A send blocks."}, "Writes are stuck. Suspect: A send blocks. At node.go:12."},
+		{model.Deviation{Location: bare}, "Writes are stuck."},
 	} {
-		a := &raftdiag.Answer{State: raftdiag.Down, Headline: "Writes are stuck.", Deviations: []raftdiag.Deviation{c.deviation}}
+		a := &model.Answer{State: model.Down, Headline: "Writes are stuck.", Deviations: []model.Deviation{c.deviation}}
 		if got := summarize(a); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
@@ -43,8 +43,8 @@ func TestLongLineKeepsSourceLine(t *testing.T) {
 // A line that is only suspected is called so in every form of the summary.
 func TestShortFormsKeepSuspect(t *testing.T) {
 	for _, explains := range []bool{true, false} {
-		d := raftdiag.Deviation{Explains: explains, IsSuspect: !explains, Location: &raftdiag.Location{File: "node.go", Line: 12}}
-		a := &raftdiag.Answer{State: raftdiag.Down, Headline: "Writes are stuck.", Deviations: []raftdiag.Deviation{d}}
+		d := model.Deviation{Explains: explains, IsSuspect: !explains, Location: &model.Location{File: "node.go", Line: 12}}
+		a := &model.Answer{State: model.Down, Headline: "Writes are stuck.", Deviations: []model.Deviation{d}}
 		for _, form := range abridge(a) {
 			if !strings.HasSuffix(form, " At node.go:12.") || strings.Contains(form, "Suspect:") == explains {
 				t.Errorf("explains is %t: %q", explains, form)

@@ -3,9 +3,9 @@ package watch
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A diagnosis ends at the last line, and cannot tell whether a recovery just before it has lasted. An idle cluster logs nothing
@@ -38,7 +38,7 @@ func (w *watcher) needsDiagnosis(now time.Time) bool {
 
 // afterQuiet returns the report on logs that have been quiet since their last line, if that time confirms a recovery.
 // Otherwise it returns r, their plain report: silence must not become the evidence for a fault.
-func afterQuiet(r *raftdiag.Report, logs *diagnose.Logs, o diagnose.Options, quiet time.Duration) *raftdiag.Report {
+func afterQuiet(r *model.Report, logs *diagnose.Logs, o diagnose.Options, quiet time.Duration) *model.Report {
 	if quiet == 0 || isAllClear(r) {
 		return r
 	}
@@ -50,4 +50,4 @@ func afterQuiet(r *raftdiag.Report, logs *diagnose.Logs, o diagnose.Options, qui
 	return r
 }
 
-func isAllClear(r *raftdiag.Report) bool { return r.Answer != nil && answer.IsAllClear(r.Answer) }
+func isAllClear(r *model.Report) bool { return r.Answer != nil && answer.IsAllClear(r.Answer) }

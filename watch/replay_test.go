@@ -11,9 +11,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // clock matches a time of day, or the nanoseconds since 1970 of dqlite's tracing.
@@ -143,7 +143,7 @@ func TestHealthyIsQuiet(t *testing.T) {
 			continue
 		}
 		for _, n := range changesOf(t, dir) {
-			if n.Verdict != raftdiag.Degraded {
+			if n.Verdict != model.Degraded {
 				t.Errorf("%s: %s", filepath.Base(dir), n)
 			}
 		}

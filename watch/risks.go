@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A risk is a broken invariant without harm. It is announced once, and is never open.
@@ -19,8 +19,8 @@ type risk struct {
 }
 
 // listRisks returns an incident for each invariant that puts some groups of a report at risk.
-func listRisks(r *raftdiag.Report) (list []Incident) {
-	if !slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return slices.ContainsFunc(g.Breaches(), answer.IsRisk) }) {
+func listRisks(r *model.Report) (list []Incident) {
+	if !slices.ContainsFunc(r.Groups, func(g model.Group) bool { return slices.ContainsFunc(g.Breaches(), answer.IsRisk) }) {
 		return nil
 	}
 
@@ -39,11 +39,11 @@ func listRisks(r *raftdiag.Report) (list []Incident) {
 	return list
 }
 
-func incidentOfRisk(group string, d *raftdiag.Deviation) Incident {
-	x := Incident{Groups: []string{group}, Verdict: raftdiag.Degraded, What: d.Summary, Cause: d.Rule, Nodes: d.Nodes, State: true,
+func incidentOfRisk(group string, d *model.Deviation) Incident {
+	x := Incident{Groups: []string{group}, Verdict: model.Degraded, What: d.Summary, Cause: d.Rule, Nodes: d.Nodes, State: true,
 		label: screen.Impaired, next: answer.Uncapitalize(d.NextStep, nil)}
 	if answer.IsFirmBreach(*d) {
-		x.Verdict = raftdiag.Fault
+		x.Verdict = model.Fault
 	}
 
 	for i := range d.Proof {
@@ -57,7 +57,7 @@ func incidentOfRisk(group string, d *raftdiag.Deviation) Incident {
 }
 
 // Verdict returns that of the look's report, which must have one, or that of a risk if it is worse.
-func (l *Look) Verdict() raftdiag.RunVerdict {
+func (l *Look) Verdict() model.RunVerdict {
 	worst := *l.Report.Verdict
 	if l.risks == nil {
 		return worst

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -85,17 +85,17 @@ func TestSegmentsInOneFile(t *testing.T) {
 }
 
 func TestOutageOfRingIsOneIncident(t *testing.T) {
-	for state, want := range map[raftdiag.AnswerState]int{raftdiag.Down: 1, raftdiag.Impaired: 2} {
-		g := raftdiag.Group{
-			Verdict: raftdiag.Fault,
-			Replay:  &raftdiag.Replay{Contract: string(raftdiag.EtcdRaft), IsIncomplete: true},
-			Answer:  &raftdiag.Answer{State: state, Episode: new(0)},
-			Episodes: []raftdiag.Episode{
-				{Ongoing: true, Impact: raftdiag.Blocked, FailurePoint: new("no-quorum")},
-				{Ongoing: true, Impact: raftdiag.NoImpact},
+	for state, want := range map[model.AnswerState]int{model.Down: 1, model.Impaired: 2} {
+		g := model.Group{
+			Verdict: model.Fault,
+			Replay:  &model.Replay{Contract: string(model.EtcdRaft), IsIncomplete: true},
+			Answer:  &model.Answer{State: state, Episode: new(0)},
+			Episodes: []model.Episode{
+				{Ongoing: true, Impact: model.Blocked, FailurePoint: new("no-quorum")},
+				{Ongoing: true, Impact: model.NoImpact},
 			},
 		}
-		if got := listIncidents(&raftdiag.Report{Groups: []raftdiag.Group{g}}); len(got) != want {
+		if got := listIncidents(&model.Report{Groups: []model.Group{g}}); len(got) != want {
 			t.Errorf("%s: got %d incidents, want %d", state, len(got), want)
 		}
 	}

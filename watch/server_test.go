@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 )
 
@@ -15,7 +15,7 @@ import (
 func TestRequests(t *testing.T) {
 	local := newServer(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: 8080}, "127.0.0.1")
 	open := newServer(&net.TCPAddr{IP: net.IPv4zero, Port: 8080}, "logs.example")
-	r := &raftdiag.Report{Verdict: new(raftdiag.Healthy)}
+	r := &model.Report{Verdict: new(model.Healthy)}
 	for _, s := range []*Server{local, open} {
 		s.Show(Update{Look: &Look{Report: r, Picture: picture.Build(picture.Input{Report: r})}})
 	}
@@ -79,10 +79,10 @@ func TestVersion(t *testing.T) {
 	if _, v := get("/version"); !strings.HasPrefix(v, "\n") {
 		t.Errorf("a version before the first look: %q", v)
 	}
-	verdict := raftdiag.Fault
+	verdict := model.Fault
 	seen := map[string]bool{}
 	for range 2 {
-		r := &raftdiag.Report{Verdict: &verdict}
+		r := &model.Report{Verdict: &verdict}
 		l := &Look{Report: r, Picture: picture.Build(picture.Input{Report: r})}
 		for range 2 {
 			s.Show(Update{Look: l})

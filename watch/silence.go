@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -60,7 +60,7 @@ func (p *silenceDetector) check(now, end time.Time) []Change {
 		*p = silenceDetector{last: p.last} // learn the arrival rate again
 		return []Change{{Ended, x}}
 	case p.silent == nil && p.arrivals == usualArrivals && quiet > max(minSilence, usualTimes*usual):
-		p.silent = &Incident{Verdict: raftdiag.Undecided, label: labelSilent, Start: end, Open: true, seen: end,
+		p.silent = &Incident{Verdict: model.Undecided, label: labelSilent, Start: end, Open: true, seen: end,
 			What: fmt.Sprintf("All logs have stopped, after a line at least every %s. "+
 				"Check whether every node is down, or log delivery has failed.", report.Lasting(max(usual, time.Second)))}
 		return []Change{{Opened, *p.silent}}

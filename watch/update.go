@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -32,12 +32,12 @@ func (u Update) Healthy() bool {
 	if !u.Look.hasVerdict() || !u.Settled || u.Silent != nil {
 		return false
 	}
-	if a := u.Report.Answer; a != nil && (a.State == raftdiag.Down || a.State == raftdiag.Impaired && len(a.Members.AbsentVoters()) > 0) {
+	if a := u.Report.Answer; a != nil && (a.State == model.Down || a.State == model.Impaired && len(a.Members.AbsentVoters()) > 0) {
 		return false
 	}
 
 	for _, g := range u.Report.Groups {
-		if g.Verdict == raftdiag.Undecided && len(g.Episodes) == 0 {
+		if g.Verdict == model.Undecided && len(g.Episodes) == 0 {
 			return false
 		}
 	}
@@ -48,11 +48,11 @@ func (u Update) Healthy() bool {
 
 // campaigningNodes returns the nodes whose newest lines show them campaigning. They have no leader,
 // even if other nodes do.
-func campaigningNodes(r *raftdiag.Report) []string {
+func campaigningNodes(r *model.Report) []string {
 	var out []string
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
-			isCampaigning := n.Role == raftdiag.Candidate.String() || n.Role == raftdiag.PreCandidate.String()
+			isCampaigning := n.Role == model.Candidate.String() || n.Role == model.PreCandidate.String()
 			if n.Logged && isCampaigning && !slices.Contains(out, n.Node) {
 				out = append(out, n.Node)
 			}

@@ -12,7 +12,6 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -21,6 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -36,11 +36,11 @@ const (
 	good   tone = "1;32"
 )
 
-func toneOf(v raftdiag.RunVerdict) tone {
+func toneOf(v model.RunVerdict) tone {
 	switch v {
-	case raftdiag.Unsafe, raftdiag.Fault:
+	case model.Unsafe, model.Fault:
 		return bad
-	case raftdiag.Healthy:
+	case model.Healthy:
 		return good
 	}
 	return warn
@@ -147,7 +147,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		v.addLine(v.styled(faint, "Last known state:"))
 	}
 
-	if nodes := campaigningNodes(r); len(nodes) > 0 && a.State != raftdiag.Down {
+	if nodes := campaigningNodes(r); len(nodes) > 0 && a.State != model.Down {
 		v.addLine(v.styled(warn, "No leader is known to %s.", screen.WithHexIDs(nil, r).Replace(strings.Join(nodes, ", "))))
 	}
 
@@ -177,7 +177,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 }
 
 // writeAnswer writes the first screen and one table of the members. An answer that may be outdated gives way to the reason for that.
-func (v *view) writeAnswer(u Update, a *raftdiag.Answer, g *raftdiag.Group, now time.Time) {
+func (v *view) writeAnswer(u Update, a *model.Answer, g *model.Group, now time.Time) {
 	r, quiet := u.Report, now.Sub(u.Newest)
 	if !u.Newest.IsZero() && screen.IsOutdated(r, a, quiet) {
 		if u.Silent == nil {
@@ -212,7 +212,7 @@ func (v *view) writeStatus(u Update, end, now time.Time) {
 }
 
 // writeFirstScreen writes the first screen of raftdiag analyze into the rows that are left.
-func (v *view) writeFirstScreen(r *raftdiag.Report, color bool) {
+func (v *view) writeFirstScreen(r *model.Report, color bool) {
 	var b strings.Builder
 	_ = report.Brief(&b, r, report.Options{Width: v.width, Rows: max(v.rowsLeft(), 1), Color: color, ASCII: v.ascii}) // cannot fail
 	for line := range strings.Lines(b.String()) {
@@ -281,7 +281,7 @@ func (v *view) writeField(name, text string) {
 }
 
 // writeGroups writes the nodes of the answer's group, and counts the others.
-func (v *view) writeGroups(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
+func (v *view) writeGroups(r *model.Report, g *model.Group, end time.Time) {
 	if g == nil || v.rowsLeft() < 4 {
 		return
 	}
@@ -306,7 +306,7 @@ type column struct {
 }
 
 // writeNodeTable writes a row for each node.
-func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Time) {
+func (v *view) writeNodeTable(r *model.Report, g *model.Group, end time.Time) {
 	columns := []column{{head: "node"}, {head: "role"}, {head: "term", cost: 2, right: true}, {head: "commit", cost: 3, right: true},
 		{head: "lag", cost: 1, right: true}, {head: "applied", cost: 5, right: true}, {head: "last line", cost: 4}, {head: "state", cost: 6}}
 	first, known := uint64(0), 0
@@ -334,7 +334,7 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 		switch {
 		case slices.Contains(down, n.Node):
 			role = "down"
-		case !n.Logged || role == raftdiag.UnknownRole.String():
+		case !n.Logged || role == model.UnknownRole.String():
 			role = "?"
 		}
 
@@ -383,7 +383,7 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 				text, t = c.cells[row], normal
 				switch {
 				case c.head != "role":
-				case text == raftdiag.Leader.String():
+				case text == model.Leader.String():
 					t = good
 				case text == "down":
 					t = bad
@@ -406,7 +406,7 @@ func (v *view) writeNodeTable(r *raftdiag.Report, g *raftdiag.Group, end time.Ti
 }
 
 // downNodes returns the nodes that the logs show as not running. The first screen shows no status for an untested server, so nor does this.
-func downNodes(g *raftdiag.Group) []string {
+func downNodes(g *model.Group) []string {
 	if g.IsStatusInferred {
 		return nil
 	}
@@ -444,7 +444,7 @@ func formatNumber(n *uint64) string {
 }
 
 // lastLines are the times of the newest line of each node.
-func lastLines(r *raftdiag.Report) map[string]time.Time {
+func lastLines(r *model.Report) map[string]time.Time {
 	out := map[string]time.Time{}
 	for _, in := range r.Inputs {
 		if in.Node != nil {
@@ -457,7 +457,7 @@ func lastLines(r *raftdiag.Report) map[string]time.Time {
 }
 
 // newestLineTime returns the time of the newest line.
-func newestLineTime(r *raftdiag.Report) time.Time {
+func newestLineTime(r *model.Report) time.Time {
 	var last time.Time
 	for _, in := range r.Inputs {
 		if t := phrase.ParseTime(in.Last); t.After(last) {
@@ -468,7 +468,7 @@ func newestLineTime(r *raftdiag.Report) time.Time {
 }
 
 // oldestLineTime returns the time of the first line.
-func oldestLineTime(r *raftdiag.Report) time.Time {
+func oldestLineTime(r *model.Report) time.Time {
 	var first time.Time
 	for _, in := range r.Inputs {
 		if t := phrase.ParseTime(in.First); !t.IsZero() && (first.IsZero() || t.Before(first)) {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // updateOn returns the update after a diagnosis of recorded logs.
@@ -84,9 +84,9 @@ func TestHostileNames(t *testing.T) {
 
 // The screen shows no status for the members of an untested server, so the table of nodes must not either.
 func TestUntestedMemberIsNotListedDown(t *testing.T) {
-	outage := raftdiag.Episode{Ongoing: true, Causes: []raftdiag.Cause{{Name: "node-down", Nodes: []string{"m1"}}}}
-	tested := &raftdiag.Group{Episodes: []raftdiag.Episode{outage}}
-	untested := &raftdiag.Group{Episodes: tested.Episodes, IsStatusInferred: true}
+	outage := model.Episode{Ongoing: true, Causes: []model.Cause{{Name: "node-down", Nodes: []string{"m1"}}}}
+	tested := &model.Group{Episodes: []model.Episode{outage}}
+	untested := &model.Group{Episodes: tested.Episodes, IsStatusInferred: true}
 	if len(downNodes(tested)) != 1 || len(downNodes(untested)) != 0 {
 		t.Errorf("down: %v if tested, %v if not", downNodes(tested), downNodes(untested))
 	}
@@ -97,8 +97,8 @@ func TestUntestedMemberIsNotListedDown(t *testing.T) {
 func TestOtherOpenIncident(t *testing.T) {
 	u := updateOn(t, "two-of-three-dead")
 	const command = "etcdctl endpoint status --cluster -w table"
-	u.incidents = []Incident{{Groups: []string{"orders"}, Verdict: raftdiag.Degraded, Open: true, What: "Node 2 lags.", Do: command,
-		Start: newestLineTime(u.Report).Add(-time.Minute), Proof: raftdiag.Where{Source: "node2.log", Line: 7}}}
+	u.incidents = []Incident{{Groups: []string{"orders"}, Verdict: model.Degraded, Open: true, What: "Node 2 lags.", Do: command,
+		Start: newestLineTime(u.Report).Add(-time.Minute), Proof: model.Where{Source: "node2.log", Line: 7}}}
 
 	for width, step := range map[int]string{80: command, 50: "(too long for this screen; see raftdiag analyze)"} {
 		_, rows, _ := strings.Cut(strings.Join(renderScreen(u, nil, time.Now(), width, 100, false), "\n"), "Other open incidents")

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 )
@@ -31,12 +31,12 @@ type Options struct {
 	Picture  bool // build the diagram with each diagnosis
 
 	// AddSourceLines, if set, fills in the text of the source lines that a report names.
-	AddSourceLines func(*raftdiag.Report)
+	AddSourceLines func(*model.Report)
 }
 
 // A Look is the immutable result of one diagnosis.
 type Look struct {
-	Report  *raftdiag.Report
+	Report  *model.Report
 	Picture *picture.Model // nil unless Options ask for it
 	Err     error          // why there is no report, or no verdict in it
 	At      time.Time      // when it was made

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Run follows growing logs while browsers read the page. When it is stopped, it flushes its pending changes.
@@ -37,7 +37,7 @@ func TestRun(t *testing.T) {
 			}()
 			half(1, 2)
 		}
-		if u.Report.Verdict != nil && *u.Report.Verdict == raftdiag.Fault {
+		if u.Report.Verdict != nil && *u.Report.Verdict == model.Fault {
 			cancel()
 		}
 		return true

@@ -15,8 +15,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const recordings = "../../fixtures/real"
@@ -30,7 +30,7 @@ func TestAge(t *testing.T) {
 			t.Parallel()
 			logs, fault := readRecording(t, name)
 			whole, banner, week := diagnoseAged(t, logs, fault)
-			if whole.verdict == raftdiag.Healthy || banner != whole || week != whole {
+			if whole.verdict == model.Healthy || banner != whole || week != whole {
 				t.Errorf("as recorded %v, with a banner %v, after a week %v", whole, banner, week)
 			}
 		})
@@ -53,11 +53,11 @@ func TestAgeOfAllRecordings(t *testing.T) {
 			continue
 		}
 		whole, banner, week := diagnoseAged(t, logs, fault)
-		if whole.verdict == raftdiag.Healthy {
+		if whole.verdict == model.Healthy {
 			continue
 		}
 		total++
-		if banner != whole || week.verdict == raftdiag.Healthy {
+		if banner != whole || week.verdict == model.Healthy {
 			t.Errorf("%s: as recorded %v, with a banner %v, after a week %v", name, whole, banner, week)
 		}
 		if week != whole {
@@ -105,7 +105,7 @@ func readRecording(t *testing.T, name string) (logs []txtar.File, fault time.Tim
 
 // A headline is the verdict of a report and its first cause.
 type headline struct {
-	verdict raftdiag.RunVerdict
+	verdict model.RunVerdict
 	cause   string
 }
 

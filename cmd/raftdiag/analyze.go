@@ -15,7 +15,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/export"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
@@ -26,6 +25,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -233,7 +233,7 @@ func newRedactor(redacts, keyed bool, key string) (*redact.Redactor, error) {
 }
 
 // testOutcomes are the values of --test-outcome.
-var testOutcomes = []string{string(raftdiag.TestFailed), string(raftdiag.TestPassed), string(raftdiag.TestUnfinished)}
+var testOutcomes = []string{string(model.TestFailed), string(model.TestPassed), string(model.TestUnfinished)}
 
 // analyzeExtras are the flags that say what happens to the text of the logs.
 type analyzeExtras struct {
@@ -269,7 +269,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	q.ShowsPayloads = x.showsPayloads
 	pods := loadPods(q, stderr)
 	var minimalErr error
-	var r *raftdiag.Report
+	var r *model.Report
 	tests, release, err := testrun.DiagnoseOutputs(ctx, &q, evidenceOut)
 	defer release()
 
@@ -287,7 +287,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 			report.ShowPayloads(tests.Report)
 		}
 		r = tests.Report
-		var since, until raftdiag.Stamp
+		var since, until model.Stamp
 		if since, until, err = w.resolve(end(r.Inputs)); err == nil {
 			err = tests.Between(ctx, since, until)
 		}
@@ -304,7 +304,7 @@ func runAnalyze(ctx context.Context, q analysis.Query, w window, outs []output, 
 	default:
 		defer logs.Close()
 
-		r, err = logs.DiagnoseThen(ctx, judged, func(r *analysis.Logs, rep *raftdiag.Report) error {
+		r, err = logs.DiagnoseThen(ctx, judged, func(r *analysis.Logs, rep *model.Report) error {
 			if judged.UnreadFailure != "" {
 				rep.Notes = slices.Insert(rep.Notes, 0, judged.UnreadFailure)
 			}
@@ -430,7 +430,7 @@ func allAbsent(inputs []string) bool {
 }
 
 // warn prints the first few input errors, a count of the rest, and the notes.
-func warn(w io.Writer, inputs []raftdiag.Input, notes []string) {
+func warn(w io.Writer, inputs []model.Input, notes []string) {
 	const maxListed = 3
 	bad := 0
 	for _, in := range inputs {

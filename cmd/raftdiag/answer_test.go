@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -31,10 +31,10 @@ func TestAnswersOfFixtures(t *testing.T) {
 		g, e := report.Worst(r)
 		switch {
 		case strings.Count(screen, "\n") > 22, strings.Contains(screen, "kubectl"):
-		case (a.State == raftdiag.Fine) != (*r.Verdict == raftdiag.Healthy):
-		case a.State != raftdiag.Fine && (len(a.Steps) == 0 && a.State != raftdiag.Recovered || len(a.Proof) == 0):
-		case *r.Verdict == raftdiag.Fault && (a.FailurePoint == nil || a.Rule == "" || !slices.Contains(f.expect.Groups[g.Group].FailurePoint, *a.FailurePoint)):
-		case e != nil && e.Ongoing && e.Index != nil && e.Impact == raftdiag.Blocked && a.State != raftdiag.Down:
+		case (a.State == model.Fine) != (*r.Verdict == model.Healthy):
+		case a.State != model.Fine && (len(a.Steps) == 0 && a.State != model.Recovered || len(a.Proof) == 0):
+		case *r.Verdict == model.Fault && (a.FailurePoint == nil || a.Rule == "" || !slices.Contains(f.expect.Groups[g.Group].FailurePoint, *a.FailurePoint)):
+		case e != nil && e.Ongoing && e.Index != nil && e.Impact == model.Blocked && a.State != model.Down:
 		default:
 			continue
 		}

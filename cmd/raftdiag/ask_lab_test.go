@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -30,7 +30,7 @@ func TestFirstAskDecides(t *testing.T) {
 			if before.report == nil || run.Impact != lab.Blocked || len(pointsOf(before)) > 0 {
 				continue
 			}
-			remedies.Advise(before.report, func(string) raftdiag.System { return raftdiag.Etcd }) // the lab's logs do not identify the system
+			remedies.Advise(before.report, func(string) model.System { return model.Etcd }) // the lab's logs do not identify the system
 			first, last := moments(run)
 			all := run.Status(first) + run.Status(last)
 			with := func(text string) bool {

@@ -17,9 +17,9 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A case is a txtar file: a comment that describes the scenario, the logs as the nodes
@@ -83,7 +83,7 @@ import (
 type diagnosis struct {
 	exit   int
 	stderr string
-	report *raftdiag.Report
+	report *model.Report
 	raw    string
 }
 
@@ -93,7 +93,7 @@ func analyze(t testing.TB, dir string, stdin []byte, args ...string) diagnosis {
 	a := program.Run(t, dir, stdin, append([]string{"analyze", "-o", "json"}, args...)...)
 	d := diagnosis{exit: a.Code, stderr: string(a.Err), raw: string(a.Out)}
 	if len(a.Out) > 0 {
-		d.report = &raftdiag.Report{}
+		d.report = &model.Report{}
 		if err := json.Unmarshal(a.Out, d.report); err != nil {
 			t.Fatalf("report is not JSON: %v\n%s", err, clip(d.raw))
 		}
@@ -376,7 +376,7 @@ func confirms(whole diagnosis, name string) bool {
 	}
 	at := strings.LastIndexByte(name, ' ')
 	group, point := name[:at], name[at+1:]
-	return whole.report != nil && slices.ContainsFunc(whole.report.Groups, func(g raftdiag.Group) bool {
+	return whole.report != nil && slices.ContainsFunc(whole.report.Groups, func(g model.Group) bool {
 		return len(g.Ledgers.Pairs) == 0 && (g.Group == group || g.Alike > 1) && (was[g.Group+" "+point] || point == "no-leader" && was[g.Group+" no-quorum"])
 	})
 }
@@ -389,7 +389,7 @@ func confirmedIn(d diagnosis) map[string]bool {
 	}
 	for _, g := range d.report.Groups {
 		for _, h := range g.Hypotheses {
-			if h.Verdict == raftdiag.Confirmed {
+			if h.Verdict == model.Confirmed {
 				m[g.Group+" "+h.Name] = true
 			}
 		}
@@ -423,7 +423,7 @@ func sketch(d diagnosis) string {
 	}
 	fmt.Fprintf(&b, ", verdict %s", str(d.report.Verdict))
 	groups := slices.Clone(d.report.Groups)
-	slices.SortFunc(groups, func(x, y raftdiag.Group) int { return strings.Compare(x.Group, y.Group) })
+	slices.SortFunc(groups, func(x, y model.Group) int { return strings.Compare(x.Group, y.Group) })
 	for _, g := range groups {
 		fmt.Fprintf(&b, "\n  group %q %s", g.Group, g.Verdict)
 		for _, v := range g.Violations {

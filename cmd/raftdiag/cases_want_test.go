@@ -11,7 +11,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // check returns the expectations of a case that the diagnosis does not meet.
@@ -53,7 +53,7 @@ func check(c caseFile, d diagnosis) (problems []string) {
 		r := d.report
 		switch words[0] {
 		case "row":
-			isWanted := func(row raftdiag.HypothesisRow) bool {
+			isWanted := func(row model.HypothesisRow) bool {
 				return row.ID == words[1] && string(row.Mark) == words[2] && strings.Contains(row.Counts, rest(3))
 			}
 			if !slices.ContainsFunc(r.Answer.Hypotheses, isWanted) {
@@ -113,7 +113,7 @@ func check(c caseFile, d diagnosis) (problems []string) {
 			inEpisode, _ = strconv.Atoi(words[1])
 			continue
 		}
-		var g *raftdiag.Group
+		var g *model.Group
 		for i := range r.Groups {
 			if r.Groups[i].Group == inGroup || inGroup == "" && len(r.Groups) == 1 {
 				g = &r.Groups[i]
@@ -147,7 +147,7 @@ func check(c caseFile, d diagnosis) (problems []string) {
 const knownWrong = "known wrong"
 
 // checkAnswer compares the answer of r, which may be nil, with "STATE CAUSE" or "none".
-func checkAnswer(r *raftdiag.Report, want []string) string {
+func checkAnswer(r *model.Report, want []string) string {
 	states, causes := alternatives(want)
 	if r == nil || r.Answer == nil {
 		if states != "none" {
@@ -177,7 +177,7 @@ func alternatives(words []string) (names string, rest []string) {
 
 func contains(s, sub string) bool { return strings.Contains(strings.ToLower(s), strings.ToLower(sub)) }
 
-func checkInput(r *raftdiag.Report, words []string) string {
+func checkInput(r *model.Report, words []string) string {
 	for _, in := range r.Inputs {
 		if in.Source != words[1] && filepath.Base(in.Source) != words[1] {
 			continue
@@ -213,16 +213,16 @@ func checkInput(r *raftdiag.Report, words []string) string {
 }
 
 // costly lists the episodes that blocked or slowed a write.
-func costly(g *raftdiag.Group) (list []raftdiag.Episode) {
+func costly(g *model.Group) (list []model.Episode) {
 	for _, e := range g.Episodes {
-		if e.Impact != raftdiag.NoImpact {
+		if e.Impact != model.NoImpact {
 			list = append(list, e)
 		}
 	}
 	return list
 }
 
-func checkGroup(g *raftdiag.Group, line string, words []string) (msg string, known bool) {
+func checkGroup(g *model.Group, line string, words []string) (msg string, known bool) {
 	rest := func(n int) string { return strings.Join(words[n:], " ") }
 	two := ""
 	if len(words) > 1 {
@@ -243,13 +243,13 @@ func checkGroup(g *raftdiag.Group, line string, words []string) (msg string, kno
 		}
 	case words[0] == "confirmed":
 		for _, h := range g.Hypotheses {
-			if oneOf(h.Name, rest(1)) && h.Verdict == raftdiag.Confirmed {
+			if oneOf(h.Name, rest(1)) && h.Verdict == model.Confirmed {
 				return "", true
 			}
 		}
 		return "it is not", true
 	case two == "not confirmed":
-		for name := range confirmedIn(diagnosis{report: &raftdiag.Report{Groups: []raftdiag.Group{*g}}}) {
+		for name := range confirmedIn(diagnosis{report: &model.Report{Groups: []model.Group{*g}}}) {
 			name = strings.TrimPrefix(name, g.Group+" ")
 			if strings.HasPrefix(name, "!") {
 				continue
@@ -319,13 +319,13 @@ func sameSet(a, b []string) bool {
 
 // quotesOf lists the quotes of what a group confirms: its violations, causes,
 // confirmed hypotheses and blocked followers.
-func quotesOf(g *raftdiag.Group) (list []raftdiag.Quote) {
+func quotesOf(g *model.Group) (list []model.Quote) {
 	for _, v := range g.Violations {
 		list = append(list, v.Evidence...)
 	}
-	confirmed := func(hs []raftdiag.Finding) {
+	confirmed := func(hs []model.Finding) {
 		for _, h := range hs {
-			if h.Verdict == raftdiag.Confirmed {
+			if h.Verdict == model.Confirmed {
 				list = append(list, h.Evidence...)
 			}
 		}
@@ -343,7 +343,7 @@ func quotesOf(g *raftdiag.Group) (list []raftdiag.Quote) {
 	return list
 }
 
-func checkEpisode(g *raftdiag.Group, e *raftdiag.Episode, line string, words []string) string {
+func checkEpisode(g *model.Group, e *model.Episode, line string, words []string) string {
 	rest := func(n int) string { return strings.Join(words[n:], " ") }
 	is := func(got string) string {
 		if !oneOf(got, rest(1)) {
@@ -355,7 +355,7 @@ func checkEpisode(g *raftdiag.Group, e *raftdiag.Episode, line string, words []s
 	if len(words) > 1 {
 		two = words[0] + " " + words[1]
 	}
-	verdictOf := func(name string) raftdiag.Verdict {
+	verdictOf := func(name string) model.Verdict {
 		for _, h := range e.Hypotheses {
 			if h.Name == name {
 				return h.Verdict
@@ -409,11 +409,11 @@ func checkEpisode(g *raftdiag.Group, e *raftdiag.Episode, line string, words []s
 			}
 		}
 	case two == "ruled out":
-		if v := verdictOf(words[2]); v != raftdiag.RuledOut {
+		if v := verdictOf(words[2]); v != model.RuledOut {
 			return "got " + string(v)
 		}
 	case words[0] == "unknown":
-		if v := verdictOf(words[1]); v != raftdiag.Unknown {
+		if v := verdictOf(words[1]); v != model.Unknown {
 			return "got " + string(v)
 		}
 	case words[0] == "suspects":
@@ -455,7 +455,7 @@ func checkEpisode(g *raftdiag.Group, e *raftdiag.Episode, line string, words []s
 var escapes = regexp.MustCompile("\x1b?\\[[0-9;]*m")
 
 // misquoted lists quotes whose text is not in the line that they name.
-func misquoted(c caseFile, r *raftdiag.Report) (problems []string) {
+func misquoted(c caseFile, r *model.Report) (problems []string) {
 	plain := func(s string) string {
 		return strings.Map(func(r rune) rune {
 			if r < unicode.MaxASCII && (unicode.IsLetter(r) || unicode.IsDigit(r)) {

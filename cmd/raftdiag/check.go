@@ -8,12 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/logcheck"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -99,7 +99,7 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 	}
 	defer logs.Close()
 
-	if err := refuseOverwritingInputs(outs, sourcesOf(&raftdiag.Report{Inputs: logs.Inputs})); err != nil {
+	if err := refuseOverwritingInputs(outs, sourcesOf(&model.Report{Inputs: logs.Inputs})); err != nil {
 		return err
 	}
 
@@ -129,7 +129,7 @@ func runCheck(cmd *cobra.Command, args []string, f checkFlags) error {
 		return err
 	case len(result.Mistakes) > 0:
 		return exit.With(exit.Fault)
-	case !slices.ContainsFunc(logs.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 }):
+	case !slices.ContainsFunc(logs.Inputs, func(in model.Input) bool { return in.Events > 0 }):
 		return analysis.NoEventError()
 	}
 	return nil

@@ -7,14 +7,14 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // checkClaims fails if the verifier had to withdraw a claim of any group. r may be nil.
-func checkClaims(t *testing.T, r *raftdiag.Report) {
+func checkClaims(t *testing.T, r *model.Report) {
 	t.Helper()
 	for i := 0; r != nil && i < len(r.Groups); i++ {
 		if g := &r.Groups[i]; g.Answer != nil {
@@ -31,24 +31,24 @@ func checkClaims(t *testing.T, r *raftdiag.Report) {
 }
 
 // headlineClaims gives the claim that a headline about servers needs for each statement about the leader or the quorum.
-var headlineClaims = map[string]raftdiag.ClaimKind{
-	"The cluster has a leader, but": raftdiag.ClaimLeader,
-	"so writes through":             raftdiag.ClaimNoLeader,
-	"The errors stopped at":         raftdiag.ClaimCeased,
-	"no leader when the log ends":   raftdiag.ClaimUnled,
-	"before a leader is known":      raftdiag.ClaimUnled,
-	"No line identifies a leader":   raftdiag.ClaimUnled,
-	"each the leader":               raftdiag.ClaimLed,
-	"each led a single-node":        raftdiag.ClaimLed,
-	"replaced as the leader, and":   raftdiag.ClaimLed,
-	"failed and restarted":          raftdiag.ClaimRestarted,
-	"has just restarted":            raftdiag.ClaimRestarted,
-	"end after a restart":           raftdiag.ClaimRestarted,
+var headlineClaims = map[string]model.ClaimKind{
+	"The cluster has a leader, but": model.ClaimLeader,
+	"so writes through":             model.ClaimNoLeader,
+	"The errors stopped at":         model.ClaimCeased,
+	"no leader when the log ends":   model.ClaimUnled,
+	"before a leader is known":      model.ClaimUnled,
+	"No line identifies a leader":   model.ClaimUnled,
+	"each the leader":               model.ClaimLed,
+	"each led a single-node":        model.ClaimLed,
+	"replaced as the leader, and":   model.ClaimLed,
+	"failed and restarted":          model.ClaimRestarted,
+	"has just restarted":            model.ClaimRestarted,
+	"end after a restart":           model.ClaimRestarted,
 }
 
 // checkHeadline reads a headline as a user does, and compares it with the member table below it. Unlike the verifier, it also
 // notices a sentence that has lost its claim.
-func checkHeadline(t *testing.T, g *raftdiag.Group) {
+func checkHeadline(t *testing.T, g *model.Group) {
 	t.Helper()
 	a := g.Answer
 	says := func(text string) bool { return strings.Contains(a.Headline, text) }
@@ -60,20 +60,20 @@ func checkHeadline(t *testing.T, g *raftdiag.Group) {
 	}
 
 	// The verifier checks an all-clear by its state, and any other headline by its claim or by its quoted lines.
-	isChecked := a.Claim != nil || len(a.Proof) > 0 || a.State == raftdiag.Fine || a.State == raftdiag.Recovered
-	if isOfServerLogs && !isChecked && (a.State != raftdiag.Open || slices.ContainsFunc(a.Nodes, says)) {
+	isChecked := a.Claim != nil || len(a.Proof) > 0 || a.State == model.Fine || a.State == model.Recovered
+	if isOfServerLogs && !isChecked && (a.State != model.Open || slices.ContainsFunc(a.Nodes, says)) {
 		t.Errorf("group %q: %q has no claim, and quotes no line", g.Group, a.Headline)
 	}
 
 	mayLead := len(g.Members) == 0
 	for _, m := range g.Members {
 		leads := m.Role != nil && *m.Role == "leader"
-		mayLead = mayLead || leads || m.Role == nil && m.Status != raftdiag.MemberDown && m.Status != raftdiag.MemberUnreachable
+		mayLead = mayLead || leads || m.Role == nil && m.Status != model.MemberDown && m.Status != model.MemberUnreachable
 
 		isNamed := slices.Contains(a.Nodes, m.Name)
 		deniesLead := says("No leader:") || isNamed && (says("no leader, so") || says("no leader when"))
 		deniesLife := isNamed && (says("not running") || says(") are down") || says(") are unavailable"))
-		if leads && deniesLead || m.Status == raftdiag.MemberRunning && deniesLife {
+		if leads && deniesLead || m.Status == model.MemberRunning && deniesLife {
 			t.Errorf("group %q: %q contradicts the row of %s", g.Group, a.Headline, m.Name)
 		}
 	}
@@ -86,17 +86,17 @@ func checkHeadline(t *testing.T, g *raftdiag.Group) {
 // statusSentences match what a cause or a second fault says about the present status of the nodes that it names.
 var statusSentences = []struct {
 	pattern   *regexp.Regexp
-	refutedBy raftdiag.MemberStatus
+	refutedBy model.MemberStatus
 }{
-	{regexp.MustCompile(`^(.+?) (?:(?:is|are) (?:down|not running)|(?:does|do) not respond: )`), raftdiag.MemberRunning},
-	{regexp.MustCompile(`partitions? separates? (.+?) from`), raftdiag.MemberDown},
+	{regexp.MustCompile(`^(.+?) (?:(?:is|are) (?:down|not running)|(?:does|do) not respond: )`), model.MemberRunning},
+	{regexp.MustCompile(`partitions? separates? (.+?) from`), model.MemberDown},
 }
 
 // checkCause compares the cause of an ongoing fault with the member table, even if it is marked as a guess.
-func checkCause(t *testing.T, g *raftdiag.Group) {
+func checkCause(t *testing.T, g *model.Group) {
 	t.Helper()
 	a := g.Answer
-	if a.State == raftdiag.Recovered || a.Until != nil {
+	if a.State == model.Recovered || a.Until != nil {
 		return
 	}
 

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // listFaults describes the faults that the arguments select. Without arguments, it lists all names.
@@ -69,7 +69,7 @@ func (p *page) faultIndex() {
 			section(d.Name, strings.TrimSpace(d.ID+" "+d.Name)+":")
 		}
 	}
-	for _, v := range []raftdiag.RunVerdict{raftdiag.Unsafe, raftdiag.Fault, raftdiag.Undecided, raftdiag.Degraded, raftdiag.Healthy} {
+	for _, v := range []model.RunVerdict{model.Unsafe, model.Fault, model.Undecided, model.Degraded, model.Healthy} {
 		section(string(v), "No failure point, verdict "+string(v)+":")
 	}
 

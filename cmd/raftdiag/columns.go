@@ -6,8 +6,8 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -43,21 +43,21 @@ func (g *grid) forGroup(group string, f timeline.Filter) *report.Columns {
 }
 
 // add adds the events of one incarnation of a group. x identifies the lost messages.
-func (g *grid) add(t *timeline.Timeline, x *raftdiag.Transcript, f timeline.Filter) {
-	lost := map[raftdiag.Position]raftdiag.Fate{}
+func (g *grid) add(t *timeline.Timeline, x *model.Transcript, f timeline.Filter) {
+	lost := map[model.Position]model.Fate{}
 	for i := range x.Passages {
-		if m := &x.Passages[i]; m.Sent != nil && (m.Fate == raftdiag.LostOnWay || m.Fate == raftdiag.NotSent) {
+		if m := &x.Passages[i]; m.Sent != nil && (m.Fate == model.LostOnWay || m.Fate == model.NotSent) {
 			lost[m.Sent.Pos] = m.Fate
 		}
 	}
 	c := g.forGroup(t.Group, f)
 	for _, l := range t.Lanes {
-		c.Add(l.Node, laneEvents(l), func(p raftdiag.Position) raftdiag.Fate { return lost[p] })
+		c.Add(l.Node, laneEvents(l), func(p model.Position) model.Fate { return lost[p] })
 	}
 }
 
-func laneEvents(l *timeline.Lane) iter.Seq[raftdiag.Event] {
-	return func(yield func(raftdiag.Event) bool) {
+func laneEvents(l *timeline.Lane) iter.Seq[model.Event] {
+	return func(yield func(model.Event) bool) {
 		lo, hi := l.Bounds()
 		for i := lo; i < hi; i++ {
 			if !yield(l.Event(i)) {
@@ -68,14 +68,14 @@ func laneEvents(l *timeline.Lane) iter.Seq[raftdiag.Event] {
 }
 
 // addChronology adds the events that are not messages. An event without a group appears in every group.
-func (g *grid) addChronology(sayings []raftdiag.Saying, f timeline.Filter) {
+func (g *grid) addChronology(sayings []model.Saying, f timeline.Filter) {
 	for i := range sayings {
 		if name := sayings[i].Event.Group; name != "" || len(g.groups) == 0 {
 			g.forGroup(name, f)
 		}
 	}
 	for _, c := range g.groups {
-		c.Say(slices.DeleteFunc(slices.Clone(sayings), func(s raftdiag.Saying) bool {
+		c.Say(slices.DeleteFunc(slices.Clone(sayings), func(s model.Saying) bool {
 			return s.Event.Group != "" && s.Event.Group != c.Group
 		}))
 	}

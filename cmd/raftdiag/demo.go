@@ -14,7 +14,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -25,6 +24,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -262,7 +262,7 @@ func (d *demo) run(ctx context.Context, stdout, stderr io.Writer) (err error) {
 // diagnose analyzes the nodes' logs, writes the reports of -o, and follows the stuck write, which may be nil. Without --keep the
 // reports use bare file names, because the directory is deleted before the user sees them.
 func (d *demo) diagnose(ctx context.Context, dir string,
-	stdout, stderr io.Writer) (r *raftdiag.Report, write *report.WritePath, err error) {
+	stdout, stderr io.Writer) (r *model.Report, write *report.WritePath, err error) {
 	reports, err := withAbsolutePaths(d.reports)
 	if err != nil {
 		return nil, nil, err
@@ -298,7 +298,7 @@ func (d *demo) diagnose(ctx context.Context, dir string,
 		}
 	}
 
-	r, err = analysis.DiagnoseThen(ctx, q, func(l *analysis.Logs, r *raftdiag.Report) error {
+	r, err = analysis.DiagnoseThen(ctx, q, func(l *analysis.Logs, r *model.Report) error {
 		write = l.StuckWrite(q, r)
 		return nil
 	})
@@ -323,7 +323,7 @@ func withAbsolutePaths(outs []output) (_ []output, err error) {
 //
 // They match if the verdict and every failure point are acceptable, and an expected cause either ranks first in one of those
 // episodes or is reported as a violation.
-func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
+func difference(r *model.Report, want cluster.FaultInfo) []string {
 	var out []string
 	wrong := func(what string, got []string, want ...string) {
 		if len(got) == 0 {
@@ -332,7 +332,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		out = append(out, "the "+what+" is "+strings.Join(got, ", ")+", expected "+strings.Join(want, " or "))
 	}
 
-	verdict := raftdiag.RunVerdict("none")
+	verdict := model.RunVerdict("none")
 	if r.Verdict != nil {
 		verdict = *r.Verdict
 	}
@@ -354,7 +354,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 
 		for _, e := range g.Episodes {
 			if e.FailurePoint == nil {
-				if e.Impact == raftdiag.NoImpact { // a degraded episode has only causes
+				if e.Impact == model.NoImpact { // a degraded episode has only causes
 					for _, c := range e.Causes {
 						causes = append(causes, c.Name)
 					}
@@ -385,7 +385,7 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 		wrong("failure point", found, names...)
 	}
 
-	if len(want.Causes) > 0 && verdict != raftdiag.Healthy && !slices.ContainsFunc(causes, func(c string) bool {
+	if len(want.Causes) > 0 && verdict != model.Healthy && !slices.ContainsFunc(causes, func(c string) bool {
 		return slices.Contains(want.Causes, c)
 	}) {
 		wrong("cause", causes, want.Causes...)
@@ -395,9 +395,9 @@ func difference(r *raftdiag.Report, want cluster.FaultInfo) []string {
 
 // listShownCauses returns the first cause of an episode. Voters that are only silent are shown as stopped or paused, since
 // their logs look the same.
-func listShownCauses(e *raftdiag.Episode) []string {
+func listShownCauses(e *model.Episode) []string {
 	first := e.Causes[0].Name
-	if answer.BlamesSilentVoters(&raftdiag.Answer{Cause: &first}, e) {
+	if answer.BlamesSilentVoters(&model.Answer{Cause: &first}, e) {
 		return []string{first, causes.ProcessPaused}
 	}
 	return []string{first}

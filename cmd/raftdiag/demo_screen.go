@@ -14,13 +14,13 @@ import (
 	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/term"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -31,7 +31,7 @@ const (
 
 // print writes the timeline of the stuck write, the diagnosis and the footer to w. The last two fit the terminal of stdout. The
 // timeline takes no row from them: on a small terminal it scrolls out of view, and the footer says so.
-func (d *demo) print(w, stdout io.Writer, r *raftdiag.Report, write *report.WritePath, differs []string) error {
+func (d *demo) print(w, stdout io.Writer, r *model.Report, write *report.WritePath, differs []string) error {
 	o := renderOptions(stdout, d.color)
 	if d.keep != "" {
 		o.Arguments = shell.Files(d.keep)

@@ -6,10 +6,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Each fault gives the answer under which --list-faults has it, and not only one of its alternatives.
@@ -36,7 +36,7 @@ func TestDemoGivesListedAnswer(t *testing.T) {
 }
 
 // diagnoseVirtually runs the reference cluster with some faults on the virtual clock, and diagnoses its logs.
-func diagnoseVirtually(t *testing.T, duration time.Duration, faults ...string) *raftdiag.Report {
+func diagnoseVirtually(t *testing.T, duration time.Duration, faults ...string) *model.Report {
 	t.Helper()
 	config := cluster.Config{Duration: duration, Virtual: &cluster.Virtual{Seed: 1}}
 	for _, text := range faults {

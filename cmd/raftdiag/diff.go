@@ -10,12 +10,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -124,8 +124,8 @@ func compare(ctx context.Context, q analysis.Query, good, bad string, minSlowdow
 	for i, input := range []string{good, bad} {
 		m := newMeter(stderr, quiet)
 		q.Inputs, q.Progress = []string{input}, m.progress()
-		r, err := analysis.DiagnoseThen(ctx, q, func(l *analysis.Logs, r *raftdiag.Report) error {
-			runs[i] = diff.Survey(r, func(group string) iter.Seq[raftdiag.ProposalPath] { return listProposals(l, group) })
+		r, err := analysis.DiagnoseThen(ctx, q, func(l *analysis.Logs, r *model.Report) error {
+			runs[i] = diff.Survey(r, func(group string) iter.Seq[model.ProposalPath] { return listProposals(l, group) })
 			return nil
 		})
 
@@ -145,8 +145,8 @@ func compare(ctx context.Context, q analysis.Query, good, bad string, minSlowdow
 }
 
 // listProposals yields the entries of a group across all its incarnations.
-func listProposals(r *analysis.Logs, group string) iter.Seq[raftdiag.ProposalPath] {
-	return func(yield func(raftdiag.ProposalPath) bool) {
+func listProposals(r *analysis.Logs, group string) iter.Seq[model.ProposalPath] {
+	return func(yield func(model.ProposalPath) bool) {
 		for _, life := range r.Timelines.Build(group) {
 			for p := range life.Proposals(timeline.Filter{}) {
 				if !yield(p) {

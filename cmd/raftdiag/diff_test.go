@@ -7,11 +7,11 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diff"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // staged runs a case of the lab and returns the directory with its logs.
@@ -113,7 +113,7 @@ func TestDiffWithoutMessages(t *testing.T) {
 		t.Errorf("two healthy clusters differ: %+v", r.Groups)
 	}
 	r := differ(t, healthy, filepath.Join(real, "etcd-two-killed"))
-	if r.Bad.Verdict != raftdiag.Fault || len(r.Groups) != 1 || r.Groups[0].First == nil || r.Groups[0].First.Good != "the leader of term 2 served until the end of the logs" ||
+	if r.Bad.Verdict != model.Fault || len(r.Groups) != 1 || r.Groups[0].First == nil || r.Groups[0].First.Good != "the leader of term 2 served until the end of the logs" ||
 		!slices.Contains(r.Groups[0].Verdicts, diff.Change{Name: "no-quorum", Bad: "found"}) {
 		t.Errorf("%+v", r)
 	}

@@ -14,10 +14,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -78,7 +78,7 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 		}
 	}()
 
-	o.Open = func(source string, order int) func(*raftdiag.Event) {
+	o.Open = func(source string, order int) func(*model.Event) {
 		mu.Lock()
 		defer mu.Unlock()
 		s := &eventSpool{source: source, order: order, writers: map[writerKey]uint64{}}
@@ -137,8 +137,8 @@ type eventSpool struct {
 
 const spoolInMemory = 4 << 20
 
-func (s *eventSpool) add(e *raftdiag.Event) {
-	if s.err != nil || e.Kind == raftdiag.SymptomSeen && e.Symptom.Sign == raftdiag.OtherLine {
+func (s *eventSpool) add(e *model.Event) {
+	if s.err != nil || e.Kind == model.SymptomSeen && e.Symptom.Sign == model.OtherLine {
 		return
 	}
 
@@ -176,7 +176,7 @@ func (s *eventSpool) spill() (err error) {
 }
 
 // writeTo writes one event per line, calling node to fill in missing node IDs.
-func (s *eventSpool) writeTo(w io.Writer, node func(source, writer, group string) raftdiag.NodeID) error {
+func (s *eventSpool) writeTo(w io.Writer, node func(source, writer, group string) model.NodeID) error {
 	if s.err != nil {
 		return s.err
 	}
@@ -189,7 +189,7 @@ func (s *eventSpool) writeTo(w io.Writer, node func(source, writer, group string
 		from = io.MultiReader(s.file, &s.buf)
 	}
 
-	nodes := make([]raftdiag.NodeID, len(s.list)+1)
+	nodes := make([]model.NodeID, len(s.list)+1)
 	for i, v := range s.list {
 		nodes[i+1] = node(s.source, v.writer, v.group)
 	}
@@ -218,7 +218,7 @@ func (s *eventSpool) writeTo(w io.Writer, node func(source, writer, group string
 }
 
 // insertNode adds the node field where AppendJSON would: after the time, which comes first and contains no comma.
-func insertNode(line []byte, n raftdiag.NodeID) []byte {
+func insertNode(line []byte, n model.NodeID) []byte {
 	if n == 0 {
 		return line
 	}

@@ -9,9 +9,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -76,7 +76,7 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 	few := filepath.Join(dir, "few")
 	q := analysis.Query{Inputs: []string{logs}}
 	var cut *evidence.Slice
-	whole, err := analysis.DiagnoseThen(context.Background(), q, func(r *analysis.Logs, rep *raftdiag.Report) (err error) {
+	whole, err := analysis.DiagnoseThen(context.Background(), q, func(r *analysis.Logs, rep *model.Report) (err error) {
 		if rep.Verdict != nil {
 			cut, err = r.WriteEvidence(context.Background(), q, rep, few, evidence.Usual)
 		}

@@ -8,12 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/limit"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // exitCodes documents the codes for explain and the manual page.
@@ -58,19 +58,19 @@ func exitCode(err error, errOut io.Writer) int {
 }
 
 // verdictCode returns the exit code of a verdict. A nil verdict means that no event was read.
-func verdictCode(v *raftdiag.RunVerdict) int {
+func verdictCode(v *model.RunVerdict) int {
 	if v == nil {
 		return exit.NoEvent
 	}
 
 	switch *v {
-	case raftdiag.Healthy, raftdiag.Degraded:
+	case model.Healthy, model.Degraded:
 		return exit.Healthy
-	case raftdiag.Fault:
+	case model.Fault:
 		return exit.Fault
-	case raftdiag.Undecided:
+	case model.Undecided:
 		return exit.Undecided
-	case raftdiag.Unsafe:
+	case model.Unsafe:
 		return exit.Unsafe
 	}
 	return exit.Internal

@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/remedies"
 )
@@ -257,7 +257,7 @@ func (p *page) explainName(name string) bool {
 type page struct {
 	strings.Builder
 	width  int
-	system raftdiag.System // whose remedies to print; UnknownSystem for an overview of all
+	system model.System // whose remedies to print; UnknownSystem for an overview of all
 	advice remedies.Advisor
 }
 

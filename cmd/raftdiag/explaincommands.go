@@ -5,14 +5,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // systemsWithCommands returns the names of the systems that have status commands.
 func systemsWithCommands() []string {
 	var names []string
-	for _, s := range raftdiag.Systems() {
+	for _, s := range model.Systems() {
 		if len(remedies.Commands(s.System)) > 0 {
 			names = append(names, string(s.System))
 		}
@@ -22,13 +22,13 @@ func systemsWithCommands() []string {
 
 // commands lists the commands that show a system's Raft state, or summarises those of all systems.
 func (p *page) commands() {
-	if p.system == raftdiag.UnknownSystem {
+	if p.system == model.UnknownSystem {
 		p.text("", "When logs are inconclusive, pass the output of these read-only commands to raftdiag analyze along with the logs. "+
 			"raftdiag explain commands SYSTEM describes each one, and raftdiag collect SYSTEM prints a script that runs them on all nodes.")
 		var distributions []string
-		for _, s := range append(p.advice.Packs.Systems(), raftdiag.SystemInfo{Title: "Any system"}) {
+		for _, s := range append(p.advice.Packs.Systems(), model.SystemInfo{Title: "Any system"}) {
 			list := p.advice.Commands(s.System)
-			if s.Runs != raftdiag.UnknownSystem {
+			if s.Runs != model.UnknownSystem {
 				distributions = append(distributions, string(s.System))
 				continue
 			}
@@ -37,7 +37,7 @@ func (p *page) commands() {
 			}
 
 			p.line("")
-			if title := s.Title; title != string(s.System) && s.System != raftdiag.UnknownSystem {
+			if title := s.Title; title != string(s.System) && s.System != model.UnknownSystem {
 				p.line(title + " (" + string(s.System) + ")")
 			} else {
 				p.line(title)
@@ -102,13 +102,13 @@ func (p *page) deciders(name string) {
 			if s.System == p.system {
 				runs = append(runs, c.Run)
 			}
-			if s.Runs == raftdiag.UnknownSystem && !slices.Contains(systems, string(s.System)) {
+			if s.Runs == model.UnknownSystem && !slices.Contains(systems, string(s.System)) {
 				systems = append(systems, string(s.System))
 			}
 		}
 	}
 
-	if p.system != raftdiag.UnknownSystem {
+	if p.system != model.UnknownSystem {
 		p.lines("Read-only commands that confirm it or rule it out", runs)
 	} else if len(systems) > 0 {
 		p.block("Systems with a status command that confirms it", strings.Join(systems, ", ")+". See raftdiag explain commands SYSTEM.")

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A helper is code to copy into an application that writes event lines.
@@ -48,23 +48,23 @@ var lineFields = []struct{ name, doc string }{
 
 // lineKinds lists when an application should log each kind of event.
 var lineKinds = []struct {
-	kind  raftdiag.Kind
+	kind  model.Kind
 	where string
 }{
-	{raftdiag.Booted, "the node starts; give the term, vote and last index that it has restored"},
-	{raftdiag.HardStateSaved, "the term or the vote is saved, before any message that depends on it"},
-	{raftdiag.Sent, "Raft creates a request or a response"},
-	{raftdiag.HandedOver, "the message is passed to the transport; needed only if it is queued first"},
-	{raftdiag.SendFailed, "the transport returns an error; put it in text"},
-	{raftdiag.Received, "a request or a response arrives, before Raft handles it"},
-	{raftdiag.Proposing, "a client submits a command, on any node"},
-	{raftdiag.Proposed, "the leader appends the command to its log; give the entry's index"},
-	{raftdiag.ProposalDropped, "the node rejects a client's command"},
-	{raftdiag.ProposalTimedOut, "a client's request times out"},
-	{raftdiag.Appended, "the log is saved, truncated or restored; give its last entry's index and term"},
-	{raftdiag.EntryCommitted, "this node's commit index passes index; one line per entry"},
-	{raftdiag.Applied, "the state machine has applied entries up to index"},
-	{raftdiag.Stopped, "the node shuts down"},
+	{model.Booted, "the node starts; give the term, vote and last index that it has restored"},
+	{model.HardStateSaved, "the term or the vote is saved, before any message that depends on it"},
+	{model.Sent, "Raft creates a request or a response"},
+	{model.HandedOver, "the message is passed to the transport; needed only if it is queued first"},
+	{model.SendFailed, "the transport returns an error; put it in text"},
+	{model.Received, "a request or a response arrives, before Raft handles it"},
+	{model.Proposing, "a client submits a command, on any node"},
+	{model.Proposed, "the leader appends the command to its log; give the entry's index"},
+	{model.ProposalDropped, "the node rejects a client's command"},
+	{model.ProposalTimedOut, "a client's request times out"},
+	{model.Appended, "the log is saved, truncated or restored; give its last entry's index and term"},
+	{model.EntryCommitted, "this node's commit index passes index; one line per entry"},
+	{model.Applied, "the state machine has applied entries up to index"},
+	{model.Stopped, "the node shuts down"},
 }
 
 // eventLines prints the event format, and where to find the code that writes it.

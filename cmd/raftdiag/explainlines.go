@@ -8,13 +8,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxPipedKinds limits the distinct messages that are explained from a pipe.
@@ -48,7 +48,7 @@ func (p *page) explainPiped(x *lookup.Index, in io.Reader) error {
 		line = strings.TrimSpace(line)
 		if line != "" {
 			lines = append(lines[:min(len(lines), 1)], line)
-			found := x.FindLine(line, raftdiag.UnknownSystem)
+			found := x.FindLine(line, model.UnknownSystem)
 			if found == nil {
 				found = x.FindMessages(line, p.system)
 			}

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // remedies prints the recovery procedures for a cause: in full with --system, otherwise their titles for each system.
 func (p *page) remedies(cause string) {
-	if p.system != raftdiag.UnknownSystem {
+	if p.system != model.UnknownSystem {
 		p.line("")
 		p.line("Recovery in " + p.advice.Packs.Info(p.system).Title)
 		list := lookup.ListProcedures(p.advice, cause, p.system)
@@ -44,13 +44,13 @@ func (p *page) restore() {
 	for i, r := range lookup.ListRestores(p.advice, p.system) {
 		p.procedure(fmt.Sprintf("Procedure %c: ", 'A'+i), r)
 	}
-	if p.system == raftdiag.UnknownSystem {
+	if p.system == model.UnknownSystem {
 		p.lines("To print the commands for your system:", []string{"raftdiag explain restore --system NAME"})
 	}
 }
 
 // summary joins the titles of remedies.
-func summary(list []raftdiag.Remedy) string {
+func summary(list []model.Remedy) string {
 	var s strings.Builder
 	for _, r := range list {
 		s.WriteString(strings.TrimSuffix(r.Title, ".") + ". ")

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/command/logcheck"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -41,10 +41,10 @@ func contractSection() section {
 				return
 			}
 			p.rule(r, subject)
-			if p.system != raftdiag.EtcdRaft {
+			if p.system != model.EtcdRaft {
 				p.block("Next step with raft-rs", r.NextStep)
 			}
-			if p.system != raftdiag.RaftRs {
+			if p.system != model.RaftRs {
 				p.block("Next step with etcd's raft", etcd[r.Name])
 			}
 		}})
@@ -121,8 +121,8 @@ func (p *page) mistake(m *rule.Rule) {
 
 	step := m.NextStep(p.system)
 	p.block("Next step", step)
-	for _, library := range []raftdiag.System{raftdiag.EtcdRaft, raftdiag.HashicorpRaft} {
-		if own := m.NextStep(library); own != step && p.system == raftdiag.UnknownSystem {
+	for _, library := range []model.System{model.EtcdRaft, model.HashicorpRaft} {
+		if own := m.NextStep(library); own != step && p.system == model.UnknownSystem {
 			p.block("With "+string(library), own)
 		}
 	}

@@ -5,9 +5,9 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/export"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -47,7 +47,7 @@ func writeExport(name string, w io.Writer, r *export.Run) (ok bool, err error) {
 }
 
 // listTraffic yields the messages of the wanted groups, or of all, between two times.
-func listTraffic(r *analysis.Logs, wanted []string, since, until raftdiag.Stamp) iter.Seq[export.Traffic] {
+func listTraffic(r *analysis.Logs, wanted []string, since, until model.Stamp) iter.Seq[export.Traffic] {
 	f := timeline.Filter{Since: since, Until: until}
 	return func(yield func(export.Traffic) bool) {
 		for _, g := range r.Timelines.Groups() {

@@ -9,7 +9,7 @@ import (
 
 	"golang.org/x/text/encoding/unicode"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // However the output of a failed test was saved, the answer is not OK. The Raft lines in it are those of a healthy cluster.
@@ -73,9 +73,9 @@ func TestFailedTestIsNeverOK(t *testing.T) {
 				for _, input := range []string{"out.log", "-", "n1=out.log"} {
 					r := analyze(t, dir, text, input).report
 					run := r.Groups[0].TestRun
-					if hasFailed := run.Outcome == raftdiag.TestFailed; hasFailed == (runner == "passed") {
+					if hasFailed := run.Outcome == model.TestFailed; hasFailed == (runner == "passed") {
 						t.Errorf("%s: the outcome is %q", input, run.Outcome)
-					} else if hasFailed && r.Answer.State == raftdiag.Fine {
+					} else if hasFailed && r.Answer.State == model.Fine {
 						t.Errorf("%s: the answer is %s", input, r.Answer.Headline)
 					}
 

@@ -6,8 +6,8 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A failLevel is a value of --fail-on: the least severe verdict that fails, or the least severe state.
@@ -22,13 +22,13 @@ const failAfterSteps failLevel = "steps"
 
 // failLevels are the values of --fail-on: the verdicts, then the states, each worst first.
 var failLevels = []string{
-	string(failNever), string(raftdiag.Unsafe), string(raftdiag.Fault), string(raftdiag.Undecided), string(raftdiag.Degraded),
-	string(raftdiag.Down), string(raftdiag.Impaired),
+	string(failNever), string(model.Unsafe), string(model.Fault), string(model.Undecided), string(model.Degraded),
+	string(model.Down), string(model.Impaired),
 }
 
 // failOnFlag adds --fail-on with its completion.
 func failOnFlag(cmd *cobra.Command, name *string) {
-	cmd.Flags().StringVar(name, "fail-on", string(raftdiag.Undecided),
+	cmd.Flags().StringVar(name, "fail-on", string(model.Undecided),
 		"least severe `LEVEL` that exits non-zero: "+strings.Join(failLevels, ", "))
 	complete(cmd, "fail-on", failLevels)
 }
@@ -43,26 +43,26 @@ func parseFailLevel(name string) (failLevel, error) {
 }
 
 // exitCode returns the exit code for a report that has a verdict.
-func (l failLevel) exitCode(r *raftdiag.Report) int {
-	verdict, state := *r.Verdict, raftdiag.AnswerState(l)
+func (l failLevel) exitCode(r *model.Report) int {
+	verdict, state := *r.Verdict, model.AnswerState(l)
 	switch {
 	case l == failNever:
 		return exit.Healthy
-	case verdict == raftdiag.Unsafe:
+	case verdict == model.Unsafe:
 		return exit.Unsafe
 	case l == failAfterSteps:
-		isSettled := r.Answer != nil && r.Answer.State != raftdiag.Down && r.Answer.State != raftdiag.Open
-		if verdict == raftdiag.Undecided && isSettled {
+		isSettled := r.Answer != nil && r.Answer.State != model.Down && r.Answer.State != model.Open
+		if verdict == model.Undecided && isSettled {
 			return exit.Healthy
 		}
-	case state == raftdiag.Down || state == raftdiag.Impaired:
-		if r.Answer != nil && (r.Answer.State == state || r.Answer.State == raftdiag.Down) {
+	case state == model.Down || state == model.Impaired:
+		if r.Answer != nil && (r.Answer.State == state || r.Answer.State == model.Down) {
 			return exit.Fault
 		}
 		return exit.Healthy
-	case raftdiag.RunVerdict(l).Worse(verdict):
+	case model.RunVerdict(l).Worse(verdict):
 		return exit.Healthy
-	case verdict == raftdiag.Degraded:
+	case verdict == model.Degraded:
 		return exit.Fault
 	}
 	return verdictCode(&verdict)

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A logFile is one log, unpacked.
@@ -37,26 +37,26 @@ func (f fixture) GoString() string { return f.name }
 // An expected is a fixture's expect.json. Lists hold acceptable alternatives, except for NotConfirmed, Violations and
 // MayViolate.
 type expected struct {
-	Verdict []raftdiag.RunVerdict    `json:"verdict"`
+	Verdict []model.RunVerdict       `json:"verdict"`
 	Groups  map[string]expectedGroup `json:"groups"`
 }
 
 // An expectedGroup holds the expectations for one group. Its point, gate and causes refer to the first episode that affected
 // a write.
 type expectedGroup struct {
-	Verdict      []raftdiag.RunVerdict `json:"verdict"`       // empty: that of the run
-	FailurePoint []string              `json:"failure_point"` // "none": none is confirmed
-	Gate         string                `json:"gate"`          // empty: any
-	Causes       []string              `json:"causes"`        // the first cause, unless the group is healthy; empty: any
-	NotConfirmed []string              `json:"not_confirmed"`
-	Violations   []string              `json:"violations"`  // required
-	MayViolate   []string              `json:"may_violate"` // allowed in addition
+	Verdict      []model.RunVerdict `json:"verdict"`       // empty: that of the run
+	FailurePoint []string           `json:"failure_point"` // "none": none is confirmed
+	Gate         string             `json:"gate"`          // empty: any
+	Causes       []string           `json:"causes"`        // the first cause, unless the group is healthy; empty: any
+	NotConfirmed []string           `json:"not_confirmed"`
+	Violations   []string           `json:"violations"`  // required
+	MayViolate   []string           `json:"may_violate"` // allowed in addition
 }
 
 // isHarmless reports whether no write was affected.
 func (f fixture) isHarmless() bool {
-	return !slices.ContainsFunc(f.expect.Verdict, func(v raftdiag.RunVerdict) bool {
-		return v != raftdiag.Healthy && v != raftdiag.Degraded
+	return !slices.ContainsFunc(f.expect.Verdict, func(v model.RunVerdict) bool {
+		return v != model.Healthy && v != model.Degraded
 	})
 }
 
@@ -145,7 +145,7 @@ func TestFixtures(t *testing.T) {
 }
 
 // check lists the expectations that a report does not meet.
-func (want expected) check(r *raftdiag.Report) (problems []string) {
+func (want expected) check(r *model.Report) (problems []string) {
 	bad := func(format string, args ...any) { problems = append(problems, fmt.Sprintf(format, args...)) }
 	if r.Verdict == nil || !slices.Contains(want.Verdict, *r.Verdict) {
 		bad("the verdict is %s, not %v", value(r.Verdict), want.Verdict)
@@ -167,14 +167,14 @@ func (want expected) check(r *raftdiag.Report) (problems []string) {
 	return problems
 }
 
-func (want expectedGroup) check(g *raftdiag.Group) (problems []string) {
+func (want expectedGroup) check(g *model.Group) (problems []string) {
 	bad := func(format string, args ...any) { problems = append(problems, fmt.Sprintf(format, args...)) }
 	if len(want.Verdict) > 0 && !slices.Contains(want.Verdict, g.Verdict) {
 		bad("the verdict is %s, not %v", g.Verdict, want.Verdict)
 	}
 	point, gate, cause := "none", "none", "none"
 	for _, e := range g.Episodes {
-		if e.Impact == raftdiag.NoImpact {
+		if e.Impact == model.NoImpact {
 			continue
 		}
 		if e.FailurePoint != nil {
@@ -194,9 +194,9 @@ func (want expectedGroup) check(g *raftdiag.Group) (problems []string) {
 		bad("the gate is %s, not %s", gate, want.Gate)
 	}
 	shown := func(name string) bool {
-		return slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == name })
+		return slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Name == name })
 	}
-	if len(want.Causes) > 0 && g.Verdict != raftdiag.Healthy && !slices.Contains(want.Causes, cause) && !slices.ContainsFunc(want.Causes, shown) {
+	if len(want.Causes) > 0 && g.Verdict != model.Healthy && !slices.Contains(want.Causes, cause) && !slices.ContainsFunc(want.Causes, shown) {
 		bad("the first cause is %s, not %v", cause, want.Causes)
 	}
 	confirmed := confirmedOf(g)
@@ -211,14 +211,14 @@ func (want expectedGroup) check(g *raftdiag.Group) (problems []string) {
 		}
 	}
 	for _, name := range want.Violations {
-		if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == name }) {
+		if !slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Name == name }) {
 			bad("there is no violation %s", name)
 		}
 	}
 	return problems
 }
 
-func firstCause(e *raftdiag.Episode) string {
+func firstCause(e *model.Episode) string {
 	if len(e.Causes) == 0 {
 		return "none"
 	}
@@ -227,11 +227,11 @@ func firstCause(e *raftdiag.Episode) string {
 
 // confirmedOf are the names of what a group's report confirms, over the whole
 // log or in an episode. Violations are not among them.
-func confirmedOf(g *raftdiag.Group) map[string]bool {
+func confirmedOf(g *model.Group) map[string]bool {
 	m := map[string]bool{}
-	collect := func(list []raftdiag.Finding) {
+	collect := func(list []model.Finding) {
 		for _, h := range list {
-			if h.Verdict == raftdiag.Confirmed {
+			if h.Verdict == model.Confirmed {
 				m[h.Name] = true
 			}
 		}
@@ -257,7 +257,7 @@ const (
 )
 
 // gist summarises a report's findings without quotes or prose.
-func gist(r *raftdiag.Report, d detail) string {
+func gist(r *model.Report, d detail) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "verdict %s", value(r.Verdict))
 	for i := range r.Groups {
@@ -266,11 +266,11 @@ func gist(r *raftdiag.Report, d detail) string {
 	return b.String()
 }
 
-func groupGist(g *raftdiag.Group, d detail) string {
+func groupGist(g *model.Group, d detail) string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "group %q %s", g.Group, g.Verdict)
 	for _, h := range g.Hypotheses {
-		if h.Verdict == raftdiag.Confirmed || d >= untimed {
+		if h.Verdict == model.Confirmed || d >= untimed {
 			fmt.Fprintf(&b, " %s:%s", h.Name, h.Verdict)
 		}
 	}
@@ -313,7 +313,7 @@ var timingCauses = map[string]bool{
 }
 
 // violations returns a group's violations with their nodes.
-func violations(g *raftdiag.Group) map[string]bool {
+func violations(g *model.Group) map[string]bool {
 	m := map[string]bool{}
 	for _, v := range g.Violations {
 		m[fmt.Sprint(v.Name, v.Nodes)] = true

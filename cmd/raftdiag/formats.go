@@ -11,10 +11,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -228,17 +228,17 @@ func newFormatsWords(name, short string, show func(*page)) *cobra.Command {
 }
 
 func (p *page) signs() {
-	for _, s := range raftdiag.Signs() {
+	for _, s := range model.Signs() {
 		p.hanging(fmt.Sprintf("  %-20s ", s.Name), strings.Repeat(" ", 23), s.Doc)
 	}
 	p.line("")
-	p.hanging("Troubles: ", "  ", strings.Join(raftdiag.Troubles(), ", "))
-	p.hanging("Holes: ", "  ", strings.Join(parser.Holes(raftdiag.SymptomSeen), ", "))
+	p.hanging("Troubles: ", "  ", strings.Join(model.Troubles(), ", "))
+	p.hanging("Holes: ", "  ", strings.Join(parser.Holes(model.SymptomSeen), ", "))
 }
 
 func (p *page) kinds() {
-	for _, k := range raftdiag.Kinds() {
-		if k.Kind == raftdiag.Garbled || k.Kind == raftdiag.SymptomSeen {
+	for _, k := range model.Kinds() {
+		if k.Kind == model.Garbled || k.Kind == model.SymptomSeen {
 			continue
 		}
 		p.hanging(fmt.Sprintf("  %-18s ", k.Name), strings.Repeat(" ", 21), k.Doc)

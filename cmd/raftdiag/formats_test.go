@@ -10,9 +10,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -29,7 +29,7 @@ var homeWords = map[string]map[string]string{
 }
 
 // verb returns the system's term for a kind of event.
-func (h homeGrown) verb(k raftdiag.Kind) string { return "does <" + strings.ToUpper(k.String()) + ">" }
+func (h homeGrown) verb(k model.Kind) string { return "does <" + strings.ToUpper(k.String()) + ">" }
 
 // yaml describes the system's log.
 func (h homeGrown) yaml() string {
@@ -55,8 +55,8 @@ func (h homeGrown) yaml() string {
 	words("node", "node")
 	words("state", "state")
 	b.WriteString("    rules:\n")
-	for _, k := range raftdiag.Kinds() {
-		if k.Kind == raftdiag.SymptomSeen || k.Kind == raftdiag.Garbled {
+	for _, k := range model.Kinds() {
+		if k.Kind == model.SymptomSeen || k.Kind == model.Garbled {
 			continue
 		}
 		fmt.Fprintf(&b, "      - text: %q\n        kind: %s\n        keys: {", h.verb(k.Kind), k.Name)
@@ -79,10 +79,10 @@ func set(m map[string]string) map[string]bool {
 	return out
 }
 
-func (h homeGrown) name(n raftdiag.NodeID) string { return homeWords["node"][n.String()] }
+func (h homeGrown) name(n model.NodeID) string { return homeWords["node"][n.String()] }
 
 // line formats an event.
-func (h homeGrown) line(e *raftdiag.Event) string {
+func (h homeGrown) line(e *model.Event) string {
 	var b strings.Builder
 	b.WriteString(e.Time.Time().Format("2006-01-02 15h04m05.000000000") + "; ")
 	if h.names {
@@ -91,41 +91,41 @@ func (h homeGrown) line(e *raftdiag.Event) string {
 	b.WriteString(h.verb(e.Kind) + " @")
 	field := func(hole, value string) { fmt.Fprintf(&b, " my_%s=%s", hole, value) }
 	field("group", e.Group)
-	ids := func(list []raftdiag.NodeID) string { return strings.ReplaceAll(fmt.Sprint(list), " ", ",") }
-	for _, f := range raftdiag.FieldList() {
+	ids := func(list []model.NodeID) string { return strings.ReplaceAll(fmt.Sprint(list), " ", ",") }
+	for _, f := range model.FieldList() {
 		if !e.Has(f.Bit) {
 			continue
 		}
 		switch f.Bit {
-		case raftdiag.HasType:
+		case model.HasType:
 			field("type", homeWords["type"][e.Type.String()])
-		case raftdiag.HasRole:
+		case model.HasRole:
 			field("role", homeWords["role"][e.Role.String()])
-		case raftdiag.HasOldRole:
+		case model.HasOldRole:
 			field("old_role", homeWords["role"][e.OldRole.String()])
-		case raftdiag.HasProgressState:
+		case model.HasProgressState:
 			field("state", homeWords["state"][e.Progress.State.String()])
-		case raftdiag.HasFrom:
-			if e.Kind != raftdiag.Sent {
+		case model.HasFrom:
+			if e.Kind != model.Sent {
 				field("from", h.name(e.From))
 			}
-		case raftdiag.HasTo:
-			if e.Kind != raftdiag.Received {
+		case model.HasTo:
+			if e.Kind != model.Received {
 				field("to", h.name(e.To))
 			}
-		case raftdiag.HasPeer:
+		case model.HasPeer:
 			field("peer", h.name(e.Peer))
-		case raftdiag.HasVote:
+		case model.HasVote:
 			field("vote", nameOrZero(h, e.Vote))
-		case raftdiag.HasLead:
+		case model.HasLead:
 			field("lead", nameOrZero(h, e.Lead))
-		case raftdiag.HasReject:
+		case model.HasReject:
 			field("accept", fmt.Sprint(!e.Reject))
-		case raftdiag.HasDuration:
+		case model.HasDuration:
 			field("dur", e.Duration.String())
-		case raftdiag.HasText:
+		case model.HasText:
 			field("text", fmt.Sprintf("%q", e.Text))
-		case raftdiag.HasConfig:
+		case model.HasConfig:
 			field("voters", ids(e.Config.Voters))
 			field("outgoing", ids(e.Config.VotersOutgoing))
 			field("learners", ids(e.Config.Learners))
@@ -136,7 +136,7 @@ func (h homeGrown) line(e *raftdiag.Event) string {
 	return b.String() + "\n"
 }
 
-func nameOrZero(h homeGrown, n raftdiag.NodeID) string {
+func nameOrZero(h homeGrown, n model.NodeID) string {
 	if n == 0 {
 		return "0"
 	}
@@ -144,7 +144,7 @@ func nameOrZero(h homeGrown, n raftdiag.NodeID) string {
 }
 
 // jsonField returns the JSON value of an event's field.
-func jsonField(e *raftdiag.Event, key string) string {
+func jsonField(e *model.Event, key string) string {
 	_, rest, _ := strings.Cut(string(e.AppendJSON(nil)), `"`+key+`":`)
 	return rest[:strings.IndexAny(rest, ",}")]
 }
@@ -182,12 +182,12 @@ func TestHomeGrown(t *testing.T) {
 				}
 				var mu sync.Mutex
 				logs := map[string]*strings.Builder{}
-				res, err := parser.Read(context.Background(), []string{original}, parser.Options{Workers: 1, Open: func(source string, _ int) func(*raftdiag.Event) {
+				res, err := parser.Read(context.Background(), []string{original}, parser.Options{Workers: 1, Open: func(source string, _ int) func(*model.Event) {
 					b := &strings.Builder{}
 					mu.Lock()
 					logs[filepath.Base(source)] = b
 					mu.Unlock()
-					return func(e *raftdiag.Event) { b.WriteString(h.line(e)) }
+					return func(e *model.Event) { b.WriteString(h.line(e)) }
 				}})
 				if err != nil {
 					t.Fatal(err)

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FuzzAnalyze analyzes two arbitrary logs, separated by a line of dashes, and renders every report format.
@@ -40,7 +40,7 @@ func FuzzAnalyze(f *testing.F) {
 
 // linesOfAny counts the lines of arbitrary text, splitting at CR if there is no LF. If the report counts records instead,
 // any number from two to half the size in bytes is accepted.
-func linesOfAny(r *raftdiag.Report, in raftdiag.Input, data []byte) int64 {
+func linesOfAny(r *model.Report, in model.Input, data []byte) int64 {
 	if slices.ContainsFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, in.Source+" has all its records on one line") }) {
 		return min(max(in.Lines, 2), int64(len(data)/2))
 	}

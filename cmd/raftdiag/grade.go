@@ -16,7 +16,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
@@ -25,6 +24,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -435,7 +435,7 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 	if pairs {
 		got.Pairs = pairsOf(r.Timelines, dir)
 	}
-	if minimize && got.Report.Verdict != nil && *got.Report.Verdict != raftdiag.Healthy {
+	if minimize && got.Report.Verdict != nil && *got.Report.Verdict != model.Healthy {
 		got.Evidence, err = minimizeEvidence(ctx, r, q, got.Report)
 	}
 	return got, err
@@ -445,7 +445,7 @@ func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) 
 var labEffort = evidence.Effort{Analyses: 300, Time: 24 * time.Hour}
 
 // minimizeEvidence measures the smallest set of lines found to reproduce the report's verdict.
-func minimizeEvidence(ctx context.Context, r *analysis.Logs, q analysis.Query, rep *raftdiag.Report) (*lab.Evidence, error) {
+func minimizeEvidence(ctx context.Context, r *analysis.Logs, q analysis.Query, rep *model.Report) (*lab.Evidence, error) {
 	dir, err := abort.MkdirTemp("raftdiag-few-*")
 	if err != nil {
 		return nil, err
@@ -469,7 +469,7 @@ func minimizeEvidence(ctx context.Context, r *analysis.Logs, q analysis.Query, r
 
 // pairsOf lists the sends and receives that the timelines matched with each other.
 func pairsOf(all *timeline.Timelines, dir string) (list []lab.Pair) {
-	position := func(l *timeline.Lane, i int32) raftdiag.Position {
+	position := func(l *timeline.Lane, i int32) model.Position {
 		p := l.Event(int(i)).Pos
 		p.Source = filepath.ToSlash(strings.TrimPrefix(strings.TrimPrefix(p.Source, dir), string(filepath.Separator)))
 		return p

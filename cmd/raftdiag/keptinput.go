@@ -15,7 +15,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
@@ -23,6 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -142,7 +142,7 @@ func (k *keptInput) readRest(ctx context.Context, refusal error, w io.Writer) {
 
 // saveAfterError saves the copy if the user has asked for it, and says so on w. k may be nil.
 func (k *keptInput) saveAfterError(w io.Writer) {
-	if _, err := k.saveFor(&raftdiag.Report{}, nil, w); err != nil {
+	if _, err := k.saveFor(&model.Report{}, nil, w); err != nil {
 		fmt.Fprintf(w, "raftdiag: warning: %s\n", report.Safe(err.Error()))
 	}
 }
@@ -165,8 +165,8 @@ func (k *keptInput) end() {
 
 // saveFor saves the copy if the user has asked for it, or the report has a finding. It says so on w, and returns the inputs with the
 // file in place of standard input. k may be nil.
-func (k *keptInput) saveFor(r *raftdiag.Report, inputs []string, w io.Writer) ([]string, error) {
-	hasFinding := r.Answer != nil && r.Answer.State != raftdiag.Fine
+func (k *keptInput) saveFor(r *model.Report, inputs []string, w io.Writer) ([]string, error) {
+	hasFinding := r.Answer != nil && r.Answer.State != model.Fine
 	if k == nil || k.path == "" && !hasFinding {
 		return inputs, nil
 	}

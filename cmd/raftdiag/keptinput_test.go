@@ -11,20 +11,20 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
-	reportWithFinding = &raftdiag.Report{Answer: &raftdiag.Answer{State: raftdiag.Down}}
-	healthyReport     = &raftdiag.Report{Answer: &raftdiag.Answer{State: raftdiag.Fine}}
+	reportWithFinding = &model.Report{Answer: &model.Answer{State: model.Down}}
+	healthyReport     = &model.Report{Answer: &model.Answer{State: model.Fine}}
 )
 
 // pipeThrough reads q's input to its end, and returns the input that the commands under "More" then name.
-func pipeThrough(t *testing.T, q analysis.Query, flag string, isOnTerminal bool, r *raftdiag.Report) string {
+func pipeThrough(t *testing.T, q analysis.Query, flag string, isOnTerminal bool, r *model.Report) string {
 	t.Helper()
 	q.Inputs, q.Stdin = []string{"2=-"}, strings.NewReader("one\ntwo")
 	kept, err := keepInput(&q, flag, isOnTerminal)

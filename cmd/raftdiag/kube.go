@@ -16,7 +16,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer/inpod"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
@@ -25,6 +24,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/collect"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -55,7 +55,7 @@ func addPluginCommand(root *cobra.Command, args []string) []string {
 // A kubeRun is one run of the command kube.
 type kubeRun struct {
 	options  collect.Options
-	system   raftdiag.System // empty for all
+	system   model.System // empty for all
 	isDryRun bool
 	isAll    bool // --all-namespaces was given
 	isFull   bool
@@ -329,7 +329,7 @@ func (k *kubeRun) answer(ctx context.Context, c collect.Cluster) error {
 
 	const quiet = true // the script has already listed the failed requests
 	return runAnalyze(ctx, analysis.Query{Inputs: []string{c.Folder}}, window{}, []output{{format: format}}, "",
-		failLevel(raftdiag.Undecided), k.out, k.errOut, quiet, k.color, k.extras)
+		failLevel(model.Undecided), k.out, k.errOut, quiet, k.color, k.extras)
 }
 
 // forbiddenPattern matches the verb and the resource in the API server's refusal.

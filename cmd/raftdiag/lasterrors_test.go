@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -54,7 +54,7 @@ func TestScreenSaysNoLessThanTail(t *testing.T) {
 
 		for _, f := range c.files {
 			lines := strings.Split(strings.TrimRight(string(f.Data), "\n"), "\n")
-			isRead := func(in raftdiag.Input) bool { return in.Source == f.Name && !in.IsPassedOver }
+			isRead := func(in model.Input) bool { return in.Source == f.Name && !in.IsPassedOver }
 			if !slices.ContainsFunc(r.Inputs, isRead) || !slices.ContainsFunc(lines[max(len(lines)-tailLength, 0):], alarmingLine.MatchString) {
 				continue
 			}
@@ -73,15 +73,15 @@ func TestScreenSaysNoLessThanTail(t *testing.T) {
 }
 
 // owesLastErrors reports whether a report's screen must quote errors. That of a trace or a panic shows the code instead.
-func owesLastErrors(r *raftdiag.Report) bool {
+func owesLastErrors(r *model.Report) bool {
 	a := r.Answer
 	if a == nil {
-		return !slices.ContainsFunc(r.Inputs, func(in raftdiag.Input) bool { return in.WithoutRaft != nil })
+		return !slices.ContainsFunc(r.Inputs, func(in model.Input) bool { return in.WithoutRaft != nil })
 	}
-	isOfCode := func(g raftdiag.Group) bool {
+	isOfCode := func(g model.Group) bool {
 		return g.Replay != nil || g.TestRun.Failure != nil && g.TestRun.Failure.IsPanic
 	}
-	return a.State != raftdiag.Fine && len(a.Deviations) == 0 && !slices.ContainsFunc(r.Groups, isOfCode)
+	return a.State != model.Fine && len(a.Deviations) == 0 && !slices.ContainsFunc(r.Groups, isOfCode)
 }
 
 // quotesAlarm reports whether a screen cites an alarming line of a file or the record that it belongs to, or says that another
@@ -107,7 +107,7 @@ func quotesAlarm(screen, name string, lines []string) bool {
 
 // checkErrorsAreWhole fails if the screen cites a last error without all of its message. Of a stack trace, the innermost
 // exception is enough.
-func checkErrorsAreWhole(t *testing.T, name string, r *raftdiag.Report, screen string) {
+func checkErrorsAreWhole(t *testing.T, name string, r *model.Report, screen string) {
 	t.Helper()
 	squeeze := func(text string) string { return strings.Join(strings.Fields(text), "") }
 

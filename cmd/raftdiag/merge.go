@@ -9,12 +9,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/steps"
@@ -160,7 +160,7 @@ func readPartials(names []string) ([]*steps.Partial, error) {
 
 // mergeParts builds the report, and the lanes and picture if an output needs them.
 func mergeParts(ctx context.Context, dirs []string, partials []*steps.Partial, o steps.MergeOptions,
-	w window, outs []output, showsPayloads bool) (r *raftdiag.Report, drawn *picture.Model, err error) {
+	w window, outs []output, showsPayloads bool) (r *model.Report, drawn *picture.Model, err error) {
 	scans, _, err := scanDirs(dirs)
 	if err != nil {
 		return nil, nil, err

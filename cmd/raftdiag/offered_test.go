@@ -12,9 +12,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -94,7 +94,7 @@ func runInShells(t *testing.T, lines []string, check func(shell string, calls []
 func TestAllCommandsRunInShells(t *testing.T) {
 	sweep.OnlyFull(t)
 	var lines []string
-	for _, s := range append(raftdiag.Systems(), raftdiag.SystemInfo{}) {
+	for _, s := range append(model.Systems(), model.SystemInfo{}) {
 		for _, c := range remedies.Commands(s.System) {
 			lines = append(lines, c.Run)
 		}
@@ -106,8 +106,8 @@ func TestAllCommandsRunInShells(t *testing.T) {
 			}
 		}
 		for _, name := range shellNames {
-			r := &raftdiag.Report{System: s.System, Groups: []raftdiag.Group{{Group: "%2F_" + name, Nodes: []raftdiag.NodeState{{Node: name, Also: []string{name + ":2380"}}},
-				Episodes: []raftdiag.Episode{{Impact: raftdiag.Blocked, Causes: []raftdiag.Cause{{Name: "log-lost", Nodes: []string{name}}, {Name: "partition", Nodes: []string{name}}, {Name: "no-leader"}}}}}}}
+			r := &model.Report{System: s.System, Groups: []model.Group{{Group: "%2F_" + name, Nodes: []model.NodeState{{Node: name, Also: []string{name + ":2380"}}},
+				Episodes: []model.Episode{{Impact: model.Blocked, Causes: []model.Cause{{Name: "log-lost", Nodes: []string{name}}, {Name: "partition", Nodes: []string{name}}, {Name: "no-leader"}}}}}}}
 			remedies.Advise(r, nil)
 			lines = append(lines, commandsOf(&r.Groups[0])...)
 		}
@@ -119,7 +119,7 @@ func TestAllCommandsRunInShells(t *testing.T) {
 	})
 }
 
-func commandsOf(g *raftdiag.Group) (runs []string) {
+func commandsOf(g *model.Group) (runs []string) {
 	if g.Answer != nil {
 		for _, s := range g.Answer.Steps {
 			runs = append(runs, s.Run...)
@@ -170,7 +170,7 @@ func TestOfferedLines(t *testing.T) {
 			_ = cmd.Execute() // a fault is an exit code
 			return out.String()
 		}
-		var r raftdiag.Report
+		var r model.Report
 		if err := json.Unmarshal([]byte(analyze("-o", "json")), &r); err != nil || len(r.Groups) == 0 {
 			t.Fatalf("%q: no report: %v", name, err)
 		}

@@ -3,8 +3,8 @@ package main_test
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // However much the lines look like a network fault, a majority that has exited comes first.
@@ -15,7 +15,7 @@ func TestMajorityDownOutranksNetwork(t *testing.T) {
 			logs[i].Data = append(logs[i].Data, "panic: runtime error: index out of range [3] with length 3\n"...)
 		}
 		a := analyze(t, caseFile{files: logs}.write(t), nil, ".").report.Answer
-		if a.State != raftdiag.Down || a.Cause == nil || !causes.Has(*a.Cause, causes.NodeIsDown) {
+		if a.State != model.Down || a.Cause == nil || !causes.Has(*a.Cause, causes.NodeIsDown) {
 			t.Errorf("%s: %s: %s %s", name, a.State, a.Headline, a.Because)
 		}
 	}

@@ -17,13 +17,13 @@ import (
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -32,19 +32,19 @@ import (
 var formats = []struct {
 	name  string
 	doc   string
-	write func(w io.Writer, r *raftdiag.Report, o report.Options) error
+	write func(w io.Writer, r *model.Report, o report.Options) error
 }{
 	{"text", "every finding as text; on standard output only the first screen, unless --full is set", report.Text},
 	{"summary", "the first screen only", report.Brief},
 	{"json", "for programs; see docs/report.schema.json",
-		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JSON(w, r) }},
+		func(w io.Writer, r *model.Report, _ report.Options) error { return report.JSON(w, r) }},
 	{"markdown", "a post-mortem of about one page, with the full report folded; fits in a pull request comment", writePostMortem},
 	{"html", "an interactive view of the traffic between the nodes, with the evidence; a single file that works offline",
-		func(w io.Writer, r *raftdiag.Report, _ report.Options) error {
+		func(w io.Writer, r *model.Report, _ report.Options) error {
 			return picture.Write(w, picture.Build(picture.Input{Report: r}))
 		}},
 	{"junit", "JUnit XML for CI, with one failure for each failed run or faulty group",
-		func(w io.Writer, r *raftdiag.Report, _ report.Options) error { return report.JUnit(w, r) }},
+		func(w io.Writer, r *model.Report, _ report.Options) error { return report.JUnit(w, r) }},
 	{"github", "GitHub Actions annotations, as workflow commands", report.GitHub},
 	{"sarif", "SARIF 2.1.0, for traced code and logs that are in the repository", report.SARIF},
 }
@@ -58,7 +58,7 @@ func formatNames() []string {
 }
 
 // writeReport writes a report in the named format.
-func writeReport(name string, w io.Writer, r *raftdiag.Report, o report.Options) error {
+func writeReport(name string, w io.Writer, r *model.Report, o report.Options) error {
 	for _, f := range formats {
 		if f.name == name {
 			return f.write(w, r, o)
@@ -152,7 +152,7 @@ func isEmptiedByShell(path string) bool {
 }
 
 // sourcesOf returns the logs that r was made from. They include those that an input refers to, such as the traces of a test.
-func sourcesOf(r *raftdiag.Report) overwrite.Inputs {
+func sourcesOf(r *model.Report) overwrite.Inputs {
 	var in overwrite.Inputs
 	for _, input := range r.Inputs {
 		in.Found = append(in.Found, input.Source)

@@ -5,9 +5,9 @@ import (
 	"errors"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/status"
 	"github.com/raftdiag/raftdiag/systems"
@@ -56,13 +56,13 @@ func systemNames(packs systems.Set) []string {
 }
 
 // systemNamed looks up a system by name, ignoring case.
-func systemNamed(name string, packs systems.Set) (raftdiag.System, error) {
+func systemNamed(name string, packs systems.Set) (model.System, error) {
 	names := systemNames(packs)
 	for _, known := range names {
 		if strings.EqualFold(known, name) {
-			return raftdiag.System(known), nil
+			return model.System(known), nil
 		}
 	}
-	return raftdiag.UnknownSystem, exit.Usagef("unknown system %q%s",
+	return model.UnknownSystem, exit.Usagef("unknown system %q%s",
 		name, cmp.Or(didYouMean(name, names), " (hint: raftdiag explain systems lists them)"))
 }

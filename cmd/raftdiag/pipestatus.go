@@ -12,7 +12,6 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
@@ -23,6 +22,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/watch"
 )
@@ -39,7 +39,7 @@ func (m *meter) showPipeStatus(ctx context.Context, q *analysis.Query, w window)
 
 	line := &statusLine{w: m.w}
 	query := *q
-	diagnose := func(ctx context.Context, lines, head []byte) *raftdiag.Answer {
+	diagnose := func(ctx context.Context, lines, head []byte) *model.Answer {
 		r := reportSoFar(ctx, query, w, lines, head)
 		if r == nil || ctx.Err() != nil { // it may have read only some of the lines
 			return nil
@@ -62,7 +62,7 @@ func isRegularFile(r io.Reader) bool {
 }
 
 // reportSoFar returns what analyze would report if the pipe ended after lines, or nil. head is as for a pipestatus.Diagnoser.
-func reportSoFar(ctx context.Context, q analysis.Query, w window, lines, head []byte) *raftdiag.Report {
+func reportSoFar(ctx context.Context, q analysis.Query, w window, lines, head []byte) *model.Report {
 	// Without its start, the output of several tests would be read as the log of one cluster.
 	if head != nil && (gotest.Begins(head) || gotest.IsPreamble(head)) {
 		return nil
@@ -90,7 +90,7 @@ func reportSoFar(ctx context.Context, q analysis.Query, w window, lines, head []
 }
 
 // diagnosePiped returns the report on q, or nil. The final analysis reports any error that lasts.
-func diagnosePiped(ctx context.Context, q analysis.Query) *raftdiag.Report {
+func diagnosePiped(ctx context.Context, q analysis.Query) *model.Report {
 	tests, release, err := testrun.DiagnoseOutputs(ctx, &q, "")
 	defer release()
 
@@ -109,7 +109,7 @@ func diagnosePiped(ctx context.Context, q analysis.Query) *raftdiag.Report {
 	if ctx.Err() != nil {
 		return nil
 	}
-	r, _ := logs.DiagnoseThen(ctx, q, func(*analysis.Logs, *raftdiag.Report) error { return nil })
+	r, _ := logs.DiagnoseThen(ctx, q, func(*analysis.Logs, *model.Report) error { return nil })
 	return r
 }
 
@@ -119,12 +119,12 @@ type statusLine struct {
 	isShown bool
 
 	mu        sync.Mutex // guards the fields below, which the diagnosis sets
-	report    *raftdiag.Report
+	report    *model.Report
 	announcer watch.Announcer
 }
 
 // observe takes the newest report. isPartial says that it lacks the oldest lines.
-func (l *statusLine) observe(r *raftdiag.Report, isPartial bool) {
+func (l *statusLine) observe(r *model.Report, isPartial bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.report = r
@@ -143,8 +143,8 @@ func (l *statusLine) show(s pipestatus.Status) {
 	}
 	if s.Answer != nil && l.report != nil && screen.IsOutdated(l.report, s.Answer, s.Quiet) {
 		outdated := answer.Subject{Topic: answer.Undecided, Says: screen.SayOutdated(s.Quiet)}
-		s.Answer, s.Quiet = &raftdiag.Answer{}, 0
-		answer.Conclude(s.Answer, &raftdiag.Group{}, outdated)
+		s.Answer, s.Quiet = &model.Answer{}, 0
+		answer.Conclude(s.Answer, &model.Group{}, outdated)
 	}
 
 	// Text that wraps cannot be erased, so leave room for the echo of Ctrl-C too.

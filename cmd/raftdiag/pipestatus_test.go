@@ -11,14 +11,14 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/pipestatus"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestFormatStatus(t *testing.T) {
-	down := &raftdiag.Answer{State: raftdiag.Down, Headline: "No quorum: 2 of 3 voters are down."}
+	down := &model.Answer{State: model.Down, Headline: "No quorum: 2 of 3 voters are down."}
 	for _, c := range []struct {
 		status pipestatus.Status
 		width  int
@@ -35,7 +35,7 @@ func TestFormatStatus(t *testing.T) {
 	}
 
 	// A line that wraps or moves the cursor could not be erased.
-	hostile := pipestatus.Status{Answer: &raftdiag.Answer{Headline: "節點\n\x1b[2J節點\rdown"}, Quiet: time.Hour}
+	hostile := pipestatus.Status{Answer: &model.Answer{Headline: "節點\n\x1b[2J節點\rdown"}, Quiet: time.Hour}
 	for width := -3; width < 70; width++ {
 		if got := formatStatus(hostile, width); ansi.StringWidth(got) > max(width, 0) || strings.ContainsAny(got, "\n\r\x1b") {
 			t.Errorf("at %d columns: %q", width, got)
@@ -81,7 +81,7 @@ func TestAnswerSoFar(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	answerSoFar := func(ctx context.Context, q analysis.Query, w window, lines, head []byte) *raftdiag.Answer {
+	answerSoFar := func(ctx context.Context, q analysis.Query, w window, lines, head []byte) *model.Answer {
 		if r := reportSoFar(ctx, q, w, lines, head); r != nil {
 			return r.Answer
 		}

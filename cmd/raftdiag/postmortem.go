@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -21,7 +21,7 @@ func stuckWritesFor(outs []output) *analysis.StuckWrites {
 
 // writePostMortem writes the Markdown report. It is read on another machine, so its command names the files below the working
 // directory by relative paths.
-func writePostMortem(w io.Writer, r *raftdiag.Report, o report.Options) error {
+func writePostMortem(w io.Writer, r *model.Report, o report.Options) error {
 	if dir, err := os.Getwd(); err == nil {
 		o.Arguments = relativeTo(dir, o.Arguments)
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -56,10 +56,10 @@ func TestProbesAreRead(t *testing.T) {
 
 func listProbes(t *testing.T) map[string]remedies.Command {
 	all := map[string]remedies.Command{}
-	for _, c := range remedies.Commands(raftdiag.UnknownSystem) {
+	for _, c := range remedies.Commands(model.UnknownSystem) {
 		all[c.Run] = c
 	}
-	for _, s := range raftdiag.Systems() {
+	for _, s := range model.Systems() {
 		for _, c := range remedies.Commands(s.System) {
 			all[c.Run] = c
 		}

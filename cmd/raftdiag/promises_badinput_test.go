@@ -19,10 +19,10 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -96,11 +96,11 @@ func changed(whole []byte, list []change) []byte {
 // checkLineCounts fails unless every line is counted and the output size is bounded by the input size.
 func checkLineCounts(t tester, files []logFile) {
 	t.Helper()
-	checkLineCountsBy(t, files, func(_ *raftdiag.Report, _ raftdiag.Input, data []byte) int64 { return int64(len(lines(data))) })
+	checkLineCountsBy(t, files, func(_ *model.Report, _ model.Input, data []byte) int64 { return int64(len(lines(data))) })
 }
 
 // checkLineCountsBy is checkLineCounts with a custom line counter.
-func checkLineCountsBy(t tester, files []logFile, count func(r *raftdiag.Report, in raftdiag.Input, data []byte) int64) {
+func checkLineCountsBy(t tester, files []logFile, count func(r *model.Report, in model.Input, data []byte) int64) {
 	t.Helper()
 	r := diagnosed(t, files)
 	for _, in := range r.Inputs {
@@ -275,7 +275,7 @@ func checkSafeOutputs(t tester, inputs []string, dir string, width int) {
 		harmless(t, format.name, text)
 		switch format.name {
 		case "json":
-			if err := json.Unmarshal(b.Bytes(), &raftdiag.Report{}); err != nil {
+			if err := json.Unmarshal(b.Bytes(), &model.Report{}); err != nil {
 				t.Fatal(err)
 			}
 		case "junit":
@@ -459,7 +459,7 @@ func unread(t tester, inputs []string, piped []byte, reportSchema *jsonschema.Sc
 		}
 		if format == "json" {
 			fits(t, reportSchema, out.Bytes())
-			var r raftdiag.Report
+			var r model.Report
 			if err := json.Unmarshal(out.Bytes(), &r); err != nil || r.Verdict != nil {
 				t.Fatalf("verdict %s, %v", value(r.Verdict), err)
 			}

@@ -24,10 +24,10 @@ import (
 	"github.com/klauspost/compress/zstd"
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -352,7 +352,7 @@ func checkInterleaving(t tester, tr *trial, r *lab.Run) {
 // below reports whether l continues the block of lines above it.
 func below(l lab.Line, above []lab.Line) bool {
 	last := above[len(above)-1]
-	if l.Kind == raftdiag.EntryCommitted && above[0].Kind == raftdiag.Committed {
+	if l.Kind == model.EntryCommitted && above[0].Kind == model.Committed {
 		return true
 	}
 	return last.Number == 0 || l.Kind == last.Kind && above[0].Number == 0 && l.Number > 0 && l.Event.Group == last.Event.Group
@@ -408,13 +408,13 @@ func checkClocks(t tester, tr *trial, r *lab.Run) {
 	said := slices.Clone(r.Events)
 	for i := range said {
 		if w := &said[i]; w.Node == node {
-			w.Time = raftdiag.Stamp(now[shown(w)])
+			w.Time = model.Stamp(now[shown(w)])
 		}
 	}
 	before, after := printed(r), written(r, r.Style.Print(said))
 	was, is := eventsByFile(t, before), eventsByFile(t, after)
 	for _, f := range before {
-		for _, list := range [][]raftdiag.Event{was[f.name], is[f.name]} {
+		for _, list := range [][]model.Event{was[f.name], is[f.name]} {
 			for i := range list {
 				list[i].Time = 0
 			}
@@ -427,9 +427,9 @@ func checkClocks(t tester, tr *trial, r *lab.Run) {
 }
 
 // eventsByFile are the events of each file.
-func eventsByFile(t tester, files []logFile) map[string][]raftdiag.Event {
+func eventsByFile(t tester, files []logFile) map[string][]model.Event {
 	t.Helper()
-	events := map[string][]raftdiag.Event{}
+	events := map[string][]model.Event{}
 	withFiles(t, files, func(inputs []string) {
 		name := map[string]string{}
 		for i, in := range inputs {
@@ -437,8 +437,8 @@ func eventsByFile(t tester, files []logFile) map[string][]raftdiag.Event {
 		}
 		r, err := parser.Read(context.Background(), inputs, parser.Options{
 			Workers: 1,
-			Open: func(source string, _ int) func(*raftdiag.Event) {
-				return func(e *raftdiag.Event) {
+			Open: func(source string, _ int) func(*model.Event) {
+				return func(e *model.Event) {
 					c := *e
 					c.Text, c.Writer, c.Group = strings.Clone(c.Text), strings.Clone(c.Writer), strings.Clone(c.Group)
 					if c.Config != nil {
@@ -651,11 +651,11 @@ func checkCutting(t tester, tr *trial, r *lab.Run) {
 
 // kindOf returns the kind of an event, including the type of a message. It returns "" for failures, whose absence is not a
 // gap in the log.
-func kindOf(e *raftdiag.Event) string {
+func kindOf(e *model.Event) string {
 	if failures[e.Kind] {
 		return ""
 	}
-	if e.Has(raftdiag.HasType) {
+	if e.Has(model.HasType) {
 		return e.Kind.String() + " " + e.Type.String()
 	}
 	return e.Kind.String()
@@ -694,7 +694,7 @@ func checkTruth(t tester, _ *trial, r *lab.Run) {
 	}
 	events := eventsByFile(t, files)
 	for _, f := range laid {
-		at := map[int64][]raftdiag.Event{}
+		at := map[int64][]model.Event{}
 		for _, e := range events[f.Name] {
 			at[e.Pos.Line] = append(at[e.Pos.Line], e)
 		}
@@ -708,10 +708,10 @@ func checkTruth(t tester, _ *trial, r *lab.Run) {
 }
 
 // findMismatch describes how the parsed events of a line differ from the emitted one.
-func findMismatch(look *lab.Style, l lab.Line, got []raftdiag.Event) string {
+func findMismatch(look *lab.Style, l lab.Line, got []model.Event) string {
 	if l.Number == 0 {
 		for _, e := range got {
-			if e.Kind != raftdiag.Outgoing || e.Group != l.Event.Group {
+			if e.Kind != model.Outgoing || e.Group != l.Event.Group {
 				return "a header states something of its own"
 			}
 		}
@@ -721,7 +721,7 @@ func findMismatch(look *lab.Style, l lab.Line, got []raftdiag.Event) string {
 		return fmt.Sprintf("%d events and not one", len(got))
 	}
 	e, said := &got[0], l.Event
-	fields := func(e *raftdiag.Event) (m map[string]json.RawMessage) {
+	fields := func(e *model.Event) (m map[string]json.RawMessage) {
 		if err := json.Unmarshal(e.AppendJSON(nil), &m); err != nil {
 			return nil
 		}
@@ -732,7 +732,7 @@ func findMismatch(look *lab.Style, l lab.Line, got []raftdiag.Event) string {
 		return m
 	}
 	is, want := fields(e), fields(said)
-	stamped := look.Voice != "text" || look.Prefix != "bare" && said.Kind != raftdiag.Panicked
+	stamped := look.Voice != "text" || look.Prefix != "bare" && said.Kind != model.Panicked
 	grain := look.Grain
 	if look.Voice == "slogtext" {
 		grain = max(grain, time.Millisecond) // the resolution of slog's text handler
@@ -767,9 +767,9 @@ func checkRoundTrip(t tester, _ *trial, r *lab.Run) {
 	files := printed(r)
 	for name, list := range eventsByFile(t, files) {
 		for _, e := range list {
-			e.Pos = raftdiag.Position{Source: name, Line: e.Pos.Line}
+			e.Pos = model.Position{Source: name, Line: e.Pos.Line}
 			raw := e.AppendJSON(nil)
-			var back raftdiag.Event
+			var back model.Event
 			if err := json.Unmarshal(raw, &back); err != nil {
 				t.Fatalf("%v in %s", err, raw)
 			}
@@ -788,7 +788,7 @@ func checkRoundTrip(t tester, _ *trial, r *lab.Run) {
 		if err := report.JSON(&b, whole); err != nil {
 			t.Fatal(err)
 		}
-		var back raftdiag.Report
+		var back model.Report
 		if err := json.Unmarshal(b.Bytes(), &back); err != nil {
 			t.Fatal(err)
 		}
@@ -843,7 +843,7 @@ func checkQuiet(t tester, tr *trial, r *lab.Run) {
 		files = append(files, all[i])
 	}
 	rep := diagnosed(t, files)
-	if names := sortedKeys(everConfirmed(rep)); len(names) > 0 || rep.Verdict == nil || *rep.Verdict == raftdiag.Unsafe || *rep.Verdict == raftdiag.Fault {
+	if names := sortedKeys(everConfirmed(rep)); len(names) > 0 || rep.Verdict == nil || *rep.Verdict == model.Unsafe || *rep.Verdict == model.Fault {
 		t.Fatalf("%d of %d logs: confirmed %v\n%s", len(files), len(all), names, gist(rep, everything))
 	}
 }
@@ -869,13 +869,13 @@ func checkHostile(t tester, tr *trial, r *lab.Run) {
 		if in("group") && w.Group == r.Config.Names[0] {
 			w.Group += tr.Texts[0]
 		}
-		if in("text") && w.Has(raftdiag.HasText) {
+		if in("text") && w.Has(model.HasText) {
 			w.Text = tr.Texts[1] + w.Text
 		}
 	}
 	if in("text") {
 		last := said[len(said)-1]
-		last.Event = raftdiag.Event{Kind: raftdiag.Panicked, Set: raftdiag.HasText, Node: last.Event.Node, Group: last.Group, Time: last.Time, Text: tr.Texts[1]}
+		last.Event = model.Event{Kind: model.Panicked, Set: model.HasText, Node: last.Event.Node, Group: last.Group, Time: last.Time, Text: tr.Texts[1]}
 		said = append(said, last)
 	}
 	files := written(r, r.Style.Print(said))

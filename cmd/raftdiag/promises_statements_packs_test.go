@@ -8,8 +8,8 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -18,7 +18,7 @@ import (
 
 // A packText is the message of a sample, without its envelopes.
 type packText struct {
-	pack      raftdiag.System
+	pack      model.System
 	text      string
 	isRoutine bool // it is no warning, and reports neither an error nor an exit
 }
@@ -48,7 +48,7 @@ var listPackTexts = sync.OnceValue(func() (packs [][]packText) {
 	return packs
 })
 
-func newPackText(pack raftdiag.System, line string) packText {
+func newPackText(pack model.System, line string) packText {
 	var formats *parser.Described
 	whole, _ := formats.ReadLine(line)
 	x := packText{pack, formats.ReadMessage(line), isRoutine(whole.Event.Symptom)}
@@ -60,8 +60,8 @@ func newPackText(pack raftdiag.System, line string) packText {
 	return x
 }
 
-func isRoutine(y *raftdiag.Symptom) bool {
-	return y != nil && y.Level < raftdiag.Warn && y.Trouble == 0 && y.Sign != raftdiag.Died
+func isRoutine(y *model.Symptom) bool {
+	return y != nil && y.Level < model.Warn && y.Trouble == 0 && y.Sign != model.Died
 }
 
 // drawPackTexts returns one text of each pack, among those that accept takes.
@@ -96,7 +96,7 @@ func checkAnyLines(t tester, seed uint64, logs statementlog.Logs, want *reading)
 		}
 
 		for _, in := range got.report.Inputs {
-			if in.System != raftdiag.UnknownSystem && in.System != want.report.System && !(hasLibraries && in.System.IsLibrary()) {
+			if in.System != model.UnknownSystem && in.System != want.report.System && !(hasLibraries && in.System.IsLibrary()) {
 				t.Fatalf("got the system %q, want %q, beside %q", in.System, want.report.System, texts)
 			}
 		}
@@ -105,7 +105,7 @@ func checkAnyLines(t tester, seed uint64, logs statementlog.Logs, want *reading)
 
 // compareAdvice describes a difference in the system, the library or the steps, or returns "".
 func (r *reading) compareAdvice(other *reading) string {
-	describe := func(report *raftdiag.Report) string {
+	describe := func(report *model.Report) string {
 		text := fmt.Sprintf("system %q", report.System)
 		for _, g := range report.Groups {
 			text += fmt.Sprintf(", group %q on %q", g.Group, g.Library)

@@ -16,12 +16,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -122,19 +122,19 @@ type reading struct {
 	style      statementlog.Style
 	statements []*statementlog.Line
 	texts      map[*statementlog.Line]string
-	events     map[*statementlog.Line][]raftdiag.Event // without position and writer
-	report     *raftdiag.Report
-	ids        map[string]raftdiag.NodeID // by the name in the logs
+	events     map[*statementlog.Line][]model.Event // without position and writer
+	report     *model.Report
+	ids        map[string]model.NodeID // by the name in the logs
 }
 
 func readStatements(t tester, folder string, logs statementlog.Logs, style statementlog.Style) *reading {
 	t.Helper()
 	r := &reading{
-		style: style, texts: map[*statementlog.Line]string{}, events: map[*statementlog.Line][]raftdiag.Event{},
-		ids: map[string]raftdiag.NodeID{},
+		style: style, texts: map[*statementlog.Line]string{}, events: map[*statementlog.Line][]model.Event{},
+		ids: map[string]model.NodeID{},
 	}
 	for _, log := range logs {
-		r.ids[style.Naming.Name(logs, log.Node)] = raftdiag.NodeID(log.Node)
+		r.ids[style.Naming.Name(logs, log.Node)] = model.NodeID(log.Node)
 	}
 
 	var files []logFile
@@ -152,8 +152,8 @@ func readStatements(t tester, folder string, logs statementlog.Logs, style state
 	keepLogs(t, folder, files)
 
 	var mu sync.Mutex
-	tap := func(source string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) {
+	tap := func(source string, _ int, next func(*model.Event)) func(*model.Event) {
+		return func(e *model.Event) {
 			mu.Lock()
 			l := origins[filepath.Base(source)][e.Pos.Line-1]
 			r.events[l] = append(r.events[l], r.normalize(*e))
@@ -187,18 +187,18 @@ func keepLogs(t tester, folder string, files []logFile) {
 }
 
 // normalize removes from an event what may differ between styles, and restores the simulator's IDs.
-func (r *reading) normalize(e raftdiag.Event) raftdiag.Event {
-	e.Pos, e.Writer, e.Trace.Names = raftdiag.Position{}, "", nil
+func (r *reading) normalize(e model.Event) model.Event {
+	e.Pos, e.Writer, e.Trace.Names = model.Position{}, "", nil
 
-	restore := func(printed raftdiag.NodeID) raftdiag.NodeID {
+	restore := func(printed model.NodeID) model.NodeID {
 		for name, id := range r.ids {
-			if printed.String() == name || printed == raftdiag.HashName(name) {
+			if printed.String() == name || printed == model.HashName(name) {
 				return id
 			}
 		}
 		return printed
 	}
-	restoreAll := func(printed []raftdiag.NodeID) (ids []raftdiag.NodeID) {
+	restoreAll := func(printed []model.NodeID) (ids []model.NodeID) {
 		for _, id := range printed {
 			ids = append(ids, restore(id))
 		}
@@ -208,7 +208,7 @@ func (r *reading) normalize(e raftdiag.Event) raftdiag.Event {
 
 	e.Node, e.From, e.To, e.Peer, e.Lead = restore(e.Node), restore(e.From), restore(e.To), restore(e.Peer), restore(e.Lead)
 	if e.Config != nil {
-		e.Config = &raftdiag.Config{Voters: restoreAll(e.Config.Voters), Learners: restoreAll(e.Config.Learners)}
+		e.Config = &model.Config{Voters: restoreAll(e.Config.Voters), Learners: restoreAll(e.Config.Learners)}
 	}
 	return e
 }
@@ -216,7 +216,7 @@ func (r *reading) normalize(e raftdiag.Event) raftdiag.Event {
 // compareEvents describes the first statement that gives no event, or other events in the two readings. It returns "" if
 // there is none.
 func (r *reading) compareEvents(other *reading) string {
-	isSame := func(a, b raftdiag.Event) bool {
+	isSame := func(a, b model.Event) bool {
 		if other.style.Prefix.Time == statementlog.TimeOfDay {
 			b.Time = a.Time
 		}

@@ -25,9 +25,9 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -117,7 +117,7 @@ func withFiles(t tester, files []logFile, use func(inputs []string)) {
 }
 
 // diagnosed returns the report on files.
-func diagnosed(t tester, files []logFile) (r *raftdiag.Report) {
+func diagnosed(t tester, files []logFile) (r *model.Report) {
 	t.Helper()
 	withFiles(t, files, func(inputs []string) {
 		var err error
@@ -131,20 +131,20 @@ func diagnosed(t tester, files []logFile) (r *raftdiag.Report) {
 // recorded caches results for the unmodified fixtures, which many laws compare against.
 var recorded struct {
 	sync.Mutex
-	reports map[string]func() (*raftdiag.Report, error)
+	reports map[string]func() (*model.Report, error)
 	events  map[string]func() string
 }
 
 // whole returns the report on the unmodified fixture. It is shared and must not be changed.
-func (f fixture) whole(t tester) *raftdiag.Report {
+func (f fixture) whole(t tester) *model.Report {
 	t.Helper()
 	recorded.Lock()
 	if recorded.reports == nil {
-		recorded.reports = map[string]func() (*raftdiag.Report, error){}
+		recorded.reports = map[string]func() (*model.Report, error){}
 	}
 	once := recorded.reports[f.name]
 	if once == nil {
-		once = sync.OnceValues(func() (r *raftdiag.Report, err error) {
+		once = sync.OnceValues(func() (r *model.Report, err error) {
 			withFiles(t, f.files, func(inputs []string) {
 				r, err = analysis.Diagnose(context.Background(), analysis.Query{Inputs: inputs, Jobs: 1})
 			})
@@ -184,16 +184,16 @@ func (f fixture) eventText(t tester, k int) string {
 }
 
 // eventsOf returns the events of each source in line order, and the sources in the parser's order.
-func eventsOf(t tester, inputs []string, stdin io.Reader) (events map[string][]raftdiag.Event, sources []string) {
+func eventsOf(t tester, inputs []string, stdin io.Reader) (events map[string][]model.Event, sources []string) {
 	t.Helper()
-	events = map[string][]raftdiag.Event{}
+	events = map[string][]model.Event{}
 	orders := map[string]int{}
 	r, err := parser.Read(context.Background(), inputs, parser.Options{
 		Stdin: stdin, Workers: 1,
-		Open: func(source string, order int) func(*raftdiag.Event) {
+		Open: func(source string, order int) func(*model.Event) {
 			source = filepath.Base(source)
 			sources, orders[source] = append(sources, source), order
-			return func(e *raftdiag.Event) {
+			return func(e *model.Event) {
 				c := *e
 				c.Text, c.Writer, c.Group = strings.Clone(c.Text), strings.Clone(c.Writer), strings.Clone(c.Group)
 				if c.Config != nil {
@@ -215,10 +215,10 @@ func eventsOf(t tester, inputs []string, stdin io.Reader) (events map[string][]r
 }
 
 // eventText formats events without their positions.
-func eventText(list []raftdiag.Event) string {
+func eventText(list []model.Event) string {
 	var b strings.Builder
 	for _, e := range list {
-		e.Pos = raftdiag.Position{}
+		e.Pos = model.Position{}
 		b.Write(e.AppendJSON(nil))
 		b.WriteByte('\n')
 	}
@@ -266,7 +266,7 @@ func firstDifference(was, is string) string {
 }
 
 // checkNothingNew fails if part confirms something that whole does not.
-func checkNothingNew(t tester, what string, whole, part *raftdiag.Report) {
+func checkNothingNew(t tester, what string, whole, part *model.Report) {
 	t.Helper()
 	was := everConfirmed(whole)
 	for _, name := range sortedKeys(everConfirmed(part)) {
@@ -277,7 +277,7 @@ func checkNothingNew(t tester, what string, whole, part *raftdiag.Report) {
 }
 
 // everConfirmed returns the confirmed hypotheses, the violations and the breaches of a report, with their groups.
-func everConfirmed(r *raftdiag.Report) map[string]bool {
+func everConfirmed(r *model.Report) map[string]bool {
 	m := map[string]bool{}
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -312,7 +312,7 @@ func whole(t tester, inputs []string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	slices.SortFunc(r.Inputs, func(a, b raftdiag.Input) int { return strings.Compare(a.Source, b.Source) })
+	slices.SortFunc(r.Inputs, func(a, b model.Input) int { return strings.Compare(a.Source, b.Source) })
 	slices.Sort(r.Notes)
 	var b bytes.Buffer
 	if err := report.JSON(&b, r); err != nil {
@@ -388,7 +388,7 @@ func TestPromiseClocks(t *testing.T) {
 			withFiles(t, files[k:k+1], func(after []string) {
 				was, _ := eventsOf(t, before, nil)
 				is, _ := eventsOf(t, after, nil)
-				for _, m := range []map[string][]raftdiag.Event{was, is} {
+				for _, m := range []map[string][]model.Event{was, is} {
 					for _, list := range m {
 						for i := range list {
 							list[i].Time = 0
@@ -406,21 +406,21 @@ func TestPromiseClocks(t *testing.T) {
 
 // withoutTimingCauses drops the episodes that have no impact and only timingCauses, and any degraded verdict that depends on
 // them alone.
-func withoutTimingCauses(whole *raftdiag.Report) *raftdiag.Report {
+func withoutTimingCauses(whole *model.Report) *model.Report {
 	r := *whole
 	r.Groups = slices.Clone(r.Groups)
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		had := len(g.Episodes)
-		g.Episodes = slices.DeleteFunc(slices.Clone(g.Episodes), func(e raftdiag.Episode) bool {
-			return e.Impact == raftdiag.NoImpact && len(e.Causes) > 0 && !slices.ContainsFunc(e.Causes, func(c raftdiag.Cause) bool { return !timingCauses[c.Name] })
+		g.Episodes = slices.DeleteFunc(slices.Clone(g.Episodes), func(e model.Episode) bool {
+			return e.Impact == model.NoImpact && len(e.Causes) > 0 && !slices.ContainsFunc(e.Causes, func(c model.Cause) bool { return !timingCauses[c.Name] })
 		})
-		if had > 0 && len(g.Episodes) == 0 && g.Verdict == raftdiag.Degraded {
-			g.Verdict = raftdiag.Healthy
+		if had > 0 && len(g.Episodes) == 0 && g.Verdict == model.Degraded {
+			g.Verdict = model.Healthy
 		}
 	}
 	if r.Verdict != nil {
-		worst := raftdiag.Healthy
+		worst := model.Healthy
 		for _, g := range r.Groups {
 			if g.Verdict.Worse(worst) {
 				worst = g.Verdict
@@ -619,7 +619,7 @@ func without(data []byte, groups []string) []byte {
 	return []byte(b.String())
 }
 
-func groupIn(r *raftdiag.Report, name string) *raftdiag.Group {
+func groupIn(r *model.Report, name string) *model.Group {
 	for i := range r.Groups {
 		if r.Groups[i].Group == name {
 			return &r.Groups[i]
@@ -773,8 +773,8 @@ func TestPromiseCuttingKept(t *testing.T) {
 }
 
 // failures are logged only when something goes wrong, so their absence is not a gap in the log.
-var failures = map[raftdiag.Kind]bool{
-	raftdiag.SendFailed: true, raftdiag.StepFailed: true, raftdiag.ProposalDropped: true, raftdiag.ProposalTimedOut: true,
+var failures = map[model.Kind]bool{
+	model.SendFailed: true, model.StepFailed: true, model.ProposalDropped: true, model.ProposalTimedOut: true,
 }
 
 // Promise 6: logs that print no lines of one kind (a kind of event, with its
@@ -797,7 +797,7 @@ func TestPromiseSilence(t *testing.T) {
 							continue
 						}
 						kind := e.Kind.String()
-						if e.Has(raftdiag.HasType) {
+						if e.Has(model.HasType) {
 							kind += " " + e.Type.String()
 						}
 						if printed[k][e.Pos.Line] == nil {
@@ -885,15 +885,15 @@ func TestPromiseRoundTrip(t *testing.T) {
 				m, _ := eventsOf(t, inputs, nil)
 				for name, list := range m {
 					for i, e := range list {
-						e.Pos = raftdiag.Position{Source: name, Line: e.Pos.Line}
+						e.Pos = model.Position{Source: name, Line: e.Pos.Line}
 						raw := e.AppendJSON(nil)
-						var back raftdiag.Event
+						var back model.Event
 						if err := json.Unmarshal(raw, &back); err != nil {
 							t.Fatalf("%v in %s", err, raw)
 						}
 						// The writer belongs to the source and is not part of an event's JSON.
 						back.Writer = e.Writer
-						if back.Pos == (raftdiag.Position{}) {
+						if back.Pos == (model.Position{}) {
 							back.Pos = e.Pos
 						}
 						if !reflect.DeepEqual(e, back) {
@@ -913,7 +913,7 @@ func TestPromiseRoundTrip(t *testing.T) {
 					t.Fatal(err)
 				}
 				fits(t, reportSchema, b.Bytes())
-				var back raftdiag.Report
+				var back model.Report
 				if err := json.Unmarshal(b.Bytes(), &back); err != nil {
 					t.Fatal(err)
 				}
@@ -955,7 +955,7 @@ func TestPromiseQuiet(t *testing.T) {
 					}
 				}
 				r := diagnosed(t, files)
-				if names := sortedKeys(everConfirmed(r)); len(names) > 0 || r.Verdict == nil || *r.Verdict == raftdiag.Unsafe || *r.Verdict == raftdiag.Fault {
+				if names := sortedKeys(everConfirmed(r)); len(names) > 0 || r.Verdict == nil || *r.Verdict == model.Unsafe || *r.Verdict == model.Fault {
 					t.Errorf("%d of %d logs: confirmed %v\n%s", len(files), len(f.files), names, gist(r, everything))
 				}
 			}

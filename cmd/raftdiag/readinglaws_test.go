@@ -13,27 +13,27 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A readingLaw changes logs in a way whose effect on the answer is known, so it needs no answer key.
 type readingLaw struct {
 	name   string
 	change func(logs []txtar.File) []txtar.File
-	holds  func(before, after *raftdiag.Report) bool
+	holds  func(before, after *model.Report) bool
 }
 
 var readingLaws = []readingLaw{
 	{"pieces", cutInto("upload-zq", "upload-Ak", "upload-m7"), hasSameAnswer},
 	{"runs", cutInto("previous.log", "current.log"), hasSameAnswer},
 	{"bystander", addBystanders, hasSameAnswer},
-	{"stray", addStrayLines, func(before, after *raftdiag.Report) bool {
+	{"stray", addStrayLines, func(before, after *model.Report) bool {
 		return hasSameAnswer(before, after) && slices.EqualFunc(before.Inputs, after.Inputs, hasSameTimeRange)
 	}},
-	{"fatal", appendPanic, func(_, after *raftdiag.Report) bool {
-		return after.Answer.State != raftdiag.Fine && after.Answer.State != raftdiag.Recovered
+	{"fatal", appendPanic, func(_, after *model.Report) bool {
+		return after.Answer.State != model.Fine && after.Answer.State != model.Recovered
 	}},
 }
 
@@ -90,7 +90,7 @@ func findBrokenLaws(t *testing.T, recording string) map[string]string {
 	if len(logs) == 0 {
 		return nil
 	}
-	read := func(logs []txtar.File) *raftdiag.Report {
+	read := func(logs []txtar.File) *model.Report {
 		d := analyze(t, caseFile{files: logs}.write(t), nil, ".")
 		if d.report == nil || d.report.Answer == nil {
 			t.Fatalf("no answer: %s", d.stderr)
@@ -106,13 +106,13 @@ func findBrokenLaws(t *testing.T, recording string) map[string]string {
 	return broken
 }
 
-func summarizeAnswer(r *raftdiag.Report) string {
+func summarizeAnswer(r *model.Report) string {
 	return fmt.Sprintf("%s/%s with %d members", r.Answer.State, *cmp.Or(r.Answer.Cause, new("none")), len(r.Answer.Members))
 }
 
-func hasSameAnswer(a, b *raftdiag.Report) bool { return summarizeAnswer(a) == summarizeAnswer(b) }
+func hasSameAnswer(a, b *model.Report) bool { return summarizeAnswer(a) == summarizeAnswer(b) }
 
-func hasSameTimeRange(a, b raftdiag.Input) bool {
+func hasSameTimeRange(a, b model.Input) bool {
 	return a.First == nil || b.First != nil && *a.First == *b.First && max(*a.Last, a.LastLine) == max(*b.Last, b.LastLine)
 }
 
@@ -192,7 +192,7 @@ func TestCutErrorsShowNoPause(t *testing.T) {
 	}
 
 	r := analyze(t, caseFile{files: logs}.write(t), nil, ".").report
-	if got := pointsAndCauses(r); r.Answer.State != raftdiag.Down || strings.Contains(got, "process-paused") {
+	if got := pointsAndCauses(r); r.Answer.State != model.Down || strings.Contains(got, "process-paused") {
 		t.Errorf("got %s: %s", summarizeAnswer(r), got)
 	}
 }

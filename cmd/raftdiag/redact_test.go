@@ -14,9 +14,9 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // identifyingPatterns find sensitive words in a log, independently of package redact. Each capture group is such a word, or
@@ -148,7 +148,7 @@ func (s redactCase) check(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v: %s", err, hidden.Err)
 	}
-	var got raftdiag.Report
+	var got model.Report
 	if err := json.Unmarshal([]byte(strings.TrimPrefix(outputs["json"], "json\n")), &got); err != nil {
 		t.Fatal(err)
 	}
@@ -210,7 +210,7 @@ func (s redactCase) check(t *testing.T) {
 }
 
 // pointsAndCauses is the verdict of a report with the failure points and causes.
-func pointsAndCauses(r *raftdiag.Report) string {
+func pointsAndCauses(r *model.Report) string {
 	s := str(r.Verdict)
 	for _, g := range r.Groups {
 		for _, e := range g.Episodes {

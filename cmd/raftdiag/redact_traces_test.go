@@ -11,9 +11,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -33,7 +33,7 @@ var hasSecret = regexp.MustCompile(`.{0,60}(?:quagga|hunter2).{0,30}`)
 
 // redactAll analyzes a trace with --redact in every format. It returns all that was written, the report, and the report on the
 // evidence.
-func redactAll(t *testing.T, trace []byte) (written []byte, whole, few *raftdiag.Report) {
+func redactAll(t *testing.T, trace []byte) (written []byte, whole, few *model.Report) {
 	dir := t.TempDir()
 	if err := os.WriteFile(filepath.Join(dir, "trace.log"), trace, 0o600); err != nil {
 		t.Fatal(err)
@@ -67,7 +67,7 @@ func redactAll(t *testing.T, trace []byte) (written []byte, whole, few *raftdiag
 	return written, whole, analyze(t, dir, nil, strings.Fields(command)...).report
 }
 
-func listNodes(r *raftdiag.Report) (names []string) {
+func listNodes(r *model.Report) (names []string) {
 	for _, g := range r.Groups {
 		for _, n := range g.Nodes {
 			names = append(names, n.Node)
@@ -115,7 +115,7 @@ func TestRedactTraces(t *testing.T) {
 func TestRedactHashedNames(t *testing.T) {
 	sweep.OnlyFull(t)
 	names := []string{"quagga", "hunter2"}
-	ids := []string{raftdiag.HashName(names[0]).String(), raftdiag.HashName(names[1]).String()}
+	ids := []string{model.HashName(names[0]).String(), model.HashName(names[1]).String()}
 
 	// Both nodes lead in term 2.
 	var trace bytes.Buffer

@@ -15,11 +15,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // TestReleasedTraces checks that the traces of each release keep their answers, also as the logs of a test. It reads them
@@ -43,12 +43,12 @@ func TestReleasedTraces(t *testing.T) {
 	} {
 		t.Run(c.release+"/"+filepath.Base(c.dir), func(t *testing.T) {
 			logs := filepath.Join(checkOutReleased(t, c.release, c.dir), "node*")
-			state, outcome := raftdiag.Down, raftdiag.TestFailed
+			state, outcome := model.Down, model.TestFailed
 			if c.point == "" {
-				state, outcome = raftdiag.Fine, raftdiag.TestPassed
+				state, outcome = model.Fine, model.TestPassed
 			}
-			for _, outcome := range []raftdiag.TestOutcome{raftdiag.NoTest, outcome} {
-				r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{logs}, Test: raftdiag.TestRun{Outcome: outcome}})
+			for _, outcome := range []model.TestOutcome{model.NoTest, outcome} {
+				r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{logs}, Test: model.TestRun{Outcome: outcome}})
 				if err != nil {
 					t.Fatal(err)
 				}
@@ -98,7 +98,7 @@ func TestReleasedCallTraces(t *testing.T) {
 }
 
 // checkReleasedTrace returns the first deviation in the trace of a failed test, which must break rule.
-func checkReleasedTrace(t *testing.T, path, rule string) raftdiag.Deviation {
+func checkReleasedTrace(t *testing.T, path, rule string) model.Deviation {
 	t.Helper()
 	r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{path}})
 	if err != nil {
@@ -107,7 +107,7 @@ func checkReleasedTrace(t *testing.T, path, rule string) raftdiag.Deviation {
 
 	g := r.Groups[0]
 	// The stored traces of Rust programs record no outcome.
-	lacksOutcome := g.TestRun.Outcome != raftdiag.TestFailed && !strings.Contains(path, "raftrs")
+	lacksOutcome := g.TestRun.Outcome != model.TestFailed && !strings.Contains(path, "raftrs")
 	if lacksOutcome || r.Inputs[0].Garbled > 0 || g.Replay == nil || g.Replay.IsIncomplete {
 		t.Errorf("%s was not read whole: %+v, %+v", path, r.Inputs[0], g.TestRun)
 	}
@@ -185,7 +185,7 @@ func TestReleasedOutputs(t *testing.T) {
 	check := func(name string, report []byte) {
 		decoder := json.NewDecoder(bytes.NewReader(report))
 		decoder.DisallowUnknownFields()
-		var r raftdiag.Report
+		var r model.Report
 		if err := decoder.Decode(&r); err != nil {
 			t.Fatalf("%s: %v", name, err)
 		}
@@ -352,13 +352,13 @@ func checkReleasedLogs(t *testing.T, dir string, count int, flags ...string) {
 			read := Run(t, dir, nil, append([]string{"events", log}, flags...)...)
 			compareReleasedEvents(t, read.Out, readUnpacked(t, filepath.Join(dir, name+".events.gz")))
 
-			state, point, code := raftdiag.Down, points[name[strings.LastIndexByte(name, '-')+1:]], 1
+			state, point, code := model.Down, points[name[strings.LastIndexByte(name, '-')+1:]], 1
 			if point == "" {
-				state, code = raftdiag.Fine, 0
+				state, code = model.Fine, 0
 			}
 
 			result := Run(t, dir, nil, append([]string{"analyze", "-o", "json", log}, flags...)...)
-			var r raftdiag.Report
+			var r model.Report
 			if err := json.Unmarshal(result.Out, &r); err != nil {
 				t.Fatalf("%v: %s", err, result.Err)
 			}
@@ -481,7 +481,7 @@ func TestReleasedStress(t *testing.T) {
 			stored := readUnpacked(t, folder+".json.gz")
 			decoder := json.NewDecoder(bytes.NewReader(stored))
 			decoder.DisallowUnknownFields()
-			if err := decoder.Decode(&raftdiag.Report{}); err != nil {
+			if err := decoder.Decode(&model.Report{}); err != nil {
 				t.Errorf("the stored report: %v", err)
 			}
 

@@ -7,17 +7,17 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // runFailNames are the values of run's --fail-on.
-var runFailNames = []string{"never", string(raftdiag.Unsafe)}
+var runFailNames = []string{"never", string(model.Unsafe)}
 
 func newRun() *cobra.Command {
 	var (
@@ -120,9 +120,9 @@ through a pipe, so the command may turn off colour.`,
 
 			q.FormatFiles = formats
 			q.StuckWrites, q.KeepsRuns = stuckWritesFor(outs), hasFormat(outs, "html")
-			s.FailsIfUnsafe = failOn == string(raftdiag.Unsafe)
+			s.FailsIfUnsafe = failOn == string(model.Unsafe)
 			s.ScreenOptions = renderOptions(cmd.ErrOrStderr(), color)
-			s.WriteReports = func(r *raftdiag.Report, drawn *picture.Model, o report.Options) error {
+			s.WriteReports = func(r *model.Report, drawn *picture.Model, o report.Options) error {
 				inputs.Found = sourcesOf(r).Found
 				if err := refuseOverwritingInputs(outs, inputs); err != nil { // the command has written its logs by now
 					return err

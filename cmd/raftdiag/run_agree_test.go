@@ -13,9 +13,9 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // checkKeptTraces returns a function that has the traces of a script checked against the laws of package agree, when the
@@ -37,7 +37,7 @@ func checkKeptTraces(t *testing.T) func(*testscript.Env) {
 			return err
 		}
 
-		if _, err := agree.Check(context.Background(), raftdiag.NoTest, path); err != nil {
+		if _, err := agree.Check(context.Background(), model.NoTest, path); err != nil {
 			t.Errorf("%s: %v", path, err)
 		}
 		checked.Add(1)

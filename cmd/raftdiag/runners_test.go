@@ -14,9 +14,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // asPlainLog converts JSON statements to those of a logger that prints a prefix and key=value. It passes each line's time to prefix.
@@ -146,7 +146,7 @@ func TestPrefixedRunnersAreNeverOK(t *testing.T) {
 	healthy := simulateTest(&statementlog.Suite{}, "", false)
 	for _, line := range []string{"FAILED kv.py::put", "Tests run: 1, Failures: 1 <<< FAILURE!", "KVTest > put() FAILED",
 		"FAIL src/kv.test.ts", "The following tests FAILED:"} {
-		if a := analyze(t, t.TempDir(), []byte(healthy+"ci-1 | "+line+"\n"), "-").report.Answer; a.State == raftdiag.Fine {
+		if a := analyze(t, t.TempDir(), []byte(healthy+"ci-1 | "+line+"\n"), "-").report.Answer; a.State == model.Fine {
 			t.Errorf("%s: %s", line, a.Headline)
 		}
 	}
@@ -231,7 +231,7 @@ func TestSiblingSubtests(t *testing.T) {
 	lines := simulateParallel("TestKV/n=3,get", "TestKV/n=3,put")
 	for _, output := range []string{lines + end, parallel + lines + end} {
 		r := analyze(t, t.TempDir(), []byte(output), "-").report
-		if want := `go test -run '^TestKV$/^n=3,get$' kv`; r.Answer.State != raftdiag.Open || r.Groups[0].TestRun.Rerun != want {
+		if want := `go test -run '^TestKV$/^n=3,get$' kv`; r.Answer.State != model.Open || r.Groups[0].TestRun.Rerun != want {
 			t.Errorf("%s: %s; %s", r.Answer.Group, r.Answer.Headline, r.Groups[0].TestRun.Rerun)
 		}
 		if f := r.Answer.TestFailure; f == nil || !strings.HasSuffix(f.Message, "want 8") {

@@ -10,8 +10,8 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A runWording has a server's lines for each phase of a run. SELF and TERM are filled in.
@@ -66,7 +66,7 @@ func TestOlderLogsHideNoOutage(t *testing.T) {
 	for name, w := range runWordings {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			answerOf := func(runs ...string) *raftdiag.Answer {
+			answerOf := func(runs ...string) *model.Answer {
 				files := []txtar.File{{Name: "server.log", Data: []byte(strings.Join(runs, ""))}}
 				return analyze(t, caseFile{files: files}.write(t), nil, "server.log").report.Answer
 			}
@@ -76,12 +76,12 @@ func TestOlderLogsHideNoOutage(t *testing.T) {
 				whole := answerOf(runs...)
 				for i, run := range runs {
 					alone := answerOf(run)
-					if alone.State != raftdiag.Down {
+					if alone.State != model.Down {
 						continue
 					}
 					outages++
 					differs := whole.State != alone.State || !slices.Equal(whole.Nodes, alone.Nodes)
-					if whole.State == raftdiag.Fine || i == len(runs)-1 && differs {
+					if whole.State == model.Fine || i == len(runs)-1 && differs {
 						t.Errorf("seed %d: run %d of %d alone: %s\nall runs: %s: %s",
 							seed, i+1, len(runs), alone.Headline, whole.State, whole.Headline)
 					}

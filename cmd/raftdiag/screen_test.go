@@ -9,11 +9,11 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/command/mcpserver"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -23,7 +23,7 @@ var destroys = regexp.MustCompile(`(?i)(^|[;&|] *|sudo )(rm|mv) |` +
 
 // checkScreen fails if the first screen takes more than 22 rows of 80 columns, shows a destructive command or a part of a
 // procedure, does not end with the command for the full report, or disagrees with another output. r may be nil.
-func checkScreen(t *testing.T, r *raftdiag.Report) {
+func checkScreen(t *testing.T, r *model.Report) {
 	t.Helper()
 	if r == nil {
 		return
@@ -94,7 +94,7 @@ var (
 )
 
 // checkValues checks that no sentence or command of an answer has an empty value, and that a guess destroys no data.
-func checkValues(t *testing.T, a *raftdiag.Answer) {
+func checkValues(t *testing.T, a *model.Answer) {
 	t.Helper()
 	texts := slices.Concat([]string{a.Headline, a.Because, a.Detail}, a.Also, a.Unknown)
 	for _, s := range a.Steps {
@@ -105,7 +105,7 @@ func checkValues(t *testing.T, a *raftdiag.Answer) {
 		if slices.ContainsFunc(s.Run, emptyArgument.MatchString) {
 			t.Errorf("a command has an empty value: %q", s.Run)
 		}
-		if s.Destroys && a.Certainty == raftdiag.Possible {
+		if s.Destroys && a.Certainty == model.Possible {
 			t.Errorf("a possible cause leads to a step that destroys data: %s", s.Says)
 		}
 	}

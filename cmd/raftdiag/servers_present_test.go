@@ -9,7 +9,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -29,7 +29,7 @@ func startedFleet() fleet {
 	return f
 }
 
-func (f fleet) answer(t *testing.T) *raftdiag.Answer {
+func (f fleet) answer(t *testing.T) *model.Answer {
 	t.Helper()
 	r := analyze(t, caseFile{files: f}.write(t), nil, ".").report
 	checkClaims(t, r)
@@ -41,17 +41,17 @@ func TestPausedServerWithoutLog(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		then func(f fleet)
-		want raftdiag.MemberStatus
+		want model.MemberStatus
 	}{
 		{"another server dials in", func(f fleet) {
 			f.logNATS(0, 130, routeOpens, "10.0.0.2:50000")
 			f.logNATS(1, 130, routeOpens, fleetAddress(0))
-		}, raftdiag.MemberUnreachable},
+		}, model.MemberUnreachable},
 		{"an election follows", func(f fleet) {
 			f.logNATS(0, 140, "[INF] JetStream cluster new metadata leader: s1/c")
-		}, raftdiag.MemberUnreachable},
-		{"it dials in", func(f fleet) { f.logNATS(0, 130, routeOpens, "10.0.0.3:50000") }, raftdiag.MemberRunning},
-		{"it shakes hands", func(f fleet) { f.logNATS(0, 130, routeCloses, fleetAddress(2), "Duplicate Route", 2) }, raftdiag.MemberRunning},
+		}, model.MemberUnreachable},
+		{"it dials in", func(f fleet) { f.logNATS(0, 130, routeOpens, "10.0.0.3:50000") }, model.MemberRunning},
+		{"it shakes hands", func(f fleet) { f.logNATS(0, 130, routeCloses, fleetAddress(2), "Duplicate Route", 2) }, model.MemberRunning},
 	} {
 		f := startedFleet()
 		f.logNATS(0, 100, routeCloses, fleetAddress(2), "Stale Connection", 2)
@@ -85,7 +85,7 @@ func TestSinceOfStream(t *testing.T) {
 		}
 
 		a := f[:1].answer(t)
-		if a.State != raftdiag.Down || a.Since == nil {
+		if a.State != model.Down || a.Since == nil {
 			t.Fatalf("%s: %s without a time: %s", name, a.State, a.Headline)
 		}
 		if since, err := time.Parse(time.RFC3339Nano, *a.Since); err != nil || !since.Equal(fleetTime(200)) {
@@ -109,7 +109,7 @@ func TestRotatedLogsInPieces(t *testing.T) {
 	}
 
 	a := pieces.answer(t)
-	if a.State != raftdiag.Fine || len(a.Members) != 3 || !a.Members[2].LastLine.Time.Equal(fleetTime(202)) {
+	if a.State != model.Fine || len(a.Members) != 3 || !a.Members[2].LastLine.Time.Equal(fleetTime(202)) {
 		t.Errorf("%s with the members %+v, want three that are fine to the end", a.State, a.Members)
 	}
 }

@@ -14,10 +14,10 @@ import (
 
 	"go.etcd.io/raft/v3"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A situation is a line of testdata/situations.txt: several faults of the lab at
@@ -183,19 +183,19 @@ func stageSituations(t *testing.T, seed uint64, list ...situation) *lab.Run {
 // freezeCommit rewrites the first group's events as a Raft with a broken commit
 // rule would print them. The real library cannot be made to behave so.
 func freezeCommit(r *lab.Run, from, until time.Time) {
-	limit := raftdiag.Index(1)
+	limit := model.Index(1)
 	var kept []lab.NodeEvent
 	for _, w := range r.Events {
 		switch at := w.Time.Time(); {
 		case w.Group != r.Config.Names[0] || at.After(until):
 		case at.Before(from):
 			limit = max(limit, w.Commit)
-		case w.Kind == raftdiag.Committed && w.Last > limit,
-			slices.Contains([]raftdiag.Kind{raftdiag.EntryCommitted, raftdiag.Applied, raftdiag.Replied}, w.Kind) && w.Index > limit:
+		case w.Kind == model.Committed && w.Last > limit,
+			slices.Contains([]model.Kind{model.EntryCommitted, model.Applied, model.Replied}, w.Kind) && w.Index > limit:
 			continue
 		default:
 			w.Commit, w.Applied = min(w.Commit, limit), min(w.Applied, limit)
-			if w.Kind == raftdiag.Ready {
+			if w.Kind == model.Ready {
 				w.Count = 0
 			}
 		}
@@ -206,7 +206,7 @@ func freezeCommit(r *lab.Run, from, until time.Time) {
 
 // diagnoseRun returns the report on the run's logs under a damage.
 // RAFTDIAG_KEEP=dir keeps the logs.
-func diagnoseRun(t *testing.T, r *lab.Run, damage string) *raftdiag.Report {
+func diagnoseRun(t *testing.T, r *lab.Run, damage string) *model.Report {
 	d, ok := lab.DamageByName(damage)
 	if !ok {
 		t.Fatalf("no damage is called %s", damage)
@@ -225,7 +225,7 @@ func diagnoseRun(t *testing.T, r *lab.Run, damage string) *raftdiag.Report {
 }
 
 // findFalse returns a false finding that the group's report confirms, or "".
-func (s situation) findFalse(g *raftdiag.Group) string {
+func (s situation) findFalse(g *model.Group) string {
 	points := s.listPoints()
 	allowed := slices.Concat(points, s.listWanted("also"))
 	for _, v := range g.Violations {
@@ -234,7 +234,7 @@ func (s situation) findFalse(g *raftdiag.Group) string {
 		}
 	}
 	for _, h := range g.Hypotheses {
-		if h.Verdict == raftdiag.Confirmed && !slices.Contains(allowed, h.Name) {
+		if h.Verdict == model.Confirmed && !slices.Contains(allowed, h.Name) {
 			return "confirmed " + h.Name
 		}
 	}
@@ -251,30 +251,30 @@ func (s situation) findFalse(g *raftdiag.Group) string {
 	if want := s.listWanted("gate"); len(want) > 0 && len(gates) > 0 && !slices.Contains(gates, want[0]) {
 		return fmt.Sprint("gates ", gates)
 	}
-	if g.Verdict == raftdiag.Unsafe && s.listWanted("must") == nil || g.Verdict == raftdiag.Fault && len(s.want) == 0 {
+	if g.Verdict == model.Unsafe && s.listWanted("must") == nil || g.Verdict == model.Fault && len(s.want) == 0 {
 		return "verdict " + string(g.Verdict)
 	}
 	return ""
 }
 
 // findMissing returns an expected finding that the group's report lacks, or "".
-func (s situation) findMissing(g *raftdiag.Group) string {
+func (s situation) findMissing(g *model.Group) string {
 	for _, name := range s.listWanted("must") {
-		if !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == name }) {
+		if !slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Name == name }) {
 			return "no violation " + name
 		}
 	}
 	points := s.listPoints()
-	if g.Verdict == raftdiag.Undecided && !slices.Contains(s.want, "open") {
+	if g.Verdict == model.Undecided && !slices.Contains(s.want, "open") {
 		return "undecided"
 	}
 	if len(points) == 0 || slices.Contains(s.want, "open") {
 		return ""
 	}
-	if slices.Contains(s.want, "healed") && slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact && e.EndAt == nil }) {
+	if slices.Contains(s.want, "healed") && slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.Impact != model.NoImpact && e.EndAt == nil }) {
 		return "an episode is open that ended"
 	}
-	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
+	i := slices.IndexFunc(g.Episodes, func(e model.Episode) bool {
 		return e.FailurePoint != nil && slices.Contains(points, *e.FailurePoint)
 	})
 	if i < 0 {
@@ -307,7 +307,7 @@ func TestSituations(t *testing.T) {
 			seed := 100*round + uint64(i)
 			t.Run(fmt.Sprint(s.name, "-", seed), func(t *testing.T) {
 				run := stageSituations(t, seed, s)
-				findFalse := func(r *raftdiag.Report) (why string) {
+				findFalse := func(r *model.Report) (why string) {
 					for i := 0; r != nil && i < len(r.Groups); i++ {
 						why = cmp.Or(why, s.findFalse(&r.Groups[i]))
 					}

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The Raft library's own logs show no messages, so most faults stay undecided. Two status outputs taken during the fault
@@ -25,14 +25,14 @@ func TestStatusDecides(t *testing.T) {
 	others := []string{"healthy", "leader-transfer", "partition", "term-mismatch", "drop-requests", "answer-not-sent", "rejected", "node-restart"}
 	open, decided, wrong := 0, 0, 0
 	// What the outputs of other systems can show, and how often they do without any log.
-	systems := map[raftdiag.System][]string{
-		raftdiag.Consul:   {"no-leader"},
-		raftdiag.NATS:     {"no-leader", "no-quorum", "no-commit-advance", "apply-stalled"},
-		raftdiag.OVN:      {"no-leader", "no-quorum", "no-commit-advance", "apply-stalled"},
-		raftdiag.RabbitMQ: {"no-leader", "no-quorum", "apply-stalled"},
-		raftdiag.Kafka:    {"no-commit-advance"},
+	systems := map[model.System][]string{
+		model.Consul:   {"no-leader"},
+		model.NATS:     {"no-leader", "no-quorum", "no-commit-advance", "apply-stalled"},
+		model.OVN:      {"no-leader", "no-quorum", "no-commit-advance", "apply-stalled"},
+		model.RabbitMQ: {"no-leader", "no-quorum", "apply-stalled"},
+		model.Kafka:    {"no-commit-advance"},
 	}
-	could, did := map[raftdiag.System]int{}, map[raftdiag.System]int{}
+	could, did := map[model.System]int{}, map[model.System]int{}
 	seeds := uint64(2)
 	if program.IsWide {
 		seeds = 20
@@ -60,7 +60,7 @@ func TestStatusDecides(t *testing.T) {
 					switch {
 					case slices.Contains(points, point):
 					case point == "no-leader" && !run.Led(first) && !run.Led(last): // a result of the fault
-					case point == "no-quorum" && system == raftdiag.Kafka && run.Impact != lab.NoImpact: // only its leader responds, and has lost its majority
+					case point == "no-quorum" && system == model.Kafka && run.Impact != lab.NoImpact: // only its leader responds, and has lost its majority
 					default:
 						t.Errorf("%s: two outputs of %s confirm %s: %s", p, system, point, sketch(d))
 					}
@@ -77,7 +77,7 @@ func TestStatusDecides(t *testing.T) {
 					t.Errorf("%s: two outputs confirm %s: %s", p, point, sketch(after))
 				}
 			}
-			if !shown || run.Impact != lab.Blocked || len(was) > 0 && before.report != nil && *before.report.Verdict != raftdiag.Undecided {
+			if !shown || run.Impact != lab.Blocked || len(was) > 0 && before.report != nil && *before.report.Verdict != model.Undecided {
 				continue
 			}
 			open++

@@ -8,12 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/moment"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -92,7 +92,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 				return err
 			}
 
-			var selected raftdiag.Position
+			var selected model.Position
 			if cmd.Flags().Changed("line") {
 				if selected, err = library.ParsePosition(line); err != nil {
 					return exit.Usagef("--line: %w", err)
@@ -136,8 +136,8 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 			}
 
 			stderr := cmd.ErrOrStderr()
-			request := timelineRequest{query: q, window: window, index: raftdiag.Index(index), from: from, to: to, grid: grid,
-				line: selected, term: raftdiag.Term(term), isSlowest: slowest, isFull: full,
+			request := timelineRequest{query: q, window: window, index: model.Index(index), from: from, to: to, grid: grid,
+				line: selected, term: model.Term(term), isSlowest: slowest, isFull: full,
 				hasText: hasFormat(outs, "text"), hasJSON: hasFormat(outs, "json"), warnings: stderr}
 			if quiet {
 				request.warnings = io.Discard
@@ -212,17 +212,17 @@ func hasFormat(outs []output, format string) bool {
 
 // timelineJSON is the output of -o json.
 type timelineJSON struct {
-	Schema      string                `json:"schema"`
-	Transcripts []raftdiag.Transcript `json:"transcripts"`
-	Sayings     []raftdiag.Saying     `json:"sayings"`
+	Schema      string             `json:"schema"`
+	Transcripts []model.Transcript `json:"transcripts"`
+	Sayings     []model.Saying     `json:"sayings"`
 }
 
 func newTimelineJSON(found *timelineResult) timelineJSON {
-	return timelineJSON{timelineSchema, found.transcripts, append([]raftdiag.Saying{}, found.sayings...)}
+	return timelineJSON{timelineSchema, found.transcripts, append([]model.Saying{}, found.sayings...)}
 }
 
 // end returns the latest timestamp in the inputs.
-func end(inputs []raftdiag.Input) time.Time {
+func end(inputs []model.Input) time.Time {
 	var last time.Time
 	for _, in := range inputs {
 		if in.Last == nil {
@@ -245,7 +245,7 @@ func (w window) check() error {
 }
 
 // resolve converts the window to timestamps, given the end of the logs.
-func (w window) resolve(end time.Time) (since, until raftdiag.Stamp, err error) {
+func (w window) resolve(end time.Time) (since, until model.Stamp, err error) {
 	if since, err = moment.Parse("--since", w.since, end); err == nil {
 		until, err = moment.Parse("--until", w.until, end)
 	}

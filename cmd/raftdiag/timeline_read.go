@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
@@ -20,6 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -28,9 +28,9 @@ import (
 type timelineRequest struct {
 	query    analysis.Query
 	window   window
-	index    raftdiag.Index    // read sets it for --line and --slowest
-	line     raftdiag.Position // zero without --line
-	term     raftdiag.Term     // 0 without --term
+	index    model.Index    // read sets it for --line and --slowest
+	line     model.Position // zero without --line
+	term     model.Term     // 0 without --term
 	from, to string
 	grid     *grid // receives the events; nil without --columns
 
@@ -38,15 +38,15 @@ type timelineRequest struct {
 
 	warnings io.Writer
 
-	ofTests *raftdiag.Report // on the runs, if the output of tests is read as one log
+	ofTests *model.Report // on the runs, if the output of tests is read as one log
 }
 
 // A timelineResult has what the outputs of a request need.
 type timelineResult struct {
 	view        report.TimelineView
-	transcripts []raftdiag.Transcript // one for each life of each group
-	sayings     []raftdiag.Saying     // of the lines that are no Raft messages or states
-	names       raftdiag.NodeNames
+	transcripts []model.Transcript // one for each life of each group
+	sayings     []model.Saying     // of the lines that are no Raft messages or states
+	names       model.NodeNames
 	exchange    *report.ExchangePath // takes the place of view, if --line is a message
 	scene       *report.SceneView    // of --term or --line
 }
@@ -136,7 +136,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		groups = [][]*timeline.Timeline{{line.Life}}
 	}
 
-	found := &timelineResult{transcripts: []raftdiag.Transcript{}, names: names}
+	found := &timelineResult{transcripts: []model.Transcript{}, names: names}
 	if x.listsMessages() {
 		found.transcripts = x.listTranscripts(buildListings(logs, groups), rep, f)
 	}
@@ -163,7 +163,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 }
 
 // diagnose returns the report on the logs, or nil if no output depends on it.
-func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*raftdiag.Report, error) {
+func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*model.Report, error) {
 	choosesGroup := len(x.query.Groups) == 0 && len(logs.Timelines.Groups()) > 1
 	mayHaveLosses := logs.Calls != nil && len(logs.Calls.Clusters) > 0
 	selectsOne := x.index != 0 || x.term != 0 || x.isSlowest || !x.line.IsZero()
@@ -172,11 +172,11 @@ func (x *timelineRequest) diagnose(ctx context.Context, logs *analysis.Logs) (*r
 	}
 
 	x.query.Module = gotest.FindModule(".")
-	return logs.DiagnoseThen(ctx, x.query, func(*analysis.Logs, *raftdiag.Report) error { return nil })
+	return logs.DiagnoseThen(ctx, x.query, func(*analysis.Logs, *model.Report) error { return nil })
 }
 
 // chooseGroups returns the groups of --group, or else the one that the answer is about.
-func (x *timelineRequest) chooseGroups(groups []string, rep *raftdiag.Report) []string {
+func (x *timelineRequest) chooseGroups(groups []string, rep *model.Report) []string {
 	if len(x.query.Groups) > 0 {
 		return x.query.Groups
 	}
@@ -192,9 +192,9 @@ func (x *timelineRequest) chooseGroups(groups []string, rep *raftdiag.Report) []
 }
 
 // parseNode returns the ID of a node that is given by number or by name, and 0 for the empty string.
-func parseNode(node string, names raftdiag.NodeNames) raftdiag.NodeID {
-	if n, err := strconv.ParseUint(node, 16, 64); err == nil && names[raftdiag.NodeID(n).String()] == node {
-		return raftdiag.NodeID(n)
+func parseNode(node string, names model.NodeNames) model.NodeID {
+	if n, err := strconv.ParseUint(node, 16, 64); err == nil && names[model.NodeID(n).String()] == node {
+		return model.NodeID(n)
 	}
 
 	n, err := strconv.ParseUint(node, 0, 64)
@@ -202,16 +202,16 @@ func parseNode(node string, names raftdiag.NodeNames) raftdiag.NodeID {
 	case node == "":
 		return 0
 	case err != nil:
-		return raftdiag.HashName(node)
+		return model.HashName(node)
 	case n == 0:
-		return raftdiag.NodeZero
+		return model.NodeZero
 	}
-	return raftdiag.NodeID(n)
+	return model.NodeID(n)
 }
 
 // checkNodes returns an error if --from or --to is no node of the timelines.
-func (x *timelineRequest) checkNodes(lives []*timeline.Timeline, names raftdiag.NodeNames) error {
-	var ids []raftdiag.NodeID
+func (x *timelineRequest) checkNodes(lives []*timeline.Timeline, names model.NodeNames) error {
+	var ids []model.NodeID
 	for _, t := range lives {
 		if slices.ContainsFunc(t.Lanes, hasMessages) {
 			ids = append(ids, t.Nodes...)
@@ -231,7 +231,7 @@ func (x *timelineRequest) checkNodes(lives []*timeline.Timeline, names raftdiag.
 			continue
 		}
 
-		isNumber := id != raftdiag.HashName(node)
+		isNumber := id != model.HashName(node)
 		if len(known) == 0 && (isNumber || names[id.String()] != "") {
 			continue // dropSilent warns that there is nothing to filter
 		}
@@ -257,8 +257,8 @@ func hasMessages(l *timeline.Lane) bool {
 
 // listTranscripts returns the transcript of each life of each group. The last of a group has the statements at which its
 // messages end. rep may be nil.
-func (x *timelineRequest) listTranscripts(groups []listing, rep *raftdiag.Report, f timeline.Filter) []raftdiag.Transcript {
-	list := []raftdiag.Transcript{}
+func (x *timelineRequest) listTranscripts(groups []listing, rep *model.Report, f timeline.Filter) []model.Transcript {
+	list := []model.Transcript{}
 	for _, group := range groups {
 		lives := group.lives
 		if len(lives) == 0 {
@@ -287,11 +287,11 @@ func (x *timelineRequest) listTranscripts(groups []listing, rep *raftdiag.Report
 }
 
 // findJudged returns the group of a report that has a name, or nil. rep may be nil.
-func findJudged(rep *raftdiag.Report, name string) *raftdiag.Group {
+func findJudged(rep *model.Report, name string) *model.Group {
 	if rep == nil {
 		return nil
 	}
-	if k := slices.IndexFunc(rep.Groups, func(g raftdiag.Group) bool { return g.Group == name }); k >= 0 {
+	if k := slices.IndexFunc(rep.Groups, func(g model.Group) bool { return g.Group == name }); k >= 0 {
 		return &rep.Groups[k]
 	}
 	return nil
@@ -300,7 +300,7 @@ func findJudged(rep *raftdiag.Report, name string) *raftdiag.Group {
 func selectsMessages(f timeline.Filter) bool { return f.Index != 0 || f.From != 0 || f.To != 0 }
 
 // listSayings returns the chronology of the servers' own lines and status outputs, unless f selects particular messages.
-func listSayings(all *timeline.Timelines, groups []string, f timeline.Filter) []raftdiag.Saying {
+func listSayings(all *timeline.Timelines, groups []string, f timeline.Filter) []model.Saying {
 	if selectsMessages(f) {
 		return nil
 	}
@@ -308,17 +308,17 @@ func listSayings(all *timeline.Timelines, groups []string, f timeline.Filter) []
 }
 
 // sortInRange sorts sayings by time, and drops those outside the time range of f.
-func sortInRange(list []raftdiag.Saying, f timeline.Filter) []raftdiag.Saying {
-	slices.SortStableFunc(list, func(a, b raftdiag.Saying) int { return cmp.Compare(a.Event.Time, b.Event.Time) })
-	return slices.DeleteFunc(list, func(s raftdiag.Saying) bool {
-		endsBefore := f.Since != raftdiag.NoStamp && s.Until < f.Since
-		startsAfter := f.Until != raftdiag.NoStamp && s.Event.Time > f.Until
+func sortInRange(list []model.Saying, f timeline.Filter) []model.Saying {
+	slices.SortStableFunc(list, func(a, b model.Saying) int { return cmp.Compare(a.Event.Time, b.Event.Time) })
+	return slices.DeleteFunc(list, func(s model.Saying) bool {
+		endsBefore := f.Since != model.NoStamp && s.Until < f.Since
+		startsAfter := f.Until != model.NoStamp && s.Event.Time > f.Until
 		return endsBefore || startsAfter
 	})
 }
 
 // buildView sums up the groups. It takes their messages from found, if those are listed.
-func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, groups [][]*timeline.Timeline, found *timelineResult,
+func (x *timelineRequest) buildView(logs *analysis.Logs, rep *model.Report, groups [][]*timeline.Timeline, found *timelineResult,
 	f timeline.Filter) report.TimelineView {
 	view := report.TimelineView{Answer: rep.Answer, Inputs: rep.Inputs, HasTimeRange: x.window != window{}}
 	if len(logs.Tests()) > 1 || x.ofTests != nil {
@@ -332,7 +332,7 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 		}
 	}
 
-	var events []raftdiag.Saying
+	var events []model.Saying
 	for _, lives := range groups {
 		parts, own := logs.Timeline(x.query, rep, lives, f)
 		if len(parts) > 0 {
@@ -346,17 +346,17 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 	if len(found.sayings) > 0 && !hasLinks {
 		events = nil
 	}
-	if slices.ContainsFunc(found.sayings, func(s raftdiag.Saying) bool { return s.Mood == raftdiag.Ruling }) {
-		events = slices.DeleteFunc(events, func(s raftdiag.Saying) bool { return s.Mood != raftdiag.Ailing })
+	if slices.ContainsFunc(found.sayings, func(s model.Saying) bool { return s.Mood == model.Ruling }) {
+		events = slices.DeleteFunc(events, func(s model.Saying) bool { return s.Mood != model.Ailing })
 	}
-	isSaid := map[raftdiag.Position]bool{}
+	isSaid := map[model.Position]bool{}
 	for _, s := range found.sayings {
 		isSaid[s.Event.Pos] = true
 	}
-	events = slices.DeleteFunc(events, func(s raftdiag.Saying) bool { return isSaid[s.Event.Pos] })
+	events = slices.DeleteFunc(events, func(s model.Saying) bool { return isSaid[s.Event.Pos] })
 
 	// Events without a timestamp keep the order of their lines.
-	slices.SortStableFunc(events, func(a, b raftdiag.Saying) int {
+	slices.SortStableFunc(events, func(a, b model.Saying) int {
 		return cmp.Or(cmp.Compare(a.Event.Pos.Source, b.Event.Pos.Source), cmp.Compare(a.Event.Pos.Line, b.Event.Pos.Line))
 	})
 	view.Events = sortInRange(slices.Concat(found.sayings, events), f)
@@ -376,8 +376,8 @@ func (x *timelineRequest) buildView(logs *analysis.Logs, rep *raftdiag.Report, g
 }
 
 // withTranscripts gives each life of a group its messages. A life that began after the test had failed has nothing else.
-func withTranscripts(parts []report.TimelinePart, group string, all []raftdiag.Transcript) []report.TimelinePart {
-	own := slices.DeleteFunc(slices.Clone(all), func(t raftdiag.Transcript) bool { return t.Group != group })
+func withTranscripts(parts []report.TimelinePart, group string, all []model.Transcript) []report.TimelinePart {
+	own := slices.DeleteFunc(slices.Clone(all), func(t model.Transcript) bool { return t.Group != group })
 
 	// --line and --slowest select one life.
 	if len(own) == 1 && len(parts) == 1 {
@@ -400,12 +400,12 @@ func withTranscripts(parts []report.TimelinePart, group string, all []raftdiag.T
 // dropSilent removes the transcripts without messages where the servers' own lines take their place, and warns if a filter
 // can match nothing in such logs.
 func (x *timelineRequest) dropSilent(found *timelineResult, all *timeline.Timelines, f timeline.Filter) {
-	isSilent := func(t raftdiag.Transcript) bool { return len(t.Passages) == 0 && len(t.Proposals) == 0 }
+	isSilent := func(t model.Transcript) bool { return len(t.Passages) == 0 && len(t.Proposals) == 0 }
 	if len(found.sayings) > 0 {
 		found.transcripts = slices.DeleteFunc(found.transcripts, isSilent)
 	}
 
-	isMatched := slices.ContainsFunc(found.transcripts, func(t raftdiag.Transcript) bool { return !isSilent(t) }) ||
+	isMatched := slices.ContainsFunc(found.transcripts, func(t model.Transcript) bool { return !isSilent(t) }) ||
 		slices.ContainsFunc(found.view.Parts, func(p report.TimelinePart) bool { return len(p.Links) > 0 })
 	if selectsMessages(f) && !isMatched && len(all.Speakers())+len(all.Answers()) > 0 {
 		fmt.Fprintln(x.warnings,

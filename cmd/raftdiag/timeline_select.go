@@ -5,10 +5,10 @@ import (
 
 	"github.com/spf13/pflag"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -48,13 +48,13 @@ func (x *timelineRequest) selectLine(logs *analysis.Logs) (*library.Line, error)
 
 // newSceneResult returns the result for a term or a line of a group.
 func newSceneResult(life *timeline.Timeline, view *report.SceneView) *timelineResult {
-	t := raftdiag.Transcript{Group: life.Group, Names: life.Names, Election: view.Election, Scene: view.Scene,
-		Passages: []raftdiag.Passage{}, Proposals: []raftdiag.ProposalPath{}, Clocks: []raftdiag.ClockRow{}, Notes: []string{}}
-	return &timelineResult{transcripts: []raftdiag.Transcript{t}, scene: view}
+	t := model.Transcript{Group: life.Group, Names: life.Names, Election: view.Election, Scene: view.Scene,
+		Passages: []model.Passage{}, Proposals: []model.ProposalPath{}, Clocks: []model.ClockRow{}, Notes: []string{}}
+	return &timelineResult{transcripts: []model.Transcript{t}, scene: view}
 }
 
 // describeLine returns the result for a line that belongs to no entry.
-func describeLine(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line, showsPayloads bool) *timelineResult {
+func describeLine(logs *analysis.Logs, rep *model.Report, line *library.Line, showsPayloads bool) *timelineResult {
 	found := newSceneResult(line.Life, logs.DescribeStates(rep, line))
 	if line.Exchange == nil {
 		return found
@@ -62,7 +62,7 @@ func describeLine(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line,
 
 	t := &found.transcripts[0]
 	t.Exchange, found.exchange = line.Exchange, logs.DescribeExchange(rep, line, showsPayloads)
-	for _, p := range []*raftdiag.Passage{line.Exchange.Request, line.Exchange.Response} {
+	for _, p := range []*model.Passage{line.Exchange.Request, line.Exchange.Response} {
 		if p != nil {
 			t.Passages = append(t.Passages, *p)
 		}
@@ -71,7 +71,7 @@ func describeLine(logs *analysis.Logs, rep *raftdiag.Report, line *library.Line,
 }
 
 // describeTerm returns the result for --term.
-func (x *timelineRequest) describeTerm(logs *analysis.Logs, rep *raftdiag.Report, groups [][]*timeline.Timeline) (*timelineResult, error) {
+func (x *timelineRequest) describeTerm(logs *analysis.Logs, rep *model.Report, groups [][]*timeline.Timeline) (*timelineResult, error) {
 	if len(groups) > 1 || x.ofTests != nil {
 		return nil, exit.Usagef("--term needs the lines of one cluster (hint: choose one group or test run with --group)")
 	}

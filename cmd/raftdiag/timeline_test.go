@@ -9,10 +9,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // listRecordings returns the logs of every stride-th stored recording with messages, by its folder.
@@ -94,7 +94,7 @@ func hasStallSum(rows []linkRow, messageType string, received, sent int64) bool 
 
 // compareRow returns whether the timeline has the counts of one of H1 to H3. isCounted is false if the row has none that the
 // timeline shows.
-func compareRow(h raftdiag.HypothesisRow, links []linkRow, names answer.MessageNames) (isEqual, isCounted bool) {
+func compareRow(h model.HypothesisRow, links []linkRow, names answer.MessageNames) (isEqual, isCounted bool) {
 	if h.Count == nil || *h.Count == 0 && h.Total == nil || strings.Contains(h.Counts, names.Snapshot) {
 		return false, false
 	}
@@ -152,7 +152,7 @@ func TestTimelineAgreesWithRows(t *testing.T) {
 			continue
 		}
 
-		g := &r.Groups[slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == a.Group })]
+		g := &r.Groups[slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == a.Group })]
 		text := string(program.Run(t, dir, nil, append([]string{"timeline", "--group", a.Group}, logs...)...).Out)
 
 		if e := answer.FindStall(a, g); e != nil && len(e.Followers) > 0 && e.Index != nil {

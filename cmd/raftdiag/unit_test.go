@@ -16,11 +16,11 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/moment"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -276,13 +276,13 @@ func TestPrefixedBrokenPipe(t *testing.T) {
 
 // An eventSpool returns its events with the node IDs filled in, whether or not it spilled to disk.
 func TestSpool(t *testing.T) {
-	events := []raftdiag.Event{
-		{Kind: raftdiag.Stopped, Time: 1e18, Group: "a,b", Pos: raftdiag.Position{Source: "x.log", Line: 1}},
-		{Kind: raftdiag.Stopped, Node: 7, Pos: raftdiag.Position{Source: "x.log", Line: 2}},
-		{Kind: raftdiag.Stopped, Writer: "pod/raft-0", Set: raftdiag.HasText, Text: "bye\n", Pos: raftdiag.Position{Source: "x.log", Line: 3}},
-		{Kind: raftdiag.Stopped, Group: "unknown", Pos: raftdiag.Position{Source: "x.log", Line: 4}},
+	events := []model.Event{
+		{Kind: model.Stopped, Time: 1e18, Group: "a,b", Pos: model.Position{Source: "x.log", Line: 1}},
+		{Kind: model.Stopped, Node: 7, Pos: model.Position{Source: "x.log", Line: 2}},
+		{Kind: model.Stopped, Writer: "pod/raft-0", Set: model.HasText, Text: "bye\n", Pos: model.Position{Source: "x.log", Line: 3}},
+		{Kind: model.Stopped, Group: "unknown", Pos: model.Position{Source: "x.log", Line: 4}},
 	}
-	node := func(source, writer, group string) raftdiag.NodeID {
+	node := func(source, writer, group string) model.NodeID {
 		switch {
 		case source != "x.log":
 			t.Errorf("asked about %s", source)
@@ -324,46 +324,46 @@ func TestSpool(t *testing.T) {
 
 func TestDifference(t *testing.T) {
 	name := func(s string) *string { return &s }
-	episode := func(point string, causes ...string) raftdiag.Episode {
-		e := raftdiag.Episode{FailurePoint: name(point)}
+	episode := func(point string, causes ...string) model.Episode {
+		e := model.Episode{FailurePoint: name(point)}
 		if point == "" {
 			e.FailurePoint = nil
 		}
 		for _, c := range causes {
-			e.Causes = append(e.Causes, raftdiag.Cause{Name: c})
+			e.Causes = append(e.Causes, model.Cause{Name: c})
 		}
 		return e
 	}
-	of := func(v raftdiag.RunVerdict, violation string, episodes ...raftdiag.Episode) *raftdiag.Report {
-		g := raftdiag.Group{Verdict: v, Episodes: episodes}
+	of := func(v model.RunVerdict, violation string, episodes ...raftdiag.Episode) *model.Report {
+		g := model.Group{Verdict: v, Episodes: episodes}
 		if violation != "" {
-			g.Violations = []raftdiag.Violation{{Name: violation}}
+			g.Violations = []model.Violation{{Name: violation}}
 		}
-		return &raftdiag.Report{Verdict: &v, Groups: []raftdiag.Group{g}}
+		return &model.Report{Verdict: &v, Groups: []model.Group{g}}
 	}
-	want := cluster.FaultInfo{Verdict: raftdiag.Fault, Hypothesis: "no-delivery", Causes: []string{"partition", "log-regressed"}}
-	healthy := cluster.FaultInfo{Verdict: raftdiag.Healthy}
-	paused := cluster.FaultInfo{Verdict: raftdiag.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{""},
+	want := cluster.FaultInfo{Verdict: model.Fault, Hypothesis: "no-delivery", Causes: []string{"partition", "log-regressed"}}
+	healthy := cluster.FaultInfo{Verdict: model.Healthy}
+	paused := cluster.FaultInfo{Verdict: model.Fault, Hypothesis: "no-quorum", OrHypothesis: []string{""},
 		Causes: []string{"process-paused"}}
 	silent := episode("no-quorum", "dead-voters")
-	silent.Followers = []raftdiag.Place{{IsSilent: true}}
+	silent.Followers = []model.Place{{IsSilent: true}}
 	for _, c := range []struct {
-		r    *raftdiag.Report
+		r    *model.Report
 		want cluster.FaultInfo
 		says string
 	}{
-		{of(raftdiag.Fault, "", episode("no-delivery", "partition")), want, ""},
-		{of(raftdiag.Fault, "", episode(""), episode("no-delivery", "partition", "packet-loss")), want, ""},
-		{of(raftdiag.Fault, "log-regressed", episode("no-delivery")), want, ""},
-		{of(raftdiag.Fault, "", episode("no-delivery", "packet-loss", "partition")), want, "the cause is packet-loss, expected partition or log-regressed"},
-		{of(raftdiag.Fault, "", episode("no-delivery", "partition"), episode("no-quorum")), want, "the failure point is no-delivery, no-quorum, expected no-delivery"},
-		{of(raftdiag.Undecided, "", episode("")), want, "the verdict is undecided, expected fault; the failure point is unknown, expected no-delivery; the cause is unknown, expected partition or log-regressed"},
-		{of(raftdiag.Fault, "", silent), paused, ""},
-		{of(raftdiag.Fault, "", episode("no-quorum", "dead-voters")), paused, "the cause is dead-voters, expected process-paused"},
-		{of(raftdiag.Fault, "", silent, episode("no-leader")), paused, "the failure point is no-quorum, no-leader, expected no-quorum or none"},
-		{&raftdiag.Report{}, healthy, "the verdict is none, expected healthy"},
-		{of(raftdiag.Healthy, ""), healthy, ""},
-		{of(raftdiag.Healthy, "", episode("no-quorum")), healthy, "the failure point is no-quorum, expected none"},
+		{of(model.Fault, "", episode("no-delivery", "partition")), want, ""},
+		{of(model.Fault, "", episode(""), episode("no-delivery", "partition", "packet-loss")), want, ""},
+		{of(model.Fault, "log-regressed", episode("no-delivery")), want, ""},
+		{of(model.Fault, "", episode("no-delivery", "packet-loss", "partition")), want, "the cause is packet-loss, expected partition or log-regressed"},
+		{of(model.Fault, "", episode("no-delivery", "partition"), episode("no-quorum")), want, "the failure point is no-delivery, no-quorum, expected no-delivery"},
+		{of(model.Undecided, "", episode("")), want, "the verdict is undecided, expected fault; the failure point is unknown, expected no-delivery; the cause is unknown, expected partition or log-regressed"},
+		{of(model.Fault, "", silent), paused, ""},
+		{of(model.Fault, "", episode("no-quorum", "dead-voters")), paused, "the cause is dead-voters, expected process-paused"},
+		{of(model.Fault, "", silent, episode("no-leader")), paused, "the failure point is no-quorum, no-leader, expected no-quorum or none"},
+		{&model.Report{}, healthy, "the verdict is none, expected healthy"},
+		{of(model.Healthy, ""), healthy, ""},
+		{of(model.Healthy, "", episode("no-quorum")), healthy, "the failure point is no-quorum, expected none"},
 	} {
 		if got := strings.Join(difference(c.r, c.want), "; "); got != c.says {
 			t.Errorf("difference is %q, want %q", got, c.says)
@@ -372,8 +372,8 @@ func TestDifference(t *testing.T) {
 }
 
 func TestVerdictCode(t *testing.T) {
-	for v, want := range map[raftdiag.RunVerdict]int{
-		raftdiag.Healthy: 0, raftdiag.Degraded: 0, raftdiag.Fault: 1, raftdiag.Undecided: 2, raftdiag.Unsafe: 3,
+	for v, want := range map[model.RunVerdict]int{
+		model.Healthy: 0, model.Degraded: 0, model.Fault: 1, model.Undecided: 2, model.Unsafe: 3,
 	} {
 		if got := verdictCode(&v); got != want {
 			t.Errorf("%s: %d, want %d", v, got, want)

@@ -12,7 +12,6 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
@@ -20,6 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/watch"
 )
@@ -116,7 +116,7 @@ same code as analyze (see "raftdiag explain exit-codes").`,
 			o.Stdin, o.Hold = cmd.InOrStdin(), int64(keep)<<20
 			o.AddSourceLines = analysis.Query{Module: gotest.FindModule(".")}.QuoteSource
 			if quoteSource := o.AddSourceLines; payloads {
-				o.AddSourceLines = func(r *raftdiag.Report) {
+				o.AddSourceLines = func(r *model.Report) {
 					quoteSource(r)
 					report.ShowPayloads(r)
 				}
@@ -201,17 +201,17 @@ same code as analyze (see "raftdiag explain exit-codes").`,
 var watchFormats = []string{"text", "json"}
 
 // untilNames are the values of --until, worst first.
-var untilNames = []string{string(raftdiag.Unsafe), string(raftdiag.Fault),
-	string(raftdiag.Undecided), string(raftdiag.Degraded), string(raftdiag.Healthy)}
+var untilNames = []string{string(model.Unsafe), string(model.Fault),
+	string(model.Undecided), string(model.Degraded), string(model.Healthy)}
 
 // A watchReporter sends updates to the outputs of watch and decides when to exit.
 type watchReporter struct {
 	until     string
 	groups    []string
 	out, warn io.Writer
-	worst     raftdiag.RunVerdict // among the reported incidents
-	printed   map[string]bool     // keys of the notices printed so far
-	reached   bool                // the --until condition is met
+	worst     model.RunVerdict // among the reported incidents
+	printed   map[string]bool  // keys of the notices printed so far
+	reached   bool             // the --until condition is met
 
 	isJSON   bool           // alerts are printed in place of lines
 	notifier *notifier      // nil without --exec
@@ -268,10 +268,10 @@ func (s *watchReporter) show(u watch.Update) bool {
 
 	switch s.until {
 	case "":
-	case string(raftdiag.Healthy):
+	case string(model.Healthy):
 		s.reached = u.Calm
 	default:
-		s.reached = s.worst != "" && !raftdiag.RunVerdict(s.until).Worse(s.worst)
+		s.reached = s.worst != "" && !model.RunVerdict(s.until).Worse(s.worst)
 	}
 	return !s.reached
 }
@@ -350,13 +350,13 @@ func (s *watchReporter) result(u watch.Update) error {
 		return analysis.NoEventError()
 	case s.until == "":
 		return exit.With(verdictCode(new(u.Look.Verdict())))
-	case s.until == string(raftdiag.Healthy) && s.reached:
+	case s.until == string(model.Healthy) && s.reached:
 		return nil
-	case s.until == string(raftdiag.Healthy):
+	case s.until == string(model.Healthy):
 		return exit.With(max(verdictCode(u.Report.Verdict), exit.Fault))
 	case s.worst == "":
 		return nil
-	case s.worst == raftdiag.Degraded && s.reached:
+	case s.worst == model.Degraded && s.reached:
 		return exit.With(exit.Fault)
 	}
 	return exit.With(verdictCode(&s.worst))

@@ -7,16 +7,16 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // diagnoseUntil diagnoses a recording as if all its servers had been killed at a time.
-func diagnoseUntil(t *testing.T, name string, end time.Time) *raftdiag.Report {
+func diagnoseUntil(t *testing.T, name string, end time.Time) *model.Report {
 	t.Helper()
-	cut := func(_ string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+	cut := func(_ string, _ int, next func(*model.Event)) func(*model.Event) {
 		isOver := false
-		return func(e *raftdiag.Event) {
+		return func(e *model.Event) {
 			if isOver = isOver || e.Time.Time().After(end); !isOver {
 				next(e)
 			}
@@ -56,7 +56,7 @@ func TestCutRecordings(t *testing.T) {
 		for i := range cuts {
 			share := (float64(i) + rng.Float64()) / cuts
 			at := from.Add(time.Duration(share * share * float64(end.Sub(from)))) // early cuts are the hard ones
-			if a := diagnoseUntil(t, r.name, at).Answer; (a.State == raftdiag.Fine) != isHealthy {
+			if a := diagnoseUntil(t, r.name, at).Answer; (a.State == model.Fine) != isHealthy {
 				t.Errorf("%s, cut %v after its fault shows: %s: %s", r.name, at.Sub(from), a.State, a.Headline)
 			}
 		}

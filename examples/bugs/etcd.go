@@ -1,6 +1,6 @@
 package main
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // etcdSkipSend leaves the messages that match a condition out of the Ready loop's hand-over.
 func etcdSkipSend(condition string) []edit {
@@ -36,7 +36,7 @@ var etcdBugs = []run{
 		shows: leaderless, truth: down("no-leader", "all")},
 	{name: "etcd-alone", why: "Each node bootstraps with itself as the only voter.",
 		edits: before("main.go", "n.raft = raft.StartNode(", "peers = peers[cfg.ID-1 : cfg.ID]"),
-		shows: []check{allLead}, truth: down("no-leader", "all").or(raftdiag.Impaired)},
+		shows: []check{allLead}, truth: down("no-leader", "all").or(model.Impaired)},
 	{name: "etcd-ghost-voters", why: "The initial configuration has three more voters, which do not exist.",
 		edits: before("main.go", "n.raft = raft.StartNode(", "peers = append(peers, raft.Peer{ID: 4}, raft.Peer{ID: 5}, raft.Peer{ID: 6})"),
 		shows: leaderless, truth: down("no-leader no-quorum", "4 5 6")},
@@ -50,7 +50,7 @@ var etcdBugs = []run{
 	// Proposal dropped.
 	{name: "etcd-drop-prop", why: "Followers do not pass MsgProp to the transport.",
 		edits: etcdSkipSend("m.Type == raftpb.MsgProp"),
-		shows: []check{oneElection, someWritesFail}, truth: impaired("proposal-dropped", "followers").or(raftdiag.Down)},
+		shows: []check{oneElection, someWritesFail}, truth: impaired("proposal-dropped", "followers").or(model.Down)},
 
 	// H1.
 	{name: "etcd-drop-app", why: "MsgApp is never passed to the transport.",

@@ -13,11 +13,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace/follow"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // freshRuns are recorded on every change. $RUNS replaces them by other patterns, such as hooks/hashicorp-*.
@@ -185,7 +185,7 @@ func gradeFresh(t *testing.T, r run, binary string, hasHooks bool) error {
 }
 
 // namedLine returns the source of the line that the first deviation names, or "".
-func namedLine(r run, a *raftdiag.Answer) string {
+func namedLine(r run, a *model.Answer) string {
 	if len(a.Deviations) == 0 || a.Deviations[0].Location == nil {
 		return ""
 	}

@@ -3,7 +3,7 @@ package main
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // hashicorpWrap replaces an argument of NewRaft with a faulty type. Its code can use the variables self (the node) and id.
@@ -61,7 +61,7 @@ var hashicorpBugs = []run{
 		shows: leaderless, truth: down("no-leader", "all")},
 	{name: "hashicorp-alone", why: "Each node bootstraps with itself as the only voter.",
 		edits: hashicorpBootstrap("servers = servers[cfg.ID-1 : cfg.ID]"),
-		shows: []check{allLead}, truth: down("no-leader", "all").or(raftdiag.Impaired)},
+		shows: []check{allLead}, truth: down("no-leader", "all").or(model.Impaired)},
 	{name: "hashicorp-ghost-voters", why: "The initial configuration has three more voters, which do not exist and have no valid address.",
 		edits: hashicorpBootstrap(`for _, id := range []string{"4", "5", "6"} {
 			servers = append(servers, raft.Server{ID: raft.ServerID(id), Address: raft.ServerAddress("node" + id)})

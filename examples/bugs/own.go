@@ -1,6 +1,6 @@
 package main
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // ownInHandler runs a statement between the arrival of a request and its handling. m is its header if it is an append, else zero.
 func ownInHandler(statement string) []edit {
@@ -24,10 +24,10 @@ var ownBugs = []run{
 		shows: leaderless, truth: down("no-leader", "all")},
 	{name: "own-alone", why: "Each node starts with itself as the only member.",
 		edits: replace("main.go", "Members: cfg.Peers}", "Members: map[uint64]string{cfg.ID: cfg.Peers[cfg.ID]}}"),
-		shows: []check{allLead}, truth: down("no-leader", "all").or(raftdiag.Impaired)},
+		shows: []check{allLead}, truth: down("no-leader", "all").or(model.Impaired)},
 	{name: "own-timer-not-reset", why: "AppendEntries does not reset the election timer, so followers depose each leader.", scenario: long,
 		edits: replace("replication.go", "r.resetElectionTimer()", ""),
-		shows: []check{manyElections}, truth: impaired("no-leader", "all").or(raftdiag.Down)},
+		shows: []check{manyElections}, truth: impaired("no-leader", "all").or(model.Down)},
 
 	// H1.
 	{name: "own-no-entries", why: "The leader sends heartbeats and leaves the entries out.",

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // operatorCommand matches commands that are of no use to the author of a program.
@@ -48,7 +48,7 @@ func TestReplay(t *testing.T) {
 	fmt.Printf("examples: %d right, %d open, %d wrong\n", totals[right], totals[open], totals[wrong])
 }
 
-func grade(want truth, o outcome, a *raftdiag.Answer) (result, reason string) {
+func grade(want truth, o outcome, a *model.Answer) (result, reason string) {
 	for _, step := range a.Steps {
 		if i := slices.IndexFunc(step.Run, operatorCommand.MatchString); i >= 0 {
 			return wrong, ": offers " + step.Run[i]
@@ -58,16 +58,16 @@ func grade(want truth, o outcome, a *raftdiag.Answer) (result, reason string) {
 	atFault, named := resolveAll(o, want.nodes), blamed(a)
 	allowed := slices.Concat(atFault, resolveAll(o, want.also))
 	// A node that is down impairs its cluster.
-	nodeDown := a.State == raftdiag.Down && a.Scope == raftdiag.NodeScope && slices.Contains(states, string(raftdiag.Impaired))
+	nodeDown := a.State == model.Down && a.Scope == model.NodeScope && slices.Contains(states, string(model.Impaired))
 	everyNode := !slices.ContainsFunc(o.Roles["all"], func(id string) bool { return !slices.Contains(atFault, id) })
 	switch {
 	case a.Unsafe && !want.unsafe:
 		return wrong, ": unsafe"
-	case a.State == raftdiag.Open:
+	case a.State == model.Open:
 		return open, ": no state"
 	case !slices.Contains(states, string(a.State)) && !nodeDown:
 		return wrong, ": state"
-	case a.State == raftdiag.Fine:
+	case a.State == model.Fine:
 		return right, ""
 	case len(points) > 0 && a.FailurePoint != nil && !slices.Contains(points, *a.FailurePoint):
 		return wrong, ": failure point"
@@ -81,7 +81,7 @@ func grade(want truth, o outcome, a *raftdiag.Answer) (result, reason string) {
 	return right, ""
 }
 
-func failurePoint(a *raftdiag.Answer) string {
+func failurePoint(a *model.Answer) string {
 	if a.FailurePoint == nil {
 		return "none"
 	}
@@ -89,7 +89,7 @@ func failurePoint(a *raftdiag.Answer) string {
 }
 
 // blamed returns the ids of the nodes that the answer says to repair.
-func blamed(a *raftdiag.Answer) (ids []string) {
+func blamed(a *model.Answer) (ids []string) {
 	names := a.CauseNodes
 	if len(names) == 0 {
 		names = a.Nodes

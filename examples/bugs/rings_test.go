@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -34,7 +34,7 @@ var ringLaws = []struct {
 
 // A diagnosis is the part of an answer that the laws compare. A guess is no cause.
 type diagnosis struct {
-	state       raftdiag.AnswerState
+	state       model.AnswerState
 	points      string // the failure point, or those that are left open
 	cause, line string
 	isUnsafe    bool
@@ -59,8 +59,8 @@ func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
 	}
 
 	d := diagnosis{state: a.State, points: strings.Join(a.OpenPoints, " "), isUnsafe: a.Unsafe}
-	if a.State == raftdiag.Recovered || a.State == raftdiag.Fine { // a window may lack a past incident
-		return diagnosis{state: raftdiag.Fine}, a.Headline
+	if a.State == model.Recovered || a.State == model.Fine { // a window may lack a past incident
+		return diagnosis{state: model.Fine}, a.Headline
 	}
 	if a.FailurePoint != nil && d.points == "" {
 		d.points = *a.FailurePoint
@@ -72,14 +72,14 @@ func diagnoseRings(t *testing.T, rings []ring) (diagnosis, string) {
 		if at := a.Deviations[0].Location; at != nil {
 			d.line = fmt.Sprint(at.File, ":", at.Line)
 		}
-	} else if a.Cause != nil && a.Certainty != raftdiag.Possible {
+	} else if a.Cause != nil && a.Certainty != model.Possible {
 		d.cause = *a.Cause
 	}
 	return d, a.Headline + " " + a.Because
 }
 
 // listCauses returns all the causes that a report finds in a group.
-func listCauses(g *raftdiag.Group) (names []string) {
+func listCauses(g *model.Group) (names []string) {
 	for _, d := range g.Replay.Deviations {
 		if d.Cause != nil {
 			names = append(names, *d.Cause)
@@ -98,7 +98,7 @@ func (d diagnosis) isWeakerThan(whole diagnosis) bool {
 	isPart := func(part, of string) bool { return part == "" || part == of }
 	excludes := func(point string) bool { return !slices.Contains(strings.Fields(d.points), point) }
 
-	fitsState := d.state == whole.state || d.state == raftdiag.Open
+	fitsState := d.state == whole.state || d.state == model.Open
 	fitsPoints := d.points == "" || !slices.ContainsFunc(strings.Fields(whole.points), excludes)
 	fitsCause := isPart(d.cause, whole.cause) || slices.Contains(strings.Fields(whole.effects), d.cause)
 	return fitsState && fitsPoints && fitsCause && isPart(d.line, whole.line) && (whole.isUnsafe || !d.isUnsafe)
@@ -118,7 +118,7 @@ func TestRingLaws(t *testing.T) {
 			rings := readRings(t, dir)
 			whole, text := diagnoseRings(t, rings)
 			t.Logf("whole: %v: %s", whole, text)
-			if isHealthy := strings.Contains(filepath.Base(dir), "healthy"); isHealthy != (whole.state == raftdiag.Fine) {
+			if isHealthy := strings.Contains(filepath.Base(dir), "healthy"); isHealthy != (whole.state == model.Fine) {
 				t.Fatal("the whole recording has the wrong state")
 			}
 

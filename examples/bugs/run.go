@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A run is one program, with or without a bug, in one scenario.
@@ -34,13 +34,13 @@ type truth struct {
 }
 
 func down(points, nodes string) truth {
-	return truth{states: string(raftdiag.Down), points: points, nodes: nodes}
+	return truth{states: string(model.Down), points: points, nodes: nodes}
 }
 func impaired(points, nodes string) truth {
-	return truth{states: string(raftdiag.Impaired), points: points, nodes: nodes}
+	return truth{states: string(model.Impaired), points: points, nodes: nodes}
 }
 
-func (t truth) or(state raftdiag.AnswerState) truth {
+func (t truth) or(state model.AnswerState) truth {
 	t.states += " " + string(state)
 	return t
 }
@@ -58,7 +58,7 @@ func (t truth) mayName(nodes string) truth {
 var runs = slices.Concat(healthyRuns("etcd"), etcdBugs, healthyRuns("hashicorp"), hashicorpBugs, healthyRuns("own"), ownBugs)
 
 func healthyRuns(program string) []run {
-	fine := truth{states: string(raftdiag.Fine)}
+	fine := truth{states: string(model.Fine)}
 	missing := func(nodes string) truth { return truth{states: "fine recovered", nodes: nodes} }
 	return []run{
 		{program + "-healthy", "No bug.", nil, steady, []check{converged, noWriteFails, oneElection}, fine},

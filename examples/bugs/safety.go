@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A safetyBug is an edit of ownkv that its test may not notice, and the violation that identifies it.
@@ -78,16 +78,16 @@ func (b safetyBug) measure(program, dir string, times int) (n safetyCount, err e
 		}
 		out, err := exec.Command(program, "analyze", "--test-outcome", "passed", "--fail-on", "never", "-o", "json", traces).Output()
 		var report struct {
-			Verdict raftdiag.RunVerdict
-			Groups  []struct{ Violations []raftdiag.Violation }
+			Verdict model.RunVerdict
+			Groups  []struct{ Violations []model.Violation }
 		}
 		if err := errors.Join(err, json.Unmarshal(out, &report)); err != nil {
 			return n, fmt.Errorf("raftdiag analyze: %w", err)
 		}
-		if n.passed++; report.Verdict == raftdiag.Unsafe {
+		if n.passed++; report.Verdict == model.Unsafe {
 			n.unsafe++
 		}
-		if slices.ContainsFunc(report.Groups[0].Violations, func(v raftdiag.Violation) bool { return v.Unsafe && v.Name == b.violation }) {
+		if slices.ContainsFunc(report.Groups[0].Violations, func(v model.Violation) bool { return v.Unsafe && v.Name == b.violation }) {
 			n.identified++
 		}
 	}

@@ -14,8 +14,8 @@ import (
 
 	"github.com/hashicorp/raft"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/rafttrace/hashicorptrace"
 )
 
@@ -36,23 +36,23 @@ func TestClientResults(t *testing.T) {
 		name   string
 		client func(leader, follower *raft.Raft)
 		writes int
-		want   raftdiag.AnswerState
+		want   model.AnswerState
 	}{
-		{"succeed", func(leader, _ *raft.Raft) { write(leader) }, 40, raftdiag.Fine},
+		{"succeed", func(leader, _ *raft.Raft) { write(leader) }, 40, model.Fine},
 		{"retry on the leader", func(leader, follower *raft.Raft) {
 			write(follower)
 			write(leader)
-		}, 70, raftdiag.Fine},
+		}, 70, model.Fine},
 		{"time out", func(leader, _ *raft.Raft) {
 			hashicorptrace.Proposing(leader)
 			leader.Apply([]byte("x"), 0)
 			time.Sleep(time.Second)
 			hashicorptrace.ProposalFailed(leader, context.DeadlineExceeded)
-		}, 40, raftdiag.Down},
+		}, 40, model.Down},
 		{"fail", func(leader, _ *raft.Raft) {
 			hashicorptrace.Proposing(leader)
 			hashicorptrace.ProposalFailed(leader, errors.New("no space left on device"))
-		}, 40, raftdiag.Down},
+		}, 40, model.Down},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			var trace strings.Builder

@@ -5,44 +5,44 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // SayAccounts returns the headline of a group without a fault, which says what that rests on, and the sentences for the rest of its
 // accounts. g must have them.
-func SayAccounts(g *raftdiag.Group) (headline, detail string) {
+func SayAccounts(g *model.Group) (headline, detail string) {
 	w := &g.Accounts.Writes
 	level, others := sayMembers(g)
-	if w.Newest == raftdiag.WriteNotShown {
+	if w.Newest == model.WriteNotShown {
 		return CommitsUnknown, ""
 	}
 	return ToSentence(sayWrites(g) + level), strings.Join(append(sayOtherWrites(w), others...), " ")
 }
 
-func sayWrites(g *raftdiag.Group) string {
+func sayWrites(g *model.Group) string {
 	w := &g.Accounts.Writes
-	switch isIdle := w.Newest == raftdiag.NoWrite; {
-	case w.Stage == raftdiag.EntriesOnly && !isIdle && ShowsCommit(g):
+	switch isIdle := w.Newest == model.NoWrite; {
+	case w.Stage == model.EntriesOnly && !isIdle && ShowsCommit(g):
 		return fmt.Sprintf("the commit index rose to %d", w.Commit)
-	case w.Stage == raftdiag.EntriesOnly:
+	case w.Stage == model.EntriesOnly:
 		return "the cluster looks idle: no write is logged"
 	case isIdle:
 		return "the cluster looks idle: no recent write is seen to commit"
-	case w.Stage == raftdiag.ToResult:
+	case w.Stage == model.ToResult:
 		return fmt.Sprintf("%s of %s succeeded", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Rejected+w.Failed+w.Unanswered, "write"))
 	case w.Succeeded > 0:
 		return fmt.Sprintf("%s of %s committed", phrase.Count(w.Succeeded), phrase.CountOf(w.Succeeded+w.Unanswered, "write"))
-	case w.Newest == raftdiag.WriteUncovered:
+	case w.Newest == model.WriteUncovered:
 		return fmt.Sprintf("the commit index rose to %d", w.Commit)
 	}
 	return fmt.Sprintf("writes commit up to entry %d", w.Commit)
 }
 
 // sayOtherWrites returns the sentences for the writes that did not succeed, and are no fault.
-func sayOtherWrites(w *raftdiag.WriteAccount) (sentences []string) {
+func sayOtherWrites(w *model.WriteAccount) (sentences []string) {
 	unanswered := phrase.Plural(w.Unanswered, "has", "have") + " no result"
-	if w.Stage != raftdiag.ToResult {
+	if w.Stage != model.ToResult {
 		unanswered = phrase.Plural(w.Unanswered, "is", "are") + " not seen to commit"
 	}
 
@@ -75,16 +75,16 @@ func sayOtherWrites(w *raftdiag.WriteAccount) (sentences []string) {
 
 // standings has the sentences for members that are not level, and are no fault.
 var standings = []struct {
-	raftdiag.MemberStanding
+	model.MemberStanding
 	says string
 }{
-	{raftdiag.StandingCatchingUp, "{who} {is|are} catching up."},
-	{raftdiag.StandingStopped, "{who} shut down cleanly."},
-	{raftdiag.StandingNotShown, "The logs do not show whether {who} {is|are} level."},
+	{model.StandingCatchingUp, "{who} {is|are} catching up."},
+	{model.StandingStopped, "{who} shut down cleanly."},
+	{model.StandingNotShown, "The logs do not show whether {who} {is|are} level."},
 }
 
 // sayMembers returns the clause on the members that are level, and the sentences for the others. A missing log has its own caveat.
-func sayMembers(g *raftdiag.Group) (clause string, sentences []string) {
+func sayMembers(g *model.Group) (clause string, sentences []string) {
 	for _, s := range standings {
 		nodes := slices.DeleteFunc(listStanding(g, s.MemberStanding), func(n string) bool { return slices.Contains(NodesWithoutLog(g), n) })
 		if len(nodes) > 0 {
@@ -92,7 +92,7 @@ func sayMembers(g *raftdiag.Group) (clause string, sentences []string) {
 		}
 	}
 
-	level, all := len(listStanding(g, raftdiag.StandingLevel)), len(g.Accounts.Members)-len(listStanding(g, raftdiag.StandingRemoved))
+	level, all := len(listStanding(g, model.StandingLevel)), len(g.Accounts.Members)-len(listStanding(g, model.StandingRemoved))
 	switch {
 	case level < 2: // a node is level only with another
 		return "", sentences
@@ -104,7 +104,7 @@ func sayMembers(g *raftdiag.Group) (clause string, sentences []string) {
 	return fmt.Sprintf(", and all %d nodes are level", all), sentences
 }
 
-func listStanding(g *raftdiag.Group, standing raftdiag.MemberStanding) (nodes []string) {
+func listStanding(g *model.Group, standing model.MemberStanding) (nodes []string) {
 	for _, m := range deref(g.Accounts).Members {
 		if m.Standing == standing {
 			nodes = append(nodes, m.Name)
@@ -119,7 +119,7 @@ type crash struct {
 	message, brief, whole string
 }
 
-func findCrash(g *raftdiag.Group) (c crash) {
+func findCrash(g *model.Group) (c crash) {
 	for _, m := range deref(g.Accounts).Members {
 		if m.Crash != "" && (c.message == "" || m.Crash == c.message) {
 			c.nodes, c.message = append(c.nodes, m.Name), m.Crash
@@ -138,14 +138,14 @@ func findCrash(g *raftdiag.Group) (c crash) {
 }
 
 // isExplainedBy reports whether d, which may be nil, has the message already.
-func (c crash) isExplainedBy(d *raftdiag.Deviation) bool {
+func (c crash) isExplainedBy(d *model.Deviation) bool {
 	return d != nil && d.Rule == "panic" && slices.Contains(c.nodes, d.Node)
 }
 
 // AddCrash gives an answer the message with which a member crashed, whichever finding it is about.
-func AddCrash(a *raftdiag.Answer, g *raftdiag.Group) {
+func AddCrash(a *model.Answer, g *model.Group) {
 	c := findCrash(g)
-	isCause := !a.Unsafe && slices.ContainsFunc(a.Deviations, func(d raftdiag.Deviation) bool { return c.isExplainedBy(&d) })
+	isCause := !a.Unsafe && slices.ContainsFunc(a.Deviations, func(d model.Deviation) bool { return c.isExplainedBy(&d) })
 	isQuoted := len(a.Proof) > 0 && strings.Contains(a.Proof[0].Text, c.message) // the screen always has that line
 
 	if c.message != "" && !isCause && !isQuoted && a.Headline != c.whole {

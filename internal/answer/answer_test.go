@@ -3,27 +3,27 @@ package answer
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Hypotheses after the gate at which an entry stops are consequences. Those before it were passed.
 func TestIsConsequence(t *testing.T) {
-	e := &raftdiag.Episode{Impact: raftdiag.Blocked, FailurePoint: new("no-delivery"), Gate: new("heard"), Index: new(uint64(6))}
+	e := &model.Episode{Impact: model.Blocked, FailurePoint: new("no-delivery"), Gate: new("heard"), Index: new(uint64(6))}
 	for name, want := range map[string]bool{"no-leader": false, "no-broadcast": false, "no-response": false, "no-quorum": true, "apply-stalled": true} {
-		if got := IsConsequence(e, &raftdiag.Finding{Name: name, Verdict: raftdiag.RuledOut}); got != want {
+		if got := IsConsequence(e, &model.Finding{Name: name, Verdict: model.RuledOut}); got != want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
-	e = &raftdiag.Episode{Impact: raftdiag.Blocked, FailurePoint: new("no-quorum")}
-	if !IsConsequence(e, &raftdiag.Finding{Name: "no-leader", Verdict: raftdiag.RuledOut}) {
+	e = &model.Episode{Impact: model.Blocked, FailurePoint: new("no-quorum")}
+	if !IsConsequence(e, &model.Finding{Name: "no-leader", Verdict: model.RuledOut}) {
 		t.Error("without a quorum, no-leader is ruled out")
 	}
 }
 
 // After a recovery, destructive steps apply only if the fault recurs.
 func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
-	a := &raftdiag.Answer{State: raftdiag.Recovered, Cause: new("log-corrupt"), Certainty: raftdiag.Proven}
-	AddAdvice(a, &raftdiag.Group{}, []raftdiag.Remedy{{Cause: "log-corrupt", Title: "Replace it", Destroys: "its data", Steps: []raftdiag.RemedyStep{{Run: "mv a b"}}}}, nil)
+	a := &model.Answer{State: model.Recovered, Cause: new("log-corrupt"), Certainty: model.Proven}
+	AddAdvice(a, &model.Group{}, []model.Remedy{{Cause: "log-corrupt", Title: "Replace it", Destroys: "its data", Steps: []model.RemedyStep{{Run: "mv a b"}}}}, nil)
 	if len(a.Steps) != 2 || a.Steps[0].When == nil || a.Steps[1].When == nil {
 		t.Errorf("%+v", a.Steps)
 	}
@@ -31,11 +31,11 @@ func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
 
 // A crash loop gets no restart step.
 func TestCrashLoopIsNotRestarted(t *testing.T) {
-	start := []raftdiag.Remedy{{Cause: "node-down", Title: "Start it",
-		Steps: []raftdiag.RemedyStep{{Run: "systemctl start etcd", Does: "start it"}}}}
-	for kind, starts := range map[raftdiag.ClaimKind]bool{raftdiag.ClaimDown: true, raftdiag.ClaimCrashLoop: false} {
-		a := &raftdiag.Answer{State: raftdiag.Down, Cause: new("node-down"), Certainty: raftdiag.Proven, Claim: &raftdiag.Claim{Kind: kind}}
-		AddAdvice(a, &raftdiag.Group{}, start, nil)
+	start := []model.Remedy{{Cause: "node-down", Title: "Start it",
+		Steps: []model.RemedyStep{{Run: "systemctl start etcd", Does: "start it"}}}}
+	for kind, starts := range map[model.ClaimKind]bool{model.ClaimDown: true, model.ClaimCrashLoop: false} {
+		a := &model.Answer{State: model.Down, Cause: new("node-down"), Certainty: model.Proven, Claim: &model.Claim{Kind: kind}}
+		AddAdvice(a, &model.Group{}, start, nil)
 		if len(a.Steps) == 0 || (FirstCommand(a) != "") != starts {
 			t.Errorf("%s: %+v", kind, a.Steps)
 		}

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // MayEndOnOtherClock reports whether one node's logs begin after a moment, and after all other logs have ended. Nothing then shows
 // that the clocks agree, so the time from that moment to the end of the logs may be only their offset.
 func (s *Source) MayEndOnOtherClock(moment time.Time) bool {
-	var latest raftdiag.Input
+	var latest model.Input
 	for _, in := range s.report.Inputs {
 		if endOfInput(in).After(endOfInput(latest)) {
 			latest = in
@@ -36,6 +36,6 @@ func (s *Source) MayEndOnOtherClock(moment time.Time) bool {
 }
 
 // endOfInput returns the time of the last line, which is zero if there is none.
-func endOfInput(in raftdiag.Input) time.Time {
+func endOfInput(in model.Input) time.Time {
 	return phrase.ParseTime(new(cmp.Or(in.LastLine, deref(in.Last))))
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Topic is the kind of thing that an answer is about.
@@ -44,16 +44,16 @@ const (
 type Subject struct {
 	Topic     Topic
 	Logs      *Source
-	Violation *raftdiag.Violation
-	Episode   *raftdiag.Episode
-	Incident  *raftdiag.Incident
-	Deviation *raftdiag.Deviation
+	Violation *model.Violation
+	Episode   *model.Episode
+	Incident  *model.Incident
+	Deviation *model.Deviation
 	Says      string
 }
 
 // Conclude sets the state and the headline of an answer about g. Nothing else does, except for the judges of servers' own logs.
-func Conclude(a *raftdiag.Answer, g *raftdiag.Group, about Subject) {
-	state, headline := raftdiag.Open, about.Says
+func Conclude(a *model.Answer, g *model.Group, about Subject) {
+	state, headline := model.Open, about.Says
 
 	switch about.Topic {
 	case WholeGroup:
@@ -63,7 +63,7 @@ func Conclude(a *raftdiag.Answer, g *raftdiag.Group, about Subject) {
 	case DuringEpisode:
 		state, headline = StateDuring(g, about.Episode), about.Logs.HeadlineOf(g, about.Episode)
 	case AfterEpisode:
-		state, headline = raftdiag.Recovered, about.Logs.HeadlineOf(g, about.Episode)
+		state, headline = model.Recovered, about.Logs.HeadlineOf(g, about.Episode)
 	case Listed:
 		state, headline = about.Incident.State, about.Incident.Headline
 	case Journal:
@@ -77,7 +77,7 @@ func Conclude(a *raftdiag.Answer, g *raftdiag.Group, about Subject) {
 	case LongWait:
 		state = stateOfWait(g)
 	case Unrecovered:
-		state = raftdiag.Impaired
+		state = model.Impaired
 	case UnreachableVoters:
 		state, headline = a.State, Say("plain/no-quorum", phrase.Values{})
 	case OpenPoints:
@@ -88,7 +88,7 @@ func Conclude(a *raftdiag.Answer, g *raftdiag.Group, about Subject) {
 }
 
 // sayOfGroup returns the headline for the present state of a group.
-func (about Subject) sayOfGroup(g *raftdiag.Group) string {
+func (about Subject) sayOfGroup(g *model.Group) string {
 	if about.IsBelowJournal(g) {
 		return g.Stress.Summary
 	}
@@ -104,27 +104,27 @@ func (about Subject) sayOfGroup(g *raftdiag.Group) string {
 }
 
 // IsBelowJournal reports whether the clients of a stress run have seen worse than the subject's finding, which then only explains that.
-func (about Subject) IsBelowJournal(g *raftdiag.Group) bool {
+func (about Subject) IsBelowJournal(g *model.Group) bool {
 	if deref(about.Violation).Unsafe {
 		return false
 	}
 
-	isOutage := about.Episode != nil && OngoingStateOf(g, about.Episode) == raftdiag.Down
+	isOutage := about.Episode != nil && OngoingStateOf(g, about.Episode) == model.Down
 	outcome := deref(g.Stress).Outcome
-	return outcome == raftdiag.StressLost || outcome == raftdiag.StressNoWrites && !isOutage
+	return outcome == model.StressLost || outcome == model.StressNoWrites && !isOutage
 }
 
 // FindRemainingFault returns an episode that goes on after the subject's has ended, or nil.
-func (about Subject) FindRemainingFault(g *raftdiag.Group) *raftdiag.Episode {
-	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return HasBeginning(&e) && e.IsOngoing() })
-	if i < 0 || about.Episode == nil || about.Logs.StateOf(g, about.Episode) != raftdiag.Recovered {
+func (about Subject) FindRemainingFault(g *model.Group) *model.Episode {
+	i := slices.IndexFunc(g.Episodes, func(e model.Episode) bool { return HasBeginning(&e) && e.IsOngoing() })
+	if i < 0 || about.Episode == nil || about.Logs.StateOf(g, about.Episode) != model.Recovered {
 		return nil
 	}
 	return &g.Episodes[i]
 }
 
 // sayFinding returns the symptom of an episode, or else the sentence of a broken rule or an impossible state.
-func (about Subject) sayFinding(g *raftdiag.Group) string {
+func (about Subject) sayFinding(g *model.Group) string {
 	switch d, v := about.Deviation, about.Violation; {
 	case about.Episode != nil:
 		return about.Logs.sayEpisode(g, about.Episode)
@@ -141,7 +141,7 @@ func (about Subject) sayFinding(g *raftdiag.Group) string {
 }
 
 // sayEpisode returns the symptom of an episode, and what is left of it.
-func (s *Source) sayEpisode(g *raftdiag.Group, e *raftdiag.Episode) string {
+func (s *Source) sayEpisode(g *model.Group, e *model.Episode) string {
 	headline := s.HeadlineOf(g, e)
 	if out := s.listAbsent(g, e); len(out) > 0 {
 		headline += " " + Say("not-back", About(g, out))
@@ -150,7 +150,7 @@ func (s *Source) sayEpisode(g *raftdiag.Group, e *raftdiag.Episode) string {
 	}
 
 	// That rule does not explain why a member is absent, but why the others have suffered from it.
-	if deref(deref(e.Explanation).Deviation).Rule == WaitsForAll && e.Impact == raftdiag.NoImpact {
+	if deref(deref(e.Explanation).Deviation).Rule == WaitsForAll && e.Impact == model.NoImpact {
 		headline += " " + Say("delayed-others", phrase.Values{})
 	}
 	return headline

@@ -4,47 +4,47 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // CopyFirst returns the step that keeps every copy of the data.
-func CopyFirst() raftdiag.AnswerStep {
-	return raftdiag.AnswerStep{Says: "Back up the data directory of every member before you start, remove or restore any of them.",
+func CopyFirst() model.AnswerStep {
+	return model.AnswerStep{Says: "Back up the data directory of every member before you start, remove or restore any of them.",
 		Run: []string{}, IsBackup: true}
 }
 
 // PutCopyFirst makes the copy the first step, unless a step has it already.
-func PutCopyFirst(a *raftdiag.Answer) {
-	if !slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.IsBackup }) {
+func PutCopyFirst(a *model.Answer) {
+	if !slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.IsBackup }) {
 		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, CopyFirst())
 	}
 }
 
 // DestroysData reports whether any step of an answer moves or deletes data.
-func DestroysData(a *raftdiag.Answer) bool {
-	return slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.Destroys })
+func DestroysData(a *model.Answer) bool {
+	return slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.Destroys })
 }
 
 // addBackup makes the backup the first step if data is already at risk. Otherwise the checks and the safe repairs
 // come first, and each procedure that destroys data begins with it.
-func addBackup(a *raftdiag.Answer) {
-	isAtRisk := a.Data.Risk != raftdiag.NoRisk || slices.ContainsFunc(a.Data.Nodes, func(n raftdiag.NodeData) bool {
+func addBackup(a *model.Answer) {
+	isAtRisk := a.Data.Risk != model.NoRisk || slices.ContainsFunc(a.Data.Nodes, func(n model.NodeData) bool {
 		return n.StartedEmpty || n.Forced || n.Damage != ""
 	})
-	hasNoHeading := slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.Destroys && s.Heading == nil && !s.IsPart })
+	hasNoHeading := slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.Destroys && s.Heading == nil && !s.IsPart })
 	backup := Say("backup", phrase.Values{})
 
 	switch {
 	case isAtRisk || hasNoHeading:
 		PutCopyFirst(a)
-	case !slices.ContainsFunc(a.Steps, func(s raftdiag.AnswerStep) bool { return s.Says == backup }):
-		var steps []raftdiag.AnswerStep
+	case !slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.Says == backup }):
+		var steps []model.AnswerStep
 		for _, s := range a.Steps {
 			steps = append(steps, s)
 			if s.Destroys && s.Heading != nil {
-				steps = append(steps, raftdiag.AnswerStep{Says: backup, Run: []string{}, When: s.When, IsPart: true})
+				steps = append(steps, model.AnswerStep{Says: backup, Run: []string{}, When: s.When, IsPart: true})
 			}
 		}
 		a.Steps = steps
@@ -52,7 +52,7 @@ func addBackup(a *raftdiag.Answer) {
 }
 
 // HasBetterCopy reports whether a member other than these nodes leads at the end of the logs, or has the data to keep.
-func HasBetterCopy(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) bool {
+func HasBetterCopy(a *model.Answer, g *model.Group, nodes []string) bool {
 	isOther := func(name string) bool { return !slices.Contains(nodes, name) && !g.Members.StatusOf(name).IsAbsent() }
 	if terms := g.Ledgers.Leadership; len(terms) > 0 {
 		if t := terms[len(terms)-1]; t.Leader != nil && t.To == nil && isOther(*t.Leader) {
@@ -63,10 +63,10 @@ func HasBetterCopy(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) bool {
 }
 
 // IsUnconditionalLoss reports whether a step destroys data and has no precondition.
-func IsUnconditionalLoss(s raftdiag.AnswerStep) bool { return s.Destroys && s.When == nil }
+func IsUnconditionalLoss(s model.AnswerStep) bool { return s.Destroys && s.When == nil }
 
 // GuardLosses puts the first step that destroys data, and the unconditional ones after it, under the condition that a copy exists.
-func GuardLosses(steps []raftdiag.AnswerStep) []raftdiag.AnswerStep {
+func GuardLosses(steps []model.AnswerStep) []model.AnswerStep {
 	steps = slices.Clone(steps)
 	if first := slices.IndexFunc(steps, IsUnconditionalLoss); first >= 0 {
 		for i := range steps[first:] {
@@ -79,7 +79,7 @@ func GuardLosses(steps []raftdiag.AnswerStep) []raftdiag.AnswerStep {
 
 // GuardUnjustifiedLosses puts the steps that destroy data under a condition, unless the cause is proven and no data is at stake
 // that only the node to repair has.
-func GuardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
+func GuardUnjustifiedLosses(a *model.Answer, g *model.Group) {
 	if !IsProven(a) || causes.Has(*a.Cause, causes.RemedyMovesData) && !HasBetterCopy(a, g, CauseNodes(a)) {
 		a.Steps = GuardLosses(a.Steps)
 	}
@@ -87,8 +87,8 @@ func GuardUnjustifiedLosses(a *raftdiag.Answer, g *raftdiag.Group) {
 
 // DropLosses removes the procedures that lose data. It is for a cause that is a guess: one of several that fit, or
 // taken from lines that were parsed heuristically.
-func DropLosses(a *raftdiag.Answer) {
-	kept, isDropped := []raftdiag.AnswerStep{}, false
+func DropLosses(a *model.Answer) {
+	kept, isDropped := []model.AnswerStep{}, false
 	for _, step := range a.Steps {
 		isDropped = step.Destroys || isDropped && step.IsPart
 		if !isDropped {

@@ -4,25 +4,25 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addExplanation makes the broken rule of x the likely cause of an answer, and quotes the program's own error. x may be nil.
-func addExplanation(a *raftdiag.Answer, x *raftdiag.Explanation) {
+func addExplanation(a *model.Answer, x *model.Explanation) {
 	if x == nil {
 		return
 	}
 
 	if d := x.Deviation; d != nil {
-		a.Deviations = []raftdiag.Deviation{*d}
+		a.Deviations = []model.Deviation{*d}
 		if deref(d.Cause) != causes.DeadVoters { // which may be more than those that have crashed
 			a.CauseNodes = d.Nodes
 		}
-		a.Cause, a.CauseKind, a.Certainty = d.Cause, raftdiag.ProvenCause, raftdiag.Likely
+		a.Cause, a.CauseKind, a.Certainty = d.Cause, model.ProvenCause, model.Likely
 		a.Because, a.Rule, a.PossibleCauses = d.Summary, "", nil
-		a.Steps = []raftdiag.AnswerStep{{Says: d.NextStep}}
+		a.Steps = []model.AnswerStep{{Says: d.NextStep}}
 		if len(d.Proof) > 0 {
 			a.Proof = d.Proof
 		}
@@ -33,7 +33,7 @@ func addExplanation(a *raftdiag.Answer, x *raftdiag.Explanation) {
 }
 
 // FindUnexplained returns the explanation of the subject's finding, unless its cause is more than a guess or an observation. It may be nil.
-func (about Subject) FindUnexplained(g *raftdiag.Group) *raftdiag.Explanation {
+func (about Subject) FindUnexplained(g *model.Group) *model.Explanation {
 	if about.Violation != nil {
 		return about.Violation.Explanation
 	}
@@ -46,8 +46,8 @@ func (about Subject) FindUnexplained(g *raftdiag.Group) *raftdiag.Explanation {
 	// An error on the failing path says more than a cause that rests on missing messages.
 	kind := KindOf(g, e, &e.Causes[0])
 	isObservation := len(causes.Get(e.Causes[0].Name).Observed.Possible) > 0
-	hasOwnError := deref(e.Explanation).NextStep != "" && kind != raftdiag.StatedCause
-	if isObservation || hasOwnError || kind == raftdiag.InferredCause {
+	hasOwnError := deref(e.Explanation).NextStep != "" && kind != model.StatedCause
+	if isObservation || hasOwnError || kind == model.InferredCause {
 		return e.Explanation
 	}
 	return nil
@@ -55,7 +55,7 @@ func (about Subject) FindUnexplained(g *raftdiag.Group) *raftdiag.Explanation {
 
 // AddHistory gives an answer whose cause is not known the history and the measurement of x, which may be nil. The steps that it had list
 // what might be wrong, and are left to the full report.
-func AddHistory(a *raftdiag.Answer, x *raftdiag.Explanation) {
+func AddHistory(a *model.Answer, x *model.Explanation) {
 	if x == nil || x.Deviation != nil {
 		return
 	}
@@ -63,12 +63,12 @@ func AddHistory(a *raftdiag.Answer, x *raftdiag.Explanation) {
 	a.Detail = strings.TrimSpace(x.History + " " + a.Detail)
 	a.Proof = slices.Clone(a.Proof)
 	for _, q := range x.HistoryLines {
-		if !slices.ContainsFunc(a.Proof, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }) {
+		if !slices.ContainsFunc(a.Proof, func(o model.Quote) bool { return o.Position() == q.Position() }) {
 			a.Proof = append(a.Proof, q)
 		}
 	}
 	if x.NextStep != "" {
-		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, raftdiag.AnswerStep{Says: x.NextStep})
+		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, model.AnswerStep{Says: x.NextStep})
 	}
 }
 
@@ -79,7 +79,7 @@ const WaitsForAll = "waits-for-all"
 const LikelyCause = "Likely cause: "
 
 // explainViolation is addExplanation for an impossible state, which stays the proven cause.
-func explainViolation(a *raftdiag.Answer, v *raftdiag.Violation) {
+func explainViolation(a *model.Answer, v *model.Violation) {
 	x := v.Explanation
 	if x == nil || x.Deviation == nil {
 		addExplanation(a, x)
@@ -88,7 +88,7 @@ func explainViolation(a *raftdiag.Answer, v *raftdiag.Violation) {
 
 	// The violation may be the broken rule itself.
 	if deref(x.Deviation.Cause) == v.Name {
-		a.Deviations = []raftdiag.Deviation{*x.Deviation}
+		a.Deviations = []model.Deviation{*x.Deviation}
 		return
 	}
 
@@ -96,16 +96,16 @@ func explainViolation(a *raftdiag.Answer, v *raftdiag.Violation) {
 	addExplanation(a, x)
 	a.Cause = new(v.Name)
 	if v.Unsafe {
-		a.Certainty, a.Because = raftdiag.Proven, ""
+		a.Certainty, a.Because = model.Proven, ""
 		a.Also = append([]string{LikelyCause + Uncapitalize(x.Deviation.Summary, x.Deviation.Nodes)}, a.Also...)
 		a.Proof, a.Steps = slices.Concat(proof, a.Proof), slices.Concat(a.Steps, steps)
 	}
 }
 
 // AskToExplain adds to the first step what to log so that another rule of the broken step can be tested. e may be nil.
-func AskToExplain(a *raftdiag.Answer, e *raftdiag.Episode) {
+func AskToExplain(a *model.Answer, e *model.Episode) {
 	missing := deref(deref(e).Explanation).Missing
-	if len(missing) == 0 || len(a.Steps) == 0 || e.ToDecide != nil || a.CauseKind == raftdiag.StatedCause {
+	if len(missing) == 0 || len(a.Steps) == 0 || e.ToDecide != nil || a.CauseKind == model.StatedCause {
 		return
 	}
 

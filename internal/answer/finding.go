@@ -6,27 +6,27 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // OfViolation derives an answer from one impossible state of a group.
-func (s *Source) OfViolation(g *raftdiag.Group, v *raftdiag.Violation) raftdiag.Answer {
+func (s *Source) OfViolation(g *model.Group, v *model.Violation) model.Answer {
 	return Subject{Topic: OneFinding, Logs: s, Violation: v}.OfViolation(g)
 }
 
 // OfViolation returns the answer about a subject with an impossible state.
-func (about Subject) OfViolation(g *raftdiag.Group) raftdiag.Answer {
+func (about Subject) OfViolation(g *model.Group) model.Answer {
 	s, v := about.Logs, about.Violation
-	a := raftdiag.Answer{Scope: raftdiag.NodeScope, Nodes: v.Nodes, Cause: new(v.Name), Certainty: raftdiag.Proven, Unsafe: v.Unsafe,
+	a := model.Answer{Scope: model.NodeScope, Nodes: v.Nodes, Cause: new(v.Name), Certainty: model.Proven, Unsafe: v.Unsafe,
 		Proof: selectProof(v.Evidence)}
 	Conclude(&a, g, about)
 
 	a.Detail = ToSentence(v.Summary)
-	a.CauseKind = raftdiag.ProvenCause
+	a.CauseKind = model.ProvenCause
 	if v.SelfReported {
-		a.CauseKind = raftdiag.StatedCause
+		a.CauseKind = model.StatedCause
 	}
 
 	if e := s.findOutage(g); e != nil && e.FailurePoint != nil {
@@ -47,13 +47,13 @@ func (about Subject) OfViolation(g *raftdiag.Group) raftdiag.Answer {
 	}
 
 	if code := CodeStep(v.Name, "", LibraryOf(g, s.report.System)); g.IsOfTest() && v.Mistake == "" && code != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(code)}} // a test has no cluster to repair
+		a.Steps = []model.AnswerStep{{Says: ToSentence(code)}} // a test has no cluster to repair
 	} else if g.IsInstrumented && v.Remedy != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(v.Remedy)}}
+		a.Steps = []model.AnswerStep{{Says: ToSentence(v.Remedy)}}
 	} else if v.Remedy != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(v.Remedy), Destroys: causes.Has(v.Name, causes.RemedyMovesData)}}
+		a.Steps = []model.AnswerStep{{Says: ToSentence(v.Remedy), Destroys: causes.Has(v.Name, causes.RemedyMovesData)}}
 	} else if v.Unsafe {
-		a.Steps = []raftdiag.AnswerStep{{Says: Say("stop-writes", phrase.Values{})}}
+		a.Steps = []model.AnswerStep{{Says: Say("stop-writes", phrase.Values{})}}
 	}
 
 	explainViolation(&a, v)
@@ -61,12 +61,12 @@ func (about Subject) OfViolation(g *raftdiag.Group) raftdiag.Answer {
 }
 
 // OfEpisode derives an answer from one episode of a group.
-func (s *Source) OfEpisode(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Answer {
+func (s *Source) OfEpisode(g *model.Group, e *model.Episode) model.Answer {
 	return Subject{Topic: OneFinding, Logs: s, Episode: e}.OfEpisode(g)
 }
 
 // OfEpisode returns the answer about a subject with an episode.
-func (about Subject) OfEpisode(g *raftdiag.Group) raftdiag.Answer {
+func (about Subject) OfEpisode(g *model.Group) model.Answer {
 	for i := range g.Episodes {
 		if about.Episode == &g.Episodes[i] {
 			return about.OfEpisodeAt(g, new(i))
@@ -76,9 +76,9 @@ func (about Subject) OfEpisode(g *raftdiag.Group) raftdiag.Answer {
 }
 
 // OfEpisodeAt is [Subject.OfEpisode] without the search for its index, for a caller that goes through all episodes.
-func (about Subject) OfEpisodeAt(g *raftdiag.Group, index *int) raftdiag.Answer {
+func (about Subject) OfEpisodeAt(g *model.Group, index *int) model.Answer {
 	s, e := about.Logs, about.Episode
-	a := raftdiag.Answer{Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: raftdiag.Proven, FailurePoint: pointOf(e),
+	a := model.Answer{Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: model.Proven, FailurePoint: pointOf(e),
 		Episode: index, Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
 	Conclude(&a, g, about)
 
@@ -99,13 +99,13 @@ func (about Subject) OfEpisodeAt(g *raftdiag.Group, index *int) raftdiag.Answer 
 	}
 
 	switch {
-	case e.Impact == raftdiag.NoImpact && e.Served != nil:
+	case e.Impact == model.NoImpact && e.Served != nil:
 		a.Detail = Say("served", phrase.Values{})
 	case e.Served != nil && g.Accounts != nil:
 		a.Detail = strings.TrimSpace(a.Detail + " " + Say("served", phrase.Values{}))
-	case a.State == raftdiag.Open && !e.IsOngoing():
+	case a.State == model.Open && !e.IsOngoing():
 		a.Unknown = []string{Say("end-unknown", phrase.Values{})}
-	case e.Impact == raftdiag.NoImpact:
+	case e.Impact == model.NoImpact:
 		a.Unknown = []string{Say("commits-unknown", phrase.Values{})}
 	}
 
@@ -114,7 +114,7 @@ func (about Subject) OfEpisodeAt(g *raftdiag.Group, index *int) raftdiag.Answer 
 		addAuthorsAdvice(&a, g, e, LibraryOf(g, s.report.System))
 	}
 	if e.Mistake != "" {
-		a.Because, a.Rule, a.Steps = "", "", []raftdiag.AnswerStep{{Says: e.Remedy}}
+		a.Because, a.Rule, a.Steps = "", "", []model.AnswerStep{{Says: e.Remedy}}
 	}
 	if a.Detail == symptom {
 		a.Detail = ""
@@ -122,7 +122,7 @@ func (about Subject) OfEpisodeAt(g *raftdiag.Group, index *int) raftdiag.Answer 
 
 	if e.Assumes != "" {
 		if a.Cause == nil {
-			a.Certainty = raftdiag.Likely
+			a.Certainty = model.Likely
 		}
 		a.Unknown = append(a.Unknown, Say("assumes", phrase.Values{What: e.Assumes}))
 	}
@@ -131,7 +131,7 @@ func (about Subject) OfEpisodeAt(g *raftdiag.Group, index *int) raftdiag.Answer 
 		AddAdvice(&a, g, e.Remedies, cmp.Or(e.ToDecide, g.ToDecide))
 	}
 	if len(a.Steps)+len(e.Remedies) == 0 && e.Remedy != "" { // a report without remedies and questions
-		a.Steps = []raftdiag.AnswerStep{{Says: ToSentence(e.Remedy), Destroys: causes.Has(deref(a.Cause), causes.RemedyMovesData)}}
+		a.Steps = []model.AnswerStep{{Says: ToSentence(e.Remedy), Destroys: causes.Has(deref(a.Cause), causes.RemedyMovesData)}}
 	}
 
 	addExplanation(&a, e.Explanation)
@@ -139,7 +139,7 @@ func (about Subject) OfEpisodeAt(g *raftdiag.Group, index *int) raftdiag.Answer 
 }
 
 // pointOf returns the failure point of an episode, or the one at which a single member stops. It may be nil.
-func pointOf(e *raftdiag.Episode) *string {
+func pointOf(e *model.Episode) *string {
 	if e.MemberPoint != "" {
 		return new(e.MemberPoint)
 	}
@@ -147,7 +147,7 @@ func pointOf(e *raftdiag.Episode) *string {
 }
 
 // isLeadersFault reports whether the node to repair is the leader, although the cause names the followers that it affects.
-func isLeadersFault(a *raftdiag.Answer) bool {
+func isLeadersFault(a *model.Answer) bool {
 	point, cause := deref(a.FailurePoint), deref(a.Cause)
 	if cause == "" {
 		return point == causes.NoBroadcast || point == causes.NoCommitAdvance
@@ -156,13 +156,13 @@ func isLeadersFault(a *raftdiag.Answer) bool {
 }
 
 // HasMessages reports whether an episode is based on Raft messages or indexes rather than on servers' error lines.
-func HasMessages(g *raftdiag.Group, e *raftdiag.Episode) bool {
+func HasMessages(g *model.Group, e *model.Episode) bool {
 	return len(g.Ledgers.Pairs) > 0 || e.Gate != nil || FollowsEntry(e)
 }
 
 // listAbsent returns the voters that are still absent after an episode that is over. A stored report
 // without a member table shows that only for the nodes of the cause, by the end of their logs.
-func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
+func (s *Source) listAbsent(g *model.Group, e *model.Episode) []string {
 	switch {
 	case e.IsOngoing():
 		return nil
@@ -179,7 +179,7 @@ func (s *Source) listAbsent(g *raftdiag.Group, e *raftdiag.Episode) []string {
 }
 
 // nodesBehind are the voters whose own logs end before they commit the entry of an episode that is over.
-func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
+func nodesBehind(g *model.Group, e *model.Episode) []string {
 	var out []string
 	for _, n := range g.Nodes {
 		if deref(n.Commit) == 0 && deref(n.Last) >= deref(e.Index) { // it may log its commit index only at its start
@@ -195,35 +195,35 @@ func nodesBehind(g *raftdiag.Group, e *raftdiag.Episode) []string {
 	return out
 }
 
-func scopeOf(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.Scope {
+func scopeOf(g *model.Group, e *model.Episode) model.Scope {
 	seesAll := len(g.Nodes) > 1 && len(NodesWithoutLog(g)) == 0
 	affectsAll := seesAll && deref(e.Gate) != "forwarded"
 	if FollowsEntry(e) || deref(e.FailurePoint) == causes.NoQuorum || affectsAll || e.Overdue != nil {
-		return raftdiag.ClusterScope
+		return model.ClusterScope
 	}
-	return raftdiag.NodeScope
+	return model.NodeScope
 }
 
 // certaintyOf takes a cause for proven if a line states it. Messages prove what they
 // show, such as an append that is never sent, but not why a link loses them.
-func certaintyOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raftdiag.Certainty {
-	isDecided := e.FailurePoint != nil || e.Impact == raftdiag.NoImpact
+func certaintyOf(g *model.Group, e *model.Episode, c *model.Cause) model.Certainty {
+	isDecided := e.FailurePoint != nil || e.Impact == model.NoImpact
 	isObserved := len(c.Evidence) > 0 && !causes.Has(c.Name, causes.IsInferred)
 	switch {
 	case c.Suggested:
-		return raftdiag.Possible
+		return model.Possible
 	case e.Assumes != "", e.IsOngoing() && causes.Has(c.Name, causes.NodeIsDown) && mayStillRun(g, c.Nodes):
-		return raftdiag.Likely
+		return model.Likely
 	case c.Proven, c.Name == causes.DeadVoters && deref(e.FailurePoint) == causes.NoQuorum:
-		return raftdiag.Proven
+		return model.Proven
 	case HasMessages(g, e) && isDecided && isObserved:
-		return raftdiag.Proven
+		return model.Proven
 	}
-	return raftdiag.Likely
+	return model.Likely
 }
 
 // causeOf returns the sentence for the first cause of an episode.
-func (s *Source) causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+func (s *Source) causeOf(g *model.Group, e *model.Episode) string {
 	c := &e.Causes[0]
 	v := About(g, c.Nodes)
 	v.IsPast = !e.IsOngoing()
@@ -234,39 +234,39 @@ func (s *Source) causeOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 }
 
 // HeadlineOf returns the sentence for the state of an episode.
-func (s *Source) HeadlineOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+func (s *Source) HeadlineOf(g *model.Group, e *model.Episode) string {
 	v := About(g, InvolvedNodes(e))
 	v.IsPast, v.Leader, v.Index = !e.IsOngoing(), deref(e.Leader), deref(e.Index)
-	isFromStatus := len(g.Nodes) > 0 && !slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
+	isFromStatus := len(g.Nodes) > 0 && !slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Logged })
 	switch {
 	case e.Mistake != "", e.Overdue != nil && e.FailurePoint == nil:
 		return ToSentence(e.Summary)
-	case e.FailurePoint != nil && e.Impact != raftdiag.NoImpact:
+	case e.FailurePoint != nil && e.Impact != model.NoImpact:
 		return s.sayFailurePoint(g, e, *e.FailurePoint, v)
 	case e.MemberPoint != "" && s.isForAuthor(g, e):
 		return s.sayFailurePoint(g, e, e.MemberPoint, v)
 	case e.Index != nil && e.IsTentative:
 		return Say("entry-pending", v)
-	case e.Index != nil && e.Impact == raftdiag.SlowedBy:
+	case e.Index != nil && e.Impact == model.SlowedBy:
 		return Say("entry-slow", v)
-	case e.Index != nil && e.Impact != raftdiag.NoImpact:
+	case e.Index != nil && e.Impact != model.NoImpact:
 		return Say("entry-stuck", v)
-	case len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == raftdiag.Proven:
+	case len(e.Causes) > 0 && certaintyOf(g, e, &e.Causes[0]) == model.Proven:
 		return s.causeOf(g, e)
-	case e.Impact == raftdiag.NoImpact && (g.IsInstrumented || isFromStatus):
+	case e.Impact == model.NoImpact && (g.IsInstrumented || isFromStatus):
 		return ToSentence(e.Summary)
-	case e.Impact == raftdiag.NoImpact:
+	case e.Impact == model.NoImpact:
 		return Say("minor-trouble", v)
 	case HasBeginning(e) && !g.IsInstrumented:
 		return Say("trouble-open", v)
-	case e.Impact == raftdiag.SlowedBy && len(e.Suspects) == 1 && SeesCommits(g): // writes commit, and the doubt is about one step
+	case e.Impact == model.SlowedBy && len(e.Suspects) == 1 && SeesCommits(g): // writes commit, and the doubt is about one step
 		return ToSentence(e.Summary)
 	}
 	return Say("commits-unknown", v)
 }
 
 // sayFailurePoint returns the headline for a confirmed failure point. It has the hypothesis ID if messages show it.
-func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point string, v phrase.Values) string {
+func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string, v phrase.Values) string {
 	key, cause := point, ""
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
@@ -275,9 +275,9 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 	isNumbered := len(g.Ledgers.Pairs) > 0 || s.isForAuthor(g, e)
 	countsDeadVoters := cause == causes.DeadVoters && len(e.Causes[0].Nodes) > 0 && len(g.Voters) >= len(e.Causes[0].Nodes)
 	isInTransit := deref(e.Gate) == "received" || deref(e.Gate) == "heard"
-	rejectsOthers := func(f raftdiag.Place) bool { return deref(f.Traffic).Rejections > 0 } // appends that follow the missing one
-	respondsToEmpty := func(f raftdiag.Place) bool { return deref(f.Traffic).WithEntries != nil && PassesHeartbeats(&f) }
-	getsEmpty := func(f raftdiag.Place) bool {
+	rejectsOthers := func(f model.Place) bool { return deref(f.Traffic).Rejections > 0 } // appends that follow the missing one
+	respondsToEmpty := func(f model.Place) bool { return deref(f.Traffic).WithEntries != nil && PassesHeartbeats(&f) }
+	getsEmpty := func(f model.Place) bool {
 		return e.IsOngoing() && deref(deref(f.Traffic).AppendsSent) > deref(f.Traffic).AppendsHeld
 	}
 	hasBothEnds := e.Leader != nil && len(e.Followers) > 0
@@ -300,20 +300,20 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 		}
 	case key == causes.NoLeader && cause == causes.OneNodeGroups:
 		key = "no-leader/several"
-	case key == causes.NoLeader && e.IsOngoing() && (e.Impact == raftdiag.SlowedBy || cause == causes.LeaderFlapping),
-		deref(e.Overdue).What == raftdiag.OwedSteadyLeader:
+	case key == causes.NoLeader && e.IsOngoing() && (e.Impact == model.SlowedBy || cause == causes.LeaderFlapping),
+		deref(e.Overdue).What == model.OwedSteadyLeader:
 		key = "no-leader/unstable"
 	case key == causes.NoBroadcast && cause == causes.NoTick && e.Explanation == nil: // a rule names that cause for a follower
 		key = "no-broadcast/silent"
 	case key == causes.NoBroadcast && e.IsOngoing() && isDeposed(g, e):
 		key = "no-broadcast/deposed"
-	case key == causes.NoLeader && scopeOf(g, e) == raftdiag.NodeScope:
+	case key == causes.NoLeader && scopeOf(g, e) == model.NodeScope:
 		key = "no-leader/seen"
 	case key == causes.NoResponse && (slices.ContainsFunc(e.Followers, rejectsOthers) || slices.ContainsFunc(e.Followers, respondsToEmpty)):
 		key = "no-response/some"
 	case key == causes.NoBroadcast && slices.ContainsFunc(e.Followers, rejectsOthers),
 		key == causes.NoBroadcast && slices.ContainsFunc(e.Followers,
-			func(f raftdiag.Place) bool { return !f.Leader && !slices.Contains(v.Nodes, f.Node) }):
+			func(f model.Place) bool { return !f.Leader && !slices.Contains(v.Nodes, f.Node) }):
 		key = "no-broadcast/some"
 	case key == causes.NoBroadcast && slices.ContainsFunc(e.Followers, getsEmpty):
 		key = "no-broadcast/empty"
@@ -339,14 +339,14 @@ func (s *Source) sayFailurePoint(g *raftdiag.Group, e *raftdiag.Episode, point s
 }
 
 // isDeposed reports whether the leader of an episode has moved to a later term, and does not lead that.
-func isDeposed(g *raftdiag.Group, e *raftdiag.Episode) bool {
-	return e.Term != nil && slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
-		return n.Node == deref(e.Leader) && deref(n.Term) > *e.Term && n.Role != raftdiag.Leader.String()
+func isDeposed(g *model.Group, e *model.Episode) bool {
+	return e.Term != nil && slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
+		return n.Node == deref(e.Leader) && deref(n.Term) > *e.Term && n.Role != model.Leader.String()
 	})
 }
 
 // detailOf gives the figures of an episode: its entry, or the judge's own summary.
-func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
+func (s *Source) detailOf(g *model.Group, e *model.Episode) string {
 	if e.Overdue != nil {
 		return ToSentence(e.Summary)
 	}
@@ -361,11 +361,11 @@ func (s *Source) detailOf(g *raftdiag.Group, e *raftdiag.Episode) string {
 
 	v := phrase.Values{Index: *e.Index}
 	switch {
-	case e.Impact == raftdiag.Lost:
+	case e.Impact == model.Lost:
 		return Say("entry-replaced", v)
 	case e.FailurePoint == nil:
 		return ""
-	case e.Impact == raftdiag.SlowedBy:
+	case e.Impact == model.SlowedBy:
 		return Say("entry-late", v)
 	}
 

@@ -3,7 +3,7 @@ package answer
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // MessageLost is the rule of a deviation that names the statement at which messages end.
@@ -11,7 +11,7 @@ const MessageLost = "message-lost"
 
 // AnnotatedDeviation returns the deviation whose line an annotation marks, or nil. A line that probes have seen a message or
 // a command end at is exact, even if that is only a possible cause.
-func AnnotatedDeviation(g *raftdiag.Group) *raftdiag.Deviation {
+func AnnotatedDeviation(g *model.Group) *model.Deviation {
 	if d := MainDeviation(g); d != nil || g.Replay == nil || len(g.Replay.Deviations) == 0 {
 		return d
 	}
@@ -24,7 +24,7 @@ func AnnotatedDeviation(g *raftdiag.Group) *raftdiag.Deviation {
 }
 
 // ListLosses returns the statements at which needed messages of a group end.
-func ListLosses(g *raftdiag.Group) (losses []raftdiag.Deviation) {
+func ListLosses(g *model.Group) (losses []model.Deviation) {
 	if g.Replay == nil {
 		return nil
 	}

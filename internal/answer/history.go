@@ -4,25 +4,25 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // eventNouns name one and several events of the kinds that are no causes.
 var eventNouns = map[string][2]string{
-	raftdiag.KindIncident:      {"incident without a known cause", "incidents without a known cause"},
-	raftdiag.KindOutage:        {"write outage", "write outages"},
-	raftdiag.KindLeaderChange:  {"leader change", "leader changes"},
-	raftdiag.KindHandover:      {"planned leader change", "planned leader changes"},
-	raftdiag.KindStop:          {"clean shutdown", "clean shutdowns"},
-	raftdiag.KindMemberAdded:   {"member added", "members added"},
-	raftdiag.KindMemberRetired: {"member removed", "members removed"},
+	model.KindIncident:      {"incident without a known cause", "incidents without a known cause"},
+	model.KindOutage:        {"write outage", "write outages"},
+	model.KindLeaderChange:  {"leader change", "leader changes"},
+	model.KindHandover:      {"planned leader change", "planned leader changes"},
+	model.KindStop:          {"clean shutdown", "clean shutdowns"},
+	model.KindMemberAdded:   {"member added", "members added"},
+	model.KindMemberRetired: {"member removed", "members removed"},
 }
 
 // NameHistoryRow returns what a row counts, as the head of a line in a table.
-func NameHistoryRow(row *raftdiag.HistoryRow) string {
+func NameHistoryRow(row *model.HistoryRow) string {
 	switch {
-	case row.Says != "" && row.Certainty != raftdiag.Proven:
+	case row.Says != "" && row.Certainty != model.Proven:
 		return row.Kind + " (likely)"
 	case row.Says != "":
 		return row.Kind
@@ -40,7 +40,7 @@ func NameEvents(kind string, n int) string {
 }
 
 // CountByNode lists up to most nodes of a row with their counts.
-func CountByNode(row *raftdiag.HistoryRow, most int) string {
+func CountByNode(row *model.HistoryRow, most int) string {
 	var parts []string
 	for _, n := range row.Nodes[:min(len(row.Nodes), most)] {
 		parts = append(parts, fmt.Sprintf("%s (%s)", phrase.Node(n.Node), phrase.Count(n.Count)))

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Aftermath is for how long after its end an incident still explains other episodes, as its nodes catch up or elect a leader.
@@ -13,20 +13,20 @@ const Aftermath = time.Second
 
 // A series is episodes that overlap in time, such as a node that is down and the outage that follows from it.
 type series struct {
-	episodes  []*raftdiag.Episode // by their start
-	last      *raftdiag.Episode   // the one that ends last, of those that have ended
+	episodes  []*model.Episode // by their start
+	last      *model.Episode   // the one that ends last, of those that have ended
 	isOngoing bool
 }
 
 func (s *series) isOutage() bool {
-	return slices.ContainsFunc(s.episodes, func(e *raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact })
+	return slices.ContainsFunc(s.episodes, func(e *model.Episode) bool { return e.Impact != model.NoImpact })
 }
 
 // continuesIn reports whether an episode that begins no earlier than the others belongs to the series. A member that stays down does
 // not make one incident of all later faults: an episode has to begin with the series, follow from an outage, or share its nodes.
-func (s *series) continuesIn(e *raftdiag.Episode) bool {
+func (s *series) continuesIn(e *model.Episode) bool {
 	startsAfter := func(t *string) time.Duration { return phrase.ParseTime(e.Start).Sub(phrase.ParseTime(t)) }
-	return slices.ContainsFunc(s.episodes, func(o *raftdiag.Episode) bool {
+	return slices.ContainsFunc(s.episodes, func(o *model.Episode) bool {
 		isOtherPeriod := e.Period != o.Period && e.Period != 0 && o.Period != 0
 		if e.Start == nil || o.Start == nil {
 			return !isOtherPeriod
@@ -36,13 +36,13 @@ func (s *series) continuesIn(e *raftdiag.Episode) bool {
 		}
 
 		isOfNode := func(n string) bool { return slices.Contains(listOwing(e), n) }
-		sharesNode := e.Impact == raftdiag.NoImpact && slices.ContainsFunc(listOwing(o), isOfNode)
-		return o.Impact != raftdiag.NoImpact || sharesNode || startsAfter(o.Start) <= Aftermath
+		sharesNode := e.Impact == model.NoImpact && slices.ContainsFunc(listOwing(o), isOfNode)
+		return o.Impact != model.NoImpact || sharesNode || startsAfter(o.Start) <= Aftermath
 	})
 }
 
 // listOwing returns the nodes that owe something during an episode. Its causes may name others.
-func listOwing(e *raftdiag.Episode) []string {
+func listOwing(e *model.Episode) []string {
 	if e.Span != nil {
 		return e.Span.Nodes
 	}
@@ -50,19 +50,19 @@ func listOwing(e *raftdiag.Episode) []string {
 }
 
 // findMain returns the eligible episode that explains a series best, or nil. While the series lasts, that is an ongoing one.
-func (s *series) findMain(g *raftdiag.Group, isEligible func(*raftdiag.Episode) bool) *raftdiag.Episode {
-	return rankEpisodes(g, s.episodes, func(e *raftdiag.Episode) bool { return e.IsOngoing() == s.isOngoing && isEligible(e) })
+func (s *series) findMain(g *model.Group, isEligible func(*model.Episode) bool) *model.Episode {
+	return rankEpisodes(g, s.episodes, func(e *model.Episode) bool { return e.IsOngoing() == s.isOngoing && isEligible(e) })
 }
 
 // listSeries returns the series of a group with messages in the order of time, or nil if an episode has neither times nor a period.
 // Without times, each period is one series. An episode without a beginning belongs to none. A test has none, since it is about
 // whatever explains its failure.
-func listSeries(g *raftdiag.Group) (list []*series) {
+func listSeries(g *model.Group) (list []*series) {
 	if len(g.Ledgers.Pairs) == 0 || g.IsOfTest() {
 		return nil
 	}
 
-	var episodes []*raftdiag.Episode
+	var episodes []*model.Episode
 	for i := range g.Episodes {
 		switch e := &g.Episodes[i]; {
 		case !HasBeginning(e):
@@ -72,11 +72,11 @@ func listSeries(g *raftdiag.Group) (list []*series) {
 			episodes = append(episodes, e)
 		}
 	}
-	slices.SortStableFunc(episodes, func(a, b *raftdiag.Episode) int { return phrase.ParseTime(a.Start).Compare(phrase.ParseTime(b.Start)) })
+	slices.SortStableFunc(episodes, func(a, b *model.Episode) int { return phrase.ParseTime(a.Start).Compare(phrase.ParseTime(b.Start)) })
 
 	// The clocks of two logs may differ by more than the time between two incidents. A library's own lines belong to no period.
-	if !slices.ContainsFunc(episodes, func(e *raftdiag.Episode) bool { return e.Period == 0 }) {
-		slices.SortStableFunc(episodes, func(a, b *raftdiag.Episode) int { return a.Period - b.Period })
+	if !slices.ContainsFunc(episodes, func(e *model.Episode) bool { return e.Period == 0 }) {
+		slices.SortStableFunc(episodes, func(a, b *model.Episode) int { return a.Period - b.Period })
 	}
 
 	for _, e := range episodes {
@@ -94,7 +94,7 @@ func listSeries(g *raftdiag.Group) (list []*series) {
 // mostConcurrent is how many of the newest series an episode may continue, which keeps a long log linear.
 const mostConcurrent = 8
 
-func (s *series) add(e *raftdiag.Episode) {
+func (s *series) add(e *model.Episode) {
 	s.episodes = append(s.episodes, e)
 	if e.IsOngoing() {
 		s.isOngoing = true
@@ -105,7 +105,7 @@ func (s *series) add(e *raftdiag.Episode) {
 
 // findPresent returns the episodes that the screen is about: those of all ongoing series, or else the newest outage, or else the
 // newest series. It is nil if there is none to choose.
-func findPresent(g *raftdiag.Group) *series {
+func findPresent(g *model.Group) *series {
 	if len(g.Episodes) < 2 {
 		return nil
 	}
@@ -129,8 +129,8 @@ func findPresent(g *raftdiag.Group) *series {
 
 // ListIncidents returns the incidents of a group in the order of time, with only their times and episodes. It returns nil if the
 // group has no messages, or nothing to order its episodes by. a is the group's answer, whose episode leads its incident.
-func ListIncidents(g *raftdiag.Group, a *raftdiag.Answer) (list []raftdiag.Incident) {
-	index := map[*raftdiag.Episode]int{}
+func ListIncidents(g *model.Group, a *model.Answer) (list []model.Incident) {
+	index := map[*model.Episode]int{}
 	for i := range g.Episodes {
 		index[&g.Episodes[i]] = i
 	}
@@ -138,10 +138,10 @@ func ListIncidents(g *raftdiag.Group, a *raftdiag.Answer) (list []raftdiag.Incid
 	for _, s := range listSeries(g) {
 		main := namedEpisode(a, g)
 		if !slices.Contains(s.episodes, main) || main.IsOngoing() != s.isOngoing {
-			main = s.findMain(g, func(*raftdiag.Episode) bool { return true })
+			main = s.findMain(g, func(*model.Episode) bool { return true })
 		}
 
-		x := raftdiag.Incident{Start: s.episodes[0].Start, Ongoing: s.isOngoing, Episodes: []int{index[main]}}
+		x := model.Incident{Start: s.episodes[0].Start, Ongoing: s.isOngoing, Episodes: []int{index[main]}}
 		if !s.isOngoing {
 			x.End = s.last.End
 		}
@@ -156,9 +156,9 @@ func ListIncidents(g *raftdiag.Group, a *raftdiag.Answer) (list []raftdiag.Incid
 }
 
 // StateDuring returns the state of a group while an episode lasts. An entry that committed late blocked the writes behind it.
-func StateDuring(g *raftdiag.Group, e *raftdiag.Episode) raftdiag.AnswerState {
-	if !e.IsOngoing() && e.Impact == raftdiag.SlowedBy && FollowsEntry(e) {
-		return raftdiag.Down
+func StateDuring(g *model.Group, e *model.Episode) model.AnswerState {
+	if !e.IsOngoing() && e.Impact == model.SlowedBy && FollowsEntry(e) {
+		return model.Down
 	}
 	return OngoingStateOf(g, e)
 }

@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // KindOf returns how a cause of an episode is known. A judge sets the kind where the lines decide it; otherwise it follows
 // from the catalogue.
-func KindOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raftdiag.CauseKind {
+func KindOf(g *model.Group, e *model.Episode, c *model.Cause) model.CauseKind {
 	isPresumedDown := e.IsOngoing() && causes.Has(c.Name, causes.NodeIsDown) && mayStillRun(g, c.Nodes)
 
 	// A known mistake has a pattern of lines that show it. Without one, the missing lines are all the evidence.
@@ -19,19 +19,19 @@ func KindOf(g *raftdiag.Group, e *raftdiag.Episode, c *raftdiag.Cause) raftdiag.
 
 	switch {
 	case c.Suggested, isAssumed, isPresumedDown:
-		return raftdiag.InferredCause
+		return model.InferredCause
 	case c.Kind != "":
 		return c.Kind
 	case !c.Proven && causes.Has(c.Name, causes.IsInferred|causes.RestsOnSilence):
-		return raftdiag.InferredCause
+		return model.InferredCause
 	case HasMessages(g, e):
-		return raftdiag.ProvenCause
+		return model.ProvenCause
 	case !causes.Has(c.Name, causes.FromSymptoms):
-		return raftdiag.StatedCause
+		return model.StatedCause
 	case c.Proven, causes.Has(c.Name, causes.NodeIsDown):
-		return raftdiag.ProvenCause
+		return model.ProvenCause
 	}
-	return raftdiag.InferredCause
+	return model.InferredCause
 }
 
 // An Origin is what wrote the lines of a finding. It decides what may be said of an inferred cause.
@@ -46,8 +46,8 @@ const (
 
 // OriginOf returns what wrote the lines of an episode, which may be nil. isTested says whether raftdiag has been run against
 // the system.
-func OriginOf(g *raftdiag.Group, e *raftdiag.Episode, system raftdiag.System, isTested bool) Origin {
-	e = cmp.Or(e, &raftdiag.Episode{})
+func OriginOf(g *model.Group, e *model.Episode, system model.System, isTested bool) Origin {
+	e = cmp.Or(e, &model.Episode{})
 	isOfOwnCode := len(g.Ledgers.Pairs) > 0 || g.IsInstrumented || !isTested
 
 	switch {
@@ -60,13 +60,13 @@ func OriginOf(g *raftdiag.Group, e *raftdiag.Episode, system raftdiag.System, is
 }
 
 // IsTested reports whether raftdiag has been run against the systems of a report. infoOf describes a system.
-func IsTested(r *raftdiag.Report, infoOf func(raftdiag.System) raftdiag.SystemInfo) bool {
-	if r.System != raftdiag.UnknownSystem {
+func IsTested(r *model.Report, infoOf func(model.System) model.SystemInfo) bool {
+	if r.System != model.UnknownSystem {
 		return tested.HasLogs(infoOf(r.System))
 	}
 
 	// The logs have no system in common, as when one has only the lines of a server's library.
-	isIdentified := func(in raftdiag.Input) bool { return in.System != raftdiag.UnknownSystem && !in.IsPassedOver }
-	isUntested := func(in raftdiag.Input) bool { return isIdentified(in) && !tested.HasLogs(infoOf(in.System)) }
+	isIdentified := func(in model.Input) bool { return in.System != model.UnknownSystem && !in.IsPassedOver }
+	isUntested := func(in model.Input) bool { return isIdentified(in) && !tested.HasLogs(infoOf(in.System)) }
 	return slices.ContainsFunc(r.Inputs, isIdentified) && !slices.ContainsFunc(r.Inputs, isUntested)
 }

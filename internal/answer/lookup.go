@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Gates are the gates that an entry passes, in order.
@@ -20,8 +20,8 @@ var firstGates = map[string]string{causes.ProposalDropped: "forwarded", causes.N
 
 // IsConsequence reports whether a hypothesis holds only as a result of e's failure point. Its verdict is ruled_out although
 // no line refutes it.
-func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
-	if e == nil || StopPoint(e) == "" || e.Impact == raftdiag.NoImpact || f.Verdict != raftdiag.RuledOut {
+func IsConsequence(e *model.Episode, f *model.Finding) bool {
+	if e == nil || StopPoint(e) == "" || e.Impact == model.NoImpact || f.Verdict != model.RuledOut {
 		return false
 	}
 	if f.IsConsequence {
@@ -40,32 +40,32 @@ func IsConsequence(e *raftdiag.Episode, f *raftdiag.Finding) bool {
 
 // FollowsEntry reports whether an episode follows an entry through the gates. Logs
 // that print no messages show no entry.
-func FollowsEntry(e *raftdiag.Episode) bool { return len(e.Followers) > 0 || e.Index != nil }
+func FollowsEntry(e *model.Episode) bool { return len(e.Followers) > 0 || e.Index != nil }
 
 // SeesCommits reports whether the logs show how far the group committed.
-func SeesCommits(g *raftdiag.Group) bool {
-	return HasNote(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+func SeesCommits(g *model.Group) bool {
+	return HasNote(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
 		return deref(n.Commit) > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit index alone may be from startup
 	})
 }
 
 // HasNote reports whether a group has a note with the given name.
-func HasNote(g *raftdiag.Group, name string) bool {
-	return slices.ContainsFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == name })
+func HasNote(g *model.Group, name string) bool {
+	return slices.ContainsFunc(g.Notes, func(n model.Note) bool { return n.Name == name })
 }
 
 // HasBeginning reports whether a line shows the start of an incident. Without one, the logs merely lack evidence of health.
-func HasBeginning(e *raftdiag.Episode) bool { return e.StartAt != nil || e.Start != nil }
+func HasBeginning(e *model.Episode) bool { return e.StartAt != nil || e.Start != nil }
 
 // IsProduct reports whether a system's users run it and cannot change its code.
-func IsProduct(s raftdiag.System) bool {
-	_, isKnown := raftdiag.SystemByName(string(s))
+func IsProduct(s model.System) bool {
+	_, isKnown := model.SystemByName(string(s))
 	return isKnown && !s.IsLibrary()
 }
 
 // IsNamedByFile reports whether a node is the only one with a log, and has no name but
 // that of the file.
-func IsNamedByFile(g *raftdiag.Group, node string) bool {
+func IsNamedByFile(g *model.Group, node string) bool {
 	found := false
 	for _, n := range g.Nodes {
 		if !n.Logged {
@@ -84,7 +84,7 @@ func IsNamedByFile(g *raftdiag.Group, node string) bool {
 
 // InvolvedNodes are the nodes that an episode is about: those that are stopped at its
 // gate, else those of its first cause.
-func InvolvedNodes(e *raftdiag.Episode) []string {
+func InvolvedNodes(e *model.Episode) []string {
 	if e.Overdue != nil && len(e.Overdue.Nodes) > 0 {
 		return e.Overdue.Nodes
 	}
@@ -105,14 +105,14 @@ func InvolvedNodes(e *raftdiag.Episode) []string {
 		return atGate
 	case len(e.Causes) > 0 && len(e.Causes[0].Nodes) > 0:
 		return e.Causes[0].Nodes
-	case len(stopped) == 0 && deref(e.Span).Account == raftdiag.MembersAccount:
+	case len(stopped) == 0 && deref(e.Span).Account == model.MembersAccount:
 		return e.Span.Nodes
 	}
 	return stopped
 }
 
 // NodesWithoutLog are the members whose own logs are not among the inputs.
-func NodesWithoutLog(g *raftdiag.Group) []string {
+func NodesWithoutLog(g *model.Group) []string {
 	var out []string
 	for _, n := range g.Nodes {
 		if !n.Logged && n.Node != phrase.UnnamedNode {
@@ -123,7 +123,7 @@ func NodesWithoutLog(g *raftdiag.Group) []string {
 }
 
 // LastLeader is the leadership in the newest term, or nil if that term has none.
-func LastLeader(g *raftdiag.Group) *raftdiag.TermRow {
+func LastLeader(g *model.Group) *model.TermRow {
 	if list := g.Ledgers.Leadership; len(list) > 0 && list[len(list)-1].Leader != nil {
 		return &list[len(list)-1]
 	}
@@ -131,7 +131,7 @@ func LastLeader(g *raftdiag.Group) *raftdiag.TermRow {
 }
 
 // MainDeviation returns the deviation that a group's answer is about, or nil if there are only hints.
-func MainDeviation(g *raftdiag.Group) *raftdiag.Deviation {
+func MainDeviation(g *model.Group) *model.Deviation {
 	if a := g.Answer; a != nil && len(a.Deviations) > 0 && a.Deviations[0].Explains {
 		if d := &a.Deviations[0]; len(d.Stacks) > 0 || g.Replay == nil { // stacks and logs need no replay
 			return d
@@ -161,7 +161,7 @@ const SeveralRuns = "several-runs"
 const NotAtFailure = "not-at-failure"
 
 // FindUnreadLog returns the input that is named after a node and has no recognised line, or the empty string.
-func FindUnreadLog(g *raftdiag.Group, node string) string {
+func FindUnreadLog(g *model.Group, node string) string {
 	for _, n := range g.Nodes {
 		if n.Node == node {
 			return n.UnreadLog
@@ -172,7 +172,7 @@ func FindUnreadLog(g *raftdiag.Group, node string) string {
 
 // PassesHeartbeats reports whether the leader kept hearing a follower's responses to heartbeats while an entry waited. A single
 // one may have been in flight when the link failed.
-func PassesHeartbeats(f *raftdiag.Place) bool {
+func PassesHeartbeats(f *model.Place) bool {
 	t := deref(f.Traffic)
 	if t.WithEntries != nil { // the heartbeats are empty appends
 		return deref(t.ResponsesReceived)-deref(t.WithEntries.Heard) > 1
@@ -181,9 +181,9 @@ func PassesHeartbeats(f *raftdiag.Place) bool {
 }
 
 // IsRisk reports whether a deviation is a breach that only puts writes at risk, and so is no violation.
-func IsRisk(d raftdiag.Deviation) bool { return d.IsInvariant && d.Cause == nil }
+func IsRisk(d model.Deviation) bool { return d.IsInvariant && d.Cause == nil }
 
 // IsFirmBreach reports whether d is a broken invariant that is more than possible.
-func IsFirmBreach(d raftdiag.Deviation) bool {
-	return d.IsInvariant && d.Certainty != raftdiag.Possible
+func IsFirmBreach(d model.Deviation) bool {
+	return d.IsInvariant && d.Certainty != model.Possible
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // MostPossibleCauses is how many causes an answer offers for one observation.
@@ -15,14 +15,14 @@ const MostPossibleCauses = 3
 
 // SayObservation words the cause of an answer, or its failure point if it has no cause, as what was observed, with the causes that
 // fit and the check that separates them. It changes nothing if the catalogue has no such wording. e may be nil.
-func SayObservation(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, library raftdiag.System) {
+func SayObservation(a *model.Answer, g *model.Group, e *model.Episode, library model.System) {
 	name := cmp.Or(deref(a.Cause), deref(a.FailurePoint))
 	observed := causes.For(name, library).Observed
 	if len(observed.Possible) == 0 {
 		return
 	}
 
-	isNotRunning := func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberRunning }
+	isNotRunning := func(m model.MemberState) bool { return m.Status != model.MemberRunning }
 	areAllRunning := len(g.Members) > 1 && a.Until == nil && !slices.ContainsFunc(g.Members, isNotRunning)
 	if areAllRunning && len(observed.IfAllRun) > 0 {
 		observed.Possible, observed.Check = observed.IfAllRun, observed.CheckIfAllRun
@@ -53,28 +53,28 @@ func SayObservation(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode, 
 	if g.IsOfTest() && causes.Has(name, causes.IsInjectable) && causes.Has(name, causes.LooksLikeDown|causes.NodeIsDown|causes.LacksQuorum) {
 		check = "Unless the test causes this, " + Uncapitalize(check, nil)
 	}
-	a.Steps = []raftdiag.AnswerStep{{Says: check, Run: []string{}}}
+	a.Steps = []model.AnswerStep{{Says: check, Run: []string{}}}
 }
 
 // SaySilence words the lost quorum of an answer that rests on voters whose logs end just as their responses stop. That is
 // likely and not just possible, since a running voter would have campaigned. It changes no other answer. e may be nil.
-func SaySilence(a *raftdiag.Answer, g *raftdiag.Group, e *raftdiag.Episode) {
+func SaySilence(a *model.Answer, g *model.Group, e *model.Episode) {
 	if !BlamesSilentVoters(a, e) {
 		return
 	}
 
 	v := About(g, CauseNodes(a))
 	v.IsPast = !e.IsOngoing()
-	a.Certainty, a.Because, a.PossibleCauses = raftdiag.Likely, Say("silent", v), nil
+	a.Certainty, a.Because, a.PossibleCauses = model.Likely, Say("silent", v), nil
 }
 
 // BlamesSilentVoters reports whether the cause of an answer is that voters are absent, and some of them are only silent. e may be nil.
-func BlamesSilentVoters(a *raftdiag.Answer, e *raftdiag.Episode) bool {
-	return deref(a.Cause) == causes.DeadVoters && slices.ContainsFunc(deref(e).Followers, func(f raftdiag.Place) bool { return f.IsSilent })
+func BlamesSilentVoters(a *model.Answer, e *model.Episode) bool {
+	return deref(a.Cause) == causes.DeadVoters && slices.ContainsFunc(deref(e).Followers, func(f model.Place) bool { return f.IsSilent })
 }
 
 // listSenders returns the nodes whose messages the entry of e waits for, if e follows one that is in transit. e may be nil.
-func listSenders(e *raftdiag.Episode) []string {
+func listSenders(e *model.Episode) []string {
 	switch {
 	case e == nil || e.Leader == nil || len(e.Followers) == 0:
 		return nil
@@ -87,7 +87,7 @@ func listSenders(e *raftdiag.Episode) []string {
 }
 
 // SayPossibleCauses returns the sentence that lists the possible causes of an answer, or the empty string.
-func SayPossibleCauses(a *raftdiag.Answer) string {
+func SayPossibleCauses(a *model.Answer) string {
 	last := len(a.PossibleCauses) - 1
 	switch {
 	case last < 0:

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // NamePoints joins the numbers of several hypotheses with a conjunction: "H2 or H3", "H1, H2 or H3".
@@ -43,7 +43,7 @@ func WithoutPoints(headline string) string {
 }
 
 // AskToDecide returns the logging that would decide between the open points of an episode, as an imperative clause.
-func AskToDecide(e *raftdiag.Episode) string {
+func AskToDecide(e *model.Episode) string {
 	var senders []string
 	for _, f := range e.Followers {
 		switch {
@@ -62,8 +62,8 @@ func AskToDecide(e *raftdiag.Episode) string {
 }
 
 // StopPoint returns the step at which the writes of an episode are seen to stop, confirmed or not. It is empty if none is known.
-func StopPoint(e *raftdiag.Episode) string {
-	if n := len(e.OpenPoints); n > 0 && e.Impact != raftdiag.NoImpact {
+func StopPoint(e *model.Episode) string {
+	if n := len(e.OpenPoints); n > 0 && e.Impact != model.NoImpact {
 		return e.OpenPoints[n-1]
 	}
 	return deref(e.FailurePoint)
@@ -71,7 +71,7 @@ func StopPoint(e *raftdiag.Episode) string {
 
 // LacksRunningQuorum reports whether too many voters are absent for a quorum: at the end of the logs, or while the entry of e
 // waited. e may be nil.
-func LacksRunningQuorum(g *raftdiag.Group, e *raftdiag.Episode) bool {
+func LacksRunningQuorum(g *model.Group, e *model.Episode) bool {
 	voters, down := 0, 0
 	for _, f := range deref(e).Followers {
 		if f.Voter {
@@ -87,13 +87,13 @@ func LacksRunningQuorum(g *raftdiag.Group, e *raftdiag.Episode) bool {
 }
 
 // AbsentVotersDuring returns the absent voters, without those that were only shut down after the start of e, which may be nil.
-func AbsentVotersDuring(g *raftdiag.Group, e *raftdiag.Episode) []string {
+func AbsentVotersDuring(g *model.Group, e *model.Episode) []string {
 	return slices.DeleteFunc(g.Members.AbsentVoters(), func(n string) bool {
 		return e != nil && !slices.Contains(InvolvedNodes(e), n) && !slices.Contains(g.Members.AbsentAfter(phrase.ParseTime(e.Start)), n)
 	})
 }
 
 // ShowsCommit reports whether the logs show that a write committed. A commit index that a node starts with does not.
-func ShowsCommit(g *raftdiag.Group) bool {
+func ShowsCommit(g *model.Group) bool {
 	return HasNote(g, "writes-commit") || SeesCommits(g) && !g.IsCommitStatic
 }

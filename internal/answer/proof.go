@@ -4,18 +4,18 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostProof is how many lines an answer quotes.
 const mostProof = 6
 
 // proofOf returns the evidence for an episode, the strongest first.
-func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
+func proofOf(g *model.Group, e *model.Episode) []model.Quote {
 	list := slices.Clone(deref(e.Overdue).Evidence)
 	if len(e.Causes) > 0 {
 		list = append(list, e.Causes[0].Evidence...)
-	} else if i := slices.IndexFunc(e.Hypotheses, func(f raftdiag.Finding) bool { return f.Verdict == raftdiag.Confirmed }); i >= 0 && list == nil {
+	} else if i := slices.IndexFunc(e.Hypotheses, func(f model.Finding) bool { return f.Verdict == model.Confirmed }); i >= 0 && list == nil {
 		list = withoutGateNotes(e.Hypotheses[i].Evidence)
 	}
 
@@ -38,7 +38,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 
 	hasLines := len(list) > 0
 	for _, f := range e.Hypotheses {
-		if f.Verdict == raftdiag.Confirmed || !hasLines && f.Verdict == raftdiag.Unknown {
+		if f.Verdict == model.Confirmed || !hasLines && f.Verdict == model.Unknown {
 			list = append(list, f.Evidence...)
 		}
 	}
@@ -50,7 +50,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 	}
 
 	if len(list) == 0 && e.StartAt != nil {
-		list = []raftdiag.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "start of the incident"}}
+		list = []model.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "start of the incident"}}
 	}
 
 	list = selectProof(list)
@@ -65,7 +65,7 @@ func proofOf(g *raftdiag.Group, e *raftdiag.Episode) []raftdiag.Quote {
 }
 
 // withoutGateNotes returns the lines of a follower without the notes that only name a gate, which the line itself shows.
-func withoutGateNotes(list []raftdiag.Quote) []raftdiag.Quote {
+func withoutGateNotes(list []model.Quote) []model.Quote {
 	list = slices.Clone(list)
 	for i := range list {
 		if slices.Contains(Gates, list[i].Says) {
@@ -76,10 +76,10 @@ func withoutGateNotes(list []raftdiag.Quote) []raftdiag.Quote {
 }
 
 // selectProof returns the first lines of a list, each once.
-func selectProof(list []raftdiag.Quote) []raftdiag.Quote {
-	var out []raftdiag.Quote
+func selectProof(list []model.Quote) []model.Quote {
+	var out []model.Quote
 	for _, q := range list {
-		if len(out) < mostProof && !slices.ContainsFunc(out, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }) {
+		if len(out) < mostProof && !slices.ContainsFunc(out, func(o model.Quote) bool { return o.Position() == q.Position() }) {
 			out = append(out, q)
 		}
 	}

@@ -4,21 +4,21 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // HasRecoveryHeadline reports whether an answer's headline says what ended, when it began and how long it lasted.
 // With Raft messages it names the failure point instead, and a cause without a sentence of its own stays in it.
-func HasRecoveryHeadline(a *raftdiag.Answer, g *raftdiag.Group) bool {
+func HasRecoveryHeadline(a *model.Answer, g *model.Group) bool {
 	e := FindIncident(a, g)
-	isDatedRecovery := a.State == raftdiag.Recovered && !phrase.ParseTime(a.Since).IsZero()
+	isDatedRecovery := a.State == model.Recovered && !phrase.ParseTime(a.Since).IsZero()
 	namesPoint, namesCause := e != nil && HasMessages(g, e), a.Cause != nil && a.Because == ""
 	return isDatedRecovery && !namesPoint && !namesCause
 }
 
 // NameRecovery gives a past incident its headline, as in "No leader for 13 s from 16:01:47 UTC."
-func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
+func (s *Source) NameRecovery(a *model.Answer, g *model.Group) {
 	if !HasRecoveryHeadline(a, g) {
 		return
 	}
@@ -26,7 +26,7 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 	key, from, to := "past/incident", phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
 	e := FindIncident(a, g)
 	hasSpan := e != nil && e.Start != nil && e.End != nil
-	if hasSpan && e.Impact == raftdiag.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
+	if hasSpan && e.Impact == model.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
 
 		// The errors may outlast an outage, or join several.
@@ -53,7 +53,7 @@ func (s *Source) NameRecovery(a *raftdiag.Answer, g *raftdiag.Group) {
 
 // trimLed removes from either end of a period the time in which the group had a leader, if that exceeds both slack and a
 // tenth of the period. Nodes notice the loss of a leader late.
-func trimLed(g *raftdiag.Group, from, to time.Time, slack time.Duration) (time.Time, time.Time) {
+func trimLed(g *model.Group, from, to time.Time, slack time.Duration) (time.Time, time.Time) {
 	slack = max(slack, to.Sub(from)/10)
 	for _, row := range g.Ledgers.Leadership {
 		switch begin, end := phrase.ParseTime(row.From), phrase.ParseTime(row.To); {
@@ -68,7 +68,7 @@ func trimLed(g *raftdiag.Group, from, to time.Time, slack time.Duration) (time.T
 }
 
 // isMostlyLed reports whether the group had a leader for more than half of a period.
-func isMostlyLed(g *raftdiag.Group, from, to time.Time) bool {
+func isMostlyLed(g *model.Group, from, to time.Time) bool {
 	var led time.Duration
 	for _, row := range g.Ledgers.Leadership {
 		begin, end := phrase.ParseTime(row.From), phrase.ParseTime(row.To)
@@ -83,7 +83,7 @@ func isMostlyLed(g *raftdiag.Group, from, to time.Time) bool {
 }
 
 // countLeadersWithin counts the leaderships that begin and end within a period.
-func countLeadersWithin(g *raftdiag.Group, from, to time.Time) (count int) {
+func countLeadersWithin(g *model.Group, from, to time.Time) (count int) {
 	for _, row := range g.Ledgers.Leadership {
 		if row.Leader != nil && row.To != nil && phrase.ParseTime(row.From).After(from) && phrase.ParseTime(row.To).Before(to) {
 			count++
@@ -97,8 +97,8 @@ var outageKeys = []string{"past/no-leader", "past/no-quorum"}
 
 // isLedInBetween reports whether a leadership began and ended within a period, and lasted longer than that of a leader which
 // never has a quorum.
-func isLedInBetween(g *raftdiag.Group, from, to time.Time) bool {
-	return slices.ContainsFunc(g.Ledgers.Leadership, func(row raftdiag.TermRow) bool {
+func isLedInBetween(g *model.Group, from, to time.Time) bool {
+	return slices.ContainsFunc(g.Ledgers.Leadership, func(row model.TermRow) bool {
 		begin, end := phrase.ParseTime(row.From), phrase.ParseTime(row.To)
 		return row.Leader != nil && begin.After(from) && end.Before(to) && end.Sub(begin) > 10*time.Second
 	})
@@ -106,8 +106,8 @@ func isLedInBetween(g *raftdiag.Group, from, to time.Time) bool {
 
 // NameLastError gives the time of the last error in the headline of an answer whose errors have stopped. The cluster may have
 // recovered, so it also removes the procedures that lose data.
-func (s *Source) NameLastError(a *raftdiag.Answer) {
-	if a.State == raftdiag.Open && a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCeased {
+func (s *Source) NameLastError(a *model.Answer) {
+	if a.State == model.Open && a.Claim != nil && a.Claim.Kind == model.ClaimCeased {
 		a.Headline = Say("ceased", phrase.Values{What: s.Clock(phrase.ParseTime(a.Claim.Until))})
 		DropLosses(a)
 	}

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden file")
@@ -37,7 +37,7 @@ func TestSentences(t *testing.T) {
 		var forms []string
 		for _, isPast := range []bool{false, true} {
 			for _, nodes := range [][]string{{"2"}, {"m2", "m3"}} {
-				v := About(&raftdiag.Group{}, nodes)
+				v := About(&model.Group{}, nodes)
 				v.IsPast, v.Leader, v.What, v.Count, v.Voters, v.Index = isPast, "1", "WHAT", int64(len(nodes)), 3, 403
 				text := fill(all[key], v)
 				isClause := strings.HasPrefix(key, "gate/")
@@ -64,7 +64,7 @@ func TestSentences(t *testing.T) {
 
 // A name from a log is never read as a hole.
 func TestNamesAreNoHoles(t *testing.T) {
-	if got := SayCause("node-down", "", About(&raftdiag.Group{}, []string{"x{is|are}[a|b]"})); got != "x{is|are}[a|b] is down." {
+	if got := SayCause("node-down", "", About(&model.Group{}, []string{"x{is|are}[a|b]"})); got != "x{is|are}[a|b] is down." {
 		t.Error(got)
 	}
 }

@@ -5,14 +5,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Source describes the findings of one report, using the extent of its inputs. It does not change the report.
 type Source struct {
-	report            *raftdiag.Report
+	report            *model.Report
 	lines             int64     // of the inputs that yielded events
 	logs              int       // the number of those inputs; the segments of one recorder are one
 	groups, unhealthy int       // all groups, and those that are not healthy
@@ -23,7 +23,7 @@ type Source struct {
 }
 
 // NewSource returns the Source of r.
-func NewSource(r *raftdiag.Report) *Source {
+func NewSource(r *model.Report) *Source {
 	s := &Source{report: r, lastLine: map[string]time.Time{}, isHeuristic: map[string]bool{}, groups: len(r.HealthyGroups)}
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -33,7 +33,7 @@ func NewSource(r *raftdiag.Report) *Source {
 		s.groups += max(g.Alike, 1)
 
 		// A group is undecided if its test has failed, which shows no problem of that group.
-		if cmp.Or(g.VerdictOfFindings, g.Verdict) != raftdiag.Healthy {
+		if cmp.Or(g.VerdictOfFindings, g.Verdict) != model.Healthy {
 			s.unhealthy += max(g.Alike, 1)
 		}
 	}
@@ -99,11 +99,11 @@ func (s *Source) IsHeuristic(source string) bool { return s.isHeuristic[source] 
 
 // IsAllHeuristic reports whether there are logs, and all were parsed heuristically.
 func (s *Source) IsAllHeuristic() bool {
-	return s.logs > 0 && !slices.ContainsFunc(s.report.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 && !in.IsHeuristic })
+	return s.logs > 0 && !slices.ContainsFunc(s.report.Inputs, func(in model.Input) bool { return in.Events > 0 && !in.IsHeuristic })
 }
 
 // endOfLog returns the time of a node's last line. In a merged log, the last line of all may be by another clock.
-func (s *Source) endOfLog(g *raftdiag.Group, node string) time.Time {
+func (s *Source) endOfLog(g *model.Group, node string) time.Time {
 	own := deref(deref(g.Members.Find(node)).LastLine)
 	return cmp.Or(s.lastLine[node], own.Time, s.to)
 }

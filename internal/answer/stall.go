@@ -3,12 +3,12 @@ package answer
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FindStall returns the episode that the rows H1 to H5 and the timeline of an answer follow. It returns nil if the answer
 // does not rest on where an episode stops.
-func FindStall(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+func FindStall(a *model.Answer, g *model.Group) *model.Episode {
 	e := FindIncident(a, g)
 	if e == nil {
 		return nil
@@ -22,7 +22,7 @@ func FindStall(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 }
 
 // countVoters returns the number of voters during an episode: those that its entry was followed to, or else the group's.
-func countVoters(g *raftdiag.Group, e *raftdiag.Episode) int {
+func countVoters(g *model.Group, e *model.Episode) int {
 	followed := 0
 	for _, f := range e.Followers {
 		if f.Voter {

@@ -1,68 +1,68 @@
 package answer
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A journal, a test's output and the rules of a trace show faults that no message does.
 
-func stateOfRun(run *raftdiag.StressRun) raftdiag.AnswerState {
+func stateOfRun(run *model.StressRun) model.AnswerState {
 	switch run.Outcome {
-	case raftdiag.StressPassed:
-		return raftdiag.Fine
-	case raftdiag.StressUnfinished:
-		return raftdiag.Open
-	case raftdiag.StressNoWrites:
-		return raftdiag.Down
-	case raftdiag.StressExited:
+	case model.StressPassed:
+		return model.Fine
+	case model.StressUnfinished:
+		return model.Open
+	case model.StressNoWrites:
+		return model.Down
+	case model.StressExited:
 		if running := len(run.Nodes) - len(run.Stopped) - 1; !majority.Reached(running, len(run.Nodes)) {
-			return raftdiag.Down
+			return model.Down
 		}
 	}
-	return raftdiag.Impaired
+	return model.Impaired
 }
 
 // stateAfterPanic returns the state of a test's cluster. If writes committed until the panic, that may be the test's own.
-func stateAfterPanic(g *raftdiag.Group) raftdiag.AnswerState {
+func stateAfterPanic(g *model.Group) model.AnswerState {
 	switch {
-	case g.Verdict != raftdiag.Healthy && g.Verdict != raftdiag.Degraded:
-		return raftdiag.Down
+	case g.Verdict != model.Healthy && g.Verdict != model.Degraded:
+		return model.Down
 	case len(g.Breaches()) > 0:
-		return raftdiag.Impaired
+		return model.Impaired
 	}
-	return raftdiag.Open
+	return model.Open
 }
 
 // stateOfBrokenRule returns the state of a trace with a deviation, which is a fault even if writes commit.
-func (about Subject) stateOfBrokenRule(g *raftdiag.Group) raftdiag.AnswerState {
+func (about Subject) stateOfBrokenRule(g *model.Group) model.AnswerState {
 	d, r := about.Deviation, deref(g.Replay)
 	explainsTest := r.Contract == "" && d.Explains
 
 	switch {
-	case findOpenState(g) == raftdiag.Down, r.Contract != "" && (deref(r.Ending).IsHalted || d.StopsWrites):
-		return raftdiag.Down
+	case findOpenState(g) == model.Down, r.Contract != "" && (deref(r.Ending).IsHalted || d.StopsWrites):
+		return model.Down
 	case explainsTest && len(g.Episodes) == 0: // damage, or what stacks show
 		return stateOfDeviation(d)
-	case explainsTest && g.TestRun.Outcome.IsFinished() && g.Episodes[0].IsOngoing() && g.Episodes[0].Impact != raftdiag.NoImpact:
-		return raftdiag.Down
+	case explainsTest && g.TestRun.Outcome.IsFinished() && g.Episodes[0].IsOngoing() && g.Episodes[0].Impact != model.NoImpact:
+		return model.Down
 	}
-	return raftdiag.Impaired
+	return model.Impaired
 }
 
-func stateOfWait(g *raftdiag.Group) raftdiag.AnswerState {
-	if g.Replay.Ending.IsHalted && g.Verdict != raftdiag.Degraded {
-		return raftdiag.Down
+func stateOfWait(g *model.Group) model.AnswerState {
+	if g.Replay.Ending.IsHalted && g.Verdict != model.Degraded {
+		return model.Down
 	}
-	return raftdiag.Impaired
+	return model.Impaired
 }
 
 // stateOfDeviation returns the state for a deviation that explains a failure without an episode.
-func stateOfDeviation(d *raftdiag.Deviation) raftdiag.AnswerState {
+func stateOfDeviation(d *model.Deviation) model.AnswerState {
 	// The race detector fails a test whose cluster still commits.
 	if d.Rule == testfail.DataRace.Name {
-		return raftdiag.Impaired
+		return model.Impaired
 	}
-	return raftdiag.Down
+	return model.Down
 }

@@ -6,27 +6,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // AddAdvice appends steps to an answer. A proven cause gets its safest remedy. Otherwise a read-only check comes first, and
 // the remedy is conditional. Remedies for worse cases follow, each with its own condition. q may be nil.
-func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy, q *raftdiag.Question) {
+func AddAdvice(a *model.Answer, g *model.Group, remedies []model.Remedy, q *model.Question) {
 	if g.IsOfTest() { // a test has no machines to repair
-		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m raftdiag.Remedy) bool { return len(m.Steps) > 0 }), nil
+		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m model.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
 
 	own, m := a.Steps, chooseRemedy(a, remedies)
-	isCrashLoop := a.Claim != nil && a.Claim.Kind == raftdiag.ClaimCrashLoop
+	isCrashLoop := a.Claim != nil && a.Claim.Kind == model.ClaimCrashLoop
 	hasNoStep, wouldRestart := m == nil && len(own) == 0, m != nil && causes.Has(m.Cause, causes.NeedsStart)
 	if isCrashLoop && (hasNoStep || wouldRestart) {
-		a.Steps = []raftdiag.AnswerStep{{Says: Say("fix-crash", About(g, a.Nodes))}} // another start would fail in the same way
+		a.Steps = []model.AnswerStep{{Says: Say("fix-crash", About(g, a.Nodes))}} // another start would fail in the same way
 		return
 	}
 
-	var steps []raftdiag.AnswerStep
+	var steps []model.AnswerStep
 	isPremature := m != nil && !isSettled(a) && !isWorthOffering(a, m)
 	switch {
 	case m == nil && IsProven(a) && len(own) > 0: // nothing is left to decide
@@ -40,8 +40,8 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 			steps[0], steps[1] = steps[1], steps[0]
 		}
 		steps = steps[:min(len(steps), 2)]
-	case a.State == raftdiag.Recovered && len(m.Steps) > 0 && causes.Has(m.Cause, causes.NodeIsDown): // they would start a node that runs again
-	case a.State == raftdiag.Recovered && m.Destroys != "":
+	case a.State == model.Recovered && len(m.Steps) > 0 && causes.Has(m.Cause, causes.NodeIsDown): // they would start a node that runs again
+	case a.State == model.Recovered && m.Destroys != "":
 		steps = WithCondition(RemedySteps(m), "it happens again")
 	case isSettled(a) || IsProven(a) && len(own) == 0:
 		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, m, remedies)...)
@@ -60,10 +60,10 @@ func AddAdvice(a *raftdiag.Answer, g *raftdiag.Group, remedies []raftdiag.Remedy
 // AddFirstStep gives every answer but fine and recovered a first step that destroys nothing, unless the cause is proven and a
 // better copy exists. Where the cluster is down and the figures do not say whose data to keep, it adds a backup of all data,
 // except for a full quota: that cluster has a leader, and its remedies touch no data directory.
-func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
+func AddFirstStep(a *model.Answer, g *model.Group) {
 	isBestCopyUnknown := a.Data != nil && len(a.Data.Keep) == 0
 	touchesData := DestroysData(a) && deref(a.Cause) != causes.QuotaExceeded
-	if a.State == raftdiag.Down && isBestCopyUnknown && touchesData {
+	if a.State == model.Down && isBestCopyUnknown && touchesData {
 		addBackup(a)
 	}
 
@@ -76,18 +76,18 @@ func AddFirstStep(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 // isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
-func isSettled(a *raftdiag.Answer) bool { return IsProven(a) && *a.Cause != causes.QuorumLost }
+func isSettled(a *model.Answer) bool { return IsProven(a) && *a.Cause != causes.QuorumLost }
 
 // isWorthOffering reports whether the remedy of an unproven cause may follow the check for it. The cause must be likely and
 // ongoing, and the remedy may destroy data only on a node that cannot start anyway.
-func isWorthOffering(a *raftdiag.Answer, m *raftdiag.Remedy) bool {
+func isWorthOffering(a *model.Answer, m *model.Remedy) bool {
 	isSafe := m.Destroys == "" || causes.Has(m.Cause, causes.StopsNode)
-	return a.Certainty != raftdiag.Possible && IsFailing(a) && isSafe
+	return a.Certainty != model.Possible && IsFailing(a) && isSafe
 }
 
 // provenSteps are the remedy of a proven cause. If it destroys data and no line shows that a
 // better copy exists, a step that reads comes first.
-func provenSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+func provenSteps(a *model.Answer, g *model.Group, m *model.Remedy, q *model.Question) []model.AnswerStep {
 	if m.Destroys == "" || HasBetterCopy(a, g, CauseNodes(a)) {
 		return RemedySteps(m)
 	}
@@ -96,7 +96,7 @@ func provenSteps(a *raftdiag.Answer, g *raftdiag.Group, m *raftdiag.Remedy, q *r
 
 // confirmingSteps are a step that tests an unproven cause, unless the answer has its own, and
 // then its remedy under a condition.
-func confirmingSteps(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+func confirmingSteps(a *model.Answer, m *model.Remedy, q *model.Question) []model.AnswerStep {
 	first := findCheck(m, q)
 	if len(a.Steps) > 0 && m.Destroys == "" {
 		first = nil
@@ -107,7 +107,7 @@ func confirmingSteps(a *raftdiag.Answer, m *raftdiag.Remedy, q *raftdiag.Questio
 }
 
 // findCheck returns the read-only step with which a remedy begins, as a step of its own, or else the probe.
-func findCheck(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
+func findCheck(m *model.Remedy, q *model.Question) []model.AnswerStep {
 	steps := RemedySteps(m)[1:]
 	var setup []string // a distribution's alias for the client
 	if len(steps) > 1 && len(steps[0].Run) == 1 && strings.HasPrefix(steps[0].Run[0], "alias ") {
@@ -120,13 +120,13 @@ func findCheck(m *raftdiag.Remedy, q *raftdiag.Question) []raftdiag.AnswerStep {
 
 	check := steps[0]
 	check.When, check.IsPart, check.Run = nil, false, append(setup, check.Run...)
-	return []raftdiag.AnswerStep{check}
+	return []model.AnswerStep{check}
 }
 
 // alternativeSteps are the remedies of the cause that follow m and have a condition of their
 // own, and the first without one if m is only for a special case.
-func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Remedy) (steps []raftdiag.AnswerStep) {
-	if !IsFailing(a) || a.Certainty == raftdiag.Possible {
+func alternativeSteps(a *model.Answer, m *model.Remedy, list []model.Remedy) (steps []model.AnswerStep) {
+	if !IsFailing(a) || a.Certainty == model.Possible {
 		return nil
 	}
 
@@ -149,13 +149,13 @@ func alternativeSteps(a *raftdiag.Answer, m *raftdiag.Remedy, list []raftdiag.Re
 }
 
 // conditionOf says what must be true for the remedy of a cause that is not proven.
-func conditionOf(m *raftdiag.Remedy) string { return cmp.Or(m.If, "the cause is confirmed") }
+func conditionOf(m *model.Remedy) string { return cmp.Or(m.If, "the cause is confirmed") }
 
 // generalTool matches the programs that show the same, whatever their arguments.
 var generalTool = regexp.MustCompile(`^(df|iostat|vmstat|nc|ping|openssl|dmesg|getent) `)
 
 // withoutRepeats leaves out the single steps and the whole procedures whose commands all appear in earlier steps.
-func withoutRepeats(steps, earlier []raftdiag.AnswerStep) (kept []raftdiag.AnswerStep) {
+func withoutRepeats(steps, earlier []model.AnswerStep) (kept []model.AnswerStep) {
 	keyOf := func(command string) string { return cmp.Or(generalTool.FindString(command), command) }
 	given := map[string]bool{}
 	for _, step := range earlier {
@@ -164,7 +164,7 @@ func withoutRepeats(steps, earlier []raftdiag.AnswerStep) (kept []raftdiag.Answe
 		}
 	}
 
-	isNew := func(s raftdiag.AnswerStep) bool {
+	isNew := func(s model.AnswerStep) bool {
 		hasNewCommand := slices.ContainsFunc(strings.Split(strings.Join(s.Run, "; "), "; "), func(c string) bool { return !given[keyOf(c)] })
 		return s.Destroys || hasNewCommand && s.Heading == nil
 	}
@@ -184,15 +184,15 @@ func withoutRepeats(steps, earlier []raftdiag.AnswerStep) (kept []raftdiag.Answe
 
 // chooseRemedy returns the first remedy of the answer's cause, or without a cause that of
 // its failure point. The list has the safest first.
-func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
+func chooseRemedy(a *model.Answer, list []model.Remedy) *model.Remedy {
 	name := deref(a.Cause)
 	if name == "" {
 		name = deref(a.FailurePoint)
 	}
-	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause == name && name != "" }); i >= 0 {
+	if i := slices.IndexFunc(list, func(m model.Remedy) bool { return m.Cause == name && name != "" }); i >= 0 {
 		return &list[i]
 	}
-	if i := slices.IndexFunc(list, func(m raftdiag.Remedy) bool { return m.Cause != "" }); i >= 0 && causes.Has(name, causes.EndsProcess) {
+	if i := slices.IndexFunc(list, func(m model.Remedy) bool { return m.Cause != "" }); i >= 0 && causes.Has(name, causes.EndsProcess) {
 		return &list[i] // what keeps the node from starting
 	}
 	return nil
@@ -202,7 +202,7 @@ func chooseRemedy(a *raftdiag.Answer, list []raftdiag.Remedy) *raftdiag.Remedy {
 var lacksValues = regexp.MustCompile(`URL|_IP\b|ACCOUNT`).MatchString
 
 // probeSteps are the command of a question, if it has one. The script of collect takes the place of one that lacks values.
-func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
+func probeSteps(q *model.Question) []model.AnswerStep {
 	hasProbe := q != nil && q.Run != ""
 	if !hasProbe || q.Collect != "" && lacksValues(q.Run) {
 		return nil
@@ -212,23 +212,23 @@ func probeSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
 		key = "probe-read"
 	}
 	text := Say(key, phrase.Values{Who: q.On, What: q.Shows})
-	return []raftdiag.AnswerStep{{Says: text, Run: []string{q.Run}, On: new(q.On), ReadOnly: true}}
+	return []model.AnswerStep{{Says: text, Run: []string{q.Run}, On: new(q.On), ReadOnly: true}}
 }
 
 // AskSteps are all that would decide a question: its command, and more logs.
-func AskSteps(q *raftdiag.Question) []raftdiag.AnswerStep {
+func AskSteps(q *model.Question) []model.AnswerStep {
 	steps := probeSteps(q)
 	if q != nil && q.Logs != "" {
-		steps = append(steps, raftdiag.AnswerStep{Says: ToSentence(q.Logs)})
+		steps = append(steps, model.AnswerStep{Says: ToSentence(q.Logs)})
 	}
 	if q != nil && q.Collect != "" {
-		steps = append(steps, raftdiag.AnswerStep{Says: Say("collect", phrase.Values{}), Run: []string{q.Collect}})
+		steps = append(steps, model.AnswerStep{Says: Say("collect", phrase.Values{}), Run: []string{q.Collect}})
 	}
 	return steps
 }
 
 // readingStep is a step that changes nothing, for an answer that has no better one.
-func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
+func readingStep(a *model.Answer, g *model.Group) model.AnswerStep {
 	key := "read-logs"
 	switch steps := probeSteps(g.ToDecide); {
 	case g.Test != "":
@@ -238,13 +238,13 @@ func readingStep(a *raftdiag.Answer, g *raftdiag.Group) raftdiag.AnswerStep {
 	case len(a.Proof) > 0:
 		key = "read-proof"
 	}
-	return raftdiag.AnswerStep{Says: Say(key, phrase.Values{})}
+	return model.AnswerStep{Says: Say(key, phrase.Values{})}
 }
 
 // RemedySteps returns a remedy's title with its risks as one step, and then its own steps.
-func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
+func RemedySteps(m *model.Remedy) []model.AnswerStep {
 	title := ToSentence(cmp.Or(m.Action, m.Title))
-	head := raftdiag.AnswerStep{Says: title, Destroys: m.Destroys != "" || len(m.Steps) == 0 && causes.Has(m.Cause, causes.RemedyMovesData)}
+	head := model.AnswerStep{Says: title, Destroys: m.Destroys != "" || len(m.Steps) == 0 && causes.Has(m.Cause, causes.RemedyMovesData)}
 	if m.When != "" {
 		head.When = new(m.When)
 	}
@@ -261,13 +261,13 @@ func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 		head.Says += " (" + ToSentence(origin) + ")"
 	}
 	if len(m.Steps) > 0 || m.Destroys != "" {
-		head.Heading = &raftdiag.Heading{Title: title, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions,
+		head.Heading = &model.Heading{Title: title, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions,
 			Origin: origin, Source: m.Source}
 	}
 
-	steps := []raftdiag.AnswerStep{head}
+	steps := []model.AnswerStep{head}
 	for _, s := range m.Steps {
-		step := raftdiag.AnswerStep{Says: describeStep(s), When: head.When, IsPart: true, ReadOnly: s.ReadOnly,
+		step := model.AnswerStep{Says: describeStep(s), When: head.When, IsPart: true, ReadOnly: s.ReadOnly,
 			Destroys: s.Destroys != "" || m.Destroys != "" && !s.ReadOnly}
 		if s.Run != "" {
 			step.Run = strings.Split(s.Run, "\n")
@@ -284,7 +284,7 @@ func RemedySteps(m *raftdiag.Remedy) []raftdiag.AnswerStep {
 }
 
 // describeStep makes a sentence of a step's place and action.
-func describeStep(s raftdiag.RemedyStep) string {
+func describeStep(s model.RemedyStep) string {
 	switch {
 	case s.Place == "":
 		return ToSentence(s.Does)
@@ -297,7 +297,7 @@ func describeStep(s raftdiag.RemedyStep) string {
 }
 
 // WithCondition puts steps under a condition, beside those that they have.
-func WithCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerStep {
+func WithCondition(steps []model.AnswerStep, when string) []model.AnswerStep {
 	for i := range steps {
 		if own := steps[i].When; own != nil {
 			steps[i].When = new(*own + ", and " + when)
@@ -309,7 +309,7 @@ func WithCondition(steps []raftdiag.AnswerStep, when string) []raftdiag.AnswerSt
 }
 
 // FirstCommand returns the first unconditional, non-destructive command of an answer, or the empty string.
-func FirstCommand(a *raftdiag.Answer) string {
+func FirstCommand(a *model.Answer) string {
 	for _, step := range a.Steps {
 		if step.Destroys || step.When != nil {
 			break

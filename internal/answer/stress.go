@@ -6,17 +6,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // OfStress returns the answer for a run of raftdiag stress to which the logs of g add nothing.
-func OfStress(g *raftdiag.Group) raftdiag.Answer {
+func OfStress(g *model.Group) model.Answer {
 	run := g.Stress
-	a := raftdiag.Answer{Scope: raftdiag.ClusterScope, Certainty: raftdiag.Proven, Group: g.Group,
+	a := model.Answer{Scope: model.ClusterScope, Certainty: model.Proven, Group: g.Group,
 		Unsafe: IsUnsafeToClients(run), Proof: run.Evidence}
 	Conclude(&a, g, Subject{Topic: Journal})
-	if run.Outcome == raftdiag.StressPassed {
+	if run.Outcome == model.StressPassed {
 		a.Detail = sayReadBack(run)
 	}
 	if run.Witness != nil {
@@ -25,7 +25,7 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 
 	if breaches := g.Breaches(); len(breaches) > 0 {
 		a.Also = []string{SayDeviation(&breaches[0])}
-	} else if g.Audit != nil && run.Outcome == raftdiag.StressBreach { // another release has judged the run
+	} else if g.Audit != nil && run.Outcome == model.StressBreach { // another release has judged the run
 		a.Detail = "That was the result during the run. This audit finds none."
 	} else if g.Audit != nil && run.Witness == nil { // the audit sees no reads
 		a.Detail = strings.TrimSpace(a.Detail + " The audit found no broken invariant.")
@@ -35,7 +35,7 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 	a.Proof = slices.Concat(a.Proof, x.Errors)
 	for _, advice := range []string{adviseToMeasure(run, len(x.Errors) > 0), listSuspects(run)} {
 		if advice != "" {
-			a.Steps = append(a.Steps, raftdiag.AnswerStep{Says: advice})
+			a.Steps = append(a.Steps, model.AnswerStep{Says: advice})
 		}
 	}
 	AddHistory(&a, g.Explanation)
@@ -46,9 +46,9 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 	// A trace proves that the call is broken, but not that it has caused what the clients saw.
 	if g.Replay.IsExplained() {
 		d := g.Replay.Deviations[0]
-		d.Certainty = raftdiag.Likely
+		d.Certainty = model.Likely
 		a.Certainty, a.Because, a.Proof = d.Certainty, d.Summary, d.Proof
-		a.Deviations, a.Steps = []raftdiag.Deviation{d}, []raftdiag.AnswerStep{{Says: d.NextStep}}
+		a.Deviations, a.Steps = []model.Deviation{d}, []model.AnswerStep{{Says: d.NextStep}}
 	} else if x.Deviation != nil {
 		addExplanation(&a, &x)
 	}
@@ -56,45 +56,45 @@ func OfStress(g *raftdiag.Group) raftdiag.Answer {
 }
 
 // IsUnsafeToClients reports whether the clients of a run have seen a breach of safety, which needs no line of a log. run may be nil.
-func IsUnsafeToClients(run *raftdiag.StressRun) bool {
-	return run != nil && run.Outcome.Verdict() == raftdiag.Unsafe
+func IsUnsafeToClients(run *model.StressRun) bool {
+	return run != nil && run.Outcome.Verdict() == model.Unsafe
 }
 
 // ExplainRun completes an answer whose headline is what the clients of a stress run have seen. The subject's finding explains that.
-func (about Subject) ExplainRun(a *raftdiag.Answer, g *raftdiag.Group) {
-	if g.Stress.Outcome != raftdiag.StressLost {
-		a.Scope, a.Detail, a.Since, a.Unknown = raftdiag.ClusterScope, about.sayFinding(g), nil, nil
+func (about Subject) ExplainRun(a *model.Answer, g *model.Group) {
+	if g.Stress.Outcome != model.StressLost {
+		a.Scope, a.Detail, a.Since, a.Unknown = model.ClusterScope, about.sayFinding(g), nil, nil
 		return
 	}
 
-	a.Unsafe, a.Certainty, a.Detail = true, raftdiag.Likely, ""
+	a.Unsafe, a.Certainty, a.Detail = true, model.Likely, ""
 	a.Because = cmp.Or(a.Because, about.sayFinding(g))
 	if len(a.Deviations) > 0 {
 		a.Deviations = slices.Clone(a.Deviations)
-		a.Deviations[0].Certainty = raftdiag.Likely
+		a.Deviations[0].Certainty = model.Likely
 	}
 }
 
 // FailsAudit reports whether the logs of a group fail a step of raftdiag stress. A breach that is only possible does not.
-func FailsAudit(g *raftdiag.Group) bool {
+func FailsAudit(g *model.Group) bool {
 	// A call that only stops progress fails a step by its effect.
 	hasUnsafeCall := g.Replay.IsExplained() && g.Replay.Deviations[0].Must
 	return len(g.Violations) > 0 || slices.ContainsFunc(g.Breaches(), IsFirmBreach) || hasUnsafeCall
 }
 
 // SayStress returns the sentence for the outcome of a run.
-func SayStress(run *raftdiag.StressRun) string {
+func SayStress(run *model.StressRun) string {
 	steps := phrase.CountOf(len(run.Passed), "step")
 	switch run.Outcome {
-	case raftdiag.StressPassed:
+	case model.StressPassed:
 		return "The cluster passed " + steps + ", and failed none."
-	case raftdiag.StressUnfinished:
+	case model.StressUnfinished:
 		return "The run did not finish. It had passed " + steps + "."
 	}
 	return run.Summary
 }
 
-func sayReadBack(run *raftdiag.StressRun) string {
+func sayReadBack(run *model.StressRun) string {
 	writes := phrase.CountOf(run.Acknowledged, "write")
 	if run.ReadBack == 0 {
 		return writes + " succeeded. Pass --get or --read to check that none is lost."

@@ -6,16 +6,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // This file has the words for a failure of raftdiag stress whose cause the logs do not show.
 
 // sayFaultsOfLoss returns the faults that were in force between the beginning and the success of the first lost write, or else the last
 // one before it.
-func sayFaultsOfLoss(run *raftdiag.StressRun) string {
+func sayFaultsOfLoss(run *model.StressRun) string {
 	loss := run.FirstLost
 	if faults := describeFaults(journal.ListFaults(run, loss.Began, loss.Acknowledged)); len(faults) > 0 {
 		return "During that write, " + phrase.List(faults) + "."
@@ -26,15 +26,15 @@ func sayFaultsOfLoss(run *raftdiag.StressRun) string {
 		return "No fault had been staged before that write succeeded."
 	}
 
-	endOf := func(f raftdiag.StressFault) time.Time { return phrase.ParseTime(&f.Until) }
-	last := slices.MaxFunc(earlier, func(a, b raftdiag.StressFault) int { return endOf(a).Compare(endOf(b)) })
+	endOf := func(f model.StressFault) time.Time { return phrase.ParseTime(&f.Until) }
+	last := slices.MaxFunc(earlier, func(a, b model.StressFault) int { return endOf(a).Compare(endOf(b)) })
 	return fmt.Sprintf("Until %s before that write, %s.", phrase.Duration(phrase.ParseTime(&loss.Began).Sub(endOf(last))),
-		describeFaults([]raftdiag.StressFault{last})[0])
+		describeFaults([]model.StressFault{last})[0])
 }
 
 // adviseToMeasure returns the next step, which narrows a failure down and accuses no code. It is empty for a run that has passed.
 // quotesError says that the answer quotes an error which a node keeps logging.
-func adviseToMeasure(run *raftdiag.StressRun, quotesError bool) string {
+func adviseToMeasure(run *model.StressRun, quotesError bool) string {
 	byHand := func(command string) string {
 		if quotesError {
 			return "Run the " + command + " command by hand, and see whether the server then logs the quoted error."
@@ -43,23 +43,23 @@ func adviseToMeasure(run *raftdiag.StressRun, quotesError bool) string {
 	}
 
 	switch run.Outcome {
-	case raftdiag.StressNoWrites:
+	case model.StressNoWrites:
 		return adviseOnNoWrites(run, byHand("write"))
-	case raftdiag.StressUnfinished:
+	case model.StressUnfinished:
 		return "Run it again."
-	case raftdiag.StressExited:
+	case model.StressExited:
 		return "Read the end of that node's log. A restart repeats its command, with the same $DATA."
-	case raftdiag.StressBehind:
+	case model.StressBehind:
 		return "Run the client's command by hand through that node, and compare the reply and its log with those of another node."
-	case raftdiag.StressNoMajority:
+	case model.StressNoMajority:
 		return "Stop a majority, and run the write command by hand. If the server's reply is an error, make the command test it."
-	case raftdiag.StressUnreadable:
+	case model.StressUnreadable:
 		return byHand("read")
-	case raftdiag.StressUnreliable:
+	case model.StressUnreliable:
 		return "Find out from the client's output why the reads fail. If that is by design, retry in the read command, or raise --timeout."
-	case raftdiag.StressNonlinearizable:
+	case model.StressNonlinearizable:
 		return adviseOnWitness(run)
-	case raftdiag.StressLost:
+	case model.StressLost:
 		return adviseOnLoss(run)
 	}
 	return ""
@@ -68,7 +68,7 @@ func adviseToMeasure(run *raftdiag.StressRun, quotesError bool) string {
 // shortestWait tells a write that waits for a commit from one that is refused. Few servers time a write out sooner.
 const shortestWait = 500 * time.Millisecond
 
-func adviseOnNoWrites(run *raftdiag.StressRun, byHand string) string {
+func adviseOnNoWrites(run *model.StressRun, byHand string) string {
 	switch {
 	case run.Acknowledged == 0 && len(run.Stopped) > 0:
 		return byHand + " If the cluster needs all nodes for its first start, omit late-start from --steps."
@@ -86,7 +86,7 @@ func adviseOnNoWrites(run *raftdiag.StressRun, byHand string) string {
 var toSavedStacks = strings.NewReplacer("Take a stack dump", "Read the saved stacks", "take a stack dump", "read the saved stacks")
 
 // ReferToSavedStacks keeps the steps from asking for a stack dump that a run has taken. run may be nil.
-func ReferToSavedStacks(a *raftdiag.Answer, run *raftdiag.StressRun) {
+func ReferToSavedStacks(a *model.Answer, run *model.StressRun) {
 	if run == nil || len(run.Stacks) == 0 {
 		return
 	}
@@ -97,7 +97,7 @@ func ReferToSavedStacks(a *raftdiag.Answer, run *raftdiag.StressRun) {
 	}
 }
 
-func adviseOnLoss(run *raftdiag.StressRun) string {
+func adviseOnLoss(run *model.StressRun) string {
 	switch loss := run.FirstLost; {
 	case loss != nil && !loss.WasFound && loss.SentTo != "":
 		return "Follow that write through " + journal.NodeOf(loss.SentTo) + ", from its arrival and any forwarding to the reply. " +
@@ -111,22 +111,22 @@ func adviseOnLoss(run *raftdiag.StressRun) string {
 }
 
 // listSuspects returns what usually leads to a failure, for the full report. It may be empty.
-func listSuspects(run *raftdiag.StressRun) string {
+func listSuspects(run *model.StressRun) string {
 	switch run.Outcome {
-	case raftdiag.StressNoWrites:
+	case model.StressNoWrites:
 		return "Check that the nodes reconnect, that elections, commits and replies need only a majority, " +
 			"and that no call to a stopped or unreachable node blocks the others."
-	case raftdiag.StressBehind:
+	case model.StressBehind:
 		return "Check that the node has joined, that the leader reconnects to it and resends what it lacks, and that it applies those entries."
-	case raftdiag.StressNoMajority:
+	case model.StressNoMajority:
 		return "Check that the server reports success only after the entry is committed, and that its quorum counts unreachable voters too."
-	case raftdiag.StressUnreadable:
+	case model.StressUnreadable:
 		return "Check that the read command fits the write command, that each write has its own key, " +
 			"and that the server reports success only after the entry is applied."
-	case raftdiag.StressNonlinearizable:
+	case model.StressNonlinearizable:
 		return "Check that a put succeeds only once it has committed, that none is applied twice, and that each read waits until its node " +
 			"has applied the commit index of a confirmed leader (Raft section 8). If reads may be stale by design, omit --linearizable."
-	case raftdiag.StressLost:
+	case model.StressLost:
 		return "Check that the write command tests the reply, that the server reports success only for that write's own committed entry, " +
 			"and that a restart or a snapshot restores the log and the state machine."
 	}

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // sayCircumstances returns the faults and the leaders at the beginning of the wrong read. It names no cause: a node may forward reads.
-func sayCircumstances(run *raftdiag.StressRun) string {
+func sayCircumstances(run *model.StressRun) string {
 	w, read := run.Witness, run.Witness.WrongRead()
 
 	inForce := journal.ListFaults(run, read.Began, read.Began)
@@ -21,7 +21,7 @@ func sayCircumstances(run *raftdiag.StressRun) string {
 	text := "When that get began, " + phrase.List(faults) + "."
 
 	// The node may have recovered before it responded.
-	hasEnded := func(f raftdiag.StressFault) bool {
+	hasEnded := func(f model.StressFault) bool {
 		return f.Until != "" && !phrase.ParseTime(&f.Until).After(phrase.ParseTime(&read.Ended))
 	}
 	if slices.ContainsFunc(inForce, hasEnded) {
@@ -43,7 +43,7 @@ func sayCircumstances(run *raftdiag.StressRun) string {
 }
 
 // describeFaults returns a clause for each of some faults.
-func describeFaults(faults []raftdiag.StressFault) (clauses []string) {
+func describeFaults(faults []model.StressFault) (clauses []string) {
 	for _, f := range faults {
 		clauses = append(clauses, phrase.List(f.Nodes)+phrase.Plural(len(f.Nodes), " was ", " were ")+journal.DescribeState(f))
 	}
@@ -51,13 +51,13 @@ func describeFaults(faults []raftdiag.StressFault) (clauses []string) {
 }
 
 // leadsOldTerm reports whether a node led a term while another led a later one.
-func leadsOldTerm(w *raftdiag.StressWitness, node string) bool {
-	return slices.ContainsFunc(w.Leaders, func(l raftdiag.StressLeader) bool {
+func leadsOldTerm(w *model.StressWitness, node string) bool {
+	return slices.ContainsFunc(w.Leaders, func(l model.StressLeader) bool {
 		return l.Node == node && l.Term < w.Leaders[len(w.Leaders)-1].Term
 	})
 }
 
-func adviseOnWitness(run *raftdiag.StressRun) string {
+func adviseOnWitness(run *model.StressRun) string {
 	if w := run.Witness; w != nil && leadsOldTerm(w, w.WrongRead().Node) {
 		return "Have the leader confirm its term with a majority before it serves a read (ReadIndex, Raft section 8). " +
 			"If it uses a lease, check that this ends before another node can be elected."

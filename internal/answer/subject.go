@@ -3,8 +3,8 @@ package answer
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A report makes two statements, which can be about different groups and episodes. Its answer is about the end of the logs, and
@@ -12,12 +12,12 @@ import (
 // follower, the answer is about b, and the verdict about a.
 //
 // The decision chooses the subject of the answer. Outputs look that choice up here. The full report also explains the verdict, and
-// so describes [raftdiag.Group.WorstEpisode]: for servers' logs, the answer's own episode may only restate the first screen.
+// so describes [model.Group.WorstEpisode]: for servers' logs, the answer's own episode may only restate the first screen.
 
 // MainGroup returns the group that the report's answer is about, or without an answer [GroupOfVerdict].
-func MainGroup(r *raftdiag.Report) *raftdiag.Group {
+func MainGroup(r *model.Report) *model.Group {
 	if r.Answer != nil {
-		if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
+		if i := slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
 			return &r.Groups[i]
 		}
 	}
@@ -25,8 +25,8 @@ func MainGroup(r *raftdiag.Report) *raftdiag.Group {
 }
 
 // GroupOfVerdict returns the first group with the worst verdict, or nil if there is no group.
-func GroupOfVerdict(r *raftdiag.Report) *raftdiag.Group {
-	var worst *raftdiag.Group
+func GroupOfVerdict(r *model.Report) *model.Group {
+	var worst *model.Group
 	for i := range r.Groups {
 		if g := &r.Groups[i]; worst == nil || g.Verdict.Worse(worst.Verdict) {
 			worst = g
@@ -36,7 +36,7 @@ func GroupOfVerdict(r *raftdiag.Report) *raftdiag.Group {
 }
 
 // ShownEpisode returns the episode that a diagram draws: the one that a names, or else [MainEpisode]. a may be nil.
-func ShownEpisode(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+func ShownEpisode(a *model.Answer, g *model.Group) *model.Episode {
 	if e := namedEpisode(a, g); e != nil {
 		return e
 	}
@@ -44,7 +44,7 @@ func ShownEpisode(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 }
 
 // namedEpisode returns the episode that a names, or nil. The index of a stored report may be out of range.
-func namedEpisode(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+func namedEpisode(a *model.Answer, g *model.Group) *model.Episode {
 	if a == nil || a.Episode == nil || *a.Episode < 0 || *a.Episode >= len(g.Episodes) {
 		return nil
 	}
@@ -53,7 +53,7 @@ func namedEpisode(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 
 // FindIncident returns the episode that an answer is about, or nil. For a stored answer that
 // names none, it is the last one with a beginning.
-func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
+func FindIncident(a *model.Answer, g *model.Group) *model.Episode {
 	if e := namedEpisode(a, g); e != nil {
 		return e
 	}
@@ -62,10 +62,10 @@ func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 	isOfCall := g.Replay.IsExplained() && g.Replay.Contract != "" && a.FailurePoint == nil
 	for i := range slices.Backward(g.Episodes) {
 		e := &g.Episodes[i]
-		if isOfCall && (e.Impact == raftdiag.NoImpact || !e.IsOngoing()) {
+		if isOfCall && (e.Impact == model.NoImpact || !e.IsOngoing()) {
 			continue
 		}
-		if a.State != raftdiag.Fine && (i == 0 || HasBeginning(e)) {
+		if a.State != model.Fine && (i == 0 || HasBeginning(e)) {
 			return e
 		}
 	}
@@ -74,8 +74,8 @@ func FindIncident(a *raftdiag.Answer, g *raftdiag.Group) *raftdiag.Episode {
 
 // MainFinding returns the violation or the episode that a derived answer is about, if any. A safety violation comes first,
 // then an ongoing episode.
-func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
-	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
+func MainFinding(g *model.Group) (*model.Violation, *model.Episode) {
+	if i := slices.IndexFunc(g.Violations, func(v model.Violation) bool { return v.Unsafe }); i >= 0 {
 		return &g.Violations[i], nil
 	}
 
@@ -95,20 +95,20 @@ func MainFinding(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 }
 
 // MainEpisode returns the most important episode, or nil.
-func MainEpisode(g *raftdiag.Group) *raftdiag.Episode {
-	return MainEpisodeAmong(g, func(*raftdiag.Episode) bool { return true })
+func MainEpisode(g *model.Group) *model.Episode {
+	return MainEpisodeAmong(g, func(*model.Episode) bool { return true })
 }
 
 // MainEpisodeAmong returns the eligible episode that explains the present incident best, or nil. It is one of another incident
 // only if none of those is eligible.
-func MainEpisodeAmong(g *raftdiag.Group, isEligible func(*raftdiag.Episode) bool) *raftdiag.Episode {
+func MainEpisodeAmong(g *model.Group, isEligible func(*model.Episode) bool) *model.Episode {
 	if present := findPresent(g); present != nil {
 		if e := present.findMain(g, isEligible); e != nil {
 			return e
 		}
 	}
 
-	all := make([]*raftdiag.Episode, len(g.Episodes))
+	all := make([]*model.Episode, len(g.Episodes))
 	for i := range all {
 		all[i] = &g.Episodes[i]
 	}
@@ -117,8 +117,8 @@ func MainEpisodeAmong(g *raftdiag.Group, isEligible func(*raftdiag.Episode) bool
 
 // rankEpisodes returns the most important of the eligible episodes, or nil. Each criterion outranks all later ones, and the first
 // episode wins a tie.
-func rankEpisodes(g *raftdiag.Group, episodes []*raftdiag.Episode, isEligible func(*raftdiag.Episode) bool) *raftdiag.Episode {
-	var best *raftdiag.Episode
+func rankEpisodes(g *model.Group, episodes []*model.Episode, isEligible func(*model.Episode) bool) *model.Episode {
+	var best *model.Episode
 	most := -1
 	for _, e := range episodes {
 		if !isEligible(e) {
@@ -129,15 +129,15 @@ func rankEpisodes(g *raftdiag.Group, episodes []*raftdiag.Episode, isEligible fu
 		isActive := e.IsOngoing() && HasBeginning(e)
 		weight := 0
 		for _, counts := range []bool{
-			isActive && deref(e.Span).State == raftdiag.Down,
-			isActive && e.Impact != raftdiag.NoImpact && !isRedirect,
+			isActive && deref(e.Span).State == model.Down,
+			isActive && e.Impact != model.NoImpact && !isRedirect,
 			e.Mistake != "" && !e.IsTentative,
 			StopPoint(e) != "" && len(g.Ledgers.Pairs) > 0 && !isRedirect, // with messages, the failure point is the headline
 			isActive,
 			!isRedirect,
 			StopPoint(e) != "",
-			e.Impact != raftdiag.NoImpact,
-			e.Impact == raftdiag.Blocked || e.Impact == raftdiag.Lost,
+			e.Impact != model.NoImpact,
+			e.Impact == model.Blocked || e.Impact == model.Lost,
 		} {
 			weight *= 2
 			if counts {
@@ -153,6 +153,6 @@ func rankEpisodes(g *raftdiag.Group, episodes []*raftdiag.Episode, isEligible fu
 }
 
 // MayLackStart reports whether g is from a part of a trace of calls, so that its incident may be older than the lines show.
-func MayLackStart(g *raftdiag.Group) bool {
+func MayLackStart(g *model.Group) bool {
 	return g.Replay != nil && g.Replay.Contract != "" && g.Replay.IsIncomplete
 }

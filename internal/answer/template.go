@@ -9,17 +9,17 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // About returns the values of a sentence about some nodes.
-func About(g *raftdiag.Group, nodes []string) phrase.Values {
+func About(g *model.Group, nodes []string) phrase.Values {
 	nodes = slices.SortedFunc(slices.Values(nodes), func(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) })
 	names := NameMessages(g)
 	v := phrase.Values{Nodes: nodes, Who: phrase.SomeNodes(nodes, "a node"), Append: names.Append, Response: names.Response}
-	if len(nodes) == 1 && (IsNamedByFile(g, nodes[0]) || nodes[0] == raftdiag.NodeID(0).String()) {
+	if len(nodes) == 1 && (IsNamedByFile(g, nodes[0]) || nodes[0] == model.NodeID(0).String()) {
 		v.Who = "this node"
 	}
 	return v
@@ -83,7 +83,7 @@ func Uncapitalize(text string, names []string) string {
 }
 
 // SayDeviation describes a deviation in one sentence, with its location and its count.
-func SayDeviation(d *raftdiag.Deviation) string {
+func SayDeviation(d *model.Deviation) string {
 	var facts []string
 	if d.Location != nil {
 		facts = append(facts, d.Location.String())
@@ -98,7 +98,7 @@ func SayDeviation(d *raftdiag.Deviation) string {
 }
 
 // SayPastCause returns the sentence for a cause in the past tense.
-func SayPastCause(g *raftdiag.Group, name string, nodes []string) string {
+func SayPastCause(g *model.Group, name string, nodes []string) string {
 	v := About(g, nodes)
 	v.IsPast = true
 	return SayCause(name, causes.Get(name).Title, v)

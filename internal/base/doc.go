@@ -16,5 +16,5 @@
 //	text/shell         quoting for the commands that raftdiag prints
 //	text/wordset       a fast search for a few words in a line
 //
-// This is the lowest group of internal/, and imports no other. Outside internal/, it may import the root package and intake.
+// This is the lowest group of internal/, and imports no other. Outside internal/, it may import model and intake.
 package base

@@ -9,5 +9,5 @@
 //	stage     the documented statements: their texts, keys and events
 //	tested    the versions of each system that raftdiag has been run against
 //
-// Of the other groups of internal/, it may import base. Outside internal/, it may import the root package and systems.
+// Of the other groups of internal/, it may import base. Outside internal/, it may import model and systems.
 package catalog

@@ -13,5 +13,5 @@
 //	testfail        classifies the failure messages of tests
 //	testrecord      the line that ends a trace, with the test's name and outcome
 //
-// Of the other groups of internal/, it may import base and catalog. Outside internal/, it may import the root package and intake.
+// Of the other groups of internal/, it may import base and catalog. Outside internal/, it may import model and intake.
 package input

@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // fail makes writes that a node answers with an error at once.
@@ -55,7 +55,7 @@ const fullDisk = "write wal: no space left on device"
 
 // Each fault is followed by the routine that looks most like it.
 func TestAccountOfWrites(t *testing.T) {
-	const down, impaired, open, fine = raftdiag.Down, raftdiag.Impaired, raftdiag.Open, raftdiag.Fine
+	const down, impaired, open, fine = model.Down, model.Impaired, model.Open, model.Fine
 	noSuccesses := []string{"proposal done"}
 
 	runScripts(t, []scriptCase{
@@ -87,7 +87,7 @@ func TestAccountOfWrites(t *testing.T) {
 		{name: "lone failure", state: fine, says: "4 of 5 writes", play: func(s *script) { s.serve(4).fail(1, 1, fullDisk).idle(30) }},
 		{name: "brief failures", state: fine, says: "3 writes failed", play: func(s *script) { s.serve(4).fail(1, 3, fullDisk).serve(8) }},
 		{name: "failures begin", state: open, says: "too briefly", play: func(s *script) { s.serve(4).fail(1, 3, fullDisk) }},
-		{name: "past failures", state: raftdiag.Recovered, says: "no space left", play: func(s *script) { s.serve(4).fail(1, 8, fullDisk).serve(8) }},
+		{name: "past failures", state: model.Recovered, says: "no space left", play: func(s *script) { s.serve(4).fail(1, 8, fullDisk).serve(8) }},
 		{name: "bad requests", state: fine, says: "application's own", play: func(s *script) { s.serve(4).fail(1, 8, "invalid key") }},
 		{name: "failed comparisons", state: fine, play: func(s *script) { s.serve(4).commitWith(8, "compare failed") }},
 		{name: "errors after commits", state: open, says: "E1042", play: func(s *script) { s.serve(4).commitWith(8, "E1042") }},
@@ -158,7 +158,7 @@ func TestAccountOfWrites(t *testing.T) {
 }
 
 func TestAccountOfMembers(t *testing.T) {
-	const impaired, fine = raftdiag.Impaired, raftdiag.Fine
+	const impaired, fine = model.Impaired, model.Fine
 	const crash = "panic: runtime error: index out of range [7] with length 7\n\ngoroutine 9 [running]:\nmain.apply()\n\t/app/raft.go:40 +0x1d\n"
 	commitOnly := func(s *script) {
 		s.append(3, s.last-1, 1)
@@ -178,11 +178,11 @@ func TestAccountOfMembers(t *testing.T) {
 		{name: "crash in the last line", state: impaired, says: "out of range [7]", rule: "panic", play: func(s *script) {
 			s.serve(6).logs[3].WriteString(crash)
 		}},
-		{name: "majority crashes", state: raftdiag.Down, says: "out of range [7]", rule: "panic", play: func(s *script) {
+		{name: "majority crashes", state: model.Down, says: "out of range [7]", rule: "panic", play: func(s *script) {
 			s.serve(6).logs[3].WriteString(crash)
 			s.logs[2].WriteString(crash)
 		}},
-		{name: "only errors follow", state: raftdiag.Open, says: "logs errors and no Raft message", play: func(s *script) {
+		{name: "only errors follow", state: model.Open, says: "logs errors and no Raft message", play: func(s *script) {
 			s.serve(6)
 			for range 20 {
 				s.now += 2 * scriptBeat
@@ -263,7 +263,7 @@ func TestLostConnectionIsNoCrash(t *testing.T) {
 		"  File \"link.py\", line 9, in read\nOSError: short read\n")
 
 	r := analyze(t, "lost-connection", s.files())
-	if r.Answer.State != raftdiag.Open || *r.Verdict != raftdiag.Undecided || len(r.Groups[0].Episodes) > 0 {
+	if r.Answer.State != model.Open || *r.Verdict != model.Undecided || len(r.Groups[0].Episodes) > 0 {
 		t.Errorf("got the verdict %s:\n%s", *r.Verdict, render(t, r, "screen"))
 	}
 }
@@ -282,7 +282,7 @@ func TestCrashBesideLostLog(t *testing.T) {
 
 // A follower that keeps rejecting is not why an entry with a majority is stuck.
 func TestRejectionsBesideMajority(t *testing.T) {
-	runScripts(t, []scriptCase{{name: "commit rule", state: raftdiag.Down, rule: "no-commit", omitted: []string{"proposed"},
+	runScripts(t, []scriptCase{{name: "commit rule", state: model.Down, rule: "no-commit", omitted: []string{"proposed"},
 		play: func(s *script) {
 			s.serve(4).followers = []int{2}
 			s.stall(10, func() {
@@ -300,7 +300,7 @@ func TestBacklogWithRareCommits(t *testing.T) {
 		}
 	})
 
-	if a := analyze(t, "backlog", s.files()).Answer; a.State != raftdiag.Impaired {
+	if a := analyze(t, "backlog", s.files()).Answer; a.State != model.Impaired {
 		t.Errorf("got %s: %s", a.State, a.Headline)
 	}
 }

@@ -7,10 +7,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The full range has each bug that breaks safety once.
@@ -21,7 +21,7 @@ func drawUnsafeRun(seed uint64) *wholeRun {
 	bugs := slices.DeleteFunc(paperraft.Bugs(), func(b paperraft.Bug) bool { return !b.BreaksSafety() })
 	bug := bugs[seed%uint64(len(bugs))]
 
-	w := runStress(ordinary.DrawLateBug(bug, seed), func(a *raftdiag.Answer) string { return ordinary.FindOtherBlame(a, bug) })
+	w := runStress(ordinary.DrawLateBug(bug, seed), func(a *model.Answer) string { return ordinary.FindOtherBlame(a, bug) })
 	w.story = fmt.Sprintf("%s; %s", bug.Rule, w.story)
 	return w
 }
@@ -38,7 +38,7 @@ func TestBreachStays(t *testing.T) {
 			t.Run(fmt.Sprint("cut-", cut), func(t *testing.T) {
 				earlier := reportOnLogs(t, keepHeads(w.logs, func() float64 { return share }))
 				for _, d := range earlier.Groups[0].Breaches() {
-					if d.Certainty == raftdiag.Proven && !slices.Contains(paperraft.ListBreaches(later), d.Rule) {
+					if d.Certainty == model.Proven && !slices.Contains(paperraft.ListBreaches(later), d.Rule) {
 						t.Errorf("%s is gone from %v: %s\n%s", d.Rule, paperraft.ListBreaches(later), d.Summary, w.story)
 					}
 				}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // In each case, the write with entry 3 is lost. The lines follow that write, in the notation of testdata/audit.txt.
@@ -50,7 +50,7 @@ func TestLostWriteHistory(t *testing.T) {
 			}
 			s.serve(2)
 
-			c.loss.Kind, c.loss.Time, c.loss.Outcome, c.loss.Writes = journal.Ended, s.clock(), raftdiag.StressLost, []int{3}
+			c.loss.Kind, c.loss.Time, c.loss.Outcome, c.loss.Writes = journal.Ended, s.clock(), model.StressLost, []int{3}
 			r := analyze(t, strings.ReplaceAll(name, " ", "-"), append(s.files(), formatJournal(t, write, c.loss)))
 			if got := listBreaches(r); !slices.Equal(got, c.want) || !r.Answer.Unsafe {
 				t.Errorf("got %v, want %v:\n%s", got, c.want, render(t, r, "screen"))
@@ -72,7 +72,7 @@ func TestReusedTermLosesNoWrite(t *testing.T) {
 		s.perform(line)
 	}
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressBreach}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressBreach}
 	r := analyze(t, "reused-term", append(s.files(), formatJournal(t, end)))
 	if got := listBreaches(r); !slices.Equal(got, []string{"term-forgotten"}) {
 		t.Errorf("got %v:\n%s", got, render(t, r, "screen"))

@@ -7,8 +7,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // recordWrite returns the record of a write through a node, which succeeds once play is over. Other lines are a second away.
@@ -29,7 +29,7 @@ func TestSuccessNeedsEntry(t *testing.T) {
 			s.log(node, "proposal done", "")
 		}
 	}
-	lost := journal.Record{Outcome: raftdiag.StressLost, Nodes: []string{"node1"}, Writes: []int{7}}
+	lost := journal.Record{Outcome: model.StressLost, Nodes: []string{"node1"}, Writes: []int{7}}
 
 	for name, c := range map[string]struct {
 		play func(*script) []journal.Record
@@ -92,7 +92,7 @@ func TestSuccessNeedsEntry(t *testing.T) {
 			records := c.play(s)
 			c.end.Kind, c.end.Time = journal.Ended, records[len(records)-1].Time.Add(5*time.Second)
 			if c.end.Outcome == "" {
-				c.end.Outcome = raftdiag.StressPassed
+				c.end.Outcome = model.StressPassed
 				s.idle(5)
 			}
 

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/watch"
 )
 
@@ -69,7 +69,7 @@ func playAudit(lines []string, leftOut string) *script {
 	return s
 }
 
-func listBreaches(r *raftdiag.Report) (names []string) {
+func listBreaches(r *model.Report) (names []string) {
 	for _, d := range r.Groups[0].Breaches() {
 		names = append(names, d.Rule)
 	}
@@ -107,15 +107,15 @@ func TestAudit(t *testing.T) {
 	}
 }
 
-func checkBreaches(t *testing.T, r *raftdiag.Report, want []string, says string) {
+func checkBreaches(t *testing.T, r *model.Report, want []string, says string) {
 	t.Helper()
 	if screen := render(t, r, "screen"); !slices.Equal(listBreaches(r), want) || !strings.Contains(screen, says) {
 		t.Errorf("got %v, want %v and %q:\n%s", listBreaches(r), want, says, screen)
 	}
 
 	for _, d := range r.Groups[0].Breaches() {
-		isListed := slices.ContainsFunc(r.Answer.Deviations, func(o raftdiag.Deviation) bool { return o.Rule == d.Rule && o.IsInvariant })
-		if !isListed || len(d.Proof) < 2 || len(d.Proof) > 4 || *r.Verdict == raftdiag.Healthy {
+		isListed := slices.ContainsFunc(r.Answer.Deviations, func(o model.Deviation) bool { return o.Rule == d.Rule && o.IsInvariant })
+		if !isListed || len(d.Proof) < 2 || len(d.Proof) > 4 || *r.Verdict == model.Healthy {
 			t.Errorf("%s: listed %t, with %d lines and the verdict %s", d.Rule, isListed, len(d.Proof), *r.Verdict)
 		}
 	}
@@ -155,19 +155,19 @@ func TestRiskIsAnnouncedOnce(t *testing.T) {
 
 	var announcer watch.Announcer
 	var news []watch.Change
-	var r *raftdiag.Report
+	var r *model.Report
 	for i := range 4 {
 		now := time.Unix(int64(60*i), 0)
 		r = analyze(t, "risk", s.serve(1).files())
 		announcer.Observe(r, false, now)
 		news = append(news, announcer.Changes(now)...)
 	}
-	if len(news) != 1 || news[0].Cause != "commit-lowered" || *r.Verdict != raftdiag.Fault {
+	if len(news) != 1 || news[0].Cause != "commit-lowered" || *r.Verdict != model.Fault {
 		t.Errorf("got %+v and the verdict %s", news, *r.Verdict)
 	}
 
 	hypotheses.DropRisks(r)
-	if r.Answer.State != raftdiag.Fine || *r.Verdict != raftdiag.Healthy || strings.Contains(r.Answer.Detail, "audit") {
+	if r.Answer.State != model.Fine || *r.Verdict != model.Healthy || strings.Contains(r.Answer.Detail, "audit") {
 		t.Errorf("without its risk, the report is %s and %s: %s", r.Answer.State, *r.Verdict, r.Answer.Detail)
 	}
 }

@@ -7,21 +7,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Baseline is a naive diagnosis method that raftdiag is compared with.
 type Baseline struct {
 	Name string
-	Ask  func(r *Run, files []File, rng *rand.Rand) *raftdiag.Report
+	Ask  func(r *Run, files []File, rng *rand.Rand) *model.Report
 }
 
 // Baselines returns all baselines.
 func Baselines() []Baseline {
 	return []Baseline{
-		{"grep", func(_ *Run, files []File, _ *rand.Rand) *raftdiag.Report { return grep(files) }},
-		{"merge", func(_ *Run, files []File, _ *rand.Rand) *raftdiag.Report { return merge(files) }},
-		{"random", func(_ *Run, _ []File, rng *rand.Rand) *raftdiag.Report {
+		{"grep", func(_ *Run, files []File, _ *rand.Rand) *model.Report { return grep(files) }},
+		{"merge", func(_ *Run, files []File, _ *rand.Rand) *model.Report { return merge(files) }},
+		{"random", func(_ *Run, _ []File, rng *rand.Rand) *model.Report {
 			return guess(pick(rng, "", "no-leader", "proposal-dropped", "no-broadcast", "no-delivery",
 				"no-response", "no-quorum", "no-commit-advance", "apply-stalled"))
 		}},
@@ -69,7 +69,7 @@ var knownMessages = []known{
 }
 
 // grep counts lines with known messages. The most frequent one determines the failure point.
-func grep(files []File) *raftdiag.Report {
+func grep(files []File) *model.Report {
 	counts := make([]int, len(knownMessages))
 	for _, f := range files {
 		for _, l := range f.Lines {
@@ -105,14 +105,14 @@ func grep(files []File) *raftdiag.Report {
 	r := guess(points[0], points[1:]...)
 	for _, c := range causes {
 		e := &r.Groups[0].Episodes[0]
-		e.Causes = append(e.Causes, raftdiag.Cause{Name: c})
+		e.Causes = append(e.Causes, model.Cause{Name: c})
 	}
 	return r
 }
 
 // merge sorts all events by timestamp and examines the first entry that does not commit.
-func merge(files []File) *raftdiag.Report {
-	var events []*raftdiag.Event
+func merge(files []File) *model.Report {
+	var events []*model.Event
 	for _, f := range files {
 		for _, l := range f.Lines {
 			if l.Number > 0 {
@@ -121,8 +121,8 @@ func merge(files []File) *raftdiag.Report {
 		}
 	}
 
-	slices.SortStableFunc(events, func(a, b *raftdiag.Event) int { return cmp.Compare(a.Time, b.Time) })
-	groups := map[string][]*raftdiag.Event{}
+	slices.SortStableFunc(events, func(a, b *model.Event) int { return cmp.Compare(a.Time, b.Time) })
+	groups := map[string][]*model.Event{}
 	for _, e := range events {
 		groups[e.Group] = append(groups[e.Group], e)
 	}
@@ -136,23 +136,23 @@ func merge(files []File) *raftdiag.Report {
 }
 
 // firstMissing returns the failure point of the first step that the first stuck entry lacks, or "" if nothing is stuck.
-func firstMissing(events []*raftdiag.Event) string {
-	var commit, last, applied raftdiag.Index
+func firstMissing(events []*model.Event) string {
+	var commit, last, applied model.Index
 	dropped, leads := 0, false
 	for _, e := range events {
 		commit = max(commit, e.Commit)
 		switch e.Kind {
-		case raftdiag.Sent:
-			if e.Type == raftdiag.MsgApp {
+		case model.Sent:
+			if e.Type == model.MsgApp {
 				last = max(last, e.LastIndex())
 			}
-		case raftdiag.LogRow:
+		case model.LogRow:
 			last = max(last, e.Last)
-		case raftdiag.Applied:
+		case model.Applied:
 			applied = max(applied, e.Index)
-		case raftdiag.ProposalDropped:
+		case model.ProposalDropped:
 			dropped++
-		case raftdiag.State:
+		case model.State:
 			leads = e.Lead != 0
 		}
 	}
@@ -172,26 +172,26 @@ func firstMissing(events []*raftdiag.Event) string {
 	stuck := commit + 1
 	steps := []struct {
 		point string
-		is    func(e *raftdiag.Event) bool
+		is    func(e *model.Event) bool
 	}{
-		{"no-broadcast", func(e *raftdiag.Event) bool {
-			return e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp && e.LastIndex() >= stuck
+		{"no-broadcast", func(e *model.Event) bool {
+			return e.Kind == model.Sent && e.Type == model.MsgApp && e.LastIndex() >= stuck
 		}},
-		{"no-delivery", func(e *raftdiag.Event) bool {
-			return e.Kind == raftdiag.Received && e.Type == raftdiag.MsgApp && e.LastIndex() >= stuck
+		{"no-delivery", func(e *model.Event) bool {
+			return e.Kind == model.Received && e.Type == model.MsgApp && e.LastIndex() >= stuck
 		}},
-		{"no-response", func(e *raftdiag.Event) bool {
-			return e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgAppResp && e.Index >= stuck
+		{"no-response", func(e *model.Event) bool {
+			return e.Kind == model.Sent && e.Type == model.MsgAppResp && e.Index >= stuck
 		}},
-		{"no-delivery", func(e *raftdiag.Event) bool {
-			return e.Kind == raftdiag.Received && e.Type == raftdiag.MsgAppResp && e.Index >= stuck
+		{"no-delivery", func(e *model.Event) bool {
+			return e.Kind == model.Received && e.Type == model.MsgAppResp && e.Index >= stuck
 		}},
-		{"no-quorum", func(e *raftdiag.Event) bool {
-			return e.Kind == raftdiag.ProgressRow && e.Match >= stuck && e.Peer != e.Node
+		{"no-quorum", func(e *model.Event) bool {
+			return e.Kind == model.ProgressRow && e.Match >= stuck && e.Peer != e.Node
 		}},
 	}
 
-	at := raftdiag.Stamp(0)
+	at := model.Stamp(0)
 	for _, s := range steps {
 		found := false
 		for _, e := range events {
@@ -208,19 +208,19 @@ func firstMissing(events []*raftdiag.Event) string {
 }
 
 // guess returns a report that confirms point and suspects the others. If point is empty, the report is healthy.
-func guess(point string, others ...string) *raftdiag.Report {
-	verdict := raftdiag.Healthy
-	g := raftdiag.Group{}
+func guess(point string, others ...string) *model.Report {
+	verdict := model.Healthy
+	g := model.Group{}
 	if point != "" {
-		verdict = raftdiag.Fault
-		e := raftdiag.Episode{FailurePoint: &point, Impact: raftdiag.Blocked}
+		verdict = model.Fault
+		e := model.Episode{FailurePoint: &point, Impact: model.Blocked}
 		for i, p := range append([]string{point}, others...) {
-			e.Suspects = append(e.Suspects, raftdiag.Suspect{Name: p, Score: 1 / float64(i+1)})
+			e.Suspects = append(e.Suspects, model.Suspect{Name: p, Score: 1 / float64(i+1)})
 		}
 		g.Episodes = append(g.Episodes, e)
-		g.Hypotheses = append(g.Hypotheses, raftdiag.Finding{Name: point, Verdict: raftdiag.Confirmed})
+		g.Hypotheses = append(g.Hypotheses, model.Finding{Name: point, Verdict: model.Confirmed})
 	}
 
 	g.Verdict = verdict
-	return &raftdiag.Report{Verdict: &verdict, Groups: []raftdiag.Group{g}}
+	return &model.Report{Verdict: &verdict, Groups: []model.Group{g}}
 }

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The answer on a plain run of each bug names its rule.
@@ -146,11 +146,11 @@ func simulateBug(t *testing.T, bug paperraft.Bug, isOn bool, seed uint64) *ordin
 	return run
 }
 
-func answerOn(t *testing.T, name string, logs []statementlog.File) *raftdiag.Answer {
+func answerOn(t *testing.T, name string, logs []statementlog.File) *model.Answer {
 	return reportOn(t, name, logs).Answer
 }
 
-func reportOn(t *testing.T, name string, logs []statementlog.File) *raftdiag.Report {
+func reportOn(t *testing.T, name string, logs []statementlog.File) *model.Report {
 	var files []lab.File
 	for _, f := range logs {
 		files = append(files, lab.File{Name: f.Name, Data: f.Data})
@@ -158,7 +158,7 @@ func reportOn(t *testing.T, name string, logs []statementlog.File) *raftdiag.Rep
 	return analyze(t, name, files)
 }
 
-func describeBugRun(run *ordinary.BugRun, a *raftdiag.Answer) string {
+func describeBugRun(run *ordinary.BugRun, a *model.Answer) string {
 	deviation := "no deviation"
 	if len(a.Deviations) > 0 {
 		d := a.Deviations[0]

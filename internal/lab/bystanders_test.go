@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These runs have a node, an error or an earlier fault beside the symptom that is not its cause.
@@ -27,7 +27,7 @@ func (s *script) record(kind journal.Kind, nodes ...string) journal.Record {
 	return journal.Record{Kind: kind, Time: s.clock(), Nodes: nodes}
 }
 
-func (s *script) end(outcome raftdiag.StressOutcome) journal.Record {
+func (s *script) end(outcome model.StressOutcome) journal.Record {
 	return journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: outcome}
 }
 
@@ -101,7 +101,7 @@ func TestStoppedNodeHasNoErrorToQuote(t *testing.T) {
 	killed := s.record(journal.Killed, "node3")
 	s.followers = []int{2}
 	s.stall(20, func() {})
-	expectInRun(t, s, []journal.Record{killed, s.end(raftdiag.StressNoWrites)}, false, "the symptom")
+	expectInRun(t, s, []journal.Record{killed, s.end(model.StressNoWrites)}, false, "the symptom")
 }
 
 // The followers are killed, and then their leader. After their restart, each campaigns once.
@@ -129,7 +129,7 @@ func TestStoppedLeaderLacksNoResponse(t *testing.T) {
 		s.perform("23 proposing: ")
 		s.perform("23 proposal failed: error=no leader")
 	}
-	expectInRun(t, s, append(records, s.end(raftdiag.StressNoWrites)), true, "No leader")
+	expectInRun(t, s, append(records, s.end(model.StressNoWrites)), true, "No leader")
 	expectOnScreen(t, s, false, "are down")
 }
 
@@ -140,7 +140,7 @@ func TestRemovedMemberIsNotUnreachable(t *testing.T) {
 	s.perform("1-3 type=RequestVoteReply term=1 granted=false")
 	s.serveBeside(30, func() {})
 
-	end := []journal.Record{s.end(raftdiag.StressBehind)}
+	end := []journal.Record{s.end(model.StressBehind)}
 	expectInRun(t, s, end, true, "has removed node 3")
 	expectInRun(t, s, end, false, "unreachable")
 }
@@ -150,7 +150,7 @@ func TestUnreadSuccessClosesNoStall(t *testing.T) {
 	s := newScript().stall(10, func() {})
 	write := s.recordWrite(1, "node1", func() { s.stall(1, func() {}) })
 	s.stall(10, func() {})
-	expectInRun(t, s, []journal.Record{write, s.end(raftdiag.StressUnreadable)}, true, "H5 no commit advance")
+	expectInRun(t, s, []journal.Record{write, s.end(model.StressUnreadable)}, true, "H5 no commit advance")
 }
 
 // Node 2 refuses node 3 without adopting its terms, and wins only after a long time.
@@ -175,20 +175,20 @@ func TestKeptTermBeforeBriefLeader(t *testing.T) {
 		s.perform(fmt.Sprintf("2 role changed: role=follower term=%d", term+1))
 	}
 
-	records := []journal.Record{killed, s.end(raftdiag.StressNoWrites)}
+	records := []journal.Record{killed, s.end(model.StressNoWrites)}
 	expectInRun(t, s, records, true, "node 2 kept using term")
 
 	r := analyze(t, "brief-leaders", append(s.files(), formatJournal(t, records...)))
-	if !slices.ContainsFunc(r.Groups[0].Episodes, func(e raftdiag.Episode) bool { return strings.Contains(e.Summary, "3 leaders") }) {
+	if !slices.ContainsFunc(r.Groups[0].Episodes, func(e model.Episode) bool { return strings.Contains(e.Summary, "3 leaders") }) {
 		t.Errorf("the leader that made the last commit is counted:\n%s", render(t, r, "text"))
 	}
 }
 
 // The notes of a run leave room for few rows.
 func TestCrowdedScreenKeepsWhatProvesIt(t *testing.T) {
-	crowd := func(s *script, outcome raftdiag.StressOutcome) []journal.Record {
+	crowd := func(s *script, outcome model.StressOutcome) []journal.Record {
 		end := s.end(outcome)
-		end.Summary, end.Data = strings.Repeat("No write succeeded. ", 30), &raftdiag.StressData{Path: "data"}
+		end.Summary, end.Data = strings.Repeat("No write succeeded. ", 30), &model.StressData{Path: "data"}
 		return []journal.Record{end}
 	}
 
@@ -196,11 +196,11 @@ func TestCrowdedScreenKeepsWhatProvesIt(t *testing.T) {
 	for _, line := range []string{"2>1 ask term=2 last=2/1", "1 role changed: role=follower term=2", "1>3 append term=2 prev=2/1 entries=0"} {
 		deposed.perform(line)
 	}
-	expectInRun(t, deposed, crowd(deposed, raftdiag.StressNoWrites), true, "it leads that term")
+	expectInRun(t, deposed, crowd(deposed, model.StressNoWrites), true, "it leads that term")
 
 	fromZero := &script{followers: []int{2, 3}, last: -1, commit: -1}
 	fromZero.start()
 	fromZero.elect(1)
 	fromZero.stall(10, func() {})
-	expectInRun(t, fromZero, crowd(fromZero, raftdiag.StressNoWrites), true, "the logged one plus")
+	expectInRun(t, fromZero, crowd(fromZero, model.StressNoWrites), true, "the logged one plus")
 }

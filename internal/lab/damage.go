@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 )
 
@@ -62,7 +62,7 @@ func Damages() []Damage {
 		{Name: "clocks", Doc: "each node's clock drifts at a varying rate and is off by hours", events: warp},
 		{Name: "coarse", Doc: "timestamps have whole seconds only", events: func(_ *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 			for i := range events {
-				events[i].Time = raftdiag.Stamp(events[i].Time.Time().Truncate(time.Second).UnixNano())
+				events[i].Time = model.Stamp(events[i].Time.Time().Truncate(time.Second).UnixNano())
 			}
 			return events
 		}},
@@ -202,7 +202,7 @@ func without(which string) func(*rand.Rand, *Run, []Line) []Line {
 // kindOf returns the kind of a line, including the type of a message.
 func kindOf(l Line) string {
 	switch l.Kind {
-	case raftdiag.Sent, raftdiag.HandedOver, raftdiag.SendFailed, raftdiag.Received, raftdiag.StepFailed:
+	case model.Sent, model.HandedOver, model.SendFailed, model.Received, model.StepFailed:
 		return l.Kind.String() + " " + l.Event.Type.String()
 	}
 	return l.Kind.String()
@@ -226,10 +226,10 @@ func withoutKind(all bool) func(*rand.Rand, *Run, []Line) []Line {
 }
 
 // survivesLevelFilter reports whether applications still log the kind at the warning level.
-func survivesLevelFilter(k raftdiag.Kind) bool {
+func survivesLevelFilter(k model.Kind) bool {
 	switch k {
-	case raftdiag.SendFailed, raftdiag.StepFailed, raftdiag.StorageFailed, raftdiag.ApplyFailed, raftdiag.Panicked,
-		raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Slow, raftdiag.Misconfigured, raftdiag.Booted, raftdiag.Stopped:
+	case model.SendFailed, model.StepFailed, model.StorageFailed, model.ApplyFailed, model.Panicked,
+		model.ProposalDropped, model.ProposalTimedOut, model.Slow, model.Misconfigured, model.Booted, model.Stopped:
 		return true
 	}
 	return false
@@ -390,7 +390,7 @@ func warp(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent {
 			shown[w.Node] = at.Add(b.offset)
 		}
 		last[w.Node] = at
-		w.Time = raftdiag.Stamp(shown[w.Node].UnixNano())
+		w.Time = model.Stamp(shown[w.Node].UnixNano())
 	}
 	return events
 }

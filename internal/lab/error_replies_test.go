@@ -3,7 +3,7 @@ package lab_test
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const emptyAppend = "type=AppendEntries term=1 prev_log_index=4 prev_log_term=1 entries=0 commit=4"
@@ -50,7 +50,7 @@ func inTurn(parts ...func(*script, int)) func(*script, int) {
 }
 
 func TestErrorRepliesMustReachStall(t *testing.T) {
-	const down, fails, uncounted = raftdiag.Down, "request-fails", "ack-not-counted"
+	const down, fails, uncounted = model.Down, "request-fails", "ack-not-counted"
 	var (
 		failHeartbeat, failEmpty, failEntries = (*script).failHeartbeat, (*script).failEmptyAppend, (*script).failEntries
 		ignoreAccept                          = (*script).ignoreAccept

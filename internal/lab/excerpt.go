@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Excerpts returns a seed corpus for fuzzing, covering every voice and prefix. Each excerpt has up to a dozen events, taken
@@ -50,9 +50,9 @@ func (r *Run) Few(each int) []byte {
 
 func (r *Run) few(each int) (few []NodeEvent) {
 	type sort struct {
-		kind raftdiag.Kind
-		of   raftdiag.MessageType
-		role raftdiag.Role
+		kind model.Kind
+		of   model.MessageType
+		role model.Role
 	}
 
 	seen := map[sort]int{}

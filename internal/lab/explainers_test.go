@@ -9,7 +9,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
@@ -17,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // With every explainer switched off, the states, the incidents and their times are the same.
@@ -30,13 +30,13 @@ func TestExplainingChangesNothing(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			compareUnexplained(t, saveRun(t, run.Files()), raftdiag.TestRun{})
+			compareUnexplained(t, saveRun(t, run.Files()), model.TestRun{})
 		})
 	}
 
 	forSeeds(t, "bug", seeds, func(t *testing.T, seed uint64) {
 		inputs := saveRun(t, ordinary.RunPlain(drawBug(seed), true).Files())
-		compareUnexplained(t, inputs, raftdiag.TestRun{})
+		compareUnexplained(t, inputs, model.TestRun{})
 		compareUnexplained(t, inputs, failedWith("gave up"))
 	})
 
@@ -45,17 +45,17 @@ func TestExplainingChangesNothing(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		compareUnexplained(t, saveRun(t, run.Files), raftdiag.TestRun{})
+		compareUnexplained(t, saveRun(t, run.Files), model.TestRun{})
 
 		// Without the journal, the staged faults are a history of incidents.
 		logs := slices.DeleteFunc(run.Files, func(f statementlog.File) bool { return !strings.HasSuffix(f.Name, ".log") })
-		t.Run("logs", func(t *testing.T) { compareUnexplained(t, saveRun(t, logs), raftdiag.TestRun{}) })
+		t.Run("logs", func(t *testing.T) { compareUnexplained(t, saveRun(t, logs), model.TestRun{}) })
 	})
 
 	// The simulators write no guessed lines, Ready loops or traces.
 	stored := corpus.ListLogs(t, "../..")
 	for _, name := range sweep.Every(40, slices.Sorted(maps.Keys(stored))) {
-		t.Run(strings.TrimPrefix(name, "../../"), func(t *testing.T) { compareUnexplained(t, stored[name], raftdiag.TestRun{}) })
+		t.Run(strings.TrimPrefix(name, "../../"), func(t *testing.T) { compareUnexplained(t, stored[name], model.TestRun{}) })
 	}
 }
 
@@ -68,10 +68,10 @@ func TestExitDuringStagedFault(t *testing.T) {
 	const seed = 79
 	o := analyzeJournaled(t, ordinary.Flaw{Bug: drawBug(seed)}, seed)
 
-	if a := o.report.Answer; a.State != raftdiag.Down || a.Headline != "Node 3 crashed." || strings.Contains(a.Detail, "quorum") {
+	if a := o.report.Answer; a.State != model.Down || a.Headline != "Node 3 crashed." || strings.Contains(a.Detail, "quorum") {
 		t.Errorf("got %s: %s %s", a.State, a.Headline, a.Detail)
 	}
-	compareUnexplained(t, saveRun(t, o.Files), raftdiag.TestRun{})
+	compareUnexplained(t, saveRun(t, o.Files), model.TestRun{})
 }
 
 // Otherwise the law would hold for a switch that does nothing.
@@ -98,7 +98,7 @@ func saveRun(t *testing.T, run []statementlog.File) (inputs []string) {
 	return []string{writeLogs(t, strings.ReplaceAll(t.Name(), "/", "-"), files)}
 }
 
-func compareUnexplained(t *testing.T, inputs []string, test raftdiag.TestRun) {
+func compareUnexplained(t *testing.T, inputs []string, test model.TestRun) {
 	t.Helper()
 	explained := listDetected(t, inputs, diagnose.Options{Test: test})
 	if bare := listDetected(t, inputs, diagnose.Options{Test: test, SkipsExplainers: true}); bare != explained {

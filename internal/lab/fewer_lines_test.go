@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Without the head of a log, one node's log or one kind of line, no new alarm or broken invariant appears, and no correct code is
@@ -50,7 +50,7 @@ func TestFewerLinesFewerClaims(t *testing.T) {
 
 	forSeeds(t, "bug", seeds, func(t *testing.T, seed uint64) {
 		bug := pickOne(rand.New(rand.NewPCG(seed, 1)), paperraft.Bugs())
-		w := runStress(ordinary.DrawLateBug(bug, seed), func(a *raftdiag.Answer) string { return ordinary.FindOtherBlame(a, bug) })
+		w := runStress(ordinary.DrawLateBug(bug, seed), func(a *model.Answer) string { return ordinary.FindOtherBlame(a, bug) })
 		w.story = fmt.Sprintf("%s; %s", bug.Rule, w.story)
 		w.check(t, seed)
 	})
@@ -62,10 +62,10 @@ type wholeRun struct {
 	story                   string
 	isStalled, isCommitting bool // at the end
 
-	findBlame func(*raftdiag.Answer) string // of correct code; nil if none is known to be correct
+	findBlame func(*model.Answer) string // of correct code; nil if none is known to be correct
 }
 
-func runStress(s *ordinary.Stress, findBlame func(*raftdiag.Answer) string) *wholeRun {
+func runStress(s *ordinary.Stress, findBlame func(*model.Answer) string) *wholeRun {
 	truth, logs := s.Run()
 	h := truth.Harm
 	return &wholeRun{logs: logs, story: truth.Story, isStalled: h.WritesFail && !h.IsCommitting, isCommitting: h.IsCommitting, findBlame: findBlame}
@@ -88,7 +88,7 @@ func (w *wholeRun) check(t *testing.T, seed uint64) {
 var saysCommits = regexp.MustCompile(`(Writes|Entries|(and|but) (writes|entries)) (still )?(commit|succeed)\b`)
 
 // findNewClaim describes what the report on fewer lines must not claim, or returns "".
-func (w *wholeRun) findNewClaim(whole, fewer *raftdiag.Report, r reduction) string {
+func (w *wholeRun) findNewClaim(whole, fewer *model.Report, r reduction) string {
 	before, after := whole.Answer, fewer.Answer
 	for _, name := range listViolations(fewer) {
 		if !slices.Contains(listViolations(whole), name) {
@@ -114,24 +114,24 @@ func (w *wholeRun) findNewClaim(whole, fewer *raftdiag.Report, r reduction) stri
 	return ""
 }
 
-func hasNewestSucceeded(r *raftdiag.Report) bool {
-	return slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool {
-		return g.Accounts != nil && g.Accounts.Writes.Newest == raftdiag.WriteSucceeded
+func hasNewestSucceeded(r *model.Report) bool {
+	return slices.ContainsFunc(r.Groups, func(g model.Group) bool {
+		return g.Accounts != nil && g.Accounts.Writes.Newest == model.WriteSucceeded
 	})
 }
 
 // rankAlarm returns 2 if the cluster is said to be down or unsafe, 1 for any other alarm, and otherwise 0.
-func rankAlarm(a *raftdiag.Answer) int {
+func rankAlarm(a *model.Answer) int {
 	switch {
-	case a.Unsafe, a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope:
+	case a.Unsafe, a.State == model.Down && a.Scope == model.ClusterScope:
 		return 2
-	case a.State == raftdiag.Down, a.State == raftdiag.Impaired:
+	case a.State == model.Down, a.State == model.Impaired:
 		return 1
 	}
 	return 0
 }
 
-func listViolations(r *raftdiag.Report) (names []string) {
+func listViolations(r *model.Report) (names []string) {
 	for _, g := range r.Groups {
 		for _, v := range g.Violations {
 			names = append(names, v.Name)

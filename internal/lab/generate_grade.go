@@ -9,8 +9,8 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Comparison is how the answer on a generated run compares with its truth.
@@ -28,7 +28,7 @@ type Comparison struct {
 const stuckElections = 6
 
 // Compare compares the state, the hypothesis, the rows and their counts with what the simulator recorded.
-func (g *Generated) Compare(ctx context.Context, r *raftdiag.Report) (c Comparison, err error) {
+func (g *Generated) Compare(ctx context.Context, r *model.Report) (c Comparison, err error) {
 	a := r.Answer
 	named := slices.Clone(a.OpenPoints)
 	if a.FailurePoint != nil && slices.Contains([]string{h1, h2, h3, h4, h5}, *a.FailurePoint) {
@@ -40,13 +40,13 @@ func (g *Generated) Compare(ctx context.Context, r *raftdiag.Report) (c Comparis
 
 	idle := g.Truth.End.Sub(lastCommit(g.Truth).At)
 	isStuck := idle > stuckElections*g.election() && g.showsWrites()
-	isCalm := a.State == raftdiag.Fine || a.State == raftdiag.Recovered
+	isCalm := a.State == model.Fine || a.State == model.Recovered
 	switch {
 	case a.Unsafe:
 		c.False = append(c.False, "state: unsafe")
-	case slices.ContainsFunc(a.Deviations, func(d raftdiag.Deviation) bool { return d.IsInvariant }):
+	case slices.ContainsFunc(a.Deviations, func(d model.Deviation) bool { return d.IsInvariant }):
 		c.False = append(c.False, "state: a broken invariant")
-	case isStuck && isCalm, idle < g.election()/2 && a.State == raftdiag.Down && named != nil:
+	case isStuck && isCalm, idle < g.election()/2 && a.State == model.Down && named != nil:
 		c.False = append(c.False, fmt.Sprintf("state: %s, %v after the last commit", a.State, idle))
 	}
 
@@ -78,7 +78,7 @@ func (g *Generated) Compare(ctx context.Context, r *raftdiag.Report) (c Comparis
 		c.False = append(c.False, fmt.Sprintf("hypothesis: %v", named))
 	}
 
-	c.IsRight = a.State == raftdiag.Down && len(named) == 1 && namesAny(c.Want)
+	c.IsRight = a.State == model.Down && len(named) == 1 && namesAny(c.Want)
 	if a.Episode != nil && !isOtherFault {
 		c.False = append(c.False, g.compareRows(a, &r.Groups[0].Episodes[*a.Episode])...)
 	}
@@ -131,7 +131,7 @@ func (g *Generated) pointsAlone(ctx context.Context) (points []string, err error
 var passedAt = map[string]end{h1: appendLost, h3: unanswered, h2: responseLost, h4: counted}
 
 // compareRows returns the false marks and counts among the rows that follow the entry of an episode.
-func (g *Generated) compareRows(a *raftdiag.Answer, episode *raftdiag.Episode) (wrong []string) {
+func (g *Generated) compareRows(a *model.Answer, episode *model.Episode) (wrong []string) {
 	entries := listStuckEntries(g.Truth)
 	i := slices.IndexFunc(entries, func(e *stuckEntry) bool {
 		return episode.Index != nil && *episode.Index == e.index && *episode.Term == e.term
@@ -144,7 +144,7 @@ func (g *Generated) compareRows(a *raftdiag.Answer, episode *raftdiag.Episode) (
 	for _, row := range a.Hypotheses {
 		// A voter may have passed any step before it went down.
 		passed := e.count(func(at end) bool { return at >= passedAt[row.Point] || at == voterDown })
-		if row.Mark == raftdiag.MarkShown && (passed == 0 || row.Point == h5) {
+		if row.Mark == model.MarkShown && (passed == 0 || row.Point == h5) {
 			wrong = append(wrong, fmt.Sprintf("mark: %s is shown, but the entry ends at %v", row.ID, e.ends))
 		}
 		if row.Count != nil && !g.isTrueCount(e, row) {
@@ -155,7 +155,7 @@ func (g *Generated) compareRows(a *raftdiag.Answer, episode *raftdiag.Episode) (
 }
 
 // isTrueCount reports whether the figure of a row is that of the truth.
-func (g *Generated) isTrueCount(e *stuckEntry, row raftdiag.HypothesisRow) bool {
+func (g *Generated) isTrueCount(e *stuckEntry, row model.HypothesisRow) bool {
 	n := int(*row.Count)
 	isSent := func(m cluster.Message) bool { return m.Fate != cluster.Withheld }
 	hasArrived := func(m cluster.Message) bool { return m.Fate == cluster.Arrived }
@@ -169,13 +169,13 @@ func (g *Generated) isTrueCount(e *stuckEntry, row raftdiag.HypothesisRow) bool 
 	switch {
 	case row.Point == h5:
 		return uint64(n) < e.index
-	case row.Point == h4 && row.Mark == raftdiag.MarkUndecided: // it leaves open which acknowledgements the leader counts
+	case row.Point == h4 && row.Mark == model.MarkUndecided: // it leaves open which acknowledgements the leader counts
 		return n > e.count(func(at end) bool { return at == counted }) && n <= 1+e.count(func(at end) bool { return at >= uncounted })
 	case row.Point == h4:
 		return n == 1+e.count(func(at end) bool { return at == counted })
 	case row.Point == h3:
 		return isSum(raftpb.MsgApp, hasArrived) || isSum(raftpb.MsgAppResp, hasArrived)
-	case row.Mark == raftdiag.MarkBroken: // it counts the messages that carry or acknowledge the entry
+	case row.Mark == model.MarkBroken: // it counts the messages that carry or acknowledge the entry
 		return n == 0
 	case row.Point == h1:
 		return isSum(raftpb.MsgApp, isSent)

@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func analyzePaper(t *testing.T, seed uint64) (*paperraft.Run, *raftdiag.Report) {
+func analyzePaper(t *testing.T, seed uint64) (*paperraft.Run, *model.Report) {
 	run := paperraft.Simulate(paperraft.Draw(seed))
 	var files []lab.File
 	for _, f := range run.Logs() {
@@ -48,7 +48,7 @@ func TestGeneratedPaperRegressions(t *testing.T) {
 	}
 }
 
-func testGeneratedPaper(t *testing.T, analyzeSeed func(*testing.T, uint64) (*paperraft.Run, *raftdiag.Report)) {
+func testGeneratedPaper(t *testing.T, analyzeSeed func(*testing.T, uint64) (*paperraft.Run, *model.Report)) {
 	var stuck, right, wrong, otherUndecided int
 	for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {

@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // writeStatements prints logs in the style of a seed, and describes the program.
@@ -35,7 +35,7 @@ func generateStatements(ctx context.Context, seed uint64) (*lab.Generated, error
 	return g, nil
 }
 
-func analyzePaperStatements(t *testing.T, seed uint64) (*paperraft.Run, *raftdiag.Report) {
+func analyzePaperStatements(t *testing.T, seed uint64) (*paperraft.Run, *model.Report) {
 	placed := statementlog.DrawPlacements(seed)
 	run, logs := statementlog.SimulatePaper(paperraft.Draw(seed), placed)
 	files, program := writeStatements(seed, logs, placed)
@@ -64,7 +64,7 @@ func TestGeneratedHealthy(t *testing.T) {
 					run := fmt.Sprintf("-seed %d -runs 1: %s; %s; got %s: %s", seed, story, program, r.Answer.State, r.Answer.Headline)
 					if alarms := listAlarms(r); alarms != nil {
 						t.Errorf("false %q: %s", alarms, run)
-					} else if r.Answer.State == raftdiag.Open {
+					} else if r.Answer.State == model.Open {
 						undecided++
 						t.Logf("undecided: %s", run)
 					}
@@ -91,8 +91,8 @@ func TestZeroHeartbeatsHideCommits(t *testing.T) {
 }
 
 // listAlarms returns what a report holds against a cluster. An election or a restart that is over is no alarm.
-func listAlarms(r *raftdiag.Report) (alarms []string) {
-	if a := r.Answer; a.State == raftdiag.Down || a.State == raftdiag.Impaired || a.Unsafe {
+func listAlarms(r *model.Report) (alarms []string) {
+	if a := r.Answer; a.State == model.Down || a.State == model.Impaired || a.Unsafe {
 		alarms = append(alarms, fmt.Sprint("state: ", a.State))
 	}
 
@@ -104,7 +104,7 @@ func listAlarms(r *raftdiag.Report) (alarms []string) {
 			alarms = append(alarms, "violation: "+v.Name)
 		}
 		for _, h := range g.Hypotheses {
-			if h.Verdict == raftdiag.Confirmed {
+			if h.Verdict == model.Confirmed {
 				alarms = append(alarms, "hypothesis: "+h.Name)
 			}
 		}

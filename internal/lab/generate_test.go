@@ -11,11 +11,11 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -85,7 +85,7 @@ func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Contex
 }
 
 // analyze writes the logs of a run to a folder with the given name, and returns the report on them.
-func analyze(t *testing.T, name string, files []lab.File) (r *raftdiag.Report) {
+func analyze(t *testing.T, name string, files []lab.File) (r *model.Report) {
 	dir := writeLogs(t, name, files)
 	if *binary != "" {
 		out, exit := exec.CommandContext(t.Context(), *binary, "analyze", "-q", "-o", "json", dir).Output() // a fault is an exit code too

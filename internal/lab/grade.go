@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Diagnosis is raftdiag's result for a set of files.
 type Diagnosis struct {
-	Report   *raftdiag.Report
+	Report   *model.Report
 	Crash    string // the panic that prevented a report
 	Paired   bool   // Pairs was computed
 	Pairs    []Pair
@@ -31,7 +31,7 @@ type Evidence struct {
 }
 
 // A Pair holds the positions of a send and its receive.
-type Pair struct{ Send, Receive raftdiag.Position }
+type Pair struct{ Send, Receive model.Position }
 
 // A Grade rates a diagnosis against the ground truth. For a run in which a partition blocks writes:
 //
@@ -96,13 +96,13 @@ type Scorecard struct {
 	Evidence *Evidence `json:"few,omitempty"`
 }
 
-var quietVerdicts = []raftdiag.RunVerdict{raftdiag.Healthy, raftdiag.Degraded}
+var quietVerdicts = []model.RunVerdict{model.Healthy, model.Degraded}
 
 // Judge grades a diagnosis of files, which are the run's logs under damage d.
 func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Scorecard {
 	m := &Scorecard{Tool: "raftdiag", Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
 	r.handover = slices.ContainsFunc(files, func(f File) bool {
-		return slices.ContainsFunc(f.Lines, func(l Line) bool { return l.Kind == raftdiag.HandedOver })
+		return slices.ContainsFunc(f.Lines, func(l Line) bool { return l.Kind == model.HandedOver })
 	})
 	r.fill(m, d, got)
 	r.gradeRequests(m, files, got.Report)
@@ -172,7 +172,7 @@ func (r *Run) recordFindings(m *Scorecard, got Diagnosis) (violations, causes []
 
 		for _, h := range g.Hypotheses {
 			m.Ask = m.Ask || h.Ask != ""
-			if h.Verdict == raftdiag.Confirmed && !slices.Contains(m.Points, h.Name) {
+			if h.Verdict == model.Confirmed && !slices.Contains(m.Points, h.Name) {
 				m.Points = append(m.Points, h.Name)
 			}
 		}
@@ -191,16 +191,16 @@ func (r *Run) recordFindings(m *Scorecard, got Diagnosis) (violations, causes []
 	if len(causes) > 0 {
 		m.Named = causes[0]
 	}
-	m.Certain = len(m.Points) > 0 || verdict == raftdiag.Unsafe || verdict == raftdiag.Fault
+	m.Certain = len(m.Points) > 0 || verdict == model.Unsafe || verdict == model.Fault
 	return violations, causes
 }
 
 // recordEpisode adds the failure point of e to m, and the ranks that e gives to the correct point and cause.
-func (r *Run) recordEpisode(m *Scorecard, e *raftdiag.Episode, got Diagnosis) {
+func (r *Run) recordEpisode(m *Scorecard, e *model.Episode, got Diagnosis) {
 	allowed := r.acceptedPoints()
 	for _, h := range e.Hypotheses {
 		isFailurePoint := e.FailurePoint != nil && h.Name == *e.FailurePoint
-		if isFailurePoint && h.Verdict == raftdiag.Confirmed && !slices.Contains(m.Points, h.Name) {
+		if isFailurePoint && h.Verdict == model.Confirmed && !slices.Contains(m.Points, h.Name) {
 			m.Points = append(m.Points, h.Name)
 		}
 	}
@@ -254,14 +254,14 @@ func (r *Run) findFalseClaim(points, violations []string, isHealthy bool) string
 }
 
 // gradeHealthyRun grades a run in which no write was affected. If lines were lost, an undecided verdict is right too.
-func (r *Run) gradeHealthyRun(m *Scorecard, verdict raftdiag.RunVerdict, violations []string, isLossy bool) (Grade, string) {
+func (r *Run) gradeHealthyRun(m *Scorecard, verdict model.RunVerdict, violations []string, isLossy bool) (Grade, string) {
 	accepted := r.acceptedVerdicts()
 	switch {
 	case slices.Contains(quietVerdicts, verdict):
 		return Right, ""
-	case slices.Contains(accepted, verdict) && verdict != raftdiag.Fault:
+	case slices.Contains(accepted, verdict) && verdict != model.Fault:
 		return Right, ""
-	case verdict == raftdiag.Fault || verdict == raftdiag.Unsafe:
+	case verdict == model.Fault || verdict == model.Unsafe:
 		if len(violations) > 0 && slices.Contains(accepted, verdict) {
 			return Right, ""
 		}
@@ -273,15 +273,15 @@ func (r *Run) gradeHealthyRun(m *Scorecard, verdict raftdiag.RunVerdict, violati
 }
 
 // gradeFaultyRun grades a run whose fault affected writes. If lines were lost, they may have been the only ones to show it.
-func (r *Run) gradeFaultyRun(m *Scorecard, verdict raftdiag.RunVerdict, causes []string, isLossy bool) (Grade, string) {
+func (r *Run) gradeFaultyRun(m *Scorecard, verdict model.RunVerdict, causes []string, isLossy bool) (Grade, string) {
 	accepted := r.acceptedVerdicts()
 	needsNoPoint := slices.Contains(r.acceptedPoints(), "")
-	hasAcceptableCause := len(r.Case.Causes) == 0 || m.Cause > 0 || verdict == raftdiag.Healthy
+	hasAcceptableCause := len(r.Case.Causes) == 0 || m.Cause > 0 || verdict == model.Healthy
 	hasCorrectPoint := m.Rank == 1 && len(m.Points) > 0
 	switch {
-	case verdict == raftdiag.Unsafe && !slices.Contains(accepted, verdict):
+	case verdict == model.Unsafe && !slices.Contains(accepted, verdict):
 		return Wrong, "unsafe"
-	case verdict == raftdiag.Undecided:
+	case verdict == model.Undecided:
 		return Unknown, fmt.Sprint("undecided, rank among suspects ", m.Rank)
 	case needsNoPoint && slices.Contains(accepted, verdict) && hasAcceptableCause:
 		return Right, ""
@@ -289,7 +289,7 @@ func (r *Run) gradeFaultyRun(m *Scorecard, verdict raftdiag.RunVerdict, causes [
 		return Right, ""
 	case hasCorrectPoint:
 		return Near, "cause " + strings.Join(causes, " ")
-	case verdict == raftdiag.Fault && m.Cause == 1:
+	case verdict == model.Fault && m.Cause == 1:
 		return Right, "correct cause"
 	case slices.Contains(accepted, verdict):
 		return Near, "cause " + strings.Join(causes, " ")
@@ -303,10 +303,10 @@ func (r *Run) gradeFaultyRun(m *Scorecard, verdict raftdiag.RunVerdict, causes [
 }
 
 // acceptedVerdicts returns the case's verdicts, and Fault if a normally degrading fault affected a write in this run.
-func (r *Run) acceptedVerdicts() []raftdiag.RunVerdict {
-	verdicts := append([]raftdiag.RunVerdict{r.Case.Verdict}, r.Case.OrVerdict...)
-	if r.Impact >= Slow && r.Case.Verdict == raftdiag.Degraded {
-		verdicts = append(verdicts, raftdiag.Fault)
+func (r *Run) acceptedVerdicts() []model.RunVerdict {
+	verdicts := append([]model.RunVerdict{r.Case.Verdict}, r.Case.OrVerdict...)
+	if r.Impact >= Slow && r.Case.Verdict == model.Degraded {
+		verdicts = append(verdicts, model.Fault)
 	}
 	return verdicts
 }
@@ -314,7 +314,7 @@ func (r *Run) acceptedVerdicts() []raftdiag.RunVerdict {
 var namesLog = regexp.MustCompile(`'s log\b|\blogs? of\b`)
 
 // gradeRequests records whether the report asks for logs, and whether it names the missing ones.
-func (r *Run) gradeRequests(m *Scorecard, files []File, report *raftdiag.Report) {
+func (r *Run) gradeRequests(m *Scorecard, files []File, report *model.Report) {
 	present := map[uint64]bool{}
 	for _, f := range files {
 		for _, l := range f.Lines {
@@ -344,9 +344,9 @@ func (r *Run) gradeRequests(m *Scorecard, files []File, report *raftdiag.Report)
 		}
 	}
 
-	findings := func(list []raftdiag.Finding) {
+	findings := func(list []model.Finding) {
 		for _, f := range list {
-			if f.Verdict == raftdiag.Unknown {
+			if f.Verdict == model.Unknown {
 				inspect(f.Ask)
 				for _, text := range f.Missing {
 					inspect(text)

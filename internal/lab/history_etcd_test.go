@@ -10,9 +10,9 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func simulateEtcdHistory(t *testing.T, seed uint64, kinds []*faultKind) *history {
@@ -102,11 +102,11 @@ func (h *history) takeEtcdTruth(truth *cluster.Outcome, ids []uint64) {
 		switch {
 		case next < 0 || h.phases[next].fault == nil || !h.phases[next].fault.isOfNode:
 		case h.phases[next].fault == killedLeader, h.phases[next].fault == pausedLeader:
-			h.phases[next].nodes = []string{raftdiag.NodeID(leader.Node).String()}
+			h.phases[next].nodes = []string{model.NodeID(leader.Node).String()}
 		case leader.Node == ids[0]:
-			h.phases[next].nodes = []string{raftdiag.NodeID(ids[1]).String()}
+			h.phases[next].nodes = []string{model.NodeID(ids[1]).String()}
 		default:
-			h.phases[next].nodes = []string{raftdiag.NodeID(ids[0]).String()}
+			h.phases[next].nodes = []string{model.NodeID(ids[0]).String()}
 		}
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var histories = flag.Uint64("histories", 1, "the number of runs of TestHistories on each Raft; -seed is the first")
@@ -136,7 +136,7 @@ type finding struct {
 }
 
 // newFinding takes the start from since, or in logs without timestamps from the episode's first line.
-func (h *history) newFinding(r *raftdiag.Report, point *string, open, nodes []string, since *string, episode *int) finding {
+func (h *history) newFinding(r *model.Report, point *string, open, nodes []string, since *string, episode *int) finding {
 	f := finding{points: open, nodes: nodes, hasStart: since != nil}
 	if point != nil {
 		f.points = []string{*point}
@@ -154,7 +154,7 @@ func (h *history) newFinding(r *raftdiag.Report, point *string, open, nodes []st
 }
 
 // estimateTime returns when a line is logged, if the lines of its phase are evenly spaced.
-func (h *history) estimateTime(at *raftdiag.Where) time.Duration {
+func (h *history) estimateTime(at *model.Where) time.Duration {
 	var before int64
 	for i, counts := range h.lines {
 		p, count := h.phases[i], counts[filepath.Base(at.Source)]
@@ -190,10 +190,10 @@ func overlap(a, b []string) bool {
 }
 
 // checkAnswer returns what is false in the answer at the end of phase i, or "".
-func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
+func (h *history) checkAnswer(r *model.Report, i int) string {
 	a, p := r.Answer, h.phases[i]
 	f := h.newFinding(r, a.FailurePoint, a.OpenPoints, slices.Concat(a.Nodes, a.CauseNodes), a.Since, a.Episode)
-	isAllClear := a.State == raftdiag.Fine || a.State == raftdiag.Recovered
+	isAllClear := a.State == model.Fine || a.State == model.Recovered
 	hasFault := p.fault != nil && !p.fault.isRoutine
 
 	switch {
@@ -201,11 +201,11 @@ func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
 		return "it is unsafe"
 	case paperraft.FindBreach(a) != "":
 		return "it has a breach of " + paperraft.FindBreach(a)
-	case a.State == raftdiag.Open && p.fault == nil && a.Cause != nil && *a.Cause == "node-down":
+	case a.State == model.Open && p.fault == nil && a.Cause != nil && *a.Cause == "node-down":
 		return "every node runs"
-	case a.State == raftdiag.Open:
+	case a.State == model.Open:
 		return ""
-	case hasFault && h.isStalled(p) && a.State != raftdiag.Down, hasFault && isAllClear, h.isServing(p) && a.State == raftdiag.Down:
+	case hasFault && h.isStalled(p) && a.State != model.Down, hasFault && isAllClear, h.isServing(p) && a.State == model.Down:
 		return "its state is wrong"
 	case hasFault:
 		return h.checkFinding(f, p)
@@ -217,7 +217,7 @@ func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
 	for _, earlier := range slices.Backward(h.phases[:i]) {
 		switch {
 		case earlier.fault == nil || earlier.fault.isRoutine:
-		case a.State == raftdiag.Recovered && h.beginsIn(f, earlier):
+		case a.State == model.Recovered && h.beginsIn(f, earlier):
 			return h.checkFinding(f, earlier)
 		case h.isStalled(earlier):
 			return fmt.Sprintf("it is not about the last outage, %v", earlier)
@@ -227,7 +227,7 @@ func (h *history) checkAnswer(r *raftdiag.Report, i int) string {
 }
 
 // checkIncidents returns what is false or missing in the incidents of a whole run.
-func (h *history) checkIncidents(r *raftdiag.Report) (problems []string) {
+func (h *history) checkIncidents(r *model.Report) (problems []string) {
 	listed := map[time.Duration]bool{}
 	for _, x := range r.Groups[0].Incidents {
 		f := h.newFinding(r, x.FailurePoint, x.OpenPoints, x.Nodes, x.Start, &x.Episodes[0])
@@ -288,7 +288,7 @@ func runHistory(t *testing.T, raft string, seed uint64, kinds ...*faultKind) {
 func checkHistory(t *testing.T, name string, h *history) {
 	t.Log(h.description)
 
-	var r *raftdiag.Report
+	var r *model.Report
 	unknown := 0
 	for i, p := range h.phases {
 		files, lines := h.logsAfter(p), map[string]int64{}
@@ -300,7 +300,7 @@ func checkHistory(t *testing.T, name string, h *history) {
 		r = analyze(t, fmt.Sprint(name, "-", i), files)
 		if problem := h.checkAnswer(r, i); problem != "" {
 			t.Errorf("phase %d, %v: %s: %s %s", i, p, problem, r.Answer.State, r.Answer.Headline)
-		} else if r.Answer.State == raftdiag.Open {
+		} else if r.Answer.State == model.Open {
 			unknown++
 			t.Logf("unknown: phase %d, %v: %s", i, p, r.Answer.Headline)
 		}

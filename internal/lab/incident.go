@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Plain returns the plan of a small, readable run for examples and tests: three nodes, one group, a few seconds, accurate
@@ -45,7 +45,7 @@ func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 
 // An Expected is the correct diagnosis of a run, in the format of the fixtures' expect.json.
 type Expected struct {
-	Verdict []raftdiag.RunVerdict    `json:"verdict"`
+	Verdict []model.RunVerdict       `json:"verdict"`
 	Groups  map[string]ExpectedGroup `json:"groups"`
 }
 

@@ -10,20 +10,20 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A journalOracle compares a report with the records of a journal. It shares no code with the journal's reader or the judges.
 type journalOracle struct {
 	*ordinary.JournaledRun
-	report *raftdiag.Report
-	group  *raftdiag.Group
-	scenes []raftdiag.Scene
+	report *model.Report
+	group  *model.Group
+	scenes []model.Scene
 
 	step, action, end journal.Record            // the last of each
 	lastAction        map[string]journal.Record // by process
@@ -36,7 +36,7 @@ type journalOracle struct {
 // servingWrites is how many successes refute an outage. The runner takes as many for a recovery.
 const servingWrites = 3
 
-func newJournalOracle(run *ordinary.JournaledRun, r *raftdiag.Report, scenes []raftdiag.Scene) *journalOracle {
+func newJournalOracle(run *ordinary.JournaledRun, r *model.Report, scenes []model.Scene) *journalOracle {
 	o := &journalOracle{JournaledRun: run, report: r, group: &r.Groups[0], scenes: scenes, lastAction: map[string]journal.Record{}}
 	for _, record := range run.Journal {
 		switch record.Kind {
@@ -79,11 +79,11 @@ func (o *journalOracle) add(class, format string, args ...any) {
 }
 
 func (o *journalOracle) hasFailed() bool {
-	return o.end.Outcome != raftdiag.StressPassed && o.end.Outcome != raftdiag.StressUnfinished
+	return o.end.Outcome != model.StressPassed && o.end.Outcome != model.StressUnfinished
 }
 
 func (o *journalOracle) hasExited(node string) bool {
-	return o.end.Outcome == raftdiag.StressExited && slices.Contains(o.end.Nodes, o.Names[node])
+	return o.end.Outcome == model.StressExited && slices.Contains(o.end.Nodes, o.Names[node])
 }
 
 // isStaged reports whether the runner has killed, paused or not yet started a node at the end.
@@ -111,7 +111,7 @@ func (o *journalOracle) countSuccesses(from, until time.Time) (count int) {
 
 // isServing reports whether writes have succeeded since the last change of a process, and up to the last election timeout.
 func (o *journalOracle) isServing() bool {
-	if o.end.Outcome == raftdiag.StressExited || o.end.Outcome == raftdiag.StressNoMajority {
+	if o.end.Outcome == model.StressExited || o.end.Outcome == model.StressNoMajority {
 		return false
 	}
 	end := o.end.Time
@@ -121,19 +121,19 @@ func (o *journalOracle) isServing() bool {
 // isFailing reports whether the runner gave up on writes, and no straggler has succeeded near the end.
 func (o *journalOracle) isFailing() bool {
 	isRecent := func(w journal.Record) bool { return o.end.Time.Sub(w.Time) < 4*o.Election }
-	return o.end.Outcome == raftdiag.StressNoWrites && !slices.ContainsFunc(o.successes, isRecent)
+	return o.end.Outcome == model.StressNoWrites && !slices.ContainsFunc(o.successes, isRecent)
 }
 
 func (o *journalOracle) hasBreach() bool { return len(o.group.Breaches())+len(o.group.Violations) > 0 }
 
 func (o *journalOracle) checkRun() {
 	run, outcome, step := o.group.Stress, o.end.Outcome, o.step.Step
-	if outcome == raftdiag.StressPassed {
+	if outcome == model.StressPassed {
 		step = ""
 
 		// The audit also finds what only puts data at risk, which the simulated runner does not see.
-		if run.Outcome == raftdiag.StressBreach && o.hasBreach() {
-			outcome = raftdiag.StressBreach
+		if run.Outcome == model.StressBreach && o.hasBreach() {
+			outcome = model.StressBreach
 		}
 	}
 
@@ -169,9 +169,9 @@ func (o *journalOracle) expectRunning(where string, nodes ...string) {
 func (o *journalOracle) checkMembers() {
 	for _, m := range slices.Concat(o.group.Members, o.report.Answer.Members) {
 		switch {
-		case m.Status == raftdiag.MemberRunning, m.Role != nil:
+		case m.Status == model.MemberRunning, m.Role != nil:
 			o.expectRunning("the member table", m.Name)
-		case m.Status == raftdiag.MemberDown, m.Status == raftdiag.MemberStopped:
+		case m.Status == model.MemberDown, m.Status == model.MemberStopped:
 			o.expectDown("the member table", m.Name)
 		}
 	}
@@ -181,11 +181,11 @@ func (o *journalOracle) checkMembers() {
 
 	for _, m := range o.group.Accounts.Members {
 		switch where := "the accounts, as " + string(m.Standing); m.Standing {
-		case raftdiag.StandingLevel, raftdiag.StandingCatchingUp, raftdiag.StandingStalled, raftdiag.StandingOutside:
+		case model.StandingLevel, model.StandingCatchingUp, model.StandingStalled, model.StandingOutside:
 			o.expectRunning(where, m.Name)
-		case raftdiag.StandingStopped:
+		case model.StandingStopped:
 			o.expectDown(where, m.Name)
-		case raftdiag.StandingCrashed:
+		case model.StandingCrashed:
 			if !o.hasPanicked(m.Name) {
 				o.add("crash-without-exit", "node %s", m.Name)
 			}
@@ -199,16 +199,16 @@ var votersAreDown = regexp.MustCompile(`of \d+ voters are down\b`)
 // checkBlame checks the nodes that the answer and the ongoing episodes speak of.
 func (o *journalOracle) checkBlame() {
 	a := o.report.Answer
-	claim := cmp.Or(a.Claim, &raftdiag.Claim{})
+	claim := cmp.Or(a.Claim, &model.Claim{})
 	switch claim.Kind {
-	case raftdiag.ClaimDown, raftdiag.ClaimAbsent:
+	case model.ClaimDown, model.ClaimAbsent:
 		o.expectDown("the claim", claim.Nodes...)
-	case raftdiag.ClaimRunning:
+	case model.ClaimRunning:
 		o.expectRunning("the claim", claim.Nodes...)
 	}
 
 	stopped := slices.DeleteFunc(slices.Collect(maps.Keys(o.Names)), o.isRunning)
-	if (claim.Kind == raftdiag.ClaimMajorityDown || votersAreDown.MatchString(a.Headline)) && 2*len(stopped) < len(o.Names) {
+	if (claim.Kind == model.ClaimMajorityDown || votersAreDown.MatchString(a.Headline)) && 2*len(stopped) < len(o.Names) {
 		o.add("majority-called-down", "%d of %d are stopped", len(stopped), len(o.Names))
 	}
 
@@ -217,7 +217,7 @@ func (o *journalOracle) checkBlame() {
 	if len(blamed) == 0 {
 		blamed = a.Nodes
 	}
-	isFault := a.State == raftdiag.Down || a.State == raftdiag.Impaired
+	isFault := a.State == model.Down || a.State == model.Impaired
 	areAllStaged := len(blamed) > 0 && len(slices.DeleteFunc(slices.Clone(blamed), o.isStaged)) == 0
 	if isFault && areAllStaged && len(a.Deviations) == 0 && !o.hasBreach() {
 		o.add("staged-node-blamed", "nodes %v", blamed)
@@ -230,7 +230,7 @@ func (o *journalOracle) checkBlame() {
 	}
 }
 
-func (o *journalOracle) checkOngoing(e *raftdiag.Episode) {
+func (o *journalOracle) checkOngoing(e *model.Episode) {
 	if e.Leader != nil && e.Index != nil && o.isStaged(*e.Leader) {
 		o.expectRunning("a stall, as its leader", *e.Leader)
 	}
@@ -250,15 +250,15 @@ func (o *journalOracle) checkState() {
 	a := o.report.Answer
 	switch {
 	case a.Unsafe: // it is shown in place of the state
-	case o.end.Outcome == raftdiag.StressLost:
+	case o.end.Outcome == model.StressLost:
 		o.add("loss-is-not-unsafe", "%s", a.State)
-	case o.hasFailed() && (a.State == raftdiag.Fine || a.State == raftdiag.Recovered):
+	case o.hasFailed() && (a.State == model.Fine || a.State == model.Recovered):
 		o.add("failure-is-ok", "%s", a.State)
-	case o.isFailing() && a.State != raftdiag.Down:
+	case o.isFailing() && a.State != model.Down:
 		o.add("not-down-while-failing", "%s", a.State)
-	case o.isServing() && a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope:
+	case o.isServing() && a.State == model.Down && a.Scope == model.ClusterScope:
 		o.add("down-while-serving", "the state")
-	case o.end.Outcome == raftdiag.StressPassed && a.State != raftdiag.Fine && !o.hasBreach():
+	case o.end.Outcome == model.StressPassed && a.State != model.Fine && !o.hasBreach():
 		o.add("pass-is-not-ok", "%s", a.State)
 	}
 	if o.group.Accounts == nil {
@@ -268,7 +268,7 @@ func (o *journalOracle) checkState() {
 	switch w := o.group.Accounts.Writes; {
 	case o.isServing() && w.Newest.IsOutage():
 		o.add("down-while-serving", "the newest writes are %s", w.Newest)
-	case o.isFailing() && slices.Contains([]raftdiag.WriteOutcome{raftdiag.WriteSucceeded, raftdiag.WriteDegraded, raftdiag.NoWrite}, w.Newest):
+	case o.isFailing() && slices.Contains([]model.WriteOutcome{model.WriteSucceeded, model.WriteDegraded, model.NoWrite}, w.Newest):
 		o.add("not-down-while-failing", "the newest writes are %s", w.Newest)
 	}
 }
@@ -276,7 +276,7 @@ func (o *journalOracle) checkState() {
 // checkOutages checks the periods in which no write is said to have succeeded. An incident may begin earlier, with a member's fault.
 func (o *journalOracle) checkOutages() {
 	for _, e := range o.group.Episodes {
-		if e.Impact != raftdiag.Blocked || e.Start == nil {
+		if e.Impact != model.Blocked || e.Start == nil {
 			continue
 		}
 
@@ -361,7 +361,7 @@ func (o *journalOracle) checkQuotes() {
 
 	// The evidence is shown with the failed step. A broken rule may be older than its harm, but a symptom that ended in a step that
 	// passed is not why this one failed. The last line of a node that falls silent may just precede the step.
-	isOfStep := func(q raftdiag.Quote) bool { return o.timeOf(q.Source, q.Line).After(o.step.Time.Add(-o.Election)) }
+	isOfStep := func(q model.Quote) bool { return o.timeOf(q.Source, q.Line).After(o.step.Time.Add(-o.Election)) }
 	showsSymptom := o.hasFailed() && len(a.Proof) > 0 && len(a.Deviations) == 0 && !o.hasBreach()
 	if showsSymptom && !slices.ContainsFunc(a.Proof, isOfStep) {
 		o.add("evidence-of-other-step", "it is of %s", o.stepAt(o.timeOf(a.Proof[0].Source, a.Proof[0].Line)))

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // No report or diagram contradicts the journal of a run of raftdiag stress on which processes ran, whether writes succeeded, or the
@@ -88,19 +88,19 @@ func TestJournalOracle(t *testing.T) {
 	}
 	start := passed.Journal[0].Time.Format(time.RFC3339)
 
-	type answer = raftdiag.Answer
-	for class, g := range map[string]raftdiag.Group{
-		"running-called-down":  {Members: raftdiag.Members{{Name: "1", Status: raftdiag.MemberDown}}},
-		"majority-called-down": {Answer: &answer{Claim: &raftdiag.Claim{Kind: raftdiag.ClaimMajorityDown}}},
-		"crash-without-exit":   {Accounts: &raftdiag.Accounts{Members: []raftdiag.MemberAccount{{Name: "1", Standing: raftdiag.StandingCrashed}}}},
-		"down-while-serving":   {Answer: &answer{State: raftdiag.Down, Scope: raftdiag.ClusterScope}},
-		"pass-is-not-ok":       {Answer: &answer{State: raftdiag.Recovered}},
-		"outage-has-successes": {Episodes: []raftdiag.Episode{{Impact: raftdiag.Blocked, Start: &start}}},
-		"wrong-run":            {Stress: &raftdiag.StressRun{Step: "steady"}},
-		"wrong-quote":          {Answer: &answer{Proof: []raftdiag.Quote{{Source: "node1.log", Line: 50, Time: start}}}},
+	type answer = model.Answer
+	for class, g := range map[string]model.Group{
+		"running-called-down":  {Members: model.Members{{Name: "1", Status: model.MemberDown}}},
+		"majority-called-down": {Answer: &answer{Claim: &model.Claim{Kind: model.ClaimMajorityDown}}},
+		"crash-without-exit":   {Accounts: &model.Accounts{Members: []model.MemberAccount{{Name: "1", Standing: model.StandingCrashed}}}},
+		"down-while-serving":   {Answer: &answer{State: model.Down, Scope: model.ClusterScope}},
+		"pass-is-not-ok":       {Answer: &answer{State: model.Recovered}},
+		"outage-has-successes": {Episodes: []model.Episode{{Impact: model.Blocked, Start: &start}}},
+		"wrong-run":            {Stress: &model.StressRun{Step: "steady"}},
+		"wrong-quote":          {Answer: &answer{Proof: []model.Quote{{Source: "node1.log", Line: 50, Time: start}}}},
 	} {
-		g.Answer, g.Stress = cmp.Or(g.Answer, &answer{State: raftdiag.Fine}), cmp.Or(g.Stress, passed.group.Stress)
-		r := &raftdiag.Report{Answer: g.Answer, Groups: []raftdiag.Group{g}}
+		g.Answer, g.Stress = cmp.Or(g.Answer, &answer{State: model.Fine}), cmp.Or(g.Stress, passed.group.Stress)
+		r := &model.Report{Answer: g.Answer, Groups: []model.Group{g}}
 
 		found := newJournalOracle(passed.JournaledRun, r, nil).listContradictions()
 		if !slices.ContainsFunc(found, func(c string) bool { return strings.HasPrefix(c, class) }) {

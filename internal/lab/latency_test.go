@@ -9,13 +9,13 @@ import (
 
 	"go.etcd.io/raft/v3"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // writesPerPeriod is how many writes a run has before its slowdown, and after it.
@@ -26,15 +26,15 @@ type timedRun struct {
 	description string
 	files       []lab.File
 
-	step  raftdiag.LatencyStep // empty for a steady run
+	step  model.LatencyStep // empty for a steady run
 	nodes []string
 	since time.Time     // by the leader's clock
 	slack time.Duration // of since: the writes before it may be slowed in a later step, and the next one takes a while to arrive
 }
 
 // grade returns what is missing in the slowdown of a report, or what is false in it.
-func (run *timedRun) grade(r *raftdiag.Report) (missing, wrong string) {
-	var s *raftdiag.Slowdown
+func (run *timedRun) grade(r *model.Report) (missing, wrong string) {
+	var s *model.Slowdown
 	if l := r.Groups[0].Latency; l != nil {
 		s = l.Slowdown
 	}
@@ -62,7 +62,7 @@ func (run *timedRun) grade(r *raftdiag.Report) (missing, wrong string) {
 		return "", fmt.Sprintf("it begins %v after the delay", late)
 	case slices.ContainsFunc(first.Nodes, func(node string) bool { return !isSlowed(node) }):
 		return "", fmt.Sprint("the nodes are ", first.Nodes)
-	case first.Step != run.step && first.Step != raftdiag.CommitApplyStep: // without a commit line, nothing separates those two
+	case first.Step != run.step && first.Step != model.CommitApplyStep: // without a commit line, nothing separates those two
 		return fmt.Sprint("the step is ", first.Step), ""
 	case len(first.Nodes) < len(run.nodes):
 		return fmt.Sprint("the nodes are only ", first.Nodes), ""
@@ -111,15 +111,15 @@ func TestSlowedSteps(t *testing.T) {
 // paperSteps has the steps that a run can slow, and the placements of statements that would put their time into another step.
 var paperSteps = []struct {
 	slow   paperraft.SlowStep
-	step   raftdiag.LatencyStep
+	step   model.LatencyStep
 	hiding statementlog.Placements
 }{
 	{},
-	{paperraft.SlowSend, raftdiag.LeaderStep, 0},
-	{paperraft.SlowNetwork, raftdiag.NetworkStep, statementlog.ReceiptBeforeLock},
-	{paperraft.SlowFollower, raftdiag.FollowerStep, 0},
-	{paperraft.SlowCommit, raftdiag.CommitStep, 0},
-	{paperraft.SlowApply, raftdiag.ApplyStep, statementlog.AppliedAtHandOver | statementlog.AppliedBeforeCommit},
+	{paperraft.SlowSend, model.LeaderStep, 0},
+	{paperraft.SlowNetwork, model.NetworkStep, statementlog.ReceiptBeforeLock},
+	{paperraft.SlowFollower, model.FollowerStep, 0},
+	{paperraft.SlowCommit, model.CommitStep, 0},
+	{paperraft.SlowApply, model.ApplyStep, statementlog.AppliedAtHandOver | statementlog.AppliedBeforeCommit},
 }
 
 func simulateSlowedPaper(_ *testing.T, seed uint64) *timedRun {
@@ -184,12 +184,12 @@ func simulateSlowedPaper(_ *testing.T, seed uint64) *timedRun {
 // etcdSteps has the faults of the reference cluster that slow one step.
 var etcdSteps = []struct {
 	fault, on string
-	step      raftdiag.LatencyStep
+	step      model.LatencyStep
 }{
 	{},
-	{"slow-network", "", raftdiag.NetworkStep},
-	{"slow-disk", "followers", raftdiag.FollowerStep},
-	{"slow-apply", "leader", raftdiag.ApplyStep},
+	{"slow-network", "", model.NetworkStep},
+	{"slow-disk", "followers", model.FollowerStep},
+	{"slow-apply", "leader", model.ApplyStep},
 }
 
 // simulateSlowedEtcd logs every other run as statements, and the rest as the lines of the Ready loop.
@@ -243,7 +243,7 @@ func simulateSlowedEtcd(t *testing.T, seed uint64) *timedRun {
 	}
 
 	run := &timedRun{step: kind.step, since: v.Clock(leader, simulated.Truth.Start.Add(from)), slack: 3 * interval}
-	name := func(id uint64) string { return raftdiag.NodeID(id).String() }
+	name := func(id uint64) string { return model.NodeID(id).String() }
 	if seed/uint64(len(etcdSteps))%2 == 0 {
 		logs := statementlog.FromEtcd(simulated, 0)
 		run.files, run.description = writeStatements(seed, logs, 0)

@@ -10,8 +10,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A LoggerLine is a line from the logger of the Raft library or the transport. After is the number of Run.Events that
@@ -75,7 +75,7 @@ func (r *Run) library(rng *rand.Rand) (*Style, []Line) {
 			h := heard[0]
 			heard = heard[1:]
 			if h.Level > slog.LevelDebug || lib.debug {
-				p.print(h.Node, raftdiag.NoKind, h.Time, h.Level, h.Group, "raft", h.Text)
+				p.print(h.Node, model.NoKind, h.Time, h.Level, h.Group, "raft", h.Text)
 			}
 		}
 		if i < len(r.Events) {
@@ -104,19 +104,19 @@ func (p *libraryPrinter) printEvent(w *NodeEvent) {
 	}
 
 	by := p.style.wording == "fields"
-	hex := func(n raftdiag.NodeID) string { return strconv.FormatUint(uint64(n), 16) }
+	hex := func(n model.NodeID) string { return strconv.FormatUint(uint64(n), 16) }
 	switch e.Kind {
-	case raftdiag.State:
-		if p.style.node && e.Has(raftdiag.HasLead|raftdiag.HasTerm) {
+	case model.State:
+		if p.style.node && e.Has(model.HasLead|model.HasTerm) {
 			p.printLeaderChange(w)
 		}
-	case raftdiag.Booted:
+	case model.Booted:
 		app(slog.LevelInfo, "starting raft node "+hex(e.Node))
-	case raftdiag.Stopped:
+	case model.Stopped:
 		app(slog.LevelInfo, "raft node stopped")
-	case raftdiag.SendFailed:
+	case model.SendFailed:
 		peer := e.To
-		if e.Has(raftdiag.HasPeer) {
+		if e.Has(model.HasPeer) {
 			peer = e.Peer
 		}
 
@@ -134,27 +134,27 @@ func (p *libraryPrinter) printEvent(w *NodeEvent) {
 		default:
 			app(slog.LevelWarn, fmt.Sprintf("failed to send message to %s: %s", hex(peer), e.Text))
 		}
-	case raftdiag.StepFailed:
+	case model.StepFailed:
 		if by {
 			app(slog.LevelWarn, "failed to process raft message", field{"from", hex(e.From)}, field{"error", e.Text})
 		} else {
 			app(slog.LevelWarn, fmt.Sprintf("failed to process raft message from %s: %s", hex(e.From), e.Text))
 		}
-	case raftdiag.StorageFailed:
+	case model.StorageFailed:
 		app(slog.LevelError, "failed to save raft state: "+e.Text)
-	case raftdiag.ApplyFailed:
+	case model.ApplyFailed:
 		app(slog.LevelError, "failed to apply entries: "+e.Text)
-	case raftdiag.Slow:
+	case model.Slow:
 		app(slog.LevelWarn, fmt.Sprintf("slow %s: took %s", e.Text, e.Duration.Round(time.Microsecond)))
-	case raftdiag.ProposalTimedOut:
+	case model.ProposalTimedOut:
 		if p.style.clients {
 			app(slog.LevelWarn, "request timed out after "+e.Duration.Round(time.Millisecond).String())
 		}
-	case raftdiag.ProposalDropped:
+	case model.ProposalDropped:
 		if p.style.clients {
 			app(slog.LevelWarn, "failed to propose: "+e.Text)
 		}
-	case raftdiag.Panicked:
+	case model.Panicked:
 		if p.style.form != "bare" {
 			level := slog.LevelError + 4
 			p.print(w.Node, e.Kind, e.Time, level, e.Group, "raft", e.Text)
@@ -184,11 +184,11 @@ func (p *libraryPrinter) printLeaderChange(w *NodeEvent) {
 	case now != 0:
 		text = fmt.Sprintf("raft.node: %x changed leader from %x to %x at term %d", uint64(e.Node), was, now, uint64(e.Term))
 	}
-	p.print(w.Node, raftdiag.NoKind, e.Time, slog.LevelInfo, e.Group, "raft", text)
+	p.print(w.Node, model.NoKind, e.Time, slog.LevelInfo, e.Group, "raft", text)
 }
 
 // print formats a message with the application's logger.
-func (p *libraryPrinter) print(node uint64, kind raftdiag.Kind, stamp raftdiag.Stamp, level slog.Level, group, logger, text string,
+func (p *libraryPrinter) print(node uint64, kind model.Kind, stamp model.Stamp, level slog.Level, group, logger, text string,
 	fields ...field) {
 	at := stamp.Time().UTC()
 	panics := level > slog.LevelError

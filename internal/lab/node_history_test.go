@@ -6,9 +6,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // expectStory checks that the first screen has some texts, and leaves a checklist to the full report.
@@ -36,7 +36,7 @@ func TestLossWithoutCauseHasHistory(t *testing.T) {
 	s.perform("2 applied: index=3")
 	s.serve(2)
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressLost, Writes: []int{3},
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressLost, Writes: []int{3},
 		Nodes: []string{"node2"}, Lacking: "node2", Summary: "1 acknowledged write was lost on node2."}
 	expectStory(t, append(s.files(), formatJournal(t, write, end)), "No fault had been staged",
 		"History of node 2 since that write began: it restarted with last index 3 and logged the quoted error.",
@@ -46,7 +46,7 @@ func TestLossWithoutCauseHasHistory(t *testing.T) {
 func TestWriteThatNoReadFoundIsFollowed(t *testing.T) {
 	s := newScript().serve(2)
 	write := s.recordWrite(3, "node2", func() { s.serve(1) })
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressLost, Writes: []int{3}, Nodes: []string{"node1"}}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressLost, Writes: []int{3}, Nodes: []string{"node1"}}
 	expectStory(t, append(s.files(), formatJournal(t, write, end)), "Next step: follow that write through node2")
 }
 
@@ -57,7 +57,7 @@ func TestFailingReadsQuoteLastingError(t *testing.T) {
 		s.idle(1)
 	}
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressUnreadable, Summary: "No write was read back."}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressUnreadable, Summary: "No write was read back."}
 	expectStory(t, append(s.files(), formatJournal(t, end)), "has no attribute", "at least 5 times", "run the read command by hand")
 }
 
@@ -97,7 +97,7 @@ func TestExitHasMessageAndOwnFrame(t *testing.T) {
 	s.logs[3].WriteString("listening\npanic: torn page\n\tpanic: iterator is open\n[signal SIGSEGV]\n\ngoroutine 9 [running]:\n" +
 		"example.org/db.(*Tx).Put(0x1)\n\t/go/pkg/mod/example.org/db@v1.2.0/tx.go:7 +0x1\nmain.(*Node).store(0x1)\n\t/srv/node.go:31 +0x2\n")
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressExited, Nodes: []string{"node3"}, Line: 10,
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressExited, Nodes: []string{"node3"}, Line: 10,
 		Summary: "The process node3 exited by itself."}
 	expectStory(t, []lab.File{s.files()[2], formatJournal(t, end)}, "torn page", "node.go:31")
 }
@@ -121,7 +121,7 @@ func TestPassCountsReadsWithoutValue(t *testing.T) {
 		return journal.Record{Kind: journal.Got, Key: key, Nodes: put.Nodes, Since: s.clock(), Time: s.clock(), Exit: new(0)}
 	}
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressPassed, ReadBack: 1}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressPassed, ReadBack: 1}
 	expectStory(t, append(s.files(), formatJournal(t, put, get("a"), get("never written"), end)), "1 exited with 0 without a value")
 }
 
@@ -131,11 +131,11 @@ func TestResumedNodeGetsNoHintOnItsTimer(t *testing.T) {
 	paused := journal.Record{Kind: journal.Paused, Time: s.clock(), Nodes: []string{"node2"}}
 	resumed := journal.Record{Kind: journal.Resumed, Time: s.clock(), Nodes: []string{"node2"}}
 	s.depose(2)
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressPassed}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressPassed}
 
 	for hasHint, file := range map[bool]lab.File{true: formatJournal(t, end), false: formatJournal(t, paused, resumed, end)} {
 		g := analyze(t, "resumed", append(s.files(), file)).Groups[0]
-		if slices.ContainsFunc(g.Notes, func(n raftdiag.Note) bool { return n.Name == "needless-election" }) != hasHint {
+		if slices.ContainsFunc(g.Notes, func(n model.Note) bool { return n.Name == "needless-election" }) != hasHint {
 			t.Errorf("want a hint: %t, got %+v", hasHint, g.Notes)
 		}
 	}
@@ -187,7 +187,7 @@ func TestCrashWhileStartingIsAboutStoredState(t *testing.T) {
 		s.logs[3].WriteString("panic: torn page\n")
 		s.serveBeside(2, func() {})
 
-		records = append(records, journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressExited,
+		records = append(records, journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressExited,
 			Nodes: []string{"node3"}, Line: int64(strings.Count(s.logs[3].String(), "\n"))})
 		screen := render(t, analyze(t, "crash-at-start", append(s.files(), formatJournal(t, records...))), "screen")
 		if strings.Contains(screen, "while starting after a kill") != isKilled {
@@ -200,7 +200,7 @@ func TestPassOmitsRefusalsOfFollowers(t *testing.T) {
 	for message, isShown := range map[string]bool{"not leader": false, "torn page": true} {
 		s := newScript().serve(2)
 		s.print(2, "ERROR command failed: "+message)
-		end := journal.Record{Kind: journal.Ended, Time: s.serve(4).clock(), Outcome: raftdiag.StressPassed}
+		end := journal.Record{Kind: journal.Ended, Time: s.serve(4).clock(), Outcome: model.StressPassed}
 
 		screen := render(t, analyze(t, "refusals", append(s.files(), formatJournal(t, end))), "screen")
 		if strings.Contains(screen, message) != isShown {
@@ -210,7 +210,7 @@ func TestPassOmitsRefusalsOfFollowers(t *testing.T) {
 }
 
 func TestExitAtStartAsksForNoStatements(t *testing.T) {
-	for outcome, asks := range map[raftdiag.StressOutcome]bool{raftdiag.StressExited: false, raftdiag.StressNoWrites: true} {
+	for outcome, asks := range map[model.StressOutcome]bool{model.StressExited: false, model.StressNoWrites: true} {
 		log := lab.File{Name: "node1.log", Data: []byte("FATAL cannot open the data directory\n")}
 		end := journal.Record{Kind: journal.Ended, Time: new(script).clock(), Outcome: outcome, Nodes: []string{"node1"}}
 
@@ -230,7 +230,7 @@ func TestRefusedWritesAreNotSaidToWait(t *testing.T) {
 		paused := journal.Record{Kind: journal.Paused, Time: s.clock().Add(-6 * time.Second), Nodes: []string{"node3"}}
 		failed := journal.Record{Kind: journal.Wrote, Time: s.clock(), Since: s.clock().Add(-took), Nodes: []string{"node1"}}
 		blocked := journal.Record{Kind: journal.Wrote, Time: s.clock(), Since: paused.Time, Nodes: paused.Nodes}
-		end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites}
+		end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressNoWrites}
 		expectStory(t, append(s.files(), formatJournal(t, write, paused, failed, blocked, end)), step)
 	}
 }
@@ -240,7 +240,7 @@ func TestSuccessesThatNoClientSees(t *testing.T) {
 	write := s.recordWrite(3, "node1", func() { s.serve(1) })
 	s.serve(40)
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressNoWrites}
 	expectStory(t, append(s.files(), formatJournal(t, write, end)), "Node 1 logged 40 proposals as done", "where the reply waits")
 
 	// The logs are in another zone, so each of their successes seems to follow the last that a client saw.

@@ -8,12 +8,12 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A run whose logs show, for longer than the patience, that writes fail or that a member is stalled or has crashed is not OK or
@@ -53,12 +53,12 @@ func forSeeds(t *testing.T, name string, seeds []uint64, test func(t *testing.T,
 func varySeed(seed uint64, nth int) uint64 { return 101*seed + uint64(nth) }
 
 // reportOnLogs prints logs plainly, in a folder that is named after the test.
-func reportOnLogs(t *testing.T, logs statementlog.Logs) *raftdiag.Report {
+func reportOnLogs(t *testing.T, logs statementlog.Logs) *model.Report {
 	return reportOn(t, strings.ReplaceAll(t.Name(), "/", "-"), statementlog.Plain().Write(logs))
 }
 
 func checkNotCalm(t *testing.T, logs statementlog.Logs, story string) {
-	if a := reportOnLogs(t, logs).Answer; !a.Unsafe && (a.State == raftdiag.Fine || a.State == raftdiag.Recovered) {
+	if a := reportOnLogs(t, logs).Answer; !a.Unsafe && (a.State == model.Fine || a.State == model.Recovered) {
 		t.Errorf("%s: %s\n%s", a.State, a.Headline, story)
 	}
 }

@@ -7,12 +7,12 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -48,7 +48,7 @@ func TestOneJudge(t *testing.T) {
 	}
 }
 
-func describeAnswer(a *raftdiag.Answer) string {
+func describeAnswer(a *model.Answer) string {
 	points := a.OpenPoints
 	if a.FailurePoint != nil {
 		points = []string{*a.FailurePoint}
@@ -69,9 +69,9 @@ func toEventLines(t *testing.T, files []lab.File) []lab.File {
 		}
 	}
 
-	read, err := parser.Read(t.Context(), paths, parser.Options{Workers: 1, Open: func(source string, _ int) func(*raftdiag.Event) {
+	read, err := parser.Read(t.Context(), paths, parser.Options{Workers: 1, Open: func(source string, _ int) func(*model.Event) {
 		f := ofPath[source]
-		return func(e *raftdiag.Event) { f.Data = append(e.AppendJSON(f.Data), '\n') }
+		return func(e *model.Event) { f.Data = append(e.AppendJSON(f.Data), '\n') }
 	}})
 	if err != nil {
 		t.Fatal(err)
@@ -81,7 +81,7 @@ func toEventLines(t *testing.T, files []lab.File) []lab.File {
 }
 
 // analyzeInOtherWords returns the answer for statements in JSON, and that for the same lines in words that only a mapping explains.
-func analyzeInOtherWords(t *testing.T, seed uint64, written []statementlog.File) (stated, mapped *raftdiag.Answer) {
+func analyzeInOtherWords(t *testing.T, seed uint64, written []statementlog.File) (stated, mapped *model.Answer) {
 	words, mapping := inventWords()
 	formats, err := parser.ParseFormats("mapping.yaml", []byte(mapping))
 	if err != nil {

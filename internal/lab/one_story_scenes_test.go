@@ -6,15 +6,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // drawTimeline returns what raftdiag timeline prints, with an index or 0.
-func (x *telling) drawTimeline(index raftdiag.Index, width int) string {
+func (x *telling) drawTimeline(index model.Index, width int) string {
 	view := report.TimelineView{Answer: x.report.Answer, Inputs: x.report.Inputs}
 	view.Parts, _ = x.logs.Timeline(x.report, x.logs.Timelines.Build(x.group.Group), timeline.Filter{Index: index}, diagnose.Options{})
 
@@ -46,8 +46,8 @@ func (x *telling) compareScenes(markdown string, m *picture.Model) {
 	_, drawing, _ := strings.Cut(markdown, "│")
 	drawing, _, _ = strings.Cut(drawing, "```")
 	for _, q := range a.Deviations[0].Proof {
-		isDrawn := func(s raftdiag.SceneStep) bool {
-			isOwn := s.At == raftdiag.Where{Source: path.Base(q.Source), Line: q.Line}
+		isDrawn := func(s model.SceneStep) bool {
+			isOwn := s.At == model.Where{Source: path.Base(q.Source), Line: q.Line}
 			return isOwn && strings.Contains(s.Caption+s.Text, q.Says) && (s.IsOffending || !q.IsDecisive)
 		}
 		if !slices.ContainsFunc(m.Scenes[0].Steps, isDrawn) {
@@ -69,7 +69,7 @@ func (x *telling) compareValues() {
 	for _, scene := range x.scenes {
 		last := map[string]int64{}
 		for _, s := range scene.Steps {
-			line := x.logs.Text(raftdiag.Position(s.At))
+			line := x.logs.Text(model.Position(s.At))
 			for _, m := range drawnValue.FindAllStringSubmatch(s.Label, -1) {
 				if !regexp.MustCompile(`(=|":)` + m[1] + `\b`).MatchString(line) {
 					x.Errorf("%q is drawn for %s", s.Label, line)

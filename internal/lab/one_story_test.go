@@ -19,7 +19,6 @@ import (
 
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -31,6 +30,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -79,10 +79,10 @@ type telling struct {
 	dir    string
 	logs   *diagnose.Logs
 	rec    *picture.Recorder
-	report *raftdiag.Report
-	group  *raftdiag.Group
+	report *model.Report
+	group  *model.Group
 	write  *report.WritePath
-	scenes []raftdiag.Scene
+	scenes []model.Scene
 }
 
 func newTelling(t *testing.T, files []lab.File) *telling {
@@ -139,8 +139,8 @@ func (x *telling) compare() {
 // idOf returns H1 to H5, or "" for any other failure point and for none.
 func idOf(point *string) string { return causes.Get(*cmp.Or(point, new(""))).ID }
 
-func labelOf(state raftdiag.AnswerState) string {
-	return string(screen.LabelOf(&raftdiag.Answer{State: state}))
+func labelOf(state model.AnswerState) string {
+	return string(screen.LabelOf(&model.Answer{State: state}))
 }
 
 // submatch returns the first group of a pattern, or "".
@@ -213,7 +213,7 @@ func (x *telling) compareMCP() {
 
 	read := func(fields string) incidentStory {
 		point := submatch(`failure_point=([\w-]+)`, fields)
-		state := raftdiag.AnswerState(submatch(`state=(\w+)`, fields))
+		state := model.AnswerState(submatch(`state=(\w+)`, fields))
 		return incidentStory{labelOf(state), idOf(&point), submatch(` nodes=([^ \]]+)`, fields)}
 	}
 
@@ -241,7 +241,7 @@ func (x *telling) compareMCP() {
 }
 
 // compareDiagram checks the hypothesis and the leader of a diagram, and that it marks each follower at which the episode stops.
-func (x *telling) compareDiagram(output string, d *sequence.Diagram, e *raftdiag.Episode, point *string) {
+func (x *telling) compareDiagram(output string, d *sequence.Diagram, e *model.Episode, point *string) {
 	if d == nil || e == nil || e.Index == nil {
 		return
 	}
@@ -315,7 +315,7 @@ func (x *telling) comparePage(m *picture.Model) {
 		x.wantEqual(output+": is over", shown.View.Screen.Label == screen.Recovered, !want.Ongoing)
 		x.compareDiagram(output, shown.Sequence, &x.group.Episodes[want.Episodes[0]], want.FailurePoint)
 		for _, line := range shown.View.Screen.Evidence {
-			if !slices.ContainsFunc(want.Evidence, func(q raftdiag.Quote) bool { return q.Line == line.Line }) {
+			if !slices.ContainsFunc(want.Evidence, func(q model.Quote) bool { return q.Line == line.Line }) {
 				x.Errorf("%s quotes line %d of another", output, line.Line)
 			}
 		}

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -129,27 +129,27 @@ type scriptCase struct {
 	name    string
 	omitted []string
 	play    func(*script)
-	state   raftdiag.AnswerState
+	state   model.AnswerState
 	says    string // on the first screen
 	rule    string // empty if none may be blamed
 }
 
 // Each case is one row of the table of what is owed, or one rule, that no bug of the simulator reaches.
 var owedCases = []scriptCase{
-	{name: "healthy", play: func(s *script) { s.serve(8) }, state: raftdiag.Fine},
+	{name: "healthy", play: func(s *script) { s.serve(8) }, state: model.Fine},
 	{name: "no results", omitted: []string{"proposal done"}, play: func(s *script) { s.serve(8) },
-		state: raftdiag.Fine, says: "until they are applied, and do not show the clients' results"},
+		state: model.Fine, says: "until they are applied, and do not show the clients' results"},
 	{name: "no applies", omitted: []string{"proposal done", "applied"}, play: func(s *script) { s.serve(8) },
-		state: raftdiag.Fine, says: "show neither applying nor the clients' results"},
+		state: model.Fine, says: "show neither applying nor the clients' results"},
 
-	{name: "commit one behind", play: commitOneBehind, state: raftdiag.Impaired, says: "← should be 8", rule: "ack-not-counted"},
-	{name: "own lines with a role", state: raftdiag.Impaired, says: "← should be 8", rule: "ack-not-counted", play: func(s *script) {
+	{name: "commit one behind", play: commitOneBehind, state: model.Impaired, says: "← should be 8", rule: "ack-not-counted"},
+	{name: "own lines with a role", state: model.Impaired, says: "← should be 8", rule: "ack-not-counted", play: func(s *script) {
 		for range 4 {
 			s.print(1, "INFO LeaderState - replication round |Term: 1 |lastCommitted: 0")
 		}
 		commitOneBehind(s)
 	}},
-	{name: "ignored accepts", omitted: []string{"proposed"}, state: raftdiag.Down, says: "although nodes 2 and 3 acknowledged",
+	{name: "ignored accepts", omitted: []string{"proposed"}, state: model.Down, says: "although nodes 2 and 3 acknowledged",
 		rule: "ack-not-counted", play: func(s *script) {
 			for range 8 {
 				s.propose()
@@ -160,7 +160,7 @@ var owedCases = []scriptCase{
 				s.now += 3 * scriptBeat
 			}
 		}},
-	{name: "growing backlog", state: raftdiag.Impaired, says: "commits more slowly than writes arrive", play: func(s *script) {
+	{name: "growing backlog", state: model.Impaired, says: "commits more slowly than writes arrive", play: func(s *script) {
 		for range 30 {
 			for range 3 {
 				s.propose()
@@ -176,25 +176,25 @@ var owedCases = []scriptCase{
 			s.append(n, s.commit, 1)
 		}
 	}},
-	{name: "heartbeats end", omitted: []string{"type=RequestVote"}, state: raftdiag.Open, says: "Heartbeats end", play: func(s *script) {
+	{name: "heartbeats end", omitted: []string{"type=RequestVote"}, state: model.Open, says: "Heartbeats end", play: func(s *script) {
 		s.serve(4)
 		for i := range 120 {
 			s.now += scriptBeat / 2
 			s.print(1+i%3, "INFO still waiting")
 		}
 	}},
-	{name: "short teardown", state: raftdiag.Fine, play: func(s *script) {
+	{name: "short teardown", state: model.Fine, play: func(s *script) {
 		s.serve(4).now += 10 * time.Second
 		for n := 1; n <= 3; n++ {
 			s.print(n, "INFO removing the data folder")
 		}
 	}},
-	{name: "entries without an index", state: raftdiag.Open, says: "after the last commit", play: commitEarlyOnly("entries=1")},
-	{name: "hidden writes", state: raftdiag.Open, says: "whether writes are waiting", play: commitEarlyOnly("")},
-	{name: "heartbeats are never answered", state: raftdiag.Fine, play: serveWithMuteHeartbeats},
-	{name: "unanswered appends may be heartbeats", state: raftdiag.Down, says: "H1 or H2", play: withholdEntries("", false)},
-	{name: "only followers count entries", state: raftdiag.Down, says: "H1 no broadcast", play: withholdEntries("entries=%d", true)},
-	{name: "cut off until they campaign", state: raftdiag.Down, says: "H3 no delivery", play: func(s *script) {
+	{name: "entries without an index", state: model.Open, says: "after the last commit", play: commitEarlyOnly("entries=1")},
+	{name: "hidden writes", state: model.Open, says: "whether writes are waiting", play: commitEarlyOnly("")},
+	{name: "heartbeats are never answered", state: model.Fine, play: serveWithMuteHeartbeats},
+	{name: "unanswered appends may be heartbeats", state: model.Down, says: "H1 or H2", play: withholdEntries("", false)},
+	{name: "only followers count entries", state: model.Down, says: "H1 no broadcast", play: withholdEntries("entries=%d", true)},
+	{name: "cut off until they campaign", state: model.Down, says: "H3 no delivery", play: func(s *script) {
 		for range 30 {
 			s.serve(1)
 		}
@@ -211,7 +211,7 @@ var owedCases = []scriptCase{
 			}
 		}
 	}},
-	{name: "one refusal before a lasting error", state: raftdiag.Down, says: "TLS handshake", play: func(s *script) {
+	{name: "one refusal before a lasting error", state: model.Down, says: "TLS handshake", play: func(s *script) {
 		s.serve(4).propose()
 		failure := "dial tcp 10.0.0.2:7000: connect: connection refused"
 		for i := range 30 {
@@ -224,7 +224,7 @@ var owedCases = []scriptCase{
 			failure = fmt.Sprint("tls: failed to verify certificate: x509: certificate has expired, attempt ", i)
 		}
 	}},
-	{name: "only leaders log commits", omitted: []string{"starting node", "applied"}, state: raftdiag.Fine, play: func(s *script) {
+	{name: "only leaders log commits", omitted: []string{"starting node", "applied"}, state: model.Fine, play: func(s *script) {
 		s.log(2, "role changed", "role=leader term=2")
 		s.log(2, "committed", "commit=1")
 		s.log(2, "role changed", "role=follower term=3")
@@ -238,16 +238,16 @@ var owedCases = []scriptCase{
 			s.idle(3)
 		}
 	}},
-	{name: "hung majority", state: raftdiag.Down, says: "stopped sending anything", rule: "loop-blocked", play: func(s *script) {
+	{name: "hung majority", state: model.Down, says: "stopped sending anything", rule: "loop-blocked", play: func(s *script) {
 		campaignInVain(s.serve(2), s.last, false)
 	}},
 
-	{name: "last index after a restart", state: raftdiag.Down, says: "should be at least 6", rule: "wrong-last-entry", play: func(s *script) {
+	{name: "last index after a restart", state: model.Down, says: "should be at least 6", rule: "wrong-last-entry", play: func(s *script) {
 		s.serve(6).start()
 		campaignInVain(s, 1, true)
 		s.log(3, "proposing", "")
 	}},
-	{name: "adopted term too high", state: raftdiag.Down, says: "to exactly that term", rule: "vote-refused", play: func(s *script) {
+	{name: "adopted term too high", state: model.Down, says: "to exactly that term", rule: "vote-refused", play: func(s *script) {
 		s.serve(2).start()
 		for range 12 {
 			s.now += 500 * time.Millisecond
@@ -258,7 +258,7 @@ var owedCases = []scriptCase{
 			}
 		}
 	}},
-	{name: "term of entries", state: raftdiag.Down, says: "term should be 1", rule: "wrong-entry-term", play: func(s *script) {
+	{name: "term of entries", state: model.Down, says: "term should be 1", rule: "wrong-entry-term", play: func(s *script) {
 		s.idle(2)
 		for range 8 {
 			s.last++
@@ -268,7 +268,7 @@ var owedCases = []scriptCase{
 			s.idle(3)
 		}
 	}},
-	{name: "term of appends", state: raftdiag.Down, says: "after campaigning in term", rule: "wrong-request-term", play: func(s *script) {
+	{name: "term of appends", state: model.Down, says: "after campaigning in term", rule: "wrong-request-term", play: func(s *script) {
 		for range 8 {
 			s.term++
 			s.idle(1)
@@ -280,7 +280,7 @@ var owedCases = []scriptCase{
 			s.log(1, "role changed", "role=leader term=%d", s.term)
 		}
 	}},
-	{name: "commits of unsent entries", state: raftdiag.Down, rule: "commit-unacknowledged", play: func(s *script) {
+	{name: "commits of unsent entries", state: model.Down, rule: "commit-unacknowledged", play: func(s *script) {
 		for range 8 {
 			s.propose()
 			s.replicate(s.last + 1)
@@ -290,7 +290,7 @@ var owedCases = []scriptCase{
 			s.log(1, "proposal failed", "index=%d error=timeout", s.last)
 		}
 	}},
-	{name: "voters lost in a restart", omitted: []string{"starting node"}, state: raftdiag.Down, rule: "conf-not-applied",
+	{name: "voters lost in a restart", omitted: []string{"starting node"}, state: model.Down, rule: "conf-not-applied",
 		play: func(s *script) {
 			for n := 1; n <= 3; n++ {
 				s.log(n, "membership changed", "voters=[1,2,3]")
@@ -303,7 +303,7 @@ var owedCases = []scriptCase{
 				s.log(1+i%3, "proposing", "")
 			}
 		}},
-	{name: "voters lost beside a stopped leader", state: raftdiag.Down, rule: "conf-not-applied", says: "no candidate is logged after term 1",
+	{name: "voters lost beside a stopped leader", state: model.Down, rule: "conf-not-applied", says: "no candidate is logged after term 1",
 		play: func(s *script) {
 			beatAsLibrary(s, 20)
 			s.perform("23 starting node: term=1 last_index=0 voters=[]")
@@ -314,16 +314,16 @@ var owedCases = []scriptCase{
 			}
 		}},
 
-	{name: "missing statement", omitted: []string{"progress", "proposed"}, state: raftdiag.Down, says: `"progress"`, rule: "no-commit",
+	{name: "missing statement", omitted: []string{"progress", "proposed"}, state: model.Down, says: `"progress"`, rule: "no-commit",
 		play: func(s *script) { s.serve(3).stall(8, func() {}) }},
-	{name: "source position", state: raftdiag.Down, says: "replication.go:88", rule: "no-commit", play: func(s *script) {
+	{name: "source position", state: model.Down, says: "replication.go:88", rule: "no-commit", play: func(s *script) {
 		s.position = "replication.go:88 "
 		s.serve(3).stall(8, func() {})
 	}},
-	{name: "exception", state: raftdiag.Down, says: "TypeError: log is undefined", rule: "panic", play: func(s *script) {
+	{name: "exception", state: model.Down, says: "TypeError: log is undefined", rule: "panic", play: func(s *script) {
 		s.serve(3).stall(8, func() { s.print(1, "ERROR unhandled rejection: TypeError: log is undefined") })
 	}},
-	{name: "new warning", state: raftdiag.Down, says: "entry has no checksum", rule: "no-commit", play: func(s *script) {
+	{name: "new warning", state: model.Down, says: "entry has no checksum", rule: "no-commit", play: func(s *script) {
 		s.serve(3).stall(8, func() { s.print(1, "WARN entry has no checksum") })
 	}},
 }
@@ -331,8 +331,8 @@ var owedCases = []scriptCase{
 func TestOwed(t *testing.T) { runScripts(t, owedCases) }
 
 func runScripts(t *testing.T, cases []scriptCase) {
-	verdicts := map[raftdiag.AnswerState]raftdiag.RunVerdict{raftdiag.Fine: raftdiag.Healthy, raftdiag.Impaired: raftdiag.Degraded,
-		raftdiag.Down: raftdiag.Fault, raftdiag.Open: raftdiag.Undecided, raftdiag.Recovered: raftdiag.Fault}
+	verdicts := map[model.AnswerState]model.RunVerdict{model.Fine: model.Healthy, model.Impaired: model.Degraded,
+		model.Down: model.Fault, model.Open: model.Undecided, model.Recovered: model.Fault}
 
 	for _, c := range cases {
 		t.Run(c.name, func(t *testing.T) {
@@ -366,8 +366,8 @@ func TestRoutineErrorsAreNotQuoted(t *testing.T) {
 		s.print(1, "ERROR connection refused by the collector")
 	})
 
-	isError := func(q raftdiag.Quote) bool { return strings.Contains(q.Text, "ERROR") }
-	if a := analyze(t, "routine", s.files()).Answer; a.State != raftdiag.Down || slices.ContainsFunc(a.Proof, isError) {
+	isError := func(q model.Quote) bool { return strings.Contains(q.Text, "ERROR") }
+	if a := analyze(t, "routine", s.files()).Answer; a.State != model.Down || slices.ContainsFunc(a.Proof, isError) {
 		t.Errorf("got %s with the proof %v", a.State, a.Proof)
 	}
 }
@@ -402,7 +402,7 @@ func TestOutputsGiveTheSameCause(t *testing.T) {
 }
 
 // render returns a report in a format, with each run of white space as one blank.
-func render(t *testing.T, r *raftdiag.Report, format string) string {
+func render(t *testing.T, r *model.Report, format string) string {
 	var b bytes.Buffer
 	var err error
 	switch format {

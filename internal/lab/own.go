@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An ownStyle is the log format of a hand-written Raft, which no format file or built-in dialect describes.
@@ -14,7 +14,7 @@ type ownStyle struct {
 	name, doc string
 	layout    string // as in Style; empty for the run's
 	// logf prints an event, usually as one line.
-	logf func(p *ownPrinter, e *raftdiag.Event)
+	logf func(p *ownPrinter, e *model.Event)
 }
 
 // ownStyles all log less than raftlog: like real programs, they omit some terms, recipients and Readys.
@@ -38,11 +38,11 @@ type ownPrinter struct {
 	run    *Run
 	lines  []Line
 	event  *NodeEvent
-	begin  map[uint64]raftdiag.Stamp // of each node's log, by its own clock
-	now    time.Duration             // since then, on the clock that all share
-	state  map[string]raftdiag.Event // the newest printed one, by node and group
-	last   map[string]raftdiag.Index // the last log index that was printed
-	others []raftdiag.NodeID         // nodes that are mentioned but have no log
+	begin  map[uint64]model.Stamp // of each node's log, by its own clock
+	now    time.Duration          // since then, on the clock that all share
+	state  map[string]model.Event // the newest printed one, by node and group
+	last   map[string]model.Index // the last log index that was printed
+	others []model.NodeID         // nodes that are mentioned but have no log
 }
 
 // own renders the run in a style.
@@ -55,7 +55,7 @@ func (r *Run) own(s *ownStyle) (*Style, []Line) {
 		style.Layout = "files" // merged lines would not identify their node
 	}
 
-	p := &ownPrinter{run: r, begin: map[uint64]raftdiag.Stamp{}, state: map[string]raftdiag.Event{}, last: map[string]raftdiag.Index{}}
+	p := &ownPrinter{run: r, begin: map[uint64]model.Stamp{}, state: map[string]model.Event{}, last: map[string]model.Index{}}
 	for i := range r.Events {
 		p.event = &r.Events[i]
 		s.logf(p, &p.event.Event)
@@ -76,7 +76,7 @@ func (p *ownPrinter) line(format string, args ...any) {
 }
 
 // changed reports whether the role or term, and whether the commit index, differ from the previous state.
-func (p *ownPrinter) changed(e *raftdiag.Event) (role, commit bool, was raftdiag.Event) {
+func (p *ownPrinter) changed(e *model.Event) (role, commit bool, was model.Event) {
 	key := fmt.Sprint(p.event.Node, " ", e.Group)
 	was, seen := p.state[key]
 	p.state[key] = *e
@@ -84,7 +84,7 @@ func (p *ownPrinter) changed(e *raftdiag.Event) (role, commit bool, was raftdiag
 }
 
 // ordinal returns the node's zero-based index. Nonexistent voters come last.
-func (p *ownPrinter) ordinal(n raftdiag.NodeID) int {
+func (p *ownPrinter) ordinal(n model.NodeID) int {
 	if i := slices.Index(p.run.Config.IDs, uint64(n)); i >= 0 {
 		return i
 	}
@@ -100,7 +100,7 @@ func (p *ownPrinter) ordinal(n raftdiag.NodeID) int {
 func (p *ownPrinter) several() bool { return len(p.run.Config.Names) > 1 }
 
 // grown reports whether the last log index has changed since it was printed.
-func (p *ownPrinter) grown(e *raftdiag.Event) bool {
+func (p *ownPrinter) grown(e *model.Event) bool {
 	key := fmt.Sprint(p.event.Node, " ", e.Group)
 	was := p.last[key]
 	p.last[key] = e.Last
@@ -108,7 +108,7 @@ func (p *ownPrinter) grown(e *raftdiag.Event) bool {
 }
 
 // since returns the time since the run began on a shared clock, as if all nodes ran in one process.
-func (p *ownPrinter) since(e *raftdiag.Event) time.Duration {
+func (p *ownPrinter) since(e *model.Event) time.Duration {
 	begin, ok := p.begin[p.event.Node]
 	if !ok {
 		begin = e.Time
@@ -147,7 +147,7 @@ func (t *Tally) ownStyles() Table {
 				right++
 			case m.Point != "":
 				other++
-			case slices.Contains(quietVerdicts, raftdiag.RunVerdict(m.Verdict)):
+			case slices.Contains(quietVerdicts, model.RunVerdict(m.Verdict)):
 				quiet++
 			default:
 				open++

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // printDebug logs like a Rust program that uses println! and {:#?}: no timestamps, and multi-line messages.
@@ -15,7 +15,7 @@ import (
 //	    ...
 //	}
 //	[node 3] state=Leader term=2 commit_index=4
-func printDebug(p *ownPrinter, e *raftdiag.Event) {
+func printDebug(p *ownPrinter, e *model.Event) {
 	logf := func(format string, args ...any) {
 		group := ""
 		if p.several() && e.Group != "" {
@@ -25,62 +25,62 @@ func printDebug(p *ownPrinter, e *raftdiag.Event) {
 	}
 
 	switch e.Kind {
-	case raftdiag.Booted:
+	case model.Booted:
 		logf("starting with term=%d last_log_index=%d commit_index=%d", e.Term, e.Last, e.Commit)
-	case raftdiag.Stopped:
+	case model.Stopped:
 		logf("shutting down")
-	case raftdiag.State:
+	case model.State:
 		if role, commit, _ := p.changed(e); role || commit {
 			logf("state=%s term=%d commit_index=%d", e.Role, e.Term, e.Commit)
 		}
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		if e.Peer != e.Node {
 			logf("progress of peer %d: match_index=%d next_index=%d", e.Peer, e.Match, e.Next)
 		}
-	case raftdiag.LogRow:
+	case model.LogRow:
 		if p.grown(e) {
 			logf("last_log_index=%d last_applied=%d", e.Last, e.Applied)
 		}
-	case raftdiag.ProposalDropped:
+	case model.ProposalDropped:
 		logf("proposal rejected: %s", e.Text)
-	case raftdiag.ProposalTimedOut:
+	case model.ProposalTimedOut:
 		logf("proposal timed out after %s", e.Duration)
-	case raftdiag.SendFailed:
+	case model.SendFailed:
 		logf("error sending to peer %d: %s", e.To, e.Text)
-	case raftdiag.StorageFailed:
+	case model.StorageFailed:
 		logf("error writing log: %s", e.Text)
-	case raftdiag.Panicked:
+	case model.Panicked:
 		p.line("thread 'main' panicked at src/raft/node.rs:214:9:\n%s", e.Text)
-	case raftdiag.Sent:
+	case model.Sent:
 		if m := debugMessage(e); m != "" {
 			logf("send to %d: %s", e.To, m)
 		}
-	case raftdiag.Received:
+	case model.Received:
 		if m := debugMessage(e); m != "" {
 			logf("recv from %d: %s", e.From, m)
 		}
 	}
 }
 
-func debugMessage(e *raftdiag.Event) string {
+func debugMessage(e *model.Event) string {
 	record := func(name string, fields ...string) string {
 		return name + " {\n    " + strings.Join(fields, ",\n    ") + ",\n}"
 	}
 	f := func(key string, value any) string { return fmt.Sprintf("%s: %v", key, value) }
 	switch e.Type {
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgVote, model.MsgPreVote:
 		name := "RequestVote"
-		if e.Type == raftdiag.MsgPreVote {
+		if e.Type == model.MsgPreVote {
 			name = "RequestPreVote"
 		}
 		return record(name, f("term", e.Term), f("candidate_id", e.From), f("last_log_index", e.Index), f("last_log_term", e.LogTerm))
-	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
+	case model.MsgVoteResp, model.MsgPreVoteResp:
 		name := "RequestVoteReply"
-		if e.Type == raftdiag.MsgPreVoteResp {
+		if e.Type == model.MsgPreVoteResp {
 			name = "RequestPreVoteReply"
 		}
 		return record(name, f("term", e.Term), f("vote_granted", !e.Reject))
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		list := "[]"
 		if e.Entries > 0 {
 			entry := ""
@@ -92,17 +92,17 @@ func debugMessage(e *raftdiag.Event) string {
 		}
 		return record("AppendEntries", f("term", e.Term), f("leader_id", e.From), f("prev_log_index", e.Index), f("prev_log_term", e.LogTerm),
 			f("entries", list), f("leader_commit", e.Commit))
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		if e.Reject {
 			return record("AppendEntriesReply", f("term", e.Term), f("success", false),
 				f("conflict_index", fmt.Sprintf("Some(\n        %d,\n    )", e.Hint)))
 		}
 		return record("AppendEntriesReply", f("term", e.Term), f("success", true), f("match_index", e.Index))
-	case raftdiag.MsgHeartbeat:
+	case model.MsgHeartbeat:
 		return record("Heartbeat", f("term", e.Term), f("leader_id", e.From), f("leader_commit", e.Commit))
-	case raftdiag.MsgHeartbeatResp:
+	case model.MsgHeartbeatResp:
 		return record("HeartbeatReply", f("term", e.Term))
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		return record("InstallSnapshot", f("term", e.Term), f("leader_id", e.From), f("last_included_index", e.Snapshot))
 	}
 	return ""

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // offer logs that the leader sends a follower the entries after previous.
@@ -146,7 +146,7 @@ func TestHungNodeIsNotAskedForSavedStacks(t *testing.T) {
 	s := newScript().serve(4)
 	leadMutely(s, func() {})
 	dumped := journal.Record{Kind: journal.Dumped, Time: s.clock(), Nodes: []string{"node2"}}
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressNoWrites}
 
 	expectStory(t, append(s.files(), formatJournal(t, dumped, end)), "read the saved stacks of that node")
 	expectStory(t, append(s.files(), formatJournal(t, end)), "take a stack dump of that node")
@@ -193,7 +193,7 @@ func TestUnknownServiceIsAnErrorReply(t *testing.T) {
 }
 
 func TestPremises(t *testing.T) {
-	const down = raftdiag.Down
+	const down = model.Down
 
 	runScripts(t, []scriptCase{
 		{name: "right replies", state: down, rule: "ack-not-counted", play: func(s *script) { s.ignoreAccepts(15, 1) }},
@@ -248,7 +248,7 @@ func TestPremises(t *testing.T) {
 					s.deliver(n, 1, "type=AppendEntriesReply term=1 success=false")
 				})
 			}},
-		{name: "a follower answers only heartbeats", state: raftdiag.Impaired, rule: "request-unanswered", says: "H2 no response",
+		{name: "a follower answers only heartbeats", state: model.Impaired, rule: "request-unanswered", says: "H2 no response",
 			play: func(s *script) {
 				s.serve(4).elect(1)
 				s.serveBeside(20, func() {
@@ -257,9 +257,9 @@ func TestPremises(t *testing.T) {
 					s.log(1, "progress", "peer=3 match=0")
 				})
 			}},
-		{name: "a handler returns its own error", state: raftdiag.Impaired, rule: "request-fails", says: "H4 for node 3",
+		{name: "a handler returns its own error", state: model.Impaired, rule: "request-fails", says: "H4 for node 3",
 			play: failSnapshots("position is past the end")},
-		{name: "the reply to a snapshot is lost", state: raftdiag.Impaired, says: "H3 no delivery", play: failSnapshots("the call has failed")},
+		{name: "the reply to a snapshot is lost", state: model.Impaired, says: "H3 no delivery", play: failSnapshots("the call has failed")},
 		{name: "a client's handler fails for want of a leader", state: down, rule: "win-unused", play: func(s *script) {
 			for range 15 {
 				s.now += time.Second
@@ -292,7 +292,7 @@ func TestPremises(t *testing.T) {
 					s.perform(fmt.Sprintf("2=3 ask term=%d last=4/1", term))
 				}
 			}},
-		{name: "one client is never told", state: raftdiag.Fine, play: func(s *script) {
+		{name: "one client is never told", state: model.Fine, play: func(s *script) {
 			s.serve(4).propose()
 			s.replicate(5)
 			s.commitTo(5)
@@ -336,7 +336,7 @@ func TestPremises(t *testing.T) {
 				s.deliver(3, 1, "type=AppendEntriesReply term=1 success=false")
 			})
 		}},
-		{name: "a follower applies a shifted log", state: raftdiag.Impaired, rule: "no-apply", says: "far below", play: func(s *script) {
+		{name: "a follower applies a shifted log", state: model.Impaired, rule: "no-apply", says: "far below", play: func(s *script) {
 			s.serve(4).serveBeside(30, func() {
 				s.append(3, s.last-1, 1)
 				s.log(3, "committed", "commit=%d", s.last)
@@ -346,7 +346,7 @@ func TestPremises(t *testing.T) {
 			})
 		}},
 
-		{name: "lines like those of a server", state: raftdiag.Fine, says: "8 of 8 writes succeeded", play: func(s *script) {
+		{name: "lines like those of a server", state: model.Fine, says: "8 of 8 writes succeeded", play: func(s *script) {
 			for n := 1; n <= 3; n++ {
 				s.print(n, "INFO Received vote request: {Term:1}")
 			}
@@ -358,9 +358,9 @@ func TestPremises(t *testing.T) {
 		{name: "size limit", state: down, says: "H3 no delivery", rule: "request-fails", play: failSends("HTTP 413 Payload Too Large")},
 		{name: "a proxy's reply", state: down, play: failSends("HTTP 502 Bad Gateway")},
 
-		{name: "snapshot in chunks", state: raftdiag.Impaired, play: sendChunks(false)},
-		{name: "whole snapshots", state: raftdiag.Impaired, rule: "snapshot-not-installed", play: sendChunks(true)},
-		{name: "a removed node campaigns", state: raftdiag.Fine, play: func(s *script) {
+		{name: "snapshot in chunks", state: model.Impaired, play: sendChunks(false)},
+		{name: "whole snapshots", state: model.Impaired, rule: "snapshot-not-installed", play: sendChunks(true)},
+		{name: "a removed node campaigns", state: model.Fine, play: func(s *script) {
 			s.serve(4)
 			s.log(1, "membership changed", "voters=[1,2]")
 			s.log(2, "membership changed", "voters=[1,2]")
@@ -393,7 +393,7 @@ func TestPausedLeaderIsNotBlamed(t *testing.T) {
 	}
 
 	a := analyze(t, "paused-leader", s.files()).Answer
-	if a.State != raftdiag.Recovered || !strings.HasPrefix(a.Headline, "Node 1 logged nothing for 13 s") {
+	if a.State != model.Recovered || !strings.HasPrefix(a.Headline, "Node 1 logged nothing for 13 s") {
 		t.Errorf("got %s: %s", a.State, a.Headline)
 	}
 }
@@ -425,14 +425,14 @@ func waitForThird(writes int, meanwhile func(*script)) func(*script) {
 }
 
 func TestWaitsForAll(t *testing.T) {
-	const impaired, waits = raftdiag.Impaired, "waits-for-all"
+	const impaired, waits = model.Impaired, "waits-for-all"
 	pause := func(s *script) { s.now += time.Second }
 
 	runScripts(t, []scriptCase{
 		{name: "commit", state: impaired, rule: waits, says: "had a majority for", play: waitForThird(1, func(s *script) { s.idle(6) })},
 		{name: "retries", state: impaired, rule: waits, says: "That has delayed the other nodes.", play: waitForThird(1, retryThirdAfter(3))},
 		{name: "calls fail at once", state: impaired, play: waitForThird(1, retryThirdAfter(1))},
-		{name: "the peer resumes", state: raftdiag.Recovered, rule: waits, play: func(s *script) {
+		{name: "the peer resumes", state: model.Recovered, rule: waits, play: func(s *script) {
 			s.serve(4).followers = []int{2}
 			s.propose()
 			keys := s.offer(3, 4)
@@ -448,15 +448,15 @@ func TestWaitsForAll(t *testing.T) {
 		{name: "each commit", state: impaired, rule: waits, play: waitForThird(4, pause)},
 		{name: "the leader is paused once", state: impaired, play: waitForThird(1, pause)},
 		{name: "no wait", state: impaired, play: waitForThird(4, func(*script) {})},
-		{name: "a candidate asks nobody else", state: raftdiag.Down, rule: waits, says: "never asked", play: func(s *script) {
+		{name: "a candidate asks nobody else", state: model.Down, rule: waits, says: "never asked", play: func(s *script) {
 			s.serve(4).askPausedLeader()
 		}},
-		{name: "a winner asks on", state: raftdiag.Down, rule: waits, says: "had a majority", play: func(s *script) {
+		{name: "a winner asks on", state: model.Down, rule: waits, says: "had a majority", play: func(s *script) {
 			s.serve(4).deliver(2, 3, "type=RequestVote term=2 last_log_index=4 last_log_term=1")
 			s.deliver(3, 2, "type=RequestVoteReply term=2 granted=true")
 			s.askPausedLeader()
 		}},
-		{name: "rounds wait for a paused peer", state: raftdiag.Down, rule: waits, says: "sent no request to any peer", play: func(s *script) {
+		{name: "rounds wait for a paused peer", state: model.Down, rule: waits, says: "sent no request to any peer", play: func(s *script) {
 			s.serve(4).campaignInVain(3)
 			s.perform("2-1 ask term=5 last=4/1")
 			s.perform("2=3 ask term=5 last=4/1")
@@ -552,7 +552,7 @@ func (s *script) printOfLibrary(node int, text string) {
 }
 
 func TestWiring(t *testing.T) {
-	const down, all = raftdiag.Down, "1,2,3"
+	const down, all = model.Down, "1,2,3"
 	idle := func(*script, int, int) {}
 	campaign := func(ends ...string) func(*script, int, int) {
 		return func(s *script, n, term int) {
@@ -589,7 +589,7 @@ func TestChangedRepliesBlameNeitherEnd(t *testing.T) {
 	}
 
 	a := analyze(t, "accepting-follower", s.files()).Answer
-	if a.State != raftdiag.Down || len(a.Deviations) > 0 && a.Deviations[0].Rule != "message-changed" {
+	if a.State != model.Down || len(a.Deviations) > 0 && a.Deviations[0].Rule != "message-changed" {
 		t.Errorf("got %s: %s %s", a.State, a.Headline, a.Because)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // drainBacklog takes 60 writes at once, and commits one with each of 40 heartbeats.
@@ -55,7 +55,7 @@ func TestProgressRefutesStall(t *testing.T) {
 		s := newScript().serve(3)
 		play(s)
 		r := analyze(t, name, s.files())
-		if a := r.Answer; a.State == raftdiag.Down || a.FailurePoint != nil || name != "backlog" && listAlarms(r) != nil {
+		if a := r.Answer; a.State == model.Down || a.FailurePoint != nil || name != "backlog" && listAlarms(r) != nil {
 			t.Errorf("%s: got %s: %s", name, a.State, a.Headline)
 		}
 	}
@@ -80,7 +80,7 @@ func TestIdleTailShowsNoLag(t *testing.T) {
 func TestReceivedCommitCounts(t *testing.T) {
 	s := newScript("sending message", "committed", "applied", "proposal done")
 	s.log(1, "role changed", "role=leader term=1")
-	if a := analyze(t, "receipts", s.serve(12).files()).Answer; a.State != raftdiag.Fine {
+	if a := analyze(t, "receipts", s.serve(12).files()).Answer; a.State != model.Fine {
 		t.Errorf("got %s: %s", a.State, a.Headline)
 	}
 }
@@ -91,7 +91,7 @@ func TestSentCommitRefutesApplies(t *testing.T) {
 		s.commitTo(s.last)
 		s.commit = 0
 	})
-	if a := analyze(t, "applies", s.files()).Answer; a.State != raftdiag.Down {
+	if a := analyze(t, "applies", s.files()).Answer; a.State != model.Down {
 		t.Errorf("got %s: %s", a.State, a.Headline)
 	}
 }

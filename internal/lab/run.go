@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog"
 	"go.etcd.io/raft/v3"
 )
@@ -32,7 +32,7 @@ type Run struct {
 type NodeEvent struct {
 	Node   uint64
 	Number int
-	raftdiag.Event
+	model.Event
 }
 
 // An Impact is how much a run differs from its control run.
@@ -101,7 +101,7 @@ func (r *Run) expectNoLeader() {
 	}
 	plan := *r.Plan
 	c := &plan.Case
-	c.Verdict, c.OrVerdict, c.Hypothesis, c.OrHypothesis = raftdiag.Fault, nil, "no-leader", []string{"proposal-dropped"}
+	c.Verdict, c.OrVerdict, c.Hypothesis, c.OrHypothesis = model.Fault, nil, "no-leader", []string{"proposal-dropped"}
 	r.Plan = &plan
 }
 
@@ -126,7 +126,7 @@ type eventSink struct {
 
 func (m eventSink) Enabled() bool { return m.open }
 
-func (m eventSink) Emit(e *raftdiag.Event) {
+func (m eventSink) Emit(e *model.Event) {
 	m.eventRecorder.event = e
 	_, _ = m.w.Write(newline) // eventRecorder.Write never fails
 }
@@ -137,7 +137,7 @@ var newline = []byte{'\n'}
 type eventRecorder struct {
 	node   uint64
 	events *[]NodeEvent
-	event  *raftdiag.Event
+	event  *model.Event
 	count  int
 }
 

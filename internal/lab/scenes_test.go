@@ -9,10 +9,10 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -34,7 +34,7 @@ func TestScenes(t *testing.T) {
 		o := report.Options{Width: width}
 		switch d.Cmd {
 		case "term":
-			view, err := x.logs.DescribeTerm(x.report, x.logs.Timelines.Build(""), raftdiag.Term(n))
+			view, err := x.logs.DescribeTerm(x.report, x.logs.Timelines.Build(""), model.Term(n))
 			if err != nil {
 				return err.Error()
 			}
@@ -46,7 +46,7 @@ func TestScenes(t *testing.T) {
 			x.must(err)
 			x.must(x.logs.DescribeStates(x.report, line).Write(&b, o))
 		case "index":
-			outcome, _, _ := strings.Cut(x.drawTimeline(raftdiag.Index(n), width), "\n\n")
+			outcome, _, _ := strings.Cut(x.drawTimeline(model.Index(n), width), "\n\n")
 			return outcome
 		default:
 			drawing, _, _ := strings.Cut(x.drawTimeline(0, width), "\n  LINK")
@@ -104,7 +104,7 @@ func TestLatencyExplainsSlowWrites(t *testing.T) {
 	want(x, "4 slow writes took a median of 208 ms: 97% is the follower's time to respond on node 2.", true)
 	want(x, "no commit waited", false)
 
-	x.logs.Between(x.report, raftdiag.Stamp(calm.UnixNano()), raftdiag.NoStamp)
+	x.logs.Between(x.report, model.Stamp(calm.UnixNano()), model.NoStamp)
 	want(x, "over 6 writes in the time range. Largest step", true)
 
 	want(newTelling(t, newScript().serve(6).serveSlowly(3, 0, scriptBeat).files()), "Follower 3 took a median of 210 ms for 3", true)
@@ -133,7 +133,7 @@ func TestOvertakingIsNoClockStep(t *testing.T) {
 }
 
 func TestFollowerWithoutRoleLines(t *testing.T) {
-	if n := analyze(t, "no-roles", newScript().serve(2).files()).Groups[0].Nodes[1]; n.Role != raftdiag.Follower.String() {
+	if n := analyze(t, "no-roles", newScript().serve(2).files()).Groups[0].Nodes[1]; n.Role != model.Follower.String() {
 		t.Errorf("node %s has the role %s", n.Node, n.Role)
 	}
 }
@@ -168,7 +168,7 @@ func TestChangedReplyIsNoRejection(t *testing.T) {
 	}
 
 	x := newTelling(t, s.files())
-	isMarked := func(s raftdiag.SceneStep) bool { return s.Wrong == "success=false" && s.From == "1" }
+	isMarked := func(s model.SceneStep) bool { return s.Wrong == "success=false" && s.From == "1" }
 	if text := x.drawTimeline(0, 80); strings.Contains(text, "rejected") || !slices.ContainsFunc(x.scenes[0].Steps, isMarked) {
 		t.Errorf("got:\n%s", text)
 	}

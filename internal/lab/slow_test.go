@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A slow cluster that commits each write is not DOWN, wherever its logs are cut. watch and a pipe judge such cuts.
@@ -32,7 +32,7 @@ func TestSlowIsNotStuck(t *testing.T) {
 				for range cuts {
 					rest := time.Duration(rng.Int64N(int64(c.Duration - c.Writes[0])))
 					r := analyze(t, fmt.Sprintf("slow-%s-%d-%d", s.Name, c.Seed, rest.Milliseconds()), withoutEnd(run, rest))
-					if r.Answer.State == raftdiag.Down {
+					if r.Answer.State == model.Down {
 						t.Errorf("seed %d, without the last %v: %s\n%v\n%s", c.Seed, rest, r.Answer.Headline, c, run.Program)
 					}
 				}

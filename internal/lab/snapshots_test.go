@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // sendSnapshot logs that the leader sends node 3 a snapshot of its whole log.
@@ -97,10 +97,10 @@ func TestSnapshots(t *testing.T) {
 	const refused, fewWrites, manyWrites = "request-fails", 20, 200 // the rules read only the newest lines of the latter
 
 	runScripts(t, []scriptCase{
-		{name: "rejections are an echo", state: raftdiag.Impaired, rule: refused, says: "✗ H3", play: refuseSnapshots(fewWrites)},
-		{name: "exact count", state: raftdiag.Impaired, rule: refused, says: "answered 20 requests", play: refuseSnapshots(fewWrites)},
-		{name: "partial count", state: raftdiag.Impaired, rule: refused, says: "answered at least", play: refuseSnapshots(manyWrites)},
-		{name: "first error", state: raftdiag.Impaired, rule: refused, says: "snapshot 42 is too large", play: refuseSnapshots(manyWrites)},
-		{name: "no loop after a later leader", state: raftdiag.Fine, play: missLastSnapshot},
+		{name: "rejections are an echo", state: model.Impaired, rule: refused, says: "✗ H3", play: refuseSnapshots(fewWrites)},
+		{name: "exact count", state: model.Impaired, rule: refused, says: "answered 20 requests", play: refuseSnapshots(fewWrites)},
+		{name: "partial count", state: model.Impaired, rule: refused, says: "answered at least", play: refuseSnapshots(manyWrites)},
+		{name: "first error", state: model.Impaired, rule: refused, says: "snapshot 42 is too large", play: refuseSnapshots(manyWrites)},
+		{name: "no loop after a later leader", state: model.Fine, play: missLastSnapshot},
 	})
 }

@@ -8,9 +8,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A span opens where something is owed, whichever statements show that, and closes when that is no longer so.
@@ -44,17 +44,17 @@ func TestSpans(t *testing.T) {
 
 	noSuccess := []string{"proposal done"}
 	runScripts(t, []scriptCase{
-		{name: "share fails without logged successes", omitted: noSuccess, state: raftdiag.Impaired, says: "writes failed", play: failShare(2, 1)},
-		{name: "share fails from the start", state: raftdiag.Impaired, says: "Since 08:00:00", play: func(s *script) {
+		{name: "share fails without logged successes", omitted: noSuccess, state: model.Impaired, says: "writes failed", play: failShare(2, 1)},
+		{name: "share fails from the start", state: model.Impaired, says: "Since 08:00:00", play: func(s *script) {
 			for range 3 {
 				failShare(2, 1)(s)
 			}
 		}},
-		{name: "few fail without logged successes", omitted: noSuccess, state: raftdiag.Fine, play: failShare(1, 9)},
-		{name: "occasional snapshots", state: raftdiag.Fine, play: sendSnapshots},
-		{name: "occasional snapshots without rows", omitted: []string{"progress"}, state: raftdiag.Fine, play: sendSnapshots},
-		{name: "last entry is not applied", state: raftdiag.Impaired, says: "does not apply", rule: "no-apply", play: skipOneApply(50)},
-		{name: "last entry is not applied yet", state: raftdiag.Fine, play: skipOneApply(2)},
+		{name: "few fail without logged successes", omitted: noSuccess, state: model.Fine, play: failShare(1, 9)},
+		{name: "occasional snapshots", state: model.Fine, play: sendSnapshots},
+		{name: "occasional snapshots without rows", omitted: []string{"progress"}, state: model.Fine, play: sendSnapshots},
+		{name: "last entry is not applied", state: model.Impaired, says: "does not apply", rule: "no-apply", play: skipOneApply(50)},
+		{name: "last entry is not applied yet", state: model.Fine, play: skipOneApply(2)},
 	})
 }
 
@@ -68,7 +68,7 @@ func TestOddValueIsNoOutage(t *testing.T) {
 	s.serve(30).propose()
 
 	r := analyze(t, "odd-value", s.files())
-	if violations := listViolations(r); r.Answer.State == raftdiag.Down || len(violations) != 1 {
+	if violations := listViolations(r); r.Answer.State == model.Down || len(violations) != 1 {
 		t.Errorf("got the violations %v, and:\n%s", violations, render(t, r, "screen"))
 	}
 }
@@ -119,7 +119,7 @@ func TestUnstartedNodeIsNotBlamed(t *testing.T) {
 
 	for _, offset := range []time.Duration{0, time.Hour} {
 		r := analyze(t, "unstarted", s.withJournal(`["node1","node2"]`, `"outcome":"no-writes"`, offset))
-		if a := r.Answer; a.State != raftdiag.Down || *cmp.Or(a.FailurePoint, new("")) != "no-broadcast" || slices.Contains(a.Nodes, "3") {
+		if a := r.Answer; a.State != model.Down || *cmp.Or(a.FailurePoint, new("")) != "no-broadcast" || slices.Contains(a.Nodes, "3") {
 			t.Errorf("with an offset of %s, want H1 for node 2:\n%s", offset, render(t, r, "screen"))
 		}
 	}
@@ -138,7 +138,7 @@ func TestFollowersApplyIsNotWhyWritesFail(t *testing.T) {
 		s.idle(6)
 	}
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites, Summary: "No write succeeded."}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressNoWrites, Summary: "No write succeeded."}
 	r := analyze(t, "bystander", append(s.files(), formatJournal(t, end)))
 	if screen := render(t, r, "screen"); len(r.Answer.Deviations) > 0 || !strings.Contains(screen, "12 writes committed, and no client") {
 		t.Errorf("want no cause, and the count of commits:\n%s", screen)
@@ -151,7 +151,7 @@ func TestOwnErrorComesBeforeClientOutput(t *testing.T) {
 	s.log(1, "role changed", "role=leader term=1")
 	leadMutely(s, func() { s.print(1, "ERROR cannot read the records to send append-entries: offset 1 is missing") })
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites, Summary: "No write succeeded.",
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressNoWrites, Summary: "No write succeeded.",
 		Output: strings.Repeat("exit status 2: "+strings.Repeat("deadline exceeded ", 6)+"\n", 5)}
 	r := analyze(t, "client-output", append(s.files(), formatJournal(t, end)))
 	if screen := render(t, r, "screen"); !strings.Contains(screen, "offset 1 is missing") {
@@ -175,7 +175,7 @@ func TestOverdueEntryAsksForStacks(t *testing.T) {
 		s.log(1, "send failed", "peer=2 type=AppendEntries error=unknown")
 	}
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressNoWrites, Summary: "No write succeeded."}
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressNoWrites, Summary: "No write succeeded."}
 	r := analyze(t, "overdue-entry", append(s.files(), formatJournal(t, end)))
 	if screen := render(t, r, "screen"); !strings.Contains(screen, "take a stack dump of the leader") {
 		t.Errorf("want a stack dump as the next step:\n%s", screen)
@@ -193,7 +193,7 @@ func TestLastLineFollowsLastStatement(t *testing.T) {
 	s := newScript().serve(4)
 	s.serveBeside(10, func() {}).print(3, "FATAL cannot read the snapshot")
 
-	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: raftdiag.StressExited, Nodes: []string{"node3"},
+	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressExited, Nodes: []string{"node3"},
 		Line: int64(strings.Count(s.logs[3].String(), "\n")), Summary: "The process node3 exited."}
 	screen := render(t, analyze(t, "last-line", append(s.files(), formatJournal(t, end))), "screen")
 	if row := "3 down - 4 " + s.clock().Format(time.TimeOnly); !strings.Contains(screen, row) {
@@ -212,7 +212,7 @@ func TestStartedNodeIsNotDown(t *testing.T) {
 	s.logs[1].WriteString("panic: index out of range\n\ngoroutine 9 [running]:\nmain.send()\n\t/app/raft.go:40 +0x1d\n")
 
 	r := analyze(t, "just-started", s.withJournal(`["node1","node2","node3"]`, `"outcome":"exited","processes":["node1"],"line":1`, 0))
-	if a := r.Answer; a.State != raftdiag.Impaired || a.Members.StatusOf("3") == raftdiag.MemberDown || len(a.Deviations) == 0 {
+	if a := r.Answer; a.State != model.Impaired || a.Members.StatusOf("3") == model.MemberDown || len(a.Deviations) == 0 {
 		t.Errorf("want only the panic of node 1:\n%s", render(t, r, "screen"))
 	}
 	if strings.Contains(r.Answer.Detail, "continues") {

@@ -8,20 +8,20 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A nodeState is a node's latest logged state in one group at some time.
 type nodeState struct {
-	at     raftdiag.Stamp
+	at     model.Stamp
 	alive  bool
-	state  *raftdiag.Event
-	voters []raftdiag.NodeID // of the latest configuration; only the incoming half, since the other systems have no joint ones
-	rows   map[uint64]*raftdiag.Event
-	heard  map[uint64]raftdiag.Stamp // by peer
+	state  *model.Event
+	voters []model.NodeID // of the latest configuration; only the incoming half, since the other systems have no joint ones
+	rows   map[uint64]*model.Event
+	heard  map[uint64]model.Stamp // by peer
 
-	last     raftdiag.Index
-	lastTerm raftdiag.Term // in which the log last grew
+	last     model.Index
+	lastTerm model.Term // in which the log last grew
 }
 
 // Status simulates querying every node for the first group's status at a given time, in the formats of etcd's /debug/vars
@@ -39,7 +39,7 @@ func (r *Run) Status(at time.Time) string {
 	}
 
 	patience := r.silenceLimit()
-	now := raftdiag.Stamp(at.UnixNano())
+	now := model.Stamp(at.UnixNano())
 	states := map[uint64]*nodeState{}
 	for _, id := range r.Config.IDs {
 		p := r.nodeState(id, now)
@@ -80,21 +80,21 @@ func (r *Run) Status(at time.Time) string {
 // Led reports whether the first group has a live leader at the given time.
 func (r *Run) Led(at time.Time) bool {
 	return slices.ContainsFunc(r.Config.IDs, func(id uint64) bool {
-		p := r.nodeState(id, raftdiag.Stamp(at.UnixNano()))
-		return p.alive && p.state != nil && p.state.Role == raftdiag.Leader
+		p := r.nodeState(id, model.Stamp(at.UnixNano()))
+		return p.alive && p.state != nil && p.state.Role == model.Leader
 	})
 }
 
 func hexID(n uint64) string { return strconv.FormatUint(n, 16) }
 
 // silenceLimit is how long a node may go without logging its state before it counts as unresponsive.
-func (r *Run) silenceLimit() raftdiag.Stamp {
-	return raftdiag.Stamp(time.Duration(4*r.Config.Heartbeat+4) * r.Config.Tick)
+func (r *Run) silenceLimit() model.Stamp {
+	return model.Stamp(time.Duration(4*r.Config.Heartbeat+4) * r.Config.Tick)
 }
 
 // nodeState replays a node's events up to until.
-func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
-	p := &nodeState{rows: map[uint64]*raftdiag.Event{}, heard: map[uint64]raftdiag.Stamp{}}
+func (r *Run) nodeState(node uint64, until model.Stamp) *nodeState {
+	p := &nodeState{rows: map[uint64]*model.Event{}, heard: map[uint64]model.Stamp{}}
 	for i := range r.Events {
 		w := &r.Events[i]
 		if w.Node != node || w.Time > until {
@@ -105,21 +105,21 @@ func (r *Run) nodeState(node uint64, until raftdiag.Stamp) *nodeState {
 		}
 
 		switch e := &w.Event; {
-		case e.Kind == raftdiag.Booted:
+		case e.Kind == model.Booted:
 			p.alive = true
-		case e.Kind == raftdiag.Stopped || e.Kind == raftdiag.Panicked:
+		case e.Kind == model.Stopped || e.Kind == model.Panicked:
 			p.alive = false
 		case e.Group != r.Config.Names[0]:
-		case e.Kind == raftdiag.State:
+		case e.Kind == model.State:
 			p.state, p.at = new(*e), e.Time
 			clear(p.rows)
-		case e.Kind == raftdiag.Applied && p.state != nil:
+		case e.Kind == model.Applied && p.state != nil:
 			p.state.Applied = min(e.Index, p.state.Commit)
-		case e.Kind == raftdiag.Received:
+		case e.Kind == model.Received:
 			p.heard[uint64(e.From)] = e.Time
-		case e.Kind == raftdiag.LogRow && e.Last != p.last && p.state != nil:
+		case e.Kind == model.LogRow && e.Last != p.last && p.state != nil:
 			p.last, p.lastTerm = e.Last, p.state.Term
-		case e.Kind == raftdiag.ProgressRow:
+		case e.Kind == model.ProgressRow:
 			p.rows[uint64(e.Peer)] = e
 		}
 	}
@@ -144,7 +144,7 @@ func (p *nodeState) vars(id uint64) []byte {
 
 	e := p.state
 	rows := map[string]row{}
-	if e.Role == raftdiag.Leader {
+	if e.Role == model.Leader {
 		for peer, x := range p.rows {
 			rows[hexID(peer)] = row{uint64(x.Match), uint64(x.Next), "State" + x.Progress.State.String()}
 		}

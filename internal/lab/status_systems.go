@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A statusStyle is the status command of a system other than etcd.
@@ -16,24 +16,24 @@ type statusStyle struct {
 	print   func(b *strings.Builder, s *moment, id uint64) // the output for a live node
 }
 
-var statusStyles = map[raftdiag.System]statusStyle{
-	raftdiag.Consul:   {"ssh node%d consul info", consulInfo},
-	raftdiag.NATS:     {"curl -Sm2 http://node%d:8222/raftz", natsRaftz},
-	raftdiag.OVN:      {"ssh node%d ovs-appctl cluster/status OVN_Northbound", ovnStatus},
-	raftdiag.RabbitMQ: {"ssh node%d rabbitmq-queues quorum_status orders", rabbitStatus},
-	raftdiag.Kafka:    {"kafka-metadata-quorum.sh --bootstrap-controller node%d:9093 describe --replication", kafkaReplication},
+var statusStyles = map[model.System]statusStyle{
+	model.Consul:   {"ssh node%d consul info", consulInfo},
+	model.NATS:     {"curl -Sm2 http://node%d:8222/raftz", natsRaftz},
+	model.OVN:      {"ssh node%d ovs-appctl cluster/status OVN_Northbound", ovnStatus},
+	model.RabbitMQ: {"ssh node%d rabbitmq-queues quorum_status orders", rabbitStatus},
+	model.Kafka:    {"kafka-metadata-quorum.sh --bootstrap-controller node%d:9093 describe --replication", kafkaReplication},
 }
 
 // A moment holds the state of all nodes at one time.
 type moment struct {
-	now   raftdiag.Stamp
+	now   model.Stamp
 	ids   []uint64
 	nodes map[uint64]*nodeState // only those that respond
 }
 
 // StatusOf is like Status for Consul, NATS, OVN, RabbitMQ or Kafka.
-func (r *Run) StatusOf(system raftdiag.System, at time.Time) string {
-	s := &moment{now: raftdiag.Stamp(at.UnixNano()), ids: slices.Clone(r.Config.IDs), nodes: map[uint64]*nodeState{}}
+func (r *Run) StatusOf(system model.System, at time.Time) string {
+	s := &moment{now: model.Stamp(at.UnixNano()), ids: slices.Clone(r.Config.IDs), nodes: map[uint64]*nodeState{}}
 	for i := 0; i < len(s.ids); i++ { // the list grows by the members that were added later
 		if p := r.nodeState(s.ids[i], s.now); p.alive && p.state != nil {
 			s.nodes[s.ids[i]] = p
@@ -62,7 +62,7 @@ func (s *moment) number(id uint64) int { return 1 + slices.Index(s.ids, id) }
 
 // votersOf returns the voters according to a node.
 func (s *moment) votersOf(id uint64) []uint64 {
-	return slices.DeleteFunc(slices.Clone(s.ids), func(n uint64) bool { return !slices.Contains(s.nodes[id].voters, raftdiag.NodeID(n)) })
+	return slices.DeleteFunc(slices.Clone(s.ids), func(n uint64) bool { return !slices.Contains(s.nodes[id].voters, model.NodeID(n)) })
 }
 
 // silence returns the time since a node last received a message from a peer.
@@ -85,7 +85,7 @@ func consulInfo(b *strings.Builder, s *moment, id uint64) {
 		leader = fmt.Sprintf("10.0.0.%d:8300", s.number(uint64(p.state.Lead)))
 	}
 
-	fmt.Fprintf(b, "consul:\n\tleader = %t\n\tleader_addr = %s\n", p.state.Role == raftdiag.Leader, leader)
+	fmt.Fprintf(b, "consul:\n\tleader = %t\n\tleader_addr = %s\n", p.state.Role == model.Leader, leader)
 	fmt.Fprintf(b, "raft:\n\tapplied_index = %d\n\tcommit_index = %[1]d\n\tfsm_pending = %d\n\tlast_log_index = %d\n"+
 		"\tlatest_configuration = %v\n\tnum_peers = %d\n\tstate = %s\n\tterm = %d\n",
 		p.state.Commit, p.state.Commit-p.state.Applied, p.last, voters, max(len(voters)-1, 0), p.role(), p.state.Term)
@@ -174,7 +174,7 @@ func rabbitStatus(b *strings.Builder, s *moment, id uint64) {
 // kafkaReplication is answered by a leader only. Its offsets are exclusive.
 func kafkaReplication(b *strings.Builder, s *moment, id uint64) {
 	p := s.nodes[id]
-	if p.state.Role != raftdiag.Leader {
+	if p.state.Role != model.Leader {
 		return
 	}
 

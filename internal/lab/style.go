@@ -14,7 +14,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog"
 )
 
@@ -67,14 +67,14 @@ func drawStyle(rng *rand.Rand, ids []uint64, _ time.Time) Style {
 type Line struct {
 	Node   uint64
 	Number int // see NodeEvent; 0 for a header
-	Kind   raftdiag.Kind
-	Event  *raftdiag.Event
+	Kind   model.Kind
+	Event  *model.Event
 	Text   string
 }
 
 // aliases returns the names that a report may use for a node.
 func (l *Style) aliases(node uint64) []string {
-	return []string{raftdiag.NodeID(node).String(), strconv.FormatUint(node, 16), l.names[node]}
+	return []string{model.NodeID(node).String(), strconv.FormatUint(node, 16), l.names[node]}
 }
 
 // Print renders the events of all nodes, preserving their order.
@@ -126,7 +126,7 @@ func (l *Style) printer(node uint64) *printer {
 
 func (p *printer) print(lines []Line, w *NodeEvent) []Line {
 	e := w.Event
-	e.Time = raftdiag.Stamp(e.Time.Time().Truncate(p.style.Grain).UnixNano())
+	e.Time = model.Stamp(e.Time.Time().Truncate(p.style.Grain).UnixNano())
 	p.buf.Reset()
 	switch p.style.Voice {
 	case "plain":
@@ -158,7 +158,7 @@ func (p *printer) print(lines []Line, w *NodeEvent) []Line {
 
 // json prints the event as another program would: keys in its own order, or
 // with spaces.
-func (p *printer) json(e *raftdiag.Event) {
+func (p *printer) json(e *model.Event) {
 	type field struct{ key, value string }
 	var fields []field
 	gjson.ParseBytes(e.AppendJSON(nil)).ForEach(func(key, value gjson.Result) bool {
@@ -213,11 +213,11 @@ func totals(lines []Line) {
 var (
 	typeField = regexp.MustCompile(`\b(type|msg_type)=(Msg\w+)`)
 	rowField  = regexp.MustCompile(`^  Message (\d+):`)
-	rustType  = map[string]raftdiag.MessageType{
-		"MsgPropose": raftdiag.MsgProp, "MsgAppend": raftdiag.MsgApp, "MsgAppendResponse": raftdiag.MsgAppResp,
-		"MsgRequestVote": raftdiag.MsgVote, "MsgRequestVoteResponse": raftdiag.MsgVoteResp, "MsgSnapshot": raftdiag.MsgSnap,
-		"MsgHeartbeatResponse": raftdiag.MsgHeartbeatResp, "MsgRequestPreVote": raftdiag.MsgPreVote,
-		"MsgRequestPreVoteResponse": raftdiag.MsgPreVoteResp,
+	rustType  = map[string]model.MessageType{
+		"MsgPropose": model.MsgProp, "MsgAppend": model.MsgApp, "MsgAppendResponse": model.MsgAppResp,
+		"MsgRequestVote": model.MsgVote, "MsgRequestVoteResponse": model.MsgVoteResp, "MsgSnapshot": model.MsgSnap,
+		"MsgHeartbeatResponse": model.MsgHeartbeatResp, "MsgRequestPreVote": model.MsgPreVote,
+		"MsgRequestPreVoteResponse": model.MsgPreVoteResp,
 	}
 )
 
@@ -229,7 +229,7 @@ func (l *Style) prefix(line Line) string {
 			key, name, _ := strings.Cut(s, "=")
 			t, ok := rustType[name]
 			if !ok {
-				if t, ok = raftdiag.MessageTypeByName(name); !ok {
+				if t, ok = model.MessageTypeByName(name); !ok {
 					return s
 				}
 			}
@@ -247,7 +247,7 @@ func (l *Style) prefix(line Line) string {
 		text = strings.Replace(text, "unstable entries=", "unstable_entries=", 1)
 	}
 
-	if l.Topics && line.Kind == raftdiag.Committed {
+	if l.Topics && line.Kind == model.Committed {
 		group := line.Event.Group
 		i := strings.LastIndexByte(group, '-')
 		text = fmt.Sprintf("Committed entries ready for application node_id=%d topic=%s partition=%s count=%d first_index=%d last_index=%d",
@@ -256,18 +256,18 @@ func (l *Style) prefix(line Line) string {
 
 	level, target := "INFO", "app::raft::replica"
 	switch line.Kind {
-	case raftdiag.SendFailed, raftdiag.StepFailed, raftdiag.StorageFailed, raftdiag.ApplyFailed:
+	case model.SendFailed, model.StepFailed, model.StorageFailed, model.ApplyFailed:
 		level, target = "ERROR", "app::raft::transport"
-	case raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Slow:
+	case model.ProposalDropped, model.ProposalTimedOut, model.Slow:
 		level = "WARN"
-	case raftdiag.Panicked:
+	case model.Panicked:
 		return text
 	}
 	return l.wrap(line.Node, line.Event.Time, level, target, text)
 }
 
 // wrap formats text as a record of the style's logger.
-func (l *Style) wrap(node uint64, when raftdiag.Stamp, level, target, text string) string {
+func (l *Style) wrap(node uint64, when model.Stamp, level, target, text string) string {
 	at := when.Time().Truncate(l.Grain)
 	layout := "2006-01-02T15:04:05.000000Z"
 	switch l.Grain {

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // depose has a node win the next term against leader 1, and send a first heartbeat.
@@ -56,62 +56,62 @@ func TestShortFailures(t *testing.T) {
 
 	for name, c := range map[string]struct {
 		play       func(*script)
-		state      raftdiag.AnswerState
+		state      model.AnswerState
 		rule, says string
 		isIdle     bool // no write precedes the play
 	}{
-		"a campaign among steady heartbeats": {state: raftdiag.Impaired, rule: "needless-election", play: func(s *script) {
+		"a campaign among steady heartbeats": {state: model.Impaired, rule: "needless-election", play: func(s *script) {
 			s.idle(40)
 			s.propose()
 			s.depose(2)
 		}},
-		"the same without a write": {state: raftdiag.Open, play: func(s *script) {
+		"the same without a write": {state: model.Open, play: func(s *script) {
 			s.idle(40)
 			s.depose(2)
 		}},
-		"the same in a test that never writes": {state: raftdiag.Impaired, rule: "needless-election", isIdle: true, play: func(s *script) {
+		"the same in a test that never writes": {state: model.Impaired, rule: "needless-election", isIdle: true, play: func(s *script) {
 			s.idle(40)
 			s.depose(2)
 		}},
-		"a campaign after three fast heartbeats": {state: raftdiag.Impaired, rule: "needless-election", play: afterTimeout(4 * scriptBeat)},
-		"the heartbeats are near the timeout":    {state: raftdiag.Open, play: afterTimeout(2 * scriptBeat)},
-		"a timer fires as a late heartbeat arrives": {state: raftdiag.Open, play: func(s *script) {
+		"a campaign after three fast heartbeats": {state: model.Impaired, rule: "needless-election", play: afterTimeout(4 * scriptBeat)},
+		"the heartbeats are near the timeout":    {state: model.Open, play: afterTimeout(2 * scriptBeat)},
+		"a timer fires as a late heartbeat arrives": {state: model.Open, play: func(s *script) {
 			s.idle(40)
 			pause(s)
 			s.idle(1)
 			s.propose()
 			s.depose(2)
 		}},
-		"a transfer of leadership": {state: raftdiag.Open, play: func(s *script) {
+		"a transfer of leadership": {state: model.Open, play: func(s *script) {
 			s.idle(40)
 			s.propose()
 			s.deliver(1, 2, "type=TimeoutNow term=1")
 			s.depose(2)
 		}},
-		"a pre-vote from before the last heartbeat": {state: raftdiag.Impaired, rule: "needless-election", says: "on a pre-vote",
+		"a pre-vote from before the last heartbeat": {state: model.Impaired, rule: "needless-election", says: "on a pre-vote",
 			play: func(s *script) {
 				pause(s)
 				s.preVote(2, func() { s.idle(1) })
 				s.propose()
 				s.depose(2)
 			}},
-		"a pre-vote without a heartbeat": {state: raftdiag.Open, play: func(s *script) {
+		"a pre-vote without a heartbeat": {state: model.Open, play: func(s *script) {
 			pause(s)
 			s.preVote(2, func() {})
 			s.propose()
 			s.depose(2)
 		}},
-		"leaders keep changing":    {play: changeLeaders(4), isIdle: true, state: raftdiag.Impaired, says: "and had 4 leaders"},
-		"the leader changes twice": {play: changeLeaders(3), isIdle: true, state: raftdiag.Open},
-		"the leaders have settled": {state: raftdiag.Open, isIdle: true, play: func(s *script) {
+		"leaders keep changing":    {play: changeLeaders(4), isIdle: true, state: model.Impaired, says: "and had 4 leaders"},
+		"the leader changes twice": {play: changeLeaders(3), isIdle: true, state: model.Open},
+		"the leaders have settled": {state: model.Open, isIdle: true, play: func(s *script) {
 			changeLeaders(4)(s)
 			s.idle(15)
 		}},
-		"writes commit under changing leaders": {state: raftdiag.Open, isIdle: true, play: func(s *script) {
+		"writes commit under changing leaders": {state: model.Open, isIdle: true, play: func(s *script) {
 			changeLeaders(4)(s)
 			s.serve(1)
 		}},
-		"a stalled leader is deposed at the end": {state: raftdiag.Down, rule: "request-unanswered", play: func(s *script) {
+		"a stalled leader is deposed at the end": {state: model.Down, rule: "request-unanswered", play: func(s *script) {
 			s.propose()
 			for range 7 {
 				s.now += scriptBeat
@@ -137,7 +137,7 @@ func TestShortFailures(t *testing.T) {
 			if says := fmt.Sprint(a.Headline, a.Because); a.State != c.state || rule != c.rule || !strings.Contains(says, c.says) {
 				t.Errorf("%s by the rule %q: %s", a.State, rule, says)
 			}
-			if a := answerOnTest(t, output, raftdiag.TestRun{Outcome: raftdiag.TestPassed}); a.State == raftdiag.Impaired {
+			if a := answerOnTest(t, output, model.TestRun{Outcome: model.TestPassed}); a.State == model.Impaired {
 				t.Errorf("if it passes: %s", a.Headline)
 			}
 		})
@@ -167,7 +167,7 @@ func TestCampaignOfStoppedInstance(t *testing.T) {
 		s.deliver(3, 2, "type=RequestVote term=2 last_log_index=2 last_log_term=1")
 		s.deliver(2, 3, "type=RequestVoteReply term=2 granted=true")
 
-		if a := answerOnTest(t, s.tearDown(), raftdiag.TestRun{Outcome: raftdiag.TestPassed}); a.Unsafe != c.isUnsafe {
+		if a := answerOnTest(t, s.tearDown(), model.TestRun{Outcome: model.TestPassed}); a.Unsafe != c.isUnsafe {
 			t.Errorf("%s: %s", name, a.Headline)
 		}
 	}

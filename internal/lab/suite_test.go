@@ -9,19 +9,19 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func answerOnTest(t *testing.T, output []byte, run raftdiag.TestRun) *raftdiag.Answer {
+func answerOnTest(t *testing.T, output []byte, run model.TestRun) *model.Answer {
 	return answerOnTestFiles(t, []statementlog.File{{Name: "test.log", Data: output}}, run)
 }
 
-func answerOnTestFiles(t *testing.T, files []statementlog.File, run raftdiag.TestRun) *raftdiag.Answer {
+func answerOnTestFiles(t *testing.T, files []statementlog.File, run model.TestRun) *model.Answer {
 	dir := t.TempDir()
 	for _, f := range files {
 		if err := os.WriteFile(filepath.Join(dir, f.Name), f.Data, 0o600); err != nil {
@@ -36,8 +36,8 @@ func answerOnTestFiles(t *testing.T, files []statementlog.File, run raftdiag.Tes
 	return r.Answer
 }
 
-func failedWith(message string) raftdiag.TestRun {
-	return raftdiag.TestRun{Name: "TestA", Outcome: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: message}}
+func failedWith(message string) model.TestRun {
+	return model.TestRun{Name: "TestA", Outcome: model.TestFailed, Failure: &model.TestFailure{Message: message}}
 }
 
 // A correct program is not blamed for the faults of its test, or for the late lines of its stopped instances and of the previous test.
@@ -48,14 +48,14 @@ func TestCorrectSuites(t *testing.T) {
 		c := paperraft.DrawTest(2*seed + 1)
 		output := suite.Run(c, "")
 
-		a := answerOnTest(t, output, raftdiag.TestRun{Outcome: raftdiag.TestPassed})
-		if a.Unsafe || a.State != raftdiag.Fine {
+		a := answerOnTest(t, output, model.TestRun{Outcome: model.TestPassed})
+		if a.Unsafe || a.State != model.Fine {
 			t.Errorf("passed: %s: %s %s\n%v", a.State, a.Headline, a.Detail, c)
 		}
 
 		a = answerOnTest(t, output, failedWith("wrong value"))
 		isBlamed := a.Unsafe || len(a.Deviations) > 0
-		if isBlamed || a.State != raftdiag.Open && (a.State != raftdiag.Down || hasServed(paperraft.Simulate(c))) {
+		if isBlamed || a.State != model.Open && (a.State != model.Down || hasServed(paperraft.Simulate(c))) {
 			t.Errorf("failed: %s: %s %s %s\n%v", a.State, a.Headline, a.Because, a.Detail, c)
 		}
 	})
@@ -74,7 +74,7 @@ func TestBugsInFailedTests(t *testing.T) {
 		t.Run(string(bug.Rule), func(t *testing.T) {
 			run := ordinary.RunPlain(bug, true)
 			a := answerOnTestFiles(t, run.Files(), failedWith("gave up"))
-			if !run.Grade(a).NamesRule && run.Grade(answerOnTestFiles(t, run.Files(), raftdiag.TestRun{})).NamesRule {
+			if !run.Grade(a).NamesRule && run.Grade(answerOnTestFiles(t, run.Files(), model.TestRun{})).NamesRule {
 				t.Error(describeBugRun(run, a))
 			}
 		})
@@ -177,18 +177,18 @@ func TestFailedTests(t *testing.T) {
 	for name, c := range map[string]struct {
 		play       func(*script)
 		message    string
-		state      raftdiag.AnswerState
+		state      model.AnswerState
 		rule, says string
 	}{
-		"one write is not applied": {play: unapplied(8), state: raftdiag.Impaired, rule: "no-apply"},
-		"the test does not wait":   {play: unapplied(2), state: raftdiag.Open, says: "do not show why"},
-		"the test saw no stall": {play: unapplied(8), message: "got index 4 but expected 3", state: raftdiag.Open,
+		"one write is not applied": {play: unapplied(8), state: model.Impaired, rule: "no-apply"},
+		"the test does not wait":   {play: unapplied(2), state: model.Open, says: "do not show why"},
+		"the test saw no stall": {play: unapplied(8), message: "got index 4 but expected 3", state: model.Open,
 			says: "a proposal returns"},
-		"one commit is not learned": {state: raftdiag.Impaired, rule: "commit-not-learned", play: func(s *script) {
+		"one commit is not learned": {state: model.Impaired, rule: "commit-not-learned", play: func(s *script) {
 			s.commitOnLeader()
 			s.idle(10)
 		}},
-		"a follower rejects what it has": {state: raftdiag.Impaired, rule: "match-rejected", play: func(s *script) {
+		"a follower rejects what it has": {state: model.Impaired, rule: "match-rejected", play: func(s *script) {
 			s.followers = []int{2}
 			for range 10 {
 				s.idle(1)
@@ -196,17 +196,17 @@ func TestFailedTests(t *testing.T) {
 				s.deliver(3, 1, "type=AppendEntriesReply term=1 success=false")
 			}
 		}},
-		"a follower is cut off": {state: raftdiag.Open, says: "do not show why", play: func(s *script) {
+		"a follower is cut off": {state: model.Open, says: "do not show why", play: func(s *script) {
 			for range 6 {
 				s.cutOff(3, 3)
 				s.serve(1)
 			}
 		}},
-		"no commit beside a follower that is cut off": {state: raftdiag.Down, rule: "no-commit", play: func(s *script) {
+		"no commit beside a follower that is cut off": {state: model.Down, rule: "no-commit", play: func(s *script) {
 			s.cutOff(3, 3)
 			s.stall(1, func() { s.cutOff(12, 3) })
 		}},
-		"no leader lasts": {state: raftdiag.Down, says: "are a majority, and 6 leaders in a row", play: func(s *script) {
+		"no leader lasts": {state: model.Down, says: "are a majority, and 6 leaders in a row", play: func(s *script) {
 			s.log(3, "stopping node", "")
 			s.followers = []int{2}
 			s.log(2, "proposing", "")
@@ -216,7 +216,7 @@ func TestFailedTests(t *testing.T) {
 				s.log(1, "role changed", "role=leader term=%d", s.term)
 			}
 		}},
-		"the majority is between two leaders": {state: raftdiag.Open, play: func(s *script) {
+		"the majority is between two leaders": {state: model.Open, play: func(s *script) {
 			isolated(s)
 			s.deliver(2, 3, "type=RequestVote term=2 last_log_index=2 last_log_term=1")
 			s.deliver(3, 2, "type=RequestVoteReply term=2 granted=true")
@@ -225,16 +225,16 @@ func TestFailedTests(t *testing.T) {
 			s.log(2, "role changed", "role=follower term=3")
 			s.cutOff(1, 2, 3)
 		}},
-		"a partition has healed": {state: raftdiag.Open, says: "do not show why", play: func(s *script) {
+		"a partition has healed": {state: model.Open, says: "do not show why", play: func(s *script) {
 			isolated(s)
 			s.cutOff(0)
 			s.replicate(s.last)
 			s.commitTo(s.last)
 			s.serve(2)
 		}},
-		"the majority does not campaign": {play: isolated, state: raftdiag.Down, rule: "no-campaign", says: "2 and 3 are a majority"},
-		"no majority is connected":       {play: allApart, state: raftdiag.Down, says: "may drop these messages"},
-		"a timeout without a stall": {play: func(*script) {}, message: "panic: test timed out after 9s", state: raftdiag.Open,
+		"the majority does not campaign": {play: isolated, state: model.Down, rule: "no-campaign", says: "2 and 3 are a majority"},
+		"no majority is connected":       {play: allApart, state: model.Down, says: "may drop these messages"},
+		"a timeout without a stall": {play: func(*script) {}, message: "panic: test timed out after 9s", state: model.Open,
 			says: "The test timed out"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -249,7 +249,7 @@ func TestFailedTests(t *testing.T) {
 			if says := fmt.Sprint(a.Headline, a.Detail, a.Steps); a.State != c.state || rule != c.rule || !strings.Contains(says, c.says) {
 				t.Errorf("%s by the rule %q: %s", a.State, rule, says)
 			}
-			if a := answerOnTest(t, output, raftdiag.TestRun{Outcome: raftdiag.TestPassed}); a.State != raftdiag.Fine {
+			if a := answerOnTest(t, output, model.TestRun{Outcome: model.TestPassed}); a.State != model.Fine {
 				t.Errorf("if it passes: %s: %s", a.State, a.Headline)
 			}
 		})

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A thin style describes an application that logs less than raftlog. It omits kinds of lines and fields consistently, as
@@ -20,7 +20,7 @@ type thin struct {
 	leaderOnly    bool // only the leader logs its sends
 	errorsOnly    bool // only states, warnings and errors
 	omittedKinds  []string
-	omittedFields raftdiag.Field
+	omittedFields model.Field
 }
 
 func drawThin(rng *rand.Rand) thin {
@@ -39,7 +39,7 @@ func drawThin(rng *rand.Rand) thin {
 			[]string{"committed", "entry"})
 	}
 	if rng.IntN(4) == 0 {
-		t.omittedFields = pick(rng, raftdiag.HasLogTerm, raftdiag.HasCommit, raftdiag.HasLogTerm|raftdiag.HasCommit)
+		t.omittedFields = pick(rng, model.HasLogTerm, model.HasCommit, model.HasLogTerm|model.HasCommit)
 	}
 	return t
 }
@@ -47,10 +47,10 @@ func drawThin(rng *rand.Rand) thin {
 // thinned removes the events and fields that a random thin style omits.
 func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 	t := drawThin(rng)
-	roles := map[string]raftdiag.Role{} // by node and group
+	roles := map[string]model.Role{} // by node and group
 	events = slices.DeleteFunc(events, func(w NodeEvent) bool {
-		key := raftdiag.NodeID(w.Node).String() + " " + w.Group
-		if w.Kind == raftdiag.State {
+		key := model.NodeID(w.Node).String() + " " + w.Group
+		if w.Kind == model.State {
 			roles[key] = w.Role
 		}
 		return !t.prints(&w.Event, roles[key])
@@ -58,7 +58,7 @@ func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 
 	for i := range events {
 		switch events[i].Kind {
-		case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver:
+		case model.Sent, model.Received, model.HandedOver:
 			events[i].Set &^= t.omittedFields
 		}
 	}
@@ -66,23 +66,23 @@ func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
 }
 
 // prints reports whether a node with the given role logs the event.
-func (t *thin) prints(e *raftdiag.Event, role raftdiag.Role) bool {
-	isBelowLevel := t.errorsOnly && e.Kind != raftdiag.State && !survivesLevelFilter(e.Kind)
+func (t *thin) prints(e *model.Event, role model.Role) bool {
+	isBelowLevel := t.errorsOnly && e.Kind != model.State && !survivesLevelFilter(e.Kind)
 	if isBelowLevel || slices.Contains(t.omittedKinds, e.Kind.String()) {
 		return false
 	}
 
 	switch e.Kind {
-	case raftdiag.Sent, raftdiag.Received, raftdiag.HandedOver:
-		printsType := t.heartbeats || e.Type != raftdiag.MsgHeartbeat && e.Type != raftdiag.MsgHeartbeatResp
-		printsKind := t.handover || e.Kind != raftdiag.HandedOver
-		printsInRole := !t.leaderOnly || e.Kind == raftdiag.Received || role == raftdiag.Leader
+	case model.Sent, model.Received, model.HandedOver:
+		printsType := t.heartbeats || e.Type != model.MsgHeartbeat && e.Type != model.MsgHeartbeatResp
+		printsKind := t.handover || e.Kind != model.HandedOver
+		printsInRole := !t.leaderOnly || e.Kind == model.Received || role == model.Leader
 		return printsType && printsKind && printsInRole
-	case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
+	case model.Proposing, model.Proposed, model.Waiting, model.Replied, model.ProposalDropped, model.ProposalTimedOut:
 		return t.proposals
-	case raftdiag.Ready:
+	case model.Ready:
 		return t.ready
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		return t.ownProgress || e.Peer != e.Node
 	}
 	return true

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -243,7 +243,7 @@ func (r *Run) pairs(m *Scorecard, files []File, found []Pair) {
 		}
 	}
 
-	resolve := func(p raftdiag.Position) lineID {
+	resolve := func(p model.Position) lineID {
 		lines := at[p.Source]
 		if p.Line < 1 || int(p.Line) > len(lines) {
 			return lineID{}
@@ -268,7 +268,7 @@ func (r *Run) pairs(m *Scorecard, files []File, found []Pair) {
 }
 
 // clocks counts the reported clock intervals that contain the true offset.
-func (r *Run) clocks(m *Scorecard, report *raftdiag.Report) {
+func (r *Run) clocks(m *Scorecard, report *model.Report) {
 	if report == nil || m.Damage != "none" {
 		return
 	}
@@ -308,7 +308,7 @@ func (r *Run) clocks(m *Scorecard, report *raftdiag.Report) {
 
 func (r *Run) id(s string) (uint64, bool) {
 	for _, id := range r.Config.IDs {
-		if raftdiag.NodeID(id).String() == s {
+		if model.NodeID(id).String() == s {
 			return id, true
 		}
 	}

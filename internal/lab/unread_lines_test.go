@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // loseReplies makes writes whose replies are sent and never received. Some nodes log a line in unknown words after each reply.
@@ -23,10 +23,10 @@ func loseReplies(noisy ...int) func(*script) {
 // Only votes show that the leader logs what it receives. Unread lines withdraw that trust only if they could be the missing receipts.
 func TestUnreadLinesBesideLostReplies(t *testing.T) {
 	runScripts(t, []scriptCase{
-		{name: "none", state: raftdiag.Down, says: "H3 no delivery", play: loseReplies()},
-		{name: "on a follower", state: raftdiag.Down, says: "H3 no delivery", play: loseReplies(2)},
-		{name: "on all nodes", state: raftdiag.Down, says: "H3 no delivery", play: loseReplies(1, 2, 3)},
-		{name: "twice as many on the leader", state: raftdiag.Down, says: "H3 no delivery", play: loseReplies(1, 1)},
-		{name: "as many on the leader", state: raftdiag.Down, says: "do not show at which stage", play: loseReplies(1)},
+		{name: "none", state: model.Down, says: "H3 no delivery", play: loseReplies()},
+		{name: "on a follower", state: model.Down, says: "H3 no delivery", play: loseReplies(2)},
+		{name: "on all nodes", state: model.Down, says: "H3 no delivery", play: loseReplies(1, 2, 3)},
+		{name: "twice as many on the leader", state: model.Down, says: "H3 no delivery", play: loseReplies(1, 1)},
+		{name: "as many on the leader", state: model.Down, says: "do not show at which stage", play: loseReplies(1)},
 	})
 }

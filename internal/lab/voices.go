@@ -8,8 +8,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // VoiceDamages returns the damages that render a run in the voices cluster.Transport and cluster.Mixed. Each is named after
@@ -34,9 +34,9 @@ func (r *Run) printTransport(rng *rand.Rand) (*Style, []Line) {
 
 	p := &libraryPrinter{run: r, style: libraryStyle{form: pick(rng, forms...), group: "group"}}
 	for _, h := range r.Transport {
-		kind := raftdiag.NoKind
+		kind := model.NoKind
 		if strings.HasPrefix(h.Text, "send ") {
-			kind = raftdiag.HandedOver
+			kind = model.HandedOver
 		}
 		p.print(h.Node, kind, h.Time, h.Level, h.Group, "app", h.Text)
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A VoiceScore counts the diagnoses of runs that were printed in one voice.
@@ -30,7 +30,7 @@ func (t *Tally) ScoreVoice(v cluster.Voice) VoiceScore {
 		if m.ExpectHealthy {
 			s.Healthy++
 			count(&s.FalseAlarms, m.Grade == Wrong)
-			count(&s.Undecided, m.Verdict == string(raftdiag.Undecided))
+			count(&s.Undecided, m.Verdict == string(model.Undecided))
 			continue
 		}
 

@@ -6,7 +6,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog/internal/eventlog"
 )
 
@@ -51,7 +51,7 @@ func (l *Log) Waiting(index uint64) { l.log().Waiting(index) }
 
 // ProposalTimedOut logs that a client stopped waiting for its entry. index is 0 if unknown.
 func (l *Log) ProposalTimedOut(index uint64, waited time.Duration) {
-	l.log().Waited(raftdiag.ProposalTimedOut, index, waited)
+	l.log().Waited(model.ProposalTimedOut, index, waited)
 }
 
 // Applied logs that the state machine has applied all entries up to index, count of them in this batch.
@@ -59,7 +59,7 @@ func (l *Log) Applied(index uint64, count int) { l.log().Applied(index, count) }
 
 // Replied logs that the client waiting for the entry at index was notified. Call it when the waiter is woken.
 func (l *Log) Replied(index uint64, waited time.Duration) {
-	l.log().Waited(raftdiag.Replied, index, waited)
+	l.log().Waited(model.Replied, index, waited)
 }
 
 // ApplyFailed logs that the state machine failed to apply the entry at index.

@@ -5,14 +5,14 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"go.etcd.io/raft/v3/tracker"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/raftlog/internal/eventlog"
 )
 
 // message leaves out payloads and contexts: they are never looked at.
 func message(m *raftpb.Message) eventlog.Message {
 	out := eventlog.Message{
-		Type: raftdiag.MessageType(m.GetType()), From: m.GetFrom(), To: m.GetTo(), Term: m.GetTerm(), LogTerm: m.GetLogTerm(),
+		Type: model.MessageType(m.GetType()), From: m.GetFrom(), To: m.GetTo(), Term: m.GetTerm(), LogTerm: m.GetLogTerm(),
 		Index: m.GetIndex(), Commit: m.GetCommit(), Reject: m.GetReject(), RejectHint: m.GetRejectHint(), Entries: len(m.GetEntries()),
 	}
 
@@ -54,7 +54,7 @@ func fillReady(out *eventlog.Ready, rd *raft.Ready) {
 
 	for _, e := range rd.CommittedEntries {
 		out.Committed = append(out.Committed, eventlog.Entry{
-			Index: e.GetIndex(), Term: e.GetTerm(), Type: raftdiag.EntryType(e.GetType()), Size: len(e.GetData()),
+			Index: e.GetIndex(), Term: e.GetTerm(), Type: model.EntryType(e.GetType()), Size: len(e.GetData()),
 		})
 	}
 
@@ -92,32 +92,32 @@ func fillStatus(out *eventlog.Status, st *raft.Status) {
 	}
 }
 
-func confState(cs *raftpb.ConfState) *raftdiag.Config {
+func confState(cs *raftpb.ConfState) *model.Config {
 	return eventlog.Config(cs.GetVoters(), cs.GetVotersOutgoing(), cs.GetLearners(), cs.GetLearnersNext(), cs.GetAutoLeave())
 }
 
-func role(s raft.StateType) raftdiag.Role {
+func role(s raft.StateType) model.Role {
 	switch s {
 	case raft.StateFollower:
-		return raftdiag.Follower
+		return model.Follower
 	case raft.StatePreCandidate:
-		return raftdiag.PreCandidate
+		return model.PreCandidate
 	case raft.StateCandidate:
-		return raftdiag.Candidate
+		return model.Candidate
 	case raft.StateLeader:
-		return raftdiag.Leader
+		return model.Leader
 	}
-	return raftdiag.UnknownRole
+	return model.UnknownRole
 }
 
-func progressState(s tracker.StateType) raftdiag.ProgressState {
+func progressState(s tracker.StateType) model.ProgressState {
 	switch s {
 	case tracker.StateProbe:
-		return raftdiag.Probe
+		return model.Probe
 	case tracker.StateReplicate:
-		return raftdiag.Replicate
+		return model.Replicate
 	case tracker.StateSnapshot:
-		return raftdiag.Snapshot
+		return model.Snapshot
 	}
-	return raftdiag.UnknownProgress
+	return model.UnknownProgress
 }

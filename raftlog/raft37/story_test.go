@@ -14,7 +14,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/protobuf/proto"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The same scenario gives the same events on each Raft release. The expected events are those of the v3.6 package.
@@ -76,10 +76,10 @@ func TestSameLines(t *testing.T) {
 }
 
 // A keeper is a Sink that keeps copies of events.
-type keeper struct{ events []raftdiag.Event }
+type keeper struct{ events []model.Event }
 
-func (k *keeper) Enabled() bool          { return true }
-func (k *keeper) Emit(e *raftdiag.Event) { k.events = append(k.events, *e) }
+func (k *keeper) Enabled() bool       { return true }
+func (k *keeper) Emit(e *model.Event) { k.events = append(k.events, *e) }
 
 func must(t testing.TB, err error) {
 	t.Helper()

@@ -20,7 +20,7 @@
 //			return nil
 //		}
 //
-//		found := cause{causes.Overloaded, []raftdiag.NodeID{l.Node}, "node 1 is late, 3 times", in.quote(late[0], "the first time")}
+//		found := cause{causes.Overloaded, []model.NodeID{l.Node}, "node 1 is late, 3 times", in.quote(late[0], "the first time")}
 //		return one(in.newDegraded(late[0], []cause{found}, "node 1 cannot keep up"))
 //	}
 //

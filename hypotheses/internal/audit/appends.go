@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -91,15 +91,15 @@ func (n *node) follow(l *line, k *link) {
 	if n.reign != nil && l.From != n.id && (l.term() >= n.reign.term || l.term() == unknown) {
 		n.reign = nil
 	}
-	if l.Type != raftdiag.MsgSnap && l.commit() == unknown {
+	if l.Type != model.MsgSnap && l.commit() == unknown {
 		n.mayBeTold = true
 	}
-	if l.Type == raftdiag.MsgHeartbeat {
+	if l.Type == model.MsgHeartbeat {
 		return
 	}
 
 	end, o := n.mostEnd(l), &k.appends
-	if l.Type == raftdiag.MsgApp && o.count == 0 && l.entries() > 0 {
+	if l.Type == model.MsgApp && o.count == 0 && l.entries() > 0 {
 		n.checkUnconfirmed(l.at, l.index()+1, l.commit())
 	}
 	if o.count == 0 {
@@ -117,7 +117,7 @@ func (n *node) follow(l *line, k *link) {
 	o.leastEnd, o.mostEnd = min(o.leastEnd, l.leastEnd()), max(o.mostEnd, end)
 	o.leastTerm, o.mostTerm = min(o.leastTerm, l.term()), max(o.mostTerm, orUnbounded(l.term()))
 
-	if l.Type == raftdiag.MsgSnap {
+	if l.Type == model.MsgSnap {
 		o.first.previous = unknown
 		n.forgetLog()
 		n.told.raise(end, l.at)
@@ -227,7 +227,7 @@ func (n *node) leastLog() entry {
 	switch {
 	case n.stored.at.OK():
 		return n.stored
-	case n.lane.Shows(raftdiag.Ready) > 0 || !n.showsReceivedAppends: // a library compares with its storage, which may lag
+	case n.lane.Shows(model.Ready) > 0 || !n.showsReceivedAppends: // a library compares with its storage, which may lag
 		return entry{}
 	case n.tail.at.OK() && n.mostLogTerm == n.tail.term && n.ledCommit.value >= n.tail.first:
 		return entry{n.tail.term, min(n.tail.index, n.ledCommit.value-n.commitSlack()), n.ledCommit.at} // later proposals may not be stored yet
@@ -258,10 +258,10 @@ func (n *node) isPaired(reply timeline.Proof) bool {
 }
 
 // findOutrun returns the position of the first reply to a peer for which there is no receipt.
-func (n *node) findOutrun(peer raftdiag.NodeID) int {
-	appends := n.lane.Receives(timeline.Channel{From: peer, To: n.id, Type: raftdiag.MsgApp})
-	snapshots := n.lane.Receives(timeline.Channel{From: peer, To: n.id, Type: raftdiag.MsgSnap})
-	for _, reply := range n.lane.Sends(timeline.Channel{From: n.id, To: peer, Type: raftdiag.MsgAppResp}) {
+func (n *node) findOutrun(peer model.NodeID) int {
+	appends := n.lane.Receives(timeline.Channel{From: peer, To: n.id, Type: model.MsgApp})
+	snapshots := n.lane.Receives(timeline.Channel{From: peer, To: n.id, Type: model.MsgSnap})
+	for _, reply := range n.lane.Sends(timeline.Channel{From: n.id, To: peer, Type: model.MsgAppResp}) {
 		switch {
 		case len(appends) > 0 && appends[0] < reply:
 			appends = appends[1:]
@@ -282,7 +282,7 @@ func (n *node) isCertain(reply timeline.Proof) bool {
 func (n *node) checkOldTerm(reply *line, q *request) {
 	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything. So may the
 	// reply to a blank heartbeat.
-	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, raftdiag.MsgHeartbeat) || n.findNumbering().hasBlankBeats
+	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, model.MsgHeartbeat) || n.findNumbering().hasBlankBeats
 	mayOnlyInform := reply.term() != q.term && (reply.index() == 0 || reply.index() == unknown && isLikeEtcd)
 	if mayOnlyInform || q.term <= 0 || !n.showsStarts || !n.isCertain(reply.at) {
 		return

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -94,7 +94,7 @@ func (n *node) commitTo(l *line, commit int64) {
 
 	// Two threads may log their commits in the wrong order, with no message between them.
 	was := n.committed
-	hasFallen := l.Kind == raftdiag.Committed && commit < was.value && n.lastMessage > was.at.I
+	hasFallen := l.Kind == model.Committed && commit < was.value && n.lastMessage > was.at.I
 	if hasFallen && n.isComparable(was, l) {
 		n.blame(CommitLowered, l.at, n.term.value, fmt.Sprintf("node %s lowered its commit index from %d to %d", n.id, was.value, commit),
 			mark(was.at, ""), mark(l.at, "should be at least %d", was.value))
@@ -129,7 +129,7 @@ func (n *node) checkUnconfirmed(at timeline.Proof, lacksFrom, leaderCommit int64
 	}
 
 	n.unconfirmed = sighting{}
-	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, raftdiag.MsgAppResp) > 0 && n.isComplete(n.lane, n.Begin, at.I) {
+	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, model.MsgAppResp) > 0 && n.isComplete(n.lane, n.Begin, at.I) {
 		n.blame(CommitUnconfirmed, early.at, n.term.value,
 			fmt.Sprintf("node %s committed entry %d, but a leader had confirmed its log only up to %d", n.id, early.value, n.confirmed),
 			mark(early.at, "should be at most %d", n.confirmed), mark(at, "it lacks the leader's entry %d", early.value))
@@ -180,7 +180,7 @@ func (n *node) showsUncommitted(index int64, i int) bool {
 
 	var next line
 	for _, k := range n.links {
-		sends := n.lane.Sends(timeline.Channel{From: n.id, To: k.peer, Type: raftdiag.MsgApp})
+		sends := n.lane.Sends(timeline.Channel{From: n.id, To: k.peer, Type: model.MsgApp})
 		if at, _ := slices.BinarySearch(sends, int32(i)); at < len(sends) {
 			next.read(n.lane.Proof(int(sends[at])))
 			return next.commit() != unknown && next.commit() < index
@@ -264,7 +264,7 @@ func (n *node) checkTold(l *line, index int64) {
 // showsEachCommit reports whether the node logs the heartbeats, which may be all that carries a commit index. One that is logged as
 // an append full of zeros may carry it too.
 func (n *node) showsEachCommit() bool {
-	if n.lane.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0 {
+	if n.lane.Prints(timeline.In, model.MsgHeartbeat) > 0 {
 		return true
 	}
 	return !n.IsOnLibrary && n.findNumbering().showsEmptyAppends && !n.findNumbering().hasBlankBeats
@@ -297,14 +297,14 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 }
 
 func (n *node) reportSkip(broken *Invariant, l *line, ahead sighting) {
-	n.report(Breach{Invariant: broken, Nodes: []raftdiag.NodeID{n.id}, At: ahead.at, Term: raftdiag.Term(n.term.value), isConclusive: true,
+	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{n.id}, At: ahead.at, Term: model.Term(n.term.value), isConclusive: true,
 		Says: fmt.Sprintf("node %s applied entry %d before entry %d", n.id, ahead.value, l.Index),
 		Lines: []Mark{mark(n.skipped.at, "entry %d is applied", n.skipped.value), mark(ahead.at, "then entry %d", ahead.value),
 			mark(l.at, "and only then entry %d", l.Index)}})
 }
 
 func (n *node) reportRepeat(broken *Invariant, l *line, was sighting) {
-	b := Breach{Invariant: broken, Nodes: []raftdiag.NodeID{n.id}, At: l.at, Term: raftdiag.Term(max(n.term.value, 0)),
+	b := Breach{Invariant: broken, Nodes: []model.NodeID{n.id}, At: l.at, Term: model.Term(max(n.term.value, 0)),
 		Says:  fmt.Sprintf("node %s applied entry %d when it had already applied up to %d", n.id, l.Index, was.value),
 		Lines: []Mark{mark(was.at, ""), mark(l.at, "should be %d", was.value+1)}}
 

@@ -5,20 +5,20 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Breach is the first occurrence of a broken invariant on some nodes.
 type Breach struct {
 	*Invariant
-	Nodes []raftdiag.NodeID
+	Nodes []model.NodeID
 	At    timeline.Proof // the line that breaks it
-	Term  raftdiag.Term  // in which it happened; 0 if that is unknown
+	Term  model.Term     // in which it happened; 0 if that is unknown
 	Life  int
 	Says  string // a clause
 	Lines []Mark
@@ -35,9 +35,9 @@ type Breach struct {
 
 	step string // replaces that of the invariant, if set
 
-	firstTerm raftdiag.Term // of the entries that a harm is about, so that its cause is no older; 0 if that is unknown
+	firstTerm model.Term // of the entries that a harm is about, so that its cause is no older; 0 if that is unknown
 
-	lastTerm raftdiag.Term // the later of those terms, for two commands
+	lastTerm model.Term // the later of those terms, for two commands
 
 	precedesElections bool // so no other breach has caused it
 	isConclusive      bool // threads that log out of order cannot imitate it, so it need not repeat
@@ -65,11 +65,11 @@ type Result struct {
 	IsOnLibrary bool
 
 	// LoneLeaders lead the same term without common voters. That breaks no invariant: they are separate clusters.
-	LoneLeaders map[raftdiag.NodeID]timeline.Proof
+	LoneLeaders map[model.NodeID]timeline.Proof
 
 	timeline *timeline.Timeline
-	lastHeld map[raftdiag.NodeID]entry // what each node had acknowledged at the end, if another life follows
-	reigns   []*reign                  // by term, once all logs are read
+	lastHeld map[model.NodeID]entry // what each node had acknowledged at the end, if another life follows
+	reigns   []*reign               // by term, once all logs are read
 }
 
 // A run is the state of one audit.
@@ -102,7 +102,7 @@ type run struct {
 // An accusation identifies a breach.
 type accusation struct {
 	*Invariant
-	node, other raftdiag.NodeID
+	node, other model.NodeID
 }
 
 // Run audits one life of a group. previous is the audit of the life before, or nil.
@@ -183,7 +183,7 @@ func (r *run) report(b Breach) {
 
 // blame reports a breach of the node that logged at.
 func (r *run) blame(broken *Invariant, at timeline.Proof, term int64, says string, lines ...Mark) {
-	r.report(Breach{Invariant: broken, Nodes: []raftdiag.NodeID{at.Lane.Node}, At: at, Term: raftdiag.Term(max(term, 0)), Says: says,
+	r.report(Breach{Invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Says: says,
 		Lines: lines})
 }
 

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // EarlyAnswer is broken where a write succeeds before a majority has accepted it:
@@ -40,7 +40,7 @@ var ReplacedAnswer = &Invariant{
 		Step:  checkEntry,
 		Paper: "section 8",
 	},
-	Needs: stage.Proposals | stage.NewEntries | stage.ResultIndexes, Certainty: raftdiag.Likely, OnLibrary: checkEntry,
+	Needs: stage.Proposals | stage.NewEntries | stage.ResultIndexes, Certainty: model.Likely, OnLibrary: checkEntry,
 }
 
 const checkEntry = "Before answering a waiting client, check that the applied entry has the term or the request ID of its proposal"
@@ -71,12 +71,12 @@ func (n *node) answerClient(l *line) {
 func (n *node) answerLate(l *line) {
 	// An error without an index directly after a write is its refusal.
 	g, index := n.lastReign, l.index()
-	if index == unknown && n.laterWrites > 0 && n.lane.Event(l.at.I-1).Kind == raftdiag.Proposing {
+	if index == unknown && n.laterWrites > 0 && n.lane.Event(l.at.I-1).Kind == model.Proposing {
 		n.laterWrites--
 	}
 
 	isSuccess := l.Text == "" && index != unknown
-	if g == nil || !isSuccess || n.laterWrites > 0 || n.lane.Shows(raftdiag.Proposing) == 0 {
+	if g == nil || !isSuccess || n.laterWrites > 0 || n.lane.Shows(model.Proposing) == 0 {
 		return
 	}
 	if proposal := n.proposals[index%recentWrites]; proposal.value == index && proposal.at.I >= g.begin && index > g.lateAnswer.value {

@@ -6,11 +6,11 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -48,7 +48,7 @@ type campaign struct {
 	ballot      ballot
 	isFromStart bool // earlier lines show that none of it is cut off
 
-	asked, granted, refused []raftdiag.NodeID
+	asked, granted, refused []model.NodeID
 
 	// These are what the candidate's other lines show of its log.
 	least       entry
@@ -56,7 +56,7 @@ type campaign struct {
 	isEmpty     bool
 }
 
-func addNode(nodes *[]raftdiag.NodeID, n raftdiag.NodeID) {
+func addNode(nodes *[]model.NodeID, n model.NodeID) {
 	if !slices.Contains(*nodes, n) {
 		*nodes = append(*nodes, n)
 	}
@@ -96,7 +96,7 @@ func (n *node) askForVote(l *line, k *link) {
 	}
 
 	// A thread that builds its request late may read a term that the node has since adopted from another. That is no vote.
-	if b.term > max(n.heardTerm, n.lastVote.value) && c.isFromStart && n.logs(timeline.In, raftdiag.MsgVoteResp) {
+	if b.term > max(n.heardTerm, n.lastVote.value) && c.isFromStart && n.logs(timeline.In, model.MsgVoteResp) {
 		n.ownTerm = b.term
 	}
 	if n.ownTerm == b.term && n.IsOfProgram && !n.mayBeOfPredecessor(l) {
@@ -162,8 +162,8 @@ func (r *run) checkLeaders() {
 	}
 
 	for _, x := range append(found, r.rivals...) {
-		nodes := []raftdiag.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
-		r.report(Breach{Invariant: TwoLeaders, Nodes: nodes, At: x.b.at, Term: raftdiag.Term(x.term),
+		nodes := []model.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
+		r.report(Breach{Invariant: TwoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
 			Says: fmt.Sprintf("nodes %s and %s both lead term %d", nodes[0], nodes[1], x.term),
 			Lines: []Mark{mark(x.a.at, "node %s leads term %d", x.a.candidate, x.term),
 				mark(x.b.at, "node %s leads term %d", x.b.candidate, x.term)}})
@@ -172,7 +172,7 @@ func (r *run) checkLeaders() {
 
 // isShown reports whether the lines of a tenure prove that its node led that term.
 func (r *run) isShown(ten *timeline.Tenure) bool {
-	isTermUnknown := ten.Term == 0 && !ten.Lane.Event(ten.Begin).Set.Has(raftdiag.HasTerm)
+	isTermUnknown := ten.Term == 0 && !ten.Lane.Event(ten.Begin).Set.Has(model.HasTerm)
 	if ten.Lane.Adrift || isTermUnknown || ten.IsOnlyClaimed() {
 		return false
 	}
@@ -197,12 +197,12 @@ func (r *run) shareVoters(a, b *timeline.Tenure) bool {
 }
 
 func (r *run) blameUnelected(g *reign) {
-	b := Breach{Invariant: UnelectedLeader, Nodes: []raftdiag.NodeID{g.lane.Node}, At: g.firstSend, Term: raftdiag.Term(g.term),
+	b := Breach{Invariant: UnelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
 		Says:  fmt.Sprintf("node %s acted as the leader of term %d without campaigning for it", g.lane.Node, g.term),
 		Lines: []Mark{mark(g.heard, "it learns of term %d", g.term), mark(g.firstSend, "it leads that term")}}
 
-	stepDown, _ := g.lane.Last(raftdiag.RoleChanged, g.firstSend.I)
-	if stepDown.I > g.heard.I && stepDown.Event().Role == raftdiag.Follower && !r.IsOnLibrary {
+	stepDown, _ := g.lane.Last(model.RoleChanged, g.firstSend.I)
+	if stepDown.I > g.heard.I && stepDown.Event().Role == model.Follower && !r.IsOnLibrary {
 		b.Lines[0] = mark(stepDown, "it steps down")
 		b.step = "Stop the heartbeat timer and the replication tasks on every path that steps down, " +
 			"and check the role under the lock before building a request (Raft figure 2, rules for all servers)."
@@ -212,7 +212,7 @@ func (r *run) blameUnelected(g *reign) {
 
 // checkElections checks that each leader has won its term.
 func (r *run) checkElections() {
-	if r.sharesTerms || !r.logs(timeline.In, raftdiag.MsgVoteResp) || !r.logs(timeline.Out, raftdiag.MsgVote) {
+	if r.sharesTerms || !r.logs(timeline.In, model.MsgVoteResp) || !r.logs(timeline.Out, model.MsgVote) {
 		return
 	}
 
@@ -234,12 +234,12 @@ func (r *run) checkElections() {
 	}
 }
 
-func (r *run) hasAnyVote(g *reign, voters []raftdiag.NodeID) bool {
-	return slices.ContainsFunc(voters, func(v raftdiag.NodeID) bool { return r.votes[ballot{v, g.term}].candidate == g.lane.Node })
+func (r *run) hasAnyVote(g *reign, voters []model.NodeID) bool {
+	return slices.ContainsFunc(voters, func(v model.NodeID) bool { return r.votes[ballot{v, g.term}].candidate == g.lane.Node })
 }
 
 // checkVoteCount counts a vote if either end has its line, or if the voter's log is missing and it has not refused.
-func (r *run) checkVoteCount(g *reign, c *campaign, voters []raftdiag.NodeID) {
+func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 	supporters := slices.Clone(c.granted)
 	addNode(&supporters, g.lane.Node)
 	for _, v := range voters {
@@ -260,7 +260,7 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []raftdiag.NodeID) {
 
 // fewestVoters returns the smallest of the configurations that a node may use at a line, or nil if it declares none with itself. A change
 // may take effect before or after its own line, so the neighbouring ones count too.
-func (r *run) fewestVoters(p timeline.Proof) (fewest []raftdiag.NodeID) {
+func (r *run) fewestVoters(p timeline.Proof) (fewest []model.NodeID) {
 	configs, isKnown := r.configs[p.Lane]
 	if !isKnown {
 		configs = p.Lane.Configs()
@@ -276,7 +276,7 @@ func (r *run) fewestVoters(p timeline.Proof) (fewest []raftdiag.NodeID) {
 		if !slices.Contains(c.Voters, p.Lane.Node) {
 			return nil
 		}
-		for _, half := range [...][]raftdiag.NodeID{c.Voters, c.VotersOutgoing} {
+		for _, half := range [...][]model.NodeID{c.Voters, c.VotersOutgoing} {
 			if len(half) > 0 && (fewest == nil || len(half) < len(fewest)) {
 				fewest = half
 			}

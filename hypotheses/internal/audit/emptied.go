@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -23,7 +23,7 @@ var ClusterEmptied = &Invariant{
 		Title: "keep the log when all nodes restart",
 		Step:  "If this is one run, store the term, the vote and the log, and load them at startup. Otherwise analyse each run on its own",
 	},
-	Needs: stage.Starts, Certainty: raftdiag.Possible,
+	Needs: stage.Starts, Certainty: model.Possible,
 	OnLibrary: "If this is one run, give the library durable storage, and bootstrap only once. Otherwise analyse each run on its own",
 }
 
@@ -32,7 +32,7 @@ const longestRestart = time.Minute
 
 // checkEmptyRestart judges the restart between two lives. No terms or indexes are compared across it.
 func (r *run) checkEmptyRestart(previous *Result) {
-	if previous == nil || !r.isLoose || r.options.Test != raftdiag.NoTest {
+	if previous == nil || !r.isLoose || r.options.Test != model.NoTest {
 		return
 	}
 
@@ -40,7 +40,7 @@ func (r *run) checkEmptyRestart(previous *Result) {
 	writes := 0
 	for _, g := range previous.reigns {
 		had.raise(g.acknowledged.value, g.acknowledged.at)
-		if g.firstWrite.at.OK() || g.lane.Shows(raftdiag.Proposing) > 0 { // otherwise only a library's own entries have committed
+		if g.firstWrite.at.OK() || g.lane.Shows(model.Proposing) > 0 { // otherwise only a library's own entries have committed
 			had.raise(g.commit.value, g.commit.at)
 		}
 		count, _ := g.countWrites(0)
@@ -99,7 +99,7 @@ func (r *run) reportMajorityLoss(previous *Result, starts []timeline.Proof, surv
 func (r *run) listEmptyStarts(before *timeline.Timeline) (starts []timeline.Proof) {
 	for _, l := range r.timeline.Lanes {
 		lo, hi := l.Bounds()
-		start, _ := l.First(raftdiag.Booted, lo, hi)
+		start, _ := l.First(model.Booted, lo, hi)
 		if before.Lane(l.Node) == nil || !l.BeginsWithBoot() {
 			continue
 		}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -42,7 +42,7 @@ func (n *node) noteForwardedAnswer(l *line) {
 
 // checkForwardedAnswers blames a follower whose successes repeatedly precede the majority. Once may be a receipt that is logged late.
 func (r *run) checkForwardedAnswers() {
-	early := map[raftdiag.NodeID]int{}
+	early := map[model.NodeID]int{}
 	for _, answer := range r.forwarded {
 		k := slices.IndexFunc(r.reigns, func(g *reign) bool { return g.term == answer.term })
 		if k < 0 || r.reigns[k].lane == answer.at.Lane {
@@ -71,9 +71,9 @@ func (r *run) checkForwardedAnswers() {
 // more than the follower had sent until then. The receipt is not OK if there is none, or if the network repeats messages.
 func findNextReply(answer forwardedAnswer, g *reign) (sent, received timeline.Proof) {
 	follower := answer.at.Lane
-	replies := timeline.Channel{From: follower.Node, To: g.lane.Node, Type: raftdiag.MsgAppResp}
-	sends := follower.MessagesAround(timeline.Out, replies, raftdiag.Term(g.term))
-	receipts := g.lane.MessagesAround(timeline.In, replies, raftdiag.Term(g.term))
+	replies := timeline.Channel{From: follower.Node, To: g.lane.Node, Type: model.MsgAppResp}
+	sends := follower.MessagesAround(timeline.Out, replies, model.Term(g.term))
+	receipts := g.lane.MessagesAround(timeline.In, replies, model.Term(g.term))
 
 	next, _ := slices.BinarySearch(sends, int32(answer.at.I))
 	if next >= len(receipts) || len(receipts) > len(sends) {
@@ -91,17 +91,17 @@ func findNextReply(answer forwardedAnswer, g *reign) (sent, received timeline.Pr
 // lacksMajority reports whether a leader has proposed an index before a line, and has neither committed it nor heard a majority accept it.
 func (r *run) lacksMajority(g *reign, index int64, before timeline.Proof) bool {
 	var l line
-	accepts := map[raftdiag.NodeID]bool{} // by peer, from the end
-	copies := map[raftdiag.NodeID]bool{g.lane.Node: true}
+	accepts := map[model.NodeID]bool{} // by peer, from the end
+	copies := map[model.NodeID]bool{g.lane.Node: true}
 	for i := before.I - 1; i >= max(g.begin, before.I-longestRound); i-- {
 		switch l.read(g.lane.Proof(i)); {
-		case l.commit() >= index, l.Kind == raftdiag.Applied && l.index() >= index:
+		case l.commit() >= index, l.Kind == model.Applied && l.index() >= index:
 			return false
-		case l.is(raftdiag.Received, raftdiag.MsgAppResp) && !l.Reject:
+		case l.is(model.Received, model.MsgAppResp) && !l.Reject:
 			accepts[l.From] = true
-		case l.Kind == raftdiag.Sent && accepts[l.To] && r.mostEnd(&l) >= index:
+		case l.Kind == model.Sent && accepts[l.To] && r.mostEnd(&l) >= index:
 			copies[l.To] = true
-		case l.Kind == raftdiag.Proposed && l.index() == index:
+		case l.Kind == model.Proposed && l.index() == index:
 			voters := r.fewestVoters(l.at)
 			return len(voters) > 0 && !majority.Reached(len(copies), len(voters)) && !r.isOfferedBefore(g, index, i)
 		}
@@ -114,7 +114,7 @@ func (r *run) isOfferedBefore(g *reign, index int64, i int) bool {
 	return slices.ContainsFunc(g.lane.Channels(timeline.Out), func(c timeline.Channel) bool {
 		sends := g.lane.Sends(c)
 		next, _ := slices.BinarySearch(sends, int32(i))
-		if c.Type != raftdiag.MsgApp || next == 0 {
+		if c.Type != model.MsgApp || next == 0 {
 			return false
 		}
 		last := lineAt(g.lane.Proof(int(sends[next-1])))

@@ -5,13 +5,13 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -80,7 +80,7 @@ func (r *run) adviseOnUnexplainedHarms() {
 
 	// A program with heartbeats of their own may announce its commit index only in those.
 	facts := r.Facts
-	if r.logs(timeline.Out, raftdiag.MsgHeartbeat) {
+	if r.logs(timeline.Out, model.MsgHeartbeat) {
 		facts |= stage.AppendCommits
 	}
 
@@ -300,8 +300,8 @@ func (r *run) reportConflict(old, later entry) {
 			a.Node, old.index, old.term, b.Node, later.index, later.term)
 	}
 	r.checkLateCommit(old, later)
-	r.report(Breach{Invariant: CommittedConflict, Nodes: slices.Compact([]raftdiag.NodeID{a.Node, b.Node}), At: later.at, Says: says,
-		firstTerm: raftdiag.Term(old.term),
+	r.report(Breach{Invariant: CommittedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at, Says: says,
+		firstTerm: model.Term(old.term),
 		Lines:     []Mark{mark(old.at, "term %d reaches entry %d", old.term, old.index), mark(later.at, "committed with term %d", later.term)}})
 }
 
@@ -331,13 +331,13 @@ func (n *node) compareApplied(l *line) {
 	case !isKnown:
 		put(&n.commands, index, command{l.Trace.Hash, l.at, isInitial})
 	case first.hash != l.Trace.Hash && (!n.showsMessages || areOfOneCluster(first.at.Lane, n.lane)):
-		nodes := slices.Compact([]raftdiag.NodeID{first.at.Lane.Node, n.id})
+		nodes := slices.Compact([]model.NodeID{first.at.Lane.Node, n.id})
 		b := Breach{Invariant: CommandsDiffer, Nodes: nodes, At: l.at,
 			Says:  fmt.Sprintf("%s applied different commands at index %d", phrase.NodeIDs(nodes), index),
 			Lines: []Mark{mark(first.at, ""), mark(l.at, "another command")}}
 		if other := lineAt(first.at); other.entryTerm() > 0 && l.entryTerm() > 0 {
-			b.firstTerm = raftdiag.Term(min(other.entryTerm(), l.entryTerm()))
-			b.lastTerm = raftdiag.Term(max(other.entryTerm(), l.entryTerm()))
+			b.firstTerm = model.Term(min(other.entryTerm(), l.entryTerm()))
+			b.lastTerm = model.Term(max(other.entryTerm(), l.entryTerm()))
 		}
 		if first.isInitial && isInitial {
 			b.Says += ", which each had in its log before the first election"
@@ -359,7 +359,7 @@ func (n *node) isBootstrapping(index int64) bool {
 // countInitialEntries returns the last index with which the node's first process started in term 0, or 0.
 func (n *node) countInitialEntries() int64 {
 	_, hi := n.lane.Bounds()
-	at, hasStart := n.lane.First(raftdiag.Booted, n.lane.Incarnations[0].Begin, hi)
+	at, hasStart := n.lane.First(model.Booted, n.lane.Incarnations[0].Begin, hi)
 	if !hasStart {
 		return 0
 	}

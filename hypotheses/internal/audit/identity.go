@@ -3,11 +3,11 @@ package audit
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -28,12 +28,12 @@ const giveOwnID = "Give each process its own node ID and storage, and check that
 
 // checkSharedID reports whether a lane mixes the lines of two processes, which then prove nothing else.
 func (r *run) checkSharedID(l *timeline.Lane) bool {
-	if l.Shows(raftdiag.Booted) < 2 || !r.IsOfProgram {
+	if l.Shows(model.Booted) < 2 || !r.IsOfProgram {
 		return false
 	}
 
 	lo, hi := l.Bounds()
-	starts := l.All(raftdiag.Booted, lo, hi)
+	starts := l.All(model.Booted, lo, hi)
 	for k := 1; k < len(starts); k++ {
 		a, b, end := starts[k-1], starts[k], hi
 		if k+1 < len(starts) {
@@ -66,7 +66,7 @@ func findConcurrentLine(a, b timeline.Proof, end int) (last timeline.Proof) {
 		l.read(a.Lane.Proof(i))
 		source := l.Pos.Source
 		lines[source]++
-		sends[source] = sends[source] || l.Kind == raftdiag.Sent
+		sends[source] = sends[source] || l.Kind == model.Sent
 		if source == first {
 			last = l.at
 		}

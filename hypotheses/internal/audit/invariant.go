@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Severity is what a breach means for the verdict.
@@ -42,7 +42,7 @@ type Invariant struct {
 	SuitsAnyLog bool // it is also tested on servers' logs and on guessed lines
 
 	// Certainty is set if its lines have a second, harmless reading. A breach that is only possible fails nothing.
-	Certainty raftdiag.Certainty
+	Certainty model.Certainty
 
 	least        int  // how often it must occur, if threads that log out of order can imitate it
 	onlyExplains bool // a correct program can log the same, so it is no breach; see [Result.Suspects]
@@ -80,7 +80,7 @@ func (v *Invariant) NextStep(isOnLibrary bool) string {
 		return cmp.Or(v.OnLibrary, checkSetup) + "."
 	}
 	worded := rule.Rule{Step: cmp.Or(v.Step, v.Rule.Step), Paper: v.Rule.Paper}
-	return worded.NextStep(raftdiag.UnknownSystem)
+	return worded.NextStep(model.UnknownSystem)
 }
 
 // NextStep is that of the invariant, unless the lines narrow it.
@@ -100,10 +100,10 @@ func (v *Invariant) Parts() []rules.Part {
 }
 
 // Untested returns the invariants that logs with the given facts cannot test.
-func Untested(logged stage.Facts) (list []raftdiag.UntestedInvariant) {
+func Untested(logged stage.Facts) (list []model.UntestedInvariant) {
 	for _, v := range All {
 		if !logged.Has(v.Needs) {
-			list = append(list, raftdiag.UntestedInvariant{Rule: v.Rule.Name, Needs: (v.Needs &^ logged).List()})
+			list = append(list, model.UntestedInvariant{Rule: v.Rule.Name, Needs: (v.Needs &^ logged).List()})
 		}
 	}
 	return list

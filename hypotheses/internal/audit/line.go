@@ -3,7 +3,7 @@ package audit
 import (
 	"math"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -14,7 +14,7 @@ const (
 
 // A line is an event with its place. Its numbers are signed, and unknown unless they are logged.
 type line struct {
-	raftdiag.Event
+	model.Event
 	at timeline.Proof
 }
 
@@ -28,35 +28,35 @@ func (l *line) read(p timeline.Proof) {
 	p.Lane.ReadEvent(p.I, &l.Event)
 
 	// The reader guesses the index of a reply from the newest request.
-	if l.Type == raftdiag.MsgAppResp && l.Has(raftdiag.InferredIndex) {
-		l.Set &^= raftdiag.HasIndex
+	if l.Type == model.MsgAppResp && l.Has(model.InferredIndex) {
+		l.Set &^= model.HasIndex
 	}
 }
 
 // number treats a value that has wrapped around below zero as unknown.
-func (l *line) number(field raftdiag.Field, value uint64) int64 {
+func (l *line) number(field model.Field, value uint64) int64 {
 	if l.Set&field == 0 || value >= unbounded/2 {
 		return unknown
 	}
 	return int64(value)
 }
 
-func (l *line) term() int64      { return l.number(raftdiag.HasTerm, uint64(l.Term)) }
-func (l *line) index() int64     { return l.number(raftdiag.HasIndex, uint64(l.Index)) }
-func (l *line) logTerm() int64   { return l.number(raftdiag.HasLogTerm, uint64(l.LogTerm)) }
-func (l *line) entries() int64   { return l.number(raftdiag.HasEntries, l.Entries) }
-func (l *line) commit() int64    { return l.number(raftdiag.HasCommit, uint64(l.Commit)) }
-func (l *line) entryTerm() int64 { return l.number(raftdiag.HasEntryTerm, uint64(l.EntryTerm)) }
-func (l *line) last() int64      { return l.number(raftdiag.HasLast, uint64(l.Last)) }
+func (l *line) term() int64      { return l.number(model.HasTerm, uint64(l.Term)) }
+func (l *line) index() int64     { return l.number(model.HasIndex, uint64(l.Index)) }
+func (l *line) logTerm() int64   { return l.number(model.HasLogTerm, uint64(l.LogTerm)) }
+func (l *line) entries() int64   { return l.number(model.HasEntries, l.Entries) }
+func (l *line) commit() int64    { return l.number(model.HasCommit, uint64(l.Commit)) }
+func (l *line) entryTerm() int64 { return l.number(model.HasEntryTerm, uint64(l.EntryTerm)) }
+func (l *line) last() int64      { return l.number(model.HasLast, uint64(l.Last)) }
 
-func (l *line) is(k raftdiag.Kind, t raftdiag.MessageType) bool { return l.Kind == k && l.Type == t }
+func (l *line) is(k model.Kind, t model.MessageType) bool { return l.Kind == k && l.Type == t }
 
 // succeeds reports whether a response is known to accept or to grant.
-func (l *line) succeeds() bool { return l.Has(raftdiag.HasReject) && !l.Reject }
+func (l *line) succeeds() bool { return l.Has(model.HasReject) && !l.Reject }
 
 // leastEnd returns the index that an append reaches at least, or unknown.
 func (l *line) leastEnd() int64 {
-	if l.Type != raftdiag.MsgApp || l.index() == unknown {
+	if l.Type != model.MsgApp || l.index() == unknown {
 		return unknown
 	}
 	return l.index() + max(l.entries(), 0)
@@ -65,9 +65,9 @@ func (l *line) leastEnd() int64 {
 // mostEnd returns the index that an append or a snapshot reaches at most.
 func (r *run) mostEnd(l *line) int64 {
 	switch {
-	case l.Type == raftdiag.MsgSnap && l.Snapshot > 0:
-		return orUnbounded(l.number(raftdiag.HasSnapshot, uint64(l.Snapshot)))
-	case l.Type == raftdiag.MsgSnap, l.entries() == unknown:
+	case l.Type == model.MsgSnap && l.Snapshot > 0:
+		return orUnbounded(l.number(model.HasSnapshot, uint64(l.Snapshot)))
+	case l.Type == model.MsgSnap, l.entries() == unknown:
 		return unbounded
 	case l.index() != unknown:
 		return l.index() + l.entries()

@@ -3,10 +3,10 @@ package audit
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -65,7 +65,7 @@ func (n *node) checkMisplaced(l *line, index int64) {
 
 // A logEnd is the last index that a node had accepted at some time.
 type logEnd struct {
-	node  raftdiag.NodeID
+	node  model.NodeID
 	index int64
 }
 

@@ -1,8 +1,8 @@
 package audit
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -10,12 +10,12 @@ import (
 type node struct {
 	*run
 	lane *timeline.Lane
-	id   raftdiag.NodeID
+	id   model.NodeID
 
-	topTerm int64                   // the highest of its lines, in any process
-	promise sighting                // the highest term in which it has voted or accepted entries, before this process
-	outruns map[raftdiag.NodeID]int // see isPaired
-	reached map[ballot]int64        // see mayHaveReceived
+	topTerm int64                // the highest of its lines, in any process
+	promise sighting             // the highest term in which it has voted or accepted entries, before this process
+	outruns map[model.NodeID]int // see isPaired
+	reached map[ballot]int64     // see mayHaveReceived
 
 	proposals        [recentWrites]sighting // by index
 	hasHeardAccept   bool
@@ -51,7 +51,7 @@ type process struct {
 
 // A link is what a process has exchanged with one peer.
 type link struct {
-	peer raftdiag.NodeID
+	peer model.NodeID
 
 	appends      openAppends  // that the peer has sent
 	asks, asking openRequests // the vote requests of the peer, and those to it
@@ -65,7 +65,7 @@ type link struct {
 	lastOffer, lastRejection timeline.Proof
 }
 
-func (p *process) linkTo(peer raftdiag.NodeID) *link {
+func (p *process) linkTo(peer model.NodeID) *link {
 	for _, k := range p.links {
 		if k.peer == peer {
 			return k
@@ -109,42 +109,42 @@ func (r *run) readLog(lane *timeline.Lane) {
 
 func (n *node) visit(l *line) {
 	switch l.Kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		if l.From == n.id && l.To != 0 {
 			n.visitSend(l, n.linkTo(l.To))
 		}
-	case raftdiag.Received:
+	case model.Received:
 		if l.To == n.id && l.From != 0 {
 			n.visitReceipt(l, n.linkTo(l.From))
 		} else if l.Type.IsNetwork() { // it may act on a message that no link accounts for
 			put(&n.incomplete, n.lane, true)
 		}
-	case raftdiag.ProgressRow:
-		if l.Has(raftdiag.HasMatch) {
+	case model.ProgressRow:
+		if l.Has(model.HasMatch) {
 			n.linkTo(l.Peer).match = sighting{int64(l.Match), l.at}
 		}
-	case raftdiag.RoleChanged, raftdiag.State:
+	case model.RoleChanged, model.State:
 		n.visitRole(l)
-	case raftdiag.HardStateSaved:
+	case model.HardStateSaved:
 		n.saveVote(l)
-	case raftdiag.Appended:
+	case model.Appended:
 		n.store(l)
-	case raftdiag.Proposing:
+	case model.Proposing:
 		n.takeWrite()
-	case raftdiag.Proposed:
+	case model.Proposed:
 		n.propose(l)
-	case raftdiag.Replied:
+	case model.Replied:
 		n.answerClient(l)
-	case raftdiag.Committed:
+	case model.Committed:
 		n.commitTo(l, l.commit())
-	case raftdiag.EntryCommitted:
+	case model.EntryCommitted:
 		n.noteCommittedEntry(entry{l.term(), l.index(), l.at})
 		n.commitTo(l, l.index())
-	case raftdiag.Applied:
+	case model.Applied:
 		n.apply(l)
-	case raftdiag.SnapshotReceived, raftdiag.SnapshotInstalled, raftdiag.SnapshotRestoring:
+	case model.SnapshotReceived, model.SnapshotInstalled, model.SnapshotRestoring:
 		n.forgetLog()
-	case raftdiag.Stopped:
+	case model.Stopped:
 		n.reign, n.settled = nil, min(n.settled, l.at.I)
 	}
 }
@@ -152,15 +152,15 @@ func (n *node) visit(l *line) {
 func (n *node) visitSend(l *line, k *link) {
 	n.lastMessage = l.at.I
 	switch l.Type {
-	case raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgHeartbeat:
+	case model.MsgApp, model.MsgSnap, model.MsgHeartbeat:
 		n.lead(l, k)
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		n.answerAppend(l, k)
-	case raftdiag.MsgVote:
+	case model.MsgVote:
 		n.askForVote(l, k)
-	case raftdiag.MsgVoteResp:
+	case model.MsgVoteResp:
 		n.answerVote(l, k)
-	case raftdiag.MsgHeartbeatResp:
+	case model.MsgHeartbeatResp:
 	default:
 		return
 	}
@@ -174,17 +174,17 @@ func (n *node) visitReceipt(l *line, k *link) {
 	n.lastMessage = l.at.I
 	n.told.raise(l.commit(), l.at) // raft-rs also commits what a vote message states
 	switch l.Type {
-	case raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgHeartbeat:
+	case model.MsgApp, model.MsgSnap, model.MsgHeartbeat:
 		n.hearLeader(l)
 		n.follow(l, k)
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		n.countAccept(l, k)
-	case raftdiag.MsgVote:
+	case model.MsgVote:
 		k.asks.add(l, n.leastLog())
-	case raftdiag.MsgVoteResp:
+	case model.MsgVoteResp:
 		n.countVote(l, k)
-	case raftdiag.MsgHeartbeatResp:
-	case raftdiag.MsgPreVoteResp:
+	case model.MsgHeartbeatResp:
+	case model.MsgPreVoteResp:
 		if !l.Reject { // only a refusal has the voter's own term
 			return
 		}
@@ -208,17 +208,17 @@ func (n *node) enterTerm(l *line) {
 
 func (n *node) visitRole(l *line) {
 	switch {
-	case l.Role == raftdiag.Leader:
+	case l.Role == model.Leader:
 		n.mostLast = unbounded
 		n.claimed = l.term()
-	case l.Role == raftdiag.UnknownRole:
+	case l.Role == model.UnknownRole:
 	case n.reign != nil && (l.term() >= n.reign.term || l.term() == unknown):
 		n.reign, n.claimed = nil, 0
 	default:
 		n.claimed = 0
 	}
 
-	if l.Role == raftdiag.Candidate && l.term() > n.heardTerm {
+	if l.Role == model.Candidate && l.term() > n.heardTerm {
 		n.ownTerm = l.term()
 	}
 }
@@ -232,7 +232,7 @@ func (n *node) isOwn(index int64) bool {
 // findSettled returns the position from which the lines of a process may be those of its successor, which can replay its log before it
 // logs its start.
 func (n *node) findSettled() int {
-	sent, _ := n.lane.Last(raftdiag.Sent, n.End)
-	received, _ := n.lane.Last(raftdiag.Received, n.End)
+	sent, _ := n.lane.Last(model.Sent, n.End)
+	received, _ := n.lane.Last(model.Received, n.End)
 	return max(sent.I, received.I)
 }

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -59,9 +59,9 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 
 	// Commits may be logged entry by entry, and the leader's own entry then follows. Once that is accepted, all before it are safe.
 	last := old.Event().Index
-	next, _ := l.First(raftdiag.Received, rise.I, ten.End)
+	next, _ := l.First(model.Received, rise.I, ten.End)
 	then, _ := l.CommitAt(cmp.Or(next.I, ten.End))
-	isMatched := slices.ContainsFunc(l.All(raftdiag.ProgressRow, shown.I, rise.I), func(p timeline.Proof) bool {
+	isMatched := slices.ContainsFunc(l.All(model.ProgressRow, shown.I, rise.I), func(p timeline.Proof) bool {
 		row := p.Event()
 		return row.Peer != l.Node && row.Match > last
 	})
@@ -92,8 +92,8 @@ func (r *run) isOnEveryVoter(ten *timeline.Tenure, commit timeline.Proof) bool {
 
 	index, _ := l.CommitAt(commit.I + 1)
 	mayCover := func(reply *line) bool { return orUnbounded(reply.index()) >= int64(index) }
-	return !slices.ContainsFunc(voters, func(voter raftdiag.NodeID) bool {
-		replies := timeline.Channel{From: voter, To: l.Node, Type: raftdiag.MsgAppResp}
+	return !slices.ContainsFunc(voters, func(voter model.NodeID) bool {
+		replies := timeline.Channel{From: voter, To: l.Node, Type: model.MsgAppResp}
 		return voter != l.Node && !isAcceptedOn(l, replies, ten.Begin, commit.I, mayCover)
 	})
 }
@@ -102,9 +102,9 @@ func (r *run) isOnEveryVoter(ten *timeline.Tenure, commit timeline.Proof) bool {
 func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
 	for i := ten.Begin; i < ten.End; i++ {
 		e := ten.Lane.Event(i)
-		isStateRow := e.Kind == raftdiag.State || e.Kind == raftdiag.LogRow || e.Kind == raftdiag.Ready
-		isSentAppend := e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgApp // a heartbeat may carry a lower commit index
-		if e.Has(raftdiag.HasCommit) && (isStateRow || isSentAppend) {
+		isStateRow := e.Kind == model.State || e.Kind == model.LogRow || e.Kind == model.Ready
+		isSentAppend := e.Kind == model.Sent && e.Type == model.MsgApp // a heartbeat may carry a lower commit index
+		if e.Has(model.HasCommit) && (isStateRow || isSentAppend) {
 			return ten.Lane.Proof(i), true
 		}
 	}
@@ -113,10 +113,10 @@ func findFirstCommit(ten *timeline.Tenure) (timeline.Proof, bool) {
 
 // findOlderUpTo returns a line before end that shows the leader's entries up to index to be from earlier terms: its vote
 // request, or the append of its first entry.
-func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timeline.Proof, bool) {
+func findOlderUpTo(ten *timeline.Tenure, index model.Index, end int) (timeline.Proof, bool) {
 	l := ten.Lane
 	for _, c := range l.Channels(timeline.Out) {
-		if c.Type != raftdiag.MsgVote && c.Type != raftdiag.MsgApp {
+		if c.Type != model.MsgVote && c.Type != model.MsgApp {
 			continue
 		}
 
@@ -126,10 +126,10 @@ func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timelin
 			}
 			p := l.Proof(int(i))
 			e := p.Event()
-			if e.Term != ten.Term || !e.Has(raftdiag.HasTerm|raftdiag.HasIndex) || e.Index < index {
+			if e.Term != ten.Term || !e.Has(model.HasTerm|model.HasIndex) || e.Index < index {
 				continue
 			}
-			if c.Type == raftdiag.MsgVote || e.Has(raftdiag.HasLogTerm) && e.LogTerm < ten.Term {
+			if c.Type == model.MsgVote || e.Has(model.HasLogTerm) && e.LogTerm < ten.Term {
 				return p, true
 			}
 		}
@@ -138,10 +138,10 @@ func findOlderUpTo(ten *timeline.Tenure, index raftdiag.Index, end int) (timelin
 }
 
 // isAcceptedBetween reports whether l receives an acknowledgement of at least index between two positions.
-func isAcceptedBetween(l *timeline.Lane, from, to int, index raftdiag.Index) bool {
+func isAcceptedBetween(l *timeline.Lane, from, to int, index model.Index) bool {
 	covers := func(reply *line) bool { return reply.Index >= index }
 	return slices.ContainsFunc(l.Channels(timeline.In), func(c timeline.Channel) bool {
-		return c.Type == raftdiag.MsgAppResp && isAcceptedOn(l, c, from, to, covers)
+		return c.Type == model.MsgAppResp && isAcceptedOn(l, c, from, to, covers)
 	})
 }
 

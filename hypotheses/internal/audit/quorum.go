@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -51,7 +51,7 @@ func (n *node) commitAsLeader(l *line, commit int64) {
 	}
 
 	// An author who logs a receipt after its effects logs the commit before it too.
-	if l.Kind == raftdiag.Committed && commit == g.acknowledged.value && commit > g.backed && n.isSurelyBacked(commit) {
+	if l.Kind == model.Committed && commit == g.acknowledged.value && commit > g.backed && n.isSurelyBacked(commit) {
 		g.earlyAnswers++
 	}
 
@@ -132,7 +132,7 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 		lines = append(lines, mark(n.lane.Proof(n.lastMessage), "its last message is a rejection, which must not count"))
 	} else if lacking.OK() && lacking != l.at {
 		says := "no accept has arrived"
-		if offer := lineAt(lacking); offer.Kind == raftdiag.ProgressRow {
+		if offer := lineAt(lacking); offer.Kind == model.ProgressRow {
 			says = "its last match index"
 		} else if n.mostEnd(&offer) < index {
 			says = fmt.Sprintf("it ends before entry %d", index)
@@ -229,11 +229,11 @@ func (n *node) countCopies(index int64) int {
 
 // showsAccepts reports whether the node would log an append with entries, and its accept.
 func (n *node) showsAccepts() bool {
-	return n.lane.Prints(timeline.Out, raftdiag.MsgApp) > 0 && n.hasHeardAccept && n.findNumbering().showsEntries
+	return n.lane.Prints(timeline.Out, model.MsgApp) > 0 && n.hasHeardAccept && n.findNumbering().showsEntries
 }
 
 // votersAt returns the voters that the leader declares, or else those that it has asked for their votes.
-func (n *node) votersAt(p timeline.Proof) []raftdiag.NodeID {
+func (n *node) votersAt(p timeline.Proof) []model.NodeID {
 	voters, c := n.fewestVoters(p), n.reign.campaign
 	if len(n.configs[n.lane]) > 0 || c == nil {
 		return voters
@@ -244,13 +244,13 @@ func (n *node) votersAt(p timeline.Proof) []raftdiag.NodeID {
 }
 
 // dropRemoved leaves out the voters that the leader may have removed without a line.
-func (n *node) dropRemoved(voters []raftdiag.NodeID, i int) []raftdiag.NodeID {
-	return generic.Filter(voters, func(v raftdiag.NodeID) bool { return v == n.id || n.stillLeads(v, i) })
+func (n *node) dropRemoved(voters []model.NodeID, i int) []model.NodeID {
+	return generic.Filter(voters, func(v model.NodeID) bool { return v == n.id || n.stillLeads(v, i) })
 }
 
 // stillLeads reports whether the node sends a peer an append or a heartbeat of its present reign from position i on.
-func (n *node) stillLeads(peer raftdiag.NodeID, i int) bool {
-	for _, t := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat} {
+func (n *node) stillLeads(peer model.NodeID, i int) bool {
+	for _, t := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		sends := n.lane.Sends(timeline.Channel{From: n.id, To: peer, Type: t})
 		if k, _ := slices.BinarySearch(sends, int32(i)); k < len(sends) && int64(n.lane.Event(int(sends[k])).Term) == n.reign.term {
 			return true
@@ -278,7 +278,7 @@ const longestHandler = 100 * time.Millisecond
 
 // mayHaveAccepted reports whether a voter may have accepted an index by position i of the leader's log, which has no line for that.
 func (n *node) mayHaveAccepted(k *link, index int64, i int) bool {
-	replies := timeline.Channel{From: k.peer, To: n.id, Type: raftdiag.MsgAppResp}
+	replies := timeline.Channel{From: k.peer, To: n.id, Type: model.MsgAppResp}
 	heard, own := n.lane.Receives(replies), n.timeline.Lane(k.peer)
 	switch {
 	case own == nil: // nothing shows whether the leader logs all messages of this link
@@ -294,7 +294,7 @@ func (n *node) mayHaveAccepted(k *link, index int64, i int) bool {
 
 	// The voter has sent a reply for which the leader has no line. It may have been lost, or only its line.
 	sent := own.Sends(replies)
-	hasEqualCounts := len(sent) == len(heard) && n.logs(timeline.Out, raftdiag.MsgAppResp)
+	hasEqualCounts := len(sent) == len(heard) && n.logs(timeline.Out, model.MsgAppResp)
 	return !hasEqualCounts && n.mayHaveReceived(own, index)
 }
 
@@ -305,8 +305,8 @@ func (n *node) mayHaveReceived(follower *timeline.Lane, index int64) bool {
 	if !isKnown {
 		most = unknown
 		var l line
-		appends := timeline.Channel{From: n.id, To: b.node, Type: raftdiag.MsgApp}
-		for _, i := range follower.MessagesAround(timeline.In, appends, raftdiag.Term(b.term)) {
+		appends := timeline.Channel{From: n.id, To: b.node, Type: model.MsgApp}
+		for _, i := range follower.MessagesAround(timeline.In, appends, model.Term(b.term)) {
 			if l.read(follower.Proof(int(i))); l.term() == b.term || l.term() == unknown {
 				most = max(most, n.mostEnd(&l))
 			}

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -79,7 +79,7 @@ func (n *node) openReign(l *line) {
 		g.campaign = c
 	}
 	if n.term.value == term && n.start.OK() {
-		if e := n.term.at.Event(); e.Kind == raftdiag.Received && (e.Reject || !e.Type.IsResponse()) {
+		if e := n.term.at.Event(); e.Kind == model.Received && (e.Reject || !e.Type.IsResponse()) {
 			g.heard = n.term.at
 		}
 	}
@@ -102,10 +102,10 @@ func (n *node) lead(l *line, k *link) {
 		n.usedTerm.raise(l.term(), l.at)
 	}
 
-	if l.Type != raftdiag.MsgHeartbeat {
+	if l.Type != model.MsgHeartbeat {
 		end := n.mostEnd(l)
 		k.offered, k.lastOffer = max(k.offered, end), l.at
-		if l.Type == raftdiag.MsgSnap { // its reply may have no line
+		if l.Type == model.MsgSnap { // its reply may have no line
 			k.accepted, k.hasSnapshot = max(k.accepted, end), true
 		}
 		if accuses {
@@ -121,7 +121,7 @@ func (n *node) lead(l *line, k *link) {
 	if !g.firstSend.OK() {
 		g.firstSend = l.at
 	}
-	if l.Type == raftdiag.MsgApp {
+	if l.Type == model.MsgApp {
 		n.noteAppend(l, g)
 	}
 	n.commitAsLeader(l, l.commit())
@@ -236,7 +236,7 @@ func (r *run) checkEarlySend(g *reign) {
 }
 
 // hasDiverged reports whether a node and another have applied different commands with the index and the term of a write.
-func (r *run) hasDiverged(node raftdiag.NodeID, write entry) bool {
+func (r *run) hasDiverged(node model.NodeID, write entry) bool {
 	isOtherEntry := func(m Mark) bool {
 		applied := lineAt(m.At)
 		return applied.index() != write.index || applied.entryTerm() != write.term

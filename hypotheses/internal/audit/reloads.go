@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -34,7 +34,7 @@ func (r *run) checkReloads() {
 		}
 
 		for _, m := range b.Lines {
-			if l := lineAt(m.At); l.Kind == raftdiag.Applied && l.entryTerm() > 0 {
+			if l := lineAt(m.At); l.Kind == model.Applied && l.entryTerm() > 0 {
 				r.checkReload(&l)
 			}
 		}
@@ -43,7 +43,7 @@ func (r *run) checkReloads() {
 
 func (r *run) checkReload(l *line) {
 	lane := l.at.Lane
-	start, hasStart := lane.Last(raftdiag.Booted, l.at.I)
+	start, hasStart := lane.Last(model.Booted, l.at.I)
 	if !hasStart || !isLoaded(l, start) {
 		return
 	}
@@ -66,16 +66,16 @@ func (r *run) checkReload(l *line) {
 func isLoaded(applied *line, start timeline.Proof) bool {
 	mayReplace := func(p timeline.Proof) bool {
 		l := lineAt(p)
-		return l.Type == raftdiag.MsgSnap || l.Type == raftdiag.MsgApp && l.entries() != 0 && l.index() < applied.index()
+		return l.Type == model.MsgSnap || l.Type == model.MsgApp && l.entries() != 0 && l.index() < applied.index()
 	}
-	receipts := start.Lane.All(raftdiag.Received, start.I, applied.at.I)
+	receipts := start.Lane.All(model.Received, start.I, applied.at.I)
 	return applied.index() <= new(lineAt(start)).last() && !slices.ContainsFunc(receipts, mayReplace)
 }
 
 // findLastApply returns the line with which a node last applied an index before a start.
-func findLastApply(start timeline.Proof, index raftdiag.Index) (line, bool) {
+func findLastApply(start timeline.Proof, index model.Index) (line, bool) {
 	lo, _ := start.Lane.Bounds()
-	for _, p := range slices.Backward(start.Lane.All(raftdiag.Applied, lo, start.I)) {
+	for _, p := range slices.Backward(start.Lane.All(model.Applied, lo, start.I)) {
 		if l := lineAt(p); l.Index == index {
 			return l, true
 		}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -23,7 +23,7 @@ func (r *run) checkBlindReplays() {
 
 		// The entry of the later term is the one that has committed.
 		older := slices.MinFunc(harm.Lines, func(a, b Mark) int { return int(a.At.Event().EntryTerm) - int(b.At.Event().EntryTerm) })
-		if applied := lineAt(older.At); applied.Kind == raftdiag.Applied {
+		if applied := lineAt(older.At); applied.Kind == model.Applied {
 			r.checkBlindReplay(&applied)
 		}
 	}
@@ -32,7 +32,7 @@ func (r *run) checkBlindReplays() {
 func (r *run) checkBlindReplay(applied *line) {
 	lane := applied.at.Lane
 	from, to := findSilence(lane, applied.at.I)
-	start, isRestart := lane.First(raftdiag.Booted, from, to)
+	start, isRestart := lane.First(model.Booted, from, to)
 	if lo, _ := lane.Bounds(); !isRestart || from == lo {
 		return
 	}
@@ -48,7 +48,7 @@ func (r *run) checkBlindReplay(applied *line) {
 		return
 	}
 
-	r.report(Breach{Invariant: ApplyUncommitted, Nodes: []raftdiag.NodeID{lane.Node}, At: applied.at,
+	r.report(Breach{Invariant: ApplyUncommitted, Nodes: []model.NodeID{lane.Node}, At: applied.at,
 		Says: fmt.Sprintf("node %s applied entry %d at a restart, before any message, although its commit index had been %d",
 			lane.Node, applied.index(), told.value),
 		Lines: []Mark{mark(told.at, "its highest commit index"), mark(start, "it restarts"), mark(applied.at, "not known to be committed")},
@@ -58,7 +58,7 @@ func (r *run) checkBlindReplay(applied *line) {
 // findSilence returns the positions between the last message before position i and the first one after it.
 func findSilence(lane *timeline.Lane, i int) (from, to int) {
 	from, to = lane.Bounds()
-	for _, kind := range [...]raftdiag.Kind{raftdiag.Sent, raftdiag.Received} {
+	for _, kind := range [...]model.Kind{model.Sent, model.Received} {
 		if before, ok := lane.Last(kind, i); ok {
 			from = max(from, before.I+1)
 		}

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -122,8 +122,8 @@ func (n *node) readStart() sighting {
 
 	// A process and its library may each log the start.
 	n.start = n.lane.Proof(n.Begin)
-	for i := n.Begin; i < n.End && n.lane.Event(i).Kind == raftdiag.Booted; i++ {
-		if !n.start.Event().Set.Has(raftdiag.HasTerm) {
+	for i := n.Begin; i < n.End && n.lane.Event(i).Kind == model.Booted; i++ {
+		if !n.start.Event().Set.Has(model.HasTerm) {
 			n.start = n.lane.Proof(i)
 		}
 	}
@@ -150,22 +150,22 @@ func (r *run) findStartLast(start timeline.Proof, end int) (last sighting) {
 	for i := start.I + 1; i < min(end, start.I+lookAhead); i++ {
 		l.read(start.Lane.Proof(i))
 		isBeyond := l.index() > last.value+1
-		addsEntries := l.Kind == raftdiag.Appended || l.Kind == raftdiag.Proposed || l.is(raftdiag.Received, raftdiag.MsgApp) && l.entries() != 0
+		addsEntries := l.Kind == model.Appended || l.Kind == model.Proposed || l.is(model.Received, model.MsgApp) && l.entries() != 0
 		switch {
-		case l.is(raftdiag.Sent, raftdiag.MsgVote) && r.accuses(l.at):
+		case l.is(model.Sent, model.MsgVote) && r.accuses(l.at):
 			if isBeyond || !last.at.OK() && l.index() > 0 {
 				return sighting{l.index(), l.at}
 			}
 			return last
-		case l.Kind == raftdiag.Applied && isBeyond && !r.hasLateLines:
+		case l.Kind == model.Applied && isBeyond && !r.hasLateLines:
 			return sighting{}
-		case l.is(raftdiag.Received, raftdiag.MsgSnap), l.is(raftdiag.Sent, raftdiag.MsgApp):
+		case l.is(model.Received, model.MsgSnap), l.is(model.Sent, model.MsgApp):
 			return last
-		case addsEntries && !isBeyond, l.is(raftdiag.Sent, raftdiag.MsgAppResp) && l.Reject:
+		case addsEntries && !isBeyond, l.is(model.Sent, model.MsgAppResp) && l.Reject:
 			return last
-		case l.is(raftdiag.Received, raftdiag.MsgApp):
+		case l.is(model.Received, model.MsgApp):
 			probed = l.index()
-		case l.is(raftdiag.Sent, raftdiag.MsgAppResp) && isBlank && probed > 1 && l.index() != 0:
+		case l.is(model.Sent, model.MsgAppResp) && isBlank && probed > 1 && l.index() != 0:
 			return sighting{}
 		}
 	}
@@ -213,7 +213,7 @@ func (n *node) checkVoteKept(voted sighting) {
 	}
 
 	s := lineAt(n.start)
-	if s.Has(raftdiag.HasVote) && s.Vote == 0 && s.term() == voted.value && n.timeline.HasLeft(voted.at) {
+	if s.Has(model.HasVote) && s.Vote == 0 && s.term() == voted.value && n.timeline.HasLeft(voted.at) {
 		to := voted.at.Event().To
 		n.blame(VoteForgotten, n.start, s.term(),
 			fmt.Sprintf("node %s voted for node %s in term %d, and restarted in that term without a vote", n.id, to, s.Term),
@@ -242,8 +242,8 @@ func (n *node) checkTermKept(l *line) {
 
 // findRejoinedTerm returns the term of the leader that a starting node hears before it has granted a vote or led, or else 0. What the
 // node has lost had no part in that leader's election.
-func findRejoinedTerm(start timeline.Proof) raftdiag.Term {
-	if start.Event().Kind != raftdiag.Booted || start.Lane.Prints(timeline.Out, raftdiag.MsgVoteResp) == 0 {
+func findRejoinedTerm(start timeline.Proof) model.Term {
+	if start.Event().Kind != model.Booted || start.Lane.Prints(timeline.Out, model.MsgVoteResp) == 0 {
 		return 0
 	}
 
@@ -251,9 +251,9 @@ func findRejoinedTerm(start timeline.Proof) raftdiag.Term {
 	for i := start.I + 1; i <= start.Lane.End().I; i++ {
 		l.read(start.Lane.Proof(i))
 		switch {
-		case l.is(raftdiag.Sent, raftdiag.MsgVoteResp) && !l.Reject, l.is(raftdiag.Sent, raftdiag.MsgApp):
+		case l.is(model.Sent, model.MsgVoteResp) && !l.Reject, l.is(model.Sent, model.MsgApp):
 			return 0
-		case l.is(raftdiag.Received, raftdiag.MsgApp):
+		case l.is(model.Received, model.MsgApp):
 			return l.Term
 		}
 	}

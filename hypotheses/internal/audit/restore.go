@@ -3,11 +3,11 @@ package audit
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -24,7 +24,7 @@ var SnapshotNotLoaded = &Invariant{
 		Step:  loadSnapshot,
 		Paper: "figure 13",
 	},
-	Needs: stage.Applies, Certainty: raftdiag.Likely, OnLibrary: loadSnapshot,
+	Needs: stage.Applies, Certainty: model.Likely, OnLibrary: loadSnapshot,
 }
 
 // StateNotRestored is the same for a write that precedes the first entry which a node applies after a restart:
@@ -39,7 +39,7 @@ var StateNotRestored = &Invariant{
 		Step:  restoreState,
 		Paper: "section 7",
 	},
-	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, Certainty: raftdiag.Likely, OnLibrary: restoreState,
+	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, Certainty: model.Likely, OnLibrary: restoreState,
 }
 
 const (
@@ -81,10 +81,10 @@ func (r *run) checkFirstLost() {
 
 // findAppliedBy returns the highest index that any node has applied by a time in RFC 3339.
 func (r *run) findAppliedBy(time string) (highest int64) {
-	at := raftdiag.Stamp(phrase.ParseTime(&time).UnixNano())
+	at := model.Stamp(phrase.ParseTime(&time).UnixNano())
 	for _, l := range r.timeline.Lanes {
 		end, _ := l.PlaceAt(at + 1)
-		if applied, ok := l.Last(raftdiag.Applied, end); ok {
+		if applied, ok := l.Last(model.Applied, end); ok {
 			highest = max(highest, int64(applied.Event().Index))
 		}
 	}
@@ -100,9 +100,9 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	}
 
 	process := lane.Incarnations[len(lane.Incarnations)-1]
-	b := Breach{Nodes: []raftdiag.NodeID{lane.Node}}
+	b := Breach{Nodes: []model.NodeID{lane.Node}}
 	if snapshot := findLastSnapshot(lane, process); snapshot.value >= last {
-		next, _ := lane.First(raftdiag.Applied, snapshot.at.I, process.End)
+		next, _ := lane.First(model.Applied, snapshot.at.I, process.End)
 		b.Invariant, b.At = SnapshotNotLoaded, snapshot.at
 		b.Says = fmt.Sprintf("node %s received a snapshot at index %d, which should have brought %s", lane.Node, snapshot.value, write)
 		b.Lines = []Mark{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
@@ -110,10 +110,10 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	}
 
 	// A process may replay its log before it logs its start.
-	sent, _ := lane.Last(raftdiag.Sent, process.Begin)
-	received, _ := lane.Last(raftdiag.Received, process.Begin)
-	before, hasApplied := lane.Last(raftdiag.Applied, process.Begin)
-	next, goesOn := lane.First(raftdiag.Applied, process.Begin, process.End)
+	sent, _ := lane.Last(model.Sent, process.Begin)
+	received, _ := lane.Last(model.Received, process.Begin)
+	before, hasApplied := lane.Last(model.Applied, process.Begin)
+	next, goesOn := lane.First(model.Applied, process.Begin, process.End)
 	if process.Opened != "boot" || !hasApplied || !goesOn || hasReplayed(lane, max(sent.I, received.I), process.Begin) {
 		return b, false
 	}
@@ -129,7 +129,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 // findLastSnapshot returns the newest snapshot that a process has received ahead of its applied index. It may ignore an older one.
 func findLastSnapshot(lane *timeline.Lane, process timeline.Incarnation) (newest sighting) {
 	for _, c := range lane.Channels(timeline.In) {
-		if c.Type != raftdiag.MsgSnap {
+		if c.Type != model.MsgSnap {
 			continue
 		}
 		for _, i := range lane.Receives(c) {
@@ -145,8 +145,8 @@ func findLastSnapshot(lane *timeline.Lane, process timeline.Incarnation) (newest
 
 // hasReplayed reports whether the applied index falls between two positions.
 func hasReplayed(lane *timeline.Lane, from, to int) bool {
-	previous, _ := lane.Last(raftdiag.Applied, from)
-	for _, at := range lane.All(raftdiag.Applied, from, to) {
+	previous, _ := lane.Last(model.Applied, from)
+	for _, at := range lane.All(model.Applied, from, to) {
 		if previous.OK() && at.Event().Index < previous.Event().Index {
 			return true
 		}
@@ -158,7 +158,7 @@ func hasReplayed(lane *timeline.Lane, from, to int) bool {
 // appliesBatches reports whether a process may log only the last index of a batch, and so of a replay. A few skips are entries without
 // a command.
 func appliesBatches(lane *timeline.Lane, process timeline.Incarnation) bool {
-	applies, skips := lane.All(raftdiag.Applied, process.Begin, process.End), 0
+	applies, skips := lane.All(model.Applied, process.Begin, process.End), 0
 	for k := 1; k < len(applies); k++ {
 		if applies[k].Event().Index > applies[k-1].Event().Index+2 {
 			skips++

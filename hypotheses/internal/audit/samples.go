@@ -3,9 +3,9 @@ package audit
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A sample of a node's state is taken at one moment, so it proves more than the statements do.
@@ -72,8 +72,8 @@ func (n *node) checkPanic() {
 	// Only a library's heartbeat implies that an empty node has ever acknowledged entries. Without messages, the line only compares two
 	// indexes, and the judge of servers' logs looks for a second one.
 	e := p.Event()
-	mayBeNew := e.Last == 0 && n.shows.IsOwnRaft() && n.lane.Shows(raftdiag.Sent) == 0
-	if e.Has(raftdiag.HasCommit|raftdiag.HasLast) && e.Commit > e.Last && !mayBeNew && n.showsMessages {
+	mayBeNew := e.Last == 0 && n.shows.IsOwnRaft() && n.lane.Shows(model.Sent) == 0
+	if e.Has(model.HasCommit|model.HasLast) && e.Commit > e.Last && !mayBeNew && n.showsMessages {
 		n.blame(LogLost, p, unknown,
 			fmt.Sprintf("node %s's log ends at %d, but the cluster committed up to %d: %d entries are missing",
 				n.id, e.Last, e.Commit, e.Commit-e.Last),

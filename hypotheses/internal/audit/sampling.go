@@ -1,7 +1,7 @@
 package audit
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -41,18 +41,18 @@ func (r *run) findSampling() *sampling {
 }
 
 func (s *sampling) addSends(t *timeline.Timeline, l *timeline.Lane, c timeline.Channel) {
-	back := func(of raftdiag.MessageType) []int32 {
+	back := func(of model.MessageType) []int32 {
 		return l.Receives(timeline.Channel{From: c.To, To: c.From, Type: of})
 	}
 	switch c.Type {
-	case raftdiag.MsgVoteResp:
-		s.unasked += countUnasked(back(raftdiag.MsgVote), l.Sends(c))
-	case raftdiag.MsgAppResp:
-		s.unasked += max(0, countUnasked(back(raftdiag.MsgApp), l.Sends(c))-len(back(raftdiag.MsgSnap)))
-	case raftdiag.MsgApp:
+	case model.MsgVoteResp:
+		s.unasked += countUnasked(back(model.MsgVote), l.Sends(c))
+	case model.MsgAppResp:
+		s.unasked += max(0, countUnasked(back(model.MsgApp), l.Sends(c))-len(back(model.MsgSnap)))
+	case model.MsgApp:
 		if to := t.Lane(c.To); to != nil {
-			explained := len(to.Receives(timeline.Channel{From: c.From, To: c.To, Type: raftdiag.MsgSnap}))
-			for _, i := range to.Sends(timeline.Channel{From: c.To, To: c.From, Type: raftdiag.MsgAppResp}) {
+			explained := len(to.Receives(timeline.Channel{From: c.From, To: c.To, Type: model.MsgSnap}))
+			for _, i := range to.Sends(timeline.Channel{From: c.To, To: c.From, Type: model.MsgAppResp}) {
 				if to.Event(int(i)).Reject {
 					explained++
 				}
@@ -75,16 +75,16 @@ func (r *run) appliesUnreceived(lane *timeline.Lane) bool {
 	for i, hi := lane.Bounds(); i < hi; i++ {
 		l.read(lane.Proof(i))
 		switch {
-		case l.Kind == raftdiag.Booted:
+		case l.Kind == model.Booted:
 			held = orUnbounded(l.last())
 			if r.IsOnLibrary { // a bootstrap writes an entry for each member
 				held = max(held, int64(len(r.timeline.Nodes)))
 			}
-		case l.Role == raftdiag.Leader, l.Kind == raftdiag.Proposed, l.is(raftdiag.Sent, raftdiag.MsgApp):
+		case l.Role == model.Leader, l.Kind == model.Proposed, l.is(model.Sent, model.MsgApp):
 			held = unbounded
-		case l.is(raftdiag.Received, raftdiag.MsgSnap), l.is(raftdiag.Received, raftdiag.MsgApp) && l.entries() != 0:
+		case l.is(model.Received, model.MsgSnap), l.is(model.Received, model.MsgApp) && l.entries() != 0:
 			held = max(held, r.mostEnd(&l))
-		case l.Kind == raftdiag.Applied && l.index() > held+slack:
+		case l.Kind == model.Applied && l.index() > held+slack:
 			return true
 		}
 	}

@@ -7,12 +7,12 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -37,7 +37,7 @@ const lateLine = 50 * time.Millisecond
 
 // A rise is the time from which some log has reached an index.
 type rise struct {
-	time raftdiag.Stamp
+	time model.Stamp
 	sighting
 }
 
@@ -55,7 +55,7 @@ func newRises(all []rise) (list rises) {
 }
 
 // by returns the highest index up to a time, or unknown.
-func (list rises) by(at raftdiag.Stamp) sighting {
+func (list rises) by(at model.Stamp) sighting {
 	if k := sort.Search(len(list), func(k int) bool { return list[k].time > at }); k > 0 {
 		return list[k-1].sighting
 	}
@@ -78,7 +78,7 @@ func (r *run) checkSuccesses() {
 
 	// Each write gets the lowest index that it can have: above the commit index at its beginning, and above the writes that had ended.
 	created, committed := r.listRises()
-	slack := raftdiag.Stamp(lateLine + t.Resolution())
+	slack := model.Stamp(lateLine + t.Resolution())
 	var needed rises
 	for _, write := range j.Successes {
 		commit := committed.by(write.Began - slack)
@@ -95,14 +95,14 @@ func (r *run) checkSuccesses() {
 }
 
 // findCoveredTime returns the period in which a majority's logs are complete and on the run's clock. One of them has each committed entry.
-func (r *run) findCoveredTime() (from, until raftdiag.Stamp, ok bool) {
+func (r *run) findCoveredTime() (from, until model.Stamp, ok bool) {
 	j := r.options.Journal
 	isTrace := r.shows.HasEachCall() || r.shows.HasEachStep()
 	if !r.findNumbering().showsEntries || !isTrace && r.findSampling().dropsLines() {
 		return 0, 0, false
 	}
 
-	var begins, ends []raftdiag.Stamp
+	var begins, ends []model.Stamp
 	for _, l := range r.timeline.Lanes {
 		if l.Len() == 0 {
 			continue
@@ -148,11 +148,11 @@ func (r *run) listRises() (created, committed rises) {
 
 // isCommitOfLeader reports whether the commit index of a line is a leader's. A follower's may be too high, and binds no later write.
 func isCommitOfLeader(l *line) bool {
-	isMessage := l.Kind == raftdiag.Sent || l.Kind == raftdiag.Received
+	isMessage := l.Kind == model.Sent || l.Kind == model.Received
 	if isMessage {
-		return l.Type == raftdiag.MsgApp || l.Type == raftdiag.MsgHeartbeat
+		return l.Type == model.MsgApp || l.Type == model.MsgHeartbeat
 	}
-	return l.Kind != raftdiag.SendFailed && leadsAt(l.at)
+	return l.Kind != model.SendFailed && leadsAt(l.at)
 }
 
 func leadsAt(p timeline.Proof) bool {
@@ -162,23 +162,23 @@ func leadsAt(p timeline.Proof) bool {
 // mostIndex returns the highest entry that a line can stand for, or unknown.
 func (r *run) mostIndex(l *line) int64 {
 	switch {
-	case l.Type == raftdiag.MsgApp && l.Kind != raftdiag.SendFailed && l.entries() != 0:
+	case l.Type == model.MsgApp && l.Kind != model.SendFailed && l.entries() != 0:
 		return r.mostEnd(l)
-	case l.Kind == raftdiag.Proposed, l.Kind == raftdiag.Applied:
+	case l.Kind == model.Proposed, l.Kind == model.Applied:
 		return l.index()
 	}
 	return max(l.commit(), l.last())
 }
 
-func (r *run) blameSuccess(write raftdiag.StressSuccess, highest sighting, needed int64) {
+func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed int64) {
 	lane := r.options.Journal.FindLane(r.timeline, write.Log)
 	if lane == nil {
 		return
 	}
 
-	b := Breach{Invariant: SuccessWithoutEntry, Nodes: []raftdiag.NodeID{lane.Node}, At: highest.at,
+	b := Breach{Invariant: SuccessWithoutEntry, Nodes: []model.NodeID{lane.Node}, At: highest.at,
 		Says: fmt.Sprintf("a write through node %s succeeded when no log had an entry for it: it needs at least index %d", lane.Node, needed)}
-	logsResults := func(l *timeline.Lane) bool { return l.Shows(raftdiag.Replied) > 0 }
+	logsResults := func(l *timeline.Lane) bool { return l.Shows(model.Replied) > 0 }
 	done := findSuccess(lane, write.Began, write.Ended)
 	if done.OK() {
 		b.At = done
@@ -193,10 +193,10 @@ func (r *run) blameSuccess(write raftdiag.StressSuccess, highest sighting, neede
 }
 
 // findSuccess returns the last success that a node logs in a period, if there is one.
-func findSuccess(lane *timeline.Lane, from, to raftdiag.Stamp) timeline.Proof {
+func findSuccess(lane *timeline.Lane, from, to model.Stamp) timeline.Proof {
 	lo, _ := lane.PlaceAt(from)
 	hi, _ := lane.PlaceAt(to + 1)
-	for _, result := range slices.Backward(lane.All(raftdiag.Replied, lo, hi)) {
+	for _, result := range slices.Backward(lane.All(model.Replied, lo, hi)) {
 		if result.Event().Text == "" {
 			return result
 		}
@@ -212,16 +212,16 @@ func (r *run) checkUnheardSuccess() {
 		return
 	}
 	lane := j.FindLane(r.timeline, j.FirstLost.SentTo)
-	if lane == nil || lane.Prints(timeline.In, raftdiag.MsgAppResp) == 0 {
+	if lane == nil || lane.Prints(timeline.In, model.MsgAppResp) == 0 {
 		return
 	}
 
 	// Other writes may have come too, so the first arrival and the last success bound this one's.
 	began, ended := phrase.DecodeStamp(&j.FirstLost.Began), phrase.DecodeStamp(&j.FirstLost.Acknowledged)
-	from, _ := lane.PlaceAt(began - raftdiag.Stamp(r.timeline.Resolution()))
+	from, _ := lane.PlaceAt(began - model.Stamp(r.timeline.Resolution()))
 	done := findSuccess(lane, began, ended)
-	arrival, hasArrived := lane.First(raftdiag.Proposing, from, max(from, done.I))
-	if !done.OK() || !hasArrived || lane.Count(raftdiag.Received, arrival.I, done.I) > 0 {
+	arrival, hasArrived := lane.First(model.Proposing, from, max(from, done.I))
+	if !done.OK() || !hasArrived || lane.Count(model.Received, arrival.I, done.I) > 0 {
 		return
 	}
 

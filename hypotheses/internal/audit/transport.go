@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -24,18 +24,18 @@ var MessageChanged = &Invariant{
 type header [5]int64
 
 // The term of a response is left out: many programs log their own where the call returns.
-var fieldNames = map[raftdiag.MessageType][]string{
-	raftdiag.MsgApp:      {"term", "prev_log_index", "prev_log_term", "entries", "commit"},
-	raftdiag.MsgVote:     {"term", "last_log_index", "last_log_term"},
-	raftdiag.MsgAppResp:  {"success"},
-	raftdiag.MsgVoteResp: {"granted"},
+var fieldNames = map[model.MessageType][]string{
+	model.MsgApp:      {"term", "prev_log_index", "prev_log_term", "entries", "commit"},
+	model.MsgVote:     {"term", "last_log_index", "last_log_term"},
+	model.MsgAppResp:  {"success"},
+	model.MsgVoteResp: {"granted"},
 }
 
 func headerAt(lane *timeline.Lane, i int32) header {
 	switch l := lineAt(lane.Proof(int(i))); {
-	case l.Type == raftdiag.MsgApp:
+	case l.Type == model.MsgApp:
 		return header{l.term(), l.index(), l.logTerm(), l.entries(), l.commit()}
-	case l.Type == raftdiag.MsgVote:
+	case l.Type == model.MsgVote:
 		return header{l.term(), l.index(), l.logTerm()}
 	case l.succeeds():
 		return header{1}
@@ -83,7 +83,7 @@ func (r *run) checkLink(p *timeline.Pairing) {
 
 	// A reply has only its flag, so a few dropped lines can imitate a change.
 	least := repeated
-	if p.Channel.Type == raftdiag.MsgAppResp {
+	if p.Channel.Type == model.MsgAppResp {
 		least *= repeated
 	}
 	if surplus < least || r.findSampling().dropsLines() {

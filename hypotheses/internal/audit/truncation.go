@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -101,16 +101,16 @@ func (n *node) checkStatedRetraction() {
 
 	a, r := ack.Event(), reject.Event()
 	hasRestarted := l.RestartBetween(ack.I, reject.I)
-	diedBeforeSend := a.Kind == raftdiag.Sent && hasRestarted && !n.timeline.HasLeft(ack)
+	diedBeforeSend := a.Kind == model.Sent && hasRestarted && !n.timeline.HasLeft(ack)
 	if diedBeforeSend || r.Hint == 0 && n.timeline.WasRemovedAfter(ack) {
 		return
 	}
 
 	// A bare refusal does not say that the entry is missing. The append may have had the wrong previous term.
 	// A library's rejection always has a hint, so a line without one shows only a part of the message.
-	mayOmitHint := l.Prints(timeline.Out, raftdiag.MsgHeartbeatResp) > 0
-	isBare := r.Has(raftdiag.InferredIndex) || mayOmitHint && !hasRestarted
-	if isBare && !r.Has(raftdiag.HasHint) {
+	mayOmitHint := l.Prints(timeline.Out, model.MsgHeartbeatResp) > 0
+	isBare := r.Has(model.InferredIndex) || mayOmitHint && !hasRestarted
+	if isBare && !r.Has(model.HasHint) {
 		return
 	}
 
@@ -119,19 +119,19 @@ func (n *node) checkStatedRetraction() {
 	hasOneProcess := own == l && !hasRestarted || own != nil && len(own.Incarnations) == 1
 	keptRunning := n.IsOfProgram && n.showsStarts && hasOneProcess
 	showsRestart := own != nil && !hasOneProcess
-	if n.IsOfProgram && r.Has(raftdiag.InferredIndex) && r.Hint == 0 && !showsRestart {
+	if n.IsOfProgram && r.Has(model.InferredIndex) && r.Hint == 0 && !showsRestart {
 		return
 	}
 
 	// A start with the entry refutes its loss. The refusal may be an error of the store.
-	if start, _ := l.Last(raftdiag.Booted, reject.I); own == l && start.I > ack.I && n.IsOfProgram {
+	if start, _ := l.Last(model.Booted, reject.I); own == l && start.I > ack.I && n.IsOfProgram {
 		if line := lineAt(start); line.last() >= int64(r.Index) {
 			return
 		}
 	}
 
 	commit, _ := l.CommitAt(reject.I)
-	mayBeCompacted := r.Kind == raftdiag.Sent && r.Index < commit && !hasRestarted
+	mayBeCompacted := r.Kind == model.Sent && r.Index < commit && !hasRestarted
 	if mayBeCompacted || keepsCommitted(n.timeline.Lane(a.From), r.Index) {
 		return
 	}
@@ -142,7 +142,7 @@ func (n *node) checkStatedRetraction() {
 		advice = AcceptRetracted
 	}
 
-	n.report(Breach{Invariant: LogLost, Advice: advice, Nodes: []raftdiag.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
+	n.report(Breach{Invariant: LogLost, Advice: advice, Nodes: []model.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
 		Says: fmt.Sprintf("node %s accepted entry %d, then rejects entry %d in the same term %d: its log lost entries",
 			a.From, a.Index, r.Index, a.Term),
 		Lines: []Mark{mark(ack, "node %s has entries up to %d", a.From, a.Index), mark(reject, "in the same term it rejects entry %d", r.Index)}})
@@ -150,20 +150,20 @@ func (n *node) checkStatedRetraction() {
 
 // keepsCommitted reports whether a follower runs on with an entry committed, and no line shows where its log ends. A rejection of
 // that entry then proves no loss: it is also the right response to a wrong prevLogTerm. f may be nil.
-func keepsCommitted(f *timeline.Lane, i raftdiag.Index) bool {
-	if f == nil || len(f.Incarnations) > 1 || f.Shows(raftdiag.LogRow) > 0 {
+func keepsCommitted(f *timeline.Lane, i model.Index) bool {
+	if f == nil || len(f.Incarnations) > 1 || f.Shows(model.LogRow) > 0 {
 		return false
 	}
 	commit, _ := f.CommitAt(f.End().I + 1)
 	_, hasExited := f.Exit()
-	return commit >= i && !hasExited && f.Prints(timeline.Out, raftdiag.MsgHeartbeatResp) > 0
+	return commit >= i && !hasExited && f.Prints(timeline.Out, model.MsgHeartbeatResp) > 0
 }
 
 // store reads the end of the log. An index alone may be that of a repeated append, and with a Ready loop, the storage lags.
 func (n *node) store(l *line) {
 	before := n.stored
 	n.stored = entry{}
-	if l.last() == unknown || n.lane.Shows(raftdiag.Ready) > 0 {
+	if l.last() == unknown || n.lane.Shows(model.Ready) > 0 {
 		return
 	}
 
@@ -181,13 +181,13 @@ func (n *node) store(l *line) {
 
 // proveCommitted returns the lines that show a node's entry to be committed when a truncation removes it: the node's own commit, or
 // its acknowledgment and the commit of the leader that it still follows.
-func (n *node) proveCommitted(truncation *line, index raftdiag.Index) []Mark {
+func (n *node) proveCommitted(truncation *line, index model.Index) []Mark {
 	if reached, _ := n.lane.CommitAt(truncation.at.I); reached >= index {
 		if commit := n.lane.CommitBetween(n.Begin, truncation.at.I, index); commit.OK() {
 			return []Mark{mark(commit, "it had committed entry %d", index)}
 		}
 	}
-	if n.held.index < int64(index) || n.held.term != n.term.value || n.lane.Prints(timeline.In, raftdiag.MsgApp) == 0 {
+	if n.held.index < int64(index) || n.held.term != n.term.value || n.lane.Prints(timeline.In, model.MsgApp) == 0 {
 		return nil
 	}
 
@@ -200,7 +200,7 @@ func (n *node) proveCommitted(truncation *line, index raftdiag.Index) []Mark {
 }
 
 // findTenure returns the first tenure of a term if it is that of the given leader, or nil.
-func (r *run) findTenure(leader raftdiag.NodeID, term int64) *timeline.Tenure {
+func (r *run) findTenure(leader model.NodeID, term int64) *timeline.Tenure {
 	all := r.timeline.Tenures()
 	k := sort.Search(len(all), func(k int) bool { return int64(all[k].Term) >= term })
 	if k == len(all) || int64(all[k].Term) != term || all[k].Leader != leader || all[k].Lane.Adrift {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -25,22 +25,22 @@ type survey struct {
 func (r *run) surveyLogs() {
 	t := r.timeline
 	r.IsOfProgram = !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Len() > 1 && !r.shows.IsOfProgram(l) })
-	r.IsOnLibrary = r.shows.Library != raftdiag.UnknownSystem || r.shows.IsOnReadyLibrary()
+	r.IsOnLibrary = r.shows.Library != model.UnknownSystem || r.shows.IsOnReadyLibrary()
 	r.isLoose = r.shows.Any(func(log shows.Log) bool { return log.IsLoose })
 	r.sharesTerms = r.shows.Any(func(log shows.Log) bool {
 		pack := r.options.Packs.Find(log.System)
 		return pack != nil && pack.SharedTerms
 	})
 
-	r.showsStarts = slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.Booted) > 0 })
+	r.showsStarts = slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(model.Booted) > 0 })
 	r.showsMessages = slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
-		return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
+		return l.Shows(model.Sent)+l.Shows(model.Received) > 0
 	})
-	r.showsSnapshots = r.logs(timeline.In, raftdiag.MsgSnap)
-	r.showsReceivedAppends = r.logs(timeline.In, raftdiag.MsgApp)
+	r.showsSnapshots = r.logs(timeline.In, model.MsgSnap)
+	r.showsReceivedAppends = r.logs(timeline.In, model.MsgApp)
 
 	hasRestarts := t.Life > 0 || slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return len(l.Incarnations) > 1 })
-	mayRestartInProcess := r.options.Test != raftdiag.NoTest || hasRestarts && shareFile(t.Lanes)
+	mayRestartInProcess := r.options.Test != model.NoTest || hasRestarts && shareFile(t.Lanes)
 	r.hasLateLines = r.isLoose && mayRestartInProcess && !r.options.IsOneRun
 }
 
@@ -50,7 +50,7 @@ func shareFile(lanes []*timeline.Lane) bool {
 }
 
 // logs reports whether any node logs a type of message in a direction.
-func (r *run) logs(d timeline.Direction, t raftdiag.MessageType) bool {
+func (r *run) logs(d timeline.Direction, t model.MessageType) bool {
 	return slices.ContainsFunc(r.timeline.Lanes, func(l *timeline.Lane) bool { return l.Prints(d, t) > 0 })
 }
 
@@ -66,7 +66,7 @@ func (r *run) isComplete(l *timeline.Lane, from, to int) bool {
 		return false
 	}
 
-	hasWitness := slices.ContainsFunc(r.timeline.Lanes, func(o *timeline.Lane) bool { return o != l && o.Shows(raftdiag.Received) > 0 })
+	hasWitness := slices.ContainsFunc(r.timeline.Lanes, func(o *timeline.Lane) bool { return o != l && o.Shows(model.Received) > 0 })
 	signs := r.findSampling()
 	mayBeSampled := signs.dropsLines() || signs.unsent >= repeated
 	isTrusted := r.showsReceivedAppends && !mayBeSampled && r.shows.Log(l).Untrusted == 0
@@ -101,12 +101,12 @@ func (r *run) findNumbering() *numbering {
 	var count appendCount
 	for _, l := range r.timeline.Lanes {
 		for _, c := range l.Channels(timeline.Out) {
-			if c.Type == raftdiag.MsgApp {
+			if c.Type == model.MsgApp {
 				count.add(l, timeline.Out, l.Sends(c))
 			}
 		}
 		for _, c := range l.Channels(timeline.In) {
-			if c.Type == raftdiag.MsgApp {
+			if c.Type == model.MsgApp {
 				count.add(l, timeline.In, l.Receives(c))
 			}
 		}
@@ -184,8 +184,8 @@ func elapsed(l *timeline.Lane, from, to int) time.Duration {
 
 // areOfOneCluster reports whether two nodes are shown to belong together: both exchange messages with each other, or with a third.
 func areOfOneCluster(a, b *timeline.Lane) bool {
-	contacts := func(l *timeline.Lane) []raftdiag.NodeID {
-		nodes := []raftdiag.NodeID{l.Node}
+	contacts := func(l *timeline.Lane) []model.NodeID {
+		nodes := []model.NodeID{l.Node}
 		for _, c := range slices.Concat(l.Channels(timeline.In), l.Channels(timeline.Out)) {
 			nodes = append(nodes, c.From, c.To)
 		}
@@ -193,5 +193,5 @@ func areOfOneCluster(a, b *timeline.Lane) bool {
 	}
 
 	others := contacts(b)
-	return slices.ContainsFunc(contacts(a), func(n raftdiag.NodeID) bool { return n != 0 && slices.Contains(others, n) })
+	return slices.ContainsFunc(contacts(a), func(n model.NodeID) bool { return n != 0 && slices.Contains(others, n) })
 }

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -43,13 +43,13 @@ var StaleLogVote = &Invariant{
 
 // A ballot is a node in a term.
 type ballot struct {
-	node raftdiag.NodeID
+	node model.NodeID
 	term int64
 }
 
 // A vote is a line that shows whom a node voted for.
 type vote struct {
-	candidate raftdiag.NodeID
+	candidate model.NodeID
 	at        timeline.Proof
 }
 
@@ -61,7 +61,7 @@ type voter struct {
 	campaign *campaign
 	claimed  int64 // the term that its last role line says it leads, or 0
 	leader   entry // the first message from the leader of the highest term
-	leaderID raftdiag.NodeID
+	leaderID model.NodeID
 }
 
 // openRequests are the vote requests on a link that the next reply may answer.
@@ -145,7 +145,7 @@ func (n *node) answerVote(l *line, k *link) {
 // isLostInCrash reports whether a Ready loop created a response, and its node restarted before anything shows that it was sent.
 func (n *node) isLostInCrash(l *line) bool {
 	_, hi := n.lane.Bounds()
-	return n.lane.Shows(raftdiag.Ready) > 0 && n.End < hi && !n.timeline.HasLeft(l.at)
+	return n.lane.Shows(model.Ready) > 0 && n.End < hi && !n.timeline.HasLeft(l.at)
 }
 
 // countVote reads a vote in the candidate's log.
@@ -163,7 +163,7 @@ func (n *node) countVote(l *line, k *link) {
 }
 
 func (n *node) saveVote(l *line) {
-	if l.Has(raftdiag.HasVote) && l.Vote == n.id {
+	if l.Has(model.HasVote) && l.Vote == n.id {
 		n.voteForItself(l.term(), l.at)
 	}
 }
@@ -194,7 +194,7 @@ func (n *node) castVote(b ballot, second vote) {
 
 	// The voter's own lines also show its restarts, so a candidate's line counts only without them.
 	own := n.timeline.Lane(b.node)
-	if own != nil && own != n.lane && own.Prints(timeline.Out, raftdiag.MsgVoteResp) > 0 && own.Prints(timeline.In, raftdiag.MsgVote) > 0 {
+	if own != nil && own != n.lane && own.Prints(timeline.Out, model.MsgVoteResp) > 0 && own.Prints(timeline.In, model.MsgVote) > 0 {
 		return
 	}
 
@@ -214,7 +214,7 @@ func (n *node) castVote(b ballot, second vote) {
 			b.node, b.term, first.candidate, second.candidate)
 	}
 
-	n.report(Breach{Invariant: broken, Nodes: []raftdiag.NodeID{b.node}, At: second.at, Term: raftdiag.Term(b.term), Says: says,
+	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term), Says: says,
 		Lines: []Mark{mark(first.at, "a vote for node %s in term %d", first.candidate, b.term), mark(restart, "it restarts"),
 			mark(second.at, "a vote for node %s in term %d", second.candidate, b.term)}})
 }

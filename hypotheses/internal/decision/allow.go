@@ -3,21 +3,21 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Allow moves the findings with the given names to g.Allowed, and ranks the rest. Their effects are not allowed: an outage or a lost
 // write that follows from one stays a finding.
-func Allow(g *raftdiag.Group, names []string) {
+func Allow(g *model.Group, names []string) {
 	if len(names) == 0 {
 		return
 	}
 
 	al := allowance{group: g, names: names}
 	if g.Audit != nil {
-		g.Audit = &raftdiag.Audit{Breaches: al.takeDeviations(g.Audit.Breaches), Untested: g.Audit.Untested}
+		g.Audit = &model.Audit{Breaches: al.takeDeviations(g.Audit.Breaches), Untested: g.Audit.Untested}
 	}
 	al.takeReplayed()
 	g.Violations = slices.DeleteFunc(slices.Clone(g.Violations), al.takeViolation)
@@ -32,14 +32,14 @@ func Allow(g *raftdiag.Group, names []string) {
 // A rule whose breach is an impossible state is in the group twice: as a deviation, and as the violation that is its Cause. Either
 // name allows both.
 type allowance struct {
-	group *raftdiag.Group
+	group *model.Group
 	names []string
 
 	allowedStates, keptStates []string // the Cause of each deviation
 }
 
 // takeDeviations returns those that are not allowed.
-func (al *allowance) takeDeviations(all []raftdiag.Deviation) (kept []raftdiag.Deviation) {
+func (al *allowance) takeDeviations(all []model.Deviation) (kept []model.Deviation) {
 	for _, d := range all {
 		state := generic.Deref(d.Cause)
 		i := slices.IndexFunc(al.names, func(name string) bool { return name == d.Rule || name == state })
@@ -49,7 +49,7 @@ func (al *allowance) takeDeviations(all []raftdiag.Deviation) (kept []raftdiag.D
 		}
 
 		al.allowedStates = append(al.allowedStates, state)
-		al.add(raftdiag.AllowedFinding{Rule: al.names[i], Nodes: d.Nodes, Summary: d.Summary, Evidence: d.Proof})
+		al.add(model.AllowedFinding{Rule: al.names[i], Nodes: d.Nodes, Summary: d.Summary, Evidence: d.Proof})
 	}
 	return kept
 }
@@ -62,7 +62,7 @@ func (al *allowance) takeReplayed() {
 	}
 
 	// The rule that explains an outage stays its cause.
-	costsWrites := func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact }
+	costsWrites := func(e model.Episode) bool { return e.Impact != model.NoImpact }
 	first := 0
 	if r.IsExplained() && slices.ContainsFunc(al.group.Episodes, costsWrites) {
 		first = 1
@@ -77,22 +77,22 @@ func (al *allowance) takeReplayed() {
 }
 
 // takeViolation reports whether v is allowed.
-func (al *allowance) takeViolation(v raftdiag.Violation) bool {
+func (al *allowance) takeViolation(v model.Violation) bool {
 	switch {
 	case slices.Contains(al.keptStates, v.Name): // another rule has led to it too
 		return false
 	case slices.Contains(al.allowedStates, v.Name):
 		return true
 	case slices.Contains(al.names, v.Name):
-		al.add(raftdiag.AllowedFinding{Rule: v.Name, Nodes: v.Nodes, Summary: answer.ToSentence(v.Summary), Evidence: v.Evidence})
+		al.add(model.AllowedFinding{Rule: v.Name, Nodes: v.Nodes, Summary: answer.ToSentence(v.Summary), Evidence: v.Evidence})
 		return true
 	}
 	return false
 }
 
 // add lists the first finding of each name.
-func (al *allowance) add(f raftdiag.AllowedFinding) {
-	if !slices.ContainsFunc(al.group.Allowed, func(o raftdiag.AllowedFinding) bool { return o.Rule == f.Rule }) {
+func (al *allowance) add(f model.AllowedFinding) {
+	if !slices.ContainsFunc(al.group.Allowed, func(o model.AllowedFinding) bool { return o.Rule == f.Rule }) {
 		f.Nodes, f.Evidence = generic.OrEmpty(f.Nodes), generic.OrEmpty(f.Evidence)
 		al.group.Allowed = append(al.group.Allowed, f)
 	}

@@ -5,21 +5,21 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addBreaches puts the audit's result into an answer. Another fault that leads keeps its rows and its cause.
-func addBreaches(a *raftdiag.Answer, g *raftdiag.Group, about answer.Subject) {
+func addBreaches(a *model.Answer, g *model.Group, about answer.Subject) {
 	breaches := g.Breaches()
 	if len(breaches) == 0 {
 		return
 	}
 
 	harm := &breaches[0]
-	cause := &breaches[max(0, slices.IndexFunc(breaches, func(d raftdiag.Deviation) bool { return d.Explains }))]
+	cause := &breaches[max(0, slices.IndexFunc(breaches, func(d model.Deviation) bool { return d.Explains }))]
 	switch {
 	case about.Deviation == nil:
 		if !hasRule(a.Deviations, harm.Rule) && generic.Deref(harm.Cause) != cmp.Or(generic.Deref(a.Cause), harm.Rule) {
@@ -29,13 +29,13 @@ func addBreaches(a *raftdiag.Answer, g *raftdiag.Group, about answer.Subject) {
 		explainViolation(a, harm, cause)
 
 		// A breach that does not explain the harm is still a bug.
-		isBug := func(d raftdiag.Deviation) bool { return d.Rule != harm.Rule && len(d.Parts) > 0 }
+		isBug := func(d model.Deviation) bool { return d.Rule != harm.Rule && len(d.Parts) > 0 }
 		if k := slices.IndexFunc(breaches, isBug); cause == harm && k >= 0 && !hasRule(a.Deviations, breaches[k].Rule) {
 			addAlso(a, answer.SayDeviation(&breaches[k]))
 		}
 	default:
-		a.Scope, a.Nodes, a.Cause = raftdiag.NodeScope, harm.Nodes, harm.Cause
-		a.Certainty = cmp.Or(harm.Certainty, raftdiag.Proven)
+		a.Scope, a.Nodes, a.Cause = model.NodeScope, harm.Nodes, harm.Cause
+		a.Certainty = cmp.Or(harm.Certainty, model.Proven)
 		leadWithBreach(a, harm, cause)
 		if harm.Certainty == "" {
 			a.Detail = "That puts writes at risk. No line shows that one was lost."
@@ -44,7 +44,7 @@ func addBreaches(a *raftdiag.Answer, g *raftdiag.Group, about answer.Subject) {
 
 	a.Deviations = slices.Clone(a.Deviations)
 	for _, d := range breaches {
-		if k := slices.IndexFunc(a.Deviations, func(o raftdiag.Deviation) bool { return o.Rule == d.Rule }); k >= 0 {
+		if k := slices.IndexFunc(a.Deviations, func(o model.Deviation) bool { return o.Rule == d.Rule }); k >= 0 {
 			a.Deviations[k].IsInvariant = true
 		} else {
 			d.Explains = false
@@ -53,20 +53,20 @@ func addBreaches(a *raftdiag.Answer, g *raftdiag.Group, about answer.Subject) {
 	}
 }
 
-func hasRule(list []raftdiag.Deviation, name string) bool {
-	return slices.ContainsFunc(list, func(d raftdiag.Deviation) bool { return d.Rule == name })
+func hasRule(list []model.Deviation, name string) bool {
+	return slices.ContainsFunc(list, func(d model.Deviation) bool { return d.Rule == name })
 }
 
 // isBreach reports whether a violation is among the breaches, which the answer lists as deviations.
-func isBreach(g *raftdiag.Group, v *raftdiag.Violation) bool {
-	return slices.ContainsFunc(g.Breaches(), func(d raftdiag.Deviation) bool { return generic.Deref(d.Cause) == v.Name })
+func isBreach(g *model.Group, v *model.Violation) bool {
+	return slices.ContainsFunc(g.Breaches(), func(d model.Deviation) bool { return generic.Deref(d.Cause) == v.Name })
 }
 
 // explainViolation rewords the answer about the violation of a breach. A rule that explains an ongoing stall becomes a further finding.
-func explainViolation(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
-	others := generic.Filter(a.Deviations, func(d raftdiag.Deviation) bool { return d.Rule != harm.Rule && d.Rule != cause.Rule })
+func explainViolation(a *model.Answer, harm, cause *model.Deviation) {
+	others := generic.Filter(a.Deviations, func(d model.Deviation) bool { return d.Rule != harm.Rule && d.Rule != cause.Rule })
 	a.Also = slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return strings.HasPrefix(text, answer.LikelyCause) })
-	a.Certainty = raftdiag.Proven
+	a.Certainty = model.Proven
 
 	leadWithBreach(a, harm, cause)
 	for _, d := range others {
@@ -76,15 +76,15 @@ func explainViolation(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
 }
 
 // leadWithBreach gives an answer about a harm its lines, and the breach that explains it as the cause.
-func leadWithBreach(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
+func leadWithBreach(a *model.Answer, harm, cause *model.Deviation) {
 	a.Because, a.Detail, a.Rule = "", "", ""
-	a.CauseNodes, a.CauseKind, a.Proof = cause.Nodes, raftdiag.ProvenCause, harm.Proof
-	a.Steps = []raftdiag.AnswerStep{{Says: cause.NextStep}}
-	a.Deviations = []raftdiag.Deviation{*cause}
+	a.CauseNodes, a.CauseKind, a.Proof = cause.Nodes, model.ProvenCause, harm.Proof
+	a.Steps = []model.AnswerStep{{Says: cause.NextStep}}
+	a.Deviations = []model.Deviation{*cause}
 	a.Deviations[0].Explains = true
 
 	if cause != harm {
-		a.Because, a.Deviations[0].Certainty = cause.Summary, raftdiag.Likely
+		a.Because, a.Deviations[0].Certainty = cause.Summary, model.Likely
 		a.Proof = check.AddQuotes(keyLines(cause), keyLines(harm)...)
 	}
 	if at := keyLines(cause); len(at) > 0 && at[len(at)-1].Time != "" {
@@ -93,15 +93,15 @@ func leadWithBreach(a *raftdiag.Answer, harm, cause *raftdiag.Deviation) {
 }
 
 // keyLines returns the line that breaks an invariant, and the first other one.
-func keyLines(d *raftdiag.Deviation) []raftdiag.Quote {
-	if k := slices.IndexFunc(d.Proof, func(q raftdiag.Quote) bool { return q.IsDecisive }); k > 1 {
-		return []raftdiag.Quote{d.Proof[0], d.Proof[k]}
+func keyLines(d *model.Deviation) []model.Quote {
+	if k := slices.IndexFunc(d.Proof, func(q model.Quote) bool { return q.IsDecisive }); k > 1 {
+		return []model.Quote{d.Proof[0], d.Proof[k]}
 	}
 	return slices.Clone(d.Proof[:min(2, len(d.Proof))])
 }
 
 // DropBreaches removes some breaches of a group, and returns their number.
-func DropBreaches(g *raftdiag.Group, isDropped func(raftdiag.Deviation) bool) int {
+func DropBreaches(g *model.Group, isDropped func(model.Deviation) bool) int {
 	before := g.Breaches()
 	if !slices.ContainsFunc(before, isDropped) {
 		return 0
@@ -109,7 +109,7 @@ func DropBreaches(g *raftdiag.Group, isDropped func(raftdiag.Deviation) bool) in
 
 	// Without any, the audit would seem to have found nothing.
 	kept := slices.DeleteFunc(slices.Clone(before), isDropped)
-	g.Audit = &raftdiag.Audit{Breaches: kept, Untested: g.Audit.Untested}
+	g.Audit = &model.Audit{Breaches: kept, Untested: g.Audit.Untested}
 	if len(kept) == 0 {
 		g.Audit = nil
 	}
@@ -117,14 +117,14 @@ func DropBreaches(g *raftdiag.Group, isDropped func(raftdiag.Deviation) bool) in
 }
 
 // DropRisks removes the breaches that are only a risk, and reports whether the group then needs a new answer.
-func DropRisks(g *raftdiag.Group) bool {
+func DropRisks(g *model.Group) bool {
 	isAboutRisk := answer.IsRisk(generic.Deref(answer.MainDeviation(g))) && g.Answer.Episode == nil && !g.Answer.Unsafe
 	if DropBreaches(g, answer.IsRisk) == 0 || !isAboutRisk {
 		return false
 	}
 
 	restoreVerdict(g)
-	if g.Verdict == raftdiag.Degraded {
+	if g.Verdict == model.Degraded {
 		g.Verdict = g.Rank()
 	}
 	g.Answer = nil

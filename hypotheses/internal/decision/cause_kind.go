@@ -3,12 +3,12 @@ package decision
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A judge names the cause that fits best. What an answer may say of it depends on its kind, and on what wrote the lines.
@@ -30,40 +30,40 @@ func limitByKind(in verify.Input) {
 		return
 	}
 
-	isAssertion := a.CauseKind == raftdiag.StatedCause && in.RestsOnAssertion()
+	isAssertion := a.CauseKind == model.StatedCause && in.RestsOnAssertion()
 	if isAssertion {
-		a.CauseKind = raftdiag.InferredCause
+		a.CauseKind = model.InferredCause
 	}
 
 	switch origin := in.Origin(); {
-	case a.CauseKind != raftdiag.InferredCause:
+	case a.CauseKind != model.InferredCause:
 		if origin == answer.Program && causes.Has(*a.Cause, causes.IsObservation) {
 			sayObservation(in)
 		}
 	case origin == answer.UntestedServer:
 		withholdInference(in)
 	case origin == answer.Program, isAssertion:
-		a.Certainty = raftdiag.Possible
+		a.Certainty = model.Possible
 		answer.DropLosses(a)
 		sayObservation(in)
 		answer.SaySilence(a, in.Group, in.FindEpisode())
-	case a.Certainty == raftdiag.Proven:
-		a.Certainty = raftdiag.Likely
+	case a.Certainty == model.Proven:
+		a.Certainty = model.Likely
 	}
 }
 
 // limitHeuristic weakens an answer whose lines may all be misread.
-func limitHeuristic(a *raftdiag.Answer, g *raftdiag.Group) {
+func limitHeuristic(a *model.Answer, g *model.Group) {
 	answer.DropLosses(a)
 
 	switch {
 	case causes.Has(generic.Deref(a.Cause), causes.NeedsExactLines):
 		withdrawCause(a, g)
 		a.Detail = "" // it describes that fault
-		a.Steps = []raftdiag.AnswerStep{{Says: answer.Say("check-parsing", phrase.Values{}), Run: []string{}}}
-	case a.Certainty != raftdiag.Proven:
+		a.Steps = []model.AnswerStep{{Says: answer.Say("check-parsing", phrase.Values{}), Run: []string{}}}
+	case a.Certainty != model.Proven:
 	case a.Cause != nil || answer.IsFailing(a):
-		a.Certainty = raftdiag.Likely
+		a.Certainty = model.Likely
 
 		// The headline is then the cause, and has no label that would show its certainty.
 		if a.Cause != nil && a.Because == "" {
@@ -86,12 +86,12 @@ func sayObservation(in verify.Input) {
 func withholdInference(in verify.Input) {
 	a := in.Answer
 	dropCause(a)
-	a.Certainty = raftdiag.Likely
+	a.Certainty = model.Likely
 	a.Steps = generic.OrEmpty(answer.AskSteps(cmp.Or(generic.Deref(in.FindEpisode()).ToDecide, in.Group.ToDecide)))
 }
 
 // setKinds gives each cause of the episodes its kind. In a program, an inferred one is only one of several that fit.
-func setKinds(g *raftdiag.Group, system raftdiag.System, isTested bool) {
+func setKinds(g *model.Group, system model.System, isTested bool) {
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		isOfProgram := answer.OriginOf(g, e, cmp.Or(e.System, system), isTested) == answer.Program
@@ -103,7 +103,7 @@ func setKinds(g *raftdiag.Group, system raftdiag.System, isTested bool) {
 				c.Kind = g.Answer.CauseKind
 			}
 
-			if c.Kind == raftdiag.InferredCause {
+			if c.Kind == model.InferredCause {
 				c.Proven = false
 				c.Suggested = c.Suggested || isOfProgram
 			}
@@ -112,7 +112,7 @@ func setKinds(g *raftdiag.Group, system raftdiag.System, isTested bool) {
 }
 
 // isCauseOfAnswer reports whether g has an answer already, and that has the first cause of the episode at index i.
-func isCauseOfAnswer(g *raftdiag.Group, i int) bool {
+func isCauseOfAnswer(g *model.Group, i int) bool {
 	a := g.Answer
 	isOfEpisode := a != nil && a.Episode != nil && *a.Episode == i
 	return isOfEpisode && a.CauseKind != "" && generic.Deref(a.Cause) == g.Episodes[i].Causes[0].Name

@@ -3,18 +3,18 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // choose returns the answer of a group, and the indexes of the claims that decide its state or its cause.
 //
 // It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed against the
 // answer so far by the first row of precedence that fits it, and is ignored if none does.
-func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.Claim, deciding []int) {
+func (dc *Decider) choose(g *model.Group, claims []check.Claim) (best check.Claim, deciding []int) {
 	best, deciding = dc.chooseFirst(g, claims)
 
 	for basis := check.UnknownError; basis <= check.CutLines; basis++ {
@@ -38,7 +38,7 @@ func (dc *Decider) choose(g *raftdiag.Group, claims []check.Claim) (best check.C
 }
 
 // chooseFirst returns the answer against which the other claims are weighed, and the index of its claim if it has one.
-func (dc *Decider) chooseFirst(g *raftdiag.Group, claims []check.Claim) (check.Claim, []int) {
+func (dc *Decider) chooseFirst(g *model.Group, claims []check.Claim) (check.Claim, []int) {
 	isOfLogEnd := func(c check.Claim) bool { return c.Basis <= check.Directories && fitsVerdict(&c.Answer, g.Verdict) }
 	i := slices.IndexFunc(claims, isOfLogEnd)
 
@@ -53,33 +53,33 @@ func (dc *Decider) chooseFirst(g *raftdiag.Group, claims []check.Claim) (check.C
 
 	// Quiet server logs show no commit, but two status outputs may.
 	first := claims[i]
-	if first.Basis == check.LogEnd && first.State == raftdiag.Fine && !answer.HasNote(g, "writes-commit") {
+	if first.Basis == check.LogEnd && first.State == model.Fine && !answer.HasNote(g, "writes-commit") {
 		first.Unknown = slices.Concat([]string{answer.CommitsUnknown}, first.Unknown)
 	}
 	return first, []int{i}
 }
 
 // hidesBlockedWrites reports whether an answer is about single nodes, while the leader rejects all writes for another reason.
-func hidesBlockedWrites(a *raftdiag.Answer, g *raftdiag.Group) bool {
+func hidesBlockedWrites(a *model.Answer, g *model.Group) bool {
 	e := answer.MainEpisode(g)
 	if e == nil || !e.IsOngoing() {
 		return false
 	}
 
 	// Failing requests are the effect of the stall that a status output shows.
-	if e.Index != nil && a.State == raftdiag.Impaired && a.Cause == nil {
-		return answer.OngoingStateOf(g, e) == raftdiag.Down
+	if e.Index != nil && a.State == model.Impaired && a.Cause == nil {
+		return answer.OngoingStateOf(g, e) == model.Down
 	}
 
 	isRejecting := generic.Deref(e.FailurePoint) == causes.ProposalDropped
 	hasOtherCause := len(e.Causes) > 0 && e.Causes[0].Name != generic.Deref(a.Cause)
-	isClusterDown := a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope
+	isClusterDown := a.State == model.Down && a.Scope == model.ClusterScope
 	return isRejecting && hasOtherCause && answer.IsFailing(a) && !isClusterDown
 }
 
 // A pair is the answer so far, and a claim that is weighed against it.
 type pair struct {
-	group       *raftdiag.Group
+	group       *model.Group
 	best, claim check.Claim
 }
 

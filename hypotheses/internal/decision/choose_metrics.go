@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The conditions and the results of the rows of precedence that weigh metrics.
@@ -17,8 +17,8 @@ import (
 func isSlowdown(p *pair) bool {
 	a := &p.best.Answer
 	c := &p.claim.Answer
-	mayBeSlow := a.State == raftdiag.Impaired || a.State == raftdiag.Open
-	if !mayBeSlow || c.Cause != nil && c.State != raftdiag.Impaired {
+	mayBeSlow := a.State == model.Impaired || a.State == model.Open
+	if !mayBeSlow || c.Cause != nil && c.State != model.Impaired {
 		return false
 	}
 
@@ -28,9 +28,9 @@ func isSlowdown(p *pair) bool {
 		return answer.IsProven(c) && *c.Cause == *a.Cause && !slices.ContainsFunc(answer.CauseNodes(a), isOmitted)
 	}
 
-	isLed := slices.ContainsFunc(p.group.Members, func(m raftdiag.MemberState) bool { return generic.Deref(m.Role) == "leader" })
-	isGuess := a.Cause == nil || a.Certainty == raftdiag.Possible
-	isUnlocated := a.State == raftdiag.Open && a.FailurePoint == nil
+	isLed := slices.ContainsFunc(p.group.Members, func(m model.MemberState) bool { return generic.Deref(m.Role) == "leader" })
+	isGuess := a.Cause == nil || a.Certainty == model.Possible
+	isUnlocated := a.State == model.Open && a.FailurePoint == nil
 	isVague := p.best.Basis == check.LogEnd && isUnlocated && isGuess
 	isOnlyEvidence := isVague && isLed && answer.IsProven(c)
 	return answer.IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isOnlyEvidence
@@ -41,11 +41,11 @@ func isSlowdown(p *pair) bool {
 func hasNoFinding(p *pair) bool {
 	a := &p.best
 	switch {
-	case p.claim.State != raftdiag.Impaired:
+	case p.claim.State != model.Impaired:
 		return isFine(p) || isStatusUndecided(p)
-	case a.State == raftdiag.Recovered:
+	case a.State == model.Recovered:
 		return answer.IsProven(&p.claim.Answer)
-	case a.Basis == check.LogEnd && a.State == raftdiag.Open:
+	case a.Basis == check.LogEnd && a.State == model.Open:
 		return a.Cause == nil && (len(a.Proof) == 0 || answer.HasNote(p.group, "writes-commit"))
 	}
 	return isFine(p) || isStatusUndecided(p)
@@ -53,9 +53,9 @@ func hasNoFinding(p *pair) bool {
 
 // isStatusUndecided reports whether status outputs without logs show neither a fault nor health.
 func isStatusUndecided(p *pair) bool {
-	hasLogs := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
-	hasFault := slices.ContainsFunc(p.group.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil || e.Index != nil })
-	saysNothing := p.best.Basis == check.Episodes && p.best.State == raftdiag.Open && p.best.Cause == nil
+	hasLogs := slices.ContainsFunc(p.group.Nodes, func(n model.NodeState) bool { return n.Logged })
+	hasFault := slices.ContainsFunc(p.group.Episodes, func(e model.Episode) bool { return e.FailurePoint != nil || e.Index != nil })
+	saysNothing := p.best.Basis == check.Episodes && p.best.State == model.Open && p.best.Cause == nil
 	return saysNothing && !hasLogs && !hasFault
 }
 
@@ -67,15 +67,15 @@ func isExplainedByLatency(p *pair) bool {
 
 // isOfMetricsAlone reports whether the claim, which has a state only without other input, would be hidden by an empty answer.
 func isOfMetricsAlone(p *pair) bool {
-	return p.claim.State == raftdiag.Open && (isFine(p) || isStatusUndecided(p))
+	return p.claim.State == model.Open && (isFine(p) || isStatusUndecided(p))
 }
 
 // replaceSlowdown takes the claim, and keeps the symptom that the logs show beside it.
 func replaceSlowdown(p pair) check.Claim {
 	a, logs := p.claim, p.best
 	hasUnexplainedLines := logs.Cause == nil && len(logs.Proof) > 0
-	hasCurrentClaim := logs.Claim != nil && logs.Claim.Kind != raftdiag.ClaimCeased
-	isSymptom := logs.State == raftdiag.Impaired || hasCurrentClaim || hasUnexplainedLines
+	hasCurrentClaim := logs.Claim != nil && logs.Claim.Kind != model.ClaimCeased
+	isSymptom := logs.State == model.Impaired || hasCurrentClaim || hasUnexplainedLines
 	a.Also = slices.Concat(a.Also, logs.Also)
 	if isSymptom && !(answer.IsProven(&logs.Answer) && *logs.Cause == *a.Cause) {
 		a.Also = slices.Insert(a.Also, 0, logs.Headline)
@@ -85,7 +85,7 @@ func replaceSlowdown(p pair) check.Claim {
 
 // explainByLatency keeps the state. The cause is only likely, since the metrics do not show what the latency led to.
 func explainByLatency(p pair) check.Claim {
-	p.claim.Because, p.claim.Certainty = p.claim.Headline, raftdiag.Likely
+	p.claim.Because, p.claim.Certainty = p.claim.Headline, model.Likely
 	return explain(p)
 }
 
@@ -95,7 +95,7 @@ func narrowSlowdown(p pair) check.Claim {
 	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
 	if nodes := answer.CauseNodes(&a.Answer); p.cause() == causes.SlowDisk && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
 		dropCause(&a.Answer)
-		a.Certainty = raftdiag.Proven
+		a.Certainty = model.Proven
 	}
 
 	a.Also = append(slices.Clip(a.Also), strings.TrimSpace(c.Headline+" "+c.Detail))

@@ -6,16 +6,16 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // claimOf reads a claim such as "down node-down likely m1": state, cause, certainty and nodes. A dash stands for none.
 func claimOf(basis check.Basis, text string) check.Claim {
 	words := strings.Split(strings.ReplaceAll(" "+text, " -", " ")[1:], " ")
 	c := check.Claim{Basis: basis}
-	c.State, c.Certainty, c.CauseNodes = raftdiag.AnswerState(words[0]), raftdiag.Certainty(words[2]), words[3:]
+	c.State, c.Certainty, c.CauseNodes = model.AnswerState(words[0]), model.Certainty(words[2]), words[3:]
 	c.Headline, c.IsAtStart = text, strings.HasSuffix(text, " start")
 	if words[1] != "" {
 		c.Cause = &words[1]
@@ -81,20 +81,20 @@ func TestChoose(t *testing.T) {
 		{full, check.CutLines, "- - -", full},
 		{fine, check.CutLines, "- - -", unknown},
 	} {
-		g := &raftdiag.Group{Verdict: raftdiag.Healthy}
+		g := &model.Group{Verdict: model.Healthy}
 		claims := []check.Claim{claimOf(c.basis, c.claim), claimOf(check.LogEnd, c.logs)}
 		if r := findRule(&pair{g, claims[1], claims[0]}); r != nil {
 			used[r.name] = true
 		}
-		if got, _ := New(&raftdiag.Report{}, true).choose(g, claims); describeClaim(got) != c.want {
+		if got, _ := New(&model.Report{}, true).choose(g, claims); describeClaim(got) != c.want {
 			t.Errorf("%q with %q of basis %d: got %q, want %q", c.logs, c.claim, c.basis, describeClaim(got), c.want)
 		}
 	}
 	// A fatal line decides only where the episodes do not.
-	undecided, fatal := &raftdiag.Group{Verdict: raftdiag.Undecided}, claimOf(check.FatalLine, "down - proven")
+	undecided, fatal := &model.Group{Verdict: model.Undecided}, claimOf(check.FatalLine, "down - proven")
 	used[findRule(&pair{undecided, claimOf(check.Episodes, unknown), fatal}).name] = true
 	for logs, want := range map[string]string{unknown: "down - proven", full: full} {
-		if got, _ := New(&raftdiag.Report{}, true).choose(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
+		if got, _ := New(&model.Report{}, true).choose(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
 			t.Errorf("%q with a fatal line: got %q, want %q", logs, describeClaim(got), want)
 		}
 	}
@@ -107,11 +107,11 @@ func TestChoose(t *testing.T) {
 
 // Without a claim, or with one that hides a confirmed fault, the episodes decide; ongoing ones come first.
 func TestChooseFromEpisodes(t *testing.T) {
-	over := raftdiag.Episode{Start: early, End: late, Impact: raftdiag.Blocked, FailurePoint: new("no-leader")}
-	g := &raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{over, nodeDown("m2")}}
+	over := model.Episode{Start: early, End: late, Impact: model.Blocked, FailurePoint: new("no-leader")}
+	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{over, nodeDown("m2")}}
 	for _, claims := range [][]check.Claim{nil, {claimOf(check.LogEnd, "fine - proven")}} {
-		got, deciding := New(&raftdiag.Report{}, true).choose(g, claims)
-		if got.State != raftdiag.Impaired || generic.Deref(got.Cause) != "node-down" || generic.Deref(got.Episode) != 1 || deciding != nil {
+		got, deciding := New(&model.Report{}, true).choose(g, claims)
+		if got.State != model.Impaired || generic.Deref(got.Cause) != "node-down" || generic.Deref(got.Episode) != 1 || deciding != nil {
 			t.Errorf("%d claims: %+v", len(claims), got)
 		}
 	}
@@ -119,17 +119,17 @@ func TestChooseFromEpisodes(t *testing.T) {
 
 // A leader that rejects all writes comes before a member that is down.
 func TestChooseWhatBlocksWrites(t *testing.T) {
-	quota := raftdiag.Episode{Start: early, Impact: raftdiag.Blocked, FailurePoint: new("proposal-dropped"),
-		Causes: []raftdiag.Cause{{Name: "quota-exceeded", Proven: true}}}
-	g := &raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{quota}}
-	got, _ := New(&raftdiag.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
+	quota := model.Episode{Start: early, Impact: model.Blocked, FailurePoint: new("proposal-dropped"),
+		Causes: []model.Cause{{Name: "quota-exceeded", Proven: true}}}
+	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{quota}}
+	got, _ := New(&model.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
 	if want := "down quota-exceeded proven +also"; describeClaim(got) != want {
 		t.Errorf("got %q, want %q", describeClaim(got), want)
 	}
 }
 
 func TestLimitCause(t *testing.T) {
-	g := &raftdiag.Group{Members: raftdiag.Members{{Name: "m1", Status: raftdiag.MemberDown}, {Name: "m2", Status: raftdiag.MemberUnreachable}}}
+	g := &model.Group{Members: model.Members{{Name: "m1", Status: model.MemberDown}, {Name: "m2", Status: model.MemberUnreachable}}}
 	for claim, want := range map[string]string{
 		"impaired node-down likely m1":  "impaired node-down likely m1",
 		"impaired node-down likely m2":  "impaired node-down possible m2",
@@ -141,7 +141,7 @@ func TestLimitCause(t *testing.T) {
 		"open dns-failure possible m2":  "open dns-failure possible m2",
 		"down partition possible m2":    "down partition possible m2",
 	} {
-		got, _ := New(&raftdiag.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, claim)})
+		got, _ := New(&model.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, claim)})
 		if describeClaim(got) != want {
 			t.Errorf("%s becomes %s, want %s", claim, describeClaim(got), want)
 		}
@@ -151,7 +151,7 @@ func TestLimitCause(t *testing.T) {
 func TestNormalDiskRulesOutGuess(t *testing.T) {
 	metrics := claimOf(check.NormalMetrics, "- - proven")
 	metrics.Nodes = []string{"m2"}
-	got, _ := New(&raftdiag.Report{}, true).choose(&raftdiag.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
+	got, _ := New(&model.Report{}, true).choose(&model.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
 	if got.Cause != nil {
 		t.Errorf("got %q", describeClaim(got))
 	}

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The results of the rows of precedence. Those about metrics are in choose_metrics.go.
@@ -40,7 +40,7 @@ func mention(p pair) check.Claim {
 
 // doubtHealth withdraws an all-clear that rests on truncated lines.
 func doubtHealth(p pair) check.Claim {
-	p.best.State = raftdiag.Open
+	p.best.State = model.Open
 	p.best.Headline = "The lines of these logs are truncated, and the missing text may show a fault."
 	return weaken(p)
 }
@@ -48,8 +48,8 @@ func doubtHealth(p pair) check.Claim {
 // weaken lowers a likely cause to possible, since truncation may have removed the text that contradicts it.
 func weaken(p pair) check.Claim {
 	p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown)
-	if p.best.Cause != nil && p.best.Certainty == raftdiag.Likely {
-		p.best.Certainty = raftdiag.Possible
+	if p.best.Cause != nil && p.best.Certainty == model.Likely {
+		p.best.Certainty = model.Possible
 	}
 	return p.best
 }
@@ -59,14 +59,14 @@ func seal(p pair) check.Claim {
 	if isFailing(&p) {
 		p.claim.Since, p.claim.FailurePoint = p.best.Since, p.best.FailurePoint
 	}
-	if p.best.State == raftdiag.Down && p.best.Basis == check.LogEnd {
-		p.claim.State = raftdiag.Down
+	if p.best.State == model.Down && p.best.Basis == check.LogEnd {
+		p.claim.State = model.Down
 	}
 	return p.claim
 }
 
 func finishStart(p pair) check.Claim {
-	p.claim.State = raftdiag.Fine
+	p.claim.State = model.Fine
 	p.claim.Until = nil
 	p.claim.Headline = "The logs end during startup."
 	return p.claim
@@ -81,7 +81,7 @@ func recovery(p pair) check.Claim {
 	a.Episode = past.Episode
 	a.Proof = slices.Concat(past.Proof[:min(len(past.Proof), 1)], a.Proof)
 
-	if past.Cause != nil && past.Certainty != raftdiag.Possible {
+	if past.Cause != nil && past.Certainty != model.Possible {
 		takeCause(&a.Answer, &past.Answer)
 		a.Because = answer.SayPastCause(p.group, *a.Cause, answer.CauseNodes(&a.Answer))
 	}
@@ -92,8 +92,8 @@ func recovery(p pair) check.Claim {
 func putRiskFirst(p pair) check.Claim {
 	a, outage := p.claim, p.best
 	a.Since = cmp.Or(a.Since, outage.Since)
-	if outage.State == raftdiag.Down {
-		a.State = raftdiag.Down
+	if outage.State == model.Down {
+		a.State = model.Down
 		a.Scope = outage.Scope
 		a.FailurePoint = outage.FailurePoint
 		a.Also = []string{outage.Headline}

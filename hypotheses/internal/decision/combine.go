@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/logs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -14,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Evidence is what the judges found in the messages, states and calls of one group.
@@ -28,7 +28,7 @@ type Evidence struct {
 }
 
 // Combine returns the group that the evidence describes, with its verdict. It does not change the evidence.
-func Combine(ev *Evidence) raftdiag.Group {
+func Combine(ev *Evidence) model.Group {
 	switch {
 	case ev.Calls != nil:
 		return combineCalls(ev)
@@ -41,7 +41,7 @@ func Combine(ev *Evidence) raftdiag.Group {
 	g := ev.newGroup(ev.Logs)
 
 	if j := ev.Logs.Owed; j != nil {
-		if ev.Options.Test == raftdiag.TestFailed {
+		if ev.Options.Test == model.TestFailed {
 			return ev.combineFailure(g)
 		}
 		noteAccounts(&g, j)
@@ -52,7 +52,7 @@ func Combine(ev *Evidence) raftdiag.Group {
 }
 
 // newGroup returns a group with the given findings and its member table, and without a verdict.
-func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
+func (ev *Evidence) newGroup(found *logs.Findings) model.Group {
 	g := check.NewGroup(found.Timeline.Group)
 	g.Episodes = generic.OrEmpty(slices.Clone(found.Episodes))
 	g.Violations = generic.OrEmpty(slices.Clone(found.Violations))
@@ -68,13 +68,13 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 		g.Voters = append(g.Voters, n.String())
 	}
 
-	if ev.Calls != nil && ev.Calls.Library != string(raftdiag.HashicorpRaft) { // that library calls the transport itself
+	if ev.Calls != nil && ev.Calls.Library != string(model.HashicorpRaft) { // that library calls the transport itself
 		for i := range g.Episodes {
 			where.HideSending(&g.Episodes[i])
 		}
 	}
 
-	var roles map[string]raftdiag.Role
+	var roles map[string]model.Role
 	if ev.trustsReplay() {
 		roles = ev.Paper.Roles
 	}
@@ -96,14 +96,14 @@ func (ev *Evidence) newGroup(found *logs.Findings) raftdiag.Group {
 
 // markSilentMembers lists a voter as unreachable if an entry still waits for it and it is silent. The table alone takes it for
 // running, or for unknown, if the leader has stopped sending to it.
-func markSilentMembers(g *raftdiag.Group) {
+func markSilentMembers(g *model.Group) {
 	for _, e := range g.Episodes {
 		for _, f := range e.Followers {
 			if !f.IsSilent || !e.IsOngoing() {
 				continue
 			}
 			if m := g.Members.Find(f.Node); m != nil && !m.Status.IsAbsent() {
-				m.Status, m.Evidence = raftdiag.MemberUnreachable, cmp.Or(m.LastLine, m.Evidence)
+				m.Status, m.Evidence = model.MemberUnreachable, cmp.Or(m.LastLine, m.Evidence)
 			}
 		}
 	}
@@ -111,7 +111,7 @@ func markSilentMembers(g *raftdiag.Group) {
 
 // sumUp sets the verdict, the hypotheses and the summary of g from the findings that it has kept.
 // A trace also gets the rows of its last write.
-func (ev *Evidence) sumUp(g *raftdiag.Group) {
+func (ev *Evidence) sumUp(g *model.Group) {
 	sumUp(g, ev.Logs.Activity, ev.Logs.Gaps)
 	if g.Replay != nil {
 		end := where.End{Group: g, Timeline: ev.Logs.Timeline, Patience: ev.Logs.Patience, HidesCommits: ev.Logs.HidesCommits}
@@ -120,11 +120,11 @@ func (ev *Evidence) sumUp(g *raftdiag.Group) {
 }
 
 // leaveUnchecked keeps a group without episodes from ruling the hypotheses out.
-func leaveUnchecked(g *raftdiag.Group, why string) {
+func leaveUnchecked(g *model.Group, why string) {
 	if len(g.Violations) == 0 {
 		g.Summary = why
 	}
 	for i, h := range catalogue.Points {
-		g.Hypotheses[i] = check.NewFinding(h, raftdiag.Unknown, "not checked, because "+why)
+		g.Hypotheses[i] = check.NewFinding(h, model.Unknown, "not checked, because "+why)
 	}
 }

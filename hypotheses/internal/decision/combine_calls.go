@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
@@ -13,10 +12,11 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // combineCalls is [Combine] for a trace of calls. The five hypotheses say where writes stop, and the contract says why.
-func combineCalls(ev *Evidence) raftdiag.Group {
+func combineCalls(ev *Evidence) model.Group {
 	g := ev.newGroup(ev.Logs)
 	calls := ev.Calls
 	test := ev.Options.Test
@@ -30,15 +30,15 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 
 	// An entry that merely waits at the failure is no incident, but shows which deviations concern the failed write.
 	waiting := g
-	waiting.Episodes = slices.Concat(g.Episodes, generic.Filter(ev.Logs.StagedStalls, func(e raftdiag.Episode) bool { return e.IsTentative }))
+	waiting.Episodes = slices.Concat(g.Episodes, generic.Filter(ev.Logs.StagedStalls, func(e model.Episode) bool { return e.IsTentative }))
 	g.Replay = rankCalls(ev.Facts, &waiting, test, hasFailed)
 	g.IsInstrumented = true
 
 	// The calls of one node prove a shrunk log, so that does not rest on a guessed cluster.
-	own := generic.Filter(g.Violations, func(v raftdiag.Violation) bool { return v.Name == causes.LogRegressed })
+	own := generic.Filter(g.Violations, func(v model.Violation) bool { return v.Name == causes.LogRegressed })
 	g.Violations = append(listViolations(g.Replay), own...)
 
-	if calls.Library == string(raftdiag.EtcdRaft) {
+	if calls.Library == string(model.EtcdRaft) {
 		for i := range g.Episodes {
 			leaveTransportOpen(&g.Episodes[i])
 		}
@@ -56,19 +56,19 @@ func combineCalls(ev *Evidence) raftdiag.Group {
 // endsEarly is the name of the note on a node that went on after its trace ends.
 const endsEarly = "trace-ends-early"
 
-func noteEarlyEnds(g *raftdiag.Group, instances []*calltrace.Instance) {
+func noteEarlyEnds(g *model.Group, instances []*calltrace.Instance) {
 	for _, n := range instances {
 		if n.EndsEarly {
 			summary := fmt.Sprintf("the trace of node %v ends %s early, so its later messages were not judged",
 				n.ID, phrase.Duration(n.Shortfall()))
-			g.Notes = append(g.Notes, raftdiag.Note{Name: endsEarly, Summary: summary, Evidence: []raftdiag.Quote{}})
+			g.Notes = append(g.Notes, model.Note{Name: endsEarly, Summary: summary, Evidence: []model.Quote{}})
 		}
 	}
 }
 
 // A callStaging is what a trace of calls knows of its run.
 type callStaging struct {
-	test           raftdiag.TestOutcome
+	test           model.TestOutcome
 	isCut          bool
 	hidesTransport bool // and no probe has seen a loss, so an entry that is not yet overdue shows nothing
 	stopped        []string
@@ -80,32 +80,32 @@ func (ev *Evidence) StagingOfCalls() check.Staging {
 	if ev.Facts == nil {
 		return nil
 	}
-	hidesTransport := ev.Calls.Library == string(raftdiag.EtcdRaft) && len(ev.Followed.Losses) == 0
+	hidesTransport := ev.Calls.Library == string(model.EtcdRaft) && len(ev.Followed.Losses) == 0
 	return callStaging{ev.Options.Test, ev.Calls.Gap != nil, hidesTransport, ev.Facts.Stopped, ev.Followed}
 }
 
-func (s callStaging) Expects(e *raftdiag.Episode, origin check.Origin) bool {
+func (s callStaging) Expects(e *model.Episode, origin check.Origin) bool {
 	switch {
-	case s.test == raftdiag.TestPassed, s.isCut: // the test injected it, or its end is missing
+	case s.test == model.TestPassed, s.isCut: // the test injected it, or its end is missing
 		return true
 	case isOfStoppedMember(e, s.stopped): // no message to a stopped node is lost
 		return true
 	}
 
 	// A test cuts off a minority on purpose, and a busy machine slows any node. That holds unless a probe has seen the program lose messages.
-	isOfMinority := e.Impact == raftdiag.NoImpact && origin == check.MayBeStaged && len(s.followed.Losses) == 0
+	isOfMinority := e.Impact == model.NoImpact && origin == check.MayBeStaged && len(s.followed.Losses) == 0
 	isMerelyWaiting := isInFlight(e, s.followed) || e.IsTentative && s.hidesTransport
-	return s.test == raftdiag.TestFailed && (!e.IsOngoing() || isOfMinority || isMerelyWaiting)
+	return s.test == model.TestFailed && (!e.IsOngoing() || isOfMinority || isMerelyWaiting)
 }
 
 // isOfStoppedMember reports whether e is only about replication to one of the stopped nodes.
-func isOfStoppedMember(e *raftdiag.Episode, stopped []string) bool {
+func isOfStoppedMember(e *model.Episode, stopped []string) bool {
 	return e.MemberPoint != "" && len(e.Followers) == 1 && slices.Contains(stopped, e.Followers[0].Node)
 }
 
 // A tracedRun is what decides which episodes of a trace of calls count.
 type tracedRun struct {
-	Test           raftdiag.TestOutcome
+	Test           model.TestOutcome
 	IsCut          bool
 	IsLeaderless   bool // no node ever knew a leader
 	HasSilentStall bool // a hint can stop writes without any stuck entry
@@ -113,17 +113,17 @@ type tracedRun struct {
 
 // isSilentlyStalled reports whether such a hint counts. In a test, the outcome says whether writes have stopped.
 func (run tracedRun) isSilentlyStalled() bool {
-	return run.Test == raftdiag.NoTest && run.HasSilentStall
+	return run.Test == model.NoTest && run.HasSilentStall
 }
 
 // hasFailed reports whether the test failed, or writes have stopped.
-func (run tracedRun) hasFailed(episodes []raftdiag.Episode) bool {
-	isStalled := slices.ContainsFunc(episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
-	return run.Test == raftdiag.TestFailed || isStalled || run.isSilentlyStalled()
+func (run tracedRun) hasFailed(episodes []model.Episode) bool {
+	isStalled := slices.ContainsFunc(episodes, func(e model.Episode) bool { return e.IsOngoing() })
+	return run.Test == model.TestFailed || isStalled || run.isSilentlyStalled()
 }
 
 // doubtHealth keeps a group without episodes from ruling the hypotheses out, where the calls show a reason for doubt.
-func (run tracedRun) doubtHealth(g *raftdiag.Group) {
+func (run tracedRun) doubtHealth(g *model.Group) {
 	var why string
 	switch {
 	case g.Replay.IsExplained():
@@ -131,7 +131,7 @@ func (run tracedRun) doubtHealth(g *raftdiag.Group) {
 		return
 	case run.IsCut:
 		why = "the trace is cut"
-	case g.Verdict != raftdiag.Healthy:
+	case g.Verdict != model.Healthy:
 		return
 	case run.IsLeaderless: // the entries of a bootstrap count as committed
 		why = "the trace ends before any node has a leader"
@@ -143,17 +143,17 @@ func (run tracedRun) doubtHealth(g *raftdiag.Group) {
 		return
 	}
 
-	g.Verdict = raftdiag.Undecided
+	g.Verdict = model.Undecided
 	leaveUnchecked(g, why)
 }
 
 // listViolations returns the violations that the calls prove. Those that the messages suggest may rest on a guessed cluster.
-func listViolations(r *raftdiag.Replay) []raftdiag.Violation {
+func listViolations(r *model.Replay) []model.Violation {
 	for _, d := range r.Deviations {
 		if d.Unsafe {
-			return []raftdiag.Violation{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Unsafe: true, Remedy: d.NextStep,
+			return []model.Violation{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Unsafe: true, Remedy: d.NextStep,
 				Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes)}}
 		}
 	}
-	return []raftdiag.Violation{}
+	return []model.Violation{}
 }

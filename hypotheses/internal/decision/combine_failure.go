@@ -3,9 +3,9 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A failed test's logs are judged in the order of its trace:
@@ -16,10 +16,10 @@ import (
 //  4. otherwise nothing: the answer is open, and quotes the test.
 
 // combineFailure completes a new group from the exactly read logs of a program whose test has failed.
-func (ev *Evidence) combineFailure(g raftdiag.Group) raftdiag.Group {
+func (ev *Evidence) combineFailure(g model.Group) model.Group {
 	// A write that is still stuck rules out a healthy verdict, as in a trace.
 	if len(ev.Logs.StagedStalls) > 0 {
-		g.Verdict = raftdiag.Undecided
+		g.Verdict = model.Undecided
 	}
 
 	noteAccounts(&g, ev.Logs.Owed)
@@ -36,9 +36,9 @@ func (ev *Evidence) combineFailure(g raftdiag.Group) raftdiag.Group {
 }
 
 // areBreachesAside reports whether all violations of a group are breaches that are not unsafe, and cannot have caused a failure.
-func areBreachesAside(g *raftdiag.Group, f *raftdiag.TestFailure) bool {
-	return !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool {
-		isAside := func(d raftdiag.Deviation) bool { return generic.Deref(d.Cause) == v.Name && !replay.CanCause(&d, f) }
+func areBreachesAside(g *model.Group, f *model.TestFailure) bool {
+	return !slices.ContainsFunc(g.Violations, func(v model.Violation) bool {
+		isAside := func(d model.Deviation) bool { return generic.Deref(d.Cause) == v.Name && !replay.CanCause(&d, f) }
 		return v.Unsafe || !slices.ContainsFunc(g.Breaches(), isAside)
 	})
 }

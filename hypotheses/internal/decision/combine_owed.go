@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // In a program's logs, the accounts decide the state, and then one rule may explain it. Neither moves a failure point of the ledger.
@@ -18,26 +18,26 @@ import (
 type owedJudge interface {
 	DescribeReach() string
 	HasRules() bool
-	ExplainPast(*raftdiag.Episode) *raftdiag.Deviation
-	ListRefuted(*raftdiag.Episode) []string
-	Explain(*raftdiag.Episode, *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string)
+	ExplainPast(*model.Episode) *model.Deviation
+	ListRefuted(*model.Episode) []string
+	Explain(*model.Episode, *model.Violation) (x *model.Explanation, replaced []string)
 }
 
 // noteAccounts gives a group the verdict of its accounts. If nothing is owed, it notes how far the logs follow a write.
-func noteAccounts(g *raftdiag.Group, j owedJudge) {
+func noteAccounts(g *model.Group, j owedJudge) {
 	// An outage is a fault even if the logs do not decide where its entry stops, unless a missing log might show the commit. For the log
 	// of a library's loop, the released verdict of such a stall is undecided.
 	if g.Accounts.Writes.Newest.IsOutage() && len(answer.NodesWithoutLog(g)) == 0 && j.HasRules() {
-		g.Verdict = raftdiag.Fault
+		g.Verdict = model.Fault
 	}
 
-	hasFault := len(g.Violations) > 0 || slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+	hasFault := len(g.Violations) > 0 || slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
 	if reach := j.DescribeReach(); reach != "" && !hasFault {
-		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.Reach, Summary: reach, Evidence: []raftdiag.Quote{}})
+		g.Notes = append(g.Notes, model.Note{Name: answer.Reach, Summary: reach, Evidence: []model.Quote{}})
 	}
 }
 
-func (ev *Evidence) explain(g *raftdiag.Group) {
+func (ev *Evidence) explain(g *model.Group) {
 	if !ev.Options.SkipsExplainers {
 		addExplanation(g, ev.Logs.Owed)
 		g.Explanation = ev.Logs.Owed.ExplainRun()
@@ -45,28 +45,28 @@ func (ev *Evidence) explain(g *raftdiag.Group) {
 }
 
 // addExplanation gives the finding that the answer is about its explanation, and drops its refuted causes.
-func addExplanation(g *raftdiag.Group, j owedJudge) {
+func addExplanation(g *model.Group, j owedJudge) {
 	v, _ := answer.MainFinding(g)
 	e := answer.MainEpisode(g)
 	switch {
 	case e == nil:
 	case !e.IsOngoing():
 		if d := j.ExplainPast(copyOf(e)); d != nil {
-			e.Explanation = &raftdiag.Explanation{Deviation: d}
+			e.Explanation = &model.Explanation{Deviation: d}
 			e.Causes, e.Remedy = listCauses(g, e, d, nil)
 		}
 		e = nil
-	case answer.OngoingStateOf(g, e) == raftdiag.Open:
+	case answer.OngoingStateOf(g, e) == model.Open:
 		e = nil
 	default:
 		refuted := j.ListRefuted(copyOf(e))
-		e.Causes, e.Remedy = keepCauses(e, func(c raftdiag.Cause) bool { return !slices.Contains(refuted, c.Name) })
+		e.Causes, e.Remedy = keepCauses(e, func(c model.Cause) bool { return !slices.Contains(refuted, c.Name) })
 	}
-	if v == nil && (e == nil || e.Mistake != "" && g.Library != raftdiag.UnknownSystem) { // that has its own sentence and step
+	if v == nil && (e == nil || e.Mistake != "" && g.Library != model.UnknownSystem) { // that has its own sentence and step
 		return
 	}
 
-	var violation *raftdiag.Violation
+	var violation *model.Violation
 	if len(g.Violations) > 0 {
 		violation = cmp.Or(v, &g.Violations[0])
 	}
@@ -99,24 +99,24 @@ func copyOf[T any](finding *T) *T {
 
 // isOutranked reports whether a line states another cause of an episode. That a node is down does not say why the others stall,
 // and a call also fails if its peer is blocked.
-func isOutranked(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
+func isOutranked(d *model.Deviation, e *model.Episode) bool {
 	if len(e.Causes) == 0 {
 		return false
 	}
 	c := &e.Causes[0]
-	return c.Kind == raftdiag.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.IsInjectable)
+	return c.Kind == model.StatedCause && c.Name != generic.Deref(d.Cause) && !causes.Has(c.Name, causes.IsInjectable)
 }
 
 // isWhyVotersAreDown reports whether a deviation is the crash of voters whose loss is an episode's cause already, and stays that.
-func isWhyVotersAreDown(d *raftdiag.Deviation, e *raftdiag.Episode) bool {
+func isWhyVotersAreDown(d *model.Deviation, e *model.Episode) bool {
 	return len(e.Causes) > 0 && e.Causes[0].Name == causes.DeadVoters && causes.Has(generic.Deref(d.Cause), causes.NodeIsDown)
 }
 
 // listCauses returns the causes of an episode whose rules have been tested, and its remedy. The broken rule d comes first, and leaves no
 // guess. Without one, only the guesses remain that no tested rule replaces.
-func listCauses(g *raftdiag.Group, e *raftdiag.Episode, d *raftdiag.Deviation, replaced []string) ([]raftdiag.Cause, string) {
-	kept, remedy := keepCauses(e, func(c raftdiag.Cause) bool {
-		isGuess := answer.KindOf(g, e, &c) == raftdiag.InferredCause && !causes.Has(c.Name, causes.NodeIsDown)
+func listCauses(g *model.Group, e *model.Episode, d *model.Deviation, replaced []string) ([]model.Cause, string) {
+	kept, remedy := keepCauses(e, func(c model.Cause) bool {
+		isGuess := answer.KindOf(g, e, &c) == model.InferredCause && !causes.Has(c.Name, causes.NodeIsDown)
 		if d == nil {
 			return !isGuess || !slices.Contains(replaced, c.Name)
 		}
@@ -132,17 +132,17 @@ func listCauses(g *raftdiag.Group, e *raftdiag.Episode, d *raftdiag.Deviation, r
 
 	// The headline names the member that is stalled, also if its leader breaks the rule.
 	nodes, involved := d.Nodes, answer.InvolvedNodes(e)
-	isOfPeersTerm := *d.Cause == causes.TermMismatch && e.Impact == raftdiag.NoImpact && len(involved) > 0
+	isOfPeersTerm := *d.Cause == causes.TermMismatch && e.Impact == model.NoImpact && len(involved) > 0
 	if e.MemberPoint != "" && len(e.Followers) == 0 || isOfPeersTerm {
 		nodes = involved
 	}
-	return check.PutFirst(kept, []raftdiag.Cause{{Name: *d.Cause, Nodes: nodes, Evidence: d.Proof, Kind: raftdiag.ProvenCause,
+	return check.PutFirst(kept, []model.Cause{{Name: *d.Cause, Nodes: nodes, Evidence: d.Proof, Kind: model.ProvenCause,
 		Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes), Remedy: d.NextStep}}), d.NextStep
 }
 
 // keepCauses returns some of the causes of an episode, and the remedy that goes with them.
-func keepCauses(e *raftdiag.Episode, keeps func(raftdiag.Cause) bool) ([]raftdiag.Cause, string) {
-	kept := slices.DeleteFunc(slices.Clone(e.Causes), func(c raftdiag.Cause) bool { return !keeps(c) })
+func keepCauses(e *model.Episode, keeps func(model.Cause) bool) ([]model.Cause, string) {
+	kept := slices.DeleteFunc(slices.Clone(e.Causes), func(c model.Cause) bool { return !keeps(c) })
 	switch {
 	case len(kept) == len(e.Causes):
 		return kept, e.Remedy

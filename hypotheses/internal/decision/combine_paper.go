@@ -3,7 +3,6 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -11,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // "Paper" stands for a hand-written Raft, whose trace package replay checks against the rules of the Raft paper. Two judges read
@@ -18,7 +18,7 @@ import (
 
 // combinePaper is [Combine] for the trace of a hand-written Raft outside a test. Its partitions and crashes are real: the five
 // hypotheses say where writes stop, and the replay says why.
-func combinePaper(ev *Evidence) raftdiag.Group {
+func combinePaper(ev *Evidence) model.Group {
 	g := ev.newGroup(ev.Logs)
 	_, e := answer.MainFinding(&g)
 	if stall := ev.addReplay(&g); stall != nil {
@@ -39,7 +39,7 @@ func combinePaper(ev *Evidence) raftdiag.Group {
 //	a broken rule that explains the failure    that rule; the stall is dropped
 //	the test's calls that disconnect 2 and 3   no fault, since the stall was injected
 //	neither                                    H3 no delivery
-func combinePaperTest(ev *Evidence) raftdiag.Group {
+func combinePaperTest(ev *Evidence) model.Group {
 	g := ev.newGroup(ev.Logs)
 	if !ev.Paper.IsExplained() {
 		noteStagedStall(&g, ev.Logs.StagedStalls, ev.Paper.Ending)
@@ -54,7 +54,7 @@ func combinePaperTest(ev *Evidence) raftdiag.Group {
 	case len(g.Episodes) > 0:
 	case g.Replay.IsExplained():
 		leaveUnchecked(&g, "a broken rule explains the failure: "+g.Replay.Deviations[0].Rule)
-	case g.Verdict == raftdiag.Undecided:
+	case g.Verdict == model.Undecided:
 		leaveUnchecked(&g, "the trace ends in a stall that the test may have injected")
 	}
 	return g
@@ -62,9 +62,9 @@ func combinePaperTest(ev *Evidence) raftdiag.Group {
 
 // A testEnding relates a stall to the state in which a test left its cluster, as replay.Ending does.
 type testEnding interface {
-	IsInjected(*raftdiag.Episode) bool
-	NeedsElection(*raftdiag.Episode) bool
-	HasHealed(*raftdiag.Episode) bool
+	IsInjected(*model.Episode) bool
+	NeedsElection(*model.Episode) bool
+	HasHealed(*model.Episode) bool
 }
 
 // A paperStaging is what the trace of a hand-written Raft's test has staged.
@@ -79,13 +79,13 @@ func StagingOfPaper(paper *replay.Result, o check.Options) check.Staging {
 	return paperStaging{paper.Ending, paper.IsExplained(), o.HidesCommits}
 }
 
-func (s paperStaging) Expects(e *raftdiag.Episode, origin check.Origin) bool {
+func (s paperStaging) Expects(e *model.Episode, origin check.Origin) bool {
 	switch {
 	case s.isExplained, !e.IsOngoing():
 		return true
 	case origin == check.OwnError, isOutsideRaft(*e):
 		return false
-	case e.Impact == raftdiag.NoImpact, s.ending.HasHealed(e), s.ending.IsInjected(e), s.ending.NeedsElection(e):
+	case e.Impact == model.NoImpact, s.ending.HasHealed(e), s.ending.IsInjected(e), s.ending.NeedsElection(e):
 		return true
 	}
 
@@ -95,15 +95,15 @@ func (s paperStaging) Expects(e *raftdiag.Episode, origin check.Origin) bool {
 }
 
 // noteStagedStall rules out a healthy verdict for a trace that ends in a stall, even if the test may have caused that.
-func noteStagedStall(g *raftdiag.Group, stalls []raftdiag.Episode, ending testEnding) {
-	if i := slices.IndexFunc(stalls, func(e raftdiag.Episode) bool { return !ending.HasHealed(&e) }); i >= 0 && len(g.Episodes) == 0 {
-		g.Verdict = raftdiag.Undecided
-		g.Notes = append(g.Notes, raftdiag.Note{Name: answer.StalledAtEnd, Summary: stalls[i].Summary, Evidence: []raftdiag.Quote{}})
+func noteStagedStall(g *model.Group, stalls []model.Episode, ending testEnding) {
+	if i := slices.IndexFunc(stalls, func(e model.Episode) bool { return !ending.HasHealed(&e) }); i >= 0 && len(g.Episodes) == 0 {
+		g.Verdict = model.Undecided
+		g.Notes = append(g.Notes, model.Note{Name: answer.StalledAtEnd, Summary: stalls[i].Summary, Evidence: []model.Quote{}})
 	}
 }
 
 // addReplay adds the deviations and violations of the replay to g. It returns the stall that the first deviation causes, or nil.
-func (ev *Evidence) addReplay(g *raftdiag.Group) *check.Result {
+func (ev *Evidence) addReplay(g *model.Group) *check.Result {
 	if !ev.trustsReplay() {
 		return nil
 	}
@@ -117,11 +117,11 @@ func (ev *Evidence) addReplay(g *raftdiag.Group) *check.Result {
 // trustsReplay reports whether there is a replay, and its model has not taken several processes for one node.
 func (ev *Evidence) trustsReplay() bool {
 	return ev.Paper != nil &&
-		!slices.ContainsFunc(ev.Logs.Violations, func(v raftdiag.Violation) bool { return v.Name == causes.DuplicateID })
+		!slices.ContainsFunc(ev.Logs.Violations, func(v model.Violation) bool { return v.Name == causes.DuplicateID })
 }
 
 // isLoss reports whether a leader's write is stuck because messages between running nodes are lost.
-func isLoss(e raftdiag.Episode) bool {
+func isLoss(e model.Episode) bool {
 	point := where.OngoingPoint(&e)
 	if point == nil || e.Leader == nil || len(e.Causes) == 0 {
 		return point == catalogue.NoDelivery
@@ -131,7 +131,7 @@ func isLoss(e raftdiag.Episode) bool {
 
 // isOutsideRaft reports whether an episode has a cause that neither a rule of the paper nor an injected fault accounts for,
 // such as an RPC that cannot be decoded.
-func isOutsideRaft(e raftdiag.Episode) bool {
+func isOutsideRaft(e model.Episode) bool {
 	if len(e.Causes) == 0 || !e.IsOngoing() || causes.Has(e.Causes[0].Name, causes.IsInjectable) {
 		return false
 	}

@@ -3,7 +3,6 @@ package decision
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
@@ -14,14 +13,15 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/openraft"
 	"github.com/raftdiag/raftdiag/internal/dev/facts"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A scene has the inputs of all conditions. testdata/conditions sets its fields.
 type scene struct {
-	Report      raftdiag.Report
-	Group       raftdiag.Group
-	Other       raftdiag.Group
+	Report      model.Report
+	Group       model.Group
+	Other       model.Group
 	Best, Claim check.Claim
 	Calls       check.Calls
 	Loss        follow.Loss
@@ -43,17 +43,17 @@ type scene struct {
 // An ending says the same of every stall.
 type ending struct{ Injected, Leaderless, Healed bool }
 
-func (e ending) IsInjected(*raftdiag.Episode) bool    { return e.Injected }
-func (e ending) NeedsElection(*raftdiag.Episode) bool { return e.Leaderless }
-func (e ending) HasHealed(*raftdiag.Episode) bool     { return e.Healed }
+func (e ending) IsInjected(*model.Episode) bool    { return e.Injected }
+func (e ending) NeedsElection(*model.Episode) bool { return e.Leaderless }
+func (e ending) HasHealed(*model.Episode) bool     { return e.Healed }
 
-func (s *scene) answer() *raftdiag.Answer       { return &s.Best.Answer }
-func (s *scene) deviation() *raftdiag.Deviation { return &s.Group.Replay.Deviations[0] }
-func (s *scene) lead() *check.Lead              { return &s.Calls.Leads[0] }
-func (s *scene) pair() *pair                    { return &pair{&s.Group, s.Best, s.Claim} }
-func (s *scene) decider() *Decider              { return New(&s.Report, true) }
+func (s *scene) answer() *model.Answer       { return &s.Best.Answer }
+func (s *scene) deviation() *model.Deviation { return &s.Group.Replay.Deviations[0] }
+func (s *scene) lead() *check.Lead           { return &s.Calls.Leads[0] }
+func (s *scene) pair() *pair                 { return &pair{&s.Group, s.Best, s.Claim} }
+func (s *scene) decider() *Decider           { return New(&s.Report, true) }
 
-func (s *scene) episode() *raftdiag.Episode {
+func (s *scene) episode() *model.Episode {
 	if len(s.Group.Episodes) == 0 {
 		return nil
 	}
@@ -74,11 +74,11 @@ func ofLead[T any](f func(*trial, *check.Lead) T) step {
 	return func(s *scene) any { return f(s.trial(), s.lead()) }
 }
 
-func ofGroup[T any](f func(*Decider, *raftdiag.Group) T) step {
+func ofGroup[T any](f func(*Decider, *model.Group) T) step {
 	return func(s *scene) any { return f(s.decider(), &s.Group) }
 }
 
-func ofFirst(f func(*Decider, *raftdiag.Group, *raftdiag.Deviation) raftdiag.Answer) step {
+func ofFirst(f func(*Decider, *model.Group, *model.Deviation) model.Answer) step {
 	return func(s *scene) any { return f(s.decider(), &s.Group, s.deviation()) }
 }
 
@@ -89,7 +89,7 @@ func changes(f func(*scene)) step {
 	}
 }
 
-func edits(f func(*raftdiag.Answer, *raftdiag.Group)) step {
+func edits(f func(*model.Answer, *model.Group)) step {
 	return changes(func(s *scene) { f(s.answer(), &s.Group) })
 }
 
@@ -122,10 +122,10 @@ var steps = map[string]step{
 	"limitHeuristic":   edits(limitHeuristic),
 	"confirmSending":   changes(func(s *scene) { confirmSending(s.episode(), s.Loss, append(s.Losses, s.Loss)) }),
 	"addFollowed": changes(func(s *scene) {
-		addFollowed(&s.Group, follow.Findings{Deviations: []raftdiag.Deviation{s.Loss.Deviation}}, s.Group.TestRun.Outcome)
+		addFollowed(&s.Group, follow.Findings{Deviations: []model.Deviation{s.Loss.Deviation}}, s.Group.TestRun.Outcome)
 	}),
 	"closeWithCommits": changes(func(s *scene) {
-		closeWithCommits(&s.Group, &statuses.CommitRise{Since: check.Moment{Time: s.Claim.Since, Line: &raftdiag.Where{}}})
+		closeWithCommits(&s.Group, &statuses.CommitRise{Since: check.Moment{Time: s.Claim.Since, Line: &model.Where{}}})
 	}),
 
 	"hidesBlockedWrites": func(s *scene) any { return hidesBlockedWrites(s.answer(), &s.Group) },
@@ -137,7 +137,7 @@ var steps = map[string]step{
 	"weighLoss":          func(s *scene) any { return weighLoss(s.Loss, s.episode(), s.Group.TestRun.Outcome) },
 	"isBlockedBy":        func(s *scene) any { return isBlockedBy(s.episode(), s.Loss) },
 	"mergeFollowed": func(s *scene) any {
-		return mergeFollowed(s.Group.Replay.Deviations, []raftdiag.Deviation{s.Loss.Deviation})[0].Rule
+		return mergeFollowed(s.Group.Replay.Deviations, []model.Deviation{s.Loss.Deviation})[0].Rule
 	},
 	"isLoss":            func(s *scene) any { return isLoss(*s.episode()) },
 	"isOutsideRaft":     func(s *scene) any { return isOutsideRaft(*s.episode()) },
@@ -170,7 +170,7 @@ var steps = map[string]step{
 	"Combine":           func(s *scene) any { return Combine(&s.Evidence) },
 	"newGroup":          func(s *scene) any { return s.Evidence.newGroup(s.Evidence.Logs) },
 	"rankCalls": func(s *scene) any {
-		return rankCalls(&s.Calls, new(raftdiag.Group), s.Group.TestRun.Outcome, s.HasFailed)
+		return rankCalls(&s.Calls, new(model.Group), s.Group.TestRun.Outcome, s.HasFailed)
 	},
 	"concludeAside":    func(s *scene) any { return s.trial().conclude(s.lead(), isAside) },
 	"isHaltedAlone":    func(s *scene) any { return s.trial().isHalted(nil) },
@@ -214,14 +214,14 @@ var steps = map[string]step{
 		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: &s.Claim}}, check.Endings{}, false)
 	}),
 	"addAlso":        changes(func(s *scene) { addAlso(s.answer(), s.Claim.Headline) }),
-	"addLosses":      changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, raftdiag.NoTest) }),
+	"addLosses":      changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, model.NoTest) }),
 	"requireCommits": changes(func(s *scene) { requireCommits(s.answer(), s.Pack) }),
 	"MergeOpenraft": changes(func(s *scene) {
 		ends := check.Endings{}
 		MergeOpenraft(&s.Group, ends, &openraft.Result{Fault: &s.Fault})
 		s.Best = *ends[""][0].Claim
 	}),
-	"explainReadyPanics":  changes(func(s *scene) { explainReadyPanics([]raftdiag.Group{s.Group}, nil) }),
+	"explainReadyPanics":  changes(func(s *scene) { explainReadyPanics([]model.Group{s.Group}, nil) }),
 	"doubtHealthByStacks": changes(func(s *scene) { doubtHealthByStacks(&s.Group) }),
 	"leaveTransportOpen":  changes(func(s *scene) { leaveTransportOpen(s.episode()) }),
 	"rankAgain":           changes(func(s *scene) { rankAgain(&s.Group) }),
@@ -244,7 +244,7 @@ var steps = map[string]step{
 		s.Report.Groups = MergeServerLogs(s.Report.Groups, check.Endings{}, s.Server, s.Evidence.Options)
 	}),
 	"addStatusFaults": changes(func(s *scene) {
-		addStatusFaults(&s.Group, []statuses.Finding{{Result: &s.Status, About: catalogue.NoLeader, Lines: []raftdiag.Quote{{Line: 1}}}})
+		addStatusFaults(&s.Group, []statuses.Finding{{Result: &s.Status, About: catalogue.NoLeader, Lines: []model.Quote{{Line: 1}}}})
 	}),
 	"addQuestions": changes(func(s *scene) {
 		about := generic.Filter(catalogue.Points, func(h *catalogue.Hypothesis) bool { return h.Name == *s.Claim.FailurePoint })
@@ -263,10 +263,10 @@ func TestConditions(t *testing.T) {
 		"LogEnd": check.LogEnd, "Episodes": check.Episodes, "UnknownError": check.UnknownError,
 		"OtherEffect": check.OtherEffect, "LosesMessages": check.LosesMessages, "StopsLoop": check.StopsLoop, "Panics": check.Panics,
 		"NeverCampaigns": check.NeverCampaigns, "RejectsWrites": check.RejectsWrites, "ReturnsError": check.ReturnsError,
-		"MsgApp": raftdiag.MsgApp, "MsgAppResp": raftdiag.MsgAppResp, "MsgHeartbeat": raftdiag.MsgHeartbeat, "MsgVote": raftdiag.MsgVote,
-		"MsgProp": raftdiag.MsgProp, "MsgSnap": raftdiag.MsgSnap, "BeforeSend": follow.BeforeSend, "AfterSend": follow.AfterSend,
+		"MsgApp": model.MsgApp, "MsgAppResp": model.MsgAppResp, "MsgHeartbeat": model.MsgHeartbeat, "MsgVote": model.MsgVote,
+		"MsgProp": model.MsgProp, "MsgSnap": model.MsgSnap, "BeforeSend": follow.BeforeSend, "AfterSend": follow.AfterSend,
 		"isCause": isCause, "isRecordedCause": isRecordedCause, "isSuspect": isSuspect, "isOmitted": isOmitted, "isAside": isAside,
-		"precedesViolation": precedesViolation, "RuledOut": raftdiag.RuledOut, "Impaired": check.Impaired, "Damage": check.Damage,
-		"Directories": check.Directories, "Hint": raftdiag.Hint, "ClaimCeased": raftdiag.ClaimCeased,
+		"precedesViolation": precedesViolation, "RuledOut": model.RuledOut, "Impaired": check.Impaired, "Damage": check.Damage,
+		"Directories": check.Directories, "Hint": model.Hint, "ClaimCeased": model.ClaimCeased,
 	})
 }

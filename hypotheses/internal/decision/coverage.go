@@ -1,27 +1,27 @@
 package decision
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // askOfTrace is what is left to ask where a trace has every line that a log could have.
 const askOfTrace = "check that a leader is elected and that each proposal returns no error, and keep tracing for a few seconds after the write"
 
 // askNoMoreOfTrace replaces the requests for more logging in a group whose trace is written by a tracer and is whole.
-func askNoMoreOfTrace(g *raftdiag.Group) {
+func askNoMoreOfTrace(g *model.Group) {
 	r := g.Replay
 	isAutomatic := r != nil && (r.Contract != "" || g.TestRun.Outcome.IsFinished())
 	if !isAutomatic || r.IsIncomplete || len(answer.NodesWithoutLog(g)) > 0 {
 		return
 	}
 
-	replace := func(q *raftdiag.Question, findings []raftdiag.Finding) {
+	replace := func(q *model.Question, findings []model.Finding) {
 		if q != nil {
 			q.Logs = answer.ToSentence(askOfTrace)
 		}
 		for i := range findings {
-			if f := &findings[i]; f.Verdict == raftdiag.Unknown && f.Ask != "" {
+			if f := &findings[i]; f.Verdict == model.Unknown && f.Ask != "" {
 				f.Ask = askOfTrace
 				f.Missing = []string{}
 			}

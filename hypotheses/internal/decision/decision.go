@@ -4,27 +4,27 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Decider decides the answers of one report.
 type Decider struct {
 	*answer.Source
-	report     *raftdiag.Report
+	report     *model.Report
 	isVerified bool
 	isUntested bool // the system of the report
 }
 
 // New returns a Decider for r. isVerified says that the answers which r already has were made by this package.
 // Others are verified before they are kept.
-func New(r *raftdiag.Report, isVerified bool) *Decider {
+func New(r *model.Report, isVerified bool) *Decider {
 	// Only a user's pack knows whether the system that it describes runs a tested one, so that gets the benefit of the doubt.
-	_, isBuiltIn := raftdiag.SystemByName(string(r.System))
-	isOfUsersPack := r.System != raftdiag.UnknownSystem && !isBuiltIn
-	isUntested := !isOfUsersPack && !answer.IsTested(r, raftdiag.System.Info)
+	_, isBuiltIn := model.SystemByName(string(r.System))
+	isOfUsersPack := r.System != model.UnknownSystem && !isBuiltIn
+	isUntested := !isOfUsersPack && !answer.IsTested(r, model.System.Info)
 
 	return &Decider{Source: answer.NewSource(r), report: r, isVerified: isVerified, isUntested: isUntested}
 }
@@ -39,7 +39,7 @@ func (dc *Decider) Fill() {
 
 	r.Answer = nil
 	if r.Verdict != nil {
-		r.Answer, _ = dc.findWorst(func(g *raftdiag.Group) *raftdiag.Answer {
+		r.Answer, _ = dc.findWorst(func(g *model.Group) *model.Answer {
 			a := dc.decide(g)
 			if !g.Short() {
 				g.Answer, g.Incidents = a, dc.listIncidents(g, a)
@@ -52,13 +52,13 @@ func (dc *Decider) Fill() {
 }
 
 // OfReport returns the answer that Fill has set or would set, and its group.
-func (dc *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
+func (dc *Decider) OfReport() (*model.Answer, *model.Group) {
 	r := dc.report
 	if r.Verdict == nil {
 		return nil, nil
 	}
 	if fitsVerdict(r.Answer, *r.Verdict) {
-		if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
+		if i := slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
 			return dc.withRows(r.Answer, &r.Groups[i]), &r.Groups[i]
 		}
 	}
@@ -66,7 +66,7 @@ func (dc *Decider) OfReport() (*raftdiag.Answer, *raftdiag.Group) {
 }
 
 // OfGroup returns the answer that Fill has set or would set for g.
-func (dc *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
+func (dc *Decider) OfGroup(g *model.Group) *model.Answer {
 	if dc.isVerified && fitsVerdict(g.Answer, g.Verdict) {
 		return dc.withRows(g.Answer, g)
 	}
@@ -74,7 +74,7 @@ func (dc *Decider) OfGroup(g *raftdiag.Group) *raftdiag.Answer {
 }
 
 // decide returns the final answer of g, which it does not change.
-func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
+func (dc *Decider) decide(g *model.Group) *model.Answer {
 	g = observe(g)
 	if g.Stress != nil && !showsWhyRunFailed(g) {
 		return dc.ofJournal(g)
@@ -108,7 +108,7 @@ func (dc *Decider) decide(g *raftdiag.Group) *raftdiag.Answer {
 }
 
 // draft returns the answer that g has, if that fits its verdict, and otherwise derives one.
-func (dc *Decider) draft(g *raftdiag.Group) (a raftdiag.Answer, isKept bool) {
+func (dc *Decider) draft(g *model.Group) (a model.Answer, isKept bool) {
 	isKept = fitsVerdict(g.Answer, g.Verdict)
 	if isKept {
 		a = *g.Answer
@@ -123,8 +123,8 @@ func (dc *Decider) draft(g *raftdiag.Group) (a raftdiag.Answer, isKept bool) {
 
 	// Another program may have built the answer, and left fields unset.
 	a.Group = g.Group
-	a.Scope = cmp.Or(a.Scope, raftdiag.NodeScope)
-	a.Certainty = cmp.Or(a.Certainty, raftdiag.Likely)
+	a.Scope = cmp.Or(a.Scope, model.NodeScope)
+	a.Certainty = cmp.Or(a.Certainty, model.Likely)
 	if !slices.Contains(statesWorstFirst, a.State) {
 		leaveOpen(&a, g, a.Headline)
 	}
@@ -132,7 +132,7 @@ func (dc *Decider) draft(g *raftdiag.Group) (a raftdiag.Answer, isKept bool) {
 }
 
 // review keeps an answer within its evidence, and then adds what the output of a failed test shows.
-func (dc *Decider) review(a *raftdiag.Answer, g *raftdiag.Group, isKept bool) {
+func (dc *Decider) review(a *model.Answer, g *model.Group, isKept bool) {
 	excuseStoppedNodes(a, g)
 
 	in := verify.Input{Answer: a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested}
@@ -146,10 +146,10 @@ func (dc *Decider) review(a *raftdiag.Answer, g *raftdiag.Group, isKept bool) {
 }
 
 // findWorst returns the worst answer of any group, with that group's members and the report's harmless lines.
-func (dc *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*raftdiag.Answer, *raftdiag.Group) {
+func (dc *Decider) findWorst(answerOf func(*model.Group) *model.Answer) (*model.Answer, *model.Group) {
 	r := dc.report
-	var worst raftdiag.Answer
-	var group *raftdiag.Group
+	var worst model.Answer
+	var group *model.Group
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		if group != nil && g.Short() { // it is healthy, and so cannot be the worst
@@ -163,12 +163,12 @@ func (dc *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*
 	}
 
 	if group == nil {
-		worst = *dc.decide(&raftdiag.Group{Verdict: *r.Verdict, Summary: r.Summary})
+		worst = *dc.decide(&model.Group{Verdict: *r.Verdict, Summary: r.Summary})
 	}
 
 	worst.Harmless = slices.Clip(worst.Harmless)
 	for _, h := range r.Harmless {
-		if !slices.ContainsFunc(worst.Harmless, func(o raftdiag.Harmless) bool { return o.Kind == h.Kind }) {
+		if !slices.ContainsFunc(worst.Harmless, func(o model.Harmless) bool { return o.Kind == h.Kind }) {
 			worst.Harmless = append(worst.Harmless, h)
 		}
 	}
@@ -176,21 +176,21 @@ func (dc *Decider) findWorst(answerOf func(*raftdiag.Group) *raftdiag.Answer) (*
 }
 
 // fitsVerdict reports whether a is set, and does not hide a violation or a fault that another judge has proven.
-func fitsVerdict(a *raftdiag.Answer, v raftdiag.RunVerdict) bool {
+func fitsVerdict(a *model.Answer, v model.RunVerdict) bool {
 	switch {
 	case a == nil:
 		return false
-	case v == raftdiag.Unsafe:
+	case v == model.Unsafe:
 		return a.Unsafe
 	}
-	return v != raftdiag.Fault || a.State != raftdiag.Fine
+	return v != model.Fault || a.State != model.Fine
 }
 
-var statesWorstFirst = []raftdiag.AnswerState{raftdiag.Down, raftdiag.Impaired, raftdiag.Open, raftdiag.Recovered, raftdiag.Fine}
+var statesWorstFirst = []model.AnswerState{model.Down, model.Impaired, model.Open, model.Recovered, model.Fine}
 
 // isWorse orders answers by safety, then a broken call, then state, then verdict. Of two that are fine, the
 // one that leaves more unknown is worse.
-func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanGroup *raftdiag.Group) bool {
+func isWorse(a *model.Answer, g *model.Group, than *model.Answer, thanGroup *model.Group) bool {
 	if g.Stress != thanGroup.Stress { // the other groups may only be waiting for a node that the run has stopped
 		return g.Stress != nil
 	}
@@ -216,5 +216,5 @@ func isWorse(a *raftdiag.Answer, g *raftdiag.Group, than *raftdiag.Answer, thanG
 	if g.Verdict != thanGroup.Verdict {
 		return g.Verdict.Worse(thanGroup.Verdict)
 	}
-	return a.State == raftdiag.Fine && len(a.Unknown) > len(than.Unknown)
+	return a.State == model.Fine && len(a.Unknown) > len(than.Unknown)
 }

@@ -4,16 +4,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // derive makes a group's answer from its other fields.
-func (dc *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
+func (dc *Decider) derive(g *model.Group) model.Answer {
 	if g.Replay != nil && g.Replay.Contract != "" {
 		return dc.deriveFromContract(g)
 	}
@@ -26,11 +26,11 @@ func (dc *Decider) derive(g *raftdiag.Group) raftdiag.Answer {
 	return a
 }
 
-func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
+func (dc *Decider) deriveFromFindings(g *model.Group) model.Answer {
 	about := dc.findLead(g)
 	e := about.Episode
 
-	var a raftdiag.Answer
+	var a model.Answer
 	switch {
 	case about.Violation != nil:
 		a = about.OfViolation(g)
@@ -38,10 +38,10 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 		a = about.OfEpisode(g)
 	case about.Deviation != nil:
 		answer.Conclude(&a, g, about)
-	case g.Verdict == raftdiag.Healthy:
+	case g.Verdict == model.Healthy:
 		a = dc.sayFine(g)
 	default:
-		a = raftdiag.Answer{Certainty: raftdiag.Proven, Detail: answer.ToSentence(g.Summary), Steps: answer.AskSteps(g.ToDecide)}
+		a = model.Answer{Certainty: model.Proven, Detail: answer.ToSentence(g.Summary), Steps: answer.AskSteps(g.ToDecide)}
 		leaveOpen(&a, g, answer.Say("commits-unknown", phrase.Values{}))
 	}
 
@@ -71,7 +71,7 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	}
 
 	// A guessed cause may be wrong, and must not lead to a step that loses data.
-	if a.Certainty == raftdiag.Possible {
+	if a.Certainty == model.Possible {
 		answer.DropLosses(&a)
 	}
 
@@ -82,10 +82,10 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 	// The folder of a stress run has the log of each node that was started.
 	if missing := answer.NodesWithoutLog(g); len(missing) > 0 && generic.Deref(e).Mistake != "wrong-member-id" && g.Stress == nil {
 		key := "logs-missing"
-		wasPassed := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+		wasPassed := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
 			return n.UnreadLog != "" && slices.Contains(missing, n.Node)
 		})
-		hasAnonymousLog := slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool { return in.Node == nil && in.Unknown > 0 })
+		hasAnonymousLog := slices.ContainsFunc(dc.report.Inputs, func(in model.Input) bool { return in.Node == nil && in.Unknown > 0 })
 		wasPassed = wasPassed || slices.ContainsFunc(missing, dc.hasAnonymousInput)
 		if wasPassed || hasAnonymousLog || g.IsOfTest() { // a test's output covers every node
 			key = "unattributed"
@@ -97,23 +97,23 @@ func (dc *Decider) deriveFromFindings(g *raftdiag.Group) raftdiag.Answer {
 
 // hasAnonymousInput reports whether an input is named after a node, and none of its lines says which node wrote it.
 func (dc *Decider) hasAnonymousInput(node string) bool {
-	return slices.ContainsFunc(dc.report.Inputs, func(in raftdiag.Input) bool {
+	return slices.ContainsFunc(dc.report.Inputs, func(in model.Input) bool {
 		return in.Node == nil && logpath.IsNamedAfter(in.Source, node)
 	})
 }
 
 // sayFine words the answer where nothing was found.
-func (dc *Decider) sayFine(g *raftdiag.Group) raftdiag.Answer {
+func (dc *Decider) sayFine(g *model.Group) model.Answer {
 	why := noDoubt
-	if dc.StateOfGroup(g) == raftdiag.Fine {
+	if dc.StateOfGroup(g) == model.Fine {
 		why = dc.findDoubt(g)
 	}
 
-	a := raftdiag.Answer{Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven}
+	a := model.Answer{Scope: model.NodeScope, Certainty: model.Proven}
 	key := "fine"
 	switch {
 	case answer.ShowsCommit(g):
-		a.Scope = raftdiag.ClusterScope
+		a.Scope = model.ClusterScope
 		key = "fine-commits"
 	case answer.HasNote(g, "nothing-waits"):
 		key = "fine-status"
@@ -150,7 +150,7 @@ func (dc *Decider) sayFine(g *raftdiag.Group) raftdiag.Answer {
 		headline, a.Unknown = answer.CommitsUnknown, nil
 	case why == linesAreSkipped:
 		headline, a.Unknown = answer.CommitsUnknown, nil
-		a.Steps = []raftdiag.AnswerStep{{Says: "Pass one log per node, because most lines could not be attributed to one."}}
+		a.Steps = []model.AnswerStep{{Says: "Pass one log per node, because most lines could not be attributed to one."}}
 	case len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0:
 		a.Steps = answer.WithCondition(answer.AskSteps(g.ToDecide), "writes fail")
 		a.Steps = a.Steps[:min(len(a.Steps), 1)]
@@ -161,7 +161,7 @@ func (dc *Decider) sayFine(g *raftdiag.Group) raftdiag.Answer {
 		return a
 	}
 
-	if generic.Deref(g.Replay).Contract == string(raftdiag.EtcdRaft) {
+	if generic.Deref(g.Replay).Contract == string(model.EtcdRaft) {
 		headline = sayFineCalls(g)
 	}
 	answer.Conclude(&a, g, answer.Subject{Topic: answer.WholeGroup, Logs: dc.Source, Says: headline})
@@ -169,14 +169,14 @@ func (dc *Decider) sayFine(g *raftdiag.Group) raftdiag.Answer {
 }
 
 // addOtherEpisodes mentions the episodes other than main and the one that the headline adds to it. Both may be nil.
-func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main, inHeadline *raftdiag.Episode) {
+func (dc *Decider) addOtherEpisodes(a *model.Answer, g *model.Group, main, inHeadline *model.Episode) {
 	over := 0
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
 		switch {
 		case e == main, e == inHeadline, !answer.HasBeginning(e), e.Mistake != "" && a.Unsafe:
 		case !e.IsOngoing():
-			if e.Impact != raftdiag.NoImpact {
+			if e.Impact != model.NoImpact {
 				over++
 			}
 		case !isAlike(e, main), e.Overdue != nil && len(e.Causes) == 0:
@@ -187,7 +187,7 @@ func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main,
 	// Where the incidents are listed, the count is that of the list.
 	if list := answer.ListIncidents(g, a); list != nil {
 		isMain := func(k int) bool { return &g.Episodes[k] == main }
-		over = len(slices.DeleteFunc(list, func(x raftdiag.Incident) bool { return x.Ongoing || slices.ContainsFunc(x.Episodes, isMain) }))
+		over = len(slices.DeleteFunc(list, func(x model.Incident) bool { return x.Ongoing || slices.ContainsFunc(x.Episodes, isMain) }))
 	}
 	if over > 0 {
 		a.Also = append(a.Also, answer.Say("other-incidents", phrase.Values{Count: int64(over)}))
@@ -197,7 +197,7 @@ func (dc *Decider) addOtherEpisodes(a *raftdiag.Answer, g *raftdiag.Group, main,
 // mostAlso limits the secondary findings in an answer.
 const mostAlso = 3
 
-func addAlso(a *raftdiag.Answer, text string) {
+func addAlso(a *model.Answer, text string) {
 	if len(a.Also) < mostAlso && text != a.Headline && !slices.Contains(a.Also, text) {
 		a.Also = append(a.Also, text)
 	}
@@ -205,9 +205,9 @@ func addAlso(a *raftdiag.Answer, text string) {
 
 // isAlike reports whether an episode adds nothing to the main one: it has the same failure
 // point, or none and no proven cause.
-func isAlike(e, main *raftdiag.Episode) bool {
+func isAlike(e, main *model.Episode) bool {
 	if e.FailurePoint == nil {
-		return len(e.Causes) == 0 || !e.Causes[0].Proven && e.Impact != raftdiag.NoImpact
+		return len(e.Causes) == 0 || !e.Causes[0].Proven && e.Impact != model.NoImpact
 	}
 	return main != nil && *e.FailurePoint == generic.Deref(main.FailurePoint)
 }

@@ -4,21 +4,21 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addFollowed adds what the probes in the user's code have found to a group with the deviations of its calls.
-func addFollowed(g *raftdiag.Group, found follow.Findings, test raftdiag.TestOutcome) {
-	var added []raftdiag.Deviation
-	isStalled := slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+func addFollowed(g *model.Group, found follow.Findings, test model.TestOutcome) {
+	var added []model.Deviation
+	isStalled := slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
 
 	for _, loss := range found.Losses {
-		var blocked *raftdiag.Episode
+		var blocked *model.Episode
 		for i := range g.Episodes {
 			if e := &g.Episodes[i]; e.IsOngoing() && isBlockedBy(e, loss) {
 				confirmSending(e, loss, found.Losses)
@@ -32,7 +32,7 @@ func addFollowed(g *raftdiag.Group, found follow.Findings, test raftdiag.TestOut
 
 	for _, d := range found.Deviations {
 		mayHaveLostData := d.IsSuspect && d.Rule == follow.CommandSkipped.Name
-		hasFailed := test == raftdiag.TestFailed || isStalled
+		hasFailed := test == model.TestFailed || isStalled
 		if d.Explains || hasFailed || mayHaveLostData {
 			added = append(added, d)
 		}
@@ -46,9 +46,9 @@ func addFollowed(g *raftdiag.Group, found follow.Findings, test raftdiag.TestOut
 
 // isInFlight reports whether all messages that the write of an episode waits for are under way at the failure, as in any test on a busy
 // machine. Open work is still listed with its age.
-func isInFlight(e *raftdiag.Episode, found follow.Findings) bool {
-	waiting := generic.Filter(e.Followers, func(f raftdiag.Place) bool { return !f.Leader && f.Status != "passed" })
-	inFlight := generic.Filter(waiting, func(f raftdiag.Place) bool {
+func isInFlight(e *model.Episode, found follow.Findings) bool {
+	waiting := generic.Filter(e.Followers, func(f model.Place) bool { return !f.Leader && f.Status != "passed" })
+	inFlight := generic.Filter(waiting, func(f model.Place) bool {
 		return (f.Gate == "received" || f.Gate == "heard") && slices.Contains(found.UnderWay, f.Node)
 	})
 	return len(inFlight) > 0 && len(found.Losses) == 0 && len(inFlight) == len(waiting)
@@ -56,9 +56,9 @@ func isInFlight(e *raftdiag.Episode, found follow.Findings) bool {
 
 // weighLoss returns the deviation of a loss. blocked is the episode that waits for its messages, and may be nil: nothing waits
 // for a proposal that the leader never got, and a test may fail before an entry is overdue.
-func weighLoss(loss follow.Loss, blocked *raftdiag.Episode, test raftdiag.TestOutcome) raftdiag.Deviation {
+func weighLoss(loss follow.Loss, blocked *model.Episode, test model.TestOutcome) model.Deviation {
 	d := loss.Deviation
-	isFailed := test == raftdiag.TestFailed
+	isFailed := test == model.TestFailed
 
 	// A test may cut off a minority, also through a switch in the program, and then fail for another reason.
 	mayBeInjected := loss.IsInTest || isFailed && !loss.IsSelective
@@ -74,35 +74,35 @@ func weighLoss(loss follow.Loss, blocked *raftdiag.Episode, test raftdiag.TestOu
 	mayHaveFailedTest := isFailed && loss.IsExact && !loss.IsInTest
 	d.IsSuspect = !d.Explains && (blocked != nil || mayHaveFailedTest)
 	if d.Explains {
-		d.Level = raftdiag.FaultLevel
+		d.Level = model.FaultLevel
 	}
 	return d
 }
 
 // isBlockedBy reports whether the writes or the election of an episode wait for the lost messages.
-func isBlockedBy(e *raftdiag.Episode, loss follow.Loss) bool {
+func isBlockedBy(e *model.Episode, loss follow.Loss) bool {
 	point := cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint)
 
 	switch loss.Type {
-	case raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp:
+	case model.MsgVote, model.MsgVoteResp, model.MsgPreVote, model.MsgPreVoteResp:
 		return point == causes.NoLeader
-	case raftdiag.MsgProp:
+	case model.MsgProp:
 		return point == causes.ProposalDropped
-	case raftdiag.MsgApp, raftdiag.MsgSnap, raftdiag.MsgAppResp:
+	case model.MsgApp, model.MsgSnap, model.MsgAppResp:
 		if point == causes.NoLeader || point == causes.ProposalDropped || point == causes.ApplyStalled {
 			return false
 		}
 		if len(e.Followers) == 0 {
 			return point != ""
 		}
-		return slices.ContainsFunc(e.Followers, func(f raftdiag.Place) bool { return f.Status != "passed" && concerns(loss, f) })
+		return slices.ContainsFunc(e.Followers, func(f model.Place) bool { return f.Status != "passed" && concerns(loss, f) })
 	}
 	return false
 }
 
 // concerns reports whether a loss has the message that the entry waits for at a follower.
-func concerns(loss follow.Loss, f raftdiag.Place) bool {
-	if loss.Type == raftdiag.MsgAppResp {
+func concerns(loss follow.Loss, f model.Place) bool {
+	if loss.Type == model.MsgAppResp {
 		lacksAppend := f.Gate == "sent" || f.Gate == "received"
 		return !lacksAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return l.From.String() == f.Node })
 	}
@@ -112,7 +112,7 @@ func concerns(loss follow.Loss, f raftdiag.Place) bool {
 }
 
 // confirmSending records that the messages that e misses were sent, if the probes saw that for all its followers.
-func confirmSending(e *raftdiag.Episode, loss follow.Loss, all []follow.Loss) {
+func confirmSending(e *model.Episode, loss follow.Loss, all []follow.Loss) {
 	if cmp.Or(generic.Deref(e.FailurePoint), e.MemberPoint) != catalogue.NoDelivery.Name {
 		return
 	}
@@ -136,15 +136,15 @@ func confirmSending(e *raftdiag.Episode, loss follow.Loss, all []follow.Loss) {
 
 // mergeFollowed puts the deviations of the probes among those of the calls. A broken call comes first, since messages also
 // end at a node whose loop is blocked.
-func mergeFollowed(calls, followed []raftdiag.Deviation) []raftdiag.Deviation {
-	isLoss := func(d raftdiag.Deviation) bool {
+func mergeFollowed(calls, followed []model.Deviation) []model.Deviation {
+	isLoss := func(d model.Deviation) bool {
 		return d.Rule == follow.MessageLost.Name && (d.Explains || d.IsSuspect)
 	}
 	hasLoss := slices.ContainsFunc(followed, isLoss)
 
 	// These rules see only the effects of a loss.
-	var effects []raftdiag.Deviation
-	calls = slices.DeleteFunc(slices.Clone(calls), func(d raftdiag.Deviation) bool {
+	var effects []model.Deviation
+	calls = slices.DeleteFunc(slices.Clone(calls), func(d model.Deviation) bool {
 		if hasLoss && d.Rule == "no-snapshot-report" {
 			effects = append(effects, d)
 			return true
@@ -153,10 +153,10 @@ func mergeFollowed(calls, followed []raftdiag.Deviation) []raftdiag.Deviation {
 	})
 
 	all := slices.Concat(calls, followed, effects)
-	weight := func(d raftdiag.Deviation) int {
+	weight := func(d model.Deviation) int {
 		isExact := d.IsSuspect && follow.HasRule(d.Rule) && !d.IsNear
 		return slices.Index([]bool{d.Explains || d.Unsafe, isExact, d.IsSuspect, true}, true)
 	}
-	slices.SortStableFunc(all, func(a, b raftdiag.Deviation) int { return weight(a) - weight(b) })
+	slices.SortStableFunc(all, func(a, b model.Deviation) int { return weight(a) - weight(b) })
 	return all
 }

@@ -3,16 +3,16 @@ package decision
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestBusyMachineIsNoFault(t *testing.T) {
-	type episode = raftdiag.Episode
-	cause := func(name string) []raftdiag.Cause { return []raftdiag.Cause{{Name: name}} }
-	waitsAt := func(node, gate string) []raftdiag.Place {
-		return []raftdiag.Place{{Node: node, Gate: gate, Status: "blocked"}}
+	type episode = model.Episode
+	cause := func(name string) []model.Cause { return []model.Cause{{Name: name}} }
+	waitsAt := func(node, gate string) []model.Place {
+		return []model.Place{{Node: node, Gate: gate, Status: "blocked"}}
 	}
 	index := new(uint64(7))
 
@@ -20,7 +20,7 @@ func TestBusyMachineIsNoFault(t *testing.T) {
 		episode
 		isDropped bool
 	}{
-		"a disk that blocks writes":     {episode{Impact: raftdiag.Blocked, Causes: cause("slow-disk")}, false},
+		"a disk that blocks writes":     {episode{Impact: model.Blocked, Causes: cause("slow-disk")}, false},
 		"a response in flight":          {episode{Followers: waitsAt("2", "heard")}, true},
 		"an overdue response":           {episode{Followers: waitsAt("3", "heard")}, false},
 		"a response that was not made":  {episode{Followers: waitsAt("2", "answered")}, false},
@@ -28,7 +28,7 @@ func TestBusyMachineIsNoFault(t *testing.T) {
 		"a new entry with a guess":      {episode{Index: index, IsTentative: true, Causes: cause("unreachable")}, true},
 		"an overdue entry with a guess": {episode{Index: index, Causes: cause("unreachable"), FailurePoint: new("no-delivery")}, false},
 	} {
-		staging := callStaging{test: raftdiag.TestFailed, hidesTransport: true, followed: follow.Findings{UnderWay: []string{"2"}}}
+		staging := callStaging{test: model.TestFailed, hidesTransport: true, followed: follow.Findings{UnderWay: []string{"2"}}}
 		isDropped := staging.Expects(&c.episode, check.MayBeStaged)
 		if isDropped != c.isDropped {
 			t.Errorf("%s: dropped: %t", name, isDropped)
@@ -46,8 +46,8 @@ func TestFailedTestMayStageMembersFault(t *testing.T) {
 		"a member that leaves out a step":              {check.OwnStep, nil, false},
 		"a member whose messages the program loses":    {check.MayBeStaged, make([]follow.Loss, 1), false},
 	} {
-		staging := callStaging{test: raftdiag.TestFailed, followed: follow.Findings{Losses: c.losses}}
-		if got := staging.Expects(&raftdiag.Episode{Impact: raftdiag.NoImpact}, c.origin); got != c.isExpected {
+		staging := callStaging{test: model.TestFailed, followed: follow.Findings{Losses: c.losses}}
+		if got := staging.Expects(&model.Episode{Impact: model.NoImpact}, c.origin); got != c.isExpected {
 			t.Errorf("%s: expected: %t", name, got)
 		}
 	}

@@ -6,14 +6,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // setHeadlines fills the Headline and Ongoing fields of a report, its groups and its episodes.
-func setHeadlines(r *raftdiag.Report) {
+func setHeadlines(r *model.Report) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		g.Ongoing = false
@@ -34,11 +34,11 @@ func setHeadlines(r *raftdiag.Report) {
 	if g := answer.GroupOfVerdict(r); g != nil {
 		r.Headline = g.Headline
 	}
-	r.Ongoing = slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Ongoing })
+	r.Ongoing = slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Ongoing })
 }
 
 // groupHeadline says in a few words what is wrong with a group.
-func groupHeadline(g *raftdiag.Group) string {
+func groupHeadline(g *model.Group) string {
 	if g.Short() && g.Summary != "" {
 		return g.Summary
 	}
@@ -47,7 +47,7 @@ func groupHeadline(g *raftdiag.Group) string {
 	}
 
 	var titles []string
-	unsafe := slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe })
+	unsafe := slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Unsafe })
 	for _, v := range g.Violations {
 		if title := cmp.Or(v.Title, v.Name) + answer.DescribeNodes(v.Nodes); v.Unsafe == unsafe && !slices.Contains(titles, title) {
 			titles = append(titles, title)
@@ -59,7 +59,7 @@ func groupHeadline(g *raftdiag.Group) string {
 		return strings.Join(titles, "; ")
 	case g.Replay.IsExplained(), g.Stress != nil:
 		return g.Summary
-	case g.Verdict == raftdiag.Undecided:
+	case g.Verdict == model.Undecided:
 		return "nothing shows that proposals commit"
 	case answer.ShowsCommit(g):
 		return "proposals commit"
@@ -72,20 +72,20 @@ func groupHeadline(g *raftdiag.Group) string {
 }
 
 // episodeHeadline says where writes stop and why, or as much of that as is known.
-func episodeHeadline(g *raftdiag.Group, e *raftdiag.Episode) string {
+func episodeHeadline(g *model.Group, e *model.Episode) string {
 	var cause headlineCause
 	if len(e.Causes) > 0 {
 		cause = headlineCause{causeWords(g, &e.Causes[0], e.IsOngoing()), e.Causes[0].Proven, e.Causes[0].Suggested}
 	}
 
 	switch {
-	case len(e.OpenPoints) > 0 && e.Impact != raftdiag.NoImpact:
+	case len(e.OpenPoints) > 0 && e.Impact != model.NoImpact:
 		return cause.after("writes stop at " + answer.NamePoints(e.OpenPoints, "or"))
 	case e.FailurePoint != nil:
 		return cause.after(cmp.Or(answer.PointTitles[*e.FailurePoint], *e.FailurePoint))
-	case e.Impact == raftdiag.NoImpact:
+	case e.Impact == model.NoImpact:
 		return harmlessHeadline(e, cause)
-	case e.Impact == raftdiag.SlowedBy:
+	case e.Impact == model.SlowedBy:
 		return delayHeadline(e, cause)
 	case cause.words != "":
 		return "writes do not commit; " + cause.hedged()
@@ -127,7 +127,7 @@ func (c headlineCause) after(point string) string {
 }
 
 // harmlessHeadline is for an episode that blocks no write.
-func harmlessHeadline(e *raftdiag.Episode, cause headlineCause) string {
+func harmlessHeadline(e *model.Episode, cause headlineCause) string {
 	switch {
 	case cause.isSuggested:
 		return cause.hedged()
@@ -142,7 +142,7 @@ func harmlessHeadline(e *raftdiag.Episode, cause headlineCause) string {
 }
 
 // delayHeadline is for an episode that slows writes. Unless it follows an entry, the delay is only inferred.
-func delayHeadline(e *raftdiag.Episode, cause headlineCause) string {
+func delayHeadline(e *model.Episode, cause headlineCause) string {
 	isInferred := !answer.FollowsEntry(e)
 	hasCause := cause.words != ""
 
@@ -160,7 +160,7 @@ func delayHeadline(e *raftdiag.Episode, cause headlineCause) string {
 }
 
 // votersWithoutEntry returns the voters that are known to lack the episode's entry.
-func votersWithoutEntry(e *raftdiag.Episode) []string {
+func votersWithoutEntry(e *model.Episode) []string {
 	var out []string
 	for _, f := range e.Followers {
 		if f.Status == "blocked" && f.Gate == "matched" && !f.Leader {
@@ -174,7 +174,7 @@ func votersWithoutEntry(e *raftdiag.Episode) []string {
 }
 
 // causeWords names a cause with its nodes.
-func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
+func causeWords(g *model.Group, c *model.Cause, lasts bool) string {
 	n := len(c.Nodes)
 	is := phrase.Plural(n, "is", "are")
 	if !lasts {
@@ -192,15 +192,15 @@ func causeWords(g *raftdiag.Group, c *raftdiag.Cause, lasts bool) string {
 
 // findLeadingViolation returns the violation for the group's headline, or nil. An episode with the same cause is preferred,
 // because it has a start time and remedies.
-func findLeadingViolation(g *raftdiag.Group, e *raftdiag.Episode) *raftdiag.Violation {
-	if i := slices.IndexFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe }); i >= 0 {
+func findLeadingViolation(g *model.Group, e *model.Episode) *model.Violation {
+	if i := slices.IndexFunc(g.Violations, func(v model.Violation) bool { return v.Unsafe }); i >= 0 {
 		return &g.Violations[i]
 	}
 	if len(g.Violations) == 0 {
 		return nil
 	}
 
-	isFirst := func(c raftdiag.Cause) bool { return c.Name == g.Violations[0].Name }
+	isFirst := func(c model.Cause) bool { return c.Name == g.Violations[0].Name }
 	if e == nil || e.FailurePoint == nil && !slices.ContainsFunc(e.Causes, isFirst) {
 		return &g.Violations[0]
 	}

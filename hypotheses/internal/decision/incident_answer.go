@@ -1,13 +1,13 @@
 package decision
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // OfIncident returns the answer about one of a group's incidents alone, with the hypothesis, nodes and headline that the list of incidents
 // has. One that has ended is recovered. It returns nil if the incident of a stored report has no episode.
-func (dc *Decider) OfIncident(g *raftdiag.Group, x *raftdiag.Incident) *raftdiag.Answer {
+func (dc *Decider) OfIncident(g *model.Group, x *model.Incident) *model.Answer {
 	if len(x.Episodes) == 0 || x.Episodes[0] < 0 || x.Episodes[0] >= len(g.Episodes) {
 		return nil
 	}

@@ -5,30 +5,30 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Only an ongoing incident repeats the answer of its group, and only if that answer is about it.
 func TestIncidentRepeatsAnswer(t *testing.T) {
 	for name, c := range map[string]struct {
 		isOver, repeats bool
-		state           raftdiag.AnswerState
+		state           model.AnswerState
 		episode         *int
 	}{
-		"ongoing":                 {state: raftdiag.Down, episode: new(0), repeats: true},
-		"over":                    {state: raftdiag.Impaired, episode: new(0), isOver: true},
-		"an all-clear":            {state: raftdiag.Recovered, episode: new(0)},
-		"about another episode":   {state: raftdiag.Down, episode: new(1)},
-		"about no episode at all": {state: raftdiag.Down},
+		"ongoing":                 {state: model.Down, episode: new(0), repeats: true},
+		"over":                    {state: model.Impaired, episode: new(0), isOver: true},
+		"an all-clear":            {state: model.Recovered, episode: new(0)},
+		"about another episode":   {state: model.Down, episode: new(1)},
+		"about no episode at all": {state: model.Down},
 	} {
-		e := raftdiag.Episode{Start: new("2025-01-02T00:00:00Z"), StartAt: &raftdiag.Where{}, Impact: raftdiag.Blocked, Ongoing: !c.isOver}
+		e := model.Episode{Start: new("2025-01-02T00:00:00Z"), StartAt: &model.Where{}, Impact: model.Blocked, Ongoing: !c.isOver}
 		if c.isOver {
-			e.End, e.EndAt = new("2025-01-02T00:00:09Z"), &raftdiag.Where{}
+			e.End, e.EndAt = new("2025-01-02T00:00:09Z"), &model.Where{}
 		}
 
-		g := &raftdiag.Group{Episodes: []raftdiag.Episode{e, {}}, Ledgers: raftdiag.Ledgers{Pairs: []raftdiag.PairRow{{Type: "MsgApp"}}}}
-		a := &raftdiag.Answer{State: c.state, Episode: c.episode, Headline: "The answer."}
-		if list := New(&raftdiag.Report{}, true).listIncidents(g, a); len(list) != 1 || (list[0].Headline == a.Headline) != c.repeats {
+		g := &model.Group{Episodes: []model.Episode{e, {}}, Ledgers: model.Ledgers{Pairs: []model.PairRow{{Type: "MsgApp"}}}}
+		a := &model.Answer{State: c.state, Episode: c.episode, Headline: "The answer."}
+		if list := New(&model.Report{}, true).listIncidents(g, a); len(list) != 1 || (list[0].Headline == a.Headline) != c.repeats {
 			t.Errorf("%s: got %+v", name, list)
 		}
 	}
@@ -37,23 +37,23 @@ func TestIncidentRepeatsAnswer(t *testing.T) {
 // An exit that leaves no quorum makes the ongoing incidents outages, although no line shows a blocked write.
 func TestIncidentOfExit(t *testing.T) {
 	for name, c := range map[string]struct {
-		outcome      raftdiag.StressOutcome
+		outcome      model.StressOutcome
 		isOver       bool
-		answer, want raftdiag.AnswerState
+		answer, want model.AnswerState
 	}{
-		"no quorum is left": {raftdiag.StressExited, false, raftdiag.Down, raftdiag.Down},
-		"a quorum is left":  {raftdiag.StressExited, false, raftdiag.Impaired, raftdiag.Impaired},
-		"an earlier one":    {raftdiag.StressExited, true, raftdiag.Down, raftdiag.Impaired},
-		"no exit":           {raftdiag.StressNoWrites, false, raftdiag.Down, raftdiag.Impaired},
+		"no quorum is left": {model.StressExited, false, model.Down, model.Down},
+		"a quorum is left":  {model.StressExited, false, model.Impaired, model.Impaired},
+		"an earlier one":    {model.StressExited, true, model.Down, model.Impaired},
+		"no exit":           {model.StressNoWrites, false, model.Down, model.Impaired},
 	} {
-		e := raftdiag.Episode{Start: new("2025-01-02T00:00:00Z"), StartAt: &raftdiag.Where{}, Impact: raftdiag.NoImpact, Ongoing: !c.isOver}
+		e := model.Episode{Start: new("2025-01-02T00:00:00Z"), StartAt: &model.Where{}, Impact: model.NoImpact, Ongoing: !c.isOver}
 		if c.isOver {
-			e.End, e.EndAt = new("2025-01-02T00:00:09Z"), &raftdiag.Where{}
+			e.End, e.EndAt = new("2025-01-02T00:00:09Z"), &model.Where{}
 		}
 
-		g := &raftdiag.Group{Episodes: []raftdiag.Episode{e}, Stress: &raftdiag.StressRun{Outcome: c.outcome},
-			Ledgers: raftdiag.Ledgers{Pairs: []raftdiag.PairRow{{Type: "MsgApp"}}}}
-		list := New(&raftdiag.Report{}, true).listIncidents(g, &raftdiag.Answer{State: c.answer})
+		g := &model.Group{Episodes: []model.Episode{e}, Stress: &model.StressRun{Outcome: c.outcome},
+			Ledgers: model.Ledgers{Pairs: []model.PairRow{{Type: "MsgApp"}}}}
+		list := New(&model.Report{}, true).listIncidents(g, &model.Answer{State: c.answer})
 		if len(list) != 1 || list[0].State != c.want {
 			t.Errorf("%s: got %+v, want one that is %s", name, list, c.want)
 		}
@@ -62,15 +62,15 @@ func TestIncidentOfExit(t *testing.T) {
 
 // The count of the other incidents leaves out the main one, and those that last.
 func TestOtherIncidentsAreCounted(t *testing.T) {
-	g := &raftdiag.Group{Ledgers: raftdiag.Ledgers{Pairs: []raftdiag.PairRow{{Type: "MsgApp"}}}}
+	g := &model.Group{Ledgers: model.Ledgers{Pairs: []model.PairRow{{Type: "MsgApp"}}}}
 	for _, minute := range []string{"01", "02", "03"} {
-		g.Episodes = append(g.Episodes, raftdiag.Episode{Impact: raftdiag.Blocked, StartAt: &raftdiag.Where{}, EndAt: &raftdiag.Where{},
+		g.Episodes = append(g.Episodes, model.Episode{Impact: model.Blocked, StartAt: &model.Where{}, EndAt: &model.Where{},
 			Start: new("2025-01-02T00:" + minute + ":00Z"), End: new("2025-01-02T00:" + minute + ":09Z")})
 	}
 	g.Episodes[2].End, g.Episodes[2].EndAt = nil, nil
 
-	var a raftdiag.Answer
-	New(&raftdiag.Report{}, true).addOtherEpisodes(&a, g, &g.Episodes[1], nil)
+	var a model.Answer
+	New(&model.Report{}, true).addOtherEpisodes(&a, g, &g.Episodes[1], nil)
 	if !slices.ContainsFunc(a.Also, func(s string) bool { return strings.HasPrefix(s, "1 other incident") }) {
 		t.Errorf("got %q", a.Also)
 	}

@@ -3,16 +3,16 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/openraft"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // MergeOpenraft makes the fault in openraft's own log the ongoing incident of its group. Incidents that have ended remain.
-func MergeOpenraft(g *raftdiag.Group, ends check.Endings, found *openraft.Result) {
+func MergeOpenraft(g *model.Group, ends check.Endings, found *openraft.Result) {
 	f := found.Fault
 	if f == nil {
 		if end := ends.FindLogEnd(g.Group); end != nil {
@@ -22,19 +22,19 @@ func MergeOpenraft(g *raftdiag.Group, ends check.Endings, found *openraft.Result
 	}
 
 	a, point := f.Answer, f.Point
-	var stall raftdiag.Episode
+	var stall model.Episode
 	for _, e := range g.Episodes { // messages show more exactly where writes stop
 		locatesEntry := e.FailurePoint != nil && e.Index != nil
-		if h := where.OngoingPoint(&e); h != nil && locatesEntry && a.State == raftdiag.Down {
+		if h := where.OngoingPoint(&e); h != nil && locatesEntry && a.State == model.Down {
 			point = h
 			stall = e
 		}
 	}
 	if point != f.Point && a.Claim == nil {
-		a.Headline = answer.NewSource(&raftdiag.Report{}).HeadlineOf(g, &stall)
+		a.Headline = answer.NewSource(&model.Report{}).HeadlineOf(g, &stall)
 	}
 
-	g.Episodes = slices.DeleteFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+	g.Episodes = slices.DeleteFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
 	a.Episode = new(len(g.Episodes))
 	if point != nil {
 		a.FailurePoint = new(point.Name)
@@ -59,13 +59,13 @@ func MergeOpenraft(g *raftdiag.Group, ends check.Endings, found *openraft.Result
 
 	row := causes.Get(*a.Cause)
 	isViolation := row.Class == "violation" || row.AsViolation != nil
-	if isViolation && !slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Name == row.Name }) {
-		g.Violations = append(g.Violations, raftdiag.Violation{Name: row.Name, Nodes: r.Causes[0].Nodes, Summary: r.Says,
+	if isViolation && !slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Name == row.Name }) {
+		g.Violations = append(g.Violations, model.Violation{Name: row.Name, Nodes: r.Causes[0].Nodes, Summary: r.Says,
 			Evidence: slices.Clone(a.Proof), Remedy: r.Remedy, Unsafe: f.IsUnsafe})
 	}
 
-	g.Verdict, g.Hypotheses = raftdiag.Healthy, nil
+	g.Verdict, g.Hypotheses = model.Healthy, nil
 	sumUp(g, "", nil)
-	r.Claim.Unsafe = g.Verdict == raftdiag.Unsafe
+	r.Claim.Unsafe = g.Verdict == model.Unsafe
 	ends[g.Group] = []*check.Result{r}
 }

@@ -3,16 +3,16 @@ package decision
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Causes that a library's own lines merely suggest are not added to the findings of an instrumented program.
 func TestSymptomsOfInstrumentedGroup(t *testing.T) {
 	for _, cause := range []string{"process-paused", "one-way-partition"} {
 		for isInstrumented, want := range map[bool]int{false: 1, true: 0} {
-			g := raftdiag.Group{IsInstrumented: isInstrumented, Verdict: raftdiag.Fault}
-			e := raftdiag.Episode{FailurePoint: new("no-leader"), Causes: []raftdiag.Cause{{Name: cause}}}
-			addSymptoms(&g, &raftdiag.Group{Episodes: []raftdiag.Episode{e}})
+			g := model.Group{IsInstrumented: isInstrumented, Verdict: model.Fault}
+			e := model.Episode{FailurePoint: new("no-leader"), Causes: []model.Cause{{Name: cause}}}
+			addSymptoms(&g, &model.Group{Episodes: []model.Episode{e}})
 			if len(g.Episodes) != want {
 				t.Errorf("%s, instrumented %t: %d episodes, want %d", cause, isInstrumented, len(g.Episodes), want)
 			}
@@ -23,10 +23,10 @@ func TestSymptomsOfInstrumentedGroup(t *testing.T) {
 // A loss that the messages already report gets no episode from the symptoms once the node has caught up.
 func TestSymptomOfRepairedLoss(t *testing.T) {
 	for commit, want := range map[uint64]int{3: 1, 9: 0} {
-		g := raftdiag.Group{Verdict: raftdiag.Fault, Violations: []raftdiag.Violation{{Name: "log-lost"}},
-			Nodes: []raftdiag.NodeState{{Node: "1", Commit: new(uint64(9))}, {Node: "2", Commit: &commit}}}
-		e := raftdiag.Episode{Impact: raftdiag.NoImpact, Causes: []raftdiag.Cause{{Name: "log-lost", Nodes: []string{"2"}}}}
-		addSymptoms(&g, &raftdiag.Group{Episodes: []raftdiag.Episode{e}})
+		g := model.Group{Verdict: model.Fault, Violations: []model.Violation{{Name: "log-lost"}},
+			Nodes: []model.NodeState{{Node: "1", Commit: new(uint64(9))}, {Node: "2", Commit: &commit}}}
+		e := model.Episode{Impact: model.NoImpact, Causes: []model.Cause{{Name: "log-lost", Nodes: []string{"2"}}}}
+		addSymptoms(&g, &model.Group{Episodes: []model.Episode{e}})
 		if len(g.Episodes) != want {
 			t.Errorf("commit %d of 9: %d episodes, want %d", commit, len(g.Episodes), want)
 		}

@@ -5,16 +5,16 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // MergeStatuses adds what the status outputs show to their group. It never retracts what the logs prove: an output describes
 // only one moment, and looks healthy if it was taken after an incident.
-func MergeStatuses(g *raftdiag.Group, found *statuses.Findings, hasLogs bool) {
+func MergeStatuses(g *model.Group, found *statuses.Findings, hasLogs bool) {
 	addStatusFaults(g, found.Faults)
 	if found.Commits != nil {
 		closeWithCommits(g, found.Commits)
@@ -45,7 +45,7 @@ func MergeStatuses(g *raftdiag.Group, found *statuses.Findings, hasLogs bool) {
 	sumUp(g, activity, nil)
 }
 
-func addStatusFaults(g *raftdiag.Group, faults []statuses.Finding) {
+func addStatusFaults(g *model.Group, faults []statuses.Finding) {
 	for i := range faults {
 		if r := &faults[i]; !decideOpenEpisode(g, r) && !supportEpisode(g, r) {
 			g.Episodes = append(g.Episodes, check.NewEpisode(r.Result))
@@ -53,19 +53,19 @@ func addStatusFaults(g *raftdiag.Group, faults []statuses.Finding) {
 	}
 }
 
-func hasBlockedWrites(g *raftdiag.Group) bool {
-	return slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact })
+func hasBlockedWrites(g *model.Group) bool {
+	return slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.Impact != model.NoImpact })
 }
 
 // isOpenAtEnd reports whether an episode is undecided and has not ended.
-func isOpenAtEnd(e *raftdiag.Episode) bool {
-	return e.Verdict() == raftdiag.Undecided && e.IsOngoing()
+func isOpenAtEnd(e *model.Episode) bool {
+	return e.Verdict() == model.Undecided && e.IsOngoing()
 }
 
 // decideOpenEpisode gives the last episode that is open at the end of the logs the point and the
 // causes of r. It reports whether there was one.
-func decideOpenEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
-	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return isOpenAtEnd(&e) })
+func decideOpenEpisode(g *model.Group, r *statuses.Finding) bool {
+	i := generic.LastIndex(g.Episodes, func(e model.Episode) bool { return isOpenAtEnd(&e) })
 	if i < 0 || r.State == check.Impaired {
 		return false
 	}
@@ -98,12 +98,12 @@ func decideOpenEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 
 // supportEpisode adds the lines and causes of r to an ongoing episode whose failure point is the
 // same or explains it. It reports whether there was one.
-func supportEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
+func supportEpisode(g *model.Group, r *statuses.Finding) bool {
 	if r.About == nil {
 		return false
 	}
 
-	i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool {
+	i := slices.IndexFunc(g.Episodes, func(e model.Episode) bool {
 		isOngoingFailure := e.FailurePoint != nil && e.IsOngoing()
 		return isOngoingFailure && (*e.FailurePoint == r.About.Name || followsFrom(*e.FailurePoint, r.About))
 	})
@@ -114,7 +114,7 @@ func supportEpisode(g *raftdiag.Group, r *statuses.Finding) bool {
 
 	e := &g.Episodes[i]
 	for k := range e.Hypotheses {
-		if f := &e.Hypotheses[k]; f.Name == r.About.Name && f.Verdict == raftdiag.Confirmed {
+		if f := &e.Hypotheses[k]; f.Name == r.About.Name && f.Verdict == model.Confirmed {
 			f.Evidence = check.AddQuotes(f.Evidence, r.Lines...)
 		}
 	}
@@ -139,7 +139,7 @@ func followsFrom(proven string, h *catalogue.Hypothesis) bool {
 
 // closeWithCommits notes that writes committed between two outputs, and ends the open episodes that began earlier. If no
 // write was blocked, it also rules out the open hypotheses that a commit disproves.
-func closeWithCommits(g *raftdiag.Group, commits *statuses.CommitRise) {
+func closeWithCommits(g *model.Group, commits *statuses.CommitRise) {
 	note, since := commits.Note, commits.Since
 	g.Notes = append(g.Notes, note)
 	for i := range g.Episodes {
@@ -159,8 +159,8 @@ func closeWithCommits(g *raftdiag.Group, commits *statuses.CommitRise) {
 	for i := range g.Hypotheses {
 		f := &g.Hypotheses[i]
 		isDisproved := f.Name != catalogue.ApplyStalled.Name && f.Name != catalogue.ProposalDropped.Name
-		if f.Verdict == raftdiag.Unknown && isDisproved {
-			f.Verdict = raftdiag.RuledOut
+		if f.Verdict == model.Unknown && isDisproved {
+			f.Verdict = model.RuledOut
 			f.Summary = note.Summary
 			f.Evidence = slices.Clone(note.Evidence)
 			f.Missing = []string{}
@@ -171,18 +171,18 @@ func closeWithCommits(g *raftdiag.Group, commits *statuses.CommitRise) {
 
 // addQuestions adds the open questions as notes to a group with logs. A missing leader makes a healthy group undecided; a
 // busy leader does not.
-func addQuestions(g *raftdiag.Group, questions []*statuses.Question) {
+func addQuestions(g *model.Group, questions []*statuses.Question) {
 	i := slices.IndexFunc(questions, func(q *statuses.Question) bool { return slices.Contains(q.About, catalogue.NoLeader) })
-	if i >= 0 && g.Verdict == raftdiag.Healthy {
+	if i >= 0 && g.Verdict == model.Healthy {
 		g.Episodes = append(g.Episodes, check.NewEpisode(questions[i].Result()))
 	}
 
 	for _, q := range questions {
-		g.Notes = append(g.Notes, raftdiag.Note{Name: "status-open", Summary: q.Says + "; to narrow this down, " + q.Ask, Evidence: q.Lines})
+		g.Notes = append(g.Notes, model.Note{Name: "status-open", Summary: q.Says + "; to narrow this down, " + q.Ask, Evidence: q.Lines})
 		for i := range g.Hypotheses {
 			f := &g.Hypotheses[i]
 			isAsked := slices.ContainsFunc(q.About, func(h *catalogue.Hypothesis) bool { return h.Name == f.Name })
-			if f.Verdict == raftdiag.Unknown && isAsked {
+			if f.Verdict == model.Unknown && isAsked {
 				f.Ask = q.Ask
 			}
 		}

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostListed is how many deviations a report has, apart from violations.
@@ -33,9 +33,9 @@ func (s standing) suspects() bool { return s == isRecordedSuspect || s == isSusp
 // A trial weighs the deviations of a call trace against the way in which the run ended.
 type trial struct {
 	*check.Calls
-	outcome   raftdiag.TestOutcome
-	stall     *raftdiag.Episode // where writes stop at the end; nil if the messages show no such place
-	hasFailed bool              // the test failed, or writes have stopped
+	outcome   model.TestOutcome
+	stall     *model.Episode // where writes stop at the end; nil if the messages show no such place
+	hasFailed bool           // the test failed, or writes have stopped
 }
 
 // rankCalls orders the deviations of a call trace, and decides which of them explain the failure:
@@ -45,7 +45,7 @@ type trial struct {
 //  3. A recorded error outranks its symptoms.
 //
 // g has the episodes that the messages show. Hints are listed only if the run has failed.
-func rankCalls(calls *check.Calls, g *raftdiag.Group, outcome raftdiag.TestOutcome, hasFailed bool) *raftdiag.Replay {
+func rankCalls(calls *check.Calls, g *model.Group, outcome model.TestOutcome, hasFailed bool) *model.Replay {
 	t := &trial{Calls: calls, outcome: outcome, stall: findStall(g), hasFailed: hasFailed}
 	leads := slices.Clone(calls.Leads)
 
@@ -65,7 +65,7 @@ func rankCalls(calls *check.Calls, g *raftdiag.Group, outcome raftdiag.TestOutco
 		return cmp.Compare(standings[a], standings[b])
 	})
 
-	r := &raftdiag.Replay{Deviations: []raftdiag.Deviation{}, Contract: string(calls.Contract),
+	r := &model.Replay{Deviations: []model.Deviation{}, Contract: string(calls.Contract),
 		IsIncomplete: calls.IsIncomplete, Cut: calls.Cut, IsAtLimit: calls.IsAtLimit}
 	for _, l := range ranked {
 		r.Deviations = addDeviation(r.Deviations, t.conclude(l, standings[l]))
@@ -77,14 +77,14 @@ func rankCalls(calls *check.Calls, g *raftdiag.Group, outcome raftdiag.TestOutco
 }
 
 // findStall returns the main episode among those that still block a write, or a member, at the end. It may be nil.
-func findStall(g *raftdiag.Group) *raftdiag.Episode {
-	return answer.MainEpisodeAmong(g, func(e *raftdiag.Episode) bool {
-		return e.IsOngoing() && (e.FailurePoint != nil || e.MemberPoint != "" || e.Impact != raftdiag.NoImpact)
+func findStall(g *model.Group) *model.Episode {
+	return answer.MainEpisodeAmong(g, func(e *model.Episode) bool {
+		return e.IsOngoing() && (e.FailurePoint != nil || e.MemberPoint != "" || e.Impact != model.NoImpact)
 	})
 }
 
 func (t *trial) weigh(l *check.Lead) standing {
-	isFault := l.Level == raftdiag.FaultLevel
+	isFault := l.Level == model.FaultLevel
 	isRecorded := l.Effect == check.RejectsWrites || l.Effect == check.ReturnsError
 
 	mayExplain := t.hasFailed && l.MayStall
@@ -109,7 +109,7 @@ func (t *trial) weigh(l *check.Lead) standing {
 		}
 		return isSuspect
 
-	case l.IsBrief, l.Level == raftdiag.HintLevel && !t.hasFailed:
+	case l.IsBrief, l.Level == model.HintLevel && !t.hasFailed:
 		return isOmitted
 	}
 	return isAside
@@ -121,30 +121,30 @@ func (t *trial) precedesViolation(l *check.Lead) bool {
 }
 
 // conclude returns the deviation of l as the report has it.
-func (t *trial) conclude(l *check.Lead, s standing) raftdiag.Deviation {
+func (t *trial) conclude(l *check.Lead, s standing) model.Deviation {
 	d := l.Deviation
 	d.Explains, d.IsSuspect = s.explains(), s.suspects()
 
 	mayBeInjected := l.Effect == check.StopsLoop || l.Effect == check.LosesMessages
-	switch isFault := d.Level == raftdiag.FaultLevel; {
+	switch isFault := d.Level == model.FaultLevel; {
 	case isFault && !d.Explains:
-		d.Level = raftdiag.HintLevel
+		d.Level = model.HintLevel
 	case !isFault && d.Explains && mayBeInjected:
-		d.Certainty = raftdiag.Likely // a test may stop nodes, and a network may lose a message
+		d.Certainty = model.Likely // a test may stop nodes, and a network may lose a message
 	case d.Explains:
-		d.Level = raftdiag.FaultLevel
+		d.Level = model.FaultLevel
 	}
 
 	// A test may skip steps on purpose. That is no excuse once it has led to a safety violation.
 	isSafe := !slices.ContainsFunc(t.Leads, func(o check.Lead) bool { return o.Unsafe })
-	lacksOutcome := isSafe && t.outcome == raftdiag.NoTest
+	lacksOutcome := isSafe && t.outcome == model.NoTest
 	switch {
-	case isSafe && t.outcome == raftdiag.TestPassed:
-		d.Level = raftdiag.HintLevel
+	case isSafe && t.outcome == model.TestPassed:
+		d.Level = model.HintLevel
 		d.Explains = false
 		d.IsSuspect = false
 	case lacksOutcome && t.MayBeNew && d.Rule == "restart-lost": // a script may wipe the data between two runs
-		d.Level = raftdiag.HintLevel
+		d.Level = model.HintLevel
 		d.Explains = false
 		d.IsSuspect = false
 	case lacksOutcome && t.IsAmongTests && d.Explains: // the trace does not say which test failed
@@ -156,8 +156,8 @@ func (t *trial) conclude(l *check.Lead, s standing) raftdiag.Deviation {
 }
 
 // addDeviation appends d, or counts it with an earlier one of its rule and line that is about another type of message.
-func addDeviation(list []raftdiag.Deviation, d raftdiag.Deviation) []raftdiag.Deviation {
-	i := slices.IndexFunc(list, func(o raftdiag.Deviation) bool {
+func addDeviation(list []model.Deviation, d model.Deviation) []model.Deviation {
+	i := slices.IndexFunc(list, func(o model.Deviation) bool {
 		here, there := generic.Deref(d.Location), generic.Deref(o.Location)
 		isSameLine := here.File == there.File && here.Line == there.Line
 		return o.Rule == d.Rule && o.Call == d.Call && isSameLine

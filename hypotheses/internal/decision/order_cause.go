@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // repeatedErrors is how many errors rule out a race with a shutdown or a change of leader.
@@ -15,9 +15,9 @@ const repeatedErrors = 3
 
 // The messages that Raft sends again until they have their effect. A commit shows that enough of them get through.
 var (
-	appendTypes    = []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp}
-	heartbeatTypes = []raftdiag.MessageType{raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}
-	voteTypes      = []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp}
+	appendTypes    = []model.MessageType{model.MsgApp, model.MsgAppResp}
+	heartbeatTypes = []model.MessageType{model.MsgHeartbeat, model.MsgHeartbeatResp}
+	voteTypes      = []model.MessageType{model.MsgVote, model.MsgVoteResp, model.MsgPreVote, model.MsgPreVoteResp}
 	resentTypes    = slices.Concat(appendTypes, heartbeatTypes, voteTypes)
 )
 
@@ -37,7 +37,7 @@ func (t *trial) isOvercome(l *check.Lead) bool {
 
 // isRepaired reports whether a snapshot has replaced the entries that l damaged, on each of its nodes.
 func (t *trial) isRepaired(l *check.Lead) bool {
-	isDamaged := func(id raftdiag.NodeID) bool { return t.Restored[id] < l.Entry }
+	isDamaged := func(id model.NodeID) bool { return t.Restored[id] < l.Entry }
 	damagesOnlyEntries := l.Entry != 0 && l.Effect == check.OtherEffect && !l.IsFatal
 	return damagesOnlyEntries && !slices.ContainsFunc(l.Touched, isDamaged)
 }
@@ -75,10 +75,10 @@ func (t *trial) needsLoop(l *check.Lead) bool {
 
 // needsMessages reports whether the failure can be for lack of the messages that l loses.
 func (t *trial) needsMessages(l *check.Lead) bool {
-	hasAny := func(types []raftdiag.MessageType) bool {
-		return slices.ContainsFunc(l.Messages, func(m raftdiag.MessageType) bool { return slices.Contains(types, m) })
+	hasAny := func(types []model.MessageType) bool {
+		return slices.ContainsFunc(l.Messages, func(m model.MessageType) bool { return slices.Contains(types, m) })
 	}
-	isResent := !slices.ContainsFunc(l.Messages, func(m raftdiag.MessageType) bool { return !slices.Contains(resentTypes, m) })
+	isResent := !slices.ContainsFunc(l.Messages, func(m model.MessageType) bool { return !slices.Contains(resentTypes, m) })
 
 	switch t.stallPoint() {
 	case catalogue.NoLeader.Name:
@@ -91,7 +91,7 @@ func (t *trial) needsMessages(l *check.Lead) bool {
 	}
 
 	switch {
-	case slices.Equal(l.Messages, []raftdiag.MessageType{raftdiag.MsgProp}) && l.Level != raftdiag.FaultLevel:
+	case slices.Equal(l.Messages, []model.MessageType{model.MsgProp}) && l.Level != model.FaultLevel:
 		return t.LastWrite < l.Until // otherwise the client has probably retried
 	case !isResent, t.LastCommit == 0, t.Leader == 0:
 		return true
@@ -106,9 +106,9 @@ func (t *trial) needsMessages(l *check.Lead) bool {
 // since that commit. A message that was dropped is not in flight, so the wait need not be overdue.
 func (t *trial) withholdsCommit(l *check.Lead) bool {
 	isAwaited := slices.ContainsFunc(t.Owed, func(o check.Owed) bool {
-		return o.Kind == raftdiag.PendingApply && o.Since <= l.Until && overlaps(o.Touched, l.Touched)
+		return o.Kind == model.PendingApply && o.Since <= l.Until && overlaps(o.Touched, l.Touched)
 	})
-	return isAwaited && l.Level == raftdiag.FaultLevel && t.outcome == raftdiag.TestFailed
+	return isAwaited && l.Level == model.FaultLevel && t.outcome == model.TestFailed
 }
 
 // suffices reports whether l, with the other nodes that have stopped, accounts for the stall.
@@ -117,7 +117,7 @@ func (t *trial) suffices(l *check.Lead) bool {
 	if l.Effect != check.StopsLoop || t.stall == nil || t.stall.FailurePoint == nil {
 		return true
 	}
-	isLeader := slices.ContainsFunc(l.Touched, func(id raftdiag.NodeID) bool { return id.String() == generic.Deref(t.stall.Leader) })
+	isLeader := slices.ContainsFunc(l.Touched, func(id model.NodeID) bool { return id.String() == generic.Deref(t.stall.Leader) })
 	return isLeader || t.stallPoint() == catalogue.ApplyStalled.Name || t.LacksQuorumWithout(t.listStopped())
 }
 
@@ -136,24 +136,24 @@ func (t *trial) isEstablished(l *check.Lead) bool {
 
 	case check.NeverCampaigns:
 		// If any node can campaign, or any cluster has elected a leader, the others may just be waiting for it.
-		canCampaign := slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id raftdiag.NodeID) bool {
+		canCampaign := slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id model.NodeID) bool {
 			return !slices.Contains(t.listTouched(check.NeverCampaigns), id)
 		})
-		return t.outcome == raftdiag.TestFailed && !t.HasElected && !canCampaign
+		return t.outcome == model.TestFailed && !t.HasElected && !canCampaign
 
 	case check.StopsLoop:
 		// A test may just stop driving its nodes, but then none runs on, and at least one has finished its work.
 		stuck := t.listStuckMidWork()
-		areAllStuck := len(t.Voters) > 1 && !slices.ContainsFunc(t.Voters, func(id raftdiag.NodeID) bool { return !slices.Contains(stuck, id) })
+		areAllStuck := len(t.Voters) > 1 && !slices.ContainsFunc(t.Voters, func(id model.NodeID) bool { return !slices.Contains(stuck, id) })
 		isNoShutdown := t.hasWorkingNode() || areAllStuck
 		return isStuckMidWork(l) && t.LacksQuorumWithout(stuck) && isNoShutdown
 
 	case check.LosesMessages:
 		isUnanswered := slices.ContainsFunc(t.Owed, func(o check.Owed) bool {
 			isStillAwaited := o.IsOverdue && o.Since > t.LastWrite
-			return o.Kind == raftdiag.PendingProposal && isStillAwaited && overlaps(o.Touched, l.Touched)
+			return o.Kind == model.PendingProposal && isStillAwaited && overlaps(o.Touched, l.Touched)
 		})
-		return isUnanswered && l.IsLinkUp && slices.Contains(l.Messages, raftdiag.MsgProp)
+		return isUnanswered && l.IsLinkUp && slices.Contains(l.Messages, model.MsgProp)
 	}
 	return false
 }
@@ -167,25 +167,25 @@ func (t *trial) stallPoint() string {
 }
 
 // isStalledAt reports whether the stall is at one of the nodes.
-func (t *trial) isStalledAt(nodes []raftdiag.NodeID) bool {
+func (t *trial) isStalledAt(nodes []model.NodeID) bool {
 	if t.stallPoint() == "" {
 		return false
 	}
-	return slices.ContainsFunc(nodes, func(id raftdiag.NodeID) bool {
-		isBehind := slices.ContainsFunc(t.stall.Followers, func(f raftdiag.Place) bool { return f.Node == id.String() && f.Status != "passed" })
+	return slices.ContainsFunc(nodes, func(id model.NodeID) bool {
+		isBehind := slices.ContainsFunc(t.stall.Followers, func(f model.Place) bool { return f.Node == id.String() && f.Status != "passed" })
 		return isBehind || t.stall.Leader == nil || *t.stall.Leader == id.String()
 	})
 }
 
 // isOverdueAt reports whether one of the nodes has an overdue obligation.
-func (t *trial) isOverdueAt(nodes []raftdiag.NodeID) bool {
+func (t *trial) isOverdueAt(nodes []model.NodeID) bool {
 	return slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.IsOverdue && overlaps(o.Touched, nodes) })
 }
 
 // listTouched returns the nodes of the deviations that have an effect up to the end.
-func (t *trial) listTouched(effect check.Effect) (nodes []raftdiag.NodeID) {
+func (t *trial) listTouched(effect check.Effect) (nodes []model.NodeID) {
 	for _, l := range t.Leads {
-		if l.Effect == effect && (l.MayStall || l.Level == raftdiag.FaultLevel) {
+		if l.Effect == effect && (l.MayStall || l.Level == model.FaultLevel) {
 			nodes = append(nodes, l.Touched...)
 		}
 	}
@@ -195,7 +195,7 @@ func (t *trial) listTouched(effect check.Effect) (nodes []raftdiag.NodeID) {
 // hasWorkingNode reports whether some node goes on to the end.
 func (t *trial) hasWorkingNode() bool {
 	stopped := t.listStopped()
-	return slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id raftdiag.NodeID) bool { return !slices.Contains(stopped, id) })
+	return slices.ContainsFunc(generic.SortedKeys(t.LastCall), func(id model.NodeID) bool { return !slices.Contains(stopped, id) })
 }
 
 func isStuckMidWork(l *check.Lead) bool {
@@ -203,7 +203,7 @@ func isStuckMidWork(l *check.Lead) bool {
 }
 
 // listStuckMidWork returns the nodes whose loops have stopped with work in hand, at whatever line.
-func (t *trial) listStuckMidWork() (nodes []raftdiag.NodeID) {
+func (t *trial) listStuckMidWork() (nodes []model.NodeID) {
 	for i := range t.Leads {
 		if isStuckMidWork(&t.Leads[i]) {
 			nodes = append(nodes, t.Leads[i].Touched...)
@@ -213,7 +213,7 @@ func (t *trial) listStuckMidWork() (nodes []raftdiag.NodeID) {
 }
 
 // listStopped returns the nodes that do no work at the end.
-func (t *trial) listStopped() []raftdiag.NodeID {
+func (t *trial) listStopped() []model.NodeID {
 	nodes := slices.Concat(t.listTouched(check.StopsLoop), t.listTouched(check.Panics))
 	for _, id := range t.Voters {
 		if _, isRunning := t.LastCall[id]; !isRunning {

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -21,8 +21,8 @@ const (
 )
 
 // describeEnding returns the final progress. causes are the deviations that explain the failure, or may.
-func (t *trial) describeEnding(causes []*check.Lead) *raftdiag.Ending {
-	end := &raftdiag.Ending{Time: t.End.String(), Pending: []raftdiag.Obligation{}, IsHalted: t.isHalted(causes)}
+func (t *trial) describeEnding(causes []*check.Lead) *model.Ending {
+	end := &model.Ending{Time: t.End.String(), Pending: []model.Obligation{}, IsHalted: t.isHalted(causes)}
 	if t.LastWrite != 0 {
 		end.LastWrite = phrase.Stamp(t.LastWrite)
 	}
@@ -34,7 +34,7 @@ func (t *trial) describeEnding(causes []*check.Lead) *raftdiag.Ending {
 
 // isHalted reports whether the cluster could not have committed another write.
 func (t *trial) isHalted(causes []*check.Lead) bool {
-	var lost []raftdiag.NodeID
+	var lost []model.NodeID
 	for _, l := range causes {
 		switch {
 		case l.IsFatal && !t.outlives(l):
@@ -52,62 +52,62 @@ func (t *trial) isHalted(causes []*check.Lead) bool {
 	}
 
 	// No shutdown explains a missing leader in a cluster that has never committed.
-	isLeaderless := slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.Kind == raftdiag.PendingElection && o.IsOverdue })
+	isLeaderless := slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.Kind == model.PendingElection && o.IsOverdue })
 	if len(causes) > 0 && isLeaderless && t.LastCommit == 0 {
 		return true
 	}
 
 	// Outside a test, processes are stopped one after the other, which leaves the last ones without a leader.
-	isStuck := slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.Kind == raftdiag.PendingCommit && o.IsOverdue })
-	return t.outcome == raftdiag.TestFailed && (t.Leader == 0 || isStuck)
+	isStuck := slices.ContainsFunc(t.Owed, func(o check.Owed) bool { return o.Kind == model.PendingCommit && o.IsOverdue })
+	return t.outcome == model.TestFailed && (t.Leader == 0 || isStuck)
 }
 
 // outlives reports whether the cluster went on after the panic of l. That ends only the nodes of its own process.
 func (t *trial) outlives(l *check.Lead) bool {
-	isRemote := slices.ContainsFunc(t.Remote, func(n raftdiag.NodeID) bool { return n.String() == l.Node })
+	isRemote := slices.ContainsFunc(t.Remote, func(n model.NodeID) bool { return n.String() == l.Node })
 	return isRemote || t.LastCommit > l.Until || time.Duration(t.LastCall[t.Leader]-l.Until) > survival
 }
 
 // addPending lists what was still owed, if nothing explains the failure.
-func addPending(a *raftdiag.Answer, g *raftdiag.Group) {
+func addPending(a *model.Answer, g *model.Group) {
 	pending := generic.Deref(g.Replay.Ending).Pending
-	isUnexplained := a.State == raftdiag.Open && !g.Replay.IsExplained() && g.TestRun.Outcome == raftdiag.TestFailed
+	isUnexplained := a.State == model.Open && !g.Replay.IsExplained() && g.TestRun.Outcome == model.TestFailed
 	if isUnexplained {
 		a.Pending = append(a.Pending, pending[:min(len(pending), mostPending)]...)
 	}
 }
 
 // failsWithoutStall reports whether the test of g has failed, and no episode says anything about why.
-func (dc *Decider) failsWithoutStall(g *raftdiag.Group) bool {
-	return g.TestRun.Outcome == raftdiag.TestFailed && (len(g.Episodes) == 0 || dc.decidesNothing(g))
+func (dc *Decider) failsWithoutStall(g *model.Group) bool {
+	return g.TestRun.Outcome == model.TestFailed && (len(g.Episodes) == 0 || dc.decidesNothing(g))
 }
 
 // decidesNothing reports whether the episodes of g only ask for more logs, which is no use to the owner of a whole trace.
-func (dc *Decider) decidesNothing(g *raftdiag.Group) bool {
+func (dc *Decider) decidesNothing(g *model.Group) bool {
 	_, e := answer.MainFinding(g)
 	namesNothing := e != nil && e.FailurePoint == nil && len(e.Causes) == 0
-	return namesNothing && dc.StateOf(g, e) == raftdiag.Open
+	return namesNothing && dc.StateOf(g, e) == model.Open
 }
 
 // askForLongerTrace replaces a request for more log lines, since a trace of calls has all that the library could log.
-func askForLongerTrace(a *raftdiag.Answer, g *raftdiag.Group) {
-	if a.State == raftdiag.Open && a.Cause == nil && g.ToDecide != nil {
-		a.Steps = []raftdiag.AnswerStep{{Says: "Trace a run that makes a write, and goes on for a few election timeouts after it."}}
+func askForLongerTrace(a *model.Answer, g *model.Group) {
+	if a.State == model.Open && a.Cause == nil && g.ToDecide != nil {
+		a.Steps = []model.AnswerStep{{Says: "Trace a run that makes a write, and goes on for a few election timeouts after it."}}
 	}
 }
 
 // findLongWait returns the oldest obligation that is the state of the cluster, or else of some nodes. It may be nil.
-func findLongWait(r *raftdiag.Replay) *raftdiag.Obligation {
+func findLongWait(r *model.Replay) *model.Obligation {
 	end := generic.Deref(r.Ending)
 	for i, o := range end.Pending {
-		isRetried := o.Kind == raftdiag.PendingResponse || o.Kind == raftdiag.PendingProposal // perhaps on another node
+		isRetried := o.Kind == model.PendingResponse || o.Kind == model.PendingProposal // perhaps on another node
 		if o.Age < longWait.Seconds() || isRetried {
 			continue
 		}
 
 		// An open Ready fits both a halted cluster and one that goes on.
-		blocksCluster := o.Kind == raftdiag.PendingElection || o.Kind == raftdiag.PendingCommit
-		if blocksCluster == end.IsHalted || o.Kind == raftdiag.PendingReady {
+		blocksCluster := o.Kind == model.PendingElection || o.Kind == model.PendingCommit
+		if blocksCluster == end.IsHalted || o.Kind == model.PendingReady {
 			return &end.Pending[i]
 		}
 	}
@@ -116,19 +116,19 @@ func findLongWait(r *raftdiag.Replay) *raftdiag.Obligation {
 
 // ofLongWait returns the state that an obligation shows, where the messages locate no stall.
 // ok is false if none has been open for long enough.
-func ofLongWait(g *raftdiag.Group) (a raftdiag.Answer, ok bool) {
+func ofLongWait(g *model.Group) (a model.Answer, ok bool) {
 	o := findLongWait(g.Replay)
-	if o == nil || g.Verdict == raftdiag.Healthy {
+	if o == nil || g.Verdict == model.Healthy {
 		return a, false
 	}
 
-	a = raftdiag.Answer{Scope: raftdiag.NodeScope, Nodes: o.Nodes}
+	a = model.Answer{Scope: model.NodeScope, Nodes: o.Nodes}
 	answer.Conclude(&a, g, answer.Subject{Topic: answer.LongWait, Says: o.Summary})
 	return a, true
 }
 
 // sayLastWrite says how far a cluster had got whose failure nothing explains.
-func sayLastWrite(g *raftdiag.Group) string {
+func sayLastWrite(g *model.Group) string {
 	end := generic.Deref(g.Replay.Ending)
 	if end.LastWrite == nil {
 		return ""

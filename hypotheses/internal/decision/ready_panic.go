@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // unfinishedReady matches the assertions of RawNode::ready and Raft::become_leader that a new leader's earlier entries were
@@ -17,17 +17,17 @@ var unfinishedReady = regexp.MustCompile(
 	`\braft-0\.(7\.0.src.(raw_node\.rs:49[67]|raft\.rs:1214)|6\.0.src.(raw_node\.rs:46[23]|raft\.rs:1170)):`)
 
 // explainReadyPanics gives the episodes that rest on such a panic their cause, since a restarted node would panic again.
-func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
+func explainReadyPanics(groups []model.Group, ends check.Endings) {
 	const mistake, says = "ready-not-advanced", "raft-rs panicked in a new leader: an earlier Ready was not stored and advanced"
 	for i := range groups {
 		g := &groups[i]
 		for k := range g.Episodes {
 			e := &g.Episodes[k]
-			c := raftdiag.Cause{Name: causes.ReadyNotDrained, Summary: says, Proven: true, Kind: raftdiag.StatedCause}
+			c := model.Cause{Name: causes.ReadyNotDrained, Summary: says, Proven: true, Kind: model.StatedCause}
 			for _, other := range e.Causes {
 				if at := slices.IndexFunc(other.Evidence, isReadyPanic); at >= 0 {
 					c.Nodes = other.Nodes
-					c.Evidence = []raftdiag.Quote{other.Evidence[at]}
+					c.Evidence = []model.Quote{other.Evidence[at]}
 				}
 			}
 
@@ -36,23 +36,23 @@ func explainReadyPanics(groups []raftdiag.Group, ends check.Endings) {
 			}
 
 			e.Explanation = nil // it only says that a node panicked
-			c.Remedy = mistakes.Advice(mistake, raftdiag.RaftRs)
-			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []raftdiag.Cause{c})
+			c.Remedy = mistakes.Advice(mistake, model.RaftRs)
+			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []model.Cause{c})
 			if end := ends.FindLogEnd(g.Group); end != nil {
 				a := end.Claim
-				end.Causes = []raftdiag.Cause{c}
+				end.Causes = []model.Cause{c}
 				a.Cause = &c.Name
 				a.CauseNodes = c.Nodes
 				a.Proof = c.Evidence
 				a.CauseKind = c.Kind
 				a.Because = says + "."
-				a.Steps = []raftdiag.AnswerStep{{Says: c.Remedy, Run: []string{}}}
+				a.Steps = []model.AnswerStep{{Says: c.Remedy, Run: []string{}}}
 			}
 		}
 	}
 }
 
-func isReadyPanic(q raftdiag.Quote) bool {
+func isReadyPanic(q model.Quote) bool {
 	if !strings.Contains(q.Text, "raft-0.") { // only for speed
 		return false
 	}

@@ -4,19 +4,19 @@ import (
 	"cmp"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestIsNoStall(t *testing.T) {
 	type (
-		Answer = raftdiag.Answer
-		Group  = raftdiag.Group
+		Answer = model.Answer
+		Group  = model.Group
 	)
 	point, down := new("no-delivery"), new("node-down")
-	must := []raftdiag.Deviation{{Must: true}}
-	loss := []raftdiag.Deviation{{Explains: true, Loss: &raftdiag.MessageLoss{Point: *point}}}
-	exited := Group{Stress: &raftdiag.StressRun{Outcome: raftdiag.StressExited}}
+	must := []model.Deviation{{Must: true}}
+	loss := []model.Deviation{{Explains: true, Loss: &model.MessageLoss{Point: *point}}}
+	exited := Group{Stress: &model.StressRun{Outcome: model.StressExited}}
 
 	for name, c := range map[string]struct {
 		a    Answer
@@ -27,20 +27,20 @@ func TestIsNoStall(t *testing.T) {
 		"unsafe with its stall":   {a: Answer{Unsafe: true, FailurePoint: point, Episode: new(0)}},
 		"unsafe with a loss":      {a: Answer{Unsafe: true, Deviations: loss}},
 		"crash":                   {a: Answer{Cause: down, Episode: new(0)}, want: true},
-		"crash with an entry":     {a: Answer{Cause: down, Episode: new(0)}, g: Group{Episodes: []raftdiag.Episode{{Index: new(uint64(4))}}}},
+		"crash with an entry":     {a: Answer{Cause: down, Episode: new(0)}, g: Group{Episodes: []model.Episode{{Index: new(uint64(4))}}}},
 		"crash with a point":      {a: Answer{Cause: down, FailurePoint: point}},
-		"crash that stops writes": {a: Answer{Cause: down, State: raftdiag.Down}},
+		"crash that stops writes": {a: Answer{Cause: down, State: model.Down}},
 		"exit":                    {g: exited, want: true},
 		"incident beside an exit": {a: Answer{Episode: new(0)}, g: exited},
-		"violation":               {a: Answer{Cause: new("log-lost")}, g: Group{Violations: []raftdiag.Violation{{Name: "log-lost"}}}, want: true},
-		"invariant":               {a: Answer{Deviations: []raftdiag.Deviation{{IsInvariant: true}}}, want: true},
+		"violation":               {a: Answer{Cause: new("log-lost")}, g: Group{Violations: []model.Violation{{Name: "log-lost"}}}, want: true},
+		"invariant":               {a: Answer{Deviations: []model.Deviation{{IsInvariant: true}}}, want: true},
 		"rule of safety":          {a: Answer{Deviations: must}, want: true},
-		"rule of progress":        {a: Answer{Deviations: []raftdiag.Deviation{{}}}},
-		"rule of a library":       {a: Answer{Deviations: must}, g: Group{Replay: &raftdiag.Replay{Contract: "etcd"}}},
+		"rule of progress":        {a: Answer{Deviations: []model.Deviation{{}}}},
+		"rule of a library":       {a: Answer{Deviations: must}, g: Group{Replay: &model.Replay{Contract: "etcd"}}},
 		"rule with an incident":   {a: Answer{Deviations: must, Episode: new(0)}},
 		"another headline":        {a: Answer{Deviations: must, Headline: "Node 2 is slow."}},
 	} {
-		c.a.State = cmp.Or(c.a.State, raftdiag.Impaired)
+		c.a.State = cmp.Or(c.a.State, model.Impaired)
 		if got := isNoStall(&c.a, &c.g); got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
@@ -48,28 +48,28 @@ func TestIsNoStall(t *testing.T) {
 }
 
 func TestRowsOfFaultAreNotThoseOfOtherWrites(t *testing.T) {
-	ticks := where.Ruling{Rows: []where.Row{{Mark: raftdiag.MarkShown}, {Mark: raftdiag.MarkShown}}}
-	located := where.Ruling{Rows: []where.Row{{Mark: raftdiag.MarkShown}, {Mark: raftdiag.MarkBroken}}}
+	ticks := where.Ruling{Rows: []where.Row{{Mark: model.MarkShown}, {Mark: model.MarkShown}}}
+	located := where.Ruling{Rows: []where.Row{{Mark: model.MarkShown}, {Mark: model.MarkBroken}}}
 
 	for name, c := range map[string]struct {
 		ruling where.Ruling
-		state  raftdiag.AnswerState
-		owed   raftdiag.Owed
+		state  model.AnswerState
+		owed   model.Owed
 		part   string
 		want   bool
 	}{
-		"a member's fault":           {ticks, raftdiag.Impaired, raftdiag.OwedMember, "", true},
-		"a past restart":             {ticks, raftdiag.Recovered, "", "", true},
-		"a broken contract":          {ticks, raftdiag.Down, "", "persist", true},
-		"a located stall":            {located, raftdiag.Down, "", "", false},
-		"a healthy run":              {ticks, raftdiag.Fine, "", "", false},
-		"an open answer":             {ticks, raftdiag.Open, "", "", false},
-		"clients without a result":   {ticks, raftdiag.Down, raftdiag.OwedResult, "", false},
-		"a share of failing writes":  {ticks, raftdiag.Impaired, raftdiag.OwedSuccess, "", false},
-		"an entry that is unapplied": {ticks, raftdiag.Down, "", "apply", false},
+		"a member's fault":           {ticks, model.Impaired, model.OwedMember, "", true},
+		"a past restart":             {ticks, model.Recovered, "", "", true},
+		"a broken contract":          {ticks, model.Down, "", "persist", true},
+		"a located stall":            {located, model.Down, "", "", false},
+		"a healthy run":              {ticks, model.Fine, "", "", false},
+		"an open answer":             {ticks, model.Open, "", "", false},
+		"clients without a result":   {ticks, model.Down, model.OwedResult, "", false},
+		"a share of failing writes":  {ticks, model.Impaired, model.OwedSuccess, "", false},
+		"an entry that is unapplied": {ticks, model.Down, "", "apply", false},
 	} {
-		a := &raftdiag.Answer{State: c.state, Deviations: []raftdiag.Deviation{{Parts: []string{c.part}}}}
-		if got := isOfOtherWrites(c.ruling, a, &raftdiag.Episode{Overdue: &raftdiag.Overdue{What: c.owed}}); got != c.want {
+		a := &model.Answer{State: c.state, Deviations: []model.Deviation{{Parts: []string{c.part}}}}
+		if got := isOfOtherWrites(c.ruling, a, &model.Episode{Overdue: &model.Overdue{What: c.owed}}); got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

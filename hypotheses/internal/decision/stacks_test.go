@@ -3,19 +3,19 @@ package decision
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
-	held := raftdiag.Deviation{Rule: "waits-while-locked", Summary: "Put waits.", IsSuspect: true, Certainty: raftdiag.Possible,
-		Location: &raftdiag.Location{}, Related: []raftdiag.RelatedLocation{{Label: "locked at"}},
-		Stacks: []raftdiag.Stack{{Frames: []raftdiag.Location{{File: "kv.go", Line: 41}}}}}
-	var g raftdiag.Group
-	g.TestRun.Failure = &raftdiag.TestFailure{Context: &raftdiag.FailureContext{Deviations: []raftdiag.Deviation{held}}}
+	held := model.Deviation{Rule: "waits-while-locked", Summary: "Put waits.", IsSuspect: true, Certainty: model.Possible,
+		Location: &model.Location{}, Related: []model.RelatedLocation{{Label: "locked at"}},
+		Stacks: []model.Stack{{Frames: []model.Location{{File: "kv.go", Line: 41}}}}}
+	var g model.Group
+	g.TestRun.Failure = &model.TestFailure{Context: &model.FailureContext{Deviations: []model.Deviation{held}}}
 	for line, want := range map[int]string{41: held.Rule, 50: "loop-blocked"} {
-		a := raftdiag.Answer{State: raftdiag.Down, FailurePoint: new("no-response"), Deviations: []raftdiag.Deviation{
-			{Rule: "loop-blocked", Explains: true, Level: raftdiag.FaultLevel, Location: &raftdiag.Location{File: "/kv/kv.go", Line: line}}}}
+		a := model.Answer{State: model.Down, FailurePoint: new("no-response"), Deviations: []model.Deviation{
+			{Rule: "loop-blocked", Explains: true, Level: model.FaultLevel, Location: &model.Location{File: "/kv/kv.go", Line: line}}}}
 		reportStacks(&a, &g)
 		if d := a.Deviations; d[0].Rule != want || !d[0].Explains || a.FailurePoint == nil {
 			t.Errorf("with the loop at line %d: got %+v, want %s under the same hypothesis", line, a, want)
@@ -24,7 +24,7 @@ func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
 }
 
 func TestStepFitsUnexplainedFailure(t *testing.T) {
-	g := raftdiag.Group{TestRun: raftdiag.TestRun{Failure: &raftdiag.TestFailure{Message: "sent too many idle RPCs"}}}
+	g := model.Group{TestRun: model.TestRun{Failure: &model.TestFailure{Message: "sent too many idle RPCs"}}}
 	if a := ofUnexplainedFailure(&g, ""); a.Steps[0].Says != testfail.OverBudget.NextStep() {
 		t.Errorf("got the step %q", a.Steps[0].Says)
 	}

@@ -3,15 +3,15 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // AddStress is SetStress for a report that may have been judged without the run's journal, as programs written for 0.11 do. No command
 // takes this path with findings.
-func AddStress(r *raftdiag.Report, run *raftdiag.StressRun) {
-	if slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Stress != nil }) {
+func AddStress(r *model.Report, run *model.StressRun) {
+	if slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Stress != nil }) {
 		return
 	}
 
@@ -23,7 +23,7 @@ func AddStress(r *raftdiag.Report, run *raftdiag.StressRun) {
 		}
 
 		accounts := g.Accounts
-		g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, func(e raftdiag.Episode) bool {
+		g.Episodes = generic.OrEmpty(generic.Filter(g.Episodes, func(e model.Episode) bool {
 			return j.AdmitsStated(g, &e) || isOwedByRunningNodes(j, g, &e)
 		}))
 		sumUpAgain(g, "no fault apart from those that were staged", "confirmed only while a fault was staged")
@@ -34,7 +34,7 @@ func AddStress(r *raftdiag.Report, run *raftdiag.StressRun) {
 
 // isOwedByRunningNodes reports whether an incident of the accounts goes on at the end of a stalled run, and blames no node that the run
 // has stopped.
-func isOwedByRunningNodes(j check.Journal, g *raftdiag.Group, e *raftdiag.Episode) bool {
+func isOwedByRunningNodes(j check.Journal, g *model.Group, e *model.Episode) bool {
 	if e.Span == nil || !e.IsOngoing() || !j.EndsInStall() {
 		return false
 	}
@@ -49,6 +49,6 @@ func isOwedByRunningNodes(j check.Journal, g *raftdiag.Group, e *raftdiag.Episod
 
 	return !slices.ContainsFunc(blamed, func(n string) bool {
 		last := generic.Deref(g.Members.Find(n)).LastLine
-		return j.StatusOf(generic.Deref(last).Source) == raftdiag.MemberUnreachable
+		return j.StatusOf(generic.Deref(last).Source) == model.MemberUnreachable
 	})
 }

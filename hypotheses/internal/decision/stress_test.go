@@ -4,41 +4,41 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 type staging struct {
-	run   *raftdiag.StressRun
-	group *raftdiag.Group
+	run   *model.StressRun
+	group *model.Group
 }
 
 // newStaging returns a run that has stopped node 3, while nodes 1 and 2 run.
-func newStaging(outcome raftdiag.StressOutcome) staging {
-	g := &raftdiag.Group{Verdict: raftdiag.Fault}
+func newStaging(outcome model.StressOutcome) staging {
+	g := &model.Group{Verdict: model.Fault}
 	for _, name := range []string{"1", "2", "3"} {
-		g.Members = append(g.Members, raftdiag.MemberState{Name: name, LastLine: &raftdiag.LineTime{Source: name + ".log"}})
+		g.Members = append(g.Members, model.MemberState{Name: name, LastLine: &model.LineTime{Source: name + ".log"}})
 	}
-	return staging{&raftdiag.StressRun{Outcome: outcome, Summary: "The clients saw it.", Stopped: []string{"3.log"}}, g}
+	return staging{&model.StressRun{Outcome: outcome, Summary: "The clients saw it.", Stopped: []string{"3.log"}}, g}
 }
 
 func TestStressVerdict(t *testing.T) {
 	for _, c := range []struct {
-		outcome, after raftdiag.StressOutcome
-		violations     []raftdiag.Violation
-		verdict        raftdiag.RunVerdict
+		outcome, after model.StressOutcome
+		violations     []model.Violation
+		verdict        model.RunVerdict
 	}{
-		{raftdiag.StressPassed, raftdiag.StressPassed, nil, raftdiag.Healthy},
-		{raftdiag.StressPassed, raftdiag.StressBreach, []raftdiag.Violation{{}}, raftdiag.Fault},
-		{raftdiag.StressLost, raftdiag.StressLost, []raftdiag.Violation{{}}, raftdiag.Unsafe},
-		{raftdiag.StressNoWrites, raftdiag.StressNoWrites, nil, raftdiag.Fault},
+		{model.StressPassed, model.StressPassed, nil, model.Healthy},
+		{model.StressPassed, model.StressBreach, []model.Violation{{}}, model.Fault},
+		{model.StressLost, model.StressLost, []model.Violation{{}}, model.Unsafe},
+		{model.StressNoWrites, model.StressNoWrites, nil, model.Fault},
 	} {
 		s := newStaging(c.outcome)
-		s.group.Violations, s.group.Answer = c.violations, &raftdiag.Answer{}
-		s.group.Episodes = []raftdiag.Episode{{Impact: raftdiag.Blocked, FailurePoint: new(causes.NoLeader)}}
-		r := &raftdiag.Report{Groups: []raftdiag.Group{*s.group, *newStaging(c.outcome).group}}
+		s.group.Violations, s.group.Answer = c.violations, &model.Answer{}
+		s.group.Episodes = []model.Episode{{Impact: model.Blocked, FailurePoint: new(causes.NoLeader)}}
+		r := &model.Report{Groups: []model.Group{*s.group, *newStaging(c.outcome).group}}
 
 		AddStress(r, s.run)
 		if *r.Verdict != c.verdict || s.run.Outcome != c.after || r.Groups[0].Answer != nil {
@@ -49,25 +49,25 @@ func TestStressVerdict(t *testing.T) {
 
 func TestClaimsOfServersUnderStress(t *testing.T) {
 	for name, c := range map[string]struct {
-		outcome raftdiag.StressOutcome
+		outcome model.StressOutcome
 		cause   string
-		kind    raftdiag.CauseKind
+		kind    model.CauseKind
 		until   *string
 		want    int
 	}{
-		"stated":          {raftdiag.StressNoWrites, causes.DiskFull, raftdiag.StatedCause, nil, 1},
-		"over":            {raftdiag.StressNoWrites, causes.DiskFull, raftdiag.StatedCause, new(""), 0},
-		"can be staged":   {raftdiag.StressNoWrites, causes.NodeDown, raftdiag.StatedCause, nil, 0},
-		"inferred":        {raftdiag.StressNoWrites, causes.SlowDisk, raftdiag.InferredCause, nil, 0},
-		"another failure": {raftdiag.StressLost, causes.DiskFull, raftdiag.StatedCause, nil, 0},
+		"stated":          {model.StressNoWrites, causes.DiskFull, model.StatedCause, nil, 1},
+		"over":            {model.StressNoWrites, causes.DiskFull, model.StatedCause, new(""), 0},
+		"can be staged":   {model.StressNoWrites, causes.NodeDown, model.StatedCause, nil, 0},
+		"inferred":        {model.StressNoWrites, causes.SlowDisk, model.InferredCause, nil, 0},
+		"another failure": {model.StressLost, causes.DiskFull, model.StatedCause, nil, 0},
 	} {
 		s := newStaging(c.outcome)
 		j := &check.Journal{StressRun: s.run}
-		claim := check.NewClaim(check.LogEnd, raftdiag.Answer{Cause: &c.cause, CauseKind: c.kind, Until: c.until})
-		all := []raftdiag.Episode{{End: c.until, Causes: claim.Causes}, {}}
+		claim := check.NewClaim(check.LogEnd, model.Answer{Cause: &c.cause, CauseKind: c.kind, Until: c.until})
+		all := []model.Episode{{End: c.until, Causes: claim.Causes}, {}}
 
 		claims := AdmitClaims(j, []*check.Result{claim})
-		episodes := generic.Filter(all, func(e raftdiag.Episode) bool { return j.AdmitsStated(s.group, &e) })
+		episodes := generic.Filter(all, func(e model.Episode) bool { return j.AdmitsStated(s.group, &e) })
 		if len(claims) != c.want || len(episodes) != c.want {
 			t.Errorf("%s: got %d claims and %d episodes, want %d of each", name, len(claims), len(episodes), c.want)
 		}
@@ -76,30 +76,30 @@ func TestClaimsOfServersUnderStress(t *testing.T) {
 
 // A program that was written for 0.11 judges the logs first, and adds the run afterwards.
 func TestAddStressKeepsWhatRunningNodesOwe(t *testing.T) {
-	owedBy := func(node string) raftdiag.Episode {
-		return raftdiag.Episode{Span: &raftdiag.AccountSpan{Nodes: []string{node}}}
+	owedBy := func(node string) model.Episode {
+		return model.Episode{Span: &model.AccountSpan{Nodes: []string{node}}}
 	}
 	ended, ofStoppedLeader, withCause := owedBy("2"), owedBy("2"), owedBy("3")
-	ended.End, ofStoppedLeader.Leader, withCause.Causes = new(""), new("3"), []raftdiag.Cause{{Name: causes.Partition, Nodes: []string{"2"}}}
-	stated := raftdiag.Episode{Causes: []raftdiag.Cause{{Name: causes.DiskFull, Kind: raftdiag.StatedCause}}}
+	ended.End, ofStoppedLeader.Leader, withCause.Causes = new(""), new("3"), []model.Cause{{Name: causes.Partition, Nodes: []string{"2"}}}
+	stated := model.Episode{Causes: []model.Cause{{Name: causes.DiskFull, Kind: model.StatedCause}}}
 
 	for name, c := range map[string]struct {
-		outcome raftdiag.StressOutcome
-		episode raftdiag.Episode
+		outcome model.StressOutcome
+		episode model.Episode
 		want    int
 	}{
-		"a running node":            {raftdiag.StressBehind, owedBy("2"), 1},
-		"a cause on a running node": {raftdiag.StressNoWrites, withCause, 1},
-		"a stopped node":            {raftdiag.StressBehind, owedBy("3"), 0},
-		"a stopped leader":          {raftdiag.StressNoWrites, ofStoppedLeader, 0},
-		"an ended incident":         {raftdiag.StressNoWrites, ended, 0},
-		"a run that passed":         {raftdiag.StressPassed, owedBy("2"), 0},
-		"a server's errors":         {raftdiag.StressNoWrites, raftdiag.Episode{}, 0},
-		"a server's stated cause":   {raftdiag.StressNoWrites, stated, 1},
+		"a running node":            {model.StressBehind, owedBy("2"), 1},
+		"a cause on a running node": {model.StressNoWrites, withCause, 1},
+		"a stopped node":            {model.StressBehind, owedBy("3"), 0},
+		"a stopped leader":          {model.StressNoWrites, ofStoppedLeader, 0},
+		"an ended incident":         {model.StressNoWrites, ended, 0},
+		"a run that passed":         {model.StressPassed, owedBy("2"), 0},
+		"a server's errors":         {model.StressNoWrites, model.Episode{}, 0},
+		"a server's stated cause":   {model.StressNoWrites, stated, 1},
 	} {
 		s := newStaging(c.outcome)
-		s.group.Episodes = []raftdiag.Episode{c.episode}
-		r := &raftdiag.Report{Groups: []raftdiag.Group{*s.group}}
+		s.group.Episodes = []model.Episode{c.episode}
+		r := &model.Report{Groups: []model.Group{*s.group}}
 
 		if AddStress(r, s.run); len(r.Groups[0].Episodes) != c.want {
 			t.Errorf("%s: got %d episodes, want %d", name, len(r.Groups[0].Episodes), c.want)
@@ -109,38 +109,38 @@ func TestAddStressKeepsWhatRunningNodesOwe(t *testing.T) {
 
 func TestStressHeadline(t *testing.T) {
 	const shown = "The logs show it."
-	spanOf := func(state raftdiag.AnswerState, impact raftdiag.Impact) []raftdiag.Episode {
-		return []raftdiag.Episode{{Impact: impact, Summary: shown, Overdue: &raftdiag.Overdue{}, Span: &raftdiag.AccountSpan{State: state}}}
+	spanOf := func(state model.AnswerState, impact model.Impact) []model.Episode {
+		return []model.Episode{{Impact: impact, Summary: shown, Overdue: &model.Overdue{}, Span: &model.AccountSpan{State: state}}}
 	}
-	outage, lag := spanOf(raftdiag.Down, raftdiag.Blocked), spanOf(raftdiag.Impaired, raftdiag.NoImpact)
-	risk := []raftdiag.Violation{{Name: causes.LogLost, Summary: shown, Mistake: "own"}}
-	loss := []raftdiag.Violation{{Name: causes.LogLost, Summary: shown, Mistake: "own", Unsafe: true}}
-	stated := &raftdiag.Answer{State: raftdiag.Impaired, Headline: shown, Cause: new(causes.DiskFull)}
-	doubt := &raftdiag.Answer{State: raftdiag.Open, Headline: shown, Cause: new(causes.DiskFull)}
+	outage, lag := spanOf(model.Down, model.Blocked), spanOf(model.Impaired, model.NoImpact)
+	risk := []model.Violation{{Name: causes.LogLost, Summary: shown, Mistake: "own"}}
+	loss := []model.Violation{{Name: causes.LogLost, Summary: shown, Mistake: "own", Unsafe: true}}
+	stated := &model.Answer{State: model.Impaired, Headline: shown, Cause: new(causes.DiskFull)}
+	doubt := &model.Answer{State: model.Open, Headline: shown, Cause: new(causes.DiskFull)}
 
 	for name, c := range map[string]struct {
-		outcome  raftdiag.StressOutcome
-		group    raftdiag.Group
+		outcome  model.StressOutcome
+		group    model.Group
 		isOfLogs bool
 	}{
-		"an outage":                          {raftdiag.StressNoWrites, raftdiag.Group{Episodes: outage}, true},
-		"a lag":                              {raftdiag.StressBehind, raftdiag.Group{Episodes: lag}, true},
-		"a lag while writes fail":            {raftdiag.StressNoWrites, raftdiag.Group{Episodes: lag}, false},
-		"a server's cause":                   {raftdiag.StressBehind, raftdiag.Group{Answer: stated}, true},
-		"a server's cause while writes fail": {raftdiag.StressNoWrites, raftdiag.Group{Answer: stated}, false},
-		"a doubt":                            {raftdiag.StressBehind, raftdiag.Group{Answer: doubt}, false},
-		"no finding":                         {raftdiag.StressNoWrites, raftdiag.Group{}, false},
-		"a proven loss":                      {raftdiag.StressLost, raftdiag.Group{Violations: loss}, true},
-		"a loss after a risk":                {raftdiag.StressLost, raftdiag.Group{Violations: risk}, false},
-		"a loss without lines":               {raftdiag.StressLost, raftdiag.Group{}, false},
-		"a risk beside a stall":              {raftdiag.StressBehind, raftdiag.Group{Violations: risk}, false},
-		"no breach":                          {raftdiag.StressNoMajority, raftdiag.Group{}, false},
-		"a risk":                             {raftdiag.StressBreach, raftdiag.Group{Violations: risk}, true},
+		"an outage":                          {model.StressNoWrites, model.Group{Episodes: outage}, true},
+		"a lag":                              {model.StressBehind, model.Group{Episodes: lag}, true},
+		"a lag while writes fail":            {model.StressNoWrites, model.Group{Episodes: lag}, false},
+		"a server's cause":                   {model.StressBehind, model.Group{Answer: stated}, true},
+		"a server's cause while writes fail": {model.StressNoWrites, model.Group{Answer: stated}, false},
+		"a doubt":                            {model.StressBehind, model.Group{Answer: doubt}, false},
+		"no finding":                         {model.StressNoWrites, model.Group{}, false},
+		"a proven loss":                      {model.StressLost, model.Group{Violations: loss}, true},
+		"a loss after a risk":                {model.StressLost, model.Group{Violations: risk}, false},
+		"a loss without lines":               {model.StressLost, model.Group{}, false},
+		"a risk beside a stall":              {model.StressBehind, model.Group{Violations: risk}, false},
+		"no breach":                          {model.StressNoMajority, model.Group{}, false},
+		"a risk":                             {model.StressBreach, model.Group{Violations: risk}, true},
 	} {
 		c.group.Stress, c.group.Verdict = newStaging(c.outcome).run, c.outcome.Verdict()
-		a := New(&raftdiag.Report{}, true).decide(&c.group)
+		a := New(&model.Report{}, true).decide(&c.group)
 
-		fitsOutcome := a.Unsafe == (c.outcome == raftdiag.StressLost) && (a.State == raftdiag.Down) == (c.outcome == raftdiag.StressNoWrites)
+		fitsOutcome := a.Unsafe == (c.outcome == model.StressLost) && (a.State == model.Down) == (c.outcome == model.StressNoWrites)
 		if (a.Headline == shown) != c.isOfLogs || !fitsOutcome {
 			t.Errorf("%s: got %s, unsafe %t: %s", name, a.State, a.Unsafe, a.Headline)
 		}
@@ -149,37 +149,37 @@ func TestStressHeadline(t *testing.T) {
 
 // Rows would describe the last write, which may have met a staged fault.
 func TestStressAnswerGetsNoRowsLater(t *testing.T) {
-	s, a := newStaging(raftdiag.StressPassed), &raftdiag.Answer{}
+	s, a := newStaging(model.StressPassed), &model.Answer{}
 	s.group.Stress, s.group.Summary = s.run, "it passed"
-	if New(&raftdiag.Report{}, true).withRows(a, s.group) != a || groupHeadline(s.group) != "it passed" {
+	if New(&model.Report{}, true).withRows(a, s.group) != a || groupHeadline(s.group) != "it passed" {
 		t.Error("the answer or the headline is derived from the logs again")
 	}
 }
 
 func TestStoppedMembersDoNotRun(t *testing.T) {
-	s := newStaging(raftdiag.StressExited)
-	s.run.Evidence = []raftdiag.Quote{{Source: "1.log"}}
-	if m := (check.Journal{StressRun: s.run}).Correct(s.group.Members); m[0].Status != raftdiag.MemberDown || m[1].Status.IsAbsent() || m[2].Status != raftdiag.MemberUnreachable {
+	s := newStaging(model.StressExited)
+	s.run.Evidence = []model.Quote{{Source: "1.log"}}
+	if m := (check.Journal{StressRun: s.run}).Correct(s.group.Members); m[0].Status != model.MemberDown || m[1].Status.IsAbsent() || m[2].Status != model.MemberUnreachable {
 		t.Errorf("got %+v", m)
 	}
 }
 
 func TestLossIsExplainedOnlyByWhatCanLoseWrites(t *testing.T) {
 	for _, c := range []struct {
-		outcome           raftdiag.StressOutcome
+		outcome           model.StressOutcome
 		breach, untested  string
 		isExplained, asks bool
 	}{
-		{raftdiag.StressLost, "accept-retracted", "", true, false},
-		{raftdiag.StressBreach, "commit-lowered", "", true, false},
-		{raftdiag.StressLost, "commit-lowered", "answered-before-commit", false, true},
-		{raftdiag.StressLost, "apply-again", "commands-differ", false, false},
-		{raftdiag.StressNoWrites, "apply-again", "answered-before-commit", false, false},
+		{model.StressLost, "accept-retracted", "", true, false},
+		{model.StressBreach, "commit-lowered", "", true, false},
+		{model.StressLost, "commit-lowered", "answered-before-commit", false, true},
+		{model.StressLost, "apply-again", "commands-differ", false, false},
+		{model.StressNoWrites, "apply-again", "answered-before-commit", false, false},
 	} {
-		g := &raftdiag.Group{Stress: newStaging(c.outcome).run, Audit: &raftdiag.Audit{
-			Breaches: []raftdiag.Deviation{{Rule: c.breach, IsInvariant: true}},
-			Untested: []raftdiag.UntestedInvariant{{Rule: c.untested, Needs: []string{"an index"}}}}}
-		a := New(&raftdiag.Report{}, true).decide(g)
+		g := &model.Group{Stress: newStaging(c.outcome).run, Audit: &model.Audit{
+			Breaches: []model.Deviation{{Rule: c.breach, IsInvariant: true}},
+			Untested: []model.UntestedInvariant{{Rule: c.untested, Needs: []string{"an index"}}}}}
+		a := New(&model.Report{}, true).decide(g)
 		if showsWhyRunFailed(g) != c.isExplained || strings.Contains(a.Steps[0].Says, "an index") != c.asks {
 			t.Errorf("%+v: got %+v", c, a)
 		}

@@ -6,23 +6,23 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // excuseStoppedNodes keeps a node that stops from being the answer for a failed test: tests
 // stop nodes on purpose, and all of them when they end.
-func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
+func excuseStoppedNodes(a *model.Answer, g *model.Group) {
 	// A stuck write is a fault even if the test stopped the node.
 	if g.Test == "" || a.FailurePoint != nil || !causes.Has(generic.Deref(a.Cause), causes.EndsProcess) {
 		return
 	}
-	hasCrashed := func(m raftdiag.MemberAccount) bool { return m.Standing == raftdiag.StandingCrashed }
+	hasCrashed := func(m model.MemberAccount) bool { return m.Standing == model.StandingCrashed }
 	if slices.ContainsFunc(generic.Deref(g.Accounts).Members, hasCrashed) {
 		return
 	}
@@ -31,16 +31,16 @@ func excuseStoppedNodes(a *raftdiag.Answer, g *raftdiag.Group) {
 	if len(a.Nodes) > 0 {
 		also = slices.Insert(slices.Clone(also), 0, answer.Say("test-stops-node", answer.About(g, a.Nodes)))
 	}
-	*a = raftdiag.Answer{Scope: a.Scope, Certainty: raftdiag.Proven, Group: a.Group, Nodes: a.Nodes,
+	*a = model.Answer{Scope: a.Scope, Certainty: model.Proven, Group: a.Group, Nodes: a.Nodes,
 		Also: also, Proof: a.Proof, Harmless: a.Harmless}
 	leaveOpen(a, g, answer.Say("test-open", phrase.Values{}))
 }
 
 // reportPanic makes the panic that ended a test the answer. In a program's exactly read logs it precedes any stall. Other
 // inputs must show no fault.
-func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
+func reportPanic(a *model.Answer, g *model.Group) {
 	f := g.TestRun.Failure
-	isUnexplained := a.State == raftdiag.Open && a.FailurePoint == nil
+	isUnexplained := a.State == model.Open && a.FailurePoint == nil
 	comesFirst := !a.Unsafe && (isUnexplained || g.Accounts != nil)
 	if f == nil || !f.IsPanic || !comesFirst {
 		return
@@ -57,25 +57,25 @@ func reportPanic(a *raftdiag.Answer, g *raftdiag.Group) {
 	if breaches := g.Breaches(); len(breaches) > 0 {
 		also = []string{answer.SayDeviation(&breaches[0])}
 	}
-	invariants := generic.Filter(a.Deviations, func(d raftdiag.Deviation) bool { return d.IsInvariant })
+	invariants := generic.Filter(a.Deviations, func(d model.Deviation) bool { return d.IsInvariant })
 	for i := range invariants {
 		invariants[i].Explains = false
 	}
 
-	*a = raftdiag.Answer{Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven, Group: a.Group,
-		CauseKind: raftdiag.StatedCause, Proof: []raftdiag.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
+	*a = model.Answer{Scope: model.NodeScope, Certainty: model.Proven, Group: a.Group,
+		CauseKind: model.StatedCause, Proof: []model.Quote{f.Shown}, Harmless: a.Harmless, Members: a.Members,
 		Also: also, Deviations: invariants,
-		Steps: []raftdiag.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}
+		Steps: []model.AnswerStep{{Says: "Read the stack trace below the quoted line, and fix the panic first."}}}
 	answer.Conclude(a, g, answer.Subject{Topic: answer.Panic, Says: headline})
 }
 
 // isJudgedByFailure reports whether combineFailure has made a group.
-func isJudgedByFailure(g *raftdiag.Group) bool {
-	return g.Accounts != nil && g.TestRun.Outcome == raftdiag.TestFailed
+func isJudgedByFailure(g *model.Group) bool {
+	return g.Accounts != nil && g.TestRun.Outcome == model.TestFailed
 }
 
 // findSubject is [answer.MainFinding], except that the stall of a failed test precedes a breach which cannot have caused it.
-func findSubject(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
+func findSubject(g *model.Group) (*model.Violation, *model.Episode) {
 	if isJudgedByFailure(g) && len(g.Episodes) > 0 && areBreachesAside(g, g.TestRun.Failure) {
 		return nil, answer.MainEpisode(g)
 	}
@@ -83,7 +83,7 @@ func findSubject(g *raftdiag.Group) (*raftdiag.Violation, *raftdiag.Episode) {
 }
 
 // relateToTest says how the answer on a failed test's exactly read logs relates to the failure.
-func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
+func relateToTest(a *model.Answer, g *model.Group) {
 	switch {
 	case g.TestRun.Runner != "" && g.Test != "" && len(g.Nodes) == 0: // no line is known to be the test's
 		leaveOpen(a, g, answer.Say("test-open", phrase.Values{}))
@@ -96,14 +96,14 @@ func relateToTest(a *raftdiag.Answer, g *raftdiag.Group) {
 		if e := g.Episodes[*a.Episode]; isLoss(e) && generic.Deref(e.Explanation).Deviation == nil {
 			a.Detail = strings.TrimSpace(a.Detail + " " + answer.Say("test-drops", phrase.Values{}))
 		}
-	case a.State == raftdiag.Open:
+	case a.State == model.Open:
 		sayUnexplained(a, g)
 	}
 }
 
-func sayUnexplained(a *raftdiag.Answer, g *raftdiag.Group) {
+func sayUnexplained(a *model.Answer, g *model.Group) {
 	a.Steps = nil
-	if g.Verdict != raftdiag.Healthy {
+	if g.Verdict != model.Healthy {
 		a.Detail = answer.Say("test-stalls", phrase.Values{})
 	}
 
@@ -115,6 +115,6 @@ func sayUnexplained(a *raftdiag.Answer, g *raftdiag.Group) {
 
 	leaveOpen(a, g, answer.Say(key, phrase.Values{}))
 	if step != "" {
-		a.Steps = []raftdiag.AnswerStep{{Says: step}}
+		a.Steps = []model.AnswerStep{{Says: step}}
 	}
 }

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // rank returns the worst of a group's verdict and those of its violations and episodes.
-func rank(g *raftdiag.Group) raftdiag.RunVerdict {
+func rank(g *model.Group) model.RunVerdict {
 	if v := g.Rank(); v.Worse(g.Verdict) {
 		return v
 	}
@@ -19,10 +19,10 @@ func rank(g *raftdiag.Group) raftdiag.RunVerdict {
 }
 
 // SetVerdict gives a group the verdict of its findings, unless it has a worse one.
-func SetVerdict(g *raftdiag.Group) { g.Verdict = rank(g) }
+func SetVerdict(g *model.Group) { g.Verdict = rank(g) }
 
 // sumUp sets the verdict, the hypotheses and the summary of a group from its episodes and violations.
-func sumUp(g *raftdiag.Group, activity string, gaps []check.CoverageGap) {
+func sumUp(g *model.Group, activity string, gaps []check.CoverageGap) {
 	SetVerdict(g)
 	check.Describe(g, activity, gaps)
 	if list := g.Breaches(); len(list) > 0 && len(g.Violations)+len(g.Episodes) == 0 {
@@ -31,12 +31,12 @@ func sumUp(g *raftdiag.Group, activity string, gaps []check.CoverageGap) {
 }
 
 // rankAgain updates the verdict, the hypotheses and the summary after episodes were added or decided.
-func rankAgain(g *raftdiag.Group) {
+func rankAgain(g *model.Group) {
 	for i := range g.Hypotheses {
 		f := &g.Hypotheses[i]
 		for k := range g.Episodes {
 			for _, x := range g.Episodes[k].Hypotheses {
-				if x.Name == f.Name && x.Verdict == raftdiag.Confirmed && f.Verdict != raftdiag.Confirmed {
+				if x.Name == f.Name && x.Verdict == model.Confirmed && f.Verdict != model.Confirmed {
 					*f = x
 				}
 			}
@@ -51,22 +51,22 @@ func rankAgain(g *raftdiag.Group) {
 }
 
 // LeaveUndecided records doubt as an episode, and makes it the group's summary and verdict.
-func LeaveUndecided(g *raftdiag.Group, doubt *check.Result) {
+func LeaveUndecided(g *model.Group, doubt *check.Result) {
 	e := check.NewEpisode(doubt)
 	g.Episodes = append(g.Episodes, e)
-	g.Verdict = raftdiag.Undecided
+	g.Verdict = model.Undecided
 	g.Summary = e.Summary
 	g.Hypotheses = slices.Clone(e.Hypotheses)
 }
 
 // SumUpRest updates a group from which some findings were removed.
-func SumUpRest(g *raftdiag.Group, removed int) {
+func SumUpRest(g *model.Group, removed int) {
 	g.Accounts = nil // they may be about a removed finding
 	sumUpAgain(g, fmt.Sprintf("no fault in this time range; findings outside it: %d", removed), "confirmed only outside this time range")
 }
 
 // sumUpAgain is SumUpRest with the summary if no finding is left, and the reason for which a hypothesis is then no longer confirmed.
-func sumUpAgain(g *raftdiag.Group, summary, unconfirmed string) {
+func sumUpAgain(g *model.Group, summary, unconfirmed string) {
 	g.Answer = nil
 	restoreVerdict(g)
 	if rest := g.Rank(); g.Verdict.Worse(rest) {
@@ -89,24 +89,24 @@ func sumUpAgain(g *raftdiag.Group, summary, unconfirmed string) {
 	}
 
 	for i := range g.Hypotheses {
-		if f := &g.Hypotheses[i]; f.Verdict == raftdiag.Confirmed && worst == nil {
-			f.Verdict = raftdiag.Unknown
+		if f := &g.Hypotheses[i]; f.Verdict == model.Confirmed && worst == nil {
+			f.Verdict = model.Unknown
 			f.Summary = unconfirmed
-			f.Evidence = []raftdiag.Quote{}
+			f.Evidence = []model.Quote{}
 		}
 	}
 }
 
 // SetReportVerdict gives a report the verdict and the summary of its worst group. If it has no group, because events name no
 // node, the verdict is undecided; without such events there is none.
-func SetReportVerdict(r *raftdiag.Report, unattributed int64) {
+func SetReportVerdict(r *model.Report, unattributed int64) {
 	worst := answer.GroupOfVerdict(r)
 	switch {
 	case worst != nil:
 		r.Verdict = new(worst.Verdict)
 		r.Summary = worst.Summary
 	case unattributed > 0:
-		r.Verdict = new(raftdiag.Undecided)
+		r.Verdict = new(model.Undecided)
 		r.Summary = fmt.Sprintf("%d events name no node, so no write can be traced", unattributed)
 	case r.Verdict == nil:
 		r.Summary = "no Raft events found"
@@ -114,7 +114,7 @@ func SetReportVerdict(r *raftdiag.Report, unattributed int64) {
 }
 
 // MergeVerdict gives all the verdict, the summary and the system of part, unless all has a verdict that is as bad.
-func MergeVerdict(all, part *raftdiag.Report) {
+func MergeVerdict(all, part *model.Report) {
 	if part.Verdict == nil {
 		return
 	}

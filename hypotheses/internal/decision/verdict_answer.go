@@ -4,34 +4,34 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The exit code and the levels of JUnit, SARIF and the annotations all follow the verdict. This file keeps the verdict from passing
 // what the answer reports.
 
 // leastVerdict returns the mildest verdict that agrees with the answer of g.
-func leastVerdict(g *raftdiag.Group) raftdiag.RunVerdict {
+func leastVerdict(g *model.Group) model.RunVerdict {
 	a := g.Answer
 	breaksInvariant := slices.ContainsFunc(slices.Concat(g.Breaches(), a.Deviations), answer.IsFirmBreach)
 
 	switch {
 	case a.Unsafe:
-		return raftdiag.Unsafe
+		return model.Unsafe
 	case breaksInvariant:
-		return raftdiag.Fault
-	case a.State == raftdiag.Down, a.State == raftdiag.Open, g.TestRun.Outcome == raftdiag.TestFailed:
-		return raftdiag.Undecided
-	case a.State == raftdiag.Impaired:
-		return raftdiag.Degraded
+		return model.Fault
+	case a.State == model.Down, a.State == model.Open, g.TestRun.Outcome == model.TestFailed:
+		return model.Undecided
+	case a.State == model.Impaired:
+		return model.Degraded
 	}
-	return raftdiag.Healthy
+	return model.Healthy
 }
 
 // raiseVerdicts gives each group, and then the report, at least the verdict of its answer.
-func raiseVerdicts(r *raftdiag.Report) {
-	isOfStress := slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Stress != nil })
+func raiseVerdicts(r *model.Report) {
+	isOfStress := slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Stress != nil })
 
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -41,7 +41,7 @@ func raiseVerdicts(r *raftdiag.Report) {
 
 		// The other groups of a stress run may only be waiting for a node that it has stopped.
 		least := leastVerdict(g)
-		isBystander := isOfStress && g.Stress == nil && !least.Worse(raftdiag.Undecided)
+		isBystander := isOfStress && g.Stress == nil && !least.Worse(model.Undecided)
 		if isBystander || !least.Worse(g.Verdict) {
 			continue
 		}
@@ -59,7 +59,7 @@ func raiseVerdicts(r *raftdiag.Report) {
 }
 
 // restoreVerdict undoes [raiseVerdicts] for a group, so that an answer never rests on an earlier one.
-func restoreVerdict(g *raftdiag.Group) {
+func restoreVerdict(g *model.Group) {
 	if g.VerdictOfFindings != "" {
 		g.Verdict, g.VerdictOfFindings = g.VerdictOfFindings, ""
 	}

@@ -3,21 +3,21 @@ package decision
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestMergeVerdict(t *testing.T) {
-	all := &raftdiag.Report{}
-	for _, part := range []*raftdiag.Report{
-		{Verdict: new(raftdiag.Healthy), Summary: "healthy"},
+	all := &model.Report{}
+	for _, part := range []*model.Report{
+		{Verdict: new(model.Healthy), Summary: "healthy"},
 		{Summary: "nothing read"},
-		{Verdict: new(raftdiag.Fault), Summary: "first fault"},
-		{Verdict: new(raftdiag.Fault), Summary: "second fault"},
-		{Verdict: new(raftdiag.Degraded), Summary: "degraded"},
+		{Verdict: new(model.Fault), Summary: "first fault"},
+		{Verdict: new(model.Fault), Summary: "second fault"},
+		{Verdict: new(model.Degraded), Summary: "degraded"},
 	} {
 		MergeVerdict(all, part)
 	}
-	if *all.Verdict != raftdiag.Fault || all.Summary != "first fault" {
+	if *all.Verdict != model.Fault || all.Summary != "first fault" {
 		t.Errorf("got %s, %q", *all.Verdict, all.Summary)
 	}
 }

@@ -4,18 +4,18 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Verifier checks answers against the lines of their clusters.
 type Verifier struct {
 	Histories   history.Histories
 	IsHeuristic func(source string) bool // may be nil
-	System      raftdiag.System
+	System      model.System
 	IsTested    bool // raftdiag has been run against System; the history of a cluster knows better
 
 	cached *history.History // whose lines are listed; the groups of a cluster are adjacent
@@ -23,7 +23,7 @@ type Verifier struct {
 }
 
 // verify weakens the new answer of g where the evidence does not support it.
-func (v *Verifier) verify(g *raftdiag.Group) {
+func (v *Verifier) verify(g *model.Group) {
 	in := verify.Input{Answer: g.Answer, Group: g, IsHeuristic: v.IsHeuristic, System: v.System, IsUntested: !v.IsTested}
 	h, name := v.Histories.FindCluster(g.Group)
 	if h != nil {
@@ -56,7 +56,7 @@ func listLines(e *history.Evidence) []verify.Line {
 	for _, m := range e.Members { // errors that no rule knows
 		for _, sp := range m.Logs {
 			for i := range sp.Hints {
-				if s := &sp.Hints[i]; s.Symptom.What == raftdiag.Hint && s.Time != raftdiag.NoStamp {
+				if s := &sp.Hints[i]; s.Symptom.What == model.Hint && s.Time != model.NoStamp {
 					lines = append(lines, verify.Line{Event: &s.Event, Sign: s.Symptom.Sign, From: s.Time, To: s.Until, Times: s.Times, By: m.Name})
 				}
 			}

@@ -3,12 +3,12 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostWithdrawn bounds the rounds of withdrawUnsupported. Each round removes the claim that failed, so it is never reached.
@@ -29,38 +29,38 @@ func withdrawUnsupported(in verify.Input) {
 }
 
 // withdraw removes a claim from an answer, with the sentences and the steps that rest on it.
-func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
+func withdraw(a *model.Answer, g *model.Group, f *verify.Failure) {
 	if f.IsHeadline {
 		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
 		return
 	}
 
 	switch f.Kind {
-	case raftdiag.ClaimUnsafe:
-		a.Unsafe, a.Certainty = false, raftdiag.Likely
-	case raftdiag.ClaimSince:
+	case model.ClaimUnsafe:
+		a.Unsafe, a.Certainty = false, model.Likely
+	case model.ClaimSince:
 		a.Since = nil
-	case raftdiag.ClaimVerdict:
+	case model.ClaimVerdict:
 		about := answer.Subject{Topic: answer.Unrecovered, Says: a.Headline}
-		if g.Verdict == raftdiag.Healthy {
+		if g.Verdict == model.Healthy {
 			about.Topic = answer.Undecided
 		}
 		answer.Conclude(a, g, about)
-	case raftdiag.ClaimFine, raftdiag.ClaimRecovered:
+	case model.ClaimFine, model.ClaimRecovered:
 		withdrawAllClear(a, g)
-	case raftdiag.ClaimDestructive:
+	case model.ClaimDestructive:
 		a.Steps = answer.GuardLosses(a.Steps)
-	case raftdiag.ClaimDown:
+	case model.ClaimDown:
 		withdrawDown(a, g, f.Nodes)
-	case raftdiag.ClaimExact:
+	case model.ClaimExact:
 		limitHeuristic(a, g)
-	case raftdiag.ClaimProven:
+	case model.ClaimProven:
 		withdrawState(a, g, answer.Say("one-warning", phrase.Values{}))
-	case raftdiag.ClaimFailurePoint, raftdiag.ClaimMajorityDown, raftdiag.ClaimQuorumLost, raftdiag.ClaimCurrent,
-		raftdiag.ClaimTable, raftdiag.ClaimReported:
+	case model.ClaimFailurePoint, model.ClaimMajorityDown, model.ClaimQuorumLost, model.ClaimCurrent,
+		model.ClaimTable, model.ClaimReported:
 		withdrawCause(a, g)
 		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
-	case raftdiag.ClaimMember:
+	case model.ClaimMember:
 		withdrawCause(a, g)
 		withdrawState(a, g, answer.Say("other-program", phrase.Values{}))
 		a.Nodes = []string{}
@@ -70,31 +70,31 @@ func withdraw(a *raftdiag.Answer, g *raftdiag.Group, f *verify.Failure) {
 }
 
 // withdrawState leaves the state open. The cause stays as a guess if it has a sentence of its own.
-func withdrawState(a *raftdiag.Answer, g *raftdiag.Group, headline string) {
+func withdrawState(a *model.Answer, g *model.Group, headline string) {
 	leaveOpen(a, g, headline)
-	a.Scope = raftdiag.NodeScope
-	a.Certainty = raftdiag.Possible
+	a.Scope = model.NodeScope
+	a.Certainty = model.Possible
 
 	// All of these rest on the state.
 	a.Claim, a.FailurePoint, a.Until, a.Data = nil, nil, nil, nil
 	a.Detail, a.Rule = "", ""
-	a.Steps = []raftdiag.AnswerStep{}
+	a.Steps = []model.AnswerStep{}
 
 	if a.Because == "" {
 		dropCause(a)
 		a.Episode = nil
-		a.Certainty = raftdiag.Proven
+		a.Certainty = model.Proven
 	}
 }
 
 // withdrawCause drops the cause. A headline that states it goes too.
-func withdrawCause(a *raftdiag.Answer, g *raftdiag.Group) {
+func withdrawCause(a *model.Answer, g *model.Group) {
 	isInHeadline := a.Because == "" && len(a.PossibleCauses) == 0
 
 	dropCause(a)
 	a.Episode = nil
-	a.Certainty = raftdiag.Likely
-	a.Steps = []raftdiag.AnswerStep{}
+	a.Certainty = model.Likely
+	a.Steps = []model.AnswerStep{}
 
 	if isInHeadline {
 		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
@@ -102,7 +102,7 @@ func withdrawCause(a *raftdiag.Answer, g *raftdiag.Group) {
 }
 
 // withdrawDown calls nodes unreachable instead. To its peers, a node behind a partition looks the same as one that is down.
-func withdrawDown(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) {
+func withdrawDown(a *model.Answer, g *model.Group, nodes []string) {
 	if generic.Deref(a.Cause) == causes.DeadVoters { // the headline counts them as down
 		answer.Conclude(a, g, answer.Subject{Topic: answer.UnreachableVoters})
 		a.Claim = nil
@@ -111,25 +111,25 @@ func withdrawDown(a *raftdiag.Answer, g *raftdiag.Group, nodes []string) {
 
 	a.Cause = new(causes.Unreachable)
 	a.CauseNodes = nodes
-	a.CauseKind = raftdiag.ProvenCause // the member table shows it
-	a.Certainty = raftdiag.Likely
+	a.CauseKind = model.ProvenCause // the member table shows it
+	a.Certainty = model.Likely
 	a.Because = answer.SayCause(causes.Unreachable, "", answer.About(g, nodes))
 }
 
 // withdrawAllClear names the members that are still absent, or else leaves the state open.
-func withdrawAllClear(a *raftdiag.Answer, g *raftdiag.Group) {
+func withdrawAllClear(a *model.Answer, g *model.Group) {
 	absent := g.Members.AbsentAfter(phrase.ParseTime(a.Until))
 	switch {
-	case a.State == raftdiag.Recovered && len(absent) > 0:
+	case a.State == model.Recovered && len(absent) > 0:
 		answer.Conclude(a, g, answer.Subject{Topic: answer.Unrecovered, Says: answer.Say("still-absent", answer.About(g, absent))})
 		a.Nodes = absent
-	case a.State == raftdiag.Recovered:
+	case a.State == model.Recovered:
 		leaveOpen(a, g, answer.Say("no-end", phrase.Values{}))
 		a.Until = nil
 	case len(absent) > 0:
 		withdrawState(a, g, answer.Say("absent", answer.About(g, absent)))
 		a.Nodes = absent
-		a.Proof = []raftdiag.Quote{}
+		a.Proof = []model.Quote{}
 	default:
 		withdrawState(a, g, answer.Say("unverified", phrase.Values{}))
 	}

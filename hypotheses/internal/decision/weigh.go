@@ -3,14 +3,14 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Weigh ranks the claims of results, records those that decide as episodes of g, and sets the verified answer.
 // If the answer rests on the episodes alone, it is left to [Decider.Fill], unless isNeeded.
-func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifier) {
+func Weigh(g *model.Group, results []*check.Result, isNeeded bool, v *Verifier) {
 	doubtHealthByStacks(g)
 	findOpenPoints(g)
 	if len(results) == 0 && !isNeeded {
@@ -22,7 +22,7 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 		claims[i] = *r.Claim
 	}
 
-	chosen, deciding := New(&raftdiag.Report{}, true).choose(g, claims)
+	chosen, deciding := New(&model.Report{}, true).choose(g, claims)
 	a := &chosen.Answer
 	for _, i := range deciding {
 		a.Episode = recordEpisode(g, results[i], a)
@@ -43,7 +43,7 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 	case chosen.Basis != check.Episodes:
 		g.Answer = a
 	case isNeeded:
-		g.Answer, a.Steps = a, []raftdiag.AnswerStep{} // the advice comes later
+		g.Answer, a.Steps = a, []model.AnswerStep{} // the advice comes later
 	}
 
 	if g.Answer != nil {
@@ -52,7 +52,7 @@ func Weigh(g *raftdiag.Group, results []*check.Result, isNeeded bool, v *Verifie
 }
 
 // fillEmptyLists replaces the nil lists of an answer, since its JSON form has arrays there.
-func fillEmptyLists(a *raftdiag.Answer) {
+func fillEmptyLists(a *model.Answer) {
 	a.Nodes = generic.OrEmpty(a.Nodes)
 	a.CauseNodes = generic.OrEmpty(a.CauseNodes)
 	a.Also = generic.OrEmpty(a.Also)
@@ -64,13 +64,13 @@ func fillEmptyLists(a *raftdiag.Answer) {
 
 // recordEpisode enters a result that decides an answer among the episodes, and returns the index of the answer's episode.
 // A result with an end closes the ongoing episodes. Another joins the ongoing episode, or becomes one.
-func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int {
+func recordEpisode(g *model.Group, r *check.Result, a *model.Answer) *int {
 	if v := r.Breaks; v != nil {
-		others := slices.DeleteFunc(g.Violations, func(o raftdiag.Violation) bool { return o.Name == v.Name })
+		others := slices.DeleteFunc(g.Violations, func(o model.Violation) bool { return o.Name == v.Name })
 		g.Violations, g.Verdict, g.Summary = slices.Insert(others, 0, *v), v.Verdict(), v.Summary
 	}
 
-	i := generic.LastIndex(g.Episodes, func(e raftdiag.Episode) bool { return e.IsOngoing() })
+	i := generic.LastIndex(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
 	switch basis := r.Claim.Basis; {
 	case basis <= check.Directories: // it is among the episodes already; a status output may have added causes
 		if k := r.Claim.Episode; k != nil {
@@ -98,7 +98,7 @@ func recordEpisode(g *raftdiag.Group, r *check.Result, a *raftdiag.Answer) *int 
 
 	e := &g.Episodes[i]
 	e.Causes = check.PutFirst(e.Causes, r.Causes)
-	if a.State == raftdiag.Down && e.Impact == raftdiag.NoImpact {
+	if a.State == model.Down && e.Impact == model.NoImpact {
 		e.Impact = check.Open.Impact()
 	}
 	return &i

@@ -3,7 +3,7 @@ package fromlogs
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // isExhaustive is set by the build tag long.
@@ -21,7 +21,7 @@ func TestClaimsOfCutRecordings(t *testing.T) {
 			if report == nil || report.Answer == nil {
 				return
 			}
-			if a := report.Answer; showsErrors && a.State == raftdiag.Fine {
+			if a := report.Answer; showsErrors && a.State == model.Fine {
 				t.Errorf("it is fine: %s", a.Headline)
 			}
 			for _, c := range report.Answer.Withdrawn {

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -39,7 +39,7 @@ func shows(text string, line int64) bool {
 }
 
 // brief is the first screen of a report.
-func brief(t *testing.T, r *raftdiag.Report) string {
+func brief(t *testing.T, r *model.Report) string {
 	t.Helper()
 	var b strings.Builder
 	if err := report.Brief(&b, r, report.Options{}); err != nil {
@@ -68,8 +68,8 @@ func TestExcerpts(t *testing.T) {
 					}
 				}
 				if page := brief(t, rep); strings.Contains(strings.Join(strings.Fields(page), " "), "Writes committed") {
-					if !slices.ContainsFunc(rep.Groups, func(g raftdiag.Group) bool {
-						return slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Served != nil })
+					if !slices.ContainsFunc(rep.Groups, func(g model.Group) bool {
+						return slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.Served != nil })
 					}) {
 						t.Errorf("%s, %s: no line shows a write\n%s", r.name, l.node, page)
 					}
@@ -78,7 +78,7 @@ func TestExcerpts(t *testing.T) {
 					continue
 				}
 				judged++
-				if is(rep, raftdiag.Healthy) {
+				if is(rep, model.Healthy) {
 					t.Errorf("%s, %s, the last %d lines: healthy\n%s", r.name, l.node, strings.Count(text, "\n"), text)
 				}
 			}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The status of member b, from hashicorp/raft's lines. Each line is a second and a message.
@@ -25,15 +25,15 @@ func TestMemberStatus(t *testing.T) {
 	for _, c := range []struct {
 		name string
 		a, b []string
-		want raftdiag.MemberStatus
+		want model.MemberStatus
 	}{
-		{"only listed", nil, nil, raftdiag.MemberUnknown},
-		{"refused", []string{"10 " + refused, "12 " + refused}, nil, raftdiag.MemberDown},
-		{"timed out", []string{"10 " + timesOut, "12 " + timesOut}, nil, raftdiag.MemberUnreachable},
-		{"reached again", []string{"10 " + refused, "12 " + reaches}, nil, raftdiag.MemberRunning},
-		{"its log ends before the refusals", []string{"10 " + refused, "12 " + refused}, []string{"1 " + follows}, raftdiag.MemberDown},
-		{"it logs after the refusals", []string{"10 " + refused, "12 " + refused}, []string{"1 " + follows, "14 " + follows}, raftdiag.MemberRunning},
-		{"it logs during the timeouts", []string{"10 " + timesOut, "20 " + timesOut}, []string{"1 " + follows, "18 " + follows}, raftdiag.MemberRunning},
+		{"only listed", nil, nil, model.MemberUnknown},
+		{"refused", []string{"10 " + refused, "12 " + refused}, nil, model.MemberDown},
+		{"timed out", []string{"10 " + timesOut, "12 " + timesOut}, nil, model.MemberUnreachable},
+		{"reached again", []string{"10 " + refused, "12 " + reaches}, nil, model.MemberRunning},
+		{"its log ends before the refusals", []string{"10 " + refused, "12 " + refused}, []string{"1 " + follows}, model.MemberDown},
+		{"it logs after the refusals", []string{"10 " + refused, "12 " + refused}, []string{"1 " + follows, "14 " + follows}, model.MemberRunning},
+		{"it logs during the timeouts", []string{"10 " + timesOut, "20 " + timesOut}, []string{"1 " + follows, "18 " + follows}, model.MemberRunning},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			dir := t.TempDir()
@@ -54,7 +54,7 @@ func TestMemberStatus(t *testing.T) {
 				t.Fatal(err)
 			}
 			table := r.Answer.Members
-			if b := table.Find("b"); b == nil || b.Status != c.want || (b.Evidence == nil) != (c.want == raftdiag.MemberUnknown) ||
+			if b := table.Find("b"); b == nil || b.Status != c.want || (b.Evidence == nil) != (c.want == model.MemberUnknown) ||
 				(b.LastLine == nil) != (c.b == nil) || table.CountVoters() != 3 {
 				t.Errorf("want b %s among 3 voters, got %+v", c.want, table)
 			}

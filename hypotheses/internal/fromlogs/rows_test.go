@@ -9,19 +9,19 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 const storedTraces = "../../../internal/dev/calls/testdata/traces/"
 
-func judgeFailed(t *testing.T, path string) *raftdiag.Report {
+func judgeFailed(t *testing.T, path string) *model.Report {
 	t.Helper()
 
-	r, err := diagnose.Read(t.Context(), []string{path}, diagnose.Options{Test: raftdiag.TestRun{Outcome: raftdiag.TestFailed}})
+	r, err := diagnose.Read(t.Context(), []string{path}, diagnose.Options{Test: model.TestRun{Outcome: model.TestFailed}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -37,11 +37,11 @@ func TestUnseenSendLeavesTwoHypothesesOpen(t *testing.T) {
 	if a.FailurePoint != nil || !slices.Equal(a.OpenPoints, open) || !strings.HasPrefix(a.Headline, "H2 or H3: ") {
 		t.Errorf("got the point %v, the open points %v and the headline %q", a.FailurePoint, a.OpenPoints, a.Headline)
 	}
-	if a.State != raftdiag.Down || g.Verdict != raftdiag.Fault || g.Rank() != raftdiag.Fault {
+	if a.State != model.Down || g.Verdict != model.Fault || g.Rank() != model.Fault {
 		t.Errorf("the stall is proven, but the state is %s and the verdict %s", a.State, g.Verdict)
 	}
 	for _, f := range slices.Concat(g.Hypotheses, g.Episodes[*a.Episode].Hypotheses) {
-		if isOpen := slices.Contains(open, f.Name); f.Verdict == raftdiag.Confirmed || isOpen != (f.Verdict == raftdiag.Unknown) {
+		if isOpen := slices.Contains(open, f.Name); f.Verdict == model.Confirmed || isOpen != (f.Verdict == model.Unknown) {
 			t.Errorf("%s is %s", f.Name, f.Verdict)
 		}
 	}
@@ -67,10 +67,10 @@ func TestVerifierRequiresThePath(t *testing.T) {
 
 	hypotheses.Review(r)
 	a := r.Answer
-	if len(a.Withdrawn) != 1 || a.Withdrawn[0].Kind != raftdiag.ClaimPath {
+	if len(a.Withdrawn) != 1 || a.Withdrawn[0].Kind != model.ClaimPath {
 		t.Errorf("withdrawn: %+v", a.Withdrawn)
 	}
-	if a.FailurePoint != nil || a.State != raftdiag.Down || !strings.HasPrefix(a.Headline, "H2 or H3: ") {
+	if a.FailurePoint != nil || a.State != model.Down || !strings.HasPrefix(a.Headline, "H2 or H3: ") {
 		t.Errorf("got %+v", a)
 	}
 }
@@ -85,7 +85,7 @@ func TestRowsAreAlwaysShown(t *testing.T) {
 
 			r := judgeFailed(t, path)
 			a, g := hypotheses.AnswersOf(r).OfReport()
-			if !slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool { return p.Type == "MsgApp" }) {
+			if !slices.ContainsFunc(g.Ledgers.Pairs, func(p model.PairRow) bool { return p.Type == "MsgApp" }) {
 				return
 			}
 
@@ -128,12 +128,12 @@ func TestWritesCommitNeedsACommit(t *testing.T) {
 `
 	for name, test := range map[string]struct {
 		log     string
-		state   raftdiag.AnswerState
+		state   model.AnswerState
 		commits bool
 	}{
-		"boot":   {boot, raftdiag.Open, false},
-		"leader": {leader, raftdiag.Fine, false},
-		"commit": {commit, raftdiag.Fine, true},
+		"boot":   {boot, model.Open, false},
+		"leader": {leader, model.Fine, false},
+		"commit": {commit, model.Fine, true},
 	} {
 		path := filepath.Join(t.TempDir(), "nodes.log")
 		if err := os.WriteFile(path, []byte(test.log), 0o600); err != nil {

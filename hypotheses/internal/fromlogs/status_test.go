@@ -6,10 +6,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/input/datadir"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func writeFile(t *testing.T, name, text string) string {
@@ -30,10 +30,10 @@ func TestStatusChronology(t *testing.T) {
 	)
 	for _, c := range []struct {
 		file, text, node, says string
-		mood                   raftdiag.Mood
+		mood                   model.Mood
 	}{
-		{"vars.txt", debugVars, "7c1d09e2b4a86f35", "status: is precandidate, term 7, commit 51, has no leader", raftdiag.Ailing},
-		{"status-cp2.txt", metrics, "cp2", "status: is leader, commit 60", raftdiag.Routine},
+		{"vars.txt", debugVars, "7c1d09e2b4a86f35", "status: is precandidate, term 7, commit 51, has no leader", model.Ailing},
+		{"status-cp2.txt", metrics, "cp2", "status: is leader, commit 60", model.Routine},
 	} {
 		logs, err := diagnose.Open(t.Context(), []string{writeFile(t, c.file, c.text)}, diagnose.Options{Workers: 1})
 		if err != nil {

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These are runs of examples/paperkv with one of two bugs: a commit needs all voters, or a connection is never used again after a
@@ -27,7 +27,7 @@ func TestCutIsNeverTheCause(t *testing.T) {
 
 		var cutOff []string
 		for _, m := range r.Groups[0].Members {
-			if m.Status == raftdiag.MemberUnreachable {
+			if m.Status == model.MemberUnreachable {
 				cutOff = append(cutOff, m.Name)
 			}
 		}

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Under stress, a server's errors about a killed or paused node are expected. Only a fault that no step can stage gets an episode.
@@ -37,7 +37,7 @@ func TestServersUnderStress(t *testing.T) {
 		for _, e := range r.Groups[0].Episodes {
 			got = append(got, e.Causes[0].Name)
 		}
-		if !slices.Equal(got, want) || len(r.Groups[0].History) > 0 || r.Answer.State != raftdiag.Down {
+		if !slices.Equal(got, want) || len(r.Groups[0].History) > 0 || r.Answer.State != model.Down {
 			t.Errorf("%s: got the causes %v, want %v; the answer is %s: %s", recording, got, want, r.Answer.State, r.Answer.Headline)
 		}
 	}

@@ -16,10 +16,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -44,7 +44,7 @@ type recording struct {
 type log struct {
 	node  string
 	lines []string
-	at    []raftdiag.Stamp
+	at    []model.Stamp
 }
 
 // loaded keeps the recordings for all tests, since parsing their times takes seconds.
@@ -115,9 +115,9 @@ func readLog(t *testing.T, path string) *log {
 	}
 	l := &log{node: strings.TrimSuffix(filepath.Base(path), ".log.gz"), lines: strings.SplitAfter(string(data), "\n")}
 	l.at = parser.Times(l.lines, nil)
-	now := raftdiag.Stamp(0)
+	now := model.Stamp(0)
 	for i, at := range l.at {
-		if at != raftdiag.NoStamp {
+		if at != model.NoStamp {
 			now = at
 		}
 		l.at[i] = now
@@ -125,14 +125,14 @@ func readLog(t *testing.T, path string) *log {
 	return l
 }
 
-func (r *recording) start() raftdiag.Stamp { return raftdiag.Stamp(r.truth.Start.UnixNano()) }
+func (r *recording) start() model.Stamp { return model.Stamp(r.truth.Start.UnixNano()) }
 
 // end returns when the fault was removed, or else when the logs end.
-func (r *recording) end() raftdiag.Stamp {
+func (r *recording) end() model.Stamp {
 	if r.truth.End != nil {
-		return raftdiag.Stamp(r.truth.End.UnixNano())
+		return model.Stamp(r.truth.End.UnixNano())
 	}
-	end := raftdiag.Stamp(0)
+	end := model.Stamp(0)
 	for _, l := range r.logs {
 		end = max(end, l.at[len(l.at)-1])
 	}
@@ -146,7 +146,7 @@ func (r *recording) survivors() []*log {
 }
 
 // judge returns the verdict for a time window of the logs, and whether it has errors after a given time.
-func judge(t *testing.T, logs []*log, from, to, since raftdiag.Stamp) (r *raftdiag.Report, hasErrors bool) {
+func judge(t *testing.T, logs []*log, from, to, since model.Stamp) (r *model.Report, hasErrors bool) {
 	t.Helper()
 	dir := t.TempDir()
 	var paths []string
@@ -167,19 +167,19 @@ func judge(t *testing.T, logs []*log, from, to, since raftdiag.Stamp) (r *raftdi
 		paths = append(paths, path)
 	}
 	if len(paths) == 0 {
-		return &raftdiag.Report{}, false
+		return &model.Report{}, false
 	}
 	return diagnosed(t, paths, since)
 }
 
 // diagnosed returns the verdict for logs, and whether they have errors after a given time.
-func diagnosed(t *testing.T, paths []string, since raftdiag.Stamp) (r *raftdiag.Report, hasErrors bool) {
+func diagnosed(t *testing.T, paths []string, since model.Stamp) (r *model.Report, hasErrors bool) {
 	t.Helper()
 	seen := map[string]*errorTracker{}
-	o := diagnose.Options{Workers: 1, Tap: func(source string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+	o := diagnose.Options{Workers: 1, Tap: func(source string, _ int, next func(*model.Event)) func(*model.Event) {
 		s := &errorTracker{lost: map[string]int{}}
 		seen[source] = s
-		return func(e *raftdiag.Event) {
+		return func(e *model.Event) {
 			s.add(e, since)
 			next(e)
 		}
@@ -207,25 +207,25 @@ type errorTracker struct {
 	lost      map[string]int // elections by group
 }
 
-func (s *errorTracker) add(e *raftdiag.Event, since raftdiag.Stamp) {
+func (s *errorTracker) add(e *model.Event, since model.Stamp) {
 	const instant = 10 * time.Millisecond // a step of the loop that took less is not slow
 	if e.Symptom == nil {
 		return
 	}
 	switch sign := e.Symptom.Sign; {
-	case sign == raftdiag.LeaderKnown, sign == raftdiag.RoleTaken && e.Role == raftdiag.Leader:
+	case sign == model.LeaderKnown, sign == model.RoleTaken && e.Role == model.Leader:
 		s.hasErrors = s.hasErrors && !s.stopped
 		s.led, s.electing, s.starting, s.early, s.stopped = true, false, false, false, false
-	case sign == raftdiag.LinkUp:
+	case sign == model.LinkUp:
 		s.closed = false
-	case sign == raftdiag.ShuttingDown:
+	case sign == model.ShuttingDown:
 		s.stopped = true
-	case sign == raftdiag.StartedUp && e.Group == "", sign == raftdiag.Serving && !s.led:
+	case sign == model.StartedUp && e.Group == "", sign == model.Serving && !s.led:
 		s.starting = true
-	case e.Time < since || !isError(e) || sign == raftdiag.LoopSlow && e.Has(raftdiag.HasDuration) && e.Duration < instant:
-	case sign == raftdiag.NoLeaderKnown:
+	case e.Time < since || !isError(e) || sign == model.LoopSlow && e.Has(model.HasDuration) && e.Duration < instant:
+	case sign == model.NoLeaderKnown:
 		s.electing = true
-	case sign == raftdiag.CampaignBegun, sign == raftdiag.LeaderLost:
+	case sign == model.CampaignBegun, sign == model.LeaderLost:
 		if !s.electing {
 			s.lost[e.Group]++
 			s.hasErrors = s.hasErrors || s.lost[e.Group] > 1
@@ -233,7 +233,7 @@ func (s *errorTracker) add(e *raftdiag.Event, since raftdiag.Stamp) {
 		s.electing = true
 	case s.starting:
 		s.early = true
-	case sign == raftdiag.LinkDown && e.Symptom.Trouble == raftdiag.Closed:
+	case sign == model.LinkDown && e.Symptom.Trouble == model.Closed:
 		s.closed = true
 	default:
 		s.hasErrors = true
@@ -241,7 +241,7 @@ func (s *errorTracker) add(e *raftdiag.Event, since raftdiag.Stamp) {
 }
 
 // verdict is a report's verdict and the names behind it.
-func verdict(r *raftdiag.Report) string {
+func verdict(r *model.Report) string {
 	if r.Verdict == nil {
 		return "nothing read"
 	}
@@ -260,7 +260,7 @@ func verdict(r *raftdiag.Report) string {
 	return strings.TrimSuffix(s, ";")
 }
 
-func is(r *raftdiag.Report, v raftdiag.RunVerdict) bool { return r.Verdict != nil && *r.Verdict == v }
+func is(r *model.Report, v model.RunVerdict) bool { return r.Verdict != nil && *r.Verdict == v }
 
 // An ongoing incident is never reported as healthy: with all logs, with those of the unaffected nodes, or with any window
 // that has one of its errors.
@@ -277,10 +277,10 @@ func TestStuckNow(t *testing.T) {
 				v = "(" + v + ")"
 			} else {
 				shown[i]++
-				if is(rep, raftdiag.Fault) || is(rep, raftdiag.Unsafe) {
+				if is(rep, model.Fault) || is(rep, model.Unsafe) {
 					faults[i]++
 				}
-				if is(rep, raftdiag.Healthy) {
+				if is(rep, model.Healthy) {
 					t.Errorf("%s, cut before it was mended: %s", r.name, v)
 				}
 			}
@@ -293,17 +293,17 @@ func TestStuckNow(t *testing.T) {
 		random := rand.New(rand.NewPCG(1, uint64(len(r.name))))
 		for range *windows {
 			length := int64(r.end() - r.start())
-			to := r.start() + raftdiag.Stamp(random.Int64N(length))
-			from := r.start() - raftdiag.Stamp(random.Int64N(length))
+			to := r.start() + model.Stamp(random.Int64N(length))
+			from := r.start() - model.Stamp(random.Int64N(length))
 			if random.IntN(2) == 0 {
-				from = r.start() + raftdiag.Stamp(random.Int64N(int64(to-r.start())+1))
+				from = r.start() + model.Stamp(random.Int64N(int64(to-r.start())+1))
 			}
 			logs := r.logs
 			if random.IntN(2) == 0 {
 				logs = logs[random.IntN(len(logs)):][:1]
 			}
 			rep, hasErrors := judge(t, logs, from, to, r.start())
-			if hasErrors && is(rep, raftdiag.Healthy) {
+			if hasErrors && is(rep, model.Healthy) {
 				span := fmt.Sprintf("%d logs from %+.1fs to %+.1fs", len(logs), time.Duration(from-r.start()).Seconds(), time.Duration(to-r.start()).Seconds())
 				row.windows += " " + span
 				t.Errorf("%s, %s (%s): healthy", r.name, span, logs[0].node)
@@ -331,12 +331,12 @@ func TestWritesGivenUpAtMajority(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if rep, _ := diagnosed(t, paths, 0); !is(rep, raftdiag.Undecided) && !is(rep, raftdiag.Fault) {
+	if rep, _ := diagnosed(t, paths, 0); !is(rep, model.Undecided) && !is(rep, model.Fault) {
 		t.Errorf("%s, want undecided or a fault", verdict(rep))
 	}
 }
 
 // isError reports whether an event is an error other than those of every start, shutdown or leadership transfer.
-func isError(e *raftdiag.Event) bool {
-	return history.IsError[history.SignOf(e)] && (e.Symptom == nil || e.Symptom.Trouble != raftdiag.Cancelled)
+func isError(e *model.Event) bool {
+	return history.IsError[history.SignOf(e)] && (e.Symptom == nil || e.Symptom.Trouble != model.Cancelled)
 }

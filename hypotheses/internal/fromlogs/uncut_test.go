@@ -5,8 +5,8 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestViolationAfterCutoff(t *testing.T) {
@@ -21,7 +21,7 @@ func TestViolationAfterCutoff(t *testing.T) {
 		if err := os.WriteFile(path, []byte(start+end), 0o666); err != nil {
 			t.Fatal(err)
 		}
-		r, err := diagnose.Read(t.Context(), []string{path}, diagnose.Options{Test: raftdiag.TestRun{Outcome: raftdiag.TestFailed}})
+		r, err := diagnose.Read(t.Context(), []string{path}, diagnose.Options{Test: model.TestRun{Outcome: model.TestFailed}})
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -56,9 +56,9 @@ func (f fact) before(suffix string) fact {
 }
 
 // followers are the places of one entry.
-type followers []raftdiag.Place
+type followers []model.Place
 
-func (list followers) where(keep func(*raftdiag.Place) bool) followers {
+func (list followers) where(keep func(*model.Place) bool) followers {
 	kept := list[:0:0]
 	for i := range list { // the address of a copy would move each Place to the heap
 		switch {
@@ -74,20 +74,20 @@ func (list followers) where(keep func(*raftdiag.Place) bool) followers {
 
 // with returns those that have one of some statuses.
 func (list followers) with(statuses ...string) followers {
-	return list.where(func(f *raftdiag.Place) bool { return slices.Contains(statuses, f.Status) })
+	return list.where(func(f *model.Place) bool { return slices.Contains(statuses, f.Status) })
 }
 
 func (list followers) silent() followers {
-	return list.where(func(f *raftdiag.Place) bool { return f.IsSilent })
+	return list.where(func(f *model.Place) bool { return f.IsSilent })
 }
 
 // at returns those for which the entry has got to a gate, and no further.
 func (list followers) at(g timeline.Gate) followers {
-	return list.where(func(f *raftdiag.Place) bool { return f.Status != "passed" && f.Gate == g.String() })
+	return list.where(func(f *model.Place) bool { return f.Status != "passed" && f.Gate == g.String() })
 }
 
 func (list followers) thatPassed(g timeline.Gate) followers {
-	return list.where(func(f *raftdiag.Place) bool { return f.Status == "passed" || slices.Contains(f.Passed, g.String()) })
+	return list.where(func(f *model.Place) bool { return f.Status == "passed" || slices.Contains(f.Passed, g.String()) })
 }
 
 func (list followers) names() string { return list.say("{node}") }
@@ -106,7 +106,7 @@ type count struct {
 	nodes, total, least int
 }
 
-func (list followers) count(figure func(*raftdiag.Traffic) *int) (c count) {
+func (list followers) count(figure func(*model.Traffic) *int) (c count) {
 	for i, f := range list {
 		if f.Traffic == nil || figure(f.Traffic) == nil {
 			return count{}
@@ -140,53 +140,53 @@ func (c count) outOf(all count, messageType string) fact {
 
 // Where heartbeats are appends, the rows count only those with entries.
 
-func appendsSent(t *raftdiag.Traffic) *int {
+func appendsSent(t *model.Traffic) *int {
 	if t.WithEntries != nil {
 		return t.WithEntries.Sent
 	}
 	return without(t.AppendsSent, t.AppendsHeld)
 }
 
-func appendsReceived(t *raftdiag.Traffic) *int {
+func appendsReceived(t *model.Traffic) *int {
 	if t.WithEntries != nil {
 		return t.WithEntries.Received
 	}
 	return t.AppendsReceived
 }
 
-func responsesSent(t *raftdiag.Traffic) *int {
+func responsesSent(t *model.Traffic) *int {
 	if t.WithEntries != nil {
 		return t.WithEntries.Answered
 	}
 	return without(t.ResponsesSent, t.ResponsesHeld)
 }
 
-func responsesReceived(t *raftdiag.Traffic) *int {
+func responsesReceived(t *model.Traffic) *int {
 	if t.WithEntries != nil {
 		return t.WithEntries.Heard
 	}
 	return t.ResponsesReceived
 }
 
-func appendsCreated(t *raftdiag.Traffic) *int {
+func appendsCreated(t *model.Traffic) *int {
 	if t.AppendsHeld == 0 {
 		return appendsSent(t)
 	}
 	return t.AppendsSent
 }
 
-func responsesCreated(t *raftdiag.Traffic) *int {
+func responsesCreated(t *model.Traffic) *int {
 	if t.ResponsesHeld == 0 {
 		return responsesSent(t)
 	}
 	return t.ResponsesSent
 }
 
-func appendsHeld(t *raftdiag.Traffic) *int        { return &t.AppendsHeld }
-func responsesHeld(t *raftdiag.Traffic) *int      { return &t.ResponsesHeld }
-func snapshotsSent(t *raftdiag.Traffic) *int      { return &t.SnapshotsSent }
-func rejections(t *raftdiag.Traffic) *int         { return &t.Rejections }
-func heartbeatResponses(t *raftdiag.Traffic) *int { return &t.HeartbeatResponses }
+func appendsHeld(t *model.Traffic) *int        { return &t.AppendsHeld }
+func responsesHeld(t *model.Traffic) *int      { return &t.ResponsesHeld }
+func snapshotsSent(t *model.Traffic) *int      { return &t.SnapshotsSent }
+func rejections(t *model.Traffic) *int         { return &t.Rejections }
+func heartbeatResponses(t *model.Traffic) *int { return &t.HeartbeatResponses }
 
 func without(all *int, held int) *int {
 	if all == nil {
@@ -195,7 +195,7 @@ func without(all *int, held int) *int {
 	return new(*all - held)
 }
 
-func sumPairs(g *raftdiag.Group, t raftdiag.MessageType) (sum raftdiag.PairRow) {
+func sumPairs(g *model.Group, t model.MessageType) (sum model.PairRow) {
 	for _, p := range g.Ledgers.Pairs {
 		if p.Type == t.String() {
 			sum.Sent += p.Sent

@@ -6,7 +6,7 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,7 +17,7 @@ type Entry struct {
 	Stall    *timeline.Stall
 	Voters   timeline.Voters
 	Places   []timeline.Place
-	OwnAt    raftdiag.Index // an index known to be from the leader's term, or 0
+	OwnAt    model.Index // an index known to be from the leader's term, or 0
 
 	// AssumesCounting is set if an acknowledgement may stand for the match index. etcd's raft and raft-rs count each one that
 	// they are given. So does a trace of a hand-written Raft, by assumption: those of released versions have no match index,
@@ -44,9 +44,9 @@ func Follow(t *timeline.Timeline, s *timeline.Stall, pat timeline.Patience) *Ent
 }
 
 // Describe returns a voter's progress in the report's form, without evidence.
-func (e *Entry) Describe(p *timeline.Place) raftdiag.Place {
-	out := raftdiag.Place{Node: p.Node.String(), Leader: p.Leader, Voter: e.Voters.Has(p.Node), Logged: p.Lane != nil,
-		Passed: make([]string, 0, timeline.NumGates), Evidence: []raftdiag.Quote{}, Traffic: e.Timeline.Traffic(e.Stall, p, e.Patience)}
+func (e *Entry) Describe(p *timeline.Place) model.Place {
+	out := model.Place{Node: p.Node.String(), Leader: p.Leader, Voter: e.Voters.Has(p.Node), Logged: p.Lane != nil,
+		Passed: make([]string, 0, timeline.NumGates), Evidence: []model.Quote{}, Traffic: e.Timeline.Traffic(e.Stall, p, e.Patience)}
 	for g := timeline.Sent; g < p.Stop; g++ {
 		out.Passed = append(out.Passed, g.String())
 	}
@@ -79,8 +79,8 @@ func (e *Entry) Describe(p *timeline.Place) raftdiag.Place {
 }
 
 // MajorityMatch returns the highest index that a majority is known to match.
-func (e *Entry) MajorityMatch() raftdiag.Index {
-	candidates := make([]raftdiag.Index, 0, len(e.Places))
+func (e *Entry) MajorityMatch() model.Index {
+	candidates := make([]model.Index, 0, len(e.Places))
 	for i := range e.Places {
 		if p := &e.Places[i]; !p.Leader {
 			candidates = append(candidates, p.Match)
@@ -91,7 +91,7 @@ func (e *Entry) MajorityMatch() raftdiag.Index {
 
 	// A majority that matches an index matches the lower ones too.
 	matched := sort.Search(len(candidates), func(k int) bool {
-		votes := make(map[raftdiag.NodeID]bool, len(e.Places))
+		votes := make(map[model.NodeID]bool, len(e.Places))
 		for i := range e.Places {
 			p := &e.Places[i]
 			votes[p.Node] = p.Leader || p.Match >= candidates[k]
@@ -105,11 +105,11 @@ func (e *Entry) MajorityMatch() raftdiag.Index {
 }
 
 // IsHeldByMajority reports whether a majority matches the entry.
-func (e *Entry) IsHeldByMajority(i raftdiag.Index) bool {
+func (e *Entry) IsHeldByMajority(i model.Index) bool {
 	s := *e.Stall
 	s.Index = i
 	voters := e.Timeline.VotersOf(s.Tenure.Lane, s.To)
-	votes := map[raftdiag.NodeID]bool{}
+	votes := map[model.NodeID]bool{}
 	for _, n := range voters.All() {
 		p := e.Timeline.Place(&s, n, e.Patience)
 		votes[n] = p.Marks[timeline.Matched].Answer == timeline.Yes
@@ -120,7 +120,7 @@ func (e *Entry) IsHeldByMajority(i raftdiag.Index) bool {
 // Vote reports whether a quorum passed gate g. A voter that stopped there or earlier votes no, and one whose progress is
 // unknown does not vote.
 func (e *Entry) Vote(g timeline.Gate) quorum.VoteResult {
-	votes := map[raftdiag.NodeID]bool{}
+	votes := map[model.NodeID]bool{}
 	for _, p := range e.Places {
 		switch e.Answer(&p, g) {
 		case timeline.Yes:
@@ -209,7 +209,7 @@ func (e *Entry) stoppedExcept(g timeline.Gate, except []*timeline.Place) []*time
 
 // LacksQuorumWithout reports whether no quorum can form without the given voters.
 func (e *Entry) LacksQuorumWithout(without []*timeline.Place) bool {
-	votes := map[raftdiag.NodeID]bool{}
+	votes := map[model.NodeID]bool{}
 	for _, n := range e.Voters.All() {
 		votes[n] = true
 	}
@@ -220,7 +220,7 @@ func (e *Entry) LacksQuorumWithout(without []*timeline.Place) bool {
 }
 
 // NodesOf returns the node of each place.
-func NodesOf(places []*timeline.Place) (nodes []raftdiag.NodeID) {
+func NodesOf(places []*timeline.Place) (nodes []model.NodeID) {
 	for _, p := range places {
 		nodes = append(nodes, p.Node)
 	}

@@ -7,9 +7,9 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -49,7 +49,7 @@ func (e *Entry) Locate() (Ruling, []*timeline.Place) {
 
 // hidesFollowers reports whether the leader sends appends, and no line names a follower. It needs the leader's log or printed voters.
 func (e *Entry) hidesFollowers() bool {
-	return !e.Voters.Printed() && len(e.Places) == 1 && e.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgApp) > 0
+	return !e.Voters.Printed() && len(e.Places) == 1 && e.Stall.Tenure.Lane.Prints(timeline.Out, model.MsgApp) > 0
 }
 
 // followMessages fills the gates with the votes of the voters.
@@ -89,7 +89,7 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 		p.leaveOpen(min(r.From, timeline.Received), timeline.Matched, sayOf(ended, endsEarly))
 
 		// A log that never has a response may also be silent while its node receives appends.
-		hidesResponses := func(v *timeline.Place) bool { return v.Lane.Prints(timeline.Out, raftdiag.MsgAppResp) == 0 }
+		hidesResponses := func(v *timeline.Place) bool { return v.Lane.Prints(timeline.Out, model.MsgAppResp) == 0 }
 		if !slices.ContainsFunc(ended, hidesResponses) {
 			p.set(unreached, timeline.Answered, timeline.Heard)
 		}

@@ -1,11 +1,11 @@
 package where
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,10 +16,10 @@ type Exchange struct {
 	Sent, Received      int // requests
 	Responses, Returned int // sent by the followers, and received by the leader
 
-	Commit raftdiag.Index // the highest of any node
+	Commit model.Index // the highest of any node
 
 	// The entry that the leader should have committed, if that is the deviation.
-	Entry                raftdiag.Index
+	Entry                model.Index
 	Acknowledged, Voters int
 }
 
@@ -78,7 +78,7 @@ func (p *Path) fillFromReplay() {
 		o := unknown
 		if f.IsConsequence {
 			o = unreached
-		} else if f.Verdict == raftdiag.RuledOut {
+		} else if f.Verdict == model.RuledOut {
 			o = passed
 		}
 		p.give(point, o, fact{text: f.Summary})

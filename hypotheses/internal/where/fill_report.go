@@ -5,24 +5,24 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // newPath returns a path on which nothing is known yet. e may be nil.
-func newPath(g *raftdiag.Group, e *raftdiag.Episode) *Path {
-	e = cmp.Or(e, &raftdiag.Episode{})
+func newPath(g *model.Group, e *model.Episode) *Path {
+	e = cmp.Or(e, &model.Episode{})
 	p := &Path{group: g, episode: e, MessageNames: answer.NameMessages(g), leader: "the leader", entry: "the new entries",
 		doubts: map[*catalogue.Hypothesis]string{}, given: map[*catalogue.Hypothesis]fact{}}
 	p.isCut = generic.Deref(g.Replay).Cut != nil
-	p.followers = followers(e.Followers).where(func(f *raftdiag.Place) bool { return !f.Leader })
+	p.followers = followers(e.Followers).where(func(f *model.Place) bool { return !f.Leader })
 
 	// The paper gives the reply to a snapshot a name of its own, and the counts have both kinds.
-	hasSnapshots := func(f raftdiag.Place) bool { return generic.Deref(f.Traffic).SnapshotsSent > 0 }
+	hasSnapshots := func(f model.Place) bool { return generic.Deref(f.Traffic).SnapshotsSent > 0 }
 	if answer.UsesPaperNames(g) && slices.ContainsFunc(p.followers, hasSnapshots) {
 		p.Response, p.Responses = "reply", "replies"
 	}
@@ -37,14 +37,14 @@ func newPath(g *raftdiag.Group, e *raftdiag.Episode) *Path {
 }
 
 // OfAnswer returns the path that an answer is about. isHeuristic says that all lines were parsed heuristically.
-func OfAnswer(a *raftdiag.Answer, g *raftdiag.Group, isHeuristic bool) *Path {
+func OfAnswer(a *model.Answer, g *model.Group, isHeuristic bool) *Path {
 	point := generic.Deref(a.FailurePoint)
 	p := OfEpisode(g, answer.FindStall(a, g), point)
 
 	// On a trace, an answer without a stall of its own shows where the last write stands. "Writes commit" counts all of them.
 	loss := LeadingLoss(a)
 	isOfWholeLog := point == "" && !p.followsEntry()
-	commitsNormally := a.State == raftdiag.Fine && answer.ShowsCommit(g)
+	commitsNormally := a.State == model.Fine && answer.ShowsCommit(g)
 
 	switch {
 	case loss != nil:
@@ -53,10 +53,10 @@ func OfAnswer(a *raftdiag.Answer, g *raftdiag.Group, isHeuristic bool) *Path {
 	case isOfWholeLog && g.LastWrite != nil && !commitsNormally:
 		p = ofLastWrite(g)
 		p.doubtLastQuorum(a)
-	case generic.Deref(p.episode.Overdue).What == raftdiag.OwedResult: // the entries commit
-	case generic.Deref(p.episode.Overdue).What == raftdiag.OwedCommit && a.State != raftdiag.Down:
+	case generic.Deref(p.episode.Overdue).What == model.OwedResult: // the entries commit
+	case generic.Deref(p.episode.Overdue).What == model.OwedCommit && a.State != model.Down:
 		p.doubts[catalogue.NoQuorum], p.doubts[catalogue.NoCommitAdvance] = "", ", but late"
-	case isOfWholeLog && a.State == raftdiag.Down: // earlier writes do not show that a step still works
+	case isOfWholeLog && a.State == model.Down: // earlier writes do not show that a step still works
 		for _, h := range five {
 			p.doubts[h.Point] = ""
 		}
@@ -86,7 +86,7 @@ func (r Ruling) withoutCounts(like Row) Ruling {
 	var rows []Row
 	for _, row := range r.Rows {
 		if row.ID != "" {
-			like.ID, like.Step, like.Point, like.Mark = row.ID, row.Step, row.Point, raftdiag.MarkUndecided
+			like.ID, like.Step, like.Point, like.Mark = row.ID, row.Step, row.Point, model.MarkUndecided
 			rows = append(rows, like)
 		}
 	}
@@ -104,7 +104,7 @@ func (p *Path) doubtByOtherStalls() {
 }
 
 // OfEpisode returns the path of the writes of e, which are seen to stop at the named point. e may be nil, and point empty.
-func OfEpisode(g *raftdiag.Group, e *raftdiag.Episode, point string) *Path {
+func OfEpisode(g *model.Group, e *model.Episode, point string) *Path {
 	p := newPath(g, e)
 	stop := findPoint(point)
 	p.isOfMinority = p.episode.MemberPoint != ""
@@ -137,7 +137,7 @@ func (p *Path) gateOf(point *catalogue.Hypothesis) timeline.Gate {
 // fillFromFollowers fills the gates by how far the episode's entry got towards each voter. stop may be nil.
 func (p *Path) fillFromFollowers(stop *catalogue.Hypothesis) {
 	for g := timeline.Sent; g <= timeline.Committed; g++ {
-		isRuledOut := findFinding(p.episode.Hypotheses, catalogue.PointAt(g)).Verdict == raftdiag.RuledOut
+		isRuledOut := findFinding(p.episode.Hypotheses, catalogue.PointAt(g)).Verdict == model.RuledOut
 
 		switch {
 		case p.isOfMinority && g >= timeline.Matched:
@@ -157,7 +157,7 @@ func (p *Path) fillFromFollowers(stop *catalogue.Hypothesis) {
 // weighBeforeBreak returns the outcome at a gate that is not where the entry is seen to stop.
 func (p *Path) weighBeforeBreak(g timeline.Gate) outcome {
 	seen, _ := p.splitBySend(g)
-	stopsEarlier := func(f raftdiag.Place) bool { return f.Status == "down" || parseGate(f.Gate) < g }
+	stopsEarlier := func(f model.Place) bool { return f.Status == "down" || parseGate(f.Gate) < g }
 
 	switch {
 	case g >= timeline.Matched:
@@ -174,7 +174,7 @@ func (p *Path) weighBeforeBreak(g timeline.Gate) outcome {
 }
 
 // fillFromLedgers fills the gates by the counts of the whole log. e and stop may be nil.
-func (p *Path) fillFromLedgers(e *raftdiag.Episode, stop *catalogue.Hypothesis) {
+func (p *Path) fillFromLedgers(e *model.Episode, stop *catalogue.Hypothesis) {
 	// Without a majority, there is no write to follow.
 	if stop == catalogue.NoQuorum && !p.isOfMinority && !p.isMiscounted() {
 		p.set(unreached, timeline.Sent, timeline.Heard)
@@ -202,12 +202,12 @@ func (p *Path) fillFromLedgers(e *raftdiag.Episode, stop *catalogue.Hypothesis) 
 // isMiscounted reports whether the leader's own count of its running voters is impossible, so that they may well have the entry.
 func (p *Path) isMiscounted() bool {
 	e := p.episode
-	isCause := func(v raftdiag.Violation) bool { return len(e.Causes) > 0 && v.Name == e.Causes[0].Name }
+	isCause := func(v model.Violation) bool { return len(e.Causes) > 0 && v.Name == e.Causes[0].Name }
 	return slices.ContainsFunc(p.group.Violations, isCause) && !answer.LacksRunningQuorum(p.group, e)
 }
 
 // outcomes are what a mark says of the gates of its step. A step that is broken for other writes is unknown for these.
-var outcomes = map[raftdiag.Mark]outcome{raftdiag.MarkShown: passed, raftdiag.MarkNotReached: unreached}
+var outcomes = map[model.Mark]outcome{model.MarkShown: passed, model.MarkNotReached: unreached}
 
 func (p *Path) setStep(point *catalogue.Hypothesis, o outcome) {
 	for _, g := range point.Gates {
@@ -217,35 +217,35 @@ func (p *Path) setStep(point *catalogue.Hypothesis, o outcome) {
 
 // MarkOf returns what a finding alone shows of its step; e may be nil. A hypothesis is also ruled_out when another one is the
 // failure point, but its step is shown only if lines support that.
-func MarkOf(g *raftdiag.Group, e *raftdiag.Episode, f *raftdiag.Finding) raftdiag.Mark {
+func MarkOf(g *model.Group, e *model.Episode, f *model.Finding) model.Mark {
 	point := ""
-	if e != nil && e.Impact != raftdiag.NoImpact {
+	if e != nil && e.Impact != model.NoImpact {
 		point = answer.StopPoint(e)
 	}
 
 	switch {
-	case f.Verdict == raftdiag.Confirmed:
-		return raftdiag.MarkBroken
-	case f.Verdict != raftdiag.RuledOut:
-		return raftdiag.MarkUndecided
+	case f.Verdict == model.Confirmed:
+		return model.MarkBroken
+	case f.Verdict != model.RuledOut:
+		return model.MarkUndecided
 	case answer.IsConsequence(e, f), (point == causes.NoLeader || point == causes.NoQuorum) && !answer.FollowsEntry(e):
-		return raftdiag.MarkNotReached
+		return model.MarkNotReached
 	case causes.Get(f.Name).ID == "", e != nil && len(e.Followers) > 0 && len(f.Evidence) > 0:
-		return raftdiag.MarkShown
+		return model.MarkShown
 	case point != "" && point != causes.ApplyStalled:
-		return raftdiag.MarkUndecided
+		return model.MarkUndecided
 	case answer.SeesCommits(g) || len(f.Evidence) > 0:
-		return raftdiag.MarkShown
+		return model.MarkShown
 	}
-	return raftdiag.MarkUndecided
+	return model.MarkUndecided
 }
 
 // findFinding returns the finding on a point, or the zero value.
-func findFinding(findings []raftdiag.Finding, point *catalogue.Hypothesis) raftdiag.Finding {
-	if i := slices.IndexFunc(findings, func(f raftdiag.Finding) bool { return f.Name == point.Name }); i >= 0 {
+func findFinding(findings []model.Finding, point *catalogue.Hypothesis) model.Finding {
+	if i := slices.IndexFunc(findings, func(f model.Finding) bool { return f.Name == point.Name }); i >= 0 {
 		return findings[i]
 	}
-	return raftdiag.Finding{}
+	return model.Finding{}
 }
 
 // findPoint returns the failure point with a name, or nil.
@@ -257,7 +257,7 @@ func findPoint(name string) *catalogue.Hypothesis {
 }
 
 // OngoingPoint returns where writes stop at the end of the logs, or nil. e may be nil.
-func OngoingPoint(e *raftdiag.Episode) *catalogue.Hypothesis {
+func OngoingPoint(e *model.Episode) *catalogue.Hypothesis {
 	if e == nil || !e.IsOngoing() {
 		return nil
 	}
@@ -265,6 +265,6 @@ func OngoingPoint(e *raftdiag.Episode) *catalogue.Hypothesis {
 }
 
 // HasAppends reports whether the logs of g show the messages that replicate entries.
-func HasAppends(g *raftdiag.Group) bool {
-	return slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool { return p.Type == "MsgApp" || p.Type == "MsgAppResp" })
+func HasAppends(g *model.Group) bool {
+	return slices.ContainsFunc(g.Ledgers.Pairs, func(p model.PairRow) bool { return p.Type == "MsgApp" || p.Type == "MsgAppResp" })
 }

@@ -4,19 +4,19 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // An End is the state of the writes at the end of a trace. It confirms no hypothesis: a test may fail, or stop its nodes, while
 // a write is merely under way.
 type End struct {
-	Group    *raftdiag.Group // for its nodes and ledgers
+	Group    *model.Group // for its nodes and ledgers
 	Timeline *timeline.Timeline
 	Patience timeline.Patience
 
@@ -41,7 +41,7 @@ func (end End) Path() *Path {
 }
 
 // Waiting returns the write that Path follows to each voter, or nil if none waits.
-func (end End) Waiting() *raftdiag.Episode {
+func (end End) Waiting() *model.Episode {
 	if p := end.Path(); p.followsEntry() {
 		return p.episode
 	}
@@ -56,8 +56,8 @@ func (end End) findLeader() *timeline.Tenure {
 	}
 
 	ten := tenures[len(tenures)-1]
-	later := generic.Filter(end.Group.Nodes, func(n raftdiag.NodeState) bool {
-		return generic.Deref(n.Term) > uint64(ten.Term) || n.Role == raftdiag.PreCandidate.String() // a pre-vote raises no term
+	later := generic.Filter(end.Group.Nodes, func(n model.NodeState) bool {
+		return generic.Deref(n.Term) > uint64(ten.Term) || n.Role == model.PreCandidate.String() // a pre-vote raises no term
 	})
 
 	// A leader also steps down or stops while a test shuts its nodes down, so that counts only if the trace goes on.
@@ -71,7 +71,7 @@ func (end End) findLeader() *timeline.Tenure {
 // follow returns the path of an entry that has not committed yet, however briefly it has waited.
 func (end End) follow(s *timeline.Stall) *Path {
 	entry := Follow(end.Timeline, s, end.Patience)
-	e := &raftdiag.Episode{Leader: new(s.Tenure.Leader.String()), Term: new(uint64(s.Tenure.Term)), Index: new(uint64(s.Index))}
+	e := &model.Episode{Leader: new(s.Tenure.Leader.String()), Term: new(uint64(s.Tenure.Term)), Index: new(uint64(s.Index))}
 	for i := range entry.Places {
 		e.Followers = append(e.Followers, entry.Describe(&entry.Places[i]))
 	}
@@ -80,7 +80,7 @@ func (end End) follow(s *timeline.Stall) *Path {
 	}
 
 	p := newPath(end.Group, e)
-	if from := s.Tenure.Lane.StampNear(s.From); from != raftdiag.NoStamp {
+	if from := s.Tenure.Lane.StampNear(s.From); from != model.NoStamp {
 		p.age = time.Duration(s.Tenure.Lane.StampNear(s.To-1) - from)
 	}
 
@@ -108,7 +108,7 @@ func (end End) fillFromCommitted(p *Path, ten *timeline.Tenure) {
 		}
 	}
 
-	if appends := sumPairs(end.Group, raftdiag.MsgApp); appends.Sent > 0 && appends.Delivered == 0 {
+	if appends := sumPairs(end.Group, model.MsgApp); appends.Sent > 0 && appends.Delivered == 0 {
 		p.give(catalogue.NoDelivery, unknown, say("undecided: 0 of %s %s received", phrase.Count(appends.Sent), p.Append))
 		if HidesTransport(end.Group) {
 			p.give(catalogue.NoBroadcast, unknown, say("%s %s created; sending is not traced", phrase.Count(appends.Sent), p.Append))
@@ -138,7 +138,7 @@ func (p *Path) give(point *catalogue.Hypothesis, o outcome, f fact) {
 }
 
 // ofLastWrite rebuilds the result of [End.Path] from the rows that a report keeps of it.
-func ofLastWrite(g *raftdiag.Group) *Path {
+func ofLastWrite(g *model.Group) *Path {
 	p := newPath(g, nil)
 	for _, r := range g.LastWrite {
 		if point := findPoint(r.Point); point != nil {
@@ -149,7 +149,7 @@ func ofLastWrite(g *raftdiag.Group) *Path {
 }
 
 // doubtLastQuorum doubts H4 below the answer that a node commits or acknowledges wrongly.
-func (p *Path) doubtLastQuorum(a *raftdiag.Answer) {
+func (p *Path) doubtLastQuorum(a *model.Answer) {
 	if len(a.Deviations) == 0 {
 		return
 	}
@@ -159,8 +159,8 @@ func (p *Path) doubtLastQuorum(a *raftdiag.Answer) {
 }
 
 // LeadingLoss returns the lost messages that an answer is about without a stall, as when a test fails early. It may be nil.
-func LeadingLoss(a *raftdiag.Answer) *raftdiag.Deviation {
-	if len(a.Deviations) == 0 || a.Episode != nil || a.State == raftdiag.Open {
+func LeadingLoss(a *model.Answer) *model.Deviation {
+	if len(a.Deviations) == 0 || a.Episode != nil || a.State == model.Open {
 		return nil
 	}
 	if d := &a.Deviations[0]; d.Explains && findPoint(generic.Deref(d.Loss).Point) != nil {
@@ -170,8 +170,8 @@ func LeadingLoss(a *raftdiag.Answer) *raftdiag.Deviation {
 }
 
 // addLoss ends the path where the probes saw messages end. Other writes may still commit.
-func (p *Path) addLoss(d *raftdiag.Deviation) {
-	lost, _ := raftdiag.MessageTypeByName(d.Loss.Type)
+func (p *Path) addLoss(d *model.Deviation) {
+	lost, _ := model.MessageTypeByName(d.Loss.Type)
 	messages := phrase.Count(d.Count) + " " + answer.NameMessage(p.group, lost)
 	show := func(point *catalogue.Hypothesis, text string) {
 		if p.gates[point.Gates[0]] != passed {
@@ -181,7 +181,7 @@ func (p *Path) addLoss(d *raftdiag.Deviation) {
 
 	p.isOfMinority = true
 	sending := catalogue.NoBroadcast
-	if lost == raftdiag.MsgAppResp {
+	if lost == model.MsgAppResp {
 		sending = catalogue.NoResponse
 		show(catalogue.NoBroadcast, "the appends that these responses answer were sent")
 		show(catalogue.NoDelivery, "the appends that these responses answer arrived")

@@ -1,9 +1,9 @@
 package where
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -32,10 +32,10 @@ func (p *Path) countAllAppends() fact {
 }
 
 // sumAppends sums the appends of the whole log, or else its snapshots, which a follower acknowledges too.
-func (p *Path) sumAppends() (sum raftdiag.PairRow, name string) {
-	appends := sumPairs(p.group, raftdiag.MsgApp)
+func (p *Path) sumAppends() (sum model.PairRow, name string) {
+	appends := sumPairs(p.group, model.MsgApp)
 	if appends.Sent+appends.Delivered == 0 {
-		return sumPairs(p.group, raftdiag.MsgSnap), p.Snapshot
+		return sumPairs(p.group, model.MsgSnap), p.Snapshot
 	}
 	return appends, p.Append
 }

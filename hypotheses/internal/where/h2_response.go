@@ -1,9 +1,9 @@
 package where
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -27,7 +27,7 @@ var response = &Hypothesis{
 }
 
 func (p *Path) countAllResponses() fact {
-	return saySent(sumPairs(p.group, raftdiag.MsgAppResp).Sent, p.Responses)
+	return saySent(sumPairs(p.group, model.MsgAppResp).Sent, p.Responses)
 }
 
 func (p *Path) describeResponses() fact {

@@ -1,9 +1,9 @@
 package where
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -27,7 +27,7 @@ var delivery = &Hypothesis{
 
 func (p *Path) countAllReceipts() fact {
 	appends, name := p.sumAppends()
-	responses := sumPairs(p.group, raftdiag.MsgAppResp)
+	responses := sumPairs(p.group, model.MsgAppResp)
 	all := int(appends.Delivered + responses.Delivered)
 	if all == 0 {
 		return fact{}
@@ -60,7 +60,7 @@ func (p *Path) describeReceipts() fact {
 		return say("%s received the responses of %s", p.leader, heard.names())
 	}
 
-	silent := p.followers.with("unknown").where(func(f *raftdiag.Place) bool { return f.Logged })
+	silent := p.followers.with("unknown").where(func(f *model.Place) bool { return f.Logged })
 	reached := p.followers.thatPassed(timeline.Received)
 	missed := p.followers.with("blocked").at(timeline.Received)
 

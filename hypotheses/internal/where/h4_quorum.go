@@ -7,12 +7,12 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -100,12 +100,12 @@ func (p *Path) isQuorum(some followers) bool {
 
 // voters returns the places of all voters, with the leader's.
 func (p *Path) voters() followers {
-	return followers(p.episode.Followers).where(func(f *raftdiag.Place) bool { return f.Voter })
+	return followers(p.episode.Followers).where(func(f *model.Place) bool { return f.Voter })
 }
 
 // holders returns the voters whose acknowledgement the leader has, whatever its Progress says. Its own copy belongs to H5.
 func (p *Path) holders() followers {
-	return p.voters().where(func(f *raftdiag.Place) bool {
+	return p.voters().where(func(f *model.Place) bool {
 		return f.Leader || f.Status == "passed" || generic.Deref(f.Traffic).IsAcknowledged
 	})
 }
@@ -121,7 +121,7 @@ func (p *Path) describeLastQuorum() fact {
 
 func (p *Path) describeQuorum() fact {
 	isLeadersStep := p.findBreak() == timeline.Committed
-	isHidden := len(p.followers.where(func(f *raftdiag.Place) bool { return generic.Deref(f.Traffic).Match != nil })) == 0
+	isHidden := len(p.followers.where(func(f *model.Place) bool { return generic.Deref(f.Traffic).Match != nil })) == 0
 
 	switch matched := p.voters().with("passed"); {
 	case p.isOfMinority:
@@ -146,7 +146,7 @@ func (p *Path) describeMatched() fact {
 	f := say("%d of %d voters acknowledged %s", matched, voters, p.entry)
 
 	// A voter that was down has acknowledged the entry only after its restart.
-	isUncounted := func(f *raftdiag.Place) bool { return !f.Leader && f.Status != "passed" && f.Status != "down" }
+	isUncounted := func(f *model.Place) bool { return !f.Leader && f.Status != "passed" && f.Status != "down" }
 	if uncounted := p.holders().where(isUncounted); len(uncounted) > 0 && p.at(timeline.Matched) != passed {
 		if p.isQuorum(p.voters().with("passed")) { // some pass only because no line shows their match index
 			return say("the leader may not count the acknowledgement from %s", uncounted.names())
@@ -172,7 +172,7 @@ func (p *Path) describeMissingQuorum(at followers) fact {
 
 // describeMatch gives the match indexes of followers that still lack the entry, or the empty string.
 func (p *Path) describeMatch(list followers) string {
-	list = list.where(func(f *raftdiag.Place) bool { return f.Status != "passed" })
+	list = list.where(func(f *model.Place) bool { return f.Status != "passed" })
 	if len(list) == 0 || len(list) > phrase.MostNamed || !p.episode.IsOngoing() {
 		return ""
 	}

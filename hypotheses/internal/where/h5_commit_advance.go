@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -88,7 +88,7 @@ func lacksLoggedMatch(v *timeline.Place) bool {
 // row, that shows only in the append that it sends again after each heartbeat response.
 func (e *Entry) hidesMatch(v *timeline.Place) bool {
 	l := e.Stall.Tenure.Lane
-	if v.IsMatchLogged || l.Prints(timeline.In, raftdiag.MsgHeartbeatResp) == 0 {
+	if v.IsMatchLogged || l.Prints(timeline.In, model.MsgHeartbeatResp) == 0 {
 		return false
 	}
 	traffic := e.Timeline.Traffic(e.Stall, v, e.Patience)
@@ -132,7 +132,7 @@ func (e *Entry) hasUnprintedConfig() bool {
 func (e *Entry) areInitialVoters() bool {
 	l := e.Stall.Tenure.Lane
 	hasAskedAll := e.Voters.From == "campaign" && slices.Equal(e.Voters.All(), e.Timeline.Nodes)
-	if l.Shows(raftdiag.ProgressRow) > 0 {
+	if l.Shows(model.ProgressRow) > 0 {
 		return hasAskedAll && e.Voters.At.Lane == l
 	}
 	return hasAskedAll && l.BeginsWithBoot()
@@ -143,7 +143,7 @@ func (e *Entry) EveryoneMatches() bool {
 }
 
 // listCommits returns the commit indexes of the nodes, or nil if none is seen to advance.
-func listCommits(g *raftdiag.Group) (commits []uint64) {
+func listCommits(g *model.Group) (commits []uint64) {
 	for _, n := range g.Nodes {
 		if commit := generic.Deref(n.Commit); commit > 0 && !g.IsCommitStatic {
 			commits = append(commits, commit)
@@ -173,7 +173,7 @@ func (p *Path) describeCommit() fact {
 		return say("%s", findFinding(p.episode.Hypotheses, catalogue.NoCommitAdvance).Summary)
 	}
 
-	leaderLogsCommit := slices.ContainsFunc(p.group.Nodes, func(n raftdiag.NodeState) bool {
+	leaderLogsCommit := slices.ContainsFunc(p.group.Nodes, func(n model.NodeState) bool {
 		return n.Node == generic.Deref(p.episode.Leader) && n.Commit != nil
 	})
 	if p.isQuorum(p.voters().thatPassed(timeline.Heard)) || leaderLogsCommit && p.episode.Index != nil {

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -69,15 +69,15 @@ func (h *Hypothesis) Check(p *Path) Row {
 	doubt, isDoubted := p.doubts[h.Point]
 	mayFailLater := p.isCut && p.findBreak() == timeline.NumGates
 
-	mark := raftdiag.MarkUndecided
+	mark := model.MarkUndecided
 	switch {
 	case o == unreached:
-		mark = raftdiag.MarkNotReached
+		mark = model.MarkNotReached
 	case o == failed && p.locate().Open == nil:
-		mark = raftdiag.MarkBroken
+		mark = model.MarkBroken
 	case isGiven && o != passed: // its text has the reason
 	case o == passed && !isDoubted && !mayFailLater:
-		mark = raftdiag.MarkShown
+		mark = model.MarkShown
 		if p.isCut {
 			f = f.after("before the cut: ")
 		}
@@ -120,7 +120,7 @@ func (h *Hypothesis) describe(p *Path, o outcome) fact {
 
 // noteHeartbeats qualifies a count of messages that leaves out those of the same type without entries.
 func (h *Hypothesis) noteHeartbeats(p *Path, f fact) fact {
-	omitsSome := func(f raftdiag.Place) bool {
+	omitsSome := func(f model.Place) bool {
 		t := generic.Deref(f.Traffic)
 		return t.WithEntries != nil && generic.Deref(t.WithEntries.Sent) < generic.Deref(t.AppendsSent)
 	}
@@ -183,7 +183,7 @@ func (p *Path) describeSilence(list followers) string {
 
 // describeMissing says why a step has no counts.
 func (p *Path) describeMissing() fact {
-	switch missing := p.followers.where(func(f *raftdiag.Place) bool { return !f.Logged }); {
+	switch missing := p.followers.where(func(f *model.Place) bool { return !f.Logged }); {
 	case len(missing) > 0 && p.isHeuristic: // their logs may be among the inputs
 		return reason("not recognised: no line from %s", missing.names())
 	case len(missing) > 0:
@@ -199,17 +199,17 @@ func (p *Path) describeMissing() fact {
 }
 
 // logsEveryStage reports whether both ends log appends and their responses, at some time.
-func logsEveryStage(g *raftdiag.Group) bool {
-	isDelivered := func(t raftdiag.MessageType) bool {
-		return slices.ContainsFunc(g.Ledgers.Pairs, func(p raftdiag.PairRow) bool {
+func logsEveryStage(g *model.Group) bool {
+	isDelivered := func(t model.MessageType) bool {
+		return slices.ContainsFunc(g.Ledgers.Pairs, func(p model.PairRow) bool {
 			return p.Type == t.String() && p.Sent > 0 && p.Delivered > 0
 		})
 	}
-	return isDelivered(raftdiag.MsgApp) && isDelivered(raftdiag.MsgAppResp)
+	return isDelivered(model.MsgApp) && isDelivered(model.MsgAppResp)
 }
 
 // hasAmbiguousResponses reports whether both ends log a follower's responses, and those to the appends with entries have no count.
-func hasAmbiguousResponses(f *raftdiag.Place) bool {
+func hasAmbiguousResponses(f *model.Place) bool {
 	t := generic.Deref(f.Traffic)
 	isLogged := generic.Deref(t.ResponsesSent) > 0 && generic.Deref(t.ResponsesReceived) > 0
 	return isLogged && t.WithEntries != nil && t.WithEntries.Heard == nil

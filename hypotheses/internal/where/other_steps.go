@@ -5,29 +5,29 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addOtherStep adds the row of a failure point before H1 or after H5.
-func (p *Path) addOtherStep(a *raftdiag.Answer) {
+func (p *Path) addOtherStep(a *model.Answer) {
 	point := findPoint(generic.Deref(a.FailurePoint))
 	row := func(step string, f fact) []Row {
-		return []Row{{Step: step, Point: point.Name, Mark: raftdiag.MarkBroken, Counts: cmp.Or(p.given[point], f).text}}
+		return []Row{{Step: step, Point: point.Name, Mark: model.MarkBroken, Counts: cmp.Or(p.given[point], f).text}}
 	}
 
 	switch generic.Deref(p.episode.Overdue).What {
-	case raftdiag.OwedFollowerCommit:
+	case model.OwedFollowerCommit:
 		p.after = []Row{p.newOverdueRow("followers", "the commit index of {node} does not follow the leader's")}
-	case raftdiag.OwedApply:
+	case model.OwedApply:
 		p.after = []Row{p.newOverdueRow("apply", "committed entries are not applied on {node}")}
-	case raftdiag.OwedResult:
+	case model.OwedResult:
 		p.after = []Row{p.newOverdueRow("result", "writes do not succeed on {node}")}
-	case raftdiag.OwedRedirect:
+	case model.OwedRedirect:
 		p.before = []Row{p.newOverdueRow("proposal", "writes are refused on {node}")}
 		p.before[0].Point = catalogue.ProposalDropped.Name
 	}
@@ -59,18 +59,18 @@ func (p *Path) describeElection(cause string) fact {
 
 	// The counts below are those of the whole log. Without a campaign since the last leader, none is about the incident.
 	terms := p.group.Ledgers.Leadership
-	awaitsLeader := p.episode.IsOngoing() && generic.Deref(p.episode.Overdue).What == raftdiag.OwedLeader
+	awaitsLeader := p.episode.IsOngoing() && generic.Deref(p.episode.Overdue).What == model.OwedLeader
 	if last := len(terms) - 1; awaitsLeader && last >= 0 && terms[last].Leader != nil {
 		return say("no candidate is logged after term %d", terms[last].Term)
 	}
 
 	leaders := "no leader elected"
-	if won := len(generic.Filter(terms, func(t raftdiag.TermRow) bool { return t.Leader != nil })); won > 0 {
+	if won := len(generic.Filter(terms, func(t model.TermRow) bool { return t.Leader != nil })); won > 0 {
 		leaders = fmt.Sprintf("%d of %d terms in the logs had a leader", won, len(terms))
 	}
 
 	isOnlyCreated := cause == causes.DroppedBeforeSend || HidesTransport(p.group)
-	for _, request := range []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgPreVote} {
+	for _, request := range []model.MessageType{model.MsgVote, model.MsgPreVote} {
 		name := answer.NameMessage(p.group, request)
 		switch n := sumPairs(p.group, request); {
 		case n.Sent == 0:
@@ -84,11 +84,11 @@ func (p *Path) describeElection(cause string) fact {
 			return say("%s %s sent, %s", phrase.Count(n.Sent), name, leaders)
 		}
 	}
-	return say("no %s logged, %s", answer.NameMessage(p.group, raftdiag.MsgVote), leaders)
+	return say("no %s logged, %s", answer.NameMessage(p.group, model.MsgVote), leaders)
 }
 
 // newOverdueRow returns the broken row of a step after the commit.
 func (p *Path) newOverdueRow(step, text string) Row {
 	counts := phrase.Values{Nodes: p.episode.Overdue.Nodes}.Fill(text)
-	return Row{Step: step, Point: catalogue.ApplyStalled.Name, Mark: raftdiag.MarkBroken, Counts: counts}
+	return Row{Step: step, Point: catalogue.ApplyStalled.Name, Mark: model.MarkBroken, Counts: counts}
 }

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -44,20 +44,20 @@ type Path struct {
 	given map[*catalogue.Hypothesis]fact
 
 	// The sources of the other counts.
-	group       *raftdiag.Group
-	episode     *raftdiag.Episode // never nil; without followers, the counts are those of the whole log
-	followers   followers         // how far the entry got towards each, with their traffic
-	leader      string            // "leader 1"
-	entry       string            // "entry 11"
-	age         time.Duration     // of an entry that is waiting
-	isHeuristic bool              // a missing line may just not be recognised
+	group       *model.Group
+	episode     *model.Episode // never nil; without followers, the counts are those of the whole log
+	followers   followers      // how far the entry got towards each, with their traffic
+	leader      string         // "leader 1"
+	entry       string         // "entry 11"
+	age         time.Duration  // of an entry that is waiting
+	isHeuristic bool           // a missing line may just not be recognised
 	answer.MessageNames
 
 	before, after []Row // a broken step outside the five
 }
 
 // A Row is one step of a write, with its mark and its counts.
-type Row = raftdiag.HypothesisRow
+type Row = model.HypothesisRow
 
 // A Ruling says where a path breaks.
 type Ruling struct {

@@ -10,11 +10,11 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -42,8 +42,8 @@ var configurations = map[string]struct{ config, followers string }{
 	"learner": {"voters=1,2,3 learners=4", "X X counted"},
 }
 
-func marksOf(a *raftdiag.Answer) (marks string) {
-	symbols := map[raftdiag.Mark]string{raftdiag.MarkShown: "✓", raftdiag.MarkBroken: "✗", raftdiag.MarkUndecided: "?", raftdiag.MarkNotReached: "-"}
+func marksOf(a *model.Answer) (marks string) {
+	symbols := map[model.Mark]string{model.MarkShown: "✓", model.MarkBroken: "✗", model.MarkUndecided: "?", model.MarkNotReached: "-"}
 	for _, r := range a.Hypotheses {
 		marks += symbols[r.Mark]
 	}
@@ -54,7 +54,7 @@ func TestMarks(t *testing.T) {
 	for name, c := range configurations {
 		for end, want := range marksByEnd {
 			a := judge(t, stage(c.config, strings.Fields(strings.ReplaceAll(c.followers, "X", end))...), hypotheses.Options{})
-			if marksOf(a) != want || a.State != raftdiag.Down {
+			if marksOf(a) != want || a.State != model.Down {
 				t.Errorf("%s, %s: want %s, got %s", name, end, want, corpus.DescribeAnswer(a))
 			}
 		}
@@ -152,7 +152,7 @@ func TestEarlyEndNamesNoOtherHypothesis(t *testing.T) {
 func TestUnrecognisedStep(t *testing.T) {
 	script := without(stage("voters=1,2,3", "unheard", "unheard"), `^. sent.*`)
 	r := hypotheses.Judge(corpus.RunScript(t, script), hypotheses.Options{})
-	r.Inputs = []raftdiag.Input{{Events: 1, IsHeuristic: true}}
+	r.Inputs = []model.Input{{Events: 1, IsHeuristic: true}}
 	hypotheses.Decide(r)
 
 	if got := r.Answer.Hypotheses[1].Counts; got != "not recognised" {

@@ -6,8 +6,8 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -88,7 +88,7 @@ func (e *Entry) MajorityAt() (int, bool) {
 
 	slices.Sort(places)
 	for _, at := range places {
-		votes := map[raftdiag.NodeID]bool{}
+		votes := map[model.NodeID]bool{}
 		for _, p := range e.Places {
 			votes[p.Node] = p.MatchAt >= 0 && p.MatchAt <= at
 		}
@@ -106,7 +106,7 @@ func (e *Entry) CountSlowOperations() (storage, other int) {
 		return 0, 0
 	}
 
-	for _, q := range l.All(raftdiag.Slow, e.Stall.From, e.Stall.To) {
+	for _, q := range l.All(model.Slow, e.Stall.From, e.Stall.To) {
 		if IsAboutStorage(q.Event().Text) {
 			storage++
 		} else {

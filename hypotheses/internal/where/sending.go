@@ -3,8 +3,8 @@ package where
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -24,11 +24,11 @@ func (e *Entry) IsSendUnseen(p *timeline.Place) bool {
 	}
 
 	lo, hi := sender.Bounds()
-	return sender.Shows(raftdiag.Ready) > 0 && sender.Shows(raftdiag.HandedOver) == 0 && len(sender.Failures(to, lo, hi)) == 0
+	return sender.Shows(model.Ready) > 0 && sender.Shows(model.HandedOver) == 0 && len(sender.Failures(to, lo, hi)) == 0
 }
 
 // HideSending records that no line shows the messages that e misses being handed to the transport.
-func HideSending(e *raftdiag.Episode) {
+func HideSending(e *model.Episode) {
 	e.Followers = slices.Clone(e.Followers)
 	for i := range e.Followers {
 		f := &e.Followers[i]
@@ -37,7 +37,7 @@ func HideSending(e *raftdiag.Episode) {
 }
 
 // ShowSending records that the messages that e misses were handed to the transport, so that H3 can be confirmed.
-func ShowSending(e *raftdiag.Episode) {
+func ShowSending(e *model.Episode) {
 	e.Followers = slices.Clone(e.Followers)
 	for i := range e.Followers {
 		e.Followers[i].IsSendUnseen = false
@@ -48,7 +48,7 @@ func ShowSending(e *raftdiag.Episode) {
 var senderGates = map[string]string{"received": "sent", "heard": "answered"}
 
 // stopGateOf returns the gate at which the entry of e is known to stop, or the last one.
-func stopGateOf(e *raftdiag.Episode) timeline.Gate {
+func stopGateOf(e *model.Episode) timeline.Gate {
 	if e.Gate != nil {
 		return parseGate(*e.Gate)
 	}
@@ -93,6 +93,6 @@ func (p *Path) describeCreated(sender string, n count, messageType, recipients s
 }
 
 // HidesTransport reports whether g is from a trace that shows a message only in a Ready and where a peer steps it.
-func HidesTransport(g *raftdiag.Group) bool {
-	return g.Replay != nil && slices.Contains([]raftdiag.System{raftdiag.EtcdRaft, raftdiag.RaftRs}, raftdiag.System(g.Replay.Contract))
+func HidesTransport(g *model.Group) bool {
+	return g.Replay != nil && slices.Contains([]model.System{model.EtcdRaft, model.RaftRs}, model.System(g.Replay.Contract))
 }

@@ -7,9 +7,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // exchange is the round trip of entry 4 to follower N.
@@ -90,7 +90,7 @@ func without(script, pattern string) string {
 }
 
 // judge returns the answer on a script, and checks the laws of its rows.
-func judge(t *testing.T, script string, o hypotheses.Options) *raftdiag.Answer {
+func judge(t *testing.T, script string, o hypotheses.Options) *model.Answer {
 	t.Helper()
 
 	r := hypotheses.Judge(corpus.RunScript(t, script), o)

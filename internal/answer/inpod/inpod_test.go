@@ -6,22 +6,22 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer/inpod"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func newTarget(system raftdiag.System) *inpod.Target {
+func newTarget(system model.System) *inpod.Target {
 	return &inpod.Target{System: system, Flags: []string{"--context", "my prod"}, Namespace: "ns", Container: "c", LogContainer: "c",
 		Pods: []inpod.Pod{{Name: "p-0"}, {Name: "p-1", IsRunning: true}, {Name: "p-2", IsRunning: true}}}
 }
 
 // rewrite returns the rewritten title and commands of a procedure, one per line. K abbreviates kubectl and its flags.
 func rewrite(target *inpod.Target, on string, commands ...string) string {
-	a := &raftdiag.Answer{Nodes: []string{"m1"}, Steps: []raftdiag.AnswerStep{{Says: "Repair.", Heading: &raftdiag.Heading{Title: "Repair."}}}}
+	a := &model.Answer{Nodes: []string{"m1"}, Steps: []model.AnswerStep{{Says: "Repair.", Heading: &model.Heading{Title: "Repair."}}}}
 	for _, command := range commands {
-		a.Steps = append(a.Steps, raftdiag.AnswerStep{Run: []string{command}, On: &on, IsPart: true})
+		a.Steps = append(a.Steps, model.AnswerStep{Run: []string{command}, On: &on, IsPart: true})
 	}
-	r := &raftdiag.Report{Answer: a, Groups: []raftdiag.Group{{Answer: a, Nodes: []raftdiag.NodeState{
+	r := &model.Report{Answer: a, Groups: []model.Group{{Answer: a, Nodes: []model.NodeState{
 		{Node: "m0", Also: []string{"p-0.headless:8201"}}, {Node: "m1", Sources: []string{"dir/p-1/current.log"}}, {Node: "m9"}}}}}
 	target.Rewrite(r)
 	target.Rewrite(r)
@@ -33,7 +33,7 @@ func rewrite(target *inpod.Target, on string, commands ...string) string {
 }
 
 func TestRewrite(t *testing.T) {
-	vault, etcd, static := newTarget(raftdiag.Vault), newTarget(raftdiag.Etcd), newTarget(raftdiag.Kubeadm)
+	vault, etcd, static := newTarget(model.Vault), newTarget(model.Etcd), newTarget(model.Kubeadm)
 	static.CACert = "/ca.crt"
 	for i := range static.Pods {
 		static.Pods[i].IsStatic = true
@@ -75,7 +75,7 @@ func TestLoad(t *testing.T) {
 	if got, err := inpod.Load(dir); got != nil || err != nil {
 		t.Errorf("an ordinary directory gives %v, %v", got, err)
 	}
-	if err := newTarget(raftdiag.Vault).Save(dir); err != nil {
+	if err := newTarget(model.Vault).Save(dir); err != nil {
 		t.Fatal(err)
 	}
 	if got, err := inpod.Load(dir); err != nil || len(got.Pods) != 3 {

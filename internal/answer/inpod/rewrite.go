@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -37,7 +37,7 @@ const (
 //
 // A static pod is stopped and started through its manifest, so only the calls of its client change. For other pods,
 // a procedure that needs a stopped member with access to its files keeps its commands, and its title says so.
-func (t *Target) Rewrite(r *raftdiag.Report) {
+func (t *Target) Rewrite(r *model.Report) {
 	if t == nil {
 		return
 	}
@@ -45,7 +45,7 @@ func (t *Target) Rewrite(r *raftdiag.Report) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		w := &rewriter{Target: t, group: g, clients: listClients(t.System)}
-		for _, a := range []*raftdiag.Answer{g.Answer, r.Answer} {
+		for _, a := range []*model.Answer{g.Answer, r.Answer} {
 			if a != nil && (a == g.Answer || a.Group == g.Group) {
 				w.suspects = slices.Concat(a.Nodes, a.CauseNodes)
 				a.Steps = w.rewriteAnswer(a.Steps)
@@ -64,7 +64,7 @@ func (t *Target) Rewrite(r *raftdiag.Report) {
 }
 
 // listClients returns the programs that the collection script runs in a system's pods.
-func listClients(system raftdiag.System) (names []string) {
+func listClients(system model.System) (names []string) {
 	probes, _ := systems.Set(nil).Probes(system)
 	for _, p := range probes {
 		for _, m := range asked.FindAllStringSubmatch(p.Script, -1) {
@@ -76,7 +76,7 @@ func listClients(system raftdiag.System) (names []string) {
 
 type rewriter struct {
 	*Target
-	group    *raftdiag.Group
+	group    *model.Group
 	suspects []string // the members that the answer is about
 	clients  []string
 }
@@ -104,8 +104,8 @@ func isObsolete(command string) bool {
 	return strings.HasPrefix(command, "alias ") || strings.HasPrefix(command, "raftdiag collect ")
 }
 
-func (w *rewriter) rewriteAnswer(steps []raftdiag.AnswerStep) []raftdiag.AnswerStep {
-	out := []raftdiag.AnswerStep{}
+func (w *rewriter) rewriteAnswer(steps []model.AnswerStep) []model.AnswerStep {
+	out := []model.AnswerStep{}
 	for len(steps) > 0 {
 		commands, n := slices.Clone(steps[0].Run), 1
 		for ; n < len(steps) && steps[n].IsPart; n++ {
@@ -156,7 +156,7 @@ func (w *rewriter) rewriteAnswer(steps []raftdiag.AnswerStep) []raftdiag.AnswerS
 	return out
 }
 
-func (w *rewriter) rewriteRemedy(m *raftdiag.Remedy) {
+func (w *rewriter) rewriteRemedy(m *model.Remedy) {
 	var commands []string
 	for _, s := range m.Steps {
 		commands = append(commands, s.Run)
@@ -170,18 +170,18 @@ func (w *rewriter) rewriteRemedy(m *raftdiag.Remedy) {
 		return
 	}
 
-	m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s raftdiag.RemedyStep) bool { return isObsolete(s.Run) })
+	m.Steps = slices.DeleteFunc(slices.Clone(m.Steps), func(s model.RemedyStep) bool { return isObsolete(s.Run) })
 	for i := range m.Steps {
 		s := &m.Steps[i]
 		run := strings.Join(w.rewriteCommand(s.Run, s.On, s.ReadOnly), "\n")
 		if w.isStart(s.Run) {
-			*s = raftdiag.RemedyStep{Does: startNote, ReadOnly: true}
+			*s = model.RemedyStep{Does: startNote, ReadOnly: true}
 		}
 		s.Run = run
 	}
 }
 
-func (w *rewriter) rewriteQuestion(q *raftdiag.Question) {
+func (w *rewriter) rewriteQuestion(q *model.Question) {
 	if q != nil {
 		q.Run, q.Collect = strings.Join(w.rewriteCommand(q.Run, q.On, true), "; "), ""
 	}

@@ -14,8 +14,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // fileName is hidden, so that it is not read as a log.
@@ -28,16 +28,16 @@ func KubectlFlags() []string {
 
 // A Target is the pods of one cluster.
 type Target struct {
-	System       raftdiag.System `json:"system"`
-	Flags        []string        `json:"kubectl_flags"` // pairs of one of KubectlFlags, with its dashes, and a value
-	Namespace    string          `json:"namespace"`
-	Container    string          `json:"container"` // that has the client; empty for the pod's default
-	LogContainer string          `json:"log_container"`
-	URL          string          `json:"url"` // only if the user gave one
-	CACert       string          `json:"cacert"`
-	Cert         string          `json:"cert"`
-	Key          string          `json:"key"`
-	Pods         []Pod           `json:"pods"`
+	System       model.System `json:"system"`
+	Flags        []string     `json:"kubectl_flags"` // pairs of one of KubectlFlags, with its dashes, and a value
+	Namespace    string       `json:"namespace"`
+	Container    string       `json:"container"` // that has the client; empty for the pod's default
+	LogContainer string       `json:"log_container"`
+	URL          string       `json:"url"` // only if the user gave one
+	CACert       string       `json:"cacert"`
+	Cert         string       `json:"cert"`
+	Key          string       `json:"key"`
+	Pods         []Pod        `json:"pods"`
 }
 
 // A Pod runs one member.
@@ -111,7 +111,7 @@ func (t *Target) isStatic() bool { return t.Pods[0].IsStatic }
 
 // findPods returns the pods of a step's place, such as "m1 and m2" or "every member". A place that names no member gets one
 // running pod, if possible none of the suspects. A member without a known pod gets the placeholder POD.
-func (t *Target) findPods(g *raftdiag.Group, place string, suspects []string) (names []string) {
+func (t *Target) findPods(g *model.Group, place string, suspects []string) (names []string) {
 	if strings.HasPrefix(place, "every ") || strings.HasPrefix(place, "each ") {
 		for _, p := range t.Pods {
 			if p.IsRunning {
@@ -123,7 +123,7 @@ func (t *Target) findPods(g *raftdiag.Group, place string, suspects []string) (n
 	for word := range strings.FieldsSeq(strings.ReplaceAll(place, ",", " ")) {
 		if pod := t.findPod(g, word); pod != "" {
 			names = append(names, pod)
-		} else if slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Node == word }) {
+		} else if slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Node == word }) {
 			names = append(names, "POD")
 		}
 	}
@@ -150,9 +150,9 @@ func (t *Target) findPods(g *raftdiag.Group, place string, suspects []string) (n
 }
 
 // findPod returns the pod of a member, or "". A pod's files are in a directory of its name.
-func (t *Target) findPod(g *raftdiag.Group, member string) string {
+func (t *Target) findPod(g *model.Group, member string) string {
 	names := []string{member}
-	if i := slices.IndexFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Node == member }); i >= 0 {
+	if i := slices.IndexFunc(g.Nodes, func(n model.NodeState) bool { return n.Node == member }); i >= 0 {
 		for _, source := range g.Nodes[i].Sources {
 			if strings.HasSuffix(source, ".log") { // a status output may list other members
 				names = append(names, filepath.Base(filepath.Dir(source)))

@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -21,7 +21,7 @@ const (
 
 // Measure returns the latency of the writes in t that begin in the time range of f, or nil if too few can be timed. g has the incidents
 // of t, and may be nil.
-func Measure(t *timeline.Timeline, g *raftdiag.Group, f timeline.Filter) *raftdiag.Latency {
+func Measure(t *timeline.Timeline, g *model.Group, f timeline.Filter) *model.Latency {
 	writes := &cache{Writes: t.Writes(), measured: map[int]*timeline.Write{}}
 	first, end := writes.Range(f)
 	numbers := spreadEvenly(end - first)
@@ -35,7 +35,7 @@ func Measure(t *timeline.Timeline, g *raftdiag.Group, f timeline.Filter) *raftdi
 		return nil
 	}
 
-	l := &raftdiag.Latency{Writes: int64(end - first), Measured: len(sample), Since: f.Since.String(), Until: f.Until.String()}
+	l := &model.Latency{Writes: int64(end - first), Measured: len(sample), Since: f.Since.String(), Until: f.Until.String()}
 	for _, w := range sample {
 		l.Resolution = max(l.Resolution, w.Resolution)
 	}
@@ -124,8 +124,8 @@ func percentile(list []time.Duration, percent int) time.Duration {
 
 // A rowKey is a step on one node, or on all for node 0.
 type rowKey struct {
-	step raftdiag.LatencyStep
-	node raftdiag.NodeID
+	step model.LatencyStep
+	node model.NodeID
 }
 
 // A row collects the times of a rowKey.
@@ -136,7 +136,7 @@ type row struct {
 
 type table map[rowKey]*row
 
-func (t table) at(step raftdiag.LatencyStep, node raftdiag.NodeID) *row {
+func (t table) at(step model.LatencyStep, node model.NodeID) *row {
 	key := rowKey{step, node}
 	if t[key] == nil {
 		t[key] = &row{}
@@ -147,7 +147,7 @@ func (t table) at(step raftdiag.LatencyStep, node raftdiag.NodeID) *row {
 // tabulateNodes collects the steps of the leader, and those of every link.
 func tabulateNodes(writes []*timeline.Write) table {
 	t := table{}
-	add := func(s raftdiag.StepTime) {
+	add := func(s model.StepTime) {
 		r := t.at(s.Step, s.Node)
 		r.times = append(r.times, s.Took)
 	}
@@ -169,7 +169,7 @@ func tabulateNodes(writes []*timeline.Write) table {
 }
 
 // tabulate returns the steps along the paths of the quorums, and those of each node.
-func tabulate(writes []*timeline.Write) (steps, nodes []raftdiag.StepLatency) {
+func tabulate(writes []*timeline.Write) (steps, nodes []model.StepLatency) {
 	paths := table{}
 	for _, w := range writes {
 		for _, s := range w.Steps {
@@ -183,15 +183,15 @@ func tabulate(writes []*timeline.Write) (steps, nodes []raftdiag.StepLatency) {
 
 // listKeys returns the keys in the order of the steps, and then of the nodes.
 func (t table) listKeys() []rowKey {
-	order := raftdiag.LatencySteps()
+	order := model.LatencySteps()
 	return slices.SortedFunc(maps.Keys(t), func(a, b rowKey) int {
 		return cmp.Or(slices.Index(order, a.step)-slices.Index(order, b.step), cmp.Compare(a.node, b.node))
 	})
 }
 
-func (t table) listRows() (rows []raftdiag.StepLatency) {
+func (t table) listRows() (rows []model.StepLatency) {
 	for _, key := range t.listKeys() {
-		r := raftdiag.StepLatency{Step: key.step, Count: len(t[key].times), OnPath: t[key].onPath}
+		r := model.StepLatency{Step: key.step, Count: len(t[key].times), OnPath: t[key].onPath}
 		if key.node != 0 {
 			r.Node = key.node.String()
 		}

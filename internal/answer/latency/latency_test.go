@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -14,34 +14,34 @@ var start = time.Date(2025, 10, 20, 10, 0, 0, 0, time.UTC)
 
 // measureLog returns the latency of a leader that logs n writes, one in each interval. commitOf returns when a write commits, given its
 // number and its time.
-func measureLog(n int, interval time.Duration, commitOf func(k int, at time.Duration) time.Duration) *raftdiag.Latency {
+func measureLog(n int, interval time.Duration, commitOf func(k int, at time.Duration) time.Duration) *model.Latency {
 	store := timeline.New()
 	add, line := store.Open("node1.log", 0), int64(0)
-	log := func(at time.Duration, e raftdiag.Event) {
+	log := func(at time.Duration, e model.Event) {
 		line++
-		e.Node, e.Pos, e.Time = 1, raftdiag.Position{Source: "node1.log", Line: line}, raftdiag.Stamp(start.Add(at+ms).UnixNano())
+		e.Node, e.Pos, e.Time = 1, model.Position{Source: "node1.log", Line: line}, model.Stamp(start.Add(at+ms).UnixNano())
 		add(&e)
 	}
 
-	log(0, raftdiag.Event{Kind: raftdiag.RoleChanged, Set: raftdiag.HasRole | raftdiag.HasTerm, Role: raftdiag.Leader,
-		Message: raftdiag.Message{Term: 1}})
-	log(0, raftdiag.Event{Kind: raftdiag.LogRow, Set: raftdiag.HasLast})
+	log(0, model.Event{Kind: model.RoleChanged, Set: model.HasRole | model.HasTerm, Role: model.Leader,
+		Message: model.Message{Term: 1}})
+	log(0, model.Event{Kind: model.LogRow, Set: model.HasLast})
 
 	timeOf := func(k int) time.Duration { return time.Duration(k) * interval }
 	for proposed, committed := 0, 0; committed < n; {
 		at := commitOf(committed, timeOf(committed))
 		if proposed < n && timeOf(proposed) <= at {
 			proposed++
-			log(timeOf(proposed-1), raftdiag.Event{Kind: raftdiag.Proposed, Set: raftdiag.HasIndex,
-				Message: raftdiag.Message{Index: raftdiag.Index(proposed)}})
+			log(timeOf(proposed-1), model.Event{Kind: model.Proposed, Set: model.HasIndex,
+				Message: model.Message{Index: model.Index(proposed)}})
 			continue
 		}
 
 		for committed < proposed && commitOf(committed, timeOf(committed)) <= at {
 			committed++
 		}
-		state := raftdiag.Message{Commit: raftdiag.Index(committed)}
-		log(at, raftdiag.Event{Kind: raftdiag.Committed, Set: raftdiag.HasCommit, Message: state})
+		state := model.Message{Commit: model.Index(committed)}
+		log(at, model.Event{Kind: model.Committed, Set: model.HasCommit, Message: state})
 	}
 	return Measure(store.Finish(nil).Build("")[0], nil, timeline.Filter{})
 }

@@ -7,7 +7,7 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -29,7 +29,7 @@ const (
 )
 
 // findSlowdown returns the rise of the latency that lasts until the last commit, or nil.
-func findSlowdown(writes *cache, resolution time.Duration) *raftdiag.Slowdown {
+func findSlowdown(writes *cache, resolution time.Duration) *model.Slowdown {
 	numbers := favourRecent(writes.Len())
 	least := max(leastRise, slowFactor*resolution)
 	return cmp.Or(newSeries(writes, numbers, false).findRise(least), newSeries(writes, numbers, true).findRise(least))
@@ -37,7 +37,7 @@ func findSlowdown(writes *cache, resolution time.Duration) *raftdiag.Slowdown {
 
 // applyLatency is the time until the leader has applied a write.
 func applyLatency(w *timeline.Write) (time.Duration, bool) {
-	return w.Total(), w.Steps[len(w.Steps)-1].Step.Includes(raftdiag.ApplyStep)
+	return w.Total(), w.Steps[len(w.Steps)-1].Step.Includes(model.ApplyStep)
 }
 
 // favourRecent returns the numbers of a sample of n writes, in order. It has each of the newest and ever fewer of the older ones, so the
@@ -88,7 +88,7 @@ func (s *series) percentile(from, to, percent int) time.Duration {
 }
 
 // findRise returns nil unless the figure has risen by least or more, and stayed there.
-func (s *series) findRise(least time.Duration) *raftdiag.Slowdown {
+func (s *series) findRise(least time.Duration) *model.Slowdown {
 	n := len(s.values)
 	if n < 2*fewestCommits {
 		return nil
@@ -145,19 +145,19 @@ func (s *series) hasRisenAt(first int, level, least time.Duration) bool {
 	return isSeveralfold && isDistinct && hasLasted
 }
 
-func (s *series) describeRise(first int, threshold time.Duration) *raftdiag.Slowdown {
+func (s *series) describeRise(first int, threshold time.Duration) *model.Slowdown {
 	n, from := len(s.values), max(0, first-recentCommits)
-	rise := &raftdiag.Slowdown{Since: s.findFirstSlow(first, threshold).Start.Time().String(), IncludesApply: s.includesApply,
-		Before: s.percentile(from, first, 50), After: s.percentile(first, n, 50), Steps: []raftdiag.SlowStep{}}
+	rise := &model.Slowdown{Since: s.findFirstSlow(first, threshold).Start.Time().String(), IncludesApply: s.includesApply,
+		Before: s.percentile(from, first, 50), After: s.percentile(first, n, 50), Steps: []model.SlowStep{}}
 
 	before, after := s.writes[from:first], s.writes[first:]
 	nodes := tabulateNodes(after)
 	for _, step := range listSeparated(before, after) {
-		if step.Includes(raftdiag.ApplyStep) && !s.includesApply {
+		if step.Includes(model.ApplyStep) && !s.includesApply {
 			continue
 		}
 
-		x := raftdiag.SlowStep{Step: step}
+		x := model.SlowStep{Step: step}
 		x.Before, x.After = percentile(collect(before, timeIn(step)), 50), percentile(collect(after, timeIn(step)), 50)
 
 		// A step with a quarter of the rise may be its origin: a slow follower also makes appends queue in front of it.
@@ -167,7 +167,7 @@ func (s *series) describeRise(first int, threshold time.Duration) *raftdiag.Slow
 		}
 	}
 
-	slices.SortStableFunc(rise.Steps, func(a, b raftdiag.SlowStep) int { return cmp.Compare(b.After-b.Before, a.After-a.Before) })
+	slices.SortStableFunc(rise.Steps, func(a, b model.SlowStep) int { return cmp.Compare(b.After-b.Before, a.After-a.Before) })
 	return rise
 }
 
@@ -186,7 +186,7 @@ func (s *series) findFirstSlow(first int, threshold time.Duration) *timeline.Wri
 }
 
 // timeIn is the time that a write spends in a step. A write has none if it joins a part of that step with another.
-func timeIn(step raftdiag.LatencyStep) figure {
+func timeIn(step model.LatencyStep) figure {
 	return func(w *timeline.Write) (sum time.Duration, ok bool) {
 		for _, s := range w.Steps {
 			switch {
@@ -201,8 +201,8 @@ func timeIn(step raftdiag.LatencyStep) figure {
 }
 
 // listSeparated returns the finest steps that most writes of both periods have a time for.
-func listSeparated(before, after []*timeline.Write) (steps []raftdiag.LatencyStep) {
-	for _, step := range raftdiag.LatencySteps() {
+func listSeparated(before, after []*timeline.Write) (steps []model.LatencyStep) {
+	for _, step := range model.LatencySteps() {
 		has := func(w *timeline.Write) bool {
 			_, ok := timeIn(step)(w)
 			return ok
@@ -216,13 +216,13 @@ func listSeparated(before, after []*timeline.Write) (steps []raftdiag.LatencySte
 
 // listSlowNodes returns the nodes on which a step has risen by at least half as much as along the quorum's path. A step that
 // spans the leader and its links has none.
-func (t table) listSlowNodes(x *raftdiag.SlowStep) []string {
-	if x.Step.Includes(raftdiag.ReplicationStep) {
+func (t table) listSlowNodes(x *model.SlowStep) []string {
+	if x.Step.Includes(model.ReplicationStep) {
 		return []string{}
 	}
 
-	sums := map[raftdiag.NodeID]time.Duration{}
-	var order []raftdiag.NodeID
+	sums := map[model.NodeID]time.Duration{}
+	var order []model.NodeID
 	for _, key := range t.listKeys() {
 		if x.Step.Includes(key.step) {
 			sums[key.node] += percentile(t[key].times, 50)

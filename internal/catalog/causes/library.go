@@ -8,20 +8,20 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-const openraft raftdiag.System = "openraft"
+const openraft model.System = "openraft"
 
 // OwnRaft stands for a Raft of which only the paper's rules are known: a hand-written one, or a library that is not identified.
-const OwnRaft raftdiag.System = "own"
+const OwnRaft model.System = "own"
 
 // IsRust reports whether a system is one of the Rust libraries.
-func IsRust(system raftdiag.System) bool { return system == raftdiag.RaftRs || system == openraft }
+func IsRust(system model.System) bool { return system == model.RaftRs || system == openraft }
 
 // RunsOwnLoop reports whether a library sends, stores and ticks by itself, so that its users have no Ready loop to check.
-func RunsOwnLoop(library raftdiag.System) bool {
-	return library == raftdiag.HashicorpRaft || library == raftdiag.Dragonboat || library == openraft || library == OwnRaft
+func RunsOwnLoop(library model.System) bool {
+	return library == model.HashicorpRaft || library == model.Dragonboat || library == openraft || library == OwnRaft
 }
 
 // etcdTerms are the placeholders that are spelled as in etcd's raft. An empty column keeps that spelling.
@@ -61,8 +61,8 @@ var parts = []struct{ placeholder, hashicorp, dragonboat, openraft, other string
 }
 
 // Fill fills in the placeholders for the terms of a library, which may be unknown. It leaves those of phrase.Values.
-func Fill(text string, library raftdiag.System) string {
-	if library == raftdiag.RaftRs {
+func Fill(text string, library model.System) string {
+	if library == model.RaftRs {
 		text = InRaftRsNames(text)
 	}
 	if !strings.Contains(text, "{") {
@@ -71,7 +71,7 @@ func Fill(text string, library raftdiag.System) string {
 
 	for _, t := range etcdTerms {
 		term := strings.Trim(t.placeholder, "{}")
-		if library == raftdiag.RaftRs {
+		if library == model.RaftRs {
 			term = cmp.Or(t.raftRs, term)
 		} else if RunsOwnLoop(library) {
 			term = cmp.Or(t.ownLoop, term)
@@ -82,9 +82,9 @@ func Fill(text string, library raftdiag.System) string {
 	for _, t := range parts {
 		term := t.other
 		switch library {
-		case raftdiag.HashicorpRaft:
+		case model.HashicorpRaft:
 			term = t.hashicorp
-		case raftdiag.Dragonboat:
+		case model.Dragonboat:
 			term = t.dragonboat
 		case openraft:
 			term = t.openraft
@@ -95,7 +95,7 @@ func Fill(text string, library raftdiag.System) string {
 }
 
 // For is [Get] in the words of a library.
-func For(name string, library raftdiag.System) *Row {
+func For(name string, library model.System) *Row {
 	key := [2]string{name, string(library)}
 	if row, ok := worded.Load(key); ok {
 		return row.(*Row)
@@ -117,7 +117,7 @@ var worded sync.Map
 var Rows = func() []Row {
 	rows := make([]Row, len(templates))
 	for i, r := range templates {
-		rows[i] = r.wordFor(raftdiag.UnknownSystem)
+		rows[i] = r.wordFor(model.UnknownSystem)
 	}
 	return rows
 }()
@@ -139,7 +139,7 @@ func (v Variant) over(other Variant) Variant {
 	return v
 }
 
-func (r Row) wordFor(library raftdiag.System) Row {
+func (r Row) wordFor(library model.System) Row {
 	var own, rust Variant
 	if RunsOwnLoop(library) {
 		own = r.OwnLoop

@@ -4,13 +4,13 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestNoTermsOfAnotherLibrary(t *testing.T) {
-	for _, library := range []raftdiag.System{raftdiag.HashicorpRaft, raftdiag.Dragonboat, openraft, raftdiag.RaftRs} {
+	for _, library := range []model.System{model.HashicorpRaft, model.Dragonboat, openraft, model.RaftRs} {
 		foreign := regexp.MustCompile(`\b(Step|HardState|Ready|ConfState|ApplyConfChange|Tick)\b|\{`)
-		if library == raftdiag.RaftRs {
+		if library == model.RaftRs {
 			foreign = regexp.MustCompile(`\b(Step|Tick|CheckQuorum|goroutine|own Raft)\b| Advance\b|\b(Ready\.|Report|Apply|Max)[A-Z]|\{`)
 		}
 		for _, row := range Rows {

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // assertionPhrases are how Raft libraries report that the indexes of a log do not fit together.
@@ -19,5 +19,5 @@ var assertionPhrases = []string{
 func IsAssertion(text string) bool {
 	lower := strings.ToLower(text)
 	isComparison := slices.ContainsFunc(assertionPhrases, func(phrase string) bool { return strings.Contains(lower, phrase) })
-	return isComparison && Trouble(text) != raftdiag.Corrupted
+	return isComparison && Trouble(text) != model.Corrupted
 }

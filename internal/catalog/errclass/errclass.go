@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -21,7 +21,7 @@ type File struct {
 // A Class is a kind of error, independent of how a program words it.
 type Class struct {
 	Name    string   `yaml:"name,required"`
-	Trouble string   `yaml:"trouble"` // the raftdiag.Trouble of its events, if that is not Name
+	Trouble string   `yaml:"trouble"` // the model.Trouble of its events, if that is not Name
 	Label   string   `yaml:"label"`   // a few words for lists and pictures
 	Words   []string `yaml:"words,required"`
 
@@ -50,7 +50,7 @@ func (c *Class) IsLocal() bool { return c.IsFault() && (c.Family == "disk" || c.
 // compiled is Table, prepared for searching.
 type compiled struct {
 	classes, storage, network *matcher
-	troubles                  []raftdiag.Trouble // by the index of a class
+	troubles                  []model.Trouble // by the index of a class
 	byTrouble                 [256]*Class
 }
 
@@ -59,7 +59,7 @@ var load = sync.OnceValue(func() *compiled {
 	var lists [][]string
 	for i := range Table.Classes {
 		class := &Table.Classes[i]
-		trouble, _ := raftdiag.TroubleByName(cmp.Or(class.Trouble, class.Name))
+		trouble, _ := model.TroubleByName(cmp.Or(class.Trouble, class.Name))
 		lists, c.troubles = append(lists, class.Words), append(c.troubles, trouble)
 		if class.Trouble == "" {
 			c.byTrouble[trouble] = class
@@ -78,7 +78,7 @@ func Of(text string) *Class {
 }
 
 // For returns the class that is named like t, or an empty class. The caller must not change it.
-func For(t raftdiag.Trouble) *Class {
+func For(t model.Trouble) *Class {
 	if class := load().byTrouble[t]; class != nil {
 		return class
 	}
@@ -87,24 +87,24 @@ func For(t raftdiag.Trouble) *Class {
 
 // Trouble returns the error class that events carry for text: UnclearTrouble for an unknown error, and NoTrouble for a
 // blank text.
-func Trouble(text string) raftdiag.Trouble {
+func Trouble(text string) model.Trouble {
 	if strings.TrimSpace(text) == "" {
-		return raftdiag.NoTrouble
+		return model.NoTrouble
 	}
 	c := load()
 	if i := c.classes.find(text); i >= 0 {
 		return c.troubles[i]
 	}
-	return raftdiag.UnclearTrouble
+	return model.UnclearTrouble
 }
 
 // OfPanic is Trouble for the message of a panic. It returns NoTrouble unless the disk, the data or the memory failed.
-func OfPanic(text string) raftdiag.Trouble {
+func OfPanic(text string) model.Trouble {
 	switch t := Trouble(text); t {
-	case raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted, raftdiag.OutOfMemory:
+	case model.DiskFull, model.DiskBroken, model.Corrupted, model.OutOfMemory:
 		return t
 	}
-	return raftdiag.NoTrouble
+	return model.NoTrouble
 }
 
 // IsAboutStorage reports whether text names a part of a node's storage.

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestOneTextHasOneClass(t *testing.T) {
@@ -53,7 +53,7 @@ func TestOneTextHasOneClass(t *testing.T) {
 
 func TestEveryPhraseGivesItsClass(t *testing.T) {
 	for _, class := range Table.Classes {
-		if !slices.Contains(raftdiag.Troubles(), cmp.Or(class.Trouble, class.Name)) {
+		if !slices.Contains(model.Troubles(), cmp.Or(class.Trouble, class.Name)) {
 			t.Errorf("%s has no trouble", class.Name)
 		}
 		for _, words := range class.Words {
@@ -66,8 +66,8 @@ func TestEveryPhraseGivesItsClass(t *testing.T) {
 }
 
 func TestEveryTroubleHasOneRow(t *testing.T) {
-	for _, name := range raftdiag.Troubles() {
-		if trouble, _ := raftdiag.TroubleByName(name); For(trouble).Name != name {
+	for _, name := range model.Troubles() {
+		if trouble, _ := model.TroubleByName(name); For(trouble).Name != name {
 			t.Errorf("errors.yaml has no class %s", name)
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ErrorReplies has the words of the send errors that the peer itself has returned.
@@ -30,7 +30,7 @@ var loadTransportWords = sync.OnceValue(func() *matcher { return newMatcher(Tabl
 func MayBeOfHandler(text string) bool {
 	const leastWords = 3 // the name of an exception does not say who raised it
 
-	isClassified := Of(text).InTransport != "" || Trouble(text) == raftdiag.TimedOut
+	isClassified := Of(text).InTransport != "" || Trouble(text) == model.TimedOut
 	hasTransportWord := IsAboutNetwork(text) || loadTransportWords().find(text) >= 0
 	hasReason := len(strings.Fields(text)) >= leastWords && !strings.HasSuffix(strings.TrimSpace(text), ":") // or that is on the next line
 	return hasReason && !isClassified && !hasTransportWord

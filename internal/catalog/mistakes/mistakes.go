@@ -4,12 +4,12 @@ package mistakes
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Advice returns the next step for a mistake, in the terms of a library, which may be unknown. It is empty for any other name.
-func Advice(mistake string, library raftdiag.System) string {
+func Advice(mistake string, library model.System) string {
 	i := slices.IndexFunc(Rules, func(r *rule.Rule) bool { return r.Name == mistake })
 	if i < 0 {
 		return ""
@@ -18,8 +18,8 @@ func Advice(mistake string, library raftdiag.System) string {
 }
 
 // onEtcd returns the advice of a mistake that has a step of its own for etcd's raft.
-func onEtcd(step string) map[raftdiag.System]rule.Advice {
-	return map[raftdiag.System]rule.Advice{raftdiag.EtcdRaft: {Step: step}}
+func onEtcd(step string) map[model.System]rule.Advice {
+	return map[model.System]rule.Advice{model.EtcdRaft: {Step: step}}
 }
 
 // Rules lists the mistakes that logs can show.

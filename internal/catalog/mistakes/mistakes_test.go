@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestNoTermsOfAnotherLibrary(t *testing.T) {
@@ -13,7 +13,7 @@ func TestNoTermsOfAnotherLibrary(t *testing.T) {
 	for _, r := range Rules {
 		name := r.Name
 		// Only a Ready loop can make the mistakes that are named after it.
-		if text := Advice(name, raftdiag.HashicorpRaft); foreign.MatchString(text) && !strings.Contains(name, "ready-") {
+		if text := Advice(name, model.HashicorpRaft); foreign.MatchString(text) && !strings.Contains(name, "ready-") {
 			t.Errorf("%s: %s", name, text)
 		}
 	}

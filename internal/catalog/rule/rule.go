@@ -12,7 +12,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Part is a handler or a loop of a program, such as vote or apply.
@@ -37,7 +37,7 @@ type Rule struct {
 	Docs  string // an item or section of the library's documentation
 
 	// ByLibrary replaces Step and Docs for the libraries for which other terms are not enough.
-	ByLibrary map[raftdiag.System]Advice
+	ByLibrary map[model.System]Advice
 }
 
 // Advice is the Step and the Docs of a rule for one library.
@@ -51,7 +51,7 @@ func (r *Rule) Describe(f Facts) string {
 }
 
 // NextStep returns the step as a sentence that cites its source, in the terms of a library, which may be unknown.
-func (r *Rule) NextStep(library raftdiag.System) string {
+func (r *Rule) NextStep(library model.System) string {
 	advice, ok := r.ByLibrary[library]
 	if !ok {
 		advice = Advice{r.Step, r.Docs}

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestFill(t *testing.T) {
-	rust, etcd := Facts{Library: raftdiag.RaftRs}, Facts{Library: raftdiag.EtcdRaft}
+	rust, etcd := Facts{Library: model.RaftRs}, Facts{Library: model.EtcdRaft}
 	for _, c := range []struct {
 		template string
 		facts    Facts
@@ -20,12 +20,12 @@ func TestFill(t *testing.T) {
 		{"{advance}, {advance()}", etcd, "Advance, Advance()"},
 		{"{Ready.entries()}", rust, "Ready::entries()"},
 		{"{Ready.entries()}", etcd, "Ready.Entries"},
-		{"{snapshots}", Facts{Library: raftdiag.HashicorpRaft}, "the SnapshotStore"},
+		{"{snapshots}", Facts{Library: model.HashicorpRaft}, "the SnapshotStore"},
 		{"{become_leader()} and {index}", etcd, "{become_leader()} and {index}"},
 
 		// The text of a program's error must stay as it is.
-		{"{error}", Facts{Library: raftdiag.EtcdRaft, Values: Values{"error": "bad {tick} in {a|b}"}}, "bad {tick} in {a|b}"},
-		{"{call}", Facts{Library: raftdiag.EtcdRaft, Values: Values{"call": Template("{tick()}")}}, "Tick()"},
+		{"{error}", Facts{Library: model.EtcdRaft, Values: Values{"error": "bad {tick} in {a|b}"}}, "bad {tick} in {a|b}"},
+		{"{call}", Facts{Library: model.EtcdRaft, Values: Values{"call": Template("{tick()}")}}, "Tick()"},
 	} {
 		if got := c.facts.Fill(c.template); got != c.want {
 			t.Errorf("%s with %+v: got %q, want %q", c.template, c.facts, got, c.want)
@@ -42,16 +42,16 @@ func TestDescribe(t *testing.T) {
 }
 
 func TestNextStep(t *testing.T) {
-	ofLibrary := Rule{Step: "Call {tick()}", Docs: "{doc.tick}", ByLibrary: map[raftdiag.System]Advice{raftdiag.EtcdRaft: {"Tick", "Node"}}}
+	ofLibrary := Rule{Step: "Call {tick()}", Docs: "{doc.tick}", ByLibrary: map[model.System]Advice{model.EtcdRaft: {"Tick", "Node"}}}
 	for _, c := range []struct {
 		rule    Rule
-		library raftdiag.System
+		library model.System
 		want    string
 	}{
-		{Rule{Step: "Unlock"}, raftdiag.UnknownSystem, "Unlock."},
-		{Rule{Step: "Vote once", Paper: "figure 2"}, raftdiag.UnknownSystem, "Vote once (Raft figure 2)."},
-		{ofLibrary, raftdiag.RaftRs, "Call tick() (" + string(raftdiag.RaftRs) + " docs: Ticking the Raft node)."},
-		{ofLibrary, raftdiag.EtcdRaft, "Tick (" + string(raftdiag.EtcdRaft) + " docs: Node)."},
+		{Rule{Step: "Unlock"}, model.UnknownSystem, "Unlock."},
+		{Rule{Step: "Vote once", Paper: "figure 2"}, model.UnknownSystem, "Vote once (Raft figure 2)."},
+		{ofLibrary, model.RaftRs, "Call tick() (" + string(model.RaftRs) + " docs: Ticking the Raft node)."},
+		{ofLibrary, model.EtcdRaft, "Tick (" + string(model.EtcdRaft) + " docs: Node)."},
 	} {
 		if got := c.rule.NextStep(c.library); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Values are the values of a sentence, by the names of their placeholders. They are formatted by [fmt.Sprint], and never read
@@ -18,7 +18,7 @@ type Template string
 
 // Facts fill in the placeholders of a template.
 type Facts struct {
-	Library raftdiag.System // may be unknown
+	Library model.System // may be unknown
 	Nodes   []string
 	Values  Values // these take precedence
 }

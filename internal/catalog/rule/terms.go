@@ -3,8 +3,8 @@ package rule
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A spelling is what each library calls one thing. A field is empty if its library has no such thing.
@@ -78,20 +78,20 @@ var apiTerms = map[string]spelling{
 	"doc.ready":  {raftRs: "Processing the Ready State", etcd: "Usage"},
 }
 
-func (s spelling) in(library raftdiag.System) string {
+func (s spelling) in(library model.System) string {
 	switch library {
-	case raftdiag.RaftRs:
+	case model.RaftRs:
 		return s.raftRs
-	case raftdiag.EtcdRaft:
+	case model.EtcdRaft:
 		return s.etcd
-	case raftdiag.HashicorpRaft:
+	case model.HashicorpRaft:
 		return s.hashicorp
 	}
 	return ""
 }
 
 // findTerm returns a library's word for the name of a placeholder.
-func findTerm(name string, library raftdiag.System) (term string, ok bool) {
+func findTerm(name string, library model.System) (term string, ok bool) {
 	term = apiTerms[name].in(library)
 	if term != "" {
 		return term, true
@@ -108,7 +108,7 @@ func findTerm(name string, library raftdiag.System) (term string, ok bool) {
 
 // isTerm reports whether any library has a word for the name of a placeholder.
 func isTerm(name string) bool {
-	_, inRust := findTerm(name, raftdiag.RaftRs)
-	_, inGo := findTerm(name, raftdiag.EtcdRaft)
+	_, inRust := findTerm(name, model.RaftRs)
+	_, inGo := findTerm(name, model.EtcdRaft)
 	return inRust || inGo
 }

@@ -1,8 +1,8 @@
 package snippet
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Library says how a program on a Raft library logs the statements.
@@ -15,13 +15,13 @@ type Library struct {
 }
 
 // ForLibrary returns the zero value for any other system. hasHelper says that the program logs through hashicorptrace or raft_log.rs.
-func ForLibrary(system raftdiag.System, hasHelper bool) Library {
+func ForLibrary(system model.System, hasHelper bool) Library {
 	switch system {
-	case raftdiag.EtcdRaft:
+	case model.EtcdRaft:
 		code := map[*stage.Stage]string{stage.Sending: Etcd(stage.Sending), stage.Received: Etcd(stage.Received)}
 		return Library{Language: "go", Code: code}
 
-	case raftdiag.HashicorpRaft:
+	case model.HashicorpRaft:
 		const newRaft = "r, err := hashicorptrace.NewRaft(config, fsm, logs, stable, snapshots,\n\ttransport, nil)"
 		l := Library{Language: "go", Guide: string(system), Hidden: []*stage.Stage{stage.Progress, stage.Committed, stage.Proposed},
 			Code: map[*stage.Stage]string{stage.Sending: newRaft, stage.Received: newRaft}}
@@ -30,7 +30,7 @@ func ForLibrary(system raftdiag.System, hasHelper bool) Library {
 		}
 		return l
 
-	case raftdiag.RaftRs:
+	case model.RaftRs:
 		l := Library{Language: "rust", Guide: string(system)}
 		if hasHelper {
 			l.Code = raftLogCalls

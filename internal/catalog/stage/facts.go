@@ -1,6 +1,6 @@
 package stage
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // Facts is a set of things that a log can show: a statement, or some keys of one. A rule declares which it needs.
 type Facts uint32
@@ -67,55 +67,55 @@ func (f Facts) List() (texts []string) {
 }
 
 // FactsOf returns the facts that one event shows.
-func FactsOf(e *raftdiag.Event) Facts {
+func FactsOf(e *model.Event) Facts {
 	switch e.Kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		return Sends | factsOfMessage(e)
-	case raftdiag.Received:
+	case model.Received:
 		return Receipts | factsOfMessage(e)
-	case raftdiag.ProgressRow:
-		return MatchIndexes.given(e, raftdiag.HasMatch)
-	case raftdiag.Committed, raftdiag.EntryCommitted:
+	case model.ProgressRow:
+		return MatchIndexes.given(e, model.HasMatch)
+	case model.Committed, model.EntryCommitted:
 		return Commits
-	case raftdiag.Proposing:
+	case model.Proposing:
 		return Proposals
-	case raftdiag.Proposed:
-		return NewEntries.given(e, raftdiag.HasIndex)
-	case raftdiag.Replied:
-		return Results | ResultIndexes.given(e, raftdiag.HasIndex)
-	case raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
+	case model.Proposed:
+		return NewEntries.given(e, model.HasIndex)
+	case model.Replied:
+		return Results | ResultIndexes.given(e, model.HasIndex)
+	case model.ProposalDropped, model.ProposalTimedOut:
 		return Results
-	case raftdiag.Applied:
-		facts := Applies | AppliedTerms.given(e, raftdiag.HasEntryTerm)
+	case model.Applied:
+		facts := Applies | AppliedTerms.given(e, model.HasEntryTerm)
 		if e.Trace.Hash != 0 {
 			facts |= AppliedHashes
 		}
 		return facts
-	case raftdiag.RoleChanged:
+	case model.RoleChanged:
 		return Roles
-	case raftdiag.Booted:
-		return Starts.given(e, raftdiag.HasLast) | DeclaredVoters.given(e, raftdiag.HasConfig)
-	case raftdiag.ConfigChanged:
-		return DeclaredVoters.given(e, raftdiag.HasConfig)
+	case model.Booted:
+		return Starts.given(e, model.HasLast) | DeclaredVoters.given(e, model.HasConfig)
+	case model.ConfigChanged:
+		return DeclaredVoters.given(e, model.HasConfig)
 	}
 	return 0
 }
 
-func factsOfMessage(e *raftdiag.Event) Facts {
+func factsOfMessage(e *model.Event) Facts {
 	switch e.Type {
-	case raftdiag.MsgApp:
-		return AppendIndexes.given(e, raftdiag.HasIndex|raftdiag.HasEntries) |
-			AppendTerms.given(e, raftdiag.HasLogTerm) | AppendCommits.given(e, raftdiag.HasCommit)
-	case raftdiag.MsgAppResp:
-		return AppendOutcomes.given(e, raftdiag.HasReject)
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
-		return Votes | VoteLogs.given(e, raftdiag.HasLogTerm) // a log that counts from zero starts with an index of -1, which is dropped
+	case model.MsgApp:
+		return AppendIndexes.given(e, model.HasIndex|model.HasEntries) |
+			AppendTerms.given(e, model.HasLogTerm) | AppendCommits.given(e, model.HasCommit)
+	case model.MsgAppResp:
+		return AppendOutcomes.given(e, model.HasReject)
+	case model.MsgVote, model.MsgPreVote:
+		return Votes | VoteLogs.given(e, model.HasLogTerm) // a log that counts from zero starts with an index of -1, which is dropped
 	}
 	return 0
 }
 
 // given returns f if an event has all of some fields.
-func (f Facts) given(e *raftdiag.Event, fields raftdiag.Field) Facts {
+func (f Facts) given(e *model.Event, fields model.Field) Facts {
 	if e.Set&fields != fields {
 		return 0
 	}
@@ -123,22 +123,22 @@ func (f Facts) given(e *raftdiag.Event, fields raftdiag.Field) Facts {
 }
 
 // LoggedFields returns the fields that the line of e has itself.
-func LoggedFields(e *raftdiag.Event) raftdiag.Field {
+func LoggedFields(e *model.Event) model.Field {
 	set := e.Set
-	if e.Has(raftdiag.InferredTerm) {
-		set &^= raftdiag.HasTerm
+	if e.Has(model.InferredTerm) {
+		set &^= model.HasTerm
 	}
-	if e.Has(raftdiag.InferredIndex) {
-		set &^= raftdiag.HasIndex
+	if e.Has(model.InferredIndex) {
+		set &^= model.HasIndex
 	}
-	if e.Has(raftdiag.InferredCommit) {
-		set &^= raftdiag.HasCommit
+	if e.Has(model.InferredCommit) {
+		set &^= model.HasCommit
 	}
 	return set
 }
 
 // IsTurnOfLoop reports whether a kind of line only shows a turn of a library's loop. Those are a third of such a log, and have no fact
 // that a rule or an invariant reads.
-func IsTurnOfLoop(k raftdiag.Kind) bool {
-	return k == raftdiag.Ready || k == raftdiag.LogRow || k == raftdiag.Outgoing
+func IsTurnOfLoop(k model.Kind) bool {
+	return k == model.Ready || k == model.LogRow || k == model.Outgoing
 }

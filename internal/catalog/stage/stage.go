@@ -7,13 +7,13 @@
 // The statements are a stored format. A later version may add texts, keys and types, and never changes their meaning.
 package stage
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // A Stage is one step of Raft that a program can log, and the statement for it.
 type Stage struct {
 	Text  string
 	Level Level
-	Kind  raftdiag.Kind // of its events
+	Kind  model.Kind // of its events
 
 	// Keys are its fields in the order of the manual, without Node and Group, which every statement has.
 	// A message also has those of its [Type].
@@ -48,7 +48,7 @@ const (
 // A Type is a type of message, by its name in the Raft paper.
 type Type struct {
 	Name     string
-	Message  raftdiag.MessageType // of its events
+	Message  model.MessageType // of its events
 	Keys     []Key
 	Optional []Key // as of a [Stage]
 

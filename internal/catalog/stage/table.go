@@ -1,6 +1,6 @@
 package stage
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // All has the statements in the order of the manual.
 var All = []*Stage{
@@ -11,36 +11,36 @@ var All = []*Stage{
 // The statements that decide H1 to H5.
 var (
 	Starting = &Stage{
-		Text: "starting node", Level: Where, Kind: raftdiag.Booted, IsLoose: true,
+		Text: "starting node", Level: Where, Kind: model.Booted, IsLoose: true,
 		Keys:  []Key{Term, LastIndex, Voters, Learners},
 		Where: "once, after the stored state is loaded",
 		Adds:  "restarts, and the size of the quorum",
 	}
 	Sending = &Stage{
-		Text: "sending message", Level: Where, Kind: raftdiag.Sent,
+		Text: "sending message", Level: Where, Kind: model.Sent,
 		Keys: []Key{Peer, MessageType, Term}, Defining: []Key{MessageType},
 		Where: "just before the transport; for a reply, where the handler returns it",
 		Adds:  "H1 and H2: what each node sends",
 	}
 	Received = &Stage{
-		Text: "received message", Level: Where, Kind: raftdiag.Received,
+		Text: "received message", Level: Where, Kind: model.Received,
 		Keys: []Key{Peer, MessageType, Term}, Defining: []Key{MessageType},
 		Where: "first thing in the handler; for a reply, where the call returns",
 		Adds:  "H3: what arrives",
 	}
 	Proposing = &Stage{
-		Text: "proposing", Level: Where, Kind: raftdiag.Proposing,
+		Text: "proposing", Level: Where, Kind: model.Proposing,
 		Where: "where a client's write arrives",
 		Adds:  "H1, which otherwise looks like an idle cluster",
 	}
 	Progress = &Stage{
-		Text: "progress", Level: Where, Kind: raftdiag.ProgressRow,
+		Text: "progress", Level: Where, Kind: model.ProgressRow,
 		Keys: []Key{Peer, Match, Next}, Defining: []Key{Peer, Match},
 		Where: "on the leader, after each reply to an append",
 		Adds:  "the difference between H4 and H5",
 	}
 	Committed = &Stage{
-		Text: "committed", Level: Where, Kind: raftdiag.Committed,
+		Text: "committed", Level: Where, Kind: model.Committed,
 		Keys: []Key{Commit}, Defining: []Key{Commit},
 		Where: "on every node, where its commit index changes",
 		Adds:  "commits that no later message carries",
@@ -50,49 +50,49 @@ var (
 // The statements that narrow down the bug.
 var (
 	Proposed = &Stage{
-		Text: "proposed", Level: Why, Kind: raftdiag.Proposed,
+		Text: "proposed", Level: Why, Kind: model.Proposed,
 		Keys: []Key{Index, Term}, Defining: []Key{Index},
 		Where: "where the leader has appended the write",
 		Adds:  "the entry of each write",
 	}
 	ProposalDone = &Stage{
-		Text: "proposal done", Level: Why, Kind: raftdiag.Replied, IsLoose: true,
+		Text: "proposal done", Level: Why, Kind: model.Replied, IsLoose: true,
 		Keys:  []Key{Index},
 		Where: "where the client gets its result",
 		Adds:  "clients that still wait",
 	}
 	ProposalFailed = &Stage{
-		Text: "proposal failed", Level: Why, Kind: raftdiag.ProposalDropped,
+		Text: "proposal failed", Level: Why, Kind: model.ProposalDropped,
 		Keys:  []Key{Index, Error},
 		Where: "where the client gets an error, or its wait times out",
 		Adds:  "writes that are refused or time out",
 	}
 	Applied = &Stage{
-		Text: "applied", Level: Why, Kind: raftdiag.Applied, IsLoose: true,
+		Text: "applied", Level: Why, Kind: model.Applied, IsLoose: true,
 		Keys: []Key{Index}, Defining: []Key{Index}, Optional: []Key{EntryTerm, Hash},
 		Where: "after an entry, a batch or a snapshot is applied",
 		Adds:  "a state machine that stalls",
 	}
 	RoleChanged = &Stage{
-		Text: "role changed", Level: Why, Kind: raftdiag.RoleChanged, IsLoose: true,
+		Text: "role changed", Level: Why, Kind: model.RoleChanged, IsLoose: true,
 		Keys: []Key{Role, Term}, Defining: []Key{Role},
 		Where: "once the role and the term are both set",
 		Adds:  "elections, and leaders that step down",
 	}
 	SendFailed = &Stage{
-		Text: "send failed", Level: Why, Kind: raftdiag.SendFailed,
+		Text: "send failed", Level: Why, Kind: model.SendFailed,
 		Keys:  []Key{Peer, MessageType, Error},
 		Where: "where a call or a write to a peer fails",
 		Adds:  "the cause of H3, and peers that are down",
 	}
 	MembershipChanged = &Stage{
-		Text: "membership changed", Level: Why, Kind: raftdiag.ConfigChanged, IsLoose: true,
+		Text: "membership changed", Level: Why, Kind: model.ConfigChanged, IsLoose: true,
 		Keys: []Key{Voters, Learners}, Defining: []Key{Voters}, Optional: []Key{OutgoingVoters},
 		Where: "where a configuration takes effect",
 		Adds:  "the quorum after members join or leave",
 	}
 	Stopping = &Stage{
-		Text: "stopping node", Level: Why, Kind: raftdiag.Stopped,
+		Text: "stopping node", Level: Why, Kind: model.Stopped,
 		Where: "at a clean shutdown",
 		Adds:  "the difference between a shutdown and a crash",
 	}
@@ -100,17 +100,17 @@ var (
 
 // Types has the types of message in the order of the manual.
 var Types = []*Type{
-	{Name: "AppendEntries", Message: raftdiag.MsgApp, Keys: []Key{PrevLogIndex, PrevLogTerm, Entries, Commit}},
-	{Name: "AppendEntriesReply", Message: raftdiag.MsgAppResp, Keys: []Key{Success, Match}},
-	{Name: "RequestVote", Message: raftdiag.MsgVote, Keys: []Key{LastLogIndex, LastLogTerm}},
-	{Name: "RequestVoteReply", Message: raftdiag.MsgVoteResp, Keys: []Key{Granted}},
-	{Name: "PreVote", Message: raftdiag.MsgPreVote, Keys: []Key{LastLogIndex, LastLogTerm}},
-	{Name: "PreVoteReply", Message: raftdiag.MsgPreVoteResp, Keys: []Key{Granted}},
-	{Name: "InstallSnapshot", Message: raftdiag.MsgSnap, Keys: []Key{LastIncludedIndex, LastIncludedTerm}, Optional: []Key{Done}},
-	{Name: "InstallSnapshotReply", Message: raftdiag.MsgAppResp, OfSnapshot: true}, // as in etcd's raft, which has no type for it
-	{Name: "Heartbeat", Message: raftdiag.MsgHeartbeat},
-	{Name: "HeartbeatReply", Message: raftdiag.MsgHeartbeatResp},
-	{Name: "TimeoutNow", Message: raftdiag.MsgTimeoutNow},
+	{Name: "AppendEntries", Message: model.MsgApp, Keys: []Key{PrevLogIndex, PrevLogTerm, Entries, Commit}},
+	{Name: "AppendEntriesReply", Message: model.MsgAppResp, Keys: []Key{Success, Match}},
+	{Name: "RequestVote", Message: model.MsgVote, Keys: []Key{LastLogIndex, LastLogTerm}},
+	{Name: "RequestVoteReply", Message: model.MsgVoteResp, Keys: []Key{Granted}},
+	{Name: "PreVote", Message: model.MsgPreVote, Keys: []Key{LastLogIndex, LastLogTerm}},
+	{Name: "PreVoteReply", Message: model.MsgPreVoteResp, Keys: []Key{Granted}},
+	{Name: "InstallSnapshot", Message: model.MsgSnap, Keys: []Key{LastIncludedIndex, LastIncludedTerm}, Optional: []Key{Done}},
+	{Name: "InstallSnapshotReply", Message: model.MsgAppResp, OfSnapshot: true}, // as in etcd's raft, which has no type for it
+	{Name: "Heartbeat", Message: model.MsgHeartbeat},
+	{Name: "HeartbeatReply", Message: model.MsgHeartbeatResp},
+	{Name: "TimeoutNow", Message: model.MsgTimeoutNow},
 }
 
 // Additions has the optional additions in the order of the manual. Logs without them keep their meaning.

@@ -2,9 +2,9 @@
 
 package tested
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
-var versions = map[raftdiag.System][]string{
+var versions = map[model.System][]string{
 	"consul":         {"1.7.3"},
 	"dqlite":         {"1.11.1"},
 	"dragonboat":     {"3.3.8"},

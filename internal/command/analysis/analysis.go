@@ -10,12 +10,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -31,7 +31,7 @@ type Query struct {
 	Patience int      // rounds; 0 means the default
 	Complete bool
 	Allowed  []string // the values of --allow
-	Test     raftdiag.TestRun
+	Test     model.TestRun
 	Jobs     int // 0 means one for each processor
 	Formats  *parser.Described
 
@@ -47,7 +47,7 @@ type Query struct {
 	ShowsPayloads bool // in the report, its evidence, and the drawings of StuckWrites
 	KeepsRuns     bool // the lines of each test run are needed again, for a timeline, a diagram or a time range
 
-	GivenOutcome raftdiag.TestOutcome // by --test-outcome
+	GivenOutcome model.TestOutcome // by --test-outcome
 
 	TestOutput string        // the file that Test was read from; may be empty
 	Output     Output        // of the traced program; may be zero
@@ -83,7 +83,7 @@ func (q Query) options() library.Options {
 	if q.Redactor != nil {
 		o.Test.Package = "" // an import path identifies its owner
 		o.TapCall = q.Redactor.TapCall
-		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+		o.Tap = func(source string, order int, next func(*model.Event)) func(*model.Event) {
 			if record != nil {
 				next = record(source, order, next)
 			}
@@ -129,15 +129,15 @@ func Read(ctx context.Context, q Query) (*Logs, error) {
 }
 
 // JudgeFor is [library.Logs.Judge] with the options of q.
-func (r *Logs) JudgeFor(q Query) *raftdiag.Report { return r.Judge(r.WithRecordedTest(q).options()) }
+func (r *Logs) JudgeFor(q Query) *model.Report { return r.Judge(r.WithRecordedTest(q).options()) }
 
 // Diagnose reads the inputs and returns the report.
-func Diagnose(ctx context.Context, q Query) (*raftdiag.Report, error) {
-	return DiagnoseThen(ctx, q, func(*Logs, *raftdiag.Report) error { return nil })
+func Diagnose(ctx context.Context, q Query) (*model.Report, error) {
+	return DiagnoseThen(ctx, q, func(*Logs, *model.Report) error { return nil })
 }
 
 // DiagnoseThen is like Diagnose, but calls then while the inputs are still open.
-func DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raftdiag.Report) error) (*raftdiag.Report, error) {
+func DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *model.Report) error) (*model.Report, error) {
 	r, err := Read(ctx, q)
 	if err != nil {
 		return nil, err
@@ -147,7 +147,7 @@ func DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raftdiag.Repor
 }
 
 // DiagnoseThen returns the report on the logs, after it has passed both to then.
-func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *raftdiag.Report) error) (*raftdiag.Report, error) {
+func (r *Logs) DiagnoseThen(ctx context.Context, q Query, then func(*Logs, *model.Report) error) (*model.Report, error) {
 	defer interrupt.KillOnInterrupt(ctx)()
 
 	q = r.WithRecordedTest(q)
@@ -190,7 +190,7 @@ type Output struct {
 // WithRecordedTest returns q with the test that the logs record. That outranks a test that was inferred from an output.
 func (r *Logs) WithRecordedTest(q Query) Query {
 	if tests := r.Tests(); q.TestOutput != "" && len(tests) == 1 && tests[0].Name != q.Test.Name {
-		q.Test = raftdiag.TestRun{Outcome: q.GivenOutcome}
+		q.Test = model.TestRun{Outcome: q.GivenOutcome}
 	}
 	q.Test = r.Test(q.Test)
 	return q

@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
@@ -15,11 +14,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // WriteEvidence searches for a minimal set of input lines that reproduces the report's verdict, and writes it to dir. The lines
 // are masked unless q shows payloads, and redacted if it has a redactor.
-func (r *Logs) WriteEvidence(ctx context.Context, q Query, rep *raftdiag.Report, dir string, e evidence.Effort) (*evidence.Slice, error) {
+func (r *Logs) WriteEvidence(ctx context.Context, q Query, rep *model.Report, dir string, e evidence.Effort) (*evidence.Slice, error) {
 	// The directory was empty at the start, but the command of run may have written its logs there.
 	if err := (overwrite.Inputs{Logs: q.Inputs}).CheckDir(dir, dir); err != nil {
 		return nil, err
@@ -55,7 +55,7 @@ func DescribeEvidence(s *evidence.Slice, q Query, dir string) string {
 	if q.Complete {
 		command += " --complete"
 	}
-	if q.Test.Outcome != raftdiag.NoTest {
+	if q.Test.Outcome != model.NoTest {
 		command += " --test-outcome " + string(q.Test.Outcome)
 	}
 	for _, rule := range q.Allowed {
@@ -88,7 +88,7 @@ func DescribeEvidence(s *evidence.Slice, q Query, dir string) string {
 }
 
 // DependsOnOutput reports whether the diagnosis needs more of a test's output than its Raft logs. f may be nil.
-func DependsOnOutput(f *raftdiag.TestFailure) bool {
+func DependsOnOutput(f *model.TestFailure) bool {
 	kind, _ := testfail.Classify(f)
 	return kind != testfail.Unknown && kind != testfail.Hang || len(testfail.Deviations(f)) > 0
 }

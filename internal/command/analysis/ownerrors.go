@@ -11,13 +11,13 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -44,7 +44,7 @@ var (
 
 // ownOutput is the panics and errors that a program has printed.
 type ownOutput struct {
-	panics, errors []raftdiag.Quote
+	panics, errors []model.Quote
 	lines          int64
 }
 
@@ -58,7 +58,7 @@ func readOwnOutput(o Output) (out ownOutput) {
 
 	// A longer line ends the search, which only adds context.
 	for lines.Scan() {
-		q := raftdiag.Quote{Source: o.Name, Text: read()}
+		q := model.Quote{Source: o.Name, Text: read()}
 		q.Line = out.lines
 
 		switch {
@@ -78,13 +78,13 @@ func readOwnOutput(o Output) (out ownOutput) {
 }
 
 // A failureSpan is the time in which a run made no progress. from is NoStamp if it never made any.
-type failureSpan struct{ from, until raftdiag.Stamp }
+type failureSpan struct{ from, until model.Stamp }
 
 // spanOf returns the time from the last write to the failure. A member may have been waiting for longer.
-func spanOf(end *raftdiag.Ending) failureSpan {
+func spanOf(end *model.Ending) failureSpan {
 	s := failureSpan{phrase.DecodeStamp(end.LastWrite), phrase.DecodeStamp(&end.Time)}
 	for _, o := range end.Pending {
-		if s.from != raftdiag.NoStamp {
+		if s.from != model.NoStamp {
 			s.from = min(s.from, s.until-raftdiag.Stamp(o.Age*float64(time.Second)))
 		}
 	}
@@ -93,7 +93,7 @@ func spanOf(end *raftdiag.Ending) failureSpan {
 
 // listErrorsIn returns the errors that were printed within s. Earlier ones did not keep writes from committing, and later
 // ones come from the shutdown.
-func (out ownOutput) listErrorsIn(s failureSpan, formats *parser.Described) (within []raftdiag.Quote) {
+func (out ownOutput) listErrorsIn(s failureSpan, formats *parser.Described) (within []model.Quote) {
 	var texts []string
 	for _, q := range out.errors {
 		texts = append(texts, q.Text)
@@ -101,15 +101,15 @@ func (out ownOutput) listErrorsIn(s failureSpan, formats *parser.Described) (wit
 
 	for i, at := range parser.Times(texts, formats) {
 		q := out.errors[i]
-		isWithin := s.from == raftdiag.NoStamp || out.lines-q.Line < lastLines
+		isWithin := s.from == model.NoStamp || out.lines-q.Line < lastLines
 
 		// A time that is far from the run lacks its date or its zone. Zones differ by at least a quarter of an hour.
-		if at != raftdiag.NoStamp && time.Duration(at-s.until).Abs() < time.Hour/4 {
+		if at != model.NoStamp && time.Duration(at-s.until).Abs() < time.Hour/4 {
 			latest := at
-			if at%raftdiag.Stamp(time.Second) == 0 { // it has whole seconds
-				latest += raftdiag.Stamp(time.Second)
+			if at%model.Stamp(time.Second) == 0 { // it has whole seconds
+				latest += model.Stamp(time.Second)
 			}
-			isWithin = (s.from == raftdiag.NoStamp || latest > s.from) && at <= s.until
+			isWithin = (s.from == model.NoStamp || latest > s.from) && at <= s.until
 		}
 		if isWithin {
 			within = append(within, q)
@@ -120,12 +120,12 @@ func (out ownOutput) listErrorsIn(s failureSpan, formats *parser.Described) (wit
 
 // An errorKind is the errors that differ only in their numbers.
 type errorKind struct {
-	first raftdiag.Quote
+	first model.Quote
 	count int
 }
 
 // groupErrors returns the kinds of errors, the most frequent first.
-func groupErrors(errors []raftdiag.Quote) (kinds []*errorKind) {
+func groupErrors(errors []model.Quote) (kinds []*errorKind) {
 	byShape := map[string]*errorKind{}
 	for _, q := range errors {
 		shape := digitRuns.ReplaceAllString(q.Text, "")
@@ -151,27 +151,27 @@ func (k *errorKind) isSendError() bool {
 }
 
 // isStaged reports whether k is what each node that a stress run has stopped makes its peers print. run may be nil.
-func (k *errorKind) isStaged(run *raftdiag.StressRun) bool {
+func (k *errorKind) isStaged(run *model.StressRun) bool {
 	if run == nil {
 		return false
 	}
 
 	hasSilentNode := len(run.Stopped) > 0 || run.CutOff != ""
-	isCallTimeout := aboutSending.MatchString(k.first.Text) && errclass.Trouble(k.first.Text) == raftdiag.TimedOut
+	isCallTimeout := aboutSending.MatchString(k.first.Text) && errclass.Trouble(k.first.Text) == model.TimedOut
 	return errclass.Of(k.first.Text).InTransport == causes.ConnectionRefused || hasSilentNode && isCallTimeout
 }
 
 // quoteOwnErrors adds the panics and errors in the program's output to a report on its calls. They often state what the hooks
 // cannot see.
-func (q Query) quoteOwnErrors(r *raftdiag.Report) {
-	i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return r.Answer != nil && g.Group == r.Answer.Group })
-	if i < 0 || r.Groups[i].Replay == nil || r.Groups[i].Replay.Contract == "" || q.Test.Outcome == raftdiag.TestPassed {
+func (q Query) quoteOwnErrors(r *model.Report) {
+	i := slices.IndexFunc(r.Groups, func(g model.Group) bool { return r.Answer != nil && g.Group == r.Answer.Group })
+	if i < 0 || r.Groups[i].Replay == nil || r.Groups[i].Replay.Contract == "" || q.Test.Outcome == model.TestPassed {
 		return
 	}
 	g := &r.Groups[i]
 	end := g.Replay.Ending
 
-	var panics, errors []raftdiag.Quote
+	var panics, errors []model.Quote
 	for _, out := range q.readOwnOutputs(r) {
 		panics = append(panics, out.panics...)
 		if end != nil {
@@ -185,7 +185,7 @@ func (q Query) quoteOwnErrors(r *raftdiag.Report) {
 		hypotheses.Decide(r)
 	}
 
-	isShown := func(quote raftdiag.Quote) bool { return q.hasShown(r.Answer, quote) }
+	isShown := func(quote model.Quote) bool { return q.hasShown(r.Answer, quote) }
 	quotes := slices.DeleteFunc(panics, isShown)
 	quotes = quotes[:min(len(quotes), 1)]
 	for _, k := range kinds {
@@ -197,7 +197,7 @@ func (q Query) quoteOwnErrors(r *raftdiag.Report) {
 }
 
 // readOwnOutputs reads the output of the traced program: that of run or of the test, or else the inputs that are no traces.
-func (q Query) readOwnOutputs(r *raftdiag.Report) (outputs []ownOutput) {
+func (q Query) readOwnOutputs(r *model.Report) (outputs []ownOutput) {
 	if q.Output.Text != nil {
 		return []ownOutput{readOwnOutput(q.Output)}
 	}
@@ -219,14 +219,14 @@ func (q Query) readOwnOutputs(r *raftdiag.Report) (outputs []ownOutput) {
 }
 
 // hasShown reports whether the answer or the test's failure already has the message of a line.
-func (q Query) hasShown(a *raftdiag.Answer, line raftdiag.Quote) bool {
+func (q Query) hasShown(a *model.Answer, line model.Quote) bool {
 	message := line.Text
 	if rustPanic.MatchString(message) {
 		_, message, _ = strings.Cut(message, ": ")
 	}
 	message, _, _ = strings.Cut(message, ", raft_id") // the logger's context
 
-	isProof := slices.ContainsFunc(a.Proof, func(p raftdiag.Quote) bool { return p.Position() == line.Position() })
-	isInDeviation := slices.ContainsFunc(a.Deviations, func(d raftdiag.Deviation) bool { return strings.Contains(d.Summary, message) })
+	isProof := slices.ContainsFunc(a.Proof, func(p model.Quote) bool { return p.Position() == line.Position() })
+	isInDeviation := slices.ContainsFunc(a.Deviations, func(d model.Deviation) bool { return strings.Contains(d.Summary, message) })
 	return isProof || message != "" && (isInDeviation || q.Test.Failure != nil && strings.Contains(q.Test.Failure.Message, message))
 }

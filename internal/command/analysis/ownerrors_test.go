@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func outputOf(text string) ownOutput {
@@ -26,8 +26,8 @@ thread '<unnamed>' panicked at src/node.rs:40:9:
 bad key
 error: test failed, to rerun pass --lib
 `)
-	q := Query{Test: raftdiag.TestRun{Failure: &raftdiag.TestFailure{Message: "cluster.rs:9: timed out"}}}
-	panics := slices.DeleteFunc(out.panics, func(line raftdiag.Quote) bool { return q.hasShown(&raftdiag.Answer{}, line) })
+	q := Query{Test: model.TestRun{Failure: &model.TestFailure{Message: "cluster.rs:9: timed out"}}}
+	panics := slices.DeleteFunc(out.panics, func(line model.Quote) bool { return q.hasShown(&model.Answer{}, line) })
 
 	if len(out.errors) > 0 || len(panics) != 1 || panics[0].Line != 5 || !strings.HasSuffix(panics[0].Text, "node.rs:40:9: bad key") {
 		t.Errorf("errors %+v, panics %+v", out.errors, panics)
@@ -42,8 +42,8 @@ cannot open the cache
 cannot answer the client
 2025-05-06T10:00:09.100Z ERROR the listener is closed
 `)
-	at := func(second int) raftdiag.Stamp {
-		return raftdiag.Stamp(time.Date(2025, 5, 6, 10, 0, second, 0, time.UTC).UnixNano())
+	at := func(second int) model.Stamp {
+		return model.Stamp(time.Date(2025, 5, 6, 10, 0, second, 0, time.UTC).UnixNano())
 	}
 
 	for _, c := range []struct {
@@ -52,7 +52,7 @@ cannot answer the client
 		want []int64
 	}{
 		{"after a write", failureSpan{at(1), at(9)}, []int64{24, 25}},
-		{"without a write", failureSpan{raftdiag.NoStamp, at(9)}, []int64{1, 2, 24, 25}},
+		{"without a write", failureSpan{model.NoStamp, at(9)}, []int64{1, 2, 24, 25}},
 	} {
 		var got []int64
 		for _, q := range out.listErrorsIn(c.span, nil) {
@@ -90,7 +90,7 @@ func TestSendErrorExplainsLostMessages(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	r, err := Diagnose(t.Context(), Query{Inputs: []string{dir}, Test: raftdiag.TestRun{Outcome: raftdiag.TestFailed}})
+	r, err := Diagnose(t.Context(), Query{Inputs: []string{dir}, Test: model.TestRun{Outcome: model.TestFailed}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,16 +100,16 @@ func TestSendErrorExplainsLostMessages(t *testing.T) {
 }
 
 func TestRefusedConnectionsOfStressAreStaged(t *testing.T) {
-	kind := func(text string) *errorKind { return &errorKind{first: raftdiag.Quote{Text: text}} }
-	refused, run := kind("dial tcp: connection refused"), &raftdiag.StressRun{}
+	kind := func(text string) *errorKind { return &errorKind{first: model.Quote{Text: text}} }
+	refused, run := kind("dial tcp: connection refused"), &model.StressRun{}
 	if !refused.isStaged(run) || refused.isStaged(nil) || kind("cannot open the store").isStaged(run) {
 		t.Error("want only a refused connection under stress to count as staged")
 	}
 }
 
 func TestTimeoutIsStagedOnlyBesideSilentNode(t *testing.T) {
-	timeout := errorKind{first: raftdiag.Quote{Text: "failed to reach peer 1: i/o timeout"}}
-	if !timeout.isStaged(&raftdiag.StressRun{Stopped: []string{"node1.log"}}) || timeout.isStaged(&raftdiag.StressRun{}) {
+	timeout := errorKind{first: model.Quote{Text: "failed to reach peer 1: i/o timeout"}}
+	if !timeout.isStaged(&model.StressRun{Stopped: []string{"node1.log"}}) || timeout.isStaged(&model.StressRun{}) {
 		t.Error("a timeout is staged if and only if a node is stopped")
 	}
 }

@@ -5,13 +5,13 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/segment"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // QuoteSource adds the source lines of the module under test to the locations in a report.
-func (q Query) QuoteSource(r *raftdiag.Report) {
+func (q Query) QuoteSource(r *model.Report) {
 	if q.Redactor != nil {
 		return
 	}
@@ -30,7 +30,7 @@ func (q Query) QuoteSource(r *raftdiag.Report) {
 	}
 }
 
-func (q Query) quoteDeviations(all []raftdiag.Deviation) {
+func (q Query) quoteDeviations(all []model.Deviation) {
 	for i := range all {
 		d, traced := all[i], q.TracedAt(all[i].Proof...)
 		if len(d.Stacks)+len(d.Callers) > 0 {
@@ -46,7 +46,7 @@ func (q Query) quoteDeviations(all []raftdiag.Deviation) {
 }
 
 // quoteGo tries the module, and then a workspace around it, at which the paths of a trace start.
-func (q Query) quoteGo(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
+func (q Query) quoteGo(l *model.Location, traced time.Time) *model.Location {
 	quoted := q.Module.Quote(l, traced)
 	for dir := filepath.Dir(q.Module.Root); quoted == l && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, "go.work")); err == nil {
@@ -57,7 +57,7 @@ func (q Query) quoteGo(l *raftdiag.Location, traced time.Time) *raftdiag.Locatio
 }
 
 // quoteRust tries the module, and then each Cargo project around the working directory, since paths start at the workspace.
-func (q Query) quoteRust(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
+func (q Query) quoteRust(l *model.Location, traced time.Time) *model.Location {
 	quoted := q.Module.QuoteRust(l, traced)
 	for dir, _ := os.Getwd(); quoted == l && dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
 		if _, err := os.Stat(filepath.Join(dir, "Cargo.toml")); err == nil {
@@ -88,7 +88,7 @@ func (q Query) TracedAt(proof ...raftdiag.Quote) time.Time {
 }
 
 // ShortenPaths makes the paths of stack frames relative to the module.
-func (q Query) ShortenPaths(d *raftdiag.Deviation) {
+func (q Query) ShortenPaths(d *model.Deviation) {
 	for _, at := range d.Locations() {
 		at.File = q.Module.Relative(at.File)
 	}

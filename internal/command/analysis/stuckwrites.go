@@ -3,8 +3,8 @@ package analysis
 import (
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -14,25 +14,25 @@ import (
 // An answer is identified by its first line of proof, which stays the same when the reports on several runs are merged.
 type StuckWrites struct {
 	mu      sync.Mutex
-	byProof map[raftdiag.Position]*drawings
+	byProof map[model.Position]*drawings
 }
 
 // drawings are those of one answer. The fields are exported for the redactor.
 type drawings struct {
 	Write  *report.WritePath
-	Scenes []raftdiag.Scene
+	Scenes []model.Scene
 }
 
 // firstProof returns the position that identifies the answer of rep, which may be nil.
-func firstProof(rep *raftdiag.Report) (at raftdiag.Position, ok bool) {
-	if rep == nil || rep.Answer == nil || len(rep.Answer.Proof) == 0 || rep.Answer.State == raftdiag.Fine {
+func firstProof(rep *model.Report) (at model.Position, ok bool) {
+	if rep == nil || rep.Answer == nil || len(rep.Answer.Proof) == 0 || rep.Answer.State == model.Fine {
 		return at, false
 	}
 	return rep.Answer.Proof[0].Position(), true
 }
 
 // keepStuckWrite adds the drawings of rep to q.StuckWrites, if there are both.
-func (r *Logs) keepStuckWrite(q Query, rep *raftdiag.Report) {
+func (r *Logs) keepStuckWrite(q Query, rep *model.Report) {
 	kept := q.StuckWrites
 	at, ok := firstProof(rep)
 	if kept == nil || !ok {
@@ -47,13 +47,13 @@ func (r *Logs) keepStuckWrite(q Query, rep *raftdiag.Report) {
 	kept.mu.Lock()
 	defer kept.mu.Unlock()
 	if kept.byProof == nil {
-		kept.byProof = map[raftdiag.Position]*drawings{}
+		kept.byProof = map[model.Position]*drawings{}
 	}
 	kept.byProof[at] = d
 }
 
 // AddDrawings gives o what is kept for the answer of rep. rep must not be redacted; the drawings are, if q has a redactor.
-func (q Query) AddDrawings(o *report.Options, rep *raftdiag.Report) {
+func (q Query) AddDrawings(o *report.Options, rep *model.Report) {
 	kept := q.StuckWrites
 	at, ok := firstProof(rep)
 	if kept == nil || !ok {

@@ -12,9 +12,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -88,7 +88,7 @@ func withOptions(c systems.Collect, o Options) *systems.Collect {
 
 // Origin returns a sentence that names the user's packs from which the script for a system
 // has its commands, or "" if they are all built in.
-func Origin(system raftdiag.System, packs systems.Set) string {
+func Origin(system model.System, packs systems.Set) string {
 	_, withProbes := packs.Probes(system)
 	_, withCollect := packs.Collect(system)
 	var dirs []string
@@ -108,7 +108,7 @@ func Origin(system raftdiag.System, packs systems.Set) string {
 const onlyReads = " It is read-only."
 
 // Script writes the script for a system.
-func Script(system raftdiag.System, o Options) (string, error) {
+func Script(system model.System, o Options) (string, error) {
 	if !o.Packs.CanCollect(system) {
 		return "", ErrNoScript
 	}
@@ -310,7 +310,7 @@ func quoteGlob(pattern string) string {
 // Systems lists the names of the built-in systems that have a script.
 func Systems() []string {
 	var names []string
-	for _, s := range raftdiag.Systems() {
+	for _, s := range model.Systems() {
 		if systems.Set(nil).CanCollect(s.System) {
 			names = append(names, string(s.System))
 		}

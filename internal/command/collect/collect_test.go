@@ -11,10 +11,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/command/collect"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -33,7 +33,7 @@ func shells(t *testing.T) [][]string {
 	return out
 }
 
-func script(t *testing.T, system raftdiag.System, o collect.Options) string {
+func script(t *testing.T, system model.System, o collect.Options) string {
 	t.Helper()
 	s, err := collect.Script(system, o)
 	if err != nil {
@@ -50,7 +50,7 @@ func TestScriptsParse(t *testing.T) {
 	for _, name := range collect.Systems() {
 		for _, way := range collect.Ways() {
 			file := filepath.Join(dir, name+"-"+way+".sh")
-			text := script(t, raftdiag.System(name), collect.Options{Way: collect.Way(way), Nodes: []string{"a"}})
+			text := script(t, model.System(name), collect.Options{Way: collect.Way(way), Nodes: []string{"a"}})
 			if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
 				t.Fatal(err)
 			}
@@ -65,7 +65,7 @@ func TestScriptsParse(t *testing.T) {
 			t.Errorf("no script for %s", want)
 		}
 	}
-	for _, s := range raftdiag.Systems() { // a report offers the script if it includes one of the commands
+	for _, s := range model.Systems() { // a report offers the script if it includes one of the commands
 		probe := slices.ContainsFunc(remedies.Commands(s.System), func(c remedies.Command) bool { return c.Probe != "" })
 		if probe != slices.Contains(collect.Systems(), string(s.System)) {
 			t.Errorf("%s: a part of a script: %v, a script: %v", s.System, probe, !probe)
@@ -83,7 +83,7 @@ func TestScriptsParse(t *testing.T) {
 			t.Errorf("shellcheck: %v\n%.4000s", err, out)
 		}
 	}
-	if _, err := collect.Script(raftdiag.HashicorpRaft, collect.Options{}); !errors.Is(err, collect.ErrNoScript) {
+	if _, err := collect.Script(model.HashicorpRaft, collect.Options{}); !errors.Is(err, collect.ErrNoScript) {
 		t.Errorf("a library has a script: %v", err)
 	}
 }
@@ -157,7 +157,7 @@ func TestGather(t *testing.T) {
 				if way == "ssh" {
 					nodes = []string{"m1", "root@m2", "m3"}
 				}
-				text := script(t, raftdiag.Etcd, collect.Options{Way: collect.Way(way), Nodes: nodes})
+				text := script(t, model.Etcd, collect.Options{Way: collect.Way(way), Nodes: nodes})
 				text = strings.NewReplacer("\napart=5", "\napart=0", "\npatience=15", "\npatience=3", "within 60", "within 3").Replace(text)
 				dir := t.TempDir()
 				if err := os.WriteFile(filepath.Join(dir, "collect.sh"), []byte(text), 0o600); err != nil {
@@ -222,7 +222,7 @@ func TestGather(t *testing.T) {
 
 // A user's value is always a single shell word, whatever it contains.
 func TestWords(t *testing.T) {
-	s := script(t, raftdiag.RabbitMQ, collect.Options{Group: "a'; reboot; '", Nodes: []string{"$(reboot)"}})
+	s := script(t, model.RabbitMQ, collect.Options{Group: "a'; reboot; '", Nodes: []string{"$(reboot)"}})
 	for _, want := range []string{`group='a'\''; reboot; '\'''`, `echo '$(reboot)'`} {
 		if !strings.Contains(s, want) {
 			t.Errorf("no %s in\n%s", want, s)
@@ -254,14 +254,14 @@ esac`,
 	}
 	const k3s = "/var/lib/rancher/k3s/server/tls/etcd/"
 	for _, c := range []struct {
-		system raftdiag.System
+		system model.System
 		tls    collect.TLS
 		calls  []string
 	}{
-		{raftdiag.Etcd, collect.TLS{CACert: "/my certs/*.crt"}, []string{"|--cacert|/my certs/*.crt|http://127.0.0.1:2379/health", "etcdctl|--endpoints=http://127.0.0.1:2379|--cacert|/my certs/*.crt|endpoint"}},
-		{raftdiag.Kubeadm, collect.TLS{}, []string{"/peer.key|https://10.7.0.5:2380/members"}},
-		{raftdiag.K3s, collect.TLS{}, []string{"/client.key|https://127.0.0.1:2382/debug/vars", "|--cacert|" + k3s + "peer-ca.crt|--cert|" + k3s + "peer-server-client.crt"}},
-		{raftdiag.CockroachDB, collect.TLS{}, []string{"/_status/range/1\n", "/_status/range/2\n", "journalctl|-q|-u|*cockroach*"}},
+		{model.Etcd, collect.TLS{CACert: "/my certs/*.crt"}, []string{"|--cacert|/my certs/*.crt|http://127.0.0.1:2379/health", "etcdctl|--endpoints=http://127.0.0.1:2379|--cacert|/my certs/*.crt|endpoint"}},
+		{model.Kubeadm, collect.TLS{}, []string{"/peer.key|https://10.7.0.5:2380/members"}},
+		{model.K3s, collect.TLS{}, []string{"/client.key|https://127.0.0.1:2382/debug/vars", "|--cacert|" + k3s + "peer-ca.crt|--cert|" + k3s + "peer-server-client.crt"}},
+		{model.CockroachDB, collect.TLS{}, []string{"/_status/range/1\n", "/_status/range/2\n", "journalctl|-q|-u|*cockroach*"}},
 	} {
 		text := strings.Replace(script(t, c.system, collect.Options{Way: collect.Local, TLS: c.tls}), "\napart=5", "\napart=0", 1)
 		cmd := exec.Command(shell[0], append(slices.Clone(shell[1:]), "-c", text)...)
@@ -281,11 +281,11 @@ esac`,
 			}
 		}
 		out := string(said)
-		if c.system != raftdiag.CockroachDB && (!strings.Contains(out, "/metrics: HTTP status 415") || strings.Contains(out, "/health")) {
+		if c.system != model.CockroachDB && (!strings.Contains(out, "/metrics: HTTP status 415") || strings.Contains(out, "/health")) {
 			t.Errorf("%s: /metrics gave no answer, and /health did:\n%s", c.system, out)
 		}
 		// Only a distribution's peer certificates are known. Nothing shows the scheme of this etcd, so its peer port is left alone.
-		asksPeer := c.system == raftdiag.Kubeadm || c.system == raftdiag.K3s
+		asksPeer := c.system == model.Kubeadm || c.system == model.K3s
 		if strings.Contains(string(calls), "/members") != asksPeer || strings.Contains(out, "/members: curl: (60)") != asksPeer {
 			t.Errorf("%s: want a failed request for /members: %v\n%s%s", c.system, asksPeer, calls, out)
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // flagVariables are the variables of the script that each flag of the command sets.
@@ -15,7 +15,7 @@ var flagVariables = map[string][]string{
 }
 
 // ListUnusedFlags returns the command's flags that have no effect on the script for these options.
-func ListUnusedFlags(system raftdiag.System, o Options) (unused []string) {
+func ListUnusedFlags(system model.System, o Options) (unused []string) {
 	if o.Unit != "" {
 		o.Unit = "the-given-unit"
 	}

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer/inpod"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -44,7 +44,7 @@ func ReadPods(r io.Reader) ([]Pod, error) {
 
 // A Cluster is the pods of one installation of a system, as the options of its script.
 type Cluster struct {
-	System raftdiag.System
+	System model.System
 	Options
 	pods []inpod.Pod
 }
@@ -62,7 +62,7 @@ var installationLabels = []string{"app.kubernetes.io/instance", "app.kubernetes.
 
 // FindClusters groups pods into clusters of built-in systems, each with the options o. If named is set, it looks only for
 // that system; if o also has a selector, it assumes that all pods belong to that system.
-func FindClusters(pods []Pod, named raftdiag.System, o Options) []Cluster {
+func FindClusters(pods []Pod, named model.System, o Options) []Cluster {
 	var clusters []Cluster
 	for _, pod := range pods {
 		if pod.isOwnedBy("Job") {
@@ -111,9 +111,9 @@ func (p *Pod) isRunning() bool {
 
 // findSystem returns the system that the pod runs, with its selector and container.
 // Distributions of etcd have the same labels; the one whose certificates are mounted wins.
-func (p *Pod) findSystem(named raftdiag.System, o Options) (found Cluster, ok bool) {
+func (p *Pod) findSystem(named model.System, o Options) (found Cluster, ok bool) {
 	for _, name := range Systems() {
-		c := Cluster{System: raftdiag.System(name), Options: o}
+		c := Cluster{System: model.System(name), Options: o}
 		usual, _ := o.Packs.Collect(c.System)
 		if c.System != named && (named != "" || usual.OnlyByName) {
 			continue

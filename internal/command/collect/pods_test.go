@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/collect"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // formatPod returns the JSON of a pod that is given as NAMESPACE NAME LABELS CONTAINER [MOUNT [OWNER]].
@@ -22,7 +22,7 @@ func TestFindClusters(t *testing.T) {
 	for _, c := range []struct {
 		about    string
 		pods     []string
-		system   raftdiag.System
+		system   model.System
 		selector string
 		want     string
 	}{
@@ -35,7 +35,7 @@ func TestFindClusters(t *testing.T) {
 		{about: "all labels must fit", pods: []string{"x a app=consul,component=client consul", "x b app=consul,component=server consul"}, want: "consul x [b];"},
 		{about: "Redis is left alone", pods: []string{"x a " + name + "redis redis"}},
 		{about: "unless it is named", pods: []string{"x a " + name + "redis redis", "x b " + name + "etcd e"}, system: "redisraft", want: "redisraft x [a];"},
-		{about: "labels and a container of the user's", pods: []string{"x a app=mine main"}, system: raftdiag.Consul, selector: "app=mine", want: "consul x [a]main;"},
+		{about: "labels and a container of the user's", pods: []string{"x a app=mine main"}, system: model.Consul, selector: "app=mine", want: "consul x [a]main;"},
 	} {
 		var items []string
 		for _, line := range c.pods {

@@ -8,8 +8,8 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Rewriter changes the names and lines of a slice.
@@ -41,7 +41,7 @@ func (s *Slice) Learn(from string, w Rewriter) error {
 
 // Rewrite copies the slice from the directory from to the directory to, rewriting it with w. The result must reproduce the
 // verdict of want, a report that w has also rewritten; otherwise it is removed.
-func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *raftdiag.Report, o diagnose.Options) error {
+func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *model.Report, o diagnose.Options) error {
 	var written []string
 	undo := func(err error) error {
 		for _, name := range written {

@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -102,7 +102,7 @@ type cutter struct {
 }
 
 // Cut writes the smallest subset of the logs that it can find that reproduces the report's verdict.
-func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Search) (*Slice, error) {
+func Cut(ctx context.Context, logs *diagnose.Logs, rep *model.Report, s Search) (*Slice, error) {
 	tmp, err := abort.MkdirTemp("raftdiag-evidence-*")
 	if err != nil {
 		return nil, err
@@ -141,7 +141,7 @@ func Cut(ctx context.Context, logs *diagnose.Logs, rep *raftdiag.Report, s Searc
 }
 
 // find returns as few units as it can find that reproduce the verdict.
-func (c *cutter) find(rep *raftdiag.Report) ([]unit, error) {
+func (c *cutter) find(rep *model.Report) ([]unit, error) {
 	c.end, c.out.analyses, c.out.Minimal = time.Now().Add(c.Effort.Time), 0, false
 	units, err := c.start(rep)
 	if err != nil {
@@ -154,7 +154,7 @@ func (c *cutter) find(rep *raftdiag.Report) ([]unit, error) {
 
 // findMasked turns on the masking of all lines that are written. It returns units that still reproduce the verdict, which are usually
 // those found among the whole lines. That search comes first, since masking a line costs more than analysing it.
-func (c *cutter) findMasked(rep *raftdiag.Report, units []unit) ([]unit, error) {
+func (c *cutter) findMasked(rep *model.Report, units []unit) ([]unit, error) {
 	c.masker = parser.NewMasker(c.Options.Formats)
 	if err := c.write(units, c.tmp); err != nil {
 		return nil, err
@@ -178,7 +178,7 @@ var (
 )
 
 // assignPaths gives each source a path in the directory: its name or, for a non-local name, enough of it to be unique.
-func (c *cutter) assignPaths(rep *raftdiag.Report) {
+func (c *cutter) assignPaths(rep *model.Report) {
 	var away []string
 	for _, in := range rep.Inputs {
 		if !filepath.IsLocal(in.Source) {
@@ -195,7 +195,7 @@ func (c *cutter) assignPaths(rep *raftdiag.Report) {
 	}
 
 	taken := map[string]bool{}
-	onlyHints := !slices.ContainsFunc(rep.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 })
+	onlyHints := !slices.ContainsFunc(rep.Inputs, func(in model.Input) bool { return in.Events > 0 })
 	for _, in := range rep.Inputs {
 		c.out.Of += in.Lines
 		if in.Events == 0 && !onlyHints {

@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -23,14 +23,14 @@ type unit struct {
 
 // A class is a type of event.
 type class struct {
-	kind raftdiag.Kind
-	mt   raftdiag.MessageType
-	sign raftdiag.Sign
+	kind model.Kind
+	mt   model.MessageType
+	sign model.Sign
 }
 
-func classOf(e *raftdiag.Event) class {
+func classOf(e *model.Event) class {
 	c := class{kind: e.Kind}
-	if e.Has(raftdiag.HasType) {
+	if e.Has(model.HasType) {
 		c.mt = e.Type
 	}
 	if e.Symptom != nil {
@@ -42,23 +42,23 @@ func classOf(e *raftdiag.Event) class {
 // isContext reports whether events of the class belong in the initial slice: membership, names, roles, starts and stops.
 func (c class) isContext() bool {
 	switch c.sign {
-	case raftdiag.StartedUp, raftdiag.ShuttingDown, raftdiag.Died, raftdiag.NamesItself,
-		raftdiag.NamesPeer, raftdiag.RoleTaken, raftdiag.QuorumLost,
-		raftdiag.CampaignBegun, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved, raftdiag.MemberPromoted, raftdiag.SelfRemoved:
+	case model.StartedUp, model.ShuttingDown, model.Died, model.NamesItself,
+		model.NamesPeer, model.RoleTaken, model.QuorumLost,
+		model.CampaignBegun, model.Membership, model.MemberAdded, model.MemberRemoved, model.MemberPromoted, model.SelfRemoved:
 		return true
 	}
 
 	switch c.kind {
-	case raftdiag.Booted, raftdiag.Stopped, raftdiag.Panicked, raftdiag.RoleChanged, raftdiag.ConfigChanged, raftdiag.Misconfigured,
-		raftdiag.StorageFailed, raftdiag.ApplyFailed, raftdiag.ProposalDropped:
+	case model.Booted, model.Stopped, model.Panicked, model.RoleChanged, model.ConfigChanged, model.Misconfigured,
+		model.StorageFailed, model.ApplyFailed, model.ProposalDropped:
 		return true
 	}
 	return false
 }
 
 // isRow reports whether lines of the kind may be rows below a header line.
-func isRow(k raftdiag.Kind) bool {
-	return k == raftdiag.ProgressRow || k == raftdiag.Sent || k == raftdiag.EntryCommitted
+func isRow(k model.Kind) bool {
+	return k == model.ProgressRow || k == model.Sent || k == model.EntryCommitted
 }
 
 // maxEvents is how many events are considered individually. Beyond it, only cited lines and context events are.
@@ -68,7 +68,7 @@ const maxEvents = 2 << 20
 const maxBytes = 256 << 20
 
 // start chooses the initial slice: the cited lines with their context, or else all lines of the group, or else all lines.
-func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
+func (c *cutter) start(rep *model.Report) ([]unit, error) {
 	cited, pinned := c.cited(rep)
 	var all, frame []unit
 	seen := 0
@@ -81,9 +81,9 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 		}
 	}
 
-	open := func(source string, _ int) func(*raftdiag.Event) {
+	open := func(source string, _ int) func(*model.Event) {
 		src, ok := c.by[source]
-		return func(e *raftdiag.Event) {
+		return func(e *model.Event) {
 			isOtherGroup := e.Group != "" && e.Group != c.want.group && len(rep.Groups) > 1
 			if !ok || isOtherGroup {
 				return
@@ -155,7 +155,7 @@ func (c *cutter) start(rep *raftdiag.Report) ([]unit, error) {
 			}
 			followsGap := i == 0 || list[i-1].from < u.from-1
 			if isRow(u.class.kind) && u.from > 1 && followsGap {
-				all = append(all, unit{src: src, from: u.from - 1, to: u.from - 1, class: class{kind: raftdiag.NoKind},
+				all = append(all, unit{src: src, from: u.from - 1, to: u.from - 1, class: class{kind: model.NoKind},
 					pinned: pinned[position{src, u.from - 1}]})
 			}
 			u.pinned = pinned[position{src, u.from}]
@@ -192,7 +192,7 @@ type position struct {
 
 // cited returns the lines of the group that the report quotes. The pinned ones, which prove the first cause or were
 // requested by the caller, are in every slice.
-func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
+func (c *cutter) cited(rep *model.Report) (cited, pinned map[position]bool) {
 	cited, pinned = map[position]bool{}, map[position]bool{}
 	add := func(source string, line int64) {
 		if src, ok := c.by[source]; ok && line > 0 {
@@ -200,19 +200,19 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 		}
 	}
 
-	quotes := func(list []raftdiag.Quote) {
+	quotes := func(list []model.Quote) {
 		for _, q := range list {
 			add(q.Source, q.Line)
 		}
 	}
 
-	where := func(w *raftdiag.Where) {
+	where := func(w *model.Where) {
 		if w != nil {
 			add(w.Source, w.Line)
 		}
 	}
 
-	findings := func(list []raftdiag.Finding) {
+	findings := func(list []model.Finding) {
 		for _, f := range list {
 			quotes(f.Evidence)
 		}
@@ -229,10 +229,10 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 
 	if a := rep.Answer; a != nil {
 		for _, bug := range a.Bugs {
-			quotes([]raftdiag.Quote{bug.Shown})
+			quotes([]model.Quote{bug.Shown})
 		}
 		if a.UnknownError != nil {
-			quotes([]raftdiag.Quote{a.UnknownError.Last})
+			quotes([]model.Quote{a.UnknownError.Last})
 		}
 	}
 
@@ -290,7 +290,7 @@ func (c *cutter) cited(rep *raftdiag.Report) (cited, pinned map[position]bool) {
 }
 
 // everything returns all lines, in units large enough to keep their number small.
-func (c *cutter) everything(rep *raftdiag.Report, pinned map[position]bool) (units []unit) {
+func (c *cutter) everything(rep *model.Report, pinned map[position]bool) (units []unit) {
 	const most = 1 << 13
 	size := int32(max(1, c.out.Of/most))
 	for _, in := range rep.Inputs {

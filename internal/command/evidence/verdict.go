@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A verdict is the part of a report that a slice must reproduce; see [SameVerdict].
 type verdict struct {
-	run          raftdiag.RunVerdict
+	run          model.RunVerdict
 	group        string
 	worst, first string // the worst episode, and the first that cost a write
 	impossible   string // the violations
@@ -22,7 +22,7 @@ type verdict struct {
 
 // SameVerdict reports whether two reports agree on the run's verdict, and on the worst group's failure point, first cause
 // and that cause's nodes.
-func SameVerdict(a, b *raftdiag.Report) bool { return verdictOf(a) == verdictOf(b) }
+func SameVerdict(a, b *model.Report) bool { return verdictOf(a) == verdictOf(b) }
 
 // withoutGroupName is for redacted reports: ties between groups are broken by name, and pseudonyms sort differently.
 func (v verdict) withoutGroupName() verdict {
@@ -33,9 +33,9 @@ func (v verdict) withoutGroupName() verdict {
 }
 
 // judge returns a report with the final verdict. That needs the answer, unless the findings alone give a fault or worse.
-func judge(l *diagnose.Logs, o diagnose.Options) *raftdiag.Report {
+func judge(l *diagnose.Logs, o diagnose.Options) *model.Report {
 	r := l.Judge(o)
-	if r.Verdict != nil && !r.Verdict.Worse(raftdiag.Undecided) {
+	if r.Verdict != nil && !r.Verdict.Worse(model.Undecided) {
 		hypotheses.Decide(r)
 	}
 	return r
@@ -49,7 +49,7 @@ func (v verdict) withoutCredentials() verdict {
 	return v
 }
 
-func verdictOf(r *raftdiag.Report) verdict {
+func verdictOf(r *model.Report) verdict {
 	if r.Verdict == nil {
 		return verdict{}
 	}
@@ -64,16 +64,16 @@ func verdictOf(r *raftdiag.Report) verdict {
 	v.group = g.Group
 	v.worst = episodeVerdict(e)
 	for i := range g.Episodes {
-		if g.Episodes[i].Impact != raftdiag.NoImpact {
+		if g.Episodes[i].Impact != model.NoImpact {
 			v.first = episodeVerdict(&g.Episodes[i])
 			break
 		}
 	}
 
-	if v.run == raftdiag.Unsafe || e == nil {
+	if v.run == model.Unsafe || e == nil {
 		var names []string
 		for _, x := range g.Violations {
-			if x.Unsafe || v.run != raftdiag.Unsafe {
+			if x.Unsafe || v.run != model.Unsafe {
 				names = append(names, fmt.Sprint(x.Name, slices.Sorted(slices.Values(x.Nodes))))
 			}
 		}
@@ -85,7 +85,7 @@ func verdictOf(r *raftdiag.Report) verdict {
 
 // episodeVerdict summarises an episode as its failure point, first cause and that cause's nodes, or as its suspect if no
 // point is confirmed.
-func episodeVerdict(e *raftdiag.Episode) string {
+func episodeVerdict(e *model.Episode) string {
 	if e == nil {
 		return ""
 	}

@@ -4,30 +4,30 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A tally counts lines.
 type tally struct {
 	lines       int64
-	at          raftdiag.Position // of the first
-	first, last raftdiag.Stamp
+	at          model.Position // of the first
+	first, last model.Stamp
 }
 
-func (t *tally) add(e *raftdiag.Event) { t.join(tally{1, e.Pos, e.Time, e.Time}) }
+func (t *tally) add(e *model.Event) { t.join(tally{1, e.Pos, e.Time, e.Time}) }
 
 func (t *tally) join(u tally) {
 	t.lines, t.at, t.last = t.lines+u.lines, cmp.Or(t.at, u.at), max(t.last, u.last)
-	if t.first == raftdiag.NoStamp || u.first != raftdiag.NoStamp && u.first < t.first {
+	if t.first == model.NoStamp || u.first != model.NoStamp && u.first < t.first {
 		t.first = u.first
 	}
 }
 
 // A channelKey identifies the lines of a lane about one type of message, to or from one peer.
 type channelKey struct {
-	peer    raftdiag.NodeID // 0 if the lines name none
-	message raftdiag.MessageType
+	peer    model.NodeID // 0 if the lines name none
+	message model.MessageType
 	step    step
 }
 
@@ -35,35 +35,35 @@ type channelKey struct {
 type channel struct {
 	channelKey
 	tally
-	fields raftdiag.Field // that any line prints
+	fields model.Field // that any line prints
 	sample sample
 
 	unpaired  []content
 	pairs     int64
-	pairsTime raftdiag.Stamp       // the sum of the times between the lines of a pair
-	firstPair [2]raftdiag.Position // for the evidence
+	pairsTime model.Stamp       // the sum of the times between the lines of a pair
+	firstPair [2]model.Position // for the evidence
 }
 
 // A content is a line that awaits its repeat.
 type content struct {
 	values [5]uint64
 	line   int64
-	time   raftdiag.Stamp
+	time   model.Stamp
 }
 
 // maxUnpaired is the longest batch of messages to one peer whose repeat is noticed.
 const maxUnpaired = 8
 
-func (c *channel) add(e *raftdiag.Event) {
+func (c *channel) add(e *model.Event) {
 	set := stage.LoggedFields(e)
 	c.tally.add(e)
 	c.fields |= set
 
 	now := content{[5]uint64{0, 0, e.Entries, uint64(e.Commit), uint64(e.Last)}, e.Pos.Line, e.Time}
-	if set.Has(raftdiag.HasTerm) {
+	if set.Has(model.HasTerm) {
 		now.values[0] = uint64(e.Term)
 	}
-	if set.Has(raftdiag.HasIndex) {
+	if set.Has(model.HasIndex) {
 		now.values[1] = uint64(e.Index)
 	}
 
@@ -77,7 +77,7 @@ func (c *channel) add(e *raftdiag.Event) {
 	}
 
 	if c.pairs == 0 {
-		c.firstPair = [2]raftdiag.Position{{Source: e.Pos.Source, Line: c.unpaired[i].line}, e.Pos}
+		c.firstPair = [2]model.Position{{Source: e.Pos.Source, Line: c.unpaired[i].line}, e.Pos}
 	}
 	c.pairs++
 	c.pairsTime += now.time - c.unpaired[i].time

@@ -5,15 +5,15 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
 // A Collector counts the events of any number of sources. Its zero value is ready for use.
 type Collector struct {
 	// Selects, if set, chooses the events that are checked. It is called from several goroutines.
-	Selects func(*raftdiag.Event) bool
+	Selects func(*model.Event) bool
 
 	// Diagnoses has the events stored and judged too, as by analyze. Otherwise memory does not grow with the length of a log.
 	Diagnoses bool
@@ -24,7 +24,7 @@ type Collector struct {
 	mu      sync.Mutex
 	feeds   []*feed
 	mapping *parser.MappingOutcome // nil without a mapping
-	report  *raftdiag.Report       // may be nil
+	report  *model.Report          // may be nil
 }
 
 // A feed has the counts of one source. Only the goroutine that reads the source changes it.
@@ -46,13 +46,13 @@ type feed struct {
 }
 
 // tap returns the function that takes the events of a source, in the order of its lines.
-func (c *Collector) tap(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+func (c *Collector) tap(source string, order int, next func(*model.Event)) func(*model.Event) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 
 	f := &feed{source: source, order: order, byKey: map[laneKey]*lane{}, names: map[string]bool{}}
 	c.feeds = append(c.feeds, f)
-	return func(e *raftdiag.Event) {
+	return func(e *model.Event) {
 		if c.Selects != nil && !c.Selects(e) {
 			return
 		}
@@ -64,8 +64,8 @@ func (c *Collector) tap(source string, order int, next func(*raftdiag.Event)) fu
 	}
 }
 
-func (f *feed) add(e *raftdiag.Event) {
-	f.hasReadies = f.hasReadies || e.Kind == raftdiag.Ready
+func (f *feed) add(e *model.Event) {
+	f.hasReadies = f.hasReadies || e.Kind == model.Ready
 	if e.Trace.Tracer != nil {
 		f.tracer = e.Trace.Tracer.Name
 	}
@@ -76,14 +76,14 @@ func (f *feed) add(e *raftdiag.Event) {
 	}
 
 	f.lines.add(e)
-	f.showsLeader = f.showsLeader || e.Role == raftdiag.Leader || e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgAppResp
+	f.showsLeader = f.showsLeader || e.Role == model.Leader || e.Type == model.MsgApp || e.Type == model.MsgAppResp
 
 	// A library commits its bootstrap entries without a leader.
 	isCommit := e.Commit > 0 || slices.Contains([]*stage.Stage{stage.Committed, stage.Applied, stage.ProposalDone}, s)
 	f.showsCommit = f.showsCommit || isCommit && f.showsLeader
 
 	f.facts |= stage.FactsOf(e)
-	if e.Time != raftdiag.NoStamp {
+	if e.Time != model.NoStamp {
 		f.timed++
 	}
 	if e.Time.Time().Nanosecond() != 0 {
@@ -100,7 +100,7 @@ func (f *feed) add(e *raftdiag.Event) {
 	f.laneOf(e).add(e, s)
 }
 
-func (f *feed) laneOf(e *raftdiag.Event) *lane {
+func (f *feed) laneOf(e *model.Event) *lane {
 	l := f.byKey[laneKey{e.Writer, e.Group, e.Node}]
 	if l == nil {
 		l = newLane(laneKey{strings.Clone(e.Writer), strings.Clone(e.Group), e.Node}) // the names may be part of a large buffer
@@ -111,19 +111,19 @@ func (f *feed) laneOf(e *raftdiag.Event) *lane {
 }
 
 // statementOf returns the statement that logs the same fact as e, or nil.
-func statementOf(e *raftdiag.Event) *stage.Stage {
+func statementOf(e *model.Event) *stage.Stage {
 	switch {
-	case e.Kind == raftdiag.ProposalTimedOut, e.Kind == raftdiag.Replied && e.Has(raftdiag.HasText):
+	case e.Kind == model.ProposalTimedOut, e.Kind == model.Replied && e.Has(model.HasText):
 		return stage.ProposalFailed
-	case e.Kind == raftdiag.State && e.Has(raftdiag.HasRole):
+	case e.Kind == model.State && e.Has(model.HasRole):
 		return stage.RoleChanged
-	case e.Kind == raftdiag.EntryCommitted && !e.Has(raftdiag.InferredIndex):
+	case e.Kind == model.EntryCommitted && !e.Has(model.InferredIndex):
 		return stage.Committed
 	}
 	return statementOfKind(e.Kind)
 }
 
-func statementOfKind(k raftdiag.Kind) *stage.Stage {
+func statementOfKind(k model.Kind) *stage.Stage {
 	for _, s := range stage.All {
 		if s.Kind == k {
 			return s

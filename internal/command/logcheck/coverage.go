@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/snippet"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // hypotheses lists what it takes to decide each of H1 to H5, whatever the fault. With less, some faults are still located.
@@ -81,7 +81,7 @@ func (in *logs) typeIfOthersAreLogged(s step) *stage.Type {
 
 func (in *logs) hasStep(s step) bool { return in.hasMessage(s.appendType().Message, s) }
 
-func (in *logs) hasMessage(m raftdiag.MessageType, s step) bool {
+func (in *logs) hasMessage(m model.MessageType, s step) bool {
 	_, ok := in.fields[channelKey{message: m, step: s}]
 	return ok
 }
@@ -94,7 +94,7 @@ func (in *logs) shows(s *stage.Stage) bool {
 	case s == stage.Proposing:
 		return in.lines[stage.Proposed] > 0
 	case s == stage.Committed:
-		return in.fields[channelKey{message: raftdiag.MsgApp, step: requestSent}].Has(raftdiag.HasCommit)
+		return in.fields[channelKey{message: model.MsgApp, step: requestSent}].Has(model.HasCommit)
 	}
 	return false
 }
@@ -119,9 +119,9 @@ func (in *logs) findMissing() *Missing {
 	}
 
 	for s := range numSteps {
-		vote := raftdiag.MsgVoteResp
+		vote := model.MsgVoteResp
 		if s.isRequest() {
-			vote = raftdiag.MsgVote
+			vote = model.MsgVote
 		}
 		if (!in.hasMessage(vote, s) || in.areVotesGuessed) && isDue(s.statement(), typeOf(vote)) {
 			m := in.describeMissing(s.statement(), typeOf(vote), placeOf(s))

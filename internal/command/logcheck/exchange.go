@@ -3,8 +3,8 @@ package logcheck
 import (
 	"math/bits"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A step is one of the four lines that a request and its reply leave in the logs of two nodes.
@@ -18,12 +18,12 @@ const (
 	numSteps
 )
 
-func stepOf(e *raftdiag.Event) step {
+func stepOf(e *model.Event) step {
 	s := requestSent
 	if e.Type.IsResponse() {
 		s = replySent
 	}
-	if e.Kind == raftdiag.Received {
+	if e.Kind == model.Received {
 		s++
 	}
 	return s
@@ -51,9 +51,9 @@ func (s step) statement() *stage.Stage {
 // appendType returns AppendEntries, or its reply.
 func (s step) appendType() *stage.Type {
 	if s.isRequest() {
-		return typeOf(raftdiag.MsgApp)
+		return typeOf(model.MsgApp)
 	}
-	return typeOf(raftdiag.MsgAppResp)
+	return typeOf(model.MsgAppResp)
 }
 
 // describe returns `"sending message" for AppendEntries`.
@@ -68,7 +68,7 @@ func describe(s *stage.Stage, t *stage.Type) string {
 }
 
 // typeOf returns the documented type of a message for which IsNetwork is true.
-func typeOf(m raftdiag.MessageType) *stage.Type {
+func typeOf(m model.MessageType) *stage.Type {
 	for _, t := range stage.Types {
 		if t.Message == m {
 			return t
@@ -77,19 +77,19 @@ func typeOf(m raftdiag.MessageType) *stage.Type {
 	return nil
 }
 
-func isVote(m raftdiag.MessageType) bool {
-	return m == raftdiag.MsgVote || m == raftdiag.MsgVoteResp || m == raftdiag.MsgPreVote || m == raftdiag.MsgPreVoteResp
+func isVote(m model.MessageType) bool {
+	return m == model.MsgVote || m == model.MsgVoteResp || m == model.MsgPreVote || m == model.MsgPreVoteResp
 }
 
 // An exchange has the lines about the requests from one node to another, and about their replies.
 type exchange struct {
-	caller, callee raftdiag.NodeID
+	caller, callee model.NodeID
 	steps          [numSteps]tally
 	isPaired       [numSteps]bool // the lines of some type of message come in pairs
 }
 
 // writer returns the node that logs a step.
-func (x *exchange) writer(s step) raftdiag.NodeID {
+func (x *exchange) writer(s step) model.NodeID {
 	if s.isOfCaller() {
 		return x.caller
 	}
@@ -121,7 +121,7 @@ func (x *exchange) total() (sum tally) {
 // isConcurrent reports whether two exchanges may be the same messages. Terms repeat in a log of several runs, one after the other.
 func (x *exchange) isConcurrent(y *exchange) bool {
 	a, b := x.total(), y.total()
-	if a.first == raftdiag.NoStamp || b.first == raftdiag.NoStamp {
+	if a.first == model.NoStamp || b.first == model.NoStamp {
 		// The same messages have as many lines at each step, and an exchange has at most three of its four steps here.
 		return a.lines <= 4*b.lines && b.lines <= 4*a.lines
 	}

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A group has the lanes of one Raft group, once the node of each is known.
@@ -17,14 +17,14 @@ type group struct {
 	links []*exchange // appends, heartbeats and snapshots, in all terms
 	terms []term
 
-	writers map[raftdiag.NodeID]bool // nodes that log any statement
-	talkers map[raftdiag.NodeID]bool // nodes that log messages
-	peers   map[raftdiag.NodeID]bool // nodes that another's messages name
+	writers map[model.NodeID]bool // nodes that log any statement
+	talkers map[model.NodeID]bool // nodes that log messages
+	peers   map[model.NodeID]bool // nodes that another's messages name
 }
 
 // A term has the exchanges of one term. Those from a node to itself are left out.
 type term struct {
-	number         raftdiag.Term // 0 if the messages print none
+	number         model.Term // 0 if the messages print none
 	appends, votes []*exchange
 }
 
@@ -33,7 +33,7 @@ const maxExchanges = 128
 
 func newGroup(name string, lanes []*lane) *group {
 	g := &group{name: name, lanes: lanes,
-		writers: map[raftdiag.NodeID]bool{}, talkers: map[raftdiag.NodeID]bool{}, peers: map[raftdiag.NodeID]bool{}}
+		writers: map[model.NodeID]bool{}, talkers: map[model.NodeID]bool{}, peers: map[model.NodeID]bool{}}
 
 	links := exchanges{}
 	for _, l := range lanes {
@@ -58,12 +58,12 @@ func newGroup(name string, lanes []*lane) *group {
 
 // joinTerms returns the terms that every lane has counted completely.
 func joinTerms(lanes []*lane) (terms []term) {
-	fullFrom := raftdiag.Term(math.MaxUint64)
+	fullFrom := model.Term(math.MaxUint64)
 	for _, l := range lanes {
 		fullFrom = min(fullFrom, l.fullFrom)
 	}
 
-	appends, votes := map[raftdiag.Term]exchanges{}, map[raftdiag.Term]exchanges{}
+	appends, votes := map[model.Term]exchanges{}, map[model.Term]exchanges{}
 	for _, l := range lanes {
 		for key, t := range l.terms {
 			if key.term >= fullFrom || key.peer == l.node {
@@ -89,12 +89,12 @@ func joinTerms(lanes []*lane) (terms []term) {
 }
 
 // exchanges are keyed by their caller and callee.
-type exchanges map[[2]raftdiag.NodeID]*exchange
+type exchanges map[[2]model.NodeID]*exchange
 
-func (m exchanges) add(node, peer raftdiag.NodeID, s step, t tally) *exchange {
-	ends := [2]raftdiag.NodeID{peer, node}
+func (m exchanges) add(node, peer model.NodeID, s step, t tally) *exchange {
+	ends := [2]model.NodeID{peer, node}
 	if s.isOfCaller() {
-		ends = [2]raftdiag.NodeID{node, peer}
+		ends = [2]model.NodeID{node, peer}
 	}
 
 	if m[ends] == nil {
@@ -111,7 +111,7 @@ func (m exchanges) sorted() []*exchange {
 }
 
 // find returns the exchange from caller to callee, which has no lines if the list lacks it.
-func find(list []*exchange, caller, callee raftdiag.NodeID) *exchange {
+func find(list []*exchange, caller, callee model.NodeID) *exchange {
 	i, ok := slices.BinarySearchFunc(list, (*exchange)(nil), func(x, _ *exchange) int {
 		return cmp.Or(cmp.Compare(x.caller, caller), cmp.Compare(x.callee, callee))
 	})
@@ -122,7 +122,7 @@ func find(list []*exchange, caller, callee raftdiag.NodeID) *exchange {
 }
 
 // silentPeers returns the nodes that messages name, and that are not among those of logs.
-func (g *group) silentPeers(logs map[raftdiag.NodeID]bool) (silent []raftdiag.NodeID) {
+func (g *group) silentPeers(logs map[model.NodeID]bool) (silent []model.NodeID) {
 	for n := range g.peers {
 		if !logs[n] {
 			silent = append(silent, n)

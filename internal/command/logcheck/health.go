@@ -3,15 +3,15 @@ package logcheck
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Run is what raftdiag analyze answers for the same logs.
 type Run struct {
-	State    raftdiag.AnswerState `json:"state"`
-	IsUnsafe bool                 `json:"unsafe"`
-	Headline string               `json:"headline"`
+	State    model.AnswerState `json:"state"`
+	IsUnsafe bool              `json:"unsafe"`
+	Headline string            `json:"headline"`
 }
 
 func (in *logs) summariseRun() *Run {
@@ -28,7 +28,7 @@ func (r *Run) describeFault() string {
 		return ""
 	}
 
-	label := map[raftdiag.AnswerState]string{raftdiag.Down: "DOWN", raftdiag.Impaired: "IMPAIRED", raftdiag.Recovered: "RECOVERED"}[r.State]
+	label := map[model.AnswerState]string{model.Down: "DOWN", model.Impaired: "IMPAIRED", model.Recovered: "RECOVERED"}[r.State]
 	if r.IsUnsafe {
 		label = "UNSAFE"
 	}
@@ -41,25 +41,25 @@ func (r *Run) describeFault() string {
 // hasNeverWorked reports whether the cluster is down, and no line shows a commit.
 func (in *logs) hasNeverWorked() bool {
 	a := in.report.Answer
-	return a != nil && a.State == raftdiag.Down && !slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.showsCommit })
+	return a != nil && a.State == model.Down && !slices.ContainsFunc(in.feeds, func(f *feed) bool { return f.showsCommit })
 }
 
 // showsFailure reports whether the program is faulty whatever its logging. A wrong index can make a healthy cluster look stuck,
 // but it fails no client.
 func (in *logs) showsFailure() bool {
-	return in.hasNeverWorked() && in.shows(stage.Committed) || slices.ContainsFunc(in.report.Groups, func(g raftdiag.Group) bool {
+	return in.hasNeverWorked() && in.shows(stage.Committed) || slices.ContainsFunc(in.report.Groups, func(g model.Group) bool {
 		if g.Accounts == nil {
 			return false
 		}
 
 		w := g.Accounts.Writes
-		lacksResults := w.Stage == raftdiag.ToResult && w.Unanswered > 0
+		lacksResults := w.Stage == model.ToResult && w.Unanswered > 0
 		return w.Newest.IsOutage() && (w.Failed > 0 || lacksResults)
 	})
 }
 
 func (in *logs) hasFailedWrites() bool {
-	return slices.ContainsFunc(in.report.Groups, func(g raftdiag.Group) bool { return g.Accounts != nil && g.Accounts.Writes.Failed > 0 })
+	return slices.ContainsFunc(in.report.Groups, func(g model.Group) bool { return g.Accounts != nil && g.Accounts.Writes.Failed > 0 })
 }
 
 // reaches reports whether the run gets as far as a statement. If it does not, the program may well have that statement.

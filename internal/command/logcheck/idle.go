@@ -3,8 +3,8 @@ package logcheck
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // indexes compares the indexes that a lane logs with the last entry of its appends, prev_log_index + entries.
@@ -12,10 +12,10 @@ import (
 // Under load they differ by what is in flight, and by where an author puts each statement. Once a healthy cluster is idle
 // they are all the same, so they are compared at the end of each idle period.
 type indexes struct {
-	term     raftdiag.Term
+	term     model.Term
 	isLeader bool
-	end      raftdiag.Index // of the appends in this term
-	endAt    raftdiag.Position
+	end      model.Index // of the appends in this term
+	endAt    model.Position
 	rises    int // of end, by an append with entries
 
 	series []*series
@@ -29,22 +29,22 @@ type indexes struct {
 	hasSeenElection, startsMidTerm bool
 
 	// These let a follower's lines be compared with its leader's.
-	commit    raftdiag.Index // the highest that the requests of this term carry
-	delivered []delivery     // as a leader
-	heard     []commitRange  // as a follower
+	commit    model.Index   // the highest that the requests of this term carry
+	delivered []delivery    // as a leader
+	heard     []commitRange // as a follower
 }
 
 // A delivery says that a peer answered a request whose commit index was the end of the appends.
 type delivery struct {
-	peer   raftdiag.NodeID
-	term   raftdiag.Term
-	commit raftdiag.Index
+	peer   model.NodeID
+	term   model.Term
+	commit model.Index
 }
 
 // A commitRange has the first and the highest commit index that a follower received in one term.
 type commitRange struct {
-	term        raftdiag.Term
-	first, last raftdiag.Index
+	term        model.Term
+	first, last model.Index
 }
 
 // maxRemembered bounds the deliveries, the ranges and the led terms of a lane. The newest half is replaced once there are more.
@@ -61,15 +61,15 @@ func remember[T any](list []T, item T) []T {
 type seriesKey struct {
 	statement *stage.Stage
 	key       stage.Key
-	peer      raftdiag.NodeID // of a match index
+	peer      model.NodeID // of a match index
 	isLeader  bool
 }
 
 // A series follows an index that only rises within a term.
 type series struct {
 	seriesKey
-	value    raftdiag.Index
-	at       raftdiag.Position
+	value    model.Index
+	at       model.Position
 	rises    int
 	hasRisen bool // since it was last compared
 	wasEqual bool // to the end of the appends, when it was logged
@@ -77,14 +77,14 @@ type series struct {
 
 	// These count the idle periods in which it was 1 below the end of the appends, 1 above it, or anything else.
 	below, above, other int
-	uncommitted         int                  // the periods in which it was 1 below on a follower whose leader had not sent the commit index
-	ahead               int                  // how often it had an entry before the append that carries it
-	evidence            [2]raftdiag.Position // the first such line, and the append
+	uncommitted         int               // the periods in which it was 1 below on a follower whose leader had not sent the commit index
+	ahead               int               // how often it had an entry before the append that carries it
+	evidence            [2]model.Position // the first such line, and the append
 }
 
 // A roundCount counts the requests and the replies on one link, to tell when nothing is in flight.
 type roundCount struct {
-	peer              raftdiag.NodeID
+	peer              model.NodeID
 	requests, replies int64
 
 	busyUntil, repliesThen int64 // the requests and the replies at the last change of an index
@@ -103,20 +103,20 @@ const (
 // since a delay of so many heartbeats would cause an election.
 const calmRounds = 8
 
-func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
+func (x *indexes) addMessage(e *model.Event, s step, peer model.NodeID) {
 	set := stage.LoggedFields(e)
 	if s.isRequest() && e.Term < x.term { // of a deposed leader
 		return
 	}
 	if isNewLeader := s.isRequest() && (e.Term > x.term || s.isOfCaller() != x.isLeader); isNewLeader {
 		x.restart()
-		isFirstAppend := e.Type == raftdiag.MsgApp && e.Index == 0 && e.LogTerm == 0 && e.Commit == 0 // a log may count from 0
+		isFirstAppend := e.Type == model.MsgApp && e.Index == 0 && e.LogTerm == 0 && e.Commit == 0 // a log may count from 0
 		x.startsMidTerm = s.isOfCaller() && !x.hasSeenElection && !isFirstAppend
 		x.hasSeenElection = true // any later term starts within the log
 		x.term, x.isLeader = e.Term, s.isOfCaller()
 	}
 
-	if e.Type == raftdiag.MsgApp && set.Has(raftdiag.HasIndex|raftdiag.HasEntries) && e.LastIndex() > x.end {
+	if e.Type == model.MsgApp && set.Has(model.HasIndex|model.HasEntries) && e.LastIndex() > x.end {
 		x.compare()
 		if x.end > 0 && e.Entries > 0 {
 			x.rises++
@@ -130,7 +130,7 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 	}
 
 	if s.isRequest() {
-		if set.Has(raftdiag.HasCommit) {
+		if set.Has(model.HasCommit) {
 			x.observe(seriesKey{statement: s.statement(), key: stage.Commit}, e.Commit, e.Pos)
 			x.addCommit(e.Commit)
 		}
@@ -139,7 +139,7 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 		return
 	}
 
-	if e.Type == raftdiag.MsgAppResp && !e.Reject && set.Has(raftdiag.HasIndex) {
+	if e.Type == model.MsgAppResp && !e.Reject && set.Has(model.HasIndex) {
 		x.observe(seriesKey{statement: s.statement(), key: stage.Match, peer: peer}, e.Index, e.Pos)
 	}
 
@@ -151,7 +151,7 @@ func (x *indexes) addMessage(e *raftdiag.Event, s step, peer raftdiag.NodeID) {
 }
 
 // addCommit notes the commit index of a request.
-func (x *indexes) addCommit(commit raftdiag.Index) {
+func (x *indexes) addCommit(commit model.Index) {
 	if commit <= x.commit {
 		return
 	}
@@ -164,16 +164,16 @@ func (x *indexes) addCommit(commit raftdiag.Index) {
 	x.commit = commit
 }
 
-func (x *indexes) addFact(e *raftdiag.Event, s *stage.Stage) {
+func (x *indexes) addFact(e *model.Event, s *stage.Stage) {
 	switch set := stage.LoggedFields(e); {
 	case s == stage.Starting:
 		x.restart()
 		x.term = 0
-	case s == stage.Committed && set.Has(raftdiag.HasCommit):
+	case s == stage.Committed && set.Has(model.HasCommit):
 		x.observe(seriesKey{statement: s, key: stage.Commit}, e.Commit, e.Pos)
-	case s == stage.Progress && set.Has(raftdiag.HasMatch):
+	case s == stage.Progress && set.Has(model.HasMatch):
 		x.observe(seriesKey{statement: s, key: stage.Match, peer: e.Peer}, e.Match, e.Pos)
-	case (s == stage.Applied || s == stage.Proposed || s == stage.ProposalDone) && set.Has(raftdiag.HasIndex):
+	case (s == stage.Applied || s == stage.Proposed || s == stage.ProposalDone) && set.Has(model.HasIndex):
 		if s == stage.Proposed { // it precedes the append that would end the idle period
 			x.compare()
 		}
@@ -190,7 +190,7 @@ func (x *indexes) restart() {
 	}
 }
 
-func (x *indexes) observe(key seriesKey, value raftdiag.Index, at raftdiag.Position) {
+func (x *indexes) observe(key seriesKey, value model.Index, at model.Position) {
 	key.isLeader = x.isLeader
 	i := slices.IndexFunc(x.series, func(s *series) bool { return s.seriesKey == key })
 	if i < 0 {
@@ -208,7 +208,7 @@ func (x *indexes) observe(key seriesKey, value raftdiag.Index, at raftdiag.Posit
 	}
 }
 
-func (x *indexes) roundsOf(peer raftdiag.NodeID) *roundCount {
+func (x *indexes) roundsOf(peer model.NodeID) *roundCount {
 	i := slices.IndexFunc(x.rounds, func(r *roundCount) bool { return r.peer == peer })
 	if i < 0 {
 		i, x.rounds = len(x.rounds), append(x.rounds, &roundCount{peer: peer})
@@ -263,7 +263,7 @@ func (x *indexes) compare() {
 			continue
 		}
 		if !s.isCompared() {
-			s.evidence = [2]raftdiag.Position{s.at, x.endAt}
+			s.evidence = [2]model.Position{s.at, x.endAt}
 		}
 
 		// A follower that hears only heartbeats looks idle while its leader still waits for a quorum. It then learns of the
@@ -292,7 +292,7 @@ func (x *indexes) countAhead() {
 			continue
 		}
 		if !s.isCompared() {
-			s.evidence = [2]raftdiag.Position{s.at, x.endAt}
+			s.evidence = [2]model.Position{s.at, x.endAt}
 		}
 		s.ahead++
 	}

@@ -4,14 +4,14 @@ import (
 	"math"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A laneKey identifies a lane within its source. node is 0 if the lines do not name it.
 type laneKey struct {
 	writer, group string
-	node          raftdiag.NodeID
+	node          model.NodeID
 }
 
 // A lane has the counts of what one node logs for one group in one source.
@@ -19,7 +19,7 @@ type lane struct {
 	laneKey
 	statements map[*stage.Stage]int64
 
-	peers   map[raftdiag.NodeID]*link
+	peers   map[model.NodeID]*link
 	links   []*link // the same, in the order of their first lines
 	commits channel
 
@@ -30,33 +30,33 @@ type lane struct {
 
 	terms map[termKey]*tally
 	// fullFrom is the lowest term that terms had no room for.
-	fullFrom raftdiag.Term
-	ledTerms []raftdiag.Term // by "role changed"
+	fullFrom model.Term
+	ledTerms []model.Term // by "role changed"
 
 	// These count whole messages, which name both ends, that the writer did not send or receive as the text says.
 	reversed, foreign [numSteps]tally
 
-	voters   []raftdiag.NodeID // of the newest start that lists any
-	votersAt raftdiag.Position
+	voters   []model.NodeID // of the newest start that lists any
+	votersAt model.Position
 
 	indexes indexes
 }
 
 // A link has the lines of a lane about one peer.
 type link struct {
-	peer     raftdiag.NodeID
+	peer     model.NodeID
 	channels []*channel
 	progress tally // the rows in which the peer has matched an entry
 
-	match        raftdiag.Index // in the last of those rows
-	nextAtMatch  tally          // those in which the match index rises, and the next index equals it
+	match        model.Index // in the last of those rows
+	nextAtMatch  tally       // those in which the match index rises, and the next index equals it
 	hasOtherNext bool
 }
 
 // A termKey identifies the lines of a lane about one step with one peer in one term. The term is 0 if they print none.
 type termKey struct {
-	term   raftdiag.Term
-	peer   raftdiag.NodeID
+	term   model.Term
+	peer   model.NodeID
 	step   step
 	isVote bool
 }
@@ -65,11 +65,11 @@ type termKey struct {
 const maxTermKeys = 512
 
 func newLane(key laneKey) *lane {
-	return &lane{laneKey: key, statements: map[*stage.Stage]int64{}, peers: map[raftdiag.NodeID]*link{},
+	return &lane{laneKey: key, statements: map[*stage.Stage]int64{}, peers: map[model.NodeID]*link{},
 		terms: map[termKey]*tally{}, fullFrom: math.MaxUint64}
 }
 
-func (l *lane) add(e *raftdiag.Event, s *stage.Stage) {
+func (l *lane) add(e *model.Event, s *stage.Stage) {
 	l.statements[s]++
 	if s == stage.Progress && (e.Node == 0 || e.Peer != e.Node) {
 		l.hasProgressOfOthers = true
@@ -79,11 +79,11 @@ func (l *lane) add(e *raftdiag.Event, s *stage.Stage) {
 	case s.IsMessage():
 		l.addMessage(e)
 		return
-	case s == stage.RoleChanged && e.Role == raftdiag.Leader && e.Term > 0:
+	case s == stage.RoleChanged && e.Role == model.Leader && e.Term > 0:
 		l.ledTerms = remember(l.ledTerms, e.Term)
 	case s == stage.Committed:
 		l.commits.add(e)
-	case s == stage.Progress && e.Has(raftdiag.HasPeer) && e.Match > 0:
+	case s == stage.Progress && e.Has(model.HasPeer) && e.Match > 0:
 		l.linkTo(e.Peer).addProgress(e)
 	case s == stage.Starting && e.Config != nil && len(e.Config.Voters) > 0:
 		l.voters, l.votersAt = slices.Concat(e.Config.Voters, e.Config.Learners), e.Pos
@@ -91,8 +91,8 @@ func (l *lane) add(e *raftdiag.Event, s *stage.Stage) {
 	l.indexes.addFact(e, s)
 }
 
-func (l *lane) addMessage(e *raftdiag.Event) {
-	if !e.Has(raftdiag.HasType) || !e.Type.IsNetwork() {
+func (l *lane) addMessage(e *model.Event) {
+	if !e.Has(model.HasType) || !e.Type.IsNetwork() {
 		return
 	}
 
@@ -127,7 +127,7 @@ func (l *lane) addMessage(e *raftdiag.Event) {
 	}
 }
 
-func (l *lane) linkTo(peer raftdiag.NodeID) *link {
+func (l *lane) linkTo(peer model.NodeID) *link {
 	k := l.peers[peer]
 	if k == nil {
 		k = &link{peer: peer}
@@ -136,11 +136,11 @@ func (l *lane) linkTo(peer raftdiag.NodeID) *link {
 	return k
 }
 
-func (k *link) addProgress(e *raftdiag.Event) {
+func (k *link) addProgress(e *model.Event) {
 	k.progress.add(e)
 
 	switch {
-	case !e.Has(raftdiag.HasNext):
+	case !e.Has(model.HasNext):
 	case e.Next != e.Match:
 		k.hasOtherNext = true
 	case e.Match > k.match:
@@ -149,7 +149,7 @@ func (k *link) addProgress(e *raftdiag.Event) {
 	k.match = e.Match
 }
 
-func (k *link) add(e *raftdiag.Event, key channelKey) *channel {
+func (k *link) add(e *model.Event, key channelKey) *channel {
 	var own *channel
 	for _, c := range k.channels {
 		switch {
@@ -169,9 +169,9 @@ func (k *link) add(e *raftdiag.Event, key channelKey) *channel {
 }
 
 // addToTerm counts a message that shows who leads or campaigns in its term.
-func (l *lane) addToTerm(e *raftdiag.Event, key termKey) {
+func (l *lane) addToTerm(e *model.Event, key termKey) {
 	// A rejection has the term of the node that rejects, and some programs leave the term of a reply at 0.
-	isOfOtherTerm := e.Reject || e.Has(raftdiag.HasTerm) && e.Term == 0
+	isOfOtherTerm := e.Reject || e.Has(model.HasTerm) && e.Term == 0
 	if isOfOtherTerm || key.peer == 0 {
 		return
 	}

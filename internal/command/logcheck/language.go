@@ -3,7 +3,7 @@ package logcheck
 import (
 	"regexp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // loggers recognises a language by what its usual loggers put around a statement. The first match counts.
@@ -30,14 +30,14 @@ var loggers = []struct {
 
 // chooseLanguage returns the language that the format of the first statement or line shows, or else Go.
 func (in *logs) chooseLanguage() string {
-	var at raftdiag.Position
+	var at model.Position
 	switch {
 	case len(in.feeds) > 0:
 		at = in.feeds[0].lines.at
 	case len(in.bad) > 0:
 		at = in.bad[0].At
 	case len(in.read.Inputs) > 0:
-		at = raftdiag.Position{Source: in.read.Inputs[0].Source, Line: 1}
+		at = model.Position{Source: in.read.Inputs[0].Source, Line: 1}
 	default:
 		return languageOf("")
 	}

@@ -5,10 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -18,25 +18,25 @@ type logs struct {
 	feeds  []*feed // that have statements, in the order of the inputs
 	lanes  []*lane
 	groups []*group
-	names  raftdiag.NodeNames
+	names  model.NodeNames
 	bad    []parser.BadStatement // of all logs together
 
 	showsPayloads bool
 
 	mapping *parser.MappingOutcome // nil without one
-	report  *raftdiag.Report       // without an answer if the logs cannot be diagnosed
+	report  *model.Report          // without an answer if the logs cannot be diagnosed
 
 	lines           map[*stage.Stage]int64
-	fields          map[channelKey]raftdiag.Field // by type and step, without a peer
-	guessed         map[*stage.Stage]bool         // only lines in other words were found
+	fields          map[channelKey]model.Field // by type and step, without a peer
+	guessed         map[*stage.Stage]bool      // only lines in other words were found
 	areVotesGuessed bool
 	implied         map[string]int64 // as in Result
 }
 
 // join ends the collection. It attributes the lanes whose lines name no node.
 func (c *Collector) join(read *parser.Result) *logs {
-	in := &logs{read: read, names: raftdiag.NodeNames{}, lines: map[*stage.Stage]int64{}, fields: map[channelKey]raftdiag.Field{}}
-	in.mapping, in.report = c.mapping, cmp.Or(c.report, &raftdiag.Report{})
+	in := &logs{read: read, names: model.NodeNames{}, lines: map[*stage.Stage]int64{}, fields: map[channelKey]model.Field{}}
+	in.mapping, in.report = c.mapping, cmp.Or(c.report, &model.Report{})
 	in.showsPayloads = c.ShowsPayloads
 	slices.SortStableFunc(c.feeds, func(a, b *feed) int { return cmp.Compare(a.order, b.order) })
 
@@ -76,7 +76,7 @@ func (c *Collector) join(read *parser.Result) *logs {
 // listWithoutStatements returns the inputs without a statement, if a peer or a voter logs none. Otherwise they are of other programs.
 func (in *logs) listWithoutStatements() (sources []string) {
 	hasSilentMember := func(g *group) bool {
-		isSilent := func(n raftdiag.NodeID) bool { return !g.writers[n] }
+		isSilent := func(n model.NodeID) bool { return !g.writers[n] }
 		hasSilentVoter := func(l *lane) bool { return slices.ContainsFunc(l.voters, isSilent) }
 		return len(g.silentPeers(g.writers)) > 0 || slices.ContainsFunc(g.lanes, hasSilentVoter)
 	}
@@ -96,7 +96,7 @@ func (in *logs) addLane(l *lane) {
 	l.indexes.compare() // the log may end in an idle period
 	in.lanes = append(in.lanes, l)
 
-	if raftdiag.HashName(l.writer) == l.node {
+	if model.HashName(l.writer) == l.node {
 		in.names.Add(l.writer)
 	}
 	for s, n := range l.statements {
@@ -169,9 +169,9 @@ func findGuessed(list []parser.Statement) (guessed map[*stage.Stage]bool, votes 
 
 	isDocumented := map[fact]bool{}
 	for _, x := range list {
-		kind, _ := raftdiag.KindByName(x.Kind)
+		kind, _ := model.KindByName(x.Kind)
 		statements := []*stage.Stage{statementOfKind(kind)}
-		if x.Kind == "message" || kind == raftdiag.Sent || kind == raftdiag.Received { // the writer's ID may overrule the words
+		if x.Kind == "message" || kind == model.Sent || kind == model.Received { // the writer's ID may overrule the words
 			statements = []*stage.Stage{stage.Sending, stage.Received}
 		}
 		if x.IsDocumented {
@@ -189,7 +189,7 @@ func findGuessed(list []parser.Statement) (guessed map[*stage.Stage]bool, votes 
 
 	guessed = map[*stage.Stage]bool{}
 	for f, ok := range isDocumented {
-		switch m, _ := raftdiag.MessageTypeByName(f.message); {
+		switch m, _ := model.MessageTypeByName(f.message); {
 		case ok || f.statement == nil:
 		case isVote(m):
 			votes = true
@@ -210,7 +210,7 @@ func statementOfText(text string) *stage.Stage {
 }
 
 // name returns a node as its program spells it.
-func (in *logs) name(n raftdiag.NodeID) string { return cmp.Or(in.names[n.String()], n.String()) }
+func (in *logs) name(n model.NodeID) string { return cmp.Or(in.names[n.String()], n.String()) }
 
 // nodes names a set of nodes in a sentence.
 func (in *logs) nodes(ids ...raftdiag.NodeID) string { return phrase.SomeNodes(in.listNames(ids), "") }
@@ -218,7 +218,7 @@ func (in *logs) nodes(ids ...raftdiag.NodeID) string { return phrase.SomeNodes(i
 // subject is nodes for the beginning of a sentence.
 func (in *logs) subject(ids ...raftdiag.NodeID) string { return phrase.Subject(in.listNames(ids)) }
 
-func (in *logs) listNames(ids []raftdiag.NodeID) (names []string) {
+func (in *logs) listNames(ids []model.NodeID) (names []string) {
 	for _, n := range ids {
 		names = append(names, in.name(n))
 	}

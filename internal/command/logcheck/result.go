@@ -3,8 +3,8 @@ package logcheck
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Result is what raftdiag check found. Its texts quote logs, and are not sanitised.
@@ -26,7 +26,7 @@ type Result struct {
 	Hypotheses []Hypothesis `json:"hypotheses"`
 	Bugs       []BugClass   `json:"bugs"` // empty if the messages are guessed
 
-	Untested []raftdiag.UntestedInvariant `json:"untested_invariants,omitzero"` // by the audit
+	Untested []model.UntestedInvariant `json:"untested_invariants,omitzero"` // by the audit
 
 	Mistakes []Finding `json:"mistakes"`
 	Hints    []Finding `json:"hints"`

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // missingLog points to peers that log nothing.
@@ -38,7 +38,7 @@ var oneEnd = &rule{name: "one-end", isHint: true,
 
 func findOneEnd(in *logs, g *group) *Finding {
 	var isLogged [numSteps]bool
-	logs := map[raftdiag.NodeID][numSteps]bool{}
+	logs := map[model.NodeID][numSteps]bool{}
 	for _, l := range g.lanes {
 		steps := logs[l.node]
 		for _, c := range l.channels() {
@@ -50,7 +50,7 @@ func findOneEnd(in *logs, g *group) *Finding {
 	}
 
 	for s := range numSteps {
-		var nodes []raftdiag.NodeID
+		var nodes []model.NodeID
 		var other tally
 		for _, x := range g.links {
 			n, t := x.writer(s), x.steps[s.otherEnd()]

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // fewLines is how many lines make a pattern. One or two may come from a change of leader, when a line gets the term or the
@@ -72,7 +72,7 @@ func findReversedProgress(in *logs, g *group) *Finding {
 }
 
 // hasProgress reports whether a node logs a match index above 0 for a peer.
-func (g *group) hasProgress(node, peer raftdiag.NodeID) bool {
+func (g *group) hasProgress(node, peer model.NodeID) bool {
 	return slices.ContainsFunc(g.lanes, func(l *lane) bool {
 		return l.node == node && l.peers[peer] != nil && l.peers[peer].progress.lines > 0
 	})
@@ -111,7 +111,7 @@ func (l *lane) isAtWrongAddress(s step) bool {
 }
 
 // claimsToLead reports whether a node logs that it has become the leader of a term. That statement has no ends to swap.
-func (g *group) claimsToLead(n raftdiag.NodeID, t term) bool {
+func (g *group) claimsToLead(n model.NodeID, t term) bool {
 	return slices.ContainsFunc(g.lanes, func(l *lane) bool { return l.node == n && slices.Contains(l.ledTerms, t.number) })
 }
 
@@ -174,7 +174,7 @@ func findSharedFollower(in *logs, g *group, t term) *Finding {
 // findReversedVotes finds a type of vote whose receipts all mirror a send instead of matching one.
 func findReversedVotes(in *logs, g *group) *Finding {
 	for _, sent := range []step{requestSent, replySent} {
-		var evidence []raftdiag.Position
+		var evidence []model.Position
 		mirrored, matched := 0, 0
 		for _, t := range g.terms {
 			for _, x := range t.votes {
@@ -211,14 +211,14 @@ func findReversedVotes(in *logs, g *group) *Finding {
 }
 
 // hasWriter reports whether a source has statements of a node.
-func (in *logs) hasWriter(source string, n raftdiag.NodeID) bool {
+func (in *logs) hasWriter(source string, n model.NodeID) bool {
 	return slices.ContainsFunc(in.feeds, func(f *feed) bool {
 		return f.source == source && slices.ContainsFunc(f.lanes, func(l *lane) bool { return l.node == n })
 	})
 }
 
 // countLed counts the steps in which a node appears as the leader.
-func (t term) countLed(n raftdiag.NodeID) (steps int) {
+func (t term) countLed(n model.NodeID) (steps int) {
 	for _, x := range t.appends {
 		if x.caller == n {
 			steps += x.countSteps()

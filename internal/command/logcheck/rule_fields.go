@@ -9,9 +9,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // droppedFields finds a logger that prints the text of a statement without its fields, as Python's does with extra=.
@@ -95,7 +95,7 @@ func (in *logs) countBare(limit int64) map[*stage.Stage]tally {
 		_ = in.read.Raw(input.Source, func(line int64, raw []byte) bool { // the first reading has reported any error
 			if s := findBareText(raw); s != nil {
 				t := counts[s]
-				t.join(tally{lines: 1, at: raftdiag.Position{Source: input.Source, Line: line}})
+				t.join(tally{lines: 1, at: model.Position{Source: input.Source, Line: line}})
 				counts[s] = t
 			}
 			return line < limit
@@ -196,7 +196,7 @@ func findMissingKeys(in *logs) []Finding {
 			continue
 		}
 
-		var at raftdiag.Position
+		var at model.Position
 		for _, l := range in.lanes {
 			for _, c := range l.channels() {
 				if c.step == s && c.message == s.appendType().Message {
@@ -217,17 +217,17 @@ func findMissingKeys(in *logs) []Finding {
 func (in *logs) lackedKeys(s step) (keys []string) {
 	type use struct {
 		key   stage.Key
-		field raftdiag.Field
+		field model.Field
 	}
 
-	uses := []use{{stage.Peer, raftdiag.HasFrom}, {stage.Term, raftdiag.HasTerm}}
+	uses := []use{{stage.Peer, model.HasFrom}, {stage.Term, model.HasTerm}}
 	if s.isSend() {
-		uses[0].field = raftdiag.HasTo
+		uses[0].field = model.HasTo
 	}
 	if s.isRequest() {
-		uses = append(uses, use{stage.PrevLogIndex, raftdiag.HasIndex}, use{stage.Entries, raftdiag.HasEntries})
+		uses = append(uses, use{stage.PrevLogIndex, model.HasIndex}, use{stage.Entries, model.HasEntries})
 	} else {
-		uses = append(uses, use{stage.Success, raftdiag.HasReject})
+		uses = append(uses, use{stage.Success, model.HasReject})
 	}
 
 	fields, hasLines := in.fields[channelKey{message: s.appendType().Message, step: s}]

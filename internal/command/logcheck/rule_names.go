@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const spellingRemedy = "Log each node's ID in one spelling, in node, peer and voters."
@@ -41,7 +41,7 @@ func findTwoSpellings(in *logs) []Finding {
 }
 
 // findName returns the first statement that has a name as the value of a key for nodes. Its position is zero if there is none.
-func (in *logs) findName(name string) (at raftdiag.Position) {
+func (in *logs) findName(name string) (at model.Position) {
 	keys := fmt.Sprintf(`(?:%v|%v|%v|%v)`, stage.Node, stage.Peer, stage.Voters, stage.Learners)
 	value := regexp.MustCompile(`\b` + keys + `\\?"?[=:] ?\\?"?(?:\[(?:[^\]]*[ ,"'])?)?` + regexp.QuoteMeta(name) + `(?:[\s,"'\\\]}]|$)`)
 
@@ -49,7 +49,7 @@ func (in *logs) findName(name string) (at raftdiag.Position) {
 		_ = in.read.Raw(f.source, func(line int64, raw []byte) bool { // the first reading has reported any error
 			hasText := func(s *stage.Stage) bool { return bytes.Contains(raw, []byte(s.Text)) }
 			if slices.ContainsFunc(stage.All, hasText) && value.Match(raw) {
-				at = raftdiag.Position{Source: f.source, Line: line}
+				at = model.Position{Source: f.source, Line: line}
 			}
 			return at.IsZero()
 		})
@@ -63,7 +63,7 @@ func (in *logs) findName(name string) (at raftdiag.Position) {
 // findSplitExchange finds two exchanges of one term that have different steps of the same messages.
 func findSplitExchange(in *logs, g *group) *Finding {
 	// Each name of a node that has two lacks either the node's own lines or those of its peers.
-	isHalfKnown := func(n raftdiag.NodeID) bool { return !g.talkers[n] || !g.peers[n] }
+	isHalfKnown := func(n model.NodeID) bool { return !g.talkers[n] || !g.peers[n] }
 
 	for _, t := range g.terms {
 		for i, x := range t.appends {
@@ -104,7 +104,7 @@ func findUnknownProgress(in *logs, g *group) *Finding {
 		// A member that was removed may keep its row. But then each peer that replies has one too.
 		lacksRow := slices.IndexFunc(l.links, func(k *link) bool {
 			replies := func(c *channel) bool {
-				return c.message == raftdiag.MsgAppResp && c.step == replyReceived && c.lines >= fewLines
+				return c.message == model.MsgAppResp && c.step == replyReceived && c.lines >= fewLines
 			}
 			return k.peer != 0 && k.peer != l.node && k.progress.lines == 0 && slices.ContainsFunc(k.channels, replies)
 		})
@@ -127,7 +127,7 @@ func findUnknownProgress(in *logs, g *group) *Finding {
 
 // findUnknownVoters finds a list of voters that has none of the nodes that its writer exchanges messages with.
 func findUnknownVoters(in *logs, g *group) *Finding {
-	isKnown := func(n raftdiag.NodeID) bool { return g.writers[n] || g.peers[n] }
+	isKnown := func(n model.NodeID) bool { return g.writers[n] || g.peers[n] }
 	for _, l := range g.lanes {
 		if len(l.voters) > 0 && len(g.peers) > 0 && !slices.ContainsFunc(l.voters, isKnown) {
 			return &Finding{
@@ -145,7 +145,7 @@ func findUnknownVoters(in *logs, g *group) *Finding {
 var votersWithoutSelf = &rule{name: "voters-without-self", after: []*rule{twoSpellings}, find: inFirstGroup(findVotersWithoutSelf)}
 
 func findVotersWithoutSelf(in *logs, g *group) *Finding {
-	omitting := map[raftdiag.NodeID]*lane{}
+	omitting := map[model.NodeID]*lane{}
 	for _, l := range g.lanes {
 		if slices.Contains(l.voters, l.node) || in.guessed[stage.Starting] {
 			continue

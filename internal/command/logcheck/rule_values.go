@@ -6,9 +6,9 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // endsDisagree finds a key that has another value at the receiver than at the sender:
@@ -23,15 +23,15 @@ const sampledLanes, sampledLines = 64, 512
 
 // comparedFields has the fields of a message, each with its keys in the types that have it.
 var comparedFields = [...]struct {
-	bit  raftdiag.Field
+	bit  model.Field
 	keys []stage.Key
 }{
-	{raftdiag.HasTerm, []stage.Key{stage.Term}},
-	{raftdiag.HasEntries, []stage.Key{stage.Entries}},
-	{raftdiag.HasReject, []stage.Key{stage.Success, stage.Granted}},
-	{raftdiag.HasLogTerm, []stage.Key{stage.PrevLogTerm, stage.LastLogTerm, stage.LastIncludedTerm}},
-	{raftdiag.HasCommit, []stage.Key{stage.Commit}},
-	{raftdiag.HasIndex, []stage.Key{stage.PrevLogIndex, stage.Match, stage.LastLogIndex}},
+	{model.HasTerm, []stage.Key{stage.Term}},
+	{model.HasEntries, []stage.Key{stage.Entries}},
+	{model.HasReject, []stage.Key{stage.Success, stage.Granted}},
+	{model.HasLogTerm, []stage.Key{stage.PrevLogTerm, stage.LastLogTerm, stage.LastIncludedTerm}},
+	{model.HasCommit, []stage.Key{stage.Commit}},
+	{model.HasIndex, []stage.Key{stage.PrevLogIndex, stage.Match, stage.LastLogIndex}},
 }
 
 // A sample has the first lines of a channel, by their values.
@@ -44,11 +44,11 @@ type sample struct {
 // A variant counts lines with equal values.
 type variant struct {
 	tally
-	set    raftdiag.Field
+	set    model.Field
 	values [len(comparedFields)]uint64
 }
 
-func (s *sample) add(e *raftdiag.Event) {
+func (s *sample) add(e *model.Event) {
 	if s.lines == sampledLines {
 		return
 	}
@@ -69,7 +69,7 @@ func (s *sample) add(e *raftdiag.Event) {
 }
 
 // differences returns the fields that both variants log, with different values.
-func (v *variant) differences(other *variant) (set raftdiag.Field) {
+func (v *variant) differences(other *variant) (set model.Field) {
 	for i, f := range comparedFields {
 		if v.values[i] != other.values[i] {
 			set |= f.bit
@@ -87,7 +87,7 @@ func (s *sample) isOfSameMessages(other *sample) bool {
 		return false
 	}
 
-	if s.first == raftdiag.NoStamp || other.first == raftdiag.NoStamp {
+	if s.first == model.NoStamp || other.first == model.NoStamp {
 		return s.lines == other.lines && s.lines < sampledLines
 	}
 
@@ -98,7 +98,7 @@ func (s *sample) isOfSameMessages(other *sample) bool {
 
 func findDisagreement(in *logs, g *group) *Finding {
 	type end struct {
-		node raftdiag.NodeID
+		node model.NodeID
 		channelKey
 	}
 
@@ -171,10 +171,10 @@ func (s *sample) listCovered(sent *sample) []variant {
 }
 
 // timeTo returns how far a time is outside the period of the lines.
-func (t tally) timeTo(at raftdiag.Stamp) raftdiag.Stamp { return max(t.first-at, at-t.last, 0) }
+func (t tally) timeTo(at model.Stamp) model.Stamp { return max(t.first-at, at-t.last, 0) }
 
 // nameFields lists the keys of some fields in a type of message.
-func nameFields(t *stage.Type, set raftdiag.Field) string {
+func nameFields(t *stage.Type, set model.Field) string {
 	var names []string
 	for _, f := range comparedFields {
 		if set.Has(f.bit) {

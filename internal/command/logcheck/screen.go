@@ -11,10 +11,10 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -221,7 +221,7 @@ func (r *Result) writeHeadline(p *page) {
 		note("Guessed from other words, not read as documented statements: " + strings.Join(r.Guessed, ", ") + ".")
 	}
 
-	mayHideFault := r.Missing != nil && r.Lines > 0 && (r.Run == nil || r.Run.State != raftdiag.Fine)
+	mayHideFault := r.Missing != nil && r.Lines > 0 && (r.Run == nil || r.Run.State != model.Fine)
 	if fault := r.Run.describeFault(); fault != "" {
 		note(fault)
 	} else if mayHideFault || slices.ContainsFunc(slices.Concat(r.Mistakes, r.Hints), mayBeOfProgram) {

@@ -4,9 +4,9 @@ import (
 	"context"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/command/logcheck"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -18,7 +18,7 @@ func (s *Server) check(ctx context.Context, in Selection) (string, error) {
 	}
 	defer r.Close()
 
-	events := logcheck.Collector{Diagnoses: true, Selects: func(e *raftdiag.Event) bool {
+	events := logcheck.Collector{Diagnoses: true, Selects: func(e *model.Event) bool {
 		return !r.isOutside(e.Time, e.Time) && (r.group == "" || e.Group == r.group)
 	}}
 	logs, err := events.Read(ctx, nil, diagnose.Options{Held: r.held, Formats: r.formats})

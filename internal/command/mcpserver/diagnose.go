@@ -6,12 +6,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -72,7 +72,7 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 }
 
 // Describe returns the beginning of the reply of diagnose: the answer's fields and the first screen.
-func Describe(r *raftdiag.Report) (string, error) {
+func Describe(r *model.Report) (string, error) {
 	var b strings.Builder
 	if r.Answer != nil {
 		b.WriteString(report.Safe(describeFields(r.Answer, r.System)) + "\n\n")
@@ -109,15 +109,15 @@ func (l *fieldList) add(key string, values ...string) {
 }
 
 // addCause adds a name from the catalogue. If the screen lists possible causes, only the observation is proven, and no cause.
-func (l *fieldList) addCause(name string, certainty raftdiag.Certainty, isObservation bool) {
+func (l *fieldList) addCause(name string, certainty model.Certainty, isObservation bool) {
 	if isObservation {
-		certainty = raftdiag.Possible
+		certainty = model.Possible
 	}
 	l.add("cause", name)
 	l.add("certainty", string(certainty))
 }
 
-func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
+func describeFields(a *model.Answer, system model.System) string {
 	fields := fieldList{"state=" + string(a.State), "scope=" + string(a.Scope)}
 	fields.add("nodes", a.Nodes...)
 	if a.Cause != nil {
@@ -140,7 +140,7 @@ func describeFields(a *raftdiag.Answer, system raftdiag.System) string {
 }
 
 // listInputs returns a row for each log with Raft lines, and one that counts the others.
-func listInputs(r *reading, shown *raftdiag.Report) (rows []string) {
+func listInputs(r *reading, shown *model.Report) (rows []string) {
 	for _, in := range shown.Inputs {
 		if in.Events == 0 {
 			continue

@@ -6,22 +6,22 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // An incidentRow is one incident of the reply of diagnose.
 type incidentRow struct {
-	start, end raftdiag.Stamp
+	start, end model.Stamp
 	isOngoing  bool
 	group      string
 	text       string
 }
 
 // listViolations returns a row for each impossible state.
-func listViolations(shown *raftdiag.Report) (rows []string) {
+func listViolations(shown *model.Report) (rows []string) {
 	for _, g := range shown.Groups {
 		for _, v := range g.Violations {
 			row := fmt.Sprintf("impossible state %s(%s)", v.Name, strings.Join(v.Nodes, ","))
@@ -35,7 +35,7 @@ func listViolations(shown *raftdiag.Report) (rows []string) {
 }
 
 // listIncidents returns a row for each incident, in the order of time.
-func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
+func listIncidents(r *reading, shown *model.Report) (rows []string) {
 	answers := hypotheses.AnswersOf(shown)
 
 	var incidents []incidentRow
@@ -70,7 +70,7 @@ func listIncidents(r *reading, shown *raftdiag.Report) (rows []string) {
 	return rows
 }
 
-func describeIncident(answers hypotheses.Answers, g *raftdiag.Group, x *raftdiag.Incident) string {
+func describeIncident(answers hypotheses.Answers, g *model.Group, x *model.Incident) string {
 	fields := fieldList{"state=" + string(x.State)}
 	if x.FailurePoint != nil {
 		fields.add("failure_point", *x.FailurePoint)
@@ -85,7 +85,7 @@ func describeIncident(answers hypotheses.Answers, g *raftdiag.Group, x *raftdiag
 	return answer.WithoutPoints(x.Headline) + " [" + strings.Join(fields, " ") + "]"
 }
 
-func describeEpisode(e *raftdiag.Episode) string {
+func describeEpisode(e *model.Episode) string {
 	text := cmp.Or(e.Headline, e.Summary)
 	if len(e.Causes) > 0 && !e.Causes[0].Suggested {
 		text += fmt.Sprintf(" [%s]", strings.TrimSpace(e.Causes[0].Name+" "+strings.Join(e.Causes[0].Nodes, ",")))

@@ -11,7 +11,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -147,7 +147,7 @@ func (s *Server) findSources(r *reading, name string) (sources []string) {
 
 // selectLines returns a function that reports whether a line is in the window and may be about the group.
 func (r *reading) selectLines(ctx context.Context) func(source string, number int64) bool {
-	if r.since == raftdiag.NoStamp && r.until == raftdiag.NoStamp && r.group == "" {
+	if r.since == model.NoStamp && r.until == model.NoStamp && r.group == "" {
 		return func(string, int64) bool { return true }
 	}
 

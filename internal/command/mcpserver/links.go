@@ -9,25 +9,25 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 type link struct {
-	from, to raftdiag.NodeID
-	message  raftdiag.MessageType
+	from, to model.NodeID
+	message  model.MessageType
 }
 
 // traffic counts the messages of one type on one link.
 type traffic struct {
 	sent, received, lost, dropped int
-	lastReceived                  raftdiag.Stamp
+	lastReceived                  model.Stamp
 	low, high                     []time.Duration // bounds of the delays
 }
 
-func (t *traffic) add(p raftdiag.Passage) {
+func (t *traffic) add(p model.Passage) {
 	if p.Sent != nil {
 		t.sent++
 	}
@@ -37,9 +37,9 @@ func (t *traffic) add(p raftdiag.Passage) {
 	}
 
 	switch p.Fate {
-	case raftdiag.LostOnWay:
+	case model.LostOnWay:
 		t.lost++
-	case raftdiag.NotSent:
+	case model.NotSent:
 		t.dropped++
 	}
 
@@ -89,7 +89,7 @@ func (s *Server) links(ctx context.Context, in Selection) (string, error) {
 	return s.hide(text + fitRows(complaints, tableBudget-len(text), hint)), nil
 }
 
-func listTraffic(r *reading, g *raftdiag.Group) (rows []string) {
+func listTraffic(r *reading, g *model.Group) (rows []string) {
 	links := map[link]*traffic{}
 	for _, life := range r.Timelines.Build(g.Group) {
 		for p := range life.Passages(timeline.Filter{Since: r.since, Until: r.until}) {
@@ -113,11 +113,11 @@ func listTraffic(r *reading, g *raftdiag.Group) (rows []string) {
 	return rows
 }
 
-func nameID(names map[string]string, id raftdiag.NodeID) string {
+func nameID(names map[string]string, id model.NodeID) string {
 	return cmp.Or(names[id.String()], id.String())
 }
 
-func listLinkErrors(r *reading, g *raftdiag.Group) (rows []string) {
+func listLinkErrors(r *reading, g *model.Group) (rows []string) {
 	r.Lanes(r.report, r.recorder)
 	for _, lane := range g.Lanes {
 		for _, c := range lane.Troubles {

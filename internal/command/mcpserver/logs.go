@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/base/text/moment"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -31,9 +31,9 @@ type reading struct {
 	*diagnose.Logs
 	held         []parser.Held
 	formats      *parser.Described
-	report       *raftdiag.Report // its Verdict is nil if no line is about Raft
+	report       *model.Report // its Verdict is nil if no line is about Raft
 	recorder     *picture.Recorder
-	since, until raftdiag.Stamp
+	since, until model.Stamp
 	group        string // that was asked for, by its real name
 }
 
@@ -61,7 +61,7 @@ func (s *Server) read(ctx context.Context, in Selection) (_ *reading, err error)
 	o := diagnose.Options{Held: r.held, Formats: r.formats, Tap: r.recorder.Tap}
 	if redactor := s.options.Redactor; redactor != nil {
 		o.TapCall = redactor.TapCall
-		o.Tap = func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+		o.Tap = func(source string, order int, next func(*model.Event)) func(*model.Event) {
 			return redactor.Tap(r.recorder.Tap(source, order, next))
 		}
 	}
@@ -98,14 +98,14 @@ func (r *reading) setWindow(in Selection, end time.Time) (err error) {
 }
 
 // isOutside reports whether a span of time lies outside the window. One without times does not.
-func (r *reading) isOutside(from, to raftdiag.Stamp) bool {
-	isBefore := r.since != raftdiag.NoStamp && to != raftdiag.NoStamp && to < r.since
-	isAfter := r.until != raftdiag.NoStamp && from != raftdiag.NoStamp && from > r.until
+func (r *reading) isOutside(from, to model.Stamp) bool {
+	isBefore := r.since != model.NoStamp && to != model.NoStamp && to < r.since
+	isAfter := r.until != model.NoStamp && from != model.NoStamp && from > r.until
 	return isBefore || isAfter
 }
 
 // chooseGroup returns the requested group, or else the worst one, with a line that states the choice if there are several.
-func (r *reading) chooseGroup() (*raftdiag.Group, string, error) {
+func (r *reading) chooseGroup() (*model.Group, string, error) {
 	g := picture.Worst(r.report)
 	switch {
 	case g == nil:
@@ -128,8 +128,8 @@ func nameNode(names map[string]string, words ...string) string {
 }
 
 // formatTime prints a time of day in UTC, with its date if the logs end on another day.
-func (r *reading) formatTime(t raftdiag.Stamp) string {
-	if t == raftdiag.NoStamp {
+func (r *reading) formatTime(t model.Stamp) string {
+	if t == model.NoStamp {
 		return "-"
 	}
 	text := phrase.FormatTime(t.Time().UTC(), "2006-01-02T15:04:05.000")
@@ -137,11 +137,11 @@ func (r *reading) formatTime(t raftdiag.Stamp) string {
 }
 
 // parseTime reads a time of a report, which may be nil.
-func parseTime(text *string) raftdiag.Stamp {
+func parseTime(text *string) model.Stamp {
 	if text != nil {
 		if t, err := time.Parse(time.RFC3339Nano, *text); err == nil {
-			return raftdiag.Stamp(t.UnixNano())
+			return model.Stamp(t.UnixNano())
 		}
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -21,7 +21,7 @@ const periods = 8
 type nodeState struct {
 	role                        string
 	term, commit, last, applied *uint64
-	match                       map[raftdiag.NodeID]raftdiag.Index
+	match                       map[model.NodeID]model.Index
 }
 
 // A track is the states of one node in one log.
@@ -31,9 +31,9 @@ type track struct {
 	state nodeState
 	rowList
 
-	changed  raftdiag.Event // the time and place of a change that has no row yet; its Kind is NoKind if there is none
-	period   int64          // of that change
-	lastSeen raftdiag.Event
+	changed  model.Event // the time and place of a change that has no row yet; its Kind is NoKind if there is none
+	period   int64       // of that change
+	lastSeen model.Event
 }
 
 // progress replies with the states of the nodes of one group over time. It reads the logs a
@@ -94,22 +94,22 @@ type tracker struct {
 	tracks []*track
 }
 
-func (t *tracker) openSource(source string, order int) func(*raftdiag.Event) {
-	i := slices.IndexFunc(t.report.Inputs, func(in raftdiag.Input) bool { return in.Source == source })
+func (t *tracker) openSource(source string, order int) func(*model.Event) {
+	i := slices.IndexFunc(t.report.Inputs, func(in model.Input) bool { return in.Source == source })
 	if i < 0 || t.IsLeftOut(source) {
-		return func(*raftdiag.Event) {}
+		return func(*model.Event) {}
 	}
 
 	in, tracks := t.report.Inputs[i], map[string]*track{}
 	from, to := max(parseTime(in.First), t.since), parseTime(in.Last)
-	if t.until != raftdiag.NoStamp {
+	if t.until != model.NoStamp {
 		to = min(to, t.until)
 	}
 
-	return func(e *raftdiag.Event) {
+	return func(e *model.Event) {
 		isOtherGroup := e.Group != t.group && e.Group != ""
-		isAfterWindow := t.until != raftdiag.NoStamp && e.Time > t.until
-		if isOtherGroup || isAfterWindow || e.Kind == raftdiag.Garbled {
+		isAfterWindow := t.until != model.NoStamp && e.Time > t.until
+		if isOtherGroup || isAfterWindow || e.Kind == model.Garbled {
 			return
 		}
 
@@ -122,15 +122,15 @@ func (t *tracker) openSource(source string, order int) func(*raftdiag.Event) {
 		}
 
 		period := e.Pos.Line * periods / (in.Lines + 1)
-		if e.Time != raftdiag.NoStamp {
+		if e.Time != model.NoStamp {
 			period = int64(e.Time-from) / (max(int64(to-from), 0)/periods + 1)
 		}
 		t.add(tracks[node], e, period)
 	}
 }
 
-func (t *tracker) findWriter(e *raftdiag.Event, in *raftdiag.Input) string {
-	if in.Node != nil && e.Kind != raftdiag.StatusSeen {
+func (t *tracker) findWriter(e *model.Event, in *model.Input) string {
+	if in.Node != nil && e.Kind != model.StatusSeen {
 		return *in.Node
 	}
 
@@ -150,18 +150,18 @@ func (t *tracker) findWriter(e *raftdiag.Event, in *raftdiag.Input) string {
 }
 
 // add applies an event to its track. Each start and each change of role or term gets a row.
-func (t *tracker) add(k *track, e *raftdiag.Event, period int64) {
+func (t *tracker) add(k *track, e *model.Event, period int64) {
 	isInside := !t.isOutside(e.Time, e.Time)
-	entersWindow := isInside && k.lastSeen.Kind != raftdiag.NoKind && t.isOutside(k.lastSeen.Time, k.lastSeen.Time)
+	entersWindow := isInside && k.lastSeen.Kind != model.NoKind && t.isOutside(k.lastSeen.Time, k.lastSeen.Time)
 	if entersWindow && k.state.describe(t.names) != "" {
 		k.changed = k.lastSeen // the window begins with the state from before it
-		k.changed.Time = raftdiag.NoStamp
+		k.changed.Time = model.NoStamp
 		t.flush(k)
 	}
 
-	k.lastSeen = raftdiag.Event{Kind: e.Kind, Time: e.Time, Pos: e.Pos}
+	k.lastSeen = model.Event{Kind: e.Kind, Time: e.Time, Pos: e.Pos}
 	next, isChanged := k.state.apply(e)
-	isTurn := next.role != k.state.role || !isEqual(next.term, k.state.term) || e.Kind == raftdiag.Booted
+	isTurn := next.role != k.state.role || !isEqual(next.term, k.state.term) || e.Kind == model.Booted
 	if isChanged && isInside {
 		if isTurn || period != k.period {
 			t.flush(k)
@@ -177,25 +177,25 @@ func (t *tracker) add(k *track, e *raftdiag.Event, period int64) {
 
 // flush writes the row of the newest change, if it has none yet.
 func (t *tracker) flush(k *track) {
-	if state := k.state.describe(t.names); k.changed.Kind != raftdiag.NoKind && state != "" {
+	if state := k.state.describe(t.names); k.changed.Kind != model.NoKind && state != "" {
 		when := t.formatTime(k.changed.Time)
-		if k.changed.Time == raftdiag.NoStamp && k.lastSeen.Time != raftdiag.NoStamp {
+		if k.changed.Time == model.NoStamp && k.lastSeen.Time != model.NoStamp {
 			when = "before"
 		}
 		k.add(report.Safe(fmt.Sprintf("  %s :%d%s", when, k.changed.Pos.Line, state)))
 	}
-	k.changed.Kind = raftdiag.NoKind
+	k.changed.Kind = model.NoKind
 }
 
 // apply returns the state after an event, and whether it differs.
-func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
-	if e.Kind == raftdiag.Booted || e.Symptom != nil && e.Symptom.Sign == raftdiag.StartedUp {
+func (s nodeState) apply(e *model.Event) (_ nodeState, isChanged bool) {
+	if e.Kind == model.Booted || e.Symptom != nil && e.Symptom.Sign == model.StartedUp {
 		s, isChanged = nodeState{}, true
 	}
 
-	if e.Kind == raftdiag.ProgressRow && e.Has(raftdiag.HasPeer|raftdiag.HasMatch) {
+	if e.Kind == model.ProgressRow && e.Has(model.HasPeer|model.HasMatch) {
 		if old, ok := s.match[e.Peer]; !ok || old != e.Match {
-			match := map[raftdiag.NodeID]raftdiag.Index{}
+			match := map[model.NodeID]model.Index{}
 			maps.Copy(match, s.match)
 			match[e.Peer], s.match, isChanged = e.Match, match, true
 		}
@@ -205,8 +205,8 @@ func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
 		return s, isChanged
 	}
 
-	isNewRole := e.Has(raftdiag.HasRole) && e.Role.String() != s.role
-	if isNewRole || e.Has(raftdiag.HasTerm) && !isEqual(s.term, new(uint64(e.Term))) {
+	isNewRole := e.Has(model.HasRole) && e.Role.String() != s.role
+	if isNewRole || e.Has(model.HasTerm) && !isEqual(s.term, new(uint64(e.Term))) {
 		// Most systems log indexes only at startup, and those would look current in a later row.
 		s, isChanged = nodeState{role: s.role, term: s.term}, true
 	}
@@ -214,27 +214,27 @@ func (s nodeState) apply(e *raftdiag.Event) (_ nodeState, isChanged bool) {
 		s.role = e.Role.String()
 	}
 
-	set := func(to **uint64, field raftdiag.Field, value uint64) {
+	set := func(to **uint64, field model.Field, value uint64) {
 		if e.Has(field) && !isEqual(*to, &value) {
 			*to, isChanged = new(value), true
 		}
 	}
 
-	set(&s.term, raftdiag.HasTerm, uint64(e.Term))
-	set(&s.commit, raftdiag.HasCommit, uint64(e.Commit))
-	set(&s.last, raftdiag.HasLast, uint64(e.Last))
-	set(&s.applied, raftdiag.HasApplied, uint64(e.Applied))
+	set(&s.term, model.HasTerm, uint64(e.Term))
+	set(&s.commit, model.HasCommit, uint64(e.Commit))
+	set(&s.last, model.HasLast, uint64(e.Last))
+	set(&s.applied, model.HasApplied, uint64(e.Applied))
 	return s, isChanged
 }
 
 // isAboutWriter reports whether an event's role, term and indexes are those of the node that
 // logged it, and not those of a peer, a message or an entry.
-func isAboutWriter(e *raftdiag.Event) bool {
+func isAboutWriter(e *model.Event) bool {
 	switch e.Kind {
-	case raftdiag.Booted, raftdiag.State, raftdiag.RoleChanged, raftdiag.HardStateSaved, raftdiag.LogRow, raftdiag.Committed, raftdiag.StatusSeen:
+	case model.Booted, model.State, model.RoleChanged, model.HardStateSaved, model.LogRow, model.Committed, model.StatusSeen:
 		return true
-	case raftdiag.SymptomSeen:
-		return e.Symptom != nil && (e.Symptom.Sign == raftdiag.RoleTaken || e.Symptom.Sign == raftdiag.LeaderKnown)
+	case model.SymptomSeen:
+		return e.Symptom != nil && (e.Symptom.Sign == model.RoleTaken || e.Symptom.Sign == model.LeaderKnown)
 	}
 	return false
 }

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -47,14 +47,14 @@ func (s *Server) timeline(ctx context.Context, in timelineArguments) (string, er
 
 	lives := r.Timelines.Build(g.Group)
 	if in.Term != 0 {
-		view, err := r.DescribeTerm(r.report, lives, raftdiag.Term(in.Term))
+		view, err := r.DescribeTerm(r.report, lives, model.Term(in.Term))
 		if err != nil {
 			return "", err
 		}
 		return s.appendScene(s.hide(text), view)
 	}
 
-	f := timeline.Filter{Index: raftdiag.Index(in.Index), Since: r.since, Until: r.until}
+	f := timeline.Filter{Index: model.Index(in.Index), Since: r.since, Until: r.until}
 	if in.Slowest {
 		w, life, count := diagnose.SlowestWrite(lives, f)
 		if w == nil {

@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestTimeline(t *testing.T) {
@@ -33,7 +33,7 @@ func TestTimelineIsRedacted(t *testing.T) {
 }
 
 func TestObservationIsNoProvenCause(t *testing.T) {
-	a := &raftdiag.Answer{State: raftdiag.Down, Scope: raftdiag.ClusterScope, Cause: new("packet-loss"), Certainty: raftdiag.Proven,
+	a := &model.Answer{State: model.Down, Scope: model.ClusterScope, Cause: new("packet-loss"), Certainty: model.Proven,
 		PossibleCauses: []string{"a filter by type", "a size limit"}}
 	if got, want := describeFields(a, ""), "state=down scope=cluster cause=packet-loss certainty=possible"; got != want {
 		t.Errorf("got %q, want %q", got, want)

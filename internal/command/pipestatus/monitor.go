@@ -8,8 +8,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Hold is how many of the newest bytes are diagnosed. The garbage collector lets the heap grow by a multiple of it.
@@ -17,9 +17,9 @@ const Hold = 16 << 20
 
 // A Status is what is known about a pipe at one moment.
 type Status struct {
-	Answer    *raftdiag.Answer // of the newest diagnosis; may be nil
-	IsPartial bool             // that had only the last Hold bytes
-	Age       time.Duration    // of that diagnosis, if bytes have arrived since; otherwise 0
+	Answer    *model.Answer // of the newest diagnosis; may be nil
+	IsPartial bool          // that had only the last Hold bytes
+	Age       time.Duration // of that diagnosis, if bytes have arrived since; otherwise 0
 
 	Bytes int64         // read so far
 	Quiet time.Duration // since the last of them, or since the start
@@ -27,7 +27,7 @@ type Status struct {
 
 // A Diagnoser returns the answer for whole lines, or nil. If earlier lines were dropped, head has the first bytes of the
 // stream. Otherwise it is nil.
-type Diagnoser func(ctx context.Context, lines, head []byte) *raftdiag.Answer
+type Diagnoser func(ctx context.Context, lines, head []byte) *model.Answer
 
 // A Monitor is a reader that watches what passes through it.
 type Monitor struct {
@@ -43,7 +43,7 @@ type Monitor struct {
 
 // A diagnosis is an answer with the part of the stream that it covers.
 type diagnosis struct {
-	answer    *raftdiag.Answer
+	answer    *model.Answer
 	isPartial bool
 	bytes     int64
 	at        time.Time

@@ -12,7 +12,7 @@ import (
 	"testing/synctest"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A tail has the whole lines among the newest bytes, however the stream was cut into reads.
@@ -61,9 +61,9 @@ func newRig(ctx context.Context) *rig {
 		defer r.mu.Unlock()
 		r.status = s
 	}
-	diagnose := func(_ context.Context, lines, _ []byte) *raftdiag.Answer {
+	diagnose := func(_ context.Context, lines, _ []byte) *model.Answer {
 		r.diagnoses.Add(1)
-		return &raftdiag.Answer{Headline: string(lines)}
+		return &model.Answer{Headline: string(lines)}
 	}
 
 	r.Monitor = Start(ctx, in, diagnose, func(s Status) { set(&s) }, func() { set(nil) })

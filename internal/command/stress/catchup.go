@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // expectCatchUp waits until the logs show that each node has what was committed at the last observation. Without such logs, the
@@ -39,7 +39,7 @@ func (r *run) expectCatchUp() error {
 }
 
 // expectIdleCatchUp waits, while no client writes, until each node has the entry at goal, and finds an acknowledged write.
-func (r *run) expectIdleCatchUp(goal raftdiag.Index, w write) error {
+func (r *run) expectIdleCatchUp(goal model.Index, w write) error {
 	if r.seen.showsMembers {
 		err := r.expectOfAll("lags in the logs while no client writes", func(time.Time) ([]*node, bool, error) {
 			err := r.observe()
@@ -61,7 +61,7 @@ func (r *run) expectIdleCatchUp(goal raftdiag.Index, w write) error {
 }
 
 // listBehind returns the nodes that lack the entry at goal, or have it and are stalled, as when they do not apply it.
-func (r *run) listBehind(goal raftdiag.Index) []*node {
+func (r *run) listBehind(goal model.Index) []*node {
 	var best progress
 	for _, p := range r.seen.progress {
 		best.committed, best.applied = max(best.committed, p.committed), max(best.applied, p.applied)
@@ -100,7 +100,7 @@ func (r *run) expectOfAll(symptom string, probe func(deadline time.Time) (behind
 		return err
 	}
 
-	f := fail(raftdiag.StressBehind, "%s did not catch up within %s: %s %s.",
+	f := fail(model.StressBehind, "%s did not catch up within %s: %s %s.",
 		nameProcesses(lagging), phrase.Duration(r.Timeout), phrase.Plural(len(lagging), "it", "each"), symptom)
 	f.Nodes = namesOf(lagging)
 	return f

@@ -1,8 +1,8 @@
 package stress
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // checkProcesses returns an error if a process has exited by itself, or what the run records cannot be stored.
@@ -57,7 +57,7 @@ func (r *run) explainExit(n *node) error {
 			n.name, state, n.log.file.Name())
 	}
 
-	f := fail(raftdiag.StressExited, "The process %s exited by itself (%v).", n.name, state)
+	f := fail(model.StressExited, "The process %s exited by itself (%v).", n.name, state)
 	f.Nodes = []string{n.name}
 	if last := n.log.size().lines; last > n.returnedAt {
 		f.Line = last

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // someWrites is how many successes show that writes have resumed.
@@ -29,7 +29,7 @@ func (r *run) expectWrites(count int) error {
 }
 
 func (r *run) describeNoWrites(since time.Time, waited time.Duration) *failure {
-	f := fail(raftdiag.StressNoWrites, "No write succeeded within %s, with %d of %d nodes running.",
+	f := fail(model.StressNoWrites, "No write succeeded within %s, with %d of %d nodes running.",
 		phrase.Duration(waited), len(filter(r.nodes, (*node).isRunning)), len(r.nodes))
 	if paused := filter(r.nodes, func(n *node) bool { return n.isPaused.Load() }); len(paused) > 0 {
 		f.Summary += " Calls to " + phrase.List(namesOf(paused)) + " block during the pause, unless they time out."
@@ -174,7 +174,7 @@ func (r *run) expectService() error {
 	}
 
 	if !ok {
-		f := fail(raftdiag.StressBehind, "%s did not come back: for %s after the restart, writes through %s ended as none did before.",
+		f := fail(model.StressBehind, "%s did not come back: for %s after the restart, writes through %s ended as none did before.",
 			nameProcesses(pending), phrase.Duration(r.Timeout), phrase.Plural(len(pending), "it", "them"))
 		f.Nodes, f.Output = namesOf(pending), r.clients.describeFailures(pending, time.Time{})
 		return f
@@ -203,5 +203,5 @@ func (r *run) expectNoBreach() error {
 	if err := r.observe(); err != nil || !r.seen.hasBreach {
 		return err
 	}
-	return fail(raftdiag.StressBreach, "The logs show a broken invariant.")
+	return fail(model.StressBreach, "The logs show a broken invariant.")
 }

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // checkHistory returns the error with which a step ends, given that of its other checks. A history that is not linearizable outranks
 // any failure but a loss, which says more.
 func (r *run) checkHistory(err error) error {
 	other, hasFailed := errors.AsType[*failure](err)
-	if err != nil && (!hasFailed || other.Outcome == raftdiag.StressLost) {
+	if err != nil && (!hasFailed || other.Outcome == model.StressLost) {
 		return err
 	}
 
@@ -49,7 +49,7 @@ func (r *run) expectCheckedRead(since time.Time) error {
 		return err
 	}
 
-	f := fail(raftdiag.StressUnreadable, "Linearizability was not checked: for %s, no get of an overwritten key returned a new value. "+
+	f := fail(model.StressUnreadable, "Linearizability was not checked: for %s, no get of an overwritten key returned a new value. "+
 		"--put must overwrite $K, and --get must print only its current value.", phrase.Duration(r.Timeout))
 
 	r.registers.historyMu.Lock()

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestLinearizable(t *testing.T) {
@@ -18,7 +18,7 @@ func TestLinearizable(t *testing.T) {
 	const (
 		put        = `echo $V >$K.$N && mv $K.$N $K`
 		isRegister = `[ "${K#r}" != $K ]`
-		wrong      = raftdiag.StressNonlinearizable
+		wrong      = model.StressNonlinearizable
 	)
 	checked := func(o *Options) { o.HasKeys, o.IsLinearizable = true, true }
 
@@ -34,7 +34,7 @@ func TestLinearizable(t *testing.T) {
 		"a key vanishes": {write: put, read: `[ $I = 3 ] && [ "${K#r1}" != $K ] && exit 1; cat $K 2>&-`, steps: "concurrent:20", edit: checked,
 			timeout: ample, outcome: wrong, says: "^Stale read through c: it found no value"},
 		"no get shows a value": {write: put, read: isRegister + ` || cat $K`, edit: checked, timeout: short,
-			outcome: raftdiag.StressUnreadable, says: "was not checked"},
+			outcome: model.StressUnreadable, says: "was not checked"},
 	})
 }
 

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // testForHost returns a command that succeeds only on the host's network. It skips the test if there can be no other.
@@ -47,7 +47,7 @@ func TestFailedStartStaysOffHost(t *testing.T) {
 	c := mockCase{node: "echo ready; until [ -e tried ]; do sleep 0.1; done; rm tried; " + isOnHost + " || exit 1; " + mockNode,
 		write: "curl -fs --noproxy '*' " + url + " -d $N; : >tried; false", steps: "isolate-leader", timeout: ample}
 	j, err := c.run(t.Context(), t, t.TempDir())
-	if err != nil || j.Run.Outcome != raftdiag.StressExited || !j.Run.MayNeedHost || writes.Load() > 0 {
+	if err != nil || j.Run.Outcome != model.StressExited || !j.Run.MayNeedHost || writes.Load() > 0 {
 		t.Errorf("got %d writes, and %+v: %v", writes.Load(), j.Run, err)
 	}
 }
@@ -55,7 +55,7 @@ func TestFailedStartStaysOffHost(t *testing.T) {
 func TestLaterFailureDoesNotBlameNetwork(t *testing.T) {
 	t.Parallel()
 	j, err := mockCase{node: onRestart + "exit 1; " + mockNode, steps: "all-restart"}.run(t.Context(), t, t.TempDir())
-	if err != nil || j.Run.Outcome != raftdiag.StressExited || j.Run.MayNeedHost {
+	if err != nil || j.Run.Outcome != model.StressExited || j.Run.MayNeedHost {
 		t.Errorf("got %+v: %v", j.Run, err)
 	}
 }

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // examineMissing runs a trial of the writes that a reading has not found. isSettled is false if the node stops serving reads meanwhile.
@@ -133,7 +133,7 @@ func (r *run) locateLoss(n *node, lost []write, mayBeMore bool, readers []*node)
 	if mayBeMore {
 		count = "At least " + count
 	}
-	f := fail(raftdiag.StressLost, "%s %s lost", count, phrase.Plural(len(lost), "was", "were"))
+	f := fail(model.StressLost, "%s %s lost", count, phrase.Plural(len(lost), "was", "were"))
 	f.Nodes, f.Writes = through, numbersOf(lost)
 
 	if len(finders) > 0 {
@@ -180,7 +180,7 @@ func (r *run) describeUnreliable(n *node, t *trial, failing []*suspect) *failure
 		reason = "only some of them end like the read of a missing key"
 	}
 
-	f := fail(raftdiag.StressUnreliable, "Reads of %s keep failing through %s. That proves no loss: %s.",
+	f := fail(model.StressUnreliable, "Reads of %s keep failing through %s. That proves no loss: %s.",
 		phrase.CountOf(len(failing), "acknowledged write"), n.name, reason)
 	f.Nodes, f.Writes = []string{n.name}, numbersOf(writesOf(failing))
 	f.Output = first.reads[0].output

@@ -5,8 +5,8 @@ package stress
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -20,7 +20,7 @@ const (
 
 func TestReadBack(t *testing.T) {
 	sweep.OnlyFull(t)
-	lost, unreliable := raftdiag.StressLost, raftdiag.StressUnreliable
+	lost, unreliable := model.StressLost, model.StressUnreliable
 
 	checkOutcomes(t, map[string]mockCase{
 		"lost": {node: onRestart + "rm -f k*; " + mockNode, read: mockRead, steps: "all-restart", timeout: ample, outcome: lost,
@@ -44,9 +44,9 @@ func TestReadBack(t *testing.T) {
 		"get exits with 0 for a lost key": {write: "mkdir first || echo $V >$K", read: "cat $K; true", edit: withKeys, timeout: ample,
 			outcome: lost, says: "The first is K=k"},
 		"encoded values": {write: "echo $V >$K", read: "tr a-z A-Z <$K", edit: withKeys, timeout: short,
-			outcome: raftdiag.StressUnreadable, says: "if that is encoded"},
+			outcome: model.StressUnreadable, says: "if that is encoded"},
 		"a failed get has no value to decode": {write: "true", read: "echo missing; false", edit: withKeys, timeout: short,
-			outcome: raftdiag.StressUnreadable, says: `^[^-]*missing`},
+			outcome: model.StressUnreadable, says: `^[^-]*missing`},
 		"get prints $V": {write: "true", read: "echo $V", edit: withKeys, outcome: unfinished, says: "--get succeeds for .*never written"},
 	})
 }

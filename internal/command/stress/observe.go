@@ -8,10 +8,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -30,8 +30,8 @@ type observation struct {
 	faulty       []*node // by the account of members
 
 	mu            sync.Mutex
-	term          raftdiag.Term  // the highest in any line
-	commit        raftdiag.Index // the highest that a node has logged since it returned
+	term          model.Term  // the highest in any line
+	commit        model.Index // the highest that a node has logged since it returned
 	progress      map[*node]progress
 	hasRaftLine   map[*node]bool
 	showsArrival  bool // of a client's write
@@ -39,9 +39,9 @@ type observation struct {
 }
 
 // progress has the highest indexes that a node has logged since it returned.
-type progress struct{ stored, committed, applied raftdiag.Index }
+type progress struct{ stored, committed, applied model.Index }
 
-func (p progress) reached() raftdiag.Index { return max(p.stored, p.committed) }
+func (p progress) reached() model.Index { return max(p.stored, p.committed) }
 
 type section struct{ *io.SectionReader }
 
@@ -61,7 +61,7 @@ func (r *run) observe() error {
 		o.Held = append(o.Held, parser.Held{Name: n.log.file.Name(), Size: size, Written: time.Now(),
 			Open: func() io.ReadSeekCloser { return section{io.NewSectionReader(n.log.file, 0, size)} }})
 	}
-	o.Tap = func(source string, _ int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+	o.Tap = func(source string, _ int, next func(*model.Event)) func(*model.Event) {
 		return journal.PreferTrace(source, seen.follow(r.writerOf(source), next))
 	}
 
@@ -70,7 +70,7 @@ func (r *run) observe() error {
 		return err
 	}
 
-	seen.hasBreach = slices.ContainsFunc(report.Groups, func(g raftdiag.Group) bool { return answer.FailsAudit(&g) })
+	seen.hasBreach = slices.ContainsFunc(report.Groups, func(g model.Group) bool { return answer.FailsAudit(&g) })
 
 	if g := answer.GroupOfVerdict(report); g != nil && len(g.Breaches()) > 0 {
 		seen.rule = g.Breaches()[0].Rule
@@ -92,9 +92,9 @@ func (r *run) writerOf(source string) *node {
 }
 
 // follow returns a function that notes how far the events of n get, and passes them on. n may be nil.
-func (o *observation) follow(n *node, next func(*raftdiag.Event)) func(*raftdiag.Event) {
-	var offered raftdiag.Index // by the last append or snapshot that it received
-	return func(e *raftdiag.Event) {
+func (o *observation) follow(n *node, next func(*model.Event)) func(*model.Event) {
+	var offered model.Index // by the last append or snapshot that it received
+	return func(e *model.Event) {
 		defer next(e)
 		o.mu.Lock()
 		defer o.mu.Unlock()
@@ -104,7 +104,7 @@ func (o *observation) follow(n *node, next func(*raftdiag.Event)) func(*raftdiag
 		o.showsSnapshot = o.showsSnapshot || isSnapshotReceipt(e)
 
 		// Any program may log an error, or crash.
-		if !slices.Contains([]raftdiag.Kind{raftdiag.SymptomSeen, raftdiag.Panicked, raftdiag.Garbled}, e.Kind) {
+		if !slices.Contains([]model.Kind{model.SymptomSeen, model.Panicked, model.Garbled}, e.Kind) {
 			o.hasRaftLine[n] = true
 		}
 		if n == nil || e.Pos.Line <= n.returnedAt {
@@ -112,19 +112,19 @@ func (o *observation) follow(n *node, next func(*raftdiag.Event)) func(*raftdiag
 		}
 
 		p := o.progress[n]
-		switch isSent := e.Kind == raftdiag.Sent || e.Kind == raftdiag.HandedOver; {
-		case e.Kind == raftdiag.Committed:
+		switch isSent := e.Kind == model.Sent || e.Kind == model.HandedOver; {
+		case e.Kind == model.Committed:
 			p.committed = max(p.committed, e.Commit, e.Last)
-		case e.Kind == raftdiag.Applied:
+		case e.Kind == model.Applied:
 			p.applied = max(p.applied, e.Index)
 			p.committed = max(p.committed, e.Index)
-		case e.Kind == raftdiag.Received && e.Type == raftdiag.MsgApp:
+		case e.Kind == model.Received && e.Type == model.MsgApp:
 			offered = e.LastIndex()
-		case e.Kind == raftdiag.Received && e.Type == raftdiag.MsgSnap:
+		case e.Kind == model.Received && e.Type == model.MsgSnap:
 			offered = e.Snapshot
-		case isSent && e.Type == raftdiag.MsgAppResp && !e.Reject:
+		case isSent && e.Type == model.MsgAppResp && !e.Reject:
 			p.stored = max(p.stored, offered)
-		case isSent && e.Type == raftdiag.MsgApp:
+		case isSent && e.Type == model.MsgApp:
 			p.stored = max(p.stored, e.LastIndex())
 			p.committed = max(p.committed, e.Commit)
 		}
@@ -135,21 +135,21 @@ func (o *observation) follow(n *node, next func(*raftdiag.Event)) func(*raftdiag
 }
 
 // arrivals are the kinds of event that show that a client's write has reached a node.
-var arrivals = []raftdiag.Kind{raftdiag.Proposing, raftdiag.Proposed, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.Replied}
+var arrivals = []model.Kind{model.Proposing, model.Proposed, model.ProposalDropped, model.ProposalTimedOut, model.Replied}
 
-func isSnapshotReceipt(e *raftdiag.Event) bool {
+func isSnapshotReceipt(e *model.Event) bool {
 	switch e.Kind {
-	case raftdiag.SnapshotReceived:
+	case model.SnapshotReceived:
 		return true
-	case raftdiag.Received:
-		return e.Type == raftdiag.MsgSnap
-	case raftdiag.SymptomSeen:
-		return e.Symptom != nil && e.Symptom.Sign == raftdiag.SnapshotArrived
+	case model.Received:
+		return e.Type == model.MsgSnap
+	case model.SymptomSeen:
+		return e.Symptom != nil && e.Symptom.Sign == model.SnapshotArrived
 	}
 	return false
 }
 
-func (r *run) observeMembers(g *raftdiag.Group) {
+func (r *run) observeMembers(g *model.Group) {
 	seen := r.seen
 	seen.showsMembers, seen.voters = g.Accounts != nil, len(g.Voters)
 
@@ -166,7 +166,7 @@ func (r *run) observeMembers(g *raftdiag.Group) {
 		if m.Voter {
 			voters[n] = true
 		}
-		if m.Role != nil && strings.EqualFold(*m.Role, raftdiag.Leader.String()) {
+		if m.Role != nil && strings.EqualFold(*m.Role, model.Leader.String()) {
 			leaders = append(leaders, n)
 		}
 		if !seen.showsMembers {
@@ -176,7 +176,7 @@ func (r *run) observeMembers(g *raftdiag.Group) {
 		if !m.Voter {
 			seen.nonVoters = append(seen.nonVoters, n)
 		}
-		if slices.ContainsFunc(g.Accounts.Members, func(a raftdiag.MemberAccount) bool { return a.Name == m.Name && a.Standing.IsFault() }) {
+		if slices.ContainsFunc(g.Accounts.Members, func(a model.MemberAccount) bool { return a.Name == m.Name && a.Standing.IsFault() }) {
 			seen.faulty = append(seen.faulty, n)
 		}
 	}

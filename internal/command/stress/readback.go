@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A read may fail because its node lags, has no leader, or serves no reads. So each node must first find a marker, a recent write. A node
@@ -48,7 +48,7 @@ func (r *run) expectReads(since time.Time, cover coverage) error {
 }
 
 func (r *run) describeUnreadable(w write) *failure {
-	f := fail(raftdiag.StressUnreadable, "Acknowledged writes could not be read back from any node for %s.", phrase.Duration(r.Timeout))
+	f := fail(model.StressUnreadable, "Acknowledged writes could not be read back from any node for %s.", phrase.Duration(r.Timeout))
 	f.Writes = []int{w.n}
 
 	// A slow cluster may have applied it by now.
@@ -85,7 +85,7 @@ func (r *run) findMarkers(since time.Time) (map[*node]write, error) {
 	})
 
 	// A node whose reads fail may well have the writes.
-	if f, hasFailed := errors.AsType[*failure](err); hasFailed && f.Outcome == raftdiag.StressBehind {
+	if f, hasFailed := errors.AsType[*failure](err); hasFailed && f.Outcome == model.StressBehind {
 		f.Summary = fmt.Sprintf("For %s, no read through %s found a recent write, while reads through other nodes did.",
 			phrase.Duration(r.Timeout), phrase.List(f.Nodes))
 		n := r.nodes[slices.IndexFunc(r.nodes, func(n *node) bool { return n.name == f.Nodes[0] })]

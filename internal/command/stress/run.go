@@ -15,11 +15,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -107,7 +107,7 @@ type failure struct{ journal.Record }
 
 func (f *failure) Error() string { return f.Summary }
 
-func fail(outcome raftdiag.StressOutcome, format string, args ...any) *failure {
+func fail(outcome model.StressOutcome, format string, args ...any) *failure {
 	return &failure{journal.Record{Outcome: outcome, Summary: fmt.Sprintf(format, args...)}}
 }
 
@@ -126,7 +126,7 @@ func Run(ctx context.Context, o Options) error {
 	defer release()
 
 	first, err := o.runAnywhere(ctx)
-	if err != nil || o.ShrinkTime == 0 || first.outcome == raftdiag.StressPassed {
+	if err != nil || o.ShrinkTime == 0 || first.outcome == model.StressPassed {
 		return err
 	}
 	return o.shrink(ctx, first)
@@ -134,10 +134,10 @@ func Run(ctx context.Context, o Options) error {
 
 // A summary is what the shrinker needs to know of a run.
 type summary struct {
-	outcome raftdiag.StressOutcome
+	outcome model.StressOutcome
 	rule    string // of the breach, if that is the outcome
 	steps   []Step // that it began
-	data    *raftdiag.StressData
+	data    *model.StressData
 	took    time.Duration
 }
 
@@ -198,7 +198,7 @@ func (o *Options) runOnce(ctx context.Context, misfit string) (summary, error) {
 	r.journal.Add(end)
 
 	result := summary{outcome: end.Outcome, steps: r.begun, data: end.Data, took: time.Since(began)}
-	if end.Outcome == raftdiag.StressBreach {
+	if end.Outcome == model.StressBreach {
 		result.rule = r.seen.rule
 	}
 	return result, cmp.Or(err, explainStorage(r.journal.Close()))
@@ -320,9 +320,9 @@ func (r *run) describeEnd(err error, data string) (journal.Record, error) {
 		end, err = f.Record, nil
 		end.Data = keepData(data)
 	case err != nil:
-		end.Outcome = raftdiag.StressUnfinished
+		end.Outcome = model.StressUnfinished
 	default:
-		end.Outcome, end.Untested = raftdiag.StressPassed, r.listUntested()
+		end.Outcome, end.Untested = model.StressPassed, r.listUntested()
 	}
 
 	end.Kind, end.ReadBack = journal.Ended, len(r.readBack)

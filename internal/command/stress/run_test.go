@@ -17,9 +17,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The mock cluster has no Raft. Its nodes sleep, and a write creates a file in their shared folder if two of them exist.
@@ -36,7 +36,7 @@ const (
 	short = 5 * time.Second
 	ample = time.Minute // for a verdict that takes hundreds of reads
 
-	passed, unfinished = raftdiag.StressPassed, raftdiag.StressUnfinished
+	passed, unfinished = model.StressPassed, model.StressUnfinished
 )
 
 type mockCase struct {
@@ -45,7 +45,7 @@ type mockCase struct {
 	fourth                          string        // the command of a further process, d
 	edit                            func(*Options)
 
-	outcome raftdiag.StressOutcome
+	outcome model.StressOutcome
 	says    string // matches the error, or else what the journal says of the end
 }
 
@@ -134,20 +134,20 @@ func TestOutcomes(t *testing.T) {
 		"setup runs once": {setup: "[ -e pid3 ] && mkdir joined", write: "[ -e joined ]", steps: "late-start,all-restart",
 			outcome: passed},
 
-		"no write":      {write: "echo denied; exit 7", timeout: short, outcome: raftdiag.StressNoWrites, says: "exit status 7: denied"},
-		"exit":          {node: onRestart + "exit 0; " + mockNode, steps: "all-restart", outcome: raftdiag.StressExited, says: "status 0"},
-		"no majority":   {write: "true", steps: "majority-pause", outcome: raftdiag.StressNoMajority, says: "b and c were stopped"},
-		"late success":  {write: mockWrite + " || sleep 2", steps: "majority-restart", outcome: raftdiag.StressNoMajority},
-		"lagging reads": {read: "[ $I != 3 ] && " + mockRead, timeout: short, outcome: raftdiag.StressBehind, says: "no read through c"},
-		"not joined":    {write: "[ $I != 3 ]", timeout: short, outcome: raftdiag.StressBehind, says: "process c "},
-		"no read":       {read: "echo 404; false", timeout: short, outcome: raftdiag.StressUnreadable, says: "404"},
-		"one key":       {write: "echo $N >key", read: "grep -qx $N key", timeout: short, outcome: raftdiag.StressUnreadable},
+		"no write":      {write: "echo denied; exit 7", timeout: short, outcome: model.StressNoWrites, says: "exit status 7: denied"},
+		"exit":          {node: onRestart + "exit 0; " + mockNode, steps: "all-restart", outcome: model.StressExited, says: "status 0"},
+		"no majority":   {write: "true", steps: "majority-pause", outcome: model.StressNoMajority, says: "b and c were stopped"},
+		"late success":  {write: mockWrite + " || sleep 2", steps: "majority-restart", outcome: model.StressNoMajority},
+		"lagging reads": {read: "[ $I != 3 ] && " + mockRead, timeout: short, outcome: model.StressBehind, says: "no read through c"},
+		"not joined":    {write: "[ $I != 3 ]", timeout: short, outcome: model.StressBehind, says: "process c "},
+		"no read":       {read: "echo 404; false", timeout: short, outcome: model.StressUnreadable, says: "404"},
+		"one key":       {write: "echo $N >key", read: "grep -qx $N key", timeout: short, outcome: model.StressUnreadable},
 		"waits for a paused node": {write: `: >ping$N; until [ -e pong$N ]; do sleep 0.2; done`, steps: "follower-pause",
 			node:    `[ $I = 2 ] || { ` + mockNode + `; }; echo ready; while sleep 0.2; do for f in ping*; do : >pong${f#ping}; done; done`,
-			outcome: raftdiag.StressNoWrites, says: "Calls to b block"},
+			outcome: model.StressNoWrites, says: "Calls to b block"},
 		"stalled in the logs": {node: `echo "$(date -u +%FT%TZ) starting node node=$I term=0 last_index=0 voters=[1,2,3]"; ` +
 			`while sleep 0.5; do [ $I = 3 ] || i=$((i+1)); ` +
-			`echo "$(date -u +%FT%TZ) committed node=$I commit=$((i+1))"; done`, write: "sleep 0.5", outcome: raftdiag.StressBehind,
+			`echo "$(date -u +%FT%TZ) committed node=$I commit=$((i+1))"; done`, write: "sleep 0.5", outcome: model.StressBehind,
 			says: "process c "},
 
 		"read finds all": {read: "true", outcome: unfinished, says: "never written"},
@@ -181,7 +181,7 @@ func TestInterruptEndsNodesAndClients(t *testing.T) {
 	}()
 
 	c := mockCase{node: `echo "$DATA" >>data; ` + mockNode, write: "[ -s data ] || exit; echo $$ >>pids; : >writing; exec sleep 600"}
-	if j, err := c.run(ctx, t, dir); err == nil || j.Run.Outcome != raftdiag.StressUnfinished {
+	if j, err := c.run(ctx, t, dir); err == nil || j.Run.Outcome != model.StressUnfinished {
 		t.Errorf("got %s and the error %v", j.Run.Outcome, err)
 	}
 

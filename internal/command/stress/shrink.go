@@ -10,10 +10,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // confirmations is how often the shortest list is run again.
@@ -28,7 +28,7 @@ type shrinker struct {
 // shrink follows a failure. It takes o.ShrinkTime at most, and keeps the shortest failure so far if ctx ends.
 func (o *Options) shrink(ctx context.Context, first summary) error {
 	s := &shrinker{o, first}
-	result := raftdiag.StressShrink{From: countSteps(first.steps)}
+	result := model.StressShrink{From: countSteps(first.steps)}
 	fmt.Fprintf(o.Progress, "Shrinking %s, for up to %s\n", phrase.CountOf(result.From, "step"), phrase.Duration(o.ShrinkTime))
 
 	timed, cancel := context.WithTimeout(ctx, o.ShrinkTime)
@@ -93,7 +93,7 @@ func (s *shrinker) try(ctx context.Context, steps []Step, replaces bool) (isAlik
 	isAlike = result.outcome == s.best.outcome && result.rule == s.best.rule
 	status, remark := "FAIL", ""
 	switch {
-	case result.outcome == raftdiag.StressPassed:
+	case result.outcome == model.StressPassed:
 		status = "ok"
 	case !isAlike:
 		remark = " (in another way: " + strings.TrimSpace(string(result.outcome)+" "+result.rule) + ")"

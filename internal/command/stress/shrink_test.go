@@ -10,8 +10,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func drawSteps(t *testing.T, list string, seed uint64) []Step {
@@ -77,7 +77,7 @@ func TestShrink(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	want := raftdiag.StressShrink{From: 3, To: 2, Runs: confirmations, Failures: confirmations}
+	want := model.StressShrink{From: 3, To: 2, Runs: confirmations, Failures: confirmations}
 	if j.Run.Shrunk == nil || *j.Run.Shrunk != want || !slices.Equal(j.ListSteps(), []string{"all-restart:2"}) {
 		t.Errorf("got %+v for %v", j.Run.Shrunk, j.ListSteps())
 	}
@@ -92,7 +92,7 @@ func TestShrink(t *testing.T) {
 func TestShrinkKeepsFailureAtItsEnd(t *testing.T) {
 	c := mockCase{node: "exit 1", edit: func(o *Options) { o.ShrinkTime = time.Nanosecond }}
 	j, err := c.run(t.Context(), t, t.TempDir())
-	if err != nil || j.Run.Outcome != raftdiag.StressExited || j.Run.Shrunk == nil || j.Run.Shrunk.Runs > 0 {
+	if err != nil || j.Run.Outcome != model.StressExited || j.Run.Shrunk == nil || j.Run.Shrunk.Runs > 0 {
 		t.Errorf("got %+v: %v", j.Run, err)
 	}
 }

@@ -9,10 +9,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // For partitions, each process runs in the network namespace of its position, behind a switch that not every cluster tolerates. So a
@@ -63,8 +63,8 @@ func (o *Options) runAnywhere(ctx context.Context) (summary, error) {
 
 // isOutage reports whether a step has ended with an error that an unreachable address can cause. A loss or a breach is the cluster's own.
 func isOutage(err error) bool {
-	outages := []raftdiag.StressOutcome{raftdiag.StressNoWrites, raftdiag.StressExited, raftdiag.StressBehind, raftdiag.StressUnreadable,
-		raftdiag.StressUnreliable}
+	outages := []model.StressOutcome{model.StressNoWrites, model.StressExited, model.StressBehind, model.StressUnreadable,
+		model.StressUnreliable}
 	if f, hasFailed := errors.AsType[*failure](err); hasFailed {
 		return slices.Contains(outages, f.Outcome)
 	}

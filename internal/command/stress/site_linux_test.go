@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestFallbackToHome(t *testing.T) {
@@ -44,10 +44,10 @@ func TestFallbackToHome(t *testing.T) {
 			},
 			outcome: passed, says: "has exchanged no"},
 
-		"no start anywhere":   {node: "exit 1", steps: steps, outcome: raftdiag.StressExited},
-		"no restart anywhere": {node: onRestart + "exit 1; " + mockNode, steps: steps, edit: as(byDefault), outcome: raftdiag.StressExited},
+		"no start anywhere":   {node: "exit 1", steps: steps, outcome: model.StressExited},
+		"no restart anywhere": {node: onRestart + "exit 1; " + mockNode, steps: steps, edit: as(byDefault), outcome: model.StressExited},
 		"a loss in namespaces": {write: isOnHost + " && : >old$N; : >k$N", read: "[ -e old$N ] && ! " + isOnHost + " && exit 1; " + mockRead,
-			steps: steps, edit: as(byDefault), timeout: ample, outcome: raftdiag.StressLost},
+			steps: steps, edit: as(byDefault), timeout: ample, outcome: model.StressLost},
 	})
 }
 

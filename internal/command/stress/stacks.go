@@ -10,16 +10,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/stress/blocked"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // takeStacks saves the stacks of the Go and Java nodes that may hang, if cause is a wait that has timed out. All processes must have
 // got SIGSTOP, so that the end of one unblocks no call of another. A node that gives no stacks changes nothing about the failure.
 func (r *run) takeStacks(cause error) {
 	f, hasFailed := errors.AsType[*failure](cause)
-	timeouts := []raftdiag.StressOutcome{raftdiag.StressNoWrites, raftdiag.StressBehind, raftdiag.StressUnreadable}
+	timeouts := []model.StressOutcome{model.StressNoWrites, model.StressBehind, model.StressUnreadable}
 	if !hasFailed || !slices.Contains(timeouts, f.Outcome) {
 		return
 	}

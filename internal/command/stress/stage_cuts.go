@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/stress/network"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Clients and the processes that are no members reach each node through any cut.
@@ -15,7 +15,7 @@ import (
 func isolate(choose func(roles) *node) func(*run, roles) error {
 	return func(r *run, x roles) error {
 		n := choose(x)
-		if err := r.cut(raftdiag.StressIsolated, []*node{n}, r.listOtherNodes(n)); err != nil {
+		if err := r.cut(model.StressIsolated, []*node{n}, r.listOtherNodes(n)); err != nil {
 			return err
 		}
 		since := time.Now()
@@ -35,28 +35,28 @@ func isolate(choose func(roles) *node) func(*run, roles) error {
 
 func (r *run) stageOneWay(x roles) error {
 	leader, others := []*node{x.leader}, r.listOtherNodes(x.leader)
-	if err := r.cutAndHeal(raftdiag.StressOneWay, others, leader); err != nil {
+	if err := r.cutAndHeal(model.StressOneWay, others, leader); err != nil {
 		return err
 	}
-	return r.cutAndHeal(raftdiag.StressOneWay, leader, others)
+	return r.cutAndHeal(model.StressOneWay, leader, others)
 }
 
 // stageBridge leaves the first follower connected to both sides. With it, each side of an odd number of voters is a majority.
 func (r *run) stageBridge(x roles) error {
 	rest := x.followers[1:]
 	near, far := rest[:len(rest)/2], rest[len(rest)/2:]
-	return r.cutAndHeal(raftdiag.StressSplit, slices.Concat([]*node{x.leader}, near), far)
+	return r.cutAndHeal(model.StressSplit, slices.Concat([]*node{x.leader}, near), far)
 }
 
 func (r *run) stageSlowLink(x roles) error {
-	return r.cutAndHeal(raftdiag.StressDelayed, []*node{x.leader}, r.listOtherNodes(x.leader))
+	return r.cutAndHeal(model.StressDelayed, []*node{x.leader}, r.listOtherNodes(x.leader))
 }
 
 func (r *run) listOtherNodes(n *node) []*node {
 	return filter(r.nodes, func(other *node) bool { return other != n })
 }
 
-func (r *run) cutAndHeal(kind raftdiag.StressFaultKind, nodes, peers []*node) error {
+func (r *run) cutAndHeal(kind model.StressFaultKind, nodes, peers []*node) error {
 	if err := r.cut(kind, nodes, peers); err != nil {
 		return err
 	}
@@ -64,9 +64,9 @@ func (r *run) cutAndHeal(kind raftdiag.StressFaultKind, nodes, peers []*node) er
 }
 
 // cut impairs the links between two sides. The journal's period lies within the true one.
-func (r *run) cut(kind raftdiag.StressFaultKind, nodes, peers []*node) error {
-	state := network.Impairment{IsCut: true, PassesEmpty: kind == raftdiag.StressOneWay}
-	if kind == raftdiag.StressDelayed {
+func (r *run) cut(kind model.StressFaultKind, nodes, peers []*node) error {
+	state := network.Impairment{IsCut: true, PassesEmpty: kind == model.StressOneWay}
+	if kind == model.StressDelayed {
 		state = network.Impairment{Delay: r.leastPause() / 4} // a round trip then takes about an election timeout
 	}
 
@@ -74,7 +74,7 @@ func (r *run) cut(kind raftdiag.StressFaultKind, nodes, peers []*node) error {
 	for _, n := range nodes {
 		for _, peer := range peers {
 			links = append(links, network.Link{From: n.position, To: peer.position})
-			if kind != raftdiag.StressOneWay {
+			if kind != model.StressOneWay {
 				links = append(links, network.Link{From: peer.position, To: n.position})
 			}
 		}

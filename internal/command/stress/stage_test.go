@@ -9,9 +9,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // statedNode declares three voters, of which the first leads.
@@ -35,19 +35,19 @@ func TestWhatStepsProve(t *testing.T) {
 			outcome: passed, says: `reads through b and c \(none succeeded\)`},
 		"the API stays down": {node: `: >api$I; ` + onRestart + `rm -f api3; [ $I != 3 ] || [ -e api3 ] || : >gone; ` + mockNode,
 			write: `[ $I = 3 ] && [ -e gone ] && exit 7; ` + refusing, read: "[ $I = 1 ] && " + mockRead,
-			steps: "all-restart", timeout: short, outcome: raftdiag.StressBehind, says: "process c did not come back.*exit status 7"},
+			steps: "all-restart", timeout: short, outcome: model.StressBehind, says: "process c did not come back.*exit status 7"},
 
 		"the next leader lacks a write": {write: forwarded + firstWrite, read: isFirst + " && [ -e deposed ] && exit 1; " + mockRead,
-			steps: "each-leader", timeout: ample, outcome: raftdiag.StressLost, says: `acknowledged=\[start\]`},
+			steps: "each-leader", timeout: ample, outcome: model.StressLost, says: `acknowledged=\[start\]`},
 		"no other node leads": {write: isFirstPaused + " && exit 1; : >k$N", read: mockRead, steps: "each-leader", timeout: short,
 			outcome: passed, says: "no write succeeded while a was paused"},
 
 		"it catches up only with a write": {node: "rm -f level$I; " + mockNode, write: ": >k$N >level1 >level2 >level3",
-			read: "[ -e level$I ] && " + mockRead, steps: "idle", timeout: short, outcome: raftdiag.StressBehind, says: "while no client writes"},
+			read: "[ -e level$I ] && " + mockRead, steps: "idle", timeout: short, outcome: model.StressBehind, says: "while no client writes"},
 		"setup waits for Raft": {node: "[ $I != 3 ] || { echo building; sleep 6; }; : >began$I; " + statedNode, setup: "[ -e began3 ]",
 			write: "true", timeout: ample, outcome: passed},
 
-		"no arrival": {node: statedNode, write: "false", timeout: short, outcome: raftdiag.StressNoWrites, says: "the command may be wrong"},
+		"no arrival": {node: statedNode, write: "false", timeout: short, outcome: model.StressNoWrites, says: "the command may be wrong"},
 	})
 }
 
@@ -65,7 +65,7 @@ func TestOtherProcesses(t *testing.T) {
 		"it fails":   {fourth: "exit 3", edit: onlyThree, outcome: unfinished, says: "d, which is no member, exited"},
 
 		"a silent voter": {node: strings.Replace(statedNode, "[1,2,3]", "[1,2,3,4]", 1), fourth: "exit 3", write: "true", timeout: short,
-			outcome: raftdiag.StressExited, says: "process d exited"},
+			outcome: model.StressExited, says: "process d exited"},
 		"build": {node: "[ -e built ] || exit 1; " + mockNode, edit: func(o *Options) { o.Build = "mkdir built" }, steps: "all-restart",
 			outcome: passed},
 	})

@@ -12,7 +12,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
@@ -21,6 +20,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -33,9 +33,9 @@ type Diagnosis struct {
 
 	seeksBreaches bool // the command has succeeded, so nothing else needs evidence
 
-	Report        *raftdiag.Report // nil if no line is about Raft
-	selfReported  int              // failed tests that printed a report of their own
-	EvidenceNotes string           // messages about --evidence-out, for stderr
+	Report        *model.Report // nil if no line is about Raft
+	selfReported  int           // failed tests that printed a report of their own
+	EvidenceNotes string        // messages about --evidence-out, for stderr
 
 	runs         []judgedRun
 	failed       []*gotest.Run   // see gotest.Failed
@@ -55,15 +55,15 @@ type Diagnosis struct {
 	hasBuildFailed bool     // and no test ran
 
 	silent        []silentRun
-	unsplit       []silentRun                      // see suiteTest
-	sharedReports map[*gotest.Run]*raftdiag.Report // by gotest.Run.Shared
+	unsplit       []silentRun                   // see suiteTest
+	sharedReports map[*gotest.Run]*model.Report // by gotest.Run.Shared
 }
 
 // A judgedRun is the report on one run of a test.
 type judgedRun struct {
-	raftdiag.TestRun
+	model.TestRun
 	name   string // unique among the runs
-	report *raftdiag.Report
+	report *model.Report
 	note   string // a caveat on the attribution of lines to the run
 
 	isMixed bool     // see gotest.Run.Mixed
@@ -74,26 +74,26 @@ type judgedRun struct {
 	query *analysis.Query // reads its logs again; may be nil
 }
 
-func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == raftdiag.Unsafe }
+func (r judgedRun) isUnsafe() bool { return *r.report.Verdict == model.Unsafe }
 
 // hasBreach reports whether the run is worth a report even if it has passed. The merged logs of two correct clusters also seem to
 // break invariants; [Diagnosis.judge] has kept only those safety violations that cannot be such an artefact.
 func (r judgedRun) hasBreach() bool { return r.isUnsafe() || !r.isMixed && showsBreach(r.report) }
 
 // showsBreach reports whether r has a safety violation or a broken invariant.
-func showsBreach(r *raftdiag.Report) bool {
-	return slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Verdict == raftdiag.Unsafe || answer.FailsAudit(&g) })
+func showsBreach(r *model.Report) bool {
+	return slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Verdict == model.Unsafe || answer.FailsAudit(&g) })
 }
 
 // hasOwnViolation reports whether a violation cannot be an artefact of mixing in another test's lines: either the program
 // reported it, or a node restarted with its log but without its term, which no node of a new cluster does.
 func (r judgedRun) hasOwnViolation() bool {
-	keptLog := func(e raftdiag.Episode) bool {
+	keptLog := func(e model.Episode) bool {
 		return len(e.Causes) > 0 && e.Causes[0].Name == causes.HardstateUnpersisted
 	}
-	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
+	return slices.ContainsFunc(r.report.Groups, func(g model.Group) bool {
 		return slices.ContainsFunc(g.Episodes, keptLog) ||
-			slices.ContainsFunc(g.Violations, func(v raftdiag.Violation) bool { return v.Unsafe && v.SelfReported })
+			slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Unsafe && v.SelfReported })
 	})
 }
 
@@ -232,7 +232,7 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 		run.TestRun = failed[0].TestRun
 	}
 
-	if run.Outcome == raftdiag.TestFailed {
+	if run.Outcome == model.TestFailed {
 		if f := d.readFailure(o, r, run.Name); analysis.DependsOnOutput(f) || isOwnMessage(f) {
 			run.Failure = f
 			if len(failed) == 1 {
@@ -253,7 +253,7 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 
 	if r.Mixed && !r.IsGrouped {
 		run.note = mixedNote
-		if r.Outcome == raftdiag.TestPassed {
+		if r.Outcome == model.TestPassed {
 			run.note = lastClusterNote
 		}
 	}
@@ -277,7 +277,7 @@ func (d *Diagnosis) test(ctx context.Context, o analysis.Output, r *gotest.Run) 
 
 // findOwnGroups returns the groups in p that are named after some subtests. Any others may be those of their siblings.
 func (d *Diagnosis) findOwnGroups(ctx context.Context, p *excerpt, subtests []*gotest.Run) (groups []string, err error) {
-	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *raftdiag.Event) {
+	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *model.Event) {
 		isOwn := func(r *gotest.Run) bool { return strings.Contains(r.Name, "/") && isNamedAfter(e.Group, r.Name) }
 		if !slices.Contains(groups, e.Group) && slices.ContainsFunc(subtests, isOwn) {
 			groups = append(groups, e.Group)
@@ -310,7 +310,7 @@ func (d *Diagnosis) subtests(ctx context.Context, o analysis.Output, r *gotest.R
 }
 
 // readFailure returns why a run failed, or nil, and notes the first such reason.
-func (d *Diagnosis) readFailure(o analysis.Output, r *gotest.Run, name string) *raftdiag.TestFailure {
+func (d *Diagnosis) readFailure(o analysis.Output, r *gotest.Run, name string) *model.TestFailure {
 	f := explainFailure(&d.q, o, r, "")
 	if f != nil && d.firstFailure == "" {
 		d.firstFailure = cmp.Or(name, "the test") + " failed after: " + f.Message
@@ -323,7 +323,7 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 	run.name = d.name(run.TestRun)
 	evidenceOut := d.evidenceOut
 	switch {
-	case d.evidenceRuns == maxEvidenceRuns, len(d.failed) > 0 && run.Outcome != raftdiag.TestFailed:
+	case d.evidenceRuns == maxEvidenceRuns, len(d.failed) > 0 && run.Outcome != model.TestFailed:
 		evidenceOut = ""
 	case evidenceOut != "" && !d.isAlone:
 		evidenceOut = unusedPath(filepath.Join(evidenceOut, fileName(run.name)), "")
@@ -346,7 +346,7 @@ func (d *Diagnosis) judge(ctx context.Context, run judgedRun, inputs []string, h
 	if run.isMixed && run.isUnsafe() && !run.hasOwnViolation() { // the merged logs of two correct clusters also look unsafe
 		run.report = openReport(run.TestRun, "these lines come from several clusters, or show a safety violation: "+run.report.Summary,
 			cmp.Or(run.toSplit, "run the test again with go test -v or -json"))
-	} else if q.KeepsRuns && slices.ContainsFunc(run.report.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 }) {
+	} else if q.KeepsRuns && slices.ContainsFunc(run.report.Inputs, func(in model.Input) bool { return in.Events > 0 }) {
 		run.query, err = d.keep(q)
 	}
 
@@ -381,9 +381,9 @@ func (d *Diagnosis) addUnattributed(ctx context.Context, outputs []analysis.Outp
 }
 
 // diagnose runs q, and writes the evidence to the directory evidenceOut if that is set.
-func (d *Diagnosis) diagnose(ctx context.Context, q analysis.Query, evidenceOut string) (*raftdiag.Report, error) {
-	return analysis.DiagnoseThen(ctx, q, func(r *analysis.Logs, rep *raftdiag.Report) error {
-		if evidenceOut == "" || rep.Verdict == nil || *rep.Verdict == raftdiag.Healthy {
+func (d *Diagnosis) diagnose(ctx context.Context, q analysis.Query, evidenceOut string) (*model.Report, error) {
+	return analysis.DiagnoseThen(ctx, q, func(r *analysis.Logs, rep *model.Report) error {
+		if evidenceOut == "" || rep.Verdict == nil || *rep.Verdict == model.Healthy {
 			return nil
 		}
 		if d.seeksBreaches && !showsBreach(rep) {

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 )
@@ -65,7 +65,7 @@ func (d *Diagnosis) Groups() (names []string) {
 }
 
 // findGroup returns the run of one of Groups, and the group as the run's own report has it. Both are nil if its lines are not known.
-func (d *Diagnosis) findGroup(name string) (*judgedRun, *raftdiag.Group) {
+func (d *Diagnosis) findGroup(name string) (*judgedRun, *model.Group) {
 	for i, run := range d.runs {
 		for k, g := range run.report.Groups {
 			if run.nameGroup(g.Group) == name && run.query != nil {
@@ -91,7 +91,7 @@ func (d *Diagnosis) QueryOf(group string) *analysis.Query {
 }
 
 // QueryAt returns the query that reads the run which has a line, or nil.
-func (d *Diagnosis) QueryAt(at raftdiag.Position) *analysis.Query {
+func (d *Diagnosis) QueryAt(at model.Position) *analysis.Query {
 	hasLine := func(log parser.Held) (has bool) {
 		if baseName(log.Name) != baseName(at.Source) || at.Line <= log.Before {
 			return false
@@ -110,12 +110,12 @@ func (d *Diagnosis) QueryAt(at raftdiag.Position) *analysis.Query {
 }
 
 // Between limits the report to a time range. To measure the latencies in the range, it reads their runs again.
-func (d *Diagnosis) Between(ctx context.Context, since, until raftdiag.Stamp) error {
-	if since == raftdiag.NoStamp && until == raftdiag.NoStamp {
+func (d *Diagnosis) Between(ctx context.Context, since, until model.Stamp) error {
+	if since == model.NoStamp && until == model.NoStamp {
 		return nil
 	}
 
-	timed := map[string]*raftdiag.Group{}
+	timed := map[string]*model.Group{}
 	for i := range d.Report.Groups {
 		if g := &d.Report.Groups[i]; g.Latency != nil {
 			timed[g.Group] = g
@@ -123,7 +123,7 @@ func (d *Diagnosis) Between(ctx context.Context, since, until raftdiag.Stamp) er
 	}
 
 	for _, run := range d.runs {
-		isUntimed := func(g raftdiag.Group) bool { return timed[run.nameGroup(g.Group)] == nil }
+		isUntimed := func(g model.Group) bool { return timed[run.nameGroup(g.Group)] == nil }
 		groups := slices.DeleteFunc(slices.Clone(run.report.Groups), isUntimed)
 		if len(groups) == 0 || run.query == nil {
 			continue
@@ -156,7 +156,7 @@ func (r judgedRun) readAgain(ctx context.Context, rec *picture.Recorder) (*analy
 // its lines are not known, and must otherwise be closed.
 func (d *Diagnosis) Draw(ctx context.Context) (*picture.Model, *analysis.Logs, error) {
 	var run *judgedRun
-	var g *raftdiag.Group
+	var g *model.Group
 	if a := d.Report.Answer; a != nil {
 		run, g = d.findGroup(a.Group)
 	}

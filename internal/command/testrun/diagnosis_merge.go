@@ -5,19 +5,19 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // merge combines the runs into one report with a group for each, or returns nil if there are none. If any run failed, the
 // report covers only the failed runs, with a note for each other run that breaks an invariant.
-func (d *Diagnosis) merge() *raftdiag.Report {
+func (d *Diagnosis) merge() *model.Report {
 	if len(d.runs) == 0 {
 		return nil
 	}
 
-	all := &raftdiag.Report{Schema: raftdiag.ReportSchema}
+	all := &model.Report{Schema: model.ReportSchema}
 	note := func(text string) {
 		if text != "" && !slices.Contains(all.Notes, text) {
 			all.Notes = append(all.Notes, text)
@@ -28,7 +28,7 @@ func (d *Diagnosis) merge() *raftdiag.Report {
 	if len(d.failed) > 0 {
 		runs = nil
 		for _, run := range d.runs {
-			if run.Outcome == raftdiag.TestFailed {
+			if run.Outcome == model.TestFailed {
 				runs = append(runs, run)
 			} else if run.isUnsafe() {
 				note(fmt.Sprintf("%s did not fail, but its logs show a safety violation: %s", run.name, run.report.Summary))
@@ -82,24 +82,24 @@ func (d *Diagnosis) unjudged(r *gotest.Run) judgedRun {
 }
 
 // openReport returns an undecided report for a run. summary gives the reason, and ask the next step.
-func openReport(run raftdiag.TestRun, summary, ask string) *raftdiag.Report {
+func openReport(run model.TestRun, summary, ask string) *model.Report {
 	g := hypotheses.Unjudged(summary, ask)
 	g.TestRun = run
 	g.TestRun.Rerun = gotest.Rerun(run)
-	if run.Outcome == raftdiag.TestFailed {
+	if run.Outcome == model.TestFailed {
 		g.Test = cmp.Or(run.Name, run.Package)
 		if run.Runner != "" {
 			g.Test = cmp.Or(g.Test, "The test")
 		}
 	}
-	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Groups: []raftdiag.Group{g}}
+	r := &model.Report{Schema: model.ReportSchema, Groups: []model.Group{g}}
 	hypotheses.SetVerdict(r)
 	hypotheses.Decide(r)
 	return r
 }
 
 // name returns a name that no other run has: TestA, or TestA#6 for its sixth run.
-func (d *Diagnosis) name(r raftdiag.TestRun) string {
+func (d *Diagnosis) name(r model.TestRun) string {
 	base := cmp.Or(r.Name, r.Package)
 	if r.Number > 0 {
 		base += fmt.Sprintf("#%d", r.Number)

@@ -6,10 +6,10 @@ import (
 	"math"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -24,16 +24,16 @@ type silentRun struct {
 }
 
 // isAboutRaft reports whether an event shows that a test runs Raft. Any program can panic.
-func isAboutRaft(e *raftdiag.Event) bool {
-	if e.Kind == raftdiag.Panicked {
-		return e.Has(raftdiag.HasCommit)
+func isAboutRaft(e *model.Event) bool {
+	if e.Kind == model.Panicked {
+		return e.Has(model.HasCommit)
 	}
-	return e.Symptom == nil || e.Symptom.Sign != raftdiag.OtherLine
+	return e.Symptom == nil || e.Symptom.Sign != model.OtherLine
 }
 
 // rustTest judges a run of a Rust test by its own lines, or leaves it for silentTests.
 func (d *Diagnosis) rustTest(ctx context.Context, o analysis.Output, r *gotest.Run) error {
-	if r.Outcome == raftdiag.TestFailed {
+	if r.Outcome == model.TestFailed {
 		r.Failure = d.readFailure(o, r, r.Name)
 	}
 
@@ -44,7 +44,7 @@ func (d *Diagnosis) rustTest(ctx context.Context, o analysis.Output, r *gotest.R
 	defer p.close()
 
 	hasRaft := false
-	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *raftdiag.Event) {
+	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *model.Event) {
 		hasRaft = hasRaft || isAboutRaft(e)
 	})
 	if err != nil {
@@ -66,7 +66,7 @@ func (d *Diagnosis) rustTest(ctx context.Context, o analysis.Output, r *gotest.R
 // whole is the output that shared lines refer to, if that is not each run's own.
 func (d *Diagnosis) silentTests(ctx context.Context, whole *analysis.Output) error {
 	hasSharedLogs := map[*gotest.Run]bool{}
-	d.sharedReports = map[*gotest.Run]*raftdiag.Report{}
+	d.sharedReports = map[*gotest.Run]*model.Report{}
 	for _, r := range d.silent {
 		if _, isDone := hasSharedLogs[r.Shared]; isDone || r.Shared == nil || r.Outcome != r.Shared.Outcome {
 			continue
@@ -91,7 +91,7 @@ func (d *Diagnosis) silentTests(ctx context.Context, whole *analysis.Output) err
 
 	for _, r := range d.silent {
 		isJudged := slices.ContainsFunc(d.runs, func(j judgedRun) bool { return j.TestRun == r.TestRun })
-		isNeeded := r.Outcome == raftdiag.TestFailed || hasSharedLogs[r.Shared] && len(d.runs) == 0
+		isNeeded := r.Outcome == model.TestFailed || hasSharedLogs[r.Shared] && len(d.runs) == 0
 		if isJudged || !isNeeded {
 			continue
 		}
@@ -120,11 +120,11 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 	}
 	defer p.close()
 
-	starts, lastLine := map[string][]raftdiag.NodeID{}, map[string]int64{}
+	starts, lastLine := map[string][]model.NodeID{}, map[string]int64{}
 	var started clusterStarts
-	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *raftdiag.Event) {
+	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *model.Event) {
 		started.observe(e)
-		if e.Kind == raftdiag.Booted {
+		if e.Kind == model.Booted {
 			starts[e.Group] = append(starts[e.Group], e.Node)
 		}
 		if isAboutRaft(e) {
@@ -140,7 +140,7 @@ func (d *Diagnosis) sharedLines(ctx context.Context, r silentRun) (hasRaft bool,
 	for group, nodes := range starts {
 		slices.Sort(nodes)
 		isOneCluster := len(slices.Compact(nodes)) == len(nodes)
-		if isOneCluster && (run.Outcome != raftdiag.TestFailed || r.Shared.IsBeforeFailure(lastLine[group])) {
+		if isOneCluster && (run.Outcome != model.TestFailed || r.Shared.IsBeforeFailure(lastLine[group])) {
 			run.groups = append(run.groups, group)
 		}
 	}
@@ -202,7 +202,7 @@ func (d *Diagnosis) judgeInTurn(ctx context.Context, shared *gotest.Run, p *exce
 		})
 		if i >= 0 {
 			run.TestRun, end = d.silent[i].TestRun, d.silent[i].Turn[1]
-		} else if shared.Outcome != raftdiag.TestPassed {
+		} else if shared.Outcome != model.TestPassed {
 			continue
 		}
 

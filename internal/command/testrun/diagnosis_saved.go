@@ -7,12 +7,12 @@ import (
 	"os"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/testrecord"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -113,7 +113,7 @@ func resultsOf(r savedRun, judged []judgedRun) (results []report.FailedRun) {
 
 	// A test may have several traces, of which an unsafe one is shown.
 	isReported := map[string]bool{}
-	hasFailed := func(j judgedRun) bool { return j.Outcome == raftdiag.TestFailed }
+	hasFailed := func(j judgedRun) bool { return j.Outcome == model.TestFailed }
 	for _, isWanted := range []func(judgedRun) bool{judgedRun.isUnsafe, hasFailed, judgedRun.hasBreach} {
 		for _, j := range judged {
 			if isWanted(j) && !isReported[j.Name] {
@@ -165,7 +165,7 @@ func (d *Diagnosis) trace(ctx context.Context, o analysis.Output, r *gotest.Run)
 		found = true
 		d.q.Output = o
 		run := judgedRun{TestRun: r.TestRun, trace: path}
-		if r.Outcome == raftdiag.TestFailed {
+		if r.Outcome == model.TestFailed {
 			run.Failure = explainFailure(&d.q, o, r, path)
 		}
 		if err := d.judge(ctx, run, []string{path}, nil); err != nil {

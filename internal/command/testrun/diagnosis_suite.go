@@ -7,14 +7,14 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // suiteTest judges a test of pytest, Maven, Gradle or a JUnit report by its own lines, or leaves it for unsplitTests.
 func (d *Diagnosis) suiteTest(ctx context.Context, o analysis.Output, r *gotest.Run) error {
-	if r.Outcome == raftdiag.TestFailed {
+	if r.Outcome == model.TestFailed {
 		r.Failure = d.readFailure(o, r, r.Name)
 	}
 
@@ -33,14 +33,14 @@ func (d *Diagnosis) suiteTest(ctx context.Context, o analysis.Output, r *gotest.
 	before := len(d.runs)
 	switch {
 	case p == nil:
-	case !own.isTimed && r.Outcome == raftdiag.TestFailed:
+	case !own.isTimed && r.Outcome == model.TestFailed:
 		err = d.judgeUntimed(ctx, o, r, p, own)
 	default:
 		err = d.judgeExcerpt(ctx, judgedRun{TestRun: r.TestRun}, p)
 	}
 	if len(d.runs) == before {
 		d.unsplit = append(d.unsplit, silentRun{r, o})
-	} else if r.Outcome == raftdiag.TestFailed {
+	} else if r.Outcome == model.TestFailed {
 		d.runs[before].noteException(own.logged)
 	}
 	return err
@@ -59,13 +59,13 @@ func (d *Diagnosis) judgeUntimed(ctx context.Context, o analysis.Output, r *gote
 	}
 
 	ask := "log the time of each line, with milliseconds"
-	if r.Runner == raftdiag.Pytest {
+	if r.Runner == model.Pytest {
 		ask = "run pytest with --log-format='%(asctime)s.%(msecs)03d %(message)s'"
 	}
 
 	switch run := &d.runs[before]; {
 	case run.breaksRule():
-	case run.report.Answer.State == raftdiag.Open:
+	case run.report.Answer.State == model.Open:
 		inputs := run.report.Inputs
 		run.report = openReport(r.TestRun, "the Raft lines of this test have no times, so they cannot show a stall", ask)
 		run.report.Inputs = inputs
@@ -101,7 +101,7 @@ func (d *Diagnosis) judgeTimedCopy(ctx context.Context, o analysis.Output, r *go
 
 // leaveOpen gives a failed test a report with its name and its message.
 func (d *Diagnosis) leaveOpen(r *gotest.Run, summary, ask string) {
-	if r.Outcome == raftdiag.TestFailed {
+	if r.Outcome == model.TestFailed {
 		d.runs = append(d.runs, judgedRun{TestRun: r.TestRun, name: d.name(r.TestRun), report: openReport(r.TestRun, summary, ask)})
 	}
 }
@@ -113,18 +113,18 @@ type testStream struct {
 	total   int
 	isTimed bool
 
-	logged *raftdiag.Quote // its first exception; may be nil
+	logged *model.Quote // its first exception; may be nil
 }
 
 // An eventKey is equal for the copies of a line, whatever their prefixes.
 type eventKey struct {
-	kind  raftdiag.Kind
-	node  raftdiag.NodeID
-	term  raftdiag.Term
-	index raftdiag.Index
+	kind  model.Kind
+	node  model.NodeID
+	term  model.Term
+	index model.Index
 }
 
-func keyOf(e *raftdiag.Event) eventKey { return eventKey{e.Kind, e.Node, e.Term, e.Index} }
+func keyOf(e *model.Event) eventKey { return eventKey{e.Kind, e.Node, e.Term, e.Index} }
 
 // repeats reports whether most events of the shorter of two streams are in the other too. A few differ if a node logs while the
 // runner changes its capture.
@@ -149,7 +149,7 @@ func (s *testStream) isBetterThan(o *testStream) bool {
 // The caller must close the excerpt.
 func (d *Diagnosis) copyOnce(ctx context.Context, o analysis.Output, r *gotest.Run) (*excerpt, *testStream, error) {
 	var kept []*testStream
-	var logged *raftdiag.Quote
+	var logged *model.Quote
 	for _, run := range r.Streams() {
 		s, err := d.readStream(ctx, o, run)
 		if err != nil {
@@ -187,11 +187,11 @@ func (d *Diagnosis) readStream(ctx context.Context, o analysis.Output, r *gotest
 	defer p.close()
 
 	s := &testStream{Run: r, events: map[eventKey]int{}}
-	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *raftdiag.Event) {
+	res, err := eachEvent(ctx, p.held(), d.q.Formats, func(e *model.Event) {
 		if isAboutRaft(e) {
 			s.events[keyOf(e)]++
 			s.total++
-			s.isTimed = s.isTimed || e.Time != raftdiag.NoStamp
+			s.isTimed = s.isTimed || e.Time != model.NoStamp
 		}
 	})
 	if err != nil {

@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const unsplitLines = "the output does not show which test printed each Raft line"
@@ -94,13 +94,13 @@ func (d *Diagnosis) judgeUnsplit(ctx context.Context, p *excerpt, block *gotest.
 
 // judgeEachCluster judges the clusters of tests that did not fail.
 func (d *Diagnosis) judgeEachCluster(ctx context.Context, u unsplitOutput, tests []*gotest.Run) error {
-	run := raftdiag.TestRun{Runner: u.block.Runner, Package: u.block.Package, Name: u.block.Name, Outcome: raftdiag.TestPassed,
+	run := model.TestRun{Runner: u.block.Runner, Package: u.block.Package, Name: u.block.Name, Outcome: model.TestPassed,
 		Unsplit: u.block.ToCapture}
 	isAborted := slices.ContainsFunc(tests, func(r *gotest.Run) bool { return r.Aborted })
 
 	for i, c := range u.all {
 		if isAborted && i == len(u.all)-1 {
-			run.Outcome = raftdiag.TestUnfinished
+			run.Outcome = model.TestUnfinished
 		}
 		if c.isParallel {
 			report := openReport(run, mixedClusters, run.Unsplit)
@@ -125,7 +125,7 @@ func (d *Diagnosis) judgePlaced(ctx context.Context, u unsplitOutput, r *gotest.
 	own := slices.DeleteFunc(slices.Clone(u.all), func(c *testCluster) bool {
 		middle := (c.from + c.to) / 2
 		isInTurn := c.hasStart && r.Turn[0] < middle && middle < r.Turn[1]
-		return !isInTurn && r.Runner != raftdiag.PlainCommand
+		return !isInTurn && r.Runner != model.PlainCommand
 	})
 	if len(own) != 1 || own[0].isParallel {
 		return nil
@@ -157,7 +157,7 @@ func (d *Diagnosis) judgeUnplaced(ctx context.Context, u unsplitOutput, failed [
 		probe := Diagnosis{q: d.q, names: map[string]bool{}}
 		probe.q.KeepsRuns, probe.q.StuckWrites = false, nil
 		if !c.isParallel {
-			if err := probe.judgeCluster(ctx, u, c, raftdiag.TestRun{Runner: u.block.Runner, Outcome: raftdiag.TestFailed}); err != nil {
+			if err := probe.judgeCluster(ctx, u, c, model.TestRun{Runner: u.block.Runner, Outcome: model.TestFailed}); err != nil {
 				return err
 			}
 		}
@@ -197,13 +197,13 @@ func describeClusters(all []*testCluster) string {
 
 // breaksRule reports whether a run's answer blames the program, and not a fault that a test can inject.
 func (r judgedRun) breaksRule() bool {
-	return r.isUnsafe() || slices.ContainsFunc(r.report.Answer.Deviations, func(d raftdiag.Deviation) bool {
-		return (d.Explains || d.IsInvariant) && d.Certainty != raftdiag.Possible
+	return r.isUnsafe() || slices.ContainsFunc(r.report.Answer.Deviations, func(d model.Deviation) bool {
+		return (d.Explains || d.IsInvariant) && d.Certainty != model.Possible
 	})
 }
 
 // judgeCluster adds the report on one cluster, as a run of a test.
-func (d *Diagnosis) judgeCluster(ctx context.Context, u unsplitOutput, c *testCluster, run raftdiag.TestRun) error {
+func (d *Diagnosis) judgeCluster(ctx context.Context, u unsplitOutput, c *testCluster, run model.TestRun) error {
 	own := &excerpt{Output: u.lines.Output, before: u.lines.before}
 	defer own.close()
 
@@ -232,7 +232,7 @@ func (d *Diagnosis) failedCommand(ctx context.Context, o analysis.Output) (bool,
 		return false, err
 	}
 
-	run := &gotest.Run{TestRun: raftdiag.TestRun{Runner: raftdiag.PlainCommand, Outcome: raftdiag.TestFailed},
+	run := &gotest.Run{TestRun: model.TestRun{Runner: model.PlainCommand, Outcome: model.TestFailed},
 		ToCapture: "have the runner write JUnit XML, and pass that file with --logs"}
 	d.failed, d.names, d.isAlone = []*gotest.Run{run}, map[string]bool{}, true
 	if err := d.judgeUnsplit(ctx, p, run, d.failed); err != nil {

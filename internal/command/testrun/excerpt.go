@@ -8,10 +8,10 @@ import (
 	"os"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -76,8 +76,8 @@ type nopCloser struct{ *io.SectionReader }
 func (nopCloser) Close() error { return nil }
 
 // eachEvent calls visit for each event of a log, in order.
-func eachEvent(ctx context.Context, log parser.Held, formats *parser.Described, visit func(*raftdiag.Event)) (*parser.Result, error) {
-	open := func(string, int) func(*raftdiag.Event) { return visit }
+func eachEvent(ctx context.Context, log parser.Held, formats *parser.Described, visit func(*model.Event)) (*parser.Result, error) {
+	open := func(string, int) func(*model.Event) { return visit }
 	return parser.Read(ctx, nil, parser.Options{Workers: 1, Formats: formats, Held: []parser.Held{log}, Open: open})
 }
 
@@ -86,9 +86,9 @@ func hasRaftLines(ctx context.Context, log parser.Held, formats *parser.Describe
 	if log.Size == 0 {
 		return false, nil
 	}
-	res, err := eachEvent(ctx, log, formats, func(*raftdiag.Event) {})
+	res, err := eachEvent(ctx, log, formats, func(*model.Event) {})
 	if err != nil {
 		return false, err
 	}
-	return slices.ContainsFunc(res.Inputs, func(in raftdiag.Input) bool { return in.Events > 0 }), res.Close()
+	return slices.ContainsFunc(res.Inputs, func(in model.Input) bool { return in.Events > 0 }), res.Close()
 }

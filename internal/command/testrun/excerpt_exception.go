@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A framework that catches the exception of a handler logs it through package logging, which pytest captures apart from the nodes' own
@@ -20,7 +20,7 @@ var (
 )
 
 // findLoggedException returns the last line of the first traceback that shows a bug, with its innermost frame in Says, or nil.
-func findLoggedException(p *excerpt) (found *raftdiag.Quote, err error) {
+func findLoggedException(p *excerpt) (found *model.Quote, err error) {
 	site := ""
 	err = p.eachLine(func(line []byte, number int64) {
 		switch m := pythonFrame.FindSubmatch(line); {
@@ -28,7 +28,7 @@ func findLoggedException(p *excerpt) (found *raftdiag.Quote, err error) {
 			site = path.Base(string(m[1])) + ":" + string(m[2])
 		case len(line) == 0 || line[0] == ' ':
 		case found == nil && site != "" && pythonBug.Match(line):
-			found = &raftdiag.Quote{Source: p.Name, Line: number, Text: strings.TrimSpace(string(line)), Says: site}
+			found = &model.Quote{Source: p.Name, Line: number, Text: strings.TrimSpace(string(line)), Says: site}
 		default:
 			site = ""
 		}
@@ -37,8 +37,8 @@ func findLoggedException(p *excerpt) (found *raftdiag.Quote, err error) {
 }
 
 // noteException adds a note on an exception, which may be nil, unless the answer quotes it.
-func (r *judgedRun) noteException(q *raftdiag.Quote) {
-	if q == nil || slices.ContainsFunc(r.report.Answer.Proof, func(o raftdiag.Quote) bool { return strings.Contains(o.Text, q.Text) }) {
+func (r *judgedRun) noteException(q *model.Quote) {
+	if q == nil || slices.ContainsFunc(r.report.Answer.Proof, func(o model.Quote) bool { return strings.Contains(o.Text, q.Text) }) {
 		return
 	}
 

@@ -8,11 +8,11 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A test prints its own text among the lines of its nodes. Read as a log, the first of these would report a missing leader, and the second
@@ -36,7 +36,7 @@ func isStatement(line []byte) bool {
 }
 
 // isOwnMessage reports whether a failure, which may be nil, is certainly not a node's log line that happened to come last.
-func isOwnMessage(f *raftdiag.TestFailure) bool {
+func isOwnMessage(f *model.TestFailure) bool {
 	return f != nil && !logRecord.MatchString(f.Shown.Text) && !isStatement([]byte(f.Shown.Text))
 }
 
@@ -74,7 +74,7 @@ func (f *textFinder) isText(line []byte, number int64) bool {
 }
 
 // dropTestText replaces the test's own lines by empty ones. failure may be nil. With formats of the user's, any line may be mapped.
-func (e *excerpt) dropTestText(failure *raftdiag.TestFailure, hasFormats bool) error {
+func (e *excerpt) dropTestText(failure *model.TestFailure, hasFormats bool) error {
 	var finder textFinder
 	if isOwnMessage(failure) {
 		finder.failure = failure.Shown.Line

@@ -8,27 +8,27 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/locktrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // explainFailure returns why a run failed, or nil. trace is the path of its trace, and may be empty.
-func explainFailure(q *analysis.Query, o analysis.Output, r *gotest.Run, trace string) *raftdiag.TestFailure {
-	source := func(at raftdiag.Location) (path string, text []byte) {
+func explainFailure(q *analysis.Query, o analysis.Output, r *gotest.Run, trace string) *model.TestFailure {
+	source := func(at model.Location) (path string, text []byte) {
 		at.File = q.Module.Relative(at.File)
-		return filepath.Join(q.Module.Root, at.File), q.Module.Source(&at, q.TracedAt(raftdiag.Quote{Source: o.Name}))
+		return filepath.Join(q.Module.Root, at.File), q.Module.Source(&at, q.TracedAt(model.Quote{Source: o.Name}))
 	}
 
 	p := stacks.Program{
-		Sections: func(at raftdiag.Location) []stacks.Section {
+		Sections: func(at model.Location) []stacks.Section {
 			_, text := source(at)
 			return locktrace.Sections(at.File, text)
 		},
-		Channel: func(at raftdiag.Location) *stacks.Channel {
+		Channel: func(at model.Location) *stacks.Channel {
 			if path, text := source(at); text != nil {
 				return locktrace.Channel(path, at.Line)
 			}
@@ -56,7 +56,7 @@ func explainFailure(q *analysis.Query, o analysis.Output, r *gotest.Run, trace s
 	for i := range c.Deviations {
 		q.ShortenPaths(&c.Deviations[i])
 	}
-	q.ShortenPaths(&raftdiag.Deviation{Stacks: c.Goroutines})
+	q.ShortenPaths(&model.Deviation{Stacks: c.Goroutines})
 	return f
 }
 
@@ -102,7 +102,7 @@ func readFirst(dirs []string, name string) (path, text string, err error) {
 
 // hasStacks reports whether a test failed, and its directory has stacks. These can explain the failure without a trace.
 func hasStacks(t *goshim.Test) bool {
-	return t.Outcome == raftdiag.TestFailed && t.Dir != "" &&
+	return t.Outcome == model.TestFailed && t.Dir != "" &&
 		(isPresent(filepath.Join(t.Dir, stacks.RecordFile)) || isPresent(filepath.Join(t.Dir, stacks.FailureFile)))
 }
 

@@ -4,8 +4,8 @@ import (
 	"context"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -67,8 +67,8 @@ type clusterStarts struct {
 	next *cluster // one node of the newest has booted empty again; a new cluster if others follow
 }
 
-func (c *clusterStarts) observe(e *raftdiag.Event) {
-	if e.Kind == raftdiag.Booted && e.Set.Has(raftdiag.HasTerm) && e.Term == 0 && e.Last == 0 {
+func (c *clusterStarts) observe(e *model.Event) {
+	if e.Kind == model.Booted && e.Set.Has(model.HasTerm) && e.Term == 0 && e.Last == 0 {
 		c.observeStart(e)
 	}
 	if len(c.all) == 0 {
@@ -76,18 +76,18 @@ func (c *clusterStarts) observe(e *raftdiag.Event) {
 	}
 
 	switch newest := c.all[len(c.all)-1]; e.Kind {
-	case raftdiag.Stopped:
+	case model.Stopped:
 		newest.isStopped = true
-	case raftdiag.Received:
+	case model.Received:
 		newest.lastReceipt = e.Pos.Line
-		newest.hasVote = newest.hasVote || e.Type == raftdiag.MsgVote
-		if !newest.hasVote && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) {
+		newest.hasVote = newest.hasVote || e.Type == model.MsgVote
+		if !newest.hasVote && (e.Type == model.MsgApp || e.Type == model.MsgHeartbeat) {
 			newest.strays++
 		}
 	}
 }
 
-func (c *clusterStarts) observeStart(e *raftdiag.Event) {
+func (c *clusterStarts) observeStart(e *model.Event) {
 	node := e.Writer
 	if e.Node != 0 {
 		node = e.Node.String()

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Each word is a node that boots with an empty log, or with an existing log if it ends in a plus.
@@ -47,21 +47,21 @@ func TestClustersInParallel(t *testing.T) {
 	} {
 		var c clusterStarts
 		for i, step := range steps {
-			e := raftdiag.Event{Kind: raftdiag.Received, Node: 1, Set: raftdiag.HasTerm, Pos: raftdiag.Position{Line: int64(i + 1)}}
+			e := model.Event{Kind: model.Received, Node: 1, Set: model.HasTerm, Pos: model.Position{Line: int64(i + 1)}}
 			switch step {
 			case 'C', 'B':
-				e.Kind = raftdiag.Booted
+				e.Kind = model.Booted
 				if step == 'C' {
-					e.Config = &raftdiag.Config{Voters: []raftdiag.NodeID{1, 2}}
+					e.Config = &model.Config{Voters: []model.NodeID{1, 2}}
 				}
 				c.observe(&e)
 				e.Node = 2
 			case 's':
-				e.Kind = raftdiag.Stopped
+				e.Kind = model.Stopped
 			case 'v':
-				e.Type = raftdiag.MsgVote
+				e.Type = model.MsgVote
 			case 'a':
-				e.Type = raftdiag.MsgApp
+				e.Type = model.MsgApp
 			}
 			c.observe(&e)
 		}

@@ -6,13 +6,13 @@ import (
 	"io"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/input/testrecord"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -82,7 +82,7 @@ func isPlainOutput(f parser.Held) bool {
 }
 
 // scanRecords returns the tests that f records, and whether it was read to its end and that is a record.
-func scanRecords(f parser.Held) (tests []raftdiag.TestRun, isLast bool) {
+func scanRecords(f parser.Held) (tests []model.TestRun, isLast bool) {
 	in := f.Open()
 	defer in.Close()
 

@@ -9,11 +9,11 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -48,8 +48,8 @@ func TakeTestOutput(q *analysis.Query) error {
 		return nil
 	}
 
-	q.Test = raftdiag.TestRun{Name: r.Name, Outcome: cmp.Or(q.Test.Outcome, r.Outcome)}
-	if q.Test.Outcome == raftdiag.TestFailed && r.Outcome != raftdiag.TestPassed {
+	q.Test = model.TestRun{Name: r.Name, Outcome: cmp.Or(q.Test.Outcome, r.Outcome)}
+	if q.Test.Outcome == model.TestFailed && r.Outcome != model.TestPassed {
 		q.Test.Failure = explainFailure(q, analysis.Output{Name: output, Text: text}, r, traces[0])
 	}
 	return nil
@@ -86,7 +86,7 @@ func isUnlabelledFile(f parser.File) bool { return f.Err == nil && !f.Pipe && f.
 
 func hasEventLine(text []byte) bool {
 	for line := range bytes.Lines(text) {
-		if line[0] == '{' && new(raftdiag.Event).UnmarshalJSON(line) == nil {
+		if line[0] == '{' && new(model.Event).UnmarshalJSON(line) == nil {
 			return true
 		}
 	}
@@ -106,7 +106,7 @@ func runOfTrace(runs []*gotest.Run, trace string) *gotest.Run {
 		runs = slices.DeleteFunc(gotest.All(runs), func(r *gotest.Run) bool { return !dir.mayBelongTo(r) })
 	}
 	if len(runs) > 1 {
-		runs = slices.DeleteFunc(runs, func(r *gotest.Run) bool { return r.Outcome != raftdiag.TestFailed && !r.Aborted })
+		runs = slices.DeleteFunc(runs, func(r *gotest.Run) bool { return r.Outcome != model.TestFailed && !r.Aborted })
 	}
 	if len(runs) != 1 {
 		return nil

@@ -9,12 +9,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -79,7 +79,7 @@ func mayHaveRaftLines(inputs []string, formats *parser.Described) bool {
 	ctx, found := context.WithCancel(context.Background())
 	defer found()
 
-	open := func(string, int) func(*raftdiag.Event) { return func(*raftdiag.Event) { found() } }
+	open := func(string, int) func(*model.Event) { return func(*model.Event) { found() } }
 	res, err := parser.Read(ctx, names, parser.Options{Formats: formats, Open: open})
 	return err != nil || res.Close() != nil || ctx.Err() != nil
 }
@@ -127,7 +127,7 @@ func readFailuresBeside(q *analysis.Query, reports []string) (failed []*gotest.R
 	for _, name := range reports {
 		runs, err := readReport(q, name)
 		runs = gotest.Failed(runs)
-		if err != nil || len(runs) == 0 || isOutdated(name, q.Started) || q.GivenOutcome != raftdiag.NoTest {
+		if err != nil || len(runs) == 0 || isOutdated(name, q.Started) || q.GivenOutcome != model.NoTest {
 			skipped = append(skipped, name)
 			continue
 		}
@@ -156,14 +156,14 @@ func noteUnread(q *analysis.Query, reports []string, ofOne, ofSeveral string) {
 func takeOutcome(q *analysis.Query, all []*gotest.Run, isNamed bool) {
 	failed := gotest.Failed(all)
 	switch {
-	case q.GivenOutcome != raftdiag.NoTest:
+	case q.GivenOutcome != model.NoTest:
 	case len(all) == 1 && isNamed:
 		q.Test = all[0].TestRun
 	case len(failed) > 0:
 		q.Test = failed[0].TestRun
 		q.Test.Unsplit = "pass the JUnit report alone, or with the logs of a single test"
 	case len(all) > 0:
-		q.Test = raftdiag.TestRun{Runner: raftdiag.JUnitReport, Outcome: raftdiag.TestPassed}
+		q.Test = model.TestRun{Runner: model.JUnitReport, Outcome: model.TestPassed}
 	}
 }
 

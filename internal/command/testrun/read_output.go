@@ -7,7 +7,6 @@ import (
 	"os"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	library "github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/intake"
@@ -15,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -96,7 +96,7 @@ func endsLikeTests(logs *analysis.Logs, inputs []string) bool {
 
 	_, mayBeOutput := logs.FailedTest()
 	for line := max(1, in.Lines-lastLines); line <= in.Lines && !mayBeOutput; line++ {
-		mayBeOutput = gotest.Ends([]byte(logs.Text(raftdiag.Position{Source: in.Source, Line: line})))
+		mayBeOutput = gotest.Ends([]byte(logs.Text(model.Position{Source: in.Source, Line: line})))
 	}
 	return mayBeOutput && isOutputSource(logs, in.Source)
 }
@@ -119,8 +119,8 @@ func diagnoseRuns(ctx context.Context, q *analysis.Query, outputs []analysis.Out
 
 // reportNoRaft returns the report on outputs that must not be read as logs, since their errors are not those of a node. It returns
 // nil for others.
-func (d *Diagnosis) reportNoRaft(outputs []analysis.Output, hasRuns bool) *raftdiag.Report {
-	why := raftdiag.WithoutRaft{Program: "tests"}
+func (d *Diagnosis) reportNoRaft(outputs []analysis.Output, hasRuns bool) *model.Report {
+	why := model.WithoutRaft{Program: "tests"}
 	switch {
 	case d.hasBuildFailed && !hasRuns:
 		why.Says, why.Hint = "The tests did not build, so there is nothing to diagnose.", "Fix the errors in that output."
@@ -131,9 +131,9 @@ func (d *Diagnosis) reportNoRaft(outputs []analysis.Output, hasRuns bool) *raftd
 		return nil
 	}
 
-	r := &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
+	r := &model.Report{Schema: model.ReportSchema, Summary: "no Raft events found in the input"}
 	for _, o := range outputs {
-		in := raftdiag.Input{Source: o.Name, WithoutRaft: &why}
+		in := model.Input{Source: o.Name, WithoutRaft: &why}
 		_ = (&excerpt{Output: o}).eachLine(func([]byte, int64) { in.Lines++ }) // it has been read before
 		r.Inputs = append(r.Inputs, in)
 	}
@@ -148,7 +148,7 @@ func isJUnit(o analysis.Output) bool {
 }
 
 // filterGroups restricts a report to the wanted groups. An empty list keeps all.
-func filterGroups(r *raftdiag.Report, wanted []string) error {
+func filterGroups(r *model.Report, wanted []string) error {
 	if len(wanted) == 0 {
 		return nil
 	}
@@ -164,7 +164,7 @@ func filterGroups(r *raftdiag.Report, wanted []string) error {
 		}
 	}
 
-	r.Groups = slices.DeleteFunc(r.Groups, func(g raftdiag.Group) bool { return !slices.Contains(wanted, g.Group) })
+	r.Groups = slices.DeleteFunc(r.Groups, func(g model.Group) bool { return !slices.Contains(wanted, g.Group) })
 	hypotheses.SetVerdict(r)
 	hypotheses.Decide(r)
 	return nil

@@ -11,18 +11,18 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 )
 
 // A recordedRun is a trace that ends with the record of its test, separated from the other inputs.
 type recordedRun struct {
-	raftdiag.TestRun
+	model.TestRun
 	logs   []parser.Held   // the trace, and the logs of further processes
 	output analysis.Output // of the test; zero if it is not among the inputs
 }
@@ -144,13 +144,13 @@ func splitRecordedRuns(r *analysis.Logs) (*recordedRuns, error) {
 
 // assignCompanions returns, by folder, the logs that lie beside the trace of a single test, whose processes have written them.
 // The rest belong to no test.
-func assignCompanions(tests []parser.RecordedTest, logs []raftdiag.Input) (companions map[string][]raftdiag.Input, rest []raftdiag.Input) {
+func assignCompanions(tests []parser.RecordedTest, logs []model.Input) (companions map[string][]model.Input, rest []model.Input) {
 	testsIn := map[string]int{}
 	for _, t := range tests {
 		testsIn[filepath.Dir(t.At.Source)]++
 	}
 
-	companions = map[string][]raftdiag.Input{}
+	companions = map[string][]model.Input{}
 	for _, in := range logs {
 		if folder := filepath.Dir(in.Source); testsIn[folder] == 1 {
 			companions[folder] = append(companions[folder], in)
@@ -163,12 +163,12 @@ func assignCompanions(tests []parser.RecordedTest, logs []raftdiag.Input) (compa
 
 func isSameFolder(a, b string) bool { return filepath.Dir(a) == filepath.Dir(b) }
 
-func isApartFrom(t parser.RecordedTest) func(raftdiag.Input) bool {
-	return func(in raftdiag.Input) bool { return !isSameFolder(in.Source, t.At.Source) }
+func isApartFrom(t parser.RecordedTest) func(model.Input) bool {
+	return func(in model.Input) bool { return !isSameFolder(in.Source, t.At.Source) }
 }
 
 // listUnrecorded returns the inputs without a record: the outputs of tests, and the others that have events.
-func listUnrecorded(r *analysis.Logs, tests []parser.RecordedTest) (outputs, others []raftdiag.Input) {
+func listUnrecorded(r *analysis.Logs, tests []parser.RecordedTest) (outputs, others []model.Input) {
 	isRecorded := map[string]bool{}
 	for _, t := range tests {
 		isRecorded[t.At.Source] = true
@@ -199,8 +199,8 @@ func isOutputSource(r *analysis.Logs, source string) bool {
 }
 
 // indexOutputs returns the first output with each base name.
-func indexOutputs(outputs []raftdiag.Input) map[string]raftdiag.Input {
-	byName := map[string]raftdiag.Input{}
+func indexOutputs(outputs []model.Input) map[string]model.Input {
+	byName := map[string]model.Input{}
 	for _, in := range slices.Backward(outputs) {
 		byName[baseName(in.Source)] = in
 	}
@@ -240,7 +240,7 @@ func (c *lineCopier) copyTraces(tests []parser.RecordedTest) (traces []*excerpt)
 	return traces
 }
 
-func (c *lineCopier) copyWhole(in raftdiag.Input) analysis.Output {
+func (c *lineCopier) copyWhole(in model.Input) analysis.Output {
 	if _, ok := c.whole[in.Source]; !ok {
 		c.whole[in.Source] = c.copy(in.Source, []int64{in.Lines})[0]
 	}
@@ -276,14 +276,14 @@ func (c *lineCopier) copy(source string, ends []int64) (parts []analysis.Output)
 func (all *recordedRuns) judge(ctx context.Context, q analysis.Query, evidenceOut string) (*Diagnosis, error) {
 	d := &Diagnosis{q: q, evidenceOut: evidenceOut, names: map[string]bool{}}
 	d.q.Groups, d.q.Recorder, d.q.Progress, d.q.Notes = nil, nil, nil, all.notes
-	d.q.TestOutput, d.q.GivenOutcome = "", raftdiag.NoTest
+	d.q.TestOutput, d.q.GivenOutcome = "", model.NoTest
 
 	for i := range all.runs {
 		run := &all.runs[i]
-		if q.GivenOutcome != raftdiag.NoTest && q.GivenOutcome != run.Outcome {
+		if q.GivenOutcome != model.NoTest && q.GivenOutcome != run.Outcome {
 			run.Outcome, run.Failure = q.GivenOutcome, nil
 		}
-		if run.Outcome == raftdiag.TestFailed {
+		if run.Outcome == model.TestFailed {
 			d.failed = append(d.failed, &gotest.Run{TestRun: run.TestRun})
 		}
 	}

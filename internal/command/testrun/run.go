@@ -11,7 +11,6 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
@@ -20,6 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -44,7 +44,7 @@ type Settings struct {
 	ScreenOptions report.Options // for standard error
 
 	// WriteReports writes the reports that the user has asked for, beside the screen. The page may be nil.
-	WriteReports func(*raftdiag.Report, *picture.Model, report.Options) error
+	WriteReports func(*model.Report, *picture.Model, report.Options) error
 }
 
 // Run runs a command, and diagnoses it if it fails or breaks an invariant. It returns the command's exit code, or that of a safety
@@ -90,7 +90,7 @@ func (r *runner) run(c *Command) error {
 		c.env = append(c.env, programVariable+"="+self)
 	}
 	if r.FailsIfUnsafe {
-		c.env = append(c.env, gotest.FailOnVariable+"="+string(raftdiag.Unsafe))
+		c.env = append(c.env, gotest.FailOnVariable+"="+string(model.Unsafe))
 	}
 
 	if len(r.Logs) == 0 {
@@ -159,7 +159,7 @@ func (r *runner) reportOutcome(code int) error {
 	r.seeksBreaches = !hasFailed
 
 	err := r.analyze(ctx, hasFailed)
-	isUnsafe := r.Report != nil && *r.Report.Verdict == raftdiag.Unsafe || slices.ContainsFunc(r.runs, judgedRun.isUnsafe)
+	isUnsafe := r.Report != nil && *r.Report.Verdict == model.Unsafe || slices.ContainsFunc(r.runs, judgedRun.isUnsafe)
 	isGate := code == 0 && r.FailsIfUnsafe // our check decides the exit code
 
 	switch {

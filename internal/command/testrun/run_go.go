@@ -9,13 +9,13 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/testrecord"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A goTrace is the state of run --trace for Go. It joins the tests that recorded themselves with the output of their own process,
@@ -91,7 +91,7 @@ func (g *goTrace) follow() {
 			}
 			for _, t := range g.Ended() {
 				number := g.count(t)
-				if t.Outcome == raftdiag.TestFailed {
+				if t.Outcome == model.TestFailed {
 					g.failed = append(g.failed, t)
 					g.numbers[t] = number
 				} else {
@@ -104,14 +104,14 @@ func (g *goTrace) follow() {
 
 // count returns the number of a run among those of its test, or 0 if it neither passed nor failed.
 func (g *goTrace) count(t *goshim.Test) int {
-	if t.Outcome == raftdiag.TestUnfinished {
+	if t.Outcome == model.TestUnfinished {
 		return 0
 	}
 
 	key := [2]string{t.Package, t.Name}
 	tally := cmp.Or(g.tallies[key], &runTally{})
 	g.tallies[key] = tally
-	if t.Outcome == raftdiag.TestFailed {
+	if t.Outcome == model.TestFailed {
 		tally.failures++
 	}
 
@@ -138,7 +138,7 @@ func (g *goTrace) checks(r *gotest.Run) bool {
 
 // dismiss removes the traces of a test that did not fail, after a safety check.
 func (g *goTrace) dismiss(t *goshim.Test, number int) {
-	isChecked := t.Outcome == raftdiag.TestPassed
+	isChecked := t.Outcome == model.TestPassed
 	t.IsDiscarded = !isChecked && os.Getenv(keepVariable) == ""
 	g.Finish(t)
 	if t.IsDiscarded {
@@ -166,7 +166,7 @@ func discardTraces(top *goshim.Test) {
 
 // silentRun returns the run of a test whose output is not known.
 func (g *goTrace) silentRun(t *goshim.Test, number int) savedRun {
-	run := &gotest.Run{TestRun: raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: t.Outcome, Number: number}}
+	run := &gotest.Run{TestRun: model.TestRun{Name: t.Name, Package: t.Package, Outcome: t.Outcome, Number: number}}
 	path := outputPath(g.Artifacts, run)
 	g.err = cmp.Or(g.err, os.WriteFile(path, nil, 0o600))
 	return savedRun{Run: run, path: path, order: g.total, test: t}
@@ -191,7 +191,7 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 			continue
 		}
 
-		r := &gotest.Run{TestRun: raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: t.Outcome}}
+		r := &gotest.Run{TestRun: model.TestRun{Name: t.Name, Package: t.Package, Outcome: t.Outcome}}
 		if i := slices.IndexFunc(runs, func(r *gotest.Run) bool { return r.Name == t.Name }); i >= 0 {
 			r = runs[i]
 		} else if t.Ended.IsZero() && !t.IsPaused { // without -v, a crash names no subtest
@@ -201,8 +201,8 @@ func (g *goTrace) attach(top *goshim.Test, saved savedRun) {
 			saved.Subtests = append(saved.Subtests, r)
 		}
 
-		record := raftdiag.TestRun{Name: t.Name, Package: t.Package, Outcome: r.Outcome}
-		if r.Outcome == raftdiag.TestFailed {
+		record := model.TestRun{Name: t.Name, Package: t.Package, Outcome: r.Outcome}
+		if r.Outcome == model.TestFailed {
 			record.Failure = explainFailure(&g.q, analysis.Output{Name: saved.path, Text: text}, r, t.Trace())
 		}
 
@@ -292,7 +292,7 @@ func (g *goTrace) checkOutside() {
 			continue
 		}
 
-		t.Outcome = raftdiag.TestPassed
+		t.Outcome = model.TestPassed
 		run := g.silentRun(t, 0)
 		run.Logs = []string{t.Trace()}
 		run.test = &goshim.Test{} // the checker must keep the trace, since the command may have failed; release removes it
@@ -320,7 +320,7 @@ func (g *goTrace) keep(t *goshim.Test) {
 		g.numbers[t] = g.count(t)
 	}
 
-	isFailed := t.Outcome == raftdiag.TestFailed
+	isFailed := t.Outcome == model.TestFailed
 	isNeeded := len(w.kept) == 0 && w.interrupted == nil && !t.IsPaused
 	if !isFailed && !isNeeded {
 		g.dismiss(t, 0)

@@ -3,14 +3,14 @@ package testrun
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // forFiles returns the options for the reports of -o, which are read without the terminal's output: they need the stuck write,
 // and the command that gives the answer of rep again.
-func (r *runner) forFiles(rep *raftdiag.Report, o report.Options) report.Options {
+func (r *runner) forFiles(rep *model.Report, o report.Options) report.Options {
 	r.q.AddDrawings(&o, r.Report)
 	if arguments := r.findArguments(rep); arguments != "" {
 		o.Command, o.Arguments = "raftdiag analyze", arguments
@@ -30,7 +30,7 @@ func (r *runner) repeatFlags() (flags string) {
 }
 
 // findArguments returns the arguments with which raftdiag analyze reads the logs behind the answer of rep, or "" if they are not kept.
-func (r *runner) findArguments(rep *raftdiag.Report) string {
+func (r *runner) findArguments(rep *model.Report) string {
 	if rep.Answer == nil {
 		return ""
 	}
@@ -38,13 +38,13 @@ func (r *runner) findArguments(rep *raftdiag.Report) string {
 	// The report is on files, and not on runs of tests.
 	if len(r.q.Inputs) > 0 && r.q.Redactor == nil {
 		flags := r.repeatFlags()
-		if outcome := r.q.Test.Outcome; outcome != raftdiag.NoTest {
+		if outcome := r.q.Test.Outcome; outcome != model.NoTest {
 			flags += "--test-outcome " + string(outcome) + " "
 		}
 		return flags + shell.Files(r.q.Inputs...)
 	}
 
-	i := slices.IndexFunc(rep.Groups, func(g raftdiag.Group) bool { return g.Group == rep.Answer.Group })
+	i := slices.IndexFunc(rep.Groups, func(g model.Group) bool { return g.Group == rep.Answer.Group })
 	if i < 0 {
 		return ""
 	}

@@ -9,13 +9,13 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/input/testrecord"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -125,7 +125,7 @@ func (r *runner) attachRustTraces(ctx context.Context, hasFailed bool) (whole []
 
 // recordRustTest ends a trace with the outcome of its test, so that it gives the same answer when it is read alone.
 func (r *runner) recordRustTest(run *gotest.Run, p rusttrace.Part) error {
-	record := raftdiag.TestRun{Name: run.Name, Package: run.Package, Outcome: run.Outcome, IsRust: true}
+	record := model.TestRun{Name: run.Name, Package: run.Package, Outcome: run.Outcome, IsRust: true}
 
 	i := slices.IndexFunc(r.watcher.kept, func(saved savedRun) bool { return saved.Run == run })
 	if i >= 0 {
@@ -162,7 +162,7 @@ func (r *runner) attachUnowned(failed []*gotest.Run) {
 
 // checkPassed judges a trace that belongs to no failed test, and keeps it as a run only if it has a breach.
 func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
-	test := raftdiag.TestRun{Name: p.Test, Package: p.Crate, Outcome: raftdiag.TestPassed, IsRust: true}
+	test := model.TestRun{Name: p.Test, Package: p.Crate, Outcome: model.TestPassed, IsRust: true}
 	run := savedRun{Run: &gotest.Run{TestRun: test, Logs: []string{p.Path}}, path: filepath.Join(filepath.Dir(p.Path), "output.log")}
 	if err := os.WriteFile(run.path, nil, 0o600); err != nil { // cargo does not show the output of a passing test
 		return err
@@ -188,7 +188,7 @@ func (r *runner) checkPassed(ctx context.Context, p rusttrace.Part) error {
 // commandTraces diagnoses a failed command that is not a test, such as a script that starts servers.
 func (r *runner) commandTraces(ctx context.Context, traces []rusttrace.Part) error {
 	if len(traces) == 1 {
-		r.q.Test.Outcome, r.q.Output = raftdiag.TestFailed, analysis.Output{Name: "output", Text: r.watcher.output.Reader()}
+		r.q.Test.Outcome, r.q.Output = model.TestFailed, analysis.Output{Name: "output", Text: r.watcher.output.Reader()}
 		fmt.Fprintf(r.stderr, "raftdiag: the trace is in %s\n", report.Safe(traces[0].Path))
 		return r.files(ctx, []string{traces[0].Path})
 	}
@@ -197,7 +197,7 @@ func (r *runner) commandTraces(ctx context.Context, traces []rusttrace.Part) err
 	fmt.Fprintf(r.stderr, "raftdiag: the traces are in %s\n", report.Safe(r.watcher.dir))
 	r.names = map[string]bool{}
 	for _, p := range traces {
-		run := judgedRun{TestRun: raftdiag.TestRun{Name: p.Test, Package: p.Crate, IsRust: true}, trace: p.Path}
+		run := judgedRun{TestRun: model.TestRun{Name: p.Test, Package: p.Crate, IsRust: true}, trace: p.Path}
 		if err := r.judge(ctx, run, []string{p.Path}, nil); err != nil {
 			return err
 		}

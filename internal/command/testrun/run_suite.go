@@ -7,12 +7,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -87,7 +87,7 @@ func (r *runner) diagnoseSuites(ctx context.Context, paths []string) error {
 	}
 
 	for _, j := range r.runs {
-		if j.Outcome != raftdiag.TestFailed && !j.hasBreach() {
+		if j.Outcome != model.TestFailed && !j.hasBreach() {
 			continue
 		}
 
@@ -95,7 +95,7 @@ func (r *runner) diagnoseSuites(ctx context.Context, paths []string) error {
 		if len(j.report.Inputs) > 0 {
 			result.Logs = j.report.Inputs[0].Source
 		}
-		if j.Outcome == raftdiag.TestFailed || len(r.failed) == 0 { // otherwise analyze has only a note on it
+		if j.Outcome == model.TestFailed || len(r.failed) == 0 { // otherwise analyze has only a note on it
 			result.Arguments = r.selectRun(j, paths, result.Logs)
 		}
 		r.results = append(r.results, result)
@@ -140,7 +140,7 @@ func (r *runner) diagnoseOutput(ctx context.Context, o analysis.Output, hasFaile
 
 // diagnoseWhole diagnoses some logs, or else the command's output, without regard to tests.
 func (r *runner) diagnoseWhole(ctx context.Context, logs []string, hasFailed bool) error {
-	if hasFailed && r.q.Test.Outcome == raftdiag.NoTest {
+	if hasFailed && r.q.Test.Outcome == model.NoTest {
 		// An outage explains the failure by itself, and so does any incident of servers. Other logs are judged as a failed test's.
 		q := r.q
 		q.Inputs = logs
@@ -149,10 +149,10 @@ func (r *runner) diagnoseWhole(ctx context.Context, logs []string, hasFailed boo
 			return err
 		}
 
-		isStated := slices.ContainsFunc(first.Groups, func(g raftdiag.Group) bool { return g.Accounts != nil })
-		isOutage := first.Answer.State == raftdiag.Down && !first.Answer.Unsafe
-		if isStated && !isOutage || first.Answer.State == raftdiag.Fine {
-			r.q.Test = raftdiag.TestRun{Runner: raftdiag.PlainCommand, Outcome: raftdiag.TestFailed}
+		isStated := slices.ContainsFunc(first.Groups, func(g model.Group) bool { return g.Accounts != nil })
+		isOutage := first.Answer.State == model.Down && !first.Answer.Unsafe
+		if isStated && !isOutage || first.Answer.State == model.Fine {
+			r.q.Test = model.TestRun{Runner: model.PlainCommand, Outcome: model.TestFailed}
 		} else if r.evidenceOut == "" {
 			r.q.Inputs, r.Report = logs, first
 			return nil

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A checkTally counts the passing runs in which the safety check found Raft events, by what it read.
@@ -30,7 +30,7 @@ func (t *checkTally) add(judged []judgedRun) {
 }
 
 func (r judgedRun) isCut() bool {
-	return slices.ContainsFunc(r.report.Groups, func(g raftdiag.Group) bool {
+	return slices.ContainsFunc(r.report.Groups, func(g model.Group) bool {
 		return g.Replay != nil && g.Replay.Cut != nil || answer.MayLackStart(&g)
 	})
 }

@@ -5,13 +5,13 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/trace/rusttrace"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -64,7 +64,7 @@ func (r *runner) reportEnd(ctx context.Context, trace string) (isNeeded bool) {
 	case a == nil:
 		fmt.Fprintf(r.stderr, "raftdiag: %s  The trace has no Raft events.\n", screen.Unknown)
 		return false
-	case a.State != raftdiag.Down && !a.Unsafe:
+	case a.State != model.Down && !a.Unsafe:
 		r.writeState(rep)
 		return false
 	}
@@ -81,7 +81,7 @@ func (r *runner) reportEnd(ctx context.Context, trace string) (isNeeded bool) {
 }
 
 // writeState prints the label and the headline of a report's first screen.
-func (r *runner) writeState(rep *raftdiag.Report) {
+func (r *runner) writeState(rep *model.Report) {
 	if with := r.q.Redactor; with != nil {
 		with.LearnReport(rep)
 		rep = redact.Copy(with, rep)
@@ -91,7 +91,7 @@ func (r *runner) writeState(rep *raftdiag.Report) {
 }
 
 // writeStuck prints the first screen on a trace, and writes the reports that were asked for.
-func (r *runner) writeStuck(rep *raftdiag.Report, trace string) error {
+func (r *runner) writeStuck(rep *model.Report, trace string) error {
 	r.Report = rep
 	rep, o, write := r.rendering()
 

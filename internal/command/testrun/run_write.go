@@ -8,12 +8,12 @@ import (
 	"io"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -25,14 +25,14 @@ func (r *runner) hasSummary() bool {
 }
 
 // redact replaces the results with redacted copies, and returns one of the report. The paths of the kept logs stay usable.
-func (r *runner) redact() *raftdiag.Report {
+func (r *runner) redact() *model.Report {
 	with := r.q.Redactor
 	if r.Report != nil {
 		with.LearnReport(r.Report)
 	}
 
 	for _, f := range r.results {
-		with.LearnReport(cmp.Or(f.Report, &raftdiag.Report{Groups: []raftdiag.Group{{TestRun: f.TestRun}}}))
+		with.LearnReport(cmp.Or(f.Report, &model.Report{Groups: []model.Group{{TestRun: f.TestRun}}}))
 	}
 
 	for i := range r.results {
@@ -49,10 +49,10 @@ func (r *runner) redact() *raftdiag.Report {
 }
 
 // A reportWriter is [report.Brief] or [report.Text].
-type reportWriter = func(io.Writer, *raftdiag.Report, report.Options) error
+type reportWriter = func(io.Writer, *model.Report, report.Options) error
 
 // rendering returns the report as it may be shown, the options for that, and the function that writes its text.
-func (r *runner) rendering() (*raftdiag.Report, report.Options, reportWriter) {
+func (r *runner) rendering() (*model.Report, report.Options, reportWriter) {
 	rep, o := r.Report, r.ScreenOptions
 	o.Command, o.SourceRoot = "raftdiag run", r.q.Module.Root
 	if r.q.ShowsPayloads {
@@ -90,7 +90,7 @@ func (r *runner) write(code int) error {
 		}
 	case code == 0:
 		finding := "a broken invariant"
-		if *rep.Verdict == raftdiag.Unsafe {
+		if *rep.Verdict == model.Unsafe {
 			finding = "a safety violation"
 		}
 		fmt.Fprintf(r.stderr, "\nraftdiag: the command succeeded, but its Raft logs show %s:\n", finding)
@@ -158,9 +158,9 @@ func (r *runner) explainNoReport() string {
 }
 
 // writeOutputs writes the files of -o. rep is nil if nothing was read.
-func (r *runner) writeOutputs(rep *raftdiag.Report, o report.Options) error {
+func (r *runner) writeOutputs(rep *model.Report, o report.Options) error {
 	if rep == nil {
-		rep = &raftdiag.Report{Schema: raftdiag.ReportSchema, Summary: "no Raft events found in the input"}
+		rep = &model.Report{Schema: model.ReportSchema, Summary: "no Raft events found in the input"}
 		hypotheses.Decide(rep)
 	}
 	if r.Report == nil || !r.q.KeepsRuns {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -17,9 +17,9 @@ type testCluster struct {
 	from, to int64 // its first and last line
 	events   map[eventKey]int
 
-	names   map[raftdiag.NodeID]bool // its nodes, and the members that they list
-	running map[raftdiag.NodeID]bool // by each node that has logged; false after its stop
-	sent    map[[2]raftdiag.NodeID]bool
+	names   map[model.NodeID]bool // its nodes, and the members that they list
+	running map[model.NodeID]bool // by each node that has logged; false after its stop
+	sent    map[[2]model.NodeID]bool
 
 	hasStart   bool
 	isParallel bool // another cluster with the same IDs ran beside it, so its lines are those of both
@@ -47,7 +47,7 @@ func (c *testCluster) isStopped() bool {
 // A separation assigns each line to a cluster.
 type separation struct {
 	all    []*testCluster
-	byNode map[raftdiag.NodeID]*testCluster
+	byNode map[model.NodeID]*testCluster
 	turns  []turn // in the order of the lines
 	groups []string
 }
@@ -59,9 +59,9 @@ type turn struct {
 }
 
 func separate(ctx context.Context, log parser.Held, formats *parser.Described) (*separation, error) {
-	s := &separation{byNode: map[raftdiag.NodeID]*testCluster{}}
+	s := &separation{byNode: map[model.NodeID]*testCluster{}}
 	var starts clusterStarts
-	res, err := eachEvent(ctx, log, formats, func(e *raftdiag.Event) {
+	res, err := eachEvent(ctx, log, formats, func(e *model.Event) {
 		starts.observe(e)
 		if isAboutRaft(e) {
 			s.observe(e)
@@ -92,7 +92,7 @@ func (s *separation) clusterAt(line int64) *testCluster {
 	return s.turns[max(i-1, 0)].cluster.root()
 }
 
-func (s *separation) observe(e *raftdiag.Event) {
+func (s *separation) observe(e *model.Event) {
 	c := s.findCluster(e)
 	if n := len(s.turns); n == 0 || s.turns[n-1].cluster != c {
 		s.turns = append(s.turns, turn{e.Pos.Line, c})
@@ -103,25 +103,25 @@ func (s *separation) observe(e *raftdiag.Event) {
 
 	c.to = e.Pos.Line
 	c.events[keyOf(e)]++
-	if _, hasLogged := c.running[e.Node]; !hasLogged || e.Kind == raftdiag.Booted || e.Kind == raftdiag.Stopped {
-		c.running[e.Node] = e.Kind != raftdiag.Stopped
+	if _, hasLogged := c.running[e.Node]; !hasLogged || e.Kind == model.Booted || e.Kind == model.Stopped {
+		c.running[e.Node] = e.Kind != model.Stopped
 	}
 	s.byNode[e.Node], c.names[e.Node] = c, true
 
 	switch e.Kind {
-	case raftdiag.Booted:
+	case model.Booted:
 		c.hasStart = true
 		for _, n := range listMembers(e) {
 			c.names[n] = true
 		}
-	case raftdiag.Sent:
-		c.sent[[2]raftdiag.NodeID{e.Node, e.To}] = true
-	case raftdiag.Received:
+	case model.Sent:
+		c.sent[[2]model.NodeID{e.Node, e.To}] = true
+	case model.Received:
 		s.joinSender(c, e)
 	}
 }
 
-func listMembers(e *raftdiag.Event) []raftdiag.NodeID {
+func listMembers(e *model.Event) []model.NodeID {
 	if e.Config == nil {
 		return nil
 	}
@@ -129,7 +129,7 @@ func listMembers(e *raftdiag.Event) []raftdiag.NodeID {
 }
 
 // findCluster returns the cluster of an event's node, which is a new one if the event may begin another test.
-func (s *separation) findCluster(e *raftdiag.Event) *testCluster {
+func (s *separation) findCluster(e *model.Event) *testCluster {
 	if len(s.all) == 0 {
 		return s.add(e)
 	}
@@ -138,7 +138,7 @@ func (s *separation) findCluster(e *raftdiag.Event) *testCluster {
 	if own != nil {
 		own = own.root()
 	}
-	if e.Kind != raftdiag.Booted {
+	if e.Kind != model.Booted {
 		if own == nil {
 			return newest
 		}
@@ -154,35 +154,35 @@ func (s *separation) findCluster(e *raftdiag.Event) *testCluster {
 }
 
 // beginsCluster reports whether a start belongs to a cluster other than the newest.
-func (s *separation) beginsCluster(e *raftdiag.Event, newest *testCluster, isRestart bool) bool {
+func (s *separation) beginsCluster(e *model.Event, newest *testCluster, isRestart bool) bool {
 	isEmpty := e.Term == 0 && e.Last == 0
 	if isRestart { // a unit test builds a lone node with any state
 		return isEmpty || len(newest.running) == 1
 	}
 
 	members := listMembers(e)
-	isKnown := func(n raftdiag.NodeID) bool { return newest.names[n] }
+	isKnown := func(n model.NodeID) bool { return newest.names[n] }
 	isRelated := isKnown(e.Node) || len(members) == 0 || slices.ContainsFunc(members, isKnown)
 	return !isRelated || isEmpty && newest.isStopped()
 }
 
-func (s *separation) add(e *raftdiag.Event) *testCluster {
-	c := &testCluster{from: e.Pos.Line, names: map[raftdiag.NodeID]bool{}, running: map[raftdiag.NodeID]bool{},
-		sent: map[[2]raftdiag.NodeID]bool{}, events: map[eventKey]int{}}
+func (s *separation) add(e *model.Event) *testCluster {
+	c := &testCluster{from: e.Pos.Line, names: map[model.NodeID]bool{}, running: map[model.NodeID]bool{},
+		sent: map[[2]model.NodeID]bool{}, events: map[eventKey]int{}}
 	s.all = append(s.all, c)
 	return c
 }
 
 // joinSender handles a running node of c that receives a message from a later cluster. That was no other test then, but a node that was
 // wiped or added.
-func (s *separation) joinSender(c *testCluster, e *raftdiag.Event) {
+func (s *separation) joinSender(c *testCluster, e *model.Event) {
 	sender := s.byNode[e.From]
 	if sender == nil {
 		return
 	}
 
 	sender = sender.root()
-	if sender.from <= c.from || !c.running[e.Node] || !sender.sent[[2]raftdiag.NodeID{e.From, e.Node}] {
+	if sender.from <= c.from || !c.running[e.Node] || !sender.sent[[2]model.NodeID{e.From, e.Node}] {
 		return
 	}
 

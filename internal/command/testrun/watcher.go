@@ -12,7 +12,6 @@ import (
 	"strconv"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
@@ -20,6 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A watcher follows the output of go test while the command runs. It saves each failed run to a file and
@@ -68,7 +68,7 @@ func newWatcher(output *spool.Tail, dir string, progress *testProgress, echo io.
 
 func (w *watcher) ended(r *gotest.Run) {
 	isFailed := len(gotest.Failed([]*gotest.Run{r})) > 0
-	if !isFailed && r.Outcome != raftdiag.TestPassed {
+	if !isFailed && r.Outcome != model.TestPassed {
 		if r.Aborted && w.interrupted == nil && len(w.kept) == 0 {
 			if saved, err := w.save(r); err == nil {
 				w.interrupted = &saved
@@ -159,7 +159,7 @@ func (w *watcher) save(r *gotest.Run) (savedRun, error) {
 
 // saveWhole writes the output of all runs to a file, and returns its path.
 func (w *watcher) saveWhole() (string, error) {
-	path := outputPath(w.dir, &gotest.Run{TestRun: raftdiag.TestRun{Name: "output"}})
+	path := outputPath(w.dir, &gotest.Run{TestRun: model.TestRun{Name: "output"}})
 	f, err := createPrivate(path)
 	if err != nil {
 		return "", err

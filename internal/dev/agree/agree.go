@@ -13,8 +13,8 @@ import (
 
 	"github.com/klauspost/compress/zstd"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -40,13 +40,13 @@ type subject struct {
 	texts  [][]byte // unpacked
 	census *census
 	logs   *diagnose.Logs
-	report *raftdiag.Report
-	screen string             // the first, at 80 columns
-	listed []raftdiag.Passage // see passages
+	report *model.Report
+	screen string          // the first, at 80 columns
+	listed []model.Passage // see passages
 }
 
 // open reads and judges the files of one run. The caller must close the subject's logs.
-func open(ctx context.Context, outcome raftdiag.TestOutcome, paths ...string) (*subject, error) {
+func open(ctx context.Context, outcome model.TestOutcome, paths ...string) (*subject, error) {
 	s := &subject{ctx: ctx}
 	for _, path := range paths {
 		text, err := readFile(path)
@@ -57,7 +57,7 @@ func open(ctx context.Context, outcome raftdiag.TestOutcome, paths ...string) (*
 	}
 	s.census = takeCensus(s.texts)
 
-	o := diagnose.Options{Test: raftdiag.TestRun{Outcome: outcome}, Workers: 1}
+	o := diagnose.Options{Test: model.TestRun{Outcome: outcome}, Workers: 1}
 	logs, err := diagnose.Open(ctx, paths, o)
 	if err != nil {
 		return nil, err
@@ -78,7 +78,7 @@ func open(ctx context.Context, outcome raftdiag.TestOutcome, paths ...string) (*
 
 // Check applies all laws to the files of one run. It returns the names of those that apply, and an error that lists each
 // breach. A run with the outcome NoTest has the one that its trace records.
-func Check(ctx context.Context, outcome raftdiag.TestOutcome, paths ...string) (applied []string, err error) {
+func Check(ctx context.Context, outcome model.TestOutcome, paths ...string) (applied []string, err error) {
 	s, err := open(ctx, outcome, paths...)
 	if err != nil {
 		return nil, err

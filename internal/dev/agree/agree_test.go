@@ -10,9 +10,9 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const root = "../../.."
@@ -57,7 +57,7 @@ func TestRecordings(t *testing.T) {
 		t.Run(strings.TrimPrefix(name, root+"/"), func(t *testing.T) {
 			t.Parallel()
 
-			names, err := Check(t.Context(), raftdiag.NoTest, runs[name]...)
+			names, err := Check(t.Context(), model.NoTest, runs[name]...)
 			if err != nil {
 				t.Error(err)
 			}
@@ -73,16 +73,16 @@ func TestRecordings(t *testing.T) {
 
 // Each law must notice a report that contradicts it.
 func TestLawsNoticeBreaches(t *testing.T) {
-	lastRow := func(s *subject) *raftdiag.HypothesisRow {
+	lastRow := func(s *subject) *model.HypothesisRow {
 		rows := s.report.Answer.Hypotheses
-		return &rows[slices.IndexFunc(rows, func(row raftdiag.HypothesisRow) bool { return row.ID == "H5" })]
+		return &rows[slices.IndexFunc(rows, func(row model.HypothesisRow) bool { return row.ID == "H5" })]
 	}
 	damages := map[string]func(*subject){
 		"pairs":     func(s *subject) { s.listed = s.passages()[1:] },
 		"clock":     func(s *subject) { s.passages()[0].Low = nil },
 		"sums":      func(s *subject) { s.report.Groups[0].Ledgers.Pairs[0].Sent++ },
 		"rows":      func(s *subject) { s.screen = strings.ReplaceAll(s.screen, "H5", "") },
-		"point":     func(s *subject) { lastRow(s).Mark = raftdiag.MarkBroken },
+		"point":     func(s *subject) { lastRow(s).Mark = model.MarkBroken },
 		"outputs":   func(s *subject) { s.report.Answer.State = "stuck" }, // which no output has a label for
 		"container": nil,                                                  // it reads the trace again
 	}
@@ -96,7 +96,7 @@ func TestLawsNoticeBreaches(t *testing.T) {
 			continue
 		}
 
-		s, err := open(t.Context(), raftdiag.NoTest, root+"/internal/dev/calls/testdata/traces/etcd/never-stepped/trace.log.gz")
+		s, err := open(t.Context(), model.NoTest, root+"/internal/dev/calls/testdata/traces/etcd/never-stepped/trace.log.gz")
 		if err != nil {
 			t.Fatal(err)
 		}

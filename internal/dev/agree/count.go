@@ -5,14 +5,14 @@ import (
 	"encoding/json"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A channel is the sends or the receipts of one type of message.
 type channel struct {
-	kind raftdiag.Kind // Sent or Received
-	of   raftdiag.MessageType
+	kind model.Kind // Sent or Received
+	of   model.MessageType
 }
 
 func (c channel) String() string { return c.of.String() + " " + c.kind.String() }
@@ -89,9 +89,9 @@ func (c *census) add(l *traceLine) {
 	case l.Kind == "injected" && l.Text == "judged":
 		c.noteTeardown(l.Time)
 	case l.Kind == "sent":
-		c.count(l, raftdiag.Sent, l.Type)
+		c.count(l, model.Sent, l.Type)
 	case l.Kind == "received":
-		c.count(l, raftdiag.Received, l.Type)
+		c.count(l, model.Received, l.Type)
 	}
 }
 
@@ -116,16 +116,16 @@ func (c *census) addCall(l *traceLine) {
 
 	for _, list := range [][]message{call.Messages, call.PersistedMessages} {
 		for _, m := range list {
-			c.count(l, raftdiag.Sent, m.typeName())
+			c.count(l, model.Sent, m.typeName())
 		}
 	}
 
 	switch {
 	case len(call.Message) < 3:
 	case call.Op == "send":
-		c.count(l, raftdiag.Sent, call.Message.typeName())
+		c.count(l, model.Sent, call.Message.typeName())
 	case call.Op == "step" && string(call.Message[1]) != l.Node.String(): // a leader steps its own acknowledgements
-		c.count(l, raftdiag.Received, call.Message.typeName())
+		c.count(l, model.Received, call.Message.typeName())
 	}
 }
 
@@ -135,8 +135,8 @@ func (c *census) noteTeardown(at time.Time) {
 	}
 }
 
-func (c *census) count(l *traceLine, kind raftdiag.Kind, name string) {
-	if t, ok := raftdiag.MessageTypeByName(name); ok && t.IsNetwork() {
+func (c *census) count(l *traceLine, kind model.Kind, name string) {
+	if t, ok := model.MessageTypeByName(name); ok && t.IsNetwork() {
 		ch := channel{kind, t}
 		c.times[ch] = append(c.times[ch], l.Time)
 	}

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Steps that worked before a trace reached its size limit say nothing of the failure after it.
@@ -26,7 +26,7 @@ func TestCutTraceTicksNoStep(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	s, err := open(t.Context(), raftdiag.TestFailed, path)
+	s, err := open(t.Context(), model.TestFailed, path)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,12 +6,12 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // passages returns the messages that the command timeline lists, of all groups.
-func (s *subject) passages() []raftdiag.Passage {
+func (s *subject) passages() []model.Passage {
 	if s.listed == nil {
 		for _, group := range s.logs.Timelines.Groups() {
 			for _, t := range s.logs.Timelines.Build(group) {
@@ -30,11 +30,11 @@ func checkPairs(s *subject) (breaches []string, applies bool) {
 	listed := map[channel]int{}
 	for _, p := range s.passages() {
 		// The second receipt of a message is listed beside its only send.
-		if p.Sent != nil && p.Fate != raftdiag.Duplicated && p.Sent.Type.IsNetwork() {
-			listed[channel{raftdiag.Sent, p.Sent.Type}]++
+		if p.Sent != nil && p.Fate != model.Duplicated && p.Sent.Type.IsNetwork() {
+			listed[channel{model.Sent, p.Sent.Type}]++
 		}
 		if p.Received != nil && p.Received.Type.IsNetwork() {
-			listed[channel{raftdiag.Received, p.Received.Type}]++
+			listed[channel{model.Received, p.Received.Type}]++
 		}
 	}
 
@@ -80,9 +80,9 @@ func checkSums(s *subject) (breaches []string, applies bool) {
 	counted := map[channel]int{}
 	for _, g := range s.report.Groups {
 		for _, row := range g.Ledgers.Pairs {
-			if t, ok := raftdiag.MessageTypeByName(row.Type); ok && t.IsNetwork() {
-				counted[channel{raftdiag.Sent, t}] += int(row.Sent)
-				counted[channel{raftdiag.Received, t}] += int(row.Delivered)
+			if t, ok := model.MessageTypeByName(row.Type); ok && t.IsNetwork() {
+				counted[channel{model.Sent, t}] += int(row.Sent)
+				counted[channel{model.Received, t}] += int(row.Delivered)
 			}
 		}
 	}
@@ -90,7 +90,7 @@ func checkSums(s *subject) (breaches []string, applies bool) {
 	// A report has the tables of a cluster's last life only, and a duplicate is delivered once.
 	for _, c := range sortedChannels(counted, s.census.counts) {
 		got, want := counted[c], s.census.counts[c]
-		if got > want || s.census.isTooFew(c, got) && c.kind == raftdiag.Sent && s.hasWholeTables() {
+		if got > want || s.census.isTooFew(c, got) && c.kind == model.Sent && s.hasWholeTables() {
 			breaches = append(breaches, fmt.Sprintf("the report counts %d %s, and the trace has %d", got, c, want))
 		}
 	}
@@ -101,5 +101,5 @@ func checkSums(s *subject) (breaches []string, applies bool) {
 func (s *subject) hasWholeTables() bool {
 	groups := s.logs.Timelines.Groups()
 	hasLives := slices.ContainsFunc(groups, func(group string) bool { return len(s.logs.Timelines.Build(group)) > 1 })
-	return !hasLives && len(groups) <= raftdiag.MostWhole
+	return !hasLives && len(groups) <= model.MostWhole
 }

@@ -12,8 +12,8 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -21,10 +21,10 @@ import (
 // An output is one format, and how much of the answer it must show.
 type output struct {
 	name string
-	read func(*raftdiag.Report) (string, error) // returns the text that a user sees
+	read func(*model.Report) (string, error) // returns the text that a user sees
 
-	isOneScreen bool                // it may shorten the counts, the cause and the next step
-	silentUpTo  raftdiag.RunVerdict // it need not report a group with this verdict or a better one
+	isOneScreen bool             // it may shorten the counts, the cause and the next step
+	silentUpTo  model.RunVerdict // it need not report a group with this verdict or a better one
 }
 
 var outputs = []output{
@@ -32,9 +32,9 @@ var outputs = []output{
 	{name: "full", read: written(report.Text)},
 	{name: "markdown", read: readFirstPage},
 	{name: "html", read: readHTML},
-	{name: "junit", read: readJUnit, silentUpTo: raftdiag.Degraded},
-	{name: "sarif", read: readSARIF, silentUpTo: raftdiag.Healthy},
-	{name: "github", read: readAnnotations, silentUpTo: raftdiag.Healthy},
+	{name: "junit", read: readJUnit, silentUpTo: model.Degraded},
+	{name: "sarif", read: readSARIF, silentUpTo: model.Healthy},
+	{name: "github", read: readAnnotations, silentUpTo: model.Healthy},
 }
 
 func checkOutputs(s *subject) (breaches []string, applies bool) {
@@ -47,17 +47,17 @@ func checkOutputs(s *subject) (breaches []string, applies bool) {
 // CheckOutputs checks that every format shows the label, the headline, the rows, the cause and the next step of a report's answer,
 // in the same words, and contradicts none of them.
 // The caller supplies the text of the MCP server, so that the module of the examples does not depend on its SDK.
-func CheckOutputs(r *raftdiag.Report, readMCP func(*raftdiag.Report) (string, error)) error {
+func CheckOutputs(r *model.Report, readMCP func(*model.Report) (string, error)) error {
 	return compareOutputs(r, append(slices.Clip(outputs), output{name: "mcp", read: readMCP, isOneScreen: true}))
 }
 
-func compareOutputs(r *raftdiag.Report, outputs []output) (err error) {
+func compareOutputs(r *model.Report, outputs []output) (err error) {
 	if r.Answer == nil {
 		return nil
 	}
 
-	g := &raftdiag.Group{Verdict: raftdiag.Healthy}
-	if i := slices.IndexFunc(r.Groups, func(g raftdiag.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
+	g := &model.Group{Verdict: model.Healthy}
+	if i := slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
 		g = &r.Groups[i]
 	}
 	s := screen.New(r, r.Answer, g, screen.Options{})
@@ -97,7 +97,7 @@ var markedRow = regexp.MustCompile(`[✓✗?][ |*]+H[1-5]`)
 var secondVerdict = regexp.MustCompile(`(?m)^  (confirmed|ruled out|not reached|unknown) +H[1-5] .*`)
 
 // listStatements returns what an output must say. The label and the rows come from the answer, and not from its screen.
-func listStatements(a *raftdiag.Answer, s *screen.Screen, isOneScreen bool) []string {
+func listStatements(a *model.Answer, s *screen.Screen, isOneScreen bool) []string {
 	label := strings.NewReplacer("FINE", "OK", "OPEN", "UNKNOWN").Replace(strings.ToUpper(string(a.State)))
 	if a.Unsafe {
 		label = "UNSAFE"
@@ -141,8 +141,8 @@ func toWords(text string) string {
 	}, text)
 }
 
-func written(write func(io.Writer, *raftdiag.Report, report.Options) error) func(*raftdiag.Report) (string, error) {
-	return func(r *raftdiag.Report) (string, error) {
+func written(write func(io.Writer, *model.Report, report.Options) error) func(*model.Report) (string, error) {
+	return func(r *model.Report) (string, error) {
 		var b strings.Builder
 		err := write(&b, r, report.Options{Width: 80})
 		return b.String(), err
@@ -150,7 +150,7 @@ func written(write func(io.Writer, *raftdiag.Report, report.Options) error) func
 }
 
 // readFirstPage returns the part of the Markdown that is not folded.
-func readFirstPage(r *raftdiag.Report) (string, error) {
+func readFirstPage(r *model.Report) (string, error) {
 	text, err := written(report.PostMortem)(r)
 	if n := strings.Count(text, "\n<details>"); err == nil && n != 1 {
 		err = fmt.Errorf("%d folds", n)
@@ -161,7 +161,7 @@ func readFirstPage(r *raftdiag.Report) (string, error) {
 }
 
 // readHTML returns the texts of the model that the page's script shows at its top.
-func readHTML(r *raftdiag.Report) (string, error) {
+func readHTML(r *model.Report) (string, error) {
 	m := picture.Build(picture.Input{Report: r})
 	s := m.Screen
 
@@ -179,7 +179,7 @@ func readHTML(r *raftdiag.Report) (string, error) {
 }
 
 // readJUnit returns the bodies of the failures and errors. It checks that a faulty group has one failure, and no group more.
-func readJUnit(r *raftdiag.Report) (text string, err error) {
+func readJUnit(r *model.Report) (text string, err error) {
 	var b strings.Builder
 	if err := report.JUnit(&b, r); err != nil {
 		return "", err
@@ -197,7 +197,7 @@ func readJUnit(r *raftdiag.Report) (text string, err error) {
 
 	for i, s := range doc.Suites {
 		g, bodies := &r.Groups[i], slices.Concat(s.Failures, s.Errors)
-		mustFail := g.Verdict == raftdiag.Fault || g.Verdict == raftdiag.Unsafe || len(r.Groups) == 1 && g.TestRun.Outcome == raftdiag.TestFailed
+		mustFail := g.Verdict == model.Fault || g.Verdict == model.Unsafe || len(r.Groups) == 1 && g.TestRun.Outcome == model.TestFailed
 		if len(bodies) > 1 || mustFail && len(s.Failures) == 0 {
 			return "", fmt.Errorf("group %q with the verdict %s has %d failures and %d errors", g.Group, g.Verdict, len(s.Failures), len(s.Errors))
 		}
@@ -207,7 +207,7 @@ func readJUnit(r *raftdiag.Report) (text string, err error) {
 }
 
 // readSARIF returns the messages of the results.
-func readSARIF(r *raftdiag.Report) (text string, err error) {
+func readSARIF(r *model.Report) (text string, err error) {
 	data, err := written(report.SARIF)(r)
 	if err != nil {
 		return "", err
@@ -225,7 +225,7 @@ func readSARIF(r *raftdiag.Report) (text string, err error) {
 	return text, err
 }
 
-func readAnnotations(r *raftdiag.Report) (string, error) {
+func readAnnotations(r *model.Report) (string, error) {
 	text, err := written(report.GitHub)(r)
 	return strings.NewReplacer("%0A", "\n", "%25", "%").Replace(text), err
 }

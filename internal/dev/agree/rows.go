@@ -6,29 +6,29 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var hypothesisIDs = []string{"H1", "H2", "H3", "H4", "H5"}
 
 // symbols are the marks as the first screen prints them.
-var symbols = map[raftdiag.Mark]string{
-	raftdiag.MarkShown:      "✓",
-	raftdiag.MarkBroken:     "✗",
-	raftdiag.MarkUndecided:  "?",
-	raftdiag.MarkNotReached: "-",
+var symbols = map[model.Mark]string{
+	model.MarkShown:      "✓",
+	model.MarkBroken:     "✗",
+	model.MarkUndecided:  "?",
+	model.MarkNotReached: "-",
 }
 
 func checkRows(s *subject) (breaches []string, applies bool) {
 	a := s.report.Answer
-	isFault := a.State == raftdiag.Down || a.State == raftdiag.Impaired
+	isFault := a.State == model.Down || a.State == model.Impaired
 	if !isFault || !s.census.isExact() || len(s.census.counts) == 0 {
 		return nil, false
 	}
 
 	for _, id := range hypothesisIDs {
-		i := slices.IndexFunc(a.Hypotheses, func(row raftdiag.HypothesisRow) bool { return row.ID == id })
+		i := slices.IndexFunc(a.Hypotheses, func(row model.HypothesisRow) bool { return row.ID == id })
 		if i < 0 {
 			return []string{"the answer has no row " + id}, true
 		}
@@ -59,14 +59,14 @@ func checkPoint(s *subject) (breaches []string, applies bool) {
 			continue
 		}
 
-		isBroken := row.Mark == raftdiag.MarkBroken
+		isBroken := row.Mark == model.MarkBroken
 		if isPoint := a.FailurePoint != nil && *a.FailurePoint == row.Point; isPoint != isBroken {
 			breaches = append(breaches, fmt.Sprintf("%s is %s, although it is the failure point: %v", row.ID, row.Mark, isPoint))
 		}
 		if row.ID == named && !isBroken {
 			breaches = append(breaches, fmt.Sprintf("the headline names %s, which is %s", row.ID, row.Mark))
 		}
-		if a.State == raftdiag.Down && row.Mark == raftdiag.MarkShown && s.confirms(row.Point) {
+		if a.State == model.Down && row.Mark == model.MarkShown && s.confirms(row.Point) {
 			breaches = append(breaches, fmt.Sprintf("%s is shown to work, and its group confirms it", row.ID))
 		}
 		if row.Count != nil && row.Total != nil && *row.Count > *row.Total {
@@ -80,7 +80,7 @@ func checkPoint(s *subject) (breaches []string, applies bool) {
 func (s *subject) confirms(point string) bool {
 	for _, g := range s.report.Groups {
 		if g.Group == s.report.Answer.Group {
-			return slices.ContainsFunc(g.Hypotheses, func(f raftdiag.Finding) bool { return f.Name == point && f.Verdict == raftdiag.Confirmed })
+			return slices.ContainsFunc(g.Hypotheses, func(f model.Finding) bool { return f.Name == point && f.Verdict == model.Confirmed })
 		}
 	}
 	return false

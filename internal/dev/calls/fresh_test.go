@@ -18,10 +18,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var update = flag.Bool("update", false, "replace the recordings in testdata/traces")
@@ -129,7 +129,7 @@ func (p program) checkBroken(t *testing.T, r recording) error {
 
 // checkLaws fails the test at once, because the laws hold for any run, however busy the machine is.
 func checkLaws(t *testing.T, r recording) {
-	if _, err := agree.Check(t.Context(), raftdiag.TestFailed, r.trace); err != nil {
+	if _, err := agree.Check(t.Context(), model.TestFailed, r.trace); err != nil {
 		t.Errorf("%s: %v", r.name, err)
 	}
 }
@@ -149,11 +149,11 @@ func (p program) checkLegal(t *testing.T, r recording) error {
 	report, screen := judge(t, r.trace)
 	a := report.Answer
 
-	isSuspect := func(d raftdiag.Deviation) bool { return d.IsSuspect }
-	explains := func(d raftdiag.Deviation) bool { return d.Explains }
+	isSuspect := func(d model.Deviation) bool { return d.IsSuspect }
+	explains := func(d model.Deviation) bool { return d.Explains }
 
 	switch {
-	case a.State != raftdiag.Open && a.State != raftdiag.Fine, a.FailurePoint != nil, a.Unsafe:
+	case a.State != model.Open && a.State != model.Fine, a.FailurePoint != nil, a.Unsafe:
 		return fmt.Errorf("a fault is reported:\n%s", screen)
 	case slices.ContainsFunc(a.Deviations, explains):
 		return fmt.Errorf("a call is blamed:\n%s", screen)

@@ -7,17 +7,17 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
 // judge returns the report on the trace of a failed test, and its first screen.
-func judge(t *testing.T, trace string) (*raftdiag.Report, string) {
+func judge(t *testing.T, trace string) (*model.Report, string) {
 	t.Helper()
 
-	failed := diagnose.Options{Test: raftdiag.TestRun{Outcome: raftdiag.TestFailed}}
+	failed := diagnose.Options{Test: model.TestRun{Outcome: model.TestFailed}}
 	r, err := diagnose.Read(t.Context(), []string{trace}, failed)
 	if err != nil {
 		t.Fatal(err)

@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,14 +17,14 @@ import (
 // voters. After "file NAME", all nodes write to that file. "sleep 20ms" advances the clock.
 type script struct {
 	store *timeline.Store
-	feeds map[string]func(*raftdiag.Event)
+	feeds map[string]func(*model.Event)
 	lines map[string]int64
-	now   raftdiag.Stamp
+	now   model.Stamp
 	file  string
 }
 
 func newScript() *script {
-	return &script{store: timeline.New(), feeds: map[string]func(*raftdiag.Event){}, lines: map[string]int64{}, now: 1_700_000_000_000_000_000}
+	return &script{store: timeline.New(), feeds: map[string]func(*model.Event){}, lines: map[string]int64{}, now: 1_700_000_000_000_000_000}
 }
 
 func (s *script) run(t *testing.T, lines []string) {
@@ -64,7 +64,7 @@ func (s *script) run(t *testing.T, lines []string) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			s.now += raftdiag.Stamp(d)
+			s.now += model.Stamp(d)
 			continue
 		}
 		s.line(t, line)
@@ -100,7 +100,7 @@ func (s *script) line(t *testing.T, line string) {
 		t.Fatal(err)
 	}
 
-	var e raftdiag.Event
+	var e model.Event
 	if err := e.UnmarshalJSON(raw); err != nil {
 		t.Fatalf("%s: %v", line, err)
 	}
@@ -112,7 +112,7 @@ func (s *script) line(t *testing.T, line string) {
 
 	s.now += 1_000_000
 	s.lines[src]++
-	e.Time, e.Pos = s.now, raftdiag.Position{Source: src, Line: s.lines[src]}
+	e.Time, e.Pos = s.now, model.Position{Source: src, Line: s.lines[src]}
 	s.feeds[src](&e)
 }
 

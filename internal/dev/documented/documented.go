@@ -15,10 +15,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/catalog/snippet"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
 
@@ -80,7 +80,7 @@ func (l *Logs) Write(line []byte) (int, error) {
 }
 
 // Judge returns the report on the logs.
-func (l *Logs) Judge(t *testing.T) *raftdiag.Report {
+func (l *Logs) Judge(t *testing.T) *model.Report {
 	dir := t.ArtifactDir()
 	for node, text := range l.files {
 		if err := os.WriteFile(filepath.Join(dir, fmt.Sprintf("node%d.log", node)), text.Bytes(), 0o600); err != nil {
@@ -96,10 +96,10 @@ func (l *Logs) Judge(t *testing.T) *raftdiag.Report {
 }
 
 // A Program writes an event of the reference cluster with the documented statements. data is that of its first entry.
-type Program func(e *raftdiag.Event, data []byte)
+type Program func(e *model.Event, data []byte)
 
 // IDs returns nodes as etcd's raft has them.
-func IDs(nodes []raftdiag.NodeID) (ids []uint64) {
+func IDs(nodes []model.NodeID) (ids []uint64) {
 	for _, n := range nodes {
 		ids = append(ids, uint64(n))
 	}
@@ -143,9 +143,9 @@ func dataOf(isLarge bool) []byte {
 	return []byte(`to=9 "}`)
 }
 
-func readEvents(t *testing.T, dir string) (events []*raftdiag.Event) {
-	res, err := parser.Read(t.Context(), []string{dir}, parser.Options{Open: func(string, int) func(*raftdiag.Event) {
-		return func(e *raftdiag.Event) { events = append(events, new(*e)) }
+func readEvents(t *testing.T, dir string) (events []*model.Event) {
+	res, err := parser.Read(t.Context(), []string{dir}, parser.Options{Open: func(string, int) func(*model.Event) {
+		return func(e *model.Event) { events = append(events, new(*e)) }
 	}})
 	if err != nil || len(events) == 0 {
 		t.Fatal(dir, "has no events", err)

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A round is one set of values for the variables of all statements.
@@ -149,7 +149,7 @@ func (r round) events(isEtcdInGuide bool) []event {
 // nodeOf returns an ID as events have it.
 func nodeOf(id any) string {
 	if name, ok := id.(string); ok {
-		return fmt.Sprint(uint64(raftdiag.HashName(name)))
+		return fmt.Sprint(uint64(model.HashName(name)))
 	}
 	return fmt.Sprint(id)
 }

@@ -21,9 +21,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // long is the size in bytes from which a log is compressed.
@@ -97,7 +97,7 @@ func one(ctx context.Context, dir string, c cluster.FaultInfo, seed uint64) erro
 	if err != nil {
 		return err
 	}
-	if run.Impact == lab.NoImpact && c.Verdict == raftdiag.Fault { // a safety violation need not affect any client
+	if run.Impact == lab.NoImpact && c.Verdict == model.Fault { // a safety violation need not affect any client
 		return fmt.Errorf("with seed %d the fault has no impact (hint: -seed)", seed)
 	}
 	if err := os.RemoveAll(dir); err != nil {

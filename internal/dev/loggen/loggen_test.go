@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // logs writes the three logs into memory.
@@ -61,15 +61,15 @@ func TestEvents(t *testing.T) {
 	files, stats := logs(t, Config{Size: 8 << 20, Groups: 40, Stuck: 0.3})
 	type channel struct {
 		group    string
-		from, to raftdiag.NodeID
+		from, to model.NodeID
 	}
 	sent, received := map[channel][]string{}, map[channel][]string{}
-	kinds := map[raftdiag.Kind]int{}
+	kinds := map[model.Kind]int{}
 	var events int64
 	for id := 1; id <= Nodes; id++ {
-		last := raftdiag.NoStamp
+		last := model.NoStamp
 		for line := range bytes.Lines(files[id].Bytes()) {
-			var e raftdiag.Event
+			var e model.Event
 			if err := e.UnmarshalJSON(line); err != nil {
 				if bytes.Contains(line, []byte(`"kind"`)) {
 					t.Fatalf("%s: %v", line, err)
@@ -78,15 +78,15 @@ func TestEvents(t *testing.T) {
 			}
 			events++
 			kinds[e.Kind]++
-			if e.Time <= last || e.Node != raftdiag.NodeID(id) || e.Group == "" {
+			if e.Time <= last || e.Node != model.NodeID(id) || e.Group == "" {
 				t.Fatalf("node %d, after %v: %s", id, last, line)
 			}
 			last = e.Time
 			at := channel{e.Group, e.From, e.To}
 			switch e.Kind {
-			case raftdiag.Sent:
+			case model.Sent:
 				sent[at] = append(sent[at], strings.TrimPrefix(e.String(), "sent "))
-			case raftdiag.Received:
+			case model.Received:
 				received[at] = append(received[at], strings.TrimPrefix(e.String(), "received "))
 			}
 		}
@@ -112,8 +112,8 @@ func TestEvents(t *testing.T) {
 			t.Errorf("%v: %.3f of the messages arrived", at, got)
 		}
 	}
-	for _, k := range []raftdiag.Kind{raftdiag.Booted, raftdiag.RoleChanged, raftdiag.State, raftdiag.ProgressRow, raftdiag.LogRow, raftdiag.Ready,
-		raftdiag.Proposed, raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied, raftdiag.Appended, raftdiag.Replied, raftdiag.ProposalTimedOut} {
+	for _, k := range []model.Kind{model.Booted, model.RoleChanged, model.State, model.ProgressRow, model.LogRow, model.Ready,
+		model.Proposed, model.Committed, model.EntryCommitted, model.Applied, model.Appended, model.Replied, model.ProposalTimedOut} {
 		if kinds[k] == 0 {
 			t.Errorf("no %v", k)
 		}
@@ -130,20 +130,20 @@ func leads(group string) bool {
 // Before it is stuck, the cluster is healthy: all is committed but what is in flight.
 func TestHealthy(t *testing.T) {
 	files, _ := logs(t, Config{Size: 4 << 20, Groups: 30, Stuck: 1, Loss: -1, Noise: -1})
-	last, commit := map[string]raftdiag.Index{}, map[string]raftdiag.Index{}
+	last, commit := map[string]model.Index{}, map[string]model.Index{}
 	for line := range bytes.Lines(files[1].Bytes()) {
-		var e raftdiag.Event
+		var e model.Event
 		if err := e.UnmarshalJSON(line); err != nil {
 			t.Fatalf("%s: %v", line, err)
 		}
 		switch e.Kind {
-		case raftdiag.Proposed:
+		case model.Proposed:
 			last[e.Group] = e.Index
-		case raftdiag.Committed:
+		case model.Committed:
 			commit[e.Group] = e.Last
-		case raftdiag.ProposalTimedOut:
+		case model.ProposalTimedOut:
 			t.Fatalf("%s", line)
-		case raftdiag.Sent, raftdiag.Received:
+		case model.Sent, model.Received:
 			if e.Reject {
 				t.Fatalf("%s", line)
 			}

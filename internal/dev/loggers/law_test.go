@@ -16,10 +16,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -105,9 +105,9 @@ func testEtcdStyles(t *testing.T) {
 			check("complete", complete, complete.String() != want.String())
 
 			node := pick(rng, events...).Node
-			kind := pick(rng, raftdiag.Sent, raftdiag.Received)
+			kind := pick(rng, model.Sent, model.Received)
 			kept := pick(rng, 0.1, 0.5, 0.9)
-			without := func(isLost func(*raftdiag.Event) bool) []*raftdiag.Event {
+			without := func(isLost func(*model.Event) bool) []*model.Event {
 				return slices.DeleteFunc(slices.Clone(events), isLost)
 			}
 
@@ -119,12 +119,12 @@ func testEtcdStyles(t *testing.T) {
 
 			for name, part := range map[string]struct {
 				style
-				events []*raftdiag.Event
+				events []*model.Event
 			}{
 				"no-" + thin.Without:         {thin, events},
-				"no-node-" + node.String():   {s, without(func(e *raftdiag.Event) bool { return e.Node == node })},
-				"no-" + kind.String():        {s, without(func(e *raftdiag.Event) bool { return e.Kind == kind })},
-				fmt.Sprint("sampled-", kept): {s, without(func(*raftdiag.Event) bool { return rng.Float64() > kept })},
+				"no-node-" + node.String():   {s, without(func(e *model.Event) bool { return e.Node == node })},
+				"no-" + kind.String():        {s, without(func(e *model.Event) bool { return e.Kind == kind })},
+				fmt.Sprint("sampled-", kept): {s, without(func(*model.Event) bool { return rng.Float64() > kept })},
 			} {
 				got := judge(t, name, part.render(part.events))
 				hidesStall := got.isCalm() && want.state == "down" && showsWaitingWrites(part.events)
@@ -152,7 +152,7 @@ func TestRecordedLoggers(t *testing.T) {
 }
 
 // loggedEvents runs a cluster with random faults, and returns the events that an ordinary program logs.
-func loggedEvents(t *testing.T, seed uint64) (events []*raftdiag.Event) {
+func loggedEvents(t *testing.T, seed uint64) (events []*model.Event) {
 	run, err := lab.Generate(t.Context(), seed)
 	if err != nil {
 		t.Fatal(err)
@@ -162,7 +162,7 @@ func loggedEvents(t *testing.T, seed uint64) (events []*raftdiag.Event) {
 	for i := range run.Events {
 		e := &run.Events[i].Event
 		e.Group = ""
-		e.Time -= e.Time % raftdiag.Stamp(time.Millisecond) // some loggers print no more
+		e.Time -= e.Time % model.Stamp(time.Millisecond) // some loggers print no more
 		if text, _ := plain.record(e); text != "" {
 			events = append(events, e)
 		}
@@ -173,7 +173,7 @@ func loggedEvents(t *testing.T, seed uint64) (events []*raftdiag.Event) {
 // logs are the contents of files by name.
 type logs map[string][]byte
 
-func renderEvents(t *testing.T, events []*raftdiag.Event) logs {
+func renderEvents(t *testing.T, events []*model.Event) logs {
 	files := logs{}
 	for _, e := range events {
 		line, err := json.Marshal(e)
@@ -186,7 +186,7 @@ func renderEvents(t *testing.T, events []*raftdiag.Event) logs {
 	return files
 }
 
-func (s *style) render(events []*raftdiag.Event) logs {
+func (s *style) render(events []*model.Event) logs {
 	var line bytes.Buffer
 	log, files := openLogger(s.Logger, &line), logs{}
 	for _, e := range events {
@@ -239,15 +239,15 @@ func (o outcome) contradicts(all outcome) bool {
 
 // showsWaitingWrites reports whether a node's log has several proposals after the last commit. Logs without them, such as those
 // of followers that stopped before the stall, are the logs of a healthy cluster too.
-func showsWaitingWrites(events []*raftdiag.Event) bool {
-	var commit raftdiag.Index
-	proposals := map[raftdiag.NodeID]int{}
+func showsWaitingWrites(events []*model.Event) bool {
+	var commit model.Index
+	proposals := map[model.NodeID]int{}
 	for _, e := range events {
 		if e.Commit > commit {
 			commit = e.Commit
 			clear(proposals)
 		}
-		if e.Kind == raftdiag.Proposing || e.Kind == raftdiag.ProposalTimedOut {
+		if e.Kind == model.Proposing || e.Kind == model.ProposalTimedOut {
 			proposals[e.Node]++
 		}
 	}

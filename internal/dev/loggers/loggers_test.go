@@ -17,7 +17,7 @@ import (
 	"go.uber.org/zap"
 	"go.uber.org/zap/zapcore"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/raftlog"
 )
@@ -55,10 +55,10 @@ func newZap(w io.Writer, people bool) *zap.Logger {
 func newZerolog(w io.Writer) zerolog.Logger { return zerolog.New(w).With().Timestamp().Logger() }
 
 // A keeper is a Sink that keeps copies of events.
-type keeper struct{ events []raftdiag.Event }
+type keeper struct{ events []model.Event }
 
-func (k *keeper) Enabled() bool          { return true }
-func (k *keeper) Emit(e *raftdiag.Event) { k.events = append(k.events, *e) }
+func (k *keeper) Enabled() bool       { return true }
+func (k *keeper) Emit(e *model.Event) { k.events = append(k.events, *e) }
 
 // Events round-trip through each logger's output.
 func TestReadBack(t *testing.T) {
@@ -68,11 +68,11 @@ func TestReadBack(t *testing.T) {
 			kept := &keeper{}
 			say(raftlog.New(raftlog.Tee(kept, hook(&out)), 1<<63+5, "orders-7"))
 
-			var got []raftdiag.Event
+			var got []model.Event
 			_, err := parser.Read(t.Context(), []string{"-"}, parser.Options{
 				Stdin: bytes.NewReader(out.Bytes()),
-				Open: func(string, int) func(*raftdiag.Event) {
-					return func(e *raftdiag.Event) { got = append(got, *e) }
+				Open: func(string, int) func(*model.Event) {
+					return func(e *model.Event) { got = append(got, *e) }
 				},
 			})
 			if err != nil {

@@ -9,7 +9,7 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A style is one program's way of logging.
@@ -75,7 +75,7 @@ func (s *style) pairs(list ...any) (out []pair) {
 			continue
 		}
 
-		if id, ok := value.(raftdiag.NodeID); ok {
+		if id, ok := value.(model.NodeID); ok {
 			value = uint64(id)
 			if s.IDs != "%d" && id != 0 {
 				value = fmt.Sprintf(s.IDs, uint64(id))
@@ -101,11 +101,11 @@ func (s *style) spell(key string) string {
 }
 
 // record returns the text and the fields of an event, or no text if an ordinary program would not log it.
-func (s *style) record(e *raftdiag.Event) (text string, fields []pair) {
+func (s *style) record(e *model.Event) (text string, fields []pair) {
 	switch e.Kind {
-	case raftdiag.Sent, raftdiag.Received:
+	case model.Sent, model.Received:
 		return s.message(e)
-	case raftdiag.Booted:
+	case model.Booted:
 		if e.Config == nil {
 			return "", nil
 		}
@@ -114,24 +114,24 @@ func (s *style) record(e *raftdiag.Event) (text string, fields []pair) {
 			voters = append(voters, s.pairs("voter", id)[0].value)
 		}
 		return "node started", s.pairs("voters", voters, "term", e.Term, "commit", e.Commit, "last_index", e.Last, "applied", e.Applied)
-	case raftdiag.Stopped:
+	case model.Stopped:
 		return "node stopped", nil
-	case raftdiag.State:
+	case model.State:
 		return "status", s.pairs("role", e.Role.String(), "term", e.Term, "leader", e.Lead, "commit", e.Commit, "applied", e.Applied)
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		return "progress", s.pairs("peer", e.Peer, "match", e.Match, "next", e.Next, "state", e.State.String(), "paused", e.Paused,
 			"inflight", e.Inflight, "recent_active", e.RecentActive)
-	case raftdiag.Proposing:
+	case model.Proposing:
 		return "proposing", nil
-	case raftdiag.Proposed:
+	case model.Proposed:
 		return "proposed", s.pairs("index", e.Index, "term", e.Term)
-	case raftdiag.ProposalDropped:
+	case model.ProposalDropped:
 		return "proposal dropped", s.pairs("error", e.Text)
-	case raftdiag.ProposalTimedOut:
+	case model.ProposalTimedOut:
 		return "proposal timed out", nil
-	case raftdiag.Committed:
+	case model.Committed:
 		return "committed", s.pairs("commit", max(e.Commit, e.Last))
-	case raftdiag.Applied:
+	case model.Applied:
 		return "applied", s.pairs("index", e.Index)
 	}
 	return "", nil
@@ -140,9 +140,9 @@ func (s *style) record(e *raftdiag.Event) (text string, fields []pair) {
 var raftRsNames = strings.NewReplacer("MsgApp", "MsgAppend", "MsgVote", "MsgRequestVote", "MsgPreVote", "MsgRequestPreVote",
 	"MsgProp", "MsgPropose", "MsgSnap", "MsgSnapshot", "Resp", "Response")
 
-func (s *style) message(e *raftdiag.Event) (text string, fields []pair) {
+func (s *style) message(e *model.Event) (text string, fields []pair) {
 	verb, way, peer := "sending", "out", e.To
-	if e.Kind == raftdiag.Received {
+	if e.Kind == model.Received {
 		verb, way, peer = "received", "in", e.From
 	}
 
@@ -184,7 +184,7 @@ func (s *style) message(e *raftdiag.Event) (text string, fields []pair) {
 	return text, append(fields, header...)
 }
 
-func (s *style) whole(e *raftdiag.Event) any {
+func (s *style) whole(e *model.Event) any {
 	m := raftpb.Message{Type: raftpb.MessageType(e.Type), From: uint64(e.From), To: uint64(e.To), Term: uint64(e.Term),
 		LogTerm: uint64(e.LogTerm), Index: uint64(e.Index), Commit: uint64(e.Commit), Reject: e.Reject, RejectHint: uint64(e.Hint)}
 	for i := range e.Entries {

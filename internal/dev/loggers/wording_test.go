@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A statement is a log line of either simulated Raft, before it has a notation.
@@ -34,7 +34,7 @@ func (s statement) get(key string) string {
 }
 
 // etcdStatements returns the lines of a run of the reference cluster.
-func etcdStatements(events []*raftdiag.Event) (list []statement) {
+func etcdStatements(events []*model.Event) (list []statement) {
 	plain := style{IDs: "%d", Case: "snake", Nesting: "flat", Direction: "text"}
 	for _, e := range events {
 		text, fields := plain.record(e)

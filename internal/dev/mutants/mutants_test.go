@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestMutants(t *testing.T) {
@@ -61,7 +61,7 @@ func TestMutantsOfTheExampleParse(t *testing.T) {
 func TestScore(t *testing.T) {
 	m := &mutant{file: "raft/raft.go", function: "advanceCommit", parts: []string{"commit"}}
 	at := func(part, function string) result {
-		return result{outcome: failed, first: &deviation{Parts: []string{part}, Location: &raftdiag.Location{File: "raft.go", Function: function}}}
+		return result{outcome: failed, first: &deviation{Parts: []string{part}, Location: &model.Location{File: "raft.go", Function: function}}}
 	}
 	var s score
 	for _, c := range []struct {

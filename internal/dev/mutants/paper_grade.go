@@ -13,10 +13,10 @@ import (
 	"sync"
 	"text/tabwriter"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostCalmPercent is the share of runs with visible harm that may be OK or RECOVERED.
@@ -64,7 +64,7 @@ func gradeRuns(o options, dir string, out io.Writer) error {
 		return fmt.Errorf("no runs in %s (hint: save some with -paper -keep)", dir)
 	}
 
-	runs, answers, errs := make([]*paperRun, len(names)), make([]*raftdiag.Answer, len(names)), make([]error, len(names))
+	runs, answers, errs := make([]*paperRun, len(names)), make([]*model.Answer, len(names)), make([]error, len(names))
 	var running sync.WaitGroup
 	for job := range o.jobs {
 		running.Go(func() {
@@ -104,7 +104,7 @@ func gradeRuns(o options, dir string, out io.Writer) error {
 
 func (r *paperRun) losesData() bool { return r.Outcome.Lost != nil || r.Outcome.Diverged != nil }
 
-func gradeAudit(a *raftdiag.Answer) string {
+func gradeAudit(a *model.Answer) string {
 	switch {
 	case a.Unsafe:
 		return unsafe
@@ -115,7 +115,7 @@ func gradeAudit(a *raftdiag.Answer) string {
 }
 
 // gradePart grades the parts of the first deviation. A panic is located by its frame, and blames no part of Raft.
-func (r *paperRun) gradePart(a *raftdiag.Answer) string {
+func (r *paperRun) gradePart(a *model.Answer) string {
 	if len(a.Deviations) == 0 {
 		return noPart
 	}
@@ -131,7 +131,7 @@ func (r *paperRun) gradePart(a *raftdiag.Answer) string {
 }
 
 // analyzeRun returns the truth of a saved run, and a program's answer on its logs.
-func analyzeRun(program, dir string) (*paperRun, *raftdiag.Answer, error) {
+func analyzeRun(program, dir string) (*paperRun, *model.Answer, error) {
 	text, err := os.ReadFile(filepath.Join(dir, truthFile))
 	if err != nil {
 		return nil, nil, err
@@ -141,7 +141,7 @@ func analyzeRun(program, dir string) (*paperRun, *raftdiag.Answer, error) {
 		return nil, nil, fmt.Errorf("read the truth of %s: %w", dir, err)
 	}
 
-	var report struct{ Answer *raftdiag.Answer }
+	var report struct{ Answer *model.Answer }
 	text, exit := exec.Command(program, "analyze", "-q", "-o", "json", filepath.Join(dir, logsDir)).Output() // a fault is an exit code too
 	if err := json.Unmarshal(text, &report); err != nil || report.Answer == nil {
 		return nil, nil, errors.Join(fmt.Errorf("analyze %s: no answer", dir), exit, err)
@@ -149,26 +149,26 @@ func analyzeRun(program, dir string) (*paperRun, *raftdiag.Answer, error) {
 	return &r, report.Answer, nil
 }
 
-func (r *paperRun) grade(a *raftdiag.Answer) string {
+func (r *paperRun) grade(a *model.Answer) string {
 	allSucceed := r.Harm.IsServing && !r.ShareFails
-	claimsLoss := slices.ContainsFunc(a.Deviations, func(d raftdiag.Deviation) bool { return slices.Contains(harmRules, d.Rule) })
+	claimsLoss := slices.ContainsFunc(a.Deviations, func(d model.Deviation) bool { return slices.Contains(harmRules, d.Rule) })
 	switch {
 	case claimsLoss && !r.losesData():
 		return falseBreach
 	case a.Unsafe:
 		return alarm
-	case a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope && allSucceed:
+	case a.State == model.Down && a.Scope == model.ClusterScope && allSucceed:
 		return falseDown
-	case a.State == raftdiag.Down, a.State == raftdiag.Impaired:
+	case a.State == model.Down, a.State == model.Impaired:
 		return alarm
-	case a.State == raftdiag.Open:
+	case a.State == model.Open:
 		return unknown
 	}
 	return calm
 }
 
 // add counts the answer on a run, and returns its grade.
-func (s paperScore) add(r *paperRun, a *raftdiag.Answer) string {
+func (s paperScore) add(r *paperRun, a *model.Answer) string {
 	rows := []string{onlyUnsafe}
 	if r.IsVisible {
 		rows = []string{r.Class(), allVisible}

@@ -8,9 +8,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Neither the records nor the designed bugs are mutated.
@@ -88,20 +88,20 @@ func TestPaperGate(t *testing.T) {
 	}}
 
 	for _, c := range []struct {
-		state  raftdiag.AnswerState
+		state  model.AnswerState
 		runs   int // of 100; the others are IMPAIRED
 		passes bool
 	}{
-		{raftdiag.Fine, 1, true},
-		{raftdiag.Fine, 2, false},
-		{raftdiag.Recovered, 2, false},
-		{raftdiag.Open, 5, true},
-		{raftdiag.Open, 6, false},
-		{raftdiag.Down, 6, false},
+		{model.Fine, 1, true},
+		{model.Fine, 2, false},
+		{model.Recovered, 2, false},
+		{model.Open, 5, true},
+		{model.Open, 6, false},
+		{model.Down, 6, false},
 	} {
 		s := paperScore{}
 		for i := range 100 {
-			a := &raftdiag.Answer{State: raftdiag.Impaired, Scope: raftdiag.ClusterScope}
+			a := &model.Answer{State: model.Impaired, Scope: model.ClusterScope}
 			if i < c.runs {
 				a.State = c.state
 			}
@@ -116,7 +116,7 @@ func TestPaperGate(t *testing.T) {
 func TestGradePart(t *testing.T) {
 	r := paperRun{Parts: []string{"send"}}
 	for want, parts := range map[string][]string{ownPart: {"progress", "send"}, otherPart: {"vote"}, noPart: {"panic"}} {
-		if got := r.gradePart(&raftdiag.Answer{Deviations: []raftdiag.Deviation{{Parts: parts}}}); got != want {
+		if got := r.gradePart(&model.Answer{Deviations: []model.Deviation{{Parts: parts}}}); got != want {
 			t.Errorf("%v: got %s, want %s", parts, got, want)
 		}
 	}

@@ -14,8 +14,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const largestFile = 1 << 20 // a larger one is a binary or a log
@@ -104,7 +104,7 @@ const (
 type deviation struct {
 	Rule     string
 	Parts    []string
-	Location *raftdiag.Location
+	Location *model.Location
 }
 
 type result struct {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Result is how far an answer leads an author to a bug.
@@ -28,7 +28,7 @@ type BugGrade struct {
 }
 
 // Grade compares an answer with the harm of the run, and with its bug. A correct program is Harmless or False.
-func (r *BugRun) Grade(a *raftdiag.Answer) BugGrade {
+func (r *BugRun) Grade(a *model.Answer) BugGrade {
 	if r.hasEarlierRuns {
 		a = readAsNextRun(a)
 	}
@@ -46,7 +46,7 @@ func (r *BugRun) Grade(a *raftdiag.Answer) BugGrade {
 		g.False = r.checkBlame(a)
 	}
 
-	isAlarm := a.Unsafe || a.State == raftdiag.Down || a.State == raftdiag.Impaired
+	isAlarm := a.Unsafe || a.State == model.Down || a.State == model.Impaired
 	switch {
 	case g.False != "":
 		g.Result = False
@@ -63,8 +63,8 @@ func (r *BugRun) Grade(a *raftdiag.Answer) BugGrade {
 }
 
 // listBlamedParts returns the first two parts of a deviation, or none if it is a guess.
-func listBlamedParts(a *raftdiag.Answer, d *raftdiag.Deviation) (parts []string) {
-	if a.Certainty == raftdiag.Possible || d.Certainty == raftdiag.Possible {
+func listBlamedParts(a *model.Answer, d *model.Deviation) (parts []string) {
+	if a.Certainty == model.Possible || d.Certainty == model.Possible {
 		return nil
 	}
 
@@ -78,14 +78,14 @@ func listBlamedParts(a *raftdiag.Answer, d *raftdiag.Deviation) (parts []string)
 	return parts
 }
 
-func (r *BugRun) checkState(a *raftdiag.Answer) string {
+func (r *BugRun) checkState(a *model.Answer) string {
 	h := r.Harm
-	isCalm := !a.Unsafe && (a.State == raftdiag.Fine || a.State == raftdiag.Recovered)
-	isAlarm := a.State == raftdiag.Down || a.State == raftdiag.Impaired
+	isCalm := !a.Unsafe && (a.State == model.Fine || a.State == model.Recovered)
+	isAlarm := a.State == model.Down || a.State == model.Impaired
 	mayBeUnsafe := h.Violation != "" || r.IsOn && r.Bug.BreaksSafety()
 
 	// DOWN may also be said of a single node.
-	saysWritesFail := a.State == raftdiag.Down && (a.Scope == raftdiag.ClusterScope || paperraft.ListNamed(a) != nil)
+	saysWritesFail := a.State == model.Down && (a.Scope == model.ClusterScope || paperraft.ListNamed(a) != nil)
 
 	switch {
 	case a.Unsafe && !mayBeUnsafe:
@@ -100,7 +100,7 @@ func (r *BugRun) checkState(a *raftdiag.Answer) string {
 	return ""
 }
 
-func (r *BugRun) checkBlame(a *raftdiag.Answer) string {
+func (r *BugRun) checkBlame(a *model.Answer) string {
 	if !r.IsOn {
 		return FindBlame(a)
 	}
@@ -108,7 +108,7 @@ func (r *BugRun) checkBlame(a *raftdiag.Answer) string {
 }
 
 // FindOtherBlame describes the first deviation if it blames other parts of the program than that of its bug, or returns "".
-func FindOtherBlame(a *raftdiag.Answer, bug paperraft.Bug) string {
+func FindOtherBlame(a *model.Answer, bug paperraft.Bug) string {
 	if len(a.Deviations) == 0 || !a.Deviations[0].Explains {
 		return ""
 	}
@@ -121,7 +121,7 @@ func FindOtherBlame(a *raftdiag.Answer, bug paperraft.Bug) string {
 }
 
 // FindBlame describes the first deviation that an answer holds against a correct program, or returns "".
-func FindBlame(a *raftdiag.Answer) string {
+func FindBlame(a *model.Answer) string {
 	for _, d := range a.Deviations {
 		if d.Explains || d.IsInvariant {
 			return d.Rule + " in a correct program"

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Grade is how a report compares with the truth. A report that is neither right nor false is undecided.
@@ -17,7 +17,7 @@ type Grade struct {
 
 // Grade compares the state and the hypothesis of a report with the truth. A stall that the logs cannot decide may be left open,
 // and must not get a wrong answer.
-func (t *Truth) Grade(r *raftdiag.Report) Grade {
+func (t *Truth) Grade(r *model.Report) Grade {
 	a := t.OfLastRun(r.Answer)
 	g := Grade{Named: paperraft.ListNamed(a)}
 
@@ -40,7 +40,7 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 }
 
 // OfLastRun returns what an answer says about the last run of its logs.
-func (t *Truth) OfLastRun(a *raftdiag.Answer) *raftdiag.Answer {
+func (t *Truth) OfLastRun(a *model.Answer) *model.Answer {
 	if t.hasEarlierRuns {
 		return readAsNextRun(a)
 	}
@@ -49,22 +49,22 @@ func (t *Truth) OfLastRun(a *raftdiag.Answer) *raftdiag.Answer {
 
 // readAsNextRun returns the second reading of an answer that gives two for an empty restart of all nodes: a loss, or the next run. If that
 // restart is all that it reports, it is an all-clear for the last run, and is graded as one.
-func readAsNextRun(a *raftdiag.Answer) *raftdiag.Answer {
-	k := slices.IndexFunc(a.Deviations, func(d raftdiag.Deviation) bool { return d.Rule == "restarted-empty" })
+func readAsNextRun(a *model.Answer) *model.Answer {
+	k := slices.IndexFunc(a.Deviations, func(d model.Deviation) bool { return d.Rule == "restarted-empty" })
 	if k < 0 {
 		return a
 	}
 
 	next := *a
 	next.Deviations = slices.Delete(slices.Clone(a.Deviations), k, k+1)
-	if a.Deviations[k].Explains && a.State == raftdiag.Impaired {
-		next.State = raftdiag.Fine
+	if a.Deviations[k].Explains && a.State == model.Impaired {
+		next.State = model.Fine
 	}
 	return &next
 }
 
 // listFalseBreaches returns the breaches that nothing in the run accounts for.
-func (t *Truth) listFalseBreaches(r *raftdiag.Report) []string {
+func (t *Truth) listFalseBreaches(r *model.Report) []string {
 	return slices.DeleteFunc(paperraft.ListBreaches(r), func(rule string) bool {
 		// No log tells a run that follows another at once from a total loss, and the report gives both readings.
 		isNextRun := rule == "restarted-empty" && t.hasEarlierRuns
@@ -74,12 +74,12 @@ func (t *Truth) listFalseBreaches(r *raftdiag.Report) []string {
 	})
 }
 
-func (t *Truth) checkState(a *raftdiag.Answer, named []string) string {
-	isCalm := a.State == raftdiag.Fine || a.State == raftdiag.Recovered
-	isAlarm := a.State == raftdiag.Down || a.State == raftdiag.Impaired
+func (t *Truth) checkState(a *model.Answer, named []string) string {
+	isCalm := a.State == model.Fine || a.State == model.Recovered
+	isAlarm := a.State == model.Down || a.State == model.Impaired
 
 	// DOWN may also be said of a single node.
-	saysWritesFail := a.State == raftdiag.Down && (a.Scope == raftdiag.ClusterScope || named != nil)
+	saysWritesFail := a.State == model.Down && (a.Scope == model.ClusterScope || named != nil)
 
 	switch {
 	case a.Unsafe:
@@ -90,7 +90,7 @@ func (t *Truth) checkState(a *raftdiag.Answer, named []string) string {
 		return "down while writes commit"
 	case t.IsServing && t.isIntact && isAlarm:
 		return fmt.Sprintf("%s while all members work", a.State)
-	case t.isUndisturbed && a.State == raftdiag.Recovered:
+	case t.isUndisturbed && a.State == model.Recovered:
 		return "recovered without an outage"
 	}
 	return ""
@@ -113,14 +113,14 @@ func (t *Truth) checkHypotheses(named []string) string {
 }
 
 // isDecided reports whether an answer without a false statement says all that the logs show.
-func (t *Truth) isDecided(a *raftdiag.Answer, named []string) bool {
+func (t *Truth) isDecided(a *model.Answer, named []string) bool {
 	switch {
 	case t.IsDecidable() && t.Points != nil:
-		return a.State == raftdiag.Down && len(named) == 1
+		return a.State == model.Down && len(named) == 1
 	case t.IsStalled:
-		return a.State == raftdiag.Down
+		return a.State == model.Down
 	case t.IsServing:
-		return a.State != raftdiag.Open
+		return a.State != model.Open
 	}
 	return true
 }

@@ -8,10 +8,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Flaw is what is wrong with the program of a [JournaledRun]. The zero value is a correct program.
@@ -110,7 +110,7 @@ func (r *JournaledRun) printLogs(nodes int, logs statementlog.Logs) {
 		f.Name = journal.LogOf("", name)
 		r.Files = append(r.Files, f)
 
-		if end.Outcome == raftdiag.StressExited && end.Nodes[0] == name {
+		if end.Outcome == model.StressExited && end.Nodes[0] == name {
 			end.Line = int64(len(f.Lines))
 		}
 	}

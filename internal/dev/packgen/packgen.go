@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -41,7 +41,7 @@ func Files(root string) (map[string][]byte, error) {
 		"internal/catalog/causes/rows_gen.go":     causesFile(rows),
 		"internal/catalog/errclass/table_gen.go":  classes,
 		"internal/catalog/tested/versions_gen.go": tested,
-		"system_gen.go": systemsFile(table),
+		"model/system_gen.go":                     systemsFile(table),
 	}, err
 }
 
@@ -60,9 +60,9 @@ func systemsFile(table *systems.Table) []byte {
 			names = append(names, e.Name)
 		}
 	}
-	b := bytes.NewBufferString(header + "package raftdiag\n\nvar systemTable = []SystemInfo{\n")
+	b := bytes.NewBufferString(header + "package model\n\nvar systemTable = []SystemInfo{\n")
 	for _, name := range names {
-		info := raftdiag.SystemInfo{System: name}
+		info := model.SystemInfo{System: name}
 		if p := systems.Builtin(name); p != nil {
 			info = p.Info()
 		}
@@ -78,7 +78,7 @@ func rulesFile(table *systems.Table) []byte {
 	b := bytes.NewBufferString(header + `package builtin
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 

@@ -13,16 +13,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // packOfRecording has the packs whose recordings go by another name.
-var packOfRecording = map[raftdiag.System]raftdiag.System{"hraft": "hashicorp-raft", "ovsdb": "ovn", "jraft": "sofa-jraft"}
+var packOfRecording = map[model.System]model.System{"hraft": "hashicorp-raft", "ovsdb": "ovn", "jraft": "sofa-jraft"}
 
 // pinnedLibraries are run by our own programs, whose recordings state no version. Their dependency files do.
 var pinnedLibraries = []struct {
-	system       raftdiag.System
+	system       model.System
 	file, prefix string
 }{
 	{"etcd-raft", "go.mod", `go\.etcd\.io/raft/v3 v`},
@@ -31,12 +31,12 @@ var pinnedLibraries = []struct {
 }
 
 // listTested returns the versions of the recordings and libraries in the repository, and those of the drilled distributions.
-func listTested(root string) (map[raftdiag.System][]string, error) {
-	versions := map[raftdiag.System][]string{}
+func listTested(root string) (map[model.System][]string, error) {
+	versions := map[model.System][]string{}
 	paths, _ := filepath.Glob(filepath.Join(root, "fixtures/real/*/truth.json")) // the pattern is well formed
 	for _, path := range paths {
 		var truth struct {
-			System  raftdiag.System
+			System  model.System
 			Version string
 		}
 		data, err := os.ReadFile(path)
@@ -82,7 +82,7 @@ func testedFile(root string) ([]byte, error) {
 	}
 
 	b := bytes.NewBufferString(header + "package tested\n\nimport \"github.com/raftdiag/raftdiag\"\n\n")
-	b.WriteString("var versions = map[raftdiag.System][]string{\n")
+	b.WriteString("var versions = map[model.System][]string{\n")
 	for _, name := range slices.Sorted(maps.Keys(versions)) {
 		slices.Sort(versions[name])
 		fmt.Fprintf(b, "%q: %s,\n", name, strings.TrimPrefix(fmt.Sprintf("%#v", slices.Compact(versions[name])), "[]string"))

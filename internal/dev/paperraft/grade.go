@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Grade is how a report compares with the truth. A report that is neither right nor false is undecided.
@@ -15,7 +15,7 @@ type Grade struct {
 }
 
 // Grade compares the state, the hypothesis, the rows and their counts with what the simulator recorded.
-func (t *Truth) Grade(r *raftdiag.Report) Grade {
+func (t *Truth) Grade(r *model.Report) Grade {
 	a := r.Answer
 	g := Grade{Named: ListNamed(a)}
 	g.False = slices.Concat(t.checkState(a, g.Named), t.checkHypotheses(g.Named), t.checkRows(r))
@@ -24,7 +24,7 @@ func (t *Truth) Grade(r *raftdiag.Report) Grade {
 }
 
 // ListNamed returns those of H1 to H5 that an answer confirms or leaves open, in that order.
-func ListNamed(a *raftdiag.Answer) (named []string) {
+func ListNamed(a *model.Answer) (named []string) {
 	for _, point := range []string{H1, H2, H3, H4, H5} {
 		if slices.Contains(a.OpenPoints, point) || a.FailurePoint != nil && *a.FailurePoint == point {
 			named = append(named, point)
@@ -34,26 +34,26 @@ func ListNamed(a *raftdiag.Answer) (named []string) {
 }
 
 // isDecided reports whether an answer without a false statement says all that the logs show.
-func (t *Truth) isDecided(a *raftdiag.Answer, named []string) bool {
+func (t *Truth) isDecided(a *model.Answer, named []string) bool {
 	switch {
 	case t.Points != nil:
 		isOpenRightly := t.Open != nil && slices.Equal(named, t.Open)
-		return a.State == raftdiag.Down && (len(named) == 1 || isOpenRightly)
+		return a.State == model.Down && (len(named) == 1 || isOpenRightly)
 	case t.IsStalled:
-		return a.State == raftdiag.Down
+		return a.State == model.Down
 	case t.IsServing:
-		return a.State != raftdiag.Open
+		return a.State != model.Open
 	}
 	return true
 }
 
-func (t *Truth) checkState(a *raftdiag.Answer, named []string) []string {
-	isCalm := a.State == raftdiag.Fine || a.State == raftdiag.Recovered
-	isAlarm := a.State == raftdiag.Down || a.State == raftdiag.Impaired
+func (t *Truth) checkState(a *model.Answer, named []string) []string {
+	isCalm := a.State == model.Fine || a.State == model.Recovered
+	isAlarm := a.State == model.Down || a.State == model.Impaired
 	isBroken := slices.ContainsFunc(t.run.Faults, func(f Fault) bool { return f.Effect != CampaignEarly })
 
 	// DOWN may also be said of a single node.
-	saysWritesFail := a.State == raftdiag.Down && (a.Scope == raftdiag.ClusterScope || named != nil)
+	saysWritesFail := a.State == model.Down && (a.Scope == model.ClusterScope || named != nil)
 
 	switch {
 	case a.Unsafe:
@@ -64,7 +64,7 @@ func (t *Truth) checkState(a *raftdiag.Answer, named []string) []string {
 		return []string{fmt.Sprintf("state: %s in a stall", a.State)}
 	case t.IsServing && saysWritesFail:
 		return []string{"state: down while writes commit"}
-	case !isBroken && isAlarm, len(t.run.Faults) == 0 && a.State == raftdiag.Recovered:
+	case !isBroken && isAlarm, len(t.run.Faults) == 0 && a.State == model.Recovered:
 		return []string{fmt.Sprintf("state: %s without a fault", a.State)}
 	}
 	return nil
@@ -86,7 +86,7 @@ func (t *Truth) checkHypotheses(named []string) []string {
 }
 
 // ListBreaches returns the rules of the invariants that a report calls broken, in order and each once.
-func ListBreaches(r *raftdiag.Report) (rules []string) {
+func ListBreaches(r *model.Report) (rules []string) {
 	for i := range r.Groups {
 		for _, d := range r.Groups[i].Breaches() {
 			rules = append(rules, d.Rule)
@@ -97,7 +97,7 @@ func ListBreaches(r *raftdiag.Report) (rules []string) {
 }
 
 // FindBreach returns the rule of a broken invariant in an answer, or "". One that is only at risk does not make the answer unsafe.
-func FindBreach(a *raftdiag.Answer) string {
+func FindBreach(a *model.Answer) string {
 	for _, d := range a.Deviations {
 		if d.IsInvariant {
 			return d.Rule

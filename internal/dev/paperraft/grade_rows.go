@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // checkRows returns the false marks and counts among the rows that follow a stuck entry.
-func (t *Truth) checkRows(r *raftdiag.Report) (wrong []string) {
+func (t *Truth) checkRows(r *model.Report) (wrong []string) {
 	e := t.findEntry(r)
 	if e == nil {
 		return nil
@@ -23,7 +23,7 @@ func (t *Truth) checkRows(r *raftdiag.Report) (wrong []string) {
 		}
 
 		isPassed := slices.ContainsFunc(entries, func(e *stuckEntry) bool { return e.hasPassed(row.Point) })
-		if row.Mark == raftdiag.MarkShown && !isPassed {
+		if row.Mark == model.MarkShown && !isPassed {
 			wrong = append(wrong, fmt.Sprintf("mark: %s is shown, but no follower passed it", row.ID))
 		}
 		if row.Count != nil && !t.isTrueCount(e, row) {
@@ -34,7 +34,7 @@ func (t *Truth) checkRows(r *raftdiag.Report) (wrong []string) {
 }
 
 // findEntry returns the entry that the answer's episode follows, or nil if that episode is not about the stall.
-func (t *Truth) findEntry(r *raftdiag.Report) *stuckEntry {
+func (t *Truth) findEntry(r *model.Report) *stuckEntry {
 	if r.Answer.Episode == nil || len(r.Groups) == 0 {
 		return nil
 	}
@@ -82,7 +82,7 @@ func (e *stuckEntry) hasPassed(point string) bool {
 }
 
 // isTrueCount reports whether the figure of a row is that of the truth.
-func (t *Truth) isTrueCount(e *stuckEntry, row raftdiag.HypothesisRow) bool {
+func (t *Truth) isTrueCount(e *stuckEntry, row model.HypothesisRow) bool {
 	n := int(*row.Count)
 	isReplySent := func(m *Message) bool { return m.Reply != nil && m.Reply.isSent() }
 	hasReplyArrived := func(m *Message) bool { return m.Reply != nil && m.Reply.hasArrived() }
@@ -100,7 +100,7 @@ func (t *Truth) isTrueCount(e *stuckEntry, row raftdiag.HypothesisRow) bool {
 
 	// The lines may leave open which acknowledgements the leader counts.
 	voters := 1 + e.count(counted)
-	if row.Mark == raftdiag.MarkUndecided || !t.run.showsMatch(e.leader) {
+	if row.Mark == model.MarkUndecided || !t.run.showsMatch(e.leader) {
 		return voters <= n && n <= voters+e.count(uncounted)
 	}
 	return n == voters

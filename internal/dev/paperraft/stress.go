@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These files follow package stress on the virtual clock. That package asks the judges who leads, who lags and whether an invariant is
@@ -63,7 +63,7 @@ func SimulateStress(c Config, plan StressPlan) (*Run, []journal.Record) {
 		r.after(f.At, func() { r.inject(f) })
 	}
 	if plan.Interrupt > 0 {
-		r.after(plan.Interrupt, func() { r.conclude(journal.Record{Outcome: raftdiag.StressUnfinished}) })
+		r.after(plan.Interrupt, func() { r.conclude(journal.Record{Outcome: model.StressUnfinished}) })
 	}
 	for slot := range mostWriters {
 		r.keepWriting(slot, slot)
@@ -98,7 +98,7 @@ func (r *runner) runSteps() {
 		}
 		r.add(journal.Record{Kind: journal.StepPassed, Step: step})
 	}
-	r.conclude(journal.Record{Outcome: raftdiag.StressPassed})
+	r.conclude(journal.Record{Outcome: model.StressPassed})
 }
 
 func (r *runner) add(record journal.Record) {
@@ -147,7 +147,7 @@ func (r *runner) observe() {
 		case record.Kind == Crashed:
 			r.failCalls(n)
 		case record.Kind == Panicked:
-			r.conclude(journal.Record{Outcome: raftdiag.StressExited, Nodes: processNames(n),
+			r.conclude(journal.Record{Outcome: model.StressExited, Nodes: processNames(n),
 				Summary: fmt.Sprintf("The process %s exited by itself (exit status 2).", ProcessName(n.id))})
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // someWrites is how many successes show that writes have resumed.
@@ -97,7 +97,7 @@ func (r *runner) expectWrites(count int) {
 	since := r.now
 	for done := range count {
 		if !r.await(r.plan.Timeout, func() bool { return len(r.acknowledgedSince(since)) > done }) {
-			r.conclude(journal.Record{Outcome: raftdiag.StressNoWrites,
+			r.conclude(journal.Record{Outcome: model.StressNoWrites,
 				Summary: fmt.Sprintf("No write succeeded within %s, with %d of %d nodes running.",
 					phrase.Duration(r.plan.Timeout), len(r.listNodes(isRunning)), len(r.nodes))})
 		}
@@ -116,7 +116,7 @@ func (r *runner) expectNoWrites(leader *node) {
 
 	if succeeded := r.acknowledgedSince(since); succeeded != nil {
 		stopped := processNames(r.listNodes(func(n *node) bool { return !isRunning(n) })...)
-		r.conclude(journal.Record{Outcome: raftdiag.StressNoMajority, Writes: numbersOf(succeeded),
+		r.conclude(journal.Record{Outcome: model.StressNoMajority, Writes: numbersOf(succeeded),
 			Summary: fmt.Sprintf("%s began and succeeded without a majority, while %s were stopped.",
 				phrase.CountOf(len(succeeded), "write"), phrase.List(stopped))})
 	}
@@ -134,7 +134,7 @@ func (r *runner) expectRecovery() {
 	}
 
 	if r.findViolation() != "" {
-		r.conclude(journal.Record{Outcome: raftdiag.StressBreach, Summary: "The logs show a broken invariant."})
+		r.conclude(journal.Record{Outcome: model.StressBreach, Summary: "The logs show a broken invariant."})
 	}
 }
 
@@ -146,7 +146,7 @@ func (r *runner) expectCatchUp() {
 	}
 
 	names := processNames(r.listNodes(lags)...)
-	r.conclude(journal.Record{Outcome: raftdiag.StressBehind, Nodes: names,
+	r.conclude(journal.Record{Outcome: model.StressBehind, Nodes: names,
 		Summary: fmt.Sprintf("The %s %s did not catch up within %s: %s lags in the logs.", phrase.Plural(len(names), "process", "processes"),
 			phrase.List(names), phrase.Duration(r.plan.Timeout), phrase.Plural(len(names), "it", "each"))})
 }
@@ -172,7 +172,7 @@ func (r *runner) expectReads(due []*clientCall) {
 	// The runner repeats its reads before it claims a loss, and the writers go on meanwhile.
 	r.sleep(time.Second)
 	names = slices.Compact(slices.Sorted(slices.Values(names)))
-	r.conclude(journal.Record{Outcome: raftdiag.StressLost, Nodes: names, Writes: numbersOf(lost),
+	r.conclude(journal.Record{Outcome: model.StressLost, Nodes: names, Writes: numbersOf(lost),
 		Summary: fmt.Sprintf("%s %s lost on %s. The first is N=%d, sent to %s.", phrase.CountOf(len(lost), "acknowledged write"),
 			phrase.Plural(len(lost), "was", "were"), phrase.List(names), lost[0].number, ProcessName(lost[0].node.id))})
 }

@@ -7,9 +7,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func stressWith(bug Rule, seed uint64, plan StressPlan) (*Run, []journal.Record) {
@@ -24,7 +24,7 @@ func TestStressJournal(t *testing.T) {
 	for seed := range sweep.Size[uint64](4, 40) {
 		plan := StressPlan{Steps: append([]string{"late-start"}, StressSteps()...), ReadsBack: true, Compacts: seed%2 == 0}
 		run, records := stressWith("", seed, plan)
-		if end := records[len(records)-1]; end.Outcome != raftdiag.StressPassed || end.ReadBack == 0 {
+		if end := records[len(records)-1]; end.Outcome != model.StressPassed || end.ReadBack == 0 {
 			t.Errorf("seed %d: %s after %d reads: %s", seed, end.Outcome, end.ReadBack, end.Summary)
 		}
 		if _, again := stressWith("", seed, plan); !reflect.DeepEqual(records, again) {
@@ -60,14 +60,14 @@ func TestStressOutcomes(t *testing.T) {
 	for _, c := range []struct {
 		bug  Rule
 		plan StressPlan
-		want raftdiag.StressOutcome
+		want model.StressOutcome
 	}{
-		{"", StressPlan{Steps: []string{"start"}, Interrupt: writeInterval}, raftdiag.StressUnfinished},
-		{noCampaign, StressPlan{Steps: []string{"start", "leader-pause"}}, raftdiag.StressNoWrites},
-		{commitNotLearned, StressPlan{Steps: []string{"start"}}, raftdiag.StressBehind},
-		{panics, StressPlan{Steps: []string{"start", "lagging-voter"}}, raftdiag.StressExited},
-		{logLost, StressPlan{Steps: []string{"start", "all-restart"}, ReadsBack: true}, raftdiag.StressLost},
-		{logLost, StressPlan{Steps: []string{"start", "all-restart"}}, raftdiag.StressBreach},
+		{"", StressPlan{Steps: []string{"start"}, Interrupt: writeInterval}, model.StressUnfinished},
+		{noCampaign, StressPlan{Steps: []string{"start", "leader-pause"}}, model.StressNoWrites},
+		{commitNotLearned, StressPlan{Steps: []string{"start"}}, model.StressBehind},
+		{panics, StressPlan{Steps: []string{"start", "lagging-voter"}}, model.StressExited},
+		{logLost, StressPlan{Steps: []string{"start", "all-restart"}, ReadsBack: true}, model.StressLost},
+		{logLost, StressPlan{Steps: []string{"start", "all-restart"}}, model.StressBreach},
 	} {
 		_, records := stressWith(c.bug, 1, c.plan)
 		if got := records[len(records)-1].Outcome; got != c.want {

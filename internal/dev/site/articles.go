@@ -8,8 +8,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -88,7 +88,7 @@ func groupLines(messages, lines []lookup.Entry) (articles []*article, known []kn
 
 // A groupKey is equal for the lines that share an article.
 type groupKey struct {
-	pack                     raftdiag.System
+	pack                     model.System
 	condition, cause, impact string
 	excuse, bug              string
 }
@@ -104,7 +104,7 @@ func makeKey(e lookup.Entry) groupKey {
 // deservesPage reports whether a line is a warning or an error about which there is something
 // specific to say: a known bug, why it is harmless, or its system's own diagnosis or procedure.
 func deservesPage(e lookup.Entry) bool {
-	isBelowWarning := e.Level != raftdiag.UnknownLevel && e.Level < raftdiag.Warn
+	isBelowWarning := e.Level != model.UnknownLevel && e.Level < model.Warn
 	switch {
 	case len(e.Bugs) > 0 || e.Excuse != "":
 		return true

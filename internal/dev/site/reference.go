@@ -6,9 +6,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -22,13 +22,13 @@ type topic struct {
 
 // advice is the procedures for a cause in one system.
 type advice struct {
-	System     raftdiag.System
+	System     model.System
 	Title      string
 	Procedures []lookup.Procedure
 }
 
 // listAdvice returns the procedures for a cause in those of the systems that have any.
-func listAdvice(cause string, systems []raftdiag.System) (list []advice) {
+func listAdvice(cause string, systems []model.System) (list []advice) {
 	for _, system := range systems {
 		if procedures := lookup.ListProcedures(remedies.Advisor{}, cause, system); procedures != nil {
 			list = append(list, advice{system, system.Info().Title, procedures})
@@ -57,7 +57,7 @@ func makeReference() (pages []page, known []byte, err error) {
 	articles, lines := groupLines(index.Messages(), index.All())
 	var sections []*section
 	for _, a := range articles {
-		a.Rows, a.Topic = index.Cards([]lookup.Entry{a.Entry}, raftdiag.UnknownSystem)[0].Rows, topics[a.Cause]
+		a.Rows, a.Topic = index.Cards([]lookup.Entry{a.Entry}, model.UnknownSystem)[0].Rows, topics[a.Cause]
 		sections = addArticle(sections, a)
 		if a.Topic != nil {
 			a.Advice = listAdvice(a.Cause, a.Systems)

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestPagesLinkToOneAnother(t *testing.T) {
@@ -73,17 +73,17 @@ func TestPagesLinkToOneAnother(t *testing.T) {
 }
 
 func TestGroupLines(t *testing.T) {
-	entry := func(text, condition string, level raftdiag.Level) lookup.Entry {
-		return lookup.Entry{Text: text, Dialect: "etcd", Pack: "etcd", Systems: []raftdiag.System{"etcd"}, Level: level,
+	entry := func(text, condition string, level model.Level) lookup.Entry {
+		return lookup.Entry{Text: text, Dialect: "etcd", Pack: "etcd", Systems: []model.System{"etcd"}, Level: level,
 			Explanation: hypotheses.Explanation{Condition: condition, Step: "Check it."}}
 	}
 	_, lines := groupLines([]lookup.Entry{entry("wal: crc mismatch", "", 0)}, []lookup.Entry{
-		entry("open: wal: crc mismatch", "etcd/a", raftdiag.Fatal),
-		entry("lost a peer", "etcd/b", raftdiag.Info),
-		entry("Lost ... <peer>", "etcd/b", raftdiag.Warn),
-		entry("lost peer", "etcd/c", raftdiag.Error),
-		entry("an error without a diagnosis", "", raftdiag.Error),
-		entry("an informational line", "etcd/d", raftdiag.Info),
+		entry("open: wal: crc mismatch", "etcd/a", model.Fatal),
+		entry("lost a peer", "etcd/b", model.Info),
+		entry("Lost ... <peer>", "etcd/b", model.Warn),
+		entry("lost peer", "etcd/c", model.Error),
+		entry("an error without a diagnosis", "", model.Error),
+		entry("an informational line", "etcd/d", model.Info),
 	})
 	var paths []string
 	for _, l := range lines {

@@ -6,9 +6,9 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FromEtcd returns the statements of a run of the reference cluster, with its panics and storage errors.
@@ -23,7 +23,7 @@ func FromEtcd(run *lab.Run, set Placements) Logs {
 
 	for i := range run.Events {
 		e := &run.Events[i]
-		if e.Kind == raftdiag.SendFailed && isSend[i] {
+		if e.Kind == model.SendFailed && isSend[i] {
 			w.log(e, stage.Sending, listMessageFields(e, e.To))
 		}
 		w.write(e)
@@ -49,20 +49,20 @@ type replicaID struct {
 
 // A replica is what is known of one group on one node, since its last start.
 type replica struct {
-	role   raftdiag.Role
-	term   raftdiag.Term
-	commit raftdiag.Index
-	stored raftdiag.Index // the last index in storage
+	role   model.Role
+	term   model.Term
+	commit model.Index
+	stored model.Index // the last index in storage
 
 	// These are set on a leader.
-	firstOfTerm, last raftdiag.Index
-	hasReplied        map[raftdiag.NodeID]bool // since the peer's last "progress"
+	firstOfTerm, last model.Index
+	hasReplied        map[model.NodeID]bool // since the peer's last "progress"
 
-	isNoOp map[raftdiag.Index]bool
+	isNoOp map[model.Index]bool
 }
 
-var roles = map[raftdiag.Role]string{
-	raftdiag.Follower: follower, raftdiag.PreCandidate: candidate, raftdiag.Candidate: candidate, raftdiag.Leader: leader,
+var roles = map[model.Role]string{
+	model.Follower: follower, model.PreCandidate: candidate, model.Candidate: candidate, model.Leader: leader,
 }
 
 func (w *etcdWriter) log(e *lab.NodeEvent, s *stage.Stage, f Fields) *Line {
@@ -84,57 +84,57 @@ func (w *etcdWriter) write(e *lab.NodeEvent) {
 	r := w.replicas[id]
 
 	switch e.Kind {
-	case raftdiag.Booted:
-		w.replicas[id] = &replica{role: raftdiag.Follower, term: e.Term, commit: e.Commit, stored: e.Last, isNoOp: map[raftdiag.Index]bool{}}
+	case model.Booted:
+		w.replicas[id] = &replica{role: model.Follower, term: e.Term, commit: e.Commit, stored: e.Last, isNoOp: map[model.Index]bool{}}
 		f := listMembers(e.Config)
 		f[stage.Term], f[stage.LastIndex] = int64(e.Term), int64(e.Last)
 		w.log(e, stage.Starting, f)
-	case raftdiag.Stopped:
+	case model.Stopped:
 		w.log(e, stage.Stopping, nil)
 		w.idleFollower = nil
-	case raftdiag.ConfigChanged:
+	case model.ConfigChanged:
 		w.log(e, stage.MembershipChanged, listMembers(e.Config))
-	case raftdiag.Panicked:
+	case model.Panicked:
 		w.logError(e, "panic")
-	case raftdiag.StorageFailed:
+	case model.StorageFailed:
 		w.logError(e, "failed to write the raft log")
 
-	case raftdiag.State:
+	case model.State:
 		w.changeRole(r, e)
-	case raftdiag.Ready:
+	case model.Ready:
 		w.takeReady(r, e)
-	case raftdiag.Appended, raftdiag.SnapshotInstalled:
+	case model.Appended, model.SnapshotInstalled:
 		r.stored = e.Index
-	case raftdiag.EntryCommitted:
+	case model.EntryCommitted:
 		r.isNoOp[e.Index] = e.Size == 0
-	case raftdiag.Applied:
+	case model.Applied:
 		w.log(e, stage.Applied, Fields{stage.Index: int64(e.Index)}).isNoOp = r.isNoOp[e.Index]
 
-	case raftdiag.HandedOver:
+	case model.HandedOver:
 		w.log(e, stage.Sending, listMessageFields(e, e.To))
-	case raftdiag.Received:
+	case model.Received:
 		w.receive(r, e)
-	case raftdiag.SendFailed:
+	case model.SendFailed:
 		f := Fields{stage.Peer: NodeID(e.To), stage.Error: e.Text}
 		if name := nameType(e.Type); name != "" {
 			f[stage.MessageType] = name
 		}
 		w.log(e, stage.SendFailed, f)
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		if r.hasReplied[e.Peer] {
 			delete(r.hasReplied, e.Peer)
 			w.log(e, stage.Progress, Fields{stage.Peer: NodeID(e.Peer), stage.Match: int64(e.Match), stage.Next: int64(e.Next)})
 		}
 
-	case raftdiag.Proposing:
+	case model.Proposing:
 		w.propose(e)
-	case raftdiag.Replied:
+	case model.Replied:
 		w.log(e, stage.ProposalDone, Fields{stage.Index: int64(e.Index)})
-	case raftdiag.ProposalDropped:
+	case model.ProposalDropped:
 		w.log(e, stage.ProposalFailed, Fields{stage.Error: e.Text})
-	case raftdiag.ProposalTimedOut:
+	case model.ProposalTimedOut:
 		f := Fields{stage.Error: "timed out"}
-		if e.Has(raftdiag.HasIndex) {
+		if e.Has(model.HasIndex) {
 			f[stage.Index] = int64(e.Index)
 		}
 		w.log(e, stage.ProposalFailed, f).isTimeout = true
@@ -148,13 +148,13 @@ func (w *etcdWriter) changeRole(r *replica, e *lab.NodeEvent) {
 	r.role, r.term = e.Role, e.Term
 	w.log(e, stage.RoleChanged, Fields{stage.Role: roles[e.Role], stage.Term: int64(e.Term)})
 
-	r.hasReplied = map[raftdiag.NodeID]bool{}
+	r.hasReplied = map[model.NodeID]bool{}
 	r.firstOfTerm, r.last = r.stored+1, r.stored
 }
 
 // takeReady logs the entries that a leader has appended after its no-op, and a new commit index.
 func (w *etcdWriter) takeReady(r *replica, e *lab.NodeEvent) {
-	if r.role == raftdiag.Leader {
+	if r.role == model.Leader {
 		for range e.Entries {
 			r.last++
 			if r.last > r.firstOfTerm {
@@ -163,7 +163,7 @@ func (w *etcdWriter) takeReady(r *replica, e *lab.NodeEvent) {
 		}
 	}
 
-	if e.Has(raftdiag.HasCommit) && e.Commit != r.commit {
+	if e.Has(model.HasCommit) && e.Commit != r.commit {
 		r.commit = e.Commit
 		w.log(e, stage.Committed, Fields{stage.Commit: int64(e.Commit)})
 	}
@@ -174,12 +174,12 @@ func (w *etcdWriter) receive(r *replica, e *lab.NodeEvent) {
 	w.log(e, stage.Received, listMessageFields(e, e.From)).queued = w.run.Config.Latency * 9 / 10
 
 	switch {
-	case r.role == raftdiag.Follower:
+	case r.role == model.Follower:
 		w.idleFollower = e
-	case r.role != raftdiag.Leader:
-	case e.Type == raftdiag.MsgAppResp:
+	case r.role != model.Leader:
+	case e.Type == model.MsgAppResp:
 		r.hasReplied[e.From] = true
-	case e.Type == raftdiag.MsgProp && w.set.Has(ForwardedWrites):
+	case e.Type == model.MsgProp && w.set.Has(ForwardedWrites):
 		w.log(e, stage.Proposing, nil)
 	}
 }
@@ -201,12 +201,12 @@ func (w *etcdWriter) propose(e *lab.NodeEvent) {
 	w.log(e, stage.Proposing, nil)
 }
 
-func listMembers(c *raftdiag.Config) Fields {
+func listMembers(c *model.Config) Fields {
 	return Fields{stage.Voters: convertIDs(c.Voters), stage.Learners: convertIDs(c.Learners)}
 }
 
 // nameType returns the documented name of a type, or "" if it has none.
-func nameType(t raftdiag.MessageType) string {
+func nameType(t model.MessageType) string {
 	if i := slices.IndexFunc(stage.Types, func(known *stage.Type) bool { return known.Message == t }); i >= 0 {
 		return stage.Types[i].Name
 	}
@@ -214,7 +214,7 @@ func nameType(t raftdiag.MessageType) string {
 }
 
 // listMessageFields returns a message both whole and as the fields of its type.
-func listMessageFields(e *lab.NodeEvent, peer raftdiag.NodeID) Fields {
+func listMessageFields(e *lab.NodeEvent, peer model.NodeID) Fields {
 	f := Fields{stage.Raft: rebuildMessage(&e.Message)}
 	if nameType(e.Type) == "" {
 		return f
@@ -222,29 +222,29 @@ func listMessageFields(e *lab.NodeEvent, peer raftdiag.NodeID) Fields {
 	f[stage.Peer], f[stage.MessageType], f[stage.Term] = NodeID(peer), nameType(e.Type), int64(e.Term)
 
 	switch e.Type {
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		f[stage.PrevLogIndex] = int64(e.Index)
 		f[stage.PrevLogTerm] = int64(e.LogTerm)
 		f[stage.Entries] = int64(e.Entries)
 		f[stage.Commit] = int64(e.Commit)
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		f[stage.Success] = !e.Reject
 		if !e.Reject {
 			f[stage.Match] = int64(e.Index)
 		}
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgVote, model.MsgPreVote:
 		f[stage.LastLogIndex] = int64(e.Index)
 		f[stage.LastLogTerm] = int64(e.LogTerm)
-	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
+	case model.MsgVoteResp, model.MsgPreVoteResp:
 		f[stage.Granted] = !e.Reject
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		f[stage.LastIncludedIndex] = int64(e.Snapshot)
 	}
 	return f
 }
 
 // rebuildMessage returns the message of a header. The header has only the term of the last entry, which all entries get.
-func rebuildMessage(h *raftdiag.Message) raftpb.Message {
+func rebuildMessage(h *model.Message) raftpb.Message {
 	m := raftpb.Message{
 		Type: raftpb.MessageType(h.Type), From: uint64(h.From), To: uint64(h.To), Term: uint64(h.Term), LogTerm: uint64(h.LogTerm),
 		Index: uint64(h.Index), Commit: uint64(h.Commit), Reject: h.Reject, RejectHint: uint64(h.Hint),
@@ -252,13 +252,13 @@ func rebuildMessage(h *raftdiag.Message) raftpb.Message {
 
 	for i := range h.Entries {
 		entry := raftpb.Entry{Data: []byte("set x")}
-		if h.Type == raftdiag.MsgApp { // a forwarded proposal has no index yet
+		if h.Type == model.MsgApp { // a forwarded proposal has no index yet
 			entry.Term, entry.Index = uint64(h.EntryTerm), m.Index+1+i
 		}
 		m.Entries = append(m.Entries, entry)
 	}
 
-	if h.Type == raftdiag.MsgSnap {
+	if h.Type == model.MsgSnap {
 		m.Snapshot = &raftpb.Snapshot{Metadata: raftpb.SnapshotMetadata{Index: uint64(h.Snapshot)}}
 	}
 	return m

@@ -11,12 +11,12 @@ import (
 
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // eventfulPaper has lost appends, a leader that is deposed, and a restart.
@@ -113,7 +113,7 @@ func TestEtcdAgreesWithTruth(t *testing.T) {
 	proposed := selectLines(logs, stage.Proposed)
 	for _, e := range run.Events {
 		want := Fields{stage.Index: int64(e.Index), stage.Term: int64(e.Term)}
-		if e.Kind == raftdiag.Proposed && !slices.ContainsFunc(proposed, func(l *Line) bool { return reflect.DeepEqual(l.Fields, want) }) {
+		if e.Kind == model.Proposed && !slices.ContainsFunc(proposed, func(l *Line) bool { return reflect.DeepEqual(l.Fields, want) }) {
 			t.Errorf("no line proposes %v", want)
 		}
 	}
@@ -168,7 +168,7 @@ func TestWrite(t *testing.T) {
 
 // A whole message looks as it does under slog's handlers.
 func TestWholeMessageIsSlogs(t *testing.T) {
-	m := rebuildMessage(&raftdiag.Message{Type: raftdiag.MessageType(raftpb.MsgApp), From: 1, To: 2, Term: 3, Entries: 2, EntryTerm: 3})
+	m := rebuildMessage(&model.Message{Type: model.MessageType(raftpb.MsgApp), From: 1, To: 2, Term: 3, Entries: 2, EntryTerm: 3})
 	logs := Logs{{Node: 1, Lines: []*Line{{Time: noon, Stage: stage.Sending, Fields: Fields{stage.Raft: m}}}}}
 
 	var printed bytes.Buffer

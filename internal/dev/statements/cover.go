@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -15,7 +15,7 @@ import (
 // packs are read from the working tree, so that a new rule needs no rebuild.
 type packs struct {
 	described *parser.Described
-	byName    map[raftdiag.System]packRules
+	byName    map[model.System]packRules
 }
 
 type packRules struct {
@@ -34,7 +34,7 @@ func readPacks(dir string) (*packs, error) {
 		return nil, err
 	}
 
-	p := &packs{described, map[raftdiag.System]packRules{}}
+	p := &packs{described, map[model.System]packRules{}}
 	for _, pack := range described.Packs() {
 		lines, err := pack.Lines()
 		if err != nil {

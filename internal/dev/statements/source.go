@@ -13,17 +13,17 @@ import (
 	"strings"
 	"text/template"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A source is one repository at one version. A file in sources/ holds a list of them.
 type source struct {
-	Name       string          `yaml:"name,required"`
-	Title      string          `yaml:"title,required"`
-	Pack       raftdiag.System `yaml:"pack,required"` // the pack that has its rules
-	Repository string          `yaml:"repository,required"`
-	Version    string          `yaml:"version,required"` // a tag, or a commit
+	Name       string       `yaml:"name,required"`
+	Title      string       `yaml:"title,required"`
+	Pack       model.System `yaml:"pack,required"` // the pack that has its rules
+	Repository string       `yaml:"repository,required"`
+	Version    string       `yaml:"version,required"` // a tag, or a commit
 	// Files is an expression for the paths about Raft, peers, storage, membership and start-up.
 	Files  string  `yaml:"files,required"`
 	Except string  `yaml:"except"` // paths to leave out of those, beside tests

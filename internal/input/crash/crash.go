@@ -6,8 +6,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Survived is the What of an UnknownError symptom for a panic or an exception after which its node went on.
@@ -32,7 +32,7 @@ type Report struct {
 	Effect Effect
 	Line   int64 // the one to quote
 	Text   string
-	Frame  *raftdiag.Location // the innermost in the user's code; may be nil
+	Frame  *model.Location // the innermost in the user's code; may be nil
 }
 
 // Marks returns texts of which each line that [Begin] or [FindHandled] accepts has one. They spare other lines the patterns.

@@ -8,7 +8,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The frames of each runtime. A collector's prefix may precede them. Rust's have the form of Node.js's, and the
@@ -32,7 +32,7 @@ var (
 )
 
 // readFrame reports whether a line is a frame of a stack that begins with its innermost one. own is nil unless that is in the user's code.
-func readFrame(previous, s string) (own *raftdiag.Location, isFrame bool) {
+func readFrame(previous, s string) (own *model.Location, isFrame bool) {
 	if m := goFrame.FindStringSubmatch(s); m != nil {
 		call := goCall.FindStringSubmatch(previous)
 		if call == nil || foreignGo.MatchString(call[1]) {
@@ -59,7 +59,7 @@ func readFrame(previous, s string) (own *raftdiag.Location, isFrame bool) {
 func IsOfDependency(file string) bool { return foreignFile.MatchString(file) }
 
 // newOwnFrame returns nil for a file that is not the user's.
-func newOwnFrame(file, line, function string) *raftdiag.Location {
+func newOwnFrame(file, line, function string) *model.Location {
 	if foreignFile.MatchString(file) {
 		return nil
 	}
@@ -67,17 +67,17 @@ func newOwnFrame(file, line, function string) *raftdiag.Location {
 }
 
 // NewFrame keeps only the name of an absolute file, since its folders are those of another machine.
-func NewFrame(file, line, function string) *raftdiag.Location {
+func NewFrame(file, line, function string) *model.Location {
 	if path.IsAbs(file) {
 		file = path.Base(file)
 	}
 	n, _ := strconv.Atoi(line) // digits; too many of them give no usable line either way
-	return &raftdiag.Location{File: strings.TrimPrefix(file, "./"), Line: n, Function: function}
+	return &model.Location{File: strings.TrimPrefix(file, "./"), Line: n, Function: function}
 }
 
 // A Stack is what the lines around an error add to it.
 type Stack struct {
-	Frame      *raftdiag.Location // the innermost in the user's code; may be nil
+	Frame      *model.Location // the innermost in the user's code; may be nil
 	EndsThread bool
 }
 

@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Frame is one call on a stack.
@@ -85,13 +85,13 @@ func (f Frame) IsOwn() bool { return f.classify().isOwn }
 func (f Frame) Type() string { return f.Name[:strings.LastIndexByte(f.Name, ')')+1] }
 
 // Location returns the frame's line, in the declared function that contains it.
-func (f Frame) Location() raftdiag.Location {
-	return raftdiag.Location{File: f.File, Line: f.Line, Function: f.classify().shortName}
+func (f Frame) Location() model.Location {
+	return model.Location{File: f.File, Line: f.Line, Function: f.classify().shortName}
 }
 
 // Locations returns the location of each frame.
-func Locations(frames []Frame) []raftdiag.Location {
-	all := make([]raftdiag.Location, len(frames))
+func Locations(frames []Frame) []model.Location {
+	all := make([]model.Location, len(frames))
 	for i, f := range frames {
 		all[i] = f.Location()
 	}

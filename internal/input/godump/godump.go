@@ -12,7 +12,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These bound the memory for any input. The runtime prints at most 100 frames of a goroutine.
@@ -28,13 +28,13 @@ var ErrTooLarge = errors.New("the dump has more than 200,000 goroutines (hint: l
 // A Goroutine is one stack of a dump, or one access of a data race.
 type Goroutine struct {
 	ID       int
-	State    string         // such as "chan send"; for an access, "read" or "write"
-	Others   int            // goroutines with an equal stack, which the tracer has left out
-	Minutes  int            // for which it has been blocked; the runtime prints no shorter wait
-	Frames   []Frame        // innermost first; after a panic, from the call that panicked
-	Deferred []Frame        // after a panic, the user's frames of the deferred call that is running
-	Creator  *Frame         // the go statement; may be nil
-	Shown    raftdiag.Quote // its first line
+	State    string      // such as "chan send"; for an access, "read" or "write"
+	Others   int         // goroutines with an equal stack, which the tracer has left out
+	Minutes  int         // for which it has been blocked; the runtime prints no shorter wait
+	Frames   []Frame     // innermost first; after a panic, from the call that panicked
+	Deferred []Frame     // after a panic, the user's frames of the deferred call that is running
+	Creator  *Frame      // the go statement; may be nil
+	Shown    model.Quote // its first line
 
 	IsInBubble bool // of testing/synctest
 }
@@ -75,7 +75,7 @@ func ParseAll(dump string) ([]*Goroutine, error) {
 	var number int64
 	for line := range strings.SplitSeq(dump, "\n") {
 		number++
-		r.Read(raftdiag.Quote{Line: number, Text: strings.TrimSuffix(line, "\r")})
+		r.Read(model.Quote{Line: number, Text: strings.TrimSuffix(line, "\r")})
 		if r.Err != nil {
 			return nil, r.Err
 		}
@@ -84,7 +84,7 @@ func ParseAll(dump string) ([]*Goroutine, error) {
 }
 
 // Read takes the next line, without its newline.
-func (r *Reader) Read(q raftdiag.Quote) {
+func (r *Reader) Read(q model.Quote) {
 	call := r.call
 	r.call = strings.TrimSpace(q.Text)
 	switch {
@@ -100,7 +100,7 @@ func (r *Reader) Read(q raftdiag.Quote) {
 }
 
 // readHead takes a line that may begin a stack.
-func (r *Reader) readHead(q raftdiag.Quote) {
+func (r *Reader) readHead(q model.Quote) {
 	if m := accessHead.FindStringSubmatch(q.Text); m != nil {
 		r.addAccess(&Goroutine{ID: number(m[3]), State: strings.ToLower(m[2]), Shown: q}, m[1] != "")
 		return
@@ -220,6 +220,6 @@ func (g *Goroutine) Mutex() (address uint64, isWaiting bool) {
 }
 
 // Stack returns the goroutine's own frames for a report.
-func (g *Goroutine) Stack(label string) raftdiag.Stack {
-	return raftdiag.Stack{Label: label, State: g.State, Count: 1 + g.Others, Frames: Locations(g.Own())}
+func (g *Goroutine) Stack(label string) model.Stack {
+	return model.Stack{Label: label, State: g.State, Count: 1 + g.Others, Frames: Locations(g.Own())}
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const waiter = `goroutine 7 gp=0xc01 m=nil [sync.Mutex.Lock, 2 minutes, locked to thread]:
@@ -61,7 +61,7 @@ func TestTooManyGoroutines(t *testing.T) {
 
 	first := r.Goroutines[0]
 	for line := range strings.SplitSeq(waiter+waiter, "\n") {
-		r.Read(raftdiag.Quote{Text: line})
+		r.Read(model.Quote{Text: line})
 	}
 	if !errors.Is(r.Err, ErrTooLarge) || len(r.Goroutines) != 1 || r.Goroutines[0] != first || len(first.Frames) > 0 {
 		t.Errorf("beyond the limit, %d goroutines are kept, and the error is %v", len(r.Goroutines), r.Err)

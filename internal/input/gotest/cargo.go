@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -94,5 +94,5 @@ func (c *cargoReader) flush() {
 }
 
 func newRustRun(crate, name string) *Run {
-	return &Run{TestRun: raftdiag.TestRun{Package: crate, Name: name, Outcome: raftdiag.TestUnfinished, IsRust: true}}
+	return &Run{TestRun: model.TestRun{Package: crate, Name: name, Outcome: model.TestUnfinished, IsRust: true}}
 }

@@ -5,7 +5,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // rustLine returns a line as the test printed it, without colours.
@@ -24,7 +24,7 @@ func (r *Run) rustLine(line string) string {
 // unless a Raft library raised it in a test that failed.
 func (r *Run) copyRust(w io.Writer, output io.ReaderAt) (before int64, err error) {
 	own, _, _ := r.readRustReasons(output)
-	if own == nil || r.Outcome != raftdiag.TestPassed && raftLibrary.MatchString(own.first.Text) {
+	if own == nil || r.Outcome != model.TestPassed && raftLibrary.MatchString(own.first.Text) {
 		own = &rustReason{}
 	}
 
@@ -60,7 +60,7 @@ func (s *saver) saveRust(r *Run, parts []part, output io.ReaderAt, kept int64) {
 	}
 
 	r.isIndented = false
-	word := map[raftdiag.TestOutcome]string{raftdiag.TestPassed: "ok", raftdiag.TestFailed: "FAILED"}[r.Outcome]
+	word := map[model.TestOutcome]string{model.TestPassed: "ok", model.TestFailed: "FAILED"}[r.Outcome]
 	if word != "" && r.Name != "" {
 		s.frame("%s", word)
 	}

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxRustMessage is in bytes. assert_eq prints both values, which may be whole logs.
@@ -75,7 +75,7 @@ func isOfHarness(text string) bool {
 // A rustReason is a message that may say why a test failed.
 type rustReason struct {
 	text  string // on one line
-	first raftdiag.Quote
+	first model.Quote
 	last  int64 // its last line
 }
 
@@ -92,7 +92,7 @@ func (r *Run) readRustReasons(output io.ReaderAt) (own, other, harness *rustReas
 	var t rustText
 	var open *rustReason
 	r.eachLine(output, func(line int64, text string) {
-		reason := func(says string) *rustReason { return &rustReason{says, raftdiag.Quote{Line: line, Text: text}, line} }
+		reason := func(says string) *rustReason { return &rustReason{says, model.Quote{Line: line, Text: text}, line} }
 		part := t.read(text)
 		if t.lines > 1 {
 			open.add(line, part)
@@ -122,7 +122,7 @@ var shouldPanicNote = regexp.MustCompile(`^(note: panic did not contain| expecte
 
 // readRustFailure returns why a Rust test failed, or nil. Its assertions panic too, so IsPanic is set only for a panic
 // inside a Raft library, one that ended the process, or that of another thread which the test only passes on.
-func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestFailure {
+func (r *Run) readRustFailure(output io.ReaderAt, source string) *model.TestFailure {
 	own, other, harness := r.readRustReasons(output)
 	m := cmp.Or(own, other, harness)
 	if m == nil {
@@ -134,7 +134,7 @@ func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestF
 		m = other
 	}
 
-	f := &raftdiag.TestFailure{Message: m.text, Shown: m.first}
+	f := &model.TestFailure{Message: m.text, Shown: m.first}
 	f.Shown.Source, f.Shown.Text = source, truncate(strings.TrimSpace(f.Shown.Text), maxMessage)
 	if at, text := m.splitPanic(); at != nil {
 		f.Message = at.String() + ": " + text
@@ -160,11 +160,11 @@ func (r *Run) readRustFailure(output io.ReaderAt, source string) *raftdiag.TestF
 }
 
 // splitPanic returns the location and the message of a panic, or nil for another reason.
-func (m *rustReason) splitPanic() (*raftdiag.Location, string) {
+func (m *rustReason) splitPanic() (*model.Location, string) {
 	for _, re := range []*regexp.Regexp{newPanic, oldPanic} {
 		if parts := re.FindStringSubmatch(m.text); parts != nil && rustPanic.MatchString(m.first.Text) {
 			line, _ := strconv.Atoi(parts[re.SubexpIndex("line")])
-			return &raftdiag.Location{File: parts[re.SubexpIndex("file")], Line: line}, parts[re.SubexpIndex("text")]
+			return &model.Location{File: parts[re.SubexpIndex("file")], Line: line}, parts[re.SubexpIndex("text")]
 		}
 	}
 	return nil, ""

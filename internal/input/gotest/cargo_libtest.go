@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The lines of libtest, the harness of cargo test. It writes a test's name, result and newline separately, and
@@ -40,8 +40,8 @@ type libtestReader struct {
 
 	current, lastResult int64 // lines
 
-	listed  raftdiag.TestOutcome // of the tests below the latest "failures:" or "successes:"
-	section *Run                 // whose captured output follows
+	listed  model.TestOutcome // of the tests below the latest "failures:" or "successes:"
+	section *Run              // whose captured output follows
 
 	passed    int // by the totals
 	hasTotals bool
@@ -87,9 +87,9 @@ func (b *libtestReader) line(at span, text string) {
 			b.keep(at, "")
 		}
 	case text == "failures:":
-		b.listed, b.section, b.message = raftdiag.TestFailed, nil, rustText{}
+		b.listed, b.section, b.message = model.TestFailed, nil, rustText{}
 	case text == "successes:":
-		b.listed, b.section, b.message = raftdiag.TestPassed, nil, rustText{}
+		b.listed, b.section, b.message = model.TestPassed, nil, rustText{}
 	case b.listed == "":
 		b.progress(at, text)
 	case section != nil:
@@ -136,9 +136,9 @@ func (b *libtestReader) end(result string) {
 	r.Turn, b.lastResult = [2]int64{b.lastResult, b.current}, b.current
 	switch result {
 	case "ok":
-		r.Outcome, b.ended = raftdiag.TestPassed, append(b.ended, r)
+		r.Outcome, b.ended = model.TestPassed, append(b.ended, r)
 	case "FAILED":
-		r.Outcome, b.ended = raftdiag.TestFailed, append(b.ended, r)
+		r.Outcome, b.ended = model.TestFailed, append(b.ended, r)
 	default:
 		b.runs = slices.DeleteFunc(b.runs, func(o *Run) bool { return o == r })
 	}
@@ -180,16 +180,16 @@ func (b *libtestReader) finish() []*Run {
 		unnamed := b.passed // with -q
 		for _, r := range b.runs {
 			if r.Aborted { // it was slow, and is not among the failures
-				r.Outcome, r.Aborted = raftdiag.TestPassed, false
+				r.Outcome, r.Aborted = model.TestPassed, false
 			}
-			if r.Outcome == raftdiag.TestPassed {
+			if r.Outcome == model.TestPassed {
 				unnamed--
 			}
 		}
 
 		if unnamed > 0 {
 			r := b.find("")
-			r.Outcome, r.Mixed = raftdiag.TestPassed, unnamed > 1
+			r.Outcome, r.Mixed = model.TestPassed, unnamed > 1
 		}
 		b.isAlone = len(b.runs) == 1 && unnamed <= 1
 	case len(b.runs) == 0 && b.crate == "" && !b.hasFailed:
@@ -225,7 +225,7 @@ func (b *libtestReader) abort() {
 
 	r.Aborted, b.ended = true, append(b.ended, r)
 	if b.hasFailed {
-		r.Outcome = raftdiag.TestFailed
+		r.Outcome = model.TestFailed
 	}
 	if b.exit.lines > 0 {
 		r.add(b.exit)
@@ -255,12 +255,12 @@ func (b *libtestReader) assignLoose() {
 			b.byName[p.thread].add(p.span)
 		case b.findOwner(p.group) != nil:
 			b.findOwner(p.group).add(p.span)
-		case b.serial > 0, p.isError && errorsInTurn[p.turn] == 1 && next.Outcome == raftdiag.TestFailed:
+		case b.serial > 0, p.isError && errorsInTurn[p.turn] == 1 && next.Outcome == model.TestFailed:
 			// Serial tests print before their own result, and a test prints its Err just before it fails.
 			next.add(p.span)
 		case isTestThread(p.thread), p.isError: // of a test that is not known, and no node's log
 		default:
-			if next.Outcome == raftdiag.TestFailed {
+			if next.Outcome == model.TestFailed {
 				p.origin = beforeFailure
 			}
 			shared.add(p.span)
@@ -268,9 +268,9 @@ func (b *libtestReader) assignLoose() {
 	}
 
 	if len(Failed(b.runs)) > 0 {
-		shared.Outcome = raftdiag.TestFailed
+		shared.Outcome = model.TestFailed
 	} else if b.hasTotals {
-		shared.Outcome = raftdiag.TestPassed
+		shared.Outcome = model.TestPassed
 	}
 
 	for _, r := range b.runs {

@@ -4,7 +4,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -80,9 +80,9 @@ func (n *nextestReader) status(at span, status string, test [2]string) {
 	case "SIGINT", "INT":
 		r.Aborted = true
 	case "PASS", "LEAK", "TIMEOUT-PASS", "TMPASS", "SLOW + LEAK", "SLOW+TMPASS":
-		r.Outcome = raftdiag.TestPassed
+		r.Outcome = model.TestPassed
 	default:
-		r.Outcome = raftdiag.TestFailed
+		r.Outcome = model.TestFailed
 		if status != "FAIL" { // the status may be the only reason given
 			r.add(at)
 		}

@@ -6,14 +6,14 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An exception is why a test failed under a Runner. It is the test's symptom, so it never counts as the crash of a node.
 type exception struct {
 	text  string // its type and the start of its message
 	site  string // FILE:LINE; may be empty
-	shown raftdiag.Quote
+	shown model.Quote
 
 	isFallback bool   // any other message is better
 	isOpen     bool   // the next line may continue its message
@@ -37,7 +37,7 @@ var (
 
 // readPython reads a line of a traceback in any of pytest's styles. Of chained exceptions, the last has failed the test.
 // The site is the last in a test file, since an error often comes from the depths of a library.
-func (e *exception) readPython(q raftdiag.Quote) {
+func (e *exception) readPython(q model.Quote) {
 	marked, isMarked := strings.CutPrefix(q.Text, "E  ")
 	switch m := pythonSite.FindStringSubmatch(q.Text); {
 	case m != nil:
@@ -52,7 +52,7 @@ func (e *exception) readPython(q raftdiag.Quote) {
 }
 
 // readJava reads a line of a stack trace, and reports whether it is one. The site is the first frame in the test's class.
-func (e *exception) readJava(q raftdiag.Quote) bool {
+func (e *exception) readJava(q model.Quote) bool {
 	frame := javaFrame.FindStringSubmatch(q.Text)
 	switch {
 	case frame != nil:
@@ -79,13 +79,13 @@ func (e *exception) readJava(q raftdiag.Quote) bool {
 }
 
 // quoteException returns the failure of a run with a Runner, or nil if the output does not show it.
-func (r *Run) quoteException(source string) *raftdiag.TestFailure {
+func (r *Run) quoteException(source string) *model.TestFailure {
 	e := r.thrown
 	if e == nil || e.text == "" {
 		return nil
 	}
 
 	message := strings.TrimPrefix(e.site+": "+assertionType.ReplaceAllString(e.text, ""), ": ")
-	shown := raftdiag.Quote{Source: source, Line: e.shown.Line, Text: truncate(strings.TrimSpace(e.shown.Text), maxMessage)}
-	return &raftdiag.TestFailure{Message: truncate(message, maxMessage), Shown: shown}
+	shown := model.Quote{Source: source, Line: e.shown.Line, Text: truncate(strings.TrimSpace(e.shown.Text), maxMessage)}
+	return &model.TestFailure{Message: truncate(message, maxMessage), Shown: shown}
 }

@@ -11,10 +11,10 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // exitNote records in a saved run that go test printed no result for it.
@@ -37,7 +37,7 @@ var (
 
 // ExplainFailure returns why the run or one of its subtests failed, or nil if its lines do not show that.
 // output is what Read has read, source is its name, and p has further evidence about the program's mutexes.
-func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program) *raftdiag.TestFailure {
+func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program) *model.TestFailure {
 	if r.IsRust {
 		return r.readRustFailure(output, source)
 	}
@@ -54,11 +54,11 @@ func (r *Run) ExplainFailure(output io.ReaderAt, source string, p stacks.Program
 		runs = append([]*Run{r}, Failed(r.Subtests)...)
 	}
 
-	var found *raftdiag.TestFailure
+	var found *model.TestFailure
 	for _, o := range runs {
 		f := failureReader{hasExited: o.Aborted || o.Name == "", counts: map[string]int{}, witness: o.Witness}
 		o.eachLine(output, func(line int64, text string) {
-			f.read(raftdiag.Quote{Source: source, Line: line, Text: text})
+			f.read(model.Quote{Source: source, Line: line, Text: text})
 		})
 		// A panic ends the whole binary, so it outranks the messages of other subtests.
 		if failure := f.explain(r.Package, p); found == nil || failure != nil && failure.IsPanic {
@@ -106,10 +106,10 @@ type failureReader struct {
 	indent   int            // of the latest message; deeper lines continue it
 	isOurs   bool           // the latest message is from one of our test helpers
 	isOpen   bool           // the latest message has its text on a later line
-	last     raftdiag.Quote // the latest direct line, unless a message follows it
+	last     model.Quote    // the latest direct line, unless a message follows it
 
-	panic   raftdiag.Quote
-	timeout *raftdiag.TestTimeout
+	panic   model.Quote
+	timeout *model.TestTimeout
 	race    message       // the first report of the race detector
 	dump    godump.Reader // with the goroutines of the panic
 }
@@ -117,10 +117,10 @@ type failureReader struct {
 // A message is the output of one call of t.Log, t.Error or t.Fatal, which go test prints alike.
 type message struct {
 	site, text string
-	shown      raftdiag.Quote
+	shown      model.Quote
 }
 
-func (f *failureReader) read(q raftdiag.Quote) {
+func (f *failureReader) read(q model.Quote) {
 	f.timeout = readTimeoutLine(f.timeout, q.Text)
 	f.dump.Read(q)
 	if f.panic.Line == 0 {
@@ -155,13 +155,13 @@ func (f *failureReader) read(q raftdiag.Quote) {
 	case strings.HasPrefix(text, "Fatal: "): // a harness that prints its reason and calls t.FailNow
 		f.add(message{"Fatal", strings.TrimPrefix(text, "Fatal: "), q})
 	case strings.HasSuffix(text, "..."): // it announces a step, so nothing before it ended the process
-		f.last = raftdiag.Quote{}
+		f.last = model.Quote{}
 	default:
 		f.last = q
 	}
 }
 
-func (f *failureReader) readLogged(q raftdiag.Quote) {
+func (f *failureReader) readLogged(q model.Quote) {
 	indent := len(q.Text) - len(strings.TrimLeft(q.Text, " "))
 	m := testMessage.FindStringSubmatch(q.Text)
 	if f.indent > 0 && indent > f.indent && (m == nil || f.isOurs) { // it continues the latest message
@@ -181,7 +181,7 @@ func (f *failureReader) readLogged(q raftdiag.Quote) {
 
 	if strings.HasPrefix(m[1], "testing.go:") && testfail.KindOf(m[2]) == testfail.Race { // any other failure takes precedence
 		q.Text = strings.TrimSpace(q.Text)
-		f.race, f.last = message{text: m[2], shown: q}, raftdiag.Quote{}
+		f.race, f.last = message{text: m[2], shown: q}, model.Quote{}
 		return
 	}
 
@@ -195,10 +195,10 @@ func (f *failureReader) add(m message) {
 	f.keepEarlier(m.site)
 	f.messages = append(slices.DeleteFunc(f.messages, func(o message) bool { return o.site == m.site }), m)
 	f.counts[m.site]++
-	f.last, f.isOpen = raftdiag.Quote{}, m.text == ""
+	f.last, f.isOpen = model.Quote{}, m.text == ""
 }
 
-func (f *failureReader) result() *raftdiag.TestFailure {
+func (f *failureReader) result() *model.TestFailure {
 	m, isCertain := f.bestMessage()
 	hasPanicked := len(f.dump.Goroutines) > 0 // a program may also log a panic that it recovers from
 	switch {
@@ -206,11 +206,11 @@ func (f *failureReader) result() *raftdiag.TestFailure {
 		return m.failure()
 	case hasPanicked && testfail.KindOf(f.panic.Text) != testfail.Hang:
 		text, _, _ := strings.Cut(f.panic.Text, " [recovered")
-		return &raftdiag.TestFailure{Message: text, IsPanic: true, Shown: f.panic}
+		return &model.TestFailure{Message: text, IsPanic: true, Shown: f.panic}
 	case hasPanicked && !isCertain: // otherwise the hang is that of the cleanup after t.Fatal
-		return &raftdiag.TestFailure{Message: f.panic.Text, Shown: f.panic}
+		return &model.TestFailure{Message: f.panic.Text, Shown: f.panic}
 	case !hasPanicked && f.hasExited && f.last.Line > 0 && strings.Trim(f.last.Text, "=") != "": // that line closes a race report
-		return &raftdiag.TestFailure{Message: logPrefix.ReplaceAllString(f.last.Text, ""), Shown: f.last}
+		return &model.TestFailure{Message: logPrefix.ReplaceAllString(f.last.Text, ""), Shown: f.last}
 	case f.race.text != "" && !isCertain:
 		return f.race.failure()
 	case m != nil:
@@ -219,13 +219,13 @@ func (f *failureReader) result() *raftdiag.TestFailure {
 	return nil
 }
 
-func (m message) failure() *raftdiag.TestFailure {
+func (m message) failure() *model.TestFailure {
 	m.shown.Text = strings.TrimSpace(m.shown.Text)
-	return &raftdiag.TestFailure{Message: strings.TrimPrefix(m.site+": "+m.text, ": "), Shown: m.shown}
+	return &model.TestFailure{Message: strings.TrimPrefix(m.site+": "+m.text, ": "), Shown: m.shown}
 }
 
 // explain returns the result, with what the stacks show.
-func (f *failureReader) explain(pkg string, p stacks.Program) *raftdiag.TestFailure {
+func (f *failureReader) explain(pkg string, p stacks.Program) *model.TestFailure {
 	failure := f.result()
 	if failure == nil {
 		return nil
@@ -241,7 +241,7 @@ func (f *failureReader) explain(pkg string, p stacks.Program) *raftdiag.TestFail
 		failure.Location = new(*found[0].Location)
 	}
 
-	failure.Context = &raftdiag.FailureContext{Package: strings.TrimPrefix(pkg, "command-line-arguments"), Deviations: found,
+	failure.Context = &model.FailureContext{Package: strings.TrimPrefix(pkg, "command-line-arguments"), Deviations: found,
 		Goroutines: stacks.Summarize(p.AtFailure)}
 	return failure
 }

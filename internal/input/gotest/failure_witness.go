@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostEarlier bounds the memory for a failure that repeats in a loop.
@@ -48,11 +48,11 @@ func (f *failureReader) witnessedMessage() *message {
 }
 
 // quoteWitness returns the failure that a framework has reported to the tracer. It quotes the first line that names its site.
-func (r *Run) quoteWitness(output io.ReaderAt, source string) *raftdiag.TestFailure {
+func (r *Run) quoteWitness(output io.ReaderAt, source string) *model.TestFailure {
 	text := strings.Join(strings.Fields(r.Witness.Message), " ")
 	text = strings.ToValidUTF8(text[:min(len(text), maxMessage)], "")
-	failure := &raftdiag.TestFailure{Message: text, Shown: raftdiag.Quote{Source: source, Line: 1, Text: text},
-		Context: &raftdiag.FailureContext{Package: r.Package}}
+	failure := &model.TestFailure{Message: text, Shown: model.Quote{Source: source, Line: 1, Text: text},
+		Context: &model.FailureContext{Package: r.Package}}
 
 	site, _, _ := strings.Cut(text, ": ")
 	lines := bufio.NewScanner(io.NewSectionReader(output, 0, math.MaxInt64))

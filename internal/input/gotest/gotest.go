@@ -17,8 +17,8 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Reported ends the line above a report that package raftdiagtest prints.
@@ -30,7 +30,7 @@ const FailOnVariable = "RAFTDIAG_FAIL_ON"
 // A Run is one run of a test or subtest. A Run without a name holds the output of a
 // package in which no test is named.
 type Run struct {
-	raftdiag.TestRun
+	model.TestRun
 	Subtests []*Run
 
 	Reported    bool // its output holds a report of package raftdiagtest
@@ -104,7 +104,7 @@ func Failed(runs []*Run) []*Run {
 	for _, r := range runs {
 		if below := Failed(r.Subtests); len(below) > 0 {
 			failed = append(failed, below...)
-		} else if r.Outcome == raftdiag.TestFailed {
+		} else if r.Outcome == model.TestFailed {
 			failed = append(failed, r)
 		}
 	}
@@ -128,7 +128,7 @@ func Number(runs []*Run) {
 		}
 		failures := 0
 		for _, r := range same {
-			if r.Outcome == raftdiag.TestFailed {
+			if r.Outcome == model.TestFailed {
 				failures++
 			}
 		}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -79,9 +79,9 @@ func (g *gradleReader) event(name, event string) {
 	g.current = r
 	switch event {
 	case "PASSED":
-		r.Outcome, r.state = raftdiag.TestPassed, over
+		r.Outcome, r.state = model.TestPassed, over
 	case "FAILED":
-		r.Outcome, r.state, r.thrown = raftdiag.TestFailed, over, &exception{class: path[0]}
+		r.Outcome, r.state, r.thrown = model.TestFailed, over, &exception{class: path[0]}
 		r.Rerun = rerunGradle(g.task, path)
 	case "SKIPPED":
 		r.state = over
@@ -89,8 +89,8 @@ func (g *gradleReader) event(name, event string) {
 }
 
 func (g *gradleReader) add(name string, path []string) *Run {
-	r := &Run{TestRun: nameJavaTest(raftdiag.Gradle, path[0], strings.Join(path[1:], " > ")), ToCapture: captureGradle}
-	r.Outcome = raftdiag.TestUnfinished
+	r := &Run{TestRun: nameJavaTest(model.Gradle, path[0], strings.Join(path[1:], " > ")), ToCapture: captureGradle}
+	r.Outcome = model.TestUnfinished
 	if g.byName == nil {
 		g.byName = map[string]*Run{}
 	}
@@ -105,12 +105,12 @@ func (g *gradleReader) print(at span, text string) {
 		at.origin = g.stream
 		r.add(at)
 	case r.thrown != nil:
-		r.thrown.readJava(raftdiag.Quote{Line: at.line, Text: text[len(gradleIndent):]})
+		r.thrown.readJava(model.Quote{Line: at.line, Text: text[len(gradleIndent):]})
 	}
 }
 
 func (g *gradleReader) finish() []*Run {
-	isSkipped := func(r *Run) bool { return r.state == over && r.Outcome == raftdiag.TestUnfinished }
+	isSkipped := func(r *Run) bool { return r.state == over && r.Outcome == model.TestUnfinished }
 	runs := slices.DeleteFunc(g.runs, isSkipped)
 	if !g.isGradle || len(runs) == 0 {
 		return nil
@@ -119,11 +119,11 @@ func (g *gradleReader) finish() []*Run {
 	// Gradle always logs a failure, so a test without a result has passed, unless the output ends during it.
 	for i, r := range runs {
 		if r.state != over && (g.isOver || i < len(runs)-1) {
-			r.Outcome = raftdiag.TestPassed
+			r.Outcome = model.TestPassed
 		}
-		r.Aborted = r.Outcome == raftdiag.TestUnfinished
+		r.Aborted = r.Outcome == model.TestUnfinished
 	}
 
-	g.loose.Runner, g.loose.ToCapture = raftdiag.Gradle, "run the test alone, or start its cluster in the test"
+	g.loose.Runner, g.loose.ToCapture = model.Gradle, "run the test alone, or start its cluster in the test"
 	return shareLoose(runs, &g.loose, g.isAlone, g.isOver)
 }

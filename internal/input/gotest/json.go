@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An event is a line of go test -json.
@@ -34,7 +34,7 @@ type jsonReader struct {
 type jsonPackage struct {
 	tracker
 	name    string
-	outcome raftdiag.TestOutcome
+	outcome model.TestOutcome
 	result  string // its last line, such as "ok  \tNAME\t0.1s"
 
 	isMidLine bool // go test -json splits a long line into several events
@@ -50,7 +50,7 @@ func (j *jsonReader) line(at span, text []byte) bool {
 
 	p := j.open[e.pkg]
 	if p == nil || e.action == "start" {
-		p = &jsonPackage{tracker: tracker{isJSON: true, pkg: e.pkg, ended: j.ended}, name: e.pkg, outcome: raftdiag.TestUnfinished}
+		p = &jsonPackage{tracker: tracker{isJSON: true, pkg: e.pkg, ended: j.ended}, name: e.pkg, outcome: model.TestUnfinished}
 		if j.open == nil {
 			j.open = map[string]*jsonPackage{}
 		}
@@ -81,14 +81,14 @@ func (j *jsonReader) line(at span, text []byte) bool {
 func (j *jsonReader) end(p *jsonPackage, action string) {
 	switch action {
 	case "pass":
-		p.outcome = raftdiag.TestPassed
+		p.outcome = model.TestPassed
 	case "fail":
-		p.outcome = raftdiag.TestFailed
+		p.outcome = model.TestFailed
 	}
 
 	if j.ended != nil {
 		p.finish(p.name, p.outcome)
-		p.tracker, p.outcome = tracker{isJSON: true, ended: j.ended}, raftdiag.TestUnfinished
+		p.tracker, p.outcome = tracker{isJSON: true, ended: j.ended}, model.TestUnfinished
 	}
 	if j.rest != nil {
 		j.rest([]byte(p.result))

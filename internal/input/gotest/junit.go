@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // junitHead is how many bytes may precede the end of the root's name in JUnit XML.
@@ -105,7 +105,7 @@ func (j *junitReader) start(e xml.StartElement) error {
 		j.suites = append(j.suites, &junitSuite{name: attribute(e, "name"), shared: &Run{isXML: true}, first: len(j.runs)})
 	case name == "testcase":
 		j.test = &junitCase{Run: &Run{isXML: true}, class: attribute(e, "classname"), name: attribute(e, "name")}
-		j.test.Outcome = raftdiag.TestPassed
+		j.test.Outcome = model.TestPassed
 	case name == "system-out":
 		return j.readOutput(stdout)
 	case name == "system-err":
@@ -167,14 +167,14 @@ func (j *junitReader) readOutput(stream origin) error {
 
 func (j *junitReader) readFailure(e xml.StartElement) error {
 	text, at, err := j.readText()
-	if err != nil || j.test.Outcome == raftdiag.TestFailed {
+	if err != nil || j.test.Outcome == model.TestFailed {
 		return err
 	}
 
 	thrown := &exception{class: j.test.class}
 	isJava := javaType.MatchString(strings.TrimSpace(text))
 	for i, line := range strings.Split(text, "\n") {
-		q := raftdiag.Quote{Line: at.line + int64(i), Text: line}
+		q := model.Quote{Line: at.line + int64(i), Text: line}
 		switch {
 		case j.dialect == pytestDialect:
 			thrown.readPython(q)
@@ -188,10 +188,10 @@ func (j *junitReader) readFailure(e xml.StartElement) error {
 	// Other languages put a type or a location before the message.
 	message, _, _ := strings.Cut(strings.TrimSpace(attribute(e, "message")), "\n")
 	if message != "" && (thrown.text == "" || !isJava && j.dialect != pytestDialect) {
-		thrown.text, thrown.shown = message, raftdiag.Quote{Line: at.line, Text: message}
+		thrown.text, thrown.shown = message, model.Quote{Line: at.line, Text: message}
 	}
 
-	j.test.Outcome, j.test.thrown = raftdiag.TestFailed, thrown
+	j.test.Outcome, j.test.thrown = model.TestFailed, thrown
 	return nil
 }
 
@@ -217,7 +217,7 @@ func (j *junitReader) end(element string) {
 func (j *junitReader) endTest() {
 	c := j.test
 	j.test = nil
-	if c.isSkipped && c.Outcome != raftdiag.TestFailed {
+	if c.isSkipped && c.Outcome != model.TestFailed {
 		return
 	}
 

@@ -5,13 +5,13 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A junitDialect is how one runner fills in JUnit XML.
 type junitDialect struct {
-	name      func(class, name string) raftdiag.TestRun // from the attributes of a testcase
-	toCapture string                                    // see Run.ToCapture
+	name      func(class, name string) model.TestRun // from the attributes of a testcase
+	toCapture string                                 // see Run.ToCapture
 }
 
 var (
@@ -22,16 +22,16 @@ var (
 	surefireDialect = &junitDialect{nameMavenTest(false), "let the nodes log to standard output"}
 	failsafeDialect = &junitDialect{nameMavenTest(true), surefireDialect.toCapture}
 
-	vitestDialect = &junitDialect{func(file, name string) raftdiag.TestRun {
+	vitestDialect = &junitDialect{func(file, name string) model.TestRun {
 		return nameScript(name, rerunByPattern(strings.ReplaceAll(name, " > ", " "), "npx", "vitest", "run", file, "-t"))
 	}, "let the nodes log with console.log"}
-	jestDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
+	jestDialect = &junitDialect{func(_, name string) model.TestRun {
 		return nameScript(name, rerunByPattern(strings.TrimSpace(name), "npx", "jest", "-t"))
 	}, "run the test alone, with --verbose=false and JEST_JUNIT_INCLUDE_CONSOLE_OUTPUT=true"}
-	nodeDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
+	nodeDialect = &junitDialect{func(_, name string) model.TestRun {
 		return nameScript(name, rerunByPattern(name, "node", "--test", "--test-name-pattern"))
 	}, "let the nodes log with t.diagnostic, or run the test alone under raftdiag run"}
-	ctestDialect = &junitDialect{func(_, name string) raftdiag.TestRun {
+	ctestDialect = &junitDialect{func(_, name string) model.TestRun {
 		return nameScript(name, rerunByPattern(name, "ctest", "--output-on-failure", "-R"))
 	}, "let the nodes log to standard output, and raise ctest's --test-output-size-failed"}
 )
@@ -61,22 +61,22 @@ func findDialect(e xml.StartElement) *junitDialect {
 	return plainDialect
 }
 
-func nameAnyTest(class, name string) raftdiag.TestRun {
+func nameAnyTest(class, name string) model.TestRun {
 	if strings.Contains(name, class) {
 		class = ""
 	}
 
 	// Gradle's report has no mark of its own, so its runner is not known.
-	return nameJavaTest(raftdiag.JUnitReport, class, name)
+	return nameJavaTest(model.JUnitReport, class, name)
 }
 
-func nameScript(name, rerun string) raftdiag.TestRun {
-	return raftdiag.TestRun{Runner: raftdiag.JUnitReport, Name: strings.TrimSpace(name), Rerun: rerun}
+func nameScript(name, rerun string) model.TestRun {
+	return model.TestRun{Runner: model.JUnitReport, Name: strings.TrimSpace(name), Rerun: rerun}
 }
 
-func nameMavenTest(isFailsafe bool) func(class, name string) raftdiag.TestRun {
-	return func(class, name string) raftdiag.TestRun {
-		run := nameJavaTest(raftdiag.Maven, class, name)
+func nameMavenTest(isFailsafe bool) func(class, name string) model.TestRun {
+	return func(class, name string) model.TestRun {
+		run := nameJavaTest(model.Maven, class, name)
 		run.Rerun = rerunMaven(class, name, "", isFailsafe)
 		return run
 	}
@@ -85,8 +85,8 @@ func nameMavenTest(isFailsafe bool) func(class, name string) raftdiag.TestRun {
 // pytestClass splits tests.test_log.TestAppend into its module and its classes, whose names begin with a capital.
 var pytestClass = regexp.MustCompile(`^(.*?)((?:\.[A-Z]\w*)*)$`)
 
-func namePytest(class, name string) raftdiag.TestRun {
-	run := raftdiag.TestRun{Runner: raftdiag.Pytest, Name: name}
+func namePytest(class, name string) model.TestRun {
+	run := model.TestRun{Runner: model.Pytest, Name: name}
 	if m := pytestClass.FindStringSubmatch(class); m != nil && class != "" { // a module that could not be imported has no class
 		run.Package = strings.ReplaceAll(m[1], ".", "/") + ".py"
 		run.Name = strings.TrimPrefix(strings.ReplaceAll(m[2]+".", ".", "::")+name, "::")

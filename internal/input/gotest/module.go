@@ -12,8 +12,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -68,7 +68,7 @@ func (m Module) Relative(file string) string {
 // A trace may name any path, and may come from another program.
 // The line must therefore be in a Go file of the module, inside the function that l names, and the file must not have
 // changed since the time traced.
-func (m Module) Quote(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
+func (m Module) Quote(l *model.Location, traced time.Time) *model.Location {
 	text := m.Source(l, traced)
 	if text == nil {
 		return l
@@ -87,7 +87,7 @@ func (m Module) Quote(l *raftdiag.Location, traced time.Time) *raftdiag.Location
 }
 
 // Source returns the file of l under the conditions of Quote, or nil.
-func (m Module) Source(l *raftdiag.Location, traced time.Time) []byte {
+func (m Module) Source(l *model.Location, traced time.Time) []byte {
 	if l == nil || path.Ext(l.File) != ".go" {
 		return nil
 	}
@@ -121,7 +121,7 @@ func (m Module) read(file string, before time.Time) []byte {
 	return text
 }
 
-func isInFunction(text []byte, l *raftdiag.Location) bool {
+func isInFunction(text []byte, l *model.Location) bool {
 	files := token.NewFileSet()
 	file, err := parser.ParseFile(files, "", text, parser.SkipObjectResolution)
 	lineOf := func(p token.Pos) int { return files.PositionFor(p, false).Line }

@@ -6,14 +6,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var rustFunction = regexp.MustCompile(`^\s*(?:pub(?:\([^)]*\))? |const |async |unsafe |default |extern "\w+" )*fn (\w+)`)
 
 // QuoteRust is like Quote for a Rust file. It also sets the function, which a trace of Rust lacks:
 // the nearest one above the line that has not ended, going by the indentation.
-func (m Module) QuoteRust(l *raftdiag.Location, traced time.Time) *raftdiag.Location {
+func (m Module) QuoteRust(l *model.Location, traced time.Time) *model.Location {
 	if l == nil || !strings.HasSuffix(l.File, ".rs") {
 		return l
 	}

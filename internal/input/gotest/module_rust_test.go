@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestQuoteRustFindsTheEnclosingFunction(t *testing.T) {
@@ -28,7 +28,7 @@ const C: u8 = 1;`
 		t.Fatal(err)
 	}
 	for line, want := range map[int]string{6: "inner a();", 9: "run b();", 13: " ", 99: " "} {
-		if l := m.QuoteRust(&raftdiag.Location{File: "node.rs", Line: line}, time.Time{}); l.Function+" "+l.Source != want {
+		if l := m.QuoteRust(&model.Location{File: "node.rs", Line: line}, time.Time{}); l.Function+" "+l.Source != want {
 			t.Errorf("line %d: %+v, want %q", line, l, want)
 		}
 	}

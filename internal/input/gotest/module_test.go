@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestModule(t *testing.T) {
@@ -19,14 +19,14 @@ func TestModule(t *testing.T) {
 		t.Fatal(err)
 	}
 	m, later := FindModule(root+"/raft"), time.Now().Add(time.Hour)
-	at := func(file string, line int, function string) *raftdiag.Location {
-		return &raftdiag.Location{File: file, Line: line, Function: function}
+	at := func(file string, line int, function string) *model.Location {
+		return &model.Location{File: file, Line: line, Function: function}
 	}
 	good := at("raft/raft.go", 4, "commit")
 	if got := m.Quote(good, later).Source; got != "r.index = n" || good.Source != "" {
 		t.Errorf("quoted %q, and %q in the shared location", got, good.Source)
 	}
-	for _, l := range []*raftdiag.Location{
+	for _, l := range []*model.Location{
 		at("../outside.go", 4, "commit"), at(dir+"/outside.go", 4, "commit"), at("link.go", 4, "commit"), at("up/outside.go", 4, "commit"),
 		at("notes.txt", 4, "commit"), at("absent.go", 4, "commit"),
 		at(good.File, 4, "vote"), at(good.File, 1, "commit"), at(good.File, 0, "commit"), at(good.File, 99, "commit"),

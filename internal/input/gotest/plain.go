@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"regexp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These match go test's lines for the running test, a test's result and a package's result. They are not anchored, because
@@ -46,16 +46,16 @@ func (p *plainReader) line(at span, text []byte) {
 		t.end(p.named, string(m[1]), string(m[3]))
 	} else if m := match(timedOut, " (", text); t.hasPanicked && m != nil {
 		r := p.ended(string(m[1]))
-		r.Outcome, t.hasTimedOut, t.hasPanicked = raftdiag.TestFailed, true, true
+		r.Outcome, t.hasTimedOut, t.hasPanicked = model.TestFailed, true, true
 		t.print(at, text, r)
 	} else if m := match(exited, exitPrefix, text); m != nil && !p.isVerbose && !t.hasTimedOut {
 		r := p.ended(string(m[1]))
-		r.Outcome, r.Aborted = raftdiag.TestFailed, true
+		r.Outcome, r.Aborted = model.TestFailed, true
 		t.print(at, text, r)
 	} else if m := matchPackageResult(text); m != nil {
-		outcome := map[string]raftdiag.TestOutcome{"ok": raftdiag.TestPassed, "FAIL": raftdiag.TestFailed}[string(bytes.TrimSpace(m[1]))]
+		outcome := map[string]model.TestOutcome{"ok": model.TestPassed, "FAIL": model.TestFailed}[string(bytes.TrimSpace(m[1]))]
 		if buildFailed.Match(text) {
-			outcome = raftdiag.TestUnfinished
+			outcome = model.TestUnfinished
 		}
 		*p = plainReader{done: append(p.done, t.finish(string(m[2]), outcome)...), t: tracker{ended: t.ended}}
 	} else if isLogged(text) {
@@ -104,7 +104,7 @@ func (p *plainReader) ended(name string) *Run {
 }
 
 func (p *plainReader) finish() []*Run {
-	return append(p.done, p.t.finish("", raftdiag.TestUnfinished)...)
+	return append(p.done, p.t.finish("", model.TestUnfinished)...)
 }
 
 // match runs the regular expression only on lines that contain literal.

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const pytestResults = `PASSED|FAILED|ERROR|SKIPPED|XFAIL|XPASS|RERUN`
@@ -102,7 +102,7 @@ func (p *pytestReader) find(heading string, fits func(*Run) bool) *Run {
 		p.reported = map[*Run]string{}
 	}
 
-	r := &Run{TestRun: raftdiag.TestRun{Runner: raftdiag.Pytest, Name: heading, Outcome: raftdiag.TestUnfinished}, ToCapture: capturePytest}
+	r := &Run{TestRun: model.TestRun{Runner: model.Pytest, Name: heading, Outcome: model.TestUnfinished}, ToCapture: capturePytest}
 	p.byHeading[heading], p.runs = append(p.byHeading[heading], r), append(p.runs, r)
 	return r
 }
@@ -169,9 +169,9 @@ func (p *pytestReader) end(r *Run, result string, line int64) {
 	r.Aborted = false
 	switch result {
 	case "PASSED", "XPASS":
-		r.Outcome = raftdiag.TestPassed
+		r.Outcome = model.TestPassed
 	case "FAILED", "ERROR":
-		r.Outcome = raftdiag.TestFailed
+		r.Outcome = model.TestFailed
 	case "RERUN": // only the last attempt counts
 		r.spans = nil
 	}
@@ -182,16 +182,16 @@ func (p *pytestReader) timeOut(at span, text string) {
 	if p.current == nil || !p.current.Aborted {
 		p.current = p.find("", func(*Run) bool { return true })
 	}
-	p.current.Outcome = raftdiag.TestFailed
-	p.current.thrown = &exception{text: "pytest-timeout ended the test", shown: raftdiag.Quote{Line: at.line, Text: text}, isFallback: true}
+	p.current.Outcome = model.TestFailed
+	p.current.thrown = &exception{text: "pytest-timeout ended the test", shown: model.Quote{Line: at.line, Text: text}, isFallback: true}
 	p.current = nil
 }
 
 // report reads a line of a test's traceback, or of what pytest has captured from it.
 func (p *pytestReader) report(at span, text string) {
-	outcome := raftdiag.TestFailed
+	outcome := model.TestFailed
 	if p.part == "PASSES" {
-		outcome = raftdiag.TestPassed
+		outcome = model.TestPassed
 	}
 
 	heading, section := pytestHeading.FindStringSubmatch(text), pytestSection.FindStringSubmatch(text)
@@ -206,27 +206,27 @@ func (p *pytestReader) report(at span, text string) {
 	case p.stream != 0:
 		at.origin = p.stream
 		r.add(at)
-	case outcome == raftdiag.TestFailed:
-		r.thrown.readPython(raftdiag.Quote{Line: at.line, Text: text})
+	case outcome == model.TestFailed:
+		r.thrown.readPython(model.Quote{Line: at.line, Text: text})
 	}
 }
 
 // beginReport finds the test of a heading. Tests in different files may have the same one, and are then reported in the order of their
 // results. A test whose teardown fails is reported twice, each time with its output.
-func (p *pytestReader) beginReport(heading string, outcome raftdiag.TestOutcome, phase string) {
+func (p *pytestReader) beginReport(heading string, outcome model.TestOutcome, phase string) {
 	r := p.find(heading, func(r *Run) bool {
 		if before, isReported := p.reported[r]; isReported {
 			return before == "teardown" && phase == ""
 		}
-		return r.Outcome == outcome || r.Outcome == raftdiag.TestUnfinished
+		return r.Outcome == outcome || r.Outcome == model.TestUnfinished
 	})
 	p.current, p.stream, p.reported[r] = r, 0, phase
 	r.spans = slices.DeleteFunc(r.spans, func(s span) bool { return s.origin != direct && s.origin != live })
 
-	if r.Outcome != raftdiag.TestFailed {
+	if r.Outcome != model.TestFailed {
 		r.Outcome = outcome
 	}
-	if outcome == raftdiag.TestFailed {
+	if outcome == model.TestFailed {
 		r.thrown = &exception{}
 	}
 }
@@ -238,20 +238,20 @@ func (p *pytestReader) summary(at span, text string) {
 		return
 	}
 
-	outcome := raftdiag.TestFailed
+	outcome := model.TestFailed
 	if m[1] == "PASSED" {
-		outcome = raftdiag.TestPassed
+		outcome = model.TestPassed
 	}
 
 	r := p.findByID(m[2], m[3], func(r *Run) bool { return r.Outcome == outcome })
 	p.isPytest, r.Aborted = true, false
-	if outcome == raftdiag.TestPassed && r.Outcome == raftdiag.TestFailed { // its teardown has failed
+	if outcome == model.TestPassed && r.Outcome == model.TestFailed { // its teardown has failed
 		return
 	}
 
 	r.Outcome = outcome
 	if m[4] != "" && (r.thrown == nil || r.thrown.text == "" || r.thrown.isFallback) {
-		r.thrown = &exception{text: m[4], shown: raftdiag.Quote{Line: at.line, Text: text}}
+		r.thrown = &exception{text: m[4], shown: model.Quote{Line: at.line, Text: text}}
 	}
 }
 
@@ -272,13 +272,13 @@ func (p *pytestReader) finish() []*Run {
 	}
 
 	// A test that was skipped, or expected to fail, is neither a pass nor a failure.
-	runs := slices.DeleteFunc(p.runs, func(r *Run) bool { return r.Outcome == raftdiag.TestUnfinished && !r.Aborted })
+	runs := slices.DeleteFunc(p.runs, func(r *Run) bool { return r.Outcome == model.TestUnfinished && !r.Aborted })
 	runs = slices.DeleteFunc(runs, func(r *Run) bool { return r.Name == "" && p.isOver })
 	for _, r := range runs {
 		p.findFile(r)
 	}
 	if p.failures > 0 && len(Failed(runs)) == 0 { // the options hide their names
-		failed := raftdiag.TestRun{Runner: raftdiag.Pytest, Outcome: raftdiag.TestFailed}
+		failed := model.TestRun{Runner: model.Pytest, Outcome: model.TestFailed}
 		runs = append(runs, &Run{TestRun: failed, ToCapture: capturePytest})
 	}
 	if p.isOver && len(runs) == 0 && p.passes == 0 { // no test ran, as after an error in an import
@@ -286,9 +286,9 @@ func (p *pytestReader) finish() []*Run {
 	}
 
 	if p.tests == 1 && len(runs) == 0 {
-		runs = []*Run{{TestRun: raftdiag.TestRun{Runner: raftdiag.Pytest, Outcome: raftdiag.TestPassed}}}
+		runs = []*Run{{TestRun: model.TestRun{Runner: model.Pytest, Outcome: model.TestPassed}}}
 	}
-	p.loose.Runner, p.loose.ToCapture = raftdiag.Pytest, capturePytest
+	p.loose.Runner, p.loose.ToCapture = model.Pytest, capturePytest
 	return shareLoose(runs, &p.loose, p.tests == 1, p.isOver)
 }
 

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -17,9 +17,9 @@ var (
 )
 
 // Rerun returns the command that runs a failed test alone, or "" if that is not known.
-func Rerun(r raftdiag.TestRun) string {
+func Rerun(r model.TestRun) string {
 	switch {
-	case r.Outcome != raftdiag.TestFailed || r.Name == "":
+	case r.Outcome != model.TestFailed || r.Name == "":
 		return ""
 	case r.Runner != "":
 		return r.Rerun

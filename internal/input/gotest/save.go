@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Save writes all lines of a run and its subtests to w, as go test -v prints them. It returns a copy of the run that
@@ -42,7 +42,7 @@ func (r *Run) Save(w io.Writer, output io.ReaderAt, kept int64) (*Run, error) {
 		}
 	}
 
-	if r.Aborted && r.Outcome == raftdiag.TestFailed {
+	if r.Aborted && r.Outcome == model.TestFailed {
 		s.frame(exitNote)
 	}
 
@@ -135,7 +135,7 @@ func (s *saver) copy(p part, in *bufio.Reader, isJSON bool) error {
 }
 
 func (s *saver) results(r *Run, indent string) {
-	word := map[raftdiag.TestOutcome]string{raftdiag.TestPassed: "PASS", raftdiag.TestFailed: "FAIL"}[r.Outcome]
+	word := map[model.TestOutcome]string{model.TestPassed: "PASS", model.TestFailed: "FAIL"}[r.Outcome]
 	switch {
 	case word == "":
 	case r.Name == "":

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -54,9 +54,9 @@ func shareLoose(runs []*Run, loose *Run, isAlone, isOver bool) []*Run {
 		return runs
 	}
 
-	loose.Outcome = raftdiag.TestUnfinished
+	loose.Outcome = model.TestUnfinished
 	if isOver {
-		loose.Outcome = raftdiag.TestPassed
+		loose.Outcome = model.TestPassed
 	}
 	if len(runs) == 0 {
 		return []*Run{{TestRun: loose.TestRun, Shared: loose, Mixed: true, Aborted: !isOver}}
@@ -126,9 +126,9 @@ func (r *Run) copySuite(w io.Writer, output io.ReaderAt) (before int64, err erro
 func (r *Run) suiteLine(line string) string {
 	text := plainText([]byte(line))
 	switch r.Runner {
-	case raftdiag.Pytest:
+	case model.Pytest:
 		return trimPytestProgress(text)
-	case raftdiag.Gradle:
+	case model.Gradle:
 		return strings.TrimPrefix(text, gradleIndent)
 	}
 	return text

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The lines of Maven's Surefire and Failsafe. Before Surefire 2.20 they have no level, and the name of a failed test has had three forms:
@@ -56,7 +56,7 @@ func (s *surefireReader) line(at span, line string) {
 		s.count(m)
 	} else if m := match(surefireFailed, "<<< ", []byte(text)); m != nil {
 		s.fail(string(m[1]))
-	} else if level != "" || s.thrown == nil || !s.thrown.readJava(raftdiag.Quote{Line: at.line, Text: line}) {
+	} else if level != "" || s.thrown == nil || !s.thrown.readJava(model.Quote{Line: at.line, Text: line}) {
 		s.thrown = nil
 		s.print(at, text, level != "")
 	}
@@ -87,7 +87,7 @@ func (s *surefireReader) print(at span, text string, hasLevel bool) {
 func (s *surefireReader) begin(class string) {
 	if s.open == 0 {
 		s.flush()
-		s.block = &Run{TestRun: nameJavaTest(raftdiag.Maven, class, ""), ToCapture: s.toCapture()}
+		s.block = &Run{TestRun: nameJavaTest(model.Maven, class, ""), ToCapture: s.toCapture()}
 	}
 	s.class, s.thrown, s.isOver = class, nil, false
 	s.open++
@@ -131,8 +131,8 @@ func (s *surefireReader) fail(name string) {
 	}
 
 	s.thrown = &exception{class: class}
-	r := &Run{TestRun: nameJavaTest(raftdiag.Maven, class, method), thrown: s.thrown, ToCapture: s.toCapture()}
-	r.Outcome, r.Rerun = raftdiag.TestFailed, s.rerun(class, method)
+	r := &Run{TestRun: nameJavaTest(model.Maven, class, method), thrown: s.thrown, ToCapture: s.toCapture()}
+	r.Outcome, r.Rerun = model.TestFailed, s.rerun(class, method)
 	s.failed = append(s.failed, r)
 }
 
@@ -146,8 +146,8 @@ func (s *surefireReader) rerun(class, method string) string {
 
 // crash fails the class during which the forked JVM has exited.
 func (s *surefireReader) crash() {
-	r := &Run{TestRun: nameJavaTest(raftdiag.Maven, s.class, ""), Aborted: true, ToCapture: s.toCapture()}
-	r.Outcome, r.Rerun = raftdiag.TestFailed, s.rerun(s.class, "")
+	r := &Run{TestRun: nameJavaTest(model.Maven, s.class, ""), Aborted: true, ToCapture: s.toCapture()}
+	r.Outcome, r.Rerun = model.TestFailed, s.rerun(s.class, "")
 	s.failed, s.open, s.tests, s.isOver = append(s.failed, r), 0, 0, true
 	s.flush()
 }
@@ -158,10 +158,10 @@ func (s *surefireReader) flush() {
 	switch {
 	case block == nil:
 	case s.open > 0:
-		block.Outcome = raftdiag.TestUnfinished
+		block.Outcome = model.TestUnfinished
 		failed = append(failed, &Run{TestRun: block.TestRun, Aborted: true, Mixed: true})
 	case len(failed) == 0:
-		block.Outcome = raftdiag.TestPassed
+		block.Outcome = model.TestPassed
 		failed = []*Run{{TestRun: block.TestRun, Mixed: s.tests != 1}}
 	}
 
@@ -182,13 +182,13 @@ func (s *surefireReader) finish() []*Run {
 		return nil
 	}
 
-	s.loose.Runner, s.loose.ToCapture = raftdiag.Maven, s.toCapture()
+	s.loose.Runner, s.loose.ToCapture = model.Maven, s.toCapture()
 	return shareLoose(s.runs, &s.loose, s.total == 1, s.isOver)
 }
 
 // nameJavaTest names a method, or a whole class if that is empty.
-func nameJavaTest(runner raftdiag.TestRunner, class, method string) raftdiag.TestRun {
-	run := raftdiag.TestRun{Runner: runner, Name: class}
+func nameJavaTest(runner model.TestRunner, class, method string) model.TestRun {
+	run := model.TestRun{Runner: runner, Name: class}
 	if m := javaClass.FindStringSubmatch(class); m != nil {
 		run.Package, run.Name = m[1], m[2]
 	}

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -21,7 +21,7 @@ var (
 )
 
 // ReadTimeout reads the panic with which go test ends a test binary at its -timeout. It returns nil if output has none.
-func ReadTimeout(output io.Reader) (t *raftdiag.TestTimeout) {
+func ReadTimeout(output io.Reader) (t *model.TestTimeout) {
 	var dump godump.Reader
 	in := bufio.NewReader(output)
 	for isMore := true; isMore; {
@@ -29,7 +29,7 @@ func ReadTimeout(output io.Reader) (t *raftdiag.TestTimeout) {
 		line, isMore = strings.TrimRight(line, "\r\n"), err == nil
 		t = readTimeoutLine(t, line)
 		if t != nil {
-			dump.Read(raftdiag.Quote{Text: line})
+			dump.Read(model.Quote{Text: line})
 		}
 	}
 
@@ -40,11 +40,11 @@ func ReadTimeout(output io.Reader) (t *raftdiag.TestTimeout) {
 }
 
 // readTimeoutLine adds a line to t, which is nil until the panic.
-func readTimeoutLine(t *raftdiag.TestTimeout, line string) *raftdiag.TestTimeout {
+func readTimeoutLine(t *model.TestTimeout, line string) *model.TestTimeout {
 	if t == nil {
 		if m := timeoutPanic.FindStringSubmatch(line); m != nil {
 			limit, _ := time.ParseDuration(m[1])
-			t = &raftdiag.TestTimeout{Limit: limit, Ran: limit}
+			t = &model.TestTimeout{Limit: limit, Ran: limit}
 		}
 	} else if strings.TrimSpace(line) == "running tests:" { // since Go 1.20
 		t.Ran = 0
@@ -57,8 +57,8 @@ func readTimeoutLine(t *raftdiag.TestTimeout, line string) *raftdiag.TestTimeout
 
 // groupBlocked counts the goroutines by the call in the program's own code at which they wait. The test's own
 // come first, then those that wait for a lock or to send: in a healthy program these waits are short.
-func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
-	places := map[raftdiag.BlockedCall]int{} // in calls
+func groupBlocked(all []*godump.Goroutine) (calls []model.BlockedCall) {
+	places := map[model.BlockedCall]int{} // in calls
 	for _, g := range all {
 		// After a panic, it is the deferred call that waits.
 		frames := slices.DeleteFunc(slices.Concat(g.Deferred, g.Frames),
@@ -68,7 +68,7 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 			continue
 		}
 
-		c := raftdiag.BlockedCall{Call: g.State, Function: path.Base(frames[k].Name), Goroutines: 1, IsTest: g.IsTest(),
+		c := model.BlockedCall{Call: g.State, Function: path.Base(frames[k].Name), Goroutines: 1, IsTest: g.IsTest(),
 			Position: fmt.Sprint(path.Base(frames[k].File), ":", frames[k].Line)}
 		if k > 0 && !strings.HasPrefix(frames[k-1].Name, "runtime.") {
 			c.Call = frames[k-1].Name
@@ -85,7 +85,7 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 		}
 	}
 
-	rank := func(c raftdiag.BlockedCall) int {
+	rank := func(c model.BlockedCall) int {
 		switch {
 		case c.IsTest:
 			return 0
@@ -95,6 +95,6 @@ func groupBlocked(all []*godump.Goroutine) (calls []raftdiag.BlockedCall) {
 		return 2
 	}
 
-	slices.SortStableFunc(calls, func(a, b raftdiag.BlockedCall) int { return cmp.Or(rank(a)-rank(b), b.Goroutines-a.Goroutines) })
+	slices.SortStableFunc(calls, func(a, b model.BlockedCall) int { return cmp.Or(rank(a)-rank(b), b.Goroutines-a.Goroutines) })
 	return calls
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A state is the progress of a run while the output is read.
@@ -42,7 +42,7 @@ type tracker struct {
 
 // begin starts a new run of a test.
 func (t *tracker) begin(name string) *Run {
-	r := &Run{TestRun: raftdiag.TestRun{Name: name, Package: t.pkg, Outcome: raftdiag.TestUnfinished},
+	r := &Run{TestRun: model.TestRun{Name: name, Package: t.pkg, Outcome: model.TestUnfinished},
 		parent: t.parentOf(name), isJSON: t.isJSON}
 	if r.parent != nil {
 		r.parent.Subtests = append(r.parent.Subtests, r)
@@ -111,7 +111,7 @@ func (t *tracker) count(r *Run) {
 
 	isFailed := len(Failed([]*Run{r})) > 0
 	r.tally, t.hasRun, t.hasFailed = t.tallies[key], true, t.hasFailed || isFailed
-	if r.Mixed || r.IsRust && r.Name == "" || !isFailed && r.Outcome != raftdiag.TestPassed {
+	if r.Mixed || r.IsRust && r.Name == "" || !isFailed && r.Outcome != model.TestPassed {
 		return
 	}
 
@@ -173,9 +173,9 @@ func (t *tracker) end(r *Run, result, seconds string) {
 	r.seconds = seconds
 	switch strings.ToLower(result) {
 	case "pass":
-		r.Outcome = raftdiag.TestPassed
+		r.Outcome = model.TestPassed
 	case "fail":
-		r.Outcome = raftdiag.TestFailed
+		r.Outcome = model.TestFailed
 	}
 	t.stop(r)
 }
@@ -204,7 +204,7 @@ func (t *tracker) print(at span, text []byte, named *Run) *Run {
 	t.isInterrupted = t.isInterrupted || bytes.HasPrefix(text, []byte("signal: interrupt"))
 
 	// A test that has passed did not fail by a later panic, as in TestMain or a leaked goroutine.
-	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == raftdiag.TestPassed {
+	if isPanic && len(t.active) == 0 && t.last != nil && t.last.Outcome == model.TestPassed {
 		t.last = nil
 	}
 
@@ -274,18 +274,18 @@ func (t *tracker) printer() (*Run, origin) {
 }
 
 // finish returns the runs. If the binary has failed, so have the tests that were running.
-func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
+func (t *tracker) finish(pkg string, outcome model.TestOutcome) []*Run {
 	// go test also prints FAIL after the user's interrupt.
 	if t.isInterrupted {
-		outcome = raftdiag.TestUnfinished
+		outcome = model.TestUnfinished
 	} else if t.hasExited {
-		outcome = raftdiag.TestFailed
+		outcome = model.TestFailed
 	}
 
 	// A timeout lists the tests that were running, and only those have failed.
-	if (outcome == raftdiag.TestFailed || t.hasPanicked) && !t.hasTimedOut {
+	if (outcome == model.TestFailed || t.hasPanicked) && !t.hasTimedOut {
 		for _, r := range t.active {
-			r.Outcome = raftdiag.TestFailed
+			r.Outcome = model.TestFailed
 		}
 	}
 
@@ -295,8 +295,8 @@ func (t *tracker) finish(pkg string, outcome raftdiag.TestOutcome) []*Run {
 
 	hasRun, hasFailed := t.hasRun || len(t.runs) > 0, t.hasFailed || len(Failed(t.runs)) > 0
 	hasLoosePanic := t.hasPanicked && t.last == nil // without -v, of a test after the last one that failed
-	isUnexplained := outcome == raftdiag.TestFailed && (!hasFailed || hasLoosePanic)
-	if isUnexplained || outcome == raftdiag.TestPassed && !hasRun {
+	isUnexplained := outcome == model.TestFailed && (!hasFailed || hasLoosePanic)
+	if isUnexplained || outcome == model.TestPassed && !hasRun {
 		r := t.begin("")
 		t.claim(r)
 		r.Outcome = outcome

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/journal/linear"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A History has the puts of one key of --linearizable, and the gets that have shown its state.
@@ -55,17 +55,17 @@ func (h *History) describe(v *linear.Violation) *Record {
 		summary = "Stale read through " + node + ": it found no value for a key that had one."
 	}
 
-	witness := &raftdiag.StressWitness{Key: h.Key}
+	witness := &model.StressWitness{Key: h.Key}
 	for _, i := range h.selectContext(v.Witness) {
 		o := h.Operations[i]
-		shown := raftdiag.StressOperation{Node: h.Nodes[i], IsPut: o.IsWrite, Value: o.Value, Began: formatTime(h.Origin.Add(o.Began)),
+		shown := model.StressOperation{Node: h.Nodes[i], IsPut: o.IsWrite, Value: o.Value, Began: formatTime(h.Origin.Add(o.Began)),
 			IsWitness: slices.Contains(v.Witness, i), IsWrong: i == v.Read}
 		if !o.IsOpen {
 			shown.Ended = formatTime(h.Origin.Add(o.Ended))
 		}
 		witness.Operations = append(witness.Operations, shown)
 	}
-	return &Record{Outcome: raftdiag.StressNonlinearizable, Summary: summary, Nodes: []string{node}, Witness: witness}
+	return &Record{Outcome: model.StressNonlinearizable, Summary: summary, Nodes: []string{node}, Witness: witness}
 }
 
 // selectContext returns the indexes of a witness and of the operations around it, by their beginning.

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -76,8 +76,8 @@ type Record struct {
 	Origin
 	Lines map[string]int64 `json:"lines,omitempty"` // in the log of each node
 
-	Links raftdiag.StressFaultKind `json:"links,omitempty"`
-	Peers []string                 `json:"peers,omitempty"`
+	Links model.StressFaultKind `json:"links,omitempty"`
+	Peers []string              `json:"peers,omitempty"`
 
 	N     int       `json:"n,omitempty"`
 	Key   string    `json:"key,omitempty"`
@@ -89,21 +89,21 @@ type Record struct {
 	// Ending is the same for the calls of a run that have failed with the same exit code and error. It counts from 1.
 	Ending int `json:"ending,omitempty"`
 
-	Outcome  raftdiag.StressOutcome `json:"outcome,omitempty"`
-	Summary  string                 `json:"summary,omitempty"`
-	Output   string                 `json:"output,omitempty"`
-	Line     int64                  `json:"line,omitempty"`    // the last in the log of a node that has exited
-	Writes   []int                  `json:"writes,omitempty"`  // the $N of those that failed the step
-	Lacking  string                 `json:"lacking,omitempty"` // the node that does not find them, while another does
-	ReadBack int                    `json:"read_back,omitempty"`
-	Untested []string               `json:"untested,omitempty"`
-	Data     *raftdiag.StressData   `json:"data,omitempty"`
+	Outcome  model.StressOutcome `json:"outcome,omitempty"`
+	Summary  string              `json:"summary,omitempty"`
+	Output   string              `json:"output,omitempty"`
+	Line     int64               `json:"line,omitempty"`    // the last in the log of a node that has exited
+	Writes   []int               `json:"writes,omitempty"`  // the $N of those that failed the step
+	Lacking  string              `json:"lacking,omitempty"` // the node that does not find them, while another does
+	ReadBack int                 `json:"read_back,omitempty"`
+	Untested []string            `json:"untested,omitempty"`
+	Data     *model.StressData   `json:"data,omitempty"`
 
 	MayNeedHost bool `json:"may_need_host,omitempty"` // the start has failed in the run's own network namespace
 	HasEscaped  bool `json:"escaped,omitempty"`       // a process has left its group, so the run is unfinished
 
-	Witness *raftdiag.StressWitness `json:"witness,omitempty"`
-	Shrink  *raftdiag.StressShrink  `json:"shrink,omitempty"`
+	Witness *model.StressWitness `json:"witness,omitempty"`
+	Shrink  *model.StressShrink  `json:"shrink,omitempty"`
 }
 
 // An Origin is what it takes to start a run again. The journals of 0.11 have only the arguments.

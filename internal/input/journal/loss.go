@@ -4,8 +4,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An ack is a write that has succeeded.
@@ -22,7 +22,7 @@ func (j *Journal) addSuccess(r Record) {
 	if len(r.Nodes) > 0 && !r.Since.IsZero() {
 		write.log = j.LogOf(r.Nodes[0])
 		run.Successes = append(run.Successes,
-			raftdiag.StressSuccess{Began: raftdiag.Stamp(r.Since.UnixNano()), Ended: raftdiag.Stamp(r.Time.UnixNano()), Log: write.log})
+			model.StressSuccess{Began: model.Stamp(r.Since.UnixNano()), Ended: model.Stamp(r.Time.UnixNano()), Log: write.log})
 	}
 	j.acks[r.N] = write
 
@@ -33,7 +33,7 @@ func (j *Journal) addSuccess(r Record) {
 
 // SharesClock reports whether the timestamps of a node's first and last line can be compared with those of a run. A node may log local
 // time without a zone, or no date. Its lines then lie outside of the run.
-func SharesClock(run *raftdiag.StressRun, first, last raftdiag.Stamp) bool {
+func SharesClock(run *model.StressRun, first, last model.Stamp) bool {
 	const (
 		rounding = time.Second
 		stopping = time.Minute // nodes log on while their stacks are taken, and zones differ by far more
@@ -52,7 +52,7 @@ const NeverFound = "no read has found it."
 const foundBefore = "another read has found it."
 
 // findFirstLost returns the first write of the record of a loss, or nil.
-func (j *Journal) findFirstLost(end Record) *raftdiag.StressLoss {
+func (j *Journal) findFirstLost(end Record) *model.StressLoss {
 	if len(end.Writes) == 0 || len(end.Nodes) == 0 {
 		return nil
 	}
@@ -62,7 +62,7 @@ func (j *Journal) findFirstLost(end Record) *raftdiag.StressLoss {
 		return nil
 	}
 
-	loss := &raftdiag.StressLoss{Began: formatTime(write.began), Acknowledged: formatTime(write.ended), SentTo: write.log}
+	loss := &model.StressLoss{Began: formatTime(write.began), Acknowledged: formatTime(write.ended), SentTo: write.log}
 	loss.WasFound = end.Lacking != "" || strings.HasSuffix(end.Summary, FoundEarlier) || strings.HasSuffix(end.Summary, foundBefore)
 	for _, node := range end.Nodes {
 		loss.MissingIn = append(loss.MissingIn, j.LogOf(node))

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // longestLine allows for a record that lists a million lost writes.
@@ -18,10 +18,10 @@ const longestLine = 8 << 20
 
 // A Journal is a journal that was read.
 type Journal struct {
-	Run    raftdiag.StressRun // its evidence has positions, and no text
-	Logs   []string           // of the nodes that were started, or of all if none was
-	Faults []raftdiag.Saying  // the staged ones, for a timeline
-	Calls  []raftdiag.Saying  // the operations of the witness, likewise
+	Run    model.StressRun // its evidence has positions, and no text
+	Logs   []string        // of the nodes that were started, or of all if none was
+	Faults []model.Saying  // the staged ones, for a timeline
+	Calls  []model.Saying  // the operations of the witness, likewise
 	Origin Origin
 
 	path      string
@@ -53,7 +53,7 @@ func ReadIn(files Files, path string) (*Journal, error) {
 
 	j := &Journal{path: path, files: files, isRunning: map[string]bool{},
 		firstPuts: map[string]time.Time{}, linesAtStart: map[string]int64{},
-		Run: raftdiag.StressRun{Outcome: raftdiag.StressUnfinished, Passed: []string{}}}
+		Run: model.StressRun{Outcome: model.StressUnfinished, Passed: []string{}}}
 	lines := bufio.NewScanner(file)
 	lines.Buffer(nil, longestLine)
 	for line := int64(1); lines.Scan(); line++ {
@@ -143,7 +143,7 @@ func (j *Journal) add(r Record, line int64) error {
 		}
 	case Dumped:
 		for _, node := range r.Nodes {
-			run.Stacks = append(run.Stacks, raftdiag.StressStacks{Node: node, File: StacksOf(filepath.Dir(j.path), node), Blocked: r.Summary})
+			run.Stacks = append(run.Stacks, model.StressStacks{Node: node, File: StacksOf(filepath.Dir(j.path), node), Blocked: r.Summary})
 		}
 	case Failed:
 		j.failure = &r
@@ -159,13 +159,13 @@ func (j *Journal) setOutcome(r Record, line int64) {
 	run := &j.Run
 	run.Outcome, run.Summary, run.Output, run.ReadBack = r.Outcome, r.Summary, r.Output, max(run.ReadBack, r.ReadBack)
 	run.Untested, run.Data, run.Lacking, run.MayNeedHost = r.Untested, r.Data, r.Lacking, r.MayNeedHost
-	if r.Outcome == raftdiag.StressLost {
+	if r.Outcome == model.StressLost {
 		run.AcknowledgedIn, run.FirstLost = j.listAckSteps(r.Writes), j.findFirstLost(r)
 	}
 
 	j.addWitness(r.Witness, line)
 	if r.Line > 0 && len(r.Nodes) > 0 {
-		run.Evidence = []raftdiag.Quote{{Source: j.LogOf(r.Nodes[0]), Line: r.Line, Says: "its last line"}}
+		run.Evidence = []model.Quote{{Source: j.LogOf(r.Nodes[0]), Line: r.Line, Says: "its last line"}}
 	}
 }
 
@@ -190,7 +190,7 @@ func (j *Journal) finish() {
 		}
 	}
 
-	if run.Outcome == raftdiag.StressPassed || run.Step == "" {
+	if run.Outcome == model.StressPassed || run.Step == "" {
 		run.Step = ""
 		return
 	}

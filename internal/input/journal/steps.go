@@ -3,8 +3,8 @@ package journal
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // listAckSteps returns the steps in which some writes were acknowledged, each once.
@@ -18,7 +18,7 @@ func (j *Journal) listAckSteps(writes []int) (steps []string) {
 }
 
 // FindStep returns the step in which the last of some lines was logged, or the empty string if one of them cannot be placed.
-func (j *Journal) FindStep(lines []raftdiag.Quote) string {
+func (j *Journal) FindStep(lines []model.Quote) string {
 	last := -1
 	for _, q := range lines {
 		i := j.placeLine(q)
@@ -35,7 +35,7 @@ func (j *Journal) FindStep(lines []raftdiag.Quote) string {
 }
 
 // placeLine returns the index in j.steps of the step in which a line was logged, or -1.
-func (j *Journal) placeLine(q raftdiag.Quote) int {
+func (j *Journal) placeLine(q model.Quote) int {
 	node := NodeOf(q.Source)
 	at, end := phrase.ParseTime(&q.Time), phrase.ParseTime(&j.Run.End)
 

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestStepsOfAFailure(t *testing.T) {
@@ -22,7 +22,7 @@ func TestStepsOfAFailure(t *testing.T) {
 			w.Add(Record{Kind: StepPassed, Step: step})
 		}
 	}
-	w.Add(Record{Kind: Ended, Outcome: raftdiag.StressLost, Writes: []int{0, 1, 2}})
+	w.Add(Record{Kind: Ended, Outcome: model.StressLost, Writes: []int{0, 1, 2}})
 	if err := w.Close(); err != nil {
 		t.Fatal(err)
 	}
@@ -38,9 +38,9 @@ func TestStepsOfAFailure(t *testing.T) {
 		t.Errorf("got writes from %q, which fail %s", got, j.Run.Step)
 	}
 
-	first, late := raftdiag.Quote{Source: LogOf(dir, "a"), Line: 10}, raftdiag.Quote{Source: LogOf(dir, "a"), Line: 11}
-	elsewhere := raftdiag.Quote{Source: "b.log", Time: time.Now().Add(time.Hour).Format(time.RFC3339Nano)}
-	for want, lines := range map[string][]raftdiag.Quote{"start": {first}, "steady": {late, first}, "": {first, elsewhere}} {
+	first, late := model.Quote{Source: LogOf(dir, "a"), Line: 10}, model.Quote{Source: LogOf(dir, "a"), Line: 11}
+	elsewhere := model.Quote{Source: "b.log", Time: time.Now().Add(time.Hour).Format(time.RFC3339Nano)}
+	for want, lines := range map[string][]model.Quote{"start": {first}, "steady": {late, first}, "": {first, elsewhere}} {
 		if got := j.FindStep(lines); got != want {
 			t.Errorf("got %q for %+v, want %q", got, lines, want)
 		}

@@ -4,7 +4,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const traceSuffix = ".trace"
@@ -36,22 +36,22 @@ func LogBeside(path string) string {
 
 // PreferTrace returns the function that takes the events of a file of a run, and passes them on to next. If the file is the log of a
 // node that has a trace, only its crashes and errors are passed on: its other lines would show each message a second time.
-func PreferTrace(path string, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+func PreferTrace(path string, next func(*model.Event)) func(*model.Event) {
 	return preferTrace(Disk, path, next)
 }
 
 // PreferTrace is the function of that name for the files among which the journal was found.
-func (j *Journal) PreferTrace(path string, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+func (j *Journal) PreferTrace(path string, next func(*model.Event)) func(*model.Event) {
 	return preferTrace(j.files, path, next)
 }
 
-func preferTrace(files Files, path string, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+func preferTrace(files Files, path string, next func(*model.Event)) func(*model.Event) {
 	if LogBeside(path) != path || len(listSegments(files, filepath.Dir(path), NodeOf(path))) == 0 {
 		return next
 	}
 
-	return func(e *raftdiag.Event) {
-		if e.Kind == raftdiag.Panicked || e.Kind == raftdiag.SymptomSeen {
+	return func(e *model.Event) {
+		if e.Kind == model.Panicked || e.Kind == model.SymptomSeen {
 			next(e)
 		}
 	}

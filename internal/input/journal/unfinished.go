@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal/linear"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The runner checks the clients' calls only at the end of a step or a wait. If it is interrupted or killed before, the journal may
@@ -86,14 +86,14 @@ func (l *callLog) addCall(r Record, line int64) {
 
 // DescribeNoMajority returns the failure for writes that began and succeeded while a majority was stopped.
 func DescribeNoMajority(writes []int, stopped []string) *Record {
-	return &Record{Outcome: raftdiag.StressNoMajority, Writes: writes,
+	return &Record{Outcome: model.StressNoMajority, Writes: writes,
 		Summary: fmt.Sprintf("%s began and succeeded without a majority, while %s were stopped.",
 			phrase.CountOf(len(writes), "write"), phrase.List(stopped))}
 }
 
 // judgeUnfinished gives a run without an outcome the failure that its journal proves, if there is one.
 func (j *Journal) judgeUnfinished() {
-	if j.Run.Outcome != raftdiag.StressUnfinished {
+	if j.Run.Outcome != model.StressUnfinished {
 		return
 	}
 
@@ -149,7 +149,7 @@ func (l *callLog) listHistories() (histories []*History) {
 }
 
 // findLine returns the line of the last get that has returned the wrong value of a witness. That may be nil, and the line is then 0.
-func (l *callLog) findLine(w *raftdiag.StressWitness) (line int64) {
+func (l *callLog) findLine(w *model.StressWitness) (line int64) {
 	if w == nil {
 		return 0
 	}

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A reader has the reads through one node since the last action or step, which is where the runner's trial of missing writes lies.
@@ -136,7 +136,7 @@ func (l *callLog) describeLoss(node string, lost []int, first call) *Record {
 		history = FoundEarlier
 	}
 
-	return &Record{Outcome: raftdiag.StressLost, Nodes: []string{node}, Writes: lost,
+	return &Record{Outcome: model.StressLost, Nodes: []string{node}, Writes: lost,
 		Summary: fmt.Sprintf("At least %s %s lost: not found through %s, though later writes are. The first is %s, sent to %s; %s",
 			phrase.CountOf(len(lost), "acknowledged write"), phrase.Plural(len(lost), "was", "were"), node, label, first.node, history)}
 }

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A script is a journal whose clock advances with each record.
@@ -109,7 +109,7 @@ func (s *script) writeWithoutMajority() {
 
 func TestUnfinishedIsJudged(t *testing.T) {
 	const stale, lost, none = "^nonlinearizable Stale read through a: it returned", "^lost At least 1 .* through a.*N=101", "^unfinished $"
-	interrupted := Record{Kind: Ended, Outcome: raftdiag.StressUnfinished}
+	interrupted := Record{Kind: Ended, Outcome: model.StressUnfinished}
 
 	for name, c := range map[string]struct {
 		play func(*script)
@@ -186,7 +186,7 @@ func TestUnfinishedIsJudged(t *testing.T) {
 		}, none},
 
 		"killed while it takes the stacks": {func(s *script) {
-			s.add(Record{Kind: Failed, Outcome: raftdiag.StressNoWrites, Summary: "No write succeeded."})
+			s.add(Record{Kind: Failed, Outcome: model.StressNoWrites, Summary: "No write succeeded."})
 		}, "^no-writes No write"},
 	} {
 		s := newScript()

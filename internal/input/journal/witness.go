@@ -3,11 +3,11 @@ package journal
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func (j *Journal) addWitness(w *raftdiag.StressWitness, line int64) {
+func (j *Journal) addWitness(w *model.StressWitness, line int64) {
 	if w == nil || !w.WrongRead().IsWitness {
 		return
 	}
@@ -22,14 +22,14 @@ func (j *Journal) addWitness(w *raftdiag.StressWitness, line int64) {
 
 		if o.IsWitness {
 			call := j.say(o.Node, "witness: "+DescribeOperation(o), phrase.DecodeStamp(&at), line)
-			call.Mood = raftdiag.Ailing
+			call.Mood = model.Ailing
 			j.Calls = append(j.Calls, call)
 		}
 	}
 }
 
 // DescribeOperation returns a clause such as "get returned 100234".
-func DescribeOperation(o raftdiag.StressOperation) string {
+func DescribeOperation(o model.StressOperation) string {
 	switch {
 	case o.IsPut && o.Ended != "":
 		return fmt.Sprintf("put %d was acknowledged", o.Value)

@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// nodeZero is raftdiag.NodeZero, the number of node 0 in a trace of calls.
+// nodeZero is model.NodeZero, the number of node 0 in a trace of calls.
 const nodeZero = "18446744073709486080"
 
 var laterKey = regexp.MustCompile(`,"\w+":`)

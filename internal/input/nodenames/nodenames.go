@@ -6,31 +6,31 @@ package nodenames
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Restorer replaces hashes by the names that it holds.
-type Restorer raftdiag.NodeNames
+type Restorer model.NodeNames
 
 // Report restores the names in r and in its groups.
-func (n Restorer) Report(r *raftdiag.Report) {
+func (n Restorer) Report(r *model.Report) {
 	n.texts(&r.Summary, &r.Headline)
 	n.lists(&r.Notes)
 	n.answer(r.Answer)
 	each(r.Groups, n.Group)
 	each(r.Harmless, n.harmless)
-	each(r.Inputs, func(in *raftdiag.Input) {
+	each(r.Inputs, func(in *model.Input) {
 		n.texts(in.Node)
 		n.lastError(in.LastError)
 		if in.LastText != nil {
 			n.quote(in.LastText)
 		}
 	})
-	each(r.HealthyGroups, func(g *raftdiag.HealthyGroup) { n.texts(&g.Summary) })
+	each(r.HealthyGroups, func(g *model.HealthyGroup) { n.texts(&g.Summary) })
 }
 
 // Group restores the names in g.
-func (n Restorer) Group(g *raftdiag.Group) {
+func (n Restorer) Group(g *model.Group) {
 	n.texts(&g.Summary, &g.Headline)
 	n.lists(&g.Voters)
 	n.answer(g.Answer)
@@ -45,57 +45,57 @@ func (n Restorer) Group(g *raftdiag.Group) {
 	each(g.Members, n.member)
 	each(g.LastErrors, n.lastError)
 	if a := g.Accounts; a != nil {
-		each(a.Members, func(m *raftdiag.MemberAccount) { n.texts(&m.Name, &m.Crash) })
+		each(a.Members, func(m *model.MemberAccount) { n.texts(&m.Name, &m.Crash) })
 	}
 
-	each(g.Lanes, func(l *raftdiag.Lane) {
+	each(g.Lanes, func(l *model.Lane) {
 		n.texts(&l.Node)
-		each(l.Troubles, func(c *raftdiag.Complaint) {
+		each(l.Troubles, func(c *model.Complaint) {
 			n.texts(&c.Says)
 			n.lists(&c.Peers)
 		})
 	})
 
-	each(g.Incidents, func(x *raftdiag.Incident) {
+	each(g.Incidents, func(x *model.Incident) {
 		n.texts(&x.Headline)
 		n.lists(&x.Nodes)
 		each(x.Evidence, n.quote)
 	})
 
-	each(g.Messages, func(m *raftdiag.MessageRow) { n.texts(&m.From, &m.To) })
-	each(g.Nodes, func(s *raftdiag.NodeState) {
+	each(g.Messages, func(m *model.MessageRow) { n.texts(&m.From, &m.To) })
+	each(g.Nodes, func(s *model.NodeState) {
 		n.texts(&s.Node, &s.Summary)
 		n.lists(&s.Also, &s.OwnWords)
 	})
 
 	n.explanation(g.Explanation)
 	each(g.Breaches(), n.deviation)
-	each(g.Allowed, func(f *raftdiag.AllowedFinding) {
+	each(g.Allowed, func(f *model.AllowedFinding) {
 		n.texts(&f.Summary)
 		n.lists(&f.Nodes)
 		each(f.Evidence, n.quote)
 	})
-	each(g.Violations, func(v *raftdiag.Violation) {
+	each(g.Violations, func(v *model.Violation) {
 		n.texts(&v.Summary, &v.Remedy, &v.Title)
 		n.lists(&v.Nodes)
 		each(v.Evidence, n.quote)
 		n.explanation(v.Explanation)
 	})
 
-	each(g.Notes, func(note *raftdiag.Note) {
+	each(g.Notes, func(note *model.Note) {
 		n.texts(&note.Summary)
 		each(note.Evidence, n.quote)
 	})
 
-	each(g.History, func(h *raftdiag.HistoryRow) {
+	each(g.History, func(h *model.HistoryRow) {
 		n.texts(&h.Says)
-		each(h.Nodes, func(c *raftdiag.NodeCount) { n.texts(&c.Node) })
+		each(h.Nodes, func(c *model.NodeCount) { n.texts(&c.Node) })
 	})
 }
 
-func (n Restorer) row(r *raftdiag.HypothesisRow) { n.texts(&r.Counts) }
+func (n Restorer) row(r *model.HypothesisRow) { n.texts(&r.Counts) }
 
-func (n Restorer) answer(a *raftdiag.Answer) {
+func (n Restorer) answer(a *model.Answer) {
 	if a == nil {
 		return
 	}
@@ -110,9 +110,9 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	each(a.Deviations, n.deviation)
 	each(a.Pending, n.obligation)
 	each(a.Members, n.member)
-	each(a.Bugs, func(b *raftdiag.KnownBug) { n.quote(&b.Shown) })
+	each(a.Bugs, func(b *model.KnownBug) { n.quote(&b.Shown) })
 
-	each(a.Steps, func(s *raftdiag.AnswerStep) {
+	each(a.Steps, func(s *model.AnswerStep) {
 		n.texts(&s.Says, s.On, s.When)
 		n.lists(&s.Run)
 		if h := s.Heading; h != nil {
@@ -123,7 +123,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	if d := a.Data; d != nil {
 		n.texts(&d.Says)
 		n.lists(&d.Keep)
-		each(d.Nodes, func(d *raftdiag.NodeData) { n.texts(&d.Node) })
+		each(d.Nodes, func(d *model.NodeData) { n.texts(&d.Node) })
 	}
 
 	if a.UnknownError != nil {
@@ -131,7 +131,7 @@ func (n Restorer) answer(a *raftdiag.Answer) {
 	}
 }
 
-func (n Restorer) episode(e *raftdiag.Episode) {
+func (n Restorer) episode(e *model.Episode) {
 	n.texts(e.Leader, &e.Summary, &e.Headline, &e.Remedy, &e.Assumes)
 	n.question(e.ToDecide)
 	n.explanation(e.Explanation)
@@ -144,24 +144,24 @@ func (n Restorer) episode(e *raftdiag.Episode) {
 	}
 
 	each(e.Hypotheses, n.finding)
-	each(e.Causes, func(c *raftdiag.Cause) {
+	each(e.Causes, func(c *model.Cause) {
 		n.texts(&c.Summary, &c.Remedy, &c.Title)
 		n.lists(&c.Nodes)
 		each(c.Evidence, n.quote)
 	})
 
-	each(e.Followers, func(p *raftdiag.Place) {
+	each(e.Followers, func(p *model.Place) {
 		n.texts(&p.Node, &p.Summary)
 		each(p.Evidence, n.quote)
 	})
 
-	each(e.Remedies, func(r *raftdiag.Remedy) {
+	each(e.Remedies, func(r *model.Remedy) {
 		n.texts(&r.Title, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
-		each(r.Steps, func(s *raftdiag.RemedyStep) { n.texts(&s.Run, &s.Does, &s.Destroys, &s.On, &s.Place) })
+		each(r.Steps, func(s *model.RemedyStep) { n.texts(&s.Run, &s.Does, &s.Destroys, &s.On, &s.Place) })
 	})
 }
 
-func (n Restorer) explanation(x *raftdiag.Explanation) {
+func (n Restorer) explanation(x *model.Explanation) {
 	if x == nil {
 		return
 	}
@@ -174,20 +174,20 @@ func (n Restorer) explanation(x *raftdiag.Explanation) {
 	}
 }
 
-func (n Restorer) ledgers(l *raftdiag.Ledgers) {
-	each(l.Pairs, func(p *raftdiag.PairRow) { n.texts(&p.From, &p.To) })
-	each(l.Clocks, func(c *raftdiag.ClockRow) { n.texts(&c.From, &c.To) })
-	each(l.Leadership, func(t *raftdiag.TermRow) {
+func (n Restorer) ledgers(l *model.Ledgers) {
+	each(l.Pairs, func(p *model.PairRow) { n.texts(&p.From, &p.To) })
+	each(l.Clocks, func(c *model.ClockRow) { n.texts(&c.From, &c.To) })
+	each(l.Leadership, func(t *model.TermRow) {
 		n.texts(t.Leader, &t.Ended)
 		n.lists(&t.Candidates, &t.Grants, &t.Refusals)
 	})
-	each(l.Membership, func(m *raftdiag.MemberRow) {
+	each(l.Membership, func(m *model.MemberRow) {
 		n.texts(&m.Node)
 		n.lists(&m.Voters)
 	})
 }
 
-func (n Restorer) latency(l *raftdiag.Latency) {
+func (n Restorer) latency(l *model.Latency) {
 	if l == nil {
 		return
 	}
@@ -199,13 +199,13 @@ func (n Restorer) latency(l *raftdiag.Latency) {
 		n.lists(&l.Slow.Nodes)
 	}
 	if l.Slowdown != nil {
-		each(l.Slowdown.Steps, func(s *raftdiag.SlowStep) { n.lists(&s.Nodes) })
+		each(l.Slowdown.Steps, func(s *model.SlowStep) { n.lists(&s.Nodes) })
 	}
 }
 
-func (n Restorer) stepLatency(s *raftdiag.StepLatency) { n.texts(&s.Node) }
+func (n Restorer) stepLatency(s *model.StepLatency) { n.texts(&s.Node) }
 
-func (n Restorer) replay(r *raftdiag.Replay) {
+func (n Restorer) replay(r *model.Replay) {
 	if r == nil {
 		return
 	}
@@ -225,62 +225,62 @@ func (n Restorer) replay(r *raftdiag.Replay) {
 }
 
 // Scene restores the names in a scene.
-func (n Restorer) Scene(s *raftdiag.Scene) {
+func (n Restorer) Scene(s *model.Scene) {
 	n.texts(&s.Title, &s.Moment)
 	n.lists(&s.Notes)
-	for _, nodes := range [][]raftdiag.SceneNode{s.Nodes, s.Before} {
-		each(nodes, func(x *raftdiag.SceneNode) { n.texts(&x.Node) })
+	for _, nodes := range [][]model.SceneNode{s.Nodes, s.Before} {
+		each(nodes, func(x *model.SceneNode) { n.texts(&x.Node) })
 	}
-	each(s.Steps, func(x *raftdiag.SceneStep) { n.texts(&x.From, &x.To, &x.Text, &x.Caption) })
+	each(s.Steps, func(x *model.SceneStep) { n.texts(&x.From, &x.To, &x.Text, &x.Caption) })
 }
 
-func (n Restorer) obligation(o *raftdiag.Obligation) {
+func (n Restorer) obligation(o *model.Obligation) {
 	n.texts(&o.Summary)
 	n.lists(&o.Nodes)
 	each(o.Proof, n.quote)
 }
 
-func (n Restorer) deviation(d *raftdiag.Deviation) {
+func (n Restorer) deviation(d *model.Deviation) {
 	n.texts(&d.Node, &d.Summary, &d.Earlier, &d.NextStep)
 	n.lists(&d.Nodes)
 	each(d.Proof, n.quote)
 }
 
-func (n Restorer) finding(f *raftdiag.Finding) {
+func (n Restorer) finding(f *model.Finding) {
 	n.texts(&f.Summary, &f.Ask)
 	n.lists(&f.Missing)
 	each(f.Evidence, n.quote)
 }
 
-func (n Restorer) question(q *raftdiag.Question) {
+func (n Restorer) question(q *model.Question) {
 	if q != nil {
 		n.texts(&q.Logs, &q.Run, &q.Shows, &q.On, &q.Takes, &q.Heed, &q.Collect)
 	}
 }
 
-func (n Restorer) lastError(e *raftdiag.LastError) {
+func (n Restorer) lastError(e *model.LastError) {
 	if e != nil {
 		n.quote(&e.Line)
 	}
 }
 
-func (n Restorer) claim(c *raftdiag.Claim) {
+func (n Restorer) claim(c *model.Claim) {
 	if c != nil {
 		n.texts(&c.Reason)
 		n.lists(&c.Nodes)
 	}
 }
 
-func (n Restorer) quote(q *raftdiag.Quote)        { n.texts(&q.Node, &q.Says) }
-func (n Restorer) harmless(h *raftdiag.Harmless)  { n.quote(&h.First) }
-func (n Restorer) member(m *raftdiag.MemberState) { n.texts(&m.Name) }
+func (n Restorer) quote(q *model.Quote)        { n.texts(&q.Node, &q.Says) }
+func (n Restorer) harmless(h *model.Harmless)  { n.quote(&h.First) }
+func (n Restorer) member(m *model.MemberState) { n.texts(&m.Name) }
 
 func (n Restorer) texts(texts ...*string) {
 	for _, p := range texts {
 		if p == nil {
 			continue
 		}
-		if text := raftdiag.NodeNames(n).Replace(*p); text != *p { // other groups may be reading it
+		if text := model.NodeNames(n).Replace(*p); text != *p { // other groups may be reading it
 			*p = text
 		}
 	}

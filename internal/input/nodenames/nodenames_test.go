@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // unchanged matches the fields that hold constants, times, or text that is not raftdiag's own.
@@ -47,7 +47,7 @@ func visitStrings(v reflect.Value, path string, visit func(string, reflect.Value
 }
 
 func TestEveryFieldIsRestoredOrListed(t *testing.T) {
-	r, id := &raftdiag.Report{}, raftdiag.HashName("east").String()
+	r, id := &model.Report{}, model.HashName("east").String()
 	visitStrings(reflect.ValueOf(r), "", func(_ string, v reflect.Value) { v.SetString("node " + id) })
 	Restorer{id: "east"}.Report(r)
 	visitStrings(reflect.ValueOf(r), "", func(path string, v reflect.Value) {

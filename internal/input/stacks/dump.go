@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A dump is the goroutines that were in the user's module at one moment.
@@ -93,7 +93,7 @@ func (d *dump) dropMutexesOfOtherTests() {
 	d.mutexes = slices.DeleteFunc(d.mutexes, func(m *mutex) bool { return !isRecorded[m.address] })
 }
 
-func (g *goroutine) top() raftdiag.Location { return g.frames[0].Location() }
+func (g *goroutine) top() model.Location { return g.frames[0].Location() }
 
 // locksDirectly reports whether the user's code called package sync. The mutex of a logger or a library is not the user's to hold.
 func (g *goroutine) locksDirectly() bool {

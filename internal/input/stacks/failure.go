@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FailureFile is the name of the file beside a trace that has the goroutines of its failed test, below one or both of the headings.
@@ -75,7 +75,7 @@ func isBlocked(g *godump.Goroutine) bool {
 
 // Summarize groups the goroutines that are in the user's code by their stacks. It returns nil if there are too many to keep,
 // because a part of them would look as if the others had ended.
-func Summarize(all []*godump.Goroutine) (groups []raftdiag.Stack) {
+func Summarize(all []*godump.Goroutine) (groups []model.Stack) {
 	const mostGroups = 100
 
 	for _, g := range all {
@@ -87,7 +87,7 @@ func Summarize(all []*godump.Goroutine) (groups []raftdiag.Stack) {
 			s.State = "sync.WaitGroup.Wait"
 		}
 
-		i := slices.IndexFunc(groups, func(o raftdiag.Stack) bool {
+		i := slices.IndexFunc(groups, func(o model.Stack) bool {
 			return o.State == s.State && slices.EqualFunc(o.Frames, s.Frames, isSameLine)
 		})
 		switch {
@@ -111,7 +111,7 @@ type Channel struct {
 
 // explainUnreadSend finds a call of the test that is blocked on a channel whose receivers have all ended. Other sends are
 // ordinary: they wait for a busy receiver, or belong to a node that the test has stopped.
-func explainUnreadSend(all []*godump.Goroutine, p Program) *raftdiag.Deviation {
+func explainUnreadSend(all []*godump.Goroutine, p Program) *model.Deviation {
 	isExamined := map[godump.Frame]bool{}
 	for _, g := range all {
 		isCallOfTest := g.State == "chan send" && len(g.Own()) > 0 && !isTest(g.Own()[0]) && slices.ContainsFunc(g.Own(), isTest)
@@ -136,7 +136,7 @@ func explainUnreadSend(all []*godump.Goroutine, p Program) *raftdiag.Deviation {
 		d := newDeviation(testfail.BlocksTest, g, "called by the test",
 			fmt.Sprintf("A call of %s is blocked on a send to %s, and %s.", top(g).Function, channel.Name, reason))
 		d.NextStep = "Send in a select that also ends when the receiver stops, or keep the receiver running."
-		d.Certainty = raftdiag.Possible // the test may have failed for another reason
+		d.Certainty = model.Possible // the test may have failed for another reason
 		return d
 	}
 	return nil

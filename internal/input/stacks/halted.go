@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // explainHiddenPanic finds a panic that was never printed, because the runtime first runs the deferred calls and one of them blocks.
-func explainHiddenPanic(all []*godump.Goroutine, isOfHang bool) *raftdiag.Deviation {
+func explainHiddenPanic(all []*godump.Goroutine, isOfHang bool) *model.Deviation {
 	for _, g := range all {
 		// A deferred call may recover, and then log or pause before it returns.
 		isMoving := g.IsRunning() || slices.Contains([]string{"sleep", "syscall", "IO wait"}, g.State)
@@ -31,7 +31,7 @@ func explainHiddenPanic(all []*godump.Goroutine, isOfHang bool) *raftdiag.Deviat
 
 		d.Explains = isOfHang && g.IsTest()
 		if !d.Explains {
-			d.Certainty = raftdiag.Likely
+			d.Certainty = model.Likely
 		}
 		return d
 	}
@@ -39,7 +39,7 @@ func explainHiddenPanic(all []*godump.Goroutine, isOfHang bool) *raftdiag.Deviat
 }
 
 // explainDeadlock locates a deadlock that the runtime has proved, in the process or in a bubble of testing/synctest.
-func explainDeadlock(message string, all []*godump.Goroutine) *raftdiag.Deviation {
+func explainDeadlock(message string, all []*godump.Goroutine) *model.Deviation {
 	isOfBubble := strings.HasPrefix(message, "panic: deadlock: ")
 	if !isOfBubble && !strings.HasPrefix(message, "fatal error: all goroutines are asleep") {
 		return nil
@@ -65,7 +65,7 @@ func explainDeadlock(message string, all []*godump.Goroutine) *raftdiag.Deviatio
 	return nil
 }
 
-func describeDeadlock(test *godump.Goroutine, others []*godump.Goroutine) *raftdiag.Deviation {
+func describeDeadlock(test *godump.Goroutine, others []*godump.Goroutine) *model.Deviation {
 	wait := (&goroutine{Goroutine: test}).describeWait()
 	d := newDeviation(testfail.BlocksTest, test, "the test",
 		fmt.Sprintf("Deadlock: the test %s in %s, and no other goroutine can run.", wait, top(test).Function))
@@ -82,7 +82,7 @@ func describeDeadlock(test *godump.Goroutine, others []*godump.Goroutine) *raftd
 }
 
 // describeLeftover claims no more than a possible cause, because such goroutines say nothing about the health of the cluster.
-func describeLeftover(blocked []*godump.Goroutine) *raftdiag.Deviation {
+func describeLeftover(blocked []*godump.Goroutine) *model.Deviation {
 	const label = "outlives the test"
 
 	d := newDeviation(testfail.OutlivesBubble, blocked[0], label,
@@ -90,6 +90,6 @@ func describeLeftover(blocked []*godump.Goroutine) *raftdiag.Deviation {
 	for _, g := range blocked[1:] {
 		addStack(d, g, label)
 	}
-	d.Certainty = raftdiag.Possible
+	d.Certainty = model.Possible
 	return d
 }

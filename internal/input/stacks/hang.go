@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -19,12 +19,12 @@ const (
 )
 
 // explain starts at the test's goroutine, and otherwise at the mutex with most waiters. It returns nil if nothing is stuck.
-func (d *dump) explain() (guess *raftdiag.Deviation) {
+func (d *dump) explain() (guess *model.Deviation) {
 	blocked := d.explainBlockedTest()
 	for _, m := range d.mutexes[:min(len(d.mutexes), mostMutexes)] {
 		found := d.explainMutex(m)
 		// A held mutex outranks the test's own blocked call only if it is what keeps the test waiting.
-		if found != nil && found.Certainty != raftdiag.Possible && (blocked == nil || found.Explains) {
+		if found != nil && found.Certainty != model.Possible && (blocked == nil || found.Explains) {
 			return found
 		}
 		guess = cmp.Or(guess, found)
@@ -33,7 +33,7 @@ func (d *dump) explain() (guess *raftdiag.Deviation) {
 }
 
 // explainBlockedTest finds a call that must not block. Other calls, such as those of a service's client, may wait for Raft.
-func (d *dump) explainBlockedTest() *raftdiag.Deviation {
+func (d *dump) explainBlockedTest() *model.Deviation {
 	if !d.isOfHang {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (d *dump) explainBlockedTest() *raftdiag.Deviation {
 		// Without a time, the dump may have caught a short wait.
 		found.Explains = true
 		if g.Minutes == 0 {
-			found.Certainty = raftdiag.Likely
+			found.Certainty = model.Likely
 		}
 		return found
 	}
@@ -66,21 +66,21 @@ func (d *dump) explainBlockedTest() *raftdiag.Deviation {
 // A chain leads from a mutex to its holder, from there to the mutex that the holder waits for, and so on.
 type chain struct {
 	mutexes   []*mutex
-	holders   []*holder          // of each
-	certainty raftdiag.Certainty // of its least certain holder
+	holders   []*holder       // of each
+	certainty model.Certainty // of its least certain holder
 }
 
 func (c *chain) add(m *mutex, h *holder) {
 	c.mutexes = append(c.mutexes, m)
 	c.holders = append(c.holders, h)
-	if c.certainty == raftdiag.Proven || h.certainty == raftdiag.Possible {
+	if c.certainty == model.Proven || h.certainty == model.Possible {
 		c.certainty = h.certainty
 	}
 }
 
 // explainMutex follows the holders from m to the one that waits for no further mutex, or around a cycle.
-func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
-	c := chain{certainty: raftdiag.Proven}
+func (d *dump) explainMutex(m *mutex) *model.Deviation {
+	c := chain{certainty: model.Proven}
 	next := m
 	for next != nil && !slices.Contains(c.mutexes, next) {
 		h, isSought := d.holderOf(next)
@@ -101,7 +101,7 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 	isDeadlock := next != nil
 	last, h := c.mutexes[len(c.mutexes)-1], c.holders[len(c.holders)-1]
 
-	var found *raftdiag.Deviation
+	var found *model.Deviation
 	switch {
 	case isDeadlock:
 		found = describeCycle(c.holders[slices.Index(c.mutexes, next):])
@@ -116,13 +116,13 @@ func (d *dump) explainMutex(m *mutex) *raftdiag.Deviation {
 
 	// A test may pause a node by holding its mutex while it sleeps.
 	isHeldByTest := h.goroutine != nil && h.IsTest() && h.State != "sleep"
-	found.Explains = d.isOfHang && (m.blocksTest || isHeldByTest) && c.certainty != raftdiag.Possible
+	found.Explains = d.isOfHang && (m.blocksTest || isHeldByTest) && c.certainty != model.Possible
 
 	switch {
-	case c.certainty == raftdiag.Possible, !isDeadlock && !found.Explains && !m.blocksCallers():
-		found.Certainty = raftdiag.Possible
-	case c.certainty == raftdiag.Likely, !found.Explains:
-		found.Certainty = raftdiag.Likely
+	case c.certainty == model.Possible, !isDeadlock && !found.Explains && !m.blocksCallers():
+		found.Certainty = model.Possible
+	case c.certainty == model.Likely, !found.Explains:
+		found.Certainty = model.Likely
 	}
 	return found
 }
@@ -138,7 +138,7 @@ func (h *holder) isLasting(m *mutex) bool {
 }
 
 // addWaiters adds the stacks of the waiters that are not holders, the test's first.
-func addWaiters(d *raftdiag.Deviation, mutexes []*mutex, holders []*holder) {
+func addWaiters(d *model.Deviation, mutexes []*mutex, holders []*holder) {
 	var others []*goroutine
 	for _, m := range mutexes {
 		for _, g := range m.waiters {
@@ -158,7 +158,7 @@ func addWaiters(d *raftdiag.Deviation, mutexes []*mutex, holders []*holder) {
 }
 
 // explainUnknownHolder has no location, because a waiter is not at fault.
-func explainUnknownHolder(m *mutex) *raftdiag.Deviation {
+func explainUnknownHolder(m *mutex) *model.Deviation {
 	// Any dump may catch a goroutine that is about to get its mutex.
 	if !m.isOld && !m.blocksTest {
 		return nil
@@ -169,7 +169,7 @@ func explainUnknownHolder(m *mutex) *raftdiag.Deviation {
 		"A mutex is locked and no stack shows its holder, so a function may have returned without unlocking it.")
 	d.Location = nil
 	d.Callers = nil
-	d.Certainty = raftdiag.Possible
+	d.Certainty = model.Possible
 	d.NextStep += " raftdiag run --trace records the line that locked it."
 	relate(d, "a goroutine waits at", g.top())
 	addWaiters(d, []*mutex{m}, []*holder{{goroutine: g}})
@@ -177,7 +177,7 @@ func explainUnknownHolder(m *mutex) *raftdiag.Deviation {
 }
 
 // describe returns the deviation of a blocked holder.
-func (h *holder) describe(broken *rule.Rule) *raftdiag.Deviation {
+func (h *holder) describe(broken *rule.Rule) *model.Deviation {
 	sentence := func(holds string) string {
 		return broken.Describe(rule.Facts{Values: rule.Values{"holds": holds, "waits": h.describeWait(), "function": h.top().Function}})
 	}
@@ -193,7 +193,7 @@ func (h *holder) describe(broken *rule.Rule) *raftdiag.Deviation {
 	return d
 }
 
-func describeCycle(cycle []*holder) *raftdiag.Deviation {
+func describeCycle(cycle []*holder) *model.Deviation {
 	if len(cycle) == 1 {
 		return cycle[0].describe(testfail.LocksTwice)
 	}
@@ -209,7 +209,7 @@ func describeCycle(cycle []*holder) *raftdiag.Deviation {
 	return d
 }
 
-func describeLeak(m *mutex, h *holder) *raftdiag.Deviation {
+func describeLeak(m *mutex, h *holder) *model.Deviation {
 	s := h.section
 	g := m.waiters[0]
 	d := newDeviation(testfail.NotReleased, g.Goroutine, "",
@@ -221,13 +221,13 @@ func describeLeak(m *mutex, h *holder) *raftdiag.Deviation {
 	d.Proof = nil
 
 	if len(s.Exits) == 1 {
-		relate(d, "returns at", raftdiag.Location{File: s.Lock.File, Line: s.Exits[0], Function: s.Lock.Function})
+		relate(d, "returns at", model.Location{File: s.Lock.File, Line: s.Exits[0], Function: s.Lock.Function})
 	}
 	relate(d, "a goroutine waits at", g.top())
 	return d
 }
 
-func describeBlocked(m *mutex, h *holder) *raftdiag.Deviation {
+func describeBlocked(m *mutex, h *holder) *model.Deviation {
 	if !h.isSending() {
 		return h.describe(testfail.WaitsLocked)
 	}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A holder is the goroutine that holds a mutex. A dump does not say which that is.
@@ -14,7 +14,7 @@ type holder struct {
 	*goroutine          // nil if the function that locked has returned
 	section    *Section // nil if the line that locked is unknown
 	millis     int      // see Hold; 0 unless it was recorded
-	certainty  raftdiag.Certainty
+	certainty  model.Certainty
 }
 
 // holderOf returns the holder of m, or nil if nothing fits. isSought is false once it has been asked about mostHolders others.
@@ -48,7 +48,7 @@ func (d *dump) findHolder(m *mutex) *holder {
 			best = h
 			highest = score
 		case score == highest && best != nil && !isSameLine(g.top(), best.top()): // nodes that wait at the same line give the same answer
-			best.certainty = raftdiag.Possible
+			best.certainty = model.Possible
 		}
 	}
 	return best
@@ -56,19 +56,19 @@ func (d *dump) findHolder(m *mutex) *holder {
 
 // findRecorded finds the goroutine that is in the section of a recorded hold.
 func (d *dump) findRecorded(m *mutex, h Hold) *holder {
-	found := &holder{section: &h.Section, millis: h.Millis, certainty: raftdiag.Proven}
+	found := &holder{section: &h.Section, millis: h.Millis, certainty: model.Proven}
 
 	inside := d.findAt(m, h.Lock.File, h.Always)
 	if len(inside) == 0 {
 		inside = d.findAt(m, h.Lock.File, h.Maybe)
-		found.certainty = raftdiag.Likely
+		found.certainty = model.Likely
 	}
 
 	switch {
 	case len(inside) == 0 && len(h.Exits) == 0: // the dump was cut, or the mutex has been released since
 		return nil
 	case len(inside) == 0: // it is recorded as held, and no goroutine is in its section
-		found.certainty = raftdiag.Proven
+		found.certainty = model.Proven
 		return found
 	}
 
@@ -77,7 +77,7 @@ func (d *dump) findRecorded(m *mutex, h Hold) *holder {
 		return cmp.Or(prefer(!a.isInCond(), !b.isInCond()), int(m.relationOf(a)-m.relationOf(b)), prefer(!a.IsRunning(), !b.IsRunning()))
 	})
 	if slices.ContainsFunc(inside, func(g *goroutine) bool { return !isSameLine(g.top(), found.top()) }) {
-		found.certainty = raftdiag.Likely
+		found.certainty = model.Likely
 	}
 	return found
 }
@@ -109,7 +109,7 @@ func (d *dump) guess(m *mutex, g *goroutine) (h *holder, score int) {
 	}
 
 	section, hasSource := d.findSection(m, methods)
-	certainty := raftdiag.Possible
+	certainty := model.Possible
 
 	// A goroutine that has run since the waiters blocked is not what has held them up.
 	isMoving := g.IsRunning() || g.State == "sleep" || g.Minutes == 0 && m.isOld
@@ -117,14 +117,14 @@ func (d *dump) guess(m *mutex, g *goroutine) (h *holder, score int) {
 	switch {
 	case section != nil:
 		score = scoreInSection
-		certainty = raftdiag.Likely
+		certainty = model.Likely
 	case hasSource, isMoving: // the source shows that g is outside every section
 		return nil, 0
 	case g.isSending():
 		score = scoreSends
 		// An apply loop rightly sends without the lock, and does so from its outermost function.
 		if len(methods) > 1 || m.reader != nil {
-			certainty = raftdiag.Likely
+			certainty = model.Likely
 		}
 	case g.awaits == nil:
 		score = scoreWaits
@@ -169,7 +169,7 @@ func (s *Section) field() string {
 	return name
 }
 
-func (d *dump) sectionsAt(at raftdiag.Location) []Section {
+func (d *dump) sectionsAt(at model.Location) []Section {
 	sections, ok := d.sections[at.File]
 	if !ok && d.Sections != nil {
 		sections = d.Sections(at)

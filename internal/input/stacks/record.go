@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // RecordFile is the name of a Record beside its trace. Its first line is the holds in JSON, and the rest is a goroutine dump.
@@ -14,11 +14,11 @@ const RecordFile = "locks.trace"
 
 // A Section is the part of a function that runs after one lock call and before its unlock.
 type Section struct {
-	Lock   raftdiag.Location `json:"lock"`
-	Name   string            `json:"name,omitempty"`  // of the mutex, as the source has it
-	Always []int             `json:"always,omitzero"` // the lines that only run with the mutex held
-	Maybe  []int             `json:"maybe,omitzero"`  // the lines that do so on some paths
-	Exits  []int             `json:"exits,omitzero"`  // the lines that can return with it held
+	Lock   model.Location `json:"lock"`
+	Name   string         `json:"name,omitempty"`  // of the mutex, as the source has it
+	Always []int          `json:"always,omitzero"` // the lines that only run with the mutex held
+	Maybe  []int          `json:"maybe,omitzero"`  // the lines that do so on some paths
+	Exits  []int          `json:"exits,omitzero"`  // the lines that can return with it held
 }
 
 // A Hold is a mutex that the watchdog found locked.

@@ -8,23 +8,23 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Program is what is known beyond a test's output. The zero value is nothing.
 type Program struct {
 	Record    Record
-	AtFailure []*godump.Goroutine               // see ParseFailure
-	Channel   func(raftdiag.Location) *Channel  // that of the send at the location, or nil if it is unknown; may be nil
-	Sections  func(raftdiag.Location) []Section // those of the location's file, if its source is available; may be nil
-	Refuse    func(error)                       // is told why the dump in the output is ignored; may be nil
+	AtFailure []*godump.Goroutine            // see ParseFailure
+	Channel   func(model.Location) *Channel  // that of the send at the location, or nil if it is unknown; may be nil
+	Sections  func(model.Location) []Section // those of the location's file, if its source is available; may be nil
+	Refuse    func(error)                    // is told why the dump in the output is ignored; may be nil
 }
 
 // Explain returns what the stacks in a test's output show about a failure of some kind, best first.
-func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader, p Program) (found []raftdiag.Deviation) {
+func Explain(f *model.TestFailure, kind testfail.Kind, output *godump.Reader, p Program) (found []model.Deviation) {
 	if d := explainGoroutines(f, kind, output, p); d != nil {
 		// A held mutex can make a test wait, but cannot give it a wrong result.
 		d.IsSuspect = !d.Explains && (kind.IsStall() || kind == testfail.Unknown)
@@ -39,14 +39,14 @@ func Explain(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader,
 		found = slices.Insert(found, 0, *race)
 	default: // a race can cause any failure, and many cause none
 		race.IsSuspect = true
-		race.Certainty = raftdiag.Possible
+		race.Certainty = model.Possible
 		found = append(found, *race)
 	}
 	return found
 }
 
 // explainGoroutines chooses between the dump in the output and the stacks that run --trace has recorded. It may return nil.
-func explainGoroutines(f *raftdiag.TestFailure, kind testfail.Kind, output *godump.Reader, p Program) (d *raftdiag.Deviation) {
+func explainGoroutines(f *model.TestFailure, kind testfail.Kind, output *godump.Reader, p Program) (d *model.Deviation) {
 	printed := output.Goroutines
 	if kind == testfail.Panic {
 		return explainPanic(f, printed)
@@ -76,8 +76,8 @@ func explainGoroutines(f *raftdiag.TestFailure, kind testfail.Kind, output *godu
 }
 
 // preferCertain returns a, unless that is nil or a guess and there is b.
-func preferCertain(a, b *raftdiag.Deviation) *raftdiag.Deviation {
-	if a != nil && a.Certainty == raftdiag.Possible {
+func preferCertain(a, b *model.Deviation) *model.Deviation {
+	if a != nil && a.Certainty == model.Possible {
 		return cmp.Or(b, a)
 	}
 	return cmp.Or(a, b)
@@ -99,19 +99,19 @@ func userFrames(g *godump.Goroutine) []godump.Frame {
 }
 
 // top returns the innermost of userFrames, of which g must have one.
-func top(g *godump.Goroutine) raftdiag.Location { return userFrames(g)[0].Location() }
+func top(g *godump.Goroutine) model.Location { return userFrames(g)[0].Location() }
 
 // newDeviation returns a deviation at the top of g, whose part in it is label.
-func newDeviation(broken *rule.Rule, g *godump.Goroutine, label, summary string) *raftdiag.Deviation {
+func newDeviation(broken *rule.Rule, g *godump.Goroutine, label, summary string) *model.Deviation {
 	at := godump.Locations(userFrames(g))
-	d := &raftdiag.Deviation{Rule: broken.Name, Parts: []string{testfail.Part}, Count: 1, Nodes: []string{}, Location: &at[0],
-		Callers: at[1:], Summary: summary, NextStep: broken.NextStep(raftdiag.UnknownSystem)}
+	d := &model.Deviation{Rule: broken.Name, Parts: []string{testfail.Part}, Count: 1, Nodes: []string{}, Location: &at[0],
+		Callers: at[1:], Summary: summary, NextStep: broken.NextStep(model.UnknownSystem)}
 	addStack(d, g, label)
 	return d
 }
 
 // addStack adds a goroutine to a deviation, where equal stacks are counted. The first two are also its proof.
-func addStack(d *raftdiag.Deviation, g *godump.Goroutine, label string) {
+func addStack(d *model.Deviation, g *godump.Goroutine, label string) {
 	const (
 		mostStacks = 8
 		mostQuotes = 2
@@ -136,13 +136,13 @@ func addStack(d *raftdiag.Deviation, g *godump.Goroutine, label string) {
 	}
 }
 
-func isSameLine(a, b raftdiag.Location) bool { return a.File == b.File && a.Line == b.Line }
+func isSameLine(a, b model.Location) bool { return a.File == b.File && a.Line == b.Line }
 
-func relate(d *raftdiag.Deviation, label string, at raftdiag.Location) {
-	d.Related = append(d.Related, raftdiag.RelatedLocation{Label: label, Location: at})
+func relate(d *model.Deviation, label string, at model.Location) {
+	d.Related = append(d.Related, model.RelatedLocation{Label: label, Location: at})
 }
 
-func explainPanic(f *raftdiag.TestFailure, all []*godump.Goroutine) *raftdiag.Deviation {
+func explainPanic(f *model.TestFailure, all []*godump.Goroutine) *model.Deviation {
 	// The runtime prints the goroutine that panicked first.
 	if len(all) == 0 || len(all[0].Own()) == 0 {
 		return nil
@@ -153,12 +153,12 @@ func explainPanic(f *raftdiag.TestFailure, all []*godump.Goroutine) *raftdiag.De
 	d.Parts = []string{"panic"}
 	d.Must = true
 	d.Explains = true
-	d.Proof = []raftdiag.Quote{f.Shown}
+	d.Proof = []model.Quote{f.Shown}
 	return d
 }
 
 // explainRace leads with the function that is in most reports, which is probably the one without the lock; on a tie, with the read.
-func explainRace(races []godump.Race) *raftdiag.Deviation {
+func explainRace(races []godump.Race) *model.Deviation {
 	var sides []godump.Race
 	reports := map[string]int{}
 	for _, r := range races {

@@ -3,8 +3,8 @@ package testfail
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Part is the part of a Raft that these rules belong to.
@@ -84,12 +84,12 @@ var Rules = []*rule.Rule{
 }
 
 // IsFromStacks reports whether d is a hang, a data race or a panic that the stacks in a test's output show.
-func IsFromStacks(d raftdiag.Deviation) bool {
+func IsFromStacks(d model.Deviation) bool {
 	return len(d.Stacks) > 0 && d.Level == ""
 }
 
 // Deviations returns a copy of what the stacks of a failure show. f may be nil.
-func Deviations(f *raftdiag.TestFailure) []raftdiag.Deviation {
+func Deviations(f *model.TestFailure) []model.Deviation {
 	if f == nil || f.Context == nil {
 		return nil
 	}
@@ -100,7 +100,7 @@ func Deviations(f *raftdiag.TestFailure) []raftdiag.Deviation {
 const BlockedLabel = "blocked when the test failed"
 
 // Goroutines returns the stacks of all goroutines of a test when it failed, or nil if they were not taken. f may be nil.
-func Goroutines(f *raftdiag.TestFailure) []raftdiag.Stack {
+func Goroutines(f *model.TestFailure) []model.Stack {
 	if f == nil || f.Context == nil {
 		return nil
 	}
@@ -111,17 +111,17 @@ func Goroutines(f *raftdiag.TestFailure) []raftdiag.Stack {
 //
 // A suspect, such as a held mutex that the test itself does not wait for, yields to the trace's explanation,
 // unless that is a symptom: something that a blocked node would fail to do.
-func Merge(stacks, traced []raftdiag.Deviation, isSymptom bool) []raftdiag.Deviation {
+func Merge(stacks, traced []model.Deviation, isSymptom bool) []model.Deviation {
 	if len(stacks) == 0 {
 		return traced
 	}
 
 	d, isExplained := &stacks[0], len(traced) > 0 && traced[0].Explains
-	if d.IsSuspect && d.Certainty != raftdiag.Possible && (isSymptom || !isExplained) {
+	if d.IsSuspect && d.Certainty != model.Possible && (isSymptom || !isExplained) {
 		d.Explains, d.IsSuspect = true, false
 	}
 
-	isUnsafe := slices.ContainsFunc(traced, func(o raftdiag.Deviation) bool { return o.Unsafe })
+	isUnsafe := slices.ContainsFunc(traced, func(o model.Deviation) bool { return o.Unsafe })
 	if !d.Explains && (isExplained || isUnsafe) {
 		return slices.Concat(traced[:1], stacks, traced[1:])
 	}

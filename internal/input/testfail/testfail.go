@@ -5,7 +5,7 @@ package testfail
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Kind is what a failed test observed.
@@ -43,7 +43,7 @@ func (k Kind) MayBeWait() bool {
 func (k Kind) IsViolation() bool { return k == ApplyMismatch || k == ApplyOrder || k == ExtraLeader }
 
 // Classify returns the kind of a failure, which may be nil, and the node that its message names, if any.
-func Classify(f *raftdiag.TestFailure) (kind Kind, node string) {
+func Classify(f *model.TestFailure) (kind Kind, node string) {
 	if f == nil {
 		return Unknown, ""
 	} else if f.IsPanic {
@@ -63,7 +63,7 @@ func Classify(f *raftdiag.TestFailure) (kind Kind, node string) {
 
 // KindOf returns the kind of failure that a message reports.
 func KindOf(message string) Kind {
-	kind, _ := Classify(&raftdiag.TestFailure{Message: message})
+	kind, _ := Classify(&model.TestFailure{Message: message})
 	return kind
 }
 
@@ -83,6 +83,6 @@ func (k Kind) NextStep() string {
 }
 
 // IsTimeout reports whether go test ended the test at its -timeout. f may be nil.
-func IsTimeout(f *raftdiag.TestFailure) bool {
+func IsTimeout(f *model.TestFailure) bool {
 	return f != nil && strings.HasPrefix(f.Message, "panic: test timed out")
 }

@@ -11,8 +11,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Key is the first key of a record, with its quotes.
@@ -20,17 +20,17 @@ const Key = `"raftdiag_test"`
 
 // A record is the stored form.
 type record struct {
-	Test    raftdiag.TestRun `json:"raftdiag_test"`
-	Process int              `json:"process"`
+	Test    model.TestRun `json:"raftdiag_test"`
+	Process int           `json:"process"`
 
 	// The context of the failure, which a report's JSON omits.
-	Folder     string               `json:"folder,omitempty"`
-	Stacks     []raftdiag.Deviation `json:"stacks,omitempty"`
-	Goroutines []raftdiag.Stack     `json:"goroutines,omitempty"`
+	Folder     string            `json:"folder,omitempty"`
+	Stacks     []model.Deviation `json:"stacks,omitempty"`
+	Goroutines []model.Stack     `json:"goroutines,omitempty"`
 }
 
 // Append ends the trace at path with the record of a test that ran in a process.
-func Append(path string, test raftdiag.TestRun, process int) error {
+func Append(path string, test model.TestRun, process int) error {
 	r := record{Test: test, Process: process}
 	if f := test.Failure; f != nil && f.Context != nil {
 		r.Folder = f.Context.Package
@@ -61,23 +61,23 @@ func IsAppended(path string) bool {
 }
 
 // Decode returns the test of a record, and false if the line states no outcome.
-func Decode(line string) (raftdiag.TestRun, bool) {
+func Decode(line string) (model.TestRun, bool) {
 	var r record
 	if json.Unmarshal([]byte(line), &r) != nil {
 		// The end of a long line can be cut off. Its start still says that the test failed.
 		head := gjson.GetMany(line, "raftdiag_test.outcome", "raftdiag_test.package", "raftdiag_test.name")
-		r = record{Test: raftdiag.TestRun{Outcome: raftdiag.TestOutcome(head[0].Str), Package: head[1].Str, Name: head[2].Str}}
+		r = record{Test: model.TestRun{Outcome: model.TestOutcome(head[0].Str), Package: head[1].Str, Name: head[2].Str}}
 	}
-	if o := r.Test.Outcome; !o.IsFinished() && o != raftdiag.TestUnfinished {
-		return raftdiag.TestRun{}, false
+	if o := r.Test.Outcome; !o.IsFinished() && o != model.TestUnfinished {
+		return model.TestRun{}, false
 	}
 
 	f := r.Test.Failure
 	if f == nil {
 		return r.Test, true
 	}
-	f.Context = &raftdiag.FailureContext{Package: r.Folder, Goroutines: r.Goroutines}
-	dropSource(&raftdiag.Deviation{Stacks: r.Goroutines})
+	f.Context = &model.FailureContext{Package: r.Folder, Goroutines: r.Goroutines}
+	dropSource(&model.Deviation{Stacks: r.Goroutines})
 	for _, d := range r.Stacks {
 		dropSource(&d)
 		if testfail.IsFromStacks(d) {
@@ -88,8 +88,8 @@ func Decode(line string) (raftdiag.TestRun, bool) {
 }
 
 // dropSource reduces the locations of d to their positions, because source is never taken from a trace.
-func dropSource(d *raftdiag.Deviation) {
+func dropSource(d *model.Deviation) {
 	for _, at := range d.Locations() {
-		*at = raftdiag.Location{File: at.File, Line: at.Line, Function: at.Function}
+		*at = model.Location{File: at.File, Line: at.Line, Function: at.Function}
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Op is what a call does, whatever its library names it. A trace may have others, of which only the state is used.
@@ -54,9 +54,9 @@ const (
 // A Call is one line of a trace. docs/event.schema.json describes its fields.
 type Call struct {
 	Instance *Instance
-	Time     raftdiag.Stamp // of its return, corrected as clocks.go describes
-	Pos      raftdiag.Position
-	Site     *raftdiag.Location // may be nil
+	Time     model.Stamp // of its return, corrected as clocks.go describes
+	Pos      model.Position
+	Site     *model.Location // may be nil
 
 	Op           Op
 	Method       string // empty if it is named like Op
@@ -66,7 +66,7 @@ type Call struct {
 	Boot         *Boot  // of New
 	Message      *Message
 	Polls        uint64
-	Peer         raftdiag.NodeID
+	Peer         model.NodeID
 	HasFailed    bool
 	IsPanicking  bool
 	IsOutlived   bool // of Drop: a peer ran for another election timeout, so the whole cluster was not shutting down
@@ -80,11 +80,11 @@ type Call struct {
 
 	Messages, PersistedMessages []Message
 	Entries, Committed          []Entry
-	ReadStates                  []raftdiag.Index
+	ReadStates                  []model.Index
 	HardState                   *HardState
 	Snapshot                    *Snapshot
-	First                       raftdiag.Index
-	Progress                    []raftdiag.Progress
+	First                       model.Index
+	Progress                    []model.Progress
 
 	// What Storage held of the Ready with the number StoredFor. Each may be nil.
 	StoredFor       uint64
@@ -103,15 +103,15 @@ type Call struct {
 
 	process       *process
 	segment       *segment
-	shift         raftdiag.Stamp // by which Time is corrected
+	shift         model.Stamp // by which Time is corrected
 	pid, instance uint64
-	node          raftdiag.NodeID
+	node          model.NodeID
 	lineInProcess uint64
-	writtenAt     raftdiag.Stamp // after Time if it is late
-	isLate        bool           // the program got its result before the line was written
-	state         State          // to which State points, which saves an allocation
-	record        *Record        // nil unless the line is a well-formed one
-	raw           string         // its JSON, if the trace keeps that
+	writtenAt     model.Stamp // after Time if it is late
+	isLate        bool        // the program got its result before the line was written
+	state         State       // to which State points, which saves an allocation
+	record        *Record     // nil unless the line is a well-formed one
+	raw           string      // its JSON, if the trace keeps that
 }
 
 // MessagesOf returns the messages in one part of the work that c returned.
@@ -128,50 +128,50 @@ func (c *Call) MessagesOf(p Part) []Message {
 // A Boot is the configuration and the log with which an instance starts.
 type Boot struct {
 	Library, Program, Thread, Test string
-	Applied, Last                  raftdiag.Index
-	LastTerm                       raftdiag.Term
+	Applied, Last                  model.Index
+	LastTerm                       model.Term
 	ElectionTick                   int
 	IsAsync                        bool // its Readys are not advanced, and a message reports each write
 }
 
 // HasAccessors reports whether the trace shows which parts of a Ready the program reads. In Go they are fields.
-func (b *Boot) HasAccessors() bool { return b.Library != string(raftdiag.EtcdRaft) }
+func (b *Boot) HasAccessors() bool { return b.Library != string(model.EtcdRaft) }
 
 // A HardState is what a node must keep across restarts.
 type HardState struct {
-	Term   raftdiag.Term
-	Vote   raftdiag.NodeID
-	Commit raftdiag.Index
+	Term   model.Term
+	Vote   model.NodeID
+	Commit model.Index
 }
 
 // A State is what the library holds in memory.
 type State struct {
 	HardState
-	Role                     raftdiag.Role
-	Lead                     raftdiag.NodeID
-	Applied, Persisted, Last raftdiag.Index
+	Role                     model.Role
+	Lead                     model.NodeID
+	Applied, Persisted, Last model.Index
 	Unstable, Queued         uint64 // entries and messages that wait for a Ready
 }
 
 // A StoredLog is the range of Storage, and its term at the last index of a Ready. Term is 0 if Storage has none.
 type StoredLog struct {
-	First, Last raftdiag.Index
-	Term        raftdiag.Term
+	First, Last model.Index
+	Term        model.Term
 }
 
 // An Entry has hashes in place of its payloads. The hash of an empty payload is 0.
 type Entry struct {
-	Index         raftdiag.Index
-	Term          raftdiag.Term
-	Type          raftdiag.EntryType
+	Index         model.Index
+	Term          model.Term
+	Type          model.EntryType
 	Data, Context uint64
 }
 
 // A Conf is a membership. Its lists are sorted.
-type Conf struct{ Voters, Learners, Outgoing []raftdiag.NodeID }
+type Conf struct{ Voters, Learners, Outgoing []model.NodeID }
 
 // Members returns the voters and the learners.
-func (c Conf) Members() []raftdiag.NodeID { return slices.Concat(c.Voters, c.Learners, c.Outgoing) }
+func (c Conf) Members() []model.NodeID { return slices.Concat(c.Voters, c.Learners, c.Outgoing) }
 
 // Equal reports whether both have the same members in the same roles.
 func (c Conf) Equal(o Conf) bool {
@@ -179,14 +179,14 @@ func (c Conf) Equal(o Conf) bool {
 }
 
 // Config returns c as events have it.
-func (c Conf) Config() *raftdiag.Config {
-	return &raftdiag.Config{Voters: c.Voters, Learners: c.Learners, VotersOutgoing: c.Outgoing}
+func (c Conf) Config() *model.Config {
+	return &model.Config{Voters: c.Voters, Learners: c.Learners, VotersOutgoing: c.Outgoing}
 }
 
 // A Snapshot is the metadata of a snapshot.
 type Snapshot struct {
-	Index raftdiag.Index
-	Term  raftdiag.Term
+	Index model.Index
+	Term  model.Term
 	Conf  Conf
 
 	Size, Data uint64 // its length and its hash; 0 if it is empty or the tracer leaves them out
@@ -194,9 +194,9 @@ type Snapshot struct {
 
 // A Message is a Raft message without its payloads.
 type Message struct {
-	raftdiag.Message
+	model.Message
 	Name       string // of its type, in the library's spelling
-	CommitTerm raftdiag.Term
+	CommitTerm model.Term
 	Context    uint64
 	Log        []Entry
 	Metadata   *Snapshot // may be nil

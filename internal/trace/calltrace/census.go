@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -19,7 +19,7 @@ const (
 type census struct {
 	testOf    TestOf
 	instances []*Instance
-	byID      map[raftdiag.NodeID][]*Instance
+	byID      map[model.NodeID][]*Instance
 	byRank    map[rankedID][]*Instance
 	nextRanks map[testedID]int
 	creators  Recent[uint64, []*Instance] // by Message.Key; see noteCreated
@@ -35,7 +35,7 @@ type link struct {
 
 // A testedID is an ID within one test of one process.
 type testedID struct {
-	id      raftdiag.NodeID
+	id      model.NodeID
 	process *process
 	test    string
 }
@@ -43,7 +43,7 @@ type testedID struct {
 func newCensus(testOf TestOf) *census {
 	return &census{
 		testOf:    testOf,
-		byID:      map[raftdiag.NodeID][]*Instance{},
+		byID:      map[model.NodeID][]*Instance{},
 		byRank:    map[rankedID][]*Instance{},
 		nextRanks: map[testedID]int{},
 		creators:  Recent[uint64, []*Instance]{Size: mostIndexed},
@@ -103,7 +103,7 @@ func (s *census) add(c *Call) {
 // inferLibrary takes a Ready of an instance whose creation may be missing. Of the libraries for Go, only etcd's has Readys.
 func (n *Instance) inferLibrary(c *Call) {
 	if n.Creation == nil && c.Site != nil && strings.HasSuffix(c.Site.File, ".go") {
-		n.Library = string(raftdiag.EtcdRaft)
+		n.Library = string(model.EtcdRaft)
 	}
 }
 
@@ -138,14 +138,14 @@ func (s *census) newInstance(c *Call) *Instance {
 		Start:           c.Time,
 		process:         p,
 		numberInProcess: c.instance,
-		lastHeard:       map[raftdiag.NodeID]raftdiag.Stamp{},
+		lastHeard:       map[model.NodeID]model.Stamp{},
 		number:          len(s.instances),
 		started:         c.moment(),
 		used:            c.moment(),
-		peers:           map[raftdiag.NodeID]bool{},
-		writtenByTerm:   map[raftdiag.Term]indexRange{},
+		peers:           map[model.NodeID]bool{},
+		writtenByTerm:   map[model.Term]indexRange{},
 		createdKeys:     Recent[uint64, bool]{Size: mostCreated},
-		linksBySender:   map[raftdiag.NodeID]*link{},
+		linksBySender:   map[model.NodeID]*link{},
 	}
 
 	if c.Op == New {

@@ -9,23 +9,23 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A correction turns the times of one process into those of the trace.
 type correction struct {
-	offset raftdiag.Stamp
+	offset model.Stamp
 	floors []floor // in the order of the calls
 }
 
 // A floor is the earliest time of a call, and so of all later ones.
 type floor struct {
 	ordinal uint64
-	time    raftdiag.Stamp
+	time    model.Stamp
 }
 
 // ownTime returns the time of c on the clock of its process.
-func (c *Call) ownTime() raftdiag.Stamp { return c.Time - c.shift }
+func (c *Call) ownTime() model.Stamp { return c.Time - c.shift }
 
 // alignClocks sets the corrections. The processes must be sorted.
 func (t *Trace) alignClocks() {
@@ -71,7 +71,7 @@ type direction struct{ from, to int32 }
 // A bound says that the offset of one process is at least that of another, less some slack.
 type bound struct {
 	direction
-	slack raftdiag.Stamp
+	slack model.Stamp
 }
 
 // boundByMessages returns the apparent latency of the fastest message in each direction.
@@ -79,7 +79,7 @@ func (t *Trace) boundByMessages(pairs []pair) (bounds []bound) {
 	const manyPairs = 5 // of which one was hardly delayed
 
 	counts := map[direction]int{}
-	fastest := map[direction]raftdiag.Stamp{}
+	fastest := map[direction]model.Stamp{}
 	for _, p := range pairs {
 		d := direction{p.created.process, p.stepped.process}
 		counts[d]++
@@ -105,7 +105,7 @@ func (t *Trace) boundByMessages(pairs []pair) (bounds []bound) {
 
 // boundByRestarts relates the consecutive processes of each node, in two ways.
 func (t *Trace) boundByRestarts() (sameClock, inOrder []bound) {
-	latest := map[raftdiag.NodeID]int32{}
+	latest := map[model.NodeID]int32{}
 	for i, p := range t.processes {
 		next := int32(i)
 		id := t.findFirstID(p)
@@ -118,7 +118,7 @@ func (t *Trace) boundByRestarts() (sameClock, inOrder []bound) {
 	return sameClock, inOrder
 }
 
-func (t *Trace) findFirstID(p *process) raftdiag.NodeID {
+func (t *Trace) findFirstID(p *process) model.NodeID {
 	for r := t.newCursor(p); r.advance(); {
 		if r.call.node != 0 {
 			return r.call.node
@@ -128,11 +128,11 @@ func (t *Trace) findFirstID(p *process) raftdiag.NodeID {
 }
 
 // solve returns the least offsets that meet all bounds, by Bellman-Ford relaxation, and whether there are any. It reorders bounds.
-func solve(processes int, bounds []bound) (offsets []raftdiag.Stamp, ok bool) {
+func solve(processes int, bounds []bound) (offsets []model.Stamp, ok bool) {
 	// The passes alternate in direction, so a long chain of restarts takes only two.
 	const mostPasses = 16
 
-	offsets = make([]raftdiag.Stamp, processes)
+	offsets = make([]model.Stamp, processes)
 	for pass := 0; pass < mostPasses && !ok; pass++ {
 		ok = true
 		for _, b := range bounds {
@@ -150,12 +150,12 @@ func solve(processes int, bounds []bound) (offsets []raftdiag.Stamp, ok bool) {
 type schedule struct {
 	correction
 	steps    []pair // that are still to be placed, in order
-	now      raftdiag.Stamp
+	now      model.Stamp
 	isActive bool // it waits for another process
 }
 
 // findFloors returns the finished schedule of each process.
-func findFloors(pairs []pair, offsets []raftdiag.Stamp) []schedule {
+func findFloors(pairs []pair, offsets []model.Stamp) []schedule {
 	all := make([]schedule, len(offsets))
 	for i := range all {
 		all[i].offset = offsets[i]
@@ -207,7 +207,7 @@ func (s *schedule) placeUpTo(ordinal uint64, all []schedule) bool {
 }
 
 // timeOf returns the corrected time of a call.
-func (k *correction) timeOf(ordinal uint64, own raftdiag.Stamp) raftdiag.Stamp {
+func (k *correction) timeOf(ordinal uint64, own model.Stamp) model.Stamp {
 	after, _ := slices.BinarySearchFunc(k.floors, ordinal+1, func(f floor, n uint64) int { return cmp.Compare(f.ordinal, n) })
 	if after == 0 {
 		return own + k.offset

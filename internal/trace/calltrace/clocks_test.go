@@ -5,7 +5,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // skewedHosts records replicas whose clocks differ from the true time.
@@ -18,7 +18,7 @@ type skewedHosts struct {
 // on lets a millisecond pass, and turns to the clock of n.
 func (h *skewedHosts) on(n replica) *recorder {
 	h.elapsed += time.Millisecond
-	h.now = 1e18 + raftdiag.Stamp(h.elapsed+h.skew(n, h.elapsed))
+	h.now = 1e18 + model.Stamp(h.elapsed+h.skew(n, h.elapsed))
 	return h.recorder
 }
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Cluster is the instances that form one Raft group.
@@ -29,16 +29,16 @@ type Cluster struct {
 	// It is also set for a cluster that started after the test.
 	IsFinished bool
 
-	Teardown raftdiag.Stamp // when its test, having ended, began to shut it down; 0 if unknown
+	Teardown model.Stamp // when its test, having ended, began to shut it down; 0 if unknown
 
-	cutoff       raftdiag.Stamp // see cutoff.go; 0 if there is none
-	hasLaterWork bool           // calls after the cutoff concern safety
-	isReplaced   bool           // as IsFinished, whenever the test failed
+	cutoff       model.Stamp // see cutoff.go; 0 if there is none
+	hasLaterWork bool        // calls after the cutoff concern safety
+	isReplaced   bool        // as IsFinished, whenever the test failed
 
-	end         raftdiag.Stamp // of its last process
-	commonStart raftdiag.Stamp // of the last instance whose creation is missing
-	commit      raftdiag.Index // the highest
-	latest      map[raftdiag.NodeID]*Instance
+	end         model.Stamp // of its last process
+	commonStart model.Stamp // of the last instance whose creation is missing
+	commit      model.Index // the highest
+	latest      map[model.NodeID]*Instance
 
 	number        int // in Trace.Clusters
 	siblingNumber int // in Siblings
@@ -54,7 +54,7 @@ func compareIDs(a, b *Instance) int {
 }
 
 // namesakes returns the instances of c with an ID, in the order of their creation.
-func (c *Cluster) namesakes(id raftdiag.NodeID) []*Instance {
+func (c *Cluster) namesakes(id model.NodeID) []*Instance {
 	first, _ := slices.BinarySearchFunc(c.Instances, &Instance{ID: id, number: -1}, compareIDs)
 	end, _ := slices.BinarySearchFunc(c.Instances, &Instance{ID: id, number: MostInstances}, compareIDs)
 	return c.Instances[first:end]
@@ -112,7 +112,7 @@ func (c *Cluster) complete() {
 	slices.SortFunc(c.Instances, compareCreation)
 	c.Teardown = c.findTeardown()
 
-	latest := map[raftdiag.NodeID]*Instance{}
+	latest := map[model.NodeID]*Instance{}
 	for _, n := range c.Instances {
 		if old := latest[n.ID]; old != nil {
 			n.Previous = old

@@ -9,14 +9,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // inFlight is how long a message may be under way on a working link, on a busy machine.
-const inFlight = raftdiag.Stamp(time.Second)
+const inFlight = model.Stamp(time.Second)
 
 // shortestWindow is the least that can show a stall. A shorter file must not hide what the others show.
-const shortestWindow = raftdiag.Stamp(5 * time.Second)
+const shortestWindow = model.Stamp(5 * time.Second)
 
 // IsResumed reports whether the trace of n begins after its creation.
 func (n *Instance) IsResumed() bool { return n.Creation == nil || n.Creation.IsCheckpoint }
@@ -39,7 +39,7 @@ func (n *Instance) Covers(c *Call) bool {
 }
 
 // isAfterFileOf reports whether the last process of a peer has written its last line before c.
-func (c *Call) isAfterFileOf(id raftdiag.NodeID) bool {
+func (c *Call) isAfterFileOf(id model.NodeID) bool {
 	peer := c.Instance.Cluster.latest[id]
 	return peer != nil && peer.process.end < c.Time
 }
@@ -59,7 +59,7 @@ func (c *Cluster) findEarlyEnds() {
 	ending := filter(c.Instances, func(n *Instance) bool { return n.Next == nil && n.droppedAt == 0 && n.process.end < c.end })
 
 	for _, n := range ending {
-		var lastHeard raftdiag.Stamp
+		var lastHeard model.Stamp
 		for _, peer := range c.Instances {
 			lastHeard = max(lastHeard, peer.lastHeard[n.ID])
 		}

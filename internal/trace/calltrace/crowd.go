@@ -3,7 +3,7 @@ package calltrace
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A simulation with many seeds, or a store with many groups, creates thousands of instances with each ID. Comparing all of
@@ -15,15 +15,15 @@ const (
 
 // A rankedID is the first, second or later instance with an ID that a test has created.
 type rankedID struct {
-	id   raftdiag.NodeID
+	id   model.NodeID
 	rank int
 }
 
-func (s *census) isCrowded(id raftdiag.NodeID) bool { return len(s.byID[id]) > mostCandidates }
+func (s *census) isCrowded(id model.NodeID) bool { return len(s.byID[id]) > mostCandidates }
 
 // findCandidates returns the instances with an ID that may belong to the cluster of n. In a crowd, these are the ones that
 // were created at about the same time as n, or with the same rank.
-func (s *census) findCandidates(id raftdiag.NodeID, n *Instance) []*Instance {
+func (s *census) findCandidates(id model.NodeID, n *Instance) []*Instance {
 	if !s.isCrowded(id) {
 		return s.byID[id]
 	}

@@ -3,7 +3,7 @@ package calltrace
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A cursor reads the calls of one process.
@@ -21,7 +21,7 @@ type cursor struct {
 	buffer   []byte  // for the chunks in the file
 	unpacker unpacker
 	lastLine uint64
-	lastTime raftdiag.Stamp
+	lastTime model.Stamp
 }
 
 func (t *Trace) newCursor(p *process) *cursor {

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // quickTeardown is the longest that the judges take for a single shutdown of all nodes.
-const quickTeardown = raftdiag.Stamp(time.Second / 4)
+const quickTeardown = model.Stamp(time.Second / 4)
 
 // cutOff shortens each cluster to its cutoff.
 func (t *Trace) cutOff() {
@@ -38,7 +38,7 @@ func (t *Trace) cutOff() {
 }
 
 // findMarkedCutoff returns the cutoff that follows from the marks of the test, or 0.
-func (c *Cluster) findMarkedCutoff() raftdiag.Stamp {
+func (c *Cluster) findMarkedCutoff() model.Stamp {
 	m := c.marks()
 	hasPanicked := slices.ContainsFunc(c.Instances, func(n *Instance) bool { return n.hasPanicked })
 
@@ -56,7 +56,7 @@ func (c *Cluster) findMarkedCutoff() raftdiag.Stamp {
 	}
 
 	// A deferred call has failed the test. It may have waited for the cluster, or have looked for leaks after stopping it.
-	var firstDrop raftdiag.Stamp
+	var firstDrop model.Stamp
 	for _, n := range c.Instances {
 		if n.droppedAt >= m.teardown {
 			firstDrop = min(n.droppedAt, cmp.Or(firstDrop, n.droppedAt))
@@ -76,7 +76,7 @@ func (c *Cluster) isAbandoned() bool {
 // findSlowTeardowns covers a teardown that no mark announces, as in Rust or in a test's helper: all nodes are dropped one after another.
 // A test that stops a node on purpose goes on to use the others, or lets them tick for an election timeout.
 func (t *Trace) findSlowTeardowns() {
-	lastDrops := map[*Cluster]raftdiag.Stamp{}
+	lastDrops := map[*Cluster]model.Stamp{}
 	for _, c := range t.Clusters {
 		if last := c.findLastDrop(); last != 0 && (c.cutoff == 0 || last <= c.cutoff) {
 			lastDrops[c] = last
@@ -86,7 +86,7 @@ func (t *Trace) findSlowTeardowns() {
 		return
 	}
 
-	starts := map[*Cluster]raftdiag.Stamp{}
+	starts := map[*Cluster]model.Stamp{}
 	for c := range t.replay(borrowed) {
 		if c == nil {
 			continue
@@ -109,7 +109,7 @@ func (t *Trace) findSlowTeardowns() {
 }
 
 // findLastDrop returns 0 unless all nodes were dropped. hashicorp/raft has no ticks that would show the purpose of a shutdown.
-func (c *Cluster) findLastDrop() (last raftdiag.Stamp) {
+func (c *Cluster) findLastDrop() (last model.Stamp) {
 	for _, n := range c.Instances {
 		if n.IsHashicorp() || n.droppedAt == 0 && n.Next == nil {
 			return 0
@@ -170,14 +170,14 @@ func (c *Call) concernsSafety() bool {
 	return c.Op == New || c.Op == SetTerm || c.Op == SetRole || c.HardState != nil || len(c.Entries)+len(c.Committed) > 0
 }
 
-func (c *Cluster) isCutOff(at raftdiag.Stamp) bool { return c.cutoff != 0 && at > c.cutoff }
+func (c *Cluster) isCutOff(at model.Stamp) bool { return c.cutoff != 0 && at > c.cutoff }
 
 // isJudged reports whether a call of an instance precedes the cutoff. Later stacks count if they show a Ready that was open by then,
 // since a test may fail before the tracer finds its loop overdue.
 func (c *Call) isJudged() bool {
 	n := c.Instance
 	if c.Op == Overdue && n.holdsReady {
-		return !n.Cluster.isCutOff(c.Time - raftdiag.Stamp(c.Waited))
+		return !n.Cluster.isCutOff(c.Time - model.Stamp(c.Waited))
 	}
 	return !n.Cluster.isCutOff(c.Time)
 }
@@ -187,7 +187,7 @@ func (r *Record) isJudged() bool { return !r.Of.Cluster.isCutOff(r.Time) || r.Of
 
 // Uncut returns the trace without cutoffs, and passes its events to the functions that open returns for each source. It returns nil
 // if nothing after a cutoff concerns safety. The result has the same clusters, and is valid until t is closed.
-func (t *Trace) Uncut(open func(source string, order int) func(*raftdiag.Event)) *Trace {
+func (t *Trace) Uncut(open func(source string, order int) func(*model.Event)) *Trace {
 	if !slices.ContainsFunc(t.Clusters, func(c *Cluster) bool { return c.hasLaterWork }) {
 		return nil
 	}
@@ -200,9 +200,9 @@ func (t *Trace) IsCutOff(name string) bool {
 }
 
 // Whole is like [Trace.Uncut], whatever follows the cutoffs.
-func (t *Trace) Whole(open func(source string, order int) func(*raftdiag.Event)) *Trace {
+func (t *Trace) Whole(open func(source string, order int) func(*model.Event)) *Trace {
 	whole := &Trace{spool: t.spool, dictionary: t.dictionary}
-	emitters := map[string]func(*raftdiag.Event){}
+	emitters := map[string]func(*model.Event){}
 	for _, s := range t.segments {
 		if emitters[s.source] == nil {
 			emitters[s.source] = open(s.source, len(emitters))

@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A decoder reads the JSON objects of calls. Those of a running cluster cost it no allocation.
@@ -20,9 +20,9 @@ type decoder struct {
 	message    Message
 	messages   []Message
 	entries    []Entry
-	progress   []raftdiag.Progress
+	progress   []model.Progress
 	recordText recordText
-	started    raftdiag.Stamp // of Segment
+	started    model.Stamp // of Segment
 }
 
 // decode returns the call in a JSON object, or nil if it is malformed. It ignores unknown keys.
@@ -82,7 +82,7 @@ func (d *decoder) decodeField(key string) {
 	case "checkpoint":
 		c.IsCheckpoint = d.flag()
 	case "started":
-		d.started = raftdiag.Stamp(d.number())
+		d.started = model.Stamp(d.number())
 	case "state":
 		c.State = d.state()
 	case "conf":
@@ -117,7 +117,7 @@ func (d *decoder) decodeField(key string) {
 	case "committed_entries":
 		c.Committed = d.entryList()
 	case "read_states":
-		c.ReadStates = readNumbers[raftdiag.Index](&d.scanner)
+		c.ReadStates = readNumbers[model.Index](&d.scanner)
 	case "hard_state":
 		d.hardState = d.readHardState()
 		c.HardState = &d.hardState
@@ -192,7 +192,7 @@ func (d *decoder) decodeDetail(key string) {
 		c.Address = d.optionalName()
 	case "servers":
 		for _, s := range gjson.Parse(d.skipValue()).Array() {
-			id := raftdiag.NodeID(s.Get("id").Uint())
+			id := model.NodeID(s.Get("id").Uint())
 			c.Servers = append(c.Servers, Server{ID: id, Name: s.Get("name").Str, Address: s.Get("address").Str})
 		}
 	case "index":
@@ -202,7 +202,7 @@ func (d *decoder) decodeDetail(key string) {
 	case "term":
 		c.Term = d.term()
 	case "role":
-		c.Role, _ = raftdiag.RoleByName(d.optionalName()) // a fork may have other roles
+		c.Role, _ = model.RoleByName(d.optionalName()) // a fork may have other roles
 	case "size":
 		c.Size = d.number()
 	case "anonymous":
@@ -212,9 +212,9 @@ func (d *decoder) decodeDetail(key string) {
 	}
 }
 
-func (s *scanner) id() raftdiag.NodeID   { return raftdiag.NodeID(s.number()) }
-func (s *scanner) index() raftdiag.Index { return raftdiag.Index(s.number()) }
-func (s *scanner) term() raftdiag.Term   { return raftdiag.Term(s.number()) }
+func (s *scanner) id() model.NodeID   { return model.NodeID(s.number()) }
+func (s *scanner) index() model.Index { return model.Index(s.number()) }
+func (s *scanner) term() model.Term   { return model.Term(s.number()) }
 
 func readNumbers[T ~uint64](s *scanner) (list []T) {
 	s.expect('[')
@@ -227,7 +227,7 @@ func readNumbers[T ~uint64](s *scanner) (list []T) {
 func (d *decoder) state() *State {
 	s := &d.call.state
 	d.expect('[')
-	s.Role, _ = raftdiag.RoleByName(d.name()) // a fork may have other roles
+	s.Role, _ = model.RoleByName(d.name()) // a fork may have other roles
 	s.Term = d.term()
 	s.Vote = d.id()
 	s.Lead = d.id()
@@ -250,9 +250,9 @@ func (d *decoder) readHardState() HardState {
 
 func (d *decoder) conf() (c Conf) {
 	d.expect('[')
-	c.Voters = readNumbers[raftdiag.NodeID](&d.scanner)
-	c.Learners = readNumbers[raftdiag.NodeID](&d.scanner)
-	c.Outgoing = readNumbers[raftdiag.NodeID](&d.scanner)
+	c.Voters = readNumbers[model.NodeID](&d.scanner)
+	c.Learners = readNumbers[model.NodeID](&d.scanner)
+	c.Outgoing = readNumbers[model.NodeID](&d.scanner)
 	d.expect(']')
 	return c
 }
@@ -277,20 +277,20 @@ func (d *decoder) entryList() []Entry {
 	d.expect('[')
 	for d.hasItem() {
 		d.expect('[')
-		e := Entry{Index: d.index(), Term: d.term(), Type: raftdiag.EntryType(d.number()), Data: d.number(), Context: d.number()}
+		e := Entry{Index: d.index(), Term: d.term(), Type: model.EntryType(d.number()), Data: d.number(), Context: d.number()}
 		d.expect(']')
 		d.entries = append(d.entries, e)
 	}
 	return d.entries[start:]
 }
 
-func (d *decoder) progressList() []raftdiag.Progress {
+func (d *decoder) progressList() []model.Progress {
 	start := len(d.progress)
 	d.expect('[')
 	for d.hasItem() {
 		d.expect('[')
-		p := raftdiag.Progress{Peer: d.id(), Match: d.index(), Next: d.index()}
-		p.State, _ = raftdiag.ProgressStateByName(d.name()) // a fork may have other states
+		p := model.Progress{Peer: d.id(), Match: d.index(), Next: d.index()}
+		p.State, _ = model.ProgressStateByName(d.name()) // a fork may have other states
 		p.Paused = d.flag()
 		d.expect(']')
 		d.progress = append(d.progress, p)
@@ -314,7 +314,7 @@ func (d *decoder) readMessage(m *Message) {
 	if d.peek() == '"' {
 		m.Name = d.name()
 	} else {
-		m.Name = raftdiag.MessageType(d.number()).String()
+		m.Name = model.MessageType(d.number()).String()
 	}
 	m.Type = messageType(m.Name)
 	m.From = d.id()
@@ -336,10 +336,10 @@ func (d *decoder) readMessage(m *Message) {
 }
 
 // forkedType stands for the types of messages that a fork of the library has added.
-const forkedType raftdiag.MessageType = 255
+const forkedType model.MessageType = 255
 
-func messageType(name string) raftdiag.MessageType {
-	if t, isKnown := raftdiag.MessageTypeByName(name); isKnown {
+func messageType(name string) model.MessageType {
+	if t, isKnown := model.MessageTypeByName(name); isKnown {
 		return t
 	}
 	return forkedType

@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A recordText is the JSON of the fields of a record. They are decoded last, because the operation says what they mean, and
@@ -75,7 +75,7 @@ func (d *decoder) decodeRecord(op Op) *Record {
 		}
 	}
 	if d.turnTo(t.commands) {
-		r.Commands = readNumbers[raftdiag.Index](&d.scanner)
+		r.Commands = readNumbers[model.Index](&d.scanner)
 	}
 
 	if d.isMalformed {

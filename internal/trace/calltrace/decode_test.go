@@ -12,7 +12,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // wellFormed has every key, and the spellings that a tracer or another tool may choose.
@@ -200,7 +200,7 @@ func (c *comparison) decodeSlowly(text string) *Call {
 		case v.Type == gjson.Null:
 		case key.Str == "servers":
 			for _, s := range v.Array() {
-				call.Servers = append(call.Servers, Server{raftdiag.NodeID(s.Get("id").Uint()), s.Get("name").Str, s.Get("address").Str})
+				call.Servers = append(call.Servers, Server{model.NodeID(s.Get("id").Uint()), s.Get("name").Str, s.Get("address").Str})
 			}
 		case targets[key.Str] != nil:
 			isValid = readValue(v, targets[key.Str])
@@ -213,7 +213,7 @@ func (c *comparison) decodeSlowly(text string) *Call {
 		return nil
 	}
 
-	call.Role, _ = raftdiag.RoleByName(others["role"].Str)
+	call.Role, _ = model.RoleByName(others["role"].Str)
 	call.Waited *= 1e6
 	if call.State != nil {
 		call.state = *call.State
@@ -277,13 +277,13 @@ func readValue(v gjson.Result, target any) bool {
 	exactTuple := func(targets ...any) bool { return len(items) == len(targets) && tuple(targets...) }
 
 	switch t := target.(type) {
-	case *raftdiag.Role:
-		*t, _ = raftdiag.RoleByName(v.Str)
+	case *model.Role:
+		*t, _ = model.RoleByName(v.Str)
 		return v.Type == gjson.String
-	case *raftdiag.ProgressState:
-		*t, _ = raftdiag.ProgressStateByName(v.Str)
+	case *model.ProgressState:
+		*t, _ = model.ProgressStateByName(v.Str)
 		return v.Type == gjson.String
-	case *raftdiag.MessageType:
+	case *model.MessageType:
 		*t = messageType(v.Str)
 		return v.Type == gjson.String
 	case *State:
@@ -298,7 +298,7 @@ func readValue(v gjson.Result, target any) bool {
 		return exactTuple(&t.Index, &t.Term, &t.Type, &t.Data, &t.Context)
 	case *Snapshot:
 		return exactTuple(&t.Index, &t.Term, &t.Conf) || exactTuple(&t.Index, &t.Term, &t.Conf, &t.Size, &t.Data)
-	case *raftdiag.Progress:
+	case *model.Progress:
 		return exactTuple(&t.Peer, &t.Match, &t.Next, &t.State, &t.Paused)
 	case *Header:
 		return exactTuple(&t.Type, &t.From, &t.To, &t.Term, &t.LogTerm, &t.Index, &t.Commit, &t.Reject, &t.Hint, &t.Entries, &t.Data)
@@ -308,7 +308,7 @@ func readValue(v gjson.Result, target any) bool {
 		if isValid && items[0].Type != gjson.String {
 			var number uint8
 			isValid = readValue(items[0], &number)
-			t.Name = raftdiag.MessageType(number).String()
+			t.Name = model.MessageType(number).String()
 		}
 		t.Type = messageType(t.Name)
 		t.Entries = uint64(len(t.Log))

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // TracerName is the tracer in the boot events that [Trace.Finish] derives.
@@ -101,13 +101,13 @@ type converter struct {
 }
 
 type (
-	event  = raftdiag.Event
-	header = raftdiag.Message
+	event  = model.Event
+	header = model.Message
 )
 
 const (
-	hardFields  = raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit
-	entryFields = raftdiag.HasIndex | raftdiag.HasTerm
+	hardFields  = model.HasTerm | model.HasVote | model.HasCommit
+	entryFields = model.HasIndex | model.HasTerm
 )
 
 // skip counts some events and returns true, if the call is muted. It saves building the most frequent ones.
@@ -119,7 +119,7 @@ func (v *converter) skip(events int) bool {
 }
 
 // emit completes an event with what the call says, and passes it on.
-func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, fields event) {
+func (v *converter) emit(kind model.Kind, set model.Field, fields event) {
 	v.lastSeq++
 	if v.isMuted {
 		return
@@ -147,13 +147,13 @@ func (v *converter) emit(kind raftdiag.Kind, set raftdiag.Field, fields event) {
 // emitState begins the events of a node in the middle of its life.
 func (v *converter) emitState() {
 	s := &v.state
-	v.emit(raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast|raftdiag.HasApplied,
+	v.emit(model.State, model.HasRole|model.HasTerm|model.HasCommit|model.HasLast|model.HasApplied,
 		event{Role: s.Role, Message: header{Term: s.Term, Commit: s.Commit}, Last: max(s.Last, s.Commit), Applied: s.Applied})
 }
 
 // tracer describes the events of n. Those of hashicorp/raft are the ones that its adapter would write.
-func (n *Instance) tracer() *raftdiag.Tracer {
-	tracer := &raftdiag.Tracer{Name: TracerName, Process: n.process.number, ClockOffset: n.process.clock.offset}
+func (n *Instance) tracer() *model.Tracer {
+	tracer := &model.Tracer{Name: TracerName, Process: n.process.number, ClockOffset: n.process.clock.offset}
 	if n.IsHashicorp() {
 		tracer.Name = "hashicorptrace"
 	}

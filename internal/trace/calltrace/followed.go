@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These lines are about an instance without being its calls. They name it with "of", so only [Trace.CallsAndRecords] has them.
@@ -53,7 +53,7 @@ const (
 
 // A Site is a statement of the user's code that has a probe.
 type Site struct {
-	raftdiag.Location
+	model.Location
 	Kind  SiteKind
 	Scope int // the line at which the variable is declared, which identifies it in its file
 	Guard int // the line of the innermost condition within that scope; 0 if none
@@ -90,7 +90,7 @@ func parseSite(text string) *Site {
 		numbers[i] = n
 	}
 
-	at := raftdiag.Location{File: words[4][:colon], Line: numbers[2], Function: words[3]}
+	at := model.Location{File: words[4][:colon], Line: numbers[2], Function: words[3]}
 	s := &Site{Location: at, Kind: SiteKind(words[0]), Scope: numbers[0], Guard: numbers[1]}
 	if s.Kind == SiteForward {
 		s.asSend = &Site{Location: at, Kind: SiteSend, Scope: s.Scope, Guard: s.Guard}
@@ -100,12 +100,12 @@ func parseSite(text string) *Site {
 
 // A Header is the fields by which the probes know a message.
 type Header struct {
-	Type          raftdiag.MessageType
-	From, To      raftdiag.NodeID
-	Term, LogTerm raftdiag.Term
-	Index, Commit raftdiag.Index
+	Type          model.MessageType
+	From, To      model.NodeID
+	Term, LogTerm model.Term
+	Index, Commit model.Index
 	Reject        bool
-	Hint          raftdiag.Index
+	Hint          model.Index
 	Entries       uint64
 	Data          uint64 // of the first entry of a proposal
 }
@@ -114,7 +114,7 @@ type Header struct {
 func (m *Message) Header() Header {
 	h := Header{Type: m.Type, From: m.From, To: m.To, Term: m.Term, LogTerm: m.LogTerm, Index: m.Index, Commit: m.Commit,
 		Reject: m.Reject, Hint: m.Hint, Entries: m.Entries}
-	if m.Type == raftdiag.MsgProp && len(m.Log) > 0 {
+	if m.Type == model.MsgProp && len(m.Log) > 0 {
 		h.Data = m.Log[0].Data
 	}
 	return h
@@ -138,7 +138,7 @@ type Record struct {
 	Sites     []*Site // in the order of their first visit
 	Errors    []OwnError
 	Headers   []Header
-	Commands  []raftdiag.Index
+	Commands  []model.Index
 	Stepped   string // the type of delivered messages that have reached the sites, which then are the new ones, last first
 	IsInbound bool   // the messages come from another process
 	IsShared  bool   // the commands may have been those of another node of the process

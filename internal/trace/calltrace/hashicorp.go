@@ -1,7 +1,7 @@
 package calltrace
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // hashicorp/raft has no Ready: it runs the loop itself, and calls the program. Its trace also has New, Drop, Step, Bootstrap
@@ -39,7 +39,7 @@ const (
 
 // A Server is a member of a configuration. Its ID is derived from its name.
 type Server struct {
-	ID            raftdiag.NodeID
+	ID            model.NodeID
 	Name, Address string
 }
 
@@ -47,9 +47,9 @@ type Server struct {
 type Details struct {
 	Name, Address  string // of the node in New, otherwise of the peer
 	Servers        []Server
-	Index, Command raftdiag.Index
-	Term           raftdiag.Term
-	Role           raftdiag.Role
+	Index, Command model.Index
+	Term           model.Term
+	Role           model.Role
 	Size           uint64 // of a snapshot
 	IsAnonymous    bool   // the request has lost its sender's ID
 	isTeardown     bool   // of Drop: the test has failed or returned
@@ -61,10 +61,10 @@ func (op Op) hasMessage() bool {
 }
 
 // IsHashicorp reports whether the library is hashicorp/raft.
-func (b *Boot) IsHashicorp() bool { return b.Library == string(raftdiag.HashicorpRaft) }
+func (b *Boot) IsHashicorp() bool { return b.Library == string(model.HashicorpRaft) }
 
 // requesters maps the hash of an address, which a message has as its context, to the node that last sent a request from it.
-type requesters map[uint64]raftdiag.NodeID
+type requesters map[uint64]model.NodeID
 
 // resolve fills in a requester that the receiver knows only by address, and gives the message the same key at both ends.
 func (known requesters) resolve(c *Call) {
@@ -97,9 +97,9 @@ func (n *Instance) noteHashicorp(c *Call) {
 
 // findTeardown returns the first shutdown by a test that has ended, or 0. If nodes start or store commands well after one,
 // only a subtest had ended.
-func (c *Cluster) findTeardown() (first raftdiag.Stamp) {
+func (c *Cluster) findTeardown() (first model.Stamp) {
 	const inFlight = 100e6 // nanoseconds for which the other nodes may still store commands that were under way
-	var lastWork raftdiag.Stamp
+	var lastWork model.Stamp
 	for _, n := range c.Instances {
 		lastWork = max(lastWork, n.lastWorkAt)
 	}

@@ -3,7 +3,7 @@ package calltrace
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // hashicorpState is what a converter keeps to derive the events that package hashicorptrace would write.
@@ -11,7 +11,7 @@ type hashicorpState struct {
 	hasStarted        bool
 	unemittedMembers  members
 	storing           []Entry
-	applying          raftdiag.Index
+	applying          model.Index
 	lastDispatch      Details
 	declinedSnapshots int // errors of FSM.Snapshot since the last snapshot
 }
@@ -56,15 +56,15 @@ func (v *converter) emitMembers() {
 	for _, server := range m.servers {
 		names = append(names, server.Name)
 	}
-	v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: m.conf.Config(), Trace: raftdiag.EventTrace{Names: &names}})
+	v.emit(model.ConfigChanged, model.HasConfig, event{Config: m.conf.Config(), Trace: model.EventTrace{Names: &names}})
 	v.unemittedMembers = members{}
 }
 
 func (v *converter) convertStart() {
 	c, s := v.call, &v.state
-	trace := raftdiag.EventTrace{Names: &[]string{c.Instance.Creation.Name}}
+	trace := model.EventTrace{Names: &[]string{c.Instance.Creation.Name}}
 	if c.HasFailed {
-		v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: strings.TrimSuffix("NewRaft failed: "+c.Error, ": "), Trace: trace})
+		v.emit(model.Misconfigured, model.HasText, event{Text: strings.TrimSuffix("NewRaft failed: "+c.Error, ": "), Trace: trace})
 		return
 	}
 
@@ -76,10 +76,10 @@ func (v *converter) convertStart() {
 		return
 	}
 
-	v.emit(raftdiag.Booted, raftdiag.HasTerm|raftdiag.HasLast|raftdiag.HasApplied,
+	v.emit(model.Booted, model.HasTerm|model.HasLast|model.HasApplied,
 		event{Message: header{Term: s.Term}, Last: max(s.Last, c.Index), Applied: c.Index, Trace: trace})
-	if s.Role == raftdiag.Leader { // Config.StartAsLeader
-		v.emitRole(raftdiag.RoleChanged, s.Role)
+	if s.Role == model.Leader { // Config.StartAsLeader
+		v.emitRole(model.RoleChanged, s.Role)
 	}
 }
 
@@ -105,65 +105,65 @@ func (v *converter) convertChange() {
 	c, s := v.call, &v.state
 	switch c.Op {
 	case Drop:
-		v.emit(raftdiag.Stopped, 0, event{})
+		v.emit(model.Stopped, 0, event{})
 	case Configure:
 		v.unemittedMembers = members{c.Conf, c.Servers}
 	case Bootstrapped:
-		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: 1, Term: 1}, Count: 1})
+		v.emit(model.Appended, entryFields|model.HasCount, event{Message: header{Index: 1, Term: 1}, Count: 1})
 	case SetRole:
-		if c.Role == raftdiag.Candidate { // it is a candidate in the paper's sense once it has raised its term
-			v.emitRole(raftdiag.RoleChanged, raftdiag.PreCandidate)
+		if c.Role == model.Candidate { // it is a candidate in the paper's sense once it has raised its term
+			v.emitRole(model.RoleChanged, model.PreCandidate)
 		} else if c.Role != s.Role {
-			v.emitRole(raftdiag.RoleChanged, c.Role)
+			v.emitRole(model.RoleChanged, c.Role)
 		}
 	case SetTerm:
 		if c.Term > s.Term {
 			s.Term = c.Term
-			v.emit(raftdiag.HardStateSaved, raftdiag.HasTerm, event{Message: header{Term: s.Term}})
-			if s.Role == raftdiag.PreCandidate || s.Role == raftdiag.Candidate {
-				v.emitRole(raftdiag.RoleChanged, raftdiag.Candidate)
+			v.emit(model.HardStateSaved, model.HasTerm, event{Message: header{Term: s.Term}})
+			if s.Role == model.PreCandidate || s.Role == model.Candidate {
+				v.emitRole(model.RoleChanged, model.Candidate)
 			}
 		}
 	case Leaderless:
-		v.emitRole(raftdiag.State, s.Role)
+		v.emitRole(model.State, s.Role)
 	case SetCommit:
 		if c.Index > s.Commit {
 			s.Commit = c.Index
-			v.emit(raftdiag.Committed, raftdiag.HasCommit, event{Message: header{Commit: c.Index}})
+			v.emit(model.Committed, model.HasCommit, event{Message: header{Commit: c.Index}})
 		}
 	case Dispatch:
 		v.lastDispatch = c.Details
 		v.emitApplied(s.Applied)
 	case Installed:
-		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: c.Index, Term: c.Term}})
+		v.emit(model.SnapshotInstalled, entryFields, event{Message: header{Index: c.Index, Term: c.Term}})
 	}
 }
 
-func (v *converter) emitRole(kind raftdiag.Kind, role raftdiag.Role) {
+func (v *converter) emitRole(kind model.Kind, role model.Role) {
 	v.state.Role = role
 
 	e := event{Role: role, Message: header{Term: v.state.Term}}
-	set := raftdiag.HasRole | raftdiag.HasTerm | raftdiag.HasLead
-	if role == raftdiag.Leader {
+	set := model.HasRole | model.HasTerm | model.HasLead
+	if role == model.Leader {
 		e.Lead = v.call.Instance.ID
-	} else if role == raftdiag.Follower && kind == raftdiag.RoleChanged {
-		set &^= raftdiag.HasLead
+	} else if role == model.Follower && kind == model.RoleChanged {
+		set &^= model.HasLead
 	}
 	v.emit(kind, set, e)
 }
 
-func (v *converter) emitApplied(index raftdiag.Index) {
+func (v *converter) emitApplied(index model.Index) {
 	if index >= v.lastDispatch.Command {
 		index = max(index, v.lastDispatch.Index)
 	}
 	if index > v.state.Applied {
 		v.state.Applied = index
-		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: index}})
+		v.emit(model.Applied, model.HasIndex, event{Message: header{Index: index}})
 	}
 }
 
-var rpcKinds = map[Op]raftdiag.Kind{
-	Send: raftdiag.Sent, Step: raftdiag.Received, SendFailed: raftdiag.SendFailed, StepFailed: raftdiag.StepFailed,
+var rpcKinds = map[Op]model.Kind{
+	Send: model.Sent, Step: model.Received, SendFailed: model.SendFailed, StepFailed: model.StepFailed,
 }
 
 func (v *converter) convertRPC() {
@@ -173,35 +173,35 @@ func (v *converter) convertRPC() {
 
 	c := v.call
 	e := event{Message: c.Message.Message, Text: c.Error}
-	set := raftdiag.HasType | raftdiag.HasTerm
-	addIf := func(has bool, fields raftdiag.Field) {
+	set := model.HasType | model.HasTerm
+	addIf := func(has bool, fields model.Field) {
 		if has {
 			set |= fields
 		}
 	}
 
-	addIf(e.From != 0, raftdiag.HasFrom)
-	addIf(e.To != 0, raftdiag.HasTo)
-	addIf(e.Text != "", raftdiag.HasText)
-	addIf(e.Type.IsResponse(), raftdiag.HasReject)
+	addIf(e.From != 0, model.HasFrom)
+	addIf(e.To != 0, model.HasTo)
+	addIf(e.Text != "", model.HasText)
+	addIf(e.Type.IsResponse(), model.HasReject)
 	switch e.Type {
-	case raftdiag.MsgApp:
-		set |= raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasEntries
-		addIf(e.Index > 0 || e.Entries > 0, raftdiag.HasCommit) // a heartbeat has none
-	case raftdiag.MsgAppResp:
-		set |= raftdiag.HasIndex
+	case model.MsgApp:
+		set |= model.HasLogTerm | model.HasIndex | model.HasEntries
+		addIf(e.Index > 0 || e.Entries > 0, model.HasCommit) // a heartbeat has none
+	case model.MsgAppResp:
+		set |= model.HasIndex
 		if !e.Reject {
 			e.Hint = 0
 		}
-		addIf(e.Reject, raftdiag.HasHint)
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
-		set |= raftdiag.HasLogTerm | raftdiag.HasIndex
-	case raftdiag.MsgSnap:
+		addIf(e.Reject, model.HasHint)
+	case model.MsgVote, model.MsgPreVote:
+		set |= model.HasLogTerm | model.HasIndex
+	case model.MsgSnap:
 		// The trace has the last entry of the snapshot where an append has its previous one.
 		e.Snapshot = e.Index
 		e.Index = 0
 		e.LogTerm = 0
-		set |= raftdiag.HasSnapshot
+		set |= model.HasSnapshot
 	}
 	v.emit(rpcKinds[c.Op], set, e)
 }
@@ -210,22 +210,22 @@ func (v *converter) convertEnter() {
 	switch c := v.call; c.Method {
 	case StoreLogs:
 		v.storing = c.Entries
-		if v.state.Role != raftdiag.Leader {
+		if v.state.Role != model.Leader {
 			return
 		}
 		for _, e := range c.Entries { // a leader stores each proposal as soon as it accepts it
-			if e.Type == raftdiag.EntryNormal && e.Data != 0 {
-				v.emit(raftdiag.Proposing, 0, event{})
+			if e.Type == model.EntryNormal && e.Data != 0 {
+				v.emit(model.Proposing, 0, event{})
 			}
-			v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: e.Index, Term: e.Term}})
+			v.emit(model.Proposed, entryFields, event{Message: header{Index: e.Index, Term: e.Term}})
 		}
 	case FSMApply:
 		for _, e := range c.Committed {
 			v.applying = e.Index
-			v.emit(raftdiag.EntryCommitted, entryFields, event{Message: header{Index: e.Index, Term: e.Term}})
+			v.emit(model.EntryCommitted, entryFields, event{Message: header{Index: e.Index, Term: e.Term}})
 		}
 	case FSMRestore:
-		v.emit(raftdiag.SnapshotRestoring, raftdiag.HasIndex, event{Message: header{Index: c.Index}})
+		v.emit(model.SnapshotRestoring, model.HasIndex, event{Message: header{Index: c.Index}})
 	}
 }
 
@@ -237,24 +237,24 @@ func (v *converter) convertReturn() {
 	case c.Method == GetLog:
 	case c.Error != "" && c.Method == FSMRestore:
 		e.Index = c.Index
-		v.emit(raftdiag.ApplyFailed, raftdiag.HasIndex|raftdiag.HasText, e)
+		v.emit(model.ApplyFailed, model.HasIndex|model.HasText, e)
 	case c.Error != "" && c.Method == FSMSnapshot:
 		// An FSM may decline a snapshot with an error, so only a repeated one is a failure.
 		v.declinedSnapshots++
 		if v.declinedSnapshots > 1 {
-			v.emit(raftdiag.SnapshotFailed, raftdiag.HasText, e)
+			v.emit(model.SnapshotFailed, model.HasText, e)
 		}
 	case c.Error != "" && strings.Contains(c.Method, "Snapshot"):
-		v.emit(raftdiag.SnapshotFailed, raftdiag.HasText, e)
+		v.emit(model.SnapshotFailed, model.HasText, e)
 	case c.Error != "":
-		v.emit(raftdiag.StorageFailed, raftdiag.HasText, e)
+		v.emit(model.StorageFailed, model.HasText, e)
 	case c.Method == StoreLogs && len(v.storing) > 0:
 		last := v.storing[len(v.storing)-1]
 		v.state.Last = last.Index
 		e.Index = last.Index
 		e.Term = last.Term
 		e.Count = uint64(len(v.storing))
-		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, e)
+		v.emit(model.Appended, entryFields|model.HasCount, e)
 	case c.Method == FSMApply:
 		v.emitApplied(v.applying)
 	case c.Method == FSMRestore:
@@ -263,10 +263,10 @@ func (v *converter) convertReturn() {
 
 		e.Index = c.Index
 		e.Snapshot = c.Index
-		v.emit(raftdiag.Applied, raftdiag.HasIndex|raftdiag.HasSnapshot, e)
+		v.emit(model.Applied, model.HasIndex|model.HasSnapshot, e)
 	case c.Method == Persist:
 		v.declinedSnapshots = 0
 		e.Index = c.Index
-		v.emit(raftdiag.SnapshotCreated, raftdiag.HasIndex, e)
+		v.emit(model.SnapshotCreated, model.HasIndex, e)
 	}
 }

@@ -1,23 +1,23 @@
 package calltrace
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Instance is one value of the library's node type, from its creation to its drop. A restart creates another.
 type Instance struct {
 	Boot
-	ID       raftdiag.NodeID
-	Creation *Call          // a checkpoint, or nil, if the trace begins later
-	Conf     Conf           // the last
-	Commit   raftdiag.Index // the highest
+	ID       model.NodeID
+	Creation *Call       // a checkpoint, or nil, if the trace begins later
+	Conf     Conf        // the last
+	Commit   model.Index // the highest
 	Cluster  *Cluster
 
-	Start, LastUse raftdiag.Stamp
-	End            raftdiag.Stamp // its drop, its replacement, or the last line of its process
-	Previous, Next *Instance      // with its ID in its cluster; may be nil
-	TakesMessages  bool           // it moves messages out of a Ready, so where it only borrows them it may not send them
-	EndsEarly      bool           // it went on after End, where its file ends
+	Start, LastUse model.Stamp
+	End            model.Stamp // its drop, its replacement, or the last line of its process
+	Previous, Next *Instance   // with its ID in its cluster; may be nil
+	TakesMessages  bool        // it moves messages out of a Ready, so where it only borrows them it may not send them
+	EndsEarly      bool        // it went on after End, where its file ends
 
 	process              *process
 	numberInProcess      uint64
@@ -29,28 +29,28 @@ type Instance struct {
 	ticks          int
 	hasPanicked    bool
 	holdsReady     bool // at the cutoff
-	droppedAt      raftdiag.Stamp
+	droppedAt      model.Stamp
 	hasReadys      bool
 	reportsApplied bool
-	teardownAt     raftdiag.Stamp
-	lastWorkAt     raftdiag.Stamp
+	teardownAt     model.Stamp
+	lastWorkAt     model.Stamp
 
 	// For coverage.go.
 	initial      extent
-	lastHeard    map[raftdiag.NodeID]raftdiag.Stamp // its last Step of a message from each node
-	isHeardLater bool                               // a peer stepped its message after its file ends
+	lastHeard    map[model.NodeID]model.Stamp // its last Step of a message from each node
+	isHeardLater bool                         // a peer stepped its message after its file ends
 
 	// The evidence by which it is joined.
-	peers         map[raftdiag.NodeID]bool
-	writtenByTerm map[raftdiag.Term]indexRange
-	lastWritten   raftdiag.Index
+	peers         map[model.NodeID]bool
+	writtenByTerm map[model.Term]indexRange
+	lastWritten   model.Index
 	createdKeys   Recent[uint64, bool]
-	linksBySender map[raftdiag.NodeID]*link
+	linksBySender map[model.NodeID]*link
 	provenCluster *Cluster // by unambiguous messages alone
 }
 
 // An indexRange includes both ends.
-type indexRange struct{ first, last raftdiag.Index }
+type indexRange struct{ first, last model.Index }
 
 // IsProvenPeer reports whether messages that no other instance could have sent connect n and o.
 func (n *Instance) IsProvenPeer(o *Instance) bool { return n.provenCluster == o.provenCluster }
@@ -63,7 +63,7 @@ func (n *Instance) isOfOtherTest(o *Instance) bool { return areOtherTests(n.Test
 // areOtherTests is false if one of them is unknown.
 func areOtherTests(a, b string) bool { return a != "" && b != "" && a != b }
 
-func (n *Instance) noteWritten(i raftdiag.Index, t raftdiag.Term) {
+func (n *Instance) noteWritten(i model.Index, t model.Term) {
 	r := n.writtenByTerm[t]
 	if r.first == 0 {
 		r.first = i
@@ -74,7 +74,7 @@ func (n *Instance) noteWritten(i raftdiag.Index, t raftdiag.Term) {
 	n.lastWritten = max(n.lastWritten, i)
 }
 
-func (n *Instance) hasWritten(i raftdiag.Index, t raftdiag.Term) bool {
+func (n *Instance) hasWritten(i model.Index, t model.Term) bool {
 	r, ok := n.writtenByTerm[t]
 	return ok && r.first <= i && i <= r.last
 }

@@ -7,15 +7,15 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/limit"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A recorder writes calls into a trace. Its clock stands still unless a test advances it.
 type recorder struct {
 	trace Trace
-	add   func(*raftdiag.Event)
-	now   raftdiag.Stamp
+	add   func(*model.Event)
+	now   model.Stamp
 	seq   map[int]uint64 // by process
 	lines int64
 }
@@ -25,7 +25,7 @@ type replica struct{ pid, instance, id int }
 
 func newRecorder(t *testing.T) *recorder {
 	r := &recorder{now: 1e18, seq: map[int]uint64{}}
-	r.add = r.trace.Tap(func(*raftdiag.Event) {})
+	r.add = r.trace.Tap(func(*model.Event) {})
 	t.Cleanup(func() { _ = r.trace.Close() })
 	return r
 }
@@ -35,12 +35,12 @@ func (r *recorder) call(n replica, fields string, args ...any) {
 	r.lines++
 
 	raw := fmt.Sprintf(`{"pid":%d,"instance":%d,%s,"state":["Follower",1,0,0,0,0,0,0,0,0]}`, n.pid, n.instance, fmt.Sprintf(fields, args...))
-	r.add(&raftdiag.Event{
-		Kind:  raftdiag.Called,
+	r.add(&model.Event{
+		Kind:  model.Called,
 		Time:  r.now,
-		Node:  raftdiag.NodeID(n.id),
-		Pos:   raftdiag.Position{Source: "trace.log", Line: r.lines},
-		Trace: raftdiag.EventTrace{Seq: r.seq[n.pid], Call: &raw},
+		Node:  model.NodeID(n.id),
+		Pos:   model.Position{Source: "trace.log", Line: r.lines},
+		Trace: model.EventTrace{Seq: r.seq[n.pid], Call: &raw},
 	})
 }
 
@@ -190,7 +190,7 @@ func TestLongTrace(t *testing.T) {
 		t.Fatalf("got %d calls, and %d bytes in the file", len(all), r.trace.spool.inFile)
 	}
 	for i, c := range all {
-		if c.Number != uint64(i) || c.Error != text || c.Time != all[0].Time+raftdiag.Stamp(i) {
+		if c.Number != uint64(i) || c.Error != text || c.Time != all[0].Time+model.Stamp(i) {
 			t.Fatalf("call %d has the number %d and the time %v", i, c.Number, c.Time)
 		}
 	}

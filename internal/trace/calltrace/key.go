@@ -1,6 +1,6 @@
 package calltrace
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // A hasher computes the key by which a message that one node steps is matched with one that another has created.
 type hasher uint64
@@ -13,7 +13,7 @@ func (h *hasher) add(values ...uint64) {
 	*h = hasher(sum)
 }
 
-func (h *hasher) addIDs(ids []raftdiag.NodeID) {
+func (h *hasher) addIDs(ids []model.NodeID) {
 	for _, id := range ids {
 		h.add(uint64(id))
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These lines are no calls. They say when something happened to the test, and apply to all processes of their source.
@@ -15,7 +15,7 @@ const (
 )
 
 // testMarks has the times of those lines. Each is 0 if there is none.
-type testMarks struct{ failed, teardown raftdiag.Stamp }
+type testMarks struct{ failed, teardown model.Stamp }
 
 // FormatMarks returns the lines for the times that are not zero. They belong to a process 0 without nodes.
 func FormatMarks(failed, teardown time.Time) (lines string) {
@@ -33,7 +33,7 @@ func FormatMarks(failed, teardown time.Time) (lines string) {
 }
 
 // add reports whether a line is a mark.
-func (m *testMarks) add(op Op, at raftdiag.Stamp) bool {
+func (m *testMarks) add(op Op, at model.Stamp) bool {
 	switch op {
 	case TestFailed:
 		m.failed = cmp.Or(m.failed, at)
@@ -56,7 +56,7 @@ func (c *Cluster) marks() testMarks {
 }
 
 // startsAfter is false for a mark that is absent.
-func (c *Cluster) startsAfter(mark raftdiag.Stamp) bool {
+func (c *Cluster) startsAfter(mark model.Stamp) bool {
 	return mark != 0 && c.Instances[0].Start > mark
 }
 

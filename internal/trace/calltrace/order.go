@@ -3,14 +3,14 @@ package calltrace
 import (
 	"math"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A moment is the place of a call in a trace.
 type moment struct {
 	process *process
 	line    uint64 // within its process
-	time    raftdiag.Stamp
+	time    model.Stamp
 }
 
 // isBefore orders the calls of one process by their lines, since a simulated clock stands still between them.

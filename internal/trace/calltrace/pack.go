@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A packed call is a sequence of varints. It has a fifth of the size of its line, and never leaves the process.
@@ -71,7 +71,7 @@ func shapeOf(c *Call) uint64 {
 // A dictionary numbers the values that many calls share, from 1. Equal locations, and equal sites, are one value.
 type dictionary struct {
 	words     []string
-	locations []*raftdiag.Location
+	locations []*model.Location
 	sites     []*Site
 
 	wordNumbers     map[string]uint64
@@ -103,7 +103,7 @@ func (d *dictionary) numberWord(word string) uint64 {
 }
 
 // numberLocation returns 0 for nil.
-func (d *dictionary) numberLocation(l *raftdiag.Location) uint64 {
+func (d *dictionary) numberLocation(l *model.Location) uint64 {
 	if l == nil {
 		return 0
 	}
@@ -183,7 +183,7 @@ func packNumbers[T ~uint64](p *packer, list []T) {
 }
 
 // call appends c. Its time is stored relative to previous, which is that of the call before it.
-func (p *packer) call(c *Call, previous raftdiag.Stamp) {
+func (p *packer) call(c *Call, previous model.Stamp) {
 	shape := shapeOf(c)
 	p.put(shape, uint64(c.Time-previous), uint64(c.node), uint64(c.Pos.Line), p.numberLocation(c.Site), c.instance, c.Number)
 	p.word(string(c.Op))

@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A sighting is the first call of a process that created, or stepped, a message with some key.
 type sighting struct {
 	key      uint64
-	time     raftdiag.Stamp // on the clock of its process
-	ordinal  uint64         // of the call, as a cursor counts
-	process  int32          // its index
+	time     model.Stamp // on the clock of its process
+	ordinal  uint64      // of the call, as a cursor counts
+	process  int32       // its index
 	isStep   bool
 	isJudged bool // it is not of another window
 }
@@ -28,7 +28,7 @@ func (t *Trace) findPairs() (pairs []pair) {
 	for i, p := range t.processes {
 		// Nothing new is sent during some stalls, so only the window in which one began may relate the clocks.
 		for w, segments := range append([][]*segment{p.segments}, p.otherWindows...) {
-			s := sighter{all: all, process: int32(i), isJudged: w == 0, ids: map[raftdiag.NodeID]bool{}, isStarted: map[uint64]bool{}}
+			s := sighter{all: all, process: int32(i), isJudged: w == 0, ids: map[model.NodeID]bool{}, isStarted: map[uint64]bool{}}
 			s.seen.Size = mostCreated
 			for r := t.newCursor(newProcess(segments)); r.advance(); r.spare = r.call {
 				s.add(r.call, r.ordinal)
@@ -67,7 +67,7 @@ type sighter struct {
 	isJudged bool
 	seen     Recent[uint64, bool] // keeps the heartbeats of an idle cluster out of the list
 
-	ids         map[raftdiag.NodeID]bool
+	ids         map[model.NodeID]bool
 	isStarted   map[uint64]bool // by instance
 	isHashicorp bool
 	initial     extent // of its nodes when their traces began
@@ -75,11 +75,11 @@ type sighter struct {
 
 // An extent is how far a node has got. Neither part decreases in a correct program, apart from a truncated log.
 type extent struct {
-	term raftdiag.Term
-	last raftdiag.Index
+	term model.Term
+	last model.Index
 }
 
-func (e *extent) include(term raftdiag.Term, last raftdiag.Index) {
+func (e *extent) include(term model.Term, last model.Index) {
 	e.term = max(e.term, term)
 	e.last = max(e.last, last)
 }
@@ -87,14 +87,14 @@ func (e *extent) include(term raftdiag.Term, last raftdiag.Index) {
 // precedes reports whether a node must have got further to create m.
 func (e extent) precedes(m *Message) bool {
 	switch {
-	case m.Type == raftdiag.MsgPreVoteResp: // it has the candidate's term
+	case m.Type == model.MsgPreVoteResp: // it has the candidate's term
 		return false
-	case m.Type == raftdiag.MsgPreVote: // it has the next term
+	case m.Type == model.MsgPreVote: // it has the next term
 		return m.Term > e.term+1
 	case m.Reject: // it has the leader's index
 		return m.Term > e.term
 	}
-	return m.Term > e.term || max(m.Index+raftdiag.Index(m.Entries), m.Commit) > e.last
+	return m.Term > e.term || max(m.Index+model.Index(m.Entries), m.Commit) > e.last
 }
 
 func (s *sighter) add(c *Call, ordinal uint64) {

@@ -3,8 +3,8 @@ package calltrace
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostUnsent is how many lists of messages of one instance may wait to be taken, and how many Readys to be stored.
@@ -14,8 +14,8 @@ const mostUnsent = 64
 type readyState struct {
 	unemittedConf *Conf
 	lastWrite     write
-	asyncWrites   []write           // not yet stored
-	refusing      []raftdiag.NodeID // see convertRefusal
+	asyncWrites   []write        // not yet stored
+	refusing      []model.NodeID // see convertRefusal
 	unsent        Recent[access, []Message]
 }
 
@@ -49,13 +49,13 @@ func (v *converter) convert() {
 	case Propose, ProposeConfChange:
 		v.convertProposal()
 	case ReportSnapshot:
-		v.emit(raftdiag.SnapshotReported, raftdiag.HasPeer|raftdiag.HasReject,
-			event{Progress: raftdiag.Progress{Peer: c.Peer}, Message: header{Reject: c.HasFailed}})
+		v.emit(model.SnapshotReported, model.HasPeer|model.HasReject,
+			event{Progress: model.Progress{Peer: c.Peer}, Message: header{Reject: c.HasFailed}})
 	case ReportUnreachable:
 		// Nothing else shows what the transport does, but it must not replace a refusal as the last error.
 		if !c.Instance.HasAccessors() && !c.isAfterFileOf(c.Peer) && !slices.Contains(v.refusing, c.Peer) {
-			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText,
-				event{Progress: raftdiag.Progress{Peer: c.Peer}, Text: "the transport reported the peer unreachable"})
+			v.emit(model.SendFailed, model.HasPeer|model.HasText,
+				event{Progress: model.Progress{Peer: c.Peer}, Text: "the transport reported the peer unreachable"})
 		}
 	case Take, Borrow:
 		v.convertAccess()
@@ -65,7 +65,7 @@ func (v *converter) convert() {
 		v.convertState(c.State)
 	}
 	if c.Panic != "" {
-		v.emit(raftdiag.Panicked, raftdiag.HasText, event{Text: c.Panic})
+		v.emit(model.Panicked, model.HasText, event{Text: c.Panic})
 	}
 }
 
@@ -73,7 +73,7 @@ func (v *converter) convertCreation() {
 	c, s := v.call, v.call.State
 	if s == nil || c.Conf == nil {
 		if c.Error != "" {
-			v.emit(raftdiag.Misconfigured, raftdiag.HasText, event{Text: c.Error})
+			v.emit(model.Misconfigured, model.HasText, event{Text: c.Error})
 		}
 		return
 	}
@@ -85,7 +85,7 @@ func (v *converter) convertCreation() {
 	}
 
 	v.state = *s
-	v.emit(raftdiag.Booted, hardFields|raftdiag.HasApplied|raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasConfig, event{
+	v.emit(model.Booted, hardFields|model.HasApplied|model.HasFirst|model.HasLast|model.HasConfig, event{
 		Message: header{Term: s.Term, Commit: s.Commit},
 		Vote:    s.Vote,
 		Applied: s.Applied,
@@ -100,7 +100,7 @@ func (v *converter) convertDrop() {
 	c := v.call
 	isReplaced := c.Instance.ended.isBefore(c.moment())
 	if c.IsOutlived && !isReplaced && !c.IsPanicking {
-		v.emit(raftdiag.Stopped, 0, event{})
+		v.emit(model.Stopped, 0, event{})
 	}
 }
 
@@ -110,15 +110,15 @@ func (v *converter) convertStep() {
 		return
 	}
 
-	v.emitMessage(raftdiag.Received, m)
+	v.emitMessage(model.Received, m)
 	if c.Error != "" {
-		v.emitMessage(raftdiag.StepFailed, m)
+		v.emitMessage(model.StepFailed, m)
 	}
 }
 
 // convertRefusal passes on the one error of the probes that tells a dead process from a file that was copied early.
 func (v *converter) convertRefusal(r *Record) {
-	i := slices.IndexFunc(r.Errors, func(e OwnError) bool { return errclass.Trouble(e.Text) == raftdiag.Refused })
+	i := slices.IndexFunc(r.Errors, func(e OwnError) bool { return errclass.Trouble(e.Text) == model.Refused })
 	if i < 0 || r.IsInbound {
 		return
 	}
@@ -128,7 +128,7 @@ func (v *converter) convertRefusal(r *Record) {
 	for j, h := range r.Headers {
 		isFirst := !slices.ContainsFunc(r.Headers[:j], func(o Header) bool { return o.To == h.To })
 		if isFirst && (v.call.isAfterFileOf(h.To) || v.isLastNewsOf(h.To)) {
-			v.emit(raftdiag.SendFailed, raftdiag.HasPeer|raftdiag.HasText, event{Progress: raftdiag.Progress{Peer: h.To}, Text: r.Errors[i].Text})
+			v.emit(model.SendFailed, model.HasPeer|model.HasText, event{Progress: model.Progress{Peer: h.To}, Text: r.Errors[i].Text})
 			if !slices.Contains(v.refusing, h.To) {
 				v.refusing = append(v.refusing, h.To)
 			}
@@ -138,7 +138,7 @@ func (v *converter) convertRefusal(r *Record) {
 
 // isLastNewsOf reports whether a peer is neither heard nor commits after the current call. In a window, no message may relate its
 // clock, so the end of its file can seem to be later.
-func (v *converter) isLastNewsOf(id raftdiag.NodeID) bool {
+func (v *converter) isLastNewsOf(id model.NodeID) bool {
 	n := v.call.Instance
 	peer := n.Cluster.latest[id]
 	return n.IsResumed() && peer != nil && n.lastHeard[id] < v.call.Time && peer.Commit <= v.state.Commit
@@ -147,14 +147,14 @@ func (v *converter) isLastNewsOf(id raftdiag.NodeID) bool {
 func (v *converter) convertProposal() {
 	// Only a leader appends a proposal. A follower forwards it, so its index is unknown.
 	c, s := v.call, v.call.State
-	if c.Error == "" && s != nil && s.Role == raftdiag.Leader {
-		v.emit(raftdiag.Proposed, entryFields, event{Message: header{Index: s.Last, Term: s.Term}})
+	if c.Error == "" && s != nil && s.Role == model.Leader {
+		v.emit(model.Proposed, entryFields, event{Message: header{Index: s.Last, Term: s.Term}})
 		return
 	}
 
-	v.emit(raftdiag.Proposing, 0, event{})
+	v.emit(model.Proposing, 0, event{})
 	if c.Error != "" {
-		v.emit(raftdiag.ProposalDropped, raftdiag.HasText, event{Text: c.Error})
+		v.emit(model.ProposalDropped, model.HasText, event{Text: c.Error})
 	}
 }
 
@@ -168,31 +168,31 @@ func (v *converter) convertAccess() {
 	key := access{c.Number, c.IsLight, c.Part}
 	messages := v.unsent.Get(key)
 	for i := range messages {
-		v.emitMessage(raftdiag.HandedOver, &messages[i])
+		v.emitMessage(model.HandedOver, &messages[i])
 	}
 	if messages != nil {
 		v.unsent.Put(key, nil)
 	}
 }
 
-func (v *converter) emitMessage(kind raftdiag.Kind, m *Message) {
+func (v *converter) emitMessage(kind model.Kind, m *Message) {
 	if v.skip(1) {
 		return
 	}
 
 	e := event{Message: m.Message}
-	set := raftdiag.Sent.Info().Fields &^ (raftdiag.HasEntryTerm | raftdiag.HasSnapshot)
+	set := model.Sent.Info().Fields &^ (model.HasEntryTerm | model.HasSnapshot)
 	if len(m.Log) > 0 {
 		e.EntryTerm = m.Log[len(m.Log)-1].Term
-		set |= raftdiag.HasEntryTerm
+		set |= model.HasEntryTerm
 	}
 	if m.Metadata != nil {
 		e.Snapshot = m.Metadata.Index
-		set |= raftdiag.HasSnapshot
+		set |= model.HasSnapshot
 	}
-	if kind == raftdiag.StepFailed {
+	if kind == model.StepFailed {
 		e.Text = v.call.Error
-		set |= raftdiag.HasText
+		set |= model.HasText
 	}
 	v.emit(kind, set, e)
 }
@@ -224,24 +224,24 @@ func writeOf(ready *Call) write {
 // emitStored leaves out the parts of w that Storage's own answer contradicts.
 func (v *converter) emitStored(w write) {
 	c := v.call
-	isStored := func(i raftdiag.Index) bool { return c.StoredLog == nil || c.StoredLog.Last >= i }
+	isStored := func(i model.Index) bool { return c.StoredLog == nil || c.StoredLog.Last >= i }
 
 	if s := w.snapshot; s != nil && isStored(s.Index) {
-		v.emit(raftdiag.SnapshotInstalled, entryFields, event{Message: header{Index: s.Index, Term: s.Term}})
+		v.emit(model.SnapshotInstalled, entryFields, event{Message: header{Index: s.Index, Term: s.Term}})
 	}
 
 	switch n := len(w.entries); {
 	case n == 0:
 	case isStored(w.entries[n-1].Index):
 		last := w.entries[n-1]
-		v.emit(raftdiag.Appended, entryFields|raftdiag.HasCount, event{Message: header{Index: last.Index, Term: last.Term}, Count: uint64(n)})
+		v.emit(model.Appended, entryFields|model.HasCount, event{Message: header{Index: last.Index, Term: last.Term}, Count: uint64(n)})
 	case c.Op != Persisted && c.State != nil && c.State.Unstable == 0:
 		// The log now ends where Storage does. State.Last is recorded without reading Storage, and still counts the entries.
-		v.emit(raftdiag.LogRow, raftdiag.HasLast, event{Last: c.StoredLog.Last})
+		v.emit(model.LogRow, model.HasLast, event{Last: c.StoredLog.Last})
 	}
 
 	if h := w.hardState; h != nil && c.StoredHardState != nil && *c.StoredHardState == *h {
-		v.emit(raftdiag.HardStateSaved, hardFields, event{Message: header{Term: h.Term, Commit: h.Commit}, Vote: h.Vote})
+		v.emit(model.HardStateSaved, hardFields, event{Message: header{Term: h.Term, Commit: h.Commit}, Vote: h.Vote})
 	}
 }
 
@@ -255,7 +255,7 @@ func (v *converter) convertState(s *State) {
 	isIdleRestart := c.Op == New && c.Instance.Previous != nil && !c.Instance.HasAccessors()
 	hasChanged := s.Role != v.state.Role || s.Term != v.state.Term
 	if (c.Op == Ready || isIdleRestart || hasChanged) && !v.skip(1) {
-		v.emit(raftdiag.State, hardFields|raftdiag.HasRole|raftdiag.HasLead|raftdiag.HasApplied|raftdiag.HasLast,
+		v.emit(model.State, hardFields|model.HasRole|model.HasLead|model.HasApplied|model.HasLast,
 			event{Message: header{Term: s.Term, Commit: s.Commit}, Vote: s.Vote, Role: s.Role, Lead: s.Lead, Applied: applied, Last: s.Last})
 	}
 
@@ -271,7 +271,7 @@ func (v *converter) convertState(s *State) {
 		applied = c.Committed[n-1].Index
 	}
 	if applied > v.state.Applied {
-		v.emit(raftdiag.Applied, raftdiag.HasIndex, event{Message: header{Index: applied}})
+		v.emit(model.Applied, model.HasIndex, event{Message: header{Index: applied}})
 	}
 
 	v.state = *s
@@ -287,34 +287,34 @@ func (v *converter) convertConf() {
 	}
 
 	if v.unemittedConf != nil && !v.isMuted {
-		v.emit(raftdiag.ConfigChanged, raftdiag.HasConfig, event{Config: v.unemittedConf.Config()})
+		v.emit(model.ConfigChanged, model.HasConfig, event{Config: v.unemittedConf.Config()})
 		v.unemittedConf = nil
 	}
 }
 
-func (v *converter) convertReady(s *State, applied raftdiag.Index) {
+func (v *converter) convertReady(s *State, applied model.Index) {
 	c := v.call
 	v.lastWrite = writeOf(c)
 
 	if !v.skip(2 + len(c.Progress)) {
 		// This comes first, or a timeline adds the entries of the first Ready to a last index that already has them.
-		v.emit(raftdiag.LogRow, raftdiag.HasLast|raftdiag.HasCommit|raftdiag.HasApplied|raftdiag.HasUnstable,
+		v.emit(model.LogRow, model.HasLast|model.HasCommit|model.HasApplied|model.HasUnstable,
 			event{Message: header{Commit: s.Commit}, Last: s.Last, Applied: applied, Unstable: s.Unstable})
-		v.emit(raftdiag.Ready, raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasImmediate|raftdiag.HasPersisted, event{
+		v.emit(model.Ready, model.HasEntries|model.HasCount|model.HasImmediate|model.HasPersisted, event{
 			Message:   header{Entries: uint64(len(c.Entries))},
 			Count:     uint64(len(c.Committed)),
 			Immediate: uint64(len(c.Messages)),
 			Persisted: uint64(len(c.PersistedMessages)),
 		})
 
-		const progressFields = raftdiag.HasPeer | raftdiag.HasMatch | raftdiag.HasNext | raftdiag.HasProgressState | raftdiag.HasPaused
+		const progressFields = model.HasPeer | model.HasMatch | model.HasNext | model.HasProgressState | model.HasPaused
 		for _, p := range c.Progress {
-			v.emit(raftdiag.ProgressRow, progressFields, event{Progress: p})
+			v.emit(model.ProgressRow, progressFields, event{Progress: p})
 		}
 	}
 
 	if c.Snapshot != nil {
-		v.emit(raftdiag.SnapshotReceived, entryFields, event{Message: header{Index: c.Snapshot.Index, Term: c.Snapshot.Term}})
+		v.emit(model.SnapshotReceived, entryFields, event{Message: header{Index: c.Snapshot.Index, Term: c.Snapshot.Term}})
 	}
 }
 
@@ -322,7 +322,7 @@ func (v *converter) convertMessages(part Part) {
 	c := v.call
 	messages := c.MessagesOf(part)
 	for i := range messages {
-		v.emitMessage(raftdiag.Sent, &messages[i])
+		v.emitMessage(model.Sent, &messages[i])
 	}
 
 	if len(messages) > 0 && c.Instance.HasAccessors() {
@@ -336,10 +336,10 @@ func (v *converter) convertCommitted() {
 		return
 	}
 
-	v.emit(raftdiag.Committed, raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasCount,
+	v.emit(model.Committed, model.HasFirst|model.HasLast|model.HasCount,
 		event{First: entries[0].Index, Last: entries[len(entries)-1].Index, Count: uint64(len(entries))})
 	for _, e := range entries {
-		v.emit(raftdiag.EntryCommitted, entryFields|raftdiag.HasEntryType,
+		v.emit(model.EntryCommitted, entryFields|model.HasEntryType,
 			event{Message: header{Index: e.Index, Term: e.Term}, EntryType: e.Type})
 	}
 }

@@ -13,7 +13,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Segment is no call. It is the first line of a segment.
@@ -22,17 +22,17 @@ const Segment Op = "segment"
 // A processID is unique across hosts and restarts, unlike the PID, which is 1 in every container.
 type processID struct {
 	pid     uint64
-	started raftdiag.Stamp // on its own clock
+	started model.Stamp // on its own clock
 }
 
 // A segment is consecutive lines of one process in one source.
 type segment struct {
 	processID
 	source string
-	emit   func(*raftdiag.Event) // takes the ordinary events of the source
-	marks  *testMarks            // of the source
+	emit   func(*model.Event) // takes the ordinary events of the source
+	marks  *testMarks         // of the source
 
-	start, end        raftdiag.Stamp
+	start, end        model.Stamp
 	firstSeq, lastSeq uint64
 	isOfRing          bool
 	gap               *Gap // nil if its lines are complete
@@ -52,7 +52,7 @@ type process struct {
 	otherWindows [][]*segment // the newest first
 	number       int          // from 1, in the order of the starts
 
-	start, end raftdiag.Stamp
+	start, end model.Stamp
 	clock      correction
 	gap        *Gap // nil if its last calls are complete
 	isOfRing   bool
@@ -61,8 +61,8 @@ type process struct {
 	mostLate   int  // see lateness
 
 	instances  map[uint64]*Instance
-	firstID    raftdiag.NodeID // of its first instance
-	hasManyIDs bool            // it runs nodes with different IDs, as a test does
+	firstID    model.NodeID // of its first instance
+	hasManyIDs bool         // it runs nodes with different IDs, as a test does
 }
 
 // newProcess returns a process with some of its segments, in order.

@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // joinRestartedServers joins a cluster of server processes to the one that it replaces: the same program with the same IDs,
@@ -35,7 +35,7 @@ func (s *census) joinRestartedServers() {
 // describeServers returns a key that is equal for clusters of the same program, test and IDs. It reports false unless there
 // are several nodes, each with a process of its own.
 func (c *Cluster) describeServers(program string) (key string, ok bool) {
-	ids := map[raftdiag.NodeID]bool{}
+	ids := map[model.NodeID]bool{}
 	for _, n := range c.Instances {
 		if n.process.hasManyIDs || n.Creation == nil {
 			return "", false

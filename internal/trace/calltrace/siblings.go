@@ -3,12 +3,12 @@ package calltrace
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A family sums up the clusters of one program and test, so that none of them has to search all the others.
 type family struct {
-	ids        map[raftdiag.NodeID]bool
+	ids        map[model.NodeID]bool
 	withVoters *Cluster // the one that had voters until last; may be nil
 }
 
@@ -29,7 +29,7 @@ func relateSiblings(all []*Cluster) {
 }
 
 func makeFamily(siblings []*Cluster) {
-	f := &family{ids: map[raftdiag.NodeID]bool{}}
+	f := &family{ids: map[model.NodeID]bool{}}
 
 	var last *Instance
 	for i, c := range siblings {
@@ -73,7 +73,7 @@ func (c *Cluster) precedes(o *Cluster) bool {
 }
 
 // IsAmongSiblings reports whether a cluster of the same program and test has a node with an ID.
-func (c *Cluster) IsAmongSiblings(id raftdiag.NodeID) bool { return c.family.ids[id] }
+func (c *Cluster) IsAmongSiblings(id model.NodeID) bool { return c.family.ids[id] }
 
 // Nearby returns the siblings with which c is compared, itself included. In a crowd, these are the ones that started shortly before
 // and after it, and one with voters, which a node may be waiting to join.

@@ -13,7 +13,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A File is the trace of one test.
@@ -45,8 +45,8 @@ func (t *Trace) readFile(path string) error {
 	}
 	defer f.Close()
 
-	add := t.Tap(func(*raftdiag.Event) {})
-	sites := map[string]*raftdiag.Location{}
+	add := t.Tap(func(*model.Event) {})
+	sites := map[string]*model.Location{}
 	lines := bufio.NewScanner(f)
 	lines.Buffer(nil, math.MaxInt)
 
@@ -60,18 +60,18 @@ func (t *Trace) readFile(path string) error {
 
 		// Decoding the whole event is too slow for every line.
 		if _, isKnown := sites[at]; !isKnown {
-			var e raftdiag.Event
+			var e model.Event
 			if e.UnmarshalJSON(lines.Bytes()) == nil {
 				sites[at] = e.Trace.Site
 			}
 		}
 
-		add(&raftdiag.Event{
-			Kind:  raftdiag.Called,
-			Time:  raftdiag.Stamp(time.Time().UnixNano()),
-			Node:  raftdiag.NodeID(node.Uint()),
-			Pos:   raftdiag.Position{Source: path, Line: number},
-			Trace: raftdiag.EventTrace{Seq: seq.Uint(), Site: sites[at], Call: &call.Raw},
+		add(&model.Event{
+			Kind:  model.Called,
+			Time:  model.Stamp(time.Time().UnixNano()),
+			Node:  model.NodeID(node.Uint()),
+			Pos:   model.Position{Source: path, Line: number},
+			Trace: model.EventTrace{Seq: seq.Uint(), Site: sites[at], Call: &call.Raw},
 		})
 	}
 	return lines.Err()
@@ -149,7 +149,7 @@ type writer struct {
 
 // A processCopy is what a writer has written of one process.
 type processCopy struct {
-	started raftdiag.Stamp
+	started model.Stamp
 	lastSeq uint64
 	segment *segment // of the last line
 }
@@ -170,8 +170,8 @@ func (w *writer) write(c *Call) {
 	}
 
 	copied.lastSeq++
-	e := raftdiag.Event{Kind: raftdiag.Called, Time: c.ownTime(), Node: c.node,
-		Trace: raftdiag.EventTrace{Seq: copied.lastSeq, Site: c.Site, Call: &c.raw}}
+	e := model.Event{Kind: model.Called, Time: c.ownTime(), Node: c.node,
+		Trace: model.EventTrace{Seq: copied.lastSeq, Site: c.Site, Call: &c.raw}}
 
 	w.buffer = append(e.AppendJSON(w.buffer), '\n')
 	if len(w.buffer) >= chunkSize {

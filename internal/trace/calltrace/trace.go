@@ -5,7 +5,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Trace holds the calls of any number of processes. Fill it with [Trace.Tap], then call [Trace.Join]. It must be closed.
@@ -24,15 +24,15 @@ type Trace struct {
 
 // A Gap is the point from which calls are missing.
 type Gap struct {
-	Pos       raftdiag.Position
-	Time      raftdiag.Stamp
+	Pos       model.Position
+	Time      model.Stamp
 	IsAtLimit bool // the tracer stopped at its size limit; otherwise a line is missing or damaged
 }
 
 // A tap takes the calls of one source.
 type tap struct {
 	trace   *Trace
-	next    func(*raftdiag.Event)
+	next    func(*model.Event)
 	decoder decoder
 	byPID   map[uint64]*segment
 	marks   testMarks
@@ -40,16 +40,16 @@ type tap struct {
 
 // Tap returns a function that keeps the calls of a source, and passes its other events to next.
 // Different sources may be read concurrently.
-func (t *Trace) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
+func (t *Trace) Tap(next func(*model.Event)) func(*model.Event) {
 	var calls *tap // nil until the first, since most sources have none
-	return func(e *raftdiag.Event) {
+	return func(e *model.Event) {
 		switch {
-		case e.Kind == raftdiag.Called && e.Trace.Call != nil:
+		case e.Kind == model.Called && e.Trace.Call != nil:
 			if calls == nil {
 				calls = &tap{trace: t, next: next, decoder: decoder{findSite: t.findSite}, byPID: map[uint64]*segment{}}
 			}
 			calls.add(e)
-		case e.Kind == raftdiag.Garbled && calls != nil:
+		case e.Kind == model.Garbled && calls != nil:
 			// A damaged call shows as a gap, unless a kill cut off the last one.
 		default:
 			next(e)
@@ -58,7 +58,7 @@ func (t *Trace) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 }
 
 // add decodes a call, which is the only time that its JSON is read.
-func (t *tap) add(e *raftdiag.Event) {
+func (t *tap) add(e *model.Event) {
 	raw := *e.Trace.Call
 	c := t.decoder.decode(raw)
 	if c != nil && t.marks.add(c.Op, e.Time) {
@@ -97,7 +97,7 @@ func (t *tap) add(e *raftdiag.Event) {
 }
 
 // findSegment returns the segment whose next line e is. It returns nil if e repeats a line, or follows a gap. c may be nil.
-func (t *tap) findSegment(pid uint64, e *raftdiag.Event, c *Call) *segment {
+func (t *tap) findSegment(pid uint64, e *model.Event, c *Call) *segment {
 	s := t.byPID[pid]
 	seq := e.Trace.Seq
 
@@ -116,7 +116,7 @@ func (t *tap) findSegment(pid uint64, e *raftdiag.Event, c *Call) *segment {
 	return s
 }
 
-func (t *tap) openSegment(id processID, e *raftdiag.Event) *segment {
+func (t *tap) openSegment(id processID, e *model.Event) *segment {
 	s := &segment{processID: id, source: e.Pos.Source, emit: t.next, marks: &t.marks, start: e.Time, firstSeq: e.Trace.Seq}
 	t.byPID[id.pid] = s
 
@@ -134,7 +134,7 @@ func (t *Trace) findSite(text string) *Site {
 }
 
 // store appends c to the calls of s, of which the last was at previous.
-func (t *Trace) store(s *segment, c *Call, previous raftdiag.Stamp) {
+func (t *Trace) store(s *segment, c *Call, previous model.Stamp) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 

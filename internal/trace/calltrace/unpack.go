@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An unpacker reads what a packer has written. Its results do not refer to data.
@@ -28,10 +28,10 @@ func (u *unpacker) number() (n uint64) {
 	}
 }
 
-func (u *unpacker) id() raftdiag.NodeID   { return raftdiag.NodeID(u.number()) }
-func (u *unpacker) index() raftdiag.Index { return raftdiag.Index(u.number()) }
-func (u *unpacker) term() raftdiag.Term   { return raftdiag.Term(u.number()) }
-func (u *unpacker) flag() bool            { return u.number() != 0 }
+func (u *unpacker) id() model.NodeID   { return model.NodeID(u.number()) }
+func (u *unpacker) index() model.Index { return model.Index(u.number()) }
+func (u *unpacker) term() model.Term   { return model.Term(u.number()) }
+func (u *unpacker) flag() bool         { return u.number() != 0 }
 
 func (u *unpacker) take(size int) []byte {
 	u.at += size
@@ -66,7 +66,7 @@ func unpackNumbers[T ~uint64](u *unpacker) []T {
 }
 
 // call fills in c, which must be zero. previous is the time of the call before it.
-func (u *unpacker) call(c *Call, previous raftdiag.Stamp) {
+func (u *unpacker) call(c *Call, previous model.Stamp) {
 	shape := u.number()
 	c.isLate = shape&isLateBit != 0
 	c.IsLight = shape&isLightBit != 0
@@ -78,7 +78,7 @@ func (u *unpacker) call(c *Call, previous raftdiag.Stamp) {
 	c.isTeardown = shape&isTeardownBit != 0
 	c.IsCheckpoint = shape&isCheckpointBit != 0
 
-	c.Time = previous + raftdiag.Stamp(u.number())
+	c.Time = previous + model.Stamp(u.number())
 	c.node = u.id()
 	c.Pos.Line = int64(u.number())
 	if n := u.number(); n != 0 {
@@ -131,7 +131,7 @@ func (u *unpacker) call(c *Call, previous raftdiag.Stamp) {
 }
 
 func (u *unpacker) state(s *State) {
-	s.Role = raftdiag.Role(u.number())
+	s.Role = model.Role(u.number())
 	s.Term = u.term()
 	s.Vote = u.id()
 	s.Lead = u.id()
@@ -148,15 +148,15 @@ func (u *unpacker) work(c *Call) {
 	c.PersistedMessages = u.messages()
 	c.Entries = u.entries()
 	c.Committed = u.entries()
-	c.ReadStates = unpackNumbers[raftdiag.Index](u)
+	c.ReadStates = unpackNumbers[model.Index](u)
 	c.HardState = u.hardState()
 	c.Snapshot = u.snapshot()
 
 	c.First = u.index()
-	c.Progress = makeList[raftdiag.Progress](u)
+	c.Progress = makeList[model.Progress](u)
 	for i := range c.Progress {
-		c.Progress[i] = raftdiag.Progress{Peer: u.id(), Match: u.index(), Next: u.index(),
-			State: raftdiag.ProgressState(u.number()), Paused: u.flag()}
+		c.Progress[i] = model.Progress{Peer: u.id(), Match: u.index(), Next: u.index(),
+			State: model.ProgressState(u.number()), Paused: u.flag()}
 	}
 }
 
@@ -170,7 +170,7 @@ func (u *unpacker) messages() []Message {
 
 func (u *unpacker) message(m *Message) {
 	m.Name = u.word()
-	m.Type = raftdiag.MessageType(u.number())
+	m.Type = model.MessageType(u.number())
 	m.From = u.id()
 	m.To = u.id()
 	m.Term = u.term()
@@ -190,7 +190,7 @@ func (u *unpacker) message(m *Message) {
 func (u *unpacker) entries() []Entry {
 	list := makeList[Entry](u)
 	for i := range list {
-		list[i] = Entry{Index: u.index(), Term: u.term(), Type: raftdiag.EntryType(u.number()), Data: u.number(), Context: u.number()}
+		list[i] = Entry{Index: u.index(), Term: u.term(), Type: model.EntryType(u.number()), Data: u.number(), Context: u.number()}
 	}
 	return list
 }
@@ -210,9 +210,9 @@ func (u *unpacker) snapshot() *Snapshot {
 }
 
 func (u *unpacker) conf() (c Conf) {
-	c.Voters = unpackNumbers[raftdiag.NodeID](u)
-	c.Learners = unpackNumbers[raftdiag.NodeID](u)
-	c.Outgoing = unpackNumbers[raftdiag.NodeID](u)
+	c.Voters = unpackNumbers[model.NodeID](u)
+	c.Learners = unpackNumbers[model.NodeID](u)
+	c.Outgoing = unpackNumbers[model.NodeID](u)
 	return c
 }
 
@@ -247,7 +247,7 @@ func (u *unpacker) details(d *Details) {
 	d.Index = u.index()
 	d.Command = u.index()
 	d.Term = u.term()
-	d.Role = raftdiag.Role(u.number())
+	d.Role = model.Role(u.number())
 	d.Size = u.number()
 
 	d.Servers = makeList[Server](u)
@@ -258,7 +258,7 @@ func (u *unpacker) details(d *Details) {
 
 func (u *unpacker) record() *Record {
 	r := &Record{instance: u.number(), IsInbound: u.flag(), IsShared: u.flag(), Unidentified: u.number(), Stepped: u.word()}
-	r.Commands = unpackNumbers[raftdiag.Index](u)
+	r.Commands = unpackNumbers[model.Index](u)
 
 	r.Unread = makeList[string](u)
 	for i := range r.Unread {
@@ -280,7 +280,7 @@ func (u *unpacker) record() *Record {
 
 	r.Headers = makeList[Header](u)
 	for i := range r.Headers {
-		r.Headers[i] = Header{Type: raftdiag.MessageType(u.number()), From: u.id(), To: u.id(), Term: u.term(), LogTerm: u.term(),
+		r.Headers[i] = Header{Type: model.MessageType(u.number()), From: u.id(), To: u.id(), Term: u.term(), LogTerm: u.term(),
 			Index: u.index(), Commit: u.index(), Reject: u.flag(), Hint: u.index(), Entries: u.number(), Data: u.number()}
 	}
 	return r

@@ -10,8 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A journal reads the file in which hook/hook.go notes the start and the outcome of each test.
@@ -61,7 +61,7 @@ func (j *journal) apply(event string, process int, at time.Time, dir, text strin
 		j.binaries[process] = t
 		j.notePackage(t)
 	case event == "began" && binary != nil:
-		j.begin(&Test{Name: text, Package: binary.Package, Process: process, Outcome: raftdiag.TestUnfinished,
+		j.begin(&Test{Name: text, Package: binary.Package, Process: process, Outcome: model.TestUnfinished,
 			Began: at, Dir: dir, Binary: binary})
 	case t == nil:
 	case event == "paused":
@@ -88,7 +88,7 @@ func (j *journal) apply(event string, process int, at time.Time, dir, text strin
 	default: // passed, failed or skipped
 		t.Ended = at
 		if event != "skipped" {
-			t.Outcome = raftdiag.TestOutcome(event)
+			t.Outcome = model.TestOutcome(event)
 		}
 		delete(j.open, dir)
 		if t.Parent == nil {

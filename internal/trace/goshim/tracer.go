@@ -7,9 +7,9 @@ import (
 	"path/filepath"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // DirVariable names the directory of the running test, and LimitVariable the size of its trace: see package host.
@@ -39,7 +39,7 @@ type Tracer interface {
 type Test struct {
 	Name, Package string
 	Process       int
-	Outcome       raftdiag.TestOutcome // a skipped test is unfinished
+	Outcome       model.TestOutcome // a skipped test is unfinished
 	Began         time.Time
 	Failed        time.Time // its first failure, or that of a subtest; zero if none was seen before its cleanups
 	Teardown      time.Time // before its deferred calls
@@ -74,11 +74,11 @@ func (t *Test) All() []*Test {
 // HasOwnFailure reports whether the test is known to have failed by itself, and not only through a subtest.
 func (t *Test) HasOwnFailure() bool {
 	for _, sub := range t.Subtests {
-		if sub.Outcome == raftdiag.TestFailed {
+		if sub.Outcome == model.TestFailed {
 			return !t.Failed.IsZero() && t.Failed.Before(sub.Began)
 		}
 	}
-	return t.Outcome == raftdiag.TestFailed || !t.Failed.IsZero()
+	return t.Outcome == model.TestFailed || !t.Failed.IsZero()
 }
 
 // MostCopies is how many failed tests get a copy of a trace that they share.

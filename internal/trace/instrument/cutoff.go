@@ -10,9 +10,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/inject/host"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // quickTeardown is the longest shutdown that needs no mark, because nothing becomes overdue during it.
@@ -49,7 +49,7 @@ func (r *run) writeTraces(owner *goshim.Test, recorded []*goshim.Test) error {
 // placeMarks returns the marks of the running nodes in each group that needs them, by the record that they follow.
 func (r *run) placeMarks(test *goshim.Test, isShared bool) map[*record][]event {
 	marks := map[*record][]event{}
-	if test.Outcome != raftdiag.TestFailed {
+	if test.Outcome != model.TestFailed {
 		return marks
 	}
 

@@ -16,9 +16,9 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func must[T any](v T, err error) T {
@@ -104,7 +104,7 @@ func sourceAt(root, at string) string {
 
 // values returns a field of the events that fit a filter such as "kind=sent node=1". A missing field is "-".
 func (tr trace) values(filter, field string) (values []string) {
-	names := raftdiag.NodeNames{}
+	names := model.NodeNames{}
 	for _, name := range []string{"a", "b", "c"} { // of testdata/netrpc
 		names.Add(name)
 	}

@@ -11,9 +11,9 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A record is one observation of a probe.
@@ -143,7 +143,7 @@ func (r *run) isInterruptedBy(sub *goshim.Test) bool {
 // endAtSubtest keeps the records from before an interruption. It returns an error if those cannot show why the test failed.
 func (r *run) endAtSubtest(sub *goshim.Test) error {
 	const reason = "a subtest started a node while those of its parent ran (hint: start and restart the nodes in one test)"
-	if failed := r.test.Failed; r.test.Outcome == raftdiag.TestFailed && (failed.IsZero() || failed.After(sub.Began)) {
+	if failed := r.test.Failed; r.test.Outcome == model.TestFailed && (failed.IsZero() || failed.After(sub.Began)) {
 		return errors.New(reason)
 	}
 
@@ -388,7 +388,7 @@ func (r *run) nameOf(n *incarnation) string {
 	case matches(`^(0|[1-9]\d{0,17})$`, id): // up to 18 digits always fit in 64 bits; a leading zero would not survive
 		return id
 	default:
-		return raftdiag.HashName(id).String()
+		return model.HashName(id).String()
 	}
 }
 

@@ -11,8 +11,8 @@ import (
 	"golang.org/x/tools/go/ast/inspector"
 	"golang.org/x/tools/go/types/typeutil"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A function is a function or method of the program, outside its test files.
@@ -193,7 +193,7 @@ func (p *program) siteOf(pos token.Pos) int {
 
 // A place is a line of the program.
 type place struct {
-	raftdiag.Location
+	model.Location
 	in *function
 }
 
@@ -203,7 +203,7 @@ func (p *program) findPlaces() map[int]*place {
 	for _, f := range p.functions {
 		path, _ := filepath.Rel(p.root, p.Fset.File(f.Pos()).Name()) // both are absolute
 		for site, end := p.siteOf(f.Pos()), p.siteOf(f.End()); site <= end; site++ {
-			at := raftdiag.Location{File: filepath.ToSlash(path), Line: site % probe.SitesPerFile, Function: f.Name.Name}
+			at := model.Location{File: filepath.ToSlash(path), Line: site % probe.SitesPerFile, Function: f.Name.Name}
 			places[site] = &place{Location: at, in: f}
 		}
 

@@ -11,8 +11,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // inRaft returns edits of the lab's Raft, from pairs of a text and its replacement.
@@ -116,13 +116,13 @@ func (rf *Raft) number(index int) (n int) {
 		c.connect(id)`})},
 }
 
-func (tr trace) diagnose(t *testing.T, outcome raftdiag.TestOutcome) *raftdiag.Report {
+func (tr trace) diagnose(t *testing.T, outcome model.TestOutcome) *model.Report {
 	var text strings.Builder
 	for _, e := range tr {
 		delete(e, "source")
 		fmt.Fprintln(&text, toJSON(e))
 	}
-	o := diagnose.Options{Stdin: strings.NewReader(text.String()), Test: raftdiag.TestRun{Outcome: outcome}}
+	o := diagnose.Options{Stdin: strings.NewReader(text.String()), Test: model.TestRun{Outcome: outcome}}
 	return must(diagnose.Read(t.Context(), []string{"-"}, o))
 }
 
@@ -145,9 +145,9 @@ func TestCorrectVariants(t *testing.T) {
 				if !strings.Contains(out.output, "--- PASS: "+test) || out.traces[test] == nil {
 					t.Fatalf("%s failed, or has no trace", test)
 				}
-				for _, outcome := range []raftdiag.TestOutcome{raftdiag.TestPassed, raftdiag.TestFailed} {
+				for _, outcome := range []model.TestOutcome{model.TestPassed, model.TestFailed} {
 					r := out.traces[test].diagnose(t, outcome)
-					if a := r.Answer; a.Unsafe || a.State == raftdiag.Down || a.State == raftdiag.Impaired {
+					if a := r.Answer; a.Unsafe || a.State == model.Down || a.State == model.Impaired {
 						t.Errorf("%s, %s: %s", test, outcome, a.Headline)
 					}
 					for _, g := range r.Groups {
@@ -247,6 +247,6 @@ func obscure(text string, labels map[string]string) string {
 		if labels[word] == "" {
 			return word
 		}
-		return "F" + strings.ReplaceAll(raftdiag.HashName(word).String(), "0", "") // a 0 suggests an offset
+		return "F" + strings.ReplaceAll(model.HashName(word).String(), "0", "") // a 0 suggests an offset
 	})
 }

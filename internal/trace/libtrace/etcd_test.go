@@ -10,11 +10,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace/follow"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // etcdVersions has the import path and the requirement, by minor version.
@@ -116,14 +116,14 @@ func (c counter) execute(test, style, bug string) (output, dir string) {
 }
 
 // run returns the output and the report of a test, which is judged as failed so that no fault is excused.
-func (c counter) run(test, style, bug string) (string, *raftdiag.Report) {
+func (c counter) run(test, style, bug string) (string, *model.Report) {
 	out, dir := c.execute(test, style, bug)
 	new(libtrace.Tracer).Finish(&goshim.Test{Dir: dir})
 	path := filepath.Join(dir, goshim.TraceFile)
 	if trace, _ := os.ReadFile(path); strings.Contains(string(trace), "secret") {
 		c.Error("the trace has a payload")
 	}
-	r, err := diagnose.Read(c.Context(), []string{path}, diagnose.Options{Test: raftdiag.TestRun{Outcome: raftdiag.TestFailed}})
+	r, err := diagnose.Read(c.Context(), []string{path}, diagnose.Options{Test: model.TestRun{Outcome: model.TestFailed}})
 	c.check(err)
 	return out, r
 }

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // newRelay returns a module with the program of testdata/relay.
@@ -22,7 +22,7 @@ func newRelay(t *testing.T) counter {
 }
 
 // bugsAt returns the bugs that the comment at a location names.
-func (c counter) bugsAt(at *raftdiag.Location) []string {
+func (c counter) bugsAt(at *model.Location) []string {
 	if at == nil {
 		return nil
 	}
@@ -97,7 +97,7 @@ func TestEtcdFollow(t *testing.T) {
 				}
 			}
 
-			isQuoted := slices.ContainsFunc(r.Answer.Deviations, func(d raftdiag.Deviation) bool {
+			isQuoted := slices.ContainsFunc(r.Answer.Deviations, func(d model.Deviation) bool {
 				return strings.Contains(d.Summary, "no such key")
 			})
 			if isQuoted != (name == "normal-error") {

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func newHashicorpCounter(t *testing.T, version string) counter {
@@ -25,7 +25,7 @@ func newHashicorpCounter(t *testing.T, version string) counter {
 func (c counter) expectTwoClusters() {
 	_, r := c.run("TestParallel", "", "")
 	for _, g := range r.Groups {
-		isBehind := func(n raftdiag.NodeState) bool {
+		isBehind := func(n model.NodeState) bool {
 			return n.Commit == nil || *n.Commit < 6 || n.Node != "0" && n.Node != "east"
 		}
 		if len(r.Groups) != 2 || len(g.Nodes) != 2 || slices.ContainsFunc(g.Nodes, isBehind) || len(g.Replay.Deviations) > 0 {

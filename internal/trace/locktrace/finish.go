@@ -13,9 +13,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A snapshot is the latest dump of one package's watchdog.
@@ -61,7 +61,7 @@ func (t *Tracer) takeSnapshots(test *goshim.Test) (all []snapshot) {
 	for _, name := range names {
 		file := filepath.Join(test.Dir, name)
 		isComplete := !strings.HasSuffix(name, ".new")
-		if test.Outcome != raftdiag.TestPassed && isComplete {
+		if test.Outcome != model.TestPassed && isComplete {
 			text, err := os.ReadFile(file)
 			t.warn(err)
 
@@ -131,7 +131,7 @@ func readHolds(text string, test *goshim.Test, isParallel bool) map[int]stacks.H
 }
 
 // sectionsAt returns the critical sections that start on a line of the user's packages.
-func (t *Tracer) sectionsAt(lock raftdiag.Location) []stacks.Section {
+func (t *Tracer) sectionsAt(lock model.Location) []stacks.Section {
 	dir, ok := t.dirs[path.Dir(lock.File)]
 	if !ok {
 		return nil

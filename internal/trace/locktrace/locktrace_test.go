@@ -10,11 +10,11 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 //go:embed testdata/main.go
@@ -42,8 +42,8 @@ func build(t *testing.T, tracer *Tracer, flags ...string) string {
 	return filepath.Join(dir, "kv.exe")
 }
 
-func describe(found []raftdiag.Deviation) (text string) {
-	comment := func(at raftdiag.Location) string {
+func describe(found []model.Deviation) (text string) {
+	comment := func(at model.Location) string {
 		_, name, _ := strings.Cut(strings.Split(program, "\n")[at.Line-1], "// ")
 		return strings.TrimSpace(name)
 	}
@@ -93,9 +93,9 @@ func testHolders(t *testing.T, flags ...string) {
 			continue
 		}
 		// The source alone finds the others.
-		p := stacks.Program{Sections: func(at raftdiag.Location) []stacks.Section { return Sections(at.File, []byte(program)) }}
+		p := stacks.Program{Sections: func(at model.Location) []stacks.Section { return Sections(at.File, []byte(program)) }}
 		dump := &godump.Reader{Goroutines: record.Goroutines}
-		if got := describe(stacks.Explain(new(raftdiag.TestFailure), testfail.Hang, dump, p)); got != want {
+		if got := describe(stacks.Explain(new(model.TestFailure), testfail.Hang, dump, p)); got != want {
 			t.Errorf("%s, without the record: got %q, want %q", name, got, want)
 		}
 	}

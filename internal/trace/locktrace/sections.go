@@ -12,8 +12,8 @@ import (
 
 	"golang.org/x/tools/go/cfg"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These match the methods of package sync, and the usual names of wrappers.
@@ -37,7 +37,7 @@ func Sections(name string, source []byte) (all []stacks.Section) {
 			continue
 		}
 
-		at := raftdiag.Location{File: name, Function: f.Name.Name}
+		at := model.Location{File: name, Function: f.Name.Name}
 		all = append(all, findSections(fset, f.Body, at)...)
 		for n := range ast.Preorder(f.Body) {
 			if literal, ok := n.(*ast.FuncLit); ok {
@@ -67,7 +67,7 @@ func isCallOn(mutex string, name *regexp.Regexp, n ast.Node) bool {
 	return name.MatchString(method) && (strings.HasPrefix(mutex+".", operand+".") || strings.HasPrefix(operand, mutex+"."))
 }
 
-func findSections(fset *token.FileSet, body *ast.BlockStmt, at raftdiag.Location) (all []stacks.Section) {
+func findSections(fset *token.FileSet, body *ast.BlockStmt, at model.Location) (all []stacks.Section) {
 	// A path that panics does not return with the mutex held.
 	f := flow{fset, cfg.New(body, func(call *ast.CallExpr) bool { return types.ExprString(call.Fun) != "panic" })}
 	for _, b := range f.Blocks {
@@ -82,7 +82,7 @@ func findSections(fset *token.FileSet, body *ast.BlockStmt, at raftdiag.Location
 }
 
 // section returns the critical section that starts at node i of b.
-func (f flow) section(mutex string, lock raftdiag.Location, b *cfg.Block, i int) stacks.Section {
+func (f flow) section(mutex string, lock model.Location, b *cfg.Block, i int) stacks.Section {
 	held := map[int]bool{}
 	f.walk(b, i, func(n ast.Node) bool {
 		f.addLines(held, n)

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // These tests build testdata/programs, and need cargo, nextest and protoc. RAFTDIAG names a prebuilt binary.
@@ -136,7 +136,7 @@ func TestSameDiagnosis(t *testing.T) {
 				expect(t, output, c.output+"; !raftdiag: warning")
 				expect(t, trace, c.trace)
 
-				var r raftdiag.Report
+				var r model.Report
 				if err := json.Unmarshal([]byte(readText(file)), &r); err != nil || r.Answer == nil {
 					t.Fatalf("cargo %s: no answer (%v):\n%s", command, err, output)
 				}

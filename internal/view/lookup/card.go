@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -50,7 +50,7 @@ func (c *Card) add(label, text string, run ...string) {
 }
 
 // Explain explains a state label, a log line or a part of one. Cards is empty if nothing matches.
-func (x *Index) Explain(text string, system raftdiag.System) (r Result) {
+func (x *Index) Explain(text string, system model.System) (r Result) {
 	if s, ok := FindState(strings.TrimSpace(text)); ok {
 		return Result{Cards: []Card{s.Card()}}
 	}
@@ -74,10 +74,10 @@ func (x *Index) Explain(text string, system raftdiag.System) (r Result) {
 }
 
 // Cards lays out entries, with the commands of a system if it is known. Each procedure appears once.
-func (x *Index) Cards(entries []Entry, system raftdiag.System) (cards []Card) {
+func (x *Index) Cards(entries []Entry, system model.System) (cards []Card) {
 	for _, e := range entries {
-		if system != raftdiag.UnknownSystem {
-			e.Systems = []raftdiag.System{system}
+		if system != model.UnknownSystem {
+			e.Systems = []model.System{system}
 		}
 		c := x.makeCard(e)
 		hasSameProcedure := func(o Card) bool { return o.Procedure != nil && o.Procedure.Title == c.Procedure.Title }

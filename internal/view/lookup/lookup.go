@@ -7,25 +7,25 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // An Entry explains one kind of line.
 type Entry struct {
-	Text    string            // the line's text, with "..." for variable parts
-	Also    []string          // other spellings of a well-known message
-	Dialect string            // who prints it; empty for an error of any program
-	Pack    raftdiag.System   // the pack that explains it
-	Systems []raftdiag.System // whose remedies apply; empty for a library
-	Source  string            // its location in the system's source
-	Sample  string            // the line that was explained
-	Level   raftdiag.Level    // of its sample
-	Note    string            // the beginning of Means, if that is specific to this line
-	Excuse  string            // the text of the pack's row that calls it often harmless
+	Text    string         // the line's text, with "..." for variable parts
+	Also    []string       // other spellings of a well-known message
+	Dialect string         // who prints it; empty for an error of any program
+	Pack    model.System   // the pack that explains it
+	Systems []model.System // whose remedies apply; empty for a library
+	Source  string         // its location in the system's source
+	Sample  string         // the line that was explained
+	Level   model.Level    // of its sample
+	Note    string         // the beginning of Means, if that is specific to this line
+	Excuse  string         // the text of the pack's row that calls it often harmless
 	hypotheses.Explanation
 	Bugs []Bug // that print it
 }
@@ -104,7 +104,7 @@ func (x *Index) All() (entries []Entry) {
 
 // Find explains a whole line, or else the messages and kinds of lines of which the text is a
 // part, the closest first. A known system leaves out the lines of others.
-func (x *Index) Find(text string, system raftdiag.System) []Entry {
+func (x *Index) Find(text string, system model.System) []Entry {
 	text = strings.TrimSpace(text)
 	// A bare error message may happen to fit a loose rule of another system.
 	if exact := x.selectMessages(system, func(known string) bool { return strings.EqualFold(known, text) }); exact != nil {
@@ -144,21 +144,21 @@ func (x *Index) Find(text string, system raftdiag.System) []Entry {
 }
 
 // FindLine explains a whole line that a rule reads, and the well-known errors in it. It returns nil for any other line.
-func (x *Index) FindLine(line string, system raftdiag.System) []Entry {
+func (x *Index) FindLine(line string, system model.System) []Entry {
 	reading, ok := x.formats.ReadLine(line)
-	isFiltered := ok && system != raftdiag.UnknownSystem && reading.Rule != nil
+	isFiltered := ok && system != model.UnknownSystem && reading.Rule != nil
 	if !ok || isFiltered && !x.isPrintedBy(x.packs.Find(reading.Pack), system) {
 		return nil
 	}
 	e := x.explainReading(reading, line)
-	if s := reading.Event.Symptom; s != nil && s.Sign == raftdiag.NoiseLine {
+	if s := reading.Event.Symptom; s != nil && s.Sign == model.NoiseLine {
 		return []Entry{e}
 	}
 	return addMessages(e, x.FindMessages(line, system))
 }
 
 // isPrintedBy reports whether a system's log may have the lines of a pack.
-func (x *Index) isPrintedBy(pack *systems.Pack, system raftdiag.System) bool {
+func (x *Index) isPrintedBy(pack *systems.Pack, system model.System) bool {
 	if pack == nil || pack.Name == systems.CommonPack {
 		return true
 	}
@@ -178,10 +178,10 @@ func (x *Index) explainReading(reading parser.Reading, line string) Entry {
 		return x.explainEvent(x.rules[i], &reading.Event, line)
 	}
 
-	own := rule{Rule: cmp.Or(reading.Rule, &systems.Rule{}), pack: x.packs.Find(raftdiag.UnknownSystem), dialect: reading.Dialect}
+	own := rule{Rule: cmp.Or(reading.Rule, &systems.Rule{}), pack: x.packs.Find(model.UnknownSystem), dialect: reading.Dialect}
 	e := x.explainEvent(own, &reading.Event, line)
 	e.Text = cmp.Or(e.Text, x.formats.ReadMessage(payload.Mask(line)))
-	if reading.Event.Kind == raftdiag.Panicked {
+	if reading.Event.Kind == model.Panicked {
 		e.Dialect = "a panic"
 	}
 	return e
@@ -190,16 +190,16 @@ func (x *Index) explainReading(reading parser.Reading, line string) Entry {
 // explainRule explains a rule from the sample that contains text, or else from its sign alone. It uses an error in text, but
 // not the error of another sample, which the user never saw.
 func (x *Index) explainRule(r rule, text string) Entry {
-	event := raftdiag.Event{Kind: raftdiag.SymptomSeen, Symptom: &raftdiag.Symptom{What: r.What, Condition: r.Raises}}
-	event.Symptom.Sign, _ = raftdiag.SignByName(r.Sign)
-	trouble, _ := raftdiag.TroubleByName(r.Trouble)
+	event := model.Event{Kind: model.SymptomSeen, Symptom: &model.Symptom{What: r.What, Condition: r.Raises}}
+	event.Symptom.Sign, _ = model.SignByName(r.Sign)
+	trouble, _ := model.TroubleByName(r.Trouble)
 	event.Symptom.Trouble = cmp.Or(trouble, parser.ClassifyError(text))
 	if r.Kind != "" {
-		event.Kind, _ = raftdiag.KindByName(r.Kind)
+		event.Kind, _ = model.KindByName(r.Kind)
 	}
 
 	sample, shown := "", *r.Rule
-	isGenericExit := r.Sign == raftdiag.Died.String() && r.Raises == ""
+	isGenericExit := r.Sign == model.Died.String() && r.Raises == ""
 	dependsOnError := len(r.Cases) > 0 || r.Hook != "" || isGenericExit
 	if len(r.Samples) > 0 {
 		sample = r.Samples[0].Line
@@ -231,18 +231,18 @@ func (x *Index) explainRule(r rule, text string) Entry {
 var quoteWords = strings.NewReplacer("the quoted lines", "such lines", "the quoted ", "this ")
 
 // explainEvent joins the rule's note, its harmless row and the explanation of the event.
-func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
+func (x *Index) explainEvent(r rule, event *model.Event, line string) Entry {
 	e := Entry{Text: parser.DescribeTemplate(r.Text), Dialect: r.dialect, Pack: r.pack.Name, Source: r.Source, Sample: line}
 	e.Bugs = x.findBugs(line)
 	if isShared := strings.Contains(r.dialect, ", "); !isShared && !r.pack.Name.IsLibrary() && r.pack.Name != systems.CommonPack {
-		e.Systems = []raftdiag.System{r.pack.Name}
+		e.Systems = []model.System{r.pack.Name}
 	}
 	if event.Symptom != nil {
 		e.Level = event.Symptom.Level
 	}
 
 	e.Explanation = hypotheses.ExplainEvent(event, x.packs)
-	if isNoise := event.Symptom != nil && event.Symptom.Sign == raftdiag.NoiseLine; isNoise == (r.Sign == raftdiag.NoiseLine.String()) {
+	if isNoise := event.Symptom != nil && event.Symptom.Sign == model.NoiseLine; isNoise == (r.Sign == model.NoiseLine.String()) {
 		e.Note, e.Means = r.Note, strings.TrimSpace(r.Note+" "+e.Means) // unless one of the rule's cases changed the line's meaning
 	}
 	if cause, ok := hypotheses.Lookup(e.Cause); ok && e.Step == "" {
@@ -254,7 +254,7 @@ func (x *Index) explainEvent(r rule, event *raftdiag.Event, line string) Entry {
 		e.Means = describeEvent(event)
 	}
 
-	isClassified := event.Symptom != nil && event.Symptom.Trouble != raftdiag.NoTrouble && event.Symptom.Trouble != raftdiag.UnclearTrouble
+	isClassified := event.Symptom != nil && event.Symptom.Trouble != model.NoTrouble && event.Symptom.Trouble != model.UnclearTrouble
 	i := slices.IndexFunc(r.harmless, func(h systems.HarmlessLine) bool {
 		isOtherError := isClassified && h.Troubles != nil && !slices.Contains(h.Troubles, event.Symptom.Trouble.String())
 		return strings.Contains(r.words, strings.ToLower(h.Text)) && !isOtherError

@@ -5,7 +5,7 @@ import (
 	"sync"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -23,7 +23,7 @@ func loadIndex(t *testing.T) *Index {
 func TestFind(t *testing.T) {
 	for _, c := range []struct {
 		text    string
-		system  raftdiag.System
+		system  model.System
 		cause   string
 		matters string // how it begins
 	}{
@@ -38,7 +38,7 @@ func TestFind(t *testing.T) {
 		{"apply request took too long", "", "", "Often harmless"},
 		{"x509: certificate has expired", "", "tls-failure", "New connections"},
 		{"panic: tocommit(12) is out of range [lastIndex(3)]. Was the raft log corrupted, truncated, or lost?", "", "log-lost", "The process exits"},
-		{"No cluster leader", raftdiag.Nomad, "quorum-lost", "Writes and all but"},
+		{"No cluster leader", model.Nomad, "quorum-lost", "Writes and all but"},
 		{`{"level":"fatal","ts":"2025-10-20T12:00:00.250Z","caller":"etcdserver/raft.go:250","msg":"failed to save Raft hard state and entries","error":"no space left on device"}`, "", "disk-full", "The process exits"},
 		{"8e9e05c52164694d became leader at term 2", "", "", "None."},
 		{"raft2026/01/05 08:00:00 WARN: 4 attempted to restore snapshot but it is not in the ConfState {[1 2 3] [] [] [] false}; should never happen", "", "snapshot-failed", "The cluster is impaired"},
@@ -55,7 +55,7 @@ func TestFind(t *testing.T) {
 }
 
 func TestFindNothing(t *testing.T) {
-	for text, system := range map[string]raftdiag.System{"": "", "a": "", "the node of a tree has two children": "", "the cat sat on the mat": "", "apply request took too long": raftdiag.NATS, "mvcc: database space exceeded": raftdiag.NATS} {
+	for text, system := range map[string]model.System{"": "", "a": "", "the node of a tree has two children": "", "the cat sat on the mat": "", "apply request took too long": model.NATS, "mvcc: database space exceeded": model.NATS} {
 		if entries := loadIndex(t).Find(text, system); len(entries) > 0 {
 			t.Errorf("%q in %q finds %q", text, system, entries[0].Text)
 		}
@@ -92,7 +92,7 @@ func TestExplainProcedure(t *testing.T) {
 
 // Procedures for a single member, or for a cluster that still has a quorum, say so before anything else.
 func TestProceduresStateTheirScope(t *testing.T) {
-	list := ListProcedures(remedies.Advisor{}, "log-corrupt", raftdiag.Etcd)
+	list := ListProcedures(remedies.Advisor{}, "log-corrupt", model.Etcd)
 	if first, last := list[0].Notes[0], list[len(list)-1].Notes[0]; !strings.Contains(first.Text, "with a quorum") || last.Text != "clusters with one member." {
 		t.Errorf("the first procedure begins with %v, and the last with %v", first, last)
 	}

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -18,30 +18,30 @@ type message struct {
 
 // Messages explains every well-known error message, in the order of the packs.
 func (x *Index) Messages() []Entry {
-	return x.selectMessages(raftdiag.UnknownSystem, func(string) bool { return true })
+	return x.selectMessages(model.UnknownSystem, func(string) bool { return true })
 }
 
 // FindMessages explains the well-known messages that a line contains.
-func (x *Index) FindMessages(line string, system raftdiag.System) []Entry {
+func (x *Index) FindMessages(line string, system model.System) []Entry {
 	line = strings.ToLower(line)
 	return x.selectMessages(system, func(text string) bool { return hasWords(line, text) })
 }
 
 // completeMessage explains the well-known messages of which a query is more than half.
-func (x *Index) completeMessage(query string, system raftdiag.System) []Entry {
+func (x *Index) completeMessage(query string, system model.System) []Entry {
 	query = strings.ToLower(query)
 	return x.selectMessages(system, func(text string) bool { return 2*len(query) > len(text) && hasWords(text, query) })
 }
 
 // selectMessages explains the messages of a system that have a matching text. fits gets the text in lower case.
-func (x *Index) selectMessages(system raftdiag.System, fits func(text string) bool) (entries []Entry) {
+func (x *Index) selectMessages(system model.System, fits func(text string) bool) (entries []Entry) {
 	for _, m := range x.messages {
 		if !slices.ContainsFunc(m.Texts(), func(text string) bool { return fits(strings.ToLower(text)) }) {
 			continue
 		}
 		e := x.explainMessage(m)
 		isPrinter := func(p *systems.Pack) bool { return slices.Contains(e.Systems, p.Name) }
-		if system == raftdiag.UnknownSystem || e.Systems == nil || slices.ContainsFunc(x.packs.Lineage(system), isPrinter) {
+		if system == model.UnknownSystem || e.Systems == nil || slices.ContainsFunc(x.packs.Lineage(system), isPrinter) {
 			entries = append(entries, e)
 		}
 	}
@@ -63,8 +63,8 @@ func (x *Index) explainMessage(m message) Entry {
 
 	var titles []string
 	for _, name := range names {
-		e.Systems = append(e.Systems, raftdiag.System(name))
-		titles = append(titles, x.packs.Info(raftdiag.System(name)).Title)
+		e.Systems = append(e.Systems, model.System(name))
+		titles = append(titles, x.packs.Info(model.System(name)).Title)
 	}
 
 	e.Dialect = strings.Join(titles, ", ")

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -27,7 +27,7 @@ type Step struct {
 }
 
 // newProcedure lays out a remedy. scope describes the clusters that it applies to; nil means all.
-func newProcedure(r raftdiag.Remedy, scope []string) Procedure {
+func newProcedure(r model.Remedy, scope []string) Procedure {
 	var notes Card
 	if scope != nil {
 		notes.add("Only for", "clusters "+strings.Join(scope, ", or ")+".")
@@ -71,7 +71,7 @@ var shapes = []struct {
 
 // ListProcedures returns all procedures for a cause in a system. There are no logs to choose among
 // them, so each says which clusters it applies to, unless that is all of them.
-func ListProcedures(a remedies.Advisor, cause string, system raftdiag.System) (list []Procedure) {
+func ListProcedures(a remedies.Advisor, cause string, system model.System) (list []Procedure) {
 	scopes := map[string][]string{} // by title
 	for _, shape := range shapes {
 		shape.System = system
@@ -84,7 +84,7 @@ func ListProcedures(a remedies.Advisor, cause string, system raftdiag.System) (l
 	for _, r := range a.All(cause, system) {
 		scope := scopes[r.Title]
 		switch {
-		case scope == nil && slices.ContainsFunc(restores, func(o raftdiag.Remedy) bool { return o.Title == r.Title }):
+		case scope == nil && slices.ContainsFunc(restores, func(o model.Remedy) bool { return o.Title == r.Title }):
 			scope = []string{allDamaged}
 		case len(scope) >= len(shapes):
 			scope = nil
@@ -101,7 +101,7 @@ func ListProcedures(a remedies.Advisor, cause string, system raftdiag.System) (l
 const allDamaged = "in which every member is damaged"
 
 // ListRestores returns a system's procedures for corrupt data that no peer can replace.
-func ListRestores(a remedies.Advisor, system raftdiag.System) (list []Procedure) {
+func ListRestores(a remedies.Advisor, system model.System) (list []Procedure) {
 	for _, r := range a.For(causes.LogCorrupt, remedies.Cluster{System: system, Voters: 1}) {
 		list = append(list, newProcedure(r, []string{"with one member"}))
 	}
@@ -113,7 +113,7 @@ func ListRestores(a remedies.Advisor, system raftdiag.System) (list []Procedure)
 
 // findGeneralProcedure returns the safest procedure for a cause, or nil if it has no command or
 // depends on the cluster's size or quorum, which a single line does not show.
-func findGeneralProcedure(a remedies.Advisor, cause string, system raftdiag.System) *Procedure {
+func findGeneralProcedure(a remedies.Advisor, cause string, system model.System) *Procedure {
 	list := ListProcedures(a, cause, system)
 	if len(list) == 0 || !list[0].isGeneral || !slices.ContainsFunc(list[0].Steps, func(s Step) bool { return s.Run != "" }) {
 		return nil

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A closeness is how well a query matches a rule. Higher is closer.
@@ -26,12 +26,12 @@ const (
 )
 
 // search returns the rules that fit a text most closely, those with the fewest other words first.
-func (x *Index) search(text string, system raftdiag.System) []rule {
+func (x *Index) search(text string, system model.System) []rule {
 	var found []rule
 	best := inSample
 	for _, r := range x.rules {
 		fit := r.rate(text)
-		if fit < best || system != raftdiag.UnknownSystem && !x.isPrintedBy(r.pack, system) {
+		if fit < best || system != model.UnknownSystem && !x.isPrintedBy(r.pack, system) {
 			continue
 		}
 		if fit > best {
@@ -56,7 +56,7 @@ func (x *Index) search(text string, system raftdiag.System) []rule {
 
 // countNoise is 1 for a rule of no interest, which people seldom ask about.
 func countNoise(r rule) int {
-	if r.Sign == raftdiag.NoiseLine.String() {
+	if r.Sign == model.NoiseLine.String() {
 		return 1
 	}
 	return 0

@@ -7,13 +7,13 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The fields in this file are known to hold names or the text of errors. Their values are learned whatever their form.
 
 // TapCall learns the names, addresses and errors of a traced call into a library. Several goroutines may call it at once.
-func (r *Redactor) TapCall(e *raftdiag.Event) {
+func (r *Redactor) TapCall(e *model.Event) {
 	if e.Trace.Call == nil {
 		return
 	}
@@ -37,13 +37,13 @@ func (r *Redactor) TapCall(e *raftdiag.Event) {
 
 // errorOf returns the error of the user's program that an event carries, or "". Servers word their own errors, and the rules that
 // read them need those words.
-func errorOf(e *raftdiag.Event) string {
+func errorOf(e *model.Event) string {
 	switch e.Kind {
-	case raftdiag.ApplyFailed, raftdiag.StorageFailed, raftdiag.SnapshotFailed, raftdiag.SendFailed, raftdiag.StepFailed, raftdiag.ProposalDropped:
+	case model.ApplyFailed, model.StorageFailed, model.SnapshotFailed, model.SendFailed, model.StepFailed, model.ProposalDropped:
 		if e.Trace.Seq != 0 {
 			return e.Text
 		}
-	case raftdiag.SymptomSeen:
+	case model.SymptomSeen:
 		// openraft says what it was doing, and then prints the error of the user's storage or state machine.
 		if e.Symptom != nil && strings.HasPrefix(e.Symptom.Condition, "openraft/") && strings.HasPrefix(e.Text, "when ") {
 			_, reason, _ := strings.Cut(e.Text, "): ")

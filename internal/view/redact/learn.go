@@ -11,12 +11,12 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Tap learns the names of nodes, groups and source files, and traced errors, from a source's events, and passes each event to next.
-func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
+func (r *Redactor) Tap(next func(*model.Event)) func(*model.Event) {
 	seen := map[string]bool{} // by this source, so that most events need no lock
 	seenErrors := map[string]bool{}
 	hear := func(w string, to map[string]bool) {
@@ -30,13 +30,13 @@ func (r *Redactor) Tap(next func(*raftdiag.Event)) func(*raftdiag.Event) {
 		to[w], r.stale = true, true
 	}
 
-	node := func(n raftdiag.NodeID) {
-		if n >= 1e9 && n != raftdiag.NodeZero {
+	node := func(n model.NodeID) {
+		if n >= 1e9 && n != model.NodeZero {
 			hear(n.String(), r.nodes)
 		}
 	}
 
-	return func(e *raftdiag.Event) {
+	return func(e *model.Event) {
 		r.TapCall(e)
 		if text := errorOf(e); text != "" && !seenErrors[text] {
 			text = strings.Clone(text)
@@ -154,7 +154,7 @@ func (r *Redactor) buildIndex() {
 	r.stale, r.index, r.exact = false, map[string][]word{}, map[string]string{}
 	derived := map[string]bool{} // IDs that NATS or a tracer made from names
 	for w := range r.nodes {
-		derived[natsID(w)], derived[raftdiag.HashName(w).String()] = true, true
+		derived[natsID(w)], derived[model.HashName(w).String()] = true, true
 	}
 
 	for _, w := range slices.Sorted(maps.Keys(r.nodes)) {
@@ -205,13 +205,13 @@ func (r *Redactor) enterHashes(derived map[string]bool) {
 	const smallest = 100_000 // a smaller hash is rare, and more likely stands for an index or a count
 
 	for _, w := range slices.Sorted(maps.Keys(r.nodes)) {
-		hash := raftdiag.HashName(w)
+		hash := model.HashName(w)
 		if derived[w] || hash < smallest {
 			continue
 		}
 
 		if p := r.pass(w, r.byForm()); p != w {
-			r.put(hash.String(), raftdiag.HashName(p).String())
+			r.put(hash.String(), model.HashName(p).String())
 		}
 	}
 }
@@ -241,7 +241,7 @@ func (r *Redactor) enter(kind, w string) {
 	switch {
 	case isOrdinaryPhrase(w) || isTooShort || r.exact[w] != "":
 		return
-	case letters == 0 && digits < 10, w == strconv.FormatUint(uint64(raftdiag.NodeZero), 10):
+	case letters == 0 && digits < 10, w == strconv.FormatUint(uint64(model.NodeZero), 10):
 		return // a Raft id
 	case r.isNumbered(w):
 		return
@@ -349,5 +349,5 @@ func number(w string) (uint64, bool) {
 	isUnixNano := len(w) == 19 && n >= 12e17 && n < 25e17
 	isUnixMicro := len(w) == 16 && n >= 12e14 && n < 25e14
 	isTime := isUnixNano || isUnixMicro
-	return n, err == nil && n >= 1e15 && !isTime && n != uint64(raftdiag.NodeZero)
+	return n, err == nil && n >= 1e15 && !isTime && n != uint64(model.NodeZero)
 }

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"reflect"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ShownReport returns r as the outputs for people take it: without credentials, unless its lines are to be quoted whole.
-func ShownReport(r *raftdiag.Report) *raftdiag.Report {
+func ShownReport(r *model.Report) *model.Report {
 	if r == nil || r.ShowsPayloads {
 		return r
 	}
@@ -153,18 +153,18 @@ func (h *hider) visitField(owner reflect.Value, f textField) reflect.Value {
 	v := owner.Field(f.index)
 	switch {
 	case f.holds == rerunCommand && v.Len() > 0:
-		return replaceText(v, shownRerun(owner.Interface().(raftdiag.TestRun)))
+		return replaceText(v, shownRerun(owner.Interface().(model.TestRun)))
 	case f.holds == repeatCommand && v.Len() > 0:
-		return replaceText(v, shownRepeat(owner.Interface().(raftdiag.StressRun)))
+		return replaceText(v, shownRepeat(owner.Interface().(model.StressRun)))
 	case f.holds == quotedLine && h.masksPayloads:
-		return replaceText(v, h.maskQuote(owner.Interface().(raftdiag.Quote)))
+		return replaceText(v, h.maskQuote(owner.Interface().(model.Quote)))
 	case f.holds == loggedMessage && h.masksPayloads:
 		return replaceText(v, h.hideCredentials(memoize(h.lines, v.String(), payload.Mask)))
 	}
 	return h.visit(v)
 }
 
-func (h *hider) maskQuote(q raftdiag.Quote) string {
+func (h *hider) maskQuote(q model.Quote) string {
 	if q.ShowsPayload {
 		return q.Text
 	}

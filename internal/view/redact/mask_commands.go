@@ -5,17 +5,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A command with *** in the place of a credential would run no test, or fail for another reason. So a command is shown whole, or one
 // that does not need the credential takes its place.
 
 // shownRepeat returns the Repeat of a run. If that has a credential, it returns the command that reads it from the journal, or "".
-func shownRepeat(run raftdiag.StressRun) string {
+func shownRepeat(run model.StressRun) string {
 	words, ok := journal.SplitRepeat(run.Repeat)
 	if !ok {
 		words = []string{run.Repeat}
@@ -33,7 +33,7 @@ func shownRepeat(run raftdiag.StressRun) string {
 //	pytest 'kv.py::test_put[https://bob:pw@n1]'      pytest kv.py::test_put
 //	go test -run '^TestPut$/^token=abc1$' ./...      go test -run '^TestPut$' ./...
 //	npx jest -t '^puts with token=abc1$'             npx jest -t '^puts with '
-func shownRerun(run raftdiag.TestRun) string {
+func shownRerun(run model.TestRun) string {
 	isNameMasked := secrets.Hide(run.Name) != run.Name
 	if !isNameMasked && !hasCredential(run.Rerun) {
 		return run.Rerun
@@ -46,9 +46,9 @@ func shownRerun(run raftdiag.TestRun) string {
 
 	last := &words[len(words)-1]
 	switch {
-	case run.Runner == raftdiag.Pytest:
+	case run.Runner == model.Pytest:
 		*last = withoutParameters(*last)
-	case run.Runner == raftdiag.Maven, run.Runner == raftdiag.Gradle, run.IsRust: // they select by identifiers
+	case run.Runner == model.Maven, run.Runner == model.Gradle, run.IsRust: // they select by identifiers
 	case run.Runner == "" && len(words) > 3 && words[2] == "-run":
 		words[3], _, _ = strings.Cut(words[3], "/")
 	case strings.HasPrefix(*last, "^"):

@@ -18,16 +18,16 @@ const (
 
 // contents are the fields that need more than [secrets.Hide].
 var contents = map[string]content{
-	"raftdiag.Quote.Text":          quotedLine,
-	"raftdiag.ErrorLine.Message":   loggedMessage,
-	"raftdiag.LastError.Message":   loggedMessage,
-	"raftdiag.TestFailure.Message": loggedMessage,
-	"raftdiag.Complaint.Says":      loggedMessage,
-	"raftdiag.Saying.Says":         loggedMessage,
-	"raftdiag.Event.Text":          loggedMessage,
-	"raftdiag.Symptom.What":        loggedMessage,
-	"raftdiag.TestRun.Rerun":       rerunCommand,
-	"raftdiag.StressRun.Repeat":    repeatCommand,
+	"model.Quote.Text":          quotedLine,
+	"model.ErrorLine.Message":   loggedMessage,
+	"model.LastError.Message":   loggedMessage,
+	"model.TestFailure.Message": loggedMessage,
+	"model.Complaint.Says":      loggedMessage,
+	"model.Saying.Says":         loggedMessage,
+	"model.Event.Text":          loggedMessage,
+	"model.Symptom.What":        loggedMessage,
+	"model.TestRun.Rerun":       rerunCommand,
+	"model.StressRun.Repeat":    repeatCommand,
 }
 
 // A textField is a field of a struct that may have text from a log.

@@ -4,17 +4,17 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestHideCredentials(t *testing.T) {
-	build := func(password string) *raftdiag.Report {
-		a := &raftdiag.Answer{
+	build := func(password string) *model.Report {
+		a := &model.Answer{
 			Headline:   "Writes fail with password=" + password + ".",
-			Proof:      []raftdiag.Quote{{Text: "started"}, {Source: "auth=on/1.log", Text: "password=" + password}},
-			Deviations: []raftdiag.Deviation{{Location: &raftdiag.Location{Source: "token := next()"}}},
+			Proof:      []model.Quote{{Text: "started"}, {Source: "auth=on/1.log", Text: "password=" + password}},
+			Deviations: []model.Deviation{{Location: &model.Location{Source: "token := next()"}}},
 		}
-		return &raftdiag.Report{Answer: a, Groups: []raftdiag.Group{{Answer: a}}}
+		return &model.Report{Answer: a, Groups: []model.Group{{Answer: a}}}
 	}
 
 	whole := build("hunter2")
@@ -37,7 +37,7 @@ func TestHideCredentials(t *testing.T) {
 
 func TestMask(t *testing.T) {
 	const line = `proposal failed node=1 user=ann error="token=abc1"`
-	a := &raftdiag.Answer{Proof: []raftdiag.Quote{{Text: line}, {Text: "put ann", Masked: "put ***"}, {Text: line, ShowsPayload: true}}}
+	a := &model.Answer{Proof: []model.Quote{{Text: line}, {Text: "put ann", Masked: "put ***"}, {Text: line, ShowsPayload: true}}}
 
 	want := []string{`proposal failed node=1 user=*** error="token=***"`, "put ***", line}
 	for i, q := range Mask(a).Proof {
@@ -57,7 +57,7 @@ func TestRepeatHasNoMask(t *testing.T) {
 		secret = `raftdiag stress Procfile --write 'put --token='\''a b'\''' --steps steady`
 	)
 	for _, c := range []struct{ repeat, from, want string }{{plain, from, plain}, {secret, from, from}, {secret, "", ""}} {
-		if got := HideCredentials(raftdiag.StressRun{Repeat: c.repeat, RepeatFrom: c.from}); got.Repeat != c.want {
+		if got := HideCredentials(model.StressRun{Repeat: c.repeat, RepeatFrom: c.from}); got.Repeat != c.want {
 			t.Errorf("got  %s\nwant %s", got.Repeat, c.want)
 		}
 	}
@@ -65,19 +65,19 @@ func TestRepeatHasNoMask(t *testing.T) {
 
 func TestRerunHasNoMask(t *testing.T) {
 	for _, c := range []struct {
-		runner            raftdiag.TestRunner
+		runner            model.TestRunner
 		name, whole, want string
 	}{
-		{raftdiag.Pytest, "test_put[https://bob:pw1@n1]", `pytest 'kv.py::test_put[https://bob:pw1@n1]'`, "pytest kv.py::test_put"},
-		{raftdiag.Pytest, "TestToken::test_put[a]", `pytest 'kv.py::TestToken::test_put[a]'`, `pytest 'kv.py::TestToken::test_put[a]'`},
-		{raftdiag.Pytest, "test_put", "with --token abc1 pytest kv.py::test_put", ""},
+		{model.Pytest, "test_put[https://bob:pw1@n1]", `pytest 'kv.py::test_put[https://bob:pw1@n1]'`, "pytest kv.py::test_put"},
+		{model.Pytest, "TestToken::test_put[a]", `pytest 'kv.py::TestToken::test_put[a]'`, `pytest 'kv.py::TestToken::test_put[a]'`},
+		{model.Pytest, "test_put", "with --token abc1 pytest kv.py::test_put", ""},
 		{"", "TestPut/https://bob:pw1@n1", `go test -run '^TestPut$/^https:$/^$/^bob:pw1@n1$' ./...`, `go test -run '^TestPut$' ./...`},
-		{raftdiag.Maven, "KvTest.put[token=abc1]", "mvn test '-Dtest=KvTest#put'", "mvn test '-Dtest=KvTest#put'"},
-		{raftdiag.JUnitReport, "put (v1.2) with token=abc1", `npx jest -t '^put \(v1\.2\) with token=abc1$'`, `npx jest -t '^put \(v1\.2\) with '`},
-		{raftdiag.JUnitReport, "it's token=abc1", `npx jest -t '^it'\''s token=abc1$'`, `npx jest -t '^it'\''s '`},
-		{raftdiag.JUnitReport, "token=abc1", `ctest -R '^token=abc1$'`, ""},
+		{model.Maven, "KvTest.put[token=abc1]", "mvn test '-Dtest=KvTest#put'", "mvn test '-Dtest=KvTest#put'"},
+		{model.JUnitReport, "put (v1.2) with token=abc1", `npx jest -t '^put \(v1\.2\) with token=abc1$'`, `npx jest -t '^put \(v1\.2\) with '`},
+		{model.JUnitReport, "it's token=abc1", `npx jest -t '^it'\''s token=abc1$'`, `npx jest -t '^it'\''s '`},
+		{model.JUnitReport, "token=abc1", `ctest -R '^token=abc1$'`, ""},
 	} {
-		got := HideCredentials(raftdiag.TestRun{Runner: c.runner, Name: c.name, Rerun: c.whole})
+		got := HideCredentials(model.TestRun{Runner: c.runner, Name: c.name, Rerun: c.whole})
 		if again := HideCredentials(got); got.Rerun != c.want || again.Rerun != c.want {
 			t.Errorf("got  %s\nthen %s\nwant %s", got.Rerun, again.Rerun, c.want)
 		}

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/remedies"
 )
 
@@ -91,7 +91,7 @@ func TestConsistent(t *testing.T) {
 
 // A pod that is named after its system does not identify the cluster.
 func TestSystemNamesStay(t *testing.T) {
-	for _, s := range raftdiag.Systems() {
+	for _, s := range model.Systems() {
 		if !isOrdinary(string(s.System)) {
 			t.Errorf("%s would be redacted", s.System)
 		}
@@ -104,7 +104,7 @@ func TestRemediesStay(t *testing.T) {
 	r.Learn("host=db7 https://db7.acme.internal:2380")
 	texts := 0
 	for _, d := range hypotheses.Catalogue() {
-		for _, s := range raftdiag.Systems() {
+		for _, s := range model.Systems() {
 			for _, x := range remedies.For(d.Name, remedies.Cluster{System: s.System, Voters: 3}) {
 				texts++
 				if got := Copy(r, &x); !reflect.DeepEqual(*got, x) {
@@ -143,9 +143,9 @@ func FuzzText(f *testing.F) {
 func TestAnswerIsRedacted(t *testing.T) {
 	const probe = "etcdctl --cert /etc/kubernetes/pki/etcd/healthcheck-client.crt endpoint status"
 	cause, on := "disk-full", "billing-7"
-	a := &raftdiag.Answer{State: raftdiag.Down, Nodes: []string{on}, Cause: &cause, Headline: "billing-7 at 10.4.2.9 is not running.",
-		Steps: []raftdiag.AnswerStep{{Says: "Free space on billing-7.", On: &on, Run: []string{"df -h /srv/acme/etcd", "dig db.acme.com", probe}}}}
-	rep := &raftdiag.Report{Answer: a, Groups: []raftdiag.Group{{Answer: a, ToDecide: &raftdiag.Question{Run: probe}}}}
+	a := &model.Answer{State: model.Down, Nodes: []string{on}, Cause: &cause, Headline: "billing-7 at 10.4.2.9 is not running.",
+		Steps: []model.AnswerStep{{Says: "Free space on billing-7.", On: &on, Run: []string{"df -h /srv/acme/etcd", "dig db.acme.com", probe}}}}
+	rep := &model.Report{Answer: a, Groups: []model.Group{{Answer: a, ToDecide: &model.Question{Run: probe}}}}
 	r := New("key")
 	r.LearnReport(rep)
 	got := Copy(r, rep)
@@ -167,10 +167,10 @@ func TestAnswerIsRedacted(t *testing.T) {
 func TestHashFollowsName(t *testing.T) {
 	for _, name := range []string{"quagga", "db-7.acme.internal:8300", "10.1.2.3:8300", "a"} {
 		r := New("a key")
-		r.Tap(func(*raftdiag.Event) {})(&raftdiag.Event{Node: raftdiag.HashName(name), Writer: name})
+		r.Tap(func(*model.Event) {})(&model.Event{Node: model.HashName(name), Writer: name})
 		r.LearnNode("4000000001")
 
-		if got, want := r.Text(raftdiag.HashName(name).String()), raftdiag.HashName(r.Text(name)).String(); got != want {
+		if got, want := r.Text(model.HashName(name).String()), model.HashName(r.Text(name)).String(); got != want {
 			t.Errorf("the hash of %s becomes %s, but that of its pseudonym is %s", name, got, want)
 		}
 		if got := r.Text("[4000000001]"); got == "[4000000001]" || !json.Valid([]byte(got)) {
@@ -189,7 +189,7 @@ func TestTracedErrors(t *testing.T) {
 	} {
 		call, _ := json.Marshal(map[string]string{"op": "return", "error": c.text})
 		r := New("a key")
-		r.TapCall(&raftdiag.Event{Kind: raftdiag.Called, Trace: raftdiag.EventTrace{Call: new(string(call))}})
+		r.TapCall(&model.Event{Kind: model.Called, Trace: model.EventTrace{Call: new(string(call))}})
 
 		cut := c.text[:strings.Index(c.text, "hunter2")+len("hunter")] + "…"
 		for _, text := range []string{"Node 1 got an error: " + c.text + ".", string(call), cut} {
@@ -211,7 +211,7 @@ func TestNumbersInTracedErrors(t *testing.T) {
 	} {
 		call, _ := json.Marshal(map[string]string{"op": "return", "error": c.text})
 		r := New("a key")
-		r.TapCall(&raftdiag.Event{Kind: raftdiag.Called, Trace: raftdiag.EventTrace{Call: new(string(call))}})
+		r.TapCall(&model.Event{Kind: model.Called, Trace: model.EventTrace{Call: new(string(call))}})
 
 		if got := r.Text(string(call)); strings.Contains(got, c.hidden) || !strings.Contains(got, c.kept) {
 			t.Errorf("%s becomes %s", call, got)

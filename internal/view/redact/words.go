@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ordinary lists the words that do not identify a cluster. Nodes, files and directories with these names keep them.
@@ -28,7 +28,7 @@ var ordinary = set(`
 // commands are named after them.
 func systemWords() string {
 	var words strings.Builder
-	for _, s := range raftdiag.Systems() {
+	for _, s := range model.Systems() {
 		words.WriteString(" " + strings.ReplaceAll(string(s.System), "-", " "))
 	}
 	return words.String()

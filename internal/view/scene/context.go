@@ -4,8 +4,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -36,22 +36,22 @@ const (
 	sendErrors topic = "send errors"
 )
 
-var kindTopics = map[raftdiag.Kind]topic{
-	raftdiag.Booted: always, raftdiag.Stopped: always, raftdiag.Panicked: always, raftdiag.RoleChanged: always,
-	raftdiag.StepFailed: always, raftdiag.StorageFailed: always, raftdiag.ApplyFailed: always, raftdiag.SnapshotFailed: always,
+var kindTopics = map[model.Kind]topic{
+	model.Booted: always, model.Stopped: always, model.Panicked: always, model.RoleChanged: always,
+	model.StepFailed: always, model.StorageFailed: always, model.ApplyFailed: always, model.SnapshotFailed: always,
 
-	raftdiag.Proposed: appends, raftdiag.ProgressRow: progress, raftdiag.Committed: commits, raftdiag.Applied: applies,
-	raftdiag.Proposing: arrivals, raftdiag.SendFailed: sendErrors,
-	raftdiag.Replied: results, raftdiag.ProposalDropped: results, raftdiag.ProposalTimedOut: results,
+	model.Proposed: appends, model.ProgressRow: progress, model.Committed: commits, model.Applied: applies,
+	model.Proposing: arrivals, model.SendFailed: sendErrors,
+	model.Replied: results, model.ProposalDropped: results, model.ProposalTimedOut: results,
 }
 
-func topicOf(e *raftdiag.Event) topic {
+func topicOf(e *model.Event) topic {
 	switch {
 	case !isMessage(e):
 		return kindTopics[e.Kind]
-	case e.Type == raftdiag.MsgHeartbeat, e.Type == raftdiag.MsgHeartbeatResp:
+	case e.Type == model.MsgHeartbeat, e.Type == model.MsgHeartbeatResp:
 		return heartbeats
-	case e.Type == raftdiag.MsgApp, e.Type == raftdiag.MsgAppResp:
+	case e.Type == model.MsgApp, e.Type == model.MsgAppResp:
 		return appends
 	}
 	return always
@@ -60,7 +60,7 @@ func topicOf(e *raftdiag.Event) topic {
 // A filter selects the lines that bear on some evidence.
 type filter struct {
 	topics map[topic]bool
-	nodes  map[raftdiag.NodeID]bool // whose messages count; nil for all
+	nodes  map[model.NodeID]bool // whose messages count; nil for all
 
 	hidden map[topic]bool // the topics of the lines that were passed over
 }
@@ -69,7 +69,7 @@ type filter struct {
 // on some links, it leaves out the other links.
 func (b *builder) chooseFilter(evidence []*row) {
 	b.topics, b.hidden = map[topic]bool{always: true, appends: true, commits: true}, map[topic]bool{}
-	nodes, isOfLinks := map[raftdiag.NodeID]bool{}, true
+	nodes, isOfLinks := map[model.NodeID]bool{}, true
 	for _, r := range evidence {
 		t, peer := topicOf(&r.event), peerOf(&r.event)
 		b.topics[t] = t != never
@@ -84,14 +84,14 @@ func (b *builder) chooseFilter(evidence []*row) {
 	}
 }
 
-func (f *filter) selects(e *raftdiag.Event) bool {
+func (f *filter) selects(e *model.Event) bool {
 	peer := peerOf(e)
 	return f.topics[topicOf(e)] && (f.nodes == nil || peer == 0 || f.nodes[peer])
 }
 
 // describeFilter says what is not drawn, so that no reader takes it to be missing from the logs.
 func (b *builder) describeFilter(evidence []*row) []string {
-	var writers []raftdiag.NodeID
+	var writers []model.NodeID
 	for _, r := range evidence {
 		writers = append(writers, r.event.Node)
 	}
@@ -114,7 +114,7 @@ func (b *builder) describeFilter(evidence []*row) []string {
 	return notes
 }
 
-func (b *builder) nameNodes(ids []raftdiag.NodeID) string {
+func (b *builder) nameNodes(ids []model.NodeID) string {
 	var names []string
 	for _, id := range ids {
 		names = append(names, b.name(id))
@@ -144,16 +144,16 @@ func (b *builder) addContext(evidence []*row) {
 
 // A stream is the lines of one kind about one peer.
 type stream struct {
-	kind    raftdiag.Kind
-	message raftdiag.MessageType
-	peer    raftdiag.NodeID
+	kind    model.Kind
+	message model.MessageType
+	peer    model.NodeID
 }
 
 // walk adds up to so many rows from a position on, in a direction. It ends at the rows of another line of evidence.
 func (b *builder) walk(l *timeline.Lane, from, direction, rows int) {
 	lo, hi := l.Bounds()
 	var lines []*row
-	seen := map[raftdiag.SceneStep]bool{}
+	seen := map[model.SceneStep]bool{}
 	for i := from; i >= max(lo, from-farthest) && i < min(hi, from+farthest) && len(seen) <= rows+spareRows; i += direction {
 		p := l.Proof(i)
 		e := p.Event()
@@ -245,8 +245,8 @@ func (b *builder) insertGroups(groups [][]*row) {
 // then, it adds the next result on the leader, or else on the decisive node, if that is a failure.
 func (b *builder) addResults(evidence []*row) {
 	for _, r := range b.rows {
-		if r.event.Kind == raftdiag.Proposed && r.event.Has(raftdiag.HasIndex) {
-			isOwn := func(e *raftdiag.Event) bool { return e.Has(raftdiag.HasIndex) && e.Index == r.event.Index }
+		if r.event.Kind == model.Proposed && r.event.Has(model.HasIndex) {
+			isOwn := func(e *model.Event) bool { return e.Has(model.HasIndex) && e.Index == r.event.Index }
 			if p := findResult(r.at, isOwn); p.OK() && (b.timeOf(r) <= b.timeOf(evidence[0]) || r.IsEvidence) {
 				b.add(p)
 			}
@@ -260,12 +260,12 @@ func (b *builder) addResults(evidence []*row) {
 	for _, l := range b.lifeOf[from.Lane].Lanes {
 		i := b.placeAfter(evidence[0], l)
 		_, hi := l.Bounds()
-		if role, _ := l.RoleAt(i); role.Role == raftdiag.Leader && i < hi {
+		if role, _ := l.RoleAt(i); role.Role == model.Leader && i < hi {
 			from, isOnLeader = timeline.Proof{Lane: l, I: i}, true
 		}
 	}
 
-	p := findResult(from, func(*raftdiag.Event) bool { return true })
+	p := findResult(from, func(*model.Event) bool { return true })
 	if !p.OK() || !isFailedWrite(new(p.Event())) {
 		return
 	}
@@ -277,11 +277,11 @@ func (b *builder) addResults(evidence []*row) {
 }
 
 // findResult returns the first result that fits from a line on, within that run of the process, or no proof.
-func findResult(from timeline.Proof, fits func(*raftdiag.Event) bool) timeline.Proof {
+func findResult(from timeline.Proof, fits func(*model.Event) bool) timeline.Proof {
 	_, hi := from.Lane.Bounds()
 	for i := from.I; i < min(hi, from.I+farthest); i++ {
 		e := from.Lane.Event(i)
-		if e.Kind == raftdiag.Booted && i > from.I {
+		if e.Kind == model.Booted && i > from.I {
 			break
 		}
 		if topicOf(&e) == results && fits(&e) {

@@ -6,29 +6,29 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // mostElectionRows is the room for one node's lines of a term: the requests and responses of two rounds among seven voters.
 const mostElectionRows = 26
 
-func isPreVote(e *raftdiag.Event) bool {
-	return e.Type == raftdiag.MsgPreVote || e.Type == raftdiag.MsgPreVoteResp
+func isPreVote(e *model.Event) bool {
+	return e.Type == model.MsgPreVote || e.Type == model.MsgPreVoteResp
 }
 
-func isVote(e *raftdiag.Event) bool {
-	return isMessage(e) && (isPreVote(e) || e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgVoteResp)
+func isVote(e *model.Event) bool {
+	return isMessage(e) && (isPreVote(e) || e.Type == model.MsgVote || e.Type == model.MsgVoteResp)
 }
 
 // OfTerm returns the election of a term, in the newest life that shows it. Both results are nil if none does. The lines that findings
 // quote get their captions.
-func OfTerm(in Input, term raftdiag.Term, findings []Finding) (*raftdiag.Election, *raftdiag.Scene) {
+func OfTerm(in Input, term model.Term, findings []Finding) (*model.Election, *model.Scene) {
 	for _, t := range slices.Backward(in.Lives) {
 		b := newBuilder(in)
-		x := &raftdiag.Election{Term: uint64(term), Candidates: []raftdiag.Candidacy{}, Winners: []raftdiag.Winner{}}
+		x := &model.Election{Term: uint64(term), Candidates: []model.Candidacy{}, Winners: []model.Winner{}}
 		isCut := b.addVotes(x, t)
 		b.addWinners(x, t)
 		if len(b.rows) == 0 {
@@ -42,7 +42,7 @@ func OfTerm(in Input, term raftdiag.Term, findings []Finding) (*raftdiag.Electio
 		b.addProcesses()
 		b.sortRows()
 
-		s := &raftdiag.Scene{Title: describeElection(x), Nodes: b.listStates(start, true)}
+		s := &model.Scene{Title: describeElection(x), Nodes: b.listStates(start, true)}
 		s.Notes = []string{"Drawn: the election of this term."}
 		if isCut {
 			s.Notes = append(s.Notes, "Later requests are left out.")
@@ -57,11 +57,11 @@ func OfTerm(in Input, term raftdiag.Term, findings []Finding) (*raftdiag.Electio
 }
 
 // addVotes counts and draws the votes. A message is drawn where it is sent, or else where it is received.
-func (b *builder) addVotes(x *raftdiag.Election, t *timeline.Timeline) (isCut bool) {
+func (b *builder) addVotes(x *model.Election, t *timeline.Timeline) (isCut bool) {
 	for _, l := range t.Lanes {
 		var rows []*row
-		for _, p := range listElectionLines(l, raftdiag.Term(x.Term)) {
-			if r := b.newRow(p); r.event.Kind != raftdiag.Received || !r.other.OK() {
+		for _, p := range listElectionLines(l, model.Term(x.Term)) {
+			if r := b.newRow(p); r.event.Kind != model.Received || !r.other.OK() {
 				b.countVote(x, &r.event)
 				rows = append(rows, r)
 			}
@@ -77,7 +77,7 @@ func (b *builder) addVotes(x *raftdiag.Election, t *timeline.Timeline) (isCut bo
 		decided := slices.Concat(c.Granted, c.Refused)
 		c.Unanswered = slices.DeleteFunc(c.Unanswered, func(n string) bool { return slices.Contains(decided, n) })
 	}
-	slices.SortStableFunc(x.Candidates, func(c, d raftdiag.Candidacy) int { return compareNames(c.Node, d.Node) })
+	slices.SortStableFunc(x.Candidates, func(c, d model.Candidacy) int { return compareNames(c.Node, d.Node) })
 	return isCut
 }
 
@@ -85,24 +85,24 @@ func (b *builder) addVotes(x *raftdiag.Election, t *timeline.Timeline) (isCut bo
 //
 // A response has its sender's term, which in a refusal or a faulty program is not that of its request. It belongs to an unanswered request
 // with its term, or else to the newest one.
-func listElectionLines(l *timeline.Lane, term raftdiag.Term) (lines []timeline.Proof) {
+func listElectionLines(l *timeline.Lane, term model.Term) (lines []timeline.Proof) {
 	type dialogue struct {
-		peer               raftdiag.NodeID
+		peer               model.NodeID
 		isOwn, isOfPreVote bool
 	}
 	const remembered = 16 // of the requests to a peer that does not respond
-	unanswered := map[dialogue][]raftdiag.Term{}
+	unanswered := map[dialogue][]model.Term{}
 
-	var e raftdiag.Event
+	var e model.Event
 	for i, hi := l.Bounds(); i < hi; i++ {
 		l.ReadEvent(i, &e)
 		of := e.Term
-		key := dialogue{peerOf(&e), (e.Kind == raftdiag.Sent) != e.Type.IsResponse(), isPreVote(&e)}
+		key := dialogue{peerOf(&e), (e.Kind == model.Sent) != e.Type.IsResponse(), isPreVote(&e)}
 
 		switch {
-		case e.Kind == raftdiag.RoleChanged && e.Role == raftdiag.PreCandidate:
+		case e.Kind == model.RoleChanged && e.Role == model.PreCandidate:
 			of++
-		case e.Kind == raftdiag.RoleChanged && e.Role != raftdiag.Follower:
+		case e.Kind == model.RoleChanged && e.Role != model.Follower:
 		case !isVote(&e):
 			continue
 		case !e.Type.IsResponse():
@@ -126,30 +126,30 @@ func listElectionLines(l *timeline.Lane, term raftdiag.Term) (lines []timeline.P
 }
 
 // countVote enters a line of listElectionLines in the election.
-func (b *builder) countVote(x *raftdiag.Election, e *raftdiag.Event) {
+func (b *builder) countVote(x *model.Election, e *model.Event) {
 	candidate, voter := e.Node, peerOf(e)
-	if isVote(e) && (e.Kind == raftdiag.Sent) == e.Type.IsResponse() {
+	if isVote(e) && (e.Kind == model.Sent) == e.Type.IsResponse() {
 		candidate, voter = voter, candidate
 	}
-	if candidate == 0 || !isVote(e) && e.Role != raftdiag.Candidate {
+	if candidate == 0 || !isVote(e) && e.Role != model.Candidate {
 		return
 	}
 
 	name := b.name(candidate)
-	k := slices.IndexFunc(x.Candidates, func(c raftdiag.Candidacy) bool { return c.Node == name && c.IsPreVote == isPreVote(e) })
+	k := slices.IndexFunc(x.Candidates, func(c model.Candidacy) bool { return c.Node == name && c.IsPreVote == isPreVote(e) })
 	if k < 0 {
-		k, x.Candidates = len(x.Candidates), append(x.Candidates, raftdiag.Candidacy{Node: name, IsPreVote: isPreVote(e)})
+		k, x.Candidates = len(x.Candidates), append(x.Candidates, model.Candidacy{Node: name, IsPreVote: isPreVote(e)})
 	}
 
 	c := &x.Candidates[k]
 	list := &c.Unanswered
 	switch {
 	case !e.Type.IsResponse():
-		c.LastIndex = cmp.Or(c.LastIndex, numberIf(stage.LoggedFields(e).Has(raftdiag.HasIndex), uint64(e.Index)))
-		c.LastTerm = cmp.Or(c.LastTerm, numberIf(e.Has(raftdiag.HasLogTerm), uint64(e.LogTerm)))
+		c.LastIndex = cmp.Or(c.LastIndex, numberIf(stage.LoggedFields(e).Has(model.HasIndex), uint64(e.Index)))
+		c.LastTerm = cmp.Or(c.LastTerm, numberIf(e.Has(model.HasLogTerm), uint64(e.LogTerm)))
 	case e.Reject:
 		list = &c.Refused
-	case e.Has(raftdiag.HasReject):
+	case e.Has(model.HasReject):
 		list = &c.Granted
 	}
 
@@ -166,19 +166,19 @@ func numberIf(isKnown bool, n uint64) *uint64 {
 }
 
 // addWinners adds each node that acts as the leader of the term, with its first line as such and its last commit.
-func (b *builder) addWinners(x *raftdiag.Election, t *timeline.Timeline) {
+func (b *builder) addWinners(x *model.Election, t *timeline.Timeline) {
 	for _, c := range t.Leaders() {
 		if uint64(c.Term) != x.Term {
 			continue
 		}
 
-		w, first := raftdiag.Winner{Node: b.name(c.Leader)}, c.By
+		w, first := model.Winner{Node: b.name(c.Leader)}, c.By
 		isOwn := func(ten *timeline.Tenure) bool { return ten.Term == c.Term && ten.Leader == c.Leader }
 		if k := slices.IndexFunc(t.Tenures(), isOwn); k >= 0 {
 			ten := t.Tenures()[k]
 
 			// A deposed leader may log its old role with the next term.
-			hasCampaigned := slices.ContainsFunc(x.Candidates, func(c raftdiag.Candidacy) bool { return c.Node == w.Node })
+			hasCampaigned := slices.ContainsFunc(x.Candidates, func(c model.Candidacy) bool { return c.Node == w.Node })
 			if ten.IsOnlyClaimed() && !hasCampaigned && len(x.Candidates) > 0 {
 				continue
 			}
@@ -208,7 +208,7 @@ func (b *builder) addCaptions(findings []Finding) {
 	}
 }
 
-func describeElection(x *raftdiag.Election) string {
+func describeElection(x *model.Election) string {
 	if len(x.Winners) == 0 {
 		return fmt.Sprintf("No line shows a leader of term %d.", x.Term)
 	}
@@ -220,7 +220,7 @@ func describeElection(x *raftdiag.Election) string {
 	return strings.Join(sentences, " ")
 }
 
-func describeCommits(w raftdiag.Winner) string {
+func describeCommits(w model.Winner) string {
 	switch {
 	case w.Commit == nil:
 		return ", and no line shows its commit index"

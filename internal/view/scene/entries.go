@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -13,13 +13,13 @@ import (
 //
 // The terms of a log never decrease, so two entries of one term show those between them. Nothing else is inferred.
 type entries struct {
-	runs       []run          // in order; the entries between two runs have unknown terms
-	last       raftdiag.Index // it has the entries up to this one
-	isEndKnown bool           // and no others
+	runs       []run       // in order; the entries between two runs have unknown terms
+	last       model.Index // it has the entries up to this one
+	isEndKnown bool        // and no others
 
-	applied    raftdiag.Index // the last entry whose term it has logged on applying it; no accepted append outranks that
-	withdrawn  raftdiag.Index // the last entry that it has denied, and may still have
-	proposedIn raftdiag.Term  // the last term in which it logs the entries that it appends
+	applied    model.Index // the last entry whose term it has logged on applying it; no accepted append outranks that
+	withdrawn  model.Index // the last entry that it has denied, and may still have
+	proposedIn model.Term  // the last term in which it logs the entries that it appends
 
 	position int   // of the line that is being read
 	losses   []int // the positions of the lines that show an entry to be gone or replaced
@@ -27,8 +27,8 @@ type entries struct {
 
 // A run is a range of entries with one term.
 type run struct {
-	first, last raftdiag.Index
-	term        raftdiag.Term
+	first, last model.Index
+	term        model.Term
 }
 
 // longestReplay is how many lines are read for a log. The terms of older entries stay unknown.
@@ -53,12 +53,12 @@ func (b *builder) readEntries(end timeline.Proof) *entries {
 	firstOwn := listFirstEntries(b.lifeOf[l])
 	for log.position = lo; log.position < end.I; log.position++ {
 		e := readLogged(l, log.position)
-		if e.Kind != raftdiag.Sent || e.Type != raftdiag.MsgAppResp {
+		if e.Kind != model.Sent || e.Type != model.MsgAppResp {
 			log.read(&e)
 			continue
 		}
 
-		var request raftdiag.Event
+		var request model.Event
 		i, isPaired := requestOf[log.position]
 		if isPaired {
 			request = readLogged(l, i)
@@ -67,7 +67,7 @@ func (b *builder) readEntries(end timeline.Proof) *entries {
 		switch {
 		case e.Reject:
 			log.reject(&request, &e)
-		case isPaired && e.Has(raftdiag.HasReject):
+		case isPaired && e.Has(model.HasReject):
 			log.accept(&request, &e, firstOwn[leadership{request.From, request.Term}])
 		default:
 			log.isEndKnown = false
@@ -75,7 +75,7 @@ func (b *builder) readEntries(end timeline.Proof) *entries {
 	}
 
 	// Without lines for the appends that arrive, the log may have grown at any time.
-	logsReceipts := func(l *timeline.Lane) bool { return l.Prints(timeline.In, raftdiag.MsgApp) > 0 }
+	logsReceipts := func(l *timeline.Lane) bool { return l.Prints(timeline.In, model.MsgApp) > 0 }
 	if !slices.ContainsFunc(b.lifeOf[l].Lanes, logsReceipts) && b.covered[l.Proof(end.I-1)] == nil {
 		log.isEndKnown = false
 	}
@@ -83,26 +83,26 @@ func (b *builder) readEntries(end timeline.Proof) *entries {
 }
 
 // readLogged returns an event without its inferred and implausible values.
-func readLogged(l *timeline.Lane, i int) raftdiag.Event {
+func readLogged(l *timeline.Lane, i int) model.Event {
 	e := l.Event(i)
 	e.Set = stage.LoggedFields(&e)
 	if !isPlausible(max(uint64(e.Index), uint64(e.Last), e.Entries)) {
-		e.Set &^= raftdiag.HasIndex | raftdiag.HasLast
+		e.Set &^= model.HasIndex | model.HasLast
 	}
 	return e
 }
 
 type leadership struct {
-	node raftdiag.NodeID
-	term raftdiag.Term
+	node model.NodeID
+	term model.Term
 }
 
 // listFirstEntries returns the first entry that each leader logs as proposed in its term.
-func listFirstEntries(t *timeline.Timeline) map[leadership]raftdiag.Index {
-	first := map[leadership]raftdiag.Index{}
+func listFirstEntries(t *timeline.Timeline) map[leadership]model.Index {
+	first := map[leadership]model.Index{}
 	for _, ten := range t.Tenures() {
-		if p, ok := ten.Lane.First(raftdiag.Proposed, ten.Begin, ten.End); ok {
-			if e := readLogged(p.Lane, p.I); e.Has(raftdiag.HasIndex | raftdiag.HasTerm) {
+		if p, ok := ten.Lane.First(model.Proposed, ten.Begin, ten.End); ok {
+			if e := readLogged(p.Lane, p.I); e.Has(model.HasIndex | model.HasTerm) {
 				first[leadership{ten.Leader, e.Term}] = e.Index
 			}
 		}
@@ -111,51 +111,51 @@ func listFirstEntries(t *timeline.Timeline) map[leadership]raftdiag.Index {
 }
 
 // read takes in a line other than the response to an append.
-func (x *entries) read(e *raftdiag.Event) {
-	hasIndex := e.Has(raftdiag.HasIndex)
+func (x *entries) read(e *model.Event) {
+	hasIndex := e.Has(model.HasIndex)
 	switch e.Kind {
-	case raftdiag.Booted:
+	case model.Booted:
 		x.restart(e)
-	case raftdiag.Proposed, raftdiag.Appended:
+	case model.Proposed, model.Appended:
 		x.isEndKnown = false // concurrent proposals may be logged in any order
-		if hasIndex && e.Has(raftdiag.HasTerm) {
+		if hasIndex && e.Has(model.HasTerm) {
 			x.put(e.Index, e.Term)
 			x.proposedIn = e.Term
 		} else if hasIndex {
 			x.put(e.Index, 0)
 		}
-	case raftdiag.Applied:
+	case model.Applied:
 		x.isEndKnown = x.isEndKnown && e.Index <= x.last
-		if hasIndex && e.Has(raftdiag.HasEntryTerm) {
+		if hasIndex && e.Has(model.HasEntryTerm) {
 			x.put(e.Index, e.EntryTerm)
 			x.applied = e.Index
 		}
-	case raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.HardStateSaved, raftdiag.State, raftdiag.LogRow:
+	case model.Committed, model.EntryCommitted, model.HardStateSaved, model.State, model.LogRow:
 		x.isEndKnown = x.isEndKnown && max(e.Commit, e.Last, e.Index) <= x.last
-	case raftdiag.Proposing, raftdiag.ConfigChanged: // a bootstrap appends its configuration without a line
+	case model.Proposing, model.ConfigChanged: // a bootstrap appends its configuration without a line
 		x.isEndKnown = false
-	case raftdiag.RoleChanged: // a leader may append an entry of its own without a line
-		x.isEndKnown = x.isEndKnown && e.Role != raftdiag.Leader
-	case raftdiag.Received, raftdiag.Sent:
+	case model.RoleChanged: // a leader may append an entry of its own without a line
+		x.isEndKnown = x.isEndKnown && e.Role != model.Leader
+	case model.Received, model.Sent:
 		x.readMessage(e)
 	}
 }
 
-func (x *entries) readMessage(e *raftdiag.Event) {
-	isEmpty := e.Has(raftdiag.HasEntries) && e.Entries == 0
-	mayExtend := e.Type == raftdiag.MsgApp && !isEmpty && e.Index <= x.last
-	if e.Type == raftdiag.MsgSnap || mayExtend {
+func (x *entries) readMessage(e *model.Event) {
+	isEmpty := e.Has(model.HasEntries) && e.Entries == 0
+	mayExtend := e.Type == model.MsgApp && !isEmpty && e.Index <= x.last
+	if e.Type == model.MsgSnap || mayExtend {
 		x.isEndKnown = false
 	}
-	if e.Kind != raftdiag.Sent || !e.Has(raftdiag.HasIndex) {
+	if e.Kind != model.Sent || !e.Has(model.HasIndex) {
 		return
 	}
 
 	switch e.Type {
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgVote, model.MsgPreVote:
 		x.put(e.Index, e.LogTerm)
 		x.endAt(e.Index)
-	case raftdiag.MsgApp: // a wrong previous entry is a common bug, so the node's other lines outrank it
+	case model.MsgApp: // a wrong previous entry is a common bug, so the node's other lines outrank it
 		mayAdd := !isEmpty && (x.proposedIn == 0 || x.proposedIn != e.Term)
 		if x.fits(e.Index, e.LogTerm) && (mayAdd || e.LastIndex() <= x.last) {
 			x.put(e.Index, e.LogTerm)
@@ -165,9 +165,9 @@ func (x *entries) readMessage(e *raftdiag.Event) {
 }
 
 // restart keeps the terms only if the log is as long as before. Which entries a shorter one lacks is not logged.
-func (x *entries) restart(e *raftdiag.Event) {
+func (x *entries) restart(e *model.Event) {
 	x.applied, x.withdrawn = 0, 0
-	if !e.Has(raftdiag.HasLast) {
+	if !e.Has(model.HasLast) {
 		x.runs, x.last, x.isEndKnown = nil, 0, false
 		return
 	}
@@ -179,12 +179,12 @@ func (x *entries) restart(e *raftdiag.Event) {
 }
 
 // accept takes in an append that the node has accepted. firstOwn is an entry that its leader is known to have appended itself, or 0.
-func (x *entries) accept(request, response *raftdiag.Event, firstOwn raftdiag.Index) {
+func (x *entries) accept(request, response *model.Event, firstOwn model.Index) {
 	// etcd's raft accepts an outdated append by naming its own commit index. A faulty node accepts one that does not fit its log.
 	first, last := max(request.Index, x.applied)+1, request.LastIndex()
-	isOfOther := response.Has(raftdiag.HasIndex) && response.Index != last
+	isOfOther := response.Has(model.HasIndex) && response.Index != last
 	isBeyondEnd := x.isEndKnown && request.Index > x.last
-	isFitting := request.Has(raftdiag.HasIndex) && x.fits(request.Index, request.LogTerm)
+	isFitting := request.Has(model.HasIndex) && x.fits(request.Index, request.LogTerm)
 	if isOfOther || isBeyondEnd || !isFitting {
 		x.isEndKnown = x.isEndKnown && request.Entries == 0
 		return
@@ -220,9 +220,9 @@ func (x *entries) accept(request, response *raftdiag.Event, firstOwn raftdiag.In
 }
 
 // reject withdraws an entry that the node denies to have, and those after its hint. request is zero if it is unknown.
-func (x *entries) reject(request, response *raftdiag.Event) {
+func (x *entries) reject(request, response *model.Event) {
 	index := request.Index
-	if response.Has(raftdiag.HasIndex) {
+	if response.Has(model.HasIndex) {
 		index = response.Index
 	}
 
@@ -233,7 +233,7 @@ func (x *entries) reject(request, response *raftdiag.Event) {
 	}
 
 	kept := index - 1
-	if response.Has(raftdiag.HasHint) {
+	if response.Has(model.HasHint) {
 		kept = min(kept, response.Hint)
 	}
 	x.withdrawn = max(x.withdrawn, x.last)
@@ -242,12 +242,12 @@ func (x *entries) reject(request, response *raftdiag.Event) {
 }
 
 // find returns the number of the first run that reaches an index.
-func (x *entries) find(index raftdiag.Index) int {
+func (x *entries) find(index model.Index) int {
 	return sort.Search(len(x.runs), func(k int) bool { return x.runs[k].last >= index })
 }
 
 // termAt returns the term of an entry, or 0 if it is unknown.
-func (x *entries) termAt(index raftdiag.Index) raftdiag.Term {
+func (x *entries) termAt(index model.Index) model.Term {
 	if k := x.find(index); k < len(x.runs) && x.runs[k].first <= index {
 		return x.runs[k].term
 	}
@@ -255,19 +255,19 @@ func (x *entries) termAt(index raftdiag.Index) raftdiag.Term {
 }
 
 // contradicts reports whether no log has both r and an entry.
-func (r run) contradicts(index raftdiag.Index, term raftdiag.Term) bool {
+func (r run) contradicts(index model.Index, term model.Term) bool {
 	return r.first <= index && r.term > term || r.last >= index && r.term < term
 }
 
 // fits reports whether the log may have an entry. Term 0 is unknown.
-func (x *entries) fits(index raftdiag.Index, term raftdiag.Term) bool {
+func (x *entries) fits(index model.Index, term model.Term) bool {
 	k := x.find(index)
 	near := x.runs[max(k-1, 0):min(k+1, len(x.runs))]
 	return term == 0 || index == 0 || !slices.ContainsFunc(near, func(r run) bool { return r.contradicts(index, term) })
 }
 
 // put records an entry. If the log had another one there, it is unknown from where on it has changed.
-func (x *entries) put(index raftdiag.Index, term raftdiag.Term) {
+func (x *entries) put(index model.Index, term model.Term) {
 	if !isPlausible(term) {
 		term = 0
 	}
@@ -289,7 +289,7 @@ func (x *entries) put(index raftdiag.Index, term raftdiag.Term) {
 	}
 }
 
-func (x *entries) endAt(index raftdiag.Index) {
+func (x *entries) endAt(index model.Index) {
 	if index < x.last {
 		x.losses = append(x.losses, x.position)
 	}
@@ -297,7 +297,7 @@ func (x *entries) endAt(index raftdiag.Index) {
 	x.isEndKnown = true
 }
 
-func (x *entries) forgetAfter(index raftdiag.Index) {
+func (x *entries) forgetAfter(index model.Index) {
 	k := x.find(index)
 	if k < len(x.runs) && x.runs[k].first <= index {
 		x.runs[k].last = index
@@ -307,12 +307,12 @@ func (x *entries) forgetAfter(index raftdiag.Index) {
 }
 
 // describe gives a node the log.
-func (x *entries) describe(n *raftdiag.SceneNode) {
-	n.Log, n.IsEndUnknown = []raftdiag.EntryRange{}, !x.isEndKnown
-	next := raftdiag.Index(1)
-	addThrough := func(last raftdiag.Index, term *uint64) {
+func (x *entries) describe(n *model.SceneNode) {
+	n.Log, n.IsEndUnknown = []model.EntryRange{}, !x.isEndKnown
+	next := model.Index(1)
+	addThrough := func(last model.Index, term *uint64) {
 		if last >= next {
-			n.Log, next = append(n.Log, raftdiag.EntryRange{First: uint64(next), Last: uint64(last), Term: term}), last+1
+			n.Log, next = append(n.Log, model.EntryRange{First: uint64(next), Last: uint64(last), Term: term}), last+1
 		}
 	}
 

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,7 +17,7 @@ import (
 type Finding struct {
 	Title string
 	Rule  string // that is broken; may be empty
-	Proof []raftdiag.Quote
+	Proof []model.Quote
 
 	// IsOfEntries is set if entries may be lost or in conflict.
 	IsOfEntries bool
@@ -76,7 +76,7 @@ var wrongWords = map[string][]string{
 const MessageChanged = "message-changed"
 
 // OfFinding draws the lines of a finding with those around them. It returns nil if none of them belongs to a node of the group.
-func OfFinding(in Input, f Finding) *raftdiag.Scene {
+func OfFinding(in Input, f Finding) *model.Scene {
 	b := newBuilder(in)
 	for _, q := range f.Proof {
 		if len(b.rows) < mostEvidence {
@@ -110,7 +110,7 @@ func OfFinding(in Input, f Finding) *raftdiag.Scene {
 	b.sortRows()
 	b.markGaps(evidence)
 
-	s := &raftdiag.Scene{Title: f.Title, Notes: b.describeFilter(evidence)}
+	s := &model.Scene{Title: f.Title, Notes: b.describeFilter(evidence)}
 	slices.SortFunc(evidence, func(x, y *row) int { return slices.Index(b.rows, x) - slices.Index(b.rows, y) })
 	last := evidence[len(evidence)-1]
 	isOfMismatch := hasRejectedAppend(evidence) || b.nodes != nil && hasRejectedAppend(b.rows)
@@ -126,15 +126,15 @@ func OfFinding(in Input, f Finding) *raftdiag.Scene {
 func isOffending(r *row) bool { return r.IsOffending }
 
 func isOfElection(rows []*row) bool {
-	return !slices.ContainsFunc(rows, func(r *row) bool { return !isVote(&r.event) && r.event.Kind != raftdiag.RoleChanged })
+	return !slices.ContainsFunc(rows, func(r *row) bool { return !isVote(&r.event) && r.event.Kind != model.RoleChanged })
 }
 
 func hasRejectedAppend(rows []*row) bool {
-	return slices.ContainsFunc(rows, func(r *row) bool { return r.event.Type == raftdiag.MsgAppResp && r.event.Reject })
+	return slices.ContainsFunc(rows, func(r *row) bool { return r.event.Type == model.MsgAppResp && r.event.Reject })
 }
 
 // addEvidence adds a quoted line. The two ends of a message get a row each, since each has its own time and caption.
-func (b *builder) addEvidence(q raftdiag.Quote) {
+func (b *builder) addEvidence(q model.Quote) {
 	k := slices.IndexFunc(b.rows, func(r *row) bool { return r.event.Pos == q.Position() })
 	if k < 0 {
 		k = len(b.rows)
@@ -148,11 +148,11 @@ func (b *builder) addEvidence(q raftdiag.Quote) {
 	}
 }
 
-func (b *builder) newQuotedRow(q raftdiag.Quote) *row {
+func (b *builder) newQuotedRow(q model.Quote) *row {
 	p := b.findLine(q.Position())
 	text := logtext.Shorten(screen.QuoteIn(b.Group, q, "").Text, longestText, "...")
 	if !p.OK() {
-		r := b.newTextRow(raftdiag.Event{Pos: q.Position(), Time: phrase.DecodeStamp(&q.Time)}, q.Node, q.Source)
+		r := b.newTextRow(model.Event{Pos: q.Position(), Time: phrase.DecodeStamp(&q.Time)}, q.Node, q.Source)
 		r.Label, r.Text = "logs:", text
 		return r
 	}
@@ -161,14 +161,14 @@ func (b *builder) newQuotedRow(q raftdiag.Quote) *row {
 	switch {
 	case b.covered[p] != nil: // one arrow is enough for one message
 		r.Label, r.From, r.To = r.event.Kind.String()+" "+r.Label, p.Lane.Node.String(), ""
-	case r.event.Kind == raftdiag.SymptomSeen, r.event.Kind == raftdiag.RuleBroken:
+	case r.event.Kind == model.SymptomSeen, r.event.Kind == model.RuleBroken:
 		r.Label, r.Text = "logs:", text
 	}
 	return r
 }
 
 // newTextRow returns the row of a line that is in no lane. It belongs to the node with a name, or else to the only one that writes to log.
-func (b *builder) newTextRow(e raftdiag.Event, name, log string) *row {
+func (b *builder) newTextRow(e model.Event, name, log string) *row {
 	r := &row{event: e, isBetween: true}
 	for _, t := range b.Lives {
 		l := findWriter(t, name, log)
@@ -180,7 +180,7 @@ func (b *builder) newTextRow(e raftdiag.Event, name, log string) *row {
 		i := hi
 		if l.Position(hi-1).Source == e.Pos.Source {
 			i = l.PlaceAfterLine(e.Pos)
-		} else if e.Time != raftdiag.NoStamp {
+		} else if e.Time != model.NoStamp {
 			i, _ = l.PlaceAt(e.Time)
 		}
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -47,8 +47,8 @@ func precedesInLog(x, y *row) bool {
 
 // leadsTo reports whether a message connects x to the later y.
 func leadsTo(x, y *row) bool {
-	arrivesBefore := x.event.Kind == raftdiag.Sent && isAtOrBefore(x.other, y.at) && !y.isBetween
-	leavesAfter := y.event.Kind == raftdiag.Received && isAtOrBefore(x.at, y.other)
+	arrivesBefore := x.event.Kind == model.Sent && isAtOrBefore(x.other, y.at) && !y.isBetween
+	leavesAfter := y.event.Kind == model.Received && isAtOrBefore(x.at, y.other)
 	return arrivesBefore || leavesAfter
 }
 
@@ -78,7 +78,7 @@ func (b *builder) placeAfter(r *row, l *timeline.Lane) int {
 	switch {
 	case r.other.Lane != l:
 		return i
-	case r.event.Kind == raftdiag.Sent:
+	case r.event.Kind == model.Sent:
 		return min(i, r.other.I)
 	}
 	return max(i, r.other.I+1)

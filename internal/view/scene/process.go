@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-var processKinds = []raftdiag.Kind{raftdiag.Booted, raftdiag.Stopped, raftdiag.Panicked, raftdiag.Injected}
+var processKinds = []model.Kind{model.Booted, model.Stopped, model.Panicked, model.Injected}
 
 // mostProcessRows is the room for one node's changes: a staged kill, its restart and its election, and one more.
 const mostProcessRows = 4
@@ -59,13 +59,13 @@ func (b *builder) newFaultRow(f Fault) *row {
 
 // listChanges returns the candidates of addProcesses.
 func (b *builder) listChanges() (changes []*row) {
-	isStaged := map[raftdiag.NodeID]bool{}
+	isStaged := map[model.NodeID]bool{}
 	for _, f := range b.Faults {
 		r := b.newFaultRow(f)
 		changes, isStaged[r.event.Node] = append(changes, r), true
 	}
 
-	lastLines := map[raftdiag.NodeID]timeline.Proof{} // of the lives so far
+	lastLines := map[model.NodeID]timeline.Proof{} // of the lives so far
 	addEnd := func(last timeline.Proof, label string) {
 		if last.OK() && !isStaged[last.Lane.Node] && !slices.Contains(processKinds, last.Event().Kind) {
 			changes = append(changes, newEndRow(last, label))
@@ -75,7 +75,7 @@ func (b *builder) listChanges() (changes []*row) {
 	for _, t := range b.Lives {
 		for _, l := range t.Lanes {
 			for _, p := range listOwnChanges(t, l) {
-				if p.Event().Kind == raftdiag.Booted {
+				if p.Event().Kind == model.Booted {
 					addEnd(cmp.Or(findEndOfRun(p), lastLines[l.Node]), "no more messages until its restart")
 				}
 				changes = append(changes, b.newRow(p))
@@ -111,7 +111,7 @@ func findEndOfRun(start timeline.Proof) timeline.Proof {
 		return end
 	}
 
-	silenceAfter := func(i int) raftdiag.Stamp { return l.StampNear(i+1) - l.StampNear(i) }
+	silenceAfter := func(i int) model.Stamp { return l.StampNear(i+1) - l.StampNear(i) }
 	for i := end.I + 1; i < start.I; i++ {
 		if silenceAfter(i) > silenceAfter(end.I) {
 			end.I = i
@@ -123,7 +123,7 @@ func findEndOfRun(start timeline.Proof) timeline.Proof {
 // newEndRow returns the row that follows the last line of a node that logs no exit.
 func newEndRow(last timeline.Proof, label string) *row {
 	r := &row{at: timeline.Proof{Lane: last.Lane, I: last.I + 1}, isBetween: true}
-	r.event = raftdiag.Event{Node: last.Lane.Node, Pos: last.Position(), Time: last.Time()}
+	r.event = model.Event{Node: last.Lane.Node, Pos: last.Position(), Time: last.Time()}
 	r.From, r.Label, r.IsOfProcess = last.Lane.Node.String(), label, true
 	return r
 }
@@ -132,7 +132,7 @@ func listOwnChanges(t *timeline.Timeline, l *timeline.Lane) (lines []timeline.Pr
 	lo, hi := l.Bounds()
 	for _, kind := range processKinds {
 		for _, p := range l.All(kind, lo, hi) {
-			if kind != raftdiag.Booted || isRestart(t, p) {
+			if kind != model.Booted || isRestart(t, p) {
 				lines = append(lines, p)
 			}
 		}
@@ -147,7 +147,7 @@ func listOwnChanges(t *timeline.Timeline, l *timeline.Lane) (lines []timeline.Pr
 // isRestart reports whether a start is neither the node's first, nor one that both its library and its program have logged.
 func isRestart(t *timeline.Timeline, start timeline.Proof) bool {
 	if last := findLastMessage(start); last.OK() {
-		return last.Event().Kind != raftdiag.Booted
+		return last.Event().Kind != model.Booted
 	}
 	return t.Life > 0
 }
@@ -156,5 +156,5 @@ func isRestart(t *timeline.Timeline, start timeline.Proof) bool {
 func (b *builder) endsUnannounced(l *timeline.Lane) bool {
 	_, hasExit := l.Exit()
 	name := b.lifeOf[l].Names.Replace(l.Node.String())
-	return l.Len() > 0 && !hasExit && b.Group.Members.StatusOf(name) != raftdiag.MemberRunning
+	return l.Len() > 0 && !hasExit && b.Group.Members.StatusOf(name) != model.MemberRunning
 }

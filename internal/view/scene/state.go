@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // listStates returns what each node's own lines show last, up to the moment of a row. Without reads, it only names the nodes.
-func (b *builder) listStates(r *row, reads bool) (states []raftdiag.SceneNode) {
+func (b *builder) listStates(r *row, reads bool) (states []model.SceneNode) {
 	t := b.lifeOf[r.at.Lane]
 	for _, id := range t.Nodes {
 		var end timeline.Proof
@@ -24,7 +24,7 @@ func (b *builder) listStates(r *row, reads bool) (states []raftdiag.SceneNode) {
 
 // findPlace returns the position that follows a row in a node's log, or no proof if the node has logged nothing by then. A node that has
 // not started again is still in an earlier life.
-func (b *builder) findPlace(r *row, id raftdiag.NodeID) timeline.Proof {
+func (b *builder) findPlace(r *row, id model.NodeID) timeline.Proof {
 	for _, t := range slices.Backward(b.Lives) {
 		l := t.Lane(id)
 		if l == nil || t.Life > b.lifeOf[r.at.Lane].Life {
@@ -38,8 +38,8 @@ func (b *builder) findPlace(r *row, id raftdiag.NodeID) timeline.Proof {
 }
 
 // readState returns the state of a node before a position. Each value is the newest, and not the highest: a faulty node may lower it.
-func (b *builder) readState(id raftdiag.NodeID, end timeline.Proof) raftdiag.SceneNode {
-	s := raftdiag.SceneNode{Node: id.String(), IsTermUnknown: true, IsCommitUnknown: true}
+func (b *builder) readState(id model.NodeID, end timeline.Proof) model.SceneNode {
+	s := model.SceneNode{Node: id.String(), IsTermUnknown: true, IsCommitUnknown: true}
 	if !end.OK() {
 		return s
 	}
@@ -52,31 +52,31 @@ func (b *builder) readState(id raftdiag.NodeID, end timeline.Proof) raftdiag.Sce
 		}
 	}
 
-	var e raftdiag.Event
+	var e model.Event
 	for i := lo; i < end.I; i++ {
 		l.ReadEvent(i, &e)
 		e.Set = stage.LoggedFields(&e)
 		updateRole(&s, &e)
 		updateIndexes(&s, &e)
 	}
-	s.CommitBefore, s.AsOf, s.Time = s.Commit, new(raftdiag.Where(e.Pos)), b.formatTime(e.Time)
+	s.CommitBefore, s.AsOf, s.Time = s.Commit, new(model.Where(e.Pos)), b.formatTime(e.Time)
 	return s
 }
 
 // updateRole takes the role and the term from a line that states them, or from a message that only one role sends.
-func updateRole(s *raftdiag.SceneNode, e *raftdiag.Event) {
-	const stopped = string(raftdiag.MemberStopped)
-	role := raftdiag.UnknownRole
+func updateRole(s *model.SceneNode, e *model.Event) {
+	const stopped = string(model.MemberStopped)
+	role := model.UnknownRole
 
 	switch e.Kind {
-	case raftdiag.Booted:
+	case model.Booted:
 		s.Role = ""
-	case raftdiag.Stopped, raftdiag.Panicked:
+	case model.Stopped, model.Panicked:
 		s.Role = stopped
 		return
-	case raftdiag.RoleChanged, raftdiag.State, raftdiag.Ready, raftdiag.HardStateSaved:
+	case model.RoleChanged, model.State, model.Ready, model.HardStateSaved:
 		role = e.Role
-	case raftdiag.Sent:
+	case model.Sent:
 		// A pre-vote has the next term, and a message may be logged after its sender has entered a later one.
 		isOfOwnTerm := e.Type.IsNetwork() && !isPreVote(e) && uint64(e.Term) >= s.Term
 		if !isOfOwnTerm {
@@ -84,14 +84,14 @@ func updateRole(s *raftdiag.SceneNode, e *raftdiag.Event) {
 		}
 
 		// A winner may repeat its request.
-		if isStated := s.Role != "" && uint64(e.Term) == s.Term; !isStated || e.Type != raftdiag.MsgVote {
+		if isStated := s.Role != "" && uint64(e.Term) == s.Term; !isStated || e.Type != model.MsgVote {
 			role = roleOfSender(e)
 		}
 	default:
 		return
 	}
 
-	if e.Has(raftdiag.HasTerm) {
+	if e.Has(model.HasTerm) {
 		if uint64(e.Term) != s.Term {
 			s.Role = ""
 		}
@@ -100,47 +100,47 @@ func updateRole(s *raftdiag.SceneNode, e *raftdiag.Event) {
 	s.Role = cmp.Or(nameRole(role), s.Role)
 }
 
-func roleOfSender(e *raftdiag.Event) raftdiag.Role {
+func roleOfSender(e *model.Event) model.Role {
 	switch e.Type {
-	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
-		return raftdiag.Leader
-	case raftdiag.MsgVote:
-		return raftdiag.Candidate
-	case raftdiag.MsgAppResp, raftdiag.MsgVoteResp, raftdiag.MsgHeartbeatResp:
+	case model.MsgApp, model.MsgHeartbeat, model.MsgSnap:
+		return model.Leader
+	case model.MsgVote:
+		return model.Candidate
+	case model.MsgAppResp, model.MsgVoteResp, model.MsgHeartbeatResp:
 		if !e.Reject {
-			return raftdiag.Follower
+			return model.Follower
 		}
 	}
-	return raftdiag.UnknownRole
+	return model.UnknownRole
 }
 
-func updateIndexes(s *raftdiag.SceneNode, e *raftdiag.Event) {
-	setCommit := func(index raftdiag.Index) {
+func updateIndexes(s *model.SceneNode, e *model.Event) {
+	setCommit := func(index model.Index) {
 		if isPlausible(index) {
 			s.Commit, s.IsCommitUnknown = uint64(index), false
 		}
 	}
 
 	switch e.Kind {
-	case raftdiag.Committed:
-		if e.Set&(raftdiag.HasCommit|raftdiag.HasLast) != 0 {
+	case model.Committed:
+		if e.Set&(model.HasCommit|model.HasLast) != 0 {
 			setCommit(max(e.Commit, e.Last))
 		}
-	case raftdiag.EntryCommitted:
-		setCommit(max(e.Index, raftdiag.Index(s.Commit)))
-	case raftdiag.Sent: // a heartbeat may have less than the leader's commit index
-		if e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasCommit) && uint64(e.Commit) > s.Commit {
+	case model.EntryCommitted:
+		setCommit(max(e.Index, model.Index(s.Commit)))
+	case model.Sent: // a heartbeat may have less than the leader's commit index
+		if e.Type == model.MsgApp && e.Has(model.HasCommit) && uint64(e.Commit) > s.Commit {
 			setCommit(e.Commit)
 		}
-	case raftdiag.Applied:
-		if e.Has(raftdiag.HasIndex) {
+	case model.Applied:
+		if e.Has(model.HasIndex) {
 			s.Applied = new(uint64(e.Index))
 		}
-	case raftdiag.Booted, raftdiag.State, raftdiag.Ready, raftdiag.HardStateSaved, raftdiag.LogRow:
-		if e.Has(raftdiag.HasCommit) {
+	case model.Booted, model.State, model.Ready, model.HardStateSaved, model.LogRow:
+		if e.Has(model.HasCommit) {
 			setCommit(e.Commit)
 		}
-		if e.Has(raftdiag.HasApplied) {
+		if e.Has(model.HasApplied) {
 			s.Applied = new(uint64(e.Applied))
 		}
 	}
@@ -150,7 +150,7 @@ func updateIndexes(s *raftdiag.SceneNode, e *raftdiag.Event) {
 func isPlausible[T ~uint64](n T) bool { return n < 1<<53 }
 
 // addLogs gives the nodes of s, as listStates returns them, their logs at the moment of a row.
-func (b *builder) addLogs(s *raftdiag.Scene, r *row) {
+func (b *builder) addLogs(s *model.Scene, r *row) {
 	s.Moment = "after the last quoted line"
 	if at := b.formatTime(r.event.Time); at != "" {
 		s.Moment = "at " + at
@@ -162,7 +162,7 @@ func (b *builder) addLogs(s *raftdiag.Scene, r *row) {
 }
 
 // addLostEntries adds the state of each node before it lost entries, if it did so between two rows.
-func (b *builder) addLostEntries(s *raftdiag.Scene, first, last *row) {
+func (b *builder) addLostEntries(s *model.Scene, first, last *row) {
 	for _, id := range b.lifeOf[last.at.Lane].Nodes {
 		from, to := b.findPlace(first, id), b.findPlace(last, id)
 		if !from.OK() || !to.OK() {

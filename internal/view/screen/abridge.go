@@ -4,14 +4,14 @@ import (
 	"path"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // NamesFailedTest reports whether s.Lines[i] has the name and the message of a test that failed, or the caveat that the lines may be
 // another test's.
 func (s *Screen) NamesFailedTest(i int) bool {
 	isCaveat := s.testRun.Unsplit != "" && i == s.testLine+1
-	return s.testRun.Outcome == raftdiag.TestFailed && (i == s.testLine || isCaveat)
+	return s.testRun.Outcome == model.TestFailed && (i == s.testLine || isCaveat)
 }
 
 // Abridge returns a shorter form of one of s.Lines, for a screen that is short of rows. The line with a test's failure loses
@@ -34,13 +34,13 @@ func (s *Screen) Abridge(line string) string {
 }
 
 // describePackage returns the words that say where a test is, after its outcome.
-func describePackage(run raftdiag.TestRun) string {
+func describePackage(run model.TestRun) string {
 	switch {
 	case run.Name == "" || run.Package == "":
 		return ""
-	case run.Runner == raftdiag.Pytest && strings.HasPrefix(deref(run.Failure).Message, path.Base(run.Package)+":"):
+	case run.Runner == model.Pytest && strings.HasPrefix(deref(run.Failure).Message, path.Base(run.Package)+":"):
 		return ""
-	case run.Runner == raftdiag.Pytest:
+	case run.Runner == model.Pytest:
 		return ", in " + run.Package
 	case run.IsRust:
 		return ", in target " + run.Package

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // moveAsides leaves to the full report the notes that would distract from a fault. Without a fault, any of them may be the lead.
@@ -42,7 +42,7 @@ func (b *builder) isAside(s *Screen, n Note) bool {
 
 // isRemark reports whether a text restates one of the group's notes on legal behaviour.
 func (b *builder) isRemark(text string) bool {
-	return slices.ContainsFunc(b.group.Notes, func(n raftdiag.Note) bool {
+	return slices.ContainsFunc(b.group.Notes, func(n model.Note) bool {
 		return slices.Contains(remarks, n.Name) && strings.Contains(strings.ToLower(text), strings.ToLower(n.Summary))
 	})
 }
@@ -51,7 +51,7 @@ var remarks = []string{causes.NeedlessElection, answer.SeveralRuns}
 
 // isHarmlessDeviation reports whether a text is about a deviation that neither risks safety nor may have caused a failure.
 func (b *builder) isHarmlessDeviation(text string) bool {
-	return slices.ContainsFunc(b.answer.Deviations, func(d raftdiag.Deviation) bool {
+	return slices.ContainsFunc(b.answer.Deviations, func(d model.Deviation) bool {
 		isBreach := d.Must || d.IsInvariant || d.Unsafe
 		mayBeFault := d.Explains || d.IsSuspect || len(d.Stacks) > 0
 		return !isBreach && !mayBeFault && text == answer.SayDeviation(&d)

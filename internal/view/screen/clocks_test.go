@@ -5,33 +5,33 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestNoDurationAcrossUnrelatedClocks(t *testing.T) {
 	at := func(minute int) *string { return new(fmt.Sprintf("2026-04-03T08:%02d:00Z", minute)) }
-	log := func(node string, first, last int) raftdiag.Input {
-		return raftdiag.Input{Source: fmt.Sprint(node, first), Node: &node, Events: 1, First: at(first), Last: at(last)}
+	log := func(node string, first, last int) model.Input {
+		return model.Input{Source: fmt.Sprint(node, first), Node: &node, Events: 1, First: at(first), Last: at(last)}
 	}
 	idle := log("1", 0, 11)
 	idle.LastLine = *at(25)
 
 	for name, c := range map[string]struct {
-		inputs      []raftdiag.Input
+		inputs      []model.Input
 		hasDuration bool
 	}{
-		"no overlap":              {[]raftdiag.Input{log("1", 0, 11), log("2", 20, 30)}, false},
-		"overlap":                 {[]raftdiag.Input{log("1", 0, 21), log("2", 20, 30)}, true},
-		"other lines overlap":     {[]raftdiag.Input{idle, log("2", 20, 30)}, true},
-		"rotated files":           {[]raftdiag.Input{log("1", 0, 11), log("2", 0, 11), log("2", 20, 30)}, true},
-		"starts in the later log": {[]raftdiag.Input{log("1", 0, 1), log("2", 5, 30)}, true},
-		"one log":                 {[]raftdiag.Input{log("2", 20, 30)}, true},
+		"no overlap":              {[]model.Input{log("1", 0, 11), log("2", 20, 30)}, false},
+		"overlap":                 {[]model.Input{log("1", 0, 21), log("2", 20, 30)}, true},
+		"other lines overlap":     {[]model.Input{idle, log("2", 20, 30)}, true},
+		"rotated files":           {[]model.Input{log("1", 0, 11), log("2", 0, 11), log("2", 20, 30)}, true},
+		"starts in the later log": {[]model.Input{log("1", 0, 1), log("2", 5, 30)}, true},
+		"one log":                 {[]model.Input{log("2", 20, 30)}, true},
 	} {
-		r, a := &raftdiag.Report{Inputs: c.inputs}, &raftdiag.Answer{State: raftdiag.Down, Since: at(10)}
-		a.UnknownError = &raftdiag.ErrorLine{Last: raftdiag.Quote{Source: "a.log", Line: 3, Time: *at(10)}, Message: "no space"}
-		g := &raftdiag.Group{Incidents: []raftdiag.Incident{{Start: at(1), End: at(2)}, {Start: at(10), Ongoing: true}}}
+		r, a := &model.Report{Inputs: c.inputs}, &model.Answer{State: model.Down, Since: at(10)}
+		a.UnknownError = &model.ErrorLine{Last: model.Quote{Source: "a.log", Line: 3, Time: *at(10)}, Message: "no space"}
+		g := &model.Group{Incidents: []model.Incident{{Start: at(1), End: at(2)}, {Start: at(10), Ongoing: true}}}
 
 		s := screen.Of(answer.NewSource(r), r, a, g, screen.Options{})
 		if !strings.Contains(fmt.Sprint(s.Lines), "Since 08:10:00") {

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Code is a line of the user's program that a deviation points to.
@@ -22,8 +22,8 @@ type Code struct {
 	First  int      `json:"first,omitempty"`
 
 	// These are set for the main line.
-	Others []Code           `json:"others,omitzero"` // its nearest callers, and the related lines
-	Stacks []raftdiag.Stack `json:"stacks,omitzero"`
+	Others []Code        `json:"others,omitzero"` // its nearest callers, and the related lines
+	Stacks []model.Stack `json:"stacks,omitzero"`
 }
 
 var comparison = regexp.MustCompile(` (==|!=|<=?|>=?) `)
@@ -33,7 +33,7 @@ const mostCallers = 2
 
 // code returns the locations of the main deviation or else of a panic, or nil.
 func (b *builder) code() *Code {
-	d := cmp.Or(b.deviation, b.suspect(), &raftdiag.Deviation{Location: deref(b.group.TestRun.Failure).Location})
+	d := cmp.Or(b.deviation, b.suspect(), &model.Deviation{Location: deref(b.group.TestRun.Failure).Location})
 	var all []Code
 	if d.Location != nil && d.IsNear {
 		all = append(all, newCode("near", *d.Location))
@@ -61,7 +61,7 @@ func (b *builder) code() *Code {
 	return &all[0]
 }
 
-func newCode(label string, at raftdiag.Location) Code {
+func newCode(label string, at model.Location) Code {
 	c := Code{Place: strings.TrimSpace(label + " " + at.String()), Source: strings.TrimSpace(at.Source)}
 	if c.Source != "" && len(at.Before)+len(at.After) > 0 {
 		c.Line, c.First, c.Around = at.Line, at.Line-len(at.Before), slices.Concat(at.Before, []string{at.Indent + at.Source}, at.After)
@@ -82,7 +82,7 @@ func newCode(label string, at raftdiag.Location) Code {
 }
 
 // suspect returns the deviation that the answer offers as a possible cause, or nil.
-func (b *builder) suspect() *raftdiag.Deviation {
+func (b *builder) suspect() *model.Deviation {
 	if list := b.answer.Deviations; len(list) > 0 && list[0].IsSuspect {
 		return &list[0]
 	}
@@ -112,7 +112,7 @@ func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
 	if b.suspect() != nil {
 		return texts[1:], HintNote
 	}
-	if b.deviation == nil && b.group.TestRun.Outcome == raftdiag.TestFailed && !b.isOfCalls() {
+	if b.deviation == nil && b.group.TestRun.Outcome == model.TestFailed && !b.isOfCalls() {
 		return texts, AlsoNote
 	}
 	if b.deviation == nil && len(b.group.Breaches()) > 0 {
@@ -134,14 +134,14 @@ func (b *builder) table() *Table {
 		}
 	case d != nil && (g.TestRun.Outcome.IsFinished() || !d.Explains):
 		return sceneTable(g.Replay.Scene, d.Node)
-	case g.Replay != nil && g.TestRun.Outcome == raftdiag.TestFailed && b.answer.State == raftdiag.Open:
+	case g.Replay != nil && g.TestRun.Outcome == model.TestFailed && b.answer.State == model.Open:
 		return nil
 	}
 	return b.members()
 }
 
 // sceneTable lists the nodes at the moment of a deviation, the offender first. Nodes in the same state share a row.
-func sceneTable(scene *raftdiag.Scene, offender string) *Table {
+func sceneTable(scene *model.Scene, offender string) *Table {
 	if scene == nil || len(scene.Nodes) == 0 {
 		return nil
 	}
@@ -156,9 +156,9 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 			cells[5] = n.Injected + " by the test"
 		}
 
-		row := Member{raftdiag.MemberRunning, cells}
-		if n.Role == string(raftdiag.MemberStopped) {
-			row.Status = raftdiag.MemberStopped
+		row := Member{model.MemberRunning, cells}
+		if n.Role == string(model.MemberStopped) {
+			row.Status = model.MemberStopped
 		}
 
 		alike := slices.IndexFunc(t.Rows, func(m Member) bool { return m.Cells[0] != offender && slices.Equal(m.Cells[1:], cells[1:]) })
@@ -177,7 +177,7 @@ func sceneTable(scene *raftdiag.Scene, offender string) *Table {
 }
 
 // describeLog lists the last entries of a log with their terms: "1-2 term=1, 3 term=2", or "… 9-20 term=3, 21 term=5".
-func describeLog(runs []raftdiag.EntryRange) string {
+func describeLog(runs []model.EntryRange) string {
 	const widest = 24 // leaves room for what the test did to the node
 	if runs == nil {
 		return "?"

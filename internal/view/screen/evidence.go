@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Evidence is a quoted log line.
@@ -68,7 +68,7 @@ func (b *builder) quoteProof(dir string) (title string, list []Evidence) {
 	last.Text = shownMessage(e.Last, e.Message)
 	i := slices.IndexFunc(list, func(x Evidence) bool { return x.Source == last.Source && x.Line == last.Line })
 	isOnlyEvidence := len(list) == 0 || len(list) == 1 && i == 0
-	switch isUnexplained := a.State == raftdiag.Open && (a.Cause == nil || a.Certainty == raftdiag.Possible); {
+	switch isUnexplained := a.State == model.Open && (a.Cause == nil || a.Certainty == model.Possible); {
 	case isUnexplained && isOnlyEvidence:
 		return "Last error (not recognised)", []Evidence{last}
 	case i >= 0:
@@ -81,7 +81,7 @@ func (b *builder) quoteProof(dir string) (title string, list []Evidence) {
 }
 
 // ShownText returns a line as the outputs for people quote it.
-func ShownText(q raftdiag.Quote) string {
+func ShownText(q model.Quote) string {
 	if q.ShowsPayload {
 		return q.Text
 	}
@@ -89,7 +89,7 @@ func ShownText(q raftdiag.Quote) string {
 }
 
 // shownMessage is ShownText for the message that was extracted from the line q.
-func shownMessage(q raftdiag.Quote, message string) string {
+func shownMessage(q model.Quote, message string) string {
 	q.Text, q.Masked = message, ""
 	return ShownText(q)
 }
@@ -99,7 +99,7 @@ func shownMessage(q raftdiag.Quote, message string) string {
 var escapedStack = regexp.MustCompile(`(?:\\n|\s)goroutine \d+ \[running\]:(?s:.*)`)
 
 // Quote returns a line as evidence. dir is the result of SharedDir.
-func Quote(q raftdiag.Quote, dir string) Evidence {
+func Quote(q model.Quote, dir string) Evidence {
 	x := Evidence{Source: q.Source, File: strings.TrimPrefix(q.Source, dir), Line: q.Line, Text: logtext.Essence(ShownText(q))}
 	x.Text = escapedStack.ReplaceAllString(x.Text, "")
 	x.Text, x.IsDecisive = renameHeld(q, x.Text), q.IsDecisive
@@ -110,11 +110,11 @@ func Quote(q raftdiag.Quote, dir string) Evidence {
 }
 
 // QuoteIn is [Quote] with the node names of a group, and in the paper's words for a program that uses them.
-func QuoteIn(g *raftdiag.Group, q raftdiag.Quote, dir string) Evidence {
-	x, names, hasNodeZero := Quote(q, dir), raftdiag.NodeNames{}, false
+func QuoteIn(g *model.Group, q model.Quote, dir string) Evidence {
+	x, names, hasNodeZero := Quote(q, dir), model.NodeNames{}, false
 	for _, n := range g.Nodes {
 		names.Add(n.Node)
-		hasNodeZero = hasNodeZero || n.Node == raftdiag.NodeZero.String()
+		hasNodeZero = hasNodeZero || n.Node == model.NodeZero.String()
 	}
 	if answer.IsHandWritten(g) {
 		x.Text = cmp.Or(logtext.InPaperTerms(ShownText(q), hasNodeZero && !slices.Contains(g.Replay.Untraced, "vote")), x.Text)
@@ -128,7 +128,7 @@ func QuoteIn(g *raftdiag.Group, q raftdiag.Quote, dir string) Evidence {
 
 // renameHeld corrects the verb in the text of an event line whose message was never sent. The kind "sent" is logged for each
 // message of a Ready. A program's own words stay as they are.
-func renameHeld(q raftdiag.Quote, text string) string {
+func renameHeld(q model.Quote, text string) string {
 	rest, isSent := strings.CutPrefix(text, "sent ")
 	if isSent && q.Says == answer.HeldCaption && strings.Contains(q.Text, `"kind":"sent"`) {
 		return "created " + rest
@@ -137,7 +137,7 @@ func renameHeld(q raftdiag.Quote, text string) string {
 }
 
 // SharedDir returns the directory that holds all logs with Raft events, with its separator, or the empty string.
-func SharedDir(inputs []raftdiag.Input) (dir string) {
+func SharedDir(inputs []model.Input) (dir string) {
 	parent := func(name string) string { return name[:strings.LastIndexAny(name, `/\`)+1] }
 	isFirst := true
 	for _, in := range inputs {

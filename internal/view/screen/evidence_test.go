@@ -3,8 +3,8 @@ package screen
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestHeldMessageIsNotCalledSent(t *testing.T) {
@@ -14,7 +14,7 @@ func TestHeldMessageIsNotCalledSent(t *testing.T) {
 		{event, "the leader's append", "sent MsgApp 1->2"},
 		{"sent an append to node 2", answer.HeldCaption, "sent an append to node 2"},
 	} {
-		if got := Quote(raftdiag.Quote{Text: c.text, Says: c.caption}, "").Text; got != c.want {
+		if got := Quote(model.Quote{Text: c.text, Says: c.caption}, "").Text; got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}

@@ -7,11 +7,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // shortest is the least duration that is worth stating.
@@ -22,11 +22,11 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 	a := b.answer
 	headline, cause, when := a.Headline, b.describeCause(s), b.describeTime()
 	switch e := b.episode; {
-	case a.State == raftdiag.Fine:
+	case a.State == model.Fine:
 		when = b.describeExtent()
 	case answer.HasRecoveryHeadline(a, b.group):
 		headline, cause, when = Summary(a), "", b.describeLeader()
-		if a.Certainty == raftdiag.Proven && a.Because != "" && len(a.PossibleCauses) == 0 {
+		if a.Certainty == model.Proven && a.Because != "" && len(a.PossibleCauses) == 0 {
 			headline = strings.TrimSuffix(a.Headline, ".") + ": " + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
 		}
 	case s.IsOfRows && detailHasDuration(a, e):
@@ -39,7 +39,7 @@ func (b *builder) head(s *Screen) (headline string, lines []string) {
 }
 
 // detailHasDuration reports whether the answer's detail already states how long the commit index has been stuck. e may be nil.
-func detailHasDuration(a *raftdiag.Answer, e *raftdiag.Episode) bool {
+func detailHasDuration(a *model.Answer, e *model.Episode) bool {
 	hasStuckEntry := e != nil && e.IsOngoing() && e.Index != nil
 	return hasStuckEntry && a.Detail != "" && !a.Unsafe
 }
@@ -48,7 +48,7 @@ func detailHasDuration(a *raftdiag.Answer, e *raftdiag.Episode) bool {
 // guess beside an unknown state.
 func (b *builder) describeCause(s *Screen) string {
 	a := b.answer
-	areVotersProvenDead := deref(a.Cause) == causes.DeadVoters && a.Certainty == raftdiag.Proven
+	areVotersProvenDead := deref(a.Cause) == causes.DeadVoters && a.Certainty == model.Proven
 	switch {
 	case a.Because == "" || a.Because == a.Headline, isIdleGuess(a):
 		return ""
@@ -67,8 +67,8 @@ func (b *builder) namesCauseNodes(s *Screen) bool {
 }
 
 // isIdleGuess reports whether an answer offers a single possible cause for a state that it does not know.
-func isIdleGuess(a *raftdiag.Answer) bool {
-	return LabelOf(a) == Unknown && a.Certainty == raftdiag.Possible && len(a.PossibleCauses) == 0
+func isIdleGuess(a *model.Answer) bool {
+	return LabelOf(a) == Unknown && a.Certainty == model.Possible && len(a.PossibleCauses) == 0
 }
 
 // describePossibleCauses lists what would explain an observation. A recovery has that in its headline.
@@ -79,26 +79,26 @@ func (b *builder) describePossibleCauses() string {
 	return answer.SayPossibleCauses(b.answer)
 }
 
-func causeLine(a *raftdiag.Answer) string {
+func causeLine(a *model.Answer) string {
 	label := "Likely cause: "
 	switch {
 	case a.Cause == nil && !isOfLoggedDeviation(a), len(a.PossibleCauses) > 0: // an observation
 		return a.Because
-	case a.Certainty == raftdiag.Proven && !isOfLoggedDeviation(a):
+	case a.Certainty == model.Proven && !isOfLoggedDeviation(a):
 		label = "Cause: "
-	case a.Certainty == raftdiag.Possible:
+	case a.Certainty == model.Possible:
 		label = "Possible cause: "
 	}
 	return label + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
 }
 
 // isOfLoggedDeviation reports whether a rule that is broken in logs is the likely cause. It need not have a name among the causes.
-func isOfLoggedDeviation(a *raftdiag.Answer) bool {
-	return len(a.Deviations) > 0 && a.Deviations[0].Certainty == raftdiag.Likely && a.Deviations[0].Summary == a.Because
+func isOfLoggedDeviation(a *model.Answer) bool {
+	return len(a.Deviations) > 0 && a.Deviations[0].Certainty == model.Likely && a.Deviations[0].Summary == a.Because
 }
 
 // Summary is an answer's headline and its cause in one text, for alerts and CI annotations.
-func Summary(a *raftdiag.Answer) string {
+func Summary(a *model.Answer) string {
 	text := a.Headline
 	if a.Because != "" && a.Because != a.Headline && !isIdleGuess(a) {
 		text += " " + causeLine(a)
@@ -136,7 +136,7 @@ func (b *builder) describeTime() string {
 // describeExtent gives the period that an all-clear covers, so that a short log is not mistaken for a healthy cluster.
 func (b *builder) describeExtent() string {
 	// Only a library's lines at the start may have a time.
-	isUntimed := func(m raftdiag.MemberState) bool { return m.LastLine != nil && m.LastLine.Time.IsZero() }
+	isUntimed := func(m model.MemberState) bool { return m.LastLine != nil && m.LastLine.Time.IsZero() }
 	if b.From.IsZero() || b.To.Sub(b.From) < shortest || slices.ContainsFunc(b.answer.Members, isUntimed) {
 		return ""
 	}
@@ -171,11 +171,11 @@ func (b *builder) describeGroup() string {
 	switch {
 	case b.Groups <= 1:
 		return ""
-	case g.TestRun.Outcome != raftdiag.NoTest && len(b.testRuns()) > 1:
+	case g.TestRun.Outcome != model.NoTest && len(b.testRuns()) > 1:
 		return b.describeTestRuns()
 	case b.deviation != nil && testfail.IsFromStacks(*b.deviation) && !b.answer.Unsafe: // a stack names no group
 		return ""
-	case b.Unhealthy == 0 || b.answer.State == raftdiag.Fine:
+	case b.Unhealthy == 0 || b.answer.State == model.Fine:
 		return fmt.Sprintf("None of %s groups shows a fault.", phrase.Count(b.Groups))
 	case g.Alike > 1:
 		name += fmt.Sprintf(" and %s more like it", phrase.Count(g.Alike-1))
@@ -186,7 +186,7 @@ func (b *builder) describeGroup() string {
 	}
 
 	verb := phrase.Plural(b.Unhealthy, "has", "have")
-	if b.answer.State == raftdiag.Open {
+	if b.answer.State == model.Open {
 		verb = "may have"
 	}
 	return fmt.Sprintf("%s; %s of %s groups %s a problem.", name, phrase.Count(b.Unhealthy), phrase.Count(b.Groups), verb)
@@ -200,11 +200,11 @@ func (b *builder) describeTest() string {
 	}
 
 	run, runs := g.TestRun, b.testRuns()
-	if len(runs) > 1 && b.answer.State == raftdiag.Fine {
-		if slices.ContainsFunc(runs, func(r raftdiag.TestRun) bool { return r.Unsplit != "" }) { // a test may start several
+	if len(runs) > 1 && b.answer.State == model.Fine {
+		if slices.ContainsFunc(runs, func(r model.TestRun) bool { return r.Unsplit != "" }) { // a test may start several
 			return fmt.Sprintf("No test failed. Each of their %s clusters was analysed separately.", phrase.Count(len(b.report.Groups)))
 		}
-		if slices.ContainsFunc(runs, func(r raftdiag.TestRun) bool { return r.Outcome != raftdiag.TestPassed }) {
+		if slices.ContainsFunc(runs, func(r model.TestRun) bool { return r.Outcome != model.TestPassed }) {
 			return fmt.Sprintf("%s test runs, each analysed separately. Not all of them finished.", phrase.Count(len(runs)))
 		}
 		return fmt.Sprintf("%s test runs passed, each analysed separately.", phrase.Count(len(runs)))
@@ -212,9 +212,9 @@ func (b *builder) describeTest() string {
 
 	outcome := "failed"
 	switch run.Outcome {
-	case raftdiag.TestPassed:
+	case model.TestPassed:
 		outcome = "passed"
-	case raftdiag.TestUnfinished:
+	case model.TestUnfinished:
 		outcome = "did not finish"
 		if !g.IsInstrumented && g.Replay == nil && run.Failure == nil { // the lines may be an excerpt of its output
 			outcome = "has no result in these lines"
@@ -244,11 +244,11 @@ func (b *builder) describeTest() string {
 }
 
 // nameUnnamed returns the subject for a run whose runner has not named its test.
-func nameUnnamed(run raftdiag.TestRun) string {
+func nameUnnamed(run model.TestRun) string {
 	switch {
-	case run.Runner == raftdiag.PlainCommand:
+	case run.Runner == model.PlainCommand:
 		return "The command"
-	case run.Outcome == raftdiag.TestFailed:
+	case run.Outcome == model.TestFailed:
 		return "A test"
 	}
 	return "The tests"
@@ -257,7 +257,7 @@ func nameUnnamed(run raftdiag.TestRun) string {
 // describeUnsplit is the caveat on a fault that the lines of any of several tests may show.
 func (b *builder) describeUnsplit() string {
 	step := b.group.TestRun.Unsplit
-	if step == "" || b.answer.State == raftdiag.Fine || len(b.group.Nodes) == 0 {
+	if step == "" || b.answer.State == model.Fine || len(b.group.Nodes) == 0 {
 		return ""
 	}
 	return "The output does not show which test printed these lines. To find out, " + step + "."
@@ -266,11 +266,11 @@ func (b *builder) describeUnsplit() string {
 // describeTestRuns counts the report's test runs that have the same finding.
 func (b *builder) describeTestRuns() string {
 	a := b.answer
-	if a.State == raftdiag.Fine {
+	if a.State == model.Fine {
 		return ""
 	}
 
-	alike := map[raftdiag.TestRun]bool{}
+	alike := map[model.TestRun]bool{}
 	for i := range b.report.Groups {
 		g := &b.report.Groups[i]
 		if g.Short() {
@@ -287,27 +287,27 @@ func (b *builder) describeTestRuns() string {
 	}
 
 	runs := "test runs"
-	if slices.ContainsFunc(b.testRuns(), func(r raftdiag.TestRun) bool { return r.Unsplit != "" }) { // a test may start several
+	if slices.ContainsFunc(b.testRuns(), func(r model.TestRun) bool { return r.Unsplit != "" }) { // a test may start several
 		runs = "clusters"
 	} else if b.group.Test != "" {
 		runs = "failed runs with Raft logs"
 	}
 	if slices.ContainsFunc(b.report.Groups,
-		func(g raftdiag.Group) bool { return g.TestRun.Failure != nil && !g.Short() && len(g.Nodes) == 0 }) {
+		func(g model.Group) bool { return g.TestRun.Failure != nil && !g.Short() && len(g.Nodes) == 0 }) {
 		return fmt.Sprintf("Group %s; --full lists all failed tests.", b.group.Group) // some have no logs to compare
 	}
 	return fmt.Sprintf("Group %s. Same result in %d of %d %s.", b.group.Group, len(alike), len(b.testRuns()), runs)
 }
 
 // runKey makes runs comparable: in a redacted report, each group has its own copy of the failure.
-func runKey(r raftdiag.TestRun) raftdiag.TestRun {
+func runKey(r model.TestRun) model.TestRun {
 	r.Failure = nil
 	return r
 }
 
 // testRuns returns the distinct runs that the report's groups come from.
-func (b *builder) testRuns() []raftdiag.TestRun {
-	var runs []raftdiag.TestRun
+func (b *builder) testRuns() []model.TestRun {
+	var runs []model.TestRun
 	for i := range b.report.Groups {
 		runs = append(runs, runKey(b.report.Groups[i].TestRun))
 	}

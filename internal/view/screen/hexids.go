@@ -6,13 +6,13 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // HexIDs returns the hexadecimal form of a group's long node IDs, if it is a trace of etcd's raft. etcd and Swarm draw their IDs
 // at random, and both their logs and the library's print them in that form. g may be nil.
-func HexIDs(g *raftdiag.Group) raftdiag.NodeNames {
-	if g == nil || g.Replay == nil || g.Replay.Contract != string(raftdiag.EtcdRaft) {
+func HexIDs(g *model.Group) model.NodeNames {
+	if g == nil || g.Replay == nil || g.Replay.Contract != string(model.EtcdRaft) {
 		return nil
 	}
 
@@ -21,7 +21,7 @@ func HexIDs(g *raftdiag.Group) raftdiag.NodeNames {
 		nodes = append(nodes, n.Node)
 	}
 
-	names := raftdiag.NodeNames{}
+	names := model.NodeNames{}
 	for _, node := range nodes {
 		// A small ID was chosen by hand, and could also be an index or a count in the same sentence.
 		if id, err := strconv.ParseUint(node, 10, 64); err == nil && id > math.MaxUint32 {
@@ -32,8 +32,8 @@ func HexIDs(g *raftdiag.Group) raftdiag.NodeNames {
 }
 
 // WithHexIDs returns a copy of names with the [HexIDs] of all groups of r. Both may be nil.
-func WithHexIDs(names raftdiag.NodeNames, r *raftdiag.Report) raftdiag.NodeNames {
-	all := raftdiag.NodeNames{}
+func WithHexIDs(names model.NodeNames, r *model.Report) model.NodeNames {
+	all := model.NodeNames{}
 	for i := range deref(r).Groups {
 		maps.Copy(all, HexIDs(&r.Groups[i]))
 	}
@@ -41,7 +41,7 @@ func WithHexIDs(names raftdiag.NodeNames, r *raftdiag.Report) raftdiag.NodeNames
 	return all
 }
 
-func (s *Screen) useHexIDs(names raftdiag.NodeNames) {
+func (s *Screen) useHexIDs(names model.NodeNames) {
 	if len(names) == 0 {
 		return
 	}

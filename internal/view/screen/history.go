@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // describeEarlier describes each kind of incident that began before that of the answer, newest first.
@@ -23,7 +23,7 @@ func (b *builder) describeEarlier() (texts []string) {
 	for i := range g.History {
 		row := &g.History[i]
 		isAtEnd := row.First != nil && !phrase.ParseTime(row.First).Before(b.To)
-		isEarlier := a.State == raftdiag.Fine || row.First != nil && phrase.ParseTime(row.First).Before(now)
+		isEarlier := a.State == model.Fine || row.First != nil && phrase.ParseTime(row.First).Before(now)
 		if isEarlier && !row.IsRoutine && !isAtEnd {
 			texts = append(texts, b.describeHistoryRow(row))
 		}
@@ -32,11 +32,11 @@ func (b *builder) describeEarlier() (texts []string) {
 }
 
 // describeHistoryRow formats a row, as in "431 leader changes in 51 days, 12 on the last day, the last at …".
-func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
+func (b *builder) describeHistoryRow(row *model.HistoryRow) string {
 	text := phrase.Count(row.Count) + " " + answer.NameEvents(row.Kind, row.Count)
 	if row.Says != "" {
 		text = strings.TrimSuffix(row.Says, ".")
-		if row.Certainty != raftdiag.Proven {
+		if row.Certainty != model.Proven {
 			text += " (likely)"
 		}
 		if row.Count > 1 {
@@ -63,7 +63,7 @@ func (b *builder) describeHistoryRow(row *raftdiag.HistoryRow) string {
 
 	if row.Count > 1 && len(row.Nodes) > 1 && row.Nodes[0].Count > row.Nodes[len(row.Nodes)-1].Count {
 		lead := ". By node: "
-		if row.Kind == raftdiag.KindLeaderChange {
+		if row.Kind == model.KindLeaderChange {
 			lead = ". By old leader: "
 		}
 		text += lead + answer.CountByNode(row, 3)
@@ -78,9 +78,9 @@ func (b *builder) describeRoutine() string {
 	var last time.Time
 	hasMore := false
 	for _, row := range b.group.History {
-		if row.IsRoutine && row.Kind != raftdiag.KindStart {
+		if row.IsRoutine && row.Kind != model.KindStart {
 			parts = append(parts, phrase.Count(row.Count)+" "+answer.NameEvents(row.Kind, row.Count))
-			hasMore = hasMore || row.Kind != raftdiag.KindStop
+			hasMore = hasMore || row.Kind != model.KindStop
 			if at := phrase.ParseTime(row.Last); at.After(last) {
 				last = at
 			}

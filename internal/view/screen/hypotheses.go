@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Hypothesis is one row of an answer, as the outputs print it.
@@ -19,7 +19,7 @@ type Hypothesis struct {
 // NoStall takes the place of the rows if no entry of the finding waits to commit, as with a breach, a crash or a slow disk.
 const NoStall = "H1, H2, H3, H4 and H5 do not apply: this finding is not a commit stall."
 
-// A Mark is a [raftdiag.Mark] under the name that the HTML report uses.
+// A Mark is a [model.Mark] under the name that the HTML report uses.
 type Mark string
 
 // The marks.
@@ -31,13 +31,13 @@ const (
 )
 
 // MarkOf converts the mark of a row.
-func MarkOf(m raftdiag.Mark) Mark {
+func MarkOf(m model.Mark) Mark {
 	switch m {
-	case raftdiag.MarkShown:
+	case model.MarkShown:
 		return Passed
-	case raftdiag.MarkBroken:
+	case model.MarkBroken:
 		return Failed
-	case raftdiag.MarkNotReached:
+	case model.MarkNotReached:
 		return NotReached
 	}
 	return NotLogged
@@ -81,8 +81,8 @@ func (b *builder) isOfRows() bool {
 	}
 
 	isUndecidedStall := e != nil && e.FailurePoint == nil && answer.FollowsEntry(e)
-	isUnexplained := a.State == raftdiag.Open && a.Cause == nil
-	hasOwnRow := e != nil && e.Overdue != nil && slices.ContainsFunc(a.Hypotheses, func(r raftdiag.HypothesisRow) bool { return r.ID == "" })
-	isCommitting := a.State == raftdiag.Fine && answer.SeesCommits(g)
+	isUnexplained := a.State == model.Open && a.Cause == nil
+	hasOwnRow := e != nil && e.Overdue != nil && slices.ContainsFunc(a.Hypotheses, func(r model.HypothesisRow) bool { return r.ID == "" })
+	isCommitting := a.State == model.Fine && answer.SeesCommits(g)
 	return hasOwnRow || isUndecidedStall || isUnexplained || isCommitting
 }

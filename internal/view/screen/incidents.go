@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An IncidentTable lists the incidents of a group in the order of time.
@@ -32,7 +32,7 @@ const maxIncidents = 30
 
 // ListIncidents returns the newest incidents of a group, or nil if it has fewer than two: the screen itself describes a single one.
 // a is the group's answer.
-func ListIncidents(source *answer.Source, g *raftdiag.Group, a *raftdiag.Answer) *IncidentTable {
+func ListIncidents(source *answer.Source, g *model.Group, a *model.Answer) *IncidentTable {
 	if len(g.Incidents) < 2 {
 		return nil
 	}
@@ -76,7 +76,7 @@ func (b *builder) describeOtherIncidents() string {
 }
 
 // findStartLine returns the line at which an incident began, or nil. A report that another program built may lack its episodes.
-func findStartLine(g *raftdiag.Group, x *raftdiag.Incident) *raftdiag.Where {
+func findStartLine(g *model.Group, x *model.Incident) *model.Where {
 	if len(x.Episodes) == 0 || x.Episodes[0] < 0 || x.Episodes[0] >= len(g.Episodes) {
 		return nil
 	}
@@ -84,7 +84,7 @@ func findStartLine(g *raftdiag.Group, x *raftdiag.Incident) *raftdiag.Where {
 }
 
 // describeTimes returns when an incident began, and for how long it lasted. In logs without timestamps, a line is its start.
-func describeTimes(source *answer.Source, g *raftdiag.Group, x *raftdiag.Incident) (start, duration string) {
+func describeTimes(source *answer.Source, g *model.Group, x *model.Incident) (start, duration string) {
 	from := phrase.ParseTime(x.Start)
 	if at := findStartLine(g, x); x.Start == nil && at != nil {
 		start = fmt.Sprintf("%s:%d", path.Base(at.Source), at.Line)
@@ -103,7 +103,7 @@ func describeTimes(source *answer.Source, g *raftdiag.Group, x *raftdiag.Inciden
 	return start, phrase.Duration(max(phrase.ParseTime(x.End).Sub(from), 0).Truncate(time.Millisecond))
 }
 
-func nameHypothesis(x *raftdiag.Incident) string {
+func nameHypothesis(x *model.Incident) string {
 	if len(x.OpenPoints) > 0 {
 		return answer.NamePoints(x.OpenPoints, "or")
 	}

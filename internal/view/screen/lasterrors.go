@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A screen never says less than the end of each log: it quotes every node's last fatal or storage error, or if its state is OK, only
@@ -72,21 +72,21 @@ func (b *builder) addLastErrors(list []Evidence, dir string) []Evidence {
 }
 
 // listLastErrors returns the last errors of the group's nodes, and of the inputs in which nothing was recognised.
-func (b *builder) listLastErrors() []raftdiag.LastError {
+func (b *builder) listLastErrors() []model.LastError {
 	list := slices.Clone(b.group.LastErrors)
 	for _, in := range b.report.Inputs {
 		if in.LastError != nil && !b.group.IsOfTest() { // the output of a test is quoted as its failure
 			list = append(list, *in.LastError)
 		}
 	}
-	if b.answer.State == raftdiag.Fine {
-		return slices.DeleteFunc(list, func(e raftdiag.LastError) bool { return !e.IsCrash })
+	if b.answer.State == model.Fine {
+		return slices.DeleteFunc(list, func(e model.LastError) bool { return !e.IsCrash })
 	}
 	return list
 }
 
 // QuoteError returns a last error as evidence. dir is the result of SharedDir.
-func QuoteError(e raftdiag.LastError, dir string) Evidence {
+func QuoteError(e model.LastError, dir string) Evidence {
 	x := Quote(e.Line, dir)
 	x.Text, x.IsLastError = cmp.Or(shownMessage(e.Line, e.Message), x.Text), true
 	return x
@@ -134,9 +134,9 @@ func mergeError(list []Evidence, x Evidence) bool {
 
 // ageOf returns by how much an error precedes the incident or, if its start is unknown, the end of the logs. It is 0 for
 // an error without a time, and for that of a node which has been down since.
-func (b *builder) ageOf(q raftdiag.Quote) time.Duration {
+func (b *builder) ageOf(q model.Quote) time.Duration {
 	at, since := phrase.ParseTime(&q.Time), phrase.ParseTime(b.answer.Since)
-	if at.IsZero() || b.group.Members.StatusOf(q.Node) == raftdiag.MemberDown {
+	if at.IsZero() || b.group.Members.StatusOf(q.Node) == model.MemberDown {
 		return 0
 	}
 	if since.IsZero() {
@@ -145,8 +145,8 @@ func (b *builder) ageOf(q raftdiag.Quote) time.Duration {
 	return since.Sub(at)
 }
 
-func (b *builder) describeLastError(q raftdiag.Quote) string {
-	isUnread := func(in raftdiag.Input) bool { return in.Source == q.Source && in.LastError != nil }
+func (b *builder) describeLastError(q model.Quote) string {
+	isUnread := func(in model.Input) bool { return in.Source == q.Source && in.LastError != nil }
 	switch {
 	case slices.ContainsFunc(b.report.Inputs, isUnread):
 		return "last error of a log that is not recognised"

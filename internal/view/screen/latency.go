@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The kinds of notes on latency.
@@ -48,7 +48,7 @@ func (b *builder) addLatency(s *Screen) {
 	}
 }
 
-func describeLatency(l *raftdiag.Latency) string {
+func describeLatency(l *model.Latency) string {
 	span := func(d time.Duration) string { return phrase.Span(d, l.Resolution) }
 	text := fmt.Sprintf("median %s, p99 %s over %s writes", span(l.Median), span(l.P99), phrase.Count(l.Writes))
 	if l.Since+l.Until != "" {
@@ -72,7 +72,7 @@ func describeLatency(l *raftdiag.Latency) string {
 }
 
 // describeSlowWrites says how many writes are slow, and where their time goes.
-func describeSlowWrites(l *raftdiag.Latency) string {
+func describeSlowWrites(l *model.Latency) string {
 	x := l.Slow
 	text := phrase.CountOf(x.Count, "slow write")
 	if int64(l.Measured) < l.Writes {
@@ -87,16 +87,16 @@ func describeSlowWrites(l *raftdiag.Latency) string {
 }
 
 // locateStep says where a step takes its time, or returns "".
-func locateStep(step raftdiag.LatencyStep, nodes []string) string {
+func locateStep(step model.LatencyStep, nodes []string) string {
 	return strings.ReplaceAll(slowSteps[step], "{nodes}", phrase.SomeNodes(nodes, "varying nodes"))
 }
 
 // findLargestStep returns the step of the commit latency with the highest median, among those that most writes have. It returns nil if
 // the logs separate none, or cannot time any.
-func findLargestStep(l *raftdiag.Latency) (largest *raftdiag.StepLatency) {
+func findLargestStep(l *model.Latency) (largest *model.StepLatency) {
 	for i := range l.Steps {
 		s := &l.Steps[i]
-		isPart := s.Step != raftdiag.UnsplitStep && !s.Step.Includes(raftdiag.ApplyStep)
+		isPart := s.Step != model.UnsplitStep && !s.Step.Includes(model.ApplyStep)
 		if isPart && 2*s.Count > l.Measured && (largest == nil || s.Median > largest.Median) {
 			largest = s
 		}
@@ -109,18 +109,18 @@ func findLargestStep(l *raftdiag.Latency) (largest *raftdiag.StepLatency) {
 }
 
 // slowSteps say where a step takes its time.
-var slowSteps = map[raftdiag.LatencyStep]string{
-	raftdiag.LeaderStep:      "the wait on the leader ({nodes}) before it sends",
-	raftdiag.NetworkStep:     "the network round trip to {nodes}",
-	raftdiag.FollowerStep:    "the follower's time to respond on {nodes}",
-	raftdiag.RoundTripStep:   "the round trip to {nodes} (network or follower)",
-	raftdiag.ReplicationStep: "replication (leader, network or follower)",
-	raftdiag.CommitStep:      "the commit on the leader ({nodes}) after the quorum",
-	raftdiag.ApplyStep:       "applying on the leader ({nodes})",
-	raftdiag.CommitApplyStep: "committing or applying on the leader ({nodes})",
+var slowSteps = map[model.LatencyStep]string{
+	model.LeaderStep:      "the wait on the leader ({nodes}) before it sends",
+	model.NetworkStep:     "the network round trip to {nodes}",
+	model.FollowerStep:    "the follower's time to respond on {nodes}",
+	model.RoundTripStep:   "the round trip to {nodes} (network or follower)",
+	model.ReplicationStep: "replication (leader, network or follower)",
+	model.CommitStep:      "the commit on the leader ({nodes}) after the quorum",
+	model.ApplyStep:       "applying on the leader ({nodes})",
+	model.CommitApplyStep: "committing or applying on the leader ({nodes})",
 }
 
-func (b *builder) describeSlowdown(l *raftdiag.Latency) string {
+func (b *builder) describeSlowdown(l *model.Latency) string {
 	x := l.Slowdown
 	rise := func(before, after time.Duration) string {
 		return "from " + phrase.Span(before, l.Resolution) + " to " + phrase.Span(after, l.Resolution)
@@ -146,7 +146,7 @@ func (b *builder) describeSlowdown(l *raftdiag.Latency) string {
 }
 
 // ListLatencies returns the table of a group's latency, or nil if it has none.
-func ListLatencies(g *raftdiag.Group) *LatencyTable {
+func ListLatencies(g *model.Group) *LatencyTable {
 	l := g.Latency
 	if l == nil {
 		return nil
@@ -166,20 +166,20 @@ func ListLatencies(g *raftdiag.Group) *LatencyTable {
 }
 
 // explainSteps says what the figures of the table cover, where the names of its steps do not.
-func explainSteps(l *raftdiag.Latency) string {
+func explainSteps(l *model.Latency) string {
 	var notes []string
 	add := func(applies bool, text string) {
 		if applies {
 			notes = append(notes, text)
 		}
 	}
-	has := func(is func(raftdiag.LatencyStep) bool) bool {
-		return slices.ContainsFunc(l.Nodes, func(s raftdiag.StepLatency) bool { return is(s.Step) })
+	has := func(is func(model.LatencyStep) bool) bool {
+		return slices.ContainsFunc(l.Nodes, func(s model.StepLatency) bool { return is(s.Step) })
 	}
 
-	add(has(raftdiag.NetworkStep.Includes),
+	add(has(model.NetworkStep.Includes),
 		"Network is the round trip minus the follower's time, and includes any queue before a logged receipt.")
-	add(has(func(s raftdiag.LatencyStep) bool { return strings.Contains(string(s), "+") }), "The logs do not separate steps joined by +.")
+	add(has(func(s model.LatencyStep) bool { return strings.Contains(string(s), "+") }), "The logs do not separate steps joined by +.")
 	add(l.StartsAtSend, "Proposals are not logged, so times begin with the first append.")
 	add(int64(l.Measured) < l.Writes, fmt.Sprintf("Measured on %s of %s writes.", phrase.Count(l.Measured), phrase.Count(l.Writes)))
 	return strings.Join(notes, " ")

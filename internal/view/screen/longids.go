@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // longID matches a UUID, or a longer hexadecimal ID than etcd's, which its own tools print whole.
@@ -20,7 +20,7 @@ const shortIDLength = 8
 type ShortIDs map[string]string
 
 // ShortenIDs returns the long IDs of a group that no other ID or name begins like. g may be nil.
-func ShortenIDs(g *raftdiag.Group) ShortIDs {
+func ShortenIDs(g *model.Group) ShortIDs {
 	var names []string
 	for _, n := range deref(g).Nodes {
 		names = append(names, n.Node)

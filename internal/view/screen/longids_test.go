@@ -3,7 +3,7 @@ package screen
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestShortIDs(t *testing.T) {
@@ -17,7 +17,7 @@ func TestShortIDs(t *testing.T) {
 
 	s := &Screen{Headline: "kv-" + uuid + " " + plain + " " + twinA + " " + etcd, Next: &Procedure{Title: uuid, Run: []string{uuid}}}
 	s.Evidence = []Evidence{{Text: uuid}, {Text: uuid, IsLastError: true}}
-	s.useShortIDs(ShortenIDs(&raftdiag.Group{Voters: []string{"kv-" + uuid, plain, twinA, twinB, etcd}}))
+	s.useShortIDs(ShortenIDs(&model.Group{Voters: []string{"kv-" + uuid, plain, twinA, twinB, etcd}}))
 	if want := "kv-0a1b2c3d 9f8e7d6c " + twinA + " " + etcd; s.Headline != want {
 		t.Errorf("got %q, want %q", s.Headline, want)
 	}

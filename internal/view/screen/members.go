@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Table is the member table, without the columns of which the logs show nothing.
@@ -20,8 +20,8 @@ type Table struct {
 
 // A Member is one row of the table.
 type Member struct {
-	Status raftdiag.MemberStatus `json:"status"`
-	Cells  []string              `json:"cells"`
+	Status model.MemberStatus `json:"status"`
+	Cells  []string           `json:"cells"`
 }
 
 // maxMembers is how many rows the table has, with the one that counts the rest.
@@ -34,7 +34,7 @@ func (b *builder) members() *Table {
 		return b.roleTable(list)
 	}
 
-	if len(list) < 2 || !slices.ContainsFunc(list, func(m raftdiag.MemberState) bool { return m.Status != raftdiag.MemberUnknown }) {
+	if len(list) < 2 || !slices.ContainsFunc(list, func(m model.MemberState) bool { return m.Status != model.MemberUnknown }) {
 		return nil
 	}
 	if b.Logs == 1 && !b.addsPeer() {
@@ -43,7 +43,7 @@ func (b *builder) members() *Table {
 
 	t := &Table{Columns: []string{"MEMBER", "STATUS", "ROLE", "LAST INDEX", "LAST LINE"}}
 	list, folded := b.foldMembers(list)
-	t.Folded = countRows(folded, func(m raftdiag.MemberState) string { return string(m.Status) })
+	t.Folded = countRows(folded, func(m model.MemberState) string { return string(m.Status) })
 
 	for _, m := range list {
 		index := "?"
@@ -58,15 +58,15 @@ func (b *builder) members() *Table {
 }
 
 // foldMembers sorts the members by name, and splits off the least interesting ones if there are too many for a table.
-func (b *builder) foldMembers(list raftdiag.Members) (shown, folded raftdiag.Members) {
-	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int {
+func (b *builder) foldMembers(list model.Members) (shown, folded model.Members) {
+	slices.SortStableFunc(list, func(m, o model.MemberState) int {
 		return cmp.Or(cmp.Compare(len(m.Name), len(o.Name)), cmp.Compare(m.Name, o.Name))
 	})
 	if len(list) <= maxMembers {
 		return list, nil
 	}
 
-	slices.SortStableFunc(list, func(m, o raftdiag.MemberState) int { return cmp.Compare(b.interestOf(&o), b.interestOf(&m)) })
+	slices.SortStableFunc(list, func(m, o model.MemberState) int { return cmp.Compare(b.interestOf(&o), b.interestOf(&m)) })
 	return list[:maxMembers-1], list[maxMembers-1:]
 }
 
@@ -84,15 +84,15 @@ func (t *Table) dropEmptyColumns() {
 // addsPeer reports whether the table of a single input has the status of a peer that the answer is not about.
 // A status output, or a log that several members share, always does.
 func (b *builder) addsPeer() bool {
-	peers := slices.DeleteFunc(slices.Clone(b.group.Members), func(m raftdiag.MemberState) bool { return m.LastLine != nil })
+	peers := slices.DeleteFunc(slices.Clone(b.group.Members), func(m model.MemberState) bool { return m.LastLine != nil })
 	named := slices.Concat(b.answer.Nodes, b.answer.CauseNodes)
-	return len(b.group.Members)-len(peers) != 1 || slices.ContainsFunc(peers, func(m raftdiag.MemberState) bool {
-		return m.Status != raftdiag.MemberUnknown && !slices.Contains(named, m.Name)
+	return len(b.group.Members)-len(peers) != 1 || slices.ContainsFunc(peers, func(m model.MemberState) bool {
+		return m.Status != model.MemberUnknown && !slices.Contains(named, m.Name)
 	})
 }
 
 // interestOf ranks a member for a table that cannot list them all.
-func (b *builder) interestOf(m *raftdiag.MemberState) int {
+func (b *builder) interestOf(m *model.MemberState) int {
 	switch {
 	case slices.Contains(b.answer.CauseNodes, m.Name):
 		return 4
@@ -100,14 +100,14 @@ func (b *builder) interestOf(m *raftdiag.MemberState) int {
 		return 3
 	case deref(m.Role) == "leader":
 		return 2
-	case m.Status == raftdiag.MemberRunning:
+	case m.Status == model.MemberRunning:
 		return 1
 	}
 	return 0
 }
 
 // countRows counts the members that have no row, by the word that describes each. It is empty if there are none.
-func countRows(list raftdiag.Members, describe func(raftdiag.MemberState) string) string {
+func countRows(list model.Members, describe func(model.MemberState) string) string {
 	if len(list) == 0 {
 		return ""
 	}
@@ -132,9 +132,9 @@ func countRows(list raftdiag.Members, describe func(raftdiag.MemberState) string
 const noLog = "no log"
 
 // findLastLine returns the last line of a member. In a log of its own, that may follow the last one about Raft.
-func (b *builder) findLastLine(m *raftdiag.MemberState) *raftdiag.LineTime {
+func (b *builder) findLastLine(m *model.MemberState) *model.LineTime {
 	last := *m.LastLine
-	isShared := slices.ContainsFunc(b.group.Members, func(o raftdiag.MemberState) bool {
+	isShared := slices.ContainsFunc(b.group.Members, func(o model.MemberState) bool {
 		return o.Name != m.Name && deref(o.LastLine).Source == last.Source
 	})
 
@@ -146,7 +146,7 @@ func (b *builder) findLastLine(m *raftdiag.MemberState) *raftdiag.LineTime {
 	return &last
 }
 
-func (b *builder) describeLastLine(m *raftdiag.MemberState) string {
+func (b *builder) describeLastLine(m *model.MemberState) string {
 	if m.LastLine == nil && answer.FindUnreadLog(b.group, m.Name) != "" {
 		return "not recognised"
 	}
@@ -155,7 +155,7 @@ func (b *builder) describeLastLine(m *raftdiag.MemberState) string {
 	}
 
 	text := b.describeMoment(b.findLastLine(m))
-	isSeenDown := m.Status == raftdiag.MemberDown && m.Evidence != nil && m.Evidence.Source != m.LastLine.Source
+	isSeenDown := m.Status == model.MemberDown && m.Evidence != nil && m.Evidence.Source != m.LastLine.Source
 	if isSeenDown && !b.group.IsStatusInferred {
 		text += ", no shutdown message"
 	}

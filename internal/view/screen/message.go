@@ -3,8 +3,8 @@ package screen
 import (
 	"regexp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -21,14 +21,14 @@ var (
 // TidyMessage makes the quote of a library's message readable. A numbered type gets its name, so type=8 becomes
 // type=MsgHeartbeat. Unused fields are dropped: a quote is shortened from its start, so they would push out the type and the index.
 // Other texts, and the numbers of other libraries, stay as they are.
-func TidyMessage(library raftdiag.System, text string) string {
-	if library != raftdiag.EtcdRaft && library != raftdiag.RaftRs {
+func TidyMessage(library model.System, text string) string {
+	if library != model.EtcdRaft && library != model.RaftRs {
 		return text
 	}
 
 	if at := numberedType.FindStringSubmatchIndex(text); at != nil && messageEnd.MatchString(text) {
-		if t, ok := raftdiag.MessageTypeByName(text[at[2]:at[3]]); ok {
-			text = text[:at[2]] + answer.NameMessage(&raftdiag.Group{Library: library}, t) + text[at[3]:]
+		if t, ok := model.MessageTypeByName(text[at[2]:at[3]]); ok {
+			text = text[:at[2]] + answer.NameMessage(&model.Group{Library: library}, t) + text[at[3]:]
 		}
 	}
 

@@ -3,8 +3,8 @@ package screen_test
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestQuoteOfWholeMessage(t *testing.T) {
@@ -14,21 +14,21 @@ func TestQuoteOfWholeMessage(t *testing.T) {
 	)
 
 	for _, c := range []struct {
-		library    raftdiag.System
+		library    model.System
 		line, want string
 	}{
-		{raftdiag.EtcdRaft, marshalled, "sending message node=1 type=MsgHeartbeat to=2 from=1 term=2 logTerm=0"},
-		{raftdiag.RaftRs, "received message msg_type=4 from=2 to=1", "received message msg_type=MsgAppendResponse from=2 to=1"},
-		{raftdiag.EtcdRaft, printed + `Reject:false RejectHint:0 Context:[] Responses:[]}"`,
+		{model.EtcdRaft, marshalled, "sending message node=1 type=MsgHeartbeat to=2 from=1 term=2 logTerm=0"},
+		{model.RaftRs, "received message msg_type=4 from=2 to=1", "received message msg_type=MsgAppendResponse from=2 to=1"},
+		{model.EtcdRaft, printed + `Reject:false RejectHint:0 Context:[] Responses:[]}"`,
 			`received message raft="{Type:MsgAppResp To:3 From:1 Index:15}"`},
-		{raftdiag.EtcdRaft, printed + `Reject:true RejectHint:9 Context:[] Responses:[]}"`,
+		{model.EtcdRaft, printed + `Reject:true RejectHint:9 Context:[] Responses:[]}"`,
 			`received message raft="{Type:MsgAppResp To:3 From:1 Index:15 Reject:true RejectHint:9}"`},
 
 		// The numbers of an unknown library, and those of entries, mean something else.
-		{raftdiag.UnknownSystem, "received message type=4 from=2 to=1", "received message type=4 from=2 to=1"},
-		{raftdiag.EtcdRaft, "applied entry type=1 index=4 vote=0", "applied entry type=1 index=4 vote=0"},
+		{model.UnknownSystem, "received message type=4 from=2 to=1", "received message type=4 from=2 to=1"},
+		{model.EtcdRaft, "applied entry type=1 index=4 vote=0", "applied entry type=1 index=4 vote=0"},
 	} {
-		if got := screen.QuoteIn(&raftdiag.Group{Library: c.library}, raftdiag.Quote{Text: c.line}, "").Text; got != c.want {
+		if got := screen.QuoteIn(&model.Group{Library: c.library}, model.Quote{Text: c.line}, "").Text; got != c.want {
 			t.Errorf("%s:\n got %s\nwant %s", c.line, got, c.want)
 		}
 	}

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addMore adds the commands with which a screen ends.
@@ -34,8 +34,8 @@ func (b *builder) addMore(s *Screen, o Options) {
 // lacksCause reports whether the answer has a problem or is open, and names no cause or only possible ones.
 func (b *builder) lacksCause() bool {
 	a := b.answer
-	isNamed := a.Cause != nil && a.Certainty != raftdiag.Possible && len(a.PossibleCauses) == 0
-	return a.State != raftdiag.Fine && !isNamed && b.deviation == nil
+	isNamed := a.Cause != nil && a.Certainty != model.Possible && len(a.PossibleCauses) == 0
+	return a.State != model.Fine && !isNamed && b.deviation == nil
 }
 
 func (b *builder) followsEntry(s *Screen) bool { return s.IsOfRows && deref(b.episode).Index != nil }
@@ -44,14 +44,14 @@ func (b *builder) followsEntry(s *Screen) bool { return s.IsOfRows && deref(b.ep
 func (b *builder) chooseNarrow(s *Screen, o Options) string {
 	hasMessages := len(b.group.Ledgers.Pairs) > 0
 	term := findLastFailedElection(b.group)
-	mayBeLeaderless := b.answer.State == raftdiag.Open || b.answer.State == raftdiag.Down && deref(b.answer.FailurePoint) == causes.NoLeader
+	mayBeLeaderless := b.answer.State == model.Open || b.answer.State == model.Down && deref(b.answer.FailurePoint) == causes.NoLeader
 
 	switch {
 	case b.followsEntry(s):
 		return fmt.Sprint("timeline --index ", *b.episode.Index)
 	case hasMessages && mayBeLeaderless && term > 0:
 		return fmt.Sprint("timeline --term ", term)
-	case b.answer.State != raftdiag.Open || o.HasFlags:
+	case b.answer.State != model.Open || o.HasFlags:
 		return "timeline"
 	case !hasMessages:
 		return "digest"
@@ -63,7 +63,7 @@ func (b *builder) chooseNarrow(s *Screen, o Options) string {
 
 // findLastFailedElection returns the newest term that has a candidate and follows the last leader, or 0. The end of the logs may have cut
 // the very last one short, so the one before it is preferred.
-func findLastFailedElection(g *raftdiag.Group) (term uint64) {
+func findLastFailedElection(g *model.Group) (term uint64) {
 	found := 0
 	for _, row := range slices.Backward(g.Ledgers.Leadership) {
 		if row.Leader != nil || found == 2 {

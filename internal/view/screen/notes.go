@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Note is a labelled remark.
@@ -81,9 +81,9 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	}
 
 	if d := a.Data; d != nil {
-		isStored := slices.ContainsFunc(d.Nodes, func(n raftdiag.NodeData) bool { return n.IsStored })
+		isStored := slices.ContainsFunc(d.Nodes, func(n model.NodeData) bool { return n.IsStored })
 		figures := describeData(d)
-		isProminent := d.Risk != raftdiag.NoRisk || isStored
+		isProminent := d.Risk != model.NoRisk || isStored
 		informsRepair := len(figures) > 0 && answer.DestroysData(a)
 		picksCopy := len(figures) > 1 && len(d.Keep) > 0
 		if isProminent || informsRepair || picksCopy {
@@ -98,7 +98,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 
 	add(true, AllowedNote, b.describeAllowed())
 	add(true, GuessedNote, describeGuess(a.Guess))
-	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, raftdiag.System.Info)))
+	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, model.System.Info)))
 
 	versions, differ := describeVersions(b.group.Members)
 	add(differ, VersionsNote, versions)
@@ -133,7 +133,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	add(a.Unsafe, RuleNote, a.Rule)
 	isLong := b.To.Sub(b.From) > time.Hour
 	add(answer.IsAllClear(a) || isLong, EarlierNote, b.describeEarlier()...)
-	add(a.State == raftdiag.Fine && isLong, RoutineNote, b.describeRoutine())
+	add(a.State == model.Fine && isLong, RoutineNote, b.describeRoutine())
 
 	for _, h := range a.Harmless {
 		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))
@@ -167,7 +167,7 @@ func (b *builder) describeAllowed() string {
 
 		text := f.Rule
 		if len(f.Evidence) > 0 {
-			decisive := max(0, slices.IndexFunc(f.Evidence, func(q raftdiag.Quote) bool { return q.IsDecisive }))
+			decisive := max(0, slices.IndexFunc(f.Evidence, func(q model.Quote) bool { return q.IsDecisive }))
 			text += " (" + position(f.Evidence[decisive]) + ")"
 		}
 		rules, texts = append(rules, f.Rule), append(texts, text)
@@ -180,15 +180,15 @@ func (b *builder) describeAllowed() string {
 }
 
 // isAskedAbout reports whether harmless lines are probably why the user brought healthy logs: they are errors, or much of the input.
-func (b *builder) isAskedAbout(h raftdiag.Harmless) bool {
+func (b *builder) isAskedAbout(h model.Harmless) bool {
 	const excerpt = 30 // lines
-	level, _ := raftdiag.LevelByName(h.Level)
+	level, _ := model.LevelByName(h.Level)
 	dominatesInput := b.Lines <= excerpt || 10*h.Times >= b.Lines
-	return b.answer.State == raftdiag.Fine && (level >= raftdiag.Error || dominatesInput)
+	return b.answer.State == model.Fine && (level >= model.Error || dominatesInput)
 }
 
 // DescribeHarmless explains why a kind of line is harmless, and when it is not.
-func DescribeHarmless(h raftdiag.Harmless) string {
+func DescribeHarmless(h model.Harmless) string {
 	why := answer.Uncapitalize(strings.TrimSuffix(h.Why, "."), nil)
 	text := fmt.Sprintf(`"%s" (%s %s): %s.`, h.Kind, phrase.Count(h.Times), phrase.Plural(int(h.Times), "time", "times"), why)
 	if h.Unless != "" {
@@ -198,7 +198,7 @@ func DescribeHarmless(h raftdiag.Harmless) string {
 }
 
 // describeUnknownError quotes the error with its age, since a long log may have one from days ago.
-func (b *builder) describeUnknownError(e *raftdiag.ErrorLine) string {
+func (b *builder) describeUnknownError(e *model.ErrorLine) string {
 	text := position(e.Last)
 	if e.Lines > 1 {
 		text += ", the last of " + phrase.Count(e.Lines)
@@ -209,14 +209,14 @@ func (b *builder) describeUnknownError(e *raftdiag.ErrorLine) string {
 	return strings.TrimSpace(text + `: "` + shownMessage(e.Last, e.Message) + `". ` + e.Reason)
 }
 
-func describeBug(b raftdiag.KnownBug) string {
+func describeBug(b model.KnownBug) string {
 	return fmt.Sprintf("%s %s, shown by %s. %s Fixed in %s: %s", b.Product, b.Version, position(b.Shown), b.Says, b.Fixed, b.Source)
 }
 
-func position(q raftdiag.Quote) string { return fmt.Sprintf("%s:%d", path.Base(q.Source), q.Line) }
+func position(q model.Quote) string { return fmt.Sprintf("%s:%d", path.Base(q.Source), q.Line) }
 
 // describeData lists the figures of each node that has any.
-func describeData(d *raftdiag.Data) (texts []string) {
+func describeData(d *model.Data) (texts []string) {
 	ids := map[string]bool{"": true}
 	for _, n := range d.Nodes {
 		ids[n.ClusterID] = true

@@ -3,9 +3,9 @@ package screen
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // staleAfter is for how long steady logs may pause: three of the usual election timeouts.
@@ -13,8 +13,8 @@ const staleAfter = 3 * time.Second
 
 // IsOutdated reports whether a live view must stop showing an answer after its logs have been quiet for some time. Only DOWN and
 // UNSAFE stay, since the other answers imply that writes commit.
-func IsOutdated(r *raftdiag.Report, a *raftdiag.Answer, quiet time.Duration) bool {
-	return quiet >= staleAfter && a.State != raftdiag.Down && !a.Unsafe && logsSteadily(r)
+func IsOutdated(r *model.Report, a *model.Answer, quiet time.Duration) bool {
+	return quiet >= staleAfter && a.State != model.Down && !a.Unsafe && logsSteadily(r)
 }
 
 // SayOutdated is the headline that replaces such an answer.
@@ -23,7 +23,7 @@ func SayOutdated(quiet time.Duration) string {
 }
 
 // logsSteadily reports whether the logs have several messages a second. Those of a server are quiet while all is well.
-func logsSteadily(r *raftdiag.Report) bool {
+func logsSteadily(r *model.Report) bool {
 	const leastRate = 2 // a heartbeat every second, to each of two followers
 
 	var messages int64

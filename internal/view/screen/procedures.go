@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Procedure is one thing to do. An output shows it whole or as its pointer, and never a part of its steps.
@@ -48,9 +48,9 @@ type Pointer struct {
 }
 
 // Procedures groups the steps of an answer.
-func Procedures(steps []raftdiag.AnswerStep) []Procedure {
+func Procedures(steps []model.AnswerStep) []Procedure {
 	list := []Procedure{}
-	hasHeadings := slices.ContainsFunc(steps, func(s raftdiag.AnswerStep) bool { return s.Heading != nil })
+	hasHeadings := slices.ContainsFunc(steps, func(s model.AnswerStep) bool { return s.Heading != nil })
 	for i, s := range steps {
 		text, isPart := s.Says, s.IsPart
 		if !hasHeadings && i > 0 { // older releases mark no procedures: all that follows a destructive step stays with it
@@ -170,10 +170,10 @@ func (p *Procedure) listCommands() []string {
 // first destructive one. An unknown state without a proven cause gets checks only, and no repair.
 func (b *builder) chooseNext(all []Procedure) (next *Procedure, pointers []Pointer) {
 	a, pointers := b.answer, []Pointer{}
-	if LabelOf(a) == Unknown && (a.Cause == nil || a.Certainty != raftdiag.Proven) {
+	if LabelOf(a) == Unknown && (a.Cause == nil || a.Certainty != model.Proven) {
 		return b.chooseCheck(all), pointers
 	}
-	if len(all) == 0 || a.State == raftdiag.Fine && all[0].isConditional {
+	if len(all) == 0 || a.State == model.Fine && all[0].isConditional {
 		return nil, pointers
 	}
 	if !all[0].IsDestructive {
@@ -220,5 +220,5 @@ func (b *builder) chooseCheck(all []Procedure) *Procedure {
 	if question == nil || question.Logs == "" {
 		return nil
 	}
-	return &Procedures(answer.AskSteps(&raftdiag.Question{Logs: question.Logs}))[0]
+	return &Procedures(answer.AskSteps(&model.Question{Logs: question.Logs}))[0]
 }

@@ -6,20 +6,20 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // roleTable returns the member table of an untested server: what each member last logged, and not whether it is running. It
 // returns nil unless several members have a log and one of them states a role.
-func (b *builder) roleTable(list raftdiag.Members) *Table {
-	logs := len(slices.DeleteFunc(slices.Clone(list), func(m raftdiag.MemberState) bool { return m.LastLine == nil }))
-	if logs < 2 || !slices.ContainsFunc(list, func(m raftdiag.MemberState) bool { return m.LastRole != nil }) {
+func (b *builder) roleTable(list model.Members) *Table {
+	logs := len(slices.DeleteFunc(slices.Clone(list), func(m model.MemberState) bool { return m.LastLine == nil }))
+	if logs < 2 || !slices.ContainsFunc(list, func(m model.MemberState) bool { return m.LastRole != nil }) {
 		return nil
 	}
 
 	t := &Table{Columns: []string{"MEMBER", "LAST ROLE", "SINCE", "LAST LINE"}}
 	list, folded := b.foldMembers(list)
-	t.Folded = countRows(folded, func(m raftdiag.MemberState) string {
+	t.Folded = countRows(folded, func(m model.MemberState) string {
 		if m.LastRole == nil {
 			return "without a logged role"
 		}
@@ -27,11 +27,11 @@ func (b *builder) roleTable(list raftdiag.Members) *Table {
 	})
 
 	for _, m := range list {
-		row := Member{raftdiag.MemberUnknown, []string{m.Name, "-", "-", b.describeLastLine(&m)}}
+		row := Member{model.MemberUnknown, []string{m.Name, "-", "-", b.describeLastLine(&m)}}
 		if r := m.LastRole; r != nil {
 			row.Cells[1], row.Cells[2] = describeRole(r), b.describeMoment(&r.Since)
 			if r.Role == "failed" {
-				row.Status = raftdiag.MemberDown
+				row.Status = model.MemberDown
 			}
 		}
 		t.Rows = append(t.Rows, row)
@@ -39,7 +39,7 @@ func (b *builder) roleTable(list raftdiag.Members) *Table {
 	return t
 }
 
-func describeRole(r *raftdiag.LoggedRole) string {
+func describeRole(r *model.LoggedRole) string {
 	switch {
 	case r.Role == "failed":
 		return "fatal error"
@@ -54,7 +54,7 @@ func describeRole(r *raftdiag.LoggedRole) string {
 }
 
 // describeMoment returns the time of a line, or its number if the log prints no times.
-func (b *builder) describeMoment(at *raftdiag.LineTime) string {
+func (b *builder) describeMoment(at *model.LineTime) string {
 	if at.Time.IsZero() {
 		return "line " + strconv.FormatInt(at.Line, 10)
 	}

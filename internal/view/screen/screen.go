@@ -10,8 +10,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Screen is the answer for one group, in the order in which it is shown.
@@ -57,8 +57,8 @@ type Screen struct {
 	Details    []Note         `json:"details"`
 	Procedures []Procedure    `json:"procedures"` // all of them, with the next step
 
-	testRun  raftdiag.TestRun // see Abridge
-	testLine int              // its index in Lines, or -1
+	testRun  model.TestRun // see Abridge
+	testLine int           // its index in Lines, or -1
 }
 
 // A Label is the first word of a screen.
@@ -77,7 +77,7 @@ const (
 func (l Label) isFault() bool { return l != OK && l != Unknown }
 
 // LabelOf returns the label of an answer.
-func LabelOf(a *raftdiag.Answer) Label {
+func LabelOf(a *model.Answer) Label {
 	if a.Unsafe {
 		return Unsafe
 	}
@@ -86,15 +86,15 @@ func LabelOf(a *raftdiag.Answer) Label {
 }
 
 // LabelOfState returns the label of a state.
-func LabelOfState(state raftdiag.AnswerState) Label {
+func LabelOfState(state model.AnswerState) Label {
 	switch state {
-	case raftdiag.Down:
+	case model.Down:
 		return Down
-	case raftdiag.Impaired:
+	case model.Impaired:
 		return Impaired
-	case raftdiag.Recovered:
+	case model.Recovered:
 		return Recovered
-	case raftdiag.Fine:
+	case model.Fine:
 		return OK
 	}
 	return Unknown
@@ -114,7 +114,7 @@ type Options struct {
 }
 
 // New lays out the answer a of group g of a report. It returns nil if a is nil, as when no input had a Raft event.
-func New(r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, o Options) *Screen {
+func New(r *model.Report, a *model.Answer, g *model.Group, o Options) *Screen {
 	if a == nil {
 		return nil
 	}
@@ -122,9 +122,9 @@ func New(r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, o Options) *
 }
 
 // Of lays out one answer of a report. source must be that of r; g may be nil.
-func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdiag.Group, o Options) *Screen {
+func Of(source *answer.Source, r *model.Report, a *model.Answer, g *model.Group, o Options) *Screen {
 	if g == nil {
-		g = &raftdiag.Group{}
+		g = &model.Group{}
 	}
 
 	b := &builder{Source: source, Extent: source.Extent(), report: r, answer: a, group: g, episode: answer.FindIncident(a, g)}
@@ -174,11 +174,11 @@ func Of(source *answer.Source, r *raftdiag.Report, a *raftdiag.Answer, g *raftdi
 type builder struct {
 	*answer.Source
 	answer.Extent
-	report    *raftdiag.Report
-	answer    *raftdiag.Answer
-	group     *raftdiag.Group
-	episode   *raftdiag.Episode   // that the answer is about; may be nil
-	deviation *raftdiag.Deviation // likewise
+	report    *model.Report
+	answer    *model.Answer
+	group     *model.Group
+	episode   *model.Episode   // that the answer is about; may be nil
+	deviation *model.Deviation // likewise
 }
 
 func deref[T any](p *T) (v T) {

@@ -5,33 +5,33 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func layOut(a *raftdiag.Answer, g *raftdiag.Group) *screen.Screen {
-	r := &raftdiag.Report{}
+func layOut(a *model.Answer, g *model.Group) *screen.Screen {
+	r := &model.Report{}
 	return screen.Of(answer.NewSource(r), r, a, g, screen.Options{})
 }
 
 func TestManyMembersAreFolded(t *testing.T) {
-	g := &raftdiag.Group{}
+	g := &model.Group{}
 	for i := range 9 {
-		g.Members = append(g.Members, raftdiag.MemberState{Name: fmt.Sprint("m", i), Status: raftdiag.MemberRunning})
+		g.Members = append(g.Members, model.MemberState{Name: fmt.Sprint("m", i), Status: model.MemberRunning})
 	}
-	g.Members[8].Status = raftdiag.MemberDown
-	table := layOut(&raftdiag.Answer{State: raftdiag.Impaired}, g).Members
+	g.Members[8].Status = model.MemberDown
+	table := layOut(&model.Answer{State: model.Impaired}, g).Members
 	if len(table.Rows) != 4 || !slices.Equal(table.Rows[0].Cells, []string{"m8", "down"}) || table.Folded != "and 5 more: 5 running" {
 		t.Errorf("got %+v", table)
 	}
 }
 
 func TestUnknownGivesNoGuessAndNoRepair(t *testing.T) {
-	line := raftdiag.Quote{Source: "a.log", Line: 3, Text: "cut…"}
-	s := layOut(&raftdiag.Answer{State: raftdiag.Open, Cause: new("node-down"), Certainty: raftdiag.Possible, Because: "m1 is down.",
-		UnknownError: &raftdiag.ErrorLine{Last: line, Message: "outer: inner"},
-		Steps: []raftdiag.AnswerStep{{Says: "Start it.", Heading: &raftdiag.Heading{Title: "Start it."}}, {Run: []string{"start"}, IsPart: true},
+	line := model.Quote{Source: "a.log", Line: 3, Text: "cut…"}
+	s := layOut(&model.Answer{State: model.Open, Cause: new("node-down"), Certainty: model.Possible, Because: "m1 is down.",
+		UnknownError: &model.ErrorLine{Last: line, Message: "outer: inner"},
+		Steps: []model.AnswerStep{{Says: "Start it.", Heading: &model.Heading{Title: "Start it."}}, {Run: []string{"start"}, IsPart: true},
 			{Says: "Add logs."}}}, nil)
 	if len(s.Lines) != 0 || s.Next.Title != "Add logs." || len(s.Pointers) != 0 ||
 		len(s.Evidence) != 1 || s.Evidence[0].Text != "outer: inner" {
@@ -42,7 +42,7 @@ func TestUnknownGivesNoGuessAndNoRepair(t *testing.T) {
 // Reports of older releases mark no procedures. The steps of a destructive one must still stay together.
 func TestProceduresOfOlderReports(t *testing.T) {
 	when := new("m1 is lost")
-	list := screen.Procedures([]raftdiag.AnswerStep{{Says: "Check m1.", Run: []string{"status"}},
+	list := screen.Procedures([]model.AnswerStep{{Says: "Check m1.", Run: []string{"status"}},
 		{Says: "Force it.", When: when, Destroys: true}, {Run: []string{"stop"}, When: when, Destroys: true},
 		{Run: []string{"health"}, When: when}})
 	if len(list) != 2 || list[0].IsDestructive || !list[1].IsDestructive || len(list[1].Steps) != 2 ||

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The notes on a run of raftdiag stress.
@@ -59,14 +59,14 @@ func (b *builder) stressNotes() (notes []Note) {
 		}
 		if len(run.Stacks) > 0 {
 			// Stacks that name no call give way to the evidence.
-			namesCall := slices.ContainsFunc(run.Stacks, func(s raftdiag.StressStacks) bool { return s.Blocked != "" })
+			namesCall := slices.ContainsFunc(run.Stacks, func(s model.StressStacks) bool { return s.Blocked != "" })
 			notes = append(notes, Note{Kind: StacksNote, Text: describeStacks(run.Stacks), IsOfStress: namesCall})
 		}
 		add(NamesNote, b.describeNames())
 
 		// After a write has succeeded, a cause that the logs name is more likely.
 		if run.MayNeedHost {
-			isLikely := run.Acknowledged == 0 || run.Outcome == raftdiag.StressExited || len(b.answer.Deviations) == 0
+			isLikely := run.Acknowledged == 0 || run.Outcome == model.StressExited || len(b.answer.Deviations) == 0
 			notes = append(notes, Note{Kind: NetworkNote, Text: journal.IsolationHint + ".", IsOfStress: isLikely})
 		}
 	}
@@ -90,7 +90,7 @@ func (b *builder) stressNotes() (notes []Note) {
 	}
 
 	// A process that exits before the first write may have statements that it has not reached.
-	exitsAtStart := run.Outcome == raftdiag.StressExited && run.Acknowledged == 0
+	exitsAtStart := run.Outcome == model.StressExited && run.Acknowledged == 0
 	if b.group.Audit == nil && !b.isTraced() && !exitsAtStart {
 		add(HintNote, `to name a bug, log the statements of "raftdiag explain logging", or try --trace.`)
 	}
@@ -98,13 +98,13 @@ func (b *builder) stressNotes() (notes []Note) {
 }
 
 func (b *builder) isTraced() bool {
-	isRecorded := func(n raftdiag.NodeState) bool {
+	isRecorded := func(n model.NodeState) bool {
 		return slices.ContainsFunc(n.Sources, func(source string) bool { return journal.LogBeside(source) != source })
 	}
 	return b.group.Replay != nil || slices.ContainsFunc(b.group.Nodes, isRecorded)
 }
 
-func (b *builder) describeStep(run *raftdiag.StressRun) string {
+func (b *builder) describeStep(run *model.StressRun) string {
 	text := run.Step
 	if run.Staged != "" {
 		text += " (" + run.Staged + ")"
@@ -121,13 +121,13 @@ func (b *builder) describeStep(run *raftdiag.StressRun) string {
 		return text + "."
 	case len(run.AcknowledgedIn) > 0:
 		saw = "Reads miss what was acknowledged in " + phrase.List(run.AcknowledgedIn) + "."
-	case saw == "" || saw == b.answer.Headline || run.Outcome == raftdiag.StressBreach:
+	case saw == "" || saw == b.answer.Headline || run.Outcome == model.StressBreach:
 		saw = fmt.Sprintf("Clients saw %s succeed in this run.", phrase.CountOf(run.Acknowledged, "write"))
 	}
 	return text + ". " + saw
 }
 
-func describeShrink(s *raftdiag.StressShrink) string {
+func describeShrink(s *model.StressShrink) string {
 	text := fmt.Sprintf("from %s to %d", phrase.CountOf(s.From, "step"), s.To)
 	if s.From == 1 {
 		text = "it took only one step"
@@ -145,7 +145,7 @@ func describeShrink(s *raftdiag.StressShrink) string {
 }
 
 // describeStacks names the calls that are blocked, and where the stacks are.
-func describeStacks(all []raftdiag.StressStacks) string {
+func describeStacks(all []model.StressStacks) string {
 	files := all[0].File
 	if len(all) > 1 {
 		files = journal.StacksOf(filepath.Dir(files), "*")

@@ -3,12 +3,12 @@ package screen
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // describeVersions lists the members by the version that their logs state. The text is empty if none does.
-func describeVersions(members raftdiag.Members) (text string, differ bool) {
+func describeVersions(members model.Members) (text string, differ bool) {
 	var versions []string
 	names := map[string][]string{}
 	for _, m := range members {

@@ -6,9 +6,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Witness has the operations that no order explains, among the others on their key and the staged faults. Its times are seconds
@@ -57,17 +57,17 @@ type WitnessSpan struct {
 }
 
 // hasWitness also tests the marks, since a stored report may have been edited.
-func hasWitness(run *raftdiag.StressRun) bool {
+func hasWitness(run *model.StressRun) bool {
 	return deref(run).Witness != nil && run.Witness.WrongRead().IsWitness
 }
 
 // IsOfWitness reports whether an answer is that the reads of a run are not linearizable. Both may be nil.
-func IsOfWitness(a *raftdiag.Answer, run *raftdiag.StressRun) bool {
+func IsOfWitness(a *model.Answer, run *model.StressRun) bool {
 	return hasWitness(run) && a != nil && a.Headline == run.Summary
 }
 
 // WitnessOf lays out the witness of a run. It returns nil if there is no run, or no witness.
-func WitnessOf(run *raftdiag.StressRun) *Witness {
+func WitnessOf(run *model.StressRun) *Witness {
 	if !hasWitness(run) {
 		return nil
 	}
@@ -98,7 +98,7 @@ func WitnessOf(run *raftdiag.StressRun) *Witness {
 }
 
 // addFaults sets w.Faults, and returns a row for each beginning and each end.
-func (w *Witness) addFaults(run *raftdiag.StressRun) (changes []WitnessRow) {
+func (w *Witness) addFaults(run *model.StressRun) (changes []WitnessRow) {
 	for _, f := range journal.ListFaults(run, run.Witness.Operations[0].Began, run.End) {
 		span := newSpan(run, f.From, f.Until, journal.DescribeState(f))
 		for _, span.Node = range f.Nodes {
@@ -127,7 +127,7 @@ func sortRows(rows []WitnessRow) []WitnessRow {
 }
 
 // newSpan takes two times of a run, of which the second may be empty.
-func newSpan(run *raftdiag.StressRun, from, to, says string) WitnessSpan {
+func newSpan(run *model.StressRun, from, to, says string) WitnessSpan {
 	seconds := func(at string) float64 {
 		return phrase.ParseTime(&at).Sub(phrase.ParseTime(&run.Start)).Round(time.Millisecond).Seconds()
 	}
@@ -139,11 +139,11 @@ func newSpan(run *raftdiag.StressRun, from, to, says string) WitnessSpan {
 	return span
 }
 
-func newFaultRow(f raftdiag.StressFault, at float64, says string) WitnessRow {
+func newFaultRow(f model.StressFault, at float64, says string) WitnessRow {
 	return WitnessRow{Time: fmt.Sprintf("%.3f s", at), Says: phrase.List(f.Nodes) + " " + says, IsFault: true, at: at}
 }
 
-func labelOperation(o raftdiag.StressOperation) string {
+func labelOperation(o model.StressOperation) string {
 	switch {
 	case o.IsPut:
 		return fmt.Sprint("put ", o.Value)

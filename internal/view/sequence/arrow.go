@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An arrow is the request or the response of a link, before its state is known.
@@ -33,7 +33,7 @@ func (b *builder) newArrows(link *Link, node int, counts *[numStages]int) (reque
 }
 
 // line returns the message as it was sent, or else as it was received, or nil.
-func (a *arrow) line() *raftdiag.Event {
+func (a *arrow) line() *model.Event {
 	return cmp.Or(a.link.Lines[a.first], a.link.Lines[a.first+1])
 }
 
@@ -80,9 +80,9 @@ func (a *arrow) draw(state State, remark string) Step {
 
 // absent returns the step of a message that no line shows.
 func (a *arrow) absent(state State, remark string) Step {
-	kind := raftdiag.MsgAppResp
+	kind := model.MsgAppResp
 	if a.first == sent {
-		kind = raftdiag.MsgApp
+		kind = model.MsgApp
 		if e := a.line(); e != nil {
 			kind = e.Type
 		}
@@ -90,13 +90,13 @@ func (a *arrow) absent(state State, remark string) Step {
 
 	// A program with the paper's names has a reply of its own for a snapshot.
 	request := cmp.Or(a.link.Lines[sent], a.link.Lines[received])
-	isOfSnapshot := kind == raftdiag.MsgAppResp && request != nil && request.Type == raftdiag.MsgSnap && answer.UsesPaperNames(a.Group)
+	isOfSnapshot := kind == model.MsgAppResp && request != nil && request.Type == model.MsgSnap && answer.UsesPaperNames(a.Group)
 	return Step{From: a.from, To: a.to, Name: answer.NameLine(a.Group, kind, isOfSnapshot), Detail: remark, State: state}
 }
 
 // index formats the entries that the message is about, if its lines state them. A response without an index has those of its request.
 func (a *arrow) index() string {
-	if e := a.line(); a.first == responded && e != nil && e.Has(raftdiag.HasIndex) && !a.link.IsRejected {
+	if e := a.line(); a.first == responded && e != nil && e.Has(model.HasIndex) && !a.link.IsRejected {
 		return fmt.Sprintf("#%d", e.Index)
 	}
 
@@ -104,9 +104,9 @@ func (a *arrow) index() string {
 	switch {
 	case e == nil:
 		return ""
-	case e.Type == raftdiag.MsgSnap && e.Has(raftdiag.HasSnapshot):
+	case e.Type == model.MsgSnap && e.Has(model.HasSnapshot):
 		return fmt.Sprintf("#%d", e.Snapshot)
-	case e.Type == raftdiag.MsgSnap, !e.Has(raftdiag.HasIndex):
+	case e.Type == model.MsgSnap, !e.Has(model.HasIndex):
 		return ""
 	case e.Entries == 0:
 		return fmt.Sprintf("after #%d", e.Index)

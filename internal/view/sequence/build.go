@@ -7,14 +7,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Input is what a diagram is built from.
 type Input struct {
-	Group *raftdiag.Group
+	Group *model.Group
 	Subject
 
 	// Committed and Stuck are the lines of the two writes. Either is nil if the logs do not show it, or are no longer at hand.
@@ -25,7 +25,7 @@ type Input struct {
 // A Subject is a stuck write as it was judged. The hypotheses are those of its answer or its incident, which may leave more open
 // than the episode does.
 type Subject struct {
-	Stall      *raftdiag.Episode // nil if no write is stuck
+	Stall      *model.Episode // nil if no write is stuck
 	Point      string
 	OpenPoints []string
 	IsWaiting  bool // the entry is not known to be overdue
@@ -35,7 +35,7 @@ type Subject struct {
 type Entry struct {
 	Index            uint64
 	Leader           string
-	Start, Committed *raftdiag.Event // on the leader; may be nil
+	Start, Committed *model.Event // on the leader; may be nil
 	Links            []Link
 	Times            *Times // may be nil
 }
@@ -43,9 +43,9 @@ type Entry struct {
 // A Link is one exchange between the leader and a follower.
 type Link struct {
 	Node       string
-	Lines      [numStages]*raftdiag.Event // nil where a stage has no line
-	Ends       [numStages]*raftdiag.Event // the last line of an exchange that ends at each stage; may be nil
-	Counts     [numStages]int             // of all exchanges that concern the entry
+	Lines      [numStages]*model.Event // nil where a stage has no line
+	Ends       [numStages]*model.Event // the last line of an exchange that ends at each stage; may be nil
+	Counts     [numStages]int          // of all exchanges that concern the entry
 	IsRejected bool
 
 	// Skew bounds the difference between the two nodes' clocks. It is nil if they are known to differ, or cannot be compared.
@@ -68,7 +68,7 @@ var gates = [numStages]string{"sent", "received", "answered", "heard"}
 
 type builder struct {
 	Input
-	names raftdiag.NodeNames
+	names model.NodeNames
 
 	// What the labels use, and the notes must explain.
 	hasRepeats, hasRoundTrip, hasUnseenSend bool
@@ -133,7 +133,7 @@ func (b *builder) drawCommit(e *Entry) Step {
 		return s
 	}
 
-	s.Lines = []raftdiag.Quote{b.quote(e.Committed, "committed")}
+	s.Lines = []model.Quote{b.quote(e.Committed, "committed")}
 	if e.Times != nil && e.Times.latency >= 0 {
 		s.Detail = "after " + phrase.Span(e.Times.latency, b.Resolution)
 	} else if d, ok := b.between(e.Start, e.Committed); ok && d > 0 {
@@ -149,8 +149,8 @@ func sortLinks(links []Link) []Link {
 // compareNames orders node9 before node10.
 func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
-func (b *builder) quote(e *raftdiag.Event, gate string) raftdiag.Quote {
-	return raftdiag.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Says: phrase.Stage(gate)}
+func (b *builder) quote(e *model.Event, gate string) model.Quote {
+	return model.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Says: phrase.Stage(gate)}
 }
 
 func (b *builder) listNotes() []string {

@@ -3,13 +3,13 @@ package sequence
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // between returns the time from one line to another. Either may be nil. With whole seconds, a difference of one may be no time at all.
-func (b *builder) between(from, to *raftdiag.Event) (d time.Duration, ok bool) {
-	if from == nil || to == nil || from.Time == raftdiag.NoStamp || to.Time == raftdiag.NoStamp {
+func (b *builder) between(from, to *model.Event) (d time.Duration, ok bool) {
+	if from == nil || to == nil || from.Time == model.NoStamp || to.Time == model.NoStamp {
 		return 0, false
 	}
 	d = time.Duration(to.Time - from.Time)

@@ -6,7 +6,7 @@
 // line alone never becomes a lost message.
 package sequence
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // A Diagram has one or two writes, of which a committed one comes first.
 type Diagram struct {
@@ -40,7 +40,7 @@ type Step struct {
 	State  State  `json:"state"`
 
 	// Lines show the step, or why it is missing. Each says its stage. Those of messages have no text until [Diagram.Quote].
-	Lines []raftdiag.Quote `json:"lines"`
+	Lines []model.Quote `json:"lines"`
 }
 
 // IsMessage reports whether the step is drawn as an arrow.
@@ -72,7 +72,7 @@ func (s State) IsFault() bool {
 }
 
 // Quote replaces each line with the result of complete, which supplies its text.
-func (d *Diagram) Quote(complete func(raftdiag.Quote) raftdiag.Quote) {
+func (d *Diagram) Quote(complete func(model.Quote) model.Quote) {
 	for _, w := range d.Writes {
 		for _, s := range w.Steps {
 			for i := range s.Lines {

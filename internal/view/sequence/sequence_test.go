@@ -6,17 +6,17 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // newLink returns an exchange of entry 5 with node 2, which has a line every 2 ms at the given stages.
 func newLink(stages ...stage) Link {
 	link := Link{Node: "2", Skew: new(time.Duration(0))}
 	for _, g := range stages {
-		e := &raftdiag.Event{Time: raftdiag.Stamp(time.Hour + time.Duration(2*g)*time.Millisecond), Pos: raftdiag.Position{Line: int64(g) + 1}}
+		e := &model.Event{Time: model.Stamp(time.Hour + time.Duration(2*g)*time.Millisecond), Pos: model.Position{Line: int64(g) + 1}}
 		if g < responded {
-			e.Type, e.Index, e.Entries, e.Set = raftdiag.MsgApp, 4, 1, raftdiag.HasIndex|raftdiag.HasEntries
+			e.Type, e.Index, e.Entries, e.Set = model.MsgApp, 4, 1, model.HasIndex|model.HasEntries
 		}
 		link.Lines[g], link.Counts[g] = e, 1
 	}
@@ -47,7 +47,7 @@ func TestLatencyNeedsComparableClocks(t *testing.T) {
 		link := newLink(sent, received, responded, responseReceived)
 		link.Skew = c.skew
 
-		d := New(Input{Group: &raftdiag.Group{}, Resolution: c.resolution, Committed: &Entry{Index: 5, Leader: "1", Links: []Link{link}}})
+		d := New(Input{Group: &model.Group{}, Resolution: c.resolution, Committed: &Entry{Index: 5, Leader: "1", Links: []Link{link}}})
 		if got := outline(d); !strings.HasPrefix(got, c.want) {
 			t.Errorf("%s: got\n%s\nwant\n%s", c.name, got, c.want)
 		}
@@ -56,9 +56,9 @@ func TestLatencyNeedsComparableClocks(t *testing.T) {
 
 // newStall returns a write of which only the send is logged, and which is judged to stop before its receipt.
 func newStall(status string, x Subject) Input {
-	x.Stall = &raftdiag.Episode{Leader: new("1"), Index: new(uint64(5)), Ongoing: true,
-		Followers: []raftdiag.Place{{Node: "2", Gate: "received", Status: status, Passed: []string{"sent"}}}}
-	return Input{Group: &raftdiag.Group{}, Subject: x, Stuck: &Entry{Index: 5, Leader: "1", Links: []Link{newLink(sent)}}}
+	x.Stall = &model.Episode{Leader: new("1"), Index: new(uint64(5)), Ongoing: true,
+		Followers: []model.Place{{Node: "2", Gate: "received", Status: status, Passed: []string{"sent"}}}}
+	return Input{Group: &model.Group{}, Subject: x, Stuck: &Entry{Index: 5, Leader: "1", Links: []Link{newLink(sent)}}}
 }
 
 func TestOnlyTheJudgeDeclaresALoss(t *testing.T) {
@@ -84,7 +84,7 @@ func TestOnlyTheJudgeDeclaresALoss(t *testing.T) {
 func TestLostArrowDoesNotQuoteTheRetry(t *testing.T) {
 	in := newStall("blocked", Subject{Point: causes.NoDelivery})
 	retry := newLink(sent, received, responded, responseReceived)
-	retry.Ends[sent] = &raftdiag.Event{Pos: raftdiag.Position{Line: 99}, Message: raftdiag.Message{Type: raftdiag.MsgApp}}
+	retry.Ends[sent] = &model.Event{Pos: model.Position{Line: 99}, Message: model.Message{Type: model.MsgApp}}
 	in.Stuck.Links = []Link{retry}
 
 	if lines := New(in).Writes[0].Steps[0].Lines; len(lines) != 1 || lines[0].Line != 99 {
@@ -99,7 +99,7 @@ func TestRejectionsAreNotDrawnAsAnAccept(t *testing.T) {
 
 	p := &in.Stall.Followers[0]
 	p.Gate, p.Passed = "matched", gates[:]
-	p.Traffic = &raftdiag.Traffic{ResponsesReceived: new(52), Rejections: 51}
+	p.Traffic = &model.Traffic{ResponsesReceived: new(52), Rejections: 51}
 
 	d := New(in)
 	if s := d.Writes[0].Steps[1]; s.State != Rejected || len(s.Lines) > 0 || !strings.Contains(d.Finding, "rejected by node 2") {

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A stuckWrite draws the write that an episode is about.
@@ -14,7 +14,7 @@ type stuckWrite struct {
 	leader string
 	links  []Link // in the order of Write.Nodes
 	faults []fault
-	places map[string]*raftdiag.Place // what the episode says about each follower
+	places map[string]*model.Place // what the episode says about each follower
 }
 
 // newStuckWrite returns nil if the episode has no leader or no follower to draw.
@@ -24,7 +24,7 @@ func (b *builder) newStuckWrite() *stuckWrite {
 		return nil
 	}
 
-	s := &stuckWrite{builder: b, places: map[string]*raftdiag.Place{}}
+	s := &stuckWrite{builder: b, places: map[string]*model.Place{}}
 	switch {
 	case b.Stuck != nil:
 		s.leader, s.links = b.Stuck.Leader, slices.Clone(b.Stuck.Links)
@@ -94,7 +94,7 @@ func (s *stuckWrite) title() string {
 	switch {
 	case s.IsWaiting:
 		outcome = "is waiting"
-	case e.Impact == raftdiag.Lost:
+	case e.Impact == model.Lost:
 		outcome = "was replaced"
 	case !e.IsOngoing():
 		outcome = "was delayed"
@@ -161,7 +161,7 @@ func (s *stuckWrite) describeMatch() string {
 
 // isDown reports whether a node is down at the end of the logs, and the episode lasts until then.
 func (s *stuckWrite) isDown(node string) bool {
-	isDown := func(m raftdiag.MemberState) bool { return m.Name == node && m.Status == "down" }
+	isDown := func(m model.MemberState) bool { return m.Name == node && m.Status == "down" }
 	return s.Stall.IsOngoing() && slices.ContainsFunc(s.Group.Members, isDown)
 }
 
@@ -188,8 +188,8 @@ func (s *stuckWrite) drawApply() (steps []Step) {
 }
 
 // listEvidence returns the lines that the episode quotes for a hypothesis.
-func (s *stuckWrite) listEvidence(point string) []raftdiag.Quote {
-	if k := slices.IndexFunc(s.Stall.Hypotheses, func(f raftdiag.Finding) bool { return f.Name == point }); k >= 0 {
+func (s *stuckWrite) listEvidence(point string) []model.Quote {
+	if k := slices.IndexFunc(s.Stall.Hypotheses, func(f model.Finding) bool { return f.Name == point }); k >= 0 {
 		return slices.Clone(s.Stall.Hypotheses[k].Evidence)
 	}
 	return nil

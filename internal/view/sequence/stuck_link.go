@@ -5,13 +5,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // stopOf returns the first stage that a follower is not known to pass. A status output shows a match index and no message, so it
 // passes none.
-func stopOf(p *raftdiag.Place) stage {
+func stopOf(p *model.Place) stage {
 	for g, gate := range gates {
 		if p.Status != "passed" && !slices.Contains(p.Passed, gate) {
 			return stage(g)
@@ -54,7 +54,7 @@ func (s *stuckWrite) drawUnjudged(link *Link, node int) (Step, Step) {
 }
 
 // drawArrow draws a message of a follower whose entry stops at a stage.
-func (s *stuckWrite) drawArrow(a *arrow, p *raftdiag.Place, stop stage) Step {
+func (s *stuckWrite) drawArrow(a *arrow, p *model.Place, stop stage) Step {
 	var step Step
 	hasHypothesis := s.Point != "" || len(s.OpenPoints) > 0 // otherwise the answer has withdrawn what the place says
 	isJudged := stop < numStages && p.Gate == gates[stop] && hasHypothesis && !s.IsWaiting
@@ -88,7 +88,7 @@ func (s *stuckWrite) drawArrow(a *arrow, p *raftdiag.Place, stop stage) Step {
 
 var lateness = [numStages]string{"sent late", "received late", "sent late", "received late"}
 
-func (s *stuckWrite) drawPassed(a *arrow, p *raftdiag.Place) Step {
+func (s *stuckWrite) drawPassed(a *arrow, p *model.Place) Step {
 	isUnmatched := p.Status == "blocked" || p.Status == "late"
 	hasOnlyRejections := p.Traffic != nil && p.Traffic.Rejections > 0 && !p.Traffic.IsAcknowledged && a.line() == nil
 	isRejected := a.link.IsRejected || hasOnlyRejections || isMostlyRejected(p.Traffic)
@@ -98,7 +98,7 @@ func (s *stuckWrite) drawPassed(a *arrow, p *raftdiag.Place) Step {
 			a.count = min(a.count, p.Traffic.Rejections)
 		}
 		if !a.link.IsRejected { // its lines are those of some other response
-			a.link = &Link{Node: a.link.Node, Lines: [numStages]*raftdiag.Event{a.link.Lines[sent], a.link.Lines[received]}}
+			a.link = &Link{Node: a.link.Node, Lines: [numStages]*model.Event{a.link.Lines[sent], a.link.Lines[received]}}
 		}
 		s.blame(causes.NoQuorum, "append rejected by {nodes}", p.Node)
 		return a.draw(Rejected, "rejected")
@@ -111,7 +111,7 @@ func (s *stuckWrite) drawPassed(a *arrow, p *raftdiag.Place) Step {
 }
 
 // isMostlyRejected reports whether the responses that the leader gets are rejections, apart from those to earlier appends. t may be nil.
-func isMostlyRejected(t *raftdiag.Traffic) bool {
+func isMostlyRejected(t *model.Traffic) bool {
 	return t != nil && t.Rejections > 0 && !t.IsAcknowledged && 2*t.Rejections > *cmp.Or(t.ResponsesReceived, new(0))
 }
 
@@ -137,7 +137,7 @@ func (s *stuckWrite) drawAbsentNode(a *arrow, status string) Step {
 }
 
 // drawBreak draws the message at whose send or receipt the entry is known to stop.
-func (s *stuckWrite) drawBreak(a *arrow, p *raftdiag.Place, stop stage) Step {
+func (s *stuckWrite) drawBreak(a *arrow, p *model.Place, stop stage) Step {
 	switch {
 	case stop == a.first && a.link.Ends[stop] != nil && isHeld(p.Traffic, stop):
 		return a.draw(Blocked, "created, not sent")
@@ -162,13 +162,13 @@ func (s *stuckWrite) drawUnsent(a *arrow) Step {
 }
 
 // isHeld reports whether messages of a stage were created, and never passed to the transport.
-func isHeld(t *raftdiag.Traffic, g stage) bool {
+func isHeld(t *model.Traffic, g stage) bool {
 	return t != nil && (g == sent && t.AppendsHeld > 0 || g == responded && t.ResponsesHeld > 0)
 }
 
 // countMessages returns the counts that the rows H1 to H3 print. If other messages among those get through a broken stage, only
 // the ledger's counts are true of the arrow.
-func countMessages(link *Link, p *raftdiag.Place) *[numStages]int {
+func countMessages(link *Link, p *model.Place) *[numStages]int {
 	t := p.Traffic
 	if t == nil {
 		return &link.Counts

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Times account for the whole time of a committed write, along the path that completed its quorum.
@@ -18,27 +18,27 @@ type Times struct {
 
 // A Part is one step of that path.
 type Part struct {
-	Step  raftdiag.LatencyStep `json:"step"`
-	Label string               `json:"label"` // with its node
-	Text  string               `json:"text"`  // Took, for people
-	Took  time.Duration        `json:"took_ns"`
+	Step  model.LatencyStep `json:"step"`
+	Label string            `json:"label"` // with its node
+	Text  string            `json:"text"`  // Took, for people
+	Took  time.Duration     `json:"took_ns"`
 }
 
 // partLabels have a verb for the step's node.
-var partLabels = map[raftdiag.LatencyStep]string{
-	raftdiag.LeaderStep:      "waiting on leader %s",
-	raftdiag.NetworkStep:     "network to %s and back",
-	raftdiag.FollowerStep:    "follower %s",
-	raftdiag.RoundTripStep:   "network + follower %s",
-	raftdiag.ReplicationStep: "leader %s + network + follower",
-	raftdiag.CommitStep:      "committing on leader %s",
-	raftdiag.UnsplitStep:     "replicating + committing on leader %s",
-	raftdiag.ApplyStep:       "applying on leader %s",
-	raftdiag.CommitApplyStep: "committing + applying on leader %s",
+var partLabels = map[model.LatencyStep]string{
+	model.LeaderStep:      "waiting on leader %s",
+	model.NetworkStep:     "network to %s and back",
+	model.FollowerStep:    "follower %s",
+	model.RoundTripStep:   "network + follower %s",
+	model.ReplicationStep: "leader %s + network + follower",
+	model.CommitStep:      "committing on leader %s",
+	model.UnsplitStep:     "replicating + committing on leader %s",
+	model.ApplyStep:       "applying on leader %s",
+	model.CommitApplyStep: "committing + applying on leader %s",
 }
 
 // NewTimes describes the time of the entry at an index. It returns nil if w is nil.
-func NewTimes(index uint64, w *raftdiag.WriteTime, name func(raftdiag.NodeID) string, resolution time.Duration) *Times {
+func NewTimes(index uint64, w *model.WriteTime, name func(model.NodeID) string, resolution time.Duration) *Times {
 	if w == nil {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Log services export one JSON object per record, each with its own key names. If an object has none of the usual keys, its
@@ -16,8 +16,8 @@ import (
 
 // A guessedRecord holds the parts found in an object with unknown keys.
 type guessedRecord struct {
-	time    raftdiag.Stamp
-	level   raftdiag.Level
+	time    model.Stamp
+	level   model.Level
 	logger  []byte
 	writer  []byte
 	message []byte
@@ -41,8 +41,8 @@ func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 		switch {
 		case v.IsObject() && depth < 4:
 			v.ForEach(func(k, v gjson.Result) bool { walk(strings.ToLower(k.String()), v, depth+1); return true })
-		case v.Type == gjson.Number && x.time == raftdiag.NoStamp && containsHint(key, timeHints):
-			if t := p.JSONStamp(&v); t != raftdiag.NoStamp && t.Time().Year() > 2005 && t.Time().Year() < 2100 {
+		case v.Type == gjson.Number && x.time == model.NoStamp && containsHint(key, timeHints):
+			if t := p.JSONStamp(&v); t != model.NoStamp && t.Time().Year() > 2005 && t.Time().Year() < 2100 {
 				x.time = t
 			}
 		case v.Type == gjson.String:
@@ -62,7 +62,7 @@ func (p *Reader) readGuessedJSON(text string, r *Record) bool {
 
 	r.Msg = x.message
 	r.setTime(x.time)
-	if x.level != raftdiag.UnknownLevel {
+	if x.level != model.UnknownLevel {
 		r.Level = x.level
 	}
 	if x.logger != nil {
@@ -82,7 +82,7 @@ func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 		return
 	}
 
-	if x.time == raftdiag.NoStamp && len(v) < 48 && containsHint(key, timeHints) {
+	if x.time == model.NoStamp && len(v) < 48 && containsHint(key, timeHints) {
 		if f, ok := p.clock.Find(v, 0); ok && f.From < 5 {
 			x.time = f.Time
 			return
@@ -90,9 +90,9 @@ func (p *Reader) guessJSONPart(x *guessedRecord, key string, v []byte) {
 	}
 
 	if bytes.IndexByte(v, ' ') < 0 && v[0] != '{' {
-		l, ok := raftdiag.LevelByName(string(v))
+		l, ok := model.LevelByName(string(v))
 		switch {
-		case ok && len(v) > 2 && x.level == raftdiag.UnknownLevel:
+		case ok && len(v) > 2 && x.level == model.UnknownLevel:
 			x.level = l
 		case containsHint(key, loggerHints) && x.logger == nil:
 			x.logger = v

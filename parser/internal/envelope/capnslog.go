@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -30,24 +30,24 @@ func readCapnslog(p *Reader, r *Record) bool {
 		}
 	}
 
-	if r.Time == raftdiag.NoStamp || len(s) < 8 || !ascii.HasPrefix(s[1:], " | ") {
+	if r.Time == model.NoStamp || len(s) < 8 || !ascii.HasPrefix(s[1:], " | ") {
 		return false
 	}
 
-	level := raftdiag.UnknownLevel
+	level := model.UnknownLevel
 	switch s[0] {
 	case 'C':
-		level = raftdiag.Fatal
+		level = model.Fatal
 	case 'E':
-		level = raftdiag.Error
+		level = model.Error
 	case 'W':
-		level = raftdiag.Warn
+		level = model.Warn
 	case 'N', 'I':
-		level = raftdiag.Info
+		level = model.Info
 	case 'D':
-		level = raftdiag.Debug
+		level = model.Debug
 	case 'T':
-		level = raftdiag.Trace
+		level = model.Trace
 	default:
 		return false
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readCCFRecord reads a line of CCF's Raft trace: an object whose msg is an
@@ -36,7 +36,7 @@ func readCCFRecord(p *Reader, r *Record) bool {
 	if function == "" {
 		return false
 	}
-	if l, ok := raftdiag.LevelByName(all.Get("level").String()); ok {
+	if l, ok := model.LevelByName(all.Get("level").String()); ok {
 		r.Level = l
 	}
 	if t := all.Get("h_ts"); t.Type == gjson.String && len(t.Str) > 10 {

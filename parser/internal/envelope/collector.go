@@ -8,7 +8,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -124,7 +124,7 @@ func hostAndTag(s []byte) (host, rest []byte, ok bool) {
 	if n == 0 || n >= len(s) || s[n] != ' ' {
 		return nil, nil, false
 	}
-	if _, level := raftdiag.LevelByName(string(s[:n])); level {
+	if _, level := model.LevelByName(string(s[:n])); level {
 		return nil, nil, false // slog-term's level
 	}
 
@@ -149,7 +149,7 @@ func hostAndTag(s []byte) (host, rest []byte, ok bool) {
 
 // rfc5424 reads "TIME HOST APP PROC ID DATA line".
 func (p *Reader) rfc5424(r *Record, s []byte, pri int) bool {
-	stamp := raftdiag.NoStamp
+	stamp := model.NoStamp
 	if t, n := p.clock.Read(s); n > 0 && n < len(s) && s[n] == ' ' {
 		stamp, s = t, s[n+1:]
 	} else if ascii.HasPrefix(s, "- ") {
@@ -210,13 +210,13 @@ func dataEnd(s []byte) int {
 
 // setPriority sets the level from the syslog severity, the low three bits of pri, unless the level is already known.
 func (r *Record) setPriority(pri int) {
-	if pri >= 0 && r.Level == raftdiag.UnknownLevel {
+	if pri >= 0 && r.Level == model.UnknownLevel {
 		r.Level = severities[pri&7]
 	}
 }
 
-var severities = [8]raftdiag.Level{raftdiag.Fatal, raftdiag.Fatal, raftdiag.Fatal, raftdiag.Error, raftdiag.Warn,
-	raftdiag.Info, raftdiag.Info, raftdiag.Debug}
+var severities = [8]model.Level{model.Fatal, model.Fatal, model.Fatal, model.Error, model.Warn,
+	model.Info, model.Info, model.Debug}
 
 // readJournal strips the header of journalctl's other output formats:
 //
@@ -305,7 +305,7 @@ func readJournal(p *Reader, r *Record) bool {
 // readStern strips stern's prefix of optional namespace, pod and container. The rest must begin with a timestamp, a brace or
 // a klog header.
 func readStern(p *Reader, r *Record) bool {
-	if r.Time != raftdiag.NoStamp || r.Writer != "" {
+	if r.Time != model.NoStamp || r.Writer != "" {
 		return false
 	}
 
@@ -348,7 +348,7 @@ func startsRecord(p *Reader, s []byte) bool {
 	}
 
 	probe := Record{Msg: s}
-	if readPlainRecord(p, &probe) && probe.Time != raftdiag.NoStamp {
+	if readPlainRecord(p, &probe) && probe.Time != model.NoStamp {
 		return true
 	}
 
@@ -362,7 +362,7 @@ func startsRecord(p *Reader, s []byte) bool {
 //
 //	2024-05-06T10:11:12Z {app="etcd", pod="etcd-0"} line
 func readLabels(p *Reader, r *Record) bool {
-	if r.Time == raftdiag.NoStamp {
+	if r.Time == model.NoStamp {
 		return false
 	}
 
@@ -429,7 +429,7 @@ var LabelRanks = map[string]int{
 
 // readRunner strips the tab-separated job, step and timestamp that the GitHub CLI prints before a runner's line.
 func readRunner(p *Reader, r *Record) bool {
-	if r.Time != raftdiag.NoStamp {
+	if r.Time != model.NoStamp {
 		return false
 	}
 
@@ -460,7 +460,7 @@ func readRunner(p *Reader, r *Record) bool {
 //	10:11AM INF message key=value
 func readZerolog(p *Reader, r *Record) bool {
 	s := r.Msg
-	if r.Time == raftdiag.NoStamp {
+	if r.Time == model.NoStamp {
 		n := inTimeOfDay.Span(s, 5)
 		if n < 4 || !ascii.HasPrefix(s[n:], "AM ") && !ascii.HasPrefix(s[n:], "PM ") {
 			return false
@@ -468,7 +468,7 @@ func readZerolog(p *Reader, r *Record) bool {
 		s = s[n+3:]
 	}
 
-	if len(s) < 6 || s[3] != ' ' || r.Level != raftdiag.UnknownLevel {
+	if len(s) < 6 || s[3] != ' ' || r.Level != model.UnknownLevel {
 		return false
 	}
 
@@ -487,8 +487,8 @@ func readZerolog(p *Reader, r *Record) bool {
 	return true
 }
 
-var zeroLevels = map[string]raftdiag.Level{"TRC": raftdiag.Trace, "DBG": raftdiag.Debug, "INF": raftdiag.Info,
-	"WRN": raftdiag.Warn, "ERR": raftdiag.Error, "FTL": raftdiag.Fatal, "PNC": raftdiag.Fatal}
+var zeroLevels = map[string]model.Level{"TRC": model.Trace, "DBG": model.Debug, "INF": model.Info,
+	"WRN": model.Warn, "ERR": model.Error, "FTL": model.Fatal, "PNC": model.Fatal}
 
 // readManyJSON reads a line with many records: an OpenTelemetry export or a Loki query response. It puts the first record in
 // r and queues the others in p.Waiting.
@@ -522,7 +522,7 @@ func readManyJSON(p *Reader, r *Record) bool {
 	first := all[0]
 	r.setTime(first.Time)
 	r.setWriter(first.Writer)
-	if first.Level != raftdiag.UnknownLevel {
+	if first.Level != model.UnknownLevel {
 		r.Level = first.Level
 	}
 
@@ -554,13 +554,13 @@ func otelRecords(p *Reader, v gjson.Result) []Record {
 				rec := Record{Writer: writer, Msg: otelValue(x.Get("body"))}
 				for _, key := range [...]string{"timeUnixNano", "observedTimeUnixNano"} {
 					if n, err := strconv.ParseInt(x.Get(key).String(), 10, 64); err == nil && n > 0 {
-						rec.Time = raftdiag.Stamp(n)
+						rec.Time = model.Stamp(n)
 						break
 					}
 				}
 
 				if n := x.Get("severityNumber").Int(); n >= 1 && n <= 24 {
-					rec.Level = [...]raftdiag.Level{raftdiag.Trace, raftdiag.Debug, raftdiag.Info, raftdiag.Warn, raftdiag.Error, raftdiag.Fatal}[(n-1)/4]
+					rec.Level = [...]model.Level{model.Trace, model.Debug, model.Info, model.Warn, model.Error, model.Fatal}[(n-1)/4]
 				}
 
 				rec.Fields = appendOtelFields(nil, "", x.Get("attributes"))
@@ -625,7 +625,7 @@ func lokiRecords(p *Reader, v gjson.Result) []Record {
 			if err != nil || len(all) >= MaxRecords {
 				continue
 			}
-			all = append(all, Record{Time: raftdiag.Stamp(n), Writer: writer, Msg: []byte(x.Get("1").String())})
+			all = append(all, Record{Time: model.Stamp(n), Writer: writer, Msg: []byte(x.Get("1").String())})
 		}
 		return true
 	})

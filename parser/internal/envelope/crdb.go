@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -106,7 +106,7 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 	r.Time = stamp
 	r.Level = crdbLevels[s[0]]
 	if mark == '!' || mark == '|' { // a continuation is not a message of its own
-		r.Level = raftdiag.Trace
+		r.Level = model.Trace
 	}
 
 	r.Logger = file
@@ -121,12 +121,12 @@ func readCrdbRecord(p *Reader, r *Record) bool {
 	return true
 }
 
-var crdbLevels = [256]raftdiag.Level{'I': raftdiag.Info, 'W': raftdiag.Warn, 'E': raftdiag.Error, 'F': raftdiag.Fatal}
+var crdbLevels = [256]model.Level{'I': model.Info, 'W': model.Warn, 'E': model.Error, 'F': model.Fatal}
 
-func crdbLevel(c byte) bool { return crdbLevels[c] != raftdiag.UnknownLevel }
+func crdbLevel(c byte) bool { return crdbLevels[c] != model.UnknownLevel }
 
 // crdbStamp reads 240506 10:11:12.123456, with a zone as +010000 if it has one.
-func crdbStamp(s []byte) (raftdiag.Stamp, int) {
+func crdbStamp(s []byte) (model.Stamp, int) {
 	year, month, day := 2000+ascii.TwoDigits(s), ascii.TwoDigits(s[2:]), ascii.TwoDigits(s[4:])
 	t, n := stamp.ReadTimeOfDay(s[7:])
 	if n == 0 || !stamp.IsMonthDay(month, day) {
@@ -136,7 +136,7 @@ func crdbStamp(s []byte) (raftdiag.Stamp, int) {
 	n += 7
 	stamp := stamp.FromDate(year, month, day, t)
 	if ascii.HasLayout(s[n:], "+000000") || ascii.HasLayout(s[n:], "-000000") {
-		zone := raftdiag.Stamp(ascii.TwoDigits(s[n+1:])*3600+ascii.TwoDigits(s[n+3:])*60+ascii.TwoDigits(s[n+5:])) * 1e9
+		zone := model.Stamp(ascii.TwoDigits(s[n+1:])*3600+ascii.TwoDigits(s[n+3:])*60+ascii.TwoDigits(s[n+5:])) * 1e9
 		if s[n] == '+' {
 			zone = -zone
 		}
@@ -301,7 +301,7 @@ func readCrdbJSON(p *Reader, r *Record) bool {
 
 	var message, file []byte
 	var event gjson.Result
-	r.Level = raftdiag.Info
+	r.Level = model.Info
 	gjson.Parse(text).ForEach(func(key, v gjson.Result) bool {
 		switch key.String() {
 		case "message":
@@ -311,7 +311,7 @@ func readCrdbJSON(p *Reader, r *Record) bool {
 		case "timestamp", "t":
 			r.setTime(p.JSONStamp(&v))
 		case "severity", "sev":
-			if l, ok := raftdiag.LevelByName(v.String()); ok {
+			if l, ok := model.LevelByName(v.String()); ok {
 				r.Level = l
 			}
 		case "file", "f":

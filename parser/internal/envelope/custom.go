@@ -9,7 +9,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -94,7 +94,7 @@ func (e *Custom) setPart(p *Reader, r *Record, part string, v []byte) {
 		t, _ := e.parseTime(p.clock, v)
 		r.setTime(t)
 	case "level":
-		if l, ok := raftdiag.LevelByName(string(bytes.TrimSpace(v))); ok {
+		if l, ok := model.LevelByName(string(bytes.TrimSpace(v))); ok {
 			r.Level = l
 		}
 	case "logger":
@@ -109,17 +109,17 @@ func (e *Custom) setPart(p *Reader, r *Record, part string, v []byte) {
 }
 
 // parseTime uses the configured layout if there is one. Otherwise it accepts a date with time, or a Unix time in any unit.
-func (e *Custom) parseTime(c *stamp.Clock, v []byte) (raftdiag.Stamp, bool) {
+func (e *Custom) parseTime(c *stamp.Clock, v []byte) (model.Stamp, bool) {
 	v = bytes.TrimSpace(v)
 	if e.Time != "" {
 		t, err := time.Parse(e.Time, string(v))
 		if err != nil {
-			return raftdiag.NoStamp, false
+			return model.NoStamp, false
 		}
 		if t.Year() == 0 {
 			t = t.AddDate(2000, 0, 0)
 		}
-		return raftdiag.Stamp(t.UnixNano()), true
+		return model.Stamp(t.UnixNano()), true
 	}
 
 	if t, n := c.Read(v); n > 0 && n == len(v) {
@@ -132,7 +132,7 @@ func (e *Custom) parseTime(c *stamp.Clock, v []byte) (raftdiag.Stamp, bool) {
 		}
 		return stamp.FromUnixFloat(n), true
 	}
-	return raftdiag.NoStamp, false
+	return model.NoStamp, false
 }
 
 // accepts validates the captures of the line template.
@@ -142,7 +142,7 @@ func (e *Custom) accepts(hole string, v []byte) bool {
 		_, ok := e.parseTime(&stamp.Clock{}, v)
 		return ok
 	case "level":
-		_, ok := raftdiag.LevelByName(string(bytes.TrimSpace(v)))
+		_, ok := model.LevelByName(string(bytes.TrimSpace(v)))
 		return ok
 	}
 	return true

@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -31,13 +31,13 @@ func readDqlite(p *Reader, r *Record) bool {
 
 	from := bytes.LastIndexAny(s[:i], " /") + 1
 	head := bytes.Fields(s[:from])
-	level, lineTime := raftdiag.UnknownLevel, raftdiag.NoStamp
+	level, lineTime := model.UnknownLevel, model.NoStamp
 	for _, word := range head {
 		if t, n := p.clock.Read(word); n > 0 {
 			lineTime = t
-		} else if n, w := ascii.ReadUint(word); w == len(word) && w >= 16 && lineTime == raftdiag.NoStamp {
+		} else if n, w := ascii.ReadUint(word); w == len(word) && w >= 16 && lineTime == model.NoStamp {
 			lineTime = stamp.FromUnixFloat(float64(n))
-		} else if l, ok := raftdiag.LevelByName(string(word)); ok && level == raftdiag.UnknownLevel && len(word) > 3 {
+		} else if l, ok := model.LevelByName(string(word)); ok && level == model.UnknownLevel && len(word) > 3 {
 			level = l
 		}
 	}

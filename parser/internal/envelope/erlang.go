@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -21,7 +21,7 @@ var erlangSamples = []Sample{
 //	notice: granting vote
 func readErlang(p *Reader, r *Record) bool {
 	s := r.Msg
-	if r.Time == raftdiag.NoStamp || len(s) < 8 {
+	if r.Time == model.NoStamp || len(s) < 8 {
 		return false
 	}
 
@@ -30,7 +30,7 @@ func readErlang(p *Reader, r *Record) bool {
 		if end < 0 || !ascii.HasPrefix(s[end:], "] <") {
 			return false
 		}
-		level, ok := raftdiag.LevelByName(string(s[1:end]))
+		level, ok := model.LevelByName(string(s[1:end]))
 		pid := bytes.IndexByte(s[end:min(len(s), end+40)], '>')
 		if !ok || pid < 0 {
 			return false
@@ -41,8 +41,8 @@ func readErlang(p *Reader, r *Record) bool {
 	}
 
 	for _, name := range erlangLevels {
-		if r.Level == raftdiag.UnknownLevel && ascii.HasPrefix(s, name) {
-			r.Level, _ = raftdiag.LevelByName(name[:len(name)-2])
+		if r.Level == model.UnknownLevel && ascii.HasPrefix(s, name) {
+			r.Level, _ = model.LevelByName(name[:len(name)-2])
 			r.Msg = s[len(name):]
 			return true
 		}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
@@ -25,7 +25,7 @@ var floggingSamples = []Sample{
 //	UTC [module] func -> INFO 0a3f text
 func readFlogging(_ *Reader, r *Record) bool {
 	s := r.Msg
-	if r.Time == raftdiag.NoStamp || len(s) < 16 {
+	if r.Time == model.NoStamp || len(s) < 16 {
 		return false
 	}
 
@@ -47,7 +47,7 @@ func readFlogging(_ *Reader, r *Record) bool {
 
 	module := s[1:end]
 	s = s[arrow+4:]
-	if level == raftdiag.UnknownLevel {
+	if level == model.UnknownLevel {
 		for i := range floggingLevels {
 			if l := &floggingLevels[i]; ascii.HasPrefix(s, l.word) && len(s) > 5 && s[4] == ' ' {
 				w := 5
@@ -61,7 +61,7 @@ func readFlogging(_ *Reader, r *Record) bool {
 			}
 		}
 
-		if level == raftdiag.UnknownLevel {
+		if level == model.UnknownLevel {
 			return false
 		}
 	}
@@ -82,14 +82,14 @@ func readFlogging(_ *Reader, r *Record) bool {
 }
 
 // floggingHead reads "0a3f INFO " and returns how long it is.
-func floggingHead(s []byte) (raftdiag.Level, int) {
+func floggingHead(s []byte) (model.Level, int) {
 	w := 0
 	for w < len(s) && w < 16 && template.Hex.Takes(s[w]) {
 		w++
 	}
 
 	if w < 4 || !ascii.HasLayout(s[w:], " ???? ??") {
-		return raftdiag.UnknownLevel, 0
+		return model.UnknownLevel, 0
 	}
 
 	for _, l := range floggingLevels {
@@ -97,11 +97,11 @@ func floggingHead(s []byte) (raftdiag.Level, int) {
 			return l.level, w + 6
 		}
 	}
-	return raftdiag.UnknownLevel, 0
+	return model.UnknownLevel, 0
 }
 
 var floggingLevels = []struct {
 	word  string
-	level raftdiag.Level
-}{{"DEBU", raftdiag.Debug}, {"INFO", raftdiag.Info}, {"WARN", raftdiag.Warn}, {"ERRO", raftdiag.Error},
-	{"PANI", raftdiag.Fatal}, {"FATA", raftdiag.Fatal}}
+	level model.Level
+}{{"DEBU", model.Debug}, {"INFO", model.Info}, {"WARN", model.Warn}, {"ERRO", model.Error},
+	{"PANI", model.Fatal}, {"FATA", model.Fatal}}

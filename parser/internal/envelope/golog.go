@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -25,14 +25,14 @@ var inGoLogPrefix = ascii.NewSet(ascii.UpperLetters + ascii.LowerLetters + "-_:"
 //	2024/05/06 10:11:12 store.go:120: msg
 func readGoLog(p *Reader, r *Record) bool {
 	s := r.Msg
-	if r.Time != raftdiag.NoStamp {
+	if r.Time != model.NoStamp {
 		if n := callerAt(s); n > 0 && s[0] != '[' {
 			r.Msg = s[n:]
 			return true
 		}
 
 		// Before a level, the time is a collector's. A job's log has the time at which a test ended on all its lines.
-		if r.Level != raftdiag.UnknownLevel {
+		if r.Level != model.UnknownLevel {
 			return false
 		}
 	}
@@ -71,7 +71,7 @@ func readGoLog(p *Reader, r *Record) bool {
 		return false
 	}
 
-	if l, ok := raftdiag.LevelByName(string(name)); ok {
+	if l, ok := model.LevelByName(string(name)); ok {
 		r.Level = l
 	} else {
 		r.Logger = name
@@ -88,7 +88,7 @@ func readGoLog(p *Reader, r *Record) bool {
 //	{"time":"2024-05-06T10:11:12Z","level":"INFO","msg":"WARN: 1 stepped down to follower since quorum is not active"}
 func readBridgedLevel(p *Reader, r *Record) bool {
 	// A bridge logs at info or debug. RabbitMQ logs "ERROR: node with name ..." as an error, and that word is part of its text.
-	if r.Level != raftdiag.Info && r.Level != raftdiag.Debug {
+	if r.Level != model.Info && r.Level != model.Debug {
 		return false
 	}
 

@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -92,7 +92,7 @@ func cutInnerLogger(s []byte, names []string) (rest, name []byte) {
 }
 
 // hclogLevel reads a level such as [INFO] and returns it with its length.
-func hclogLevel(s []byte) (raftdiag.Level, int) {
+func hclogLevel(s []byte) (model.Level, int) {
 	if len(s) < 6 || s[0] != '[' || !levelStart[s[1]] {
 		return 0, 0
 	}
@@ -104,15 +104,15 @@ func hclogLevel(s []byte) (raftdiag.Level, int) {
 
 	switch string(s[1:end]) {
 	case "TRACE":
-		return raftdiag.Trace, end + 1
+		return model.Trace, end + 1
 	case "DEBUG":
-		return raftdiag.Debug, end + 1
+		return model.Debug, end + 1
 	case "INFO":
-		return raftdiag.Info, end + 1
+		return model.Info, end + 1
 	case "WARN":
-		return raftdiag.Warn, end + 1
+		return model.Warn, end + 1
 	case "ERROR", "ERR":
-		return raftdiag.Error, end + 1
+		return model.Error, end + 1
 	}
 	return 0, 0
 }

@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
@@ -32,7 +32,7 @@ func TestHead(t *testing.T) {
 			r.Time, need = 1, 1
 		}
 		if rapid.Bool().Draw(t, "levelled") {
-			r.Level = raftdiag.Info
+			r.Level = model.Info
 		}
 		got, want := r, r
 		if !readHead(p, &got) {
@@ -67,7 +67,7 @@ func TestUnpunctuated(t *testing.T) {
 		}
 		s = strings.TrimSpace(s[rapid.IntRange(0, len(s)-1).Draw(t, "from"):])
 		r := Record{Msg: []byte(s), Time: 1, Envelope: rapid.SampledFrom([]Kind{Bare, Syslog, JSON}).Draw(t, "env"),
-			Level: rapid.SampledFrom([]raftdiag.Level{raftdiag.UnknownLevel, raftdiag.Info}).Draw(t, "level")}
+			Level: rapid.SampledFrom([]model.Level{model.UnknownLevel, model.Info}).Draw(t, "level")}
 		for i, e := range envelopeReaders {
 			if got := r; s != "" && !e.unpunctuated && envelopesOf[1][s[0]]>>i&1 == 1 && e.read(newReader(), &got) {
 				t.Fatalf("%q: envelope %d of %d", s, i, e.env)

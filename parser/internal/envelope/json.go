@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -69,7 +69,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 	}
 
 	var message, logger []byte
-	level, stamp, writer, rank := raftdiag.UnknownLevel, raftdiag.NoStamp, "", 0
+	level, stamp, writer, rank := model.UnknownLevel, model.NoStamp, "", 0
 	before := len(r.Fields)
 	hasCaller := false // if so, a logger wrote the object, and "host" is an ordinary field rather than the writer
 	isCollector := false
@@ -99,11 +99,11 @@ func readJSONRecord(p *Reader, r *Record) bool {
 				return true
 			})
 			r.IsWrapped, isCollector = true, true
-		case part == timePart && stamp == raftdiag.NoStamp:
+		case part == timePart && stamp == model.NoStamp:
 			stamp = p.JSONStamp(WithNumber(v))
 		case k == "PRIORITY":
 			r.Priority = jsonLevel(WithNumber(v))
-		case part == levelPart && level == raftdiag.UnknownLevel:
+		case part == levelPart && level == model.UnknownLevel:
 			level = jsonLevel(WithNumber(v))
 		case part == loggerPart && logger == nil && v.Type == gjson.String:
 			logger = textOf(v)
@@ -167,7 +167,7 @@ func readJSONRecord(p *Reader, r *Record) bool {
 		r.Logger = logger
 		r.Msg, _ = cutInnerLogger(message, gossipLoggers)
 	}
-	if level != raftdiag.UnknownLevel {
+	if level != model.UnknownLevel {
 		r.Level = level
 	}
 
@@ -199,23 +199,23 @@ func WithNumber(v *gjson.Result) *gjson.Result {
 }
 
 // jsonLevel reads a level's name, or a number as bunyan and pino write it.
-func jsonLevel(v *gjson.Result) raftdiag.Level {
+func jsonLevel(v *gjson.Result) model.Level {
 	if v.Type == gjson.Number {
 		switch n := v.Int(); {
 		case n >= 60:
-			return raftdiag.Fatal
+			return model.Fatal
 		case n >= 50:
-			return raftdiag.Error
+			return model.Error
 		case n >= 40:
-			return raftdiag.Warn
+			return model.Warn
 		case n >= 30:
-			return raftdiag.Info
+			return model.Info
 		case n >= 20:
-			return raftdiag.Debug
+			return model.Debug
 		case n >= 10:
-			return raftdiag.Trace
+			return model.Trace
 		}
-		return raftdiag.UnknownLevel
+		return model.UnknownLevel
 	}
 
 	name := v.String()
@@ -226,12 +226,12 @@ func jsonLevel(v *gjson.Result) raftdiag.Level {
 		name = name[:i]
 	}
 
-	l, _ := raftdiag.LevelByName(name)
+	l, _ := model.LevelByName(name)
 	return l
 }
 
 // JSONStamp reads a time in any spelling that JSON logs use, or returns NoStamp.
-func (p *Reader) JSONStamp(v *gjson.Result) raftdiag.Stamp {
+func (p *Reader) JSONStamp(v *gjson.Result) model.Stamp {
 	switch v.Type {
 	case gjson.Number:
 		if n, ok := stamp.ParseUnixSeconds(v.Raw); ok {
@@ -242,8 +242,8 @@ func (p *Reader) JSONStamp(v *gjson.Result) raftdiag.Stamp {
 		}
 		return stamp.FromUnixFloat(v.Num)
 	case gjson.JSON: // Log4j 2
-		if t := stamp.FromUnix(v.Get("epochSecond").Uint()); t != raftdiag.NoStamp {
-			return t + raftdiag.Stamp(v.Get("nanoOfSecond").Uint()%1e9)
+		if t := stamp.FromUnix(v.Get("epochSecond").Uint()); t != model.NoStamp {
+			return t + model.Stamp(v.Get("nanoOfSecond").Uint()%1e9)
 		}
 	case gjson.String:
 		if t, n := p.clock.Read([]byte(v.Str)); n > 0 {
@@ -262,5 +262,5 @@ func (p *Reader) JSONStamp(v *gjson.Result) raftdiag.Stamp {
 			}
 		}
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }

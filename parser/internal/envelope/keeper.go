@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -36,7 +36,7 @@ func readKeeperRecord(p *Reader, r *Record) bool {
 		return false
 	}
 
-	level, ok := raftdiag.LevelByName(string(rest[:shut]))
+	level, ok := model.LevelByName(string(rest[:shut]))
 	if !ok {
 		return false
 	}

@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -121,5 +121,5 @@ func readSlogTerm(p *Reader, r *Record) bool {
 	return true
 }
 
-var slogLevels = map[string]raftdiag.Level{"TRCE": raftdiag.Trace, "DEBG": raftdiag.Debug, "INFO": raftdiag.Info,
-	"WARN": raftdiag.Warn, "ERRO": raftdiag.Error, "CRIT": raftdiag.Fatal}
+var slogLevels = map[string]model.Level{"TRCE": model.Trace, "DEBG": model.Debug, "INFO": model.Info,
+	"WARN": model.Warn, "ERRO": model.Error, "CRIT": model.Fatal}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -33,8 +33,8 @@ var inClassName = ascii.NewSet(ascii.WordBytes + "$")
 //	1234 --- [main] c.a.s.jraft.core.NodeImpl : message
 func readLog4jRecord(p *Reader, r *Record) bool {
 	s := r.Msg
-	lineTime := raftdiag.NoStamp
-	if r.Time == raftdiag.NoStamp { // logback's default has no date
+	lineTime := model.NoStamp
+	if r.Time == model.NoStamp { // logback's default has no date
 		since, n := stamp.ReadTimeOfDay(s)
 		if n < 12 || !ascii.HasPrefix(s[n:], " [") {
 			return false
@@ -59,7 +59,7 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 		}
 	}
 
-	if found == raftdiag.UnknownLevel {
+	if found == model.UnknownLevel {
 		n := ReadLevel(s)
 		if n == 0 {
 			return false
@@ -94,7 +94,7 @@ func readLog4jRecord(p *Reader, r *Record) bool {
 		return false
 	}
 
-	if lineTime != raftdiag.NoStamp {
+	if lineTime != model.NoStamp {
 		r.Time, r.Guess = lineTime, stamp.DayGuessed
 		p.clock.Yearless++
 	}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -55,19 +55,19 @@ func readLogfmt(p *Reader, r *Record) bool {
 		return false
 	}
 
-	kept, level, lineTime, taken := all[:from], raftdiag.UnknownLevel, raftdiag.NoStamp, false
+	kept, level, lineTime, taken := all[:from], model.UnknownLevel, model.NoStamp, false
 	for _, f := range all[from:] {
 		switch part := keyPartOf(string(f.Key)); {
 		case part == messageText && !taken:
 			taken = true
-		case part == timePart && lineTime == raftdiag.NoStamp:
+		case part == timePart && lineTime == model.NoStamp:
 			if t, n := p.clock.Read(f.Value); n > 0 {
 				lineTime = t
 			} else if t, ok := stamp.ParseUnixSeconds(string(f.Value)); ok {
 				lineTime = t
 			}
-		case part == levelPart && level == raftdiag.UnknownLevel:
-			level, _ = raftdiag.LevelByName(string(f.Value))
+		case part == levelPart && level == model.UnknownLevel:
+			level, _ = model.LevelByName(string(f.Value))
 		case part == loggerPart && logger == nil:
 			logger = f.Value
 		case part == ignoredPart:
@@ -80,7 +80,7 @@ func readLogfmt(p *Reader, r *Record) bool {
 	if logger != nil {
 		r.Logger = logger
 	}
-	if level != raftdiag.UnknownLevel {
+	if level != model.UnknownLevel {
 		r.Level = level
 	}
 
@@ -94,7 +94,7 @@ var truncatedLevels = map[string]string{"TRAC": "trace", "DEBU": "debug", "FATA"
 // readTTY reads logrus's form for terminals: a message padded with spaces, then
 // fields.
 func readTTY(r *Record, name, s []byte) bool {
-	level, ok := raftdiag.LevelByName(cmp.Or(truncatedLevels[string(name)], string(name)))
+	level, ok := model.LevelByName(cmp.Or(truncatedLevels[string(name)], string(name)))
 	_, w := ascii.ReadUint(s)
 	if !ok || w == 0 || ascii.At(s, w) != ']' {
 		return false

@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -28,7 +28,7 @@ func readNATS(p *Reader, r *Record) bool {
 		return false
 	}
 
-	pid, stamp := false, raftdiag.NoStamp
+	pid, stamp := false, model.NoStamp
 	if ascii.IsDigit(s[1]) {
 		_, w := ascii.ReadUint(s[1:])
 		if w == 0 || !ascii.HasPrefix(s[1+w:], "] ") {
@@ -48,7 +48,7 @@ func readNATS(p *Reader, r *Record) bool {
 	}
 
 	level := natsLevel(s[1:4])
-	if level == raftdiag.UnknownLevel {
+	if level == model.UnknownLevel {
 		return false
 	}
 
@@ -79,21 +79,21 @@ func readNATS(p *Reader, r *Record) bool {
 }
 
 // natsLevel looks a three-letter level up by its first letter, to avoid a branch per level.
-func natsLevel(s []byte) raftdiag.Level {
+func natsLevel(s []byte) model.Level {
 	if l := &natsLevels[s[0]&31]; l.name == [3]byte(s) {
 		return l.level
 	}
-	return raftdiag.UnknownLevel
+	return model.UnknownLevel
 }
 
 var natsLevels = func() (by [32]struct {
 	name  [3]byte
-	level raftdiag.Level
+	level model.Level
 }) {
 	for _, name := range []string{"INF", "WRN", "ERR", "DBG", "TRC", "FTL"} {
 		l := &by[name[0]&31]
 		l.name = [3]byte([]byte(name))
-		l.level, _ = raftdiag.LevelByName(name)
+		l.level, _ = model.LevelByName(name)
 	}
 	return by
 }()

@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -21,7 +21,7 @@ var ovsSamples = []Sample{
 //	2025-02-11T08:14:02.551Z|00015|raft|INFO|message
 func readOVS(p *Reader, r *Record) bool {
 	s := r.Msg
-	stamp, n := raftdiag.NoStamp, 0
+	stamp, n := model.NoStamp, 0
 	if s[0] != '|' {
 		if stamp, n = p.clock.Read(s); n == 0 {
 			return false
@@ -49,7 +49,7 @@ func readOVS(p *Reader, r *Record) bool {
 		return false
 	}
 
-	level, ok := raftdiag.LevelByName(string(word))
+	level, ok := model.LevelByName(string(word))
 	if !ok {
 		return false
 	}

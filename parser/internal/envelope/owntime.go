@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readOwnTime reads the time of a record that no envelope has opened, because it has no known key for a message:
@@ -26,7 +26,7 @@ func (p *Reader) readOwnTime(r *Record) {
 				return
 			}
 		}
-	} else if r.Time != raftdiag.NoStamp && s[0] == 't' {
+	} else if r.Time != model.NoStamp && s[0] == 't' {
 		if n := keyAt(s); keyPartOf(string(s[:n])) == timePart {
 			if t, width := p.clock.Read(bytes.TrimLeft(s[n+1:], `'"`)); width > 0 {
 				r.setTime(t)

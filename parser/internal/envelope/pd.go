@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -25,7 +25,7 @@ func readPD(p *Reader, r *Record) bool {
 		if !ok || len(word) > 8 {
 			return false
 		}
-		if level, ok = raftdiag.LevelByName(string(word)); !ok {
+		if level, ok = model.LevelByName(string(word)); !ok {
 			return false
 		}
 		s = rest

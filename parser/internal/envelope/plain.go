@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -13,14 +13,14 @@ import (
 func readHead(p *Reader, r *Record) bool {
 	s := r.Msg
 	switch {
-	case r.Time == raftdiag.NoStamp:
+	case r.Time == model.NoStamp:
 		if t, n := p.clock.Read(s); n > 0 && bytes.IndexByte(s, '\t') < 0 {
 			r.setTime(t)
 			r.Msg = s[n:]
 			r.setEnvelope(Text)
 			return true
 		}
-	case r.Level == raftdiag.UnknownLevel:
+	case r.Level == model.UnknownLevel:
 		n := ReadLevel(s)
 		if ascii.At(s, n-1) != ' ' || n == len(s) || len(s) < 8 {
 			return false
@@ -78,7 +78,7 @@ func readPlainRecord(p *Reader, r *Record) bool {
 		}
 	}
 
-	if n := ReadLevel(s); n > 0 && r.Level == raftdiag.UnknownLevel {
+	if n := ReadLevel(s); n > 0 && r.Level == model.UnknownLevel {
 		r.Level = levelNamed(s[:n])
 		r.Msg = s[n:]
 		return true
@@ -86,7 +86,7 @@ func readPlainRecord(p *Reader, r *Record) bool {
 
 	writer, n := "", 0
 	switch {
-	case r.Time != raftdiag.NoStamp:
+	case r.Time != model.NoStamp:
 		n = p.ReadCollectorHead(s, &writer)
 	case s[0] == '[': // a collector's prefix comes first in the line
 		n = p.ReadBracketedPrefix(s, &writer, false)
@@ -94,7 +94,7 @@ func readPlainRecord(p *Reader, r *Record) bool {
 		n = p.ReadWriterPrefix(s, &writer, false)
 	}
 
-	if n == 0 || writer == "" && r.Time == raftdiag.NoStamp {
+	if n == 0 || writer == "" && r.Time == model.NoStamp {
 		return false
 	}
 
@@ -129,18 +129,18 @@ func ReadLevel(s []byte) int {
 }
 
 // levelNamed is the level that ReadLevel found.
-func levelNamed(s []byte) raftdiag.Level {
+func levelNamed(s []byte) model.Level {
 	switch s[0] {
 	case 'T':
-		return raftdiag.Trace
+		return model.Trace
 	case 'D':
-		return raftdiag.Debug
+		return model.Debug
 	case 'I':
-		return raftdiag.Info
+		return model.Info
 	case 'W':
-		return raftdiag.Warn
+		return model.Warn
 	case 'E':
-		return raftdiag.Error
+		return model.Error
 	}
-	return raftdiag.Fatal
+	return model.Fatal
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/intern"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -169,7 +169,7 @@ func (r *Record) isServerMessage() bool {
 }
 
 func (r *Record) hasTimeAndLevel() bool {
-	return r.Time != raftdiag.NoStamp && r.Level != raftdiag.UnknownLevel
+	return r.Time != model.NoStamp && r.Level != model.UnknownLevel
 }
 
 // OpenOne strips the outermost envelope and reports whether another may follow.
@@ -192,7 +192,7 @@ func (p *Reader) OpenOne(r *Record) bool {
 	}
 
 	left := envelopesOf[0][s[0]]
-	if r.Time != raftdiag.NoStamp {
+	if r.Time != model.NoStamp {
 		left = envelopesOf[1][s[0]]
 		if !hasHeadPunctuation(s) {
 			left &= unpunctuatedEnvelopes

@@ -7,8 +7,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
@@ -33,7 +33,7 @@ func TestEnvelopesOf(t *testing.T) {
 			if len(msg) == 0 {
 				continue
 			}
-			for stamped, time := range []raftdiag.Stamp{raftdiag.NoStamp, 1} {
+			for stamped, time := range []model.Stamp{model.NoStamp, 1} {
 				for i, e := range envelopeReaders {
 					if envelopesOf[stamped][msg[0]]&(1<<i) != 0 {
 						continue

@@ -3,18 +3,18 @@ package envelope
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // A Record is a log line with its envelopes stripped.
 type Record struct {
-	Time       raftdiag.Stamp
+	Time       model.Stamp
 	Writer     string // what a collector calls the process
-	Level      raftdiag.Level
-	Priority   raftdiag.Level // from journald, which gives all output of a service the same priority
-	Logger     []byte         // the component that logs: etcdserver, raft, agent.server.raft
-	Caller     []byte         // the file and line in a JSON record of zap
+	Level      model.Level
+	Priority   model.Level // from journald, which gives all output of a service the same priority
+	Logger     []byte      // the component that logs: etcdserver, raft, agent.server.raft
+	Caller     []byte      // the file and line in a JSON record of zap
 	Msg        []byte
 	Fields     []Field // structured fields, in order
 	Body       []byte  // the text that has both Msg and Fields, with the keys that Fields omits; nil if there is none
@@ -70,14 +70,14 @@ func (r *Record) setEnvelope(e Kind) {
 
 // setMonthDay sets a time without a year, unless an outer envelope has supplied a time.
 func (r *Record) setMonthDay(p *Reader, month, day int, since time.Duration) {
-	if r.Time == raftdiag.NoStamp {
+	if r.Time == model.NoStamp {
 		r.Time, r.Guess = p.clock.FromMonthDay(month, day, since), stamp.YearGuessed
 	}
 }
 
 // setTime sets the time. The innermost envelope wins.
-func (r *Record) setTime(t raftdiag.Stamp) {
-	if t != raftdiag.NoStamp {
+func (r *Record) setTime(t model.Stamp) {
+	if t != model.NoStamp {
 		if r.Guess != stamp.Exact {
 			r.Zone, r.Guess = stamp.ZoneBetween(r.Time, t), stamp.Exact
 		}

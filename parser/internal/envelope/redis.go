@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -50,4 +50,4 @@ func readRedisRecord(p *Reader, r *Record) bool {
 	return true
 }
 
-var redisLevels = map[byte]raftdiag.Level{'.': raftdiag.Debug, '-': raftdiag.Debug, '*': raftdiag.Info, '#': raftdiag.Warn}
+var redisLevels = map[byte]model.Level{'.': model.Debug, '-': model.Debug, '*': model.Info, '#': model.Warn}

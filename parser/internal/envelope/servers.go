@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -34,7 +34,7 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 		if !readNATS(p, rec) {
 			return nil, UnusualLine
 		}
-		if rec.Level <= raftdiag.Warn && rec.Time != raftdiag.NoStamp && isNATSClientLine(rec.Msg) {
+		if rec.Level <= model.Warn && rec.Time != model.NoStamp && isNATSClientLine(rec.Msg) {
 			return nil, ClientLine
 		}
 	default:
@@ -43,7 +43,7 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 			return nil, UnusualLine
 		}
 		if isConsulClientLine(s[n:]) {
-			rec.Time, rec.Level, rec.Envelope = t, raftdiag.Debug, Hclog
+			rec.Time, rec.Level, rec.Envelope = t, model.Debug, Hclog
 			return nil, ClientLine
 		}
 		rec.Time, rec.Msg, rec.Envelope = t, s[n+1:], Hclog

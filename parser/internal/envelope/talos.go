@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -19,7 +19,7 @@ const talosOpens = "kud" + ascii.Digits
 func readTalosKernelLog(p *Reader, r *Record) bool {
 	s := r.Msg
 	at := bytes.Index(s[:min(len(s), 72)], []byte(": [20"))
-	if at < 0 || r.Time != raftdiag.NoStamp || strings.IndexByte(talosOpens, s[0]) < 0 {
+	if at < 0 || r.Time != model.NoStamp || strings.IndexByte(talosOpens, s[0]) < 0 {
 		return false
 	}
 

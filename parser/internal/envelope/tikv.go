@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -43,7 +43,7 @@ func readTiKVRecord(p *Reader, r *Record) bool {
 		if w == 0 {
 			return false
 		}
-		lineTime -= raftdiag.Stamp(offset)
+		lineTime -= model.Stamp(offset)
 		s = s[1+w:]
 	}
 
@@ -57,7 +57,7 @@ func readTiKVRecord(p *Reader, r *Record) bool {
 		return false
 	}
 
-	level, ok := raftdiag.LevelByName(string(word))
+	level, ok := model.LevelByName(string(word))
 	if !ok {
 		return false
 	}

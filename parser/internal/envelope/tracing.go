@@ -3,7 +3,7 @@ package envelope
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -26,7 +26,7 @@ var inRustPath = ascii.NewSet(ascii.WordBytes + "<>")
 //
 //	RaftCore{id=1 cluster=foo}:handle_api_msg{state=Follower}: openraft::core: message
 func readTracingRecord(p *Reader, r *Record) bool {
-	if r.Level == raftdiag.UnknownLevel || len(r.Logger) > 0 {
+	if r.Level == model.UnknownLevel || len(r.Logger) > 0 {
 		return false
 	}
 

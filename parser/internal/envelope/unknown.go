@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -13,9 +13,9 @@ import (
 // A prefix holds the metadata that was recognised heuristically in the text before a message.
 type prefix struct {
 	Stamp    stamp.Match // the last one
-	Time     raftdiag.Stamp
+	Time     model.Stamp
 	Guess    stamp.Guess
-	Level    raftdiag.Level
+	Level    model.Level
 	Writer   string
 	WriterAt int
 }
@@ -47,8 +47,8 @@ func (p *Reader) ParsePrefix(s []byte, isDated bool) prefix {
 
 			w := t[:n]
 			t = t[n:]
-			if n > 2 && a.Level == raftdiag.UnknownLevel {
-				if l, ok := raftdiag.LevelByName(string(w)); ok {
+			if n > 2 && a.Level == model.UnknownLevel {
+				if l, ok := model.LevelByName(string(w)); ok {
 					a.Level = l
 					continue
 				}
@@ -69,7 +69,7 @@ func (p *Reader) ParsePrefix(s []byte, isDated bool) prefix {
 			break
 		}
 		words(s[rest:max(rest, f.From)])
-		if (a.Time == raftdiag.NoStamp || f.Guess == stamp.Exact) && !stamp.EndsInProse(s[rest:max(rest, f.From)]) {
+		if (a.Time == model.NoStamp || f.Guess == stamp.Exact) && !stamp.EndsInProse(s[rest:max(rest, f.From)]) {
 			a.Time, a.Guess = f.Time, f.Guess
 		}
 		a.Stamp = f
@@ -185,7 +185,7 @@ func CanStartMessage(before []byte, a prefix) bool {
 		return false
 	}
 	if len(before)-len(t) > 1 || before[len(before)-1] == '\t' || bytes.IndexByte([]byte(":|]>)}-=\"'"), t[len(t)-1]) >= 0 {
-		return a.Time != raftdiag.NoStamp || a.Level != raftdiag.UnknownLevel || bytes.Count(t, []byte(" ")) < 8
+		return a.Time != model.NoStamp || a.Level != model.UnknownLevel || bytes.Count(t, []byte(" ")) < 8
 	}
 	return a.Stamp.To >= len(t) || bytes.Count(t, []byte(" ")) < 2 && !negations[string(bytes.ToLower(t[bytes.LastIndexByte(t, ' ')+1:]))]
 }

@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -29,7 +29,7 @@ func readZapConsole(p *Reader, r *Record) bool {
 		word = p.WithoutColour(word, true)
 	}
 
-	l, ok := raftdiag.LevelByName(string(word))
+	l, ok := model.LevelByName(string(word))
 	if !ok {
 		return false
 	}
@@ -114,10 +114,10 @@ func (p *Reader) readZapRecord(r *Record) bool {
 		r.Fields = append(r.Fields, Field{key, value})
 	}
 
-	r.Level, _ = raftdiag.LevelByName(ascii.String(head[0]))
+	r.Level, _ = model.LevelByName(ascii.String(head[0]))
 	r.Time, _ = p.clock.Read(head[1])
 	r.Caller = head[2]
-	r.Msg, r.Envelope, r.IsOfSystem, r.IsOfRaft = head[3], JSON, true, r.Level >= raftdiag.Warn && isRaftCaller(head[2])
+	r.Msg, r.Envelope, r.IsOfSystem, r.IsOfRaft = head[3], JSON, true, r.Level >= model.Warn && isRaftCaller(head[2])
 	return string(s[i:]) == "}"
 }
 

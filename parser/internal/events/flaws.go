@@ -6,37 +6,37 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // flawKeys are the keys of events with their JSON types.
-var flawKeys = append([]raftdiag.FieldInfo{{Key: "kind"}, {Key: "node", Type: "id"}, {Key: "time"}}, raftdiag.FieldList()...)
+var flawKeys = append([]model.FieldInfo{{Key: "kind"}, {Key: "node", Type: "id"}, {Key: "time"}}, model.FieldList()...)
 
 func flawOf(key string) item.Flaw {
-	return item.Flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return f.Key == key }) + 1)
+	return item.Flaw(slices.IndexFunc(flawKeys, func(f model.FieldInfo) bool { return f.Key == key }) + 1)
 }
 
 // FlawKey is the key of the field that a flaw is about.
 func FlawKey(f item.Flaw) string { return flawKeys[f-1].Key }
 
 // requiredFields returns the fields without which an event cannot be followed.
-func requiredFields(e *raftdiag.Event) raftdiag.Field {
-	const header = raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo
+func requiredFields(e *model.Event) model.Field {
+	const header = model.HasType | model.HasFrom | model.HasTo
 	switch e.Kind {
-	case raftdiag.Appended, raftdiag.EntryCommitted, raftdiag.Applied:
-		return raftdiag.HasIndex
-	case raftdiag.Sent, raftdiag.Received:
+	case model.Appended, model.EntryCommitted, model.Applied:
+		return model.HasIndex
+	case model.Sent, model.Received:
 		switch e.Type {
-		case raftdiag.MsgApp:
-			return header | raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasEntries
-		case raftdiag.MsgAppResp:
-			return header | raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasReject
-		case raftdiag.MsgVote:
-			return header | raftdiag.HasTerm
-		case raftdiag.MsgVoteResp:
-			return header | raftdiag.HasTerm | raftdiag.HasReject
+		case model.MsgApp:
+			return header | model.HasTerm | model.HasIndex | model.HasEntries
+		case model.MsgAppResp:
+			return header | model.HasTerm | model.HasIndex | model.HasReject
+		case model.MsgVote:
+			return header | model.HasTerm
+		case model.MsgVoteResp:
+			return header | model.HasTerm | model.HasReject
 		}
 		return header
 	}
@@ -45,12 +45,12 @@ func requiredFields(e *raftdiag.Event) raftdiag.Field {
 
 // findMissingField returns the first required field that an event lacks. An event with a position was
 // exported from another log, which need not have printed everything.
-func findMissingField(e *raftdiag.Event) item.Flaw {
+func findMissingField(e *model.Event) item.Flaw {
 	missing := requiredFields(e) &^ e.Set
 	switch {
-	case e.Pos.Line != 0, e.Kind == raftdiag.Called: // the pulse of a process has no node
+	case e.Pos.Line != 0, e.Kind == model.Called: // the pulse of a process has no node
 	case missing != 0:
-		return item.Flaw(slices.IndexFunc(flawKeys, func(f raftdiag.FieldInfo) bool { return missing&f.Bit != 0 }) + 1)
+		return item.Flaw(slices.IndexFunc(flawKeys, func(f model.FieldInfo) bool { return missing&f.Bit != 0 }) + 1)
 	case e.Node == 0 && e.Writer == "":
 		return flawOf("node")
 	}
@@ -65,7 +65,7 @@ func findInvalidField(line []byte) (found item.Flaw) {
 
 	kind := gjson.GetBytes(line, "kind").Raw
 	gjson.ParseBytes(line).ForEach(func(k, v gjson.Result) bool {
-		if json.Unmarshal([]byte(`{"kind":`+kind+`,`+k.Raw+`:`+v.Raw+`}`), new(raftdiag.Event)) != nil {
+		if json.Unmarshal([]byte(`{"kind":`+kind+`,`+k.Raw+`:`+v.Raw+`}`), new(model.Event)) != nil {
 			found = flawOf(k.Str)
 		}
 		return found == 0

@@ -10,13 +10,13 @@ import (
 	"unicode/utf8"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
 // decodeEvent reads one line of raftdiag's own events into e, as
-// raftdiag.Event.UnmarshalJSON does, some twenty times faster and without
+// model.Event.UnmarshalJSON does, some twenty times faster and without
 // allocation. ok is false, and err nil, if the line is not an event: no JSON
 // object, or one without a known kind. A line that is broken although it names
 // a known kind, or whose fields cannot be read, gives an error.
@@ -25,8 +25,8 @@ import (
 //
 // It makes one pass over the line. Anything unusual (an escape in a key, a duplicate key, an odd time, a broken line) falls
 // back to UnmarshalJSON, so the fast path handles only plain forms and the two never disagree.
-func (p *Reader) decodeEvent(line []byte, e *raftdiag.Event) (ok bool, err error) {
-	*e = raftdiag.Event{}
+func (p *Reader) decodeEvent(line []byte, e *model.Event) (ok bool, err error) {
+	*e = model.Event{}
 	switch p.decodePlain(line, e) {
 	case plainEvent:
 		return true, nil
@@ -37,7 +37,7 @@ func (p *Reader) decodeEvent(line []byte, e *raftdiag.Event) (ok bool, err error
 }
 
 // decodeAny is decodeEvent for the lines that decodePlain leaves.
-func decodeAny(line []byte, e *raftdiag.Event) (bool, error) {
+func decodeAny(line []byte, e *model.Event) (bool, error) {
 	if !mentionsKind(line) {
 		return false, nil
 	}
@@ -47,7 +47,7 @@ func decodeAny(line []byte, e *raftdiag.Event) (bool, error) {
 	switch {
 	case err == nil:
 		return true, nil
-	case errors.Is(err, raftdiag.ErrNoKind):
+	case errors.Is(err, model.ErrNoKind):
 		return false, nil
 	case errors.As(err, &syntax) && !namesKind(line):
 		return false, nil
@@ -92,14 +92,14 @@ func namesKind(b []byte) bool {
 		}
 
 		name, _, closed := bytes.Cut(b[i+1:], []byte(`"`))
-		if _, ok := raftdiag.KindByName(string(name)); ok {
+		if _, ok := model.KindByName(string(name)); ok {
 			return true
 		}
 		if closed {
 			continue
 		}
 
-		for _, k := range raftdiag.Kinds() {
+		for _, k := range model.Kinds() {
 			if bytes.HasPrefix([]byte(k.Name), name) {
 				return true
 			}
@@ -116,7 +116,7 @@ const (
 	notEvent                       // a JSON object without a known kind, or no object
 )
 
-func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
+func (p *Reader) decodePlain(b []byte, e *model.Event) decodeResult {
 	i := scan.SkipBlanks(b, 0)
 	if i == len(b) || b[i] != '{' {
 		return notEvent
@@ -127,7 +127,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 		return notEvent
 	}
 
-	s, null := &p.firstKey, raftdiag.Field(0)
+	s, null := &p.firstKey, model.Field(0)
 	hasZeroID := false
 	p.sites.members = p.sites.members[:0]
 	for {
@@ -136,7 +136,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 		for s = at.next; s != nil && !s.matches(b, i); s = s.other {
 		}
 		if s == nil {
-			if at.kind == raftdiag.NoKind && !mentionsKind(b[min(i, len(b)):]) {
+			if at.kind == model.NoKind && !mentionsKind(b[min(i, len(b)):]) {
 				return notEvent
 			}
 			s = p.learnKey(at, b, i)
@@ -220,7 +220,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			if n == 0 {
 				hasZeroID = true
 				if s.bit == seenNode {
-					n = uint64(raftdiag.NodeZero)
+					n = uint64(model.NodeZero)
 				}
 			}
 
@@ -249,7 +249,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 
 		case asCall:
 			next := scan.SkipValue(b, i, 0)
-			if next < 0 || c != '{' || e.Kind != raftdiag.Called {
+			if next < 0 || c != '{' || e.Kind != model.Called {
 				return unusual
 			}
 			e.Trace.Call = new(string(b[i:next]))
@@ -301,7 +301,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 				return unusual
 			}
 			e.Time = t
-			if t == raftdiag.NoStamp {
+			if t == model.NoStamp {
 				return unusual
 			}
 			i = next
@@ -367,7 +367,7 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 					return notEvent
 				}
 
-				if kind == raftdiag.SymptomSeen || kind == raftdiag.StatusSeen {
+				if kind == model.SymptomSeen || kind == model.StatusSeen {
 					return unusual
 				}
 
@@ -393,13 +393,13 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 			case asHash:
 				e.Trace.Hash = parseHash(word)
 			case asRole:
-				e.Role, ok = raftdiag.RoleByName(string(word))
+				e.Role, ok = model.RoleByName(string(word))
 			case asOldRole:
-				e.OldRole, ok = raftdiag.RoleByName(string(word))
+				e.OldRole, ok = model.RoleByName(string(word))
 			case asState:
-				e.Progress.State, ok = raftdiag.ProgressStateByName(string(word))
+				e.Progress.State, ok = model.ProgressStateByName(string(word))
 			case asEntryType:
-				e.EntryType, ok = raftdiag.EntryTypeByName(string(word))
+				e.EntryType, ok = model.EntryTypeByName(string(word))
 			}
 
 			if !ok {
@@ -440,17 +440,17 @@ func (p *Reader) decodePlain(b []byte, e *raftdiag.Event) decodeResult {
 
 // plainConfig reads the configuration at i, spelled without white space, and
 // gives the index after it, or -1 for any other spelling.
-func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
+func plainConfig(b []byte, i int) (*model.Config, int) {
 	if i >= len(b) || b[i] != '{' {
 		return nil, -1
 	}
 
-	c := &raftdiag.Config{}
+	c := &model.Config{}
 	for {
-		var list *[]raftdiag.NodeID
+		var list *[]model.NodeID
 		for _, k := range [...]struct {
 			key string
-			to  *[]raftdiag.NodeID
+			to  *[]model.NodeID
 		}{{`"voters":[`, &c.Voters}, {`"voters_outgoing":[`, &c.VotersOutgoing}, {`"learners":[`, &c.Learners},
 			{`"learners_next":[`, &c.LearnersNext}} {
 			if ascii.HasPrefix(b[i+1:], k.key) && *k.to == nil {
@@ -475,10 +475,10 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 				return nil, -1
 			}
 			if *list == nil {
-				*list = make([]raftdiag.NodeID, 0, 4)
+				*list = make([]model.NodeID, 0, 4)
 			}
 
-			*list = append(*list, raftdiag.NodeID(n))
+			*list = append(*list, model.NodeID(n))
 			i = next + quoted
 			if b[i] == ']' {
 				break
@@ -500,7 +500,7 @@ func plainConfig(b []byte, i int) (*raftdiag.Config, int) {
 }
 
 // kindAhead finds the kind in the rest of the object, from the value at i on.
-func kindAhead(b []byte, i int) (raftdiag.Kind, bool) {
+func kindAhead(b []byte, i int) (model.Kind, bool) {
 	for {
 		i = scan.SkipValue(b, i, 0)
 		if i < 0 {
@@ -540,56 +540,56 @@ func kindAhead(b []byte, i int) (raftdiag.Kind, bool) {
 	}
 }
 
-// kindNamed is raftdiag.KindByName with the frequent kinds first.
-func kindNamed(b []byte) (raftdiag.Kind, bool) {
+// kindNamed is model.KindByName with the frequent kinds first.
+func kindNamed(b []byte) (model.Kind, bool) {
 	switch string(b) {
 	case "sent":
-		return raftdiag.Sent, true
+		return model.Sent, true
 	case "received":
-		return raftdiag.Received, true
+		return model.Received, true
 	case "handed_over":
-		return raftdiag.HandedOver, true
+		return model.HandedOver, true
 	case "progress":
-		return raftdiag.ProgressRow, true
+		return model.ProgressRow, true
 	case "log":
-		return raftdiag.LogRow, true
+		return model.LogRow, true
 	case "ready":
-		return raftdiag.Ready, true
+		return model.Ready, true
 	case "state":
-		return raftdiag.State, true
+		return model.State, true
 	case "appended":
-		return raftdiag.Appended, true
+		return model.Appended, true
 	case "hardstate":
-		return raftdiag.HardStateSaved, true
+		return model.HardStateSaved, true
 	case "proposing":
-		return raftdiag.Proposing, true
+		return model.Proposing, true
 	case "proposed":
-		return raftdiag.Proposed, true
+		return model.Proposed, true
 	case "committed":
-		return raftdiag.Committed, true
+		return model.Committed, true
 	case "entry":
-		return raftdiag.EntryCommitted, true
+		return model.EntryCommitted, true
 	case "applied":
-		return raftdiag.Applied, true
+		return model.Applied, true
 	}
-	return raftdiag.KindByName(string(b))
+	return model.KindByName(string(b))
 }
 
-// typeNamed is raftdiag.MessageTypeByName with the frequent types first.
-func typeNamed(b []byte) (raftdiag.MessageType, bool) {
+// typeNamed is model.MessageTypeByName with the frequent types first.
+func typeNamed(b []byte) (model.MessageType, bool) {
 	switch string(b) {
 	case "MsgApp":
-		return raftdiag.MsgApp, true
+		return model.MsgApp, true
 	case "MsgAppResp":
-		return raftdiag.MsgAppResp, true
+		return model.MsgAppResp, true
 	case "MsgHeartbeat":
-		return raftdiag.MsgHeartbeat, true
+		return model.MsgHeartbeat, true
 	case "MsgHeartbeatResp":
-		return raftdiag.MsgHeartbeatResp, true
+		return model.MsgHeartbeatResp, true
 	case "MsgProp":
-		return raftdiag.MsgProp, true
+		return model.MsgProp, true
 	}
-	return raftdiag.MessageTypeByName(string(b))
+	return model.MessageTypeByName(string(b))
 }
 
 // digits reads an unsigned integer of at most 19 digits at i. next is the index after it, or -1 if there is no such integer.

@@ -14,8 +14,8 @@ import (
 	"github.com/tidwall/gjson"
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Each case is a line and its result: the event, "not an event", or the error.
@@ -24,7 +24,7 @@ func TestDecodeEvent(t *testing.T) {
 		in := newReader()
 		var out strings.Builder
 		for _, line := range strings.Split(d.Input, "\n") {
-			var e raftdiag.Event
+			var e model.Event
 			ok, err := in.decodeEvent([]byte(line), &e)
 			switch {
 			case err != nil:
@@ -47,9 +47,9 @@ func TestDecodeEvent(t *testing.T) {
 
 // disagreement describes how decodeEvent and UnmarshalJSON differ on a line, or returns "".
 func disagreement(line []byte, in *Reader) string {
-	got := raftdiag.Event{Text: "left over", Set: raftdiag.HasText}
+	got := model.Event{Text: "left over", Set: model.HasText}
 	ok, err := in.decodeEvent(line, &got)
-	var want raftdiag.Event
+	var want model.Event
 	wantErr := want.UnmarshalJSON(line)
 	if err == nil && !json.Valid(line) && !namesKind(line) {
 		if ok {
@@ -64,7 +64,7 @@ func disagreement(line []byte, in *Reader) string {
 		return fmt.Sprintf("decodeEvent read\n%+v\nUnmarshalJSON\n%+v", got, want)
 	case wantErr != nil && ok:
 		return fmt.Sprintf("decodeEvent read %s, UnmarshalJSON says %v", got.Line(), wantErr)
-	case errors.Is(wantErr, raftdiag.ErrNoKind) && err != nil:
+	case errors.Is(wantErr, model.ErrNoKind) && err != nil:
 		return fmt.Sprintf("decodeEvent says %v, UnmarshalJSON %v", err, wantErr)
 	}
 	return ""
@@ -84,27 +84,27 @@ func anyNumber() *rapid.Generator[uint64] {
 }
 
 // anyEvent draws an event of any kind with any subset of its fields.
-func anyEvent(t *rapid.T) raftdiag.Event {
-	kind := rapid.SampledFrom(raftdiag.Kinds()).Draw(t, "kind")
+func anyEvent(t *rapid.T) model.Event {
+	kind := rapid.SampledFrom(model.Kinds()).Draw(t, "kind")
 	n := func(name string) uint64 { return anyNumber().Draw(t, name) }
-	e := raftdiag.Event{Kind: kind.Kind}
+	e := model.Event{Kind: kind.Kind}
 	if rapid.Bool().Draw(t, "timed") {
-		e.Time = raftdiag.Stamp(rapid.Int64().Draw(t, "time"))
+		e.Time = model.Stamp(rapid.Int64().Draw(t, "time"))
 	}
 	if rapid.Bool().Draw(t, "named") {
-		e.Node, e.Group, e.Writer = raftdiag.NodeID(n("node")), anyName().Draw(t, "group"), anyName().Draw(t, "writer")
+		e.Node, e.Group, e.Writer = model.NodeID(n("node")), anyName().Draw(t, "group"), anyName().Draw(t, "writer")
 	}
 	if rapid.Bool().Draw(t, "placed") {
-		e.Pos = raftdiag.Position{Source: anyName().Draw(t, "source"), Line: rapid.Int64().Draw(t, "line")}
+		e.Pos = model.Position{Source: anyName().Draw(t, "source"), Line: rapid.Int64().Draw(t, "line")}
 	}
 	if rapid.Bool().Draw(t, "traced") {
-		site := &raftdiag.Location{File: "kv/raft.go", Line: rapid.IntRange(1, 999).Draw(t, "at"), Function: anyName().Draw(t, "func"), Guards: []string{"isUpToDate"}}
-		e.Trace = raftdiag.EventTrace{Seq: n("seq"), Request: n("request"), Hash: n("hash"), Site: site}
-		if e.Kind == raftdiag.Booted {
-			e.Trace.Tracer = &raftdiag.Tracer{Name: "overlay", Covers: []string{"log"}, Sites: map[string]*raftdiag.Location{"vote": site}}
+		site := &model.Location{File: "kv/raft.go", Line: rapid.IntRange(1, 999).Draw(t, "at"), Function: anyName().Draw(t, "func"), Guards: []string{"isUpToDate"}}
+		e.Trace = model.EventTrace{Seq: n("seq"), Request: n("request"), Hash: n("hash"), Site: site}
+		if e.Kind == model.Booted {
+			e.Trace.Tracer = &model.Tracer{Name: "overlay", Covers: []string{"log"}, Sites: map[string]*model.Location{"vote": site}}
 		}
 	}
-	for _, f := range raftdiag.FieldList() {
+	for _, f := range model.FieldList() {
 		if kind.Fields&f.Bit == 0 || !rapid.Bool().Draw(t, f.Key) {
 			continue
 		}
@@ -114,7 +114,7 @@ func anyEvent(t *rapid.T) raftdiag.Event {
 		switch f.Type {
 		case "integer":
 			value = n(f.Key)
-			if f.Bit == raftdiag.HasDuration {
+			if f.Bit == model.HasDuration {
 				value = rapid.Int64().Draw(t, f.Key)
 			}
 		case "id":
@@ -122,19 +122,19 @@ func anyEvent(t *rapid.T) raftdiag.Event {
 		case "boolean":
 			value = rapid.Bool().Draw(t, f.Key)
 		case "symptom":
-			value = map[string]any{"sign": rapid.SampledFrom(raftdiag.Signs()).Draw(t, f.Key).Name, "self": []string{anyName().Draw(t, "self")}, "what": "a b"}
+			value = map[string]any{"sign": rapid.SampledFrom(model.Signs()).Draw(t, f.Key).Name, "self": []string{anyName().Draw(t, "self")}, "what": "a b"}
 		case "config":
 			value = map[string]any{"voters": []string{fmt.Sprint(n("voter")), "2"}, "learners": []string{"3"}}
 		default:
 			switch f.Bit {
-			case raftdiag.HasType:
-				value = raftdiag.MessageType(rapid.Uint8Max(40).Draw(t, f.Key)).String()
-			case raftdiag.HasRole, raftdiag.HasOldRole:
-				value = raftdiag.Role(rapid.Uint8Range(1, 4).Draw(t, f.Key)).String()
-			case raftdiag.HasProgressState:
-				value = raftdiag.ProgressState(rapid.Uint8Range(1, 3).Draw(t, f.Key)).String()
-			case raftdiag.HasEntryType:
-				value = raftdiag.EntryType(rapid.Uint8Max(2).Draw(t, f.Key)).String()
+			case model.HasType:
+				value = model.MessageType(rapid.Uint8Max(40).Draw(t, f.Key)).String()
+			case model.HasRole, model.HasOldRole:
+				value = model.Role(rapid.Uint8Range(1, 4).Draw(t, f.Key)).String()
+			case model.HasProgressState:
+				value = model.ProgressState(rapid.Uint8Range(1, 3).Draw(t, f.Key)).String()
+			case model.HasEntryType:
+				value = model.EntryType(rapid.Uint8Max(2).Draw(t, f.Key)).String()
 			default:
 				value = anyName().Draw(t, f.Key)
 			}
@@ -143,7 +143,7 @@ func anyEvent(t *rapid.T) raftdiag.Event {
 		if err != nil {
 			t.Fatal(err)
 		}
-		var with raftdiag.Event
+		var with model.Event
 		if err := with.UnmarshalJSON(one); err != nil {
 			t.Fatalf("%s: %v", one, err)
 		}
@@ -153,7 +153,7 @@ func anyEvent(t *rapid.T) raftdiag.Event {
 }
 
 // merge copies what from sets into e.
-func merge(e, from *raftdiag.Event) {
+func merge(e, from *model.Event) {
 	var walk func(to, of reflect.Value)
 	walk = func(to, of reflect.Value) {
 		for i := range to.NumField() {
@@ -234,7 +234,7 @@ var sampleLines = []string{
 
 func TestDecodeEventDoesNotAllocate(t *testing.T) {
 	in := newReader()
-	e := new(raftdiag.Event)
+	e := new(model.Event)
 	for _, line := range sampleLines {
 		b := []byte(line)
 		if n := testing.AllocsPerRun(100, func() {
@@ -262,7 +262,7 @@ func benchmarkLines(b *testing.B) (lines [][]byte, size int64) {
 
 func BenchmarkDecodeEvent(b *testing.B) {
 	lines, size := benchmarkLines(b)
-	e := new(raftdiag.Event)
+	e := new(model.Event)
 	run := func(name string, decode func(line []byte) error) {
 		b.Run(name, func(b *testing.B) {
 			b.SetBytes(size)
@@ -288,7 +288,7 @@ func BenchmarkDecodeEvent(b *testing.B) {
 		return nil
 	})
 	run("encoding/json", func(line []byte) error {
-		if err := json.Unmarshal(line, e); err != nil && !errors.Is(err, raftdiag.ErrNoKind) {
+		if err := json.Unmarshal(line, e); err != nil && !errors.Is(err, model.ErrNoKind) {
 			return err
 		}
 		return nil
@@ -301,8 +301,8 @@ func TestForeignTraceKeys(t *testing.T) {
 	for _, keys := range []string{`"request":"r-17"`, `"request":{"id":1}`, `"seq":-1`, `"seq":1.5`, `"hash":7`, `"hash":"sha1:ab"`,
 		`"at":"12:30:45"`, `"at":null,"func":"main.run"`, `"at":17`, `"tracer":{},"covers":1,"sites":["a"]`} {
 		line := []byte(`{"kind":"boot","node":"0",` + keys + `}`)
-		var e raftdiag.Event
-		if ok, err := in.decodeEvent(line, &e); !ok || e.Trace != (raftdiag.EventTrace{}) {
+		var e model.Event
+		if ok, err := in.decodeEvent(line, &e); !ok || e.Trace != (model.EventTrace{}) {
 			t.Errorf("%s: %+v, %v", line, e.Trace, err)
 		}
 		if problem := disagreement(line, in); problem != "" {
@@ -312,7 +312,7 @@ func TestForeignTraceKeys(t *testing.T) {
 }
 
 func TestRespelledInVirtualTime(t *testing.T) {
-	var e raftdiag.Event
+	var e model.Event
 	line := `{"time":"2000-01-01T00:00:00.350000Z","node":"0","kind":"role","role":"leader","seq":3,"at":"raft.go:2"}`
 	want := `{"time":"2000-01-01T00:00:00.35Z","node":"0","kind":"role","role":"Leader","seq":3,"at":"raft.go:2"}`
 	if ok := newReader().readRespelledEvent([]byte(line), &e); !ok || string(e.AppendJSON(nil)) != want {

@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -40,9 +40,9 @@ const (
 	asCall
 )
 
-// Bits in addition to those of raftdiag.Field, for the keys that every kind has.
+// Bits in addition to those of model.Field, for the keys that every kind has.
 const (
-	seenKind raftdiag.Field = 1 << (63 - iota)
+	seenKind model.Field = 1 << (63 - iota)
 	seenTime
 	seenNode
 	seenGroup
@@ -64,13 +64,13 @@ const (
 
 // A meaning describes how to decode one event key.
 type meaning struct {
-	bit raftdiag.Field
+	bit model.Field
 	how form
 	at  uintptr // offset of a number, flag or enum in Event; 0 for other fields
 }
 
 var meanings = func() map[string]meaning {
-	var e raftdiag.Event
+	var e model.Event
 	return map[string]meaning{
 		"kind":             {seenKind, asKind, 0},
 		"time":             {seenTime, asTime, 0},
@@ -91,45 +91,45 @@ var meanings = func() map[string]meaning {
 		"names":            {seenTracer, asTracer, 0},
 		"sites":            {seenTracer, asTracer, 0},
 		"call":             {seenCall, asCall, 0},
-		"type":             {raftdiag.HasType, asType, unsafe.Offsetof(e.Type)},
-		"from":             {raftdiag.HasFrom, asID, unsafe.Offsetof(e.From)},
-		"to":               {raftdiag.HasTo, asID, unsafe.Offsetof(e.To)},
-		"role":             {raftdiag.HasRole, asRole, unsafe.Offsetof(e.Role)},
-		"old_role":         {raftdiag.HasOldRole, asOldRole, unsafe.Offsetof(e.OldRole)},
-		"term":             {raftdiag.HasTerm, asNumber, unsafe.Offsetof(e.Term)},
-		"vote":             {raftdiag.HasVote, asID, unsafe.Offsetof(e.Vote)},
-		"lead":             {raftdiag.HasLead, asID, unsafe.Offsetof(e.Lead)},
-		"log_term":         {raftdiag.HasLogTerm, asNumber, unsafe.Offsetof(e.LogTerm)},
-		"index":            {raftdiag.HasIndex, asNumber, unsafe.Offsetof(e.Index)},
-		"first":            {raftdiag.HasFirst, asNumber, unsafe.Offsetof(e.First)},
-		"last":             {raftdiag.HasLast, asNumber, unsafe.Offsetof(e.Last)},
-		"commit":           {raftdiag.HasCommit, asNumber, unsafe.Offsetof(e.Commit)},
-		"applied":          {raftdiag.HasApplied, asNumber, unsafe.Offsetof(e.Applied)},
-		"unstable":         {raftdiag.HasUnstable, asNumber, unsafe.Offsetof(e.Unstable)},
-		"entries":          {raftdiag.HasEntries, asNumber, unsafe.Offsetof(e.Entries)},
-		"entry_term":       {raftdiag.HasEntryTerm, asNumber, unsafe.Offsetof(e.EntryTerm)},
-		"reject":           {raftdiag.HasReject, asFlag, unsafe.Offsetof(e.Reject)},
-		"hint":             {raftdiag.HasHint, asNumber, unsafe.Offsetof(e.Hint)},
-		"snapshot":         {raftdiag.HasSnapshot, asNumber, unsafe.Offsetof(e.Snapshot)},
-		"done":             {raftdiag.HasDone, asFlag, unsafe.Offsetof(e.Done)},
-		"of_snapshot":      {raftdiag.HasOfSnapshot, asFlag, unsafe.Offsetof(e.OfSnapshot)},
-		"peer":             {raftdiag.HasPeer, asID, unsafe.Offsetof(e.Peer)},
-		"match":            {raftdiag.HasMatch, asNumber, unsafe.Offsetof(e.Match)},
-		"next":             {raftdiag.HasNext, asNumber, unsafe.Offsetof(e.Next)},
-		"state":            {raftdiag.HasProgressState, asState, unsafe.Offsetof(e.Progress.State) + unsafe.Offsetof(e.Progress)},
-		"paused":           {raftdiag.HasPaused, asFlag, unsafe.Offsetof(e.Paused)},
-		"pending_snapshot": {raftdiag.HasPendingSnapshot, asNumber, unsafe.Offsetof(e.PendingSnapshot)},
-		"recent_active":    {raftdiag.HasRecentActive, asFlag, unsafe.Offsetof(e.RecentActive)},
-		"inflight":         {raftdiag.HasInflight, asNumber, unsafe.Offsetof(e.Inflight)},
-		"learner":          {raftdiag.HasLearner, asFlag, unsafe.Offsetof(e.Learner)},
-		"count":            {raftdiag.HasCount, asNumber, unsafe.Offsetof(e.Count)},
-		"immediate":        {raftdiag.HasImmediate, asNumber, unsafe.Offsetof(e.Immediate)},
-		"persisted":        {raftdiag.HasPersisted, asNumber, unsafe.Offsetof(e.Persisted)},
-		"entry_type":       {raftdiag.HasEntryType, asEntryType, unsafe.Offsetof(e.EntryType)},
-		"size":             {raftdiag.HasSize, asNumber, unsafe.Offsetof(e.Size)},
-		"duration_ns":      {raftdiag.HasDuration, asDuration, 0},
-		"config":           {raftdiag.HasConfig, asConfig, 0},
-		"text":             {raftdiag.HasText, asText, 0},
+		"type":             {model.HasType, asType, unsafe.Offsetof(e.Type)},
+		"from":             {model.HasFrom, asID, unsafe.Offsetof(e.From)},
+		"to":               {model.HasTo, asID, unsafe.Offsetof(e.To)},
+		"role":             {model.HasRole, asRole, unsafe.Offsetof(e.Role)},
+		"old_role":         {model.HasOldRole, asOldRole, unsafe.Offsetof(e.OldRole)},
+		"term":             {model.HasTerm, asNumber, unsafe.Offsetof(e.Term)},
+		"vote":             {model.HasVote, asID, unsafe.Offsetof(e.Vote)},
+		"lead":             {model.HasLead, asID, unsafe.Offsetof(e.Lead)},
+		"log_term":         {model.HasLogTerm, asNumber, unsafe.Offsetof(e.LogTerm)},
+		"index":            {model.HasIndex, asNumber, unsafe.Offsetof(e.Index)},
+		"first":            {model.HasFirst, asNumber, unsafe.Offsetof(e.First)},
+		"last":             {model.HasLast, asNumber, unsafe.Offsetof(e.Last)},
+		"commit":           {model.HasCommit, asNumber, unsafe.Offsetof(e.Commit)},
+		"applied":          {model.HasApplied, asNumber, unsafe.Offsetof(e.Applied)},
+		"unstable":         {model.HasUnstable, asNumber, unsafe.Offsetof(e.Unstable)},
+		"entries":          {model.HasEntries, asNumber, unsafe.Offsetof(e.Entries)},
+		"entry_term":       {model.HasEntryTerm, asNumber, unsafe.Offsetof(e.EntryTerm)},
+		"reject":           {model.HasReject, asFlag, unsafe.Offsetof(e.Reject)},
+		"hint":             {model.HasHint, asNumber, unsafe.Offsetof(e.Hint)},
+		"snapshot":         {model.HasSnapshot, asNumber, unsafe.Offsetof(e.Snapshot)},
+		"done":             {model.HasDone, asFlag, unsafe.Offsetof(e.Done)},
+		"of_snapshot":      {model.HasOfSnapshot, asFlag, unsafe.Offsetof(e.OfSnapshot)},
+		"peer":             {model.HasPeer, asID, unsafe.Offsetof(e.Peer)},
+		"match":            {model.HasMatch, asNumber, unsafe.Offsetof(e.Match)},
+		"next":             {model.HasNext, asNumber, unsafe.Offsetof(e.Next)},
+		"state":            {model.HasProgressState, asState, unsafe.Offsetof(e.Progress.State) + unsafe.Offsetof(e.Progress)},
+		"paused":           {model.HasPaused, asFlag, unsafe.Offsetof(e.Paused)},
+		"pending_snapshot": {model.HasPendingSnapshot, asNumber, unsafe.Offsetof(e.PendingSnapshot)},
+		"recent_active":    {model.HasRecentActive, asFlag, unsafe.Offsetof(e.RecentActive)},
+		"inflight":         {model.HasInflight, asNumber, unsafe.Offsetof(e.Inflight)},
+		"learner":          {model.HasLearner, asFlag, unsafe.Offsetof(e.Learner)},
+		"count":            {model.HasCount, asNumber, unsafe.Offsetof(e.Count)},
+		"immediate":        {model.HasImmediate, asNumber, unsafe.Offsetof(e.Immediate)},
+		"persisted":        {model.HasPersisted, asNumber, unsafe.Offsetof(e.Persisted)},
+		"entry_type":       {model.HasEntryType, asEntryType, unsafe.Offsetof(e.EntryType)},
+		"size":             {model.HasSize, asNumber, unsafe.Offsetof(e.Size)},
+		"duration_ns":      {model.HasDuration, asDuration, 0},
+		"config":           {model.HasConfig, asConfig, 0},
+		"text":             {model.HasText, asText, 0},
 	}
 }()
 
@@ -139,11 +139,11 @@ type keyStep struct {
 	text       string // the key with its quotes and colon
 	word, mask [3]uint64
 	meaning
-	next  *keyStep      // first child
-	other *keyStep      // next sibling
-	kinds []*keyStep    // the variant of this step for each kind, where the trie branches on it
-	kind  raftdiag.Kind // if known at this point
-	seen  raftdiag.Field
+	next  *keyStep   // first child
+	other *keyStep   // next sibling
+	kinds []*keyStep // the variant of this step for each kind, where the trie branches on it
+	kind  model.Kind // if known at this point
+	seen  model.Field
 }
 
 // maxKeySteps bounds the trie for logs with unusual keys.
@@ -167,7 +167,7 @@ func (s *keyStep) matches(b []byte, i int) bool {
 func (s *keyStep) setMeaning() {
 	s.meaning = meanings[s.text[1:len(s.text)-2]]
 	switch {
-	case s.bit&^seenAlways != 0 && s.kind == raftdiag.NoKind:
+	case s.bit&^seenAlways != 0 && s.kind == model.NoKind:
 		s.meaning = meaning{how: dependsOnKind}
 	case s.bit&^(seenAlways|scan.KindFields[s.kind]) != 0:
 		s.meaning = meaning{}
@@ -202,7 +202,7 @@ func (p *Reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
 }
 
 // stepForKind returns the variant of s for kind k, or nil if the trie is full.
-func (p *Reader) stepForKind(s *keyStep, k raftdiag.Kind) *keyStep {
+func (p *Reader) stepForKind(s *keyStep, k model.Kind) *keyStep {
 	if s.kinds == nil {
 		s.kinds = make([]*keyStep, len(scan.KindFields))
 	}
@@ -227,7 +227,7 @@ type layout struct {
 }
 
 // FieldLayout returns the layout of the field with the given bit.
-func FieldLayout(bit raftdiag.Field) layout { return fieldLayouts[bits.TrailingZeros64(uint64(bit))] }
+func FieldLayout(bit model.Field) layout { return fieldLayouts[bits.TrailingZeros64(uint64(bit))] }
 
 // fieldLayouts is indexed by bit number. Only numbers, flags and enums have a layout.
 var fieldLayouts = func() (layouts [65]layout) {

@@ -3,7 +3,7 @@ package events
 import (
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -44,7 +44,7 @@ func (p *Reader) ReadRespelled(s []byte, it *item.Item) item.Outcome {
 	return p.readWith(s, it, (*Reader).decodeRespelled)
 }
 
-func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, *raftdiag.Event) (bool, error)) item.Outcome {
+func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, *model.Event) (bool, error)) item.Outcome {
 	writer, stamp := it.Event.Writer, it.Event.Time
 	ok, err := decode(p, s, &it.Event)
 	if err != nil && (p.readSimulated(s, &it.Event) || p.readRespelledEvent(s, &it.Event)) {
@@ -53,7 +53,7 @@ func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, 
 
 	switch {
 	case err != nil:
-		it.Event = raftdiag.Event{Time: stamp, Writer: writer, Node: findNode(s)}
+		it.Event = model.Event{Time: stamp, Writer: writer, Node: findNode(s)}
 		it.Dialect, it.Flaw = dialect.Events, findInvalidField(s)
 		return item.Unreadable
 	case ok:
@@ -61,18 +61,18 @@ func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, 
 		if it.Event.Writer == "" {
 			it.Event.Writer = writer
 		}
-		if it.Event.Time == raftdiag.NoStamp {
+		if it.Event.Time == model.NoStamp {
 			it.Event.Time = p.loggerTime(s)
 		}
-		if it.Event.Time == raftdiag.NoStamp {
+		if it.Event.Time == model.NoStamp {
 			it.Event.Time = stamp
 		}
 		it.Flaw = findMissingField(&it.Event)
 		return item.Raft
 	}
 
-	it.Event = raftdiag.Event{Time: stamp, Writer: writer}
-	if lacksKnownKind(s) && !p.readRespelledEvent(s, new(raftdiag.Event)) {
+	it.Event = model.Event{Time: stamp, Writer: writer}
+	if lacksKnownKind(s) && !p.readRespelledEvent(s, new(model.Event)) {
 		it.Dialect, it.Flaw = dialect.Events, UnknownKind
 		return item.Unreadable
 	}
@@ -81,13 +81,13 @@ func (p *Reader) readWith(s []byte, it *item.Item, decode func(*Reader, []byte, 
 
 // loggerTime is the time of an event under the key that its logger uses: zap writes ts,
 // hclog @timestamp.
-func (p *Reader) loggerTime(s []byte) raftdiag.Stamp {
+func (p *Reader) loggerTime(s []byte) model.Stamp {
 	for _, key := range [...]string{"ts", `\@timestamp`, "timestamp"} {
 		if v := gjson.GetBytes(s, key); v.Exists() {
 			return p.envelopes.JSONStamp(&v)
 		}
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }
 
 // ReadPlain reads an event as package raftlog writes it, with the time first.
@@ -95,10 +95,10 @@ func (p *Reader) ReadPlain(s []byte, it *item.Item) bool {
 	if !ascii.HasPrefix(s, `{"time":`) {
 		return false
 	}
-	if p.decodePlain(s, &it.Event) == plainEvent && it.Event.Time != raftdiag.NoStamp {
+	if p.decodePlain(s, &it.Event) == plainEvent && it.Event.Time != model.NoStamp {
 		it.Dialect, it.Flaw = dialect.Events, findMissingField(&it.Event)
 		return true
 	}
-	it.Event = raftdiag.Event{}
+	it.Event = model.Event{}
 	return false
 }

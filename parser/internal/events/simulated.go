@@ -9,7 +9,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxTicks separates tick counts from Unix times: in seconds it is September 2001.
@@ -20,7 +20,7 @@ const maxTicks = 1e9
 //	{"time":120,"node":"n1","kind":"sent","type":"MsgVote","from":"n1","to":"n2","term":1}
 //
 // A name becomes its hash, and a tick a millisecond since 1970.
-func (p *Reader) readSimulated(s []byte, e *raftdiag.Event) bool {
+func (p *Reader) readSimulated(s []byte, e *model.Event) bool {
 	if !gjson.ValidBytes(s) {
 		return false
 	}
@@ -58,7 +58,7 @@ func (p *Reader) readSimulated(s []byte, e *raftdiag.Event) bool {
 	if hasNumericTime {
 		e.Time = p.envelopes.JSONStamp(&at)
 		if at.Num < maxTicks {
-			e.Time = max(raftdiag.Stamp(at.Num*float64(time.Millisecond)), 1)
+			e.Time = max(model.Stamp(at.Num*float64(time.Millisecond)), 1)
 		}
 	}
 	return true
@@ -93,7 +93,7 @@ func (h *nameHasher) add(v gjson.Result, depth int) {
 	case v.Raw == `""`: // no vote, or no leader
 		h.line = append(h.line, '0')
 	case isName(v):
-		h.line = append(h.line, raftdiag.HashName(v.Str).String()...)
+		h.line = append(h.line, model.HashName(v.Str).String()...)
 		if !slices.Contains(h.names, v.Str) {
 			h.names = append(h.names, strings.Clone(v.Str))
 		}
@@ -110,15 +110,15 @@ func (h *nameHasher) close(bracket byte) {
 }
 
 // findNode returns the node of an event that has an invalid field, or 0. Its log then lacks a line.
-func findNode(s []byte) raftdiag.NodeID {
+func findNode(s []byte) model.NodeID {
 	node := gjson.GetBytes(s, "node")
 	switch {
 	case !gjson.ValidBytes(s):
 		return 0
 	case isName(node):
-		return raftdiag.HashName(node.Str)
+		return model.HashName(node.Str)
 	case node.String() == "0":
-		return raftdiag.NodeZero
+		return model.NodeZero
 	}
-	return raftdiag.NodeID(node.Uint())
+	return model.NodeID(node.Uint())
 }

@@ -12,8 +12,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -21,7 +21,7 @@ import (
 
 // readRespelledEvent reads an event that another tool has re-exported in its own notation: "5" or 5.0 for 5, "true" for
 // true, other date separators, upper-case keys and names. It runs only on lines that decodeEvent rejects.
-func (p *Reader) readRespelledEvent(s []byte, e *raftdiag.Event) bool {
+func (p *Reader) readRespelledEvent(s []byte, e *model.Event) bool {
 	if !gjson.ValidBytes(s) {
 		s = scan.RepairObject(s)
 		if s == nil || !gjson.ValidBytes(s) {
@@ -71,12 +71,12 @@ var keySeparators = strings.NewReplacer("_", "", "-", "", " ", "", "\u00a0", "",
 var wordsOf = func() map[form]map[string]string {
 	all := map[form]map[string]string{asType: {}, asRole: {}, asState: {}, asEntryType: {}}
 	for i := range 256 {
-		all[asType][strings.ToLower(raftdiag.MessageType(i).String())] = raftdiag.MessageType(i).String()
+		all[asType][strings.ToLower(model.MessageType(i).String())] = model.MessageType(i).String()
 	}
 	for i := range 16 {
-		all[asRole][strings.ToLower(raftdiag.Role(i).String())] = raftdiag.Role(i).String()
-		all[asState][strings.ToLower(raftdiag.ProgressState(i).String())] = raftdiag.ProgressState(i).String()
-		all[asEntryType][strings.ToLower(raftdiag.EntryType(i).String())] = raftdiag.EntryType(i).String()
+		all[asRole][strings.ToLower(model.Role(i).String())] = model.Role(i).String()
+		all[asState][strings.ToLower(model.ProgressState(i).String())] = model.ProgressState(i).String()
+		all[asEntryType][strings.ToLower(model.EntryType(i).String())] = model.EntryType(i).String()
 	}
 	all[asOldRole] = all[asRole]
 	return all
@@ -226,7 +226,7 @@ func mayBeRespelled(s []byte) bool {
 
 // decodeRespelled is decodeEvent for such objects. Other programs log a "kind" too, so an event must also have a node, a
 // group or line, and a Raft field. An unknown kind is an error only if time, source and line are present as well.
-func (p *Reader) decodeRespelled(s []byte, e *raftdiag.Event) (bool, error) {
+func (p *Reader) decodeRespelled(s []byte, e *model.Event) (bool, error) {
 	kind, facts, seen := "", false, map[string]bool{}
 	gjson.ParseBytes(s).ForEach(func(k, v gjson.Result) bool {
 		key := eventKeys[plainKey(k.Str)]
@@ -247,7 +247,7 @@ func (p *Reader) decodeRespelled(s []byte, e *raftdiag.Event) (bool, error) {
 		return false, nil
 	}
 
-	if _, ok := raftdiag.KindByName(kind); !ok {
+	if _, ok := model.KindByName(kind); !ok {
 		if kind != "" && seen["time"] && seen["source"] && seen["line"] {
 			return false, errUnreadEvent
 		}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -54,7 +54,7 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 	stamp, writer := it.Event.Time, it.Event.Writer
 	ok, err := p.decodeEvent(j, &it.Event)
 	if !ok || err != nil {
-		it.Event = raftdiag.Event{Time: stamp, Writer: writer}
+		it.Event = model.Event{Time: stamp, Writer: writer}
 		if err != nil {
 			it.Dialect = dialect.Events
 			return item.Unreadable
@@ -62,13 +62,13 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 		return item.NotRaft
 	}
 
-	if c := configText(config); c != nil && scan.KindFields[it.Event.Kind&63].Has(raftdiag.HasConfig) {
+	if c := configText(config); c != nil && scan.KindFields[it.Event.Kind&63].Has(model.HasConfig) {
 		it.Event.Config = c
-		it.Event.Set |= raftdiag.HasConfig
+		it.Event.Set |= model.HasConfig
 	}
 
 	it.Dialect, it.Envelope = dialect.Events, envelope.Bare
-	if it.Event.Time == raftdiag.NoStamp {
+	if it.Event.Time == model.NoStamp {
 		it.Event.Time = stamp
 	}
 	if it.Event.Writer == "" {
@@ -79,7 +79,7 @@ func (p *Reader) ReadText(s []byte, it *item.Item) item.Outcome {
 
 // configText reads a configuration as Go prints a struct, {Voters:[1 2 3] ...}, or a
 // map, map[voters:[1 2 3] ...]. It returns nil if no voters are named.
-func configText(s []byte) *raftdiag.Config {
+func configText(s []byte) *model.Config {
 	names := [...]string{"Voters:", "VotersOutgoing:", "Learners:", "LearnersNext:", "AutoLeave:true"}
 	if ascii.HasPrefix(bytes.TrimLeft(s, `"`), "map[") {
 		names = [...]string{"voters:", "voters_outgoing:", "learners:", "learners_next:", "auto_leave:true"}
@@ -88,7 +88,7 @@ func configText(s []byte) *raftdiag.Config {
 		return nil
 	}
 
-	return &raftdiag.Config{
+	return &model.Config{
 		Voters: scan.IDsAfter(s, names[0]), VotersOutgoing: scan.IDsAfter(s, names[1]),
 		Learners: scan.IDsAfter(s, names[2]), LearnersNext: scan.IDsAfter(s, names[3]), AutoLeave: bytes.Contains(s, []byte(names[4])),
 	}

@@ -3,7 +3,7 @@ package events
 import (
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxSites bounds the cache of locations, for logs whose key at or func means something else.
@@ -12,7 +12,7 @@ const maxSites = 1 << 12
 // A siteCache decodes each distinct location once, so that events share it.
 type siteCache struct {
 	members []byte // at, func and guards of the current line, each followed by a comma
-	known   map[string]*raftdiag.Location
+	known   map[string]*model.Location
 }
 
 // add records a member of the current line. key includes its quotes and colon.
@@ -21,17 +21,17 @@ func (c *siteCache) add(key string, value []byte) {
 }
 
 // location returns the location of the current line, or nil if its members are not one.
-func (c *siteCache) location() *raftdiag.Location {
+func (c *siteCache) location() *model.Location {
 	if site, ok := c.known[string(c.members)]; ok {
 		return site
 	}
 
-	var e raftdiag.Event
+	var e model.Event
 	if e.UnmarshalJSON([]byte("{"+string(c.members)+`"kind":"stop"}`)) != nil {
 		return nil
 	}
 	if c.known == nil || len(c.known) == maxSites {
-		c.known = map[string]*raftdiag.Location{}
+		c.known = map[string]*model.Location{}
 	}
 
 	c.known[string(c.members)] = e.Trace.Site

@@ -6,8 +6,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -91,7 +91,7 @@ func (f *Finder) readFailedSend(own *record.Key) {
 
 	i := f.findKey(stage.MessageType, own)
 	if name := f.valueOf(i); ascii.HasPrefix(name, "Msg") {
-		if t, ok := raftdiag.MessageTypeByName(string(name)); ok {
+		if t, ok := model.MessageTypeByName(string(name)); ok {
 			st.Type, st.At[v.Type] = t, i
 		}
 	}
@@ -107,7 +107,7 @@ func (f *Finder) readMessage(own *record.Key) bool {
 	if st.At[v.Peer] == 0 {
 		f.takeSynonyms(own, v.From, v.To)
 	}
-	if st.Type == raftdiag.MsgHeartbeat {
+	if st.Type == model.MsgHeartbeat {
 		f.takeSynonyms(own, v.Commit)
 	}
 	if st.Type.IsResponse() {
@@ -354,7 +354,7 @@ func isValid(x *record.Slot, form stage.Form) bool {
 		return typeOf(x.Value) != nil
 	case stage.RoleName:
 		role, _ := v.ParseRole(x.Value[:min(len(x.Value), len("StatePreCandidate"))])
-		return role != raftdiag.UnknownRole
+		return role != model.UnknownRole
 	}
 	return true
 }

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
@@ -15,7 +15,7 @@ import (
 // A Finder examines one line at a time. It is not safe for concurrent use. Its caches never change the result for a line.
 type Finder struct {
 	scanner       *record.Scanner
-	readDescribed func(text []byte, e *raftdiag.Event) bool
+	readDescribed func(text []byte, e *model.Event) bool
 
 	// These are about the current line.
 	text    []byte // that was scanned
@@ -27,7 +27,7 @@ type Finder struct {
 
 // NewFinder returns a finder. mapped has the user's meanings of some keys, and may be nil. readDescribed reads the output of
 // raft.DescribeMessage.
-func NewFinder(mapped map[string]v.Field, readDescribed func([]byte, *raftdiag.Event) bool) *Finder {
+func NewFinder(mapped map[string]v.Field, readDescribed func([]byte, *model.Event) bool) *Finder {
 	return &Finder{scanner: record.NewScanner(mapped), readDescribed: readDescribed}
 }
 

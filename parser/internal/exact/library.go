@@ -3,7 +3,7 @@ package exact
 import (
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -33,8 +33,8 @@ func (f *Finder) readLibraryMessage() bool {
 	typeSlot := f.findSlot(func(k *record.Key) bool {
 		return libraryFields[k.Spelling] == v.Type && k.Parent.Parent != nil && isRaftKey(k.Parent)
 	})
-	t, ok := raftdiag.MessageTypeByName(string(f.valueOf(typeSlot)))
-	if !ok || t > raftdiag.MsgForgetLeader {
+	t, ok := model.MessageTypeByName(string(f.valueOf(typeSlot)))
+	if !ok || t > model.MsgForgetLeader {
 		return false
 	}
 
@@ -45,7 +45,7 @@ func (f *Finder) readLibraryMessage() bool {
 		field, isKnown := libraryFields[x.Key.Spelling]
 		switch {
 		case x.Key.Parent != message:
-			if isSnapshotIndex(x.Key, message) && x.Class == record.Number && t == raftdiag.MsgSnap {
+			if isSnapshotIndex(x.Key, message) && x.Class == record.Number && t == model.MsgSnap {
 				st.At[v.Snapshot] = uint8(i + 1)
 			}
 		case field != v.None && (field == v.Type || fitsLibrary(&x, field)):
@@ -57,7 +57,7 @@ func (f *Finder) readLibraryMessage() bool {
 
 	// Fields that the author has picked, or that protojson has renamed, are left to the guesser: one that is missing may be zero.
 	isMarshalled := f.record.Slots[typeSlot-1].Class == record.Number && !hasOtherKeys &&
-		(t != raftdiag.MsgApp || st.At[v.LogTerm] != 0 || st.At[v.Entries] != 0)
+		(t != model.MsgApp || st.At[v.LogTerm] != 0 || st.At[v.Entries] != 0)
 	hasAllFields := st.At[v.LogTerm] != 0 && (st.At[v.Hint] != 0 || f.record.IsCut) // the hint is among the last
 	isPrinted := f.record.OmitsZeros || hasAllFields
 	if st.At[v.To] == 0 || !isMarshalled && !isPrinted {
@@ -99,7 +99,7 @@ func (f *Finder) readDescription(i uint8) bool {
 		text = f.text[from:]
 	}
 
-	var e raftdiag.Event
+	var e model.Event
 	if !f.readDescribed(text, &e) {
 		return false
 	}
@@ -110,7 +110,7 @@ func (f *Finder) readDescription(i uint8) bool {
 	x.Value, x.Class = []byte(e.Type.String()), record.Word
 
 	f.numbers = f.numbers[:0]
-	add := func(to *uint8, bit raftdiag.Field, n uint64) {
+	add := func(to *uint8, bit model.Field, n uint64) {
 		if e.Has(bit) {
 			from := len(f.numbers)
 			f.numbers = strconv.AppendUint(f.numbers, n, 10)
@@ -119,20 +119,20 @@ func (f *Finder) readDescription(i uint8) bool {
 		}
 	}
 
-	add(&st.At[v.From], raftdiag.HasFrom, uint64(e.From))
-	add(&st.At[v.To], raftdiag.HasTo, uint64(e.To))
-	add(&st.At[v.Term], raftdiag.HasTerm, uint64(e.Term))
-	add(&st.At[v.LogTerm], raftdiag.HasLogTerm, uint64(e.LogTerm))
-	add(&st.At[v.Index], raftdiag.HasIndex, uint64(e.Index))
-	add(&st.At[v.Commit], raftdiag.HasCommit, uint64(e.Commit))
-	add(&st.At[v.Entries], raftdiag.HasEntries, e.Entries)
-	add(&st.EntryTerm, raftdiag.HasEntryTerm, uint64(e.EntryTerm))
-	add(&st.At[v.Hint], raftdiag.HasHint, uint64(e.Hint))
-	add(&st.At[v.Snapshot], raftdiag.HasSnapshot, uint64(e.Snapshot))
+	add(&st.At[v.From], model.HasFrom, uint64(e.From))
+	add(&st.At[v.To], model.HasTo, uint64(e.To))
+	add(&st.At[v.Term], model.HasTerm, uint64(e.Term))
+	add(&st.At[v.LogTerm], model.HasLogTerm, uint64(e.LogTerm))
+	add(&st.At[v.Index], model.HasIndex, uint64(e.Index))
+	add(&st.At[v.Commit], model.HasCommit, uint64(e.Commit))
+	add(&st.At[v.Entries], model.HasEntries, e.Entries)
+	add(&st.EntryTerm, model.HasEntryTerm, uint64(e.EntryTerm))
+	add(&st.At[v.Hint], model.HasHint, uint64(e.Hint))
+	add(&st.At[v.Snapshot], model.HasSnapshot, uint64(e.Snapshot))
 	if e.Reject {
-		add(&st.At[v.Reject], raftdiag.HasReject, 1)
+		add(&st.At[v.Reject], model.HasReject, 1)
 	} else {
-		add(&st.At[v.Reject], raftdiag.HasReject, 0)
+		add(&st.At[v.Reject], model.HasReject, 0)
 	}
 	return true
 }

@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -194,7 +194,7 @@ func isPlainWord(s []byte) bool {
 			return false
 		}
 	}
-	_, isLevel := raftdiag.LevelByName(string(s))
+	_, isLevel := model.LevelByName(string(s))
 	return len(s) > 1 && !isLevel
 }
 

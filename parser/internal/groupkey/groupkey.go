@@ -12,12 +12,12 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Line is a statement with the values of its other keys.
 type Line struct {
-	raftdiag.Event
+	model.Event
 	Others map[string]string
 }
 
@@ -44,7 +44,7 @@ func Find(lines []Line) string {
 
 // An instance is a node in the group that a key would give it.
 type instance struct {
-	node         raftdiag.NodeID
+	node         model.NodeID
 	group, value string
 }
 
@@ -75,7 +75,7 @@ func hasWholeGroups(lines []Line, key string) bool {
 	for _, l := range lines {
 		value := l.Others[key]
 		c := byValue[value]
-		if l.Kind == raftdiag.Sent || l.Kind == raftdiag.Received {
+		if l.Kind == model.Sent || l.Kind == model.Received {
 			c.messages, all.messages = c.messages+1, all.messages+1
 		} else {
 			c.others, all.others = c.others+1, all.others+1
@@ -97,13 +97,13 @@ func hasWholeGroups(lines []Line, key string) bool {
 // travels reports whether messages have the same value at both ends, as far as the lines have both. A thread differs between them.
 func travels(lines []Line, key string) bool {
 	type message struct {
-		raftdiag.Message
+		model.Message
 		group string
 	}
 	sent := map[message][]string{}
 	for _, l := range lines {
 		m, value := message{l.Message, l.Group}, l.Others[key]
-		if l.Kind == raftdiag.Sent && !slices.Contains(sent[m], value) {
+		if l.Kind == model.Sent && !slices.Contains(sent[m], value) {
 			sent[m] = append(sent[m], value)
 		}
 	}
@@ -111,7 +111,7 @@ func travels(lines []Line, key string) bool {
 	paired, equal := 0, 0
 	for _, l := range lines {
 		values := sent[message{l.Message, l.Group}]
-		if l.Kind != raftdiag.Received || len(values) == 0 {
+		if l.Kind != model.Received || len(values) == 0 {
 			continue
 		}
 		paired++

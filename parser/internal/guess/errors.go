@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -19,26 +19,26 @@ import (
 func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 	err := rec.Get("error")
 	errClass := scan.Trouble(rec.Msg)
-	if t := scan.Trouble(err); t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble {
+	if t := scan.Trouble(err); t != model.NoTrouble && t != model.UnclearTrouble {
 		errClass = t
 	}
 
-	var sign raftdiag.Sign
+	var sign model.Sign
 	switch {
-	case rec.Level >= raftdiag.Fatal:
-		sign = raftdiag.Died
-	case errClass == raftdiag.DiskFull || errClass == raftdiag.DiskBroken,
-		errClass == raftdiag.Corrupted && isRaftStorage(rec.Logger, rec.Msg, err):
-		sign = raftdiag.StorageBroken
+	case rec.Level >= model.Fatal:
+		sign = model.Died
+	case errClass == model.DiskFull || errClass == model.DiskBroken,
+		errClass == model.Corrupted && isRaftStorage(rec.Logger, rec.Msg, err):
+		sign = model.StorageBroken
 	case scan.IsExhausted(errClass),
-		errClass != raftdiag.Cancelled && scan.BeginsWord(consensusWords, rec.Logger, rec.Msg, err) && !IsAboutLease(rec):
-		sign = raftdiag.UnknownError
+		errClass != model.Cancelled && scan.BeginsWord(consensusWords, rec.Logger, rec.Msg, err) && !IsAboutLease(rec):
+		sign = model.UnknownError
 	default:
 		return false
 	}
 
-	p.setSymptom(it, rec, &raftdiag.Symptom{Sign: sign, Trouble: errClass, Level: rec.Level}, withError(rec))
-	isRaftExit := sign == raftdiag.Died && (rec.IsRaftServer() || rec.IsOfRaft)
+	p.setSymptom(it, rec, &model.Symptom{Sign: sign, Trouble: errClass, Level: rec.Level}, withError(rec))
+	isRaftExit := sign == model.Died && (rec.IsRaftServer() || rec.IsOfRaft)
 	if isRaftExit || scan.IsStorageError(errClass) && isRaftStorage(rec.Logger, rec.Msg, err) {
 		it.Dialect, it.Event.Symptom.What = dialect.OtherRaft, item.LastLine // counts even without other Raft lines
 	}
@@ -48,7 +48,7 @@ func (p *Reader) ReadError(rec *envelope.Record, it *item.Item) bool {
 // ReadAnyError reads an error whatever it is about. Beside a mapping, no guess turns it into a failed send or write.
 func (p *Reader) ReadAnyError(rec *envelope.Record, it *item.Item) {
 	text := withError(rec)
-	p.setSymptom(it, rec, &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: scan.Trouble(text), Level: rec.Level}, text)
+	p.setSymptom(it, rec, &model.Symptom{Sign: model.UnknownError, Trouble: scan.Trouble(text), Level: rec.Level}, text)
 }
 
 // withError returns the message followed by the record's error field, if any.
@@ -84,7 +84,7 @@ type unknownLine struct {
 
 	// Set by classify.
 	text       []byte // the beginning of the message, and the errors in its fields
-	errClass   raftdiag.Trouble
+	errClass   model.Trouble
 	isHarmless bool // it reports a cancellation, or is about a Kubernetes lease
 }
 
@@ -94,10 +94,10 @@ func (l *unknownLine) classify() bool {
 	if l.text == nil {
 		l.text = bytes.Join([][]byte{l.head(), l.Get("error"), l.Get("err")}, []byte(" "))
 		l.errClass = scan.Trouble(l.text)
-		if l.errClass == raftdiag.AddressUnknown && isAboutLeaderZero(l.text) {
-			l.errClass, l.classes = raftdiag.UnclearTrouble, l.classes&^peerWord|requestWord // a request failed, not a link
+		if l.errClass == model.AddressUnknown && isAboutLeaderZero(l.text) {
+			l.errClass, l.classes = model.UnclearTrouble, l.classes&^peerWord|requestWord // a request failed, not a link
 		}
-		l.isHarmless = l.errClass == raftdiag.Cancelled || IsAboutLease(l.Record)
+		l.isHarmless = l.errClass == model.Cancelled || IsAboutLease(l.Record)
 	}
 	return !l.isHarmless
 }
@@ -115,10 +115,10 @@ func (l *unknownLine) head() []byte { return l.Msg[:min(len(l.Msg), 2*maxFailure
 
 // AddFailures appends to Extra the failures in a record that matches no rule.
 func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
-	reaches := func(level raftdiag.Level) bool { return rec.Level == raftdiag.UnknownLevel || rec.Level >= level }
+	reaches := func(level model.Level) bool { return rec.Level == model.UnknownLevel || rec.Level >= level }
 	mayBeApplication := !rec.IsKnownSystem() || rec.Envelope == envelope.Capnslog
-	w.OwnFailure = w.OwnFailure && reaches(raftdiag.Warn) && mayBeApplication
-	w.Hint = w.Hint && reaches(raftdiag.Info)
+	w.OwnFailure = w.OwnFailure && reaches(model.Warn) && mayBeApplication
+	w.Hint = w.Hint && reaches(model.Info)
 	if !w.OwnFailure && !w.Hint {
 		return
 	}
@@ -145,14 +145,14 @@ func (p *Reader) AddFailures(rec *envelope.Record, w Wanted) {
 	}
 }
 
-func (p *Reader) addSymptom(rec *envelope.Record, role item.Role, y *raftdiag.Symptom, text []byte) {
+func (p *Reader) addSymptom(rec *envelope.Record, role item.Role, y *model.Symptom, text []byte) {
 	it := item.Item{Row: -1, Role: role, Guess: rec.Guess, Zone: rec.Zone}
 	p.setSymptom(&it, rec, y, text)
 	p.Extra = append(p.Extra, it)
 }
 
-func (p *Reader) setSymptom(it *item.Item, rec *envelope.Record, y *raftdiag.Symptom, text []byte) {
-	it.Event = raftdiag.Event{Kind: raftdiag.SymptomSeen, Set: raftdiag.HasSymptom, Time: rec.Time, Writer: rec.Writer, Symptom: y}
+func (p *Reader) setSymptom(it *item.Item, rec *envelope.Record, y *model.Symptom, text []byte) {
+	it.Event = model.Event{Kind: model.SymptomSeen, Set: model.HasSymptom, Time: rec.Time, Writer: rec.Writer, Symptom: y}
 	it.Dialect, it.Envelope = dialect.None, rec.Envelope
 	p.SetText(&it.Event, text)
 }
@@ -160,28 +160,28 @@ func (p *Reader) setSymptom(it *item.Item, rec *envelope.Record, y *raftdiag.Sym
 // findOwnFailure returns the symptom of a failed send, proposal or write, or nil. An application
 // reports these in its own words, and its Raft library often prints nothing meanwhile. The symptom
 // names no cause; it keeps the log from passing for healthy.
-func (l *unknownLine) findOwnFailure() *raftdiag.Symptom {
+func (l *unknownLine) findOwnFailure() *model.Symptom {
 	if !l.classify() {
 		return nil
 	}
 
 	// Without a level, "timeout" may be the name of a setting.
-	warnsOfError := l.Level == raftdiag.Warn && l.errClass != raftdiag.UnclearTrouble
-	failed := l.classes&failureWord != 0 || l.Level >= raftdiag.Error || warnsOfError
+	warnsOfError := l.Level == model.Warn && l.errClass != model.UnclearTrouble
+	failed := l.classes&failureWord != 0 || l.Level >= model.Error || warnsOfError
 	ofRaft := l.classes&raftWord != 0
-	y := raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.errClass, Level: l.Level}
+	y := model.Symptom{Sign: model.UnknownError, Trouble: l.errClass, Level: l.Level}
 
 	switch {
-	case ofRaft && (l.errClass == raftdiag.DiskFull || l.errClass == raftdiag.DiskBroken):
-		y.Sign = raftdiag.StorageBroken
+	case ofRaft && (l.errClass == model.DiskFull || l.errClass == model.DiskBroken):
+		y.Sign = model.StorageBroken
 	case failed && (ofRaft || isTransport[l.errClass]):
 		if l.classes&peerWord != 0 {
-			y.What = raftdiag.OwnSend
+			y.What = model.OwnSend
 		} else if l.classes&requestWord != 0 {
-			y.What = raftdiag.OwnRequest
+			y.What = model.OwnRequest
 		}
 	case ofRaft && l.classes&slowWord != 0:
-		y.Sign, y.Trouble = raftdiag.RequestSlow, raftdiag.NoTrouble
+		y.Sign, y.Trouble = model.RequestSlow, model.NoTrouble
 	default:
 		return nil
 	}
@@ -190,56 +190,56 @@ func (l *unknownLine) findOwnFailure() *raftdiag.Symptom {
 
 // mayBeHint reports whether the line describes a failure. Below warning level, that requires a keyword.
 func (l *unknownLine) mayBeHint() bool {
-	thrown := l.Level == raftdiag.UnknownLevel && bytes.Contains(l.head(), []byte("Exception"))
+	thrown := l.Level == model.UnknownLevel && bytes.Contains(l.head(), []byte("Exception"))
 	hasWord := l.classes&(failureWord|slowWord) != 0 && l.classes&benignWord == 0
-	isFailure, isStackFrame := l.Level >= raftdiag.Warn || thrown || hasWord, ascii.HasPrefix(l.Msg, "at ")
+	isFailure, isStackFrame := l.Level >= model.Warn || thrown || hasWord, ascii.HasPrefix(l.Msg, "at ")
 	return isFailure && !isStackFrame && l.classify()
 }
 
 // findHint returns the symptom of a failure that a Raft server reports in unknown words. A hint
 // proves nothing; it suggests causes by the class of its error.
-func (l *unknownLine) findHint() *raftdiag.Symptom {
+func (l *unknownLine) findHint() *model.Symptom {
 	text := l.text
-	y := &raftdiag.Symptom{Sign: raftdiag.UnknownError, Trouble: l.errClass, Level: l.Level, What: raftdiag.Hint}
+	y := &model.Symptom{Sign: model.UnknownError, Trouble: l.errClass, Level: l.Level, What: model.Hint}
 	switch {
-	case l.Level < raftdiag.Fatal && scan.BeginsWord(clientWords, text): // not an error between members
-		y.Trouble = raftdiag.UnclearTrouble
-	case y.Trouble == raftdiag.Corrupted && isRaftStorage(l.Logger, text):
-		y.Sign = raftdiag.StorageBroken
+	case l.Level < model.Fatal && scan.BeginsWord(clientWords, text): // not an error between members
+		y.Trouble = model.UnclearTrouble
+	case y.Trouble == model.Corrupted && isRaftStorage(l.Logger, text):
+		y.Sign = model.StorageBroken
 	case scan.IsStorageError(y.Trouble):
 	case scan.BeginsWord(skewWords, text) && !scan.BeginsWord([]string{"resolved"}, text):
-		y.Sign = raftdiag.ClockSkew
-	case l.Level >= raftdiag.Fatal:
-		y.Sign = raftdiag.Died
+		y.Sign = model.ClockSkew
+	case l.Level >= model.Fatal:
+		y.Sign = model.Died
 	case scan.IsExhausted(y.Trouble):
-		y.Sign = raftdiag.Overload
+		y.Sign = model.Overload
 	case scan.BeginsWord([]string{"snapshot"}, text) &&
 		scan.BeginsWord([]string{"send", "receiv", "retriev", "install", "chunk", "transfer", "replicat", "generat"}, l.Logger, text):
-		y.Sign = raftdiag.SnapshotSendFailed
+		y.Sign = model.SnapshotSendFailed
 	case scan.BeginsWord([]string{"timed out enqueuing"}, text):
-		y.Sign = raftdiag.LoopSlow
-	case y.Trouble == raftdiag.TimedOut && !errclass.IsAboutNetwork(ascii.String(text)):
-		y.Sign = raftdiag.RequestFailed
-	case y.Trouble != raftdiag.UnclearTrouble:
+		y.Sign = model.LoopSlow
+	case y.Trouble == model.TimedOut && !errclass.IsAboutNetwork(ascii.String(text)):
+		y.Sign = model.RequestFailed
+	case y.Trouble != model.UnclearTrouble:
 	case scan.BeginsWord([]string{"offline", "unreachable", "no healthy connection"}, text):
-		y.Sign = raftdiag.ContactLost
+		y.Sign = model.ContactLost
 	case scan.BeginsWord([]string{"drop"}, text) && scan.BeginsWord([]string{"buffer", "queue"}, text):
-		y.Trouble = raftdiag.BufferFull
+		y.Trouble = model.BufferFull
 	case l.classes&failureWord != 0 && scan.BeginsWord(sentWords, text) && scan.BeginsWord([]string{"send", "connect", "dial"}, text):
-		y.Sign = raftdiag.LinkDown
+		y.Sign = model.LinkDown
 	case l.classes&slowWord != 0 || scan.BeginsWord([]string{"took too long"}, text):
-		y.Sign = raftdiag.RequestSlow
+		y.Sign = model.RequestSlow
 	}
 	return y
 }
 
 // hintRole ranks a hint by how closely it relates to Raft.
-func (l *unknownLine) hintRole(y *raftdiag.Symptom) item.Role {
-	isSevere := l.Level >= raftdiag.Error || l.Level == raftdiag.Warn && l.classes&failureWord != 0
+func (l *unknownLine) hintRole(y *model.Symptom) item.Role {
+	isSevere := l.Level >= model.Error || l.Level == model.Warn && l.classes&failureWord != 0
 	switch {
 	case isSevere && isRaftModule(l.Record):
 		return item.ModuleHint
-	case l.classes&raftWord != 0, y.Sign == raftdiag.Overload, scan.IsStorageError(y.Trouble),
+	case l.classes&raftWord != 0, y.Sign == model.Overload, scan.IsStorageError(y.Trouble),
 		scan.BeginsWord([]string{"raft", "vote", "join"}, l.Logger, l.text):
 		return item.RaftHint
 	}
@@ -268,6 +268,6 @@ var (
 )
 
 // isTransport marks the error classes of a request or message that got no response.
-var isTransport = [256]bool{raftdiag.TimedOut: true, raftdiag.Refused: true, raftdiag.NoRoute: true,
-	raftdiag.NameUnknown: true, raftdiag.AddressUnknown: true, raftdiag.BufferFull: true, raftdiag.Unavailable: true,
-	raftdiag.TLSExpired: true, raftdiag.TLSAuthority: true, raftdiag.TLSHost: true}
+var isTransport = [256]bool{model.TimedOut: true, model.Refused: true, model.NoRoute: true,
+	model.NameUnknown: true, model.AddressUnknown: true, model.BufferFull: true, model.Unavailable: true,
+	model.TLSExpired: true, model.TLSAuthority: true, model.TLSHost: true}

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -42,18 +42,18 @@ func (p *Reader) ReadHarnessLine(text []byte, it *item.Item) bool {
 		}
 
 		it.Dialect, it.Role = dialect.Freeform, item.HarnessLine
-		*e = raftdiag.Event{Kind: raftdiag.RuleBroken, Text: rule.violation, Set: raftdiag.HasText}
+		*e = model.Event{Kind: model.RuleBroken, Text: rule.violation, Set: model.HasText}
 		for i, field := range rule.pattern.SubexpNames() {
 			switch n, err := strconv.ParseUint(string(match[i]), 10, 64); {
 			case err != nil:
 			case field == "node":
 				e.Node = vocabulary.NodeID(n)
 			case field == "peer":
-				e.Peer, e.Set = vocabulary.NodeID(n), e.Set|raftdiag.HasPeer
+				e.Peer, e.Set = vocabulary.NodeID(n), e.Set|model.HasPeer
 			case field == "index":
-				e.Index, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasIndex
+				e.Index, e.Set = model.Index(n), e.Set|model.HasIndex
 			case field == "term":
-				e.Term, e.Set = raftdiag.Term(n), e.Set|raftdiag.HasTerm
+				e.Term, e.Set = model.Term(n), e.Set|model.HasTerm
 			}
 		}
 		return true

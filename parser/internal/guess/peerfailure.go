@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"regexp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -29,9 +29,9 @@ func (p *Reader) addPeerFailure(l *unknownLine) {
 	}
 
 	hex, _ := ascii.ReadHex(m[3])
-	id := raftdiag.NodeID(hex)
+	id := model.NodeID(hex)
 	if n, isDecimal := ascii.ParseUint(m[3]); isDecimal && len(m[2]) > 0 && len(m[3]) < 16 {
-		id = raftdiag.NodeID(n)
+		id = model.NodeID(n)
 	}
 
 	it := item.Item{Row: -1, Role: item.PeerFailure, Dialect: dialect.Describe, Envelope: rec.Envelope, Guess: rec.Guess, Zone: rec.Zone}
@@ -39,11 +39,11 @@ func (p *Reader) addPeerFailure(l *unknownLine) {
 	e.Time, e.Writer = rec.Time, rec.Writer
 	switch {
 	case len(m[1]) > 0:
-		e.Kind, e.Peer, e.Set = raftdiag.SendFailed, id, raftdiag.HasPeer
+		e.Kind, e.Peer, e.Set = model.SendFailed, id, model.HasPeer
 	case bytes.Contains(m[4], []byte("proposal dropped")):
-		e.Kind, e.From, e.Type, e.Set = raftdiag.StepFailed, id, raftdiag.MsgProp, raftdiag.HasFrom|raftdiag.HasType
+		e.Kind, e.From, e.Type, e.Set = model.StepFailed, id, model.MsgProp, model.HasFrom|model.HasType
 	default:
-		e.Kind, e.From, e.Set = raftdiag.StepFailed, id, raftdiag.HasFrom
+		e.Kind, e.From, e.Set = model.StepFailed, id, model.HasFrom
 	}
 
 	p.SetGroup(e, rec)
@@ -62,7 +62,7 @@ func (p *Reader) addMissingAddress(l *unknownLine) {
 
 	peer, _ := ascii.ParseUint(m[1])
 	it := item.Item{Row: -1, Role: item.MissingAddress, Dialect: dialect.ReadyLoop}
-	it.Event = raftdiag.Event{Kind: raftdiag.SendFailed, Set: raftdiag.HasPeer, Progress: raftdiag.Progress{Peer: raftdiag.NodeID(peer)}}
+	it.Event = model.Event{Kind: model.SendFailed, Set: model.HasPeer, Progress: model.Progress{Peer: model.NodeID(peer)}}
 	it.CopyEnvelope(l.Record)
 	p.SetText(&it.Event, l.Msg)
 	p.Extra = append(p.Extra, it)

@@ -3,7 +3,7 @@ package item
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/intern"
@@ -25,28 +25,28 @@ type Context struct {
 func NewContext() *Context { return &Context{Names: intern.NewTable()} }
 
 // SetText gives an event its text, unless it has one.
-func (c *Context) SetText(e *raftdiag.Event, value []byte) {
-	if !e.Has(raftdiag.HasText) && len(value) > 0 {
+func (c *Context) SetText(e *model.Event, value []byte) {
+	if !e.Has(model.HasText) && len(value) > 0 {
 		value = value[:min(len(value), 512)]
 		if !ascii.Valid(value) {
 			value = bytes.ToValidUTF8(value, []byte("?"))
 		}
 		e.Text = c.Names.String(value)
-		e.Set |= raftdiag.HasText
+		e.Set |= model.HasText
 	}
 }
 
 // Node parses a node ID: a number, or a name that ends in one, such as node2. Anything else is recorded in OddNode.
-func (c *Context) Node(v []byte, hex bool) (raftdiag.NodeID, bool) {
+func (c *Context) Node(v []byte, hex bool) (model.NodeID, bool) {
 	v = scan.CleanWord(v)
 	if hex {
 		if n, w := ascii.ReadHex(bytes.ToLower(v)); w > 0 && w == len(v) {
-			return raftdiag.NodeID(n), true
+			return model.NodeID(n), true
 		}
 	}
 
 	if n, ok := ascii.ParseUint(v); ok {
-		return raftdiag.NodeID(n), true
+		return model.NodeID(n), true
 	}
 
 	letters := inNodePrefix.Span(v, len(v))
@@ -61,7 +61,7 @@ func (c *Context) Node(v []byte, hex bool) (raftdiag.NodeID, bool) {
 var inNodePrefix = ascii.NewSet(ascii.UpperLetters + ascii.LowerLetters + "-_")
 
 // SetGroup sets the event's group from the envelope or the fields of rec.
-func (c *Context) SetGroup(e *raftdiag.Event, rec *envelope.Record) {
+func (c *Context) SetGroup(e *model.Event, rec *envelope.Record) {
 	if len(rec.Group) > 0 {
 		e.Group = c.Names.String(rec.Group)
 		return

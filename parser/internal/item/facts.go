@@ -4,7 +4,7 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Facts is a set of the things that a log can show. If a documented statement shows one, no other line of the program supplies it.
@@ -42,52 +42,52 @@ const (
 )
 
 // FactOf returns the main fact that an event shows, or 0. A message without a direction may be either of two.
-func FactOf(e *raftdiag.Event) Facts {
+func FactOf(e *model.Event) Facts {
 	switch e.Kind {
-	case raftdiag.Sent, raftdiag.HandedOver:
+	case model.Sent, model.HandedOver:
 		return factOfSent(e.Type)
-	case raftdiag.Received:
+	case model.Received:
 		return factOfSent(e.Type) * ReceivedAppends
-	case raftdiag.NoKind:
+	case model.NoKind:
 		return factOfSent(e.Type) | factOfSent(e.Type)*ReceivedAppends
-	case raftdiag.Booted:
+	case model.Booted:
 		return Starts
-	case raftdiag.Stopped:
+	case model.Stopped:
 		return Stops
-	case raftdiag.Proposing, raftdiag.Proposed:
+	case model.Proposing, model.Proposed:
 		return Proposals
-	case raftdiag.Replied:
-		if e.Has(raftdiag.HasText) {
+	case model.Replied:
+		if e.Has(model.HasText) {
 			return FailedProposals
 		}
 		return Results
-	case raftdiag.ProposalDropped, raftdiag.ProposalTimedOut:
+	case model.ProposalDropped, model.ProposalTimedOut:
 		return FailedProposals
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		return Matches
-	case raftdiag.Committed, raftdiag.EntryCommitted:
+	case model.Committed, model.EntryCommitted:
 		return Commits
-	case raftdiag.Applied:
+	case model.Applied:
 		return Applies
-	case raftdiag.State, raftdiag.RoleChanged:
+	case model.State, model.RoleChanged:
 		return Roles
-	case raftdiag.SendFailed:
+	case model.SendFailed:
 		return FailedSends
-	case raftdiag.ConfigChanged:
+	case model.ConfigChanged:
 		return Members
 	}
 	return 0
 }
 
-func factOfSent(t raftdiag.MessageType) Facts {
+func factOfSent(t model.MessageType) Facts {
 	switch t {
-	case raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap:
+	case model.MsgApp, model.MsgHeartbeat, model.MsgSnap:
 		return SentAppends
-	case raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp:
+	case model.MsgAppResp, model.MsgHeartbeatResp:
 		return SentResponses
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgVote, model.MsgPreVote:
 		return SentVoteRequests
-	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
+	case model.MsgVoteResp, model.MsgPreVoteResp:
 		return SentVotes
 	}
 	return SentOthers
@@ -95,23 +95,23 @@ func factOfSent(t raftdiag.MessageType) Facts {
 
 // StatedBy returns the facts that a program logs if it logs the documented statement of e. isOfLibrary says that it logs a
 // raftpb.Message, and so every type.
-func StatedBy(e *raftdiag.Event, isOfLibrary bool) Facts {
+func StatedBy(e *model.Event, isOfLibrary bool) Facts {
 	facts := FactOf(e)
 	switch {
-	case isOfLibrary && e.Kind == raftdiag.Sent:
+	case isOfLibrary && e.Kind == model.Sent:
 		facts = SentMessages
 	case isOfLibrary:
 		facts = ReceivedMessages
 	}
 
-	if e.Has(raftdiag.HasCommit) {
+	if e.Has(model.HasCommit) {
 		facts |= CommitIndexes
 	}
 	return facts
 }
 
 // Repeats reports whether a guessed event shows a fact that the statements show.
-func (s *Shape) Repeats(e *raftdiag.Event, stated Facts) bool {
+func (s *Shape) Repeats(e *model.Event, stated Facts) bool {
 	fact := FactOf(e)
 	switch {
 	case s.IsDocumented, s.IsMapped, s.IsVariant && s.IsMessage:
@@ -125,9 +125,9 @@ func (s *Shape) Repeats(e *raftdiag.Event, stated Facts) bool {
 }
 
 // NodesOf yields the nodes that an event names.
-func NodesOf(e *raftdiag.Event) iter.Seq[raftdiag.NodeID] {
-	return func(yield func(raftdiag.NodeID) bool) {
-		nodes := []raftdiag.NodeID{e.Node, e.From, e.To, e.Peer, e.Lead, e.Vote}
+func NodesOf(e *model.Event) iter.Seq[model.NodeID] {
+	return func(yield func(model.NodeID) bool) {
+		nodes := []model.NodeID{e.Node, e.From, e.To, e.Peer, e.Lead, e.Vote}
 		if e.Config != nil {
 			nodes = slices.Concat(nodes, e.Config.Voters, e.Config.VotersOutgoing, e.Config.Learners)
 		}
@@ -142,14 +142,14 @@ func NodesOf(e *raftdiag.Event) iter.Seq[raftdiag.NodeID] {
 
 // NeedsVerification reports whether a guessed event counts beside statements only if those bear it out. No count can verify an
 // error, a start or a stop.
-func (s *Shape) NeedsVerification(e *raftdiag.Event) bool {
+func (s *Shape) NeedsVerification(e *model.Event) bool {
 	if s.IsDocumented || s.IsMapped || s.IsVariant {
 		return false
 	}
 
 	switch e.Kind {
-	case raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting, raftdiag.ProgressRow, raftdiag.State, raftdiag.LogRow,
-		raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied:
+	case model.Proposing, model.Proposed, model.Waiting, model.ProgressRow, model.State, model.LogRow,
+		model.Committed, model.EntryCommitted, model.Applied:
 		return true
 	}
 	return s.IsMessage && !s.IsFailure

@@ -1,8 +1,8 @@
 package item
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -43,7 +43,7 @@ func (r Role) IsGuessed() bool { return r >= OwnFailure && r <= ModuleHint || r 
 // An Item is the result of parsing one line: an event, its relation to the surrounding lines, and its position in the block.
 // It does not depend on earlier lines, so blocks can be parsed in parallel.
 type Item struct {
-	Event    raftdiag.Event
+	Event    model.Event
 	Line     int64    // from the start of the block, counting from 0
 	Version  *Version // nil unless the line states one
 	Role     Role
@@ -71,7 +71,7 @@ type Item struct {
 
 // A Version is the release of a system, as a line states it.
 type Version struct {
-	System raftdiag.System
+	System model.System
 	Number string
 }
 
@@ -85,14 +85,14 @@ const (
 )
 
 // OtherLine is the symptom shared by all lines unrelated to Raft.
-var OtherLine = raftdiag.Symptom{Sign: raftdiag.OtherLine}
+var OtherLine = model.Symptom{Sign: model.OtherLine}
 
 // LastLine is the What of an error that certainly comes from a Raft node, but from an unknown operation.
 const LastLine = "server"
 
 // SetOtherLine marks a zero item as unrelated to Raft. It always returns true.
-func (it *Item) SetOtherLine(t raftdiag.Stamp, env envelope.Kind) bool {
-	it.Event.Kind, it.Event.Set, it.Event.Time, it.Event.Symptom = raftdiag.SymptomSeen, raftdiag.HasSymptom, t, &OtherLine
+func (it *Item) SetOtherLine(t model.Stamp, env envelope.Kind) bool {
+	it.Event.Kind, it.Event.Set, it.Event.Time, it.Event.Symptom = model.SymptomSeen, model.HasSymptom, t, &OtherLine
 	it.Dialect, it.Envelope = dialect.None, env
 	return true
 }
@@ -101,7 +101,7 @@ func (it *Item) SetOtherLine(t raftdiag.Stamp, env envelope.Kind) bool {
 // none.
 func (it *Item) CopyEnvelope(rec *envelope.Record) {
 	e := &it.Event
-	if e.Time == raftdiag.NoStamp {
+	if e.Time == model.NoStamp {
 		e.Time, it.Guess, it.Zone = rec.Time, rec.Guess, rec.Zone
 	}
 	if e.Writer == "" && rec.Writer != "" {
@@ -121,7 +121,7 @@ func (it *Item) CopySlogContext(rec *envelope.Record) {
 	}
 	it.CopyEnvelope(rec)
 	if it.Event.Node == 0 {
-		it.Event.Node = raftdiag.NodeID(id)
+		it.Event.Node = model.NodeID(id)
 	}
 }
 
@@ -129,20 +129,20 @@ func (it *Item) CopySlogContext(rec *envelope.Record) {
 // recognised; its item has the rule's dialect.
 func IsUnrecognised(it *Item) bool {
 	e := &it.Event
-	if e.Kind != raftdiag.SymptomSeen {
+	if e.Kind != model.SymptomSeen {
 		return false
 	}
 	isGuessed := it.Dialect == dialect.None || it.Dialect == dialect.Freeform
-	return e.Symptom.Sign == raftdiag.OtherLine || e.Symptom.Sign == raftdiag.UnknownError && isGuessed
+	return e.Symptom.Sign == model.OtherLine || e.Symptom.Sign == model.UnknownError && isGuessed
 }
 
 // Ungrouped returns the role of an event that names no group. Events about the process or its connections are not tied to
 // one group; all others are.
-func Ungrouped(k raftdiag.Kind) Role {
+func Ungrouped(k model.Kind) Role {
 	switch k {
-	case raftdiag.SendFailed, raftdiag.HandedOver, raftdiag.StepFailed:
+	case model.SendFailed, model.HandedOver, model.StepFailed:
 		return Groupless
-	case raftdiag.Stopped, raftdiag.Panicked, raftdiag.Slow, raftdiag.StorageFailed, raftdiag.Misconfigured:
+	case model.Stopped, model.Panicked, model.Slow, model.StorageFailed, model.Misconfigured:
 		return Plain
 	}
 	return OnlyGroup

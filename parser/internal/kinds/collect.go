@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/flat"
 )
@@ -32,8 +32,8 @@ const (
 // A Line is a record of a log.
 type Line struct {
 	Log   int // from 0
-	At    raftdiag.Position
-	Time  raftdiag.Stamp
+	At    model.Position
+	Time  model.Stamp
 	Label string // lines with different labels are of different kinds
 }
 
@@ -44,7 +44,7 @@ type Collector struct {
 	lines   map[string]int64 // by word; exact only up to rareLines
 	dropped int64            // lines of further sets
 	early   [MaxLogs][]earlyLine
-	end     raftdiag.Stamp
+	end     model.Stamp
 
 	flat  flat.Writer
 	seed  maphash.Seed
@@ -64,12 +64,12 @@ type wordSet struct {
 type tally struct {
 	lines       int64
 	byLog       [MaxLogs]int64
-	first, last raftdiag.Stamp
-	lastAt      raftdiag.Position
+	first, last model.Stamp
+	lastAt      model.Position
 }
 
 func (t *tally) join(more *tally) {
-	if t.lines == 0 || more.first != raftdiag.NoStamp && more.first < t.first {
+	if t.lines == 0 || more.first != model.NoStamp && more.first < t.first {
 		t.first = more.first
 	}
 	if more.last >= t.last {
@@ -104,7 +104,7 @@ func (c *Collector) Add(l Line, record []byte) {
 	one.byLog[log] = 1
 	s.join(&one)
 	s.addSample(hashSigns(c.seed, text), l.At, text, record)
-	if len(c.early[log]) < maxEarlyLines && l.Time != raftdiag.NoStamp {
+	if len(c.early[log]) < maxEarlyLines && l.Time != model.NoStamp {
 		c.early[log] = append(c.early[log], earlyLine{l.Time, l.At, s, clip(text)})
 	}
 }

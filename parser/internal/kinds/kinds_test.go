@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/pattern"
 )
 
@@ -18,8 +18,8 @@ func collect(rounds int, round func(n int) []string) *Table {
 		for log, text := range round(n) {
 			for line := range strings.Lines(text) {
 				lines++
-				c.Add(Line{Log: log, At: raftdiag.Position{Source: fmt.Sprint(log), Line: lines},
-					Time: raftdiag.Stamp(n+1)*1e9 + raftdiag.Stamp(lines)},
+				c.Add(Line{Log: log, At: model.Position{Source: fmt.Sprint(log), Line: lines},
+					Time: model.Stamp(n+1)*1e9 + model.Stamp(lines)},
 					[]byte(line))
 			}
 		}

@@ -7,13 +7,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A Sample is a line that stands for those with the same words, whose numbers are 0 or negative in the same places.
 type Sample struct {
-	At    raftdiag.Position
+	At    model.Position
 	Text  string // flat, and not masked
 	Lines int64
 
@@ -32,7 +32,7 @@ type sample struct {
 // typicalLine is which of its lines a sample shows. The first ones are from the start of the cluster, when all indexes are alike.
 const typicalLine = 16
 
-func (s *wordSet) addSample(signs uint64, at raftdiag.Position, text, record []byte) {
+func (s *wordSet) addSample(signs uint64, at model.Position, text, record []byte) {
 	i := slices.IndexFunc(s.samples, func(x *sample) bool { return x.signs == signs })
 	if i < 0 && len(s.samples) == maxSamples {
 		return

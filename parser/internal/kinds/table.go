@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Table has the kinds of line of some logs. Its texts quote them, and are neither masked nor sanitised.
@@ -17,7 +17,7 @@ type Table struct {
 	Dropped int64    // lines for whose kinds there was no room
 	Write   []Sample // see findWrite; may be empty
 
-	end raftdiag.Stamp
+	end model.Stamp
 }
 
 // A Kind has the lines that one log statement prints.
@@ -147,7 +147,7 @@ func (k *Kind) Others() (lines []string) {
 // A Stop is a kind of line that was regular, and stops well before the logs end.
 type Stop struct {
 	Lines  int64
-	Last   raftdiag.Position
+	Last   model.Position
 	Before time.Duration // from the last of its lines to the end
 }
 

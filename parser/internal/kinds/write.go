@@ -5,7 +5,7 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The order of the lines says much about their meaning: which end logs a line, and which index is that of the entry.
@@ -15,8 +15,8 @@ const maxEarlyLines = 1 << 12
 
 // An earlyLine is one of those.
 type earlyLine struct {
-	time raftdiag.Stamp
-	at   raftdiag.Position
+	time model.Stamp
+	at   model.Position
 	set  *wordSet
 	text string
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Origin is where a line was written.
@@ -67,7 +67,7 @@ func (s *Survey) note(o Origin, f *Fact, h stage.Hole, isNamed bool) {
 // A Cluster is what the surveys of all logs show together. Once its leaders are added, it is safe for concurrent use.
 type Cluster struct {
 	*Rules
-	ID func(name string) raftdiag.NodeID // the same for each spelling of a node
+	ID func(name string) model.NodeID // the same for each spelling of a node
 
 	// LacksSenders is set if some appends do not name their sender. Leaders must then get the facts of all logs.
 	LacksSenders bool
@@ -78,15 +78,15 @@ type Cluster struct {
 
 	aliases map[string]string
 	owners  map[Origin]string
-	members map[string]map[raftdiag.NodeID]string // by group
-	writers map[raftdiag.NodeID]bool
-	peers   map[raftdiag.NodeID]string
+	members map[string]map[model.NodeID]string // by group
+	writers map[model.NodeID]bool
+	peers   map[model.NodeID]string
 }
 
 // NewCluster joins surveys. previous has the second names of the logs that were read before, and may be nil.
-func NewCluster(rules *Rules, id func(string) raftdiag.NodeID, previous *Cluster, surveys ...*Survey) *Cluster {
+func NewCluster(rules *Rules, id func(string) model.NodeID, previous *Cluster, surveys ...*Survey) *Cluster {
 	c := &Cluster{Rules: rules, ID: id, aliases: map[string]string{}, owners: map[Origin]string{},
-		members: map[string]map[raftdiag.NodeID]string{}, writers: map[raftdiag.NodeID]bool{}, peers: map[raftdiag.NodeID]string{}}
+		members: map[string]map[model.NodeID]string{}, writers: map[model.NodeID]bool{}, peers: map[model.NodeID]string{}}
 	if previous != nil {
 		maps.Copy(c.aliases, previous.aliases)
 	}
@@ -138,7 +138,7 @@ func (c *Cluster) addMember(n naming) {
 	}
 
 	if c.members[n.group] == nil {
-		c.members[n.group] = map[raftdiag.NodeID]string{}
+		c.members[n.group] = map[model.NodeID]string{}
 	}
 	c.members[n.group][id] = name
 }
@@ -192,7 +192,7 @@ func (c *Cluster) Members() (names []string) {
 // FindStranger returns a peer if the nodes call each other by names that none of them logs as its own. Each would count twice.
 // One such name may be that of a leader whose log is missing.
 func (c *Cluster) FindStranger() (name string, ok bool) {
-	isWriter := func(id raftdiag.NodeID) bool { return c.writers[id] }
+	isWriter := func(id model.NodeID) bool { return c.writers[id] }
 	if len(c.writers) < 2 || len(c.peers) < 2 || slices.ContainsFunc(slices.Collect(maps.Keys(c.peers)), isWriter) {
 		return "", false
 	}

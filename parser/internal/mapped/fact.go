@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
@@ -119,7 +119,7 @@ func (f *Fact) isOfLeader() bool {
 		return false
 	}
 	t := f.Meaning.Type.Message
-	return t == raftdiag.MsgApp || t == raftdiag.MsgHeartbeat || t == raftdiag.MsgSnap
+	return t == model.MsgApp || t == model.MsgHeartbeat || t == model.MsgSnap
 }
 
 // lacksSender reports whether the fact is such a message as it arrives, and does not name the leader.
@@ -156,7 +156,7 @@ func (f *Fact) String() string {
 var startOfClock = stamp.FromDate(stamp.UnknownYear, 1, 1, 0)
 
 // ReadTime returns the time of a fact, or NoStamp. isSinceStart is set if it is a number that is too small for a Unix time.
-func (m *Rules) ReadTime(c *stamp.Clock, f *Fact) (t raftdiag.Stamp, guess stamp.Guess, isSinceStart bool) {
+func (m *Rules) ReadTime(c *stamp.Clock, f *Fact) (t model.Stamp, guess stamp.Guess, isSinceStart bool) {
 	text := ascii.Bytes(f.Values[stage.TimeHole])
 	if t, n := c.Read(text); n == len(text) {
 		return t, stamp.Exact, false
@@ -174,7 +174,7 @@ func (m *Rules) ReadTime(c *stamp.Clock, f *Fact) (t raftdiag.Stamp, guess stamp
 }
 
 // readNumericTime returns the nanoseconds that a number stands for.
-func (m *Rules) readNumericTime(text string) (raftdiag.Stamp, bool) {
+func (m *Rules) readNumericTime(text string) (model.Stamp, bool) {
 	if t, ok := stamp.ParseUnixSeconds(text); ok && (m.unit == 0 || m.unit == time.Second) {
 		return t, true
 	}
@@ -187,13 +187,13 @@ func (m *Rules) readNumericTime(text string) (raftdiag.Stamp, bool) {
 		}
 	}
 	if err != nil || !(n >= 0 && n*float64(unit) < math.MaxInt64) {
-		return raftdiag.NoStamp, false
+		return model.NoStamp, false
 	}
 
 	if whole, ok := ascii.ParseUint(ascii.Bytes(text)); ok { // a float has too few digits for nanoseconds
-		return raftdiag.Stamp(whole) * raftdiag.Stamp(unit), true
+		return model.Stamp(whole) * model.Stamp(unit), true
 	}
-	return raftdiag.Stamp(math.Round(n * float64(unit))), true
+	return model.Stamp(math.Round(n * float64(unit))), true
 }
 
 // HasTimeUnit reports whether the times are numbers, so that a clock elsewhere in a line cannot stand in for one.

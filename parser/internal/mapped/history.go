@@ -5,8 +5,8 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A History completes the facts of one log with what its earlier lines have shown. Its zero value is ready for use.
@@ -26,7 +26,7 @@ const maxBroadcast = 64
 
 // Complete calls each with the complete fact, or for a broadcast with one for each peer. f must be a clone that the cluster has resolved.
 // writer is the process that a collector's prefix names.
-func (h *History) Complete(c *Cluster, f Fact, writer string, at raftdiag.Stamp, each func(*Fact)) {
+func (h *History) Complete(c *Cluster, f Fact, writer string, at model.Stamp, each func(*Fact)) {
 	h.carry(&f, writer)
 	if c.LacksSenders {
 		h.Leaders.Add(&f, at)
@@ -45,7 +45,7 @@ func (h *History) Complete(c *Cluster, f Fact, writer string, at raftdiag.Stamp,
 		members = nil
 	}
 
-	peers := slices.DeleteFunc(slices.Sorted(maps.Keys(members)), func(id raftdiag.NodeID) bool { return id == self })
+	peers := slices.DeleteFunc(slices.Sorted(maps.Keys(members)), func(id model.NodeID) bool { return id == self })
 	for _, id := range peers {
 		f.Values[stage.PeerHole] = members[id]
 		each(&f)

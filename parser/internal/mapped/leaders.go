@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Leaders says who led when, for the appends whose lines do not name their sender. Its zero value is ready for use.
@@ -22,11 +22,11 @@ type groupLeaders struct {
 // A tenure begins with the first line of a node as leader.
 type tenure struct {
 	node string
-	from raftdiag.Stamp
+	from model.Stamp
 }
 
 // Add notes a fact, which must be a clone. The facts of each node must come in their order.
-func (l *Leaders) Add(f *Fact, at raftdiag.Stamp) {
+func (l *Leaders) Add(f *Fact, at model.Stamp) {
 	node, term := f.Values[stage.NodeHole], f.Values[stage.TermHole]
 	isRole := f.Meaning.Stage == stage.RoleChanged
 	if node == "" || !isRole && !f.isOfLeader() {
@@ -61,13 +61,13 @@ func (l *Leaders) group(name string) *groupLeaders {
 }
 
 // countUntil returns how many tenures have begun by a time.
-func (g *groupLeaders) countUntil(at raftdiag.Stamp) int {
-	n, _ := slices.BinarySearchFunc(g.tenures, at+1, func(t tenure, at raftdiag.Stamp) int { return cmp.Compare(t.from, at) })
+func (g *groupLeaders) countUntil(at model.Stamp) int {
+	n, _ := slices.BinarySearchFunc(g.tenures, at+1, func(t tenure, at model.Stamp) int { return cmp.Compare(t.from, at) })
 	return n
 }
 
 // find returns the sender of a message that only a leader sends: that of its term, or without terms the newest one. It may be empty.
-func (l *Leaders) find(f *Fact, at raftdiag.Stamp) string {
+func (l *Leaders) find(f *Fact, at model.Stamp) string {
 	g := l.byGroup[f.Values[stage.GroupHole]]
 	if g == nil || len(g.tenures) == 0 {
 		return ""

@@ -8,8 +8,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/systems"
 )
@@ -34,30 +34,30 @@ func mustLoad(t *testing.T, text string) *Rules {
 // readLogs returns the complete facts of some logs, whose lines are one second apart. Their names are node1.log and so on.
 func readLogs(rules *Rules, logs ...string) string {
 	m := NewMatcher(rules)
-	eachFact := func(visit func(Origin, *Fact, raftdiag.Stamp)) {
+	eachFact := func(visit func(Origin, *Fact, model.Stamp)) {
 		for i, log := range logs {
 			for at, line := range strings.Split(log, "\n") {
 				_, facts := m.Read([]byte(line))
 				for _, f := range facts {
-					visit(Origin{Log: i, Node: m.NodeOfFile(fmt.Sprintf("logs/node%d.log", i+1))}, f.Clone(), raftdiag.Stamp(at+1)*1e9)
+					visit(Origin{Log: i, Node: m.NodeOfFile(fmt.Sprintf("logs/node%d.log", i+1))}, f.Clone(), model.Stamp(at+1)*1e9)
 				}
 			}
 		}
 	}
 
 	var survey Survey
-	eachFact(func(o Origin, f *Fact, _ raftdiag.Stamp) { survey.Add(o, f) })
-	id := func(name string) raftdiag.NodeID { return raftdiag.NodeID(crc32.ChecksumIEEE([]byte(name))) }
+	eachFact(func(o Origin, f *Fact, _ model.Stamp) { survey.Add(o, f) })
+	id := func(name string) model.NodeID { return model.NodeID(crc32.ChecksumIEEE([]byte(name))) }
 	c := NewCluster(rules, id, nil, &survey)
 
 	var got []string
-	for _, use := range []func(*Fact, raftdiag.Stamp){c.Leaders.Add, func(f *Fact, _ raftdiag.Stamp) {
+	for _, use := range []func(*Fact, model.Stamp){c.Leaders.Add, func(f *Fact, _ model.Stamp) {
 		if _, lacks := f.Lacks(); f.IsStatement() && !lacks {
 			got = append(got, strings.TrimSpace(f.Meaning.Name+" "+f.String()))
 		}
 	}} {
 		histories := make([]History, len(logs))
-		eachFact(func(o Origin, f *Fact, at raftdiag.Stamp) {
+		eachFact(func(o Origin, f *Fact, at model.Stamp) {
 			if c.Resolve(o, f); f.Rule != nil {
 				histories[o.Log].Complete(c, *f, "", at, func(whole *Fact) { use(whole, at) })
 			}
@@ -138,10 +138,10 @@ func TestMistakesHaveTheirPlace(t *testing.T) {
 }
 
 func TestNumericTimes(t *testing.T) {
-	unix := raftdiag.Stamp(time.Date(2025, 10, 20, 12, 0, 0, 0, time.UTC).UnixNano())
+	unix := model.Stamp(time.Date(2025, 10, 20, 12, 0, 0, 0, time.UTC).UnixNano())
 	for _, c := range []struct {
 		unit, text string
-		want       raftdiag.Stamp
+		want       model.Stamp
 	}{
 		{"", "1760961600.5", unix + 5e8}, {"", "1760961600500", unix + 5e8}, {"", "1760961600000000007", unix + 7},
 		{"", "2.5", startOfClock + 25e8}, {"time: ms", "25", startOfClock + 25e6}, {"time: 0.1ms", "25", startOfClock + 25e5},

@@ -9,8 +9,8 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/pattern"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 	"github.com/raftdiag/raftdiag/systems"
@@ -139,7 +139,7 @@ func (c *compiler) addWords(words systems.Pairs[systems.Text]) {
 
 func isRole(word string) bool {
 	role, _ := vocabulary.ParseRole([]byte(word[:min(len(word), len("StatePreCandidate"))]))
-	return role != raftdiag.UnknownRole
+	return role != model.UnknownRole
 }
 
 func (c *compiler) compileAll(key string, texts []systems.Text) (list []*placed) {

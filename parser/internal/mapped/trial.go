@@ -4,8 +4,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/kinds"
 )
 
@@ -44,7 +44,7 @@ type RuleOutcome struct {
 
 // A Line is a quoted record. It is zero if there is none.
 type Line struct {
-	At   raftdiag.Position
+	At   model.Position
 	Text string
 }
 
@@ -116,7 +116,7 @@ func (t *Trial) AddFile(path string) {
 }
 
 // AddRecord notes a record that m has just read. rule may be nil.
-func (t *Trial) AddRecord(m *Matcher, rule *Rule, at raftdiag.Position, record []byte) {
+func (t *Trial) AddRecord(m *Matcher, rule *Rule, at model.Position, record []byte) {
 	if rule != nil {
 		t.rules[rule.Number-1].Lines++
 	}
@@ -171,7 +171,7 @@ func (t *Trial) addSpecimen(rule *Rule, l Line) *specimen {
 }
 
 // AddFact notes a complete fact of a record. time is that of its line, or of an earlier one.
-func (t *Trial) AddFact(f *Fact, at raftdiag.Position, record []byte, time raftdiag.Stamp) {
+func (t *Trial) AddFact(f *Fact, at model.Position, record []byte, time model.Stamp) {
 	line := func() Line { return Line{at, Flatten(record)} }
 	x := &t.rules[f.Rule.Number-1]
 

@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Flaw is something about the values of a rule that no Raft logs in a healthy run.
@@ -38,11 +38,11 @@ const (
 // A valueTrial has what the facts of a trial show together.
 type valueTrial struct {
 	files     map[string]bool
-	writers   map[raftdiag.NodeID]string
+	writers   map[model.NodeID]string
 	peers     map[ruleValue]Line
 	proposers map[string][]string // by index, for the first ones
 
-	first, last    raftdiag.Stamp
+	first, last    model.Stamp
 	hasNumericTime bool
 
 	commit, lastEntry int64
@@ -73,15 +73,15 @@ func (t *Trial) addFlaw(r *Rule, kind FlawKind, hole, value string, line func() 
 	}
 }
 
-func (t *Trial) addValues(f *Fact, at raftdiag.Position, stamp raftdiag.Stamp, line func() Line) {
+func (t *Trial) addValues(f *Fact, at model.Position, stamp model.Stamp, line func() Line) {
 	v := &t.values
 	if v.files == nil {
-		v.files, v.writers, v.peers = map[string]bool{}, map[raftdiag.NodeID]string{}, map[ruleValue]Line{}
+		v.files, v.writers, v.peers = map[string]bool{}, map[model.NodeID]string{}, map[ruleValue]Line{}
 		v.proposers, v.highest, v.rejections = map[string][]string{}, map[ruleValue]*highest{}, map[*Rule]*highest{}
 	}
 
 	v.files[at.Source] = true
-	if stamp != raftdiag.NoStamp {
+	if stamp != model.NoStamp {
 		v.first, v.last = min(cmp.Or(v.first, stamp), stamp), max(v.last, stamp)
 	}
 	if text := f.Values[stage.TimeHole]; text != "" && !strings.Contains(text, ":") {
@@ -91,7 +91,7 @@ func (t *Trial) addValues(f *Fact, at raftdiag.Position, stamp raftdiag.Stamp, l
 	t.addMissing(f, line)
 	t.addNodes(f, line)
 	t.addIndexes(f, line)
-	if f.isMessage() && f.Meaning.Type.Message == raftdiag.MsgAppResp && f.Values[stage.OKHole] != "" {
+	if f.isMessage() && f.Meaning.Type.Message == model.MsgAppResp && f.Values[stage.OKHole] != "" {
 		if v.rejections[f.Rule] == nil {
 			v.rejections[f.Rule] = &highest{rule: f.Rule, line: line()}
 		}
@@ -156,8 +156,8 @@ func (t *Trial) addIndexes(f *Fact, line func() Line) {
 		}
 	}
 
-	v.hasSnapshots = v.hasSnapshots || f.isMessage() && f.Meaning.Type.Message == raftdiag.MsgSnap
-	isAppend := f.isMessage() && f.Meaning.Type.Message == raftdiag.MsgApp
+	v.hasSnapshots = v.hasSnapshots || f.isMessage() && f.Meaning.Type.Message == model.MsgSnap
+	isAppend := f.isMessage() && f.Meaning.Type.Message == model.MsgApp
 	v.hasUncounted = v.hasUncounted || isAppend && f.Values[stage.EntriesHole] == ""
 	if entries, ok := f.number(stage.EntriesHole); ok && uses(stage.EntriesHole) {
 		if v.emptyAppend == nil {

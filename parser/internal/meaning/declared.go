@@ -6,7 +6,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -35,7 +35,7 @@ func (s *sample) listStated() {
 
 // showPeers reports whether the lines that read as messages are those of the cluster. If the statements show a sole voter,
 // they contradict those, so several of them must name that node.
-func showPeers(messages []*line, sole raftdiag.NodeID) bool {
+func showPeers(messages []*line, sole model.NodeID) bool {
 	if sole == 0 {
 		return len(messages) > 0
 	}
@@ -43,7 +43,7 @@ func showPeers(messages []*line, sole raftdiag.NodeID) bool {
 }
 
 // findSoleVoter returns the node of a cluster that has no other, and so no messages to state, or 0.
-func findSoleVoter(stated []*line) (sole raftdiag.NodeID) {
+func findSoleVoter(stated []*line) (sole model.NodeID) {
 	if !slices.ContainsFunc(stated, func(l *line) bool { return l.e.Config != nil }) {
 		return 0
 	}
@@ -111,9 +111,9 @@ func (d *declaration) findFirstEntry() {
 
 // listMembers notes the nodes that the statements name. A failed send may name any host.
 func (d *declaration) listMembers() {
-	members := map[raftdiag.NodeID]bool{}
+	members := map[model.NodeID]bool{}
 	maps.Copy(members, d.members)
-	for _, l := range filter(d.lines, func(l *line) bool { return l.e.Kind != raftdiag.SendFailed }) {
+	for _, l := range filter(d.lines, func(l *line) bool { return l.e.Kind != model.SendFailed }) {
 		for n := range item.NodesOf(&l.e) {
 			members[n] = true
 		}

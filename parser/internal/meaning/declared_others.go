@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
 
@@ -36,7 +36,7 @@ func (s *shape) compareWithStatements() {
 	s.IsVariant = i >= 0 && first.event.Kind == stage.All[i].Kind && !s.isNumbered
 
 	// The state of a node may have more than its role. An error stays one, and the resolver drops it.
-	mayAddToRole := first.event.Kind == raftdiag.State && !r.IsStated()
+	mayAddToRole := first.event.Kind == model.State && !r.IsStated()
 	isError := first.IsFailure || isFailure(first.event.Kind)
 	if first.Repeats(&first.event, r.Stated) && !mayAddToRole && !isError {
 		s.plans, s.IsRepeat = nil, true
@@ -72,7 +72,7 @@ func (s *survey) verifyOtherMessages(covered item.Stages) {
 	others := &survey{sample: new(*s.sample)}
 	others.statements = slices.DeleteFunc(slices.Clone(s.statements), func(st *statement) bool {
 		first := st.lines[0]
-		return st.IsDocumented || first.isExchanged() && !first.e.Has(raftdiag.HasTerm) && first.peer == 0
+		return st.IsDocumented || first.isExchanged() && !first.e.Has(model.HasTerm) && first.peer == 0
 	})
 	others.markStatements(c)
 
@@ -83,12 +83,12 @@ func (s *survey) verifyOtherMessages(covered item.Stages) {
 // verifyOtherFacts verifies the guessed lines about proposals, match indexes and states by the statements.
 func (s *survey) verifyOtherFacts() {
 	stated := &survey{sample: &sample{lines: filter(s.lines, (*line).isStated)}}
-	leaders := map[tenure]raftdiag.NodeID{}
-	var highest raftdiag.Index
-	isRequestWithTerm := func(l *line) bool { return l.isReplication() && !l.e.Type.IsResponse() && l.e.Has(raftdiag.HasTerm) }
+	leaders := map[tenure]model.NodeID{}
+	var highest model.Index
+	isRequestWithTerm := func(l *line) bool { return l.isReplication() && !l.e.Type.IsResponse() && l.e.Has(model.HasTerm) }
 	for _, l := range filter(stated.lines, isRequestWithTerm) {
 		leaders[l.tenure()], highest = l.node, max(highest, l.e.LastIndex())
-		if l.e.Kind == raftdiag.Received {
+		if l.e.Kind == model.Received {
 			leaders[l.tenure()] = l.peer
 		}
 	}
@@ -100,13 +100,13 @@ func (s *survey) verifyOtherFacts() {
 
 		isVerified := false
 		switch st.lines[0].e.Kind {
-		case raftdiag.Proposing:
+		case model.Proposing:
 			isVerified = st.precedes(entries) || st.agreesWith(entries)
-		case raftdiag.Proposed:
+		case model.Proposed:
 			isVerified = isOfLeader && (st.precedes(entries) || st.countsUpFrom(highest))
-		case raftdiag.ProgressRow:
+		case model.ProgressRow:
 			isVerified = isOfLeader && !slices.ContainsFunc(st.lines, func(l *line) bool { return l.e.Match > highest })
-		case raftdiag.State:
+		case model.State:
 			isVerified = st.agreesOnRoles(leaders) || !st.statesRole() && s.Stated&item.CommitIndexes == 0 && st.hasRisingCommit()
 		}
 		if isVerified {
@@ -116,10 +116,10 @@ func (s *survey) verifyOtherFacts() {
 }
 
 // agreesOnRoles reports whether a statement has a role and a term, and no leader but the senders of appends.
-func (st *statement) agreesOnRoles(leaders map[tenure]raftdiag.NodeID) bool {
+func (st *statement) agreesOnRoles(leaders map[tenure]model.NodeID) bool {
 	return st.statesRole() && !slices.ContainsFunc(st.lines, func(l *line) bool {
-		isRival := l.e.Role == raftdiag.Leader && leaders[l.tenure()] != 0 && leaders[l.tenure()] != l.node
-		return isRival || !l.e.Has(raftdiag.HasRole|raftdiag.HasTerm)
+		isRival := l.e.Role == model.Leader && leaders[l.tenure()] != 0 && leaders[l.tenure()] != l.node
+		return isRival || !l.e.Has(model.HasRole|model.HasTerm)
 	})
 }
 
@@ -130,8 +130,8 @@ func (st *statement) hasRisingCommit() bool {
 }
 
 // agreesWith reports whether a statement has about one line for each new entry, up to the last of those.
-func (st *statement) agreesWith(sends map[raftdiag.NodeID][]newEntry) bool {
-	entries, until := 0, raftdiag.NoStamp
+func (st *statement) agreesWith(sends map[model.NodeID][]newEntry) bool {
+	entries, until := 0, model.NoStamp
 	for _, list := range sends {
 		last := list[len(list)-1]
 		entries, until = entries+int(last.index-list[0].index)+1, max(until, last.at)
@@ -140,7 +140,7 @@ func (st *statement) agreesWith(sends map[raftdiag.NodeID][]newEntry) bool {
 }
 
 // countsUpFrom reports whether the indexes of a statement rise one by one, from an entry that was sent or from the next one.
-func (st *statement) countsUpFrom(highest raftdiag.Index) bool {
+func (st *statement) countsUpFrom(highest model.Index) bool {
 	steps := 0
 	for i, l := range st.lines[1:] {
 		steps += int(flagByte(l.e.Index == st.lines[i].e.Index+1))
@@ -190,8 +190,8 @@ func (s *survey) distrustHiddenStages() {
 // An expectation says which lines a stage of replication would have if no message were lost.
 type expectation struct {
 	lines  int
-	nodes  map[raftdiag.NodeID]bool // that would write them
-	voices map[*voice]bool          // of those nodes
+	nodes  map[model.NodeID]bool // that would write them
+	voices map[*voice]bool       // of those nodes
 }
 
 // expectLines returns the expectation for exchangeStages[k], by the last stated stage before it, or else by the first one after it.
@@ -205,7 +205,7 @@ func (s *sample) expectLines(k int) expectation {
 	}
 
 	isOfResponder := func(i int) bool { return exchangeStages[i]&(Received|Answered) != 0 }
-	x := expectation{nodes: map[raftdiag.NodeID]bool{}, voices: map[*voice]bool{}}
+	x := expectation{nodes: map[model.NodeID]bool{}, voices: map[*voice]bool{}}
 	for _, l := range filter(stated, func(l *line) bool { return l.stage() == source }) {
 		writer := l.peer
 		if isOfResponder(source) == isOfResponder(k) {

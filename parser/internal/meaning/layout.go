@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -112,7 +112,7 @@ func (p *Reader) matchLayout(s []byte, it *item.Item, order int) bool {
 }
 
 // findLayout returns the layout of a line and its time, and fills p.values. The layout is nil if there is none.
-func (p *Reader) findLayout(s []byte) (_ *layout, time raftdiag.Stamp) {
+func (p *Reader) findLayout(s []byte) (_ *layout, time model.Stamp) {
 	siblings, offset, n := p.layouts.root.next, 0, 0
 	for i := 0; i < len(siblings); {
 		at := siblings[i]
@@ -158,7 +158,7 @@ func (p *Reader) findLayout(s []byte) (_ *layout, time raftdiag.Stamp) {
 		p.values[n] = value{int32(from), int32(offset), number}
 		siblings, i, n = at.next, 0, n+1
 	}
-	return nil, raftdiag.NoStamp
+	return nil, model.NoStamp
 }
 
 // matches reports whether s, which is as long as the literal, equals it. Siblings share long prefixes, so one byte rules most of them out.
@@ -193,7 +193,7 @@ func wordLength(s []byte) int {
 // Remember stores the layout of the line s, from which Read has just made it and nothing else.
 func (p *Reader) Remember(s []byte, it *item.Item, order int) {
 	r, shape := p.record, p.shape
-	quotesValues := it.Event.Has(raftdiag.HasText) && strings.ContainsAny(it.Event.Text, ascii.Digits)
+	quotesValues := it.Event.Has(model.HasText) && strings.ContainsAny(it.Event.Text, ascii.Digits)
 	hasCopiedValues := shape.IsDocumented && slices.ContainsFunc(r.Stated.At[v.Term:v.Success], func(i uint8) bool {
 		return i != 0 && ascii.OffsetIn(s, r.Slots[i-1].Value) < 0
 	})

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
@@ -15,7 +15,7 @@ import (
 // and overwrite the fields whose values vary. TestDirectPlans checks it against the general path.
 type directPlan struct {
 	plan    *plan
-	event   raftdiag.Event
+	event   model.Event
 	row     int64
 	numbers []numberStep
 	others  []valueStep

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -52,11 +52,11 @@ func (p *Reader) ReadFact(rules *mapped.Rules, f *mapped.Fact, it *item.Item) bo
 	it.Dialect = dialect.Fields
 	p.buildOne(s.plans[0], s.example, it)
 	if s.example.Stated.Stage == stage.ProposalFailed && f.Values[stage.ErrorHole] == "" { // a mapping documents it as a timeout
-		e.Kind, e.Text, e.Set = raftdiag.ProposalTimedOut, "", e.Set&^(raftdiag.HasText|raftdiag.InferredOrder)
+		e.Kind, e.Text, e.Set = model.ProposalTimedOut, "", e.Set&^(model.HasText|model.InferredOrder)
 	}
 
 	// A broadcast or a table of match indexes may include the node itself, whose own element many programs never update.
-	isOwnProgress := e.Kind == raftdiag.ProgressRow && e.Match > 0 && !f.Rule.ReadsTable()
+	isOwnProgress := e.Kind == model.ProgressRow && e.Match > 0 && !f.Rule.ReadsTable()
 	isAboutItself := e.Node != 0 && (e.From == e.Node || e.To == e.Node || e.Peer == e.Node)
 	return !isAboutItself || isOwnProgress
 }
@@ -157,7 +157,7 @@ type MappedLog struct {
 
 	hasStatements bool
 	hasCommits    bool
-	commit        raftdiag.Index
+	commit        model.Index
 	rises         int
 
 	facts     item.Facts
@@ -174,14 +174,14 @@ func (l *MappedLog) Add(it *item.Item) {
 	}
 
 	l.hasStatements, l.facts = true, l.facts|item.StatedBy(e, s.IsOfLibrary)
-	if e.Kind != raftdiag.Booted && e.Has(raftdiag.HasCommit) {
+	if e.Kind != model.Booted && e.Has(model.HasCommit) {
 		l.hasCommits, l.rises, l.commit = true, l.rises+int(flagByte(e.Commit > l.commit)), max(l.commit, e.Commit)
 	}
 	if !s.IsMessage {
 		return
 	}
 
-	at := exchangeStages[2*flagByte(e.Type.IsResponse())+flagByte(e.Kind == raftdiag.Received)]
+	at := exchangeStages[2*flagByte(e.Type.IsResponse())+flagByte(e.Kind == model.Received)]
 	l.shown, l.ofAppends = l.shown|at, l.ofAppends|s.Stages&at
 	if s.Rule == 0 {
 		l.unmapped |= s.Stages & at
@@ -257,7 +257,7 @@ func (r *Reading) EmptyCluster(rules *mapped.Rules) *mapped.Cluster {
 // IsClosed reports whether a mapping has matched, so that no line is guessed.
 func (r *Reading) IsClosed() bool { return r.Cluster != nil }
 
-func (r *Reading) idOf(name string) raftdiag.NodeID {
+func (r *Reading) idOf(name string) model.NodeID {
 	id, _ := r.spell(ascii.Bytes(name), false)
 	return id
 }

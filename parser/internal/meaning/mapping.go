@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 	"github.com/raftdiag/raftdiag/systems"
@@ -23,8 +23,8 @@ type Mapping struct {
 // A mappedStage is the meaning of a text. It has a type only if it names a step of replication.
 type mappedStage struct {
 	name    string
-	kind    raftdiag.Kind // NoKind for a text to ignore
-	message raftdiag.MessageType
+	kind    model.Kind // NoKind for a text to ignore
+	message model.MessageType
 	outcome v.Class
 	isEmpty bool
 }
@@ -34,18 +34,18 @@ var stages = func() map[string]mappedStage {
 	all := map[string]mappedStage{"ignore": {}}
 	for name := range strings.FieldsSeq(`sent received send_failed step_failed state boot stop config progress log proposing proposed
 		waiting replied proposal_dropped proposal_timeout committed applied`) {
-		kind, _ := raftdiag.KindByName(name)
+		kind, _ := model.KindByName(name)
 		all[name] = mappedStage{kind: kind}
 	}
 
 	for name, s := range map[string]mappedStage{
-		"append":       {message: raftdiag.MsgApp},
-		"empty_append": {message: raftdiag.MsgApp, isEmpty: true},
-		"response":     {message: raftdiag.MsgAppResp},
-		"accept":       {message: raftdiag.MsgAppResp, outcome: v.Accepts},
-		"rejection":    {message: raftdiag.MsgAppResp, outcome: v.Rejects},
+		"append":       {message: model.MsgApp},
+		"empty_append": {message: model.MsgApp, isEmpty: true},
+		"response":     {message: model.MsgAppResp},
+		"accept":       {message: model.MsgAppResp, outcome: v.Accepts},
+		"rejection":    {message: model.MsgAppResp, outcome: v.Rejects},
 	} {
-		for _, s.kind = range []raftdiag.Kind{raftdiag.Sent, raftdiag.Received} {
+		for _, s.kind = range []model.Kind{model.Sent, model.Received} {
 			all[name+"_"+s.kind.String()] = s
 		}
 	}
@@ -55,7 +55,7 @@ var stages = func() map[string]mappedStage {
 // parseType reads the meaning of a type in a mapping.
 func parseType(name string) v.Phrase {
 	if outcome := map[string]v.Class{"accept": v.Accepts, "rejection": v.Rejects}[name]; outcome != 0 {
-		return v.Phrase{TypeName: v.TypeName{Type: raftdiag.MsgAppResp, Naming: v.OfPaper}, Outcome: outcome}
+		return v.Phrase{TypeName: v.TypeName{Type: model.MsgAppResp, Naming: v.OfPaper}, Outcome: outcome}
 	}
 
 	f := v.Phrase{TypeName: v.Types[strings.ToLower(name)]}

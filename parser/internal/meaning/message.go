@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -29,7 +29,7 @@ func (s *shape) hasRoute() bool {
 
 func (s *shape) reportsFailure() bool {
 	if s.mapped != nil {
-		return s.mapped.kind == raftdiag.SendFailed || s.mapped.kind == raftdiag.StepFailed || s.has(v.Error)
+		return s.mapped.kind == model.SendFailed || s.mapped.kind == model.StepFailed || s.has(v.Error)
 	}
 
 	// In a text about a response, "failed" may be its result. A request that is refused has arrived.
@@ -61,15 +61,15 @@ func (s *shape) nameByFields() {
 	name := v.TypeName{Naming: v.Generic}
 	switch {
 	case s.hasRoute() && label.Says(v.Proposal|v.Write|v.Redirects) && !label.Says(v.OtherTopic) || isForward:
-		name.Type = raftdiag.MsgProp
+		name.Type = model.MsgProp
 	case s.hasOutcome() && s.hasRequestFields(): // one struct for all types
 		return
 	case s.has(v.PrevIndex) && s.has(v.Entries, v.Commit) && s.has(v.Term):
-		name.Type = raftdiag.MsgApp
+		name.Type = model.MsgApp
 	case s.has(v.LastIndex) && s.has(v.LastTerm) && s.has(v.Term) && (s.hasRoute() || s.has(v.Candidate)):
-		name.Type = raftdiag.MsgVote
+		name.Type = model.MsgVote
 	case s.has(v.Granted) && s.has(v.Term) && s.hasRoute():
-		name.Type = raftdiag.MsgVoteResp
+		name.Type = model.MsgVoteResp
 	default:
 		return
 	}
@@ -77,14 +77,14 @@ func (s *shape) nameByFields() {
 }
 
 // messageType returns the type. RPCs name a response after its request, as in rpc=AppendEntries msg="got reply".
-func (s *shape) messageType() raftdiag.MessageType {
+func (s *shape) messageType() model.MessageType {
 	response, isRequest := v.Responses[s.Type]
 	if s.Naming == v.OfLibrary || s.isNumbered || !isRequest || s.mapped != nil && s.mapped.message != 0 {
 		return s.Type
 	}
 
 	isInReply := s.has(v.Term) && v.Words[s.key(v.Term).Parent.Spelling]&v.Response != 0
-	isVoteItself := s.IsLoose && s.Type == raftdiag.MsgVote && !s.Says(v.Request)
+	isVoteItself := s.IsLoose && s.Type == model.MsgVote && !s.Says(v.Request)
 	switch {
 	case s.IsNamedResponse, s.Says(v.Response) && !(s.IsNamedRequest && s.hasRequestFields() && !s.hasOutcome()):
 		return response
@@ -112,7 +112,7 @@ func (s *shape) isAboutMessage() bool {
 	switch {
 	case s.mapped != nil:
 		return isMessageKind(s.mapped.kind) && (s.Naming > 0 || !s.reportsFailure())
-	case s.lesson.kind != raftdiag.NoKind:
+	case s.lesson.kind != model.NoKind:
 		return false
 
 	case s.Naming == 0, s.isNumbered:
@@ -123,7 +123,7 @@ func (s *shape) isAboutMessage() bool {
 		return false // the leader's indexes after a call
 	case s.Says(v.OtherTopic | v.Waits):
 		return !isInText && s.Way != 0
-	case s.Says(v.Becomes|v.Wins) && (s.Way == 0 || s.Role != raftdiag.UnknownRole):
+	case s.Says(v.Becomes|v.Wins) && (s.Way == 0 || s.Role != model.UnknownRole):
 		return false
 	case isInText && s.IsLoose:
 		return s.isLooseMessage(hasDirection)
@@ -134,41 +134,41 @@ func (s *shape) isAboutMessage() bool {
 
 // isBroadcastStart reports whether a line has the fields of a vote request that is about to go to all peers.
 func (s *shape) isBroadcastStart() bool {
-	return s.Says(v.Starts) && s.Type == raftdiag.MsgVote && s.hasRequestFields() && !s.hasPeer()
+	return s.Says(v.Starts) && s.Type == model.MsgVote && s.hasRequestFields() && !s.hasPeer()
 }
 
 // isLooseMessage decides on an ordinary word: "received vote" may be a request or a response, and "sending snapshot" a transfer
 // beside Raft.
 func (s *shape) isLooseMessage(hasDirection bool) bool {
-	if s.Type == raftdiag.MsgVote && !s.Says(v.Request) {
+	if s.Type == model.MsgVote && !s.Says(v.Request) {
 		isDecided := s.Says(v.Decides) && (s.has(v.From, v.To, v.Vote) || s.FollowsDecision && s.has(v.Self))
 		if isDecided || s.isInProse(v.Vote) && !s.Says(v.Fails) || s.isInProse(v.From) && s.Way == v.Receives {
 			return true
 		}
 	}
 
-	isClear := s.Type == raftdiag.MsgHeartbeat && !s.Says(v.Elects) || s.Type == raftdiag.MsgPreVote || s.Type == raftdiag.MsgProp ||
+	isClear := s.Type == model.MsgHeartbeat && !s.Says(v.Elects) || s.Type == model.MsgPreVote || s.Type == model.MsgProp ||
 		s.Says(v.Request|v.Response) || s.hasOutcome() ||
 		s.hasRaftField()
 	return isClear && (hasDirection || s.has(v.From, v.To))
 }
 
-func isMessageKind(k raftdiag.Kind) bool {
-	return k == raftdiag.Sent || k == raftdiag.Received || k == raftdiag.SendFailed || k == raftdiag.StepFailed
+func isMessageKind(k model.Kind) bool {
+	return k == model.Sent || k == model.Received || k == model.SendFailed || k == model.StepFailed
 }
 
 // planMessage plans the event of a shape about one message. It has no kind if only the writer's ID can give the direction.
 func (s *shape) planMessage() bool {
 	if s.isInProse(v.Vote) && s.Naming == 0 { // "S1 voted for S2"
-		s.TypeName, s.IsLoose = v.TypeName{Type: raftdiag.MsgVote, Naming: v.Generic}, true
+		s.TypeName, s.IsLoose = v.TypeName{Type: model.MsgVote, Naming: v.Generic}, true
 	}
 	if !s.isAboutMessage() {
 		return false
 	}
 
-	p := s.newPlan(raftdiag.NoKind)
+	p := s.newPlan(model.NoKind)
 	p.IsMessage = true
-	p.event.Type, p.event.Set = s.messageType(), raftdiag.HasType
+	p.event.Type, p.event.Set = s.messageType(), model.HasType
 	s.classify(p)
 	if s.findProblem(p) {
 		return false
@@ -194,10 +194,10 @@ func (s *shape) planMessage() bool {
 
 // isRemark reports whether a message is the subject of a line that another statement logs in full.
 func (s *shape) isRemark(p *plan) bool {
-	isRemark := func(kind raftdiag.Kind) bool {
+	isRemark := func(kind model.Kind) bool {
 		c, ok := s.reading.chosen[exchangeStep{kind, p.event.Type}]
-		if !ok && p.event.Type == raftdiag.MsgHeartbeat && !p.namesPeer() { // "sending heartbeats" announces the appends
-			c = s.reading.chosen[exchangeStep{kind, raftdiag.MsgApp}]
+		if !ok && p.event.Type == model.MsgHeartbeat && !p.namesPeer() { // "sending heartbeats" announces the appends
+			c = s.reading.chosen[exchangeStep{kind, model.MsgApp}]
 		}
 
 		isVague := p.isImplied || p.isProse || s.typeSlot == 0 && !s.example.HasFields
@@ -207,13 +207,13 @@ func (s *shape) isRemark(p *plan) bool {
 	if s.mapped != nil || p.IsFailure {
 		return false
 	}
-	return isRemark(p.event.Kind) || p.event.Kind == raftdiag.NoKind && (isRemark(raftdiag.Sent) || isRemark(raftdiag.Received))
+	return isRemark(p.event.Kind) || p.event.Kind == model.NoKind && (isRemark(model.Sent) || isRemark(model.Received))
 }
 
 // findProblem reports whether a message cannot be read, and says why in the statement.
 func (s *shape) findProblem(p *plan) bool {
 	switch {
-	case s.Type == raftdiag.MsgProp && s.Naming == v.Generic && s.Says(v.Response|v.Rejects):
+	case s.Type == model.MsgProp && s.Naming == v.Generic && s.Says(v.Response|v.Rejects):
 		return true // the client's line shows whether a proposal was accepted
 	case s.Naming == 0 && v.Parse([]byte(s.Label)).Says(v.OtherTopic|v.Write):
 		return true // reads and clients have messages of their own
@@ -264,7 +264,7 @@ func (s *shape) classify(p *plan) {
 	p.IsOfOneType = s.typeSlot == 0 && !p.IsOfLibrary && !s.reading.wordings[s.wording]
 	p.IsRetry, p.IsQueued = s.Says(v.Retries), s.Says(v.Queues)
 	p.IsFailure = s.reportsFailure()
-	p.isImplied = p.event.Type.IsResponse() && (s.isDecision() || s.IsLoose && s.Type == raftdiag.MsgVote && s.Way == 0)
+	p.isImplied = p.event.Type.IsResponse() && (s.isDecision() || s.IsLoose && s.Type == model.MsgVote && s.Way == 0)
 
 	// Debug prints begin with their writer's name, without a key.
 	p.isProse = s.has(v.Self) && s.key(v.Self).Origin == record.InHead && !s.example.HasFields && !(s.has(v.From) && s.has(v.To))
@@ -288,39 +288,39 @@ func (s *shape) planDirection(p *plan) {
 	e := &p.event
 	isResponse := e.Type.IsResponse()
 	learnt, isLearnt := s.reading.directions[direction{s.wording, isResponse}]
-	asksForVote := e.Type == raftdiag.MsgVote && (s.Says(v.MaySend) || s.isBroadcastStart()) && s.Way == 0
+	asksForVote := e.Type == model.MsgVote && (s.Says(v.MaySend) || s.isBroadcastStart()) && s.Way == 0
 
 	switch {
-	case s.mapped != nil && (s.mapped.kind == raftdiag.Sent || s.mapped.kind == raftdiag.SendFailed):
-		e.Kind = raftdiag.Sent
+	case s.mapped != nil && (s.mapped.kind == model.Sent || s.mapped.kind == model.SendFailed):
+		e.Kind = model.Sent
 	case s.mapped != nil:
-		e.Kind = raftdiag.Received
+		e.Kind = model.Received
 	case isLearnt:
 		e.Kind = learnt
 	case s.Way == v.Receives:
-		e.Kind = raftdiag.Received
+		e.Kind = model.Received
 	case s.Way == v.Sends, s.has(v.To) && !s.has(v.From, v.Peer), asksForVote && !s.has(v.To):
-		e.Kind = raftdiag.Sent
-	case p.isImplied && (e.Type != raftdiag.MsgVoteResp || !s.has(v.From) || s.FollowsDecision) && !s.has(v.Peer):
-		e.Kind = raftdiag.Sent
+		e.Kind = model.Sent
+	case p.isImplied && (e.Type != model.MsgVoteResp || !s.has(v.From) || s.FollowsDecision) && !s.has(v.Peer):
+		e.Kind = model.Sent
 	case s.has(v.From) && !s.has(v.To, v.Peer):
-		e.Kind = raftdiag.Received
+		e.Kind = model.Received
 	case s.Says(v.MaySend), p.IsFailure && !s.has(v.From) && !s.Says(v.Drops|v.MayReceive):
-		e.Kind, p.HasWeakDirection = raftdiag.Sent, true
+		e.Kind, p.HasWeakDirection = model.Sent, true
 	case s.Says(v.MayReceive):
-		e.Kind, p.HasWeakDirection = raftdiag.Received, true
+		e.Kind, p.HasWeakDirection = model.Received, true
 	case isResponse && !s.hasPeer(): // a handler prints what it returns
-		e.Kind = raftdiag.Sent
+		e.Kind = model.Sent
 	}
-	p.isImplied = p.isImplied && e.Kind != raftdiag.Received
+	p.isImplied = p.isImplied && e.Kind != model.Received
 }
 
 // requester returns the field with which the paper's requests name their sender.
-func requester(t raftdiag.MessageType) v.Field {
+func requester(t model.MessageType) v.Field {
 	switch t {
-	case raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp, raftdiag.MsgSnap:
+	case model.MsgApp, model.MsgAppResp, model.MsgHeartbeat, model.MsgHeartbeatResp, model.MsgSnap:
 		return v.Leader
-	case raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp:
+	case model.MsgVote, model.MsgVoteResp, model.MsgPreVote, model.MsgPreVoteResp:
 		return v.Candidate
 	}
 	return v.None
@@ -329,7 +329,7 @@ func requester(t raftdiag.MessageType) v.Field {
 // planEnds takes the sender and the receiver, as far as the shape has them.
 func (s *shape) planEnds(p *plan) {
 	e := &p.event
-	isSent, isResponse := e.Kind == raftdiag.Sent, e.Type.IsResponse()
+	isSent, isResponse := e.Kind == model.Sent, e.Type.IsResponse()
 	form := endForm
 	if p.IsFailure {
 		form = mentionForm
@@ -337,18 +337,18 @@ func (s *shape) planEnds(p *plan) {
 
 	// "Replied to AppendEntries from 3" and "requesting a vote from 2" name the receiver.
 	if isSent && s.has(v.From) && !s.has(v.To, v.Peer) && (s.isInProse(v.From) || p.isImplied || !isResponse && !p.IsOfLibrary && s.Way == 0) {
-		take(p, &e.To, raftdiag.HasTo, form, v.From)
+		take(p, &e.To, model.HasTo, form, v.From)
 		return
 	}
 
 	// "The call to 3 has returned" names the sender of the response.
-	if e.Kind == raftdiag.Received && isResponse && s.isInProse(v.To) && !s.has(v.From, v.Peer) {
-		take(p, &e.From, raftdiag.HasFrom, form, v.To)
+	if e.Kind == model.Received && isResponse && s.isInProse(v.To) && !s.has(v.From, v.Peer) {
+		take(p, &e.From, model.HasFrom, form, v.To)
 		return
 	}
 
-	hasFrom := take(p, &e.From, raftdiag.HasFrom, form, v.From)
-	hasTo := take(p, &e.To, raftdiag.HasTo, form, v.To)
+	hasFrom := take(p, &e.From, model.HasFrom, form, v.From)
+	hasTo := take(p, &e.To, model.HasTo, form, v.To)
 	others := []v.Field{v.Peer}
 	if isResponse == isSent { // otherwise the requester is the writer
 		others = append(others, requester(e.Type))
@@ -359,42 +359,42 @@ func (s *shape) planEnds(p *plan) {
 
 	switch {
 	case isSent && !hasTo && p.isImplied:
-		take(p, &e.To, raftdiag.HasTo, form, append(others, v.Vote)...)
+		take(p, &e.To, model.HasTo, form, append(others, v.Vote)...)
 	case isSent && !hasTo:
-		take(p, &e.To, raftdiag.HasTo, form, others...)
-	case e.Kind == raftdiag.Received && !hasFrom:
-		take(p, &e.From, raftdiag.HasFrom, form, others...)
-	case e.Kind != raftdiag.NoKind || hasFrom && hasTo:
+		take(p, &e.To, model.HasTo, form, others...)
+	case e.Kind == model.Received && !hasFrom:
+		take(p, &e.From, model.HasFrom, form, others...)
+	case e.Kind != model.NoKind || hasFrom && hasTo:
 	case s.has(v.Peer):
 		s.Problem = fmt.Sprintf(`field %q may be the sender or the receiver; add "direction"`, s.key(v.Peer).Path)
 	default:
-		p.NamesRequester = take(p, &e.From, raftdiag.HasFrom, form, requester(e.Type))
+		p.NamesRequester = take(p, &e.From, model.HasFrom, form, requester(e.Type))
 	}
 }
 
 // namesPeer reports whether a message has the node at the other end, whichever its writer is.
 func (p *plan) namesPeer() bool {
 	switch p.event.Kind {
-	case raftdiag.Sent:
-		return p.sets(raftdiag.HasTo)
-	case raftdiag.Received:
-		return p.sets(raftdiag.HasFrom)
+	case model.Sent:
+		return p.sets(model.HasTo)
+	case model.Received:
+		return p.sets(model.HasFrom)
 	}
-	return p.sets(raftdiag.HasFrom) && (p.sets(raftdiag.HasTo) || p.NamesRequester)
+	return p.sets(model.HasFrom) && (p.sets(model.HasTo) || p.NamesRequester)
 }
 
 // planReplyOfError adds the response that a handler's error implies: "recv RequestVote (...) (err=already voted)".
 func (s *shape) planReplyOfError(request *plan) {
 	e := &request.event
 	i := slices.IndexFunc(s.example.Slots, func(x record.Slot) bool { return x.Key.Field == v.Error })
-	_, isPrinted := s.reading.chosen[exchangeStep{raftdiag.Sent, raftdiag.MsgVoteResp}]
-	if i < 0 || isPrinted || s.example.HasFields || e.Kind != raftdiag.Received || e.Type != raftdiag.MsgVote {
+	_, isPrinted := s.reading.chosen[exchangeStep{model.Sent, model.MsgVoteResp}]
+	if i < 0 || isPrinted || s.example.HasFields || e.Kind != model.Received || e.Type != model.MsgVote {
 		return
 	}
 
-	p := s.newPlan(raftdiag.Sent)
+	p := s.newPlan(model.Sent)
 	p.IsMessage, p.isImplied = true, true
-	p.event.Type, p.event.Reject, p.event.Set = raftdiag.MsgVoteResp, s.has(v.Error), raftdiag.HasType|raftdiag.HasReject
-	take(p, &p.event.To, raftdiag.HasTo, endForm, v.From, v.Candidate)
+	p.event.Type, p.event.Reject, p.event.Set = model.MsgVoteResp, s.has(v.Error), model.HasType|model.HasReject
+	take(p, &p.event.To, model.HasTo, endForm, v.From, v.Candidate)
 	s.plans = append(s.plans, p)
 }

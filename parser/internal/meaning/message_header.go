@@ -5,45 +5,45 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
 // header has the fields of a message that an encoding may omit if they are zero.
-const header = raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries | raftdiag.HasReject
+const header = model.HasTerm | model.HasLogTerm | model.HasIndex | model.HasCommit | model.HasEntries | model.HasReject
 
 // planHeader takes the message's numbers and its outcome.
 func (s *shape) planHeader(p *plan) {
 	e := &p.event
-	if e.Type == raftdiag.MsgProp && !p.IsOfLibrary {
+	if e.Type == model.MsgProp && !p.IsOfLibrary {
 		return
 	}
 
 	quotesRequest := p.isImplied && s.hasRequestFields() // its term is not that of the response
-	if !quotesRequest && !take(p, &e.Term, raftdiag.HasTerm, termForm, v.Term) && e.Kind == raftdiag.Sent && e.Type != raftdiag.MsgPreVote {
-		take(p, &e.Term, raftdiag.HasTerm, termForm, v.OwnTerm)
+	if !quotesRequest && !take(p, &e.Term, model.HasTerm, termForm, v.Term) && e.Kind == model.Sent && e.Type != model.MsgPreVote {
+		take(p, &e.Term, model.HasTerm, termForm, v.OwnTerm)
 	}
 
 	isPapersHeartbeat := s.typeSlot == 0 && !p.IsOfLibrary && s.has(v.PrevIndex) || s.reading.heartbeatsAreAppends
-	isAppend := e.Type == raftdiag.MsgHeartbeat && isPapersHeartbeat
+	isAppend := e.Type == model.MsgHeartbeat && isPapersHeartbeat
 
 	// The paper's heartbeat carries whatever the follower lacks, so any list in it may be entries.
 	isEmpty := isAppend && !s.has(v.Entries) && !s.hasClass(record.List) || s.mapped != nil && s.mapped.isEmpty
 	switch {
 	case isAppend && !isEmpty:
-		e.Type = raftdiag.MsgApp
+		e.Type = model.MsgApp
 	case isEmpty:
-		e.Type = raftdiag.MsgApp
-		e.Set |= raftdiag.HasEntries
-	case e.Type == raftdiag.MsgHeartbeatResp && s.reading.heartbeatsAreAppends:
-		e.Type = raftdiag.MsgAppResp
+		e.Type = model.MsgApp
+		e.Set |= model.HasEntries
+	case e.Type == model.MsgHeartbeatResp && s.reading.heartbeatsAreAppends:
+		e.Type = model.MsgAppResp
 	}
 
 	if p.IsOfLibrary || !e.Type.IsResponse() {
-		take(p, &e.Commit, raftdiag.HasCommit, indexForm, v.Commit)
+		take(p, &e.Commit, model.HasCommit, indexForm, v.Commit)
 		if mayLackEntries := s.example.IsCut && s.example.OmitsZeros; !mayLackEntries && !isEmpty {
-			take(p, &e.Entries, raftdiag.HasEntries, entriesForm, v.Entries)
+			take(p, &e.Entries, model.HasEntries, entriesForm, v.Entries)
 		}
 	}
 
@@ -54,16 +54,16 @@ func (s *shape) planHeader(p *plan) {
 
 func (s *shape) planOutcome(p *plan) {
 	e := &p.event
-	hasOutcome := e.Type.IsResponse() && e.Type != raftdiag.MsgHeartbeatResp
-	defer takeIf(p, v.Rejects, &e.Hint, raftdiag.HasHint, indexForm, v.Hint)
+	hasOutcome := e.Type.IsResponse() && e.Type != model.MsgHeartbeatResp
+	defer takeIf(p, v.Rejects, &e.Hint, model.HasHint, indexForm, v.Hint)
 
 	// One struct for all types has both flags, and leaves them false where they do not apply.
 	flags := []v.Field{v.Success, v.Granted}
-	if e.Type == raftdiag.MsgVoteResp || e.Type == raftdiag.MsgPreVoteResp {
+	if e.Type == model.MsgVoteResp || e.Type == model.MsgPreVoteResp {
 		slices.Reverse(flags)
 	}
-	hasRejectFlag := take(p, &e.Reject, raftdiag.HasReject, flagForm, v.Reject)
-	if hasRejectFlag || !hasOutcome || take(p, &e.Reject, raftdiag.HasReject, successForm, flags...) {
+	hasRejectFlag := take(p, &e.Reject, model.HasReject, flagForm, v.Reject)
+	if hasRejectFlag || !hasOutcome || take(p, &e.Reject, model.HasReject, successForm, flags...) {
 		return
 	}
 
@@ -73,16 +73,16 @@ func (s *shape) planOutcome(p *plan) {
 	}
 	if i := slices.IndexFunc(s.example.Slots, isBareFlag); i >= 0 {
 		s.at[v.Success] = slot(i + 1)
-		take(p, &e.Reject, raftdiag.HasReject, successForm, v.Success)
+		take(p, &e.Reject, model.HasReject, successForm, v.Success)
 		return
 	}
 
-	isVote := s.IsLoose && s.Type == raftdiag.MsgVote
+	isVote := s.IsLoose && s.Type == model.MsgVote
 	switch outcome := cmp.Or(s.Outcome, s.Classes&(v.Decides|v.Fails)); {
 	case p.IsFailure:
 	case outcome != 0 || isVote:
 		e.Reject = outcome&(v.Rejects|v.Fails) != 0
-		e.Set |= raftdiag.HasReject
+		e.Set |= model.HasReject
 	}
 }
 
@@ -90,31 +90,31 @@ func (s *shape) planOutcome(p *plan) {
 func (s *shape) planPosition(p *plan) {
 	e := &p.event
 	index := func(only v.Class, fields ...v.Field) bool {
-		return takeIf(p, only, &e.Index, raftdiag.HasIndex, indexForm, fields...)
+		return takeIf(p, only, &e.Index, model.HasIndex, indexForm, fields...)
 	}
-	logTerm := func(fields ...v.Field) { take(p, &e.LogTerm, raftdiag.HasLogTerm, termForm, fields...) }
+	logTerm := func(fields ...v.Field) { take(p, &e.LogTerm, model.HasLogTerm, termForm, fields...) }
 	isOfOneStruct := p.IsOfLibrary || s.has(v.LogTerm) && !s.isInProse(v.LogTerm) // which calls the two fields the same in each type
 
 	switch e.Type {
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		logTerm(v.PrevTerm, v.LogTerm)
 		switch {
 		case index(0, v.PrevIndex), isOfOneStruct && index(0, v.Index):
 		case s.has(v.Next) && s.slot(s.at[v.Next]).Class == record.Number:
-			take(p, &e.Index, raftdiag.HasIndex, nextForm, v.Next)
+			take(p, &e.Index, model.HasIndex, nextForm, v.Next)
 		case s.has(v.Index) && !s.isInProse(v.Index):
 			s.Problem = fmt.Sprintf(`field %q may be the previous index of an append, or an entry's; call it "prev_log_index" if it is the former`,
 				s.key(v.Index).Path)
 		}
 
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		// In a record, the follower's last index is not what it acknowledges: its log may be longer, and hashicorp/raft reads it first.
 		if isOfOneStruct {
 			logTerm(v.LogTerm, v.PrevTerm)
 			index(0, v.Index, v.Match, v.PrevIndex)
 			return
 		}
-		if !p.sets(raftdiag.HasReject) && s.hasClass(record.Flag) { // the meaning of the index depends on that flag
+		if !p.sets(model.HasReject) && s.hasClass(record.Flag) { // the meaning of the index depends on that flag
 			return
 		}
 		if !index(v.Rejects, v.PrevIndex) && (p.isImplied || s.isInProse(v.Index)) { // a reply's "index" may be where its log ends
@@ -124,16 +124,16 @@ func (s *shape) planPosition(p *plan) {
 			index(v.Accepts, v.Match, v.Index)
 		}
 		if s.isInProse(v.LastIndex) && !s.has(v.Hint) { // "rejected at 42, my log ends at 41"
-			takeIf(p, v.Rejects, &e.Hint, raftdiag.HasHint, indexForm, v.LastIndex)
+			takeIf(p, v.Rejects, &e.Hint, model.HasHint, indexForm, v.LastIndex)
 		}
 
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgVote, model.MsgPreVote:
 		logTerm(v.LastTerm, v.LogTerm)
 		index(0, v.LastIndex, v.Index)
 
 	default:
-		if e.Type == raftdiag.MsgSnap {
-			take(p, &e.Snapshot, raftdiag.HasSnapshot, indexForm, v.Snapshot)
+		if e.Type == model.MsgSnap {
+			take(p, &e.Snapshot, model.HasSnapshot, indexForm, v.Snapshot)
 		}
 		if isOfOneStruct {
 			logTerm(v.LogTerm, v.PrevTerm)
@@ -153,10 +153,10 @@ func (s *shape) planOmitted(p *plan) {
 	case !s.isNested():
 	case p.IsOfLibrary:
 		e.Set |= omitted
-	case e.Type == raftdiag.MsgApp:
-		e.Set |= omitted &^ raftdiag.HasReject
-	case e.Type.IsResponse() && omitted.Has(raftdiag.HasReject) && !p.sets(raftdiag.HasReject): // the paper's flag is success
+	case e.Type == model.MsgApp:
+		e.Set |= omitted &^ model.HasReject
+	case e.Type.IsResponse() && omitted.Has(model.HasReject) && !p.sets(model.HasReject): // the paper's flag is success
 		e.Reject = true
-		e.Set |= raftdiag.HasReject
+		e.Set |= model.HasReject
 	}
 }

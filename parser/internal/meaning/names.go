@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -17,7 +17,7 @@ func isNodeID(value []byte, c record.Class) bool {
 }
 
 // spell returns the ID for 2, 0x2, node-2 or 8e9e05c52164694d. Any other name is hashed, and returned too. -1 is no node.
-func (r *Reading) spell(value []byte, isHex bool) (id raftdiag.NodeID, name []byte) {
+func (r *Reading) spell(value []byte, isHex bool) (id model.NodeID, name []byte) {
 	if len(r.mapping.nodes) > 0 {
 		if alias, ok := r.mapping.nodes[string(value)]; ok {
 			value = ascii.Bytes(alias)
@@ -34,16 +34,16 @@ func (r *Reading) spell(value []byte, isHex bool) (id raftdiag.NodeID, name []by
 	} else if ok {
 		return v.NodeID(n), nil
 	}
-	if n, ok := parseNumberedNode(value); ok && (len(r.named) == 0 || !r.named[raftdiag.HashName(ascii.String(value))]) {
+	if n, ok := parseNumberedNode(value); ok && (len(r.named) == 0 || !r.named[model.HashName(ascii.String(value))]) {
 		return v.NodeID(n), nil
 	}
 
 	// A shorter word, such as "a", may be a name. The rest of the log decides that.
 	const shortestRandomID = 14
 	if n, ok := record.ParseHex(value); ok && len(value) >= shortestRandomID {
-		return raftdiag.NodeID(n), nil
+		return model.NodeID(n), nil
 	}
-	return raftdiag.HashName(ascii.String(value)), value
+	return model.HashName(ascii.String(value)), value
 }
 
 // parseNumberedNode reads n2 or node-2, but not east-2, which may have a peer west-2.
@@ -64,9 +64,9 @@ func (x *Exact) AddNames(names []string) {
 		}
 
 		if x.Named == nil {
-			x.Named = map[raftdiag.NodeID]bool{}
+			x.Named = map[model.NodeID]bool{}
 		}
-		x.Named[raftdiag.HashName(name)] = true
+		x.Named[model.HashName(name)] = true
 	}
 }
 
@@ -88,7 +88,7 @@ const (
 )
 
 // parseNode returns the node with a name, or 0. A hashed name is noted in e.
-func (p *Reader) parseNode(value []byte, use nodeUse, e *raftdiag.Event) raftdiag.NodeID {
+func (p *Reader) parseNode(value []byte, use nodeUse, e *model.Event) model.NodeID {
 	r := p.reading
 	id, name := r.spell(value, use == asWriter && r.isSelfHex || use != asWriter && r.areEndsHex)
 
@@ -103,7 +103,7 @@ func (p *Reader) parseNode(value []byte, use nodeUse, e *raftdiag.Event) raftdia
 	}
 
 	switch {
-	case id == raftdiag.NodeZero && !r.CountsFromZero:
+	case id == model.NodeZero && !r.CountsFromZero:
 		return 0
 	case use != asWriter && len(r.forms) > 0 && !r.nodes[id] && !r.forms[formOf(name)]:
 		return 0
@@ -117,7 +117,7 @@ func (p *Reader) parseNode(value []byte, use nodeUse, e *raftdiag.Event) raftdia
 }
 
 // NoteName adds a name to those of an event. Events with the same names share one list.
-func (p *Reader) NoteName(name []byte, e *raftdiag.Event) {
+func (p *Reader) NoteName(name []byte, e *model.Event) {
 	var before []string
 	if e.Trace.Names != nil {
 		before = *e.Trace.Names

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -18,7 +18,7 @@ import (
 type plan struct {
 	item.Shape
 	shape *shape
-	event raftdiag.Event
+	event model.Event
 	steps []step
 
 	isImplied bool // the response is not logged, but follows from the line
@@ -32,11 +32,11 @@ type step struct {
 	slot, rival slot // if the two differ, the field is unknown
 	form        form
 	only        v.Class // Accepts or Rejects, if it applies to one outcome alone
-	bit         raftdiag.Field
+	bit         model.Field
 	offset      uintptr // of the field in an event
 }
 
-func (s *step) isOfOtherOutcome(e *raftdiag.Event) bool {
+func (s *step) isOfOtherOutcome(e *model.Event) bool {
 	return s.only != 0 && e.Reject != (s.only == v.Rejects)
 }
 
@@ -70,7 +70,7 @@ const (
 	hashForm
 )
 
-func (s *shape) newPlan(kind raftdiag.Kind) *plan {
+func (s *shape) newPlan(kind model.Kind) *plan {
 	p := &plan{shape: s, Shape: item.Shape{Statement: &s.Statement, Wording: s.Wording}}
 	p.event.Kind = kind
 	take(p, &p.event.Group, 0, groupForm, v.Group)
@@ -79,11 +79,11 @@ func (s *shape) newPlan(kind raftdiag.Kind) *plan {
 }
 
 // take adds a step that fills a field of p.event from the first of some fields that the shape has, and reports whether it has one.
-func take[T any](p *plan, to *T, bit raftdiag.Field, form form, fields ...v.Field) bool {
+func take[T any](p *plan, to *T, bit model.Field, form form, fields ...v.Field) bool {
 	return takeIf(p, 0, to, bit, form, fields...)
 }
 
-func takeIf[T any](p *plan, outcome v.Class, to *T, bit raftdiag.Field, form form, fields ...v.Field) bool {
+func takeIf[T any](p *plan, outcome v.Class, to *T, bit model.Field, form form, fields ...v.Field) bool {
 	s := p.shape
 	i := slices.IndexFunc(fields, func(f v.Field) bool {
 		if !s.has(f) {
@@ -106,7 +106,7 @@ func takeIf[T any](p *plan, outcome v.Class, to *T, bit raftdiag.Field, form for
 }
 
 // sets reports whether the plan's events have a field, unless its value is missing.
-func (p *plan) sets(bit raftdiag.Field) bool {
+func (p *plan) sets(bit model.Field) bool {
 	return p.event.Has(bit) || slices.ContainsFunc(p.steps, func(s step) bool { return s.bit == bit })
 }
 
@@ -116,11 +116,11 @@ func (p *plan) name() string {
 	switch {
 	case !p.IsMessage:
 		return e.Kind.String()
-	case p.IsFailure && e.Kind == raftdiag.Received:
-		return raftdiag.StepFailed.String()
+	case p.IsFailure && e.Kind == model.Received:
+		return model.StepFailed.String()
 	case p.IsFailure:
-		return raftdiag.SendFailed.String()
-	case e.Kind == raftdiag.NoKind:
+		return model.SendFailed.String()
+	case e.Kind == model.NoKind:
 		return "message"
 	}
 	return e.Kind.String()
@@ -129,10 +129,10 @@ func (p *plan) name() string {
 // isRemark reports whether a fact is in the words of a debug print. A sign of trouble is never a mere remark.
 func (p *plan) isRemark() bool {
 	s, kind := p.shape, p.event.Kind
-	if s.mapped != nil || s.IsDocumented || p.IsMessage || isFailure(kind) && kind != raftdiag.SendFailed || kind == raftdiag.Waiting {
+	if s.mapped != nil || s.IsDocumented || p.IsMessage || isFailure(kind) && kind != model.SendFailed || kind == model.Waiting {
 		return false
 	}
-	return kind == raftdiag.RuleBroken || p.isProse || s.has(v.Self) && s.key(v.Self).Origin == record.InHead || !s.hasKeys()
+	return kind == model.RuleBroken || p.isProse || s.has(v.Self) && s.key(v.Self).Origin == record.InHead || !s.hasKeys()
 }
 
 // stages returns what the plan's events may show.
@@ -140,22 +140,22 @@ func (p *plan) stages() (stages item.Stages) {
 	e := &p.event
 	switch {
 	case p.IsFailure:
-	case e.Type == raftdiag.MsgApp:
-		stages = map[raftdiag.Kind]item.Stages{raftdiag.NoKind: Sent | Received, raftdiag.Sent: Sent, raftdiag.Received: Received}[e.Kind]
-	case e.Type == raftdiag.MsgAppResp:
-		stages = map[raftdiag.Kind]item.Stages{raftdiag.NoKind: Answered | Heard, raftdiag.Sent: Answered, raftdiag.Received: Heard}[e.Kind]
-	case e.Kind == raftdiag.Proposing, e.Kind == raftdiag.Proposed, e.Type == raftdiag.MsgProp:
+	case e.Type == model.MsgApp:
+		stages = map[model.Kind]item.Stages{model.NoKind: Sent | Received, model.Sent: Sent, model.Received: Received}[e.Kind]
+	case e.Type == model.MsgAppResp:
+		stages = map[model.Kind]item.Stages{model.NoKind: Answered | Heard, model.Sent: Answered, model.Received: Heard}[e.Kind]
+	case e.Kind == model.Proposing, e.Kind == model.Proposed, e.Type == model.MsgProp:
 		stages = item.Proposed
 	}
 
-	if p.sets(raftdiag.HasCommit) && e.Kind != raftdiag.Booted || e.Kind == raftdiag.Applied {
+	if p.sets(model.HasCommit) && e.Kind != model.Booted || e.Kind == model.Applied {
 		stages |= item.Committed
 	}
 	return stages
 }
 
 // fill makes the event of a record. It returns the step whose two slots differ, or nil.
-func (p *Reader) fill(e *raftdiag.Event, plan *plan, r *record.Record) (tie *step) {
+func (p *Reader) fill(e *model.Event, plan *plan, r *record.Record) (tie *step) {
 	*e = plan.event
 	for i := range plan.steps {
 		s := &plan.steps[i]
@@ -182,14 +182,14 @@ func (p *Reader) fill(e *raftdiag.Event, plan *plan, r *record.Record) (tie *ste
 }
 
 // copyValue copies the value of a slot into an event, and reports whether the field is known.
-func (p *Reader) copyValue(e *raftdiag.Event, s *step, x *record.Slot, plan *plan) bool {
+func (p *Reader) copyValue(e *model.Event, s *step, x *record.Slot, plan *plan) bool {
 	to := unsafe.Add(unsafe.Pointer(e), s.offset)
 	switch s.form {
 	case writerForm, endForm, mentionForm:
 		id := p.parseNode(x.Value, nodeUse(s.form), e)
-		*(*raftdiag.NodeID)(to) = id
+		*(*model.NodeID)(to) = id
 		isZero := string(x.Value) == "0" || string(x.Value) == "0.0"
-		return id != 0 || isZero && (s.bit != raftdiag.HasFrom || e.Kind != raftdiag.Sent) // raft-rs sets it late
+		return id != 0 || isZero && (s.bit != model.HasFrom || e.Kind != model.Sent) // raft-rs sets it late
 
 	case countForm, termForm:
 		n, isMinusOne, _ := record.ParseNumber(x.Value)
@@ -223,7 +223,7 @@ func (p *Reader) copyValue(e *raftdiag.Event, s *step, x *record.Slot, plan *pla
 	case statedWriterForm:
 		e.Node = p.parseStatedNode(x.Value, asWriter, e)
 	case statedPeerForm:
-		*(*raftdiag.NodeID)(to) = p.parseStatedNode(x.Value, asEnd, e)
+		*(*model.NodeID)(to) = p.parseStatedNode(x.Value, asEnd, e)
 	case libraryEndForm:
 		n, _, _ := record.ParseNumber(x.Value)
 		*(*uint64)(to) = n
@@ -237,15 +237,15 @@ func (p *Reader) copyValue(e *raftdiag.Event, s *step, x *record.Slot, plan *pla
 }
 
 // copyIndex reads an index. A log that starts at 0 has -1 before its first entry.
-func (p *Reader) copyIndex(e *raftdiag.Event, s *step, x *record.Slot, to *uint64) bool {
+func (p *Reader) copyIndex(e *model.Event, s *step, x *record.Slot, to *uint64) bool {
 	n, isMinusOne, _ := record.ParseNumber(x.Value)
 	switch {
 	case p.reading.IsShifted && !isMinusOne:
 		n++
-	case isMinusOne && !p.reading.IsShifted && s.bit == raftdiag.HasCommit: // 0 says the same once the first entries have committed
-		e.Set |= raftdiag.InferredCommit
+	case isMinusOne && !p.reading.IsShifted && s.bit == model.HasCommit: // 0 says the same once the first entries have committed
+		e.Set |= model.InferredCommit
 	case isMinusOne && !p.reading.IsShifted:
-		return s.bit == raftdiag.HasMatch || s.bit == raftdiag.HasLast && e.Kind == raftdiag.Booted // 0 also means no entry
+		return s.bit == model.HasMatch || s.bit == model.HasLast && e.Kind == model.Booted // 0 also means no entry
 	}
 
 	if s.form == nextForm {
@@ -256,7 +256,7 @@ func (p *Reader) copyIndex(e *raftdiag.Event, s *step, x *record.Slot, to *uint6
 }
 
 // copyEntries reads a number of entries or their list, and the term of the last one.
-func copyEntries(e *raftdiag.Event, x *record.Slot, listsCount bool) bool {
+func copyEntries(e *model.Event, x *record.Slot, listsCount bool) bool {
 	if x.Class != record.List {
 		e.Entries, _, _ = record.ParseNumber(x.Value)
 		return true
@@ -270,8 +270,8 @@ func copyEntries(e *raftdiag.Event, x *record.Slot, listsCount bool) bool {
 
 	if _, after, ok := bytes.Cut(last, []byte("erm")); ok {
 		if term, _ := ascii.ReadUint(bytes.TrimLeft(after, `"':= `)); term > 0 {
-			e.EntryTerm = raftdiag.Term(term)
-			e.Set |= raftdiag.HasEntryTerm
+			e.EntryTerm = model.Term(term)
+			e.Set |= model.HasEntryTerm
 		}
 	}
 	return last != nil
@@ -293,10 +293,10 @@ func (p *Reader) parseFlag(value []byte) (yes, ok bool) {
 	return f.Says(v.Accepts), f.Classes != 0 && f.Classes&^(v.Decides|v.Fails|v.Finishes) == 0
 }
 
-func copyProgressState(e *raftdiag.Event, value []byte) bool {
+func copyProgressState(e *model.Event, value []byte) bool {
 	var room [32]byte
 	name := strings.TrimPrefix(string(v.AppendSpelling(room[:0], value)), "state")
-	for state := raftdiag.Probe; state <= raftdiag.Snapshot; state++ {
+	for state := model.Probe; state <= model.Snapshot; state++ {
 		if strings.EqualFold(name, state.String()) {
 			e.State = state
 			return true
@@ -306,8 +306,8 @@ func copyProgressState(e *raftdiag.Event, value []byte) bool {
 }
 
 // copyVoters reads a list of voters, or of the writer's peers.
-func (p *Reader) copyVoters(e *raftdiag.Event, list []byte, lacksWriter bool) bool {
-	var voters []raftdiag.NodeID
+func (p *Reader) copyVoters(e *model.Event, list []byte, lacksWriter bool) bool {
+	var voters []model.NodeID
 	forms := map[string]bool{}
 	for element := range record.Elements(record.Inside(list)) {
 		name := bytes.Trim(element, `"'`)
@@ -322,7 +322,7 @@ func (p *Reader) copyVoters(e *raftdiag.Event, list []byte, lacksWriter bool) bo
 		voters = append(voters, p.parseNode(name, asEnd, e))
 	}
 
-	isKnown := func(n raftdiag.NodeID) bool { return p.reading.nodes[n] }
+	isKnown := func(n model.NodeID) bool { return p.reading.nodes[n] }
 	hasOtherNames := e.Trace.Names != nil && len(p.reading.nodes) > 0 && !slices.ContainsFunc(voters, isKnown)
 	hasPairs := forms[""] && len(forms) > 1 // each ID has its address beside it
 	if len(voters) < 2 || hasPairs || lacksWriter && e.Node == 0 || hasOtherNames || slices.Contains(voters, 0) {
@@ -333,34 +333,34 @@ func (p *Reader) copyVoters(e *raftdiag.Event, list []byte, lacksWriter bool) bo
 	}
 
 	slices.Sort(voters)
-	e.Config = &raftdiag.Config{Voters: slices.Compact(voters)}
+	e.Config = &model.Config{Voters: slices.Compact(voters)}
 	return true
 }
 
 // finishFact applies what depends on the values of a line. An event that loses its kind is dropped.
-func (p *Reader) finishFact(e *raftdiag.Event, plan *plan, r *record.Record) {
+func (p *Reader) finishFact(e *model.Event, plan *plan, r *record.Record) {
 	switch e.Kind {
-	case raftdiag.State: // in "became leader, leader=2", the subject may be another node
-		if e.Role == raftdiag.Leader && e.Lead != 0 && e.Lead != e.Node && plan.event.Has(raftdiag.HasRole) {
-			e.Role = raftdiag.UnknownRole
-			e.Set &^= raftdiag.HasRole
+	case model.State: // in "became leader, leader=2", the subject may be another node
+		if e.Role == model.Leader && e.Lead != 0 && e.Lead != e.Node && plan.event.Has(model.HasRole) {
+			e.Role = model.UnknownRole
+			e.Set &^= model.HasRole
 		}
-	case raftdiag.ConfigChanged:
+	case model.ConfigChanged:
 		if e.Config == nil {
-			e.Kind = raftdiag.NoKind
+			e.Kind = model.NoKind
 		}
-	case raftdiag.ProgressRow, raftdiag.SendFailed:
+	case model.ProgressRow, model.SendFailed:
 		if e.Peer == 0 {
-			e.Kind = raftdiag.NoKind
+			e.Kind = model.NoKind
 		}
-	case raftdiag.Sent:
+	case model.Sent:
 		if plan.isImplied && e.To != 0 && e.To == e.Node { // "S1 votes for S1"
-			*e = raftdiag.Event{Kind: raftdiag.State, Node: e.Node, Group: e.Group, Role: raftdiag.Candidate, Trace: e.Trace,
-				Message: raftdiag.Message{Term: e.Term}, Set: e.Set&raftdiag.HasTerm | raftdiag.HasRole}
+			*e = model.Event{Kind: model.State, Node: e.Node, Group: e.Group, Role: model.Candidate, Trace: e.Trace,
+				Message: model.Message{Term: e.Term}, Set: e.Set&model.HasTerm | model.HasRole}
 		}
-	case raftdiag.RuleBroken:
+	case model.RuleBroken:
 		finishViolation(e)
-	case raftdiag.SymptomSeen:
+	case model.SymptomSeen:
 		p.finishSymptom(e, plan, r)
 	}
 
@@ -369,9 +369,9 @@ func (p *Reader) finishFact(e *raftdiag.Event, plan *plan, r *record.Record) {
 	}
 }
 
-func isFailure(k raftdiag.Kind) bool {
-	return slices.Contains([]raftdiag.Kind{raftdiag.SendFailed, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut, raftdiag.ApplyFailed,
-		raftdiag.StorageFailed}, k)
+func isFailure(k model.Kind) bool {
+	return slices.Contains([]model.Kind{model.SendFailed, model.ProposalDropped, model.ProposalTimedOut, model.ApplyFailed,
+		model.StorageFailed}, k)
 }
 
 // reasonIn returns the part of a text that says why something has failed, as in "cannot send {...}: queue full".
@@ -431,7 +431,7 @@ func (p *Reader) addRows(it *item.Item, table []byte) {
 func (p *Reader) addRow(it *item.Item, line []byte) {
 	r := p.inner.scanner.Scan(&envelope.Record{Msg: line}, nil)
 	s := p.inner.shapeOf(r)
-	plan := s.newPlan(raftdiag.ProgressRow)
+	plan := s.newPlan(model.ProgressRow)
 	if !s.planProgress(plan, true) {
 		return
 	}
@@ -440,7 +440,7 @@ func (p *Reader) addRow(it *item.Item, line []byte) {
 	p.fill(&x.Event, plan, r)
 	e := &x.Event
 	e.Time, e.Node, e.Group, e.Writer = it.Event.Time, it.Event.Node, it.Event.Group, it.Event.Writer
-	if e.Kind != raftdiag.NoKind {
+	if e.Kind != model.NoKind {
 		p.Extra = append(p.Extra, x)
 	}
 }

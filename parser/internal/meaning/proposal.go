@@ -5,8 +5,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -29,9 +29,9 @@ type ProposedValue struct {
 
 // Propose returns the proposal for the current line, from which the event e was made. It is nil if no rule could say the same, as
 // when only the IDs in a line give its direction.
-func (p *Reader) Propose(e *raftdiag.Event) *Proposal {
+func (p *Reader) Propose(e *model.Event) *Proposal {
 	meaning := findMeaning(e)
-	if meaning == nil || p.shape == nil || len(p.shape.plans) == 0 || p.shape.plans[0].IsFailure && e.Kind != raftdiag.SendFailed {
+	if meaning == nil || p.shape == nil || len(p.shape.plans) == 0 || p.shape.plans[0].IsFailure && e.Kind != model.SendFailed {
 		return nil
 	}
 
@@ -39,7 +39,7 @@ func (p *Reader) Propose(e *raftdiag.Event) *Proposal {
 	for i, field := range p.shape.used {
 		slot := &p.record.Slots[i]
 		if numbered, ok := findNumbered(slot.Key.Name); ok && field == v.Entries {
-			field, known = numbered, known&^raftdiag.HasEntries
+			field, known = numbered, known&^model.HasEntries
 		}
 
 		value := ProposedValue{Key: slot.Key.Name, Value: string(slot.Value), IsList: slot.Class == record.List}
@@ -48,14 +48,14 @@ func (p *Reader) Propose(e *raftdiag.Event) *Proposal {
 		}
 	}
 
-	imply := func(h stage.Hole, bit raftdiag.Field, value string) {
+	imply := func(h stage.Hole, bit model.Field, value string) {
 		if known.Has(bit) && x.wants(h) {
 			x.Set = append(x.Set, [2]string{h.String(), value})
 		}
 	}
-	imply(stage.OKHole, raftdiag.HasReject, strconv.FormatBool(!e.Reject))
-	imply(stage.EntriesHole, raftdiag.HasEntries, strconv.FormatUint(e.Entries, 10))
-	imply(stage.RoleHole, raftdiag.HasRole, string(v.AppendSpelling(nil, []byte(e.Role.String()))))
+	imply(stage.OKHole, model.HasReject, strconv.FormatBool(!e.Reject))
+	imply(stage.EntriesHole, model.HasEntries, strconv.FormatUint(e.Entries, 10))
+	imply(stage.RoleHole, model.HasRole, string(v.AppendSpelling(nil, []byte(e.Role.String()))))
 	return x
 }
 
@@ -81,17 +81,17 @@ func findNumbered(key string) (v.Field, bool) {
 }
 
 // findMeaning returns the meaning whose statement gives an event like e, or nil.
-func findMeaning(e *raftdiag.Event) *stage.Meaning {
+func findMeaning(e *model.Event) *stage.Meaning {
 	kind := e.Kind
 	switch {
-	case kind == raftdiag.Proposing:
+	case kind == model.Proposing:
 		return stage.Proposal
-	case kind == raftdiag.ProposalTimedOut:
-		kind = raftdiag.ProposalDropped
-	case kind == raftdiag.EntryCommitted:
-		kind = raftdiag.Committed
-	case kind == raftdiag.State && e.Has(raftdiag.HasRole):
-		kind = raftdiag.RoleChanged
+	case kind == model.ProposalTimedOut:
+		kind = model.ProposalDropped
+	case kind == model.EntryCommitted:
+		kind = model.Committed
+	case kind == model.State && e.Has(model.HasRole):
+		kind = model.RoleChanged
 	}
 
 	for _, m := range stage.Meanings {
@@ -110,13 +110,13 @@ var holeOfField = map[v.Field]stage.Hole{
 }
 
 // placeValue gives a value the hole for its field in an event, and reports whether there is one.
-func (p *Reader) placeValue(value *ProposedValue, field v.Field, e *raftdiag.Event) (ok bool) {
-	isAppend := e.Type == raftdiag.MsgApp
+func (p *Reader) placeValue(value *ProposedValue, field v.Field, e *model.Event) (ok bool) {
+	isAppend := e.Type == model.MsgApp
 	switch {
 	case field.IsNode() && field != v.Self:
-		peer := map[raftdiag.Kind]raftdiag.NodeID{raftdiag.Sent: e.To, raftdiag.Received: e.From}[e.Kind] | e.Peer
+		peer := map[model.Kind]model.NodeID{model.Sent: e.To, model.Received: e.From}[e.Kind] | e.Peer
 		value.Hole = stage.PeerHole
-		return peer != 0 && p.parseNode([]byte(value.Value), asEnd, &raftdiag.Event{}) == peer
+		return peer != 0 && p.parseNode([]byte(value.Value), asEnd, &model.Event{}) == peer
 	case field == v.Next && isAppend:
 		value.Hole, value.Shift = stage.PrevHole, -1
 	case field == v.Next:
@@ -125,9 +125,9 @@ func (p *Reader) placeValue(value *ProposedValue, field v.Field, e *raftdiag.Eve
 		value.Hole = stage.PrevTermHole
 	case field == v.Index && isAppend:
 		value.Hole = stage.PrevHole
-	case field == v.Index && e.Type == raftdiag.MsgAppResp:
+	case field == v.Index && e.Type == model.MsgAppResp:
 		value.Hole = stage.MatchHole
-	case field == v.Index && (e.Kind == raftdiag.Committed || e.Kind == raftdiag.EntryCommitted):
+	case field == v.Index && (e.Kind == model.Committed || e.Kind == model.EntryCommitted):
 		value.Hole = stage.CommitHole
 	case field == v.Index:
 		value.Hole = stage.IndexHole

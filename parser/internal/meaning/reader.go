@@ -4,8 +4,8 @@ import (
 	"bytes"
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -32,7 +32,7 @@ type Reader struct {
 	// The last line.
 	record *record.Record
 	shape  *shape
-	level  raftdiag.Level
+	level  model.Level
 	values [maxValues]value // if a layout has matched it
 
 	scratch []byte
@@ -117,7 +117,7 @@ func (p *Reader) IsCertain() bool { return len(p.shape.plans) > 0 && p.shape.pla
 
 // IsOfLibrary reports whether it is also a library's, with its direction.
 func (p *Reader) IsOfLibrary() bool {
-	return p.IsCertain() && p.shape.plans[0].IsOfLibrary && p.shape.plans[0].event.Kind != raftdiag.NoKind
+	return p.IsCertain() && p.shape.plans[0].IsOfLibrary && p.shape.plans[0].event.Kind != model.NoKind
 }
 
 // IsCutShort reports whether the current line ends inside a value.
@@ -134,16 +134,16 @@ func (p *Reader) IsWholeMessage() bool {
 
 	plan := p.shape.plans[0]
 	switch e := &plan.event; {
-	case !plan.IsMessage || plan.IsFailure || plan.isImplied || e.Kind == raftdiag.NoKind || !plan.sets(raftdiag.HasTerm):
-		return e.Kind == raftdiag.RuleBroken
+	case !plan.IsMessage || plan.IsFailure || plan.isImplied || e.Kind == model.NoKind || !plan.sets(model.HasTerm):
+		return e.Kind == model.RuleBroken
 	case e.Type.IsResponse():
-		return plan.sets(raftdiag.HasReject)
+		return plan.sets(model.HasReject)
 	}
-	return plan.sets(raftdiag.HasIndex) && plan.sets(raftdiag.HasLogTerm)
+	return plan.sets(model.HasIndex) && plan.sets(model.HasLogTerm)
 }
 
 // Unread returns the shape and the writer of the current line, for an item that only counts it.
-func (p *Reader) Unread() (*item.Shape, raftdiag.NodeID) {
+func (p *Reader) Unread() (*item.Shape, model.NodeID) {
 	s := p.shape
 	if s.unread == nil {
 		statement := s.Statement
@@ -153,7 +153,7 @@ func (p *Reader) Unread() (*item.Shape, raftdiag.NodeID) {
 	if !s.has(v.Self) {
 		return s.unread, 0
 	}
-	return s.unread, p.parseNode(p.record.Slots[s.at[v.Self]-1].Value, asWriter, &raftdiag.Event{})
+	return s.unread, p.parseNode(p.record.Slots[s.at[v.Self]-1].Value, asWriter, &model.Event{})
 }
 
 // FindWriter returns the bytes of line, which is the current one, that name its writer. Both are 0 if none do.
@@ -189,17 +189,17 @@ func (p *Reader) WantsSurvey(use Use) bool {
 
 	plan := s.plans[0]
 	if p.reading.IsStated() {
-		isOfWrite := plan.IsMessage || plan.stages()&item.Proposed != 0 || plan.event.Kind == raftdiag.ProgressRow
+		isOfWrite := plan.IsMessage || plan.stages()&item.Proposed != 0 || plan.event.Kind == model.ProgressRow
 		return isOfWrite && plan.NeedsVerification(&plan.event) && !plan.Repeats(&plan.event, p.reading.Stated)
 	}
 
-	isOpen := !use.IsOfProgram() || !p.reading.IsVerified || plan.event.Kind == raftdiag.NoKind && !plan.sets(raftdiag.HasTo)
+	isOpen := !use.IsOfProgram() || !p.reading.IsVerified || plan.event.Kind == model.NoKind && !plan.sets(model.HasTo)
 	return plan.IsMessage && !plan.IsFailure && s.isSpecific && isOpen
 }
 
 func (p *Reader) copyEnvelope(rec *envelope.Record, it *item.Item) {
 	it.CopyEnvelope(rec)
-	if s := p.shape; (it.Event.Time == raftdiag.NoStamp || s.IsDocumented && rec.Body == nil) && s.has(v.Time) {
+	if s := p.shape; (it.Event.Time == model.NoStamp || s.IsDocumented && rec.Body == nil) && s.has(v.Time) {
 		p.setTime(it, p.record.Slots[s.at[v.Time]-1].Value)
 	}
 	if len(rec.Group) > 0 {
@@ -213,7 +213,7 @@ func (p *Reader) Read(rec *envelope.Record, it *item.Item, order int) bool {
 	x := item.Item{Line: it.Line}
 	p.copyEnvelope(rec, &x)
 
-	if n := p.record.Counter; n > 0 && x.Event.Time == raftdiag.NoStamp && p.reading.log(order).hasCounter {
+	if n := p.record.Counter; n > 0 && x.Event.Time == model.NoStamp && p.reading.log(order).hasCounter {
 		x.Event.Time = timeOfCounter(n)
 	}
 
@@ -225,8 +225,8 @@ func (p *Reader) Read(rec *envelope.Record, it *item.Item, order int) bool {
 }
 
 // timeOfCounter converts a [record.Record.Counter].
-func timeOfCounter(n uint64) raftdiag.Stamp {
-	return raftdiag.Stamp(phrase.TimeOfCount(n - 1).UnixNano())
+func timeOfCounter(n uint64) model.Stamp {
+	return model.Stamp(phrase.TimeOfCount(n - 1).UnixNano())
 }
 
 // build makes the events of a record. it has the time, the writer and the group of its envelopes.
@@ -248,13 +248,13 @@ func (p *Reader) build(s *shape, r *record.Record, it *item.Item, order int) boo
 
 	first := s.plans[0]
 	p.buildOne(first, r, it)
-	if it.Event.Kind == raftdiag.NoKind && !first.IsMessage {
+	if it.Event.Kind == model.NoKind && !first.IsMessage {
 		return false
 	}
 
 	for _, plan := range s.plans[1:] {
 		x := *it
-		if p.buildOne(plan, r, &x); x.Event.Kind != raftdiag.NoKind {
+		if p.buildOne(plan, r, &x); x.Event.Kind != model.NoKind {
 			p.Extra = append(p.Extra, x)
 		}
 	}
@@ -305,13 +305,13 @@ func (p *Reader) ReadViolation(text []byte, it *item.Item) bool {
 	}
 	p.fill(&it.Event, s.plans[0], r)
 	it.Shape = &s.plans[0].Shape
-	return it.Event.Kind != raftdiag.NoKind
+	return it.Event.Kind != model.NoKind
 }
 
 var inUnixTime = ascii.NewSet(ascii.Digits + ".")
 
 // ReadTime reads the date or the Unix time at the start of s, and returns its length, or 0.
-func (p *Reader) ReadTime(s []byte) (raftdiag.Stamp, int) {
+func (p *Reader) ReadTime(s []byte) (model.Stamp, int) {
 	const digitsOfSeconds = 10
 	n := inUnixTime.Span(s, 32)
 	if n < digitsOfSeconds {
@@ -324,7 +324,7 @@ func (p *Reader) ReadTime(s []byte) (raftdiag.Stamp, int) {
 	if count, ok := ascii.ParseUint(s[:n]); ok {
 		return stamp.FromUnix(count), n
 	}
-	return raftdiag.NoStamp, 0
+	return model.NoStamp, 0
 }
 
 // setTime gives an item the time in a field that no envelope has read, which may lack the date.

@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/mapped"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -36,29 +36,29 @@ type lessons struct {
 	keys       map[string]v.Field // by path
 	appendKeys map[string]v.Field // likewise, but only in an append
 	statements map[string]lesson  // by shape.id; it has every statement of the sample
-	directions map[direction]raftdiag.Kind
+	directions map[direction]model.Kind
 	wordings   map[string]bool // those that log several types of message
 	chosen     map[exchangeStep]choice
 
 	isSelfHex, areEndsHex bool
-	aliases               map[raftdiag.NodeID]raftdiag.NodeID // a second name, and its node
-	writers               map[raftdiag.NodeID]raftdiag.NodeID // a writer's name that is not its ID; 0 for a host of several nodes
-	nodes                 map[raftdiag.NodeID]bool            // those that write or exchange messages
-	members               map[raftdiag.NodeID]bool            // those that documented statements name
-	named                 map[raftdiag.NodeID]bool            // see Exact.Named
-	forms                 map[string]bool                     // of their names; see formOf
-	names                 map[raftdiag.NodeID]string          // of the IDs that are hashes
+	aliases               map[model.NodeID]model.NodeID // a second name, and its node
+	writers               map[model.NodeID]model.NodeID // a writer's name that is not its ID; 0 for a host of several nodes
+	nodes                 map[model.NodeID]bool         // those that write or exchange messages
+	members               map[model.NodeID]bool         // those that documented statements name
+	named                 map[model.NodeID]bool         // see Exact.Named
+	forms                 map[string]bool               // of their names; see formOf
+	names                 map[model.NodeID]string       // of the IDs that are hashes
 
-	knowsTypeNumbers     bool           // the library is etcd's raft or raft-rs
-	keyed                item.Stages    // the facts that statements with keys show
-	omitted              raftdiag.Field // the fields of a nested message that are zero if they are missing
+	knowsTypeNumbers     bool        // the library is etcd's raft or raft-rs
+	keyed                item.Stages // the facts that statements with keys show
+	omitted              model.Field // the fields of a nested message that are zero if they are missing
 	heartbeatsAreAppends bool
 }
 
 // A lesson corrects the meaning of one statement.
 type lesson struct {
 	name       v.TypeName
-	kind       raftdiag.Kind // of a fact
+	kind       model.Kind // of a fact
 	isIgnored  bool
 	isRepeat   bool // it is ignored because another statement logs the same messages
 	isVerified bool
@@ -98,11 +98,11 @@ func (u Use) IsOfProgram() bool { return u >= AsProse }
 // A logReading is the part of a Reading that is about one log.
 type logReading struct {
 	use        Use
-	hasCommits bool                       // a line after the boot has a commit index
-	hasCounter bool                       // the numbers that its lines begin with rise like a clock
-	hasOwnRaft bool                       // no pack has recognised a library, and the messages are not a library's
-	hasRPCs    bool                       // the messages are the paper's, and not a library's
-	nodes      map[string]raftdiag.NodeID // by writer, if its lines do not name it
+	hasCommits bool                    // a line after the boot has a commit index
+	hasCounter bool                    // the numbers that its lines begin with rise like a clock
+	hasOwnRaft bool                    // no pack has recognised a library, and the messages are not a library's
+	hasRPCs    bool                    // the messages are the paper's, and not a library's
+	nodes      map[string]model.NodeID // by writer, if its lines do not name it
 }
 
 // ByWords returns the reading of a single line, for which only the vocabulary and the mapping count. mapping may be nil.
@@ -112,10 +112,10 @@ func ByWords(mapping *Mapping) *Reading {
 	}
 	return &Reading{mapping: mapping, lessons: lessons{
 		keys: map[string]v.Field{}, appendKeys: map[string]v.Field{}, statements: map[string]lesson{},
-		directions: map[direction]raftdiag.Kind{}, wordings: map[string]bool{}, chosen: map[exchangeStep]choice{},
-		aliases: map[raftdiag.NodeID]raftdiag.NodeID{}, writers: map[raftdiag.NodeID]raftdiag.NodeID{},
-		nodes: map[raftdiag.NodeID]bool{}, names: map[raftdiag.NodeID]string{}, forms: map[string]bool{},
-		named: map[raftdiag.NodeID]bool{},
+		directions: map[direction]model.Kind{}, wordings: map[string]bool{}, chosen: map[exchangeStep]choice{},
+		aliases: map[model.NodeID]model.NodeID{}, writers: map[model.NodeID]model.NodeID{},
+		nodes: map[model.NodeID]bool{}, names: map[model.NodeID]string{}, forms: map[string]bool{},
+		named: map[model.NodeID]bool{},
 	}}
 }
 
@@ -167,10 +167,10 @@ func (r *Reading) HasRPCs(order int) bool { return r.log(order).hasRPCs }
 func (r *Reading) HasOwnRaft(order int) bool { return r.log(order).hasOwnRaft }
 
 // NodeOf returns the node of a writer whose lines do not name it, if the messages of the cluster show it, or else 0.
-func (r *Reading) NodeOf(order int, writer string) raftdiag.NodeID { return r.log(order).nodes[writer] }
+func (r *Reading) NodeOf(order int, writer string) model.NodeID { return r.log(order).nodes[writer] }
 
 // NameOf returns the name of which a node's ID is the hash, or the empty string.
-func (r *Reading) NameOf(n raftdiag.NodeID) string { return r.names[n] }
+func (r *Reading) NameOf(n model.NodeID) string { return r.names[n] }
 
 // MapsTexts reports whether the user has named statements, which then need no word of Raft.
 func (r *Reading) MapsTexts() bool { return len(r.mapping.texts) > 0 }
@@ -213,11 +213,11 @@ func (r *Reading) stagesOf(facts ...item.Facts) (stages item.Stages) {
 }
 
 // IsMember reports whether the statements of the sample name a node.
-func (r *Reading) IsMember(n raftdiag.NodeID) bool { return r.members[n] }
+func (r *Reading) IsMember(n model.NodeID) bool { return r.members[n] }
 
 // SecondNames returns the names that were tied to a node, each with the usual name of that node.
 func (r *Reading) SecondNames() map[string]string {
-	spelt := func(n raftdiag.NodeID) string {
+	spelt := func(n model.NodeID) string {
 		if name := r.names[n]; name != "" {
 			return name
 		}

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -20,9 +20,9 @@ type Log struct {
 	Total int64 // all lines that the sample spans
 	Exact Exact
 
-	IsListed bool                                // the user asks for its statements, whatever it is
-	Label    raftdiag.NodeID                     // the user's
-	NodeOf   func(writer string) raftdiag.NodeID // as the name of the writer or the file suggests
+	IsListed bool                             // the user asks for its statements, whatever it is
+	Label    model.NodeID                     // the user's
+	NodeOf   func(writer string) model.NodeID // as the name of the writer or the file suggests
 }
 
 // Exact is what the exact readers have found in the lines that a sample spans.
@@ -30,11 +30,11 @@ type Exact struct {
 	Lines       int
 	Distinctive int // those in the wording of one library or server
 	Described   int // messages that DescribeMessage has printed
-	Nodes       map[raftdiag.NodeID]bool
+	Nodes       map[model.NodeID]bool
 	Stages      item.Stages // those that they would show
 
 	// Named are the nodes of event lines whose names, such as raft-1, a statement would take for numbers. See [Exact.AddNames].
-	Named map[raftdiag.NodeID]bool
+	Named map[model.NodeID]bool
 
 	UsesLibrary      bool // a pack has recognised the Raft that runs
 	IsOnLibrary      bool // that pack is a library's, and no server's
@@ -46,7 +46,7 @@ type Exact struct {
 // A Line is one line of a sample.
 type Line struct {
 	record.Record
-	Time          raftdiag.Stamp
+	Time          model.Stamp
 	Writer, Group string // as its envelopes name them
 	NamesRaft     bool
 }
@@ -60,7 +60,7 @@ type sample struct {
 
 	lines      []*line // those that may have a meaning
 	statements []*statement
-	unjoined   []raftdiag.NodeID // names that belong to one of several writers
+	unjoined   []model.NodeID // names that belong to one of several writers
 
 	isFrozen bool // an earlier reading is verified, so lessons may only be added
 	isStale  bool // there are lessons that lines does not reflect
@@ -72,9 +72,9 @@ type voice struct {
 	writer string
 	lines  []*line
 
-	node           raftdiag.NodeID // of its lines that name none
-	isAnonymous    bool            // node is a placeholder
-	isConcatenated bool            // other nodes write under the same name, earlier or later
+	node           model.NodeID // of its lines that name none
+	isAnonymous    bool         // node is a placeholder
+	isConcatenated bool         // other nodes write under the same name, earlier or later
 }
 
 // A line is a Line under the current reading.
@@ -83,10 +83,10 @@ type line struct {
 	voice *voice
 	shape *shape
 	plan  *plan // its first; may be nil
-	e     raftdiag.Event
+	e     model.Event
 
-	node, peer raftdiag.NodeID // the writer, and the far end of a message
-	term       raftdiag.Term   // its own, or else the last one of its node
+	node, peer model.NodeID // the writer, and the far end of a message
+	term       model.Term   // its own, or else the last one of its node
 }
 
 // A statement has the lines that share a lesson.
@@ -126,24 +126,24 @@ func (s *sample) run(steps ...func()) {
 
 // listVoices splits the sample by writer, and wherever the clock jumps back as it does between concatenated logs.
 func (s *sample) listVoices() {
-	const rewind = raftdiag.Stamp(2 * time.Second)
+	const rewind = model.Stamp(2 * time.Second)
 	for _, log := range s.samples {
-		s.setLog(log.Order, &logReading{nodes: map[string]raftdiag.NodeID{}})
+		s.setLog(log.Order, &logReading{nodes: map[string]model.NodeID{}})
 		s.knowsTypeNumbers, s.Exact = s.knowsTypeNumbers || log.Exact.KnowsTypeNumbers, s.Exact|log.Exact.Stages
 		if !s.isFrozen {
 			maps.Copy(s.named, log.Exact.Named)
 		}
 
-		current, latest := map[string]*voice{}, map[string]raftdiag.Stamp{}
+		current, latest := map[string]*voice{}, map[string]model.Stamp{}
 		lines := make([]line, len(log.Lines))
 
 		for i := range log.Lines {
 			l := &lines[i]
 			l.Line = &log.Lines[i]
 			vo := current[l.Writer]
-			if isRewound := l.Time != raftdiag.NoStamp && latest[l.Writer]-l.Time > rewind && l.Time <= vo.start()+rewind; vo == nil || isRewound {
+			if isRewound := l.Time != model.NoStamp && latest[l.Writer]-l.Time > rewind && l.Time <= vo.start()+rewind; vo == nil || isRewound {
 				next := &voice{log: log, writer: l.Writer, isAnonymous: true, isConcatenated: vo != nil}
-				next.node = raftdiag.HashName(fmt.Sprint("\x00", len(s.voices)))
+				next.node = model.HashName(fmt.Sprint("\x00", len(s.voices)))
 				if vo != nil {
 					vo.isConcatenated = true
 				}
@@ -176,22 +176,22 @@ func (vo *voice) takeTimesFromCounters() {
 		return
 	}
 	for _, l := range vo.lines {
-		if l.Time == raftdiag.NoStamp && l.Counter > 0 {
+		if l.Time == model.NoStamp && l.Counter > 0 {
 			l.Time = timeOfCounter(l.Counter)
 		}
 	}
 }
 
 // start returns the first time of a voice. vo may be nil.
-func (vo *voice) start() raftdiag.Stamp {
+func (vo *voice) start() model.Stamp {
 	if vo != nil {
 		for _, l := range vo.lines {
-			if l.Time != raftdiag.NoStamp {
+			if l.Time != model.NoStamp {
 				return l.Time
 			}
 		}
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }
 
 // read applies the lessons so far to the lines.
@@ -202,13 +202,13 @@ func (s *sample) read() {
 	s.isStale, s.reader.shapes, s.statements = false, nil, nil
 
 	type speaker struct {
-		node  raftdiag.NodeID
+		node  model.NodeID
 		group string
 	}
-	byID, terms := map[string]*statement{}, map[speaker]raftdiag.Term{}
+	byID, terms := map[string]*statement{}, map[speaker]model.Term{}
 	for _, l := range s.lines {
 		s.readLine(l)
-		if l.e.Has(raftdiag.HasTerm) {
+		if l.e.Has(model.HasTerm) {
 			terms[speaker{l.node, l.e.Group}] = l.e.Term
 		}
 		l.term = terms[speaker{l.node, l.e.Group}]
@@ -224,14 +224,14 @@ func (s *sample) read() {
 
 func (s *sample) readLine(l *line) {
 	e := &l.e
-	l.shape, l.plan, *e = s.reader.shapeOf(&l.Record), nil, raftdiag.Event{}
+	l.shape, l.plan, *e = s.reader.shapeOf(&l.Record), nil, model.Event{}
 	if len(l.shape.plans) > 0 {
 		l.plan = l.shape.plans[0]
 		s.reader.fill(e, l.plan, &l.Record)
 	} else {
 		e.Node, e.Group = s.nodeIn(l, v.Self), string(l.value(v.Group))
 		if n, _, ok := record.ParseNumber(l.value(v.Term)); ok {
-			e.Term, e.Set = raftdiag.Term(n), raftdiag.HasTerm
+			e.Term, e.Set = model.Term(n), model.HasTerm
 		}
 	}
 
@@ -244,32 +244,32 @@ func (s *sample) readLine(l *line) {
 
 	Orient(e, &l.plan.Shape, cmp.Or(e.Node, l.voice.namedNode()))
 	own := e.From
-	if l.peer = e.To; e.Kind == raftdiag.Received {
+	if l.peer = e.To; e.Kind == model.Received {
 		own, l.peer = e.To, e.From
 	}
-	if e.Kind == raftdiag.NoKind {
+	if e.Kind == model.NoKind {
 		own, l.peer = 0, s.nodeIn(l, v.Peer)
 	}
 	l.node = cmp.Or(e.Node, own, l.voice.node)
 }
 
 // Orient decides the direction of a message by its writer self, where the words leave it open. self may be 0.
-func Orient(e *raftdiag.Event, s *item.Shape, self raftdiag.NodeID) {
+func Orient(e *model.Event, s *item.Shape, self model.NodeID) {
 	switch {
-	case self == 0 || e.Kind != raftdiag.NoKind && !s.HasWeakDirection:
+	case self == 0 || e.Kind != model.NoKind && !s.HasWeakDirection:
 	case s.NamesRequester && e.Type.IsResponse():
-		e.Kind, e.To, e.From = raftdiag.Sent, e.From, 0
-		if e.Set ^= raftdiag.HasFrom | raftdiag.HasTo; e.To == self {
-			e.Kind = raftdiag.Received
+		e.Kind, e.To, e.From = model.Sent, e.From, 0
+		if e.Set ^= model.HasFrom | model.HasTo; e.To == self {
+			e.Kind = model.Received
 		}
 	case self == e.From:
-		e.Kind = raftdiag.Sent
+		e.Kind = model.Sent
 	case self == e.To, s.NamesRequester:
-		e.Kind = raftdiag.Received
+		e.Kind = model.Received
 	}
 }
 
-func (vo *voice) namedNode() raftdiag.NodeID {
+func (vo *voice) namedNode() model.NodeID {
 	if vo.isAnonymous {
 		return 0
 	}
@@ -285,7 +285,7 @@ func (l *line) value(f v.Field) []byte {
 }
 
 // nodeIn returns the node in a field of a line, or 0.
-func (s *sample) nodeIn(l *line, f v.Field) raftdiag.NodeID {
+func (s *sample) nodeIn(l *line, f v.Field) model.NodeID {
 	if !l.shape.has(f) {
 		return 0
 	}
@@ -293,7 +293,7 @@ func (s *sample) nodeIn(l *line, f v.Field) raftdiag.NodeID {
 	if f == v.Self {
 		use = asWriter
 	}
-	return s.reader.parseNode(l.value(f), use, &raftdiag.Event{})
+	return s.reader.parseNode(l.value(f), use, &model.Event{})
 }
 
 func (l *line) isMessage() bool { return l.plan != nil && l.plan.IsMessage }

@@ -4,7 +4,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -13,27 +13,27 @@ import (
 
 // stage returns the index of a message's stage in exchangeStages, or -1.
 func (l *line) stage() int {
-	if !l.isExchanged() || l.e.Kind == raftdiag.NoKind {
+	if !l.isExchanged() || l.e.Kind == model.NoKind {
 		return -1
 	}
-	return 2*int(flagByte(l.e.Type.IsResponse())) + int(flagByte(l.e.Kind == raftdiag.Received))
+	return 2*int(flagByte(l.e.Type.IsResponse())) + int(flagByte(l.e.Kind == model.Received))
 }
 
 // A tally counts the lines of each stage, for one kind of exchange with one responder, or with any.
 type tally [len(exchangeStages)]int
 
 type tallyKey struct {
-	responder raftdiag.NodeID
+	responder model.NodeID
 	requester v.Field
 }
 
 // count returns the tallies of a period. withEntries leaves out the appends that have none, for statements that do so too.
-func (s *sample) count(from, until raftdiag.Stamp, withEntries bool) map[tallyKey]*tally {
+func (s *sample) count(from, until model.Stamp, withEntries bool) map[tallyKey]*tally {
 	tallies := map[tallyKey]*tally{}
 	for _, l := range s.lines {
 		k := l.stage()
-		isEmpty := l.e.Type == raftdiag.MsgHeartbeat || l.e.Type == raftdiag.MsgHeartbeatResp ||
-			l.e.Type == raftdiag.MsgApp && l.e.Has(raftdiag.HasEntries) && l.e.Entries == 0
+		isEmpty := l.e.Type == model.MsgHeartbeat || l.e.Type == model.MsgHeartbeatResp ||
+			l.e.Type == model.MsgApp && l.e.Has(model.HasEntries) && l.e.Entries == 0
 		isInPeriod := from <= l.Time && l.Time <= until
 		if k < 0 || !isInPeriod || withEntries && isEmpty {
 			continue
@@ -43,7 +43,7 @@ func (s *sample) count(from, until raftdiag.Stamp, withEntries bool) map[tallyKe
 		if exchangeStages[k]&(Received|Answered) != 0 {
 			responder = l.node
 		}
-		for _, n := range slices.Compact([]raftdiag.NodeID{0, responder}) {
+		for _, n := range slices.Compact([]model.NodeID{0, responder}) {
 			key := tallyKey{n, requester(l.e.Type)}
 			if tallies[key] == nil {
 				tallies[key] = &tally{}
@@ -58,8 +58,8 @@ func (s *sample) count(from, until raftdiag.Stamp, withEntries bool) map[tallyKe
 func agree(a, b int) bool { return min(a, b) > 0 && max(a, b)-min(a, b) <= 1+max(a, b)/4 }
 
 // findOverlap returns the period that the samples of all logs with messages span.
-func (s *sample) findOverlap() (from, until raftdiag.Stamp) {
-	first, last := map[*voice]raftdiag.Stamp{}, map[*voice]raftdiag.Stamp{}
+func (s *sample) findOverlap() (from, until model.Stamp) {
+	first, last := map[*voice]model.Stamp{}, map[*voice]model.Stamp{}
 	for _, l := range filter(s.lines, (*line).isExchanged) {
 		first[l.voice], last[l.voice] = l.voice.start(), max(last[l.voice], l.Time)
 	}
@@ -96,7 +96,7 @@ type stageCounts struct {
 func (s *sample) compareStages() (c stageCounts) {
 	rises, progress := s.findProgress()
 	from, until := s.findOverlap()
-	for _, period := range [][2]raftdiag.Stamp{{math.MinInt64, math.MaxInt64}, {from, until}, {from, min(until, progress)}} {
+	for _, period := range [][2]model.Stamp{{math.MinInt64, math.MaxInt64}, {from, until}, {from, min(until, progress)}} {
 		for _, withEntries := range []bool{false, true} {
 			for key, t := range s.count(period[0], period[1], withEntries) {
 				if key.requester == v.Leader {
@@ -129,21 +129,21 @@ func (c *stageCounts) findSparse() (sparse item.Stages) {
 }
 
 // commit returns the index that a line shows to be committed.
-func (l *line) commit() (raftdiag.Index, bool) {
-	if l.e.Kind == raftdiag.Applied {
+func (l *line) commit() (model.Index, bool) {
+	if l.e.Kind == model.Applied {
 		return l.e.Index, true
 	}
-	return l.e.Commit, l.e.Has(raftdiag.HasCommit) && l.e.Kind != raftdiag.Booted
+	return l.e.Commit, l.e.Has(model.HasCommit) && l.e.Kind != model.Booted
 }
 
 // findProgress returns how often the commit index of the busiest node rises, and when that of any node last does.
-func (s *sample) findProgress() (rises int, until raftdiag.Stamp) {
+func (s *sample) findProgress() (rises int, until model.Stamp) {
 	type replica struct {
-		node  raftdiag.NodeID
+		node  model.NodeID
 		group string
 	}
 
-	highest, counts := map[replica]raftdiag.Index{}, map[replica]int{}
+	highest, counts := map[replica]model.Index{}, map[replica]int{}
 	for _, l := range s.lines {
 		at := replica{l.node, l.e.Group}
 		index, ok := l.commit()

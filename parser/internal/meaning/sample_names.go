@@ -8,7 +8,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -21,7 +21,7 @@ import (
 // A stranger is a far end that writes no line under that name. It is a second name, or a node whose log was not passed.
 
 // join makes name another name of a node, or the name of a voice that has none.
-func (s *sample) join(name, node raftdiag.NodeID, vo *voice) {
+func (s *sample) join(name, node model.NodeID, vo *voice) {
 	s.isStale = true
 	if !vo.isAnonymous || vo.node != node {
 		s.aliases[name] = node
@@ -36,7 +36,7 @@ func (s *sample) join(name, node raftdiag.NodeID, vo *voice) {
 
 // A match is the evidence that a stranger is the name of a node.
 type match struct {
-	name, node raftdiag.NodeID
+	name, node model.NodeID
 	voice      *voice
 	isHinted   bool    // by the name of the log, or by an address that only this node logs as its own
 	pairs      int     // messages that have equal values at both ends
@@ -85,9 +85,9 @@ func (s *sample) joinNames() {
 
 // listMisspelt returns the receivers of requests whose names have another form than those of the writers that are never
 // addressed. They are second names of those writers.
-func (s *sample) listMisspelt() (names []raftdiag.NodeID) {
+func (s *sample) listMisspelt() (names []model.NodeID) {
 	writers, unaddressed := s.writerSet(), s.writerSet()
-	requests := filter(s.lines, func(l *line) bool { return l.isExchanged() && l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() })
+	requests := filter(s.lines, func(l *line) bool { return l.isExchanged() && l.e.Kind == model.Sent && !l.e.Type.IsResponse() })
 	for _, l := range requests {
 		delete(unaddressed, l.node)
 		delete(unaddressed, l.peer)
@@ -122,14 +122,14 @@ func (s *sample) listMisspelt() (names []raftdiag.NodeID) {
 
 // hasTooManyNames reports whether the logs of several nodes have more names than any node has peers, beside its own.
 func (s *sample) hasTooManyNames() bool {
-	names, peers := s.writerSet(), map[raftdiag.NodeID]map[raftdiag.NodeID]bool{}
+	names, peers := s.writerSet(), map[model.NodeID]map[model.NodeID]bool{}
 	writers, most := len(names), 0
 	for _, l := range s.lines {
 		if !l.isExchanged() || l.peer == 0 || l.peer == l.node {
 			continue
 		}
 		if peers[l.node] == nil {
-			peers[l.node] = map[raftdiag.NodeID]bool{}
+			peers[l.node] = map[model.NodeID]bool{}
 		}
 		names[l.peer], peers[l.node][l.peer] = true, true
 		most = max(most, len(peers[l.node]))
@@ -146,9 +146,9 @@ func (s *sample) shareStatement(matches []*match, m *match) bool {
 }
 
 // areDistinct reports whether a writer uses both names in one statement, or has one of them itself.
-func (s *sample) areDistinct(a, b raftdiag.NodeID) bool {
+func (s *sample) areDistinct(a, b model.NodeID) bool {
 	for _, st := range s.statements {
-		peers := map[raftdiag.NodeID]raftdiag.NodeID{}
+		peers := map[model.NodeID]model.NodeID{}
 		for _, l := range st.lines {
 			if !l.isExchanged() || l.peer != a && l.peer != b {
 				continue
@@ -165,9 +165,9 @@ func (s *sample) areDistinct(a, b raftdiag.NodeID) bool {
 // listMatches returns the nodes that each stranger may be.
 func (s *sample) listMatches() (matches []*match) {
 	writers := s.writerSet()
-	byName, byNode := map[raftdiag.NodeID][]*line{}, map[raftdiag.NodeID][]*line{}
+	byName, byNode := map[model.NodeID][]*line{}, map[model.NodeID][]*line{}
 	for _, l := range s.lines {
-		if !l.isExchanged() || l.hasBothEnds() || l.e.Kind == raftdiag.NoKind {
+		if !l.isExchanged() || l.hasBothEnds() || l.e.Kind == model.NoKind {
 			continue
 		}
 		if l.peer != 0 && !writers[l.peer] {
@@ -178,14 +178,14 @@ func (s *sample) listMatches() (matches []*match) {
 	}
 
 	// The ports of clients are no names. Neither is anything in the logs of so many nodes that they are of several clusters.
-	names := slices.SortedFunc(maps.Keys(byName), func(a, b raftdiag.NodeID) int {
+	names := slices.SortedFunc(maps.Keys(byName), func(a, b model.NodeID) int {
 		return cmp.Or(cmp.Compare(len(byName[b]), len(byName[a])), cmp.Compare(a, b))
 	})
 	if len(writers) > fewNodes {
 		return nil
 	}
 
-	voices := map[raftdiag.NodeID]*voice{}
+	voices := map[model.NodeID]*voice{}
 	for _, l := range filter(s.lines, (*line).isOfRaft) {
 		voices[l.node] = l.voice
 		s.noteNames(&l.e)
@@ -207,13 +207,13 @@ func (s *sample) listMatches() (matches []*match) {
 }
 
 // correlate pairs the lines that name a stranger with those of a node, in the order of their equal values.
-func (m *match) correlate(naming, own []*line, writers map[raftdiag.NodeID]bool) {
+func (m *match) correlate(naming, own []*line, writers map[model.NodeID]bool) {
 	type end struct {
 		messageKey
-		kind raftdiag.Kind
+		kind model.Kind
 	}
 
-	fields := map[raftdiag.MessageType]raftdiag.Field{}
+	fields := map[model.MessageType]model.Field{}
 	for _, l := range slices.Concat(naming, own) {
 		fields[l.e.Type] = cmp.Or(fields[l.e.Type], l.e.Set) & l.e.Set
 	}
@@ -224,9 +224,9 @@ func (m *match) correlate(naming, own []*line, writers map[raftdiag.NodeID]bool)
 		waiting[k] = append(waiting[k], l)
 	}
 
-	latencies := map[exchangeStep][]raftdiag.Stamp{}
+	latencies := map[exchangeStep][]model.Stamp{}
 	for _, l := range naming {
-		k := end{l.messageKey(fields[l.e.Type]), raftdiag.Sent + raftdiag.Received - l.e.Kind}
+		k := end{l.messageKey(fields[l.e.Type]), model.Sent + model.Received - l.e.Kind}
 		list := waiting[k]
 		i := slices.IndexFunc(list[:min(len(list), fewNodes)], func(o *line) bool { return o.peer == l.node || !writers[o.peer] })
 		if i < 0 {
@@ -271,10 +271,10 @@ func (s *sample) isHinted(m *match) bool {
 
 // listMentions returns the nodes that log a value as they start, and never address the stranger with that name. A node that listens
 // there outranks those that only connect to it.
-func (s *sample) listMentions(name raftdiag.NodeID, isName func([]byte) bool) (nodes []raftdiag.NodeID) {
+func (s *sample) listMentions(name model.NodeID, isName func([]byte) bool) (nodes []model.NodeID) {
 	const startUpLines = 64 // of each node
-	lines := map[raftdiag.NodeID]int{}
-	var listeners []raftdiag.NodeID
+	lines := map[model.NodeID]int{}
+	var listeners []model.NodeID
 	for _, vo := range s.voices {
 		for _, l := range vo.lines[:min(len(vo.lines), startUpLines*fewNodes)] {
 			node := cmp.Or(s.nodeIn(l, v.Self), vo.node)

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -16,17 +16,17 @@ import (
 func (s *sample) findNodeZero() {
 	if !s.isFrozen {
 		s.isStale, s.CountsFromZero = true, slices.ContainsFunc(s.lines, func(l *line) bool {
-			isPeer := l.isExchanged() && l.peer == raftdiag.NodeZero || l.e.Peer == raftdiag.NodeZero
-			return isPeer || l.isOfRaft() && l.e.Node == raftdiag.NodeZero
+			isPeer := l.isExchanged() && l.peer == model.NodeZero || l.e.Peer == model.NodeZero
+			return isPeer || l.isOfRaft() && l.e.Node == model.NodeZero
 		})
 	}
 }
 
 // joinOwnEnds compares the writer with its end of each message, and names the voices that are one node.
 func (s *sample) joinOwnEnds() {
-	ends := map[raftdiag.NodeID]raftdiag.NodeID{}
-	isHost := map[raftdiag.NodeID]bool{} // the name is that of a host that runs several nodes
-	lead := 0                            // of the lines in which the two differ
+	ends := map[model.NodeID]model.NodeID{}
+	isHost := map[model.NodeID]bool{} // the name is that of a host that runs several nodes
+	lead := 0                         // of the lines in which the two differ
 	areLoneEndsOwn := s.areLoneEndsOwn()
 	for _, l := range s.lines {
 		e, own := &l.e, l.ownEnd()
@@ -35,7 +35,7 @@ func (s *sample) joinOwnEnds() {
 		case e.Node == 0 || !l.isExchanged() || !showsOwnEnd:
 		case e.Node == own:
 			lead--
-		case own == 0 && e.Kind == raftdiag.NoKind, own != 0 && e.Node != l.peer:
+		case own == 0 && e.Kind == model.NoKind, own != 0 && e.Node != l.peer:
 			lead++
 			if was := ends[e.Node]; own != 0 && was != 0 && was != own {
 				isHost[e.Node] = true
@@ -55,7 +55,7 @@ func (s *sample) joinOwnEnds() {
 		s.read()
 	}
 
-	writers := map[*voice][]raftdiag.NodeID{} // up to two of each
+	writers := map[*voice][]model.NodeID{} // up to two of each
 	for _, l := range filter(s.lines, (*line).isOfRaft) {
 		nodes := writers[l.voice]
 		if n := cmp.Or(l.e.Node, l.ownEnd()); n != 0 && !slices.Contains(nodes, n) && len(nodes) < 2 {
@@ -77,7 +77,7 @@ func (s *sample) joinOwnEnds() {
 // areLoneEndsOwn reports whether the messages that have only their writer's end, such as receipts with a recipient, give each writer
 // one name of its own. That takes three writers, since two may name each other.
 func (s *sample) areLoneEndsOwn() bool {
-	endOf, writerOf := map[raftdiag.NodeID]raftdiag.NodeID{}, map[raftdiag.NodeID]raftdiag.NodeID{}
+	endOf, writerOf := map[model.NodeID]model.NodeID{}, map[model.NodeID]model.NodeID{}
 	for _, l := range s.lines {
 		writer, end := l.e.Node, l.ownEnd()
 		if writer == 0 || end == 0 || end == writer || l.hasBothEnds() {
@@ -92,29 +92,29 @@ func (s *sample) areLoneEndsOwn() bool {
 }
 
 // ownEnd returns the end of a message at which its line is written, or 0.
-func (l *line) ownEnd() raftdiag.NodeID {
+func (l *line) ownEnd() model.NodeID {
 	switch {
 	case !l.isExchanged():
-	case l.e.Kind == raftdiag.Sent:
+	case l.e.Kind == model.Sent:
 		return l.e.From
-	case l.e.Kind == raftdiag.Received:
+	case l.e.Kind == model.Received:
 		return l.e.To
 	}
 	return 0
 }
 
 // noteNames keeps the names behind the hashed IDs of an event.
-func (s *sample) noteNames(e *raftdiag.Event) {
+func (s *sample) noteNames(e *model.Event) {
 	if e.Trace.Names != nil {
 		for _, name := range *e.Trace.Names {
-			s.names[raftdiag.HashName(name)] = name
+			s.names[model.HashName(name)] = name
 		}
 	}
 }
 
 // writerSet returns the nodes that write lines about Raft, including placeholders.
-func (s *sample) writerSet() map[raftdiag.NodeID]bool {
-	set := map[raftdiag.NodeID]bool{}
+func (s *sample) writerSet() map[model.NodeID]bool {
+	set := map[model.NodeID]bool{}
 	for _, l := range s.lines {
 		if l.isOfRaft() && (l.e.Node != 0 || l.ownEnd() != 0 || !l.voice.isMerged()) {
 			set[l.node] = true
@@ -132,7 +132,7 @@ func (vo *voice) isMerged() bool {
 func (s *sample) listNodes() {
 	members := s.writerSet()
 	messages := filter(s.lines, func(l *line) bool { return l.isExchanged() && l.peer != 0 })
-	requests := filter(messages, func(l *line) bool { return l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() })
+	requests := filter(messages, func(l *line) bool { return l.e.Kind == model.Sent && !l.e.Type.IsResponse() })
 	if len(requests) == 0 {
 		requests = messages
 	}
@@ -159,13 +159,13 @@ func (s *sample) listNodes() {
 		s.nodes[l.peer] = s.nodes[l.peer] || s.forms[formOf([]byte(s.names[l.peer]))]
 	}
 	if i := slices.IndexFunc(requests, func(l *line) bool { return l.peer == l.node && !l.plan.IsOfLibrary }); i >= 0 {
-		s.AddressesItself = s.AddressesItself || requests[i].e.Kind == raftdiag.Sent && requests[i].hasEcho()
+		s.AddressesItself = s.AddressesItself || requests[i].e.Kind == model.Sent && requests[i].hasEcho()
 	}
 	s.isStale = true
 
 	for _, c := range columns(s.lines, func(x *record.Slot) bool { f := s.fieldOf(x.Key); return f >= v.Leader && f <= v.Vote }) {
 		isNode := func(x *record.Slot) bool {
-			return isNodeID(x.Value, x.Class) && s.nodes[s.reader.parseNode(x.Value, asEnd, &raftdiag.Event{})]
+			return isNodeID(x.Value, x.Class) && s.nodes[s.reader.parseNode(x.Value, asEnd, &model.Event{})]
 		}
 		if len(messages) > 0 && !slices.ContainsFunc(c.slots, isNode) && c.distinct() > 1 {
 			s.learnKey(c.key, v.None)
@@ -176,13 +176,13 @@ func (s *sample) listNodes() {
 // hasEcho reports whether the same process logs the receipt of a message that it has sent to its own name.
 func (l *line) hasEcho() bool {
 	return slices.ContainsFunc(l.voice.lines, func(o *line) bool {
-		isReceipt := o.isExchanged() && o.e.Kind == raftdiag.Received && o.e.Type == l.e.Type
+		isReceipt := o.isExchanged() && o.e.Kind == model.Received && o.e.Type == l.e.Type
 		return isReceipt && o.node == l.node && o.peer == l.node
 	})
 }
 
 // describeNode returns the name of a node for the user.
-func (s *sample) describeNode(n raftdiag.NodeID) string {
+func (s *sample) describeNode(n model.NodeID) string {
 	if name := s.names[n]; name != "" {
 		return fmt.Sprintf("%q", name)
 	}
@@ -209,7 +209,7 @@ func (s *sample) findFirstIndex() {
 			_, isMinusOne, _ := record.ParseNumber(l.value(f))
 			startsBelowZero = startsBelowZero || isMinusOne && l.isAppend()
 		}
-		commits = commits || l.e.Commit > 0 || l.e.Kind == raftdiag.Applied && l.e.Index > 0
+		commits = commits || l.e.Commit > 0 || l.e.Kind == model.Applied && l.e.Index > 0
 	}
 	if startsBelowZero && !commits && !s.isFrozen {
 		s.IsShifted, s.isStale = true, true

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
@@ -181,7 +181,7 @@ func (p *Reader) newShape(r *record.Record) *shape {
 		p.chooseSlots(s)
 	}
 
-	if isIgnored := s.lesson.isIgnored && s.mapped == nil || s.mapped != nil && s.mapped.kind == raftdiag.NoKind; !isIgnored {
+	if isIgnored := s.lesson.isIgnored && s.mapped == nil || s.mapped != nil && s.mapped.kind == model.NoKind; !isIgnored {
 		s.plan()
 	}
 
@@ -241,8 +241,8 @@ func (p *Reader) readLabel(s *shape, x *record.Slot, f v.Field) v.Phrase {
 	if mapped, ok := s.reading.mapping.types[string(x.Value)]; ok {
 		return mapped
 	}
-	if n, _, _ := record.ParseNumber(x.Value); x.Class == record.Number && f == v.Type && n <= uint64(raftdiag.MsgForgetLeader) {
-		return v.Phrase{TypeName: v.TypeName{Type: raftdiag.MessageType(n), Naming: v.Generic}}
+	if n, _, _ := record.ParseNumber(x.Value); x.Class == record.Number && f == v.Type && n <= uint64(model.MsgForgetLeader) {
+		return v.Phrase{TypeName: v.TypeName{Type: model.MessageType(n), Naming: v.Generic}}
 	}
 
 	name := p.scanner.Phrase(x.Value)
@@ -298,7 +298,7 @@ func (s *shape) addWords(f v.Phrase) {
 
 // chooseSlots gives each field the slot with its best key.
 func (p *Reader) chooseSlots(s *shape) {
-	isAppend := s.id != "" && s.messageType() == raftdiag.MsgApp
+	isAppend := s.id != "" && s.messageType() == model.MsgApp
 	s.at, s.rivals = [v.NumFields]slot{}, [v.NumFields]slot{}
 	for i := range s.example.Slots {
 		x := &s.example.Slots[i]
@@ -355,7 +355,7 @@ func (s *shape) plan() {
 	if len(s.plans) == 0 && s.lesson.problem != "" && s.mapped == nil {
 		s.IsUnread, s.Problem = true, s.lesson.problem
 	}
-	if len(s.plans) == 0 && s.Problem == "" && s.mapped != nil && s.mapped.kind != raftdiag.NoKind {
+	if len(s.plans) == 0 && s.Problem == "" && s.mapped != nil && s.mapped.kind != model.NoKind {
 		s.Problem = fmt.Sprintf(`a line that is %s needs an index or a node, and no value has that meaning; name one under "keys"`, s.mapped.name)
 	}
 	if len(s.plans) == 0 && !s.has(v.Match, v.Next) && !s.listsProgress() {

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
@@ -157,47 +157,47 @@ func (s *shape) planStated() *plan {
 	e.Kind = st.Stage.Kind
 	take(p, &e.Group, 0, groupForm, v.Group)
 	take(p, &e.Node, 0, statedWriterForm, v.Self)
-	take(p, &e.Term, raftdiag.HasTerm, termForm, v.Term)
+	take(p, &e.Term, model.HasTerm, termForm, v.Term)
 
 	switch st.Stage {
 	case stage.Sending, stage.Received:
 		s.planStatedMessage(p)
 	case stage.Starting, stage.MembershipChanged:
-		take(p, &e.Last, raftdiag.HasLast, indexForm, v.LastIndex)
-		if !take(p, &e.Config, raftdiag.HasConfig, statedVotersForm, v.Voters) {
-			take(p, &e.Config, raftdiag.HasConfig, peersForm, v.Peers)
+		take(p, &e.Last, model.HasLast, indexForm, v.LastIndex)
+		if !take(p, &e.Config, model.HasConfig, statedVotersForm, v.Voters) {
+			take(p, &e.Config, model.HasConfig, peersForm, v.Peers)
 		}
 		takeSlot(p, &e.Config, 0, learnersForm, st.Learners)
 		takeSlot(p, &e.Config, 0, outgoingVotersForm, st.OutgoingVoters)
 
 	case stage.Progress:
-		take(p, &e.Peer, raftdiag.HasPeer, statedPeerForm, v.Peer)
+		take(p, &e.Peer, model.HasPeer, statedPeerForm, v.Peer)
 		s.planIndexesOfPeer(p)
 	case stage.Committed:
-		take(p, &e.Commit, raftdiag.HasCommit, indexForm, v.Commit)
+		take(p, &e.Commit, model.HasCommit, indexForm, v.Commit)
 	case stage.RoleChanged:
-		take(p, &e.Role, raftdiag.HasRole, roleForm, v.Role)
+		take(p, &e.Role, model.HasRole, roleForm, v.Role)
 
 	case stage.SendFailed:
-		take(p, &e.Peer, raftdiag.HasPeer, statedPeerForm, v.Peer, v.To)
+		take(p, &e.Peer, model.HasPeer, statedPeerForm, v.Peer, v.To)
 		if s.typeSlot != 0 {
-			e.Type, e.Set = st.Type, e.Set|raftdiag.HasType
+			e.Type, e.Set = st.Type, e.Set|model.HasType
 		}
 	default:
-		take(p, &e.Index, raftdiag.HasIndex, indexForm, v.Index)
+		take(p, &e.Index, model.HasIndex, indexForm, v.Index)
 	}
 
-	takeSlot(p, &e.EntryTerm, raftdiag.HasEntryTerm, termForm, st.EntryTerm)
+	takeSlot(p, &e.EntryTerm, model.HasEntryTerm, termForm, st.EntryTerm)
 	takeSlot(p, &e.Trace.Hash, 0, hashForm, st.Hash)
 	take(p, &e.Text, 0, textForm, v.Error)
 	if st.Stage.IsLoose {
-		e.Set |= raftdiag.InferredOrder
+		e.Set |= model.InferredOrder
 	}
 	return p
 }
 
 // takeSlot is [take] for a key that the vocabulary has no field for. at is its slot, or 0.
-func takeSlot[T any](p *plan, to *T, bit raftdiag.Field, form form, at uint8) {
+func takeSlot[T any](p *plan, to *T, bit model.Field, form form, at uint8) {
 	if at != 0 {
 		offset := uintptr(unsafe.Pointer(to)) - uintptr(unsafe.Pointer(&p.event))
 		p.steps = append(p.steps, step{slot: slot(at), form: form, bit: bit, offset: offset})
@@ -207,41 +207,41 @@ func takeSlot[T any](p *plan, to *T, bit raftdiag.Field, form form, at uint8) {
 func (s *shape) planStatedMessage(p *plan) {
 	st, e := &s.example.Stated, &p.event
 	p.IsMessage, p.IsCertain, p.IsOfLibrary, p.IsWhole = true, true, st.IsOfLibrary, st.IsOfLibrary
-	e.Type, e.Set = st.Type, raftdiag.HasType
+	e.Type, e.Set = st.Type, model.HasType
 	if st.IsWhole {
 		e.Set |= header
 	}
 	if st.OfSnapshot {
-		e.OfSnapshot, e.Set = true, e.Set|raftdiag.HasOfSnapshot
+		e.OfSnapshot, e.Set = true, e.Set|model.HasOfSnapshot
 	}
 
 	switch {
 	case st.IsOfLibrary:
-		take(p, &e.From, raftdiag.HasFrom, libraryEndForm, v.From)
-		take(p, &e.To, raftdiag.HasTo, libraryEndForm, v.To)
-	case e.Kind == raftdiag.Sent:
-		take(p, &e.To, raftdiag.HasTo, statedPeerForm, v.Peer, v.To)
+		take(p, &e.From, model.HasFrom, libraryEndForm, v.From)
+		take(p, &e.To, model.HasTo, libraryEndForm, v.To)
+	case e.Kind == model.Sent:
+		take(p, &e.To, model.HasTo, statedPeerForm, v.Peer, v.To)
 	default:
-		take(p, &e.From, raftdiag.HasFrom, statedPeerForm, v.Peer, v.From)
+		take(p, &e.From, model.HasFrom, statedPeerForm, v.Peer, v.From)
 	}
 
-	take(p, &e.Index, raftdiag.HasIndex, indexForm, v.Index, v.PrevIndex, v.LastIndex)
-	take(p, &e.LogTerm, raftdiag.HasLogTerm, termForm, v.LogTerm, v.PrevTerm, v.LastTerm)
-	take(p, &e.Commit, raftdiag.HasCommit, indexForm, v.Commit)
-	take(p, &e.Entries, raftdiag.HasEntries, entriesForm, v.Entries)
-	take(p, &e.Snapshot, raftdiag.HasSnapshot, indexForm, v.Snapshot)
-	takeSlot(p, &e.Done, raftdiag.HasDone, flagForm, st.Done)
+	take(p, &e.Index, model.HasIndex, indexForm, v.Index, v.PrevIndex, v.LastIndex)
+	take(p, &e.LogTerm, model.HasLogTerm, termForm, v.LogTerm, v.PrevTerm, v.LastTerm)
+	take(p, &e.Commit, model.HasCommit, indexForm, v.Commit)
+	take(p, &e.Entries, model.HasEntries, entriesForm, v.Entries)
+	take(p, &e.Snapshot, model.HasSnapshot, indexForm, v.Snapshot)
+	takeSlot(p, &e.Done, model.HasDone, flagForm, st.Done)
 
 	// The match index of a rejection says where to try next, and acknowledges nothing.
-	if !take(p, &e.Reject, raftdiag.HasReject, successForm, v.Success, v.Granted) {
-		take(p, &e.Reject, raftdiag.HasReject, flagForm, v.Reject)
+	if !take(p, &e.Reject, model.HasReject, successForm, v.Success, v.Granted) {
+		take(p, &e.Reject, model.HasReject, flagForm, v.Reject)
 	}
-	takeIf(p, v.Accepts, &e.Index, raftdiag.HasIndex, indexForm, v.Match)
-	takeIf(p, v.Rejects, &e.Hint, raftdiag.HasHint, indexForm, v.Hint, v.Match)
+	takeIf(p, v.Accepts, &e.Index, model.HasIndex, indexForm, v.Match)
+	takeIf(p, v.Rejects, &e.Hint, model.HasHint, indexForm, v.Hint, v.Match)
 }
 
 // finishStated applies what depends on the values of a line.
-func (p *Reader) finishStated(e *raftdiag.Event, st *stage.Stage) {
+func (p *Reader) finishStated(e *model.Event, st *stage.Stage) {
 	if st != stage.ProposalFailed {
 		return
 	}
@@ -250,9 +250,9 @@ func (p *Reader) finishStated(e *raftdiag.Event, st *stage.Stage) {
 	switch {
 	case isDropError([]byte(e.Text)):
 	case isWaitError(e.Text):
-		e.Kind = raftdiag.ProposalTimedOut
+		e.Kind = model.ProposalTimedOut
 	default:
-		e.Kind, e.Text, e.Set = raftdiag.Replied, cmp.Or(e.Text, st.Text), e.Set|raftdiag.HasText|raftdiag.InferredOrder
+		e.Kind, e.Text, e.Set = model.Replied, cmp.Or(e.Text, st.Text), e.Set|model.HasText|model.InferredOrder
 	}
 }
 
@@ -262,8 +262,8 @@ func isWaitError(text string) bool {
 }
 
 // copyStatedMembers reads a list of voters or learners. Voters are empty before a bootstrap, which says nothing about the quorum.
-func (p *Reader) copyStatedMembers(e *raftdiag.Event, x *record.Slot, form form) bool {
-	var nodes []raftdiag.NodeID
+func (p *Reader) copyStatedMembers(e *model.Event, x *record.Slot, form form) bool {
+	var nodes []model.NodeID
 	for name := range record.Names(x) {
 		nodes = append(nodes, p.parseStatedNode(bytes.TrimSpace(name), asEnd, e))
 	}
@@ -272,7 +272,7 @@ func (p *Reader) copyStatedMembers(e *raftdiag.Event, x *record.Slot, form form)
 	switch {
 	case len(nodes) == 0:
 	case form == statedVotersForm:
-		e.Config = &raftdiag.Config{Voters: slices.Compact(nodes)}
+		e.Config = &model.Config{Voters: slices.Compact(nodes)}
 	case e.Config == nil:
 	case form == outgoingVotersForm:
 		e.Config.VotersOutgoing = slices.Compact(nodes)
@@ -297,7 +297,7 @@ func parseChecksum(value []byte) uint64 {
 }
 
 // parseStatedNode returns the node that a statement names. Any name is one, and so is 0.
-func (p *Reader) parseStatedNode(value []byte, use nodeUse, e *raftdiag.Event) raftdiag.NodeID {
+func (p *Reader) parseStatedNode(value []byte, use nodeUse, e *model.Event) model.NodeID {
 	r := p.reading
 	id, name := r.spell(value, use == asWriter && r.isSelfHex || use != asWriter && r.areEndsHex)
 

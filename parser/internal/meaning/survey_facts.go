@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -13,16 +13,16 @@ import (
 // checkCommits ignores the statements whose number is no commit index, since that rarely falls.
 func (s *survey) checkCommits() {
 	type replica struct {
-		node  raftdiag.NodeID
+		node  model.NodeID
 		group string
 	}
 
 	for _, st := range s.statements {
-		if k := st.lines[0].e.Kind; k != raftdiag.Committed && k != raftdiag.Applied {
+		if k := st.lines[0].e.Kind; k != model.Committed && k != model.Applied {
 			continue
 		}
 
-		last := map[replica]raftdiag.Index{}
+		last := map[replica]model.Index{}
 		rises, falls := 0, 0
 		for _, l := range st.lines {
 			index, _ := l.commit()
@@ -47,10 +47,10 @@ func (s *survey) checkCommits() {
 
 // checkStarts ignores the statements that are no start of a process, since they keep following its other lines at once.
 func (s *survey) checkStarts() {
-	const fastestRestart = raftdiag.Stamp(10 * time.Millisecond)
-	previous, atOnce := map[raftdiag.NodeID]*line{}, map[string]int{}
+	const fastestRestart = model.Stamp(10 * time.Millisecond)
+	previous, atOnce := map[model.NodeID]*line{}, map[string]int{}
 	for _, l := range s.lines {
-		if was := previous[l.node]; was != nil && l.e.Kind == raftdiag.Booted && l.Time != raftdiag.NoStamp && l.Time-was.Time < fastestRestart {
+		if was := previous[l.node]; was != nil && l.e.Kind == model.Booted && l.Time != model.NoStamp && l.Time-was.Time < fastestRestart {
 			atOnce[l.shape.id]++
 		}
 		if l.isExchanged() {
@@ -72,13 +72,13 @@ func (s *survey) findProposals() {
 		isOfFollower := func(l *line) bool {
 			return leaders[l.tenure()] != 0 && leaders[l.tenure()] != l.node && !l.voice.isAnonymous
 		}
-		if st.lines[0].e.Kind == raftdiag.Proposed && st.mapped == nil && isMost(len(filter(st.lines, isOfFollower)), len(st.lines)) {
-			s.learn(st, func(l *lesson) { l.kind = raftdiag.LogRow }) // it stores the leader's entries
+		if st.lines[0].e.Kind == model.Proposed && st.mapped == nil && isMost(len(filter(st.lines, isOfFollower)), len(st.lines)) {
+			s.learn(st, func(l *lesson) { l.kind = model.LogRow }) // it stores the leader's entries
 		}
 	}
 	s.read()
 
-	if slices.ContainsFunc(s.lines, func(l *line) bool { return l.e.Kind == raftdiag.Proposing || l.e.Kind == raftdiag.Proposed }) {
+	if slices.ContainsFunc(s.lines, func(l *line) bool { return l.e.Kind == model.Proposing || l.e.Kind == model.Proposed }) {
 		return
 	}
 
@@ -90,7 +90,7 @@ func (s *survey) findProposals() {
 		}
 	}
 	if best != nil {
-		s.learn(best, func(l *lesson) { l.kind, l.isVerified = raftdiag.Proposing, true })
+		s.learn(best, func(l *lesson) { l.kind, l.isVerified = model.Proposing, true })
 		return
 	}
 	s.findNumberedProposals(leaders)
@@ -98,8 +98,8 @@ func (s *survey) findProposals() {
 
 // findNumberedProposals looks for a statement about writes with a number that continues the leader's log. Unlike
 // [statement.precedes], it needs no entry that was sent, so it also finds the proposals of a cluster that is stuck from its first write.
-func (s *survey) findNumberedProposals(leaders map[tenure]raftdiag.NodeID) {
-	committed, highest := map[*line]raftdiag.Index{}, map[string]raftdiag.Index{}
+func (s *survey) findNumberedProposals(leaders map[tenure]model.NodeID) {
+	committed, highest := map[*line]model.Index{}, map[string]model.Index{}
 	for _, l := range s.lines {
 		if index, ok := l.commit(); ok {
 			highest[l.e.Group] = max(highest[l.e.Group], index)
@@ -113,10 +113,10 @@ func (s *survey) findNumberedProposals(leaders map[tenure]raftdiag.NodeID) {
 		st := s.statements[slices.IndexFunc(s.statements, func(st *statement) bool { return st.id == first.shape.id })]
 
 		// The vocabulary has "append" only as a name of the message.
-		isOfWrite := st.Says(v.Appends|v.Proposal) || st.Naming == v.Generic && st.Type == raftdiag.MsgApp
+		isOfWrite := st.Says(v.Appends|v.Proposal) || st.Naming == v.Generic && st.Type == model.MsgApp
 		if st.isFree() && isOfWrite && !slices.ContainsFunc(c.lines, isOther) && c.continuesLog(committed[first]) {
 			s.learnKey(c.key, v.Index)
-			s.learn(st, func(l *lesson) { l.kind, l.isVerified = raftdiag.Proposed, true })
+			s.learn(st, func(l *lesson) { l.kind, l.isVerified = model.Proposed, true })
 			return
 		}
 	}
@@ -124,7 +124,7 @@ func (s *survey) findNumberedProposals(leaders map[tenure]raftdiag.NodeID) {
 
 // continuesLog reports whether a column's numbers are the indexes after commit. A count of rounds or requests also rises by one,
 // but begins at 0 or 1, so there must be a committed entry.
-func (c *column) continuesLog(commit raftdiag.Index) bool {
+func (c *column) continuesLog(commit model.Index) bool {
 	for i, x := range c.slots {
 		if n, _, ok := record.ParseNumber(x.Value); !ok || n != uint64(commit)+uint64(i)+1 {
 			return false
@@ -136,7 +136,7 @@ func (c *column) continuesLog(commit raftdiag.Index) bool {
 // isFree reports whether a statement may be that of a proposal: it has no better meaning, and no word of a later stage.
 func (st *statement) isFree() bool {
 	first := st.lines[0]
-	hasNoMeaning := first.plan == nil || first.e.Kind == raftdiag.State && !st.statesRole() && !st.has(v.Commit)
+	hasNoMeaning := first.plan == nil || first.e.Kind == model.State && !st.statesRole() && !st.has(v.Commit)
 	isLater := st.Says(v.Response | v.Commits | v.Finishes | v.Fails | v.TimesOut | v.Drops | v.OtherTopic | v.Sends)
 	return hasNoMeaning && !isLater && !st.IsUnread && !st.hasPeer() && st.mapped == nil && !st.lesson.isIgnored
 }
@@ -144,19 +144,19 @@ func (st *statement) isFree() bool {
 // statesRole reports whether a statement is about its writer's role. The head of any line may have that.
 func (st *statement) statesRole() bool {
 	role, field := st.newRole()
-	return role != raftdiag.UnknownRole || field != v.None && st.key(field).Origin != record.InHead
+	return role != model.UnknownRole || field != v.None && st.key(field).Origin != record.InHead
 }
 
 // A newEntry is the first sign of an entry in its leader's log.
 type newEntry struct {
-	at    raftdiag.Stamp
-	index raftdiag.Index
+	at    model.Stamp
+	index model.Index
 }
 
 // listNewEntries returns by leader when it first sends each entry or, if appends do not show that, when it commits it.
-func (s *survey) listNewEntries(leaders map[tenure]raftdiag.NodeID) map[raftdiag.NodeID][]newEntry {
-	list := func(indexOf func(*line) raftdiag.Index) map[raftdiag.NodeID][]newEntry {
-		entries, highest := map[raftdiag.NodeID][]newEntry{}, map[tenure]raftdiag.Index{}
+func (s *survey) listNewEntries(leaders map[tenure]model.NodeID) map[model.NodeID][]newEntry {
+	list := func(indexOf func(*line) model.Index) map[model.NodeID][]newEntry {
+		entries, highest := map[model.NodeID][]newEntry{}, map[tenure]model.Index{}
 		for _, l := range s.lines {
 			if index := indexOf(l); index > highest[l.tenure()] {
 				highest[l.tenure()], entries[l.node] = index, append(entries[l.node], newEntry{l.Time, index})
@@ -165,8 +165,8 @@ func (s *survey) listNewEntries(leaders map[tenure]raftdiag.NodeID) map[raftdiag
 		return entries
 	}
 
-	sent := list(func(l *line) raftdiag.Index {
-		if e := &l.e; l.isAppend() && e.Kind == raftdiag.Sent && e.Entries > 0 && e.Has(raftdiag.HasIndex) {
+	sent := list(func(l *line) model.Index {
+		if e := &l.e; l.isAppend() && e.Kind == model.Sent && e.Entries > 0 && e.Has(model.HasIndex) {
 			return e.LastIndex()
 		}
 		return 0
@@ -174,7 +174,7 @@ func (s *survey) listNewEntries(leaders map[tenure]raftdiag.NodeID) map[raftdiag
 	if len(sent) > 0 {
 		return sent
 	}
-	return list(func(l *line) raftdiag.Index {
+	return list(func(l *line) model.Index {
 		if index, ok := l.commit(); ok && leaders[l.tenure()] == l.node {
 			return index
 		}
@@ -183,11 +183,11 @@ func (s *survey) listNewEntries(leaders map[tenure]raftdiag.NodeID) map[raftdiag
 }
 
 // precedes reports whether a leader logs a statement once for each new entry, shortly before its first sign, and no follower does.
-func (st *statement) precedes(sends map[raftdiag.NodeID][]newEntry) bool {
-	var before, after []raftdiag.Stamp
+func (st *statement) precedes(sends map[model.NodeID][]newEntry) bool {
+	var before, after []model.Stamp
 	for _, l := range st.lines {
 		list := sends[l.node]
-		next, _ := slices.BinarySearchFunc(list, l.Time, func(o newEntry, t raftdiag.Stamp) int { return cmp.Compare(o.at, t) })
+		next, _ := slices.BinarySearchFunc(list, l.Time, func(o newEntry, t model.Stamp) int { return cmp.Compare(o.at, t) })
 		if len(list) == 0 {
 			return false
 		}

@@ -3,12 +3,12 @@ package meaning
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
-func (l *line) isAppend() bool { return l.isExchanged() && l.e.Type == raftdiag.MsgApp }
+func (l *line) isAppend() bool { return l.isExchanged() && l.e.Type == model.MsgApp }
 
 // findGroupKey decides which key tells the Raft groups of guessed messages apart.
 func (s *survey) findGroupKey() {
@@ -39,11 +39,11 @@ func (s *survey) findGroupKey() {
 // countReturns counts the lines in which a node goes back to a value that it had before. It never does to a term or a process ID.
 func countReturns(c *column) (n int) {
 	type use struct {
-		node  raftdiag.NodeID
+		node  model.NodeID
 		value string
 	}
 
-	last, seen := map[raftdiag.NodeID]use{}, map[use]bool{}
+	last, seen := map[model.NodeID]use{}, map[use]bool{}
 	for i, l := range c.lines {
 		u := use{l.node, string(c.slots[i].Value)}
 		n += int(flagByte(seen[u] && last[l.node] != u))
@@ -56,7 +56,7 @@ func countReturns(c *column) (n int) {
 // another leader or a lower commit index.
 func countConflicts(appends []*line, groupOf func(int) string) (n int) {
 	type place struct {
-		node  raftdiag.NodeID
+		node  model.NodeID
 		group string
 	}
 
@@ -64,7 +64,7 @@ func countConflicts(appends []*line, groupOf func(int) string) (n int) {
 	for i, l := range appends {
 		at := place{l.node, groupOf(i)}
 		if was := last[at]; was != nil {
-			hasOtherLeader := l.e.Kind != was.e.Kind || l.e.Kind == raftdiag.Received && l.peer != was.peer
+			hasOtherLeader := l.e.Kind != was.e.Kind || l.e.Kind == model.Received && l.peer != was.peer
 			n += int(flagByte(l.term < was.term || l.term == was.term && (hasOtherLeader || l.e.Commit < was.e.Commit)))
 		}
 		last[at] = l
@@ -77,8 +77,8 @@ func (s *survey) findFlags() {
 	rises, until := s.findProgress()
 	leaders := s.findLeaders()
 	lines := filter(s.lines, func(l *line) bool {
-		isGood := l.e.Type == raftdiag.MsgAppResp && rises >= fewLines && l.Time <= until ||
-			l.e.Type == raftdiag.MsgVoteResp && leaders[l.tenure()] != 0 && (leaders[l.tenure()] == l.node || leaders[l.tenure()] == l.peer)
+		isGood := l.e.Type == model.MsgAppResp && rises >= fewLines && l.Time <= until ||
+			l.e.Type == model.MsgVoteResp && leaders[l.tenure()] != 0 && (leaders[l.tenure()] == l.node || leaders[l.tenure()] == l.peer)
 		return l.isExchanged() && isGood && !l.shape.hasOutcome()
 	})
 
@@ -104,9 +104,9 @@ func (s *survey) findFlags() {
 
 // findOmittedZeros recognises an encoding that omits zeros, such as protobuf's JSON: its messages never have one.
 func (s *survey) findOmittedZeros() {
-	var printed raftdiag.Field
+	var printed model.Field
 	isProven := false
-	fieldsOf := map[string]raftdiag.Field{}
+	fieldsOf := map[string]model.Field{}
 	for _, l := range filter(s.lines, func(l *line) bool { return l.isExchanged() && l.shape.isNested() && !l.OmitsZeros && !l.IsCut }) {
 		for _, f := range [...]v.Field{v.Index, v.PrevIndex, v.LogTerm, v.PrevTerm, v.Commit, v.Entries, v.Success, v.Granted, v.Reject} {
 			if slices.Contains([]string{"0", "false", "[]", "null"}, string(l.value(f))) {
@@ -130,17 +130,17 @@ func (s *survey) findOmittedZeros() {
 	s.read()
 
 	// An append whose index is followed by a higher one had entries.
-	index := func(l *line) (uint64, bool) { return uint64(l.e.Index), l.e.Has(raftdiag.HasIndex) }
+	index := func(l *line) (uint64, bool) { return uint64(l.e.Index), l.e.Has(model.HasIndex) }
 	entries := func(l *line) (uint64, bool) { return l.e.Entries, true }
 	if right, wrong := predict(s.listSentAppends(), index, entries); wrong >= fewLines && wrong > right {
-		s.omitted, s.isStale = s.omitted&^raftdiag.HasEntries, true
+		s.omitted, s.isStale = s.omitted&^model.HasEntries, true
 	}
 }
 
 // listSentAppends returns the appends as their senders log them, or else as their receivers do.
 func (s *survey) listSentAppends() []*line {
 	appends := filter(s.lines, (*line).isAppend)
-	if sent := filter(appends, func(l *line) bool { return l.e.Kind == raftdiag.Sent }); len(sent) > 0 {
+	if sent := filter(appends, func(l *line) bool { return l.e.Kind == model.Sent }); len(sent) > 0 {
 		return sent
 	}
 	return appends
@@ -155,7 +155,7 @@ func predict(appends []*line, index, entries measure) (right, wrong int) {
 	type link struct {
 		tenure
 		id         string
-		node, peer raftdiag.NodeID
+		node, peer model.NodeID
 	}
 
 	last := map[link]*line{}
@@ -210,9 +210,9 @@ func (s *survey) findPositions() {
 
 	appends := filter(s.listSentAppends(), func(l *line) bool {
 		return !l.plan.IsOfLibrary ||
-			!l.e.Has(raftdiag.HasIndex|raftdiag.HasEntries)
+			!l.e.Has(model.HasIndex|model.HasEntries)
 	})
-	has := func(bit raftdiag.Field) bool {
+	has := func(bit model.Field) bool {
 		return slices.ContainsFunc(appends, func(l *line) bool { return l.e.Has(bit) })
 	}
 	candidates := columns(appends, func(x *record.Slot) bool {
@@ -221,17 +221,17 @@ func (s *survey) findPositions() {
 	})
 
 	indexes, counts := candidates, candidates
-	if has(raftdiag.HasIndex) {
+	if has(model.HasIndex) {
 		indexes = []*column{nil}
 	}
-	if has(raftdiag.HasEntries) {
+	if has(model.HasEntries) {
 		counts = []*column{nil}
 	}
 
 	var fits [][2]*column
 	for _, i := range indexes {
 		for _, n := range counts {
-			index := func(l *line) (uint64, bool) { return uint64(l.e.Index), l.e.Has(raftdiag.HasIndex) }
+			index := func(l *line) (uint64, bool) { return uint64(l.e.Index), l.e.Has(model.HasIndex) }
 			entries := func(l *line) (uint64, bool) { return l.e.Entries, true }
 			if i != nil {
 				index = measureOf(i.key)
@@ -262,7 +262,7 @@ func (s *survey) findPositions() {
 func isPrevious(appends []*line, index, entries measure) bool {
 	return slices.ContainsFunc(appends, func(l *line) bool {
 		i, _ := index(l)
-		return l.e.Has(raftdiag.HasCommit) && l.e.Commit > 1 && uint64(l.e.Commit) == i
+		return l.e.Has(model.HasCommit) && l.e.Commit > 1 && uint64(l.e.Commit) == i
 	}) && !slices.ContainsFunc(appends, func(l *line) bool {
 		i, _ := index(l)
 		n, _ := entries(l)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -109,20 +109,20 @@ func (c *census) add(l *line, r *logReading) (keyed item.Stages) {
 	if !p.IsMessage && !p.isRemark() {
 		keyed |= p.stages()
 	}
-	r.hasCommits = r.hasCommits || e.Kind != raftdiag.Booted && e.Has(raftdiag.HasCommit)
-	hasTerm := e.Has(raftdiag.HasTerm)
+	r.hasCommits = r.hasCommits || e.Kind != model.Booted && e.Has(model.HasCommit)
+	hasTerm := e.Has(model.HasTerm)
 	isSpecific := false
 	switch {
 	case p.IsMessage:
 		c.addMessage(l)
 		isSpecific = hasTerm || l.peer != 0 && (l.shape.isSpecific || e.Node != 0 && l.shape.has(v.Commit, v.LastIndex))
-	case e.Kind == raftdiag.State && e.Has(raftdiag.HasRole):
+	case e.Kind == model.State && e.Has(model.HasRole):
 		const longestRemark = 8 // words; other systems mention leaders and terms among many
 		isSpecific = (hasTerm || e.Node != 0) && strings.Count(l.shape.Text, " ") < longestRemark
-		c.elections += int(flagByte(hasTerm && e.Role == raftdiag.Leader))
-	case e.Kind == raftdiag.ProgressRow, e.Kind == raftdiag.RuleBroken, e.Kind == raftdiag.SymptomSeen:
+		c.elections += int(flagByte(hasTerm && e.Role == model.Leader))
+	case e.Kind == model.ProgressRow, e.Kind == model.RuleBroken, e.Kind == model.SymptomSeen:
 		isSpecific = true
-	case l.shape.has(v.Commit, v.Applied, v.LastIndex), e.Kind == raftdiag.Committed:
+	case l.shape.has(v.Commit, v.Applied, v.LastIndex), e.Kind == model.Committed:
 		isSpecific = hasTerm || e.Node != 0 || l.shape.has(v.LogTerm)
 		c.commits++
 	}
@@ -134,7 +134,7 @@ func (c *census) add(l *line, r *logReading) (keyed item.Stages) {
 
 func (c *census) addMessage(l *line) {
 	p := l.plan
-	c.withTerm += int(flagByte(l.e.Has(raftdiag.HasTerm)))
+	c.withTerm += int(flagByte(l.e.Has(model.HasTerm)))
 
 	switch isKeyed := !p.isProse && !p.isImplied && (l.HasFields || l.shape.typeSlot != 0); {
 	case p.IsFailure && !p.IsWhole: // servers log such failures, and no messages

@@ -5,7 +5,7 @@ import (
 	"math/bits"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -13,7 +13,7 @@ import (
 // A tenure is a term of a group, which has one leader.
 type tenure struct {
 	group string
-	term  raftdiag.Term
+	term  model.Term
 }
 
 func (l *line) tenure() tenure { return tenure{l.e.Group, l.term} }
@@ -26,7 +26,7 @@ func (l *line) isOpaque() bool {
 	s := l.shape
 	isUntyped := s.Naming == 0 || s.isNumbered && s.IsUnread
 	return isUntyped && s.mapped == nil && s.hasPeer() && s.has(v.Term) && !s.isInProse(v.Term) && !s.reportsFailure() &&
-		(l.plan == nil || l.e.Kind == raftdiag.State && !l.e.Has(raftdiag.HasRole))
+		(l.plan == nil || l.e.Kind == model.State && !l.e.Has(model.HasRole))
 }
 
 // findLabels finds the keys that have the type or the direction of a message, where those are missing.
@@ -45,7 +45,7 @@ func (s *survey) findLabels() {
 	lacksType := func(l *line) bool {
 		return l.shape.typeSlot == 0 && l.shape.Naming <= v.Generic && l.shape.hasPeer() && l.isOfRaft()
 	}
-	lacksWay := func(l *line) bool { return l.isOpaque() || l.isMessage() && l.e.Kind == raftdiag.NoKind }
+	lacksWay := func(l *line) bool { return l.isOpaque() || l.isMessage() && l.e.Kind == model.NoKind }
 	lines := filter(s.lines, func(l *line) bool { return lacksType(l) || lacksWay(l) })
 
 	for _, c := range columns(lines, func(x *record.Slot) bool {
@@ -80,11 +80,11 @@ func (s *survey) findLabels() {
 func (s *survey) nameOpaqueTypes() {
 	type link struct {
 		tenure
-		node, peer raftdiag.NodeID
+		node, peer model.NodeID
 	}
 
-	named := map[raftdiag.MessageType]int{}
-	fits := map[raftdiag.MessageType][]*statement{}
+	named := map[model.MessageType]int{}
+	fits := map[model.MessageType][]*statement{}
 	for _, st := range s.statements {
 		first := st.lines[0]
 		if first.isExchanged() && !first.plan.isImplied {
@@ -98,16 +98,16 @@ func (s *survey) nameOpaqueTypes() {
 		for _, l := range st.lines {
 			links[link{l.tenure(), l.node, l.peer}] = true
 		}
-		t := raftdiag.MsgVote
+		t := model.MsgVote
 		if len(st.lines) > fewLines*len(links) {
-			t = raftdiag.MsgApp
+			t = model.MsgApp
 		}
 
 		hasList := st.has(v.Entries, v.PrevIndex) || st.hasClass(record.List)
 		switch isResponse := st.hasOutcome() || st.hasClass(record.Flag); {
 		case isResponse && (!hasList || st.Says(v.Response)): // one struct for all types repeats the fields of the request
 			fits[v.Responses[t]] = append(fits[v.Responses[t]], st)
-		case !isResponse && hasList == (t == raftdiag.MsgApp) && (hasList || st.typeSlot != 0):
+		case !isResponse && hasList == (t == model.MsgApp) && (hasList || st.typeSlot != 0):
 			fits[t] = append(fits[t], st)
 		}
 	}
@@ -116,7 +116,7 @@ func (s *survey) nameOpaqueTypes() {
 	const statementsOfType = 2
 	for t, list := range fits {
 		hasOtherType := func(st *statement) bool { return st.UnknownType != list[0].UnknownType }
-		hasAppends := len(fits[raftdiag.MsgApp])+len(fits[raftdiag.MsgAppResp]) > 0 // beside which the votes are rare
+		hasAppends := len(fits[model.MsgApp])+len(fits[model.MsgAppResp]) > 0 // beside which the votes are rare
 		if !hasAppends || named[t]+len(list) > statementsOfType || slices.ContainsFunc(list, hasOtherType) {
 			continue
 		}
@@ -127,14 +127,14 @@ func (s *survey) nameOpaqueTypes() {
 }
 
 // findLeaders returns the leader of each term: the writer that says so, or that exchanges appends with several nodes.
-func (s *survey) findLeaders() map[tenure]raftdiag.NodeID {
+func (s *survey) findLeaders() map[tenure]model.NodeID {
 	type claim struct {
 		tenure
-		node raftdiag.NodeID
+		node model.NodeID
 	}
 
 	writers := s.writerSet()
-	firstPeers, votes, leaders := map[claim]raftdiag.NodeID{}, map[claim]int{}, map[tenure]raftdiag.NodeID{}
+	firstPeers, votes, leaders := map[claim]model.NodeID{}, map[claim]int{}, map[tenure]model.NodeID{}
 	vote := func(c claim) {
 		votes[c]++
 		best := claim{c.tenure, leaders[c.tenure]}
@@ -147,7 +147,7 @@ func (s *survey) findLeaders() map[tenure]raftdiag.NodeID {
 		clear(firstPeers)
 		for _, l := range st.lines {
 			own := claim{l.tenure(), l.node}
-			if l.e.Kind == raftdiag.State && l.e.Role == raftdiag.Leader {
+			if l.e.Kind == model.State && l.e.Role == model.Leader {
 				vote(own)
 			}
 			if !l.isReplication() {
@@ -166,7 +166,7 @@ func (s *survey) findLeaders() map[tenure]raftdiag.NodeID {
 }
 
 // findSide returns the direction that the leaders give the lines of a statement, or NoKind if they differ.
-func findSide(lines []*line, leaders map[tenure]raftdiag.NodeID) raftdiag.Kind {
+func findSide(lines []*line, leaders map[tenure]model.NodeID) model.Kind {
 	sent, total := 0, 0
 	for _, l := range lines {
 		if leader := leaders[l.tenure()]; leader != 0 && l.isReplication() {
@@ -178,17 +178,17 @@ func findSide(lines []*line, leaders map[tenure]raftdiag.NodeID) raftdiag.Kind {
 	switch {
 	case total < fewLines:
 	case isMost(sent, total):
-		return raftdiag.Sent
+		return model.Sent
 	case isMost(total-sent, total):
-		return raftdiag.Received
+		return model.Received
 	}
-	return raftdiag.NoKind
+	return model.NoKind
 }
 
 // findDirections corrects the words by the roles: a leader sends appends, and receives their responses.
 func (s *survey) findDirections() {
 	leaders := s.findLeaders()
-	types := map[string]raftdiag.MessageType{}
+	types := map[string]model.MessageType{}
 	for _, st := range s.statements {
 		first := st.lines[0]
 		if !first.isExchanged() {
@@ -196,18 +196,18 @@ func (s *survey) findDirections() {
 		}
 
 		t := first.e.Type
-		s.heartbeatsAreAppends = s.heartbeatsAreAppends || st.Type == raftdiag.MsgHeartbeat && t == raftdiag.MsgApp && st.mapped == nil
+		s.heartbeatsAreAppends = s.heartbeatsAreAppends || st.Type == model.MsgHeartbeat && t == model.MsgApp && st.mapped == nil
 		if was, ok := types[st.wording]; ok && requester(was) != requester(t) {
 			s.wordings[st.wording] = true
 		}
 		types[st.wording], s.isStale = t, true
 
 		kind := findSide(st.lines, leaders)
-		isStated := st.Way != 0 && first.plan.event.Kind != raftdiag.NoKind
+		isStated := st.Way != 0 && first.plan.event.Kind != model.NoKind
 		key := direction{st.wording, t.IsResponse()}
 		_, isLearnt := s.directions[key]
 		switch {
-		case kind == raftdiag.NoKind, kind == first.plan.event.Kind && isStated, first.hasBothEnds(), st.mapped != nil, isLearnt:
+		case kind == model.NoKind, kind == first.plan.event.Kind && isStated, first.hasBothEnds(), st.mapped != nil, isLearnt:
 		case isStated && !t.IsResponse() && !st.hasRequestFields(): // it has the name of the call
 			s.learn(st, func(l *lesson) { l.name = v.TypeName{Type: v.Responses[t], Naming: v.OfPaper} })
 		case !isStated || t.IsResponse() && st.Says(v.Response): // "replied" may be said of either node
@@ -218,8 +218,8 @@ func (s *survey) findDirections() {
 
 // A step of an exchange is the direction and the type of a message.
 type exchangeStep struct {
-	kind raftdiag.Kind
-	typ  raftdiag.MessageType
+	kind model.Kind
+	typ  model.MessageType
 }
 
 // detail ranks the statements of one step.
@@ -239,7 +239,7 @@ func (s *survey) chooseStatements() {
 	detail := map[*statement]int{}
 	for _, st := range s.statements {
 		l := st.lines[0]
-		if !l.isExchanged() || l.e.Kind == raftdiag.NoKind || l.plan.IsRetry {
+		if !l.isExchanged() || l.e.Kind == model.NoKind || l.plan.IsRetry {
 			continue
 		}
 		for _, l := range filter(st.lines, (*line).isExchanged) {
@@ -276,13 +276,13 @@ func (s *survey) chooseStatements() {
 
 // hasFixedOutcome reports whether the words of a response say that it accepts, or that it rejects.
 func (p *plan) hasFixedOutcome() bool {
-	return p.event.Has(raftdiag.HasReject) && !slices.ContainsFunc(p.steps, func(s step) bool { return s.bit == raftdiag.HasReject })
+	return p.event.Has(model.HasReject) && !slices.ContainsFunc(p.steps, func(s step) bool { return s.bit == model.HasReject })
 }
 
 // repeats reports whether st says again what other says: a node has no more lines of it for any message.
 func (st *statement) repeats(other *statement) bool {
 	type key struct {
-		node raftdiag.NodeID
+		node model.NodeID
 		messageKey
 	}
 
@@ -310,18 +310,18 @@ func (st *statement) repeats(other *statement) bool {
 
 // A messageKey has the values by which the two ends of a message agree.
 type messageKey struct {
-	peer                         raftdiag.NodeID
-	typ                          raftdiag.MessageType
+	peer                         model.NodeID
+	typ                          model.MessageType
 	term, index, entries, commit uint64
 	isRejection                  bool
 }
 
 // messageKey returns the values of some fields, without the peer.
-func (l *line) messageKey(fields raftdiag.Field) messageKey {
+func (l *line) messageKey(fields model.Field) messageKey {
 	e := &l.e
-	value := func(bit raftdiag.Field, n uint64) uint64 { return n * uint64(flagByte(fields.Has(bit))) }
-	return messageKey{0, e.Type, value(raftdiag.HasTerm, uint64(e.Term)), value(raftdiag.HasIndex, uint64(e.Index)),
-		value(raftdiag.HasEntries, e.Entries), value(raftdiag.HasCommit, uint64(e.Commit)), e.Reject && fields.Has(raftdiag.HasReject)}
+	value := func(bit model.Field, n uint64) uint64 { return n * uint64(flagByte(fields.Has(bit))) }
+	return messageKey{0, e.Type, value(model.HasTerm, uint64(e.Term)), value(model.HasIndex, uint64(e.Index)),
+		value(model.HasEntries, e.Entries), value(model.HasCommit, uint64(e.Commit)), e.Reject && fields.Has(model.HasReject)}
 }
 
 // ignoreOtherTypes ignores the unread messages that are no part of replication: those in another wording than the statements that

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -33,7 +33,7 @@ func (c *column) hasManyValues() bool {
 // findBases decides which IDs are hexadecimal, by the IDs in a library's own lines.
 func (s *survey) findBases() {
 	// vote is positive if only the hexadecimal reading is a known node, and negative if only the plain one is.
-	vote := func(l *line, f v.Field, self raftdiag.NodeID) int {
+	vote := func(l *line, f v.Field, self model.NodeID) int {
 		if !l.shape.has(f) {
 			return 0
 		}
@@ -48,7 +48,7 @@ func (s *survey) findBases() {
 		selves += vote(l, v.Self, 0) + vote(l, v.ID, 0)
 	}
 	for _, l := range filter(s.lines, (*line).isExchanged) {
-		var self raftdiag.NodeID
+		var self model.NodeID
 		if l.shape.has(v.Self) {
 			self, _ = s.spell(l.value(v.Self), selves > 0)
 		}
@@ -134,7 +134,7 @@ func (s *survey) ignoreStrayWriters() {
 		group string
 	}
 
-	own := map[place]raftdiag.NodeID{}
+	own := map[place]model.NodeID{}
 	for _, l := range filter(s.lines, func(l *line) bool { return l.isExchanged() && l.e.Node != 0 }) {
 		at := place{l.voice, l.e.Group}
 		if cmp.Or(own[at], l.e.Node) != l.e.Node {
@@ -185,8 +185,8 @@ func (k *writerKey) outranks(o *writerKey) bool {
 }
 
 // listUsers returns the keys that have each name. Numbers of unknown keys count only if those have few values.
-func (s *survey) listUsers(all []*column) map[raftdiag.NodeID][]*column {
-	users := map[raftdiag.NodeID][]*column{}
+func (s *survey) listUsers(all []*column) map[model.NodeID][]*column {
+	users := map[model.NodeID][]*column{}
 	for _, c := range all {
 		if c.key.Origin == record.InHead || s.isUnused(c.slots[0]) && c.distinct() > fewNodes {
 			continue
@@ -200,16 +200,16 @@ func (s *survey) listUsers(all []*column) map[raftdiag.NodeID][]*column {
 	return users
 }
 
-func (s *survey) weighWriter(c *column, users map[raftdiag.NodeID][]*column) *writerKey {
+func (s *survey) weighWriter(c *column, users map[model.NodeID][]*column) *writerKey {
 	type place struct {
 		voice *voice
 		group string
 	}
 	k := &writerKey{column: c, isConstant: true}
-	valueAt, voiceOf := map[place]raftdiag.NodeID{}, map[raftdiag.NodeID]*voice{}
+	valueAt, voiceOf := map[place]model.NodeID{}, map[model.NodeID]*voice{}
 	equal, total := map[*shape]int{}, map[*shape]int{}
 
-	ofMessages := map[place]raftdiag.NodeID{}
+	ofMessages := map[place]model.NodeID{}
 	for i, l := range c.lines {
 		if l.isExchanged() {
 			ofMessages[place{l.voice, l.e.Group}], _ = s.spell(c.slots[i].Value, s.isSelfHex)
@@ -312,7 +312,7 @@ func (s *survey) findEnds(found []*column) {
 			counts[flagByte(id == l.node)]++
 			isOwn[l.shape] = counts
 
-			if l.shape.has(v.PrevIndex, v.Entries) && !l.shape.hasOutcome() || l.isMessage() && l.e.Type == raftdiag.MsgApp {
+			if l.shape.has(v.PrevIndex, v.Entries) && !l.shape.hasOutcome() || l.isMessage() && l.e.Type == model.MsgApp {
 				value := string(c.slots[i].Value)
 				appends++
 				changes += int(flagByte(cmp.Or(senders[l.tenure()], value) != value))
@@ -339,14 +339,14 @@ func (s *survey) findEnds(found []*column) {
 // nameVoices takes the name of a writer from its own requests, which have a field for the leader or the candidate.
 func (s *survey) nameVoices() {
 	writers := s.writerSet()
-	names := map[raftdiag.NodeID]raftdiag.NodeID{} // by writer; 0 if it has several
-	voices := map[raftdiag.NodeID]*voice{}
+	names := map[model.NodeID]model.NodeID{} // by writer; 0 if it has several
+	voices := map[model.NodeID]*voice{}
 	for _, l := range s.lines {
-		if !l.isExchanged() || l.e.Kind != raftdiag.Sent || l.e.Type.IsResponse() {
+		if !l.isExchanged() || l.e.Kind != model.Sent || l.e.Type.IsResponse() {
 			continue
 		}
 
-		var e raftdiag.Event
+		var e model.Event
 		if f := requester(l.e.Type); l.shape.has(f) {
 			name := s.reader.parseNode(l.value(f), asEnd, &e)
 			if was, ok := names[l.node]; ok && was != name {
@@ -370,7 +370,7 @@ func (s *survey) nameVoices() {
 func (s *survey) refutePeers() {
 	known := s.writerSet()
 	for _, l := range s.lines {
-		if l.isExchanged() && l.e.Kind == raftdiag.Sent && !l.e.Type.IsResponse() {
+		if l.isExchanged() && l.e.Kind == model.Sent && !l.e.Type.IsResponse() {
 			known[l.peer] = true
 		}
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -79,7 +79,7 @@ func (s *survey) findContradictions(busy *tally, agreeing item.Stages) {
 		case first.hasBothEnds() && st.mapped == nil:
 		case isMost(own, len(st.lines)):
 			s.contradict(st, "each node would exchange these messages with itself")
-		case kind != raftdiag.NoKind && kind != first.e.Kind:
+		case kind != model.NoKind && kind != first.e.Kind:
 			s.contradict(st, "followers would send appends, or leaders respond to them")
 		case k%2 == 1 && isUnagreed && busy[k-1] > 0 && busy[k] > 2*busy[k-1]+fewLines && st.mapped != nil:
 			s.contradict(st, fmt.Sprintf("%d messages would be received, and only %d sent", busy[k], busy[k-1]))
@@ -93,7 +93,7 @@ func (s *survey) findContradictions(busy *tally, agreeing item.Stages) {
 	rises, until := s.findProgress()
 	for _, st := range s.statements {
 		for _, l := range st.lines {
-			if l.isExchanged() && l.e.Type == raftdiag.MsgAppResp && l.Time <= until {
+			if l.isExchanged() && l.e.Type == model.MsgAppResp && l.Time <= until {
 				accepts += int(flagByte(!l.e.Reject))
 				if l.e.Reject {
 					rejections, rejecting = rejections+1, st
@@ -243,7 +243,7 @@ func (s *survey) mayBeMessage(st *statement) bool {
 	return slices.ContainsFunc(columns(st.lines, isName), func(c *column) bool {
 		others := 0
 		for i, x := range c.slots {
-			n := s.reader.parseNode(x.Value, asEnd, &raftdiag.Event{})
+			n := s.reader.parseNode(x.Value, asEnd, &model.Event{})
 			others += int(flagByte(s.nodes[n] && n != c.lines[i].node))
 		}
 		return isMost(others, len(st.lines))

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/record"
 	v "github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -40,17 +40,17 @@ func (s *shape) planViolation(isFailure bool) bool {
 		return false
 	}
 
-	p := s.newPlan(raftdiag.RuleBroken)
+	p := s.newPlan(model.RuleBroken)
 	e := &p.event
-	e.Set = raftdiag.HasText | raftdiag.InferredText
+	e.Set = model.HasText | model.InferredText
 	isAboutEntry := words.has("entry", "entries", "index", "log")
 	isMisordered := words.has("order") && words.has("out") || words.has("twice")
 
 	switch {
 	case truncates && s.isInProse(v.To) && s.has(v.Commit): // "roll back to 440, commitIndex 441"; see finishViolation
 		e.Text = causes.LogLost
-		take(p, &e.Last, raftdiag.HasLast, indexForm, v.To)
-		take(p, &e.Commit, raftdiag.HasCommit, indexForm, v.Commit)
+		take(p, &e.Last, model.HasLast, indexForm, v.To)
+		take(p, &e.Commit, model.HasCommit, indexForm, v.Commit)
 	case !isFailure && !s.Says(v.Asserts):
 		return false
 	case s.Says(v.Applies) && isAboutEntry && isMisordered:
@@ -69,19 +69,19 @@ func (s *shape) planViolation(isFailure bool) bool {
 	if !s.has(v.Self) {
 		take(p, &e.Node, 0, writerForm, v.ID)
 	}
-	take(p, &e.Index, raftdiag.HasIndex, indexForm, v.Index)
-	take(p, &e.Term, raftdiag.HasTerm, termForm, v.Term, v.OwnTerm)
+	take(p, &e.Index, model.HasIndex, indexForm, v.Index)
+	take(p, &e.Term, model.HasTerm, termForm, v.Term, v.OwnTerm)
 	s.plans = append(s.plans, p)
 	return true
 }
 
 // finishViolation drops a truncation that keeps the committed entries.
-func finishViolation(e *raftdiag.Event) {
-	if e.Has(raftdiag.HasLast) && e.Last >= e.Commit {
-		e.Kind = raftdiag.NoKind
+func finishViolation(e *model.Event) {
+	if e.Has(model.HasLast) && e.Last >= e.Commit {
+		e.Kind = model.NoKind
 	}
 	e.Last, e.Commit = 0, 0
-	e.Set &^= raftdiag.HasLast | raftdiag.HasCommit
+	e.Set &^= model.HasLast | model.HasCommit
 }
 
 // planSymptom plans the event of a line about a node that has only a host's address: "Node 10.7.0.3 is now the leader". The
@@ -95,32 +95,32 @@ func (s *shape) planSymptom() bool {
 		return false
 	}
 
-	var sign raftdiag.Sign
+	var sign model.Sign
 	switch words := s.allWords(); {
 	case words.has("quorum") && words.has("lost", "lose"):
-		sign = raftdiag.QuorumLost
+		sign = model.QuorumLost
 	case words.has("leader") && words.has("demoting", "demoted", "lost", "stepping", "stepped", "down"):
-		sign = raftdiag.LeaderLost
+		sign = model.LeaderLost
 	case s.Says(v.Elects) && s.Says(v.Starts):
-		sign = raftdiag.CampaignBegun
+		sign = model.CampaignBegun
 	case words.has("leader") && (s.Says(v.Becomes) || words.has("now", "new", "following", "follow")):
-		sign = raftdiag.LeaderKnown
+		sign = model.LeaderKnown
 	default:
 		return false
 	}
 
-	p := s.newPlan(raftdiag.SymptomSeen)
+	p := s.newPlan(model.SymptomSeen)
 	p.steps, p.subject = nil, slot(at+1)
-	p.event.Set, p.event.Symptom = raftdiag.HasSymptom, &raftdiag.Symptom{Sign: sign}
-	take(p, &p.event.Term, raftdiag.HasTerm, termForm, v.Term)
+	p.event.Set, p.event.Symptom = model.HasSymptom, &model.Symptom{Sign: sign}
+	take(p, &p.event.Term, model.HasTerm, termForm, v.Term)
 	s.plans = append(s.plans, p)
 	return true
 }
 
-func (p *Reader) finishSymptom(e *raftdiag.Event, plan *plan, r *record.Record) {
+func (p *Reader) finishSymptom(e *model.Event, plan *plan, r *record.Record) {
 	node := []string{string(r.Slots[plan.subject-1].Value)}
-	e.Symptom = &raftdiag.Symptom{Sign: e.Symptom.Sign, Level: p.level, Peer: node}
-	if e.Symptom.Sign == raftdiag.CampaignBegun {
+	e.Symptom = &model.Symptom{Sign: e.Symptom.Sign, Level: p.level, Peer: node}
+	if e.Symptom.Sign == model.CampaignBegun {
 		e.Symptom.Self, e.Symptom.Peer = node, nil
 	}
 }

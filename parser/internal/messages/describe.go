@@ -3,7 +3,7 @@ package messages
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -168,7 +168,7 @@ func (p *Reader) describeLines(rec *envelope.Record, s []byte, it *item.Item) it
 		// The output is complete, so a missing list is empty.
 		e := &ready.Event
 		e.Entries, e.Count, e.Immediate = counts[entryList], counts[commitList], counts[messageList]
-		e.Set |= raftdiag.HasEntries | raftdiag.HasCount | raftdiag.HasImmediate
+		e.Set |= model.HasEntries | model.HasCount | model.HasImmediate
 	}
 	return item.Raft
 }
@@ -249,7 +249,7 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 			return item.NotRaft
 		}
 
-		e.Node = raftdiag.NodeID(n)
+		e.Node = model.NodeID(n)
 		return is(item.NodeHead, sec)
 	case c == '<':
 		if string(s) == "<empty Ready>" {
@@ -290,7 +290,7 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 			}
 			words := s[len(cmd.text):]
 			if n, ok := ascii.ParseUint(words); ok {
-				e.Node = raftdiag.NodeID(n)
+				e.Node = model.NodeID(n)
 			} else if cmd.sec != item.ReceivingSection {
 				return item.NotRaft
 			}
@@ -305,7 +305,7 @@ func (p *Reader) describedPart(s []byte, it *item.Item) item.Outcome {
 	if at := bytes.Index(s, mustSync); at >= 0 {
 		rest := s[at+len(mustSync):]
 		if ascii.HasPrefix(rest, "true:") || ascii.HasPrefix(rest, "false:") {
-			e.Kind = raftdiag.Ready
+			e.Kind = model.Ready
 			return is(item.ReadyHead, item.ReadySection)
 		}
 	}
@@ -337,12 +337,12 @@ func announcesHardState(before, fields []byte) bool {
 
 func (p *Reader) describedSoft(s []byte, at int, it *item.Item) item.Outcome {
 	lead, ok := ascii.ParseUint(s[len("Lead:"):at])
-	role, known := raftdiag.RoleByName(string(s[at+len(" State:"):]))
+	role, known := model.RoleByName(string(s[at+len(" State:"):]))
 	if !ok || !known {
 		return item.NotRaft
 	}
 	e := &it.Event
-	e.Kind, e.Lead, e.Role, e.Set = raftdiag.State, raftdiag.NodeID(lead), role, raftdiag.HasLead|raftdiag.HasRole
+	e.Kind, e.Lead, e.Role, e.Set = model.State, model.NodeID(lead), role, model.HasLead|model.HasRole
 	it.Part = item.SoftState
 	return item.Raft
 }
@@ -358,20 +358,20 @@ func (p *Reader) describedHard(s []byte, it *item.Item) item.Outcome {
 		}
 		switch string(key) {
 		case "Term":
-			e.Term, e.Set = raftdiag.Term(n), e.Set|raftdiag.HasTerm
+			e.Term, e.Set = model.Term(n), e.Set|model.HasTerm
 		case "Vote":
-			e.Vote = raftdiag.NodeID(n)
+			e.Vote = model.NodeID(n)
 		case "Commit":
-			e.Commit, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasCommit
+			e.Commit, e.Set = model.Index(n), e.Set|model.HasCommit
 		}
 	}
 
-	if !e.Has(raftdiag.HasTerm | raftdiag.HasCommit) {
-		*e = raftdiag.Event{}
+	if !e.Has(model.HasTerm | model.HasCommit) {
+		*e = model.Event{}
 		return item.NotRaft
 	}
 
-	e.Kind, e.Set = raftdiag.State, e.Set|raftdiag.HasVote
+	e.Kind, e.Set = model.State, e.Set|model.HasVote
 	it.Part = item.HardState
 	return item.Raft
 }
@@ -391,10 +391,10 @@ func (p *Reader) describedSnapshot(s []byte, it *item.Item) item.Outcome {
 		return item.NotRaft
 	}
 
-	e.Kind, e.Index, e.Term, e.Set = raftdiag.SnapshotReceived, raftdiag.Index(index), raftdiag.Term(term), raftdiag.HasIndex|raftdiag.HasTerm
+	e.Kind, e.Index, e.Term, e.Set = model.SnapshotReceived, model.Index(index), model.Term(term), model.HasIndex|model.HasTerm
 	if at := bytes.Index(rest, []byte("ConfState:")); at >= 0 {
 		rest = rest[at:]
-		c := &raftdiag.Config{
+		c := &model.Config{
 			Voters: scan.IDsAfter(rest, "ConfState:Voters:"), VotersOutgoing: scan.IDsAfter(rest, "VotersOutgoing:"),
 			Learners:     scan.IDsAfter(rest, "Learners:"),
 			LearnersNext: scan.IDsAfter(rest, "LearnersNext:"), AutoLeave: bytes.Contains(rest, []byte("AutoLeave:true")),
@@ -416,8 +416,8 @@ func (p *Reader) describedEntry(s []byte, it *item.Item) item.Outcome {
 	}
 
 	e := &it.Event
-	e.Kind, e.Term, e.Index, e.EntryType = raftdiag.EntryCommitted, term, index, kind
-	e.Set = raftdiag.HasTerm | raftdiag.HasIndex | raftdiag.HasEntryType
+	e.Kind, e.Term, e.Index, e.EntryType = model.EntryCommitted, term, index, kind
+	e.Set = model.HasTerm | model.HasIndex | model.HasEntryType
 	it.Part, it.Row = item.EntryPart, int64(len(rest))
 	if string(rest) == ` ""` || len(rest) == 0 {
 		it.Row = 0
@@ -428,7 +428,7 @@ func (p *Reader) describedEntry(s []byte, it *item.Item) item.Outcome {
 var inEntryType = ascii.NewSet(ascii.Alnum + "\\^_`")
 
 // entryAt reads the head of an entry: 1/3 EntryNormal.
-func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.EntryType, rest []byte, ok bool) {
+func entryAt(s []byte) (term model.Term, index model.Index, kind model.EntryType, rest []byte, ok bool) {
 	t, w := ascii.ReadUint(s)
 	if w == 0 || w >= len(s) || s[w] != '/' {
 		return 0, 0, 0, nil, false
@@ -442,8 +442,8 @@ func entryAt(s []byte) (term raftdiag.Term, index raftdiag.Index, kind raftdiag.
 
 	rest = rest[1:]
 	n := inEntryType.Span(rest, len(rest))
-	kind, ok = raftdiag.EntryTypeByName(string(rest[:n]))
-	return raftdiag.Term(t), raftdiag.Index(i), kind, rest[n:], ok
+	kind, ok = model.EntryTypeByName(string(rest[:n]))
+	return model.Term(t), model.Index(i), kind, rest[n:], ok
 }
 
 // describedProgress reads "1: StateReplicate match=3 next=4 paused inflight=2[full]".
@@ -454,16 +454,16 @@ func (p *Reader) describedProgress(s []byte, it *item.Item) item.Outcome {
 	}
 
 	words := bytes.Fields(s[w+2:])
-	state, ok := raftdiag.ProgressStateByName(string(words[0]))
+	state, ok := model.ProgressStateByName(string(words[0]))
 	if !ok {
 		return item.NotRaft
 	}
 
 	e := &it.Event
 	x := &e.Progress
-	x.Peer, x.State, x.RecentActive = raftdiag.NodeID(peer), state, true
-	e.Set = raftdiag.HasPeer | raftdiag.HasProgressState | raftdiag.HasPaused | raftdiag.HasRecentActive | raftdiag.HasLearner |
-		raftdiag.HasInflight | raftdiag.HasPendingSnapshot
+	x.Peer, x.State, x.RecentActive = model.NodeID(peer), state, true
+	e.Set = model.HasPeer | model.HasProgressState | model.HasPaused | model.HasRecentActive | model.HasLearner |
+		model.HasInflight | model.HasPendingSnapshot
 
 	for _, word := range words[1:] {
 		key, val, _ := bytes.Cut(word, []byte("="))
@@ -471,11 +471,11 @@ func (p *Reader) describedProgress(s []byte, it *item.Item) item.Outcome {
 		switch string(key) {
 		case "match":
 			if width > 0 {
-				x.Match, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasMatch
+				x.Match, e.Set = model.Index(n), e.Set|model.HasMatch
 			}
 		case "next":
 			if width > 0 {
-				x.Next, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasNext
+				x.Next, e.Set = model.Index(n), e.Set|model.HasNext
 			}
 		case "learner":
 			x.Learner = true
@@ -484,17 +484,17 @@ func (p *Reader) describedProgress(s []byte, it *item.Item) item.Outcome {
 		case "inactive":
 			x.RecentActive = false
 		case "pendingSnap":
-			x.PendingSnapshot = raftdiag.Index(n)
+			x.PendingSnapshot = model.Index(n)
 		case "inflight":
 			x.Inflight = n
 		}
 	}
 
-	if !e.Has(raftdiag.HasMatch | raftdiag.HasNext) {
-		*e = raftdiag.Event{}
+	if !e.Has(model.HasMatch | model.HasNext) {
+		*e = model.Event{}
 		return item.NotRaft
 	}
 
-	e.Kind, it.Part = raftdiag.ProgressRow, item.ProgressPart
+	e.Kind, it.Part = model.ProgressRow, item.ProgressPart
 	return item.Raft
 }

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -22,7 +22,7 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 		return item.NotRaft
 	}
 	if rest, ok = p.describedFields(rest, it); !ok {
-		it.Event = raftdiag.Event{}
+		it.Event = model.Event{}
 		it.Row = -1
 		return item.NotRaft
 	}
@@ -43,9 +43,9 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 
 	switch way {
 	case outward:
-		e.Kind = raftdiag.Sent
+		e.Kind = model.Sent
 	case inward:
-		e.Kind = raftdiag.Received
+		e.Kind = model.Received
 	}
 
 	for _, c := range []byte(word) {
@@ -73,7 +73,7 @@ func (p *Reader) describedMessage(rec *envelope.Record, s []byte, it *item.Item)
 }
 
 // ReadDescribedHeader reads a text that begins with the output of DescribeMessage, and reports whether it does. The event gets no kind.
-func (p *Reader) ReadDescribedHeader(s []byte, e *raftdiag.Event) bool {
+func (p *Reader) ReadDescribedHeader(s []byte, e *model.Event) bool {
 	var it item.Item
 	first, more, _ := bytes.Cut(s, []byte("\n"))
 	_, _, before, rest, ok := p.describedTargets(first, &it)
@@ -92,7 +92,7 @@ func (p *Reader) ReadDescribedHeader(s []byte, e *raftdiag.Event) bool {
 }
 
 // countEntryLines counts entries that have a line each. Their number is unknown if the list does not end.
-func countEntryLines(lines []byte, e *raftdiag.Event) {
+func countEntryLines(lines []byte, e *model.Event) {
 	for line := range bytes.Lines(lines) {
 		if line[0] == ']' {
 			return
@@ -102,14 +102,14 @@ func countEntryLines(lines []byte, e *raftdiag.Event) {
 		term, index, _, _, ok := entryAt(bytes.TrimLeft(line, " "))
 		if ok && index == e.LastIndex()+1 {
 			e.Entries++
-			e.EntryTerm, e.Set = term, e.Set|raftdiag.HasEntryTerm
+			e.EntryTerm, e.Set = term, e.Set|model.HasEntryTerm
 		}
 	}
-	e.Entries, e.EntryTerm, e.Set = 0, 0, e.Set&^(raftdiag.HasEntries|raftdiag.HasEntryTerm)
+	e.Entries, e.EntryTerm, e.Set = 0, 0, e.Set&^(model.HasEntries|model.HasEntryTerm)
 }
 
 // setSendFailure turns e into a failure to send or step the message.
-func (p *Reader) setSendFailure(rec *envelope.Record, e *raftdiag.Event, before, after []byte) {
+func (p *Reader) setSendFailure(rec *envelope.Record, e *model.Event, before, after []byte) {
 	text := rec.Get("error")
 	if text == nil {
 		text = rec.Get("err")
@@ -122,14 +122,14 @@ func (p *Reader) setSendFailure(rec *envelope.Record, e *raftdiag.Event, before,
 	}
 
 	switch e.Kind {
-	case raftdiag.Sent:
-		e.Kind = raftdiag.SendFailed
-	case raftdiag.Received:
-		e.Kind = raftdiag.StepFailed
+	case model.Sent:
+		e.Kind = model.SendFailed
+	case model.Received:
+		e.Kind = model.StepFailed
 	}
 
 	if len(text) > 0 {
-		e.Text, e.Set = p.Names.String(bytes.ToValidUTF8(text[:min(len(text), maxText)], []byte("?"))), e.Set|raftdiag.HasText
+		e.Text, e.Set = p.Names.String(bytes.ToValidUTF8(text[:min(len(text), maxText)], []byte("?"))), e.Set|model.HasText
 	}
 }
 
@@ -175,14 +175,14 @@ func (p *Reader) describedTargets(s []byte, it *item.Item) (from, to, before, re
 		}
 
 		e.From, e.To = a, b
-		e.Set |= raftdiag.HasFrom | raftdiag.HasTo
+		e.Set |= model.HasFrom | model.HasTo
 		return s[n:at], s[base:m], s[:n], s[m+1:], true
 	}
 	return nil, nil, nil, nil, false
 }
 
 // target parses a sender or receiver: a hexadecimal ID, None, or a storage thread.
-func target(w []byte) (id raftdiag.NodeID, thread, ok bool) {
+func target(w []byte) (id model.NodeID, thread, ok bool) {
 	switch string(w) {
 	case "None":
 		return 0, false, true
@@ -190,7 +190,7 @@ func target(w []byte) (id raftdiag.NodeID, thread, ok bool) {
 		return 0, true, true
 	}
 	n, width := ascii.ReadHex(w)
-	return raftdiag.NodeID(n), false, width > 0 && width == len(w)
+	return model.NodeID(n), false, width > 0 && width == len(w)
 }
 
 // describedFields reads a message from its type on: "MsgApp Term:1 Log:1/2
@@ -201,7 +201,7 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 	if n < 0 {
 		return nil, false
 	}
-	if e.Type, ok = raftdiag.MessageTypeByName(string(s[:n])); !ok {
+	if e.Type, ok = model.MessageTypeByName(string(s[:n])); !ok {
 		return nil, false
 	}
 
@@ -225,12 +225,12 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 		return nil, false
 	}
 
-	e.Term, e.LogTerm, e.Index = raftdiag.Term(term), raftdiag.Term(logTerm), raftdiag.Index(index)
-	e.Set |= raftdiag.HasType | raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit |
-		raftdiag.HasReject | raftdiag.HasEntries
+	e.Term, e.LogTerm, e.Index = model.Term(term), model.Term(logTerm), model.Index(index)
+	e.Set |= model.HasType | model.HasTerm | model.HasLogTerm | model.HasIndex | model.HasCommit |
+		model.HasReject | model.HasEntries
 	for _, opening := range [...]string{" Rejected (Hint: ", " Rejected(Hint:", " Rejected (Hint:"} {
 		if hint, ok := number(opening); ok {
-			e.Reject, e.Hint, e.Set = true, raftdiag.Index(hint), e.Set|raftdiag.HasHint
+			e.Reject, e.Hint, e.Set = true, model.Index(hint), e.Set|model.HasHint
 			s = bytes.TrimPrefix(s, []byte(")"))
 			break
 		}
@@ -240,7 +240,7 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 		e.Reject, s = true, s[len(" Rejected"):]
 	}
 	if commit, ok := number(" Commit:"); ok {
-		e.Commit = raftdiag.Index(commit)
+		e.Commit = model.Index(commit)
 	}
 
 	number(" Vote:")
@@ -256,7 +256,7 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 	if ascii.HasPrefix(s, " Snapshot: Index:") {
 		var x item.Item
 		if p.describedSnapshot(s[1:], &x) == item.Raft {
-			e.Snapshot, e.Set = x.Event.Index, e.Set|raftdiag.HasSnapshot
+			e.Snapshot, e.Set = x.Event.Index, e.Set|model.HasSnapshot
 		}
 		s = nil
 	}
@@ -271,19 +271,19 @@ func (p *Reader) describedFields(s []byte, it *item.Item) (rest []byte, ok bool)
 // listedEntries counts the entries of a single-line list and returns the text after its ]. If the entries cannot be
 // separated, their count is unknown. Messages to and from a storage thread (isLocal) print index 0, so the index is derived
 // from the first entry.
-func (p *Reader) listedEntries(s []byte, e *raftdiag.Event, isLocal bool) []byte {
+func (p *Reader) listedEntries(s []byte, e *model.Event, isLocal bool) []byte {
 	for {
 		term, index, _, rest, ok := entryAt(s)
 		if isLocal && ok && e.Entries == 0 {
 			e.Index = max(index, 1) - 1
 		}
-		if !ok || index != e.Index+raftdiag.Index(e.Entries)+1 {
-			e.Entries, e.EntryTerm, e.Set = 0, 0, e.Set&^(raftdiag.HasEntries|raftdiag.HasEntryTerm)
+		if !ok || index != e.Index+model.Index(e.Entries)+1 {
+			e.Entries, e.EntryTerm, e.Set = 0, 0, e.Set&^(model.HasEntries|model.HasEntryTerm)
 			return nil
 		}
 
 		e.Entries++
-		e.EntryTerm, e.Set = term, e.Set|raftdiag.HasEntryTerm
+		e.EntryTerm, e.Set = term, e.Set|model.HasEntryTerm
 		rest = afterData(rest)
 		if ascii.HasPrefix(rest, ", ") {
 			s = rest[2:]

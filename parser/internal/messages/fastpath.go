@@ -1,7 +1,7 @@
 package messages
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -33,7 +33,7 @@ func (p *Reader) readStampedLoop(s, after []byte, env envelope.Kind, it *item.It
 
 	extra := len(p.Extra)
 	it.Event.Time = t
-	if p.ReadLoopText(s[end:], it) == item.Raft && !lacksGroup(it.Role) && it.Event.Kind != raftdiag.SendFailed {
+	if p.ReadLoopText(s[end:], it) == item.Raft && !lacksGroup(it.Role) && it.Event.Kind != model.SendFailed {
 		it.Envelope = env
 		return true
 	}

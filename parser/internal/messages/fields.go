@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -29,12 +29,12 @@ func withoutRemark(s []byte) []byte {
 type lineExtras struct {
 	topic, partition, group []byte
 	text                    []byte
-	node                    raftdiag.NodeID
+	node                    model.NodeID
 }
 
 // readFields reads the key=value pairs of s into e. It reports false if a field of e's kind is invalid. In a truncated line
 // it ignores the last value, which may be incomplete.
-func (p *Reader) readFields(s []byte, e *raftdiag.Event, x *lineExtras) bool {
+func (p *Reader) readFields(s []byte, e *model.Event, x *lineExtras) bool {
 	at := &p.stepRoots[e.Kind&63].begin
 	for len(s) > 0 {
 		if !p.IsCut {
@@ -62,7 +62,7 @@ func (p *Reader) readFields(s []byte, e *raftdiag.Event, x *lineExtras) bool {
 }
 
 // hardStateAt reads raft-rs's "HardState { term: 2, vote: 2, commit: 908 })" at s[i], and returns the index after it, or 0.
-func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
+func hardStateAt(s []byte, i int, e *model.Event) int {
 	var n [3]uint64
 	for k := range n {
 		const term, vote, commit = "HardState { term: ", ", vote: ", ", commit: "
@@ -96,8 +96,8 @@ func hardStateAt(s []byte, i int, e *raftdiag.Event) int {
 		return 0
 	}
 
-	e.Term, e.Vote, e.Commit = raftdiag.Term(n[0]), raftdiag.NodeID(n[1]), raftdiag.Index(n[2])
-	e.Set |= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit
+	e.Term, e.Vote, e.Commit = model.Term(n[0]), model.NodeID(n[1]), model.Index(n[2])
+	e.Set |= model.HasTerm | model.HasVote | model.HasCommit
 	return i
 }
 
@@ -106,23 +106,23 @@ func endsValue(s []byte, i int) bool { return i == len(s) || i < len(s) && scan.
 
 // isLastKey reports whether a line of the kind ends with this key, so that the
 // value is whole even if the line has no newline.
-func isLastKey(k raftdiag.Kind, key []byte) bool {
+func isLastKey(k model.Kind, key []byte) bool {
 	switch string(key) {
 	case "leader":
-		return k == raftdiag.State
+		return k == model.State
 	case "entries", "reject":
-		return k == raftdiag.Sent || k == raftdiag.Received
+		return k == model.Sent || k == model.Received
 	case "recent_active":
 		return true
 	case "unstable_entries":
-		return k == raftdiag.LogRow
+		return k == model.LogRow
 	case "total", "data_len", "data.len()":
 		return true
 	}
 	return false
 }
 
-func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bool {
+func (p *Reader) readField(key, val []byte, e *model.Event, x *lineExtras) bool {
 	v := val
 	if len(v) > 0 && !ascii.IsDigit(v[0]) {
 		v = scan.BareValue(v)
@@ -132,8 +132,8 @@ func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bo
 	if scan.IsPlaceholder(v) {
 		switch string(key) {
 		case "leader", "leader_id", "lead":
-			if string(v) == "None" && may.Has(raftdiag.HasLead) {
-				e.Lead, e.Set = 0, e.Set|raftdiag.HasLead
+			if string(v) == "None" && may.Has(model.HasLead) {
+				e.Lead, e.Set = 0, e.Set|model.HasLead
 			}
 		}
 		return true
@@ -141,100 +141,100 @@ func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bo
 
 	switch string(key) {
 	case "type", "msg_type":
-		if may.Has(raftdiag.HasEntryType) {
+		if may.Has(model.HasEntryType) {
 			if t, ok := scan.EntryType(v); ok {
-				e.EntryType, e.Set = t, e.Set|raftdiag.HasEntryType
+				e.EntryType, e.Set = t, e.Set|model.HasEntryType
 			}
-		} else if may.Has(raftdiag.HasType) {
+		} else if may.Has(model.HasType) {
 			if t, ok := scan.MessageType(v); ok {
-				e.Type, e.Set = t, e.Set|raftdiag.HasType
+				e.Type, e.Set = t, e.Set|model.HasType
 			}
 		}
 	case "from":
-		return !may.Has(raftdiag.HasFrom) || scan.SetNumber(e, raftdiag.HasFrom, &e.From, v)
+		return !may.Has(model.HasFrom) || scan.SetNumber(e, model.HasFrom, &e.From, v)
 	case "to":
-		return !may.Has(raftdiag.HasTo) && !may.Has(raftdiag.HasPeer) || p.readReceiver(e, may, v)
+		return !may.Has(model.HasTo) && !may.Has(model.HasPeer) || p.readReceiver(e, may, v)
 	case "term":
-		return !may.Has(raftdiag.HasTerm) || scan.SetNumber(e, raftdiag.HasTerm, &e.Term, v)
+		return !may.Has(model.HasTerm) || scan.SetNumber(e, model.HasTerm, &e.Term, v)
 	case "log_term", "logterm":
-		return !may.Has(raftdiag.HasLogTerm) || scan.SetNumber(e, raftdiag.HasLogTerm, &e.LogTerm, v)
+		return !may.Has(model.HasLogTerm) || scan.SetNumber(e, model.HasLogTerm, &e.LogTerm, v)
 	case "index":
-		return !may.Has(raftdiag.HasIndex) || scan.SetNumber(e, raftdiag.HasIndex, &e.Index, v)
+		return !may.Has(model.HasIndex) || scan.SetNumber(e, model.HasIndex, &e.Index, v)
 	case "commit", "committed":
 		switch {
-		case e.Kind == raftdiag.Ready:
-			return scan.SetNumber(e, raftdiag.HasCount, &e.Count, v)
-		case may.Has(raftdiag.HasCommit):
-			return scan.SetNumber(e, raftdiag.HasCommit, &e.Commit, v)
+		case e.Kind == model.Ready:
+			return scan.SetNumber(e, model.HasCount, &e.Count, v)
+		case may.Has(model.HasCommit):
+			return scan.SetNumber(e, model.HasCommit, &e.Commit, v)
 		}
 	case "entries":
 		switch {
-		case may.Has(raftdiag.HasEntries):
-			return scan.SetNumber(e, raftdiag.HasEntries, &e.Entries, v)
-		case may.Has(raftdiag.HasUnstable):
-			return scan.SetNumber(e, raftdiag.HasUnstable, &e.Unstable, v)
+		case may.Has(model.HasEntries):
+			return scan.SetNumber(e, model.HasEntries, &e.Entries, v)
+		case may.Has(model.HasUnstable):
+			return scan.SetNumber(e, model.HasUnstable, &e.Unstable, v)
 		}
 	case "unstable_entries", "unstable":
-		return !may.Has(raftdiag.HasUnstable) || scan.SetNumber(e, raftdiag.HasUnstable, &e.Unstable, v)
+		return !may.Has(model.HasUnstable) || scan.SetNumber(e, model.HasUnstable, &e.Unstable, v)
 	case "applied":
-		return !may.Has(raftdiag.HasApplied) || scan.SetNumber(e, raftdiag.HasApplied, &e.Applied, v)
+		return !may.Has(model.HasApplied) || scan.SetNumber(e, model.HasApplied, &e.Applied, v)
 	case "last_index", "lastindex", "last":
-		return !may.Has(raftdiag.HasLast) || scan.SetNumber(e, raftdiag.HasLast, &e.Last, v)
+		return !may.Has(model.HasLast) || scan.SetNumber(e, model.HasLast, &e.Last, v)
 	case "first_index", "firstindex", "first":
-		return !may.Has(raftdiag.HasFirst) || scan.SetNumber(e, raftdiag.HasFirst, &e.First, v)
+		return !may.Has(model.HasFirst) || scan.SetNumber(e, model.HasFirst, &e.First, v)
 	case "reject":
-		return !may.Has(raftdiag.HasReject) || scan.SetFlag(e, raftdiag.HasReject, &e.Reject, v)
+		return !may.Has(model.HasReject) || scan.SetFlag(e, model.HasReject, &e.Reject, v)
 	case "reject_hint", "hint":
-		return !may.Has(raftdiag.HasHint) || scan.SetNumber(e, raftdiag.HasHint, &e.Hint, v)
+		return !may.Has(model.HasHint) || scan.SetNumber(e, model.HasHint, &e.Hint, v)
 	case "snapshot", "snapshot_index":
-		if n, ok := ascii.ParseUint(v); ok && may.Has(raftdiag.HasSnapshot) {
-			e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
+		if n, ok := ascii.ParseUint(v); ok && may.Has(model.HasSnapshot) {
+			e.Snapshot, e.Set = model.Index(n), e.Set|model.HasSnapshot
 		}
 	case "raft_state", "role", "new_role", "state":
 		switch {
-		case may.Has(raftdiag.HasProgressState):
+		case may.Has(model.HasProgressState):
 			if s, ok := scan.ProgressState(v); ok {
-				e.State, e.Set = s, e.Set|raftdiag.HasProgressState
+				e.State, e.Set = s, e.Set|model.HasProgressState
 			}
-		case may.Has(raftdiag.HasRole):
+		case may.Has(model.HasRole):
 			if r, ok := scan.Role(v); ok {
-				e.Role, e.Set = r, e.Set|raftdiag.HasRole
+				e.Role, e.Set = r, e.Set|model.HasRole
 			}
 		}
 	case "old_role":
-		if r, ok := scan.Role(v); ok && may.Has(raftdiag.HasOldRole) {
-			e.OldRole, e.Set = r, e.Set|raftdiag.HasOldRole
+		if r, ok := scan.Role(v); ok && may.Has(model.HasOldRole) {
+			e.OldRole, e.Set = r, e.Set|model.HasOldRole
 		}
 	case "leader", "leader_id", "lead":
-		return !may.Has(raftdiag.HasLead) || scan.SetNumber(e, raftdiag.HasLead, &e.Lead, v)
+		return !may.Has(model.HasLead) || scan.SetNumber(e, model.HasLead, &e.Lead, v)
 	case "vote":
-		return !may.Has(raftdiag.HasVote) || scan.SetNumber(e, raftdiag.HasVote, &e.Vote, v)
+		return !may.Has(model.HasVote) || scan.SetNumber(e, model.HasVote, &e.Vote, v)
 	case "peer", "peer_id":
-		return !may.Has(raftdiag.HasPeer) || scan.SetNumber(e, raftdiag.HasPeer, &e.Peer, v)
+		return !may.Has(model.HasPeer) || scan.SetNumber(e, model.HasPeer, &e.Peer, v)
 	case "matched", "match":
-		return !may.Has(raftdiag.HasMatch) || scan.SetNumber(e, raftdiag.HasMatch, &e.Match, v)
+		return !may.Has(model.HasMatch) || scan.SetNumber(e, model.HasMatch, &e.Match, v)
 	case "next_idx", "next", "next_index":
-		return !may.Has(raftdiag.HasNext) || scan.SetNumber(e, raftdiag.HasNext, &e.Next, v)
+		return !may.Has(model.HasNext) || scan.SetNumber(e, model.HasNext, &e.Next, v)
 	case "paused":
-		return !may.Has(raftdiag.HasPaused) || scan.SetFlag(e, raftdiag.HasPaused, &e.Paused, v)
+		return !may.Has(model.HasPaused) || scan.SetFlag(e, model.HasPaused, &e.Paused, v)
 	case "recent_active":
-		return !may.Has(raftdiag.HasRecentActive) || scan.SetFlag(e, raftdiag.HasRecentActive, &e.RecentActive, v)
+		return !may.Has(model.HasRecentActive) || scan.SetFlag(e, model.HasRecentActive, &e.RecentActive, v)
 	case "is_learner", "learner":
-		return !may.Has(raftdiag.HasLearner) || scan.SetFlag(e, raftdiag.HasLearner, &e.Learner, v)
+		return !may.Has(model.HasLearner) || scan.SetFlag(e, model.HasLearner, &e.Learner, v)
 	case "pending_snapshot":
-		return !may.Has(raftdiag.HasPendingSnapshot) || scan.SetNumber(e, raftdiag.HasPendingSnapshot, &e.PendingSnapshot, v)
+		return !may.Has(model.HasPendingSnapshot) || scan.SetNumber(e, model.HasPendingSnapshot, &e.PendingSnapshot, v)
 	case "inflight", "inflights", "ins":
-		if n, ok := ascii.ParseUint(v); ok && may.Has(raftdiag.HasInflight) {
-			e.Inflight, e.Set = n, e.Set|raftdiag.HasInflight
+		if n, ok := ascii.ParseUint(v); ok && may.Has(model.HasInflight) {
+			e.Inflight, e.Set = n, e.Set|model.HasInflight
 		}
 	case "immediate_msgs", "msgs", "messages":
-		return !may.Has(raftdiag.HasImmediate) || scan.SetNumber(e, raftdiag.HasImmediate, &e.Immediate, v)
+		return !may.Has(model.HasImmediate) || scan.SetNumber(e, model.HasImmediate, &e.Immediate, v)
 	case "persisted_msgs":
-		return !may.Has(raftdiag.HasPersisted) || scan.SetNumber(e, raftdiag.HasPersisted, &e.Persisted, v)
+		return !may.Has(model.HasPersisted) || scan.SetNumber(e, model.HasPersisted, &e.Persisted, v)
 	case "count", "total":
-		return !may.Has(raftdiag.HasCount) || scan.SetNumber(e, raftdiag.HasCount, &e.Count, v)
+		return !may.Has(model.HasCount) || scan.SetNumber(e, model.HasCount, &e.Count, v)
 	case "data_len", "data.len()", "len", "size":
-		return !may.Has(raftdiag.HasSize) || scan.SetNumber(e, raftdiag.HasSize, &e.Size, v)
+		return !may.Has(model.HasSize) || scan.SetNumber(e, model.HasSize, &e.Size, v)
 	case "soft_state":
 		scan.NestedState(v, e)
 	case "hard_state":
@@ -247,7 +247,7 @@ func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bo
 		x.group = v
 	case "node_id":
 		if n, ok := ascii.ParseUint(v); ok {
-			x.node = raftdiag.NodeID(n)
+			x.node = model.NodeID(n)
 		}
 	case "error", "err", "reason":
 		x.text = v
@@ -256,16 +256,16 @@ func (p *Reader) readField(key, val []byte, e *raftdiag.Event, x *lineExtras) bo
 }
 
 // readReceiver stores "to" as the receiver of a message, the peer of a transport event, or both.
-func (p *Reader) readReceiver(e *raftdiag.Event, may raftdiag.Field, v []byte) bool {
+func (p *Reader) readReceiver(e *model.Event, may model.Field, v []byte) bool {
 	n, ok := ascii.ParseUint(v)
 	if !ok {
 		return false
 	}
-	if may.Has(raftdiag.HasTo) {
-		e.To, e.Set = raftdiag.NodeID(n), e.Set|raftdiag.HasTo
+	if may.Has(model.HasTo) {
+		e.To, e.Set = model.NodeID(n), e.Set|model.HasTo
 	}
-	if may.Has(raftdiag.HasPeer) {
-		e.Peer, e.Set = raftdiag.NodeID(n), e.Set|raftdiag.HasPeer
+	if may.Has(model.HasPeer) {
+		e.Peer, e.Set = model.NodeID(n), e.Set|model.HasPeer
 	}
 	return true
 }

@@ -6,7 +6,7 @@ import (
 	"math/bits"
 	"unsafe"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/events"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
@@ -24,11 +24,11 @@ type step struct {
 	mask, word [4]uint64 // the text as machine words
 	size       uint8     // length of the text
 	form       stepForm
-	value      uint8          // the value that a wordStep stores
-	offset     uintptr        // of the event's field that is set
-	bit        raftdiag.Field // the field's bit; 0 if the kind does not have the field
-	next       *step          // first successor
-	other      *step          // next alternative to this step
+	value      uint8       // the value that a wordStep stores
+	offset     uintptr     // of the event's field that is set
+	bit        model.Field // the field's bit; 0 if the kind does not have the field
+	next       *step       // first successor
+	other      *step       // next alternative to this step
 }
 
 type stepForm uint8
@@ -56,7 +56,7 @@ func (t *step) fits(b *[stepRoom]byte) bool {
 
 // followSteps reads the pairs of s while they match cached steps. It returns the rest of s, and the link at which to insert
 // the missing step.
-func followSteps(s []byte, e *raftdiag.Event, at **step) ([]byte, **step) {
+func followSteps(s []byte, e *model.Event, at **step) ([]byte, **step) {
 	all := s[:cap(s)] // comparisons may read past the line; endsValue rejects such matches
 	i := 0
 	for i < len(s) && i+stepRoom <= len(all) {
@@ -123,7 +123,7 @@ const maxDigits = 18
 
 // learnStep caches the first pair of s, which the slow path has just parsed, in the list at. It returns the link for the
 // next step.
-func (p *Reader) learnStep(at **step, kind raftdiag.Kind, s, key, val []byte, n int) **step {
+func (p *Reader) learnStep(at **step, kind model.Kind, s, key, val []byte, n int) **step {
 	w := &p.stepRoots[kind&63]
 	w.tries++
 	if w.tries > maxTries || p.steps == maxSteps {
@@ -164,7 +164,7 @@ type stepRoots struct {
 }
 
 // stepOf builds a step for the pair s[:n]. It reports false if the pair sets several fields, or anything outside the event.
-func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, ok bool) {
+func (p *Reader) stepOf(kind model.Kind, s, key, val []byte, n int) (t step, ok bool) {
 	sign := n - len(val) - 1
 	if !endsValue(s, n) || bytes.IndexByte(s, '=') != sign {
 		return t, false // another = may come before it in another line
@@ -209,7 +209,7 @@ func (p *Reader) stepOf(kind raftdiag.Kind, s, key, val []byte, n int) (t step, 
 var someNumber = []byte("1")
 
 // eventWithField parses one pair into an empty event. It reports false if the value is invalid or belongs in lineExtras.
-func (p *Reader) eventWithField(kind raftdiag.Kind, key, val []byte) (e raftdiag.Event, ok bool) {
+func (p *Reader) eventWithField(kind model.Kind, key, val []byte) (e model.Event, ok bool) {
 	var x lineExtras
 	e.Kind = kind
 	ok = p.readField(key, val, &e, &x)

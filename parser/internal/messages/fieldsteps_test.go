@@ -7,7 +7,7 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The result for a line must not depend on the steps cached from earlier lines.
@@ -20,7 +20,7 @@ func TestSteps(t *testing.T) {
 		"Some(3)", "Some(3", "Some()", "Some(x)", "Some(3)x", "None", "true", "false", "False", "MsgAppend", "MsgHeartbeat", "MsgNone", "M",
 		"EntryNormal", "EntryConfChange", "Leader", "StateLeader", "Follower", "Probe", "StateReplicate", "Snapshot", "", "...", "nil", `"4"`, "5)", "6]", "7;", "ab c",
 		"12345678", "123456789", "Some(HardState { term: 2, vote: 3, commit: 908 })", "Some(HardState { term: 2, vote: 3, commit: 908 }", "Some(HardState { term: 2 })"})
-	kinds := raftdiag.Kinds()
+	kinds := model.Kinds()
 	signs := rapid.SampledFrom([]string{", ", ", ", ", ", " ", ",", "", ": ", "(", ", un", ", =", ", a b="})
 	p := newReader()
 	rapid.Check(t, func(t *rapid.T) {
@@ -32,7 +32,7 @@ func TestSteps(t *testing.T) {
 		behind := rapid.SampledFrom([]string{"\n", "1", ", term=5", "false", ")"}).Draw(t, "behind")
 		s := append(b, strings.Repeat(behind, rapid.IntRange(0, 40).Draw(t, "times"))...)[:len(b)]
 		kind := rapid.SampledFrom(kinds).Draw(t, "kind").Kind
-		got, want := raftdiag.Event{Kind: kind}, raftdiag.Event{Kind: kind}
+		got, want := model.Event{Kind: kind}, model.Event{Kind: kind}
 		var x, y lineExtras
 		ok := p.readFields(s, &got, &x)
 		slow := newReader()

@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -25,7 +25,7 @@ func (p *Reader) readObject(s []byte, it *item.Item, depth int) item.Outcome {
 func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 	p.words = p.words[:0]
 	var message string
-	var stamp raftdiag.Stamp
+	var stamp model.Stamp
 	var writer string
 	rank, hasCaller := 0, false
 	var walk func(k string, v *gjson.Result, level int)
@@ -39,7 +39,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 				message = v.Str
 			}
 		case "timestamp", "time", "ts", "@timestamp", "__REALTIME_TIMESTAMP":
-			if stamp == raftdiag.NoStamp {
+			if stamp == model.NoStamp {
 				stamp = p.envelopes.JSONStamp(envelope.WithNumber(v))
 			}
 		case "pod_name", "podName", "pod", "container_name", "CONTAINER_NAME", "_HOSTNAME", "host", "hostname":
@@ -95,7 +95,7 @@ func (p *Reader) readJSONLine(s []byte, it *item.Item, depth int) item.Outcome {
 	if message == "" {
 		return item.NotRaft
 	}
-	if stamp != raftdiag.NoStamp { // the innermost timestamp wins
+	if stamp != model.NoStamp { // the innermost timestamp wins
 		it.Event.Time = stamp
 	}
 	if writer != "" && it.Event.Writer == "" {

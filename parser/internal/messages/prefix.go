@@ -3,7 +3,7 @@ package messages
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -16,7 +16,7 @@ func (p *Reader) readPrefix(s []byte, it *item.Item, rec *envelope.Record) {
 	*rec = envelope.Record{Msg: s, Fields: rec.Fields[:0], IsCut: p.IsCut}
 	guessed := p.Clock.Yearless
 	p.envelopes.Open(rec)
-	if rec.Time != raftdiag.NoStamp || rec.Writer != "" {
+	if rec.Time != model.NoStamp || rec.Writer != "" {
 		if found := (item.Item{Line: it.Line, Row: -1}); p.ReadWrapped(rec, &found) {
 			*it = found
 			return
@@ -24,7 +24,7 @@ func (p *Reader) readPrefix(s []byte, it *item.Item, rec *envelope.Record) {
 	}
 
 	p.Clock.Yearless = guessed
-	if it.Event.Time != raftdiag.NoStamp || len(words) == 0 || !bytes.HasSuffix(s, words) {
+	if it.Event.Time != model.NoStamp || len(words) == 0 || !bytes.HasSuffix(s, words) {
 		return
 	}
 

@@ -3,7 +3,7 @@ package messages
 import (
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/events"
@@ -56,8 +56,8 @@ func (p *Reader) ReadWrapped(rec *envelope.Record, it *item.Item) bool {
 	if len(rec.Msg) < 8 {
 		return false
 	}
-	if rec.Time != raftdiag.NoStamp {
-		it.Event.Time = raftdiag.NoStamp // a failed attempt may have left the collector's
+	if rec.Time != model.NoStamp {
+		it.Event.Time = model.NoStamp // a failed attempt may have left the collector's
 	}
 	if p.readLoopLine(ascii.CloneWithSpareCapacity(rec.Msg), it, 1) != item.Raft {
 		*it = item.Item{Line: it.Line, Row: -1}

@@ -3,7 +3,7 @@ package messages
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
@@ -13,7 +13,7 @@ import (
 // for G".
 func (p *Reader) readStop(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
-	e.Kind = raftdiag.Stopped
+	e.Kind = model.Stopped
 	what, why, _ := bytes.Cut(s, []byte(": "))
 	if at := bytes.Index(what, []byte(" for ")); at >= 0 {
 		var ok bool
@@ -24,7 +24,7 @@ func (p *Reader) readStop(s []byte, it *item.Item) item.Outcome {
 
 	if at := bytes.Index(what, []byte(" node ")); at >= 0 {
 		if n, w := ascii.ReadUint(what[at+len(" node "):]); w > 0 {
-			e.Node = raftdiag.NodeID(n)
+			e.Node = model.NodeID(n)
 		}
 	}
 
@@ -36,18 +36,18 @@ func (p *Reader) readStop(s []byte, it *item.Item) item.Outcome {
 // voters: [1, 2, 3], ... }": a replica comes up.
 func (p *Reader) readReplicaStart(s []byte, it *item.Item) item.Outcome {
 	at := bytes.Index(s, []byte("ConfState { voters: ["))
-	if got := p.readGroupFields(s, it, raftdiag.Booted, 0); got != item.Raft || at < 0 {
+	if got := p.readGroupFields(s, it, model.Booted, 0); got != item.Raft || at < 0 {
 		return got
 	}
 
 	c := scan.Config(s[at:])
 	if c == nil && ascii.HasPrefix(s[at:], "ConfState { voters: []") {
-		c = &raftdiag.Config{} // bootstrapped without voters
+		c = &model.Config{} // bootstrapped without voters
 	}
 
 	e := &it.Event
 	if c != nil {
-		e.Config, e.Set = c, e.Set|raftdiag.HasConfig
+		e.Config, e.Set = c, e.Set|model.HasConfig
 	}
 	return item.Raft
 }
@@ -58,7 +58,7 @@ func (p *Reader) readSlow(s []byte, it *item.Item, what string) item.Outcome {
 		return item.Unreadable
 	}
 	e := &it.Event
-	e.Kind, e.Duration, e.Text, e.Set = raftdiag.Slow, d, what, raftdiag.HasDuration|raftdiag.HasText
+	e.Kind, e.Duration, e.Text, e.Set = model.Slow, d, what, model.HasDuration|model.HasText
 	return item.Raft
 }
 
@@ -86,11 +86,11 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 	}
 
 	e := &it.Event
-	e.Kind, it.Role = raftdiag.Panicked, item.PanicPart
+	e.Kind, it.Role = model.Panicked, item.PanicPart
 	p.setTrimmedText(it, text)
 	if _, id, ok := bytes.Cut(text, []byte(", raft_id: ")); ok { // raft-rs appends its logger's fields
 		n, _ := ascii.ReadUint(id)
-		e.Node = raftdiag.NodeID(n)
+		e.Node = model.NodeID(n)
 	}
 
 	for _, opening := range [...]string{"tocommit(", "to_commit ", "state.commit "} {
@@ -105,18 +105,18 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 			break
 		}
 
-		e.Commit, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasCommit
+		e.Commit, e.Set = model.Index(n), e.Set|model.HasCommit
 		for _, last := range [...]string{"lastIndex(", "last_index ", ", "} { // state.commit 9 is out of range [3, 7]
 			if at := bytes.Index(rest, []byte(last)); at >= 0 {
 				if n, w := ascii.ReadUint(rest[at+len(last):]); w > 0 {
-					e.Last, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasLast
+					e.Last, e.Set = model.Index(n), e.Set|model.HasLast
 					break
 				}
 			}
 		}
 	}
 
-	if (ascii.HasPrefix(s, "tocommit(") || ascii.HasPrefix(s, "to_commit ")) && !e.Has(raftdiag.HasCommit) {
+	if (ascii.HasPrefix(s, "tocommit(") || ascii.HasPrefix(s, "to_commit ")) && !e.Has(model.HasCommit) {
 		return item.NotRaft
 	}
 	return item.Raft
@@ -128,23 +128,23 @@ func (p *Reader) readPanic(s []byte, it *item.Item) item.Outcome {
 //	newRaft, term: 5, commit: 7, last index: 8, peers: Configuration { ... }, raft_id: 1
 func (p *Reader) readBoot(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
-	e.Kind, it.Role = raftdiag.Booted, item.OnlyGroup
+	e.Kind, it.Role = model.Booted, item.OnlyGroup
 	if ascii.HasPrefix(s, " ") {
 		if n, w := ascii.ReadHex(s[1:]); w > 0 && ascii.HasPrefix(s[1+w:], " [") {
-			e.Node = raftdiag.NodeID(n)
+			e.Node = model.NodeID(n)
 		}
 	}
 
 	for _, f := range [...]struct {
 		key string
-		bit raftdiag.Field
+		bit model.Field
 		at  *uint64
 	}{
-		{" term: ", raftdiag.HasTerm, (*uint64)(&e.Term)},
-		{", term: ", raftdiag.HasTerm, (*uint64)(&e.Term)}, // slog-term prints "last term" first
-		{"commit: ", raftdiag.HasCommit, (*uint64)(&e.Commit)},
-		{"applied: ", raftdiag.HasApplied, (*uint64)(&e.Applied)}, {"lastindex: ", raftdiag.HasLast, (*uint64)(&e.Last)},
-		{"last_index: ", raftdiag.HasLast, (*uint64)(&e.Last)}, {"last index: ", raftdiag.HasLast, (*uint64)(&e.Last)},
+		{" term: ", model.HasTerm, (*uint64)(&e.Term)},
+		{", term: ", model.HasTerm, (*uint64)(&e.Term)}, // slog-term prints "last term" first
+		{"commit: ", model.HasCommit, (*uint64)(&e.Commit)},
+		{"applied: ", model.HasApplied, (*uint64)(&e.Applied)}, {"lastindex: ", model.HasLast, (*uint64)(&e.Last)},
+		{"last_index: ", model.HasLast, (*uint64)(&e.Last)}, {"last index: ", model.HasLast, (*uint64)(&e.Last)},
 		{"raft_id: ", 0, (*uint64)(&e.Node)},
 	} {
 		if at := bytes.Index(s, []byte(f.key)); at >= 0 {
@@ -155,16 +155,16 @@ func (p *Reader) readBoot(s []byte, it *item.Item) item.Outcome {
 		}
 	}
 
-	if !e.Has(raftdiag.HasTerm) {
+	if !e.Has(model.HasTerm) {
 		return item.NotRaft
 	}
 
 	if at := bytes.Index(s, []byte("peers: [")); at >= 0 {
 		if voters := scan.IDList(s[at+len("peers: "):], true); len(voters) > 0 {
-			e.Config, e.Set = &raftdiag.Config{Voters: voters}, e.Set|raftdiag.HasConfig
+			e.Config, e.Set = &model.Config{Voters: voters}, e.Set|model.HasConfig
 		}
 	} else if c := scan.Config(s); c != nil {
-		e.Config, e.Set = c, e.Set|raftdiag.HasConfig
+		e.Config, e.Set = c, e.Set|model.HasConfig
 	}
 	return item.Raft
 }

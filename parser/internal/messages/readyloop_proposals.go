@@ -3,7 +3,7 @@ package messages
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -12,7 +12,7 @@ import (
 func (p *Reader) readCommitted(s []byte, it *item.Item) item.Outcome {
 	it.Role = item.EntryHead
 	e := &it.Event
-	e.Kind = raftdiag.Committed
+	e.Kind = model.Committed
 	var x lineExtras
 	s, ok := p.cutGroup(s, e)
 	if !ok {
@@ -42,12 +42,12 @@ func (p *Reader) readProposing(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Kind, e.Size, e.Set = raftdiag.Proposing, n, raftdiag.HasSize
+	e.Kind, e.Size, e.Set = model.Proposing, n, model.HasSize
 	return item.Raft
 }
 
 // readIndexed reads "7 ... to G". before is the text that precedes the group, here " to ".
-func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.Kind) item.Outcome {
+func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k model.Kind) item.Outcome {
 	e := &it.Event
 	n, w := ascii.ReadUint(s)
 	if w == 0 {
@@ -56,7 +56,7 @@ func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.
 
 	at := bytes.Index(s[w:], []byte(before))
 	if at < 0 {
-		if k != raftdiag.Applied || w == len(s) {
+		if k != model.Applied || w == len(s) {
 			return item.Unreadable
 		}
 		it.Role = item.Groupless
@@ -69,11 +69,11 @@ func (p *Reader) readIndexed(s []byte, before string, it *item.Item, k raftdiag.
 		s, w = rest, 0
 	}
 
-	e.Kind, e.Index, e.Set = k, raftdiag.Index(n), raftdiag.HasIndex
+	e.Kind, e.Index, e.Set = k, model.Index(n), model.HasIndex
 	switch k {
-	case raftdiag.ApplyFailed:
+	case model.ApplyFailed:
 		p.setTrimmedText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
-	case raftdiag.Proposed:
+	case model.Proposed:
 		var x lineExtras
 		if !p.readFields(s, e, &x) {
 			return item.Unreadable
@@ -95,7 +95,7 @@ func (p *Reader) readEntryCommitted(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Kind, e.Index, e.Set = raftdiag.Replied, raftdiag.Index(n), raftdiag.HasIndex
+	e.Kind, e.Index, e.Set = model.Replied, model.Index(n), model.HasIndex
 	return item.Raft
 }
 
@@ -114,9 +114,9 @@ func (p *Reader) readClientError(s []byte, it *item.Item) item.Outcome {
 	p.setTrimmedText(it, text)
 
 	if bytes.Contains(text, []byte("proposal dropped")) { // the library's own error
-		e.Kind = raftdiag.ProposalDropped
+		e.Kind = model.ProposalDropped
 	} else {
-		e.Kind, e.Set = raftdiag.Replied, e.Set|raftdiag.InferredOrder
+		e.Kind, e.Set = model.Replied, e.Set|model.InferredOrder
 	}
 	return item.Raft
 }
@@ -132,7 +132,7 @@ func (p *Reader) readRefusedProposal(s []byte, it *item.Item) item.Outcome {
 
 	if what := s[:at]; ascii.HasPrefix(what, "entry of ") {
 		if n, w := ascii.ReadUint(what[len("entry of "):]); w > 0 {
-			e.Size, e.Set = n, raftdiag.HasSize
+			e.Size, e.Set = n, model.HasSize
 		}
 	}
 
@@ -141,7 +141,7 @@ func (p *Reader) readRefusedProposal(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Kind = raftdiag.ProposalDropped
+	e.Kind = model.ProposalDropped
 	p.setTrimmedText(it, withoutRemark(bytes.TrimLeft(s, ": ")))
 	return item.Raft
 }
@@ -157,13 +157,13 @@ func (p *Reader) readProposalTimeout(s []byte, it *item.Item) item.Outcome {
 
 	if after := bytes.Index(s[:at], []byte(" after ")); after >= 0 {
 		if d, ok := durationAt(s[after+len(" after "):]); ok {
-			e.Duration, e.Set = d, raftdiag.HasDuration
+			e.Duration, e.Set = d, model.HasDuration
 		}
 	}
 
 	s = s[at+len("waiting for entry "):]
 	if n, w := ascii.ReadUint(s); w > 0 {
-		e.Index, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasIndex
+		e.Index, e.Set = model.Index(n), e.Set|model.HasIndex
 		s = bytes.TrimLeft(s[w:], " ")
 	}
 	if !ascii.HasPrefix(s, "to commit on ") {
@@ -175,7 +175,7 @@ func (p *Reader) readProposalTimeout(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Kind = raftdiag.ProposalTimedOut
+	e.Kind = model.ProposalTimedOut
 	return item.Raft
 }
 
@@ -193,7 +193,7 @@ func (p *Reader) readPersistFailure(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Kind = raftdiag.StorageFailed
+	e.Kind = model.StorageFailed
 	p.setTrimmedText(it, withoutRemark(bytes.TrimLeft(rest, ": ")))
 	return item.Raft
 }

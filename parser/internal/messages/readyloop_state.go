@@ -3,7 +3,7 @@ package messages
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
@@ -22,14 +22,14 @@ func (p *Reader) readReady(s []byte, it *item.Item) item.Outcome {
 
 	switch {
 	case ascii.HasPrefix(s, "HAS_READY for "):
-		return p.readGroupFields(s[len("HAS_READY for "):], it, raftdiag.State,
-			raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLead)
+		return p.readGroupFields(s[len("HAS_READY for "):], it, model.State,
+			model.HasRole|model.HasTerm|model.HasCommit|model.HasLead)
 	case ascii.HasPrefix(s, "EXTRACTING for "):
-		return p.readGroupFields(s[len("EXTRACTING for "):], it, raftdiag.Ready,
-			raftdiag.HasImmediate|raftdiag.HasEntries|raftdiag.HasCount|raftdiag.HasPersisted)
+		return p.readGroupFields(s[len("EXTRACTING for "):], it, model.Ready,
+			model.HasImmediate|model.HasEntries|model.HasCount|model.HasPersisted)
 	case ascii.HasPrefix(s, "for "):
 		if bytes.Contains(s, []byte("raft_state=")) {
-			return p.readGroupFields(s[len("for "):], it, raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasCommit)
+			return p.readGroupFields(s[len("for "):], it, model.State, model.HasRole|model.HasTerm|model.HasCommit)
 		}
 	}
 	return item.NotRaft
@@ -43,13 +43,13 @@ func (p *Reader) readPeerRow(s []byte, it *item.Item) item.Outcome {
 	}
 
 	e := &it.Event
-	e.Kind, it.Role = raftdiag.ProgressRow, item.ProgressRow
-	e.Peer, e.Set = raftdiag.NodeID(n), raftdiag.HasPeer
+	e.Kind, it.Role = model.ProgressRow, item.ProgressRow
+	e.Peer, e.Set = model.NodeID(n), model.HasPeer
 	var x lineExtras
 	if !p.readFields(s[w+1:], e, &x) {
 		return item.Unreadable
 	}
-	if e.Set == raftdiag.HasPeer {
+	if e.Set == model.HasPeer {
 		return item.NotRaft
 	}
 
@@ -61,7 +61,7 @@ func (p *Reader) readPeerRow(s []byte, it *item.Item) item.Outcome {
 // " for G: A -> B (leader=2)".
 func (p *Reader) readTransition(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
-	e.Kind = raftdiag.RoleChanged
+	e.Kind = model.RoleChanged
 	var x lineExtras
 	if ascii.HasPrefix(s, " for ") {
 		var ok bool
@@ -74,10 +74,10 @@ func (p *Reader) readTransition(s []byte, it *item.Item) item.Outcome {
 			return item.Unreadable
 		}
 		if r, ok := scan.Role(lastWord(from)); ok {
-			e.OldRole, e.Set = r, e.Set|raftdiag.HasOldRole
+			e.OldRole, e.Set = r, e.Set|model.HasOldRole
 		}
 		if r, ok := scan.Role(firstWord(to)); ok {
-			e.Role, e.Set = r, e.Set|raftdiag.HasRole
+			e.Role, e.Set = r, e.Set|model.HasRole
 		}
 		s = to
 	}
@@ -92,7 +92,7 @@ func (p *Reader) readTransition(s []byte, it *item.Item) item.Outcome {
 
 func (p *Reader) readBecameLeader(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
-	e.Kind = raftdiag.RoleChanged
+	e.Kind = model.RoleChanged
 	var x lineExtras
 	s, ok := p.cutGroup(s, e)
 	if !ok {
@@ -102,7 +102,7 @@ func (p *Reader) readBecameLeader(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Role, e.Set = raftdiag.Leader, e.Set|raftdiag.HasRole
+	e.Role, e.Set = model.Leader, e.Set|model.HasRole
 	p.finish(it, &x)
 	if e.Group == "" {
 		it.Role = item.OnlyGroup
@@ -113,7 +113,7 @@ func (p *Reader) readBecameLeader(s []byte, it *item.Item) item.Outcome {
 // readLeaderChange reads ": 1 → 2 (term=3)".
 func (p *Reader) readLeaderChange(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
-	e.Kind = raftdiag.RoleChanged
+	e.Kind = model.RoleChanged
 	s, ok := p.cutGroup(s, e)
 	if !ok {
 		return item.Unreadable
@@ -126,9 +126,9 @@ func (p *Reader) readLeaderChange(s []byte, it *item.Item) item.Outcome {
 
 	w := scan.BareValue(firstWord(to))
 	if n, ok := ascii.ParseUint(w); ok {
-		e.Lead, e.Set = raftdiag.NodeID(n), raftdiag.HasLead
+		e.Lead, e.Set = model.NodeID(n), model.HasLead
 	} else if string(w) == "None" || string(w) == "none" {
-		e.Lead, e.Set = 0, raftdiag.HasLead
+		e.Lead, e.Set = 0, model.HasLead
 	}
 
 	var x lineExtras
@@ -173,8 +173,8 @@ func (p *Reader) readVoterIDs(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 	e := &it.Event
-	e.Kind, e.Group, e.Set = raftdiag.ConfigChanged, group, raftdiag.HasConfig
-	e.Config = &raftdiag.Config{Voters: scan.IDList(list, false)}
+	e.Kind, e.Group, e.Set = model.ConfigChanged, group, model.HasConfig
+	e.Config = &model.Config{Voters: scan.IDList(list, false)}
 	return item.Raft
 }
 
@@ -186,7 +186,7 @@ func (p *Reader) readVoterIDs(s []byte, it *item.Item) item.Outcome {
 func (p *Reader) readConfigChange(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	if at := bytes.Index(s, []byte("switched to configuration")); at >= 0 {
-		var c *raftdiag.Config
+		var c *model.Config
 
 		// The library's text begins with its node, also where another logger has quoted it.
 		from := bytes.LastIndexByte(s[:at], '"') + 1
@@ -208,9 +208,9 @@ func (p *Reader) readConfigChange(s []byte, it *item.Item) item.Outcome {
 			return item.NotRaft
 		}
 
-		e.Kind, e.Config, e.Set, it.Role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, item.OnlyGroup
+		e.Kind, e.Config, e.Set, it.Role = model.ConfigChanged, c, model.HasConfig, item.OnlyGroup
 		if w > 0 {
-			e.Node = raftdiag.NodeID(self)
+			e.Node = model.NodeID(self)
 		}
 		return item.Raft
 	}
@@ -230,7 +230,7 @@ func (p *Reader) readConfigChange(s []byte, it *item.Item) item.Outcome {
 		return item.NotRaft
 	}
 
-	e.Kind, e.Config, e.Set, it.Role = raftdiag.ConfigChanged, c, raftdiag.HasConfig, item.OnlyGroup
+	e.Kind, e.Config, e.Set, it.Role = model.ConfigChanged, c, model.HasConfig, item.OnlyGroup
 	if i := bytes.LastIndex(s[:at], []byte(" for ")); i >= 0 {
 		if g, _, ok := p.groupName(s[i+len(" for "):]); ok && bytes.IndexByte([]byte(g), '-') > 0 {
 			e.Group, it.Role = g, item.Plain

@@ -4,15 +4,15 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-func (p *Reader) readLoopMessage(s []byte, it *item.Item, k raftdiag.Kind) item.Outcome {
+func (p *Reader) readLoopMessage(s []byte, it *item.Item, k model.Kind) item.Outcome {
 	it.Role = item.Plain
-	return p.readGroupFields(s, it, k, raftdiag.HasType|raftdiag.HasFrom|raftdiag.HasTo)
+	return p.readGroupFields(s, it, k, model.HasType|model.HasFrom|model.HasTo)
 }
 
 // readPersistedMessage reads "1/2 for G: type=4, from=2, ...": a message that is sent once the append is stored.
@@ -21,7 +21,7 @@ func (p *Reader) readPersistedMessage(s []byte, it *item.Item) item.Outcome {
 	if _, w := ascii.ReadUint(s); w == 0 || at < 0 || at > 24 {
 		return item.Unreadable
 	}
-	return p.readLoopMessage(s[at+len(" for "):], it, raftdiag.Sent)
+	return p.readLoopMessage(s[at+len(" for "):], it, model.Sent)
 }
 
 // readSending reads "2 messages to peers for G", "Raft message for G: type=.." and "Raft message via gRPC topic=..".
@@ -29,12 +29,12 @@ func (p *Reader) readSending(s []byte, it *item.Item) item.Outcome {
 	e := &it.Event
 	if rest, ok := bytes.CutPrefix(s, []byte("Raft message for ")); ok {
 		if _, fields, ok := p.groupName(rest); ok && ascii.HasPrefix(bytes.TrimLeft(fields, ": "), "type=") {
-			return p.readLoopMessage(rest, it, raftdiag.HandedOver)
+			return p.readLoopMessage(rest, it, model.HandedOver)
 		}
 	}
 
 	if ascii.HasPrefix(s, "Raft message") {
-		return p.readStructured(s, it, raftdiag.HandedOver)
+		return p.readStructured(s, it, model.HandedOver)
 	}
 
 	n, w := ascii.ReadUint(s)
@@ -52,7 +52,7 @@ func (p *Reader) readSending(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Kind, e.Count, e.Set = raftdiag.HandedOver, n, raftdiag.HasCount
+	e.Kind, e.Count, e.Set = model.HandedOver, n, model.HasCount
 	return item.Raft
 }
 
@@ -60,7 +60,7 @@ func (p *Reader) readSending(s []byte, it *item.Item) item.Outcome {
 var forWord, toPeer = []byte(" for "), []byte("to peer")
 
 // readStructured reads a message whose data is entirely in key=value fields.
-func (p *Reader) readStructured(s []byte, it *item.Item, k raftdiag.Kind) item.Outcome {
+func (p *Reader) readStructured(s []byte, it *item.Item, k model.Kind) item.Outcome {
 	it.Event.Kind = k
 	var x lineExtras
 	if !p.readFields(s, &it.Event, &x) {
@@ -78,7 +78,7 @@ func (p *Reader) readStructured(s []byte, it *item.Item, k raftdiag.Kind) item.O
 }
 
 func (p *Reader) readRPCFailure(s []byte, it *item.Item) item.Outcome {
-	it.Event.Kind = raftdiag.SendFailed
+	it.Event.Kind = model.SendFailed
 	var x lineExtras
 	if !p.readFields(s, &it.Event, &x) {
 		return item.Unreadable
@@ -117,7 +117,7 @@ func (p *Reader) readSendFailure(s []byte, it *item.Item) item.Outcome {
 	}
 
 	e := &it.Event
-	e.Kind, e.Peer, e.Set = raftdiag.SendFailed, raftdiag.NodeID(n), raftdiag.HasPeer
+	e.Kind, e.Peer, e.Set = model.SendFailed, model.NodeID(n), model.HasPeer
 	rest = rest[w:]
 	it.Role = item.Groupless
 	if ascii.HasPrefix(rest, " for ") {
@@ -137,7 +137,7 @@ func (p *Reader) readCannotSend(s []byte, it *item.Item) item.Outcome {
 	}
 
 	e := &it.Event
-	e.Kind, e.Count, e.Set = raftdiag.SendFailed, n, raftdiag.HasCount
+	e.Kind, e.Count, e.Set = model.SendFailed, n, model.HasCount
 	it.Role = item.Groupless
 	if at := bytes.LastIndex(s, []byte("not found for ")); at >= 0 {
 		if g, _, ok := p.groupName(s[at+len("not found for "):]); ok {
@@ -161,10 +161,10 @@ func (p *Reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
 	switch {
 	case lost:
 		s = s[len("FAILED to send "):]
-		e.Kind = raftdiag.SendFailed
+		e.Kind = model.SendFailed
 	case ascii.HasPrefix(s, "sending "):
 		s = s[len("sending "):]
-		e.Kind = raftdiag.HandedOver
+		e.Kind = model.HandedOver
 	default:
 		return item.NotRaft
 	}
@@ -175,7 +175,7 @@ func (p *Reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 	if t, ok := scan.MessageType(scan.BareValue(s[:max(at, 0)])); ok && at > 0 {
-		e.Type, e.Set = t, raftdiag.HasType
+		e.Type, e.Set = t, model.HasType
 	}
 
 	s = s[at+len(" to peer "):]
@@ -184,7 +184,7 @@ func (p *Reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
 		return item.Unreadable
 	}
 
-	e.Peer, e.Set = raftdiag.NodeID(n), e.Set|raftdiag.HasPeer
+	e.Peer, e.Set = model.NodeID(n), e.Set|model.HasPeer
 	s = s[w:]
 	if lost {
 		if at := bytes.Index(s, []byte("MESSAGE LOST: ")); at >= 0 {
@@ -198,7 +198,7 @@ func (p *Reader) readSenderLine(s []byte, it *item.Item) item.Outcome {
 // readStepFailure reads lines such as "StepBatch: replica not found for G: error" and "Step: failed to decode message:
 // error".
 func (p *Reader) readStepFailure(s []byte, it *item.Item) item.Outcome {
-	it.Event.Kind, it.Role = raftdiag.StepFailed, item.Groupless
+	it.Event.Kind, it.Role = model.StepFailed, item.Groupless
 	if at := bytes.Index(s, []byte(" for ")); at >= 0 {
 		// In "for field Type", the word after "for" is not a group.
 		g, rest, ok := p.groupName(s[at+len(" for "):])

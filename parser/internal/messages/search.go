@@ -5,7 +5,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/events"
@@ -346,7 +346,7 @@ func endsHeader(s []byte) bool {
 // reset discards the partial result of a failed match.
 func (p *Reader) reset(it *item.Item) {
 	e := &it.Event
-	*e = raftdiag.Event{Time: e.Time, Writer: e.Writer, Node: e.Node}
+	*e = model.Event{Time: e.Time, Writer: e.Writer, Node: e.Node}
 	it.Role, it.Row = item.Plain, -1
 }
 

@@ -3,7 +3,7 @@ package messages
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -13,7 +13,7 @@ import (
 //	raft{node_id=1}: app::raft_log: Applied entry 4 to state machine for orders-7
 //
 // The span must stand for the node itself, since send{node_id=2} or add_node{node_id=2} names a peer.
-func nodeOfSpan(s []byte) raftdiag.NodeID {
+func nodeOfSpan(s []byte) model.NodeID {
 	const longestName = len("raft_server")
 	open := bytes.IndexByte(s[:min(len(s), longestName+1)], '{')
 	if open < 0 {
@@ -37,7 +37,7 @@ func nodeOfSpan(s []byte) raftdiag.NodeID {
 		}
 		namesNode := string(key) == "node_id" || string(key) == "raft_id" || isNode && string(key) == "id"
 		if n, ok := ascii.ParseUint(scan.BareValue(value)); ok && namesNode {
-			return raftdiag.NodeID(n)
+			return model.NodeID(n)
 		}
 	}
 	return 0

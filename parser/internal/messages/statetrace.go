@@ -7,7 +7,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -35,24 +35,24 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 	}
 	name, state := v.Get("name").String(), v.Get("state")
 	self, ok := decimalID(v.Get("nid"))
-	role, known := raftdiag.RoleByName(v.Get("role").String())
+	role, known := model.RoleByName(v.Get("role").String())
 	if !ok || self == 0 || !known || name == "" || !state.Get("term").Exists() {
 		return item.NotRaft
 	}
 	e := &it.Event
-	e.Kind, e.Node, e.Time, e.Writer = raftdiag.State, self, rec.Time, rec.Writer
-	e.Role, e.Term, e.Commit = role, raftdiag.Term(state.Get("term").Uint()), raftdiag.Index(state.Get("commit").Uint())
-	e.Set = raftdiag.HasRole | raftdiag.HasTerm | raftdiag.HasCommit
+	e.Kind, e.Node, e.Time, e.Writer = model.State, self, rec.Time, rec.Writer
+	e.Role, e.Term, e.Commit = role, model.Term(state.Get("term").Uint()), model.Index(state.Get("commit").Uint())
+	e.Set = model.HasRole | model.HasTerm | model.HasCommit
 	if e.Vote, ok = decimalID(state.Get("vote")); ok {
-		e.Set |= raftdiag.HasVote
+		e.Set |= model.HasVote
 	}
 	if last := v.Get("log"); last.Exists() {
-		e.Last, e.Set = raftdiag.Index(last.Uint()), e.Set|raftdiag.HasLast
+		e.Last, e.Set = model.Index(last.Uint()), e.Set|model.HasLast
 	}
 	if conf := v.Get("conf"); conf.IsArray() {
 		halves := conf.Array()
-		c := &raftdiag.Config{}
-		for i, to := range []*[]raftdiag.NodeID{&c.Voters, &c.VotersOutgoing} {
+		c := &model.Config{}
+		for i, to := range []*[]model.NodeID{&c.Voters, &c.VotersOutgoing} {
 			if i >= len(halves) {
 				break
 			}
@@ -65,29 +65,29 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 		e.Config = c
 	}
 	if name == "InitState" {
-		e.Kind = raftdiag.Booted
-		e.Set &^= raftdiag.HasRole
-		e.Role = raftdiag.UnknownRole
+		e.Kind = model.Booted
+		e.Set &^= model.HasRole
+		e.Role = model.UnknownRole
 	}
 	it.Dialect, it.Envelope, it.Part = dialect.StateTrace, rec.Envelope, item.TracePart
 	p.SetGroup(e, rec)
 
 	m := v.Get("msg")
-	kind, known := raftdiag.MessageTypeByName(m.Get("type").String())
+	kind, known := model.MessageTypeByName(m.Get("type").String())
 	if !m.IsObject() || !known {
 		return item.Raft
 	}
-	way := raftdiag.NoKind
+	way := model.NoKind
 	switch {
 	case len(name) > 4 && name[:4] == "Send":
-		way = raftdiag.Sent
+		way = model.Sent
 	case len(name) > 7 && name[:7] == "Receive":
-		way = raftdiag.Received
+		way = model.Received
 	default:
 		return item.Raft
 	}
 	x := item.Item{Row: 0, Dialect: dialect.StateTrace, Envelope: rec.Envelope, Part: item.MessagePart}
-	x.Event = raftdiag.Event{Kind: way, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group}
+	x.Event = model.Event{Kind: way, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group}
 	msg := &x.Event
 	from, ok1 := decimalID(m.Get("from"))
 	to, ok2 := decimalID(m.Get("to"))
@@ -95,26 +95,26 @@ func (p *Reader) readStateTrace(rec *envelope.Record, it *item.Item) item.Outcom
 		return item.Raft
 	}
 	msg.Type, msg.From, msg.To = kind, from, to
-	msg.Term, msg.Commit, msg.Reject = raftdiag.Term(m.Get("term").Uint()), raftdiag.Index(m.Get("commit").Uint()), m.Get("reject").Bool()
-	msg.LogTerm, msg.Index = raftdiag.Term(m.Get("logTerm").Uint()), raftdiag.Index(m.Get("index").Uint())
-	msg.Set = raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm | raftdiag.HasLogTerm | raftdiag.HasIndex |
-		raftdiag.HasCommit | raftdiag.HasReject
+	msg.Term, msg.Commit, msg.Reject = model.Term(m.Get("term").Uint()), model.Index(m.Get("commit").Uint()), m.Get("reject").Bool()
+	msg.LogTerm, msg.Index = model.Term(m.Get("logTerm").Uint()), model.Index(m.Get("index").Uint())
+	msg.Set = model.HasType | model.HasFrom | model.HasTo | model.HasTerm | model.HasLogTerm | model.HasIndex |
+		model.HasCommit | model.HasReject
 	if msg.Reject {
-		msg.Hint, msg.Set = raftdiag.Index(m.Get("rejectHint").Uint()), msg.Set|raftdiag.HasHint
+		msg.Hint, msg.Set = model.Index(m.Get("rejectHint").Uint()), msg.Set|model.HasHint
 	}
 
 	n := m.Get("entries").Uint()
-	if kind == raftdiag.MsgSnap {
-		msg.Snapshot, msg.Set = raftdiag.Index(n), msg.Set|raftdiag.HasSnapshot // not a count, but the snapshot's index
+	if kind == model.MsgSnap {
+		msg.Snapshot, msg.Set = model.Index(n), msg.Set|model.HasSnapshot // not a count, but the snapshot's index
 	} else {
-		msg.Entries, msg.Set = n, msg.Set|raftdiag.HasEntries
+		msg.Entries, msg.Set = n, msg.Set|model.HasEntries
 	}
 	p.Extra = append(p.Extra, x)
 	return item.Raft
 }
 
 // decimalID reads an id that is a number or a decimal in quotes.
-func decimalID(v gjson.Result) (raftdiag.NodeID, bool) {
+func decimalID(v gjson.Result) (model.NodeID, bool) {
 	n, err := strconv.ParseUint(v.String(), 10, 64)
-	return raftdiag.NodeID(n), err == nil
+	return model.NodeID(n), err == nil
 }

@@ -6,7 +6,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -28,28 +28,28 @@ func (p *Reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.
 		return item.NotRaft
 	}
 
-	id := func(key string) (raftdiag.NodeID, bool) {
+	id := func(key string) (model.NodeID, bool) {
 		x := v.Get(key).String()
 		n, w := ascii.ReadHex([]byte(x))
-		return raftdiag.NodeID(n), w > 0 && w == len(x)
+		return model.NodeID(n), w > 0 && w == len(x)
 	}
 
 	self, ok := id("id")
-	role, known := raftdiag.RoleByName(v.Get("raftState").String())
+	role, known := model.RoleByName(v.Get("raftState").String())
 	if !ok || !known || self == 0 {
 		return item.NotRaft
 	}
 
 	e := &it.Event
-	e.Kind, e.Node, e.Role, e.Set = raftdiag.State, self, role, raftdiag.HasRole
-	e.Term, e.Commit = raftdiag.Term(v.Get("term").Uint()), raftdiag.Index(v.Get("commit").Uint())
-	e.Applied = raftdiag.Index(v.Get("applied").Uint())
-	e.Set |= raftdiag.HasTerm | raftdiag.HasCommit | raftdiag.HasApplied
+	e.Kind, e.Node, e.Role, e.Set = model.State, self, role, model.HasRole
+	e.Term, e.Commit = model.Term(v.Get("term").Uint()), model.Index(v.Get("commit").Uint())
+	e.Applied = model.Index(v.Get("applied").Uint())
+	e.Set |= model.HasTerm | model.HasCommit | model.HasApplied
 	if e.Vote, ok = id("vote"); ok {
-		e.Set |= raftdiag.HasVote
+		e.Set |= model.HasVote
 	}
 	if e.Lead, ok = id("lead"); ok {
-		e.Set |= raftdiag.HasLead
+		e.Set |= model.HasLead
 	}
 
 	e.Time, e.Writer = rec.Time, rec.Writer
@@ -57,15 +57,15 @@ func (p *Reader) statusJSON(rec *envelope.Record, s []byte, it *item.Item) item.
 	p.SetGroup(e, rec)
 	v.Get("progress").ForEach(func(key, x gjson.Result) bool {
 		peer, w := ascii.ReadHex([]byte(key.String()))
-		state, ok := raftdiag.ProgressStateByName(x.Get("state").String())
+		state, ok := model.ProgressStateByName(x.Get("state").String())
 		if w == 0 || !ok {
 			return true
 		}
 		row := item.Item{Row: -1, Dialect: dialect.Describe, Envelope: rec.Envelope}
-		row.Event = raftdiag.Event{Kind: raftdiag.ProgressRow, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group,
-			Set: raftdiag.HasPeer | raftdiag.HasMatch | raftdiag.HasNext | raftdiag.HasProgressState}
-		row.Event.Progress = raftdiag.Progress{Peer: raftdiag.NodeID(peer), Match: raftdiag.Index(x.Get("match").Uint()),
-			Next: raftdiag.Index(x.Get("next").Uint()), State: state}
+		row.Event = model.Event{Kind: model.ProgressRow, Node: self, Time: e.Time, Writer: e.Writer, Group: e.Group,
+			Set: model.HasPeer | model.HasMatch | model.HasNext | model.HasProgressState}
+		row.Event.Progress = model.Progress{Peer: model.NodeID(peer), Match: model.Index(x.Get("match").Uint()),
+			Next: model.Index(x.Get("next").Uint()), State: state}
 		p.Extra = append(p.Extra, row)
 		return true
 	})

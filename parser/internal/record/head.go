@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
@@ -52,7 +52,7 @@ func withoutPythonLogger(header, text []byte) []byte {
 	}
 
 	logger := inKey.Span(text, maxKeyBytes)
-	if _, isLevel := raftdiag.LevelByName(string(level)); isLevel && logger > 0 && ascii.At(text, logger) == ':' {
+	if _, isLevel := model.LevelByName(string(level)); isLevel && logger > 0 && ascii.At(text, logger) == ':' {
 		return text[logger+1:]
 	}
 	return text
@@ -112,7 +112,7 @@ func (t *prose) scanHead(token, after, rest []byte) bool {
 	}
 
 	_, timeLength := stamp.ReadTimeOfDay(timeOfDay)
-	_, isLevel := raftdiag.LevelByName(string(token))
+	_, isLevel := model.LevelByName(string(token))
 	switch {
 	case timeLength > 0: // the numbers before it are its date
 		t.record.Slots = slices.DeleteFunc(t.record.Slots, func(x Slot) bool { return x.Key.Path == "@number" })
@@ -141,7 +141,7 @@ func (t *prose) scanHead(token, after, rest []byte) bool {
 		t.hasWriter = t.hasWriter || class != Word && t.record.Slots[len(t.record.Slots)-1].Key.Field != vocabulary.None
 	default: // hclog and tracing print the logger's name before the text, as in "kv: node started term=1"
 		f := t.Phrase(token)
-		return ascii.HasPrefix(after, ": ") && f.SaysOnly(vocabulary.Unlisted|vocabulary.Node) && f.Role == raftdiag.UnknownRole && t.depth == 0
+		return ascii.HasPrefix(after, ": ") && f.SaysOnly(vocabulary.Unlisted|vocabulary.Node) && f.Role == model.UnknownRole && t.depth == 0
 	}
 	return true
 }
@@ -189,7 +189,7 @@ func (t *prose) scanHeadRole(tag, text []byte) (rest []byte, ok bool) {
 var dateWords = ascii.WordSet("Mon Tue Wed Thu Fri Sat Sun Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec GMT UTC AM PM")
 
 func isUpperLevel(token []byte) bool {
-	_, isLevel := raftdiag.LevelByName(string(token))
+	_, isLevel := model.LevelByName(string(token))
 	return isLevel && len(token) > 2 && ascii.IsUpper(token[1])
 }
 

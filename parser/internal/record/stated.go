@@ -5,8 +5,8 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
 
@@ -16,7 +16,7 @@ import (
 // A slot is an index into the slots of the record, plus one. A field whose value is missing or bad has none.
 type Stated struct {
 	Stage *stage.Stage
-	Type  raftdiag.MessageType // of a message, or of the one that could not be sent; 0 if the line names none
+	Type  model.MessageType // of a message, or of the one that could not be sent; 0 if the line names none
 
 	At [vocabulary.NumFields]uint8
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -17,12 +17,12 @@ import (
 type line struct {
 	*envelope.Record
 	p        *Reader
-	ev       *raftdiag.Event
+	ev       *model.Event
 	captures []template.Capture
 }
 
 // lineOf returns a line that is valid until the next call.
-func (p *Reader) lineOf(rec *envelope.Record, e *raftdiag.Event, captures []template.Capture) *line {
+func (p *Reader) lineOf(rec *envelope.Record, e *model.Event, captures []template.Capture) *line {
 	p.ruled = line{rec, p, e, captures}
 	return &p.ruled
 }
@@ -40,7 +40,7 @@ func (l *line) get(name string) []byte {
 // apply builds the event for a record that matches the template. It reports false if a value, condition or hook rejects the
 // record.
 func (r *Rule) apply(l *line) bool {
-	if r.kind != raftdiag.NoKind {
+	if r.kind != model.NoKind {
 		return r.stateFact(l)
 	}
 	if !r.fillSymptom(l) || r.of.hook != nil && !r.of.hook(l) {
@@ -55,14 +55,14 @@ func (r *Rule) apply(l *line) bool {
 		return true
 	}
 
-	if (l.Level >= raftdiag.Warn || s.Sign == raftdiag.Died) && r.of.dialect != dialect.Custom {
-		if s.Sign == raftdiag.NoiseLine && l.Level == raftdiag.Fatal {
+	if (l.Level >= model.Warn || s.Sign == model.Died) && r.of.dialect != dialect.Custom {
+		if s.Sign == model.NoiseLine && l.Level == model.Fatal {
 			return false // a fatal line ends the process, so it is never noise
 		}
 		r.applyReason(l)
 	}
 
-	if s.Sign == raftdiag.Died && s.What == "" && len(s.Self) == 0 && r.isFromRaftNode(l) {
+	if s.Sign == model.Died && s.What == "" && len(s.Self) == 0 && r.isFromRaftNode(l) {
 		s.What = item.LastLine
 	}
 	return r.of.finish == nil || r.of.finish(l)
@@ -73,15 +73,15 @@ func (r *Rule) isFromRaftNode(l *line) bool {
 	if l.IsRaftServer() || r.of.dialect == dialect.EtcdServer && l.Envelope == envelope.Capnslog {
 		return true
 	}
-	return l.Level == raftdiag.Fatal && scan.BeginsWord([]string{"raft"}, l.Msg)
+	return l.Level == model.Fatal && scan.BeginsWord([]string{"raft"}, l.Msg)
 }
 
 // fillSymptom makes the event from the rule's constants, its holes and the fields beside the message.
 func (r *Rule) fillSymptom(l *line) bool {
 	p, e := l.p, l.ev
-	*e = raftdiag.Event{}
-	e.Kind, e.Set, e.Time, e.Writer = raftdiag.SymptomSeen, raftdiag.HasSymptom, l.Time, l.Writer
-	e.Symptom = &raftdiag.Symptom{Sign: r.effect.sign, Trouble: r.effect.errClass, Way: r.effect.way, Level: l.Level,
+	*e = model.Event{}
+	e.Kind, e.Set, e.Time, e.Writer = model.SymptomSeen, model.HasSymptom, l.Time, l.Writer
+	e.Symptom = &model.Symptom{Sign: r.effect.sign, Trouble: r.effect.errClass, Way: r.effect.way, Level: l.Level,
 		What: r.What, Condition: r.Raises}
 	if len(l.Record.Group) > 0 {
 		e.Group = p.Names.String(l.Record.Group)
@@ -89,8 +89,8 @@ func (r *Rule) fillSymptom(l *line) bool {
 	if len(l.Record.Self) > 0 {
 		r.fill(p, e, "self", l.Record.Self)
 	}
-	if r.effect.role != raftdiag.UnknownRole {
-		e.Role, e.Set = r.effect.role, e.Set|raftdiag.HasRole
+	if r.effect.role != model.UnknownRole {
+		e.Role, e.Set = r.effect.role, e.Set|model.HasRole
 	}
 
 	for _, c := range l.captures {
@@ -144,12 +144,12 @@ func (r *Rule) fillTested(l *line) {
 }
 
 // clearers reset the event fields that a case lists under clear.
-var clearers = map[string]func(e *raftdiag.Event){
-	"trouble": func(e *raftdiag.Event) { e.Symptom.Trouble = raftdiag.NoTrouble },
-	"way":     func(e *raftdiag.Event) { e.Symptom.Way = raftdiag.AnyWay },
-	"what":    func(e *raftdiag.Event) { e.Symptom.What = "" },
-	"peer":    func(e *raftdiag.Event) { e.Symptom.Peer = nil },
-	"text":    func(e *raftdiag.Event) { e.Text, e.Set = "", e.Set&^raftdiag.HasText },
+var clearers = map[string]func(e *model.Event){
+	"trouble": func(e *model.Event) { e.Symptom.Trouble = model.NoTrouble },
+	"way":     func(e *model.Event) { e.Symptom.Way = model.AnyWay },
+	"what":    func(e *model.Event) { e.Symptom.What = "" },
+	"peer":    func(e *model.Event) { e.Symptom.Peer = nil },
+	"text":    func(e *model.Event) { e.Text, e.Set = "", e.Set&^model.HasText },
 }
 
 func (r *Rule) applyCase(c *ruleCase, l *line) bool {
@@ -161,8 +161,8 @@ func (r *Rule) applyCase(c *ruleCase, l *line) bool {
 	s, x := l.ev.Symptom, &c.effect
 	s.Sign, s.Trouble, s.Way, s.What = cmp.Or(x.sign, s.Sign), cmp.Or(x.errClass, s.Trouble), cmp.Or(x.way, s.Way), cmp.Or(x.What, s.What)
 	s.Condition = cmp.Or(x.Raises, s.Condition)
-	if x.role != raftdiag.UnknownRole {
-		l.ev.Role, l.ev.Set = x.role, l.ev.Set|raftdiag.HasRole
+	if x.role != model.UnknownRole {
+		l.ev.Role, l.ev.Set = x.role, l.ev.Set|model.HasRole
 	}
 
 	for _, value := range x.Set {
@@ -185,5 +185,5 @@ func (x *effect) finish(l *line) bool {
 // quote keeps the message itself as the text.
 func (l *line) quote() {
 	l.ev.Text = string(bytes.ToValidUTF8(l.Msg[:min(len(l.Msg), 256)], []byte("?")))
-	l.ev.Set |= raftdiag.HasText
+	l.ev.Set |= model.HasText
 }

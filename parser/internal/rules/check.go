@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -74,7 +74,7 @@ func (c *checker) checkLines(file *systems.FormatFile) {
 	for _, h := range file.Harmless {
 		c.checkName(h.At.Of("when"), "occasion", h.When, slices.Sorted(maps.Keys(occasions)))
 		for _, name := range h.Troubles {
-			c.checkName(h.At.Of("troubles"), "trouble", name, raftdiag.Troubles())
+			c.checkName(h.At.Of("troubles"), "trouble", name, model.Troubles())
 		}
 		if words := strings.ToLower(h.Text); !slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, words) }) {
 			c.report(h.At, "no rule in this file has a text that contains %q", h.Text)
@@ -156,7 +156,7 @@ func holeName(hole string) string {
 
 // allHoles lists the holes that some event has.
 func allHoles() (holes []string) {
-	for _, k := range raftdiag.Kinds() {
+	for _, k := range model.Kinds() {
 		holes = append(holes, Holes(k.Kind)...)
 	}
 	slices.Sort(holes)
@@ -209,9 +209,9 @@ func (c *checker) checkSamples(samples []systems.Sample) {
 }
 
 func (c *checker) checkRule(r *systems.Rule, d *systems.Dialect) {
-	kind, isKnown := raftdiag.NoKind, true
+	kind, isKnown := model.NoKind, true
 	if statesFact(r) {
-		kind, isKnown = raftdiag.KindByName(r.Kind)
+		kind, isKnown = model.KindByName(r.Kind)
 	}
 
 	switch {
@@ -221,7 +221,7 @@ func (c *checker) checkRule(r *systems.Rule, d *systems.Dialect) {
 		c.checkSymptom(r)
 	case r.Sign != "":
 		c.report(r.At.Of("sign"), "a rule has a sign or a kind, not both")
-	case !isKnown || kind == raftdiag.Garbled:
+	case !isKnown || kind == model.Garbled:
 		c.report(r.At.Of("kind"), "unknown kind %q (hint: raftdiag formats kinds)", r.Kind)
 		return
 	default:
@@ -265,17 +265,17 @@ func isTested(r *systems.Rule, hole string) bool {
 }
 
 // checkHole reports a hole that events of this kind do not have.
-func (c *checker) checkHole(at systems.Position, hole string, kind raftdiag.Kind) {
+func (c *checker) checkHole(at systems.Position, hole string, kind model.Kind) {
 	if known := Holes(kind); !slices.Contains(known, holeName(hole)) {
 		event := "a symptom"
-		if kind != raftdiag.NoKind {
+		if kind != model.NoKind {
 			event = fmt.Sprint("an event of kind ", kind)
 		}
 		c.report(at, "%s has no %q (valid fields: %s; {} matches and discards)", event, holeName(hole), strings.Join(known, ", "))
 	}
 }
 
-func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
+func (c *checker) checkFact(r *systems.Rule, kind model.Kind) {
 	for _, key := range []string{"trouble", "way", "role", "what", "raises", "quote", "hook", "applies", "read", "cases", "like"} {
 		if r.At.Has(key) {
 			c.report(r.At.Of(key), "%s is only for rules with a sign (hint: set: supplies values that no line prints; when: restricts a field)", key)
@@ -285,7 +285,7 @@ func (c *checker) checkFact(r *systems.Rule, kind raftdiag.Kind) {
 	for _, value := range r.Set {
 		c.checkHole(value.At, value.Key, kind)
 		h, ok := factHoles[value.Key]
-		if ok && !h.put(&Reader{Context: item.NewContext()}, &raftdiag.Event{Kind: kind}, []byte(value.Value), false) {
+		if ok && !h.put(&Reader{Context: item.NewContext()}, &model.Event{Kind: kind}, []byte(value.Value), false) {
 			c.report(value.At, "%q is not a valid %s", value.Value, value.Key)
 		}
 	}
@@ -314,11 +314,11 @@ func (c *checker) checkSymptom(r *systems.Rule) {
 }
 
 func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
-	if _, ok := raftdiag.SignByName(e.Sign); !ok && e.Sign != "" {
+	if _, ok := model.SignByName(e.Sign); !ok && e.Sign != "" {
 		c.report(at.Of("sign"), "unknown sign %q (hint: raftdiag formats signs)", e.Sign)
 	}
 
-	c.checkName(at.Of("trouble"), "trouble", e.Trouble, raftdiag.Troubles())
+	c.checkName(at.Of("trouble"), "trouble", e.Trouble, model.Troubles())
 	c.checkName(at.Of("way"), "way", e.Way, slices.Sorted(maps.Keys(waysByName)))
 	if _, ok := anyRole([]byte(e.Role)); !ok && e.Role != "" {
 		c.report(at.Of("role"), "unknown role %q (valid values: Leader, Follower, Candidate, PreCandidate)", e.Role)
@@ -331,7 +331,7 @@ func (c *checker) checkEffect(at systems.Position, e *systems.Effect) {
 	}
 
 	for _, value := range e.Set {
-		c.checkHole(value.At, value.Key, raftdiag.NoKind)
+		c.checkHole(value.At, value.Key, model.NoKind)
 	}
 }
 
@@ -365,7 +365,7 @@ func (c *checker) checkCondition(condition systems.Condition, fillsHoles bool) {
 
 			for _, hole := range holesIn(t) {
 				if fillsHoles {
-					c.checkHole(test.At, hole, raftdiag.NoKind)
+					c.checkHole(test.At, hole, model.NoKind)
 				} else {
 					c.report(test.At, "applies fills no holes (hint: write {} for {%s}, or use read or cases)", hole)
 				}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -43,7 +43,7 @@ var subjects = map[string]*subject{
 	"envelope":  {names: envelope.Names[:], number: func(l *line) uint8 { return uint8(l.Envelope) }},
 	"level":     {names: levelNames(), number: func(l *line) uint8 { return uint8(l.Level) }},
 
-	"trouble": {isOfEvent: true, names: append([]string{""}, raftdiag.Troubles()...),
+	"trouble": {isOfEvent: true, names: append([]string{""}, model.Troubles()...),
 		number: func(l *line) uint8 { return uint8(l.ev.Symptom.Trouble) }},
 	"event.text": {isOfEvent: true, text: func(l *line) []byte { return bytesOrNil(l.ev.Text) }},
 	"event.what": {isOfEvent: true, text: func(l *line) []byte { return bytesOrNil(l.ev.Symptom.What) }},
@@ -56,7 +56,7 @@ var subjects = map[string]*subject{
 }
 
 func levelNames() (names []string) {
-	for level := raftdiag.UnknownLevel; level <= raftdiag.Fatal; level++ {
+	for level := model.UnknownLevel; level <= model.Fatal; level++ {
 		names = append(names, level.String())
 	}
 	return names

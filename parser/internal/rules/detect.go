@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -28,7 +28,7 @@ func familiesCalled(names []string) (s familySet) {
 
 // A systemMarker is a text, an envelope or a rule that identifies the system that wrote a log.
 type systemMarker struct {
-	system   raftdiag.System
+	system   model.System
 	families familySet // the log's dominant dialect must be one of these
 	text     string    // empty for the rules of the system's pack
 	env      envelope.Kind
@@ -39,7 +39,7 @@ type detector struct {
 	envelopes []systemMarker
 	markers   []systemMarker  // in order of priority; those with a text come first
 	index     *template.Index // of their texts
-	assumed   [dialect.Count]raftdiag.System
+	assumed   [dialect.Count]model.System
 }
 
 // newDetector orders the markers as the list detection of systems/order.yaml does.
@@ -108,7 +108,7 @@ func familiesOf(e *systems.Entry, all []systems.Entry) familySet {
 }
 
 // markerOfRules returns the 1-based index of the marker that a match of the system's rules sets, or 0.
-func (d *detector) markerOfRules(system raftdiag.System) uint16 {
+func (d *detector) markerOfRules(system model.System) uint16 {
 	return uint16(1 + slices.IndexFunc(d.markers, func(m systemMarker) bool { return m.system == system && m.text == "" }))
 }
 
@@ -126,11 +126,11 @@ func (s *PackSet) KeepLibraries(markers []int32) []int32 {
 
 // Detect returns the system that wrote a log. formats counts its lines by dialect and envelope, markers
 // are the numbers of its markers in order, and statusSystem is that of the status outputs in it.
-func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers []int32, statusSystem raftdiag.System) raftdiag.System {
+func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers []int32, statusSystem model.System) model.System {
 	markers, isEmbedded := s.detector.dropTransportMarker(markers)
 	best, most := dialect.None, int64(0)
 	var in [envelope.Count]int64
-	isOfRaftRs := slices.ContainsFunc(markers, func(n int32) bool { return s.detector.markers[n].system == raftdiag.RaftRs })
+	isOfRaftRs := slices.ContainsFunc(markers, func(n int32) bool { return s.detector.markers[n].system == model.RaftRs })
 	isOfEtcd := slices.ContainsFunc(markers, func(n int32) bool { return s.detector.markers[n].families.has(dialect.EtcdServer) })
 	hasRecords := slices.Max(formats[dialect.Fields][:]) > 0
 	hasEtcdRaft := slices.Max(formats[dialect.EtcdRaft][:]) > 0
@@ -156,9 +156,9 @@ func (s *PackSet) Detect(formats *[dialect.Count][envelope.Count]int64, markers 
 		}
 	}
 	d := s.detector
-	if best == dialect.Status || best == dialect.None && statusSystem != raftdiag.UnknownSystem {
+	if best == dialect.Status || best == dialect.None && statusSystem != model.UnknownSystem {
 		for _, n := range markers { // the paths in a typed command show the distribution
-			if m := &d.markers[n]; statusSystem == raftdiag.Etcd && m.system.Info().Runs == statusSystem {
+			if m := &d.markers[n]; statusSystem == model.Etcd && m.system.Info().Runs == statusSystem {
 				return m.system
 			}
 		}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -23,7 +23,7 @@ import (
 //	voters outgoing learners   of a configuration: lists of IDs
 func (r *Rule) stateFact(l *line) bool {
 	p, e := l.p, l.ev
-	*e = raftdiag.Event{Kind: r.kind, Time: l.Time, Writer: l.Writer}
+	*e = model.Event{Kind: r.kind, Time: l.Time, Writer: l.Writer}
 	if len(l.Record.Group) > 0 {
 		e.Group = p.Names.String(l.Record.Group)
 	}
@@ -72,13 +72,13 @@ func (r *Rule) stateFact(l *line) bool {
 }
 
 // setOwnEnd defaults the sender of a sent message, or the receiver of a received one, to the logging node.
-func setOwnEnd(e *raftdiag.Event) {
+func setOwnEnd(e *model.Event) {
 	switch {
 	case e.Node == 0:
-	case e.Kind == raftdiag.Sent && !e.Has(raftdiag.HasFrom):
-		e.From, e.Set = e.Node, e.Set|raftdiag.HasFrom
-	case e.Kind == raftdiag.Received && !e.Has(raftdiag.HasTo):
-		e.To, e.Set = e.Node, e.Set|raftdiag.HasTo
+	case e.Kind == model.Sent && !e.Has(model.HasFrom):
+		e.From, e.Set = e.Node, e.Set|model.HasFrom
+	case e.Kind == model.Received && !e.Has(model.HasTo):
+		e.To, e.Set = e.Node, e.Set|model.HasTo
 	}
 }
 
@@ -94,22 +94,22 @@ func (r *Rule) hexadecimal(hole string) bool {
 
 // An entrySpan is the range of entries in a message. set marks the bounds that the line prints.
 type entrySpan struct {
-	first, last raftdiag.Index
-	set         raftdiag.Field
+	first, last model.Index
+	set         model.Field
 }
 
 // finish turns first and last into the previous index and a number of entries.
-func (c *entrySpan) finish(e *raftdiag.Event) {
-	if c.set.Has(raftdiag.HasFirst) && !e.Has(raftdiag.HasIndex) && c.first > 0 {
-		e.Index, e.Set = c.first-1, e.Set|raftdiag.HasIndex
+func (c *entrySpan) finish(e *model.Event) {
+	if c.set.Has(model.HasFirst) && !e.Has(model.HasIndex) && c.first > 0 {
+		e.Index, e.Set = c.first-1, e.Set|model.HasIndex
 	}
-	if c.set.Has(raftdiag.HasLast) && e.Has(raftdiag.HasIndex) && c.last >= e.Index && !e.Has(raftdiag.HasEntries) {
-		e.Entries, e.Set = uint64(c.last-e.Index), e.Set|raftdiag.HasEntries
+	if c.set.Has(model.HasLast) && e.Has(model.HasIndex) && c.last >= e.Index && !e.Has(model.HasEntries) {
+		e.Entries, e.Set = uint64(c.last-e.Index), e.Set|model.HasEntries
 	}
 }
 
 // put stores v in the field for the hole name. The first value wins. It reports false if v is invalid for that field.
-func (p *Reader) put(e *raftdiag.Event, span *entrySpan, name string, v []byte, hex bool) bool {
+func (p *Reader) put(e *model.Event, span *entrySpan, name string, v []byte, hex bool) bool {
 	may := scan.KindFields[e.Kind&63]
 	switch name {
 	case "node":
@@ -124,27 +124,27 @@ func (p *Reader) put(e *raftdiag.Event, span *entrySpan, name string, v []byte, 
 		return true
 	case "accept":
 		var reject bool
-		if e.Has(raftdiag.HasReject) || !may.Has(raftdiag.HasReject) {
+		if e.Has(model.HasReject) || !may.Has(model.HasReject) {
 			return true
 		}
-		if !scan.SetFlag(e, raftdiag.HasReject, &reject, v) {
+		if !scan.SetFlag(e, model.HasReject, &reject, v) {
 			return false
 		}
 		e.Reject = !reject
 		return true
 	case "voters", "outgoing", "learners":
-		return !may.Has(raftdiag.HasConfig) || putConfig(e, name, v)
+		return !may.Has(model.HasConfig) || putConfig(e, name, v)
 	case "first", "last":
-		bit, at := raftdiag.HasFirst, &span.first
+		bit, at := model.HasFirst, &span.first
 		if name == "last" {
-			bit, at = raftdiag.HasLast, &span.last
+			bit, at = model.HasLast, &span.last
 		}
 		if may.Has(bit) {
 			break
 		}
 		n, ok := ascii.ParseUint(v)
 		if ok && !span.set.Has(bit) {
-			*at, span.set = raftdiag.Index(n), span.set|bit
+			*at, span.set = model.Index(n), span.set|bit
 		}
 		return ok
 	}
@@ -156,7 +156,7 @@ func (p *Reader) put(e *raftdiag.Event, span *entrySpan, name string, v []byte, 
 	return h.put(p, e, v, hex)
 }
 
-func putConfig(e *raftdiag.Event, name string, v []byte) bool {
+func putConfig(e *model.Event, name string, v []byte) bool {
 	c := numbersConfig(v)
 	switch {
 	case c != nil:
@@ -165,11 +165,11 @@ func putConfig(e *raftdiag.Event, name string, v []byte) bool {
 	case name != "voters":
 		return true
 	default:
-		c = &raftdiag.Config{} // an empty list of voters
+		c = &model.Config{} // an empty list of voters
 	}
 
 	if e.Config == nil {
-		e.Config, e.Set = &raftdiag.Config{}, e.Set|raftdiag.HasConfig
+		e.Config, e.Set = &model.Config{}, e.Set|model.HasConfig
 	}
 
 	switch name {
@@ -185,16 +185,16 @@ func putConfig(e *raftdiag.Event, name string, v []byte) bool {
 
 // A factHole is a field that a hole fills.
 type factHole struct {
-	bit raftdiag.Field
-	put func(p *Reader, e *raftdiag.Event, v []byte, hex bool) bool
+	bit model.Field
+	put func(p *Reader, e *model.Event, v []byte, hex bool) bool
 }
 
-func numberHole[T ~uint64](bit raftdiag.Field, at func(*raftdiag.Event) *T) factHole {
-	return factHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetNumber(e, bit, at(e), v) }}
+func numberHole[T ~uint64](bit model.Field, at func(*model.Event) *T) factHole {
+	return factHole{bit, func(_ *Reader, e *model.Event, v []byte, _ bool) bool { return scan.SetNumber(e, bit, at(e), v) }}
 }
 
-func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) factHole {
-	return factHole{bit, func(p *Reader, e *raftdiag.Event, v []byte, hex bool) bool {
+func nodeHole(bit model.Field, at func(*model.Event) *model.NodeID) factHole {
+	return factHole{bit, func(p *Reader, e *model.Event, v []byte, hex bool) bool {
 		if n, ok := p.Node(v, hex); ok {
 			*at(e), e.Set = n, e.Set|bit
 		}
@@ -202,12 +202,12 @@ func nodeHole(bit raftdiag.Field, at func(*raftdiag.Event) *raftdiag.NodeID) fac
 	}}
 }
 
-func flagHole(bit raftdiag.Field, at func(*raftdiag.Event) *bool) factHole {
-	return factHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool { return scan.SetFlag(e, bit, at(e), v) }}
+func flagHole(bit model.Field, at func(*model.Event) *bool) factHole {
+	return factHole{bit, func(_ *Reader, e *model.Event, v []byte, _ bool) bool { return scan.SetFlag(e, bit, at(e), v) }}
 }
 
-func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func([]byte) (T, bool)) factHole {
-	return factHole{bit, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool {
+func namedHole[T any](bit model.Field, at func(*model.Event) *T, read func([]byte) (T, bool)) factHole {
+	return factHole{bit, func(_ *Reader, e *model.Event, v []byte, _ bool) bool {
 		t, ok := read(v)
 		if ok {
 			*at(e), e.Set = t, e.Set|bit
@@ -217,60 +217,60 @@ func namedHole[T any](bit raftdiag.Field, at func(*raftdiag.Event) *T, read func
 }
 
 func textHole() factHole {
-	return factHole{raftdiag.HasText, func(p *Reader, e *raftdiag.Event, v []byte, _ bool) bool { p.SetText(e, v); return true }}
+	return factHole{model.HasText, func(p *Reader, e *model.Event, v []byte, _ bool) bool { p.SetText(e, v); return true }}
 }
 
 func durationHole() factHole {
-	return factHole{raftdiag.HasDuration, func(_ *Reader, e *raftdiag.Event, v []byte, _ bool) bool {
+	return factHole{model.HasDuration, func(_ *Reader, e *model.Event, v []byte, _ bool) bool {
 		d, ok := scan.Duration(v)
 		if ok {
-			e.Duration, e.Set = d, e.Set|raftdiag.HasDuration
+			e.Duration, e.Set = d, e.Set|model.HasDuration
 		}
 		return ok
 	}}
 }
 
 // anyRole reads a role in any of the systems' spellings.
-func anyRole(v []byte) (raftdiag.Role, bool) { return raftdiag.RoleByName(roleWord(v)) }
+func anyRole(v []byte) (model.Role, bool) { return model.RoleByName(roleWord(v)) }
 
 // factHoles are the holes of events that state facts, by the keys that they
 // have in JSON.
 var factHoles = map[string]factHole{
-	"type":       namedHole(raftdiag.HasType, func(e *raftdiag.Event) *raftdiag.MessageType { return &e.Type }, scan.MessageType),
-	"from":       nodeHole(raftdiag.HasFrom, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.From }),
-	"to":         nodeHole(raftdiag.HasTo, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.To }),
-	"role":       namedHole(raftdiag.HasRole, func(e *raftdiag.Event) *raftdiag.Role { return &e.Role }, anyRole),
-	"old_role":   namedHole(raftdiag.HasOldRole, func(e *raftdiag.Event) *raftdiag.Role { return &e.OldRole }, anyRole),
-	"term":       numberHole(raftdiag.HasTerm, func(e *raftdiag.Event) *raftdiag.Term { return &e.Term }),
-	"vote":       nodeHole(raftdiag.HasVote, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.Vote }),
-	"lead":       nodeHole(raftdiag.HasLead, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.Lead }),
-	"log_term":   numberHole(raftdiag.HasLogTerm, func(e *raftdiag.Event) *raftdiag.Term { return &e.LogTerm }),
-	"index":      numberHole(raftdiag.HasIndex, func(e *raftdiag.Event) *raftdiag.Index { return &e.Index }),
-	"first":      numberHole(raftdiag.HasFirst, func(e *raftdiag.Event) *raftdiag.Index { return &e.First }),
-	"last":       numberHole(raftdiag.HasLast, func(e *raftdiag.Event) *raftdiag.Index { return &e.Last }),
-	"commit":     numberHole(raftdiag.HasCommit, func(e *raftdiag.Event) *raftdiag.Index { return &e.Commit }),
-	"applied":    numberHole(raftdiag.HasApplied, func(e *raftdiag.Event) *raftdiag.Index { return &e.Applied }),
-	"unstable":   numberHole(raftdiag.HasUnstable, func(e *raftdiag.Event) *uint64 { return &e.Unstable }),
-	"entries":    numberHole(raftdiag.HasEntries, func(e *raftdiag.Event) *uint64 { return &e.Entries }),
-	"entry_term": numberHole(raftdiag.HasEntryTerm, func(e *raftdiag.Event) *raftdiag.Term { return &e.EntryTerm }),
-	"reject":     flagHole(raftdiag.HasReject, func(e *raftdiag.Event) *bool { return &e.Reject }),
-	"hint":       numberHole(raftdiag.HasHint, func(e *raftdiag.Event) *raftdiag.Index { return &e.Hint }),
-	"snapshot":   numberHole(raftdiag.HasSnapshot, func(e *raftdiag.Event) *raftdiag.Index { return &e.Snapshot }),
-	"peer":       nodeHole(raftdiag.HasPeer, func(e *raftdiag.Event) *raftdiag.NodeID { return &e.Peer }),
-	"match":      numberHole(raftdiag.HasMatch, func(e *raftdiag.Event) *raftdiag.Index { return &e.Match }),
-	"next":       numberHole(raftdiag.HasNext, func(e *raftdiag.Event) *raftdiag.Index { return &e.Next }),
-	"state": namedHole(raftdiag.HasProgressState,
-		func(e *raftdiag.Event) *raftdiag.ProgressState { return &e.Progress.State }, scan.ProgressState),
-	"paused":           flagHole(raftdiag.HasPaused, func(e *raftdiag.Event) *bool { return &e.Paused }),
-	"pending_snapshot": numberHole(raftdiag.HasPendingSnapshot, func(e *raftdiag.Event) *raftdiag.Index { return &e.PendingSnapshot }),
-	"recent_active":    flagHole(raftdiag.HasRecentActive, func(e *raftdiag.Event) *bool { return &e.RecentActive }),
-	"inflight":         numberHole(raftdiag.HasInflight, func(e *raftdiag.Event) *uint64 { return &e.Inflight }),
-	"learner":          flagHole(raftdiag.HasLearner, func(e *raftdiag.Event) *bool { return &e.Learner }),
-	"count":            numberHole(raftdiag.HasCount, func(e *raftdiag.Event) *uint64 { return &e.Count }),
-	"immediate":        numberHole(raftdiag.HasImmediate, func(e *raftdiag.Event) *uint64 { return &e.Immediate }),
-	"persisted":        numberHole(raftdiag.HasPersisted, func(e *raftdiag.Event) *uint64 { return &e.Persisted }),
-	"entry_type":       namedHole(raftdiag.HasEntryType, func(e *raftdiag.Event) *raftdiag.EntryType { return &e.EntryType }, scan.EntryType),
-	"size":             numberHole(raftdiag.HasSize, func(e *raftdiag.Event) *uint64 { return &e.Size }),
+	"type":       namedHole(model.HasType, func(e *model.Event) *model.MessageType { return &e.Type }, scan.MessageType),
+	"from":       nodeHole(model.HasFrom, func(e *model.Event) *model.NodeID { return &e.From }),
+	"to":         nodeHole(model.HasTo, func(e *model.Event) *model.NodeID { return &e.To }),
+	"role":       namedHole(model.HasRole, func(e *model.Event) *model.Role { return &e.Role }, anyRole),
+	"old_role":   namedHole(model.HasOldRole, func(e *model.Event) *model.Role { return &e.OldRole }, anyRole),
+	"term":       numberHole(model.HasTerm, func(e *model.Event) *model.Term { return &e.Term }),
+	"vote":       nodeHole(model.HasVote, func(e *model.Event) *model.NodeID { return &e.Vote }),
+	"lead":       nodeHole(model.HasLead, func(e *model.Event) *model.NodeID { return &e.Lead }),
+	"log_term":   numberHole(model.HasLogTerm, func(e *model.Event) *model.Term { return &e.LogTerm }),
+	"index":      numberHole(model.HasIndex, func(e *model.Event) *model.Index { return &e.Index }),
+	"first":      numberHole(model.HasFirst, func(e *model.Event) *model.Index { return &e.First }),
+	"last":       numberHole(model.HasLast, func(e *model.Event) *model.Index { return &e.Last }),
+	"commit":     numberHole(model.HasCommit, func(e *model.Event) *model.Index { return &e.Commit }),
+	"applied":    numberHole(model.HasApplied, func(e *model.Event) *model.Index { return &e.Applied }),
+	"unstable":   numberHole(model.HasUnstable, func(e *model.Event) *uint64 { return &e.Unstable }),
+	"entries":    numberHole(model.HasEntries, func(e *model.Event) *uint64 { return &e.Entries }),
+	"entry_term": numberHole(model.HasEntryTerm, func(e *model.Event) *model.Term { return &e.EntryTerm }),
+	"reject":     flagHole(model.HasReject, func(e *model.Event) *bool { return &e.Reject }),
+	"hint":       numberHole(model.HasHint, func(e *model.Event) *model.Index { return &e.Hint }),
+	"snapshot":   numberHole(model.HasSnapshot, func(e *model.Event) *model.Index { return &e.Snapshot }),
+	"peer":       nodeHole(model.HasPeer, func(e *model.Event) *model.NodeID { return &e.Peer }),
+	"match":      numberHole(model.HasMatch, func(e *model.Event) *model.Index { return &e.Match }),
+	"next":       numberHole(model.HasNext, func(e *model.Event) *model.Index { return &e.Next }),
+	"state": namedHole(model.HasProgressState,
+		func(e *model.Event) *model.ProgressState { return &e.Progress.State }, scan.ProgressState),
+	"paused":           flagHole(model.HasPaused, func(e *model.Event) *bool { return &e.Paused }),
+	"pending_snapshot": numberHole(model.HasPendingSnapshot, func(e *model.Event) *model.Index { return &e.PendingSnapshot }),
+	"recent_active":    flagHole(model.HasRecentActive, func(e *model.Event) *bool { return &e.RecentActive }),
+	"inflight":         numberHole(model.HasInflight, func(e *model.Event) *uint64 { return &e.Inflight }),
+	"learner":          flagHole(model.HasLearner, func(e *model.Event) *bool { return &e.Learner }),
+	"count":            numberHole(model.HasCount, func(e *model.Event) *uint64 { return &e.Count }),
+	"immediate":        numberHole(model.HasImmediate, func(e *model.Event) *uint64 { return &e.Immediate }),
+	"persisted":        numberHole(model.HasPersisted, func(e *model.Event) *uint64 { return &e.Persisted }),
+	"entry_type":       namedHole(model.HasEntryType, func(e *model.Event) *model.EntryType { return &e.EntryType }, scan.EntryType),
+	"size":             numberHole(model.HasSize, func(e *model.Event) *uint64 { return &e.Size }),
 	"dur":              durationHole(),
 	"text":             textHole(),
 	"err":              textHole(),
@@ -281,19 +281,19 @@ var symptomHoles = []string{"self", "self2", "peer", "peer2", "peer3", "term", "
 	"dur", "ms", "err", "text", "what", "group", "role", "type", "voters", "election", "heartbeat", "version"}
 
 // Holes are the holes that a kind's rules may have.
-func Holes(k raftdiag.Kind) []string {
-	if k == raftdiag.NoKind || k == raftdiag.SymptomSeen {
+func Holes(k model.Kind) []string {
+	if k == model.NoKind || k == model.SymptomSeen {
 		return symptomHoles
 	}
 
 	may := scan.KindFields[k&63]
 	out := []string{"node", "group"}
-	for _, f := range raftdiag.FieldList() {
+	for _, f := range model.FieldList() {
 		name := f.Key
 		switch f.Bit {
-		case raftdiag.HasDuration:
+		case model.HasDuration:
 			name = "dur"
-		case raftdiag.HasConfig, raftdiag.HasSymptom:
+		case model.HasConfig, model.HasSymptom:
 			continue
 		}
 		if may.Has(f.Bit) {
@@ -302,13 +302,13 @@ func Holes(k raftdiag.Kind) []string {
 	}
 
 	for _, x := range []struct {
-		bit   raftdiag.Field
+		bit   model.Field
 		names []string
 	}{
-		{raftdiag.HasText, []string{"err"}},
-		{raftdiag.HasReject, []string{"accept"}},
-		{raftdiag.HasFrom | raftdiag.HasEntries, []string{"first", "last"}},
-		{raftdiag.HasConfig, []string{"voters", "outgoing", "learners"}},
+		{model.HasText, []string{"err"}},
+		{model.HasReject, []string{"accept"}},
+		{model.HasFrom | model.HasEntries, []string{"first", "last"}},
+		{model.HasConfig, []string{"voters", "outgoing", "learners"}},
 	} {
 		if may.Has(x.bit) {
 			out = append(out, x.names...)

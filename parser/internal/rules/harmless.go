@@ -5,18 +5,18 @@ import (
 	"math"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A harmlessKind is a kind of line that looks alarming and is often harmless, with the pack that lists it.
 type harmlessKind struct {
 	*systems.HarmlessLine
-	pack raftdiag.System
+	pack model.System
 }
 
-var occasions = map[string]raftdiag.Occasion{"always": raftdiag.AnyTime, "passing": raftdiag.Passing, "rarely": raftdiag.Rarely}
+var occasions = map[string]model.Occasion{"always": model.AnyTime, "passing": model.Passing, "rarely": model.Rarely}
 
 func newHarmlessKinds(entries []systems.Entry) (kinds []harmlessKind) {
 	for _, e := range entries {
@@ -28,21 +28,21 @@ func newHarmlessKinds(entries []systems.Entry) (kinds []harmlessKind) {
 }
 
 // PrintedBy returns the system that logs the line. It is unknown for a library, which many systems embed.
-func (k harmlessKind) PrintedBy() raftdiag.System {
+func (k harmlessKind) PrintedBy() model.System {
 	if k.System == "" && k.pack.IsLibrary() {
-		return raftdiag.UnknownSystem
+		return model.UnknownSystem
 	}
-	return cmp.Or(raftdiag.System(k.System), k.pack)
+	return cmp.Or(model.System(k.System), k.pack)
 }
 
 // Occasion is when the line is harmless.
-func (k harmlessKind) Occasion() raftdiag.Occasion { return occasions[k.When] }
+func (k harmlessKind) Occasion() model.Occasion { return occasions[k.When] }
 
 // FindHarmless returns the kind that an item names in Harmless.
 func (s *PackSet) FindHarmless(n uint16) harmlessKind { return s.harmless[n-1] }
 
 // markHarmless links each rule to the first of its pack's harmless kinds whose text it contains.
-func markHarmless(set *ruleSet, pack raftdiag.System, kinds []harmlessKind) {
+func markHarmless(set *ruleSet, pack model.System, kinds []harmlessKind) {
 	var texts []string
 	for n, k := range kinds {
 		if k.pack != pack {
@@ -64,7 +64,7 @@ func markHarmless(set *ruleSet, pack raftdiag.System, kinds []harmlessKind) {
 func markNoise(set *ruleSet, kinds []harmlessKind) []harmlessKind {
 	for i := range set.rules {
 		r := &set.rules[i]
-		isExplainedNoise := r.Note != "" && r.effect.sign == raftdiag.NoiseLine
+		isExplainedNoise := r.Note != "" && r.effect.sign == model.NoiseLine
 		if isExplainedNoise && r.harmless == 0 && len(kinds) < math.MaxUint16 {
 			line := &systems.HarmlessLine{Text: strings.Trim(r.t.Anchor, " :;,.=([\"'"), When: "always", Why: r.Note}
 			kinds = append(kinds, harmlessKind{line, set.pack})
@@ -75,8 +75,8 @@ func markNoise(set *ruleSet, kinds []harmlessKind) []harmlessKind {
 }
 
 // findHarmless returns the 1-based index of the harmless kind for an event of this rule, or 0.
-func (r *Rule) findHarmless(e *raftdiag.Event) uint16 {
-	isNoisyWarning := e.Symptom != nil && e.Symptom.Sign == raftdiag.NoiseLine && e.Symptom.Level >= raftdiag.Warn
+func (r *Rule) findHarmless(e *model.Event) uint16 {
+	isNoisyWarning := e.Symptom != nil && e.Symptom.Sign == model.NoiseLine && e.Symptom.Level >= model.Warn
 	if r.isHarmlessByNote && !isNoisyWarning {
 		return 0
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
@@ -21,13 +21,13 @@ func (l *line) fillNumber(name string, n uint64) { l.fill(name, strconv.AppendUi
 
 // replaceText overwrites the event's text.
 func (l *line) replaceText(text []byte) {
-	l.ev.Set &^= raftdiag.HasText
+	l.ev.Set &^= model.HasText
 	l.p.SetText(l.ev, text)
 }
 
 // member adds a member with all its identifiers to the symptom.
 func (l *line) member(learner bool, words ...[]byte) {
-	var m raftdiag.Member
+	var m model.Member
 	for _, w := range words {
 		w = scan.CleanWord(w)
 		if len(w) > 0 && !slices.Contains(m.Words, string(w)) {
@@ -55,7 +55,7 @@ func (r *Rule) hasFields(rec *envelope.Record) bool {
 }
 
 // fill is Reader.fill after translating value with the dialect's words. A node keeps both identifiers.
-func (r *Rule) fill(p *Reader, e *raftdiag.Event, hole string, value []byte) bool {
+func (r *Rule) fill(p *Reader, e *model.Event, hole string, value []byte) bool {
 	if hole == "version" {
 		p.Versions.add(r.of.pack, value)
 	}
@@ -110,10 +110,10 @@ var configHoles = ascii.WordSet("voters outgoing learners")
 
 // fill stores value in the field for the hole name. The first value wins. It reports false if value is invalid for that
 // field.
-func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
+func (p *Reader) fill(e *model.Event, name string, value []byte) bool {
 	s := e.Symptom
 	name, before, _ := strings.Cut(name, "=")
-	number := func(bit raftdiag.Field, to *uint64) bool {
+	number := func(bit model.Field, to *uint64) bool {
 		n, err := strconv.ParseUint(string(value), 10, 64)
 		if err != nil {
 			return false
@@ -142,29 +142,29 @@ func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 	case "peer", "peer2", "peer3":
 		word(&s.Peer)
 	case "term":
-		return number(raftdiag.HasTerm, (*uint64)(&e.Term))
+		return number(model.HasTerm, (*uint64)(&e.Term))
 	case "index":
-		return number(raftdiag.HasIndex, (*uint64)(&e.Index))
+		return number(model.HasIndex, (*uint64)(&e.Index))
 	case "commit":
-		return number(raftdiag.HasCommit, (*uint64)(&e.Commit))
+		return number(model.HasCommit, (*uint64)(&e.Commit))
 	case "last":
-		return number(raftdiag.HasLast, (*uint64)(&e.Last))
+		return number(model.HasLast, (*uint64)(&e.Last))
 	case "applied":
-		return number(raftdiag.HasApplied, (*uint64)(&e.Applied))
+		return number(model.HasApplied, (*uint64)(&e.Applied))
 	case "logterm":
-		return number(raftdiag.HasLogTerm, (*uint64)(&e.LogTerm))
+		return number(model.HasLogTerm, (*uint64)(&e.LogTerm))
 	case "count":
-		return number(raftdiag.HasCount, &e.Count)
+		return number(model.HasCount, &e.Count)
 	case "dur":
 		d, ok := scan.Duration(value)
-		if ok && !e.Has(raftdiag.HasDuration) {
-			e.Duration, e.Set = d, e.Set|raftdiag.HasDuration
+		if ok && !e.Has(model.HasDuration) {
+			e.Duration, e.Set = d, e.Set|model.HasDuration
 		}
 		return ok
 	case "ms":
 		n, ok := ascii.ParseUint(value)
-		if ok && n < 1<<40 && !e.Has(raftdiag.HasDuration) {
-			e.Duration, e.Set = time.Duration(n)*time.Millisecond, e.Set|raftdiag.HasDuration
+		if ok && n < 1<<40 && !e.Has(model.HasDuration) {
+			e.Duration, e.Set = time.Duration(n)*time.Millisecond, e.Set|model.HasDuration
 		}
 		return ok
 	case "election", "heartbeat":
@@ -179,11 +179,11 @@ func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 		}
 	case "err":
 		switch t := scan.Trouble(value); {
-		case s.Trouble == raftdiag.NoTrouble:
+		case s.Trouble == model.NoTrouble:
 			s.Trouble = t
-		case s.Trouble == raftdiag.UnclearTrouble && t != raftdiag.NoTrouble && t != s.Trouble: // prefer the more specific error
+		case s.Trouble == model.UnclearTrouble && t != model.NoTrouble && t != s.Trouble: // prefer the more specific error
 			s.Trouble = t
-			e.Set &^= raftdiag.HasText
+			e.Set &^= model.HasText
 		}
 		p.SetText(e, value)
 	case "text":
@@ -203,20 +203,20 @@ func (p *Reader) fill(e *raftdiag.Event, name string, value []byte) bool {
 			e.Group = p.Names.String(value)
 		}
 	case "role":
-		role, ok := raftdiag.RoleByName(roleWord(value))
-		if ok && !e.Has(raftdiag.HasRole) {
-			e.Role, e.Set = role, e.Set|raftdiag.HasRole
+		role, ok := model.RoleByName(roleWord(value))
+		if ok && !e.Has(model.HasRole) {
+			e.Role, e.Set = role, e.Set|model.HasRole
 		}
 		return ok
 	case "type":
-		t, ok := raftdiag.MessageTypeByName(string(value))
-		if ok && !e.Has(raftdiag.HasType) {
-			e.Type, e.Set = t, e.Set|raftdiag.HasType
+		t, ok := model.MessageTypeByName(string(value))
+		if ok && !e.Has(model.HasType) {
+			e.Type, e.Set = t, e.Set|model.HasType
 		}
 		return ok
 	case "voters":
-		if c := numbersConfig(value); c != nil && !e.Has(raftdiag.HasConfig) {
-			e.Config, e.Set = c, e.Set|raftdiag.HasConfig
+		if c := numbersConfig(value); c != nil && !e.Has(model.HasConfig) {
+			e.Config, e.Set = c, e.Set|model.HasConfig
 		}
 	default:
 		if holeSort(name) != "" {
@@ -243,14 +243,14 @@ func roleWord(w []byte) string {
 }
 
 // numbersConfig reads a list of decimal voter IDs.
-func numbersConfig(s []byte) *raftdiag.Config {
-	c := &raftdiag.Config{}
+func numbersConfig(s []byte) *model.Config {
+	c := &model.Config{}
 	for _, w := range bytes.FieldsFunc(s, scan.IsIDSeparator) {
 		n, err := strconv.ParseUint(string(w), 10, 64)
 		if err != nil {
 			return nil
 		}
-		c.Voters = append(c.Voters, raftdiag.NodeID(n))
+		c.Voters = append(c.Voters, model.NodeID(n))
 	}
 
 	if len(c.Voters) == 0 {

@@ -1,6 +1,6 @@
 package rules
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // A hook completes a symptom with logic that a pack cannot express. It reports false to reject the match. Any rule may name
 // any hook, so a hook must not assume that a hole exists.
@@ -14,12 +14,12 @@ var hooks = map[string]hook{
 	"classifyLostEntries":         classifyLostEntries,
 	"convertDecimalIDs":           convertDecimalIDs,
 	"convertFabricPeer":           convertFabricPeer,
-	"convertToAppended":           convertEvent(raftdiag.Appended, raftdiag.HasIndex),
-	"convertToApplied":            convertEvent(raftdiag.Applied, raftdiag.HasIndex),
-	"convertToLogRow":             convertEvent(raftdiag.LogRow, raftdiag.HasCommit),
-	"convertToProposed":           convertEvent(raftdiag.Proposed, raftdiag.HasTerm|raftdiag.HasIndex),
-	"convertToReplicaCommit":      convertReplicaEvent(raftdiag.EntryCommitted, raftdiag.HasIndex|raftdiag.HasTerm),
-	"convertToReplicaLog":         convertReplicaEvent(raftdiag.LogRow, raftdiag.HasLast),
+	"convertToAppended":           convertEvent(model.Appended, model.HasIndex),
+	"convertToApplied":            convertEvent(model.Applied, model.HasIndex),
+	"convertToLogRow":             convertEvent(model.LogRow, model.HasCommit),
+	"convertToProposed":           convertEvent(model.Proposed, model.HasTerm|model.HasIndex),
+	"convertToReplicaCommit":      convertReplicaEvent(model.EntryCommitted, model.HasIndex|model.HasTerm),
+	"convertToReplicaLog":         convertReplicaEvent(model.LogRow, model.HasLast),
 	"ignoreOwnAnswer":             ignoreOwnAnswer,
 	"ignoreKafkaTimeout":          ignoreKafkaTimeout,
 	"isKilledServer":              isKilledServer,
@@ -74,9 +74,9 @@ var hooks = map[string]hook{
 	"readOpenraftFlush":           readOpenraftFlush,
 	"readOpenraftIndexes":         readOpenraftIndexes,
 	"readOpenraftMetrics":         readOpenraftMetrics,
-	"readOpenraftReceived":        readOpenraftAppend(raftdiag.Received),
+	"readOpenraftReceived":        readOpenraftAppend(model.Received),
 	"readOpenraftSavedVote":       readOpenraftSavedVote,
-	"readOpenraftSent":            readOpenraftAppend(raftdiag.Sent),
+	"readOpenraftSent":            readOpenraftAppend(model.Sent),
 	"readOpenraftVote":            readOpenraftVote,
 	"readOpenraftVoters":          readOpenraftVoters,
 	"readOpenraftResponse":        readOpenraftResponse,
@@ -89,8 +89,8 @@ var hooks = map[string]hook{
 	"readRaftRsPeers":             readMembersFrom("peers"),
 	"readRatisPeers":              readRatisPeers,
 	"readRatisVote":               readRatisVote,
-	"readRedisReceived":           readRedisMessage(raftdiag.Received),
-	"readRedisSent":               readRedisMessage(raftdiag.Sent),
+	"readRedisReceived":           readRedisMessage(model.Received),
+	"readRedisSent":               readRedisMessage(model.Sent),
 	"readRedpandaPeer":            readRedpandaPeer,
 	"readRqliteServers":           readRqliteServers,
 	"readTiKVCurrentRegion":       readRegionIn("current region"),

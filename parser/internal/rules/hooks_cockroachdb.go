@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -40,10 +40,10 @@ func nameCockroachReplicas(l *line) bool {
 }
 
 // convertReplicaEvent returns a hook that converts a symptom to an event of the logging replica.
-func convertReplicaEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
+func convertReplicaEvent(kind model.Kind, keep model.Field) hook {
 	return func(l *line) bool {
 		if id, n := ascii.ReadHex(l.Record.Get("raft_id")); n > 0 && l.ev.Has(keep) {
-			l.ev.Node = raftdiag.NodeID(id)
+			l.ev.Node = model.NodeID(id)
 			convertSymptom(l.ev, kind, keep)
 		}
 		return true
@@ -57,11 +57,11 @@ func readCockroachState(l *line) bool {
 		return true
 	}
 
-	var e raftdiag.Event
+	var e model.Event
 	scan.NestedState(l.get("state"), &e)
-	e.Set &= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit | raftdiag.HasLead | raftdiag.HasRole
+	e.Set &= model.HasTerm | model.HasVote | model.HasCommit | model.HasLead | model.HasRole
 	if e.Set != 0 {
-		e.Kind, e.Time, e.Writer, e.Group, e.Node = raftdiag.State, l.ev.Time, l.ev.Writer, l.ev.Group, raftdiag.NodeID(id)
+		e.Kind, e.Time, e.Writer, e.Group, e.Node = model.State, l.ev.Time, l.ev.Writer, l.ev.Group, model.NodeID(id)
 		*l.ev = e
 	}
 	return true
@@ -80,7 +80,7 @@ func readCockroachReplica(l *line) bool {
 		return true
 	}
 
-	l.ev.Set &^= raftdiag.HasText
+	l.ev.Set &^= model.HasText
 	l.fillNumber("peer=n", node)
 	if rng, _ := ascii.ReadUint(bytes.TrimPrefix([]byte(l.ev.Group), []byte("r"))); rng > 0 && replica > 0 {
 		l.fill("peer", envelope.ReplicaWord(rng, replica))
@@ -129,7 +129,7 @@ func readUnavailableReplica(l *line) bool {
 				list = list[n:]
 				words := []string{"n" + strconv.FormatUint(node, 10), l.ev.Group + "/" + strconv.FormatUint(replica, 10)}
 				isLearner := ascii.HasAnyPrefix(list, "LEARNER", "NON_VOTER")
-				l.ev.Symptom.Members = append(l.ev.Symptom.Members, raftdiag.Member{Words: words, Learner: isLearner})
+				l.ev.Symptom.Members = append(l.ev.Symptom.Members, model.Member{Words: words, Learner: isLearner})
 				end := bytes.Index(list, []byte(", "))
 				if end < 0 {
 					break
@@ -145,7 +145,7 @@ func readUnavailableReplica(l *line) bool {
 
 	text := s
 	if at := bytes.Index(s, []byte("lost quorum")); at >= 0 {
-		l.ev.Symptom.Sign, text = raftdiag.QuorumLost, s[at:]
+		l.ev.Symptom.Sign, text = model.QuorumLost, s[at:]
 		down := bytes.Index(text, []byte("(down: "))
 		if down >= 0 && bytes.Count(text[down:], []byte("):")) == 1 { // one node is down: it is the peer
 			if node, _, n := replicaIn(text[down+len("(down: "):]); n > 0 {
@@ -164,7 +164,7 @@ func readUnavailableReplica(l *line) bool {
 	}
 
 	l.replaceText(text)
-	l.ev.Symptom.Trouble = raftdiag.NoTrouble
+	l.ev.Symptom.Trouble = model.NoTrouble
 	return true
 }
 
@@ -188,7 +188,7 @@ func (l *line) readRangeStatus(s, text []byte) {
 		called[replica] = m.Words[0]
 	}
 
-	if e := status.Within(text, raftdiag.CockroachDB, called, down); e != nil {
+	if e := status.Within(text, model.CockroachDB, called, down); e != nil {
 		e.Group, e.Time, e.Writer = l.ev.Group, l.ev.Time, l.ev.Writer
 		l.p.Extra = append(l.p.Extra, item.Item{Event: *e, Row: -1, Dialect: dialect.Status})
 	}
@@ -273,7 +273,7 @@ func readFirstDuration(l *line) bool {
 			if l.fill("dur", w) && l.ev.Duration > 0 {
 				return true
 			}
-			l.ev.Set &^= raftdiag.HasDuration
+			l.ev.Set &^= model.HasDuration
 			continue
 		}
 

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -35,7 +35,7 @@ func trimPeerPunctuation(l *line) bool {
 // readDgraphReady reads how long a step took, and whether the disk was at fault.
 func readDgraphReady(l *line) bool {
 	if disk := l.get("disk"); len(disk) > 0 {
-		l.ev.Symptom.Sign = raftdiag.DiskSlow
+		l.ev.Symptom.Sign = model.DiskSlow
 		return l.fill("dur", disk)
 	}
 	slow, _, _ := bytes.Cut(l.get("slow"), []byte(". "))
@@ -49,11 +49,11 @@ func isOfDqlite(l *line) bool {
 
 // markFatalAsDeath turns the symptom into a process exit if the line is logged at fatal level.
 func markFatalAsDeath(l *line) bool {
-	if l.Level == raftdiag.Fatal {
+	if l.Level == model.Fatal {
 		if l.ev.Symptom.What == "" {
 			l.ev.Symptom.What = l.ev.Symptom.Sign.String()
 		}
-		l.ev.Symptom.Sign = raftdiag.Died
+		l.ev.Symptom.Sign = model.Died
 		l.replaceText(l.Msg)
 	}
 	return true
@@ -74,22 +74,22 @@ func dialed(text []byte) (addr, err []byte) {
 
 // markNoise marks the line as recognised but irrelevant.
 func (l *line) markNoise() bool {
-	l.ev.Symptom.Sign = raftdiag.NoiseLine
+	l.ev.Symptom.Sign = model.NoiseLine
 	return true
 }
 
 // ignoreReplicaStart keeps only the members of a line on which a replica starts: its process was already running.
 func (l *line) ignoreReplicaStart() {
-	if s := l.ev.Symptom; s.Sign == raftdiag.StartedUp {
-		s.Sign = raftdiag.NoiseLine
-		if l.ev.Has(raftdiag.HasConfig) {
-			s.Sign = raftdiag.Membership
+	if s := l.ev.Symptom; s.Sign == model.StartedUp {
+		s.Sign = model.NoiseLine
+		if l.ev.Has(model.HasConfig) {
+			s.Sign = model.Membership
 		}
 	}
 }
 
 // convertEvent returns a hook that converts a symptom to an event of the logging node, with only the fields in keep.
-func convertEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
+func convertEvent(kind model.Kind, keep model.Field) hook {
 	return func(l *line) bool {
 		e := l.ev
 		if e.Set&keep == 0 {
@@ -101,10 +101,10 @@ func convertEvent(kind raftdiag.Kind, keep raftdiag.Field) hook {
 }
 
 // convertSymptom turns a symptom into an event of another kind.
-func convertSymptom(e *raftdiag.Event, kind raftdiag.Kind, keep raftdiag.Field) {
+func convertSymptom(e *model.Event, kind model.Kind, keep model.Field) {
 	if self := e.Symptom.Self; e.Node == 0 && len(self) > 0 {
 		if n, ok := ascii.ParseUint([]byte(self[0])); ok {
-			e.Node = raftdiag.NodeID(n)
+			e.Node = model.NodeID(n)
 		}
 	}
 	e.Kind, e.Symptom = kind, nil
@@ -125,7 +125,7 @@ func isKilledServer(l *line) bool {
 // readLastWords takes the text and the error class from a process's exit message.
 func readLastWords(l *line) bool {
 	l.p.SetText(l.ev, l.Msg)
-	if t := scan.Trouble(l.Msg); t != raftdiag.UnclearTrouble {
+	if t := scan.Trouble(l.Msg); t != model.UnclearTrouble {
 		l.ev.Symptom.Trouble = t
 	}
 	return true

@@ -5,14 +5,14 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readDLedgerVote reads a vote response. A node's response to itself is noise.
 func readDLedgerVote(l *line) bool {
 	v := gjson.ParseBytes(l.get("vote"))
 	if v.Get("remoteId").String() == v.Get("localId").String() {
-		l.ev.Symptom.Sign = raftdiag.NoiseLine
+		l.ev.Symptom.Sign = model.NoiseLine
 		return true
 	}
 
@@ -20,7 +20,7 @@ func readDLedgerVote(l *line) bool {
 	l.fill("term", []byte(v.Get("term").Raw))
 	l.ev.Group = l.p.Names.String([]byte(v.Get("group").String()))
 	if result := v.Get("voteResult").String(); result != "ACCEPT" {
-		l.ev.Symptom.Sign = raftdiag.VoteDenied
+		l.ev.Symptom.Sign = model.VoteDenied
 		l.fill("text", []byte(result))
 	}
 	return true

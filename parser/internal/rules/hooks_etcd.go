@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -35,14 +35,14 @@ func (l *line) readEtcdClientError(err []byte) bool {
 	s := l.ev.Symptom
 	switch {
 	case bytes.Contains(err, []byte("etcdserver: no leader")):
-		s.Sign = raftdiag.NoLeaderKnown
+		s.Sign = model.NoLeaderKnown
 	case bytes.Contains(err, []byte("etcdserver: request timed out")), bytes.Contains(err, []byte("etcdserver: leader changed")):
 	case bytes.Contains(err, []byte("database space exceeded")):
-		s.Sign, s.Trouble = raftdiag.QuotaExceeded, raftdiag.DiskFull
+		s.Sign, s.Trouble = model.QuotaExceeded, model.DiskFull
 	case bytes.Contains(err, []byte("etcdserver: corrupt cluster")):
-		s.Sign, s.Trouble = raftdiag.StorageBroken, raftdiag.Corrupted
+		s.Sign, s.Trouble = model.StorageBroken, model.Corrupted
 	case l.readUnreachable(err):
-		s.Sign, s.Way, s.What = raftdiag.LinkDown, raftdiag.Outbound, raftdiag.ClientLink
+		s.Sign, s.Way, s.What = model.LinkDown, model.Outbound, model.ClientLink
 	default:
 		return false
 	}
@@ -56,7 +56,7 @@ func (l *line) readUnreachable(text []byte) bool {
 	addr, err := dialed(text)
 	s := l.ev.Symptom
 	s.Peer, s.Trouble = nil, scan.Trouble(err)
-	return len(addr) > 0 && l.fill("peer", addr) && s.Trouble != raftdiag.Cancelled && s.Trouble != raftdiag.Closed
+	return len(addr) > 0 && l.fill("peer", addr) && s.Trouble != model.Cancelled && s.Trouble != model.Closed
 }
 
 // readEtcdStart reads the advertised peer addresses and the initial cluster from etcd's startup line. After a restart the
@@ -132,7 +132,7 @@ func readEtcdMember(l *line) bool {
 	}
 
 	if len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] { // the logging member itself
-		s.Sign, s.Self, s.Peer = raftdiag.NamesItself, s.Peer, nil
+		s.Sign, s.Self, s.Peer = model.NamesItself, s.Peer, nil
 	}
 	return true
 }
@@ -158,7 +158,7 @@ func readEtcdRemoval(l *line) bool {
 	y := l.ev.Symptom
 	y.Peer = addAddresses(y.Peer, l.Record.Get("removed-remote-peer-urls"))
 	if len(y.Peer) > 0 && len(y.Self) > 0 && y.Peer[0] == y.Self[0] {
-		y.Sign, y.Self, y.Peer = raftdiag.SelfRemoved, y.Peer, nil
+		y.Sign, y.Self, y.Peer = model.SelfRemoved, y.Peer, nil
 	}
 	return true
 }
@@ -174,8 +174,8 @@ func convertDecimalIDs(l *line) bool {
 		}
 	}
 
-	if y.Sign == raftdiag.LeaderKnown && slices.Contains(y.Peer, "0") {
-		y.Sign, y.Peer = raftdiag.LeaderLost, nil
+	if y.Sign == model.LeaderKnown && slices.Contains(y.Peer, "0") {
+		y.Sign, y.Peer = model.LeaderLost, nil
 	}
 	return true
 }
@@ -203,8 +203,8 @@ func trimMergedNote(l *line) bool {
 
 // markFatalStorageAsDeath treats a storage error at fatal or panic level as a process exit.
 func markFatalStorageAsDeath(l *line) bool {
-	if y := l.ev.Symptom; y.Sign == raftdiag.StorageBroken && l.Level == raftdiag.Fatal {
-		y.Sign = raftdiag.Died
+	if y := l.ev.Symptom; y.Sign == model.StorageBroken && l.Level == model.Fatal {
+		y.Sign = model.Died
 	}
 	return true
 }
@@ -212,7 +212,7 @@ func markFatalStorageAsDeath(l *line) bool {
 // readEtcdClockDrift distinguishes clock drift from a slow link: a difference within the round-trip time is not drift.
 func readEtcdClockDrift(l *line) bool {
 	if rtt, ok := scan.Duration(l.Record.Get("rtt")); ok && (rtt > l.ev.Duration || rtt > time.Second/2) {
-		l.ev.Symptom.Sign, l.ev.Duration = raftdiag.LinkSlow, rtt
+		l.ev.Symptom.Sign, l.ev.Duration = model.LinkSlow, rtt
 	}
 	return true
 }
@@ -305,13 +305,13 @@ func readEtcdHealth(l *line) bool {
 	text = bytes.ToLower(text)
 	switch {
 	case bytes.Contains(text, []byte("no leader")), bytes.Contains(text, []byte("no_leader")):
-		s.Sign, s.What = raftdiag.NoLeaderKnown, "health"
+		s.Sign, s.What = model.NoLeaderKnown, "health"
 	case bytes.Contains(text, []byte("nospace")):
-		s.Sign, s.What = raftdiag.QuotaExceeded, "health"
-	case s.Trouble == raftdiag.Corrupted:
-		s.Sign, s.What = raftdiag.StorageBroken, "health"
-	case s.Trouble == raftdiag.TimedOut:
-		s.Sign, s.What = raftdiag.RequestFailed, "health"
+		s.Sign, s.What = model.QuotaExceeded, "health"
+	case s.Trouble == model.Corrupted:
+		s.Sign, s.What = model.StorageBroken, "health"
+	case s.Trouble == model.TimedOut:
+		s.Sign, s.What = model.RequestFailed, "health"
 	}
 	return true
 }

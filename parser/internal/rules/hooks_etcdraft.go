@@ -3,7 +3,7 @@ package rules
 import (
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -24,7 +24,7 @@ func convertFabricPeer(l *line) bool {
 // ignoreOwnAnswer marks late responses from a node's own storage threads as noise.
 func ignoreOwnAnswer(l *line) bool {
 	if s := l.ev.Symptom; len(s.Peer) > 0 && len(s.Self) > 0 && s.Peer[0] == s.Self[0] {
-		s.Sign = raftdiag.NoiseLine
+		s.Sign = model.NoiseLine
 	}
 	return true
 }
@@ -33,8 +33,8 @@ func ignoreOwnAnswer(l *line) bool {
 // before its start was compacted, as happens to intact data too, unless it is the commit index that was stored with that log.
 func classifyLostEntries(l *line) bool {
 	e := l.ev
-	if e.Has(raftdiag.HasCommit) && e.Commit <= e.Last {
-		e.Symptom.Trouble = raftdiag.Corrupted
+	if e.Has(model.HasCommit) && e.Commit <= e.Last {
+		e.Symptom.Trouble = model.Corrupted
 	}
 
 	l.quote()
@@ -60,6 +60,6 @@ func classifyIndexBeyondUnstable(l *line) bool {
 // readEtcdConfig reads voters=(1 2)&&(1 3) learners=(4).
 func readEtcdConfig(l *line) bool {
 	self, _ := ascii.ReadHex(l.get("self"))
-	l.ev.Config, l.ev.Set = scan.EtcdVoters(l.get("text"), self), l.ev.Set|raftdiag.HasConfig
+	l.ev.Config, l.ev.Set = scan.EtcdVoters(l.get("text"), self), l.ev.Set|model.HasConfig
 	return true
 }

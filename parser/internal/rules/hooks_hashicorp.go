@@ -6,7 +6,7 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -19,7 +19,7 @@ func readHashicorpNodes(l *line) bool {
 		case "leader":
 			if ascii.HasPrefix(f.Value, "Node at ") {
 				l.readOwnAddress(f.Value)
-			} else if l.ev.Symptom.Sign == raftdiag.RoleTaken { // 1.1 and 1.2
+			} else if l.ev.Symptom.Sign == model.RoleTaken { // 1.1 and 1.2
 				l.readServer(f.Value)
 			}
 		case "peer", "target":
@@ -27,7 +27,7 @@ func readHashicorpNodes(l *line) bool {
 		case "server-id", "server-addr", "address", "last-leader-id", "last-leader-addr", "last-leader":
 			l.fill("peer", f.Value)
 		case "leader-id", "leader-address":
-			if l.ev.Symptom.Sign == raftdiag.RoleTaken {
+			if l.ev.Symptom.Sign == model.RoleTaken {
 				l.fill("peer", f.Value)
 			}
 		case "servers":

@@ -3,7 +3,7 @@ package rules
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -11,7 +11,7 @@ import (
 // is the state before.
 func readKafkaState(l *line) bool {
 	text, _, _ := bytes.Cut([]byte(l.Msg), []byte(") from "))
-	l.ev.Set &^= raftdiag.HasText
+	l.ev.Set &^= model.HasText
 	number := func(hole string, keys ...string) {
 		for _, key := range keys {
 			if at := bytes.Index(text, []byte(key)); at > 0 && !ascii.IsLetter(text[at-1]) {
@@ -30,7 +30,7 @@ func readKafkaState(l *line) bool {
 		}
 	}
 
-	if l.ev.Has(raftdiag.HasRole) && l.ev.Role == raftdiag.Follower {
+	if l.ev.Has(model.HasRole) && l.ev.Role == model.Follower {
 		number("peer", "leader=", "leaderId=")
 	}
 	return true
@@ -52,14 +52,14 @@ func readKafkaCandidate(l *line) bool {
 	}
 
 	l.replaceText(l.get("err"))
-	l.ev.Symptom.Trouble = raftdiag.NoTrouble
+	l.ev.Symptom.Trouble = model.NoTrouble
 	return true
 }
 
 // readKafkaAddress spells host/10.0.0.2:9093 as host:9093.
 func readKafkaAddress(l *line) bool {
 	l.fill("peer", trimKafkaAddress([]byte(l.ev.Text)))
-	l.ev.Set &^= raftdiag.HasText
+	l.ev.Set &^= model.HasText
 	return true
 }
 
@@ -80,7 +80,7 @@ func ignoreKafkaTimeout(l *line) bool {
 		return n
 	}
 	if millisAfter("since send: ") >= millisAfter("request timeout: ") {
-		l.ev.Symptom.Sign, l.ev.Symptom.Trouble = raftdiag.NoiseLine, raftdiag.NoTrouble
+		l.ev.Symptom.Sign, l.ev.Symptom.Trouble = model.NoiseLine, model.NoTrouble
 	}
 	return true
 }

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"crypto/sha256"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -58,11 +58,11 @@ func readNATSRouteError(l *line) bool {
 	text := bytes.ToLower(l.get("text"))
 	switch {
 	case bytes.Contains(text, []byte("cluster name")):
-		y.Trouble = raftdiag.ClusterMismatch
+		y.Trouble = model.ClusterMismatch
 	case bytes.Contains(text, []byte("authorization")), bytes.Contains(text, []byte("authentication")):
-		y.Trouble = raftdiag.PermissionDenied
+		y.Trouble = model.PermissionDenied
 	case bytes.Contains(text, []byte("duplicate")):
-		y.Sign = raftdiag.IDConflict
+		y.Sign = model.IDConflict
 	default:
 		y.Trouble = scan.Trouble(text)
 	}
@@ -107,10 +107,10 @@ func readNATSVote(l *line) bool {
 
 	if !granted {
 		switch y.Sign {
-		case raftdiag.VoteGot:
-			y.Sign = raftdiag.VoteDenied
-		case raftdiag.VoteGranted:
-			y.Sign = raftdiag.VoteRefused
+		case model.VoteGot:
+			y.Sign = model.VoteDenied
+		case model.VoteGranted:
+			y.Sign = model.VoteRefused
 		}
 	}
 	return true

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/vocabulary"
 )
@@ -14,13 +14,13 @@ import (
 // readOpenraftVote distinguishes a granted vote from a rejection: the response carries the peer's current vote.
 func readOpenraftVote(l *line) bool {
 	if !strings.Contains(l.ev.Text, "-N"+string(l.get("vote"))+">") {
-		l.ev.Symptom.Sign = raftdiag.VoteDenied
+		l.ev.Symptom.Sign = model.VoteDenied
 	}
 	return true
 }
 
 // openraftNode reads a node ID. openraft's may be 0.
-func openraftNode(text []byte) (raftdiag.NodeID, bool) {
+func openraftNode(text []byte) (model.NodeID, bool) {
 	n, ok := ascii.ParseUint(text)
 	return vocabulary.NodeID(n), ok
 }
@@ -40,10 +40,10 @@ func openraftSelf(l *line) []byte {
 
 // openraftIndex reads the index of a log ID: T1-N2.5, Some(1-5) or None. Entry 0, the initial membership, counts as None,
 // so that reports show openraft's own indexes.
-func openraftIndex(id []byte) (raftdiag.Index, bool) {
+func openraftIndex(id []byte) (model.Index, bool) {
 	id = bytes.Trim(id, "=: )")
 	n, ok := ascii.ParseUint(id[bytes.LastIndexAny(id, ".-")+1:])
-	return raftdiag.Index(n), ok || string(id) == "None"
+	return model.Index(n), ok || string(id) == "None"
 }
 
 var openraftEntry = regexp.MustCompile(`[\[,]((?:T\d+-N\d+|\d+)[.-]\d+)(?::(?:blank|normal|membership)|[,\]])`)
@@ -55,7 +55,7 @@ func openraftEntries(l *line) []byte {
 }
 
 // lastOpenraftEntry returns the index of the last entry in the list that ends a message. A long list omits entries before it.
-func lastOpenraftEntry(l *line) (last raftdiag.Index, ok bool) {
+func lastOpenraftEntry(l *line) (last model.Index, ok bool) {
 	list := openraftEntries(l)
 	all := openraftEntry.FindAllSubmatch(list, -1)
 	if len(all) == 0 || l.IsCut || !bytes.HasSuffix(list, []byte("]")) {
@@ -65,10 +65,10 @@ func lastOpenraftEntry(l *line) (last raftdiag.Index, ok bool) {
 }
 
 // readOpenraftAppend converts an AppendEntries request to a message event. A sent one has its receiver in the span.
-func readOpenraftAppend(kind raftdiag.Kind) hook {
+func readOpenraftAppend(kind model.Kind) hook {
 	return func(l *line) bool {
 		e, receiver := l.ev, openraftSelf(l)
-		if kind == raftdiag.Sent {
+		if kind == model.Sent {
 			receiver = l.get("target")
 		}
 
@@ -86,11 +86,11 @@ func readOpenraftAppend(kind raftdiag.Kind) hook {
 			return true
 		}
 
-		convertSymptom(e, kind, raftdiag.HasTerm)
-		e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries
-		e.Type, e.From, e.To, e.Index, e.Commit, e.Entries = raftdiag.MsgApp, from, to, prev, commit, uint64(last-prev)
+		convertSymptom(e, kind, model.HasTerm)
+		e.Set |= model.HasType | model.HasFrom | model.HasTo | model.HasIndex | model.HasCommit | model.HasEntries
+		e.Type, e.From, e.To, e.Index, e.Commit, e.Entries = model.MsgApp, from, to, prev, commit, uint64(last-prev)
 		e.Node = to
-		if kind == raftdiag.Sent {
+		if kind == model.Sent {
 			e.Node = from
 		}
 		return true
@@ -113,9 +113,9 @@ func readOpenraftResponse(l *line) bool {
 		e.Index = e.Last
 	}
 
-	convertSymptom(e, raftdiag.Received, raftdiag.HasIndex)
-	e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasReject
-	e.Type, e.Node, e.From, e.To, e.Last = raftdiag.MsgAppResp, self, peer, self, 0
+	convertSymptom(e, model.Received, model.HasIndex)
+	e.Set |= model.HasType | model.HasFrom | model.HasTo | model.HasReject
+	e.Type, e.Node, e.From, e.To, e.Last = model.MsgAppResp, self, peer, self, 0
 	return true
 }
 
@@ -129,16 +129,16 @@ func readOpenraftSavedVote(l *line) bool {
 	}
 
 	isCommitted := string(l.get("committed")) == "Q"
-	convertSymptom(e, raftdiag.State, raftdiag.HasTerm)
-	e.Node, e.Role, e.Set = self, raftdiag.Follower, e.Set|raftdiag.HasRole|raftdiag.HasLead
+	convertSymptom(e, model.State, model.HasTerm)
+	e.Node, e.Role, e.Set = self, model.Follower, e.Set|model.HasRole|model.HasLead
 	if isCommitted {
 		e.Lead = vote
 	}
 
 	if vote == self && isCommitted {
-		e.Role = raftdiag.Leader
+		e.Role = model.Leader
 	} else if vote == self {
-		e.Role = raftdiag.Candidate
+		e.Role = model.Candidate
 	}
 	return true
 }
@@ -159,21 +159,21 @@ func readOpenraftEntries(l *line) bool {
 	}
 
 	if all := openraftMembership.FindAllSubmatch(l.Msg, -1); len(all) > 0 {
-		var lists [3][]raftdiag.NodeID
+		var lists [3][]model.NodeID
 		for i, text := range all[len(all)-1][1:] {
 			for _, m := range openraftMember.FindAllSubmatch(text, -1) {
 				id, _ := openraftNode(m[1])
 				lists[i] = append(lists[i], id)
 			}
 		}
-		convertSymptom(e, raftdiag.ConfigChanged, 0)
-		e.Node, e.Set, e.Config = self, raftdiag.HasConfig, &raftdiag.Config{Voters: lists[0], Learners: lists[2]}
+		convertSymptom(e, model.ConfigChanged, 0)
+		e.Node, e.Set, e.Config = self, model.HasConfig, &model.Config{Voters: lists[0], Learners: lists[2]}
 		if lists[1] != nil { // joint: the new voters come last
 			e.Config.Voters, e.Config.VotersOutgoing = lists[1], lists[0]
 		}
 	} else if leader, ok := openraftNode(l.get("leader")); ok && leader == self && last > 0 {
-		convertSymptom(e, raftdiag.Proposed, raftdiag.HasTerm)
-		e.Node, e.Index, e.Set = self, last, e.Set|raftdiag.HasIndex
+		convertSymptom(e, model.Proposed, model.HasTerm)
+		e.Node, e.Index, e.Set = self, last, e.Set|model.HasIndex
 	}
 	return true
 }

@@ -3,7 +3,7 @@ package rules
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -21,7 +21,7 @@ func readOpenraftIndexes(l *line) bool {
 
 // readOpenraftStart compares the stored vote with the log. A node saves a leader's vote before it appends that leader's entries.
 func readOpenraftStart(l *line) bool {
-	if term, _ := ascii.ReadUint(bytes.TrimLeft(l.get("last_id"), "=: T")); raftdiag.Term(term) > l.ev.Term {
+	if term, _ := ascii.ReadUint(bytes.TrimLeft(l.get("last_id"), "=: T")); model.Term(term) > l.ev.Term {
 		l.ev.Symptom.Condition = "openraft/vote-lost"
 	}
 	return readOpenraftIndexes(l)
@@ -78,9 +78,9 @@ func readOpenraftMetrics(l *line) bool {
 	readOpenraftIndexes(l)
 	e := l.ev
 	if l.fill("role", l.get("state")) {
-		state := raftdiag.Event{Kind: raftdiag.State, Set: e.Set &^ (raftdiag.HasSymptom | raftdiag.HasText),
+		state := model.Event{Kind: model.State, Set: e.Set &^ (model.HasSymptom | model.HasText),
 			Role: e.Role, Last: e.Last, Applied: e.Applied}
-		state.Term, state.Set = e.Term, state.Set|raftdiag.HasLead
+		state.Term, state.Set = e.Term, state.Set|model.HasLead
 		if leader, ok := openraftNode(l.get("leader")); ok {
 			state.Lead = leader
 		}
@@ -91,11 +91,11 @@ func readOpenraftMetrics(l *line) bool {
 
 // addOpenraftStop also ends the node's messages, if a span identifies it.
 func addOpenraftStop(l *line) bool {
-	addOpenraftEvent(l, raftdiag.Event{Kind: raftdiag.Stopped})
+	addOpenraftEvent(l, model.Event{Kind: model.Stopped})
 	return true
 }
 
-func addOpenraftEvent(l *line, e raftdiag.Event) {
+func addOpenraftEvent(l *line, e model.Event) {
 	if self, ok := openraftNode(openraftSelf(l)); ok {
 		e.Node, e.Group, e.Time, e.Writer = self, l.ev.Group, l.ev.Time, l.ev.Writer
 		l.p.Extra = append(l.p.Extra, item.Item{Event: e, Row: -1, Dialect: dialect.Openraft, Envelope: l.Envelope})

@@ -3,7 +3,7 @@ package rules
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readOVSAddresses reads a peer's listening address, and the source address of its connection, which links the lines about
@@ -16,7 +16,7 @@ func readOVSAddresses(l *line) bool {
 	}
 
 	for _, name := range [...]string{"addr", "conn"} {
-		if w := l.get(name); w != nil && l.ev.Symptom.Sign == raftdiag.NamesPeer || name == "addr" {
+		if w := l.get(name); w != nil && l.ev.Symptom.Sign == model.NamesPeer || name == "addr" {
 			l.fill("peer", withoutTransport(w))
 		}
 	}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -14,7 +14,7 @@ func readMembersFrom(key string) hook {
 	return func(l *line) bool {
 		if v := l.get(key); v != nil {
 			if c := scan.Config(v); c != nil {
-				l.ev.Config, l.ev.Set = c, l.ev.Set|raftdiag.HasConfig
+				l.ev.Config, l.ev.Set = c, l.ev.Set|model.HasConfig
 			}
 		}
 		return true
@@ -62,13 +62,13 @@ func readRaftRsMessage(l *line) bool {
 		return true
 	}
 
-	m := raftdiag.Event{Time: e.Time, Writer: e.Writer, Group: e.Group, Kind: raftdiag.Sent, Node: raftdiag.NodeID(from)}
-	if !eraftMessage(text, l.IsCut, &m) || m.Type == raftdiag.MsgHup || m.Type == raftdiag.MsgBeat {
+	m := model.Event{Time: e.Time, Writer: e.Writer, Group: e.Group, Kind: model.Sent, Node: model.NodeID(from)}
+	if !eraftMessage(text, l.IsCut, &m) || m.Type == model.MsgHup || m.Type == model.MsgBeat {
 		return true
 	}
 
-	m.From, m.To = raftdiag.NodeID(from), raftdiag.NodeID(to)
-	m.Set |= raftdiag.HasFrom | raftdiag.HasTo
+	m.From, m.To = model.NodeID(from), model.NodeID(to)
+	m.Set |= model.HasFrom | model.HasTo
 	*e = m
 	return true
 }
@@ -79,7 +79,7 @@ func readRaftRsMessage(l *line) bool {
 //	Message { msg_type: MsgAppend, to: 13, from: 0, term: 0, log_term: 6, index: 92, entries: [Entry { ... }], ... }
 //
 // The first leaves out what is zero.
-func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
+func eraftMessage(s []byte, cut bool, e *model.Event) bool {
 	debug := ascii.HasPrefix(s, "Message {")
 	if debug {
 		s = s[len("Message {"):]
@@ -106,22 +106,22 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 				break
 			}
 			if t, ok := scan.MessageType(value); ok {
-				e.Type, e.Set = t, e.Set|raftdiag.HasType
+				e.Type, e.Set = t, e.Set|model.HasType
 			}
 		case "term":
-			if scan.SetNumber(e, raftdiag.HasTerm, &e.Term, value) && e.Term == 0 {
-				e.Set &^= raftdiag.HasTerm
+			if scan.SetNumber(e, model.HasTerm, &e.Term, value) && e.Term == 0 {
+				e.Set &^= model.HasTerm
 			}
 		case "log_term":
-			scan.SetNumber(e, raftdiag.HasLogTerm, &e.LogTerm, value)
+			scan.SetNumber(e, model.HasLogTerm, &e.LogTerm, value)
 		case "index":
-			scan.SetNumber(e, raftdiag.HasIndex, &e.Index, value)
+			scan.SetNumber(e, model.HasIndex, &e.Index, value)
 		case "commit":
-			scan.SetNumber(e, raftdiag.HasCommit, &e.Commit, value)
+			scan.SetNumber(e, model.HasCommit, &e.Commit, value)
 		case "reject":
 			e.Reject = string(value) == "true"
 		case "reject_hint":
-			scan.SetNumber(e, raftdiag.HasHint, &e.Hint, value)
+			scan.SetNumber(e, model.HasHint, &e.Hint, value)
 		case "entries":
 			if !debug {
 				entries++
@@ -131,39 +131,39 @@ func eraftMessage(s []byte, cut bool, e *raftdiag.Event) bool {
 		case "snapshot":
 			if at := bytes.Index(value, []byte("index: ")); at >= 0 {
 				if n, w := ascii.ReadUint(value[at+len("index: "):]); w > 0 {
-					e.Snapshot, e.Set = raftdiag.Index(n), e.Set|raftdiag.HasSnapshot
+					e.Snapshot, e.Set = model.Index(n), e.Set|model.HasSnapshot
 				}
 			}
 		}
 	}
 
-	if !e.Has(raftdiag.HasType) {
+	if !e.Has(model.HasType) {
 		return false
 	}
 
 	if !cut && !open { // the message is complete, so omitted fields are zero
-		e.Set |= raftdiag.HasReject
+		e.Set |= model.HasReject
 		switch e.Type {
-		case raftdiag.MsgApp:
-			e.Set |= raftdiag.HasIndex | raftdiag.HasLogTerm | raftdiag.HasCommit | raftdiag.HasEntries
+		case model.MsgApp:
+			e.Set |= model.HasIndex | model.HasLogTerm | model.HasCommit | model.HasEntries
 			e.Entries = entries
-		case raftdiag.MsgAppResp:
-			e.Set |= raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasHint
-		case raftdiag.MsgHeartbeat:
-			e.Set |= raftdiag.HasCommit
-		case raftdiag.MsgVote, raftdiag.MsgPreVote:
-			e.Set |= raftdiag.HasIndex | raftdiag.HasLogTerm
+		case model.MsgAppResp:
+			e.Set |= model.HasIndex | model.HasCommit | model.HasHint
+		case model.MsgHeartbeat:
+			e.Set |= model.HasCommit
+		case model.MsgVote, model.MsgPreVote:
+			e.Set |= model.HasIndex | model.HasLogTerm
 		}
 	}
 
 	switch e.Type { // index and log term are meaningless for other types
-	case raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgApp, model.MsgAppResp, model.MsgVote, model.MsgPreVote:
 	default:
-		e.Set &^= raftdiag.HasIndex | raftdiag.HasLogTerm
+		e.Set &^= model.HasIndex | model.HasLogTerm
 	}
 
-	if e.Type != raftdiag.MsgAppResp || !e.Reject {
-		e.Set &^= raftdiag.HasHint
+	if e.Type != model.MsgAppResp || !e.Reject {
+		e.Set &^= model.HasHint
 	}
 	return true
 }

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -52,7 +52,7 @@ func trimRatisClass(peer string) string {
 // readRatisVote reads what a member replied to a candidate: s2<-s1#0:FAIL-t5.
 func readRatisVote(l *line) bool {
 	text := l.ev.Text
-	l.ev.Set &^= raftdiag.HasText
+	l.ev.Set &^= model.HasText
 	candidate, rest, ok := strings.Cut(text, "<-")
 	_, how, ok2 := strings.Cut(rest, "#")
 	if !ok || !ok2 || candidate == "" {
@@ -62,9 +62,9 @@ func readRatisVote(l *line) bool {
 	l.fill("peer", []byte(candidate))
 	switch {
 	case strings.Contains(how, ":OK-"):
-		l.ev.Symptom.Sign = raftdiag.VoteGranted
+		l.ev.Symptom.Sign = model.VoteGranted
 	case strings.Contains(how, ":FAIL-"):
-		l.ev.Symptom.Sign = raftdiag.VoteRefused
+		l.ev.Symptom.Sign = model.VoteRefused
 	}
 
 	if _, term, ok := strings.Cut(how, "-t"); ok {

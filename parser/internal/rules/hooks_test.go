@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -19,9 +19,9 @@ func TestHooksTakeAnyLine(t *testing.T) {
 		for _, only := range []systems.Dialect{*d, {Rules: d.Rules}} {
 			r, p := &newRuleSet(&only, dialect.OtherRaft).rules[0], NewReader(item.NewContext(), nil)
 			for _, peer := range []string{"", "7", "{", "a:b/c"} {
-				rec, e := &envelope.Record{Msg: []byte("dock " + peer + " lost: x"), Level: raftdiag.Warn}, &raftdiag.Event{}
+				rec, e := &envelope.Record{Msg: []byte("dock " + peer + " lost: x"), Level: model.Warn}, &model.Event{}
 				captures, _ := r.t.Fit(rec.Msg, nil)
-				if r.apply(p.lineOf(rec, e, captures)) && (e.Kind == raftdiag.SymptomSeen) != (e.Symptom != nil) {
+				if r.apply(p.lineOf(rec, e, captures)) && (e.Kind == model.SymptomSeen) != (e.Symptom != nil) {
 					t.Errorf("%s makes %+v", name, e)
 				}
 			}

@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -81,7 +81,7 @@ func regionPeer(s []byte) (peer, store uint64, learner bool) {
 func readRegionIn(key string) hook {
 	return func(l *line) bool {
 		if c := regionConfig(l.get(key), nil); c != nil {
-			l.ev.Config, l.ev.Set = c, l.ev.Set|raftdiag.HasConfig
+			l.ev.Config, l.ev.Set = c, l.ev.Set|model.HasConfig
 		}
 		return true
 	}
@@ -90,8 +90,8 @@ func readRegionIn(key string) hook {
 // regionConfig reads the peers of a region:
 //
 //	id: 2 region_epoch { conf_ver: 4 version: 1 } peers { id: 3 store_id: 1 } peers { id: 8 store_id: 7 is_learner: true }
-func regionConfig(s []byte, each func(peer, store uint64)) *raftdiag.Config {
-	c := &raftdiag.Config{}
+func regionConfig(s []byte, each func(peer, store uint64)) *model.Config {
+	c := &model.Config{}
 	for len(c.Voters)+len(c.Learners) < 64 {
 		_, rest, ok := bytes.Cut(s, []byte("peers {"))
 		if !ok {
@@ -110,9 +110,9 @@ func regionConfig(s []byte, each func(peer, store uint64)) *raftdiag.Config {
 		}
 
 		if learner {
-			c.Learners = append(c.Learners, raftdiag.NodeID(peer))
+			c.Learners = append(c.Learners, model.NodeID(peer))
 		} else {
-			c.Voters = append(c.Voters, raftdiag.NodeID(peer))
+			c.Voters = append(c.Voters, model.NodeID(peer))
 		}
 
 		if each != nil {

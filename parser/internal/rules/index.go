@@ -6,7 +6,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -124,7 +124,7 @@ const minBareText = 40
 const maxSearched = 4096
 
 // read fills e from the first rule that matches rec, and returns that rule or nil.
-func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
+func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *model.Event) *Rule {
 	some := x.of[headOf(rec)]()
 	p.found = some.Find(rec.Msg[:min(len(rec.Msg), maxSearched)], p.found)
 	if r := x.firstMatch(p, rec, e, math.MaxInt); r != nil {
@@ -162,7 +162,7 @@ func (x *ruleIndex) read(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Ru
 
 // firstMatch applies the first matching rule among p.found. Rules with a weight of least or more are exempt from their
 // dialect's applies condition.
-func (x *ruleIndex) firstMatch(p *Reader, rec *envelope.Record, e *raftdiag.Event, least int) *Rule {
+func (x *ruleIndex) firstMatch(p *Reader, rec *envelope.Record, e *model.Event, least int) *Rule {
 	for _, n := range p.found {
 		r := x.rules[n]
 		if r.t.Weight < least && !r.of.appliesTo(p, rec) {
@@ -206,9 +206,9 @@ func endsInBrackets(msg []byte) bool {
 
 // fitTruncated reads a message that was cut within the text of its rule. All rules that match the remaining prefix must
 // produce the same event, and none may need the rest of the line.
-func (x *ruleIndex) fitTruncated(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
+func (x *ruleIndex) fitTruncated(p *Reader, rec *envelope.Record, e *model.Event) *Rule {
 	msg, marked := truncated(rec.Msg)
-	if !marked && !p.IsCutInText && (rec.Level < raftdiag.Warn || !endsInBrackets(msg)) {
+	if !marked && !p.IsCutInText && (rec.Level < model.Warn || !endsInBrackets(msg)) {
 		return nil
 	}
 

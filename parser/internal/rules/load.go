@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/builtin"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -123,7 +123,7 @@ func positionsOf(rules []systems.Rule) (list []systems.Position) {
 	return list
 }
 
-func (f *Formats) hasEntry(name raftdiag.System) bool {
+func (f *Formats) hasEntry(name model.System) bool {
 	return name != "" && slices.ContainsFunc(f.entries, func(e systems.Entry) bool { return e.Name == name })
 }
 

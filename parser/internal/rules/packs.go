@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/builtin"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/systems"
@@ -33,7 +33,7 @@ func newPackSet(entries []systems.Entry) *PackSet {
 // A packDialect is a dialect and the pack that holds it.
 type packDialect struct {
 	*systems.Dialect
-	Pack raftdiag.System
+	Pack model.System
 }
 
 // Dialects lists the dialects as systems/order.yaml does. Those that it does not name come first.
@@ -51,7 +51,7 @@ func (s *PackSet) Dialects() (list []packDialect) {
 }
 
 // commonPack has the lines of any process, such as those of systemd and the kernel.
-const commonPack raftdiag.System = "common"
+const commonPack model.System = "common"
 
 func (s *PackSet) compile() (sets []*ruleSet) {
 	for _, d := range s.Dialects() {

@@ -1,7 +1,7 @@
 package rules
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
@@ -32,7 +32,7 @@ func NewReader(c *item.Context, formats *Formats) *Reader {
 }
 
 // Match fills an event by the first rule that fits a record, and returns that rule or nil.
-func (p *Reader) Match(rec *envelope.Record, e *raftdiag.Event) *Rule {
+func (p *Reader) Match(rec *envelope.Record, e *model.Event) *Rule {
 	if f := p.formats; f != nil && f.copiesIndex != nil {
 		if r := f.copiesIndex.read(p, rec, e); r != nil {
 			return r
@@ -60,12 +60,12 @@ func (p *Reader) MatchOwn(rec *envelope.Record, it *item.Item) *Rule {
 
 	r := p.formats.ownIndex.read(p, rec, &it.Event)
 	if r == nil {
-		it.Event = raftdiag.Event{}
+		it.Event = model.Event{}
 		return nil
 	}
 
 	it.Dialect, it.Envelope, it.Role, it.Row = dialect.Custom, rec.Envelope, item.Plain, -1
-	if it.Event.Group == "" && it.Event.Kind != raftdiag.SymptomSeen {
+	if it.Event.Group == "" && it.Event.Kind != model.SymptomSeen {
 		it.Role = item.Ungrouped(it.Event.Kind)
 	}
 	return r

@@ -3,8 +3,8 @@ package rules
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
@@ -13,32 +13,32 @@ import (
 
 // hasReason has the signs of lines that end with an error. Others, such as a slow request, may quote a client's data.
 var hasReason = [256]bool{
-	raftdiag.NoiseLine: true, raftdiag.UnknownError: true, raftdiag.Died: true, raftdiag.StorageBroken: true, raftdiag.ApplyBroken: true,
-	raftdiag.SnapshotSendFailed: true, raftdiag.LinkDown: true, raftdiag.JoinFailed: true,
+	model.NoiseLine: true, model.UnknownError: true, model.Died: true, model.StorageBroken: true, model.ApplyBroken: true,
+	model.SnapshotSendFailed: true, model.LinkDown: true, model.JoinFailed: true,
 }
 
 // applyReason corrects the rule's event if the rest of a warning or error reports a fault.
 func (r *Rule) applyReason(l *line) {
 	s := l.ev.Symptom
-	isOpen := s.Condition == "" && (s.Sign == raftdiag.NoiseLine || s.Trouble == raftdiag.NoTrouble)
-	if !hasReason[s.Sign] || !isOpen && s.Trouble != raftdiag.Corrupted {
+	isOpen := s.Condition == "" && (s.Sign == model.NoiseLine || s.Trouble == model.NoTrouble)
+	if !hasReason[s.Sign] || !isOpen && s.Trouble != model.Corrupted {
 		return
 	}
 
 	switch fault, text := r.findFault(l); {
-	case fault == raftdiag.NoTrouble:
-	case s.Sign == raftdiag.NoiseLine:
+	case fault == model.NoTrouble:
+	case s.Sign == model.NoiseLine:
 		if RevokeNoise(s, fault) {
 			l.p.SetText(l.ev, text)
 		}
-	case fault == raftdiag.Corrupted: // repairing corruption destroys data, so only an explicit rule may report it
-	case s.Trouble != raftdiag.Corrupted, errclass.For(fault).IsLocal(): // a file that cannot be opened is not corrupt
+	case fault == model.Corrupted: // repairing corruption destroys data, so only an explicit rule may report it
+	case s.Trouble != model.Corrupted, errclass.For(fault).IsLocal(): // a file that cannot be opened is not corrupt
 		s.Trouble = fault
 	}
 }
 
 // findFault returns the first fault in the line that is not part of the rule's own text, and the text that contains it.
-func (r *Rule) findFault(l *line) (raftdiag.Trouble, []byte) {
+func (r *Rule) findFault(l *line) (model.Trouble, []byte) {
 	rest := l.Msg
 	if r.t != nil {
 		_, rest, _ = bytes.Cut(l.Msg, ascii.Bytes(r.t.Anchor))
@@ -50,18 +50,18 @@ func (r *Rule) findFault(l *line) (raftdiag.Trouble, []byte) {
 			return t, text
 		}
 	}
-	return raftdiag.NoTrouble, nil
+	return model.NoTrouble, nil
 }
 
 // RevokeNoise upgrades a normally harmless symptom if fault is serious, and reports whether it did.
-func RevokeNoise(s *raftdiag.Symptom, fault raftdiag.Trouble) bool {
+func RevokeNoise(s *model.Symptom, fault model.Trouble) bool {
 	switch {
-	case fault == raftdiag.DiskFull, fault == raftdiag.DiskBroken:
-		s.Sign, s.Trouble = raftdiag.StorageBroken, fault
+	case fault == model.DiskFull, fault == model.DiskBroken:
+		s.Sign, s.Trouble = model.StorageBroken, fault
 	case scan.IsExhausted(fault):
-		s.Sign, s.Trouble = raftdiag.UnknownError, fault
-	case s.Level >= raftdiag.Error && errclass.For(fault).IsLocal() && fault != raftdiag.PermissionDenied: // the file may be unimportant
-		s.Sign, s.Trouble = raftdiag.UnknownError, raftdiag.UnclearTrouble
+		s.Sign, s.Trouble = model.UnknownError, fault
+	case s.Level >= model.Error && errclass.For(fault).IsLocal() && fault != model.PermissionDenied: // the file may be unimportant
+		s.Sign, s.Trouble = model.UnknownError, model.UnclearTrouble
 	default:
 		return false
 	}

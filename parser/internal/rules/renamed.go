@@ -1,7 +1,7 @@
 package rules
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -28,7 +28,7 @@ func listRenamed(rules []*Rule) []*template.Template {
 }
 
 // fitRenamed reads a record that differs from the text of a rule among p.found only in the form of its IDs.
-func (x *ruleIndex) fitRenamed(p *Reader, rec *envelope.Record, e *raftdiag.Event) *Rule {
+func (x *ruleIndex) fitRenamed(p *Reader, rec *envelope.Record, e *model.Event) *Rule {
 	isOfEtcd := rec.Envelope == envelope.Capnslog || headOf(rec) == etcdHead
 	for _, n := range p.found {
 		r, t := x.rules[n], x.renamed()[n]

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"math"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
@@ -26,7 +26,7 @@ func newExitRules(rules []*Rule, takes func(*Rule) bool) *exitRules {
 	x := &exitRules{}
 	var anchors []string
 	for i, r := range rules {
-		if r.effect.sign == raftdiag.Died && r.t.Weight >= minRespelledText && takes(r) {
+		if r.effect.sign == model.Died && r.t.Weight >= minRespelledText && takes(r) {
 			x.numbers, anchors = append(x.numbers, int32(i)), append(anchors, string(appendFolded(nil, ascii.Bytes(r.t.Anchor))))
 		}
 	}
@@ -50,15 +50,15 @@ func appendFolded(out, s []byte) []byte {
 
 // mayBeLastLine reports whether a process may have exited with the record. Many print their last error without a level.
 func mayBeLastLine(r *envelope.Record) bool {
-	if r.Level != raftdiag.UnknownLevel {
-		return r.Level >= raftdiag.Error
+	if r.Level != model.UnknownLevel {
+		return r.Level >= model.Error
 	}
 	head := r.Msg[:min(len(r.Msg), 80)]
 	return bytes.Contains(head, []byte("rror")) || bytes.Contains(head, []byte("Exception"))
 }
 
 // fitRespelled reads a record that differs from the text of an exit rule only in letter case or quotation marks.
-func (x *ruleIndex) fitRespelled(p *Reader, rec *envelope.Record, e *raftdiag.Event, exits *exitRules) *Rule {
+func (x *ruleIndex) fitRespelled(p *Reader, rec *envelope.Record, e *model.Event, exits *exitRules) *Rule {
 	original := rec.Msg
 	p.folded = appendFolded(p.folded[:0], original[:min(len(original), maxSearched)])
 	var room [8]int32

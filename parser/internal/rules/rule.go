@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -17,7 +17,7 @@ import (
 // A ruleSet is a dialect of a pack or of a format file, ready for use.
 type ruleSet struct {
 	*systems.Dialect
-	pack         raftdiag.System // empty for a format file
+	pack         model.System // empty for a format file
 	dialect      dialect.ID
 	envelopes    uint64       // bit set of the envelopes to which it applies unconditionally
 	otherApplies alternatives // its other conditions
@@ -56,7 +56,7 @@ type Rule struct {
 	*systems.Rule
 	of       *ruleSet
 	t        *template.Template // nil for a dialect's otherwise
-	kind     raftdiag.Kind
+	kind     model.Kind
 	effect   effect
 	applies  alternatives
 	read     []test
@@ -72,10 +72,10 @@ type Rule struct {
 // An effect is a systems.Effect with its names looked up. Zero values change nothing.
 type effect struct {
 	*systems.Effect
-	sign     raftdiag.Sign
-	errClass raftdiag.Trouble
-	way      raftdiag.Way
-	role     raftdiag.Role
+	sign     model.Sign
+	errClass model.Trouble
+	way      model.Way
+	role     model.Role
 	hook     hook
 }
 
@@ -117,7 +117,7 @@ func newRule(spec *systems.Rule, set *ruleSet, keys keyFilter) Rule {
 	}
 
 	if statesFact(spec) {
-		r.kind, _ = raftdiag.KindByName(spec.Kind)
+		r.kind, _ = model.KindByName(spec.Kind)
 	}
 
 	for _, c := range spec.Read {
@@ -139,16 +139,16 @@ func (r *Rule) isOnlyOfLibrary() bool {
 }
 
 // statesFact reports whether a rule gives an event of another kind than a symptom.
-func statesFact(r *systems.Rule) bool { return r.Kind != "" && r.Kind != raftdiag.SymptomSeen.String() }
+func statesFact(r *systems.Rule) bool { return r.Kind != "" && r.Kind != model.SymptomSeen.String() }
 
-var waysByName = map[string]raftdiag.Way{raftdiag.Inbound.String(): raftdiag.Inbound, raftdiag.Outbound.String(): raftdiag.Outbound}
+var waysByName = map[string]model.Way{model.Inbound.String(): model.Inbound, model.Outbound.String(): model.Outbound}
 
 func newEffect(spec *systems.Effect) effect {
 	e := effect{Effect: spec, way: waysByName[spec.Way], hook: hooks[spec.Hook]}
 	if spec.Sign != "" {
-		e.sign, _ = raftdiag.SignByName(spec.Sign)
+		e.sign, _ = model.SignByName(spec.Sign)
 	}
-	e.errClass, _ = raftdiag.TroubleByName(spec.Trouble)
+	e.errClass, _ = model.TroubleByName(spec.Trouble)
 	if spec.Role != "" {
 		e.role, _ = anyRole([]byte(spec.Role))
 	}
@@ -178,7 +178,7 @@ func (s *ruleSet) appliesTo(p *Reader, rec *envelope.Record) bool {
 }
 
 // Pack is the pack that holds the rule; empty for a format file.
-func (r *Rule) Pack() raftdiag.System { return r.of.pack }
+func (r *Rule) Pack() model.System { return r.of.pack }
 
 // IsOfServer reports whether the rule is in the built-in pack of a server.
 func (r *Rule) IsOfServer() bool { return r.of.isOfServer }
@@ -193,7 +193,7 @@ func (r *Rule) Family() dialect.ID { return r.of.dialect }
 func (r *Rule) Marker() int32 { return int32(r.of.marker) - 1 }
 
 // StatesFact reports whether the rule gives an event of another kind than a symptom.
-func (r *Rule) StatesFact() bool { return r.kind != raftdiag.NoKind }
+func (r *Rule) StatesFact() bool { return r.kind != model.NoKind }
 
 // acceptsLogger reports whether the record's logger or caller, if it has one, is the one that the rule requires.
 func (r *Rule) acceptsLogger(rec *envelope.Record) bool {

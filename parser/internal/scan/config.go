@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // Config reads the lists of voters and learners as etcd raft or raft-rs prints them. It returns nil if there are no voters.
-func Config(s []byte) *raftdiag.Config {
-	c := &raftdiag.Config{}
+func Config(s []byte) *model.Config {
+	c := &model.Config{}
 	if at := bytes.Index(s, []byte("voters=(")); at >= 0 {
 		s = s[at+len("voters="):]
 		c.Voters = IDList(s, false)
@@ -50,7 +50,7 @@ func Config(s []byte) *raftdiag.Config {
 }
 
 // IDsAfter reads the list of ids that follows a text.
-func IDsAfter(s []byte, opening string) []raftdiag.NodeID {
+func IDsAfter(s []byte, opening string) []model.NodeID {
 	for {
 		at := bytes.Index(s, []byte(opening))
 		if at < 0 {
@@ -64,8 +64,8 @@ func IDsAfter(s []byte, opening string) []raftdiag.NodeID {
 }
 
 // IDList reads (1 2 3), [1, 2, 3] or {1, 2, 3}.
-func IDList(s []byte, hex bool) []raftdiag.NodeID {
-	var out []raftdiag.NodeID
+func IDList(s []byte, hex bool) []model.NodeID {
+	var out []model.NodeID
 	for i := 1; i < len(s) && len(out) < 64; {
 		switch c := s[i]; {
 		case c == ' ' || c == ',':
@@ -78,7 +78,7 @@ func IDList(s []byte, hex bool) []raftdiag.NodeID {
 			if w == 0 || n == 0 {
 				return out
 			}
-			out = append(out, raftdiag.NodeID(n))
+			out = append(out, model.NodeID(n))
 			i += w
 		}
 	}
@@ -87,7 +87,7 @@ func IDList(s []byte, hex bool) []raftdiag.NodeID {
 
 // EtcdVoters reads a configuration whose IDs are decimal up to raft 3.6 and hexadecimal from 3.7. An ID with a letter
 // implies hexadecimal. Otherwise it picks the base in which self, the logging node, is a member.
-func EtcdVoters(s []byte, self uint64) *raftdiag.Config {
+func EtcdVoters(s []byte, self uint64) *model.Config {
 	base := 10
 	for w := range bytes.FieldsFuncSeq(s[:bytes.LastIndexByte(s, ')')+1], IsIDSeparator) {
 		if isHexID(w) {
@@ -105,12 +105,12 @@ func EtcdVoters(s []byte, self uint64) *raftdiag.Config {
 }
 
 // isMember reports whether a node is a voter or a learner.
-func isMember(c *raftdiag.Config, id uint64) bool {
-	return slices.Contains(slices.Concat(c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext), raftdiag.NodeID(id))
+func isMember(c *model.Config, id uint64) bool {
+	return slices.Contains(slices.Concat(c.Voters, c.VotersOutgoing, c.Learners, c.LearnersNext), model.NodeID(id))
 }
 
-func votersIn(s []byte, base int) *raftdiag.Config {
-	list := func(after string) (out []raftdiag.NodeID) {
+func votersIn(s []byte, base int) *model.Config {
+	list := func(after string) (out []model.NodeID) {
 		i := bytes.Index(s, []byte(after))
 		if i < 0 {
 			return nil
@@ -127,12 +127,12 @@ func votersIn(s []byte, base int) *raftdiag.Config {
 			if err != nil {
 				return nil
 			}
-			out = append(out, raftdiag.NodeID(n))
+			out = append(out, model.NodeID(n))
 		}
 		return out
 	}
 
-	return &raftdiag.Config{AutoLeave: bytes.Contains(s, []byte("autoleave")),
+	return &model.Config{AutoLeave: bytes.Contains(s, []byte("autoleave")),
 		Voters: list("voters=("), VotersOutgoing: list("&&("), Learners: list("learners=("), LearnersNext: list("learners_next=(")}
 }
 

@@ -3,28 +3,28 @@ package scan
 import (
 	"bytes"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // Trouble classifies the error in a text.
-func Trouble(text []byte) raftdiag.Trouble { return errclass.Trouble(ascii.String(text)) }
+func Trouble(text []byte) model.Trouble { return errclass.Trouble(ascii.String(text)) }
 
 // IsSpecific reports whether an error class identifies what went wrong.
-func IsSpecific(t raftdiag.Trouble) bool {
-	return t != raftdiag.NoTrouble && t != raftdiag.UnclearTrouble && t != raftdiag.Unavailable
+func IsSpecific(t model.Trouble) bool {
+	return t != model.NoTrouble && t != model.UnclearTrouble && t != model.Unavailable
 }
 
 // IsExhausted reports whether the process has run out of memory or file descriptors.
-func IsExhausted(t raftdiag.Trouble) bool {
-	return t == raftdiag.TooManyFiles || t == raftdiag.OutOfMemory
+func IsExhausted(t model.Trouble) bool {
+	return t == model.TooManyFiles || t == model.OutOfMemory
 }
 
 // IsStorageError reports whether an error class concerns a disk or a file.
-func IsStorageError(t raftdiag.Trouble) bool {
+func IsStorageError(t model.Trouble) bool {
 	switch t {
-	case raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted, raftdiag.PermissionDenied:
+	case model.DiskFull, model.DiskBroken, model.Corrupted, model.PermissionDenied:
 		return true
 	}
 	return false

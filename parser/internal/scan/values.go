@@ -5,21 +5,21 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // KindFields are the fields that each kind may set.
-var KindFields = func() [64]raftdiag.Field {
-	var f [64]raftdiag.Field
-	for _, k := range raftdiag.Kinds() {
+var KindFields = func() [64]model.Field {
+	var f [64]model.Field
+	for _, k := range model.Kinds() {
 		f[k.Kind] = k.Fields
 	}
 	return f
 }()
 
 // SetNumber stores a decimal number in a field of an event, and reports whether v is one.
-func SetNumber[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte) bool {
+func SetNumber[T ~uint64](e *model.Event, bit model.Field, at *T, v []byte) bool {
 	n, ok := ascii.ParseUint(v)
 	if ok {
 		*at = T(n)
@@ -29,7 +29,7 @@ func SetNumber[T ~uint64](e *raftdiag.Event, bit raftdiag.Field, at *T, v []byte
 }
 
 // SetFlag is SetNumber for true and false.
-func SetFlag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
+func SetFlag(e *model.Event, bit model.Field, at *bool, v []byte) bool {
 	switch string(v) {
 	case "true":
 		*at = true
@@ -43,80 +43,80 @@ func SetFlag(e *raftdiag.Event, bit raftdiag.Field, at *bool, v []byte) bool {
 }
 
 // EntryType reads the name or the number of an entry's type.
-func EntryType(v []byte) (raftdiag.EntryType, bool) {
+func EntryType(v []byte) (model.EntryType, bool) {
 	switch string(v) {
 	case "0", "EntryNormal", "Normal":
-		return raftdiag.EntryNormal, true
+		return model.EntryNormal, true
 	case "1", "EntryConfChange", "ConfChange":
-		return raftdiag.EntryConfChange, true
+		return model.EntryConfChange, true
 	case "2", "EntryConfChangeV2", "ConfChangeV2":
-		return raftdiag.EntryConfChangeV2, true
+		return model.EntryConfChangeV2, true
 	}
 	return 0, false
 }
 
 // MessageType reads the name or the number of a message's type, as etcd raft or raft-rs prints it.
-func MessageType(v []byte) (raftdiag.MessageType, bool) {
+func MessageType(v []byte) (model.MessageType, bool) {
 	if n, ok := ascii.ParseUint(v); ok {
-		return raftdiag.MessageType(n), n < 256
+		return model.MessageType(n), n < 256
 	}
 
 	switch string(v) { // the frequent ones, without a look-up
 	case "MsgAppend", "MsgApp":
-		return raftdiag.MsgApp, true
+		return model.MsgApp, true
 	case "MsgAppendResponse", "MsgAppResp":
-		return raftdiag.MsgAppResp, true
+		return model.MsgAppResp, true
 	case "MsgHeartbeat":
-		return raftdiag.MsgHeartbeat, true
+		return model.MsgHeartbeat, true
 	case "MsgHeartbeatResponse", "MsgHeartbeatResp":
-		return raftdiag.MsgHeartbeatResp, true
+		return model.MsgHeartbeatResp, true
 	}
 
 	if len(v) == 0 || len(v) > 32 || v[0] != 'M' {
 		return 0, false
 	}
-	return raftdiag.MessageTypeByName(string(v))
+	return model.MessageTypeByName(string(v))
 }
 
 // Role reads Leader or StateLeader, and the like.
-func Role(v []byte) (raftdiag.Role, bool) {
+func Role(v []byte) (model.Role, bool) {
 	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
 	}
 
 	switch string(v) {
 	case "Follower":
-		return raftdiag.Follower, true
+		return model.Follower, true
 	case "Leader":
-		return raftdiag.Leader, true
+		return model.Leader, true
 	case "Candidate":
-		return raftdiag.Candidate, true
+		return model.Candidate, true
 	case "PreCandidate":
-		return raftdiag.PreCandidate, true
+		return model.PreCandidate, true
 	}
 	return 0, false
 }
 
 // ProgressState reads Probe or StateProbe, and the like.
-func ProgressState(v []byte) (raftdiag.ProgressState, bool) {
+func ProgressState(v []byte) (model.ProgressState, bool) {
 	if ascii.HasPrefix(v, "State") {
 		v = v[5:]
 	}
 
 	switch string(v) {
 	case "Probe":
-		return raftdiag.Probe, true
+		return model.Probe, true
 	case "Replicate":
-		return raftdiag.Replicate, true
+		return model.Replicate, true
 	case "Snapshot":
-		return raftdiag.Snapshot, true
+		return model.Snapshot, true
 	}
 	return 0, false
 }
 
 // NestedState reads SoftState { leader_id: 2, raft_state: Leader } or
 // HardState{Term:1 Vote:2 Commit:0}.
-func NestedState(v []byte, e *raftdiag.Event) {
+func NestedState(v []byte, e *model.Event) {
 	open := bytes.IndexByte(v, '{')
 	if open < 0 {
 		return
@@ -140,16 +140,16 @@ func NestedState(v []byte, e *raftdiag.Event) {
 		v = v[n:]
 		switch string(key) {
 		case "term", "Term":
-			SetNumber(e, raftdiag.HasTerm, &e.Term, val)
+			SetNumber(e, model.HasTerm, &e.Term, val)
 		case "vote", "Vote":
-			SetNumber(e, raftdiag.HasVote, &e.Vote, val)
+			SetNumber(e, model.HasVote, &e.Vote, val)
 		case "commit", "Commit":
-			SetNumber(e, raftdiag.HasCommit, &e.Commit, val)
+			SetNumber(e, model.HasCommit, &e.Commit, val)
 		case "leader_id", "Lead", "leader":
-			SetNumber(e, raftdiag.HasLead, &e.Lead, val)
+			SetNumber(e, model.HasLead, &e.Lead, val)
 		case "raft_state", "RaftState":
 			if r, ok := Role(val); ok {
-				e.Role, e.Set = r, e.Set|raftdiag.HasRole
+				e.Role, e.Set = r, e.Set|model.HasRole
 			}
 		}
 	}

@@ -3,7 +3,7 @@ package stamp
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // syslog prints neither the year nor the zone. Lines of programs that print their own time have two timestamps, while other
@@ -22,7 +22,7 @@ const (
 )
 
 // ZoneBetween returns the offset between the two timestamps of a line, or 0 if it is not close to a multiple of 15 minutes.
-func ZoneBetween(outer, inner raftdiag.Stamp) Zone {
+func ZoneBetween(outer, inner model.Stamp) Zone {
 	d := time.Duration(outer-inner) % day
 	switch {
 	case d > day/2:
@@ -53,10 +53,10 @@ const (
 // A Calendar gives the lines of one stream their times. It checks each timestamp against its
 // neighbours (sequence.go), and completes it with the day and year that other lines show.
 type Calendar struct {
-	LatestWithYear raftdiag.Stamp // the latest timestamp that had a year
-	latestWithDay  raftdiag.Stamp // the latest timestamp that had a day
+	LatestWithYear model.Stamp // the latest timestamp that had a year
+	latestWithDay  model.Stamp // the latest timestamp that had a day
 
-	firstWithYear, firstWithDay raftdiag.Stamp
+	firstWithYear, firstWithDay model.Stamp
 
 	days dayCount // of a stream without any date
 	sequence
@@ -66,33 +66,33 @@ type Calendar struct {
 // later ones have.
 func (c *Calendar) Rewind() {
 	c.LatestWithYear, c.latestWithDay = c.firstWithYear, c.firstWithDay
-	c.days.previous = raftdiag.NoStamp
+	c.days.previous = model.NoStamp
 	c.rewind()
 }
 
 // complete fills in the parts of t that g marks as guessed from the neighbouring timestamps.
-func (c *Calendar) complete(t raftdiag.Stamp, g Guess) raftdiag.Stamp {
+func (c *Calendar) complete(t model.Stamp, g Guess) model.Stamp {
 	switch {
 	case g == Exact:
-		if c.firstWithYear == raftdiag.NoStamp {
+		if c.firstWithYear == model.NoStamp {
 			c.firstWithYear = t
 		}
 		c.LatestWithYear = t
 	case g == DayGuessed:
-		if c.latestWithDay == raftdiag.NoStamp {
+		if c.latestWithDay == model.NoStamp {
 			return c.days.place(t)
 		}
 		at, date := t.Time(), c.latestWithDay.Time()
 		at = time.Date(date.Year(), date.Month(), date.Day(), 0, 0, 0, 0, time.UTC).Add(at.Sub(at.Truncate(24 * time.Hour)))
-		return raftdiag.Stamp(nearest(date, at, at.AddDate(0, 0, -1), at.AddDate(0, 0, 1)).UnixNano())
-	case c.LatestWithYear != raftdiag.NoStamp:
+		return model.Stamp(nearest(date, at, at.AddDate(0, 0, -1), at.AddDate(0, 0, 1)).UnixNano())
+	case c.LatestWithYear != model.NoStamp:
 		full := c.LatestWithYear.Time()
 		at := t.Time().AddDate(full.Year()-t.Time().Year(), 0, 0)
-		t = raftdiag.Stamp(nearest(full, at, at.AddDate(-1, 0, 0), at.AddDate(1, 0, 0)).UnixNano())
+		t = model.Stamp(nearest(full, at, at.AddDate(-1, 0, 0), at.AddDate(1, 0, 0)).UnixNano())
 	}
 
 	c.latestWithDay = t
-	if c.firstWithDay == raftdiag.NoStamp {
+	if c.firstWithDay == model.NoStamp {
 		c.firstWithDay = t
 	}
 	return t

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -38,13 +38,13 @@ func hasFraction(s []byte) bool {
 }
 
 // FromDate combines a date in UTC and a time since midnight.
-func FromDate(year, month, day int, since time.Duration) raftdiag.Stamp {
-	return raftdiag.Stamp(time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano())
+func FromDate(year, month, day int, since time.Duration) model.Stamp {
+	return model.Stamp(time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since).UnixNano())
 }
 
 // FromMonthDay combines a date without a year and a time since midnight. It chooses the latest year in which the result is
 // not after c.Written.
-func (c *Clock) FromMonthDay(month, day int, since time.Duration) raftdiag.Stamp {
+func (c *Clock) FromMonthDay(month, day int, since time.Duration) model.Stamp {
 	c.Yearless++
 	year := UnknownYear
 	at := func() time.Time { return time.Date(year, time.Month(month), day, 0, 0, 0, 0, time.UTC).Add(since) }
@@ -54,16 +54,16 @@ func (c *Clock) FromMonthDay(month, day int, since time.Duration) raftdiag.Stamp
 			year--
 		}
 	}
-	return raftdiag.Stamp(at().UnixNano())
+	return model.Stamp(at().UnixNano())
 }
 
 // FromTimeOfDay places a time without a date on the day of c.Written.
-func (c *Clock) FromTimeOfDay(since time.Duration) raftdiag.Stamp {
+func (c *Clock) FromTimeOfDay(since time.Duration) model.Stamp {
 	day := time.Date(UnknownYear, 1, 1, 0, 0, 0, 0, time.UTC)
 	if !c.Written.IsZero() {
 		day = c.Written.UTC().Truncate(24 * time.Hour)
 	}
-	return raftdiag.Stamp(day.Add(since).UnixNano())
+	return model.Stamp(day.Add(since).UnixNano())
 }
 
 // ReadMonth returns the month whose English abbreviation s begins with, as in May, or 0.
@@ -123,7 +123,7 @@ func ReadTimeOfDay(s []byte) (time.Duration, int) {
 // Read reads a date with time at the start of s, as in 2025-10-20T12:00:00.123Z, and returns it
 // with its length, or 0. T or a space separates day and time, and - or / the parts of the date.
 // Without a zone it is UTC.
-func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
+func (c *Clock) Read(s []byte) (model.Stamp, int) {
 	if len(s) < 19 {
 		return 0, 0
 	}
@@ -163,14 +163,14 @@ func (c *Clock) Read(s []byte) (raftdiag.Stamp, int) {
 	}
 	if n < len(s) && s[n] == 'Z' {
 		c.Style |= withZone
-		return raftdiag.Stamp(t), n + 1
+		return model.Stamp(t), n + 1
 	}
 
 	offset, zone := ReadOffset(s[n:])
 	if zone > 0 {
 		c.Style |= withZone
 	}
-	return raftdiag.Stamp(t - offset), n + zone
+	return model.Stamp(t - offset), n + zone
 }
 
 // setMinute remembers the minute that s begins with, and reports whether it is valid. text holds
@@ -242,39 +242,39 @@ func ReadOffset(s []byte) (offset int64, n int) {
 
 // FromUnixFloat converts seconds, milliseconds, microseconds or nanoseconds since 1970. The size
 // of f decides the unit.
-func FromUnixFloat(f float64) raftdiag.Stamp {
+func FromUnixFloat(f float64) model.Stamp {
 	switch {
 	case f <= 0:
-		return raftdiag.NoStamp
+		return model.NoStamp
 	case f < 1e11:
-		return raftdiag.Stamp(f * 1e9)
+		return model.Stamp(f * 1e9)
 	case f < 1e14:
-		return raftdiag.Stamp(f * 1e6)
+		return model.Stamp(f * 1e6)
 	case f < 1e17:
-		return raftdiag.Stamp(f * 1e3)
+		return model.Stamp(f * 1e3)
 	case f < 9e18:
-		return raftdiag.Stamp(f)
+		return model.Stamp(f)
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }
 
 // FromUnix is FromUnixFloat for integers, without rounding.
-func FromUnix(n uint64) raftdiag.Stamp {
+func FromUnix(n uint64) model.Stamp {
 	switch {
 	case n < 1e11:
-		return raftdiag.Stamp(n * 1e9)
+		return model.Stamp(n * 1e9)
 	case n < 1e14:
-		return raftdiag.Stamp(n * 1e6)
+		return model.Stamp(n * 1e6)
 	case n < 1e17:
-		return raftdiag.Stamp(n * 1e3)
+		return model.Stamp(n * 1e3)
 	case n < 9e18:
-		return raftdiag.Stamp(n)
+		return model.Stamp(n)
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }
 
 // ParseUnixSeconds reads 1715000000.1234 without rounding.
-func ParseUnixSeconds(s string) (raftdiag.Stamp, bool) {
+func ParseUnixSeconds(s string) (model.Stamp, bool) {
 	whole, n := ascii.ReadUint([]byte(s))
 	if n < 9 || n > 10 {
 		return 0, false
@@ -294,7 +294,7 @@ func ParseUnixSeconds(s string) (raftdiag.Stamp, bool) {
 			t += int64(c-'0') * unit
 		}
 	}
-	return raftdiag.Stamp(t), true
+	return model.Stamp(t), true
 }
 
 var powersOfTen = [...]int64{1, 1e1, 1e2, 1e3, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9}

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -93,7 +93,7 @@ func isPlainWord(word []byte) bool {
 	if len(word) < 2 || !ascii.IsLetter(word[0]) || bytes.ContainsFunc(word[1:], func(r rune) bool { return r < 'a' || r > 'z' }) {
 		return false
 	}
-	_, isLevel := raftdiag.LevelByName(string(word))
+	_, isLevel := model.LevelByName(string(word))
 	return !isLevel
 }
 

@@ -6,14 +6,14 @@ import (
 	"time"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A Match is a timestamp that Find found within a line.
 type Match struct {
 	From, To int // byte offsets in the line
-	Time     raftdiag.Stamp
+	Time     model.Stamp
 	Guess    Guess
 	hasZone  bool // its offset from UTC is known
 }
@@ -70,14 +70,14 @@ func continuesFloat(s []byte, i int) bool {
 }
 
 // readUnixTime reads a whole word that is a Unix time in seconds or a finer unit, including zap's 1.715e+09.
-func readUnixTime(s []byte) (raftdiag.Stamp, int) {
+func readUnixTime(s []byte) (model.Stamp, int) {
 	n := 0
 	for n < len(s) && n < 32 && continuesFloat(s, n) {
 		n++
 	}
 
 	if n < len(s) && ascii.IsWordByte(s[n]) || n < 10 {
-		return raftdiag.NoStamp, 0
+		return model.NoStamp, 0
 	}
 
 	text := string(s[:n])
@@ -87,25 +87,25 @@ func readUnixTime(s []byte) (raftdiag.Stamp, int) {
 	case strings.Contains(text, "e+"):
 		whole, ok := parseExponentSeconds(text)
 		if !ok {
-			return raftdiag.NoStamp, 0
+			return model.NoStamp, 0
 		}
 		t = whole
 	default:
 		v, w := ascii.ReadUint(s[:n])
 		if w != n || !IsUnixWidth(n) {
-			return raftdiag.NoStamp, 0
+			return model.NoStamp, 0
 		}
 		t = FromUnix(v)
 	}
 
 	if year := t.Time().Year(); year < 2005 || year > 2100 {
-		return raftdiag.NoStamp, 0
+		return model.NoStamp, 0
 	}
 	return t, n
 }
 
 // parseExponentSeconds reads 1.795624157131866e+09 as seconds, without loss.
-func parseExponentSeconds(text string) (raftdiag.Stamp, bool) {
+func parseExponentSeconds(text string) (model.Stamp, bool) {
 	digits, power, _ := strings.Cut(text, "e+")
 	head, tail, _ := strings.Cut(digits, ".")
 	if strings.TrimPrefix(power, "0") != "9" || len(head) != 1 || strings.Contains(tail, ".") {
@@ -206,7 +206,7 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 		f.Time = FromDate(d.year, d.month, d.day, since)
 	}
 
-	f.Time -= raftdiag.Stamp(offset)
+	f.Time -= model.Stamp(offset)
 	return f, true
 }
 

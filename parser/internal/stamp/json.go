@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -17,7 +17,7 @@ type JSONClock struct {
 
 // Read reads the time at i, a JSON string in RFC 3339, and returns the index after it, or -1 for
 // any other spelling.
-func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
+func (c *JSONClock) Read(b []byte, i int) (model.Stamp, int) {
 	const plain = len(`"2006-01-02T15:04:05Z"`)
 	if len(b)-i < plain || b[i] != '"' || b[i+17] != ':' {
 		return 0, -1
@@ -60,7 +60,7 @@ func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
 	}
 
 	if i+1 < len(b) && b[i] == 'Z' && b[i+1] == '"' {
-		return raftdiag.Stamp(ns), i + 2
+		return model.Stamp(ns), i + 2
 	}
 
 	// An offset, as in +02:00.
@@ -77,7 +77,7 @@ func (c *JSONClock) Read(b []byte, i int) (raftdiag.Stamp, int) {
 	if b[i] == '-' {
 		offset = -offset
 	}
-	return raftdiag.Stamp(ns - offset), i + 7
+	return model.Stamp(ns - offset), i + 7
 }
 
 // setMinute remembers a minute, as in 2006-01-02T15:04, and reports whether it is valid.

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The lines of a log are in the order of time, but not all of their timestamps are: a banner prints
@@ -14,7 +14,7 @@ import (
 
 // A Line is the timestamp of one line, as it is printed.
 type Line struct {
-	Time    raftdiag.Stamp // NoStamp if it has none
+	Time    model.Stamp // NoStamp if it has none
 	Guess   Guess
 	Zone    Zone // between its two timestamps
 	Format  Format
@@ -73,42 +73,42 @@ type sequence struct {
 
 // Pass returns the time of the next line, unless the line has to wait for later ones. Then the
 // caller keeps it, and calls Release until that reports false.
-func (c *Calendar) Pass(l *Line) (raftdiag.Stamp, bool) {
+func (c *Calendar) Pass(l *Line) (model.Stamp, bool) {
 	if l.Zone != 0 && l.Zone != c.syslogZone {
 		c.setSyslogZone(l.Zone)
 	}
 
 	if len(c.held) == 0 {
-		if l.Time == raftdiag.NoStamp {
+		if l.Time == model.NoStamp {
 			return l.Time, true
 		}
-		isNear := time.Duration(l.Time-c.previous.Time).Abs() <= maxStep && c.previous.Time != raftdiag.NoStamp
+		isNear := time.Duration(l.Time-c.previous.Time).Abs() <= maxStep && c.previous.Time != model.NoStamp
 		if isNear && l.Guess == Exact || c.align(l) {
 			return c.accept(l), true
 		}
 	}
 
 	c.held = append(c.held, *l)
-	if l.Time != raftdiag.NoStamp {
+	if l.Time != model.NoStamp {
 		c.stamped++
 	}
-	return raftdiag.NoStamp, false
+	return model.NoStamp, false
 }
 
 // Release returns the time of the oldest held line, once it is decided. isEnd means that no more lines follow.
-func (c *Calendar) Release(isEnd bool) (raftdiag.Stamp, bool) {
+func (c *Calendar) Release(isEnd bool) (model.Stamp, bool) {
 	if len(c.held) == 0 {
-		return raftdiag.NoStamp, false
+		return model.NoStamp, false
 	}
 
-	l, t := c.held[0], raftdiag.NoStamp
-	if l.Time != raftdiag.NoStamp {
+	l, t := c.held[0], model.NoStamp
+	if l.Time != model.NoStamp {
 		isValid := c.align(&l)
 		canWait := !isEnd && c.stamped <= lookahead && len(c.held) < maxHeld
 		if !isValid && canWait {
-			return raftdiag.NoStamp, false
+			return model.NoStamp, false
 		}
-		if c.previous.Time == raftdiag.NoStamp {
+		if c.previous.Time == model.NoStamp {
 			c.previous, c.isAtStart = c.findAnchor(), true
 			isValid = c.align(&l)
 		}
@@ -137,7 +137,7 @@ func (s *sequence) setSyslogZone(z Zone) {
 	}
 }
 
-func (c *Calendar) accept(l *Line) raftdiag.Stamp {
+func (c *Calendar) accept(l *Line) model.Stamp {
 	c.weight[l.Format]++
 	if !l.IsOther && !l.IsNoise {
 		c.weight[l.Format] += 1 << 30
@@ -163,10 +163,10 @@ func (s *sequence) rewind() {
 // shift returns l on the clock of the stream, by the offsets that are known.
 func (s *sequence) shift(l Line) Line {
 	if l.Guess == YearGuessed && s.syslogZone != sameZone {
-		l.Time -= raftdiag.Stamp(time.Duration(s.syslogZone) * quarter)
+		l.Time -= model.Stamp(time.Duration(s.syslogZone) * quarter)
 	}
 	shifted := l
-	shifted.Time -= raftdiag.Stamp(time.Duration(s.ahead[l.Format]) * quarter)
+	shifted.Time -= model.Stamp(time.Duration(s.ahead[l.Format]) * quarter)
 	if shifted.Time != l.Time && s.agrees(&l) && !s.isAtStart {
 		return l // two loggers may have one format
 	}
@@ -174,7 +174,7 @@ func (s *sequence) shift(l Line) Line {
 }
 
 func (s *sequence) agrees(l *Line) bool {
-	return s.previous.Time != raftdiag.NoStamp && distance(&s.previous, l).Abs() <= maxStep
+	return s.previous.Time != model.NoStamp && distance(&s.previous, l).Abs() <= maxStep
 }
 
 // align shifts l and reports true, if it then agrees with the previous line.
@@ -190,7 +190,7 @@ func (s *sequence) align(l *Line) bool {
 // findAnchor returns the line with which the first lines are compared: the first about Raft, or
 // else the first of the most frequent format. It skips a line that is years from the two after it.
 func (s *sequence) findAnchor() Line {
-	lines := slices.DeleteFunc(slices.Clone(s.held), func(l Line) bool { return l.Time == raftdiag.NoStamp })
+	lines := slices.DeleteFunc(slices.Clone(s.held), func(l Line) bool { return l.Time == model.NoStamp })
 	if len(lines) > 2 && distance(&lines[0], &lines[1]).Abs() > 5*year && distance(&lines[1], &lines[2]).Abs() < day {
 		lines = lines[1:]
 	}
@@ -219,7 +219,7 @@ func (s *sequence) checkJump(l *Line, later []Line) bool {
 	if isOtherLogger && !s.isSkewed {
 		if zone := findZone(before, l, next); zone != 0 && (zone+time.Duration(s.ahead[l.Format])*quarter).Abs() <= maxZone {
 			s.ahead[l.Format] += int8(zone / quarter)
-			l.Time -= raftdiag.Stamp(zone)
+			l.Time -= model.Stamp(zone)
 			return true
 		}
 	}
@@ -243,7 +243,7 @@ func showsSkew(lines []Line) bool {
 	steps := 0
 	for i := range lines {
 		l := &lines[i]
-		if l.Time == raftdiag.NoStamp || l.IsOther {
+		if l.Time == model.NoStamp || l.IsOther {
 			continue
 		}
 
@@ -264,7 +264,7 @@ func showsSkew(lines []Line) bool {
 func (s *sequence) findReturn(l *Line, jump time.Duration, later []Line) (next *Line, run int) {
 	run = 1
 	for _, n := range later {
-		if n.Time == raftdiag.NoStamp {
+		if n.Time == model.NoStamp {
 			continue
 		}
 		n = s.shift(n)

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A name that the table lacks is often a listed one with more words around it: destinationNodeId, candidate_last_log_index,
@@ -146,5 +146,5 @@ func nodeAfter(words, nouns []string) Field {
 
 // IsNoun reports whether a word in lower case may introduce the name of a node.
 func IsNoun(word string) bool {
-	return Words[word]&Node != 0 || Roles[word] != raftdiag.UnknownRole || word == "id"
+	return Words[word]&Node != 0 || Roles[word] != model.UnknownRole || word == "id"
 }

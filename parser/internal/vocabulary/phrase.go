@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -14,10 +14,10 @@ import (
 type Phrase struct {
 	TypeName
 	Classes Class
-	Way     Class         // Sends or Receives, whichever comes first; 0 for neither
-	Outcome Class         // Accepts or Rejects, if the name of a response states it
-	Role    raftdiag.Role // the one that a change leads to
-	Wording uint32        // a hash of the words, without the type
+	Way     Class      // Sends or Receives, whichever comes first; 0 for neither
+	Outcome Class      // Accepts or Rejects, if the name of a response states it
+	Role    model.Role // the one that a change leads to
+	Wording uint32     // a hash of the words, without the type
 
 	IsNamedRequest, IsNamedResponse bool // by the word next to the type
 	FollowsDecision                 bool // as in "grants vote"
@@ -90,8 +90,8 @@ func (f *Phrase) addWord(word, previous string, rest []string) {
 	case word == "timeout" && (previous == "election" || previous == "heartbeat"), word == "election" && next == "timeout": // a timer
 		class = Unlisted
 	case class&Receives != 0 && next == "down": // "stepping down"
-		class, f.Role = Becomes, raftdiag.Follower
-	case (word == "->" || word == "to") && Roles[previous] != raftdiag.UnknownRole && Roles[next] != raftdiag.UnknownRole && len(rest) == 1:
+		class, f.Role = Becomes, model.Follower
+	case (word == "->" || word == "to") && Roles[previous] != model.UnknownRole && Roles[next] != model.UnknownRole && len(rest) == 1:
 		class = Becomes
 	case word == "not" && Words[next]&Accepts != 0:
 		class = Rejects
@@ -111,7 +111,7 @@ func (f *Phrase) addWord(word, previous string, rest []string) {
 	f.Wording = crc32.Update(f.Wording, crc32.IEEETable, []byte(word))
 
 	isSource := previous == "from" || previous == "by" // "commit index updated by leader"
-	if !isSource && (f.Role == raftdiag.UnknownRole || previous == "to" || previous == "->" || Words[previous]&Becomes != 0) {
+	if !isSource && (f.Role == model.UnknownRole || previous == "to" || previous == "->" || Words[previous]&Becomes != 0) {
 		f.Role = cmp.Or(Roles[previous+word], Roles[word], f.Role)
 	}
 }

@@ -1,6 +1,6 @@
 package vocabulary
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // table is the whole vocabulary. Spellings are in lower case and without separators, so prevlogindex stands for
 // prev_log_index, prevLogIndex and prev.log.index.
@@ -9,8 +9,8 @@ var table = struct {
 	scopes   map[Scope]string
 	prefixes string
 	around   map[Qualifier]string
-	types    map[raftdiag.MessageType]typeRow
-	roles    map[raftdiag.Role]string
+	types    map[model.MessageType]typeRow
+	roles    map[model.Role]string
 	words    map[Class]string
 }{
 	fields: [NumFields]fieldRow{
@@ -84,22 +84,22 @@ var table = struct {
 		BeforeValue:  "is now at to from was updated advanced changed has been set number up through until",
 	},
 
-	types: map[raftdiag.MessageType]typeRow{
-		raftdiag.MsgApp:           {"msgappend", "appendentries appendentry", "append app ae logappend replicateentries replicationrequest"},
-		raftdiag.MsgVote:          {"msgrequestvote", "requestvote", "vote rv campaign reqvote votingrequest"},
-		raftdiag.MsgPreVote:       {"msgrequestprevote", "requestprevote", "prevote pollrequest"},
-		raftdiag.MsgSnap:          {"msgsnapshot", "installsnapshot", "snap snapshot"},
-		raftdiag.MsgHeartbeat:     {"", "", "heartbeat heartbeats hb"},
-		raftdiag.MsgTimeoutNow:    {"", "", "timeoutnow"},
-		raftdiag.MsgProp:          {"msgpropose", "", "prop"},
-		raftdiag.MsgAppResp:       {"msgappendresponse", "appendentriesresponse appendentriesreply", "appresp"},
-		raftdiag.MsgVoteResp:      {"msgrequestvoteresponse", "requestvoteresponse requestvotereply", "voteresp"},
-		raftdiag.MsgPreVoteResp:   {"msgrequestprevoteresponse", "requestprevoteresponse", "prevoteresp"},
-		raftdiag.MsgHeartbeatResp: {"msgheartbeatresponse", "", "heartbeatresp"},
+	types: map[model.MessageType]typeRow{
+		model.MsgApp:           {"msgappend", "appendentries appendentry", "append app ae logappend replicateentries replicationrequest"},
+		model.MsgVote:          {"msgrequestvote", "requestvote", "vote rv campaign reqvote votingrequest"},
+		model.MsgPreVote:       {"msgrequestprevote", "requestprevote", "prevote pollrequest"},
+		model.MsgSnap:          {"msgsnapshot", "installsnapshot", "snap snapshot"},
+		model.MsgHeartbeat:     {"", "", "heartbeat heartbeats hb"},
+		model.MsgTimeoutNow:    {"", "", "timeoutnow"},
+		model.MsgProp:          {"msgpropose", "", "prop"},
+		model.MsgAppResp:       {"msgappendresponse", "appendentriesresponse appendentriesreply", "appresp"},
+		model.MsgVoteResp:      {"msgrequestvoteresponse", "requestvoteresponse requestvotereply", "voteresp"},
+		model.MsgPreVoteResp:   {"msgrequestprevoteresponse", "requestprevoteresponse", "prevoteresp"},
+		model.MsgHeartbeatResp: {"msgheartbeatresponse", "", "heartbeatresp"},
 	},
 
-	roles: map[raftdiag.Role]string{
-		raftdiag.Leader: "leader", raftdiag.Follower: "follower", raftdiag.Candidate: "candidate", raftdiag.PreCandidate: "precandidate",
+	roles: map[model.Role]string{
+		model.Leader: "leader", model.Follower: "follower", model.Candidate: "candidate", model.PreCandidate: "precandidate",
 	},
 
 	words: map[Class]string{

@@ -5,7 +5,7 @@ package vocabulary
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -127,14 +127,14 @@ const (
 
 // A TypeName is one name of a message type. Its zero value names no type.
 type TypeName struct {
-	Type   raftdiag.MessageType
+	Type   model.MessageType
 	Naming Naming
 }
 
 // Types has the names of all message types.
 var Types = func() map[string]TypeName {
 	lists := map[TypeName]string{}
-	for t := range raftdiag.MsgForgetLeader + 1 {
+	for t := range model.MsgForgetLeader + 1 {
 		row := table.types[t]
 		lists[TypeName{t, OfLibrary}] = strings.ToLower(t.String()) + " " + row.library
 		lists[TypeName{t, OfPaper}] = row.paper
@@ -212,7 +212,7 @@ func AppendSpelling(b, name []byte) []byte {
 }
 
 // ParseRole reads a role such as Leader, StateLeader or PRE_CANDIDATE.
-func ParseRole(name []byte) (raftdiag.Role, bool) {
+func ParseRole(name []byte) (model.Role, bool) {
 	var room [32]byte
 	spelling := string(AppendSpelling(room[:0], name))
 	role, ok := Roles[strings.TrimPrefix(strings.TrimPrefix(spelling, "state"), "role")]
@@ -220,15 +220,15 @@ func ParseRole(name []byte) (raftdiag.Role, bool) {
 }
 
 // Responses maps the type of a request to that of its response.
-var Responses = map[raftdiag.MessageType]raftdiag.MessageType{
-	raftdiag.MsgApp: raftdiag.MsgAppResp, raftdiag.MsgVote: raftdiag.MsgVoteResp, raftdiag.MsgPreVote: raftdiag.MsgPreVoteResp,
-	raftdiag.MsgHeartbeat: raftdiag.MsgHeartbeatResp, raftdiag.MsgSnap: raftdiag.MsgAppResp,
+var Responses = map[model.MessageType]model.MessageType{
+	model.MsgApp: model.MsgAppResp, model.MsgVote: model.MsgVoteResp, model.MsgPreVote: model.MsgPreVoteResp,
+	model.MsgHeartbeat: model.MsgHeartbeatResp, model.MsgSnap: model.MsgAppResp,
 }
 
 // NodeID converts a number that a program uses for a node. 0 is a node too.
-func NodeID(n uint64) raftdiag.NodeID {
+func NodeID(n uint64) model.NodeID {
 	if n == 0 {
-		return raftdiag.NodeZero
+		return model.NodeZero
 	}
-	return raftdiag.NodeID(n)
+	return model.NodeID(n)
 }

@@ -5,13 +5,13 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A batch is the events of one method call, in order.
 type batch struct {
 	l    *Log
-	held []*raftdiag.Event // for a BlockSink
+	held []*model.Event // for a BlockSink
 }
 
 var batches = sync.Pool{New: func() any { return new(batch) }}
@@ -22,7 +22,7 @@ func (l *Log) batch() *batch {
 	return b
 }
 
-func (b *batch) emit(e *raftdiag.Event) {
+func (b *batch) emit(e *model.Event) {
 	if b.l.block != nil {
 		b.held = append(b.held, e)
 		return
@@ -46,9 +46,9 @@ func (b *batch) end() {
 }
 
 func (b *batch) state(st *Status) {
-	e := b.l.event(raftdiag.State, raftdiag.HasRole|raftdiag.HasTerm|raftdiag.HasVote|raftdiag.HasCommit|raftdiag.HasLead|raftdiag.HasApplied)
-	e.Role, e.Term, e.Vote = st.Soft.Role, raftdiag.Term(st.Hard.Term), raftdiag.NodeID(st.Hard.Vote)
-	e.Commit, e.Lead, e.Applied = raftdiag.Index(st.Hard.Commit), raftdiag.NodeID(st.Soft.Lead), raftdiag.Index(st.Applied)
+	e := b.l.event(model.State, model.HasRole|model.HasTerm|model.HasVote|model.HasCommit|model.HasLead|model.HasApplied)
+	e.Role, e.Term, e.Vote = st.Soft.Role, model.Term(st.Hard.Term), model.NodeID(st.Hard.Vote)
+	e.Commit, e.Lead, e.Applied = model.Index(st.Hard.Commit), model.NodeID(st.Soft.Lead), model.Index(st.Applied)
 	b.emit(e)
 }
 
@@ -56,13 +56,13 @@ func (b *batch) peers(st *Status) {
 	slices.SortFunc(st.Peers, func(p, q Progress) int { return cmp.Compare(p.Peer, q.Peer) })
 	for i := range st.Peers {
 		p := &st.Peers[i]
-		e := b.l.event(raftdiag.ProgressRow, raftdiag.HasPeer|raftdiag.HasMatch|raftdiag.HasNext|raftdiag.HasProgressState|
-			raftdiag.HasPaused|raftdiag.HasPendingSnapshot|raftdiag.HasRecentActive|raftdiag.HasLearner)
-		e.Peer, e.Match, e.Next = raftdiag.NodeID(p.Peer), raftdiag.Index(p.Match), raftdiag.Index(p.Next)
+		e := b.l.event(model.ProgressRow, model.HasPeer|model.HasMatch|model.HasNext|model.HasProgressState|
+			model.HasPaused|model.HasPendingSnapshot|model.HasRecentActive|model.HasLearner)
+		e.Peer, e.Match, e.Next = model.NodeID(p.Peer), model.Index(p.Match), model.Index(p.Next)
 		e.Progress.State, e.Paused = p.State, p.Paused
-		e.PendingSnapshot, e.RecentActive, e.Learner = raftdiag.Index(p.PendingSnapshot), p.RecentActive, p.Learner
+		e.PendingSnapshot, e.RecentActive, e.Learner = model.Index(p.PendingSnapshot), p.RecentActive, p.Learner
 		if p.HasInflight {
-			e.Set |= raftdiag.HasInflight
+			e.Set |= model.HasInflight
 			e.Inflight = uint64(p.Inflight)
 		}
 		b.emit(e)
@@ -80,19 +80,19 @@ func (b *batch) config(st *Status) {
 	c := b.l.config
 	b.l.mu.Unlock()
 	if changed {
-		e := b.l.event(raftdiag.ConfigChanged, raftdiag.HasConfig)
+		e := b.l.event(model.ConfigChanged, model.HasConfig)
 		e.Config = c
 		b.emit(e)
 	}
 }
 
-func (b *batch) logRow(st *Status, first, last, unstable uint64, set raftdiag.Field) {
-	e := b.l.event(raftdiag.LogRow, set|raftdiag.HasFirst|raftdiag.HasCommit|raftdiag.HasApplied)
-	e.First, e.Commit, e.Applied = raftdiag.Index(first), raftdiag.Index(st.Hard.Commit), raftdiag.Index(st.Applied)
-	if set.Has(raftdiag.HasLast) {
-		e.Last = raftdiag.Index(last)
+func (b *batch) logRow(st *Status, first, last, unstable uint64, set model.Field) {
+	e := b.l.event(model.LogRow, set|model.HasFirst|model.HasCommit|model.HasApplied)
+	e.First, e.Commit, e.Applied = model.Index(first), model.Index(st.Hard.Commit), model.Index(st.Applied)
+	if set.Has(model.HasLast) {
+		e.Last = model.Index(last)
 	}
-	if set.Has(raftdiag.HasUnstable) {
+	if set.Has(model.HasUnstable) {
 		e.Unstable = unstable
 	}
 	b.emit(e)
@@ -102,7 +102,7 @@ func (b *batch) logRow(st *Status, first, last, unstable uint64, set raftdiag.Fi
 // is stored.
 func (b *batch) ready(rd *Ready) {
 	l := b.l
-	e := l.event(raftdiag.Ready, raftdiag.HasImmediate|raftdiag.HasPersisted|raftdiag.HasEntries|raftdiag.HasCount)
+	e := l.event(model.Ready, model.HasImmediate|model.HasPersisted|model.HasEntries|model.HasCount)
 	e.Entries, e.Count = uint64(rd.Entries.Count), uint64(len(rd.Committed))
 	for i := range rd.Messages {
 		switch m := &rd.Messages[i]; {
@@ -115,12 +115,12 @@ func (b *batch) ready(rd *Ready) {
 	}
 
 	if rd.HasSoft {
-		e.Set |= raftdiag.HasRole | raftdiag.HasLead
-		e.Role, e.Lead = rd.Soft.Role, raftdiag.NodeID(rd.Soft.Lead)
+		e.Set |= model.HasRole | model.HasLead
+		e.Role, e.Lead = rd.Soft.Role, model.NodeID(rd.Soft.Lead)
 	}
 	if rd.Hard != (HardState{}) {
-		e.Set |= raftdiag.HasTerm | raftdiag.HasVote | raftdiag.HasCommit
-		e.Term, e.Vote, e.Commit = raftdiag.Term(rd.Hard.Term), raftdiag.NodeID(rd.Hard.Vote), raftdiag.Index(rd.Hard.Commit)
+		e.Set |= model.HasTerm | model.HasVote | model.HasCommit
+		e.Term, e.Vote, e.Commit = model.Term(rd.Hard.Term), model.NodeID(rd.Hard.Vote), model.Index(rd.Hard.Commit)
 	}
 	b.emit(e)
 }
@@ -130,14 +130,14 @@ func (b *batch) contents(rd *Ready) {
 	l := b.l
 	for i := range rd.Messages {
 		if m := &rd.Messages[i]; l.forPeer(m) {
-			e := l.event(raftdiag.Sent, 0)
+			e := l.event(model.Sent, 0)
 			header(e, m)
 			b.emit(e)
 		}
 	}
 
 	if rd.Snapshot.Index > 0 {
-		b.emit(l.snapshot(raftdiag.SnapshotReceived, rd.Snapshot))
+		b.emit(l.snapshot(model.SnapshotReceived, rd.Snapshot))
 	}
 
 	n := len(rd.Committed)
@@ -145,14 +145,14 @@ func (b *batch) contents(rd *Ready) {
 		return
 	}
 
-	e := l.event(raftdiag.Committed, raftdiag.HasCount|raftdiag.HasFirst|raftdiag.HasLast)
+	e := l.event(model.Committed, model.HasCount|model.HasFirst|model.HasLast)
 	e.Count = uint64(n)
-	e.First, e.Last = raftdiag.Index(rd.Committed[0].Index), raftdiag.Index(rd.Committed[n-1].Index)
+	e.First, e.Last = model.Index(rd.Committed[0].Index), model.Index(rd.Committed[n-1].Index)
 	b.emit(e)
 	for i := range rd.Committed {
 		ent := &rd.Committed[i]
-		e := l.event(raftdiag.EntryCommitted, raftdiag.HasIndex|raftdiag.HasTerm|raftdiag.HasEntryType|raftdiag.HasSize)
-		e.Index, e.Term = raftdiag.Index(ent.Index), raftdiag.Term(ent.Term)
+		e := l.event(model.EntryCommitted, model.HasIndex|model.HasTerm|model.HasEntryType|model.HasSize)
+		e.Index, e.Term = model.Index(ent.Index), model.Term(ent.Term)
 		e.EntryType, e.Size = ent.Type, uint64(ent.Size)
 		b.emit(e)
 	}

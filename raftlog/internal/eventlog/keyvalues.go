@@ -1,6 +1,6 @@
 package eventlog
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // KeyValues returns a Sink that calls log with the message "raft" and the keys and
 // values of the event's JSON form.
@@ -13,7 +13,7 @@ type keyValueSink struct {
 
 func (s *keyValueSink) Enabled() bool { return s.log != nil }
 
-func (s *keyValueSink) Emit(e *raftdiag.Event) {
+func (s *keyValueSink) Emit(e *model.Event) {
 	a := attrPool.Get().(*attrs)
 	a.list = s.ids.attrs(a.list[:0], e)
 	pairs := make([]any, 0, 2*len(a.list))

@@ -6,7 +6,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Log writes the events of one Raft group on one node. A nil Log, and a Log whose
@@ -14,11 +14,11 @@ import (
 type Log struct {
 	sink  Sink
 	block BlockSink // sink, if it keeps blocks together
-	node  raftdiag.NodeID
+	node  model.NodeID
 	group string
 
 	mu     sync.Mutex
-	config *raftdiag.Config // the last one written; never changed in place
+	config *model.Config // the last one written; never changed in place
 	view   view
 }
 
@@ -27,7 +27,7 @@ func New(s Sink, node uint64, group string) *Log {
 	if s == nil {
 		return nil
 	}
-	l := &Log{sink: s, node: raftdiag.NodeID(node), group: group}
+	l := &Log{sink: s, node: model.NodeID(node), group: group}
 	l.block, _ = s.(BlockSink)
 	return l
 }
@@ -35,35 +35,35 @@ func New(s Sink, node uint64, group string) *Log {
 // Enabled reports whether the Log writes anything.
 func (l *Log) Enabled() bool { return l != nil && l.sink.Enabled() }
 
-var events = sync.Pool{New: func() any { return new(raftdiag.Event) }}
+var events = sync.Pool{New: func() any { return new(model.Event) }}
 
 // event returns a pooled event of kind k; emit releases it.
-func (l *Log) event(k raftdiag.Kind, set raftdiag.Field) *raftdiag.Event {
-	e := events.Get().(*raftdiag.Event)
-	*e = raftdiag.Event{Kind: k, Set: set, Node: l.node, Group: l.group}
+func (l *Log) event(k model.Kind, set model.Field) *model.Event {
+	e := events.Get().(*model.Event)
+	*e = model.Event{Kind: k, Set: set, Node: l.node, Group: l.group}
 	return e
 }
 
-func (l *Log) emit(e *raftdiag.Event) {
+func (l *Log) emit(e *model.Event) {
 	l.sink.Emit(e)
 	e.Config, e.Text = nil, ""
 	events.Put(e)
 }
 
 // Boot writes the state that a group starts with.
-func (l *Log) Boot(hs HardState, c *raftdiag.Config, first, last, applied uint64) {
+func (l *Log) Boot(hs HardState, c *model.Config, first, last, applied uint64) {
 	if !l.Enabled() {
 		return
 	}
 
 	l.mu.Lock()
 	l.config = c
-	l.view = view{known: true, hard: hs, soft: SoftState{Role: raftdiag.Follower}}
+	l.view = view{known: true, hard: hs, soft: SoftState{Role: model.Follower}}
 	l.mu.Unlock()
-	e := l.event(raftdiag.Booted, raftdiag.HasTerm|raftdiag.HasVote|raftdiag.HasCommit|raftdiag.HasApplied|
-		raftdiag.HasFirst|raftdiag.HasLast|raftdiag.HasConfig)
-	e.Term, e.Vote, e.Commit = raftdiag.Term(hs.Term), raftdiag.NodeID(hs.Vote), raftdiag.Index(hs.Commit)
-	e.First, e.Last, e.Applied = raftdiag.Index(first), raftdiag.Index(last), raftdiag.Index(applied)
+	e := l.event(model.Booted, model.HasTerm|model.HasVote|model.HasCommit|model.HasApplied|
+		model.HasFirst|model.HasLast|model.HasConfig)
+	e.Term, e.Vote, e.Commit = model.Term(hs.Term), model.NodeID(hs.Vote), model.Index(hs.Commit)
+	e.First, e.Last, e.Applied = model.Index(first), model.Index(last), model.Index(applied)
 	e.Config = c
 	l.emit(e)
 }
@@ -98,12 +98,12 @@ func (l *Log) Took(s *Sample, first, last uint64, err error) {
 	}
 	b.config(st)
 	if err != nil {
-		e := l.event(raftdiag.StorageFailed, 0)
+		e := l.event(model.StorageFailed, 0)
 		text(e, err)
 		b.emit(e)
 	} else {
 		end, unstable := v.end(last)
-		b.logRow(st, first, end, unstable, raftdiag.HasLast|raftdiag.HasUnstable)
+		b.logRow(st, first, end, unstable, model.HasLast|model.HasUnstable)
 	}
 	b.contents(rd)
 }
@@ -124,14 +124,14 @@ func (l *Log) Status(st *Status, first, last uint64) {
 	b.peers(st)
 	b.config(st)
 	end, unstable := v.end(last)
-	set := raftdiag.HasLast
+	set := model.HasLast
 
 	switch {
 	case v.known && st.Hard.Commit > v.hard.Commit && st.Hard.Commit > end:
 		// Raft has accepted entries that are in neither the last Ready nor storage.
 		set = 0
 	case v.fresh && st.Hard.Commit == v.hard.Commit:
-		set |= raftdiag.HasUnstable
+		set |= model.HasUnstable
 	}
 	b.logRow(st, first, end, unstable, set)
 }
@@ -163,18 +163,18 @@ func (l *Log) Stored(snap Snapshot, entries Span, hs HardState) {
 	defer b.end()
 
 	if snap.Index > 0 {
-		b.emit(l.snapshot(raftdiag.SnapshotInstalled, snap))
+		b.emit(l.snapshot(model.SnapshotInstalled, snap))
 	}
 
 	if entries.Count > 0 {
-		e := l.event(raftdiag.Appended, raftdiag.HasTerm|raftdiag.HasIndex|raftdiag.HasCount)
-		e.Term, e.Index, e.Count = raftdiag.Term(entries.LastTerm), raftdiag.Index(entries.Last), uint64(entries.Count)
+		e := l.event(model.Appended, model.HasTerm|model.HasIndex|model.HasCount)
+		e.Term, e.Index, e.Count = model.Term(entries.LastTerm), model.Index(entries.Last), uint64(entries.Count)
 		b.emit(e)
 	}
 
 	if hs != (HardState{}) {
-		e := l.event(raftdiag.HardStateSaved, raftdiag.HasTerm|raftdiag.HasVote|raftdiag.HasCommit)
-		e.Term, e.Vote, e.Commit = raftdiag.Term(hs.Term), raftdiag.NodeID(hs.Vote), raftdiag.Index(hs.Commit)
+		e := l.event(model.HardStateSaved, model.HasTerm|model.HasVote|model.HasCommit)
+		e.Term, e.Vote, e.Commit = model.Term(hs.Term), model.NodeID(hs.Vote), model.Index(hs.Commit)
 		b.emit(e)
 	}
 }
@@ -184,7 +184,7 @@ func (l *Log) Proposing(size int) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.Proposing, raftdiag.HasSize)
+	e := l.event(model.Proposing, model.HasSize)
 	e.Size = uint64(size)
 	l.emit(e)
 }
@@ -195,12 +195,12 @@ func (l *Log) Proposed(index, term uint64, size int) {
 		return
 	}
 
-	e := l.event(raftdiag.Proposed, raftdiag.HasSize)
+	e := l.event(model.Proposed, model.HasSize)
 	e.Size = uint64(size)
 	setIndex(e, index)
 	if term > 0 {
-		e.Set |= raftdiag.HasTerm
-		e.Term = raftdiag.Term(term)
+		e.Set |= model.HasTerm
+		e.Term = model.Term(term)
 	}
 	l.emit(e)
 }
@@ -210,7 +210,7 @@ func (l *Log) ProposalDropped(size int, err error) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.ProposalDropped, raftdiag.HasSize)
+	e := l.event(model.ProposalDropped, model.HasSize)
 	e.Size = uint64(size)
 	text(e, err)
 	l.emit(e)
@@ -221,17 +221,17 @@ func (l *Log) Waiting(index uint64) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.Waiting, raftdiag.HasIndex)
-	e.Index = raftdiag.Index(index)
+	e := l.event(model.Waiting, model.HasIndex)
+	e.Index = model.Index(index)
 	l.emit(e)
 }
 
 // Waited writes how long a client waited for an entry; k is the outcome.
-func (l *Log) Waited(k raftdiag.Kind, index uint64, waited time.Duration) {
+func (l *Log) Waited(k model.Kind, index uint64, waited time.Duration) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(k, raftdiag.HasDuration)
+	e := l.event(k, model.HasDuration)
 	e.Duration = waited
 	setIndex(e, index)
 	l.emit(e)
@@ -242,8 +242,8 @@ func (l *Log) Applied(index uint64, count int) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.Applied, raftdiag.HasIndex|raftdiag.HasCount)
-	e.Index, e.Count = raftdiag.Index(index), uint64(count)
+	e := l.event(model.Applied, model.HasIndex|model.HasCount)
+	e.Index, e.Count = model.Index(index), uint64(count)
 	l.emit(e)
 }
 
@@ -252,47 +252,47 @@ func (l *Log) ApplyFailed(index uint64, err error) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.ApplyFailed, raftdiag.HasIndex)
-	e.Index = raftdiag.Index(index)
+	e := l.event(model.ApplyFailed, model.HasIndex)
+	e.Index = model.Index(index)
 	text(e, err)
 	l.emit(e)
 }
 
 // Config writes the configuration in force since the entry at index, or 0.
-func (l *Log) Config(c *raftdiag.Config, index uint64) {
+func (l *Log) Config(c *model.Config, index uint64) {
 	if !l.Enabled() {
 		return
 	}
 	l.mu.Lock()
 	l.config = c
 	l.mu.Unlock()
-	e := l.event(raftdiag.ConfigChanged, raftdiag.HasConfig)
+	e := l.event(model.ConfigChanged, model.HasConfig)
 	e.Config = c
 	setIndex(e, index)
 	l.emit(e)
 }
 
 // Role writes a change of the role or of the known leader.
-func (l *Log) Role(from, to raftdiag.Role, term, lead uint64) {
+func (l *Log) Role(from, to model.Role, term, lead uint64) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.RoleChanged, raftdiag.HasRole|raftdiag.HasOldRole|raftdiag.HasTerm|raftdiag.HasLead)
+	e := l.event(model.RoleChanged, model.HasRole|model.HasOldRole|model.HasTerm|model.HasLead)
 	e.OldRole, e.Role = from, to
-	e.Term, e.Lead = raftdiag.Term(term), raftdiag.NodeID(lead)
+	e.Term, e.Lead = model.Term(term), model.NodeID(lead)
 	l.emit(e)
 }
 
 // SnapshotCreated writes that the application made a snapshot.
 func (l *Log) SnapshotCreated(index, term uint64) {
 	if l.Enabled() {
-		l.emit(l.snapshot(raftdiag.SnapshotCreated, Snapshot{index, term}))
+		l.emit(l.snapshot(model.SnapshotCreated, Snapshot{index, term}))
 	}
 }
 
-func (l *Log) snapshot(k raftdiag.Kind, s Snapshot) *raftdiag.Event {
-	e := l.event(k, raftdiag.HasIndex|raftdiag.HasTerm)
-	e.Index, e.Term = raftdiag.Index(s.Index), raftdiag.Term(s.Term)
+func (l *Log) snapshot(k model.Kind, s Snapshot) *model.Event {
+	e := l.event(k, model.HasIndex|model.HasTerm)
+	e.Index, e.Term = model.Index(s.Index), model.Term(s.Term)
 	return e
 }
 
@@ -307,7 +307,7 @@ func (l *Log) Slow(what string, took time.Duration) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.Slow, raftdiag.HasText|raftdiag.HasDuration)
+	e := l.event(model.Slow, model.HasText|model.HasDuration)
 	e.Text, e.Duration = what, took
 	l.emit(e)
 }
@@ -317,7 +317,7 @@ func (l *Log) StorageFailed(err error) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.StorageFailed, 0)
+	e := l.event(model.StorageFailed, 0)
 	text(e, err)
 	l.emit(e)
 }
@@ -327,7 +327,7 @@ func (l *Log) Stopped(why string) {
 	if !l.Enabled() {
 		return
 	}
-	e := l.event(raftdiag.Stopped, 0)
+	e := l.event(model.Stopped, 0)
 	say(e, why)
 	l.emit(e)
 }
@@ -338,15 +338,15 @@ func (l *Log) Panicked(text string) {
 		return
 	}
 
-	e := l.event(raftdiag.Panicked, 0)
+	e := l.event(model.Panicked, 0)
 	say(e, text)
 	if n, ok := numberIn(text, "tocommit("); ok {
-		e.Set |= raftdiag.HasCommit
-		e.Commit = raftdiag.Index(n)
+		e.Set |= model.HasCommit
+		e.Commit = model.Index(n)
 	}
 	if n, ok := numberIn(text, "lastIndex("); ok {
-		e.Set |= raftdiag.HasLast
-		e.Last = raftdiag.Index(n)
+		e.Set |= model.HasLast
+		e.Last = model.Index(n)
 	}
 	l.emit(e)
 }
@@ -365,22 +365,22 @@ func numberIn(s, key string) (uint64, bool) {
 	return n, err == nil
 }
 
-func setIndex(e *raftdiag.Event, index uint64) {
+func setIndex(e *model.Event, index uint64) {
 	if index > 0 {
-		e.Set |= raftdiag.HasIndex
-		e.Index = raftdiag.Index(index)
+		e.Set |= model.HasIndex
+		e.Index = model.Index(index)
 	}
 }
 
-func text(e *raftdiag.Event, err error) {
+func text(e *model.Event, err error) {
 	if err != nil {
 		say(e, err.Error())
 	}
 }
 
-func say(e *raftdiag.Event, s string) {
+func say(e *model.Event, s string) {
 	if s != "" {
-		e.Set |= raftdiag.HasText
+		e.Set |= model.HasText
 		e.Text = s
 	}
 }

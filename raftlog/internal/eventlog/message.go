@@ -1,11 +1,11 @@
 package eventlog
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // HandedOver writes that the transport was given the message.
 func (l *Log) HandedOver(m Message) {
 	if l.Enabled() && l.forPeer(&m) {
-		l.message(raftdiag.HandedOver, &m, nil)
+		l.message(model.HandedOver, &m, nil)
 	}
 }
 
@@ -14,9 +14,9 @@ func (l *Log) SendFailed(m Message, err error) {
 	if !l.Enabled() || !l.forPeer(&m) {
 		return
 	}
-	e := l.event(raftdiag.SendFailed, raftdiag.HasPeer)
+	e := l.event(model.SendFailed, model.HasPeer)
 	header(e, &m)
-	e.Peer = raftdiag.NodeID(m.To)
+	e.Peer = model.NodeID(m.To)
 	text(e, err)
 	l.emit(e)
 }
@@ -24,14 +24,14 @@ func (l *Log) SendFailed(m Message, err error) {
 // Received writes that a message arrived from the network.
 func (l *Log) Received(m Message) {
 	if l.Enabled() && !l.local(&m) {
-		l.message(raftdiag.Received, &m, nil)
+		l.message(model.Received, &m, nil)
 	}
 }
 
 // StepFailed writes that Raft rejected a received message.
 func (l *Log) StepFailed(m Message, err error) {
 	if l.Enabled() && !l.local(&m) {
-		l.message(raftdiag.StepFailed, &m, err)
+		l.message(model.StepFailed, &m, err)
 	}
 }
 
@@ -44,7 +44,7 @@ func (l *Log) local(m *Message) bool {
 	return isThread(m.From) || m.From == uint64(l.node) && m.To == uint64(l.node)
 }
 
-func (l *Log) message(k raftdiag.Kind, m *Message, err error) {
+func (l *Log) message(k model.Kind, m *Message, err error) {
 	e := l.event(k, 0)
 	header(e, m)
 	text(e, err)
@@ -52,45 +52,45 @@ func (l *Log) message(k raftdiag.Kind, m *Message, err error) {
 }
 
 // header sets the fields that are meaningful for the type of m.
-func header(e *raftdiag.Event, m *Message) {
-	e.Set |= raftdiag.HasType | raftdiag.HasFrom | raftdiag.HasTo | raftdiag.HasTerm
+func header(e *model.Event, m *Message) {
+	e.Set |= model.HasType | model.HasFrom | model.HasTo | model.HasTerm
 	e.Type = m.Type
-	e.From, e.To, e.Term = raftdiag.NodeID(m.From), raftdiag.NodeID(m.To), raftdiag.Term(m.Term)
+	e.From, e.To, e.Term = model.NodeID(m.From), model.NodeID(m.To), model.Term(m.Term)
 	switch m.Type {
-	case raftdiag.MsgApp:
-		e.Set |= raftdiag.HasLogTerm | raftdiag.HasIndex | raftdiag.HasCommit | raftdiag.HasEntries
-		e.LogTerm, e.Index, e.Commit = raftdiag.Term(m.LogTerm), raftdiag.Index(m.Index), raftdiag.Index(m.Commit)
+	case model.MsgApp:
+		e.Set |= model.HasLogTerm | model.HasIndex | model.HasCommit | model.HasEntries
+		e.LogTerm, e.Index, e.Commit = model.Term(m.LogTerm), model.Index(m.Index), model.Index(m.Commit)
 		e.Entries = uint64(m.Entries)
 		if m.Entries > 0 {
-			e.Set |= raftdiag.HasEntryTerm
-			e.EntryTerm = raftdiag.Term(m.EntryTerm)
+			e.Set |= model.HasEntryTerm
+			e.EntryTerm = model.Term(m.EntryTerm)
 		}
-	case raftdiag.MsgAppResp:
-		e.Set |= raftdiag.HasIndex | raftdiag.HasReject
-		e.Index, e.Reject = raftdiag.Index(m.Index), m.Reject
+	case model.MsgAppResp:
+		e.Set |= model.HasIndex | model.HasReject
+		e.Index, e.Reject = model.Index(m.Index), m.Reject
 		if m.Reject {
-			e.Set |= raftdiag.HasHint | raftdiag.HasLogTerm
-			e.Hint, e.LogTerm = raftdiag.Index(m.RejectHint), raftdiag.Term(m.LogTerm)
+			e.Set |= model.HasHint | model.HasLogTerm
+			e.Hint, e.LogTerm = model.Index(m.RejectHint), model.Term(m.LogTerm)
 		}
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
-		e.Set |= raftdiag.HasLogTerm | raftdiag.HasIndex
-		e.LogTerm, e.Index = raftdiag.Term(m.LogTerm), raftdiag.Index(m.Index)
-	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
-		e.Set |= raftdiag.HasReject
+	case model.MsgVote, model.MsgPreVote:
+		e.Set |= model.HasLogTerm | model.HasIndex
+		e.LogTerm, e.Index = model.Term(m.LogTerm), model.Index(m.Index)
+	case model.MsgVoteResp, model.MsgPreVoteResp:
+		e.Set |= model.HasReject
 		e.Reject = m.Reject
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		if m.HasSnapshot {
-			e.Set |= raftdiag.HasSnapshot
-			e.Snapshot = raftdiag.Index(m.SnapshotIndex)
+			e.Set |= model.HasSnapshot
+			e.Snapshot = model.Index(m.SnapshotIndex)
 		}
-	case raftdiag.MsgHeartbeat:
-		e.Set |= raftdiag.HasCommit
-		e.Commit = raftdiag.Index(m.Commit)
-	case raftdiag.MsgProp:
-		e.Set |= raftdiag.HasEntries
+	case model.MsgHeartbeat:
+		e.Set |= model.HasCommit
+		e.Commit = model.Index(m.Commit)
+	case model.MsgProp:
+		e.Set |= model.HasEntries
 		e.Entries = uint64(m.Entries)
-	case raftdiag.MsgReadIndexResp:
-		e.Set |= raftdiag.HasIndex
-		e.Index = raftdiag.Index(m.Index)
+	case model.MsgReadIndexResp:
+		e.Set |= model.HasIndex
+		e.Index = model.Index(m.Index)
 	}
 }

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Message is a Raft message without its payload.
 type Message struct {
-	Type                         raftdiag.MessageType
+	Type                         model.MessageType
 	From, To                     uint64
 	Term, LogTerm, Index, Commit uint64
 	Reject                       bool
@@ -33,7 +33,7 @@ func isThread(id uint64) bool { return id == applyThread || id == appendThread }
 
 // afterAppend reports whether Raft holds the message back until the append is stored.
 func (m *Message) afterAppend() bool {
-	isResponse := m.Type == raftdiag.MsgAppResp || m.Type == raftdiag.MsgVoteResp || m.Type == raftdiag.MsgPreVoteResp
+	isResponse := m.Type == model.MsgAppResp || m.Type == model.MsgVoteResp || m.Type == model.MsgPreVoteResp
 	return m.Delayed || isResponse
 }
 
@@ -42,7 +42,7 @@ type HardState struct{ Term, Vote, Commit uint64 }
 
 // A SoftState is the role of a node and the leader that it knows, or 0.
 type SoftState struct {
-	Role raftdiag.Role
+	Role model.Role
 	Lead uint64
 }
 
@@ -52,7 +52,7 @@ type Snapshot struct{ Index, Term uint64 }
 // An Entry is a log entry without its data.
 type Entry struct {
 	Index, Term uint64
-	Type        raftdiag.EntryType
+	Type        model.EntryType
 	Size        int
 }
 
@@ -65,7 +65,7 @@ type Span struct {
 // A Progress is what a leader knows of a peer.
 type Progress struct {
 	Peer, Match, Next, PendingSnapshot uint64
-	State                              raftdiag.ProgressState
+	State                              model.ProgressState
 	Paused, RecentActive, Learner      bool
 	HasInflight                        bool
 	Inflight                           int
@@ -120,29 +120,29 @@ func (s *Sample) Free() {
 	samples.Put(s)
 }
 
-func (m *Members) config() *raftdiag.Config {
-	list := func(ids map[uint64]struct{}) []raftdiag.NodeID {
+func (m *Members) config() *model.Config {
+	list := func(ids map[uint64]struct{}) []model.NodeID {
 		if len(ids) == 0 {
 			return nil
 		}
-		out := make([]raftdiag.NodeID, 0, len(ids))
+		out := make([]model.NodeID, 0, len(ids))
 		for id := range ids {
-			out = append(out, raftdiag.NodeID(id))
+			out = append(out, model.NodeID(id))
 		}
 		slices.Sort(out)
 		return out
 	}
 
-	return &raftdiag.Config{
+	return &model.Config{
 		Voters: list(m.Voters), VotersOutgoing: list(m.VotersOutgoing),
 		Learners: list(m.Learners), LearnersNext: list(m.LearnersNext), AutoLeave: m.AutoLeave,
 	}
 }
 
 // equal reports whether the members are those of c, without building a Config.
-func (m *Members) equal(c *raftdiag.Config) bool {
-	same := func(list []raftdiag.NodeID, ids map[uint64]struct{}) bool {
-		return len(list) == len(ids) && !slices.ContainsFunc(list, func(id raftdiag.NodeID) bool {
+func (m *Members) equal(c *model.Config) bool {
+	same := func(list []model.NodeID, ids map[uint64]struct{}) bool {
+		return len(list) == len(ids) && !slices.ContainsFunc(list, func(id model.NodeID) bool {
 			_, ok := ids[uint64(id)]
 			return !ok
 		})
@@ -157,20 +157,20 @@ func (m *Members) equal(c *raftdiag.Config) bool {
 }
 
 // Config returns a configuration for events from lists of node ids.
-func Config(voters, votersOutgoing, learners, learnersNext []uint64, autoLeave bool) *raftdiag.Config {
-	list := func(ids []uint64) []raftdiag.NodeID {
+func Config(voters, votersOutgoing, learners, learnersNext []uint64, autoLeave bool) *model.Config {
+	list := func(ids []uint64) []model.NodeID {
 		if len(ids) == 0 {
 			return nil
 		}
-		out := make([]raftdiag.NodeID, len(ids))
+		out := make([]model.NodeID, len(ids))
 		for i, id := range ids {
-			out[i] = raftdiag.NodeID(id)
+			out[i] = model.NodeID(id)
 		}
 		slices.Sort(out)
 		return out
 	}
 
-	return &raftdiag.Config{
+	return &model.Config{
 		Voters: list(voters), VotersOutgoing: list(votersOutgoing),
 		Learners: list(learners), LearnersNext: list(learnersNext), AutoLeave: autoLeave,
 	}

@@ -1,20 +1,20 @@
 package eventlog
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // A Sink takes the events of one or more Logs and writes them somewhere.
 // It must be safe for concurrent use.
 type Sink interface {
 	Enabled() bool
 	// Emit must not keep the event after it returns.
-	Emit(*raftdiag.Event)
+	Emit(*model.Event)
 }
 
 // A BlockSink is a Sink that writes the events of one Ready together, so that
 // no line of another group comes between.
 type BlockSink interface {
 	Sink
-	EmitBlock([]*raftdiag.Event)
+	EmitBlock([]*model.Event)
 }
 
 // Tee returns a Sink that gives each event to all sinks that are on.
@@ -31,7 +31,7 @@ func (t tee) Enabled() bool {
 	return false
 }
 
-func (t tee) Emit(e *raftdiag.Event) {
+func (t tee) Emit(e *model.Event) {
 	for _, s := range t {
 		if s.Enabled() {
 			s.Emit(e)
@@ -39,7 +39,7 @@ func (t tee) Emit(e *raftdiag.Event) {
 	}
 }
 
-func (t tee) EmitBlock(events []*raftdiag.Event) {
+func (t tee) EmitBlock(events []*model.Event) {
 	for _, s := range t {
 		if s.Enabled() {
 			emitBlock(s, events)
@@ -47,7 +47,7 @@ func (t tee) EmitBlock(events []*raftdiag.Event) {
 	}
 }
 
-func emitBlock(s Sink, events []*raftdiag.Event) {
+func emitBlock(s Sink, events []*model.Event) {
 	if b, ok := s.(BlockSink); ok {
 		b.EmitBlock(events)
 		return

@@ -8,7 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Slog returns a Sink that writes one record per event, with the keys of the event's JSON form. Normal events have level
@@ -36,7 +36,7 @@ type attrs struct{ list []slog.Attr }
 
 var attrPool = sync.Pool{New: func() any { return &attrs{make([]slog.Attr, 0, 24)} }}
 
-func (s *slogSink) Emit(e *raftdiag.Event) {
+func (s *slogSink) Emit(e *model.Event) {
 	level := levelOf(e.Kind)
 	ctx := context.Background()
 	if !s.handler.Enabled(ctx, level) {
@@ -44,7 +44,7 @@ func (s *slogSink) Emit(e *raftdiag.Event) {
 	}
 
 	now := time.Now()
-	if e.Time != raftdiag.NoStamp {
+	if e.Time != model.NoStamp {
 		now = e.Time.Time()
 	}
 
@@ -65,19 +65,19 @@ func (s *slogSink) Emit(e *raftdiag.Event) {
 	attrPool.Put(a)
 }
 
-func levelOf(k raftdiag.Kind) slog.Level {
+func levelOf(k model.Kind) slog.Level {
 	switch k {
-	case raftdiag.Panicked, raftdiag.StorageFailed, raftdiag.ApplyFailed:
+	case model.Panicked, model.StorageFailed, model.ApplyFailed:
 		return slog.LevelError
-	case raftdiag.SendFailed, raftdiag.StepFailed, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut,
-		raftdiag.Slow, raftdiag.Misconfigured:
+	case model.SendFailed, model.StepFailed, model.ProposalDropped, model.ProposalTimedOut,
+		model.Slow, model.Misconfigured:
 		return slog.LevelWarn
 	}
 	return slog.LevelInfo
 }
 
 // attrs appends the event's attributes in the order of its JSON form.
-func (n *idNames) attrs(a []slog.Attr, e *raftdiag.Event) []slog.Attr {
+func (n *idNames) attrs(a []slog.Attr, e *model.Event) []slog.Attr {
 	if e.Node != 0 {
 		a = append(a, slog.String("node", n.name(e.Node)))
 	}
@@ -90,72 +90,72 @@ func (n *idNames) attrs(a []slog.Attr, e *raftdiag.Event) []slog.Attr {
 	a = append(a, slog.String("kind", e.Kind.String()))
 
 	has := e.Set
-	num := func(bit raftdiag.Field, key string, v uint64) {
+	num := func(bit model.Field, key string, v uint64) {
 		if has&bit != 0 {
 			a = append(a, slog.Uint64(key, v))
 		}
 	}
-	id := func(bit raftdiag.Field, key string, v raftdiag.NodeID) {
+	id := func(bit model.Field, key string, v model.NodeID) {
 		if has&bit != 0 {
 			a = append(a, slog.String(key, n.name(v)))
 		}
 	}
-	flag := func(bit raftdiag.Field, key string, v bool) {
+	flag := func(bit model.Field, key string, v bool) {
 		if has&bit != 0 {
 			a = append(a, slog.Bool(key, v))
 		}
 	}
-	if has&raftdiag.HasType != 0 {
+	if has&model.HasType != 0 {
 		a = append(a, slog.String("type", e.Type.String()))
 	}
-	id(raftdiag.HasFrom, "from", e.From)
-	id(raftdiag.HasTo, "to", e.To)
-	if has&raftdiag.HasRole != 0 {
+	id(model.HasFrom, "from", e.From)
+	id(model.HasTo, "to", e.To)
+	if has&model.HasRole != 0 {
 		a = append(a, slog.String("role", e.Role.String()))
 	}
-	if has&raftdiag.HasOldRole != 0 {
+	if has&model.HasOldRole != 0 {
 		a = append(a, slog.String("old_role", e.OldRole.String()))
 	}
-	num(raftdiag.HasTerm, "term", uint64(e.Term))
-	id(raftdiag.HasVote, "vote", e.Vote)
-	id(raftdiag.HasLead, "lead", e.Lead)
-	num(raftdiag.HasLogTerm, "log_term", uint64(e.LogTerm))
-	num(raftdiag.HasIndex, "index", uint64(e.Index))
-	num(raftdiag.HasFirst, "first", uint64(e.First))
-	num(raftdiag.HasLast, "last", uint64(e.Last))
-	num(raftdiag.HasCommit, "commit", uint64(e.Commit))
-	num(raftdiag.HasApplied, "applied", uint64(e.Applied))
-	num(raftdiag.HasUnstable, "unstable", e.Unstable)
-	num(raftdiag.HasEntries, "entries", e.Entries)
-	num(raftdiag.HasEntryTerm, "entry_term", uint64(e.EntryTerm))
-	flag(raftdiag.HasReject, "reject", e.Reject)
-	num(raftdiag.HasHint, "hint", uint64(e.Hint))
-	num(raftdiag.HasSnapshot, "snapshot", uint64(e.Snapshot))
-	id(raftdiag.HasPeer, "peer", e.Peer)
-	num(raftdiag.HasMatch, "match", uint64(e.Match))
-	num(raftdiag.HasNext, "next", uint64(e.Next))
-	if has&raftdiag.HasProgressState != 0 {
+	num(model.HasTerm, "term", uint64(e.Term))
+	id(model.HasVote, "vote", e.Vote)
+	id(model.HasLead, "lead", e.Lead)
+	num(model.HasLogTerm, "log_term", uint64(e.LogTerm))
+	num(model.HasIndex, "index", uint64(e.Index))
+	num(model.HasFirst, "first", uint64(e.First))
+	num(model.HasLast, "last", uint64(e.Last))
+	num(model.HasCommit, "commit", uint64(e.Commit))
+	num(model.HasApplied, "applied", uint64(e.Applied))
+	num(model.HasUnstable, "unstable", e.Unstable)
+	num(model.HasEntries, "entries", e.Entries)
+	num(model.HasEntryTerm, "entry_term", uint64(e.EntryTerm))
+	flag(model.HasReject, "reject", e.Reject)
+	num(model.HasHint, "hint", uint64(e.Hint))
+	num(model.HasSnapshot, "snapshot", uint64(e.Snapshot))
+	id(model.HasPeer, "peer", e.Peer)
+	num(model.HasMatch, "match", uint64(e.Match))
+	num(model.HasNext, "next", uint64(e.Next))
+	if has&model.HasProgressState != 0 {
 		a = append(a, slog.String("state", e.Progress.State.String()))
 	}
-	flag(raftdiag.HasPaused, "paused", e.Paused)
-	num(raftdiag.HasPendingSnapshot, "pending_snapshot", uint64(e.PendingSnapshot))
-	flag(raftdiag.HasRecentActive, "recent_active", e.RecentActive)
-	num(raftdiag.HasInflight, "inflight", e.Inflight)
-	flag(raftdiag.HasLearner, "learner", e.Learner)
-	num(raftdiag.HasCount, "count", e.Count)
-	num(raftdiag.HasImmediate, "immediate", e.Immediate)
-	num(raftdiag.HasPersisted, "persisted", e.Persisted)
-	if has&raftdiag.HasEntryType != 0 {
+	flag(model.HasPaused, "paused", e.Paused)
+	num(model.HasPendingSnapshot, "pending_snapshot", uint64(e.PendingSnapshot))
+	flag(model.HasRecentActive, "recent_active", e.RecentActive)
+	num(model.HasInflight, "inflight", e.Inflight)
+	flag(model.HasLearner, "learner", e.Learner)
+	num(model.HasCount, "count", e.Count)
+	num(model.HasImmediate, "immediate", e.Immediate)
+	num(model.HasPersisted, "persisted", e.Persisted)
+	if has&model.HasEntryType != 0 {
 		a = append(a, slog.String("entry_type", e.EntryType.String()))
 	}
-	num(raftdiag.HasSize, "size", e.Size)
-	if has&raftdiag.HasDuration != 0 {
+	num(model.HasSize, "size", e.Size)
+	if has&model.HasDuration != 0 {
 		a = append(a, slog.Int64("duration_ns", int64(e.Duration)))
 	}
-	if has&raftdiag.HasConfig != 0 {
+	if has&model.HasConfig != 0 {
 		a = append(a, slog.Any("config", n.config(e.Config)))
 	}
-	if has&raftdiag.HasText != 0 {
+	if has&model.HasText != 0 {
 		a = append(a, slog.String("text", e.Text))
 	}
 	return a
@@ -170,12 +170,12 @@ type configValue struct {
 	AutoLeave      bool     `json:"auto_leave,omitempty"`
 }
 
-func (n *idNames) config(c *raftdiag.Config) configValue {
+func (n *idNames) config(c *model.Config) configValue {
 	if c == nil {
-		c = &raftdiag.Config{}
+		c = &model.Config{}
 	}
 
-	names := func(ids []raftdiag.NodeID) []string {
+	names := func(ids []model.NodeID) []string {
 		out := make([]string, len(ids))
 		for i, id := range ids {
 			out[i] = n.name(id)
@@ -188,12 +188,12 @@ func (n *idNames) config(c *raftdiag.Config) configValue {
 // An idNames caches formatted node IDs to avoid allocations. Groups have few nodes, so the cache is capped.
 type idNames struct {
 	mu sync.Mutex
-	m  atomic.Pointer[map[raftdiag.NodeID]string]
+	m  atomic.Pointer[map[model.NodeID]string]
 }
 
 const maxIDNames = 1024
 
-func (n *idNames) name(id raftdiag.NodeID) string {
+func (n *idNames) name(id model.NodeID) string {
 	if id < 100 { // strconv does not allocate for these
 		return strconv.FormatUint(uint64(id), 10)
 	}
@@ -210,7 +210,7 @@ func (n *idNames) name(id raftdiag.NodeID) string {
 	defer n.mu.Unlock()
 
 	m = n.m.Load()
-	next := map[raftdiag.NodeID]string{}
+	next := map[model.NodeID]string{}
 	if m != nil {
 		if len(*m) >= maxIDNames {
 			return s

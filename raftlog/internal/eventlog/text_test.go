@@ -6,15 +6,15 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The cases give events as JSON lines and expect text. With the command "block", consecutive lines form one block.
 func TestText(t *testing.T) {
 	datadriven.RunTest(t, "testdata/text", func(t *testing.T, d *datadriven.TestData) string {
-		var events []*raftdiag.Event
+		var events []*model.Event
 		for line := range strings.Lines(d.Input) {
-			e := new(raftdiag.Event)
+			e := new(model.Event)
 			if err := e.UnmarshalJSON([]byte(line)); err != nil {
 				d.Fatalf(t, "%s: %v", line, err)
 			}

@@ -23,7 +23,7 @@ import (
 	_ "github.com/apache/beam/sdks/v2/go/pkg/beam/runners/flink"
 	_ "github.com/apache/beam/sdks/v2/go/pkg/beam/runners/spark"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/scale"
 )
@@ -34,8 +34,8 @@ const (
 	exitFailed = 70
 )
 
-var verdictCodes = map[raftdiag.RunVerdict]int{
-	raftdiag.Healthy: 0, raftdiag.Degraded: 0, raftdiag.Fault: 1, raftdiag.Undecided: 2, raftdiag.Unsafe: 3, "": 65,
+var verdictCodes = map[model.RunVerdict]int{
+	model.Healthy: 0, model.Degraded: 0, model.Fault: 1, model.Undecided: 2, model.Unsafe: 3, "": 65,
 }
 
 func main() {
@@ -123,7 +123,7 @@ func run(ctx context.Context, job scale.Job, stdout, stderr io.Writer) (int, err
 		return exitFailed, fmt.Errorf("read the report: %w", err)
 	}
 
-	code, ok := verdictCodes[raftdiag.RunVerdict(strings.TrimSpace(string(verdict)))]
+	code, ok := verdictCodes[model.RunVerdict(strings.TrimSpace(string(verdict)))]
 	if !ok {
 		return exitFailed, fmt.Errorf("read the report: unknown verdict %q", verdict)
 	}

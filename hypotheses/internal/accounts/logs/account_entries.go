@@ -6,10 +6,10 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -137,10 +137,10 @@ func (c *stalledEntry) isPassedLater() bool {
 		return false
 	}
 
-	voters, matches := c.in.allVoters(), map[raftdiag.NodeID]bool{}
+	voters, matches := c.in.allVoters(), map[model.NodeID]bool{}
 	for _, n := range voters.All() {
 		match, _ := ten.Match(n)
-		isUnfollowed := ten.Lane.Count(raftdiag.Sent, min(ten.FirstAccept(n, c.Stall.Index), ten.End), ten.End) == 0
+		isUnfollowed := ten.Lane.Count(model.Sent, min(ten.FirstAccept(n, c.Stall.Index), ten.End), ten.End) == 0
 		matches[n] = n == ten.Leader || match >= c.Stall.Index && isUnfollowed
 	}
 	return voters.Vote(matches) == quorum.VoteWon
@@ -150,7 +150,7 @@ func (c *stalledEntry) isPassedLater() bool {
 func (in *input) isIdle(ten *timeline.Tenure) bool {
 	s, waits := ten.Waiting()
 	own := in.timeline.OwnTerm(ten)
-	hasDemand := waits && own != 0 && own <= s.Last || ten.Lane.Count(raftdiag.Proposing, ten.Begin, ten.End) > 0
+	hasDemand := waits && own != 0 && own <= s.Last || ten.Lane.Count(model.Proposing, ten.Begin, ten.End) > 0
 	return !hasDemand && ten.IsAccepted() && ten.Heartbeats() >= 3*manyRounds*in.patience.Rounds
 }
 

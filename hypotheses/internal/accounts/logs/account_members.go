@@ -3,7 +3,7 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -25,8 +25,8 @@ func (in *input) accountForMembers() []*span {
 }
 
 // accountForMember returns the spans of one node. That it does not respond says least, and so comes last.
-func (in *input) accountForMember(n raftdiag.NodeID) (spans []*span) {
-	for _, find := range []func(raftdiag.NodeID) []*span{
+func (in *input) accountForMember(n model.NodeID) (spans []*span) {
+	for _, find := range []func(model.NodeID) []*span{
 		in.findDownNode, in.findReturnedNode, in.findUnknownVoter, in.findIgnoredNode, in.findLaggingVoter, in.findIsolatedNode,
 	} {
 		if spans = find(n); len(spans) > 0 {
@@ -41,7 +41,7 @@ func (in *input) accountForMember(n raftdiag.NodeID) (spans []*span) {
 
 	spans = append(spans, in.findAbsentMember(n)...)
 	for _, s := range spans {
-		s.Nodes = []raftdiag.NodeID{n}
+		s.Nodes = []model.NodeID{n}
 	}
 	return spans
 }
@@ -54,7 +54,7 @@ func asOwnFaults(spans []*span) []*span {
 }
 
 // findUnloggedLeader returns the line from which what an earlier leader logged of a member is out of date, if there is one.
-func (in *input) findUnloggedLeader(n raftdiag.NodeID) timeline.Proof {
+func (in *input) findUnloggedLeader(n model.NodeID) timeline.Proof {
 	if in.owed == nil {
 		return timeline.Proof{}
 	}

@@ -5,11 +5,11 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -111,7 +111,7 @@ func (in *input) readDisturbance(p period, d timeline.Disturbance) *span {
 	if d.Node == 0 {
 		spans = w.readOutages()
 	} else {
-		spans = w.enter(raftdiag.MembersAccount, w.accountForMembers())
+		spans = w.enter(model.MembersAccount, w.accountForMembers())
 	}
 
 	k := slices.IndexFunc(spans, func(s *span) bool {

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -48,7 +48,7 @@ func (in *input) findBlocking(s *timeline.Stall, located *catalogue.Hypothesis) 
 }
 
 // confirmBlocked makes h the failure point of a stall that an impossible state blocks. proof has the ledger's lines for h.
-func (s *span) confirmBlocked(h *catalogue.Hypothesis, proof []raftdiag.Quote) {
+func (s *span) confirmBlocked(h *catalogue.Hypothesis, proof []model.Quote) {
 	v := s.violation
 	s.Says = fmt.Sprintf("entry %d of leader %s in term %d does not commit: %s", *s.Index, *s.Leader, *s.Term, v.Summary)
 
@@ -108,14 +108,14 @@ func (in *input) confirmViolation(v *violation, h *catalogue.Hypothesis) *span {
 
 		role, _ := l.RoleAt(v.At.I + 1)
 		s.setLeader(role.Lead)
-		if role.Role == raftdiag.Leader {
+		if role.Role == model.Leader {
 			s.setLeader(l.Node)
 		}
-		s.Nodes = []raftdiag.NodeID{l.Node}
+		s.Nodes = []model.NodeID{l.Node}
 	}
 
 	s.violation = v
-	s.SetCauses([]raftdiag.Cause{v.asCause()})
+	s.SetCauses([]model.Cause{v.asCause()})
 	s.ruleOutOthers(h)
 	s.Confirm(h, v.Evidence)
 	return s

@@ -3,10 +3,10 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/owed"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -19,7 +19,7 @@ func (in *input) listSpans() []*span {
 		return nil
 	}
 
-	if in.test == raftdiag.NoTest && in.options.Journal == nil {
+	if in.test == model.NoTest && in.options.Journal == nil {
 		return in.readHistory()
 	}
 
@@ -38,21 +38,21 @@ func (in *input) listSpans() []*span {
 
 // readAccounts returns the spans of the three accounts. Of those that make one incident, the first says most.
 func (in *input) readAccounts() []*span {
-	spans := append(in.readOutages(), in.enter(raftdiag.MembersAccount, in.accountForMembers())...)
+	spans := append(in.readOutages(), in.enter(model.MembersAccount, in.accountForMembers())...)
 	if in == in.life {
 		spans = append(spans, in.readWholeLife()...)
 	}
 	if in.period != nil { // the next period shows what became of the work that is left
 		return spans
 	}
-	return append(spans, in.enter(raftdiag.WritesAccount, in.findUncovered(spans))...)
+	return append(spans, in.enter(model.WritesAccount, in.findUncovered(spans))...)
 }
 
 // readOutages returns the spans of writes and of leadership, the first break before its echoes. Elections that begin while an entry is
 // stuck are its consequence, and clients fail for either.
 func (in *input) readOutages() []*span {
-	entries := in.enter(raftdiag.WritesAccount, in.accountForEntries())
-	leadership := in.enter(raftdiag.LeadershipAccount, in.accountForLeadership())
+	entries := in.enter(model.WritesAccount, in.accountForEntries())
+	leadership := in.enter(model.LeadershipAccount, in.accountForLeadership())
 
 	var breaks, echoes []*span
 	for _, s := range entries {
@@ -63,7 +63,7 @@ func (in *input) readOutages() []*span {
 			breaks = append(breaks, s)
 		}
 	}
-	return slices.Concat(breaks, leadership, echoes, in.enter(raftdiag.WritesAccount, in.accountForClients()))
+	return slices.Concat(breaks, leadership, echoes, in.enter(model.WritesAccount, in.accountForClients()))
 }
 
 // isInterruptedBy reports whether a stall only shows how far its entry got before the next of many elections: the leaders commit between
@@ -84,17 +84,17 @@ func (in *input) readWholeLife() []*span {
 	for _, v := range in.suspected {
 		spans = append(spans, in.suspectViolation(v))
 	}
-	return in.enter(raftdiag.WritesAccount, spans)
+	return in.enter(model.WritesAccount, spans)
 }
 
 // enter completes the new spans of an account, and returns those that open in its period. Neighbouring periods share their healthy traffic.
-func (in *input) enter(account raftdiag.Account, spans []*span) []*span {
+func (in *input) enter(account model.Account, spans []*span) []*span {
 	spans = generic.Filter(spans, in.isOfPeriod)
 
 	for _, s := range spans {
 		s.account = account
-		if what := generic.Deref(s.Overdue).What; what == raftdiag.OwedLeader || what == raftdiag.OwedSteadyLeader {
-			s.account = raftdiag.LeadershipAccount
+		if what := generic.Deref(s.Overdue).What; what == model.OwedLeader || what == model.OwedSteadyLeader {
+			s.account = model.LeadershipAccount
 		}
 
 		if h := s.Point(); h != nil && s.in.areAllInferred(s.Finding(h).Proof) {

@@ -4,13 +4,13 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -122,20 +122,20 @@ func (in *input) blocksWrites(a applyStall) bool {
 		return false
 	}
 
-	var lastLeader raftdiag.NodeID
+	var lastLeader model.NodeID
 	for _, c := range in.timeline.Leaders() {
 		lastLeader = c.Leader
 	}
 
 	role, _ := l.RoleAt(a.CommitBy.I + 1)
-	isAwaitedAtEnd := a.Open && (role.Role == raftdiag.Leader || in.test == raftdiag.TestFailed)
+	isAwaitedAtEnd := a.Open && (role.Role == model.Leader || in.test == model.TestFailed)
 	return l.Node == lastLeader || l.ClientsWait(a.ApplyStall) || isAwaitedAtEnd
 }
 
 // findSkippedEntries looks for committed entries that never reach the state machine, although the applied index passes them.
 func (in *input) findSkippedEntries(l *timeline.Lane) []*span {
 	isAlone := len(in.timeline.Nodes) == 1
-	listsEntries := l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
+	listsEntries := l.Shows(model.Committed)+l.Shows(model.EntryCommitted) > 0
 	if l.Tracer() != "" || !listsEntries && !isAlone {
 		return nil
 	}
@@ -153,7 +153,7 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*span {
 
 	lines := append(in.quote(first.Pending, "entry %d is not persisted yet", first.Index),
 		in.quote(first.Applied, "counted as applied, but never listed as committed")...)
-	r := in.newMistake("light-ready-dropped", causes.ReadyNotDrained, []raftdiag.NodeID{l.Node}, first.Pending, lines, "%s", summary)
+	r := in.newMistake("light-ready-dropped", causes.ReadyNotDrained, []model.NodeID{l.Node}, first.Pending, lines, "%s", summary)
 	r.Assumes = "the program logs every committed entry that it applies"
 	if !listsEntries { // a sole voter gets all of its entries that way, so nothing shows that it would log one
 		r.State = check.Open
@@ -190,20 +190,20 @@ func (in *input) findUnnotifiedClients() []*span {
 
 	ten := tenures[len(tenures)-1]
 	l := ten.Lane
-	first, ok := l.First(raftdiag.ProposalTimedOut, ten.Begin, ten.End)
+	first, ok := l.First(model.ProposalTimedOut, ten.Begin, ten.End)
 	if !ok || ten.Ended != "log end" || !l.TimesOut(in.patience, first.I) {
 		return nil
 	}
 
-	applied, _ := l.Last(raftdiag.Applied, ten.End)
-	timeouts := l.Count(raftdiag.ProposalTimedOut, first.I, ten.End)
-	if l.Count(raftdiag.Applied, first.I, ten.End) < l.Count(raftdiag.Proposing, first.I, ten.End)-1 {
+	applied, _ := l.Last(model.Applied, ten.End)
+	timeouts := l.Count(model.ProposalTimedOut, first.I, ten.End)
+	if l.Count(model.Applied, first.I, ten.End) < l.Count(model.Proposing, first.I, ten.End)-1 {
 		return nil
 	}
 
 	summary := fmt.Sprintf("leader %s keeps applying entries, but its clients time out (%s)", l.Node, phrase.Times(timeouts))
 	r := in.newSpan(check.Down, first, ten.Term, summary,
-		cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
+		cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(in.quote(first, "the first client timeout"), in.quote(applied, "entries are applied")...)})
 	r.setLeader(l.Node)
 	r.Assumes = "the clients' timeout is long enough for a commit"
@@ -218,7 +218,7 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 		if w, applied, ok := l.Untold(in.patience); ok && !in.answersOthers(w) {
 			summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, w.Event().Index)
 			waiters = append(waiters, w)
-			found = append(found, cause{causes.WaiterNotNotified, []raftdiag.NodeID{l.Node}, summary,
+			found = append(found, cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 				check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)})
 		}
 	}
@@ -236,26 +236,26 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 func (in *input) answersOthers(wait timeline.Proof) bool {
 	_, hi := wait.Lane.Bounds()
 	isSuccess := func(p timeline.Proof) bool { return p.Event().Text == "" }
-	return in.owed != nil && len(generic.Filter(wait.Lane.All(raftdiag.Replied, wait.I, hi), isSuccess)) >= manyRounds*in.patience.Rounds
+	return in.owed != nil && len(generic.Filter(wait.Lane.All(model.Replied, wait.I, hi), isSuccess)) >= manyRounds*in.patience.Rounds
 }
 
 // findApplyFailures looks for a state machine that fails repeatedly and applies nothing after the first failure.
 func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 	lo, hi := l.Bounds()
-	fails := l.All(raftdiag.ApplyFailed, lo, hi)
+	fails := l.All(model.ApplyFailed, lo, hi)
 	if len(fails) <= in.patience.Rounds {
 		return nil
 	}
 
 	first, last := fails[0], fails[len(fails)-1]
-	if applied, ok := l.Last(raftdiag.Applied, hi); ok && applied.I > first.I {
+	if applied, ok := l.Last(model.Applied, hi); ok && applied.I > first.I {
 		return nil
 	}
 
 	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
 		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
 	r := in.newSpan(check.Down, first, 0, summary,
-		cause{causes.StateMachineBlocked, []raftdiag.NodeID{l.Node}, summary,
+		cause{causes.StateMachineBlocked, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
 	return one(in.suspect(r, catalogue.ApplyStalled, "add the lines before the first failure, and the state machine's log",
 		"the state machine's log"))
@@ -271,8 +271,8 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 
 	ten := tenures[len(tenures)-1]
 	var first timeline.CommitLag
-	var who []raftdiag.NodeID
-	var lines []raftdiag.Quote
+	var who []model.NodeID
+	var lines []model.Quote
 	for _, f := range in.timeline.Lanes {
 		if _, isBehind := ten.Behind(f.Node, in.patience); isBehind {
 			continue // it lacks the entries
@@ -296,17 +296,17 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 
 	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
 		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
-	if e := first.Receipt.Event(); e.Has(raftdiag.HasCommit) && e.Commit < first.Index {
+	if e := first.Receipt.Event(); e.Has(model.HasCommit) && e.Commit < first.Index {
 		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
 	}
 
 	r := in.newDegraded(first.Committed, []cause{{causes.FollowerLagging, who, summary, lines}}, summary)
-	if f := first.Receipt.Lane; f.Shows(raftdiag.EntryCommitted)+f.Shows(raftdiag.State) == 0 {
+	if f := first.Receipt.Lane; f.Shows(model.EntryCommitted)+f.Shows(model.State) == 0 {
 		r.Assumes = "the program logs commits on followers as it does on the leader"
 	}
 
 	r.stopMember(timeline.Applied, ten.Leader)
-	if voters := in.allVoters(); in.test == raftdiag.TestFailed || len(who) == len(voters.All())-1 {
+	if voters := in.allVoters(); in.test == model.TestFailed || len(who) == len(voters.All())-1 {
 		r.State = check.Delayed
 		r.Index = new(uint64(first.Index))
 		r.MemberPoint = ""
@@ -317,7 +317,7 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 
 // areFollowers reports whether writes succeed while some nodes do not apply them: none of those has led, and they are a minority, or
 // the leader applies all its entries.
-func (in *input) areFollowers(nodes []raftdiag.NodeID) bool {
+func (in *input) areFollowers(nodes []model.NodeID) bool {
 	claims := in.timeline.Leaders()
 	if len(claims) == 0 || slices.ContainsFunc(claims, func(c timeline.Claim) bool { return slices.Contains(nodes, c.Leader) }) {
 		return false

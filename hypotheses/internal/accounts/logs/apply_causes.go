@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -33,12 +33,12 @@ func (in *input) applyStallCause(a applyStall) cause {
 	}
 	lines = append(lines, in.quote(a.Unstored, "storage of node %s", n)...)
 
-	c := cause{causes.StateMachineBlocked, []raftdiag.NodeID{n}, a.describe(), check.AddQuotes(nil, lines...)}
+	c := cause{causes.StateMachineBlocked, []model.NodeID{n}, a.describe(), check.AddQuotes(nil, lines...)}
 	switch v := in.findUnstored(a.lane); {
 	case a.repeated.OK():
 		c.name = causes.ReadyNotDrained
 	case v != nil && a.Open:
-		c = cause{v.Name, []raftdiag.NodeID{v.At.Lane.Node}, v.Summary, v.Evidence}
+		c = cause{v.Name, []model.NodeID{v.At.Lane.Node}, v.Summary, v.Evidence}
 	case a.Unstored.OK():
 		c.name = causes.SlowDisk
 		c.summary = fmt.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, n)
@@ -66,7 +66,7 @@ func explainWaiters(x symptom) explanation {
 	for _, w := range x.waiters {
 		l, i := w.Lane, w.Event().Index
 		lo, hi := l.Bounds()
-		installed := l.All(raftdiag.SnapshotInstalled, lo, hi)
+		installed := l.All(model.SnapshotInstalled, lo, hi)
 		at := slices.IndexFunc(installed, func(p timeline.Proof) bool { return p.Event().Index >= i })
 		if len(installed) <= x.in.patience.Rounds || at < 0 {
 			continue
@@ -74,7 +74,7 @@ func explainWaiters(x symptom) explanation {
 
 		summary := fmt.Sprintf("node %s received %d snapshots, one of which contained entry %d: the entry was never applied on its own, "+
 			"so its client was not notified", l.Node, len(installed), i)
-		found = append(found, cause{causes.SnapshotLoop, []raftdiag.NodeID{l.Node}, summary,
+		found = append(found, cause{causes.SnapshotLoop, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(x.in.quote(installed[0], "the first snapshot"), x.in.quote(installed[at], "the snapshot that covers the entry")...)})
 	}
 	return explanation{causes: mergeCauses(found)}

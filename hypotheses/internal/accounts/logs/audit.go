@@ -3,7 +3,6 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/owed"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -11,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An auditor collects the audits of all lives of a group, and puts their breaches into words.
@@ -18,10 +18,10 @@ type auditor struct {
 	last       *audit.Result
 	facts      stage.Facts
 	breaches   []*audit.Breach
-	deviations map[*audit.Breach]raftdiag.Deviation
+	deviations map[*audit.Breach]model.Deviation
 	isOfTrace  bool
 
-	earlySuccess *raftdiag.Deviation // see [Findings]
+	earlySuccess *model.Deviation // see [Findings]
 }
 
 // run audits the next life. On a trace, the rules of the paper or of the library's contract take the place of the invariants.
@@ -39,7 +39,7 @@ func (a *auditor) run(in *input) {
 	for _, b := range in.audit.Breaches {
 		if d := in.describeBreach(b); !slices.ContainsFunc(d.Proof, in.isInferred) {
 			if a.deviations == nil {
-				a.deviations = map[*audit.Breach]raftdiag.Deviation{}
+				a.deviations = map[*audit.Breach]model.Deviation{}
 			}
 			a.breaches, a.deviations[b] = append(a.breaches, b), d
 		}
@@ -48,7 +48,7 @@ func (a *auditor) run(in *input) {
 
 // sumUp returns the audit of the group, or nil if its logs are not those of a program. It moves the violation of the worst breach to
 // the front of states, and gives it its history if it has no cause. judge may be nil.
-func (a *auditor) sumUp(states []*violation, judge *owed.Judge) *raftdiag.Audit {
+func (a *auditor) sumUp(states []*violation, judge *owed.Judge) *model.Audit {
 	if a.isOfTrace || !a.last.IsOfProgram || a.facts&(stage.Sends|stage.Receipts|stage.Proposals|stage.AppliedHashes) == 0 {
 		return nil
 	}
@@ -62,7 +62,7 @@ func (a *auditor) sumUp(states []*violation, judge *owed.Judge) *raftdiag.Audit 
 	}
 	breaches := generic.Filter(a.breaches, func(b *audit.Breach) bool { return b.Severity == audit.AtRisk && !isShared || findState(b) >= 0 })
 
-	summary := &raftdiag.Audit{Untested: audit.Untested(a.facts)}
+	summary := &model.Audit{Untested: audit.Untested(a.facts)}
 	if len(breaches) == 0 {
 		return summary
 	}
@@ -76,7 +76,7 @@ func (a *auditor) sumUp(states []*violation, judge *owed.Judge) *raftdiag.Audit 
 		states[0], states[k] = states[k], states[0]
 	}
 	for _, b := range slices.Concat([]*audit.Breach{harm, cause}, breaches) {
-		if !slices.ContainsFunc(summary.Breaches, func(d raftdiag.Deviation) bool { return d.Rule == b.Rule.Name }) {
+		if !slices.ContainsFunc(summary.Breaches, func(d model.Deviation) bool { return d.Rule == b.Rule.Name }) {
 			d := a.deviations[b]
 			d.Explains = b == cause
 			summary.Breaches = append(summary.Breaches, d)
@@ -85,14 +85,14 @@ func (a *auditor) sumUp(states []*violation, judge *owed.Judge) *raftdiag.Audit 
 	return summary
 }
 
-func (in *input) quoteBreach(b *audit.Breach) (quotes []raftdiag.Quote) {
+func (in *input) quoteBreach(b *audit.Breach) (quotes []model.Quote) {
 	for _, m := range b.Lines {
 		quotes = check.AddQuotes(quotes, in.cite(m.At, m.Says)...)
 
 		// The audit pairs replies by itself.
 		e := m.At.Event()
-		isLogged := e.Set&(raftdiag.InferredTerm|raftdiag.InferredTo) == 0
-		if e.Type == raftdiag.MsgAppResp && isLogged && in.audit.IsOfProgram && !b.UsesReplyIndex {
+		isLogged := e.Set&(model.InferredTerm|model.InferredTo) == 0
+		if e.Type == model.MsgAppResp && isLogged && in.audit.IsOfProgram && !b.UsesReplyIndex {
 			delete(in.inferred, e.Pos)
 		}
 	}
@@ -103,8 +103,8 @@ func (in *input) quoteBreach(b *audit.Breach) (quotes []raftdiag.Quote) {
 	return quotes
 }
 
-func (in *input) describeBreach(b *audit.Breach) raftdiag.Deviation {
-	d := raftdiag.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == audit.Unsafe, Count: b.Count,
+func (in *input) describeBreach(b *audit.Breach) model.Deviation {
+	d := model.Deviation{Rule: b.Rule.Name, IsInvariant: true, Must: true, Unsafe: b.Severity == audit.Unsafe, Count: b.Count,
 		Node: b.Nodes[0].String(), Nodes: formatIDs(b.Nodes), Parts: []string{}, Proof: in.quoteBreach(b),
 		Summary: answer.ToSentence(b.Says), NextStep: b.NextStep(in.audit.IsOnLibrary), Certainty: b.Certainty}
 	for _, part := range b.Advice.Parts() {

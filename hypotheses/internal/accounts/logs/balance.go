@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // balance returns the accounts as a report has them: the totals and standings of a, with what the open spans leave owed. a may be nil.
-func (in *input) balance(a *raftdiag.Accounts, table raftdiag.Members, incidents []incident) *raftdiag.Accounts {
+func (in *input) balance(a *model.Accounts, table model.Members, incidents []incident) *model.Accounts {
 	if a == nil {
 		return nil
 	}
@@ -21,10 +21,10 @@ func (in *input) balance(a *raftdiag.Accounts, table raftdiag.Members, incidents
 		}
 	}
 
-	final := &raftdiag.Accounts{Writes: a.Writes, Members: slices.Clone(a.Members)}
+	final := &model.Accounts{Writes: a.Writes, Members: slices.Clone(a.Members)}
 	final.Writes.Newest = cmp.Or(findOutcome(open), a.Writes.Newest)
-	if j := in.options.Journal; j != nil && j.Outcome == raftdiag.StressNoWrites && !final.Writes.Newest.IsOutage() {
-		final.Writes.Newest = raftdiag.WriteFailed
+	if j := in.options.Journal; j != nil && j.Outcome == model.StressNoWrites && !final.Writes.Newest.IsOutage() {
+		final.Writes.Newest = model.WriteFailed
 	}
 
 	for i, n := range in.timeline.Nodes {
@@ -34,22 +34,22 @@ func (in *input) balance(a *raftdiag.Accounts, table raftdiag.Members, incidents
 }
 
 // outcomesWorstFirst lists what an open span can mean for the newest writes.
-var outcomesWorstFirst = []raftdiag.WriteOutcome{raftdiag.WriteFailed, raftdiag.WriteOverdue, raftdiag.WriteRefused,
-	raftdiag.WriteDegraded, raftdiag.WriteNotShown}
+var outcomesWorstFirst = []model.WriteOutcome{model.WriteFailed, model.WriteOverdue, model.WriteRefused,
+	model.WriteDegraded, model.WriteNotShown}
 
 // findOutcome returns the worst that some open spans say of the newest writes, or the empty string.
-func findOutcome(open []*span) raftdiag.WriteOutcome {
-	isShown := map[raftdiag.WriteOutcome]bool{}
+func findOutcome(open []*span) model.WriteOutcome {
+	isShown := map[model.WriteOutcome]bool{}
 	for _, s := range open {
 		switch {
 		case s.outcome != "", !s.affectsWrites():
 			isShown[s.outcome] = true
-		case s.state() == raftdiag.Down:
-			isShown[raftdiag.WriteOverdue] = true
-		case s.state() == raftdiag.Impaired:
-			isShown[raftdiag.WriteDegraded] = true
+		case s.state() == model.Down:
+			isShown[model.WriteOverdue] = true
+		case s.state() == model.Impaired:
+			isShown[model.WriteDegraded] = true
 		default:
-			isShown[raftdiag.WriteNotShown] = true
+			isShown[model.WriteNotShown] = true
 		}
 	}
 
@@ -62,22 +62,22 @@ func findOutcome(open []*span) raftdiag.WriteOutcome {
 }
 
 // findStanding returns where node n stands, given the open spans and what its indexes alone show.
-func (in *input) findStanding(open []*span, n raftdiag.NodeID, own raftdiag.MemberStanding,
-	status raftdiag.MemberStatus) raftdiag.MemberStanding {
+func (in *input) findStanding(open []*span, n model.NodeID, own model.MemberStanding,
+	status model.MemberStatus) model.MemberStanding {
 	k := slices.IndexFunc(open, func(s *span) bool {
-		isOfMember := s.account == raftdiag.MembersAccount || !s.affectsWrites() && s.outcome == ""
+		isOfMember := s.account == model.MembersAccount || !s.affectsWrites() && s.outcome == ""
 		return isOfMember && !s.isDoubt() && slices.Contains(s.Nodes, n)
 	})
 
 	switch {
-	case k < 0 && own.IsFault() && own != raftdiag.StandingCrashed && in.test != raftdiag.NoTest: // the test has staged it
-		return raftdiag.StandingNotShown
+	case k < 0 && own.IsFault() && own != model.StandingCrashed && in.test != model.NoTest: // the test has staged it
+		return model.StandingNotShown
 	case k < 0, own.IsFault():
 		return own
 	case status.IsAbsent():
-		return raftdiag.StandingSilent
+		return model.StandingSilent
 	case open[k].MemberPoint != "", open[k].Overdue != nil:
-		return raftdiag.StandingStalled
+		return model.StandingStalled
 	}
-	return raftdiag.StandingDegraded
+	return model.StandingDegraded
 }

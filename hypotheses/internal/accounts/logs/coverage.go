@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -55,7 +55,7 @@ func (in *input) findMissingLines() []check.CoverageGap {
 // stopped whichever logs are missing, but only a node's own log shows how its clients were served.
 func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	voters := in.allVoters()
-	var missing []raftdiag.NodeID
+	var missing []model.NodeID
 	for _, n := range slices.Concat(voters.All(), in.timeline.Nodes) {
 		if n != 0 && in.timeline.Lane(n) == nil {
 			missing = append(missing, n)
@@ -83,7 +83,7 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 
 // findWarningsOnly returns the gap for logs that contain only warnings and errors, and so cannot show a silent stall.
 func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
-	var who []raftdiag.NodeID
+	var who []model.NodeID
 	for _, l := range in.timeline.Lanes {
 		if !printsRoutineLines(l) {
 			who = append(who, l.Node)
@@ -113,12 +113,12 @@ func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 
 // printsRoutineLines reports whether a lane has any events of normal operation.
 func printsRoutineLines(l *timeline.Lane) bool {
-	for _, k := range []raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.ProgressRow, raftdiag.LogRow,
-		raftdiag.Outgoing, raftdiag.Sent, raftdiag.HandedOver, raftdiag.Received,
-		raftdiag.Appended, raftdiag.HardStateSaved, raftdiag.Proposing, raftdiag.Proposed, raftdiag.Waiting,
-		raftdiag.Committed, raftdiag.EntryCommitted, raftdiag.Applied,
-		raftdiag.Replied, raftdiag.RoleChanged, raftdiag.SnapshotCreated, raftdiag.SnapshotReceived,
-		raftdiag.SnapshotInstalled, raftdiag.SymptomSeen} {
+	for _, k := range []model.Kind{model.State, model.Ready, model.ProgressRow, model.LogRow,
+		model.Outgoing, model.Sent, model.HandedOver, model.Received,
+		model.Appended, model.HardStateSaved, model.Proposing, model.Proposed, model.Waiting,
+		model.Committed, model.EntryCommitted, model.Applied,
+		model.Replied, model.RoleChanged, model.SnapshotCreated, model.SnapshotReceived,
+		model.SnapshotInstalled, model.SymptomSeen} {
 		if l.Shows(k) > 0 {
 			return true
 		}

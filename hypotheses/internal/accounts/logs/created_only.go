@@ -3,9 +3,9 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -15,13 +15,13 @@ import (
 // logsCreationOnly reports whether all message lines are those of raft-rs itself.
 func (in *input) logsCreationOnly() bool {
 	return !slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
-		return l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.HandedOver) > 0
-	}) && in.shows.Library == raftdiag.RaftRs
+		return l.Shows(model.Ready)+l.Shows(model.State)+l.Shows(model.Received)+l.Shows(model.HandedOver) > 0
+	}) && in.shows.Library == model.RaftRs
 }
 
 // suggestUnsentResponses explains a stall in which every follower creates a response, and the leader never sends a second
 // append. Any response that arrived, even to a heartbeat, would make it send the next entries or repeat its probe.
-func (c *stalledEntry) suggestUnsentResponses() []raftdiag.Cause {
+func (c *stalledEntry) suggestUnsentResponses() []model.Cause {
 	ten := c.Stall.Tenure
 	if !c.in.patience.CreatedOnly || !c.Stall.Open || ten.Lane == nil {
 		return nil
@@ -32,11 +32,11 @@ func (c *stalledEntry) suggestUnsentResponses() []raftdiag.Cause {
 		if p.Leader {
 			continue
 		}
-		appends := ten.Lane.Sends(timeline.Channel{From: ten.Leader, To: p.Node, Type: raftdiag.MsgApp})
+		appends := ten.Lane.Sends(timeline.Channel{From: ten.Leader, To: p.Node, Type: model.MsgApp})
 		if !p.Reply.OK() || len(appends) > 1 && int(appends[len(appends)-2]) >= ten.Begin {
 			return nil
 		}
-		found = append(found, cause{causes.AnswerNotSent, []raftdiag.NodeID{p.Node},
+		found = append(found, cause{causes.AnswerNotSent, []model.NodeID{p.Node},
 			"the leader reacts to no response that its followers create",
 			c.in.quote(p.Reply, "created; raft-rs does not log the send")})
 	}
@@ -50,15 +50,15 @@ func (c *stalledEntry) suggestUnsentResponses() []raftdiag.Cause {
 
 // suggestUnsentVotes explains a leaderless period in which all voters keep creating vote requests, and none
 // creates anything else. The first request to arrive would get a response.
-func (in *input) suggestUnsentVotes(found []raftdiag.Cause) explanation {
+func (in *input) suggestUnsentVotes(found []model.Cause) explanation {
 	isUnexplained := len(found) > 0 && found[0].Name == causes.QuorumLost
 	if !in.patience.CreatedOnly || !isUnexplained || len(in.votersWithoutLog()) > 0 || len(in.timeline.Leaders()) > 0 {
 		return explanation{causes: found}
 	}
 
 	for _, l := range in.timeline.Lanes {
-		requests := l.Prints(timeline.Out, raftdiag.MsgVote) + l.Prints(timeline.Out, raftdiag.MsgPreVote)
-		if requests < in.patience.Rounds || requests < l.Shows(raftdiag.Sent) {
+		requests := l.Prints(timeline.Out, model.MsgVote) + l.Prints(timeline.Out, model.MsgPreVote)
+		if requests < in.patience.Rounds || requests < l.Shows(model.Sent) {
 			return explanation{causes: found}
 		}
 	}
@@ -66,5 +66,5 @@ func (in *input) suggestUnsentVotes(found []raftdiag.Cause) explanation {
 	const mistake, says = "votes-not-received", "no leader: every voter creates vote requests, and none receives one"
 	guess := mergeCauses([]cause{{causes.DroppedBeforeSend, in.timeline.Nodes, says, found[0].Evidence}})
 	guess[0].Suggested = true
-	return explanation{append(guess, found...), mistake, says, mistakes.Advice(mistake, raftdiag.RaftRs)}
+	return explanation{append(guess, found...), mistake, says, mistakes.Advice(mistake, model.RaftRs)}
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,15 +16,15 @@ type Cluster struct {
 	Timeline *timeline.Timeline // valid during the visit of the group
 	Patience timeline.Patience
 	Voters   timeline.Voters
-	Nodes    []raftdiag.NodeState // one for each of Timeline.Nodes
-	Ledgers  raftdiag.Ledgers
-	Remarks  []raftdiag.Note // on membership and clocks
+	Nodes    []model.NodeState // one for each of Timeline.Nodes
+	Ledgers  model.Ledgers
+	Remarks  []model.Note // on membership and clocks
 
-	IsCommitStatic bool // see raftdiag.Group
+	IsCommitStatic bool // see model.Group
 	IsInstrumented bool
 	HidesCommits   bool              // the logs would not show a commit
-	Library        raftdiag.System   // of an instrumented program
-	MessageNames   map[string]string // see raftdiag.Group
+	Library        model.System      // of an instrumented program
+	MessageNames   map[string]string // see model.Group
 }
 
 func (in *input) describe() Cluster {
@@ -44,7 +44,7 @@ func (in *input) describe() Cluster {
 		c.MessageNames = in.findMessageNames()
 	}
 
-	c.Nodes = make([]raftdiag.NodeState, len(in.timeline.Nodes))
+	c.Nodes = make([]model.NodeState, len(in.timeline.Nodes))
 	for i, n := range in.timeline.Nodes {
 		c.Nodes[i] = in.describeNode(n)
 	}
@@ -54,18 +54,18 @@ func (in *input) describe() Cluster {
 		if clock.Steps > 0 && in.options.Journal == nil { // the nodes of a stress run share a clock, and are paused
 			summary := fmt.Sprintf("the clock offset between nodes %s and %s jumps %d times; this does not affect Raft, "+
 				"and durations are only measured within one log", clock.From, clock.To, clock.Steps)
-			c.Remarks = append(c.Remarks, raftdiag.Note{Name: causes.ClockStep, Summary: summary, Evidence: []raftdiag.Quote{}})
+			c.Remarks = append(c.Remarks, model.Note{Name: causes.ClockStep, Summary: summary, Evidence: []model.Quote{}})
 		}
 	}
 	return c
 }
 
 // noteMemberChanges returns a note for each voter that a configuration change added or removed.
-func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
-	note := func(name, verb string, n raftdiag.NodeID, p timeline.Proof) {
+func (in *input) noteMemberChanges() (notes []model.Note) {
+	note := func(name, verb string, n model.NodeID, p timeline.Proof) {
 		summary := fmt.Sprintf("node %s %s the voters", n, verb)
-		if !slices.ContainsFunc(notes, func(o raftdiag.Note) bool { return o.Summary == summary }) {
-			notes = append(notes, raftdiag.Note{Name: name, Summary: summary, Evidence: in.quote(p, "the configuration from here on")})
+		if !slices.ContainsFunc(notes, func(o model.Note) bool { return o.Summary == summary }) {
+			notes = append(notes, model.Note{Name: name, Summary: summary, Evidence: in.quote(p, "the configuration from here on")})
 		}
 	}
 
@@ -74,7 +74,7 @@ func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
 			continue
 		}
 
-		var before *raftdiag.Config
+		var before *model.Config
 		for _, p := range l.Configs() {
 			now := p.Event().Config
 			added, removed := compareVoters(before, now)
@@ -97,25 +97,25 @@ func (in *input) noteMemberChanges() (notes []raftdiag.Note) {
 // its bootstrap, which add the voters one by one.
 func isReplayed(config timeline.Proof) bool {
 	l := config.Lane
-	start, hasStart := l.Last(raftdiag.Booted, config.I)
-	return hasStart && l.Shows(raftdiag.Received) > 0 && l.Count(raftdiag.Received, start.I, config.I) == 0
+	start, hasStart := l.Last(model.Booted, config.I)
+	return hasStart && l.Shows(model.Received) > 0 && l.Count(model.Received, start.I, config.I) == 0
 }
 
 // compareVoters returns the voters that a change adds and removes, if both configurations show theirs. before may be nil.
-func compareVoters(before, now *raftdiag.Config) (added, removed []raftdiag.NodeID) {
+func compareVoters(before, now *model.Config) (added, removed []model.NodeID) {
 	if before == nil || len(before.Voters) == 0 || len(now.Voters) == 0 {
 		return nil, nil
 	}
 
-	added = generic.Filter(now.Voters, func(n raftdiag.NodeID) bool { return !slices.Contains(before.Voters, n) })
-	removed = generic.Filter(before.Voters, func(n raftdiag.NodeID) bool {
+	added = generic.Filter(now.Voters, func(n model.NodeID) bool { return !slices.Contains(before.Voters, n) })
+	removed = generic.Filter(before.Voters, func(n model.NodeID) bool {
 		return !slices.Contains(now.Voters, n) && !slices.Contains(now.VotersOutgoing, n)
 	})
 	return added, removed
 }
 
-func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
-	s := raftdiag.NodeState{Node: n.String(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+func (in *input) describeNode(n model.NodeID) model.NodeState {
+	s := model.NodeState{Node: n.String(), Role: model.UnknownRole.String(), Also: []string{}, Sources: []string{}}
 	l := in.timeline.Lane(n)
 	if l == nil {
 		s.Summary = "its log was not provided"
@@ -125,7 +125,7 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	s.Logged = true
 	_, hi := l.Bounds()
 	numbers := make([]uint64, 0, 4) // one allocation for the four numbers that s points to
-	put := func(to **uint64, v raftdiag.Index, ok bool) {
+	put := func(to **uint64, v model.Index, ok bool) {
 		if ok {
 			numbers = append(numbers, uint64(v))
 			*to = &numbers[len(numbers)-1]
@@ -133,11 +133,11 @@ func (in *input) describeNode(n raftdiag.NodeID) raftdiag.NodeState {
 	}
 
 	if r, ok := l.RoleAt(hi); ok {
-		if r.Role == raftdiag.UnknownRole && l.AcceptsAfter(r) {
-			r.Role = raftdiag.Follower
+		if r.Role == model.UnknownRole && l.AcceptsAfter(r) {
+			r.Role = model.Follower
 		}
 		s.Role = r.Role.String()
-		put(&s.Term, raftdiag.Index(r.Term), r.Term > 0)
+		put(&s.Term, model.Index(r.Term), r.Term > 0)
 	}
 
 	commit, ok := l.CommitAt(hi)
@@ -166,7 +166,7 @@ func (in *input) advancesCommit() bool {
 	return slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
 		// A bootstrap commits its own entries without a leader. An excerpt may just lack the lines that name one. So does the
 		// lane of a library's debug log, whose roles are judged with the symptoms.
-		isDebugLog := l.Shows(raftdiag.LogRow) > 0 && l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged) == 0
+		isDebugLog := l.Shows(model.LogRow) > 0 && l.Shows(model.State)+l.Shows(model.RoleChanged) == 0
 		if l.BeginsWithBoot() && len(in.timeline.Leaders()) == 0 && !isDebugLog {
 			return false
 		}
@@ -176,14 +176,14 @@ func (in *input) advancesCommit() bool {
 			return false
 		}
 		// The only commit index of a log counts if a line reports it as news. A trace of calls has the one before it too.
-		isReported := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Committed) > 0 && !in.shows.HasEachCall()
+		isReported := l.Shows(model.EntryCommitted)+l.Shows(model.Committed) > 0 && !in.shows.HasEachCall()
 		return commits[1] > commits[0] || isReported
 	})
 }
 
 // describeCommits returns a sentence on the progress of the commit index, or "" if the logs show no commit.
 func (in *input) describeCommits() string {
-	var first, last raftdiag.Index
+	var first, last model.Index
 	seen := false
 	for _, l := range in.timeline.Lanes {
 		if !printsRoutineLines(l) {
@@ -221,7 +221,7 @@ func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 			from += sort.Search(hi-from, func(i int) bool { _, ok := l.CommitAt(from + i); return ok })
 			before, known = l.CommitAt(from)
 		} else if !known {
-			known = l.BeginsWithBoot() && l.Shows(raftdiag.EntryCommitted) > 0 // it has committed nothing so far
+			known = l.BeginsWithBoot() && l.Shows(model.EntryCommitted) > 0 // it has committed nothing so far
 		}
 		if after, ok := l.CommitAt(hi); !known || !ok || after <= before {
 			return timeline.Proof{}
@@ -235,7 +235,7 @@ func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 
 	when := at.Lane.StampNear(at.I)
 	for _, l := range slices.DeleteFunc(slices.Clone(in.timeline.Lanes), func(l *timeline.Lane) bool { return l == at.Lane }) {
-		if from, isWithin := l.PlaceAt(when); isWithin || when == raftdiag.NoStamp {
+		if from, isWithin := l.PlaceAt(when); isWithin || when == model.NoStamp {
 			if p := rise(l, from); p.OK() {
 				return p
 			}
@@ -246,13 +246,13 @@ func (in *input) findCommitSince(at timeline.Proof) timeline.Proof {
 
 func (in *input) isInstrumented() bool {
 	return slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
-		samplesState := l.BeginsWithBoot() && l.Shows(raftdiag.State) >= in.patience.Rounds // all that a node without peers can trace
+		samplesState := l.BeginsWithBoot() && l.Shows(model.State) >= in.patience.Rounds // all that a node without peers can trace
 		if l.Tracer() != "" || l.IsRaftlog() {
 			return true
 		}
-		tracesActivity := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received)+l.Shows(raftdiag.Ready)+l.Shows(raftdiag.Proposing) > 0
+		tracesActivity := l.Shows(model.Sent)+l.Shows(model.Received)+l.Shows(model.Ready)+l.Shows(model.Proposing) > 0
 		// A Ready loop that never has a Ready logs only its start and the proposals that it rejects.
-		staysIdle := l.BeginsWithBoot() && l.Shows(raftdiag.RoleChanged) > 0 && l.Shows(raftdiag.ProposalDropped) > 0
+		staysIdle := l.BeginsWithBoot() && l.Shows(model.RoleChanged) > 0 && l.Shows(model.ProposalDropped) > 0
 		return !in.shows.Log(l).IsSelective && (samplesState || tracesActivity || staysIdle)
 	})
 }

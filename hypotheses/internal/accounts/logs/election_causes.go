@@ -6,13 +6,13 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -28,15 +28,15 @@ func (in *input) emptyVoterCauses() (out []cause) {
 		p := configs[len(configs)-1]
 		_, hi := l.Bounds()
 		if len(p.Event().Config.Voters) == 0 && l.Elections(p.I, hi) == 0 && !in.isWaitingToJoin(l) {
-			out = append(out, cause{causes.EmptyVoters, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node),
+			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node),
 				in.quote(p, "the configuration")})
 		}
 	}
 
 	for _, l := range in.timeline.Lanes {
 		_, hi := l.Bounds()
-		if p, ok := l.Last(raftdiag.Misconfigured, hi); ok && reportsNoVoters(p.Event().Text) {
-			out = append(out, cause{causes.EmptyVoters, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s reports: %s", l.Node, p.Event().Text),
+		if p, ok := l.Last(model.Misconfigured, hi); ok && reportsNoVoters(p.Event().Text) {
+			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, fmt.Sprintf("node %s reports: %s", l.Node, p.Event().Text),
 				in.cite(p, p.Event().Text)})
 		}
 	}
@@ -53,13 +53,13 @@ func explainVacancies(x symptom) explanation {
 	found := in.vacancyCauses(x.vacancies, in.allVoters())
 
 	// The failed campaigns of a single node follow from whatever cuts it off.
-	if x.account == raftdiag.MembersAccount {
+	if x.account == model.MembersAccount {
 		found = slices.DeleteFunc(found, func(c cause) bool { return causes.Has(c.name, causes.IsConsequence) })
 	}
 
 	switch n := v.Lane.Node; {
 	case len(found) == 0 && !x.affectsWrites:
-		found = []cause{{causes.Partition, []raftdiag.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
+		found = []cause{{causes.Partition, []model.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
 			in.quote(v.Lane.Proof(v.From), "no leader from here on")}}
 	case len(found) > 0 && x.point == catalogue.NoLeader && v.Open:
 		return in.nameElectionMistake(mergeCauses(found), v)
@@ -77,7 +77,7 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 
 	candidates := in.sortCandidates(vacs, voters)
 	for _, v := range candidates.undrained {
-		out = append(out, cause{causes.ReadyNotDrained, []raftdiag.NodeID{v.Lane.Node},
+		out = append(out, cause{causes.ReadyNotDrained, []model.NodeID{v.Lane.Node},
 			fmt.Sprintf("node %s campaigns %s, but no Ready is consumed: its vote requests are never sent", v.Lane.Node, phrase.Times(v.Campaigns)),
 			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
 	}
@@ -114,8 +114,8 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 
 // A candidateSet is the nodes that campaign during some vacancies, by how far their requests get.
 type candidateSet struct {
-	undrained     []timeline.Vacancy                 // their Ready is never consumed
-	unanswered    map[raftdiag.NodeID]timeline.Tally // fewer than a quorum respond to them
+	undrained     []timeline.Vacancy              // their Ready is never consumed
+	unanswered    map[model.NodeID]timeline.Tally // fewer than a quorum respond to them
 	isAnyAnswered bool
 
 	campaigns int
@@ -123,7 +123,7 @@ type candidateSet struct {
 }
 
 func (in *input) sortCandidates(vacs []timeline.Vacancy, voters timeline.Voters) candidateSet {
-	set := candidateSet{unanswered: map[raftdiag.NodeID]timeline.Tally{}}
+	set := candidateSet{unanswered: map[model.NodeID]timeline.Tally{}}
 	for _, v := range vacs {
 		if v.Campaigns == 0 {
 			continue
@@ -141,7 +141,7 @@ func (in *input) sortCandidates(vacs []timeline.Vacancy, voters timeline.Voters)
 		t := v.Lane.Tally(v.From, v.To)
 		set.lateVotes = append(set.lateVotes, t.Late...)
 
-		responded := map[raftdiag.NodeID]bool{v.Lane.Node: true}
+		responded := map[model.NodeID]bool{v.Lane.Node: true}
 		for _, n := range voters.All() {
 			if n != v.Lane.Node {
 				responded[n] = hasResponded(&t, n)
@@ -161,9 +161,9 @@ func (in *input) sortCandidates(vacs []timeline.Vacancy, voters timeline.Voters)
 // Ready, consumes none.
 func (in *input) isReadyUndrained(v timeline.Vacancy) bool {
 	l := v.Lane
-	logsReadies := l.Shows(raftdiag.Ready) > 0 && l.Shows(raftdiag.Sent) > 0
-	return logsReadies && l.Count(raftdiag.State, v.From, v.To) >= in.patience.Rounds &&
-		l.Count(raftdiag.Ready, v.From, v.To)+l.Count(raftdiag.Sent, v.From, v.To) == 0
+	logsReadies := l.Shows(model.Ready) > 0 && l.Shows(model.Sent) > 0
+	return logsReadies && l.Count(model.State, v.From, v.To) >= in.patience.Rounds &&
+		l.Count(model.Ready, v.From, v.To)+l.Count(model.Sent, v.From, v.To) == 0
 }
 
 // transportCauses returns the send errors of candidates that did get responses eventually, if the errors recur in at least
@@ -176,7 +176,7 @@ func (in *input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 		}
 
 		me := v.Lane.Node
-		votes := map[raftdiag.NodeID]bool{}
+		votes := map[model.NodeID]bool{}
 		var found []cause
 		for _, n := range voters.All() {
 			votes[n] = true
@@ -187,7 +187,7 @@ func (in *input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 			p := fails[0]
 			if name := errclass.Of(p.Event().Text).InTransport; name != "" {
 				votes[n] = false
-				found = append(found, cause{name, []raftdiag.NodeID{me, n},
+				found = append(found, cause{name, []model.NodeID{me, n},
 					fmt.Sprintf("while there is no leader, the transport from node %s to node %s reports: %s", me, n, p.Event().Text),
 					in.cite(p, p.Event().Text)})
 			}
@@ -206,7 +206,7 @@ func reportsNoVoters(text string) bool {
 }
 
 // silenceCauses explains why too few voters respond to the candidates in unanswered.
-func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, unanswered map[raftdiag.NodeID]timeline.Tally) []cause {
+func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, unanswered map[model.NodeID]timeline.Tally) []cause {
 	// Causes that are certain go into out. Those in links may also be the effect of a node that is down.
 	var out, links []cause
 
@@ -216,7 +216,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 		out = append(out, cause{causes.DeadVoters, absent.down, areDown + ", which leaves no quorum", absent.downProof})
 	}
 
-	var campaigns []raftdiag.Quote
+	var campaigns []model.Quote
 	for _, v := range vacs {
 		t, ok := unanswered[v.Lane.Node]
 		if !ok {
@@ -251,7 +251,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 
 	// If voters that were heard before are silent too, the unseen ones may just be behind the same partition.
 	ghosts := absent.ghosts
-	isOtherSilent := slices.ContainsFunc(voters.All(), func(n raftdiag.NodeID) bool {
+	isOtherSilent := slices.ContainsFunc(voters.All(), func(n model.NodeID) bool {
 		return !slices.Contains(ghosts, n) && !slices.Contains(absent.down, n) && ignoresCandidate(n, unanswered)
 	})
 	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)
@@ -268,7 +268,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	}
 
 	mayBeDown := func(c cause) bool {
-		isQuiet := func(n raftdiag.NodeID) bool {
+		isQuiet := func(n model.NodeID) bool {
 			_, isCandidate := unanswered[n]
 			return !isCandidate
 		}
@@ -292,18 +292,18 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 
 // absentVoters are the voters that cannot respond during a vacancy.
 type absentVoters struct {
-	down           []raftdiag.NodeID
-	downProof      []raftdiag.Quote
+	down           []model.NodeID
+	downProof      []model.Quote
 	leavesNoQuorum bool // without those that are down
 
-	ghosts     []raftdiag.NodeID // only the configuration has them
-	ghostProof []raftdiag.Quote
+	ghosts     []model.NodeID // only the configuration has them
+	ghostProof []model.Quote
 }
 
 func (in *input) findAbsentVoters(v timeline.Vacancy, voters timeline.Voters) (absent absentVoters) {
 	const mostGhostQuotes = 3
 
-	isAlive := map[raftdiag.NodeID]bool{}
+	isAlive := map[model.NodeID]bool{}
 	for _, n := range voters.All() {
 		// DownProof describes the end of the logs, so it does not explain a vacancy that ended earlier.
 		by, why := in.timeline.DownProof(n, in.patience)
@@ -332,7 +332,7 @@ func (in *input) findAbsentVoters(v timeline.Vacancy, voters timeline.Voters) (a
 
 // silentVoterCause explains why the voter n does not respond to the candidate of v, or returns nil. A cause that is not of the
 // link is a mistake in the program.
-func (in *input) silentVoterCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.NodeID, isCandidate bool) (_ *cause, isOfLink bool) {
+func (in *input) silentVoterCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeID, isCandidate bool) (_ *cause, isOfLink bool) {
 	if p, failed := v.Lane.FailuresTo(n, v.From, v.To); failed {
 		repeated, isRepeated := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
 		switch stated := in.sendErrorCause(p, n); {
@@ -351,7 +351,7 @@ func (in *input) silentVoterCause(v *timeline.Vacancy, t *timeline.Tally, n raft
 }
 
 // ignoresCandidate reports whether one of the candidates has asked the voter n in vain.
-func ignoresCandidate(n raftdiag.NodeID, candidates map[raftdiag.NodeID]timeline.Tally) bool {
+func ignoresCandidate(n model.NodeID, candidates map[model.NodeID]timeline.Tally) bool {
 	for candidate, t := range candidates {
 		if candidate != n && slices.Contains(t.Asked, n) && !hasResponded(&t, n) {
 			return true
@@ -360,11 +360,11 @@ func ignoresCandidate(n raftdiag.NodeID, candidates map[raftdiag.NodeID]timeline
 	return false
 }
 
-func hasResponded(t *timeline.Tally, n raftdiag.NodeID) bool {
+func hasResponded(t *timeline.Tally, n model.NodeID) bool {
 	return slices.Contains(t.Granted, n) || slices.Contains(t.Refused, n)
 }
 
-func (in *input) isNeverHeard(n raftdiag.NodeID) bool { return !in.timeline.EverHeard(n) }
+func (in *input) isNeverHeard(n model.NodeID) bool { return !in.timeline.EverHeard(n) }
 
 // areAllFromBoot reports whether each log begins with the start of its node.
 func (in *input) areAllFromBoot() bool {
@@ -374,7 +374,7 @@ func (in *input) areAllFromBoot() bool {
 // mostArrive reports whether most vote requests of one node show in the log of another.
 func mostArrive(from, to *timeline.Lane) bool {
 	sent, received := 0, 0
-	for _, t := range []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgPreVote} {
+	for _, t := range []model.MessageType{model.MsgVote, model.MsgPreVote} {
 		c := timeline.Channel{From: from.Node, To: to.Node, Type: t}
 		sent = sent + len(from.Sends(c))
 		received = received + len(to.Receives(c))
@@ -384,7 +384,7 @@ func mostArrive(from, to *timeline.Lane) bool {
 
 // countSplitTerms counts the terms with several candidates and no leader.
 func (in *input) countSplitTerms() int {
-	led := map[raftdiag.Term]bool{}
+	led := map[model.Term]bool{}
 	for _, c := range in.timeline.Leaders() {
 		led[c.Term] = true
 	}
@@ -401,21 +401,21 @@ func (in *input) countSplitTerms() int {
 // misroutedVoteCause looks for a vote that a node addresses to itself, which etcd's raft does but raft-rs never. In one stream
 // that is the only sign of a request that reached the wrong process, because a receipt is attributed to its addressee.
 func (in *input) misroutedVoteCause() (cause, bool) {
-	if len(in.timeline.Leaders()) > 0 || in.shows.Library != raftdiag.RaftRs {
+	if len(in.timeline.Leaders()) > 0 || in.shows.Library != model.RaftRs {
 		return cause{}, false
 	}
 
 	for _, l := range in.timeline.Lanes {
-		votes := l.Sends(timeline.Channel{From: l.Node, To: l.Node, Type: raftdiag.MsgVoteResp})
+		votes := l.Sends(timeline.Channel{From: l.Node, To: l.Node, Type: model.MsgVoteResp})
 		others := in.othersInStream(l)
 		if len(votes) == 0 || len(others) == 0 {
 			continue
 		}
 		name := causes.DuplicateID
-		if slices.ContainsFunc(others, func(o *timeline.Lane) bool { return o.Shows(raftdiag.Sent) > 0 }) {
+		if slices.ContainsFunc(others, func(o *timeline.Lane) bool { return o.Shows(model.Sent) > 0 }) {
 			name = causes.WrongPeerAddress // the other processes have IDs of their own
 		}
-		return cause{name, []raftdiag.NodeID{l.Node}, fmt.Sprintf("a vote request from node %s to a peer is answered under its own ID", l.Node),
+		return cause{name, []model.NodeID{l.Node}, fmt.Sprintf("a vote request from node %s to a peer is answered under its own ID", l.Node),
 			in.quote(l.Proof(int(votes[0])), "a vote from node %s to itself", l.Node)}, true
 	}
 	return cause{}, false

@@ -6,13 +6,13 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -22,9 +22,9 @@ const bootPatience = 6
 
 // vacancies holds the relevant leaderless periods of each node.
 type vacancies struct {
-	open    map[raftdiag.NodeID]timeline.Vacancy   // to the end of its log
-	closed  map[raftdiag.NodeID][]timeline.Vacancy // long ones that ended
-	initial map[raftdiag.NodeID]timeline.Vacancy   // from its start to the first leader, however short
+	open    map[model.NodeID]timeline.Vacancy   // to the end of its log
+	closed  map[model.NodeID][]timeline.Vacancy // long ones that ended
+	initial map[model.NodeID]timeline.Vacancy   // from its start to the first leader, however short
 }
 
 func (in *input) sortVacancies() *vacancies {
@@ -32,14 +32,14 @@ func (in *input) sortVacancies() *vacancies {
 		return in.vacancies
 	}
 
-	all := &vacancies{map[raftdiag.NodeID]timeline.Vacancy{}, map[raftdiag.NodeID][]timeline.Vacancy{}, map[raftdiag.NodeID]timeline.Vacancy{}}
+	all := &vacancies{map[model.NodeID]timeline.Vacancy{}, map[model.NodeID][]timeline.Vacancy{}, map[model.NodeID]timeline.Vacancy{}}
 	need := in.patience.Rounds
 	if in.patience.Complete {
 		need = 1
 	}
 
 	for _, l := range in.timeline.Lanes {
-		if lo, hi := l.Bounds(); len(l.All(raftdiag.State, lo, hi))+len(l.Channels(timeline.In))+len(l.Channels(timeline.Out)) == 0 {
+		if lo, hi := l.Bounds(); len(l.All(model.State, lo, hi))+len(l.Channels(timeline.In))+len(l.Channels(timeline.Out)) == 0 {
 			continue // a log without states or messages would not show a leader
 		}
 
@@ -62,12 +62,12 @@ func (in *input) sortVacancies() *vacancies {
 }
 
 // leaderlessNodes returns the nodes whose logs end without a leader, in order.
-func (in *input) leaderlessNodes() []raftdiag.NodeID {
+func (in *input) leaderlessNodes() []model.NodeID {
 	return generic.SortedKeys(in.sortVacancies().open)
 }
 
 // lastLeaderTerm returns the highest term that is known to have had a leader.
-func (in *input) lastLeaderTerm() (last raftdiag.Term) {
+func (in *input) lastLeaderTerm() (last model.Term) {
 	for _, c := range in.timeline.Leaders() {
 		last = max(last, c.Term)
 	}
@@ -106,7 +106,7 @@ func (in *input) findLeaderlessEnd() (spans []*span) {
 		spans = one(r)
 	}
 
-	terms := []raftdiag.Term{in.lastLeaderTerm()}
+	terms := []model.Term{in.lastLeaderTerm()}
 	for _, ten := range slices.Backward(in.timeline.Tenures()) { // a leader that no follower heard does not end their vacancy
 		if ten.Term < terms[0] && len(terms) == 1 {
 			break // the last leader's log is missing
@@ -125,16 +125,16 @@ func (in *input) findLeaderlessEnd() (spans []*span) {
 
 // findLeaderAtEnd returns a node that is not down, and whose log ends as a leader's in a term no
 // older than that of the nodes without a leader; or 0.
-func (in *input) findLeaderAtEnd() (leader raftdiag.NodeID) {
+func (in *input) findLeaderAtEnd() (leader model.NodeID) {
 	open := in.sortVacancies().open
-	var newest raftdiag.Term
+	var newest model.Term
 	for _, v := range open {
 		newest = max(newest, v.Lane.Term())
 	}
 
 	// Debug prints rarely name a follower's leader. A follower that stays in a leader's term may well follow it.
 	for _, v := range open {
-		if role, _ := v.Lane.RoleAt(v.To); role.Role == raftdiag.Follower && in.shows.IsAllGuessed() {
+		if role, _ := v.Lane.RoleAt(v.To); role.Role == model.Follower && in.shows.IsAllGuessed() {
 			newest = min(newest, v.Lane.Term())
 		}
 	}
@@ -155,7 +155,7 @@ func (in *input) findLeaderAtEnd() (leader raftdiag.NodeID) {
 func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.Voters) *span {
 	slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int { return b.Rounds - a.Rounds })
 
-	var who []raftdiag.NodeID
+	var who []model.NodeID
 	for _, v := range vacs {
 		who = append(who, v.Lane.Node)
 	}
@@ -240,13 +240,13 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 }
 
 func printsVoteRequests(l *timeline.Lane) bool {
-	return l.Prints(timeline.In, raftdiag.MsgVote)+l.Prints(timeline.Out, raftdiag.MsgVote) > 0
+	return l.Prints(timeline.In, model.MsgVote)+l.Prints(timeline.Out, model.MsgVote) > 0
 }
 
 // describeDeaths returns what the lines state about voters that leave no quorum: the reasons in their panics, and that they are down.
-func (in *input) describeDeaths(gone []raftdiag.NodeID) (out []cause) {
-	var lines []raftdiag.Quote
-	down := slices.DeleteFunc(slices.Clone(gone), func(n raftdiag.NodeID) bool { return !in.isDown(n) })
+func (in *input) describeDeaths(gone []model.NodeID) (out []cause) {
+	var lines []model.Quote
+	down := slices.DeleteFunc(slices.Clone(gone), func(n model.NodeID) bool { return !in.isDown(n) })
 	for _, n := range down {
 		by, why := in.timeline.DownProof(n, in.patience)
 		out = append(out, in.panicCauses(n)...)
@@ -260,27 +260,27 @@ func (in *input) describeDeaths(gone []raftdiag.NodeID) (out []cause) {
 	return out
 }
 
-func (in *input) knowsLeaderAtEnd(n raftdiag.NodeID) bool {
+func (in *input) knowsLeaderAtEnd(n model.NodeID) bool {
 	l := in.timeline.Lane(n)
 	if l == nil {
 		return false
 	}
 	_, hi := l.Bounds()
 	role, ok := l.RoleAt(hi)
-	return ok && (role.Lead != 0 || role.Role == raftdiag.Leader)
+	return ok && (role.Lead != 0 || role.Role == model.Leader)
 }
 
 // pollVoters sorts the voters at the end of the logs. canLead is false for those that cannot be the leader, and lacks the others.
 // Those in unheard have no log, so they may be down, and then the failure point is the quorum.
 func (in *input) pollVoters(vacs []timeline.Vacancy, voters timeline.Voters) (
-	canLead, isAlive map[raftdiag.NodeID]bool, unheard []raftdiag.NodeID,
+	canLead, isAlive map[model.NodeID]bool, unheard []model.NodeID,
 ) {
-	canLead = map[raftdiag.NodeID]bool{}
+	canLead = map[model.NodeID]bool{}
 	for _, v := range vacs {
 		canLead[v.Lane.Node] = false
 	}
 
-	isAlive = map[raftdiag.NodeID]bool{}
+	isAlive = map[model.NodeID]bool{}
 	for _, n := range voters.All() {
 		isAlive[n] = false
 		switch l := in.timeline.Lane(n); {
@@ -295,7 +295,7 @@ func (in *input) pollVoters(vacs []timeline.Vacancy, voters timeline.Voters) (
 			isAlive[n] = true
 
 			// If there never was a leader, a node that is repeatedly asked for its vote has none either.
-			requests := l.Prints(timeline.In, raftdiag.MsgVote) + l.Prints(timeline.In, raftdiag.MsgPreVote)
+			requests := l.Prints(timeline.In, model.MsgVote) + l.Prints(timeline.In, model.MsgPreVote)
 			if len(in.timeline.Leaders()) == 0 && requests >= manyRounds*in.patience.Rounds {
 				canLead[n] = false
 			}
@@ -307,8 +307,8 @@ func (in *input) pollVoters(vacs []timeline.Vacancy, voters timeline.Voters) (
 // judgeOutsiders judges leaderless nodes that are not voters in their own configuration and repeatedly reject proposals,
 // when no voter has a log or is ever heard from. A process that was given another node's ID stays in that state
 // indefinitely.
-func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voters timeline.Voters) (spans []*span) {
-	isSeen := func(n raftdiag.NodeID) bool { return in.timeline.Lane(n) != nil || in.timeline.EverHeard(n) }
+func (in *input) judgeOutsiders(open map[model.NodeID]timeline.Vacancy, voters timeline.Voters) (spans []*span) {
+	isSeen := func(n model.NodeID) bool { return in.timeline.Lane(n) != nil || in.timeline.EverHeard(n) }
 	if voters.From != "config" || slices.ContainsFunc(voters.All(), isSeen) {
 		return nil
 	}
@@ -316,7 +316,7 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 	for _, n := range generic.SortedKeys(open) {
 		v := open[n]
 		lo, hi := v.Lane.Bounds()
-		refused := v.Lane.All(raftdiag.ProposalDropped, lo, hi)
+		refused := v.Lane.All(model.ProposalDropped, lo, hi)
 		if len(refused) < in.patience.Rounds || v.Lane.EverLed() {
 			continue
 		}
@@ -327,10 +327,10 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 		r := in.newSpan(check.Down, at, termAt(at),
 			fmt.Sprintf("node %s has no leader and rejects proposals (%s); it is not a voter in its own configuration, "+
 				"and there is no sign of the voters (%s)", n, phrase.Times(len(refused)), others),
-			cause{causes.DuplicateID, []raftdiag.NodeID{n},
+			cause{causes.DuplicateID, []model.NodeID{n},
 				fmt.Sprintf("the process runs as node %s, which is not a voter in its configuration: it may have been given another node's ID",
 					n), lines},
-			cause{causes.MemberRemoved, []raftdiag.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
+			cause{causes.MemberRemoved, []model.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
 
 		spans = append(spans, in.suspect(r, catalogue.NoLeader,
 			fmt.Sprintf("add the log of %s, and check which ID each process was given", others), "the log of "+others))
@@ -339,7 +339,7 @@ func (in *input) judgeOutsiders(open map[raftdiag.NodeID]timeline.Vacancy, voter
 }
 
 // isUnknownToAll reports whether no node ever heard from n, and every log reports that it has no address for n.
-func (in *input) isUnknownToAll(n raftdiag.NodeID) bool {
+func (in *input) isUnknownToAll(n model.NodeID) bool {
 	if in.timeline.EverHeard(n) {
 		return false
 	}
@@ -359,8 +359,8 @@ func (in *input) isUnknownToAll(n raftdiag.NodeID) bool {
 // hasCommittedWith reports whether several entries committed under this configuration although every quorum needs one of the
 // voters in without. Those voters then exist even if these logs never hear from them, since a follower hears only its
 // leader.
-func (in *input) hasCommittedWith(voters timeline.Voters, without []raftdiag.NodeID) bool {
-	there := map[raftdiag.NodeID]bool{}
+func (in *input) hasCommittedWith(voters timeline.Voters, without []model.NodeID) bool {
+	there := map[model.NodeID]bool{}
 	for _, n := range voters.All() {
 		there[n] = !slices.Contains(without, n)
 	}
@@ -371,14 +371,14 @@ func (in *input) hasCommittedWith(voters timeline.Voters, without []raftdiag.Nod
 }
 
 // findDeadVoters returns the voters that are down or never started, if the others do not form a quorum.
-func (in *input) findDeadVoters(voters timeline.Voters) []raftdiag.NodeID {
-	ghosts := slices.DeleteFunc(voters.All(), func(n raftdiag.NodeID) bool { return !in.isUnknownToAll(n) })
+func (in *input) findDeadVoters(voters timeline.Voters) []model.NodeID {
+	ghosts := slices.DeleteFunc(voters.All(), func(n model.NodeID) bool { return !in.isUnknownToAll(n) })
 	if in.hasCommittedWith(voters, ghosts) {
 		ghosts = nil
 	}
 
-	alive := map[raftdiag.NodeID]bool{}
-	var gone []raftdiag.NodeID
+	alive := map[model.NodeID]bool{}
+	var gone []model.NodeID
 	for _, n := range voters.All() {
 		alive[n] = !in.isDown(n) && !slices.Contains(ghosts, n)
 		if !alive[n] {
@@ -394,9 +394,9 @@ func (in *input) findDeadVoters(voters timeline.Voters) []raftdiag.NodeID {
 
 // stopsAfterStorm reports whether all nodes are shut down in the end, and the given ones had long been campaigning by then.
 // Their stops are then a slow teardown, and not the reason for the elections.
-func (in *input) stopsAfterStorm(nodes []raftdiag.NodeID) bool {
+func (in *input) stopsAfterStorm(nodes []model.NodeID) bool {
 	runsOn := func(l *timeline.Lane) bool { _, stops := l.FinalStop(); return !stops }
-	stopsEarly := func(n raftdiag.NodeID) bool {
+	stopsEarly := func(n model.NodeID) bool {
 		l := in.timeline.Lane(n)
 		if l == nil || len(l.Vacancies()) == 0 {
 			return true
@@ -423,14 +423,14 @@ func (in *input) describeCampaigns(vacs []timeline.Vacancy) string {
 }
 
 // haveNeverRun reports whether some voters without a log exist only in the configuration. Logs that begin with a start would show them.
-func (in *input) haveNeverRun(nodes []raftdiag.NodeID, voters timeline.Voters) bool {
+func (in *input) haveNeverRun(nodes []model.NodeID, voters timeline.Voters) bool {
 	wouldShow := slices.ContainsFunc(nodes, in.isUnknownToAll) || len(in.timeline.Lanes) > 1 && in.areAllFromBoot()
 	return wouldShow && !slices.ContainsFunc(nodes, in.timeline.EverHeard) && !in.hasCommittedWith(voters, nodes)
 }
 
 // commitsAfter reports whether a leader raises its commit index after a line of another node, by clocks that can be compared.
 func (in *input) commitsAfter(ten *timeline.Tenure, p timeline.Proof) bool {
-	commit, hasCommitted := ten.Lane.Last(raftdiag.Committed, ten.End)
+	commit, hasCommitted := ten.Lane.Last(model.Committed, ten.End)
 	offset, isComparable := in.timeline.Offset(ten.Leader, p.Lane.Node)
 	return hasCommitted && commit.I >= ten.Begin && isComparable && commit.Time() > p.Time()-raftdiag.Stamp(offset)
 }

@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -22,16 +22,16 @@ type needlessElection struct {
 
 // findNeedlessElections looks for followers that campaign just after a valid heartbeat. It is a hint: the
 // election timeout is not logged, and a test may start an election on purpose. It also returns the terms of the deposed leaders.
-func (in *input) findNeedlessElections() (hint []raftdiag.Cause, terms []raftdiag.Term) {
+func (in *input) findNeedlessElections() (hint []model.Cause, terms []model.Term) {
 	if in.isTrace() {
 		return nil, nil
 	}
 
 	var all []needlessElection
-	var nodes []raftdiag.NodeID
+	var nodes []model.NodeID
 	for _, l := range in.timeline.Lanes {
-		seen := map[raftdiag.Term]bool{}
-		for _, p := range listSent(l, raftdiag.MsgVote, raftdiag.MsgPreVote) {
+		seen := map[model.Term]bool{}
+		for _, p := range listSent(l, model.MsgVote, model.MsgPreVote) {
 			term, _ := p.Term()
 			if seen[term] {
 				continue
@@ -62,7 +62,7 @@ func (in *input) findNeedlessElections() (hint []raftdiag.Cause, terms []raftdia
 	return mergeCauses([]cause{{causes.NeedlessElection, slices.Compact(nodes), summary, lines}}), terms
 }
 
-func (in *input) noteNeedlessElections() (notes []raftdiag.Note) {
+func (in *input) noteNeedlessElections() (notes []model.Note) {
 	// A timer that has expired during a pause fires just after the heartbeats that have queued up.
 	if j := in.options.Journal; j != nil && j.HasPaused() {
 		return nil
@@ -70,7 +70,7 @@ func (in *input) noteNeedlessElections() (notes []raftdiag.Note) {
 
 	hints, _ := in.findNeedlessElections()
 	for _, hint := range hints {
-		notes = append(notes, raftdiag.Note{Name: hint.Name, Summary: hint.Summary, Evidence: hint.Evidence})
+		notes = append(notes, model.Note{Name: hint.Name, Summary: hint.Summary, Evidence: hint.Evidence})
 	}
 	return notes
 }
@@ -82,7 +82,7 @@ func explainByTimers(x symptom) explanation {
 	}
 
 	hint, terms := x.in.findNeedlessElections()
-	deposed := generic.Filter(x.LeaderTerms, func(t raftdiag.Term) bool { return slices.Contains(terms, t) })
+	deposed := generic.Filter(x.LeaderTerms, func(t model.Term) bool { return slices.Contains(terms, t) })
 	if len(deposed) < 2 || 3*len(deposed) < len(x.LeaderTerms) {
 		return explanation{}
 	}
@@ -92,23 +92,23 @@ func explainByTimers(x symptom) explanation {
 // findHeartbeatBefore checks whether a node campaigns within one heartbeat interval of responding to the leader of a term.
 // It goes by the responses, since a heartbeat that is logged as received may still wait for a lock. The interval is
 // the median of the last few, which neither a burst of appends nor a lost heartbeat changes much.
-func findHeartbeatBefore(campaign timeline.Proof, term raftdiag.Term) (needlessElection, bool) {
+func findHeartbeatBefore(campaign timeline.Proof, term model.Term) (needlessElection, bool) {
 	const (
 		fewest, most = 3, 7                 // intervals to measure
 		burst        = 5 * time.Millisecond // responses this close belong to one round
 	)
 
 	isResponse := func(c timeline.Channel) bool {
-		return c.Type == raftdiag.MsgAppResp || c.Type == raftdiag.MsgHeartbeatResp
+		return c.Type == model.MsgAppResp || c.Type == model.MsgHeartbeatResp
 	}
 	previous := func(p timeline.Proof) (timeline.Proof, time.Duration, bool) {
-		before := findLastBefore(p, timeline.Out, isResponse, func(e *raftdiag.Event) bool { return !e.Reject })
+		before := findLastBefore(p, timeline.Out, isResponse, func(e *model.Event) bool { return !e.Reject })
 		if !before.OK() {
 			return before, 0, false
 		}
 		a := before.Event()
 		b := p.Event()
-		return before, time.Duration(b.Time - a.Time), a.Term == term && a.Time != raftdiag.NoStamp && b.Time >= a.Time
+		return before, time.Duration(b.Time - a.Time), a.Term == term && a.Time != model.NoStamp && b.Time >= a.Time
 	}
 
 	heartbeat, after, ok := previous(campaign)

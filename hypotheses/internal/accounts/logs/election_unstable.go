@@ -6,12 +6,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 	"go.etcd.io/raft/v3/quorum"
 )
@@ -24,18 +24,18 @@ func (in *input) findLongElections() (spans []*span) {
 		return nil
 	}
 
-	var terms []raftdiag.Term
+	var terms []model.Term
 	for _, c := range in.timeline.Leaders() {
 		terms = append(terms, c.Term)
 	}
 	slices.Sort(terms)
 
 	voters := in.allVoters()
-	var before raftdiag.Term
+	var before model.Term
 	for _, after := range slices.Compact(terms) {
 		vacs := in.listVacanciesBetween(before, after, voters)
 
-		canLead := map[raftdiag.NodeID]bool{}
+		canLead := map[model.NodeID]bool{}
 		for _, v := range vacs {
 			canLead[v.Lane.Node] = false
 		}
@@ -50,7 +50,7 @@ func (in *input) findLongElections() (spans []*span) {
 }
 
 // listVacanciesBetween returns the vacancies of voters between the terms of two leaders. before is 0 for the first leader.
-func (in *input) listVacanciesBetween(before, after raftdiag.Term, voters timeline.Voters) (vacs []timeline.Vacancy) {
+func (in *input) listVacanciesBetween(before, after model.Term, voters timeline.Voters) (vacs []timeline.Vacancy) {
 	for n, list := range in.sortVacancies().closed {
 		for _, v := range list {
 			_, hi := v.Lane.Bounds()
@@ -71,7 +71,7 @@ func (in *input) listVacanciesBetween(before, after raftdiag.Term, voters timeli
 	// If the first leader had to campaign for long, the others have been without a leader since their start.
 	leads := func(v timeline.Vacancy) bool {
 		role, _ := v.Lane.RoleAt(v.To + 1)
-		return role.Role == raftdiag.Leader && role.Term == after
+		return role.Role == model.Leader && role.Term == after
 	}
 	if slices.ContainsFunc(vacs, leads) {
 		for n, v := range in.sortVacancies().initial {
@@ -88,7 +88,7 @@ func (in *input) listVacanciesBetween(before, after raftdiag.Term, voters timeli
 }
 
 // confirmLongElection returns the span for the vacancies between two leaders. The longest gives its times.
-func (in *input) confirmLongElection(vacs []timeline.Vacancy, before, after raftdiag.Term) *span {
+func (in *input) confirmLongElection(vacs []timeline.Vacancy, before, after model.Term) *span {
 	slices.SortStableFunc(vacs, func(a, b timeline.Vacancy) int { return cmp.Or(b.Rounds-a.Rounds, int(a.Lane.Node)-int(b.Lane.Node)) })
 	v := vacs[0]
 	at := v.Lane.Proof(v.From)
@@ -97,7 +97,7 @@ func (in *input) confirmLongElection(vacs []timeline.Vacancy, before, after raft
 	r := in.newSpan(check.Delayed, at, termAt(at), summary)
 	r.vacancies = vacs
 	r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
-	r.LeaderTerms = []raftdiag.Term{before}
+	r.LeaderTerms = []model.Term{before}
 	return in.confirm(r, catalogue.NoLeader)
 }
 
@@ -109,8 +109,8 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 		leaders []*timeline.Tenure
 	}
 
-	by := map[raftdiag.NodeID]*deposed{}
-	leaders := map[raftdiag.NodeID]bool{}
+	by := map[model.NodeID]*deposed{}
+	leaders := map[model.NodeID]bool{}
 	for _, c := range in.timeline.Leaders() {
 		leaders[c.Leader] = true
 	}
@@ -142,7 +142,7 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 		}
 		r := in.newSpan(check.Delayed, d.first, d.leaders[0].Term,
 			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(len(d.leaders))),
-			cause{causes.DisruptiveNode, []raftdiag.NodeID{n},
+			cause{causes.DisruptiveNode, []model.NodeID{n},
 				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(len(d.leaders))),
 				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
 		r.To = momentAt(in.findSteadyLeader(d.leaders))
@@ -153,13 +153,13 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 
 // isNeverAccepted reports whether a leader's log shows that no follower accepted any of its appends.
 func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
-	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, raftdiag.MsgAppResp, in.patience) != timeline.NotLogged
+	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, model.MsgAppResp, in.patience) != timeline.NotLogged
 }
 
 // isRejectedAtOnce reports whether the first response to a leader's appends has deposed it. It has had no time for a heartbeat.
 func isRejectedAtOnce(ten *timeline.Tenure) bool {
 	n, by, isDeposed := ten.Deposer()
-	if !isDeposed || by.Event().Type != raftdiag.MsgAppResp {
+	if !isDeposed || by.Event().Type != model.MsgAppResp {
 		return false
 	}
 	first, hasResponded := ten.FirstResponse(n)
@@ -201,7 +201,7 @@ func (in *input) findBriefRun(tenures []*timeline.Tenure) int {
 	for k, ten := range slices.Backward(tenures) {
 		isLast := k == len(tenures)-1
 		isLost := ten.Ended == "term" || ten.Ended == "stepped down" || ten.Ended == "log end" && (isLast || k == len(tenures)-2)
-		if !isLost || in.timeline.Transferred(ten.Term) || ten.Lane.StampNear(ten.Begin) == raftdiag.NoStamp {
+		if !isLost || in.timeline.Transferred(ten.Term) || ten.Lane.StampNear(ten.Begin) == model.NoStamp {
 			break
 		}
 
@@ -221,8 +221,8 @@ func hasHeartbeats(ten *timeline.Tenure) bool { return ten.Heartbeats() > 0 }
 // judgeFlapping judges a run of leaderships.
 func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 	first, last := run[0], run[len(run)-1]
-	var who []raftdiag.NodeID
-	var terms []raftdiag.Term
+	var who []model.NodeID
+	var terms []model.Term
 	for _, ten := range run {
 		who, terms = append(who, ten.Leader), append(terms, ten.Term)
 	}
@@ -251,17 +251,17 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 	}
 
 	// Leaders that send no heartbeats are the reason for the elections.
-	coverage := first.Lane.Coverage(timeline.Out, raftdiag.MsgHeartbeat, in.patience)
+	coverage := first.Lane.Coverage(timeline.Out, model.MsgHeartbeat, in.patience)
 	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&
-		first.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0 && !in.patience.Untrusted.Has(timeline.Sent)
-	if own := first.Lane.Receives(timeline.Channel{From: first.Leader, To: first.Leader, Type: raftdiag.MsgApp}); len(own) > 0 {
+		first.Lane.Prints(timeline.Out, model.MsgHeartbeat) == 0 && !in.patience.Untrusted.Has(timeline.Sent)
+	if own := first.Lane.Receives(timeline.Channel{From: first.Leader, To: first.Leader, Type: model.MsgApp}); len(own) > 0 {
 		isSilent = false // a leader that steps down for its own append has no time for a heartbeat
 		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
 	}
 	if slices.ContainsFunc(run, isRejectedAtOnce) {
 		isSilent = false
 	}
-	if isSilent && in.shows.Library != raftdiag.HashicorpRaft { // it runs its own timers
+	if isSilent && in.shows.Library != model.HashicorpRaft { // it runs its own timers
 		found.name = causes.NoTick
 		found.nodes = who
 		found.summary = "the leaders send no heartbeats, so their followers campaign"
@@ -300,8 +300,8 @@ func (in *input) findEndlessVotes() (spans []*span) {
 	}
 
 	for _, l := range in.timeline.Lanes {
-		hearsLeader := l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
-		if l.EverLed() || hearsLeader || l.Prints(timeline.Out, raftdiag.MsgApp) > 0 {
+		hearsLeader := l.Prints(timeline.In, model.MsgApp)+l.Prints(timeline.In, model.MsgHeartbeat) > 0
+		if l.EverLed() || hearsLeader || l.Prints(timeline.Out, model.MsgApp) > 0 {
 			return spans // there was a leader
 		}
 	}
@@ -309,11 +309,11 @@ func (in *input) findEndlessVotes() (spans []*span) {
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		var first, last timeline.Proof
-		terms := map[raftdiag.Term]bool{}
-		by := []raftdiag.NodeID{}
-		for _, p := range l.All(raftdiag.Received, lo, hi) {
+		terms := map[model.Term]bool{}
+		by := []model.NodeID{}
+		for _, p := range l.All(model.Received, lo, hi) {
 			e := p.Event()
-			if e.Type != raftdiag.MsgVote || !e.Has(raftdiag.HasTerm) {
+			if e.Type != model.MsgVote || !e.Has(model.HasTerm) {
 				continue
 			}
 			terms[e.Term] = true
@@ -340,7 +340,7 @@ func (in *input) findEndlessVotes() (spans []*span) {
 	return spans
 }
 
-func (in *input) quoteLeaders(a, b *timeline.Tenure) []raftdiag.Quote {
+func (in *input) quoteLeaders(a, b *timeline.Tenure) []model.Quote {
 	return check.AddQuotes(in.quote(a.Lane.Proof(a.Begin), "node %s leads term %d", a.Leader, a.Term),
 		in.quote(b.Lane.Proof(b.Begin), "node %s leads term %d", b.Leader, b.Term)...)
 }

@@ -3,10 +3,10 @@ package logs
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -14,24 +14,24 @@ import (
 // The other nodes may still work, so one such log proves no outage.
 func (in *input) findVoterlessNode(l *timeline.Lane) []*span {
 	_, hi := l.Bounds()
-	report, ok := l.Last(raftdiag.Misconfigured, hi)
+	report, ok := l.Last(model.Misconfigured, hi)
 	if !ok || !reportsNoVoters(report.Event().Text) || len(in.timeline.Leaders()) > 0 {
 		return nil
 	}
 
 	// A restart, a message or a configuration with voters may have ended it.
-	for _, k := range []raftdiag.Kind{raftdiag.Booted, raftdiag.Sent, raftdiag.Received} {
+	for _, k := range []model.Kind{model.Booted, model.Sent, model.Received} {
 		if l.Count(k, report.I, hi) > 0 {
 			return nil
 		}
 	}
-	hasVoters := func(e raftdiag.Event) bool { return e.Config != nil && len(e.Config.Voters) > 0 }
-	if report.Next(raftdiag.ConfigChanged, hasVoters).OK() || l.Elections(report.I, hi) > 0 {
+	hasVoters := func(e model.Event) bool { return e.Config != nil && len(e.Config.Voters) > 0 }
+	if report.Next(model.ConfigChanged, hasVoters).OK() || l.Elections(report.I, hi) > 0 {
 		return nil
 	}
 
 	summary := fmt.Sprintf("node %s reports that its configuration has no voters", l.Node)
-	found := cause{causes.EmptyVoters, []raftdiag.NodeID{l.Node}, summary, in.cite(report, report.Event().Text)}
+	found := cause{causes.EmptyVoters, []model.NodeID{l.Node}, summary, in.cite(report, report.Event().Text)}
 	r := in.newSpan(check.Down, report, termAt(report), summary, found)
 	return one(in.suspect(r, catalogue.NoLeader, "add the logs of all nodes, from their start", "the logs of all nodes"))
 }

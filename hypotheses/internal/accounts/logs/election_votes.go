@@ -6,11 +6,11 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -24,8 +24,8 @@ func (in *input) findIdleVoters() []*span {
 		return nil
 	}
 
-	var who []raftdiag.NodeID
-	var starts []raftdiag.Quote
+	var who []model.NodeID
+	var starts []model.Quote
 	var boot, waited timeline.Proof
 	for _, l := range in.timeline.Lanes {
 		start, ok := l.IdleSinceBoot()
@@ -39,7 +39,7 @@ func (in *input) findIdleVoters() []*span {
 		}
 	}
 
-	if !waited.OK() && in.test == raftdiag.TestFailed && len(in.emptyVoterCauses()) >= len(who) {
+	if !waited.OK() && in.test == model.TestFailed && len(in.emptyVoterCauses()) >= len(who) {
 		boot, _ = in.timeline.Lanes[0].IdleSinceBoot() // waiting cannot help without voters, and a simulated wait takes no time
 		waited = in.timeline.Lanes[0].End()
 	}
@@ -51,9 +51,9 @@ func (in *input) findIdleVoters() []*span {
 	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, phrase.NodeIDs(who) + " never campaign", lines})
 	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
 	r := in.confirm(in.newSpan(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
-	showsRoles := func(l *timeline.Lane) bool { return l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged) > 0 }
+	showsRoles := func(l *timeline.Lane) bool { return l.Shows(model.State)+l.Shows(model.RoleChanged) > 0 }
 	if !slices.ContainsFunc(in.timeline.Lanes, showsRoles) {
-		r.Assumes = timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote)
+		r.Assumes = timeline.AssumesMessage(timeline.Out, model.MsgVote)
 	}
 	return one(r)
 }
@@ -68,29 +68,29 @@ func (in *input) findWaitForLeader(l *timeline.Lane, start int) (timeline.Proof,
 		return late, true
 	}
 
-	count := func(k raftdiag.Kind) int { return l.Count(k, start, hi) }
-	isAsked := count(raftdiag.Proposing)+count(raftdiag.ProposalDropped)+count(raftdiag.ProposalTimedOut) > 0
-	if (isAsked || l.Shows(raftdiag.State) > 0) && l.Overdue(in.patience, start, last.I) {
+	count := func(k model.Kind) int { return l.Count(k, start, hi) }
+	isAsked := count(model.Proposing)+count(model.ProposalDropped)+count(model.ProposalTimedOut) > 0
+	if (isAsked || l.Shows(model.State) > 0) && l.Overdue(in.patience, start, last.I) {
 		return last, true
 	}
-	return last, in.test == raftdiag.TestFailed && !in.shows.IsAllGuessed() && l.Outlasts(start, testElection)
+	return last, in.test == model.TestFailed && !in.shows.IsAllGuessed() && l.Outlasts(start, testElection)
 }
 
 // voteCause follows the vote requests from a candidate to a voter whose responses do not arrive.
 // It returns false if the logs do not show where they stop.
-func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.NodeID) (cause, bool) {
+func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeID) (cause, bool) {
 	l := v.Lane
 	me := v.Lane.Node
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
 	if held := l.HeldBack(request, v.From, v.To, in.patience); len(held) > 1 {
 		in.assume(l.HandOverCoverage(request.Type, in.patience).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
-		return cause{causes.DroppedBeforeSend, []raftdiag.NodeID{me},
+		return cause{causes.DroppedBeforeSend, []model.NodeID{me},
 			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
 			in.quote(held[0], heldCaption)}, true
 	}
 
 	other := in.timeline.Lane(n)
-	link := []raftdiag.NodeID{me, n}
+	link := []model.NodeID{me, n}
 	if other == nil {
 		return cause{}, false
 	}
@@ -104,26 +104,26 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 		}
 	}
 
-	if !other.Heard(me, raftdiag.MsgVote, raftdiag.MsgPreVote) || !v.Open && !mostArrive(l, other) {
+	if !other.Heard(me, model.MsgVote, model.MsgPreVote) || !v.Open && !mostArrive(l, other) {
 		return cause{causes.Partition, link, fmt.Sprintf("node %s's requests do not reach node %s", me, n),
 			in.quote(t.Ask, "a request that does not arrive")}, true
 	}
 
 	lo, hi := other.Bounds()
-	response := timeline.Channel{From: n, To: me, Type: raftdiag.MsgVoteResp}
-	if request.Type == raftdiag.MsgPreVote {
-		response.Type = raftdiag.MsgPreVoteResp
+	response := timeline.Channel{From: n, To: me, Type: model.MsgVoteResp}
+	if request.Type == model.MsgPreVote {
+		response.Type = model.MsgPreVoteResp
 	}
 
 	if held := other.HeldBack(response, lo, hi, in.patience); len(held) > 1 {
 		in.assume(other.HandOverCoverage(response.Type, in.patience).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
-		return cause{causes.AnswerNotSent, []raftdiag.NodeID{n},
+		return cause{causes.AnswerNotSent, []model.NodeID{n},
 			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
 			in.quote(held[0], heldCaption)}, true
 	}
 
 	if ready, ok := other.Unlisted(lo, hi, in.patience); ok && !l.Heard(n, response.Type) {
-		return cause{causes.AnswerNotSent, []raftdiag.NodeID{n},
+		return cause{causes.AnswerNotSent, []model.NodeID{n},
 			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
 	}
 
@@ -136,7 +136,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 	if len(receipts) > 1 && other.Prints(timeline.Out, response.Type) == 0 && coverage != timeline.NotLogged {
 		receipt := other.Proof(int(receipts[0]))
 		in.assume(coverage.Assumption(timeline.AssumesMessage(timeline.Out, response.Type)), receipt)
-		return cause{causes.StepError, []raftdiag.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
+		return cause{causes.StepError, []model.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
 			in.quote(receipt, "received; no response follows")}, true
 	}
 
@@ -153,16 +153,16 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n raftdiag.No
 func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Voters) (out []cause) {
 	wins := 0
 	for _, v := range vacs {
-		grants := map[raftdiag.Term]map[raftdiag.NodeID]bool{}
+		grants := map[model.Term]map[model.NodeID]bool{}
 		won := timeline.Proof{}
-		for _, p := range v.Lane.All(raftdiag.Received, v.From, v.To) {
+		for _, p := range v.Lane.All(model.Received, v.From, v.To) {
 			e := p.Event()
 			role, _ := v.Lane.RoleAt(p.I)
-			if e.Type != raftdiag.MsgVoteResp || e.Reject || role.Role != raftdiag.Candidate || role.Term != e.Term {
+			if e.Type != model.MsgVoteResp || e.Reject || role.Role != model.Candidate || role.Term != e.Term {
 				continue
 			}
 			if grants[e.Term] == nil {
-				grants[e.Term] = map[raftdiag.NodeID]bool{v.Lane.Node: true}
+				grants[e.Term] = map[model.NodeID]bool{v.Lane.Node: true}
 			}
 			hadMajority := voters.Vote(grants[e.Term]) == quorum.VoteWon
 			grants[e.Term][e.From] = true
@@ -173,7 +173,7 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 		}
 
 		if won.OK() {
-			out = append(out, cause{causes.VotesNotCounted, []raftdiag.NodeID{v.Lane.Node},
+			out = append(out, cause{causes.VotesNotCounted, []model.NodeID{v.Lane.Node},
 				fmt.Sprintf("node %s receives votes from a majority but does not become leader", v.Lane.Node),
 				in.quote(won, "this vote completes a majority")})
 		}

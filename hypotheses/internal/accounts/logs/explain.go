@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,10 +16,10 @@ import (
 type symptom struct {
 	basis
 
-	account       raftdiag.Account
+	account       model.Account
 	at            timeline.Proof
 	point         *catalogue.Hypothesis
-	nodes         []raftdiag.NodeID
+	nodes         []model.NodeID
 	isOngoing     bool
 	affectsWrites bool
 
@@ -29,7 +29,7 @@ type symptom struct {
 
 // An explanation is causes, the likeliest first.
 type explanation struct {
-	causes []raftdiag.Cause
+	causes []model.Cause
 
 	// These are set if the causes amount to a known mistake in the use of a library.
 	mistake, says, remedy string
@@ -99,7 +99,7 @@ func (e explanation) and(other explanation) explanation {
 }
 
 // withExplanation returns an episode with its causes, their lines and their remedy.
-func withExplanation(e raftdiag.Episode, in *input, why explanation) raftdiag.Episode {
+func withExplanation(e model.Episode, in *input, why explanation) model.Episode {
 	e.Causes = in.withKinds(why.causes)
 	if len(e.Causes) == 0 {
 		return e
@@ -120,13 +120,13 @@ func withExplanation(e raftdiag.Episode, in *input, why explanation) raftdiag.Ep
 		e.Assumes = "" // their logs go on, so they were not cut short
 	}
 
-	var lines []raftdiag.Quote
+	var lines []model.Quote
 	for _, c := range e.Causes {
 		lines = check.AddQuotes(lines, c.Evidence...)
 	}
 	for i := range e.Hypotheses {
 		switch f := &e.Hypotheses[i]; {
-		case f.Verdict == raftdiag.RuledOut, len(f.Evidence) == 0:
+		case f.Verdict == model.RuledOut, len(f.Evidence) == 0:
 		case len(e.Followers) > 0:
 			f.Evidence = check.AddQuotes(slices.Clone(lines), f.Evidence...)
 			f.Evidence = f.Evidence[:min(len(f.Evidence), maxProof)]
@@ -148,7 +148,7 @@ func explainByMembers(x symptom) (all explanation) {
 // explainExit blames the failed storage of a node that is down, since a restart would fail again.
 func explainExit(x symptom) explanation {
 	isDown := len(x.observed.causes) > 0 && x.observed.causes[0].Name == causes.NodeDown
-	return explanation{causes: generic.Filter(explainByMembers(x).causes, func(c raftdiag.Cause) bool {
+	return explanation{causes: generic.Filter(explainByMembers(x).causes, func(c model.Cause) bool {
 		return isDown && slices.Contains([]string{causes.DiskFull, causes.DiskFailed, causes.LogCorrupt}, c.Name)
 	})}
 }
@@ -164,7 +164,7 @@ func explainAt(x symptom, moment timeline.Cut) *explanation {
 
 // proveByRestarts adds what the later lines show of the nodes that a cause takes for down at some moment. One that resumes with a start
 // was down. Without a start, it may as well have been paused.
-func (in *input) proveByRestarts(c raftdiag.Cause, moment timeline.Cut) raftdiag.Cause {
+func (in *input) proveByRestarts(c model.Cause, moment timeline.Cut) model.Cause {
 	if !causes.Has(c.Name, causes.NodeIsDown) {
 		return c
 	}

@@ -3,9 +3,9 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mistakeEffects lists the impossible states that a mistake leads to.
@@ -47,7 +47,7 @@ func explainByBootstrap(x symptom) explanation {
 	}
 
 	for _, m := range x.in.life.findExtraBootstraps() {
-		if slices.ContainsFunc(m.Nodes, func(n raftdiag.NodeID) bool { return slices.Contains(x.nodes, n) }) {
+		if slices.ContainsFunc(m.Nodes, func(n model.NodeID) bool { return slices.Contains(x.nodes, n) }) {
 			return m.observe()
 		}
 	}
@@ -60,7 +60,7 @@ func explainByViolation(x symptom) (found explanation) {
 		return found
 	}
 
-	found.causes = []raftdiag.Cause{x.violation.asCause()}
+	found.causes = []model.Cause{x.violation.asCause()}
 	for _, v := range x.in.violations {
 		if v.isOfLeader(x.Stall) {
 			found.causes = check.AppendNewCauses(found.causes, v.asCause())

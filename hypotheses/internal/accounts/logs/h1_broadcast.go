@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -21,7 +21,7 @@ func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 // unsentAppendCauses explains H1 for one voter, from the last step that the leader's log shows.
 func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 	l := c.Stall.Tenure.Lane
-	who := []raftdiag.NodeID{p.Node}
+	who := []model.NodeID{p.Node}
 
 	switch {
 	case p.Head.OK() && p.Marks[timeline.Sent].Late && c.place(p).Traffic.AppendsHeld == 0: // it was created late
@@ -34,7 +34,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 		return c.progressCauses(p)
 
 	// Other programs log a match index only when it changes.
-	case c.in.shows.IsOnReadyLibrary() && l != nil && slices.ContainsFunc(l.Peers(), func(n raftdiag.NodeID) bool { return n != l.Node }):
+	case c.in.shows.IsOnReadyLibrary() && l != nil && slices.ContainsFunc(l.Peers(), func(n model.NodeID) bool { return n != l.Node }):
 		return []cause{{causes.NotAVoter, who, fmt.Sprintf("the leader has no Progress row for node %s", p.Node),
 			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node %s", p.Node)}}
 	}
@@ -43,22 +43,22 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 
 // progressCauses explains from the leader's Progress for a voter why no append is created.
 func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
-	who := []raftdiag.NodeID{p.Node}
+	who := []model.NodeID{p.Node}
 	named := func(name, format string, args ...any) []cause {
 		return []cause{{name, who, fmt.Sprintf(format, args...), c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)}}
 	}
 
 	row := p.Row.Event()
 	switch {
-	case row.Progress.State == raftdiag.Snapshot || row.PendingSnapshot > 0:
+	case row.Progress.State == model.Snapshot || row.PendingSnapshot > 0:
 		return named(causes.SnapshotPending, "node %s is in state Snapshot, with snapshot %d pending", p.Node, row.PendingSnapshot)
-	case row.Paused && row.Progress.State == raftdiag.Replicate:
+	case row.Paused && row.Progress.State == model.Replicate:
 		return named(causes.InflightFull,
 			"node %s is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response", p.Node)
 	case row.Paused:
 		return named(causes.ProgressPaused, "node %s is in state %s and paused at match index %d with nothing in flight",
 			p.Node, row.Progress.State, row.Match)
-	case c.in.shows.IsOnReadyLibrary() && row.Has(raftdiag.HasNext) && row.Next > c.Stall.Index:
+	case c.in.shows.IsOnReadyLibrary() && row.Has(model.HasNext) && row.Next > c.Stall.Index:
 		return named(causes.DroppedBeforeSend,
 			"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
 			p.Node, row.Next, c.Stall.Index)
@@ -68,18 +68,18 @@ func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 }
 
 // leaderLoopCauses returns the fault in the leader's Raft loop, if any, that explains why it sends nothing.
-func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
+func (c *stalledEntry) leaderLoopCauses(who []model.NodeID) []cause {
 	l := c.Stall.Tenure.Lane
 	if l == nil {
 		return nil
 	}
 
 	by := c.in.quote(timeline.Proof{Lane: l, I: c.Stall.From}, "the entry is in the leader's log from here on")
-	states := l.Count(raftdiag.State, c.Stall.From, c.Stall.To)
-	readies := l.Count(raftdiag.Ready, c.Stall.From+1, c.Stall.To)
-	sent := l.Count(raftdiag.Sent, c.Stall.From, c.Stall.To)
+	states := l.Count(model.State, c.Stall.From, c.Stall.To)
+	readies := l.Count(model.Ready, c.Stall.From+1, c.Stall.To)
+	sent := l.Count(model.Sent, c.Stall.From, c.Stall.To)
 	switch {
-	case states >= c.in.patience.Rounds && readies == 0 && l.Shows(raftdiag.Ready) > 0:
+	case states >= c.in.patience.Rounds && readies == 0 && l.Shows(model.Ready) > 0:
 		return []cause{{causes.ReadyNotDrained, who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
 	case readies > 0 && sent == 0 && l.ReadyMessages(c.Stall.From, c.Stall.To) > 0:
 		return []cause{{causes.ReadyNotDrained, who, "Ready contains messages, but none is sent", by}}
@@ -95,7 +95,7 @@ func (c *stalledEntry) leaderLoopCauses(who []raftdiag.NodeID) []cause {
 func (c *stalledEntry) configCauses() []cause {
 	var out []cause
 	if l := c.Stall.Tenure.Lane; l != nil {
-		if p, ok := l.Last(raftdiag.Misconfigured, c.Stall.To); ok {
+		if p, ok := l.Last(model.Misconfigured, c.Stall.To); ok {
 			out = append(out, cause{causes.NotAVoter, nil, "the application reports that its configuration has too few voters",
 				c.in.cite(p, p.Event().Text)})
 		}

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -54,14 +54,14 @@ func newSilentVoter(c *stalledEntry, p *timeline.Place) *silentVoter {
 }
 
 // blame returns a cause on the voter, whose evidence begins with the receipt of the append.
-func (v *silentVoter) blame(name string, evidence []raftdiag.Quote, format string, args ...any) cause {
+func (v *silentVoter) blame(name string, evidence []model.Quote, format string, args ...any) cause {
 	receipt := v.in.quote(v.Receipt, "node %s received the append", v.Node)
-	return cause{name, []raftdiag.NodeID{v.Node}, fmt.Sprintf(format, args...), check.AddQuotes(nil, slices.Concat(receipt, evidence)...)}
+	return cause{name, []model.NodeID{v.Node}, fmt.Sprintf(format, args...), check.AddQuotes(nil, slices.Concat(receipt, evidence)...)}
 }
 
 // errorCauses returns the errors that the voter logs.
 func (v *silentVoter) errorCauses() (out []cause) {
-	if q, ok := v.Lane.First(raftdiag.StepFailed, v.from, v.to); ok {
+	if q, ok := v.Lane.First(model.StepFailed, v.from, v.to); ok {
 		text := q.Event().Text
 		name := causes.StepError
 		if errclass.Of(text).InTransport == causes.Undecodable {
@@ -70,7 +70,7 @@ func (v *silentVoter) errorCauses() (out []cause) {
 		out = append(out, v.blame(name, v.in.cite(q, text), "node %s did not pass it to Raft: %s", v.Node, text))
 	}
 
-	if q, ok := v.Lane.First(raftdiag.StorageFailed, v.from, v.to); ok {
+	if q, ok := v.Lane.First(model.StorageFailed, v.from, v.to); ok {
 		text := q.Event().Text
 		out = append(out, v.blame(storageCause(text), v.in.cite(q, text), "node %s's storage failed: %s", v.Node, text))
 	}
@@ -99,7 +99,7 @@ func (v *silentVoter) termCauses() []cause {
 	out := []cause{v.blame(causes.TermMismatch, shown, "node %s is in term %d, but the leader is in term %d", v.Node, role.Term, term)}
 
 	if n, q := v.entry.findDisruptor(f, role); n != 0 {
-		out = append(out, cause{causes.DisruptiveNode, []raftdiag.NodeID{n},
+		out = append(out, cause{causes.DisruptiveNode, []model.NodeID{n},
 			fmt.Sprintf("node %s, which never becomes leader, requested node %s's vote in term %d and so moved it past the leader's term",
 				n, v.Node, role.Term),
 			v.in.quote(q, "its vote request")})
@@ -116,7 +116,7 @@ func (v *silentVoter) loopCauses() []cause {
 	row, last, hasRow := f.LastRow(v.from, v.to)
 
 	reply := v.Marks[timeline.Answered].Proof
-	isReplyCreated := reply.OK() && reply.Event().Kind == raftdiag.Sent
+	isReplyCreated := reply.OK() && reply.Event().Kind == model.Sent
 
 	switch {
 	case isUnlisted && !isUnstable:
@@ -125,7 +125,7 @@ func (v *silentVoter) loopCauses() []cause {
 
 	case isReplyCreated && v.entry.countTurnsAfter(reply) == 0:
 		caption := heldCaption
-		if f.Shows(raftdiag.HandedOver) == 0 {
+		if f.Shows(model.HandedOver) == 0 {
 			caption = "created; the Raft loop logs nothing after this"
 		}
 		created := v.in.cite(reply, caption)
@@ -163,7 +163,7 @@ func (v *silentVoter) loopCauses() []cause {
 		return []cause{v.blame(causes.LogMismatch, nil,
 			"node %s's log ends before the append's previous entry, but it sends no rejection", v.Node)}
 
-	case hasRow && row.Event().Kind == raftdiag.LogRow && last < v.HeadLast:
+	case hasRow && row.Event().Kind == model.LogRow && last < v.HeadLast:
 		return []cause{v.blame(causes.StepError, v.in.quote(row, "node %s's log still ends at %d", v.Node, last),
 			"node %s keeps running, and its log does not grow", v.Node)}
 	}
@@ -174,7 +174,7 @@ func (v *silentVoter) loopCauses() []cause {
 // isLoopSilent reports whether the voter's Raft loop logs at other times, but not after the append.
 func (v *silentVoter) isLoopSilent() bool {
 	f := v.Lane
-	for _, kind := range []raftdiag.Kind{raftdiag.State, raftdiag.Ready, raftdiag.LogRow, raftdiag.Sent} {
+	for _, kind := range []model.Kind{model.State, model.Ready, model.LogRow, model.Sent} {
 		if f.Count(kind, v.from, v.to) > 0 {
 			return false
 		}
@@ -182,15 +182,15 @@ func (v *silentVoter) isLoopSilent() bool {
 
 	// Where responses are all that a follower sends, their absence is H2 itself, and no sign of a cause.
 	if v.in.shows.IsOwnRaft() {
-		return f.Shows(raftdiag.State) >= 3*manyRounds*v.in.patience.Rounds // it logs its state on a timer
+		return f.Shows(model.State) >= 3*manyRounds*v.in.patience.Rounds // it logs its state on a timer
 	}
-	return f.Shows(raftdiag.State)+f.Shows(raftdiag.Ready)+f.Shows(raftdiag.Sent) > 0
+	return f.Shows(model.State)+f.Shows(model.Ready)+f.Shows(model.Sent) > 0
 }
 
 // findDisruptor returns the candidate that moved a voter into its term, and the vote request, if that candidate never led.
-func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (raftdiag.NodeID, timeline.Proof) {
+func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (model.NodeID, timeline.Proof) {
 	for _, ch := range f.Channels(timeline.In) {
-		if ch.Type != raftdiag.MsgVote || ch.From == f.Node ||
+		if ch.Type != model.MsgVote || ch.From == f.Node ||
 			slices.ContainsFunc(c.in.timeline.Leaders(), func(l timeline.Claim) bool { return l.Leader == ch.From }) {
 			continue
 		}
@@ -208,7 +208,7 @@ func (c *stalledEntry) findDisruptor(f *timeline.Lane, role timeline.RoleStep) (
 func (c *stalledEntry) countTurnsAfter(made timeline.Proof) int {
 	l := made.Lane
 	_, hi := l.Bounds()
-	return l.Count(raftdiag.State, made.I, hi) + l.Count(raftdiag.Ready, made.I, hi)
+	return l.Count(model.State, made.I, hi) + l.Count(model.Ready, made.I, hi)
 }
 
 // hasLogGap reports whether the voter's log ends before the previous entry of the pending append, or of several later ones.
@@ -222,7 +222,7 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 	beyond := func(at timeline.Proof) bool {
 		e := at.Event()
 		last, ok := p.Lane.LastAt(at.I)
-		return ok && e.Type == raftdiag.MsgApp && e.Has(raftdiag.HasIndex) && e.Index > last
+		return ok && e.Type == model.MsgApp && e.Has(model.HasIndex) && e.Index > last
 	}
 
 	if beyond(p.Receipt) {
@@ -231,7 +231,7 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 
 	_, hi := p.Lane.Bounds()
 	n, stepped := 0, 0
-	list := p.Lane.All(raftdiag.Received, p.Receipt.I+1, hi)
+	list := p.Lane.All(model.Received, p.Receipt.I+1, hi)
 	for k, at := range list {
 		if e := at.Event(); e.From != c.Stall.Tenure.Leader || e.Term != c.Stall.Tenure.Term || !beyond(at) {
 			continue
@@ -241,7 +241,7 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 		if k+1 < len(list) {
 			until = list[k+1].I
 		}
-		if p.Lane.Count(raftdiag.Ready, at.I+1, until) > 0 {
+		if p.Lane.Count(model.Ready, at.I+1, until) > 0 {
 			stepped++
 		}
 	}

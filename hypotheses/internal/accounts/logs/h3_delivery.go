@@ -6,11 +6,11 @@ import (
 	"math"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -19,7 +19,7 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	var out []cause
 	for _, p := range blocked {
 		if p.Emptied.OK() {
-			out = append(out, cause{causes.Undecodable, []raftdiag.NodeID{c.Stall.Tenure.Leader, p.Node},
+			out = append(out, cause{causes.Undecodable, []model.NodeID{c.Stall.Tenure.Leader, p.Node},
 				fmt.Sprintf("node %s receives the appends without their entries", p.Node),
 				check.AddQuotes(c.in.quote(p.Head, "sent with entries"), c.in.quote(p.Emptied, "received without entries")...)})
 		} else if p.Stop == timeline.Heard {
@@ -32,7 +32,7 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 }
 
 // linkCauses explains why messages from one node do not reach another.
-func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
+func (c *stalledEntry) linkCauses(p *timeline.Place, from, to model.NodeID) []cause {
 	misrouted := c.misroutingCauses(from, to)
 	ofSender, unclassified := c.senderErrorCauses(p, from, to)
 	if stated := slices.Concat(misrouted, ofSender, c.receiverErrorCauses(from, to)); len(stated) > 0 {
@@ -54,7 +54,7 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 
 	var out []cause
 	if isPersistedUnlogged(p) && len(c.StoppedAt(timeline.Heard)) == len(c.Places)-1 {
-		out = append(out, cause{causes.AnswerNotSent, []raftdiag.NodeID{from},
+		out = append(out, cause{causes.AnswerNotSent, []model.NodeID{from},
 			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
 			c.in.quote(p.Reply, "created; no send is logged")})
 		c.guessedCause = causes.AnswerNotSent
@@ -63,16 +63,16 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 }
 
 // passesOnlyVotes reports whether a node never receives an append, but still hears from a sender after its transport's error.
-func (in *input) passesOnlyVotes(failure timeline.Proof, to raftdiag.NodeID) bool {
+func (in *input) passesOnlyVotes(failure timeline.Proof, to model.NodeID) bool {
 	l := in.timeline.Lane(to)
-	return l != nil && l.Prints(timeline.In, raftdiag.MsgApp) == 0 && in.timeline.IsHeardAfter(failure, to)
+	return l != nil && l.Prints(timeline.In, model.MsgApp) == 0 && in.timeline.IsHeardAfter(failure, to)
 }
 
 // misroutingCauses returns the nodes that receive the messages of a link in place of its recipient.
-func (c *stalledEntry) misroutingCauses(from, to raftdiag.NodeID) (out []cause) {
+func (c *stalledEntry) misroutingCauses(from, to model.NodeID) (out []cause) {
 	for _, l := range c.in.timeline.Lanes {
 		if q, ok := l.Stray(from, to); ok {
-			out = append(out, cause{causes.WrongPeerAddress, []raftdiag.NodeID{from},
+			out = append(out, cause{causes.WrongPeerAddress, []model.NodeID{from},
 				fmt.Sprintf("node %s receives messages from node %s that are addressed to node %s", l.Node, from, to),
 				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
 		}
@@ -81,7 +81,7 @@ func (c *stalledEntry) misroutingCauses(from, to raftdiag.NodeID) (out []cause) 
 }
 
 // senderErrorCauses returns a cause for each class of error that the sender's transport logs, and the errors without a class.
-func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to raftdiag.NodeID) (out []cause, unclassified []timeline.Proof) {
+func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to model.NodeID) (out []cause, unclassified []timeline.Proof) {
 	sender := c.in.timeline.Lane(from)
 	if sender == nil {
 		return nil, nil
@@ -108,7 +108,7 @@ func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to raftdiag.No
 		// A partition needs both ends running, and a paused process times out too.
 		if name == causes.Partition && c.in.timeline.Lane(to) != nil && !c.in.timeline.GoesOn(to, from, c.in.patience) {
 			silent := c.in.sendErrorCause(q, to)
-			silent.name, silent.nodes = causes.Unreachable, []raftdiag.NodeID{to}
+			silent.name, silent.nodes = causes.Unreachable, []model.NodeID{to}
 			return []cause{silent}, nil
 		}
 
@@ -120,7 +120,7 @@ func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to raftdiag.No
 			q = c.in.preferRepeatedError(q, to, hi)
 			text := q.Event().Text
 			summary := fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text)
-			out = append(out, cause{name, []raftdiag.NodeID{from, to}, summary, c.in.cite(q, text)})
+			out = append(out, cause{name, []model.NodeID{from, to}, summary, c.in.cite(q, text)})
 		}
 	}
 	return out, unclassified
@@ -134,13 +134,13 @@ var receiverErrors = map[string]string{
 }
 
 // receiverErrorCauses returns the last error with which the recipient refuses a message, if that is of the link.
-func (c *stalledEntry) receiverErrorCauses(from, to raftdiag.NodeID) []cause {
+func (c *stalledEntry) receiverErrorCauses(from, to model.NodeID) []cause {
 	receiver := c.in.timeline.Lane(to)
 	if receiver == nil {
 		return nil
 	}
 
-	q, ok := receiver.Last(raftdiag.StepFailed, c.laneEnd(receiver))
+	q, ok := receiver.Last(model.StepFailed, c.laneEnd(receiver))
 	if !ok || c.isAfterStall(q) {
 		return nil
 	}
@@ -150,7 +150,7 @@ func (c *stalledEntry) receiverErrorCauses(from, to raftdiag.NodeID) []cause {
 	if receiverErrors[name] == "" {
 		return nil
 	}
-	return []cause{{name, []raftdiag.NodeID{from, to}, fmt.Sprintf("node %s %s: %s", to, receiverErrors[name], text), c.in.cite(q, text)}}
+	return []cause{{name, []model.NodeID{from, to}, fmt.Sprintf("node %s %s: %s", to, receiverErrors[name], text), c.in.cite(q, text)}}
 }
 
 // followsAppend reports whether q was logged after the stuck append was sent or received. Earlier errors may be from startup.
@@ -165,10 +165,10 @@ func (c *stalledEntry) followsAppend(p *timeline.Place, q timeline.Proof) bool {
 // raft-rs hands out separately, in a log that shows no hand-over at all.
 func isPersistedUnlogged(p *timeline.Place) bool {
 	isResponseLost := p.Stop == timeline.Heard && p.Reply.OK() && !p.Marks[p.Stop].Late
-	if !isResponseLost || p.Lane.Shows(raftdiag.HandedOver) > 0 || p.Lane.IsRaftlog() {
+	if !isResponseLost || p.Lane.Shows(model.HandedOver) > 0 || p.Lane.IsRaftlog() {
 		return false
 	}
-	ready, ok := p.Lane.Last(raftdiag.Ready, p.Reply.I)
+	ready, ok := p.Lane.Last(model.Ready, p.Reply.I)
 	return ok && ready.Event().Persisted > 0 && ready.Event().Immediate == 0
 }
 
@@ -204,14 +204,14 @@ func (c *stalledEntry) laneEnd(l *timeline.Lane) int {
 
 // lossCauses distinguishes a partition from a slow or lossy link by the traffic between the two nodes while the entry is
 // stuck.
-func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) []cause {
-	who := []raftdiag.NodeID{from, to}
+func (c *stalledEntry) lossCauses(p *timeline.Place, from, to model.NodeID) []cause {
+	who := []model.NodeID{from, to}
 	ev := c.place(p).Evidence
 	if p.OnWay {
 		slow := cause{causes.SlowNetwork, who,
 			fmt.Sprintf("messages between nodes %s and %s arrive with high latency: %s", from, to, p.Marks[p.Stop].Why), ev}
 		if c.arrivesInBurst(p) {
-			return []cause{{causes.SenderBlocked, []raftdiag.NodeID{p.Node, c.Stall.Tenure.Leader},
+			return []cause{{causes.SenderBlocked, []model.NodeID{p.Node, c.Stall.Tenure.Leader},
 				fmt.Sprintf("messages that node %s sent over a long period arrive in one burst, which suggests a blocked queue", p.Node), ev}, slow}
 		}
 		return []cause{slow}
@@ -262,7 +262,7 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 				from, to, there.lost, there.passed, there.describe()), ev}}
 	case there.passed > 0 && back.passed > 0 && back.lost > 0:
 		// The delay in this direction comes from losses in the other.
-		return []cause{{causes.PacketLoss, []raftdiag.NodeID{to, from},
+		return []cause{{causes.PacketLoss, []model.NodeID{to, from},
 			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are missing and %d arrive: %s",
 				to, from, back.lost, back.passed, back.describe()), ev}}
 	case isUp:
@@ -285,8 +285,8 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to raftdiag.NodeID) [
 // losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.
 func (in *input) losesAllAppends() bool {
 	return len(in.timeline.Tenures()) >= in.patience.Rounds && !slices.ContainsFunc(in.timeline.Lanes, func(l *timeline.Lane) bool {
-		votes := l.Prints(timeline.In, raftdiag.MsgVote) + l.Prints(timeline.In, raftdiag.MsgVoteResp)
-		return l.Prints(timeline.In, raftdiag.MsgApp) > 0 || votes == 0
+		votes := l.Prints(timeline.In, model.MsgVote) + l.Prints(timeline.In, model.MsgVoteResp)
+		return l.Prints(timeline.In, model.MsgApp) > 0 || votes == 0
 	})
 }
 
@@ -298,11 +298,11 @@ func (c *stalledEntry) hasSlowRoundTrips(p *timeline.Place) bool {
 
 // arrivesInBurstLater reports whether the messages that arrived after the leader's term did so within a quarter of the time
 // over which they were sent, each measured on its own node's clock. Latency alone would preserve their spacing.
-func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgApp, raftdiag.MsgHeartbeatResp, raftdiag.MsgHeartbeat} {
+func (c *stalledEntry) arrivesInBurstLater(from, to model.NodeID) bool {
+	for _, mt := range []model.MessageType{model.MsgAppResp, model.MsgApp, model.MsgHeartbeatResp, model.MsgHeartbeat} {
 		pr := c.in.timeline.Pair(timeline.Channel{From: from, To: to, Type: mt})
-		var sent, came []raftdiag.Stamp
-		grain := raftdiag.Stamp(0)
+		var sent, came []model.Stamp
+		grain := model.Stamp(0)
 		for k, i := range pr.Sends {
 			r := pr.ReceiveOf[k]
 			if r < 0 || pr.Vague(k) || !c.isOfTenure(pr.From, int(i)) {
@@ -312,11 +312,11 @@ func (c *stalledEntry) arrivesInBurstLater(from, to raftdiag.NodeID) bool {
 			reachesDeposedLeader := pr.To == c.Stall.Tenure.Lane && at >= c.Stall.Tenure.End
 			if reachesDeposedLeader || pr.From == c.Stall.Tenure.Lane && c.arrivesTooLate(pr, int(r)) {
 				sent, came = append(sent, pr.From.StampNear(int(i))), append(came, pr.To.StampNear(at))
-				grain = max(grain, raftdiag.Stamp(pr.From.Grain(int(i))), raftdiag.Stamp(pr.To.Grain(at)))
+				grain = max(grain, model.Stamp(pr.From.Grain(int(i))), model.Stamp(pr.To.Grain(at)))
 			}
 		}
 
-		if n := len(sent); n >= timeline.DefaultPatience.Rounds && sent[0] != raftdiag.NoStamp && came[0] != raftdiag.NoStamp {
+		if n := len(sent); n >= timeline.DefaultPatience.Rounds && sent[0] != model.NoStamp && came[0] != model.NoStamp {
 			return 4*(slices.Max(came)-slices.Min(came)+grain) <= slices.Max(sent)-slices.Min(sent)-grain
 		}
 	}
@@ -333,9 +333,9 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 
 	wait := lane.StampNear(p.MatchAt) - lane.StampNear(c.Stall.From)
 	heard := lane.StampNear(p.MatchAt)
-	for _, mt := range []raftdiag.MessageType{raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp} { // their routes may differ
+	for _, mt := range []model.MessageType{model.MsgAppResp, model.MsgHeartbeatResp} { // their routes may differ
 		pr := c.in.timeline.Pair(timeline.Channel{From: p.Node, To: lane.Node, Type: mt})
-		var first, last raftdiag.Stamp
+		var first, last model.Stamp
 		n := 0
 		since, until := heard-wait/8, heard+wait/8
 		for k, end := c.in.timeline.SendsArriving(pr.Channel, since, until); k < end; k++ {
@@ -355,7 +355,7 @@ func (c *stalledEntry) arrivesInBurst(p *timeline.Place) bool {
 			last = max(last, sent)
 		}
 
-		if n >= timeline.DefaultPatience.Rounds && wait > 8*raftdiag.Stamp(lane.Grain(p.MatchAt)) && 2*(last-first) >= wait {
+		if n >= timeline.DefaultPatience.Rounds && wait > 8*model.Stamp(lane.Grain(p.MatchAt)) && 2*(last-first) >= wait {
 			return true
 		}
 	}
@@ -371,8 +371,8 @@ type flow struct {
 }
 
 // linkTypes are the messages by which a link is judged.
-var linkTypes = [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgAppResp,
-	raftdiag.MsgSnap, raftdiag.MsgHeartbeat, raftdiag.MsgHeartbeatResp}
+var linkTypes = [...]model.MessageType{model.MsgApp, model.MsgAppResp,
+	model.MsgSnap, model.MsgHeartbeat, model.MsgHeartbeatResp}
 
 // isCut reports whether all losses are consecutive, as in a partition. Random or type-specific loss lets messages through in
 // between.
@@ -392,7 +392,7 @@ func (f flow) describe() string {
 }
 
 // countTraffic counts the messages of a link during the stall, whose bounds are positions in the leader's lane.
-func (c *stalledEntry) countTraffic(p *timeline.Place, from, to raftdiag.NodeID) (f flow) {
+func (c *stalledEntry) countTraffic(p *timeline.Place, from, to model.NodeID) (f flow) {
 	leader := c.Stall.Tenure.Lane
 	if leader == nil {
 		return f
@@ -485,7 +485,7 @@ func (c *stalledEntry) countLeaderReceipts(pr *timeline.Pairing, begin int) (unp
 		}
 	}
 
-	if pr.Channel.Type == raftdiag.MsgAppResp {
+	if pr.Channel.Type == model.MsgAppResp {
 		for _, i := range pr.Receives[countBefore(pr.Receives, c.Stall.Tenure.End):] {
 			if c.isOfTenure(pr.To, int(i)) {
 				late++

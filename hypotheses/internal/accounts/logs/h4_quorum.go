@@ -7,12 +7,12 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -25,7 +25,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 
 	for _, p := range c.Places {
 		if matched := p.Marks[timeline.Matched]; p.Leader && matched.Answer == timeline.No {
-			out = append(out, cause{causes.LeaderUnmatched, []raftdiag.NodeID{p.Node}, matched.Why, c.in.cite(matched.Proof, matched.Why)})
+			out = append(out, cause{causes.LeaderUnmatched, []model.NodeID{p.Node}, matched.Why, c.in.cite(matched.Proof, matched.Why)})
 		}
 
 		// A voter that is stopped at an earlier gate also contributes to the lost quorum.
@@ -40,7 +40,7 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 // absentVoterCauses returns the voters that are down, and those that are never seen, if no quorum can form without them.
 func (c *stalledEntry) absentVoterCauses() (out []cause) {
 	if down := c.DownVoters(); c.LacksQuorumWithout(down) {
-		var evidence []raftdiag.Quote
+		var evidence []model.Quote
 		for _, p := range down {
 			evidence = check.AddQuotes(evidence, c.in.cite(p.Down, p.DownWhy)...)
 		}
@@ -49,7 +49,7 @@ func (c *stalledEntry) absentVoterCauses() (out []cause) {
 		summary := fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
 		out = append(out, cause{causes.DeadVoters, nodes, summary, evidence})
 	} else if absent := c.AbsentVoters(); c.LacksQuorumWithout(absent) {
-		var evidence []raftdiag.Quote
+		var evidence []model.Quote
 		for _, p := range absent {
 			evidence = check.AddQuotes(evidence, c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last line from node %s", p.Node)...)
 		}
@@ -74,12 +74,12 @@ func (c *stalledEntry) jointHalfCauses() (out []cause) {
 		return nil
 	}
 
-	hasEntry := map[raftdiag.NodeID]bool{}
+	hasEntry := map[model.NodeID]bool{}
 	for _, p := range c.Places {
 		hasEntry[p.Node] = c.Answer(&p, timeline.Matched) == timeline.Yes
 	}
 
-	weigh := func(name string, half []raftdiag.NodeID) {
+	weigh := func(name string, half []model.NodeID) {
 		if voters := (timeline.Voters{Incoming: half}); voters.Vote(hasEntry) == quorum.VoteLost {
 			summary := fmt.Sprintf("the configuration is joint, and its %s half has no majority", name)
 			out = append(out, cause{causes.JointHalf, half, summary, c.in.quote(c.Voters.At, "the configuration")})
@@ -92,20 +92,20 @@ func (c *stalledEntry) jointHalfCauses() (out []cause) {
 
 // unmatchedVoterCauses explains why the leader's match index for a voter does not reach the entry.
 func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
-	who := []raftdiag.NodeID{p.Node}
+	who := []model.NodeID{p.Node}
 	heard := p.Marks[timeline.Heard].Proof
-	var response raftdiag.Event
+	var response model.Event
 	if heard.OK() {
 		response = heard.Event()
 	}
-	responds := response.Kind == raftdiag.Received && response.Type == raftdiag.MsgAppResp
-	isCovering := response.Index >= min(p.HeadLast, c.Stall.Index) || !response.Has(raftdiag.HasIndex) && response.Has(raftdiag.HasReject)
+	responds := response.Kind == model.Received && response.Type == model.MsgAppResp
+	isCovering := response.Index >= min(p.HeadLast, c.Stall.Index) || !response.Has(model.HasIndex) && response.Has(model.HasReject)
 	accepts := responds && !response.Reject && isCovering
 
 	match := p.Match
 	row := c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)
 	matched := p.Marks[timeline.Matched]
-	if matched.Late && matched.Proof.OK() && matched.Proof.Event().Kind == raftdiag.ProgressRow {
+	if matched.Late && matched.Proof.OK() && matched.Proof.Event().Kind == model.ProgressRow {
 		// The newest row is from after the recovery.
 		match = matched.Proof.Event().Match
 		row = c.in.cite(matched.Proof, matched.Why)
@@ -120,8 +120,8 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 
 	case accepts && c.slowLoopCause() != "":
 		leader := c.Stall.Tenure.Leader
-		q, _ := c.Stall.Tenure.Lane.Last(raftdiag.Slow, c.Stall.To)
-		return []cause{{c.slowLoopCause(), []raftdiag.NodeID{leader},
+		q, _ := c.Stall.Tenure.Lane.Last(model.Slow, c.Stall.To)
+		return []cause{{c.slowLoopCause(), []model.NodeID{leader},
 			fmt.Sprintf("the Raft loop of leader %s is slow (%s took %s), and incoming acknowledgements queue behind it",
 				leader, q.Event().Text, q.Event().Duration),
 			check.AddQuotes(c.in.quote(q, "a repeated slow operation"), slices.Concat(c.in.quote(heard, "a queued acknowledgement"), row)...)}}
@@ -135,7 +135,7 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 	case len(p.Rejects) > 0:
 		return c.rejectionCauses(p, row)
 
-	case responds && response.Has(raftdiag.HasIndex):
+	case responds && response.Has(model.HasIndex):
 		return []cause{{causes.StaleAnswer, who,
 			fmt.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
 			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
@@ -144,27 +144,27 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 }
 
 // rejectionCauses returns a voter's rejections, and what the last one shows about their reason. row quotes the leader's Progress.
-func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []raftdiag.Quote) []cause {
-	who := []raftdiag.NodeID{p.Node}
+func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []cause {
+	who := []model.NodeID{p.Node}
 	first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
 	e := last.Event()
 
 	summary := fmt.Sprintf("node %s rejects appends %s", p.Node, phrase.Times(len(p.Rejects)))
-	if e.Has(raftdiag.HasIndex) {
+	if e.Has(model.HasIndex) {
 		summary += fmt.Sprintf(", most recently at index %d", e.Index)
 	}
 	out := []cause{{causes.Rejected, who, summary,
 		check.AddQuotes(c.in.quote(first, "the first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
 
 	if p.Row.OK() {
-		if r := p.Row.Event(); r.Has(raftdiag.HasMatch) && e.Has(raftdiag.HasHint) && e.Hint < r.Match {
+		if r := p.Row.Event(); r.Has(model.HasMatch) && e.Has(model.HasHint) && e.Hint < r.Match {
 			out = append(out, cause{causes.LogLost, who,
 				fmt.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
 					p.Node, e.Hint, r.Match), row})
 		}
 	}
 
-	if e.Has(raftdiag.HasTerm) && e.Term > c.Stall.Tenure.Term {
+	if e.Has(model.HasTerm) && e.Term > c.Stall.Tenure.Term {
 		summary := fmt.Sprintf("node %s responds in term %d", p.Node, e.Term)
 		out = append(out, cause{causes.TermMismatch, who, summary, c.in.quote(last, "a higher term")})
 	}
@@ -172,11 +172,11 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []raftdiag.Quote) 
 }
 
 // uncountedAccept returns the cause for an acknowledgement that the leader receives but does not count.
-func uncountedAccept(c *stalledEntry, n raftdiag.NodeID, heard timeline.Proof, match raftdiag.Index, row []raftdiag.Quote) cause {
+func uncountedAccept(c *stalledEntry, n model.NodeID, heard timeline.Proof, match model.Index, row []model.Quote) cause {
 	summary := fmt.Sprintf("node %s's acknowledgement arrives, but its match index stays below entry %d", n, c.Stall.Index)
-	if e := heard.Event(); e.Has(raftdiag.HasIndex) {
+	if e := heard.Event(); e.Has(model.HasIndex) {
 		summary = fmt.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, e.Index, match)
 	}
-	return cause{causes.ProgressUninitialised, []raftdiag.NodeID{n}, summary,
+	return cause{causes.ProgressUninitialised, []model.NodeID{n}, summary,
 		check.AddQuotes(c.in.quote(heard, "the acknowledgement"), row...)}
 }

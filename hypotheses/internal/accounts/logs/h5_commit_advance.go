@@ -3,9 +3,9 @@ package logs
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -13,7 +13,7 @@ import (
 func commitCauses(c *stalledEntry) []cause {
 	var out []cause
 	leader := c.Stall.Tenure.Leader
-	who := []raftdiag.NodeID{leader}
+	who := []model.NodeID{leader}
 	l := c.Stall.Tenure.Lane
 	if l == nil {
 		return nil
@@ -50,15 +50,15 @@ func commitCauses(c *stalledEntry) []cause {
 			c.in.quote(q, "the commit index advanced here")})
 	}
 
-	if q, ok := l.Last(raftdiag.Misconfigured, c.Stall.To); ok {
+	if q, ok := l.Last(model.Misconfigured, c.Stall.To); ok {
 		out = append(out, cause{causes.WrongQuorum, who, q.Event().Text, c.in.cite(q, q.Event().Text)})
 	}
 	return out
 }
 
 // quoteMatches quotes the lines that show the followers matching the entry.
-func (c *stalledEntry) quoteMatches() []raftdiag.Quote {
-	var out []raftdiag.Quote
+func (c *stalledEntry) quoteMatches() []model.Quote {
+	var out []model.Quote
 	for _, p := range c.Places {
 		if m := p.Marks[timeline.Matched]; !p.Leader && m.Answer == timeline.Yes {
 			out = check.AddQuotes(out, c.in.quote(m.Proof, "node %s: %s", p.Node, m.Why)...)

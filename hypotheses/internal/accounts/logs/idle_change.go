@@ -5,9 +5,9 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -15,15 +15,15 @@ import (
 // it tracks. The program may never apply such changes. That is no proof, since a change may also repeat the present members.
 func (in *input) findIdleChange() []*span {
 	t := in.lastTenure()
-	if t == nil || t.Lane == nil || t.Lane.Count(raftdiag.ConfigChanged, t.Begin, t.End) > 0 {
+	if t == nil || t.Lane == nil || t.Lane.Count(model.ConfigChanged, t.Begin, t.End) > 0 {
 		return nil
 	}
 
 	// Several changes may cancel each other, and one of an older term may have been applied before this node led.
-	entries := t.Lane.All(raftdiag.EntryCommitted, t.Begin, t.End)
+	entries := t.Lane.All(model.EntryCommitted, t.Begin, t.End)
 	isChange := func(p timeline.Proof) bool {
 		e := p.Event()
-		return e.Has(raftdiag.HasEntryType) && e.EntryType != raftdiag.EntryNormal && e.Term == t.Term
+		return e.Has(model.HasEntryType) && e.EntryType != model.EntryNormal && e.Term == t.Term
 	}
 	i := slices.IndexFunc(entries, isChange)
 	if i < 0 || i == len(entries)-1 || slices.ContainsFunc(entries[i+1:], isChange) {
@@ -32,8 +32,8 @@ func (in *input) findIdleChange() []*span {
 
 	// The program may apply entries later than it logs them, so only the rows after the last entry count.
 	change := entries[i]
-	before := listTracked(t.Lane.All(raftdiag.ProgressRow, t.Begin, change.I))
-	rows := t.Lane.All(raftdiag.ProgressRow, entries[len(entries)-1].I, t.End)
+	before := listTracked(t.Lane.All(model.ProgressRow, t.Begin, change.I))
+	rows := t.Lane.All(model.ProgressRow, entries[len(entries)-1].I, t.End)
 	if len(rows) == 0 || !maps.Equal(before, listTracked(rows)) {
 		return nil
 	}
@@ -47,8 +47,8 @@ func (in *input) findIdleChange() []*span {
 }
 
 // listTracked returns the peers of some Progress rows, and whether each is a learner.
-func listTracked(rows []timeline.Proof) map[raftdiag.NodeID]bool {
-	isLearner := map[raftdiag.NodeID]bool{}
+func listTracked(rows []timeline.Proof) map[model.NodeID]bool {
+	isLearner := map[model.NodeID]bool{}
 	for _, p := range rows {
 		e := p.Event()
 		isLearner[e.Peer] = e.Learner

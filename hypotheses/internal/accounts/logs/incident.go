@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -13,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -75,8 +75,8 @@ func (s *span) isOutdated() bool {
 		return false
 	}
 
-	var leader raftdiag.NodeID
-	var missed []raftdiag.NodeID
+	var leader model.NodeID
+	var missed []model.NodeID
 	switch {
 	case len(s.absences) > 0:
 		leader, missed = s.absences[0].Tenure.Leader, s.Nodes
@@ -84,12 +84,12 @@ func (s *span) isOutdated() bool {
 		leader, missed = s.entries[0].Stall.Tenure.Leader, where.NodesOf(s.entries[0].DownVoters())
 	}
 
-	hasRestarted := func(n raftdiag.NodeID) bool {
+	hasRestarted := func(n model.NodeID) bool {
 		l := s.in.timeline.Lane(n)
 		if l == nil || s.in.isDown(n) {
 			return false
 		}
-		start, hasStart := l.Last(raftdiag.Booted, l.End().I+1)
+		start, hasStart := l.Last(model.Booted, l.End().I+1)
 		return hasStart && start.Time() > s.At.Time()
 	}
 	return slices.ContainsFunc(missed, hasRestarted) && (s.in.isDown(leader) || s.in.isStopped(leader))
@@ -119,8 +119,8 @@ func (s *span) class() class {
 
 // includes reports whether o belongs to the incident that s leads.
 func (s *span) includes(o *span) bool {
-	isStuckTerm := func(t raftdiag.Term) bool { return slices.Contains(s.LeaderTerms, t) }
-	isElectionForStall := s.account == raftdiag.WritesAccount && o.account == raftdiag.LeadershipAccount &&
+	isStuckTerm := func(t model.Term) bool { return slices.Contains(s.LeaderTerms, t) }
+	isElectionForStall := s.account == model.WritesAccount && o.account == model.LeadershipAccount &&
 		slices.ContainsFunc(o.LeaderTerms, isStuckTerm)
 
 	switch {
@@ -162,14 +162,14 @@ func (s *span) isSameFault(o *span) bool {
 // blocksSameWrites reports whether the writes of o wait for s, which overlaps it.
 func (s *span) blocksSameWrites(o *span) bool {
 	switch {
-	case o.isInterrupted && s.account == raftdiag.LeadershipAccount:
+	case o.isInterrupted && s.account == model.LeadershipAccount:
 		return true
 	case s.Stall != nil && o.Stall != nil && s.in == o.in && !o.IsOngoing():
 		return false // something has committed between them
 	case o.Point() == catalogue.ApplyStalled && o.Assumes == "" && o.fault() != causes.FollowerLagging:
 		return s.Point() == catalogue.ApplyStalled // those have committed
 	}
-	return s.state() == raftdiag.Down || o.state() != raftdiag.Down || !o.IsOngoing()
+	return s.state() == model.Down || o.state() != model.Down || !o.IsOngoing()
 }
 
 // overlaps reports whether two spans share a moment. Without times, they may.
@@ -191,7 +191,7 @@ func (s *span) isOverBefore(o *span, by time.Duration) bool {
 	// The clocks of two logs may differ, so the end of a stall is taken from o's own log: there, its entry commits.
 	end := phrase.ParseTime(s.To.Time)
 	commit := s.findCommitIn(o.At.Lane)
-	if commit.OK() && generic.Deref(s.To.Line).Source != o.At.Position().Source && commit.Time() != raftdiag.NoStamp {
+	if commit.OK() && generic.Deref(s.To.Line).Source != o.At.Position().Source && commit.Time() != model.NoStamp {
 		end = commit.Time().Time()
 	}
 	return phrase.ParseTime(o.From.Time).Sub(end) >= by
@@ -219,7 +219,7 @@ func (s *span) isRecoveringFrom(outage *span) bool {
 }
 
 // describe returns the episode of an incident. Its symptom, state and times come from its spans, and its causes from the explainers.
-func (x incident) describe() raftdiag.Episode {
+func (x incident) describe() model.Episode {
 	s := x.lead()
 	r := s.Result
 
@@ -246,6 +246,6 @@ func (x incident) describe() raftdiag.Episode {
 
 	e := check.NewEpisode(&r)
 	nodes := slices.Compact(slices.Sorted(slices.Values(s.Nodes)))
-	e.Span = &raftdiag.AccountSpan{Account: s.account, State: s.state(), Nodes: formatIDs(nodes)}
+	e.Span = &model.AccountSpan{Account: s.account, State: s.state(), Nodes: formatIDs(nodes)}
 	return withExplanation(e, s.in, explain(x.symptom()))
 }

@@ -4,10 +4,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,7 +16,7 @@ func describeSpan(words string) *span {
 	s := &span{}
 	confirm := func(state check.State, h *catalogue.Hypothesis) {
 		s.State = state
-		s.Confirm(h, []raftdiag.Quote{{}})
+		s.Confirm(h, []model.Quote{{}})
 	}
 
 	for word := range strings.FieldsSeq(words) {
@@ -28,12 +28,12 @@ func describeSpan(words string) *span {
 		case "member":
 			s.State = check.Impaired
 		case "share":
-			s.State, s.outcome = check.Impaired, raftdiag.WriteDegraded
+			s.State, s.outcome = check.Impaired, model.WriteDegraded
 		case "doubt":
 		case "2", "3":
-			s.Nodes = append(s.Nodes, raftdiag.NodeID(word[0]-'0'))
+			s.Nodes = append(s.Nodes, model.NodeID(word[0]-'0'))
 		case "ended":
-			s.To.Line = &raftdiag.Where{}
+			s.To.Line = &model.Where{}
 		case "own":
 			s.isOwnFault = true
 		case "partial":
@@ -45,9 +45,9 @@ func describeSpan(words string) *span {
 		case "located":
 			s.MemberPoint = causes.NoDelivery
 		case "failed":
-			s.outcome = raftdiag.WriteFailed
+			s.outcome = model.WriteFailed
 		case "crash":
-			s.Overdue, s.Causes = &raftdiag.Overdue{}, []raftdiag.Cause{{Name: causes.NodeDown}}
+			s.Overdue, s.Causes = &model.Overdue{}, []model.Cause{{Name: causes.NodeDown}}
 		default:
 			panic("unknown word " + word)
 		}
@@ -94,22 +94,22 @@ func TestJoin(t *testing.T) {
 }
 
 func TestBalance(t *testing.T) {
-	const level = raftdiag.StandingLevel
+	const level = model.StandingLevel
 	for _, c := range []struct {
 		words    string
-		status   raftdiag.MemberStatus // of node 2
-		outcome  raftdiag.WriteOutcome
-		standing raftdiag.MemberStanding
+		status   model.MemberStatus // of node 2
+		outcome  model.WriteOutcome
+		standing model.MemberStanding
 	}{
-		{"outage 2", raftdiag.MemberRunning, raftdiag.WriteOverdue, level},
-		{"outage failed", raftdiag.MemberRunning, raftdiag.WriteFailed, level},
-		{"outage partial", raftdiag.MemberRunning, raftdiag.WriteDegraded, level},
-		{"share 2", raftdiag.MemberRunning, raftdiag.WriteDegraded, level},
-		{"doubt", raftdiag.MemberRunning, raftdiag.WriteNotShown, level},
-		{"member 3", raftdiag.MemberRunning, "", level},
-		{"member 2", raftdiag.MemberRunning, "", raftdiag.StandingDegraded},
-		{"member 2 located", raftdiag.MemberRunning, "", raftdiag.StandingStalled},
-		{"member 2", raftdiag.MemberDown, "", raftdiag.StandingSilent},
+		{"outage 2", model.MemberRunning, model.WriteOverdue, level},
+		{"outage failed", model.MemberRunning, model.WriteFailed, level},
+		{"outage partial", model.MemberRunning, model.WriteDegraded, level},
+		{"share 2", model.MemberRunning, model.WriteDegraded, level},
+		{"doubt", model.MemberRunning, model.WriteNotShown, level},
+		{"member 3", model.MemberRunning, "", level},
+		{"member 2", model.MemberRunning, "", model.StandingDegraded},
+		{"member 2 located", model.MemberRunning, "", model.StandingStalled},
+		{"member 2", model.MemberDown, "", model.StandingSilent},
 	} {
 		open := one(describeSpan(c.words))
 		outcome, standing := findOutcome(open), new(input).findStanding(open, 2, level, c.status)
@@ -126,7 +126,7 @@ func TestFaultOutlastsItsPeriod(t *testing.T) {
 	in := &input{periods: []period{first, {begin: timeline.Cut{2: 100}}}}
 	newFault := func(name string, at int) *span {
 		s := describeSpan("member 2 own")
-		s.At, s.Causes = timeline.Proof{Lane: lane, I: at}, []raftdiag.Cause{{Name: name}}
+		s.At, s.Causes = timeline.Proof{Lane: lane, I: at}, []model.Cause{{Name: name}}
 		return s
 	}
 
@@ -139,7 +139,7 @@ func TestFaultOutlastsItsPeriod(t *testing.T) {
 		"another one begins":  {newFault(causes.Overloaded, 110), 2},
 	} {
 		earlier := newFault(causes.SlowDisk, 10)
-		earlier.To.Line, earlier.closedBy = &raftdiag.Where{}, &first
+		earlier.To.Line, earlier.closedBy = &model.Where{}, &first
 
 		if got := len(in.join([]*span{c.later, earlier})); got != c.incidents {
 			t.Errorf("%s: got %d incidents, want %d", name, got, c.incidents)

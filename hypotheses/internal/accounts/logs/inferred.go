@@ -3,8 +3,8 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -19,7 +19,7 @@ const askFormat = "check the quoted lines against the program's source, or descr
 // the message's other end does not confirm them.
 func (in *input) restsOnInference(p timeline.Proof) bool {
 	// An inferred role or commit index is reliable, since it persists from line to line.
-	const keyFields = raftdiag.InferredTerm | raftdiag.InferredTo | raftdiag.InferredIndex
+	const keyFields = model.InferredTerm | model.InferredTo | model.InferredIndex
 	e := p.Event()
 	if e.Set&keyFields == 0 {
 		return false
@@ -28,12 +28,12 @@ func (in *input) restsOnInference(p timeline.Proof) bool {
 	c := timeline.Channel{From: e.From, To: e.To, Type: e.Type}
 	here := int32(p.I)
 	switch e.Kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		c.From = p.Lane.Node
 		pair := in.timeline.Pair(c)
 		k, ok := slices.BinarySearch(pair.Sends, here)
 		return !ok || pair.ReceiveOf[k] < 0
-	case raftdiag.Received:
+	case model.Received:
 		c.To = p.Lane.Node
 		pair := in.timeline.Pair(c)
 		k, ok := slices.BinarySearch(pair.Receives, here)
@@ -45,9 +45,9 @@ func (in *input) restsOnInference(p timeline.Proof) bool {
 // isHeuristic reports whether p was parsed heuristically rather than by an exact rule.
 func (in *input) isHeuristic(p timeline.Proof) bool {
 	switch e := p.Event(); e.Kind {
-	case raftdiag.RuleBroken:
-		return e.Has(raftdiag.InferredText)
-	case raftdiag.Panicked: // the runtime's wording is the same in any log
+	case model.RuleBroken:
+		return e.Has(model.InferredText)
+	case model.Panicked: // the runtime's wording is the same in any log
 		return false
 	}
 	return in.shows.IsGuessedAt(p)
@@ -57,15 +57,15 @@ func (in *input) isHeuristic(p timeline.Proof) bool {
 // identity, since they may be attributed to the wrong node.
 func (in *input) isProven(v *violation) bool {
 	needsExactLines := v.Unsafe || causes.Has(v.Name, causes.NeedsExactLines)
-	return !slices.ContainsFunc(v.Evidence, func(q raftdiag.Quote) bool {
+	return !slices.ContainsFunc(v.Evidence, func(q model.Quote) bool {
 		return in.inferred[q.Position()] || needsExactLines && q.IsHeuristic
 	})
 }
 
 // isInferred reports whether a line that has been quoted rests on inferred fields.
-func (in *input) isInferred(q raftdiag.Quote) bool { return in.inferred[q.Position()] }
+func (in *input) isInferred(q model.Quote) bool { return in.inferred[q.Position()] }
 
 // areAllInferred reports whether one wrong guess at a term or a recipient would give the same lines.
-func (in *input) areAllInferred(proof []raftdiag.Quote) bool {
-	return !slices.ContainsFunc(proof, func(q raftdiag.Quote) bool { return !in.isInferred(q) })
+func (in *input) areAllInferred(proof []model.Quote) bool {
+	return !slices.ContainsFunc(proof, func(q model.Quote) bool { return !in.isInferred(q) })
 }

@@ -5,13 +5,13 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/owed"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -24,7 +24,7 @@ type input struct {
 	periods    []period           // of the life; nil for a part of it
 	period     *period            // that this part is, if the cluster has recovered from it; otherwise nil
 
-	test raftdiag.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
+	test model.TestOutcome // of the Go test that wrote the logs; NoTest for other logs
 
 	timeline *timeline.Timeline
 	options  check.Options
@@ -33,16 +33,16 @@ type input struct {
 	audit    *audit.Result // of the whole life; nil for a period
 	owed     *owed.Judge   // of the end of the logs; nil for an earlier period or life, and for logs that do not suit it
 
-	shutdown     func() map[*timeline.Lane]int        // where it begins in each lane of the life
-	releases     []func()                             // of its windows
-	stalled      *[]*stalledEntry                     // cached by listStalledEntries
-	voters       *timeline.Voters                     // cached by allVoters
-	vacancies    *vacancies                           // cached by sortVacancies
-	silentLeader members.Silence                      // see confirmLeaderless
-	inferred     map[raftdiag.Position]bool           // quoted lines that are weak evidence; see restsOnInference
-	quoted       map[raftdiag.Position]timeline.Proof // see withKinds
-	assumed      map[raftdiag.Position]string         // see assume
-	senderPanics []raftdiag.Position                  // panics that are taken for those of the thread that sends
+	shutdown     func() map[*timeline.Lane]int     // where it begins in each lane of the life
+	releases     []func()                          // of its windows
+	stalled      *[]*stalledEntry                  // cached by listStalledEntries
+	voters       *timeline.Voters                  // cached by allVoters
+	vacancies    *vacancies                        // cached by sortVacancies
+	silentLeader members.Silence                   // see confirmLeaderless
+	inferred     map[model.Position]bool           // quoted lines that are weak evidence; see restsOnInference
+	quoted       map[model.Position]timeline.Proof // see withKinds
+	assumed      map[model.Position]string         // see assume
+	senderPanics []model.Position                  // panics that are taken for those of the thread that sends
 }
 
 // newInput returns the input for one life of a group.
@@ -76,7 +76,7 @@ func (in *input) assume(assumption string, p timeline.Proof) {
 		return
 	}
 	if in.assumed == nil {
-		in.assumed = map[raftdiag.Position]string{}
+		in.assumed = map[model.Position]string{}
 	}
 	in.assumed[p.Position()] = assumption
 }
@@ -85,7 +85,7 @@ func (in *input) assume(assumption string, p timeline.Proof) {
 const heldCaption = answer.HeldCaption
 
 // quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
-func (in *input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Quote {
+func (in *input) quote(p timeline.Proof, says string, args ...any) []model.Quote {
 	if p.OK() && len(args) > 0 {
 		says = fmt.Sprintf(says, args...)
 	}
@@ -93,7 +93,7 @@ func (in *input) quote(p timeline.Proof, says string, args ...any) []raftdiag.Qu
 }
 
 // cite is quote with a literal caption.
-func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
+func (in *input) cite(p timeline.Proof, says string) []model.Quote {
 	if !p.OK() {
 		return nil
 	}
@@ -101,21 +101,21 @@ func (in *input) cite(p timeline.Proof, says string) []raftdiag.Quote {
 	pos := p.Position()
 	if in.restsOnInference(p) {
 		if in.inferred == nil {
-			in.inferred = map[raftdiag.Position]bool{}
+			in.inferred = map[model.Position]bool{}
 		}
 		in.inferred[pos] = true
 	}
 
 	if in.life.quoted == nil {
-		in.life.quoted = map[raftdiag.Position]timeline.Proof{}
+		in.life.quoted = map[model.Position]timeline.Proof{}
 	}
 	in.life.quoted[pos] = p
 
-	q := raftdiag.Quote{Source: pos.Source, Line: pos.Line, Says: says, IsHeuristic: in.isHeuristic(p)}
+	q := model.Quote{Source: pos.Source, Line: pos.Line, Says: says, IsHeuristic: in.isHeuristic(p)}
 	if in.options.Text != nil {
 		q.Text = in.options.Text(pos)
 	}
-	return []raftdiag.Quote{q}
+	return []model.Quote{q}
 }
 
 // allVoters returns the group's final voters, from the best source among the logs.
@@ -166,8 +166,8 @@ func (in *input) widenByLeader(v timeline.Voters) timeline.Voters {
 }
 
 // votersWithoutLog returns the voters whose logs are not among the inputs.
-func (in *input) votersWithoutLog() []raftdiag.NodeID {
-	var out []raftdiag.NodeID
+func (in *input) votersWithoutLog() []model.NodeID {
+	var out []model.NodeID
 	voters := in.allVoters()
 	for _, n := range voters.All() {
 		if in.timeline.Lane(n) == nil {
@@ -185,7 +185,7 @@ const manyRounds = 2
 const testElection = 500 * time.Millisecond
 
 // isDown reports whether a line proves that n is down at the end of the logs.
-func (in *input) isDown(n raftdiag.NodeID) bool {
+func (in *input) isDown(n model.NodeID) bool {
 	by, _ := in.timeline.DownProof(n, in.patience)
 	return by.OK()
 }

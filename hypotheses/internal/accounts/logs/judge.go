@@ -3,29 +3,29 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/accounts/owed"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Findings are what the messages and states of a group show. They hold no verdict.
 type Findings struct {
-	Episodes   []raftdiag.Episode
-	Violations []raftdiag.Violation
-	Audit      *raftdiag.Audit // of all lives; may be nil
-	Notes      []raftdiag.Note // on the episodes
+	Episodes   []model.Episode
+	Violations []model.Violation
+	Audit      *model.Audit // of all lives; may be nil
+	Notes      []model.Note // on the episodes
 
 	// EarlySuccess is set if a client of a traced stress run got a success for a write without an entry.
-	EarlySuccess *raftdiag.Deviation
+	EarlySuccess *model.Deviation
 
 	// These are about the last life of the group.
 	Cluster
-	Members      raftdiag.Members
-	Accounts     *raftdiag.Accounts  // nil without Owed
-	StagedStalls []raftdiag.Episode  // that block writes at the end, and that a test may have staged
+	Members      model.Members
+	Accounts     *model.Accounts     // nil without Owed
+	StagedStalls []model.Episode     // that block writes at the end, and that a test may have staged
 	Activity     string              // how the commit index advanced; empty if the logs show no commit
 	Gaps         []check.CoverageGap // what the logs lack
 	Owed         *owed.Judge         // nil unless the logs are those of a program, and are read exactly
@@ -106,8 +106,8 @@ func (f *Findings) readMembers(in *input) []*span {
 	}
 
 	standings, spans := in.owed.Members(f.Members)
-	f.Accounts = &raftdiag.Accounts{Writes: in.owed.Totals(), Members: standings}
-	return in.enter(raftdiag.MembersAccount, in.adopt(spans))
+	f.Accounts = &model.Accounts{Writes: in.owed.Totals(), Members: standings}
+	return in.enter(model.MembersAccount, in.adopt(spans))
 }
 
 // addIncidents adds an episode for each incident among the spans of a life, and returns those incidents.
@@ -132,7 +132,7 @@ func (f *Findings) addIncidents(in *input, spans []*span) []incident {
 	}
 	f.Notes = append(f.Notes, in.noteNeedlessElections()...)
 
-	if len(staged) > 0 && in.test != raftdiag.NoTest {
+	if len(staged) > 0 && in.test != model.NoTest {
 		f.noteStaged(in, in.join(staged))
 	}
 	return incidents

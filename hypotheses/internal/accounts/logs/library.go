@@ -5,17 +5,17 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // findMessageNames returns what the program calls an append and its response, by the first line of each. A response without a
 // name of its own is the reply to its request.
 func (in *input) findMessageNames() map[string]string {
-	spell := func(t raftdiag.MessageType) string {
+	spell := func(t model.MessageType) string {
 		for _, l := range in.timeline.Lanes {
 			for _, c := range l.Channels(timeline.Out) {
 				if c.Type != t {
@@ -31,9 +31,9 @@ func (in *input) findMessageNames() map[string]string {
 		return ""
 	}
 
-	request := cmp.Or(spell(raftdiag.MsgApp), "AppendEntries")
-	response := cmp.Or(spell(raftdiag.MsgAppResp), request+" reply")
-	return map[string]string{raftdiag.MsgApp.String(): request, raftdiag.MsgAppResp.String(): response}
+	request := cmp.Or(spell(model.MsgApp), "AppendEntries")
+	response := cmp.Or(spell(model.MsgAppResp), request+" reply")
+	return map[string]string{model.MsgApp.String(): request, model.MsgAppResp.String(): response}
 }
 
 // word fills in the library's terms. ownLoop, if given, replaces text for a library without a Ready loop.
@@ -59,12 +59,12 @@ func (in *input) isLibraryTrace() bool {
 }
 
 // newMistake returns the span for a mistake that blocks no write. name is a row of mistakes.Advice.
-func (in *input) newMistake(name, causeName string, nodes []raftdiag.NodeID, at timeline.Proof, proof []raftdiag.Quote,
+func (in *input) newMistake(name, causeName string, nodes []model.NodeID, at timeline.Proof, proof []model.Quote,
 	says string, args ...any) *span {
 	says = fmt.Sprintf(says, args...)
 	library := in.shows.Library
-	if library == raftdiag.UnknownSystem && at.Lane.IsRaftlog() {
-		library = raftdiag.EtcdRaft
+	if library == model.UnknownSystem && at.Lane.IsRaftlog() {
+		library = model.EtcdRaft
 	}
 	r := in.newDegraded(at, []cause{{causeName, nodes, says, proof}}, says)
 	r.Mistake = name

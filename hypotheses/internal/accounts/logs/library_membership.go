@@ -4,7 +4,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -12,16 +11,17 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-func membersOf(config timeline.Proof) []raftdiag.NodeID {
+func membersOf(config timeline.Proof) []model.NodeID {
 	c := config.Event().Config
 	return slices.Concat(c.Voters, c.VotersOutgoing, c.Learners)
 }
 
 // findConfigWith returns the lane's first configuration that has n, or no proof.
-func findConfigWith(l *timeline.Lane, n raftdiag.NodeID) timeline.Proof {
+func findConfigWith(l *timeline.Lane, n model.NodeID) timeline.Proof {
 	for _, p := range l.Configs() {
 		if slices.Contains(membersOf(p), n) {
 			return p
@@ -33,17 +33,17 @@ func findConfigWith(l *timeline.Lane, n raftdiag.NodeID) timeline.Proof {
 // findBootstrap returns the configuration that a new node gave itself, before it led or received entries, or no proof.
 func findBootstrap(l *timeline.Lane) (config timeline.Proof) {
 	lo, end := l.Bounds()
-	boot, ok := l.First(raftdiag.Booted, lo, end)
+	boot, ok := l.First(model.Booted, lo, end)
 	if !ok || !l.BeginsWithBoot() || boot.Event().Term > 1 {
 		return config
 	}
 	if boot.Event().First > 2 {
 		return config // it joins from a snapshot of the cluster; one that only bootstraps has index 1
 	}
-	if l.Shows(raftdiag.Received) == 0 && l.Shows(raftdiag.Sent) > 0 && l.Tracer() == "" {
+	if l.Shows(model.Received) == 0 && l.Shows(model.Sent) > 0 && l.Tracer() == "" {
 		return config // it may have received its configuration without a line
 	}
-	if p := boot.Next(raftdiag.Received, func(e raftdiag.Event) bool { return e.Entries > 0 || isSnapshot(e) }); p.OK() {
+	if p := boot.Next(model.Received, func(e model.Event) bool { return e.Entries > 0 || isSnapshot(e) }); p.OK() {
 		end = p.I
 	}
 
@@ -61,8 +61,8 @@ func findBootstrap(l *timeline.Lane) (config timeline.Proof) {
 
 // findSecondBootstrap returns the configurations around a restart at which a member of a cluster became a new cluster of one.
 func findSecondBootstrap(l *timeline.Lane) (before, again timeline.Proof) {
-	boot, ok := l.Last(raftdiag.Booted, l.End().I+1)
-	if !ok || boot.Event().Set&raftdiag.HasTerm == 0 || boot.Event().Term > 1 {
+	boot, ok := l.Last(model.Booted, l.End().I+1)
+	if !ok || boot.Event().Set&model.HasTerm == 0 || boot.Event().Term > 1 {
 		return before, again
 	}
 
@@ -77,7 +77,7 @@ func findSecondBootstrap(l *timeline.Lane) (before, again timeline.Proof) {
 	if !before.OK() || !again.OK() || len(membersOf(before)) < 2 {
 		return before, timeline.Proof{}
 	}
-	if !slices.Equal(membersOf(again), []raftdiag.NodeID{l.Node}) {
+	if !slices.Equal(membersOf(again), []model.NodeID{l.Node}) {
 		return before, timeline.Proof{}
 	}
 	return before, again
@@ -85,7 +85,7 @@ func findSecondBootstrap(l *timeline.Lane) (before, again timeline.Proof) {
 
 // isWaitingToJoin reports whether a member has added l's node, which has not been reached yet. It has no voters until then.
 func (in *input) isWaitingToJoin(l *timeline.Lane) bool {
-	return l.Shows(raftdiag.Received) == 0 && slices.ContainsFunc(in.timeline.Lanes, func(o *timeline.Lane) bool {
+	return l.Shows(model.Received) == 0 && slices.ContainsFunc(in.timeline.Lanes, func(o *timeline.Lane) bool {
 		added := findConfigWith(o, l.Node)
 		return added.OK() && len(o.Failures(l.Node, added.I, o.End().I+1)) > 0
 	})
@@ -93,32 +93,32 @@ func (in *input) isWaitingToJoin(l *timeline.Lane) bool {
 
 // areSeparateClusters reports whether nodes that each lead alone were meant to: their test passed, or each stopped before
 // the next one started.
-func (in *input) areSeparateClusters(nodes []raftdiag.NodeID) bool {
-	precedes := func(a, b raftdiag.NodeID) bool {
+func (in *input) areSeparateClusters(nodes []model.NodeID) bool {
+	precedes := func(a, b model.NodeID) bool {
 		stop, ok := in.timeline.Lane(a).FinalStop()
 		lo, _ := in.timeline.Lane(b).Bounds()
 		return ok && isEarlierInLog(stop, in.timeline.Lane(b).Proof(lo))
 	}
-	return in.test == raftdiag.TestPassed || !slices.ContainsFunc(nodes, func(a raftdiag.NodeID) bool {
-		return slices.ContainsFunc(nodes, func(b raftdiag.NodeID) bool { return a != b && !precedes(a, b) && !precedes(b, a) })
+	return in.test == model.TestPassed || !slices.ContainsFunc(nodes, func(a model.NodeID) bool {
+		return slices.ContainsFunc(nodes, func(b model.NodeID) bool { return a != b && !precedes(a, b) && !precedes(b, a) })
 	})
 }
 
 // findUnnamedGroups prevents a healthy verdict for a test in which every node starts again before it has done anything. These
 // are several groups with the same IDs, of which an adapter traces only the last.
 func (in *input) findUnnamedGroups() []*span {
-	if in.test == raftdiag.NoTest || len(in.timeline.Lanes) < 2 {
+	if in.test == model.NoTest || len(in.timeline.Lanes) < 2 {
 		return nil
 	}
 
 	var boots []timeline.Proof
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
-		boots = l.All(raftdiag.Booted, lo, hi)
+		boots = l.All(model.Booted, lo, hi)
 		if len(boots) < 2 || l.Tracer() != "hashicorptrace" && l.Tracer() != "etcdtrace" {
 			return nil
 		}
-		if l.Count(raftdiag.Stopped, lo, boots[1].I)+l.Count(raftdiag.Sent, lo, boots[1].I) > 0 {
+		if l.Count(model.Stopped, lo, boots[1].I)+l.Count(model.Sent, lo, boots[1].I) > 0 {
 			return nil
 		}
 	}
@@ -141,7 +141,7 @@ func (in *input) findExtraBootstraps() []*span {
 
 	for _, l := range in.timeline.Lanes {
 		if before, again := findSecondBootstrap(l); again.OK() {
-			return one(in.newMistake("restart-bootstraps", causes.OneNodeGroups, []raftdiag.NodeID{l.Node}, again,
+			return one(in.newMistake("restart-bootstraps", causes.OneNodeGroups, []model.NodeID{l.Node}, again,
 				append(in.quote(before, "its members before the restart"), in.quote(again, "its members afterwards")...),
 				"node %s restarted without its state and bootstrapped a cluster of its own", l.Node))
 		}
@@ -153,9 +153,9 @@ func (in *input) findExtraBootstraps() []*span {
 			continue
 		}
 
-		var who []raftdiag.NodeID
+		var who []model.NodeID
 		var at timeline.Proof
-		var proof []raftdiag.Quote
+		var proof []model.Quote
 		for _, l := range in.timeline.Lanes {
 			if own := findBootstrap(l); own.OK() && findConfigWith(bootstrapper, l.Node).I > bootstrap.I {
 				who = append(who, l.Node)
@@ -188,13 +188,13 @@ func (in *input) findMisaddedMembers() (spans []*span) {
 
 	configs := ten.Lane.Configs()
 	config := configs[len(configs)-1]
-	unknown := generic.Filter(membersOf(config), func(n raftdiag.NodeID) bool { return in.timeline.Lane(n) == nil })
-	var unlisted, learners []raftdiag.NodeID
+	unknown := generic.Filter(membersOf(config), func(n model.NodeID) bool { return in.timeline.Lane(n) == nil })
+	var unlisted, learners []model.NodeID
 	for _, l := range in.timeline.Lanes {
 		switch added := findConfigWith(ten.Lane, l.Node); {
 		case !added.OK() && len(unknown) > 0 && isReplicatedUnaddressed(ten, l):
 			unlisted = append(unlisted, l.Node)
-		case added.I > ten.Begin && l.Shows(raftdiag.Received) == 0:
+		case added.I > ten.Begin && l.Shows(model.Received) == 0:
 			spans = append(spans, in.findWrongAddress(added, l)...)
 		case slices.Contains(config.Event().Config.Learners, l.Node):
 			learners = append(learners, l.Node)
@@ -223,7 +223,7 @@ func (in *input) findMisaddedMembers() (spans []*span) {
 // isReplicatedUnaddressed reports whether a node receives appends in a tenure whose leader sends none to its ID.
 func isReplicatedUnaddressed(ten *timeline.Tenure, l *timeline.Lane) bool {
 	lo, _ := l.Bounds()
-	received := l.Proof(lo).Next(raftdiag.Received, func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgApp && e.Term == ten.Term })
+	received := l.Proof(lo).Next(model.Received, func(e model.Event) bool { return e.Type == model.MsgApp && e.Term == ten.Term })
 	isAddressed := slices.ContainsFunc(ten.Lane.Channels(timeline.Out), func(c timeline.Channel) bool { return c.To == l.Node })
 	return received.OK() && received.Time() < ten.Lane.End().Time() && !isAddressed && !findConfigWith(l, l.Node).OK()
 }
@@ -234,20 +234,20 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*spa
 	leader := added.Lane
 	since, _ := leader.PlaceAt(l.StampNear(lo))
 	failures := leader.Failures(l.Node, max(since, added.I), leader.End().I+1)
-	if len(failures) < in.patience.Rounds || !l.BeginsWithBoot() || l.Shows(raftdiag.Panicked) > 0 {
+	if len(failures) < in.patience.Rounds || !l.BeginsWithBoot() || l.Shows(model.Panicked) > 0 {
 		return nil
 	}
 
 	last := failures[len(failures)-1]
 	_, hasResponded := in.lastTenure().FirstResponse(l.Node)
-	if hasResponded || l.Prints(timeline.Out, raftdiag.MsgAppResp) > 0 || !leader.Passed(in.patience, manyRounds, failures[0].I, last.I) {
+	if hasResponded || l.Prints(timeline.Out, model.MsgAppResp) > 0 || !leader.Passed(in.patience, manyRounds, failures[0].I, last.I) {
 		return nil
 	}
 	if errclass.Of(last.Event().Text).InTransport == causes.TLSFailure { // something listens there, and the error states the cause
 		return nil
 	}
 
-	r := in.newMistake("wrong-member-address", causes.WrongPeerAddress, []raftdiag.NodeID{l.Node}, failures[0],
+	r := in.newMistake("wrong-member-address", causes.WrongPeerAddress, []model.NodeID{l.Node}, failures[0],
 		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node %s starts", l.Node)...),
 		"node %s has started, but leader %s has never reached it at the address under which it was added", l.Node, leader.Node)
 	r.Assumes = "the node is listening, and that no firewall blocks it"
@@ -256,18 +256,18 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*spa
 }
 
 // confirmLeaderless makes r an outage if one of its nodes still waits for a leader well after the last one has fallen silent.
-func (in *input) confirmLeaderless(r *span, nodes []raftdiag.NodeID) bool {
+func (in *input) confirmLeaderless(r *span, nodes []model.NodeID) bool {
 	ten := in.lastTenure()
 	for _, n := range nodes {
 		l := in.timeline.Lane(n)
-		heard, ok := l.Last(raftdiag.Received, l.End().I+1)
+		heard, ok := l.Last(model.Received, l.End().I+1)
 		if !ok {
 			continue
 		}
 
 		silent := max(heard.Time(), ten.Lane.StampNear(ten.End-1))
-		isLate := func(e raftdiag.Event) bool { return time.Duration(e.Time-silent) > time.Second }
-		if waiting := heard.Next(raftdiag.State, isLate); waiting.OK() {
+		isLate := func(e model.Event) bool { return time.Duration(e.Time-silent) > time.Second }
+		if waiting := heard.Next(model.State, isLate); waiting.OK() {
 			r.State = check.Down
 			r.From = momentAt(heard)
 			r.Says = "no leader: " + r.Says

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -18,15 +18,15 @@ const snapshotPatience = 3
 
 // findFailedSnapshots looks for nodes whose last attempt to take, store or open a snapshot failed.
 func (in *input) findFailedSnapshots() []*span {
-	var who []raftdiag.NodeID
+	var who []model.NodeID
 	var first timeline.Proof
-	var proof []raftdiag.Quote
+	var proof []model.Quote
 	for _, l := range in.timeline.Lanes {
-		p, ok := l.Last(raftdiag.SnapshotFailed, l.End().I+1)
+		p, ok := l.Last(model.SnapshotFailed, l.End().I+1)
 		if !ok || !in.isSnapshotNeeded(p) {
 			continue
 		}
-		if !cmp.Or(p.Next(raftdiag.SnapshotCreated, nil), p.Next(raftdiag.SnapshotRestoring, nil), p.Next(raftdiag.Sent, isSnapshot)).OK() {
+		if !cmp.Or(p.Next(model.SnapshotCreated, nil), p.Next(model.SnapshotRestoring, nil), p.Next(model.Sent, isSnapshot)).OK() {
 			who = append(who, l.Node)
 			first = cmp.Or(first, p)
 			proof = append(proof, in.cite(p, p.Event().Text)...)
@@ -38,7 +38,7 @@ func (in *input) findFailedSnapshots() []*span {
 	}
 
 	stage := "taken"
-	if last, ok := first.Lane.Last(raftdiag.Received, first.I); ok && isSnapshot(last.Event()) {
+	if last, ok := first.Lane.Last(model.Received, first.I); ok && isSnapshot(last.Event()) {
 		stage = "stored"
 	}
 
@@ -56,14 +56,14 @@ func (in *input) isSnapshotNeeded(p timeline.Proof) bool {
 	l := p.Lane
 	role, _ := l.RoleAt(p.I)
 	if p.Event().Text == emptyStore {
-		return role.Role == raftdiag.Leader
+		return role.Role == model.Leader
 	}
-	if last, ok := l.Last(raftdiag.Received, p.I); ok && isSnapshot(last.Event()) {
+	if last, ok := l.Last(model.Received, p.I); ok && isSnapshot(last.Event()) {
 		return true
 	}
 
 	since, _ := l.Bounds()
-	created, hasCreated := l.Last(raftdiag.SnapshotCreated, p.I)
+	created, hasCreated := l.Last(model.SnapshotCreated, p.I)
 	if hasCreated {
 		since = created.I
 	}
@@ -71,23 +71,23 @@ func (in *input) isSnapshotNeeded(p timeline.Proof) bool {
 		return true
 	}
 
-	isUnchanged := l.Shows(raftdiag.Applied) > 0 && l.Count(raftdiag.EntryCommitted, since, p.I) == 0
-	isAtShutdown := l.Count(raftdiag.SnapshotFailed, since, p.I) == 0 && p.I < l.End().I && l.Event(p.I+1).Kind == raftdiag.Stopped
-	return !isUnchanged && !isAtShutdown && in.test != raftdiag.TestPassed
+	isUnchanged := l.Shows(model.Applied) > 0 && l.Count(model.EntryCommitted, since, p.I) == 0
+	isAtShutdown := l.Count(model.SnapshotFailed, since, p.I) == 0 && p.I < l.End().I && l.Event(p.I+1).Kind == model.Stopped
+	return !isUnchanged && !isAtShutdown && in.test != model.TestPassed
 }
 
 // hasFollowerBehind reports whether l is the last leader, and replication to one of its followers has stopped.
 func (in *input) hasFollowerBehind(l *timeline.Lane) bool {
 	ten := in.lastTenure()
-	return ten != nil && ten.Lane == l && slices.ContainsFunc(in.timeline.Nodes, func(n raftdiag.NodeID) bool {
+	return ten != nil && ten.Lane == l && slices.ContainsFunc(in.timeline.Nodes, func(n model.NodeID) bool {
 		_, responds := check.RespondsSince(ten, n, in.patience)
 		return n != l.Node && responds && in.isLagging(n)
 	})
 }
 
-func isSnapshot(e raftdiag.Event) bool { return e.Type == raftdiag.MsgSnap }
+func isSnapshot(e model.Event) bool { return e.Type == model.MsgSnap }
 
-func snapshotIndex(p timeline.Proof) raftdiag.Index {
+func snapshotIndex(p timeline.Proof) model.Index {
 	return cmp.Or(p.Event().Snapshot, p.Event().Index)
 }
 
@@ -113,7 +113,7 @@ func (in *input) findStuckSnapshot(l *timeline.Lane) []*span {
 
 // fail returns the span for a stage. gate is where that stops replication to the follower.
 func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then timeline.Proof, says string, args ...any) *span {
-	r := x.newMistake("snapshot-not-"+stage, causeName, []raftdiag.NodeID{x.follower.Node}, at,
+	r := x.newMistake("snapshot-not-"+stage, causeName, []model.NodeID{x.follower.Node}, at,
 		append(x.cite(at, ""), x.cite(then, "")...), "snapshot not "+stage+": "+says, args...)
 	if x.tenure != nil {
 		r.stopMember(gate, x.tenure.Leader)
@@ -125,10 +125,10 @@ func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then tim
 // log counts too.
 func (x transfer) isOverdue(p timeline.Proof) bool {
 	if p.Lane.Passed(x.patience, snapshotPatience, p.I, p.Lane.End().I+1) {
-		return !p.Next(raftdiag.Booted, nil).OK()
+		return !p.Next(model.Booted, nil).OK()
 	}
 
-	mayBlock := p.Event().Kind == raftdiag.SnapshotRestoring || endsLoop(p)
+	mayBlock := p.Event().Kind == model.SnapshotRestoring || endsLoop(p)
 	if x.tenure == nil || !mayBlock || x.isDown(p.Lane.Node) {
 		return false
 	}
@@ -141,39 +141,39 @@ func (x transfer) isOverdue(p timeline.Proof) bool {
 
 // endsLoop reports whether p is a snapshot in the last Ready of a node that an adapter traces, and that has not stopped.
 func endsLoop(p timeline.Proof) bool {
-	return p.Event().Kind == raftdiag.SnapshotReceived && p.Lane.Tracer() != "" &&
-		!cmp.Or(p.Next(raftdiag.Ready, nil), p.Next(raftdiag.Stopped, nil), p.Next(raftdiag.Booted, nil)).OK()
+	return p.Event().Kind == model.SnapshotReceived && p.Lane.Tracer() != "" &&
+		!cmp.Or(p.Next(model.Ready, nil), p.Next(model.Stopped, nil), p.Next(model.Booted, nil)).OK()
 }
 
 // checkStored follows the last snapshot that Raft has accepted into the follower's storage.
 func (x transfer) checkStored() *span {
 	l := x.follower
-	accepted, ok := l.Last(raftdiag.SnapshotReceived, l.End().I+1)
+	accepted, ok := l.Last(model.SnapshotReceived, l.End().I+1)
 	if !ok || !l.IsRaftlog() {
 		return nil
 	}
 
 	index := snapshotIndex(accepted)
-	stored := accepted.Next(raftdiag.SnapshotInstalled, nil)
-	endsBefore := func(e raftdiag.Event) bool { return e.Has(raftdiag.HasLast) && e.Last < index }
+	stored := accepted.Next(model.SnapshotInstalled, nil)
+	endsBefore := func(e model.Event) bool { return e.Has(model.HasLast) && e.Last < index }
 	if stored.OK() {
-		if short := cmp.Or(stored.Next(raftdiag.Booted, endsBefore), stored.Next(raftdiag.LogRow, endsBefore)); short.OK() {
+		if short := cmp.Or(stored.Next(model.Booted, endsBefore), stored.Next(model.LogRow, endsBefore)); short.OK() {
 			return x.fail("stored", causes.LogLost, timeline.Matched, accepted, short,
 				"node %s accepted snapshot %d, but its log then ends at %d", l.Node, index, short.Event().Last)
 		}
 		return nil
 	}
 
-	crash := accepted.Next(raftdiag.Panicked, nil)
-	isWatched := l.Shows(raftdiag.Appended) > 0 || l.Tracer() != ""
-	if !isWatched || accepted.Next(raftdiag.Appended, nil).OK() {
+	crash := accepted.Next(model.Panicked, nil)
+	isWatched := l.Shows(model.Appended) > 0 || l.Tracer() != ""
+	if !isWatched || accepted.Next(model.Appended, nil).OK() {
 		return nil
 	}
 	if !crash.OK() && !x.isOverdue(accepted) {
 		return nil
 	}
 
-	if !crash.OK() && endsLoop(accepted) && !accepted.Next(raftdiag.Received, nil).OK() {
+	if !crash.OK() && endsLoop(accepted) && !accepted.Next(model.Received, nil).OK() {
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, accepted, crash,
 			"the %s of node %s stops at snapshot %d", x.word("{Ready loop}"), l.Node, index)
 		r.Assumes = "its log is complete"
@@ -187,7 +187,7 @@ func (x transfer) checkStored() *span {
 // firstAttempt returns the first of the failed restores that end with p.
 func firstAttempt(p timeline.Proof) timeline.Proof {
 	from, _ := p.Lane.Bounds()
-	for _, k := range [...]raftdiag.Kind{raftdiag.Applied, raftdiag.Appended} {
+	for _, k := range [...]model.Kind{model.Applied, model.Appended} {
 		if done, ok := p.Lane.Last(k, p.I); ok {
 			from = max(from, done.I)
 		}
@@ -198,15 +198,15 @@ func firstAttempt(p timeline.Proof) timeline.Proof {
 // checkRestored follows the follower's last stored snapshot into its state machine.
 func (x transfer) checkRestored() *span {
 	l := x.follower
-	begun, ok := l.Last(raftdiag.SnapshotRestoring, l.End().I+1)
+	begun, ok := l.Last(model.SnapshotRestoring, l.End().I+1)
 	if !ok && l.IsRaftlog() {
-		begun, ok = l.Last(raftdiag.SnapshotInstalled, l.End().I+1)
+		begun, ok = l.Last(model.SnapshotInstalled, l.End().I+1)
 	}
-	if !ok || cmp.Or(begun.Next(raftdiag.Applied, nil), begun.Next(raftdiag.Ready, nil)).OK() {
+	if !ok || cmp.Or(begun.Next(model.Applied, nil), begun.Next(model.Ready, nil)).OK() {
 		return nil
 	}
 
-	if failed := cmp.Or(begun.Next(raftdiag.ApplyFailed, nil), begun.Next(raftdiag.Panicked, nil)); failed.OK() {
+	if failed := cmp.Or(begun.Next(model.ApplyFailed, nil), begun.Next(model.Panicked, nil)); failed.OK() {
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, begun, failed,
 			"node %s fails to restore snapshot %d: %s", l.Node, snapshotIndex(begun), failed.Event().Text)
 		r.From = momentAt(firstAttempt(begun))
@@ -226,8 +226,8 @@ func (x transfer) checkSent() *span {
 	ten := x.tenure
 	l := x.tenure.Lane
 	n := x.follower.Node
-	channel := timeline.Channel{From: l.Node, To: n, Type: raftdiag.MsgSnap}
-	row, hasRow := l.Last(raftdiag.LogRow, ten.End)
+	channel := timeline.Channel{From: l.Node, To: n, Type: model.MsgSnap}
+	row, hasRow := l.Last(model.LogRow, ten.End)
 	if len(l.Sends(channel)) == 0 && (!hasRow || row.Event().First <= 2) {
 		return nil
 	}
@@ -243,7 +243,7 @@ func (x transfer) checkSent() *span {
 		progress = rows[len(rows)-1]
 	}
 
-	isPaused := progress.OK() && progress.Event().State == raftdiag.Snapshot
+	isPaused := progress.OK() && progress.Event().State == model.Snapshot
 	for _, i := range slices.Backward(l.Sends(channel)) {
 		// A transfer that failed while the follower was away counts only if the leader still waits for it.
 		isCurrent := int(i) >= since || isPaused && !sent.OK()
@@ -274,10 +274,10 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *span {
 	l := row.Lane
 	n := x.follower.Node
 	since, _ := check.RespondsSince(x.tenure, n, x.patience)
-	if appends := l.Sends(timeline.Channel{From: l.Node, To: n, Type: raftdiag.MsgApp}); len(appends) > 0 {
+	if appends := l.Sends(timeline.Channel{From: l.Node, To: n, Type: model.MsgApp}); len(appends) > 0 {
 		since = max(since, int(appends[len(appends)-1]))
 	}
-	if progress.Event().Next >= row.Event().First || !x.isOverdue(l.Proof(since)) || progress.Event().State == raftdiag.Replicate {
+	if progress.Event().Next >= row.Event().First || !x.isOverdue(l.Proof(since)) || progress.Event().State == model.Replicate {
 		return nil
 	}
 
@@ -285,7 +285,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *span {
 		"leader %s has compacted entry %d, which node %s needs, and sends no snapshot that covers it", l.Node, progress.Event().Next, n)
 	r.From = momentAt(l.Proof(since))
 	r.At = l.Proof(since)
-	r.Causes[0].Nodes = formatIDs([]raftdiag.NodeID{l.Node})
+	r.Causes[0].Nodes = formatIDs([]model.NodeID{l.Node})
 	return r
 }
 
@@ -296,19 +296,19 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 	leader := x.tenure.Leader
 	index := snapshotIndex(sent)
 	start := f.Proof(f.Incarnations[len(f.Incarnations)-1].Begin)
-	received := start.Next(raftdiag.Received, func(e raftdiag.Event) bool { return isSnapshot(e) && cmp.Or(e.Snapshot, e.Index) >= index })
+	received := start.Next(model.Received, func(e model.Event) bool { return isSnapshot(e) && cmp.Or(e.Snapshot, e.Index) >= index })
 	if !received.OK() {
 		return x.judgeLost(sent, progress, isPaused)
 	}
 
-	isAck := func(e raftdiag.Event) bool { return e.Type == raftdiag.MsgAppResp && !e.Reject }
-	response := received.Next(raftdiag.Sent, isAck)
-	accept := received.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isAck(e) && e.Index >= index })
-	applyError := received.Next(raftdiag.ApplyFailed, nil)
-	stepError := received.Next(raftdiag.StepFailed, isSnapshot)
+	isAck := func(e model.Event) bool { return e.Type == model.MsgAppResp && !e.Reject }
+	response := received.Next(model.Sent, isAck)
+	accept := received.Next(model.Sent, func(e model.Event) bool { return isAck(e) && e.Index >= index })
+	applyError := received.Next(model.ApplyFailed, nil)
+	stepError := received.Next(model.StepFailed, isSnapshot)
 
 	// A library answers a snapshot that it ignores with its old commit index.
-	isIgnored := x.shows.IsOnReadyLibrary() && response.OK() && new(response.Event()).Has(raftdiag.HasIndex)
+	isIgnored := x.shows.IsOnReadyLibrary() && response.OK() && new(response.Event()).Has(model.HasIndex)
 	switch {
 	case !x.isOverdue(cmp.Or(accept, received)):
 		return nil
@@ -333,7 +333,7 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 	}
 
 	// etcd's raft ignores a snapshot above the commit index for one reason only.
-	r := x.newMistake("snapshot-lacks-member", causes.SnapshotFailed, []raftdiag.NodeID{leader, f.Node}, received,
+	r := x.newMistake("snapshot-lacks-member", causes.SnapshotFailed, []model.NodeID{leader, f.Node}, received,
 		append(x.cite(received, ""), x.cite(response, "its log is unchanged")...),
 		"snapshot not stored: node %s ignores snapshot %d from leader %s, whose member list lacks it", f.Node, index, leader)
 	r.stopMember(timeline.Matched, leader)
@@ -346,19 +346,19 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span 
 	leader := x.tenure.Leader
 	index := snapshotIndex(sent)
 	lo, hi := f.Bounds()
-	isCovered := f.Coverage(timeline.In, raftdiag.MsgSnap, x.patience) != timeline.NotLogged && x.timeline.Chance(f, lo, hi) == 1
+	isCovered := f.Coverage(timeline.In, model.MsgSnap, x.patience) != timeline.NotLogged && x.timeline.Chance(f, lo, hi) == 1
 	if since, ok := f.PlaceAt(sent.Time()); !ok || !isCovered || !x.isOverdue(f.Proof(since)) {
 		return nil
 	}
 
 	says := "snapshot %d from leader %s does not reach node %s, although heartbeats do"
 	name := causes.SnapshotFailed
-	failure := sent.Next(raftdiag.SendFailed, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node })
-	if isPaused && !sent.Next(raftdiag.Sent, func(e raftdiag.Event) bool { return isSnapshot(e) && e.To == f.Node }).OK() {
+	failure := sent.Next(model.SendFailed, func(e model.Event) bool { return isSnapshot(e) && e.To == f.Node })
+	if isPaused && !sent.Next(model.Sent, func(e model.Event) bool { return isSnapshot(e) && e.To == f.Node }).OK() {
 		says = "snapshot %d from leader %s did not reach node %s, and is not sent again because no failure was reported"
 		name = causes.SnapshotPending
 	}
 
-	report := sent.Next(raftdiag.SnapshotReported, func(e raftdiag.Event) bool { return e.Peer == f.Node })
+	report := sent.Next(model.SnapshotReported, func(e model.Event) bool { return e.Peer == f.Node })
 	return x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, index, leader, f.Node)
 }

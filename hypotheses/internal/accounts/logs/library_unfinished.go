@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -13,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -28,7 +28,7 @@ var overdueWork = map[replay.Work]struct {
 
 // findUnfinished returns the work that is pending at the end of a library's trace, or nil. A test that passed has stopped on purpose.
 func (in *input) findUnfinished() *replay.Unfinished {
-	if in.timeline.Life != in.timeline.Lives-1 || in.test == raftdiag.TestPassed || !in.isLibraryTrace() {
+	if in.timeline.Life != in.timeline.Lives-1 || in.test == model.TestPassed || !in.isLibraryTrace() {
 		return nil
 	}
 	return replay.FindUnfinished(in.timeline, in.patience)
@@ -68,7 +68,7 @@ func (in *input) findPendingWork() []*span {
 	return one(in.suspectPendingWork(u))
 }
 
-func (in *input) quoteUnfinished(u *replay.Unfinished) []raftdiag.Quote {
+func (in *input) quoteUnfinished(u *replay.Unfinished) []model.Quote {
 	return check.AddQuotes(in.cite(u.Since, "pending from here on"), in.cite(u.Until, "the log ends here")...)
 }
 
@@ -95,7 +95,7 @@ func (in *input) suspectPendingWork(u *replay.Unfinished) *span {
 // cluster, and a program's own logs, to which the next run may be appended.
 func (in *input) findLostCommits() []*span {
 	isLastOfSeveral := in.previous != nil && in.timeline.Life == in.timeline.Lives-1
-	if !isLastOfSeveral || in.test != raftdiag.NoTest || in.shows.Any(isLoose) || !in.isLibraryTrace() {
+	if !isLastOfSeveral || in.test != model.NoTest || in.shows.Any(isLoose) || !in.isLibraryTrace() {
 		return nil
 	}
 
@@ -114,9 +114,9 @@ func (in *input) findLostCommits() []*span {
 func isLoose(log shows.Log) bool { return log.IsLoose }
 
 // noteEmptyRestart names both meanings of such a restart in a program's own logs, which cannot tell them apart.
-func (in *input) noteEmptyRestart() (notes []raftdiag.Note) {
+func (in *input) noteEmptyRestart() (notes []model.Note) {
 	isLastOfSeveral := in.previous != nil && in.timeline.Life == in.timeline.Lives-1
-	if !isLastOfSeveral || in.test != raftdiag.NoTest || !in.shows.Any(isLoose) {
+	if !isLastOfSeveral || in.test != model.NoTest || !in.shows.Any(isLoose) {
 		return nil
 	}
 
@@ -125,7 +125,7 @@ func (in *input) noteEmptyRestart() (notes []raftdiag.Note) {
 	}
 
 	if commit, committed, restart := replay.FindLostCommits(in.previous, in.timeline); commit > 0 {
-		notes = append(notes, raftdiag.Note{Name: answer.RestartedEmpty,
+		notes = append(notes, model.Note{Name: answer.RestartedEmpty,
 			Summary: fmt.Sprintf("the nodes started again with empty logs after entry %d had committed: "+
 				"that is a new run, or their state is not durable", commit),
 			Evidence: append(in.cite(committed, "the last commit before the restart"), in.cite(restart, "it starts empty")...)})
@@ -134,12 +134,12 @@ func (in *input) noteEmptyRestart() (notes []raftdiag.Note) {
 }
 
 // noteEarlierRuns says that the counts of messages are those of the last of several runs.
-func (in *input) noteEarlierRuns() []raftdiag.Note {
+func (in *input) noteEarlierRuns() []model.Note {
 	t := in.timeline
-	hasMessages := slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 })
-	if t.Lives == 1 || !hasMessages || in.test != raftdiag.NoTest {
+	hasMessages := slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Shows(model.Sent)+l.Shows(model.Received) > 0 })
+	if t.Lives == 1 || !hasMessages || in.test != model.NoTest {
 		return nil
 	}
-	return []raftdiag.Note{{Name: answer.SeveralRuns, Evidence: []raftdiag.Quote{},
+	return []model.Note{{Name: answer.SeveralRuns, Evidence: []model.Quote{},
 		Summary: fmt.Sprintf("these logs hold %d runs of the cluster; the totals are those of the last", t.Lives)}}
 }

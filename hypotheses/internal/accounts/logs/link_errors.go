@@ -5,19 +5,19 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // An error that the program keeps logging about a link outranks a guess about the network.
 
 // repeatedErrorCause returns the cause that l's send errors to a peer in [lo, hi) state, if there are several.
-func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi int) (cause, bool) {
+func (in *input) repeatedErrorCause(l *timeline.Lane, to model.NodeID, lo, hi int) (cause, bool) {
 	failures := l.Failures(to, lo, hi)
 	if len(failures) < in.patience.Rounds {
 		return cause{}, false
@@ -26,7 +26,7 @@ func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi
 	last := in.sendErrorCause(failures[len(failures)-1], to)
 	// An error that names its message is from this group. One that names only the peer may be from another.
 	for _, p := range slices.Backward(failures[max(0, len(failures)-lookBack):]) {
-		if e := p.Event(); e.Has(raftdiag.HasType) && errclass.Of(e.Text).InTransport == last.name {
+		if e := p.Event(); e.Has(model.HasType) && errclass.Of(e.Text).InTransport == last.name {
 			return in.sendErrorCause(p, to), true
 		}
 	}
@@ -35,7 +35,7 @@ func (in *input) repeatedErrorCause(l *timeline.Lane, to raftdiag.NodeID, lo, hi
 
 // preferRepeatedError returns the send error that keeps recurring after the one at p and before hi, if it is of the same class,
 // or else p. The first error often only reports the end of the old connection.
-func (in *input) preferRepeatedError(p timeline.Proof, to raftdiag.NodeID, hi int) timeline.Proof {
+func (in *input) preferRepeatedError(p timeline.Proof, to model.NodeID, hi int) timeline.Proof {
 	failures := p.Lane.Failures(to, p.I, hi)
 	if len(failures) <= in.patience.Rounds {
 		return p
@@ -66,9 +66,9 @@ func (in *input) dropBriefRefusals(failures []timeline.Proof) []timeline.Proof {
 }
 
 // sendErrorCause returns the cause for the send error at p. An error without a class only shows that the peer is unreachable.
-func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
+func (in *input) sendErrorCause(p timeline.Proof, to model.NodeID) cause {
 	text := p.Event().Text
-	who := []raftdiag.NodeID{p.Lane.Node, to}
+	who := []model.NodeID{p.Lane.Node, to}
 	name := cmp.Or(errclass.Of(text).InTransport, causes.Unreachable)
 	if name == causes.StepError || name == causes.Unreachable { // these describe the receiver
 		who = who[1:]
@@ -77,29 +77,29 @@ func (in *input) sendErrorCause(p timeline.Proof, to raftdiag.NodeID) cause {
 }
 
 // lacksGroup reports whether voter n keeps responding to the candidate of v that it does not run this group.
-func (in *input) lacksGroup(n raftdiag.NodeID, v timeline.Vacancy) bool {
+func (in *input) lacksGroup(n model.NodeID, v timeline.Vacancy) bool {
 	c, ok := in.repeatedErrorCause(v.Lane, n, v.From, v.To)
-	return ok && c.name == causes.StepError && !v.Lane.Heard(n, raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp)
+	return ok && c.name == causes.StepError && !v.Lane.Heard(n, model.MsgVoteResp, model.MsgPreVoteResp)
 }
 
 // unsentVoteCause explains a candidate whose own log shows that its requests never leave: its Ready counts messages that it
 // does not list, or a thread panics in every campaign.
 func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 	l := v.Lane
-	who := []raftdiag.NodeID{v.Lane.Node}
+	who := []model.NodeID{v.Lane.Node}
 	if l.ShowsIn() {
 		return cause{}, false // messages do travel in this program
 	}
 
 	if ready, ok := l.Unlisted(v.From, v.To, in.patience); ok {
-		if l.Shows(raftdiag.Sent) == 0 {
-			in.assume(timeline.AssumesMessage(timeline.Out, raftdiag.MsgVote), ready)
+		if l.Shows(model.Sent) == 0 {
+			in.assume(timeline.AssumesMessage(timeline.Out, model.MsgVote), ready)
 		}
 		return cause{causes.DroppedBeforeSend, who, fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", l.Node),
 			in.quoteUnlisted(ready)}, true
 	}
 
-	panics := l.All(raftdiag.Panicked, v.From, v.To)
+	panics := l.All(model.Panicked, v.From, v.To)
 	if len(panics) >= max(v.Campaigns, in.patience.Rounds) && !l.RestartBetween(v.From, v.To-1) {
 		in.assume("the thread that panics is the one that sends", panics[0])
 		in.senderPanics = append(in.senderPanics, panics[0].Position())
@@ -110,8 +110,8 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 }
 
 // nameElectionMistake gives the causes of a leaderless period a specific summary and step, if the errors in v's log state them.
-func (in *input) nameElectionMistake(found []raftdiag.Cause, v timeline.Vacancy) explanation {
-	missing := generic.Filter(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return in.lacksGroup(n, v) })
+func (in *input) nameElectionMistake(found []model.Cause, v timeline.Vacancy) explanation {
+	missing := generic.Filter(in.timeline.Nodes, func(n model.NodeID) bool { return in.lacksGroup(n, v) })
 
 	why := explanation{causes: found}
 	switch {
@@ -127,11 +127,11 @@ func (in *input) nameElectionMistake(found []raftdiag.Cause, v timeline.Vacancy)
 	return why
 }
 
-func (in *input) isSenderPanic(q raftdiag.Quote) bool {
+func (in *input) isSenderPanic(q model.Quote) bool {
 	return slices.Contains(in.senderPanics, q.Position())
 }
 
-func (in *input) quoteUnlisted(ready timeline.Proof) []raftdiag.Quote {
+func (in *input) quoteUnlisted(ready timeline.Proof) []model.Quote {
 	return in.quote(ready, "%s, not listed as outgoing", phrase.CountOf(int(ready.Event().Persisted), "persisted message"))
 }
 
@@ -144,7 +144,7 @@ func (in *input) hidesFailedSends() bool {
 	if ten == nil || !in.shows.IsOwnRaft() || in.options.Text == nil {
 		return false
 	}
-	last, ok := ten.Lane.Last(raftdiag.Sent, ten.End)
+	last, ok := ten.Lane.Last(model.Sent, ten.End)
 	if !ok || !ten.Lane.Overdue(in.patience, last.I, ten.End-1) || len(in.othersInStream(ten.Lane)) > 0 {
 		return false
 	}

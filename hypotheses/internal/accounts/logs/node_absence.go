@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -134,7 +134,7 @@ func (in *input) observeStops(all ...absence) (found []cause) {
 
 // lastAbsence returns the latest period in which member n did not respond to a leader. A member that starts late, or that
 // has been removed, is not absent.
-func (in *input) lastAbsence(n raftdiag.NodeID) (a timeline.Absence, ok bool) {
+func (in *input) lastAbsence(n model.NodeID) (a timeline.Absence, ok bool) {
 	if in.isRemoved(n) {
 		return a, false
 	}
@@ -168,7 +168,7 @@ func (in *input) hidesResponses(ten *timeline.Tenure) bool {
 		return false
 	}
 
-	voters, unheard := in.allVoters(), map[raftdiag.NodeID]timeline.Proof{}
+	voters, unheard := in.allVoters(), map[model.NodeID]timeline.Proof{}
 	for _, n := range voters.All() {
 		if _, hasResponded := ten.FirstResponse(n); !hasResponded && n != ten.Leader {
 			unheard[n] = ten.Lane.Proof(ten.Begin)
@@ -199,7 +199,7 @@ func (in *input) endOfAbsence(a *timeline.Absence) timeline.Proof {
 
 // findAbsentMember looks for a member that does not respond to the leader for longer than an
 // election timeout, whether or not an entry waits for it.
-func (in *input) findAbsentMember(n raftdiag.NodeID) []*span {
+func (in *input) findAbsentMember(n model.NodeID) []*span {
 	last, ok := in.lastAbsence(n)
 	if !ok {
 		return nil
@@ -232,7 +232,7 @@ func absenceDuration(a *timeline.Absence) time.Duration {
 // followsCleanStop reports whether the run before a start ends with a shutdown.
 func followsCleanStop(start timeline.Proof) bool {
 	lo, _ := start.Lane.Bounds()
-	return start.Lane.Count(raftdiag.Stopped, max(lo, start.I-nearFailure), start.I) > 0
+	return start.Lane.Count(model.Stopped, max(lo, start.I-nearFailure), start.I) > 0
 }
 
 // findRestartDuring returns the restart that ended an absence: one before which the member's log pauses for at least a third

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -26,7 +26,7 @@ func explainAbsences(x symptom) explanation {
 
 func (in *input) absenceCause(a *absence) cause {
 	n, leader, f := a.Node, a.Tenure.Leader, in.timeline.Lane(a.Node)
-	blame := func(name string, proof []raftdiag.Quote, summary string, args ...any) cause {
+	blame := func(name string, proof []model.Quote, summary string, args ...any) cause {
 		return in.blameAbsence(a, name, fmt.Sprintf(summary, args...), proof)
 	}
 
@@ -81,8 +81,8 @@ func (in *input) unsentResponseCause(a *absence, f *timeline.Lane) cause {
 }
 
 // blameAbsence returns a cause whose proof stands between the first and the last line of an absence.
-func (in *input) blameAbsence(a *absence, name, summary string, proof []raftdiag.Quote) cause {
+func (in *input) blameAbsence(a *absence, name, summary string, proof []model.Quote) cause {
 	first := in.quote(a.First, "the first request without a response")
 	lines := slices.Concat(first, proof, in.quote(a.Back, "node %s responds again", a.Node))
-	return cause{name, []raftdiag.NodeID{a.Node}, summary, check.AddQuotes(nil, lines...)}
+	return cause{name, []model.NodeID{a.Node}, summary, check.AddQuotes(nil, lines...)}
 }

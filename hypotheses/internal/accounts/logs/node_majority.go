@@ -6,12 +6,12 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -19,7 +19,7 @@ import (
 func (in *input) findQuorumDown() []*span {
 	voters := in.allVoters()
 	down := in.findDownNodes()
-	who := slices.DeleteFunc(generic.SortedKeys(down), func(n raftdiag.NodeID) bool { return !voters.Has(n) })
+	who := slices.DeleteFunc(generic.SortedKeys(down), func(n model.NodeID) bool { return !voters.Has(n) })
 	if len(who) == 0 || !lacksQuorum(down, &voters) || in.areStoppedTogether(down) {
 		return nil
 	}
@@ -28,7 +28,7 @@ func (in *input) findQuorumDown() []*span {
 	}
 
 	last := down[who[0]]
-	var why []raftdiag.Quote
+	var why []model.Quote
 	for _, n := range who {
 		why = check.AddQuotes(why, in.quote(down[n], "node %s is down", n)...)
 		if down[n].Event().Time > last.Event().Time {
@@ -46,11 +46,11 @@ func (in *input) findQuorumDown() []*span {
 }
 
 // findDownNodes maps each node that is down to the line that proves it.
-func (in *input) findDownNodes() (down map[raftdiag.NodeID]timeline.Proof) {
+func (in *input) findDownNodes() (down map[model.NodeID]timeline.Proof) {
 	for _, n := range in.timeline.Nodes {
 		if by, _ := in.timeline.DownProof(n, in.patience); by.OK() {
 			if down == nil {
-				down = map[raftdiag.NodeID]timeline.Proof{}
+				down = map[model.NodeID]timeline.Proof{}
 			}
 			down[n] = by
 		}
@@ -73,7 +73,7 @@ func (in *input) findUnservedWrite() (timeline.Proof, bool) {
 	if ten == nil {
 		return timeline.Proof{}, false
 	}
-	p, ok := ten.Lane.Last(raftdiag.Proposing, ten.End)
+	p, ok := ten.Lane.Last(model.Proposing, ten.End)
 	return p, ok && p.I > ten.Begin && ten.Lane.Commits(p.I) == 0
 }
 
@@ -89,8 +89,8 @@ func precedesWrite(stop, write timeline.Proof) bool {
 }
 
 // lacksQuorum reports whether the voters in down leave the others without a quorum.
-func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
-	votes := map[raftdiag.NodeID]bool{}
+func lacksQuorum(down map[model.NodeID]timeline.Proof, voters *timeline.Voters) bool {
+	votes := map[model.NodeID]bool{}
 	for _, v := range voters.All() {
 		_, gone := down[v]
 		votes[v] = !gone
@@ -100,11 +100,11 @@ func lacksQuorum(down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voter
 
 // areStoppedTogether reports whether the nodes in down were shut down cleanly at about the time when all other logs end. The
 // order of nodes in a shutdown of the whole cluster is not a fault.
-func (in *input) areStoppedTogether(down map[raftdiag.NodeID]timeline.Proof) bool {
-	var last raftdiag.Stamp
+func (in *input) areStoppedTogether(down map[model.NodeID]timeline.Proof) bool {
+	var last model.Stamp
 	write, isUnserved := in.findUnservedWrite()
 	for _, p := range down {
-		if p.Event().Kind != raftdiag.Stopped || isUnserved && precedesWrite(p, write) {
+		if p.Event().Kind != model.Stopped || isUnserved && precedesWrite(p, write) {
 			return false
 		}
 		last = max(last, p.Event().Time)
@@ -127,7 +127,7 @@ func (in *input) findAbsentMajority() []*span {
 		}
 	}
 
-	since := map[raftdiag.NodeID]timeline.Proof{}
+	since := map[model.NodeID]timeline.Proof{}
 	for _, a := range absent {
 		since[a.Node] = a.First
 	}
@@ -147,7 +147,7 @@ func (in *input) findAbsentMajority() []*span {
 	r.setLeader(leader)
 
 	for _, h := range []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoResponse} {
-		stopped := map[raftdiag.NodeID]timeline.Proof{}
+		stopped := map[model.NodeID]timeline.Proof{}
 		for _, a := range absent {
 			if absencePoints[a.kind] == h {
 				stopped[a.Node] = a.First
@@ -163,8 +163,8 @@ func (in *input) findAbsentMajority() []*span {
 // findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.
 // A process that is killed logs no exit, and its peers need not log why their sends fail.
 func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) (cause, bool) {
-	silent := map[raftdiag.NodeID]timeline.Proof{}
-	var errors, ends []raftdiag.Quote
+	silent := map[model.NodeID]timeline.Proof{}
+	var errors, ends []model.Quote
 	for _, n := range voters.All() {
 		if by, why := in.timeline.DownProof(n, in.patience); by.OK() {
 			silent[n] = by
@@ -185,5 +185,5 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 // hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.
 func (in *input) hasSilentMajority(v timeline.Vacancy) bool {
 	_, ok := in.findSilentMajority(v, in.allVoters())
-	return ok && slices.ContainsFunc(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return in.timeline.EndsBefore(n, v, in.patience) })
+	return ok && slices.ContainsFunc(in.timeline.Nodes, func(n model.NodeID) bool { return in.timeline.EndsBefore(n, v, in.patience) })
 }

@@ -5,12 +5,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -31,7 +31,7 @@ func (in *input) findFinalPanic(l *timeline.Lane) []*span {
 		return one(r)
 	}
 
-	who := []raftdiag.NodeID{l.Node}
+	who := []model.NodeID{l.Node}
 	if l.Node == 0 {
 		who = nil // the log does not identify its node
 	}
@@ -49,12 +49,12 @@ func (in *input) findRestartAfterPanic(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	p, ok := l.First(raftdiag.Panicked, l.Incarnations[0].Begin, l.Incarnations[len(l.Incarnations)-1].Begin)
+	p, ok := l.First(model.Panicked, l.Incarnations[0].Begin, l.Incarnations[len(l.Incarnations)-1].Begin)
 	if !ok {
 		return nil
 	}
 
-	found := []cause{{causes.NodeRestart, []raftdiag.NodeID{l.Node}, fmt.Sprintf("node %s crashed and was restarted", l.Node),
+	found := []cause{{causes.NodeRestart, []model.NodeID{l.Node}, fmt.Sprintf("node %s crashed and was restarted", l.Node),
 		in.quote(p, "it crashed here")}}
 	r := in.newDegraded(p, append(found, in.panicCauses(l.Node)...), fmt.Sprintf("node %s panicked and was restarted", l.Node))
 	if commit := in.findCommitSince(l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)); commit.Lane == l {
@@ -67,7 +67,7 @@ func (in *input) findRestartAfterPanic(l *timeline.Lane) []*span {
 func (in *input) findOverload(l *timeline.Lane) []*span {
 	lo, hi := l.Bounds()
 	var late []timeline.Proof
-	for _, p := range l.All(raftdiag.Slow, lo, hi) {
+	for _, p := range l.All(model.Slow, lo, hi) {
 		if mentions(p.Event().Text, "overload", "tick", "cpu", "starv") {
 			late = append(late, p)
 		}
@@ -79,7 +79,7 @@ func (in *input) findOverload(l *timeline.Lane) []*span {
 
 	first, last := late[0], late[len(late)-1]
 	return one(in.newDegraded(first,
-		[]cause{{causes.Overloaded, []raftdiag.NodeID{l.Node},
+		[]cause{{causes.Overloaded, []model.NodeID{l.Node},
 			fmt.Sprintf("node %s is running late (%s): %s", l.Node, phrase.Times(len(late)), first.Event().Text),
 			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
 		fmt.Sprintf("node %s cannot keep up", l.Node)))
@@ -88,19 +88,19 @@ func (in *input) findOverload(l *timeline.Lane) []*span {
 // findPause looks for a node that paused and resumed without a restart, while others waited for it.
 func (in *input) findPause(l *timeline.Lane) []*span {
 	gap, ok := in.timeline.Pause(l, in.patience)
-	if !ok || l.Event(gap.Last+1).Kind == raftdiag.Stopped { // a node whose next line is its stop has not resumed
+	if !ok || l.Event(gap.Last+1).Kind == model.Stopped { // a node whose next line is its stop has not resumed
 		return nil
 	}
 
 	meanwhile := "a quorum kept working"
-	if role, _ := l.RoleAt(gap.Last + 1); role.Role == raftdiag.Leader {
+	if role, _ := l.RoleAt(gap.Last + 1); role.Role == model.Leader {
 		meanwhile = fmt.Sprintf("node %s replaced it as the leader", gap.Witness.Lane.Node)
 	} else if gap.Deposed {
 		meanwhile = fmt.Sprintf("leader %s stepped down meanwhile", gap.Witness.Lane.Node)
 	}
 
 	r := in.newDegraded(l.Proof(gap.Last),
-		[]cause{{causes.ProcessPaused, []raftdiag.NodeID{l.Node},
+		[]cause{{causes.ProcessPaused, []model.NodeID{l.Node},
 			fmt.Sprintf("node %s's log pauses for %s and resumes without a restart, while node %s keeps logging", l.Node,
 				gap.Silence.Round(time.Millisecond), gap.Witness.Lane.Node),
 			check.AddQuotes(in.quote(l.Proof(gap.Last), "the last line before the gap"),
@@ -112,7 +112,7 @@ func (in *input) findPause(l *timeline.Lane) []*span {
 }
 
 // panicCauses returns the log or storage fault that n's panic message identifies, if any.
-func (in *input) panicCauses(n raftdiag.NodeID) []cause {
+func (in *input) panicCauses(n model.NodeID) []cause {
 	l := in.timeline.Lane(n)
 	if l == nil {
 		return nil
@@ -124,20 +124,20 @@ func (in *input) panicCauses(n raftdiag.NodeID) []cause {
 	}
 
 	text := strings.ToLower(p.Event().Text)
-	who := []raftdiag.NodeID{n}
+	who := []model.NodeID{n}
 	switch {
 	case mentions(text, "tocommit(", "[committed(") && strings.Contains(text, "out of range"):
 		return []cause{{causes.LogLost, who, fmt.Sprintf("node %s's log is shorter than what it acknowledged", n), in.cite(p, p.Event().Text)}}
-	case errclass.OfPanic(text) == raftdiag.Corrupted:
+	case errclass.OfPanic(text) == model.Corrupted:
 		return []cause{{causes.LogCorrupt, who, fmt.Sprintf("node %s read invalid data from its storage", n), in.cite(p, p.Event().Text)}}
-	case errclass.OfPanic(text) == raftdiag.DiskFull:
+	case errclass.OfPanic(text) == model.DiskFull:
 		return []cause{{causes.DiskFull, who, fmt.Sprintf("node %s's disk is full", n), in.cite(p, p.Event().Text)}}
 	}
 	return nil
 }
 
 // describeProcess names a node as the subject of a sentence. Its ID is 0 if no line shows it.
-func describeProcess(n raftdiag.NodeID) string {
+func describeProcess(n model.NodeID) string {
 	if n == 0 {
 		return "the process"
 	}

@@ -4,18 +4,18 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A refusal is a follower's repeated rejection of appends at one index.
 type refusal struct {
-	follower, leader raftdiag.NodeID
-	index            raftdiag.Index
+	follower, leader model.NodeID
+	index            model.Index
 	times            int
 	isCommitted      bool // the follower has committed that index
 	first, last      timeline.Proof
@@ -24,11 +24,11 @@ type refusal struct {
 // findEndlessRejections looks for followers whose rejections never end. A correct leader backs up by one entry per
 // rejection, or follows the hint, until it reaches an index at which both logs agree (Raft, section 5.3).
 func (in *input) findEndlessRejections() (spans []*span) {
-	reported := map[[2]raftdiag.NodeID]bool{}
+	reported := map[[2]model.NodeID]bool{}
 	for _, l := range in.timeline.Lanes {
 		for _, d := range [...]timeline.Direction{timeline.In, timeline.Out} {
 			for _, c := range l.Channels(d) {
-				if c.Type != raftdiag.MsgAppResp || reported[[2]raftdiag.NodeID{c.From, c.To}] {
+				if c.Type != model.MsgAppResp || reported[[2]model.NodeID{c.From, c.To}] {
 					continue
 				}
 
@@ -45,7 +45,7 @@ func (in *input) findEndlessRejections() (spans []*span) {
 				isOfDeposed := in.acceptsLaterLeader(c) || in.deposesLeader(c.To, r.first) || isByLeader(in.timeline, c.From, r.last)
 				if !isOfDeposed {
 					r.follower, r.leader = c.From, c.To
-					reported[[2]raftdiag.NodeID{c.From, c.To}] = true
+					reported[[2]model.NodeID{c.From, c.To}] = true
 					spans = append(spans, in.judgeRejections(r))
 				}
 			}
@@ -56,7 +56,7 @@ func (in *input) findEndlessRejections() (spans []*span) {
 
 // deposesLeader reports whether a rejection has the later term of another leader, and its recipient adopts that term. That is
 // the correct response to a leader that has missed an election.
-func (in *input) deposesLeader(leader raftdiag.NodeID, rejection timeline.Proof) bool {
+func (in *input) deposesLeader(leader model.NodeID, rejection timeline.Proof) bool {
 	l := in.timeline.Lane(leader)
 	term, hasTerm := rejection.Term()
 	if l == nil || !hasTerm || len(l.Tenures()) == 0 {
@@ -68,7 +68,7 @@ func (in *input) deposesLeader(leader raftdiag.NodeID, rejection timeline.Proof)
 }
 
 // isByLeader reports whether node n leads the term of its rejection, or a later one. It is right to reject a deposed leader's backlog.
-func isByLeader(t *timeline.Timeline, n raftdiag.NodeID, rejection timeline.Proof) bool {
+func isByLeader(t *timeline.Timeline, n model.NodeID, rejection timeline.Proof) bool {
 	term, hasTerm := rejection.Term()
 	return hasTerm && slices.ContainsFunc(t.Leaders(), func(c timeline.Claim) bool { return c.Leader == n && c.Term >= term })
 }
@@ -81,7 +81,7 @@ func (in *input) acceptsLaterLeader(c timeline.Channel) bool {
 
 // rejectsAfterBreak reports whether a follower lags because the append or the snapshot that it needs stops at an earlier stage. Its
 // rejections of later appends are then correct.
-func (in *input) rejectsAfterBreak(n raftdiag.NodeID) bool {
+func (in *input) rejectsAfterBreak(n model.NodeID) bool {
 	ten := in.lastTenure()
 	if ten == nil || ten.Leader == n {
 		return false
@@ -102,12 +102,12 @@ func (in *input) rejectsAfterBreak(n raftdiag.NodeID) bool {
 
 // findRejections examines the responses at the given positions that follow the last accept.
 func (in *input) findRejections(l *timeline.Lane, positions []int32) (r refusal, ok bool) {
-	count := map[raftdiag.Index]int{}
+	count := map[model.Index]int{}
 	isCommitted := true // all are at an entry that the follower has committed, which no leader may lack
 	for _, i := range slices.Backward(positions) {
 		p := l.Proof(int(i))
 		e := p.Event()
-		isAtCommit := e.Has(raftdiag.HasIndex|raftdiag.HasCommit) && e.Index > 0 && e.Index == e.Commit
+		isAtCommit := e.Has(model.HasIndex|model.HasCommit) && e.Index > 0 && e.Index == e.Commit
 		isCommitted = isCommitted && isAtCommit
 		if !e.Reject && isCommitted {
 			continue // a follower responds to a stale append with its commit index, and appends nothing
@@ -120,7 +120,7 @@ func (in *input) findRejections(l *timeline.Lane, positions []int32) (r refusal,
 		}
 
 		r.first = p
-		if e.Has(raftdiag.HasIndex) {
+		if e.Has(model.HasIndex) {
 			count[e.Index]++
 			if count[e.Index] > r.times {
 				r.times = count[e.Index]
@@ -155,7 +155,7 @@ func (in *input) judgeRejections(r refusal) *span {
 			r.follower, leader, r.index, phrase.Times(r.times))
 	}
 
-	found := []cause{{causes.Rejected, []raftdiag.NodeID{r.follower}, summary,
+	found := []cause{{causes.Rejected, []model.NodeID{r.follower}, summary,
 		check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "it still rejects it")...)}}
 	if in.findCommitSince(r.first).OK() {
 		degraded := in.newDegraded(r.first, found, summary)

@@ -4,23 +4,23 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // findUnknownVoter looks for a node that considers itself a voter, campaigns and hears from no leader, and that has never
 // been in the leader's configurations or Progress rows. A removed node would have appeared there earlier.
-func (in *input) findUnknownVoter(n raftdiag.NodeID) []*span {
+func (in *input) findUnknownVoter(n model.NodeID) []*span {
 	l := in.timeline.Lane(n)
 	if l == nil || l.Elections(l.Bounds()) < in.patience.Rounds {
 		return nil
 	}
-	if l.Prints(timeline.In, raftdiag.MsgApp)+l.Prints(timeline.In, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgSnap) > 0 {
+	if l.Prints(timeline.In, model.MsgApp)+l.Prints(timeline.In, model.MsgHeartbeat)+l.Prints(timeline.In, model.MsgSnap) > 0 {
 		return nil
 	}
 
@@ -31,7 +31,7 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*span {
 
 	for _, ten := range slices.Backward(in.timeline.Tenures()) {
 		theirs := ten.Lane.Configs()
-		listsFollowers := slices.ContainsFunc(ten.Lane.Peers(), func(p raftdiag.NodeID) bool { return p != ten.Leader })
+		listsFollowers := slices.ContainsFunc(ten.Lane.Peers(), func(p model.NodeID) bool { return p != ten.Leader })
 		if len(theirs) == 0 || ten.Leader == n || !listsFollowers {
 			continue
 		}
@@ -40,7 +40,7 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*span {
 		}
 
 		at := own[len(own)-1]
-		found := cause{causes.NotAVoter, []raftdiag.NodeID{n},
+		found := cause{causes.NotAVoter, []model.NodeID{n},
 			fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration does not include that node", ten.Leader, n),
 			check.AddQuotes(in.quote(at, "the configuration according to node %s", n),
 				in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
@@ -52,13 +52,13 @@ func (in *input) findUnknownVoter(n raftdiag.NodeID) []*span {
 }
 
 // canOthersCommit reports whether the voters that are not down form a quorum, and a node other than n commits.
-func (in *input) canOthersCommit(n raftdiag.NodeID, down map[raftdiag.NodeID]timeline.Proof, voters *timeline.Voters) bool {
+func (in *input) canOthersCommit(n model.NodeID, down map[model.NodeID]timeline.Proof, voters *timeline.Voters) bool {
 	isOtherCommitting := func(l *timeline.Lane) bool { return l.Node != n && l.Committed() }
 	return !lacksQuorum(down, voters) && slices.ContainsFunc(in.timeline.Lanes, isOtherCommitting)
 }
 
 // findLaggingVoter looks for a voter whose match index stays behind the newest leader's commit index.
-func (in *input) findLaggingVoter(n raftdiag.NodeID) []*span {
+func (in *input) findLaggingVoter(n model.NodeID) []*span {
 	tenures := in.timeline.Tenures()
 	voters := in.allVoters()
 	if len(tenures) == 0 {
@@ -99,7 +99,7 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*span {
 	}
 
 	// Where no line shows the break, only a long lag of a node that is surely a member counts.
-	isWithheld := p.Row.OK() && (p.Row.Event().Paused || p.Row.Event().State == raftdiag.Snapshot) || len(p.Failures) > 0
+	isWithheld := p.Row.OK() && (p.Row.Event().Paused || p.Row.Event().State == model.Snapshot) || len(p.Failures) > 0
 	isShown := p.Stop > timeline.Sent || p.Head.OK() || isWithheld
 	if !isShown && (!ten.Lane.Passed(in.patience, 3*manyRounds, s.From, s.To) || mayBeRemoved()) {
 		return nil
@@ -113,14 +113,14 @@ func (in *input) findLaggingVoter(n raftdiag.NodeID) []*span {
 	c.ruling.Point, c.blocked = catalogue.PointAt(p.Stop), []*timeline.Place{p}
 	r := in.newDegraded(at, nil, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
 	r.entries, r.To = []*stalledEntry{c}, momentAt(in.findUnloggedLeader(n))
-	r.Followers = []raftdiag.Place{*c.place(p)}
+	r.Followers = []model.Place{*c.place(p)}
 	r.Assumes = p.Marks[p.Stop].Assumes
 	r.stopMember(p.Stop, ten.Leader)
 	return one(r)
 }
 
 // hasCommitted reports whether a node's own log ends with a commit index that covers an entry.
-func (in *input) hasCommitted(n raftdiag.NodeID, index raftdiag.Index) bool {
+func (in *input) hasCommitted(n model.NodeID, index model.Index) bool {
 	l := in.timeline.Lane(n)
 	if l == nil {
 		return false
@@ -131,8 +131,8 @@ func (in *input) hasCommitted(n raftdiag.NodeID, index raftdiag.Index) bool {
 
 // isProbingBackwards reports whether each of a leader's last appends to a node starts below the one before. That repairs its log,
 // also where rejections have no index to show it.
-func (in *input) isProbingBackwards(ten *timeline.Tenure, n raftdiag.NodeID) bool {
-	sends := ten.Lane.Sends(timeline.Channel{From: ten.Leader, To: n, Type: raftdiag.MsgApp})
+func (in *input) isProbingBackwards(ten *timeline.Tenure, n model.NodeID) bool {
+	sends := ten.Lane.Sends(timeline.Channel{From: ten.Leader, To: n, Type: model.MsgApp})
 	sends = sends[max(0, len(sends)-in.patience.Rounds):]
 	for k := 1; k < len(sends); k++ {
 		if ten.Lane.Event(int(sends[k])).Index >= ten.Lane.Event(int(sends[k-1])).Index {
@@ -144,11 +144,11 @@ func (in *input) isProbingBackwards(ten *timeline.Tenure, n raftdiag.NodeID) boo
 
 // findStuckProgress handles a lagging voter whose gate is unknown. The leader's Progress rows still prove the lag if they
 // show the same match index for a long time.
-func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*span {
+func (in *input) findStuckProgress(s *timeline.Stall, n model.NodeID) []*span {
 	l := s.Tenure.Lane
 	rows := slices.DeleteFunc(l.Rows(n, s.From, s.To), func(p timeline.Proof) bool {
 		e := p.Event()
-		return !e.Has(raftdiag.HasMatch) || e.Progress.Match != s.Commit
+		return !e.Has(model.HasMatch) || e.Progress.Match != s.Commit
 	})
 
 	if len(rows) < 2 || !l.Passed(in.patience, manyRounds, rows[0].I, rows[len(rows)-1].I) {
@@ -158,8 +158,8 @@ func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*span
 	last := rows[len(rows)-1]
 	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
 	var found []cause
-	if last.Event().Progress.State == raftdiag.Snapshot {
-		found = []cause{{causes.SnapshotPending, []raftdiag.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
+	if last.Event().Progress.State == model.Snapshot {
+		found = []cause{{causes.SnapshotPending, []model.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
 	}
 	r := in.newDegraded(rows[0], found, summary)
 	r.To = momentAt(in.findUnloggedLeader(n))
@@ -167,36 +167,36 @@ func (in *input) findStuckProgress(s *timeline.Stall, n raftdiag.NodeID) []*span
 }
 
 // isLagging reports whether the gates show why a voter stays behind.
-func (in *input) isLagging(n raftdiag.NodeID) bool {
+func (in *input) isLagging(n model.NodeID) bool {
 	return slices.ContainsFunc(in.findLaggingVoter(n), func(r *span) bool { return len(r.Followers)+len(r.Causes) > 0 })
 }
 
 // findIgnoredNode looks for a node that has started, and to which no leader has ever sent an
 // append or a heartbeat, while the others commit.
-func (in *input) findIgnoredNode(n raftdiag.NodeID) []*span {
+func (in *input) findIgnoredNode(n model.NodeID) []*span {
 	f := in.timeline.Lane(n)
 	tenures := in.timeline.Tenures()
 	if f == nil || len(tenures) == 0 {
 		return nil
 	}
-	if !f.BeginsWithBoot() || f.Shows(raftdiag.Stopped) != 0 || len(f.Incarnations) > 1 || f.EverLed() {
+	if !f.BeginsWithBoot() || f.Shows(model.Stopped) != 0 || len(f.Incarnations) > 1 || f.EverLed() {
 		return nil
 	}
-	if !f.IsRaftlog() && f.Committed() && f.Shows(raftdiag.Sent) == 0 { // it takes part without logging its messages
+	if !f.IsRaftlog() && f.Committed() && f.Shows(model.Sent) == 0 { // it takes part without logging its messages
 		return nil
 	}
 
 	lo, hi := f.Bounds()
-	boot, _ := f.Last(raftdiag.Booted, min(hi, lo+nearFailure))
+	boot, _ := f.Last(model.Booted, min(hi, lo+nearFailure))
 	var held []timeline.Proof
 	waited := 0 // rounds and commits of the leaders since its start
 	for _, ten := range tenures {
 		l := ten.Lane
-		if !l.IsRaftlog() && l.Prints(timeline.Out, raftdiag.MsgApp) == 0 {
+		if !l.IsRaftlog() && l.Prints(timeline.Out, model.MsgApp) == 0 {
 			return nil
 		}
 
-		for _, mt := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap} {
+		for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat, model.MsgSnap} {
 			c := timeline.Channel{From: l.Node, To: n, Type: mt}
 			unsent := l.HeldBack(c, 0, ten.End, in.patience)
 			held = append(held, unsent...)
@@ -220,14 +220,14 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*span {
 	var found []cause
 	voters := in.timeline.VotersOf(ten.Lane, ten.End)
 	if len(held) > 0 {
-		found = []cause{{causes.DroppedBeforeSend, []raftdiag.NodeID{n}, summary, in.quote(held[0], heldCaption)}}
+		found = []cause{{causes.DroppedBeforeSend, []model.NodeID{n}, summary, in.quote(held[0], heldCaption)}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
-		found = []cause{{causes.NotAVoter, []raftdiag.NodeID{n}, summary,
+		found = []cause{{causes.NotAVoter, []model.NodeID{n}, summary,
 			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
 	}
 
 	r := in.newDegraded(boot, found, summary)
-	r.Followers = []raftdiag.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
+	r.Followers = []model.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
 		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
 		Summary: summary, Evidence: in.quote(boot, "node %s starts", n)}}
 	r.stopMember(timeline.Sent, ten.Leader)
@@ -235,15 +235,15 @@ func (in *input) findIgnoredNode(n raftdiag.NodeID) []*span {
 }
 
 // findDownNode looks for a node that is down while a quorum commits without it.
-func (in *input) findDownNode(n raftdiag.NodeID) []*span {
+func (in *input) findDownNode(n model.NodeID) []*span {
 	by, why := in.timeline.DownProof(n, in.patience)
 	if voters := in.allVoters(); !by.OK() || !in.canOthersCommit(n, in.findDownNodes(), &voters) || in.isRemoved(n) || in.mayHaveLeft(n) {
 		return nil
 	}
-	if in.statusInJournal(n) == raftdiag.MemberDown && in.lacksQuorumWithStopped() { // it has exited during a staged fault
+	if in.statusInJournal(n) == model.MemberDown && in.lacksQuorumWithStopped() { // it has exited during a staged fault
 		return nil
 	}
-	found := []cause{{causes.NodeDown, []raftdiag.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
+	found := []cause{{causes.NodeDown, []model.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
 
 	// The logs may end before the others have elected a leader, or have had anything to commit.
 	rest := "the other voters are enough for a quorum"
@@ -255,7 +255,7 @@ func (in *input) findDownNode(n raftdiag.NodeID) []*span {
 
 // mayHaveLeft reports whether a node that has shut down may have been removed before the leader's log begins: no logged configuration
 // lists it any more, and the leader has long been committing without trying to reach it.
-func (in *input) mayHaveLeft(n raftdiag.NodeID) bool {
+func (in *input) mayHaveLeft(n model.NodeID) bool {
 	f, ten, voters := in.timeline.Lane(n), in.lastTenure(), in.allVoters()
 	if f == nil || ten == nil || ten.Lane.BeginsWithBoot() {
 		return false
@@ -269,7 +269,7 @@ func (in *input) mayHaveLeft(n raftdiag.NodeID) bool {
 }
 
 // isRemoved reports whether the newest leader's last configuration lacks a node that an earlier one had.
-func (in *input) isRemoved(n raftdiag.NodeID) bool {
+func (in *input) isRemoved(n model.NodeID) bool {
 	tenures := in.timeline.Tenures()
 	if len(tenures) == 0 || in.allVoters().From != "config" { // inferring the voters again for each node is quadratic
 		return false
@@ -285,14 +285,14 @@ func (in *input) isRemoved(n raftdiag.NodeID) bool {
 }
 
 // includesNode returns a test for configurations that list n in any role.
-func includesNode(n raftdiag.NodeID) func(config timeline.Proof) bool {
+func includesNode(n model.NodeID) func(config timeline.Proof) bool {
 	return func(config timeline.Proof) bool {
 		return slices.Contains(membersOf(config), n) || slices.Contains(config.Event().Config.LearnersNext, n)
 	}
 }
 
 // findReturnedNode looks for a node that refused connections, and then restarted and caught up.
-func (in *input) findReturnedNode(n raftdiag.NodeID) []*span {
+func (in *input) findReturnedNode(n model.NodeID) []*span {
 	_, refused := in.timeline.Refusal(n)
 	if !refused.OK() {
 		return nil
@@ -305,14 +305,14 @@ func (in *input) findReturnedNode(n raftdiag.NodeID) []*span {
 	}
 
 	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
-	r := in.newDegraded(refused, []cause{{causes.NodeRestart, []raftdiag.NodeID{n}, summary,
+	r := in.newDegraded(refused, []cause{{causes.NodeRestart, []model.NodeID{n}, summary,
 		check.AddQuotes(in.quote(refused, "node %s refuses connections", n), in.quote(start, "node %s restarts", n)...)}}, summary)
 	r.To = momentAt(start)
 	return one(r)
 }
 
 // findIsolatedNode looks for the first period in which a node repeatedly campaigned alone.
-func (in *input) findIsolatedNode(n raftdiag.NodeID) []*span {
+func (in *input) findIsolatedNode(n model.NodeID) []*span {
 	l := in.timeline.Lane(n)
 	if l == nil || in.isRemoved(n) { // a removed node may never learn of that, and its requests are rightly ignored
 		return nil
@@ -351,7 +351,7 @@ func (in *input) precedesFirstLeader(v timeline.Vacancy) bool {
 	if v.Open || len(leaders) == 0 || len(in.timeline.Lanes) == 1 || !v.Lane.BeginsWithBoot() {
 		return false
 	}
-	if role, _ := v.Lane.RoleAt(v.To + 1); role.Role == raftdiag.Leader {
+	if role, _ := v.Lane.RoleAt(v.To + 1); role.Role == model.Leader {
 		return role.Term == leaders[0].Term
 	}
 	if len(tenures) == 0 || tenures[0].Term != leaders[0].Term {
@@ -360,8 +360,8 @@ func (in *input) precedesFirstLeader(v timeline.Vacancy) bool {
 
 	// Clocks may differ, so the leader's log has to show that it heard the node before its election, and at once after it.
 	first, n := tenures[0], v.Lane.Node
-	appends := v.Lane.Receives(timeline.Channel{From: first.Leader, To: n, Type: raftdiag.MsgApp})
-	responses := first.Lane.Receives(timeline.Channel{From: n, To: first.Leader, Type: raftdiag.MsgAppResp})
+	appends := v.Lane.Receives(timeline.Channel{From: first.Leader, To: n, Type: model.MsgApp})
+	responses := first.Lane.Receives(timeline.Channel{From: n, To: first.Leader, Type: model.MsgAppResp})
 	isBeforeFirstAppend := len(appends) > 0 && int(appends[0]) >= v.To
 	isHeardBefore := slices.ContainsFunc(first.Lane.Channels(timeline.In), func(c timeline.Channel) bool {
 		receipts := first.Lane.Receives(c)
@@ -385,13 +385,13 @@ func (in *input) mayOutliveOthers(v timeline.Vacancy) bool {
 
 	return !slices.ContainsFunc(in.timeline.Lanes, func(o *timeline.Lane) bool {
 		_, leads := o.LeadsAtEnd()
-		if later, goesOn := o.PlaceAt(middle); middle != raftdiag.NoStamp && o.End().Time() != raftdiag.NoStamp {
+		if later, goesOn := o.PlaceAt(middle); middle != model.NoStamp && o.End().Time() != model.NoStamp {
 			return goesOn && (leads || isFollowing(o, later))
 		}
 
 		lo, hi := o.Bounds()
 		own, _ := o.CommitAt(hi)
-		unanswered := in.timeline.UnpairedTail(timeline.Channel{From: o.Node, To: l.Node, Type: raftdiag.MsgHeartbeat})
+		unanswered := in.timeline.UnpairedTail(timeline.Channel{From: o.Node, To: l.Node, Type: model.MsgHeartbeat})
 		return own > commit+1 || leads && len(o.Failures(l.Node, lo, hi))+len(unanswered) >= in.patience.Rounds
 	})
 }

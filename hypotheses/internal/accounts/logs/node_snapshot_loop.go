@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -15,7 +15,7 @@ func (in *input) findSnapshotLoops() (spans []*span) {
 	for _, l := range in.timeline.Lanes {
 		for _, ten := range l.Tenures() {
 			for _, c := range l.Channels(timeline.Out) {
-				if c.Type == raftdiag.MsgSnap && !in.isDown(c.To) {
+				if c.Type == model.MsgSnap && !in.isDown(c.To) {
 					spans = append(spans, in.findSnapshotLoop(ten, c)...)
 				}
 			}
@@ -39,7 +39,7 @@ func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*s
 		return repeated
 	}
 
-	found := cause{causes.SnapshotLoop, []raftdiag.NodeID{c.To},
+	found := cause{causes.SnapshotLoop, []model.NodeID{c.To},
 		fmt.Sprintf("node %s is sent %d snapshots, each newer than the previous one", c.To, len(sent)),
 		check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}
 	r := in.newDegraded(first, []cause{found}, fmt.Sprintf("node %s is repeatedly sent snapshots while a quorum continues without it", c.To))
@@ -48,10 +48,10 @@ func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*s
 
 // catchesUp reports whether a follower acknowledges the last of the snapshots, and few of the others were futile. A snapshot is
 // futile if the follower accepts it and then gets no further without the next. One that was sent while it was down is not.
-func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent []timeline.Proof) bool {
-	var accepted []raftdiag.Index
-	for _, p := range ten.Lane.All(raftdiag.Received, sent[0].I, ten.End) {
-		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == follower && !e.Reject {
+func (in *input) catchesUp(ten *timeline.Tenure, follower model.NodeID, sent []timeline.Proof) bool {
+	var accepted []model.Index
+	for _, p := range ten.Lane.All(model.Received, sent[0].I, ten.End) {
+		if e := p.Event(); e.Type == model.MsgAppResp && e.From == follower && !e.Reject {
 			accepted = append(accepted, e.Index)
 		}
 	}
@@ -62,9 +62,9 @@ func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent 
 	}
 	for pair := range ten.Lane.Pairs(sent[0].I, ten.End) {
 		e, reply := ten.Lane.Event(pair.Request), ten.Lane.Event(pair.Response)
-		isAccept := pair.IsCertain && reply.Has(raftdiag.HasReject) && !reply.Reject
-		if isAccept && e.Type == raftdiag.MsgApp && e.To == follower {
-			accepted = append(accepted, e.Index+raftdiag.Index(e.Entries))
+		isAccept := pair.IsCertain && reply.Has(model.HasReject) && !reply.Reject
+		if isAccept && e.Type == model.MsgApp && e.To == follower {
+			accepted = append(accepted, e.Index+model.Index(e.Entries))
 		}
 	}
 
@@ -92,14 +92,14 @@ func (in *input) catchesUp(ten *timeline.Tenure, follower raftdiag.NodeID, sent 
 // countAccepts counts the follower's accepts between two positions, or returns 0 if the leader sends it an append there.
 // Several accepts of one snapshot show that the leader ignores them, however often it compacts its log.
 func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int) {
-	for _, p := range ten.Lane.All(raftdiag.Sent, from, to) {
-		if e := p.Event(); e.Type == raftdiag.MsgApp && e.To == c.To {
+	for _, p := range ten.Lane.All(model.Sent, from, to) {
+		if e := p.Event(); e.Type == model.MsgApp && e.To == c.To {
 			return 0
 		}
 	}
 
-	for _, p := range ten.Lane.All(raftdiag.Received, from, to) {
-		if e := p.Event(); e.Type == raftdiag.MsgAppResp && e.From == c.To && !e.Reject {
+	for _, p := range ten.Lane.All(model.Received, from, to) {
+		if e := p.Event(); e.Type == model.MsgAppResp && e.From == c.To && !e.Reject {
 			n++
 		}
 	}
@@ -110,20 +110,20 @@ func countAccepts(ten *timeline.Tenure, c timeline.Channel, from, to int) (n int
 // ends.
 func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) []*span {
 	l, from := ten.Lane, ten.Begin
-	if appends := l.Sends(timeline.Channel{From: c.From, To: c.To, Type: raftdiag.MsgApp}); len(appends) > 0 {
+	if appends := l.Sends(timeline.Channel{From: c.From, To: c.To, Type: model.MsgApp}); len(appends) > 0 {
 		from = max(from, int(appends[len(appends)-1]))
 	}
 
-	accepts := slices.DeleteFunc(l.All(raftdiag.Received, from, ten.End), func(p timeline.Proof) bool {
+	accepts := slices.DeleteFunc(l.All(model.Received, from, ten.End), func(p timeline.Proof) bool {
 		e := p.Event()
-		return e.Type != raftdiag.MsgAppResp || e.From != c.To || e.Reject
+		return e.Type != model.MsgAppResp || e.From != c.To || e.Reject
 	})
 
 	snapshots := l.Sends(c)
 	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
 		len(accepts) > 3*in.patience.Rounds && last.I > accepts[len(accepts)-2].I {
 		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
-		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []raftdiag.NodeID{c.To}, summary,
+		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []model.NodeID{c.To}, summary,
 			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
 		r.stopMember(timeline.Matched, ten.Leader)
 		return one(r)
@@ -133,7 +133,7 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 
 // findNewerSnapshots returns the snapshots of a tenure on a channel that are newer than all before them.
 func findNewerSnapshots(ten *timeline.Tenure, c timeline.Channel) (sent []timeline.Proof) {
-	newest := raftdiag.Index(0)
+	newest := model.Index(0)
 	for _, i := range ten.Lane.Sends(c) {
 		if p := ten.Lane.Proof(int(i)); p.I >= ten.Begin && p.I < ten.End && p.Event().Snapshot > newest {
 			newest = p.Event().Snapshot

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -15,24 +14,25 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // findStorageFault looks for a storage error on a node, or else for repeatedly slow storage.
 func (in *input) findStorageFault(l *timeline.Lane) []*span {
 	lo, hi := l.Bounds()
-	if p, ok := l.First(raftdiag.StorageFailed, lo, hi); ok {
+	if p, ok := l.First(model.StorageFailed, lo, hi); ok {
 		return in.judgeStorageError(p)
 	}
 
-	slow := generic.Filter(l.All(raftdiag.Slow, lo, hi), func(p timeline.Proof) bool { return where.IsAboutStorage(p.Event().Text) })
+	slow := generic.Filter(l.All(model.Slow, lo, hi), func(p timeline.Proof) bool { return where.IsAboutStorage(p.Event().Text) })
 	if len(slow) < in.patience.Rounds {
 		return in.findSlowWrites(l)
 	}
 
 	first, last := slow[0], slow[len(slow)-1]
 	return one(in.newDegraded(first,
-		[]cause{{causes.SlowDisk, []raftdiag.NodeID{l.Node},
+		[]cause{{causes.SlowDisk, []model.NodeID{l.Node},
 			fmt.Sprintf("node %s's storage is slow (%s): %s took %s", l.Node, phrase.Times(len(slow)), first.Event().Text, first.Event().Duration),
 			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
 		fmt.Sprintf("node %s's storage is slow", l.Node)))
@@ -48,7 +48,7 @@ func (in *input) findSlowWrites(l *timeline.Lane) []*span {
 
 	first, last := t.Slow[0], t.Slow[len(t.Slow)-1]
 	return one(in.newDegraded(first,
-		[]cause{{causes.SlowDisk, []raftdiag.NodeID{l.Node},
+		[]cause{{causes.SlowDisk, []model.NodeID{l.Node},
 			fmt.Sprintf(
 				"incoming messages on node %s wait %s for disk writes (%s), with a heartbeat interval of %s: its disk is too slow for this cluster",
 				l.Node, t.Wait.Round(time.Millisecond), phrase.Times(len(t.Slow)), t.Beat.Round(time.Millisecond)),
@@ -62,11 +62,11 @@ func (in *input) judgeStorageError(p timeline.Proof) []*span {
 	l := p.Lane
 	text := p.Event().Text
 	summary := fmt.Sprintf("node %s's storage failed: %s", l.Node, text)
-	found := []cause{{storageCause(text), []raftdiag.NodeID{l.Node}, summary, in.cite(p, text)}}
+	found := []cause{{storageCause(text), []model.NodeID{l.Node}, summary, in.cite(p, text)}}
 	_, hi := l.Bounds()
 	before, _ := l.CommitAt(p.I)
 	after, _ := l.CommitAt(hi)
-	if voters := in.allVoters(); after > before || in.canOthersCommit(l.Node, map[raftdiag.NodeID]timeline.Proof{l.Node: p}, &voters) {
+	if voters := in.allVoters(); after > before || in.canOthersCommit(l.Node, map[model.NodeID]timeline.Proof{l.Node: p}, &voters) {
 		return one(in.newDegraded(p, found, fmt.Sprintf("node %s's storage failed, and a quorum kept working", l.Node)))
 	}
 
@@ -100,7 +100,7 @@ func (in *input) findLostHardState(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	found := cause{causes.HardstateUnpersisted, []raftdiag.NodeID{l.Node},
+	found := cause{causes.HardstateUnpersisted, []model.NodeID{l.Node},
 		fmt.Sprintf(in.word("node %s restarts with its log up to %d, but in term %d instead of %d: its {HardState} was not persisted"),
 			l.Node, last, now, was),
 		check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}

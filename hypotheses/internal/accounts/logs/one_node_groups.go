@@ -5,18 +5,18 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // findOneNodeGroups looks for nodes that each lead a cluster of one. One span names them all.
 func (in *input) findOneNodeGroups() []*span {
-	alone := map[raftdiag.NodeID]timeline.Proof{}
+	alone := map[model.NodeID]timeline.Proof{}
 	if in.audit != nil {
 		maps.Copy(alone, in.audit.LoneLeaders)
 	}
@@ -24,9 +24,9 @@ func (in *input) findOneNodeGroups() []*span {
 	for _, l := range in.timeline.Lanes {
 		configs := l.Configs()
 		n := len(configs)
-		isOnlyVoter := n > 0 && slices.Equal(configs[n-1].Event().Config.Voters, []raftdiag.NodeID{l.Node})
-		hasEntries := l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.Proposed) > 0
-		writesWithoutPeers := hasEntries && l.Shows(raftdiag.Received) == 0
+		isOnlyVoter := n > 0 && slices.Equal(configs[n-1].Event().Config.Voters, []model.NodeID{l.Node})
+		hasEntries := l.Shows(model.EntryCommitted)+l.Shows(model.Proposed) > 0
+		writesWithoutPeers := hasEntries && l.Shows(model.Received) == 0
 		if isOnlyVoter && writesWithoutPeers && !alone[l.Node].OK() {
 			alone[l.Node] = configs[n-1]
 		}
@@ -35,7 +35,7 @@ func (in *input) findOneNodeGroups() []*span {
 	assumes := ""
 	if len(alone) == 0 {
 		alone = in.findLoneProposers()
-		assumes = timeline.AssumesMessage(timeline.Out, raftdiag.MsgApp)
+		assumes = timeline.AssumesMessage(timeline.Out, model.MsgApp)
 	}
 
 	who := generic.SortedKeys(alone)
@@ -43,7 +43,7 @@ func (in *input) findOneNodeGroups() []*span {
 		return nil
 	}
 
-	var lines []raftdiag.Quote
+	var lines []model.Quote
 	for _, n := range who {
 		lines = check.AddQuotes(lines, in.quote(alone[n], "node %s leads alone", n)...)
 	}
@@ -58,23 +58,23 @@ func (in *input) findOneNodeGroups() []*span {
 
 // findLoneProposers returns the first entry of each node that gives its own proposals an index,
 // in the same term as another, where no node has exchanged a message since it started.
-func (in *input) findLoneProposers() map[raftdiag.NodeID]timeline.Proof {
-	byTerm := map[raftdiag.Term]map[raftdiag.NodeID]timeline.Proof{}
-	most := raftdiag.Term(0)
+func (in *input) findLoneProposers() map[model.NodeID]timeline.Proof {
+	byTerm := map[model.Term]map[model.NodeID]timeline.Proof{}
+	most := model.Term(0)
 	for _, l := range in.timeline.Lanes {
-		if !in.patience.InfersTypes || !l.BeginsWithBoot() || l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0 {
+		if !in.patience.InfersTypes || !l.BeginsWithBoot() || l.Shows(model.Sent)+l.Shows(model.Received) > 0 {
 			return nil
 		}
 
 		lo, hi := l.Bounds()
-		p, ok := l.First(raftdiag.Proposed, lo, hi)
+		p, ok := l.First(model.Proposed, lo, hi)
 		if !ok || p.Event().Index == 0 || p.Event().Term == 0 {
 			continue
 		}
 
 		term := p.Event().Term
 		if byTerm[term] == nil {
-			byTerm[term] = map[raftdiag.NodeID]timeline.Proof{}
+			byTerm[term] = map[model.NodeID]timeline.Proof{}
 		}
 
 		byTerm[term][l.Node] = p

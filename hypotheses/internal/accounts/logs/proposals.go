@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -29,7 +29,7 @@ func (in *input) findRefusedProposals() (spans []*span) {
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		lines := map[string][]timeline.Proof{}
-		for _, p := range append(l.All(raftdiag.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
+		for _, p := range append(l.All(model.ProposalDropped, lo, hi), in.findRefusedForwards(l)...) {
 			if reason := in.classifyRefusal(l, p); reason != "" {
 				lines[reason] = append(lines[reason], p)
 			}
@@ -53,7 +53,7 @@ func (in *input) findRefusedProposals() (spans []*span) {
 func (in *input) weighRefusals(reason string, list []timeline.Proof) (r refusals, isFault bool) {
 	l, first, last := list[0].Lane, list[0], list[len(list)-1]
 	isRepeated := len(list) >= in.patience.Rounds || in.patience.Complete
-	isOfFollower := reason == causes.NotLeader || reason == causes.ForwardingDisabled && l.Shows(raftdiag.State) == 0
+	isOfFollower := reason == causes.NotLeader || reason == causes.ForwardingDisabled && l.Shows(model.State) == 0
 	isLaterLeader := func(c timeline.Claim) bool { return c.Term > termAt(first) }
 
 	switch {
@@ -75,7 +75,7 @@ func (in *input) newRefusalSpan(reason string, all []refusals) *span {
 	var found []cause
 	for _, r := range all {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
-		found = append(found, cause{reason, []raftdiag.NodeID{first.Lane.Node}, fmt.Sprintf("node %s: %s", first.Lane.Node, refusalWords[reason]),
+		found = append(found, cause{reason, []model.NodeID{first.Lane.Node}, fmt.Sprintf("node %s: %s", first.Lane.Node, refusalWords[reason]),
 			check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
 	}
 
@@ -98,12 +98,12 @@ func (in *input) newRefusalSpan(reason string, all []refusals) *span {
 }
 
 // retryDelay is the longest that a client usually waits before it asks another node.
-const retryDelay = raftdiag.Stamp(50 * time.Millisecond)
+const retryDelay = model.Stamp(50 * time.Millisecond)
 
 // isProbing reports whether a node's refusals as a follower are part of a client's search for
 // the leader: a test offers its proposals to every node, no node leads, or another node is asked at once.
 func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
-	if in.test != raftdiag.NoTest || len(in.timeline.Leaders()) == 0 && len(in.timeline.Lanes) > 1 {
+	if in.test != model.NoTest || len(in.timeline.Leaders()) == 0 && len(in.timeline.Lanes) > 1 {
 		return true
 	}
 	if isRetried := in.isAskedElsewhere(l, refusals, 0, retryDelay); !isRetried || len(refusals) < manyRounds*in.patience.Rounds {
@@ -112,13 +112,13 @@ func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
 
 	// Under load, some proposal follows every refusal. A search asks the nodes in a burst, whereas a load balancer spreads its
 	// proposals over the interval. A harness may ask this node last, so the burst can also precede the refusal.
-	var intervals []raftdiag.Stamp
+	var intervals []model.Stamp
 	for k, p := range refusals[1:] {
 		intervals = append(intervals, l.StampNear(p.I)-l.StampNear(refusals[k].I))
 	}
 
 	slices.Sort(intervals)
-	burst := intervals[len(intervals)/2] / raftdiag.Stamp(4*len(in.timeline.Lanes))
+	burst := intervals[len(intervals)/2] / model.Stamp(4*len(in.timeline.Lanes))
 	if burst == 0 { // the timestamps are too coarse to tell
 		return !slices.ContainsFunc(in.timeline.Lanes, forwardsProposals)
 	}
@@ -126,7 +126,7 @@ func (in *input) isProbing(l *timeline.Lane, refusals []timeline.Proof) bool {
 }
 
 // isAskedElsewhere reports whether another node gets a proposal around the time of most refusals.
-func (in *input) isAskedElsewhere(l *timeline.Lane, refusals []timeline.Proof, before, after raftdiag.Stamp) bool {
+func (in *input) isAskedElsewhere(l *timeline.Lane, refusals []timeline.Proof, before, after model.Stamp) bool {
 	asked := 0
 	for _, p := range refusals {
 		at := l.StampNear(p.I)
@@ -137,15 +137,15 @@ func (in *input) isAskedElsewhere(l *timeline.Lane, refusals []timeline.Proof, b
 	return 4*asked >= 3*len(refusals)
 }
 
-func forwardsProposals(l *timeline.Lane) bool { return l.Prints(timeline.Out, raftdiag.MsgProp) > 0 }
+func forwardsProposals(l *timeline.Lane) bool { return l.Prints(timeline.Out, model.MsgProp) > 0 }
 
 // findRefusedForwards returns the forwarded proposals that a leader dropped.
 func (in *input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 	lo, hi := l.Bounds()
-	return slices.DeleteFunc(l.All(raftdiag.StepFailed, lo, hi), func(p timeline.Proof) bool {
+	return slices.DeleteFunc(l.All(model.StepFailed, lo, hi), func(p timeline.Proof) bool {
 		e := p.Event()
 		role, _ := l.RoleAt(p.I + 1)
-		return e.Type != raftdiag.MsgProp || role.Role != raftdiag.Leader || !strings.Contains(strings.ToLower(e.Text), "proposal dropped")
+		return e.Type != model.MsgProp || role.Role != model.Leader || !strings.Contains(strings.ToLower(e.Text), "proposal dropped")
 	})
 }
 
@@ -181,14 +181,14 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 	case has("forwarding"):
 		return causes.ForwardingDisabled
 	case has("not leader", "not the leader", "notleader", "not a leader"):
-		start, hasBooted := l.Last(raftdiag.Booted, p.I)
+		start, hasBooted := l.Last(model.Booted, p.I)
 		_, hasCommit := l.CommitAt(p.I)
 		wouldShowLeader := l.ShowsIn() || hasBooted && !hasCommit
 		if role.Lead == 0 && wouldShowLeader && !hearsLeader(l, max(int(role.At), start.I), p.I) {
 			return "" // there is no leader to name
 		}
 		return causes.NotLeader
-	case role.Role == raftdiag.Leader:
+	case role.Role == model.Leader:
 		if l.Transferring(p.I) {
 			return causes.TransferInProgress
 		}
@@ -202,7 +202,7 @@ func (in *input) classifyRefusal(l *timeline.Lane, p timeline.Proof) string {
 		}
 		// A leader that rejects proposals with nothing uncommitted is transferring leadership.
 		return causes.TransferInProgress
-	case known && role.Role != raftdiag.Follower && role.Role != raftdiag.UnknownRole:
+	case known && role.Role != model.Follower && role.Role != model.UnknownRole:
 		return ""
 	case role.Lead != 0 && role.Lead != l.Node, role.Lead == 0 && hearsLeader(l, int(role.At), p.I):
 		return causes.ForwardingDisabled
@@ -222,7 +222,7 @@ func hearsLeader(l *timeline.Lane, lo, hi int) bool {
 	}
 
 	for _, c := range l.Channels(timeline.In) {
-		if c.Type != raftdiag.MsgApp && c.Type != raftdiag.MsgHeartbeat || c.From == l.Node {
+		if c.Type != model.MsgApp && c.Type != model.MsgHeartbeat || c.From == l.Node {
 			continue
 		}
 		if slices.ContainsFunc(l.Receives(c), isFromLeader) {
@@ -241,11 +241,11 @@ func (in *input) isDuringStall(l *timeline.Lane, i int) bool {
 
 // countAccepted counts the node's successful proposals between its first and last rejected one.
 func (in *input) countAccepted(l *timeline.Lane, first, last timeline.Proof) int {
-	return max(l.Count(raftdiag.Proposed, first.I+1, last.I), l.Count(raftdiag.Replied, first.I+1, last.I))
+	return max(l.Count(model.Proposed, first.I+1, last.I), l.Count(model.Replied, first.I+1, last.I))
 }
 
 // transportCause returns the cause for the transport error at p, or nil if the error has no class.
-func (in *input) transportCause(to raftdiag.NodeID, p timeline.Proof) []cause {
+func (in *input) transportCause(to model.NodeID, p timeline.Proof) []cause {
 	if errclass.Of(p.Event().Text).InTransport == "" {
 		return nil
 	}

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -25,7 +25,7 @@ func (in *input) findLostForwards() (spans []*span) {
 	var open []lostForwards
 	for _, l := range in.timeline.Lanes {
 		for _, c := range l.Channels(timeline.Out) {
-			if c.Type != raftdiag.MsgProp || c.To == l.Node {
+			if c.Type != model.MsgProp || c.To == l.Node {
 				continue
 			}
 
@@ -82,7 +82,7 @@ func (in *input) newForwardSpan(all []lostForwards) *span {
 	var found []cause
 	for _, f := range all {
 		sender := f.lines[0].Lane.Node
-		who, detail := []raftdiag.NodeID{sender, f.To}, "they do not arrive"
+		who, detail := []model.NodeID{sender, f.To}, "they do not arrive"
 		if f.isHeldBack {
 			who, detail = who[:1], "never hands them to the transport"
 		}
@@ -133,7 +133,7 @@ func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 	for _, ten := range to.Tenures() {
 		first, _ := to.LastAt(ten.Begin)
 		last, _ := to.LastAt(ten.End)
-		entries += int(last-min(first, last)) - 1 - to.Count(raftdiag.Proposing, ten.Begin, ten.End) // less its empty entry and its own clients'
+		entries += int(last-min(first, last)) - 1 - to.Count(model.Proposing, ten.Begin, ten.End) // less its empty entry and its own clients'
 	}
 
 	_, hi := l.Bounds()
@@ -162,7 +162,7 @@ func (in *input) findUnappendedProposals() []*span {
 	var forwards []timeline.Proof
 	for _, c := range l.Channels(timeline.In) {
 		for _, i := range l.Receives(c) {
-			if c.Type != raftdiag.MsgProp {
+			if c.Type != model.MsgProp {
 				break
 			}
 			if int(i) > ten.Begin && int(i) < ten.End && l.Passed(in.patience, 1, int(i), ten.End) {
@@ -171,14 +171,14 @@ func (in *input) findUnappendedProposals() []*span {
 		}
 	}
 
-	if len(forwards) < manyRounds*in.patience.Rounds || l.Shows(raftdiag.LogRow) == 0 || l.Transferring(ten.End) {
+	if len(forwards) < manyRounds*in.patience.Rounds || l.Shows(model.LogRow) == 0 || l.Transferring(ten.End) {
 		return nil
 	}
 
 	first := slices.MinFunc(forwards, func(a, b timeline.Proof) int { return a.I - b.I })
 	before, isKnown := l.LastAt(first.I)
 	after, isEndKnown := l.LastAt(ten.End) // unknown if a restart ends the tenure
-	missing := len(forwards) - l.Count(raftdiag.StepFailed, first.I, ten.End) - int(after-before)
+	missing := len(forwards) - l.Count(model.StepFailed, first.I, ten.End) - int(after-before)
 	if !isKnown || !isEndKnown || after < before || missing < max(in.patience.Rounds, len(forwards)/4) {
 		return nil
 	}
@@ -186,7 +186,7 @@ func (in *input) findUnappendedProposals() []*span {
 	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
 		l.Node, len(forwards), after-before)
 	r := in.newSpan(check.Lost, first, ten.Term, summary,
-		cause{causes.StepError, []raftdiag.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
+		cause{causes.StepError, []model.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
 	r.setLeader(l.Node)
 	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
 	return one(r)

@@ -1,7 +1,7 @@
 package logs
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -11,10 +11,10 @@ import (
 // is measured back from its first leader, so that no clocks are compared.
 func (in *input) isStaggeredStart(vacs []timeline.Vacancy, voters timeline.Voters) bool {
 	for _, v := range vacs {
-		late := map[raftdiag.NodeID]timeline.Proof{}
+		late := map[model.NodeID]timeline.Proof{}
 		for _, l := range in.timeline.Lanes {
 			if wait, ok := l.WaitForFirstLeader(); ok {
-				since, _ := v.Lane.PlaceAt(v.Lane.StampNear(v.To) - raftdiag.Stamp(wait))
+				since, _ := v.Lane.PlaceAt(v.Lane.StampNear(v.To) - model.Stamp(wait))
 				if n := v.Lane.Elections(since, v.To); since > v.From && n < manyRounds*in.patience.Rounds && 2*n <= v.Campaigns {
 					late[l.Node] = l.End()
 				}
@@ -32,7 +32,7 @@ func (in *input) isStaggeredStart(vacs []timeline.Vacancy, voters timeline.Voter
 func (in *input) timesOutBeforeShutdown() bool {
 	for l, begin := range in.shutdown() {
 		lo, hi := l.Bounds()
-		timeouts := l.All(raftdiag.ProposalTimedOut, lo, min(begin, hi))
+		timeouts := l.All(model.ProposalTimedOut, lo, min(begin, hi))
 		if len(timeouts) < in.patience.Rounds {
 			continue
 		}
@@ -48,7 +48,7 @@ func (in *input) timesOutBeforeShutdown() bool {
 // isInShutdown reports whether a span opens once the shutdown of the whole cluster has begun. A panic counts even then.
 func (in *input) isInShutdown(s *span) bool {
 	at := in.inLife(s.At)
-	if !at.OK() || at.Event().Kind == raftdiag.Panicked || s.Overdue != nil || s.Mistake != "" {
+	if !at.OK() || at.Event().Kind == model.Panicked || s.Overdue != nil || s.Mistake != "" {
 		return false
 	}
 
@@ -63,6 +63,6 @@ func (in *input) isInShutdown(s *span) bool {
 	}
 
 	// An entry or a heartbeat that was in flight at the first stop is not stuck either.
-	isRequest := s.Stall != nil || at.Event().Kind == raftdiag.Sent
+	isRequest := s.Stall != nil || at.Event().Kind == model.Sent
 	return at.I >= begin || isRequest && !l.Passed(in.patience, 1, at.I, begin) && l.Committed()
 }

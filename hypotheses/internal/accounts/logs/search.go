@@ -3,7 +3,7 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -32,11 +32,11 @@ const lookBack = 64
 // findLastBefore returns the last message before p, within the same run of the process, whose channel satisfies isOf and
 // whose event satisfies keep.
 func findLastBefore(p timeline.Proof, d timeline.Direction, isOf func(timeline.Channel) bool,
-	keep func(*raftdiag.Event) bool) timeline.Proof {
+	keep func(*model.Event) bool) timeline.Proof {
 	l := p.Lane
 	last := timeline.Proof{}
 	begin := incarnationAt(p).Begin
-	var e raftdiag.Event // it escapes, so all messages share one
+	var e model.Event // it escapes, so all messages share one
 	for _, c := range l.Channels(d) {
 		if !isOf(c) {
 			continue

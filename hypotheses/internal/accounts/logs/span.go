@@ -3,12 +3,12 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -19,18 +19,18 @@ type span struct {
 	check.Result
 	basis
 
-	account raftdiag.Account
-	At      timeline.Proof    // the line that opens it
-	Nodes   []raftdiag.NodeID // that owe it; empty if the whole cluster does
-	Note    *raftdiag.Note    // goes to the group
+	account model.Account
+	At      timeline.Proof // the line that opens it
+	Nodes   []model.NodeID // that owe it; empty if the whole cluster does
+	Note    *model.Note    // goes to the group
 
-	outcome       raftdiag.WriteOutcome // of the newest writes, if the clients' results show it
-	closedBy      *period               // at whose end every voter is in step again, if no line of its own closes it
-	isPartial     bool                  // other writes succeed meanwhile
-	isOwnFault    bool                  // of a member's process or storage, and so no effect of an outage
-	isBreach      bool                  // it shows or suggests an impossible state, which is reported whatever else happens
-	isInterrupted bool                  // its entry waits only because leaders keep changing
-	isAftermath   bool                  // no write has been made since an outage, so nothing shows that it is over
+	outcome       model.WriteOutcome // of the newest writes, if the clients' results show it
+	closedBy      *period            // at whose end every voter is in step again, if no line of its own closes it
+	isPartial     bool               // other writes succeed meanwhile
+	isOwnFault    bool               // of a member's process or storage, and so no effect of an outage
+	isBreach      bool               // it shows or suggests an impossible state, which is reported whatever else happens
+	isInterrupted bool               // its entry waits only because leaders keep changing
+	isAftermath   bool               // no write has been made since an outage, so nothing shows that it is over
 }
 
 // A basis is what an account has read to open a span. The explainers start from it.
@@ -45,33 +45,33 @@ type basis struct {
 	waiters     []timeline.Proof   // the lines of clients that are never notified
 	recalled    *explanation       // of a disturbance, whose lines are released as soon as it is explained
 	violation   *violation         // that blocks the writes
-	LeaderTerms []raftdiag.Term    // of the leaders that were stuck, or whose loss began the elections
+	LeaderTerms []model.Term       // of the leaders that were stuck, or whose loss began the elections
 }
 
 // state returns the state of the cluster while s is open.
-func (s *span) state() raftdiag.AnswerState {
+func (s *span) state() model.AnswerState {
 	isOverdue := s.Overdue != nil || s.Index != nil && !s.IsTentative
 
 	switch {
 	case s.State == check.Impaired, s.isPartial:
-		return raftdiag.Impaired
+		return model.Impaired
 	case s.Point() == catalogue.ApplyStalled && s.Overdue == nil && s.in.life.areFollowers(s.Nodes):
-		return raftdiag.Impaired
+		return model.Impaired
 	case s.State == check.Down && isOverdue:
-		return raftdiag.Down
+		return model.Down
 	case s.Point() == nil:
-		return raftdiag.Open
+		return model.Open
 	case s.State == check.Delayed && s.IsOngoing():
-		return raftdiag.Impaired
+		return model.Impaired
 	}
-	return raftdiag.Down
+	return model.Down
 }
 
 // affectsWrites reports whether writes fail or wait during s, or may.
 func (s *span) affectsWrites() bool { return s.State != check.Impaired }
 
 // isDoubt reports whether s proves no fault, and only rules out an all-clear.
-func (s *span) isDoubt() bool { return s.state() == raftdiag.Open && (s.Stall == nil || s.IsTentative) }
+func (s *span) isDoubt() bool { return s.state() == model.Open && (s.Stall == nil || s.IsTentative) }
 
 // fault returns the catalogue's name for what s shows, or the empty string.
 func (s *span) fault() string {
@@ -90,11 +90,11 @@ func (s *span) lacksVoters() bool {
 }
 
 func (s *span) sharesNode(o *span) bool {
-	return slices.ContainsFunc(s.Nodes, func(n raftdiag.NodeID) bool { return slices.Contains(o.Nodes, n) })
+	return slices.ContainsFunc(s.Nodes, func(n model.NodeID) bool { return slices.Contains(o.Nodes, n) })
 }
 
 // newSpan returns a span that begins at a line and has no failure point yet.
-func (in *input) newSpan(state check.State, at timeline.Proof, term raftdiag.Term, says string, found ...cause) *span {
+func (in *input) newSpan(state check.State, at timeline.Proof, term model.Term, says string, found ...cause) *span {
 	r := &span{Result: check.Result{State: state, Says: says, From: momentAt(at)}, basis: basis{in: in}, At: at}
 	if term > 0 {
 		r.Term = new(uint64(term))
@@ -136,7 +136,7 @@ func (r *span) ruleOutOthers(h *catalogue.Hypothesis) {
 }
 
 // quoteSpan returns the first line of r and the lines of its causes.
-func (in *input) quoteSpan(r *span) []raftdiag.Quote {
+func (in *input) quoteSpan(r *span) []model.Quote {
 	lines := in.quote(r.At, "the incident starts here")
 	for _, c := range r.Causes {
 		lines = check.AddQuotes(lines, c.Evidence...)
@@ -145,20 +145,20 @@ func (in *input) quoteSpan(r *span) []raftdiag.Quote {
 }
 
 // stopMember records the gate at which replication to one member stops while a quorum commits.
-func (r *span) stopMember(g timeline.Gate, leader raftdiag.NodeID) {
+func (r *span) stopMember(g timeline.Gate, leader model.NodeID) {
 	r.MemberPoint = catalogue.PointAt(g).Name
 	r.setLeader(leader)
 }
 
 // setLeader records the leader, unless n is 0.
-func (r *span) setLeader(n raftdiag.NodeID) {
+func (r *span) setLeader(n model.NodeID) {
 	if n != 0 {
 		r.Leader = new(n.String())
 	}
 }
 
 // termAt returns the term of the node that wrote a line, or 0.
-func termAt(p timeline.Proof) raftdiag.Term {
+func termAt(p timeline.Proof) model.Term {
 	if !p.OK() {
 		return 0
 	}
@@ -173,12 +173,12 @@ func momentAt(p timeline.Proof) check.Moment {
 	return check.Moment{Time: phrase.Stamp(p.Lane.StampNear(p.I)), Line: lineOf(p)}
 }
 
-func lineOf(p timeline.Proof) *raftdiag.Where {
+func lineOf(p timeline.Proof) *model.Where {
 	if !p.OK() {
 		return nil
 	}
 	pos := p.Position()
-	return &raftdiag.Where{Source: pos.Source, Line: pos.Line}
+	return &model.Where{Source: pos.Source, Line: pos.Line}
 }
 
 func one(r *span) []*span { return []*span{r} }
@@ -201,7 +201,7 @@ func firstOf(finds ...func() []*span) []*span {
 	return nil
 }
 
-func formatIDs(nodes []raftdiag.NodeID) []string {
+func formatIDs(nodes []model.NodeID) []string {
 	out := make([]string, len(nodes))
 	for i, n := range nodes {
 		out[i] = n.String()
@@ -209,4 +209,4 @@ func formatIDs(nodes []raftdiag.NodeID) []string {
 	return out
 }
 
-func (r *span) term() raftdiag.Term { return raftdiag.Term(generic.Deref(r.Term)) }
+func (r *span) term() model.Term { return model.Term(generic.Deref(r.Term)) }

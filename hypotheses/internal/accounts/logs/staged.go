@@ -3,12 +3,12 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -21,7 +21,7 @@ func (in *input) findLastStaging() timeline.Cut {
 	}
 	if j := in.options.Journal; j != nil {
 		// The outage that has failed the step begins after the last write that succeeded.
-		if j.Outcome == raftdiag.StressNoWrites && phrase.ParseTime(&j.LastSuccess).After(phrase.ParseTime(&j.LastAction)) {
+		if j.Outcome == model.StressNoWrites && phrase.ParseTime(&j.LastSuccess).After(phrase.ParseTime(&j.LastAction)) {
 			return in.cutAtRecord(j.LastSuccess)
 		}
 		return in.cutAtRecord(j.LastAction)
@@ -34,7 +34,7 @@ func (in *input) isAllStaged() bool {
 	if j := in.options.Journal; j != nil {
 		return !j.EndsInStall() || in.timeline.Life < in.timeline.Lives-1
 	}
-	return in.shows.HasEachStep() && in.test == raftdiag.TestPassed
+	return in.shows.HasEachStep() && in.test == model.TestPassed
 }
 
 // isStaged reports whether a span is expected.
@@ -50,19 +50,19 @@ func (in *input) isStaged(s *span) bool {
 		return true
 	case s.Mistake == "groups-unnamed": // that is about the trace, and not about the cluster
 		return false
-	case in.test == raftdiag.TestPassed:
+	case in.test == model.TestPassed:
 		// For the statements, the audit reports what a test misses.
 		hasAudit := slices.ContainsFunc(in.timeline.Lanes, (*timeline.Lane).HasLooseLines)
 		mayAwaitCutPeer := s.Stall != nil && s.Point() == catalogue.NoBroadcast // its call to that peer has not returned
 		return !s.IsOngoing() || s.canBeStaged() || mayAwaitCutPeer || hasAudit
-	case in.test == raftdiag.TestFailed:
+	case in.test == model.TestFailed:
 		return !s.IsOngoing() && (s.canBeStaged() || in.owed != nil)
 	}
 	return false
 }
 
 // unexplained returns the episode of a span alone.
-func (s *span) unexplained() *raftdiag.Episode {
+func (s *span) unexplained() *model.Episode {
 	e := check.NewEpisode(&s.Result)
 	e.Causes = s.in.withKinds(e.Causes)
 	return &e

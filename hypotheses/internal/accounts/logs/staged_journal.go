@@ -5,41 +5,41 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // statusInJournal returns what the journal says of a node's process at the end. It is unknown without a journal.
-func (in *input) statusInJournal(n raftdiag.NodeID) raftdiag.MemberStatus {
+func (in *input) statusInJournal(n model.NodeID) model.MemberStatus {
 	j, l := in.options.Journal, in.life.timeline.Lane(n)
 	switch {
 	case j == nil:
-		return raftdiag.MemberUnknown
+		return model.MemberUnknown
 	case l == nil:
 		return j.StatusOf("")
 	}
 
 	// Of several processes that exit together, the journal names the first.
-	if exit, ok := l.Exit(); ok && exit.Event().Kind == raftdiag.Panicked {
-		return raftdiag.MemberDown
+	if exit, ok := l.Exit(); ok && exit.Event().Kind == model.Panicked {
+		return model.MemberDown
 	}
 	return j.StatusOf(l.End().Position().Source)
 }
 
 // isStopped reports whether a stress run has killed, paused or isolated a node, or has not started it yet.
-func (in *input) isStopped(n raftdiag.NodeID) bool {
-	return in.statusInJournal(n) == raftdiag.MemberUnreachable
+func (in *input) isStopped(n model.NodeID) bool {
+	return in.statusInJournal(n) == model.MemberUnreachable
 }
 
 // lacksQuorumWithStopped reports whether the nodes that are down and those that a stress run has stopped leave no quorum.
 func (in *input) lacksQuorumWithStopped() bool {
-	absent := map[raftdiag.NodeID]timeline.Proof{}
+	absent := map[model.NodeID]timeline.Proof{}
 	for _, n := range generic.Filter(in.timeline.Nodes, in.isStopped) {
 		absent[n] = timeline.Proof{} // only the journal shows it
 	}
@@ -49,13 +49,13 @@ func (in *input) lacksQuorumWithStopped() bool {
 	return lacksQuorum(absent, &voters)
 }
 
-func (in *input) isCutOff(n raftdiag.NodeID) bool {
+func (in *input) isCutOff(n model.NodeID) bool {
 	l := in.life.timeline.Lane(n)
 	return l != nil && journal.LogBeside(l.End().Position().Source) == in.options.Journal.CutOff
 }
 
-func (in *input) isRunning(n raftdiag.NodeID) bool {
-	return in.statusInJournal(n) == raftdiag.MemberRunning
+func (in *input) isRunning(n model.NodeID) bool {
+	return in.statusInJournal(n) == model.MemberRunning
 }
 
 // markRunning keeps a node that has only just started from being taken for down, as it still refuses connections.
@@ -84,7 +84,7 @@ const leastZoneOffset = 15 * time.Minute
 // cutAtRecord returns the moment of a time in the journal. All nodes have run on its machine, but may log local time without a zone, or
 // no date. The result is nil in that case, and for the empty string.
 func (in *input) cutAtRecord(at string) timeline.Cut {
-	cut, newest := timeline.Cut{}, raftdiag.NoStamp
+	cut, newest := timeline.Cut{}, model.NoStamp
 	for _, l := range in.timeline.Lanes {
 		cut[l.Node], _ = l.PlaceAt(phrase.DecodeStamp(&at))
 		newest = max(newest, l.StampNear(l.End().I))
@@ -108,15 +108,15 @@ func (in *input) canFailStep(s *span) bool {
 
 	// Clients write through every node, and the leader's result does not wait until a follower commits or applies the entry.
 	what := generic.Deref(s.Overdue).What
-	isAfterCommit := what == raftdiag.OwedApply || what == raftdiag.OwedFollowerCommit || s.MemberPoint == causes.ApplyStalled
+	isAfterCommit := what == model.OwedApply || what == model.OwedFollowerCommit || s.MemberPoint == causes.ApplyStalled
 	isOfBystander := isAfterCommit && len(s.Nodes) > 0 && in.life.areFollowers(s.Nodes)
 
 	switch {
 	case !j.EndsInStall(), !s.IsOngoing(), s.isDoubt(), isBack:
 		return false
-	case j.Outcome == raftdiag.StressNoWrites && isOfBystander:
+	case j.Outcome == model.StressNoWrites && isOfBystander:
 		return false
-	case j.Outcome == raftdiag.StressExited:
+	case j.Outcome == model.StressExited:
 		// The run ends at once, perhaps during a staged outage.
 		return (isOfDown || s.isOwnFault) && !isOfStopped
 	case s.Stall != nil:
@@ -129,14 +129,14 @@ func (in *input) canFailStep(s *span) bool {
 // no read confirms may have come without a commit.
 func (in *input) isServedInJournal(s *span) bool {
 	success := in.options.Journal.LastSuccess
-	if in.options.Journal.Outcome == raftdiag.StressUnreadable && in.options.Journal.ReadBack == 0 {
+	if in.options.Journal.Outcome == model.StressUnreadable && in.options.Journal.ReadBack == 0 {
 		return false
 	}
 	return s.State == check.Down && in.cutAtRecord(success) != nil && phrase.ParseTime(s.From.Time).Before(phrase.ParseTime(&success))
 }
 
 // restatesJournal reports whether a cause only says what a stress run has staged, or contradicts it.
-func (in *input) restatesJournal(c raftdiag.Cause) bool {
+func (in *input) restatesJournal(c model.Cause) bool {
 	nodes := in.listNodes(c)
 	stopped := len(generic.Filter(nodes, in.isStopped))
 
@@ -151,6 +151,6 @@ func (in *input) restatesJournal(c raftdiag.Cause) bool {
 	return stopped > 0 && causes.Has(c.Name, causes.IsInjectable)
 }
 
-func (in *input) listNodes(c raftdiag.Cause) []raftdiag.NodeID {
-	return generic.Filter(in.timeline.Nodes, func(n raftdiag.NodeID) bool { return slices.Contains(c.Nodes, n.String()) })
+func (in *input) listNodes(c model.Cause) []model.NodeID {
+	return generic.Filter(in.timeline.Nodes, func(n model.NodeID) bool { return slices.Contains(c.Nodes, n.String()) })
 }

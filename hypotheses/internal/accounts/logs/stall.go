@@ -7,9 +7,9 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,13 +17,13 @@ import (
 type stalledEntry struct {
 	*where.Entry
 	in     *input
-	oldest raftdiag.Index // that waits; the ledger may follow a later entry, of the leader's own term
+	oldest model.Index // that waits; the ledger may follow a later entry, of the leader's own term
 
 	ruling    where.Ruling
 	blocked   []*timeline.Place     // the voters that it stops for at the point of the ruling
 	violation *violation            // of its leader, which keeps it from committing; may be nil
 	point     *catalogue.Hypothesis // that of the violation, or else of the ruling; may be nil
-	described []raftdiag.Place      // parallel to Places; cached by place
+	described []model.Place         // parallel to Places; cached by place
 
 	isOfOneVoter bool   // the entry has committed, and this voter lacks it
 	guessedCause string // the lines fit the causes after this one just as well
@@ -72,7 +72,7 @@ func (in *input) follow(s *timeline.Stall) *stalledEntry {
 	return c
 }
 
-func (c *stalledEntry) term() raftdiag.Term { return c.Stall.Tenure.Term }
+func (c *stalledEntry) term() model.Term { return c.Stall.Tenure.Term }
 
 // begin returns the first line that shows the entry.
 func (c *stalledEntry) begin() timeline.Proof {
@@ -119,7 +119,7 @@ func (c *stalledEntry) isOverdue() bool {
 	}
 
 	// Only the line for its commit is missing, so a client has to support that.
-	return c.point != nil && l.Shows(raftdiag.Applied) == 0 && in.showsClientFailure(l, s.From, s.To)
+	return c.point != nil && l.Shows(model.Applied) == 0 && in.showsClientFailure(l, s.From, s.To)
 }
 
 // isPausedAtOnce reports whether a leader pauses within a round of taking an entry, and is replaced before it resumes. No step of the
@@ -138,17 +138,17 @@ func (in *input) isPausedAtOnce(s *timeline.Stall) bool {
 func (c *stalledEntry) awaitsOwnEntry() bool {
 	own := c.Timeline.OwnTerm(c.Stall.Tenure)
 	hasOwnEntry := own != 0 && own <= c.Stall.Last
-	return c.point == nil && !hasOwnEntry && c.Stall.Tenure.Lane.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0
+	return c.point == nil && !hasOwnEntry && c.Stall.Tenure.Lane.Prints(timeline.Out, model.MsgHeartbeat) == 0
 }
 
 // isEmptyFirstEntry reports whether a stall ends at a new leader's empty entry, whose commit the program may not log.
 func (c *stalledEntry) isEmptyFirstEntry() bool {
 	s, l := c.Stall, c.Stall.Tenure.Lane
-	if s.Last != c.Timeline.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(raftdiag.Proposed) == 0 {
+	if s.Last != c.Timeline.OwnTerm(s.Tenure) || l.SamplesCommit() || l.Shows(model.Proposed) == 0 {
 		return false
 	}
-	proposal, _ := l.Last(raftdiag.Proposing, s.To)
-	return termAt(proposal) < s.Tenure.Term && l.Count(raftdiag.Sent, s.Tenure.Begin, s.From) <= len(c.Places)
+	proposal, _ := l.Last(model.Proposing, s.To)
+	return termAt(proposal) < s.Tenure.Term && l.Count(model.Sent, s.Tenure.Begin, s.From) <= len(c.Places)
 }
 
 // mayLackCommitLine reports whether a stall begins after its leader has stopped applying. A program that logs commits entry by entry

@@ -6,11 +6,11 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -26,7 +26,7 @@ func explainEntries(x symptom) (found explanation) {
 }
 
 // listCauses has a copy of the entry, on which the search notes its guess.
-func (c stalledEntry) listCauses() []raftdiag.Cause {
+func (c stalledEntry) listCauses() []model.Cause {
 	point := c.ruling.Point
 	if point == nil {
 		list := mergeCauses(c.addNodeCauses(c.possibleCauses(c.ruling)))
@@ -74,7 +74,7 @@ func gateCauses(h *catalogue.Hypothesis, c *stalledEntry, blocked []*timeline.Pl
 }
 
 // restsOnEndOfLog reports whether the only evidence for a cause is that the logs of its nodes end early.
-func (c *stalledEntry) restsOnEndOfLog(x *raftdiag.Cause) bool {
+func (c *stalledEntry) restsOnEndOfLog(x *model.Cause) bool {
 	return (x.Name == causes.ProcessPaused || x.Name == causes.NodeDown) && !slices.ContainsFunc(c.Places, func(p timeline.Place) bool {
 		onlyEndsEarly := p.Quiet.OK() && !p.Asleep.OK() && !p.Down.OK()
 		return !onlyEndsEarly && slices.Contains(x.Nodes, p.Node.String())
@@ -99,7 +99,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 	for i := range c.Places {
 		p := &c.Places[i]
 		if p.Asleep.OK() {
-			out = append(out, cause{causes.ProcessPaused, []raftdiag.NodeID{p.Node},
+			out = append(out, cause{causes.ProcessPaused, []model.NodeID{p.Node},
 				fmt.Sprintf("node %s's log pauses, then resumes without a restart; the append appears after the pause", p.Node),
 				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the gap"),
 					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the gap")...)})
@@ -109,7 +109,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 			continue
 		}
 
-		who := []raftdiag.NodeID{p.Node}
+		who := []model.NodeID{p.Node}
 		ev := c.in.quote(p.Quiet, "the last line from node %s", p.Node)
 		out = append(out, cause{causes.ProcessPaused, who,
 			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
@@ -124,7 +124,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 	}
 
 	for _, p := range c.DownVoters() {
-		out = append(out, cause{causes.NodeDown, []raftdiag.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
+		out = append(out, cause{causes.NodeDown, []model.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
 	}
 	return out
 }
@@ -135,7 +135,7 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 		return slices.ContainsFunc(found, func(o cause) bool { return o.name == name })
 	}
 	for _, p := range c.Places {
-		who := []raftdiag.NodeID{p.Node}
+		who := []model.NodeID{p.Node}
 		if p.Down.OK() && !has(causes.NodeDown) {
 			found = append(found, cause{causes.NodeDown, who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
 		}
@@ -152,13 +152,13 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 		}
 
 		hasDiskCause := has(causes.SlowDisk) || has(causes.DiskFull)
-		if q, ok := p.Lane.Last(raftdiag.StorageFailed, hi); ok && q.I >= lo && !hasDiskCause {
+		if q, ok := p.Lane.Last(model.StorageFailed, hi); ok && q.I >= lo && !hasDiskCause {
 			name := storageCause(q.Event().Text)
 			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text),
 				c.in.cite(q, q.Event().Text)})
 		}
 
-		if q, ok := p.Lane.Last(raftdiag.Slow, hi); ok && q.I >= lo && !has(causes.SlowDisk) {
+		if q, ok := p.Lane.Last(model.Slow, hi); ok && q.I >= lo && !has(causes.SlowDisk) {
 			if where.IsAboutStorage(q.Event().Text) {
 				found = append(found, cause{causes.SlowDisk, who,
 					fmt.Sprintf("node %s reports: %s took %s", p.Node, q.Event().Text, q.Event().Duration),

@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -15,7 +15,7 @@ import (
 
 // suspects scores the possible failure points. Each follower spreads an equal weight over the gates at which it may have
 // stopped, and the scores are normalised to a sum of 1.
-func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
+func (c *stalledEntry) suspects(r where.Ruling) []model.Suspect {
 	score := map[*catalogue.Hypothesis]float64{}
 	total := 0.0
 	for i := range c.Places {
@@ -43,15 +43,15 @@ func (c *stalledEntry) suspects(r where.Ruling) []raftdiag.Suspect {
 		total += 0.5
 	}
 
-	out := []raftdiag.Suspect{}
+	out := []model.Suspect{}
 	for _, h := range catalogue.Points {
 		if s := score[h]; s > 0 {
 			percent := int(100*s/total + 0.5)
-			out = append(out, raftdiag.Suspect{Name: h.Name, Score: float64(percent) / 100})
+			out = append(out, model.Suspect{Name: h.Name, Score: float64(percent) / 100})
 		}
 	}
 
-	slices.SortStableFunc(out, func(a, b raftdiag.Suspect) int { return cmp.Compare(b.Score, a.Score) })
+	slices.SortStableFunc(out, func(a, b model.Suspect) int { return cmp.Compare(b.Score, a.Score) })
 	return out
 }
 
@@ -75,7 +75,7 @@ func (c *stalledEntry) listOpenGates(p *timeline.Place, r where.Ruling) (open []
 func (c *stalledEntry) ask(r where.Ruling) string {
 	// The first stage that is open decides, for all voters that lack the same thing there.
 	ask := r.Ask
-	var nodes []raftdiag.NodeID
+	var nodes []model.NodeID
 	for g := max(r.From, timeline.Sent); g <= min(r.To, timeline.Matched); g++ {
 		for _, p := range c.Places {
 			stage := p.Ledger.Stages[g]

@@ -6,12 +6,12 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -53,7 +53,7 @@ func (c *stalledEntry) newSpan() *span {
 		r.Note = c.noteOldTerm()
 	}
 
-	r.Followers = make([]raftdiag.Place, len(c.Places))
+	r.Followers = make([]model.Place, len(c.Places))
 	for i := range c.Places {
 		p := &c.Places[i]
 		r.Followers[i] = *c.place(p)
@@ -70,7 +70,7 @@ func (c *stalledEntry) newSpan() *span {
 func (c *stalledEntry) newConfirmedSpan() *span {
 	r, l := c.newSpan(), c.Stall.Tenure.Lane
 
-	var proof []raftdiag.Quote
+	var proof []model.Quote
 	if c.point != nil && c.point == c.ruling.Point {
 		proof = c.quoteProof()
 	}
@@ -87,8 +87,8 @@ func (c *stalledEntry) newConfirmedSpan() *span {
 		r.Gate = c.ruling.Gate
 	case l != nil && c.Stall.Open && !c.Patience.Complete:
 		// Ready blocks follow each other at any speed: only timestamps or heartbeats measure the wait.
-		outlastsBurst := l.Shows(raftdiag.Ready) == 0 && c.Stall.Rounds >= bootPatience*c.Patience.Rounds
-		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, raftdiag.MsgHeartbeat) == 0 && !outlastsBurst
+		outlastsBurst := l.Shows(model.Ready) == 0 && c.Stall.Rounds >= bootPatience*c.Patience.Rounds
+		r.IsTentative = r.From.Time == nil && l.Prints(timeline.Out, model.MsgHeartbeat) == 0 && !outlastsBurst
 	}
 	return r
 }
@@ -101,7 +101,7 @@ func (c *stalledEntry) findAssumption() string {
 		return "the program logs every entry that it commits"
 	case isOfCommit && logsOnlyTransport(l):
 		return "the leader passes each response that it logs to Raft"
-	case isOfCommit && c.in.shows.HasEachStep() && l.Shows(raftdiag.ProgressRow) == 0:
+	case isOfCommit && c.in.shows.HasEachStep() && l.Shows(model.ProgressRow) == 0:
 		return "the leader raises its match index with each acknowledgement"
 	}
 
@@ -117,12 +117,12 @@ func (c *stalledEntry) findAssumption() string {
 }
 
 // listSilent returns the voters that are taken for absent only because their logs end.
-func (c *stalledEntry) listSilent() []raftdiag.NodeID {
+func (c *stalledEntry) listSilent() []model.NodeID {
 	return where.NodesOf(slices.DeleteFunc(c.AbsentVoters(), func(p *timeline.Place) bool { return p.Down.OK() }))
 }
 
-func (c *stalledEntry) noteOldTerm() *raftdiag.Note {
-	return &raftdiag.Note{
+func (c *stalledEntry) noteOldTerm() *model.Note {
+	return &model.Note{
 		Name: causes.OldTermEntries,
 		Summary: fmt.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
 			"Raft requires it to wait for entry %d of the leader's own term",
@@ -133,7 +133,7 @@ func (c *stalledEntry) noteOldTerm() *raftdiag.Note {
 
 // logsOnlyTransport reports whether a program on a library logs its messages, and nothing of what the library does with them.
 func logsOnlyTransport(l *timeline.Lane) bool {
-	return l.Prints(timeline.Out, raftdiag.MsgHeartbeat) > 0 && l.Shows(raftdiag.ProgressRow)+l.Shows(raftdiag.Ready) == 0
+	return l.Prints(timeline.Out, model.MsgHeartbeat) > 0 && l.Shows(model.ProgressRow)+l.Shows(model.Ready) == 0
 }
 
 // leavesNoLeader reports whether the leader steps down, and the logs of all voters show no successor. Its entry is then still stuck.
@@ -144,7 +144,7 @@ func (c *stalledEntry) leavesNoLeader() bool {
 
 // seesAllVoters reports whether the logs would show any later leader and its commits. A test may simply end during the election.
 func (in *input) seesAllVoters() bool {
-	return in.test == raftdiag.NoTest && len(in.votersWithoutLog()) == 0
+	return in.test == model.NoTest && len(in.votersWithoutLog()) == 0
 }
 
 // describe sets r's summary, and the findings for all failure points except the ruling's.
@@ -193,7 +193,7 @@ func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 const maxProof = 12
 
 // quoteProof returns the lines that show the point of the ruling.
-func (c *stalledEntry) quoteProof() (proof []raftdiag.Quote) {
+func (c *stalledEntry) quoteProof() (proof []model.Quote) {
 	// The line at the break leads.
 	for _, p := range c.blocked {
 		m := p.Marks[p.Stop]
@@ -246,7 +246,7 @@ func (c *stalledEntry) judgeOtherPoint(r *span, h *catalogue.Hypothesis, ruling 
 }
 
 // place is describePlace with a cache.
-func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
+func (c *stalledEntry) place(p *timeline.Place) *model.Place {
 	// The places are sorted by node.
 	i := sort.Search(len(c.Places), func(i int) bool { return c.Places[i].Node >= p.Node })
 	if i == len(c.Places) || p != &c.Places[i] {
@@ -254,7 +254,7 @@ func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
 	}
 
 	if c.described == nil {
-		c.described = make([]raftdiag.Place, len(c.Places))
+		c.described = make([]model.Place, len(c.Places))
 	}
 	if c.described[i].Node == "" {
 		c.described[i] = c.describePlace(p)
@@ -264,7 +264,7 @@ func (c *stalledEntry) place(p *timeline.Place) *raftdiag.Place {
 }
 
 // describePlace returns a voter's progress through the gates, with the lines that show it.
-func (c *stalledEntry) describePlace(p *timeline.Place) raftdiag.Place {
+func (c *stalledEntry) describePlace(p *timeline.Place) model.Place {
 	out := c.Describe(p)
 	if p.Stop == timeline.Committed {
 		m := p.Marks[timeline.Matched]
@@ -312,7 +312,7 @@ func (c *stalledEntry) describeGate(g timeline.Gate, because []*timeline.Place) 
 }
 
 // quoteCommit quotes the last row that shows the commit index.
-func (c *stalledEntry) quoteCommit() []raftdiag.Quote {
+func (c *stalledEntry) quoteCommit() []model.Quote {
 	l := c.Stall.Tenure.Lane
 	if l == nil {
 		return nil
@@ -324,7 +324,7 @@ func (c *stalledEntry) quoteCommit() []raftdiag.Quote {
 }
 
 func (c *stalledEntry) passedWhy(g timeline.Gate) string {
-	var who []raftdiag.NodeID
+	var who []model.NodeID
 	for _, p := range c.Places {
 		if !p.Leader && p.Marks[g].Answer == timeline.Yes {
 			who = append(who, p.Node)
@@ -349,8 +349,8 @@ func (c *stalledEntry) passedWhy(g timeline.Gate) string {
 	return fmt.Sprintf(text, phrase.NodeIDs(who))
 }
 
-func (c *stalledEntry) passedEvidence(g timeline.Gate) []raftdiag.Quote {
-	var out []raftdiag.Quote
+func (c *stalledEntry) passedEvidence(g timeline.Gate) []model.Quote {
+	var out []model.Quote
 	for _, p := range c.Places {
 		if m := p.Marks[g]; !p.Leader && m.Answer == timeline.Yes && len(out) < 2 {
 			out = check.AddQuotes(out, c.in.cite(m.Proof, m.Why)...)

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -41,14 +41,14 @@ func (in *input) judgeFreeze(f timeline.Freeze) *span {
 	evidence = check.AddQuotes(evidence, in.quote(f.Next, "the loop resumes")...)
 	says := fmt.Sprintf("leader %s of term %d receives %s, and its Raft loop %s after that",
 		leader, f.Tenure.Term, countProposals(f.Waiting), what)
-	r := in.newSpan(check.Down, f.First, f.Tenure.Term, says, cause{name, []raftdiag.NodeID{leader}, detail, evidence})
+	r := in.newSpan(check.Down, f.First, f.Tenure.Term, says, cause{name, []model.NodeID{leader}, detail, evidence})
 	r.Leader = new(leader.String())
 	if f.Next.OK() {
 		r.State, r.To = check.Delayed, momentAt(f.Next)
 		return in.confirm(r, catalogue.NoBroadcast)
 	}
 
-	r.LeaderTerms = []raftdiag.Term{f.Tenure.Term}
+	r.LeaderTerms = []model.Term{f.Tenure.Term}
 	if l := f.Tenure.Lane; !showsLoop(l) {
 		// A log of messages alone does not show that the node still takes itself for the leader.
 		commit, _ := l.CommitAt(f.Tenure.End)
@@ -57,11 +57,11 @@ func (in *input) judgeFreeze(f timeline.Freeze) *span {
 	return in.confirm(r, catalogue.NoBroadcast)
 }
 
-func showsLoop(l *timeline.Lane) bool { return l.Shows(raftdiag.Ready)+l.Shows(raftdiag.State) > 0 }
+func showsLoop(l *timeline.Lane) bool { return l.Shows(model.Ready)+l.Shows(model.State) > 0 }
 
 // doubtProposals completes H1 for a stall that only proposals show. Unless a later append has their entries, the leader may also
 // have dropped them, so that remains a suspect. It returns the proof with the proposals in front.
-func (c *stalledEntry) doubtProposals(r *span, u *timeline.Unsent, proof []raftdiag.Quote) []raftdiag.Quote {
+func (c *stalledEntry) doubtProposals(r *span, u *timeline.Unsent, proof []model.Quote) []model.Quote {
 	if u.Appended != timeline.Yes {
 		*r.Finding(catalogue.ProposalDropped) = check.Finding{Says: "no line shows whether the leader appended these proposals",
 			Missing: []string{"the leader's last index"}, Ask: "log the leader's last index, or the result of each proposal"}
@@ -69,7 +69,7 @@ func (c *stalledEntry) doubtProposals(r *span, u *timeline.Unsent, proof []raftd
 	return check.AddQuotes(c.in.quoteUnsent(u), proof...)
 }
 
-func (in *input) quoteUnsent(u *timeline.Unsent) []raftdiag.Quote {
+func (in *input) quoteUnsent(u *timeline.Unsent) []model.Quote {
 	return check.AddQuotes(nil, slices.Concat(
 		in.quote(u.First, "the first proposal without an append"),
 		in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still %d", u.Commit),
@@ -100,7 +100,7 @@ func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 	r := in.newSpan(check.Lost, u.First, ten.Term, summary)
 	r.Leader = new(ten.Leader.String())
 	if !u.Next.OK() {
-		r.LeaderTerms = []raftdiag.Term{ten.Term}
+		r.LeaderTerms = []model.Term{ten.Term}
 	}
 	r.Assumes = u.Assumes
 	r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to %s.", ten.Leader,

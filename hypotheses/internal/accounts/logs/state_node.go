@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,14 +17,14 @@ func (in *input) findShrunkLeaderLog(l *timeline.Lane) (found []*violation) {
 	for _, f := range l.Falls {
 		role, _ := l.RoleAt(f.At + 1)
 		before, _ := l.RoleAt(f.Before + 1)
-		staysLeader := role.Role == raftdiag.Leader && before.Role == raftdiag.Leader
+		staysLeader := role.Role == model.Leader && before.Role == model.Leader
 		isSameTerm := role.Term == before.Term && role.Term > 0
 		if f.What != "last" || !staysLeader || !isSameTerm || l.RestartBetween(f.Before, f.At) {
 			continue
 		}
 
 		lines := check.AddQuotes(in.quote(l.Proof(f.Before), "last is %d", f.From), in.quote(l.Proof(f.At), "last is %d", f.To)...)
-		found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, []raftdiag.NodeID{l.Node}, l.Proof(f.At), role.Term, lines,
+		found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, []model.NodeID{l.Node}, l.Proof(f.At), role.Term, lines,
 			"the last index of leader %s decreased from %d to %d within term %d", l.Node, f.From, f.To, role.Term))
 	}
 	return found
@@ -32,13 +32,13 @@ func (in *input) findShrunkLeaderLog(l *timeline.Lane) (found []*violation) {
 
 // findBrokenLogRows looks for a leader's log that stays below a peer's match index.
 func (in *input) findBrokenLogRows(l *timeline.Lane) (found []*violation) {
-	who := []raftdiag.NodeID{l.Node}
+	who := []model.NodeID{l.Node}
 	for _, ten := range l.Tenures() {
 		if row, match, ok := in.timeline.BelowMatch(ten); ok {
 			e := row.Event()
 			m := match.Event()
 			peer, value := m.Peer, m.Match
-			if m.Kind == raftdiag.Received {
+			if m.Kind == model.Received {
 				peer, value = m.From, m.Index
 			}
 			found = in.addViolation(found,
@@ -62,17 +62,17 @@ func (in *input) findStrayMessages(l *timeline.Lane) (found []*violation) {
 		switch {
 		case c.From == l.Node && c.To != l.Node && !l.EverLed() && !isLoopedBack(l, c):
 			// A node that never led receives a message from its own ID, so another process uses that ID.
-			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
+			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []model.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		case c.To != l.Node && c.To != 0 && c.From != 0: // a line that names only its peer may have been read in the wrong direction
-			found = in.addViolation(found, in.newViolation(causes.WrongPeerAddress, false, []raftdiag.NodeID{l.Node}, p, 0,
+			found = in.addViolation(found, in.newViolation(causes.WrongPeerAddress, false, []model.NodeID{l.Node}, p, 0,
 				in.quote(p, "from node %s to node %s, received by node %s", c.From, c.To, l.Node),
 				"node %s receives messages that node %s sends to node %s", l.Node, c.From, c.To))
 		case c.From == l.Node && c.To == l.Node:
 			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
 				continue // async storage writes send responses to the node itself, and some programs broadcast to themselves
 			}
-			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []raftdiag.NodeID{l.Node}, p, 0,
+			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []model.NodeID{l.Node}, p, 0,
 				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
 		}
 	}
@@ -82,7 +82,7 @@ func (in *input) findStrayMessages(l *timeline.Lane) (found []*violation) {
 // isLoopedBack reports whether the messages that l receives on c are the ones that the same process has just sent: its
 // address for the peer is its own.
 func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
-	if l.Shows(raftdiag.Booted) > 2 {
+	if l.Shows(model.Booted) > 2 {
 		return false // several processes share the stream; one start has at most a line of the program and one of its library
 	}
 
@@ -94,7 +94,7 @@ func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
 
 	return !slices.ContainsFunc(receipts[:min(len(receipts), lookBack)], func(i int32) bool {
 		received := l.Event(int(i))
-		isOwn := func(e *raftdiag.Event) bool {
+		isOwn := func(e *model.Event) bool {
 			return e.Message == received.Message && e.Pos.Source == received.Pos.Source
 		}
 		return !findLastBefore(l.Proof(int(i)), timeline.Out, func(o timeline.Channel) bool { return o == c }, isOwn).OK()
@@ -104,27 +104,27 @@ func isLoopedBack(l *timeline.Lane, c timeline.Channel) bool {
 // findReportedViolations returns the violations that the program's own assertions, or its test harness, reported.
 func (in *input) findReportedViolations(l *timeline.Lane) (found []*violation) {
 	lo, hi := l.Bounds()
-	for _, p := range l.All(raftdiag.RuleBroken, lo, hi) {
+	for _, p := range l.All(model.RuleBroken, lo, hi) {
 		e := p.Event()
 		doc, ok := catalogue.Lookup(e.Text)
 		if !ok {
 			continue
 		}
 
-		nodes := []raftdiag.NodeID{l.Node}
-		if e.Has(raftdiag.HasPeer) {
+		nodes := []model.NodeID{l.Node}
+		if e.Has(model.HasPeer) {
 			nodes = append(nodes, e.Peer)
 		}
 
 		about := " of " + phrase.NodeIDs(nodes)
-		if e.Has(raftdiag.InferredNode) {
+		if e.Has(model.InferredNode) {
 			nodes, about = nil, ""
 		}
 
 		switch {
-		case e.Has(raftdiag.HasIndex):
+		case e.Has(model.HasIndex):
 			about += fmt.Sprintf(" at entry %d", e.Index)
-		case e.Has(raftdiag.HasTerm):
+		case e.Has(model.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}
 

@@ -3,28 +3,28 @@ package logs
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // findNextZero looks for a next index of 0, if the follower makes no progress after it. Where the first entry has index 0, or the
 // program treats 0 as 1, the leader just sends its whole log.
 func (in *input) findNextZero(l *timeline.Lane) (found []*violation) {
-	progressAt := map[raftdiag.NodeID]int{}
+	progressAt := map[model.NodeID]int{}
 	for _, p := range l.RowsWithNextZero() {
 		e := p.Event()
-		isUninitialised := e.Has(raftdiag.HasMatch) && e.Match == 0
+		isUninitialised := e.Has(model.HasMatch) && e.Match == 0
 		if e.Peer == l.Node || isUninitialised || p.I < progressAt[e.Peer] {
 			continue
 		}
 
-		isProgress := func(row raftdiag.Event) bool {
+		isProgress := func(row model.Event) bool {
 			return row.Peer == e.Peer && int64(row.Next) > int64(max(e.Match, 1)) // an underflow is none
 		}
-		if row := p.Next(raftdiag.ProgressRow, isProgress); row.OK() {
+		if row := p.Next(model.ProgressRow, isProgress); row.OK() {
 			progressAt[e.Peer] = row.I
 			continue
 		}
@@ -36,7 +36,7 @@ func (in *input) findNextZero(l *timeline.Lane) (found []*violation) {
 			summary += ", after a response from an earlier term"
 		}
 		found = in.addViolation(found,
-			in.newViolation(causes.ProgressBroken, false, []raftdiag.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
+			in.newViolation(causes.ProgressBroken, false, []model.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
 		return found
 	}
 	return found
@@ -50,8 +50,8 @@ func (in *input) findStaleResponse(l *timeline.Lane, row timeline.Proof) (timeli
 	lo, _ := l.Bounds()
 	for i := row.I - 1; i >= max(lo, row.I-rowsAfterResponse); i-- {
 		e := l.Event(i)
-		isPeerResponse := e.Kind == raftdiag.Received && e.Type == raftdiag.MsgAppResp && e.From == row.Event().Peer
-		if !isPeerResponse || !e.Has(raftdiag.HasTerm) {
+		isPeerResponse := e.Kind == model.Received && e.Type == model.MsgAppResp && e.From == row.Event().Peer
+		if !isPeerResponse || !e.Has(model.HasTerm) {
 			continue
 		}
 		role, ok := l.RoleAt(row.I + 1)
@@ -68,10 +68,10 @@ func (in *input) findStaleMatch(l *timeline.Lane) (found []*violation) {
 	}
 
 	lo, hi := l.Bounds()
-	last := map[raftdiag.NodeID]raftdiag.Index{}
-	for _, p := range l.All(raftdiag.ProgressRow, lo, hi) {
+	last := map[model.NodeID]model.Index{}
+	for _, p := range l.All(model.ProgressRow, lo, hi) {
 		e := p.Event()
-		if !e.Has(raftdiag.HasMatch) || e.Peer == l.Node {
+		if !e.Has(model.HasMatch) || e.Peer == l.Node {
 			continue
 		}
 
@@ -85,12 +85,12 @@ func (in *input) findStaleMatch(l *timeline.Lane) (found []*violation) {
 		if !ok {
 			continue
 		}
-		if a := answer.Event(); a.Reject || !a.Has(raftdiag.HasIndex) || a.Index != e.Match || !mayHaveLed(l, a.Term) {
+		if a := answer.Event(); a.Reject || !a.Has(model.HasIndex) || a.Index != e.Match || !mayHaveLed(l, a.Term) {
 			continue
 		}
 
 		role, _ := l.RoleAt(p.I + 1)
-		found = in.addViolation(found, in.newViolation(causes.StaleMatch, false, []raftdiag.NodeID{l.Node}, p, role.Term,
+		found = in.addViolation(found, in.newViolation(causes.StaleMatch, false, []model.NodeID{l.Node}, p, role.Term,
 			check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
 			"leader %s of term %d updates the match index of node %s from a response of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
 		return found
@@ -100,7 +100,7 @@ func (in *input) findStaleMatch(l *timeline.Lane) (found []*violation) {
 
 // mayHaveLed reports whether a node may have sent appends in a term. If it has not, a response with that term belongs to a newer append,
 // and the follower has given it the term that it had before.
-func mayHaveLed(l *timeline.Lane, term raftdiag.Term) bool {
+func mayHaveLed(l *timeline.Lane, term model.Term) bool {
 	beginsLater := len(l.Roles()) == 0 || l.Roles()[0].Term >= term
 	return beginsLater || slices.ContainsFunc(l.Tenures(), func(t *timeline.Tenure) bool { return t.Term == term })
 }
@@ -109,8 +109,8 @@ func mayHaveLed(l *timeline.Lane, term raftdiag.Term) bool {
 func (in *input) findNextBelowMatch(l *timeline.Lane) (found []*violation) {
 	for _, ten := range l.Tenures() {
 		var at timeline.Proof
-		var ev []raftdiag.Quote
-		var of []raftdiag.NodeID
+		var ev []model.Quote
+		var of []model.NodeID
 		for _, peer := range l.Peers() {
 			if p, ok := ten.StuckBelowMatch(peer, in.patience); ok && !in.followsRejection(l, p) {
 				if !at.OK() {
@@ -124,7 +124,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (found []*violation) {
 
 		if at.OK() {
 			e := at.Event()
-			found = in.addViolation(found, in.newViolation(causes.ProgressBroken, false, []raftdiag.NodeID{l.Node}, at, ten.Term, ev,
+			found = in.addViolation(found, in.newViolation(causes.ProgressBroken, false, []model.NodeID{l.Node}, at, ten.Term, ev,
 				"leader %s's Progress for %s has next at or below match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
 		}
 	}
@@ -134,7 +134,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (found []*violation) {
 // followsRejection reports whether a Progress row of the paper's Raft found from a rejection. Its leader lowers the next index
 // without regard to the match index.
 func (in *input) followsRejection(l *timeline.Lane, row timeline.Proof) bool {
-	responses := l.Receives(timeline.Channel{From: row.Event().Peer, To: l.Node, Type: raftdiag.MsgAppResp})
+	responses := l.Receives(timeline.Channel{From: row.Event().Peer, To: l.Node, Type: model.MsgAppResp})
 	k, _ := slices.BinarySearch(responses, int32(row.I))
 	return in.patience.MayUseCalls && k > 0 && l.Event(int(responses[k-1])).Reject
 }
@@ -144,7 +144,7 @@ func (in *input) findOwnMatchBehind(l *timeline.Lane) (found []*violation) {
 	for _, ten := range l.Tenures() {
 		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.patience)
 		if ok {
-			found = in.addViolation(found, in.newViolation(causes.LeaderUnmatched, false, []raftdiag.NodeID{l.Node}, from, ten.Term,
+			found = in.addViolation(found, in.newViolation(causes.LeaderUnmatched, false, []model.NodeID{l.Node}, from, ten.Term,
 				check.AddQuotes(in.quote(from, "its own match index is %d", match), in.quote(to, "it has persisted up to %d", stored)...),
 				"leader %s has persisted entry %d, but its own match index stays at %d", l.Node, stored, match))
 		}

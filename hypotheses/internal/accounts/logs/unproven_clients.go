@@ -3,10 +3,10 @@ package logs
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -40,7 +40,7 @@ func (in *input) findUnservedClients() []*span {
 		phrase.NodeID(l.Node), phrase.Times(n))
 	ask := "log each node's role, term and leader whenever they change (fields role, term and lead), and the commit index"
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
-	if l.Shows(raftdiag.State) > 0 {
+	if l.Shows(model.State) > 0 {
 		ask = "log each proposal with its index when it is created, forwarded and appended, and log the reply to the client"
 	}
 
@@ -59,7 +59,7 @@ func (in *input) findUnservedClients() []*span {
 // isServedAfter reports whether a node's clients were only refused, as by a follower or during an
 // election, and an entry committed after the last refusal.
 func (in *input) isServedAfter(first, last timeline.Proof) bool {
-	return first.Lane.Count(raftdiag.ProposalTimedOut, first.I, last.I+1) < in.patience.Rounds && in.findCommitSince(last).OK()
+	return first.Lane.Count(model.ProposalTimedOut, first.I, last.I+1) < in.patience.Rounds && in.findCommitSince(last).OK()
 }
 
 // isSparse reports whether the logs omit what known systems print: they are parsed heuristically, or no line shows a node's
@@ -69,7 +69,7 @@ func (in *input) isSparse() bool {
 		return true
 	}
 	for _, l := range in.timeline.Lanes {
-		if l.Shows(raftdiag.State)+l.Shows(raftdiag.RoleChanged)+l.Shows(raftdiag.SymptomSeen) > 0 {
+		if l.Shows(model.State)+l.Shows(model.RoleChanged)+l.Shows(model.SymptomSeen) > 0 {
 			return false
 		}
 	}
@@ -80,7 +80,7 @@ func (in *input) isSparse() bool {
 // same period.
 func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n int) {
 	lo, hi := l.Bounds()
-	for _, k := range [...]raftdiag.Kind{raftdiag.ProposalDropped, raftdiag.ProposalTimedOut} {
+	for _, k := range [...]model.Kind{model.ProposalDropped, model.ProposalTimedOut} {
 		list := l.All(k, lo, hi)
 		if len(list) == 0 {
 			continue
@@ -102,9 +102,9 @@ func (in *input) countUnserved(l *timeline.Lane) (first, last timeline.Proof, n 
 
 // showsClientFailure reports whether the test failed, or a proposal timed out between two positions of l.
 func (in *input) showsClientFailure(l *timeline.Lane, from, to int) bool {
-	return in.test == raftdiag.TestFailed || l.Count(raftdiag.ProposalTimedOut, from, to) > 0
+	return in.test == model.TestFailed || l.Count(model.ProposalTimedOut, from, to) > 0
 }
 
 func isCampaigning(r timeline.RoleStep) bool {
-	return r.Role == raftdiag.Candidate || r.Role == raftdiag.PreCandidate
+	return r.Role == model.Candidate || r.Role == model.PreCandidate
 }

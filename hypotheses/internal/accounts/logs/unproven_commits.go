@@ -8,10 +8,10 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -32,12 +32,12 @@ func (in *input) isProbingMajority() bool {
 	}
 
 	voters := in.allVoters()
-	follow := map[raftdiag.NodeID]bool{}
+	follow := map[model.NodeID]bool{}
 	for _, n := range voters.All() {
 		follow[n] = true
 		if rows := ten.Lane.Rows(n, lo, hi); n != ten.Leader && len(rows) > 0 {
 			e := rows[len(rows)-1].Event()
-			follow[n] = e.Match == 0 || e.State == raftdiag.Replicate || e.State == raftdiag.UnknownProgress
+			follow[n] = e.Match == 0 || e.State == model.Replicate || e.State == model.UnknownProgress
 		}
 	}
 	return voters.Vote(follow) != quorum.VoteWon
@@ -50,7 +50,7 @@ func (in *input) findEarlyStall() []*span {
 	if len(tenures) == 0 || !in.hasRoutineLines() {
 		return nil
 	}
-	if in.hasCommit() && !in.isProbingMajority() && in.test != raftdiag.TestFailed {
+	if in.hasCommit() && !in.isProbingMajority() && in.test != model.TestFailed {
 		return nil
 	}
 
@@ -142,7 +142,7 @@ func (in *input) hasCommittedElsewhere(at timeline.Proof) bool {
 // log that it made them.
 func (in *input) findOverdueClients(l *timeline.Lane) (at timeline.Proof, what string) {
 	lo, hi := l.Bounds()
-	for _, kind := range [...]raftdiag.Kind{raftdiag.ProposalTimedOut, raftdiag.Waiting} {
+	for _, kind := range [...]model.Kind{model.ProposalTimedOut, model.Waiting} {
 		list := l.All(kind, lo, hi)
 		list = list[sort.Search(len(list), func(i int) bool { return !in.findCommitSince(list[i]).OK() }):]
 		if len(list) < in.patience.Rounds {
@@ -151,10 +151,10 @@ func (in *input) findOverdueClients(l *timeline.Lane) (at timeline.Proof, what s
 
 		first := list[0]
 		switch {
-		case l.Count(raftdiag.Applied, first.I, hi) > 0, l.Count(raftdiag.Replied, first.I, hi) > len(list): // most clients are served
-		case kind == raftdiag.ProposalTimedOut:
+		case l.Count(model.Applied, first.I, hi) > 0, l.Count(model.Replied, first.I, hi) > len(list): // most clients are served
+		case kind == model.ProposalTimedOut:
 			return first, "proposals that keep timing out"
-		case l.Count(raftdiag.Replied, first.I, hi) == 0 && l.Passed(in.patience, 1, first.I, hi):
+		case l.Count(model.Replied, first.I, hi) == 0 && l.Passed(in.patience, 1, first.I, hi):
 			return first, "proposals that keep waiting"
 		}
 	}
@@ -165,13 +165,13 @@ func (in *input) findOverdueClients(l *timeline.Lane) (at timeline.Proof, what s
 // A sampled log has too few heartbeats to make a stall of it.
 func (in *input) findOverdueEntry(l *timeline.Lane) timeline.Proof {
 	_, hi := l.Bounds()
-	at, isProposed := l.Last(raftdiag.Proposed, hi)
+	at, isProposed := l.Last(model.Proposed, hi)
 	commit, isKnown := l.CommitAt(hi)
 	if !isProposed || !isKnown || at.Event().Index <= commit || in.findCommitSince(at).OK() {
 		return timeline.Proof{}
 	}
 
-	hasFailure := l.Count(raftdiag.ProposalDropped, at.I, hi)+l.Count(raftdiag.ProposalTimedOut, at.I, hi) > 0
+	hasFailure := l.Count(model.ProposalDropped, at.I, hi)+l.Count(model.ProposalTimedOut, at.I, hi) > 0
 	if !hasFailure || time.Duration(l.End().Time()-at.Time()) < in.patience.Clock {
 		return timeline.Proof{}
 	}
@@ -184,7 +184,7 @@ func (in *input) listWaitingEntries(l *timeline.Lane) []timeline.Proof {
 	const longestElection = 2 * time.Second // with the usual timeouts
 
 	lo, hi := l.Bounds()
-	list := l.All(raftdiag.Proposed, lo, hi)
+	list := l.All(model.Proposed, lo, hi)
 	list = list[sort.Search(len(list), func(i int) bool { return !in.findCommitSince(list[i]).OK() }):]
 	if len(list) < in.patience.Rounds || len(l.Tenures()) > 0 {
 		return nil
@@ -215,7 +215,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 	ask := "add more of the logs, and log the result of each proposal"
 	if !in.hasCommit() {
 		ask = "log the leader's commit index with every append, and each entry as it commits (see raftdiag explain logging)"
-	} else if role.Role == raftdiag.Leader && l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted)+l.Shows(raftdiag.State) == 0 {
+	} else if role.Role == model.Leader && l.Shows(model.Committed)+l.Shows(model.EntryCommitted)+l.Shows(model.State) == 0 {
 		ask = "log \"committed\" with the commit index wherever that changes (see raftdiag explain logging)"
 	}
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
@@ -246,13 +246,13 @@ func (in *input) hasCommit() bool {
 			return l.Committed()
 		}
 		lo, hi := l.Bounds()
-		first, hasSent := l.First(raftdiag.Sent, lo, hi)
+		first, hasSent := l.First(model.Sent, lo, hi)
 		commits := l.CommitRange()
 		if !hasSent {
-			return commits[0] < commits[1] || l.Shows(raftdiag.Committed)+l.Shows(raftdiag.EntryCommitted) > 0
+			return commits[0] < commits[1] || l.Shows(model.Committed)+l.Shows(model.EntryCommitted) > 0
 		}
 		asLeader, asFollower := l.Replicated()
-		return asLeader || asFollower || l.Count(raftdiag.Committed, first.I, hi) > 0
+		return asLeader || asFollower || l.Count(model.Committed, first.I, hi) > 0
 	})
 }
 
@@ -285,7 +285,7 @@ func (in *input) findTooLittleRead() []*span {
 func (in *input) isForwardedAndCommitted(l *timeline.Lane, from int) bool {
 	some := false
 	for _, c := range l.Channels(timeline.Out) {
-		if c.Type != raftdiag.MsgProp {
+		if c.Type != model.MsgProp {
 			continue
 		}
 

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -22,7 +22,7 @@ func (in *input) findTroubledEnding() []*span {
 		first, rejections, campaigns := countFinalTrouble(l)
 		_, hi := l.Bounds()
 		switch {
-		case !first.OK() || l.Count(raftdiag.Committed, first.I, hi) > 0 || in.findCommitSince(first).OK():
+		case !first.OK() || l.Count(model.Committed, first.I, hi) > 0 || in.findCommitSince(first).OK():
 		case rejections >= manyRounds*in.patience.Rounds:
 			return one(in.judgeUncommitted(l, first, "repeated rejections after the last commit"))
 		case campaigns >= in.patience.Rounds:
@@ -39,19 +39,19 @@ func (in *input) findOutlastedEntry() []*span {
 		lo, hi := l.Bounds()
 		commit, isKnown := l.CommitAt(hi)
 		var at timeline.Proof
-		for _, p := range slices.Backward(l.All(raftdiag.Proposed, lo, hi)) {
+		for _, p := range slices.Backward(l.All(model.Proposed, lo, hi)) {
 			if p.Event().Index <= commit {
 				break
 			}
 			at = p
 		}
 
-		if !at.OK() || !isKnown || at.Time() == raftdiag.NoStamp || in.findCommitSince(at).OK() {
+		if !at.OK() || !isKnown || at.Time() == model.NoStamp || in.findCommitSince(at).OK() {
 			continue
 		}
 
 		end, isKnown := in.shows.EndAfter(at)
-		if isKnown && time.Duration(end-at.Time()) >= in.patience.Clock && l.Count(raftdiag.Stopped, at.I, hi) == 0 {
+		if isKnown && time.Duration(end-at.Time()) >= in.patience.Clock && l.Count(model.Stopped, at.I, hi) == 0 {
 			return one(in.judgeUncommitted(l, at, "a proposal after its last commit"))
 		}
 	}
@@ -61,14 +61,14 @@ func (in *input) findOutlastedEntry() []*span {
 // countFinalTrouble counts the rejections and the campaigns that a node sends after its last append or accept.
 func countFinalTrouble(l *timeline.Lane) (first timeline.Proof, rejections, campaigns int) {
 	lo, hi := l.Bounds()
-	var term raftdiag.Term
-	for _, p := range slices.Backward(l.All(raftdiag.Sent, lo, hi)) {
+	var term model.Term
+	for _, p := range slices.Backward(l.All(model.Sent, lo, hi)) {
 		switch e := p.Event(); {
-		case e.Type == raftdiag.MsgAppResp && e.Reject:
+		case e.Type == model.MsgAppResp && e.Reject:
 			first, rejections = p, rejections+1
-		case e.Type == raftdiag.MsgVote && e.Term != term && !isFollowing(l, p.I):
+		case e.Type == model.MsgVote && e.Term != term && !isFollowing(l, p.I):
 			first, campaigns, term = p, campaigns+1, e.Term
-		case e.Type == raftdiag.MsgApp, e.Type == raftdiag.MsgAppResp, e.Type == raftdiag.MsgHeartbeat, e.Type == raftdiag.MsgHeartbeatResp:
+		case e.Type == model.MsgApp, e.Type == model.MsgAppResp, e.Type == model.MsgHeartbeat, e.Type == model.MsgHeartbeatResp:
 			return first, rejections, campaigns
 		}
 	}
@@ -79,7 +79,7 @@ func countFinalTrouble(l *timeline.Lane) (first timeline.Proof, rejections, camp
 func isFollowing(l *timeline.Lane, i int) bool {
 	return slices.ContainsFunc(l.Channels(timeline.In), func(c timeline.Channel) bool {
 		at := l.Receives(c)
-		return (c.Type == raftdiag.MsgApp || c.Type == raftdiag.MsgHeartbeat) && len(at) > 0 && int(at[len(at)-1]) > i
+		return (c.Type == model.MsgApp || c.Type == model.MsgHeartbeat) && len(at) > 0 && int(at[len(at)-1]) > i
 	})
 }
 
@@ -92,7 +92,7 @@ func (in *input) findRisingTerms() []*span {
 			continue
 		}
 
-		isFarAhead := l.Term() >= last+raftdiag.Term(in.patience.Rounds)
+		isFarAhead := l.Term() >= last+model.Term(in.patience.Rounds)
 		if last == 0 || !isFarAhead && (l.Term() <= last || !in.campaignsAlone(l)) {
 			continue
 		}
@@ -115,11 +115,11 @@ func (in *input) campaignsAlone(l *timeline.Lane) bool {
 		return false
 	}
 
-	othersEnd := raftdiag.NoStamp
+	othersEnd := model.NoStamp
 	for _, o := range in.timeline.Lanes {
 		if o != l && o.Len() > 0 {
 			othersEnd = max(othersEnd, o.StampNear(o.End().I))
 		}
 	}
-	return othersEnd != raftdiag.NoStamp && time.Duration(l.StampNear(int(role.At))-othersEnd) >= in.patience.Clock
+	return othersEnd != model.NoStamp && time.Duration(l.StampNear(int(role.At))-othersEnd) >= in.patience.Clock
 }

@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -21,8 +21,8 @@ func (in *input) findOddProgress(l *timeline.Lane) (spans []*span) {
 		return nil
 	}
 	last := l.Tenures()[len(l.Tenures())-1]
-	rows := map[raftdiag.NodeID][]timeline.Proof{}
-	for _, p := range l.All(raftdiag.ProgressRow, last.Begin, last.End) {
+	rows := map[model.NodeID][]timeline.Proof{}
+	for _, p := range l.All(model.ProgressRow, last.Begin, last.End) {
 		rows[p.Event().Peer] = append(rows[p.Event().Peer], p)
 	}
 	for _, peer := range generic.SortedKeys(rows) {
@@ -41,15 +41,15 @@ func (in *input) newSuspicion(h *catalogue.Hypothesis, at timeline.Proof, c caus
 // findOscillatingNext looks for a follower whose next index repeatedly falls back to the same value, while its match index
 // does not advance again.
 func (in *input) findOscillatingNext(rows []timeline.Proof) []*span {
-	falls := map[raftdiag.Index][]timeline.Proof{}
-	var next, match, newest raftdiag.Index
+	falls := map[model.Index][]timeline.Proof{}
+	var next, match, newest model.Index
 	for _, p := range rows {
 		e := p.Event()
 		if e.Match > match {
 			match = e.Match
 			clear(falls)
 		}
-		if !e.Has(raftdiag.HasNext) {
+		if !e.Has(model.HasNext) {
 			continue
 		}
 		if e.Next < next {
@@ -62,7 +62,7 @@ func (in *input) findOscillatingNext(rows []timeline.Proof) []*span {
 	if list := falls[newest]; len(list) > in.patience.Rounds {
 		first := list[0]
 		peer := list[0].Event().Peer
-		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{causes.Rejected, []raftdiag.NodeID{peer},
+		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{causes.Rejected, []model.NodeID{peer},
 			fmt.Sprintf("the next index of node %s oscillates: it rises and falls back to %d (%s), and its match index does not advance",
 				peer, newest, phrase.Times(len(list))),
 			check.AddQuotes(in.quote(first, "next falls to %d", newest), in.quote(list[len(list)-1], "next falls to %d again", newest)...)},
@@ -72,17 +72,17 @@ func (in *input) findOscillatingNext(rows []timeline.Proof) []*span {
 }
 
 // findRejectBelowMatch looks for a follower whose last response rejects an entry at or below its match index.
-func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term) []*span {
+func (in *input) findRejectBelowMatch(rows []timeline.Proof, term model.Term) []*span {
 	l := rows[0].Lane
 	peer := rows[0].Event().Peer
-	responses := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: raftdiag.MsgAppResp})
+	responses := l.Receives(timeline.Channel{From: peer, To: l.Node, Type: model.MsgAppResp})
 	if len(responses) == 0 {
 		return nil
 	}
 
 	last := l.Proof(int(responses[len(responses)-1]))
 	e := last.Event()
-	if !e.Reject || e.Term != term || !e.Has(raftdiag.HasIndex|raftdiag.HasHint) {
+	if !e.Reject || e.Term != term || !e.Has(model.HasIndex|model.HasHint) {
 		return nil
 	}
 
@@ -92,7 +92,7 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term raftdiag.Term)
 	}
 
 	match := rows[i].Event().Match
-	found := cause{causes.LogLost, []raftdiag.NodeID{peer},
+	found := cause{causes.LogLost, []model.NodeID{peer},
 		fmt.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
 		check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(last, "entry %d is rejected", e.Index)...)}
 	ask := fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)
@@ -107,7 +107,7 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*span {
 	}
 
 	lo, hi := l.Bounds()
-	list := l.All(raftdiag.Applied, lo, hi)
+	list := l.All(model.Applied, lo, hi)
 	var single, odd, at int
 	for i := 1; i < len(list); i++ {
 		before := list[i-1].Event().Index
@@ -137,7 +137,7 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*span {
 		summary = fmt.Sprintf("node %s applies entry %d twice", l.Node, now)
 	}
 
-	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{causes.AppliedOutOfOrder, []raftdiag.NodeID{l.Node}, summary,
+	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{causes.AppliedOutOfOrder, []model.NodeID{l.Node}, summary,
 		check.AddQuotes(in.quote(list[at-1], "entry %d is applied", before), in.quote(list[at], "then entry %d is applied", now)...)},
 		"log each start of the node, and log each entry once, while holding the lock under which it is applied"))
 }
@@ -151,7 +151,7 @@ func (in *input) findCommitBeyondLog(l *timeline.Lane) []*span {
 		}
 
 		summary := fmt.Sprintf("node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last)
-		found := cause{causes.LogLost, []raftdiag.NodeID{l.Node}, summary, in.quote(p, "commit %d, last index %d", e.Commit, e.Last)}
+		found := cause{causes.LogLost, []model.NodeID{l.Node}, summary, in.quote(p, "commit %d, last index %d", e.Commit, e.Last)}
 		r := in.newSuspicion(catalogue.NoQuorum, p, found, "log the node's accepted appends, and its last index at each start")
 		r.Causes[0].Suggested = true
 		return one(r)

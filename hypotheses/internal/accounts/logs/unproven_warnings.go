@@ -7,11 +7,11 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -29,9 +29,9 @@ func (in *input) findRepeatedWarnings() []*span {
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
 		for _, k := range []struct {
-			kind raftdiag.Kind
+			kind model.Kind
 			says string
-		}{{raftdiag.ProposalDropped, "node %s rejects proposals (%s)"}, {raftdiag.ProposalTimedOut, "clients of node %s time out (%s)"}} {
+		}{{model.ProposalDropped, "node %s rejects proposals (%s)"}, {model.ProposalTimedOut, "clients of node %s time out (%s)"}} {
 			list := l.All(k.kind, lo, hi)
 			total += len(list)
 			if len(list) < in.patience.Rounds {
@@ -88,17 +88,17 @@ func (in *input) findRepeatedWarnings() []*span {
 // A brokenLink is a direction between two nodes in which sends fail repeatedly.
 type brokenLink struct {
 	at timeline.Proof // the first error
-	to raftdiag.NodeID
+	to model.NodeID
 }
 
 // findBrokenLinks returns the broken links, and whether they leave no node connected to a quorum.
 func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
-	broken := map[[2]raftdiag.NodeID]bool{}
+	broken := map[[2]model.NodeID]bool{}
 	for _, l := range in.timeline.Lanes {
 		lo, hi := l.Bounds()
-		n := map[raftdiag.NodeID]int{}
-		first := map[raftdiag.NodeID]timeline.Proof{}
-		for _, p := range l.All(raftdiag.SendFailed, lo, hi) {
+		n := map[model.NodeID]int{}
+		first := map[model.NodeID]timeline.Proof{}
+		for _, p := range l.All(model.SendFailed, lo, hi) {
 			e := p.Event()
 			to := cmp.Or(e.Peer, e.To)
 			n[to]++
@@ -110,16 +110,16 @@ func (in *input) findBrokenLinks() (list []brokenLink, cut bool) {
 		for _, to := range generic.SortedKeys(n) {
 			if to != 0 && n[to] >= manyRounds*in.patience.Rounds {
 				list = append(list, brokenLink{first[to], to})
-				broken[[2]raftdiag.NodeID{l.Node, to}] = true
+				broken[[2]model.NodeID{l.Node, to}] = true
 			}
 		}
 	}
 
 	voters := in.allVoters()
 	for _, n := range voters.All() {
-		votes := map[raftdiag.NodeID]bool{}
+		votes := map[model.NodeID]bool{}
 		for _, o := range voters.All() {
-			votes[o] = !broken[[2]raftdiag.NodeID{n, o}] && !broken[[2]raftdiag.NodeID{o, n}]
+			votes[o] = !broken[[2]model.NodeID{n, o}] && !broken[[2]model.NodeID{o, n}]
 		}
 		if voters.Vote(votes) == quorum.VoteWon {
 			return list, false

@@ -4,25 +4,25 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A violation is an impossible state. One counts only if no restart can have occurred between the lines that show it.
 type violation struct {
-	raftdiag.Violation
+	model.Violation
 	At   timeline.Proof
-	Term raftdiag.Term // 0 if unknown
+	Term model.Term // 0 if unknown
 }
 
 // newViolation returns an impossible state. at and term locate it.
-func (in *input) newViolation(name string, unsafe bool, nodes []raftdiag.NodeID, at timeline.Proof, term raftdiag.Term,
-	evidence []raftdiag.Quote, summary string, args ...any) *violation {
+func (in *input) newViolation(name string, unsafe bool, nodes []model.NodeID, at timeline.Proof, term model.Term,
+	evidence []model.Quote, summary string, args ...any) *violation {
 	doc, _ := catalogue.Lookup(name)
-	return &violation{At: at, Term: term, Violation: raftdiag.Violation{Name: name, Nodes: formatIDs(nodes), Unsafe: unsafe,
-		Summary: fmt.Sprintf(summary, args...), Evidence: append([]raftdiag.Quote{}, evidence...), Remedy: doc.Remedy}}
+	return &violation{At: at, Term: term, Violation: model.Violation{Name: name, Nodes: formatIDs(nodes), Unsafe: unsafe,
+		Summary: fmt.Sprintf(summary, args...), Evidence: append([]model.Quote{}, evidence...), Remedy: doc.Remedy}}
 }
 
 // listViolations returns the impossible states of a life: those that its lines prove, and those that they only suggest.
@@ -76,6 +76,6 @@ func (in *input) addViolation(list []*violation, v *violation) []*violation {
 	return append(list, v)
 }
 
-func (v *violation) asCause() raftdiag.Cause {
-	return raftdiag.Cause{Name: v.Name, Nodes: v.Nodes, Summary: v.Summary, Evidence: v.Evidence, Remedy: v.Remedy}
+func (v *violation) asCause() model.Cause {
+	return model.Cause{Name: v.Name, Nodes: v.Nodes, Summary: v.Summary, Evidence: v.Evidence, Remedy: v.Remedy}
 }

@@ -5,8 +5,8 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -30,7 +30,7 @@ func (j *Judge) areRelated(a, b *timeline.Lane) bool {
 	return hasA && hasB
 }
 
-func termOf(p timeline.Proof) raftdiag.Term {
+func termOf(p timeline.Proof) model.Term {
 	role, _ := p.Lane.RoleAt(p.I + 1)
 	return role.Term
 }
@@ -71,7 +71,7 @@ func (j *Judge) endOf(l *timeline.Lane) int {
 
 // placeBeforeEnd returns the first position of a lane within some time of its end.
 func (j *Judge) placeBeforeEnd(l *timeline.Lane, d time.Duration) int {
-	i, _ := l.PlaceAt(l.StampNear(j.endOf(l)-1) - raftdiag.Stamp(d))
+	i, _ := l.PlaceAt(l.StampNear(j.endOf(l)-1) - model.Stamp(d))
 	return i
 }
 

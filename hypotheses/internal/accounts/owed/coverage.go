@@ -5,23 +5,23 @@ import (
 
 	"go.etcd.io/raft/v3/quorum"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The accounts claim only what the logs cover. A node whose log is missing or cut short may lead, and serve writes.
 
 // logs reports whether any node logs events of a kind.
-func (j *Judge) logs(kind raftdiag.Kind) bool {
+func (j *Judge) logs(kind model.Kind) bool {
 	return slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool { return l.Shows(kind) > 0 })
 }
 
-func (j *Judge) logsAfter(p timeline.Proof, kind raftdiag.Kind) bool {
+func (j *Judge) logsAfter(p timeline.Proof, kind model.Kind) bool {
 	return len(j.listAfter(p, kind)) > 0
 }
 
 func (j *Judge) seesAllVoters() bool {
-	return !j.options.HasUnreadMember && !slices.ContainsFunc(j.voters, func(n raftdiag.NodeID) bool { return j.t.Lane(n) == nil })
+	return !j.options.HasUnreadMember && !slices.ContainsFunc(j.voters, func(n model.NodeID) bool { return j.t.Lane(n) == nil })
 }
 
 // lastTenure returns the newest leader's tenure, or nil if there is none or its log is missing.
@@ -52,7 +52,7 @@ func (j *Judge) coversLeader() bool {
 
 // coversQuorum reports whether the logs that do not go on after a line are too few for their nodes to serve writes.
 func (j *Judge) coversQuorum(p timeline.Proof) bool {
-	return !j.isQuorum(func(n raftdiag.NodeID) bool {
+	return !j.isQuorum(func(n model.NodeID) bool {
 		l := j.t.Lane(n)
 		_, hasExited := l.Exit()
 		_, isIdle := l.IdleSinceBoot()
@@ -68,7 +68,7 @@ func (j *Judge) outlasts(p, other timeline.Proof) bool {
 // hearsQuorum reports whether a lasting leader has just heard from a quorum, and no other log goes on without it.
 func (j *Judge) hearsQuorum(ten *timeline.Tenure) bool {
 	due := j.dueIn(ten)
-	isHeard := func(n raftdiag.NodeID) bool { return n == ten.Leader || findLastReceipt(ten.Lane, n).I >= due }
+	isHeard := func(n model.NodeID) bool { return n == ten.Leader || findLastReceipt(ten.Lane, n).I >= due }
 	return j.isQuorum(isHeard) && !j.isOutlasted(ten.Lane)
 }
 
@@ -76,8 +76,8 @@ func (j *Judge) isOutlasted(l *timeline.Lane) bool {
 	return slices.ContainsFunc(j.t.Lanes, func(o *timeline.Lane) bool { return j.outlasts(o.Proof(j.endOf(o)-1), l.End()) })
 }
 
-func (j *Judge) isQuorum(counts func(raftdiag.NodeID) bool) bool {
-	votes := map[raftdiag.NodeID]bool{}
+func (j *Judge) isQuorum(counts func(model.NodeID) bool) bool {
+	votes := map[model.NodeID]bool{}
 	for _, n := range j.voters {
 		votes[n] = counts(n)
 	}
@@ -85,7 +85,7 @@ func (j *Judge) isQuorum(counts func(raftdiag.NodeID) bool) bool {
 }
 
 // findLastReceipt returns the last message that a node receives from a peer, if there is one.
-func findLastReceipt(l *timeline.Lane, peer raftdiag.NodeID) (last timeline.Proof) {
+func findLastReceipt(l *timeline.Lane, peer model.NodeID) (last timeline.Proof) {
 	for _, receipts := range l.MessagesWith(timeline.In, peer) {
 		if len(receipts) > 0 {
 			last = l.Proof(max(last.I, int(receipts[len(receipts)-1])))
@@ -97,10 +97,10 @@ func findLastReceipt(l *timeline.Lane, peer raftdiag.NodeID) (last timeline.Proo
 // DescribeReach says up to which step the logs follow a write, if they do not follow it to the client's result. It is empty otherwise,
 // and if they show no commit.
 func (j *Judge) DescribeReach() string {
-	switch hasResults := j.writes.Stage == raftdiag.ToResult; {
-	case !j.committed.OK(), hasResults && j.logs(raftdiag.Applied):
+	switch hasResults := j.writes.Stage == model.ToResult; {
+	case !j.committed.OK(), hasResults && j.logs(model.Applied):
 		return ""
-	case j.logs(raftdiag.Applied):
+	case j.logs(model.Applied):
 		return "the logs follow writes until they are applied, and do not show the clients' results"
 	case hasResults:
 		return "the logs show commits and the clients' results, and do not show that entries are applied"

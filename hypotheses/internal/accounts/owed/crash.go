@@ -3,16 +3,16 @@ package owed
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // explainCrash puts the claim that a node has crashed into words.
-func (j *Judge) explainCrash(c *rules.Claim, s *rules.Symptom) *raftdiag.Explanation {
+func (j *Judge) explainCrash(c *rules.Claim, s *rules.Symptom) *model.Explanation {
 	line := c.Lines[0].Line
 
 	// The parser follows a stack only among statements.
@@ -26,7 +26,7 @@ func (j *Judge) explainCrash(c *rules.Claim, s *rules.Symptom) *raftdiag.Explana
 			"write it under a temporary name and rename it. Never take it for an empty state"
 		c.OnLibrary = c.Step
 	}
-	return &raftdiag.Explanation{Deviation: j.report(c.Rule, c.Finding, s)}
+	return &model.Explanation{Deviation: j.report(c.Rule, c.Finding, s)}
 }
 
 // isStartingAfterKill reports whether a stress run has killed and started a node since the last statement before its crash.
@@ -37,8 +37,8 @@ func (j *Judge) isStartingAfterKill(crash *recent.Line, s *rules.Symptom) bool {
 	}
 
 	process := journal.NodeOf(crash.Proof.Position().Source)
-	return slices.ContainsFunc(j.options.Journal.Faults, func(f raftdiag.StressFault) bool {
-		isRestart := f.Kind == raftdiag.StressKilled && slices.Contains(f.Nodes, process) && f.Until != ""
+	return slices.ContainsFunc(j.options.Journal.Faults, func(f model.StressFault) bool {
+		isRestart := f.Kind == model.StressKilled && slices.Contains(f.Nodes, process) && f.Until != ""
 		return isRestart && phrase.DecodeStamp(&f.Until) > before.Proof.Time()
 	})
 }

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -13,11 +12,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Explain tests the rules of the step at which an ongoing episode stops, and those that lead to a violation. Either may be nil, and so may
 // x. replaced lists the guessed causes whose rules have been tested.
-func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag.Explanation, replaced []string) {
+func (j *Judge) Explain(e *model.Episode, v *model.Violation) (x *model.Explanation, replaced []string) {
 	if !j.hasRules {
 		return j.explainByErrors(e), nil
 	}
@@ -55,10 +55,10 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 
 	own := j.findOwnError(s, nil)
 	if own != nil && own.isCrash {
-		return &raftdiag.Explanation{Deviation: j.report(rules.Panic, own.blame(), s), Errors: own.quote()}, replaced
+		return &model.Explanation{Deviation: j.report(rules.Panic, own.blame(), s), Errors: own.quote()}, replaced
 	}
 
-	x = &raftdiag.Explanation{Errors: own.quote(), Missing: lacking.List()}
+	x = &model.Explanation{Errors: own.quote(), Missing: lacking.List()}
 	if own != nil && own.isOnPath {
 		x.NextStep = own.advise(s)
 	}
@@ -72,7 +72,7 @@ func (j *Judge) Explain(e *raftdiag.Episode, v *raftdiag.Violation) (x *raftdiag
 }
 
 // explainByClaim returns a broken rule with the program's own error. One on the failing path says more than lines without a wrong value.
-func (j *Judge) explainByClaim(c *rules.Claim, s *rules.Symptom) *raftdiag.Explanation {
+func (j *Judge) explainByClaim(c *rules.Claim, s *rules.Symptom) *model.Explanation {
 	d, own := j.report(c.Rule, c.Finding, s), j.findOwnError(s, c.Finding)
 
 	hasWrongValue := slices.ContainsFunc(c.Lines, func(m rules.Mark) bool { return m.IsDecisive })
@@ -81,17 +81,17 @@ func (j *Judge) explainByClaim(c *rules.Claim, s *rules.Symptom) *raftdiag.Expla
 			d.Proof[i].IsDecisive = false
 		}
 	}
-	return &raftdiag.Explanation{Deviation: d, Errors: own.quote()}
+	return &model.Explanation{Deviation: d, Errors: own.quote()}
 }
 
 // ExplainPast returns the deviation that made an episode last, if it has ended within the newest lines, or else nil.
-func (j *Judge) ExplainPast(e *raftdiag.Episode) *raftdiag.Deviation {
+func (j *Judge) ExplainPast(e *model.Episode) *model.Deviation {
 	if !j.hasRules || e.EndAt == nil {
 		return nil
 	}
 
 	s := j.newSymptom(e, nil)
-	s.Until = findTime(s.Log, raftdiag.Position{Source: e.EndAt.Source, Line: e.EndAt.Line}, 0)
+	s.Until = findTime(s.Log, model.Position{Source: e.EndAt.Source, Line: e.EndAt.Line}, 0)
 	for _, r := range rules.InOrderOfCause {
 		if !s.IsOver() || !r.InLogs.ExplainsPast || !s.CanTest(r) {
 			continue
@@ -104,8 +104,8 @@ func (j *Judge) ExplainPast(e *raftdiag.Episode) *raftdiag.Deviation {
 }
 
 // ListRefuted returns those causes of an ongoing episode whose premises do not hold.
-func (j *Judge) ListRefuted(e *raftdiag.Episode) (names []string) {
-	tested := generic.Filter(e.Causes, func(c raftdiag.Cause) bool { return rules.HasPremises(c.Name) })
+func (j *Judge) ListRefuted(e *model.Episode) (names []string) {
+	tested := generic.Filter(e.Causes, func(c model.Cause) bool { return rules.HasPremises(c.Name) })
 	if len(tested) == 0 {
 		return nil
 	}
@@ -117,7 +117,7 @@ func (j *Judge) ListRefuted(e *raftdiag.Episode) (names []string) {
 			l := s.All.Find(func(l *recent.Line) bool { return l.Proof.Position() == q.Position() })
 			f.Lines = append(f.Lines, rules.Mark{Line: l})
 			if l != nil && slices.Contains(cause.Nodes, l.Node.String()) {
-				f.Site, f.Nodes = l, []raftdiag.NodeID{l.Node}
+				f.Site, f.Nodes = l, []model.NodeID{l.Node}
 			}
 		}
 		if !s.AdmitsCause(f) {
@@ -132,7 +132,7 @@ func (j *Judge) isCampaignBarred() bool {
 	count := 0
 	for _, speaker := range j.options.Speakers {
 		for _, seen := range speaker.Seen {
-			if seen.Symptom != nil && seen.Symptom.Sign == raftdiag.CampaignBarred && seen.Term > 0 {
+			if seen.Symptom != nil && seen.Symptom.Sign == model.CampaignBarred && seen.Term > 0 {
 				count += seen.Times
 			}
 		}
@@ -152,19 +152,19 @@ var stepsOfPoint = map[string]rules.Steps{
 	causes.ApplyStalled:    rules.Learned | rules.Applied | rules.Told,
 }
 
-var stepsOfOwed = map[raftdiag.Owed]rules.Steps{
-	raftdiag.OwedLeader:         rules.Elected | rules.Steady,
-	raftdiag.OwedRedirect:       rules.Appended,
-	raftdiag.OwedSuccess:        rules.Replicated | rules.Applied | rules.Told,
-	raftdiag.OwedSteadyLeader:   rules.Steady | rules.Replicated,
-	raftdiag.OwedCommit:         rules.Steady | rules.Replicated,
-	raftdiag.OwedFollowerCommit: rules.Learned,
-	raftdiag.OwedApply:          rules.Applied,
-	raftdiag.OwedResult:         rules.Replicated | rules.Applied | rules.Told,
+var stepsOfOwed = map[model.Owed]rules.Steps{
+	model.OwedLeader:         rules.Elected | rules.Steady,
+	model.OwedRedirect:       rules.Appended,
+	model.OwedSuccess:        rules.Replicated | rules.Applied | rules.Told,
+	model.OwedSteadyLeader:   rules.Steady | rules.Replicated,
+	model.OwedCommit:         rules.Steady | rules.Replicated,
+	model.OwedFollowerCommit: rules.Learned,
+	model.OwedApply:          rules.Applied,
+	model.OwedResult:         rules.Replicated | rules.Applied | rules.Told,
 }
 
 // findSteps returns the steps at which an episode stops, or between which its lines do not decide.
-func findSteps(e *raftdiag.Episode) (steps rules.Steps) {
+func findSteps(e *model.Episode) (steps rules.Steps) {
 	if e.Overdue != nil {
 		steps = stepsOfOwed[e.Overdue.What]
 	}
@@ -179,15 +179,15 @@ func findSteps(e *raftdiag.Episode) (steps rules.Steps) {
 	return steps
 }
 
-func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Symptom {
+func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom {
 	if j.recent == nil {
 		j.recent = recent.Read(j.t, j.voters, j.grace)
 	}
 
 	log := j.recent
 	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace}
-	s.IsOnLibrary = s.Library != raftdiag.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
-	s.HasReadyLoop = j.shows.IsOnReadyLibrary() && (s.Library != raftdiag.UnknownSystem || len(log.All.Sent()) > 0)
+	s.IsOnLibrary = s.Library != model.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
+	s.HasReadyLoop = j.shows.IsOnReadyLibrary() && (s.Library != model.UnknownSystem || len(log.All.Sent()) > 0)
 	s.IsCampaignBarred = j.isCampaignBarred()
 	s.HasCrash = func(f *rules.Finding) bool {
 		return j.hasRules && generic.Deref(j.findOwnError(s, f)).isCrash // the checks of a loop report its crashes themselves
@@ -208,10 +208,10 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 
 	if e != nil {
 		s.Steps |= findSteps(e)
-		s.IsDown = e.Impact != raftdiag.NoImpact
+		s.IsDown = e.Impact != model.NoImpact
 		involved = listInvolved(e)
 		if at := e.StartAt; at != nil {
-			s.Since = findTime(log, raftdiag.Position{Source: at.Source, Line: at.Line}, findOmittedStart(log, e))
+			s.Since = findTime(log, model.Position{Source: at.Source, Line: at.Line}, findOmittedStart(log, e))
 		}
 
 		j.failure.narrow(s)
@@ -238,7 +238,7 @@ func (j *Judge) newSymptom(e *raftdiag.Episode, v *raftdiag.Violation) *rules.Sy
 }
 
 // listInvolved returns the nodes that an episode is about. It is empty if that may be any.
-func listInvolved(e *raftdiag.Episode) (nodes []string) {
+func listInvolved(e *model.Episode) (nodes []string) {
 	if e.Overdue != nil {
 		if e.Overdue.What.IsOfMembers() {
 			return e.Overdue.Nodes
@@ -247,7 +247,7 @@ func listInvolved(e *raftdiag.Episode) (nodes []string) {
 	}
 
 	for _, f := range e.Followers {
-		if !f.Leader && (f.Status != "passed" || generic.Deref(e.FailurePoint) != causes.NoQuorum && e.Impact != raftdiag.NoImpact) {
+		if !f.Leader && (f.Status != "passed" || generic.Deref(e.FailurePoint) != causes.NoQuorum && e.Impact != model.NoImpact) {
 			nodes = append(nodes, f.Node)
 		}
 	}
@@ -258,7 +258,7 @@ func listInvolved(e *raftdiag.Episode) (nodes []string) {
 }
 
 // findTime returns the time of the kept line at a position, or else the given one.
-func findTime(log *recent.Log, at raftdiag.Position, otherwise time.Duration) time.Duration {
+func findTime(log *recent.Log, at model.Position, otherwise time.Duration) time.Duration {
 	if i := slices.IndexFunc(log.All, func(l *recent.Line) bool { return l.Proof.Position() == at }); i >= 0 {
 		return log.All[i].At
 	}
@@ -266,7 +266,7 @@ func findTime(log *recent.Log, at raftdiag.Position, otherwise time.Duration) ti
 }
 
 // findOmittedStart returns the time of an episode's first line if that precedes the kept lines of its log, and otherwise 0.
-func findOmittedStart(log *recent.Log, e *raftdiag.Episode) time.Duration {
+func findOmittedStart(log *recent.Log, e *model.Episode) time.Duration {
 	first := log.All.Find(func(l *recent.Line) bool { return l.Proof.Position().Source == e.StartAt.Source })
 	if first == nil || e.Start == nil || first.Proof.Position().Line < e.StartAt.Line {
 		return 0
@@ -278,7 +278,7 @@ func findOmittedStart(log *recent.Log, e *raftdiag.Episode) time.Duration {
 const mostProof = 4
 
 // report puts a finding into words.
-func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *raftdiag.Deviation {
+func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model.Deviation {
 	names := formatIDs(f.Nodes)
 	values := rule.Values{"Leader": phrase.Plural(len(names), "Leader ", "Leaders ") + phrase.List(names)}
 	for name, value := range f.Values {
@@ -291,7 +291,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *raftd
 	}
 
 	worded := r.ForLogs(s, f)
-	d := &raftdiag.Deviation{Rule: r.Name, Nodes: names, Must: r.IsMust, Count: max(1, f.Count), Explains: true, Certainty: raftdiag.Likely,
+	d := &model.Deviation{Rule: r.Name, Nodes: names, Must: r.IsMust, Count: max(1, f.Count), Explains: true, Certainty: model.Likely,
 		Summary: worded.Describe(rule.Facts{Library: s.Library, Nodes: names, Values: values}), NextStep: worded.NextStep(s.Library)}
 	if len(names) > 0 {
 		d.Node = names[0]
@@ -320,7 +320,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *raftd
 }
 
 // quoteFinding returns the lines of a finding. Unless one has a wrong value, the decisive one is that nearest to the faulty code.
-func (j *Judge) quoteFinding(f *rules.Finding) []raftdiag.Quote {
+func (j *Judge) quoteFinding(f *rules.Finding) []model.Quote {
 	marks := generic.Filter(f.Lines, func(m rules.Mark) bool { return m.Line != nil })
 	marks = marks[:min(len(marks), mostProof)]
 
@@ -329,11 +329,11 @@ func (j *Judge) quoteFinding(f *rules.Finding) []raftdiag.Quote {
 		decisive = max(0, slices.IndexFunc(marks, func(m rules.Mark) bool { return m.Line == f.Site }))
 	}
 
-	quotes := []raftdiag.Quote{}
+	quotes := []model.Quote{}
 	for i, m := range marks {
 		q := j.quote([]mark{{m.Line.Proof, m.Says}})[0]
 		q.IsDecisive = i == decisive
-		if k := slices.IndexFunc(quotes, func(o raftdiag.Quote) bool { return o.Position() == q.Position() }); k < 0 {
+		if k := slices.IndexFunc(quotes, func(o model.Quote) bool { return o.Position() == q.Position() }); k < 0 {
 			quotes = append(quotes, q)
 		} else if q.IsDecisive {
 			quotes[k] = q
@@ -346,10 +346,10 @@ func (j *Judge) quoteFinding(f *rules.Finding) []raftdiag.Quote {
 func (j *Judge) HasRules() bool { return j.hasRules }
 
 // areStopped reports whether a stress run has stopped all of some nodes, which then owe nothing.
-func (j *Judge) areStopped(nodes []raftdiag.NodeID) bool {
+func (j *Judge) areStopped(nodes []model.NodeID) bool {
 	journal := j.options.Journal
-	return journal != nil && len(nodes) > 0 && !slices.ContainsFunc(nodes, func(n raftdiag.NodeID) bool {
+	return journal != nil && len(nodes) > 0 && !slices.ContainsFunc(nodes, func(n model.NodeID) bool {
 		l := j.t.Lane(n)
-		return l != nil && journal.StatusOf(l.End().Position().Source) != raftdiag.MemberUnreachable
+		return l != nil && journal.StatusOf(l.End().Position().Source) != model.MemberUnreachable
 	})
 }

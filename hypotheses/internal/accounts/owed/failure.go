@@ -5,7 +5,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
@@ -14,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -40,7 +40,7 @@ func (j *Judge) Failure() *Failure {
 }
 
 func (j *Judge) newFailure() *Failure {
-	if j.options.Test != raftdiag.TestFailed || !j.hasRules || j.t.Resolution() > longestDelivery {
+	if j.options.Test != model.TestFailed || !j.hasRules || j.t.Resolution() > longestDelivery {
 		return nil
 	}
 	log := recent.Read(j.t, j.voters, j.grace)
@@ -82,13 +82,13 @@ func (f *Failure) Begin() timeline.Proof {
 
 // Concerns reports whether an episode can be why the test failed, and is not merely a fault that the test has injected.
 // nodes are those that owe something in it, and canBeStaged says that stopped nodes or cut links can give its lines.
-func (f *Failure) Concerns(e *raftdiag.Episode, nodes []raftdiag.NodeID, canBeStaged bool) bool {
+func (f *Failure) Concerns(e *model.Episode, nodes []model.NodeID, canBeStaged bool) bool {
 	cause := ""
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
 	}
 	isCrash := e.Overdue != nil && causes.Has(cause, causes.NodeIsDown)
-	isOwnError := cause != "" && e.Causes[0].Kind == raftdiag.StatedCause && !causes.Has(cause, causes.IsInjectable)
+	isOwnError := cause != "" && e.Causes[0].Kind == model.StatedCause && !causes.Has(cause, causes.IsInjectable)
 	isOfElections := generic.Deref(e.FailurePoint) == causes.NoLeader
 	isOfReign := f.reign != nil && generic.Deref(e.Leader) == f.reign.Leader.String() && int64(generic.Deref(e.Term)) == f.reign.Term
 
@@ -104,13 +104,13 @@ func (f *Failure) Concerns(e *raftdiag.Episode, nodes []raftdiag.NodeID, canBeSt
 	case f.end-f.begin < f.patience():
 		return false
 	case !f.hasMajority:
-		return e.Impact == raftdiag.Blocked
+		return e.Impact == model.Blocked
 	case isOfElections:
 		// A test that reaches the runner's timeout while writes commit was not waiting for a leader.
-		isServed := e.Impact != raftdiag.Blocked && f.kind == testfail.Hang
-		isAboutOthers := slices.ContainsFunc(nodes, func(n raftdiag.NodeID) bool { return !f.has(n) })
+		isServed := e.Impact != model.Blocked && f.kind == testfail.Hang
+		isAboutOthers := slices.ContainsFunc(nodes, func(n model.NodeID) bool { return !f.has(n) })
 		return f.beginsInPeriod(e) && !isServed && !blamesLinks(cause) && !isAboutOthers
-	case e.Impact == raftdiag.NoImpact:
+	case e.Impact == model.NoImpact:
 		return !canBeStaged && (len(nodes) == 0 || slices.ContainsFunc(nodes, f.has))
 	case e.Index != nil:
 		// A leader that is cut off blocks writes only until the majority has had the time to replace it.
@@ -126,7 +126,7 @@ func blamesLinks(cause string) bool {
 		!slices.Contains([]string{causes.LeaderFlapping, causes.ElectionStorm, causes.SplitVote, causes.DisruptiveNode}, cause)
 }
 
-func (f *Failure) beginsInPeriod(e *raftdiag.Episode) bool {
+func (f *Failure) beginsInPeriod(e *model.Episode) bool {
 	return time.Duration(phrase.DecodeStamp(e.Start)) >= timeOf(f.first.Proof)-longestDelivery
 }
 
@@ -142,7 +142,7 @@ func (f *Failure) narrow(s *rules.Symptom) {
 	}
 
 	// Without a write, only the elections can be at fault.
-	if f.debt != nil && f.debt.owed == raftdiag.OwedSteadyLeader && !f.hasWrites() {
+	if f.debt != nil && f.debt.owed == model.OwedSteadyLeader && !f.hasWrites() {
 		s.Steps &= rules.Elected | rules.Steady
 	}
 

@@ -3,9 +3,9 @@ package owed
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -26,9 +26,9 @@ func (f *Failure) Disputes(report timeline.Proof) bool {
 func (f *Failure) findDispute(log *recent.Log) *overdue {
 	for _, lane := range f.t.Lanes {
 		lo, hi := lane.Bounds()
-		for _, report := range lane.All(raftdiag.RuleBroken, lo, hi) {
+		for _, report := range lane.All(model.RuleBroken, lo, hi) {
 			e := report.Event()
-			if e.Text != causes.AppliedOutOfOrder || !e.Has(raftdiag.HasIndex) || e.Has(raftdiag.InferredNode) {
+			if e.Text != causes.AppliedOutOfOrder || !e.Has(model.HasIndex) || e.Has(model.InferredNode) {
 				continue
 			}
 
@@ -45,26 +45,26 @@ func (f *Failure) findDispute(log *recent.Log) *overdue {
 
 // disputeOrder takes a node's lines before the report that it has applied an index out of order.
 func disputeOrder(own recent.Lines, index int64) *overdue {
-	applied := own.Of(raftdiag.Applied).Where(func(l *recent.Line) bool { return l.Index == index }).Last()
+	applied := own.Of(model.Applied).Where(func(l *recent.Line) bool { return l.Index == index }).Last()
 	if applied == nil {
 		return nil
 	}
 
 	before := own.Before(applied)
-	previous, snapshot := before.Of(raftdiag.Applied).Last(), before.Received(raftdiag.MsgSnap).Last()
-	start := own.Of(raftdiag.Booted).Last()
+	previous, snapshot := before.Of(model.Applied).Last(), before.Received(model.MsgSnap).Last()
+	start := own.Of(model.Booted).Last()
 	if previous != nil && previous.Index >= index {
 		return nil
 	}
 
 	switch n := applied.Node; {
 	case previous != nil && previous.Index == index-1 && start != nil && timeOf(applied.Proof) < timeOf(start.Proof):
-		return &overdue{owed: raftdiag.OwedMember, outcome: raftdiag.WriteNotShown,
+		return &overdue{owed: model.OwedMember, outcome: model.WriteNotShown,
 			says:  fmt.Sprintf("node %s applied entry %d in order, before its restart; the test has checked it after the restart", n, index),
 			step:  "check that the test ignores what a stopped instance has handed over, and that a node hands over nothing once it is stopped",
 			lines: []mark{{applied.Proof, "its time precedes the start"}, {start.Proof, ""}}}
 	case snapshot != nil && snapshot.Index == index-1:
-		return &overdue{owed: raftdiag.OwedMember, nodes: []raftdiag.NodeID{n},
+		return &overdue{owed: model.OwedMember, nodes: []model.NodeID{n},
 			says:  fmt.Sprintf("node %s applied entry %d right after its snapshot at %d, but its service lacks that snapshot", n, index, index-1),
 			step:  "check that a snapshot's data is saved with its index, is sent with that index, and is restored to the service at a restart",
 			lines: []mark{{applied.Proof, "the entry after the snapshot"}, {snapshot.Proof, ""}}}

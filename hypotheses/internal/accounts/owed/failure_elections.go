@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A test may fail on a single change of leader, and is over long before the account of leadership would call that an incident.
@@ -18,7 +18,7 @@ import (
 // counts only if a campaign breaks a rule, or if it happens again and again.
 func (f *Failure) findDeposedLeader() *overdue {
 	if ask, r := rules.FindUnprovoked(f.log, f.begin); ask != nil && f.mayBeHarmedBy(ask, r) {
-		return &overdue{owed: raftdiag.OwedSteadyLeader, lines: []mark{{ask.Proof, "it deposes the leader"}},
+		return &overdue{owed: model.OwedSteadyLeader, lines: []mark{{ask.Proof, "it deposes the leader"}},
 			says: fmt.Sprintf("node %s deposed leader %s without need", ask.Node, r.Leader)}
 	}
 
@@ -33,7 +33,7 @@ func (f *Failure) findDeposedLeader() *overdue {
 	if hasSettled || f.commitsWriteAfter(reigns[len(reigns)-1-repeated].Lines[0]) {
 		return nil
 	}
-	return &overdue{owed: raftdiag.OwedSteadyLeader, lines: []mark{{first.Proof, "the first of those leaders"}, {last.Proof, "the last"}},
+	return &overdue{owed: model.OwedSteadyLeader, lines: []mark{{first.Proof, "the first of those leaders"}, {last.Proof, "the last"}},
 		says: fmt.Sprintf("%s are connected, and had %d leaders in %s", phrase.Nodes(formatIDs(f.connected)), len(reigns),
 			phrase.Duration(f.end-first.At))}
 }
@@ -42,19 +42,19 @@ func (f *Failure) findDeposedLeader() *overdue {
 // about leadership, as it says or as it writes nothing. A later write that commits shows that the test went on.
 func (f *Failure) mayBeHarmedBy(ask *recent.Line, r *recent.Reign) bool {
 	commit := f.log.CommitAt(ask.At)
-	isPending := r.Lines.Of(raftdiag.Proposed).Any(func(l *recent.Line) bool { return l.Index > commit })
+	isPending := r.Lines.Of(model.Proposed).Any(func(l *recent.Line) bool { return l.Index > commit })
 	isAboutLeaders := f.kind == testfail.UnstableTerms || !f.hasWrites()
 	return (isPending || isAboutLeaders) && !f.commitsWriteAfter(r.Lines.Last())
 }
 
 // hasWrites reports whether any line shows a write. A program that logs no proposals still shows their entries.
 func (f *Failure) hasWrites() bool {
-	return len(f.log.All.Of(raftdiag.Proposing, raftdiag.Proposed)) > 0 || f.log.All.Any((*recent.Line).HasEntries)
+	return len(f.log.All.Of(model.Proposing, model.Proposed)) > 0 || f.log.All.Any((*recent.Line).HasEntries)
 }
 
 func (f *Failure) commitsWriteAfter(l *recent.Line) bool {
 	commit := f.log.CommitAt(f.end)
-	return slices.ContainsFunc(f.log.All.Since(l.At).Of(raftdiag.Proposed), func(write *recent.Line) bool {
+	return slices.ContainsFunc(f.log.All.Since(l.At).Of(model.Proposed), func(write *recent.Line) bool {
 		return write.Index != recent.Unknown && write.Index <= commit
 	})
 }

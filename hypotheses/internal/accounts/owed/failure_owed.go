@@ -5,12 +5,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A test often waits for a single write, or only for a leader. The usual accounts need a series of writes.
@@ -37,7 +37,7 @@ func (f *Failure) findMissingLeader() *overdue {
 		return nil
 	}
 
-	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedLeader, point: catalogue.NoLeader,
+	return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
 		says: fmt.Sprintf("%s are a majority, and elected no leader in %s",
 			phrase.Nodes(formatIDs(f.connected)), phrase.Duration(f.end-from.At)),
 		lines: []mark{{from.Proof, "they have no leader from here on"}}}
@@ -50,7 +50,7 @@ func (f *Failure) findBriefLeaders() *overdue {
 		since = max(since, committed.At)
 	}
 
-	writes := f.log.All.Since(since + 1).Of(raftdiag.Proposing)
+	writes := f.log.All.Since(since + 1).Of(model.Proposing)
 	if len(writes) == 0 || f.end-writes[0].At < f.grace || !f.log.Facts.Has(stage.Commits) {
 		return nil
 	}
@@ -59,7 +59,7 @@ func (f *Failure) findBriefLeaders() *overdue {
 		return nil
 	}
 
-	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedSteadyLeader, point: catalogue.NoLeader,
+	return &overdue{outcome: model.WriteOverdue, owed: model.OwedSteadyLeader, point: catalogue.NoLeader,
 		says: fmt.Sprintf("%s are a majority, and %d leaders in a row committed no write",
 			phrase.Nodes(formatIDs(f.connected)), len(reigns)),
 		lines: []mark{{writes[0].Proof, "no commit follows"}, {reigns[len(reigns)-1].Lines[0].Proof, "the last of those leaders"}}}
@@ -78,11 +78,11 @@ func (f *Failure) findUncommitted(r *recent.Reign) *overdue {
 	}
 
 	due, commit := end-f.patience(), f.log.CommitAt(f.end)
-	entry := r.Lines.Until(due).Of(raftdiag.Proposed).Find(func(l *recent.Line) bool { return l.Index > commit })
+	entry := r.Lines.Until(due).Of(model.Proposed).Find(func(l *recent.Line) bool { return l.Index > commit })
 	if entry == nil || due < f.begin || commit > f.log.CommitAt(due) || !entry.Proof.Lane.WouldShowCommit(entry.Proof.I) {
 		return nil
 	}
-	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedCommit, lines: []mark{{entry.Proof, "no commit follows"}},
+	return &overdue{outcome: model.WriteOverdue, owed: model.OwedCommit, lines: []mark{{entry.Proof, "no commit follows"}},
 		says: fmt.Sprintf("leader %s reaches a majority, and has not committed entry %d in %s", r.Leader, entry.Index,
 			phrase.Duration(end-max(f.begin, entry.At)))}
 }
@@ -92,8 +92,8 @@ func (f *Failure) findLaggards() (first *overdue) {
 	// An empty entry or a change of membership may have no line when it is applied, so the goal is a client's write.
 	lines := f.reign.Lines.Until(f.end - f.patience())
 	commit, _ := recent.Committed(lines)
-	write := f.log.All.Of(raftdiag.Proposed, raftdiag.Applied).Where(func(l *recent.Line) bool {
-		return l.Index <= commit && (l.Kind == raftdiag.Applied || l.Term == f.reign.Term)
+	write := f.log.All.Of(model.Proposed, model.Applied).Where(func(l *recent.Line) bool {
+		return l.Index <= commit && (l.Kind == model.Applied || l.Term == f.reign.Term)
 	}).Highest(recent.IndexOf)
 
 	for _, n := range f.connected {
@@ -111,22 +111,22 @@ func (f *Failure) findLaggards() (first *overdue) {
 }
 
 // findLag returns what a node owes, with a template for its sentence, or nil. write is a committed index, or Unknown.
-func (f *Failure) findLag(n raftdiag.NodeID, write int64) *overdue {
+func (f *Failure) findLag(n model.NodeID, write int64) *overdue {
 	own, due := f.log.Of(n), f.end-f.patience()
-	appends := own.Since(max(f.begin, f.reign.Start())).Received(raftdiag.MsgApp).With(f.reign.Leader)
+	appends := own.Since(max(f.begin, f.reign.Start())).Received(model.MsgApp).With(f.reign.Leader)
 
 	rejected := appends.Where((*recent.Line).IsRejected)
 	held, _ := recent.Held(own.Since(f.reign.Start()))
 	heldBefore, _ := recent.Held(own.Since(f.reign.Start()).Until(due))
 	if len(rejected.Since(due)) >= repeated && rejected[0].At < due && held == heldBefore {
-		return &overdue{owed: raftdiag.OwedMember,
+		return &overdue{owed: model.OwedMember,
 			says:  fmt.Sprintf("{node} {keeps|keep} rejecting the appends of leader %s", f.reign.Leader),
 			lines: []mark{{rejected[0].Reply.Proof, "the first rejection"}, {rejected.Last().Reply.Proof, "the last"}}}
 	}
 
 	// A snapshot brings its entries without a line for them. An index that still rises is catching up.
-	installed := own.Received(raftdiag.MsgSnap).Highest(recent.IndexOf)
-	if write == recent.Unknown || installed >= write || len(own.Since(due).Of(raftdiag.Committed, raftdiag.Applied)) > 0 {
+	installed := own.Received(model.MsgSnap).Highest(recent.IndexOf)
+	if write == recent.Unknown || installed >= write || len(own.Since(due).Of(model.Committed, model.Applied)) > 0 {
 		return nil
 	}
 
@@ -136,10 +136,10 @@ func (f *Failure) findLag(n raftdiag.NodeID, write int64) *overdue {
 	wouldShowCommit := logsApplies || slices.ContainsFunc(f.t.Lanes, commitsAsFollower)
 	switch {
 	case commit < write && told != nil && wouldShowCommit:
-		return &overdue{owed: raftdiag.OwedFollowerCommit, lines: []mark{{told.Proof, "no commit follows"}},
+		return &overdue{owed: model.OwedFollowerCommit, lines: []mark{{told.Proof, "no commit follows"}},
 			says: fmt.Sprintf("{node} {has|have} entry %d, and {does|do} not follow the leader's commit", write)}
-	case commit >= write && logsApplies && own.Of(raftdiag.Applied).Highest(recent.IndexOf) < write:
-		return &overdue{owed: raftdiag.OwedApply, lines: []mark{{committed.Proof, "not applied"}},
+	case commit >= write && logsApplies && own.Of(model.Applied).Highest(recent.IndexOf) < write:
+		return &overdue{owed: model.OwedApply, lines: []mark{{committed.Proof, "not applied"}},
 			says: fmt.Sprintf("{node} {does|do} not apply committed entry %d", write)}
 	}
 	return nil

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A test does not log the faults that it injects, so they are inferred from the starts, the stops and the messages that do not arrive.
@@ -22,11 +22,11 @@ const (
 // A period is the time before a test's failure in which no node started or stopped, and no link changed.
 type period struct {
 	begin, end time.Duration
-	first      *recent.Line      // at which it begins
-	connected  []raftdiag.NodeID // a running node, and those that it reaches
+	first      *recent.Line   // at which it begins
+	connected  []model.NodeID // a running node, and those that it reaches
 }
 
-func (p *period) has(n raftdiag.NodeID) bool { return slices.Contains(p.connected, n) }
+func (p *period) has(n model.NodeID) bool { return slices.Contains(p.connected, n) }
 
 // beginAt moves the beginning forward to a line, which may be nil.
 func (p *period) beginAt(l *recent.Line) {
@@ -42,28 +42,28 @@ type route struct {
 	healed    *recent.Line // the last receipt that ended a loss
 }
 
-type routes map[[2]raftdiag.NodeID]route
+type routes map[[2]model.NodeID]route
 
 func followRoutes(lines recent.Lines) routes {
 	all := routes{}
-	deliver := func(from, to raftdiag.NodeID, l *recent.Line) {
-		r := all[[2]raftdiag.NodeID{from, to}]
+	deliver := func(from, to model.NodeID, l *recent.Line) {
+		r := all[[2]model.NodeID{from, to}]
 		if r.isCutAt(l.At) {
 			r.healed = l
 		}
 		r.delivered, r.waiting = l, nil
-		all[[2]raftdiag.NodeID{from, to}] = r
+		all[[2]model.NodeID{from, to}] = r
 	}
 
 	for _, l := range lines {
-		out := [2]raftdiag.NodeID{l.Node, l.Peer}
+		out := [2]model.NodeID{l.Node, l.Peer}
 		switch r := all[out]; l.Kind {
-		case raftdiag.Received:
+		case model.Received:
 			deliver(l.Peer, l.Node, l)
 			if l.Type.IsResponse() { // the peer's own lines may be missing
 				deliver(l.Node, l.Peer, l)
 			}
-		case raftdiag.Sent:
+		case model.Sent:
 			// Lines with one timestamp are sorted by node, so a receipt may precede its send.
 			if r.waiting == nil && (r.delivered == nil || r.delivered.At < l.At) {
 				r.waiting = l
@@ -79,15 +79,15 @@ func (r route) isCutAt(at time.Duration) bool {
 }
 
 // between returns both directions of a link.
-func (all routes) between(a, b raftdiag.NodeID) []route {
-	return []route{all[[2]raftdiag.NodeID{a, b}], all[[2]raftdiag.NodeID{b, a}]}
+func (all routes) between(a, b model.NodeID) []route {
+	return []route{all[[2]model.NodeID{a, b}], all[[2]model.NodeID{b, a}]}
 }
 
 // findFailure returns the time just before the stops with which a log ends.
 func findFailure(log *recent.Log) time.Duration {
 	end := log.End
-	for _, l := range slices.Backward(log.All.Of(raftdiag.Stopped, raftdiag.Booted)) {
-		if l.Kind == raftdiag.Booted || end-l.At > teardownStep {
+	for _, l := range slices.Backward(log.All.Of(model.Stopped, model.Booted)) {
+		if l.Kind == model.Booted || end-l.At > teardownStep {
 			break
 		}
 		end = l.At - 1
@@ -101,7 +101,7 @@ func (j *Judge) findLastPeriod(log *recent.Log) period {
 	links := followRoutes(lines)
 	p.connected = j.findConnected(log, links, p.end)
 
-	p.beginAt(lines.Of(raftdiag.Booted, raftdiag.Stopped).Last())
+	p.beginAt(lines.Of(model.Booted, model.Stopped).Last())
 	for _, a := range p.connected {
 		for _, b := range j.voters {
 			for _, r := range links.between(a, b) {
@@ -117,26 +117,26 @@ func (j *Judge) findLastPeriod(log *recent.Log) period {
 
 // findConnected returns the running voters that the newest leader reaches, if they are a quorum, and otherwise the most that any voter
 // reaches. A link without a lost message counts as working.
-func (j *Judge) findConnected(log *recent.Log, links routes, end time.Duration) (most []raftdiag.NodeID) {
-	running := generic.Filter(j.voters, func(n raftdiag.NodeID) bool {
+func (j *Judge) findConnected(log *recent.Log, links routes, end time.Duration) (most []model.NodeID) {
+	running := generic.Filter(j.voters, func(n model.NodeID) bool {
 		lines := log.Of(n).Until(end)
-		if last := lines.Of(raftdiag.Booted, raftdiag.Stopped).Last(); len(lines) == 0 || last != nil && last.Kind == raftdiag.Stopped {
+		if last := lines.Of(model.Booted, model.Stopped).Last(); len(lines) == 0 || last != nil && last.Kind == model.Stopped {
 			return false
 		}
 
 		// Without a stop line, a node that was killed only falls silent as the messages to it are lost.
 		_, isStoppedLater := j.t.Lane(n).FinalStop()
-		return isStoppedLater || !slices.ContainsFunc(j.voters, func(peer raftdiag.NodeID) bool {
-			r := links[[2]raftdiag.NodeID{peer, n}]
+		return isStoppedLater || !slices.ContainsFunc(j.voters, func(peer model.NodeID) bool {
+			r := links[[2]model.NodeID{peer, n}]
 			return r.isCutAt(end) && lines.Last().At <= r.waiting.At
 		})
 	})
 
 	for _, n := range running {
-		reached := generic.Filter(running, func(peer raftdiag.NodeID) bool {
+		reached := generic.Filter(running, func(peer model.NodeID) bool {
 			return !slices.ContainsFunc(links.between(n, peer), func(r route) bool { return r.isCutAt(end) })
 		})
-		isQuorum := j.isQuorum(func(peer raftdiag.NodeID) bool { return slices.Contains(reached, peer) })
+		isQuorum := j.isQuorum(func(peer model.NodeID) bool { return slices.Contains(reached, peer) })
 		if r := log.LastReign(); r != nil && r.Leader == n && isQuorum {
 			return reached
 		}

@@ -6,11 +6,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -25,15 +25,15 @@ type moment struct {
 }
 
 // ExplainHarm returns the history of the nodes that a breach without a cause is about, and its measurement. j may be nil.
-func (j *Judge) ExplainHarm(b *audit.Breach) *raftdiag.Explanation {
-	x := &raftdiag.Explanation{NextStep: b.Measurement}
+func (j *Judge) ExplainHarm(b *audit.Breach) *model.Explanation {
+	x := &model.Explanation{NextStep: b.Measurement}
 	if j == nil || b.Life != j.t.Life {
 		return x
 	}
 
 	// Only a node that has applied the index shows when it was last right.
 	for _, m := range b.Lines {
-		if e := m.At.Event(); e.Kind == raftdiag.Applied && e.Index > 0 {
+		if e := m.At.Event(); e.Kind == model.Applied && e.Index > 0 {
 			since, from := findLastRight(m.At.Lane, m.At.I, e.Index-1)
 			j.addHistory(x, m.At.Lane, from, m.At.I, since)
 		}
@@ -43,25 +43,25 @@ func (j *Judge) ExplainHarm(b *audit.Breach) *raftdiag.Explanation {
 
 // ExplainRun returns what the logs add to the outcome of a failed stress run: the history of the first lost write, or else an error that
 // keeps coming at the end. It is nil without such a run.
-func (j *Judge) ExplainRun() *raftdiag.Explanation {
+func (j *Judge) ExplainRun() *model.Explanation {
 	run := j.options.Journal
 	if !run.HasFailed() {
 		return nil
 	}
 
-	x := &raftdiag.Explanation{}
+	x := &model.Explanation{}
 	if run.FirstLost != nil {
 		j.addHistoryOfLoss(x, run.FirstLost)
-	} else if run.EndsInStall() || run.Outcome == raftdiag.StressUnreliable {
+	} else if run.EndsInStall() || run.Outcome == model.StressUnreliable {
 		x.Errors = j.quoteLastingError()
 	}
 
 	switch w := j.writes; {
-	case run.Acknowledged == 0 && w.Stage == raftdiag.ToCommit && w.Succeeded > 0:
+	case run.Acknowledged == 0 && w.Stage == model.ToCommit && w.Succeeded > 0:
 		x.History = phrase.CountOf(w.Succeeded, "write") + " committed, and no client saw a success."
-	case run.Outcome == raftdiag.StressNoWrites && len(run.Successes) > 0:
+	case run.Outcome == model.StressNoWrites && len(run.Successes) > 0:
 		j.addUnseenSuccesses(x)
-	case run.Outcome == raftdiag.StressBehind:
+	case run.Outcome == model.StressBehind:
 		j.addRemovals(x)
 	}
 
@@ -72,13 +72,13 @@ func (j *Judge) ExplainRun() *raftdiag.Explanation {
 }
 
 // addUnseenSuccesses says so if a node has kept logging successes while no client saw one.
-func (j *Judge) addUnseenSuccesses(x *raftdiag.Explanation) {
+func (j *Judge) addUnseenSuccesses(x *model.Explanation) {
 	run := j.options.Journal
 	since := max(phrase.DecodeStamp(&run.LastAction), run.Successes[len(run.Successes)-1].Ended)
 	for _, lane := range j.t.Lanes {
 		from, _ := lane.PlaceAt(since)
 		lo, hi := lane.Bounds()
-		done := generic.Filter(lane.All(raftdiag.Replied, from, hi), func(p timeline.Proof) bool { return p.Event().Text == "" })
+		done := generic.Filter(lane.All(model.Replied, from, hi), func(p timeline.Proof) bool { return p.Event().Text == "" })
 		if !j.isLasting(done) || !journal.SharesClock(run.StressRun, lane.StampNear(lo), lane.StampNear(hi-1)) {
 			continue
 		}
@@ -91,7 +91,7 @@ func (j *Judge) addUnseenSuccesses(x *raftdiag.Explanation) {
 }
 
 // addRemovals names the members that the program has removed by itself. A stress run changes no membership.
-func (j *Judge) addRemovals(x *raftdiag.Explanation) {
+func (j *Judge) addRemovals(x *model.Explanation) {
 	removed := generic.Filter(j.t.Nodes, j.isRemoved)
 	if len(removed) == 0 {
 		return
@@ -103,7 +103,7 @@ func (j *Judge) addRemovals(x *raftdiag.Explanation) {
 }
 
 // addHistoryOfLoss tells the history of the node that lacks a write which others have. If none has it, that is the node that took it.
-func (j *Judge) addHistoryOfLoss(x *raftdiag.Explanation, loss *raftdiag.StressLoss) {
+func (j *Judge) addHistoryOfLoss(x *model.Explanation, loss *model.StressLoss) {
 	run := j.options.Journal
 	log := loss.SentTo
 	if run.Lacking != "" {
@@ -120,24 +120,24 @@ func (j *Judge) addHistoryOfLoss(x *raftdiag.Explanation, loss *raftdiag.StressL
 }
 
 // addHistoryOfMember tells the history of the one member that an episode is about.
-func (j *Judge) addHistoryOfMember(x *raftdiag.Explanation, nodes []raftdiag.NodeID) {
+func (j *Judge) addHistoryOfMember(x *model.Explanation, nodes []model.NodeID) {
 	if len(nodes) != 1 || j.t.Lane(nodes[0]) == nil {
 		return
 	}
 
 	lane := j.t.Lane(nodes[0])
 	_, hi := lane.Bounds()
-	if since, from := findLastRight(lane, hi, ^raftdiag.Index(0)); since != "" {
+	if since, from := findLastRight(lane, hi, ^model.Index(0)); since != "" {
 		j.addHistory(x, lane, from, hi, since)
 	}
 }
 
 // findLastRight returns the position at which a node first applied the highest entry up to an index, and a phrase for that. Its lines
 // before position end count. If none has such an entry, the phrase is empty.
-func findLastRight(lane *timeline.Lane, end int, most raftdiag.Index) (since string, from int) {
+func findLastRight(lane *timeline.Lane, end int, most model.Index) (since string, from int) {
 	from, _ = lane.Bounds()
-	var highest raftdiag.Index
-	for _, applied := range lane.All(raftdiag.Applied, from, end) {
+	var highest model.Index
+	for _, applied := range lane.All(model.Applied, from, end) {
 		if index := applied.Event().Index; index > highest && index <= most {
 			highest, from = index, applied.I
 		}
@@ -150,7 +150,7 @@ func findLastRight(lane *timeline.Lane, end int, most raftdiag.Index) (since str
 }
 
 // addHistory adds a sentence and its lines for the events of a lane in [from, to), if there are any.
-func (j *Judge) addHistory(x *raftdiag.Explanation, lane *timeline.Lane, from, to int, since string) {
+func (j *Judge) addHistory(x *model.Explanation, lane *timeline.Lane, from, to int, since string) {
 	if from >= to {
 		return
 	}
@@ -202,7 +202,7 @@ func findRestarts(lane *timeline.Lane, from, to int) (m moment) {
 		}
 
 		at := lane.Proof(process.Begin)
-		if start := at.Event(); start.Has(raftdiag.HasLast) {
+		if start := at.Event(); start.Has(model.HasLast) {
 			m.note(at, "restarted with last index %d", start.Last)
 		} else {
 			m.note(at, "restarted")
@@ -212,7 +212,7 @@ func findRestarts(lane *timeline.Lane, from, to int) (m moment) {
 }
 
 // listReceipts returns the messages of a type that a lane receives in [from, to), by sender.
-func listReceipts(lane *timeline.Lane, t raftdiag.MessageType, from, to int) (list []timeline.Proof) {
+func listReceipts(lane *timeline.Lane, t model.MessageType, from, to int) (list []timeline.Proof) {
 	for _, c := range lane.Channels(timeline.In) {
 		for _, i := range lane.Receives(c) {
 			if c.Type == t && from <= int(i) && int(i) < to {
@@ -224,7 +224,7 @@ func listReceipts(lane *timeline.Lane, t raftdiag.MessageType, from, to int) (li
 }
 
 func findSnapshots(lane *timeline.Lane, from, to int) (m moment) {
-	for _, at := range listReceipts(lane, raftdiag.MsgSnap, from, to) {
+	for _, at := range listReceipts(lane, model.MsgSnap, from, to) {
 		if index := at.Event().Snapshot; index > 0 {
 			m.note(at, "received a snapshot at %d", index)
 		} else {
@@ -238,7 +238,7 @@ func findSnapshots(lane *timeline.Lane, from, to int) (m moment) {
 // it has not committed. No statement logs a truncation itself.
 func findTruncations(lane *timeline.Lane, from, to int) (m moment) {
 	for _, ten := range lane.Tenures() {
-		proposed, hasProposed := lane.Last(raftdiag.Proposed, ten.End)
+		proposed, hasProposed := lane.Last(model.Proposed, ten.End)
 		if !hasProposed || proposed.I < max(from, ten.Begin) {
 			continue
 		}
@@ -247,11 +247,11 @@ func findTruncations(lane *timeline.Lane, from, to int) (m moment) {
 		commit, _ := lane.CommitAt(ten.End)
 		overlaps := func(at timeline.Proof) bool {
 			e := at.Event()
-			startsBelow := e.Has(raftdiag.HasIndex) && e.Index < own
+			startsBelow := e.Has(model.HasIndex) && e.Index < own
 			return startsBelow && e.Entries > 0 && e.Term > ten.Term
 		}
 
-		if appends := generic.Filter(listReceipts(lane, raftdiag.MsgApp, ten.End, to), overlaps); len(appends) > 0 && commit < own {
+		if appends := generic.Filter(listReceipts(lane, model.MsgApp, ten.End, to), overlaps); len(appends) > 0 && commit < own {
 			first := slices.MinFunc(appends, func(a, b timeline.Proof) int { return a.I - b.I })
 			m.note(first, "got entries of term %d while its own entry %d was uncommitted", first.Event().Term, own)
 		}

@@ -11,11 +11,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -27,19 +27,19 @@ type Judge struct {
 	options check.Options
 	shows   *shows.Group
 	config  timeline.Voters
-	voters  []raftdiag.NodeID
+	voters  []model.NodeID
 	grace   time.Duration // after which anything is overdue
 
 	// hasRules is false if the logs have the steps of a library's loop. Other checks read its elections and its mistakes more exactly.
 	hasRules bool
 
-	demand      raftdiag.Kind // of the first line of a write
-	writes      raftdiag.WriteAccount
+	demand      model.Kind // of the first line of a write
+	writes      model.WriteAccount
 	lastSuccess timeline.Proof
 	unserved    *overdue // what is owed for the newest writes, or nil
 	failure     *Failure // see [Judge.Failure]
 
-	commit      raftdiag.Index // the highest of any node
+	commit      model.Index    // the highest of any node
 	committed   timeline.Proof // the first line that shows it
 	showsCommit bool
 
@@ -64,7 +64,7 @@ const (
 func New(t *timeline.Timeline, config timeline.Voters, o check.Options, breaches []*audit.Breach) *Judge {
 	j := &Judge{breaches: breaches,
 		t: t, options: o, config: config, voters: config.All(), shows: shows.Of(t.Lanes, &o), grace: leastGrace, hasRules: true}
-	if !slices.ContainsFunc(t.Lanes, showsWork) || max(len(j.voters), len(t.Lanes)) > mostVoters || o.Test == raftdiag.TestPassed {
+	if !slices.ContainsFunc(t.Lanes, showsWork) || max(len(j.voters), len(t.Lanes)) > mostVoters || o.Test == model.TestPassed {
 		return nil
 	}
 
@@ -72,7 +72,7 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options, breaches
 		if l.Len() == 1 && findCrash(l).OK() { // it died before its first statement
 			continue
 		}
-		if l.Len() == 0 || l.Adrift || l.StampNear(l.End().I) == raftdiag.NoStamp || !j.shows.IsOfProgram(l) {
+		if l.Len() == 0 || l.Adrift || l.StampNear(l.End().I) == model.NoStamp || !j.shows.IsOfProgram(l) {
 			return nil
 		}
 		j.hasRules = j.hasRules && !j.shows.HasLibraryLoop(l)
@@ -80,9 +80,9 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options, breaches
 	}
 	j.grace = max(j.grace, 3*t.Resolution())
 
-	j.demand, j.shutdown = raftdiag.Proposing, t.ShutdownBegins()
+	j.demand, j.shutdown = model.Proposing, t.ShutdownBegins()
 	if !j.logs(j.demand) && !j.shows.Log(t.Lanes[0]).ProposesOwnEntries {
-		j.demand = raftdiag.Proposed
+		j.demand = model.Proposed
 	}
 	j.findLastCommit()
 	j.countWrites()
@@ -93,6 +93,6 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options, breaches
 
 // showsWork reports whether a program has logged more than its library's own lines.
 func showsWork(l *timeline.Lane) bool {
-	messages, writes := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received), l.Shows(raftdiag.Proposing)+l.Shows(raftdiag.ProposalDropped)
+	messages, writes := l.Shows(model.Sent)+l.Shows(model.Received), l.Shows(model.Proposing)+l.Shows(model.ProposalDropped)
 	return messages+writes > 0 || l.HasLooseLines() || l.Tracer() != ""
 }

@@ -4,25 +4,25 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // LocateStatement returns the place of the statement that has logged a line, or nil. A wrapper that logs several roles, or messages of
 // several types, is not near the code that handles any of them.
-func LocateStatement(p timeline.Proof, textOf func(raftdiag.Position) string) *raftdiag.Location {
+func LocateStatement(p timeline.Proof, textOf func(model.Position) string) *model.Location {
 	place := FindSourcePosition(textOf(p.Position()))
 	e := p.Event()
-	if place != nil && e.Kind == raftdiag.RoleChanged && logsOtherRoleAt(place, p, textOf) {
+	if place != nil && e.Kind == model.RoleChanged && logsOtherRoleAt(place, p, textOf) {
 		return nil
 	}
-	if place == nil || e.Kind != raftdiag.Sent && e.Kind != raftdiag.Received {
+	if place == nil || e.Kind != model.Sent && e.Kind != model.Received {
 		return place
 	}
 
 	direction, list := timeline.Out, p.Lane.Sends
-	if e.Kind == raftdiag.Received {
+	if e.Kind == model.Received {
 		direction, list = timeline.In, p.Lane.Receives
 	}
 	for _, c := range p.Lane.Channels(direction) {
@@ -38,12 +38,12 @@ func LocateStatement(p timeline.Proof, textOf func(raftdiag.Position) string) *r
 }
 
 // logsOtherRoleAt reports whether the change of role before p is logged at the same place.
-func logsOtherRoleAt(place *raftdiag.Location, p timeline.Proof, textOf func(raftdiag.Position) string) bool {
-	before, ok := p.Lane.Last(raftdiag.RoleChanged, p.I)
+func logsOtherRoleAt(place *model.Location, p timeline.Proof, textOf func(model.Position) string) bool {
+	before, ok := p.Lane.Last(model.RoleChanged, p.I)
 	return ok && before.Event().Role != p.Event().Role && isAt(place, textOf(before.Position()))
 }
 
-func isAt(place *raftdiag.Location, text string) bool {
+func isAt(place *model.Location, text string) bool {
 	other := FindSourcePosition(text)
 	return other != nil && other.File == place.File && other.Line == place.Line
 }
@@ -56,7 +56,7 @@ var (
 )
 
 // FindSourcePosition returns the place of a log statement, if its logger records that.
-func FindSourcePosition(text string) *raftdiag.Location {
+func FindSourcePosition(text string) *model.Location {
 	if m := positionInKeys.FindStringSubmatch(text); m != nil {
 		return crash.NewFrame(m[1], m[2], "")
 	}

@@ -4,23 +4,23 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The account of members asks where each node stands at the end of the logs. It knows no hypothesis or rule.
 
 // Members returns the standing of each node, and what those at fault owe. table has a row for each node of the timeline.
-func (j *Judge) Members(table raftdiag.Members) (accounts []raftdiag.MemberAccount, spans []Span) {
+func (j *Judge) Members(table model.Members) (accounts []model.MemberAccount, spans []Span) {
 	var owed []*overdue
 	for i, n := range j.t.Nodes {
 		standing, d := j.findStanding(n, table[i].Status)
-		accounts = append(accounts, raftdiag.MemberAccount{Name: n.String(), Standing: standing})
-		if standing == raftdiag.StandingCrashed {
+		accounts = append(accounts, model.MemberAccount{Name: n.String(), Standing: standing})
+		if standing == model.StandingCrashed {
 			accounts[i].Crash = d.lines[0].Event().Text
 		}
 		if d == nil {
@@ -37,50 +37,50 @@ func (j *Judge) Members(table raftdiag.Members) (accounts []raftdiag.MemberAccou
 
 	for _, d := range owed {
 		d.says = phrase.Values{Nodes: formatIDs(d.nodes)}.Fill(d.says)
-		isRunning := func(n raftdiag.NodeID) bool { return !slices.Contains(d.nodes, n) }
+		isRunning := func(n model.NodeID) bool { return !slices.Contains(d.nodes, n) }
 		if d.cause == causes.NodeDown && !j.isQuorum(isRunning) {
-			d.outcome, d.point, d.cause = raftdiag.WriteFailed, catalogue.NoQuorum, causes.DeadVoters
+			d.outcome, d.point, d.cause = model.WriteFailed, catalogue.NoQuorum, causes.DeadVoters
 		}
 		spans = append(spans, j.describe(d))
 	}
 	return accounts, spans
 }
 
-func (j *Judge) isListed(n raftdiag.NodeID) bool {
+func (j *Judge) isListed(n model.NodeID) bool {
 	return j.config.From != "config" || j.config.Has(n) || slices.Contains(j.config.Learners, n)
 }
 
-func (j *Judge) isRemoved(n raftdiag.NodeID) bool { return !j.isListed(n) && j.wasMember(n) }
+func (j *Judge) isRemoved(n model.NodeID) bool { return !j.isListed(n) && j.wasMember(n) }
 
 // findStanding returns where a node stands and, if that is a fault, what it owes. The sentence of that is a template for its nodes.
-func (j *Judge) findStanding(n raftdiag.NodeID, status raftdiag.MemberStatus) (raftdiag.MemberStanding, *overdue) {
+func (j *Judge) findStanding(n model.NodeID, status model.MemberStatus) (model.MemberStanding, *overdue) {
 	l, ten := j.t.Lane(n), j.lastingTenure()
 	isListed := j.isListed(n)
 	if j.isRemoved(n) {
-		return raftdiag.StandingRemoved, nil
+		return model.StandingRemoved, nil
 	}
 
 	if crash := findCrash(l); crash.OK() {
-		return raftdiag.StandingCrashed, &overdue{owed: raftdiag.OwedMember, cause: causes.NodeDown, says: "{node} crashed",
+		return model.StandingCrashed, &overdue{owed: model.OwedMember, cause: causes.NodeDown, says: "{node} crashed",
 			lines: []mark{{crash, ""}}, step: "fix the error in the quoted line before starting the node again"}
 	}
 
 	switch {
-	case status == raftdiag.MemberStopped && !j.t.IsInFinalShutdown(l):
-		return raftdiag.StandingStopped, nil
+	case status == model.MemberStopped && !j.t.IsInFinalShutdown(l):
+		return model.StandingStopped, nil
 	case ten != nil && !isListed && j.waitsToJoin(l, ten):
-		return raftdiag.StandingOutside, &overdue{owed: raftdiag.OwedMember, cause: causes.NotAVoter,
+		return model.StandingOutside, &overdue{owed: model.OwedMember, cause: causes.NotAVoter,
 			says:  "{node} {runs|run} outside the configuration of leader " + ten.Leader.String(),
 			lines: []mark{{l.Proof(startOf(l)), "no leader contacts it after this start"}, {j.config.At, "the leader's voters"}},
 			step:  "check that each node is added to the cluster, that the error of that call is handled, and that the change is applied"}
 	case ten != nil && isListed:
 		if d := j.findSilence(n, ten, status); d != nil {
-			return raftdiag.StandingSilent, d
+			return model.StandingSilent, d
 		}
 	}
 
-	if l == nil || status.IsAbsent() && status != raftdiag.MemberStopped {
-		return raftdiag.StandingNotShown, nil
+	if l == nil || status.IsAbsent() && status != model.MemberStopped {
+		return model.StandingNotShown, nil
 	}
 	return j.findProgress(l, ten)
 }
@@ -91,7 +91,7 @@ func startOf(l *timeline.Lane) int { return l.Incarnations[len(l.Incarnations)-1
 // findCrash returns the panic after which a node takes no part in Raft. l may be nil.
 func findCrash(l *timeline.Lane) timeline.Proof {
 	if l != nil {
-		if exit, ok := l.Exit(); ok && exit.Event().Kind == raftdiag.Panicked {
+		if exit, ok := l.Exit(); ok && exit.Event().Kind == model.Panicked {
 			return exit
 		}
 	}
@@ -99,7 +99,7 @@ func findCrash(l *timeline.Lane) timeline.Proof {
 }
 
 // wasMember reports whether any configuration in another node's log lists a node.
-func (j *Judge) wasMember(n raftdiag.NodeID) bool {
+func (j *Judge) wasMember(n model.NodeID) bool {
 	return slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
 		return l.Node != n && slices.ContainsFunc(l.Configs(), func(p timeline.Proof) bool {
 			config := p.Event().Config
@@ -125,11 +125,11 @@ func (j *Judge) waitsToJoin(l *timeline.Lane, ten *timeline.Tenure) bool {
 }
 
 // findSilence finds a member from which a leader with a quorum has heard nothing for a grace. A test may have cut it off on purpose.
-func (j *Judge) findSilence(n raftdiag.NodeID, ten *timeline.Tenure, status raftdiag.MemberStatus) *overdue {
+func (j *Judge) findSilence(n model.NodeID, ten *timeline.Tenure, status model.MemberStatus) *overdue {
 	l, due := ten.Lane, j.dueIn(ten)
 	heard := findLastReceipt(l, n)
 	isOverdue := n != ten.Leader && due > ten.Begin && heard.I < due
-	if !isOverdue || j.options.Test != raftdiag.NoTest || !j.hearsQuorum(ten) {
+	if !isOverdue || j.options.Test != model.NoTest || !j.hearsQuorum(ten) {
 		return nil
 	}
 
@@ -138,11 +138,11 @@ func (j *Judge) findSilence(n raftdiag.NodeID, ten *timeline.Tenure, status raft
 	before, _ := l.CommitAt(max(heard.I, ten.Begin))
 	own := j.t.Lane(n)
 	lacksEntries := j.config.From == "config" && own != nil && commit >= max(before, j.findReached(own, ten))+repeated
-	if !status.IsAbsent() && !lacksEntries || status == raftdiag.MemberStopped {
+	if !status.IsAbsent() && !lacksEntries || status == model.MemberStopped {
 		return nil
 	}
 
-	d := &overdue{owed: raftdiag.OwedMember, says: fmt.Sprintf("leader %s no longer hears from {node}", ten.Leader),
+	d := &overdue{owed: model.OwedMember, says: fmt.Sprintf("leader %s no longer hears from {node}", ten.Leader),
 		lines: []mark{{heard, "the last message from it"}},
 		step:  "check that the node runs and is not paused or blocked, then that the leader still sends to it and reconnects"}
 	if !heard.OK() {
@@ -157,7 +157,7 @@ func (j *Judge) findSilence(n raftdiag.NodeID, ten *timeline.Tenure, status raft
 
 // FindUnloggedLeader returns the first line that shows a node to be or to hear the newest leader, if that leader's log is missing. What an
 // earlier leader logged of the node is then out of date.
-func (j *Judge) FindUnloggedLeader(n raftdiag.NodeID) timeline.Proof {
+func (j *Judge) FindUnloggedLeader(n model.NodeID) timeline.Proof {
 	l, claims := j.t.Lane(n), j.t.Leaders()
 	if len(claims) == 0 || j.lastTenure() != nil {
 		return timeline.Proof{}
@@ -170,7 +170,7 @@ func (j *Judge) FindUnloggedLeader(n raftdiag.NodeID) timeline.Proof {
 	case l == nil:
 		return timeline.Proof{}
 	}
-	return l.Proof(startOf(l)).Next(raftdiag.Received, func(e raftdiag.Event) bool {
+	return l.Proof(startOf(l)).Next(model.Received, func(e model.Event) bool {
 		return e.From == newest.Leader && e.Term == newest.Term && slices.Contains(recent.FromLeader, e.Type)
 	})
 }

@@ -5,8 +5,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -14,32 +14,32 @@ import (
 // How far it is behind does not matter: one that moves is catching up.
 
 // findProgress returns where a running node stands. ten is the lasting tenure, and may be nil.
-func (j *Judge) findProgress(f *timeline.Lane, ten *timeline.Tenure) (raftdiag.MemberStanding, *overdue) {
+func (j *Judge) findProgress(f *timeline.Lane, ten *timeline.Tenure) (model.MemberStanding, *overdue) {
 	goal := j.commit
 	if ten != nil {
 		if d := cmp.Or(j.findStall(f, ten), j.findUnapplied(f, ten)); d != nil {
-			return raftdiag.StandingStalled, d
+			return model.StandingStalled, d
 		}
 		goal, _ = ten.Lane.CommitAt(j.placeBeforeEnd(ten.Lane, j.grace/4)) // later entries may be in flight
 	}
 
 	reached := j.findReached(f, ten)
-	if last, ok := f.Last(raftdiag.Applied, j.endOf(f)); ok && last.I >= startOf(f) && last.Event().Index+repeated <= goal {
+	if last, ok := f.Last(model.Applied, j.endOf(f)); ok && last.I >= startOf(f) && last.Event().Index+repeated <= goal {
 		reached = last.Event().Index
 	}
 
 	switch due := j.placeBeforeEnd(f, j.grace); {
 	case j.isOutlasted(f) && j.logsHeartbeats(), reached == 0 && j.commit > 0:
 	case reached >= goal:
-		return raftdiag.StandingLevel, nil
-	case f.Commits(due) > 0 || f.Count(raftdiag.Applied, due, f.End().I+1) > 0:
-		return raftdiag.StandingCatchingUp, nil
+		return model.StandingLevel, nil
+	case f.Commits(due) > 0 || f.Count(model.Applied, due, f.End().I+1) > 0:
+		return model.StandingCatchingUp, nil
 	}
-	return raftdiag.StandingNotShown, nil
+	return model.StandingNotShown, nil
 }
 
 // findReached returns the highest index that a node has committed, applied or acknowledged to the leader. ten may be nil.
-func (j *Judge) findReached(f *timeline.Lane, ten *timeline.Tenure) raftdiag.Index {
+func (j *Judge) findReached(f *timeline.Lane, ten *timeline.Tenure) model.Index {
 	commit, _ := f.CommitAt(j.endOf(f))
 	applied, _ := f.AppliedAt(j.endOf(f))
 	if ten == nil || max(commit, applied) >= j.commit {
@@ -70,7 +70,7 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 		return nil
 	}
 
-	stall := func(owed raftdiag.Owed, has raftdiag.Index, says string, last mark) *overdue {
+	stall := func(owed model.Owed, has model.Index, says string, last mark) *overdue {
 		first := l.Reaches(l.CommitAt, has+1)
 		if !first.OK() || first.I < ten.Begin {
 			first = l.Proof(ten.Begin)
@@ -79,27 +79,27 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	}
 
 	// Some programs log commits only on the leader, so it takes more than a missing line.
-	committed, logsCommits := f.Last(raftdiag.Committed, end)
+	committed, logsCommits := f.Last(model.Committed, end)
 	commit := applied
 	if logsCommits {
 		commit = max(commit, committed.Event().Commit)
 	}
-	mayTell := func(p timeline.Proof) bool { return !p.Event().Set.Has(raftdiag.HasCommit) || p.Event().Commit >= goal }
+	mayTell := func(p timeline.Proof) bool { return !p.Event().Set.Has(model.HasCommit) || p.Event().Commit >= goal }
 	isUntold := j.hasRules && !slices.ContainsFunc(receipts, mayTell) && receipts[len(receipts)-1].Event().Index >= goal
 	leaderApplied, _ := l.AppliedAt(ten.End)
-	showsApplies := leaderApplied >= goal && l.Shows(raftdiag.Applied) >= repeated
-	showsCommits := slices.ContainsFunc(j.t.Lanes, commitsAsFollower) || showsApplies && l.Shows(raftdiag.Committed) > 0
+	showsApplies := leaderApplied >= goal && l.Shows(model.Applied) >= repeated
+	showsCommits := slices.ContainsFunc(j.t.Lanes, commitsAsFollower) || showsApplies && l.Shows(model.Committed) > 0
 
 	isCommitStill := commit < goal && committed.I < due
 	newest := receipts[len(receipts)-1]
 	match, isKnown := ten.Match(f.Node)
 	switch lacksEntries := isKnown && match < goal; {
 	case isCommitStill && lacksEntries && (showsCommits || showsApplies):
-		return stall(raftdiag.OwedMember, match, "{node} {hears|hear} from the leader, and {does|do} not catch up", mark{newest, ""})
+		return stall(model.OwedMember, match, "{node} {hears|hear} from the leader, and {does|do} not catch up", mark{newest, ""})
 	case isCommitStill && (showsCommits || isUntold):
-		return stall(raftdiag.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"})
+		return stall(model.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"})
 	case showsApplies:
-		d := stall(raftdiag.OwedApply, applied, "{node} {does|do} not apply committed entries", mark{committed, "not applied"})
+		d := stall(model.OwedApply, applied, "{node} {does|do} not apply committed entries", mark{committed, "not applied"})
 		d.step = adviseOnApply(f)
 		return d
 	}
@@ -111,13 +111,13 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 func (j *Judge) findUnapplied(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	end, due := j.endOf(f), j.placeBeforeEnd(f, j.grace)
 	applied, _ := f.AppliedAt(end)
-	committed, ok := f.Last(raftdiag.Committed, due)
+	committed, ok := f.Last(model.Committed, due)
 	if !ok || f == ten.Lane || committed.Event().Commit <= applied || rises(f.AppliedAt, due, end) {
 		return nil
 	}
 
 	// A restart or a snapshot brings entries without any line, and a log without its head may lack that line.
-	hasOtherSource := len(f.Incarnations) > 1 || f.Prints(timeline.In, raftdiag.MsgSnap) > 0 || !f.BeginsWithBoot()
+	hasOtherSource := len(f.Incarnations) > 1 || f.Prints(timeline.In, model.MsgSnap) > 0 || !f.BeginsWithBoot()
 	if hasOtherSource || j.listSteadyReceipts(f, ten) == nil {
 		return nil
 	}
@@ -125,8 +125,8 @@ func (j *Judge) findUnapplied(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	// Some programs log applies only on the leader, so the peer has to be a follower.
 	for _, peer := range j.t.Lanes {
 		shown := peer.Reaches(peer.AppliedAt, applied+1)
-		if shown.OK() && shown.Event().Kind == raftdiag.Applied && shown.Event().Index <= committed.Event().Commit && !leadsAt(shown) {
-			return &overdue{owed: raftdiag.OwedApply, says: "{node} {does|do} not apply committed entries", step: adviseOnApply(f),
+		if shown.OK() && shown.Event().Kind == model.Applied && shown.Event().Index <= committed.Event().Commit && !leadsAt(shown) {
+			return &overdue{owed: model.OwedApply, says: "{node} {does|do} not apply committed entries", step: adviseOnApply(f),
 				lines: []mark{{committed, "not applied"}, {shown, fmt.Sprintf("node %s applies it", peer.Node)}}}
 		}
 	}
@@ -135,25 +135,25 @@ func (j *Judge) findUnapplied(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 
 // adviseOnApply returns the next step for a node that does not apply. A witness never does, and never leads.
 func adviseOnApply(f *timeline.Lane) string {
-	if f.Shows(raftdiag.Applied) == 0 && len(f.Tenures()) == 0 {
-		return "unless the node is a witness, " + steps[raftdiag.OwedApply]
+	if f.Shows(model.Applied) == 0 && len(f.Tenures()) == 0 {
+		return "unless the node is a witness, " + steps[model.OwedApply]
 	}
-	return steps[raftdiag.OwedApply]
+	return steps[model.OwedApply]
 }
 
-func rises(valueAt func(int) (raftdiag.Index, bool), from, to int) bool {
+func rises(valueAt func(int) (model.Index, bool), from, to int) bool {
 	before, _ := valueAt(from)
 	after, _ := valueAt(to)
 	return after > before
 }
 
 func commitsAsFollower(l *timeline.Lane) bool {
-	return len(l.Tenures()) == 0 && l.Shows(raftdiag.Committed) > 0
+	return len(l.Tenures()) == 0 && l.Shows(model.Committed) > 0
 }
 
 // findGoal returns an index that a follower has had a grace to reach, or 0. It is that of the leader's third-last commit, since a follower
 // may skip the line for an empty entry or a change of membership. A start or a snapshot brings earlier entries without any line.
-func (j *Judge) findGoal(f *timeline.Lane, ten *timeline.Tenure) (goal raftdiag.Index) {
+func (j *Judge) findGoal(f *timeline.Lane, ten *timeline.Tenure) (goal model.Index) {
 	l, at := ten.Lane, j.dueIn(ten)
 	for range repeated {
 		goal, _ = l.CommitAt(at)
@@ -165,7 +165,7 @@ func (j *Judge) findGoal(f *timeline.Lane, ten *timeline.Tenure) (goal raftdiag.
 	}
 
 	since := startOf(f)
-	if snapshots := f.Receives(timeline.Channel{From: ten.Leader, To: f.Node, Type: raftdiag.MsgSnap}); len(snapshots) > 0 {
+	if snapshots := f.Receives(timeline.Channel{From: ten.Leader, To: f.Node, Type: model.MsgSnap}); len(snapshots) > 0 {
 		since = max(since, int(snapshots[len(snapshots)-1]))
 	}
 	if applied, _ := f.AppliedAt(j.endOf(f)); applied >= goal {
@@ -181,7 +181,7 @@ func (j *Judge) findGoal(f *timeline.Lane, ten *timeline.Tenure) (goal raftdiag.
 // throughout. After a pause or a partition, it is owed a new grace.
 func (j *Judge) listSteadyReceipts(f *timeline.Lane, ten *timeline.Tenure) (receipts []timeline.Proof) {
 	from := j.placeBeforeEnd(f, j.grace+j.grace/2)
-	for _, p := range f.All(raftdiag.Received, from, j.endOf(f)) {
+	for _, p := range f.All(model.Received, from, j.endOf(f)) {
 		if e := p.Event(); e.From != ten.Leader || !slices.Contains(recent.FromLeader, e.Type) {
 			continue
 		}
@@ -199,9 +199,9 @@ func (j *Judge) listSteadyReceipts(f *timeline.Lane, ten *timeline.Tenure) (rece
 
 // isRepairing reports whether a leader's appends to a follower that lags keep searching further back, or fill in its log.
 func isRepairing(f *timeline.Lane, receipts []timeline.Proof) bool {
-	var starts []raftdiag.Index
+	var starts []model.Index
 	for _, p := range receipts {
-		if e := p.Event(); e.Type == raftdiag.MsgApp && e.Index > 0 {
+		if e := p.Event(); e.Type == model.MsgApp && e.Index > 0 {
 			starts = append(starts, e.Index)
 		}
 	}
@@ -212,6 +212,6 @@ func isRepairing(f *timeline.Lane, receipts []timeline.Proof) bool {
 	earlier, later := starts[:len(starts)/2], starts[len(starts)/2:]
 	commit, _ := f.CommitAt(f.End().I + 1)
 	last := receipts[len(receipts)-1].Event()
-	isFilling := slices.Max(later) > slices.Max(earlier) && max(commit, last.Index+raftdiag.Index(last.Entries)) < last.Commit
+	isFilling := slices.Max(later) > slices.Max(earlier) && max(commit, last.Index+model.Index(last.Entries)) < last.Commit
 	return slices.Min(later) < slices.Min(earlier) || isFilling
 }

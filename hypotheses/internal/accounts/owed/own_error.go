@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -16,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A program's own error often names the bug. It counts if it begins with the symptom, so only the lines around that start are read:
@@ -26,15 +26,15 @@ import (
 
 // An ownError is a line that no rule reads, and that reports an error.
 type ownError struct {
-	line      raftdiag.Quote
-	count     int             // of its shape, among the lines that were read
-	follows   *recent.Line    // the last event before it in its file, or nil
-	isCrash   bool            // an exception or a panic that nothing handled
-	isHandled bool            // a panic from which a handler recovered
-	isLast    bool            // the log of a dead node ends with it
-	isOlder   bool            // it was also logged long before the symptom
-	isOnPath  bool            // it repeats on the node at which writes stop
-	node      raftdiag.NodeID // 0 if several nodes log to its file
+	line      model.Quote
+	count     int          // of its shape, among the lines that were read
+	follows   *recent.Line // the last event before it in its file, or nil
+	isCrash   bool         // an exception or a panic that nothing handled
+	isHandled bool         // a panic from which a handler recovered
+	isLast    bool         // the log of a dead node ends with it
+	isOlder   bool         // it was also logged long before the symptom
+	isOnPath  bool         // it repeats on the node at which writes stop
+	node      model.NodeID // 0 if several nodes log to its file
 	crash.Stack
 }
 
@@ -78,8 +78,8 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 
 // explainByErrors returns an explanation that rests only on the program's own errors, or nil. It serves the logs of a library's helper,
 // whose rules the checks of that library test. Those of a Ready loop also read its crashes and its other errors. e may be nil.
-func (j *Judge) explainByErrors(e *raftdiag.Episode) *raftdiag.Explanation {
-	if e == nil || j.options.Test != raftdiag.NoTest {
+func (j *Judge) explainByErrors(e *model.Episode) *model.Explanation {
+	if e == nil || j.options.Test != model.NoTest {
 		return nil
 	}
 
@@ -98,15 +98,15 @@ func (j *Judge) explainByErrors(e *raftdiag.Episode) *raftdiag.Explanation {
 
 	switch own := j.findOwnError(s, nil); {
 	case own != nil && own.rank() >= lastWords:
-		return &raftdiag.Explanation{Errors: own.quote()}
+		return &model.Explanation{Errors: own.quote()}
 	case own != nil && own.isOnPath && !hasOwnChecks:
-		return &raftdiag.Explanation{Errors: own.quote(), NextStep: own.advise(s)}
+		return &model.Explanation{Errors: own.quote(), NextStep: own.advise(s)}
 	}
 	return nil
 }
 
 // stopsWrites reports whether the step at which writes stop is one of a node's.
-func stopsWrites(s *rules.Symptom, n raftdiag.NodeID) bool {
+func stopsWrites(s *rules.Symptom, n model.NodeID) bool {
 	if s.Reign != nil && n == s.Reign.Leader {
 		return s.Steps&(rules.Appended|rules.Sent|rules.Committed) != 0
 	}
@@ -153,22 +153,22 @@ func (e *ownError) outranks(other *ownError) bool {
 }
 
 func (j *Judge) readerOf(source string) func(int64) string {
-	return func(line int64) string { return j.options.Text(raftdiag.Position{Source: source, Line: line}) }
+	return func(line int64) string { return j.options.Text(model.Position{Source: source, Line: line}) }
 }
 
 var failure = regexp.MustCompile(`(?i)\b(?:fail|fatal|error|cannot|can't|could not|unable|invalid|corrupt|unexpected)`)
 
 // findLastWords returns the failure with which the log of a dead node ends, as Go's log.Fatal prints it without a level, or nil.
-func (j *Judge) findLastWords(s *rules.Symptom, n raftdiag.NodeID) *ownError {
+func (j *Judge) findLastWords(s *rules.Symptom, n model.NodeID) *ownError {
 	const mostLines = 10 // after its last statement; a node that logs more has outlived it
 
 	last := s.Of(n).Last()
-	if last == nil || s.Runs(n) || last.Kind == raftdiag.Stopped || last.Kind == raftdiag.Panicked {
+	if last == nil || s.Runs(n) || last.Kind == model.Stopped || last.Kind == model.Panicked {
 		return nil
 	}
 
 	end := last.Proof.Lane.End().Position()
-	read, q := j.readerOf(end.Source), raftdiag.Quote{Source: end.Source}
+	read, q := j.readerOf(end.Source), model.Quote{Source: end.Source}
 	for line := end.Line + 1; line <= end.Line+mostLines; line++ {
 		if text := read(line); text != "" {
 			q.Line, q.Text = line, text
@@ -196,8 +196,8 @@ func stopsSending(s *rules.Symptom, last *recent.Line) bool {
 
 	later := s.Of(last.Node).After(last)
 	callsForMessage := func(l *recent.Line) bool {
-		isRequest := l.Kind == raftdiag.Received && !l.Type.IsResponse()
-		return l.At < s.Due() && (isRequest || l.Kind == raftdiag.Proposed)
+		isRequest := l.Kind == model.Received && !l.Type.IsResponse()
+		return l.At < s.Due() && (isRequest || l.Kind == model.Proposed)
 	}
 	return s.Facts.Has(stage.Sends) && len(later.Sent()) == 0 && slices.ContainsFunc(later, callsForMessage)
 }
@@ -212,7 +212,7 @@ func isInPlaceOfSend(s *rules.Symptom, last *recent.Line, text string) bool {
 // isOfLeaderlessClient reports whether an error directly follows a client's write that has failed while nobody led, and its node runs
 // on. That is the handler's way to fail for want of a leader. last may be nil.
 func isOfLeaderlessClient(s *rules.Symptom, last *recent.Line) bool {
-	hasFailed := last != nil && last.Kind == raftdiag.Replied && last.Text != ""
+	hasFailed := last != nil && last.Kind == model.Replied && last.Text != ""
 	if !hasFailed || s.HasLeader() {
 		return false
 	}
@@ -224,8 +224,8 @@ func isOfLeaderlessClient(s *rules.Symptom, last *recent.Line) bool {
 // A logFile is a source with recent lines.
 type logFile struct {
 	source string
-	writer raftdiag.NodeID // 0 for several
-	start  int64           // the line at which the symptom begins
+	writer model.NodeID // 0 for several
+	start  int64        // the line at which the symptom begins
 	lines  recent.Lines
 }
 
@@ -273,11 +273,11 @@ func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
 	var last *recent.Line
 	for line := from; line < to; line++ {
 		// A symptom is only a guess at what an error means.
-		if e := events[line-from]; e != nil && e.Kind != raftdiag.SymptomSeen {
+		if e := events[line-from]; e != nil && e.Kind != model.SymptomSeen {
 			last = e
 
 			// An error is routine if writes have committed since. A handler's panic never is, and counts if it keeps coming.
-			if e.Kind == raftdiag.Committed && line < start && e.At <= servedUntil {
+			if e.Kind == model.Committed && line < start && e.At <= servedUntil {
 				for shape, known := range byShape {
 					if known == nil || !known.isHandled {
 						byShape[shape] = nil
@@ -308,7 +308,7 @@ func (j *Judge) scanErrors(s *rules.Symptom, file *logFile) (best *ownError) {
 				best = known
 			}
 		case !isSeen:
-			found := &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last}
+			found := &ownError{line: model.Quote{Source: source, Line: line, Text: text}, count: 1, follows: last}
 			if isException {
 				found.Stack = crash.FindStack(line, j.readerOf(source))
 			}
@@ -344,7 +344,7 @@ func findLastService(s *rules.Symptom) time.Duration {
 	return 0
 }
 
-func (e *ownError) quote() []raftdiag.Quote {
+func (e *ownError) quote() []model.Quote {
 	if e == nil {
 		return nil
 	}
@@ -359,11 +359,11 @@ func (e *ownError) quote() []raftdiag.Quote {
 	if e.count > 1 {
 		q.Says += ", at least " + phrase.Times(e.count)
 	}
-	return []raftdiag.Quote{q}
+	return []model.Quote{q}
 }
 
 // quoteCounted returns the line with its count, and with a phrase for where that was taken, which may be empty.
-func (e *ownError) quoteCounted(where string) raftdiag.Quote {
+func (e *ownError) quoteCounted(where string) model.Quote {
 	q := e.line
 	q.IsDecisive = true
 	if e.count > 1 {
@@ -377,7 +377,7 @@ func (e *ownError) blame() *rules.Finding {
 	f := &rules.Finding{Count: e.count, Says: "The program logs an unhandled error as the symptom begins", Parts: []rule.Part{rules.PanicPart}}
 	f.Frame, f.Step = e.Frame, rules.StepForCrash(e.line.Text, e.Frame)
 	if e.node != 0 {
-		f.Nodes, f.Says = []raftdiag.NodeID{e.node}, "{Node} logs an unhandled error as the symptom begins"
+		f.Nodes, f.Says = []model.NodeID{e.node}, "{Node} logs an unhandled error as the symptom begins"
 		if e.EndsThread {
 			f.Says = "{Node} lost a thread to an uncaught exception"
 		}
@@ -391,10 +391,10 @@ func (e *ownError) blame() *rules.Finding {
 }
 
 // quoteLastingError returns the error that a running node logs most often in its last lines, if one repeats.
-func (j *Judge) quoteLastingError() []raftdiag.Quote {
+func (j *Judge) quoteLastingError() []model.Quote {
 	var most *ownError
 	for _, l := range j.t.Lanes {
-		if l.Len() == 0 || j.areStopped([]raftdiag.NodeID{l.Node}) {
+		if l.Len() == 0 || j.areStopped([]model.NodeID{l.Node}) {
 			continue
 		}
 
@@ -408,7 +408,7 @@ func (j *Judge) quoteLastingError() []raftdiag.Quote {
 	if most == nil {
 		return nil
 	}
-	return []raftdiag.Quote{most.quoteCounted("at the end of its log")}
+	return []model.Quote{most.quoteCounted("at the end of its log")}
 }
 
 // findCommonError returns the first of the most frequent errors in some lines, or nil. Those of a missing peer or leader do not count.
@@ -427,7 +427,7 @@ func (j *Judge) findCommonError(source string, from, to int64) (most *ownError) 
 		}
 
 		shape := shapeOf(text)
-		own := cmp.Or(byShape[shape], &ownError{line: raftdiag.Quote{Source: source, Line: line, Text: text}})
+		own := cmp.Or(byShape[shape], &ownError{line: model.Quote{Source: source, Line: line, Text: text}})
 		byShape[shape] = own
 		own.count++
 		if most == nil || own.count > most.count {

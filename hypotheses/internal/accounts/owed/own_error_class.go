@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/wordset"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/input/crash"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // This file says what the text of one line reports, whatever its place.
@@ -76,7 +76,7 @@ func isRoutineError(text string) bool {
 	}
 
 	lower := strings.ToLower(text)
-	isOfMissingPeer := errclass.IsAboutNetwork(text) || errclass.Trouble(text) == raftdiag.TimedOut || strings.Contains(lower, "leader")
+	isOfMissingPeer := errclass.IsAboutNetwork(text) || errclass.Trouble(text) == model.TimedOut || strings.Contains(lower, "leader")
 	return isOfMissingPeer && !unhandled.MatchString(text) && !ofBadCode.MatchString(text)
 }
 

@@ -1,6 +1,6 @@
 package owed
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // mostEarlierLines bounds the search for an earlier occurrence of an error. A routine one shows within that many lines.
 const mostEarlierLines = 20_000
@@ -11,7 +11,7 @@ func (j *Judge) checkOnset(e *ownError, file *logFile) bool {
 	if e.isCrash || e.isLast {
 		return true
 	}
-	if j.areStopped([]raftdiag.NodeID{file.writer}) {
+	if j.areStopped([]model.NodeID{file.writer}) {
 		return false
 	}
 

@@ -3,19 +3,19 @@ package owed
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A result is a line that ends a client's wait.
 type result struct {
 	timeline.Proof
-	outcome raftdiag.WriteOutcome
+	outcome model.WriteOutcome
 }
 
-var resultKinds = [...]raftdiag.Kind{raftdiag.Replied, raftdiag.ProposalDropped, raftdiag.ProposalTimedOut}
+var resultKinds = [...]model.Kind{model.Replied, model.ProposalDropped, model.ProposalTimedOut}
 
 // A meaning is what the text of a client's error says, whichever node returns it.
 type meaning uint8
@@ -40,37 +40,37 @@ func meaningOf(text string) meaning {
 }
 
 // outcomeOf returns the outcome that a line of one of resultKinds gives its write.
-func (j *Judge) outcomeOf(p timeline.Proof) raftdiag.WriteOutcome {
+func (j *Judge) outcomeOf(p timeline.Proof) model.WriteOutcome {
 	e := p.Event()
 	switch {
-	case e.Kind == raftdiag.ProposalTimedOut:
-		return raftdiag.WriteFailed
-	case e.Kind == raftdiag.Replied && !e.Has(raftdiag.HasText):
-		return raftdiag.WriteSucceeded
+	case e.Kind == model.ProposalTimedOut:
+		return model.WriteFailed
+	case e.Kind == model.Replied && !e.Has(model.HasText):
+		return model.WriteSucceeded
 	}
 
 	m := meaningOf(e.Text)
-	switch isUnknown := m == unknownError && e.Kind == raftdiag.Replied; {
-	case m == redirect && !e.Has(raftdiag.HasIndex) && !keepsLeading(p):
-		return raftdiag.WriteRefused
+	switch isUnknown := m == unknownError && e.Kind == model.Replied; {
+	case m == redirect && !e.Has(model.HasIndex) && !keepsLeading(p):
+		return model.WriteRefused
 	case m == requestFault, isUnknown && p.FollowsOwnCommit():
-		return raftdiag.WriteRejected
+		return model.WriteRejected
 	case isUnknown && !leadsAt(p):
-		return raftdiag.WriteRefused
+		return model.WriteRefused
 	}
-	return raftdiag.WriteFailed
+	return model.WriteFailed
 }
 
 func leadsAt(p timeline.Proof) bool {
 	role, _ := p.Lane.RoleAt(p.I + 1)
-	return role.Role == raftdiag.Leader
+	return role.Role == model.Leader
 }
 
 // keepsLeading reports whether a line's node leads, and sends as a leader after it. One that has stepped down without a line does not.
 func keepsLeading(p timeline.Proof) bool {
 	l := p.Lane
 	role, _ := l.RoleAt(p.I + 1)
-	return role.Role == raftdiag.Leader && slices.ContainsFunc(l.Channels(timeline.Out), func(c timeline.Channel) bool {
+	return role.Role == model.Leader && slices.ContainsFunc(l.Channels(timeline.Out), func(c timeline.Channel) bool {
 		sends := l.Sends(c)
 		next, _ := slices.BinarySearch(sends, int32(p.I))
 		return slices.Contains(recent.FromLeader, c.Type) && next < len(sends) && l.Event(int(sends[next])).Term <= role.Term
@@ -103,7 +103,7 @@ func (j *Judge) countWrites() {
 	var direct, forwarded []timeline.Proof // the successes on a leader, and on other nodes
 	for _, l := range j.t.Lanes {
 		lo, hi := l.Bounds()
-		entries += l.Count(raftdiag.Proposed, lo, hi)
+		entries += l.Count(model.Proposed, lo, hi)
 		for _, ten := range l.Tenures() {
 			taken += l.Count(j.demand, findElection(ten), ten.End)
 		}
@@ -112,12 +112,12 @@ func (j *Judge) countWrites() {
 		for _, kind := range resultKinds {
 			for _, p := range l.All(kind, lo, hi) {
 				outcome, leads := j.outcomeOf(p), leadsAt(p)
-				if leads || outcome != raftdiag.WriteRefused {
+				if leads || outcome != model.WriteRefused {
 					answered++
 				}
 
 				switch outcome {
-				case raftdiag.WriteSucceeded:
+				case model.WriteSucceeded:
 					w.Succeeded++
 					last = p
 					if leads {
@@ -125,9 +125,9 @@ func (j *Judge) countWrites() {
 					} else {
 						forwarded = append(forwarded, p)
 					}
-				case raftdiag.WriteRejected:
+				case model.WriteRejected:
 					w.Rejected++
-				case raftdiag.WriteRefused:
+				case model.WriteRefused:
 					w.Refused++
 				default:
 					w.Failed++
@@ -148,12 +148,12 @@ func (j *Judge) countWrites() {
 	w.Commit = uint64(j.commit)
 	switch {
 	case j.lastSuccess.OK() && !j.isHandOver(j.lastSuccess):
-		w.Stage, w.Unanswered = raftdiag.ToResult, max(0, taken-answered)
+		w.Stage, w.Unanswered = model.ToResult, max(0, taken-answered)
 	case j.logs(j.demand):
-		w.Stage = raftdiag.ToCommit
+		w.Stage = model.ToCommit
 		j.countCommittedWrites()
 	default:
-		w.Stage, w.Succeeded = raftdiag.EntriesOnly, 0
+		w.Stage, w.Succeeded = model.EntriesOnly, 0
 	}
 
 	w.InFlight = min(w.Unanswered, j.countInFlight())
@@ -163,10 +163,10 @@ func (j *Judge) countWrites() {
 // countAnsweredTwice counts the forwarded successes that the leader may have logged as well. A library forwards a write without
 // the leader's program seeing it, so that only the follower logs a result for that index.
 func countAnsweredTwice(direct, forwarded []timeline.Proof) int {
-	onLeader := map[raftdiag.Index]bool{}
+	onLeader := map[model.Index]bool{}
 	for _, p := range direct {
 		e := p.Event()
-		if !e.Has(raftdiag.HasIndex) {
+		if !e.Has(model.HasIndex) {
 			return min(len(direct), len(forwarded))
 		}
 		onLeader[e.Index] = true
@@ -174,7 +174,7 @@ func countAnsweredTwice(direct, forwarded []timeline.Proof) int {
 
 	twice := 0
 	for _, p := range forwarded {
-		if e := p.Event(); !e.Has(raftdiag.HasIndex) || onLeader[e.Index] {
+		if e := p.Event(); !e.Has(model.HasIndex) || onLeader[e.Index] {
 			twice++
 		}
 	}
@@ -191,7 +191,7 @@ func (j *Judge) countInFlight() int {
 	l, from := ten.Lane, findElection(ten)
 	last, _ := l.LastAt(ten.End)
 	open := int(last) - int(j.commit)
-	if j.writes.Stage == raftdiag.ToResult {
+	if j.writes.Stage == model.ToResult {
 		open = l.Count(j.demand, from, ten.End)
 		for _, kind := range resultKinds {
 			open -= l.Count(kind, from, ten.End)
@@ -202,7 +202,7 @@ func (j *Judge) countInFlight() int {
 
 // isHandOver reports whether a success may only say that Raft has been given the write.
 func (j *Judge) isHandOver(success timeline.Proof) bool {
-	return !success.Event().Set.Has(raftdiag.HasIndex) && !slices.ContainsFunc(j.t.Lanes, (*timeline.Lane).AnswersAfterCommit)
+	return !success.Event().Set.Has(model.HasIndex) && !slices.ContainsFunc(j.t.Lanes, (*timeline.Lane).AnswersAfterCommit)
 }
 
 // countCommittedWrites counts the entries of writes that their own leader commits. Without their indexes, it counts none.
@@ -211,7 +211,7 @@ func (j *Judge) countCommittedWrites() {
 	arrived, forwarded := -j.writes.Refused, 0
 	for _, l := range j.t.Lanes {
 		arrived += l.Shows(j.demand)
-		forwarded += l.Prints(timeline.In, raftdiag.MsgProp)
+		forwarded += l.Prints(timeline.In, model.MsgProp)
 	}
 	if forwarded > 0 && !j.hasRules { // a library's helper logs no index for those
 		return
@@ -223,10 +223,10 @@ func (j *Judge) countCommittedWrites() {
 			commit = max(commit, final, j.commit)
 		}
 
-		for _, p := range ten.Lane.All(raftdiag.Proposed, findElection(ten), ten.End) {
+		for _, p := range ten.Lane.All(model.Proposed, findElection(ten), ten.End) {
 			if e := p.Event(); e.Index > commit || !j.committed.OK() {
 				j.writes.Unanswered++
-			} else if e.Has(raftdiag.HasIndex) {
+			} else if e.Has(model.HasIndex) {
 				j.writes.Succeeded++
 			}
 		}
@@ -239,8 +239,8 @@ func (j *Judge) countCommittedWrites() {
 // findElection returns the position from which a leader takes writes. If it logs no role, its tenure begins only with its first entry or
 // append, and the vote that elected it is its last receipt before that.
 func findElection(ten *timeline.Tenure) int {
-	vote, ok := ten.Lane.Last(raftdiag.Received, ten.Begin)
-	if ok && vote.Event().Type == raftdiag.MsgVoteResp && ten.Lane.Shows(raftdiag.RoleChanged) == 0 {
+	vote, ok := ten.Lane.Last(model.Received, ten.Begin)
+	if ok && vote.Event().Type == model.MsgVoteResp && ten.Lane.Shows(model.RoleChanged) == 0 {
 		return vote.I
 	}
 	return ten.Begin

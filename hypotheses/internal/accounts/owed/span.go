@@ -4,34 +4,34 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // steps has the next step for each thing that is owed, if no rule explains why.
-var steps = map[raftdiag.Owed]string{
-	raftdiag.OwedLeader:         "follow one vote request from its candidate to each reply; if there is none, take a stack dump of a node",
-	raftdiag.OwedSteadyLeader:   "compare the time between a new leader's heartbeats, as a follower receives them, with its election timeout",
-	raftdiag.OwedRedirect:       "make clients retry on the leader, or make followers forward writes to it",
-	raftdiag.OwedEntry:          "find where the quoted error is returned, between the arrival of a write and its append to the log",
-	raftdiag.OwedSuccess:        "follow the write of a quoted line from its arrival to its result, and compare it with one that succeeds",
-	raftdiag.OwedMember:         "follow the leader's newest append to that node: what it carries, the response, and the next index after it",
-	raftdiag.OwedCommit:         "on the leader, follow one entry from its first append to the commit rule",
-	raftdiag.OwedFollowerCommit: "check that each append carries the leader's commit index, and that followers adopt it",
-	raftdiag.OwedApply:          "check that each change of the commit index wakes the loop that applies entries, on followers too",
-	raftdiag.OwedResult:         "follow one write from its commit to its client, and compare the time that it takes with its timeout",
+var steps = map[model.Owed]string{
+	model.OwedLeader:         "follow one vote request from its candidate to each reply; if there is none, take a stack dump of a node",
+	model.OwedSteadyLeader:   "compare the time between a new leader's heartbeats, as a follower receives them, with its election timeout",
+	model.OwedRedirect:       "make clients retry on the leader, or make followers forward writes to it",
+	model.OwedEntry:          "find where the quoted error is returned, between the arrival of a write and its append to the log",
+	model.OwedSuccess:        "follow the write of a quoted line from its arrival to its result, and compare it with one that succeeds",
+	model.OwedMember:         "follow the leader's newest append to that node: what it carries, the response, and the next index after it",
+	model.OwedCommit:         "on the leader, follow one entry from its first append to the commit rule",
+	model.OwedFollowerCommit: "check that each append carries the leader's commit index, and that followers adopt it",
+	model.OwedApply:          "check that each change of the commit index wakes the loop that applies entries, on followers too",
+	model.OwedResult:         "follow one write from its commit to its client, and compare the time that it takes with its timeout",
 }
 
 // A Span is a period in which something was owed.
 type Span struct {
 	check.Result
-	At      timeline.Proof        // the line that opens it
-	Nodes   []raftdiag.NodeID     // that owe it; empty if the whole cluster does
-	Outcome raftdiag.WriteOutcome // of the writes meanwhile; empty if only members are at fault
+	At      timeline.Proof     // the line that opens it
+	Nodes   []model.NodeID     // that owe it; empty if the whole cluster does
+	Outcome model.WriteOutcome // of the writes meanwhile; empty if only members are at fault
 
 	IsAftermath bool // the cluster has recovered since, and has had no write to show that
 }
@@ -47,14 +47,14 @@ func (j *Judge) describe(d *overdue) Span {
 
 	proof := j.quote(d.lines)
 	if d.cause != "" {
-		r.Causes = []raftdiag.Cause{{Name: d.cause, Nodes: formatIDs(d.nodes), Summary: d.says, Evidence: proof,
-			Remedy: cmp.Or(d.step, causes.Get(d.cause).Remedy), Kind: raftdiag.StatedCause}}
+		r.Causes = []model.Cause{{Name: d.cause, Nodes: formatIDs(d.nodes), Summary: d.says, Evidence: proof,
+			Remedy: cmp.Or(d.step, causes.Get(d.cause).Remedy), Kind: model.StatedCause}}
 	}
 
 	switch {
 	case d.outcome.IsOutage():
 		r.State = check.Down
-	case d.outcome == raftdiag.WriteNotShown:
+	case d.outcome == model.WriteNotShown:
 		r.State = check.Open
 	case j.isBefore(start.Proof, j.committed):
 		r.Served = locate(j.committed)
@@ -64,9 +64,9 @@ func (j *Judge) describe(d *overdue) Span {
 	case d.point != nil:
 		r.RuleOutAll("proposals fail at another point: " + d.point.Title)
 		r.Confirm(d.point, proof)
-	case d.owed == raftdiag.OwedSteadyLeader && r.State == check.Impaired:
+	case d.owed == model.OwedSteadyLeader && r.State == check.Impaired:
 		r.RuleOutAll("the leader changes, and no write is stuck under one")
-	case r.State == check.Impaired || d.owed == raftdiag.OwedResult:
+	case r.State == check.Impaired || d.owed == model.OwedResult:
 		r.RuleOutAll("entries commit")
 	}
 
@@ -76,23 +76,23 @@ func (j *Judge) describe(d *overdue) Span {
 		}
 	}
 
-	r.Overdue = &raftdiag.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
+	r.Overdue = &model.Overdue{What: d.owed, Nodes: formatIDs(d.nodes), Evidence: proof}
 	return Span{Result: *r, At: start.Proof, Nodes: d.nodes, Outcome: d.outcome, IsAftermath: d.isPast}
 }
 
-func locate(p timeline.Proof) *raftdiag.Where {
-	return &raftdiag.Where{Source: p.Position().Source, Line: p.Position().Line}
+func locate(p timeline.Proof) *model.Where {
+	return &model.Where{Source: p.Position().Source, Line: p.Position().Line}
 }
 
-func (j *Judge) quote(lines []mark) []raftdiag.Quote {
-	quotes := []raftdiag.Quote{}
+func (j *Judge) quote(lines []mark) []model.Quote {
+	quotes := []model.Quote{}
 	for _, m := range lines {
 		if !m.OK() {
 			continue
 		}
 
 		at := m.Position()
-		q := raftdiag.Quote{Source: at.Source, Line: at.Line, Says: m.says}
+		q := model.Quote{Source: at.Source, Line: at.Line, Says: m.says}
 		if j.options.Text != nil {
 			q.Text = j.options.Text(at)
 		}
@@ -102,7 +102,7 @@ func (j *Judge) quote(lines []mark) []raftdiag.Quote {
 }
 
 // formatIDs returns the names of some nodes, numbers in their numeric order.
-func formatIDs(nodes []raftdiag.NodeID) []string {
+func formatIDs(nodes []model.NodeID) []string {
 	names := make([]string, len(nodes))
 	for i, n := range nodes {
 		names[i] = n.String()

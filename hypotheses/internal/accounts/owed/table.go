@@ -4,24 +4,24 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // An overdue is something that the cluster still owes at the end of the logs.
 type overdue struct {
-	owed    raftdiag.Owed
-	outcome raftdiag.WriteOutcome // of the newest writes; empty if only members are at fault
+	owed    model.Owed
+	outcome model.WriteOutcome    // of the newest writes; empty if only members are at fault
 	point   *catalogue.Hypothesis // nil if the ledger names the point, or writes do not stop
 	cause   string                // set if the lines state one
 	isPast  bool                  // the cluster has recovered since, and has had no write to show that
 
 	says  string
-	step  string            // empty for the usual one
-	nodes []raftdiag.NodeID // that owe it
-	lines []mark            // the first is where it begins
+	step  string         // empty for the usual one
+	nodes []model.NodeID // that owe it
+	lines []mark         // the first is where it begins
 }
 
 // A mark is a line with what it shows.
@@ -75,54 +75,54 @@ func (j *Judge) Writes() []Span {
 }
 
 // Totals returns the counts of the writes, and what became of the newest ones if no span is open.
-func (j *Judge) Totals() raftdiag.WriteAccount {
+func (j *Judge) Totals() model.WriteAccount {
 	totals := j.writes
 	switch {
 	case j.unserved == nil:
 		totals.Newest = j.findNewest()
 	case j.unserved.isPast:
-		totals.Newest = raftdiag.NoWrite
+		totals.Newest = model.NoWrite
 	default:
-		totals.Newest = raftdiag.WriteNotShown
+		totals.Newest = model.WriteNotShown
 	}
 	return totals
 }
 
 // findNewest returns the outcome of the newest writes, where nothing is owed for them.
-func (j *Judge) findNewest() raftdiag.WriteOutcome {
+func (j *Judge) findNewest() model.WriteOutcome {
 	w, committed := &j.writes, j.committed
-	hasRisen := committed.OK() && (committed.Lane.Commits(startOf(committed.Lane)-1) > 1 || j.logs(raftdiag.Committed))
+	hasRisen := committed.OK() && (committed.Lane.Commits(startOf(committed.Lane)-1) > 1 || j.logs(model.Committed))
 	isRecent := hasRisen && committed.I >= j.placeBeforeEnd(committed.Lane, j.grace) && !j.isOutlasted(committed.Lane)
-	commitsWrite := w.Stage == raftdiag.ToCommit && slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
+	commitsWrite := w.Stage == model.ToCommit && slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
 		first, ok := l.First(j.demand, 0, j.endOf(l))
 		return ok && j.isBefore(first, committed)
 	})
 
-	hasSuccess, hasLeader := w.Stage == raftdiag.ToResult || commitsWrite, len(j.t.Leaders()) > 0
+	hasSuccess, hasLeader := w.Stage == model.ToResult || commitsWrite, len(j.t.Leaders()) > 0
 	hasOnlyFailures := w.Failed > 0 && w.Succeeded == 0
-	commitsNow := isRecent && (hasSuccess || w.Stage == raftdiag.EntriesOnly)
+	commitsNow := isRecent && (hasSuccess || w.Stage == model.EntriesOnly)
 
 	// Once the leader's log has ended, newer writes may go to a voter whose log is missing.
 	mayBeReplaced := j.coversLeader() && !j.seesAllVoters() && j.isOutlasted(j.lastTenure().Lane)
 
 	switch {
 	case hasSuccess && mayBeReplaced:
-		return raftdiag.WriteUncovered
+		return model.WriteUncovered
 	case (hasSuccess || commitsNow) && j.coversLeader(), commitsNow && len(j.t.Nodes) == 1:
-		return raftdiag.WriteSucceeded
-	case commitsNow, w.Stage == raftdiag.ToResult && !hasLeader:
-		return raftdiag.WriteUncovered
+		return model.WriteSucceeded
+	case commitsNow, w.Stage == model.ToResult && !hasLeader:
+		return model.WriteUncovered
 	case !commitsWrite && (hasOnlyFailures || !hasLeader && !isRecent):
-		return raftdiag.WriteNotShown
+		return model.WriteNotShown
 	}
-	return raftdiag.NoWrite
+	return model.NoWrite
 }
 
 // FindService returns the line at which the lasting leader commits its newest entry, if writes succeed up to the end of the logs and
 // for a grace after a given line. It refutes an outage that begins there.
 func (j *Judge) FindService(after timeline.Proof) timeline.Proof {
 	ten := j.lastingTenure()
-	isServing := j.unserved == nil || j.unserved.outcome == raftdiag.WriteDegraded
+	isServing := j.unserved == nil || j.unserved.outcome == model.WriteDegraded
 	if ten == nil || !isServing || !after.OK() || j.isOutlasted(ten.Lane) {
 		return timeline.Proof{}
 	}

@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -44,18 +44,18 @@ func (j *Judge) findTrailingCommit() *overdue {
 		lines = []mark{{created, fmt.Sprint("entry ", index)}, {next, "the next entry"}, {committed, "only now"}}
 	}
 
-	return &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedCommit, nodes: []raftdiag.NodeID{ten.Leader}, lines: lines,
+	return &overdue{outcome: model.WriteDegraded, owed: model.OwedCommit, nodes: []model.NodeID{ten.Leader}, lines: lines,
 		says: fmt.Sprintf("leader %s commits each entry only when the next write arrives", ten.Leader)}
 }
 
 // isAcceptedEarly reports whether a majority's accepts of an entry reach the leader after position from, and at least some rounds before
 // position to.
-func (j *Judge) isAcceptedEarly(l *timeline.Lane, index raftdiag.Index, from, to, rounds int) bool {
-	accepted := map[raftdiag.NodeID]bool{l.Node: true}
+func (j *Judge) isAcceptedEarly(l *timeline.Lane, index model.Index, from, to, rounds int) bool {
+	accepted := map[model.NodeID]bool{l.Node: true}
 	for pair := range l.Pairs(from, to) {
 		e, reply := l.Event(pair.Request), l.Event(pair.Response)
-		carries := e.Kind == raftdiag.Sent && e.Index+raftdiag.Index(e.Entries) >= index
-		if !pair.IsCertain || !carries || !reply.Has(raftdiag.HasReject) || reply.Reject {
+		carries := e.Kind == model.Sent && e.Index+model.Index(e.Entries) >= index
+		if !pair.IsCertain || !carries || !reply.Has(model.HasReject) || reply.Reject {
 			continue
 		}
 
@@ -64,7 +64,7 @@ func (j *Judge) isAcceptedEarly(l *timeline.Lane, index raftdiag.Index, from, to
 			accepted[e.To] = true
 		}
 	}
-	return len(j.voters) > 1 && j.isQuorum(func(n raftdiag.NodeID) bool { return accepted[n] })
+	return len(j.voters) > 1 && j.isQuorum(func(n model.NodeID) bool { return accepted[n] })
 }
 
 // findGrowingBacklog finds a leader that commits more slowly than writes arrive, so that each waits longer than the one before.
@@ -90,12 +90,12 @@ const samples = 5
 // sampleBacklog finds a backlog that grows from each of the last samples to the next, and doubles, while entries commit.
 func sampleBacklog(ten *timeline.Tenure, oldest timeline.Proof, interval time.Duration) *overdue {
 	l := ten.Lane
-	var backlogs, commits []raftdiag.Index
+	var backlogs, commits []model.Index
 	var first int
 	for k := range samples {
 		at := ten.End
 		if k > 0 {
-			at, _ = l.PlaceAt(l.StampNear(ten.End-1) - raftdiag.Stamp(k)*raftdiag.Stamp(interval))
+			at, _ = l.PlaceAt(l.StampNear(ten.End-1) - model.Stamp(k)*model.Stamp(interval))
 		}
 		commit, isKnown := l.CommitAt(at)
 		last, _ := l.LastAt(at)
@@ -110,7 +110,7 @@ func sampleBacklog(ten *timeline.Tenure, oldest timeline.Proof, interval time.Du
 	if backlogs[0] < 2*backlogs[samples-1] {
 		return nil
 	}
-	return &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedCommit, nodes: []raftdiag.NodeID{ten.Leader},
+	return &overdue{outcome: model.WriteDegraded, owed: model.OwedCommit, nodes: []model.NodeID{ten.Leader},
 		says: fmt.Sprintf("leader %s commits more slowly than writes arrive: its backlog has grown from %d to %d entries",
 			ten.Leader, backlogs[samples-1], backlogs[0]),
 		lines: []mark{{l.Proof(first), "the backlog grows from here on"}, {oldest, "the oldest entry that still waits"}}}

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -23,7 +23,7 @@ func (j *Judge) findLastCommit() {
 
 	for _, l := range lanes {
 		_, hi := l.Bounds()
-		for _, valueAt := range []func(int) (raftdiag.Index, bool){l.CommitAt, l.AppliedAt} {
+		for _, valueAt := range []func(int) (model.Index, bool){l.CommitAt, l.AppliedAt} {
 			value, ok := valueAt(hi)
 			j.showsCommit = j.showsCommit || ok
 			if value == 0 || value < j.commit || value == j.commit && isFirst {
@@ -54,7 +54,7 @@ func (j *Judge) isQuietlyLed() bool {
 func (j *Judge) logsHeartbeats() bool {
 	return slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
 		return l.HeartbeatInterval() > 0 || slices.ContainsFunc(l.Channels(timeline.Out), func(c timeline.Channel) bool {
-			return c.Type == raftdiag.MsgApp && countRepeatedEmpty(l, l.Sends(c)) >= repeated
+			return c.Type == model.MsgApp && countRepeatedEmpty(l, l.Sends(c)) >= repeated
 		})
 	})
 }
@@ -63,7 +63,7 @@ func (j *Judge) logsHeartbeats() bool {
 func countRepeatedEmpty(l *timeline.Lane, appends []int32) (count int) {
 	const newest = 64
 
-	isEmpty := func(e raftdiag.Event) bool { return e.Has(raftdiag.HasEntries) && e.Entries == 0 }
+	isEmpty := func(e model.Event) bool { return e.Has(model.HasEntries) && e.Entries == 0 }
 	for k := max(1, len(appends)-newest); k < len(appends); k++ {
 		before, e := l.Event(int(appends[k-1])), l.Event(int(appends[k]))
 		if isEmpty(before) && isEmpty(e) && e.Index == before.Index && e.Commit == before.Commit {
@@ -94,7 +94,7 @@ func (j *Judge) findLastLead() (last timeline.Proof) {
 		if tenures := l.Tenures(); len(tenures) > 0 {
 			ten := tenures[len(tenures)-1]
 			note(l.Proof(ten.Begin))
-			if proposed, ok := l.Last(raftdiag.Proposed, ten.End); ok {
+			if proposed, ok := l.Last(model.Proposed, ten.End); ok {
 				note(proposed)
 			}
 			if !logsHeartbeats {
@@ -111,13 +111,13 @@ func (j *Judge) findLastLead() (last timeline.Proof) {
 //	node2.log  10:00:03 proposing
 //	node3.log  10:00:15 proposing
 func (j *Judge) findNoLeader() *overdue {
-	showsLeaders := j.logs(raftdiag.Sent) || j.logs(raftdiag.RoleChanged)
+	showsLeaders := j.logs(model.Sent) || j.logs(model.RoleChanged)
 	if !showsLeaders || !j.seesAllVoters() || j.isQuietlyLed() {
 		return nil
 	}
 
 	last := j.later(j.findLastLead(), j.committed)
-	demand, what := j.listAfter(last, raftdiag.Proposing), "writes arrive"
+	demand, what := j.listAfter(last, model.Proposing), "writes arrive"
 	if !j.isLasting(demand) && last.OK() && j.logsHeartbeats() {
 		demand, what = j.listCampaignsAfter(last), "vote requests are sent"
 	}
@@ -127,7 +127,7 @@ func (j *Judge) findNoLeader() *overdue {
 
 	// Logs that were cut early show nothing of the time after them. A voter that does not campaign has no lines either, and the others
 	// would have sent the one that still logs something.
-	isRunning := func(n raftdiag.NodeID) bool {
+	isRunning := func(n model.NodeID) bool {
 		l := j.t.Lane(n)
 		return !last.OK() || l.GoesOn || j.align(l.End())-j.align(demand[0]) >= j.grace/2
 	}
@@ -136,7 +136,7 @@ func (j *Judge) findNoLeader() *overdue {
 	}
 
 	wait := j.align(demand[len(demand)-1]) - j.align(demand[0])
-	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedLeader, point: catalogue.NoLeader,
+	return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
 		says:  fmt.Sprintf("no node acts as the leader, while %s %s over %s", phrase.Count(len(demand)), what, phrase.Duration(wait)),
 		lines: []mark{{demand[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 }
@@ -150,7 +150,7 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 	}
 
 	l := ten.Lane
-	writes := l.All(raftdiag.Proposing, j.placeAfter(l, last), ten.End)
+	writes := l.All(model.Proposing, j.placeAfter(l, last), ten.End)
 	end := j.align(l.Proof(ten.End - 1))
 	silence := end - j.align(last)
 	if len(writes) == 0 || silence < j.grace || end-j.align(writes[0]) < j.grace/4 {
@@ -160,7 +160,7 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 		return nil
 	}
 
-	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedLeader, point: catalogue.NoLeader, nodes: []raftdiag.NodeID{ten.Leader},
+	return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader, nodes: []model.NodeID{ten.Leader},
 		says:  fmt.Sprintf("leader %s has stopped sending, and no other node has been elected", ten.Leader),
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 }
@@ -199,7 +199,7 @@ func (j *Judge) findFruitlessLeaders() *overdue {
 	later := slices.DeleteFunc(slices.Clone(j.t.Tenures()), func(ten *timeline.Tenure) bool {
 		return ten.End <= j.placeAfter(ten.Lane, j.committed)
 	})
-	writes := j.listAfter(j.committed, raftdiag.Proposing)
+	writes := j.listAfter(j.committed, model.Proposing)
 	if len(later) < repeated || !j.isLasting(writes) {
 		return nil
 	}
@@ -213,7 +213,7 @@ func (j *Judge) findFruitlessLeaders() *overdue {
 	}
 
 	last := later[len(later)-1]
-	return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedSteadyLeader, point: catalogue.NoLeader,
+	return &overdue{outcome: model.WriteOverdue, owed: model.OwedSteadyLeader, point: catalogue.NoLeader,
 		says: fmt.Sprintf("%s have arrived since the last commit, and %s been elected", phrase.CountOf(len(writes), "write"),
 			phrase.CountOf(len(later), "leader")+phrase.Plural(len(later), " has", " have")),
 		lines: []mark{{writes[0], "no commit follows"}, {last.Lane.Proof(last.Begin), "the last of those leaders"}}}
@@ -223,13 +223,13 @@ func (j *Judge) findFruitlessLeaders() *overdue {
 // timeouts. Leaders may then keep changing, and no write fails for it.
 func (j *Judge) ServesAllWrites() bool {
 	last := j.findLastLead()
-	showsService := j.committed.OK() && last.OK() && j.logs(raftdiag.Proposing)
-	if !j.hasRules || !showsService || len(j.listAfter(j.committed, raftdiag.Proposing)) > 0 {
+	showsService := j.committed.OK() && last.OK() && j.logs(model.Proposing)
+	if !j.hasRules || !showsService || len(j.listAfter(j.committed, model.Proposing)) > 0 {
 		return false
 	}
 
 	return !slices.ContainsFunc(j.t.Lanes, func(l *timeline.Lane) bool {
 		_, hi := l.Bounds()
-		return l.Count(raftdiag.ProposalTimedOut, j.placeAfter(l, j.committed), hi) > 0 || j.align(l.End())-j.align(last) > j.grace
+		return l.Count(model.ProposalTimedOut, j.placeAfter(l, j.committed), hi) > 0 || j.align(l.End())-j.align(last) > j.grace
 	})
 }

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -33,7 +33,7 @@ func (j *Judge) findErrorsAfterEnd() *overdue {
 	}
 
 	end, _ := j.shows.EndAfter(last)
-	return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedLeader, lines: []mark{{last, "its last statement"}},
+	return &overdue{outcome: model.WriteNotShown, owed: model.OwedLeader, lines: []mark{{last, "its last statement"}},
 		step: "read the errors after the quoted line, and check that the other nodes run",
 		says: fmt.Sprintf("leader %s logs errors and no Raft message for the last %s", ten.Leader,
 			phrase.Duration(time.Duration(end)-timeOf(last)))}
@@ -47,7 +47,7 @@ func (j *Judge) findEndOfHeartbeats() *overdue {
 		leastLines  = 30 // and prints fewer
 	)
 
-	if j.options.Text == nil || !j.logsHeartbeats() || j.logs(raftdiag.Stopped) || j.logs(raftdiag.RoleChanged) {
+	if j.options.Text == nil || !j.logsHeartbeats() || j.logs(model.Stopped) || j.logs(model.RoleChanged) {
 		return nil
 	}
 
@@ -66,7 +66,7 @@ func (j *Judge) findEndOfHeartbeats() *overdue {
 
 	end, _ := j.shows.EndAfter(last)
 	silence := phrase.Duration(time.Duration(end) - timeOf(last))
-	return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedLeader, lines: []mark{{last, "the last statement"}},
+	return &overdue{outcome: model.WriteNotShown, owed: model.OwedLeader, lines: []mark{{last, "the last statement"}},
 		step: `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`,
 		says: fmt.Sprintf("heartbeats end %s before the logs do, and no later line shows a leader", silence)}
 }
@@ -84,12 +84,12 @@ func (j *Judge) findEntriesAfterLastCommit() *overdue {
 
 	for _, l := range j.t.Lanes {
 		_, hi := l.Bounds()
-		entries := slices.DeleteFunc(l.All(raftdiag.Received, j.placeAfter(l, committed), hi), func(p timeline.Proof) bool {
+		entries := slices.DeleteFunc(l.All(model.Received, j.placeAfter(l, committed), hi), func(p timeline.Proof) bool {
 			e := p.Event()
-			return e.Type != raftdiag.MsgApp || e.Entries == 0 || e.Has(raftdiag.HasIndex)
+			return e.Type != model.MsgApp || e.Entries == 0 || e.Has(model.HasIndex)
 		})
 		if j.isLasting(entries) {
-			return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit,
+			return &overdue{outcome: model.WriteNotShown, owed: model.OwedCommit,
 				lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
 				step:  "log each write where it arrives, and prev_log_index of each AppendEntries",
 				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node,
@@ -102,14 +102,14 @@ func (j *Judge) findEntriesAfterLastCommit() *overdue {
 // findHiddenWrites finds commits that end early in logs that would show no waiting write: they have no proposals, and no append says
 // what it has. A stuck cluster then looks idle.
 func (j *Judge) findHiddenWrites() *overdue {
-	if j.logs(raftdiag.Proposing) || j.logs(raftdiag.Proposed) || j.logs(raftdiag.Appended) || j.isQuietlyLed() {
+	if j.logs(model.Proposing) || j.logs(model.Proposed) || j.logs(model.Appended) || j.isQuietlyLed() {
 		return nil
 	}
 
 	var last timeline.Proof // the newest append
 	for _, l := range j.t.Lanes {
 		for _, p := range listLastAppends(l) {
-			if e := p.Event(); e.Has(raftdiag.HasEntries) || e.Has(raftdiag.HasIndex) {
+			if e := p.Event(); e.Has(model.HasEntries) || e.Has(model.HasIndex) {
 				return nil
 			}
 			if !last.OK() || j.align(p) > j.align(last) {
@@ -122,7 +122,7 @@ func (j *Judge) findHiddenWrites() *overdue {
 	if !last.OK() || !committed.OK() || j.align(last)-j.align(committed) < j.grace {
 		return nil
 	}
-	return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit, lines: []mark{{committed, "the last commit"}},
+	return &overdue{outcome: model.WriteNotShown, owed: model.OwedCommit, lines: []mark{{committed, "the last commit"}},
 		step: "log each write where it arrives, and the entries of each AppendEntries",
 		says: "commits have ended, and these logs do not show whether writes are waiting"}
 }
@@ -130,7 +130,7 @@ func (j *Judge) findHiddenWrites() *overdue {
 // listLastAppends returns the last append that a node sends to each peer, and the last that it receives from each.
 func listLastAppends(l *timeline.Lane) (appends []timeline.Proof) {
 	add := func(c timeline.Channel, positions []int32) {
-		if c.Type == raftdiag.MsgApp && len(positions) > 0 {
+		if c.Type == model.MsgApp && len(positions) > 0 {
 			appends = append(appends, l.Proof(int(positions[len(positions)-1])))
 		}
 	}

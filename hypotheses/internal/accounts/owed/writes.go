@@ -5,10 +5,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -24,13 +24,13 @@ func (j *Judge) findUnserved() *overdue {
 	writes, results := j.listAfter(since, j.demand), j.listResultsAfter(since)
 	if len(writes) > 0 { // earlier results are those of earlier writes
 		results = slices.DeleteFunc(results, func(r result) bool { return j.align(r.Proof) < j.align(writes[0]) })
-	} else if j.logs(raftdiag.Proposing) {
+	} else if j.logs(model.Proposing) {
 		return nil
 	}
 
-	failed, refused := withOutcome(results, raftdiag.WriteFailed), withOutcome(results, raftdiag.WriteRefused)
-	unserved := withOutcome(results, raftdiag.WriteFailed, raftdiag.WriteRefused)
-	unexplained := slices.DeleteFunc(withOutcome(results, raftdiag.WriteRejected), func(p timeline.Proof) bool {
+	failed, refused := withOutcome(results, model.WriteFailed), withOutcome(results, model.WriteRefused)
+	unserved := withOutcome(results, model.WriteFailed, model.WriteRefused)
+	unexplained := slices.DeleteFunc(withOutcome(results, model.WriteRejected), func(p timeline.Proof) bool {
 		return meaningOf(p.Event().Text) == requestFault
 	})
 
@@ -42,7 +42,7 @@ func (j *Judge) findUnserved() *overdue {
 
 	switch {
 	case j.isLasting(unexplained):
-		return &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedResult, lines: []mark{{unexplained[0], "its entry has committed"}},
+		return &overdue{outcome: model.WriteNotShown, owed: model.OwedResult, lines: []mark{{unexplained[0], "its entry has committed"}},
 			step: "check whether the state machine should return this error",
 			says: fmt.Sprintf("the last %s committed, and each returned an error", phrase.CountOf(len(unexplained), "write"))}
 	case keepsFailing && !waitsAfterFailures:
@@ -52,7 +52,7 @@ func (j *Judge) findUnserved() *overdue {
 	case j.isLasting(unserved) && len(refused) > 0:
 		return j.limitToCoverage(j.describeRefusals(refused), unserved)
 	case len(failed) >= repeated && len(writes) >= repeated:
-		d := &overdue{outcome: raftdiag.WriteNotShown, owed: raftdiag.OwedCommit, lines: []mark{{failed[0], "no write succeeds after this"}},
+		d := &overdue{outcome: model.WriteNotShown, owed: model.OwedCommit, lines: []mark{{failed[0], "no write succeeds after this"}},
 			says: fmt.Sprintf("the last %d writes failed, too briefly to count as an outage", len(failed)),
 			step: "read the quoted error, and add more of the logs"}
 		return j.limitToCoverage(d, unserved)
@@ -60,12 +60,12 @@ func (j *Judge) findUnserved() *overdue {
 	return nil
 }
 
-func isTimeout(p timeline.Proof) bool { return p.Event().Kind == raftdiag.ProposalTimedOut }
+func isTimeout(p timeline.Proof) bool { return p.Event().Kind == model.ProposalTimedOut }
 
 // findLastServed returns the last line that shows a write to succeed. A commit stands for that where no success is logged, or where a
 // missing log may have it.
 func (j *Judge) findLastServed() timeline.Proof {
-	if j.writes.Stage != raftdiag.ToResult {
+	if j.writes.Stage != model.ToResult {
 		if first := j.findTimeoutsDespiteCommits(); first.OK() {
 			return first.Lane.Proof(max(first.I-1, 0))
 		}
@@ -73,7 +73,7 @@ func (j *Judge) findLastServed() timeline.Proof {
 	}
 
 	isOfLeader := j.coversLeader() && j.lastSuccess.Lane == j.lastTenure().Lane
-	mayBeForwarded := !isOfLeader || j.lastSuccess.Lane.Prints(timeline.In, raftdiag.MsgProp) > 0
+	mayBeForwarded := !isOfLeader || j.lastSuccess.Lane.Prints(timeline.In, model.MsgProp) > 0
 	if !j.coversLeader() || !j.seesAllVoters() && mayBeForwarded {
 		return j.later(j.lastSuccess, j.committed)
 	}
@@ -84,11 +84,11 @@ func (j *Judge) findLastServed() timeline.Proof {
 // During a stall none commits, and after it none times out.
 func (j *Judge) findTimeoutsDespiteCommits() (first timeline.Proof) {
 	ten := j.lastingTenure()
-	if ten == nil || !j.logs(raftdiag.ProposalTimedOut) {
+	if ten == nil || !j.logs(model.ProposalTimedOut) {
 		return first
 	}
 
-	timeouts := j.listAfter(ten.Lane.Proof(ten.Begin), raftdiag.ProposalTimedOut)
+	timeouts := j.listAfter(ten.Lane.Proof(ten.Begin), model.ProposalTimedOut)
 	commitAt := func(k int) int {
 		commit, _ := ten.Lane.CommitAt(j.placeAfter(ten.Lane, timeouts[k]))
 		return int(commit)
@@ -100,7 +100,7 @@ func (j *Judge) findTimeoutsDespiteCommits() (first timeline.Proof) {
 			rises++
 		}
 		e := timeouts[k].Event()
-		isOfCommitted := e.Has(raftdiag.HasIndex) && int(e.Index) <= commitAt(k)
+		isOfCommitted := e.Has(model.HasIndex) && int(e.Index) <= commitAt(k)
 		if isOneEach := int(j.commit)-commitAt(k) <= len(timeouts)-k; isOneEach && (rises > 1 || isOfCommitted) {
 			first = timeouts[k]
 		}
@@ -117,7 +117,7 @@ func (j *Judge) findTimeoutsDespiteCommits() (first timeline.Proof) {
 // describeFailures says at which step writes fail. writes are those since the last success.
 func (j *Judge) describeFailures(failed, writes []timeline.Proof) *overdue {
 	first, count := failed[0], phrase.CountOf(len(failed), "write")
-	d := &overdue{outcome: raftdiag.WriteFailed, nodes: nodesOf(failed),
+	d := &overdue{outcome: model.WriteFailed, nodes: nodesOf(failed),
 		lines: []mark{{first, "no write succeeds after this"}, {failed[len(failed)-1], ""}}}
 	verb := "failed"
 	if !slices.ContainsFunc(failed, func(p timeline.Proof) bool { return !isTimeout(p) }) {
@@ -131,17 +131,17 @@ func (j *Judge) describeFailures(failed, writes []timeline.Proof) *overdue {
 
 	switch ten := j.lastingTenure(); {
 	case len(j.t.Leaders()) == 0:
-		d.owed, d.nodes = raftdiag.OwedLeader, nil
+		d.owed, d.nodes = model.OwedLeader, nil
 		d.says = fmt.Sprintf("%s %s, and no line shows a leader", count, verb)
 	case ten != nil && j.isBefore(ten.Lane.Proof(ten.Begin), first) && j.isBefore(failed[(len(failed)-1)/2], j.committed):
-		d.owed = raftdiag.OwedResult
+		d.owed = model.OwedResult
 		d.says = fmt.Sprintf("%s in a row %s, although leader %s commits entries", count, verb, ten.Leader)
-	case ten != nil && !slices.ContainsFunc(failed, isTimeout) && !ten.Lane.Uncommitted(ten.End) && !j.logsAfter(begin, raftdiag.Proposed):
-		d.owed, d.point = raftdiag.OwedEntry, catalogue.ProposalDropped
+	case ten != nil && !slices.ContainsFunc(failed, isTimeout) && !ten.Lane.Uncommitted(ten.End) && !j.logsAfter(begin, model.Proposed):
+		d.owed, d.point = model.OwedEntry, catalogue.ProposalDropped
 		d.cause = errclass.Of(first.Event().Text).InStorage
 		d.says = fmt.Sprintf("%s in a row failed on %s, and none became an entry", count, phrase.NodeIDs(d.nodes))
 	default:
-		d.owed, d.nodes = raftdiag.OwedCommit, nil
+		d.owed, d.nodes = model.OwedCommit, nil
 		d.says = fmt.Sprintf("%s in a row %s", count, verb)
 		if j.writes.Refused > 0 { // the other nodes may have refused more
 			d.says += " on " + phrase.NodeIDs(nodesOf(failed))
@@ -159,7 +159,7 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 		elected, active := ten.Lane.Proof(ten.Begin), j.findLastLead()
 		led := slices.DeleteFunc(slices.Clone(refused), func(p timeline.Proof) bool { return j.isBefore(p, elected) })
 		if j.isLasting(led) && j.align(led[len(led)-1])-j.align(active) < j.grace {
-			return &overdue{outcome: raftdiag.WriteRefused, owed: raftdiag.OwedRedirect, nodes: nodesOf(led),
+			return &overdue{outcome: model.WriteRefused, owed: model.OwedRedirect, nodes: nodesOf(led),
 				says: fmt.Sprintf("%s refused the last %s, while node %s is the leader",
 					phrase.NodeIDs(nodesOf(led)), phrase.CountOf(len(led), "write"), ten.Leader),
 				lines: []mark{{led[0], "no write succeeds after this"}, {led[len(led)-1], ""}}}
@@ -167,7 +167,7 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 	}
 
 	last := refused[len(refused)-1]
-	return &overdue{outcome: raftdiag.WriteFailed, owed: raftdiag.OwedLeader,
+	return &overdue{outcome: model.WriteFailed, owed: model.OwedLeader,
 		lines: []mark{{refused[0], "no write succeeds after this"}, {last, ""}},
 		says: fmt.Sprintf("clients have found no leader: %s in a row %s refused", phrase.CountOf(len(refused), "write"),
 			phrase.Plural(len(refused), "was", "were"))}
@@ -175,19 +175,19 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 
 // findWaiting returns what is owed for the writes since the last success that have had no result for longer than the grace.
 func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue {
-	if len(j.t.Leaders()) == 0 && j.logs(raftdiag.Committed) && j.isLasting(writes) && j.writes.Stage != raftdiag.ToResult {
-		return &overdue{outcome: raftdiag.WriteOverdue, owed: raftdiag.OwedLeader, lines: []mark{{writes[0], "no commit follows"}},
+	if len(j.t.Leaders()) == 0 && j.logs(model.Committed) && j.isLasting(writes) && j.writes.Stage != model.ToResult {
+		return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, lines: []mark{{writes[0], "no commit follows"}},
 			says: fmt.Sprintf("none of %s has committed, and no line shows a leader", phrase.CountOf(len(writes), "write"))}
 	}
 
 	// Up to its commit, the ledger times a write. A follower may refuse one without a line.
 	ten := j.lastingTenure()
-	if ten == nil || j.writes.Stage != raftdiag.ToResult {
+	if ten == nil || j.writes.Stage != model.ToResult {
 		return nil
 	}
 	l, usual := ten.Lane, repeated*j.measureAnswer()
 	results = slices.DeleteFunc(slices.Clone(results), func(r result) bool { return j.isBefore(r.Proof, l.Proof(ten.Begin)) })
-	answered := len(withOutcome(results, raftdiag.WriteSucceeded, raftdiag.WriteRejected, raftdiag.WriteFailed))
+	answered := len(withOutcome(results, model.WriteSucceeded, model.WriteRejected, model.WriteFailed))
 	listCommittedBefore := func(due int) []timeline.Proof {
 		isExcused := func(p timeline.Proof) bool { return p.Lane != l || p.I < ten.Begin || l.Commits(p.I) <= l.Commits(due) }
 		taken := slices.DeleteFunc(slices.Clone(writes), isExcused)
@@ -195,23 +195,23 @@ func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue 
 	}
 
 	// A program that logs no failure may have rejected a write or two, and a leader's own entry has no client.
-	wait, least, outcome := j.grace, repeated, raftdiag.WriteOverdue
+	wait, least, outcome := j.grace, repeated, model.WriteOverdue
 	due := j.placeBeforeEnd(l, max(wait, usual))
-	if j.logsFailures() && j.demand == raftdiag.Proposing && !l.Uncommitted(due) {
+	if j.logsFailures() && j.demand == model.Proposing && !l.Uncommitted(due) {
 		least = 1
 	}
 
 	// Several writes that have waited for a part of the grace are no outage yet, and no success either.
 	waiting := listCommittedBefore(due)
 	if len(waiting) < least {
-		wait, least, outcome = j.grace/4, repeated, raftdiag.WriteNotShown
+		wait, least, outcome = j.grace/4, repeated, model.WriteNotShown
 		waiting = listCommittedBefore(j.placeBeforeEnd(l, max(wait, usual)))
 	}
 	if len(waiting) < least {
 		return nil
 	}
 
-	return &overdue{outcome: outcome, owed: raftdiag.OwedResult, nodes: []raftdiag.NodeID{ten.Leader},
+	return &overdue{outcome: outcome, owed: model.OwedResult, nodes: []model.NodeID{ten.Leader},
 		says: fmt.Sprintf("%s %s had no result for over %s, although leader %s commits entries", phrase.CountOf(len(waiting), "write"),
 			phrase.Plural(len(waiting), "has", "have"), phrase.Duration(wait), ten.Leader),
 		lines: []mark{{waiting[0], "no write succeeds after this"}, {j.lastSuccess, "the last success"}}}
@@ -222,7 +222,7 @@ func (j *Judge) logsFailures() bool { return j.writes.Failed+j.writes.Refused+j.
 // measureAnswer returns how long after its commit the last success came, or 0 if that is unknown. A slow program takes as long again.
 func (j *Judge) measureAnswer() time.Duration {
 	l, e := j.lastSuccess.Lane, j.lastSuccess.Event()
-	if committed := l.Reaches(l.CommitAt, e.Index); e.Has(raftdiag.HasIndex) && committed.OK() {
+	if committed := l.Reaches(l.CommitAt, e.Index); e.Has(model.HasIndex) && committed.OK() {
 		return timeOf(j.lastSuccess) - timeOf(committed)
 	}
 	return 0
@@ -235,7 +235,7 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 	hasWorkingLeader := ten != nil && j.coversLeader() && j.hearsQuorum(ten)
 
 	// The clients have given up, and only then has the cluster elected a leader or committed their entries.
-	hasFailed := first.Event().Kind != j.demand && d.outcome != raftdiag.WriteRefused
+	hasFailed := first.Event().Kind != j.demand && d.outcome != model.WriteRefused
 	isElectedSince := hasWorkingLeader && j.isBefore(last, ten.Lane.Proof(ten.Begin))
 	isCommittedSince := hasWorkingLeader && j.isBefore(last, j.committed) &&
 		ten.Lane.Commits(j.placeAfter(ten.Lane, first)) == ten.Lane.Commits(j.placeAfter(ten.Lane, last))
@@ -253,11 +253,11 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 			phrase.CountOf(len(unserved), "write"), phrase.NodeIDs(nodesOf(unserved)))
 		d.step = "add the logs of all nodes, up to the same time"
 	}
-	d.outcome, d.owed, d.point = raftdiag.WriteNotShown, raftdiag.OwedCommit, nil
+	d.outcome, d.owed, d.point = model.WriteNotShown, model.OwedCommit, nil
 	return d
 }
 
-func nodesOf(lines []timeline.Proof) (nodes []raftdiag.NodeID) {
+func nodesOf(lines []timeline.Proof) (nodes []model.NodeID) {
 	for _, p := range lines {
 		nodes = append(nodes, p.Lane.Node)
 	}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -18,18 +18,18 @@ const (
 // findFailingShare finds writes that keep failing among those that succeed, under a leader that lasts.
 func (j *Judge) findFailingShare() *overdue {
 	ten := j.lastingTenure()
-	if ten == nil || j.writes.Stage == raftdiag.EntriesOnly || j.writes.Failed+j.writes.Unanswered+j.writes.InFlight < repeated {
+	if ten == nil || j.writes.Stage == model.EntriesOnly || j.writes.Failed+j.writes.Unanswered+j.writes.InFlight < repeated {
 		return nil
 	}
 
 	l, served := ten.Lane, j.lastSuccess
-	if j.writes.Stage == raftdiag.ToCommit {
+	if j.writes.Stage == model.ToCommit {
 		served = j.committed
 	}
 
-	from, _ := l.PlaceAt(l.StampNear(j.placeAfter(l, served)) - raftdiag.Stamp(shareGraces*j.grace))
+	from, _ := l.PlaceAt(l.StampNear(j.placeAfter(l, served)) - model.Stamp(shareGraces*j.grace))
 	results := j.listResultsAfter(l.Proof(max(from, ten.Begin)))
-	if j.writes.Stage == raftdiag.ToResult {
+	if j.writes.Stage == model.ToResult {
 		results = append(results, j.listUnanswered(ten, max(from, ten.Begin), results)...)
 	} else {
 		results = withCommits(ten, max(from, ten.Begin), results)
@@ -39,12 +39,12 @@ func (j *Judge) findFailingShare() *overdue {
 	// A node that is cut off fails its writes for as long as that lasts, which the account of members shows.
 	for _, f := range j.t.Lanes {
 		if f != l && wasCutOff(f, ten, from) {
-			results = slices.DeleteFunc(results, func(r result) bool { return r.Lane == f && r.outcome == raftdiag.WriteFailed })
+			results = slices.DeleteFunc(results, func(r result) bool { return r.Lane == f && r.outcome == model.WriteFailed })
 		}
 	}
 
 	// The failures before the first success belong to an outage, and so do those of one unbroken series.
-	isSuccess := func(r result) bool { return r.outcome == raftdiag.WriteSucceeded }
+	isSuccess := func(r result) bool { return r.outcome == model.WriteSucceeded }
 	results = results[max(0, slices.IndexFunc(results, isSuccess)):]
 	var series []timeline.Proof
 	var successes, inRow, mostInRow int
@@ -52,7 +52,7 @@ func (j *Judge) findFailingShare() *overdue {
 		switch {
 		case isSuccess(r):
 			inRow++
-		case r.outcome != raftdiag.WriteRefused && r.outcome != raftdiag.WriteRejected && inRow > 0:
+		case r.outcome != model.WriteRefused && r.outcome != model.WriteRejected && inRow > 0:
 			if len(series) > 0 {
 				successes, mostInRow = successes+inRow, max(mostInRow, inRow)
 			}
@@ -60,7 +60,7 @@ func (j *Judge) findFailingShare() *overdue {
 		}
 	}
 
-	lost := withOutcome(results, raftdiag.WriteFailed, raftdiag.WriteOverdue)
+	lost := withOutcome(results, model.WriteFailed, model.WriteOverdue)
 	total := len(lost) + successes + inRow
 	if !j.isLasting(series) || leastShare*len(lost) < total {
 		return nil
@@ -74,18 +74,18 @@ func (j *Judge) findFailingShare() *overdue {
 
 	// The writes of a past outage time out while each new one is served.
 	others := len(results) - len(lost)
-	if j.logs(raftdiag.Proposing) && 2*(len(j.listAfter(results[0].Proof, j.demand))-others) < len(lost) {
+	if j.logs(model.Proposing) && 2*(len(j.listAfter(results[0].Proof, j.demand))-others) < len(lost) {
 		return nil
 	}
 
-	d := &overdue{outcome: raftdiag.WriteDegraded, owed: raftdiag.OwedSuccess, nodes: nodesOf(lost),
+	d := &overdue{outcome: model.WriteDegraded, owed: model.OwedSuccess, nodes: nodesOf(lost),
 		lines: []mark{{j.findFirstFailure(ten, lost[0]), ""}, {lost[len(lost)-1], ""}},
 		says:  fmt.Sprintf("%d of the last %d writes failed, although leader %s commits entries", len(lost), total, ten.Leader)}
-	if len(withOutcome(results, raftdiag.WriteOverdue)) > 0 {
+	if len(withOutcome(results, model.WriteOverdue)) > 0 {
 		d.says = fmt.Sprintf("%d of the last %d writes did not succeed, although leader %s commits entries", len(lost), total, ten.Leader)
 	}
 	if !j.logsFailures() || !j.seesAllVoters() {
-		d.outcome, d.step = raftdiag.WriteNotShown, `log "proposal failed" for each write that fails, and pass the logs of all nodes`
+		d.outcome, d.step = model.WriteNotShown, `log "proposal failed" for each write that fails, and pass the logs of all nodes`
 		d.says = fmt.Sprintf("no line shows a success for %d of the last %d writes", len(lost), total)
 	}
 	return d
@@ -94,7 +94,7 @@ func (j *Judge) findFailingShare() *overdue {
 // findFirstFailure returns where the failures under a leader began that lead up to a given one. The share counts only the newest.
 // A grace without any separates two incidents.
 func (j *Judge) findFirstFailure(ten *timeline.Tenure, first timeline.Proof) timeline.Proof {
-	failed := withOutcome(j.listResultsAfter(ten.Lane.Proof(ten.Begin)), raftdiag.WriteFailed)
+	failed := withOutcome(j.listResultsAfter(ten.Lane.Proof(ten.Begin)), model.WriteFailed)
 	for _, p := range slices.Backward(failed) {
 		if j.isBefore(p, first) && j.align(first)-j.align(p) < j.grace {
 			first = p
@@ -111,11 +111,11 @@ func wasCutOff(f *timeline.Lane, ten *timeline.Tenure, from int) bool {
 // listUnanswered returns the entries of writes from a position on that no result names, although one names a later entry. It is nil if a
 // result may be that of any entry.
 func (j *Judge) listUnanswered(ten *timeline.Tenure, from int, results []result) (unanswered []result) {
-	isAnswered := map[raftdiag.Index]bool{}
-	var newest raftdiag.Index
+	isAnswered := map[model.Index]bool{}
+	var newest model.Index
 	for _, r := range results {
 		e := r.Event()
-		if !e.Has(raftdiag.HasIndex) && r.outcome != raftdiag.WriteRefused {
+		if !e.Has(model.HasIndex) && r.outcome != model.WriteRefused {
 			return nil
 		}
 		isAnswered[e.Index], newest = true, max(newest, e.Index)
@@ -123,9 +123,9 @@ func (j *Judge) listUnanswered(ten *timeline.Tenure, from int, results []result)
 
 	// Threads may log the results of the newest entries in any order.
 	commit, _ := ten.Lane.CommitAt(j.placeBeforeEnd(ten.Lane, j.grace/4))
-	for _, p := range ten.Lane.All(raftdiag.Proposed, from, ten.End) {
+	for _, p := range ten.Lane.All(model.Proposed, from, ten.End) {
 		if index := p.Event().Index; index <= min(commit, newest) && !isAnswered[index] {
-			unanswered = append(unanswered, result{p, raftdiag.WriteOverdue})
+			unanswered = append(unanswered, result{p, model.WriteOverdue})
 		}
 	}
 	return unanswered
@@ -134,7 +134,7 @@ func (j *Judge) listUnanswered(ten *timeline.Tenure, from int, results []result)
 // withCommits returns the results of a program that logs no success, with one for each entry that commits from a position on. A
 // failed write whose entry commits then counts as both, which only lowers the share.
 func withCommits(ten *timeline.Tenure, from int, results []result) []result {
-	results = slices.DeleteFunc(results, func(r result) bool { return r.outcome == raftdiag.WriteSucceeded }) // those are hand-overs
+	results = slices.DeleteFunc(results, func(r result) bool { return r.outcome == model.WriteSucceeded }) // those are hand-overs
 
 	l := ten.Lane
 	first, isKnown := l.CommitAt(from)
@@ -144,9 +144,9 @@ func withCommits(ten *timeline.Tenure, from int, results []result) []result {
 	if !isKnown {
 		first, _ = l.LastAt(from)
 	}
-	for index := first + 1; index <= min(last, first+raftdiag.Index(ten.End-from)); index++ {
+	for index := first + 1; index <= min(last, first+model.Index(ten.End-from)); index++ {
 		if p := l.Reaches(l.CommitAt, index); p.OK() {
-			results = append(results, result{p, raftdiag.WriteSucceeded})
+			results = append(results, result{p, model.WriteSucceeded})
 		}
 	}
 	return results

@@ -3,16 +3,16 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The claims about how a cause is known. An answer of an older release has no kind of cause, and makes none of them.
 
 // checkStated requires a quoted line, which must be more than an assertion if the cause needs a second line.
-func checkStated(in *Input, _ raftdiag.Claim) string {
+func checkStated(in *Input, _ model.Claim) string {
 	if len(in.Proof) == 0 {
 		return "no line is quoted"
 	}
@@ -20,24 +20,24 @@ func checkStated(in *Input, _ raftdiag.Claim) string {
 }
 
 // checkInferred limits an inferred cause by what wrote the lines.
-func checkInferred(in *Input, _ raftdiag.Claim) string {
+func checkInferred(in *Input, _ model.Claim) string {
 	switch origin := in.Origin(); {
 	case origin == answer.UntestedServer:
 		return "no recording of this system confirms the inference"
-	case in.Certainty == raftdiag.Proven:
+	case in.Certainty == model.Proven:
 		return "an inference is no proof"
-	case origin == answer.Program && in.Certainty != raftdiag.Possible && !answer.BlamesSilentVoters(in.Answer, in.FindEpisode()):
+	case origin == answer.Program && in.Certainty != model.Possible && !answer.BlamesSilentVoters(in.Answer, in.FindEpisode()):
 		return "a program's own code can cause the same symptoms"
 	}
 	return unless(len(in.PossibleCauses) <= answer.MostPossibleCauses, "too many causes are offered")
 }
 
 // checkExact keeps lines that may be misread from proving a cause, and from supporting a fault of identity or safety at all.
-func checkExact(in *Input, _ raftdiag.Claim) string {
+func checkExact(in *Input, _ model.Claim) string {
 	if !in.RestsOnHeuristics() {
 		return ""
 	}
-	return unless(in.Certainty != raftdiag.Proven && !causes.Has(*in.Cause, causes.NeedsExactLines), "the lines were parsed heuristically")
+	return unless(in.Certainty != model.Proven && !causes.Has(*in.Cause, causes.NeedsExactLines), "the lines were parsed heuristically")
 }
 
 // passesHeartbeats reports whether the leader keeps hearing from every voter at which the answer's entry stops.
@@ -67,16 +67,16 @@ func (in *Input) Origin() answer.Origin {
 
 // RestsOnHeuristics reports whether the answer quotes lines, and no exact rule has read any of them.
 func (in *Input) RestsOnHeuristics() bool {
-	var guessed []raftdiag.Position
+	var guessed []model.Position
 	if in.Events != nil {
 		for _, l := range in.Events.findQuoted(in.Proof) {
-			if l.symptom().What == raftdiag.Hint {
+			if l.symptom().What == model.Hint {
 				guessed = append(guessed, l.Pos)
 			}
 		}
 	}
 
-	isExact := func(q raftdiag.Quote) bool {
+	isExact := func(q model.Quote) bool {
 		isOfHeuristicLog := in.IsHeuristic != nil && in.IsHeuristic(q.Source)
 		return !q.IsHeuristic && !isOfHeuristicLog && !slices.Contains(guessed, q.Position())
 	}
@@ -89,10 +89,10 @@ func (in *Input) RestsOnAssertion() bool {
 	if in.Cause == nil || !causes.Has(*in.Cause, causes.NeedsSecondLine) || len(in.Proof) == 0 {
 		return false
 	}
-	if in.Claim != nil && in.Claim.Kind == raftdiag.ClaimCrashLoop {
+	if in.Claim != nil && in.Claim.Kind == model.ClaimCrashLoop {
 		return false
 	}
-	return errclass.IsAssertion(in.Proof[0].Text) && !slices.ContainsFunc(in.Proof[1:], func(q raftdiag.Quote) bool {
-		return errclass.Trouble(q.Text) == raftdiag.Corrupted
+	return errclass.IsAssertion(in.Proof[0].Text) && !slices.ContainsFunc(in.Proof[1:], func(q model.Quote) bool {
+		return errclass.Trouble(q.Text) == model.Corrupted
 	})
 }

@@ -1,5 +1,5 @@
 // Package verify checks the claims of an answer against the events and the member table. It uses no conclusion of the
-// judges, and parses no sentence: the claims are the answer's typed fields, and [raftdiag.Answer.Claim] for its headline.
+// judges, and parses no sentence: the claims are the answer's typed fields, and [model.Answer.Claim] for its headline.
 //
 // It only reports the claims that fail. Package decision weakens the answer.
 //

@@ -3,14 +3,14 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Events are the lines of one cluster's logs without Raft messages.
 type Events struct {
-	Lines     []Line         // in the order of time
-	Timeout   raftdiag.Stamp // the election timeout, and no less than the resolution of the timestamps
-	IsOrdered bool           // lines of different members can be compared by their times
+	Lines     []Line      // in the order of time
+	Timeout   model.Stamp // the election timeout, and no less than the resolution of the timestamps
+	IsOrdered bool        // lines of different members can be compared by their times
 
 	Group string // what the lines call the group of the answer
 
@@ -19,9 +19,9 @@ type Events struct {
 
 // A Line is an event, or a run of equal ones, with the members that it concerns.
 type Line struct {
-	*raftdiag.Event
-	Sign      raftdiag.Sign
-	From, To  raftdiag.Stamp // of the first and the last of the run
+	*model.Event
+	Sign      model.Sign
+	From, To  model.Stamp // of the first and the last of the run
 	Times     int
 	By, About string // who logged it, and which peer it names; About may be empty
 }
@@ -61,8 +61,8 @@ func (e *Events) listLines(node string) []*Line {
 }
 
 // count returns how many lines of the group match, and the time from the first to the last of them.
-func (e *Events) count(matches func(*Line) bool) (n int, span raftdiag.Stamp) {
-	var first raftdiag.Stamp
+func (e *Events) count(matches func(*Line) bool) (n int, span model.Stamp) {
+	var first model.Stamp
 	e.each(matches, func(l *Line) {
 		if n == 0 {
 			first = l.From
@@ -82,9 +82,9 @@ func (e *Events) each(matches func(*Line) bool, visit func(*Line)) {
 }
 
 // findQuoted returns the lines that quotes point to. A quote of a status output has none.
-func (e *Events) findQuoted(quotes []raftdiag.Quote) (lines []*Line) {
+func (e *Events) findQuoted(quotes []model.Quote) (lines []*Line) {
 	for i := range e.Lines {
-		if l := &e.Lines[i]; slices.ContainsFunc(quotes, func(q raftdiag.Quote) bool { return q.Position() == l.Pos }) {
+		if l := &e.Lines[i]; slices.ContainsFunc(quotes, func(q model.Quote) bool { return q.Position() == l.Pos }) {
 			lines = append(lines, l)
 		}
 	}
@@ -102,31 +102,31 @@ func (e *Events) follows(l, other *Line) bool {
 
 func (l *Line) is(signs ...raftdiag.Sign) bool { return slices.Contains(signs, l.Sign) }
 
-func (l *Line) symptom() *raftdiag.Symptom {
+func (l *Line) symptom() *model.Symptom {
 	if l.Symptom == nil {
-		return &raftdiag.Symptom{}
+		return &model.Symptom{}
 	}
 	return l.Symptom
 }
 
 func (l *Line) namesLeader() bool {
-	isElected := l.Sign == raftdiag.RoleTaken && l.Role == raftdiag.Leader
-	follows := l.Sign == raftdiag.RoleTaken && l.Role == raftdiag.Follower && l.About != l.By
-	namesPeerAsLeader := l.About != "" && (follows || l.Sign == raftdiag.LeaderKnown)
+	isElected := l.Sign == model.RoleTaken && l.Role == model.Leader
+	follows := l.Sign == model.RoleTaken && l.Role == model.Follower && l.About != l.By
+	namesPeerAsLeader := l.About != "" && (follows || l.Sign == model.LeaderKnown)
 	return isElected || namesPeerAsLeader
 }
 
 func (l *Line) lacksLeader() bool {
-	campaigns := l.Sign == raftdiag.RoleTaken && (l.Role == raftdiag.Candidate || l.Role == raftdiag.PreCandidate)
-	return campaigns || l.is(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.NoLeaderKnown, raftdiag.CampaignBegun, raftdiag.VoteAsked,
-		raftdiag.CampaignBarred)
+	campaigns := l.Sign == model.RoleTaken && (l.Role == model.Candidate || l.Role == model.PreCandidate)
+	return campaigns || l.is(model.LeaderLost, model.QuorumLost, model.NoLeaderKnown, model.CampaignBegun, model.VoteAsked,
+		model.CampaignBarred)
 }
 
 // showsSuccess reports whether a line shows a leader, a commit or a working link. A rule that names a signal says so too.
 func (l *Line) showsSuccess() bool {
-	isSignal := l.Sign == raftdiag.NoiseLine && l.symptom().Condition != "" || l.symptom().Condition == "peer-removed"
-	return isSignal || l.namesLeader() || l.is(raftdiag.LinkUp, raftdiag.Serving, raftdiag.SnapshotApplied, raftdiag.SnapshotMade,
-		raftdiag.QuotaCleared, raftdiag.MemberRemoved, raftdiag.Maintenance)
+	isSignal := l.Sign == model.NoiseLine && l.symptom().Condition != "" || l.symptom().Condition == "peer-removed"
+	return isSignal || l.namesLeader() || l.is(model.LinkUp, model.Serving, model.SnapshotApplied, model.SnapshotMade,
+		model.QuotaCleared, model.MemberRemoved, model.Maintenance)
 }
 
 func (l *Line) isAboutElection() bool { return l.namesLeader() || l.lacksLeader() }
@@ -137,7 +137,7 @@ func (e *Events) hasFoundLeader(node string) bool {
 		if l.By != node {
 			return false
 		}
-		return l.lacksLeader() || l.is(raftdiag.RequestFailed, raftdiag.StartedUp, raftdiag.ShuttingDown) || l.mayBeFatal()
+		return l.lacksLeader() || l.is(model.RequestFailed, model.StartedUp, model.ShuttingDown) || l.mayBeFatal()
 	})
 	led := e.lastOf(node, func(l *Line) bool { return l.By == node && l.namesLeader() })
 	return missed != nil && led != nil && e.follows(led, missed)
@@ -145,7 +145,7 @@ func (e *Events) hasFoundLeader(node string) bool {
 
 // findRejoin returns the last start of a node if the node has found a leader since, or nil.
 func (e *Events) findRejoin(node string) *Line {
-	start := e.lastOf(node, func(l *Line) bool { return l.By == node && l.Sign == raftdiag.StartedUp })
+	start := e.lastOf(node, func(l *Line) bool { return l.By == node && l.Sign == model.StartedUp })
 	led := e.lastOf(node, func(l *Line) bool { return l.By == node && l.namesLeader() })
 	if start == nil || led == nil || !e.follows(led, start) {
 		return nil
@@ -154,10 +154,10 @@ func (e *Events) findRejoin(node string) *Line {
 }
 
 func (l *Line) isFailedContact() bool {
-	return l.is(raftdiag.LinkDown, raftdiag.ContactLost, raftdiag.SendDropped)
+	return l.is(model.LinkDown, model.ContactLost, model.SendDropped)
 }
 
 // mayBeFatal reports whether a line ends its process, or may by the condition that it names.
 func (l *Line) mayBeFatal() bool {
-	return l.Sign == raftdiag.Died || l.symptom().Condition != "" && !l.is(raftdiag.StartedUp, raftdiag.NoiseLine)
+	return l.Sign == model.Died || l.symptom().Condition != "" && !l.is(model.StartedUp, model.NoiseLine)
 }

@@ -3,14 +3,14 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The claims about times and counts.
 
 // checkSince requires the time to be that of a line about Raft, and to come before the end of the incident.
-func checkSince(in *Input, _ raftdiag.Claim) string {
+func checkSince(in *Input, _ model.Claim) string {
 	since := phrase.DecodeStamp(in.Since)
 	if in.Until != nil && phrase.DecodeStamp(in.Until) < since {
 		return "the incident ends before that time"
@@ -19,7 +19,7 @@ func checkSince(in *Input, _ raftdiag.Claim) string {
 		return ""
 	}
 
-	if len(in.Nodes) == 1 && in.Scope == raftdiag.NodeScope && in.State == raftdiag.Down {
+	if len(in.Nodes) == 1 && in.Scope == model.NodeScope && in.State == model.Down {
 		if start := in.Events.findRejoin(in.Nodes[0]); start != nil && since < start.From-in.Events.Timeout {
 			return "the node has restarted and found a leader since that time"
 		}
@@ -31,7 +31,7 @@ func checkSince(in *Input, _ raftdiag.Claim) string {
 }
 
 // checkCount requires at least the claimed number of lines of the kinds that the answer quotes.
-func checkCount(in *Input, c raftdiag.Claim) string {
+func checkCount(in *Input, c model.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
@@ -47,7 +47,7 @@ func checkCount(in *Input, c raftdiag.Claim) string {
 }
 
 // checkDuration requires a line of one of the nodes that prints at least that duration.
-func checkDuration(in *Input, c raftdiag.Claim) string {
+func checkDuration(in *Input, c model.Claim) string {
 	return unless(in.Events == nil || in.Events.last(func(l *Line) bool {
 		return slices.Contains(c.Nodes, l.By) && l.Duration.Milliseconds() >= int64(c.Count)
 	}) != nil, "no line of the node prints that duration")

@@ -3,16 +3,16 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The claims that tie a headline about servers to the member table and to their lines.
 
 // checkLeader requires a majority without the unavailable nodes, and a last leader that is not one of them.
-func checkLeader(in *Input, c raftdiag.Claim) string {
+func checkLeader(in *Input, c model.Claim) string {
 	// A node that serves no clients may still vote as a follower.
 	isOut := func(name string) bool {
 		return slices.Contains(c.Nodes, name) && !hasRole(in.Group.Members.Find(name), "follower") || in.hasFailed(name)
@@ -25,27 +25,27 @@ func checkLeader(in *Input, c raftdiag.Claim) string {
 	}
 
 	// The table has no leader if no line names it. A voter without a log may then have been elected.
-	elected := in.Events.last(func(l *Line) bool { return l.Sign == raftdiag.RoleTaken && l.Role == raftdiag.Leader })
-	hasAllLogs := !slices.ContainsFunc(in.Group.Members, func(m raftdiag.MemberState) bool { return m.Voter && m.LastLine == nil })
+	elected := in.Events.last(func(l *Line) bool { return l.Sign == model.RoleTaken && l.Role == model.Leader })
+	hasAllLogs := !slices.ContainsFunc(in.Group.Members, func(m model.MemberState) bool { return m.Voter && m.LastLine == nil })
 	return unless(elected == nil || !hasAllLogs || !isOut(elected.By), "the last leader is unavailable, and no line shows a successor")
 }
 
 // checkTable requires the state of a whole cluster to agree with the member table.
-func checkTable(in *Input, _ raftdiag.Claim) string {
-	if in.State == raftdiag.Impaired {
+func checkTable(in *Input, _ model.Claim) string {
+	if in.State == model.Impaired {
 		return unless(in.hasMajority(in.hasFailed), "the member table has no quorum")
 	}
 
-	deniesLeader := in.Claim != nil && in.Claim.Kind == raftdiag.ClaimNoLeader
+	deniesLeader := in.Claim != nil && in.Claim.Kind == model.ClaimNoLeader
 	return unless(!deniesLeader || len(in.listLeaders()) == 0, "the member table has a leader")
 }
 
 // checkReported is for a headline that restates what nodes report. It requires a quoted line, and a line by or about each node.
-func checkReported(in *Input, c raftdiag.Claim) string {
+func checkReported(in *Input, c model.Claim) string {
 	if len(in.Proof) == 0 {
 		return "no line is quoted"
 	}
-	if in.State == raftdiag.Open { // its nodes may be all those with a log, of which some logged nothing about this group
+	if in.State == model.Open { // its nodes may be all those with a log, of which some logged nothing about this group
 		return unless(slices.ContainsFunc(c.Nodes, func(n string) bool { return checkMentioned(in, []string{n}) == "" }),
 			"no line is about the nodes")
 	}
@@ -53,7 +53,7 @@ func checkReported(in *Input, c raftdiag.Claim) string {
 }
 
 // checkCeased requires that no node repeats a quoted error after the claimed time.
-func checkCeased(in *Input, c raftdiag.Claim) string {
+func checkCeased(in *Input, c model.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
@@ -67,7 +67,7 @@ func checkCeased(in *Input, c raftdiag.Claim) string {
 
 // checkUnled requires that none of the nodes leads, or has named a leader since it last started or missed one. Unlike
 // checkNoLeader, it does not require that to have lasted.
-func checkUnled(in *Input, c raftdiag.Claim) string {
+func checkUnled(in *Input, c model.Claim) string {
 	if slices.ContainsFunc(in.listLeaders(), func(name string) bool { return slices.Contains(c.Nodes, name) }) {
 		return "the member table has the node as the leader"
 	}
@@ -75,10 +75,10 @@ func checkUnled(in *Input, c raftdiag.Claim) string {
 }
 
 // checkLed requires, for each of the nodes, a line of its own or of a peer that has it as a leader.
-func checkLed(in *Input, c raftdiag.Claim) string {
+func checkLed(in *Input, c model.Claim) string {
 	neverLed := func(name string) bool {
 		return in.Events.lastOf(name, func(l *Line) bool {
-			isOwn := l.By == name && (l.Role == raftdiag.Leader || l.is(raftdiag.LinkUp) && l.symptom().What == "replication")
+			isOwn := l.By == name && (l.Role == model.Leader || l.is(model.LinkUp) && l.symptom().What == "replication")
 			return isOwn || l.About == name && l.namesLeader()
 		}) == nil
 	}
@@ -86,14 +86,14 @@ func checkLed(in *Input, c raftdiag.Claim) string {
 }
 
 // checkRestarted requires a start of each of the nodes, or of any node if the claim names none.
-func checkRestarted(in *Input, c raftdiag.Claim) string {
+func checkRestarted(in *Input, c model.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
 
 	started := map[string]bool{}
 	for _, l := range in.Events.Lines { // the whole process starts, whichever group logs that
-		if l.is(raftdiag.StartedUp, raftdiag.Serving) {
+		if l.is(model.StartedUp, model.Serving) {
 			started[l.By] = true
 		}
 	}
@@ -103,14 +103,14 @@ func checkRestarted(in *Input, c raftdiag.Claim) string {
 // hasFailed reports whether a member is down or unreachable. A clean shutdown may be part of the whole cluster's, which comes
 // after the time that the answer describes.
 func (in *Input) hasFailed(name string) bool {
-	return in.hasStatus([]string{name}, raftdiag.MemberDown, raftdiag.MemberUnreachable)
+	return in.hasStatus([]string{name}, model.MemberDown, model.MemberUnreachable)
 }
 
 // hasMajority reports whether the voters that are not out may be a majority. The table's voters are incomplete or out of date
 // if they are fewer than three, or if a member was forced to form a cluster of its own. An operator may also lower the quorum.
 func (in *Input) hasMajority(isOut func(name string) bool) bool {
 	table := in.Group.Members
-	out := slices.DeleteFunc(slices.Clone(table), func(m raftdiag.MemberState) bool { return !m.Voter || !isOut(m.Name) })
+	out := slices.DeleteFunc(slices.Clone(table), func(m model.MemberState) bool { return !m.Voter || !isOut(m.Name) })
 	isForced := in.Cause != nil && *in.Cause == causes.ForcedNewCluster
 	isLowered := in.Events != nil && in.Events.last(func(l *Line) bool { return l.symptom().What == "lowered quorum" }) != nil
 	return isForced || isLowered || !majority.LostWithout(len(out), max(table.CountVoters(), 3))
@@ -126,6 +126,6 @@ func (in *Input) listLeaders() (names []string) {
 	return names
 }
 
-func hasRole(m *raftdiag.MemberState, role string) bool {
+func hasRole(m *model.MemberState, role string) bool {
 	return m != nil && m.Role != nil && *m.Role == role
 }

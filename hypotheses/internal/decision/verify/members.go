@@ -3,10 +3,10 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The claims about members. They hold by default in a stored report without a member table.
@@ -14,7 +14,7 @@ import (
 // hasStatus reports whether the table gives any of the nodes one of the statuses.
 func (in *Input) hasStatus(nodes []string, statuses ...raftdiag.MemberStatus) bool {
 	if in.statusOf == nil {
-		in.statusOf = map[string]raftdiag.MemberStatus{}
+		in.statusOf = map[string]model.MemberStatus{}
 		for _, m := range in.Group.Members {
 			in.statusOf[m.Name] = m.Status
 		}
@@ -22,9 +22,9 @@ func (in *Input) hasStatus(nodes []string, statuses ...raftdiag.MemberStatus) bo
 	return slices.ContainsFunc(nodes, func(name string) bool { return slices.Contains(statuses, in.statusOf[name]) })
 }
 
-func checkMember(in *Input, c raftdiag.Claim) string {
+func checkMember(in *Input, c model.Claim) string {
 	isOtherProgram := func(name string) bool {
-		hasLog := slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool { return n.Node == name && n.Logged })
+		hasLog := slices.ContainsFunc(in.Group.Nodes, func(n model.NodeState) bool { return n.Node == name && n.Logged })
 		return hasLog && in.Group.Members.Find(name) == nil
 	}
 	return unless(len(in.Group.Members) == 0 || len(c.Nodes) == 0 ||
@@ -32,22 +32,22 @@ func checkMember(in *Input, c raftdiag.Claim) string {
 		"the lines are of a program that is no member")
 }
 
-func checkAbsent(in *Input, c raftdiag.Claim) string {
-	return unless(!in.hasStatus(c.Nodes, raftdiag.MemberRunning), "a later line shows the node running")
+func checkAbsent(in *Input, c model.Claim) string {
+	return unless(!in.hasStatus(c.Nodes, model.MemberRunning), "a later line shows the node running")
 }
 
-func checkDown(in *Input, c raftdiag.Claim) string {
+func checkDown(in *Input, c model.Claim) string {
 	if reason := checkAbsent(in, c); reason != "" {
 		return reason
 	}
-	return unless(!in.hasStatus(c.Nodes, raftdiag.MemberUnreachable, raftdiag.MemberUnknown), "no line shows an exit or a refused connection")
+	return unless(!in.hasStatus(c.Nodes, model.MemberUnreachable, model.MemberUnknown), "no line shows an exit or a refused connection")
 }
 
-func checkRunning(in *Input, c raftdiag.Claim) string {
-	return unless(!in.hasStatus(c.Nodes, raftdiag.MemberDown), "the node has exited or refuses connections")
+func checkRunning(in *Input, c model.Claim) string {
+	return unless(!in.hasStatus(c.Nodes, model.MemberDown), "the node has exited or refuses connections")
 }
 
-func checkMajorityDown(in *Input, c raftdiag.Claim) string {
+func checkMajorityDown(in *Input, c model.Claim) string {
 	table := in.Group.Members
 	if len(table) == 0 {
 		return ""
@@ -55,7 +55,7 @@ func checkMajorityDown(in *Input, c raftdiag.Claim) string {
 	if !table.LacksQuorum() {
 		return "the absent voters are not a majority"
 	}
-	if in.hasStatus(c.Nodes, raftdiag.MemberRunning) || c.Count > len(table.AbsentVoters()) {
+	if in.hasStatus(c.Nodes, model.MemberRunning) || c.Count > len(table.AbsentVoters()) {
 		return "fewer voters are absent"
 	}
 	if in.Events == nil {
@@ -74,7 +74,7 @@ func checkMajorityDown(in *Input, c raftdiag.Claim) string {
 
 // checkPartition requires a link that has not worked since it last failed. Where the lines name no
 // link, the partition is inferred from elections and only its ends are checked.
-func checkPartition(in *Input, c raftdiag.Claim) string {
+func checkPartition(in *Input, c model.Claim) string {
 	if in.CauseKind != "" && in.passesHeartbeats() {
 		return "heartbeats arrive on the link"
 	}
@@ -82,7 +82,7 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 		return ""
 	}
 
-	failedAt, workedAt := map[[2]string]raftdiag.Stamp{}, map[[2]string]raftdiag.Stamp{}
+	failedAt, workedAt := map[[2]string]model.Stamp{}, map[[2]string]model.Stamp{}
 	in.Events.each(func(l *Line) bool {
 		isOfIncident := in.Since == nil || l.To >= phrase.DecodeStamp(in.Since)
 		involvesNodes := slices.Contains(c.Nodes, l.By) || slices.Contains(c.Nodes, l.About)
@@ -91,7 +91,7 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 		link := [2]string{l.By, l.About}
 		if l.isFailedContact() {
 			failedAt[link] = max(failedAt[link], l.To)
-		} else if l.Sign == raftdiag.LinkUp {
+		} else if l.Sign == model.LinkUp {
 			workedAt[link] = max(workedAt[link], l.To)
 		}
 	})
@@ -105,7 +105,7 @@ func checkPartition(in *Input, c raftdiag.Claim) string {
 }
 
 // checkRepair requires each node to have logged the evidence or to be named in it, and to be the minority in a disagreement.
-func checkRepair(in *Input, c raftdiag.Claim) string {
+func checkRepair(in *Input, c model.Claim) string {
 	voters := in.Group.Members.CountVoters()
 	outnumberRest := voters > 2 && majority.Reached(len(c.Nodes), voters) && len(c.Nodes) < voters
 	if *in.Cause == causes.ClusterIDMismatch && outnumberRest {

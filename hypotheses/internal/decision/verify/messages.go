@@ -3,19 +3,19 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The claims that rest on Raft messages.
 
 // checkFailurePoint requires the message counts to show the steps before a hypothesis. Without messages it holds by default.
-func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
+func checkFailurePoint(in *Input, _ model.Claim) string {
 	ledgers := &in.Group.Ledgers
-	hasLeader := slices.ContainsFunc(ledgers.Leadership, func(t raftdiag.TermRow) bool { return t.Leader != nil })
-	isAppend := func(p raftdiag.PairRow) bool {
-		return slices.Contains([]string{raftdiag.MsgApp.String(), raftdiag.MsgHeartbeat.String(), raftdiag.MsgSnap.String()}, p.Type)
+	hasLeader := slices.ContainsFunc(ledgers.Leadership, func(t model.TermRow) bool { return t.Leader != nil })
+	isAppend := func(p model.PairRow) bool {
+		return slices.Contains([]string{model.MsgApp.String(), model.MsgHeartbeat.String(), model.MsgSnap.String()}, p.Type)
 	}
 
 	switch point := *in.FailurePoint; {
@@ -25,12 +25,12 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 		return checkStuckEntry(in, point)
 	case point == causes.NoBroadcast || point == causes.NoCommitAdvance:
 		// The table of terms lacks a leader whose line has no term.
-		leadsAtEnd := slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool { return n.Role == raftdiag.Leader.String() })
+		leadsAtEnd := slices.ContainsFunc(in.Group.Nodes, func(n model.NodeState) bool { return n.Role == model.Leader.String() })
 		return unless(hasLeader || leadsAtEnd, "no line shows a leader")
 	case point == causes.NoResponse:
 		return unless(slices.ContainsFunc(ledgers.Pairs, isAppend), "no line shows a message of the leader")
 	case point == causes.NoDelivery:
-		isSent := func(p raftdiag.PairRow) bool { return p.Sent+p.Refused > 0 }
+		isSent := func(p model.PairRow) bool { return p.Sent+p.Refused > 0 }
 		return unless(slices.ContainsFunc(ledgers.Pairs, isSent), "no line shows a message being sent")
 	}
 	return ""
@@ -40,7 +40,7 @@ func checkFailurePoint(in *Input, _ raftdiag.Claim) string {
 // to be a majority for H5 and none for H4.
 func checkStuckEntry(in *Input, point string) string {
 	e := in.FindEpisode()
-	isBlocked := e != nil && e.IsOngoing() && e.Impact == raftdiag.Blocked
+	isBlocked := e != nil && e.IsOngoing() && e.Impact == model.Blocked
 	if !isBlocked || e.Index == nil || e.FailurePoint == nil || point == causes.ApplyStalled {
 		return ""
 	}
@@ -51,7 +51,7 @@ func checkStuckEntry(in *Input, point string) string {
 		return "the entry has not waited long enough to count as stuck"
 	}
 
-	if slices.ContainsFunc(in.Group.Nodes, func(n raftdiag.NodeState) bool {
+	if slices.ContainsFunc(in.Group.Nodes, func(n model.NodeState) bool {
 		return e.Leader != nil && n.Node == *e.Leader && n.Commit != nil && *n.Commit >= *e.Index
 	}) {
 		return "the leader's commit index covers the entry"
@@ -67,7 +67,7 @@ func checkStuckEntry(in *Input, point string) string {
 		}
 	}
 
-	isJoint := slices.ContainsFunc(in.Group.Members, func(m raftdiag.MemberState) bool { return m.Joint != "" })
+	isJoint := slices.ContainsFunc(in.Group.Members, func(m model.MemberState) bool { return m.Joint != "" })
 	switch {
 	case voters == 0 || isJoint:
 	case point == causes.NoQuorum && majority.Reached(matched, voters):
@@ -79,8 +79,8 @@ func checkStuckEntry(in *Input, point string) string {
 }
 
 // checkUnsafe requires the verdict, and evidence from a log that exact rules have read.
-func checkUnsafe(in *Input, _ raftdiag.Claim) string {
-	if in.Group.Verdict != raftdiag.Unsafe {
+func checkUnsafe(in *Input, _ model.Claim) string {
+	if in.Group.Verdict != model.Unsafe {
 		return "no check of the messages or the data found a broken safety property"
 	}
 	return unless(!in.RestsOnHeuristics(), "the lines were parsed heuristically")

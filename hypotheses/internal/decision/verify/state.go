@@ -4,36 +4,36 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The claims about the state of the cluster, and about the cause and the steps of an answer.
 
 // checkQuorumLost requires more than the lines with which any start or election begins.
-func checkQuorumLost(in *Input, _ raftdiag.Claim) string {
+func checkQuorumLost(in *Input, _ model.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
 
 	isReport := func(l *Line) bool {
-		return l.lacksLeader() || l.is(raftdiag.RequestFailed, raftdiag.CommitStuck) || l.isFailedContact()
+		return l.lacksLeader() || l.is(model.RequestFailed, model.CommitStuck) || l.isFailedContact()
 	}
 	n, span := in.Events.count(isReport)
 	isRoutine := func(l *Line) bool {
 		level := l.symptom().Level
-		return level != raftdiag.UnknownLevel && level <= raftdiag.Info && !l.lacksLeader()
+		return level != model.UnknownLevel && level <= model.Info && !l.lacksLeader()
 	}
 
-	isSilent := n == 0 && in.Claim != nil && in.State != raftdiag.Open // the headline is about nodes that never campaign
+	isSilent := n == 0 && in.Claim != nil && in.State != model.Open // the headline is about nodes that never campaign
 	warning := in.Events.last(func(l *Line) bool { return isReport(l) && !isRoutine(l) })
 	return unless(isSilent || span >= in.Events.Timeout || warning != nil, "no member keeps reporting that it has no leader or no majority")
 }
 
 // checkNoLeader requires no line to name a leader after the nodes last missed one. For the whole cluster, any member's line counts.
-func checkNoLeader(in *Input, c raftdiag.Claim) string {
+func checkNoLeader(in *Input, c model.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
@@ -47,10 +47,10 @@ func checkNoLeader(in *Input, c raftdiag.Claim) string {
 
 	missed, led := in.Events.last((*Line).lacksLeader), in.Events.last((*Line).namesLeader)
 	isLed := missed != nil && led != nil && in.Events.follows(led, missed)
-	return unless(in.Scope != raftdiag.ClusterScope || !isLed, "a later line names a leader")
+	return unless(in.Scope != model.ClusterScope || !isLed, "a later line names a leader")
 }
 
-func checkRecovered(in *Input, _ raftdiag.Claim) string {
+func checkRecovered(in *Input, _ model.Claim) string {
 	if len(in.Group.Members.AbsentAfter(phrase.ParseTime(in.Until))) > 0 {
 		return "a member is still absent"
 	}
@@ -70,12 +70,12 @@ func checkRecovered(in *Input, _ raftdiag.Claim) string {
 }
 
 // checkFine requires no member to be down or unreachable, and no unrecognised error after the last sign of health of its node.
-func checkFine(in *Input, _ raftdiag.Claim) string {
-	isDown := func(m raftdiag.MemberState) bool {
-		if m.Status == raftdiag.MemberDown {
+func checkFine(in *Input, _ model.Claim) string {
+	isDown := func(m model.MemberState) bool {
+		if m.Status == model.MemberDown {
 			return m.Voter || m.LastLine != nil
 		}
-		return m.Status == raftdiag.MemberUnreachable && m.Voter
+		return m.Status == model.MemberUnreachable && m.Voter
 	}
 
 	if slices.ContainsFunc(in.Group.Members, isDown) {
@@ -88,14 +88,14 @@ func checkFine(in *Input, _ raftdiag.Claim) string {
 	isOpen, isStopping := map[string]bool{}, map[string]bool{}
 	in.Events.each(func(*Line) bool { return true }, func(l *Line) {
 		switch {
-		case l.showsSuccess(), l.Sign == raftdiag.StartedUp:
+		case l.showsSuccess(), l.Sign == model.StartedUp:
 			delete(isOpen, l.By)
 			delete(isStopping, l.By)
-		case l.is(raftdiag.ShuttingDown, raftdiag.SelfRemoved), l.symptom().Trouble == raftdiag.PeerRemoved:
+		case l.is(model.ShuttingDown, model.SelfRemoved), l.symptom().Trouble == model.PeerRemoved:
 			isStopping[l.By] = true
-		case l.Sign == raftdiag.UnknownError && in.isOutlived(l):
+		case l.Sign == model.UnknownError && in.isOutlived(l):
 		case isStopping[l.By]: // errors are expected during a shutdown
-		case l.Sign == raftdiag.Died, l.Sign == raftdiag.UnknownError && l.symptom().Level >= raftdiag.Error:
+		case l.Sign == model.Died, l.Sign == model.UnknownError && l.symptom().Level >= model.Error:
 			isOpen[l.By] = true
 		}
 	})
@@ -109,15 +109,15 @@ func (in *Input) isOutlived(l *Line) bool {
 	return m != nil && m.LastLine != nil && m.LastLine.Time.Sub(time.Unix(0, int64(l.To))) > time.Duration(timeouts*in.Events.Timeout)
 }
 
-func checkVerdict(in *Input, _ raftdiag.Claim) string {
+func checkVerdict(in *Input, _ model.Claim) string {
 	verdict := in.Group.Verdict
-	return unless(verdict != raftdiag.Healthy && (verdict != raftdiag.Degraded || in.State != raftdiag.Down), "the verdict is better")
+	return unless(verdict != model.Healthy && (verdict != model.Degraded || in.State != model.Down), "the verdict is better")
 }
 
 // checkCurrent requires a quoted line that is still in force: its node has not since restarted and found a leader.
 // Lost or diverged data stays so after a restart.
-func checkCurrent(in *Input, _ raftdiag.Claim) string {
-	if in.Events == nil || in.Data != nil && in.Data.Risk != raftdiag.NoRisk {
+func checkCurrent(in *Input, _ model.Claim) string {
+	if in.Events == nil || in.Data != nil && in.Data.Risk != model.NoRisk {
 		return ""
 	}
 	quoted := in.Events.findQuoted(in.Proof)
@@ -128,14 +128,14 @@ func checkCurrent(in *Input, _ raftdiag.Claim) string {
 }
 
 // checkCrashLoop requires a fatal line both before and after a start.
-func checkCrashLoop(in *Input, c raftdiag.Claim) string {
+func checkCrashLoop(in *Input, c model.Claim) string {
 	if in.Events == nil {
 		return ""
 	}
 
 	runs, isNewRun := 0, true
 	in.Events.each(func(l *Line) bool { return slices.Contains(c.Nodes, l.By) }, func(l *Line) {
-		if l.Sign == raftdiag.StartedUp {
+		if l.Sign == model.StartedUp {
 			isNewRun = true
 		} else if l.mayBeFatal() && isNewRun {
 			runs, isNewRun = runs+l.Times, false
@@ -145,7 +145,7 @@ func checkCrashLoop(in *Input, c raftdiag.Claim) string {
 }
 
 // checkProven refuses a single warning about an operation that the system retries.
-func checkProven(in *Input, _ raftdiag.Claim) string {
+func checkProven(in *Input, _ model.Claim) string {
 	if in.Events == nil || len(in.Proof) != 1 {
 		return unless(len(in.Proof) > 0 || in.Events == nil, "no line is quoted")
 	}
@@ -157,19 +157,19 @@ func checkProven(in *Input, _ raftdiag.Claim) string {
 
 	q := quoted[0]
 	level := q.symptom().Level
-	isWarning := level <= raftdiag.Warn && (level != raftdiag.UnknownLevel || q.symptom().Trouble == raftdiag.UnclearTrouble)
-	isRetried := q.is(raftdiag.StorageBroken, raftdiag.EntriesLost) && q.symptom().Condition == ""
-	if class := q.symptom().Trouble; level == raftdiag.Warn && (class == raftdiag.DiskFull || class == raftdiag.DiskBroken) {
+	isWarning := level <= model.Warn && (level != model.UnknownLevel || q.symptom().Trouble == model.UnclearTrouble)
+	isRetried := q.is(model.StorageBroken, model.EntriesLost) && q.symptom().Condition == ""
+	if class := q.symptom().Trouble; level == model.Warn && (class == model.DiskFull || class == model.DiskBroken) {
 		return "" // the operating system states the fault
 	}
 
-	n, _ := in.Events.count(func(l *Line) bool { return l.By == q.By && (l.Sign == q.Sign || l.Sign == raftdiag.Died) })
+	n, _ := in.Events.count(func(l *Line) bool { return l.By == q.By && (l.Sign == q.Sign || l.Sign == model.Died) })
 	return unless(!isWarning || !isRetried || n > 1, "it rests on one warning that the system retries")
 }
 
 // checkDestructive requires a proven cause, and a better copy before the data of a node is moved away.
-func checkDestructive(in *Input, c raftdiag.Claim) string {
-	if in.Cause == nil || in.Certainty != raftdiag.Proven {
+func checkDestructive(in *Input, c model.Claim) string {
+	if in.Cause == nil || in.Certainty != model.Proven {
 		return "the cause is not proven"
 	}
 	return unless(!causes.Has(*in.Cause, causes.RemedyMovesData) || answer.HasBetterCopy(in.Answer, in.Group, c.Nodes),

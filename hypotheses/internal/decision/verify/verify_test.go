@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var epoch = time.Date(2026, 1, 1, 0, 0, 0, 0, time.UTC)
@@ -17,13 +17,13 @@ func at(second float64) time.Time { return epoch.Add(time.Duration(second * floa
 func stamp(second float64) *string { return new(at(second).Format(time.RFC3339Nano)) }
 
 // parseTable reads rows such as "m1=down m2=stopped@5". All are voters, and the number is the second of the evidence.
-func parseTable(text string) (table raftdiag.Members) {
+func parseTable(text string) (table model.Members) {
 	for row := range strings.FieldsSeq(text) {
 		name, rest, _ := strings.Cut(row, "=")
 		status, when, _ := strings.Cut(rest, "@")
 		second, _ := strconv.ParseFloat(when, 64)
-		table = append(table, raftdiag.MemberState{Name: name, Status: raftdiag.MemberStatus(status), Voter: true,
-			Evidence: &raftdiag.LineTime{Time: at(second)}})
+		table = append(table, model.MemberState{Name: name, Status: model.MemberStatus(status), Voter: true,
+			Evidence: &model.LineTime{Time: at(second)}})
 	}
 	return table
 }
@@ -34,21 +34,21 @@ func parseEvents(t *testing.T, text string) *verify.Events {
 	if text == "" {
 		return nil
 	}
-	events := &verify.Events{Timeout: raftdiag.Stamp(time.Second), IsOrdered: true}
+	events := &verify.Events{Timeout: model.Stamp(time.Second), IsOrdered: true}
 	for i, line := range strings.Split(text, ";") {
 		words := strings.Fields(line)
 		second, err := strconv.ParseFloat(words[0], 64)
-		sign, ok := raftdiag.SignByName(words[2])
+		sign, ok := model.SignByName(words[2])
 		if err != nil || !ok {
 			t.Fatalf("bad line %q", line)
 		}
-		when, symptom := raftdiag.Stamp(at(second).UnixNano()), &raftdiag.Symptom{Sign: sign}
-		l := verify.Line{Event: &raftdiag.Event{Pos: raftdiag.Position{Source: "log", Line: int64(i + 1)}, Symptom: symptom},
+		when, symptom := model.Stamp(at(second).UnixNano()), &model.Symptom{Sign: sign}
+		l := verify.Line{Event: &model.Event{Pos: model.Position{Source: "log", Line: int64(i + 1)}, Symptom: symptom},
 			Sign: sign, From: when, To: when, Times: 1, By: words[1]}
 		for _, word := range words[3:] {
-			if class, ok := raftdiag.TroubleByName(word); ok {
+			if class, ok := model.TroubleByName(word); ok {
 				symptom.Trouble = class
-			} else if level, ok := raftdiag.LevelByName(word); ok {
+			} else if level, ok := model.LevelByName(word); ok {
 				symptom.Level = level
 			} else {
 				l.About = word
@@ -59,37 +59,37 @@ func parseEvents(t *testing.T, text string) *verify.Events {
 	return events
 }
 
-type answer = raftdiag.Answer
+type answer = model.Answer
 
-var firstLine = []raftdiag.Quote{{Source: "log", Line: 1}}
+var firstLine = []model.Quote{{Source: "log", Line: 1}}
 
-func blames(cause string, certainty raftdiag.Certainty, nodes ...string) answer {
-	return answer{State: raftdiag.Down, Cause: &cause, Certainty: certainty, CauseNodes: nodes, Proof: firstLine}
+func blames(cause string, certainty model.Certainty, nodes ...string) answer {
+	return answer{State: model.Down, Cause: &cause, Certainty: certainty, CauseNodes: nodes, Proof: firstLine}
 }
 
-func states(kind raftdiag.ClaimKind, scope raftdiag.Scope, count int, nodes ...string) answer {
-	return answer{State: raftdiag.Down, Scope: scope, Claim: &raftdiag.Claim{Kind: kind, Nodes: nodes, Count: count}, Proof: firstLine}
+func states(kind model.ClaimKind, scope model.Scope, count int, nodes ...string) answer {
+	return answer{State: model.Down, Scope: scope, Claim: &model.Claim{Kind: kind, Nodes: nodes, Count: count}, Proof: firstLine}
 }
 
 func wipes(a answer, when *string, keep ...string) answer {
-	a.Steps, a.Data = []raftdiag.AnswerStep{{Destroys: true, When: when}}, &raftdiag.Data{Keep: keep}
+	a.Steps, a.Data = []model.AnswerStep{{Destroys: true, When: when}}, &model.Data{Keep: keep}
 	return a
 }
 
 func TestClaims(t *testing.T) {
 	const (
-		proven, likely, possible = raftdiag.Proven, raftdiag.Likely, raftdiag.Possible
-		node, cluster            = raftdiag.NodeScope, raftdiag.ClusterScope
+		proven, likely, possible = model.Proven, model.Likely, model.Possible
+		node, cluster            = model.NodeScope, model.ClusterScope
 		allRun, twoDown          = "m1=running m2=running m3=running", "m1=down m2=running m3=down"
 	)
-	recovered := answer{State: raftdiag.Recovered, Since: stamp(1), Until: stamp(5), Proof: firstLine}
-	fine := answer{State: raftdiag.Fine}
-	ceased := answer{State: raftdiag.Open, Claim: &raftdiag.Claim{Kind: raftdiag.ClaimCeased, Until: stamp(5)}, Proof: firstLine}
+	recovered := answer{State: model.Recovered, Since: stamp(1), Until: stamp(5), Proof: firstLine}
+	fine := answer{State: model.Fine}
+	ceased := answer{State: model.Open, Claim: &model.Claim{Kind: model.ClaimCeased, Until: stamp(5)}, Proof: firstLine}
 	for _, c := range []struct {
 		name          string
 		answer        answer
 		table, events string
-		fails         raftdiag.ClaimKind
+		fails         model.ClaimKind
 	}{
 		{"down after an exit", blames("node-down", proven, "m1"), twoDown, "", ""},
 		{"down, but it keeps logging", blames("node-down", likely, "m2"), twoDown, "", "absent"},
@@ -120,9 +120,9 @@ func TestClaims(t *testing.T) {
 
 		{"a leader without one voter", states("leader", node, 0, "m2"), allRun, "1 m2 campaign", ""},
 		{"a leader without a majority", states("leader", node, 0, "m2"), "m1=down m2=running m3=running", "1 m2 campaign", "leader"},
-		{"impaired without a quorum", answer{State: raftdiag.Impaired, Scope: cluster, Proof: firstLine}, twoDown, "1 m2 campaign", "table"},
-		{"a fault without a quote", answer{State: raftdiag.Down}, allRun, "1 m2 campaign", "reported"},
-		{"a fault of a node that no line mentions", answer{State: raftdiag.Down, Nodes: []string{"m3"}, Proof: firstLine}, allRun,
+		{"impaired without a quorum", answer{State: model.Impaired, Scope: cluster, Proof: firstLine}, twoDown, "1 m2 campaign", "table"},
+		{"a fault without a quote", answer{State: model.Down}, allRun, "1 m2 campaign", "reported"},
+		{"a fault of a node that no line mentions", answer{State: model.Down, Nodes: []string{"m3"}, Proof: firstLine}, allRun,
 			"1 m2 campaign", "reported"},
 		{"it has just lost its leader", states("unled", node, 0, "m1"), allRun, "1 m1 leader m2; 5 m1 campaign", ""},
 		{"it has found one again", states("unled", node, 0, "m1"), allRun, "1 m1 campaign; 5 m1 leader m2", "unled"},
@@ -130,7 +130,7 @@ func TestClaims(t *testing.T) {
 		{"one has only followed", states("led", node, 0, "m1", "m2"), allRun, "1 m2 leader m1", "led"},
 		{"it has restarted", states("restarted", node, 0, "m1"), allRun, "1 m1 campaign; 5 m1 started", ""},
 		{"another node has restarted", states("restarted", node, 0, "m1"), allRun, "1 m1 campaign; 5 m2 started", "restarted"},
-		{"a doubt about a node that no line mentions", answer{State: raftdiag.Open, Nodes: []string{"m3"}, Proof: firstLine}, allRun,
+		{"a doubt about a node that no line mentions", answer{State: model.Open, Nodes: []string{"m3"}, Proof: firstLine}, allRun,
 			"1 m2 campaign", "reported"},
 		{"the errors have stopped", ceased, allRun, "1 m1 campaign; 5 m1 campaign", ""},
 		{"the errors go on", ceased, allRun, "1 m1 campaign; 9 m1 campaign", "ceased"},
@@ -151,16 +151,16 @@ func TestClaims(t *testing.T) {
 		{"fine while a voter is unreachable", fine, "m1=running m2=unreachable", "", "fine"},
 		{"fine while a member is down", fine, twoDown, "", "fine"},
 
-		{"since its first line", answer{State: raftdiag.Down, Proof: firstLine, Since: stamp(1)}, allRun, "1 m1 campaign", ""},
-		{"since a time without a line", answer{State: raftdiag.Down, Proof: firstLine, Since: stamp(-60)}, allRun, "1 m1 campaign", "since"},
-		{"since after its end", answer{State: raftdiag.Open, Since: stamp(5), Until: stamp(1)}, allRun, "", "since"},
+		{"since its first line", answer{State: model.Down, Proof: firstLine, Since: stamp(1)}, allRun, "1 m1 campaign", ""},
+		{"since a time without a line", answer{State: model.Down, Proof: firstLine, Since: stamp(-60)}, allRun, "1 m1 campaign", "since"},
+		{"since after its end", answer{State: model.Open, Since: stamp(5), Until: stamp(1)}, allRun, "", "since"},
 		{"twice", states("count", node, 2), allRun, "1 m1 snapshot_applied; 5 m1 snapshot_applied", ""},
 		{"three times in two lines", states("count", node, 3), allRun, "1 m1 snapshot_applied; 5 m1 snapshot_applied; 6 m1 serving", "count"},
 		{"took as long as a line says", states("duration", node, 0, "m1"), allRun, "1 m1 disk_slow", ""},
 		{"took longer than any line says", states("duration", node, 900, "m1"), allRun, "1 m1 disk_slow", "duration"},
 		{"an error of the current run", blames("disk-full", likely), allRun, "1 m1 storage_broken; 5 m1 started", ""},
 		{"an error of a previous run", blames("disk-full", likely), allRun, "1 m1 storage_broken; 5 m1 started; 7 m1 leader m2", "current"},
-		{"since a previous run", answer{State: raftdiag.Down, Scope: node, Nodes: []string{"m1"}, Proof: firstLine, Since: stamp(1)}, allRun,
+		{"since a previous run", answer{State: model.Down, Scope: node, Nodes: []string{"m1"}, Proof: firstLine, Since: stamp(1)}, allRun,
 			"1 m1 campaign; 5 m1 started; 7 m1 leader m2; 20 m1 campaign", "since"},
 		{"crash loop", states("crash-loop", node, 0, "m1"), twoDown, "1 m1 died; 2 m1 started; 3 m1 died", ""},
 		{"one crash", states("crash-loop", node, 0, "m1"), twoDown, "1 m1 died; 1 m1 died; 2 m1 started", "crash-loop"},
@@ -173,7 +173,7 @@ func TestClaims(t *testing.T) {
 		{"the warning repeats", blames("log-corrupt", proven, "m1"), allRun, "1 m1 storage_broken corrupted warn; 2 m1 storage_broken warn", ""},
 		{"one error", blames("log-corrupt", proven, "m1"), allRun, "1 m1 storage_broken corrupted error", ""},
 		{"one warning of a full disk", blames("disk-full", proven, "m1"), allRun, "1 m1 storage_broken disk_full warn", ""},
-		{"unsafe without that verdict", answer{State: raftdiag.Down, Unsafe: true}, allRun, "", "unsafe"},
+		{"unsafe without that verdict", answer{State: model.Down, Unsafe: true}, allRun, "", "unsafe"},
 
 		{"wipe beside a better copy", wipes(blames("log-corrupt", proven, "m1"), nil, "m2"), allRun, "", ""},
 		{"wipe the only copy", wipes(blames("log-corrupt", proven, "m1"), nil, "m1"), allRun, "", "destructive"},
@@ -181,31 +181,31 @@ func TestClaims(t *testing.T) {
 		{"wipe as a last resort", wipes(blames("log-corrupt", likely, "m1"), new("the disk is lost")), allRun, "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			g := &raftdiag.Group{Verdict: raftdiag.Fault, Members: parseTable(c.table), Nodes: []raftdiag.NodeState{{Node: "client", Logged: true}}}
+			g := &model.Group{Verdict: model.Fault, Members: parseTable(c.table), Nodes: []model.NodeState{{Node: "client", Logged: true}}}
 			expect(t, verify.Input{Answer: &c.answer, Group: g, Events: parseEvents(t, c.events)}, c.fails)
 		})
 	}
 }
 
 func TestFailurePoints(t *testing.T) {
-	led, votes := []raftdiag.TermRow{{Leader: new("1")}}, []raftdiag.PairRow{{Type: "MsgVote", Delivered: 1}}
-	appends := []raftdiag.PairRow{{Type: "MsgApp", Sent: 3, Delivered: 3}}
+	led, votes := []model.TermRow{{Leader: new("1")}}, []model.PairRow{{Type: "MsgVote", Delivered: 1}}
+	appends := []model.PairRow{{Type: "MsgApp", Sent: 3, Delivered: 3}}
 	for _, c := range []struct {
 		point   string
-		ledgers raftdiag.Ledgers
-		fails   raftdiag.ClaimKind
+		ledgers model.Ledgers
+		fails   model.ClaimKind
 	}{
-		{"no-broadcast", raftdiag.Ledgers{Leadership: led, Pairs: votes}, ""},
-		{"no-broadcast", raftdiag.Ledgers{Pairs: votes}, "failure-point"},
-		{"no-response", raftdiag.Ledgers{Pairs: appends}, ""},
-		{"no-response", raftdiag.Ledgers{Leadership: led, Pairs: votes}, "failure-point"},
-		{"no-delivery", raftdiag.Ledgers{Pairs: appends}, ""},
-		{"no-delivery", raftdiag.Ledgers{Pairs: votes}, "failure-point"},
-		{"no-commit-advance", raftdiag.Ledgers{Pairs: appends}, "failure-point"},
+		{"no-broadcast", model.Ledgers{Leadership: led, Pairs: votes}, ""},
+		{"no-broadcast", model.Ledgers{Pairs: votes}, "failure-point"},
+		{"no-response", model.Ledgers{Pairs: appends}, ""},
+		{"no-response", model.Ledgers{Leadership: led, Pairs: votes}, "failure-point"},
+		{"no-delivery", model.Ledgers{Pairs: appends}, ""},
+		{"no-delivery", model.Ledgers{Pairs: votes}, "failure-point"},
+		{"no-commit-advance", model.Ledgers{Pairs: appends}, "failure-point"},
 	} {
 		t.Run(c.point, func(t *testing.T) {
-			g := &raftdiag.Group{Verdict: raftdiag.Fault, Ledgers: c.ledgers}
-			expect(t, verify.Input{Answer: &answer{State: raftdiag.Down, FailurePoint: &c.point}, Group: g}, c.fails)
+			g := &model.Group{Verdict: model.Fault, Ledgers: c.ledgers}
+			expect(t, verify.Input{Answer: &answer{State: model.Down, FailurePoint: &c.point}, Group: g}, c.fails)
 		})
 	}
 }
@@ -216,7 +216,7 @@ func TestStuckEntry(t *testing.T) {
 		matched     int
 		commit      uint64
 		isTentative bool
-		fails       raftdiag.ClaimKind
+		fails       model.ClaimKind
 	}{
 		{"H4 with the leader alone", "no-quorum", 1, 6, false, ""},
 		{"H4 with a majority", "no-quorum", 2, 6, false, "failure-point"},
@@ -226,27 +226,27 @@ func TestStuckEntry(t *testing.T) {
 		{"the entry is not overdue", "no-response", 1, 6, true, "failure-point"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			e := raftdiag.Episode{Impact: raftdiag.Blocked, FailurePoint: &c.point, Leader: new("1"), Index: new(uint64(7)), IsTentative: c.isTentative}
+			e := model.Episode{Impact: model.Blocked, FailurePoint: &c.point, Leader: new("1"), Index: new(uint64(7)), IsTentative: c.isTentative}
 			for i := range 3 {
-				e.Followers = append(e.Followers, raftdiag.Place{Voter: true, Status: map[bool]string{true: "passed", false: "blocked"}[i < c.matched]})
+				e.Followers = append(e.Followers, model.Place{Voter: true, Status: map[bool]string{true: "passed", false: "blocked"}[i < c.matched]})
 			}
-			g := &raftdiag.Group{Verdict: raftdiag.Fault, Episodes: []raftdiag.Episode{e}, Nodes: []raftdiag.NodeState{{Node: "1", Commit: &c.commit}},
-				Ledgers: raftdiag.Ledgers{Leadership: []raftdiag.TermRow{{Leader: new("1")}}, Pairs: []raftdiag.PairRow{{Type: "MsgApp", Sent: 3}}}}
-			expect(t, verify.Input{Answer: &answer{State: raftdiag.Down, FailurePoint: &c.point, Episode: new(0)}, Group: g}, c.fails)
+			g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{e}, Nodes: []model.NodeState{{Node: "1", Commit: &c.commit}},
+				Ledgers: model.Ledgers{Leadership: []model.TermRow{{Leader: new("1")}}, Pairs: []model.PairRow{{Type: "MsgApp", Sent: 3}}}}
+			expect(t, verify.Input{Answer: &answer{State: model.Down, FailurePoint: &c.point, Episode: new(0)}, Group: g}, c.fails)
 		})
 	}
 }
 
 func TestUnsafeNeedsExactRules(t *testing.T) {
-	for isHeuristic, fails := range map[bool]raftdiag.ClaimKind{false: "", true: "unsafe"} {
-		expect(t, verify.Input{Answer: &answer{State: raftdiag.Open, Unsafe: true, Proof: firstLine}, Group: &raftdiag.Group{Verdict: raftdiag.Unsafe},
+	for isHeuristic, fails := range map[bool]model.ClaimKind{false: "", true: "unsafe"} {
+		expect(t, verify.Input{Answer: &answer{State: model.Open, Unsafe: true, Proof: firstLine}, Group: &model.Group{Verdict: model.Unsafe},
 			IsHeuristic: func(string) bool { return isHeuristic }}, fails)
 	}
 }
 
-func expect(t *testing.T, in verify.Input, want raftdiag.ClaimKind) {
+func expect(t *testing.T, in verify.Input, want model.ClaimKind) {
 	t.Helper()
-	var got raftdiag.Claim
+	var got model.Claim
 	if f := in.FindFailure(); f != nil {
 		got = f.Claim
 	}

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // longAbsence is how long a member must have been without a leader or a link for that to be a fault of its own. Packet loss and
 // a flapping link interrupt it for less.
-func (l *Logs) longAbsence() raftdiag.Stamp {
-	return max(l.h.Timeouts(history.Missed+history.Around), LongestDial+raftdiag.Stamp(time.Second))
+func (l *Logs) longAbsence() model.Stamp {
+	return max(l.h.Timeouts(history.Missed+history.Around), LongestDial+model.Stamp(time.Second))
 }
 
 // findChanges records when the table of the present changed for more than a moment: a process started or went missing, or
@@ -42,7 +42,7 @@ func (l *Logs) findChanges() {
 
 // LastChange returns when a fault last began or ended before the given time, or 0. What members logged before that change
 // describes another state of the cluster.
-func (l *Logs) LastChange(before raftdiag.Stamp) raftdiag.Stamp {
+func (l *Logs) LastChange(before model.Stamp) model.Stamp {
 	i, _ := slices.BinarySearch(l.changes, before)
 	if i == 0 || !l.h.HasStamps {
 		return 0

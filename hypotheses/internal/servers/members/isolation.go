@@ -3,10 +3,10 @@ package members
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Isolation is a voter that needs a majority, and misses too many of its peers for one.
@@ -89,7 +89,7 @@ func (l *Logs) IsRefusedByPeers(m *history.Member, group string) bool {
 
 	// An excerpt may begin with the denial.
 	facts := history.Between(l.h.FactsBy[m.Index], l.LeaderlessSince(m, group)-l.h.Timeouts(history.Around), history.Forever)
-	return slices.ContainsFunc(facts, history.WithSign(raftdiag.VoteDenied)) && !slices.ContainsFunc(facts, func(f *history.Fact) bool {
-		return f.HasSign(raftdiag.VoteRefused, raftdiag.QuorumLost) || f.Sign == raftdiag.VoteGot && f.IsAboutPeer()
+	return slices.ContainsFunc(facts, history.WithSign(model.VoteDenied)) && !slices.ContainsFunc(facts, func(f *history.Fact) bool {
+		return f.HasSign(model.VoteRefused, model.QuorumLost) || f.Sign == model.VoteGot && f.IsAboutPeer()
 	})
 }

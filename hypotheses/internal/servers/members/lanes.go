@@ -3,8 +3,8 @@ package members
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -13,25 +13,25 @@ type Lanes struct {
 	Timeline *timeline.Timeline
 	Patience timeline.Patience
 	Voters   timeline.Voters
-	Nodes    []raftdiag.NodeState // one for each of Timeline.Nodes; they give the last indexes
+	Nodes    []model.NodeState // one for each of Timeline.Nodes; they give the last indexes
 
 	// Roles are those of a replayed trace, by node. They come first: without role lines, the timeline takes a defeated
 	// candidate for one until the end.
-	Roles   map[string]raftdiag.Role
+	Roles   map[string]model.Role
 	Silence Silence
 }
 
 // A Silence is a line of a peer which shows that Node no longer reaches it. The zero value shows nothing.
 type Silence struct {
-	Node  raftdiag.NodeID
+	Node  model.NodeID
 	Shown timeline.Proof
 }
 
 // Table returns the member table.
-func (in Lanes) Table() raftdiag.Members {
-	table := make(raftdiag.Members, len(in.Timeline.Nodes))
+func (in Lanes) Table() model.Members {
+	table := make(model.Members, len(in.Timeline.Nodes))
 	for i, n := range in.Timeline.Nodes {
-		row := raftdiag.MemberState{Name: n.String(), Voter: in.Voters.Has(n), LastIndex: in.Nodes[i].Last}
+		row := model.MemberState{Name: n.String(), Voter: in.Voters.Has(n), LastIndex: in.Nodes[i].Last}
 		isOld := slices.Contains(in.Voters.Outgoing, n)
 		if len(in.Voters.Outgoing) > 0 && isOld != slices.Contains(in.Voters.Incoming, n) {
 			row.Joint = map[bool]string{true: "old", false: "new"}[isOld]
@@ -40,14 +40,14 @@ func (in Lanes) Table() raftdiag.Members {
 		status, evidence := findLaneStatus(in.Timeline, n, in.Patience)
 		row.Status, row.Evidence = status, locateProof(evidence)
 		if p := in.Silence.Shown; p.OK() && in.Silence.Node == n && !status.IsAbsent() {
-			row.Status, row.Evidence = raftdiag.MemberUnreachable, Locate(p.Position(), p.Time())
+			row.Status, row.Evidence = model.MemberUnreachable, Locate(p.Position(), p.Time())
 		}
 
 		if l := in.Timeline.Lane(n); l != nil {
 			row.LastLine = locateProof(lastRow(l))
 			row.IsInFinalShutdown = in.Timeline.IsInFinalShutdown(l)
 		}
-		if row.Status == raftdiag.MemberRunning {
+		if row.Status == model.MemberRunning {
 			row.Role = in.findRole(n)
 		}
 		table[i] = row
@@ -56,7 +56,7 @@ func (in Lanes) Table() raftdiag.Members {
 }
 
 // findRole returns the role of a running node, or nil if it is unknown.
-func (in Lanes) findRole(n raftdiag.NodeID) *string {
+func (in Lanes) findRole(n model.NodeID) *string {
 	if role, ok := in.Roles[n.String()]; ok {
 		return NameRole(role)
 	}
@@ -67,7 +67,7 @@ func (in Lanes) findRole(n raftdiag.NodeID) *string {
 
 	r, ok := l.RoleAt(lastRow(l).I + 1)
 	isLater := func(c timeline.Claim) bool { return r.Term > 0 && c.Term > r.Term }
-	if !ok || r.Role == raftdiag.Leader && slices.ContainsFunc(in.Timeline.Leaders(), isLater) {
+	if !ok || r.Role == model.Leader && slices.ContainsFunc(in.Timeline.Leaders(), isLater) {
 		return nil // a leader was replaced, whether or not it logged that
 	}
 	return NameRole(r.Role)
@@ -77,22 +77,22 @@ func (in Lanes) findRole(n raftdiag.NodeID) *string {
 const recentRows = 4096
 
 // findLaneStatus returns the status of a node, and the event that shows it.
-func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience) (raftdiag.MemberStatus, timeline.Proof) {
+func findLaneStatus(t *timeline.Timeline, n model.NodeID, p timeline.Patience) (model.MemberStatus, timeline.Proof) {
 	own := t.Lane(n)
 	if own != nil {
 		if stop, ok := own.FinalStop(); ok {
-			return raftdiag.MemberStopped, stop
+			return model.MemberStopped, stop
 		}
 		if crash, ok := own.Exit(); ok {
-			return raftdiag.MemberDown, crash
+			return model.MemberDown, crash
 		}
 	}
 
 	if refusal, _ := t.DownProof(n, p); refusal.OK() {
-		return raftdiag.MemberDown, refusal
+		return model.MemberDown, refusal
 	}
 	if own != nil && !isOutlived(t, own, p) {
-		return raftdiag.MemberRunning, lastRow(own)
+		return model.MemberRunning, lastRow(own)
 	}
 
 	var heard, missed timeline.Proof
@@ -116,11 +116,11 @@ func findLaneStatus(t *timeline.Timeline, n raftdiag.NodeID, p timeline.Patience
 
 	switch {
 	case heard.OK():
-		return raftdiag.MemberRunning, heard
+		return model.MemberRunning, heard
 	case missed.OK() && !isRefuted(missed, own):
-		return raftdiag.MemberUnreachable, missed
+		return model.MemberUnreachable, missed
 	}
-	return raftdiag.MemberUnknown, timeline.Proof{}
+	return model.MemberUnknown, timeline.Proof{}
 }
 
 // isRefuted reports whether the trace of a node, which may be nil, shows it receiving messages after a peer has missed it.
@@ -129,7 +129,7 @@ func isRefuted(missed timeline.Proof, own *timeline.Lane) bool {
 	if own == nil || !own.IsOfCalls() {
 		return false
 	}
-	received, ok := own.Last(raftdiag.Received, own.End().I+1)
+	received, ok := own.Last(model.Received, own.End().I+1)
 	return ok && received.Time() > missed.Time()
 }
 
@@ -139,7 +139,7 @@ const outlivedFactor = 6
 // isOutlived reports whether a peer's log continues for more than an election timeout after the end of own.
 func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) bool {
 	return slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
-		if l != own && own.End().Time() == raftdiag.NoStamp {
+		if l != own && own.End().Time() == model.NoStamp {
 			after := l.PlaceAfterLine(own.End().Position())
 			return l.Passed(p, outlivedFactor, after, l.End().I) || missesSince(t, l, own.Node, after, p)
 		}
@@ -158,7 +158,7 @@ func isOutlived(t *timeline.Timeline, own *timeline.Lane, p timeline.Patience) b
 }
 
 // missesSince reports whether l is the newest leader, and ends with an absence of n that begins at or after a position.
-func missesSince(t *timeline.Timeline, l *timeline.Lane, n raftdiag.NodeID, at int, p timeline.Patience) bool {
+func missesSince(t *timeline.Timeline, l *timeline.Lane, n model.NodeID, at int, p timeline.Patience) bool {
 	tenures := t.Tenures()
 	if len(tenures) == 0 || tenures[len(tenures)-1].Lane != l {
 		return false
@@ -174,13 +174,13 @@ func goesOnLong(l *timeline.Lane, at int, p timeline.Patience) bool {
 }
 
 // campaignsWithout reports whether l ends with several campaigns that follow the end of n's log.
-func campaignsWithout(t *timeline.Timeline, l *timeline.Lane, n raftdiag.NodeID, p timeline.Patience) bool {
+func campaignsWithout(t *timeline.Timeline, l *timeline.Lane, n model.NodeID, p timeline.Patience) bool {
 	v := l.Vacancies()
 	return len(v) > 0 && v[len(v)-1].Open && t.EndsBefore(n, v[len(v)-1], p)
 }
 
 // findLastMessage returns the position of the last message that l received from, or sent to, a peer, or -1.
-func findLastMessage(l *timeline.Lane, d timeline.Direction, peer raftdiag.NodeID) int {
+func findLastMessage(l *timeline.Lane, d timeline.Direction, peer model.NodeID) int {
 	last := -1
 	for _, positions := range l.MessagesWith(d, peer) {
 		if len(positions) > 0 {
@@ -195,7 +195,7 @@ func lastRow(l *timeline.Lane) timeline.Proof {
 	return l.Proof(hi - 1)
 }
 
-func locateProof(p timeline.Proof) *raftdiag.LineTime {
+func locateProof(p timeline.Proof) *model.LineTime {
 	if !p.OK() {
 		return nil
 	}

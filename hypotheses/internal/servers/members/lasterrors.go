@@ -1,27 +1,27 @@
 package members
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ListLastErrors returns the last fatal or storage error that each member logs for a group or for its whole process.
-func (l *Logs) ListLastErrors(group string) (list []raftdiag.LastError) {
+func (l *Logs) ListLastErrors(group string) (list []model.LastError) {
 	for _, m := range l.h.Members {
 		last := history.Latest(generic.Filter(l.errors[m.Index], func(f *history.Fact) bool { return f.Group == "" || f.Group == group }))
 		if last == nil {
 			continue
 		}
 
-		q := raftdiag.Quote{Source: last.LastPos.Source, Line: last.LastPos.Line, Node: m.Name}
+		q := model.Quote{Source: last.LastPos.Source, Line: last.LastPos.Line, Node: m.Name}
 		if text := l.h.Options.Text; text != nil {
 			q.Text = text(last.LastPos)
 		}
-		if last.Time != raftdiag.NoStamp {
+		if last.Time != model.NoStamp {
 			q.Time = generic.Deref(l.h.FormatStamp(last.End))
 		}
-		list = append(list, raftdiag.LastError{Line: q})
+		list = append(list, model.LastError{Line: q})
 	}
 	return list
 }
@@ -40,7 +40,7 @@ func (l *Logs) listErrors(m *history.Member) []*history.Fact {
 		for i := range log.Hints {
 			s := &log.Hints[i]
 			f := &history.Fact{Sighting: s, At: s.Time, End: s.Until, Sign: s.Symptom.Sign, Trouble: s.Symptom.Trouble, By: m}
-			if f.Sign == raftdiag.Died || isStorageError(f) {
+			if f.Sign == model.Died || isStorageError(f) {
 				list = append(list, f)
 			}
 		}
@@ -55,6 +55,6 @@ func isStorageError(f *history.Fact) bool {
 	}
 
 	// A healthy node also warns of entries that were compacted.
-	losesEntries := f.Sign == raftdiag.EntriesLost && f.Symptom.Level >= raftdiag.Fatal
-	return losesEntries || f.Sign == raftdiag.StorageBroken || f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken)
+	losesEntries := f.Sign == model.EntriesLost && f.Symptom.Level >= model.Fatal
+	return losesEntries || f.Sign == model.StorageBroken || f.HasTrouble(model.DiskFull, model.DiskBroken)
 }

@@ -3,14 +3,14 @@ package members
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A LastLead is the leadership with which the log of a member ends.
 type LastLead struct {
 	Line *history.Fact // the first line that shows it
-	Term raftdiag.Term // 0 if its lines print none
+	Term model.Term    // 0 if its lines print none
 }
 
 // FindLastLead returns the leadership of a group that m has not given up when its log ends, or nil.
@@ -23,12 +23,12 @@ func (l *Logs) FindLastLead(m *history.Member, group string) (lead *LastLead) {
 			if lead == nil {
 				lead = &LastLead{Line: f}
 			}
-			if f.Has(raftdiag.HasTerm) && f.Term != 0 {
+			if f.Has(model.HasTerm) && f.Term != 0 {
 				lead.Term = f.Term
 			}
 		case f.BeginsRun:
 			lead = nil
-		case isOfGroup && f.HasSign(raftdiag.VoteIgnored, raftdiag.ApplyBehind): // a leader logs these too
+		case isOfGroup && f.HasSign(model.VoteIgnored, model.ApplyBehind): // a leader logs these too
 		case isOfGroup && f.View != history.NoView:
 			lead = nil
 		}

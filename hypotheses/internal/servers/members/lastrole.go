@@ -3,17 +3,17 @@ package members
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findLastRole returns the last role that the log of a member states for a group, or its logged exit. It returns nil if
 // there is neither. Unlike a status, it infers nothing from silence or from the lines of peers.
-func (l *Logs) findLastRole(m *history.Member, group string) (last *raftdiag.LoggedRole) {
+func (l *Logs) findLastRole(m *history.Member, group string) (last *model.LoggedRole) {
 	if status, f := l.findExit(m); f != nil {
-		last = &raftdiag.LoggedRole{Role: "failed", Since: *l.locate(f.LastPos, f.End)}
-		if status == raftdiag.MemberStopped {
+		last = &model.LoggedRole{Role: "failed", Since: *l.locate(f.LastPos, f.End)}
+		if status == model.MemberStopped {
 			last.Role = "stopped"
 		}
 		return last
@@ -26,7 +26,7 @@ func (l *Logs) findLastRole(m *history.Member, group string) (last *raftdiag.Log
 		}
 
 		var term uint64
-		if f.Has(raftdiag.HasTerm) {
+		if f.Has(model.HasTerm) {
 			term = uint64(f.Term)
 		}
 
@@ -38,7 +38,7 @@ func (l *Logs) findLastRole(m *history.Member, group string) (last *raftdiag.Log
 		case last != nil && last.Role == role && !f.BeginsRun && (isSameTerm || wasCandidate):
 			last.Term = cmp.Or(term, last.Term)
 		default:
-			last = &raftdiag.LoggedRole{Role: role, Term: term, Since: *l.locate(f.Pos, f.At)}
+			last = &model.LoggedRole{Role: role, Term: term, Since: *l.locate(f.Pos, f.At)}
 		}
 	}
 
@@ -55,13 +55,13 @@ func nameLoggedRole(f *history.Fact) string {
 		return "started"
 	case f.View == history.Leads:
 		return "leader"
-	case f.Sign == raftdiag.RoleTaken && f.Has(raftdiag.HasRole):
+	case f.Sign == model.RoleTaken && f.Has(model.HasRole):
 		return generic.Deref(NameRole(f.Role))
-	case f.Sign == raftdiag.LeaderKnown && f.View == history.KnowsLeader:
+	case f.Sign == model.LeaderKnown && f.View == history.KnowsLeader:
 		return "follower"
-	case f.Sign == raftdiag.CampaignBegun:
+	case f.Sign == model.CampaignBegun:
 		return "candidate"
-	case f.HasSign(raftdiag.QuorumLost, raftdiag.LeaderLost):
+	case f.HasSign(model.QuorumLost, model.LeaderLost):
 		return "leaderless"
 	}
 	return ""

@@ -3,14 +3,14 @@ package members
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findElection returns the newest election of a group, or nil. Hosts' clocks may differ, so terms decide before times do.
 func (l *Logs) findElection(g *history.Leadership) (newest *history.LeaderChange) {
-	var highest raftdiag.Term
+	var highest model.Term
 	for _, c := range g.Changes {
 		term := l.findTerm(c)
 
@@ -24,13 +24,13 @@ func (l *Logs) findElection(g *history.Leadership) (newest *history.LeaderChange
 }
 
 // findTerm returns the term of an election, or 0. Some leaders print it only when they become a candidate.
-func (l *Logs) findTerm(c *history.LeaderChange) raftdiag.Term {
+func (l *Logs) findTerm(c *history.LeaderChange) model.Term {
 	if c.Term != 0 {
 		return c.Term
 	}
 
 	for _, f := range slices.Backward(history.Between(l.h.Roles[c.New.Index], c.At-l.h.Timeouts(history.Missed), c.At)) {
-		if f.Group == c.Group && f.Role == raftdiag.Candidate {
+		if f.Group == c.Group && f.Role == model.Candidate {
 			return f.Term
 		}
 	}
@@ -50,7 +50,7 @@ func (l *Logs) isLateAnnouncement(c *history.LeaderChange) bool {
 }
 
 // findAbdication returns when the last leader of a group stepped down, restarted or failed, or Forever.
-func (l *Logs) findAbdication(g *history.Leadership, leader *history.Member, electedAt raftdiag.Stamp) raftdiag.Stamp {
+func (l *Logs) findAbdication(g *history.Leadership, leader *history.Member, electedAt model.Stamp) model.Stamp {
 	h, at := l.h, history.Forever
 	if leader == nil {
 		return at
@@ -73,7 +73,7 @@ func (l *Logs) findAbdication(g *history.Leadership, leader *history.Member, ele
 
 // isStillReported reports whether a member that lost its leader still says so while the group has one. Many followers log
 // nothing when they find a leader, but all keep campaigning or complaining until then.
-func (l *Logs) isStillReported(s *history.Span, electedAt raftdiag.Stamp) bool {
+func (l *Logs) isStillReported(s *history.Span, electedAt model.Stamp) bool {
 	h, m := l.h, s.First.By
 	if !h.IsAligned {
 		return true
@@ -84,7 +84,7 @@ func (l *Logs) isStillReported(s *history.Span, electedAt raftdiag.Stamp) bool {
 	last := g.LeaderlessUntil[m]
 	endsWithElection := last <= electedAt+h.Timeouts(history.AtOnce) && len(history.Between(h.Campaigns[m.Index], electedAt+1, last)) == 0
 	votedForWinner := slices.ContainsFunc(history.Between(h.FactsBy[m.Index], electedAt-h.Timeout, electedAt), func(f *history.Fact) bool {
-		return f.Sign == raftdiag.VoteGranted && f.About == g.Leader
+		return f.Sign == model.VoteGranted && f.About == g.Leader
 	})
 	if endsWithElection && (!g.IsAnnounced || votedForWinner) {
 		return false
@@ -110,7 +110,7 @@ func (l *Logs) isOverdue(s *history.Span) bool {
 // HasLoweredQuorum reports whether an operator has let m lead without a majority, for a period that outlasts its log.
 func (l *Logs) HasLoweredQuorum(m *history.Member, group string) bool {
 	return slices.ContainsFunc(l.h.FactsBy[m.Index], func(f *history.Fact) bool {
-		return f.What() == "lowered quorum" && f.Group == group && f.End+raftdiag.Stamp(f.Duration) > m.LastLineAt()
+		return f.What() == "lowered quorum" && f.Group == group && f.End+model.Stamp(f.Duration) > m.LastLineAt()
 	})
 }
 
@@ -124,7 +124,7 @@ func (l *Logs) ReportsNoLeader(m *history.Member, group string) bool {
 }
 
 // ListLedSince returns the lines that show a leader, from the given time on.
-func (l *Logs) ListLedSince(at raftdiag.Stamp) []*history.Fact {
+func (l *Logs) ListLedSince(at model.Stamp) []*history.Fact {
 	return history.Between(l.led, at, history.Forever)
 }
 

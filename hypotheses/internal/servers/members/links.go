@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Link is the newest observation of one member's connection to a peer.
@@ -18,8 +18,8 @@ type Link struct {
 	Timeout     *history.Fact // the last of those in which packets got no response; may be nil
 	Restored    *history.Fact // the line that ended its newest finished series; may be nil
 
-	isDisconnected bool           // a persistent connection was lost, and has not been restored
-	resumedAt      raftdiag.Stamp // when it was last restored after a timeout; 0 if never
+	isDisconnected bool        // a persistent connection was lost, and has not been restored
+	resumedAt      model.Stamp // when it was last restored after a timeout; 0 if never
 }
 
 // A linkSet holds links by one of their ends, and then by the other.
@@ -40,9 +40,9 @@ func (s linkSet) listFailing(m *history.Member) []*Link {
 // These durations belong to transports, and do not depend on the election timeout.
 const (
 	// LongestRetry is how long a transport may back off between two attempts.
-	LongestRetry = raftdiag.Stamp(30 * time.Second)
+	LongestRetry = model.Stamp(30 * time.Second)
 	// LongestDial is how long an attempt may wait before it is logged as a timeout. hashicorp/raft waits ten seconds.
-	LongestDial = raftdiag.Stamp(11 * time.Second)
+	LongestDial = model.Stamp(11 * time.Second)
 )
 
 // readLinks finds the links that have failed since both of their ends last started.
@@ -92,9 +92,9 @@ func (l *Logs) addFailure(f *history.Fact) {
 	if f.End >= k.Last.End {
 		k.Last = f
 	}
-	if f.HasTrouble(raftdiag.TimedOut, raftdiag.NoRoute) {
+	if f.HasTrouble(model.TimedOut, model.NoRoute) {
 		k.Timeout = f
-	} else if f.HasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset) { // a packet has arrived
+	} else if f.HasTrouble(model.Refused, model.Closed, model.Reset) { // a packet has arrived
 		k.Timeout = nil
 	}
 }
@@ -102,8 +102,8 @@ func (l *Logs) addFailure(f *history.Fact) {
 // isRoundTrip reports whether a line shows that its node and the peer that it names work together. A vote request does not: it
 // also arrives from a peer that receives nothing.
 func isRoundTrip(f *history.Fact) bool {
-	isOfLeader := f.View == history.KnowsLeader && f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken)
-	return isOfLeader || f.HasSign(raftdiag.LinkUp, raftdiag.VoteGot, raftdiag.VoteDenied) && f.What() != "gossip"
+	isOfLeader := f.View == history.KnowsLeader && f.HasSign(model.LeaderKnown, model.RoleTaken)
+	return isOfLeader || f.HasSign(model.LinkUp, model.VoteGot, model.VoteDenied) && f.What() != "gossip"
 }
 
 // FindLink returns the link from one member to another, or nil if it has not failed.
@@ -138,7 +138,7 @@ func (k *Link) Works() bool {
 	if k == nil || k.Restored == nil {
 		return false
 	}
-	return k.isRestored() || k.First.Trouble == raftdiag.TimedOut && k.Last == k.Timeout && k.Last.End-k.Restored.At <= LongestDial
+	return k.isRestored() || k.First.Trouble == model.TimedOut && k.Last == k.Timeout && k.Last.End-k.Restored.At <= LongestDial
 }
 
 func (k *Link) isFailing() bool { return k != nil && !k.Works() }
@@ -155,7 +155,7 @@ func (l *Logs) IsOver(f *history.Fact) bool {
 
 	// The return of a persistent connection would have been logged.
 	began := f.End
-	if f.Trouble == raftdiag.TimedOut && f.What() == "vote" {
+	if f.Trouble == model.TimedOut && f.What() == "vote" {
 		began -= LongestDial
 	}
 	isBack := began <= max(l.returnedAt[f.By], l.returnedAt[f.About])
@@ -213,7 +213,7 @@ func (l *Logs) IsMissedOnce(m *history.Member) bool {
 }
 
 // ReconnectedAt returns when a member last got through to a group's leader after a long time without one or after timeouts, or 0.
-func (l *Logs) ReconnectedAt(m *history.Member, group string) raftdiag.Stamp {
+func (l *Logs) ReconnectedAt(m *history.Member, group string) model.Stamp {
 	if k := l.FindLink(m, l.Present(group).Leader); k.Works() {
 		return max(l.returnedAt[m], k.resumedAt)
 	}
@@ -223,7 +223,7 @@ func (l *Logs) ReconnectedAt(m *history.Member, group string) raftdiag.Stamp {
 // IsUnaccountedFor reports whether a member has fallen silent, and a running peer's link to it has since timed out.
 func (l *Logs) IsUnaccountedFor(m *history.Member) bool {
 	// An idle follower is silent too, but not about an election.
-	var electedAt raftdiag.Stamp
+	var electedAt model.Stamp
 	for _, name := range l.h.GroupNames {
 		if l.h.Groups[name].IsAnnounced {
 			electedAt = max(electedAt, l.Present(name).ElectedAt)
@@ -232,6 +232,6 @@ func (l *Logs) IsUnaccountedFor(m *history.Member) bool {
 
 	isSilent := m.HasLog() && !l.isSeenSince(m, electedAt-l.h.Timeouts(history.Around))
 	return isSilent && slices.ContainsFunc(l.linksTo.listFailing(m), func(k *Link) bool {
-		return l.IsRunning(k.By) && k.First.Trouble == raftdiag.TimedOut && k.Last.End > m.LastLineAt()
+		return l.IsRunning(k.By) && k.First.Trouble == model.TimedOut && k.Last.End > m.LastLineAt()
 	})
 }

@@ -5,15 +5,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Logs holds the status of each process in the logs of one cluster. All its groups share them.
 type Logs struct {
 	h      *history.History
-	rows   raftdiag.Members  // by Member.Index
+	rows   model.Members     // by Member.Index
 	errors [][]*history.Fact // likewise: its fatal and storage errors
 
 	absences     []absence // likewise
@@ -26,9 +26,9 @@ type Logs struct {
 	followsPause map[*history.Fact]bool              // see FollowsPause
 	led          []*history.Fact                     // the lines that show a leader
 	groups       map[string]*Present                 // a cache, which depends on rows
-	changes      []raftdiag.Stamp                    // see findChanges
+	changes      []model.Stamp                       // see findChanges
 	listedAs     map[*history.Member]*history.Member // see pairUnidentified
-	returnedAt   map[*history.Member]raftdiag.Stamp  // when each last had a leader again after a long time
+	returnedAt   map[*history.Member]model.Stamp     // when each last had a leader again after a long time
 }
 
 // A scope is a member in a group. The group is empty for its whole process.
@@ -40,13 +40,13 @@ type scope struct {
 // An absence is the evidence that a member is down, stopped or unreachable.
 type absence struct {
 	line  *history.Fact // the newest that shows it
-	since raftdiag.Stamp
+	since model.Stamp
 }
 
 // ReadLogs finds the newest observation of each process and link.
 func ReadLogs(h *history.History) *Logs {
 	l := &Logs{h: h, absences: make([]absence, len(h.Members)), links: linkSet{}, linksTo: linkSet{},
-		groups: map[string]*Present{}, returnedAt: map[*history.Member]raftdiag.Stamp{}, listedAs: map[*history.Member]*history.Member{}}
+		groups: map[string]*Present{}, returnedAt: map[*history.Member]model.Stamp{}, listedAs: map[*history.Member]*history.Member{}}
 	l.misses, l.missesBy = map[missKey]*Miss{}, map[scope][]*Miss{}
 	l.followsPause = map[*history.Fact]bool{}
 	l.led = generic.Filter(h.Facts, func(f *history.Fact) bool { return f.ShowsLeader() && !h.IsPartOfStop(f) })
@@ -55,7 +55,7 @@ func ReadLogs(h *history.History) *Logs {
 
 	writers, missedUntil := listWriters(h), l.listLastFailures()
 	for _, m := range h.Members {
-		row := raftdiag.MemberState{Name: m.Name, Version: findVersion(h, m, writers)}
+		row := model.MemberState{Name: m.Name, Version: findVersion(h, m, writers)}
 		if n := len(m.Spans); n > 0 && m.HasLog() {
 			row.LastLine = l.locate(m.Spans[n-1].ToPos, m.LastLineAt())
 		}
@@ -94,7 +94,7 @@ func (l *Logs) findStatuses(isCutOff map[*history.Member]bool) {
 
 // IsRunning reports whether the newest observation of a member shows it running. m may be nil.
 func (l *Logs) IsRunning(m *history.Member) bool {
-	return m != nil && l.StatusOf(m) == raftdiag.MemberRunning
+	return m != nil && l.StatusOf(m) == model.MemberRunning
 }
 
 // AreAllRunning reports whether the lines show several members, and each of them running.
@@ -104,7 +104,7 @@ func (l *Logs) AreAllRunning() bool {
 
 // HasExited reports whether a member is down or stopped.
 func (l *Logs) HasExited(m *history.Member) bool {
-	return l.StatusOf(m) == raftdiag.MemberDown || l.StatusOf(m) == raftdiag.MemberStopped
+	return l.StatusOf(m) == model.MemberDown || l.StatusOf(m) == model.MemberStopped
 }
 
 // IsAbsent reports whether the cluster has to do without a member. That excludes one that was retired.
@@ -115,7 +115,7 @@ func (l *Logs) IsAbsent(m *history.Member) bool {
 		return false
 	case !m.HasLog() && l.isRemovedSince(m, since):
 		return false
-	case l.StatusOf(m) != raftdiag.MemberStopped:
+	case l.StatusOf(m) != model.MemberStopped:
 		return true
 	}
 
@@ -126,13 +126,13 @@ func (l *Logs) IsAbsent(m *history.Member) bool {
 }
 
 // AbsentSince returns when an absent member exited, or was first missed after it was last seen.
-func (l *Logs) AbsentSince(m *history.Member) raftdiag.Stamp { return l.absences[m.Index].since }
+func (l *Logs) AbsentSince(m *history.Member) model.Stamp { return l.absences[m.Index].since }
 
 // EvidenceOf returns the newest line that shows the status of an absent member.
 func (l *Logs) EvidenceOf(m *history.Member) *history.Fact { return l.absences[m.Index].line }
 
 // StatusOf returns the status of a process.
-func (l *Logs) StatusOf(m *history.Member) raftdiag.MemberStatus { return l.rows[m.Index].Status }
+func (l *Logs) StatusOf(m *history.Member) model.MemberStatus { return l.rows[m.Index].Status }
 
 // LoggedExit reports whether the log of a member ends with a fatal error or a shutdown.
 func (l *Logs) LoggedExit(m *history.Member) bool {
@@ -141,7 +141,7 @@ func (l *Logs) LoggedExit(m *history.Member) bool {
 }
 
 // OfGroup returns the member table of a group.
-func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
+func (l *Logs) OfGroup(group string) (table model.Members) {
 	h := l.h
 	voters, size := h.Voters(group)
 	hasServer := slices.ContainsFunc(h.Members, h.LogsAsServer)
@@ -162,7 +162,7 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 		}
 
 		isClient := m.HasLog() && hasServer && !h.LogsAsServer(m)
-		if l.isDuplicate(m, group) || isClient && row.Status != raftdiag.MemberDown {
+		if l.isDuplicate(m, group) || isClient && row.Status != model.MemberDown {
 			continue
 		}
 
@@ -174,7 +174,7 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 		if i, ok := rowOf[row.Name]; ok { // two loggers in one file
 			same := &table[i]
 			same.Voter, same.LastRole = same.Voter || row.Voter, cmp.Or(same.LastRole, row.LastRole)
-			table = Merge(table, raftdiag.Members{row})
+			table = Merge(table, model.Members{row})
 		} else {
 			rowOf[row.Name] = len(table)
 			table = append(table, row)
@@ -189,61 +189,61 @@ func (l *Logs) OfGroup(group string) (table raftdiag.Members) {
 
 // addRaftState sets the role that a member's last run has logged, and its last index. A member with a leader appends without
 // logging it, so a logged index is valid only if the member has been leaderless ever since.
-func (l *Logs) addRaftState(row *raftdiag.MemberState, m *history.Member, group string) {
-	role, hasLeader := raftdiag.UnknownRole, false
+func (l *Logs) addRaftState(row *model.MemberState, m *history.Member, group string) {
+	role, hasLeader := model.UnknownRole, false
 	for _, f := range l.h.FactsBy[m.Index] {
 		if f.BeginsRun || l.isFatal(f) { // a process may outlive the server in it
-			role, hasLeader = raftdiag.UnknownRole, false
+			role, hasLeader = model.UnknownRole, false
 		}
 		if f.Group != group {
 			continue
 		}
 
 		switch {
-		case f.Sign == raftdiag.RoleTaken && f.Has(raftdiag.HasRole):
+		case f.Sign == model.RoleTaken && f.Has(model.HasRole):
 			role = f.Role
 		case f.View == history.Leads:
-			role = raftdiag.Leader
-		case f.Sign == raftdiag.LeaderKnown && f.View == history.KnowsLeader:
-			role = raftdiag.Follower
-		case f.Sign == raftdiag.CampaignBegun && role != raftdiag.PreCandidate:
-			role = raftdiag.Candidate
-		case f.View == history.Leaderless && role == raftdiag.Leader:
-			role = raftdiag.UnknownRole
+			role = model.Leader
+		case f.Sign == model.LeaderKnown && f.View == history.KnowsLeader:
+			role = model.Follower
+		case f.Sign == model.CampaignBegun && role != model.PreCandidate:
+			role = model.Candidate
+		case f.View == history.Leaderless && role == model.Leader:
+			role = model.UnknownRole
 		}
 
 		hasLeader = f.ShowsLeader() || hasLeader && f.View != history.Leaderless
 		switch {
 		case hasLeader:
 			row.LastIndex = nil
-		case f.HasSign(raftdiag.VoteAsked, raftdiag.CampaignBegun) && f.Has(raftdiag.HasIndex):
+		case f.HasSign(model.VoteAsked, model.CampaignBegun) && f.Has(model.HasIndex):
 			row.LastIndex = new(uint64(f.Index))
-		case f.HasSign(raftdiag.StartedUp, raftdiag.LogRecovered, raftdiag.VoteRefused) && f.Has(raftdiag.HasLast):
+		case f.HasSign(model.StartedUp, model.LogRecovered, model.VoteRefused) && f.Has(model.HasLast):
 			row.LastIndex = new(uint64(f.Last))
 		}
 	}
 	switch p := l.Present(group); {
-	case p.Leader == m && p.HasLeader && (!m.HasLog() || role == raftdiag.UnknownRole):
-		role = raftdiag.Leader
-	case role == raftdiag.Leader && (p.IsLost || p.Leader != m && l.IsHandedOver(l.FindLastLead(m, group))):
-		role = raftdiag.UnknownRole
+	case p.Leader == m && p.HasLeader && (!m.HasLog() || role == model.UnknownRole):
+		role = model.Leader
+	case role == model.Leader && (p.IsLost || p.Leader != m && l.IsHandedOver(l.FindLastLead(m, group))):
+		role = model.UnknownRole
 	}
 
 	// A later term retires a leader. If nothing has been heard of it since, it may be paused or down.
 	if successor := l.FindSuccessor(l.FindLastLead(m, group)); successor != nil {
-		role = raftdiag.UnknownRole
-		if row.Status == raftdiag.MemberRunning && !l.isSeenSince(m, successor.At) {
-			row.Status, row.Evidence = raftdiag.MemberUnknown, nil
+		role = model.UnknownRole
+		if row.Status == model.MemberRunning && !l.isSeenSince(m, successor.At) {
+			row.Status, row.Evidence = model.MemberUnknown, nil
 		}
 	}
 
-	if row.Status == raftdiag.MemberRunning {
+	if row.Status == model.MemberRunning {
 		row.Role = NameRole(role)
 	}
 }
 
 // listUnseenVoters returns the voters that only a configuration names.
-func (l *Logs) listUnseenVoters(group string, size int) (rows raftdiag.Members) {
+func (l *Logs) listUnseenVoters(group string, size int) (rows model.Members) {
 	i := generic.LastIndex(l.h.Facts, func(f *history.Fact) bool {
 		_, n := l.h.ListedVoters(f)
 		return n == size && (f.Group == group || f.Group == "")
@@ -254,10 +254,10 @@ func (l *Logs) listUnseenVoters(group string, size int) (rows raftdiag.Members) 
 	}
 
 	add := func(name string) {
-		rows = append(rows, raftdiag.MemberState{Name: name, Status: raftdiag.MemberUnknown, Voter: true})
+		rows = append(rows, model.MemberState{Name: name, Status: model.MemberUnknown, Voter: true})
 	}
 	f := l.h.Facts[i]
-	if f.Has(raftdiag.HasConfig) && f.Config != nil {
+	if f.Has(model.HasConfig) && f.Config != nil {
 		for _, id := range f.Config.Voters {
 			if l.h.FindByID(id) == nil {
 				add(id.String())
@@ -277,11 +277,11 @@ func (l *Logs) listUnseenVoters(group string, size int) (rows raftdiag.Members) 
 // isLearner reports whether the newest line that lists a member lists it as a learner.
 func (l *Logs) isLearner(m *history.Member) bool {
 	for _, f := range slices.Backward(l.h.Facts) {
-		if f.Has(raftdiag.HasConfig) && f.Config != nil {
-			return slices.ContainsFunc(f.Config.Learners, func(id raftdiag.NodeID) bool { return l.h.FindByID(id) == m })
+		if f.Has(model.HasConfig) && f.Config != nil {
+			return slices.ContainsFunc(f.Config.Learners, func(id model.NodeID) bool { return l.h.FindByID(id) == m })
 		}
 		if f.Symptom != nil && len(f.Symptom.Members) > 0 {
-			isListedLearner := func(x raftdiag.Member) bool { return x.Learner && slices.ContainsFunc(x.Words, m.HasAlias) }
+			isListedLearner := func(x model.Member) bool { return x.Learner && slices.ContainsFunc(x.Words, m.HasAlias) }
 			return slices.ContainsFunc(f.Symptom.Members, isListedLearner)
 		}
 	}
@@ -312,9 +312,9 @@ func isOnlyAddress(m *history.Member) bool {
 	return !m.HasLog() && !slices.ContainsFunc(m.Aliases, func(w string) bool { return history.KindOf(w) != history.AddressAlias })
 }
 
-func (l *Logs) locate(p raftdiag.Position, at raftdiag.Stamp) *raftdiag.LineTime {
+func (l *Logs) locate(p model.Position, at model.Stamp) *model.LineTime {
 	if l.h.FormatStamp(at) == nil {
-		at = raftdiag.NoStamp
+		at = model.NoStamp
 	}
 	return Locate(p, at)
 }

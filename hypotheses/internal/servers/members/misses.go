@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Miss is the newest series of lines in which a member has to do without the vote of a peer. A [Link] shows whether packets
@@ -16,9 +16,9 @@ type Miss struct {
 	First, Last *history.Fact
 
 	attempts   int
-	longestGap raftdiag.Stamp // between two attempts
-	isDefinite bool           // one of its errors cannot come from a peer that is merely slow
-	isAnswered bool           // the peer has responded since, or has been removed
+	longestGap model.Stamp // between two attempts
+	isDefinite bool        // one of its errors cannot come from a peer that is merely slow
+	isAnswered bool        // the peer has responded since, or has been removed
 }
 
 type missKey struct {
@@ -45,7 +45,7 @@ const MissedPeriods = 3
 const retryPeriod = 10
 
 // SameMoment is the window in which equal lines count as one event, such as those of two streams to one peer.
-const SameMoment = raftdiag.Stamp(20 * time.Millisecond)
+const SameMoment = model.Stamp(20 * time.Millisecond)
 
 // classifyMiss returns how a line shows that its node lacks the vote of a peer.
 func (l *Logs) classifyMiss(f *history.Fact) missKind {
@@ -63,13 +63,13 @@ func (l *Logs) classifyMiss(f *history.Fact) missKind {
 		}
 	}
 
-	isFailedCall := f.HasSign(raftdiag.LinkDown, raftdiag.PeerRefuses)
+	isFailedCall := f.HasSign(model.LinkDown, model.PeerRefuses)
 	switch {
-	case (isFailedCall || f.Sign == raftdiag.PeerRefused) && f.HasTrouble(raftdiag.ClusterMismatch, raftdiag.VersionMismatch):
+	case (isFailedCall || f.Sign == model.PeerRefused) && f.HasTrouble(model.ClusterMismatch, model.VersionMismatch):
 		return rejected
 	case f.What() == "gossip", f.What() == "client": // those connections carry no Raft messages
 		return notMissed
-	case f.HasTrouble(raftdiag.PeerRemoved, raftdiag.PeerMismatch), f.What() == "member address": // the fault is the sender's
+	case f.HasTrouble(model.PeerRemoved, model.PeerMismatch), f.What() == "member address": // the fault is the sender's
 		return notMissed
 	case f.IsConnectionLoss():
 		return disconnected
@@ -82,12 +82,12 @@ func (l *Logs) classifyMiss(f *history.Fact) missKind {
 // isFailedSend reports whether a line about one message shows that its receiver cannot be reached.
 func isFailedSend(f *history.Fact) bool {
 	switch f.Sign {
-	case raftdiag.SendDropped:
-		return f.Trouble == raftdiag.AddressUnknown
-	case raftdiag.SnapshotSendFailed:
-		return f.HasTrouble(raftdiag.Refused, raftdiag.NoRoute, raftdiag.NameUnknown)
-	case raftdiag.UnknownError:
-		return f.What() == "own send" && f.Trouble != raftdiag.LeaderUnknown
+	case model.SendDropped:
+		return f.Trouble == model.AddressUnknown
+	case model.SnapshotSendFailed:
+		return f.HasTrouble(model.Refused, model.NoRoute, model.NameUnknown)
+	case model.UnknownError:
+		return f.What() == "own send" && f.Trouble != model.LeaderUnknown
 	}
 	return false
 }
@@ -99,7 +99,7 @@ func (l *Logs) readMisses() {
 		switch kind := l.classifyMiss(f); {
 		case kind == notMissed:
 			l.endMisses(f)
-		case f.Trouble != raftdiag.Cancelled && !h.IsPartOfStop(f) && !h.IsLateVoteTimeout(f) && !h.IsRoutine(f):
+		case f.Trouble != model.Cancelled && !h.IsPartOfStop(f) && !h.IsLateVoteTimeout(f) && !h.IsRoutine(f):
 			l.addMiss(f, kind)
 		}
 	}
@@ -135,7 +135,7 @@ func (l *Logs) addMiss(f *history.Fact, kind missKind) {
 		x.Peer = f.About
 	}
 
-	isRefused := history.IsIdentity[f.Trouble] || f.HasTrouble(raftdiag.Refused, raftdiag.NoRoute, raftdiag.NameUnknown)
+	isRefused := history.IsIdentity[f.Trouble] || f.HasTrouble(model.Refused, model.NoRoute, model.NameUnknown)
 	x.isDefinite = x.isDefinite || isRefused || kind != retried
 }
 
@@ -143,9 +143,9 @@ func (l *Logs) addMiss(f *history.Fact, kind missKind) {
 func (l *Logs) endMisses(f *history.Fact) {
 	kinds := []missKind{retried, disconnected}
 	switch {
-	case f.Sign == raftdiag.MemberRemoved:
+	case f.Sign == model.MemberRemoved:
 		kinds = append(kinds, rejected)
-	case f.About == f.By, !isRoundTrip(f) && !f.HasSign(raftdiag.AppendRefused, raftdiag.SnapshotApplied):
+	case f.About == f.By, !isRoundTrip(f) && !f.HasSign(model.AppendRefused, model.SnapshotApplied):
 		return
 	}
 
@@ -195,7 +195,7 @@ func (l *Logs) Lasts(x *Miss, group string) bool {
 
 // HasLapsed reports whether an error would have been logged again within a silence, given its longest gap so far and its usual
 // period in election timeouts. An error without a period is logged only once.
-func HasLapsed(h *history.History, silence, longestGap raftdiag.Stamp, period int) bool {
+func HasLapsed(h *history.History, silence, longestGap model.Stamp, period int) bool {
 	expected := max(h.Timeouts(float64(period)), min(longestGap, h.Timeouts(float64(period*history.Quiet))))
 	return period > 0 && silence > MissedPeriods*expected
 }
@@ -229,7 +229,7 @@ func (l *Logs) hasRetryEnded(x *Miss) bool {
 }
 
 // hasStoppedRecurring reports whether attempts that were recurring are overdue, by their own rate, at the given time.
-func (l *Logs) hasStoppedRecurring(x *Miss, at raftdiag.Stamp) bool {
+func (l *Logs) hasStoppedRecurring(x *Miss, at model.Stamp) bool {
 	wasRecurring := l.h.HasStamps && x.kind == retried && x.attempts >= history.Repeated
 	return wasRecurring && at-x.Last.End > max(MissedPeriods*x.longestGap, LongestRetry)
 }

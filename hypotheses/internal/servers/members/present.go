@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Present is the state of one group at the end of the logs. It follows from the newest observation of each process, link and
@@ -17,7 +17,7 @@ import (
 type Present struct {
 	Leader     *history.Member // nil unless a line names it, and a majority may still follow it
 	LastLeader *history.Member // the last one that is known, whether or not it still leads
-	ElectedAt  raftdiag.Stamp  // of LastLeader; 0 without one
+	ElectedAt  model.Stamp     // of LastLeader; 0 without one
 	HasLeader  bool
 
 	Absent     []*history.Member                   // the members that are down, stopped or unreachable
@@ -30,9 +30,9 @@ type Present struct {
 	// leader was missed only a moment before the logs end.
 	IsUnconfirmed bool
 
-	IsLost      bool           // the last leader no longer leads, and no line shows a successor
-	LostAt      raftdiag.Stamp // since when; Forever unless IsLost
-	LacksQuorum bool           // the voters that are neither absent nor leaderless are no majority
+	IsLost      bool        // the last leader no longer leads, and no line shows a successor
+	LostAt      model.Stamp // since when; Forever unless IsLost
+	LacksQuorum bool        // the voters that are neither absent nor leaderless are no majority
 }
 
 // AssumedVoters is the least number of voters that is assumed where no line lists them.
@@ -148,7 +148,7 @@ func (l *Logs) listOpenSpans(group string) (open []*history.Span) {
 }
 
 // findQuorumLoss returns since when too many voters are absent or leaderless for a majority, or Forever.
-func (l *Logs) findQuorumLoss(group string, p *Present) raftdiag.Stamp {
+func (l *Logs) findQuorumLoss(group string, p *Present) model.Stamp {
 	voters, size := l.h.Voters(group)
 	if !l.h.HasVoterList(group) {
 		size = max(size, AssumedVoters)
@@ -165,7 +165,7 @@ func (l *Logs) findQuorumLoss(group string, p *Present) raftdiag.Stamp {
 		}
 	}
 
-	var times []raftdiag.Stamp
+	var times []model.Stamp
 	for _, m := range voters {
 		at := history.Forever
 		if l.IsAbsent(m) {
@@ -178,7 +178,7 @@ func (l *Logs) findQuorumLoss(group string, p *Present) raftdiag.Stamp {
 		}
 
 		// A log also ends where it was collected, so a stall counts only once a peer has lost its leader after it.
-		if l.isStalled[m.Index] && l.StatusOf(m) == raftdiag.MemberUnknown {
+		if l.isStalled[m.Index] && l.StatusOf(m) == model.MemberUnknown {
 			for _, s := range p.Leaderless {
 				if s.From > m.LastLineAt() {
 					at = min(at, s.From)
@@ -209,7 +209,7 @@ func (l *Logs) deniesLeader(s *history.Span, p *Present) bool {
 	}
 
 	// A server that cannot forward requests also reports no leader. Its Raft node does not campaign, and the leader stays.
-	onlyComplains := s.First.Sign == raftdiag.NoLeaderKnown && len(history.Between(h.Campaigns[m.Index], s.From, history.Forever)) == 0
+	onlyComplains := s.First.Sign == model.NoLeaderKnown && len(history.Between(h.Campaigns[m.Index], s.From, history.Forever)) == 0
 	leaderStays := p.Leader != nil && !p.Lacks(p.Leader) && p.Leader.LastLineAt() > s.From+h.Timeouts(history.Quiet)
 	return !onlyComplains || !leaderStays
 }

@@ -3,10 +3,10 @@ package members
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Quorum arithmetic on the table of the present.
@@ -30,10 +30,10 @@ func (l *Logs) ListDeadVoters(group string) []*history.Member {
 		}
 
 		f := l.EvidenceOf(m)
-		if f.Sign == raftdiag.SelfRemoved || f.Trouble == raftdiag.PeerRemoved {
+		if f.Sign == model.SelfRemoved || f.Trouble == model.PeerRemoved {
 			return false // the others have a newer list of voters, without it
 		}
-		return f.Sign != raftdiag.ContactLost || f.Duration == 0 || f.IsConnectionLoss() // else it may only be late
+		return f.Sign != model.ContactLost || f.Duration == 0 || f.IsConnectionLoss() // else it may only be late
 	})
 	unseen := len(absent) - len(generic.Filter(absent, l.isShownAbsent))
 	if !majority.LostWithout(len(absent), size) || majority.Reached(unseen, size) {

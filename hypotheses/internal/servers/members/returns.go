@@ -3,9 +3,9 @@ package members
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Whether a member that failed has come back, or has left the cluster.
@@ -47,7 +47,7 @@ func (l *Logs) HasLeftGroupAfter(f *history.Fact) bool {
 // Its log must show a start.
 func (l *Logs) isBack(m *history.Member, group string) bool {
 	h, start, leader := l.h, l.LastStart(m), l.Present(group).LastLeader
-	isDead := l.StatusOf(m) == raftdiag.MemberDown && l.LoggedExit(m)
+	isDead := l.StatusOf(m) == model.MemberDown && l.LoggedExit(m)
 	isReached := h.IsAligned && leader != nil && leader != m && h.IsConnectedSince(m, start.At)
 	return !isDead && (isReached || h.KnowsLeaderSince(m, start.At))
 }
@@ -61,8 +61,8 @@ func (l *Logs) HasPeerReturned(first, last *history.Fact, group string) bool {
 
 	// A process refuses connections until it listens, and a follower may show that it is back only by voting.
 	start := l.LastStart(peer).At
-	wasStarting := last.Trouble == raftdiag.Refused && start > first.At && last.End-start < h.Timeouts(history.Quiet)
-	takesPart := func(f *history.Fact) bool { return f.ShowsLeader() || f.Sign == raftdiag.VoteGranted }
+	wasStarting := last.Trouble == model.Refused && start > first.At && last.End-start < h.Timeouts(history.Quiet)
+	takesPart := func(f *history.Fact) bool { return f.ShowsLeader() || f.Sign == model.VoteGranted }
 	later := history.Between(h.FactsBy[peer.Index], max(start, last.End), history.Forever)
 	return start > last.End && l.isBack(peer, group) || wasStarting && l.IsRunning(peer) && slices.ContainsFunc(later, takesPart)
 }
@@ -110,7 +110,7 @@ func (l *Logs) IsShrunkAfterLoss(m *history.Member, group string) bool {
 }
 
 // HasRunSince reports whether one run of a member began well before the given time, logged after it, and still goes on.
-func (l *Logs) HasRunSince(m *history.Member, at raftdiag.Stamp) bool {
+func (l *Logs) HasRunSince(m *history.Member, at model.Stamp) bool {
 	start := l.LastStart(m)
 	return l.h.IsAligned && start != nil && start.At < at-LongestRetry && m.LastLineAt() > at && l.IsRunning(m)
 }
@@ -140,7 +140,7 @@ func (l *Logs) IsStillStarting(m *history.Member) bool {
 func (l *Logs) IsServing(m *history.Member, group string) bool {
 	h := l.h
 	return !l.IsLeaderless(group) && slices.ContainsFunc(l.ListLastRun(m), func(f *history.Fact) bool {
-		hasServedLong := f.Sign == raftdiag.Serving && h.HasStamps && m.LastLineAt()-f.At > h.Timeouts(history.Retried)
+		hasServedLong := f.Sign == model.Serving && h.HasStamps && m.LastLineAt()-f.At > h.Timeouts(history.Retried)
 		return f.IsReady() || hasServedLong
 	})
 }

@@ -4,22 +4,22 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findStatus returns the status of a process, and the line that shows it. lastLine is nil without its log.
-func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime,
-	isCutOff map[*history.Member]bool) (raftdiag.MemberStatus, *raftdiag.LineTime) {
+func (l *Logs) findStatus(m *history.Member, lastLine *model.LineTime,
+	isCutOff map[*history.Member]bool) (model.MemberStatus, *model.LineTime) {
 	h := l.h
 	about := h.FactsAbout[m.Index]
 	response := l.findResponse(m)
 	respondsAfterLog := response != nil && h.IsAligned && response.At > m.LastLineAt()+h.Timeouts(history.Missed)
 	if status, f := l.findExit(m); f != nil && !respondsAfterLog {
 		if h.IsRetired(m, history.Forever) {
-			status = raftdiag.MemberStopped // a member exits when it is removed
+			status = model.MemberStopped // a member exits when it is removed
 		}
 		l.absences[m.Index] = absence{f, f.At}
 		return status, l.locate(f.LastPos, f.End)
@@ -38,7 +38,7 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime,
 		}
 
 		mayBeReportersFault := !isSilent && (isCutOff[f.By] || m.HasLog() && l.wasCutOff(f))
-		if mayBeReportersFault && !f.HasTrouble(raftdiag.Refused, raftdiag.Closed) {
+		if mayBeReportersFault && !f.HasTrouble(model.Refused, model.Closed) {
 			return false
 		}
 		if response == nil {
@@ -52,30 +52,30 @@ func (l *Logs) findStatus(m *history.Member, lastLine *raftdiag.LineTime,
 	isMissedSinceSeen := last != nil && (last.End > seenAt || !m.HasLog())
 	switch {
 	case last != nil && m.HasLog() && !h.IsAligned:
-		return raftdiag.MemberUnknown, nil // its lines cannot be ordered against its peers'
+		return model.MemberUnknown, nil // its lines cannot be ordered against its peers'
 	case isMissedSinceSeen && (isSilent || !l.isOnlyLinkDown(m, failures, seenAt)):
 		return l.classifyFailures(m, failures, seenAt)
 	case seen == nil || l.isStale(seenAt), isSilent, !m.HasLog() && l.isUnobserved(m, seenAt):
-		return raftdiag.MemberUnknown, nil
+		return model.MemberUnknown, nil
 	}
-	return raftdiag.MemberRunning, seen
+	return model.MemberRunning, seen
 }
 
 // findExit returns the line that ends a member's last run, or nil if the process was active after every such line.
-func (l *Logs) findExit(m *history.Member) (status raftdiag.MemberStatus, exit *history.Fact) {
+func (l *Logs) findExit(m *history.Member) (status model.MemberStatus, exit *history.Fact) {
 	h := l.h
 	for _, f := range h.FactsBy[m.Index] {
 		switch {
-		case l.isFatal(f) && (status != raftdiag.MemberStopped || !h.IsPartOfStop(f)):
-			status, exit = raftdiag.MemberDown, f
-		case f.Sign == raftdiag.ShuttingDown && exit == nil:
-			status, exit = raftdiag.MemberStopped, f
+		case l.isFatal(f) && (status != model.MemberStopped || !h.IsPartOfStop(f)):
+			status, exit = model.MemberDown, f
+		case f.Sign == model.ShuttingDown && exit == nil:
+			status, exit = model.MemberStopped, f
 			if h.FinalStop[m.Index] == nil && !h.IsRetired(m, history.Forever) {
-				status = raftdiag.MemberDown // a fatal error caused the shutdown
+				status = model.MemberDown // a fatal error caused the shutdown
 			}
 		case exit == nil:
-		case f.BeginsRun, f.Sign == raftdiag.Serving && status == raftdiag.MemberDown,
-			(f.ShowsLeader() || f.HasSign(raftdiag.CampaignBegun, raftdiag.LinkUp, raftdiag.Serving)) && f.End-exit.End > h.Timeouts(history.Quiet):
+		case f.BeginsRun, f.Sign == model.Serving && status == model.MemberDown,
+			(f.ShowsLeader() || f.HasSign(model.CampaignBegun, model.LinkUp, model.Serving)) && f.End-exit.End > h.Timeouts(history.Quiet):
 			status, exit = "", nil
 		}
 	}
@@ -88,8 +88,8 @@ func (l *Logs) findExit(m *history.Member) (status raftdiag.MemberStatus, exit *
 
 // isFatal reports whether a line ends its process.
 func (l *Logs) isFatal(f *history.Fact) bool {
-	if f.Sign == raftdiag.Died || f.Symptom == nil || f.Symptom.Condition == "" {
-		return f.Sign == raftdiag.Died
+	if f.Sign == model.Died || f.Symptom == nil || f.Symptom.Condition == "" {
+		return f.Sign == model.Died
 	}
 	c := l.h.Options.Packs.Condition(f.Symptom.Condition)
 	return c != nil && c.Effect == "stopped"
@@ -103,10 +103,10 @@ func (l *Logs) wasCutOff(f *history.Fact) bool {
 
 // isOnlyLinkDown reports whether the failures to reach a member since it was last seen say nothing new about its process,
 // because they had begun while it was still running.
-func (l *Logs) isOnlyLinkDown(m *history.Member, failures []*history.Fact, seenAt raftdiag.Stamp) bool {
+func (l *Logs) isOnlyLinkDown(m *history.Member, failures []*history.Fact, seenAt model.Stamp) bool {
 	h := l.h
 	recent := generic.Filter(failures, func(f *history.Fact) bool { return f.End >= seenAt })
-	isRefusal := func(f *history.Fact) bool { return f.Trouble == raftdiag.Refused }
+	isRefusal := func(f *history.Fact) bool { return f.Trouble == model.Refused }
 	wasRefusing := slices.ContainsFunc(h.FactsAbout[m.Index], func(f *history.Fact) bool {
 		isBefore := f.At < seenAt-h.Timeouts(history.Around) && seenAt-f.End < LongestRetry
 		return isRefusal(f) && isBefore && !h.StartsAgain(m, f.At-h.Timeouts(history.Around)) && !h.IsConnectedSince(m, f.End)
@@ -117,7 +117,7 @@ func (l *Logs) isOnlyLinkDown(m *history.Member, failures []*history.Fact, seenA
 
 	// A follower with a slow disk responds to heartbeats, and only its appends time out.
 	if !slices.ContainsFunc(recent, func(f *history.Fact) bool {
-		return !l.FindLink(f.By, m).Works() && !(m.HasLog() && f.What() == "append" && f.Trouble == raftdiag.TimedOut)
+		return !l.FindLink(f.By, m).Works() && !(m.HasLog() && f.What() == "append" && f.Trouble == model.TimedOut)
 	}) {
 		return true
 	}
@@ -135,7 +135,7 @@ func (l *Logs) isOnlyLinkDown(m *history.Member, failures []*history.Fact, seenA
 
 // hasFallenSilent reports whether a member would have logged since it was last seen if it were running. An idle follower logs
 // nothing, but one without a leader keeps saying so.
-func (l *Logs) hasFallenSilent(m *history.Member, seenAt raftdiag.Stamp) bool {
+func (l *Logs) hasFallenSilent(m *history.Member, seenAt model.Stamp) bool {
 	h := l.h
 	if !h.HasStamps {
 		return false
@@ -168,12 +168,12 @@ func (l *Logs) hasFallenSilent(m *history.Member, seenAt raftdiag.Stamp) bool {
 func (l *Logs) findResponse(m *history.Member) *history.Fact {
 	return history.Latest(generic.Filter(l.h.FactsAbout[m.Index], func(f *history.Fact) bool {
 		lost := history.Between(l.h.Disconnects[m.Index], f.At-l.h.Timeouts(history.Around), f.At)
-		return isResponse(f) && (f.Sign != raftdiag.LeaderKnown || len(lost) == 0)
+		return isResponse(f) && (f.Sign != model.LeaderKnown || len(lost) == 0)
 	}))
 }
 
 // isSeenSince reports whether a member may have logged or responded since the given time.
-func (l *Logs) isSeenSince(m *history.Member, at raftdiag.Stamp) bool {
+func (l *Logs) isSeenSince(m *history.Member, at model.Stamp) bool {
 	response := l.findResponse(m)
 	return !l.h.IsAligned || m.LastLineAt() >= at-l.h.Timeouts(history.AtOnce) || response != nil && response.End >= at
 }
@@ -181,7 +181,7 @@ func (l *Logs) isSeenSince(m *history.Member, at raftdiag.Stamp) bool {
 // classifyFailures returns the status of a member that peers fail to contact after it was last seen. It is down if it refuses
 // connections, or if its log ends where it closes them. Any timeout after that would mean that it may still run.
 func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact,
-	seenAt raftdiag.Stamp) (raftdiag.MemberStatus, *raftdiag.LineTime) {
+	seenAt model.Stamp) (model.MemberStatus, *model.LineTime) {
 	h := l.h
 
 	// Missed gossip probes count only if the member's own log bears them out. Nobody dials a member after its removal.
@@ -193,16 +193,16 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact,
 		}))
 	}
 
-	exit := lastWith(raftdiag.Refused)
+	exit := lastWith(model.Refused)
 	timesOut := slices.ContainsFunc(h.FactsAbout[m.Index], func(f *history.Fact) bool {
-		return f.End >= seenAt && history.IsLink[f.Sign] && f.What() != "gossip" && f.HasTrouble(raftdiag.TimedOut, raftdiag.NoRoute)
+		return f.End >= seenAt && history.IsLink[f.Sign] && f.What() != "gossip" && f.HasTrouble(model.TimedOut, model.NoRoute)
 	})
 	if exit == nil && m.HasLog() && !timesOut {
-		exit = lastWith(raftdiag.Closed)
+		exit = lastWith(model.Closed)
 	}
 
 	// A member without a log may have been started again, if timeouts have taken the place of refusals.
-	if timeout := lastWith(raftdiag.TimedOut); exit != nil && timeout != nil && !m.HasLog() && timeout.At > exit.End+LongestDial {
+	if timeout := lastWith(model.TimedOut); exit != nil && timeout != nil && !m.HasLog() && timeout.At > exit.End+LongestDial {
 		exit = nil
 	}
 
@@ -213,21 +213,21 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact,
 
 	switch {
 	case last == nil, (exit == nil || !m.HasLog()) && l.hasCeased(failures) && !isSilent, !m.HasLog() && l.isDialledAfter(last):
-		return raftdiag.MemberUnknown, nil
+		return model.MemberUnknown, nil
 	case exit != nil && !l.isSealed(m):
-		return raftdiag.MemberDown, l.locate(exit.LastPos, exit.End)
+		return model.MemberDown, l.locate(exit.LastPos, exit.End)
 	default:
-		return raftdiag.MemberUnreachable, l.locate(last.LastPos, last.End)
+		return model.MemberUnreachable, l.locate(last.LastPos, last.End)
 	}
 }
 
 // isRemovedSince reports whether a peer has removed a member from the cluster since the given time.
-func (l *Logs) isRemovedSince(m *history.Member, at raftdiag.Stamp) bool {
-	return slices.ContainsFunc(history.Between(l.h.FactsAbout[m.Index], at, history.Forever), history.WithSign(raftdiag.MemberRemoved))
+func (l *Logs) isRemovedSince(m *history.Member, at model.Stamp) bool {
+	return slices.ContainsFunc(history.Between(l.h.FactsAbout[m.Index], at, history.Forever), history.WithSign(model.MemberRemoved))
 }
 
 // findOnset returns when a member went missing after it was last seen. A link that was failing already does not show that.
-func (l *Logs) findOnset(m *history.Member, failures []*history.Fact, seenAt raftdiag.Stamp) raftdiag.Stamp {
+func (l *Logs) findOnset(m *history.Member, failures []*history.Fact, seenAt model.Stamp) model.Stamp {
 	later := generic.Filter(failures, func(f *history.Fact) bool { return f.End >= seenAt })
 	if len(later) == 0 {
 		return seenAt
@@ -236,7 +236,7 @@ func (l *Logs) findOnset(m *history.Member, failures []*history.Fact, seenAt raf
 	i := slices.IndexFunc(later, func(f *history.Fact) bool {
 		k := l.FindLink(f.By, m)
 		isNew := k != nil && k.First.At >= seenAt && len(l.h.LeaderlessIndex[f.By.Index].Touching(f.At-LongestDial, f.At-LongestDial)) == 0
-		return isNew || f.HasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset)
+		return isNew || f.HasTrouble(model.Refused, model.Closed, model.Reset)
 	})
 	return max(later[max(i, 0)].At, seenAt)
 }
@@ -257,7 +257,7 @@ func (l *Logs) hasCeased(failures []*history.Fact) bool {
 // peer may be the member that it failed to reach.
 func (l *Logs) isDialledAfter(failure *history.Fact) bool {
 	return slices.ContainsFunc(history.Between(l.h.FactsBy[failure.By.Index], failure.End+1, history.Forever), func(f *history.Fact) bool {
-		return f.Sign == raftdiag.PeerRefused && f.About == nil && f.HasTrouble(raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost)
+		return f.Sign == model.PeerRefused && f.About == nil && f.HasTrouble(model.TLSExpired, model.TLSAuthority, model.TLSHost)
 	})
 }
 
@@ -265,7 +265,7 @@ func (l *Logs) isDialledAfter(failure *history.Fact) bool {
 func (l *Logs) isSealed(m *history.Member) bool {
 	facts := l.h.FactsBy[m.Index]
 	i := generic.LastIndex(facts, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.StartedUp || f.Sign == raftdiag.Serving || f.View != history.NoView
+		return f.Sign == model.StartedUp || f.Sign == model.Serving || f.View != history.NoView
 	})
 	if i < 0 || facts[i].Symptom == nil {
 		return false
@@ -275,13 +275,13 @@ func (l *Logs) isSealed(m *history.Member) bool {
 }
 
 // isStale reports whether a sign of life is too old to show the status at the end, even of an idle follower.
-func (l *Logs) isStale(at raftdiag.Stamp) bool {
+func (l *Logs) isStale(at model.Stamp) bool {
 	return l.h.HasStamps && l.h.ActiveUntil()-at > l.h.Timeouts(history.LongQuiet)
 }
 
 // isUnobserved reports whether the logs continue after a member was last seen, and all peers that reported on it have
 // exited.
-func (l *Logs) isUnobserved(m *history.Member, seenAt raftdiag.Stamp) bool {
+func (l *Logs) isUnobserved(m *history.Member, seenAt model.Stamp) bool {
 	h := l.h
 	return h.HasStamps && h.End-seenAt > h.Timeouts(history.Missed) && !slices.ContainsFunc(h.Members, func(peer *history.Member) bool {
 		return slices.ContainsFunc(h.FactsAbout[m.Index], func(f *history.Fact) bool { return f.By == peer }) && !l.LoggedExit(peer)
@@ -289,17 +289,17 @@ func (l *Logs) isUnobserved(m *history.Member, seenAt raftdiag.Stamp) bool {
 }
 
 var (
-	responses = history.NewSet([]raftdiag.Sign{raftdiag.LinkUp, raftdiag.LeaderKnown, raftdiag.VoteGot, raftdiag.VoteDenied,
-		raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored,
-		raftdiag.PeerRefuses, raftdiag.PeerRefused, raftdiag.AppendRefused, raftdiag.SnapshotArrived})
-	returnedErrors = history.NewSet([]raftdiag.Trouble{raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.ClusterMismatch,
-		raftdiag.PeerRemoved, raftdiag.VersionMismatch, raftdiag.Sealed, raftdiag.LeaderUnknown})
+	responses = history.NewSet([]model.Sign{model.LinkUp, model.LeaderKnown, model.VoteGot, model.VoteDenied,
+		model.VoteGranted, model.VoteRefused, model.VoteIgnored, model.HigherTermSeen, model.LowerTermIgnored,
+		model.PeerRefuses, model.PeerRefused, model.AppendRefused, model.SnapshotArrived})
+	returnedErrors = history.NewSet([]model.Trouble{model.TLSExpired, model.TLSAuthority, model.TLSHost, model.ClusterMismatch,
+		model.PeerRemoved, model.VersionMismatch, model.Sealed, model.LeaderUnknown})
 )
 
 // isResponse reports whether a line shows a message from the peer that it is about. An error that the peer returned is one.
 func isResponse(f *history.Fact) bool {
 	// A NATS server that resumes reads the "Stale Connection" that its peer sent long before.
-	if f.Sign == raftdiag.PeerRefuses && f.What() == "route" && f.Trouble == raftdiag.UnclearTrouble {
+	if f.Sign == model.PeerRefuses && f.What() == "route" && f.Trouble == model.UnclearTrouble {
 		return false
 	}
 
@@ -309,11 +309,11 @@ func isResponse(f *history.Fact) bool {
 
 // isFailedContact reports whether a line shows that the peer that it is about does not respond.
 func isFailedContact(f *history.Fact) bool {
-	return history.IsLink[f.Sign] && !returnedErrors[f.Trouble] && f.Trouble != raftdiag.Cancelled
+	return history.IsLink[f.Sign] && !returnedErrors[f.Trouble] && f.Trouble != model.Cancelled
 }
 
 // restatesRejection reports whether a line without an error only records that a peer has just rejected its node.
 func (l *Logs) restatesRejection(f, response *history.Fact) bool {
 	isNext := f.By == response.By && f.End-response.End <= l.h.Timeouts(history.AtOnce)
-	return isNext && returnedErrors[response.Trouble] && f.Trouble == raftdiag.NoTrouble
+	return isNext && returnedErrors[response.Trouble] && f.Trouble == model.NoTrouble
 }

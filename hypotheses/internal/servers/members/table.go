@@ -18,12 +18,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Merge updates table with the rows from another kind of input, and appends the members that it lacks.
-func Merge(table, other raftdiag.Members) raftdiag.Members {
+func Merge(table, other model.Members) model.Members {
 	hasVoters := table.CountVoters() > 0
 	rowOf := IndexRows(table)
 	for _, o := range other {
@@ -51,7 +51,7 @@ func Merge(table, other raftdiag.Members) raftdiag.Members {
 		}
 
 		m.Voter = m.Voter || o.Voter && !hasVoters
-		if m.Status != raftdiag.MemberRunning {
+		if m.Status != model.MemberRunning {
 			m.Role = nil
 		}
 	}
@@ -59,7 +59,7 @@ func Merge(table, other raftdiag.Members) raftdiag.Members {
 }
 
 // IndexRows returns the position of each name in a table.
-func IndexRows(table raftdiag.Members) map[string]int {
+func IndexRows(table model.Members) map[string]int {
 	rowOf := make(map[string]int, len(table))
 	for i := range slices.Backward(table) {
 		rowOf[table[i].Name] = i
@@ -69,11 +69,11 @@ func IndexRows(table raftdiag.Members) map[string]int {
 
 // supersedes reports whether row a is better evidence of the current status than row b. If they cannot be ordered by time,
 // b's exit or shutdown wins.
-func supersedes(a, b *raftdiag.MemberState) bool {
-	hasEnded := b.Status == raftdiag.MemberDown || b.Status == raftdiag.MemberStopped
+func supersedes(a, b *model.MemberState) bool {
+	hasEnded := b.Status == model.MemberDown || b.Status == model.MemberStopped
 	switch {
-	case a.Status == raftdiag.MemberUnknown || b.Status == raftdiag.MemberUnknown:
-		return a.Status != raftdiag.MemberUnknown
+	case a.Status == model.MemberUnknown || b.Status == model.MemberUnknown:
+		return a.Status != model.MemberUnknown
 	case hasEnded && a.Status.IsAbsent():
 		return false
 	case a.Evidence.Time.IsZero() || b.Evidence.Time.IsZero():
@@ -82,18 +82,18 @@ func supersedes(a, b *raftdiag.MemberState) bool {
 	return isLater(a.Evidence, b.Evidence)
 }
 
-func isLater(a, b *raftdiag.LineTime) bool {
+func isLater(a, b *model.LineTime) bool {
 	return a != nil && !b.Time.IsZero() && a.Time.After(b.Time)
 }
 
 // Locate returns the line at a position, with a time that may be NoStamp.
-func Locate(p raftdiag.Position, at raftdiag.Stamp) *raftdiag.LineTime {
-	return &raftdiag.LineTime{Source: p.Source, Line: p.Line, Time: at.Time()}
+func Locate(p model.Position, at model.Stamp) *model.LineTime {
+	return &model.LineTime{Source: p.Source, Line: p.Line, Time: at.Time()}
 }
 
 // NameRole returns a role as the table spells it, or nil if it is unknown.
-func NameRole(r raftdiag.Role) *string {
-	roles := []raftdiag.Role{raftdiag.Leader, raftdiag.Follower, raftdiag.Candidate, raftdiag.PreCandidate}
+func NameRole(r model.Role) *string {
+	roles := []model.Role{model.Leader, model.Follower, model.Candidate, model.PreCandidate}
 	if i := slices.Index(roles, r); i >= 0 {
 		return new([]string{"leader", "follower", "candidate", "pre-candidate"}[i])
 	}

@@ -7,20 +7,20 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // repeatWithin is the longest gap across which identical lines are merged into one entry.
-const repeatWithin = raftdiag.Stamp(time.Minute)
+const repeatWithin = model.Stamp(time.Minute)
 
 // Chronology describes the lines of server logs in timestamp order, those without a timestamp first. If groups is not empty,
 // lines of other groups are left out. Repeats by one node within a minute are merged, unless an election event comes between
 // them.
-func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
+func Chronology(logs []*timeline.Speaker, groups []string) []model.Saying {
 	list, _ := history.IdentifyMembers(logs)
 	nameOf := map[string]string{}
 	for _, m := range list {
@@ -29,7 +29,7 @@ func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
 		}
 	}
 
-	out := []raftdiag.Saying{}
+	out := []model.Saying{}
 	for _, m := range list {
 		newest := map[string]int{} // by group and description: the index in out
 		for _, s := range m.Lines {
@@ -40,7 +40,7 @@ func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
 			}
 
 			key := s.Group + "\x00" + says
-			if i, ok := newest[key]; ok && s.Time != raftdiag.NoStamp && s.Time-out[i].Until <= repeatWithin {
+			if i, ok := newest[key]; ok && s.Time != model.NoStamp && s.Time-out[i].Until <= repeatWithin {
 				old := &out[i]
 				old.Times += s.Times
 				old.Until = max(old.Until, s.Until)
@@ -48,35 +48,35 @@ func Chronology(logs []*timeline.Speaker, groups []string) []raftdiag.Saying {
 				continue
 			}
 
-			if mood == raftdiag.Ruling {
+			if mood == model.Ruling {
 				clear(newest)
 			}
 
 			newest[key] = len(out)
-			out = append(out, raftdiag.Saying{Node: m.Name, Says: says, Mood: mood, Times: s.Times,
+			out = append(out, model.Saying{Node: m.Name, Says: says, Mood: mood, Times: s.Times,
 				Until: s.Until, Longest: s.Duration, Event: &s.Event})
 		}
 	}
 
-	slices.SortStableFunc(out, func(a, b raftdiag.Saying) int {
+	slices.SortStableFunc(out, func(a, b model.Saying) int {
 		return cmp.Or(cmp.Compare(a.Event.Time, b.Event.Time), strings.Compare(a.Node, b.Node))
 	})
 	return out
 }
 
 // describeEvent describes a line, or returns "" if it records no event. nameOf maps aliases to member names.
-func describeEvent(e *raftdiag.Event, by *history.Member, nameOf map[string]string) (string, raftdiag.Mood) {
+func describeEvent(e *model.Event, by *history.Member, nameOf map[string]string) (string, model.Mood) {
 	y := e.Symptom
 	if y == nil {
 		switch e.Kind {
-		case raftdiag.Panicked:
-			return fillTemplate("dies[: TEXT]", e, ""), raftdiag.Ailing
-		case raftdiag.Stopped:
-			return fillTemplate("shuts down cleanly[: TEXT]", e, ""), raftdiag.Routine
-		case raftdiag.Booted:
-			return fillTemplate("starts[ in term TERM]", e, ""), raftdiag.Routine
-		case raftdiag.ConfigChanged:
-			return "membership: " + describeConfig(e.Config, nameOf), raftdiag.Routine
+		case model.Panicked:
+			return fillTemplate("dies[: TEXT]", e, ""), model.Ailing
+		case model.Stopped:
+			return fillTemplate("shuts down cleanly[: TEXT]", e, ""), model.Routine
+		case model.Booted:
+			return fillTemplate("starts[ in term TERM]", e, ""), model.Routine
+		case model.ConfigChanged:
+			return "membership: " + describeConfig(e.Config, nameOf), model.Routine
 		}
 		return "", ""
 	}
@@ -97,28 +97,28 @@ func describeEvent(e *raftdiag.Event, by *history.Member, nameOf map[string]stri
 	}
 
 	t, ok := signTemplates[y.Sign]
-	if y.Sign == raftdiag.RoleTaken {
+	if y.Sign == model.RoleTaken {
 		t, ok = roleTemplates[e.Role]
 	}
 	if !ok {
 		return "", ""
 	}
-	if y.Sign == raftdiag.CampaignBegun && e.Type == raftdiag.MsgPreVote {
-		t = roleTemplates[raftdiag.PreCandidate]
+	if y.Sign == model.CampaignBegun && e.Type == model.MsgPreVote {
+		t = roleTemplates[model.PreCandidate]
 	}
-	if y.Sign == raftdiag.AppendRefused && y.Way == raftdiag.Outbound {
+	if y.Sign == model.AppendRefused && y.Way == model.Outbound {
 		t.text = "rejects entries that do not match its log[ at INDEX]"
 	}
 	return fillTemplate(t.text, e, peer), t.mood
 }
 
 // describeConfig lists a configuration with the names of its nodes.
-func describeConfig(c *raftdiag.Config, nameOf map[string]string) string {
+func describeConfig(c *model.Config, nameOf map[string]string) string {
 	if c == nil {
 		return "(unnamed)"
 	}
 
-	list := func(ids []raftdiag.NodeID) string {
+	list := func(ids []model.NodeID) string {
 		names := make([]string, len(ids))
 		for i, id := range ids {
 			names[i] = id.String()
@@ -143,7 +143,7 @@ func describeConfig(c *raftdiag.Config, nameOf map[string]string) string {
 }
 
 // fillTemplate fills in the template of a sign.
-func fillTemplate(text string, e *raftdiag.Event, peer string) string {
+func fillTemplate(text string, e *model.Event, peer string) string {
 	var out strings.Builder
 	for {
 		before, rest, found := strings.Cut(text, "[")
@@ -157,8 +157,8 @@ func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 		part, fallback, _ := strings.Cut(part, "|")
 		for _, f := range [...]struct{ name, value string }{
 			{"PEER", peer}, {"WHAT", describeWork(e)},
-			{"TERM", formatField(e, raftdiag.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, raftdiag.HasIndex, uint64(e.Index))},
-			{"LAST", formatField(e, raftdiag.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeErrorClass(e)},
+			{"TERM", formatField(e, model.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, model.HasIndex, uint64(e.Index))},
+			{"LAST", formatField(e, model.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeErrorClass(e)},
 		} {
 			if strings.Contains(part, f.name) {
 				if f.value == "" {
@@ -173,21 +173,21 @@ func fillTemplate(text string, e *raftdiag.Event, peer string) string {
 	}
 }
 
-func formatField(e *raftdiag.Event, bit raftdiag.Field, n uint64) string {
+func formatField(e *model.Event, bit model.Field, n uint64) string {
 	if !e.Has(bit) {
 		return ""
 	}
 	return strconv.FormatUint(n, 10)
 }
 
-func describeWork(e *raftdiag.Event) string {
+func describeWork(e *model.Event) string {
 	if e.Symptom == nil || e.Symptom.What == "" {
 		return ""
 	}
 	return "the " + e.Symptom.What
 }
 
-func describeErrorClass(e *raftdiag.Event) string {
+func describeErrorClass(e *model.Event) string {
 	if e.Symptom == nil {
 		return ""
 	}
@@ -200,84 +200,84 @@ func describeErrorClass(e *raftdiag.Event) string {
 // A signTemplate is the description of a sign. A part like "[to PEER|fallback]" is used if its upper-case placeholder has a
 // value, and is otherwise replaced by the optional fallback.
 type signTemplate struct {
-	mood raftdiag.Mood
+	mood model.Mood
 	text string
 }
 
-var roleTemplates = map[raftdiag.Role]signTemplate{
-	raftdiag.Leader:       {raftdiag.Ruling, "is the leader[ in term TERM]"},
-	raftdiag.Follower:     {raftdiag.Ruling, "is a follower[ of PEER][ in term TERM]"},
-	raftdiag.Candidate:    {raftdiag.Ruling, "is a candidate[ in term TERM]"},
-	raftdiag.PreCandidate: {raftdiag.Ruling, "starts a pre-vote[ in term TERM]"},
+var roleTemplates = map[model.Role]signTemplate{
+	model.Leader:       {model.Ruling, "is the leader[ in term TERM]"},
+	model.Follower:     {model.Ruling, "is a follower[ of PEER][ in term TERM]"},
+	model.Candidate:    {model.Ruling, "is a candidate[ in term TERM]"},
+	model.PreCandidate: {model.Ruling, "starts a pre-vote[ in term TERM]"},
 }
 
-var signTemplates = map[raftdiag.Sign]signTemplate{
-	raftdiag.StartedUp:    {raftdiag.Routine, "starts[ in term TERM]"},
-	raftdiag.Serving:      {raftdiag.Routine, "is ready for clients"},
-	raftdiag.ShuttingDown: {raftdiag.Routine, "shuts down cleanly[: TEXT]"},
-	raftdiag.Died:         {raftdiag.Ailing, "exits[: TEXT]"},
+var signTemplates = map[model.Sign]signTemplate{
+	model.StartedUp:    {model.Routine, "starts[ in term TERM]"},
+	model.Serving:      {model.Routine, "is ready for clients"},
+	model.ShuttingDown: {model.Routine, "shuts down cleanly[: TEXT]"},
+	model.Died:         {model.Ailing, "exits[: TEXT]"},
 
-	raftdiag.CampaignBegun:    {raftdiag.Ruling, "campaigns[ in term TERM]"},
-	raftdiag.LeaderKnown:      {raftdiag.Ruling, "recognises [PEER as ]the leader[ in term TERM]"},
-	raftdiag.LeaderLost:       {raftdiag.Ruling, "loses its leader[ PEER][ in term TERM]"},
-	raftdiag.QuorumLost:       {raftdiag.Ailing, "has lost its quorum[ in term TERM]"},
-	raftdiag.VoteAsked:        {raftdiag.Ruling, "requests a vote[ from PEER][ in term TERM]"},
-	raftdiag.VoteGranted:      {raftdiag.Ruling, "votes[ for PEER][ in term TERM]"},
-	raftdiag.VoteRefused:      {raftdiag.Ruling, "rejects a vote request[ from PEER][ in term TERM]"},
-	raftdiag.VoteIgnored:      {raftdiag.Ruling, "has a leader and ignores a vote request[ from PEER]"},
-	raftdiag.VoteGot:          {raftdiag.Ruling, "receives a vote[ from PEER][ in term TERM]"},
-	raftdiag.VoteDenied:       {raftdiag.Ruling, "is denied a vote[ by PEER][ in term TERM]"},
-	raftdiag.HigherTermSeen:   {raftdiag.Ruling, "sees a higher term[ TERM][ from PEER]"},
-	raftdiag.LowerTermIgnored: {raftdiag.Ruling, "ignores a stale term[ from PEER]"},
-	raftdiag.TransferBegun:    {raftdiag.Ruling, "starts a leadership transfer[ to PEER]"},
-	raftdiag.TransferDone:     {raftdiag.Ruling, "completes a leadership transfer[ to PEER]"},
-	raftdiag.TransferFailed:   {raftdiag.Ailing, "fails to transfer leadership[ to PEER]"},
-	raftdiag.CampaignBarred:   {raftdiag.Ruling, "cannot campaign[: TEXT]"},
-	raftdiag.NoLeaderKnown:    {raftdiag.Ailing, "has no known leader"},
+	model.CampaignBegun:    {model.Ruling, "campaigns[ in term TERM]"},
+	model.LeaderKnown:      {model.Ruling, "recognises [PEER as ]the leader[ in term TERM]"},
+	model.LeaderLost:       {model.Ruling, "loses its leader[ PEER][ in term TERM]"},
+	model.QuorumLost:       {model.Ailing, "has lost its quorum[ in term TERM]"},
+	model.VoteAsked:        {model.Ruling, "requests a vote[ from PEER][ in term TERM]"},
+	model.VoteGranted:      {model.Ruling, "votes[ for PEER][ in term TERM]"},
+	model.VoteRefused:      {model.Ruling, "rejects a vote request[ from PEER][ in term TERM]"},
+	model.VoteIgnored:      {model.Ruling, "has a leader and ignores a vote request[ from PEER]"},
+	model.VoteGot:          {model.Ruling, "receives a vote[ from PEER][ in term TERM]"},
+	model.VoteDenied:       {model.Ruling, "is denied a vote[ by PEER][ in term TERM]"},
+	model.HigherTermSeen:   {model.Ruling, "sees a higher term[ TERM][ from PEER]"},
+	model.LowerTermIgnored: {model.Ruling, "ignores a stale term[ from PEER]"},
+	model.TransferBegun:    {model.Ruling, "starts a leadership transfer[ to PEER]"},
+	model.TransferDone:     {model.Ruling, "completes a leadership transfer[ to PEER]"},
+	model.TransferFailed:   {model.Ailing, "fails to transfer leadership[ to PEER]"},
+	model.CampaignBarred:   {model.Ruling, "cannot campaign[: TEXT]"},
+	model.NoLeaderKnown:    {model.Ailing, "has no known leader"},
 
-	raftdiag.LinkUp:        {raftdiag.Routine, "is connected[ to PEER]"},
-	raftdiag.LinkDown:      {raftdiag.Ailing, "has no connection[ with PEER][: TROUBLE]"},
-	raftdiag.ContactLost:   {raftdiag.Ailing, "loses contact with [PEER|a peer]"},
-	raftdiag.SendDropped:   {raftdiag.Ailing, "drops outgoing messages[ to PEER][: TROUBLE]"},
-	raftdiag.PeerRefuses:   {raftdiag.Ailing, "is rejected[ by PEER][: TROUBLE]"},
-	raftdiag.PeerRefused:   {raftdiag.Ailing, "rejects [PEER|a peer][: TROUBLE]"},
-	raftdiag.LinkSlow:      {raftdiag.Ailing, "has high latency[ to PEER]"},
-	raftdiag.ClockSkew:     {raftdiag.Ailing, "detects clock skew[ with PEER]"},
-	raftdiag.HeartbeatLate: {raftdiag.Ailing, "sends heartbeats late"},
+	model.LinkUp:        {model.Routine, "is connected[ to PEER]"},
+	model.LinkDown:      {model.Ailing, "has no connection[ with PEER][: TROUBLE]"},
+	model.ContactLost:   {model.Ailing, "loses contact with [PEER|a peer]"},
+	model.SendDropped:   {model.Ailing, "drops outgoing messages[ to PEER][: TROUBLE]"},
+	model.PeerRefuses:   {model.Ailing, "is rejected[ by PEER][: TROUBLE]"},
+	model.PeerRefused:   {model.Ailing, "rejects [PEER|a peer][: TROUBLE]"},
+	model.LinkSlow:      {model.Ailing, "has high latency[ to PEER]"},
+	model.ClockSkew:     {model.Ailing, "detects clock skew[ with PEER]"},
+	model.HeartbeatLate: {model.Ailing, "sends heartbeats late"},
 
-	raftdiag.DiskSlow:      {raftdiag.Ailing, "has slow disk writes"},
-	raftdiag.AppendSlow:    {raftdiag.Ailing, "has slow appends"},
-	raftdiag.ApplySlow:     {raftdiag.Ailing, "applies slowly"},
-	raftdiag.ReadSlow:      {raftdiag.Ailing, "has slow reads"},
-	raftdiag.RequestSlow:   {raftdiag.Ailing, "has slow requests"},
-	raftdiag.LoopSlow:      {raftdiag.Ailing, "has a slow Raft loop"},
-	raftdiag.Overload:      {raftdiag.Ailing, "is overloaded"},
-	raftdiag.StorageBroken: {raftdiag.Ailing, "has a storage error[: TROUBLE]"},
-	raftdiag.EntriesLost:   {raftdiag.Ailing, "is missing entries[: its last index is LAST]"},
-	raftdiag.QuotaExceeded: {raftdiag.Ailing, "exceeds its space quota"},
-	raftdiag.QuotaCleared:  {raftdiag.Routine, "clears its space alarm"},
-	raftdiag.LogRecovered:  {raftdiag.Routine, "loads its log[ up to LAST]"},
-	raftdiag.ApplyBroken:   {raftdiag.Ailing, "cannot apply[: TEXT]"},
-	raftdiag.ApplyBehind:   {raftdiag.Ailing, "has an apply backlog"},
+	model.DiskSlow:      {model.Ailing, "has slow disk writes"},
+	model.AppendSlow:    {model.Ailing, "has slow appends"},
+	model.ApplySlow:     {model.Ailing, "applies slowly"},
+	model.ReadSlow:      {model.Ailing, "has slow reads"},
+	model.RequestSlow:   {model.Ailing, "has slow requests"},
+	model.LoopSlow:      {model.Ailing, "has a slow Raft loop"},
+	model.Overload:      {model.Ailing, "is overloaded"},
+	model.StorageBroken: {model.Ailing, "has a storage error[: TROUBLE]"},
+	model.EntriesLost:   {model.Ailing, "is missing entries[: its last index is LAST]"},
+	model.QuotaExceeded: {model.Ailing, "exceeds its space quota"},
+	model.QuotaCleared:  {model.Routine, "clears its space alarm"},
+	model.LogRecovered:  {model.Routine, "loads its log[ up to LAST]"},
+	model.ApplyBroken:   {model.Ailing, "cannot apply[: TEXT]"},
+	model.ApplyBehind:   {model.Ailing, "has an apply backlog"},
 
-	raftdiag.MemberAdded:       {raftdiag.Routine, "adds [PEER|a node] as a member"},
-	raftdiag.MemberRemoved:     {raftdiag.Routine, "removes [PEER|a node] from the cluster"},
-	raftdiag.MemberPromoted:    {raftdiag.Routine, "promotes [PEER|a learner] to voter"},
-	raftdiag.SelfRemoved:       {raftdiag.Ailing, "is removed from the cluster"},
-	raftdiag.MembershipRefused: {raftdiag.Ailing, "rejects a membership change[: TEXT]"},
-	raftdiag.JoinFailed:        {raftdiag.Ailing, "fails to join[: TEXT]"},
-	raftdiag.IDConflict:        {raftdiag.Ailing, "detects a duplicate ID or name"},
+	model.MemberAdded:       {model.Routine, "adds [PEER|a node] as a member"},
+	model.MemberRemoved:     {model.Routine, "removes [PEER|a node] from the cluster"},
+	model.MemberPromoted:    {model.Routine, "promotes [PEER|a learner] to voter"},
+	model.SelfRemoved:       {model.Ailing, "is removed from the cluster"},
+	model.MembershipRefused: {model.Ailing, "rejects a membership change[: TEXT]"},
+	model.JoinFailed:        {model.Ailing, "fails to join[: TEXT]"},
+	model.IDConflict:        {model.Ailing, "detects a duplicate ID or name"},
 
-	raftdiag.SnapshotMade:       {raftdiag.Routine, "creates a snapshot[ at INDEX]"},
-	raftdiag.SnapshotSent:       {raftdiag.Routine, "sends a snapshot[ to PEER]"},
-	raftdiag.SnapshotSendFailed: {raftdiag.Ailing, "fails to send a snapshot[ to PEER][: TROUBLE]"},
-	raftdiag.SnapshotArrived:    {raftdiag.Routine, "receives a snapshot[ from PEER]"},
-	raftdiag.SnapshotApplied:    {raftdiag.Routine, "accepts a snapshot[ up to INDEX]"},
+	model.SnapshotMade:       {model.Routine, "creates a snapshot[ at INDEX]"},
+	model.SnapshotSent:       {model.Routine, "sends a snapshot[ to PEER]"},
+	model.SnapshotSendFailed: {model.Ailing, "fails to send a snapshot[ to PEER][: TROUBLE]"},
+	model.SnapshotArrived:    {model.Routine, "receives a snapshot[ from PEER]"},
+	model.SnapshotApplied:    {model.Routine, "accepts a snapshot[ up to INDEX]"},
 
-	raftdiag.AppendRefused: {raftdiag.Ailing, "has a log mismatch[ with PEER][ at INDEX]"},
-	raftdiag.LogConflict:   {raftdiag.Routine, "overwrites conflicting entries[ from INDEX]"},
-	raftdiag.CommitStuck:   {raftdiag.Ailing, "waits for a commit"},
-	raftdiag.RequestFailed: {raftdiag.Ailing, "fails a client request[: TROUBLE]"},
-	raftdiag.UnknownError:  {raftdiag.Ailing, "logs an error[: TEXT]"},
-	raftdiag.Maintenance:   {raftdiag.Routine, "finishes [WHAT|maintenance]"},
+	model.AppendRefused: {model.Ailing, "has a log mismatch[ with PEER][ at INDEX]"},
+	model.LogConflict:   {model.Routine, "overwrites conflicting entries[ from INDEX]"},
+	model.CommitStuck:   {model.Ailing, "waits for a commit"},
+	model.RequestFailed: {model.Ailing, "fails a client request[: TROUBLE]"},
+	model.UnknownError:  {model.Ailing, "logs an error[: TEXT]"},
+	model.Maintenance:   {model.Routine, "finishes [WHAT|maintenance]"},
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/patterns"
@@ -18,11 +17,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addEpisodes adds an episode to g for each of its incidents, and returns the result for the end of its logs. Unless the
 // logs end healthy, that result is merged into the last incident or becomes an episode of its own.
-func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
+func (r *groupBuilder) addEpisodes(g *model.Group) *check.Result {
 	var incidents []*patterns.ExplainedIncident
 	var outcomes []patterns.Outcome
 	for _, t := range r.incidents {
@@ -39,7 +39,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 
 	end, own := r.conditions.Judge(g.Group, finding), n
 	outage := generic.LastIndex(outcomes, func(o patterns.Outcome) bool { return o.Point != nil })
-	isOver := end.Claim.State == raftdiag.Fine || end.Claim.State == raftdiag.Recovered
+	isOver := end.Claim.State == model.Fine || end.Claim.State == model.Recovered
 	if outage >= 0 && outage < n && isOver { // an outage matters more than a later incident without one
 		end, own = r.conditions.Judge(g.Group, newFinding(incidents[outage], &outcomes[outage])), outage
 	}
@@ -58,7 +58,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 	}
 
 	switch {
-	case claim.State == raftdiag.Fine, r.Options.Journal != nil: // staged incidents get no episode, and so have no number
+	case claim.State == model.Fine, r.Options.Journal != nil: // staged incidents get no episode, and so have no number
 	case end.First != nil && !isJoined:
 		claim.Episode = new(n + 1)
 	case end.First != nil:
@@ -71,7 +71,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 		for _, x := range t.Causes {
 			if x.Cause.Name == causes.LogLost && x.IsProven {
 				c := t.DescribeCause(x)
-				g.Violations = append(g.Violations, raftdiag.Violation{Name: c.Name, Nodes: c.Nodes, Summary: c.Summary,
+				g.Violations = append(g.Violations, model.Violation{Name: c.Name, Nodes: c.Nodes, Summary: c.Summary,
 					Evidence: c.Evidence, Remedy: c.Remedy})
 			}
 		}
@@ -81,7 +81,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 	if !end.IsSettled && !isJoined {
 		last := patterns.Outcome{IsUncertain: true} // without an incident, nothing shows that writes succeeded
 		last.Join(end.Result, end.First != nil, end.Outages)
-		var causes []raftdiag.Cause
+		var causes []model.Cause
 		if end.First != nil {
 			causes = end.Causes
 		}
@@ -90,7 +90,7 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 
 	if len(g.Episodes) > 0 {
 		e := &g.Episodes[len(g.Episodes)-1]
-		if f := &e.Hypotheses[slices.Index(catalogue.Points, catalogue.NoLeader)]; len(e.Causes) == 0 && f.Verdict == raftdiag.Unknown {
+		if f := &e.Hypotheses[slices.Index(catalogue.Points, catalogue.NoLeader)]; len(e.Causes) == 0 && f.Verdict == model.Unknown {
 			f.Evidence = generic.OrEmpty(claim.Proof)
 		}
 		if e.FailurePoint != nil && (e.IsOngoing() || end.First == nil) {
@@ -101,14 +101,14 @@ func (r *groupBuilder) addEpisodes(g *raftdiag.Group) *check.Result {
 }
 
 // addUnlessStaged adds an episode to g, unless a stress run accounts for it.
-func (r *groupBuilder) addUnlessStaged(g *raftdiag.Group, e raftdiag.Episode) {
+func (r *groupBuilder) addUnlessStaged(g *model.Group, e model.Episode) {
 	if j := r.Options.Journal; j == nil || j.AdmitsStated(g, &e) {
 		g.Episodes = append(g.Episodes, e)
 	}
 }
 
 // isFirstStartAfter reports whether names is a single member whose log begins after at, with an empty Raft log.
-func (r *groupBuilder) isFirstStartAfter(names []string, at raftdiag.Stamp) bool {
+func (r *groupBuilder) isFirstStartAfter(names []string, at model.Stamp) bool {
 	return len(names) == 1 && slices.ContainsFunc(r.Members, func(m *history.Member) bool {
 		runs := r.Runs[m.Index]
 		return m.Name == names[0] && m.FirstLineAt() > at && len(runs) > 0 && runs[0].IsFirstStart() && !r.wasReachedBefore(m, at)
@@ -116,7 +116,7 @@ func (r *groupBuilder) isFirstStartAfter(names []string, at raftdiag.Stamp) bool
 }
 
 // wasReachedBefore reports whether a peer has connected to m or followed it by then. Its data may have been wiped since.
-func (r *groupBuilder) wasReachedBefore(m *history.Member, at raftdiag.Stamp) bool {
+func (r *groupBuilder) wasReachedBefore(m *history.Member, at model.Stamp) bool {
 	return len(history.Between(r.Reached[m.Index], -history.Forever, at)) > 0
 }
 
@@ -141,18 +141,18 @@ func newFinding(t *patterns.ExplainedIncident, o *patterns.Outcome) *conditions.
 		f.Failover = o.Outages[n-1]
 	}
 	if len(o.Dead) > 0 && !o.IsOngoing {
-		f.Cause, f.Nodes, f.Certainty = causes.DeadVoters, o.Dead, raftdiag.Likely
+		f.Cause, f.Nodes, f.Certainty = causes.DeadVoters, o.Dead, model.Likely
 	}
 	return f
 }
 
 // buildEpisode reports an incident.
-func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.Outcome) raftdiag.Episode {
-	var list []raftdiag.Cause
+func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.Outcome) model.Episode {
+	var list []model.Cause
 	if len(o.Dead) > 0 {
 		_, size := t.Voters("")
 		doc, _ := catalogue.Lookup(causes.DeadVoters)
-		c := raftdiag.Cause{Name: causes.DeadVoters, Nodes: []string{}, Evidence: []raftdiag.Quote{}, Remedy: doc.Remedy,
+		c := model.Cause{Name: causes.DeadVoters, Nodes: []string{}, Evidence: []model.Quote{}, Remedy: doc.Remedy,
 			Summary: fmt.Sprintf("%d of %d voters are down (%s), so no quorum can form", len(o.Dead), size, history.JoinNames(o.Dead))}
 		for _, m := range o.Dead {
 			c.Nodes = append(c.Nodes, m.Name)
@@ -165,7 +165,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 
 	for _, x := range t.Causes {
 		c := t.DescribeCause(x)
-		if i := slices.IndexFunc(list, func(o raftdiag.Cause) bool { return o.Name == c.Name }); i >= 0 {
+		if i := slices.IndexFunc(list, func(o model.Cause) bool { return o.Name == c.Name }); i >= 0 {
 			for _, n := range c.Nodes {
 				if !slices.Contains(list[i].Nodes, n) {
 					list[i].Nodes = append(list[i].Nodes, n)
@@ -213,7 +213,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 	}
 
 	ep.Start = r.FormatStamp(from)
-	if ep.Impact == raftdiag.NoImpact {
+	if ep.Impact == model.NoImpact {
 		ep.Served = r.FindCommitSince(from)
 		for i := range ep.Hypotheses {
 			if ep.Served == nil {
@@ -230,7 +230,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		ep.End = r.FormatStamp(to)
 		if !r.HasStamps && len(o.Outages) > 0 { // without timestamps, the end is a line
 			end := o.Outages[len(o.Outages)-1].Last.Pos
-			ep.EndAt = &raftdiag.Where{Source: end.Source, Line: end.Line}
+			ep.EndAt = &model.Where{Source: end.Source, Line: end.Line}
 		}
 	}
 	return ep
@@ -238,12 +238,12 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 
 // dropNetworkGuesses removes the unproven network faults of nodes whose first cause is a proven identity fault. Peers that
 // reject each other produce the same symptoms.
-func dropNetworkGuesses(list []raftdiag.Cause) []raftdiag.Cause {
+func dropNetworkGuesses(list []model.Cause) []model.Cause {
 	if len(list) == 0 || !list[0].Proven || !patterns.IsIdentityFault(list[0].Name) {
 		return list
 	}
 	first := list[0]
-	return slices.DeleteFunc(list, func(c raftdiag.Cause) bool {
+	return slices.DeleteFunc(list, func(c model.Cause) bool {
 		isCovered := !slices.ContainsFunc(c.Nodes, func(n string) bool { return !slices.Contains(first.Nodes, n) })
 		isOfLink := causes.Has(c.Name, causes.BlamesNetwork) || c.Name == causes.ConnectionRefused || c.Name == causes.WrongPeerAddress
 		return isCovered && isOfLink && !c.Proven
@@ -252,7 +252,7 @@ func dropNetworkGuesses(list []raftdiag.Cause) []raftdiag.Cause {
 
 // describeOutcome returns the episode of an outcome that begins at a line. at may be nil if the
 // outcome has no failure point.
-func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, what string, causes []raftdiag.Cause) raftdiag.Episode {
+func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, what string, causes []model.Cause) model.Episode {
 	res := check.Result{State: check.Impaired, Says: what}
 	switch {
 	case o.IsBlocked:
@@ -261,9 +261,9 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 		res.State = check.Open
 	}
 
-	var proof []raftdiag.Quote
+	var proof []model.Quote
 	if at != nil {
-		res.From = check.Moment{Time: r.FormatStamp(at.At), Line: &raftdiag.Where{Source: at.Pos.Source, Line: at.Pos.Line}}
+		res.From = check.Moment{Time: r.FormatStamp(at.At), Line: &model.Where{Source: at.Pos.Source, Line: at.Pos.Line}}
 		proof = append(proof, r.Quote(at, "the incident starts here"))
 	}
 	if i := slices.IndexFunc(o.Outages, func(s *history.Span) bool { return s.OldLeader != nil }); i >= 0 {
@@ -306,7 +306,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 	ep := check.NewEpisode(&res)
 	ep.Gate = nil // only messages show a gate
 	for i, h := range catalogue.Points {
-		if f := &ep.Hypotheses[i]; f.Verdict == raftdiag.Unknown {
+		if f := &ep.Hypotheses[i]; f.Verdict == model.Unknown {
 			check.LeaveOpen(f, h, gaps)
 		}
 	}
@@ -314,7 +314,7 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 }
 
 // hedgeDamage returns the summary of a cause. It says so if a loss of data is only one of several explanations.
-func hedgeDamage(c *raftdiag.Cause) string {
+func hedgeDamage(c *model.Cause) string {
 	comparesIndexes := len(c.Evidence) == 1 && errclass.IsAssertion(c.Evidence[0].Text)
 	if (c.Suggested || comparesIndexes) && causes.Has(c.Name, causes.RemedyMovesData) {
 		return "perhaps " + c.Summary

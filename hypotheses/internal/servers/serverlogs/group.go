@@ -6,7 +6,6 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
@@ -15,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // judgeCluster judges the groups of one cluster.
@@ -30,7 +30,7 @@ func judgeCluster(h *history.History) []Result {
 
 // A Result is a group of the report, with the result for the end of its logs.
 type Result struct {
-	raftdiag.Group
+	model.Group
 	End *check.Result
 }
 
@@ -82,7 +82,7 @@ func (r *groupBuilder) buildGroups() []Result {
 	}
 
 	alike, row := map[string][]string{}, []string{}
-	since := map[string]raftdiag.Stamp{} // when a group that has no leader lost it
+	since := map[string]model.Stamp{} // when a group that has no leader lost it
 	for _, n := range names {
 		stuck := r.conditions.Table.Present(n).Outage
 		leaderless := len(stuck) > 0
@@ -123,7 +123,7 @@ func (r *groupBuilder) buildGroups() []Result {
 			g.Alike = n
 			g.Summary = fmt.Sprintf("%s; %s are affected in the same way (--group NAME shows one)", g.Summary, phrase.CountOf(n, "group"))
 			for _, o := range list[1:min(n, 4)] {
-				g.Notes = append(g.Notes, raftdiag.Note{Name: "alike", Summary: "group " + o + ": same finding", Evidence: []raftdiag.Quote{}})
+				g.Notes = append(g.Notes, model.Note{Name: "alike", Summary: "group " + o + ": same finding", Evidence: []model.Quote{}})
 			}
 		}
 		out = append(out, g)
@@ -178,7 +178,7 @@ func (r *groupBuilder) buildGroup(name string) Result {
 
 	gaps := r.findGaps()
 	check.Describe(g, r.describeLeaders(name), nil)
-	if !slices.ContainsFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.Impact != raftdiag.NoImpact }) {
+	if !slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.Impact != model.NoImpact }) {
 		if len(g.Episodes) == 0 && len(g.Violations) == 0 {
 			g.Summary = "no fault found; Raft messages are not recorded at this log level, so no write can be traced"
 			if activity := r.describeLeaders(name); activity != "" {
@@ -191,11 +191,11 @@ func (r *groupBuilder) buildGroup(name string) Result {
 
 		for i := range g.Hypotheses {
 			f := &g.Hypotheses[i]
-			f.Verdict, f.Summary = raftdiag.Unknown,
+			f.Verdict, f.Summary = model.Unknown,
 				"Raft messages are not recorded at this log level, and the other lines contain no evidence for it"
 			f.Missing, f.Ask = check.MissingMessages, check.AskMessages
 			if l := r.Groups[name]; f.Name == catalogue.NoLeader.Name && l != nil && l.Leader != nil {
-				f.Verdict, f.Summary, f.Missing, f.Ask = raftdiag.RuledOut, "there was a leader", []string{}, ""
+				f.Verdict, f.Summary, f.Missing, f.Ask = model.RuledOut, "there was a leader", []string{}, ""
 				continue
 			}
 			check.LeaveOpen(f, catalogue.Points[i], gaps)

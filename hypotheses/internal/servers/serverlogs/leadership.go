@@ -4,14 +4,14 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addLeaderships fills the report's leadership table: who led when, and how each leadership ended.
-func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
+func (r *groupBuilder) addLeaderships(g *model.Group, name string) {
 	l := r.Groups[name]
 	if l == nil {
 		return
@@ -20,10 +20,10 @@ func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
 	votes := r.votesByTerm(name)
 	for i, c := range l.Changes {
 		v := votes[c.Term]
-		row := raftdiag.TermRow{Term: uint64(c.Term), Leader: new(c.New.Name),
+		row := model.TermRow{Term: uint64(c.Term), Leader: new(c.New.Name),
 			Candidates: append([]string{}, v.Candidates...), Grants: append([]string{}, v.Grants...),
 			Refusals: append([]string{}, v.Refusals...), Ended: "log end",
-			At: &raftdiag.Where{Source: c.Line.Pos.Source, Line: c.Line.Pos.Line}}
+			At: &model.Where{Source: c.Line.Pos.Source, Line: c.Line.Pos.Line}}
 
 		next := history.Forever
 		if i+1 < len(l.Changes) {
@@ -48,27 +48,27 @@ func (r *groupBuilder) addLeaderships(g *raftdiag.Group, name string) {
 }
 
 // votesByTerm lists the candidates, grants and refusals of each term of a group.
-func (r *groupBuilder) votesByTerm(group string) map[raftdiag.Term]raftdiag.TermRow {
+func (r *groupBuilder) votesByTerm(group string) map[model.Term]model.TermRow {
 	put := func(list *[]string, s string) {
 		if !slices.Contains(*list, s) {
 			*list = append(*list, s)
 		}
 	}
 
-	rows := map[raftdiag.Term]raftdiag.TermRow{}
+	rows := map[model.Term]model.TermRow{}
 	for _, f := range r.Facts {
 		isOtherGroup := group != "" && f.Group != group
-		if isOtherGroup || !f.Has(raftdiag.HasTerm) || f.Term == 0 {
+		if isOtherGroup || !f.Has(model.HasTerm) || f.Term == 0 {
 			continue
 		}
 
 		row := rows[f.Term]
 		switch {
-		case f.Sign == raftdiag.VoteGranted && f.About != nil && f.Type != raftdiag.MsgPreVote:
+		case f.Sign == model.VoteGranted && f.About != nil && f.Type != model.MsgPreVote:
 			put(&row.Grants, f.By.Name+" for "+f.About.Name)
-		case f.HasSign(raftdiag.VoteRefused, raftdiag.VoteIgnored) && f.About != nil:
+		case f.HasSign(model.VoteRefused, model.VoteIgnored) && f.About != nil:
 			put(&row.Refusals, f.By.Name+" refused "+f.About.Name)
-		case f.Sign == raftdiag.RoleTaken && f.Role == raftdiag.Candidate:
+		case f.Sign == model.RoleTaken && f.Role == model.Candidate:
 			put(&row.Candidates, f.By.Name)
 		}
 		rows[f.Term] = row
@@ -78,7 +78,7 @@ func (r *groupBuilder) votesByTerm(group string) map[raftdiag.Term]raftdiag.Term
 
 func describeEnd(f *history.Fact, leader *history.Member) string {
 	switch {
-	case f.Sign == raftdiag.QuorumLost:
+	case f.Sign == model.QuorumLost:
 		return "stepped down: lost contact with a majority"
 	case f.By == leader:
 		return "it stepped down"
@@ -87,13 +87,13 @@ func describeEnd(f *history.Fact, leader *history.Member) string {
 }
 
 // noteTwoLeaders returns a note for each leader that was unaware of its successor's election.
-func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
+func (r *groupBuilder) noteTwoLeaders(group string) []model.Note {
 	l := r.Groups[group]
 	if l == nil {
 		return nil
 	}
 
-	var list []raftdiag.Note
+	var list []model.Note
 	for _, c := range l.Changes {
 		if !c.IsLearnedLate {
 			continue
@@ -102,7 +102,7 @@ func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
 		if from, to := r.FormatStamp(c.At), r.FormatStamp(c.LearnedAt); from != nil && to != nil {
 			when = fmt.Sprintf(" from %s to %s", *from, *to)
 		}
-		list = append(list, raftdiag.Note{Name: "two-leaders-at-once", Evidence: []raftdiag.Quote{r.Quote(c.Line, "another leader is elected")},
+		list = append(list, model.Note{Name: "two-leaders-at-once", Evidence: []model.Quote{r.Quote(c.Line, "another leader is elected")},
 			Summary: fmt.Sprintf("%s still considered itself the leader%s while %s led a newer term; it could not commit anything",
 				c.Old, when, c.New)})
 	}
@@ -110,7 +110,7 @@ func (r *groupBuilder) noteTwoLeaders(group string) []raftdiag.Note {
 }
 
 // noteCampaigner returns a note if there were many campaigns, and one member started most of them.
-func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
+func (r *groupBuilder) noteCampaigner(group string) []model.Note {
 	all, most := 0, 0
 	var who *history.Member
 	var first *history.Fact
@@ -127,7 +127,7 @@ func (r *groupBuilder) noteCampaigner(group string) []raftdiag.Note {
 		return nil
 	}
 
-	return []raftdiag.Note{{Name: "starts-elections", Evidence: []raftdiag.Quote{r.Quote(first, "its first election")},
+	return []model.Note{{Name: "starts-elections", Evidence: []model.Quote{r.Quote(first, "its first election")},
 		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.CountOf(all, "election"))}}
 }
 

@@ -5,29 +5,29 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-func (r *groupBuilder) describeNode(m *history.Member, group string) raftdiag.NodeState {
-	s := raftdiag.NodeState{Node: m.Name, Logged: m.HasLog(), Role: raftdiag.UnknownRole.String(), Also: []string{}, Sources: []string{}}
+func (r *groupBuilder) describeNode(m *history.Member, group string) model.NodeState {
+	s := model.NodeState{Node: m.Name, Logged: m.HasLog(), Role: model.UnknownRole.String(), Also: []string{}, Sources: []string{}}
 	s.ZoneSeconds = int64(r.Zones[m.Name] / 1e9)
 	for _, f := range r.FactsBy[m.Index] {
-		if f.Has(raftdiag.HasTerm) && (s.Term == nil || uint64(f.Term) > *s.Term) {
+		if f.Has(model.HasTerm) && (s.Term == nil || uint64(f.Term) > *s.Term) {
 			s.Term = new(uint64(f.Term))
 		}
-		if f.Has(raftdiag.HasRole) && f.Sign == raftdiag.RoleTaken {
+		if f.Has(model.HasRole) && f.Sign == model.RoleTaken {
 			s.Role = f.Role.String()
 		}
-		if f.Has(raftdiag.HasCommit) && f.Symptom != nil && !f.HasSign(raftdiag.Died, raftdiag.EntriesLost) {
+		if f.Has(model.HasCommit) && f.Symptom != nil && !f.HasSign(model.Died, model.EntriesLost) {
 			s.Commit = new(uint64(f.Commit))
 		}
 		noteIdentity(&s, f)
 	}
 
 	if r.conditions.Table.IsReplaced(m, group) { // a later term retires a leader
-		s.Role = raftdiag.UnknownRole.String()
+		s.Role = model.UnknownRole.String()
 	}
 
 	if start, _ := r.FindOutdatedEntry(m); start != nil { // commands need the address in its settings, not the stored one
@@ -38,15 +38,15 @@ func (r *groupBuilder) describeNode(m *history.Member, group string) raftdiag.No
 	switch status := r.conditions.Table.StatusOf(m); {
 	case !m.HasLog():
 		s.Summary = "its log was not provided"
-	case status == raftdiag.MemberDown && r.conditions.Table.LoggedExit(m):
+	case status == model.MemberDown && r.conditions.Table.LoggedExit(m):
 		s.Summary = "its process crashed"
-	case status == raftdiag.MemberStopped:
+	case status == model.MemberStopped:
 		s.Summary = "it was shut down"
-	case status == raftdiag.MemberDown:
+	case status == model.MemberDown:
 		s.Summary = "presumed down: its log ends without a shutdown message"
-	case status == raftdiag.MemberUnreachable:
+	case status == model.MemberUnreachable:
 		s.Summary = "it is unreachable"
-	case status == raftdiag.MemberUnknown:
+	case status == model.MemberUnknown:
 		s.Summary = "no recent line shows whether it is running"
 	case n > 1:
 		s.Summary = fmt.Sprintf("running, after %s", phrase.CountOf(n-1, "restart"))
@@ -70,14 +70,14 @@ func (r *groupBuilder) describeNode(m *history.Member, group string) raftdiag.No
 }
 
 // noteIdentity records the ID, address and data directory that a line gives for its own node.
-func noteIdentity(s *raftdiag.NodeState, f *history.Fact) {
+func noteIdentity(s *model.NodeState, f *history.Fact) {
 	if f.Symptom == nil {
 		return
 	}
 
 	if dir := f.DataDir(); dir != "" {
 		s.DataDir = dir
-	} else if scheme, _, isURL := strings.Cut(strings.TrimLeft(f.What(), `["`), "://"); isURL && f.Sign == raftdiag.NamesItself {
+	} else if scheme, _, isURL := strings.Cut(strings.TrimLeft(f.What(), `["`), "://"); isURL && f.Sign == model.NamesItself {
 		s.PeerScheme = scheme
 	}
 

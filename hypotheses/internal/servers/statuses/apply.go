@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // maxApplyLag is how many entries etcd's applied index may lag behind its commit index before it rejects writes.
@@ -46,7 +46,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 		words = fmt.Sprintf("in two outputs, committed entries are waiting to be applied on %s", m.Name)
 	case isLasting && a.applied.equals(b.applied):
 		words = fmt.Sprintf("%s has committed entry %d, but its applied index is stuck at %d", m.Name, b.commit.n, b.applied.n)
-	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == raftdiag.Etcd && gap(b) > maxApplyLag:
+	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == model.Etcd && gap(b) > maxApplyLag:
 		name, words = causes.SlowApply,
 			fmt.Sprintf("%s applies entries but lags behind: commit index %d, applied index %d", m.Name, b.commit.n, b.applied.n)
 		if a == b || a.applied.n == b.applied.n {

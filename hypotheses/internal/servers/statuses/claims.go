@@ -3,19 +3,19 @@ package statuses
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // JudgeEnd returns the claims of the newest outputs about a group's final state. logs is the result of the group's logs, or
 // nil. changedAt is the time of their last error, start, stop or leader line.
-func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) (results []*check.Result) {
-	all, since, areLogsQuiet := s.listFinalStates(), raftdiag.NoStamp, false
+func (s *Outputs) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.Stamp) (results []*check.Result) {
+	all, since, areLogsQuiet := s.listFinalStates(), model.NoStamp, false
 	if logs != nil {
 		since, areLogsQuiet = logs.Began, answer.IsAllClear(&logs.Claim.Answer)
 	}
@@ -24,7 +24,7 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 		if areLogsQuiet {
 			return x.At >= max(since, changedAt)
 		}
-		return x.At == raftdiag.NoStamp || x.At >= since
+		return x.At == model.NoStamp || x.At >= since
 	})
 
 	if sealed := generic.Filter(recent, func(x finalState) bool { return x.IsSealed }); len(sealed) > 0 {
@@ -41,23 +41,23 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 	}
 
 	if i := slices.IndexFunc(all, func(x finalState) bool { return x.NeverJoined != nil && !x.Responds }); i >= 0 {
-		results = append(results, check.NewClaim(check.NeverJoined, raftdiag.Answer{
+		results = append(results, check.NewClaim(check.NeverJoined, model.Answer{
 			Cause: new(causes.GhostVoters), CauseNodes: []string{all[i].Node}, Proof: all[i].NeverJoined,
 			Because: "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."}))
 	}
 
-	led := generic.Filter(all, func(x finalState) bool { return x.HasLeader && x.At > changedAt && changedAt != raftdiag.NoStamp })
-	if since != raftdiag.NoStamp && len(led) == len(all) && len(led) >= max(len(g.Voters), 1) {
+	led := generic.Filter(all, func(x finalState) bool { return x.HasLeader && x.At > changedAt && changedAt != model.NoStamp })
+	if since != model.NoStamp && len(led) == len(all) && len(led) >= max(len(g.Voters), 1) {
 		results = append(results, claimRecovery(led))
 	}
 
 	blamed := answer.CauseNodes(&logs.Claim.Answer)
 	if running := generic.Filter(all, func(x finalState) bool {
-		return x.Responds && x.At != raftdiag.NoStamp && since <= x.At && x.At <= changedAt && slices.Contains(blamed, x.Node)
+		return x.Responds && x.At != model.NoStamp && since <= x.At && x.At <= changedAt && slices.Contains(blamed, x.Node)
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")
-		results = append(results, check.NewClaim(check.Responding, raftdiag.Answer{Cause: new(causes.Unreachable),
+		results = append(results, check.NewClaim(check.Responding, model.Answer{Cause: new(causes.Unreachable),
 			CauseNodes: nodes, Proof: proof,
 			Because: "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command."}))
 	}
@@ -66,16 +66,16 @@ func (s *Outputs) JudgeEnd(g *raftdiag.Group, logs *check.Result, changedAt raft
 
 // claimKafkaTimeout answers for outputs of Kafka's command that have all timed out. Repeating it would show nothing more.
 func (s *Outputs) claimKafkaTimeout() []*check.Result {
-	if s.system != raftdiag.Kafka || slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.silent == nil }) {
+	if s.system != model.Kafka || slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.silent == nil }) {
 		return nil
 	}
-	return []*check.Result{check.NewClaim(check.NoLeaderStatus, raftdiag.Answer{State: raftdiag.Open,
+	return []*check.Result{check.NewClaim(check.NoLeaderStatus, model.Answer{State: model.Open,
 		Headline: "No leader responded to the command.", Proof: s.quote(s.snapshots[0].silent, ""),
 		Unknown: []string{"The output is the same whether the controllers have no quorum or the address is wrong."},
-		Steps:   []raftdiag.AnswerStep{{Says: "Check which controllers are running, and pass their logs to raftdiag."}}})}
+		Steps:   []model.AnswerStep{{Says: "Check which controllers are running, and pass their logs to raftdiag."}}})}
 }
 
-func listNodes(list []finalState) (nodes []string, proof []raftdiag.Quote) {
+func listNodes(list []finalState) (nodes []string, proof []model.Quote) {
 	for _, x := range list {
 		nodes, proof = append(nodes, x.Node), append(proof, x.Proof...)
 	}
@@ -84,29 +84,29 @@ func listNodes(list []finalState) (nodes []string, proof []raftdiag.Quote) {
 
 func claimSealed(sealed []finalState, voters, listed int) *check.Result {
 	nodes, proof := listNodes(sealed)
-	a := raftdiag.Answer{State: raftdiag.Impaired, Nodes: nodes, Cause: new(causes.Sealed), CauseNodes: nodes, Proof: proof}
+	a := model.Answer{State: model.Impaired, Nodes: nodes, Cause: new(causes.Sealed), CauseNodes: nodes, Proof: proof}
 	a.Headline = phrase.Subject(nodes) +
 		phrase.Plural(len(nodes), " is running but sealed, so it neither votes nor serves requests.",
 			" are running but sealed, so they neither vote nor serve requests.")
 
 	if majority.LostWithout(len(nodes), max(voters, listed)) {
-		a.State = raftdiag.Down
+		a.State = model.Down
 		if voters > 1 {
-			a.Scope, a.Headline, a.Because = raftdiag.ClusterScope, "The cluster has no quorum, so writes fail.", a.Headline
+			a.Scope, a.Headline, a.Because = model.ClusterScope, "The cluster has no quorum, so writes fail.", a.Headline
 		}
 	}
 	return check.NewClaim(check.Sealed, a)
 }
 
-func claimNoLeader(g *raftdiag.Group, leaderless []finalState) *check.Result {
-	a := raftdiag.Answer{State: raftdiag.Open, Since: phrase.Stamp(leaderless[0].At),
+func claimNoLeader(g *model.Group, leaderless []finalState) *check.Result {
+	a := model.Answer{State: model.Open, Since: phrase.Stamp(leaderless[0].At),
 		Unknown: []string{"One status output does not show whether this persists or was only an election."}}
 	for _, x := range leaderless {
 		a.Nodes, a.Proof = append(a.Nodes, x.Node), append(a.Proof, x.LacksLeader...)
 	}
 	a.Headline = phrase.Subject(a.Nodes) + phrase.Plural(len(a.Nodes), " reports", " report") + " no leader, and the logs do not show why."
-	if i := slices.IndexFunc(g.Episodes, func(e raftdiag.Episode) bool { return e.FailurePoint != nil && e.IsOngoing() }); i >= 0 {
-		a.State, a.FailurePoint, a.Unknown = raftdiag.Down, g.Episodes[i].FailurePoint, nil
+	if i := slices.IndexFunc(g.Episodes, func(e model.Episode) bool { return e.FailurePoint != nil && e.IsOngoing() }); i >= 0 {
+		a.State, a.FailurePoint, a.Unknown = model.Down, g.Episodes[i].FailurePoint, nil
 	}
 	return check.NewClaim(check.NoLeaderStatus, a)
 }
@@ -117,7 +117,7 @@ func claimRecovery(led []finalState) *check.Result {
 		until = min(until, x.At)
 	}
 	_, proof := listNodes(led)
-	r := check.NewClaim(check.AllLed, raftdiag.Answer{State: raftdiag.Recovered, Scope: raftdiag.ClusterScope, Until: phrase.Stamp(until),
+	r := check.NewClaim(check.AllLed, model.Answer{State: model.Recovered, Scope: model.ClusterScope, Until: phrase.Stamp(until),
 		Proof: proof, Headline: "The incident is over.", Detail: "Every member has since responded and reported a leader."})
 	r.To = check.Moment{Time: r.Claim.Until, Line: r.From.Line}
 	return r
@@ -126,13 +126,13 @@ func claimRecovery(led []finalState) *check.Result {
 // A finalState is the state of one member according to the newest outputs.
 type finalState struct {
 	Node        string
-	At          raftdiag.Stamp   // of its newest output; NoStamp if unknown
-	Responds    bool             // it responded to the last query
-	HasLeader   bool             // that output shows a leader, and no failure or alarm
-	Proof       []raftdiag.Quote // that output
-	LacksLeader []raftdiag.Quote // set if that output reports no leader
+	At          model.Stamp   // of its newest output; NoStamp if unknown
+	Responds    bool          // it responded to the last query
+	HasLeader   bool          // that output shows a leader, and no failure or alarm
+	Proof       []model.Quote // that output
+	LacksLeader []model.Quote // set if that output reports no leader
 	IsSealed    bool
-	NeverJoined []raftdiag.Quote // the newest list of members has it as a voter that never started
+	NeverJoined []model.Quote // the newest list of members has it as a voter that never started
 }
 
 // listFinalStates returns the state of each member that was queried or is a voter.

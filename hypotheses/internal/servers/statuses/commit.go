@@ -6,13 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findCommitPlateaus returns the runs of snapshots in which m leads with the same term and commit index.
@@ -20,7 +20,7 @@ func (s *Outputs) findCommitPlateaus(m *history.Member) [][]*snapshot {
 	var out [][]*snapshot
 	var run []*snapshot
 	for _, l := range s.snapshotsOf(m) {
-		if l.role == raftdiag.UnknownRole || l.isLeader() && !l.commit.ok() {
+		if l.role == model.UnknownRole || l.isLeader() && !l.commit.ok() {
 			continue
 		}
 		if len(run) > 0 && !l.continuesPlateau(run[0]) {
@@ -112,7 +112,7 @@ func (s *Outputs) askAgain(l *snapshot) Question {
 }
 
 // commandOf returns the command that an output came from.
-func commandOf(y *raftdiag.Status) string {
+func commandOf(y *model.Status) string {
 	if y.Command != "" && len(y.Command) < 160 {
 		return y.Command
 	}
@@ -120,7 +120,7 @@ func commandOf(y *raftdiag.Status) string {
 }
 
 // quoteIndexes quotes a leader's commit index and last index.
-func (s *Outputs) quoteIndexes(l *snapshot) []raftdiag.Quote {
+func (s *Outputs) quoteIndexes(l *snapshot) []model.Quote {
 	y := l.commit.from.Status
 	if !l.last.ok() || l.last.from == l.commit.from && len(y.Lines) == 0 {
 		says := fmt.Sprintf("%s: commit %d", l.by.Name, l.commit.n)
@@ -211,7 +211,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 	span := "at that moment"
 	if twice {
 		span = "in two outputs"
-		if d := last.at - first.at; first.at != raftdiag.NoStamp && d > 0 {
+		if d := last.at - first.at; first.at != model.NoStamp && d > 0 {
 			span = "for " + phrase.Duration(time.Duration(d))
 		}
 	}
@@ -300,7 +300,7 @@ func (s *Outputs) isOfOwnTerm(first, last *snapshot, t tally) bool {
 }
 
 // quoteRow quotes the row for member m in l's table of peers.
-func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []raftdiag.Quote {
+func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []model.Quote {
 	p := l.peers[m]
 	if p == nil || p.Line == 0 {
 		return nil
@@ -324,7 +324,7 @@ func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []raftdiag.Quote {
 	return s.cite(l.rows.Pos.Source, p.Line, name+": "+strings.Join(says, ", "))
 }
 
-func describeContact(c *raftdiag.Contact) string {
+func describeContact(c *model.Contact) string {
 	if c.Never {
 		return "no contact"
 	}
@@ -374,7 +374,7 @@ func (s *Outputs) isHung(m *history.Member) bool {
 // findCauses returns the common cause of the voters that lack an entry, or nil if the outputs do not show one.
 func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cause {
 	var down, cut []*history.Member
-	var downLines, cutLines []raftdiag.Quote
+	var downLines, cutLines []model.Quote
 	for _, m := range s.voters {
 		if m == l.by || t.match[m] > l.commit.n {
 			continue
@@ -415,13 +415,13 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 }
 
 // places returns each voter's replication progress, for the report.
-func (s *Outputs) places(l *snapshot, t tally) []raftdiag.Place {
-	out := []raftdiag.Place{}
+func (s *Outputs) places(l *snapshot, t tally) []model.Place {
+	out := []model.Place{}
 	for _, m := range s.voters {
-		p := raftdiag.Place{Node: m.Name, Leader: m == l.by, Voter: true, Gate: "matched",
+		p := model.Place{Node: m.Name, Leader: m == l.by, Voter: true, Gate: "matched",
 			Status: "blocked", Passed: []string{}, Evidence: s.quoteRow(l, m)}
 		if p.Evidence == nil {
-			p.Evidence = []raftdiag.Quote{}
+			p.Evidence = []model.Quote{}
 		}
 		p.Summary = fmt.Sprintf("has entries up to %d", t.match[m])
 		if t.match[m] > l.commit.n {
@@ -448,7 +448,7 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 
 	stored, have, gone := 0, 0, []*history.Member{}
 	lost := s.findLost(last)
-	var lines []raftdiag.Quote
+	var lines []model.Quote
 	for _, m := range s.voters {
 		answered, silent := s.findLast(m)
 		switch {

@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // SortByGroup returns the outputs by group name. A failed command names no group, so it counts for each group that lists its
 // host.
-func SortByGroup(outputs []*raftdiag.Event) map[string][]*raftdiag.Event {
-	byGroup := map[string][]*raftdiag.Event{}
+func SortByGroup(outputs []*model.Event) map[string][]*model.Event {
+	byGroup := map[string][]*model.Event{}
 	hosts := groupsByHost(outputs)
 	for _, e := range outputs {
 		names := []string{e.Group}
@@ -29,7 +29,7 @@ func SortByGroup(outputs []*raftdiag.Event) map[string][]*raftdiag.Event {
 }
 
 // groupsByHost returns the named groups that list each host as a peer.
-func groupsByHost(outputs []*raftdiag.Event) map[string]map[string]bool {
+func groupsByHost(outputs []*model.Event) map[string]map[string]bool {
 	hosts := map[string]map[string]bool{}
 	for _, e := range outputs {
 		if e.Group == "" {
@@ -53,8 +53,8 @@ func hostIn(word string) string { return cmp.Or(hostOf(trimScheme(word)), word) 
 
 // FindGroup returns the index of the group that the outputs belong to, or -1. Outputs without a group name belong to the
 // only group, or to the one that contains their nodes.
-func FindGroup(groups []raftdiag.Group, name string, outputs []*raftdiag.Event) int {
-	if i := slices.IndexFunc(groups, func(g raftdiag.Group) bool { return g.Group == name }); i >= 0 || name != "" {
+func FindGroup(groups []model.Group, name string, outputs []*model.Event) int {
+	if i := slices.IndexFunc(groups, func(g model.Group) bool { return g.Group == name }); i >= 0 || name != "" {
 		return i
 	}
 	if len(groups) == 1 {
@@ -68,8 +68,8 @@ func FindGroup(groups []raftdiag.Group, name string, outputs []*raftdiag.Event) 
 		}
 	}
 
-	return slices.IndexFunc(groups, func(g raftdiag.Group) bool {
-		return slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool {
+	return slices.IndexFunc(groups, func(g model.Group) bool {
+		return slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
 			return aliases[n.Node] || slices.ContainsFunc(n.Also, func(w string) bool { return aliases[trimScheme(w)] })
 		})
 	})
@@ -77,7 +77,7 @@ func FindGroup(groups []raftdiag.Group, name string, outputs []*raftdiag.Event) 
 
 // Describe adds each member's last reported state to g. If the group has logs, it adds no member that neither responded nor
 // votes.
-func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
+func (s *Outputs) Describe(g *model.Group, hasLogs bool) {
 	newest := map[*history.Member]*snapshot{}
 	for _, l := range s.snapshots {
 		if l.by != nil && l.silent == nil {
@@ -87,12 +87,12 @@ func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 
 	for _, m := range s.members {
 		l := newest[m]
-		i := slices.IndexFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Node == m.Name })
+		i := slices.IndexFunc(g.Nodes, func(n model.NodeState) bool { return n.Node == m.Name })
 		if i < 0 {
 			if l == nil && !slices.Contains(s.voters, m) && hasLogs {
 				continue
 			}
-			g.Nodes = append(g.Nodes, raftdiag.NodeState{Node: m.Name, Role: raftdiag.UnknownRole.String(), Summary: "its log was not provided",
+			g.Nodes = append(g.Nodes, model.NodeState{Node: m.Name, Role: model.UnknownRole.String(), Summary: "its log was not provided",
 				Also: slices.DeleteFunc(slices.Clone(m.Aliases), func(w string) bool { return w == m.Name || w[0] == 0 }), Sources: []string{}})
 			i = len(g.Nodes) - 1
 		}
@@ -108,7 +108,7 @@ func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 			}
 		}
 
-		if !n.Logged && l.role != raftdiag.UnknownRole {
+		if !n.Logged && l.role != model.UnknownRole {
 			n.Role = l.role.String()
 		}
 
@@ -126,7 +126,7 @@ func (s *Outputs) Describe(g *raftdiag.Group, hasLogs bool) {
 }
 
 // NameOf returns the name of the node that produced an output.
-func (s *Outputs) NameOf(e *raftdiag.Event) string {
+func (s *Outputs) NameOf(e *model.Event) string {
 	if m := s.findMember(s.self(e)); m != nil {
 		return m.Name
 	}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -13,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findMovement returns the newest movement of a commit index: it shows that writes committed
@@ -67,8 +67,8 @@ func (s *Outputs) isHeldByMajority(l *snapshot) bool {
 
 // quoteHealthy quotes the members that passed a health check, which needs a quorum, if they are a majority of both the
 // voters and the queried members.
-func (s *Outputs) quoteHealthy() []raftdiag.Quote {
-	var lines []raftdiag.Quote
+func (s *Outputs) quoteHealthy() []model.Quote {
+	var lines []model.Quote
 	asked, healthy := 0, 0
 	for _, m := range s.members {
 		answered, silent := s.findLast(m)
@@ -114,7 +114,7 @@ func (s *Outputs) judgeSilent() (out []draft) {
 // no failed command shows them.
 func (s *Outputs) judgeNotFetching() (out []draft) {
 	i := generic.LastIndex(s.snapshots, func(l *snapshot) bool { return l.isLeader() && l.last.ok() })
-	if i < 0 || s.system != raftdiag.Kafka {
+	if i < 0 || s.system != model.Kafka {
 		return nil
 	}
 
@@ -142,7 +142,7 @@ type movement struct{ a, b *snapshot }
 type CommitRise struct {
 	Since    check.Moment // the first of the two
 	From, To uint64       // the commit index in each
-	Note     raftdiag.Note
+	Note     model.Note
 }
 
 // findCommits returns the newest rise of a commit index, or nil.
@@ -152,19 +152,19 @@ func (s *Outputs) findCommits() *CommitRise {
 		return nil
 	}
 	a, b := m.a.commit, m.b.commit
-	return &CommitRise{Since: m.a.moment(), From: a.n, To: b.n, Note: raftdiag.Note{Name: "writes-commit",
+	return &CommitRise{Since: m.a.moment(), From: a.n, To: b.n, Note: model.Note{Name: "writes-commit",
 		Summary:  fmt.Sprintf("writes commit between two outputs: the commit index of %s rises from %d to %d", m.b.by.Name, a.n, b.n),
 		Evidence: check.AddQuotes(s.quote(a.from, "commit %d", a.n), s.quote(b.from, "commit %d", b.n)...)}}
 }
 
 // noteIdle returns a note if one output shows that the group works and nothing waits, or nil.
-func (s *Outputs) noteIdle() *raftdiag.Note {
+func (s *Outputs) noteIdle() *model.Note {
 	if l := s.findIdleLeader(); l != nil {
-		return &raftdiag.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
+		return &model.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
 			Summary: fmt.Sprintf("leader %s has committed all its entries, and a majority has them: nothing is pending at that moment", l.by.Name)}
 	}
 	if lines := s.quoteHealthy(); lines != nil {
-		return &raftdiag.Note{Name: "nothing-waits", Evidence: lines,
+		return &model.Note{Name: "nothing-waits", Evidence: lines,
 			Summary: "a majority of the members is healthy: they had a quorum at that moment"}
 	}
 	return nil

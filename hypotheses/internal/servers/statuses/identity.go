@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // trimScheme strips the URL scheme and the trailing slash from an alias.
@@ -39,7 +39,7 @@ const unnamedFile = "\x00file "
 
 // identifyByCommand attributes the outputs that do not name their member. Within one file, the same curl command always
 // queries the same node, and so does a command that a loop repeats.
-func identifyByCommand(outputs []*raftdiag.Event) map[*raftdiag.Event][]string {
+func identifyByCommand(outputs []*model.Event) map[*model.Event][]string {
 	key := make([]string, len(outputs))
 	named := map[string]string{}
 	for i, e := range outputs {
@@ -61,7 +61,7 @@ func identifyByCommand(outputs []*raftdiag.Event) map[*raftdiag.Event][]string {
 		}
 	}
 
-	out := map[*raftdiag.Event][]string{}
+	out := map[*model.Event][]string{}
 	for i, e := range outputs {
 		if key[i] != "" && len(e.Status.Self) == 0 {
 			out[e] = []string{cmp.Or(named[key[i]], key[i])}
@@ -71,7 +71,7 @@ func identifyByCommand(outputs []*raftdiag.Event) map[*raftdiag.Event][]string {
 }
 
 // isAnonymousRepeat reports whether e comes from a loop's next run of the command of prev, and neither names its member.
-func isAnonymousRepeat(prev, e *raftdiag.Event) bool {
+func isAnonymousRepeat(prev, e *model.Event) bool {
 	a, b := prev.Status, e.Status
 	isRerun := prev.Pos.Source == e.Pos.Source && a.Command == b.Command && a.Begin != b.Begin
 	areAnonymous := len(a.Self) == 0 && len(b.Self) == 0
@@ -98,7 +98,7 @@ func inDecimal(w string) string {
 }
 
 // self returns the aliases of the node that produced e.
-func (s *Outputs) self(e *raftdiag.Event) []string {
+func (s *Outputs) self(e *model.Event) []string {
 	if words := s.inferredSelf[e]; words != nil {
 		return words
 	}
@@ -116,13 +116,13 @@ func withoutLocalAddresses(words []string) []string {
 
 // selfOf returns the aliases that an output gives its own node. An unnamed leader is identified by its term, since a term
 // has only one.
-func selfOf(e *raftdiag.Event) []string {
+func selfOf(e *model.Event) []string {
 	switch {
 	case len(e.Status.Self) > 0:
 		return e.Status.Self
 	case e.Writer != "":
 		return []string{e.Writer}
-	case e.Role == raftdiag.Leader && e.Has(raftdiag.HasTerm):
+	case e.Role == model.Leader && e.Has(model.HasTerm):
 		return []string{fmt.Sprintf("%s of term %d", unnamedLeader, e.Term)}
 	}
 	return []string{fmt.Sprintf("\x00%s:%d", e.Pos.Source, e.Pos.Line)} // a unique alias, since it may be any node

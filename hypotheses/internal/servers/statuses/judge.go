@@ -3,9 +3,9 @@ package statuses
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // statusChecks lists the checks, the most serious first. The results of one row are ordered by member. silentVoter is
@@ -24,15 +24,15 @@ type Findings struct {
 	Silent    []Finding   // voters that do not respond; they matter only if no write is blocked
 	Commits   *CommitRise // nil unless the commit index rises between two outputs
 
-	Idle         *raftdiag.Note // nil unless no entry waits
-	SecondOutput *Question      // what to ask if nothing else is known
+	Idle         *model.Note // nil unless no entry waits
+	SecondOutput *Question   // what to ask if nothing else is known
 }
 
 // A Finding is a fault that outputs show.
 type Finding struct {
 	*check.Result
 	About *catalogue.Hypothesis // the failure point that its lines support; may be nil
-	Lines []raftdiag.Quote
+	Lines []model.Quote
 }
 
 // Judge runs the checks on the outputs of one group.

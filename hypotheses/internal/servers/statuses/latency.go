@@ -7,13 +7,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // scrapeLifetime is the greatest age, at the end of the logs, at which a scrape still counts.
@@ -22,9 +22,9 @@ const scrapeLifetime = 10 * time.Minute
 const sinceStart = "A single scrape gives the mean since the process started. Scrape twice, 30 s apart, for the current latency."
 
 // judgeLatency returns a claim about the members' disks and the links between them, or nil without metrics.
-func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) *check.Result {
+func (s *Outputs) judgeLatency(g *model.Group, logs *check.Result, changedAt model.Stamp) *check.Result {
 	from := findScrapeHorizon(g, logs, changedAt)
-	all := s.measureAll(func(e *raftdiag.Event) bool { return !isBefore(e, from) })
+	all := s.measureAll(func(e *model.Event) bool { return !isBefore(e, from) })
 	if len(all) == 0 {
 		return nil
 	}
@@ -33,14 +33,14 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 	disks := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer == nil }))
 	links := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer != nil }))
 	a, other := s.claimSlowDisk(disks), s.claimSlowLink(links)
-	isProven := func(x *raftdiag.Answer) bool { return x != nil && x.Certainty == raftdiag.Proven }
+	isProven := func(x *model.Answer) bool { return x != nil && x.Certainty == model.Proven }
 	if a == nil || isProven(other) && !isProven(a) {
 		a, other = other, a
 	}
 
 	switch {
 	case a == nil && logs != nil && slices.ContainsFunc(all, func(x measure) bool { return isBefore(x.scrape, logs.Began) }):
-		return check.NewClaim(check.NormalMetrics, raftdiag.Answer{Headline: "The metrics are normal, but predate this incident.",
+		return check.NewClaim(check.NormalMetrics, model.Answer{Headline: "The metrics are normal, but predate this incident.",
 			Unknown: []string{"These metrics do not show what is slow now. Scrape again while requests are slow."}})
 	case a == nil:
 		return check.NewClaim(check.NormalMetrics, s.claimNormal(g, disks, links))
@@ -52,31 +52,31 @@ func (s *Outputs) judgeLatency(g *raftdiag.Group, logs *check.Result, changedAt 
 		a.Detail = strings.TrimSpace(a.Detail + " " + describeSlowest(disks, ""))
 	}
 
-	a.State, a.Nodes = raftdiag.Impaired, a.CauseNodes
+	a.State, a.Nodes = model.Impaired, a.CauseNodes
 	if s.isAnyLeaderless() {
-		a.State, a.Unknown = raftdiag.Open, append(a.Unknown, "A member reports no leader, so writes may fail.")
+		a.State, a.Unknown = model.Open, append(a.Unknown, "A member reports no leader, so writes may fail.")
 	}
 	return check.NewClaim(check.SlowMetrics, *a)
 }
 
-func isBefore(e *raftdiag.Event, at raftdiag.Stamp) bool {
-	return e.Time != raftdiag.NoStamp && e.Time < at
+func isBefore(e *model.Event, at model.Stamp) bool {
+	return e.Time != model.NoStamp && e.Time < at
 }
 
 // findScrapeHorizon returns the time before which a scrape is too old to describe the end of the logs.
-func findScrapeHorizon(g *raftdiag.Group, logs *check.Result, changedAt raftdiag.Stamp) raftdiag.Stamp {
+func findScrapeHorizon(g *model.Group, logs *check.Result, changedAt model.Stamp) model.Stamp {
 	if logs == nil {
-		return raftdiag.NoStamp
+		return model.NoStamp
 	}
 
-	from := raftdiag.NoStamp
+	from := model.NoStamp
 	if answer.IsAllClear(&logs.Claim.Answer) {
 		from = changedAt
 	}
 
 	for _, m := range g.Members {
 		if m.LastLine != nil && !m.LastLine.Time.IsZero() {
-			from = max(from, raftdiag.Stamp(m.LastLine.Time.Add(-scrapeLifetime).UnixNano()))
+			from = max(from, model.Stamp(m.LastLine.Time.Add(-scrapeLifetime).UnixNano()))
 		}
 	}
 	return from
@@ -103,14 +103,14 @@ func findSlow(all []measure) []measure {
 }
 
 // claimSlowDisk returns the cause, without a state, if a disk is slow.
-func (s *Outputs) claimSlowDisk(disks []measure) *raftdiag.Answer {
+func (s *Outputs) claimSlowDisk(disks []measure) *model.Answer {
 	slow := findSlow(disks)
 	if len(slow) == 0 {
 		return nil
 	}
 
 	// Every write waits for the log, so its mean comes first.
-	isLogMean := func(x measure) bool { return x.kind != raftdiag.BackendCommitTime && x.tail.Slow == 0 }
+	isLogMean := func(x measure) bool { return x.kind != model.BackendCommitTime && x.tail.Slow == 0 }
 	worst := slow[max(slices.IndexFunc(slow, isLogMean), 0)]
 	members, shown := []*history.Member{worst.by}, []measure{worst}
 	for _, x := range slow {
@@ -137,7 +137,7 @@ func (s *Outputs) claimSlowDisk(disks []measure) *raftdiag.Answer {
 
 // claimSlowLink returns the cause, without a state, if a link is slow. It blames a member that is an end of every slow link
 // and of no other. Once one link is slow, any link that reaches half the limit counts as slow too.
-func (s *Outputs) claimSlowLink(links []measure) *raftdiag.Answer {
+func (s *Outputs) claimSlowLink(links []measure) *model.Answer {
 	slow := findSlow(links)
 	if len(slow) == 0 {
 		return nil
@@ -176,10 +176,10 @@ func (s *Outputs) claimSlowLink(links []measure) *raftdiag.Answer {
 }
 
 // newLatencyAnswer quotes the slow measures, and one of the others for comparison.
-func (s *Outputs) newLatencyAnswer(cause string, blamed []*history.Member, slow, others []measure) *raftdiag.Answer {
-	a := &raftdiag.Answer{Cause: &cause, Certainty: raftdiag.Proven, CauseNodes: listNames(blamed)}
+func (s *Outputs) newLatencyAnswer(cause string, blamed []*history.Member, slow, others []measure) *model.Answer {
+	a := &model.Answer{Cause: &cause, Certainty: model.Proven, CauseNodes: listNames(blamed)}
 	if !slow[0].isCurrent {
-		a.Certainty, a.Unknown = raftdiag.Likely, []string{sinceStart}
+		a.Certainty, a.Unknown = model.Likely, []string{sinceStart}
 	}
 	for _, x := range slices.Concat(slow[:min(len(slow), 2)], others[:min(len(others), 1)]) {
 		a.Proof = append(a.Proof, s.quoteMeasure(x)...)
@@ -189,8 +189,8 @@ func (s *Outputs) newLatencyAnswer(cause string, blamed []*history.Member, slow,
 
 // claimNormal returns the claim that no measure is slow, listing those that are missing. Its nodes are those whose disk is
 // currently normal. It has a state only if the scrapes are the whole input and do not show a healthy cluster.
-func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdiag.Answer {
-	a := raftdiag.Answer{Headline: "These metrics show no slow disk or link.",
+func (s *Outputs) claimNormal(g *model.Group, disks, links []measure) model.Answer {
+	a := model.Answer{Headline: "These metrics show no slow disk or link.",
 		Detail: strings.TrimSpace(describeSlowest(disks, "") + " " + describeSlowest(links, ""))}
 	var lackDisk, lackLink []string
 	for _, n := range g.Nodes {
@@ -229,16 +229,16 @@ func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdia
 	}
 
 	if len(a.Unknown) > 0 {
-		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDuration}
+		a.Claim = &model.Claim{Kind: model.ClaimDuration}
 	} else {
-		a.Steps = []raftdiag.AnswerStep{{Run: []string{"vmstat 1 5", "ping -c 10 -M do -s 1472 PEER_HOST"},
+		a.Steps = []model.AnswerStep{{Run: []string{"vmstat 1 5", "ping -c 10 -M do -s 1472 PEER_HOST"},
 			Says: "If requests are slow, check CPU limits and large requests, and test the links with full-size packets."}}
 	}
 
 	_, commits := s.findMovement()
 	showsHealth := commits && len(a.Unknown) == 0
 	if !showsHealth && s.hasOnlyScrapes(g) && !s.isAnyLeaderless() {
-		a.State = raftdiag.Open
+		a.State = model.Open
 		for _, list := range [][]measure{disks, links} {
 			if len(list) > 0 {
 				a.Proof = append(a.Proof, s.quoteMeasure(list[0])...)
@@ -248,10 +248,10 @@ func (s *Outputs) claimNormal(g *raftdiag.Group, disks, links []measure) raftdia
 	return a
 }
 
-func (s *Outputs) hasOnlyScrapes(g *raftdiag.Group) bool {
-	hasLogs := slices.ContainsFunc(g.Nodes, func(n raftdiag.NodeState) bool { return n.Logged })
+func (s *Outputs) hasOnlyScrapes(g *model.Group) bool {
+	hasLogs := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Logged })
 	return !hasLogs && !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool {
-		return slices.ContainsFunc(l.outputs, func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
+		return slices.ContainsFunc(l.outputs, func(e *model.Event) bool { return len(e.Status.Timings) == 0 })
 	})
 }
 
@@ -261,14 +261,14 @@ func describeSlowest(all []measure, lead string) string {
 	if len(all) == 0 {
 		return ""
 	}
-	x := all[max(slices.IndexFunc(all, func(x measure) bool { return x.kind != raftdiag.BackendCommitTime }), 0)]
+	x := all[max(slices.IndexFunc(all, func(x measure) bool { return x.kind != model.BackendCommitTime }), 0)]
 	if lead != "" {
 		return fmt.Sprintf("%s it is at most %s.", lead, formatLatency(x.mean))
 	}
 	return fmt.Sprintf("Mean %s time is at most %s.", limits[x.kind].name, formatLatency(x.mean))
 }
 
-func (s *Outputs) quoteMeasure(x measure) []raftdiag.Quote {
+func (s *Outputs) quoteMeasure(x measure) []model.Quote {
 	who, figure := x.by.Name, "mean "+formatLatency(x.mean)
 	if x.peer != nil {
 		who += " to " + x.peer.Name

@@ -4,19 +4,19 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // judgeVacancies judges the periods in which no responding member knows a leader. Without timestamps, only each member's
 // last response counts.
 func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
-	if slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp }) {
+	if slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == model.NoStamp }) {
 		var last []*snapshot
 		for _, m := range s.members {
 			if answered, silent := s.findLast(m); answered != nil {
@@ -55,7 +55,7 @@ func (l *snapshot) hasLeader() bool { return l.isLeader() || l.leader != nil || 
 // judgeLeaderless judges a run of snapshots without a leader. until is the next snapshot with one, or nil.
 func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out []draft, asks []Question) {
 	var none, gone []*history.Member
-	var lines, missing []raftdiag.Quote
+	var lines, missing []model.Quote
 	refused := []*history.Member{}
 	var first *snapshot
 	again, rising, answered := true, false, 0
@@ -73,7 +73,7 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 			if first == nil || begins.at < first.at {
 				first = begins
 			}
-		case last != nil && last.role != raftdiag.UnknownRole:
+		case last != nil && last.role != model.UnknownRole:
 			answered++
 		case silent != nil && last == nil:
 			gone = append(gone, m)

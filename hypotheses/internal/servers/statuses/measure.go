@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A limit is the threshold at which one kind of operation is slow.
@@ -19,11 +19,11 @@ type limit struct {
 
 // limits apply to means, and lie well above etcd's recommendations for the 99th percentile (10 and 25 ms). The limit for
 // round trips is that of etcd's own alert, and allows for members on different continents.
-var limits = map[raftdiag.TimingKind]limit{
-	raftdiag.WALFsyncTime:      {"WAL fsync", 50 * time.Millisecond, 3},
-	raftdiag.LogAppendTime:     {"log append", 100 * time.Millisecond, 3},
-	raftdiag.BackendCommitTime: {"backend commit", 100 * time.Millisecond, 3},
-	raftdiag.RoundTripTime:     {"round trip", 150 * time.Millisecond, 2},
+var limits = map[model.TimingKind]limit{
+	model.WALFsyncTime:      {"WAL fsync", 50 * time.Millisecond, 3},
+	model.LogAppendTime:     {"log append", 100 * time.Millisecond, 3},
+	model.BackendCommitTime: {"backend commit", 100 * time.Millisecond, 3},
+	model.RoundTripTime:     {"round trip", 150 * time.Millisecond, 2},
 }
 
 const (
@@ -33,12 +33,12 @@ const (
 
 // A measure is the mean time of one kind of operation on one member.
 type measure struct {
-	kind      raftdiag.TimingKind
+	kind      model.TimingKind
 	by, peer  *history.Member // peer is set only for round trips
 	mean      time.Duration
-	tail      raftdiag.Syncs // set, in place of the mean, if too many syncs took long
-	isCurrent bool           // it covers the time just before the scrape, and not all since the process started
-	scrape    *raftdiag.Event
+	tail      model.Syncs // set, in place of the mean, if too many syncs took long
+	isCurrent bool        // it covers the time just before the scrape, and not all since the process started
+	scrape    *model.Event
 	line      int64
 }
 
@@ -51,7 +51,7 @@ func (x *measure) hasSameEnds(o *measure) bool {
 }
 
 // measureAll returns the measures of each member's newest scrape, if that is wanted.
-func (s *Outputs) measureAll(isWanted func(*raftdiag.Event) bool) (all []measure) {
+func (s *Outputs) measureAll(isWanted func(*model.Event) bool) (all []measure) {
 	for _, m := range s.members {
 		scrapes := s.listScrapes(m)
 		if len(scrapes) == 0 || !isWanted(scrapes[len(scrapes)-1]) {
@@ -61,14 +61,14 @@ func (s *Outputs) measureAll(isWanted func(*raftdiag.Event) bool) (all []measure
 		newest, earlier := scrapes[len(scrapes)-1], scrapes[:len(scrapes)-1]
 		for _, t := range newest.Status.Timings {
 			x := measure{kind: t.Kind, by: m, peer: s.findNamesake(s.findMember([]string{t.Peer})), scrape: newest, line: t.Line}
-			if t, x.isCurrent = subtractEarlier(t, earlier); hasSamples(t) && (x.peer != nil) == (t.Kind == raftdiag.RoundTripTime) {
+			if t, x.isCurrent = subtractEarlier(t, earlier); hasSamples(t) && (x.peer != nil) == (t.Kind == model.RoundTripTime) {
 				x.mean = time.Duration(uint64(t.Total) / t.Count)
 				all = append(all, x)
 			}
 		}
 
 		if tail := measureTail(newest, earlier); tail.Slow > 0 {
-			all = append(all, measure{kind: raftdiag.WALFsyncTime, by: m, tail: tail, isCurrent: true, scrape: newest, line: newest.Pos.Line})
+			all = append(all, measure{kind: model.WALFsyncTime, by: m, tail: tail, isCurrent: true, scrape: newest, line: newest.Pos.Line})
 		}
 	}
 	return all
@@ -86,17 +86,17 @@ func (s *Outputs) findNamesake(m *history.Member) *history.Member {
 }
 
 // listScrapes returns the scrapes of a member's last process, oldest first. Without times, files are ordered by their counts.
-func (s *Outputs) listScrapes(m *history.Member) (scrapes []*raftdiag.Event) {
+func (s *Outputs) listScrapes(m *history.Member) (scrapes []*model.Event) {
 	isTimed, files := true, map[string]bool{}
 	for _, l := range s.snapshots {
 		for _, e := range l.outputs {
 			if s.findNamesake(l.by) == m && (len(e.Status.Timings) > 0 || e.Status.Syncs != nil) {
-				scrapes, isTimed, files[e.Pos.Source] = append(scrapes, e), isTimed && e.Time != raftdiag.NoStamp, true
+				scrapes, isTimed, files[e.Pos.Source] = append(scrapes, e), isTimed && e.Time != model.NoStamp, true
 			}
 		}
 	}
 
-	slices.SortStableFunc(scrapes, func(a, b *raftdiag.Event) int {
+	slices.SortStableFunc(scrapes, func(a, b *model.Event) int {
 		switch {
 		case isTimed:
 			return cmp.Compare(a.Time, b.Time)
@@ -114,14 +114,14 @@ func (s *Outputs) listScrapes(m *history.Member) (scrapes []*raftdiag.Event) {
 	return scrapes
 }
 
-func countSamples(e *raftdiag.Event) (n uint64) {
+func countSamples(e *model.Event) (n uint64) {
 	for _, t := range e.Status.Timings {
 		n += t.Count
 	}
 	return n
 }
 
-func hasSamples(t raftdiag.Timing) bool {
+func hasSamples(t model.Timing) bool {
 	l, isKnown := limits[t.Kind]
 	areEnough := t.Count >= l.samples || t.Count > 0 && t.Total >= longWait
 	return isKnown && t.Total >= 0 && areEnough
@@ -129,7 +129,7 @@ func hasSamples(t raftdiag.Timing) bool {
 
 // subtractEarlier returns the part of a timing since the newest earlier scrape that leaves enough samples.
 // If none does, it returns the whole and false.
-func subtractEarlier(t raftdiag.Timing, earlier []*raftdiag.Event) (part raftdiag.Timing, isCurrent bool) {
+func subtractEarlier(t model.Timing, earlier []*model.Event) (part model.Timing, isCurrent bool) {
 	if t.Period > 0 {
 		return t, true
 	}
@@ -147,17 +147,17 @@ func subtractEarlier(t raftdiag.Timing, earlier []*raftdiag.Event) (part raftdia
 }
 
 // measureTail returns the syncs since the scrape before, if too many of them were slow. A mean can hide those.
-func measureTail(newest *raftdiag.Event, earlier []*raftdiag.Event) raftdiag.Syncs {
+func measureTail(newest *model.Event, earlier []*model.Event) model.Syncs {
 	if len(earlier) == 0 {
-		return raftdiag.Syncs{}
+		return model.Syncs{}
 	}
 
 	a, b := earlier[len(earlier)-1].Status.Syncs, newest.Status.Syncs
 	if a == nil || b == nil {
-		return raftdiag.Syncs{}
+		return model.Syncs{}
 	}
 	if b.Count <= a.Count || b.Slow <= a.Slow || 100*(b.Slow-a.Slow) < slowSyncPercent*(b.Count-a.Count) {
-		return raftdiag.Syncs{}
+		return model.Syncs{}
 	}
-	return raftdiag.Syncs{Count: b.Count - a.Count, Slow: b.Slow - a.Slow}
+	return model.Syncs{Count: b.Count - a.Count, Slow: b.Slow - a.Slow}
 }

@@ -3,18 +3,18 @@ package statuses
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ListMembers returns the member table by the newest output about each member. A data directory
 // gives the last index, and no status.
-func (s *Outputs) ListMembers() raftdiag.Members {
-	rows := make(raftdiag.Members, len(s.members))
+func (s *Outputs) ListMembers() model.Members {
+	rows := make(model.Members, len(s.members))
 	wasAsked := make([]bool, len(s.members))
 	indexes := map[string]int{}
 	for i, m := range s.members {
-		rows[i] = raftdiag.MemberState{Name: m.Name, Status: raftdiag.MemberUnknown, Voter: slices.Contains(s.voters, m)}
+		rows[i] = model.MemberState{Name: m.Name, Status: model.MemberUnknown, Voter: slices.Contains(s.voters, m)}
 		indexes[m.Name] = i
 	}
 
@@ -34,12 +34,12 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 			switch {
 			case e.Status.Stored != nil:
 			case e.Status.Failed == "" || len(e.Status.Troubles) > 0:
-				row.Status, row.Role, row.Evidence = raftdiag.MemberRunning, members.NameRole(l.role), members.Locate(e.Pos, e.Time)
-			case slices.ContainsFunc(l.outputs, func(o *raftdiag.Event) bool { return o.Status.Failed == "" && o.Status.Stored == nil }):
+				row.Status, row.Role, row.Evidence = model.MemberRunning, members.NameRole(l.role), members.Locate(e.Pos, e.Time)
+			case slices.ContainsFunc(l.outputs, func(o *model.Event) bool { return o.Status.Failed == "" && o.Status.Stored == nil }):
 			case e.Status.Refused:
-				row.Status, row.Role, row.Evidence = raftdiag.MemberDown, nil, members.Locate(e.Pos, e.Time)
+				row.Status, row.Role, row.Evidence = model.MemberDown, nil, members.Locate(e.Pos, e.Time)
 			default:
-				row.Status, row.Role, row.Evidence = raftdiag.MemberUnreachable, nil, members.Locate(e.Pos, e.Time)
+				row.Status, row.Role, row.Evidence = model.MemberUnreachable, nil, members.Locate(e.Pos, e.Time)
 			}
 		}
 	}
@@ -51,13 +51,13 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 				continue
 			}
 
-			at := members.Locate(raftdiag.Position{Source: l.rows.Pos.Source, Line: max(p.Line, l.rows.Status.Begin)}, l.rows.Time)
-			if s.system == raftdiag.Kafka && p.State == "Observer" { // it fetches, though not as the voter
-				rows[i].Status, rows[i].Evidence = raftdiag.MemberRunning, at
+			at := members.Locate(model.Position{Source: l.rows.Pos.Source, Line: max(p.Line, l.rows.Status.Begin)}, l.rows.Time)
+			if s.system == model.Kafka && p.State == "Observer" { // it fetches, though not as the voter
+				rows[i].Status, rows[i].Evidence = model.MemberRunning, at
 			} else if slices.Contains(s.findLost(l), m) {
-				rows[i].Status, rows[i].Evidence = raftdiag.MemberUnreachable, at
+				rows[i].Status, rows[i].Evidence = model.MemberUnreachable, at
 			} else if p.Contact != nil && !p.Contact.Never {
-				rows[i].Status, rows[i].Evidence = raftdiag.MemberRunning, at
+				rows[i].Status, rows[i].Evidence = model.MemberRunning, at
 			}
 
 			if p.Last != nil {
@@ -65,5 +65,5 @@ func (s *Outputs) ListMembers() raftdiag.Members {
 			}
 		}
 	}
-	return slices.DeleteFunc(rows, func(m raftdiag.MemberState) bool { return !m.Voter && m.Evidence == nil && m.LastIndex == nil })
+	return slices.DeleteFunc(rows, func(m model.MemberState) bool { return !m.Voter && m.Evidence == nil && m.LastIndex == nil })
 }

@@ -7,36 +7,36 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Outputs holds the status outputs of one group, attributed to its members.
 type Outputs struct {
 	o            check.Options
-	system       raftdiag.System
+	system       model.System
 	logged       int // how many members have a log beside the outputs
 	members      []*history.Member
 	byAlias      map[string]*history.Member
-	inferredSelf map[*raftdiag.Event][]string // the inferred aliases for outputs that do not name their member
-	paired       map[*history.Member]bool     // matched arbitrarily to one of several unresponsive addresses
-	snapshots    []*snapshot                  // in order
+	inferredSelf map[*model.Event][]string // the inferred aliases for outputs that do not name their member
+	paired       map[*history.Member]bool  // matched arbitrarily to one of several unresponsive addresses
+	snapshots    []*snapshot               // in order
 	// voters are the voting members, as far as the outputs list them. unmarked is set if they may include learners.
 	voters   []*history.Member
 	unmarked bool
-	listed   *raftdiag.Event // the output that lists the voters
+	listed   *model.Event // the output that lists the voters
 }
 
 // A snapshot is one member's state at one moment, from one or more commands.
 type snapshot struct {
 	by      *history.Member
-	at      raftdiag.Stamp
-	outputs []*raftdiag.Event
+	at      model.Stamp
+	outputs []*model.Event
 
-	role      raftdiag.Role
+	role      model.Role
 	term      number
 	last      number
 	commit    number
@@ -45,20 +45,20 @@ type snapshot struct {
 	waiting   number
 	unapplied number
 	leader    *history.Member
-	noLeader  *raftdiag.Event
-	peers     map[*history.Member]*raftdiag.Standing
-	rows      *raftdiag.Event // the output that peers comes from
-	silent    *raftdiag.Event // the command that failed, if any
+	noLeader  *model.Event
+	peers     map[*history.Member]*model.Standing
+	rows      *model.Event // the output that peers comes from
+	silent    *model.Event // the command that failed, if any
 	refused   bool
 	isHung    bool // see Outputs.isHung
-	healthy   *raftdiag.Event
+	healthy   *model.Event
 	election  time.Duration
 }
 
 // A number is an optional value with the output that it comes from. If it is unknown, from is nil and n is 0.
 type number struct {
 	n    uint64
-	from *raftdiag.Event
+	from *model.Event
 }
 
 func (f number) ok() bool { return f.from != nil }
@@ -68,23 +68,23 @@ func (f number) equals(o number) bool      { return f.ok() && o.ok() && f.n == o
 func (f number) differsFrom(o number) bool { return f.ok() && o.ok() && f.n != o.n }
 func (f number) exceeds(o number) bool     { return f.ok() && o.ok() && f.n > o.n }
 
-func (l *snapshot) isLeader() bool { return l.role == raftdiag.Leader }
+func (l *snapshot) isLeader() bool { return l.role == model.Leader }
 
 // addOutput merges an output into the snapshot.
-func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
+func (l *snapshot) addOutput(s *Outputs, e *model.Event) {
 	y := e.Status
 	l.outputs = append(l.outputs, e)
-	set := func(f *number, bit raftdiag.Field, n uint64) {
+	set := func(f *number, bit model.Field, n uint64) {
 		if e.Has(bit) {
 			*f = number{n, e}
 		}
 	}
 
-	set(&l.term, raftdiag.HasTerm, uint64(e.Term))
-	set(&l.last, raftdiag.HasLast, uint64(e.Last))
-	set(&l.commit, raftdiag.HasCommit, uint64(e.Commit))
-	set(&l.applied, raftdiag.HasApplied, uint64(e.Applied))
-	if e.Has(raftdiag.HasIndex|raftdiag.HasLogTerm|raftdiag.HasLast) && e.Index == e.Last {
+	set(&l.term, model.HasTerm, uint64(e.Term))
+	set(&l.last, model.HasLast, uint64(e.Last))
+	set(&l.commit, model.HasCommit, uint64(e.Commit))
+	set(&l.applied, model.HasApplied, uint64(e.Applied))
+	if e.Has(model.HasIndex|model.HasLogTerm|model.HasLast) && e.Index == e.Last {
 		l.lastTerm = number{uint64(e.LogTerm), e}
 	}
 	if y.Waiting != nil {
@@ -94,7 +94,7 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 		l.unapplied = number{*y.Undone, e}
 	}
 
-	if e.Has(raftdiag.HasRole) {
+	if e.Has(model.HasRole) {
 		l.role = e.Role
 	}
 	if y.NoLeader {
@@ -104,11 +104,11 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 		l.leader = s.findMember(y.Leader)
 	}
 
-	if len(y.Peers) > 0 && (l.peers == nil || slices.ContainsFunc(y.Peers, func(p raftdiag.Standing) bool {
+	if len(y.Peers) > 0 && (l.peers == nil || slices.ContainsFunc(y.Peers, func(p model.Standing) bool {
 		return p.Match != nil || p.Last != nil || p.Contact != nil || p.Received != nil
 	})) {
 		was := l.peers
-		l.peers, l.rows = map[*history.Member]*raftdiag.Standing{}, e
+		l.peers, l.rows = map[*history.Member]*model.Standing{}, e
 		for i := range y.Peers {
 			if m := s.findMember(y.Peers[i].Words); m != nil {
 				l.peers[m] = &y.Peers[i]
@@ -128,13 +128,13 @@ func (l *snapshot) addOutput(s *Outputs, e *raftdiag.Event) {
 	}
 
 	l.election = max(l.election, y.Election)
-	if l.at == raftdiag.NoStamp {
+	if l.at == model.NoStamp {
 		l.at = e.Time
 	}
 }
 
 // mergePeerRows merges two outputs' rows for the same peer, preferring b.
-func mergePeerRows(a, b *raftdiag.Standing) *raftdiag.Standing {
+func mergePeerRows(a, b *model.Standing) *model.Standing {
 	x := *b
 	x.Match, x.Next, x.Last, x.Contact = cmp.Or(b.Match, a.Match), cmp.Or(b.Next, a.Next), cmp.Or(b.Last, a.Last), cmp.Or(b.Contact, a.Contact)
 	x.Sent, x.Received, x.Down = cmp.Or(b.Sent, a.Sent), cmp.Or(b.Received, a.Received), a.Down || b.Down
@@ -142,15 +142,15 @@ func mergePeerRows(a, b *raftdiag.Standing) *raftdiag.Standing {
 }
 
 // snapshotWithin is the longest time between consecutive outputs of one snapshot.
-const snapshotWithin = raftdiag.Stamp(1500 * time.Millisecond)
+const snapshotWithin = model.Stamp(1500 * time.Millisecond)
 
 // includes reports whether an output belongs to the snapshot: it comes from a different command, run at about the same time.
-func (l *snapshot) includes(e *raftdiag.Event) bool {
+func (l *snapshot) includes(e *model.Event) bool {
 	newest := l.outputs[len(l.outputs)-1]
-	if slices.ContainsFunc(l.outputs, func(o *raftdiag.Event) bool { return o.Status.Format == e.Status.Format }) {
+	if slices.ContainsFunc(l.outputs, func(o *model.Event) bool { return o.Status.Format == e.Status.Format }) {
 		return false
 	}
-	if e.Time != raftdiag.NoStamp && newest.Time != raftdiag.NoStamp {
+	if e.Time != model.NoStamp && newest.Time != model.NoStamp {
 		return e.Time-newest.Time <= snapshotWithin && newest.Time-e.Time <= snapshotWithin
 	}
 	return e.Pos.Source == newest.Pos.Source
@@ -158,7 +158,7 @@ func (l *snapshot) includes(e *raftdiag.Event) bool {
 
 // Read attributes the outputs of one group to members, and merges them into snapshots. Members that are among known, the
 // nodes of the logs, keep their names from there.
-func Read(outputs []*raftdiag.Event, known []raftdiag.NodeState, o check.Options) *Outputs {
+func Read(outputs []*model.Event, known []model.NodeState, o check.Options) *Outputs {
 	s := &Outputs{o: o, byAlias: map[string]*history.Member{}, paired: map[*history.Member]bool{}}
 	sets := history.NewAliasSets()
 	all := func(words []string) {
@@ -261,13 +261,13 @@ func (s *Outputs) deriveContacts() {
 	for _, m := range s.members {
 		var before *snapshot
 		for _, l := range s.snapshotsOf(m) {
-			if before != nil && before.at != raftdiag.NoStamp && l.at > before.at {
+			if before != nil && before.at != model.NoStamp && l.at > before.at {
 				for who, p := range l.peers {
 					if !isUnresponsive(before.peers[who], p) {
 						continue
 					}
 					heard := *p
-					heard.Contact = &raftdiag.Contact{Ago: time.Duration(l.at - before.at)}
+					heard.Contact = &model.Contact{Ago: time.Duration(l.at - before.at)}
 					l.peers[who] = &heard
 				}
 			}
@@ -277,8 +277,8 @@ func (s *Outputs) deriveContacts() {
 }
 
 // isUnresponsive reports whether bytes were sent to a peer between two of its rows, and none received.
-func isUnresponsive(before, after *raftdiag.Standing) bool {
-	hasCounters := func(p *raftdiag.Standing) bool { return p != nil && p.Sent != nil && p.Received != nil }
+func isUnresponsive(before, after *model.Standing) bool {
+	hasCounters := func(p *model.Standing) bool { return p != nil && p.Sent != nil && p.Received != nil }
 	if !hasCounters(before) || !hasCounters(after) {
 		return false
 	}
@@ -288,7 +288,7 @@ func isUnresponsive(before, after *raftdiag.Standing) bool {
 // sortSnapshots sorts the snapshots by time. If any lacks a timestamp, it orders those of each member by term and indexes,
 // which only rise.
 func (s *Outputs) sortSnapshots() {
-	timed := !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == raftdiag.NoStamp })
+	timed := !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == model.NoStamp })
 	slices.SortStableFunc(s.snapshots, func(a, b *snapshot) int {
 		if timed {
 			return cmp.Compare(a.at, b.at)
@@ -352,8 +352,8 @@ func (s *Outputs) findVoters() {
 }
 
 // lagsBehindLeader reports whether e comes from a member that may not have the leader's configuration yet.
-func lagsBehindLeader(e, leader *raftdiag.Event) bool {
-	return e.Has(raftdiag.HasCommit) && e.Commit < leader.Commit && leader.Role == raftdiag.Leader && e.Term <= leader.Term
+func lagsBehindLeader(e, leader *model.Event) bool {
+	return e.Has(model.HasCommit) && e.Commit < leader.Commit && leader.Role == model.Leader && e.Term <= leader.Term
 }
 
 // marksLearners reports whether a format distinguishes learners from voters.
@@ -367,22 +367,22 @@ func (s *Outputs) snapshotsOf(m *history.Member) []*snapshot {
 }
 
 // minDistance is how far apart two snapshots must be to show a stall.
-func (l *snapshot) minDistance() raftdiag.Stamp {
-	return max(raftdiag.Stamp(2*l.election), raftdiag.Stamp(2*time.Second))
+func (l *snapshot) minDistance() model.Stamp {
+	return max(model.Stamp(2*l.election), model.Stamp(2*time.Second))
 }
 
 // areApart reports whether two snapshots of one member are at least two election timeouts apart. Without timestamps it uses
 // the growth of a peer's time since last contact, separately typed commands, or the times at which the files were saved.
 func areApart(a, b *snapshot) bool {
 	least := a.minDistance()
-	if a.at != raftdiag.NoStamp && b.at != raftdiag.NoStamp {
+	if a.at != model.NoStamp && b.at != model.NoStamp {
 		return b.at-a.at >= least
 	}
 
 	for m, p := range a.peers {
 		q := b.peers[m]
 		haveContacts := q != nil && p.Contact != nil && q.Contact != nil
-		if haveContacts && raftdiag.Stamp(q.Contact.Ago-p.Contact.Ago) >= least {
+		if haveContacts && model.Stamp(q.Contact.Ago-p.Contact.Ago) >= least {
 			return true
 		}
 	}
@@ -399,14 +399,14 @@ func (s *Outputs) maxSilence(l *snapshot) time.Duration {
 	switch {
 	case l.election > 0:
 		return 2 * l.election
-	case s.system == raftdiag.NATS || s.system == raftdiag.Kafka:
+	case s.system == model.NATS || s.system == model.Kafka:
 		return 10 * time.Second
 	}
 	return 5 * time.Second
 }
 
 // quote cites the main line of an output.
-func (s *Outputs) quote(e *raftdiag.Event, says string, args ...any) []raftdiag.Quote {
+func (s *Outputs) quote(e *model.Event, says string, args ...any) []model.Quote {
 	if e == nil {
 		return nil
 	}
@@ -414,14 +414,14 @@ func (s *Outputs) quote(e *raftdiag.Event, says string, args ...any) []raftdiag.
 }
 
 // quoteLeader cites the output's line about the leader.
-func (s *Outputs) quoteLeader(e *raftdiag.Event, says string) []raftdiag.Quote {
+func (s *Outputs) quoteLeader(e *model.Event, says string) []model.Quote {
 	return s.cite(e.Pos.Source, cmp.Or(e.Status.LeaderLine, e.Pos.Line), says)
 }
 
-func (s *Outputs) cite(source string, line int64, says string) []raftdiag.Quote {
-	q := raftdiag.Quote{Source: source, Line: line, Says: says}
+func (s *Outputs) cite(source string, line int64, says string) []model.Quote {
+	q := model.Quote{Source: source, Line: line, Says: says}
 	if s.o.Text != nil {
-		q.Text = s.o.Text(raftdiag.Position{Source: source, Line: line})
+		q.Text = s.o.Text(model.Position{Source: source, Line: line})
 	}
-	return []raftdiag.Quote{q}
+	return []model.Quote{q}
 }

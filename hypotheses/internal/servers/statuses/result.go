@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A result is a check's finding, or else an open Question.
@@ -17,7 +17,7 @@ type result struct {
 	Question *Question
 
 	About *catalogue.Hypothesis // the point that the lines show, even if it blocks no write
-	Lines []raftdiag.Quote
+	Lines []model.Quote
 	Order int // the position of the member, for a check of each member
 }
 
@@ -25,7 +25,7 @@ type result struct {
 type Question struct {
 	Says  string
 	Ask   string
-	Lines []raftdiag.Quote
+	Lines []model.Quote
 	About []*catalogue.Hypothesis
 }
 
@@ -39,10 +39,10 @@ type draft struct {
 	term       number
 	index      uint64 // the first entry that waits; 0 if unknown
 	causes     []cause
-	evidence   []raftdiag.Quote
+	evidence   []model.Quote
 	isHarmless bool // it blocks no write
 	isSlow     bool
-	behind     []raftdiag.Place
+	behind     []model.Place
 	among      []*catalogue.Hypothesis // the candidates, if the point is unknown
 	ask        string                  // a request for the evidence that would decide among them
 	on         string                  // the members on which running a command would decide it, if any
@@ -53,7 +53,7 @@ type cause struct {
 	name     string
 	who      []*history.Member
 	summary  string
-	evidence []raftdiag.Quote
+	evidence []model.Quote
 }
 
 func newResults(drafts []draft, questions []Question) (results []*result) {
@@ -86,11 +86,11 @@ func (d *draft) newResult() *result {
 		r.Index = new(d.index)
 	}
 
-	var causes []raftdiag.Cause
+	var causes []model.Cause
 	for _, c := range d.causes {
 		doc, _ := catalogue.Lookup(c.name)
-		x := raftdiag.Cause{Name: c.name, Nodes: []string{}, Summary: c.summary,
-			Evidence: append([]raftdiag.Quote{}, c.evidence...), Remedy: doc.Remedy}
+		x := model.Cause{Name: c.name, Nodes: []string{}, Summary: c.summary,
+			Evidence: append([]model.Quote{}, c.evidence...), Remedy: doc.Remedy}
 		for _, m := range c.who {
 			x.Nodes = append(x.Nodes, m.Name)
 		}
@@ -111,7 +111,7 @@ func (d *draft) newResult() *result {
 		r.Ask(d.ask)
 		r.ToDecide.Read = true
 		if d.on != "" {
-			r.ToDecide = &raftdiag.Question{On: d.on}
+			r.ToDecide = &model.Question{On: d.on}
 		}
 	}
 	return r
@@ -156,7 +156,7 @@ func (l *snapshot) moment() check.Moment {
 		return check.Moment{}
 	}
 	first := l.outputs[0].Pos
-	return check.Moment{Time: phrase.Stamp(l.at), Line: &raftdiag.Where{Source: first.Source, Line: first.Line}}
+	return check.Moment{Time: phrase.Stamp(l.at), Line: &model.Where{Source: first.Source, Line: first.Line}}
 }
 
 // askForSecondOutput returns the question for outputs that show neither a fault nor health.

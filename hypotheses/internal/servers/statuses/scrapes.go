@@ -9,14 +9,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // identifyScrapes attributes scrapes to members. Only etcd's metrics name their member, and grep often removes that line.
 // known are the nodes of the logs, and named has their names by alias.
-func (s *Outputs) identifyScrapes(outputs []*raftdiag.Event, known []raftdiag.NodeState, named map[string]string) {
-	scrapes := slices.DeleteFunc(slices.Clone(outputs), func(e *raftdiag.Event) bool { return len(e.Status.Timings) == 0 })
+func (s *Outputs) identifyScrapes(outputs []*model.Event, known []model.NodeState, named map[string]string) {
+	scrapes := slices.DeleteFunc(slices.Clone(outputs), func(e *model.Event) bool { return len(e.Status.Timings) == 0 })
 	nameOf := func(word string) string { return cmp.Or(named[word], named[inDecimal(word)], word) }
 	asked := s.findAsked(scrapes, nameOf)
 	var all []string
@@ -30,7 +30,7 @@ func (s *Outputs) identifyScrapes(outputs []*raftdiag.Event, known []raftdiag.No
 	}
 	all = slices.Compact(slices.Sorted(slices.Values(all)))
 
-	owners, newest, deduced := map[*raftdiag.Event]string{}, map[string]*raftdiag.Event{}, map[*raftdiag.Event]string{}
+	owners, newest, deduced := map[*model.Event]string{}, map[string]*model.Event{}, map[*model.Event]string{}
 	for _, e := range scrapes {
 		peers, before := listTimedPeers(e), newest[e.Pos.Source]
 		rest := slices.DeleteFunc(slices.Clone(all), func(name string) bool { return timesPeer(e, name, nameOf) })
@@ -77,9 +77,9 @@ func (s *Outputs) identifyScrapes(outputs []*raftdiag.Event, known []raftdiag.No
 // findAsked returns the aliases that a scrape, its prompt or its label give its member. Vault's standbys return the metrics
 // of the active server, so there a name counts only if the scrape does not list it as a peer, and no other name has the same
 // peers.
-func (s *Outputs) findAsked(scrapes []*raftdiag.Event, nameOf func(string) string) map[*raftdiag.Event][]string {
-	asked, byPeers := map[*raftdiag.Event][]string{}, map[string][]string{}
-	keyOf := func(e *raftdiag.Event) string { return strings.Join(listTimedPeers(e), " ") }
+func (s *Outputs) findAsked(scrapes []*model.Event, nameOf func(string) string) map[*model.Event][]string {
+	asked, byPeers := map[*model.Event][]string{}, map[string][]string{}
+	keyOf := func(e *model.Event) string { return strings.Join(listTimedPeers(e), " ") }
 	for _, e := range scrapes {
 		if self := s.self(e); self[0][0] != 0 && !timesPeer(e, nameOf(self[0]), nameOf) {
 			asked[e] = self
@@ -90,7 +90,7 @@ func (s *Outputs) findAsked(scrapes []*raftdiag.Event, nameOf func(string) strin
 	}
 
 	for _, e := range scrapes {
-		if key := keyOf(e); e.Status.System == raftdiag.Vault && key != "" {
+		if key := keyOf(e); e.Status.System == model.Vault && key != "" {
 			asked[e] = nil
 			if len(byPeers[key]) == 1 {
 				asked[e] = byPeers[key]
@@ -100,11 +100,11 @@ func (s *Outputs) findAsked(scrapes []*raftdiag.Event, nameOf func(string) strin
 	return asked
 }
 
-func timesPeer(e *raftdiag.Event, name string, nameOf func(string) string) bool {
-	return slices.ContainsFunc(e.Status.Timings, func(t raftdiag.Timing) bool { return t.Peer != "" && nameOf(t.Peer) == name })
+func timesPeer(e *model.Event, name string, nameOf func(string) string) bool {
+	return slices.ContainsFunc(e.Status.Timings, func(t model.Timing) bool { return t.Peer != "" && nameOf(t.Peer) == name })
 }
 
-func listTimedPeers(e *raftdiag.Event) (peers []string) {
+func listTimedPeers(e *model.Event) (peers []string) {
 	for _, t := range e.Status.Timings {
 		if t.Peer != "" {
 			peers = append(peers, t.Peer)
@@ -116,16 +116,16 @@ func listTimedPeers(e *raftdiag.Event) (peers []string) {
 
 // mayFollow reports whether two scrapes in one file can come from the same member. In a loop over the members, scrapes are
 // less than 2 s apart, and some counters usually fall from one to the next.
-func mayFollow(a, b *raftdiag.Event) bool {
-	if a.Time != raftdiag.NoStamp && b.Time != raftdiag.NoStamp && b.Time-a.Time < raftdiag.Stamp(2*time.Second) {
+func mayFollow(a, b *model.Event) bool {
+	if a.Time != model.NoStamp && b.Time != model.NoStamp && b.Time-a.Time < model.Stamp(2*time.Second) {
 		return false
 	}
 	return slices.Equal(listTimedPeers(a), listTimedPeers(b)) && !haveCountersFallen(a, b)
 }
 
 // haveCountersFallen reports whether a cumulative counter is lower in b than in a, which implies different processes.
-func haveCountersFallen(a, b *raftdiag.Event) bool {
-	return slices.ContainsFunc(b.Status.Timings, func(t raftdiag.Timing) bool {
+func haveCountersFallen(a, b *model.Event) bool {
+	return slices.ContainsFunc(b.Status.Timings, func(t model.Timing) bool {
 		old := findTiming(a, &t)
 		isComparable := t.Period == 0 && old != nil
 		return isComparable && (t.Count < old.Count || t.Total < old.Total)
@@ -133,7 +133,7 @@ func haveCountersFallen(a, b *raftdiag.Event) bool {
 }
 
 // findTiming returns the timing of a scrape that has the kind, the peer and the period of another, or nil.
-func findTiming(e *raftdiag.Event, like *raftdiag.Timing) *raftdiag.Timing {
+func findTiming(e *model.Event, like *model.Timing) *model.Timing {
 	for i := range e.Status.Timings {
 		if t := &e.Status.Timings[i]; t.Kind == like.Kind && t.Peer == like.Peer && t.Period == like.Period {
 			return t
@@ -144,7 +144,7 @@ func findTiming(e *raftdiag.Event, like *raftdiag.Timing) *raftdiag.Timing {
 
 // nameByFile returns the names that files give their scrapes' owners. A name counts if its files hold one member,
 // and that member has no other such name.
-func nameByFile(scrapes []*raftdiag.Event, owners map[*raftdiag.Event]string, named map[string]string) map[string]string {
+func nameByFile(scrapes []*model.Event, owners map[*model.Event]string, named map[string]string) map[string]string {
 	names, isAmbiguous, ownerOfFile, ownerOfName := map[string]string{}, map[string]bool{}, map[string]string{}, map[string]string{}
 	for _, e := range scrapes {
 		owner, name := owners[e], findNameInPath(e.Pos.Source, named)

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A replicaSet holds the copies of one group's data.
@@ -21,12 +21,12 @@ type replicaSet struct {
 
 // A node is one copy of the data.
 type node struct {
-	raftdiag.NodeData
+	model.NodeData
 	member    *history.Member // nil if it appears in no log
 	isRunning bool            // according to the member table
 	isVoter   bool            // or may be one
 
-	commitLine, clusterLine, damageLine *raftdiag.Where
+	commitLine, clusterLine, damageLine *model.Where
 
 	formerCluster string        // the cluster that it was in before
 	emptyStart    *history.Fact // its last start without data
@@ -36,9 +36,9 @@ type node struct {
 	force         *force
 	isTruncated   bool // its log ends before its database's applied index
 
-	stored   *raftdiag.Event   // the state of its data directory
-	statuses []*raftdiag.Event // its status outputs with a term and a commit index, in order
-	answered bool              // a status output gives its cluster
+	stored   *model.Event   // the state of its data directory
+	statuses []*model.Event // its status outputs with a term and a commit index, in order
+	answered bool           // a status output gives its cluster
 }
 
 // A reset is a restart with less data than the member had before.
@@ -57,7 +57,7 @@ type force struct {
 }
 
 // newReplicaSet reads the terms and indexes of a group's nodes from their logs. h may be nil.
-func newReplicaSet(h *history.History, group string, table raftdiag.Members, o check.Options) *replicaSet {
+func newReplicaSet(h *history.History, group string, table model.Members, o check.Options) *replicaSet {
 	s := &replicaSet{h: h, group: group, options: o}
 	if h == nil {
 		return s
@@ -68,7 +68,7 @@ func newReplicaSet(h *history.History, group string, table raftdiag.Members, o c
 		if isVoter := slices.Contains(voters, m); isVoter || m.HasLog() {
 			n := &node{member: m, isVoter: isVoter || !h.HasVoterList(group)}
 			n.Node, n.IsOut = m.Name, table.StatusOf(m.Name).IsAbsent()
-			n.isRunning = table.StatusOf(m.Name) == raftdiag.MemberRunning
+			n.isRunning = table.StatusOf(m.Name) == model.MemberRunning
 			if l := h.Groups[group]; l == nil || !l.IsMixed || namesCluster(h.FactsBy[m.Index]) { // otherwise the lines may mix several groups
 				s.readLog(n)
 			}
@@ -91,31 +91,31 @@ func (s *replicaSet) hasEvidence() bool {
 }
 
 // newData returns the report's table of copies, sorted by name, with those to keep.
-func (s *replicaSet) newData(risk raftdiag.DataRisk, keep []*node, says string) *raftdiag.Data {
-	d := &raftdiag.Data{Risk: risk, Keep: listNames(keep), Says: says, Nodes: []raftdiag.NodeData{}}
+func (s *replicaSet) newData(risk model.DataRisk, keep []*node, says string) *model.Data {
+	d := &model.Data{Risk: risk, Keep: listNames(keep), Says: says, Nodes: []model.NodeData{}}
 	for _, n := range s.nodes {
 		d.Nodes = append(d.Nodes, n.NodeData)
 	}
-	slices.SortFunc(d.Nodes, func(a, b raftdiag.NodeData) int { return strings.Compare(a.Node, b.Node) })
+	slices.SortFunc(d.Nodes, func(a, b model.NodeData) int { return strings.Compare(a.Node, b.Node) })
 	return d
 }
 
 func (s *replicaSet) filter(is func(*node) bool) []*node { return generic.Filter(s.nodes, is) }
 
 // quote returns a line as proof, or nothing for nil.
-func (s *replicaSet) quote(at *raftdiag.Where, says string) []raftdiag.Quote {
+func (s *replicaSet) quote(at *model.Where, says string) []model.Quote {
 	if at == nil {
 		return nil
 	}
-	q := raftdiag.Quote{Source: at.Source, Line: at.Line, Says: says}
+	q := model.Quote{Source: at.Source, Line: at.Line, Says: says}
 	if s.options.Text != nil {
 		q.Text = s.options.Text(q.Position())
 	}
-	return []raftdiag.Quote{q}
+	return []model.Quote{q}
 }
 
-func locate(p raftdiag.Position) *raftdiag.Where {
-	return &raftdiag.Where{Source: p.Source, Line: p.Line}
+func locate(p model.Position) *model.Where {
+	return &model.Where{Source: p.Source, Line: p.Line}
 }
 
 func listNames(nodes []*node) []string {

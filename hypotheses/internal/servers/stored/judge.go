@@ -3,7 +3,6 @@ package stored
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -11,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostCompared limits the number of groups whose data is compared, since each takes a pass over all lines.
@@ -24,10 +24,10 @@ type Data struct {
 
 // Judge adds the claims from the newest status outputs and the stored data to ends. It appends a group for data directories
 // without logs, and returns the data by group index.
-func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histories, outputs []*raftdiag.Event,
-	o check.Options) ([]raftdiag.Group, map[int]Data) {
-	isStored := func(e *raftdiag.Event) bool { return e.Status.Stored != nil }
-	byIndex := map[int][]*raftdiag.Event{}
+func Judge(groups []model.Group, ends check.Endings, histories history.Histories, outputs []*model.Event,
+	o check.Options) ([]model.Group, map[int]Data) {
+	isStored := func(e *model.Event) bool { return e.Status.Stored != nil }
+	byIndex := map[int][]*model.Event{}
 	byName := statuses.SortByGroup(outputs)
 	for _, name := range generic.SortedKeys(byName) {
 		at := statuses.FindGroup(groups, name, byName[name])
@@ -42,7 +42,7 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 	data := map[int]Data{}
 	for i := range groups {
 		g, own, logs := &groups[i], byIndex[i], ends.FindLogEnd(groups[i].Group)
-		logsMatter := logs != nil && (g.Group == "" || logs.Claim.State != raftdiag.Fine)
+		logsMatter := logs != nil && (g.Group == "" || logs.Claim.State != model.Fine)
 		if len(data) == mostCompared || len(own) == 0 && !logsMatter {
 			continue
 		}
@@ -53,7 +53,7 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 			set.addStatus(outputs.NameOf(e), e)
 		}
 
-		if asked := generic.Filter(own, func(e *raftdiag.Event) bool { return !isStored(e) }); len(asked) > 0 {
+		if asked := generic.Filter(own, func(e *model.Event) bool { return !isStored(e) }); len(asked) > 0 {
 			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
 		}
 
@@ -65,24 +65,24 @@ func Judge(groups []raftdiag.Group, ends check.Endings, histories history.Histor
 }
 
 // Advise adds to an answer whose data to keep, where that may matter. a may be nil.
-func (s Data) Advise(a *raftdiag.Answer) {
+func (s Data) Advise(a *model.Answer) {
 	if s.replicaSet == nil || a == nil || a.Data != nil {
 		return
 	}
-	lacksQuorum := a.State == raftdiag.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
+	lacksQuorum := a.State == model.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
 	mayNeedRecovery := lacksQuorum || answer.IsFailing(a) && s.hasEvidence()
 	if s.HasDirectories || mayNeedRecovery {
-		a.Data = s.recommend(a.State != raftdiag.Down && a.State != raftdiag.Open && a.Scope == raftdiag.ClusterScope)
+		a.Data = s.recommend(a.State != model.Down && a.State != model.Open && a.Scope == model.ClusterScope)
 	}
 }
 
 // findLastChange returns the time of the last error, start, stop or leader in the logs. h may be nil.
-func findLastChange(h *history.History) (at raftdiag.Stamp) {
+func findLastChange(h *history.History) (at model.Stamp) {
 	if h == nil || !h.HasStamps {
-		return raftdiag.NoStamp
+		return model.NoStamp
 	}
 	for _, f := range h.Facts {
-		if history.IsError[f.Sign] || f.BeginsRun || f.Sign == raftdiag.ShuttingDown || knowsLeader(f) {
+		if history.IsError[f.Sign] || f.BeginsRun || f.Sign == model.ShuttingDown || knowsLeader(f) {
 			at = max(at, f.End)
 		}
 	}
@@ -90,14 +90,14 @@ func findLastChange(h *history.History) (at raftdiag.Stamp) {
 }
 
 // judgeDirectories returns the group and the result for data directories without logs.
-func judgeDirectories(name string) (raftdiag.Group, *check.Result) {
+func judgeDirectories(name string) (model.Group, *check.Result) {
 	g := check.NewGroup(name)
 	q := statuses.Question{Says: "data directories do not show whether the cluster is running",
 		Ask: "add the logs of the nodes", About: catalogue.Points}
 	g.Episodes = append(g.Episodes, check.NewEpisode(q.Result()))
 	check.Describe(&g, "", nil)
-	step := raftdiag.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
+	step := model.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
 		Run: []string{}}
-	return g, check.NewClaim(check.Directories, raftdiag.Answer{State: raftdiag.Open, Episode: new(0), Steps: []raftdiag.AnswerStep{step},
+	return g, check.NewClaim(check.Directories, model.Answer{State: model.Open, Episode: new(0), Steps: []model.AnswerStep{step},
 		Headline: "These data directories show no corruption or conflict. They do not show whether the cluster is running."})
 }

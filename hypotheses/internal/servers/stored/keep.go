@@ -5,17 +5,17 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const undecided = "The available data does not show which member is the most up to date."
 
 // recommend chooses whose data to keep when findRisk finds no risk. hasLeader is true if the group's last leader still
 // leads.
-func (s *replicaSet) recommend(hasLeader bool) *raftdiag.Data {
+func (s *replicaSet) recommend(hasLeader bool) *model.Data {
 	keep, says := s.choose(hasLeader)
-	return s.newData(raftdiag.NoRisk, keep, says)
+	return s.newData(model.NoRisk, keep, says)
 }
 
 func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
@@ -108,7 +108,7 @@ func (s *replicaSet) countVoters() int {
 	most := 0
 	for _, n := range s.nodes {
 		if n.stored != nil {
-			most = max(most, len(generic.Filter(n.stored.Status.Peers, func(p raftdiag.Standing) bool { return !p.Learner })))
+			most = max(most, len(generic.Filter(n.stored.Status.Peers, func(p model.Standing) bool { return !p.Learner })))
 		}
 	}
 	if most == 0 && s.h != nil && s.h.HasVoterList(s.group) {

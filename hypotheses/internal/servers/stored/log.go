@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A logReader follows the log of one node.
@@ -35,14 +35,14 @@ func (s *replicaSet) readLog(n *node) {
 		}
 		if f.BeginsRun {
 			n.lostState = nil
-		} else if f.Sign == raftdiag.LogRecovered && f.What() == raftdiag.NoState && s.wasMember(n.member, f) {
+		} else if f.Sign == model.LogRecovered && f.What() == model.NoState && s.wasMember(n.member, f) {
 			n.lostState = f
 		}
 	}
 
 	for _, f := range slices.Backward(s.h.FactsAbout[n.member.Index]) {
-		isVoteRequest := f.Group == s.group && f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored)
-		if !n.member.HasLog() && isVoteRequest && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) {
+		isVoteRequest := f.Group == s.group && f.HasSign(model.VoteGranted, model.VoteRefused, model.VoteIgnored)
+		if !n.member.HasLog() && isVoteRequest && f.Has(model.HasIndex|model.HasLogTerm) {
 			r.setLast(f, f.Index, new(uint64(f.LogTerm)))
 			break
 		}
@@ -52,7 +52,7 @@ func (s *replicaSet) readLog(n *node) {
 	if !n.IsCurrent && generic.Deref(n.LastIndex) == 0 {
 		n.LastIndex, n.Commit, n.Applied, n.From = nil, nil, nil, nil // it may have received entries since it was empty
 	}
-	if f := s.h.FindDeath(n.member); f != nil && f.Trouble == raftdiag.Corrupted {
+	if f := s.h.FindDeath(n.member); f != nil && f.Trouble == model.Corrupted {
 		n.Damage, n.damageLine = "the process exited because it cannot read its data", locate(f.Pos)
 	}
 }
@@ -60,28 +60,28 @@ func (s *replicaSet) readLog(n *node) {
 func (r *logReader) read(f *history.Fact) {
 	r.dir = cmp.Or(f.DataDir(), r.dir)
 	switch {
-	case f.Sign == raftdiag.NamesItself && f.What() == raftdiag.InCluster:
+	case f.Sign == model.NamesItself && f.What() == model.InCluster:
 		r.readIdentity(f)
-	case f.Sign == raftdiag.LogRecovered && f.Has(raftdiag.HasApplied):
+	case f.Sign == model.LogRecovered && f.Has(model.HasApplied):
 		r.applied = f
-	case f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast):
+	case f.Sign == model.StartedUp && f.Has(model.HasTerm|model.HasLast):
 		r.readStart(f)
 	case isUnconfigured(f):
 		r.noteEmptyStart(f)
 		r.setLast(f, 0, nil)
-	case f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile:
+	case f.Sign == model.Membership && f.What() == model.RecoveryFile:
 		r.file = f
-	case f.Sign == raftdiag.Died:
+	case f.Sign == model.Died:
 		r.file = nil
-	case f.Sign == raftdiag.StartedUp && r.file != nil:
+	case f.Sign == model.StartedUp && r.file != nil:
 		r.Forced, r.force, r.file = true, &force{line: r.file}, nil
-	case f.Sign == raftdiag.VoteAsked && f.Has(raftdiag.HasIndex|raftdiag.HasLogTerm):
+	case f.Sign == model.VoteAsked && f.Has(model.HasIndex|model.HasLogTerm):
 		r.setLast(f, f.Index, new(uint64(f.LogTerm)))
-	case f.HasSign(raftdiag.VoteGranted, raftdiag.VoteRefused) && f.Has(raftdiag.HasLast) && f.Last > 0:
+	case f.HasSign(model.VoteGranted, model.VoteRefused) && f.Has(model.HasLast) && f.Last > 0:
 		r.setLast(f, f.Last, nil)
 	}
 
-	if !knowsLeader(f) || !f.Has(raftdiag.HasTerm) || !f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken) {
+	if !knowsLeader(f) || !f.Has(model.HasTerm) || !f.HasSign(model.LeaderKnown, model.RoleTaken) {
 		return
 	}
 	if x := r.reset; x != nil && x.reusedTerm == nil && f.Term <= x.before.Term {
@@ -100,7 +100,7 @@ func (s *replicaSet) wasMember(m *history.Member, f *history.Fact) bool {
 }
 
 func namesCluster(facts []*history.Fact) bool {
-	return slices.ContainsFunc(facts, func(f *history.Fact) bool { return f.What() == raftdiag.InCluster })
+	return slices.ContainsFunc(facts, func(f *history.Fact) bool { return f.What() == model.InCluster })
 }
 
 func knowsLeader(f *history.Fact) bool {
@@ -108,7 +108,7 @@ func knowsLeader(f *history.Fact) bool {
 }
 
 // setLast records the last entry. If term is nil, a term already known for the same index is kept.
-func (r *logReader) setLast(f *history.Fact, index raftdiag.Index, term *uint64) {
+func (r *logReader) setLast(f *history.Fact, index model.Index, term *uint64) {
 	if term != nil || r.LastIndex == nil || *r.LastIndex != uint64(index) {
 		r.LastTerm = term
 	}
@@ -131,7 +131,7 @@ func (r *logReader) readIdentity(f *history.Fact) {
 	}
 
 	r.Forced, r.force = true, &force{line: f, commit: uint64(f.Commit)}
-	if f.Has(raftdiag.HasIndex) {
+	if f.Has(model.HasIndex) {
 		r.force.commit = uint64(f.Index)
 	}
 	if r.lastIndexLine != nil && !r.hasKnownLeaderBetween(r.member, r.lastIndexLine, f.Seq) {
@@ -176,7 +176,7 @@ func (r *logReader) readStart(f *history.Fact) {
 
 	r.setLast(f, f.Last, nil)
 	r.started = f
-	if f.Has(raftdiag.HasCommit) {
+	if f.Has(model.HasCommit) {
 		r.Commit, r.commitLine = new(uint64(f.Commit)), locate(f.Pos)
 	}
 
@@ -194,10 +194,10 @@ func isSameStart(a, b *history.Fact) bool {
 }
 
 // isTermReset reports whether a term has fallen further than a crash explains, which can lose only the last one.
-func isTermReset(before, now raftdiag.Term) bool { return now+1 < before || now <= 1 && before > 1 }
+func isTermReset(before, now model.Term) bool { return now+1 < before || now <= 1 && before > 1 }
 
 // compareWithDatabase notes a log that ends before the entries that its database has applied.
-func (n *node) compareWithDatabase(at *raftdiag.Where) {
+func (n *node) compareWithDatabase(at *model.Where) {
 	if last := generic.Deref(n.LastIndex); last == 0 || generic.Deref(n.Applied) <= last {
 		return
 	}
@@ -228,7 +228,7 @@ func (s *replicaSet) isFinal(m *history.Member, f *history.Fact) bool {
 	later := generic.Filter(history.Between(h.FactsBy[m.Index], f.At, history.Forever), func(x *history.Fact) bool {
 		return x.Seq > f.Seq && (x.Group == s.group || x.Group == "")
 	})
-	hasEnded := slices.ContainsFunc(later, history.WithSign(raftdiag.Died, raftdiag.ShuttingDown))
+	hasEnded := slices.ContainsFunc(later, history.WithSign(model.Died, model.ShuttingDown))
 	isLeaderless := h.IsAligned && !h.HasLeaderSince(f.End+1)
 
 	switch {
@@ -250,13 +250,13 @@ func staysUnconfigured(later []*history.Fact) bool {
 	takesPart := func(f *history.Fact) bool {
 		startsConfigured := isStartWithIndex(f) && !isUnconfigured(f)
 		return startsConfigured ||
-			f.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.AppendRefused, raftdiag.SnapshotApplied)
+			f.HasSign(model.CampaignBegun, model.LeaderLost, model.VoteGranted, model.AppendRefused, model.SnapshotApplied)
 	}
-	return slices.ContainsFunc(later, history.WithSign(raftdiag.CampaignBarred, raftdiag.Died)) && !slices.ContainsFunc(later, takesPart)
+	return slices.ContainsFunc(later, history.WithSign(model.CampaignBarred, model.Died)) && !slices.ContainsFunc(later, takesPart)
 }
 
 func isStartWithIndex(f *history.Fact) bool {
-	return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasIndex)
+	return f.Sign == model.StartedUp && f.Has(model.HasIndex)
 }
 
 // isUnconfigured reports whether a node starts without an entry that lists members.

@@ -5,10 +5,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // checkDataDirectory is the first thing to do after members have restarted without data.
@@ -52,7 +52,7 @@ func (s *replicaSet) findReset() *dataRisk {
 		how = "with older data"
 	}
 
-	r := &dataRisk{Cause: causes.LogLost, Violation: causes.LogLost, Certainty: raftdiag.Proven,
+	r := &dataRisk{Cause: causes.LogLost, Violation: causes.LogLost, Certainty: model.Proven,
 		Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with last index %d.",
 			subject(first), x.before.Term, x.start.Term, x.start.Last),
@@ -61,13 +61,13 @@ func (s *replicaSet) findReset() *dataRisk {
 
 	ended := generic.Filter(holders, func(n *node) bool { return n.member.HasLog() && n.member.LastLineAt() < x.start.At })
 	if _, size := s.h.Voters(s.group); size-len(ended) < s.h.Quorum(s.group) {
-		r.Violation, r.Certainty = "", raftdiag.Likely // one of them must have voted, so its log is truncated, and it may have been reset too
+		r.Violation, r.Certainty = "", model.Likely // one of them must have voted, so its log is truncated, and it may have been reset too
 	}
 
 	if joined := generic.Filter(holders, hasRejoined); len(joined) > 0 {
 		r.Headline = fmt.Sprintf("The members' data may have diverged. %s started %s and elected a leader, "+
 			"and %s then joined with the old data.", subject(reset...), how, name(joined...))
-		r.Data = s.newData(raftdiag.DataDiverged, nil, "No member is known to have all writes, and members that agree may still be wrong.")
+		r.Data = s.newData(model.DataDiverged, nil, "No member is known to have all writes, and members that agree may still be wrong.")
 		r.Then = []string{"Stop the clients and compare the members' data. Rebuild the cluster from the member that has what you need, " +
 			"then replay the remaining writes from the copies."}
 		return r
@@ -77,9 +77,9 @@ func (s *replicaSet) findReset() *dataRisk {
 		subject(reset...), how)
 	says := fmt.Sprintf("Only %s can still have the old data. Writes since that restart exist only on %s.", name(holders...), name(reset...))
 	if len(holders) > 1 {
-		r.Data = s.newData(raftdiag.DataLost, nil, says)
+		r.Data = s.newData(model.DataLost, nil, says)
 	} else {
-		r.Data = s.newData(raftdiag.DataLost, holders, says)
+		r.Data = s.newData(model.DataLost, holders, says)
 	}
 
 	r.Then = []string{fmt.Sprintf("Do not start %s alongside %s: their data would diverge permanently. "+
@@ -92,12 +92,12 @@ func (s *replicaSet) findReset() *dataRisk {
 // violation.
 func (s *replicaSet) describeEmptyRestart(reset []*node, first *node) *dataRisk {
 	x := first.reset
-	return &dataRisk{Cause: causes.LogLost, Certainty: raftdiag.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
+	return &dataRisk{Cause: causes.LogLost, Certainty: model.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
 		Headline: subject(reset...) + " restarted without data and bootstrapped again, so the cluster lacks all earlier writes.",
 		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with an empty log.",
 			subject(first), x.before.Term, x.start.Term),
 		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart")),
-		Data:  s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
+		Data:  s.newData(model.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
 		Now:   checkDataDirectory}
 }
 
@@ -130,10 +130,10 @@ func (s *replicaSet) findEmptyMajority() *dataRisk {
 		return nil
 	}
 
-	r := &dataRisk{Cause: causes.LogLost, Certainty: raftdiag.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
+	r := &dataRisk{Cause: causes.LogLost, Certainty: model.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
 		Headline: subject(empty...) + " restarted without data and elected a leader, so the earlier writes are probably lost.",
 		Because:  "They lost their stored state together. Their leader lacks committed writes, and overwrites the other replicas.",
-		Data:     s.newData(raftdiag.DataLost, nil, "Only the previous data directories, or a backup, are sure to have the earlier writes."),
+		Data:     s.newData(model.DataLost, nil, "Only the previous data directories, or a backup, are sure to have the earlier writes."),
 		Now:      checkDataDirectory,
 		Then: []string{"Check whether the earlier writes can be read. " +
 			"If not, restore them from the previous data directories or from a backup."}}

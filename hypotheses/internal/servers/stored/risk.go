@@ -6,25 +6,25 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A dataRisk describes lost, diverged or forced data, in the fields of an answer.
 type dataRisk struct {
-	Data      *raftdiag.Data
+	Data      *model.Data
 	Cause     string
 	Violation string // the safety property that is broken; empty unless lines prove it
-	Certainty raftdiag.Certainty
+	Certainty model.Certainty
 	Nodes     []string // that the cause applies to
 	Headline  string
 	Because   string
 	Now       string   // the step that cannot wait until the data is copied
 	Then      []string // the steps after the data is copied
 	Since     *string
-	Proof     []raftdiag.Quote
+	Proof     []model.Quote
 }
 
 // findRisk returns the most serious risk, or nil. For isMismatch, see listClaims.
@@ -39,7 +39,7 @@ func (s *replicaSet) findForce() *dataRisk {
 		x := n.force
 		dropped := s.filter(func(o *node) bool { return o != n && s.isLeftBehind(o, n) })
 		ahead := generic.Filter(dropped, func(o *node) bool { return generic.Deref(o.Commit) > x.commit })
-		r := &dataRisk{Cause: causes.ForcedNewCluster, Violation: causes.CommittedConflict, Certainty: raftdiag.Proven,
+		r := &dataRisk{Cause: causes.ForcedNewCluster, Violation: causes.CommittedConflict, Certainty: model.Proven,
 			Nodes: []string{n.Node}, Since: s.h.FormatStamp(x.line.At), Proof: s.quote(locate(x.line.Pos), "")}
 
 		if len(ahead) > 0 {
@@ -52,7 +52,7 @@ func (s *replicaSet) findForce() *dataRisk {
 		} else if ahead = generic.Filter(dropped, func(o *node) bool {
 			return generic.Deref(o.LastIndex) > max(x.commit, x.last)+1
 		}); len(ahead) > 0 {
-			r.Violation, r.Certainty = "", raftdiag.Likely
+			r.Violation, r.Certainty = "", model.Likely
 			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks entries that %s %s.",
 				subject(n), name(ahead...), verb(ahead, "holds", "hold"))
 			r.Because = fmt.Sprintf("%s was forced at commit index %d, but the log of %s extends to %d.",
@@ -63,10 +63,10 @@ func (s *replicaSet) findForce() *dataRisk {
 		}
 
 		if !s.hasRunForced(n) { // it may be a temporary copy, as k3s makes at each start
-			r.Violation, r.Certainty = "", raftdiag.Likely
+			r.Violation, r.Certainty = "", model.Likely
 		}
 
-		r.Data = s.newData(raftdiag.DataForced, nil,
+		r.Data = s.newData(model.DataForced, nil,
 			fmt.Sprintf("Keep both sides. The old writes after entry %d exist only on %s, and any writes since the forced start only on %s.",
 				x.commit, name(ahead...), name(n)))
 		r.Then = []string{fmt.Sprintf(
@@ -83,7 +83,7 @@ func (s *replicaSet) hasRunForced(n *node) bool {
 	at := n.force.line.At
 	return n.member.LastLineAt()-at >= s.h.Timeouts(history.Missed) ||
 		slices.ContainsFunc(history.Between(s.h.Facts, at, history.Forever), func(f *history.Fact) bool {
-			return f.By != n.member && (f.Sign == raftdiag.SelfRemoved || f.Trouble == raftdiag.PeerRemoved)
+			return f.By != n.member && (f.Sign == model.SelfRemoved || f.Trouble == model.PeerRemoved)
 		})
 }
 
@@ -108,8 +108,8 @@ func (s *replicaSet) isLeftBehind(o, forced *node) bool {
 }
 
 // lists reports whether the members in one directory include the owner of another.
-func lists(dir, other *raftdiag.Event) bool {
-	return slices.ContainsFunc(dir.Status.Peers, func(p raftdiag.Standing) bool {
+func lists(dir, other *model.Event) bool {
+	return slices.ContainsFunc(dir.Status.Peers, func(p model.Standing) bool {
 		return len(other.Status.Self) > 0 && slices.Contains(p.Words, other.Status.Self[0])
 	})
 }
@@ -124,18 +124,18 @@ func (s *replicaSet) findConflict() *dataRisk {
 				continue
 			}
 
-			r := &dataRisk{Cause: causes.CommittedConflict, Violation: causes.CommittedConflict, Certainty: raftdiag.Proven,
+			r := &dataRisk{Cause: causes.CommittedConflict, Violation: causes.CommittedConflict, Certainty: model.Proven,
 				Nodes: listNames([]*node{a, b}), Because: why,
 				Headline: fmt.Sprintf("%s hold different data, and a higher term or index does not show which is correct.", subject(a, b)),
-				Proof: slices.Concat(s.quote(&raftdiag.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
-					s.quote(&raftdiag.Where{Source: b.stored.Pos.Source, Line: y.Line}, "")),
+				Proof: slices.Concat(s.quote(&model.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
+					s.quote(&model.Where{Source: b.stored.Pos.Source, Line: y.Line}, "")),
 				Then: []string{"Compare the data to choose which side to keep, and replay the writes it lacks from a copy of the other."}}
 
 			if a.ClusterID == "" { // they may belong to unrelated clusters
-				r.Violation, r.Certainty = "", raftdiag.Likely
+				r.Violation, r.Certainty = "", model.Likely
 			}
 
-			r.Data = s.newData(raftdiag.DataDiverged, nil, "Keep both sides. Each may hold writes that the other lacks.")
+			r.Data = s.newData(model.DataDiverged, nil, "Keep both sides. Each may hold writes that the other lacks.")
 			return r
 		}
 	}
@@ -144,8 +144,8 @@ func (s *replicaSet) findConflict() *dataRisk {
 
 // findConflictingRuns returns entries of two directories that violate Log Matching or State Machine Safety, with an
 // explanation. The content of term 1 is not compared, since each initial member writes those entries itself.
-func findConflictingRuns(a, b *node) (x, y raftdiag.TermRun, why string) {
-	committed := raftdiag.Index(min(max(generic.Deref(a.Commit), generic.Deref(a.Applied)),
+func findConflictingRuns(a, b *node) (x, y model.TermRun, why string) {
+	committed := model.Index(min(max(generic.Deref(a.Commit), generic.Deref(a.Applied)),
 		max(generic.Deref(b.Commit), generic.Deref(b.Applied))))
 	if a.isTruncated || b.isTruncated {
 		committed = 0
@@ -181,7 +181,7 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 	ids := generic.SortedKeys(sides)
 	slices.SortStableFunc(ids, func(a, b string) int { return len(sides[a]) - len(sides[b]) })
 	smallest, most := sides[ids[0]], sides[ids[len(ids)-1]]
-	r := &dataRisk{Cause: causes.ClusterIDMismatch, Certainty: raftdiag.Proven,
+	r := &dataRisk{Cause: causes.ClusterIDMismatch, Certainty: model.Proven,
 		Proof: slices.Concat(s.quote(smallest[0].clusterLine, ""), s.quote(most[0].clusterLine, ""))}
 	var parts []string
 
@@ -200,13 +200,13 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 	if hasOneMinority && cameFromMajority && !slices.ContainsFunc(most, hasMoved) {
 		r.Headline = fmt.Sprintf("%s %s left the cluster of %s and started with different data.",
 			subject(smallest...), verb(smallest, "has", "have"), name(most...))
-		r.Data = s.newData(raftdiag.DataDiverged, most,
+		r.Data = s.newData(model.DataDiverged, most,
 			fmt.Sprintf("%s still have the cluster's data. Writes that %s accepted since then exist only there.",
 				subject(most...), name(smallest...)))
 		return r
 	}
 
-	r.Data = s.newData(raftdiag.DataDiverged, nil,
+	r.Data = s.newData(model.DataDiverged, nil,
 		"The available data does not show which side is the original; it need not be the larger one.")
 	r.Then = []string{"Compare the data on both sides and choose which to keep. Then add the other nodes to it as new members."}
 	return r
@@ -221,16 +221,16 @@ func (s *replicaSet) findTruncatedLog() *dataRisk {
 	}
 
 	n := cut[0]
-	return &dataRisk{Cause: causes.LogCorrupt, Certainty: raftdiag.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
+	return &dataRisk{Cause: causes.LogCorrupt, Certainty: model.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
 		Headline: fmt.Sprintf("The log of %s is truncated, and no other member has the lost entries.", name(n)),
 		Because: fmt.Sprintf("The log ends at entry %d, but the database has applied entry %d. "+
 			"New writes reuse the indexes in between and may never be applied.", *n.LastIndex, *n.Applied),
-		Data: s.newData(raftdiag.DataLost, cut, fmt.Sprintf("The database of %s holds more than its log.", name(n))),
+		Data: s.newData(model.DataLost, cut, fmt.Sprintf("The database of %s holds more than its log.", name(n))),
 		Then: []string{"Stop the clients and restore the node from its own database file."}}
 }
 
 // findForced returns the nodes that were forced to form a cluster, with the first such line.
-func (s *replicaSet) findForced() ([]string, []raftdiag.Quote) {
+func (s *replicaSet) findForced() ([]string, []model.Quote) {
 	forced := s.filter(func(n *node) bool { return n.force != nil && n.force.commit > 0 })
 	if len(forced) == 0 {
 		return nil, nil
@@ -239,7 +239,7 @@ func (s *replicaSet) findForced() ([]string, []raftdiag.Quote) {
 }
 
 // findDamage returns the nodes whose data directories are corrupt, a description for the first of them, and the evidence.
-func (s *replicaSet) findDamage() (nodes []string, says string, proof []raftdiag.Quote) {
+func (s *replicaSet) findDamage() (nodes []string, says string, proof []model.Quote) {
 	damaged := s.filter(func(n *node) bool { return n.IsStored && n.stored.Status.Stored.Damage != "" })
 	for _, n := range damaged {
 		says, proof = cmp.Or(says, fmt.Sprintf("On %s, %s.", name(n), n.Damage)), append(proof, s.quote(n.damageLine, "")...)

@@ -4,10 +4,10 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Data is split when members of one cluster have each committed entries that the others lack. This file finds that in logs.
@@ -19,8 +19,8 @@ func (s *replicaSet) newSplit(cause string, nodes, keep []*node) *dataRisk {
 		says = fmt.Sprintf("Only %s %s the earlier writes. Later writes may exist only on %s.",
 			name(keep...), verb(keep, "has", "have"), name(nodes...))
 	}
-	return &dataRisk{Cause: cause, Violation: causes.CommittedConflict, Certainty: raftdiag.Proven, Nodes: listNames(nodes),
-		Data: s.newData(raftdiag.DataDiverged, keep, says), Now: "Stop the clients first."}
+	return &dataRisk{Cause: cause, Violation: causes.CommittedConflict, Certainty: model.Proven, Nodes: listNames(nodes),
+		Data: s.newData(model.DataDiverged, keep, says), Now: "Stop the clients first."}
 }
 
 // listLastRun returns a running node's facts about the group since its last start.
@@ -44,7 +44,7 @@ func (s *replicaSet) findSoleElection(run []*history.Fact) (won *history.Fact, l
 		switch {
 		case f.View == history.Leads && voters == 1 && won == nil:
 			won, later = f, run[i+1:]
-		case f.View == history.KnowsLeader && f.Sign == raftdiag.RoleTaken:
+		case f.View == history.KnowsLeader && f.Sign == model.RoleTaken:
 			return nil, nil
 		}
 	}
@@ -59,7 +59,7 @@ func (s *replicaSet) findSoleLeaders() *dataRisk {
 		won, later := s.findSoleElection(s.listLastRun(n))
 		hasPeers := slices.ContainsFunc(later, func(f *history.Fact) bool { _, size := s.h.ListedVoters(f); return size > 1 })
 		// A server that becomes ready after its election has committed its own registration.
-		hasCommitted := len(n.statuses) > 0 || slices.ContainsFunc(later, history.WithSign(raftdiag.Serving))
+		hasCommitted := len(n.statuses) > 0 || slices.ContainsFunc(later, history.WithSign(model.Serving))
 		if won != nil && !hasPeers && hasCommitted {
 			sides, elections = append(sides, n), append(elections, won)
 		}
@@ -136,7 +136,7 @@ func findLeaderSwitch(run []*history.Fact, won *history.Fact) (before, after *hi
 	for _, f := range generic.Filter(run, (*history.Fact).ShowsLeader) {
 		followsWinner := f.View == history.KnowsLeader && f.About == won.By
 		switch {
-		case !f.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown): // the line does not identify the leader
+		case !f.HasSign(model.RoleTaken, model.LeaderKnown): // the line does not identify the leader
 		case f.Seq < won.Seq && followsWinner:
 			before = nil
 		case f.Seq < won.Seq:

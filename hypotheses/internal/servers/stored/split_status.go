@@ -6,10 +6,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findLeaderBehind finds a leader whose status, taken after that of its followers, lacks entries that they have committed.
@@ -17,7 +17,7 @@ func (s *replicaSet) findLeaderBehind() *dataRisk {
 	for _, n := range s.filter(func(n *node) bool { return len(n.statuses) > 0 }) {
 		leader := n.statuses[len(n.statuses)-1]
 		ahead := s.filter(func(o *node) bool { return o != n && o.ClusterID == n.ClusterID && o.staysAheadOf(leader) })
-		if leader.Role != raftdiag.Leader || len(ahead) == 0 {
+		if leader.Role != model.Leader || len(ahead) == 0 {
 			continue
 		}
 		follower := ahead[0].statuses[0]
@@ -33,20 +33,20 @@ func (s *replicaSet) findLeaderBehind() *dataRisk {
 
 // staysAheadOf reports whether a follower's commit index is beyond a leader's log, in that leader's term. Outputs are
 // not simultaneous and clocks differ, so the index must be the same in two outputs, of which one precedes the leader's.
-func (n *node) staysAheadOf(leader *raftdiag.Event) bool {
+func (n *node) staysAheadOf(leader *model.Event) bool {
 	if len(n.statuses) < 2 {
 		return false
 	}
 	first, last := n.statuses[0], n.statuses[len(n.statuses)-1]
 	isLeaderAlias := func(w string) bool { return slices.Contains(leader.Status.Self, w) }
 	follows := termOf(last) == termOf(leader) && slices.ContainsFunc(last.Status.Leader, isLeaderAlias)
-	isEarlier := first.Time != raftdiag.NoStamp && first.Time < min(leader.Time, last.Time)
+	isEarlier := first.Time != model.NoStamp && first.Time < min(leader.Time, last.Time)
 	isAhead := first.Commit == last.Commit && first.Commit > max(leader.Last, leader.Commit)
 	return follows && isEarlier && isAhead
 }
 
 // termOf returns the term of a status output. etcd prints only that of its last entry.
-func termOf(e *raftdiag.Event) raftdiag.Term { return max(e.Term, e.LogTerm) }
+func termOf(e *model.Event) model.Term { return max(e.Term, e.LogTerm) }
 
 // defaultEtcdID is the ID of every etcd member that is started or restored without a peer URL and a member list.
 const defaultEtcdID = "8e9e05c52164694d"
@@ -55,7 +55,7 @@ const defaultEtcdID = "8e9e05c52164694d"
 // decreases within one output, and probably so if the ID is the default.
 func (s *replicaSet) findSharedLeaderID() (likely *dataRisk) {
 	for _, n := range s.nodes {
-		led := generic.Filter(n.statuses, func(e *raftdiag.Event) bool { return e.Role == raftdiag.Leader && findHost(e) != "" })
+		led := generic.Filter(n.statuses, func(e *model.Event) bool { return e.Role == model.Leader && findHost(e) != "" })
 		for i := 1; i < len(led); i++ {
 			a, b := led[i-1], led[i]
 			isOneOutput := a.Pos.Source == b.Pos.Source && a.Status.Begin == b.Status.Begin
@@ -72,7 +72,7 @@ func (s *replicaSet) findSharedLeaderID() (likely *dataRisk) {
 			}
 			if a.Status.Self[0] == defaultEtcdID {
 				r.Because = "Each is a separate cluster, unless these addresses belong to one machine."
-				r.Violation, r.Certainty, r.Now, likely = "", raftdiag.Likely, "", r
+				r.Violation, r.Certainty, r.Now, likely = "", model.Likely, "", r
 			}
 		}
 	}
@@ -80,7 +80,7 @@ func (s *replicaSet) findSharedLeaderID() (likely *dataRisk) {
 }
 
 // findHost returns the host of the endpoint that gave a status output. It is empty if that is unknown or the local one.
-func findHost(e *raftdiag.Event) string {
+func findHost(e *model.Event) string {
 	for _, word := range e.Status.Self {
 		host, _, err := net.SplitHostPort(word[strings.LastIndexByte(word, '/')+1:])
 		if err == nil && host != "localhost" && !net.ParseIP(host).IsLoopback() {

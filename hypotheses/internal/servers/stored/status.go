@@ -4,15 +4,15 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addStatus records the terms and indexes from the named node's status output or data directory. A directory overrides all
 // other sources, and an output overrides older log lines.
-func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
+func (s *replicaSet) addStatus(nodeName string, e *model.Event) {
 	y := e.Status
 	i := slices.IndexFunc(s.nodes, func(n *node) bool { return n.Node == nodeName })
-	showsData := y.Failed == "" && (y.Cluster != "" || e.Set&(raftdiag.HasLast|raftdiag.HasCommit) != 0)
+	showsData := y.Failed == "" && (y.Cluster != "" || e.Set&(model.HasLast|model.HasCommit) != 0)
 	if i < 0 && y.Stored == nil && !showsData {
 		return
 	}
@@ -20,7 +20,7 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 		i, nodeName = -1, nodeName+" in "+e.Pos.Source
 	}
 	if i < 0 {
-		i, s.nodes = len(s.nodes), append(s.nodes, &node{NodeData: raftdiag.NodeData{Node: nodeName}, isVoter: true})
+		i, s.nodes = len(s.nodes), append(s.nodes, &node{NodeData: model.NodeData{Node: nodeName}, isVoter: true})
 	}
 
 	n := s.nodes[i]
@@ -28,7 +28,7 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 		if n.IsStored || y.Failed != "" || s.isOutdated(n, e) {
 			return
 		}
-		if e.Has(raftdiag.HasCommit) && termOf(e) > 0 {
+		if e.Has(model.HasCommit) && termOf(e) > 0 {
 			n.statuses = append(n.statuses, e)
 		}
 	}
@@ -41,17 +41,17 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 		n.ClusterID, n.clusterLine, n.answered = y.Cluster, at, true
 	}
 
-	if e.Has(raftdiag.HasCommit) {
+	if e.Has(model.HasCommit) {
 		n.Commit, n.commitLine = new(uint64(e.Commit)), at
 		n.IsCurrent = n.IsCurrent && *n.Commit <= *n.LastIndex
 	}
-	if e.Has(raftdiag.HasApplied) {
+	if e.Has(model.HasApplied) {
 		n.Applied = new(uint64(e.Applied))
 	}
 
-	if e.Has(raftdiag.HasLast) {
+	if e.Has(model.HasLast) {
 		n.LastIndex, n.LastTerm, n.From, n.IsCurrent = new(uint64(e.Last)), nil, at, y.NoLeader
-		if e.Has(raftdiag.HasIndex|raftdiag.HasLogTerm) && e.Index == e.Last {
+		if e.Has(model.HasIndex|model.HasLogTerm) && e.Index == e.Last {
 			n.LastTerm = new(uint64(e.LogTerm))
 		}
 	}
@@ -60,20 +60,20 @@ func (s *replicaSet) addStatus(nodeName string, e *raftdiag.Event) {
 		return
 	}
 
-	n.stored, n.IsStored, n.IsCurrent = e, true, e.Has(raftdiag.HasLast) && !y.Stored.IsPartial
+	n.stored, n.IsStored, n.IsCurrent = e, true, e.Has(model.HasLast) && !y.Stored.IsPartial
 	n.Damage, n.isTruncated = y.Stored.Damage, false
-	n.damageLine = &raftdiag.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}
+	n.damageLine = &model.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}
 	n.compareWithDatabase(at)
 }
 
 // isOutdated reports whether n's log shows a restart, an outage or a higher index after the output e.
-func (s *replicaSet) isOutdated(n *node, e *raftdiag.Event) bool {
+func (s *replicaSet) isOutdated(n *node, e *model.Event) bool {
 	if n.member == nil || !n.member.HasLog() {
 		return false
 	}
 	runs := s.h.Runs[n.member.Index]
-	if e.Time == raftdiag.NoStamp {
-		return n.LastIndex != nil && e.Has(raftdiag.HasLast) && uint64(e.Last) < *n.LastIndex
+	if e.Time == model.NoStamp {
+		return n.LastIndex != nil && e.Has(model.HasLast) && uint64(e.Last) < *n.LastIndex
 	}
 	hasRestarted := len(runs) > 0 && runs[len(runs)-1].At > e.Time+s.h.Timeouts(1)
 	return hasRestarted || n.IsOut && n.member.LastLineAt() > e.Time

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Doc explains a name that reports use.
@@ -59,7 +59,7 @@ func Lookup(name string) (Doc, bool) {
 func Title(name string) string { return causes.Get(name).Title }
 
 // CiteRules annotates each violation and cause in r with the rule of the Raft paper that it violates.
-func CiteRules(r *raftdiag.Report) {
+func CiteRules(r *model.Report) {
 	for _, g := range r.Groups {
 		for i, v := range g.Violations {
 			g.Violations[i].Rule = causes.Get(v.Name).Rule

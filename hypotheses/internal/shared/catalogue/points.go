@@ -3,8 +3,8 @@ package catalogue
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -14,7 +14,7 @@ type Hypothesis struct {
 	Name   string
 	Title  string
 	Doc    string
-	Needs  []raftdiag.Kind // kinds of events without which it cannot be decided
+	Needs  []model.Kind    // kinds of events without which it cannot be decided
 	Lines  []string        // Needs, described as log lines for users
 	Gates  []timeline.Gate // the gates before which a proposal stops
 	Remedy string
@@ -38,18 +38,18 @@ func PointAt(g timeline.Gate) *Hypothesis {
 
 // The failure points. Their texts are rows of causes.yaml.
 var (
-	ProposalDropped = newPoint(causes.ProposalDropped, kinds{raftdiag.Proposing, raftdiag.ProposalDropped},
+	ProposalDropped = newPoint(causes.ProposalDropped, kinds{model.Proposing, model.ProposalDropped},
 		timeline.Forwarded, timeline.Proposed)
-	NoLeader        = newPoint(causes.NoLeader, kinds{raftdiag.State, raftdiag.Sent}, timeline.Proposed)
-	NoBroadcast     = newPoint(causes.NoBroadcast, kinds{raftdiag.Sent}, timeline.Sent)
-	NoDelivery      = newPoint(causes.NoDelivery, kinds{raftdiag.Sent, raftdiag.Received}, timeline.Received, timeline.Heard)
-	NoResponse      = newPoint(causes.NoResponse, kinds{raftdiag.Received, raftdiag.Sent}, timeline.Answered)
-	NoQuorum        = newPoint(causes.NoQuorum, kinds{raftdiag.Received, raftdiag.ProgressRow}, timeline.Matched)
-	NoCommitAdvance = newPoint(causes.NoCommitAdvance, kinds{raftdiag.ProgressRow, raftdiag.LogRow}, timeline.Committed)
-	ApplyStalled    = newPoint(causes.ApplyStalled, kinds{raftdiag.LogRow, raftdiag.Applied}, timeline.Applied)
+	NoLeader        = newPoint(causes.NoLeader, kinds{model.State, model.Sent}, timeline.Proposed)
+	NoBroadcast     = newPoint(causes.NoBroadcast, kinds{model.Sent}, timeline.Sent)
+	NoDelivery      = newPoint(causes.NoDelivery, kinds{model.Sent, model.Received}, timeline.Received, timeline.Heard)
+	NoResponse      = newPoint(causes.NoResponse, kinds{model.Received, model.Sent}, timeline.Answered)
+	NoQuorum        = newPoint(causes.NoQuorum, kinds{model.Received, model.ProgressRow}, timeline.Matched)
+	NoCommitAdvance = newPoint(causes.NoCommitAdvance, kinds{model.ProgressRow, model.LogRow}, timeline.Committed)
+	ApplyStalled    = newPoint(causes.ApplyStalled, kinds{model.LogRow, model.Applied}, timeline.Applied)
 )
 
-type kinds = []raftdiag.Kind
+type kinds = []model.Kind
 
 func newPoint(name string, needs kinds, gates ...timeline.Gate) *Hypothesis {
 	r := causes.Get(name)

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Basis is the evidence on which a claim rests. Claims are weighed in this order.
@@ -36,25 +36,25 @@ const (
 )
 
 // kindOf returns how a cause on this basis is known, where its judge does not say.
-func (b Basis) kindOf(cause string, certainty raftdiag.Certainty) raftdiag.CauseKind {
+func (b Basis) kindOf(cause string, certainty model.Certainty) model.CauseKind {
 	isMeasured := b == SlowMetrics || b == DataRisk || b == Damage || b == Responding
 
 	switch {
-	case certainty == raftdiag.Possible:
-		return raftdiag.InferredCause
+	case certainty == model.Possible:
+		return model.InferredCause
 	case isMeasured:
-		return raftdiag.ProvenCause
+		return model.ProvenCause
 	case b == LibraryLog && !causes.Has(cause, causes.IsInferred): // the library logs the error of each call
-		return raftdiag.StatedCause
-	case certainty == raftdiag.Likely && causes.Has(cause, causes.FromSymptoms):
-		return raftdiag.InferredCause
+		return model.StatedCause
+	case certainty == model.Likely && causes.Has(cause, causes.FromSymptoms):
+		return model.InferredCause
 	}
-	return raftdiag.StatedCause
+	return model.StatedCause
 }
 
 // A Claim is what one judge states about the end of a group's logs. A claim without a state offers only a cause.
 type Claim struct {
-	raftdiag.Answer
+	model.Answer
 	Basis     Basis
 	IsExit    bool // its error has ended a program, and so concerns an author too
 	IsAtStart bool // its lines are those of a node that is starting
@@ -62,24 +62,24 @@ type Claim struct {
 
 // NewClaim returns the result that claims a about the end of the logs. It is proven and about single
 // nodes unless a says otherwise.
-func NewClaim(basis Basis, a raftdiag.Answer) *Result {
-	a.Scope, a.Certainty = cmp.Or(a.Scope, raftdiag.NodeScope), cmp.Or(a.Certainty, raftdiag.Proven)
+func NewClaim(basis Basis, a model.Answer) *Result {
+	a.Scope, a.Certainty = cmp.Or(a.Scope, model.NodeScope), cmp.Or(a.Certainty, model.Proven)
 	if a.Cause != nil && a.CauseKind == "" {
 		a.CauseKind = basis.kindOf(*a.Cause, a.Certainty)
 	}
 
 	r := &Result{Claim: &Claim{Answer: a, Basis: basis}, Says: strings.TrimSuffix(cmp.Or(a.Headline, a.Because), ".")}
-	if a.State == raftdiag.Impaired {
+	if a.State == model.Impaired {
 		r.State = Impaired
 	}
 	if len(a.Proof) > 0 {
-		r.From = Moment{Time: a.Since, Line: &raftdiag.Where{Source: a.Proof[0].Source, Line: a.Proof[0].Line}}
+		r.From = Moment{Time: a.Since, Line: &model.Where{Source: a.Proof[0].Source, Line: a.Proof[0].Line}}
 	}
 
 	if a.Cause != nil {
 		doc, _ := catalogue.Lookup(*a.Cause)
-		r.SetCauses([]raftdiag.Cause{{Name: *a.Cause, Nodes: append([]string{}, a.CauseNodes...), Summary: doc.Title, Remedy: doc.Remedy,
-			Evidence: append([]raftdiag.Quote{}, a.Proof...), Proven: a.Certainty == raftdiag.Proven, Suggested: a.Certainty == raftdiag.Possible,
+		r.SetCauses([]model.Cause{{Name: *a.Cause, Nodes: append([]string{}, a.CauseNodes...), Summary: doc.Title, Remedy: doc.Remedy,
+			Evidence: append([]model.Quote{}, a.Proof...), Proven: a.Certainty == model.Proven, Suggested: a.Certainty == model.Possible,
 			Kind: a.CauseKind}})
 	}
 	return r

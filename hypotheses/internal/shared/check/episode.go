@@ -3,38 +3,38 @@ package check
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // NewGroup returns a healthy group whose lists are empty and not nil, as the JSON form needs them.
-func NewGroup(name string) raftdiag.Group {
-	return raftdiag.Group{
-		Group: name, Verdict: raftdiag.Healthy, Voters: []string{}, Nodes: []raftdiag.NodeState{},
-		Hypotheses: []raftdiag.Finding{}, Violations: []raftdiag.Violation{}, Episodes: []raftdiag.Episode{}, Notes: []raftdiag.Note{},
-		Ledgers: raftdiag.Ledgers{Pairs: []raftdiag.PairRow{}, Leadership: []raftdiag.TermRow{}, Membership: []raftdiag.MemberRow{},
-			Clocks: []raftdiag.ClockRow{}},
+func NewGroup(name string) model.Group {
+	return model.Group{
+		Group: name, Verdict: model.Healthy, Voters: []string{}, Nodes: []model.NodeState{},
+		Hypotheses: []model.Finding{}, Violations: []model.Violation{}, Episodes: []model.Episode{}, Notes: []model.Note{},
+		Ledgers: model.Ledgers{Pairs: []model.PairRow{}, Leadership: []model.TermRow{}, Membership: []model.MemberRow{},
+			Clocks: []model.ClockRow{}},
 	}
 }
 
 // NewEpisode returns the episode of a result.
-func NewEpisode(r *Result) raftdiag.Episode {
-	e := raftdiag.Episode{
+func NewEpisode(r *Result) model.Episode {
+	e := model.Episode{
 		Start: r.From.Time, StartAt: r.From.Line, End: r.To.Time, EndAt: r.To.Line, Leader: r.Leader, Term: r.Term, Index: r.Index,
 		Impact: r.State.Impact(), Summary: r.Says, Remedy: r.Remedy, ToDecide: r.ToDecide, Served: r.Served, Assumes: r.Assumes,
 		MemberPoint: r.MemberPoint, IsTentative: r.IsTentative, Mistake: r.Mistake, Period: r.Period, Overdue: r.Overdue,
 		Suspects: generic.OrEmpty(r.Suspects), Causes: generic.OrEmpty(r.Causes), Followers: generic.OrEmpty(r.Followers),
-		Hypotheses: make([]raftdiag.Finding, len(catalogue.Points)),
+		Hypotheses: make([]model.Finding, len(catalogue.Points)),
 	}
 
 	for i, h := range catalogue.Points {
-		f, verdict := r.Finding(h), raftdiag.Unknown
+		f, verdict := r.Finding(h), model.Unknown
 		switch {
 		case h == r.Point():
-			verdict, e.FailurePoint, e.Gate = raftdiag.Confirmed, new(h.Name), new(r.Gate.String())
+			verdict, e.FailurePoint, e.Gate = model.Confirmed, new(h.Name), new(r.Gate.String())
 		case f.IsRuledOut:
-			verdict = raftdiag.RuledOut
+			verdict = model.RuledOut
 		}
 		row := NewFinding(h, verdict, f.Says)
 		row.Evidence, row.Missing, row.Ask, row.IsConsequence = generic.OrEmpty(f.Proof), generic.OrEmpty(f.Missing), f.Ask, f.IsConsequence
@@ -44,9 +44,9 @@ func NewEpisode(r *Result) raftdiag.Episode {
 }
 
 // AppendNewCauses appends the causes whose names list lacks.
-func AppendNewCauses(list []raftdiag.Cause, more ...raftdiag.Cause) []raftdiag.Cause {
+func AppendNewCauses(list []model.Cause, more ...raftdiag.Cause) []model.Cause {
 	for _, c := range more {
-		if !slices.ContainsFunc(list, func(o raftdiag.Cause) bool { return o.Name == c.Name }) {
+		if !slices.ContainsFunc(list, func(o model.Cause) bool { return o.Name == c.Name }) {
 			list = append(list, c)
 		}
 	}
@@ -54,13 +54,13 @@ func AppendNewCauses(list []raftdiag.Cause, more ...raftdiag.Cause) []raftdiag.C
 }
 
 // PutFirst puts a cause, if there is one, before the others. Where the list has it already, that entry moves.
-func PutFirst(list, cause []raftdiag.Cause) []raftdiag.Cause {
+func PutFirst(list, cause []model.Cause) []model.Cause {
 	if len(cause) == 0 {
 		return list
 	}
 	first := cause[0]
-	if i := slices.IndexFunc(list, func(c raftdiag.Cause) bool { return c.Name == first.Name }); i >= 0 {
+	if i := slices.IndexFunc(list, func(c model.Cause) bool { return c.Name == first.Name }); i >= 0 {
 		first, list = list[i], slices.Delete(slices.Clone(list), i, i+1)
 	}
-	return append([]raftdiag.Cause{first}, list...)
+	return append([]model.Cause{first}, list...)
 }

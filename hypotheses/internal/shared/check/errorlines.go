@@ -3,8 +3,8 @@ package check
 import (
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/wordset"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // ErrorLines remembers which lines of the inputs may report an error. Groups that share a file and stall together search the same lines.
@@ -25,13 +25,13 @@ func (o *Options) ReadErrors(source string) func(line int64) string {
 	var first int64
 	return func(line int64) string {
 		if start := (line-1)/errorBlock*errorBlock + 1; start != first {
-			first, block = start, o.readErrorBlock(raftdiag.Position{Source: source, Line: start})
+			first, block = start, o.readErrorBlock(model.Position{Source: source, Line: start})
 		}
 		return block[line]
 	}
 }
 
-func (o *Options) readErrorBlock(first raftdiag.Position) map[int64]string {
+func (o *Options) readErrorBlock(first model.Position) map[int64]string {
 	if o.ErrorLines != nil {
 		if known, ok := o.ErrorLines.blocks.Load(first); ok {
 			return known.(map[int64]string)
@@ -54,7 +54,7 @@ func (o *Options) readErrorBlock(first raftdiag.Position) map[int64]string {
 func (o *Options) searchTexts(source string, from, to int64, has func(string) bool) map[int64]string {
 	found := map[int64]string{}
 	for line := from; line < to; line++ {
-		if text := o.Text(raftdiag.Position{Source: source, Line: line}); has(text) {
+		if text := o.Text(model.Position{Source: source, Line: line}); has(text) {
 			found[line] = text
 		}
 	}

@@ -3,12 +3,12 @@ package check
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestErrorLinesAreReadOnce(t *testing.T) {
 	reads := 0
-	o := Options{ErrorLines: &ErrorLines{}, Text: func(at raftdiag.Position) string {
+	o := Options{ErrorLines: &ErrorLines{}, Text: func(at model.Position) string {
 		reads++
 		if at.Line == errorBlock || at.Line == errorBlock+1 {
 			return "ERROR in " + at.Source

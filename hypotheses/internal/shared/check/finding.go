@@ -1,19 +1,19 @@
 package check
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // AddQuotes appends quotes without repeating a line.
-func AddQuotes(list []raftdiag.Quote, more ...raftdiag.Quote) []raftdiag.Quote {
-	isQuoted := map[raftdiag.Where]bool{}
+func AddQuotes(list []model.Quote, more ...raftdiag.Quote) []model.Quote {
+	isQuoted := map[model.Where]bool{}
 	for _, q := range list {
-		isQuoted[raftdiag.Where{Source: q.Source, Line: q.Line}] = true
+		isQuoted[model.Where{Source: q.Source, Line: q.Line}] = true
 	}
 
 	for _, q := range more {
-		if line := (raftdiag.Where{Source: q.Source, Line: q.Line}); !isQuoted[line] {
+		if line := (model.Where{Source: q.Source, Line: q.Line}); !isQuoted[line] {
 			isQuoted[line] = true
 			list = append(list, q)
 		}
@@ -22,8 +22,8 @@ func AddQuotes(list []raftdiag.Quote, more ...raftdiag.Quote) []raftdiag.Quote {
 }
 
 // NewFinding returns the row of a hypothesis in a report.
-func NewFinding(h *catalogue.Hypothesis, v raftdiag.Verdict, summary string) raftdiag.Finding {
-	f := raftdiag.Finding{Name: h.Name, Verdict: v, Summary: summary, Evidence: []raftdiag.Quote{}, Missing: []string{}}
+func NewFinding(h *catalogue.Hypothesis, v model.Verdict, summary string) model.Finding {
+	f := model.Finding{Name: h.Name, Verdict: v, Summary: summary, Evidence: []model.Quote{}, Missing: []string{}}
 	if h.ID != "" {
 		f.ID = &h.ID
 	}

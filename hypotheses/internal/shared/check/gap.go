@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A CoverageGap is something that the logs of a group lack, and that may hide a fault. Where no
@@ -35,14 +35,14 @@ func NewLogGap(who string, open []*catalogue.Hypothesis) CoverageGap {
 
 // LeaveOpen makes f, the finding of a hypothesis without evidence, unknown if one of the gaps
 // leaves it open.
-func LeaveOpen(f *raftdiag.Finding, h *catalogue.Hypothesis, blanks []CoverageGap) {
+func LeaveOpen(f *model.Finding, h *catalogue.Hypothesis, blanks []CoverageGap) {
 	for i := range blanks {
 		b := &blanks[i]
 		if !b.leavesOpen(h) {
 			continue
 		}
-		if f.Verdict == raftdiag.RuledOut || b.IsTotal {
-			f.Verdict, f.Summary, f.Ask, f.Missing = raftdiag.Unknown, b.Why, b.Ask, []string{b.Missing}
+		if f.Verdict == model.RuledOut || b.IsTotal {
+			f.Verdict, f.Summary, f.Ask, f.Missing = model.Unknown, b.Why, b.Ask, []string{b.Missing}
 			continue
 		}
 		if !slices.Contains(f.Missing, b.Missing) {

@@ -3,16 +3,16 @@ package check
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Journal is what a run of raftdiag stress knows of its processes and clients. That outranks any inference from silence.
-type Journal struct{ *raftdiag.StressRun }
+type Journal struct{ *model.StressRun }
 
 // HasFailed reports whether the cluster has failed a step. j may be nil.
 func (j *Journal) HasFailed() bool {
@@ -23,7 +23,7 @@ func (j *Journal) HasFailed() bool {
 // that passed, the cluster has recovered from everything that was staged.
 func (j Journal) EndsInStall() bool {
 	switch j.Outcome {
-	case raftdiag.StressNoWrites, raftdiag.StressExited, raftdiag.StressBehind, raftdiag.StressUnreadable:
+	case model.StressNoWrites, model.StressExited, model.StressBehind, model.StressUnreadable:
 		return true
 	}
 	return false
@@ -31,35 +31,35 @@ func (j Journal) EndsInStall() bool {
 
 // OwnsNetwork reports whether the run has cut a link. It is then the nodes' whole network, which has no faults but the staged ones.
 func (j Journal) OwnsNetwork() bool {
-	return slices.ContainsFunc(j.Faults, func(f raftdiag.StressFault) bool { return len(f.Peers) > 0 })
+	return slices.ContainsFunc(j.Faults, func(f model.StressFault) bool { return len(f.Peers) > 0 })
 }
 
 // HasPaused reports whether the run has paused a node at any time.
 func (j Journal) HasPaused() bool {
-	return slices.ContainsFunc(j.Faults, func(f raftdiag.StressFault) bool { return f.Kind == raftdiag.StressPaused })
+	return slices.ContainsFunc(j.Faults, func(f model.StressFault) bool { return f.Kind == model.StressPaused })
 }
 
 // StatusOf returns the final status of the process that wrote a log or a trace: unreachable if the run has killed, paused or
 // isolated it, or not started it. Any process that has not logged a Raft line may be the one with the empty source.
-func (j Journal) StatusOf(source string) raftdiag.MemberStatus {
+func (j Journal) StatusOf(source string) model.MemberStatus {
 	source = journal.LogBeside(source)
 	switch {
-	case slices.ContainsFunc(j.Evidence, func(q raftdiag.Quote) bool { return q.Source == source }):
-		return raftdiag.MemberDown
+	case slices.ContainsFunc(j.Evidence, func(q model.Quote) bool { return q.Source == source }):
+		return model.MemberDown
 	case slices.Contains(j.Stopped, source), source == "" && len(j.Stopped) > 0, source != "" && source == j.CutOff:
-		return raftdiag.MemberUnreachable
+		return model.MemberUnreachable
 	}
-	return raftdiag.MemberRunning
+	return model.MemberRunning
 }
 
 // Correct returns a member table in which no node runs that has only just stopped.
-func (j Journal) Correct(table raftdiag.Members) raftdiag.Members {
+func (j Journal) Correct(table model.Members) model.Members {
 	table = slices.Clone(table)
 	for i, m := range table {
 		switch status := j.StatusOf(generic.Deref(m.LastLine).Source); {
 		case status.IsAbsent() && !m.Status.IsAbsent():
 			table[i].Status, table[i].Role = status, nil
-		case !status.IsAbsent() && m.Status == raftdiag.MemberUnreachable && !m.Voter: // a removed node is silent, since no peer calls it
+		case !status.IsAbsent() && m.Status == model.MemberUnreachable && !m.Voter: // a removed node is silent, since no peer calls it
 			table[i].Status = status
 		}
 	}
@@ -68,12 +68,12 @@ func (j Journal) Correct(table raftdiag.Members) raftdiag.Members {
 
 // Admits reports whether a lasting fault that only a server's own lines show can be why the run failed. Those lines are full of errors
 // about staged faults, so it takes a cause that stopping a node cannot have.
-func (j Journal) Admits(cause string, kind raftdiag.CauseKind) bool {
-	return j.EndsInStall() && kind == raftdiag.StatedCause && !causes.Has(cause, causes.IsInjectable)
+func (j Journal) Admits(cause string, kind model.CauseKind) bool {
+	return j.EndsInStall() && kind == model.StatedCause && !causes.Has(cause, causes.IsInjectable)
 }
 
 // AdmitsStated is Admits for the first cause of an episode of g.
-func (j Journal) AdmitsStated(g *raftdiag.Group, e *raftdiag.Episode) bool {
+func (j Journal) AdmitsStated(g *model.Group, e *model.Episode) bool {
 	return e.IsOngoing() && len(e.Causes) > 0 && j.Admits(e.Causes[0].Name, answer.KindOf(g, e, &e.Causes[0]))
 }
 

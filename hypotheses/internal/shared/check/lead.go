@@ -3,27 +3,27 @@ package check
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Calls is what the calls into a library show about one cluster.
 type Calls struct {
-	Contract raftdiag.System
+	Contract model.System
 	Leads    []Lead // the gravest first, and causes before their effects
 	Progress
 
 	IsIncomplete bool
-	Cut          *raftdiag.Where // the line from which calls are missing, or nil
-	IsAtLimit    bool            // the tracer stopped there at its size limit
-	IsAmongTests bool            // the trace has other tests too
-	MayBeNew     bool            // all its servers restarted without their logs, as they would for a new cluster
+	Cut          *model.Where // the line from which calls are missing, or nil
+	IsAtLimit    bool         // the tracer stopped there at its size limit
+	IsAmongTests bool         // the trace has other tests too
+	MayBeNew     bool         // all its servers restarted without their logs, as they would for a new cluster
 }
 
 // A Lead is a deviation with the facts by which the decision weighs it. Its Level is what the calls alone prove.
 // Whether it explains the failure, or is a suspect, is left to the decision.
 type Lead struct {
-	raftdiag.Deviation
+	model.Deviation
 	Reach
 
 	MayStall bool // it can be why writes stop, although it is no fault
@@ -32,13 +32,13 @@ type Lead struct {
 // A Reach says what a deviation touches, and from when to when.
 type Reach struct {
 	Effect   Effect
-	Touched  []raftdiag.NodeID      // the nodes that made it, and the other end of its messages
-	Messages []raftdiag.MessageType // that it loses or changes
-	Entry    raftdiag.Index         // the last that it damages; 0 if none is known
+	Touched  []model.NodeID      // the nodes that made it, and the other end of its messages
+	Messages []model.MessageType // that it loses or changes
+	Entry    model.Index         // the last that it damages; 0 if none is known
 
 	Errors int // how many calls of the store have failed since its last success
 
-	From, Until raftdiag.Stamp // Until is the end of its node if it goes on
+	From, Until model.Stamp // Until is the end of its node if it goes on
 
 	IsLasting bool // its damage remains on some node, whatever commits later
 	IsFatal   bool // the process panicked with its error
@@ -72,33 +72,33 @@ const (
 
 // Progress is what a cluster had achieved by the end of its trace, and what was still open.
 type Progress struct {
-	End        raftdiag.Stamp // the start of the shutdown, or else the last line
-	LastCommit raftdiag.Stamp // of any entry but those of a bootstrap; 0 if there was none
-	LastWrite  raftdiag.Stamp // likewise, of an entry that was proposed
-	HasElected bool           // some cluster of the run has had a leader
+	End        model.Stamp // the start of the shutdown, or else the last line
+	LastCommit model.Stamp // of any entry but those of a bootstrap; 0 if there was none
+	LastWrite  model.Stamp // likewise, of an entry that was proposed
+	HasElected bool        // some cluster of the run has had a leader
 
-	Voters   []raftdiag.NodeID
-	Leader   raftdiag.NodeID                    // the running leader of the highest term, or 0
-	Remote   []raftdiag.NodeID                  // the nodes in other processes than the leader
-	LastCall map[raftdiag.NodeID]raftdiag.Stamp // of each node that was not stopped
+	Voters   []model.NodeID
+	Leader   model.NodeID                 // the running leader of the highest term, or 0
+	Remote   []model.NodeID               // the nodes in other processes than the leader
+	LastCall map[model.NodeID]model.Stamp // of each node that was not stopped
 
 	Stopped []string // the nodes that the program stopped for good, while the others went on committing
 
-	Restored map[raftdiag.NodeID]raftdiag.Index // the last snapshot that each of those got from a leader
+	Restored map[model.NodeID]model.Index // the last snapshot that each of those got from a leader
 
 	Owed []Owed // the oldest first
 }
 
 // Owed is an open obligation.
 type Owed struct {
-	raftdiag.Obligation
-	Touched   []raftdiag.NodeID
-	Since     raftdiag.Stamp
+	model.Obligation
+	Touched   []model.NodeID
+	Since     model.Stamp
 	IsOverdue bool // a few heartbeats have passed, so it is not merely in flight
 }
 
 // LacksQuorumWithout reports whether the voters other than these are no majority.
-func (p *Progress) LacksQuorumWithout(nodes []raftdiag.NodeID) bool {
+func (p *Progress) LacksQuorumWithout(nodes []model.NodeID) bool {
 	lost := 0
 	for _, id := range p.Voters {
 		if slices.Contains(nodes, id) {

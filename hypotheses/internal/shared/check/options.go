@@ -3,7 +3,7 @@ package check
 import (
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -14,34 +14,34 @@ type Options struct {
 	Search func(source string, from, to int64, has func(text string) bool) map[int64]string
 
 	IsOneRun bool
-	Patience int                            // rounds; 0 means the default of three
-	Complete bool                           // the end of the input is final
-	Quiet    time.Duration                  // for how long no line has followed the last one; 0 if unknown
-	Test     raftdiag.TestOutcome           // how the Go test ended that wrote the logs
-	Failure  *raftdiag.TestFailure          // why it failed; may be nil
-	Text     func(raftdiag.Position) string // the line at a position, for quotes; may be nil
-	Groups   []string                       // only these; nil means all
-	System   raftdiag.System
-	SystemOf func(source string) raftdiag.System // may be nil
-	Packs    systems.Set                         // a user's packs; nil for the built-in ones alone
-	ByWords  func(source string) bool            // whether any line of a source was parsed heuristically; may be nil
+	Patience int                         // rounds; 0 means the default of three
+	Complete bool                        // the end of the input is final
+	Quiet    time.Duration               // for how long no line has followed the last one; 0 if unknown
+	Test     model.TestOutcome           // how the Go test ended that wrote the logs
+	Failure  *model.TestFailure          // why it failed; may be nil
+	Text     func(model.Position) string // the line at a position, for quotes; may be nil
+	Groups   []string                    // only these; nil means all
+	System   model.System
+	SystemOf func(source string) model.System // may be nil
+	Packs    systems.Set                      // a user's packs; nil for the built-in ones alone
+	ByWords  func(source string) bool         // whether any line of a source was parsed heuristically; may be nil
 
 	HasRecords, MayOmitTypes, HasUnreadMessages, HasPaperNames, GuessesMessages func(source string) bool // see hypotheses.Options
 	Trust                                                                       func(source string) (untrusted, generic timeline.Gates)
-	EndOf                                                                       func(source string) raftdiag.Stamp
-	SpellType                                                                   func(line string, t raftdiag.MessageType) string
+	EndOf                                                                       func(source string) model.Stamp
+	SpellType                                                                   func(line string, t model.MessageType) string
 
 	ErrorLines *ErrorLines // shared by all groups; may be nil
 
-	Speakers  []*timeline.Speaker                 // with the symptoms in a library's own lines
-	LibraryOf func(source string) raftdiag.System // may be nil
-	Trace     TraceKind                           // of the group that is judged
+	Speakers  []*timeline.Speaker              // with the symptoms in a library's own lines
+	LibraryOf func(source string) model.System // may be nil
+	Trace     TraceKind                        // of the group that is judged
 
 	HasUnreadMember bool // an input in which nothing was recognised may be the log of a member
 	HasCutEnds      bool // the lines of some log have lost their ends, and so their errors
 
 	// LastVersion returns the last version of a system that a writer states in the log of a source. It may be nil.
-	LastVersion func(system raftdiag.System, source, writer string) systems.Version
+	LastVersion func(system model.System, source, writer string) systems.Version
 
 	Probes *timeline.Probes // of a trace of calls; may be nil
 
@@ -67,7 +67,7 @@ const (
 // A Staging is what a trace records of the faults that its test has staged.
 type Staging interface {
 	// Expects reports whether those faults account for a span, which is given as an episode without explanation.
-	Expects(*raftdiag.Episode, Origin) bool
+	Expects(*model.Episode, Origin) bool
 }
 
 // An Origin says what can give the lines of a span.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -23,22 +23,22 @@ const (
 )
 
 // Impact returns the state as reports print it. They have no value for Open.
-func (s State) Impact() raftdiag.Impact {
+func (s State) Impact() model.Impact {
 	switch s {
 	case Down:
-		return raftdiag.Blocked
+		return model.Blocked
 	case Lost:
-		return raftdiag.Lost
+		return model.Lost
 	case Impaired:
-		return raftdiag.NoImpact
+		return model.NoImpact
 	}
-	return raftdiag.SlowedBy
+	return model.SlowedBy
 }
 
 // A Moment is a time and a line. Either is nil if it is not known.
 type Moment struct {
 	Time *string
-	Line *raftdiag.Where
+	Line *model.Where
 }
 
 // A Finding is what a result says of one failure point. Its zero value is "unknown".
@@ -46,7 +46,7 @@ type Finding struct {
 	IsRuledOut    bool
 	IsConsequence bool // of an impossible state, and ruled out for that reason alone
 	Says          string
-	Proof         []raftdiag.Quote
+	Proof         []model.Quote
 	Missing       []string // the logs or lines that would decide
 	Ask           string   // how to get them
 }
@@ -60,22 +60,22 @@ type Result struct {
 	Leader      *string
 	Term, Index *uint64
 	Gate        timeline.Gate // before which writes stop; it counts only with a failure point
-	Causes      []raftdiag.Cause
-	Suspects    []raftdiag.Suspect
-	Followers   []raftdiag.Place
+	Causes      []model.Cause
+	Suspects    []model.Suspect
+	Followers   []model.Place
 	Remedy      string
-	ToDecide    *raftdiag.Question
-	Served      *raftdiag.Where   // a line that shows a commit after From
-	MemberPoint string            // where replication to one member stops, while a quorum commits
-	Assumes     string            // what the program must log for the result to hold; empty if the lines prove it
-	Mistake     string            // see raftdiag.Episode
-	Period      int               // likewise
-	Overdue     *raftdiag.Overdue // likewise
-	IsTentative bool              // its entry has not been shown to wait for too long
+	ToDecide    *model.Question
+	Served      *model.Where   // a line that shows a commit after From
+	MemberPoint string         // where replication to one member stops, while a quorum commits
+	Assumes     string         // what the program must log for the result to hold; empty if the lines prove it
+	Mistake     string         // see model.Episode
+	Period      int            // likewise
+	Overdue     *model.Overdue // likewise
+	IsTentative bool           // its entry has not been shown to wait for too long
 
-	Claim  *Claim              // what it states about the end of the logs; nil if that follows from its episode
-	Began  raftdiag.Stamp      // the time of the claim's Since; NoStamp if it has none
-	Breaks *raftdiag.Violation // the safety property that the claim finds broken
+	Claim  *Claim           // what it states about the end of the logs; nil if that follows from its episode
+	Began  model.Stamp      // the time of the claim's Since; NoStamp if it has none
+	Breaks *model.Violation // the safety property that the claim finds broken
 
 	point    *catalogue.Hypothesis
 	findings []Finding // in the order of catalogue.Points; nil while all are unknown
@@ -96,7 +96,7 @@ func (r *Result) Finding(h *catalogue.Hypothesis) *Finding {
 }
 
 // SetCauses sets the causes, and the remedy of the first one.
-func (r *Result) SetCauses(causes []raftdiag.Cause) {
+func (r *Result) SetCauses(causes []model.Cause) {
 	r.Causes = causes
 	if len(causes) > 0 {
 		r.Remedy = causes[0].Remedy
@@ -104,27 +104,27 @@ func (r *Result) SetCauses(causes []raftdiag.Cause) {
 }
 
 // Confirm makes h the failure point, at its last gate. Without a line of proof, h is only suspected.
-func (r *Result) Confirm(h *catalogue.Hypothesis, proof []raftdiag.Quote) {
+func (r *Result) Confirm(h *catalogue.Hypothesis, proof []model.Quote) {
 	if len(proof) == 0 {
 		r.Suspect(h, nil, h.Ask, slices.Clone(h.Lines)...)
 		return
 	}
 	r.point, r.Gate = h, h.Gates[len(h.Gates)-1]
-	r.Suspects = []raftdiag.Suspect{{Name: h.Name, Score: 1}}
+	r.Suspects = []model.Suspect{{Name: h.Name, Score: 1}}
 	r.Remedy = cmp.Or(r.Remedy, h.Remedy)
 	*r.Finding(h) = Finding{Says: r.Says, Proof: proof}
 }
 
 // Suspect makes h the only suspect: the lines point to it and do not prove it. ask says what
 // would decide, and missing names those logs or lines.
-func (r *Result) Suspect(h *catalogue.Hypothesis, lines []raftdiag.Quote, ask string, missing ...string) {
-	r.Suspects = []raftdiag.Suspect{{Name: h.Name, Score: 1}}
+func (r *Result) Suspect(h *catalogue.Hypothesis, lines []model.Quote, ask string, missing ...string) {
+	r.Suspects = []model.Suspect{{Name: h.Name, Score: 1}}
 	*r.Finding(h) = Finding{Says: r.Says, Proof: lines, Missing: missing, Ask: ask}
 	r.Ask(ask)
 }
 
 // SuspectAny makes the failure points in open equal suspects, and rules out the others.
-func (r *Result) SuspectAny(open []*catalogue.Hypothesis, lines []raftdiag.Quote, ask string) {
+func (r *Result) SuspectAny(open []*catalogue.Hypothesis, lines []model.Quote, ask string) {
 	r.RuleOutAll("the logs contain no evidence for it")
 	for _, h := range catalogue.Points {
 		if !slices.Contains(open, h) {
@@ -144,7 +144,7 @@ func (r *Result) SuspectAny(open []*catalogue.Hypothesis, lines []raftdiag.Quote
 
 // AddSuspect appends a suspect with its score.
 func (r *Result) AddSuspect(h *catalogue.Hypothesis, score float64) {
-	r.Suspects = append(r.Suspects, raftdiag.Suspect{Name: h.Name, Score: score})
+	r.Suspects = append(r.Suspects, model.Suspect{Name: h.Name, Score: score})
 }
 
 // Lower turns the confirmed failure point into a suspect.
@@ -168,5 +168,5 @@ func (r *Result) RuleOutAll(why string) {
 
 // Ask sets what would decide the result, such as "give the log of node 2".
 func (r *Result) Ask(ask string) {
-	r.Remedy, r.ToDecide = "to narrow this down, "+ask, &raftdiag.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
+	r.Remedy, r.ToDecide = "to narrow this down, "+ask, &model.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
 }

@@ -3,8 +3,8 @@ package check
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A result has a failure point only after Confirm with a line, and until Lower.
@@ -18,7 +18,7 @@ func TestConfirm(t *testing.T) {
 	if r.Point() != nil || r.ToDecide == nil || len(r.Suspects) != 1 {
 		t.Errorf("without a line, the point is not just suspected: %+v", r)
 	}
-	r.Confirm(h, []raftdiag.Quote{{Source: "a.log", Line: 1}})
+	r.Confirm(h, []model.Quote{{Source: "a.log", Line: 1}})
 	if r.Point() != h {
 		t.Errorf("with a line, the point is %v", r.Point())
 	}

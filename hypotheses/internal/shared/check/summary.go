@@ -3,12 +3,12 @@ package check
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Describe sets the hypotheses and the summary of a group from its episodes and violations.
-func Describe(g *raftdiag.Group, activity string, blanks []CoverageGap) {
+func Describe(g *model.Group, activity string, blanks []CoverageGap) {
 	g.Hypotheses = slices.Grow(g.Hypotheses, len(catalogue.Points))
 	for _, h := range catalogue.Points {
 		g.Hypotheses = append(g.Hypotheses, OverallFinding(g, h, activity, blanks))
@@ -18,12 +18,12 @@ func Describe(g *raftdiag.Group, activity string, blanks []CoverageGap) {
 
 // OverallFinding returns the strongest finding for h in any episode. If no episode affected writes, gaps in the logs can
 // still leave it unknown.
-func OverallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string, blanks []CoverageGap) raftdiag.Finding {
-	var best *raftdiag.Finding
-	strength := map[raftdiag.Verdict]int{raftdiag.Confirmed: 3, raftdiag.Unknown: 2, raftdiag.RuledOut: 1}
+func OverallFinding(g *model.Group, h *catalogue.Hypothesis, activity string, blanks []CoverageGap) model.Finding {
+	var best *model.Finding
+	strength := map[model.Verdict]int{model.Confirmed: 3, model.Unknown: 2, model.RuledOut: 1}
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
-		if e.Impact == raftdiag.NoImpact && e.FailurePoint == nil {
+		if e.Impact == model.NoImpact && e.FailurePoint == nil {
 			continue
 		}
 		for k := range e.Hypotheses {
@@ -37,9 +37,9 @@ func OverallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string,
 		return *best
 	}
 
-	f := NewFinding(h, raftdiag.RuledOut, activity)
+	f := NewFinding(h, model.RuledOut, activity)
 	if activity == "" {
-		f = NewFinding(h, raftdiag.Unknown, "the logs show no proposal or append to trace")
+		f = NewFinding(h, model.Unknown, "the logs show no proposal or append to trace")
 		f.Missing, f.Ask = append([]string{}, h.Lines...), h.Ask
 	}
 
@@ -48,7 +48,7 @@ func OverallFinding(g *raftdiag.Group, h *catalogue.Hypothesis, activity string,
 }
 
 // SummarizeGroup returns the summary of the group's most severe finding.
-func SummarizeGroup(g *raftdiag.Group, activity string, blanks []CoverageGap) string {
+func SummarizeGroup(g *model.Group, activity string, blanks []CoverageGap) string {
 	for _, v := range g.Violations {
 		if v.Unsafe {
 			return v.Summary

@@ -5,15 +5,15 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Group is what the logs of one life of a group show.
 type Group struct {
-	Library raftdiag.System // the first that a log identifies
+	Library model.System // the first that a log identifies
 
 	lanes   []*timeline.Lane
 	logs    []Log // of each lane
@@ -59,12 +59,12 @@ func (g *Group) IsGuessedAt(p timeline.Proof) bool {
 }
 
 // EndAfter returns the last time in the file of a line, whether or not that last line was recognised.
-func (g *Group) EndAfter(p timeline.Proof) (end raftdiag.Stamp, isKnown bool) {
+func (g *Group) EndAfter(p timeline.Proof) (end model.Stamp, isKnown bool) {
 	return ask(g.options.EndOf, p.Position().Source), g.options.EndOf != nil
 }
 
 // Spell returns the word with which a line names a type of message, or the empty string.
-func (g *Group) Spell(p timeline.Proof, t raftdiag.MessageType) string {
+func (g *Group) Spell(p timeline.Proof, t model.MessageType) string {
 	if g.options.Text == nil || g.options.SpellType == nil {
 		return ""
 	}
@@ -73,13 +73,13 @@ func (g *Group) Spell(p timeline.Proof, t raftdiag.MessageType) string {
 
 // IsOwnRaft reports whether the logs identify no library, and name their messages as none does.
 func (g *Group) IsOwnRaft() bool {
-	return g.Library == raftdiag.UnknownSystem && g.Any(func(log Log) bool { return log.HasPaperNames })
+	return g.Library == model.UnknownSystem && g.Any(func(log Log) bool { return log.HasPaperNames })
 }
 
 // IsOnReadyLibrary reports whether the program runs on etcd's raft or raft-rs, as their lines or the names of its messages show.
 func (g *Group) IsOnReadyLibrary() bool {
-	if g.Library != raftdiag.UnknownSystem {
-		return g.Library == raftdiag.EtcdRaft || g.Library == raftdiag.RaftRs
+	if g.Library != model.UnknownSystem {
+		return g.Library == model.EtcdRaft || g.Library == model.RaftRs
 	}
 	return !g.HasEachStep() && !g.IsOwnRaft()
 }
@@ -112,13 +112,13 @@ func (g *Group) Assume(p *timeline.Patience) {
 }
 
 // longestTeardown is for how long a process that has stopped its Raft may still log.
-const longestTeardown = raftdiag.Stamp(2 * time.Second)
+const longestTeardown = model.Stamp(2 * time.Second)
 
 // MarkOutlasted sets GoesOn for each lane whose file is its own, and continues with the program's other lines.
 func (g *Group) MarkOutlasted() {
 	lanes := map[string][]*timeline.Lane{}
 	for _, l := range g.lanes {
-		if l.Len() > 0 && l.End().Time() != raftdiag.NoStamp {
+		if l.Len() > 0 && l.End().Time() != model.NoStamp {
 			source := l.End().Position().Source
 			lanes[source] = append(lanes[source], l)
 		}
@@ -142,6 +142,6 @@ func (g *Group) IsOfProgram(l *timeline.Lane) bool {
 // HasLibraryLoop reports whether a lane has the inner steps of a library's loop.
 func (g *Group) HasLibraryLoop(l *timeline.Lane) bool {
 	// Beside an author's statements, a state is read from one of the program's other lines.
-	showsState := l.Shows(raftdiag.State) > 0 && !g.Log(l).IsLoose
-	return showsState || l.Shows(raftdiag.Ready)+l.Shows(raftdiag.LogRow) > 0 || l.Tracer() != ""
+	showsState := l.Shows(model.State) > 0 && !g.Log(l).IsLoose
+	return showsState || l.Shows(model.Ready)+l.Shows(model.LogRow) > 0 || l.Tracer() != ""
 }

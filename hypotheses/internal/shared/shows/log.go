@@ -6,9 +6,9 @@ package shows
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -28,9 +28,9 @@ type Log struct {
 	// Untrusted are the stages whose statements miss messages, and Generic those whose statement logs messages of any type.
 	Untrusted, Generic timeline.Gates
 
-	System        raftdiag.System // the server or library whose own log this is
-	Library       raftdiag.System // the library that the tracer or the library's own lines identify
-	HasPaperNames bool            // it has messages, and names them as no library does
+	System        model.System // the server or library whose own log this is
+	Library       model.System // the library that the tracer or the library's own lines identify
+	HasPaperNames bool         // it has messages, and names them as no library does
 
 	// ProposesOwnEntries is set if the library's own entries are logged as proposed too, so that such a line does not stand for a write.
 	ProposesOwnEntries bool
@@ -54,18 +54,18 @@ func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 	}
 	log.System = ask(o.SystemOf, first)
 	log.Library = cmp.Or(libraryOfTracer[l.Tracer()], ask(o.LibraryOf, last))
-	log.ProposesOwnEntries = libraryOfTracer[l.Tracer()] == raftdiag.HashicorpRaft
+	log.ProposesOwnEntries = libraryOfTracer[l.Tracer()] == model.HashicorpRaft
 
-	isOfServer := l.Shows(raftdiag.Ready) == 0 && answer.IsProduct(log.System)
+	isOfServer := l.Shows(model.Ready) == 0 && answer.IsProduct(log.System)
 	log.IsSelective = log.IsGuessed || ask(o.MayOmitTypes, first) || isOfServer
 
 	mayHaveUnread := o.HasUnreadMessages == nil || o.HasUnreadMessages(last)
 	log.MayHideMessages = mayHaveUnread || ask(o.ByWords, last) || answer.IsProduct(ask(o.SystemOf, last))
 
-	hasMessages := l.Shows(raftdiag.Sent)+l.Shows(raftdiag.Received) > 0
+	hasMessages := l.Shows(model.Sent)+l.Shows(model.Received) > 0
 	isOfEventLines := o.HasRecords != nil && !hasRecords && !log.IsGuessed
 	hasOwnNames := ask(o.HasPaperNames, last) || isOfEventLines && !mayBeLibrary
-	log.HasPaperNames = hasMessages && hasOwnNames && ask(o.SystemOf, last) == raftdiag.UnknownSystem
+	log.HasPaperNames = hasMessages && hasOwnNames && ask(o.SystemOf, last) == model.UnknownSystem
 
 	if o.Trust != nil {
 		log.Untrusted, log.Generic = o.Trust(last)
@@ -76,12 +76,12 @@ func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 // showsLibrary reports whether event lines have what only a library's user can log. The types of their messages are our names for those of
 // any Raft, and identify none. MsgHeartbeat is the exception, as the format has always read it so, unless a statement is behind the line.
 func showsLibrary(l *timeline.Lane) bool {
-	loopRows := l.Shows(raftdiag.Ready) + l.Shows(raftdiag.State) + l.Shows(raftdiag.LogRow) + l.Shows(raftdiag.HandedOver)
-	heartbeats := l.Prints(timeline.Out, raftdiag.MsgHeartbeat) + l.Prints(timeline.In, raftdiag.MsgHeartbeat)
+	loopRows := l.Shows(model.Ready) + l.Shows(model.State) + l.Shows(model.LogRow) + l.Shows(model.HandedOver)
+	heartbeats := l.Prints(timeline.Out, model.MsgHeartbeat) + l.Prints(timeline.In, model.MsgHeartbeat)
 	return l.Tracer() != "" || loopRows > 0 || heartbeats > 0 && !l.HasLooseLines()
 }
 
-var libraryOfTracer = map[string]raftdiag.System{"hashicorptrace": raftdiag.HashicorpRaft, "etcdtrace": raftdiag.EtcdRaft}
+var libraryOfTracer = map[string]model.System{"hashicorptrace": model.HashicorpRaft, "etcdtrace": model.EtcdRaft}
 
 // ask calls one of the callbacks of the options, each of which may be nil.
 func ask[T any](callback func(source string) T, source string) (value T) {
@@ -93,5 +93,5 @@ func ask[T any](callback func(source string) T, source string) (value T) {
 
 // IsTrace reports whether the log has a line for each step, at the place of that step.
 func (log Log) IsTrace() bool {
-	return !log.IsGuessed && !log.IsLoose && log.System == raftdiag.UnknownSystem
+	return !log.IsGuessed && !log.IsLoose && log.System == model.UnknownSystem
 }

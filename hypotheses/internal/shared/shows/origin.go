@@ -1,7 +1,7 @@
 package shows
 
 import (
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -30,14 +30,14 @@ func OriginOf(lanes []*timeline.Lane) Origin {
 
 		// The paper has neither a Ready nor a heartbeat message.
 		hasLoop = hasLoop ||
-			l.Shows(raftdiag.Ready)+l.Prints(timeline.Out, raftdiag.MsgHeartbeat)+l.Prints(timeline.In, raftdiag.MsgHeartbeat) > 0
+			l.Shows(model.Ready)+l.Prints(timeline.Out, model.MsgHeartbeat)+l.Prints(timeline.In, model.MsgHeartbeat) > 0
 		_, hi := l.Bounds()
-		if saved, ok := l.Last(raftdiag.HardStateSaved, hi); ok && saved.Event().Set.Has(raftdiag.HasVote) {
+		if saved, ok := l.Last(model.HardStateSaved, hi); ok && saved.Event().Set.Has(model.HasVote) {
 			hasOwnState = true
 		}
 
 		// A program polls its library's status. A single line is no polling.
-		sampled = max(sampled, l.Shows(raftdiag.State)+l.Shows(raftdiag.LogRow)+l.Shows(raftdiag.ProgressRow))
+		sampled = max(sampled, l.Shows(model.State)+l.Shows(model.LogRow)+l.Shows(model.ProgressRow))
 	}
 
 	switch {

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -22,7 +22,7 @@ const (
 type blockage struct {
 	worker *godump.Goroutine // nil if it is unknown, or has ended
 	all    []*godump.Goroutine
-	loop   *raftdiag.Location // where the worker takes its Readys; nil for a callback
+	loop   *model.Location // where the worker takes its Readys; nil for a callback
 }
 
 func readBlockage(overdue *call) blockage {
@@ -116,7 +116,7 @@ func (b blockage) isStuck(n *node) bool {
 }
 
 // isIdle reports whether the worker waits for input at the top of its loop. The line of a select precedes those of its cases.
-func (b blockage) isIdle(ready *raftdiag.Location, hasWork bool) bool {
+func (b blockage) isIdle(ready *model.Location, hasWork bool) bool {
 	g := b.worker
 	if !g.Frames[0].IsOwn() || g.State != "select" && g.State != "chan receive" {
 		return false
@@ -142,15 +142,15 @@ func (b blockage) describe() string {
 
 // findCulprit returns the frame that leads into the wait: the function that the loop calls, or the method that the library does.
 // The frames above it are often helpers that are right to wait for their other callers.
-func (b blockage) findCulprit(frames []raftdiag.Location) int {
+func (b blockage) findCulprit(frames []model.Location) int {
 	if b.loop == nil {
 		return len(frames) - 1
 	}
-	return slices.IndexFunc(frames, func(l raftdiag.Location) bool { return l.Function == b.loop.Function }) - 1
+	return slices.IndexFunc(frames, func(l model.Location) bool { return l.Function == b.loop.Function }) - 1
 }
 
 // addTo locates a deviation at the worker, and lists the goroutines that wait in the methods of the same types.
-func (b blockage) addTo(d *raftdiag.Deviation) {
+func (b blockage) addTo(d *model.Deviation) {
 	if b.worker == nil || len(b.worker.Own()) == 0 {
 		return
 	}
@@ -160,10 +160,10 @@ func (b blockage) addTo(d *raftdiag.Deviation) {
 	d.Callers = frames[1:]
 	d.IsNear = false
 	if i := b.findCulprit(frames); i > shownCallers {
-		d.Related = append(d.Related, raftdiag.RelatedLocation{Label: "reached from", Location: frames[i]})
+		d.Related = append(d.Related, model.RelatedLocation{Label: "reached from", Location: frames[i]})
 	}
 
-	d.Stacks = []raftdiag.Stack{b.worker.Stack("is overdue")}
+	d.Stacks = []model.Stack{b.worker.Stack("is overdue")}
 	sharesReceiver := func(f godump.Frame) bool {
 		return f.Type() != "" && slices.ContainsFunc(own, func(o godump.Frame) bool {
 			// A dump does not always show the receiver.
@@ -175,7 +175,7 @@ func (b blockage) addTo(d *raftdiag.Deviation) {
 			continue
 		}
 		s := g.Stack("also waits")
-		i := slices.IndexFunc(d.Stacks, func(o raftdiag.Stack) bool {
+		i := slices.IndexFunc(d.Stacks, func(o model.Stack) bool {
 			return o.Frames[0].File == s.Frames[0].File && o.Frames[0].Line == s.Frames[0].Line
 		})
 		if i > 0 {

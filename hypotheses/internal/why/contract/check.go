@@ -7,16 +7,16 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 type (
 	call    = calltrace.Call
-	index   = raftdiag.Index
-	nodeID  = raftdiag.NodeID
+	index   = model.Index
+	nodeID  = model.NodeID
 	message = calltrace.Message
 )
 
@@ -38,9 +38,9 @@ type cluster struct {
 	forgotten map[messageKind]bool // some were evicted from sent
 	usages    channelUsages
 	committed calltrace.Recent[index, commitment]
-	leaders   calltrace.Recent[raftdiag.Term, election]
+	leaders   calltrace.Recent[model.Term, election]
 	votes     calltrace.Recent[ballot, *sent]
-	removedAt map[nodeID]raftdiag.Stamp
+	removedAt map[nodeID]model.Stamp
 	hadLeader bool
 	isStaged  bool // the program forged a message or a leader, as tests of a library do
 
@@ -128,7 +128,7 @@ func newCluster(c *calltrace.Cluster) *cluster {
 		nodeOf:    map[*calltrace.Instance]*node{},
 		byID:      map[nodeID][]*node{},
 		forgotten: map[messageKind]bool{},
-		removedAt: map[nodeID]raftdiag.Stamp{},
+		removedAt: map[nodeID]model.Stamp{},
 	}
 	g.untraced = map[nodeID]*call{}
 
@@ -151,7 +151,7 @@ func newCluster(c *calltrace.Cluster) *cluster {
 func newNode(g *cluster, in *calltrace.Instance) *node {
 	n := &node{Instance: in, cluster: g}
 	n.callCounts = map[calltrace.Op]int{}
-	n.callsBySite = map[*raftdiag.Location]int{}
+	n.callsBySite = map[*model.Location]int{}
 	n.lastCallOf = map[calltrace.Op]*call{}
 	n.lastTakeOf = map[channel]*call{}
 	n.lastSnapshotTo = map[nodeID]*sent{}
@@ -246,7 +246,7 @@ func (n *node) hasStarted() bool {
 }
 
 // find returns the instance that had an ID at some time, or nil.
-func (g *cluster) find(id nodeID, at raftdiag.Stamp) *node {
+func (g *cluster) find(id nodeID, at model.Stamp) *node {
 	// Each has ended by the start of the next.
 	all := g.byID[id]
 	i := sort.Search(len(all), func(i int) bool { return at <= all[i].End })

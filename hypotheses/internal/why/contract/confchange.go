@@ -3,9 +3,9 @@ package contract
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // changeState follows the committed membership changes of a node.
@@ -14,14 +14,14 @@ type changeState struct {
 	unappliedChanges int    // changes that were committed in this run, and not passed to ApplyConfChange
 	lastChange       *batch // that committed one
 	changeIndex      index
-	changeType       raftdiag.EntryType
+	changeType       model.EntryType
 
 	replayed      *batch // the last with a change from before the restart
 	replayedIndex index
 	hasFounders   bool // it was given the changes of its own bootstrap
 
-	latestType   raftdiag.EntryType // of the last change of any of those kinds
-	appliedTypes []raftdiag.EntryType
+	latestType   model.EntryType // of the last change of any of those kinds
+	appliedTypes []model.EntryType
 
 	proposedChange *call // the last one, if it added an entry to this leader's log
 	emptiedBy      *call // the Ready that has an empty entry in its place, unless a later change was appended
@@ -139,7 +139,7 @@ func (n *node) checkReplayedChanges() {
 func (n *node) noteChangeProposed(c *call) {
 	n.proposedChange = nil
 	n.emptiedBy = nil
-	if n.state.Role == raftdiag.Leader && c.State != nil && c.State.Last == n.state.Last+1 {
+	if n.state.Role == model.Leader && c.State != nil && c.State.Last == n.state.Last+1 {
 		n.proposedChange = c
 	}
 }
@@ -151,7 +151,7 @@ func (n *node) noteChangeAppended(c *call) {
 	}
 
 	for _, e := range c.Entries {
-		if e.Type != raftdiag.EntryNormal {
+		if e.Type != model.EntryNormal {
 			n.emptiedBy = nil
 		} else if s := n.proposedChange.State; e.Index == s.Last && e.Term == s.Term && e.Data == 0 {
 			n.emptiedBy = c

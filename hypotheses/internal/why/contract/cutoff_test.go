@@ -8,8 +8,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const twoWithLeader = `etcd: 2 new; 1 campaign Role="Leader" Term=1 Lead=1; 1 ready number=1 messages=[MsgHeartbeat(1,2,1,0)]; 1 advance number=1
@@ -37,8 +37,8 @@ func TestCutoff(t *testing.T) {
 		failed := gjson.Get(lines[len(lines)-1], "time").Time()
 		trace := expand(twoWithLeader+c.before+";"+c.after) + calltrace.FormatMarks(failed, time.Time{})
 
-		found := judge(t, raftdiag.TestFailed, save(t, trace)).Groups[0].Replay.Deviations
-		if slices.ContainsFunc(found, func(d raftdiag.Deviation) bool { return d.Rule == c.rule }) != c.isFound {
+		found := judge(t, model.TestFailed, save(t, trace)).Groups[0].Replay.Deviations
+		if slices.ContainsFunc(found, func(d model.Deviation) bool { return d.Rule == c.rule }) != c.isFound {
 			t.Errorf("%s: want %s: %t, got %+v", name, c.rule, c.isFound, found)
 		}
 	}
@@ -49,8 +49,8 @@ func TestMessagesBeforeRestart(t *testing.T) {
 		1 ready number=1 messages=[MsgApp(1,2,2,0),MsgApp(1,2,2,1),MsgApp(1,2,2,2)]; 1 advance number=1; 2 tick;`
 
 	for end, isBlamed := range map[string]bool{"": true, "2 drop; 2b new": false} {
-		found := judge(t, raftdiag.TestFailed, save(t, expand(lost+end))).Groups[0].Replay.Deviations
-		if slices.ContainsFunc(found, func(d raftdiag.Deviation) bool { return d.Rule == "never-stepped" }) != isBlamed {
+		found := judge(t, model.TestFailed, save(t, expand(lost+end))).Groups[0].Replay.Deviations
+		if slices.ContainsFunc(found, func(d model.Deviation) bool { return d.Rule == "never-stepped" }) != isBlamed {
 			t.Errorf("with %q: want never-stepped: %t, got %+v", end, isBlamed, found)
 		}
 	}

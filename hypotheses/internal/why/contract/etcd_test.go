@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -13,7 +13,7 @@ import (
 func expectReport(t *testing.T, script string, texts ...string) {
 	t.Helper()
 	var out strings.Builder
-	if err := report.Text(&out, judge(t, raftdiag.NoTest, save(t, expand(script))), report.Options{}); err != nil {
+	if err := report.Text(&out, judge(t, model.NoTest, save(t, expand(script))), report.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	for _, text := range texts {
@@ -41,7 +41,7 @@ func TestOKExcludesTheStateMachine(t *testing.T) {
 }
 
 func TestMissingTickIsLocatedInTheLoop(t *testing.T) {
-	r := judge(t, raftdiag.TestFailed, save(t, expand(`etcd: 1 new conf=[[1],[],[]]
+	r := judge(t, model.TestFailed, save(t, expand(`etcd: 1 new conf=[[1],[],[]]
 		1 ready number=1
 		9x 1 apply_conf_change; 1 advance number=1; wait; 1 drop`)))
 	if d := r.Answer.Deviations; len(d) == 0 || d[0].Rule != "never-ticked" || d[0].Location.Line != 2 {

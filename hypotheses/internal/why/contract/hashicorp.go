@@ -8,10 +8,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -155,7 +155,7 @@ func (n *node) mustHave(i index) bool {
 
 // hasCommand reports whether a call of StoreLogs, which may be nil, has an entry that the program proposed.
 func hasCommand(c *call) bool {
-	return c != nil && slices.ContainsFunc(c.Entries, func(e calltrace.Entry) bool { return e.Type == raftdiag.EntryNormal && e.Data != 0 })
+	return c != nil && slices.ContainsFunc(c.Entries, func(e calltrace.Entry) bool { return e.Type == model.EntryNormal && e.Data != 0 })
 }
 
 // checkData compares the entries that are stored or applied with their first copy.
@@ -163,7 +163,7 @@ func (n *node) checkData(c *call) {
 	first := &n.cluster.firstStored
 	for _, e := range slices.Concat(c.Entries, c.Committed) {
 		key := calltrace.Entry{Index: e.Index, Term: e.Term}
-		isProposal := n.state.Role == raftdiag.Leader && c.Method == calltrace.StoreLogs
+		isProposal := n.state.Role == model.Leader && c.Method == calltrace.StoreLogs
 		origin := first.Get(key)
 		if isProposal {
 			first.Put(key, c)

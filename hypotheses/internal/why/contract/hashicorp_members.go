@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // serverState follows the configuration of a node of hashicorp/raft.
@@ -37,7 +37,7 @@ func (n *node) checkServers(c *call) {
 			n.acceptedBootstrap = b
 		}
 	case calltrace.SetRole:
-		n.hasLed = n.hasLed || c.Role == raftdiag.Leader && n.acceptedBootstrap != nil && slices.Equal(n.servers, n.acceptedBootstrap.Servers)
+		n.hasLed = n.hasLed || c.Role == model.Leader && n.acceptedBootstrap != nil && slices.Equal(n.servers, n.acceptedBootstrap.Servers)
 	case calltrace.ChangeMember:
 		n.noteChange(c)
 	case calltrace.SendFailed:
@@ -64,7 +64,7 @@ func (n *node) noteChange(c *call) {
 		last.refusal = c.Error
 	case last.call != c && last.Method == c.Method && last.Address == c.Address && last.refusal == "":
 		// Programs repeat a change on all nodes, and only the leader's counts.
-	case n.state.Role != raftdiag.Leader:
+	case n.state.Role != model.Leader:
 		*last = memberChange{c, "it is not the leader"}
 	case c.Method == "RemoveServer" && !n.lists(c.Peer):
 		*last = memberChange{c, "no member has that ID"}

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestSnapshotMayBeDeclinedOnce(t *testing.T) {
@@ -29,8 +29,8 @@ func TestWaitsBesideWritesAreNoFault(t *testing.T) {
 		"callback-blocked": `1 enter method="FSMSnapshot.Persist"; 1 overdue method="FSMSnapshot.Persist" waited_ms=2000;` + writes,
 		"not-bootstrapped": `2 new conf=[[],[],[]]; 2 start conf=[[],[],[]];` + writes + `2 leaderless`,
 	} {
-		a := judge(t, raftdiag.TestFailed, save(t, expand(leads+script))).Answer
-		if a.State != raftdiag.Open || len(a.Deviations) == 0 || a.Deviations[0].Rule != rule {
+		a := judge(t, model.TestFailed, save(t, expand(leads+script))).Answer
+		if a.State != model.Open || len(a.Deviations) == 0 || a.Deviations[0].Rule != rule {
 			t.Errorf("%s: %s: %s %+v", rule, a.State, a.Headline, a.Deviations)
 		}
 	}
@@ -43,7 +43,7 @@ func TestShardsOfOneProcessAreNoCause(t *testing.T) {
 	for pid, isSuspect := range map[int]bool{1: false, 2: true} {
 		script := "hashicorp;" + fmt.Sprintf(alone, 1, 1) + fmt.Sprintf(alone, 2, pid) + "1 commit index=2; 2 commit index=2"
 
-		found := judge(t, raftdiag.TestFailed, save(t, expand(script))).Answer.Deviations
+		found := judge(t, model.TestFailed, save(t, expand(script))).Answer.Deviations
 		if len(found) != 1 || found[0].Rule != "bootstrap-conflict" || found[0].IsSuspect != isSuspect {
 			t.Errorf("node 2 in process %d: %+v", pid, found)
 		}

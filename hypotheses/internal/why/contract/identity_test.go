@@ -4,7 +4,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestRestartOfAllServers(t *testing.T) {
@@ -14,14 +14,14 @@ func TestRestartOfAllServers(t *testing.T) {
 		1b new pid=3; 2b new pid=4; 1b tick`))
 
 	// Without a failure, nothing shows that the data was meant to survive.
-	for outcome, explains := range map[raftdiag.TestOutcome]bool{raftdiag.TestFailed: true, raftdiag.NoTest: false} {
+	for outcome, explains := range map[model.TestOutcome]bool{model.TestFailed: true, model.NoTest: false} {
 		r := judge(t, outcome, trace)
 		if len(r.Groups) != 1 {
 			t.Fatalf("got %d groups, want 1", len(r.Groups))
 		}
 
 		found := r.Groups[0].Replay.Deviations
-		i := slices.IndexFunc(found, func(d raftdiag.Deviation) bool { return d.Rule == "restart-lost" })
+		i := slices.IndexFunc(found, func(d model.Deviation) bool { return d.Rule == "restart-lost" })
 		if i < 0 || found[i].Explains != explains {
 			t.Errorf("outcome %q: want restart-lost, explaining: %v; got %+v", outcome, explains, found)
 		}
@@ -40,8 +40,8 @@ func TestFinishedClusterIsNotBlamed(t *testing.T) {
 	next := "1b new; 2b new;" + write("1b", "2b", 1, 6)
 
 	for script, isBlamed := range map[string]bool{cutOff: true, cutOff + next: false} {
-		a := judge(t, raftdiag.TestFailed, save(t, expand(script))).Answer
-		if (a.State == raftdiag.Down) != isBlamed {
+		a := judge(t, model.TestFailed, save(t, expand(script))).Answer
+		if (a.State == model.Down) != isBlamed {
 			t.Errorf("blamed: want %v; got %s: %s", isBlamed, a.State, a.Headline)
 		}
 	}

@@ -6,9 +6,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -31,7 +31,7 @@ type loopState struct {
 	lastPersisted   uint64   // the number of the last Ready that is known to be durable
 	clockAtLastTick int      // the cluster's
 	polls           uint64
-	callsBySite     map[*raftdiag.Location]int
+	callsBySite     map[*model.Location]int
 	busiestCall     *call // at the most frequent site
 }
 
@@ -88,7 +88,7 @@ func (n *node) checkOrder(c *call) {
 // checkPendingWork follows the work that no Ready has returned, from a call that shows the state.
 func (n *node) checkPendingWork(c *call) {
 	// A leader that takes no Ready is deposed before its work is overdue, and then takes one as a follower.
-	isDeposed := n.state.Role == raftdiag.Leader && c.State.Role != raftdiag.Leader
+	isDeposed := n.state.Role == model.Leader && c.State.Role != model.Leader
 	if w := n.pendingWork; isDeposed && w.call != nil && n.timeoutsSince(w) > 0 && !n.holdsReady() {
 		n.deviate(noReady, hint, w.call, values{"took": n.describeTicksSince(w)}).because(c)
 	}
@@ -146,7 +146,7 @@ func (n *node) notePersisted(number uint64) {
 }
 
 // checkTickGap also requires real time to pass, because a simulation ticks one node many times in a row.
-func (n *node) checkTickGap(rule *libraryRule, until raftdiag.Stamp) {
+func (n *node) checkTickGap(rule *libraryRule, until model.Stamp) {
 	tick := n.lastCallOf[calltrace.Tick]
 	if tick == nil {
 		return
@@ -320,7 +320,7 @@ func (n *node) checkNeverTicked() {
 	// A test may elect its leader with campaign() and never tick.
 	hasCampaigned := slices.ContainsFunc(n.cluster.nodes, func(p *node) bool {
 		// A bootstrap sets the first term without an election.
-		return p.hasStarted() && (p.state.Term > cmp.Or(p.bootstrap, p.Creation).State.Term || p.state.Role != raftdiag.Follower)
+		return p.hasStarted() && (p.state.Term > cmp.Or(p.bootstrap, p.Creation).State.Term || p.state.Role != model.Follower)
 	})
 
 	inLoop := n.busiestCall

@@ -5,9 +5,9 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -74,7 +74,7 @@ func (n *node) noteNewMembers(c *call) {
 func (n *node) noteSnapshotWaits(c *call) {
 	waits := map[nodeID]wait{}
 	for _, p := range c.Progress {
-		isSent := p.State == raftdiag.Snapshot
+		isSent := p.State == model.Snapshot
 		isCompacted := p.Next < c.First
 		if p.Peer == n.ID || !isSent && !isCompacted {
 			continue
@@ -93,7 +93,7 @@ func (n *node) noteSnapshotWaits(c *call) {
 func (n *node) checkCommitted(b *batch) {
 	for _, e := range b.Committed {
 		n.checkAgreement(e, b.call)
-		if e.Type != raftdiag.EntryNormal {
+		if e.Type != model.EntryNormal {
 			n.noteChangeEntry(b, e)
 		}
 	}

@@ -7,8 +7,8 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // elected is a script in which node 1 leads three voters.
@@ -50,12 +50,12 @@ func commitScript(i int, followers ...string) string {
 // The argument panic gives the message of the test's panic, and no-test makes it a run of servers.
 func TestOrder(t *testing.T) {
 	datadriven.RunTest(t, "testdata/order", func(t *testing.T, d *datadriven.TestData) string {
-		run := raftdiag.TestRun{Outcome: raftdiag.TestFailed}
+		run := model.TestRun{Outcome: model.TestFailed}
 		if d.HasArg("no-test") {
-			run.Outcome = raftdiag.NoTest
+			run.Outcome = model.NoTest
 		}
 		if d.HasArg("panic") {
-			run.Failure = &raftdiag.TestFailure{IsPanic: true}
+			run.Failure = &model.TestFailure{IsPanic: true}
 			d.ScanArgs(t, "panic", &run.Failure.Message)
 		}
 
@@ -82,7 +82,7 @@ func TestOrder(t *testing.T) {
 	})
 }
 
-func describeStanding(d raftdiag.Deviation) string {
+func describeStanding(d model.Deviation) string {
 	switch {
 	case d.Explains:
 		return strings.TrimSpace(string(d.Certainty) + " cause")

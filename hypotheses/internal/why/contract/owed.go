@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Work is merely in flight until a few heartbeats have passed. Those are counted in ticks, because a simulation takes
@@ -22,7 +22,7 @@ const (
 // An obligation is work that is open since a mark.
 type obligation struct {
 	mark
-	kind      raftdiag.ObligationKind
+	kind      model.ObligationKind
 	nodes     []nodeID
 	says      string // a template, whose {took} is the age
 	values    values // for its other placeholders
@@ -41,13 +41,13 @@ func (o *obligation) describeAge() string {
 
 // A ledger collects the obligations that are open at one time.
 type ledger struct {
-	at    raftdiag.Stamp
+	at    model.Stamp
 	clock int
 	open  []obligation
 }
 
 // add records an obligation of n. Nodes that owe the same share one, with the age of the youngest.
-func (l *ledger) add(n *node, kind raftdiag.ObligationKind, since mark, says string, v values) {
+func (l *ledger) add(n *node, kind model.ObligationKind, since mark, says string, v values) {
 	o := obligation{mark: since, kind: kind, nodes: []nodeID{n.ID}, says: says, values: v}
 	o.age = max(time.Duration(l.at-since.Time), 0)
 	o.ticks = l.clock - since.clock
@@ -67,7 +67,7 @@ func (l *ledger) add(n *node, kind raftdiag.ObligationKind, since mark, says str
 }
 
 // listOwed returns the obligations of the running nodes, the oldest first. leader may be nil.
-func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, at raftdiag.Stamp) []obligation {
+func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, at model.Stamp) []obligation {
 	l := &ledger{at: at, clock: g.clock}
 	for _, n := range running {
 		// A node that was removed, or has not been added, owes the cluster nothing.
@@ -77,7 +77,7 @@ func (g *cluster) listOwed(running []*node, leader *node, conf calltrace.Conf, a
 			continue
 		}
 		if g.progress.Leader == 0 {
-			l.add(n, raftdiag.PendingElection, g.lastLed, "{Node} {has|have} had no leader for {took}.", nil)
+			l.add(n, model.PendingElection, g.lastLed, "{Node} {has|have} had no leader for {took}.", nil)
 		}
 		n.addRequests(l)
 		n.addLoopWork(l)
@@ -96,11 +96,11 @@ func (n *node) addRequests(l *ledger) {
 	if len(n.forwarded) > 0 {
 		// The client has probably retried those that were forwarded before the last write.
 		i := slices.IndexFunc(n.forwarded, func(p openEntry) bool { return p.Time > n.cluster.lastWrite })
-		l.add(n, raftdiag.PendingProposal, n.forwarded[max(i, 0)].mark,
+		l.add(n, model.PendingProposal, n.forwarded[max(i, 0)].mark,
 			"{Node} forwarded a proposal that no leader has appended for {took}.", nil)
 	}
 	if n.openRead.call != nil {
-		l.add(n, raftdiag.PendingResponse, n.openRead, "{Node} {has|have} had no read state for {took} after {read_index()}.", nil)
+		l.add(n, model.PendingResponse, n.openRead, "{Node} {has|have} had no read state for {took} after {read_index()}.", nil)
 	}
 }
 
@@ -110,14 +110,14 @@ func (n *node) addLoopWork(l *ledger) {
 
 	switch {
 	case n.holdsReady():
-		l.add(n, raftdiag.PendingReady, n.readyTaken,
+		l.add(n, model.PendingReady, n.readyTaken,
 			"{Node} {has|have} held Ready {number} for {took} without calling {advance()}.", values{"number": n.lastReady.Number})
 	case n.pendingWork.call != nil:
-		l.add(n, raftdiag.PendingReady, since(n.pendingWork), "{Node} {has|have} had work for {took} without calling {ready()}.", nil)
+		l.add(n, model.PendingReady, since(n.pendingWork), "{Node} {has|have} had work for {took} without calling {ready()}.", nil)
 	}
 	if len(n.unpersisted) > 0 {
 		m := n.unpersisted[0]
-		l.add(n, raftdiag.PendingReady, since(m),
+		l.add(n, model.PendingReady, since(m),
 			"{Node} {has|have} not reported Ready {number} as persisted for {took}.", values{"number": m.Number})
 	}
 
@@ -126,9 +126,9 @@ func (n *node) addLoopWork(l *ledger) {
 			continue
 		}
 
-		kind := raftdiag.PendingApply
+		kind := model.PendingApply
 		if method == calltrace.StoreLogs {
-			kind = raftdiag.PendingCommit
+			kind = model.PendingCommit
 		}
 		l.add(n, kind, n.openCallbacks[method], "{Node} {has|have} not returned from {method} for {took}.", values{"method": method})
 	}
@@ -149,7 +149,7 @@ func (n *node) addUndelivered(l *ledger) {
 	if missing.Time < n.Start {
 		missing.mark = mark{n.Creation, l.clock - n.callCounts[calltrace.Tick]}
 	}
-	l.add(n, raftdiag.PendingApply, missing.mark,
+	l.add(n, model.PendingApply, missing.mark,
 		"{Node} {has|have} been waiting for committed entry {index} for {took}.", values{"index": missing.Index})
 }
 
@@ -171,7 +171,7 @@ func (n *node) addUncommitted(l *ledger) {
 		last = entries[len(entries)-1].Index
 	}
 	if first <= last {
-		l.add(n, raftdiag.PendingCommit, n.appended[i].mark,
+		l.add(n, model.PendingCommit, n.appended[i].mark,
 			"{Node}, the leader, has not committed entry {index} for {took}.", values{"index": first})
 	}
 }

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostOpen is how many appends, and how many forwarded proposals, of one node may wait for their commit.
@@ -29,16 +29,16 @@ type openEntry struct {
 type progressState struct {
 	commits      calltrace.Recent[index, mark] // when each entry was first committed
 	newestCommit openEntry
-	lastCommit   raftdiag.Stamp
-	lastWrite    raftdiag.Stamp
+	lastCommit   model.Stamp
+	lastWrite    model.Stamp
 	forwarders   []*node // that have forwarded proposals open
 	lastLed      mark    // the last call of a leader, or else the first call
 
 	untraced       map[nodeID]*call // the last step of a message from each node that is not in the trace
 	untracedLeader *call            // the last of those that only a leader sends
 
-	end        raftdiag.Stamp // of the last instance
-	isShutDown bool           // Progress was recorded at the start of the shutdown
+	end        model.Stamp // of the last instance
+	isShutDown bool        // Progress was recorded at the start of the shutdown
 }
 
 // workState follows what one node was asked to do.
@@ -63,10 +63,10 @@ func (n *node) observe(c *call) {
 		g.recordProgress(c.Time)
 		g.isShutDown = true
 	}
-	if g.lastLed.call == nil || n.state.Role == raftdiag.Leader && c.Op != calltrace.Overdue {
+	if g.lastLed.call == nil || n.state.Role == model.Leader && c.Op != calltrace.Overdue {
 		g.lastLed = now
 	}
-	if c.Role == raftdiag.Leader || c.State != nil && c.State.Lead != 0 {
+	if c.Role == model.Leader || c.State != nil && c.State.Lead != 0 {
 		g.hasElected = true
 	}
 
@@ -94,7 +94,7 @@ func (g *cluster) noteUntraced(c *call) {
 	if len(g.untraced) < mostOpen || g.untraced[m.From] != nil {
 		g.untraced[m.From] = c
 	}
-	if m.Type == raftdiag.MsgApp || m.Type == raftdiag.MsgHeartbeat || m.Type == raftdiag.MsgSnap {
+	if m.Type == model.MsgApp || m.Type == model.MsgHeartbeat || m.Type == model.MsgSnap {
 		g.untracedLeader = c
 		g.lastLed = mark{c, g.clock}
 		g.hasElected = true
@@ -133,7 +133,7 @@ func (n *node) observeReady(now mark) {
 		n.openRead = mark{}
 	}
 
-	if s := c.State; s != nil && s.Role == raftdiag.Leader && s.Last > n.state.Last {
+	if s := c.State; s != nil && s.Role == model.Leader && s.Last > n.state.Last {
 		n.noteAppended(now, calltrace.Entry{Index: n.state.Last + 1, Term: s.Term})
 	}
 	n.noteForwarded(now)
@@ -171,7 +171,7 @@ func (n *node) observeHashicorp(now mark) {
 			n.openCallbacks = map[string]mark{}
 		}
 		n.openCallbacks[c.Method] = now
-		if len(c.Entries) > 0 && n.state.Role == raftdiag.Leader {
+		if len(c.Entries) > 0 && n.state.Role == model.Leader {
 			n.noteAppended(now, c.Entries[0])
 		}
 	}
@@ -211,11 +211,11 @@ func (n *node) noteAppended(now mark, first calltrace.Entry) {
 func (n *node) noteForwarded(now mark) {
 	for _, part := range messageParts {
 		for _, m := range now.MessagesOf(part) {
-			if m.Type != raftdiag.MsgProp || len(m.Log) == 0 || m.Log[0].Data == 0 {
+			if m.Type != model.MsgProp || len(m.Log) == 0 || m.Log[0].Data == 0 {
 				continue
 			}
 			// A program may have its leader refuse a membership change, which then becomes an empty entry.
-			if m.Log[0].Type == raftdiag.EntryNormal && len(n.forwarded) < mostOpen {
+			if m.Log[0].Type == model.EntryNormal && len(n.forwarded) < mostOpen {
 				if len(n.forwarded) == 0 {
 					n.cluster.forwarders = append(n.cluster.forwarders, n)
 				}
@@ -245,7 +245,7 @@ func (n *node) isRemoved() bool {
 }
 
 // listRunning returns the instances that have started, and were not stopped, replaced or removed.
-func (g *cluster) listRunning(at raftdiag.Stamp) (running []*node) {
+func (g *cluster) listRunning(at model.Stamp) (running []*node) {
 	for _, n := range g.nodes {
 		hasStarted := n.hasStarted() || n.IsHashicorp() && n.start != nil && !n.start.HasFailed
 		// The process of a node may end without a drop, a moment before those of the others.
@@ -258,9 +258,9 @@ func (g *cluster) listRunning(at raftdiag.Stamp) (running []*node) {
 }
 
 // recordProgress sets the progress of the cluster as of the current call.
-func (g *cluster) recordProgress(at raftdiag.Stamp) {
+func (g *cluster) recordProgress(at model.Stamp) {
 	g.progress = check.Progress{End: at, LastCommit: g.lastCommit, LastWrite: g.lastWrite,
-		LastCall: map[nodeID]raftdiag.Stamp{}, Restored: map[nodeID]index{}}
+		LastCall: map[nodeID]model.Stamp{}, Restored: map[nodeID]index{}}
 	running := g.listRunning(at)
 
 	for _, n := range g.nodes {
@@ -276,7 +276,7 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 		if newest == nil || n.lastDelivered > newest.lastDelivered {
 			newest = n
 		}
-		if n.state.Role == raftdiag.Leader && (leader == nil || n.state.Term > leader.state.Term) {
+		if n.state.Role == model.Leader && (leader == nil || n.state.Term > leader.state.Term) {
 			leader = n
 		}
 	}
@@ -303,7 +303,7 @@ func (g *cluster) recordProgress(at raftdiag.Stamp) {
 		if n.EndsEarly {
 			g.progress.LastCall[n.ID] = at
 		}
-		if n.EndsEarly && leader == nil && newest.state.Term == n.state.Term && n.state.Role == raftdiag.Leader {
+		if n.EndsEarly && leader == nil && newest.state.Term == n.state.Term && n.state.Role == model.Leader {
 			g.progress.Leader = n.ID
 		}
 	}

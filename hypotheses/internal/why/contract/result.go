@@ -7,14 +7,14 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
-// A level is a [raftdiag.DeviationLevel], the gravest first.
+// A level is a [model.DeviationLevel], the gravest first.
 type level int
 
 const (
@@ -23,7 +23,7 @@ const (
 	hint
 )
 
-var levelNames = [...]raftdiag.DeviationLevel{raftdiag.FaultLevel, raftdiag.LatentLevel, raftdiag.HintLevel}
+var levelNames = [...]model.DeviationLevel{model.FaultLevel, model.LatentLevel, model.HintLevel}
 
 func faultIf(isHarmful bool, otherwise level) level {
 	if isHarmful {
@@ -47,8 +47,8 @@ type Result struct {
 
 type place struct {
 	rule, call  string
-	site        *raftdiag.Location
-	messageType raftdiag.MessageType
+	site        *model.Location
+	messageType model.MessageType
 }
 
 // A deviation is one rule that was broken at one place. It describes the first of the gravest occurrences.
@@ -109,7 +109,7 @@ func (n *node) deviate(r *libraryRule, l level, at *call, v values) *occurrence 
 }
 
 // deviationAt returns the deviation from a rule at a site, which it creates on first use.
-func (r *Result) deviationAt(broken *libraryRule, site *raftdiag.Location) *deviation {
+func (r *Result) deviationAt(broken *libraryRule, site *model.Location) *deviation {
 	key := place{rule: broken.Name, call: broken.call, site: site, messageType: broken.messageType}
 	if broken.Name == notTaken.Name { // its location is whichever accessor was called last
 		key.site = nil
@@ -155,7 +155,7 @@ func (o *occurrence) rank() int {
 
 // Describe returns the deviations and the progress of the cluster, or nil if the library's contract is not known.
 func (r *Result) Describe(o check.Options) *check.Calls {
-	library := cmp.Or(raftdiag.System(r.Library), raftdiag.RaftRs) // only the creation of a node names it
+	library := cmp.Or(model.System(r.Library), model.RaftRs) // only the creation of a node names it
 	if Rules(library) == nil {
 		return nil
 	}
@@ -163,13 +163,13 @@ func (r *Result) Describe(o check.Options) *check.Calls {
 	out := &check.Calls{Contract: library, Leads: r.listLeads(library, o), Progress: r.describeProgress(library, o),
 		IsIncomplete: r.IsWindow || r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests, MayBeNew: r.IsRestartedEmpty}
 	if r.Gap != nil {
-		out.Cut = &raftdiag.Where{Source: r.Gap.Pos.Source, Line: r.Gap.Pos.Line}
+		out.Cut = &model.Where{Source: r.Gap.Pos.Source, Line: r.Gap.Pos.Line}
 		out.IsAtLimit = r.Gap.IsAtLimit
 	}
 	return out
 }
 
-func (r *Result) listLeads(library raftdiag.System, o check.Options) (leads []check.Lead) {
+func (r *Result) listLeads(library model.System, o check.Options) (leads []check.Lead) {
 	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
 		lead := check.Lead{Deviation: d.report(library, o), Reach: d.touches, MayStall: d.rule.mayStall}
 		lead.StopsWrites = r.stopsWrites(d)
@@ -189,24 +189,24 @@ func (r *Result) stopsWrites(d *deviation) bool {
 }
 
 // hasPanickedWith reports whether the error of c is in the message of a panic that followed at once.
-func hasPanickedWith(c *call, f *raftdiag.TestFailure) bool {
+func hasPanickedWith(c *call, f *model.TestFailure) bool {
 	isLast := time.Duration(c.Instance.End-c.Time) <= firstElection
 	return f != nil && f.IsPanic && c.Error != "" && strings.Contains(f.Message, c.Error) && isLast
 }
 
-func (r *Result) describeProgress(library raftdiag.System, o check.Options) check.Progress {
+func (r *Result) describeProgress(library model.System, o check.Options) check.Progress {
 	p := r.progress
 	for _, x := range r.owed {
 		facts := rule.Facts{Library: library, Nodes: nameNodes(x.nodes), Values: values{"took": x.describeAge()}}
 		maps.Copy(facts.Values, x.values)
 
 		owed := check.Owed{Touched: x.nodes, Since: x.Time, IsOverdue: x.isOverdue}
-		owed.Obligation = raftdiag.Obligation{
+		owed.Obligation = model.Obligation{
 			Kind:    x.kind,
 			Nodes:   facts.Nodes,
 			Age:     x.age.Seconds(),
 			Summary: facts.Fill(x.says),
-			Proof:   []raftdiag.Quote{quote(x.call, o)},
+			Proof:   []model.Quote{quote(x.call, o)},
 		}
 		p.Owed = append(p.Owed, owed)
 	}
@@ -215,19 +215,19 @@ func (r *Result) describeProgress(library raftdiag.System, o check.Options) chec
 
 // HasSilentStall reports whether a hint can stop writes without any stuck entry, so that H1 to H5 find nothing.
 func (r *Result) HasSilentStall() bool {
-	return r.Library == string(raftdiag.EtcdRaft) && slices.ContainsFunc(r.found, func(d *deviation) bool {
+	return r.Library == string(model.EtcdRaft) && slices.ContainsFunc(r.found, func(d *deviation) bool {
 		isSilent := slices.Contains([]string{noVoters.Name, confNotApplied.Name, separateGroups.Name}, d.rule.Name)
-		losesProposals := d.rule.Name == neverStepped.Name && d.rule.messageType == raftdiag.MsgProp
+		losesProposals := d.rule.Name == neverStepped.Name && d.rule.messageType == model.MsgProp
 		return d.rule.mayStall && (isSilent || losesProposals)
 	})
 }
 
 func (d *deviation) isUnsafe() bool { return d.rule.IsUnsafe && d.level == fault }
 
-func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.Deviation {
+func (d *deviation) report(library model.System, o check.Options) model.Deviation {
 	r := d.rule
 	facts := rule.Facts{Library: library, Nodes: []string{d.node.String()}, Values: d.values}
-	out := raftdiag.Deviation{
+	out := model.Deviation{
 		Rule:     r.Name,
 		Parts:    []string{string(r.Part)},
 		Node:     d.node.String(),
@@ -258,7 +258,7 @@ func (d *deviation) report(library raftdiag.System, o check.Options) raftdiag.De
 }
 
 // quoteProof returns the calls that prove d, in the order of the trace.
-func (d *deviation) quoteProof(o check.Options) (quotes []raftdiag.Quote) {
+func (d *deviation) quoteProof(o check.Options) (quotes []model.Quote) {
 	proof := generic.Filter(d.proof, func(c *call) bool { return c != nil })
 	slices.SortFunc(proof, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })
 
@@ -268,8 +268,8 @@ func (d *deviation) quoteProof(o check.Options) (quotes []raftdiag.Quote) {
 	return quotes
 }
 
-func quote(c *call, o check.Options) raftdiag.Quote {
-	q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.Time.String()}
+func quote(c *call, o check.Options) model.Quote {
+	q := model.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.Time.String()}
 	if o.Text != nil {
 		q.Text = o.Text(c.Pos)
 	}

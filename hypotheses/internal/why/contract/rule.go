@@ -1,17 +1,17 @@
 package contract
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A libraryRule is a rule of a Raft library, with what the checks must know to locate and rank a deviation.
 type libraryRule struct {
 	rule.Rule
 
-	call        string               // that is missing or misused, as a template; empty for the call at which the deviation shows
-	messageType raftdiag.MessageType // of a deviation that is about one type
+	call        string            // that is missing or misused, as a template; empty for the call at which the deviation shows
+	messageType model.MessageType // of a deviation that is about one type
 
 	isNear     bool // the mistake may be in code that is not traced
 	mayStall   bool // a hint or a latent deviation can be why writes stop
@@ -25,15 +25,15 @@ type libraryRule struct {
 type values = rule.Values
 
 // Rules returns the rules for a program on a library, causes before their effects. It returns nil if the contract is not known.
-func Rules(library raftdiag.System) (all []*rule.Rule) {
+func Rules(library model.System) (all []*rule.Rule) {
 	var list []*libraryRule
 	switch library {
-	case raftdiag.RaftRs:
+	case model.RaftRs:
 		list = readyRules
-	case raftdiag.EtcdRaft:
+	case model.EtcdRaft:
 		// These rules are about calls that only raft-rs has or forbids.
 		list = generic.Filter(readyRules, func(r *libraryRule) bool { return r != callInsideReady && r != notTaken && r != forcedLeader })
-	case raftdiag.HashicorpRaft:
+	case model.HashicorpRaft:
 		list = hashicorpRules
 	}
 
@@ -44,12 +44,12 @@ func Rules(library raftdiag.System) (all []*rule.Rule) {
 }
 
 // onEtcd returns the advice of a rule that has a step of its own for etcd's raft.
-func onEtcd(docs, step string) map[raftdiag.System]rule.Advice {
-	return map[raftdiag.System]rule.Advice{raftdiag.EtcdRaft: {Step: step, Docs: docs}}
+func onEtcd(docs, step string) map[model.System]rule.Advice {
+	return map[model.System]rule.Advice{model.EtcdRaft: {Step: step, Docs: docs}}
 }
 
 // unsafeOnHashicorp is the advice for any safety violation in a program on hashicorp/raft, which has no Ready loop to check.
-var unsafeOnHashicorp = map[raftdiag.System]rule.Advice{raftdiag.HashicorpRaft: {
+var unsafeOnHashicorp = map[model.System]rule.Advice{model.HashicorpRaft: {
 	Step: "Check that only one configuration is bootstrapped, and that a restarted node keeps its stores",
 	Docs: "BootstrapCluster",
 }}
@@ -81,7 +81,7 @@ func (r libraryRule) brief() *libraryRule {
 }
 
 // about returns r for the messages of one type, which are weighed apart from the others.
-func (r libraryRule) about(t raftdiag.MessageType) *libraryRule {
+func (r libraryRule) about(t model.MessageType) *libraryRule {
 	r.messageType = t
 	return &r
 }

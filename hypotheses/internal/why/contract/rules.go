@@ -1,10 +1,10 @@
 package contract
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // readyRules lists the rules of raft-rs and etcd's raft, causes before their effects.
@@ -479,7 +479,7 @@ var (
 )
 
 // withWords returns a rule of the catalogue with the words for some libraries.
-func withWords(r rule.Rule, words map[raftdiag.System]rule.Advice) rule.Rule {
+func withWords(r rule.Rule, words map[model.System]rule.Advice) rule.Rule {
 	r.ByLibrary = words
 	return r
 }

@@ -10,9 +10,9 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var alternatives = regexp.MustCompile(`\{([^|]*)\|([^}]*)\}`)
@@ -22,23 +22,23 @@ var alternatives = regexp.MustCompile(`\{([^|]*)\|([^}]*)\}`)
 func TestRules(t *testing.T) {
 	tested := map[string]bool{}
 	check := func(t *testing.T, d *datadriven.TestData) string {
-		run := func(side string, outcome raftdiag.TestOutcome) (all []raftdiag.Deviation) {
+		run := func(side string, outcome model.TestOutcome) (all []model.Deviation) {
 			for _, g := range judge(t, outcome, save(t, expand(alternatives.ReplaceAllString(d.Input, side)))).Groups {
 				all = append(all, g.Replay.Deviations...)
 			}
 			return all
 		}
-		for _, x := range run("$2", raftdiag.TestFailed) {
+		for _, x := range run("$2", model.TestFailed) {
 			if x.Rule == d.Cmd || x.Explains {
 				t.Errorf("%s: the legal side breaks %s: %s", d.Pos, x.Rule, x.Summary)
 			}
 		}
-		for _, x := range run("$1", raftdiag.TestPassed) {
-			if !x.Unsafe && (x.Explains || x.IsSuspect || x.Level != raftdiag.HintLevel) {
+		for _, x := range run("$1", model.TestPassed) {
+			if !x.Unsafe && (x.Explains || x.IsSuspect || x.Level != model.HintLevel) {
 				t.Errorf("%s: a passing test is accused: %+v", d.Pos, x)
 			}
 		}
-		for _, x := range run("$1", raftdiag.TestFailed) {
+		for _, x := range run("$1", model.TestFailed) {
 			if x.Rule == d.Cmd {
 				if strings.Contains(x.Call+x.Summary+x.NextStep, "{") {
 					t.Errorf("%s: a placeholder is left: %+v", d.Pos, x)
@@ -51,18 +51,18 @@ func TestRules(t *testing.T) {
 	}
 	datadriven.RunTest(t, "testdata/rules", check)
 	datadriven.RunTest(t, "testdata/hashicorp", check)
-	for _, r := range contract.Rules(raftdiag.HashicorpRaft) {
+	for _, r := range contract.Rules(model.HashicorpRaft) {
 		if !tested[r.Name] {
 			t.Errorf("%s has no script", r.Name)
 		}
 	}
-	for _, r := range contract.Rules(raftdiag.EtcdRaft) {
-		if step := r.NextStep(raftdiag.EtcdRaft); strings.ContainsAny(step, "{_") {
+	for _, r := range contract.Rules(model.EtcdRaft) {
+		if step := r.NextStep(model.EtcdRaft); strings.ContainsAny(step, "{_") {
 			t.Errorf("%s: next step for etcd's raft: %s", r.Name, step)
 		}
 	}
-	for _, r := range contract.Rules(raftdiag.RaftRs) {
-		if step := r.NextStep(raftdiag.RaftRs); !tested[r.Name] || strings.Contains(step, "{") {
+	for _, r := range contract.Rules(model.RaftRs) {
+		if step := r.NextStep(model.RaftRs); !tested[r.Name] || strings.Contains(step, "{") {
 			t.Errorf("%s: has a script: %v; next step: %s", r.Name, tested[r.Name], step)
 		}
 	}
@@ -85,8 +85,8 @@ func TestClustersWithTheSameIDs(t *testing.T) {
 		"processes":       "1 new pid=1; 1b new pid=1; 2b new pid=2; 2 new pid=2;" + write("1", "2", 1, 5) + write("1b", "2b", 2, 6),
 		"wrongly guessed": "1 new; 1b new; 2b new; 2 new; 1b ready messages=[MsgApp(1,2,1,0)];" + write("1", "2", 1, 5) + write("1b", "2b", 1, 6),
 	} {
-		r := judge(t, raftdiag.TestFailed, save(t, expand(script)))
-		if len(r.Groups) != 2 || slices.ContainsFunc(r.Groups, func(g raftdiag.Group) bool { return g.Replay.IsExplained() }) {
+		r := judge(t, model.TestFailed, save(t, expand(script)))
+		if len(r.Groups) != 2 || slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Replay.IsExplained() }) {
 			t.Errorf("%s: %d groups; %s", name, len(r.Groups), r.Answer.Headline)
 		}
 	}
@@ -94,7 +94,7 @@ func TestClustersWithTheSameIDs(t *testing.T) {
 
 func TestConflictFailsPassingTest(t *testing.T) {
 	script := "2 new;" + strings.Replace(write("1", "2", 1, 5), "5,0]]", "6,0]]", 1)
-	if r := judge(t, raftdiag.TestPassed, save(t, expand(script))); *r.Verdict != raftdiag.Unsafe || !r.Answer.Unsafe {
+	if r := judge(t, model.TestPassed, save(t, expand(script))); *r.Verdict != model.Unsafe || !r.Answer.Unsafe {
 		t.Errorf("verdict %s: %s", *r.Verdict, r.Answer.Headline)
 	}
 }
@@ -112,9 +112,9 @@ func TestMissingLinesAccuseNobody(t *testing.T) {
 			"no start":          tail,
 			"line repeated":     head + lines[i] + lines[i] + tail,
 		} {
-			r := judge(t, raftdiag.NoTest, save(t, trace))
+			r := judge(t, model.NoTest, save(t, trace))
 			replay, isCut := r.Groups[0].Replay, strings.HasPrefix(name, "cut")
-			if replay.IsExplained() || (replay.Cut != nil) != isCut || isCut && r.Answer.State != raftdiag.Open {
+			if replay.IsExplained() || (replay.Cut != nil) != isCut || isCut && r.Answer.State != model.Open {
 				t.Errorf("%s at line %d: %s %s %+v", name, i+1, r.Answer.State, r.Answer.Headline, replay)
 			}
 		}
@@ -130,7 +130,7 @@ func TestSplitKeepsEachTestsResult(t *testing.T) {
 		t.Fatal(files, err)
 	}
 	for _, f := range files {
-		r := judge(t, raftdiag.TestFailed, f.Path)
+		r := judge(t, model.TestFailed, f.Path)
 		if replay := r.Groups[0].Replay; len(r.Groups) != 1 || replay.IsExplained() != (f.Test == "b") || replay.Cut == nil {
 			t.Errorf("test %s: %d groups, %+v", f.Test, len(r.Groups), replay)
 		}
@@ -138,17 +138,17 @@ func TestSplitKeepsEachTestsResult(t *testing.T) {
 }
 
 func TestIdleLeaderNeedNotReportApplied(t *testing.T) {
-	r := judge(t, raftdiag.NoTest, save(t, expand(`1 new conf=[[1],[],[]]; 1 campaign Role="Leader" Term=1 Lead=1; 1 propose Last=1
+	r := judge(t, model.NoTest, save(t, expand(`1 new conf=[[1],[],[]]; 1 campaign Role="Leader" Term=1 Lead=1; 1 propose Last=1
 		1 ready number=1 entries=[[1,1,0,5,0]]; 1 advance number=1 committed_entries=[[1,1,0,5,0]] Commit=1
 		1 take number=1 light=true part="committed_entries"; wait; 20x 1 tick`)))
-	if last := *r.Groups[0].Nodes[0].Last; r.Answer.State != raftdiag.Fine || last != 1 {
+	if last := *r.Groups[0].Nodes[0].Last; r.Answer.State != model.Fine || last != 1 {
 		t.Errorf("%s: %s Last index: %d", r.Answer.State, r.Answer.Headline, last)
 	}
 }
 
 // A Node learns that its Ready was taken only afterwards. Without its message, the two clusters could not be told apart.
 func TestLateReadyPrecedesItsEffects(t *testing.T) {
-	r := judge(t, raftdiag.TestPassed, save(t, expand(`etcd: 1 new; 1b new; 2 new; 2 step message=MsgApp(1,2,1,0)
+	r := judge(t, model.TestPassed, save(t, expand(`etcd: 1 new; 1b new; 2 new; 2 step message=MsgApp(1,2,1,0)
 		1b ready late=true number=1 messages=[MsgApp(1,2,1,0)] committed_entries=[[1,1,0,5,0]]; 2 ready committed_entries=[[1,1,0,6,0]]`)))
 	if !r.Answer.Unsafe {
 		t.Errorf("the conflict is not proven: %s", r.Answer.Headline)
@@ -165,7 +165,7 @@ func TestNoResponseNeedsAnAppend(t *testing.T) {
 			1 take number=%[1]d part="messages"; 1 advance number=%[1]d; 2 step message=MsgHeartbeat(1,2,1,0) Term=1 Lead=1
 			2 ready number=%[1]d persisted_messages=[MsgHeartbeatResp(2,1,1,0)]; 2 advance number=%[1]d; wait;`, i)
 	}
-	for _, e := range judge(t, raftdiag.TestFailed, save(t, expand(script))).Groups[0].Episodes {
+	for _, e := range judge(t, model.TestFailed, save(t, expand(script))).Groups[0].Episodes {
 		if e.FailurePoint != nil && *e.FailurePoint == "no-response" {
 			t.Error(e.Summary)
 		}
@@ -173,29 +173,29 @@ func TestNoResponseNeedsAnAppend(t *testing.T) {
 }
 
 func TestBootstrapIsNoWrite(t *testing.T) {
-	r := judge(t, raftdiag.TestPassed, save(t, expand(`etcd: 1 new conf=[[],[],[]]; 1 bootstrap conf=[[1],[],[]] Term=1 Commit=1 Last=1
+	r := judge(t, model.TestPassed, save(t, expand(`etcd: 1 new conf=[[],[],[]]; 1 bootstrap conf=[[1],[],[]] Term=1 Commit=1 Last=1
 		1 ready number=1 entries=[[1,1,1,5,0]] committed_entries=[[1,1,1,5,0]]; 1 advance number=1 Applied=1`)))
-	if r.Answer.State != raftdiag.Open {
+	if r.Answer.State != model.Open {
 		t.Errorf("%s: %s", r.Answer.State, r.Answer.Headline)
 	}
 }
 
 func TestJoinFromSnapshotIsNoBootstrap(t *testing.T) {
 	for first, want := range map[int]bool{2: true, 8: false} {
-		r := judge(t, raftdiag.TestFailed, save(t, expand(fmt.Sprintf(`etcd: 1 new conf=[[],[],[]]; 1 bootstrap conf=[[1],[],[]] Term=1
+		r := judge(t, model.TestFailed, save(t, expand(fmt.Sprintf(`etcd: 1 new conf=[[],[],[]]; 1 bootstrap conf=[[1],[],[]] Term=1
 			1 tick Role="Leader" Term=2 Lead=1 Commit=7 Last=7; 1 apply_conf_change conf=[[1,2],[],[]]; 2 new first=%d; 1 propose Last=8;`, first)+
 			strings.Repeat("1 ready messages=[MsgHeartbeat(1,2,2,0)]; 1 advance; 2 tick; wait;", 20))))
 		if slices.ContainsFunc(r.Groups[0].Episodes,
-			func(e raftdiag.Episode) bool { return strings.Contains(e.Summary, "bootstrapped") }) != want {
+			func(e model.Episode) bool { return strings.Contains(e.Summary, "bootstrapped") }) != want {
 			t.Errorf("first index %d: %s", first, r.Groups[0].Summary)
 		}
 	}
 }
 
 func TestBlockedQuorumIsDown(t *testing.T) {
-	r := judge(t, raftdiag.NoTest, save(t, expand(`etcd: 1 new conf=[[1],[],[]]; 1 ready number=1 Role="Leader" Term=1 Lead=1
+	r := judge(t, model.NoTest, save(t, expand(`etcd: 1 new conf=[[1],[],[]]; 1 ready number=1 Role="Leader" Term=1 Lead=1
 		1 overdue waited_ms=2000 goroutine=7 stacks="goroutine~7~[select]:\nkv.apply()\n\tkv.go:40\nkv.run()\n\tkv.go:9\n"`)))
-	if a := r.Answer; a.State != raftdiag.Down || len(a.Deviations[0].Callers) != 1 {
+	if a := r.Answer; a.State != model.Down || len(a.Deviations[0].Callers) != 1 {
 		t.Errorf("%s: %+v", a.State, a.Deviations)
 	}
 }
@@ -205,9 +205,9 @@ func TestSilentStallIsNotOK(t *testing.T) {
 		"no-voters":     "1 new conf=[[],[],[]]; 9x 1 tick",
 		"never-stepped": "2 new; 1 ready number=1 messages=[MsgProp(1,2,0,0),MsgProp(1,2,0,0),MsgProp(1,2,0,0)]; 1 advance number=1",
 	} {
-		r := judge(t, raftdiag.NoTest, save(t, expand("etcd:"+script)))
+		r := judge(t, model.NoTest, save(t, expand("etcd:"+script)))
 		a := r.Answer
-		if a.State == raftdiag.Fine || r.Groups[0].Verdict == raftdiag.Healthy || len(a.Deviations) == 0 || a.Deviations[0].Rule != rule {
+		if a.State == model.Fine || r.Groups[0].Verdict == model.Healthy || len(a.Deviations) == 0 || a.Deviations[0].Rule != rule {
 			t.Errorf("%s: %s %+v", rule, a.Headline, a.Deviations)
 		}
 	}
@@ -219,7 +219,7 @@ func TestServersWithoutPeersAreNotHealthy(t *testing.T) {
 		fmt.Sprintf(leads, 1) + fmt.Sprintf(leads, 2) + "1 commit index=2; 2 commit index=2",
 		"1 new conf=[[],[],[]]; 1 start conf=[[],[],[]]; wait; wait; 1 leaderless",
 	} {
-		if a := judge(t, raftdiag.NoTest, save(t, expand("hashicorp;"+script))).Answer; a.State == raftdiag.Fine {
+		if a := judge(t, model.NoTest, save(t, expand("hashicorp;"+script))).Answer; a.State == model.Fine {
 			t.Errorf("%s: %s", script, a.Headline)
 		}
 	}

@@ -3,8 +3,8 @@ package contract
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A commitment is the first entry that a node committed at an index.
@@ -21,7 +21,7 @@ type election struct {
 
 type ballot struct {
 	voter nodeID
-	term  raftdiag.Term
+	term  model.Term
 }
 
 // levelOfConflict is a fault only if the other call is surely of the same cluster.
@@ -46,7 +46,7 @@ func (n *node) checkAgreement(e calltrace.Entry, c *call) {
 	isOfOwnBootstrap := n.hasBootstrapped(e.Index)
 
 	// Founders that list the same peers in another order have different first entries, with the same effect.
-	isFounding := e.Term == first.Term && e.Type != raftdiag.EntryNormal && peer.hasBootstrapped(e.Index)
+	isFounding := e.Term == first.Term && e.Type != model.EntryNormal && peer.hasBootstrapped(e.Index)
 	if isFounding {
 		if isOfOwnBootstrap && !n.conf.Equal(peer.conf) {
 			n.deviate(bootstrapDiffers, hint, n.bootstrap, values{"index": e.Index, "peer": peer.ID}).because(c, first.call)
@@ -71,8 +71,8 @@ func (n *node) checkElection(c *call) {
 		g.hadLeader = true
 	}
 
-	wasLeader := n.state.Role == raftdiag.Leader && n.state.Term == s.Term
-	if s.Role != raftdiag.Leader || wasLeader {
+	wasLeader := n.state.Role == model.Leader && n.state.Term == s.Term
+	if s.Role != model.Leader || wasLeader {
 		return
 	}
 
@@ -91,7 +91,7 @@ func (n *node) checkElection(c *call) {
 
 // checkVote takes a message of n that a peer has stepped. A vote that never left may be forgotten.
 func (n *node) checkVote(m *sent) {
-	if m.Type != raftdiag.MsgVoteResp {
+	if m.Type != model.MsgVoteResp {
 		return
 	}
 	g := n.cluster

@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -90,9 +90,9 @@ func save(t *testing.T, trace string) string {
 	return path
 }
 
-func judge(t *testing.T, outcome raftdiag.TestOutcome, paths ...string) *raftdiag.Report {
+func judge(t *testing.T, outcome model.TestOutcome, paths ...string) *model.Report {
 	t.Helper()
-	r, err := diagnose.Read(t.Context(), paths, diagnose.Options{Test: raftdiag.TestRun{Outcome: outcome}, Workers: 1})
+	r, err := diagnose.Read(t.Context(), paths, diagnose.Options{Test: model.TestRun{Outcome: outcome}, Workers: 1})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Only Storage's answer shows that the leader's log has become shorter.
@@ -18,7 +18,7 @@ func TestUnstoredEntriesAreH5(t *testing.T) {
 			2 take number=%[1]d part="messages"; 2 advance number=%[1]d; 1 step message=MsgAppResp(2,1,1,1); wait;`,
 			number, `["MsgApp",1,2,1,0,0,0,0,false,0,0,[[1,1,0,5,0]],null]`)
 	}
-	r := judge(t, raftdiag.TestFailed, save(t, expand(script+"1 tick; 2 tick")))
+	r := judge(t, model.TestFailed, save(t, expand(script+"1 tick; 2 tick")))
 	if a := r.Answer; !strings.HasPrefix(a.Headline, "H5") || len(r.Groups[0].Violations) != 1 {
 		t.Errorf("%s %s Violations: %v", a.Headline, a.Because, r.Groups[0].Violations)
 	}
@@ -37,7 +37,7 @@ func TestBatchBeforeShutdownIsNoLag(t *testing.T) {
 	}
 	script = strings.NewReplacer("APPEND", `["MsgApp",1,2,1,0,0,0,0,false,0,0,[[1,1,0,5,0]],null]`,
 		"COMMIT", `["MsgApp",1,2,1,1,1,1,0,false,0,0,[],null]`).Replace(script)
-	if a := judge(t, raftdiag.TestFailed, save(t, expand(script))).Answer; a.FailurePoint != nil {
+	if a := judge(t, model.TestFailed, save(t, expand(script))).Answer; a.FailurePoint != nil {
 		t.Error(a.Headline, a.Detail)
 	}
 }

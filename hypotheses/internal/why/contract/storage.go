@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 type entryID struct {
 	index index
-	term  raftdiag.Term
+	term  model.Term
 }
 
 type storageState struct {
@@ -121,7 +121,7 @@ func (n *node) checkEntries(b *batch) {
 	}
 
 	for _, m := range b.Messages {
-		if m.Type == raftdiag.MsgApp {
+		if m.Type == model.MsgApp {
 			n.checkRange(b, m.Index+1, m.Log)
 		}
 	}
@@ -306,7 +306,7 @@ func (n *node) checkInitialState(start *call) {
 	n.deviate(confLost, level, start, values{"conf": start.Conf.Config(), "applied": got.Applied, "oldConf": n.conf.Config()})
 }
 
-func forgets(s *calltrace.State, term raftdiag.Term, vote nodeID) bool {
+func forgets(s *calltrace.State, term model.Term, vote nodeID) bool {
 	return s.Term < term || s.Term == term && vote != 0 && s.Vote != vote
 }
 

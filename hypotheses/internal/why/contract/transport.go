@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -33,7 +33,7 @@ type sent struct {
 }
 
 type messageKind struct {
-	raftdiag.MessageType
+	model.MessageType
 	isRejection bool
 }
 
@@ -48,7 +48,7 @@ type link struct {
 	message     *message // the first
 	part        calltrace.Part
 	count       int
-	arrivedAt   raftdiag.Stamp // of the last
+	arrivedAt   model.Stamp // of the last
 	hasArrived  bool
 }
 
@@ -110,9 +110,9 @@ func (n *node) link(m *message) *link {
 func (m *sent) neededPart() calltrace.Part {
 	switch {
 	case m.part != calltrace.PersistedMessages || m.Reject: // a rejection promises nothing
-	case m.Type == raftdiag.MsgAppResp && len(m.batch.Entries) > 0 && m.Index >= m.batch.Entries[0].Index:
+	case m.Type == model.MsgAppResp && len(m.batch.Entries) > 0 && m.Index >= m.batch.Entries[0].Index:
 		return calltrace.Entries
-	case (m.Type == raftdiag.MsgVote || m.Type == raftdiag.MsgVoteResp) && m.batch.HardState != nil:
+	case (m.Type == model.MsgVote || m.Type == model.MsgVoteResp) && m.batch.HardState != nil:
 		return calltrace.HardStatePart
 	}
 	return ""
@@ -164,7 +164,7 @@ func (n *node) checkStep(c *call) {
 
 		// A changed response may equal an earlier one. A network may duplicate that, and lose another, but not every time.
 		// The copies from before a checkpoint are not counted.
-		if m.Type == raftdiag.MsgAppResp && original.steps >= 2*original.copies+manyLost && !original.sender.IsResumed() {
+		if m.Type == model.MsgAppResp && original.steps >= 2*original.copies+manyLost && !original.sender.IsResumed() {
 			n.findOriginal(c, manyLost)
 		}
 
@@ -188,7 +188,7 @@ func (m *sent) noteStep(c *call) {
 	}
 
 	// The rest is about the promises that a message makes.
-	isPreVote := m.Type == raftdiag.MsgPreVote || m.Type == raftdiag.MsgPreVoteResp // its term is not the sender's
+	isPreVote := m.Type == model.MsgPreVote || m.Type == model.MsgPreVoteResp // its term is not the sender's
 	if m.Reject || isPreVote || m.batch.accessOf(m.part) == nil {
 		return
 	}
@@ -198,10 +198,10 @@ func (m *sent) noteStep(c *call) {
 		n.sentEarly = m
 	}
 
-	if m.Type == raftdiag.MsgAppResp && m.supersedes(n.promisedEntry) {
+	if m.Type == model.MsgAppResp && m.supersedes(n.promisedEntry) {
 		n.promisedEntry = m
 	}
-	if m.Type == raftdiag.MsgVoteResp && m.supersedes(n.promisedVote) {
+	if m.Type == model.MsgVoteResp && m.supersedes(n.promisedVote) {
 		n.promisedVote = m
 	}
 
@@ -217,7 +217,7 @@ func (m *sent) supersedes(old *sent) bool {
 	if old == nil || m.Term > old.Term {
 		return true
 	}
-	return m.Term == old.Term && m.Type == raftdiag.MsgAppResp && m.Index > old.Index
+	return m.Term == old.Term && m.Type == model.MsgAppResp && m.Index > old.Index
 }
 
 // findOriginal looks for the message of which a step has a changed copy, among those created at least so many times.
@@ -298,7 +298,7 @@ func (d *difference) compare(a, b *message) {
 	compareField(d, "term", fault, a.Term, b.Term)
 	compareField(d, "log term", fault, a.LogTerm, b.LogTerm)
 	compareField(d, "index", fault, a.Index, b.Index)
-	compareField(d, "commit", faultIf(a.Type == raftdiag.MsgApp || a.Type == raftdiag.MsgHeartbeat, latent), a.Commit, b.Commit)
+	compareField(d, "commit", faultIf(a.Type == model.MsgApp || a.Type == model.MsgHeartbeat, latent), a.Commit, b.Commit)
 	compareField(d, "commit term", latent, a.CommitTerm, b.CommitTerm)
 	compareField(d, "reject", fault, a.Reject, b.Reject)
 	compareField(d, "reject hint", fault, a.Hint, b.Hint)
@@ -327,11 +327,11 @@ func (d *difference) compare(a, b *message) {
 }
 
 // levelOfChange says how grave it is that an entry of a message was sent as a, and stepped as b.
-func levelOfChange(kind raftdiag.MessageType, a, b calltrace.Entry) level {
+func levelOfChange(kind model.MessageType, a, b calltrace.Entry) level {
 	switch field := differingField(a, b); {
 	case field == "context":
 		return latent
-	case field == "data" && b.Data != 0 && kind != raftdiag.MsgApp:
+	case field == "data" && b.Data != 0 && kind != model.MsgApp:
 		// The payload of a read or a proposal is in no log yet. It is the program's own, and the receiver may rewrite it.
 		return hint
 	}
@@ -409,7 +409,7 @@ func (n *node) reportLoss(r route, l *link) {
 // isLost reports whether the messages of l, of which none has arrived, are too many or too old to be in flight.
 func (n *node) isLost(l *link) bool {
 	// Raft tolerates lost messages by sending them again, but it forwards a proposal only once.
-	if l.count > 0 && l.message.Type == raftdiag.MsgProp && l.count < manyLost {
+	if l.count > 0 && l.message.Type == model.MsgProp && l.count < manyLost {
 		return n.timeoutsSince(l.first.moment) >= overdue || n.livedAfter(l.first.call) > longSilence
 	}
 	return l.count >= manyLost

@@ -6,11 +6,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func listRules(t *testing.T, trace string) (rules []string) {
-	for _, g := range judge(t, raftdiag.TestFailed, save(t, trace)).Groups {
+	for _, g := range judge(t, model.TestFailed, save(t, trace)).Groups {
 		for _, d := range g.Replay.Deviations {
 			rules = append(rules, d.Rule)
 		}
@@ -68,7 +68,7 @@ func TestLostRetriesOutrankOneResponse(t *testing.T) {
 		script += "2 step message=MsgHeartbeat(1,2,1,0); wait;"
 	}
 
-	a := judge(t, raftdiag.NoTest, save(t, expand(script))).Answer
+	a := judge(t, model.NoTest, save(t, expand(script))).Answer
 	if !slices.Equal(a.OpenPoints, []string{"no-broadcast", "no-delivery"}) {
 		t.Errorf("got %s", a.Headline)
 	}

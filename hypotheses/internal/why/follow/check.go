@@ -4,17 +4,17 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 type (
 	call   = calltrace.Call
 	record = calltrace.Record
 	site   = calltrace.Site
-	index  = raftdiag.Index
-	nodeID = raftdiag.NodeID
+	index  = model.Index
+	nodeID = model.NodeID
 )
 
 // Findings are what the probes show of a run that has not passed.
@@ -26,7 +26,7 @@ type Findings struct {
 
 	// Deviations are about commands, errors and the fields of Ready, best first. One that explains the failure, or is
 	// suspect, says so.
-	Deviations []raftdiag.Deviation
+	Deviations []model.Deviation
 }
 
 // A Result is the model of one cluster at the end of its trace.
@@ -76,7 +76,7 @@ func NewChecker(clusters []*calltrace.Cluster) *Checker {
 	k := &Checker{results: map[*calltrace.Cluster]*Result{}}
 	for _, c := range clusters {
 		// After a gap, the Step of any message may be among the missing lines.
-		if c.Gap == nil && (c.Library == string(raftdiag.EtcdRaft) || c.Library == string(raftdiag.HashicorpRaft)) {
+		if c.Gap == nil && (c.Library == string(model.EtcdRaft) || c.Library == string(model.HashicorpRaft)) {
 			k.results[c] = newResult(c)
 		}
 	}
@@ -210,7 +210,7 @@ func (r *Result) StillOpen(losses []Loss) []Loss {
 
 // Find returns the findings. r may be nil.
 func (r *Result) Find(o check.Options) (f Findings) {
-	if r == nil || o.Test == raftdiag.TestPassed {
+	if r == nil || o.Test == model.TestPassed {
 		return f
 	}
 
@@ -222,7 +222,7 @@ func (r *Result) Find(o check.Options) (f Findings) {
 
 	f.Deviations = slices.Concat(r.findUnread(o), r.findSkips(o), r.findUnapplied(o), r.findLastErrors(o), r.findApplyErrors(o))
 
-	weight := func(d raftdiag.Deviation) int { return slices.Index([]bool{d.Explains, d.IsSuspect, true}, true) }
-	slices.SortStableFunc(f.Deviations, func(a, b raftdiag.Deviation) int { return weight(a) - weight(b) })
+	weight := func(d model.Deviation) int { return slices.Index([]bool{d.Explains, d.IsSuspect, true}, true) }
+	slices.SortStableFunc(f.Deviations, func(a, b model.Deviation) int { return weight(a) - weight(b) })
 	return f
 }

@@ -7,10 +7,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -54,7 +54,7 @@ func newCommandState() commandState {
 	}
 }
 
-func isCommand(e calltrace.Entry) bool { return e.Type == raftdiag.EntryNormal && e.Data != 0 }
+func isCommand(e calltrace.Entry) bool { return e.Type == model.EntryNormal && e.Data != 0 }
 
 func (r *Result) isCommitted(data uint64) bool { return r.committedHashes.Get(data) }
 
@@ -208,7 +208,7 @@ func sortedNodes(c *command) []*node {
 	return slices.SortedFunc(maps.Keys(c.outcomes), byIDAndStart)
 }
 
-func (r *Result) findSkips(o check.Options) (found []raftdiag.Deviation) {
+func (r *Result) findSkips(o check.Options) (found []model.Deviation) {
 	// A state machine may ignore the payload, as a counter does.
 	if slices.Contains(r.unread, calltrace.EntryData) {
 		return nil
@@ -250,8 +250,8 @@ func (r *Result) findSkips(o check.Options) (found []raftdiag.Deviation) {
 		// A witness skips all commands, and so may a test that is only about elections or members.
 		if isSelective || isEverywhere && !strings.HasSuffix(s.File, "_test.go") {
 			d.Explains = true
-			d.Level = raftdiag.FaultLevel
-			d.Certainty = raftdiag.Likely
+			d.Level = model.FaultLevel
+			d.Certainty = model.Likely
 			d.StopsWrites = isEverywhere && !isSelective
 		} else {
 			d.IsSuspect = true
@@ -291,8 +291,8 @@ func (r *Result) addApplyError(n *node, rec *record) {
 
 // findApplyErrors returns the first error that not all nodes got, or else the last one if it is recent. An error such as
 // "key not found" is a normal result, so it explains nothing by itself.
-func (r *Result) findApplyErrors(o check.Options) []raftdiag.Deviation {
-	var found []raftdiag.Deviation
+func (r *Result) findApplyErrors(o check.Options) []model.Deviation {
+	var found []model.Deviation
 	for _, c := range r.sortedNotable() {
 		var failed, others []nodeID
 		var first *outcome
@@ -311,7 +311,7 @@ func (r *Result) findApplyErrors(o check.Options) []raftdiag.Deviation {
 		}
 
 		differs := len(others) > 0 && !first.record.IsShared
-		isRecent := o.Test == raftdiag.TestFailed && slices.Contains(r.newest[:], c.index)
+		isRecent := o.Test == model.TestFailed && slices.Contains(r.newest[:], c.index)
 		if !differs && !isRecent {
 			continue
 		}
@@ -330,8 +330,8 @@ func (r *Result) findApplyErrors(o check.Options) []raftdiag.Deviation {
 
 		d := newDeviation(ApplyError, failed, at, 1, summary+".")
 		addProof(&d, o, first.record.Of.ID, first.record.Call)
-		d.IsSuspect = differs && o.Test == raftdiag.TestFailed
-		found = []raftdiag.Deviation{d}
+		d.IsSuspect = differs && o.Test == model.TestFailed
+		found = []model.Deviation{d}
 		if differs {
 			break
 		}

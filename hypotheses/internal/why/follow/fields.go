@@ -3,9 +3,9 @@ package follow
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func (r *Result) noteFilled(c *call) {
@@ -29,7 +29,7 @@ func (r *Result) noteFilled(c *call) {
 	}
 }
 
-func (r *Result) findUnread(o check.Options) (found []raftdiag.Deviation) {
+func (r *Result) findUnread(o check.Options) (found []model.Deviation) {
 	for _, field := range r.unread {
 		c := r.lastFilled[field]
 		if c == nil {
@@ -46,8 +46,8 @@ func (r *Result) findUnread(o check.Options) (found []raftdiag.Deviation) {
 		switch field {
 		case "Messages", "ReadStates":
 			d.Explains = true
-			d.Level = raftdiag.FaultLevel
-			d.Certainty = raftdiag.Likely
+			d.Level = model.FaultLevel
+			d.Certainty = model.Likely
 		case "CommittedEntries": // a test may look only at the commit index
 			d.IsSuspect = true
 		} // the contract's rules read the other fields back from Storage, and know when that does harm

@@ -8,16 +8,16 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A script writes the trace of nodes 1 and 2, of which 1 leads.
 type script struct {
 	trace     calltrace.Trace
-	add       func(*raftdiag.Event)
+	add       func(*model.Event)
 	line      int64
 	seq       map[int]uint64
 	instances map[int]int // by node
@@ -27,7 +27,7 @@ type script struct {
 
 func newScript(library string, isOneProcess bool) *script {
 	s := &script{seq: map[int]uint64{}, instances: map[int]int{}, last: map[int]int{1: 5, 2: 4}, isOne: isOneProcess}
-	s.add = s.trace.Tap(func(*raftdiag.Event) {})
+	s.add = s.trace.Tap(func(*model.Event) {})
 	for node := 1; node <= 2; node++ {
 		s.start(node, library)
 	}
@@ -43,8 +43,8 @@ func (s *script) write(node int, fields string) {
 	s.seq[pid]++
 
 	raw := fmt.Sprintf(`{"pid":%d,%s}`, pid, fields)
-	s.add(&raftdiag.Event{Kind: raftdiag.Called, Time: raftdiag.Stamp(s.line * int64(time.Millisecond)), Node: raftdiag.NodeID(node),
-		Pos: raftdiag.Position{Source: "trace", Line: s.line}, Trace: raftdiag.EventTrace{Seq: s.seq[pid], Call: &raw}})
+	s.add(&model.Event{Kind: model.Called, Time: model.Stamp(s.line * int64(time.Millisecond)), Node: model.NodeID(node),
+		Pos: model.Position{Source: "trace", Line: s.line}, Trace: model.EventTrace{Seq: s.seq[pid], Call: &raw}})
 }
 
 func (s *script) call(node int, op, fields string) {
@@ -99,7 +99,7 @@ func (s *script) lose(path string) {
 	s.record(1, "followed", appendHeader+sites(path))
 }
 
-func (s *script) find(t *testing.T, test raftdiag.TestOutcome) follow.Findings {
+func (s *script) find(t *testing.T, test model.TestOutcome) follow.Findings {
 	t.Helper()
 	s.trace.Join(calltrace.TestOfThread)
 	if len(s.trace.Clusters) != 1 || s.trace.Clusters[0].Gap != nil {
@@ -166,7 +166,7 @@ func TestEnds(t *testing.T) {
 		s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+sites(c.delivered))
 		s.tick(6, 1, 2)
 
-		if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != c.want {
+		if got := describe(s.find(t, model.TestFailed).Losses); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
@@ -191,7 +191,7 @@ func TestUnidentified(t *testing.T) {
 		s.tick(6, 1, 2)
 		s.record(c.node, "followed", c.fields+sites("take20"))
 
-		if losses := s.find(t, raftdiag.TestFailed).Losses; len(losses) != 1 || losses[0].IsExact != c.isExact {
+		if losses := s.find(t, model.TestFailed).Losses; len(losses) != 1 || losses[0].IsExact != c.isExact {
 			t.Errorf("%s: got %+v, want one loss with IsExact %t", name, losses, c.isExact)
 		}
 	}
@@ -218,7 +218,7 @@ func TestHarmlessLosses(t *testing.T) {
 		s := newScript("etcd-raft", true)
 		s.lose("bind10 exit11")
 		goOn(s)
-		if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != "" {
+		if got := describe(s.find(t, model.TestFailed).Losses); got != "" {
 			t.Errorf("%s: a loss at %s", name, got)
 		}
 	}
@@ -237,7 +237,7 @@ func TestUnderWay(t *testing.T) {
 		s.lose(c.path)
 		s.tick(c.ticks, 1, 2)
 
-		if got := s.find(t, raftdiag.TestFailed).UnderWay; len(got) > 0 != c.isUnderWay {
+		if got := s.find(t, model.TestFailed).UnderWay; len(got) > 0 != c.isUnderWay {
 			t.Errorf("%s after %d ticks: under way for %v", c.path, c.ticks, got)
 		}
 	}
@@ -257,7 +257,7 @@ func TestReadForFormerLeader(t *testing.T) {
 		s.tick(6, 1, 2)
 		s.write(1, fmt.Sprintf(`"instance":1,"op":"tick","state":["Leader",%d,1,1,4,4,4,5,0,0]`, term))
 
-		if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != want {
+		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("in term %d: got %q, want %q", term, got, want)
 		}
 	}
@@ -274,7 +274,7 @@ func TestSlowQueueIsNoLoss(t *testing.T) {
 			s.call(2, "step", `,"message":`+older)
 		}
 
-		if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != want {
+		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("older messages arrive: %t: got %q, want %q", isMoving, got, want)
 		}
 	}
@@ -287,7 +287,7 @@ func TestDirectDeliveryHasNoSide(t *testing.T) {
 		s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+sites(delivered))
 		s.tick(6, 1, 2)
 
-		if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != want {
+		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("%s: got %q, want %q", delivered, got, want)
 		}
 	}
@@ -300,7 +300,7 @@ func TestUnrecognisedSendHasNoSide(t *testing.T) {
 	s.record(1, "followed", `,"stepped":"MsgApp"`+sites("step22 bind20 bind10"))
 	s.tick(6, 1, 2)
 
-	if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != "21 unknown" {
+	if got := describe(s.find(t, model.TestFailed).Losses); got != "21 unknown" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -314,7 +314,7 @@ func TestHeartbeatResponseOfLaggingFollower(t *testing.T) {
 		s.record(2, "followed", `,"headers":[["MsgHeartbeatResp",2,1,1,0,0,0,false,0,0,0]]`+sites("bind10 exit11"))
 		s.tick(6, 1, 2)
 
-		if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != want {
+		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("its log ends at %d: got %q, want %q", last, got, want)
 		}
 	}
@@ -324,7 +324,7 @@ func TestPassedTestHasNoFindings(t *testing.T) {
 	s := newScript("etcd-raft", false)
 	s.lose("bind10 exit11")
 	s.tick(6, 1, 2)
-	if f := s.find(t, raftdiag.TestPassed); len(f.Losses)+len(f.Deviations) > 0 {
+	if f := s.find(t, model.TestPassed); len(f.Losses)+len(f.Deviations) > 0 {
 		t.Errorf("%+v", f)
 	}
 }
@@ -337,12 +337,12 @@ func TestMalformedRecordIsIgnored(t *testing.T) {
 	}
 	s.tick(6, 1, 2)
 
-	if got := describe(s.find(t, raftdiag.TestFailed).Losses); got != "11 before" {
+	if got := describe(s.find(t, model.TestFailed).Losses); got != "11 before" {
 		t.Errorf("got %q", got)
 	}
 }
 
-func describeFirst(all []raftdiag.Deviation) string {
+func describeFirst(all []model.Deviation) string {
 	switch {
 	case len(all) == 0:
 		return ""
@@ -380,7 +380,7 @@ func TestCommands(t *testing.T) {
 		}
 		s.tick(6, 1, 2)
 
-		if got := describeFirst(s.find(t, raftdiag.TestFailed).Deviations); got != c.want {
+		if got := describeFirst(s.find(t, model.TestFailed).Deviations); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
@@ -396,7 +396,7 @@ func TestIgnoredPayloadIsNoSkip(t *testing.T) {
 	}
 	s.tick(6, 1, 2)
 
-	if got := describeFirst(s.find(t, raftdiag.TestFailed).Deviations); got != "" {
+	if got := describeFirst(s.find(t, model.TestFailed).Deviations); got != "" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -421,7 +421,7 @@ func TestHashicorpApplyErrors(t *testing.T) {
 			}
 		}
 
-		if got := describeFirst(s.find(t, raftdiag.TestFailed).Deviations); got != c.want {
+		if got := describeFirst(s.find(t, model.TestFailed).Deviations); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
@@ -441,7 +441,7 @@ func TestProposalRetriedAtLeader(t *testing.T) {
 		s.call(1, "ready", fmt.Sprintf(`,"committed_entries":[[5,1,0,%d,0]]`, committedHash))
 		s.tick(6, 1, 2)
 
-		if got := len(s.find(t, raftdiag.TestFailed).Losses); got != want {
+		if got := len(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("command %d commits: %d losses, want %d", committedHash, got, want)
 		}
 	}

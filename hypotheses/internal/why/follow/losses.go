@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -26,14 +26,14 @@ const (
 )
 
 // A Link is one direction between two nodes.
-type Link struct{ From, To raftdiag.NodeID }
+type Link struct{ From, To model.NodeID }
 
 // A Loss is the needed messages of one type that end at one statement.
 type Loss struct {
-	Type      raftdiag.MessageType
+	Type      model.MessageType
 	Links     []Link
 	Side      Side
-	Deviation raftdiag.Deviation // a hint, which the decision may raise
+	Deviation model.Deviation // a hint, which the decision may raise
 
 	IsInTest    bool // the statement is in a _test.go file, so the test may have injected the fault
 	IsExact     bool // they are known to end there, and were not just last seen there
@@ -70,7 +70,7 @@ func (r *Result) findLosses(o check.Options) (losses []Loss) {
 	byLink := r.findEnds()
 
 	type place struct {
-		kind raftdiag.MessageType
+		kind model.MessageType
 		site *site
 		fate fate
 		side Side
@@ -99,7 +99,7 @@ func (r *Result) findLosses(o check.Options) (losses []Loss) {
 
 	// The loss of an append, a snapshot or their response explains better why a follower is behind.
 	if slices.ContainsFunc(losses, func(l Loss) bool { return pointOf(l.Type, AfterSend) != nil }) {
-		losses = slices.DeleteFunc(losses, func(l Loss) bool { return l.Type == raftdiag.MsgHeartbeatResp })
+		losses = slices.DeleteFunc(losses, func(l Loss) bool { return l.Type == model.MsgHeartbeatResp })
 	}
 
 	slices.SortStableFunc(losses, func(a, b Loss) int {
@@ -109,9 +109,9 @@ func (r *Result) findLosses(o check.Options) (losses []Loss) {
 }
 
 // typesByImportance lists causes before their effects.
-var typesByImportance = []raftdiag.MessageType{raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp, raftdiag.MsgVote, raftdiag.MsgVoteResp,
-	raftdiag.MsgSnap, raftdiag.MsgApp, raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp, raftdiag.MsgProp, raftdiag.MsgReadIndex,
-	raftdiag.MsgReadIndexResp}
+var typesByImportance = []model.MessageType{model.MsgPreVote, model.MsgPreVoteResp, model.MsgVote, model.MsgVoteResp,
+	model.MsgSnap, model.MsgApp, model.MsgAppResp, model.MsgHeartbeatResp, model.MsgProp, model.MsgReadIndex,
+	model.MsgReadIndexResp}
 
 func compareLinks(a, b Link) int { return cmp.Or(cmp.Compare(a.From, b.From), cmp.Compare(a.To, b.To)) }
 
@@ -169,7 +169,7 @@ func (r *Result) doubtWaiting(onLink []lost) {
 // append that its sender drops, and for which it gets no acknowledgement.
 func (r *Result) isInFiles(p *pending, e end) bool {
 	to := r.nodes[p.To]
-	return !to.EndsEarly || p.first.Time <= to.End || p.Type == raftdiag.MsgApp && e.isFinal() && !e.isSent
+	return !to.EndsEarly || p.first.Time <= to.End || p.Type == model.MsgApp && e.isFinal() && !e.isSent
 }
 
 // findWitness returns the node whose trace shows for how long m has been missed.
@@ -181,7 +181,7 @@ func (r *Result) findWitness(m lost) *node {
 }
 
 // chooseEnd returns the needed messages of one type on a link that share the most frequent end, or nil if none is overdue.
-func (r *Result) chooseEnd(onLink []lost, kind raftdiag.MessageType, test raftdiag.TestOutcome) []lost {
+func (r *Result) chooseEnd(onLink []lost, kind model.MessageType, test model.TestOutcome) []lost {
 	var best []lost
 	bySite := map[*site][]lost{}
 	counts := map[*site]int{}
@@ -208,7 +208,7 @@ func (r *Result) chooseEnd(onLink []lost, kind raftdiag.MessageType, test raftdi
 	}
 
 	// Patience allows for a message in flight, and for a retry. A failed test in which nothing ever arrived has had neither.
-	isBeyondRepair := test == raftdiag.TestFailed && oldest.fate == dropped && len(r.lastStep) == 0
+	isBeyondRepair := test == model.TestFailed && oldest.fate == dropped && len(r.lastStep) == 0
 	if !isBeyondRepair && !r.findWitness(oldest).hasWaited(oldest.first, ticks) {
 		return nil
 	}
@@ -289,7 +289,7 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 	d := newDeviation(MessageLost, nodes, &m.site.Location, total, subject+" "+describe(m, side)+".")
 	d.IsNear = m.fate == lastSeen
 	if point := pointOf(m.Type, side); point != nil {
-		d.Loss = &raftdiag.MessageLoss{Point: point.Name, Type: m.Type.String()}
+		d.Loss = &model.MessageLoss{Point: point.Name, Type: m.Type.String()}
 	}
 	d.NextStep = cmp.Or(nextSteps[m.fate], d.NextStep)
 	if l.IsInTest {
@@ -300,7 +300,7 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 		addCondition(&d, m.site)
 	}
 	if m.result != nil {
-		addRelated(&d, "decided at", raftdiag.Location{File: m.result.File, Line: m.result.Guard, Function: m.result.Function})
+		addRelated(&d, "decided at", model.Location{File: m.result.File, Line: m.result.Guard, Function: m.result.Function})
 	}
 	if m.err != nil && m.fate == queued {
 		addRelated(&d, "error at", m.err.Site.Location)
@@ -317,13 +317,13 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 }
 
 // pointOf returns the hypothesis that holds for a lost message, or nil.
-func pointOf(kind raftdiag.MessageType, side Side) *catalogue.Hypothesis {
+func pointOf(kind model.MessageType, side Side) *catalogue.Hypothesis {
 	switch {
-	case side == UnknownSide, kind != raftdiag.MsgApp && kind != raftdiag.MsgSnap && kind != raftdiag.MsgAppResp:
+	case side == UnknownSide, kind != model.MsgApp && kind != model.MsgSnap && kind != model.MsgAppResp:
 		return nil
 	case side == AfterSend:
 		return catalogue.NoDelivery
-	case kind == raftdiag.MsgAppResp:
+	case kind == model.MsgAppResp:
 		return catalogue.NoResponse
 	}
 	return catalogue.NoBroadcast
@@ -370,7 +370,7 @@ func describe(m lost, side Side) string {
 }
 
 // addUndecoded adds the error that keeps the recipient from decoding messages, if it has had one since m was last sent.
-func (r *Result) addUndecoded(d *raftdiag.Deviation, o check.Options, m lost) {
+func (r *Result) addUndecoded(d *model.Deviation, o check.Options, m lost) {
 	for _, rec := range slices.Backward(r.undecoded) {
 		e := rec.Errors[0]
 
@@ -389,7 +389,7 @@ func (r *Result) addUndecoded(d *raftdiag.Deviation, o check.Options, m lost) {
 }
 
 // findLastErrors returns the error with which a Ready loop ended, if that kept the messages of its last Ready from being sent.
-func (r *Result) findLastErrors(o check.Options) (found []raftdiag.Deviation) {
+func (r *Result) findLastErrors(o check.Options) (found []model.Deviation) {
 	bySender := map[nodeID]lost{}
 	for _, p := range r.pending {
 		rec := usual(p.outbound)

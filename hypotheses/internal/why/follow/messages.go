@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -17,7 +17,7 @@ const (
 // A route is one type of message on one link.
 type route struct {
 	from, to nodeID
-	kind     raftdiag.MessageType
+	kind     model.MessageType
 }
 
 func routeOf(h calltrace.Header) route { return route{h.From, h.To, h.Type} }
@@ -51,7 +51,7 @@ type crossing struct{ created, stepped moment }
 // A progress is what the others have got from a node, or it from them.
 type progress struct {
 	acknowledged                 index
-	appendTerm, acknowledgedTerm raftdiag.Term
+	appendTerm, acknowledgedTerm model.Term
 }
 
 type messageState struct {
@@ -118,11 +118,11 @@ func (r *Result) noteStepped(n *node, c *call) {
 	}
 
 	switch h.Type {
-	case raftdiag.MsgApp, raftdiag.MsgSnap:
+	case model.MsgApp, model.MsgSnap:
 		to := r.progress[n.ID]
 		to.appendTerm = max(to.appendTerm, h.Term)
 		r.progress[n.ID] = to
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		from := r.progress[h.From]
 		if h.Term > from.acknowledgedTerm {
 			from.acknowledgedTerm, from.acknowledged = h.Term, 0
@@ -230,7 +230,7 @@ func (r *Result) isBacklogged(p *pending) bool {
 // isOvertaken reports whether the link of p has delivered a later message.
 func (r *Result) isOvertaken(p *pending) bool {
 	// After the end of the recipient's file, its responses show that.
-	if c := r.lastStep[route{p.To, p.From, raftdiag.MsgHeartbeatResp}]; c != nil && r.nodes[p.To].EndsEarly {
+	if c := r.lastStep[route{p.To, p.From, model.MsgHeartbeatResp}]; c != nil && r.nodes[p.To].EndsEarly {
 		return time.Duration(c.Time-p.first.Time) > patience
 	}
 
@@ -246,7 +246,7 @@ func (r *Result) isNeeded(p *pending) bool {
 	}
 
 	switch p.Type {
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		last := p.Index + index(p.Entries)
 		known := r.progress[p.To]
 		if !to.SharesProcess(p.last.Instance) && known.acknowledgedTerm == p.Term && known.acknowledged >= last {
@@ -254,9 +254,9 @@ func (r *Result) isNeeded(p *pending) bool {
 		}
 		mayConflict := p.Entries > 0 && (last > known.acknowledged || p.Term > known.acknowledgedTerm) && !r.isSteppedSince(p)
 		return p.Term >= known.appendTerm && (last > to.state.Last || mayConflict)
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		return p.Term >= r.progress[p.To].appendTerm && p.snapshot > to.state.Commit
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		known := r.progress[p.From]
 		if to.IsResumed() && !p.Reject && p.Index <= to.state.Commit && known.acknowledgedTerm == 0 && p.count == 1 {
 			return false // its Step may precede the recipient's file
@@ -265,19 +265,19 @@ func (r *Result) isNeeded(p *pending) bool {
 			return p.Term >= known.acknowledgedTerm && !r.isSteppedSince(p)
 		}
 		return p.Term > known.acknowledgedTerm || p.Term == known.acknowledgedTerm && p.Index > known.acknowledged
-	case raftdiag.MsgVote, raftdiag.MsgVoteResp, raftdiag.MsgPreVote, raftdiag.MsgPreVoteResp:
+	case model.MsgVote, model.MsgVoteResp, model.MsgPreVote, model.MsgPreVoteResp:
 		return !r.hasLeader() && !r.isSteppedSince(p)
-	case raftdiag.MsgProp:
+	case model.MsgProp:
 		// A client may have tried again at the leader.
 		hasNothingFollowed := !r.isSteppedSince(p) && r.lastCommit.clock <= p.first.clock
 		hasNoneArrived := r.lastStep[routeOf(p.Header)] == nil
 		return hasNothingFollowed || hasNoneArrived && !r.isCommitted(p.Data)
-	case raftdiag.MsgHeartbeatResp:
+	case model.MsgHeartbeatResp:
 		// A leader probes a follower that is behind only after such a response.
 		from := r.nodes[p.From]
 		isBehind := from != nil && from.state.Last < to.state.Commit
-		return isBehind && to.state.Role == raftdiag.Leader && p.Term == to.state.Term && !r.isOvertaken(p)
-	case raftdiag.MsgReadIndex, raftdiag.MsgReadIndexResp:
+		return isBehind && to.state.Role == model.Leader && p.Term == to.state.Term && !r.isOvertaken(p)
+	case model.MsgReadIndex, model.MsgReadIndexResp:
 		// Raft itself drops the open reads at a change of leader, so the program must retry those.
 		hasLeaderChanged := p.last.State != nil && to.state.Term > p.last.State.Term
 		return !r.isSteppedSince(p) && !(hasLeaderChanged && r.hasDelivered(p.Type))
@@ -286,7 +286,7 @@ func (r *Result) isNeeded(p *pending) bool {
 }
 
 // hasDelivered reports whether any message of a type has arrived.
-func (r *Result) hasDelivered(kind raftdiag.MessageType) bool {
+func (r *Result) hasDelivered(kind model.MessageType) bool {
 	for route := range r.lastStep {
 		if route.kind == kind {
 			return true
@@ -297,7 +297,7 @@ func (r *Result) hasDelivered(kind raftdiag.MessageType) bool {
 
 func (r *Result) hasLeader() bool {
 	for _, n := range r.nodes {
-		if n.state.Role == raftdiag.Leader && r.isRunning(n) {
+		if n.state.Role == model.Leader && r.isRunning(n) {
 			return true
 		}
 	}
@@ -318,7 +318,7 @@ func (r *Result) isLost(p *pending) bool {
 	}
 
 	// A follower that is behind may not know its leader yet, so the members of a leader count.
-	isToLeader := to.state.Role == raftdiag.Leader
+	isToLeader := to.state.Role == model.Leader
 	isUnknownLeader := isToLeader && from.state.Last < to.state.Commit && isMember(to, p.To)
 	if !isMember(from, p.To) && !isUnknownLeader || isToLeader && !isMember(to, p.From) {
 		return false

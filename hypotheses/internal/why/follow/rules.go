@@ -4,12 +4,12 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The rules that the probes check. Most of their sentences depend on the path that a message or a command takes.
@@ -55,16 +55,16 @@ func HasRule(name string) bool {
 }
 
 // newDeviation returns a hint. at may be nil.
-func newDeviation(r *rule.Rule, nodes []nodeID, at *raftdiag.Location, count int, summary string) raftdiag.Deviation {
-	d := raftdiag.Deviation{
+func newDeviation(r *rule.Rule, nodes []nodeID, at *model.Location, count int, summary string) model.Deviation {
+	d := model.Deviation{
 		Rule:     r.Name,
 		Parts:    []string{string(r.Part)},
 		Nodes:    names(nodes),
 		Count:    count,
-		Level:    raftdiag.HintLevel,
+		Level:    model.HintLevel,
 		Summary:  summary,
-		NextStep: r.NextStep(raftdiag.UnknownSystem),
-		Proof:    []raftdiag.Quote{},
+		NextStep: r.NextStep(model.UnknownSystem),
+		Proof:    []model.Quote{},
 	}
 
 	if len(nodes) > 0 {
@@ -85,9 +85,9 @@ func names(nodes []nodeID) []string {
 }
 
 // addProof quotes lines of the trace about a node.
-func addProof(d *raftdiag.Deviation, o check.Options, id nodeID, lines ...*calltrace.Call) {
+func addProof(d *model.Deviation, o check.Options, id nodeID, lines ...*calltrace.Call) {
 	for _, c := range lines {
-		q := raftdiag.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.Time.String()}
+		q := model.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.Time.String()}
 		if o.Text != nil {
 			q.Text = o.Text(c.Pos)
 		}
@@ -96,14 +96,14 @@ func addProof(d *raftdiag.Deviation, o check.Options, id nodeID, lines ...*callt
 }
 
 // addCondition adds the condition that leads to a site, unless it is on the same line.
-func addCondition(d *raftdiag.Deviation, s *site) {
+func addCondition(d *model.Deviation, s *site) {
 	if s.Guard != 0 && s.Guard != s.Line {
-		addRelated(d, "because of", raftdiag.Location{File: s.File, Line: s.Guard, Function: s.Function})
+		addRelated(d, "because of", model.Location{File: s.File, Line: s.Guard, Function: s.Function})
 	}
 }
 
-func addRelated(d *raftdiag.Deviation, label string, at raftdiag.Location) {
-	d.Related = append(d.Related, raftdiag.RelatedLocation{Label: label, Location: at})
+func addRelated(d *model.Deviation, label string, at model.Location) {
+	d.Related = append(d.Related, model.RelatedLocation{Label: label, Location: at})
 }
 
 // withError returns the end of a sentence that quotes an error. Package redact knows these words, and replaces the text.

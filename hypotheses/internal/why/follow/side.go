@@ -1,15 +1,15 @@
 package follow
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // knownSends is what the delivered messages of a process show about its transport. The probes may miss a send, so that of a lost
 // message is absent only where delivered ones have one.
 type knownSends struct {
-	hasSend     map[raftdiag.MessageType]bool // of each delivered type
-	isAfterSend map[variable]bool             // it gets messages only after their send
+	hasSend     map[model.MessageType]bool // of each delivered type
+	isAfterSend map[variable]bool          // it gets messages only after their send
 }
 
 // A variable is the scope of a site.
@@ -21,13 +21,13 @@ type variable struct {
 var isSend = is(calltrace.SiteSend, calltrace.SiteForward)
 
 func newKnownSends() knownSends {
-	return knownSends{hasSend: map[raftdiag.MessageType]bool{}, isAfterSend: map[variable]bool{}}
+	return knownSends{hasSend: map[model.MessageType]bool{}, isAfterSend: map[variable]bool{}}
 }
 
 // add takes the record of a stepped message, whose sites are in reverse order.
 func (k knownSends) add(rec *record) {
 	send := lastIndex(rec.Sites, isSend)
-	if kind, ok := raftdiag.MessageTypeByName(rec.Stepped); ok {
+	if kind, ok := model.MessageTypeByName(rec.Stepped); ok {
 		k.hasSend[kind] = k.hasSend[kind] || send >= 0
 	}
 

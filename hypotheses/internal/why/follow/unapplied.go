@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A program that applies entries in another goroutine advances each Ready at once, so its calls do not show a blocked state machine.
@@ -57,7 +57,7 @@ func (n *node) findWaiting() *outcome {
 }
 
 // findUnapplied returns one deviation for all the running nodes whose commands wait.
-func (r *Result) findUnapplied(o check.Options) []raftdiag.Deviation {
+func (r *Result) findUnapplied(o check.Options) []model.Deviation {
 	running := generic.Filter(generic.SortedKeys(r.nodes), func(id nodeID) bool { return r.isRunning(r.nodes[id]) })
 	ids := generic.Filter(running, func(id nodeID) bool { return r.nodes[id].findWaiting() != nil })
 	if len(ids) == 0 {
@@ -79,8 +79,8 @@ func (r *Result) findUnapplied(o check.Options) []raftdiag.Deviation {
 	d.Cause = new(CommandWaits.Cause)
 	d.IsNear = true
 	d.Explains = true
-	d.Level = raftdiag.FaultLevel
-	d.Certainty = raftdiag.Likely
+	d.Level = model.FaultLevel
+	d.Certainty = model.Likely
 	d.StopsWrites = len(ids) == len(running) && majority.Reached(len(ids), len(n.Conf.Voters))
-	return []raftdiag.Deviation{d}
+	return []model.Deviation{d}
 }

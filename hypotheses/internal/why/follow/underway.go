@@ -4,7 +4,7 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findUnderWay returns the followers that wait for an append, or whose response is awaited, while all those messages may still arrive.
@@ -15,7 +15,7 @@ func (r *Result) findUnderWay() (followers []string) {
 		switch {
 		case pointOf(p.Type, AfterSend) == nil || !r.isNeeded(p):
 			continue
-		case p.Type == raftdiag.MsgAppResp:
+		case p.Type == model.MsgAppResp:
 			follower = p.From
 		}
 

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestWaitingCommands(t *testing.T) {
@@ -29,7 +29,7 @@ func TestWaitingCommands(t *testing.T) {
 		}
 		s.tick(c.milliseconds, 1)
 
-		if got := describeFirst(s.find(t, raftdiag.NoTest).Deviations); got != c.want {
+		if got := describeFirst(s.find(t, model.NoTest).Deviations); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
 	}
@@ -45,7 +45,7 @@ func TestSenderEndsEarly(t *testing.T) {
 			s.call(2, "step", `,"message":`+heartbeat)
 		}
 
-		if got := describe(s.find(t, raftdiag.NoTest).Losses); got != want {
+		if got := describe(s.find(t, model.NoTest).Losses); got != want {
 			t.Errorf("heard %t: got %q, want %q", isHeard, got, want)
 		}
 	}
@@ -58,7 +58,7 @@ func TestStepBeyondFile(t *testing.T) {
 	s.call(1, "step", `,"message":["MsgAppResp",2,1,1,0,5,0,0,false,0,0,[],null]`)
 	s.tick(20, 1, 2)
 
-	if got := describe(s.find(t, raftdiag.NoTest).Losses); got != "" {
+	if got := describe(s.find(t, model.NoTest).Losses); got != "" {
 		t.Errorf("got the loss %q", got)
 	}
 }
@@ -77,7 +77,7 @@ func TestBacklogBehindEqualHeartbeats(t *testing.T) {
 		s.call(2, "step", `,"message":`+heartbeat)
 		s.tick(ticks, 1, 2)
 
-		if got := describe(s.find(t, raftdiag.NoTest).Losses); got != want {
+		if got := describe(s.find(t, model.NoTest).Losses); got != want {
 			t.Errorf("after %d ticks: got %q, want %q", ticks, got, want)
 		}
 	}

@@ -1,12 +1,12 @@
 package openraft
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // With the default features of 0.9, a program cannot implement RaftLogStorage and RaftStateMachine. It implements RaftStorage,
 // whose methods the Adaptor calls under one lock. The log does not show which of the two a program does.
 
 // usualApply is how long an apply may be open without being suspect: openraft's default heartbeat interval.
-const usualApply = raftdiag.Stamp(50e6)
+const usualApply = model.Stamp(50e6)
 
 // wasApplyingBefore reports whether an apply was overdue when RaftCore was last seen. One that had just begun proves nothing,
 // since only RaftCore logs its end.

@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 const (
 	// patience is how long a wait or an error must last to count. openraft's default election timeout is at most 300 ms.
-	patience = raftdiag.Stamp(1e9)
+	patience = model.Stamp(1e9)
 	// stagger is how far apart the nodes of a cluster may start or shut down.
 	stagger = 3 * patience
 	// repeats is how many lines make an error or a wait persistent.
@@ -34,8 +34,8 @@ type cluster struct {
 	nodes  []node // the newest run of each
 	voters []string
 	leader string // of the highest vote; it may have stopped since
-	end    raftdiag.Stamp
-	table  raftdiag.Members
+	end    model.Stamp
+	table  model.Members
 }
 
 func newCluster(runs []node, o check.Options) *cluster {
@@ -65,13 +65,13 @@ func newCluster(runs []node, o check.Options) *cluster {
 
 // findLeader returns the leader of the highest term, according to the votes and the metrics, or "".
 func (c *cluster) findLeader() (leader string) {
-	var term raftdiag.Term
+	var term model.Term
 	for _, n := range c.nodes {
-		if vote := n.Vote.Symptom; vote != nil && vote.Sign == raftdiag.LeaderKnown && n.Vote.Term >= term {
+		if vote := n.Vote.Symptom; vote != nil && vote.Sign == model.LeaderKnown && n.Vote.Term >= term {
 			leader = cmp.Or(vote.Peer...)
 			term = n.Vote.Term
 		}
-		if n.Metrics.Role == raftdiag.Leader && n.Metrics.Term >= term {
+		if n.Metrics.Role == model.Leader && n.Metrics.Term >= term {
 			leader, term = n.ID, n.Metrics.Term
 		}
 	}
@@ -80,7 +80,7 @@ func (c *cluster) findLeader() (leader string) {
 
 // findVoters prefers the leader's view, because at info level only the leader logs a change.
 func (c *cluster) findVoters() []string {
-	var voters []raftdiag.Member
+	var voters []model.Member
 	for _, n := range c.nodes {
 		if len(n.Voters) == 0 || voters != nil && n.ID != c.leader {
 			continue
@@ -94,7 +94,7 @@ func (c *cluster) findVoters() []string {
 	return listIDs(voters)
 }
 
-func listIDs(members []raftdiag.Member) (ids []string) {
+func listIDs(members []model.Member) (ids []string) {
 	for _, m := range members {
 		ids = append(ids, cmp.Or(m.Words...))
 	}
@@ -111,7 +111,7 @@ func (c *cluster) find(id string) node {
 }
 
 // endOf returns when to judge a node: at its clean shutdown if that is part of the cluster's, else at the end of the logs.
-func (c *cluster) endOf(n node) raftdiag.Stamp {
+func (c *cluster) endOf(n node) model.Stamp {
 	if at := n.Stop.Last.Time; n.Stop.Times > 0 && c.end-at <= stagger {
 		return at
 	}
@@ -125,10 +125,10 @@ func (c *cluster) lacksQuorum(without []string) bool {
 }
 
 // member returns a node's row in the member table, which is valid until the next call.
-func (c *cluster) member(id string) *raftdiag.MemberState {
+func (c *cluster) member(id string) *model.MemberState {
 	if c.table.Find(id) == nil {
 		isVoter := c.voters == nil || slices.Contains(c.voters, id)
-		c.table = append(c.table, raftdiag.MemberState{Name: id, Status: raftdiag.MemberUnknown, Voter: isVoter})
+		c.table = append(c.table, model.MemberState{Name: id, Status: model.MemberUnknown, Voter: isVoter})
 	}
 	return c.table.Find(id)
 }
@@ -136,16 +136,16 @@ func (c *cluster) member(id string) *raftdiag.MemberState {
 func (c *cluster) describe(n node) {
 	m := c.member(n.ID)
 	m.LastLine = lineOf(&n.Seen.Last)
-	if n.Metrics.Has(raftdiag.HasLast) {
+	if n.Metrics.Has(model.HasLast) {
 		m.LastIndex = new(uint64(n.Metrics.Last))
 	}
 
 	switch {
 	case n.Stop.Times > 0:
-		c.setStatus(n.ID, raftdiag.MemberStopped, &n.Stop.Last)
+		c.setStatus(n.ID, model.MemberStopped, &n.Stop.Last)
 	case c.end-n.Seen.Last.Time <= patience:
-		c.setStatus(n.ID, raftdiag.MemberRunning, &n.Seen.Last)
-		if n.Metrics.Has(raftdiag.HasRole) {
+		c.setStatus(n.ID, model.MemberRunning, &n.Seen.Last)
+		if n.Metrics.Has(model.HasRole) {
 			m.Role = new(strings.ToLower(n.Metrics.Role.String()))
 		} else if n.ID == c.leader {
 			m.Role = new("leader")
@@ -153,7 +153,7 @@ func (c *cluster) describe(n node) {
 	}
 }
 
-func (c *cluster) setStatus(id string, status raftdiag.MemberStatus, shown *raftdiag.Event) {
+func (c *cluster) setStatus(id string, status model.MemberStatus, shown *model.Event) {
 	if id != "" {
 		m := c.member(id)
 		m.Status = status
@@ -162,9 +162,9 @@ func (c *cluster) setStatus(id string, status raftdiag.MemberStatus, shown *raft
 	}
 }
 
-func lineOf(e *raftdiag.Event) *raftdiag.LineTime {
-	line := &raftdiag.LineTime{Source: e.Pos.Source, Line: e.Pos.Line}
-	if e.Time != raftdiag.NoStamp {
+func lineOf(e *model.Event) *model.LineTime {
+	line := &model.LineTime{Source: e.Pos.Source, Line: e.Pos.Line}
+	if e.Time != model.NoStamp {
 		line.Time = e.Time.Time()
 	}
 	return line

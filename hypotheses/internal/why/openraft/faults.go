@@ -5,9 +5,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -17,16 +17,16 @@ type fault struct {
 	*systems.NodeCondition
 	name, node  string
 	caller      string // who fails to reach the node
-	since, took raftdiag.Stamp
-	proof       []raftdiag.Position
+	since, took model.Stamp
+	proof       []model.Position
 }
 
-func (c *cluster) newFault(name, node string, first *raftdiag.Event) fault {
+func (c *cluster) newFault(name, node string, first *model.Event) fault {
 	condition := c.Packs.Condition("openraft/" + name)
 	if condition == nil { // a user's pack may replace the built-in one
 		condition = systems.Set(nil).Condition("openraft/" + name)
 	}
-	return fault{NodeCondition: condition, name: name, node: node, since: first.Time, proof: []raftdiag.Position{first.Pos}}
+	return fault{NodeCondition: condition, name: name, node: node, since: first.Time, proof: []model.Position{first.Pos}}
 }
 
 func (f fault) stopsRaft() bool { return f.name == "fatal" || f.IsLike("fatal") }
@@ -45,18 +45,18 @@ func (c *cluster) findStated(n node) (faults []fault) {
 
 		// The panic says more than the error that follows it.
 		if at := n.log.Panic; !at.IsZero() && (f.name == "panicked" || f.name == "worker-gone") {
-			f.proof = []raftdiag.Position{at}
+			f.proof = []model.Position{at}
 			if c.Text != nil && workerAssertion.MatchString(c.Text(at)) {
 				f.name = "entries-unapplied"
 				f.NodeCondition = c.newFault(f.name, n.ID, &lines.First).NodeCondition
 			}
 		}
 
-		if lines.First.Symptom.Level == raftdiag.UnknownLevel { // a panic has only the time of the line before it
-			f.since = raftdiag.NoStamp
+		if lines.First.Symptom.Level == model.UnknownLevel { // a panic has only the time of the line before it
+			f.since = model.NoStamp
 		}
 		if f.stopsRaft() {
-			c.setStatus(n.ID, raftdiag.MemberDown, &lines.First)
+			c.setStatus(n.ID, model.MemberDown, &lines.First)
 		}
 		faults = append(faults, f)
 	}
@@ -64,8 +64,8 @@ func (c *cluster) findStated(n node) (faults []fault) {
 }
 
 // isOver reports whether a stated fault, whose last line is at the time last, may say nothing about the end of the logs.
-func (c *cluster) isOver(n node, f fault, last raftdiag.Stamp) bool {
-	hasLapsed := f.Every > 0 && c.endOf(n)-last > raftdiag.Stamp(repeats*f.Every)*patience
+func (c *cluster) isOver(n node, f fault, last model.Stamp) bool {
+	hasLapsed := f.Every > 0 && c.endOf(n)-last > model.Stamp(repeats*f.Every)*patience
 
 	// A runtime that shuts down may drop the state machine's task before RaftCore.
 	isTeardown := f.name == "worker-gone" && n.log.Panic.IsZero() && n.log.End-f.since < patience
@@ -86,7 +86,7 @@ func (c *cluster) isUnsafe(f fault) bool {
 			starts += n.Starts
 		}
 	}
-	return starts > 1 && f.Certainty == raftdiag.Proven && causes.Has(f.Cause, causes.BreaksSafety)
+	return starts > 1 && f.Certainty == model.Proven && causes.Has(f.Cause, causes.BreaksSafety)
 }
 
 // findWaits returns what a running node has been waiting for.
@@ -170,7 +170,7 @@ func (c *cluster) findSharedAddresses(founder node) (faults []fault) {
 
 	for _, m := range members {
 		// The words of a member are its ID and its address.
-		sharers := listIDs(generic.Filter(members, func(o raftdiag.Member) bool {
+		sharers := listIDs(generic.Filter(members, func(o model.Member) bool {
 			return len(m.Words) > 1 && len(o.Words) > 1 && o.Words[1] == m.Words[1]
 		}))
 
@@ -201,9 +201,9 @@ func (c *cluster) findLinkFaults() (faults []fault) {
 	for _, f := range faults {
 		last := &caller.Links[f.node].Errors.Last
 		if f.name == "peer-down" {
-			c.setStatus(f.node, raftdiag.MemberDown, last)
-		} else if c.table.StatusOf(f.node) == raftdiag.MemberUnknown {
-			c.setStatus(f.node, raftdiag.MemberUnreachable, last)
+			c.setStatus(f.node, model.MemberDown, last)
+		} else if c.table.StatusOf(f.node) == model.MemberUnknown {
+			c.setStatus(f.node, model.MemberUnreachable, last)
 		}
 	}
 	return faults
@@ -247,13 +247,13 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 		if last.Time-since <= stagger {
 			return fault{}, false
 		}
-	case class == raftdiag.Refused && !isRunning:
+	case class == model.Refused && !isRunning:
 		name = "peer-down"
-	case class == raftdiag.TimedOut && (last.Symptom.What == "openraft vote" || peer.HasTicks && !isRunning):
+	case class == model.TimedOut && (last.Symptom.What == "openraft vote" || peer.HasTicks && !isRunning):
 		name = "peer-silent" // a vote waits for a whole election timeout, and a slow peer would still log its ticks
 	case last.Duration > 0, strings.HasPrefix(last.Text, "Err(Elapsed"):
 		name = "rpc-times-out"
-	case class == raftdiag.TooLarge, link.Batch > 1 && isRunning && !hasRestarted && class == raftdiag.UnclearTrouble:
+	case class == model.TooLarge, link.Batch > 1 && isRunning && !hasRestarted && class == model.UnclearTrouble:
 		name = "batch-fails"
 	case last.Symptom.What == "openraft vote" && isRunning:
 		name = "vote-rpc-fails"
@@ -262,6 +262,6 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 	f := c.newFault(name, id, last)
 	f.caller = n.ID
 	f.since = first.Time
-	f.took = raftdiag.Stamp(last.Duration)
+	f.took = model.Stamp(last.Duration)
 	return f, true
 }

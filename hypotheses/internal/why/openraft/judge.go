@@ -11,12 +11,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -29,11 +29,11 @@ type Result struct {
 
 // A Fault is the fault with the highest rank at the end of the log.
 type Fault struct {
-	Answer   raftdiag.Answer
-	Mistake  string                // see raftdiag.Episode
+	Answer   model.Answer
+	Mistake  string                // see model.Episode
 	Point    *catalogue.Hypothesis // nil if writes go on
 	IsUnsafe bool
-	Members  raftdiag.Members
+	Members  model.Members
 }
 
 // Judge returns a result for each of the named groups in which a node logs openraft's lines.
@@ -62,11 +62,11 @@ func Judge(groups []string, processes []*timeline.Speaker, o check.Options) map[
 
 // Reassess returns what is left of a claim about unreachable peers: nothing if the errors have stopped, or end with the peer's start.
 // openraft logs each failed call, and at info level no successful one.
-func (r *Result) Reassess(claim raftdiag.Answer) raftdiag.Answer {
+func (r *Result) Reassess(claim model.Answer) model.Answer {
 	c := r.cluster
 	cause := generic.Deref(claim.Cause)
 	isOfErrors := cause == causes.Unreachable || causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown|causes.IsInferred)
-	if claim.State != raftdiag.Impaired || !isOfErrors {
+	if claim.State != model.Impaired || !isOfErrors {
 		return claim
 	}
 	if cause == causes.ProcessPaused && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
@@ -92,9 +92,9 @@ func (r *Result) Reassess(claim raftdiag.Answer) raftdiag.Answer {
 	slices.Sort(peers)
 	if len(peers) > 0 {
 		values := phrase.Values{Nodes: slices.Compact(peers)}
-		return raftdiag.Answer{State: raftdiag.Open, Certainty: raftdiag.Proven, Nodes: values.Nodes, Proof: claim.Proof,
+		return model.Answer{State: model.Open, Certainty: model.Proven, Nodes: values.Nodes, Proof: claim.Proof,
 			Headline: values.Fill("Calls to {node} failed earlier. This log level does not show whether they succeed now."),
-			Steps:    []raftdiag.AnswerStep{{Says: "Run the program with RUST_LOG=openraft=debug, and make a write.", Run: []string{}}}}
+			Steps:    []model.AnswerStep{{Says: "Run the program with RUST_LOG=openraft=debug, and make a write.", Run: []string{}}}}
 	}
 	return claim
 }
@@ -110,13 +110,13 @@ func (c *cluster) findFaults() []fault {
 		}
 	}
 
-	if c.Test == raftdiag.TestPassed { // the test injected any other fault
+	if c.Test == model.TestPassed { // the test injected any other fault
 		return generic.Filter(faults, c.isUnsafe)
 	}
 
 	faults = append(faults, c.findLinkFaults()...)
 	stopped := listNodes(faults, func(f fault) bool { return f.name == "peer-stopped" })
-	if c.Test != raftdiag.NoTest && len(stopped) == len(faults) && !c.lacksQuorum(stopped) {
+	if c.Test != model.NoTest && len(stopped) == len(faults) && !c.lacksQuorum(stopped) {
 		return nil // tests stop a minority on purpose
 	}
 
@@ -146,14 +146,14 @@ func (c *cluster) report(faults []fault) *Fault {
 }
 
 // explain returns the cause, the evidence and the step of the first fault, for all nodes that have it.
-func (c *cluster) explain(faults []fault) raftdiag.Answer {
+func (c *cluster) explain(faults []fault) model.Answer {
 	top := faults[0]
 	isSame := func(f fault) bool { return f.name == top.name }
 	values := phrase.Values{Nodes: listNodes(faults, isSame), Took: time.Duration(top.took)}
-	a := raftdiag.Answer{Nodes: values.Nodes, CauseNodes: values.Nodes, Cause: new(top.Cause), Certainty: top.Certainty,
+	a := model.Answer{Nodes: values.Nodes, CauseNodes: values.Nodes, Cause: new(top.Cause), Certainty: top.Certainty,
 		Because: values.Fill(top.Says), Since: phrase.Stamp(top.since),
-		Steps: []raftdiag.AnswerStep{{Says: values.Fill(top.Step.Says) + nameForAdaptor(top), Run: []string{}}}}
-	var lines []raftdiag.Position
+		Steps: []model.AnswerStep{{Says: values.Fill(top.Step.Says) + nameForAdaptor(top), Run: []string{}}}}
+	var lines []model.Position
 
 	for _, f := range generic.Filter(faults, isSame) {
 		lines = append(lines, f.proof...)
@@ -162,7 +162,7 @@ func (c *cluster) explain(faults []fault) raftdiag.Answer {
 	if top.name == "log-reverted" { // the leader panics, and does not name the follower
 		a.CauseNodes = nil
 		for _, n := range c.nodes {
-			if start := n.Start.First; n.Starts > 1 && start.Has(raftdiag.HasLast) && start.Last == 0 {
+			if start := n.Start.First; n.Starts > 1 && start.Has(model.HasLast) && start.Last == 0 {
 				a.CauseNodes, lines = append(a.CauseNodes, n.ID), append(lines, start.Pos)
 				a.Because = phrase.Values{Nodes: a.CauseNodes}.Fill("{Node} restarted without the entries that {it|they} had acknowledged.")
 			}
@@ -171,7 +171,7 @@ func (c *cluster) explain(faults []fault) raftdiag.Answer {
 
 	lines = slices.Compact(lines)
 	for _, at := range lines[:min(len(lines), repeats)] {
-		q := raftdiag.Quote{Source: at.Source, Line: at.Line}
+		q := model.Quote{Source: at.Source, Line: at.Line}
 		if c.Text != nil {
 			q.Text = c.Text(at)
 		}
@@ -181,7 +181,7 @@ func (c *cluster) explain(faults []fault) raftdiag.Answer {
 }
 
 // addImpact sets the state and the headline of a, and returns the failure point if the cluster's writes fail.
-func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogue.Hypothesis) {
+func (c *cluster) addImpact(a *model.Answer, faults []fault) (point *catalogue.Hypothesis) {
 	top := faults[0]
 	leader := c.find(c.leader)
 	lost := listNodes(faults, func(f fault) bool {
@@ -191,9 +191,9 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 
 	// A candidate that reaches nobody may be the only one cut off.
 	isCutOff := top.Layer == "link" && top.caller != c.leader && top.Cause == causes.Unreachable &&
-		(len(c.nodes) == 1 || c.table.StatusOf(c.leader) == raftdiag.MemberRunning)
+		(len(c.nodes) == 1 || c.table.StatusOf(c.leader) == model.MemberRunning)
 	isStuck := c.isWaiting(leader, &leader.Commit)
-	a.State = raftdiag.Impaired
+	a.State = model.Impaired
 
 	switch {
 	case top.name == "apply-waits" && slices.Contains(a.Nodes, c.leader):
@@ -203,7 +203,7 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 		point = catalogue.NoLeader
 		a.Headline = "The cluster has no leader."
 	case c.lacksQuorum(lost) && isCutOff:
-		a.State = raftdiag.Down
+		a.State = model.Down
 		a.Headline = phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
 	case c.lacksQuorum(lost):
 		voters := generic.Filter(lost, func(id string) bool { return slices.Contains(c.voters, id) })
@@ -213,7 +213,7 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 			a.Cause = new(causes.DeadVoters)
 		}
 	case isStuck, slices.Contains(lost, c.leader) && top.Layer != "link":
-		a.State = raftdiag.Down
+		a.State = model.Down
 		a.Headline = "Writes to leader " + c.leader + " do not complete."
 	case top.Layer == "link":
 		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Replication to {node} fails.")
@@ -223,13 +223,13 @@ func (c *cluster) addImpact(a *raftdiag.Answer, faults []fault) (point *catalogu
 
 	if top.stopsRaft() {
 		a.Nodes = listNodes(faults, fault.stopsRaft)
-		a.State = raftdiag.Down
-		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDown, Nodes: a.Nodes}
+		a.State = model.Down
+		a.Claim = &model.Claim{Kind: model.ClaimDown, Nodes: a.Nodes}
 		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Raft has stopped on {node}.")
 	}
 
 	if point != nil {
-		a.State, a.Scope = raftdiag.Down, raftdiag.ClusterScope
+		a.State, a.Scope = model.Down, model.ClusterScope
 	}
 
 	if top.stopsRaft() && len(a.Nodes) == 0 && len(c.nodes) > 1 {

@@ -9,8 +9,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // openraftLogs holds the lines of each node.
@@ -58,7 +58,7 @@ func newLogs() openraftLogs {
 }
 
 // judge diagnoses one file for each node. Node 0 stands for a stream of all nodes.
-func (l openraftLogs) judge(t *testing.T, outcome raftdiag.TestOutcome) *raftdiag.Report {
+func (l openraftLogs) judge(t *testing.T, outcome model.TestOutcome) *model.Report {
 	dir := t.TempDir()
 	for node, lines := range l {
 		slices.Sort(lines)
@@ -67,7 +67,7 @@ func (l openraftLogs) judge(t *testing.T, outcome raftdiag.TestOutcome) *raftdia
 			t.Fatal(err)
 		}
 	}
-	r, err := diagnose.Read(t.Context(), []string{dir}, diagnose.Options{Test: raftdiag.TestRun{Outcome: outcome}})
+	r, err := diagnose.Read(t.Context(), []string{dir}, diagnose.Options{Test: model.TestRun{Outcome: outcome}})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -99,9 +99,9 @@ func TestPassedTest(t *testing.T) {
 	} {
 		l := newLogs()
 		c.write(l)
-		r := l.judge(t, raftdiag.TestPassed)
-		hasMistake := slices.ContainsFunc(r.Groups[0].Episodes, func(e raftdiag.Episode) bool { return e.Mistake != "" })
-		if (*r.Verdict == raftdiag.Unsafe) != c.isUnsafe || r.Answer.Unsafe != c.isUnsafe || hasMistake != c.isUnsafe {
+		r := l.judge(t, model.TestPassed)
+		hasMistake := slices.ContainsFunc(r.Groups[0].Episodes, func(e model.Episode) bool { return e.Mistake != "" })
+		if (*r.Verdict == model.Unsafe) != c.isUnsafe || r.Answer.Unsafe != c.isUnsafe || hasMistake != c.isUnsafe {
 			t.Errorf("%s: verdict %s: %s", c.name, *r.Verdict, r.Answer.Headline)
 		}
 	}
@@ -125,8 +125,8 @@ func TestFatalErrorsInOneStream(t *testing.T) {
 				l.at(900, 0, report)
 			}
 		}
-		r := openraftLogs{0: slices.Concat(l[0], l[1], l[2], l[3])}.judge(t, raftdiag.NoTest)
-		if a := r.Answer; isDebug && (!slices.Equal(a.Nodes, []string{"2", "3"}) || *r.Verdict != raftdiag.Fault) {
+		r := openraftLogs{0: slices.Concat(l[0], l[1], l[2], l[3])}.judge(t, model.NoTest)
+		if a := r.Answer; isDebug && (!slices.Equal(a.Nodes, []string{"2", "3"}) || *r.Verdict != model.Fault) {
 			t.Errorf("debug level: verdict %s: %s", *r.Verdict, a.Headline)
 		} else if !isDebug && (len(a.Nodes) > 0 || !strings.Contains(a.Detail, "One log per node")) {
 			t.Errorf("info level: %s %s", a.Headline, a.Detail)
@@ -155,7 +155,7 @@ func TestSharedStreamBlamesNoCore(t *testing.T) {
 		l.at(700, 1, metrics)
 		l.until(4000, 1, metrics)
 		write(l)
-		r := openraftLogs{0: slices.Concat(l[0], l[1], l[2], l[3])}.judge(t, raftdiag.NoTest)
+		r := openraftLogs{0: slices.Concat(l[0], l[1], l[2], l[3])}.judge(t, model.NoTest)
 		if text := r.Answer.Headline + r.Answer.Because; strings.Contains(text, "blocked") {
 			t.Errorf("%s: %s", name, text)
 		}
@@ -178,7 +178,7 @@ func TestTimeoutsBeforeFinalStop(t *testing.T) {
 	for node := 1; node <= 3; node++ {
 		l.at(6100, node, stop)
 	}
-	if a := l.judge(t, raftdiag.NoTest).Answer; strings.Contains(a.Headline, "shut down") {
+	if a := l.judge(t, model.NoTest).Answer; strings.Contains(a.Headline, "shut down") {
 		t.Errorf("%s: %s", a.State, a.Headline)
 	}
 }
@@ -290,7 +290,7 @@ func TestMistakes(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			l := newLogs()
 			c.write(l)
-			r := l.judge(t, raftdiag.NoTest)
+			r := l.judge(t, model.NoTest)
 			a, got := r.Answer, ""
 			for _, e := range r.Groups[0].Episodes {
 				if e.Mistake != "" || a.State == "down" || a.State == "impaired" {

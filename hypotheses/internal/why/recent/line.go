@@ -9,8 +9,8 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -25,10 +25,10 @@ type Line struct {
 	Proof timeline.Proof
 	At    time.Duration // on the common clock; it never falls within one node's lines
 
-	Node, Peer raftdiag.NodeID
-	Kind       raftdiag.Kind
-	Type       raftdiag.MessageType // of a message, or of a failed send
-	Role       raftdiag.Role
+	Node, Peer model.NodeID
+	Kind       model.Kind
+	Type       model.MessageType // of a message, or of a failed send
+	Role       model.Role
 	Success    timeline.Answer // of a response: the append is accepted, or the vote granted
 
 	HasGuessedReply bool // it has no Reply, and one of the responses may be its own
@@ -37,7 +37,7 @@ type Line struct {
 	isPaired bool
 
 	Term    int64
-	Index   int64 // as in [raftdiag.Message]; also that of a proposal, an applied entry, a snapshot, or the last at a start
+	Index   int64 // as in [model.Message]; also that of a proposal, an applied entry, a snapshot, or the last at a start
 	LogTerm int64
 	Entries int64
 	Commit  int64
@@ -65,16 +65,16 @@ func (l *Line) Lacks() (facts stage.Facts) {
 	}
 
 	switch {
-	case l.Kind == raftdiag.SendFailed:
-	case l.Kind == raftdiag.ProgressRow:
+	case l.Kind == model.SendFailed:
+	case l.Kind == model.ProgressRow:
 		need(stage.MatchIndexes, l.Match)
-	case l.Kind == raftdiag.Proposed:
+	case l.Kind == model.Proposed:
 		need(stage.NewEntries, l.Index)
-	case l.Type == raftdiag.MsgApp:
+	case l.Type == model.MsgApp:
 		need(stage.AppendIndexes, l.End())
 		need(stage.AppendTerms, l.LogTerm)
 		need(stage.AppendCommits, l.Commit)
-	case l.Type == raftdiag.MsgVote:
+	case l.Type == model.MsgVote:
 		need(stage.VoteLogs, l.LogTerm) // the index may be -1
 	}
 	return facts
@@ -102,8 +102,8 @@ type Lines []*Line
 
 // The types of message that leaders send, and those with which a node campaigns.
 var (
-	FromLeader = []raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgHeartbeat, raftdiag.MsgSnap}
-	Campaigns  = []raftdiag.MessageType{raftdiag.MsgVote, raftdiag.MsgPreVote}
+	FromLeader = []model.MessageType{model.MsgApp, model.MsgHeartbeat, model.MsgSnap}
+	Campaigns  = []model.MessageType{model.MsgVote, model.MsgPreVote}
 )
 
 // Where returns the lines that fit.
@@ -143,19 +143,19 @@ func (ls Lines) Of(kinds ...raftdiag.Kind) Lines {
 }
 
 // Sent returns the sends of some types, or of all if none is given.
-func (ls Lines) Sent(types ...raftdiag.MessageType) Lines { return ls.messages(raftdiag.Sent, types) }
+func (ls Lines) Sent(types ...raftdiag.MessageType) Lines { return ls.messages(model.Sent, types) }
 
 // Received is [Lines.Sent] for receipts.
 func (ls Lines) Received(types ...raftdiag.MessageType) Lines {
-	return ls.messages(raftdiag.Received, types)
+	return ls.messages(model.Received, types)
 }
 
-func (ls Lines) messages(kind raftdiag.Kind, types []raftdiag.MessageType) Lines {
+func (ls Lines) messages(kind model.Kind, types []model.MessageType) Lines {
 	return ls.Where(func(l *Line) bool { return l.Kind == kind && (types == nil || slices.Contains(types, l.Type)) })
 }
 
 // With returns the lines about one peer.
-func (ls Lines) With(peer raftdiag.NodeID) Lines {
+func (ls Lines) With(peer model.NodeID) Lines {
 	return ls.Where(func(l *Line) bool { return l.Peer == peer })
 }
 

@@ -4,14 +4,14 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Log is the newest lines of the nodes of one group.
 type Log struct {
 	All      Lines // of all nodes
-	Voters   []raftdiag.NodeID
+	Voters   []model.NodeID
 	Facts    stage.Facts // what any of the lines shows
 	OneSided stage.Facts // those of them that only the sends show, or only the receipts
 	Reigns   []Reign     // by term
@@ -25,12 +25,12 @@ type Log struct {
 	Empty              int64 // the last index of an empty log: 0, or -1 if entries count from zero
 	HasBlankHeartbeats bool
 
-	lines map[raftdiag.NodeID]Lines
+	lines map[model.NodeID]Lines
 }
 
 // A Reign is the lines of a leader in one term.
 type Reign struct {
-	Leader raftdiag.NodeID
+	Leader model.NodeID
 	Term   int64
 	Lines  Lines // at least one
 }
@@ -53,14 +53,14 @@ func (log *Log) LastReign() *Reign {
 }
 
 // Of returns a node's lines, of which there may be none.
-func (log *Log) Of(n raftdiag.NodeID) Lines { return log.lines[n] }
+func (log *Log) Of(n model.NodeID) Lines { return log.lines[n] }
 
 // Run returns a node's lines since its last start.
-func (log *Log) Run(n raftdiag.NodeID) Lines { return sinceStart(log.lines[n]) }
+func (log *Log) Run(n model.NodeID) Lines { return sinceStart(log.lines[n]) }
 
 func sinceStart(lines Lines) Lines {
 	for k, l := range slices.Backward(lines) {
-		if l.Kind == raftdiag.Booted {
+		if l.Kind == model.Booted {
 			return lines[k:]
 		}
 	}
@@ -68,17 +68,17 @@ func sinceStart(lines Lines) Lines {
 }
 
 // Runs reports whether a node is seen to run at the end of the logs.
-func (log *Log) Runs(n raftdiag.NodeID) bool {
+func (log *Log) Runs(n model.NodeID) bool {
 	last := log.lines[n].Last()
-	if last == nil || last.Kind == raftdiag.Stopped || last.Kind == raftdiag.Panicked {
+	if last == nil || last.Kind == model.Stopped || last.Kind == model.Panicked {
 		return false
 	}
 	return last.At >= log.Due() || last.Proof.Lane.GoesOn
 }
 
 // Running returns the voters that are seen to run at the end of the logs.
-func (log *Log) Running() []raftdiag.NodeID {
-	return slices.DeleteFunc(slices.Clone(log.Voters), func(n raftdiag.NodeID) bool { return !log.Runs(n) })
+func (log *Log) Running() []model.NodeID {
+	return slices.DeleteFunc(slices.Clone(log.Voters), func(n model.NodeID) bool { return !log.Runs(n) })
 }
 
 // acknowledged returns the highest index that some of one node's lines acknowledge, by their accepted appends and by the other responses
@@ -87,9 +87,9 @@ func acknowledged(lines Lines) (index int64, response *Line) {
 	index = Unknown
 	for _, l := range lines {
 		switch {
-		case l.Type == raftdiag.MsgApp && l.IsAccepted() && l.End() > index:
+		case l.Type == model.MsgApp && l.IsAccepted() && l.End() > index:
 			index, response = l.End(), l.Reply
-		case l.Type == raftdiag.MsgAppResp && l.Succeeds() && l.Index > index && !l.isPaired:
+		case l.Type == model.MsgAppResp && l.Succeeds() && l.Index > index && !l.isPaired:
 			index, response = l.Index, l
 		}
 	}
@@ -99,20 +99,20 @@ func acknowledged(lines Lines) (index int64, response *Line) {
 // Held returns the highest index that a follower has acknowledged in some of its lines, and that response.
 func Held(lines Lines) (index int64, response *Line) {
 	return acknowledged(lines.Where(func(l *Line) bool {
-		return l.Kind == raftdiag.Received && l.Type == raftdiag.MsgApp || l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgAppResp
+		return l.Kind == model.Received && l.Type == model.MsgApp || l.Kind == model.Sent && l.Type == model.MsgAppResp
 	}))
 }
 
 // Heard returns the highest index whose acknowledgement by a peer arrives in some of a leader's lines, and that response.
-func Heard(lines Lines, peer raftdiag.NodeID) (index int64, response *Line) {
+func Heard(lines Lines, peer model.NodeID) (index int64, response *Line) {
 	if len(lines) == 0 {
 		return Unknown, nil
 	}
 
 	end := lines.Last().Proof.I
 	return acknowledged(lines.With(peer).Where(func(l *Line) bool {
-		isAnswered := l.Kind == raftdiag.Sent && l.Reply != nil && l.Reply.Proof.I <= end
-		return isAnswered || l.Kind == raftdiag.Received && l.Type == raftdiag.MsgAppResp
+		isAnswered := l.Kind == model.Sent && l.Reply != nil && l.Reply.Proof.I <= end
+		return isAnswered || l.Kind == model.Received && l.Type == model.MsgAppResp
 	}))
 }
 
@@ -121,9 +121,9 @@ func Committed(lines Lines) (index int64, by *Line) {
 	index = Unknown
 	for _, l := range lines {
 		switch {
-		case l.Kind == raftdiag.Committed && l.Commit > index:
+		case l.Kind == model.Committed && l.Commit > index:
 			index, by = l.Commit, l
-		case l.Kind == raftdiag.Applied && l.Index > index:
+		case l.Kind == model.Applied && l.Index > index:
 			index, by = l.Index, l
 		}
 	}
@@ -143,7 +143,7 @@ func (log *Log) CommitAt(at time.Duration) int64 {
 
 // HeldBefore is [Held] for what a follower has accepted in a term before the first of the kept lines of its last run. That may have been
 // in an earlier run, unless a start since shows a shorter log.
-func (log *Log) HeldBefore(n raftdiag.NodeID, term int64) (index int64, response *Line) {
+func (log *Log) HeldBefore(n model.NodeID, term int64) (index int64, response *Line) {
 	index = Unknown
 	first := log.Run(n).First()
 	if first == nil {
@@ -156,7 +156,7 @@ func (log *Log) HeldBefore(n raftdiag.NodeID, term int64) (index int64, response
 	for pair := range lane.Pairs(lo, first.Proof.I) {
 		sent, answered := lane.Event(pair.Request), lane.Event(pair.Response)
 		request, reply := newLine(&sent), newLine(&answered)
-		isAccepted := pair.IsCertain && request.Kind == raftdiag.Received && reply.Succeeds()
+		isAccepted := pair.IsCertain && request.Kind == model.Received && reply.Succeeds()
 		if isAccepted && request.Term == term && request.End() > index {
 			reply.Proof, reply.At = lane.Proof(pair.Response), first.At
 			index, response, accept = request.End(), new(reply), pair.Response
@@ -167,7 +167,7 @@ func (log *Log) HeldBefore(n raftdiag.NodeID, term int64) (index int64, response
 		if inc.Begin <= accept || inc.Begin >= hi {
 			continue
 		}
-		if start := lane.Event(inc.Begin); start.Kind != raftdiag.Booted || newLine(&start).Index < index {
+		if start := lane.Event(inc.Begin); start.Kind != model.Booted || newLine(&start).Index < index {
 			return Unknown, nil
 		}
 	}

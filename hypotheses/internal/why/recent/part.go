@@ -4,12 +4,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Among returns the lines of some nodes up to the failure of a test, which runs them all until then. A node that has long been silent
 // gets the stop line of the test's teardown as a last line without a kind, so that it is seen to run.
-func (log *Log) Among(nodes []raftdiag.NodeID, failure time.Duration) *Log {
+func (log *Log) Among(nodes []model.NodeID, failure time.Duration) *Log {
 	part := *log
 	part.End = failure
 	part.All = log.All.Until(failure).Where(func(l *Line) bool { return slices.Contains(nodes, l.Node) })
@@ -21,7 +21,7 @@ func (log *Log) Among(nodes []raftdiag.NodeID, failure time.Duration) *Log {
 		}
 	}
 
-	part.lines = map[raftdiag.NodeID]Lines{}
+	part.lines = map[model.NodeID]Lines{}
 	for _, n := range nodes {
 		lines := log.lines[n].Until(failure)
 		part.lines[n] = lines
@@ -30,7 +30,7 @@ func (log *Log) Among(nodes []raftdiag.NodeID, failure time.Duration) *Log {
 		}
 
 		if stop, ok := lines[0].Proof.Lane.FinalStop(); ok && stop.I > lines.Last().Proof.I {
-			sign := newLine(&raftdiag.Event{Node: n})
+			sign := newLine(&model.Event{Node: n})
 			sign.Proof, sign.At = stop, failure
 			part.lines[n] = append(slices.Clip(lines), &sign)
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -14,8 +14,8 @@ import (
 const mostLines = 8192
 
 // Read returns the newest lines of a life of a group, which must have timestamps.
-func Read(t *timeline.Timeline, voters []raftdiag.NodeID, grace time.Duration) *Log {
-	log := &Log{Voters: voters, Grace: grace, Resolution: t.Resolution(), lines: map[raftdiag.NodeID]Lines{}}
+func Read(t *timeline.Timeline, voters []model.NodeID, grace time.Duration) *Log {
+	log := &Log{Voters: voters, Grace: grace, Resolution: t.Resolution(), lines: map[model.NodeID]Lines{}}
 	offsets := Offsets(t)
 	for _, l := range t.Lanes {
 		if l.Len() == 0 {
@@ -92,7 +92,7 @@ func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
 	}
 
 	all, lines := make([]Line, 0, count), make(Lines, hi-lo)
-	var e raftdiag.Event
+	var e model.Event
 	var at time.Duration
 	for i := lo; i < hi; i++ {
 		if !isKept(i) {
@@ -120,8 +120,8 @@ func (log *Log) readLane(l *timeline.Lane, offset time.Duration) Lines {
 	return slices.DeleteFunc(lines, func(line *Line) bool { return line == nil })
 }
 
-func newLine(e *raftdiag.Event) Line {
-	number := func(field raftdiag.Field, value uint64) int64 {
+func newLine(e *model.Event) Line {
+	number := func(field model.Field, value uint64) int64 {
 		if !e.Has(field) {
 			return Unknown
 		}
@@ -129,36 +129,36 @@ func newLine(e *raftdiag.Event) Line {
 	}
 
 	l := Line{Kind: e.Kind, Type: e.Type, Node: e.Node, Peer: e.Peer, Role: e.Role, Text: e.Text,
-		Term: number(raftdiag.HasTerm, uint64(e.Term)), Index: number(raftdiag.HasIndex, uint64(e.Index)),
-		LogTerm: number(raftdiag.HasLogTerm, uint64(e.LogTerm)), Entries: number(raftdiag.HasEntries, e.Entries),
-		Commit: number(raftdiag.HasCommit, uint64(e.Commit)),
-		Match:  number(raftdiag.HasMatch, uint64(e.Match)), Next: number(raftdiag.HasNext, uint64(e.Next))}
+		Term: number(model.HasTerm, uint64(e.Term)), Index: number(model.HasIndex, uint64(e.Index)),
+		LogTerm: number(model.HasLogTerm, uint64(e.LogTerm)), Entries: number(model.HasEntries, e.Entries),
+		Commit: number(model.HasCommit, uint64(e.Commit)),
+		Match:  number(model.HasMatch, uint64(e.Match)), Next: number(model.HasNext, uint64(e.Next))}
 
 	// The parser fills these in from other lines, so they accuse nobody.
-	if e.Has(raftdiag.InferredTerm) {
+	if e.Has(model.InferredTerm) {
 		l.Term = Unknown
 	}
-	if e.Has(raftdiag.InferredIndex) {
+	if e.Has(model.InferredIndex) {
 		l.Index = Unknown
 	}
 
 	switch e.Kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		l.Peer = e.To
-	case raftdiag.Received:
+	case model.Received:
 		l.Peer = e.From
-	case raftdiag.SendFailed:
+	case model.SendFailed:
 		l.Peer = cmp.Or(e.Peer, e.To)
-	case raftdiag.Booted:
-		l.Index = number(raftdiag.HasLast, uint64(e.Last))
-	case raftdiag.EntryCommitted:
-		l.Kind, l.Commit = raftdiag.Committed, l.Index
+	case model.Booted:
+		l.Index = number(model.HasLast, uint64(e.Last))
+	case model.EntryCommitted:
+		l.Kind, l.Commit = model.Committed, l.Index
 	}
 
-	if e.Type == raftdiag.MsgSnap {
-		l.Index = number(raftdiag.HasSnapshot, uint64(e.Snapshot))
+	if e.Type == model.MsgSnap {
+		l.Index = number(model.HasSnapshot, uint64(e.Snapshot))
 	}
-	if e.Type.IsResponse() && e.Has(raftdiag.HasReject) {
+	if e.Type.IsResponse() && e.Has(model.HasReject) {
 		l.Success = timeline.Yes
 		if e.Reject {
 			l.Success = timeline.No
@@ -169,7 +169,7 @@ func newLine(e *raftdiag.Event) Line {
 
 // cutShutdown drops the lines from the first stop of the final shutdown on. The order in which the nodes stop is no symptom.
 func (log *Log) cutShutdown(t *timeline.Timeline) {
-	first := log.All.Of(raftdiag.Stopped).Find(func(l *Line) bool {
+	first := log.All.Of(model.Stopped).Find(func(l *Line) bool {
 		stop, _ := l.Proof.Lane.FinalStop()
 		return stop == l.Proof && t.IsInFinalShutdown(l.Proof.Lane)
 	})
@@ -186,7 +186,7 @@ func (log *Log) cutShutdown(t *timeline.Timeline) {
 
 // findOneSided notes the fields of requests that the statement at one end always lacks.
 func (log *Log) findOneSided() {
-	for _, t := range [...]raftdiag.MessageType{raftdiag.MsgApp, raftdiag.MsgVote} {
+	for _, t := range [...]model.MessageType{model.MsgApp, model.MsgVote} {
 		for _, lines := range [...]Lines{log.All.Sent(t), log.All.Received(t)} {
 			lacking := log.Facts
 			for _, l := range lines {
@@ -201,11 +201,11 @@ func (log *Log) findOneSided() {
 
 // findFirstIndex notices a log that counts from zero, and restores the index -1 of the appends, which events cannot hold.
 func (log *Log) findFirstIndex() {
-	isAppend := func(l *Line) bool { return l.Type == raftdiag.MsgApp && l.Kind != raftdiag.SendFailed }
+	isAppend := func(l *Line) bool { return l.Type == model.MsgApp && l.Kind != model.SendFailed }
 	logsIndex := (log.Facts &^ log.OneSided).Has(stage.AppendIndexes)
 	countsFromZero := log.All.Any(func(l *Line) bool {
 		startsBelowZero := isAppend(l) && l.HasEntries() && l.Index == Unknown && l.IsAccepted()
-		return l.Kind == raftdiag.Proposed && l.Index == 0 || startsBelowZero && logsIndex
+		return l.Kind == model.Proposed && l.Index == 0 || startsBelowZero && logsIndex
 	})
 	if !countsFromZero {
 		return
@@ -214,7 +214,7 @@ func (log *Log) findFirstIndex() {
 	log.Empty = -1
 	for _, l := range log.All {
 		isWholeAppend := isAppend(l) && l.Entries != Unknown && !log.OneSided.Has(stage.AppendIndexes)
-		hasOtherFields := isWholeAppend || l.Type == raftdiag.MsgVote && l.LogTerm != Unknown
+		hasOtherFields := isWholeAppend || l.Type == model.MsgVote && l.LogTerm != Unknown
 		if l.Index == Unknown && hasOtherFields {
 			l.Index = -1
 		}
@@ -226,16 +226,16 @@ func (log *Log) findFirstIndex() {
 func (log *Log) retypeBlankAppends() {
 	const leastBlank = 10 // a leader that searches backwards may arrive at an empty log a few times
 
-	first := log.All.Sent(raftdiag.MsgApp).Find(func(l *Line) bool { return l.Index > 0 && l.LogTerm > 0 })
+	first := log.All.Sent(model.MsgApp).Find(func(l *Line) bool { return l.Index > 0 && l.LogTerm > 0 })
 	isBlank := func(l *Line) bool {
-		return l.Type == raftdiag.MsgApp && l.Entries == 0 && max(l.Index, l.LogTerm, l.Commit) <= 0
+		return l.Type == model.MsgApp && l.Entries == 0 && max(l.Index, l.LogTerm, l.Commit) <= 0
 	}
 	if first == nil {
 		return
 	}
 
 	// A leader that is stuck at the start of its log sends only such appends.
-	later := log.All.Since(first.At).Sent(raftdiag.MsgApp)
+	later := log.All.Since(first.At).Sent(model.MsgApp)
 	blank := later.Where(isBlank)
 	if len(blank) < leastBlank || !later.Since(blank[leastBlank-1].At).Any(func(l *Line) bool { return l.Index > 0 }) {
 		return
@@ -243,9 +243,9 @@ func (log *Log) retypeBlankAppends() {
 
 	log.HasBlankHeartbeats = true
 	for _, l := range log.All.Where(isBlank) {
-		l.Type = raftdiag.MsgHeartbeat
+		l.Type = model.MsgHeartbeat
 		if l.Reply != nil {
-			l.Reply.Type = raftdiag.MsgHeartbeatResp
+			l.Reply.Type = model.MsgHeartbeatResp
 		}
 	}
 }

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // respondToAppend is the end of the handlers for AppendEntries (figure 2) and InstallSnapshot (figure 13).
@@ -30,7 +30,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 	}
 
 	switch {
-	case q.kind == raftdiag.MsgSnap:
+	case q.kind == model.MsgSnap:
 		r.offerSnapshot(n, q)
 	case q.isRefused:
 		r.rejectAppend(n, q)
@@ -51,7 +51,7 @@ func (r *replay) respondToAppend(n, leader *node, m *message) {
 func (r *replay) offerSnapshot(n *node, q *request) {
 	// A snapshot that the state machine has already passed may be ignored.
 	n.confirmedCommit = max(n.confirmedCommit, q.end)
-	if q.end <= max(n.applied, n.restoredSnapshot) || !r.shows(raftdiag.Applied) {
+	if q.end <= max(n.applied, n.restoredSnapshot) || !r.shows(model.Applied) {
 		return
 	}
 	if d := r.owe(n, rules.NoInstall, nil, r.patience()); d != nil {
@@ -106,7 +106,7 @@ func (r *replay) checkCommitLearned(n *node, q *request) {
 		want = min(want, q.sent.senderCommit)
 	}
 
-	tracesCommits := r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Applied)
+	tracesCommits := r.shows(model.EntryCommitted) || r.shows(model.Applied)
 	if tracesCommits && max(n.commit, n.restoredSnapshot) < want {
 		r.repeat(n, rules.CommitNotLearned, deviation{also: rules.ApplyPart, request: q, got: entry{index: n.commit}, want: entry{index: want}})
 	} else {
@@ -116,7 +116,7 @@ func (r *replay) checkCommitLearned(n *node, q *request) {
 
 // confirms returns the highest commit index that a follower may take from q.
 func (q *request) confirms() index {
-	if q.kind == raftdiag.MsgApp && q.hasCommit {
+	if q.kind == model.MsgApp && q.hasCommit {
 		return min(q.commit, q.end)
 	}
 	return q.end
@@ -153,7 +153,7 @@ func (r *replay) explainLog(n *node, tip entry) {
 		n.unexplainedTip = new(tip) // a handler may change the log in steps, so only its result is judged
 	case !isLateSave:
 		n.unexplainedTip = new(tip)
-		r.checkResultingLog(n, cmp.Or(partIf(n.logsSoon(raftdiag.Proposed, nil), rules.ProposePart), rules.SnapshotPart), nil)
+		r.checkResultingLog(n, cmp.Or(partIf(n.logsSoon(model.Proposed, nil), rules.ProposePart), rules.SnapshotPart), nil)
 	}
 }
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An application is one node applying one index.
@@ -25,7 +25,7 @@ func (r *replay) awaitApply(n *node) {
 	}
 
 	// A leader's own empty entry need not reach the state machine.
-	hasNoCommand := r.shows(raftdiag.Proposed) && r.findCommand(n, span{next, n.commit}) == 0
+	hasNoCommand := r.shows(model.Proposed) && r.findCommand(n, span{next, n.commit}) == 0
 	if hasNoCommand && n.log.at(n.commit-1).term != n.log.at(n.commit).term {
 		return
 	}
@@ -53,9 +53,9 @@ func (r *replay) findCommand(n *node, s span) index {
 	return 0
 }
 
-func (r *replay) apply(n *node, e *raftdiag.Event) {
+func (r *replay) apply(n *node, e *model.Event) {
 	i := max(e.Index, e.Snapshot)
-	isSnapshot := e.Has(raftdiag.HasSnapshot) || e.Kind == raftdiag.SnapshotInstalled
+	isSnapshot := e.Has(model.HasSnapshot) || e.Kind == model.SnapshotInstalled
 
 	// A program may trace a snapshot like an entry, and may deliver one that ends at the index it has already applied.
 	mayBeSnapshot := isSnapshot || e.Trace.Hash == 0 && n.wasOffered(i)
@@ -104,10 +104,10 @@ func (r *replay) checkCommitted(n *node, i index) {
 	_, hi := n.lanes[0].Bounds()
 	// A hand-placed call may trace the commit at the end of a handler, which a process that dies does not reach.
 	diesAsLeader := n.leads != nil && n.pos+1 == hi
-	mayBeUntraced := !r.shows(raftdiag.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
+	mayBeUntraced := !r.shows(model.EntryCommitted) || len(n.inbox) > 0 || diesAsLeader
 	isJustified := i <= max(r.highestCommit(), n.confirmedCommit, n.inheritedLast)
-	isTracedLate := func(e raftdiag.Event) bool { return e.Index >= i }
-	if isJustified || mayBeUntraced && !r.tracesMemory() || n.logsSoon(raftdiag.EntryCommitted, isTracedLate) {
+	isTracedLate := func(e model.Event) bool { return e.Index >= i }
+	if isJustified || mayBeUntraced && !r.tracesMemory() || n.logsSoon(model.EntryCommitted, isTracedLate) {
 		r.setCommit(n, entry{i, unknownTerm})
 		return
 	}
@@ -132,7 +132,7 @@ func (r *replay) applyBackwards(n *node, i index, mayBeSnapshot bool) {
 	}
 }
 
-func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
+func (r *replay) checkNoGap(n *node, e *model.Event) {
 	skipped := r.findCommand(n, span{max(n.applied, n.restoredSnapshot) + 1, e.Index - 1})
 	// Entries without a command need not be applied, and a snapshot stands for all entries up to its index.
 	followsUntracedSnapshot := n.wasOffered(e.Index-1) && !r.tracesMemory()
@@ -150,7 +150,7 @@ func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 	// Only a tracer that declares its coverage and numbers its lines shows that none is missing.
 	// Some commands may be skipped by all nodes on purpose.
 	isComplete := r.tracer.Covers != nil && e.Trace.Seq != 0 && skipped > n.newestSnapshot()
-	isSwapped := !r.tracesMemory() && n.logsSoon(raftdiag.Applied, func(o raftdiag.Event) bool { return o.Index == skipped })
+	isSwapped := !r.tracesMemory() && n.logsSoon(model.Applied, func(o model.Event) bool { return o.Index == skipped })
 	isAppliedElsewhere := r.entries.at(uint64(skipped)).hash != 0 && skipped > n.highestApplied
 	n.gap = r.deviate(n, rules.ApplyGap, deviation{also: partIf(len(n.snapshots) > 0, rules.SnapshotPart), got: entry{index: e.Index},
 		want: entry{index: skipped}, because: n.appliedAt, damage: span{skipped, e.Index},
@@ -158,7 +158,7 @@ func (r *replay) checkNoGap(n *node, e *raftdiag.Event) {
 }
 
 // checkSameCommand is State Machine Safety: no two nodes apply different commands at one index.
-func (r *replay) checkSameCommand(n *node, e *raftdiag.Event) {
+func (r *replay) checkSameCommand(n *node, e *model.Event) {
 	switch facts := r.entries.at(uint64(e.Index)); facts.hash {
 	case 0:
 		facts.hash, facts.appliedAt = e.Trace.Hash, r.line

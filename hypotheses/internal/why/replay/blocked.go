@@ -5,27 +5,27 @@ import (
 	"path"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // blameBlockedTimer adds a deviation to those from stacks, if nodes start no election because their timer's goroutine is blocked.
 //
 // Neither kind of evidence is enough. The trace does not show why a timer is silent. The stacks are of one instant, and do not say
 // which node a goroutine belongs to: a stopped node often leaves one blocked.
-func (result *Result) blameBlockedTimer(r *replay, found []raftdiag.Deviation) []raftdiag.Deviation {
-	hasCause := len(found) > 0 && found[0].Certainty != raftdiag.Possible // a held mutex or a panic explains more
+func (result *Result) blameBlockedTimer(r *replay, found []model.Deviation) []model.Deviation {
+	hasCause := len(found) > 0 && found[0].Certainty != model.Possible // a held mutex or a panic explains more
 	if hasCause || !result.IsExplained() || result.Deviations[0].Rule != rules.NoCampaign.Name || result.Deviations[0].Location == nil {
 		return found
 	}
 	symptom := result.Deviations[0]
 
-	var blocked []raftdiag.Stack
+	var blocked []model.Stack
 	blockedCount, otherCount := 0, 0
 	for _, s := range testfail.Goroutines(r.options.Failure) {
 		switch {
-		case !slices.ContainsFunc(s.Frames, func(at raftdiag.Location) bool { return isSameFunction(at, *symptom.Location) }):
+		case !slices.ContainsFunc(s.Frames, func(at model.Location) bool { return isSameFunction(at, *symptom.Location) }):
 		case s.Label == testfail.BlockedLabel:
 			blocked = append(blocked, s)
 			blockedCount += s.Count
@@ -40,11 +40,11 @@ func (result *Result) blameBlockedTimer(r *replay, found []raftdiag.Deviation) [
 		return found
 	}
 
-	s, rule := slices.MaxFunc(blocked, func(a, b raftdiag.Stack) int { return a.Count - b.Count }), testfail.BlocksTimer
-	return slices.Insert(found, 0, raftdiag.Deviation{
+	s, rule := slices.MaxFunc(blocked, func(a, b model.Stack) int { return a.Count - b.Count }), testfail.BlocksTimer
+	return slices.Insert(found, 0, model.Deviation{
 		Rule: rule.Name, Parts: []string{string(rule.Part)}, Node: symptom.Node, Nodes: symptom.Nodes, Count: 1,
 		Location: new(s.Frames[0]), Callers: slices.Clone(s.Frames[1:]), Stacks: blocked, Proof: symptom.Proof,
-		Explains: true, Certainty: raftdiag.Likely, NextStep: rule.NextStep(raftdiag.UnknownSystem),
+		Explains: true, Certainty: model.Likely, NextStep: rule.NextStep(model.UnknownSystem),
 		Summary: fmt.Sprintf("The goroutine of the election timer is blocked %s in %s.", describeWait(s.State), s.Frames[0].Function),
 	})
 }
@@ -67,7 +67,7 @@ func (r *replay) countSilentTimers() (silent, running int) {
 }
 
 // isSameFunction ignores the directories, which a dump and a trace may give differently.
-func isSameFunction(a, b raftdiag.Location) bool {
+func isSameFunction(a, b model.Location) bool {
 	return a.Function == b.Function && path.Base(a.File) == path.Base(b.File)
 }
 

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -77,7 +77,7 @@ func (r *replay) startCampaign(n *node, t term) {
 	r.resetTimer(n, nil)
 
 	// Without a configuration the requests show the voters. If there are none at all, they are owed to every node.
-	asksNobody := n.config == nil && count(r.lanes, timeline.Out, raftdiag.MsgVote) == 0
+	asksNobody := n.config == nil && count(r.lanes, timeline.Out, model.MsgVote) == 0
 	for _, peer := range r.nodes {
 		if peer != n && (asksNobody || r.isVoter(n, peer)) {
 			// Requests go out in parallel (section 5.2). One that takes a whole election timeout may come too late to count.

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A commitRun is a range of entries of one term that were first committed in one term.
@@ -214,7 +214,7 @@ const matchStep = "Set matchIndex only after a successful response of the curren
 	"(Raft figure 2, rules for leaders)."
 
 // setProgress handles a line that shows the nextIndex and the matchIndex of a peer.
-func (r *replay) setProgress(n, peer *node, e *raftdiag.Event) {
+func (r *replay) setProgress(n, peer *node, e *model.Event) {
 	l := n.link(peer)
 	setsFollowerMatch := n.leads != nil && peer != n && e.Match != l.match
 	if setsFollowerMatch && e.Match > n.leads.follower(peer).stored && e.Trace.Site != nil {
@@ -301,7 +301,7 @@ func (r *replay) checkCommittedKept(n *node, log termLog, by *deviation) {
 	}
 
 	// Two lines of the node itself prove it without the model.
-	if by != nil && log.last < n.commit && n.commitAt.Event().Kind == raftdiag.EntryCommitted {
+	if by != nil && log.last < n.commit && n.commitAt.Event().Kind == model.EntryCommitted {
 		d.because = n.commitAt
 		d.violation = proven
 	}

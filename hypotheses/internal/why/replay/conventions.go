@@ -4,8 +4,8 @@ import (
 	"iter"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -39,9 +39,9 @@ func (t *trace) findConventions() {
 
 func (t *trace) follows(c *convention) bool { return slices.Contains(t.conventions, c) }
 
-func eventsOf(l *timeline.Lane) iter.Seq[*raftdiag.Event] {
-	return func(yield func(*raftdiag.Event) bool) {
-		var e raftdiag.Event
+func eventsOf(l *timeline.Lane) iter.Seq[*model.Event] {
+	return func(yield func(*model.Event) bool) {
+		var e model.Event
 		for i, hi := l.Bounds(); i < hi; i++ {
 			l.ReadEvent(i, &e)
 			if !yield(&e) {
@@ -56,11 +56,11 @@ func showsExclusiveCommit(l *timeline.Lane) bool {
 	var commit index
 	for e := range eventsOf(l) {
 		switch {
-		case e.Kind == raftdiag.EntryCommitted:
+		case e.Kind == model.EntryCommitted:
 			commit = e.Index
-		case commit == 0 && (e.Kind != raftdiag.Booted || e.Last > 0):
+		case commit == 0 && (e.Kind != model.Booted || e.Last > 0):
 			return false
-		case e.Kind == raftdiag.Applied && e.Index >= commit:
+		case e.Kind == model.Applied && e.Index >= commit:
 			return false
 		}
 	}
@@ -72,15 +72,15 @@ func showsExclusiveCommit(l *timeline.Lane) bool {
 func showsUnmarkedPreVote(l *timeline.Lane) bool {
 	var own, asked, granted term
 	for e := range eventsOf(l) {
-		isRequest := e.Kind == raftdiag.Sent && e.Type == raftdiag.MsgVote
+		isRequest := e.Kind == model.Sent && e.Type == model.MsgVote
 		switch {
-		case e.Kind == raftdiag.State || e.Kind == raftdiag.Booted:
+		case e.Kind == model.State || e.Kind == model.Booted:
 			own = e.Term
 		case isRequest && e.Term > own:
 			asked = e.Term
 		case isRequest:
 			return granted > 0 && e.Term == granted
-		case e.Kind == raftdiag.Received && e.Type == raftdiag.MsgVoteResp && !e.Reject && own < asked:
+		case e.Kind == model.Received && e.Type == model.MsgVoteResp && !e.Reject && own < asked:
 			granted = asked
 		}
 	}
@@ -92,15 +92,15 @@ func showsEncodedEntries(l *timeline.Lane) (grows bool) {
 	var pending *index // prevLogIndex of the request that is being handled
 	for e := range eventsOf(l) {
 		switch {
-		case e.Type == raftdiag.MsgApp && !e.Has(raftdiag.HasEntries):
+		case e.Type == model.MsgApp && !e.Has(model.HasEntries):
 			return l.Tracer() == "overlay" // which otherwise writes the count, also if it is 0
-		case e.Type == raftdiag.MsgApp && e.Entries > 0, e.Type == raftdiag.MsgSnap && !grows:
+		case e.Type == model.MsgApp && e.Entries > 0, e.Type == model.MsgSnap && !grows:
 			return false
-		case e.Type == raftdiag.MsgApp && e.Kind == raftdiag.Received:
+		case e.Type == model.MsgApp && e.Kind == model.Received:
 			pending = new(e.Index)
-		case e.Kind == raftdiag.Sent:
+		case e.Kind == model.Sent:
 			pending = nil
-		case e.Kind == raftdiag.LogRow && pending != nil && e.Last > *pending:
+		case e.Kind == model.LogRow && pending != nil && e.Last > *pending:
 			grows = true
 		}
 	}
@@ -108,9 +108,9 @@ func showsEncodedEntries(l *timeline.Lane) (grows bool) {
 }
 
 // isUnreadable reports whether the model must ignore an event, because a convention gives it another meaning.
-func (t *trace) isUnreadable(e *raftdiag.Event) bool {
-	if e.Kind == raftdiag.EntryCommitted || e.Kind == raftdiag.Committed {
+func (t *trace) isUnreadable(e *model.Event) bool {
+	if e.Kind == model.EntryCommitted || e.Kind == model.Committed {
 		return t.follows(exclusiveCommit)
 	}
-	return (e.Type == raftdiag.MsgVote || e.Type == raftdiag.MsgVoteResp) && t.follows(unmarkedPreVote)
+	return (e.Type == model.MsgVote || e.Type == model.MsgVoteResp) && t.follows(unmarkedPreVote)
 }

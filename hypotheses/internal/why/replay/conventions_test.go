@@ -3,9 +3,9 @@ package replay
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // TestExcuses runs each script twice. The left side of each {broken|excused} must break the rule, and the right side must not.
@@ -42,7 +42,7 @@ func TestExcuses(t *testing.T) {
 }
 
 func replayScript(t *testing.T, script, side string) *replay {
-	r := newReplay(splitRuns(buildScript(t, alternatives.ReplaceAllString(script, side)), raftdiag.TestFailed)[0], check.Options{})
+	r := newReplay(splitRuns(buildScript(t, alternatives.ReplaceAllString(script, side)), model.TestFailed)[0], check.Options{})
 	r.run(nil)
 	return r
 }
@@ -50,7 +50,7 @@ func replayScript(t *testing.T, script, side string) *replay {
 func TestNeedsElection(t *testing.T) {
 	for side, want := range map[string]bool{"$1": true, "$2": false} {
 		end := replayScript(t, "running; wait 3s; ask 2 3 2 1/1; {refuse 3 2 2|}", side).ending()
-		if got := end.NeedsElection(&raftdiag.Episode{Leader: new("1")}); got != want {
+		if got := end.NeedsElection(&model.Episode{Leader: new("1")}); got != want {
 			t.Errorf("got %t, want %t", got, want)
 		}
 	}
@@ -60,7 +60,7 @@ func TestNeedsElection(t *testing.T) {
 func TestLivesAreReplayedTogether(t *testing.T) {
 	lives := buildScript(t, "running; ask 2 3 2 1/1; boot 1 0 0 0/0; 3 stop; boot 2 0 0 0/0; "+
 		"2 received type=MsgVoteResp from=3 to=2 term=2 reject=true")
-	if p := ProfileOf(lives, check.Options{Test: raftdiag.TestFailed}); len(lives) < 2 || !p.IsReplayable() {
+	if p := ProfileOf(lives, check.Options{Test: model.TestFailed}); len(lives) < 2 || !p.IsReplayable() {
 		t.Errorf("got %d lives and the obstacle %q", len(lives), p.obstacle)
 	}
 }

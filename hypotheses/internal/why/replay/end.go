@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -39,8 +39,8 @@ const (
 // Unfinished is work that is pending when a trace ends, while nothing advances.
 type Unfinished struct {
 	Work      Work
-	Nodes     []raftdiag.NodeID
-	Index     raftdiag.Index // of the entry, if there is one
+	Nodes     []model.NodeID
+	Index     model.Index // of the entry, if there is one
 	Says      string
 	Since     timeline.Proof // when it became due, or last advanced
 	Until     timeline.Proof // the last line that shows time passing
@@ -89,7 +89,7 @@ func finalState(l *timeline.Lane) *node {
 	n.lanes = []*timeline.Lane{l}
 	n.log = n.log.upTo(last)
 	n.bootLine.Proof = l.Proof(start)
-	n.isUp = l.Count(raftdiag.Stopped, start, end)+l.Count(raftdiag.Panicked, start, end) == 0
+	n.isUp = l.Count(model.Stopped, start, end)+l.Count(model.Panicked, start, end) == 0
 	n.commit, _ = l.CommitAt(end)
 	n.applied, _ = l.AppliedAt(end)
 	n.commitAt.Proof = l.Reaches(l.CommitAt, n.commit)
@@ -102,11 +102,11 @@ func finalState(l *timeline.Lane) *node {
 // different times.
 func (x *ending) waits(w Work, n *node, i index, since ...timeline.Proof) *Unfinished {
 	from := slices.MaxFunc(since, func(a, b timeline.Proof) int { return a.I - b.I })
-	if !from.OK() || from.Time() == raftdiag.NoStamp {
+	if !from.OK() || from.Time() == model.NoStamp {
 		return nil
 	}
 
-	u := &Unfinished{Work: w, Nodes: []raftdiag.NodeID{n.id}, Index: i, Since: from, Until: from.Lane.End()}
+	u := &Unfinished{Work: w, Nodes: []model.NodeID{n.id}, Index: i, Since: from, Until: from.Lane.End()}
 	// Every trace of a busy cluster ends with writes in flight, and a slow program may always take long over them.
 	if u.age() < leastWait || u.age() < 10*x.usualLatency() {
 		return nil
@@ -126,7 +126,7 @@ func (x *ending) usualLatency() (usual time.Duration) {
 			from := l.Reaches(l.LastAt, i)
 			to := cmp.Or(l.Reaches(l.AppliedAt, i), l.Reaches(l.CommitAt, i))
 			// An entry that was restored at boot has no time of its append.
-			if from.OK() && to.OK() && from.Event().Kind != raftdiag.Booted {
+			if from.OK() && to.OK() && from.Event().Kind != model.Booted {
 				took = append(took, time.Duration(to.Time()-from.Time()))
 			}
 		}
@@ -147,19 +147,19 @@ func (x *ending) findIdleLeader() *Unfinished {
 	l := x.tenure.Lane
 	won := l.Proof(x.tenure.Begin)
 	work := 0
-	for _, k := range [...]raftdiag.Kind{raftdiag.Proposed, raftdiag.Appended, raftdiag.Ready, raftdiag.Sent} {
+	for _, k := range [...]model.Kind{model.Proposed, model.Appended, model.Ready, model.Sent} {
 		work += l.Count(k, won.I, x.tenure.End)
 	}
 
 	// A log that never shows an append proves nothing by lacking one. A tracer records them all.
-	if work > 0 || l.Shows(raftdiag.Appended) == 0 && l.Tracer() == "" {
+	if work > 0 || l.Shows(model.Appended) == 0 && l.Tracer() == "" {
 		return nil
 	}
 
 	u := x.waits(FirstAppend, x.leader, 0, won)
 	for _, other := range x.Lanes { // a blocked leader may log nothing more, while the others still wait for their first message
-		late := Unfinished{Work: FirstAppend, Nodes: []raftdiag.NodeID{l.Node}, Since: won, Until: other.End(), IsOverdue: true}
-		isWaiting := other.Shows(raftdiag.Received)+other.Shows(raftdiag.Sent) == 0 && late.age() >= x.patience.Clock
+		late := Unfinished{Work: FirstAppend, Nodes: []model.NodeID{l.Node}, Since: won, Until: other.End(), IsOverdue: true}
+		isWaiting := other.Shows(model.Received)+other.Shows(model.Sent) == 0 && late.age() >= x.patience.Clock
 		if u == nil && x.leader.isUp && isWaiting {
 			u = &late
 		}
@@ -177,17 +177,17 @@ func (u *Unfinished) say(format string, args ...any) *Unfinished {
 
 // findUnapplied looks for nodes that have committed a client's entry and do not apply it.
 func (x *ending) findUnapplied() (oldest *Unfinished) {
-	due := map[index][]raftdiag.NodeID{}
+	due := map[index][]model.NodeID{}
 	for _, n := range x.nodes {
 		l := n.lanes[0]
-		isLogged := l.Shows(raftdiag.Applied) > 0 || l.Tracer() != ""
+		isLogged := l.Shows(model.Applied) > 0 || l.Tracer() != ""
 		if n.commit <= n.applied || !isLogged {
 			continue
 		}
 
 		from := l.Proof(l.Reaches(l.CommitAt, n.applied+1).I - 1)
-		p := from.Next(raftdiag.EntryCommitted, func(e raftdiag.Event) bool { return e.Index > n.applied && x.isCommand(e) })
-		if !p.OK() || p.Next(raftdiag.SnapshotInstalled, nil).OK() { // a snapshot replaces the entries before it
+		p := from.Next(model.EntryCommitted, func(e model.Event) bool { return e.Index > n.applied && x.isCommand(e) })
+		if !p.OK() || p.Next(model.SnapshotInstalled, nil).OK() { // a snapshot replaces the entries before it
 			continue
 		}
 
@@ -211,13 +211,13 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 }
 
 // isCommand reports whether a committed entry is a client's. Programs skip other entries without logging an apply.
-func (x *ending) isCommand(e raftdiag.Event) bool {
-	if e.Has(raftdiag.HasSize) {
-		return e.Size > 0 && e.EntryType == raftdiag.EntryNormal
+func (x *ending) isCommand(e model.Event) bool {
+	if e.Has(model.HasSize) {
+		return e.Size > 0 && e.EntryType == model.EntryNormal
 	}
 	return slices.ContainsFunc(x.Lanes, func(l *timeline.Lane) bool {
 		p := l.Reaches(l.LastAt, e.Index)
-		return l.Tracer() != "" || p.OK() && p.Event().Kind == raftdiag.Proposed
+		return l.Tracer() != "" || p.OK() && p.Event().Kind == model.Proposed
 	})
 }
 
@@ -261,7 +261,7 @@ func (x *ending) findVacancy() *Unfinished {
 	for _, n := range x.nodes {
 		l := n.lanes[0]
 		role, ok := l.RoleAt(l.End().I + 1)
-		isCampaigning := role.Role == raftdiag.Candidate || role.Role == raftdiag.PreCandidate
+		isCampaigning := role.Role == model.Candidate || role.Role == model.PreCandidate
 		isWithoutLeader := ok && (isCampaigning || n.term > led)
 		if isWithoutLeader && !n.followsSince(l.Proof(int(role.At))) {
 			u = cmp.Or(u, &Unfinished{Work: Election, Since: l.Proof(int(role.At)), Until: l.End()})
@@ -281,14 +281,14 @@ func (x *ending) findVacancy() *Unfinished {
 
 // followsSince reports whether later messages show that the node has a leader. A transport's log has no line for that change.
 func (n *node) followsSince(p timeline.Proof) bool {
-	isFromLeader := func(e raftdiag.Event) bool {
-		return (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgHeartbeat) && e.Term >= n.term
+	isFromLeader := func(e model.Event) bool {
+		return (e.Type == model.MsgApp || e.Type == model.MsgHeartbeat) && e.Term >= n.term
 	}
-	isAccept := func(e raftdiag.Event) bool {
-		isCurrent := e.Type == raftdiag.MsgAppResp && e.Term >= n.term
+	isAccept := func(e model.Event) bool {
+		isCurrent := e.Type == model.MsgAppResp && e.Term >= n.term
 		return isCurrent && !e.Reject && e.Index > 0
 	}
-	return p.Next(raftdiag.Received, isFromLeader).OK() || p.Next(raftdiag.Sent, isAccept).OK()
+	return p.Next(model.Received, isFromLeader).OK() || p.Next(model.Sent, isAccept).OK()
 }
 
 // findProposal looks for a proposal after a node's last commit that was not rejected.
@@ -298,11 +298,11 @@ func (x *ending) findProposal() *Unfinished {
 		if n.commit == 0 || x.leader != nil && x.leader.commit > n.commit {
 			continue // this log does not show what became of it
 		}
-		waiting := l.All(raftdiag.Proposing, n.commitAt.I, l.End().I+1)
+		waiting := l.All(model.Proposing, n.commitAt.I, l.End().I+1)
 		// A rejection does not name its proposal. Pairing it with the oldest leaves the shortest wait.
-		dropped := l.Count(raftdiag.ProposalDropped, n.commitAt.I, l.End().I+1)
-		for _, reply := range l.All(raftdiag.Replied, n.commitAt.I, l.End().I+1) {
-			if e := reply.Event(); !e.Has(raftdiag.HasIndex) { // a redirect, or an error of the application
+		dropped := l.Count(model.ProposalDropped, n.commitAt.I, l.End().I+1)
+		for _, reply := range l.All(model.Replied, n.commitAt.I, l.End().I+1) {
+			if e := reply.Event(); !e.Has(model.HasIndex) { // a redirect, or an error of the application
 				dropped++
 			}
 		}
@@ -349,14 +349,14 @@ func (x *ending) findTimeouts() *Unfinished {
 	}
 
 	l, end := x.tenure.Lane, x.tenure.End
-	last, ok := l.Last(raftdiag.ProposalTimedOut, end)
+	last, ok := l.Last(model.ProposalTimedOut, end)
 
 	// Proposals that follow the timeout may have succeeded.
-	if !ok || l.Count(raftdiag.Proposing, last.I, end) > 1 || l.Shows(raftdiag.Replied) > 0 {
+	if !ok || l.Count(model.Proposing, last.I, end) > 1 || l.Shows(model.Replied) > 0 {
 		return nil
 	}
 
-	u := &Unfinished{Work: Reply, Nodes: []raftdiag.NodeID{l.Node}, Since: last, Until: l.End(),
+	u := &Unfinished{Work: Reply, Nodes: []model.NodeID{l.Node}, Since: last, Until: l.End(),
 		Says: fmt.Sprintf("the logs end while clients of leader %s time out", l.Node)}
 
 	// A client may time out during an election, and an old timeout says nothing about the end.
@@ -368,7 +368,7 @@ func (x *ending) findTimeouts() *Unfinished {
 
 // FindLostCommits returns the last commit of a cluster and the restart that lost it, if the same nodes
 // come back empty within a minute. A longer pause is taken for a new run of the program.
-func FindLostCommits(before, after *timeline.Timeline) (commit raftdiag.Index, committed, restart timeline.Proof) {
+func FindLostCommits(before, after *timeline.Timeline) (commit model.Index, committed, restart timeline.Proof) {
 	if !slices.Equal(before.Nodes, after.Nodes) {
 		return 0, committed, restart
 	}
@@ -377,7 +377,7 @@ func FindLostCommits(before, after *timeline.Timeline) (commit raftdiag.Index, c
 		n := finalState(l)
 		again := after.Lane(l.Node)
 		// A cluster without proposals has committed only the library's own entries, so no client has lost a write.
-		if again == nil || !again.BeginsWithBoot() || l.Shows(raftdiag.Proposing) == 0 {
+		if again == nil || !again.BeginsWithBoot() || l.Shows(model.Proposing) == 0 {
 			continue
 		}
 		lo, _ := again.Bounds()

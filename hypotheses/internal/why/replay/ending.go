@@ -3,7 +3,7 @@ package replay
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Ending is the state in which a test left its cluster.
@@ -43,16 +43,16 @@ func (r *replay) isReplaceable(n *node) bool {
 }
 
 // NeedsElection reports whether the stall e would end if the connected majority elected a leader, as it should.
-func (end Ending) NeedsElection(e *raftdiag.Episode) bool {
+func (end Ending) NeedsElection(e *model.Episode) bool {
 	return e.Leader != nil && slices.Contains(end.replaceable, *e.Leader)
 }
 
 // HasHealed reports whether a later leader committed after the stall e.
-func (end Ending) HasHealed(e *raftdiag.Episode) bool {
+func (end Ending) HasHealed(e *model.Episode) bool {
 	return e.Leader != nil && e.Term != nil && end.committed.term > term(*e.Term)
 }
 
 // IsInjected reports whether the faults that the test recorded suffice to explain the stall e.
-func (end Ending) IsInjected(e *raftdiag.Episode) bool {
+func (end Ending) IsInjected(e *model.Episode) bool {
 	return !end.hasMajority || e.Leader != nil && slices.Contains(end.faulted, *e.Leader)
 }

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A causeSet is the deviations that can cause one kind of failure.
@@ -57,7 +57,7 @@ func (s causeSet) has(d *deviation) bool {
 }
 
 // CanCause reports whether an invariant that a log breaks can have caused a test's failure, which may be nil.
-func CanCause(breach *raftdiag.Deviation, f *raftdiag.TestFailure) bool {
+func CanCause(breach *model.Deviation, f *model.TestFailure) bool {
 	i := slices.IndexFunc(rules.Traced, func(r *rules.Rule) bool { return r.Name == breach.Rule })
 	if i < 0 { // nothing is known of its effects
 		return true
@@ -130,9 +130,9 @@ func (r *replay) explainFailure(all []*deviation, p *progress) (f failure) {
 	}
 
 	// The trace proves the deviation, but not that the test failed because of it.
-	f.certainty = raftdiag.Likely
+	f.certainty = model.Likely
 	if kind == testfail.OverBudget {
-		f.certainty = raftdiag.Possible
+		f.certainty = model.Possible
 	}
 	return f
 }
@@ -211,8 +211,8 @@ func (result *Result) addStacks(r *replay, p *progress) {
 	}
 
 	d := &found[0]
-	if d.Certainty == raftdiag.Possible && p.confirmsHolder(d) {
-		d.Certainty = raftdiag.Likely
+	if d.Certainty == model.Possible && p.confirmsHolder(d) {
+		d.Certainty = model.Likely
 	}
 
 	result.Deviations = testfail.Merge(found, result.Deviations, result.isExplainedByOmission())
@@ -230,7 +230,7 @@ func (result *Result) addStacks(r *replay, p *progress) {
 }
 
 // addPanicStacks keeps the panic first, where addPanic has put it. One from the stacks replaces it, since that has the callers.
-func (result *Result) addPanicStacks(r *replay, found []raftdiag.Deviation) {
+func (result *Result) addPanicStacks(r *replay, found []model.Deviation) {
 	if d := found[0]; d.Rule == rules.Panic.Name {
 		if !r.testsService(testfail.Panic) {
 			d.NextStep = rules.Panic.NextStep()
@@ -244,7 +244,7 @@ func (result *Result) addPanicStacks(r *replay, found []raftdiag.Deviation) {
 // isExplainedByOmission reports whether the trace blames a missing action. A held mutex stops a node from acting, so that would
 // be its effect and not a second mistake.
 func (result *Result) isExplainedByOmission() bool {
-	if slices.ContainsFunc(result.Deviations, func(d raftdiag.Deviation) bool { return d.Explains && d.Rule == rules.NoResponse.Name }) {
+	if slices.ContainsFunc(result.Deviations, func(d model.Deviation) bool { return d.Explains && d.Rule == rules.NoResponse.Name }) {
 		return true
 	}
 

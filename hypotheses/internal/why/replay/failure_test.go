@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestFailureSelectsCause(t *testing.T) {
@@ -53,7 +53,7 @@ func TestFailureSelectsCause(t *testing.T) {
 		{"commands differ", strings.TrimSuffix(hashed, "aa") + "bb", notLinear, "commands-differ likely UNSAFE"},
 	} {
 		result := Judge(buildScript(t, c.script),
-			check.Options{Test: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: c.message}}, nil)
+			check.Options{Test: model.TestFailed, Failure: &model.TestFailure{Message: c.message}}, nil)
 		got := textIf(result.Agreed > 0, "service ")
 		if result.IsExplained() {
 			got += result.Deviations[0].Rule + " " + string(result.Deviations[0].Certainty)

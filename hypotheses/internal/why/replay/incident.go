@@ -4,26 +4,26 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // newIncident returns the incident that a deviation leads to, without a failure point.
-func newIncident(d *raftdiag.Deviation) *check.Result {
+func newIncident(d *model.Deviation) *check.Result {
 	incident := &check.Result{State: check.Down, Says: asClause(d.Summary, d.Nodes), Remedy: d.NextStep}
-	first := d.Proof[slices.IndexFunc(d.Proof, func(q raftdiag.Quote) bool { return q.Says == "" })] // the others give context
-	incident.From.Line = (&raftdiag.Where{Source: first.Source, Line: first.Line})
+	first := d.Proof[slices.IndexFunc(d.Proof, func(q model.Quote) bool { return q.Says == "" })] // the others give context
+	incident.From.Line = (&model.Where{Source: first.Source, Line: first.Line})
 	if first.Time != "" {
 		incident.From.Time = &first.Time
 	}
 	if d.Cause != nil {
-		incident.Causes = []raftdiag.Cause{{Name: *d.Cause, Nodes: d.Nodes, Summary: incident.Says, Evidence: d.Proof,
+		incident.Causes = []model.Cause{{Name: *d.Cause, Nodes: d.Nodes, Summary: incident.Says, Evidence: d.Proof,
 			Remedy: d.NextStep, Proven: true}}
 	}
 
@@ -34,7 +34,7 @@ func newIncident(d *raftdiag.Deviation) *check.Result {
 }
 
 // describeStall returns the incident that a deviation causes, with a finding for each of the five hypotheses.
-func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *check.Result {
+func (r *replay) describeStall(x ranked, d *model.Deviation, w *watcher) *check.Result {
 	incident := newIncident(d)
 	point := x.rule.Point
 	incident.Assumes = r.assumption(x.deviation)
@@ -73,8 +73,8 @@ func (r *replay) describeStall(x ranked, d *raftdiag.Deviation, w *watcher) *che
 
 // assumption returns what the program must trace for a missing action to count, if the trace never shows such an action.
 func (r *replay) assumption(d *deviation) string {
-	showsApplies := r.shows(raftdiag.Applied)
-	showsCommits := showsApplies || r.shows(raftdiag.EntryCommitted) || r.shows(raftdiag.Committed)
+	showsApplies := r.shows(model.Applied)
+	showsCommits := showsApplies || r.shows(model.EntryCommitted) || r.shows(model.Committed)
 	switch {
 	case r.tracer.Covers != nil:
 	case d.rule == rules.NoCommit && !showsCommits:
@@ -83,7 +83,7 @@ func (r *replay) assumption(d *deviation) string {
 		return "the program logs every entry that it applies"
 	case d.rule == rules.NoCampaign && !r.covers(rules.CoversElections), d.rule == rules.NoVoteRequest && !r.covers(rules.CoversElections):
 		return "the program logs every RequestVote that it sends"
-	case d.rule == rules.WinUnused && count(r.lanes, timeline.Out, raftdiag.MsgApp) == 0:
+	case d.rule == rules.WinUnused && count(r.lanes, timeline.Out, model.MsgApp) == 0:
 		return "the program logs every AppendEntries that it sends"
 	}
 	return ""
@@ -113,7 +113,7 @@ func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers 
 	}
 
 	return leader, generic.Filter(r.nodes, func(n *node) bool {
-		return 2*w.traffic[route{raftdiag.Received, n.id, leader.id, true}] > w.traffic[route{raftdiag.Sent, leader.id, n.id, false}]
+		return 2*w.traffic[route{model.Received, n.id, leader.id, true}] > w.traffic[route{model.Sent, leader.id, n.id, false}]
 	})
 }
 
@@ -122,10 +122,10 @@ func (r *replay) countExchange(w *watcher, leader *node, followers []*node) wher
 	x := where.Exchange{Leader: leader.name(), Commit: r.highestCommit()}
 	var set nodeSet
 	for _, n := range followers {
-		x.Sent += w.traffic[route{raftdiag.Sent, leader.id, n.id, false}]
-		x.Received += w.traffic[route{raftdiag.Received, leader.id, n.id, false}]
-		x.Responses += w.traffic[route{raftdiag.Sent, n.id, leader.id, true}]
-		x.Returned += w.traffic[route{raftdiag.Received, n.id, leader.id, true}]
+		x.Sent += w.traffic[route{model.Sent, leader.id, n.id, false}]
+		x.Received += w.traffic[route{model.Received, leader.id, n.id, false}]
+		x.Responses += w.traffic[route{model.Sent, n.id, leader.id, true}]
+		x.Returned += w.traffic[route{model.Received, n.id, leader.id, true}]
 		set = set.with(n)
 	}
 	x.Followers = cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set)))

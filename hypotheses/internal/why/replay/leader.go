@@ -5,8 +5,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const mostLeaderships = 2048
@@ -141,9 +141,9 @@ func (r *replay) isEstablishedLeader(n *node) bool {
 }
 
 // propose is the second rule for leaders: append the client's command to the log.
-func (r *replay) propose(n *node, e *raftdiag.Event) {
+func (r *replay) propose(n *node, e *model.Event) {
 	mayBeForwarded := e.Term == 0 && n.leads == nil && !r.tracesMemory() // by a follower
-	if !e.Has(raftdiag.HasIndex) || mayBeForwarded {
+	if !e.Has(model.HasIndex) || mayBeForwarded {
 		return
 	}
 
@@ -179,7 +179,7 @@ func (r *replay) propose(n *node, e *raftdiag.Event) {
 	l.lastAtProposal = n.log.last
 }
 
-func (r *replay) refuseCommand(n *node, e *raftdiag.Event) {
+func (r *replay) refuseCommand(n *node, e *model.Event) {
 	// A running handler may have made it a follower before any line shows that.
 	mayStepDown := len(n.inbox) > 0 || e.Term > n.term
 	// A command may be refused at the very moment of the election, before the role is set.
@@ -207,7 +207,7 @@ func (r *replay) replicate(n, peer *node, m *message) {
 		r.awaitHeartbeat(n, peer, m)
 	}
 
-	if m.end > m.prev.index || m.kind == raftdiag.MsgSnap {
+	if m.end > m.prev.index || m.kind == model.MsgSnap {
 		l.highestSent = max(l.highestSent, m.end)
 	}
 
@@ -223,7 +223,7 @@ func (r *replay) findSourceLog(n *node, m *message) termLog {
 	case !r.tracesLogChanges():
 		// Without lines about the log, the request is the only sign of its new entries.
 		r.setLog(n, n.log.upTo(m.end), nil)
-	case n.logsSoon(r.logKind(), func(e raftdiag.Event) bool { return e.Last >= m.end }): // a leader may send while it saves
+	case n.logsSoon(r.logKind(), func(e model.Event) bool { return e.Last >= m.end }): // a leader may send while it saves
 		return n.log.extended(entry{m.end, m.term})
 	}
 	return n.log
@@ -252,7 +252,7 @@ func (r *replay) checkRequest(n, peer *node, m *message) {
 
 // mayBeCommitted allows a leaderCommit whose commit predates the trace, or is traced late or not at all.
 func (r *replay) mayBeCommitted(n *node, i index) bool {
-	return i <= n.inheritedLast || r.mayBeMajority(n, r.acknowledgers(n.leads, i)) || n.logsSoon(raftdiag.EntryCommitted, nil)
+	return i <= n.inheritedLast || r.mayBeMajority(n, r.acknowledgers(n.leads, i)) || n.logsSoon(model.EntryCommitted, nil)
 }
 
 // trackProgress is the third rule for leaders: on success update nextIndex and matchIndex, otherwise back off and retry.
@@ -347,7 +347,7 @@ func (r *replay) checkCatchUp(n, peer *node, q *request) {
 	}
 
 	if !advances && f.matched < n.log.last {
-		d := deviation{also: cmp.Or(partIf(q.kind == raftdiag.MsgSnap, rules.SnapshotPart), rules.ProgressPart),
+		d := deviation{also: cmp.Or(partIf(q.kind == model.MsgSnap, rules.SnapshotPart), rules.ProgressPart),
 			peer: peer, request: q, site: q.sent.at, want: entry{index: f.matched + 1}, cause: r.unappended(n)}
 		if next := n.link(peer).next; next > 0 && next <= f.matched { // the handler of the response did not advance it
 			d.also, d.site = rules.ProgressPart, r.line

@@ -4,12 +4,12 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 type (
-	term  = raftdiag.Term
-	index = raftdiag.Index
+	term  = model.Term
+	index = model.Index
 )
 
 // unknownTerm is a term that the trace has not shown. It matches every term.

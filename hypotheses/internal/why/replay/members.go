@@ -3,19 +3,19 @@ package replay
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A membership is a node's view of the voters.
 type membership struct {
-	config    *raftdiag.Config // nil if no line has shown it
-	former    *raftdiag.Config // the one before it
-	changedAt index            // the end of the log when config took effect
+	config    *model.Config // nil if no line has shown it
+	former    *model.Config // the one before it
+	changedAt index         // the end of the log when config took effect
 }
 
-func (n *node) reconfigure(c *raftdiag.Config) {
+func (n *node) reconfigure(c *model.Config) {
 	if c != nil && len(c.Voters) > 0 {
 		n.former = n.config
 		n.config = c
@@ -54,13 +54,13 @@ func (r *replay) countVoters(n *node) int {
 // mayBeMajority reports whether some nodes are a majority under any configuration that n may be using.
 // Safety rules use it, so that doubt favours the program.
 func (r *replay) mayBeMajority(n *node, s nodeSet) bool {
-	suffices := func(c *raftdiag.Config) bool { return c != nil && majority.Reached(s.size(), len(c.Voters)) }
+	suffices := func(c *model.Config) bool { return c != nil && majority.Reached(s.size(), len(c.Voters)) }
 	if majority.Reached(s.size(), r.countVoters(n)) || n.isChangingMembers() && suffices(n.former) {
 		return true
 	}
 	// The line that shows a change of members may come after n has begun to use it.
 	knowsSmaller := func(peer *node) bool { return peer.changedAt > n.changedAt && suffices(peer.config) }
-	return slices.ContainsFunc(r.nodes, knowsSmaller) || n.logsSoon(raftdiag.ConfigChanged, nil)
+	return slices.ContainsFunc(r.nodes, knowsSmaller) || n.logsSoon(model.ConfigChanged, nil)
 }
 
 // isMajority reports whether some nodes are certainly a majority for n. Obligations use it.
@@ -70,7 +70,7 @@ func (r *replay) isMajority(n *node, s nodeSet) bool {
 		return majority.Reached(s.size(), len(r.nodes))
 	}
 
-	winsAmong := func(voters []raftdiag.NodeID) bool {
+	winsAmong := func(voters []model.NodeID) bool {
 		among := s & r.nodesWhere(func(peer *node) bool { return slices.Contains(voters, peer.id) })
 		return len(voters) == 0 || majority.Reached(among.size(), len(voters))
 	}

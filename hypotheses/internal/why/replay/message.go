@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -16,7 +16,7 @@ const (
 
 // A header holds the fields of a message that both ends log.
 type header struct {
-	kind        raftdiag.MessageType
+	kind        model.MessageType
 	isRejection bool
 	hasCommit   bool
 	id          uint64 // of the request; 0 in older traces
@@ -26,13 +26,13 @@ type header struct {
 	commit      index
 }
 
-func headerOf(e *raftdiag.Event) header {
-	h := header{kind: e.Type, isRejection: e.Reject, hasCommit: e.Has(raftdiag.HasCommit), id: e.Trace.Request, term: e.Term,
+func headerOf(e *model.Event) header {
+	h := header{kind: e.Type, isRejection: e.Reject, hasCommit: e.Has(model.HasCommit), id: e.Trace.Request, term: e.Term,
 		end: max(e.LastIndex(), e.Snapshot), commit: e.Commit}
 	// An empty log has no last term, but a wrong prevLogTerm for index 0 may be why an append is rejected.
-	hasPrevTerm := e.Type == raftdiag.MsgApp && e.LogTerm > 0
-	if hasPrevTerm || e.Index > 0 && e.Type != raftdiag.MsgSnap {
-		h.prev = entry{e.Index, termIf(e, raftdiag.HasLogTerm, e.LogTerm)}
+	hasPrevTerm := e.Type == model.MsgApp && e.LogTerm > 0
+	if hasPrevTerm || e.Index > 0 && e.Type != model.MsgSnap {
+		h.prev = entry{e.Index, termIf(e, model.HasLogTerm, e.LogTerm)}
 	}
 	if hasUnderflowed(e) { // its entries must not wrap around to the start of the log
 		h.end = e.Index
@@ -41,14 +41,14 @@ func headerOf(e *raftdiag.Event) header {
 }
 
 // hasUnderflowed reports whether e is an append with a negative prevLogIndex, or the rejection of one.
-func hasUnderflowed(e *raftdiag.Event) bool {
-	isMessage := slices.Contains([]raftdiag.Kind{raftdiag.Sent, raftdiag.Received, raftdiag.SendFailed, raftdiag.StepFailed}, e.Kind)
-	return isMessage && e.Index > mostIndex && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgAppResp && e.Reject)
+func hasUnderflowed(e *model.Event) bool {
+	isMessage := slices.Contains([]model.Kind{model.Sent, model.Received, model.SendFailed, model.StepFailed}, e.Kind)
+	return isMessage && e.Index > mostIndex && (e.Type == model.MsgApp || e.Type == model.MsgAppResp && e.Reject)
 }
 
 // showsUnderflow takes an event with a negative index. A hand-placed call may log the initial -1 of a signed commitIndex.
-func (r *replay) showsUnderflow(e *raftdiag.Event) bool {
-	return hasUnderflowed(e) || e.Kind == raftdiag.EntryCommitted && r.tracer.Name == "overlay"
+func (r *replay) showsUnderflow(e *model.Event) bool {
+	return hasUnderflowed(e) || e.Kind == model.EntryCommitted && r.tracer.Name == "overlay"
 }
 
 // matches pairs by ID where it can, because a reused reply struct may arrive with other values than were sent.
@@ -63,7 +63,7 @@ func (h header) matches(o header) bool {
 func (h *header) span() span { return span{h.prev.index + 1, h.end} }
 
 func (h *header) entries() int {
-	if h.kind != raftdiag.MsgApp {
+	if h.kind != model.MsgApp {
 		return 0
 	}
 	return int(h.end - h.prev.index)
@@ -103,16 +103,16 @@ type request struct {
 
 func (q *request) source() termLog { return q.sent.log }
 
-func (q *request) changesLog() bool { return q.kind != raftdiag.MsgVote }
+func (q *request) changesLog() bool { return q.kind != model.MsgVote }
 
 // handlerOf returns the part that handles a request, or nothing for other messages.
-func handlerOf(kind raftdiag.MessageType) rules.Part {
+func handlerOf(kind model.MessageType) rules.Part {
 	switch kind {
-	case raftdiag.MsgVote:
+	case model.MsgVote:
 		return rules.VotePart
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		return rules.AppendPart
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		return rules.SnapshotPart
 	}
 	return ""
@@ -144,18 +144,18 @@ func (l *link) find(h header) *message {
 }
 
 // isValid reports whether a message has the fields without which no rule can judge it.
-func isValid(e *raftdiag.Event) bool {
-	needs := raftdiag.HasType | raftdiag.HasTerm
+func isValid(e *model.Event) bool {
+	needs := model.HasType | model.HasTerm
 	switch e.Type {
-	case raftdiag.MsgApp, raftdiag.MsgVote:
-		needs |= raftdiag.HasIndex
-	case raftdiag.MsgVoteResp:
-		needs |= raftdiag.HasReject
+	case model.MsgApp, model.MsgVote:
+		needs |= model.HasIndex
+	case model.MsgVoteResp:
+		needs |= model.HasReject
 	}
 	return e.Has(needs) && e.From != 0 && e.To != 0
 }
 
-func (r *replay) send(n *node, e *raftdiag.Event) {
+func (r *replay) send(n *node, e *model.Event) {
 	if !isValid(e) {
 		r.isIncomplete = true
 		return
@@ -164,17 +164,17 @@ func (r *replay) send(n *node, e *raftdiag.Event) {
 	peer := r.node(e.To)
 	m := &message{header: headerOf(e), at: r.line, time: r.now}
 	switch m.kind {
-	case raftdiag.MsgPreVote: // changes no state, but shows that the election timer runs
+	case model.MsgPreVote: // changes no state, but shows that the election timer runs
 		r.resetTimer(n, nil)
-	case raftdiag.MsgTimeoutNow:
+	case model.MsgTimeoutNow:
 		r.stopLeading(n)
-	case raftdiag.MsgVote:
+	case model.MsgVote:
 		r.requestVote(n, peer, m)
-	case raftdiag.MsgApp, raftdiag.MsgSnap:
+	case model.MsgApp, model.MsgSnap:
 		r.replicate(n, peer, m)
-	case raftdiag.MsgVoteResp:
+	case model.MsgVoteResp:
 		r.respondToVote(n, peer, m)
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		r.respondToAppend(n, peer, m)
 	}
 
@@ -185,7 +185,7 @@ func (r *replay) send(n *node, e *raftdiag.Event) {
 	}
 }
 
-func (r *replay) receive(n *node, e *raftdiag.Event) {
+func (r *replay) receive(n *node, e *model.Event) {
 	if !isValid(e) {
 		r.isIncomplete = true
 		return
@@ -199,20 +199,20 @@ func (r *replay) receive(n *node, e *raftdiag.Event) {
 		// A rejection adds no vote and no copy, so a handler's untraced early return misleads no safety rule.
 		r.isIncomplete = r.isIncomplete || !h.isRejection
 		// Only the leader's own lines show the terms of the entries that it sends.
-		r.isStateUnknown = r.isStateUnknown || !peer.isTraced && (h.entries() > 0 || h.kind == raftdiag.MsgSnap)
+		r.isStateUnknown = r.isStateUnknown || !peer.isTraced && (h.entries() > 0 || h.kind == model.MsgSnap)
 	}
 
 	m.isDelivered = true
 	n.receivedAt = r.line
 	peer.promise(m)
 	switch h.kind {
-	case raftdiag.MsgVote, raftdiag.MsgApp, raftdiag.MsgSnap:
+	case model.MsgVote, model.MsgApp, model.MsgSnap:
 		r.receiveRequest(n, &request{header: h, from: peer, sent: m, at: r.line, time: r.now, receiverTerm: n.term})
-	case raftdiag.MsgVoteResp:
+	case model.MsgVoteResp:
 		r.countVote(n, peer, h, m)
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		r.trackProgress(n, peer, h, m)
-	case raftdiag.MsgTimeoutNow:
+	case model.MsgTimeoutNow:
 		n.timerResetBy = nil // it is meant to campaign at once
 	}
 }
@@ -227,7 +227,7 @@ func (r *replay) receiveRequest(n *node, q *request) {
 	q.logs = append(q.firstLog[:0], n.log)
 	n.inbox = appendRecent(n.inbox, q, mostPending)
 	n.handler = handlerOf(q.kind)
-	if q.kind == raftdiag.MsgSnap && !n.wasOffered(q.end) {
+	if q.kind == model.MsgSnap && !n.wasOffered(q.end) {
 		n.snapshots = appendRecent(n.snapshots, q.source().upTo(q.end), mostSnapshots)
 	}
 	if d := r.owe(n, rules.NoResponse, nil, r.patience()); d != nil {
@@ -236,7 +236,7 @@ func (r *replay) receiveRequest(n *node, q *request) {
 }
 
 // abandonRequest handles a handler that returns an error. It sends no response, and is not blocked.
-func (r *replay) abandonRequest(n *node, e *raftdiag.Event) {
+func (r *replay) abandonRequest(n *node, e *model.Event) {
 	if i := slices.IndexFunc(n.inbox, func(q *request) bool { return q.from.id == e.From && q.matches(headerOf(e)) }); i >= 0 {
 		n.inbox = slices.Delete(n.inbox, i, i+1)
 		r.settle(n, rules.NoResponse, nil)
@@ -248,7 +248,7 @@ func (r *replay) takeRequest(n, peer *node, m *message) (best *request) {
 	isAmbiguous := false
 	for _, q := range n.inbox {
 		hasOtherID := q.id != m.id && min(q.id, m.id) != 0
-		if q.from != peer || q.changesLog() != (m.kind == raftdiag.MsgAppResp) || hasOtherID {
+		if q.from != peer || q.changesLog() != (m.kind == model.MsgAppResp) || hasOtherID {
 			continue
 		}
 		isAmbiguous = isAmbiguous || best != nil && best.term != q.term
@@ -282,7 +282,7 @@ func (r *replay) takeRequest(n, peer *node, m *message) (best *request) {
 // misfit scores how badly a response without an ID fits a request.
 func misfit(q *request, m *message) (score int) {
 	echoed := q.end
-	if m.isRejection && q.kind == raftdiag.MsgApp {
+	if m.isRejection && q.kind == model.MsgApp {
 		echoed = q.prev.index
 	}
 

@@ -4,13 +4,13 @@ import (
 	"math/bits"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A node is the model of one server.
 type node struct {
-	id       raftdiag.NodeID
+	id       model.NodeID
 	number   int  // its index in replay.nodes
 	isTraced bool // its own events are in the trace
 	cursor
@@ -56,8 +56,8 @@ type process struct {
 	leads               *leadership // nil unless it acts as the leader of its term
 	campaign            *campaign   // its latest
 
-	assignedTip  *entry        // by its latest log line; nil if there is none
-	assignedRole raftdiag.Role // by its latest role line
+	assignedTip  *entry     // by its latest log line; nil if there is none
+	assignedRole model.Role // by its latest role line
 
 	shownState termAndVote // by its latest line about them
 	termRaised termChange
@@ -87,7 +87,7 @@ type flaws struct {
 }
 
 // node returns the model of a node, which is created when it is first mentioned.
-func (r *replay) node(id raftdiag.NodeID) *node {
+func (r *replay) node(id model.NodeID) *node {
 	for _, n := range r.nodes {
 		if n.id == id {
 			return n

@@ -4,8 +4,8 @@ import (
 	"iter"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,8 +16,8 @@ const mostAhead = 256
 type cursor struct {
 	lanes []*timeline.Lane // empty at the end
 	pos   int
-	head  raftdiag.Event
-	skew  raftdiag.Stamp // how far the node's clock is known to be behind
+	head  model.Event
+	skew  model.Stamp // how far the node's clock is known to be behind
 
 	isChecked bool           // awaits has been computed for head
 	awaits    timeline.Proof // the send that head must follow
@@ -49,12 +49,12 @@ func (c *cursor) isBefore(o *cursor) bool {
 }
 
 // ahead yields up to mostAhead events starting at position from, and stops at the node's next restart.
-func (c *cursor) ahead(from int) iter.Seq2[timeline.Proof, raftdiag.Event] {
-	return func(yield func(timeline.Proof, raftdiag.Event) bool) {
+func (c *cursor) ahead(from int) iter.Seq2[timeline.Proof, model.Event] {
+	return func(yield func(timeline.Proof, model.Event) bool) {
 		l := c.lanes[0]
 		_, hi := l.Bounds()
 		for i := from; i < min(hi, from+mostAhead); i++ {
-			if e := l.Event(i); e.Kind == raftdiag.Booted && i > c.pos || !yield(l.Proof(i), e) {
+			if e := l.Event(i); e.Kind == model.Booted && i > c.pos || !yield(l.Proof(i), e) {
 				return
 			}
 		}
@@ -63,7 +63,7 @@ func (c *cursor) ahead(from int) iter.Seq2[timeline.Proof, raftdiag.Event] {
 
 // logsSoon reports whether the node logs a matching event right after the current one.
 // A hand-placed trace call may follow the action that it should precede.
-func (c *cursor) logsSoon(kind raftdiag.Kind, matches func(raftdiag.Event) bool) bool {
+func (c *cursor) logsSoon(kind model.Kind, matches func(model.Event) bool) bool {
 	for _, e := range c.ahead(c.pos + 1) {
 		if time.Duration(e.Time-c.head.Time) > slack {
 			break
@@ -93,7 +93,7 @@ func (r *replay) nextNode() *node {
 		if next == nil {
 			return blocked
 		}
-		if next.isChecked || !r.hasSeparateLogs || next.head.Kind != raftdiag.Received {
+		if next.isChecked || !r.hasSeparateLogs || next.head.Kind != model.Received {
 			return next
 		}
 		next.isChecked = true
@@ -124,7 +124,7 @@ func (r *replay) findLaterSend(n *node) timeline.Proof {
 		return timeline.Proof{}
 	}
 	for p, e := range sender.ahead(sender.pos) {
-		if e.Kind == raftdiag.Sent && e.To == n.id && h.matches(headerOf(&e)) {
+		if e.Kind == model.Sent && e.To == n.id && h.matches(headerOf(&e)) {
 			return p
 		}
 	}
@@ -148,17 +148,17 @@ func areSeparate(lanes []*timeline.Lane) bool {
 func (r *replay) tick(n *node) {
 	e := &n.head
 	switch {
-	case r.covers(rules.CoversClock) && e.Time != raftdiag.NoStamp:
-		if r.start == raftdiag.NoStamp {
+	case r.covers(rules.CoversClock) && e.Time != model.NoStamp:
+		if r.start == model.NoStamp {
 			r.start = e.Time
 		}
 		at := time.Duration(e.Time + n.skew - r.start)
 		// A message cannot arrive before it was sent, so the receiver's clock is behind by at least the difference.
 		if n.awaits.OK() && at < r.now {
-			n.skew += raftdiag.Stamp(r.now - at)
+			n.skew += model.Stamp(r.now - at)
 		}
 		r.now = max(r.now, at)
-	case e.Kind == raftdiag.Sent && handlerOf(e.Type) != "":
+	case e.Kind == model.Sent && handlerOf(e.Type) != "":
 		if l := n.link(r.node(e.To)); l.lastRequest != nil && l.lastRequest.time == r.now {
 			r.now += minTimeout
 		}

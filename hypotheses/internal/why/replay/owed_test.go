@@ -5,25 +5,25 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func judgeFailed(t *testing.T, script, message string) *Result {
-	return Judge(buildScript(t, script), check.Options{Test: raftdiag.TestFailed, Failure: &raftdiag.TestFailure{Message: message}}, nil)
+	return Judge(buildScript(t, script), check.Options{Test: model.TestFailed, Failure: &model.TestFailure{Message: message}}, nil)
 }
 
 func TestOwedAtFailure(t *testing.T) {
 	const stored = "running; propose 1 2/1; replicate 1 2 1 1/1 2; wait 40ms; heartbeat 1 3 1 1/1 1"
 
-	for script, want := range map[string][]raftdiag.ObligationKind{
+	for script, want := range map[string][]model.ObligationKind{
 		"running":                            nil,
-		stored:                               {raftdiag.PendingCommit},
-		stored + "; commit 1 2/1":            {raftdiag.PendingApply},
+		stored:                               {model.PendingCommit},
+		stored + "; commit 1 2/1":            {model.PendingApply},
 		stored + "; commit 1 2/1; apply 1 2": nil,
 	} {
-		var got []raftdiag.ObligationKind
+		var got []model.ObligationKind
 		for _, o := range judgeFailed(t, script, "oops").Replay.Ending.Pending {
 			got = append(got, o.Kind)
 		}

@@ -4,8 +4,8 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A savedState is what a node has on stable storage.
@@ -40,15 +40,15 @@ func (n *node) promise(m *message) {
 	}
 
 	switch {
-	case q.kind == raftdiag.MsgVote:
+	case q.kind == model.MsgVote:
 		n.voteIn(q.term).isDelivered = true
 	// A later leader may replace an acknowledged entry (section 5.3), which ends the promise of it.
-	case q.kind == raftdiag.MsgApp && (q.end > n.promisedEntry.index || !n.log.holds(n.promisedEntry.entry)):
+	case q.kind == model.MsgApp && (q.end > n.promisedEntry.index || !n.log.holds(n.promisedEntry.entry)):
 		n.promisedEntry = promise{q.source().at(q.end), m.at}
 	}
 }
 
-func (r *replay) saveTermAndVote(n *node, e *raftdiag.Event) {
+func (r *replay) saveTermAndVote(n *node, e *model.Event) {
 	if !r.tracesMemory() {
 		r.setTermAndVote(n, e)
 	}
@@ -57,11 +57,11 @@ func (r *replay) saveTermAndVote(n *node, e *raftdiag.Event) {
 	n.unsavedVote = nil
 }
 
-func (r *replay) saveLog(n *node, e *raftdiag.Event) {
-	tip := entry{max(e.Index, e.Last), termIf(e, raftdiag.HasTerm, e.Term)}
+func (r *replay) saveLog(n *node, e *model.Event) {
+	tip := entry{max(e.Index, e.Last), termIf(e, model.HasTerm, e.Term)}
 	switch {
 	case r.tracesMemory():
-	case e.Has(raftdiag.HasLast):
+	case e.Has(model.HasLast):
 		r.observeLog(n, tip)
 	case !n.log.holds(tip) && !r.storePending(n, tip): // the line does not say that the log ends there
 		n.logAt = r.line
@@ -87,7 +87,7 @@ func (r *replay) checkTermSaved(n *node) {
 		return
 	}
 	// The line of a save may follow that of the response, as it does when a handler defers the save.
-	if !n.logsSoon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return e.Term >= n.term }) {
+	if !n.logsSoon(model.HardStateSaved, func(e model.Event) bool { return e.Term >= n.term }) {
 		n.unsavedTerm = r.deviate(n, rules.TermNotSaved, deviation{also: n.handler, because: n.saved.at, site: r.assignment(n.shownState.at),
 			seemsHarmless: true})
 	}
@@ -99,7 +99,7 @@ func (r *replay) checkVoteSaved(n *node, handler rules.Part) {
 	if hasVote(n.saved.termAndVote) || n.unsavedVote != nil || !r.covers(rules.CoversSaves) {
 		return
 	}
-	if !n.logsSoon(raftdiag.HardStateSaved, func(e raftdiag.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
+	if !n.logsSoon(model.HardStateSaved, func(e model.Event) bool { return hasVote(r.readTermAndVote(&e)) }) {
 		n.unsavedVote = r.deviate(n, rules.VoteNotSaved, deviation{also: handler, because: n.saved.at, site: r.assignment(n.shownState.at),
 			seemsHarmless: true})
 	}
@@ -109,7 +109,7 @@ func (r *replay) checkLogSaved(n *node, handler rules.Part) {
 	if n.log.endsAt(n.saved.tip) || n.unsavedLog != nil || !r.covers(rules.CoversSaves|rules.CoversLog) {
 		return
 	}
-	if !n.logsSoon(raftdiag.Appended, func(e raftdiag.Event) bool { return e.Last >= n.log.last }) {
+	if !n.logsSoon(model.Appended, func(e model.Event) bool { return e.Last >= n.log.last }) {
 		n.unsavedLog = r.deviate(n, rules.LogNotSaved, deviation{also: handler, got: n.log.tip(), because: n.logAt, site: r.assignment(n.logAt),
 			damage: span{n.applied + 1, n.log.last}, seemsHarmless: true})
 	}
@@ -129,13 +129,13 @@ func (r *replay) stop(n *node) {
 }
 
 // boot starts a process, which must come back with the state that it had.
-func (r *replay) boot(n *node, e *raftdiag.Event) {
+func (r *replay) boot(n *node, e *model.Event) {
 	r.stop(n)
 
 	before := n.flaws
 	log := r.readBootLog(n, e)
 	state := r.readTermAndVote(e)
-	if !e.Has(raftdiag.HasTerm) {
+	if !e.Has(model.HasTerm) {
 		state.term = n.term
 	}
 	n.process = process{isUp: true, seq: e.Trace.Seq, shownState: state, restoredSnapshot: max(e.Snapshot, e.Applied)}
@@ -144,7 +144,7 @@ func (r *replay) boot(n *node, e *raftdiag.Event) {
 	case n.starts > 0:
 		r.checkLogRestored(n, log, before)
 		r.checkTermRestored(n, e, before)
-	case !e.Has(raftdiag.HasLast) && state.term > 0:
+	case !e.Has(model.HasLast) && state.term > 0:
 		// It has run before and does not say where its log ends, so any index may be committed.
 		n.inheritedLast = mostIndex
 	default:
@@ -183,8 +183,8 @@ func (r *replay) restoreVote(n *node, state termAndVote) {
 }
 
 // readBootLog returns the log that a node starts with. The term of its last entry is on a line of its own.
-func (r *replay) readBootLog(n *node, e *raftdiag.Event) termLog {
-	if !e.Has(raftdiag.HasLast) {
+func (r *replay) readBootLog(n *node, e *model.Event) termLog {
+	if !e.Has(model.HasLast) {
 		return termLog{}.upTo(n.log.last)
 	}
 
@@ -194,8 +194,8 @@ func (r *replay) readBootLog(n *node, e *raftdiag.Event) termLog {
 	}
 
 	for _, next := range n.ahead(n.pos + 1) {
-		if next.Kind == raftdiag.Appended && next.Last == e.Last {
-			tip.term = termIf(&next, raftdiag.HasTerm, next.Term)
+		if next.Kind == model.Appended && next.Last == e.Last {
+			tip.term = termIf(&next, model.HasTerm, next.Term)
 		}
 		break
 	}
@@ -218,7 +218,7 @@ func (r *replay) checkLogRestored(n *node, log termLog, before flaws) {
 	r.deviate(n, rules.LogLost, d)
 }
 
-func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
+func (r *replay) checkTermRestored(n *node, e *model.Event, before flaws) {
 	state := n.shownState
 	v := n.voteIn(n.shownState.term)
 	switch {
@@ -242,8 +242,8 @@ func (r *replay) checkTermRestored(n *node, e *raftdiag.Event, before flaws) {
 // actsBelow reports whether the first action of a new process shows that it started below the term t.
 func (n *node) actsBelow(t term) bool {
 	for _, e := range n.ahead(n.pos + 1) {
-		if e.Kind == raftdiag.Sent {
-			return e.Term < t || e.Term == t && e.Type == raftdiag.MsgVote
+		if e.Kind == model.Sent {
+			return e.Term < t || e.Term == t && e.Type == model.MsgVote
 		}
 	}
 	return false

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestProfile(t *testing.T) {
@@ -31,7 +31,7 @@ func TestProfile(t *testing.T) {
 }
 
 func TestEnding(t *testing.T) {
-	stall := &raftdiag.Episode{Leader: new("1"), Term: new(uint64(1))}
+	stall := &model.Episode{Leader: new("1"), Term: new(uint64(1))}
 	for script, want := range map[string][2]bool{ // injected, healed
 		"3 injected text=disconnected":                                        {},
 		"1 injected text=disconnected":                                        {true, false},
@@ -40,7 +40,7 @@ func TestEnding(t *testing.T) {
 		"1 stop; 2 stop; 3 stop":                                              {},
 		"elect 2 3 2 1/1; propose 2 2/2; replicate 2 3 2 1/1 2; commit 2 2/2": {false, true},
 	} {
-		end := Judge(buildScript(t, "running; "+script), check.Options{Test: raftdiag.TestFailed}, nil).Ending
+		end := Judge(buildScript(t, "running; "+script), check.Options{Test: model.TestFailed}, nil).Ending
 		if got := [2]bool{end.IsInjected(stall), end.HasHealed(stall)}; got != want {
 			t.Errorf("%s: got %v, want %v", script, got, want)
 		}

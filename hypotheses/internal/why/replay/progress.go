@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // stuckAcks is how often a follower must acknowledge one index, across terms, before its leaders are blamed.
@@ -42,7 +42,7 @@ type nodeProgress struct {
 	newestProposedAt   time.Duration // when the newest command that it applied was proposed
 	lastWrite          string        // the function that last changed its state
 	backedOffAt        line          // where it last lowered a nextIndex after a response
-	next               map[raftdiag.NodeID]index
+	next               map[model.NodeID]index
 
 	// As a follower.
 	request      line          // the last one that a leader sent to it
@@ -59,36 +59,36 @@ func (p *progress) observe(n *node) {
 	e := &n.head
 	own := &p.nodes[n.number]
 	switch e.Kind {
-	case raftdiag.Proposed:
+	case model.Proposed:
 		p.observeProposal(n, e)
-	case raftdiag.Applied:
+	case model.Applied:
 		p.observeApply(n, e)
-	case raftdiag.Sent:
+	case model.Sent:
 		own.sentAt = p.r.now
-		if isValid(e) && (e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap) {
+		if isValid(e) && (e.Type == model.MsgApp || e.Type == model.MsgSnap) {
 			p.observeRequest(n, p.r.node(e.To))
 			p.observeEntries(p.r.node(e.To), e)
 		}
-	case raftdiag.Received:
+	case model.Received:
 		own.receivedAt = p.r.now
-		isAccept := e.Type == raftdiag.MsgAppResp && !e.Reject
+		isAccept := e.Type == model.MsgAppResp && !e.Reject
 		if isAccept && isValid(e) && n.leads != nil {
 			p.acknowledge(n, p.r.node(e.From), e.Index)
 		}
-	case raftdiag.EntryCommitted:
+	case model.EntryCommitted:
 		p.awaited.hasCommit = true
 		p.awaited.stored = nil
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		p.observeNext(n, e)
 	}
 
-	writes := []raftdiag.Kind{raftdiag.State, raftdiag.RoleChanged, raftdiag.LogRow, raftdiag.ProgressRow, raftdiag.EntryCommitted}
+	writes := []model.Kind{model.State, model.RoleChanged, model.LogRow, model.ProgressRow, model.EntryCommitted}
 	if e.Trace.Site != nil && slices.Contains(writes, e.Kind) {
 		own.lastWrite = e.Trace.Site.Function
 	}
 }
 
-func (p *progress) observeProposal(n *node, e *raftdiag.Event) {
+func (p *progress) observeProposal(n *node, e *model.Event) {
 	isRetry := e.Trace.Hash != 0 && e.Trace.Hash == p.awaited.hash
 	if !isRetry {
 		p.awaited = command{hash: e.Trace.Hash}
@@ -102,11 +102,11 @@ func (p *progress) observeProposal(n *node, e *raftdiag.Event) {
 	*p.proposedAt.at(uint64(e.Index)) = p.r.now
 }
 
-func (p *progress) observeApply(n *node, e *raftdiag.Event) {
+func (p *progress) observeApply(n *node, e *model.Event) {
 	own := &p.nodes[n.number]
 	own.newestProposedAt = max(own.newestProposedAt, *p.proposedAt.at(uint64(e.Index)))
 
-	if e.Trace.Hash == 0 && !e.Has(raftdiag.HasSnapshot) {
+	if e.Trace.Hash == 0 && !e.Has(model.HasSnapshot) {
 		p.lacksHashes = true
 	}
 	if c := &p.awaited; c.hash != 0 && c.hash == e.Trace.Hash && c.applied.node == nil {
@@ -128,18 +128,18 @@ func (p *progress) observeRequest(sender, follower *node) {
 }
 
 // observeEntries ends the count of a follower's acknowledgements once an append carries the entry that it lacks.
-func (p *progress) observeEntries(follower *node, e *raftdiag.Event) {
+func (p *progress) observeEntries(follower *node, e *model.Event) {
 	d := &p.nodes[follower.number].acks
-	if e.Type == raftdiag.MsgApp && e.Index < d.want.index && d.want.index <= e.Index+index(e.Entries) {
+	if e.Type == model.MsgApp && e.Index < d.want.index && d.want.index <= e.Index+index(e.Entries) {
 		*d = deviation{}
 	}
 }
 
 // observeNext finds the line at which a leader backs off.
-func (p *progress) observeNext(n *node, e *raftdiag.Event) {
+func (p *progress) observeNext(n *node, e *model.Event) {
 	own := &p.nodes[n.number]
 	if own.next == nil {
-		own.next = map[raftdiag.NodeID]index{}
+		own.next = map[model.NodeID]index{}
 	}
 
 	if e.Next < own.next[e.Peer] && n.handler == rules.ProgressPart && e.Trace.Site != nil {
@@ -256,7 +256,7 @@ func (p *progress) explainWait(kind testfail.Kind, fit []*deviation) failure {
 
 // confirmsHolder reports whether a node fell silent after it changed its state, presumably with the lock held, in a function
 // on the stack of the suspected holder.
-func (p *progress) confirmsHolder(d *raftdiag.Deviation) bool {
+func (p *progress) confirmsHolder(d *model.Deviation) bool {
 	inside := d.Callers
 	switch {
 	case d.Location == nil, d.Rule == testfail.DataRace.Name:
@@ -268,6 +268,6 @@ func (p *progress) confirmsHolder(d *raftdiag.Deviation) bool {
 	return slices.ContainsFunc(p.r.nodes, func(n *node) bool {
 		own := &p.nodes[n.number]
 		isSilent := n.isUp && p.r.now-own.sentAt > longestWait
-		return isSilent && slices.ContainsFunc(inside, func(l raftdiag.Location) bool { return l.Function == own.lastWrite })
+		return isSilent && slices.ContainsFunc(inside, func(l model.Location) bool { return l.Function == own.lastWrite })
 	})
 }

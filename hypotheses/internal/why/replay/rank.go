@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The least and the most time that a test waits before it gives up.
@@ -21,7 +21,7 @@ type failure struct {
 	stall rules.Stall  // 0 for damage
 	path  []*deviation // those that lead to it
 
-	certainty raftdiag.Certainty // that they do; empty if it is proven
+	certainty model.Certainty // that they do; empty if it is proven
 }
 
 // A harm is a broken safety property that remains at the end. A test does not see what has healed.
@@ -141,7 +141,7 @@ func (r *replay) explainHarm(h harm, all []*deviation) failure {
 	if len(path) == 0 && h.shown != nil && !h.shown.site.OK() {
 		path = generic.Filter(all, func(d *deviation) bool { return d.rule.IsMust && !r.isIdle(d) })
 		if len(path) > 0 && path[0] != h.shown {
-			return failure{path: path, certainty: raftdiag.Likely}
+			return failure{path: path, certainty: model.Likely}
 		}
 		return failure{path: path}
 	}
@@ -239,7 +239,7 @@ type ranked struct {
 	explains bool
 	stall    rules.Stall // that it explains
 
-	certainty raftdiag.Certainty // see failure
+	certainty model.Certainty // see failure
 }
 
 // rank returns one deviation for each rule and location, best first. A cause comes before its consequences.
@@ -299,7 +299,7 @@ func (r *replay) isSameFinding(a, b *deviation) bool {
 
 // isHint reports whether a deviation that explains nothing is worth a look. The others occur in correct programs too.
 func (r *replay) isHint(d *deviation) bool {
-	hasFailed := r.options.Test == raftdiag.TestFailed
+	hasFailed := r.options.Test == model.TestFailed
 	switch {
 	case d.rule == rules.TermForgotten && d.got.term == 0: // unproven, because boot may have been traced too early
 		return true

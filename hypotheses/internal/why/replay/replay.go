@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -35,7 +35,7 @@ type replay struct {
 	rounds          int  // how many exchanges with a peer may make no progress
 
 	line    line // the current event
-	start   raftdiag.Stamp
+	start   model.Stamp
 	now     time.Duration // since start
 	timeout time.Duration // until the first campaign: an estimate of the election timeout
 
@@ -47,15 +47,15 @@ type replay struct {
 	lastApply    application
 	progressedAt time.Duration // when a node last applied a new entry
 
-	lastSites      map[rules.Part]*raftdiag.Location // where each part has acted, for a tracer that does not declare it
-	appliesSingly  bool                              // each applied line covers one entry, not a batch
-	isIncomplete   bool                              // a line is known to be missing
-	isStateUnknown bool                              // so is one that the model depends on, so only lines that are present prove anything
+	lastSites      map[rules.Part]*model.Location // where each part has acted, for a tracer that does not declare it
+	appliesSingly  bool                           // each applied line covers one entry, not a batch
+	isIncomplete   bool                           // a line is known to be missing
+	isStateUnknown bool                           // so is one that the model depends on, so only lines that are present prove anything
 	findings
 }
 
 func newReplay(t *trace, o check.Options) *replay {
-	r := &replay{trace: t, options: o, lastSites: map[rules.Part]*raftdiag.Location{},
+	r := &replay{trace: t, options: o, lastSites: map[rules.Part]*model.Location{},
 		hasSeparateLogs: areSeparate(t.lanes), rounds: cmp.Or(o.Patience, timeline.DefaultPatience.Rounds) + 1}
 	for _, l := range t.lanes {
 		n := r.node(l.Node)
@@ -97,18 +97,18 @@ func (r *replay) run(observe func(*node)) {
 	}
 }
 
-func (r *replay) step(n *node, e *raftdiag.Event) {
+func (r *replay) step(n *node, e *model.Event) {
 	r.isIncomplete = r.isIncomplete || e.Trace.Seq > n.seq+1
 	n.seq = cmp.Or(e.Trace.Seq, n.seq)
 	switch {
 	case max(e.Last, e.Snapshot, e.Index, index(e.Entries)) > mostIndex && !r.showsUnderflow(e):
 		r.isIncomplete = true
-	case e.Kind == raftdiag.Booted:
+	case e.Kind == model.Booted:
 		r.boot(n, e)
-	case e.Kind == raftdiag.Injected:
+	case e.Kind == model.Injected:
 		n.inject(e.Text)
 	case r.isUnreadable(e):
-		if n.isUp && e.Kind == raftdiag.Sent { // a vote message of either kind shows that the election timer runs
+		if n.isUp && e.Kind == model.Sent { // a vote message of either kind shows that the election timer runs
 			r.settle(n, rules.NoVoteRequest, r.node(e.To))
 			r.resetTimer(n, nil)
 		}
@@ -123,65 +123,65 @@ func (r *replay) step(n *node, e *raftdiag.Event) {
 	}
 }
 
-func (r *replay) act(n *node, e *raftdiag.Event) {
+func (r *replay) act(n *node, e *model.Event) {
 	switch e.Kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		r.send(n, e)
-	case raftdiag.Received:
+	case model.Received:
 		r.receive(n, e)
-	case raftdiag.StepFailed:
+	case model.StepFailed:
 		r.abandonRequest(n, e)
-	case raftdiag.State:
+	case model.State:
 		r.setTermAndVote(n, e)
-	case raftdiag.HardStateSaved:
+	case model.HardStateSaved:
 		r.saveTermAndVote(n, e)
-	case raftdiag.LogRow:
-		n.assignedTip = &entry{e.Last, termIf(e, raftdiag.HasLogTerm, e.LogTerm)}
+	case model.LogRow:
+		n.assignedTip = &entry{e.Last, termIf(e, model.HasLogTerm, e.LogTerm)}
 		r.observeLog(n, *n.assignedTip)
-	case raftdiag.Appended:
+	case model.Appended:
 		r.saveLog(n, e)
-	case raftdiag.RoleChanged:
+	case model.RoleChanged:
 		n.assignedRole = e.Role
 		r.changeRole(n, e)
-	case raftdiag.ProgressRow:
+	case model.ProgressRow:
 		r.setProgress(n, r.node(e.Peer), e)
-	case raftdiag.Proposed:
+	case model.Proposed:
 		r.propose(n, e)
-	case raftdiag.ProposalDropped:
+	case model.ProposalDropped:
 		r.refuseCommand(n, e)
-	case raftdiag.EntryCommitted:
+	case model.EntryCommitted:
 		r.setCommit(n, entry{e.Index, cmp.Or(e.Term, unknownTerm)})
-	case raftdiag.Committed:
-		if !r.shows(raftdiag.EntryCommitted) { // otherwise the same commit follows with its term
+	case model.Committed:
+		if !r.shows(model.EntryCommitted) { // otherwise the same commit follows with its term
 			r.setCommit(n, entry{max(e.Last, e.Commit), unknownTerm})
 		}
-	case raftdiag.Applied, raftdiag.SnapshotInstalled:
+	case model.Applied, model.SnapshotInstalled:
 		r.apply(n, e)
-	case raftdiag.ConfigChanged:
+	case model.ConfigChanged:
 		n.reconfigure(e.Config)
-	case raftdiag.Stopped, raftdiag.Panicked:
+	case model.Stopped, model.Panicked:
 		r.stop(n)
 		n.stoppedAt = r.now
 	}
 }
 
 // actingPart returns the part that logs an event, or nothing.
-func actingPart(n *node, e *raftdiag.Event) rules.Part {
+func actingPart(n *node, e *model.Event) rules.Part {
 	switch {
-	case e.Kind == raftdiag.Applied:
+	case e.Kind == model.Applied:
 		return rules.ApplyPart
-	case e.Kind == raftdiag.EntryCommitted:
+	case e.Kind == model.EntryCommitted:
 		return partIf(n.leads != nil, rules.CommitPart)
-	case e.Kind == raftdiag.Sent:
-		return cmp.Or(partIf(e.Type == raftdiag.MsgApp, rules.SendPart), partIf(e.Type == raftdiag.MsgVote, rules.CampaignPart))
-	case e.Kind == raftdiag.Received:
-		return cmp.Or(partIf(e.Type == raftdiag.MsgAppResp, rules.ProgressPart), handlerOf(e.Type))
+	case e.Kind == model.Sent:
+		return cmp.Or(partIf(e.Type == model.MsgApp, rules.SendPart), partIf(e.Type == model.MsgVote, rules.CampaignPart))
+	case e.Kind == model.Received:
+		return cmp.Or(partIf(e.Type == model.MsgAppResp, rules.ProgressPart), handlerOf(e.Type))
 	}
 	return ""
 }
 
 // termIf returns t if the event has its field.
-func termIf(e *raftdiag.Event, field raftdiag.Field, t term) term {
+func termIf(e *model.Event, field model.Field, t term) term {
 	if e.Has(field) {
 		return t
 	}

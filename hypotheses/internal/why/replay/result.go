@@ -5,13 +5,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -20,9 +20,9 @@ const mostListed = 10
 
 // A Result is what the replay of a group found.
 type Result struct {
-	raftdiag.Replay
-	Violations []raftdiag.Violation
-	Roles      map[string]raftdiag.Role // at the end of the trace, by node
+	model.Replay
+	Violations []model.Violation
+	Roles      map[string]model.Role // at the end of the trace, by node
 	// Stall is the incident that the first deviation causes. It is nil for damage and for a panic.
 	Stall *check.Result
 	// Ending is set for a failed test.
@@ -32,7 +32,7 @@ type Result struct {
 // Judge replays a group whose [Profile] is replayable, and explains why its test failed. Outside a test the run is not known
 // to have failed, so Judge explains only the failure point stuckAt, which may be nil.
 func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypothesis) *Result {
-	result := &Result{Replay: raftdiag.Replay{Deviations: []raftdiag.Deviation{}}, Roles: map[string]raftdiag.Role{}}
+	result := &Result{Replay: model.Replay{Deviations: []model.Deviation{}}, Roles: map[string]model.Role{}}
 	if f := o.Failure; f != nil && f.IsPanic {
 		result.addPanic(f)
 	}
@@ -40,7 +40,7 @@ func Judge(lives []*timeline.Timeline, o check.Options, stuckAt *catalogue.Hypot
 	traces := splitRuns(lives, o.Test)
 	for i, t := range slices.Backward(traces) {
 		r := newReplay(t, o)
-		if i == len(traces)-1 && o.Test == raftdiag.TestFailed {
+		if i == len(traces)-1 && o.Test == model.TestFailed {
 			result.addFailure(r)
 			continue
 		}
@@ -78,9 +78,9 @@ func (result *Result) addFailure(r *replay) {
 	result.addStacks(r, p)
 }
 
-func (result *Result) addPanic(f *raftdiag.TestFailure) {
+func (result *Result) addPanic(f *model.TestFailure) {
 	message := strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")
-	result.Deviations = append(result.Deviations, raftdiag.Deviation{
+	result.Deviations = append(result.Deviations, model.Deviation{
 		Rule:     rules.Panic.Name,
 		Parts:    []string{string(rules.PanicPart)},
 		Nodes:    []string{},
@@ -88,7 +88,7 @@ func (result *Result) addPanic(f *raftdiag.TestFailure) {
 		Must:     true,
 		Explains: true,
 		Location: cloneLocation(f.Location),
-		Proof:    []raftdiag.Quote{f.Shown},
+		Proof:    []model.Quote{f.Shown},
 		Summary:  "The process panicked: " + message + ".",
 		NextStep: rules.Panic.NextStep(),
 	})
@@ -125,8 +125,8 @@ func (result *Result) add(r *replay, best []ranked) {
 
 // addHeadline adds the scene and the stall of the first deviation. Beside a failure that it does not explain, only a safety
 // violation is the headline.
-func (result *Result) addHeadline(r *replay, x ranked, d *raftdiag.Deviation) {
-	hasFailed := r.options.Test == raftdiag.TestFailed
+func (result *Result) addHeadline(r *replay, x ranked, d *model.Deviation) {
+	hasFailed := r.options.Test == model.TestFailed
 	isHeadline := x.explains || r.isUnsafe(x.effect) || r.isViolation(x.effect) && !hasFailed
 	if !isHeadline {
 		return
@@ -156,7 +156,7 @@ func (result *Result) addViolation(r *replay, d *deviation) {
 		nodes = nodes.with(d.rival)
 	}
 
-	result.Violations = append(result.Violations, raftdiag.Violation{
+	result.Violations = append(result.Violations, model.Violation{
 		Name:     d.rule.Violation,
 		Nodes:    r.names(nodes),
 		Unsafe:   d.rule.IsUnsafe,
@@ -170,7 +170,7 @@ func asClause(sentence string, names []string) string {
 	return answer.Uncapitalize(strings.TrimSuffix(sentence, "."), names)
 }
 
-func (r *replay) report(x ranked) raftdiag.Deviation {
+func (r *replay) report(x ranked) model.Deviation {
 	d, rule := x.deviation, x.rule
 
 	// The summary names all nodes of which the same sentence is true.
@@ -182,7 +182,7 @@ func (r *replay) report(x ranked) raftdiag.Deviation {
 		}
 	}
 
-	out := raftdiag.Deviation{
+	out := model.Deviation{
 		Rule:     rule.Name,
 		Parts:    []string{string(d.mainPart())},
 		Node:     d.node.name(),
@@ -229,7 +229,7 @@ func (r *replay) names(s nodeSet) (names []string) {
 func compareNames(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) }
 
 // locate returns the code that acted, or that should have. It is nil if the trace does not say.
-func (r *replay) locate(d *deviation) *raftdiag.Location {
+func (r *replay) locate(d *deviation) *model.Location {
 	if d.rule.IsOmission && !d.site.OK() {
 		return cmp.Or(r.tracer.Sites[string(d.mainPart())], r.lastSites[d.mainPart()])
 	}
@@ -239,7 +239,7 @@ func (r *replay) locate(d *deviation) *raftdiag.Location {
 	return nil
 }
 
-func cloneLocation(l *raftdiag.Location) *raftdiag.Location {
+func cloneLocation(l *model.Location) *model.Location {
 	if l == nil {
 		return nil
 	}
@@ -247,7 +247,7 @@ func cloneLocation(l *raftdiag.Location) *raftdiag.Location {
 }
 
 // quoteProof returns the lines that prove a deviation, in the order of the trace.
-func (r *replay) quoteProof(d *deviation) []raftdiag.Quote {
+func (r *replay) quoteProof(d *deviation) []model.Quote {
 	lines := []line{d.at, d.because}
 	if d.request != nil {
 		lines = append(lines, d.request.at)
@@ -255,10 +255,10 @@ func (r *replay) quoteProof(d *deviation) []raftdiag.Quote {
 
 	lines = generic.Filter(lines, line.OK)
 	slices.SortFunc(lines, func(a, b line) int { return a.step - b.step })
-	quotes := []raftdiag.Quote{}
+	quotes := []model.Quote{}
 	for _, l := range slices.Compact(lines) {
 		e := l.Event()
-		q := raftdiag.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: e.Node.String(), Time: generic.Deref(phrase.Stamp(e.Time)),
+		q := model.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: e.Node.String(), Time: generic.Deref(phrase.Stamp(e.Time)),
 			Says: textIf(l == d.because && l != d.at, d.rule.Proof)}
 		if r.options.Text != nil {
 			q.Text = r.options.Text(e.Pos)

@@ -3,10 +3,10 @@ package replay
 import (
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func partIf(applies bool, p rules.Part) rules.Part {
@@ -96,7 +96,7 @@ func describeEnd(tip entry) string {
 
 func describeResponse(q *request) string {
 	switch {
-	case q.kind == raftdiag.MsgVote:
+	case q.kind == model.MsgVote:
 		return "voting for"
 	case q.isRefused:
 		return "rejecting " + rpcName(q.kind) + " of the current term from"
@@ -105,15 +105,15 @@ func describeResponse(q *request) string {
 }
 
 // rpcName returns the paper's name for a request.
-func rpcName(kind raftdiag.MessageType) string {
+func rpcName(kind model.MessageType) string {
 	switch kind {
-	case raftdiag.MsgVote:
+	case model.MsgVote:
 		return "RequestVote"
-	case raftdiag.MsgPreVote:
+	case model.MsgPreVote:
 		return "PreVote"
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		return "AppendEntries"
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		return "InstallSnapshot"
 	}
 	return kind.String()

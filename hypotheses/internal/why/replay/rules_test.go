@@ -8,11 +8,11 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var alternatives = regexp.MustCompile(`\{([^|]*)\|([^}]*)\}`)
@@ -24,7 +24,7 @@ func TestRules(t *testing.T) {
 		rule := rules.Traced[slices.IndexFunc(rules.Traced, func(r *rules.Rule) bool { return r.Name == d.Cmd })]
 		find := func(side string) string {
 			lives := buildScript(t, alternatives.ReplaceAllString(d.Input, side))
-			r := newReplay(splitRuns(lives, raftdiag.TestFailed)[0], check.Options{})
+			r := newReplay(splitRuns(lives, model.TestFailed)[0], check.Options{})
 			r.run(nil)
 			for _, x := range r.listDeviations() {
 				if x.rule == rule && !x.isCutOff {
@@ -66,7 +66,7 @@ func TestSentencesHaveTheirValues(t *testing.T) {
 // TestRanking lists what a report has for a script. The command is the outcome of the test.
 func TestRanking(t *testing.T) {
 	datadriven.RunTest(t, "testdata/ranking", func(t *testing.T, d *datadriven.TestData) string {
-		lives, o := buildScript(t, d.Input), check.Options{Test: raftdiag.TestOutcome(d.Cmd)}
+		lives, o := buildScript(t, d.Input), check.Options{Test: model.TestOutcome(d.Cmd)}
 		if !ProfileOf(lives, o).IsReplayable() {
 			return "not replayed"
 		}
@@ -89,8 +89,8 @@ func TestRanking(t *testing.T) {
 func TestPanic(t *testing.T) {
 	lives := buildScript(t, "running; propose 1 2/1; commit 1 2/1")
 	for isPanic, want := range map[bool]*rules.Rule{true: rules.Panic, false: rules.CommitWithoutMajority} {
-		failure := &raftdiag.TestFailure{Message: "panic: nil map", IsPanic: isPanic, Location: &raftdiag.Location{File: "raft.go", Line: 7}}
-		result := Judge(lives, check.Options{Test: raftdiag.TestFailed, Failure: failure}, nil)
+		failure := &model.TestFailure{Message: "panic: nil map", IsPanic: isPanic, Location: &model.Location{File: "raft.go", Line: 7}}
+		result := Judge(lives, check.Options{Test: model.TestFailed, Failure: failure}, nil)
 		if first := result.Deviations[0]; first.Rule != want.Name || (first.Location != nil) != isPanic || len(result.Violations) != 1 {
 			t.Errorf("with IsPanic %v: got %+v, want %s first and one violation", isPanic, result, want.Name)
 		}

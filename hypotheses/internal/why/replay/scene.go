@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // How many messages a scene has before and after the offending step.
@@ -17,7 +17,7 @@ const stepsBefore, stepsAfter = 14, 6
 // A watcher follows a second replay, and records what happens around one deviation.
 // That spares the first replay from keeping the state of every moment.
 type watcher struct {
-	raftdiag.Scene
+	model.Scene
 	r        *replay
 	d        *deviation
 	messages []*message // of Steps; nil for an action
@@ -31,8 +31,8 @@ type watcher struct {
 
 // A route is a kind of line about the messages from one node to another.
 type route struct {
-	kind       raftdiag.Kind
-	from, to   raftdiag.NodeID
+	kind       model.Kind
+	from, to   model.NodeID
 	isResponse bool
 }
 
@@ -63,7 +63,7 @@ func (w *watcher) observe(n *node) {
 	}
 
 	var m *message
-	if e.Kind == raftdiag.Sent && n.isUp && isValid(e) {
+	if e.Kind == model.Sent && n.isUp && isValid(e) {
 		m = n.link(w.r.node(e.To)).find(headerOf(e))
 	}
 
@@ -88,14 +88,14 @@ func (w *watcher) observe(n *node) {
 	}
 }
 
-func (w *watcher) count(e *raftdiag.Event) {
-	if e.Type == raftdiag.MsgApp || e.Type == raftdiag.MsgSnap || e.Type == raftdiag.MsgAppResp {
-		w.traffic[route{e.Kind, e.From, e.To, e.Type == raftdiag.MsgAppResp}]++
+func (w *watcher) count(e *model.Event) {
+	if e.Type == model.MsgApp || e.Type == model.MsgSnap || e.Type == model.MsgAppResp {
+		w.traffic[route{e.Kind, e.From, e.To, e.Type == model.MsgAppResp}]++
 	}
 }
 
-func (w *watcher) addStep(e *raftdiag.Event, m *message) {
-	s := raftdiag.SceneStep{From: e.Node.String(), Label: label(e), At: raftdiag.Where{Source: e.Pos.Source, Line: e.Pos.Line},
+func (w *watcher) addStep(e *model.Event, m *message) {
+	s := model.SceneStep{From: e.Node.String(), Label: label(e), At: model.Where{Source: e.Pos.Source, Line: e.Pos.Line},
 		IsRejection: e.Reject, IsOffending: w.r.line.step == w.d.at.step}
 	if m != nil {
 		s.To = e.To.String()
@@ -109,7 +109,7 @@ func (w *watcher) addNodes(actor *node) {
 			continue
 		}
 
-		s := raftdiag.SceneNode{Node: n.name(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
+		s := model.SceneNode{Node: n.name(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
 			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(w.r.roleOf(n).String())),
 			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}
 		if n == actor {
@@ -129,33 +129,33 @@ func (w *watcher) addNodes(actor *node) {
 		}
 		w.Nodes = append(w.Nodes, s)
 	}
-	slices.SortFunc(w.Nodes, func(a, b raftdiag.SceneNode) int { return compareNames(a.Node, b.Node) })
+	slices.SortFunc(w.Nodes, func(a, b model.SceneNode) int { return compareNames(a.Node, b.Node) })
 }
 
 // roleOf prefers a node's own role field to its behaviour, because a faulty follower may act as a leader.
-func (r *replay) roleOf(n *node) raftdiag.Role {
-	if r.tracesMemory() && n.leads != nil && n.assignedRole != raftdiag.UnknownRole {
+func (r *replay) roleOf(n *node) model.Role {
+	if r.tracesMemory() && n.leads != nil && n.assignedRole != model.UnknownRole {
 		return n.assignedRole
 	}
 	return n.role()
 }
 
-func (n *node) role() raftdiag.Role {
+func (n *node) role() model.Role {
 	hasLed := n.lastLeadership != nil && n.lastLeadership.term == n.term
 	switch {
 	case n.leads != nil:
-		return raftdiag.Leader
+		return model.Leader
 	case n.campaignsIn(n.term) && n.timerResetBy == nil && !hasLed:
-		return raftdiag.Candidate
+		return model.Candidate
 	}
-	return raftdiag.Follower
+	return model.Follower
 }
 
-func listRuns(log termLog) []raftdiag.EntryRange {
-	runs := []raftdiag.EntryRange{}
+func listRuns(log termLog) []model.EntryRange {
+	runs := []model.EntryRange{}
 	for _, first := range log.runs {
 		t, last := log.runAt(first.index)
-		run := raftdiag.EntryRange{First: uint64(first.index), Last: uint64(last)}
+		run := model.EntryRange{First: uint64(first.index), Last: uint64(last)}
 		if t != unknownTerm {
 			run.Term = new(uint64(t))
 		}
@@ -165,27 +165,27 @@ func listRuns(log termLog) []raftdiag.EntryRange {
 }
 
 // label describes an event in the paper's words.
-func label(e *raftdiag.Event) string {
+func label(e *model.Event) string {
 	switch e.Kind {
-	case raftdiag.Sent:
+	case model.Sent:
 		return labelMessage(headerOf(e))
-	case raftdiag.Received:
+	case model.Received:
 		return "receives " + labelMessage(headerOf(e))
-	case raftdiag.Booted:
+	case model.Booted:
 		return fmt.Sprintf("starts in term %d", e.Term)
-	case raftdiag.State, raftdiag.HardStateSaved:
+	case model.State, model.HardStateSaved:
 		return fmt.Sprintf("currentTerm = %d", e.Term)
-	case raftdiag.LogRow, raftdiag.Appended:
+	case model.LogRow, model.Appended:
 		return "log " + describeEnd(entry{max(e.Index, e.Last), cmp.Or(e.LogTerm, e.Term, unknownTerm)})
-	case raftdiag.EntryCommitted, raftdiag.Committed:
+	case model.EntryCommitted, model.Committed:
 		return fmt.Sprintf("commitIndex = %d", max(e.Index, e.Last))
-	case raftdiag.Applied:
+	case model.Applied:
 		return fmt.Sprintf("applies index %d", e.Index)
-	case raftdiag.Proposed:
+	case model.Proposed:
 		return fmt.Sprintf("returns index %d", e.Index)
-	case raftdiag.ProposalDropped:
+	case model.ProposalDropped:
 		return "refuses a command"
-	case raftdiag.RoleChanged:
+	case model.RoleChanged:
 		return "becomes " + e.Role.String()
 	}
 	return e.Kind.String()
@@ -194,16 +194,16 @@ func label(e *raftdiag.Event) string {
 func labelMessage(h header) string {
 	name := fmt.Sprintf("%s term=%d", rpcName(h.kind), h.term)
 	switch h.kind {
-	case raftdiag.MsgVote, raftdiag.MsgPreVote:
+	case model.MsgVote, model.MsgPreVote:
 		return fmt.Sprintf("%s last_index=%d last_term=%s", name, h.prev.index, formatTerm(h.prev.term))
-	case raftdiag.MsgApp:
+	case model.MsgApp:
 		commit := textIf(h.hasCommit, fmt.Sprint(" commit=", h.commit))
 		return fmt.Sprintf("%s prev_index=%d prev_term=%s entries=%d%s", name, h.prev.index, formatTerm(h.prev.term), h.entries(), commit)
-	case raftdiag.MsgSnap:
+	case model.MsgSnap:
 		return fmt.Sprintf("%s index=%d", name, h.end)
-	case raftdiag.MsgAppResp:
+	case model.MsgAppResp:
 		return fmt.Sprintf("%s term=%d index=%d", cmp.Or(textIf(h.isRejection, "rejected"), "success"), h.term, h.end)
-	case raftdiag.MsgVoteResp, raftdiag.MsgPreVoteResp:
+	case model.MsgVoteResp, model.MsgPreVoteResp:
 		return fmt.Sprintf("vote %s term=%d", cmp.Or(textIf(h.isRejection, "refused"), "granted"), h.term)
 	}
 	return name

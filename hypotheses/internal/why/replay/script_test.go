@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -50,14 +50,14 @@ var macros = map[string]string{
 
 // A recording collects the events of a script or a simulation.
 type recording struct {
-	events []raftdiag.Event
+	events []model.Event
 	now    time.Duration
 }
 
-func (rec *recording) add(e raftdiag.Event) {
+func (rec *recording) add(e model.Event) {
 	rec.now += time.Microsecond
-	e.Time = raftdiag.Stamp(1_700_000_000*time.Second + rec.now)
-	e.Pos = raftdiag.Position{Source: "trace.log", Line: int64(len(rec.events) + 1)}
+	e.Time = model.Stamp(1_700_000_000*time.Second + rec.now)
+	e.Pos = model.Position{Source: "trace.log", Line: int64(len(rec.events) + 1)}
 	rec.events = append(rec.events, e)
 }
 
@@ -93,7 +93,7 @@ func (rec *recording) runStatement(t *testing.T, words []string) {
 	}
 }
 
-func parseEvent(t *testing.T, words []string) (e raftdiag.Event) {
+func parseEvent(t *testing.T, words []string) (e model.Event) {
 	fields := map[string]any{"node": words[0], "kind": words[1]}
 	for _, word := range words[2:] {
 		switch key, value, _ := strings.Cut(word, "="); {
@@ -114,8 +114,8 @@ func parseEvent(t *testing.T, words []string) (e raftdiag.Event) {
 	return e
 }
 
-func build(events []raftdiag.Event) []*timeline.Timeline {
-	store, feeds := timeline.New(), map[string]func(*raftdiag.Event){}
+func build(events []model.Event) []*timeline.Timeline {
+	store, feeds := timeline.New(), map[string]func(*model.Event){}
 	for _, e := range events {
 		if feeds[e.Pos.Source] == nil {
 			feeds[e.Pos.Source] = store.Open(e.Pos.Source, len(feeds))

@@ -9,10 +9,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A simulation is a correct Raft on a network that delays, reorders and drops messages, with partitions, crashes and snapshots.
@@ -21,12 +21,12 @@ type simulation struct {
 	random        *rand.Rand
 	servers       []*server
 	network       []packet
-	config        raftdiag.Config
+	config        model.Config
 	setsTermEarly bool // a response has the term from before its request was handled
 }
 
 type server struct {
-	id, votedFor     raftdiag.NodeID
+	id, votedFor     model.NodeID
 	term             term
 	log              []term // from index 0
 	commit, snapshot index
@@ -37,17 +37,17 @@ type server struct {
 }
 
 type packet struct {
-	raftdiag.Message
+	model.Message
 	due     time.Duration
 	log     []term // the sender's
-	request raftdiag.Message
+	request model.Message
 }
 
 func (n *server) last() index { return index(len(n.log) - 1) }
 
-func simulate(seed uint64, length time.Duration, hasFaults bool) []raftdiag.Event {
+func simulate(seed uint64, length time.Duration, hasFaults bool) []model.Event {
 	s := &simulation{random: rand.New(rand.NewPCG(seed, 0)), setsTermEarly: seed%2 == 0}
-	for id := range raftdiag.NodeID(3 + seed%3) {
+	for id := range model.NodeID(3 + seed%3) {
 		s.servers, s.config.Voters = append(s.servers, &server{id: id + 1, log: []term{0}}), append(s.config.Voters, id+1)
 	}
 	for _, n := range s.servers {
@@ -76,15 +76,15 @@ func simulate(seed uint64, length time.Duration, hasFaults bool) []raftdiag.Even
 
 func (s *simulation) oneIn(n int) bool { return s.random.IntN(n) == 0 }
 
-func (s *simulation) trace(n *server, kind raftdiag.Kind, m raftdiag.Message) {
-	const unused = raftdiag.HasHint | raftdiag.HasSnapshot | raftdiag.HasEntryTerm | raftdiag.HasCount | raftdiag.HasText
-	e := raftdiag.Event{Kind: kind, Set: kind.Info().Fields &^ unused, Node: n.id, Message: m}
+func (s *simulation) trace(n *server, kind model.Kind, m model.Message) {
+	const unused = model.HasHint | model.HasSnapshot | model.HasEntryTerm | model.HasCount | model.HasText
+	e := model.Event{Kind: kind, Set: kind.Info().Fields &^ unused, Node: n.id, Message: m}
 	switch kind {
-	case raftdiag.Booted:
+	case model.Booted:
 		e.Vote, e.Last, e.Config = n.votedFor, n.last(), &s.config
-	case raftdiag.HardStateSaved:
+	case model.HardStateSaved:
 		e.Vote = n.votedFor
-	case raftdiag.Appended:
+	case model.Appended:
 		e.Last = n.last()
 	}
 	s.add(e)
@@ -92,7 +92,7 @@ func (s *simulation) trace(n *server, kind raftdiag.Kind, m raftdiag.Message) {
 
 func (s *simulation) boot(n *server) {
 	n.commit, n.votes, n.next = n.snapshot, 0, nil
-	s.trace(n, raftdiag.Booted, raftdiag.Message{Term: n.term})
+	s.trace(n, model.Booted, model.Message{Term: n.term})
 	s.setLog(n, n.log)
 	s.resetTimer(n)
 }
@@ -101,29 +101,29 @@ func (s *simulation) resetTimer(n *server) {
 	n.deadline = s.now + time.Duration(300+s.random.IntN(200))*time.Millisecond
 }
 
-func (s *simulation) setTerm(n *server, t term, vote raftdiag.NodeID) {
+func (s *simulation) setTerm(n *server, t term, vote model.NodeID) {
 	n.term, n.votedFor, n.votes, n.next = t, vote, 0, nil
-	s.trace(n, raftdiag.HardStateSaved, raftdiag.Message{Term: t})
+	s.trace(n, model.HardStateSaved, model.Message{Term: t})
 }
 
 func (s *simulation) setLog(n *server, log []term) {
 	n.log = slices.Clip(log)
-	s.trace(n, raftdiag.Appended, raftdiag.Message{Index: n.last(), Term: log[n.last()]})
+	s.trace(n, model.Appended, model.Message{Index: n.last(), Term: log[n.last()]})
 }
 
 func (s *simulation) commitTo(n *server, i index) {
 	for n.commit < i {
 		n.commit++
-		s.trace(n, raftdiag.EntryCommitted, raftdiag.Message{Index: n.commit, Term: n.log[n.commit]})
-		s.trace(n, raftdiag.Applied, raftdiag.Message{Index: n.commit})
+		s.trace(n, model.EntryCommitted, model.Message{Index: n.commit, Term: n.log[n.commit]})
+		s.trace(n, model.Applied, model.Message{Index: n.commit})
 	}
 	n.snapshot = max(n.snapshot, n.commit/10*10)
 }
 
-func (s *simulation) send(n *server, to raftdiag.NodeID, m, request raftdiag.Message) {
+func (s *simulation) send(n *server, to model.NodeID, m, request model.Message) {
 	m.From, m.To = n.id, to
 	if to != n.id {
-		s.trace(n, raftdiag.Sent, m)
+		s.trace(n, model.Sent, m)
 		s.network = append(s.network, packet{m, s.now, n.log, request})
 	}
 }
@@ -131,22 +131,22 @@ func (s *simulation) send(n *server, to raftdiag.NodeID, m, request raftdiag.Mes
 func (s *simulation) tick(n *server, hasFaults bool) {
 	switch {
 	case hasFaults && s.oneIn(500):
-		s.trace(n, raftdiag.Stopped, raftdiag.Message{})
+		s.trace(n, model.Stopped, model.Message{})
 		s.boot(n)
 	case hasFaults && s.oneIn(300):
 		n.isCutOff = !n.isCutOff
 	case n.next != nil && s.oneIn(10):
 		s.setLog(n, append(n.log, n.term))
-		s.trace(n, raftdiag.Proposed, raftdiag.Message{Index: n.last(), Term: n.term})
+		s.trace(n, model.Proposed, model.Message{Index: n.last(), Term: n.term})
 	case s.now < n.deadline:
 	case n.next != nil:
 		n.deadline = s.now + 50*time.Millisecond
 		for _, peer := range s.servers {
 			prev := n.next[peer] - 1
-			m := raftdiag.Message{Type: raftdiag.MsgApp, Term: n.term, Index: prev, LogTerm: n.log[prev], Commit: n.commit}
+			m := model.Message{Type: model.MsgApp, Term: n.term, Index: prev, LogTerm: n.log[prev], Commit: n.commit}
 			m.Entries = uint64(min(n.last()-prev, 5))
 			if prev < n.snapshot {
-				m = raftdiag.Message{Type: raftdiag.MsgSnap, Term: n.term, Index: n.snapshot}
+				m = model.Message{Type: model.MsgSnap, Term: n.term, Index: n.snapshot}
 			}
 			s.send(n, peer.id, m, m)
 		}
@@ -155,15 +155,15 @@ func (s *simulation) tick(n *server, hasFaults bool) {
 		s.resetTimer(n)
 		n.votes = 1
 		for _, peer := range s.servers {
-			m := raftdiag.Message{Type: raftdiag.MsgVote, Term: n.term, Index: n.last(), LogTerm: n.log[n.last()]}
+			m := model.Message{Type: model.MsgVote, Term: n.term, Index: n.last(), LogTerm: n.log[n.last()]}
 			s.send(n, peer.id, m, m)
 		}
 	}
 }
 
 func (s *simulation) receive(n *server, p packet) {
-	s.trace(n, raftdiag.Received, p.Message)
-	reply := raftdiag.Message{Type: raftdiag.MsgAppResp, Term: max(n.term, p.Term), Index: p.Index}
+	s.trace(n, model.Received, p.Message)
+	reply := model.Message{Type: model.MsgAppResp, Term: max(n.term, p.Term), Index: p.Index}
 	if s.setsTermEarly {
 		reply.Term = n.term
 	}
@@ -171,24 +171,24 @@ func (s *simulation) receive(n *server, p packet) {
 		s.setTerm(n, p.Term, 0)
 	}
 	switch isCurrent := p.request.Term == n.term; {
-	case p.Type == raftdiag.MsgVote:
+	case p.Type == model.MsgVote:
 		isStale := p.LogTerm < n.log[n.last()] || p.LogTerm == n.log[n.last()] && p.Index < n.last()
-		reply.Type, reply.Reject = raftdiag.MsgVoteResp, !isCurrent || isStale || n.votedFor != 0
+		reply.Type, reply.Reject = model.MsgVoteResp, !isCurrent || isStale || n.votedFor != 0
 		if !reply.Reject {
 			s.setTerm(n, n.term, p.From)
 			s.resetTimer(n)
 		}
 		s.send(n, p.From, reply, p.Message)
-	case p.Type == raftdiag.MsgApp || p.Type == raftdiag.MsgSnap:
+	case p.Type == model.MsgApp || p.Type == model.MsgSnap:
 		reply.Reject = !isCurrent || !s.store(n, p)
 		if !reply.Reject {
 			reply.Index = p.LastIndex()
 		}
 		s.send(n, p.From, reply, p.Message)
 	case !isCurrent:
-	case p.Type == raftdiag.MsgAppResp && n.next != nil:
+	case p.Type == model.MsgAppResp && n.next != nil:
 		s.track(n, s.servers[p.From-1], p)
-	case p.Type == raftdiag.MsgVoteResp && !p.Reject && n.votes > 0:
+	case p.Type == model.MsgVoteResp && !p.Reject && n.votes > 0:
 		n.votes++
 		if 2*n.votes > len(s.servers) {
 			n.votes, n.next, n.match, n.deadline = 0, map[*server]index{}, map[*server]index{}, s.now
@@ -202,15 +202,15 @@ func (s *simulation) receive(n *server, p packet) {
 func (s *simulation) store(n *server, p packet) bool {
 	s.resetTimer(n)
 	has := func(i index) bool { return i <= n.last() && n.log[i] == p.log[i] }
-	if p.Type == raftdiag.MsgApp && !has(p.Index) {
+	if p.Type == model.MsgApp && !has(p.Index) {
 		return false
 	}
 	if !has(p.LastIndex()) {
 		s.setLog(n, p.log[:p.LastIndex()+1])
 	}
-	if p.Type == raftdiag.MsgSnap && p.Index > n.commit {
+	if p.Type == model.MsgSnap && p.Index > n.commit {
 		n.commit, n.snapshot = p.Index, p.Index
-		s.trace(n, raftdiag.Applied, raftdiag.Message{Index: p.Index})
+		s.trace(n, model.Applied, model.Message{Index: p.Index})
 	}
 	s.commitTo(n, min(p.Commit, p.LastIndex()))
 	return true
@@ -238,9 +238,9 @@ func (s *simulation) track(n, peer *server, p packet) {
 func TestCorrectRaft(t *testing.T) {
 	for seed := range sweep.Size[uint64](3, 24) {
 		events, random := simulate(seed, 15*time.Second, true), rand.New(rand.NewPCG(seed, 1))
-		judge := func(name string, isWhole bool, keep func(*raftdiag.Event) bool) {
-			kept := generic.Filter(events, func(e raftdiag.Event) bool { return keep(&e) })
-			result := Judge(build(kept), check.Options{Test: raftdiag.TestPassed}, nil)
+		judge := func(name string, isWhole bool, keep func(*model.Event) bool) {
+			kept := generic.Filter(events, func(e model.Event) bool { return keep(&e) })
+			result := Judge(build(kept), check.Options{Test: model.TestPassed}, nil)
 			for _, d := range result.Deviations {
 				if isWhole && d.Must {
 					t.Errorf("seed %d, %s: %s %v", seed, name, d.Summary, d.Proof)
@@ -250,14 +250,14 @@ func TestCorrectRaft(t *testing.T) {
 				t.Errorf("seed %d, %s: incomplete %v, violations %v", seed, name, result.IsIncomplete, result.Violations)
 			}
 		}
-		judge("whole", true, func(*raftdiag.Event) bool { return true })
+		judge("whole", true, func(*model.Event) bool { return true })
 		for range 3 {
-			judge("1 % dropped", false, func(*raftdiag.Event) bool { return random.IntN(100) > 0 })
+			judge("1 % dropped", false, func(*model.Event) bool { return random.IntN(100) > 0 })
 		}
-		judge("start cut off", false, func(e *raftdiag.Event) bool { return e.Pos.Line > int64(len(events)/2) })
-		judge("one log missing", false, func(e *raftdiag.Event) bool { return e.Node != 1 })
-		judge("separate clocks", false, func(e *raftdiag.Event) bool {
-			e.Pos.Source, e.Time = fmt.Sprint("node", e.Node), e.Time+raftdiag.Stamp(e.Node)*raftdiag.Stamp(time.Second)
+		judge("start cut off", false, func(e *model.Event) bool { return e.Pos.Line > int64(len(events)/2) })
+		judge("one log missing", false, func(e *model.Event) bool { return e.Node != 1 })
+		judge("separate clocks", false, func(e *model.Event) bool {
+			e.Pos.Source, e.Time = fmt.Sprint("node", e.Node), e.Time+model.Stamp(e.Node)*model.Stamp(time.Second)
 			return true
 		})
 	}
@@ -273,11 +273,11 @@ func TestCorruptedTrace(t *testing.T) {
 			[]func(){
 				func() { e.Term = term(value) }, func() { e.Index, e.Last = index(value), index(value) },
 				func() { e.LogTerm = term(value) }, func() { e.Entries = value }, func() { e.Commit = index(value) },
-				func() { e.Reject = !e.Reject }, func() { e.To = raftdiag.NodeID(value) }, func() { e.Node = other.Node },
-				func() { e.Time = other.Time }, func() { e.Set &^= raftdiag.Field(random.Uint32()) },
+				func() { e.Reject = !e.Reject }, func() { e.To = model.NodeID(value) }, func() { e.Node = other.Node },
+				func() { e.Time = other.Time }, func() { e.Set &^= model.Field(random.Uint32()) },
 			}[random.IntN(10)]()
 		}
-		for _, d := range Judge(build(events), check.Options{Test: raftdiag.TestFailed}, nil).Deviations {
+		for _, d := range Judge(build(events), check.Options{Test: model.TestFailed}, nil).Deviations {
 			if strings.ContainsAny(d.Summary, "{}") || len(d.Proof) == 0 {
 				t.Errorf("seed %d: %+v", seed, d)
 			}

@@ -5,21 +5,21 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A termAndVote is currentTerm and votedFor as a line shows them.
 type termAndVote struct {
 	term term
-	vote raftdiag.NodeID // 0 if none
+	vote model.NodeID // 0 if none
 	at   line
 }
 
 // readTermAndVote decodes a line. The format writes 0 for no vote, so tracers omit a vote for node 0.
-func (r *replay) readTermAndVote(e *raftdiag.Event) termAndVote {
-	if !e.Has(raftdiag.HasVote) && r.covers(rules.CoversVote) {
-		return termAndVote{e.Term, raftdiag.NodeZero, r.line}
+func (r *replay) readTermAndVote(e *model.Event) termAndVote {
+	if !e.Has(model.HasVote) && r.covers(rules.CoversVote) {
+		return termAndVote{e.Term, model.NodeZero, r.line}
 	}
 	return termAndVote{e.Term, e.Vote, r.line}
 }
@@ -44,7 +44,7 @@ func (r *replay) raiseTerm(n *node, t term, handler rules.Part, at line) {
 }
 
 // setTermAndVote handles a line that shows currentTerm and votedFor.
-func (r *replay) setTermAndVote(n *node, e *raftdiag.Event) {
+func (r *replay) setTermAndVote(n *node, e *model.Event) {
 	before := n.shownState
 	now := r.readTermAndVote(e)
 	handler := r.findAdopter(n, now.term)
@@ -96,8 +96,8 @@ func (r *replay) findAdopter(n *node, t term) rules.Part {
 	}
 
 	// A node may time out while a request of the next term waits for the lock, and need not put itself into votedFor.
-	becomesCandidate := func(o raftdiag.Event) bool { return o.Role == raftdiag.Candidate && o.Term == t }
-	if handler != "" && t > n.term && r.tracesMemory() && n.logsSoon(raftdiag.RoleChanged, becomesCandidate) {
+	becomesCandidate := func(o model.Event) bool { return o.Role == model.Candidate && o.Term == t }
+	if handler != "" && t > n.term && r.tracesMemory() && n.logsSoon(model.RoleChanged, becomesCandidate) {
 		return ""
 	}
 	return handler
@@ -114,7 +114,7 @@ func (r *replay) respond(n, peer *node, m *message) *request {
 
 	m.request = q
 	n.handler = handlerOf(q.kind)
-	q.isRefused = m.isRejection || q.kind == raftdiag.MsgSnap && m.term > q.term // InstallSnapshot has no success flag
+	q.isRefused = m.isRejection || q.kind == model.MsgSnap && m.term > q.term // InstallSnapshot has no success flag
 
 	// The handler may set reply.Term before it adopts the request's term, so only a term below that on arrival is wrong.
 	if m.term < q.receiverTerm {
@@ -153,7 +153,7 @@ func (r *replay) checkCandidateAdopts(n *node, q *request) {
 	if !isCandidate || q.changesLog() || !q.isRefused || n.shownState.term >= q.term {
 		return
 	}
-	if !n.logsSoon(raftdiag.State, func(e raftdiag.Event) bool { return e.Term >= q.term }) { // another goroutine may step down
+	if !n.logsSoon(model.State, func(e model.Event) bool { return e.Term >= q.term }) { // another goroutine may step down
 		r.deviate(n, rules.OldTermKept, deviation{also: rules.VotePart, request: q, got: entry{term: n.shownState.term},
 			want:    entry{term: q.term},
 			because: q.at, site: q.at})
@@ -217,22 +217,22 @@ func (n *node) forgot(t term) *deviation {
 	return nil
 }
 
-func (r *replay) changeRole(n *node, e *raftdiag.Event) {
+func (r *replay) changeRole(n *node, e *model.Event) {
 	switch e.Role {
-	case raftdiag.Leader:
+	case model.Leader:
 		r.lead(n, cmp.Or(e.Term, n.term), rules.CampaignPart)
-	case raftdiag.Follower:
+	case model.Follower:
 		r.checkStepDown(n, e)
 		r.stopLeading(n)
 	}
 }
 
 // checkStepDown reports a leader that becomes a follower although it has just heard from a majority, and knows of no higher term.
-func (r *replay) checkStepDown(n *node, e *raftdiag.Event) {
+func (r *replay) checkStepDown(n *node, e *model.Event) {
 	seesHigherTerm := e.Term > n.term || slices.ContainsFunc(n.inbox, func(q *request) bool { return q.term > n.term })
 	// A leader may step down after an election timeout without a quorum, and when it is being stopped.
 	hasQuorum := r.isEstablishedLeader(n) && r.now-n.leads.until < minTimeout
-	if hasQuorum && !seesHigherTerm && !n.logsSoon(raftdiag.Stopped, nil) {
+	if hasQuorum && !seesHigherTerm && !n.logsSoon(model.Stopped, nil) {
 		r.deviate(n, rules.NeedlessStepDown, deviation{also: n.handler, site: n.receivedAt, because: n.leads.at})
 	}
 }

@@ -3,8 +3,8 @@ package replay
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,7 +16,7 @@ var coverageNames = map[string]rules.Coverage{"term": rules.CoversTerm, "vote": 
 // A trace is one run of one cluster, with what is known of it before the replay.
 type trace struct {
 	lanes       []*timeline.Lane // a node has several if the timeline took its restart for a new cluster
-	tracer      raftdiag.Tracer  // zero in older traces
+	tracer      model.Tracer     // zero in older traces
 	coverage    rules.Coverage
 	untraced    []string // the fields that failed the tracer's self-check
 	conventions []*convention
@@ -27,14 +27,14 @@ type trace struct {
 // isOneCluster reports whether the lanes show several nodes from their start that belong together.
 // Nodes that each form a cluster of their own are misconfigured, and break no rule.
 func isOneCluster(lanes []*timeline.Lane) bool {
-	var voters []raftdiag.NodeID
+	var voters []model.NodeID
 	boots, sent, received := 0, 0, 0
 	for _, l := range lanes {
-		boots = boots + l.Shows(raftdiag.Booted)
-		sent = sent + l.Shows(raftdiag.Sent)
-		received = received + l.Shows(raftdiag.Received)
+		boots = boots + l.Shows(model.Booted)
+		sent = sent + l.Shows(model.Sent)
+		received = received + l.Shows(model.Received)
 		if c := firstEvent(l).Config; c != nil && len(c.Voters) > 0 {
-			if voters != nil && !slices.ContainsFunc(c.Voters, func(id raftdiag.NodeID) bool { return slices.Contains(voters, id) }) {
+			if voters != nil && !slices.ContainsFunc(c.Voters, func(id model.NodeID) bool { return slices.Contains(voters, id) }) {
 				return false
 			}
 			voters = append(voters, c.Voters...)
@@ -51,7 +51,7 @@ func isOneCluster(lanes []*timeline.Lane) bool {
 
 // tracesWholeCalls reports whether each step of an RPC that the lanes show has the step before it.
 func tracesWholeCalls(lanes []*timeline.Lane) bool {
-	for _, rpc := range [][2]raftdiag.MessageType{{raftdiag.MsgVote, raftdiag.MsgVoteResp}, {raftdiag.MsgApp, raftdiag.MsgAppResp}} {
+	for _, rpc := range [][2]model.MessageType{{model.MsgVote, model.MsgVoteResp}, {model.MsgApp, model.MsgAppResp}} {
 		steps := []int{count(lanes, timeline.Out, rpc[0]), count(lanes, timeline.In, rpc[0]),
 			count(lanes, timeline.Out, rpc[1]), count(lanes, timeline.In, rpc[1])}
 		if missing := slices.Index(steps, 0); missing >= 0 && slices.Max(steps[missing:]) > 0 {
@@ -62,33 +62,33 @@ func tracesWholeCalls(lanes []*timeline.Lane) bool {
 }
 
 // count returns how many messages of a type were sent or received. A snapshot counts as an append.
-func count(lanes []*timeline.Lane, d timeline.Direction, kind raftdiag.MessageType) (n int) {
+func count(lanes []*timeline.Lane, d timeline.Direction, kind model.MessageType) (n int) {
 	for _, l := range lanes {
 		n += l.Prints(d, kind)
-		if kind == raftdiag.MsgApp {
-			n += l.Prints(d, raftdiag.MsgSnap)
+		if kind == model.MsgApp {
+			n += l.Prints(d, model.MsgSnap)
 		}
 	}
 	return n
 }
 
-func firstEvent(l *timeline.Lane) raftdiag.Event {
+func firstEvent(l *timeline.Lane) model.Event {
 	lo, _ := l.Bounds()
 	return l.Event(lo)
 }
 
-func lastEvent(l *timeline.Lane) raftdiag.Event {
+func lastEvent(l *timeline.Lane) model.Event {
 	_, hi := l.Bounds()
 	return l.Event(hi - 1)
 }
 
 // splitRuns returns a trace for each cluster. The timeline starts a new life where most nodes restart empty.
 // In a failed test that restarted them one at a time, it is the same cluster, which has lost its state.
-func splitRuns(lives []*timeline.Timeline, outcome raftdiag.TestOutcome) (traces []*trace) {
+func splitRuns(lives []*timeline.Timeline, outcome model.TestOutcome) (traces []*trace) {
 	var lanes []*timeline.Lane
 	for i, t := range lives {
 		lanes = append(lanes, t.Lanes...)
-		if i+1 == len(lives) || outcome != raftdiag.TestFailed || !overlap(t, lives[i+1]) {
+		if i+1 == len(lives) || outcome != model.TestFailed || !overlap(t, lives[i+1]) {
 			run := newTrace(lanes)
 			run.isCutOff = t.IsCutOff
 			traces = append(traces, run)
@@ -119,19 +119,19 @@ func newTrace(lanes []*timeline.Lane) *trace {
 		}
 
 		// A trace that begins after the boot lacks the earlier entries and votes.
-		t.dropUnless(boot.Kind == raftdiag.Booted, rules.CoversLog|rules.CoversElections)
-		t.dropUnless(boot.Has(raftdiag.HasLast), rules.CoversLog)
+		t.dropUnless(boot.Kind == model.Booted, rules.CoversLog|rules.CoversElections)
+		t.dropUnless(boot.Has(model.HasLast), rules.CoversLog)
 		hasClock = hasClock || lastEvent(l).Time != start
-		for kind := range raftdiag.Kind(64) {
+		for kind := range model.Kind(64) {
 			t.kinds |= uint64(min(l.Shows(kind), 1)) << kind
 		}
 
 		lo, hi := l.Bounds()
-		if p, ok := l.First(raftdiag.Appended, lo, hi); ok {
-			t.dropUnless(p.Event().Set.Has(raftdiag.HasLast), rules.CoversLog)
+		if p, ok := l.First(model.Appended, lo, hi); ok {
+			t.dropUnless(p.Event().Set.Has(model.HasLast), rules.CoversLog)
 		}
 
-		for _, p := range l.All(raftdiag.Untraced, lo, hi) {
+		for _, p := range l.All(model.Untraced, lo, hi) {
 			if name := p.Event().Text; coverageNames[name] != 0 && !slices.Contains(t.untraced, name) {
 				t.untraced = append(t.untraced, name)
 			}
@@ -139,10 +139,10 @@ func newTrace(lanes []*timeline.Lane) *trace {
 	}
 
 	t.dropUnless(hasClock, rules.CoversClock)
-	t.dropUnless(count(lanes, timeline.Out, raftdiag.MsgVote) > 0, rules.CoversElections)
+	t.dropUnless(count(lanes, timeline.Out, model.MsgVote) > 0, rules.CoversElections)
 
 	// A program may keep its state only in memory, or not trace its saves.
-	t.dropUnless(t.shows(raftdiag.HardStateSaved), rules.CoversSaves)
+	t.dropUnless(t.shows(model.HardStateSaved), rules.CoversSaves)
 	for name, bit := range coverageNames {
 		isDeclared := t.tracer.Covers == nil || slices.Contains(t.tracer.Covers, name)
 		t.dropUnless(isDeclared && !slices.Contains(t.untraced, name), bit)
@@ -160,23 +160,23 @@ func (t *trace) dropUnless(isShown bool, c rules.Coverage) {
 
 func (t *trace) covers(c rules.Coverage) bool { return t.coverage&c == c }
 
-func (t *trace) shows(kind raftdiag.Kind) bool { return t.kinds>>kind&1 != 0 }
+func (t *trace) shows(kind model.Kind) bool { return t.kinds>>kind&1 != 0 }
 
 // tracesMemory reports whether assignments are traced as state and log events. Otherwise only saves show the state.
 func (t *trace) tracesMemory() bool {
-	return t.tracer.Name == "overlay" || t.tracer.Covers != nil && t.shows(raftdiag.State) && t.shows(raftdiag.LogRow)
+	return t.tracer.Name == "overlay" || t.tracer.Covers != nil && t.shows(model.State) && t.shows(model.LogRow)
 }
 
 // logKind is the kind of event that shows a change of a log.
-func (t *trace) logKind() raftdiag.Kind {
+func (t *trace) logKind() model.Kind {
 	if t.tracesMemory() {
-		return raftdiag.LogRow
+		return model.LogRow
 	}
-	return raftdiag.Appended
+	return model.Appended
 }
 
 // tracesLogChanges reports whether every change of a log is traced. Otherwise logs are inferred from the messages.
 func (t *trace) tracesLogChanges() bool {
-	tracesSaves := t.covers(rules.CoversSaves) || t.shows(raftdiag.Appended)
+	tracesSaves := t.covers(rules.CoversSaves) || t.shows(model.Appended)
 	return t.covers(rules.CoversLog) && (t.tracesMemory() || tracesSaves)
 }

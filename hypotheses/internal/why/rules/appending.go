@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The AppendEntries handler.
@@ -35,8 +35,8 @@ var NoResponse = &Rule{
 }
 
 func findUnansweredAppends(k *link) *Finding {
-	all := k.own.Since(k.since).Received(raftdiag.MsgApp)
-	replies := k.own.Since(k.since).Sent(raftdiag.MsgAppResp)
+	all := k.own.Since(k.since).Received(model.MsgApp)
+	replies := k.own.Since(k.since).Sent(model.MsgAppResp)
 	unanswered := k.received.Until(k.End - k.Grace/2).Where(func(l *recent.Line) bool {
 		return l.Reply == nil && !l.HasGuessedReply && l.Entries != 0
 	})
@@ -46,14 +46,14 @@ func findUnansweredAppends(k *link) *Finding {
 
 	// The replies that cannot be paired may be theirs, and a node that never logs one may send them all.
 	// While entries commit, some node sends them.
-	logsReplies := k.All.Sent().Any(func(l *recent.Line) bool { return l.Type == raftdiag.MsgAppResp || k.IsDown && l.Type.IsResponse() })
+	logsReplies := k.All.Sent().Any(func(l *recent.Line) bool { return l.Type == model.MsgAppResp || k.IsDown && l.Type.IsResponse() })
 	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) || !logsReplies {
 		return nil
 	}
 	if k.mayIgnoreHeartbeats(unanswered) {
 		return nil
 	}
-	if len(k.leader.Since(unanswered[0].At+k.Grace/2).Received(raftdiag.MsgAppResp)) > len(replies) {
+	if len(k.leader.Since(unanswered[0].At+k.Grace/2).Received(model.MsgAppResp)) > len(replies) {
 		return nil
 	}
 
@@ -66,7 +66,7 @@ func findUnansweredAppends(k *link) *Finding {
 // committed either.
 func (k *link) mayIgnoreHeartbeats(unanswered recent.Lines) bool {
 	before := k.own.Until(k.since)
-	ignored := len(before.Received(raftdiag.MsgApp)) - len(before.Sent(raftdiag.MsgAppResp))
+	ignored := len(before.Received(model.MsgApp)) - len(before.Sent(model.MsgAppResp))
 	return ignored >= repeated && !unanswered.Any((*recent.Line).HasEntries) && !k.appends.Any((*recent.Line).HasEntries)
 }
 
@@ -91,13 +91,13 @@ func findSlowResponses(k *link) *Finding {
 
 	// Requests and replies are paired by their order, which holds if each is answered in the end.
 	run := k.Run(k.follower).With(k.Reign.Leader)
-	requests, replies := run.Received(raftdiag.MsgApp), run.Sent(raftdiag.MsgAppResp)
-	failures := k.leader.Of(raftdiag.SendFailed)
+	requests, replies := run.Received(model.MsgApp), run.Sent(model.MsgAppResp)
+	failures := k.leader.Of(model.SendFailed)
 
 	// After requests that are never answered, each later reply would seem late. The leader would then hear those.
 	before := run.Until(k.since - k.Grace/2)
-	wasBehind := len(before.Received(raftdiag.MsgApp))-len(before.Sent(raftdiag.MsgAppResp)) > 1
-	isHeard := 2*len(k.leader.Since(k.since).Received(raftdiag.MsgAppResp)) >= len(replies.Since(k.since))
+	wasBehind := len(before.Received(model.MsgApp))-len(before.Sent(model.MsgAppResp)) > 1
+	isHeard := 2*len(k.leader.Since(k.since).Received(model.MsgAppResp)) >= len(replies.Since(k.since))
 	if len(replies) > len(requests) || wasBehind || isHeard {
 		return nil
 	}
@@ -166,7 +166,7 @@ func findWrongReplyTerm(k *link) *Finding {
 
 	// Many leaders do not compare that term. One that has moved on after such a reply is among them.
 	since := k.leader.After(k.leader.Where(isOld)[0].Reply)
-	rows, appends := since.Of(raftdiag.ProgressRow), since.Sent(raftdiag.MsgApp)
+	rows, appends := since.Of(model.ProgressRow), since.Sent(model.MsgApp)
 	hasCounted := len(rows) > 0 && rows.Last().Match > rows[0].Match
 	hasAdvanced := len(rows) == 0 && len(appends) > 0 && appends.Highest(recent.IndexOf) > appends[0].Index
 	if hasCounted || hasAdvanced || k.countsMajorityAt(k.CommitAt(k.End)+1) {
@@ -174,7 +174,7 @@ func findWrongReplyTerm(k *link) *Finding {
 	}
 
 	last := wrong.Last()
-	return &Finding{Nodes: []raftdiag.NodeID{k.follower}, Count: len(wrong), Parts: []Part{AppendPart, ProgressPart},
+	return &Finding{Nodes: []model.NodeID{k.follower}, Count: len(wrong), Parts: []Part{AppendPart, ProgressPart},
 		Values: rule.Values{"request": "AppendEntries", "got.term": last.Reply.Term, "want.term": last.Term},
 		Lines:  []Mark{mark(last, ""), expect(last.Reply, "term should be %d", last.Term)}}
 }
@@ -235,7 +235,7 @@ func findRejectedMatch(k *link) *Finding {
 	f.Nodes[0] = k.follower
 
 	// The same check has passed before the restart, so what it reads has changed.
-	if start := k.Run(k.follower)[0]; ack != nil && start.Kind == raftdiag.Booted && ack.Proof.I < start.Proof.I {
+	if start := k.Run(k.follower)[0]; ack != nil && start.Kind == model.Booted && ack.Proof.I < start.Proof.I {
 		f.Lines = slices.Insert(f.Lines, 1, mark(start, "it restarts"))
 		f.Says = "{Node} rejected prevLogIndex {got.index}, which {it|they} had accepted before a restart"
 		f.Step = "Check what a node loads at startup: its log, and the index and term of its last snapshot"
@@ -395,7 +395,7 @@ var CommitNotLearned = &Rule{
 
 func findUnlearnedCommit(k *link) *Finding {
 	own, by := recent.Committed(k.Run(k.follower))
-	told := k.own.Until(k.End - k.Grace/2).Received(raftdiag.MsgApp).Where(func(l *recent.Line) bool {
+	told := k.own.Until(k.End - k.Grace/2).Received(model.MsgApp).Where(func(l *recent.Line) bool {
 		return l.IsAccepted() && min(l.Commit, l.End()) > max(own, k.Empty, 0)
 	})
 	if len(told) < repeated || !k.Runs(k.follower) {

@@ -3,12 +3,12 @@ package rules
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The apply loop.
@@ -102,7 +102,7 @@ var NoApply = &Rule{
 		Covers:    []string{causes.StateMachineBlocked}},
 }
 
-func findMissingApply(s *Symptom, n raftdiag.NodeID) *Finding {
+func findMissingApply(s *Symptom, n model.NodeID) *Finding {
 	const newest = 8
 
 	run := s.Run(n)
@@ -113,21 +113,21 @@ func findMissingApply(s *Symptom, n raftdiag.NodeID) *Finding {
 
 	// A witness stores entries and never applies any. Its code is correct, unless no follower applies.
 	isApplyingFollower := func(l *recent.Line) bool { return s.Reign != nil && l.Node != s.Reign.Leader && n != s.Reign.Leader }
-	if run[0].Proof.Lane.Shows(raftdiag.Applied) == 0 && s.All.Of(raftdiag.Applied).Any(isApplyingFollower) {
+	if run[0].Proof.Lane.Shows(model.Applied) == 0 && s.All.Of(model.Applied).Any(isApplyingFollower) {
 		return nil
 	}
 
 	// An empty entry or a change of membership has no line when it is applied.
 	isWrite := map[int64]bool{}
-	for _, l := range s.All.Of(raftdiag.Proposed, raftdiag.Applied) {
+	for _, l := range s.All.Of(model.Proposed, model.Applied) {
 		isWrite[l.Index] = true
 	}
 
-	applies := s.Of(n).Since(run[0].At - s.Grace).Of(raftdiag.Applied) // a replay may precede the start line
-	commits := run.Of(raftdiag.Committed).Until(run.Last().At - s.Grace/4).Newest(newest)
+	applies := s.Of(n).Since(run[0].At - s.Grace).Of(model.Applied) // a replay may precede the start line
+	commits := run.Of(model.Committed).Until(run.Last().At - s.Grace/4).Newest(newest)
 	late := commits.Where(func(l *recent.Line) bool {
 		wait := s.Grace / 2
-		if next := run.After(l).Of(raftdiag.Committed).First(); next != nil && next.At-l.At > 4*handling {
+		if next := run.After(l).Of(model.Committed).First(); next != nil && next.At-l.At > 4*handling {
 			wait = min(wait, next.At-l.At-handling)
 		}
 		applied := applies.Until(l.At + wait).Highest(recent.IndexOf)

@@ -4,13 +4,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Candidates.
@@ -33,8 +33,8 @@ var NoNewTerm = &Rule{
 		Says: "{Node} kept asking for votes in term {term}{elapsed}, and never began a new term"},
 }
 
-func findRepeatedTerm(s *Symptom, n raftdiag.NodeID) *Finding {
-	asks := s.Run(n).Since(s.Since).Sent(raftdiag.MsgVote)
+func findRepeatedTerm(s *Symptom, n model.NodeID) *Finding {
+	asks := s.Run(n).Since(s.Since).Sent(model.MsgVote)
 	if len(asks) < repeated || !s.hasRunningMajority() {
 		return nil
 	}
@@ -42,7 +42,7 @@ func findRepeatedTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 	// A request that gets no reply may be sent again until the election timer fires.
 	last := asks.Last()
 	same := asks.Where(func(l *recent.Line) bool { return l.Term == last.Term })
-	refusals := s.Run(n).After(same[0]).Received(raftdiag.MsgVoteResp).Where((*recent.Line).Fails)
+	refusals := s.Run(n).After(same[0]).Received(model.MsgVoteResp).Where((*recent.Line).Fails)
 	if last.Term == recent.Unknown || same.Span() < s.Grace || len(refusals) < repeated || refusals.Span() < s.Grace/2 {
 		return nil
 	}
@@ -69,7 +69,7 @@ var WrongLastEntry = &Rule{
 		Says: "{Node} asked for votes with {field} {got}, although {its|their} log had entry {want.index}"},
 }
 
-func findWrongLastEntry(s *Symptom, n raftdiag.NodeID) *Finding {
+func findWrongLastEntry(s *Symptom, n model.NodeID) *Finding {
 	run := s.Run(n)
 	ask := run.Since(s.Since).Sent(recent.Campaigns...).Last()
 	if ask == nil {
@@ -78,7 +78,7 @@ func findWrongLastEntry(s *Symptom, n raftdiag.NodeID) *Finding {
 
 	// The log that a node has started with stays until a leader replaces it.
 	commit, by := recent.Committed(run.Before(ask))
-	if start := run[0]; start.Kind == raftdiag.Booted && start.Index > commit && len(run.Before(ask).Received(recent.FromLeader...)) == 0 {
+	if start := run[0]; start.Kind == model.Booted && start.Index > commit && len(run.Before(ask).Received(recent.FromLeader...)) == 0 {
 		commit, by = start.Index, start
 	}
 
@@ -86,7 +86,7 @@ func findWrongLastEntry(s *Symptom, n raftdiag.NodeID) *Finding {
 	switch {
 	case ask.Index != recent.Unknown && ask.Index+1 < commit: // one of the two may be a length
 		return blame(ask, 1, values, mark(by, "its log has this entry"), expect(ask, "last_log_index should be at least %d", commit))
-	case ask.LogTerm == 0 && commit > 1 && run.Any(func(l *recent.Line) bool { return l.Type == raftdiag.MsgApp && l.LogTerm > 0 }):
+	case ask.LogTerm == 0 && commit > 1 && run.Any(func(l *recent.Line) bool { return l.Type == model.MsgApp && l.LogTerm > 0 }):
 		values["field"], values["got"] = "lastLogTerm", 0
 		return blame(ask, 1, values, mark(by, "its log has this entry"), expect(ask, "last_log_term should be that of its last entry"))
 	}
@@ -104,12 +104,12 @@ type campaign struct {
 func listCampaigns(lines recent.Lines) (list []*campaign) {
 	var c *campaign
 	for _, l := range lines {
-		isAsk := l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote
-		isFromLeader := l.Kind == raftdiag.Received && slices.Contains(recent.FromLeader, l.Type)
-		isLater := c != nil && l.Term > c.ask.Term && l.Type != raftdiag.MsgPreVote && l.Type != raftdiag.MsgPreVoteResp
+		isAsk := l.Kind == model.Sent && l.Type == model.MsgVote
+		isFromLeader := l.Kind == model.Received && slices.Contains(recent.FromLeader, l.Type)
+		isLater := c != nil && l.Term > c.ask.Term && l.Type != model.MsgPreVote && l.Type != model.MsgPreVoteResp
 		isOpen := c != nil && c.end == nil
 		hasLost := isOpen && isFromLeader && l.Term == c.ask.Term
-		if isOpen && (isLater || hasLost || l.Kind == raftdiag.Booted) {
+		if isOpen && (isLater || hasLost || l.Kind == model.Booted) {
 			c.end = l
 		}
 
@@ -118,7 +118,7 @@ func listCampaigns(lines recent.Lines) (list []*campaign) {
 			c = &campaign{ask: l}
 			list = append(list, c)
 		case c == nil || c.end != nil:
-		case l.Kind != raftdiag.Received || l.Type != raftdiag.MsgVoteResp || !l.Succeeds():
+		case l.Kind != model.Received || l.Type != model.MsgVoteResp || !l.Succeeds():
 		case (l.Term == c.ask.Term || l.Term <= 0) && len(c.grants.With(l.Peer)) == 0:
 			c.grants = append(c.grants, l)
 		}
@@ -168,18 +168,18 @@ var NoVoteRequest = &Rule{
 		Says: "{Node} became {a candidate|candidates}, and {logs|log} no vote requests"},
 }
 
-func findSilentCandidate(s *Symptom, n raftdiag.NodeID) *Finding {
+func findSilentCandidate(s *Symptom, n model.NodeID) *Finding {
 	lines := s.Run(n).Since(s.Since - s.Grace)
-	candidacies := lines.Of(raftdiag.RoleChanged).Where(func(l *recent.Line) bool { return l.Role == raftdiag.Candidate })
+	candidacies := lines.Of(model.RoleChanged).Where(func(l *recent.Line) bool { return l.Role == model.Candidate })
 	if len(candidacies) == 0 || candidacies[0].At > s.Due() || !s.Facts.Has(stage.Votes) && len(s.Reigns) > 0 {
 		return nil
 	}
 
 	later := lines.After(candidacies[0])
 	hasLeader := later.Any(func(l *recent.Line) bool {
-		return l.Role == raftdiag.Leader || slices.Contains(recent.FromLeader, l.Type)
+		return l.Role == model.Leader || slices.Contains(recent.FromLeader, l.Type)
 	})
-	if hasLeader || len(lines.Sent(recent.Campaigns...))+len(later.Of(raftdiag.SendFailed)) > 0 || !s.Runs(n) {
+	if hasLeader || len(lines.Sent(recent.Campaigns...))+len(later.Of(model.SendFailed)) > 0 || !s.Runs(n) {
 		return nil
 	}
 	f := blame(candidacies[0], len(candidacies), nil, mark(candidacies[0], "no request follows"), mark(lines.Last(), "its last line"))
@@ -244,7 +244,7 @@ func findUnusedWins(s *Symptom) *Finding {
 	// A candidate that waits for all replies looks like one that does not count its own vote.
 	later := s.Of(c.ask.Node).After(c.ask)
 	for _, n := range s.Voters {
-		if isPending := n != c.ask.Node && len(later.With(n).Received()) == 0 && len(later.With(n).Of(raftdiag.SendFailed)) == 0; isPending {
+		if isPending := n != c.ask.Node && len(later.With(n).Received()) == 0 && len(later.With(n).Of(model.SendFailed)) == 0; isPending {
 			return f.advising("Lead as soon as the votes and the candidate's own are a majority, without waiting for the reply of " +
 				phrase.NodeID(n))
 		}

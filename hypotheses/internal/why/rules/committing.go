@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The leader's commit rule.
@@ -91,11 +91,11 @@ func findMissingCommit(s *Symptom) *Finding {
 	const newest = 8 // entries; where each commits with the next write, the last may not be overdue yet
 
 	r := s.Reign
-	entries := r.Lines.Of(raftdiag.Proposed)
+	entries := r.Lines.Of(model.Proposed)
 	if len(entries) == 0 { // an entry that follows a write is of the leader's own term
-		if write := r.Lines.Of(raftdiag.Proposing).First(); write != nil {
-			known := r.Lines.Before(write).Sent(raftdiag.MsgApp).Highest((*recent.Line).End)
-			entries = r.Lines.After(write).Sent(raftdiag.MsgApp).Where(func(l *recent.Line) bool { return l.HasEntries() && l.End() > known })
+		if write := r.Lines.Of(model.Proposing).First(); write != nil {
+			known := r.Lines.Before(write).Sent(model.MsgApp).Highest((*recent.Line).End)
+			entries = r.Lines.After(write).Sent(model.MsgApp).Where(func(l *recent.Line) bool { return l.HasEntries() && l.End() > known })
 			entries = slices.CompactFunc(entries, func(a, b *recent.Line) bool { return a.End() == b.End() })
 		}
 	}
@@ -123,7 +123,7 @@ func findMissingCommit(s *Symptom) *Finding {
 }
 
 func indexOfEntry(l *recent.Line) int64 {
-	if l.Kind == raftdiag.Proposed {
+	if l.Kind == model.Proposed {
 		return l.Index
 	}
 	return l.End()
@@ -158,7 +158,7 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 	}
 
 	// Without a line of its own, a commit shows only in the next append.
-	if next := due.Sent(raftdiag.MsgApp).First(); next != nil && next.Commit >= index && len(r.Lines.Of(raftdiag.Committed)) == 0 {
+	if next := due.Sent(model.MsgApp).First(); next != nil && next.Commit >= index && len(r.Lines.Of(model.Committed)) == 0 {
 		return nil
 	}
 
@@ -197,7 +197,7 @@ func (s *Symptom) listAccepts(lines recent.Lines, index int64) (accepts recent.L
 // listMatches returns the first match index of each other voter that covers an entry, in the order of a leader's lines.
 func (s *Symptom) listMatches(lines recent.Lines, index int64) (rows recent.Lines) {
 	for _, n := range s.Voters {
-		row := lines.With(n).Of(raftdiag.ProgressRow).Find(func(l *recent.Line) bool { return l.Match >= index })
+		row := lines.With(n).Of(model.ProgressRow).Find(func(l *recent.Line) bool { return l.Match >= index })
 		if row != nil && n != row.Node {
 			rows = append(rows, row)
 		}
@@ -208,6 +208,6 @@ func (s *Symptom) listMatches(lines recent.Lines, index int64) (rows recent.Line
 
 // lacksOwnCopy reports whether a leader's last line about its own progress is below an entry, which it then must not count for itself.
 func lacksOwnCopy(lines recent.Lines, index int64) bool {
-	own := lines.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Peer == l.Node }).Last()
+	own := lines.Of(model.ProgressRow).Where(func(l *recent.Line) bool { return l.Peer == l.Node }).Last()
 	return own != nil && recent.IsLogged(own.Match) && own.Match < index
 }

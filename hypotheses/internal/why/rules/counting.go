@@ -4,12 +4,12 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // nextIndex and matchIndex.
@@ -72,7 +72,7 @@ func findNoBackOff(k *link) *Finding {
 // partOfRejection returns the part of the follower that may be why it rejects: its storage, if it has restarted without entries, or
 // rejects an append that starts at an entry which it has acknowledged. That restart may be older than the kept lines.
 func (k *link) partOfRejection(rejected *recent.Line) Part {
-	row := k.leader.Of(raftdiag.ProgressRow).Last()
+	row := k.leader.Of(model.ProgressRow).Last()
 	hasAcknowledged := row != nil && row.Match > 0 && row.Match >= rejected.Index
 	if k.findLoss(k.follower) != nil || hasAcknowledged {
 		return PersistPart
@@ -130,11 +130,11 @@ var AckNotCounted = &Rule{
 
 func findUncountedAcks(k *link) *Finding {
 	// A leader need not count a heartbeat, and another thread may log the row of an earlier reply first.
-	accepted := k.leader.Sent(raftdiag.MsgApp).Where(func(l *recent.Line) bool {
+	accepted := k.leader.Sent(model.MsgApp).Where(func(l *recent.Line) bool {
 		return l.IsAccepted() && l.HasEntries() && l.End() != recent.Unknown
 	})
 	accepted = accepted.Where(func(l *recent.Line) bool { return l.Reply.At < k.Reign.Lines.Last().At-max(k.Beat, handling) })
-	rows := k.leader.Of(raftdiag.ProgressRow)
+	rows := k.leader.Of(model.ProgressRow)
 	if len(accepted) == 0 {
 		return nil
 	}
@@ -184,7 +184,7 @@ func findUncountedAcks(k *link) *Finding {
 func (s *Symptom) countsMajorityAt(index int64) bool {
 	copies := 1
 	for _, n := range s.Voters {
-		if row := s.Reign.Lines.With(n).Of(raftdiag.ProgressRow).Last(); n != s.Reign.Leader && row != nil && row.Match >= index {
+		if row := s.Reign.Lines.With(n).Of(model.ProgressRow).Last(); n != s.Reign.Leader && row != nil && row.Match >= index {
 			copies++
 		}
 	}
@@ -219,7 +219,7 @@ func findRepeatedEntries(k *link) *Finding {
 
 	// Some programs resend all that has not committed, which stops nothing once the match index covers the newest entry.
 	want, _ := k.newest()
-	if row := k.leader.Of(raftdiag.ProgressRow).Last(); row != nil && row.Match >= want {
+	if row := k.leader.Of(model.ProgressRow).Last(); row != nil && row.Match >= want {
 		return nil
 	}
 
@@ -249,14 +249,14 @@ var MatchTooHigh = &Rule{
 }
 
 func findHighMatch(k *link) *Finding {
-	rows := k.leader.Of(raftdiag.ProgressRow)
+	rows := k.leader.Of(model.ProgressRow)
 	row := rows.Find(func(l *recent.Line) bool { return l.Match == rows.Last().Match })
-	if row == nil || row.Match <= k.CommitAt(k.End) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0 {
+	if row == nil || row.Match <= k.CommitAt(k.End) || len(k.leader.Sent(model.MsgSnap)) > 0 {
 		return nil
 	}
 
 	// Whichever append a reply belongs to, it acknowledges no more than had been sent. Either end may have the line.
-	sent := k.leader.Before(row).Sent(raftdiag.MsgApp)
+	sent := k.leader.Before(row).Sent(model.MsgApp)
 	accepted, _ := recent.Heard(k.Reign.Lines, k.follower)
 	held, _ := recent.Held(k.own)
 	most := max(sent.Highest((*recent.Line).End), accepted, held)

@@ -5,13 +5,13 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A node that crashes, or stops acting.
@@ -32,7 +32,7 @@ var Panic = &Rule{
 }
 
 func findPanic(s *Symptom) *Finding {
-	for _, crash := range s.All.Since(s.Since - 2*s.Grace).Of(raftdiag.Panicked) {
+	for _, crash := range s.All.Since(s.Since - 2*s.Grace).Of(model.Panicked) {
 		n := crash.Node
 		isInvolved := slices.Contains(s.Followers, n) || s.Reign != nil && n == s.Reign.Leader
 		hasRestarted := s.Runs(n) && s.Run(n)[0].At > crash.At
@@ -49,7 +49,7 @@ func findPanic(s *Symptom) *Finding {
 		before := s.Of(n).Before(crash).Last()
 
 		// One message or one restart often ends several nodes.
-		for _, other := range s.All.Since(crash.At).Of(raftdiag.Panicked) {
+		for _, other := range s.All.Since(crash.At).Of(model.Panicked) {
 			if other.Text == crash.Text && !slices.Contains(f.Nodes, other.Node) {
 				f.Nodes = append(f.Nodes, other.Node)
 			}
@@ -57,7 +57,7 @@ func findPanic(s *Symptom) *Finding {
 
 		// One process may run several nodes, and its panic does not say which of them caused it.
 		isSame := func(l *recent.Line) bool { return l.Proof.Position() == crash.Proof.Position() }
-		if copies := s.All.Of(raftdiag.Panicked).Where(isSame); len(copies) > 1 {
+		if copies := s.All.Of(model.Panicked).Where(isSame); len(copies) > 1 {
 			f.Says, f.Nodes = "The process panicked: {error}", nil
 			for _, l := range copies {
 				f.Nodes = append(f.Nodes, l.Node)
@@ -77,7 +77,7 @@ func findPanic(s *Symptom) *Finding {
 var badIndex = regexp.MustCompile(`(?i)out.?of.?(?:range|bounds)|IndexError`)
 
 // StepForCrash returns the next step for a crash with a message. frame may be nil.
-func StepForCrash(message string, frame *raftdiag.Location) string {
+func StepForCrash(message string, frame *model.Location) string {
 	if frame != nil {
 		return "Read the code at the innermost frame of your program, where the quoted error arises"
 	}
@@ -91,16 +91,16 @@ func StepForCrash(message string, frame *raftdiag.Location) string {
 
 // partAfter has the part that runs after each kind of statement, and partHandling the one that handles each type of message.
 var (
-	partAfter = map[raftdiag.Kind]Part{raftdiag.Committed: ApplyPart, raftdiag.Applied: ApplyPart, raftdiag.Proposing: ProposePart,
-		raftdiag.Proposed: SendPart, raftdiag.Booted: PersistPart, raftdiag.ProgressRow: CommitPart}
-	partHandling = map[raftdiag.MessageType]Part{raftdiag.MsgApp: AppendPart, raftdiag.MsgAppResp: ProgressPart, raftdiag.MsgVote: VotePart,
-		raftdiag.MsgVoteResp: CampaignPart, raftdiag.MsgSnap: SnapshotPart}
+	partAfter = map[model.Kind]Part{model.Committed: ApplyPart, model.Applied: ApplyPart, model.Proposing: ProposePart,
+		model.Proposed: SendPart, model.Booted: PersistPart, model.ProgressRow: CommitPart}
+	partHandling = map[model.MessageType]Part{model.MsgApp: AppendPart, model.MsgAppResp: ProgressPart, model.MsgVote: VotePart,
+		model.MsgVoteResp: CampaignPart, model.MsgSnap: SnapshotPart}
 )
 
 // PartsOfCrash returns the parts for a crash whose node logged a line last.
 func PartsOfCrash(last *recent.Line) []Part {
 	part := partAfter[last.Kind]
-	if last.Kind == raftdiag.Received {
+	if last.Kind == model.Received {
 		part = partHandling[last.Type]
 	}
 
@@ -122,7 +122,7 @@ var WaitsWhileLocked = &Rule{
 		Says: "{Node} answered nobody{elapsed}, until its call to {peer} failed"},
 }
 
-func findLockedWait(s *Symptom, n raftdiag.NodeID) *Finding {
+func findLockedWait(s *Symptom, n model.NodeID) *Finding {
 	lines := s.Of(n).Since(s.Since - 2*s.Grace)
 	sends := lines.Sent()
 	for i := 1; i < len(sends); i++ {
@@ -134,13 +134,13 @@ func findLockedWait(s *Symptom, n raftdiag.NodeID) *Finding {
 
 		// A paused process would log the request only as it resumes.
 		between := lines.After(call).Before(next)
-		failure := between.Since(next.At - handling).Of(raftdiag.SendFailed).Last()
-		request := between.Until(next.At-wait/4).Received(raftdiag.MsgApp, raftdiag.MsgVote).First()
+		failure := between.Since(next.At - handling).Of(model.SendFailed).Last()
+		request := between.Until(next.At-wait/4).Received(model.MsgApp, model.MsgVote).First()
 		if failure == nil || request == nil {
 			continue
 		}
 
-		if reply := sends[i:].Until(next.At+2*handling).With(request.Peer).Sent(raftdiag.MsgAppResp, raftdiag.MsgVoteResp).First(); reply != nil {
+		if reply := sends[i:].Until(next.At+2*handling).With(request.Peer).Sent(model.MsgAppResp, model.MsgVoteResp).First(); reply != nil {
 			values := rule.Values{"elapsed": elapsed(wait), "peer": phrase.NodeID(cmp.Or(failure.Peer, call.Peer))}
 			return blame(call, 1, values, mark(call, ""), mark(request, "this request waits"), mark(failure, ""), mark(reply, "only now")).
 				in(LockPart, HangPart)
@@ -171,7 +171,7 @@ var LoopBlocked = &Rule{
 			"applying, a lock, a channel, or a step of that loop that was skipped"},
 }
 
-func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
+func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 	run := s.Run(n)
 	last := run.Sent().Last()
 	if last == nil || last.At > s.Due() {
@@ -184,7 +184,7 @@ func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
 	// A library's leader sends heartbeats whatever it receives, so writes alone show that its process runs without its loop.
 	isLeftAlone := len(requests) == 0 && s.HasReadyLoop && s.Beat > 0 && slices.Contains(recent.FromLeader, last.Type)
 	if isLeftAlone {
-		requests = later.Since(last.At + s.Grace/2).Of(raftdiag.Proposing)
+		requests = later.Since(last.At + s.Grace/2).Of(model.Proposing)
 	} else if !s.Runs(n) {
 		return nil
 	}
@@ -192,18 +192,18 @@ func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
 		return nil
 	}
 
-	signsOfLoop := []raftdiag.Kind{raftdiag.RoleChanged, raftdiag.Committed, raftdiag.Applied, raftdiag.Proposed, raftdiag.SendFailed}
+	signsOfLoop := []model.Kind{model.RoleChanged, model.Committed, model.Applied, model.Proposed, model.SendFailed}
 	if len(later.After(requests[1]).Of(signsOfLoop...)) > 0 {
 		return nil
 	}
 
 	// Silence towards appends alone may be a fault of their handler. So may that towards votes, if nothing else is due.
-	kinds := map[raftdiag.MessageType]bool{}
+	kinds := map[model.MessageType]bool{}
 	for _, l := range requests {
 		kinds[l.Type] = true
 	}
 	hasLed := slices.Contains(recent.FromLeader, last.Type)
-	if !hasLed && !kinds[raftdiag.MsgHeartbeat] && len(kinds) < 2 {
+	if !hasLed && !kinds[model.MsgHeartbeat] && len(kinds) < 2 {
 		return nil
 	}
 
@@ -213,8 +213,8 @@ func findBlockedLoop(s *Symptom, n raftdiag.NodeID) *Finding {
 		f.Cause = causes.LeaderStalled
 	}
 
-	committed, by := recent.Committed(run.Of(raftdiag.Committed))
-	if s.Facts.Has(stage.Applies) && by != nil && by.At > last.At-s.Grace && committed > run.Of(raftdiag.Applied).Highest(recent.IndexOf) {
+	committed, by := recent.Committed(run.Of(model.Committed))
+	if s.Facts.Has(stage.Applies) && by != nil && by.At > last.At-s.Grace && committed > run.Of(model.Applied).Highest(recent.IndexOf) {
 		f.Values["after"], f.Site = " after a commit that was never applied", by
 		f.Lines = slices.Insert(f.Lines, 1, mark(by, `no "applied" follows`))
 		return f.in(HangPart, ApplyPart)

@@ -1,10 +1,10 @@
 package rules
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Membership.
@@ -37,12 +37,12 @@ func findLostVoters(s *Symptom) *Finding {
 	var found *Finding
 	for _, n := range s.Running() {
 		run := s.Run(n)
-		if len(run) == 0 || len(run) == len(s.Of(n)) || len(run.Sent(recent.Campaigns...)) > 0 || run.Of(raftdiag.ConfigChanged).Any(hasVoters) {
+		if len(run) == 0 || len(run) == len(s.Of(n)) || len(run.Sent(recent.Campaigns...)) > 0 || run.Of(model.ConfigChanged).Any(hasVoters) {
 			return nil
 		}
 
 		// The voters of a start line may be those that the program is configured with, and not those that the library has.
-		if hasVoters(run[0]) && !s.Of(n).Of(raftdiag.ConfigChanged).Any(hasVoters) {
+		if hasVoters(run[0]) && !s.Of(n).Of(model.ConfigChanged).Any(hasVoters) {
 			return nil
 		}
 

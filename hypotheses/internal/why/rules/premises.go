@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Several rules fit most symptoms. One is named as the cause only if all of these premises hold:
@@ -143,7 +143,7 @@ func (s *Symptom) refutes(c *Claim) bool {
 	isUnreached := slices.Contains(causesOfNoContact, c.Cause)
 	isOfCodec := c.Rule == MessageUnsendable || c.Cause == causes.Undecodable
 
-	isFailure := func(l *recent.Line) bool { return l.Kind == raftdiag.SendFailed }
+	isFailure := func(l *recent.Line) bool { return l.Kind == model.SendFailed }
 	stands := func(l *recent.Line) bool {
 		switch {
 		case !isFailure(l):
@@ -183,11 +183,11 @@ func (s *Symptom) isBystander(c *Claim) bool {
 // isOffWritePath reports whether a line is a failed request without which a lasting leader could commit. Where leaders change, any
 // failed request may have started an election.
 func (s *Symptom) isOffWritePath(failure *recent.Line) bool {
-	if failure.Kind != raftdiag.SendFailed || !s.IsDown || !s.HasLeader() || !s.isLasting(s.Reign) {
+	if failure.Kind != model.SendFailed || !s.IsDown || !s.HasLeader() || !s.isLasting(s.Reign) {
 		return false
 	}
 	if failure.Node != s.Reign.Leader { // a follower's responses and forwarded writes are on the path
-		return failure.Type == raftdiag.MsgVote || failure.Type == raftdiag.MsgPreVote
+		return failure.Type == model.MsgVote || failure.Type == model.MsgPreVote
 	}
 
 	return s.hasResponsiveMajority() || failsOnlyHeartbeats(s.Reign.Lines.Since(s.Since).With(failure.Peer))
@@ -199,8 +199,8 @@ func (s *Symptom) hasResponsiveMajority() bool {
 	count := 1
 	for _, n := range s.Voters {
 		link := s.Reign.Lines.Since(s.Since).With(n)
-		responses := link.Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp)
-		hasTrouble := len(link.Of(raftdiag.SendFailed)) > 0 || responses.Any((*recent.Line).Fails)
+		responses := link.Received(model.MsgAppResp, model.MsgHeartbeatResp)
+		hasTrouble := len(link.Of(model.SendFailed)) > 0 || responses.Any((*recent.Line).Fails)
 		if len(responses.Since(s.Due())) > 0 && !hasTrouble {
 			count++
 		}
@@ -214,24 +214,24 @@ func failsOnlyHeartbeats(link recent.Lines) bool {
 	var request *recent.Line // the newest append, until a response arrives: a later error may be that of an earlier append
 	for _, l := range link {
 		switch {
-		case l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgApp:
+		case l.Kind == model.Sent && l.Type == model.MsgApp:
 			request = l
-		case l.Kind == raftdiag.Received && l.Type == raftdiag.MsgAppResp:
+		case l.Kind == model.Received && l.Type == model.MsgAppResp:
 			request = nil
-		case l.Kind == raftdiag.SendFailed:
-			isOfEmptyAppend := l.Type == raftdiag.MsgApp && request != nil && request.Entries == 0
-			if l.Type != raftdiag.MsgHeartbeat && !isOfEmptyAppend {
+		case l.Kind == model.SendFailed:
+			isOfEmptyAppend := l.Type == model.MsgApp && request != nil && request.Entries == 0
+			if l.Type != model.MsgHeartbeat && !isOfEmptyAppend {
 				return false
 			}
 		}
 	}
-	return link.Sent(raftdiag.MsgApp).Any((*recent.Line).HasEntries)
+	return link.Sent(model.MsgApp).Any((*recent.Line).HasEntries)
 }
 
 // isRetired reports whether the peer of a failed send keeps responding after the last such failure.
 func (s *Symptom) isRetired(failure *recent.Line) bool {
 	link := s.Of(failure.Node).With(failure.Peer)
-	if last := link.Of(raftdiag.SendFailed).Last(); last != nil {
+	if last := link.Of(model.SendFailed).Last(); last != nil {
 		link = link.After(last)
 	}
 	responses := link.Received().Where(func(l *recent.Line) bool { return l.Type.IsResponse() })
@@ -262,7 +262,7 @@ func (s *Symptom) findHang(c *Claim) *Claim {
 
 	n := c.Site.Node
 	last := s.Run(n).Received().Last()
-	if last == nil || last.Proof.I > c.Site.Proof.I || len(s.Run(n).Since(last.At+handling).Of(raftdiag.ProgressRow)) > 0 {
+	if last == nil || last.Proof.I > c.Site.Proof.I || len(s.Run(n).Since(last.At+handling).Of(model.ProgressRow)) > 0 {
 		return nil
 	}
 	requests := s.Run(n).Since(last.At + handling).Sent()
@@ -288,15 +288,15 @@ func (s *Symptom) findBacklog(c *Claim) *Claim {
 	}
 
 	link := s.Reign.Lines.With(c.Site.Peer)
-	row := link.Of(raftdiag.ProgressRow).Last()
+	row := link.Of(model.ProgressRow).Last()
 	if row == nil {
 		return nil
 	}
 
 	// Some leaders log a row for the reply to a heartbeat too.
-	accepted := link.Sent(raftdiag.MsgApp).Where((*recent.Line).IsAccepted)
+	accepted := link.Sent(model.MsgApp).Where((*recent.Line).IsAccepted)
 	handled := accepted.Where(func(l *recent.Line) bool { return l.End() < row.Match })
-	if lower := link.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match < row.Match }); len(lower) < len(handled) {
+	if lower := link.Of(model.ProgressRow).Where(func(l *recent.Line) bool { return l.Match < row.Match }); len(lower) < len(handled) {
 		accepted = accepted.Where((*recent.Line).HasEntries)
 	}
 
@@ -306,14 +306,14 @@ func (s *Symptom) findBacklog(c *Claim) *Claim {
 		return nil
 	}
 
-	rows := link.Of(raftdiag.ProgressRow).Where(func(l *recent.Line) bool { return l.Match == row.Match })
+	rows := link.Of(model.ProgressRow).Where(func(l *recent.Line) bool { return l.Match == row.Match })
 	rowsSince := rows.After(later[0].Reply)
 	fallsBehind := len(rowsSince) >= repeated && len(rowsSince) < len(later)
 	if !fallsBehind || len(rows) > len(earlier) {
 		return nil
 	}
 
-	values := rule.Values{"peer": phrase.NodeIDs([]raftdiag.NodeID{row.Peer}), "count": len(earlier), "got.index": row.Match}
+	values := rule.Values{"peer": phrase.NodeIDs([]model.NodeID{row.Peer}), "count": len(earlier), "got.index": row.Match}
 	f := blame(row, len(later), values, mark(later[0].Reply, "it accepts entry %d", later[0].End()), mark(row, "its newest match index"))
 	f.Says = "{Leader} handles the replies of {peer} late: it was still working through {count} that accept entry {got.index}"
 	f.Step = "Measure how long the handler of a reply waits and runs. Send a follower no further append while one is unanswered"

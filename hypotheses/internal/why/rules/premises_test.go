@@ -5,10 +5,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestCatalogue(t *testing.T) {
@@ -47,8 +47,8 @@ func TestOnlyLoggedAndCertainLinesAccuse(t *testing.T) {
 		"difference":       {Finding{Values: rule.Values{"got": 7 - unknown}}, false},
 		"in a caption":     {Finding{Lines: []Mark{expect(&recent.Line{}, "%d", unknown+1)}}, false},
 		"without a line":   {Finding{Lines: []Mark{mark(nil, "%d", unknown)}}, true},
-		"a compared field": {Finding{Lines: []Mark{mark(&recent.Line{Type: raftdiag.MsgApp, Index: unknown}, "")}}, false},
-		"another field":    {Finding{Lines: []Mark{mark(&recent.Line{Type: raftdiag.MsgApp, Commit: unknown}, "")}}, true},
+		"a compared field": {Finding{Lines: []Mark{mark(&recent.Line{Type: model.MsgApp, Index: unknown}, "")}}, false},
+		"another field":    {Finding{Lines: []Mark{mark(&recent.Line{Type: model.MsgApp, Commit: unknown}, "")}}, true},
 		"a guessed reply":  {Finding{Lines: []Mark{mark(&recent.Line{HasGuessedReply: true}, "")}}, false},
 	} {
 		if isAdmitted := s.Admit(&Claim{Rule: SlowBackOff, Finding: &c.Finding}) != nil; isAdmitted != c.isAdmitted {
@@ -80,7 +80,7 @@ func TestCausesOfOtherJudgesHavePremises(t *testing.T) {
 		{cause: causes.DiskFull, hasCrash: true, isGuessed: true, isAdmitted: true},
 	} {
 		s := &Symptom{Log: &recent.Log{}, HasCrash: func(*Finding) bool { return c.hasCrash }}
-		quoted := &recent.Line{Type: raftdiag.MsgApp, Index: recent.Unknown, HasGuessedReply: c.isGuessed}
+		quoted := &recent.Line{Type: model.MsgApp, Index: recent.Unknown, HasGuessedReply: c.isGuessed}
 		if s.AdmitsCause(&Finding{Cause: c.cause, Lines: []Mark{{Line: quoted}}}) != c.isAdmitted {
 			t.Errorf("got the opposite of %+v", c)
 		}

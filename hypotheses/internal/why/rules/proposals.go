@@ -3,12 +3,12 @@ package rules
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Clients' commands, and their results.
@@ -32,7 +32,7 @@ var WrongIndex = &Rule{
 }
 
 func findRepeatedIndex(s *Symptom) *Finding {
-	entries := s.Reign.Lines.Of(raftdiag.Proposed)
+	entries := s.Reign.Lines.Of(model.Proposed)
 	last := entries.Last()
 	same := entries.Where(func(l *recent.Line) bool { return l.Index == last.Index })
 	if len(same) < repeated {
@@ -58,11 +58,11 @@ var WrongEntryTerm = &Rule{
 	InLogs: &LogTest{Explains: Counted | Committed | Told, Needs: stage.NewEntries | stage.Sends, Find: forEachVoter(findWrongEntryTerm)},
 }
 
-func findWrongEntryTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+func findWrongEntryTerm(s *Symptom, n model.NodeID) *Finding {
 	const newest = 20
 
 	run := s.Run(n)
-	appends, entries := run.Sent(raftdiag.MsgApp), run.Of(raftdiag.Proposed).Newest(newest)
+	appends, entries := run.Sent(model.MsgApp), run.Of(model.Proposed).Newest(newest)
 	wrong := entries.Where(func(l *recent.Line) bool {
 		before, after := appends.Before(l).Last(), appends.After(l).First()
 		isWithinTerm := before != nil && after != nil && before.Term > 0 && before.Term == after.Term
@@ -101,12 +101,12 @@ func findRefusedCommands(s *Symptom) *Finding {
 	}
 
 	lines := s.Reign.Lines.Since(s.Since - handling)
-	writes := lines.Of(raftdiag.Proposing)
+	writes := lines.Of(model.Proposing)
 	refusals := lines.Where(func(l *recent.Line) bool {
-		isError := l.Kind == raftdiag.ProposalDropped || l.Kind == raftdiag.Replied && strings.Contains(strings.ToLower(l.Text), "leader")
+		isError := l.Kind == model.ProposalDropped || l.Kind == model.Replied && strings.Contains(strings.ToLower(l.Text), "leader")
 		return isError && len(writes.Before(l).Since(l.At-handling)) > 0
 	})
-	if !isMost(refusals, writes) || len(lines.Of(raftdiag.Proposed)) > 0 {
+	if !isMost(refusals, writes) || len(lines.Of(model.Proposed)) > 0 {
 		return nil
 	}
 
@@ -137,14 +137,14 @@ func findStuckProposals(s *Symptom) *Finding {
 	}
 
 	lines := s.Reign.Lines
-	last := lines.Of(raftdiag.Proposed).Last()
+	last := lines.Of(model.Proposed).Last()
 	if last != nil {
 		lines = lines.After(last)
 	}
 
-	writes := lines.Until(s.End - s.Grace/2).Of(raftdiag.Proposing)
+	writes := lines.Until(s.End - s.Grace/2).Of(model.Proposing)
 	isEarlierStuck := last != nil && last.Index > s.CommitAt(s.End) // a program may take one write at a time
-	if len(writes) < 2 || isEarlierStuck || len(lines.After(writes[0]).Of(raftdiag.Replied)) >= len(writes) {
+	if len(writes) < 2 || isEarlierStuck || len(lines.After(writes[0]).Of(model.Replied)) >= len(writes) {
 		return nil
 	}
 	return blame(writes[0], len(writes), rule.Values{"count": len(writes)}, mark(last, "the last entry"),
@@ -178,18 +178,18 @@ func findUntoldClients(s *Symptom) *Finding {
 		return nil
 	}
 	lines := s.Reign.Lines
-	timeouts := lines.Of(raftdiag.ProposalTimedOut).Newest(newest)
+	timeouts := lines.Of(model.ProposalTimedOut).Newest(newest)
 
 	// Without an index, the write is the oldest that has had no result: each write before the timeout must have committed.
 	untold := timeouts.Where(func(l *recent.Line) bool {
 		index := l.Index
 		if index == recent.Unknown {
-			waited := lines.Until(l.At - min(s.Grace/2, l.At-lines.Of(raftdiag.Proposing, raftdiag.ProposalTimedOut)[0].At))
-			index = max(waited.Of(raftdiag.Proposed).Highest(recent.IndexOf), waited.Sent(raftdiag.MsgApp).Highest((*recent.Line).End))
+			waited := lines.Until(l.At - min(s.Grace/2, l.At-lines.Of(model.Proposing, model.ProposalTimedOut)[0].At))
+			index = max(waited.Of(model.Proposed).Highest(recent.IndexOf), waited.Sent(model.MsgApp).Highest((*recent.Line).End))
 		}
 		before := lines.Until(l.At - handling)
 		if s.Facts.Has(stage.Applies) {
-			before = before.Of(raftdiag.Applied)
+			before = before.Of(model.Applied)
 		}
 		done, _ := recent.Committed(before)
 		return index > s.Empty && done >= index
@@ -199,12 +199,12 @@ func findUntoldClients(s *Symptom) *Finding {
 	}
 
 	last := untold.Last()
-	if applied := lines.Before(last).Of(raftdiag.Applied).Last(); applied != nil {
+	if applied := lines.Before(last).Of(model.Applied).Last(); applied != nil {
 		values := rule.Values{"count": len(untold), "done": "applied"}
 		return blame(applied, len(untold), values, expect(applied, "its client should be woken"), mark(last, ""))
 	}
 
-	committed := lines.Before(last).Of(raftdiag.Committed).Last()
+	committed := lines.Before(last).Of(model.Committed).Last()
 	f := blame(last, len(untold), rule.Values{"count": len(untold), "done": "committed"}, mark(committed, `no "applied" follows`),
 		mark(last, ""))
 	f.Step = "Check that each commit wakes the loop that applies entries, and that it wakes the waiter"

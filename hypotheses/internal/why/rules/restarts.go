@@ -4,10 +4,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Stable storage.
@@ -91,7 +91,7 @@ var LogLost = &Rule{
 }
 
 // findLoss returns the audit's finding that a node has lost entries, or nil.
-func (s *Symptom) findLoss(n raftdiag.NodeID) *Finding {
+func (s *Symptom) findLoss(n model.NodeID) *Finding {
 	losses := s.Breaches[causes.LogLost]
 	if k := slices.IndexFunc(losses, func(f *Finding) bool { return f.Nodes[0] == n }); k >= 0 {
 		return losses[k]
@@ -113,7 +113,7 @@ func (s *Symptom) hearsIntactMajority(since time.Duration) bool {
 }
 
 // findLostLog returns a node's loss of entries if that explains the symptom.
-func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
+func findLostLog(s *Symptom, n model.NodeID) *Finding {
 	// Without a restart, the entries may never have been stored, which later rules tell.
 	loss := s.findLoss(n)
 	if own := s.Of(n).Last(); loss == nil || own == nil || len(own.Proof.Lane.Incarnations) == 1 {
@@ -126,7 +126,7 @@ func findLostLog(s *Symptom, n raftdiag.NodeID) *Finding {
 	}
 
 	// A follower's restart does not explain an outage that began before it, if the leader does not need that follower.
-	start := s.Of(n).Of(raftdiag.Booted).Last()
+	start := s.Of(n).Of(model.Booted).Last()
 	isLedThroughout := start != nil && s.HasLeader() && s.Reign.Start() < start.At && s.Reign.Leader != n
 	isDuringOutage := isLedThroughout && s.IsDown && s.Since < start.At
 	if isDuringOutage && s.hearsIntactMajority(start.At) {

@@ -7,11 +7,11 @@ package rules
 import (
 	"cmp"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Part is a handler or a loop that every Raft has.
@@ -144,7 +144,7 @@ func (r *Rule) ForAuthors() *rule.Rule {
 }
 
 // NextStep returns the step for a hand-written Raft.
-func (r *Rule) NextStep() string { return r.Rule.NextStep(raftdiag.UnknownSystem) }
+func (r *Rule) NextStep() string { return r.Rule.NextStep(model.UnknownSystem) }
 
 // Traced lists the rules that a trace of a hand-written Raft is checked against, by part.
 var Traced = []*Rule{

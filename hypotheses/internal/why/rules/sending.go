@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The leader's requests.
@@ -34,7 +34,7 @@ func (k *link) listRejectedSends() recent.Lines {
 	}
 
 	// The follower's own lines outrank the leader's, since a reply may change on its way.
-	replies := k.own.Since(rejected[0].At).Sent(raftdiag.MsgAppResp)
+	replies := k.own.Since(rejected[0].At).Sent(model.MsgAppResp)
 	if replies.Any((*recent.Line).Succeeds) && !replies.Any((*recent.Line).Fails) {
 		return nil
 	}
@@ -43,7 +43,7 @@ func (k *link) listRejectedSends() recent.Lines {
 
 // keepRejected returns the appends that are rejected for their contents. If the follower has a later term, only logged terms show that.
 func (k *link) keepRejected(appends recent.Lines) recent.Lines {
-	hasLaterTerm := k.Reign.Term > 0 && k.own.Sent(raftdiag.MsgAppResp).Highest(recent.TermOf) > k.Reign.Term
+	hasLaterTerm := k.Reign.Term > 0 && k.own.Sent(model.MsgAppResp).Highest(recent.TermOf) > k.Reign.Term
 	return appends.Where(func(l *recent.Line) bool {
 		return l.IsRejected() && (!hasLaterTerm || min(l.Term, l.Reply.Term) != recent.Unknown)
 	})
@@ -74,7 +74,7 @@ var PrevIsNext = &Rule{
 
 func findPrevAtNext(k *link) *Finding {
 	// A program that keeps its next index one lower would have worked before.
-	rows := k.leader.Of(raftdiag.ProgressRow)
+	rows := k.leader.Of(model.ProgressRow)
 	isAtNext := func(l *recent.Line) bool {
 		row := rows.Before(l).Last()
 		return row != nil && l.Index == row.Next && l.Index > k.Empty
@@ -137,7 +137,7 @@ func findWrongPrevTerm(k *link) *Finding {
 // startsWithEntry reports whether any follower accepts a term for the index before the first entry. Some logs begin with a dummy.
 func (s *Symptom) startsWithEntry(term int64) bool {
 	return s.All.Any(func(l *recent.Line) bool {
-		followsEmptyLog := l.Type == raftdiag.MsgApp && l.Index == s.Empty && l.LogTerm == term
+		followsEmptyLog := l.Type == model.MsgApp && l.Index == s.Empty && l.LogTerm == term
 		return followsEmptyLog && l.HasEntries() && l.IsAccepted()
 	})
 }
@@ -146,7 +146,7 @@ func (s *Symptom) startsWithEntry(term int64) bool {
 func (s *Symptom) listEntryTerms() map[int64]*recent.Line {
 	terms := map[int64]*recent.Line{}
 	committed := s.CommitAt(s.Reign.Start())
-	for _, l := range s.All.Of(raftdiag.Proposed) {
+	for _, l := range s.All.Of(model.Proposed) {
 		if l.Term > 0 && (l.Index <= committed && l.At < s.Reign.Start() || l.Term == s.Reign.Term) {
 			terms[l.Index] = l
 		}
@@ -180,8 +180,8 @@ var SentBeyondLog = &Rule{
 }
 
 func findSendsBeyondLog(k *link) *Finding {
-	entries := k.Reign.Lines.Of(raftdiag.Proposed)
-	if len(entries) == 0 || len(k.Reign.Lines.After(entries[0]).Of(raftdiag.ConfigChanged)) > 0 { // those entries have no line
+	entries := k.Reign.Lines.Of(model.Proposed)
+	if len(entries) == 0 || len(k.Reign.Lines.After(entries[0]).Of(model.ConfigChanged)) > 0 { // those entries have no line
 		return nil
 	}
 
@@ -219,14 +219,14 @@ var WrongRequestTerm = &Rule{
 	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Votes | stage.Sends, Find: forEachVoter(findWrongRequestTerm)},
 }
 
-func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+func findWrongRequestTerm(s *Symptom, n model.NodeID) *Finding {
 	const newest = 40
 
 	run := s.Run(n)
-	asks, appends := run.Sent(raftdiag.MsgVote), run.Since(s.Since).Sent(raftdiag.MsgApp).Newest(newest)
+	asks, appends := run.Sent(model.MsgVote), run.Since(s.Since).Sent(model.MsgApp).Newest(newest)
 
 	// A request of an earlier term may still be on its way out as the node campaigns, but not after it has got a vote.
-	grants := run.Received(raftdiag.MsgVoteResp).Where((*recent.Line).Succeeds)
+	grants := run.Received(model.MsgVoteResp).Where((*recent.Line).Succeeds)
 	wrong := appends.Where(func(l *recent.Line) bool {
 		ask := asks.Before(l).Last()
 		if ask == nil || l.Term == recent.Unknown || len(grants.After(ask).Before(l)) == 0 {
@@ -234,8 +234,8 @@ func findWrongRequestTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 		}
 
 		// A term that the node has adopted is its current one. It then should not lead, which is another bug.
-		first := run.After(ask).Find(func(o *recent.Line) bool { return o.Term == l.Term && o.Kind != raftdiag.Proposed })
-		isInvented := l.Term > ask.Term && first.Kind == raftdiag.Sent
+		first := run.After(ask).Find(func(o *recent.Line) bool { return o.Term == l.Term && o.Kind != model.Proposed })
+		isInvented := l.Term > ask.Term && first.Kind == model.Sent
 		return l.Term < ask.Term || isInvented
 	})
 	if !isMost(wrong, appends) {
@@ -270,14 +270,14 @@ func findWrongLeaderCommit(k *link) *Finding {
 		return nil
 	}
 
-	commit, _ := recent.Committed(k.Reign.Lines.Until(appends[0].At - k.Grace/2).Of(raftdiag.Committed))
+	commit, _ := recent.Committed(k.Reign.Lines.Until(appends[0].At - k.Grace/2).Of(model.Committed))
 	isLow := func(l *recent.Line) bool { return l.Commit != recent.Unknown && l.Commit < min(commit, l.End()) }
 	if len(appends.Where(isLow)) < repeated {
 		return nil
 	}
 
 	last := appends.Last()
-	want, by := recent.Committed(k.Reign.Lines.Before(last).Of(raftdiag.Committed))
+	want, by := recent.Committed(k.Reign.Lines.Before(last).Of(model.Committed))
 	return blame(last, len(k.appends.Where(isLow)), rule.Values{"got.index": last.Commit, "want.index": want},
 		mark(by, ""), expect(last, "commit should be %d", want))
 }
@@ -300,15 +300,15 @@ var NoHeartbeat = &Rule{
 }
 
 func findMissingHeartbeats(s *Symptom) *Finding {
-	find := func(r *recent.Reign, n raftdiag.NodeID, until *recent.Line) *Finding {
+	find := func(r *recent.Reign, n model.NodeID, until *recent.Line) *Finding {
 		lines := r.Lines.Until(until.At)
-		if len(lines) == 0 || len(lines.With(n).Sent(recent.FromLeader...))+len(lines.Of(raftdiag.SendFailed)) > 0 {
+		if len(lines) == 0 || len(lines.With(n).Sent(recent.FromLeader...))+len(lines.Of(model.SendFailed)) > 0 {
 			return nil
 		}
 
 		// The leader may not log the type of its heartbeats.
 		heard := s.Of(n).Since(r.Start()).Until(until.At).Received(recent.FromLeader...)
-		responses := lines.With(n).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp)
+		responses := lines.With(n).Received(model.MsgAppResp, model.MsgHeartbeatResp)
 		if len(heard)+len(responses) > 0 {
 			return nil
 		}
@@ -347,9 +347,9 @@ func findStoppedSends(k *link) *Finding {
 
 	// A leader may wait for the response to one call before it makes the next.
 	later := k.Reign.Lines.After(last)
-	writes := later.Of(raftdiag.Proposing, raftdiag.Proposed)
+	writes := later.Of(model.Proposing, model.Proposed)
 	isAwaited := len(k.leader.After(last).Received()) == 0
-	if isAwaited || len(writes) < repeated || writes.Last().At-last.At < k.Grace || len(k.leader.After(last).Of(raftdiag.SendFailed)) > 0 {
+	if isAwaited || len(writes) < repeated || writes.Last().At-last.At < k.Grace || len(k.leader.After(last).Of(model.SendFailed)) > 0 {
 		return nil
 	}
 
@@ -380,14 +380,14 @@ func findLateHeartbeats(s *Symptom) *Finding {
 	// A correct leader may be paused once or twice.
 	return s.findInTakeovers(repeated, func(t takeover) *Finding {
 		last := t.sent.Last()
-		mayHaveSteppedDown := len(t.reign.Lines.Sent(raftdiag.MsgApp).With(t.reign.Leader)) > 0 // for its own append
+		mayHaveSteppedDown := len(t.reign.Lines.Sent(model.MsgApp).With(t.reign.Leader)) > 0 // for its own append
 		if last == nil || len(t.heard) == 0 || mayHaveSteppedDown {
 			return nil
 		}
 		if isLost := len(t.sent.Since(t.heard.Last().At+handling)) > 0; isLost || t.ask.At-last.At < max(2*t.usualGap(), handling) {
 			return nil
 		}
-		if len(t.reign.Lines.After(last).With(t.ask.Node).Of(raftdiag.SendFailed)) > 0 {
+		if len(t.reign.Lines.After(last).With(t.ask.Node).Of(model.SendFailed)) > 0 {
 			return nil
 		}
 
@@ -417,13 +417,13 @@ var EntriesWithheld = &Rule{
 func findWithheldEntries(k *link) *Finding {
 	want, entry := k.newest()
 	held, _ := recent.Heard(k.Reign.Lines, k.follower)
-	carried := k.leader.Sent(raftdiag.MsgApp).Where((*recent.Line).HasEntries).Highest((*recent.Line).End)
+	carried := k.leader.Sent(model.MsgApp).Where((*recent.Line).HasEntries).Highest((*recent.Line).End)
 	if f := findShortAppends(k); f != nil {
 		return f
 	}
 
 	// Without a line for the entry, the writes themselves show that the leader should have one.
-	writes := k.Reign.Lines.Since(k.since).Until(k.Due()).Of(raftdiag.Proposing)
+	writes := k.Reign.Lines.Since(k.since).Until(k.Due()).Of(model.Proposing)
 	isEntryUnseen := k.IsDown && len(writes) >= 2 && !k.Facts.Has(stage.NewEntries) && want <= k.CommitAt(k.End)
 	if isEntryUnseen {
 		want, entry = k.CommitAt(k.End)+1, writes[0]
@@ -432,11 +432,11 @@ func findWithheldEntries(k *link) *Finding {
 		return nil
 	}
 
-	requests := k.leader.After(entry).Sent(raftdiag.MsgApp, raftdiag.MsgHeartbeat).Since(k.since)
-	responses := k.leader.After(entry).Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp).Since(k.since)
+	requests := k.leader.After(entry).Sent(model.MsgApp, model.MsgHeartbeat).Since(k.since)
+	responses := k.leader.After(entry).Received(model.MsgAppResp, model.MsgHeartbeatResp).Since(k.since)
 	isAwaited := carried > held // the leader may wait for that response before it sends more
-	isUncounted := func(l *recent.Line) bool { return l.Type == raftdiag.MsgApp && l.Entries == recent.Unknown }
-	maySendEntries := requests.Any((*recent.Line).HasEntries) || requests.Any(isUncounted) || len(k.leader.Sent(raftdiag.MsgSnap)) > 0
+	isUncounted := func(l *recent.Line) bool { return l.Type == model.MsgApp && l.Entries == recent.Unknown }
+	maySendEntries := requests.Any((*recent.Line).HasEntries) || requests.Any(isUncounted) || len(k.leader.Sent(model.MsgSnap)) > 0
 	if isAwaited || maySendEntries || len(responses) < repeated || len(requests) == 0 {
 		return nil
 	}
@@ -453,10 +453,10 @@ func findWithheldEntries(k *link) *Finding {
 
 // findShortAppends finds appends that always end one entry before the leader's last, so that each entry leaves with the next write.
 func findShortAppends(k *link) *Finding {
-	entries := k.Reign.Lines.Of(raftdiag.Proposed).Newest(repeated + 2)
+	entries := k.Reign.Lines.Of(model.Proposed).Newest(repeated + 2)
 	var last, lastEntry *recent.Line
 	for i := 1; i < len(entries); i++ {
-		sent := k.leader.After(entries[i-1]).Until(entries[i].At - handling).Sent(raftdiag.MsgApp)
+		sent := k.leader.After(entries[i-1]).Until(entries[i].At - handling).Sent(model.MsgApp)
 		full := sent.Where((*recent.Line).HasEntries)
 		if len(sent) < 2 || len(full) == 0 || full.Highest((*recent.Line).End) != entries[i-1].Index-1 {
 			return nil

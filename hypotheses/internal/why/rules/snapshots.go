@@ -1,12 +1,12 @@
 package rules
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Snapshots.
@@ -14,12 +14,12 @@ import (
 // listSnapshots returns the snapshots that the leader sends the follower in its run, and those that arrive. Both are empty if the
 // follower has accepted entries since the last, or may still do so.
 func (k *link) listSnapshots() (sent, received recent.Lines) {
-	sent = k.leader.Since(k.Run(k.follower)[0].At - k.Grace).Sent(raftdiag.MsgSnap).Where(isLastChunk)
-	received = k.own.Received(raftdiag.MsgSnap).Where(isLastChunk)
+	sent = k.leader.Since(k.Run(k.follower)[0].At - k.Grace).Sent(model.MsgSnap).Where(isLastChunk)
+	received = k.own.Received(model.MsgSnap).Where(isLastChunk)
 	if len(sent) == 0 || sent[0].At > k.Due() {
 		return nil, nil
 	}
-	if k.own.Since(sent.Last().At).Any(func(l *recent.Line) bool { return l.Kind == raftdiag.Received && l.HasEntries() && l.IsAccepted() }) {
+	if k.own.Since(sent.Last().At).Any(func(l *recent.Line) bool { return l.Kind == model.Received && l.HasEntries() && l.IsAccepted() }) {
 		return nil, nil
 	}
 	return sent, received
@@ -27,7 +27,7 @@ func (k *link) listSnapshots() (sent, received recent.Lines) {
 
 func isLastChunk(l *recent.Line) bool {
 	e := l.Proof.Event()
-	return e.Done || !e.Has(raftdiag.HasDone)
+	return e.Done || !e.Has(model.HasDone)
 }
 
 // SnapshotBackwards forbids a node to move the state machine backwards.
@@ -84,12 +84,12 @@ func findUninstalledSnapshot(k *link) *Finding {
 	}
 
 	later := k.own.After(snapshot)
-	rejected := later.Received(raftdiag.MsgApp).Where((*recent.Line).IsRejected)
+	rejected := later.Received(model.MsgApp).Where((*recent.Line).IsRejected)
 	if k.hasCommitted(snapshot) && !rejected.Any(func(l *recent.Line) bool { return l.Index <= snapshot.Index }) {
 		return nil // it may ignore that snapshot, and no rejection shows that it needs it
 	}
 
-	isApplied := later.Of(raftdiag.Applied).Highest(recent.IndexOf) >= snapshot.Index
+	isApplied := later.Of(model.Applied).Highest(recent.IndexOf) >= snapshot.Index
 	if isRefuted := len(rejected) >= repeated || len(received) >= repeated || k.Facts.Has(stage.Applies) && !isApplied; !isRefuted {
 		return nil
 	}
@@ -108,12 +108,12 @@ func findUninstalledSnapshot(k *link) *Finding {
 // hasCommitted reports whether the follower had committed all that a snapshot has, and has not restarted with less.
 func (k *link) hasCommitted(snapshot *recent.Line) bool {
 	lane, at := snapshot.Proof.Lane, snapshot.Proof.I
-	commit, hasCommitted := lane.Last(raftdiag.Committed, at)
+	commit, hasCommitted := lane.Last(model.Committed, at)
 	if !hasCommitted || int64(commit.Event().Commit) < snapshot.Index {
 		return false
 	}
 
-	start, hasStarted := lane.Last(raftdiag.Booted, at)
+	start, hasStarted := lane.Last(model.Booted, at)
 	return !hasStarted || start.I < commit.I || int64(start.Event().Last) >= snapshot.Index
 }
 
@@ -138,7 +138,7 @@ func findRepeatedSnapshots(k *link) *Finding {
 		return nil
 	}
 
-	applied := k.own.After(received[0]).Of(raftdiag.Applied).Find(func(l *recent.Line) bool { return l.Index >= received[0].Index })
+	applied := k.own.After(received[0]).Of(model.Applied).Find(func(l *recent.Line) bool { return l.Index >= received[0].Index })
 	if applied == nil || len(sent.Since(applied.At+handling)) < repeated-1 || k.leader.Since(applied.At).Any((*recent.Line).HasEntries) {
 		return nil
 	}

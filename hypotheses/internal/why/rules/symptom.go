@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Steps is a set of the steps that a write passes.
@@ -38,20 +38,20 @@ const (
 type Symptom struct {
 	*recent.Log
 
-	Steps     Steps             // at which writes stop; several if the logs do not decide
-	Since     time.Duration     // when it began
-	Until     time.Duration     // when it ended; 0 if it lasts
-	IsDown    bool              // writes fail, and not only some members
-	IsOfTest  bool              // a test has failed with it, so a single deviation may explain it
-	Reign     *recent.Reign     // of the last leader, or nil
-	Followers []raftdiag.NodeID // the voters that it may be about, without that leader
+	Steps     Steps          // at which writes stop; several if the logs do not decide
+	Since     time.Duration  // when it began
+	Until     time.Duration  // when it ended; 0 if it lasts
+	IsDown    bool           // writes fail, and not only some members
+	IsOfTest  bool           // a test has failed with it, so a single deviation may explain it
+	Reign     *recent.Reign  // of the last leader, or nil
+	Followers []model.NodeID // the voters that it may be about, without that leader
 
 	Breaches map[string][]*Finding // of the audit, by the names of their rules
 
 	IsOnLibrary      bool
-	Library          raftdiag.System // may be unknown even then
-	HasReadyLoop     bool            // the library is etcd's raft or raft-rs
-	IsCampaignBarred bool            // it keeps saying that unapplied entries prevent a campaign
+	Library          model.System // may be unknown even then
+	HasReadyLoop     bool         // the library is etcd's raft or raft-rs
+	IsCampaignBarred bool         // it keeps saying that unapplied entries prevent a campaign
 
 	// HasCrash reports whether the program logs an uncaught error that may have led to a finding.
 	HasCrash func(*Finding) bool
@@ -59,12 +59,12 @@ type Symptom struct {
 
 // A Finding is a deviation in logs.
 type Finding struct {
-	Nodes  []raftdiag.NodeID // that break the rule
+	Nodes  []model.NodeID // that break the rule
 	Count  int
 	Values rule.Values
-	Lines  []Mark             // two to four, which prove it
-	Site   *recent.Line       // the statement that is nearest to the faulty code; may be nil
-	Frame  *raftdiag.Location // of a crash; may be nil
+	Lines  []Mark          // two to four, which prove it
+	Site   *recent.Line    // the statement that is nearest to the faulty code; may be nil
+	Frame  *model.Location // of a crash; may be nil
 
 	// These replace the rule's own, if they are set. Parts has two if both fit.
 	Parts      []Part
@@ -101,7 +101,7 @@ func isMost(some, all recent.Lines) bool { return len(some) >= repeated && 2*len
 
 // blame returns the finding for the node that logged site.
 func blame(site *recent.Line, count int, values rule.Values, lines ...Mark) *Finding {
-	return &Finding{Nodes: []raftdiag.NodeID{site.Node}, Site: site, Count: count, Values: values, Lines: lines}
+	return &Finding{Nodes: []model.NodeID{site.Node}, Site: site, Count: count, Values: values, Lines: lines}
 }
 
 // in sets the parts, and returns f.
@@ -123,7 +123,7 @@ func (f *Finding) advising(step string) *Finding {
 }
 
 // findAmong returns the first finding for any of some nodes. Those whose sentence would be the same join its Nodes.
-func findAmong(nodes []raftdiag.NodeID, find func(raftdiag.NodeID) *Finding) (first *Finding) {
+func findAmong(nodes []model.NodeID, find func(model.NodeID) *Finding) (first *Finding) {
 	for _, n := range nodes {
 		switch f := find(n); {
 		case f == nil:
@@ -148,9 +148,9 @@ func fromAudit(name string) func(*Symptom) *Finding {
 }
 
 // forEachVoter returns a test of each voter.
-func forEachVoter(find func(*Symptom, raftdiag.NodeID) *Finding) func(*Symptom) *Finding {
+func forEachVoter(find func(*Symptom, model.NodeID) *Finding) func(*Symptom) *Finding {
 	return func(s *Symptom) *Finding {
-		return findAmong(s.Voters, func(n raftdiag.NodeID) *Finding { return find(s, n) })
+		return findAmong(s.Voters, func(n model.NodeID) *Finding { return find(s, n) })
 	}
 }
 
@@ -170,7 +170,7 @@ func (s *Symptom) isLasting(r *recent.Reign) bool {
 // A link is the lines of the last leader and one running follower.
 type link struct {
 	*Symptom
-	follower raftdiag.NodeID
+	follower model.NodeID
 
 	since    time.Duration // the start of the symptom, of the reign or of the follower's run, whichever is last
 	leader   recent.Lines  // about the follower, in the whole reign
@@ -182,7 +182,7 @@ type link struct {
 // forEachLink returns a test of the link to each follower that the symptom may be about, under each of its last leaders.
 func forEachLink(find func(*link) *Finding) func(*Symptom) *Finding {
 	return forEachReign(func(s *Symptom) *Finding {
-		return findAmong(s.Followers, func(n raftdiag.NodeID) *Finding {
+		return findAmong(s.Followers, func(n model.NodeID) *Finding {
 			if k := s.findLink(n); k != nil {
 				return find(k)
 			}
@@ -214,7 +214,7 @@ func forEachReign(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 }
 
 // findLink returns nil if no line shows that the follower runs, or no leader is known.
-func (s *Symptom) findLink(n raftdiag.NodeID) *link {
+func (s *Symptom) findLink(n model.NodeID) *link {
 	reign := s.Reign
 	if reign == nil || n == reign.Leader || len(s.Run(n)) == 0 {
 		return nil
@@ -228,8 +228,8 @@ func (s *Symptom) findLink(n raftdiag.NodeID) *link {
 
 	k := &link{Symptom: s, follower: n, since: max(s.Since-lead, reign.Start(), s.Run(n)[0].At), leader: reign.Lines.With(n)}
 	k.own = s.Run(n).Since(reign.Start())
-	k.appends = k.leader.Since(k.since).Sent(raftdiag.MsgApp)
-	k.received = k.own.Since(k.since).Received(raftdiag.MsgApp).With(reign.Leader).Where(func(l *recent.Line) bool {
+	k.appends = k.leader.Since(k.since).Sent(model.MsgApp)
+	k.received = k.own.Since(k.since).Received(model.MsgApp).With(reign.Leader).Where(func(l *recent.Line) bool {
 		return l.Term == recent.Unknown || l.Term == reign.Term || reign.Term == 0
 	})
 	return k
@@ -243,11 +243,11 @@ func (s *Symptom) newest() (index int64, by *recent.Line) {
 	index = recent.Unknown
 	for _, l := range s.Reign.Lines.Until(s.Reign.Lines.Last().At - s.Grace/2) {
 		switch {
-		case l.Kind == raftdiag.Proposed && l.Index > index:
+		case l.Kind == model.Proposed && l.Index > index:
 			index, by = l.Index, l
-		case l.Kind == raftdiag.Committed && l.Commit > index:
+		case l.Kind == model.Committed && l.Commit > index:
 			index, by = l.Commit, l
-		case l.Kind == raftdiag.Sent && l.HasEntries() && l.End() > index:
+		case l.Kind == model.Sent && l.HasEntries() && l.End() > index:
 			index, by = l.End(), l
 		}
 	}
@@ -258,7 +258,7 @@ func (s *Symptom) newest() (index int64, by *recent.Line) {
 func elapsed(d time.Duration) string { return " for " + phrase.Duration(d) }
 
 // NameRPC returns the paper's name for a type of message.
-func NameRPC(t raftdiag.MessageType) string {
+func NameRPC(t model.MessageType) string {
 	for _, known := range stage.Types {
 		if known.Message == t {
 			return known.Name

@@ -3,12 +3,12 @@ package rules
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Terms, on all servers.
@@ -43,7 +43,7 @@ var OldTermKept = &Rule{
 	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findOldTerm)},
 }
 
-func findOldTerm(s *Symptom, n raftdiag.NodeID) *Finding {
+func findOldTerm(s *Symptom, n model.NodeID) *Finding {
 	if f := findKeptTerm(recent.FromLeader...)(s, n); f != nil {
 		return f
 	}
@@ -56,10 +56,10 @@ func findOldTerm(s *Symptom, n raftdiag.NodeID) *Finding {
 //	received message peer=2 type=RequestVote term=7
 //	sending message  peer=2 type=RequestVoteReply term=6 granted=false
 //	sending message  peer=2 type=RequestVote term=7
-func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
+func findTermKeptByVoter(s *Symptom, n model.NodeID) *Finding {
 	// A node that has a leader may disregard candidates (Raft section 6). Once it campaigns, it has none.
 	run := findLeaderlessLines(s, n)
-	campaigns := run.Sent(raftdiag.MsgVote)
+	campaigns := run.Sent(model.MsgVote)
 	if len(campaigns) == 0 || !s.hasRunningMajority() {
 		return nil
 	}
@@ -92,7 +92,7 @@ func findTermKeptByVoter(s *Symptom, n raftdiag.NodeID) *Finding {
 
 // findLeaderlessLines returns the lines of a node since it last had a leader. If it had none for most of the symptom, and brief ones at
 // the end, they are those of that period.
-func findLeaderlessLines(s *Symptom, n raftdiag.NodeID) recent.Lines {
+func findLeaderlessLines(s *Symptom, n model.NodeID) recent.Lines {
 	run := s.Run(n)
 	for _, led := range run.Where(func(l *recent.Line) bool { return slices.Contains(recent.FromLeader, l.Type) }) {
 		before := run.Before(led).Since(s.Since)
@@ -105,12 +105,12 @@ func findLeaderlessLines(s *Symptom, n raftdiag.NodeID) recent.Lines {
 }
 
 // findKeptTerm returns a test for a node that keeps its term after several messages of some types with a higher one.
-func findKeptTerm(types ...raftdiag.MessageType) func(*Symptom, raftdiag.NodeID) *Finding {
-	return func(s *Symptom, n raftdiag.NodeID) *Finding {
+func findKeptTerm(types ...raftdiag.MessageType) func(*Symptom, model.NodeID) *Finding {
+	return func(s *Symptom, n model.NodeID) *Finding {
 		// Some programs leave the term of a successful reply unset, or copy it from an older request.
 		run := s.Run(n)
 		last := run.Since(s.Due()).Sent().Where(func(l *recent.Line) bool {
-			return l.Term > 0 && l.Type != raftdiag.MsgPreVote && (!l.Type.IsResponse() || l.Fails())
+			return l.Term > 0 && l.Type != model.MsgPreVote && (!l.Type.IsResponse() || l.Fails())
 		}).Last()
 		if last == nil {
 			return nil
@@ -158,7 +158,7 @@ var TermIgnored = &Rule{
 	Proof:  "the higher term",
 	Stalls: NoLeader | StuckWrite,
 	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts,
-		Find: forEachVoter(findKeptTerm(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp, raftdiag.MsgVoteResp))},
+		Find: forEachVoter(findKeptTerm(model.MsgAppResp, model.MsgHeartbeatResp, model.MsgVoteResp))},
 }
 
 // NeedlessStepDown is broken where leaders give up although a majority responds in their term:
@@ -183,10 +183,10 @@ func findNeedlessStepDowns(s *Symptom) *Finding {
 	count := 0
 	for _, r := range s.Reigns {
 		lines := s.Of(r.Leader)
-		quit := lines.After(r.Lines[0]).Of(raftdiag.RoleChanged, raftdiag.Booted).Find(func(l *recent.Line) bool {
-			return l.Role != raftdiag.Leader
+		quit := lines.After(r.Lines[0]).Of(model.RoleChanged, model.Booted).Find(func(l *recent.Line) bool {
+			return l.Role != model.Leader
 		})
-		if quit == nil || quit.Role != raftdiag.Follower || quit.Term != r.Term {
+		if quit == nil || quit.Role != model.Follower || quit.Term != r.Term {
 			continue
 		}
 
@@ -194,7 +194,7 @@ func findNeedlessStepDowns(s *Symptom) *Finding {
 		if lines.Until(quit.At+handling).Highest(recent.TermOf) > r.Term {
 			continue
 		}
-		heard := map[raftdiag.NodeID]bool{r.Leader: true}
+		heard := map[model.NodeID]bool{r.Leader: true}
 		received := lines.Before(quit).Since(quit.At - max(s.Beat, handling)).Received()
 		responses := received.Where(func(l *recent.Line) bool { return l.Type.IsResponse() })
 		for _, l := range responses {

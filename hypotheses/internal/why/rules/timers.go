@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The election timer.
@@ -74,7 +74,7 @@ func findIdleVoters(s *Symptom) *Finding {
 		}
 		found.Nodes = append(found.Nodes, n)
 
-		isCampaign := reset.Role == raftdiag.Candidate || reset.Kind == raftdiag.Sent && reset.Type == raftdiag.MsgVote
+		isCampaign := reset.Role == model.Candidate || reset.Kind == model.Sent && reset.Type == model.MsgVote
 		areCandidates, shortest = areCandidates && isCampaign, min(shortest, run.Last().At-reset.At)
 	}
 	if found == nil {
@@ -90,9 +90,9 @@ func findIdleVoters(s *Symptom) *Finding {
 }
 
 // leadsAtEnd reports whether a node is the leader by its last logged role or, if it logs none, by its messages.
-func (s *Symptom) leadsAtEnd(n raftdiag.NodeID) bool {
-	if role := s.Run(n).Of(raftdiag.RoleChanged).Last(); role != nil {
-		return role.Role == raftdiag.Leader
+func (s *Symptom) leadsAtEnd(n model.NodeID) bool {
+	if role := s.Run(n).Of(model.RoleChanged).Last(); role != nil {
+		return role.Role == model.Leader
 	}
 	return s.HasLeader() && n == s.Reign.Leader
 }
@@ -100,12 +100,12 @@ func (s *Symptom) leadsAtEnd(n raftdiag.NodeID) bool {
 // resetsTimer reports whether a correct node restarts its election timer at a line.
 func resetsTimer(l *recent.Line) bool {
 	switch l.Kind {
-	case raftdiag.Received:
+	case model.Received:
 		return slices.Contains(recent.FromLeader, l.Type)
-	case raftdiag.Sent:
-		return !l.Type.IsResponse() || l.Type == raftdiag.MsgVoteResp && !l.Fails()
+	case model.Sent:
+		return !l.Type.IsResponse() || l.Type == model.MsgVoteResp && !l.Fails()
 	}
-	return l.Kind == raftdiag.Booted || l.Kind == raftdiag.RoleChanged && l.Role != raftdiag.Follower
+	return l.Kind == model.Booted || l.Kind == model.RoleChanged && l.Role != model.Follower
 }
 
 // findLongestTimeout returns a time that no election timeout of these nodes reaches. A random timeout is up to twice the shortest.
@@ -121,8 +121,8 @@ func (s *Symptom) findLongestTimeout() time.Duration {
 	for _, n := range s.Voters {
 		var reset *recent.Line
 		for _, l := range s.Of(n).Where(resetsTimer) {
-			if isAsk := l.Kind == raftdiag.Sent && slices.Contains(recent.Campaigns, l.Type); reset != nil && l.At-reset.At > handling &&
-				(isAsk || l.Role == raftdiag.Candidate) {
+			if isAsk := l.Kind == model.Sent && slices.Contains(recent.Campaigns, l.Type); reset != nil && l.At-reset.At > handling &&
+				(isAsk || l.Role == model.Candidate) {
 				waits = append(waits, l.At-reset.At)
 			}
 			reset = l
@@ -148,14 +148,14 @@ type takeover struct {
 func (s *Symptom) listTakeovers() (list []takeover) {
 	for k := range s.Reigns {
 		r := &s.Reigns[k]
-		ask := s.All.Since(r.Start()).Sent(raftdiag.MsgVote).Find(func(l *recent.Line) bool { return l.Term > r.Term })
+		ask := s.All.Since(r.Start()).Sent(model.MsgVote).Find(func(l *recent.Line) bool { return l.Term > r.Term })
 		if ask == nil || ask.At < s.Since-2*s.Grace {
 			continue
 		}
 
 		next := s.Of(r.Leader).Since(ask.At).First()
-		hasEnded := len(s.Of(r.Leader).After(r.Lines[0]).Until(ask.At).Of(raftdiag.Stopped, raftdiag.Booted, raftdiag.Panicked)) > 0
-		if next == nil || next.Kind == raftdiag.Booted || hasEnded {
+		hasEnded := len(s.Of(r.Leader).After(r.Lines[0]).Until(ask.At).Of(model.Stopped, model.Booted, model.Panicked)) > 0
+		if next == nil || next.Kind == model.Booted || hasEnded {
 			continue
 		}
 
@@ -229,7 +229,7 @@ func findNeedlessElections(s *Symptom) *Finding {
 			return nil
 		}
 		f := t.blameCampaignAfter(last)
-		if last.Type == raftdiag.MsgApp && !last.IsAccepted() { // the handler may return before it gets to the timer
+		if last.Type == model.MsgApp && !last.IsAccepted() { // the handler may return before it gets to the timer
 			return f.in(TimerPart, AppendPart)
 		}
 		return f
@@ -256,7 +256,7 @@ func (s *Symptom) findUnprovoked() (*Finding, takeover) {
 	for _, t := range slices.Backward(s.listTakeovers()) {
 		// A transfer of leadership skips the timer and the pre-vote.
 		own := s.Run(t.ask.Node).Before(t.ask)
-		if len(own.Since(t.reign.Start()).Received(raftdiag.MsgTimeoutNow)) > 0 {
+		if len(own.Since(t.reign.Start()).Received(model.MsgTimeoutNow)) > 0 {
 			continue
 		}
 		if f := cmp.Or(t.findStalePreVote(own), t.findIgnoredHeartbeat(s)); f != nil {
@@ -274,18 +274,18 @@ func (s *Symptom) findUnprovoked() (*Finding, takeover) {
 //	received message type=PreVoteReply granted=true
 //	sending message  type=RequestVote term=2
 func (t takeover) findStalePreVote(own recent.Lines) *Finding {
-	preVote := own.Sent(raftdiag.MsgPreVote).Last()
+	preVote := own.Sent(model.MsgPreVote).Last()
 	if preVote == nil {
 		return nil
 	}
 
-	follows := own.After(preVote).Sent(raftdiag.MsgVoteResp, raftdiag.MsgAppResp).With(t.reign.Leader).Find((*recent.Line).Succeeds)
+	follows := own.After(preVote).Sent(model.MsgVoteResp, model.MsgAppResp).With(t.reign.Leader).Find((*recent.Line).Succeeds)
 	if follows == nil {
 		return nil
 	}
 
 	// A campaign long after that grant is one of a new timeout.
-	grant := own.After(follows).Received(raftdiag.MsgPreVoteResp).Where((*recent.Line).Succeeds).Last()
+	grant := own.After(follows).Received(model.MsgPreVoteResp).Where((*recent.Line).Succeeds).Last()
 	if grant == nil || t.ask.At-grant.At > handling {
 		return nil
 	}
@@ -325,7 +325,7 @@ func (s *Symptom) findFirstTimeout() time.Duration {
 	if ask == nil {
 		return 0
 	}
-	if start := s.All.Until(ask.At).Of(raftdiag.Booted).Last(); start != nil {
+	if start := s.All.Until(ask.At).Of(model.Booted).Last(); start != nil {
 		return ask.At - start.At
 	}
 	return 0
@@ -356,7 +356,7 @@ func findCampaigningLeaders(s *Symptom) *Finding {
 
 		// A leader that hears no majority may step down by design, and then campaigns after a timeout.
 		lines := s.Of(t.ask.Node).Before(t.ask).Since(t.ask.At - max(2*s.Beat, handling))
-		led, heard := lines.Sent(recent.FromLeader...).Last(), lines.Received(raftdiag.MsgAppResp, raftdiag.MsgHeartbeatResp).Last()
+		led, heard := lines.Sent(recent.FromLeader...).Last(), lines.Received(model.MsgAppResp, model.MsgHeartbeatResp).Last()
 		if led == nil || heard == nil || lines.Received().Highest(recent.TermOf) > t.reign.Term {
 			return nil
 		}
@@ -382,15 +382,15 @@ var HastyCampaign = &Rule{
 		Step: "Reset the election timer when starting an election, and keep the timeout well above a round trip"},
 }
 
-func findHastyCampaigns(s *Symptom, n raftdiag.NodeID) *Finding {
+func findHastyCampaigns(s *Symptom, n model.NodeID) *Finding {
 	var grants, late recent.Lines
 	var previous, ask *recent.Line
 	var found *Finding
 	for _, l := range s.Run(n).Since(s.Since) {
 		switch {
-		case l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote && (ask == nil || l.Term > ask.Term):
+		case l.Kind == model.Sent && l.Type == model.MsgVote && (ask == nil || l.Term > ask.Term):
 			previous, ask = ask, l
-		case l.Kind != raftdiag.Received || l.Type != raftdiag.MsgVoteResp || !l.Succeeds() || previous == nil:
+		case l.Kind != model.Received || l.Type != model.MsgVoteResp || !l.Succeeds() || previous == nil:
 		case l.Term > 0 && l.Term < ask.Term:
 			grants, late = append(grants, l), append(late, l)
 			found = blame(ask, len(late), rule.Values{"delay": phrase.Duration(ask.At - previous.At)},
@@ -402,8 +402,8 @@ func findHastyCampaigns(s *Symptom, n raftdiag.NodeID) *Finding {
 
 	// Many handlers set the term of the reply before they adopt the request's, so the voters must have been slower than the candidate.
 	isPrompt := func(l *recent.Line) bool {
-		requests := s.Of(l.Peer).Until(l.At).Received(raftdiag.MsgVote).With(n)
-		isOfNewest := len(requests) > 0 && requests.Last().Term == s.Run(n).Before(l).Sent(raftdiag.MsgVote).Last().Term
+		requests := s.Of(l.Peer).Until(l.At).Received(model.MsgVote).With(n)
+		isOfNewest := len(requests) > 0 && requests.Last().Term == s.Run(n).Before(l).Sent(model.MsgVote).Last().Term
 		return isOfNewest && l.At-requests.Last().At < handling && len(requests.Since(l.At-handling)) == 1
 	}
 	if !isMost(late, grants) || late.Newest(repeated).Any(isPrompt) {
@@ -436,7 +436,7 @@ func findSplitVotes(s *Symptom) *Finding {
 	for _, n := range s.Running() {
 		for _, c := range listCampaigns(s.Run(n).Since(s.Since)) {
 			// Nodes that cannot hear each other also reach the same terms.
-			hearsRival := s.Run(n).Since(c.ask.At).Until(c.ask.At + s.Grace).Received(raftdiag.MsgVote).Any(func(l *recent.Line) bool {
+			hearsRival := s.Run(n).Since(c.ask.At).Until(c.ask.At + s.Grace).Received(model.MsgVote).Any(func(l *recent.Line) bool {
 				return l.Term == c.ask.Term
 			})
 			if hearsRival && len(c.grants)+1 < s.Majority() {
@@ -445,7 +445,7 @@ func findSplitVotes(s *Symptom) *Finding {
 		}
 	}
 
-	last := s.All.Sent(raftdiag.MsgVote).Highest(recent.TermOf)
+	last := s.All.Sent(model.MsgVote).Highest(recent.TermOf)
 	if len(asks[last]) < 2 { // the logs may end within it
 		last--
 	}

@@ -4,13 +4,13 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The transport.
@@ -51,7 +51,7 @@ var MessageUnsendable = &Rule{
 var codecError = regexp.MustCompile(`(?i)seriali[sz]|marshal|\b(en|de)cod|pickle|\bgob\b|\bjson\b|protobuf|ClassNotFound`)
 
 func findUnsendable(s *Symptom) *Finding {
-	failures := s.All.Since(s.Since).Of(raftdiag.SendFailed).Where(func(l *recent.Line) bool {
+	failures := s.All.Since(s.Since).Of(model.SendFailed).Where(func(l *recent.Line) bool {
 		// A connection that breaks in the middle of a message also fails in the codec, and its error says so.
 		return codecError.MatchString(l.Text) && !brokenConnection.MatchString(l.Text)
 	})
@@ -85,7 +85,7 @@ var RequestFails = &Rule{
 }
 
 func findErrorReplies(s *Symptom) *Finding {
-	isReached := map[raftdiag.NodeID]bool{}
+	isReached := map[model.NodeID]bool{}
 	for _, n := range s.Followers {
 		isReached[n] = len(s.Of(n).Since(s.Due()).Received()) >= repeated
 	}
@@ -94,13 +94,13 @@ func findErrorReplies(s *Symptom) *Finding {
 		isReply := errclass.IsErrorReply(l.Text) || isReached[l.Peer] && errclass.MayBeOfHandler(l.Text)
 		return isReply && slices.Contains(s.Followers, l.Peer)
 	}
-	last := s.All.Since(s.Due()).Of(raftdiag.SendFailed).Where(isErrorReply).Last()
+	last := s.All.Since(s.Due()).Of(model.SendFailed).Where(isErrorReply).Last()
 	if last == nil {
 		return nil
 	}
 
 	link := s.Of(last.Node).Since(s.Since).With(last.Peer)
-	failures := link.Of(raftdiag.SendFailed).Where(isErrorReply)
+	failures := link.Of(model.SendFailed).Where(isErrorReply)
 	if len(failures) < repeated {
 		return nil
 	}
@@ -108,10 +108,10 @@ func findErrorReplies(s *Symptom) *Finding {
 	// Requests of another type may only be the sender's reaction to the first failure.
 	last = failures.Where(func(l *recent.Line) bool { return l.Type == failures[0].Type }).Last()
 
-	f := &Finding{Nodes: []raftdiag.NodeID{last.Peer}, Count: len(failures),
+	f := &Finding{Nodes: []model.NodeID{last.Peer}, Count: len(failures),
 		Values: rule.Values{"count": len(failures), "sender": phrase.NodeID(last.Node)},
 		Lines:  []Mark{mark(link.Before(last).Sent().Last(), ""), expect(last, "an error reply, so the node is reachable")}}
-	if errclass.Trouble(last.Text) == raftdiag.TooLarge {
+	if errclass.Trouble(last.Text) == model.TooLarge {
 		f.Step = "Limit the size of each request, or raise the size limit of the receiving server"
 		f.OnLibrary = f.Step
 		return f.in(SendPart, TransportPart)

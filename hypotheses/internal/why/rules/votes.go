@@ -1,7 +1,6 @@
 package rules
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -9,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The RequestVote handler.
@@ -31,13 +31,13 @@ type ballot struct{ request, reply *recent.Line }
 // listBallots returns the ballots in one node's lines. A vote belongs to the term of its request, since many handlers set that of the
 // reply before they adopt it.
 func listBallots(lines recent.Lines) (ballots []*ballot) {
-	open := map[raftdiag.NodeID]*ballot{}
+	open := map[model.NodeID]*ballot{}
 	for _, l := range lines {
 		switch {
-		case l.Kind == raftdiag.Received && l.Type == raftdiag.MsgVote:
+		case l.Kind == model.Received && l.Type == model.MsgVote:
 			open[l.Peer] = &ballot{request: l}
 			ballots = append(ballots, open[l.Peer])
-		case l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVoteResp && open[l.Peer] != nil:
+		case l.Kind == model.Sent && l.Type == model.MsgVoteResp && open[l.Peer] != nil:
 			open[l.Peer].reply = l
 			delete(open, l.Peer)
 		}
@@ -123,7 +123,7 @@ func findRefusedVotes(s *Symptom) *Finding {
 
 // listDeserving returns the ballots of the symptom that a node has to grant: the term is new to it, it hears no leader, and the
 // candidate's log is up to date.
-func listDeserving(s *Symptom, n raftdiag.NodeID) (ballots []*ballot) {
+func listDeserving(s *Symptom, n model.NodeID) (ballots []*ballot) {
 	run := s.Run(n)
 	for _, b := range listBallots(run.Since(s.Since).Until(s.End - s.Grace/4)) {
 		q := b.request
@@ -133,9 +133,9 @@ func listDeserving(s *Symptom, n raftdiag.NodeID) (ballots []*ballot) {
 		}
 
 		isUsed := until.Any(func(l *recent.Line) bool {
-			isOwnVote := l.Kind == raftdiag.Sent && l.Type == raftdiag.MsgVote || l.Kind == raftdiag.RoleChanged && l.Role != raftdiag.Follower
-			isOfRival := l.Kind == raftdiag.Received && l != q && l.Type != raftdiag.MsgPreVote
-			return (isOwnVote || isOfRival) && l.Term >= q.Term || l.Kind == raftdiag.Booted && l.Term >= q.Term
+			isOwnVote := l.Kind == model.Sent && l.Type == model.MsgVote || l.Kind == model.RoleChanged && l.Role != model.Follower
+			isOfRival := l.Kind == model.Received && l != q && l.Type != model.MsgPreVote
+			return (isOwnVote || isOfRival) && l.Term >= q.Term || l.Kind == model.Booted && l.Term >= q.Term
 		})
 		hearsLeader := len(run.Since(q.At-s.Grace/2).Before(q).Received(recent.FromLeader...)) > 0
 		if q.Term > 0 && !isUsed && !hearsLeader && isUpToDate(s, q, run) {
@@ -149,7 +149,7 @@ func listDeserving(s *Symptom, n raftdiag.NodeID) (ballots []*ballot) {
 func isUpToDate(s *Symptom, q *recent.Line, run recent.Lines) bool {
 	// Its own requests state its log, which does not change without a leader.
 	grew := run.Where(func(l *recent.Line) bool {
-		return l.Kind == raftdiag.Proposed || l.Kind == raftdiag.Received && l.Entries != 0 && l.Type == raftdiag.MsgApp
+		return l.Kind == model.Proposed || l.Kind == model.Received && l.Entries != 0 && l.Type == model.MsgApp
 	})
 	stated := run.Sent(recent.Campaigns...).Last()
 	if stated != nil && (len(grew) == 0 || grew.Last().At <= min(stated.At, q.At)) {
@@ -160,12 +160,12 @@ func isUpToDate(s *Symptom, q *recent.Line, run recent.Lines) bool {
 
 	// Otherwise its log has at most what any leader ever offered. An empty entry or a change of membership has no other line.
 	offered := s.All.Until(q.At).Where(func(l *recent.Line) bool {
-		return l.Type == raftdiag.MsgApp && l.Entries != 0 || l.Kind == raftdiag.Proposed
+		return l.Type == model.MsgApp && l.Entries != 0 || l.Kind == model.Proposed
 	})
 	if len(offered) == 0 {
-		return len(s.Reigns) == 0 && run[0].Kind == raftdiag.Booted && run[0].Index <= max(q.Index, 0)
+		return len(s.Reigns) == 0 && run[0].Kind == model.Booted && run[0].Index <= max(q.Index, 0)
 	}
-	last := max(offered.Highest((*recent.Line).End), offered.Of(raftdiag.Proposed).Highest(recent.IndexOf))
+	last := max(offered.Highest((*recent.Line).End), offered.Of(model.Proposed).Highest(recent.IndexOf))
 	return last != recent.Unknown && q.Index >= last && q.LogTerm >= offered.Highest(recent.TermOf)
 }
 
@@ -199,15 +199,15 @@ func findExpiredVoteCalls(s *Symptom) *Finding {
 	return nil
 }
 
-func (s *Symptom) findExpiredCalls(candidate, voter raftdiag.NodeID) (found *Finding) {
+func (s *Symptom) findExpiredCalls(candidate, voter model.NodeID) (found *Finding) {
 	link := s.Run(candidate).Since(s.Since).With(voter)
-	asks, replies := link.Sent(raftdiag.MsgVote), s.Run(voter).With(candidate).Sent(raftdiag.MsgVoteResp)
+	asks, replies := link.Sent(model.MsgVote), s.Run(voter).With(candidate).Sent(model.MsgVoteResp)
 
 	var expired recent.Lines
 	for _, ask := range asks {
-		end := link.After(ask).Find(func(l *recent.Line) bool { return l.Kind == raftdiag.SendFailed || l.Type == raftdiag.MsgVote })
+		end := link.After(ask).Find(func(l *recent.Line) bool { return l.Kind == model.SendFailed || l.Type == model.MsgVote })
 		reply := replies.Since(ask.At).First()
-		if end == nil || reply == nil || errclass.Trouble(end.Text) != raftdiag.TimedOut {
+		if end == nil || reply == nil || errclass.Trouble(end.Text) != model.TimedOut {
 			continue
 		}
 

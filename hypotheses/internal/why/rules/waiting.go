@@ -5,11 +5,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // WaitsForAll is broken where a node has a majority, and acts only when its call to another peer ends:
@@ -39,7 +39,7 @@ type wait struct {
 	parts      []Part
 }
 
-func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
+func findWaitForAll(s *Symptom, n model.NodeID) *Finding {
 	if f := s.findWaitToAnswer(n); f != nil {
 		return f
 	}
@@ -64,7 +64,7 @@ func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
 		}
 
 		count++
-		isOwed := w.ready.Kind != raftdiag.Sent // an idle leader owes no send
+		isOwed := w.ready.Kind != model.Sent // an idle leader owes no send
 		isAwake = isAwake || isOwed && len(between.Since(w.ready.At+length/4).Until(w.act.At-length/4)) > 0
 		if found == nil {
 			values := rule.Values{"had": w.had, "acted": w.acted, "elapsed": elapsed(length), "peer": phrase.NodeID(end.Peer)}
@@ -88,7 +88,7 @@ func findWaitForAll(s *Symptom, n raftdiag.NodeID) *Finding {
 //	10:00:01 sending message peer=3
 //	10:00:21 send failed     peer=3
 //	10:00:21 sending message peer=2
-func (s *Symptom) findHeldRounds(n raftdiag.NodeID) *Finding {
+func (s *Symptom) findHeldRounds(n model.NodeID) *Finding {
 	run := s.Run(n)
 	if _, by := recent.Committed(run); by != nil {
 		run = run.After(by)
@@ -103,7 +103,7 @@ func (s *Symptom) findHeldRounds(n raftdiag.NodeID) *Finding {
 			continue
 		}
 
-		failure := run.After(last).Before(next).Since(next.At - handling).Of(raftdiag.SendFailed).Last()
+		failure := run.After(last).Before(next).Since(next.At - handling).Of(model.SendFailed).Last()
 		if failure == nil || s.Runs(failure.Peer) {
 			continue
 		}
@@ -132,10 +132,10 @@ func (s *Symptom) findHeldRounds(n raftdiag.NodeID) *Finding {
 
 // findOpenCampaign finds a running candidate whose last request is to a silent peer, although it has a majority already, or
 // has not asked a running one.
-func (s *Symptom) findOpenCampaign(n raftdiag.NodeID) *Finding {
+func (s *Symptom) findOpenCampaign(n model.NodeID) *Finding {
 	run := s.Run(n)
 	call := run.Sent().Where(func(l *recent.Line) bool { return !l.Type.IsResponse() }).Last()
-	if call == nil || call.Type != raftdiag.MsgVote || s.Steps&Elected == 0 || s.IsOver() {
+	if call == nil || call.Type != model.MsgVote || s.Steps&Elected == 0 || s.IsOver() {
 		return nil
 	}
 	isOpen := len(run.After(call).With(call.Peer)) == 0 && run.Last().At-call.At > s.Grace
@@ -152,7 +152,7 @@ func (s *Symptom) findOpenCampaign(n raftdiag.NodeID) *Finding {
 
 	for _, other := range s.Running() {
 		isOfTerm := func(l *recent.Line) bool { return l.Term == call.Term }
-		isAsked := run.With(other).Sent(raftdiag.MsgVote).Any(isOfTerm) || s.Of(other).With(n).Received(raftdiag.MsgVote).Any(isOfTerm)
+		isAsked := run.With(other).Sent(model.MsgVote).Any(isOfTerm) || s.Of(other).With(n).Received(model.MsgVote).Any(isOfTerm)
 		if other != n && !isAsked {
 			f.Values["rival"] = phrase.NodeID(other)
 			return f.saying("{Node} kept waiting for the vote of {peer}, and never asked {rival}")
@@ -165,7 +165,7 @@ func (s *Symptom) findOpenCampaign(n raftdiag.NodeID) *Finding {
 // the wait.
 func (s *Symptom) findEndOfCall(w wait, between recent.Lines) *recent.Line {
 	ends := between.Where(func(l *recent.Line) bool {
-		return l.Kind == raftdiag.SendFailed || l.Kind == raftdiag.Received && l.Type.IsResponse()
+		return l.Kind == model.SendFailed || l.Kind == model.Received && l.Type.IsResponse()
 	})
 
 	// A node may act only on its next tick, which is a small part of a wait for a timeout.
@@ -173,7 +173,7 @@ func (s *Symptom) findEndOfCall(w wait, between recent.Lines) *recent.Line {
 	half, tick := w.ready.At+length/2, max(handling, length/20)
 	return ends.Since(w.act.At - tick).Where(func(l *recent.Line) bool {
 		calls := s.Of(l.Node).Since(w.ready.At - s.Grace/4).Until(w.ready.At + handling).With(l.Peer).Sent()
-		isStraggler := (l.Peer == w.ready.Peer) == (w.ready.Kind == raftdiag.Sent) // the peer that is called, or one that has not replied
+		isStraggler := (l.Peer == w.ready.Peer) == (w.ready.Kind == model.Sent) // the peer that is called, or one that has not replied
 
 		// A call may be retried after each timeout. One of many timeouts can precede any tick, so the node must then act at once.
 		earlier := ends.Until(half).With(l.Peer)
@@ -184,7 +184,7 @@ func (s *Symptom) findEndOfCall(w wait, between recent.Lines) *recent.Line {
 }
 
 // listWaitsToLead returns the time from a node's deciding vote to its reign, for each of its reigns.
-func (s *Symptom) listWaitsToLead(n raftdiag.NodeID) (waits []wait) {
+func (s *Symptom) listWaitsToLead(n model.NodeID) (waits []wait) {
 	for _, c := range listCampaigns(s.Of(n)) {
 		k := slices.IndexFunc(s.Reigns, func(r recent.Reign) bool { return r.Leader == n && r.Term == c.ask.Term })
 		if needed := s.Majority() - 1; k >= 0 && needed > 0 && len(c.grants) >= needed {
@@ -196,7 +196,7 @@ func (s *Symptom) listWaitsToLead(n raftdiag.NodeID) (waits []wait) {
 }
 
 // listWaitsToCommit returns the time from a majority's accepts of a leader's own entry to its commit, for the first entries of the symptom.
-func (s *Symptom) listWaitsToCommit(n raftdiag.NodeID) (waits []wait) {
+func (s *Symptom) listWaitsToCommit(n model.NodeID) (waits []wait) {
 	const most = 8 // each takes a pass over the reign
 
 	for _, r := range s.Reigns {
@@ -204,10 +204,10 @@ func (s *Symptom) listWaitsToCommit(n raftdiag.NodeID) (waits []wait) {
 			continue
 		}
 
-		entries := r.Lines.Since(s.Since - handling).Of(raftdiag.Proposed)
+		entries := r.Lines.Since(s.Since - handling).Of(model.Proposed)
 		for _, entry := range entries[:min(len(entries), most)] {
 			later := r.Lines.After(entry)
-			commit := later.Of(raftdiag.Committed).Find(func(l *recent.Line) bool { return l.Commit >= entry.Index })
+			commit := later.Of(model.Committed).Find(func(l *recent.Line) bool { return l.Commit >= entry.Index })
 			accepts := s.listAccepts(later, entry.Index)
 			if len(accepts) == 0 { // the appends may lack their indexes
 				accepts = s.listMatches(later, entry.Index)
@@ -222,7 +222,7 @@ func (s *Symptom) listWaitsToCommit(n raftdiag.NodeID) (waits []wait) {
 }
 
 // listWaitsToSend returns the time from each request of the last leader to its next one, if that is for another peer.
-func (s *Symptom) listWaitsToSend(n raftdiag.NodeID) (waits []wait) {
+func (s *Symptom) listWaitsToSend(n model.NodeID) (waits []wait) {
 	if s.Reign == nil || s.Reign.Leader != n {
 		return nil
 	}

@@ -1,10 +1,10 @@
 package rules
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findWaitToAnswer finds a leader that keeps committing, and whose writes stopped succeeding just when one follower fell silent:
@@ -13,30 +13,30 @@ import (
 //	proposal done    index=6                            the last success
 //	proposed         index=7
 //	committed        commit=7                           and so on
-func (s *Symptom) findWaitToAnswer(n raftdiag.NodeID) *Finding {
+func (s *Symptom) findWaitToAnswer(n model.NodeID) *Finding {
 	if s.Reign == nil || s.Reign.Leader != n || s.Steps&Told == 0 {
 		return nil
 	}
 
 	run := s.Run(n)
-	success := run.Of(raftdiag.Replied).Where(func(l *recent.Line) bool { return l.Text == "" }).Last()
+	success := run.Of(model.Replied).Where(func(l *recent.Line) bool { return l.Text == "" }).Last()
 	if success == nil {
 		return nil
 	}
 
 	commit, committed := recent.Committed(run.Until(s.Due()))
-	waiting := run.After(success).Of(raftdiag.Proposed).Where(func(l *recent.Line) bool { return l.Index > 0 && l.Index <= commit })
+	waiting := run.After(success).Of(model.Proposed).Where(func(l *recent.Line) bool { return l.Index > 0 && l.Index <= commit })
 	if len(waiting) < repeated {
 		return nil
 	}
 
 	// A state machine that stopped at the same write explains as much. One that had stopped before it holds up no client.
-	applied := run.Of(raftdiag.Applied).Highest(recent.IndexOf)
+	applied := run.Of(model.Applied).Highest(recent.IndexOf)
 	if applied != recent.Unknown && applied >= success.Index && applied < waiting.Last().Index {
 		return nil
 	}
 
-	answered := run.Before(success).Of(raftdiag.Proposed).Last()
+	answered := run.Before(success).Of(model.Proposed).Last()
 	for _, peer := range s.Voters {
 		heard := run.With(peer).Received().Last()
 		if heard == nil || answered == nil || heard.At < answered.At || heard.At > waiting[0].At {

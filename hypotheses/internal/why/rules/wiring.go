@@ -3,12 +3,12 @@ package rules
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The calls that a program owes etcd's raft or raft-rs. Without any one of them, no leader is ever elected.
@@ -86,9 +86,9 @@ var NeverStepped = &Rule{
 // beforeAnyLeader returns a test of a new cluster in which all voters run, and none has led.
 func beforeAnyLeader(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 	return func(s *Symptom) *Finding {
-		isUncovered := func(n raftdiag.NodeID) bool {
+		isUncovered := func(n model.NodeID) bool {
 			run := s.Run(n)
-			return len(run) == 0 || run[0].Kind != raftdiag.Booted || len(run.Of(raftdiag.Stopped, raftdiag.Panicked)) > 0
+			return len(run) == 0 || run[0].Kind != model.Booted || len(run.Of(model.Stopped, model.Panicked)) > 0
 		}
 		if len(s.Reigns) > 0 || len(s.Voters) == 0 || slices.ContainsFunc(s.Voters, isUncovered) {
 			return nil
@@ -100,7 +100,7 @@ func beforeAnyLeader(find func(*Symptom) *Finding) func(*Symptom) *Finding {
 // listCandidacies returns the lines that show any node to campaign.
 func (s *Symptom) listCandidacies() recent.Lines {
 	return s.All.Where(func(l *recent.Line) bool {
-		return l.Role == raftdiag.Candidate || l.Role == raftdiag.PreCandidate || slices.Contains(recent.Campaigns, l.Type)
+		return l.Role == model.Candidate || l.Role == model.PreCandidate || slices.Contains(recent.Campaigns, l.Type)
 	})
 }
 
@@ -113,7 +113,7 @@ func (s *Symptom) blameIdleVoters(first Mark) *Finding {
 }
 
 func findNoVoters(s *Symptom) *Finding {
-	f := s.blameIdleVoters(mark(s.All.Of(raftdiag.Booted).First(), "no line lists a voter"))
+	f := s.blameIdleVoters(mark(s.All.Of(model.Booted).First(), "no line lists a voter"))
 	if f == nil || s.All.Any(hasVoters) || s.CommitAt(s.End) > 0 { // the entries of a bootstrap are committed from the start
 		return nil
 	}
@@ -130,7 +130,7 @@ func findNoAdvance(s *Symptom) *Finding {
 }
 
 func findNoTick(s *Symptom) *Finding {
-	f := s.blameIdleVoters(mark(s.All.Of(raftdiag.Booted).First(), "its timer runs from here"))
+	f := s.blameIdleVoters(mark(s.All.Of(model.Booted).First(), "its timer runs from here"))
 	if f == nil || s.All.Span() < s.findLongestTimeout() {
 		return nil
 	}
@@ -166,7 +166,7 @@ func findUnsteppedVotes(s *Symptom) *Finding {
 	if last == nil {
 		return nil
 	}
-	failure := s.Of(last.Node).Since(s.Due()).With(last.Peer).Of(raftdiag.SendFailed).Last()
+	failure := s.Of(last.Node).Since(s.Due()).With(last.Peer).Of(model.SendFailed).Last()
 	f := blame(last, len(sent), rule.Values{"peer": phrase.NodeID(last.Peer)}, mark(last, "no receipt or response follows"), mark(failure, ""))
 	f.Site = nil // either end may be at fault
 	return f.in(TransportPart).saying("No vote request of {node} has reached the library on {peer}, although that node runs")

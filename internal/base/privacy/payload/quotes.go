@@ -3,13 +3,13 @@ package payload
 import (
 	"reflect"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // EachQuote calls mark for each line that r quotes.
-func EachQuote(r *raftdiag.Report, mark func(*raftdiag.Quote)) { markQuotes(reflect.ValueOf(r), mark) }
+func EachQuote(r *model.Report, mark func(*model.Quote)) { markQuotes(reflect.ValueOf(r), mark) }
 
-func markQuotes(v reflect.Value, mark func(*raftdiag.Quote)) {
+func markQuotes(v reflect.Value, mark func(*model.Quote)) {
 	switch v.Kind() {
 	case reflect.Pointer:
 		if !v.IsNil() {
@@ -20,7 +20,7 @@ func markQuotes(v reflect.Value, mark func(*raftdiag.Quote)) {
 			markQuotes(v.Index(i), mark)
 		}
 	case reflect.Struct:
-		if q, ok := v.Addr().Interface().(*raftdiag.Quote); ok {
+		if q, ok := v.Addr().Interface().(*model.Quote); ok {
 			mark(q)
 			return
 		}

@@ -6,18 +6,18 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Parse reads one end of a window in logs that end at end: RFC 3339, HH:MM:SS on the day on
 // which they end (or the day before, if that is still to come), or a duration before the end.
 // It returns NoStamp for the empty string. An error begins with option.
-func Parse(option, s string, end time.Time) (raftdiag.Stamp, error) {
+func Parse(option, s string, end time.Time) (model.Stamp, error) {
 	if s == "" {
-		return raftdiag.NoStamp, nil
+		return model.NoStamp, nil
 	}
 	if t, err := time.Parse(time.RFC3339Nano, s); err == nil {
-		return raftdiag.Stamp(t.UnixNano()), nil
+		return model.Stamp(t.UnixNano()), nil
 	}
 
 	clock, clockErr := time.Parse("15:04:05", s)
@@ -29,7 +29,7 @@ func Parse(option, s string, end time.Time) (raftdiag.Stamp, error) {
 		return 0, fmt.Errorf("%s %s: the logs have no timestamps (hint: omit the option)", option, s)
 	}
 	if clockErr != nil {
-		return raftdiag.Stamp(end.Add(-ago).UnixNano()), nil
+		return model.Stamp(end.Add(-ago).UnixNano()), nil
 	}
 
 	end = end.UTC()
@@ -37,5 +37,5 @@ func Parse(option, s string, end time.Time) (raftdiag.Stamp, error) {
 	if t.After(end) {
 		t = t.AddDate(0, 0, -1)
 	}
-	return raftdiag.Stamp(t.UnixNano()), nil
+	return model.Stamp(t.UnixNano()), nil
 }

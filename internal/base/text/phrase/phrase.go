@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Nodes formats a set of nodes: "node 2", "nodes 1, 2 and 3", "etcd0 and etcd2".
@@ -41,7 +41,7 @@ func Node(id string) string {
 }
 
 // NodeID formats a node by its ID. 0 means the writer of a log that never identifies itself.
-func NodeID(id raftdiag.NodeID) string {
+func NodeID(id model.NodeID) string {
 	if id == 0 {
 		return "the log"
 	}
@@ -49,7 +49,7 @@ func NodeID(id raftdiag.NodeID) string {
 }
 
 // NodeIDs formats a set of nodes by their IDs: "node 2", "nodes 2 and 3".
-func NodeIDs(ids []raftdiag.NodeID) string {
+func NodeIDs(ids []model.NodeID) string {
 	if len(ids) == 0 {
 		return "no node"
 	}
@@ -132,19 +132,19 @@ func Shorten(text string) string {
 }
 
 // Stamp formats a timestamp for a report, or returns nil for NoStamp.
-func Stamp(s raftdiag.Stamp) *string {
-	if s == raftdiag.NoStamp {
+func Stamp(s model.Stamp) *string {
+	if s == model.NoStamp {
 		return nil
 	}
 	return new(s.String())
 }
 
 // DecodeStamp is the inverse of Stamp.
-func DecodeStamp(t *string) raftdiag.Stamp {
+func DecodeStamp(t *string) model.Stamp {
 	if at := ParseTime(t); !at.IsZero() {
-		return raftdiag.Stamp(at.UnixNano())
+		return model.Stamp(at.UnixNano())
 	}
-	return raftdiag.NoStamp
+	return model.NoStamp
 }
 
 // ParseTime decodes a time of a report, or returns zero if there is none. The released types and

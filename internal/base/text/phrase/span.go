@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FinestSpan is the shortest time that is shown. Writing a log line takes about as long.
@@ -32,4 +32,4 @@ func Span(d, resolution time.Duration) string {
 }
 
 // Step returns the name that screens use for a step of a write's time: "network", "network + follower".
-func Step(s raftdiag.LatencyStep) string { return strings.ReplaceAll(string(s), "+", " + ") }
+func Step(s model.LatencyStep) string { return strings.ReplaceAll(string(s), "+", " + ") }

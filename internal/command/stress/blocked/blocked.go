@@ -12,8 +12,8 @@ import (
 	"path"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const (
@@ -56,6 +56,6 @@ func describePile(counts map[wait]int, least int, unit string) string {
 	return fmt.Sprintf("%s %s blocked in %s (%s)", phrase.CountOf(count, unit), phrase.Plural(count, "is", "are"), top.place, top.state)
 }
 
-func formatPlace(at raftdiag.Location) string {
+func formatPlace(at model.Location) string {
 	return fmt.Sprintf("%s at %s:%d", at.Function, path.Base(at.File), at.Line)
 }

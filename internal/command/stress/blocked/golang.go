@@ -7,11 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/internal/trace/locktrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func describeGo(dump string) string {
@@ -65,7 +65,7 @@ func countWaits(all []*godump.Goroutine, isCounted func(*godump.Goroutine) bool)
 // describeGoHolder returns the clause for a goroutine that keeps others from a mutex, or the empty string.
 func describeGoHolder(all []*godump.Goroutine) string {
 	// The server was most likely built on this machine, and its source shows which lines hold a mutex.
-	program := stacks.Program{Sections: func(at raftdiag.Location) []stacks.Section {
+	program := stacks.Program{Sections: func(at model.Location) []stacks.Section {
 		if info, err := os.Stat(at.File); err != nil || !info.Mode().IsRegular() {
 			return nil
 		}
@@ -73,8 +73,8 @@ func describeGoHolder(all []*godump.Goroutine) string {
 		return locktrace.Sections(at.File, source)
 	}}
 
-	for _, d := range stacks.Explain(&raftdiag.TestFailure{}, testfail.Hang, &godump.Reader{Goroutines: all}, program) {
-		if d.Location != nil && d.Certainty != raftdiag.Possible {
+	for _, d := range stacks.Explain(&model.TestFailure{}, testfail.Hang, &godump.Reader{Goroutines: all}, program) {
+		if d.Location != nil && d.Certainty != model.Possible {
 			return fmt.Sprintf("%s: %s", formatPlace(*d.Location), strings.TrimSuffix(d.Summary, "."))
 		}
 	}

@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A thread is one stack of the JVM's dump:
@@ -92,7 +92,7 @@ func (t *thread) readFrame(class, method, file, line string) {
 	// A native method has no line, so its caller is named.
 	if number, err := strconv.Atoi(line); err == nil {
 		function := class[strings.LastIndexByte(class, '.')+1:] + "." + method
-		t.place = formatPlace(raftdiag.Location{Function: function, File: file, Line: number})
+		t.place = formatPlace(model.Location{Function: function, File: file, Line: number})
 	}
 }
 

@@ -21,9 +21,9 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/bench/peak"
 	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func main() {
@@ -183,12 +183,12 @@ func compare(whole, merged string) error {
 		return err
 	}
 
-	var r raftdiag.Report
+	var r model.Report
 	if err := json.Unmarshal(b, &r); err != nil {
 		return err
 	}
 
-	verdicts := map[raftdiag.RunVerdict]int{raftdiag.Healthy: len(r.HealthyGroups)}
+	verdicts := map[model.RunVerdict]int{model.Healthy: len(r.HealthyGroups)}
 	for _, g := range r.Groups {
 		verdicts[g.Verdict]++
 	}

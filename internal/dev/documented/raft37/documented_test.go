@@ -9,8 +9,8 @@ import (
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/documented"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const root = "../../../.."
@@ -24,7 +24,7 @@ func optional[T comparable](value T) *T {
 }
 
 // logEvent writes an event with the documented statements for etcd's raft.
-func logEvent(e *raftdiag.Event, data []byte, isHeaderOnly bool) {
+func logEvent(e *model.Event, data []byte, isHeaderOnly bool) {
 	id, peer, commit := uint64(e.Node), uint64(e.Peer), uint64(max(e.Commit, e.Last))
 	matchIndex, nextIndex := uint64(e.Match), uint64(e.Next)
 	m := &raftpb.Message{Type: new(raftpb.MessageType(e.Type)), From: new(uint64(e.From)), To: new(uint64(e.To)),
@@ -37,22 +37,22 @@ func logEvent(e *raftdiag.Event, data []byte, isHeaderOnly bool) {
 
 	noData := func([]byte) string { return "" }
 	switch {
-	case e.Kind == raftdiag.Sent && isHeaderOnly:
+	case e.Kind == model.Sent && isHeaderOnly:
 		slog.Info("sending message", "node", id, "raft", raft.DescribeMessage(m, noData))
-	case e.Kind == raftdiag.Received && isHeaderOnly:
+	case e.Kind == model.Received && isHeaderOnly:
 		slog.Info("received message", "node", id, "raft", raft.DescribeMessage(m, noData))
-	case e.Kind == raftdiag.Sent:
+	case e.Kind == model.Sent:
 		slog.Info("sending message", "node", id, "raft", m)
-	case e.Kind == raftdiag.Received:
+	case e.Kind == model.Received:
 		slog.Info("received message", "node", id, "raft", m)
-	case e.Kind == raftdiag.Booted:
+	case e.Kind == model.Booted:
 		term, lastIndex, voters, learners := uint64(e.Term), uint64(e.Last), documented.IDs(e.Config.Voters), documented.IDs(e.Config.Learners)
 		slog.Info("starting node", "node", id, "term", term, "last_index", lastIndex, "voters", voters, "learners", learners)
-	case e.Kind == raftdiag.Proposing:
+	case e.Kind == model.Proposing:
 		slog.Info("proposing", "node", id)
-	case e.Kind == raftdiag.Committed:
+	case e.Kind == model.Committed:
 		slog.Info("committed", "node", id, "commit", commit)
-	case e.Kind == raftdiag.ProgressRow:
+	case e.Kind == model.ProgressRow:
 		slog.Info("progress", "node", id, "peer", peer, "match", matchIndex, "next", nextIndex)
 	}
 }
@@ -60,7 +60,7 @@ func logEvent(e *raftdiag.Event, data []byte, isHeaderOnly bool) {
 func TestDocumentedStatements(t *testing.T) {
 	for name, isHeaderOnly := range map[string]bool{"whole": false, "header": true} {
 		t.Run(name, func(t *testing.T) {
-			documented.ReplayEtcd(t, root, func(e *raftdiag.Event, data []byte) { logEvent(e, data, isHeaderOnly) })
+			documented.ReplayEtcd(t, root, func(e *model.Event, data []byte) { logEvent(e, data, isHeaderOnly) })
 		})
 	}
 	documented.CheckTexts(t, root, "documented_test.go", func(s string) bool { return !strings.HasPrefix(s, "slog.Info(text") })

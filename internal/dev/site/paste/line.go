@@ -5,8 +5,8 @@ import (
 	"sync"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/status"
 )
 
@@ -27,7 +27,7 @@ func explainSingleLine(files []File) (*lookup.Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	if result := index.Explain(string(line), raftdiag.UnknownSystem); len(result.Cards) > 0 {
+	if result := index.Explain(string(line), model.UnknownSystem); len(result.Cards) > 0 {
 		return &result, nil
 	}
 	return nil, nil

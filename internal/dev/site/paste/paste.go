@@ -13,12 +13,12 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/view/lookup"
 	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -62,7 +62,7 @@ func Analyze(ctx context.Context, files []File, progress func(done, total int64)
 	}
 
 	recorder, redactor := &picture.Recorder{}, redact.New("")
-	o := diagnose.Options{Progress: progress, Tap: func(source string, order int, next func(*raftdiag.Event)) func(*raftdiag.Event) {
+	o := diagnose.Options{Progress: progress, Tap: func(source string, order int, next func(*model.Event)) func(*model.Event) {
 		return redactor.Tap(recorder.Tap(source, order, next))
 	}}
 	o.TapCall = redactor.TapCall
@@ -116,7 +116,7 @@ func listArguments(files []File) string {
 }
 
 // explainUnread returns the reasons of the first few inputs, without the hints that are about the command.
-func explainUnread(inputs []raftdiag.Input) (reasons []string) {
+func explainUnread(inputs []model.Input) (reasons []string) {
 	const most = 5
 	for _, in := range inputs[:min(len(inputs), most)] {
 		reason := in.Source + " contains no Raft-related lines."

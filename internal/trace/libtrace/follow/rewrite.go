@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A file is a source file with its pending edits.
@@ -68,7 +68,7 @@ func (f *file) site(sc scope, c *carrier, k kind, at token.Pos) string {
 		f.read[calltrace.EntryData] = true
 	}
 
-	s := calltrace.Site{Kind: k, Location: raftdiag.Location{File: f.name, Line: f.line(at), Function: sc.function}}
+	s := calltrace.Site{Kind: k, Location: model.Location{File: f.name, Line: f.line(at), Function: sc.function}}
 	if c != nil {
 		s.Scope = f.line(c.start)
 		if sc.guard > c.start {

@@ -60,7 +60,7 @@ func NewRaft(conf *Config, fsm FSM, logs LogStore, stable StableStore, snaps Sna
 // raftdiagIsInspected reports whether GetConfiguration creates the node, which then never runs.
 func raftdiagIsInspected(c *Config) bool { return c.skipStartup }
 
-// raftdiagID returns the node ID for a server ID. In a trace, 0 means none, so node 0 is raftdiag.NodeZero.
+// raftdiagID returns the node ID for a server ID. In a trace, 0 means none, so node 0 is model.NodeZero.
 func raftdiagID(id ServerID) uint64 {
 	if n, _ := raftdiagNumber(id); n != 0 {
 		return n

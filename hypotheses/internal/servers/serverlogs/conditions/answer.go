@@ -3,49 +3,49 @@ package conditions
 import (
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // newAnswer returns an answer about some nodes, with the sentence of that name as its headline.
-func (v *view) newAnswer(state raftdiag.AnswerState, sentence string, nodes []*history.Member) *raftdiag.Answer {
-	a := &raftdiag.Answer{State: state, Scope: raftdiag.NodeScope, Certainty: raftdiag.Proven,
+func (v *view) newAnswer(state model.AnswerState, sentence string, nodes []*history.Member) *model.Answer {
+	a := &model.Answer{State: state, Scope: model.NodeScope, Certainty: model.Proven,
 		Nodes: []string{}, CauseNodes: []string{}, Also: []string{}, Unknown: []string{},
-		Proof: []raftdiag.Quote{}, Harmless: []raftdiag.Harmless{}, Steps: []raftdiag.AnswerStep{}}
+		Proof: []model.Quote{}, Harmless: []model.Harmless{}, Steps: []model.AnswerStep{}}
 	for _, m := range nodes {
 		a.Nodes = append(a.Nodes, m.Name)
 	}
 
 	a.Headline = values{nodes: v.nameNodes(nodes)}.fill(v.States[sentence])
 	if kind, ok := headlineClaims[sentence]; ok {
-		a.Claim = &raftdiag.Claim{Kind: kind, Nodes: a.Nodes}
+		a.Claim = &model.Claim{Kind: kind, Nodes: a.Nodes}
 	}
 	return a
 }
 
 // headlineClaims maps a headline to the verifiable claim that it makes about its nodes. Any other headline only restates
 // its state or its quoted lines, and gets its claim from the verifier.
-var headlineClaims = map[string]raftdiag.ClaimKind{
-	stopped: raftdiag.ClaimDown, "stopped-in-trouble": raftdiag.ClaimDown, "restarts": raftdiag.ClaimCrashLoop,
-	leaderless: raftdiag.ClaimNoLeader, "voters-down": raftdiag.ClaimMajorityDown, "member-out": raftdiag.ClaimLeader,
+var headlineClaims = map[string]model.ClaimKind{
+	stopped: model.ClaimDown, "stopped-in-trouble": model.ClaimDown, "restarts": model.ClaimCrashLoop,
+	leaderless: model.ClaimNoLeader, "voters-down": model.ClaimMajorityDown, "member-out": model.ClaimLeader,
 
-	"leader-just-lost": raftdiag.ClaimUnled, "starting": raftdiag.ClaimUnled, "leader-not-logged": raftdiag.ClaimUnled,
-	"several-leaders": raftdiag.ClaimLed, "separate-runs": raftdiag.ClaimLed, "replaced-leader": raftdiag.ClaimLed,
-	"merged-clusters": raftdiag.ClaimLed,
-	"restarted":       raftdiag.ClaimRestarted, "may-fail-again": raftdiag.ClaimRestarted, "stop-loop": raftdiag.ClaimRestarted,
+	"leader-just-lost": model.ClaimUnled, "starting": model.ClaimUnled, "leader-not-logged": model.ClaimUnled,
+	"several-leaders": model.ClaimLed, "separate-runs": model.ClaimLed, "replaced-leader": model.ClaimLed,
+	"merged-clusters": model.ClaimLed,
+	"restarted":       model.ClaimRestarted, "may-fail-again": model.ClaimRestarted, "stop-loop": model.ClaimRestarted,
 }
 
 // setHeadline makes the sentence of a condition the headline.
-func (v *view) setHeadline(a *raftdiag.Answer, c *condition) {
+func (v *view) setHeadline(a *model.Answer, c *condition) {
 	a.Headline, a.Claim = v.valuesOf(c).fill(c.Says), nil
 	if strings.Contains(c.Says, "{count}") {
-		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimCount, Count: c.events}
+		a.Claim = &model.Claim{Kind: model.ClaimCount, Count: c.events}
 	} else if strings.Contains(c.Says, "{took}") && !c.isMeasured {
-		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimDuration, Nodes: []string{c.node.Name}, Count: int(c.took.Milliseconds())}
+		a.Claim = &model.Claim{Kind: model.ClaimDuration, Nodes: []string{c.node.Name}, Count: int(c.took.Milliseconds())}
 	}
 }
 
 // setSince records when the problem of an answer began.
-func (v *view) setSince(a *raftdiag.Answer, at raftdiag.Stamp) {
+func (v *view) setSince(a *model.Answer, at model.Stamp) {
 	a.Since, v.since = v.FormatStamp(at), at
 }

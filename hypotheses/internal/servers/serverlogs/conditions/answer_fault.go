@@ -4,14 +4,14 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // answerFault builds the answer from the worst of the conditions that hold at the end.
-func (v *view) answerFault(worst *condition, counted []*condition, hasLeader bool) *raftdiag.Answer {
+func (v *view) answerFault(worst *condition, counted []*condition, hasLeader bool) *model.Answer {
 	root := v.findRoot(worst, v.open)
 	if root == worst && worst.is("no-leader") { // an unresolvable peer may be the vote that it lacks
 		root = cmp.Or(v.find(worst.node, func(c *condition) bool { return c.reason == v.reasons["name_unknown"] }), root)
@@ -22,7 +22,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	}
 
 	sentence, nodes := v.chooseHeadline(worst, counted)
-	a := v.newAnswer(raftdiag.Down, sentence, nodes)
+	a := v.newAnswer(model.Down, sentence, nodes)
 	if sentence == leaderless && worst.group != "" {
 		a.Headline = values{nodes: v.nameNodes(nodes)}.fill(v.States["group-leaderless"])
 	}
@@ -31,7 +31,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	v.setCause(a, root)
 	isDirect := root == worst || worst.Effect == stopped && root.node == worst.node
 	if !isDirect && root.Effect != noEffect && !root.isStated() {
-		a.Certainty = lower(a.Certainty, raftdiag.Likely)
+		a.Certainty = lower(a.Certainty, model.Likely)
 	}
 
 	usesPattern := v.preferFinding(a, root) || v.explainByUnstarted(a, worst)
@@ -61,11 +61,11 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	blocksAllWrites := worst.isAlarm() || worst.is("commits-wait")
 	switch {
 	case !worst.isDown() && v.present.LacksQuorum && v.Table.HasAllLogs(v.group) && v.countLogs() > 1:
-		a.Scope, a.Headline = raftdiag.ClusterScope, v.States["no-majority"]
-		a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimQuorumLost}
+		a.Scope, a.Headline = model.ClusterScope, v.States["no-majority"]
+		a.Claim = &model.Claim{Kind: model.ClaimQuorumLost}
 		v.setSince(a, v.present.LostAt)
 	case !worst.isDown():
-		a.State = raftdiag.Impaired
+		a.State = model.Impaired
 		v.setHeadline(a, worst)
 		if isOwnCause {
 			a.Because = v.valuesOf(root).fill(root.reasonText())
@@ -76,7 +76,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 	case worst.node.IsWitness && sentence == leaderless:
 		a.Headline = v.States["client-leaderless"]
 		if hasLeader {
-			a.State, a.Claim = raftdiag.Impaired, nil
+			a.State, a.Claim = model.Impaired, nil
 		}
 		if worst.isReworded() {
 			a.Headline = v.valuesOf(worst).fill(worst.Says)
@@ -92,7 +92,7 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 			v.explainExclusion(a, worst)
 		}
 	case v.Table.LacksQuorumWithout(v.group, faulty) && !v.Table.IsRefusedByPeers(worst.node, v.group):
-		a.Scope = raftdiag.ClusterScope
+		a.Scope = model.ClusterScope
 		if sentence == leaderless {
 			a.Headline = v.States["cluster-leaderless"]
 		}
@@ -101,9 +101,9 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 		a.Unknown = append(a.Unknown, v.Unknown["cluster"])
 	}
 
-	if hasLeader && a.State == raftdiag.Impaired {
-		a.Scope = raftdiag.ClusterScope
-	} else if a.State == raftdiag.Impaired {
+	if hasLeader && a.State == model.Impaired {
+		a.Scope = model.ClusterScope
+	} else if a.State == model.Impaired {
 		a.Unknown = append(a.Unknown, v.Unknown["commits"])
 	}
 
@@ -120,12 +120,12 @@ func (v *view) answerFault(worst *condition, counted []*condition, hasLeader boo
 }
 
 // setMembersOut says that the cluster works without some nodes, and without its absent voters.
-func (v *view) setMembersOut(a *raftdiag.Answer, nodes []*history.Member) {
-	out := v.newAnswer(raftdiag.Impaired, "member-out", generic.Filter(v.Members, func(m *history.Member) bool {
+func (v *view) setMembersOut(a *model.Answer, nodes []*history.Member) {
+	out := v.newAnswer(model.Impaired, "member-out", generic.Filter(v.Members, func(m *history.Member) bool {
 		return slices.Contains(nodes, m) || v.IsVoter(m, v.group) && v.Table.IsAbsent(m)
 	}))
 
-	a.State, a.Scope = out.State, raftdiag.ClusterScope
+	a.State, a.Scope = out.State, model.ClusterScope
 	a.Headline, a.Claim, a.Nodes = out.Headline, out.Claim, out.Nodes
 }
 
@@ -163,7 +163,7 @@ func (v *view) failsAfterStop(c *condition) bool {
 }
 
 // findOnset returns when the failure began. For a running node, that includes its earlier related conditions.
-func (v *view) findOnset(worst, root *condition, counted []*condition) raftdiag.Stamp {
+func (v *view) findOnset(worst, root *condition, counted []*condition) model.Stamp {
 	switch {
 	case worst.Effect == stopped && worst.first.Text == worst.last.Text && worst.first.Text != "":
 		return worst.first.At // a crash loop
@@ -189,7 +189,7 @@ func (v *view) findOnset(worst, root *condition, counted []*condition) raftdiag.
 }
 
 // findSince returns when a condition began. If it spans restarts, only the last run counts.
-func (v *view) findSince(c *condition) raftdiag.Stamp {
+func (v *view) findSince(c *condition) model.Stamp {
 	if runs := history.Between(v.Runs[c.node.Index], c.first.At+1, c.last.At); len(runs) > 0 {
 		return runs[len(runs)-1].At
 	}
@@ -200,7 +200,7 @@ func (v *view) findSince(c *condition) raftdiag.Stamp {
 func (v *view) findFirstFailedRun(c *condition) *history.Fact {
 	first := c.last
 	for _, f := range slices.Backward(history.Between(v.FactsBy[c.node.Index], 0, c.last.At)) {
-		if f.ShowsLeader() || f.Sign == raftdiag.Serving {
+		if f.ShowsLeader() || f.Sign == model.Serving {
 			break
 		}
 		if f.Sign == first.Sign && f.Text == first.Text && f.Text != "" {
@@ -211,9 +211,9 @@ func (v *view) findFirstFailedRun(c *condition) *history.Fact {
 }
 
 // dropRepeatedCause keeps a single sentence if the cause would only restate the headline.
-func (v *view) dropRepeatedCause(a *raftdiag.Answer, c *condition, headline string) {
+func (v *view) dropRepeatedCause(a *model.Answer, c *condition, headline string) {
 	switch {
-	case a.State != raftdiag.Down || c.reason != nil || c.node.IsWitness:
+	case a.State != model.Down || c.reason != nil || c.node.IsWitness:
 	case headline == leaderless && c.name == "no-leader":
 		a.Because = ""
 	case headline == stopped && c.name == "exited" && len(a.Nodes) == 1:
@@ -222,7 +222,7 @@ func (v *view) dropRepeatedCause(a *raftdiag.Answer, c *condition, headline stri
 }
 
 // explainExclusion sets the cause for a node that has no leader while the others have one.
-func (v *view) explainExclusion(a *raftdiag.Answer, c *condition) {
+func (v *view) explainExclusion(a *model.Answer, c *condition) {
 	stated := generic.Filter(slices.Concat(v.open, v.past), func(o *condition) bool {
 		isHostSpecific := o.Layer == "storage" || o.Layer == "process"
 		canAffectNode := o.node == c.node || o.peer == c.node || !isHostSpecific

@@ -1,9 +1,9 @@
 package conditions
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // doubtAllClear replaces an all-clear with an open answer if the logs of several members end with them as the leader, or that
@@ -26,7 +26,7 @@ func (v *view) doubtAllClear(end *End) {
 		if lead == nil || m.IsWitness || v.Table.HasExited(m) || v.IsRetired(m, history.Forever) {
 			continue
 		}
-		if a.State == raftdiag.Fine && v.Table.IsHandedOver(lead) {
+		if a.State == model.Fine && v.Table.IsHandedOver(lead) {
 			continue
 		}
 
@@ -42,15 +42,15 @@ func (v *view) doubtAllClear(end *End) {
 	case len(current) > 1:
 		doubt = "the logs end with several leaders"
 		*a = *v.answerInconclusive("several-leaders", current, leads...)
-		a.Steps = []raftdiag.AnswerStep{{Says: v.States["compare-members"]}}
+		a.Steps = []model.AnswerStep{{Says: v.States["compare-members"]}}
 	case len(merged) > 0:
 		doubt = "a member joined with the data of its own cluster"
 		*a = *v.answerInconclusive("merged-clusters", merged, merges...)
-		a.Steps = []raftdiag.AnswerStep{{Says: values{nodes: v.nameNodes(merged)}.fill(v.States["compare-data"])}}
+		a.Steps = []model.AnswerStep{{Says: values{nodes: v.nameNodes(merged)}.fill(v.States["compare-data"])}}
 	case len(replaced) > 0:
 		doubt = "a leader was replaced, and no line shows that it rejoined"
 		*a = *v.answerInconclusive("replaced-leader", replaced, elections...)
-		a.Steps = []raftdiag.AnswerStep{{Says: values{nodes: v.nameNodes(replaced)}.fill(v.States["check-replaced"])}}
+		a.Steps = []model.AnswerStep{{Says: values{nodes: v.nameNodes(replaced)}.fill(v.States["check-replaced"])}}
 	}
 
 	// After an outage the verdict is a fault already, and another episode would report it as a second incident.

@@ -3,17 +3,17 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // answerQuiet builds the answer for logs without an open condition. If the pattern analysis shows that
 // an incident persists nonetheless, it also returns the first line of that incident.
-func (v *view) answerQuiet(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
+func (v *view) answerQuiet(hasLeader bool) (*model.Answer, *history.Fact) {
 	past, f := v.findLastIncident(hasLeader)
 	if failed := v.findFailedRun(); failed != nil && (f == nil || !f.HadOutage && !f.IsOngoing) && (past == nil || !past.isDown()) {
 		past, f = failed, nil // an outage matters more than later slowness
@@ -23,7 +23,7 @@ func (v *view) answerQuiet(hasLeader bool) (*raftdiag.Answer, *history.Fact) {
 	}
 
 	if c := v.findJustEnded(); c != nil {
-		a := v.newAnswer(raftdiag.Open, "just-ended", []*history.Member{c.node})
+		a := v.newAnswer(model.Open, "just-ended", []*history.Member{c.node})
 		v.addProof(a, c.best, c.endedBy)
 		v.isTooSoon = true
 		return a, nil
@@ -39,7 +39,7 @@ func (v *view) findFailedRun() *condition {
 }
 
 // findStopAfterRecovery returns the clean shutdown that ends the only log, if its last run had a leader until then.
-func (v *view) findStopAfterRecovery(since raftdiag.Stamp) *condition {
+func (v *view) findStopAfterRecovery(since model.Stamp) *condition {
 	logged := v.logged
 	if len(logged) != 1 || !v.hasStart(logged[0]) || v.Table.IsLeaderless(v.group) {
 		return nil
@@ -74,7 +74,7 @@ func (v *view) findLastIncident(hasLeader bool) (*condition, *Finding) {
 	}
 
 	isTrivial := f.Cause == "" || hasLeader && v.hasOnlyBriefWaits(f)
-	if f.Certainty == raftdiag.Possible || isTrivial && past == nil {
+	if f.Certainty == model.Possible || isTrivial && past == nil {
 		return past, nil
 	}
 	return past, f
@@ -82,8 +82,8 @@ func (v *view) findLastIncident(hasLeader bool) (*condition, *Finding) {
 
 // answerPastIncident decides whether the last incident is recovered, unconfirmed or too old to matter.
 // One of past and f may be nil. The results are those of answerQuiet.
-func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (*raftdiag.Answer, *history.Fact) {
-	a := v.newAnswer(raftdiag.Open, "lapsed", v.logged)
+func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (*model.Answer, *history.Fact) {
+	a := v.newAnswer(model.Open, "lapsed", v.logged)
 
 	// A minority that campaigns in vain beside a leader is no lost quorum. The cluster lacked a leader only once that was deposed.
 	hasOnlyFailovers := f != nil && f.Failover != nil && f.Cause == ""
@@ -93,7 +93,7 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 	}
 
 	var first *history.Fact
-	var last raftdiag.Stamp
+	var last model.Stamp
 	var root *condition
 	if past != nil {
 		root = v.findRoot(past, v.past)
@@ -135,9 +135,9 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 	endsOwnCondition := past != nil && past.endedBy == proof && past.About == ""
 	switch {
 	case f != nil && f.IsOngoing && proof == nil && !v.Table.HasGoneQuiet(f.Last.By):
-		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, raftdiag.Possible)
+		a.Headline, a.Certainty = v.States["too-little"], lower(a.Certainty, model.Possible)
 		if past == nil && f.Cause == causes.NodeRestart {
-			a.Headline, a.Claim = v.States["just-restarted"], &raftdiag.Claim{Kind: raftdiag.ClaimRestarted}
+			a.Headline, a.Claim = v.States["just-restarted"], &model.Claim{Kind: model.ClaimRestarted}
 		}
 		return a, first
 	case hasLeader && slices.ContainsFunc(voters, v.Table.IsAbsent):
@@ -154,17 +154,17 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 		a.Unknown = []string{v.Unknown["commits"]}
 	case hasLeader && (f == nil || v.areBack(f)):
 		v.setRecovered(a, proof)
-		a.Scope, a.Unknown = raftdiag.ClusterScope, []string{}
+		a.Scope, a.Unknown = model.ClusterScope, []string{}
 	case stop != nil && (f == nil || v.areBack(f)):
 		v.setRecovered(a, proof)
 		a.Unknown, a.Also = []string{}, append(a.Also, v.valuesOf(stop).fill(v.States["stopped-later"]))
 	}
 
-	if a.State == raftdiag.Open && v.isLongAgo(last, history.LongQuiet) {
+	if a.State == model.Open && v.isLongAgo(last, history.LongQuiet) {
 		a.Unknown = []string{} // the open questions assume a cause that persists
 	}
 
-	if a.State == raftdiag.Open {
+	if a.State == model.Open {
 		v.claimLastError(a)
 	}
 
@@ -173,7 +173,7 @@ func (v *view) answerPastIncident(past *condition, f *Finding, hasLeader bool) (
 }
 
 // excuseSurvivors withdraws a past exit from the suspects if all of them kept running. Only their connections broke.
-func (v *view) excuseSurvivors(a *raftdiag.Answer, since raftdiag.Stamp) {
+func (v *view) excuseSurvivors(a *model.Answer, since model.Stamp) {
 	mayHaveExited := func(m *history.Member) bool { return !v.Table.HasRunSince(m, since) }
 	if generic.Deref(a.Cause) == causes.NodeDown && len(v.suspects) > 0 && !slices.ContainsFunc(v.suspects, mayHaveExited) {
 		v.setMeaning(a, v.Returned, values{nodes: v.nameNodes(v.suspects)})
@@ -181,25 +181,25 @@ func (v *view) excuseSurvivors(a *raftdiag.Answer, since raftdiag.Stamp) {
 }
 
 // claimLastError quotes the last error of the group first, and claims that none follows it.
-func (v *view) claimLastError(a *raftdiag.Answer) {
+func (v *view) claimLastError(a *model.Answer) {
 	last := history.Latest(generic.Filter(v.Facts, func(f *history.Fact) bool {
-		isError := history.IsError[f.Sign] || f.Sign == raftdiag.UnknownError
+		isError := history.IsError[f.Sign] || f.Sign == model.UnknownError
 		return isError && (f.Group == "" || f.Group == v.group)
 	}))
 	if last == nil || v.FormatStamp(last.End) == nil {
 		return
 	}
 
-	a.Claim = &raftdiag.Claim{Kind: raftdiag.ClaimCeased, Until: v.FormatStamp(last.End)}
-	a.Proof = check.AddQuotes([]raftdiag.Quote{v.Quote(last, "the last error")}, a.Proof[:min(len(a.Proof), maxProofs-1)]...)
+	a.Claim = &model.Claim{Kind: model.ClaimCeased, Until: v.FormatStamp(last.End)}
+	a.Proof = check.AddQuotes([]model.Quote{v.Quote(last, "the last error")}, a.Proof[:min(len(a.Proof), maxProofs-1)]...)
 }
 
-func (v *view) setRecovered(a *raftdiag.Answer, proof *history.Fact) {
+func (v *view) setRecovered(a *model.Answer, proof *history.Fact) {
 	hasRegisteredAgain := proof.What() == history.ReplayedRecord && slices.Equal(v.suspects, []*history.Member{proof.About})
 	if generic.Deref(a.Cause) == causes.NodeDown && hasRegisteredAgain {
 		a.Cause = new(causes.NodeRestart) // as with its own log, which would show the start
 	}
-	a.State, a.Headline, a.Until, a.Steps = raftdiag.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []raftdiag.AnswerStep{}
+	a.State, a.Headline, a.Until, a.Steps = model.Recovered, v.States["recovered"], v.FormatStamp(proof.At), []model.AnswerStep{}
 	a.Proof = check.AddQuotes(a.Proof[:min(len(a.Proof), 2)], v.Quote(proof, "end of the incident"))
 }
 
@@ -212,7 +212,7 @@ func (v *view) hasOnlyBriefWaits(f *Finding) bool {
 // isNegligible reports whether the last incident is left out of the answer: it stopped no node and no write,
 // and the logs continue long after it. An incident that was more than slowness, and whose end is logged,
 // is reported as recovered instead. One of past and f may be nil.
-func (v *view) isNegligible(past *condition, f *Finding, last raftdiag.Stamp, hasRecovered bool) bool {
+func (v *view) isNegligible(past *condition, f *Finding, last model.Stamp, hasRecovered bool) bool {
 	if v.Table.IsLeaderless(v.group) {
 		return false
 	}
@@ -222,7 +222,7 @@ func (v *view) isNegligible(past *condition, f *Finding, last raftdiag.Stamp, ha
 		if f.HadOutage || f.IsOngoing || !v.areBack(f) {
 			return false
 		}
-		isNotable = f.Certainty == raftdiag.Proven || causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown)
+		isNotable = f.Certainty == model.Proven || causes.Has(f.Cause, causes.NodeIsDown|causes.LooksLikeDown)
 	}
 
 	switch {
@@ -272,7 +272,7 @@ func (v *view) areBack(f *Finding) bool {
 }
 
 // findRecovery returns the line that shows recovery from the errors between first and last, or nil.
-func (v *view) findRecovery(past *condition, first *history.Fact, last raftdiag.Stamp) *history.Fact {
+func (v *view) findRecovery(past *condition, first *history.Fact, last model.Stamp) *history.Fact {
 	var proof *history.Fact
 	for _, c := range v.past {
 		if c.endedBy == nil || c.endedBy.At < first.At || c.first.At > last || c.Effect == noEffect {

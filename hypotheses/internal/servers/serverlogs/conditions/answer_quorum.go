@@ -4,17 +4,17 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // answerVotersDown answers that too many voters are down for a quorum.
-func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
-	a := v.newAnswer(raftdiag.Down, "voters-down", dead)
+func (v *view) answerVotersDown(dead []*history.Member) *model.Answer {
+	a := v.newAnswer(model.Down, "voters-down", dead)
 	size := v.Table.OfGroup(v.group).CountVoters()
-	a.Scope = raftdiag.ClusterScope
+	a.Scope = model.ClusterScope
 	sentence := "voters-down"
 	if !v.HasVoterList(v.group) {
 		sentence = "named-voters-down"
@@ -51,10 +51,10 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 	switch {
 	case generic.Deref(a.Cause) != causes.DeadVoters:
 	case isProven:
-		a.Certainty = raftdiag.Proven
+		a.Certainty = model.Proven
 		a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States[sentence+"-proven"])
 	default:
-		a.Certainty = lower(a.Certainty, raftdiag.Likely)
+		a.Certainty = lower(a.Certainty, model.Likely)
 	}
 
 	return a
@@ -63,14 +63,14 @@ func (v *view) answerVotersDown(dead []*history.Member) *raftdiag.Answer {
 // mayHaveAddress is false if the newest line about m says that its address is unknown, which does not show that m is down.
 func (v *view) mayHaveAddress(m *history.Member) bool {
 	end := v.findEnd(m)
-	return end == nil || end.Trouble != raftdiag.AddressUnknown || v.wasSeenRunning(m)
+	return end == nil || end.Trouble != model.AddressUnknown || v.wasSeenRunning(m)
 }
 
 // wasSeenRunning reports whether any line shows m running. Otherwise a wrong port explains its refusals as well as an exit.
 func (v *view) wasSeenRunning(m *history.Member) bool {
 	return m.HasLog() || slices.ContainsFunc(v.FactsAbout[m.Index], func(f *history.Fact) bool {
-		return f.Trouble == raftdiag.Closed ||
-			f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown, raftdiag.LeaderLost, raftdiag.VoteGot, raftdiag.VoteGranted)
+		return f.Trouble == model.Closed ||
+			f.HasSign(model.LinkUp, model.LeaderKnown, model.LeaderLost, model.VoteGot, model.VoteGranted)
 	})
 }
 
@@ -88,7 +88,7 @@ func (v *view) findEnd(m *history.Member) *history.Fact {
 		return c.best
 	}
 	facts := history.Between(v.FactsAbout[m.Index], v.Table.AbsentSince(m), history.Forever)
-	for _, class := range []raftdiag.Trouble{raftdiag.Refused, raftdiag.Closed} {
+	for _, class := range []model.Trouble{model.Refused, model.Closed} {
 		if i := slices.IndexFunc(facts, func(f *history.Fact) bool { return f.Trouble == class && !v.IsConnectedSince(m, f.End) }); i >= 0 {
 			return facts[i]
 		}

@@ -3,8 +3,8 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mayFailAgain reports whether a node has rejoined after a stated storage fault too recently to show that the fault is gone.
@@ -37,8 +37,8 @@ func (v *view) mayFailAgain(c *condition) bool {
 }
 
 // answerRestarted returns the open answer for a condition of which mayFailAgain holds.
-func (v *view) answerRestarted(c *condition) *raftdiag.Answer {
-	a := v.newAnswer(raftdiag.Open, "may-fail-again", []*history.Member{c.node})
+func (v *view) answerRestarted(c *condition) *model.Answer {
+	a := v.newAnswer(model.Open, "may-fail-again", []*history.Member{c.node})
 	v.setCause(a, c)
 	v.setSince(a, c.first.At)
 	return a

@@ -3,10 +3,10 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -21,7 +21,7 @@ func (v *view) isSuspected(c *condition) bool {
 }
 
 // answerSuspected builds an open answer for logs that end with errors too few or too recent to prove a fault.
-func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
+func (v *view) answerSuspected(worst *condition) *model.Answer {
 	root := v.findRoot(worst, v.open)
 	if others := generic.Filter(v.open, func(c *condition) bool {
 		suggestsCause := c.reason != nil || c.isGuessed
@@ -30,13 +30,13 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 		root = slices.MaxFunc(others, compareRanks)
 	}
 
-	a := v.newAnswer(raftdiag.Open, "leader-just-lost", []*history.Member{worst.node})
+	a := v.newAnswer(model.Open, "leader-just-lost", []*history.Member{worst.node})
 	v.isAtStart = v.Table.IsStillStarting(worst.node) && len(v.Runs[worst.node.Index]) == 1
 	v.setCause(a, root)
 	usesPattern := v.preferFinding(a, root)
 	switch {
 	case worst.Effect == stopped:
-		a.Headline, a.Claim.Kind = v.valuesOf(worst).fill(v.States["restarted"]), raftdiag.ClaimRestarted
+		a.Headline, a.Claim.Kind = v.valuesOf(worst).fill(v.States["restarted"]), model.ClaimRestarted
 	case v.isQuotaUnsettled(worst):
 		a.Headline, a.Claim, a.Because = v.States["quota-unsettled"], nil, ""
 	case !worst.is("no-leader"):
@@ -45,21 +45,21 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 			a.Because = v.valuesOf(root).fill(root.reasonText())
 		}
 		a.Unknown = append(a.Unknown, v.Unknown["lasts"])
-	case root == worst && !usesPattern && worst.last.Sign != raftdiag.NoLeaderKnown: // every election begins like this
-		a.Cause, a.Because, a.Certainty, a.Unknown = nil, "", raftdiag.Proven, []string{}
+	case root == worst && !usesPattern && worst.last.Sign != model.NoLeaderKnown: // every election begins like this
+		a.Cause, a.Because, a.Certainty, a.Unknown = nil, "", model.Proven, []string{}
 	case root == worst && !usesPattern:
 		a.Because = v.States["few-votes"]
 	}
 
 	v.setSince(a, worst.first.At)
 	if a.Cause != nil && worst.Effect != stopped && !v.isCauseEstablished(a, root, usesPattern) {
-		a.Certainty = raftdiag.Possible
+		a.Certainty = model.Possible
 	}
 
-	restatesHeadline := a.Certainty == raftdiag.Possible || v.Table.IsRefusedByPeers(worst.node, v.group) || v.Table.AreAllRunning()
+	restatesHeadline := a.Certainty == model.Possible || v.Table.IsRefusedByPeers(worst.node, v.group) || v.Table.AreAllRunning()
 	if generic.Deref(a.Cause) == causes.QuorumLost && restatesHeadline {
 		v.setMeaning(a, systems.Meaning{}, values{})
-		a.Certainty = raftdiag.Proven
+		a.Certainty = model.Proven
 	}
 	if v.IsUndatedTail(worst.first) {
 		a.Since = nil
@@ -73,10 +73,10 @@ func (v *view) answerSuspected(worst *condition) *raftdiag.Answer {
 }
 
 // isCauseEstablished reports whether the cause of an open answer has enough evidence of its own to keep its certainty.
-func (v *view) isCauseEstablished(a *raftdiag.Answer, root *condition, usesPattern bool) bool {
+func (v *view) isCauseEstablished(a *model.Answer, root *condition, usesPattern bool) bool {
 	if !usesPattern {
-		return root.Effect == noEffect && root.Certainty == raftdiag.Proven
+		return root.Effect == noEffect && root.Certainty == model.Proven
 	}
-	isNetworkGuess := causes.Has(*a.Cause, causes.NeedsBothEnds) && a.Certainty != raftdiag.Proven
+	isNetworkGuess := causes.Has(*a.Cause, causes.NeedsBothEnds) && a.Certainty != model.Proven
 	return v.countLogs() != 1 && !isNetworkGuess
 }

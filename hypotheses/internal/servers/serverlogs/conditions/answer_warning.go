@@ -3,15 +3,15 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A warning that is too rare to count as a fault is harmless only if the logs show what came of it. An excerpt often ends with
 // the first lines of an incident.
 
 // answerLastWarning returns an open answer that quotes the last warning which no sign of health follows, or nil if there is none.
-func (v *view) answerLastWarning() *raftdiag.Answer {
+func (v *view) answerLastWarning() *model.Answer {
 	var last *history.Fact
 	var source *condition
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
@@ -29,14 +29,14 @@ func (v *view) answerLastWarning() *raftdiag.Answer {
 	}
 
 	v.isTooSoon = true
-	a := v.newAnswer(raftdiag.Open, "unjudged", []*history.Member{last.By})
+	a := v.newAnswer(model.Open, "unjudged", []*history.Member{last.By})
 	v.addProof(a, last)
 
 	step := v.States["add-later-lines"]
 	if source != nil && source.Harmless.Unless != "" {
 		step += " " + v.Matters["unless"] + " " + source.Harmless.Unless + "."
 	}
-	a.Steps = []raftdiag.AnswerStep{{Says: step}}
+	a.Steps = []model.AnswerStep{{Says: step}}
 	v.followLine(a, source, last)
 	return a
 }
@@ -50,7 +50,7 @@ func (v *view) isShownHarmless(c *condition) bool {
 		return false // the length of a log is no sign of health
 	case c.Effect == noEffect && c.Every == 0: // the line itself shows that no member waits, as with a delay of milliseconds
 		return true
-	case c.Layer == "request" && isServed(c.last) && raftdiag.Stamp(c.took) < v.Timeout:
+	case c.Layer == "request" && isServed(c.last) && model.Stamp(c.took) < v.Timeout:
 		return true // that request is itself a sign of health
 	}
 
@@ -61,7 +61,7 @@ func (v *view) isShownHarmless(c *condition) bool {
 
 // isServed reports whether a line states how long a finished request took. A read that waits for its index is logged at each retry.
 func isServed(f *history.Fact) bool {
-	return f.Duration > 0 && f.Trouble == raftdiag.NoTrouble && f.What() != "read index" && !f.IsAbandonedWrite()
+	return f.Duration > 0 && f.Trouble == model.NoTrouble && f.What() != "read index" && !f.IsAbandonedWrite()
 }
 
 // findUnweighedWarning returns the last line that reports trouble, is not known to be harmless, and has no sign of health after it.
@@ -106,15 +106,15 @@ func (v *view) showsHealth() bool {
 }
 
 // addHarmless lists the warnings that never occurred often enough to count, once for each explanation.
-func (v *view) addHarmless(a *raftdiag.Answer) {
+func (v *view) addHarmless(a *model.Answer) {
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
 		c := v.newest[k]
-		isListed := slices.ContainsFunc(a.Harmless, func(h raftdiag.Harmless) bool { return h.Why == c.Harmless.Why })
+		isListed := slices.ContainsFunc(a.Harmless, func(h model.Harmless) bool { return h.Why == c.Harmless.Why })
 		if !c.mayBeHarmless() || c.counts() || v.counted[k] != nil || isListed || !v.isShownHarmless(c) {
 			continue
 		}
 
-		a.Harmless = append(a.Harmless, raftdiag.Harmless{
+		a.Harmless = append(a.Harmless, model.Harmless{
 			System: v.Options.System, Kind: c.Harmless.Kind, Level: c.first.Symptom.Level.String(),
 			Times: int64(c.lines), First: v.Quote(c.first, ""), Why: c.Harmless.Why, Unless: c.Harmless.Unless,
 		})

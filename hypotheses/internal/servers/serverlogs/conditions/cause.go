@@ -5,20 +5,20 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // setCause gives an answer the cause, the sentences, the step and the proof of a condition.
-func (v *view) setCause(a *raftdiag.Answer, c *condition) {
+func (v *view) setCause(a *model.Answer, c *condition) {
 	v.setMeaning(a, c.findMeaning(), v.valuesOf(c))
 	v.source = c
 	v.followLine(a, c, c.best)
-	if c.best.What() == raftdiag.Hint && causes.Has(generic.Deref(a.Cause), causes.RemedyMovesData) {
-		a.Certainty = raftdiag.Possible // the line was only parsed heuristically
+	if c.best.What() == model.Hint && causes.Has(generic.Deref(a.Cause), causes.RemedyMovesData) {
+		a.Certainty = model.Possible // the line was only parsed heuristically
 	}
 	if c.detail != "" {
 		a.Because += " " + c.detail
@@ -50,18 +50,18 @@ func (v *view) setCause(a *raftdiag.Answer, c *condition) {
 }
 
 // setMeaning gives an answer a cause with its sentence, its first step and what stays unknown.
-func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
+func (v *view) setMeaning(a *model.Answer, m systems.Meaning, x values) {
 	a.Cause, a.Because, a.Unknown, v.source = nil, x.fill(m.Says), []string{}, nil
 	if m.Cause != "" {
-		a.Cause, a.Certainty = &m.Cause, cmp.Or(m.Certainty, raftdiag.Likely)
+		a.Cause, a.Certainty = &m.Cause, cmp.Or(m.Certainty, model.Likely)
 	}
 	if m.Unknown != "" {
 		a.Unknown = append(a.Unknown, "These logs do not show "+x.fill(strings.ToLower(m.Unknown[:1])+m.Unknown[1:]))
 	}
 
 	step := m.Step
-	a.Steps = []raftdiag.AnswerStep{}
-	if step.Says == "" && (m.Certainty == raftdiag.Proven || v.Options.System.IsLibrary()) {
+	a.Steps = []model.AnswerStep{}
+	if step.Says == "" && (m.Certainty == model.Proven || v.Options.System.IsLibrary()) {
 		return // the system's remedy comes first, or the lines that the program should log
 	} else if step.Says == "" {
 		step = v.Step
@@ -71,14 +71,14 @@ func (v *view) setMeaning(a *raftdiag.Answer, m systems.Meaning, x values) {
 		x.nodes = []string{everyNode}
 	}
 
-	a.Steps = []raftdiag.AnswerStep{{Says: x.fill(causes.Fill(step.Says, v.Options.System)), Run: x.fillCommands(step.Run)}}
+	a.Steps = []model.AnswerStep{{Says: x.fill(causes.Fill(step.Says, v.Options.System)), Run: x.fillCommands(step.Run)}}
 	if len(x.nodes) == 1 && x.nodes[0] != thisNode && x.nodes[0] != everyNode && len(a.Steps[0].Run) > 0 && !x.isFromPeers {
 		a.Steps[0].On = &x.nodes[0]
 	}
 }
 
 // setCauseNodes names the suspects in an answer that has a cause.
-func (v *view) setCauseNodes(a *raftdiag.Answer) {
+func (v *view) setCauseNodes(a *model.Answer) {
 	if a.Cause == nil {
 		return
 	}
@@ -104,7 +104,7 @@ func (v *view) listAlike(c *condition) []*history.Member {
 // blamePeers attributes a node-down cause to the peers that the condition's node cannot reach, since that node is itself
 // still logging. If no line names a peer, it falls back to the condition's own cause. It reports whether it leaves a
 // node-down cause that is about peers.
-func (v *view) blamePeers(a *raftdiag.Answer, c *condition) bool {
+func (v *view) blamePeers(a *model.Answer, c *condition) bool {
 	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || c.Effect == stopped {
 		return false
 	}
@@ -142,7 +142,7 @@ func (v *view) isOutvoted(c *condition) bool {
 }
 
 // excuseRunningNodes withdraws a node-down cause from the suspects that later lines show running.
-func (v *view) excuseRunningNodes(a *raftdiag.Answer) {
+func (v *view) excuseRunningNodes(a *model.Answer) {
 	running := generic.Filter(v.suspects, v.Table.IsRunning)
 	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || len(running) == 0 {
 		return
@@ -152,11 +152,11 @@ func (v *view) excuseRunningNodes(a *raftdiag.Answer) {
 		v.suspects = down
 		for _, f := range v.quoted {
 			if history.IsLink[f.Sign] && slices.Contains(running, f.About) && len(a.Proof) > 1 {
-				a.Proof = slices.DeleteFunc(a.Proof, func(q raftdiag.Quote) bool { return q.Position() == f.Pos })
+				a.Proof = slices.DeleteFunc(a.Proof, func(q model.Quote) bool { return q.Position() == f.Pos })
 			}
 		}
 		m := meaningOf(causes.NodeDown)
-		m.Certainty = lower(a.Certainty, raftdiag.Likely)
+		m.Certainty = lower(a.Certainty, model.Likely)
 		v.setMeaning(a, m, values{nodes: v.nameNodes(down)})
 		return
 	}
@@ -165,7 +165,7 @@ func (v *view) excuseRunningNodes(a *raftdiag.Answer) {
 
 // addSecondFault mentions the highest-ranked open condition that is independent of the root cause, if it is certain or
 // identifies another missing peer.
-func (v *view) addSecondFault(a *raftdiag.Answer, worst, root *condition) {
+func (v *view) addSecondFault(a *model.Answer, worst, root *condition) {
 	cause := generic.Deref(a.Cause)
 	rootNamesPeers := len(root.parts) > 0 || root.CostsVote
 	others := generic.Filter(v.open, func(c *condition) bool {
@@ -177,7 +177,7 @@ func (v *view) addSecondFault(a *raftdiag.Answer, worst, root *condition) {
 		if c.CostsVote && c.peerName != "" && c.peerName != worst.peerName && c.node == root.node && !rootNamesPeers {
 			return true
 		}
-		isProven := c.Certainty == raftdiag.Proven && c.Effect != noEffect && v.holds(c)
+		isProven := c.Certainty == model.Proven && c.Effect != noEffect && v.holds(c)
 		return isProven || c.isStated() || v.isSecondLinkFault(c, root)
 	})
 
@@ -199,13 +199,13 @@ func (v *view) isSecondLinkFault(c, root *condition) bool {
 
 // dropLoneQuorumLoss removes a lost quorum as the cause if the only voter is a quorum by itself. It waits for its own
 // election timeout after each start.
-func (v *view) dropLoneQuorumLoss(a *raftdiag.Answer) {
+func (v *view) dropLoneQuorumLoss(a *model.Answer) {
 	if !v.isPast || generic.Deref(a.Cause) != causes.QuorumLost {
 		return
 	}
 
 	_, size := v.Voters(v.group)
-	winsAlone := func(f *history.Fact) bool { return f.View == history.Leads && f.Has(raftdiag.HasCount) && f.Count == 1 }
+	winsAlone := func(f *history.Fact) bool { return f.View == history.Leads && f.Has(model.HasCount) && f.Count == 1 }
 	hasLeftPeers := slices.ContainsFunc(v.Facts, func(f *history.Fact) bool {
 		return history.IsLinkError(f) || f.IsForcedStart() || f.IsForcedShrink()
 	})
@@ -216,7 +216,7 @@ func (v *view) dropLoneQuorumLoss(a *raftdiag.Answer) {
 }
 
 // lower returns the lesser of two certainties.
-func lower(a, b raftdiag.Certainty) raftdiag.Certainty {
-	order := []raftdiag.Certainty{raftdiag.Proven, raftdiag.Likely, raftdiag.Possible}
+func lower(a, b model.Certainty) model.Certainty {
+	order := []model.Certainty{model.Proven, model.Likely, model.Possible}
 	return order[max(slices.Index(order, a), slices.Index(order, b), 0)]
 }

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // The end of a compaction is logged as a success, however long it took.
@@ -20,7 +20,7 @@ const (
 
 // measureCompaction raises a condition if f ends a compaction that took too long.
 func (j *Judge) measureCompaction(f *history.Fact) {
-	if f.What() == "compaction" && f.Sign == raftdiag.NoiseLine && raftdiag.Stamp(f.Duration) > j.Timeouts(longestStoreCompaction) {
+	if f.What() == "compaction" && f.Sign == model.NoiseLine && model.Stamp(f.Duration) > j.Timeouts(longestStoreCompaction) {
 		j.raise(slowCompaction, f, 0)
 		return
 	}
@@ -41,7 +41,7 @@ func (j *Judge) measureCompaction(f *history.Fact) {
 
 // findCompactionStart returns the start of the log compaction that a completed snapshot ends, or nil.
 func (j *Judge) findCompactionStart(end *history.Fact) *history.Fact {
-	if end.Sign != raftdiag.SnapshotMade || !j.HasStamps {
+	if end.Sign != model.SnapshotMade || !j.HasStamps {
 		return nil
 	}
 
@@ -53,7 +53,7 @@ func (j *Judge) findCompactionStart(end *history.Fact) *history.Fact {
 
 	// A compaction that fails is not followed by the end of its own snapshot.
 	between := history.Between(j.FactsBy[end.By.Index], c.last.End, end.End)
-	if slices.ContainsFunc(between, history.WithSign(raftdiag.StorageBroken)) {
+	if slices.ContainsFunc(between, history.WithSign(model.StorageBroken)) {
 		return nil
 	}
 	return c.last

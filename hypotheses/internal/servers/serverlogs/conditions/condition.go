@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -27,13 +27,13 @@ type condition struct {
 	lines        int
 	events       int         // occurrences; simultaneous lines count once
 	statements   []statement // of the newest event
-	eventAt      raftdiag.Stamp
-	longestGap   raftdiag.Stamp // between two events
-	took         time.Duration  // the longest duration in any of its lines
-	isGuessed    bool           // its lines were parsed heuristically, so it only suggests a cause
-	isRecurrence bool           // it counts the recurrences of another condition
-	isProven     bool           // one of its lines is enough
-	isMeasured   bool           // took is the time between two lines, and no line prints it
+	eventAt      model.Stamp
+	longestGap   model.Stamp   // between two events
+	took         time.Duration // the longest duration in any of its lines
+	isGuessed    bool          // its lines were parsed heuristically, so it only suggests a cause
+	isRecurrence bool          // it counts the recurrences of another condition
+	isProven     bool          // one of its lines is enough
+	isMeasured   bool          // took is the time between two lines, and no line prints it
 
 	folded map[string]foldedRuns // for a recurrence, by the name of the condition that recurs
 
@@ -56,7 +56,7 @@ type scope struct {
 
 // A statement identifies a kind of line. One event may log several; a repeated statement begins a new event.
 type statement struct {
-	sign raftdiag.Sign
+	sign model.Sign
 	what string
 	peer *history.Member
 }
@@ -102,7 +102,7 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	c.lines += f.Times
 	c.took = max(c.took, f.Duration)
 	provesLostVote := r != nil && r.Proves && c.CostsVote
-	isTooLong := c.TooLong > 0 && raftdiag.Stamp(f.Duration) > h.Timeouts(float64(c.TooLong))
+	isTooLong := c.TooLong > 0 && model.Stamp(f.Duration) > h.Timeouts(float64(c.TooLong))
 	c.isProven = c.isProven || c.isStated() || provesLostVote || isTooLong
 }
 
@@ -116,7 +116,7 @@ func (c *condition) prefers(f *history.Fact, r *reason) bool {
 
 // isRefusalOutdated reports whether a peer that refused a connection has started again before a later line.
 func isRefusalOutdated(h *history.History, refusal, later *history.Fact) bool {
-	return refusal.Trouble == raftdiag.Refused && refusal.About != nil &&
+	return refusal.Trouble == model.Refused && refusal.About != nil &&
 		len(history.Between(h.Runs[refusal.About.Index], refusal.End, later.End)) > 0
 }
 
@@ -136,7 +136,7 @@ func (c *condition) isAlarm() bool { return slices.Contains(c.Until, "alarm-off"
 func (c *condition) mayBeHarmless() bool { return c.Harmless.Why != "" }
 
 // loggedAfter returns how long the node kept logging after the condition's last line.
-func (c *condition) loggedAfter() raftdiag.Stamp { return c.node.LastLineAt() - c.last.End }
+func (c *condition) loggedAfter() model.Stamp { return c.node.LastLineAt() - c.last.End }
 
 // isCollective reports whether the condition's sentence has a plural, and so names all nodes that have it.
 func (c *condition) isCollective() bool { return c.isAboutSelf() && strings.Contains(c.Says, "|") }
@@ -153,7 +153,7 @@ func (c *condition) isOneLongDelay() bool {
 }
 
 // hasLapsed reports whether the condition would have been logged again by the given time if it still held.
-func (c *condition) hasLapsed(h *history.History, at raftdiag.Stamp) bool {
+func (c *condition) hasLapsed(h *history.History, at model.Stamp) bool {
 	return members.HasLapsed(h, at-c.last.End, c.longestGap, c.Every)
 }
 
@@ -184,11 +184,11 @@ func (c *condition) findMeaning() systems.Meaning {
 			m.Says = r.Says
 		}
 
-		isGuessAboutRunningNode := r.Certainty == raftdiag.Possible && c.Certainty == raftdiag.Proven && c.Effect == impaired
+		isGuessAboutRunningNode := r.Certainty == model.Possible && c.Certainty == model.Proven && c.Effect == impaired
 		if r.Rank >= c.Rank && !isGuessAboutRunningNode || len(c.parts) > 0 {
 			m.Cause, m.Certainty, m.Unknown = r.Cause, r.Certainty, r.Unknown
 			if c.Cause == "" { // the cause rests on the error class alone
-				m.Certainty = lower(m.Certainty, raftdiag.Likely)
+				m.Certainty = lower(m.Certainty, model.Likely)
 			}
 			if r.Step.Says != "" && !c.isReworded() {
 				m.Step = r.Step

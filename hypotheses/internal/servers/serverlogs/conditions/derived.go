@@ -6,11 +6,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // derive makes a condition of a node from one line.
@@ -60,7 +60,7 @@ func (v *view) refineRemovals() {
 		}
 		facts := history.Between(v.FactsBy[c.node.Index], c.last.At-v.Timeouts(history.Quiet), c.last.At)
 		k := generic.LastIndex(facts, func(f *history.Fact) bool {
-			return f.Sign == raftdiag.StartedUp && f.Has(raftdiag.HasTerm|raftdiag.HasLast)
+			return f.Sign == model.StartedUp && f.Has(model.HasTerm|model.HasLast)
 		})
 		if k >= 0 && facts[k].Term == 0 && facts[k].Last == 0 && !v.KnowsLeaderSince(c.node, facts[k].At) {
 			refined := *c
@@ -78,12 +78,12 @@ func (v *view) addUnlistedAddresses() {
 		for _, f := range v.FactsBy[c.node.Index] {
 			switch {
 			case f.Symptom == nil || f.Group != c.group:
-			case len(f.Symptom.Members) > 0 && f.HasSign(raftdiag.StartedUp, raftdiag.Membership):
+			case len(f.Symptom.Members) > 0 && f.HasSign(model.StartedUp, model.Membership):
 				list, listed, own = f, nil, nil
 				for _, m := range f.Symptom.Members {
 					listed = append(listed, parseAddresses(m.Words)...)
 				}
-			case f.Sign == raftdiag.RoleTaken && f.View == history.Leaderless:
+			case f.Sign == model.RoleTaken && f.View == history.Leaderless:
 				own = parseAddresses(f.Symptom.Self)
 			}
 		}
@@ -125,7 +125,7 @@ const flappingElections = 5
 
 // findRecentElections returns the final series of elections without a long gap, provided that the logs end before the next
 // one would be overdue.
-func (v *view) findRecentElections(list []*history.Fact, end raftdiag.Stamp) []*history.Fact {
+func (v *view) findRecentElections(list []*history.Fact, end model.Stamp) []*history.Fact {
 	n := len(list)
 	i := n - 1
 	for i > 0 && list[i].At-list[i-1].At <= v.Timeouts(history.LongQuiet) {
@@ -173,7 +173,7 @@ func (v *view) addLeaderDoubts() {
 
 	// If other nodes log the new leader, the old leader should have done so too.
 	isAnnounced := slices.ContainsFunc(history.Between(v.Facts, last.At, last.At+v.Timeouts(history.Around)), func(f *history.Fact) bool {
-		return f.Group == v.group && f.Sign == raftdiag.LeaderKnown && f.About == last.New
+		return f.Group == v.group && f.Sign == model.LeaderKnown && f.About == last.New
 	})
 	wasReplacedQuietly := last.Old != l.Leader && !last.IsUnplanned
 	wouldHaveLogged := isAnnounced && v.HasStamps && last.Old.LastLineAt() > last.At+v.Timeouts(history.Missed)

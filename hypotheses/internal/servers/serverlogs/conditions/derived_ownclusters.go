@@ -3,9 +3,9 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addOwnClusters adds a condition for each of several nodes that lead a single-voter cluster at the same time.
@@ -18,7 +18,7 @@ func (v *view) addOwnClusters() {
 		}
 	}
 
-	within := func(a *condition, among []*condition, gap raftdiag.Stamp) bool {
+	within := func(a *condition, among []*condition, gap model.Stamp) bool {
 		return slices.ContainsFunc(among, func(b *condition) bool {
 			from, to := max(a.node.FirstLineAt(), b.node.FirstLineAt()), min(a.node.LastLineAt(), b.node.LastLineAt())
 			return a != b && (!v.HasStamps || from <= to+gap)
@@ -57,9 +57,9 @@ func (v *view) updateSoleVoter(m *history.Member, alone, f *history.Fact) *histo
 	switch voters, size := v.ListedVoters(f); {
 	case size == 1 && (slices.Contains(voters, m) || len(v.Duplicates) > 0): // a shared ID resolves to only one of its users
 		return f
-	case size > 0, f.HasSign(raftdiag.MemberAdded, raftdiag.MemberPromoted) && f.About != m:
+	case size > 0, f.HasSign(model.MemberAdded, model.MemberPromoted) && f.About != m:
 		return nil
-	case f.Sign == raftdiag.RoleTaken && f.View == history.Leads && f.Has(raftdiag.HasCount):
+	case f.Sign == model.RoleTaken && f.View == history.Leads && f.Has(model.HasCount):
 		if f.Count == 1 {
 			return f
 		}
@@ -83,7 +83,7 @@ func (v *view) findMerge(m *history.Member) (lines []*history.Fact) {
 		switch {
 		case f.BeginsRun: // it may have been emptied
 			hasLed = false
-		case f.Sign == raftdiag.SnapshotApplied:
+		case f.Sign == model.SnapshotApplied:
 			lines = nil
 		case f.View == history.Leads:
 			hasLed, ledAlone = true, alone
@@ -100,6 +100,6 @@ func (v *view) findMerge(m *history.Member) (lines []*history.Fact) {
 // isLastAddedBy reports whether a leader has added m to the group, and no line removes m after that.
 func (v *view) isLastAddedBy(m, leader *history.Member) bool {
 	about := v.FactsAbout[m.Index]
-	added := slices.IndexFunc(about, func(f *history.Fact) bool { return f.Sign == raftdiag.MemberAdded && f.By == leader })
-	return added >= 0 && !slices.ContainsFunc(about[added:], history.WithSign(raftdiag.MemberRemoved))
+	added := slices.IndexFunc(about, func(f *history.Fact) bool { return f.Sign == model.MemberAdded && f.By == leader })
+	return added >= 0 && !slices.ContainsFunc(about[added:], history.WithSign(model.MemberRemoved))
 }

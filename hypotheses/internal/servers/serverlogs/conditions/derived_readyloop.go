@@ -3,9 +3,9 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // With etcd's raft and raft-rs, the application runs the timer and the transport. Both libraries log their start,
@@ -13,7 +13,7 @@ import (
 
 // addReadyLoopFaults adds a condition if the voters never campaign, or never receive each other's vote requests.
 func (v *view) addReadyLoopFaults() {
-	if v.Options.System != raftdiag.EtcdRaft && v.Options.System != raftdiag.RaftRs {
+	if v.Options.System != model.EtcdRaft && v.Options.System != model.RaftRs {
 		return
 	}
 
@@ -31,7 +31,7 @@ func (v *view) addReadyLoopFaults() {
 	votesLost, logsConnections := "votes-lost", true
 
 	// raft-rs has no transport. A user's pack of that name may lack the condition.
-	if v.Options.System == raftdiag.RaftRs && v.packs.Condition("raft-rs/votes-not-received") != nil {
+	if v.Options.System == model.RaftRs && v.packs.Condition("raft-rs/votes-not-received") != nil {
 		votesLost, logsConnections = "raft-rs/votes-not-received", false
 	}
 
@@ -65,5 +65,5 @@ func (v *view) runsWithoutLeader(m *history.Member) bool {
 }
 
 // isElectionMessage reports whether a line shows that a peer's vote request or response arrived.
-var isElectionMessage = history.WithSign(raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted, raftdiag.VoteRefused,
-	raftdiag.VoteIgnored, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)
+var isElectionMessage = history.WithSign(model.VoteGot, model.VoteDenied, model.VoteGranted, model.VoteRefused,
+	model.VoteIgnored, model.HigherTermSeen, model.LowerTermIgnored)

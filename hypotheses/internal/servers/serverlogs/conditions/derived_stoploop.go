@@ -6,20 +6,20 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // In a stop loop, a supervisor stops a process soon after each start. The process's own log shows only clean shutdowns, and
 // often only the last run. These durations are absolute, since supervisors know nothing of election timeouts.
 const (
-	shortRun   = raftdiag.Stamp(10 * time.Minute) // the longest run that counts as part of a loop
-	loopWindow = raftdiag.Stamp(20 * time.Minute) // covers several stops, even at the kubelet's longest back-off
-	beforeStop = raftdiag.Stamp(5 * time.Second)  // a supervisor logs its reason up to this long before the signal,
-	afterStop  = raftdiag.Stamp(45 * time.Second) // or within the grace period after it
-	oneStop    = raftdiag.Stamp(4 * time.Second)  // lines this close belong to the same stop
+	shortRun   = model.Stamp(10 * time.Minute) // the longest run that counts as part of a loop
+	loopWindow = model.Stamp(20 * time.Minute) // covers several stops, even at the kubelet's longest back-off
+	beforeStop = model.Stamp(5 * time.Second)  // a supervisor logs its reason up to this long before the signal,
+	afterStop  = model.Stamp(45 * time.Second) // or within the grace period after it
+	oneStop    = model.Stamp(4 * time.Second)  // lines this close belong to the same stop
 )
 
 // unexplainedStops is the condition by which a pack says that its members run under a supervisor, and where to look.
@@ -42,9 +42,9 @@ func (v *view) listShortRuns(m *history.Member) (short []run) {
 			end = runs[i+1].At - 1
 		}
 		facts := history.Between(v.FactsBy[m.Index], start.At, end)
-		k := slices.IndexFunc(facts, func(f *history.Fact) bool { return f.HasSign(raftdiag.ShuttingDown, raftdiag.Died) })
+		k := slices.IndexFunc(facts, func(f *history.Fact) bool { return f.HasSign(model.ShuttingDown, model.Died) })
 		switch {
-		case k >= 0 && facts[k].Sign == raftdiag.ShuttingDown && facts[k].At-start.At <= shortRun:
+		case k >= 0 && facts[k].Sign == model.ShuttingDown && facts[k].At-start.At <= shortRun:
 			short = append(short, run{start, facts[k]})
 		case k >= 0 || i+1 < len(runs):
 			short = nil
@@ -156,7 +156,7 @@ func (v *view) judgeSupervision(m *history.Member) *condition {
 
 // findReason returns the best reason that a supervisor gives for a stop, or nil. Reasons that occurred often enough come
 // first, then the higher rank. The result's events are the recent stops for that reason.
-func (v *view) findReason(m *history.Member, lines []*history.Fact, stop raftdiag.Stamp) *condition {
+func (v *view) findReason(m *history.Member, lines []*history.Fact, stop model.Stamp) *condition {
 	near := generic.Filter(lines, func(f *history.Fact) bool {
 		return v.rowOf(f).IsLike("stop-loop") && f.End >= stop-beforeStop && f.At <= stop+afterStop
 	})
@@ -179,13 +179,13 @@ func (v *view) findReason(m *history.Member, lines []*history.Fact, stop raftdia
 
 // countStops returns how many stops the lines report, and the longest gap between two. Several logs may report the same
 // stop, so it takes the highest count and not the sum.
-func countStops(lines []*history.Fact) (most int, longestGap raftdiag.Stamp) {
+func countStops(lines []*history.Fact) (most int, longestGap model.Stamp) {
 	type key struct {
 		source string
 		text   string // of the rule, without its values
 	}
 
-	stops, last := map[key]int{}, map[key]raftdiag.Stamp{}
+	stops, last := map[key]int{}, map[key]model.Stamp{}
 	for _, f := range lines {
 		k := key{source: f.Pos.Source}
 		k.text, _, _ = strings.Cut(f.Text, " ")
@@ -221,11 +221,11 @@ func withWriter(f *history.Fact, m *history.Member) *history.Fact {
 }
 
 // askWhoStopped adds the system's step for a stop loop to a fault-free answer, if the member's last run was short.
-func (v *view) askWhoStopped(a *raftdiag.Answer, m *history.Member) {
+func (v *view) askWhoStopped(a *model.Answer, m *history.Member) {
 	row := v.findOwnRow(unexplainedStops)
 	if row != nil && row.Step.Says != "" && v.HasStamps && len(v.listShortRuns(m)) > 0 {
 		x := values{nodes: v.nameNodes([]*history.Member{m})}
 		says := v.States["stopped-early"] + " " + row.Step.Says
-		a.Steps = []raftdiag.AnswerStep{{Says: x.fill(says), Run: x.fillCommands(row.Step.Run)}}
+		a.Steps = []model.AnswerStep{{Says: x.fill(says), Run: x.fillCommands(row.Step.Run)}}
 	}
 }

@@ -3,9 +3,9 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // addUnjoinedVoters adds a condition for each missing peer that was made a voter of a running
@@ -29,7 +29,7 @@ func (v *view) addUnjoinedVoters() {
 
 // hasParticipated reports whether m has ever connected, had a leader or taken part in an election.
 func (v *view) hasParticipated(m *history.Member) bool {
-	isActive := history.WithSign(raftdiag.VoteGot, raftdiag.VoteDenied, raftdiag.VoteGranted, raftdiag.LeaderKnown)
+	isActive := history.WithSign(model.VoteGot, model.VoteDenied, model.VoteGranted, model.LeaderKnown)
 	return v.FirstConnectedAt[m.Index] < history.Forever || len(v.KnewLeaderAt[m.Index]) > 0 ||
 		slices.ContainsFunc(v.FactsAbout[m.Index], isActive)
 }

@@ -6,10 +6,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -18,7 +18,7 @@ import (
 var lineTests = []string{"", "lacks-entries", "may-reuse-identity", "loses-connection", "names-storage", "is-fatal"}
 
 // ExplainEvent explains the condition that an event raises.
-func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
+func ExplainEvent(e *model.Event, packs systems.Set) released.Explanation {
 	t := *loadTables()
 	f := &history.Fact{Sighting: &timeline.Sighting{Event: *e, Times: 1}, Sign: history.SignOf(e)}
 	if e.Symptom != nil {
@@ -26,7 +26,7 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 	}
 
 	needsContext := func(r *signRow) bool { return !slices.Contains(lineTests, r.When) }
-	t.signs = map[raftdiag.Sign][]*signRow{f.Sign: slices.DeleteFunc(slices.Clone(t.signs[f.Sign]), needsContext)}
+	t.signs = map[model.Sign][]*signRow{f.Sign: slices.DeleteFunc(slices.Clone(t.signs[f.Sign]), needsContext)}
 	row := (&Judge{tables: &t, packs: packs}).findRow(f)
 	if row == nil || len(row.Raises) == 0 {
 		if isAlarming(f) {
@@ -36,7 +36,7 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 	}
 
 	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), events: 1, isProven: row.Proves}
-	c.isProven = c.isProven || c.TooLong > 0 && e.Duration > time.Duration(c.TooLong)*packs.ElectionTimeout(raftdiag.UnknownSystem)
+	c.isProven = c.isProven || c.TooLong > 0 && e.Duration > time.Duration(c.TooLong)*packs.ElectionTimeout(model.UnknownSystem)
 	if r := t.reasonOf(f); r != nil && slices.Contains(c.Takes, r.Family) {
 		c.reason, c.isProven = r, c.isProven || r.Rank >= statedRank
 	}
@@ -58,10 +58,10 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 		effect = stopped
 	}
 
-	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(causes.Fill(m.Step.Says, raftdiag.UnknownSystem)),
+	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(causes.Fill(m.Step.Says, model.UnknownSystem)),
 		Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
 		IsStated: c.isStated()}
-	found.IsProven = c.counts() && m.Certainty == raftdiag.Proven && effect != noEffect
+	found.IsProven = c.counts() && m.Certainty == model.Proven && effect != noEffect
 	if row.Raises[0] != unknownError {
 		found.Condition = row.Raises[0]
 	}
@@ -69,7 +69,7 @@ func ExplainEvent(e *raftdiag.Event, packs systems.Set) released.Explanation {
 	switch {
 	case row.Raises[0] == unknownError:
 		found.Means, found.Matters = x.fill(c.reasonText()), t.Matters["unclear"]
-	case c.Cause == "" && c.mayBeHarmless() && e.Symptom != nil && e.Symptom.Level >= raftdiag.Error: // only later lines excuse an error
+	case c.Cause == "" && c.mayBeHarmless() && e.Symptom != nil && e.Symptom.Level >= model.Error: // only later lines excuse an error
 		found.Means, found.Matters = "", t.Matters["unclear"]
 	case c.counts() || effect == noEffect || effect == stopped:
 		found.Matters = t.Matters[effect]
@@ -92,7 +92,7 @@ func DescribeExcuse(why, unless string) string {
 }
 
 // ExplainError explains an error class. Means is empty if the class has no entry.
-func ExplainError(class raftdiag.Trouble) released.Explanation {
+func ExplainError(class model.Trouble) released.Explanation {
 	t := loadTables()
 	r := t.reasons[class.String()]
 	if r == nil {

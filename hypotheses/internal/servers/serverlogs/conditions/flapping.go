@@ -3,8 +3,8 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // In a long log, hours of flapping may be folded into one fact (see timeline.Sighting.Recurrences). This file accounts for
@@ -13,7 +13,7 @@ import (
 // foldedRuns records what has been counted from the newest folded runs.
 type foldedRuns struct {
 	recurrences int
-	until       raftdiag.Stamp
+	until       model.Stamp
 }
 
 // countFoldedRecurrences counts the recurrences of c within the folded run f. Overlapping runs are different lines about the
@@ -51,7 +51,7 @@ func (j *Judge) countFoldedRecurrences(c *condition, f *history.Fact) {
 
 // endByFoldedRecovery clears c if, within a folded run, its peer regained a leader between c's last line and at. The
 // recoveries in a run are assumed to be evenly spaced.
-func (j *Judge) endByFoldedRecovery(c *condition, at raftdiag.Stamp) {
+func (j *Judge) endByFoldedRecovery(c *condition, at model.Stamp) {
 	run := j.foldedRecoveries[c.peer]
 	awaitsPeer := c.endedBy == nil && c.Every != 0 && slices.Contains(c.Until, answersSignal)
 	if run == nil || !awaitsPeer || at <= run.At {

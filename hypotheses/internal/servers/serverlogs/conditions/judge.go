@@ -4,10 +4,10 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Finding is the conclusion of package patterns about a group's last incident.
@@ -15,11 +15,11 @@ type Finding struct {
 	Cause       string            // empty if none was found
 	Nodes       []*history.Member // the nodes that have the cause
 	Lines       []*history.Fact   // the supporting lines
-	Certainty   raftdiag.Certainty
+	Certainty   model.Certainty
 	First, Last *history.Fact
-	To          raftdiag.Stamp // the time of its last error
-	HadOutage   bool           // writes were blocked
-	IsOngoing   bool           // it lasts to the end of the logs
+	To          model.Stamp // the time of its last error
+	HadOutage   bool        // writes were blocked
+	IsOngoing   bool        // it lasts to the end of the logs
 
 	// Failover is the last time without a leader, if the majority elected one promptly each time.
 	Failover *history.Span
@@ -39,13 +39,13 @@ type view struct {
 	dead              []*history.Member // the absent voters, if they leave no quorum
 
 	// The remaining fields describe the answer, and are set while it is built.
-	isPast         bool           // its incident has ended
-	isAtStart      bool           // its incident is within the startup of the node's only run
-	isTooSoon      bool           // its incident ended just before the logs do
-	isInconclusive bool           // a leader is known, but that does not show a healthy cluster
-	since          raftdiag.Stamp // when its incident began
-	preference     string         // the Preference that chose its cause
-	source         *condition     // the condition that gives its cause; nil if a pattern or the member table does
+	isPast         bool        // its incident has ended
+	isAtStart      bool        // its incident is within the startup of the node's only run
+	isTooSoon      bool        // its incident ended just before the logs do
+	isInconclusive bool        // a leader is known, but that does not show a healthy cluster
+	since          model.Stamp // when its incident began
+	preference     string      // the Preference that chose its cause
+	source         *condition  // the condition that gives its cause; nil if a pattern or the member table does
 	quoted         []*history.Fact
 	suspects       []*history.Member // the nodes that have its cause
 }
@@ -88,7 +88,7 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	v.addStopLoops()
 	doubted := v.dropDelayedProbes()
 
-	var a *raftdiag.Answer
+	var a *model.Answer
 	end := &End{HasLeader: v.hasLeader()}
 	var skew *condition // Raft does not depend on clocks, so an outage takes precedence
 	counted := generic.Filter(v.open, func(c *condition) bool {
@@ -160,7 +160,7 @@ func (v *view) findBlocking(counted []*condition) *condition {
 }
 
 // isLongAgo reports whether the logs continue for more than the given number of election timeouts after at.
-func (v *view) isLongAgo(at raftdiag.Stamp, timeouts float64) bool {
+func (v *view) isLongAgo(at model.Stamp, timeouts float64) bool {
 	return v.HasStamps && v.ActiveUntil()-at > v.Timeouts(timeouts)
 }
 

@@ -3,14 +3,14 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findKind returns how the cause of an answer is known. It is empty without a cause.
-func (v *view) findKind(a *raftdiag.Answer) raftdiag.CauseKind {
+func (v *view) findKind(a *model.Answer) model.CauseKind {
 	if a.Cause == nil {
 		return ""
 	}
@@ -22,13 +22,13 @@ func (v *view) findKind(a *raftdiag.Answer) raftdiag.CauseKind {
 
 	switch {
 	case v.isCauseStated(*a.Cause), v.restatesLines(a):
-		return raftdiag.StatedCause
-	case v.isInferred(*a.Cause, nodes), v.isIdentityGuess(a), a.Certainty == raftdiag.Possible:
-		return raftdiag.InferredCause
+		return model.StatedCause
+	case v.isInferred(*a.Cause, nodes), v.isIdentityGuess(a), a.Certainty == model.Possible:
+		return model.InferredCause
 	case causes.Has(*a.Cause, causes.NodeIsDown): // refused connections or a second start show it
-		return raftdiag.ProvenCause
+		return model.ProvenCause
 	}
-	return raftdiag.StatedCause
+	return model.StatedCause
 }
 
 // isCauseStated reports whether a line states the cause of the answer.
@@ -38,7 +38,7 @@ func (v *view) isCauseStated(cause string) bool {
 	}
 
 	c := v.source
-	return c != nil && len(c.parts) == 0 && (c.isStated() || c.Cause == cause && c.Certainty == raftdiag.Proven)
+	return c != nil && len(c.parts) == 0 && (c.isStated() || c.Cause == cause && c.Certainty == model.Proven)
 }
 
 // isInferred reports whether a cause that no line states goes beyond what the lines show of its nodes.
@@ -52,7 +52,7 @@ func (v *view) isInferred(cause string, nodes []*history.Member) bool {
 
 // isIdentityGuess reports whether an answer about an untested system blames an ID, an address or a membership. A failed
 // join may be retried with success, and two logs with one ID may come from one process.
-func (v *view) isIdentityGuess(a *raftdiag.Answer) bool {
+func (v *view) isIdentityGuess(a *model.Answer) bool {
 	isOfIdentity := causes.Has(*a.Cause, causes.IsOfIdentity)
 	if c := v.source; c != nil {
 		isOfIdentity = c.Layer == "identity"
@@ -61,8 +61,8 @@ func (v *view) isIdentityGuess(a *raftdiag.Answer) bool {
 }
 
 // restatesLines reports whether a cause only names what its lines report: a missing majority, or a peer that does not respond.
-func (v *view) restatesLines(a *raftdiag.Answer) bool {
-	if v.source == nil || a.Certainty == raftdiag.Possible {
+func (v *view) restatesLines(a *model.Answer) bool {
+	if v.source == nil || a.Certainty == model.Possible {
 		return false
 	}
 

@@ -3,11 +3,11 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // collect sorts the conditions of some keys into those that are open at the end and those that counted before.
@@ -83,7 +83,7 @@ func (v *view) isSuperseded(c *condition) bool {
 func (v *view) isRemovalSuperseded(c *condition) bool {
 	isOwnRemoval := c.Cause == causes.MemberRemoved && c.About == ""
 	return isOwnRemoval && v.isRestarted(c) && slices.ContainsFunc(v.Judge.open[c.scope], func(o *condition) bool {
-		return o.EndsProcess && o.last.Sign == raftdiag.Died && !v.isRestarted(o) && o.Cause != c.Cause
+		return o.EndsProcess && o.last.Sign == model.Died && !v.isRestarted(o) && o.Cause != c.Cause
 	})
 }
 
@@ -113,7 +113,7 @@ func (v *view) isHandshakeRepaired(c *condition) bool {
 	})
 	hasCeased := areAllBack || v.End-c.best.End > v.Timeouts(2*history.Around)
 	later := history.Between(v.FactsBy[c.node.Index], max(c.first.At, c.best.End-v.Timeouts(history.Missed)), history.Forever)
-	return hasCeased && slices.ContainsFunc(later, history.WithSign(raftdiag.LinkUp))
+	return hasCeased && slices.ContainsFunc(later, history.WithSign(model.LinkUp))
 }
 
 func (v *view) isDefragmentedAfter(c *condition) bool {
@@ -124,10 +124,10 @@ func (v *view) isDefragmentedAfter(c *condition) bool {
 // isResolvedByLeader reports whether a later leader accounts for a vague error, a delay, a failed request or a peer's campaign.
 func (v *view) isResolvedByLeader(c *condition) bool {
 	switch {
-	case c.last.Sign == raftdiag.UnknownError && !c.isStated() && v.Table.IsLedAfter(c.last):
+	case c.last.Sign == model.UnknownError && !c.isStated() && v.Table.IsLedAfter(c.last):
 		return true
 	case c.isOneLongDelay(): // it is over when it is logged, and the election that it caused shows the outcome
-		began := c.last.End - raftdiag.Stamp(c.last.Duration)
+		began := c.last.End - model.Stamp(c.last.Duration)
 		return v.HasStamps && !v.Table.IsLeaderless(v.group) && len(v.Table.ListLedSince(began)) > 0
 	case c.Layer == "request":
 		return c.About == "" && !c.isStated() && (v.isDuringLeaderChange(c.last) || v.endsWithIsolation(c))
@@ -154,7 +154,7 @@ func (v *view) endsWithIsolation(c *condition) bool {
 func (v *view) isDuringLeaderChange(f *history.Fact) bool {
 	if v.hasRemoteLeader(f.By) {
 		recent := history.Between(v.FactsBy[v.leader.Index], f.At-v.Timeouts(history.Quiet), f.At)
-		if slices.ContainsFunc(recent, history.WithSign(raftdiag.ShuttingDown)) {
+		if slices.ContainsFunc(recent, history.WithSign(model.ShuttingDown)) {
 			return true
 		}
 	}
@@ -163,10 +163,10 @@ func (v *view) isDuringLeaderChange(f *history.Fact) bool {
 		return false
 	}
 
-	began := f.End - raftdiag.Stamp(f.Duration) - v.Timeouts(history.Around)
+	began := f.End - model.Stamp(f.Duration) - v.Timeouts(history.Around)
 	return slices.ContainsFunc(v.Table.ListLedSince(began), func(x *history.Fact) bool {
 		isOwnOrLeaders := x.By == f.By || v.IsAligned && x.By == v.leader
-		return isOwnOrLeaders && x.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken)
+		return isOwnOrLeaders && x.HasSign(model.LeaderKnown, model.RoleTaken)
 	})
 }
 
@@ -179,7 +179,7 @@ func (v *view) isResolvedByRepair(c *condition) bool {
 
 // findRepairedFault returns a stated fault that kept a voter from working with its peers for all of a period, if the voter was
 // then restarted and has rejoined without the fault. Otherwise it returns nil.
-func (v *view) findRepairedFault(from, to raftdiag.Stamp) *condition {
+func (v *view) findRepairedFault(from, to model.Stamp) *condition {
 	if !v.IsAligned || v.Table.IsLeaderless(v.group) {
 		return nil
 	}
@@ -239,7 +239,7 @@ func (v *view) isContradicted(c *condition) bool {
 		return hasCampaigned && !v.present.Lacks(c.peer) && v.KnowsLeaderSince(c.peer, c.last.End-members.LongestRetry)
 	case history.IsLink[c.last.Sign] && c.peer != nil:
 		return v.Table.IsOver(c.last)
-	case history.IsLink[c.last.Sign] && c.last.Way() == raftdiag.Inbound: // abandoned connections close one by one
+	case history.IsLink[c.last.Sign] && c.last.Way() == model.Inbound: // abandoned connections close one by one
 		return v.settledAt() > 0 && c.last.End <= v.settledAt()+members.LongestRetry
 	}
 	return c.is("lost-majority") && !v.Table.Present(c.group).Lacks(c.node)
@@ -311,7 +311,7 @@ func (c *condition) isBeyondElection() bool {
 // isQuotaUnsettled reports whether a quota alarm may or may not still be active: only rejected requests show it, and they
 // have ceased or the node has since been restarted or defragmented. etcd 3.6 logs neither raising nor clearing the alarm.
 func (v *view) isQuotaUnsettled(c *condition) bool {
-	raisesAlarm := func(f *history.Fact) bool { return f.Sign == raftdiag.QuotaExceeded && f.Text == "" }
+	raisesAlarm := func(f *history.Fact) bool { return f.Sign == model.QuotaExceeded && f.Text == "" }
 	if !c.is("quota") || !c.isAlarm() || slices.ContainsFunc(v.FactsBy[c.node.Index], raisesAlarm) {
 		return false
 	}

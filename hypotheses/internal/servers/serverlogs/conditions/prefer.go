@@ -3,10 +3,10 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A contest holds two competing causes: that of a condition in one node's log, and that of a pattern across logs.
@@ -14,10 +14,10 @@ type contest struct {
 	*view
 	root        *condition
 	pattern     *Finding
-	answer      *raftdiag.Answer // with the cause of root
-	isOpen      bool             // root lasts to the end
-	isSingleLog bool             // only one node has a log
-	isNetwork   bool             // the pattern blames the network, which only the logs of both ends show
+	answer      *model.Answer // with the cause of root
+	isOpen      bool          // root lasts to the end
+	isSingleLog bool          // only one node has a log
+	isNetwork   bool          // the pattern blames the network, which only the logs of both ends show
 }
 
 // A Preference is one reason to take the cause of the condition, or that of the pattern.
@@ -51,7 +51,7 @@ var Preferences = []Preference{
 		return c.pattern.Cause == causes.DuplicateID && !c.isSingleLog
 	}},
 	{"a line states the cause", false, func(c *contest) bool {
-		isLocalFault := c.root.isLocal() && c.root.Certainty == raftdiag.Proven && c.root.name != "exited"
+		isLocalFault := c.root.isLocal() && c.root.Certainty == model.Proven && c.root.name != "exited"
 		hasSpecificError := c.root.isStated() || c.root.reason == c.reasons["name_unknown"]
 		return hasSpecificError || isLocalFault || c.root.is("votes-lost") || c.root.is("wrong-port")
 	}},
@@ -71,15 +71,15 @@ var Preferences = []Preference{
 	}},
 	{"the pattern compares several logs", true, func(c *contest) bool { return !c.isSingleLog }},
 	{"the pattern is a guess, or adds nothing", false, func(c *contest) bool {
-		return c.answer.Cause != nil && (c.pattern.Certainty == raftdiag.Possible || *c.answer.Cause == c.pattern.Cause)
+		return c.answer.Cause != nil && (c.pattern.Certainty == model.Possible || *c.answer.Cause == c.pattern.Cause)
 	}},
 	{"the peers respond to heartbeats, and only their appends wait", true, func(c *contest) bool {
 		return c.pattern.Cause == causes.SlowDisk && c.root.waitsFor(c.pattern.Nodes)
 	}},
 	{"the condition is only a symptom or a guess", true, func(c *contest) bool {
 		isElection := c.root.Layer == "election" && !c.root.is("outsider-campaigns") && c.root.name != "votes-split"
-		isSymptom := c.root.is("slow-requests") && c.pattern.Certainty != raftdiag.Possible
-		isWeak := isSymptom || c.answer.Certainty == raftdiag.Possible
+		isSymptom := c.root.is("slow-requests") && c.pattern.Certainty != model.Possible
+		isWeak := isSymptom || c.answer.Certainty == model.Possible
 		return isElection || isWeak && !c.isNetwork
 	}},
 	{"one log shows no more than its conditions", false, func(*contest) bool { return true }},
@@ -87,7 +87,7 @@ var Preferences = []Preference{
 
 // preferFinding replaces the cause of root with that of the pattern if Preferences favour it, and reports whether it did.
 // root may be nil.
-func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
+func (v *view) preferFinding(a *model.Answer, root *condition) bool {
 	f := v.finding
 	if f == nil {
 		return false
@@ -116,9 +116,9 @@ func (v *view) preferFinding(a *raftdiag.Answer, root *condition) bool {
 	isSilent := slices.ContainsFunc(f.Nodes, func(m *history.Member) bool { return m.LastLineAt() < f.First.At })
 	mayHaveExited := isSilent && f.Cause == causes.ProcessPaused // only later lines distinguish a pause from an exit
 	if isSingleLog && needsBothEnds || mayHaveExited {
-		row.Certainty = raftdiag.Possible
+		row.Certainty = model.Possible
 	} else if isSingleLog {
-		row.Certainty = lower(row.Certainty, raftdiag.Likely)
+		row.Certainty = lower(row.Certainty, model.Likely)
 	}
 
 	x := values{nodes: v.nameNodes(f.Nodes), isFromPeers: needsBothEnds || f.Cause == causes.FlappingLink}

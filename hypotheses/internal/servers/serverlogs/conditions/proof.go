@@ -5,16 +5,16 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 const maxProofs = 4
 
 // addProof quotes lines, skipping those equivalent to one that is already quoted.
-func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
+func (v *view) addProof(a *model.Answer, lines ...*history.Fact) {
 	for _, f := range lines {
 		note := ""
 		if peer := f.PeerName(); peer != "" && history.IsLink[f.Sign] {
@@ -26,7 +26,7 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 
 		isAlike := slices.ContainsFunc(v.quoted, func(o *history.Fact) bool {
 			isRepeat := o.By == f.By && statementOf(o) == statementOf(f) && o.Trouble == f.Trouble
-			return isRepeat && slices.ContainsFunc(a.Proof, func(q raftdiag.Quote) bool { return q.Position() == o.Pos })
+			return isRepeat && slices.ContainsFunc(a.Proof, func(q model.Quote) bool { return q.Position() == o.Pos })
 		})
 
 		if len(a.Proof) < maxProofs && !isAlike {
@@ -36,18 +36,18 @@ func (v *view) addProof(a *raftdiag.Answer, lines ...*history.Fact) {
 			if isReasonCutOff && (v.reasons[f.Trouble.String()] != nil || note == "") {
 				q.Says = phrase.Shorten(f.Text)
 			}
-			a.Proof = check.AddQuotes(a.Proof, slices.Concat([]raftdiag.Quote{q}, v.quoteException(f, q), v.quoteErrorChain(f))...)
+			a.Proof = check.AddQuotes(a.Proof, slices.Concat([]model.Quote{q}, v.quoteException(f, q), v.quoteErrorChain(f))...)
 		}
 	}
 }
 
 // addLastErrors quotes the first of the unexplained errors that immediately precede a crash. A signal or a nil dereference
 // gives no reason of its own.
-func (v *view) addLastErrors(a *raftdiag.Answer, crash *history.Fact) {
+func (v *view) addLastErrors(a *model.Answer, crash *history.Fact) {
 	const within = 5 // lines
 	for _, s := range crash.By.Lines {
 		isAbove := s.Pos.Source == crash.Pos.Source && s.Pos.Line < crash.Pos.Line && crash.Pos.Line-s.Pos.Line <= within
-		if isAbove && history.SignOf(&s.Event) == raftdiag.UnknownError && s.Time >= crash.At-v.Timeouts(history.Around) {
+		if isAbove && history.SignOf(&s.Event) == model.UnknownError && s.Time >= crash.At-v.Timeouts(history.Around) {
 			a.Proof = check.AddQuotes(a.Proof, v.Quote(&history.Fact{Sighting: s, By: crash.By}, "just before the crash"))
 			return
 		}
@@ -61,7 +61,7 @@ var exceptionText = regexp.MustCompile(`(?:^|: )(\w*(?:Exception|Error)\b.{0,40}
 const longestTrace = 400
 
 // quoteException returns the stack trace line below q that holds the reason for a failure, unless q already shows it.
-func (v *view) quoteException(f *history.Fact, q raftdiag.Quote) []raftdiag.Quote {
+func (v *view) quoteException(f *history.Fact, q model.Quote) []model.Quote {
 	found := exceptionText.FindStringSubmatch(f.Text)
 	isBelow := found != nil && !strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, found[1])
 	if !isBelow || v.Options.Text == nil {
@@ -69,8 +69,8 @@ func (v *view) quoteException(f *history.Fact, q raftdiag.Quote) []raftdiag.Quot
 	}
 
 	for line := q.Line + 1; line <= q.Line+longestTrace; line++ {
-		if text := v.Options.Text(raftdiag.Position{Source: q.Source, Line: line}); strings.Contains(text, found[1]) {
-			return []raftdiag.Quote{{Source: q.Source, Line: line, Text: text, Says: "the reason"}}
+		if text := v.Options.Text(model.Position{Source: q.Source, Line: line}); strings.Contains(text, found[1]) {
+			return []model.Quote{{Source: q.Source, Line: line, Text: text, Says: "the reason"}}
 		}
 	}
 	return nil
@@ -86,12 +86,12 @@ var chainedError = regexp.MustCompile(`^\s*\d+: `)
 //	Caused by:
 //	    0: Failed to add peer
 //	    1: transport error
-func (v *view) quoteErrorChain(f *history.Fact) []raftdiag.Quote {
-	if f.Sign != raftdiag.Died || v.Options.Text == nil {
+func (v *view) quoteErrorChain(f *history.Fact) []model.Quote {
+	if f.Sign != model.Died || v.Options.Text == nil {
 		return nil
 	}
 
-	textOf := func(line int64) string { return v.Options.Text(raftdiag.Position{Source: f.Pos.Source, Line: line}) }
+	textOf := func(line int64) string { return v.Options.Text(model.Position{Source: f.Pos.Source, Line: line}) }
 	heading := f.Pos.Line + 2 // after an empty line
 	if strings.TrimSpace(textOf(heading)) != "Caused by:" {
 		return nil
@@ -104,5 +104,5 @@ func (v *view) quoteErrorChain(f *history.Fact) []raftdiag.Quote {
 	if textOf(line) == "" { // the log ends there
 		return nil
 	}
-	return []raftdiag.Quote{{Source: f.Pos.Source, Line: line, Text: textOf(line), Says: "the reason"}}
+	return []model.Quote{{Source: f.Pos.Source, Line: line, Text: textOf(line), Says: "the reason"}}
 }

@@ -3,10 +3,10 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An End is the result for the end of a group's logs, with the details needed to merge it with earlier incidents.
@@ -21,7 +21,7 @@ type End struct {
 }
 
 // conclude stores a in end as a claim, and records the effect on writes.
-func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*condition) {
+func (v *view) conclude(end *End, a *model.Answer, counted, suspected []*condition) {
 	r := check.NewClaim(check.LogEnd, *a)
 	end.Result, end.Preference, r.State = r, v.preference, check.Open
 	if a.Since != nil {
@@ -31,7 +31,7 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*cond
 	r.Claim.IsAtStart = v.isAtStart
 	if end.First == nil {
 		r.Says = "no line shows a leader at the end of the logs"
-		if v.isTooSoon || a.State == raftdiag.Fine && v.endsInLinkError() {
+		if v.isTooSoon || a.State == model.Fine && v.endsInLinkError() {
 			r.Says = "the logs end too soon to show that the last incident is over"
 		} else if v.isInconclusive {
 			r.Says = "each log shows a single-node cluster of its own"
@@ -42,11 +42,11 @@ func (v *view) conclude(end *End, a *raftdiag.Answer, counted, suspected []*cond
 	}
 
 	end.Outages = v.present.Outage
-	proof := []raftdiag.Quote{v.Quote(end.First, "")}
+	proof := []model.Quote{v.Quote(end.First, "")}
 	switch {
-	case len(end.Outages) > 0 || a.State == raftdiag.Down && a.Scope == raftdiag.ClusterScope:
+	case len(end.Outages) > 0 || a.State == model.Down && a.Scope == model.ClusterScope:
 		r.State = check.Down
-	case a.State != raftdiag.Down && end.HasLeader && v.canCommitDespite(counted, suspected):
+	case a.State != model.Down && end.HasLeader && v.canCommitDespite(counted, suspected):
 		r.State = check.Impaired
 	}
 
@@ -97,6 +97,6 @@ func (v *view) lacksLeader() bool {
 func (v *view) followsRestart(c *condition) bool {
 	recent := history.Between(v.Facts, c.last.End-v.Timeouts(history.Quiet), c.first.At)
 	return v.IsAligned && slices.ContainsFunc(recent, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.ShuttingDown && f.By != c.node && v.StartsAgain(f.By, f.At)
+		return f.Sign == model.ShuttingDown && f.By != c.node && v.StartsAgain(f.By, f.At)
 	})
 }

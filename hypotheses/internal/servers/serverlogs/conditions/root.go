@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -122,8 +122,8 @@ func (v *view) mayExplain(cause, effect *condition) bool {
 		return false
 	}
 
-	isVagueLinkError := cause.Layer == "link" && cause.Certainty == raftdiag.Possible && cause.reason == nil
-	isEffectClearer := effect.isStated() || isVagueLinkError && effect.Certainty == raftdiag.Proven
+	isVagueLinkError := cause.Layer == "link" && cause.Certainty == model.Possible && cause.reason == nil
+	isEffectClearer := effect.isStated() || isVagueLinkError && effect.Certainty == model.Proven
 	return !isEffectClearer
 }
 

@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -18,7 +18,7 @@ var routineSigns = []string{"other", "noise", "started", "serving", "self", "pee
 // isUsed reports whether every line with an effect raises a condition, whatever its error and its other values are. The signs that
 // ordinary elections cause too may instead be left to package patterns, which counts them.
 func isUsed(e systems.Effect) bool {
-	sign, _ := raftdiag.SignByName(e.Sign)
+	sign, _ := model.SignByName(e.Sign)
 	if e.Raises != "" || history.IsGroupError[sign] {
 		return true
 	}

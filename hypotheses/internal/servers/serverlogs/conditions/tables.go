@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -32,29 +32,29 @@ type signRow struct {
 var tests = map[string]func(*history.History, *history.Fact) bool{
 	"lacks-acknowledged-entries": (*history.History).LacksAcknowledgedEntries,
 	"lacks-leaders-commit":       func(_ *history.History, f *history.Fact) bool { return f.IsLeaderCommitBeyondLog() },
-	"lacks-own-commit":           func(_ *history.History, f *history.Fact) bool { return f.IsBeyondLog() && f.Has(raftdiag.HasCommit) },
+	"lacks-own-commit":           func(_ *history.History, f *history.Fact) bool { return f.IsBeyondLog() && f.Has(model.HasCommit) },
 	"lacks-entries":              func(_ *history.History, f *history.Fact) bool { return f.IsBeyondLog() },
 	"applies-beyond-commit": func(_ *history.History, f *history.Fact) bool {
-		return f.Has(raftdiag.HasIndex|raftdiag.HasCommit) && f.Index > f.Commit
+		return f.Has(model.HasIndex|model.HasCommit) && f.Index > f.Commit
 	},
 	"has-full-pool": func(_ *history.History, f *history.Fact) bool { return errclass.IsPoolFull(f.Text) },
 	"lacks-hard-state": func(_ *history.History, f *history.Fact) bool {
-		return f.Has(raftdiag.HasTerm|raftdiag.HasCommit|raftdiag.HasLast) && f.Term == 0 && f.Commit == 0 && f.Last > 0
+		return f.Has(model.HasTerm|model.HasCommit|model.HasLast) && f.Term == 0 && f.Commit == 0 && f.Last > 0
 	},
 	"loses-connection": func(_ *history.History, f *history.Fact) bool { return f.IsConnectionLoss() },
 	"outlasts-election": func(h *history.History, f *history.Fact) bool {
-		return raftdiag.Stamp(f.Duration) > h.Timeouts(history.Missed)
+		return model.Stamp(f.Duration) > h.Timeouts(history.Missed)
 	},
 	"is-brief":         (*history.History).IsBriefWait,
-	"outlasts-timeout": func(h *history.History, f *history.Fact) bool { return raftdiag.Stamp(f.Duration) > h.Timeout },
+	"outlasts-timeout": func(h *history.History, f *history.Fact) bool { return model.Stamp(f.Duration) > h.Timeout },
 	"is-short-pause": func(h *history.History, f *history.Fact) bool { // no election starts within it
-		return f.Duration > 0 && raftdiag.Stamp(f.Duration) < h.Timeout && f.Condition() == ""
+		return f.Duration > 0 && model.Stamp(f.Duration) < h.Timeout && f.Condition() == ""
 	},
 	"names-storage": func(_ *history.History, f *history.Fact) bool {
-		return (f.Trouble == raftdiag.NoTrouble || f.Trouble == raftdiag.UnclearTrouble) && errclass.IsAboutStorage(f.Text)
+		return (f.Trouble == model.NoTrouble || f.Trouble == model.UnclearTrouble) && errclass.IsAboutStorage(f.Text)
 	},
 	"is-fatal": func(_ *history.History, f *history.Fact) bool {
-		return f.Symptom != nil && f.Symptom.Level == raftdiag.Fatal
+		return f.Symptom != nil && f.Symptom.Level == model.Fatal
 	},
 	"follows-nobody":  func(_ *history.History, f *history.Fact) bool { return f.View == history.NoView },
 	"knows-no-leader": func(_ *history.History, f *history.Fact) bool { return f.View == history.Leaderless },
@@ -63,7 +63,7 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 	},
 	"shows-newer-term": func(h *history.History, f *history.Fact) bool {
 		l := h.Groups[f.Group]
-		knowsLeadersTerm := l != nil && l.LastNamed != nil && l.LastNamed.Has(raftdiag.HasTerm)
+		knowsLeadersTerm := l != nil && l.LastNamed != nil && l.LastNamed.Has(model.HasTerm)
 		return knowsLeadersTerm && f.Term > l.LastNamed.Term
 	},
 	"has-no-leader-yet": func(h *history.History, f *history.Fact) bool {
@@ -71,7 +71,7 @@ var tests = map[string]func(*history.History, *history.Fact) bool{
 		if l == nil {
 			return f.View == history.NoView
 		}
-		isTermUndecided := f.Type == raftdiag.MsgPreVote || l.LeaderOfTerm[f.Term] == nil
+		isTermUndecided := f.Type == model.MsgPreVote || l.LeaderOfTerm[f.Term] == nil
 		isAfterLastLeader := l.LastNamed == nil || f.Seq > l.LastNamed.Seq && f.At > l.LastNamed.End+h.Timeouts(history.AtOnce)
 		return f.View == history.NoView && isTermUndecided && isAfterLastLeader
 	},
@@ -88,8 +88,8 @@ type reason = errclass.Class
 
 // reasonOf returns the reason in a line, or nil. A timeout implicates the network only if the line is about the network.
 func (t *tables) reasonOf(f *history.Fact) *reason {
-	isGenericError := f.Sign == raftdiag.UnknownError && f.What() != raftdiag.OwnSend || f.HasSign(raftdiag.Died, raftdiag.RequestFailed)
-	isVagueTimeout := f.Trouble == raftdiag.TimedOut && isGenericError && f.About == nil
+	isGenericError := f.Sign == model.UnknownError && f.What() != model.OwnSend || f.HasSign(model.Died, model.RequestFailed)
+	isVagueTimeout := f.Trouble == model.TimedOut && isGenericError && f.About == nil
 	if isVagueTimeout && !errclass.IsAboutNetwork(f.Text) {
 		return nil
 	}
@@ -121,14 +121,14 @@ type sentences struct {
 
 // tables holds the decoded YAML files and the error classes.
 type tables struct {
-	signs   map[raftdiag.Sign][]*signRow
+	signs   map[model.Sign][]*signRow
 	reasons map[string]*reason // by the name of the error class
 	advice  map[string]string  // likewise
 	sentences
 }
 
 var loadTables = sync.OnceValue(func() *tables {
-	t := &tables{signs: map[raftdiag.Sign][]*signRow{}}
+	t := &tables{signs: map[model.Sign][]*signRow{}}
 	var rows []signRow
 	for name, into := range map[string]any{"signs.yaml": &rows, "sentences.yaml": &t.sentences} {
 		content, _ := files.ReadFile(name)
@@ -139,7 +139,7 @@ var loadTables = sync.OnceValue(func() *tables {
 
 	for i := range rows {
 		for _, name := range rows[i].Signs {
-			sign, _ := raftdiag.SignByName(name)
+			sign, _ := model.SignByName(name)
 			t.signs[sign] = append(t.signs[sign], &rows[i])
 		}
 	}

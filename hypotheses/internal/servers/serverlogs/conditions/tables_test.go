@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -67,7 +67,7 @@ func TestSignsNameWhatExists(t *testing.T) {
 			}
 			check(r.Raises, func(name string) bool { return known[name] != nil })
 			check(slices.Concat(r.Shows, r.Until), systems.IsSignal)
-			check(r.Classes, func(name string) bool { return slices.Contains(raftdiag.Troubles(), name) })
+			check(r.Classes, func(name string) bool { return slices.Contains(model.Troubles(), name) })
 			check(strings.Fields(r.When), func(name string) bool { return tests[name] != nil })
 		}
 	}

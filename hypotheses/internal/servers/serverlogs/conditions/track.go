@@ -7,10 +7,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -69,7 +69,7 @@ func New(h *history.History, table *members.Logs, packs systems.Set) *Judge {
 	}
 
 	for _, f := range withHints(h) {
-		isRejoining := f.Sign == raftdiag.LinkUp && j.IsRetired(f.By, f.At) && !j.IsRetired(f.By, history.Forever)
+		isRejoining := f.Sign == model.LinkUp && j.IsRetired(f.By, f.At) && !j.IsRetired(f.By, history.Forever)
 		if j.IsPartOfStop(f) && !isRejoining {
 			continue
 		}
@@ -88,10 +88,10 @@ func withHints(h *history.History) []*history.Fact {
 		for _, log := range m.Logs {
 			for i := range log.Hints {
 				s := &log.Hints[i]
-				if s.Symptom.What != raftdiag.Hint || s.Symptom.Level < raftdiag.Warn {
+				if s.Symptom.What != model.Hint || s.Symptom.Level < model.Warn {
 					continue
 				}
-				at := cmp.Or(s.Until, raftdiag.Stamp(s.LastPos.Line)*raftdiag.Stamp(time.Second))
+				at := cmp.Or(s.Until, model.Stamp(s.LastPos.Line)*model.Stamp(time.Second))
 				facts = append(facts, &history.Fact{Sighting: s, At: at, End: at, Sign: s.Symptom.Sign, Trouble: s.Symptom.Trouble, By: m})
 			}
 		}
@@ -119,7 +119,7 @@ func (j *Judge) apply(f *history.Fact) {
 	j.measureCompaction(f)
 
 	row := j.findRow(f)
-	if (row == nil || len(row.Raises)+len(row.Shows) == 0) && isAlarming(f) && f.What() != raftdiag.Hint {
+	if (row == nil || len(row.Raises)+len(row.Shows) == 0) && isAlarming(f) && f.What() != model.Hint {
 		j.unweighed = append(j.unweighed, f)
 	}
 	if row == nil {
@@ -130,7 +130,7 @@ func (j *Judge) apply(f *history.Fact) {
 		j.emit(own, signal, f)
 	}
 
-	showsCommit := f.Sign == raftdiag.MemberPromoted || slices.Contains(row.Shows, commitsSignal)
+	showsCommit := f.Sign == model.MemberPromoted || slices.Contains(row.Shows, commitsSignal)
 	if showsCommit && (j.lastCommit == nil || f.End > j.lastCommit.End) {
 		j.lastCommit = f
 	}
@@ -143,7 +143,7 @@ func (j *Judge) apply(f *history.Fact) {
 		if c := j.raise(name, f, row.Lags); c != nil {
 			j.countFoldedRecurrences(c, f)
 			c.until, c.isProven = row.Until, c.isProven || row.Proves
-			hasOnlyHints := f.What() == raftdiag.Hint && (c.isGuessed || c.first == f)
+			hasOnlyHints := f.What() == model.Hint && (c.isGuessed || c.first == f)
 			c.isGuessed = hasOnlyHints && name != unknownError
 		}
 	}
@@ -151,10 +151,10 @@ func (j *Judge) apply(f *history.Fact) {
 
 // isExpected reports whether an error is part of normal operation, and so raises nothing. Starts and stops are always tracked.
 func (j *Judge) isExpected(f *history.Fact) bool {
-	if f.Sign == raftdiag.ShuttingDown || f.BeginsRun {
+	if f.Sign == model.ShuttingDown || f.BeginsRun {
 		return false
 	}
-	return f.Trouble == raftdiag.Cancelled || j.IsLateVoteTimeout(f) || j.IsRoutine(f) && !j.staysLeaderless(f)
+	return f.Trouble == model.Cancelled || j.IsLateVoteTimeout(f) || j.IsRoutine(f) && !j.staysLeaderless(f)
 }
 
 // staysLeaderless reports whether a node has no leader from f on. That is a fault even if a routine event began it.
@@ -171,7 +171,7 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 	if i := slices.IndexFunc(j.signs[f.Sign], func(r *signRow) bool { return r.fits(j.History, f) }); i >= 0 {
 		row = j.signs[f.Sign][i]
 	}
-	if row != nil && len(row.Raises) > 0 && row.Raises[0] != unknownError && f.What() == raftdiag.Hint {
+	if row != nil && len(row.Raises) > 0 && row.Raises[0] != unknownError && f.What() == model.Hint {
 		return &signRow{Raises: []string{row.Raises[0], unknownError}}
 	}
 	hasKnownReason := f.Condition() == unknownError && row != nil && row.When != "" // its rule accepts any error
@@ -190,7 +190,7 @@ func (j *Judge) findRow(f *history.Fact) *signRow {
 	if row != nil {
 		named.Shows, named.Until, named.Lags = row.Shows, row.Until, row.Lags
 		named.Raises = append(named.Raises, row.Raises[min(1, len(row.Raises)):]...)
-		keepsEffect := f.Sign == raftdiag.Died || f.View == history.Leaderless // whatever the cause
+		keepsEffect := f.Sign == model.Died || f.View == history.Leaderless // whatever the cause
 		if keepsEffect && len(row.Raises) == 1 && row.Raises[0] != f.Symptom.Condition {
 			named.Raises = append(named.Raises, row.Raises[0])
 		}
@@ -246,7 +246,7 @@ func (j *Judge) raise(name string, f *history.Fact, lags int) *condition {
 }
 
 // isStale reports whether f comes within lag of a recovery. c is the newest condition of its key, or nil.
-func (j *Judge) isStale(c *condition, f *history.Fact, lag raftdiag.Stamp) bool {
+func (j *Judge) isStale(c *condition, f *history.Fact, lag model.Stamp) bool {
 	if c != nil && c.endedBy == nil {
 		return false
 	}
@@ -280,7 +280,7 @@ func (j *Judge) hasEndedWithElection(c *condition, f *history.Fact) bool {
 	}
 
 	around := history.Between(j.FactsBy[c.node.Index], c.last.End-raftdiag.Stamp(c.last.Duration), until)
-	return slices.ContainsFunc(around, history.WithSign(raftdiag.LeaderKnown))
+	return slices.ContainsFunc(around, history.WithSign(model.LeaderKnown))
 }
 
 // recurs reports whether f is a new failure after a real recovery from before, which may be nil.
@@ -317,7 +317,7 @@ func keyOf(row *systems.NodeCondition, name string, f *history.Fact) key {
 	}
 
 	// No node refuses its own vote request. That line is another node's, pasted into the candidate's log.
-	if row.About == "peer" && f.Sign == raftdiag.VoteRefused && f.About == f.By {
+	if row.About == "peer" && f.Sign == model.VoteRefused && f.About == f.By {
 		k.peerName = f.By.Name
 	}
 	return k
@@ -337,7 +337,7 @@ func (j *Judge) emit(s scope, signal string, f *history.Fact) {
 
 		j.open[s] = slices.DeleteFunc(j.open[s], func(c *condition) bool {
 			isLostAtStart := signal == startedSignal && c.peerName != "" && c.Every == 0 // a new process has no connection to lose
-			if f.By != s.node && c.last.Sign == raftdiag.Died && len(history.Between(j.Runs[s.node.Index], c.last.At, f.At)) == 0 {
+			if f.By != s.node && c.last.Sign == model.Died && len(history.Between(j.Runs[s.node.Index], c.last.At, f.At)) == 0 {
 				return c.endedBy != nil // another node's election does not bring back a process that has exited
 			}
 			isCleared := isLostAtStart || c.isEndedBy(signal, peerName)
@@ -351,7 +351,7 @@ func (j *Judge) emit(s scope, signal string, f *history.Fact) {
 
 // clearPeerConditions clears the earlier conditions of peers about a node that now has a leader.
 func (j *Judge) clearPeerConditions(f *history.Fact) {
-	if !j.IsAligned || !f.HasSign(raftdiag.LeaderKnown, raftdiag.RoleTaken) {
+	if !j.IsAligned || !f.HasSign(model.LeaderKnown, model.RoleTaken) {
 		return
 	}
 	if f.Recurrences > 0 {

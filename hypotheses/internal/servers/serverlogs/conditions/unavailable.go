@@ -3,11 +3,11 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
@@ -31,7 +31,7 @@ func (v *view) listAbsences() []absence {
 		if v.Table.HasExited(m) {
 			x = &exited
 		} else if isLogOlder || len(v.present.Absent) == 1 && v.Table.IsMissedOnce(m) {
-			x.Certainty = raftdiag.Possible
+			x.Certainty = model.Possible
 		}
 		x.nodes, x.lines = append(x.nodes, m), append(x.lines, v.Table.EvidenceOf(m))
 	}
@@ -85,7 +85,7 @@ func (v *view) needsAbsence(root *condition) bool {
 	switch {
 	case len(v.absences) == 0 || !v.IsTested() && v.absences[0].Cause == causes.Unreachable: // its lines say as much
 		return false
-	case root.is("leader-flaps") && v.absences[0].Certainty == raftdiag.Possible: // one timeout does not explain many elections
+	case root.is("leader-flaps") && v.absences[0].Certainty == model.Possible: // one timeout does not explain many elections
 		return false
 	case root.is("lost-majority") && v.isOnlyMinorityDown():
 		return false
@@ -111,7 +111,7 @@ func (v *view) isOnlyMinorityDown() bool {
 }
 
 // explainByAbsence gives an answer the first absence as its cause, and reports whether there is one.
-func (v *view) explainByAbsence(a *raftdiag.Answer) bool {
+func (v *view) explainByAbsence(a *model.Answer) bool {
 	if len(v.absences) == 0 {
 		return false
 	}
@@ -124,7 +124,7 @@ func (v *view) explainByAbsence(a *raftdiag.Answer) bool {
 }
 
 // addOtherAbsences mentions the absences of members that the cause does not cover.
-func (v *view) addOtherAbsences(a *raftdiag.Answer) {
+func (v *view) addOtherAbsences(a *model.Answer) {
 	for _, x := range v.absences {
 		x.nodes = generic.Filter(x.nodes, func(m *history.Member) bool { return !slices.Contains(v.suspects, m) })
 		if len(x.nodes) > 0 {
@@ -166,13 +166,13 @@ func isAboutAbsence(cause string) bool {
 }
 
 // hasChanged reports whether a fault began or ended during an incident, well after its start and before the given time.
-func (v *view) hasChanged(f *Finding, before raftdiag.Stamp) bool {
+func (v *view) hasChanged(f *Finding, before model.Stamp) bool {
 	return v.Table.LastChange(before) > f.First.At+v.Timeouts(history.Missed)
 }
 
 // settledAt returns when the effects of the last change were over. It is 0 for a single log, and for logs that never show
 // a leader, since those show too few changes.
-func (v *view) settledAt() raftdiag.Stamp {
+func (v *view) settledAt() model.Stamp {
 	at := v.Table.LastChange(history.Forever)
 	if at == 0 || v.countLogs() == 1 || !v.HasKnownLeader(v.group) {
 		return 0

@@ -3,9 +3,9 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A voter whose process waits to be unsealed or to join keeps logging, but its Raft port is closed and it does not vote.
@@ -54,7 +54,7 @@ func (v *view) lacksStartedQuorum() bool {
 
 // explainByUnstarted makes a lost quorum the cause if a node without a leader misses a voter that waits to join, and lacks a
 // majority only together with other missing voters. It reports whether it did.
-func (v *view) explainByUnstarted(a *raftdiag.Answer, worst *condition) bool {
+func (v *view) explainByUnstarted(a *model.Answer, worst *condition) bool {
 	isUnjoined := func(c *condition) bool { return c.isWaitingToStart() && c.Cause == causes.JoinIncomplete }
 	missed := v.listMissedVoters(worst.node, isUnjoined)
 	hasBoth := len(missed.waiting) > 0 && len(missed.absent) > 0

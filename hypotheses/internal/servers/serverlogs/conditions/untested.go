@@ -4,19 +4,19 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // For a system that we have not run, no recording shows what else produces the symptoms of a cause. Its answer therefore
 // has only what lines state or show directly. Inferred causes stay in the episodes, which the full report prints.
 
 // limitUntested keeps a cause that no line states from being proven.
-func (v *view) limitUntested(a *raftdiag.Answer) {
+func (v *view) limitUntested(a *model.Answer) {
 	cause := generic.Deref(a.Cause)
 	if !v.IsTested() && causes.Has(cause, causes.FromSymptoms) && !v.isCauseStated(cause) {
-		a.Certainty = lower(a.Certainty, raftdiag.Likely)
+		a.Certainty = lower(a.Certainty, model.Likely)
 	}
 }
 
@@ -37,10 +37,10 @@ func (v *view) isBriefLinkError(c *condition) bool {
 }
 
 // briefErrors is about as long as the members of a cluster take to shut down together.
-const briefErrors = raftdiag.Stamp(5 * time.Second)
+const briefErrors = model.Stamp(5 * time.Second)
 
 // withholdInference removes an inferred cause and its step from the answer about an untested system.
-func (v *view) withholdInference(a *raftdiag.Answer) {
+func (v *view) withholdInference(a *model.Answer) {
 	if a.Cause == nil || v.IsTested() {
 		return
 	}
@@ -56,11 +56,11 @@ func (v *view) withholdInference(a *raftdiag.Answer) {
 		return
 	}
 
-	if a.CauseKind != raftdiag.InferredCause || v.MayInfer(*a.Cause) {
+	if a.CauseKind != model.InferredCause || v.MayInfer(*a.Cause) {
 		return
 	}
 
-	a.Cause, a.CauseKind, a.CauseNodes, a.Certainty = nil, "", []string{}, raftdiag.Likely
+	a.Cause, a.CauseKind, a.CauseNodes, a.Certainty = nil, "", []string{}, model.Likely
 
 	if v.source != nil && v.isObservation(v.source) {
 		return
@@ -71,9 +71,9 @@ func (v *view) withholdInference(a *raftdiag.Answer) {
 		return
 	}
 
-	a.Steps = []raftdiag.AnswerStep{}
+	a.Steps = []model.AnswerStep{}
 	if !v.isPast {
-		a.Steps = []raftdiag.AnswerStep{{Says: v.States["check-members"]}}
+		a.Steps = []model.AnswerStep{{Says: v.States["check-members"]}}
 	}
 }
 

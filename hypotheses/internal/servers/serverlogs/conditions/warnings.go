@@ -3,16 +3,16 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // isAlarming reports whether a line is a warning, an error or a failed operation, and no rule declares it to be noise.
 func isAlarming(f *history.Fact) bool {
-	if f.Symptom == nil || f.Sign == raftdiag.NoiseLine {
+	if f.Symptom == nil || f.Sign == model.NoiseLine {
 		return false
 	}
-	return f.Symptom.Level >= raftdiag.Warn || f.HasSign(raftdiag.MembershipRefused, raftdiag.TransferFailed)
+	return f.Symptom.Level >= model.Warn || f.HasSign(model.MembershipRefused, model.TransferFailed)
 }
 
 // longestExcerpt is the number of lines up to which somebody has probably picked each of them.
@@ -20,10 +20,10 @@ const longestExcerpt = 30
 
 // quoteWarnings adds the other warnings of an excerpt to an answer that has no cause or only a guess, the newest first. One
 // that is too rare to count as a fault may still be the reason.
-func (v *view) quoteWarnings(a *raftdiag.Answer) {
-	isExplained := a.Cause != nil && a.Certainty != raftdiag.Possible
+func (v *view) quoteWarnings(a *model.Answer) {
+	isExplained := a.Cause != nil && a.Certainty != model.Possible
 	isLong := slices.ContainsFunc(v.Facts, func(f *history.Fact) bool { return f.LastPos.Line > longestExcerpt })
-	if isExplained || isLong || a.State == raftdiag.Fine || v.isPast {
+	if isExplained || isLong || a.State == model.Fine || v.isPast {
 		return
 	}
 

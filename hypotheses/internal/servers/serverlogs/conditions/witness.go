@@ -3,7 +3,7 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // witnessPrefix marks a pack's variant of a condition that is worded for the system's usual clients.
@@ -24,7 +24,7 @@ func (v *view) dropWitnessDuplicates() {
 
 // removeWitnesses takes the witnesses out of the nodes that an answer is about. What a client
 // reports is true of the member that it uses, and its log does not say which one that is.
-func (v *view) removeWitnesses(a *raftdiag.Answer) {
+func (v *view) removeWitnesses(a *model.Answer) {
 	isWitness := map[string]bool{}
 	for _, m := range v.Members {
 		isWitness[m.Name] = isWitness[m.Name] || m.IsWitness

@@ -1,8 +1,8 @@
 package history
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // dropKernelAccepts drops the connections that only the kernel of a paused process has accepted. NATS and ovsdb-server log
@@ -22,7 +22,7 @@ func (e *Evidence) dropKernelAccepts() {
 			return false
 		case f.IsStaleRoute():
 			stale[f.About] = f
-		case f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown), IsLink[f.Sign] && f.HasTrouble(raftdiag.TimedOut, raftdiag.Refused):
+		case f.HasSign(model.LinkUp, model.LeaderKnown), IsLink[f.Sign] && f.HasTrouble(model.TimedOut, model.Refused):
 			delete(stale, f.About) // a dial to a paused process does not fail
 		}
 		return true
@@ -37,12 +37,12 @@ func (e *Evidence) dropKernelAccepts() {
 // isKernelAccept reports whether nothing shows the process at the other end of a connection. A running peer logs it too, or dials
 // back. failure and stale may be nil.
 func (e *Evidence) isKernelAccept(f, failure, stale *Fact) bool {
-	if failure != nil && failure.Trouble == raftdiag.Refused {
+	if failure != nil && failure.Trouble == model.Refused {
 		return false
 	}
 
 	if f.About.HasLog() {
-		hasTimedOut := failure != nil && failure.Trouble == raftdiag.TimedOut && failure.Sign == raftdiag.ContactLost
+		hasTimedOut := failure != nil && failure.Trouble == model.TimedOut && failure.Sign == model.ContactLost
 		return (f.What() == "route" || hasTimedOut) && f.At >= f.About.LastLineAt()+e.Timeouts(Around)
 	}
 	return f.What() == "route" && stale != nil && !e.isDialledBack(f, stale)
@@ -55,10 +55,10 @@ func (e *Evidence) isDialledBack(f, stale *Fact) bool {
 	from, to := max(f.At-e.Timeout, stale.End+e.Timeouts(AtOnce)), f.At+e.Timeout
 
 	accepted := generic.Filter(Between(e.FactsBy[f.By.Index], from, to), func(x *Fact) bool {
-		return x.Sign == raftdiag.LinkUp && x.About == nil
+		return x.Sign == model.LinkUp && x.About == nil
 	})
 	made := generic.Filter(Between(e.Facts, from, to), func(x *Fact) bool {
-		return x.Sign == raftdiag.LinkUp && x.About == f.By && x.What() == "route"
+		return x.Sign == model.LinkUp && x.About == f.By && x.What() == "route"
 	})
 	return CountLines(accepted) > CountLines(made)
 }

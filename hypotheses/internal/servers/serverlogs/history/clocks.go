@@ -5,25 +5,25 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 const (
-	second     = raftdiag.Stamp(time.Second)
-	clockSlack = raftdiag.Stamp(3e7) // timestamps of simultaneous events may be this far out of order
-	maxClocks  = 128                 // clocks are not compared in larger clusters
+	second     = model.Stamp(time.Second)
+	clockSlack = model.Stamp(3e7) // timestamps of simultaneous events may be this far out of order
+	maxClocks  = 128              // clocks are not compared in larger clusters
 )
 
 // noBound means that the logs put no limit on the offset between two clocks.
-const noBound = raftdiag.Stamp(1) << 61
+const noBound = model.Stamp(1) << 61
 
 // FindClockOffsets returns how far each member's clock is ahead of the median clock, where elections prove an offset. It
 // relies on causality: a member becomes leader before another learns of it, and a vote is requested, granted and counted in
 // that order. It returns nil if the timestamps are consistent, or if no constant offsets make them so, which means that a
 // clock was stepped.
-func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
+func (e *Evidence) FindClockOffsets() map[*Member]model.Stamp {
 	n := len(e.Members)
 	if n < 2 || n > maxClocks {
 		return nil
@@ -61,7 +61,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 	}
 
 	// Assign the offsets in turn, each within the bounds that the earlier ones impose.
-	offset := make([]raftdiag.Stamp, n)
+	offset := make([]model.Stamp, n)
 	bound := make([]bool, n)
 	for b := range n {
 		low, high := -noBound, noBound
@@ -87,7 +87,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 	}
 
 	// The median clock is the reference.
-	var sorted []raftdiag.Stamp
+	var sorted []model.Stamp
 	for i, m := range e.Members {
 		if m.HasLog() && (bound[i] || i == 0) {
 			sorted = append(sorted, offset[i])
@@ -100,7 +100,7 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 
 	slices.Sort(sorted)
 	median := sorted[(len(sorted)-1)/2]
-	out := map[*Member]raftdiag.Stamp{}
+	out := map[*Member]model.Stamp{}
 	for i, m := range e.Members {
 		if d := offset[i] - median; d < -clockSlack || d > clockSlack {
 			out[m] = d
@@ -110,11 +110,11 @@ func (e *Evidence) FindClockOffsets() map[*Member]raftdiag.Stamp {
 }
 
 // findClockBounds returns a matrix in which [a][b] is the most that the clock of member b can be ahead of that of a.
-func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
+func (e *Evidence) findClockBounds() [][]model.Stamp {
 	n := len(e.Members)
-	ahead := make([][]raftdiag.Stamp, n)
+	ahead := make([][]model.Stamp, n)
 	for a := range ahead {
-		ahead[a] = make([]raftdiag.Stamp, n)
+		ahead[a] = make([]model.Stamp, n)
 		for b := range ahead[a] {
 			if a != b {
 				ahead[a][b] = noBound
@@ -132,18 +132,18 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 	type action struct {
 		step  step
 		group string
-		term  raftdiag.Term
+		term  model.Term
 		by    *Member
 		to    *Member // nil for leads
 	}
 
 	type when struct {
-		first  raftdiag.Stamp
+		first  model.Stamp
 		recurs bool // it recurred much later, in another incarnation of the group
 	}
 
 	done := map[action]when{}
-	do := func(d action, at raftdiag.Stamp) {
+	do := func(d action, at model.Stamp) {
 		w, ok := done[d]
 		if !ok {
 			w.first = at
@@ -155,7 +155,7 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 
 	each := func(use func(f *Fact)) {
 		for _, f := range e.Facts {
-			if f.Time != raftdiag.NoStamp && f.hasNonzeroTerm() && f.Type != raftdiag.MsgPreVote {
+			if f.Time != model.NoStamp && f.hasNonzeroTerm() && f.Type != model.MsgPreVote {
 				use(f)
 			}
 		}
@@ -165,13 +165,13 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 	each(func(f *Fact) {
 		fine[f.By.Index] = fine[f.By.Index] || f.Time%second != 0
 		switch f.Sign {
-		case raftdiag.RoleTaken:
-			if f.Role == raftdiag.Leader {
+		case model.RoleTaken:
+			if f.Role == model.Leader {
 				do(action{leads, f.Group, f.Term, f.By, nil}, f.Time)
 			}
-		case raftdiag.VoteAsked:
+		case model.VoteAsked:
 			do(action{asks, f.Group, f.Term, f.By, f.About}, f.Time)
-		case raftdiag.VoteGranted:
+		case model.VoteGranted:
 			do(action{grants, f.Group, f.Term, f.By, f.About}, f.Time)
 		}
 	})
@@ -183,15 +183,15 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 
 		var before []action
 		switch f.Sign {
-		case raftdiag.LeaderKnown:
+		case model.LeaderKnown:
 			before = []action{{leads, f.Group, f.Term, f.About, nil}}
-		case raftdiag.RoleTaken:
-			if f.Role == raftdiag.Follower {
+		case model.RoleTaken:
+			if f.Role == model.Follower {
 				before = []action{{leads, f.Group, f.Term, f.About, nil}}
 			}
-		case raftdiag.VoteGranted:
+		case model.VoteGranted:
 			before = []action{{asks, f.Group, f.Term, f.About, f.By}}
-		case raftdiag.VoteGot:
+		case model.VoteGot:
 			before = []action{{grants, f.Group, f.Term, f.About, f.By}}
 		}
 
@@ -210,7 +210,7 @@ func (e *Evidence) findClockBounds() [][]raftdiag.Stamp {
 }
 
 // shiftClocks returns copies of the logs with each member's offset subtracted from its timestamps.
-func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]raftdiag.Stamp) []*timeline.Speaker {
+func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]model.Stamp) []*timeline.Speaker {
 	authors := map[*timeline.Sighting]*Member{}
 	spans := map[*timeline.Speaker]*Member{}
 	for m := range offsets {
@@ -227,7 +227,7 @@ func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]raf
 		set := *log
 		set.Seen, set.Spans = slices.Clone(log.Seen), slices.Clone(log.Spans)
 		for k := range set.Seen {
-			if s := &set.Seen[k]; s.Time != raftdiag.NoStamp {
+			if s := &set.Seen[k]; s.Time != model.NoStamp {
 				d := offsets[authors[&log.Seen[k]]]
 				s.Time, s.Until = s.Time-d, s.Until-d
 			}
@@ -245,15 +245,15 @@ func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]raf
 
 // noteClockOffsets returns a note for each clock that was corrected. format takes the member, the
 // offset and its direction.
-func (e *Evidence) noteClockOffsets(offsets map[*Member]raftdiag.Stamp, format string) []raftdiag.Note {
-	var list []raftdiag.Note
+func (e *Evidence) noteClockOffsets(offsets map[*Member]model.Stamp, format string) []model.Note {
+	var list []model.Note
 	for _, m := range e.Members {
 		d, way := offsets[m], "ahead"
 		if d < 0 {
 			d, way = -d, "behind"
 		}
 		if d != 0 && m.HasLog() {
-			list = append(list, raftdiag.Note{Name: "clock-offset", Evidence: []raftdiag.Quote{},
+			list = append(list, model.Note{Name: "clock-offset", Evidence: []model.Quote{},
 				Summary: fmt.Sprintf(format+"; its timestamps were adjusted for comparison", m, phrase.Duration(time.Duration(d)), way)})
 		}
 	}

@@ -6,10 +6,10 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,7 +17,7 @@ import (
 type Cluster struct {
 	// Name distinguishes its groups from those of other clusters. It is empty if the group names are unique.
 	Name   string
-	System raftdiag.System // UnknownSystem unless other systems are among the logs
+	System model.System // UnknownSystem unless other systems are among the logs
 	Logs   []*timeline.Speaker
 
 	origin origin
@@ -35,7 +35,7 @@ func (c *Cluster) GroupName(group string) string {
 type origin struct {
 	database  string // OVN has a cluster for each of its databases, on the same machines
 	namespace string
-	product   raftdiag.System
+	product   model.System
 }
 
 func (a origin) fits(b origin) bool {
@@ -103,7 +103,7 @@ func findOrigin(log *timeline.Speaker, o check.Options) (from origin) {
 // showsRaft reports whether a line is about a role, an election or a leader.
 func showsRaft(s timeline.Sighting) bool {
 	switch SignOf(&s.Event) {
-	case raftdiag.RoleTaken, raftdiag.CampaignBegun, raftdiag.LeaderKnown, raftdiag.LeaderLost, raftdiag.VoteGranted, raftdiag.QuorumLost:
+	case model.RoleTaken, model.CampaignBegun, model.LeaderKnown, model.LeaderLost, model.VoteGranted, model.QuorumLost:
 		return true
 	}
 	return false
@@ -227,7 +227,7 @@ func splitDisjoint(logs []*timeline.Speaker) [][]*timeline.Speaker {
 
 	leads := func(log *timeline.Speaker) bool {
 		return slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
-			return SignOf(&s.Event) == raftdiag.LeaderKnown || s.Role == raftdiag.Leader
+			return SignOf(&s.Event) == model.LeaderKnown || s.Role == model.Leader
 		})
 	}
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // This file drops lines that other lines explain or supersede.
@@ -17,9 +17,9 @@ func (e *Evidence) dropLossWithoutReason() {
 	kept := e.Facts[:0]
 	for i, f := range e.Facts {
 		addsReason := func(x *Fact) bool {
-			return x.By == f.By && x.About == f.About && x.What() == f.What() && x.Sign == f.Sign && x.Trouble != raftdiag.NoTrouble
+			return x.By == f.By && x.About == f.About && x.What() == f.What() && x.Sign == f.Sign && x.Trouble != model.NoTrouble
 		}
-		lacksReason := f.Sign == raftdiag.ContactLost && f.Trouble == raftdiag.NoTrouble && f.Times <= 1
+		lacksReason := f.Sign == model.ContactLost && f.Trouble == model.NoTrouble && f.Times <= 1
 		if !lacksReason || !slices.ContainsFunc(e.Facts[i+1:min(i+within, len(e.Facts))], addsReason) {
 			kept = append(kept, f)
 		}
@@ -31,11 +31,11 @@ func (e *Evidence) dropLossWithoutReason() {
 // are up. It also drops later failures while the node follows another member, since those concern a stale address in its
 // configuration.
 func (e *Evidence) dropEarlyJoins() {
-	joined, registered := map[*Member]raftdiag.Stamp{}, map[*Member]raftdiag.Stamp{}
+	joined, registered := map[*Member]model.Stamp{}, map[*Member]model.Stamp{}
 	for _, f := range e.Facts {
 		if f.ShowsLeader() {
 			joined[f.By] = max(joined[f.By], f.At)
-		} else if f.Sign == raftdiag.LinkUp && f.What() == raftdiag.Joined {
+		} else if f.Sign == model.LinkUp && f.What() == model.Joined {
 			registered[f.By] = max(registered[f.By], f.At)
 		}
 	}
@@ -43,9 +43,9 @@ func (e *Evidence) dropEarlyJoins() {
 	isMember := map[*Member]bool{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		switch {
-		case f.Sign == raftdiag.StartedUp, f.View == Leaderless, f.ShowsLeader() && f.IsAboutPeer():
+		case f.Sign == model.StartedUp, f.View == Leaderless, f.ShowsLeader() && f.IsAboutPeer():
 			isMember[f.By] = f.ShowsLeader()
-		case f.Sign == raftdiag.JoinFailed && f.What() == "registration": // a Kafka broker follows the leader before it has joined
+		case f.Sign == model.JoinFailed && f.What() == "registration": // a Kafka broker follows the leader before it has joined
 			return f.End < registered[f.By]
 		}
 		return f.isRetryableJoin() && (f.End < max(joined[f.By], registered[f.By]) || isMember[f.By])
@@ -56,7 +56,7 @@ func (e *Evidence) dropEarlyJoins() {
 // leader, or if it ends without one and they come after it last had one.
 func (e *Evidence) dropUnknownCallers() {
 	last := map[*Member]*Fact{}
-	led := map[*Member]raftdiag.Stamp{} // when each member last had a leader
+	led := map[*Member]model.Stamp{} // when each member last had a leader
 	for _, f := range e.Facts {
 		if old := last[f.By]; f.View != NoView && (old == nil || f.At >= old.At) {
 			last[f.By] = f
@@ -67,7 +67,7 @@ func (e *Evidence) dropUnknownCallers() {
 	}
 
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		if f.What() != raftdiag.AnyCaller || last[f.By] == nil {
+		if f.What() != model.AnyCaller || last[f.By] == nil {
 			return false
 		}
 		return last[f.By].View != Leaderless || f.At <= led[f.By]
@@ -78,11 +78,11 @@ func (e *Evidence) dropUnknownCallers() {
 func (e *Evidence) dropAssumedWriteErrors() {
 	printed := map[*Member]bool{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		if f.What() == raftdiag.AnyWriteError {
+		if f.What() == model.AnyWriteError {
 			return printed[f.By]
 		}
-		isSpecific := f.HasTrouble(raftdiag.Corrupted, raftdiag.DiskBroken, raftdiag.PermissionDenied)
-		printed[f.By] = printed[f.By] || f.Sign == raftdiag.StorageBroken && isSpecific
+		isSpecific := f.HasTrouble(model.Corrupted, model.DiskBroken, model.PermissionDenied)
+		printed[f.By] = printed[f.By] || f.Sign == model.StorageBroken && isSpecific
 		return false
 	})
 }
@@ -93,7 +93,7 @@ func (e *Evidence) dropRefusalsBeforeWin() {
 	kept := e.Facts[:0]
 	for i, f := range e.Facts {
 		next := e.Facts[min(i+1, len(e.Facts)-1)]
-		isRejectedOnce := f.Sign == raftdiag.PeerRefuses && f.Trouble == raftdiag.PeerRemoved && f.Times <= 1
+		isRejectedOnce := f.Sign == model.PeerRefuses && f.Trouble == model.PeerRemoved && f.Times <= 1
 		winsNext := next.By == f.By && next.View == Leads
 		if !isRejectedOnce || !winsNext {
 			kept = append(kept, f)
@@ -109,7 +109,7 @@ const batchSummary = "batch summary"
 func (e *Evidence) dropBatchSummaries() {
 	type statement struct {
 		by, about *Member
-		sign      raftdiag.Sign
+		sign      model.Sign
 	}
 
 	isLogged := map[statement]bool{}
@@ -127,30 +127,30 @@ func (e *Evidence) dropBatchSummaries() {
 // prober repeats its last error until its next round has finished. So a refusal that outlasts a round, while the connection
 // stays up, becomes a timeout: the peer listens, and does not respond. An exit would have closed the connection.
 func (e *Evidence) dropStaleProbes() {
-	const round = raftdiag.Stamp(6 * time.Second) // etcd probes every five seconds
+	const round = model.Stamp(6 * time.Second) // etcd probes every five seconds
 	type link struct{ by, about *Member }
-	connected := map[link]raftdiag.Stamp{}
+	connected := map[link]model.Stamp{}
 	open := map[*Member]map[*Member]bool{} // the peers to which a process has connected, with no loss since
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
 		l := link{f.By, f.About}
 		switch at, isUp := connected[l]; {
-		case f.HasSign(raftdiag.StartedUp, raftdiag.ShuttingDown):
+		case f.HasSign(model.StartedUp, model.ShuttingDown):
 			delete(open, f.By)
 		case f.About == nil || !e.HasStamps:
-		case f.Sign == raftdiag.LinkUp:
+		case f.Sign == model.LinkUp:
 			connected[l] = f.At
 			if open[f.By] == nil {
 				open[f.By] = map[*Member]bool{}
 			}
 			open[f.By][f.About] = true
-		case f.Sign == raftdiag.LinkDown && f.What() == "probe":
-			if open[f.By][f.About] && f.Trouble == raftdiag.Refused {
-				f.Trouble, f.IsUnfinishedProbe = raftdiag.TimedOut, true
+		case f.Sign == model.LinkDown && f.What() == "probe":
+			if open[f.By][f.About] && f.Trouble == model.Refused {
+				f.Trouble, f.IsUnfinishedProbe = model.TimedOut, true
 			}
 			return isUp && f.End-at <= round
 		case IsLink[f.Sign]:
 			delete(open[f.By], f.About)
-			if f.Trouble != raftdiag.NoTrouble {
+			if f.Trouble != model.NoTrouble {
 				delete(connected, l)
 			}
 		}
@@ -161,17 +161,17 @@ func (e *Evidence) dropStaleProbes() {
 // dropStaleSuspicions drops a failed gossip probe of a peer that has just joined the probing node. The probe was sent while
 // that peer was still down.
 func (e *Evidence) dropStaleSuspicions() {
-	const probe = raftdiag.Stamp(10 * time.Second) // Nomad waits five seconds, and longer after failed probes
-	joined := map[[2]*Member]raftdiag.Stamp{}
+	const probe = model.Stamp(10 * time.Second) // Nomad waits five seconds, and longer after failed probes
+	joined := map[[2]*Member]model.Stamp{}
 	for _, f := range e.Facts {
-		if f.Sign == raftdiag.LinkUp && f.What() == "gossip" {
+		if f.Sign == model.LinkUp && f.What() == "gossip" {
 			joined[[2]*Member{f.About, f.By}] = f.At
 		}
 	}
 
-	suspectedAt := map[[2]*Member]raftdiag.Stamp{}
+	suspectedAt := map[[2]*Member]model.Stamp{}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		if f.Sign != raftdiag.ContactLost || f.What() != "gossip" || !e.HasStamps {
+		if f.Sign != model.ContactLost || f.What() != "gossip" || !e.HasStamps {
 			return false
 		}
 		link := [2]*Member{f.By, f.About}
@@ -187,14 +187,14 @@ func (e *Evidence) dropEarlyPublishes() {
 	isLed, failed, early := map[*Member]bool{}, map[*Member]*Fact{}, map[*Fact]bool{}
 	for _, f := range e.Facts {
 		switch {
-		case f.Sign == raftdiag.RequestFailed && f.What() == "publish":
+		case f.Sign == model.RequestFailed && f.What() == "publish":
 			failed[f.By] = nil
 			if isLed[f.By] && f.Times == 1 {
 				failed[f.By] = f
 			}
-		case f.Sign == raftdiag.Serving:
+		case f.Sign == model.Serving:
 			early[failed[f.By]] = true
-		case f.Sign == raftdiag.StartedUp || f.View != NoView:
+		case f.Sign == model.StartedUp || f.View != NoView:
 			isLed[f.By], failed[f.By] = f.ShowsLeader(), nil
 		}
 	}
@@ -213,7 +213,7 @@ func (e *Evidence) dropLateReplies() {
 		last := named[f.By]
 		isLate := last != nil && last.Group == f.Group && InRange(f.End, last.At, last.End+second) // the timeout is not measured yet
 		switch {
-		case f.Sign == raftdiag.NoLeaderKnown && isLate:
+		case f.Sign == model.NoLeaderKnown && isLate:
 			return true
 		case f.ShowsLeader():
 			named[f.By] = f
@@ -238,7 +238,7 @@ func (e *Evidence) dropStrayPlaintext() {
 	}
 
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		isPlaintext := f.Sign == raftdiag.PeerRefused && strings.Contains(f.Text, "first record does not look like a TLS handshake")
+		isPlaintext := f.Sign == model.PeerRefused && strings.Contains(f.Text, "first record does not look like a TLS handshake")
 		hasWitnesses := logs[f.By] && len(logs) > 1 && e.HasStamps
 		return isPlaintext && hasWitnesses && f.At > lastFailure+e.Timeouts(Quiet)
 	})

@@ -12,5 +12,5 @@
 // queries.go, health.go, routine.go and events.go query the result.
 //
 // Two names come from released packages: a [timeline.Speaker] is the log of one process, and a
-// [raftdiag.Trouble] is the class of an error, such as "connection refused" or "disk full".
+// [model.Trouble] is the class of an error, such as "connection refused" or "disk full".
 package history

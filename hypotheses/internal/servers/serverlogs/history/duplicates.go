@@ -6,15 +6,15 @@ import (
 	"sort"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 const (
 	// zoneStep divides the offset of every time zone.
-	zoneStep = raftdiag.Stamp(15 * time.Minute)
+	zoneStep = model.Stamp(15 * time.Minute)
 	// A process counts as alive at a time if it logs both before and after it, within aliveWithin.
-	aliveWithin = raftdiag.Stamp(time.Minute)
+	aliveWithin = model.Stamp(time.Minute)
 )
 
 // areTwoProcesses reports whether two logs with the same node ID come from two concurrent processes.
@@ -40,15 +40,15 @@ func areTwoProcesses(a, b *timeline.Speaker) bool {
 
 // isAliveDuring reports whether a writes shortly before and after some line of b, and does not start in between.
 func isAliveDuring(a, b *timeline.Speaker) bool {
-	var starts []raftdiag.Stamp
+	var starts []model.Stamp
 	for i := range a.Seen {
-		if SignOf(&a.Seen[i].Event) == raftdiag.StartedUp {
+		if SignOf(&a.Seen[i].Event) == model.StartedUp {
 			starts = append(starts, a.Seen[i].Time)
 		}
 	}
 
 	slices.Sort(starts)
-	isAliveAt := func(at raftdiag.Stamp) bool {
+	isAliveAt := func(at model.Stamp) bool {
 		return writesBetween(a, at-aliveWithin, at) && writesBetween(a, at, at+aliveWithin) && !IsNear(starts, at+aliveWithin/2, aliveWithin/2)
 	}
 	return slices.ContainsFunc(b.Spans, func(s timeline.Span) bool { return isAliveAt(s.From) || isAliveAt(s.To) }) ||
@@ -56,7 +56,7 @@ func isAliveDuring(a, b *timeline.Speaker) bool {
 }
 
 // writesBetween reports whether a log has a line after from and before to.
-func writesBetween(log *timeline.Speaker, from, to raftdiag.Stamp) bool {
+func writesBetween(log *timeline.Speaker, from, to model.Stamp) bool {
 	i := sort.Search(len(log.Spans), func(i int) bool { return log.Spans[i].To > from })
 	return i < len(log.Spans) && log.Spans[i].From < to
 }
@@ -78,26 +78,26 @@ func haveSeparateEvents(a, b *timeline.Speaker) bool {
 
 // A lineKind holds the attributes by which a logger may route a line to a file.
 type lineKind struct {
-	sign  raftdiag.Sign
-	level raftdiag.Level
+	sign  model.Sign
+	level model.Level
 	what  string
 }
 
 // timesByKind returns the timestamps, modulo zoneStep, of the start, identity, vote and connection lines in a log. Roles
 // and leaders are left out, since several modules of one process announce them.
-func timesByKind(log *timeline.Speaker) map[lineKind]map[raftdiag.Stamp]bool {
-	times := map[lineKind]map[raftdiag.Stamp]bool{}
+func timesByKind(log *timeline.Speaker) map[lineKind]map[model.Stamp]bool {
+	times := map[lineKind]map[model.Stamp]bool{}
 	for i := range log.Seen {
 		y := log.Seen[i].Symptom
 		if y == nil {
 			continue
 		}
 		switch y.Sign {
-		case raftdiag.StartedUp, raftdiag.NamesItself, raftdiag.CampaignBegun, raftdiag.VoteGranted, raftdiag.VoteRefused,
-			raftdiag.LinkUp, raftdiag.LinkDown:
+		case model.StartedUp, model.NamesItself, model.CampaignBegun, model.VoteGranted, model.VoteRefused,
+			model.LinkUp, model.LinkDown:
 			kind := lineKind{y.Sign, y.Level, y.What}
 			if times[kind] == nil {
-				times[kind] = map[raftdiag.Stamp]bool{}
+				times[kind] = map[model.Stamp]bool{}
 			}
 			times[kind][log.Seen[i].Time%zoneStep] = true
 		}
@@ -115,7 +115,7 @@ func haveSeparateAliases(a, b *timeline.Speaker, kind AliasKind) bool {
 func ownAliases(log *timeline.Speaker, kind AliasKind) map[string]bool {
 	aliases := map[string]bool{}
 	for i := range log.Seen {
-		if y := log.Seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp {
+		if y := log.Seen[i].Symptom; y != nil && y.Sign == model.StartedUp {
 			for _, w := range y.Self {
 				if KindOf(w) == kind {
 					aliases[w] = true
@@ -129,7 +129,7 @@ func ownAliases(log *timeline.Speaker, kind AliasKind) map[string]bool {
 // continuesInOtherZone reports whether b would begin right after the end of a if it were in another time zone.
 func continuesInOtherZone(a, b *timeline.Speaker) bool {
 	overlap := a.Spans[len(a.Spans)-1].To - b.Spans[0].From
-	return overlap < raftdiag.Stamp(14*time.Hour) && overlap%zoneStep > zoneStep-aliveWithin
+	return overlap < model.Stamp(14*time.Hour) && overlap%zoneStep > zoneStep-aliveWithin
 }
 
 // markClones resolves a duplicate ID if the logs show which process is the copy: it had an ID of its own, and then started
@@ -141,9 +141,9 @@ func (e *Evidence) markClones() {
 		hasOwnID, isMarked := map[*Member]bool{}, map[*Member]bool{}
 		for _, f := range e.Facts {
 			switch {
-			case f.Sign == raftdiag.StartedUp:
+			case f.Sign == model.StartedUp:
 				isMarked[f.By] = false
-			case f.Sign != raftdiag.NamesItself || isMarked[f.By]:
+			case f.Sign != model.NamesItself || isMarked[f.By]:
 			case !slices.Contains(f.Symptom.Self, d.ID):
 				hasOwnID[f.By] = hasOwnID[f.By] || hasAliasOfKind(f.Symptom.Self, IDAlias)
 			case hasOwnID[f.By]:
@@ -160,7 +160,7 @@ func (e *Evidence) markClones() {
 		// The original crashes if the copy acknowledges entries in its name. The quorum then depends on the copy, so replacing
 		// either of them would lose it.
 		if len(copies) == 0 || slices.ContainsFunc(e.Facts, func(f *Fact) bool {
-			return f.By == original.By && IsFatal[f.Sign] && f.Sign != raftdiag.DiskSlow && f.End >= copies[0].At
+			return f.By == original.By && IsFatal[f.Sign] && f.Sign != model.DiskSlow && f.End >= copies[0].At
 		}) {
 			return false
 		}
@@ -178,7 +178,7 @@ const clonedData = "cloned-data"
 
 // findStartName returns the name under which a line starts its process, or "".
 func findStartName(s *timeline.Sighting) string {
-	if y := s.Symptom; y != nil && y.Sign == raftdiag.StartedUp && len(y.Self) == 1 && KindOf(y.Self[0]) == NameAlias {
+	if y := s.Symptom; y != nil && y.Sign == model.StartedUp && len(y.Self) == 1 && KindOf(y.Self[0]) == NameAlias {
 		return y.Self[0]
 	}
 	return ""

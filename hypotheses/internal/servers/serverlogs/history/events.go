@@ -1,9 +1,9 @@
 package history
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // EachRoutineEvent calls visit for each start, clean shutdown, membership change and maintenance task, in time order. kind
-// is the kind of a [raftdiag.HistoryRow], and m is the affected member.
+// is the kind of a [model.HistoryRow], and m is the affected member.
 func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) {
 	type subject struct {
 		kind string
@@ -17,23 +17,23 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 		case f.BeginsRun && h.hasRunBefore(f):
 			isStopped[f.By] = false
 			if !h.IsUnplannedRestart(f) { // else it is an incident
-				visit(raftdiag.KindRestart, f, f.By)
+				visit(model.KindRestart, f, f.By)
 			}
 		case f.BeginsRun:
-			visit(raftdiag.KindStart, f, f.By)
-		case f.Sign == raftdiag.ShuttingDown && !isStopped[f.By] && h.isCleanShutdown(f):
+			visit(model.KindStart, f, f.By)
+		case f.Sign == model.ShuttingDown && !isStopped[f.By] && h.isCleanShutdown(f):
 			isStopped[f.By] = true
-			visit(raftdiag.KindStop, f, f.By)
+			visit(model.KindStop, f, f.By)
 		case len(additions) > 0 && f == additions[0]:
 			additions = additions[1:]
 			if !isAdded[f.About] { // each member logs it
 				isAdded[f.About] = true
-				visit(raftdiag.KindMemberAdded, f, f.About)
+				visit(model.KindMemberAdded, f, f.About)
 			}
 		case h.beginsRetirement(f) && !h.IsDuringStartup(f):
 			isAdded[f.About] = false
-			visit(raftdiag.KindMemberRetired, f, f.About)
-		case f.Sign == raftdiag.Maintenance && f.What() != "" && !h.isDuringFirstStart(f):
+			visit(model.KindMemberRetired, f, f.About)
+		case f.Sign == model.Maintenance && f.What() != "" && !h.isDuringFirstStart(f):
 			s := subject{f.What(), f.By}
 			if before := last[s]; before == nil || f.At-before.End > h.Timeouts(Around) { // several layers log its end
 				visit(s.kind, f, f.By)
@@ -66,7 +66,7 @@ func (h *History) hasRunBefore(start *Fact) bool {
 	}
 
 	for _, f := range Between(h.FactsAbout[m.Index], -Forever, start.At-h.Timeouts(Around)) {
-		wasConnected := f.HasSign(raftdiag.LinkUp, raftdiag.LeaderKnown) || IsLink[f.Sign] && f.Trouble == raftdiag.Closed
+		wasConnected := f.HasSign(model.LinkUp, model.LeaderKnown) || IsLink[f.Sign] && f.Trouble == model.Closed
 		if h.IsAligned && wasConnected {
 			return true
 		}

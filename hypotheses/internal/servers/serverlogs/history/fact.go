@@ -6,19 +6,19 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Fact is a line of a log, or a run of equal lines, with the members that it concerns.
 type Fact struct {
 	*timeline.Sighting
-	Seq         int            // its position in Evidence.Facts
-	At, End     raftdiag.Stamp // times of its first and last line, corrected for clock offsets
-	highestTerm raftdiag.Term  // the highest term that its log has printed so far
-	Sign        raftdiag.Sign
-	Trouble     raftdiag.Trouble // the error class
-	By, About   *Member          // the member that logged it, and the one that it refers to; About may be nil
+	Seq         int         // its position in Evidence.Facts
+	At, End     model.Stamp // times of its first and last line, corrected for clock offsets
+	highestTerm model.Term  // the highest term that its log has printed so far
+	Sign        model.Sign
+	Trouble     model.Trouble // the error class
+	By, About   *Member       // the member that logged it, and the one that it refers to; About may be nil
 	View        View
 	BeginsRun   bool // a run of its process begins here
 
@@ -37,20 +37,20 @@ const (
 )
 
 // SignOf returns the sign of an event's symptom, or the sign that corresponds to its kind.
-func SignOf(e *raftdiag.Event) raftdiag.Sign {
+func SignOf(e *model.Event) model.Sign {
 	switch {
 	case e.Symptom != nil:
 		return e.Symptom.Sign
-	case e.Kind == raftdiag.Panicked:
-		return raftdiag.Died
-	case e.Kind == raftdiag.Stopped:
-		return raftdiag.ShuttingDown
-	case e.Kind == raftdiag.Booted:
-		return raftdiag.StartedUp
-	case e.Kind == raftdiag.ConfigChanged:
-		return raftdiag.Membership
+	case e.Kind == model.Panicked:
+		return model.Died
+	case e.Kind == model.Stopped:
+		return model.ShuttingDown
+	case e.Kind == model.Booted:
+		return model.StartedUp
+	case e.Kind == model.ConfigChanged:
+		return model.Membership
 	}
-	return raftdiag.NoSign
+	return model.NoSign
 }
 
 // What returns the link, file or operation that the line refers to.
@@ -72,37 +72,37 @@ func (f *Fact) Condition() string {
 // IsAboutPeer reports whether the line refers to a known member other than the one that logged it.
 func (f *Fact) IsAboutPeer() bool { return f.About != nil && f.About != f.By }
 
-func (f *Fact) hasNonzeroTerm() bool { return f.Has(raftdiag.HasTerm) && f.Term != 0 }
+func (f *Fact) hasNonzeroTerm() bool { return f.Has(model.HasTerm) && f.Term != 0 }
 
 // isRetryableJoin reports whether the line is a failed join that may succeed without an operator.
 func (f *Fact) isRetryableJoin() bool {
-	return f.Sign == raftdiag.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble]
+	return f.Sign == model.JoinFailed && f.What() == "" && !IsIdentity[f.Trouble]
 }
 
 // isPeerConnection reports whether the line shows a new connection to another member. Gossip is connectionless.
 func (f *Fact) isPeerConnection() bool {
-	return f.Sign == raftdiag.LinkUp && f.IsAboutPeer() && f.What() != "gossip"
+	return f.Sign == model.LinkUp && f.IsAboutPeer() && f.What() != "gossip"
 }
 
 // DataDir returns the data directory with which the line's node starts, or "" if the line has none.
 func (f *Fact) DataDir() string {
-	if dir := strings.TrimLeft(f.What(), `["`); f.HasSign(raftdiag.StartedUp, raftdiag.TellsSettings) && strings.HasPrefix(dir, "/") {
+	if dir := strings.TrimLeft(f.What(), `["`); f.HasSign(model.StartedUp, model.TellsSettings) && strings.HasPrefix(dir, "/") {
 		return dir
 	}
 	return ""
 }
 
 // Way returns the direction of the link that the line refers to.
-func (f *Fact) Way() raftdiag.Way {
+func (f *Fact) Way() model.Way {
 	if f.Symptom == nil {
-		return raftdiag.AnyWay
+		return model.AnyWay
 	}
 	return f.Symptom.Way
 }
 
 // IsOwnRefusal reports whether the logging node itself, as opposed to its peer, rejected an append.
 func (f *Fact) IsOwnRefusal() bool {
-	return f.Sign == raftdiag.AppendRefused && f.Way() == raftdiag.Outbound
+	return f.Sign == model.AppendRefused && f.Way() == model.Outbound
 }
 
 // HasSign reports whether the fact has one of the signs.
@@ -115,17 +115,17 @@ func (f *Fact) HasTrouble(classes ...raftdiag.Trouble) bool {
 
 // StatesStorageFault reports whether a line says that the disk of its node is full or broken, or that its data is corrupt.
 func (f *Fact) StatesStorageFault() bool {
-	return f.HasSign(raftdiag.StorageBroken, raftdiag.Died) && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken, raftdiag.Corrupted)
+	return f.HasSign(model.StorageBroken, model.Died) && f.HasTrouble(model.DiskFull, model.DiskBroken, model.Corrupted)
 }
 
 // IsFirstStart reports whether a line of a start shows an empty Raft log.
 func (f *Fact) IsFirstStart() bool {
-	return f.Has(raftdiag.HasTerm|raftdiag.HasLast) && f.Term == 0 && f.Last == 0
+	return f.Has(model.HasTerm|model.HasLast) && f.Term == 0 && f.Last == 0
 }
 
 // NamesLostLeader reports whether the line identifies the leader that its node lost, which proves that there was one.
 func (f *Fact) NamesLostLeader() bool {
-	return f.Sign == raftdiag.LeaderLost && f.IsAboutPeer()
+	return f.Sign == model.LeaderLost && f.IsAboutPeer()
 }
 
 // ShowsLeader reports whether a node leads, or knows a leader.
@@ -141,21 +141,21 @@ func viewOf(f *Fact) View {
 	}
 
 	switch f.Sign {
-	case raftdiag.RoleTaken:
+	case model.RoleTaken:
 		switch {
-		case f.Role == raftdiag.Leader:
+		case f.Role == model.Leader:
 			return Leads
-		case f.Role == raftdiag.Candidate || f.Role == raftdiag.PreCandidate:
+		case f.Role == model.Candidate || f.Role == model.PreCandidate:
 			return Leaderless
 		case f.IsAboutPeer():
 			return KnowsLeader
 		}
 		return Yields
-	case raftdiag.LinkUp:
-		if f.What() == "replication" && f.Way() == raftdiag.Outbound {
+	case model.LinkUp:
+		if f.What() == "replication" && f.Way() == model.Outbound {
 			return Leads
 		}
-	case raftdiag.LeaderKnown:
+	case model.LeaderKnown:
 		switch {
 		case f.About == nil:
 		case f.About == f.By:
@@ -163,19 +163,19 @@ func viewOf(f *Fact) View {
 		default:
 			return KnowsLeader
 		}
-	case raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind:
+	case model.VoteIgnored, model.SnapshotApplied, model.ApplyBehind:
 		return KnowsLeader // commits arrive
-	case raftdiag.AppendRefused:
-		if f.IsOwnRefusal() && f.Has(raftdiag.HasLast) && f.Last == 0 {
+	case model.AppendRefused:
+		if f.IsOwnRefusal() && f.Has(model.HasLast) && f.Last == 0 {
 			return KnowsLeader // a leader has begun to fill a new member's log
 		}
-	case raftdiag.HigherTermSeen:
-		if f.Type == raftdiag.MsgHeartbeat || f.Type == raftdiag.MsgApp {
+	case model.HigherTermSeen:
+		if f.Type == model.MsgHeartbeat || f.Type == model.MsgApp {
 			return KnowsLeader
 		}
-	case raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun, raftdiag.VoteAsked, raftdiag.NoLeaderKnown:
+	case model.LeaderLost, model.QuorumLost, model.CampaignBegun, model.VoteAsked, model.NoLeaderKnown:
 		return Leaderless
-	case raftdiag.RequestFailed:
+	case model.RequestFailed:
 		if f.What() == "publish" {
 			return Leaderless
 		}
@@ -184,10 +184,10 @@ func viewOf(f *Fact) View {
 }
 
 // InRange reports whether from <= at <= to.
-func InRange(at, from, to raftdiag.Stamp) bool { return from <= at && at <= to }
+func InRange(at, from, to model.Stamp) bool { return from <= at && at <= to }
 
 // Between returns the facts of a sorted list that begin in [from, to].
-func Between(list []*Fact, from, to raftdiag.Stamp) []*Fact {
+func Between(list []*Fact, from, to model.Stamp) []*Fact {
 	i := sort.Search(len(list), func(i int) bool { return list[i].At >= from })
 	list = list[i:]
 	return list[:sort.Search(len(list), func(i int) bool { return list[i].At > to })]
@@ -204,7 +204,7 @@ func Latest(list []*Fact) (last *Fact) {
 }
 
 // FirstOfEach returns the first fact of each event. Facts within gap of that first one belong to the same event.
-func FirstOfEach(list []*Fact, gap raftdiag.Stamp) []*Fact {
+func FirstOfEach(list []*Fact, gap model.Stamp) []*Fact {
 	list = slices.Clone(list)
 	slices.SortStableFunc(list, func(a, b *Fact) int { return cmp.Compare(a.Seq, b.Seq) })
 	var out []*Fact
@@ -217,7 +217,7 @@ func FirstOfEach(list []*Fact, gap raftdiag.Stamp) []*Fact {
 }
 
 // CountEvents counts the lines that are more than gap apart, also within a run of equal lines.
-func CountEvents(list []*Fact, gap raftdiag.Stamp) int {
+func CountEvents(list []*Fact, gap model.Stamp) int {
 	n, last := 0, -Forever
 	for _, f := range list {
 		if f.At-last > gap {
@@ -242,7 +242,7 @@ func CountLines(list []*Fact) int {
 
 // IsUnreachable reports whether a line shows a peer that cannot be reached but may still be running.
 func IsUnreachable(f *Fact) bool {
-	return IsLink[f.Sign] && f.HasTrouble(raftdiag.Reset, raftdiag.TimedOut, raftdiag.NoRoute)
+	return IsLink[f.Sign] && f.HasTrouble(model.Reset, model.TimedOut, model.NoRoute)
 }
 
 // IsLinkError reports whether a line shows a failed connection, lost contact or a dropped message.
@@ -250,18 +250,18 @@ func IsLinkError(f *Fact) bool { return IsLink[f.Sign] }
 
 // IsAboutLink reports whether a line shows a link going up or down.
 func IsAboutLink(f *Fact) bool {
-	return f.HasSign(raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost) && f.What() != raftdiag.Joined
+	return f.HasSign(model.LinkUp, model.LinkDown, model.ContactLost) && f.What() != model.Joined
 }
 
 // IsConnectionLoss reports whether a line shows the loss of a persistent connection. Missed probes and heartbeats do not
 // count, since the peer may answer the next one without anything being logged.
 func (f *Fact) IsConnectionLoss() bool {
-	return f.Sign == raftdiag.ContactLost && f.What() != "" && f.What() != "gossip"
+	return f.Sign == model.ContactLost && f.What() != "" && f.What() != "gossip"
 }
 
 // IsStaleRoute reports whether an established connection of NATS has timed out, as opposed to a dial.
 func (f *Fact) IsStaleRoute() bool {
-	return IsLink[f.Sign] && f.What() == "route" && f.Trouble == raftdiag.TimedOut && f.Way() != raftdiag.Outbound
+	return IsLink[f.Sign] && f.What() == "route" && f.Trouble == model.TimedOut && f.Way() != model.Outbound
 }
 
 // WithSign returns a predicate for facts that have one of the signs.
@@ -272,13 +272,13 @@ func WithSign(list ...raftdiag.Sign) func(*Fact) bool {
 // ShowsLeaderlessTerms reports whether a candidate's term is well ahead of its last log entry. Every leader appends an
 // entry, so the terms in between had no leader.
 func ShowsLeaderlessTerms(f *Fact) bool {
-	return f.HasSign(raftdiag.CampaignBegun, raftdiag.VoteAsked) &&
-		f.Has(raftdiag.HasTerm|raftdiag.HasLogTerm) && f.Term >= f.LogTerm+Repeated
+	return f.HasSign(model.CampaignBegun, model.VoteAsked) &&
+		f.Has(model.HasTerm|model.HasLogTerm) && f.Term >= f.LogTerm+Repeated
 }
 
 // IsAbandonedWrite reports whether a line shows a write whose client stopped waiting.
 func (f *Fact) IsAbandonedWrite() bool {
-	return f.Sign == raftdiag.RequestSlow && f.What() == raftdiag.Unconfirmed
+	return f.Sign == model.RequestSlow && f.What() == model.Unconfirmed
 }
 
 // IsForcedShrink reports whether a running node was forced to make itself the only member of a group.
@@ -286,7 +286,7 @@ func (f *Fact) IsForcedShrink() bool { return f.What() == "forced" && len(f.Symp
 
 // IsForcedStart reports whether a node takes its members from a flag or a file, and not from its log.
 func (f *Fact) IsForcedStart() bool {
-	return f.Condition() == "forced-new-cluster" || f.Sign == raftdiag.Membership && f.What() == raftdiag.RecoveryFile
+	return f.Condition() == "forced-new-cluster" || f.Sign == model.Membership && f.What() == model.RecoveryFile
 }
 
 // PeerName returns the name of the peer that a line refers to, or "".

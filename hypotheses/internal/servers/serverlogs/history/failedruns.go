@@ -3,8 +3,8 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A failed run is one in which a process reported from its start to its end that it had no leader. It is judged on its own
@@ -40,7 +40,7 @@ func (h *History) findFailure(run []*Fact) (s Span, ok bool) {
 		return s, false
 	}
 
-	reports := generic.Filter(run, func(f *Fact) bool { return f.View == Leaderless || f.Sign == raftdiag.CampaignBarred })
+	reports := generic.Filter(run, func(f *Fact) bool { return f.View == Leaderless || f.Sign == model.CampaignBarred })
 	if CountEvents(reports, h.Timeouts(AtOnce)) < Repeated {
 		return s, false
 	}
@@ -57,7 +57,7 @@ func (h *History) IsInFailedRun(f *Fact) bool {
 }
 
 // ListLeaderless returns the failed runs that overlap a period, and the unplanned outages of a group within it.
-func (h *History) ListLeaderless(group string, from, to raftdiag.Stamp) (list []Span) {
+func (h *History) ListLeaderless(group string, from, to model.Stamp) (list []Span) {
 	for _, runs := range h.failedRuns {
 		list = append(list, generic.Filter(runs, func(s Span) bool { return s.From <= to && s.To >= from })...)
 	}

@@ -3,7 +3,7 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A leader change that takes less than two election timeouts is not a fault by itself, and does not prove a partition: one
@@ -18,10 +18,10 @@ func (l *Leadership) isBeforeLastChange(f *Fact) bool {
 		return false
 	}
 	// A pre-vote is for the term after the one that it prints.
-	if c.Term == 0 || f.Term > c.Term || f.Term == c.Term && f.Role == raftdiag.PreCandidate {
+	if c.Term == 0 || f.Term > c.Term || f.Term == c.Term && f.Role == model.PreCandidate {
 		return false
 	}
-	isWinnersCampaign := c.New == f.By && f.HasSign(raftdiag.CampaignBegun, raftdiag.RoleTaken, raftdiag.VoteAsked)
+	isWinnersCampaign := c.New == f.By && f.HasSign(model.CampaignBegun, model.RoleTaken, model.VoteAsked)
 	return isWinnersCampaign || f.NamesLostLeader() && f.About != c.New
 }
 
@@ -37,7 +37,7 @@ func (h *History) isOutdated(l *Leadership, f *Fact) bool {
 // old leader stepped down immediately, and no errors involve it then or soon after.
 func (h *History) markOrdinaryChanges(l *Leadership) {
 	type ending struct {
-		at  raftdiag.Stamp
+		at  model.Stamp
 		old *Member
 	}
 
@@ -53,7 +53,7 @@ func (h *History) markOrdinaryChanges(l *Leadership) {
 		}
 
 		isOldLeaderAlive := c.IsSuccession() && c.Old.LastLineAt() >= c.At
-		isBrief := o.To-o.From < 2*h.Timeout && o.First.Sign != raftdiag.QuorumLost
+		isBrief := o.To-o.From < 2*h.Timeout && o.First.Sign != model.QuorumLost
 
 		// A leader that resigns while it shuts down refuses connections afterwards.
 		hasResigned := o.First.By == c.Old && o.To-o.From < h.Timeout && h.followsShutdown(o.First)
@@ -71,12 +71,12 @@ func (h *History) markOrdinaryChanges(l *Leadership) {
 
 // hasErrorsAround reports whether any error involves a former leader between from and shortly after its successor was
 // elected. A log conflict counts, since it means that its last entries were never replicated.
-func (h *History) hasErrorsAround(m *Member, from, elected raftdiag.Stamp) bool {
+func (h *History) hasErrorsAround(m *Member, from, elected model.Stamp) bool {
 	until := elected + h.Timeouts(Missed)
 	return slices.ContainsFunc(Between(h.FactsAbout[m.Index], from, until), IsLinkError) ||
 		slices.ContainsFunc(Between(h.FactsBy[m.Index], from, until), func(f *Fact) bool {
 			isError := IsLink[f.Sign] || IsFatal[f.Sign] || IsLocalError[f.Sign]
-			isDisrupted := f.BeginsRun || f.Sign == raftdiag.LogConflict
+			isDisrupted := f.BeginsRun || f.Sign == model.LogConflict
 			losesSuccessor := f.At > elected+h.Timeouts(AtOnce) && f.View == Leaderless
 			return isError || isDisrupted || losesSuccessor
 		})

@@ -3,18 +3,18 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // ShowsHealth reports whether a line shows that something works: a leader, a connection, a served client.
 func (f *Fact) ShowsHealth() bool {
-	return f.ShowsLeader() || IsRecovery[f.Sign] && f.Sign != raftdiag.StartedUp
+	return f.ShowsLeader() || IsRecovery[f.Sign] && f.Sign != model.StartedUp
 }
 
 // IsHealthyAfter reports whether the line of m at pos is followed by a sign of health in its log or by a leader
 // in any log, or is part of its clean shutdown. at is the time of that line, or NoStamp.
-func (h *History) IsHealthyAfter(m *Member, pos raftdiag.Position, at raftdiag.Stamp) bool {
+func (h *History) IsHealthyAfter(m *Member, pos model.Position, at model.Stamp) bool {
 	stop := h.FinalStop[m.Index]
 	isAfterStop := stop != nil && stop.Pos.Source == pos.Source && stop.Pos.Line <= pos.Line
 	if isAfterStop && !h.StartsAgain(m, stop.At) {
@@ -28,7 +28,7 @@ func (h *History) IsHealthyAfter(m *Member, pos raftdiag.Position, at raftdiag.S
 		if f.LastPos.Source == pos.Source {
 			return f.LastPos.Line > pos.Line
 		}
-		return h.HasStamps && at != raftdiag.NoStamp && f.End > at
+		return h.HasStamps && at != model.NoStamp && f.End > at
 	})
 }
 
@@ -37,7 +37,7 @@ func (f *Fact) IsReady() bool { return f.Condition() == "ready" }
 
 // ShowsStateBefore reports whether the logs show that an incident did not begin before a time: an earlier line
 // identifies a leader, a member loses its leader just then, or the logs begin with a long time without errors.
-func (h *History) ShowsStateBefore(at raftdiag.Stamp) bool {
+func (h *History) ShowsStateBefore(at model.Stamp) bool {
 	isErrorFree := slices.ContainsFunc(h.Members, func(m *Member) bool { return m.FirstLineAt() < at-h.Timeouts(LongQuiet) })
 	for _, f := range Between(h.Facts, -Forever, at) {
 		if f.ShowsLeader() && !IsError[f.Sign] || f.NamesLostLeader() {
@@ -69,6 +69,6 @@ func (h *History) isOnlyServedClient() bool {
 
 // HasOutlived reports whether a member kept logging for so long after an unrecognised error that the error says
 // nothing about its current state. at may be NoStamp.
-func (h *History) HasOutlived(m *Member, at raftdiag.Stamp) bool {
-	return h.HasStamps && at != raftdiag.NoStamp && m.LastLineAt()-at > h.Timeouts(outlived)
+func (h *History) HasOutlived(m *Member, at model.Stamp) bool {
+	return h.HasStamps && at != model.NoStamp && m.LastLineAt()-at > h.Timeouts(outlived)
 }

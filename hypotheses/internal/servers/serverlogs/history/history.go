@@ -6,17 +6,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Span is a period in which a node or a whole group has no leader, or in which a node is stopped on purpose. To is Forever
 // if the logs do not show its end.
 type Span struct {
-	From, To    raftdiag.Stamp
+	From, To    model.Stamp
 	First       *Fact // the line with which it begins
 	Last        *Fact // the line that ends it
 	Group       string
@@ -24,7 +24,7 @@ type Span struct {
 	IsUnplanned bool    // no stop or transfer explains it
 	Deposer     *Member // the member whose higher term made the old leader step down
 
-	LongestGap raftdiag.Stamp // between two lines in which a node reports that it has no leader
+	LongestGap model.Stamp // between two lines in which a node reports that it has no leader
 }
 
 // IsOpen reports whether the span lasts beyond the end of the logs.
@@ -35,17 +35,17 @@ func (s *Span) Concerns(group string) bool { return equalOrUnknown(s.Group, grou
 
 // A LeaderChange records an election. Old is nil for the first known leader, and equals New for a re-election.
 type LeaderChange struct {
-	At            raftdiag.Stamp
+	At            model.Stamp
 	Line          *Fact
 	Group         string
 	Old, New      *Member
-	Term          raftdiag.Term
-	IsPlanned     bool           // a transfer or a clean shutdown preceded it
-	IsUnplanned   bool           // the old leader failed, or its followers lost it
-	IsRapid       bool           // it came soon after the previous change, although the old leader was not lost
-	IsLearnedLate bool           // the old leader missed the election, and the loss of contact was logged only later
-	LearnedAt     raftdiag.Stamp // when that was logged
-	IsUnexplained bool           // no cause is logged; the old leader's log is missing and it is never mentioned again
+	Term          model.Term
+	IsPlanned     bool        // a transfer or a clean shutdown preceded it
+	IsUnplanned   bool        // the old leader failed, or its followers lost it
+	IsRapid       bool        // it came soon after the previous change, although the old leader was not lost
+	IsLearnedLate bool        // the old leader missed the election, and the loss of contact was logged only later
+	LearnedAt     model.Stamp // when that was logged
+	IsUnexplained bool        // no cause is logged; the old leader's log is missing and it is never mentioned again
 }
 
 // IsSuccession reports whether one known leader replaced another.
@@ -55,46 +55,46 @@ func (c *LeaderChange) IsSuccession() bool { return c.Old != nil && c.Old != c.N
 // returns. Lists by member are indexed by Member.Index.
 type History struct {
 	*Evidence
-	Zones   map[string]raftdiag.Stamp // by member name: the offset subtracted from its timestamps (time zone, year or skew)
-	Cluster string                    // see Cluster.Name
-	Notes   []raftdiag.Note           // corrected clocks, and lines that were not judged
+	Zones   map[string]model.Stamp // by member name: the offset subtracted from its timestamps (time zone, year or skew)
+	Cluster string                 // see Cluster.Name
+	Notes   []model.Note           // corrected clocks, and lines that were not judged
 
 	isTested bool // see IsTested
 
-	Runs            [][]*Fact          // by member: the first line of each run of its process
-	PlannedStops    [][]Span           // by member: from a clean shutdown until it is back and has a leader
-	failedRuns      [][]Span           // by member: see failedruns.go
-	FinalStop       []*Fact            // by member: the clean shutdown from which it did not recover
-	Additions       []*Fact            // the lines that add a member to the running cluster
-	Retirements     []*Span            // by member: the period for which it was deliberately removed, or nil
-	KnewLeaderAt    [][]raftdiag.Stamp // by member: the moments at which it knew a leader
-	Campaigns       [][]*Fact          // by member: the first line of each of its campaigns
-	StorageFailures [][]*Fact          // by member: its storage errors
-	Unreached       [][]*Fact          // by member: peers' failures to reach it
-	Disconnects     [][]*Fact          // by member: peers' losses of a persistent connection to it
-	Reached         [][]*Fact          // by member: the lines in which a peer connects to it or follows it
-	Roles           [][]*Fact          // by member: the lines in which it takes a role
-	maintenance     []*Fact            // backups, defragmentations and upgrades
-	firstServedAt   []raftdiag.Stamp   // by member: when its first run began to serve; 0 if unknown
-	applied         []*Fact            // the lines that imply a commit
-	ShutdownAt      raftdiag.Stamp     // start of the clean shutdown of the whole cluster; after End if there is none
-	ShowsVotes      bool               // some log shows votes
-	ShowsCampaigns  bool               // some log shows campaigns
+	Runs            [][]*Fact       // by member: the first line of each run of its process
+	PlannedStops    [][]Span        // by member: from a clean shutdown until it is back and has a leader
+	failedRuns      [][]Span        // by member: see failedruns.go
+	FinalStop       []*Fact         // by member: the clean shutdown from which it did not recover
+	Additions       []*Fact         // the lines that add a member to the running cluster
+	Retirements     []*Span         // by member: the period for which it was deliberately removed, or nil
+	KnewLeaderAt    [][]model.Stamp // by member: the moments at which it knew a leader
+	Campaigns       [][]*Fact       // by member: the first line of each of its campaigns
+	StorageFailures [][]*Fact       // by member: its storage errors
+	Unreached       [][]*Fact       // by member: peers' failures to reach it
+	Disconnects     [][]*Fact       // by member: peers' losses of a persistent connection to it
+	Reached         [][]*Fact       // by member: the lines in which a peer connects to it or follows it
+	Roles           [][]*Fact       // by member: the lines in which it takes a role
+	maintenance     []*Fact         // backups, defragmentations and upgrades
+	firstServedAt   []model.Stamp   // by member: when its first run began to serve; 0 if unknown
+	applied         []*Fact         // the lines that imply a commit
+	ShutdownAt      model.Stamp     // start of the clean shutdown of the whole cluster; after End if there is none
+	ShowsVotes      bool            // some log shows votes
+	ShowsCampaigns  bool            // some log shows campaigns
 
 	Groups        map[string]*Leadership
 	GroupNames    []string // in order of appearance
 	Outages       []*Span  // times in which a group had no leader, in order
 	longOutages   []*Span  // those of them that are too long to be routine
 	Changes       []*LeaderChange
-	Leaderless    [][]*Span      // by member: times in which it knew no leader
-	FirstLeaderAt raftdiag.Stamp // when the first leader was known
+	Leaderless    [][]*Span   // by member: times in which it knew no leader
+	FirstLeaderAt model.Stamp // when the first leader was known
 
 	OutageIndex     SpanIndex   // of Outages
 	LeaderlessIndex []SpanIndex // of Leaderless
 
 	LateLosses       map[*Fact]bool      // the lines with which a leader learns late that it was replaced
-	FirstConnectedAt []raftdiag.Stamp    // by member: when a peer first logged a connection to it, excluding gossip
-	LastConnectedAt  []raftdiag.Stamp    // by member: when a peer last did, including gossip
+	FirstConnectedAt []model.Stamp       // by member: when a peer first logged a connection to it, excluding gossip
+	LastConnectedAt  []model.Stamp       // by member: when a peer last did, including gossip
 	ShowsAllMembers  bool                // see connectsToAllVoters
 	AddressChanges   map[*Member][]*Fact // by member: the lines with which its address changed
 	logsYields       map[*Member]bool    // cache for keepsLeading: whether a member logs its step-downs
@@ -106,12 +106,12 @@ type Leadership struct {
 	Leader          *Member // the last one that is known
 	OpenOutage      *Span   // nil unless the group has no leader at the end
 	Outages         []*Span
-	Leaderless      map[*Member][]*Span        // the times in which each member knew no leader
-	OpenLeaderless  map[*Member]*Span          // those of them that have not ended
-	LeaderlessUntil map[*Member]raftdiag.Stamp // when each member last reported having no leader
-	LastViewAt      map[*Member]raftdiag.Stamp // when each member last logged a start, a transfer or a View
-	transferAt      raftdiag.Stamp             // when a leadership transfer was last requested
-	LeaderOfTerm    map[raftdiag.Term]*Member
+	Leaderless      map[*Member][]*Span     // the times in which each member knew no leader
+	OpenLeaderless  map[*Member]*Span       // those of them that have not ended
+	LeaderlessUntil map[*Member]model.Stamp // when each member last reported having no leader
+	LastViewAt      map[*Member]model.Stamp // when each member last logged a start, a transfer or a View
+	transferAt      model.Stamp             // when a leadership transfer was last requested
+	LeaderOfTerm    map[model.Term]*Member
 	Changes         []*LeaderChange
 	Elections       []*Fact // the lines of unplanned changes, and the campaigns before which terms imply a leader
 	lastCampaign    *Fact
@@ -132,7 +132,7 @@ type Leadership struct {
 func buildHistory(e *Evidence) *History {
 	n := len(e.Members)
 	h := &History{Evidence: e, LateLosses: map[*Fact]bool{}, AddressChanges: map[*Member][]*Fact{}, Runs: make([][]*Fact, n),
-		PlannedStops: make([][]Span, n), FinalStop: make([]*Fact, n), KnewLeaderAt: make([][]raftdiag.Stamp, n),
+		PlannedStops: make([][]Span, n), FinalStop: make([]*Fact, n), KnewLeaderAt: make([][]model.Stamp, n),
 		Campaigns: make([][]*Fact, n), Leaderless: make([][]*Span, n), Groups: map[string]*Leadership{}, FirstLeaderAt: Forever,
 		isTested: e.isOfTestedSystem()}
 
@@ -142,9 +142,9 @@ func buildHistory(e *Evidence) *History {
 		campaigns := map[string]bool{} // by group: since its own campaign, it named no leader
 		for _, f := range e.FactsBy[m.Index] {
 			switch {
-			case f.Sign == raftdiag.VoteIgnored && campaigns[f.Group]:
+			case f.Sign == model.VoteIgnored && campaigns[f.Group]:
 				f.View = NoView // it waits for the next election, and hears no leader
-			case f.Sign == raftdiag.CampaignBegun || f.Sign == raftdiag.RoleTaken && f.View == Leaderless:
+			case f.Sign == model.CampaignBegun || f.Sign == model.RoleTaken && f.View == Leaderless:
 				campaigns[f.Group] = true
 			case f.View != NoView && f.View != Leaderless:
 				delete(campaigns, f.Group)
@@ -157,22 +157,22 @@ func buildHistory(e *Evidence) *History {
 				h.KnewLeaderAt[m.Index] = append(h.KnewLeaderAt[m.Index], f.At-e.Timeout) // until then
 			}
 
-			if f.Sign == raftdiag.CampaignBegun || f.Sign == raftdiag.RoleTaken && f.View == Leaderless {
+			if f.Sign == model.CampaignBegun || f.Sign == model.RoleTaken && f.View == Leaderless {
 				calls = append(calls, f)
 			}
-			h.ShowsVotes = h.ShowsVotes || f.HasSign(raftdiag.VoteGot, raftdiag.VoteGranted)
+			h.ShowsVotes = h.ShowsVotes || f.HasSign(model.VoteGot, model.VoteGranted)
 		}
 
 		h.Campaigns[m.Index] = FirstOfEach(calls, e.Timeouts(AtOnce))
 		h.ShowsCampaigns = h.ShowsCampaigns || len(calls) > 0
 		h.Unreached = append(h.Unreached, generic.Filter(e.FactsAbout[m.Index], IsUnreachable))
 		h.Disconnects = append(h.Disconnects, generic.Filter(e.FactsAbout[m.Index], (*Fact).IsConnectionLoss))
-		h.Reached = append(h.Reached, generic.Filter(e.FactsAbout[m.Index], WithSign(raftdiag.LinkUp, raftdiag.LeaderKnown)))
-		h.Roles = append(h.Roles, generic.Filter(e.FactsBy[m.Index], WithSign(raftdiag.RoleTaken)))
+		h.Reached = append(h.Reached, generic.Filter(e.FactsAbout[m.Index], WithSign(model.LinkUp, model.LeaderKnown)))
+		h.Roles = append(h.Roles, generic.Filter(e.FactsBy[m.Index], WithSign(model.RoleTaken)))
 		h.StorageFailures = append(h.StorageFailures, generic.Filter(e.FactsBy[m.Index], (*Fact).StatesStorageFault))
 	}
 
-	h.maintenance = generic.Filter(h.Facts, WithSign(raftdiag.Maintenance))
+	h.maintenance = generic.Filter(h.Facts, WithSign(model.Maintenance))
 	h.findRuns()
 	h.findAddresses()
 	h.countVoters()
@@ -196,11 +196,11 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 		return cmp.Or(strings.Compare(a.Source, b.Source), strings.Compare(a.Writer, b.Writer))
 	})
 	e := GatherEvidence(logs, o)
-	var notes []raftdiag.Note
-	zones := map[string]raftdiag.Stamp{}
+	var notes []model.Note
+	zones := map[string]model.Stamp{}
 
 	if offsets := e.findZoneOffsets(); len(offsets) > 0 {
-		byZone, bySkew := map[*Member]raftdiag.Stamp{}, map[*Member]raftdiag.Stamp{}
+		byZone, bySkew := map[*Member]model.Stamp{}, map[*Member]model.Stamp{}
 		for m, d := range offsets {
 			zones[m.Name] = d
 			if isZoneOffset(d) {
@@ -226,7 +226,7 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 	}
 
 	if dropped > 0 {
-		notes = append(notes, raftdiag.Note{Name: "too-many", Evidence: []raftdiag.Quote{},
+		notes = append(notes, model.Note{Name: "too-many", Evidence: []model.Quote{},
 			Summary: fmt.Sprintf("%s over the limit for one log were not analyzed (hint: pass a shorter time range)",
 				phrase.CountOf(dropped, "line"))})
 	}

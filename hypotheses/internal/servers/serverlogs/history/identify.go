@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -107,7 +107,7 @@ func (r *resolver) joinLoggedAliases() {
 				continue
 			}
 
-			provesMembership := y.Sign == raftdiag.LeaderKnown || y.Sign == raftdiag.LeaderLost || y.Sign == raftdiag.HigherTermSeen
+			provesMembership := y.Sign == model.LeaderKnown || y.Sign == model.LeaderLost || y.Sign == model.HigherTermSeen
 			if provesMembership && len(y.Peer) > 0 && KindOf(y.Peer[0]) < WildcardAlias {
 				r.Find(y.Peer[0]) // register the peer, even if no other line mentions it
 			}
@@ -292,7 +292,7 @@ func listOwnVotes(log *timeline.Speaker) []string {
 	for i := range log.Seen {
 		if s := &log.Seen[i]; s.Symptom != nil && len(s.Symptom.Peer) > 0 {
 			soFar, isSeen := isOwn[s.Symptom.Peer[0]]
-			isFirstVote := s.Symptom.Sign == raftdiag.VoteGot && s.Has(raftdiag.HasCount) && s.Count == 1
+			isFirstVote := s.Symptom.Sign == model.VoteGot && s.Has(model.HasCount) && s.Count == 1
 			isOwn[s.Symptom.Peer[0]] = (soFar || !isSeen) && isFirstVote
 		}
 	}
@@ -303,8 +303,8 @@ func listOwnVotes(log *timeline.Speaker) []string {
 // node before any other.
 func isOwnGossipJoin(seen []timeline.Sighting) bool {
 	const within = 6 // lines
-	joins := func(y *raftdiag.Symptom) bool {
-		return y != nil && y.Sign == raftdiag.LinkUp && y.What == "gossip" && len(y.Peer) > 0
+	joins := func(y *model.Symptom) bool {
+		return y != nil && y.Sign == model.LinkUp && y.What == "gossip" && len(y.Peer) > 0
 	}
 	last := &seen[len(seen)-1]
 	if !joins(last.Symptom) {
@@ -312,7 +312,7 @@ func isOwnGossipJoin(seen []timeline.Sighting) bool {
 	}
 
 	for i := len(seen) - 2; i >= 0 && last.Pos.Line-seen[i].Pos.Line <= within && !joins(seen[i].Symptom); i-- {
-		if y := seen[i].Symptom; y != nil && y.Sign == raftdiag.StartedUp && y.What == raftdiag.EndsSilently {
+		if y := seen[i].Symptom; y != nil && y.Sign == model.StartedUp && y.What == model.EndsSilently {
 			return true
 		}
 	}
@@ -332,8 +332,8 @@ func isCopy(a, b *timeline.Speaker) bool {
 	}
 
 	type line struct {
-		at   raftdiag.Stamp
-		sign raftdiag.Sign
+		at   model.Stamp
+		sign model.Sign
 	}
 
 	have := map[line]bool{}
@@ -382,9 +382,9 @@ func (r *resolver) identifyByElimination() {
 			}
 
 			switch y.Sign {
-			case raftdiag.LinkUp, raftdiag.LinkDown, raftdiag.ContactLost, raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.VoteDenied,
-				raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.AppendRefused, raftdiag.SendDropped,
-				raftdiag.SnapshotSent:
+			case model.LinkUp, model.LinkDown, model.ContactLost, model.VoteAsked, model.VoteGot, model.VoteDenied,
+				model.VoteGranted, model.VoteRefused, model.VoteIgnored, model.AppendRefused, model.SendDropped,
+				model.SnapshotSent:
 				named[i][y.Peer[0]] = true
 				if y.What != "gossip" {
 					known[y.Peer[0]] = true
@@ -442,7 +442,7 @@ func (r *resolver) identifyByElimination() {
 // isSilentWhileMissed reports whether log i could belong to the node root: it falls silent before peers lose
 // contact with that node, and resumes, if at all, with a start after their last error.
 func (r *resolver) isSilentWhileMissed(i int, root string) bool {
-	from, to := Forever, raftdiag.NoStamp
+	from, to := Forever, model.NoStamp
 	for _, log := range r.logs {
 		for k := range log.Seen {
 			s := &log.Seen[k]
@@ -463,7 +463,7 @@ func (r *resolver) isSilentWhileMissed(i int, root string) bool {
 	}
 
 	return next > 0 && spans[next].From >= to && slices.ContainsFunc(r.logs[i].Seen, func(s timeline.Sighting) bool {
-		return s.Time >= to && s.Time <= spans[next].To && SignOf(&s.Event) == raftdiag.StartedUp
+		return s.Time >= to && s.Time <= spans[next].To && SignOf(&s.Event) == model.StartedUp
 	})
 }
 

@@ -1,8 +1,8 @@
 package history
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // FindInterleaved returns the member of the only log, if that log mixes the lines of several nodes and identifies none of them.
@@ -24,18 +24,18 @@ func (h *History) FindInterleaved() *Member {
 func (h *History) hasBothRoles(facts []*Fact) bool {
 	type role struct {
 		group string
-		raftdiag.Role
+		model.Role
 	}
 
-	opposite := map[raftdiag.Role]raftdiag.Role{raftdiag.Leader: raftdiag.Follower, raftdiag.Follower: raftdiag.Leader}
+	opposite := map[model.Role]model.Role{model.Leader: model.Follower, model.Follower: model.Leader}
 	last, hasBoth := map[role]*Fact{}, false
 	for _, f := range facts {
-		if f.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.HigherTermSeen) || f.View == Leaderless {
+		if f.HasSign(model.RoleTaken, model.LeaderKnown, model.HigherTermSeen) || f.View == Leaderless {
 			return false
 		}
 
 		other, isOfRole := opposite[f.Role]
-		if !f.Has(raftdiag.HasRole) || !isOfRole {
+		if !f.Has(model.HasRole) || !isOfRole {
 			continue
 		}
 
@@ -54,9 +54,9 @@ func leadsAndFollows(facts []*Fact) bool {
 	for _, f := range facts {
 		switch {
 		case !f.IsAboutPeer():
-		case f.Sign == raftdiag.LeaderLost:
+		case f.Sign == model.LeaderLost:
 			lost = f
-		case f.Sign == raftdiag.ContactLost && f.Duration > 0:
+		case f.Sign == model.ContactLost && f.Duration > 0:
 			before := reported[f.About]
 			isSameSilence := before != nil && before.Group == f.Group && f.End-raftdiag.Stamp(f.Duration) < before.At
 			if isSameSilence && lost != nil && lost.Group == f.Group && lost.About != f.About && lost.At > before.At {

@@ -4,8 +4,8 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // retractSoloBootstrap discards a node's leadership in its first terms if it later follows another node in term 1: it
@@ -14,7 +14,7 @@ func retractSoloBootstrap(facts []*Fact) {
 	soloLeads := map[string][]*Fact{}
 	for _, f := range facts {
 		switch {
-		case f.Term >= Repeated || !f.Has(raftdiag.HasTerm):
+		case f.Term >= Repeated || !f.Has(model.HasTerm):
 		case f.View == Leads:
 			soloLeads[f.Group] = append(soloLeads[f.Group], f)
 		case f.View == KnowsLeader && f.Term == 1:
@@ -31,8 +31,8 @@ func (h *History) ensureGroup(name string) *Leadership {
 	l := h.Groups[name]
 	if l == nil {
 		l = &Leadership{Group: name, Leaderless: map[*Member][]*Span{}, OpenLeaderless: map[*Member]*Span{},
-			LeaderlessUntil: map[*Member]raftdiag.Stamp{}, LastViewAt: map[*Member]raftdiag.Stamp{}, transferAt: -Forever,
-			LeaderOfTerm: map[raftdiag.Term]*Member{}}
+			LeaderlessUntil: map[*Member]model.Stamp{}, LastViewAt: map[*Member]model.Stamp{}, transferAt: -Forever,
+			LeaderOfTerm: map[model.Term]*Member{}}
 		h.Groups[name] = l
 		h.GroupNames = append(h.GroupNames, name)
 	}
@@ -56,19 +56,19 @@ func (h *History) findLeaderships() {
 			h.addShrinkOutage(h.ensureGroup(f.Group), f)
 		}
 
-		if f.HasSign(raftdiag.StartedUp, raftdiag.Membership) {
+		if f.HasSign(model.StartedUp, model.Membership) {
 			if list, size := h.ListedVoters(f); size > 0 {
 				alone[m] = size == 1 && !forced[m] && !slices.ContainsFunc(list, func(n *Member) bool { return n != m && len(m.Aliases) > 0 })
 			}
 		}
 
-		if l := h.Groups[f.Group]; f.Sign == raftdiag.LogConflict && f.What() == "" && l.hasLeader() {
+		if l := h.Groups[f.Group]; f.Sign == model.LogConflict && f.What() == "" && l.hasLeader() {
 			if s, c := l.OpenLeaderless[m], l.LastChange(); s != nil && c != nil && c.Line.Seq > s.First.Seq {
 				l.endLeaderless(m, f) // the entries of a leader that was elected since replace its own
 			}
 		}
 
-		if v == NoView && !f.BeginsRun && f.Sign != raftdiag.TransferBegun {
+		if v == NoView && !f.BeginsRun && f.Sign != model.TransferBegun {
 			continue
 		}
 
@@ -81,7 +81,7 @@ func (h *History) findLeaderships() {
 		}
 
 		h.endSpansAtGap(l, f)
-		if f.Sign == raftdiag.TransferBegun {
+		if f.Sign == model.TransferBegun {
 			l.transferAt = f.At
 		}
 
@@ -130,7 +130,7 @@ func (h *History) resolveStepDown(l *Leadership, f *Fact) View {
 		return Leaderless
 	}
 	lost := l.OpenLeaderless[f.By]
-	if lost == nil || lost.First.Sign == raftdiag.QuorumLost {
+	if lost == nil || lost.First.Sign == model.QuorumLost {
 		return NoView
 	}
 	namesLeader := f.Symptom != nil && len(f.Symptom.Peer) > 0
@@ -148,23 +148,23 @@ func (h *History) resolveStepDown(l *Leadership, f *Fact) View {
 // noteLeader records that the node that logged f has a leader, and a leader change if f identifies a new one.
 func (h *History) noteLeader(l *Leadership, f *Fact) {
 	l.HasKnownLeader = true
-	l.IsAnnounced = l.IsAnnounced || f.Sign == raftdiag.LeaderKnown && f.IsAboutPeer() && h.IsTested()
+	l.IsAnnounced = l.IsAnnounced || f.Sign == model.LeaderKnown && f.IsAboutPeer() && h.IsTested()
 	if f.View != Yields {
-		if f.View == Leads || f.Sign == raftdiag.LeaderKnown && f.About != nil {
+		if f.View == Leads || f.Sign == model.LeaderKnown && f.About != nil {
 			h.addRestartOutage(l, f)
 		}
 		l.LastNamed, l.LastYield = f, nil
 	}
 
 	l.endLeaderless(f.By, f)
-	if f.Sign == raftdiag.LinkUp && h.IsAligned { // the peer has accepted an append
+	if f.Sign == model.LinkUp && h.IsAligned { // the peer has accepted an append
 		l.endLeaderless(f.About, f)
 	}
 
 	leader := f.About
 	if f.View == Leads {
 		leader = f.By
-	} else if f.HasSign(raftdiag.VoteIgnored, raftdiag.SnapshotApplied, raftdiag.ApplyBehind) {
+	} else if f.HasSign(model.VoteIgnored, model.SnapshotApplied, model.ApplyBehind) {
 		return // these imply a leader without identifying it
 	}
 
@@ -219,7 +219,7 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 	l.LeaderlessUntil[m] = max(l.LeaderlessUntil[m], f.End)
 	switch {
 	case l.Leader != nil:
-	case f.Sign == raftdiag.QuorumLost:
+	case f.Sign == model.QuorumLost:
 		l.Leader = m // only a leader logs this
 	case f.NamesLostLeader():
 		l.Leader, l.HasKnownLeader = f.About, true
@@ -275,7 +275,7 @@ func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 	isRestart := next.BeginsRun && l.OpenLeaderless[next.By] != nil
 	wasInterrupted := isRestart || l.HasKnownLeader && h.HasRepeatedCampaigns(&Span{From: from, To: last})
 	nearby := Between(h.Facts, last-h.Timeouts(Quiet), last+h.Timeouts(Quiet))
-	if !wasInterrupted && !slices.ContainsFunc(nearby, WithSign(raftdiag.ShuttingDown, raftdiag.Died)) {
+	if !wasInterrupted && !slices.ContainsFunc(nearby, WithSign(model.ShuttingDown, model.Died)) {
 		return
 	}
 
@@ -292,11 +292,11 @@ func (h *History) endSpansAtGap(l *Leadership, next *Fact) {
 // noteImpliedLeader infers an unlogged leader between two campaigns that print their timeout. Without a leader every timeout
 // raises the term, so far too few terms for the elapsed time imply that there was one.
 func (h *History) noteImpliedLeader(l *Leadership, f *Fact) {
-	if f.Sign != raftdiag.CampaignBegun || !f.Has(raftdiag.HasTerm) {
+	if f.Sign != model.CampaignBegun || !f.Has(model.HasTerm) {
 		return
 	}
 
-	before, wait := l.lastCampaign, raftdiag.Stamp(f.Duration)
+	before, wait := l.lastCampaign, model.Stamp(f.Duration)
 	l.lastCampaign = f
 	if before == nil || wait == 0 || !h.HasStamps || l.HasKnownLeader {
 		return
@@ -333,7 +333,7 @@ func (l *Leadership) IsOnlyLoggedByLeaders() bool { return l.Group != "" && !l.I
 func (l *Leadership) hasLeader() bool { return l != nil && l.Leader != nil && l.OpenOutage == nil }
 
 // IsNamedSince reports whether a line has shown a leader explicitly since the given time.
-func (l *Leadership) IsNamedSince(at raftdiag.Stamp) bool {
+func (l *Leadership) IsNamedSince(at model.Stamp) bool {
 	return l.LastNamed != nil && l.LastNamed.End >= at
 }
 
@@ -428,8 +428,8 @@ func (h *History) recordOutageBefore(l *Leadership, c *LeaderChange) {
 func (h *History) listLeaderLosses(l *Leadership, f *Fact) (losses []*Span) {
 	keptLeading := l.Leader != nil && h.keepsLeading(l.Leader, f.At)
 	isLoss := func(s *Span) bool {
-		return s.First.HasSign(raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun) ||
-			s.First.Sign == raftdiag.RoleTaken && keptLeading
+		return s.First.HasSign(model.LeaderLost, model.QuorumLost, model.CampaignBegun) ||
+			s.First.Sign == model.RoleTaken && keptLeading
 	}
 
 	for _, m := range h.Members {
@@ -448,7 +448,7 @@ func (h *History) listLeaderLosses(l *Leadership, f *Fact) (losses []*Span) {
 
 // keepsLeading reports whether a leader that normally logs its step-downs logged none when its successor was elected, which
 // rules out a handover.
-func (h *History) keepsLeading(m *Member, at raftdiag.Stamp) bool {
+func (h *History) keepsLeading(m *Member, at model.Stamp) bool {
 	facts := h.FactsBy[m.Index]
 	logsStepDowns, known := h.logsYields[m]
 	if !known {
@@ -465,7 +465,7 @@ func (h *History) keepsLeading(m *Member, at raftdiag.Stamp) bool {
 
 // findLeaderFailure returns the first line, shortly before at and after the last leader change, in which the leader's
 // storage fails or a peer cannot reach it. Closed and refused connections do not count: a clean shutdown causes those too.
-func (h *History) findLeaderFailure(l *Leadership, at raftdiag.Stamp) *Fact {
+func (h *History) findLeaderFailure(l *Leadership, at model.Stamp) *Fact {
 	since := at - h.Timeouts(Quiet)
 	if n := len(l.Changes); n > 0 {
 		since = max(since, l.Changes[n-1].At+h.Timeouts(AtOnce))
@@ -488,13 +488,13 @@ func (h *History) findLeaderFailure(l *Leadership, at raftdiag.Stamp) *Fact {
 
 // findLateDisconnect returns the line in which a peer drops its connection to a replaced leader that has not yet logged the
 // change. The transport's timeout is longer than Raft's.
-func (h *History) findLateDisconnect(l *Leadership, at raftdiag.Stamp) *Fact {
+func (h *History) findLateDisconnect(l *Leadership, at model.Stamp) *Fact {
 	later := Between(h.Disconnects[l.Leader.Index], at, Forever)
 	if len(later) == 0 || !l.Leader.HasLog() || l.Leader.FirstLineAt() > at {
 		return nil
 	}
 	if slices.ContainsFunc(Between(h.FactsBy[l.Leader.Index], at-h.Timeouts(Around), later[0].At), func(f *Fact) bool {
-		return f.Group == l.Group && f.View != NoView || f.HasSign(raftdiag.StartedUp, raftdiag.ShuttingDown)
+		return f.Group == l.Group && f.View != NoView || f.HasSign(model.StartedUp, model.ShuttingDown)
 	}) {
 		return nil
 	}
@@ -504,7 +504,7 @@ func (h *History) findLateDisconnect(l *Leadership, at raftdiag.Stamp) *Fact {
 // markLateLoss marks the last change as unplanned if the old leader now reports losing its quorum or leader, and had not
 // noticed the election until then. That rules out a handover.
 func (h *History) markLateLoss(l *Leadership, f *Fact) {
-	if f.By == l.Leader || len(l.Changes) == 0 || !f.HasSign(raftdiag.QuorumLost, raftdiag.LeaderLost) {
+	if f.By == l.Leader || len(l.Changes) == 0 || !f.HasSign(model.QuorumLost, model.LeaderLost) {
 		return
 	}
 
@@ -523,7 +523,7 @@ func (h *History) markLateLoss(l *Leadership, f *Fact) {
 }
 
 // IsPlannedHandover reports whether a transfer or a clean shutdown explains a leader change at the given time.
-func (h *History) IsPlannedHandover(l *Leadership, at raftdiag.Stamp) bool {
+func (h *History) IsPlannedHandover(l *Leadership, at model.Stamp) bool {
 	if at-l.transferAt < h.Timeouts(Missed) || h.IsPlannedStop(l.Leader, at) {
 		return true
 	}
@@ -554,7 +554,7 @@ func (h *History) findDeposer(l *Leadership, f *Fact) *Member {
 		return nil
 	}
 	for _, x := range Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At) {
-		if x.Seq <= f.Seq && x.Sign == raftdiag.HigherTermSeen && x.IsAboutPeer() {
+		if x.Seq <= f.Seq && x.Sign == model.HigherTermSeen && x.IsAboutPeer() {
 			return x.About
 		}
 	}
@@ -569,10 +569,10 @@ func (h *History) seemsToLead(f *Fact) bool {
 	for _, x := range slices.Backward(facts[:at]) {
 		switch {
 		case x.Group != f.Group:
-		case x.Sign == raftdiag.ContactLost && x.What() == "",
-			x.Sign == raftdiag.HigherTermSeen && (x.Type == raftdiag.MsgAppResp || x.Type == raftdiag.MsgHeartbeatResp):
+		case x.Sign == model.ContactLost && x.What() == "",
+			x.Sign == model.HigherTermSeen && (x.Type == model.MsgAppResp || x.Type == model.MsgHeartbeatResp):
 			return true
-		case x.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.CampaignBegun) || x.BeginsRun:
+		case x.HasSign(model.RoleTaken, model.LeaderKnown, model.CampaignBegun) || x.BeginsRun:
 			return false
 		}
 	}

@@ -3,13 +3,13 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findAddresses records when each member was first and last connected, and its address changes.
 func (h *History) findAddresses() {
-	h.FirstConnectedAt = slices.Repeat([]raftdiag.Stamp{Forever}, len(h.Members))
-	h.LastConnectedAt = slices.Repeat([]raftdiag.Stamp{-Forever}, len(h.Members))
+	h.FirstConnectedAt = slices.Repeat([]model.Stamp{Forever}, len(h.Members))
+	h.LastConnectedAt = slices.Repeat([]model.Stamp{-Forever}, len(h.Members))
 	at := map[*Member]string{}
 	move := func(f *Fact, words []string) {
 		for _, w := range words[min(1, len(words)):] {
@@ -25,14 +25,14 @@ func (h *History) findAddresses() {
 	}
 
 	for _, f := range h.Facts {
-		if f.Sign == raftdiag.LinkUp && f.IsAboutPeer() {
+		if f.Sign == model.LinkUp && f.IsAboutPeer() {
 			h.LastConnectedAt[f.About.Index] = f.At
 		}
 		if f.isPeerConnection() {
 			h.FirstConnectedAt[f.About.Index] = min(h.FirstConnectedAt[f.About.Index], f.At)
 		}
-		if f.Symptom == nil || f.What() == raftdiag.Connection ||
-			!f.HasSign(raftdiag.NamesItself, raftdiag.NamesPeer, raftdiag.Membership, raftdiag.StartedUp) {
+		if f.Symptom == nil || f.What() == model.Connection ||
+			!f.HasSign(model.NamesItself, model.NamesPeer, model.Membership, model.StartedUp) {
 			continue
 		}
 		move(f, f.Symptom.Self)
@@ -53,7 +53,7 @@ func (h *History) connectsToAllVoters() bool {
 		}
 		met := map[*Member]bool{m: true}
 		for _, f := range Between(h.FactsBy[m.Index], h.Runs[m.Index][0].At, Forever) {
-			met[f.About] = met[f.About] || f.Sign == raftdiag.LinkUp
+			met[f.About] = met[f.About] || f.Sign == model.LinkUp
 		}
 		return !slices.ContainsFunc(voters, func(n *Member) bool { return !met[n] })
 	})
@@ -69,7 +69,7 @@ func (h *History) RunsAfter(m *Member, missed *Fact) bool {
 }
 
 // IsConnectedSince reports whether a peer has logged a connection to m since the given time.
-func (h *History) IsConnectedSince(m *Member, at raftdiag.Stamp) bool {
+func (h *History) IsConnectedSince(m *Member, at model.Stamp) bool {
 	return h.LastConnectedAt[m.Index] >= at
 }
 
@@ -78,8 +78,8 @@ func (h *History) IsConnectedSince(m *Member, at raftdiag.Stamp) bool {
 func (h *History) FindOutdatedEntry(m *Member) (start, entry *Fact) {
 	for _, f := range h.FactsBy[m.Index] {
 		switch {
-		case !f.HasSign(raftdiag.StartedUp, raftdiag.NamesItself) || f.OwnAddress() == "":
-		case f.Sign == raftdiag.StartedUp:
+		case !f.HasSign(model.StartedUp, model.NamesItself) || f.OwnAddress() == "":
+		case f.Sign == model.StartedUp:
 			start, entry = f, nil
 		case f.What() == "" || f.What() == "address": // the other lines repeat its settings
 			entry = f

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // listeningPort marks a line whose text and count are a host and a port that its node listens on.
@@ -22,13 +22,13 @@ func (e *Evidence) markWrongPorts() {
 		switch {
 		case f.What() == listeningPort:
 			ports[f.By] = append(ports[f.By], strconv.FormatUint(f.Count, 10))
-		case f.Sign == raftdiag.StartedUp:
+		case f.Sign == model.StartedUp:
 			delete(listed, f.By)
-		case f.Sign == raftdiag.Membership && f.Symptom != nil:
+		case f.Sign == model.Membership && f.Symptom != nil:
 			for _, m := range f.Symptom.Members {
 				listed[f.By] = append(listed[f.By], m.Words...)
 			}
-		case f.Sign == raftdiag.RoleTaken && f.ShowsLeader():
+		case f.Sign == model.RoleTaken && f.ShowsLeader():
 			for _, word := range listed[f.By] {
 				hasWorked[word] = true
 			}
@@ -45,7 +45,7 @@ func (e *Evidence) markWrongPorts() {
 			isUntried := KindOf(word) == AddressAlias && slices.Contains(listed[f.By], word) && !hasWorked[word]
 			return isUntried && open != nil && !slices.Contains(open, port)
 		}
-		if f.Sign == raftdiag.LinkDown && f.Trouble == raftdiag.Refused && len(ports) > 0 && slices.ContainsFunc(f.Symptom.Peer, isWrong) {
+		if f.Sign == model.LinkDown && f.Trouble == model.Refused && len(ports) > 0 && slices.ContainsFunc(f.Symptom.Peer, isWrong) {
 			f.blameCaller("wrong-port")
 		}
 	}
@@ -54,7 +54,7 @@ func (e *Evidence) markWrongPorts() {
 // markWrongNames does the same for a name that does not resolve while its voter starts to listen under another name. Any other
 // failure to resolve a starting node is routine, since a container's name appears with it.
 func (e *Evidence) markWrongNames() {
-	const within = raftdiag.Stamp(2 * time.Second) // callers retry every second
+	const within = model.Stamp(2 * time.Second) // callers retry every second
 	listeners := map[*Member][]*Fact{}
 	for _, f := range e.Facts {
 		if f.What() == listeningPort {
@@ -64,7 +64,7 @@ func (e *Evidence) markWrongNames() {
 
 	for _, f := range e.Facts {
 		own := listeners[f.About]
-		if len(own) == 0 || f.Sign != raftdiag.LinkDown || f.What() != "host name" {
+		if len(own) == 0 || f.Sign != model.LinkDown || f.What() != "host name" {
 			continue
 		}
 		mayBeMeant := func(l *Fact) bool {
@@ -83,20 +83,20 @@ func (e *Evidence) markWrongNames() {
 func (f *Fact) blameCaller(condition string) {
 	line, symptom := *f.Sighting, *f.Symptom
 	line.Symptom, symptom.Condition, symptom.What, symptom.Peer = &symptom, condition, "voter address", nil
-	f.Sighting, f.Sign, f.Trouble, f.About = &line, raftdiag.JoinFailed, raftdiag.NoTrouble, nil
+	f.Sighting, f.Sign, f.Trouble, f.About = &line, model.JoinFailed, model.NoTrouble, nil
 }
 
 // dropEarlySelfDials drops a node's refused connections to itself from before it listens. A starting Kafka node asks any
 // voter for the leader, and nothing would ever end that error.
 func (e *Evidence) dropEarlySelfDials() {
-	const lag = raftdiag.Stamp(time.Second) // another thread logs the refusal
-	listensAt := map[*Member]raftdiag.Stamp{}
+	const lag = model.Stamp(time.Second) // another thread logs the refusal
+	listensAt := map[*Member]model.Stamp{}
 	for _, f := range e.Facts {
 		if f.What() == listeningPort {
 			listensAt[f.By] = max(listensAt[f.By], f.End+lag)
 		}
 	}
 	e.Facts = slices.DeleteFunc(e.Facts, func(f *Fact) bool {
-		return f.Trouble == raftdiag.Refused && f.About == f.By && f.End < listensAt[f.By]
+		return f.Trouble == model.Refused && f.About == f.By && f.End < listensAt[f.By]
 	})
 }

@@ -4,11 +4,11 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // longestRoutine is how long planned maintenance may leave a running member without a leader.
-const longestRoutine = raftdiag.Stamp(2 * time.Minute)
+const longestRoutine = model.Stamp(2 * time.Minute)
 
 // markLongOutages marks as unplanned the outages that began with a clean shutdown, and in which a running member
 // then kept reporting that it had no leader.
@@ -25,7 +25,7 @@ func (h *History) markLongOutages() {
 }
 
 // measureWait returns the longest time for which one run of a member reported no leader during an outage.
-func (h *History) measureWait(m *Member, o *Span) (longest raftdiag.Stamp) {
+func (h *History) measureWait(m *Member, o *Span) (longest model.Stamp) {
 	since := Forever
 	for _, f := range Between(h.FactsBy[m.Index], o.From, o.To) {
 		if f.BeginsRun || f.Group == o.Group && f.ShowsLeader() {

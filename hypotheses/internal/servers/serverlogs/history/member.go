@@ -6,9 +6,9 @@ import (
 	"sort"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -23,7 +23,7 @@ func (m *Member) deriveSpans(facts []*Fact) {
 }
 
 // FirstLineAt returns when the member's log begins, or Forever if it has none.
-func (m *Member) FirstLineAt() raftdiag.Stamp {
+func (m *Member) FirstLineAt() model.Stamp {
 	if len(m.Spans) == 0 {
 		return Forever
 	}
@@ -31,7 +31,7 @@ func (m *Member) FirstLineAt() raftdiag.Stamp {
 }
 
 // LastLineAt returns when the member's log ends, or 0 if it has none.
-func (m *Member) LastLineAt() raftdiag.Stamp {
+func (m *Member) LastLineAt() model.Stamp {
 	if len(m.Spans) == 0 {
 		return 0
 	}
@@ -39,7 +39,7 @@ func (m *Member) LastLineAt() raftdiag.Stamp {
 }
 
 // NextLineAt returns when the member next logs after at, or false if it never does.
-func (m *Member) NextLineAt(at raftdiag.Stamp) (raftdiag.Stamp, bool) {
+func (m *Member) NextLineAt(at model.Stamp) (model.Stamp, bool) {
 	i := sort.Search(len(m.Spans), func(i int) bool { return m.Spans[i].To > at })
 	if i == len(m.Spans) {
 		return 0, false
@@ -104,7 +104,7 @@ func (m *Member) ChooseName() string {
 // listCurrentAliases returns the member's aliases, without those that a later run has replaced in the same kind of line.
 func (m *Member) listCurrentAliases() []string {
 	type field struct {
-		sign raftdiag.Sign
+		sign model.Sign
 		kind AliasKind
 		at   int
 	}
@@ -114,7 +114,7 @@ func (m *Member) listCurrentAliases() []string {
 		if s.Symptom == nil {
 			continue
 		}
-		if s.Symptom.Sign == raftdiag.StartedUp {
+		if s.Symptom.Sign == model.StartedUp {
 			run++
 		}
 		for i, w := range s.Symptom.Self {

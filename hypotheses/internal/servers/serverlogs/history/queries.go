@@ -4,16 +4,16 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
 )
 
 // IsFutileCampaign reports whether a node campaigns several terms after the last term with a known leader.
 func (h *History) IsFutileCampaign(f *Fact) bool {
 	last := h.Groups[f.Group].LastChange()
-	if last == nil || f.Sign != raftdiag.CampaignBegun || !f.Has(raftdiag.HasTerm) {
+	if last == nil || f.Sign != model.CampaignBegun || !f.Has(model.HasTerm) {
 		return false
 	}
 	return last.Term > 0 && f.Term > last.Term+Repeated
@@ -22,16 +22,16 @@ func (h *History) IsFutileCampaign(f *Fact) bool {
 // IsBriefWait reports whether a request or heartbeat was late by only a fraction of the election timeout. Every busy server
 // logs some of these.
 func (h *History) IsBriefWait(f *Fact) bool {
-	isDelay := f.HasSign(raftdiag.HeartbeatLate, raftdiag.ApplySlow, raftdiag.RequestSlow, raftdiag.ReadSlow)
-	hasFailed := f.Trouble != raftdiag.NoTrouble || f.IsAbandonedWrite()
-	isBrief := h.IsTimeoutPrinted && f.Duration > 0 && raftdiag.Stamp(f.Duration) < h.Timeout/4
+	isDelay := f.HasSign(model.HeartbeatLate, model.ApplySlow, model.RequestSlow, model.ReadSlow)
+	hasFailed := f.Trouble != model.NoTrouble || f.IsAbandonedWrite()
+	isBrief := h.IsTimeoutPrinted && f.Duration > 0 && model.Stamp(f.Duration) < h.Timeout/4
 	return isDelay && !hasFailed && isBrief
 }
 
 // IsLateVoteTimeout reports whether a vote request times out after its sender has found a leader. The request was
 // sent during the election, so it says nothing about the link since then.
 func (h *History) IsLateVoteTimeout(f *Fact) bool {
-	if f.Sign != raftdiag.LinkDown || f.What() != "vote" || f.Trouble != raftdiag.TimedOut {
+	if f.Sign != model.LinkDown || f.What() != "vote" || f.Trouble != model.TimedOut {
 		return false
 	}
 
@@ -54,7 +54,7 @@ func (h *History) MayInfer(cause string) bool {
 // library. Each system that they do identify must then be tested.
 func (e *Evidence) isOfTestedSystem() bool {
 	o := e.Options
-	if o.System != raftdiag.UnknownSystem || o.SystemOf == nil {
+	if o.System != model.UnknownSystem || o.SystemOf == nil {
 		return confirmsInference(o.Packs, o.System)
 	}
 
@@ -62,7 +62,7 @@ func (e *Evidence) isOfTestedSystem() bool {
 	for _, m := range e.Members {
 		for _, log := range m.Logs {
 			system := o.SystemOf(log.Source)
-			if system == raftdiag.UnknownSystem {
+			if system == model.UnknownSystem {
 				continue
 			}
 			if !confirmsInference(o.Packs, system) {
@@ -75,7 +75,7 @@ func (e *Evidence) isOfTestedSystem() bool {
 }
 
 // confirmsInference reports whether a system has recordings, and its pack does not restrict what is inferred from its logs.
-func confirmsInference(packs systems.Set, system raftdiag.System) bool {
+func confirmsInference(packs systems.Set, system model.System) bool {
 	pack := packs.Find(system)
 	return tested.HasLogs(packs.Info(system)) && (pack == nil || len(pack.InferOnly) == 0)
 }
@@ -83,14 +83,14 @@ func confirmsInference(packs systems.Set, system raftdiag.System) bool {
 // IsUndatedTail reports whether a line comes after the last timestamp of its log, and so may have been written at any later
 // time.
 func (h *History) IsUndatedTail(f *Fact) bool {
-	return h.HasStamps && f.Time == raftdiag.NoStamp && f.End >= f.By.LastLineAt()
+	return h.HasStamps && f.Time == model.NoStamp && f.End >= f.By.LastLineAt()
 }
 
 // FindDeath returns the crash that ended a member's last run, or nil if there is none or a later line shows a leader.
 func (h *History) FindDeath(m *Member) *Fact {
 	facts := h.FactsBy[m.Index]
-	i := generic.LastIndex(facts, func(f *Fact) bool { return f.Sign == raftdiag.Died || f.BeginsRun })
-	if i < 0 || facts[i].Sign != raftdiag.Died {
+	i := generic.LastIndex(facts, func(f *Fact) bool { return f.Sign == model.Died || f.BeginsRun })
+	if i < 0 || facts[i].Sign != model.Died {
 		return nil
 	}
 	f := facts[i]
@@ -104,7 +104,7 @@ func (h *History) FindDeath(m *Member) *Fact {
 // cannot show whether another was elected.
 func (h *History) IsLostAtEnd(s *Span) bool {
 	end := h.ActiveUntil()
-	isRecent := s.IsOpen() && s.First.Sign != raftdiag.QuorumLost && end-s.From < h.Timeouts(Missed)
+	isRecent := s.IsOpen() && s.First.Sign != model.QuorumLost && end-s.From < h.Timeouts(Missed)
 	showsLongOutage := func(f *Fact) bool { return ShowsLeaderlessTerms(f) || h.IsFutileCampaign(f) }
 	return isRecent && !slices.ContainsFunc(Between(h.FactsBy[s.First.By.Index], s.From, end), showsLongOutage)
 }
@@ -118,30 +118,30 @@ func (h *History) HasKnownLeader(group string) bool {
 }
 
 // KnowsLeaderSince reports whether the log of m shows a leader since the given time.
-func (h *History) KnowsLeaderSince(m *Member, at raftdiag.Stamp) bool {
+func (h *History) KnowsLeaderSince(m *Member, at model.Stamp) bool {
 	knows := h.KnewLeaderAt[m.Index]
 	return len(knows) > 0 && knows[len(knows)-1] >= at
 }
 
 // ChangesBetween returns the leader changes in [from, to].
-func (h *History) ChangesBetween(from, to raftdiag.Stamp) []*LeaderChange {
+func (h *History) ChangesBetween(from, to model.Stamp) []*LeaderChange {
 	i := sort.Search(len(h.Changes), func(i int) bool { return h.Changes[i].At >= from })
 	k := sort.Search(len(h.Changes), func(i int) bool { return h.Changes[i].At > to })
 	return h.Changes[i:max(i, k)]
 }
 
 // FindCommitSince returns the position of the first applied write or membership change since from, or nil.
-func (h *History) FindCommitSince(from raftdiag.Stamp) *raftdiag.Where {
+func (h *History) FindCommitSince(from model.Stamp) *model.Where {
 	if later := Between(h.applied, from, h.ShutdownAt); len(later) > 0 {
-		return &raftdiag.Where{Source: later[0].Pos.Source, Line: later[0].Pos.Line}
+		return &model.Where{Source: later[0].Pos.Source, Line: later[0].Pos.Line}
 	}
 	return nil
 }
 
 // isApplied reports whether a line shows that a write or membership change was applied.
 func (h *History) isApplied(f *Fact) bool {
-	isWrite := f.Sign == raftdiag.ApplySlow && f.Trouble == raftdiag.NoTrouble
-	return isWrite || f.HasSign(raftdiag.MemberAdded, raftdiag.MemberPromoted) && !h.IsStarting(f.By, f.At)
+	isWrite := f.Sign == model.ApplySlow && f.Trouble == model.NoTrouble
+	return isWrite || f.HasSign(model.MemberAdded, model.MemberPromoted) && !h.IsStarting(f.By, f.At)
 }
 
 // HasLedThroughout reports whether the old leader stayed leader during s: its followers return to it in the same term, and
@@ -150,7 +150,7 @@ func (h *History) HasLedThroughout(s *Span) bool {
 	if s.IsOpen() || s.OldLeader == nil || s.Last.About != s.OldLeader {
 		return false
 	}
-	if isSameTerm := s.First.Has(raftdiag.HasTerm) && s.Last.Has(raftdiag.HasTerm) && s.Last.Term == s.First.Term; !isSameTerm {
+	if isSameTerm := s.First.Has(model.HasTerm) && s.Last.Has(model.HasTerm) && s.Last.Term == s.First.Term; !isSameTerm {
 		return false
 	}
 	return s.OldLeader.FirstLineAt() < s.From && s.OldLeader.LastLineAt() >= s.To &&
@@ -166,6 +166,6 @@ func (h *History) HasRepeatedCampaigns(s *Span) bool {
 }
 
 // HasLeaderSince reports whether any line between at and the cluster's shutdown shows a leader.
-func (h *History) HasLeaderSince(at raftdiag.Stamp) bool {
+func (h *History) HasLeaderSince(at model.Stamp) bool {
 	return slices.ContainsFunc(Between(h.Facts, at, h.ShutdownAt), (*Fact).ShowsLeader)
 }

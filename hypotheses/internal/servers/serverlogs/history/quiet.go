@@ -1,6 +1,6 @@
 package history
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // extendByQuiet moves End past the last line, by the time for which the logs are known to have stayed quiet.
 // It does so only after a line that shows recovery, because logs also stop when their nodes or their delivery fail.
@@ -10,22 +10,22 @@ func (h *History) extendByQuiet() {
 		return
 	}
 
-	h.End += raftdiag.Stamp(h.Options.Quiet)
+	h.End += model.Stamp(h.Options.Quiet)
 	h.ShutdownAt = h.End + 1
 }
 
 // endsWithRecovery reports whether each member that a recent error involves has since shown a leader or a new connection.
 // An older error must not prevent that for ever: many, such as a slow request, have no line that ends them.
 func (h *History) endsWithRecovery() bool {
-	failed, recovered := map[*Member]raftdiag.Stamp{}, map[*Member]raftdiag.Stamp{}
+	failed, recovered := map[*Member]model.Stamp{}, map[*Member]model.Stamp{}
 	for _, f := range h.Facts {
-		var latest map[*Member]raftdiag.Stamp
+		var latest map[*Member]model.Stamp
 		switch {
 		case h.End-f.End > h.Timeouts(Retried):
 			continue
 		case IsError[f.Sign]:
 			latest = failed
-		case f.ShowsLeader() || f.Sign == raftdiag.LinkUp:
+		case f.ShowsLeader() || f.Sign == model.LinkUp:
 			latest = recovered
 		default:
 			continue

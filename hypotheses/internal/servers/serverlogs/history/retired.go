@@ -3,8 +3,8 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findRetirements finds the members that were removed on purpose. A retirement begins at the clean shutdown or at the
@@ -14,7 +14,7 @@ func (h *History) findRetirements() {
 	h.Additions = generic.Filter(h.Facts, h.isAddition)
 	for _, m := range h.Members {
 		about := h.FactsAbout[m.Index]
-		i := slices.IndexFunc(about, WithSign(raftdiag.MemberRemoved))
+		i := slices.IndexFunc(about, WithSign(model.MemberRemoved))
 		if i < 0 || !h.IsAligned {
 			continue
 		}
@@ -35,7 +35,7 @@ func (h *History) findRetirements() {
 		isStopped := stop != nil && stop.At < removal.At-h.Timeouts(Around)
 		isReplaced := slices.ContainsFunc(successors, func(f *Fact) bool {
 			// Consul's autopilot removes a server that is cut off, and adds it again when it is back.
-			isBack := slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], -Forever, f.At), WithSign(raftdiag.MemberRemoved))
+			isBack := slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], -Forever, f.At), WithSign(model.MemberRemoved))
 			return f.About != m && !isBack
 		})
 		if removal.What() == evicted && !m.HasLog() {
@@ -69,11 +69,11 @@ func (h *History) isAddition(f *Fact) bool {
 	if !f.IsAboutPeer() {
 		return false
 	}
-	isNew := f.Sign == raftdiag.NamesPeer && h.FactsAbout[f.About.Index][0].At == f.At &&
+	isNew := f.Sign == model.NamesPeer && h.FactsAbout[f.About.Index][0].At == f.At &&
 		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At), func(x *Fact) bool {
-			return x.Sign == raftdiag.Membership && x.Has(raftdiag.HasConfig)
+			return x.Sign == model.Membership && x.Has(model.HasConfig)
 		})
-	return (isNew || f.Sign == raftdiag.MemberAdded) && !h.IsDuringStartup(f)
+	return (isNew || f.Sign == model.MemberAdded) && !h.IsDuringStartup(f)
 }
 
 // evicted is the What of a removal that an operator forces on a group without a quorum.
@@ -86,7 +86,7 @@ func (h *History) IsEvicted(m *Member) bool {
 }
 
 // IsRetired reports whether m had been removed on purpose at the given time. m may be nil.
-func (h *History) IsRetired(m *Member, at raftdiag.Stamp) bool {
+func (h *History) IsRetired(m *Member, at model.Stamp) bool {
 	if m == nil || h.Retirements[m.Index] == nil {
 		return false
 	}

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // IsUnplannedRestart reports whether a run begins after one that did not end on purpose.
@@ -14,7 +14,7 @@ func (h *History) IsUnplannedRestart(f *Fact) bool {
 	}
 
 	facts := h.FactsBy[f.By.Index]
-	i := slices.IndexFunc(facts, func(x *Fact) bool { return x.HasSign(raftdiag.RoleTaken, raftdiag.LeaderKnown, raftdiag.Serving) })
+	i := slices.IndexFunc(facts, func(x *Fact) bool { return x.HasSign(model.RoleTaken, model.LeaderKnown, model.Serving) })
 	if ranBefore := i >= 0 && facts[i].At+h.Timeouts(AtOnce) < f.At; !ranBefore {
 		return false
 	}
@@ -32,14 +32,14 @@ func (h *History) IsRoutine(f *Fact) bool {
 	if h.IsPartOfStop(f) || h.IsRetired(f.About, f.At) || h.isDuringMaintenance(f) {
 		return true
 	}
-	if f.Trouble == raftdiag.TLSOther && h.isListenerClosing(f) {
+	if f.Trouble == model.TLSOther && h.isListenerClosing(f) {
 		return true // a closing listener aborts handshakes
 	}
-	if f.Trouble == raftdiag.PeerMismatch && h.followsShutdown(f) {
+	if f.Trouble == model.PeerMismatch && h.followsShutdown(f) {
 		return true // it drops its peers before it closes the listener
 	}
 
-	if f.Sign == raftdiag.LinkDown && f.About == nil && f.HasTrouble(raftdiag.PortInUse, raftdiag.AddressNotLocal) {
+	if f.Sign == model.LinkDown && f.About == nil && f.HasTrouble(model.PortInUse, model.AddressNotLocal) {
 		return false // failing to listen is never part of a healthy start
 	}
 	if h.isFirstAppend(f) || h.isWaitingForFirstAppend(f) {
@@ -56,8 +56,8 @@ func (h *History) IsRoutine(f *Fact) bool {
 	case f.isRetryableJoin():
 		canBoundStartup := h.IsTimeoutKnown || f.At < h.firstServedAt[f.By.Index]
 		return canBoundStartup && h.IsStarting(f.By, f.At) && h.FindDeath(f.By) == nil
-	case f.Sign == raftdiag.StorageBroken:
-		return h.IsPlannedStop(f.By, f.At) && !f.StatesStorageFault() || f.Trouble == raftdiag.UnclearTrouble && h.isDuringStop(f)
+	case f.Sign == model.StorageBroken:
+		return h.IsPlannedStop(f.By, f.At) && !f.StatesStorageFault() || f.Trouble == model.UnclearTrouble && h.isDuringStop(f)
 	case IsFatal[f.Sign] || IsIdentity[f.Trouble]:
 		return false
 	}
@@ -72,7 +72,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 		}
 	}
 
-	isStarting := h.IsStarting(f.By, f.At) && !(h.IsUndatedTail(f) && f.What() == raftdiag.OwnRequest)
+	isStarting := h.IsStarting(f.By, f.At) && !(h.IsUndatedTail(f) && f.What() == model.OwnRequest)
 	if isStarting || h.IsPlannedStop(f.By, f.At) || h.asksStoppedVoter(f) {
 		return true
 	}
@@ -81,7 +81,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 
 // asksStoppedVoter reports whether a vote request to an unnamed peer fails while another member is stopped on purpose.
 func (h *History) asksStoppedVoter(f *Fact) bool {
-	isUnnamed := f.Sign == raftdiag.LinkDown && f.What() == "vote" && f.PeerName() == ""
+	isUnnamed := f.Sign == model.LinkDown && f.What() == "vote" && f.PeerName() == ""
 	return isUnnamed && h.IsAligned && slices.ContainsFunc(h.Members, func(m *Member) bool { return h.IsPlannedStop(m, f.At) })
 }
 
@@ -104,25 +104,25 @@ func (h *History) awaitsSecondVoter(f *Fact) bool {
 
 	mayHaveRun := func(m *Member) bool { return m != f.By && m != f.About && (!m.HasLog() || m.FirstLineAt() < start) }
 	voters, _ := h.Voters(f.Group)
-	wasLearner := slices.ContainsFunc(about, WithSign(raftdiag.MemberPromoted))
+	wasLearner := slices.ContainsFunc(about, WithSign(model.MemberPromoted))
 	return slices.Contains(voters, f.About) && !wasLearner && !slices.ContainsFunc(h.Members, mayHaveRun)
 }
 
 // wasDownBeforeLog reports whether a time falls in an absence of m that precedes its log, as after rotation, and is too long for
 // a restart. That excludes a cluster that is just starting, a new member, and a program whose older log may show a clean stop.
-func (h *History) wasDownBeforeLog(m *Member, at raftdiag.Stamp) bool {
+func (h *History) wasDownBeforeLog(m *Member, at model.Stamp) bool {
 	first := m.FirstLineAt()
 	if !h.IsAligned || at >= first {
 		return false
 	}
 
 	about := h.FactsAbout[m.Index]
-	i := slices.IndexFunc(about, func(f *Fact) bool { return f.Trouble == raftdiag.Refused })
+	i := slices.IndexFunc(about, func(f *Fact) bool { return f.Trouble == model.Refused })
 	if i < 0 || first-about[i].At <= h.Timeouts(Missed) {
 		return false
 	}
 
-	logsStops := slices.ContainsFunc(h.Runs[m.Index], func(f *Fact) bool { return f.What() != raftdiag.EndsSilently })
+	logsStops := slices.ContainsFunc(h.Runs[m.Index], func(f *Fact) bool { return f.What() != model.EndsSilently })
 	isNew := slices.ContainsFunc(h.Additions, func(f *Fact) bool { return f.About == m })
 	return !logsStops && !isNew && len(Between(h.Runs[about[i].By.Index], -Forever, first)) == 0
 }
@@ -135,13 +135,13 @@ func (h *History) isListenerClosing(f *Fact) bool {
 	}
 	facts := Between(h.FactsBy[f.By.Index], f.At, f.At+h.Timeouts(AtOnce))
 	i := slices.IndexFunc(facts, func(x *Fact) bool { return x.Seq > f.Seq && x.About == f.About && x.Trouble != f.Trouble })
-	return f.About != nil && i >= 0 && facts[i].Trouble == raftdiag.Refused
+	return f.About != nil && i >= 0 && facts[i].Trouble == model.Refused
 }
 
 // IsBeforeFirstLink reports whether a connection failed because the peer was dialled before it was listening or had its
 // certificate. That is assumed if the peer connects soon after, before the first election or just after it was added.
 func (h *History) IsBeforeFirstLink(f *Fact) bool {
-	if f.About == nil || !f.HasTrouble(raftdiag.Refused, raftdiag.TLSOther) {
+	if f.About == nil || !f.HasTrouble(model.Refused, model.TLSOther) {
 		return false
 	}
 
@@ -156,13 +156,13 @@ func (h *History) IsBeforeFirstLink(f *Fact) bool {
 		return true
 	}
 
-	return slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], first-h.Timeouts(Quiet), f.At), WithSign(raftdiag.MemberAdded)) ||
+	return slices.ContainsFunc(Between(h.FactsAbout[f.About.Index], first-h.Timeouts(Quiet), f.At), WithSign(model.MemberAdded)) ||
 		slices.ContainsFunc(Between(h.Additions, first-h.Timeouts(LongQuiet), f.At), func(x *Fact) bool { return x.About == f.About })
 }
 
 // isDuringMaintenance reports whether a line shows a delay that overlaps a maintenance task on any node.
 func (h *History) isDuringMaintenance(f *Fact) bool {
-	if !f.HasSign(raftdiag.RequestSlow, raftdiag.ReadSlow, raftdiag.ApplySlow, raftdiag.HeartbeatLate, raftdiag.DiskSlow) {
+	if !f.HasSign(model.RequestSlow, model.ReadSlow, model.ApplySlow, model.HeartbeatLate, model.DiskSlow) {
 		return false
 	}
 	later := Between(h.maintenance, f.End-raftdiag.Stamp(f.Duration)-h.Timeouts(Around), Forever)
@@ -175,7 +175,7 @@ func (h *History) isDuringMaintenance(f *Fact) bool {
 
 // IsStarting reports whether m has not started yet or is still starting up. Startup ends when it learns of a leader, or
 // after a few election timeouts.
-func (h *History) IsStarting(m *Member, at raftdiag.Stamp) bool {
+func (h *History) IsStarting(m *Member, at model.Stamp) bool {
 	runs := h.Runs[m.Index]
 	i := sort.Search(len(runs), func(i int) bool { return runs[i].At > at })
 	switch {
@@ -216,8 +216,8 @@ func (h *History) beginsWhileDown(m *Member) bool {
 // member that waited to be added excuses one such line, since the nodes of a test share a log.
 func (h *History) isFirstAppend(f *Fact) bool {
 	isOfEmptyLog := func(x *Fact) bool {
-		isEmpty := x.Has(raftdiag.HasLast) && x.Last == 0 || !x.IsOwnRefusal() && x.Index == 1
-		return x.Sign == raftdiag.AppendRefused && x.Way() == f.Way() && isEmpty
+		isEmpty := x.Has(model.HasLast) && x.Last == 0 || !x.IsOwnRefusal() && x.Index == 1
+		return x.Sign == model.AppendRefused && x.Way() == f.Way() && isEmpty
 	}
 
 	if !isOfEmptyLog(f) {
@@ -228,7 +228,7 @@ func (h *History) isFirstAppend(f *Fact) bool {
 	for _, x := range Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(Retried), f.At) {
 		if isOfEmptyLog(x) {
 			unexcused += x.Times
-		} else if x.Sign == raftdiag.CampaignBarred && x.What() == "no known peers" {
+		} else if x.Sign == model.CampaignBarred && x.What() == "no known peers" {
 			unexcused -= x.Times
 		}
 	}
@@ -237,6 +237,6 @@ func (h *History) isFirstAppend(f *Fact) bool {
 
 // isWaitingForFirstAppend reports whether a node has no member list because the leader is about to add it.
 func (h *History) isWaitingForFirstAppend(f *Fact) bool {
-	return f.Sign == raftdiag.CampaignBarred && f.What() == "no known peers" &&
+	return f.Sign == model.CampaignBarred && f.What() == "no known peers" &&
 		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.End, f.End+h.Timeouts(Retried)), h.isFirstAppend)
 }

@@ -4,9 +4,9 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A run is one lifetime of a member's process, from a start to the next stop or crash.
@@ -27,7 +27,7 @@ func (h *History) findRuns() {
 
 	h.ShutdownAt = h.End + 1
 	h.findRetirements()
-	var last []raftdiag.Stamp
+	var last []model.Stamp
 	logged := 0
 	for _, m := range h.Members {
 		if len(h.FactsBy[m.Index]) > 0 && !h.IsRetired(m, Forever) {
@@ -47,29 +47,29 @@ func (h *History) findRuns() {
 type process struct {
 	*History
 	m                *Member
-	printsStarts     bool             // it prints its starts as symptoms
-	hasProcessStarts bool             // it logs starts of the whole process, not only of groups
-	logsNoStop       bool             // it exits silently; a program with a start banner also logs its shutdown
-	fatal            []raftdiag.Stamp // times of its fatal errors
-	ready            *Fact            // see findReadyLine
+	printsStarts     bool          // it prints its starts as symptoms
+	hasProcessStarts bool          // it logs starts of the whole process, not only of groups
+	logsNoStop       bool          // it exits silently; a program with a start banner also logs its shutdown
+	fatal            []model.Stamp // times of its fatal errors
+	ready            *Fact         // see findReadyLine
 
 	groups      map[string]bool // the groups that the current run has started
 	hasView     bool            // the current run has logged whether it has a leader
 	hasClosed   bool            // the current run has started named groups, and has logged a shutdown of the whole process
 	isErrorFree bool            // the current run has neither been leaderless nor logged a fatal error
-	ledAt       raftdiag.Stamp  // when it last knew a leader
+	ledAt       model.Stamp     // when it last knew a leader
 	stop        *Fact           // the clean shutdown from which it has not recovered yet
 	serving     *Fact           // it began to serve after that shutdown, and has not been leaderless since
-	briefStopAt raftdiag.Stamp  // start of an unlogged stop short enough to be a planned restart, or Forever
+	briefStopAt model.Stamp     // start of an unlogged stop short enough to be a planned restart, or Forever
 }
 
 func newProcess(h *History, m *Member) *process {
 	facts := h.FactsBy[m.Index]
 	p := &process{History: h, m: m, ready: findReadyLine(facts), hasView: true, briefStopAt: Forever}
-	p.printsStarts = slices.ContainsFunc(facts, func(f *Fact) bool { return f.Sign == raftdiag.StartedUp && f.Symptom != nil })
+	p.printsStarts = slices.ContainsFunc(facts, func(f *Fact) bool { return f.Sign == model.StartedUp && f.Symptom != nil })
 	p.hasProcessStarts = slices.ContainsFunc(facts, func(f *Fact) bool { return p.isStart(f) && f.Group == "" })
-	p.logsNoStop = !slices.ContainsFunc(facts, func(f *Fact) bool { return p.isStart(f) && f.What() != raftdiag.EndsSilently })
-	for _, f := range generic.Filter(facts, WithSign(raftdiag.Died, raftdiag.SelfRemoved, raftdiag.JoinFailed)) {
+	p.logsNoStop = !slices.ContainsFunc(facts, func(f *Fact) bool { return p.isStart(f) && f.What() != model.EndsSilently })
+	for _, f := range generic.Filter(facts, WithSign(model.Died, model.SelfRemoved, model.JoinFailed)) {
 		p.fatal = append(p.fatal, f.At)
 	}
 	return p
@@ -77,7 +77,7 @@ func newProcess(h *History, m *Member) *process {
 
 // isStart reports whether a line is a start of the process or of one of its groups.
 func (p *process) isStart(f *Fact) bool {
-	return f.Sign == raftdiag.StartedUp && (!p.printsStarts || f.Symptom != nil)
+	return f.Sign == model.StartedUp && (!p.printsStarts || f.Symptom != nil)
 }
 
 // isNewRun reports whether a start line begins a new run, as opposed to another group in the current one.
@@ -93,7 +93,7 @@ func (p *process) isNewRun(start *Fact) bool {
 // read consumes the next line of the log.
 func (p *process) read(f *Fact) {
 	starts := p.isStart(f) && !p.isSameStart(f)
-	endsRun := starts || f.Sign == raftdiag.ShuttingDown
+	endsRun := starts || f.Sign == model.ShuttingDown
 	switch {
 	case p.stop == nil:
 	case p.serving != nil && (endsRun || f.At-p.serving.At > p.Timeouts(Missed)):
@@ -102,7 +102,7 @@ func (p *process) read(f *Fact) {
 		p.endStop(f.At)
 	case f.View == Leaderless || IsFatal[f.Sign]:
 		p.serving = nil
-	case f.Sign == raftdiag.Serving && p.StartsAgain(p.m, p.stop.At-1):
+	case f.Sign == model.Serving && p.StartsAgain(p.m, p.stop.At-1):
 		p.serving = f
 	}
 
@@ -112,7 +112,7 @@ func (p *process) read(f *Fact) {
 	case f == p.ready:
 		f.BeginsRun, p.hasView = true, false
 		p.Runs[p.m.Index] = append(runs, f)
-	case f.Sign == raftdiag.ShuttingDown && !IsNear(p.fatal, f.At, p.Timeouts(2*Around)):
+	case f.Sign == model.ShuttingDown && !IsNear(p.fatal, f.At, p.Timeouts(2*Around)):
 		p.endStopInHealthyRun(f.At)
 		if p.stop == nil {
 			p.stop = f
@@ -127,7 +127,7 @@ func (p *process) read(f *Fact) {
 		p.groups[f.Group] = true
 	}
 
-	closesProcess := f.Sign == raftdiag.ShuttingDown && f.Group == "" && !p.groups[""]
+	closesProcess := f.Sign == model.ShuttingDown && f.Group == "" && !p.groups[""]
 	p.hasClosed = (p.hasClosed || closesProcess) && p.stop != nil && !f.BeginsRun
 	p.hasView = p.hasView || led || f.View == Leaderless
 	p.isErrorFree = p.isErrorFree && f.View != Leaderless && !IsFatal[f.Sign]
@@ -137,9 +137,9 @@ func (p *process) read(f *Fact) {
 }
 
 // findFirstServing returns when the first run began to serve, or 0.
-func (p *process) findFirstServing() raftdiag.Stamp {
+func (p *process) findFirstServing() model.Stamp {
 	facts, runs := p.FactsBy[p.m.Index], p.Runs[p.m.Index]
-	if i := slices.IndexFunc(facts, WithSign(raftdiag.Serving)); i >= 0 && len(runs) > 0 && len(Between(runs, -Forever, facts[i].At)) == 1 {
+	if i := slices.IndexFunc(facts, WithSign(model.Serving)); i >= 0 && len(runs) > 0 && len(Between(runs, -Forever, facts[i].At)) == 1 {
 		return facts[i].At
 	}
 	return 0
@@ -147,7 +147,7 @@ func (p *process) findFirstServing() raftdiag.Stamp {
 
 // worksAfterStop reports whether a line shows that the process is running again, although no start was logged.
 func (p *process) worksAfterStop(f *Fact) bool {
-	isResumed := p.stop.What() == raftdiag.Suspended && f.Sign == raftdiag.Serving
+	isResumed := p.stop.What() == model.Suspended && f.Sign == model.Serving
 	isAfterStop := isResumed || p.HasStamps && f.At-p.stop.At > p.Timeouts(Retried)
 	if !isAfterStop || !showsActivity(f) || p.StartsAgain(p.m, p.stop.At-1) {
 		return false
@@ -161,11 +161,11 @@ func showsActivity(f *Fact) bool {
 		return true
 	}
 	return IsTransient[f.Sign] || IsLocalError[f.Sign] ||
-		f.HasSign(raftdiag.DiskSlow, raftdiag.LinkUp, raftdiag.SnapshotMade, raftdiag.Serving)
+		f.HasSign(model.DiskSlow, model.LinkUp, model.SnapshotMade, model.Serving)
 }
 
 // endStopInHealthyRun ends a planned stop shortly after the next start, if that run has long been free of errors by until.
-func (p *process) endStopInHealthyRun(until raftdiag.Stamp) {
+func (p *process) endStopInHealthyRun(until model.Stamp) {
 	if p.stop == nil || !p.isErrorFree {
 		return
 	}
@@ -176,7 +176,7 @@ func (p *process) endStopInHealthyRun(until raftdiag.Stamp) {
 }
 
 // looksPlanned reports whether a restart fits a rolling restart, as opposed to a crash loop or a cluster-wide failure.
-func (p *process) looksPlanned(at raftdiag.Stamp) bool {
+func (p *process) looksPlanned(at model.Stamp) bool {
 	return p.hasRunLong(p.m, at) && !IsNear(p.fatal, at, p.Timeouts(Missed)) && !p.isMajorityStart(at)
 }
 
@@ -197,7 +197,7 @@ func (p *process) beginRun(f *Fact) {
 }
 
 // endStop ends the planned stop that began with p.stop.
-func (p *process) endStop(at raftdiag.Stamp) {
+func (p *process) endStop(at model.Stamp) {
 	p.PlannedStops[p.m.Index] = append(p.PlannedStops[p.m.Index], Span{From: p.stop.At, To: at})
 	p.stop, p.serving = nil, nil
 }
@@ -210,7 +210,7 @@ func (p *process) endStopAtServing() {
 }
 
 // endBriefStop ends the short absence of a program that logs no stop.
-func (p *process) endBriefStop(at raftdiag.Stamp) {
+func (p *process) endBriefStop(at model.Stamp) {
 	runs := p.Runs[p.m.Index]
 	if p.briefStopAt < Forever {
 		to := min(at, runs[len(runs)-1].At+p.Timeouts(Missed))
@@ -228,23 +228,23 @@ func (h *History) isSameStart(f *Fact) bool {
 	}
 
 	first := runs[len(runs)-1]
-	if first.Sign != raftdiag.StartedUp || first.What() == f.What() || first.Group != f.Group {
+	if first.Sign != model.StartedUp || first.What() == f.What() || first.Group != f.Group {
 		return false
 	}
 
 	since := generic.Filter(Between(h.FactsBy[f.By.Index], first.At, f.At), func(x *Fact) bool { return first.Seq < x.Seq && x.Seq < f.Seq })
 	shows := func(list ...raftdiag.Sign) bool { return slices.ContainsFunc(since, WithSign(list...)) }
-	if shows(raftdiag.ShuttingDown, raftdiag.Died) {
+	if shows(model.ShuttingDown, model.Died) {
 		return false
 	}
 
-	isStillStarting := (shows(raftdiag.RoleTaken) || f.At-first.At <= h.Timeouts(Quiet)) && !shows(raftdiag.Serving)
+	isStillStarting := (shows(model.RoleTaken) || f.At-first.At <= h.Timeouts(Quiet)) && !shows(model.Serving)
 	return f.At-first.At <= h.Timeouts(AtOnce) || isStillStarting
 }
 
 // isDownSince reports whether m logs nothing after from until it starts, no later than to. A JVM logs for a few seconds
 // before the line that marks its start.
-func (h *History) isDownSince(m *Member, from, to raftdiag.Stamp) bool {
+func (h *History) isDownSince(m *Member, from, to model.Stamp) bool {
 	next, ok := m.NextLineAt(from)
 	runs := Between(h.Runs[m.Index], next, min(to, next+h.Timeouts(Quiet)))
 	if !ok || m.FirstLineAt() >= from || len(runs) == 0 {
@@ -255,15 +255,15 @@ func (h *History) isDownSince(m *Member, from, to raftdiag.Stamp) bool {
 }
 
 // hasRunLong reports whether the last run of m is its first, or began long before at.
-func (h *History) hasRunLong(m *Member, at raftdiag.Stamp) bool {
+func (h *History) hasRunLong(m *Member, at model.Stamp) bool {
 	runs := h.Runs[m.Index]
 	return len(runs) == 1 || len(runs) > 1 && at-runs[len(runs)-1].At > h.Timeouts(Quiet)
 }
 
 // isMajorityStart reports whether more than half of the members start at the same time.
-func (h *History) isMajorityStart(at raftdiag.Stamp) bool {
+func (h *History) isMajorityStart(at model.Stamp) bool {
 	who := map[*Member]bool{}
-	for _, f := range generic.Filter(Between(h.Facts, at-h.Timeouts(AtOnce), at+h.Timeouts(AtOnce)), WithSign(raftdiag.StartedUp)) {
+	for _, f := range generic.Filter(Between(h.Facts, at-h.Timeouts(AtOnce), at+h.Timeouts(AtOnce)), WithSign(model.StartedUp)) {
 		who[f.By] = true
 	}
 	return len(who) > 1 && majority.Reached(len(who), len(h.Members))
@@ -274,9 +274,9 @@ func (h *History) isMajorityStart(at raftdiag.Stamp) bool {
 func findReadyLine(facts []*Fact) *Fact {
 	for _, f := range facts {
 		switch {
-		case f.Sign == raftdiag.Serving:
+		case f.Sign == model.Serving:
 			return f
-		case f.Sign == raftdiag.StartedUp || f.View != NoView:
+		case f.Sign == model.StartedUp || f.View != NoView:
 			return nil
 		}
 	}
@@ -284,8 +284,8 @@ func findReadyLine(facts []*Fact) *Fact {
 }
 
 // findMissedSince returns when peers first lost contact with m before a restart, or else the time of the restart.
-func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
-	last := raftdiag.Stamp(0)
+func (h *History) findMissedSince(m *Member, start *Fact) model.Stamp {
+	last := model.Stamp(0)
 	if facts := h.FactsBy[m.Index]; len(facts) > 0 {
 		if i := sort.Search(len(facts), func(i int) bool { return facts[i].Seq >= start.Seq }); i > 0 {
 			last = facts[i-1].End
@@ -293,7 +293,7 @@ func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
 	}
 
 	for _, f := range Between(h.FactsAbout[m.Index], last, start.At) {
-		if IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost {
+		if IsLink[f.Sign] || f.Sign == model.LeaderLost {
 			return f.At
 		}
 	}
@@ -301,13 +301,13 @@ func (h *History) findMissedSince(m *Member, start *Fact) raftdiag.Stamp {
 }
 
 // IsNear reports whether a time in the sorted list differs from at by less than by.
-func IsNear(list []raftdiag.Stamp, at, by raftdiag.Stamp) bool {
+func IsNear(list []model.Stamp, at, by model.Stamp) bool {
 	i := sort.Search(len(list), func(i int) bool { return list[i] > at-by })
 	return i < len(list) && list[i] < at+by
 }
 
 // IsPlannedStop reports whether a member was stopped on purpose at a moment, and came back or was retired.
-func (h *History) IsPlannedStop(m *Member, at raftdiag.Stamp) bool {
+func (h *History) IsPlannedStop(m *Member, at model.Stamp) bool {
 	if m == nil {
 		return false
 	}
@@ -340,7 +340,7 @@ func (h *History) addRestartOutage(l *Leadership, led *Fact) {
 
 // isLeaderlessRun reports whether the run of m at the given time campaigned many times, and ended before any log shows a
 // leader.
-func (h *History) isLeaderlessRun(m *Member, at raftdiag.Stamp) bool {
+func (h *History) isLeaderlessRun(m *Member, at model.Stamp) bool {
 	runs := h.Runs[m.Index]
 	i := sort.Search(len(runs), func(i int) bool { return runs[i].At > at })
 	endsBeforeFirstLeader := i > 0 && i < len(runs) && runs[i].At < h.FirstLeaderAt
@@ -348,7 +348,7 @@ func (h *History) isLeaderlessRun(m *Member, at raftdiag.Stamp) bool {
 }
 
 // AreAllRunsLeaderless reports whether isLeaderlessRun holds for every member that has a log.
-func (h *History) AreAllRunsLeaderless(at raftdiag.Stamp) bool {
+func (h *History) AreAllRunsLeaderless(at model.Stamp) bool {
 	logged := generic.Filter(h.Members, (*Member).HasLog)
 	return len(logged) > 0 && !slices.ContainsFunc(logged, func(m *Member) bool { return !h.isLeaderlessRun(m, at) })
 }

@@ -4,15 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An index beyond the end of a log follows a loss of entries, but also a bug, or an ID that two processes have used.
 
 // IsBeyondLog reports whether a line needs an entry after the last one of its node's log.
 func (f *Fact) IsBeyondLog() bool {
-	needsLaterEntry := f.Commit > f.Last || !f.Has(raftdiag.HasCommit) && f.Index > f.Last
-	return f.Has(raftdiag.HasLast) && f.Trouble != raftdiag.Corrupted && needsLaterEntry
+	needsLaterEntry := f.Commit > f.Last || !f.Has(model.HasCommit) && f.Index > f.Last
+	return f.Has(model.HasLast) && f.Trouble != model.Corrupted && needsLaterEntry
 }
 
 // IsLeaderCommitBeyondLog reports whether that entry is the commit index in a leader's message. A leader sends no commit index above
@@ -48,7 +48,7 @@ func (h *History) mayBeOtherProcess(f, start *Fact) bool {
 	hasMoved := slices.ContainsFunc(h.AddressChanges[f.By], func(o *Fact) bool {
 		return start.At-h.Timeouts(Quiet) < o.At && o.At <= f.At
 	})
-	if hasMoved || f.Sign != raftdiag.Died {
+	if hasMoved || f.Sign != model.Died {
 		return hasMoved
 	}
 

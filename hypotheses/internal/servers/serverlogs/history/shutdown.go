@@ -3,16 +3,16 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findShutdown returns when the shutdown of the whole cluster begins. Errors after that are not faults. stops holds the
 // final clean shutdowns of most processes. One of them is not part of the cluster's shutdown if another member kept running
 // long after it.
-func (h *History) findShutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
+func (h *History) findShutdown(stops []model.Stamp) model.Stamp {
 	slices.Sort(stops)
 	begin := h.End + 1
-	gone := raftdiag.Stamp(0) // when the last stopped process exited
+	gone := model.Stamp(0) // when the last stopped process exited
 	for _, m := range h.Members {
 		if stop := h.FinalStop[m.Index]; stop != nil {
 			// A process may keep logging after its Raft member has stopped, as dockerd does when it leaves a swarm.
@@ -44,10 +44,10 @@ func (h *History) findShutdown(stops []raftdiag.Stamp) raftdiag.Stamp {
 }
 
 // ActiveUntil returns the end of the logs, or the start of the cluster's shutdown if that is earlier.
-func (h *History) ActiveUntil() raftdiag.Stamp { return min(h.End, h.ShutdownAt) }
+func (h *History) ActiveUntil() model.Stamp { return min(h.End, h.ShutdownAt) }
 
 // StartsAgain reports whether m ran before the given time and restarted after it.
-func (h *History) StartsAgain(m *Member, at raftdiag.Stamp) bool {
+func (h *History) StartsAgain(m *Member, at model.Stamp) bool {
 	runs := h.Runs[m.Index]
 	return len(runs) > 0 && m.FirstLineAt() <= at && runs[len(runs)-1].At > at
 }
@@ -61,7 +61,7 @@ func (h *History) isDuringStop(f *Fact) bool {
 // followsShutdown reports whether a line and its repeats come after a process has begun to shut down, and before its next start.
 func (h *History) followsShutdown(f *Fact) bool {
 	for _, before := range slices.Backward(Between(h.FactsBy[f.By.Index], f.End-h.Timeouts(Quiet), f.End)) {
-		if before.BeginsRun || before.Sign == raftdiag.ShuttingDown && before.Seq < f.Seq {
+		if before.BeginsRun || before.Sign == model.ShuttingDown && before.Seq < f.Seq {
 			return !before.BeginsRun
 		}
 	}
@@ -69,9 +69,9 @@ func (h *History) followsShutdown(f *Fact) bool {
 }
 
 // isStoppingAt reports whether m logs a clean shutdown at about the given time. m may be nil.
-func (h *History) isStoppingAt(m *Member, at raftdiag.Stamp) bool {
+func (h *History) isStoppingAt(m *Member, at model.Stamp) bool {
 	return m != nil && slices.ContainsFunc(Between(h.FactsBy[m.Index], at-h.Timeouts(AtOnce), at+h.Timeouts(AtOnce)),
-		WithSign(raftdiag.ShuttingDown))
+		WithSign(model.ShuttingDown))
 }
 
 // IsBeforeStop reports whether a line is too early to come from the last stop of its process.
@@ -85,13 +85,13 @@ func (h *History) IsBeforeStop(f *Fact) bool {
 func (h *History) IsPartOfStop(f *Fact) bool {
 	stop := h.FinalStop[f.By.Index]
 	if stop == nil || f == stop || h.StartsAgain(f.By, stop.At) {
-		return !f.BeginsRun && !f.ShowsLeader() && f.Sign != raftdiag.IDConflict && h.IsRetired(f.By, f.At)
+		return !f.BeginsRun && !f.ShowsLeader() && f.Sign != model.IDConflict && h.IsRetired(f.By, f.At)
 	}
-	followsOwnStop := f.At >= stop.At && (f.Seq > stop.Seq || f.What() == raftdiag.Hint)
+	followsOwnStop := f.At >= stop.At && (f.Seq > stop.Seq || f.What() == model.Hint)
 
 	// The next run may fail before it logs its start. A shutdown causes only vague errors, and is over within seconds.
 	isLate := h.HasStamps && f.At-stop.At > h.Timeouts(Retried)
-	isCrash := f.Sign == raftdiag.Died && (f.Trouble != raftdiag.UnclearTrouble || isLate)
+	isCrash := f.Sign == model.Died && (f.Trouble != model.UnclearTrouble || isLate)
 	if followsOwnStop && !isCrash && !f.StatesStorageFault() {
 		return true
 	}

@@ -1,10 +1,10 @@
 package history
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // IsRecovery holds the signs that show the end of a failure.
-var IsRecovery = NewSet([]raftdiag.Sign{
-	raftdiag.LinkUp, raftdiag.Serving, raftdiag.StartedUp, raftdiag.SnapshotApplied, raftdiag.QuotaCleared,
+var IsRecovery = NewSet([]model.Sign{
+	model.LinkUp, model.Serving, model.StartedUp, model.SnapshotApplied, model.QuotaCleared,
 })
 
 // A Set holds signs or error classes, as in IsLink[f.Sign].
@@ -22,36 +22,36 @@ func NewSet[T ~uint8](lists ...[]T) *Set {
 }
 
 var (
-	LinkSigns = []raftdiag.Sign{raftdiag.LinkDown, raftdiag.ContactLost, raftdiag.SendDropped}
-	refusals  = []raftdiag.Sign{raftdiag.PeerRefused, raftdiag.PeerRefuses}
+	LinkSigns = []model.Sign{model.LinkDown, model.ContactLost, model.SendDropped}
+	refusals  = []model.Sign{model.PeerRefused, model.PeerRefuses}
 	// Error classes that only an operator can fix.
-	identityErrors = []raftdiag.Trouble{
-		raftdiag.TLSExpired, raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther, raftdiag.ClusterMismatch, raftdiag.PeerRemoved,
-		raftdiag.AddressUnknown, raftdiag.VersionMismatch,
+	identityErrors = []model.Trouble{
+		model.TLSExpired, model.TLSAuthority, model.TLSHost, model.TLSOther, model.ClusterMismatch, model.PeerRemoved,
+		model.AddressUnknown, model.VersionMismatch,
 	}
 	// Errors that a normal start, stop or handover never causes.
-	fatalSigns = []raftdiag.Sign{
-		raftdiag.Died, raftdiag.StorageBroken, raftdiag.EntriesLost, raftdiag.SelfRemoved, raftdiag.JoinFailed, raftdiag.IDConflict,
-		raftdiag.QuotaExceeded, raftdiag.DiskSlow,
+	fatalSigns = []model.Sign{
+		model.Died, model.StorageBroken, model.EntriesLost, model.SelfRemoved, model.JoinFailed, model.IDConflict,
+		model.QuotaExceeded, model.DiskSlow,
 	}
 	// Errors of the node that logs them.
-	localSigns = []raftdiag.Sign{
-		raftdiag.AppendSlow, raftdiag.ApplySlow, raftdiag.ApplyBehind, raftdiag.ApplyBroken, raftdiag.HeartbeatLate, raftdiag.LoopSlow,
-		raftdiag.Overload, raftdiag.ClockSkew, raftdiag.CommitStuck, raftdiag.ReadSlow, raftdiag.CampaignBarred,
+	localSigns = []model.Sign{
+		model.AppendSlow, model.ApplySlow, model.ApplyBehind, model.ApplyBroken, model.HeartbeatLate, model.LoopSlow,
+		model.Overload, model.ClockSkew, model.CommitStuck, model.ReadSlow, model.CampaignBarred,
 	}
 	// Errors of the peer that the line refers to.
-	peerSigns = []raftdiag.Sign{raftdiag.SnapshotSendFailed, raftdiag.MemberRemoved, raftdiag.AppendRefused, raftdiag.VoteIgnored}
+	peerSigns = []model.Sign{model.SnapshotSendFailed, model.MemberRemoved, model.AppendRefused, model.VoteIgnored}
 	// Errors of the whole group.
-	groupSigns = []raftdiag.Sign{
-		raftdiag.LeaderLost, raftdiag.QuorumLost, raftdiag.CampaignBegun, raftdiag.NoLeaderKnown, raftdiag.RequestSlow,
-		raftdiag.RequestFailed, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored, raftdiag.VoteRefused, raftdiag.VoteDenied,
-		raftdiag.TransferFailed, raftdiag.LogConflict, raftdiag.SnapshotArrived, raftdiag.SnapshotApplied,
+	groupSigns = []model.Sign{
+		model.LeaderLost, model.QuorumLost, model.CampaignBegun, model.NoLeaderKnown, model.RequestSlow,
+		model.RequestFailed, model.HigherTermSeen, model.LowerTermIgnored, model.VoteRefused, model.VoteDenied,
+		model.TransferFailed, model.LogConflict, model.SnapshotArrived, model.SnapshotApplied,
 	}
 	// Errors that a healthy group also logs occasionally.
-	transientSigns = []raftdiag.Sign{
-		raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored,
-		raftdiag.LogConflict, raftdiag.AppendRefused, raftdiag.SnapshotArrived, raftdiag.SnapshotApplied, raftdiag.RequestSlow,
-		raftdiag.ReadSlow, raftdiag.ApplySlow, raftdiag.AppendSlow, raftdiag.LoopSlow,
+	transientSigns = []model.Sign{
+		model.VoteIgnored, model.VoteRefused, model.VoteDenied, model.HigherTermSeen, model.LowerTermIgnored,
+		model.LogConflict, model.AppendRefused, model.SnapshotArrived, model.SnapshotApplied, model.RequestSlow,
+		model.ReadSlow, model.ApplySlow, model.AppendSlow, model.LoopSlow,
 	}
 
 	IsTransient  = NewSet(transientSigns)

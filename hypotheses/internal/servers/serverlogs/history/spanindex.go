@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A SpanIndex finds the spans that overlap a period without a linear scan. The spans may overlap each other, as those of
@@ -13,20 +13,20 @@ import (
 //
 // It is an implicit interval tree over the sorted list: the root of a range is its middle element.
 type SpanIndex struct {
-	spans  []*Span          // sorted by From
-	latest []raftdiag.Stamp // the latest end in the subtree rooted at each index
+	spans  []*Span       // sorted by From
+	latest []model.Stamp // the latest end in the subtree rooted at each index
 }
 
 // indexSpans sorts spans by their beginnings and indexes them.
 func indexSpans(spans []*Span) SpanIndex {
 	slices.SortStableFunc(spans, func(a, b *Span) int { return cmp.Compare(a.From, b.From) })
-	x := SpanIndex{spans, make([]raftdiag.Stamp, len(spans))}
+	x := SpanIndex{spans, make([]model.Stamp, len(spans))}
 	x.fill(0, len(spans))
 	return x
 }
 
 // fill notes the latest ends within spans[lo:hi] and returns the latest of all.
-func (x SpanIndex) fill(lo, hi int) raftdiag.Stamp {
+func (x SpanIndex) fill(lo, hi int) model.Stamp {
 	if lo >= hi {
 		return -Forever
 	}
@@ -36,11 +36,11 @@ func (x SpanIndex) fill(lo, hi int) raftdiag.Stamp {
 }
 
 // Touching returns the spans that overlap [from, to], sorted by From.
-func (x SpanIndex) Touching(from, to raftdiag.Stamp) []*Span {
+func (x SpanIndex) Touching(from, to model.Stamp) []*Span {
 	return x.collect(nil, 0, len(x.spans), from, to)
 }
 
-func (x SpanIndex) collect(out []*Span, lo, hi int, from, to raftdiag.Stamp) []*Span {
+func (x SpanIndex) collect(out []*Span, lo, hi int, from, to model.Stamp) []*Span {
 	mid := (lo + hi) / 2
 	if lo >= hi || x.latest[mid] < from || x.spans[lo].From > to {
 		return out
@@ -53,15 +53,15 @@ func (x SpanIndex) collect(out []*Span, lo, hi int, from, to raftdiag.Stamp) []*
 }
 
 // LeaderlessTouching returns the leaderless spans of m that overlap [from, to]. They are disjoint, so they need no index.
-func (l *Leadership) LeaderlessTouching(m *Member, from, to raftdiag.Stamp) []*Span {
+func (l *Leadership) LeaderlessTouching(m *Member, from, to model.Stamp) []*Span {
 	gaps := l.Leaderless[m]
 	gaps = gaps[:sort.Search(len(gaps), func(i int) bool { return gaps[i].From > to })]
 	return gaps[sort.Search(len(gaps), func(i int) bool { return gaps[i].To >= from }):]
 }
 
 // Covered returns how much of [from, to] the spans cover. They must be disjoint.
-func Covered(list []*Span, from, to raftdiag.Stamp) raftdiag.Stamp {
-	sum := raftdiag.Stamp(0)
+func Covered(list []*Span, from, to model.Stamp) model.Stamp {
+	sum := model.Stamp(0)
 	for _, s := range list {
 		sum += max(0, min(to, s.To)-max(from, s.From))
 	}

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -12,8 +12,8 @@ import (
 // They can explain a stop, and show nothing else: neither that the member runs, nor that it has a fault.
 
 // ownErrors holds the signs that a supervisor logs about its own files and requests.
-var ownErrors = NewSet([]raftdiag.Sign{raftdiag.NoiseLine, raftdiag.UnknownError, raftdiag.StorageBroken,
-	raftdiag.RequestFailed, raftdiag.LinkDown})
+var ownErrors = NewSet([]model.Sign{model.NoiseLine, model.UnknownError, model.StorageBroken,
+	model.RequestFailed, model.LinkDown})
 
 // isSupervision reports whether a line is a supervisor's report about a member.
 func isSupervision(s *timeline.Sighting) bool {
@@ -30,8 +30,8 @@ func (e *Evidence) takeSupervision(logs []*timeline.Speaker) []*timeline.Speaker
 			switch s := &log.Seen[i]; {
 			case !isSupervision(s):
 				hasMore = hasMore || !ownErrors[SignOf(&s.Event)] || len(s.Symptom.Self) > 0
-			case s.Time != raftdiag.NoStamp:
-				e.Supervision = append(e.Supervision, &Fact{Sighting: s, At: s.Time, End: s.Until, Sign: raftdiag.NoiseLine})
+			case s.Time != model.NoStamp:
+				e.Supervision = append(e.Supervision, &Fact{Sighting: s, At: s.Time, End: s.Until, Sign: model.NoiseLine})
 			}
 		}
 		if hasMore || len(e.Supervision) == before {

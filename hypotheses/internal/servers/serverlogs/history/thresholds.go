@@ -1,6 +1,6 @@
 package history
 
-import "github.com/raftdiag/raftdiag"
+import "github.com/raftdiag/raftdiag/model"
 
 // The thresholds for server logs. All durations are multiples of the election timeout (see measureTimeout), so that the same
 // rules fit clusters with timers of seconds and of minutes.
@@ -21,4 +21,4 @@ const (
 )
 
 // Forever is the end of a period that is still open when the logs end.
-const Forever = raftdiag.Stamp(1) << 62
+const Forever = model.Stamp(1) << 62

@@ -5,21 +5,21 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // findPrintedTimeout returns the median of the logged election timeouts, or 0. If a node logs only its
 // heartbeat interval, ten intervals are assumed, which is the default of etcd and others.
-func (e *Evidence) findPrintedTimeout() raftdiag.Stamp {
+func (e *Evidence) findPrintedTimeout() model.Stamp {
 	const beats = 10
-	of := map[*Member]raftdiag.Stamp{}
+	of := map[*Member]model.Stamp{}
 	for _, f := range e.Facts {
 		switch {
 		case f.Symptom == nil:
 		case f.Symptom.Election > 0:
-			of[f.By] = raftdiag.Stamp(f.Symptom.Election)
+			of[f.By] = model.Stamp(f.Symptom.Election)
 		case f.Symptom.Heartbeat > 0 && of[f.By] == 0:
-			of[f.By] = beats * raftdiag.Stamp(f.Symptom.Heartbeat)
+			of[f.By] = beats * model.Stamp(f.Symptom.Heartbeat)
 		}
 	}
 
@@ -32,11 +32,11 @@ func (e *Evidence) findPrintedTimeout() raftdiag.Stamp {
 }
 
 // findResolution returns one second if the timestamps have only whole seconds, and otherwise 0.
-func (e *Evidence) findResolution() raftdiag.Stamp {
-	const second = raftdiag.Stamp(time.Second)
-	first, several := map[*Member]raftdiag.Stamp{}, false
+func (e *Evidence) findResolution() model.Stamp {
+	const second = model.Stamp(time.Second)
+	first, several := map[*Member]model.Stamp{}, false
 	for _, f := range e.Facts {
-		if f.Time == raftdiag.NoStamp {
+		if f.Time == model.NoStamp {
 			continue
 		}
 		at, ok := first[f.By]
@@ -68,7 +68,7 @@ func (e *Evidence) measureTimes() {
 const longestWait = 100 * second
 
 // Lines closer than shortestWait belong to one campaign: raft-rs logs its start, and then its requests.
-const shortestWait = raftdiag.Stamp(2 * time.Millisecond)
+const shortestWait = model.Stamp(2 * time.Millisecond)
 
 // measureTimeout finds the election timeout. It prefers a logged value, then the interval between campaigns (a leaderless
 // node retries after one to two timeouts), then the system's default. The length of the logs is irrelevant.
@@ -85,28 +85,28 @@ func (e *Evidence) measureTimeout() {
 		group string
 	}
 
-	var gaps []raftdiag.Stamp
-	last, justStarted := map[who]raftdiag.Stamp{}, map[*Member]bool{}
+	var gaps []model.Stamp
+	last, justStarted := map[who]model.Stamp{}, map[*Member]bool{}
 
 	// A new group campaigns immediately, and may do so again. Its later intervals are only a fallback.
-	var early []raftdiag.Stamp
+	var early []model.Stamp
 	again := map[who]bool{}
 	for _, f := range e.Facts {
 		k := who{f.By, f.Group}
 		switch {
-		case f.Sign == raftdiag.StartedUp:
+		case f.Sign == model.StartedUp:
 			justStarted[f.By] = true // a new group may campaign at once
 		case f.ShowsLeader():
 			delete(justStarted, f.By)
 			delete(last, k)
 		case f.NamesLostLeader():
 			delete(justStarted, f.By) // its first campaign was logged just before this line
-		case f.Sign == raftdiag.CampaignBegun:
+		case f.Sign == model.CampaignBegun:
 			old, ok := last[k]
 			if ok && (!e.HasStamps || f.At-old >= shortestWait && f.At-old <= longestWait) && f.At > old {
 				switch {
-				case f.Duration > 0 && f.At-old > Missed*raftdiag.Stamp(f.Duration): // it heard a leader in between
-					early = append(early, raftdiag.Stamp(f.Duration))
+				case f.Duration > 0 && f.At-old > Missed*model.Stamp(f.Duration): // it heard a leader in between
+					early = append(early, model.Stamp(f.Duration))
 				case !justStarted[f.By]:
 					gaps = append(gaps, f.At-old)
 				case again[k]:
@@ -130,11 +130,11 @@ func (e *Evidence) measureTimeout() {
 
 	if len(gaps) > 0 {
 		slices.Sort(gaps)
-		e.Timeout, e.IsTimeoutKnown = raftdiag.Stamp(float64(gaps[len(gaps)/2])/campaignInterval), true
+		e.Timeout, e.IsTimeoutKnown = model.Stamp(float64(gaps[len(gaps)/2])/campaignInterval), true
 		return
 	}
 
-	e.Timeout, e.IsTimeoutKnown = raftdiag.Stamp(e.Options.Packs.ElectionTimeout(e.Options.System)), false
+	e.Timeout, e.IsTimeoutKnown = model.Stamp(e.Options.Packs.ElectionTimeout(e.Options.System)), false
 	if !e.HasStamps {
 		e.Timeout = second / 4 // lines count as seconds, and nothing shows that two of them are close
 	}
@@ -143,7 +143,7 @@ func (e *Evidence) measureTimeout() {
 // SeparatesIncidents reports whether an error-free gap is long enough to separate two incidents. A default timeout may be
 // far shorter than the configured one, so it requires a longer gap. Without timestamps, gaps count only if the timeout is
 // known.
-func (h *History) SeparatesIncidents(gap raftdiag.Stamp) bool {
+func (h *History) SeparatesIncidents(gap model.Stamp) bool {
 	if h.IsTimeoutKnown {
 		return gap > h.Timeouts(Quiet)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // In a log without timestamps, each line counts as one second. A successful election prints dozens of lines within one round
@@ -14,10 +14,10 @@ import (
 // electionStep is the time between two lines of one election: it keeps their order.
 const electionStep = second / 1000
 
-var isElectionStep = NewSet([]raftdiag.Sign{
-	raftdiag.CampaignBegun, raftdiag.RoleTaken, raftdiag.VoteAsked, raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteGot,
-	raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored, raftdiag.LeaderLost, raftdiag.LeaderKnown,
-	raftdiag.TransferBegun,
+var isElectionStep = NewSet([]model.Sign{
+	model.CampaignBegun, model.RoleTaken, model.VoteAsked, model.VoteGranted, model.VoteRefused, model.VoteGot,
+	model.VoteDenied, model.HigherTermSeen, model.LowerTermIgnored, model.LeaderLost, model.LeaderKnown,
+	model.TransferBegun,
 })
 
 // shortenElections compresses the times of each successful election in logs without timestamps.
@@ -29,8 +29,8 @@ func shortenElections(facts []*Fact) {
 
 	for _, list := range logs {
 		slices.SortStableFunc(list, func(a, b *Fact) int { return cmp.Compare(a.At, b.At) })
-		old := make([]raftdiag.Stamp, len(list))
-		saved := make([]raftdiag.Stamp, len(list)) // the time removed up to each line
+		old := make([]model.Stamp, len(list))
+		saved := make([]model.Stamp, len(list)) // the time removed up to each line
 		for i, prompt := range markElectionLines(list) {
 			old[i] = list[i].At
 			if i > 0 {
@@ -60,9 +60,9 @@ func markElectionLines(list []*Fact) []bool {
 	var winner *Member
 	for i, f := range list {
 		switch {
-		case f.Sign == raftdiag.CampaignBegun:
+		case f.Sign == model.CampaignBegun:
 			campaigns[f.By], winner = i, nil
-			prompt[i] = i > 0 && list[i-1].Sign == raftdiag.TransferBegun
+			prompt[i] = i > 0 && list[i-1].Sign == model.TransferBegun
 		case winner != nil && f.About == winner && f.ShowsLeader():
 			prompt[i] = true
 		case f.View == Leads:

@@ -3,8 +3,8 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // impliesMembership reports whether a line shows that the node it refers to is a Raft peer.
@@ -12,9 +12,9 @@ func impliesMembership(f *Fact) bool {
 	if f.About == nil || f.What() == "gossip" {
 		return false
 	}
-	isFailedDial := f.Sign == raftdiag.LinkDown && f.Way() != raftdiag.Inbound && f.Trouble != raftdiag.Closed
-	return isFailedDial || f.HasSign(raftdiag.VoteAsked, raftdiag.VoteGot, raftdiag.ContactLost, raftdiag.NamesPeer,
-		raftdiag.VoteGranted, raftdiag.VoteDenied)
+	isFailedDial := f.Sign == model.LinkDown && f.Way() != model.Inbound && f.Trouble != model.Closed
+	return isFailedDial || f.HasSign(model.VoteAsked, model.VoteGot, model.ContactLost, model.NamesPeer,
+		model.VoteGranted, model.VoteDenied)
 }
 
 // countVoters takes the voters from the newest logged configuration. Without one, it counts the members
@@ -32,7 +32,7 @@ func (h *History) countVoters() {
 			later = append(later, f.About)
 		}
 
-		isVoteRequest := f.Sign == raftdiag.VoteAsked || f.Sign == raftdiag.LinkDown && f.What() == "vote"
+		isVoteRequest := f.Sign == model.VoteAsked || f.Sign == model.LinkDown && f.What() == "vote"
 		if isVoteRequest && f.About != nil && f.Group == "" {
 			asked = append(asked, f)
 			for _, w := range slices.Concat(f.By.Aliases, f.About.Aliases) {
@@ -48,7 +48,7 @@ func (h *History) countVoters() {
 			}
 		}
 
-		if f.Has(raftdiag.HasConfig) && f.Config != nil {
+		if f.Has(model.HasConfig) && f.Config != nil {
 			for _, id := range f.Config.Learners {
 				if m := h.FindByID(id); m != nil {
 					learners[m.Aliases[0]] = true
@@ -56,14 +56,14 @@ func (h *History) countVoters() {
 			}
 		}
 
-		if f.Sign == raftdiag.MemberPromoted && f.About != nil {
+		if f.Sign == model.MemberPromoted && f.About != nil {
 			for _, w := range f.About.Aliases {
 				delete(learners, w)
 			}
 		}
 
-		if f.HasSign(raftdiag.MemberRemoved, raftdiag.MemberAdded) {
-			isRemoved[f.About] = f.Sign == raftdiag.MemberRemoved
+		if f.HasSign(model.MemberRemoved, model.MemberAdded) {
+			isRemoved[f.About] = f.Sign == model.MemberRemoved
 		}
 
 		list, size := h.ListedVoters(f)
@@ -100,17 +100,17 @@ func (h *History) countVoters() {
 // isOlderList reports whether a starting node lists the voters that it has stored, and another node has logged newer ones
 // before. Log indexes decide that, or else a change that was made while the node had no leader. newest may be nil.
 func (h *History) isOlderList(f, newest *Fact) bool {
-	if newest == nil || f.Sign != raftdiag.StartedUp || f.By == newest.By || f.Group != newest.Group {
+	if newest == nil || f.Sign != model.StartedUp || f.By == newest.By || f.Group != newest.Group {
 		return false
 	}
 	if slices.ContainsFunc(Between(h.FactsBy[f.By.Index], newest.At, f.At), (*Fact).IsForcedStart) {
 		return false
 	}
 
-	if f.Has(raftdiag.HasIndex) && newest.Has(raftdiag.HasIndex) {
+	if f.Has(model.HasIndex) && newest.Has(model.HasIndex) {
 		return f.Index < newest.Index && newest.By.LastLineAt() > f.At
 	}
-	return newest.HasSign(raftdiag.MemberAdded, raftdiag.MemberRemoved) &&
+	return newest.HasSign(model.MemberAdded, model.MemberRemoved) &&
 		!slices.ContainsFunc(Between(h.FactsBy[f.By.Index], newest.At, f.At), (*Fact).ShowsLeader)
 }
 
@@ -118,7 +118,7 @@ func (h *History) isOlderList(f, newest *Fact) bool {
 // knows a leader. A node replays its old lists first, and a damaged log ends before the newest.
 func (h *History) isUnfinishedReplay(f *Fact) bool {
 	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
-	if len(runs) == 0 || !f.Has(raftdiag.HasConfig) {
+	if len(runs) == 0 || !f.Has(model.HasConfig) {
 		return false
 	}
 	start := runs[len(runs)-1].At
@@ -137,19 +137,19 @@ func (l *Leadership) isOutdatedBy(asked []*Fact) bool {
 // therefore has one.
 func (h *History) waitsToBeAdded(m *Member) bool {
 	facts := h.FactsBy[m.Index]
-	i := slices.IndexFunc(facts, func(f *Fact) bool { return f.Sign == raftdiag.CampaignBarred && f.What() == "no known peers" })
+	i := slices.IndexFunc(facts, func(f *Fact) bool { return f.Sign == model.CampaignBarred && f.What() == "no known peers" })
 	if i < 0 || h.isLedSince(facts[i].At) {
 		return false
 	}
-	participates := func(f *Fact) bool { return f.ShowsLeader() || f.HasSign(raftdiag.CampaignBegun, raftdiag.LeaderLost) }
-	isVote := func(f *Fact) bool { return f.What() == "vote" || f.HasSign(raftdiag.VoteAsked, raftdiag.VoteGot) }
-	isPeerCampaign := func(f *Fact) bool { return f.By != m && f.Sign == raftdiag.CampaignBegun }
+	participates := func(f *Fact) bool { return f.ShowsLeader() || f.HasSign(model.CampaignBegun, model.LeaderLost) }
+	isVote := func(f *Fact) bool { return f.What() == "vote" || f.HasSign(model.VoteAsked, model.VoteGot) }
+	isPeerCampaign := func(f *Fact) bool { return f.By != m && f.Sign == model.CampaignBegun }
 	return !slices.ContainsFunc(facts[i:], participates) && !slices.ContainsFunc(h.FactsAbout[m.Index], isVote) &&
 		slices.ContainsFunc(Between(h.Facts, facts[i].At, Forever), isPeerCampaign)
 }
 
-func (h *History) isLedSince(at raftdiag.Stamp) bool {
-	return slices.ContainsFunc(h.KnewLeaderAt, func(list []raftdiag.Stamp) bool { return len(list) > 0 && list[len(list)-1] >= at })
+func (h *History) isLedSince(at model.Stamp) bool {
+	return slices.ContainsFunc(h.KnewLeaderAt, func(list []model.Stamp) bool { return len(list) > 0 && list[len(list)-1] >= at })
 }
 
 // addLaterVoters adds the members that joined after the configuration was logged. It requires IDs for all listed voters, so
@@ -210,7 +210,7 @@ func (h *History) isAddressedByAll(m *Member) bool {
 
 // ListedVoters returns the known members among the voters that a line lists. size includes the unknown ones.
 func (h *History) ListedVoters(f *Fact) (list []*Member, size int) {
-	if f.Has(raftdiag.HasConfig) && f.Config != nil {
+	if f.Has(model.HasConfig) && f.Config != nil {
 		for _, id := range f.Config.Voters {
 			if m := h.FindByID(id); m != nil && !slices.Contains(list, m) {
 				list = append(list, m)
@@ -219,8 +219,8 @@ func (h *History) ListedVoters(f *Fact) (list []*Member, size int) {
 		return list, len(f.Config.Voters)
 	}
 
-	if f.Symptom == nil || !f.HasSign(raftdiag.StartedUp, raftdiag.Membership, raftdiag.MemberAdded, raftdiag.MemberRemoved,
-		raftdiag.MemberPromoted, raftdiag.QuorumLost, raftdiag.CommitStuck) {
+	if f.Symptom == nil || !f.HasSign(model.StartedUp, model.Membership, model.MemberAdded, model.MemberRemoved,
+		model.MemberPromoted, model.QuorumLost, model.CommitStuck) {
 		return nil, 0
 	}
 

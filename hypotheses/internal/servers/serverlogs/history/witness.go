@@ -5,9 +5,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -16,17 +16,17 @@ import (
 
 var (
 	// anyProgram holds the signs that a supervisor, a kernel or a client logs too.
-	anyProgram = NewSet([]raftdiag.Sign{raftdiag.NoiseLine, raftdiag.StartedUp, raftdiag.Serving, raftdiag.ShuttingDown, raftdiag.Died,
-		raftdiag.JoinFailed, raftdiag.UnknownError, raftdiag.RequestFailed})
+	anyProgram = NewSet([]model.Sign{model.NoiseLine, model.StartedUp, model.Serving, model.ShuttingDown, model.Died,
+		model.JoinFailed, model.UnknownError, model.RequestFailed})
 	// returnedToClients holds the signs of the errors that a server also returns to its clients, which quote them.
-	returnedToClients = NewSet([]raftdiag.Sign{raftdiag.NoiseLine, raftdiag.UnknownError, raftdiag.RequestFailed, raftdiag.NoLeaderKnown})
+	returnedToClients = NewSet([]model.Sign{model.NoiseLine, model.UnknownError, model.RequestFailed, model.NoLeaderKnown})
 )
 
 // anyGRPCClient is the What of a connection error that the gRPC library logs in any program.
 const anyGRPCClient = "grpc"
 
 func isClientActivity(what string) bool {
-	return what == raftdiag.ClientLink || what == raftdiag.ClientRequest
+	return what == model.ClientLink || what == model.ClientRequest
 }
 
 // isClient reports whether a log comes from a program that sends requests to the servers and is not a member.
@@ -37,7 +37,7 @@ func isClient(log *timeline.Speaker) bool {
 		switch {
 		case isClientActivity(f.What()), f.What() == anyGRPCClient && len(f.Symptom.Self) == 0:
 			asks = true
-		case !f.HasSign(raftdiag.NoSign, raftdiag.NoiseLine, raftdiag.UnknownError, raftdiag.Died):
+		case !f.HasSign(model.NoSign, model.NoiseLine, model.UnknownError, model.Died):
 			return false
 		}
 	}
@@ -49,11 +49,11 @@ func isClient(log *timeline.Speaker) bool {
 func dropUnrelated(logs []*timeline.Speaker, o check.Options) []*timeline.Speaker {
 	isForeign := func(log *timeline.Speaker) bool {
 		if o.SystemOf == nil || slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
-			return SignOf(&s.Event) != raftdiag.NoiseLine || len(s.Symptom.Self) > 0 || s.Symptom.Condition != ""
+			return SignOf(&s.Event) != model.NoiseLine || len(s.Symptom.Self) > 0 || s.Symptom.Condition != ""
 		}) {
 			return false
 		}
-		_, isSame := o.Packs.CommonSystem([]raftdiag.System{o.System, o.SystemOf(log.Source)})
+		_, isSame := o.Packs.CommonSystem([]model.System{o.System, o.SystemOf(log.Source)})
 		return !isSame
 	}
 
@@ -63,7 +63,7 @@ func dropUnrelated(logs []*timeline.Speaker, o check.Options) []*timeline.Speake
 
 	return slices.DeleteFunc(slices.Clone(logs), func(log *timeline.Speaker) bool {
 		return isForeign(log) || isClient(log) && !slices.ContainsFunc(log.Seen, func(s timeline.Sighting) bool {
-			return s.Symptom != nil && s.Symptom.What == raftdiag.ClientRequest
+			return s.Symptom != nil && s.Symptom.What == model.ClientRequest
 		})
 	})
 }
@@ -81,7 +81,7 @@ func (e *Evidence) markWitnesses() {
 	hasServer := slices.ContainsFunc(e.Members, e.LogsAsServer)
 	for _, m := range e.Members {
 		facts := e.FactsBy[m.Index]
-		isHost := hasServer && slices.ContainsFunc(m.Logs, isHostLog) && !slices.ContainsFunc(facts, WithSign(raftdiag.Died))
+		isHost := hasServer && slices.ContainsFunc(m.Logs, isHostLog) && !slices.ContainsFunc(facts, WithSign(model.Died))
 		if m.HasLog() && !e.LogsAsServer(m) {
 			m.IsWitness = isHost || slices.ContainsFunc(facts, func(f *Fact) bool { return isClientActivity(f.What()) })
 		}
@@ -137,7 +137,7 @@ func (r *resolver) joinHostLogs() map[int]bool {
 // addHostLog adds what a host reports about a member. Its other lines do not show that the member runs,
 // and those from long before the member's own log are about a run that has been replaced since.
 func (m *Member) addHostLog(host *timeline.Speaker) {
-	const restart = raftdiag.Stamp(10 * time.Minute) // the kubelet waits up to five
+	const restart = model.Stamp(10 * time.Minute) // the kubelet waits up to five
 	begin := Forever
 	for _, s := range m.Spans {
 		begin = min(begin, s.From)
@@ -146,7 +146,7 @@ func (m *Member) addHostLog(host *timeline.Speaker) {
 	m.Logs = append(m.Logs, host)
 	for i := range host.Seen {
 		s := &host.Seen[i]
-		if sign := SignOf(&s.Event); s.Until >= begin-restart && sign != raftdiag.NoiseLine && sign != raftdiag.UnknownError {
+		if sign := SignOf(&s.Event); s.Until >= begin-restart && sign != model.NoiseLine && sign != model.UnknownError {
 			m.Lines, m.Spans = append(m.Lines, s), append(m.Spans, timeline.Span{From: s.Time, To: s.Until, FromPos: s.Pos, ToPos: s.LastPos})
 		}
 	}

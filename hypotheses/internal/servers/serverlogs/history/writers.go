@@ -3,7 +3,7 @@ package history
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -11,8 +11,8 @@ import (
 type writer struct{ group, alias string }
 
 // electionSigns are those of the lines in which a node is called by its Raft ID, even if that is a name.
-var electionSigns = NewSet([]raftdiag.Sign{raftdiag.RoleTaken, raftdiag.CampaignBegun, raftdiag.VoteAsked, raftdiag.VoteGot,
-	raftdiag.VoteDenied, raftdiag.VoteGranted, raftdiag.VoteRefused, raftdiag.VoteIgnored, raftdiag.HigherTermSeen})
+var electionSigns = NewSet([]model.Sign{model.RoleTaken, model.CampaignBegun, model.VoteAsked, model.VoteGot,
+	model.VoteDenied, model.VoteGranted, model.VoteRefused, model.VoteIgnored, model.HigherTermSeen})
 
 // findWriterKind returns the kind of alias that tells the writers of a log apart: IDs, or names if it has none.
 func findWriterKind(log *timeline.Speaker) AliasKind {
@@ -62,10 +62,10 @@ func hasSeveralWriters(log *timeline.Speaker, kind AliasKind) bool {
 // writesAboutOtherWriter reports whether a line's peer has written to the log too, with no start since, or does so further down with an
 // earlier time. A member that is restored or replaced gets its new ID only with a start, which not every system logs.
 func writesAboutOtherWriter(log *timeline.Speaker, kind AliasKind) bool {
-	hasWritten, namedAt := map[writer]bool{}, map[writer]raftdiag.Stamp{}
+	hasWritten, namedAt := map[writer]bool{}, map[writer]model.Stamp{}
 	for k := range log.Seen {
 		s := &log.Seen[k]
-		if SignOf(&s.Event) == raftdiag.StartedUp {
+		if SignOf(&s.Event) == model.StartedUp {
 			clear(hasWritten)
 			clear(namedAt)
 		}
@@ -76,7 +76,7 @@ func writesAboutOtherWriter(log *timeline.Speaker, kind AliasKind) bool {
 		}
 
 		hasWritten[w] = true
-		if s.Time != raftdiag.NoStamp && s.Time < namedAt[w] {
+		if s.Time != model.NoStamp && s.Time < namedAt[w] {
 			return true
 		}
 

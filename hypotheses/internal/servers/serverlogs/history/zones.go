@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // A log in local time is hours away from the others, and one whose year was guessed may be years away. Two nodes log a new
@@ -15,9 +15,9 @@ import (
 
 // A sharedEvent is an event that more than one member logs.
 type sharedEvent struct {
-	at    raftdiag.Stamp
+	at    model.Stamp
 	group string
-	term  raftdiag.Term
+	term  model.Term
 	a, b  *Member // the leader and nil, or the ends of a connection in the order of the members
 
 	isByLeader bool // the member logged it after becoming the leader
@@ -33,22 +33,22 @@ func (e *Evidence) listSharedEvents(m *Member) (events []sharedEvent) {
 	withRole := 0 // the member's role is known for this many events
 	for i := len(facts) - 1; i >= 0 && len(events) < maxSharedEvents; i-- {
 		f := facts[i]
-		if f.Sign == raftdiag.RoleTaken || f.Sign == raftdiag.StartedUp {
+		if f.Sign == model.RoleTaken || f.Sign == model.StartedUp {
 			for ; withRole < len(events); withRole++ {
 				later := &events[withRole]
-				later.isByLeader = f.Role == raftdiag.Leader && f.Group == later.group
+				later.isByLeader = f.Role == model.Leader && f.Group == later.group
 			}
 		}
 
 		x := sharedEvent{at: f.Time, group: f.Group}
 		switch {
-		case f.Time == raftdiag.NoStamp:
+		case f.Time == model.NoStamp:
 			continue
-		case f.Sign == raftdiag.RoleTaken && f.Role == raftdiag.Leader:
+		case f.Sign == model.RoleTaken && f.Role == model.Leader:
 			x.a, x.term = m, f.Term
-		case f.Sign == raftdiag.LeaderKnown && f.About != nil:
+		case f.Sign == model.LeaderKnown && f.About != nil:
 			x.a, x.term = f.About, f.Term
-		case f.Sign == raftdiag.LinkUp && f.About != nil && f.About != m:
+		case f.Sign == model.LinkUp && f.About != nil && f.About != m:
 			x.a, x.b = e.Members[min(m.Index, f.About.Index)], e.Members[max(m.Index, f.About.Index)]
 		default:
 			continue
@@ -71,9 +71,9 @@ func (x sharedEvent) isLike(o sharedEvent) bool {
 }
 
 // measureZone returns how far the timestamps of b are ahead of those of a, if their events show it.
-func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
+func measureZone(a, b []sharedEvent) (ahead model.Stamp, ok bool) {
 	const year = 365 * 24 * time.Hour
-	votes, pairs := map[raftdiag.Stamp]int{}, 0
+	votes, pairs := map[model.Stamp]int{}, 0
 	for _, x := range a {
 		for _, y := range b {
 			if !x.isLike(y) {
@@ -83,7 +83,7 @@ func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 			inYear := y.at.Time().AddDate(-int(time.Duration(y.at-x.at).Round(year)/year), 0, 0)
 			d := inYear.Sub(x.at.Time())
 			if zone := d.Round(time.Duration(zoneStep)); (d-zone).Abs() < sameMoment && zone.Abs() <= 14*time.Hour {
-				votes[raftdiag.Stamp(y.at.Time().Sub(inYear)+zone)]++
+				votes[model.Stamp(y.at.Time().Sub(inYear)+zone)]++
 			}
 		}
 	}
@@ -106,9 +106,9 @@ func measureZone(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 
 // measureSkew returns by how much the clock of b is ahead of that of a, if events at separate times agree on one
 // offset, and on no other. Periodic events agree on several.
-func measureSkew(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
+func measureSkew(a, b []sharedEvent) (ahead model.Stamp, ok bool) {
 	const minSkew, maxSkew, minApart = 30 * second, 3600 * second, 5 * second
-	type pair struct{ at, offset raftdiag.Stamp }
+	type pair struct{ at, offset model.Stamp }
 	var pairs []pair
 	for _, x := range a {
 		for _, y := range b {
@@ -139,10 +139,10 @@ func measureSkew(a, b []sharedEvent) (ahead raftdiag.Stamp, ok bool) {
 }
 
 // isZoneOffset reports whether a different time zone or year can explain an offset.
-func isZoneOffset(d raftdiag.Stamp) bool { return d%zoneStep == 0 }
+func isZoneOffset(d model.Stamp) bool { return d%zoneStep == 0 }
 
 // findZoneOffsets returns how far each member's timestamps are ahead of the median, where shared events show an offset.
-func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
+func (e *Evidence) findZoneOffsets() map[*Member]model.Stamp {
 	if len(e.Members) > maxClocks {
 		return nil
 	}
@@ -156,8 +156,8 @@ func (e *Evidence) findZoneOffsets() map[*Member]raftdiag.Stamp {
 		}
 	}
 
-	offsets := map[*Member]raftdiag.Stamp{}
-	sorted := []raftdiag.Stamp{0}
+	offsets := map[*Member]model.Stamp{}
+	sorted := []model.Stamp{0}
 	for i := 0; i < len(placed); i++ {
 		for _, m := range e.Members {
 			if slices.Contains(placed, m) {

@@ -3,14 +3,14 @@ package patterns
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An absence is a period in which a member is down.
 type absence struct {
 	m        *history.Member
-	from, to raftdiag.Stamp
+	from, to model.Stamp
 }
 
 // findDownAtOnce returns the largest subset of the given members that are down simultaneously.
@@ -26,7 +26,7 @@ func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Memb
 		}
 	}
 
-	var starts, ends []raftdiag.Stamp
+	var starts, ends []model.Stamp
 	for _, a := range list {
 		starts, ends = append(starts, a.from), append(ends, max(a.from, a.to))
 	}
@@ -34,7 +34,7 @@ func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Memb
 	slices.Sort(ends)
 
 	// The peak is at the start of some absence.
-	peak, peakAt := 0, raftdiag.NoStamp
+	peak, peakAt := 0, model.NoStamp
 	for _, a := range list {
 		begun, _ := slices.BinarySearch(starts, a.from+1)
 		ended, _ := slices.BinarySearch(ends, a.from+1)

@@ -3,11 +3,11 @@ package patterns
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Concerns reports whether an incident affects a group: one of its lines or outages belongs to that group or has no group.
@@ -21,7 +21,7 @@ func (t *ExplainedIncident) Concerns(group string) bool {
 
 // MoveStorageFirst moves a proven storage failure of the down nodes to the front of list. Repairing it brings them back, so
 // no member has to be removed.
-func (t *ExplainedIncident) MoveStorageFirst(list []raftdiag.Cause) {
+func (t *ExplainedIncident) MoveStorageFirst(list []model.Cause) {
 	if len(list) == 0 || list[0].Name != causes.DeadVoters && list[0].Name != causes.NodeDown {
 		return
 	}
@@ -29,7 +29,7 @@ func (t *ExplainedIncident) MoveStorageFirst(list []raftdiag.Cause) {
 	isDown := func(m *history.Member) bool { return m != nil && slices.Contains(list[0].Nodes, m.Name) }
 	for _, x := range t.Causes {
 		if x.IsProven && x.Cause.blocksWrites && slices.ContainsFunc(x.Nodes, isDown) {
-			i := slices.IndexFunc(list, func(c raftdiag.Cause) bool { return c.Name == x.Cause.Name })
+			i := slices.IndexFunc(list, func(c model.Cause) bool { return c.Name == x.Cause.Name })
 			first := list[i]
 			copy(list[1:], list[:i])
 			list[0] = first
@@ -134,14 +134,14 @@ func (c *Incident) campaignsWhileRefused(m *history.Member) bool {
 }
 
 // CertaintyOf returns how strongly the lines support one of the incident's causes.
-func (t *ExplainedIncident) CertaintyOf(x *Explanation) raftdiag.Certainty {
+func (t *ExplainedIncident) CertaintyOf(x *Explanation) model.Certainty {
 	switch {
 	case x.IsProven && !slices.ContainsFunc(t.Causes, func(o *Explanation) bool { return o.isAlternative }):
-		return raftdiag.Proven
+		return model.Proven
 	case t.isTentative && !x.IsProven || x.hasSingleWitness, t.isTied(x):
-		return raftdiag.Possible
+		return model.Possible
 	}
-	return raftdiag.Likely
+	return model.Likely
 }
 
 // isTied reports whether another cause explains the lines of a network fault nearly as well. A one-way

@@ -3,16 +3,16 @@ package patterns
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Incident is a sequence of errors without a long gap. Each of them is attributed to one suspect.
 type Incident struct {
 	*history.History
-	From, To    raftdiag.Stamp
+	From, To    model.Stamp
 	Errors      []*history.Fact
 	events      []*history.Fact                              // all facts of the period, not only errors
 	errorsBy    [][]*history.Fact                            // by member: the errors that it logged
@@ -33,12 +33,12 @@ type Incident struct {
 
 // isFailure reports whether a line is an error other than a cancellation.
 func isFailure(f *history.Fact) bool {
-	return history.IsError[f.Sign] && f.Trouble != raftdiag.Cancelled
+	return history.IsError[f.Sign] && f.Trouble != model.Cancelled
 }
 
 // isLostContact reports whether a line shows a link error or a lost leader.
 func isLostContact(f *history.Fact) bool {
-	return history.IsLink[f.Sign] || f.Sign == raftdiag.LeaderLost
+	return history.IsLink[f.Sign] || f.Sign == model.LeaderLost
 }
 
 // findIncidents splits the errors into incidents at long error-free gaps that no outage spans.
@@ -50,7 +50,7 @@ func findIncidents(h *history.History, table *members.Logs) []*Incident {
 
 	var list []*Incident
 	var part []*history.Fact
-	until := raftdiag.Stamp(0)
+	until := model.Stamp(0)
 	cut := func() {
 		if len(part) > 0 {
 			list = append(list, newIncident(h, table, part, until))
@@ -58,7 +58,7 @@ func findIncidents(h *history.History, table *members.Logs) []*Incident {
 		part = nil
 	}
 
-	covered := raftdiag.Stamp(0) // the latest end of the outages so far
+	covered := model.Stamp(0) // the latest end of the outages so far
 	next := 0
 	for _, f := range h.Facts {
 		if f.At >= h.ShutdownAt {
@@ -93,14 +93,14 @@ func findIncidents(h *history.History, table *members.Logs) []*Incident {
 
 // isOfOtherPeer reports whether an error begins another fault than the errors of part, which end at until: it follows a quiet
 // period, those were about other peers, and each of them has been reached again. The gap alone decides only if the timeout is known.
-func isOfOtherPeer(h *history.History, part []*history.Fact, until raftdiag.Stamp, f *history.Fact) bool {
+func isOfOtherPeer(h *history.History, part []*history.Fact, until model.Stamp, f *history.Fact) bool {
 	isLinkError := func(x *history.Fact) bool { return history.IsLink[x.Sign] && x.IsAboutPeer() }
 	if !h.HasStamps || !f.IsAboutPeer() || f.At-until <= h.Timeouts(history.Missed) {
 		return false
 	}
 
 	// Refused connections that end within an election timeout, as when a member joins, are no incident of their own.
-	if part[0].Trouble == raftdiag.Refused && until-part[0].At < h.Timeouts(1) {
+	if part[0].Trouble == model.Refused && until-part[0].At < h.Timeouts(1) {
 		return false
 	}
 
@@ -124,7 +124,7 @@ func findFinalIncident(h *history.History, table *members.Logs) *Incident {
 		return nil
 	}
 
-	from := raftdiag.Stamp(0)
+	from := model.Stamp(0)
 	if led {
 		from = history.Forever
 		for _, s := range stuck {
@@ -157,7 +157,7 @@ func (c *Incident) hasUnexplainedChange() bool {
 	return slices.ContainsFunc(c.changesNear(), func(x *history.LeaderChange) bool { return x.IsUnexplained })
 }
 
-func newIncident(h *history.History, table *members.Logs, errs []*history.Fact, until raftdiag.Stamp) *Incident {
+func newIncident(h *history.History, table *members.Logs, errs []*history.Fact, until model.Stamp) *Incident {
 	n := len(h.Members)
 	c := &Incident{
 		History: h, Errors: errs, From: errs[0].At, To: until,
@@ -171,7 +171,7 @@ func newIncident(h *history.History, table *members.Logs, errs []*history.Fact, 
 	c.events = history.Between(h.Facts, c.From-a, c.To+a)
 	for _, f := range errs {
 		c.errorsBy[f.By.Index] = append(c.errorsBy[f.By.Index], f)
-		if f.Trouble == raftdiag.Refused && f.About != nil {
+		if f.Trouble == model.Refused && f.About != nil {
 			c.refused[f.About] = true
 		}
 
@@ -217,7 +217,7 @@ func (c *Incident) isIsolated(m *history.Member, s *history.Span) bool {
 		wait = c.Timeouts(2) // the longest wait for a leader, without a margin: installations shorten the default
 	}
 
-	isLed := func(gaps []*history.Span, from, to raftdiag.Stamp) bool {
+	isLed := func(gaps []*history.Span, from, to model.Stamp) bool {
 		return to-from-history.Covered(gaps, from, to) > wait
 	}
 	if !isLed(l.OutageIndex.Touching(s.From, end), s.From, end) {
@@ -239,11 +239,11 @@ func (c *Incident) isIsolated(m *history.Member, s *history.Span) bool {
 func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 	concernsPeer := isLostContact(f) || history.IsPeerError[f.Sign] || history.IsRefusal[f.Sign]
 	switch {
-	case (history.IsLink[f.Sign] || f.Sign == raftdiag.SnapshotSendFailed) && f.About == nil:
+	case (history.IsLink[f.Sign] || f.Sign == model.SnapshotSendFailed) && f.About == nil:
 		return nil
 	case !concernsPeer || !f.IsAboutPeer() || f.IsOwnRefusal():
 		return f.By
-	case c.refused[f.About] || history.IsPeerError[f.Sign] || f.Trouble == raftdiag.NameUnknown:
+	case c.refused[f.About] || history.IsPeerError[f.Sign] || f.Trouble == model.NameUnknown:
 		return f.About
 	case len(c.missedBy[f.About]) == 1 && len(c.links[f.By.Index]) > 1 && len(c.missedBy[f.By]) > 1:
 		return f.By // a follower that only this node misses has nothing to log
@@ -277,7 +277,7 @@ func (c *Incident) hasFallenSilent(m *history.Member) bool {
 		return false
 	}
 	return slices.ContainsFunc(c.FactsBy[m.Index], history.IsAboutLink) ||
-		slices.ContainsFunc(c.Errors, func(f *history.Fact) bool { return f.Sign == raftdiag.QuorumLost && f.By != m })
+		slices.ContainsFunc(c.Errors, func(f *history.Fact) bool { return f.Sign == model.QuorumLost && f.By != m })
 }
 
 // OwnLines returns the matching errors that m logged, or those of all members if m is nil.

@@ -1,8 +1,8 @@
 package patterns
 
 import (
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An observation is a pattern in the lines of an incident, for one member or, if the member is nil, for the whole group. see
@@ -38,7 +38,7 @@ func observeOwnSign(text string, list ...raftdiag.Sign) *observation {
 func observeOwnError(text string, list ...raftdiag.Trouble) *observation {
 	is := history.NewSet(list)
 	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact {
-		return c.OwnLines(m, func(f *history.Fact) bool { return f.HasSign(raftdiag.StorageBroken, raftdiag.Died) && is[f.Trouble] })
+		return c.OwnLines(m, func(f *history.Fact) bool { return f.HasSign(model.StorageBroken, model.Died) && is[f.Trouble] })
 	}}
 }
 

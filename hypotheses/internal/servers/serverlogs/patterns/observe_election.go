@@ -5,10 +5,10 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -22,26 +22,26 @@ var (
 	losesElections      = &observation{"it campaigns but is not elected", seeLostElections}
 	denied              = &observation{"others reject its vote requests", seeDenied}
 	raisesTerm          = &observation{"it raises the term", func(c *Incident, m *history.Member) []*history.Fact {
-		return c.mentions(m, history.WithSign(raftdiag.HigherTermSeen))
+		return c.mentions(m, history.WithSign(model.HigherTermSeen))
 	}}
 	requestsFail    = &observation{"requests fail for lack of a leader", seeFailedRequests}
 	yieldsToTerm    = &observation{"it was the leader and stepped down on seeing a higher term", seeYielding}
 	rejectEqualLogs = &observation{"candidates reject each other although their logs are equal", seeEqualLogRejections}
 	meetsRival      = &observation{"another candidate requests its vote in a term in which it has already voted", seeRival}
-	barred          = observeOwnSign("it is not allowed to campaign", raftdiag.CampaignBarred)
+	barred          = observeOwnSign("it is not allowed to campaign", model.CampaignBarred)
 	knowsNoPeers    = observeBarred("its configuration is empty", "no known peers")
 	staysBehind     = &observation{"it keeps rejecting the same entry", seeStaysBehind}
 	rejectsEntry    = &observation{"it rejects an entry", func(c *Incident, m *history.Member) []*history.Fact {
 		list := c.Observe(staysBehind, m)
-		if history.CountLines(list) == 1 && list[0].Has(raftdiag.HasLast) && list[0].Last <= 1 {
+		if history.CountLines(list) == 1 && list[0].Has(model.HasLast) && list[0].Last <= 1 {
 			return nil // a leader probes each new follower
 		}
 		return list
 	}}
 	snapshotFails = &observation{"snapshots do not reach it", func(c *Incident, m *history.Member) []*history.Fact {
 		match := func(f *history.Fact) bool {
-			isRetry := f.Way() == raftdiag.Inbound && f.Condition() != "" // its condition says how many retries are a fault
-			return f.Sign == raftdiag.SnapshotSendFailed && f.Trouble != raftdiag.Refused && !isRetry
+			isRetry := f.Way() == model.Inbound && f.Condition() != "" // its condition says how many retries are a fault
+			return f.Sign == model.SnapshotSendFailed && f.Trouble != model.Refused && !isRetry
 		}
 		// Some lines do not name the recipient.
 		return append(c.linesAbout(m, match), c.OwnLines(m, func(f *history.Fact) bool { return f.About == nil && match(f) })...)
@@ -82,7 +82,7 @@ func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 	}
 
 	campaigns = append(campaigns, c.OwnLines(m, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.QuorumLost && !c.LateLosses[f] && !c.isLeaderFoundSoon(f)
+		return f.Sign == model.QuorumLost && !c.LateLosses[f] && !c.isLeaderFoundSoon(f)
 	})...)
 	for _, f := range history.Between(c.FactsBy[m.Index], c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
 		if history.ShowsLeaderlessTerms(f) {
@@ -101,8 +101,8 @@ func (c *Incident) isLeaderFoundSoon(f *history.Fact) bool {
 
 // seeFailedRequests finds failed requests. It ignores the single "no leader" line that a process logs during startup.
 func seeFailedRequests(c *Incident, m *history.Member) []*history.Fact {
-	list := c.OwnLines(m, history.WithSign(raftdiag.NoLeaderKnown, raftdiag.RequestFailed))
-	isSingleNotice := history.CountLines(list) == 1 && list[0].Sign == raftdiag.NoLeaderKnown
+	list := c.OwnLines(m, history.WithSign(model.NoLeaderKnown, model.RequestFailed))
+	isSingleNotice := history.CountLines(list) == 1 && list[0].Sign == model.NoLeaderKnown
 	if isSingleNotice && m != nil && len(c.Runs[m.Index]) > 0 && len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0 {
 		return nil
 	}
@@ -132,15 +132,15 @@ func seeAllCampaign(c *Incident, _ *history.Member) []*history.Fact {
 
 func seeTermsRace(c *Incident, _ *history.Member) []*history.Fact {
 	hasSingleLog := len(generic.Filter(c.Members, (*history.Member).HasLog)) == 1
-	runs := map[string]map[raftdiag.Term]*history.Fact{}
+	runs := map[string]map[model.Term]*history.Fact{}
 	for _, f := range c.events {
 		k := f.Group
 		switch {
 		case f.ShowsLeader():
 			delete(runs, k)
-		case f.View == history.Leaderless && f.Has(raftdiag.HasTerm) && f.Term != 0:
+		case f.View == history.Leaderless && f.Has(model.HasTerm) && f.Term != 0:
 			if runs[k] == nil {
-				runs[k] = map[raftdiag.Term]*history.Fact{}
+				runs[k] = map[model.Term]*history.Fact{}
 			}
 			if runs[k][f.Term] == nil {
 				runs[k][f.Term] = f
@@ -154,7 +154,7 @@ func seeTermsRace(c *Incident, _ *history.Member) []*history.Fact {
 }
 
 // haveSeveralCandidates reports whether more than one member campaigns.
-func haveSeveralCandidates(run map[raftdiag.Term]*history.Fact) bool {
+func haveSeveralCandidates(run map[model.Term]*history.Fact) bool {
 	who := map[*history.Member]bool{}
 	for _, f := range run {
 		who[f.By] = true
@@ -163,7 +163,7 @@ func haveSeveralCandidates(run map[raftdiag.Term]*history.Fact) bool {
 }
 
 func seeWinThenQuorumLoss(c *Incident, m *history.Member) []*history.Fact {
-	return generic.Filter(c.OwnLines(m, history.WithSign(raftdiag.QuorumLost)), func(f *history.Fact) bool {
+	return generic.Filter(c.OwnLines(m, history.WithSign(model.QuorumLost)), func(f *history.Fact) bool {
 		return slices.ContainsFunc(c.ChangesBetween(f.At-c.Timeouts(history.Missed)+1, f.At-1), func(x *history.LeaderChange) bool {
 			return x.New == f.By && (x.Old != nil || len(c.Runs[f.By.Index]) == 0) // a new cluster's first leader got timely responses
 		})
@@ -175,7 +175,7 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 
-	list := c.OwnLines(m, history.WithSign(raftdiag.QuorumLost))
+	list := c.OwnLines(m, history.WithSign(model.QuorumLost))
 	var out []*history.Fact
 	for i := 1; i < len(list); i++ {
 		a, b := list[i-1], list[i]
@@ -217,11 +217,11 @@ func seeDeposing(c *Incident, m *history.Member) []*history.Fact {
 
 // seeYielding finds a member that steps down on seeing a higher term, and never reports a lost quorum.
 func seeYielding(c *Incident, m *history.Member) []*history.Fact {
-	if m == nil || len(c.OwnLines(m, history.WithSign(raftdiag.QuorumLost))) > 0 {
+	if m == nil || len(c.OwnLines(m, history.WithSign(model.QuorumLost))) > 0 {
 		return nil
 	}
 	return c.OwnLines(m, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.HigherTermSeen &&
+		return f.Sign == model.HigherTermSeen &&
 			slices.ContainsFunc(history.Between(c.FactsBy[m.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool {
 				return x.Seq > f.Seq && x.View == history.Yields
 			})
@@ -231,10 +231,10 @@ func seeYielding(c *Incident, m *history.Member) []*history.Fact {
 // seeEqualLogRejections finds a leaderless node that rejects a vote request although the candidate's log is not behind.
 func seeEqualLogRejections(c *Incident, _ *history.Member) []*history.Fact {
 	return generic.Filter(c.Errors, func(f *history.Fact) bool {
-		if !f.HasSign(raftdiag.VoteIgnored, raftdiag.VoteRefused) || f.View != history.NoView || !f.IsAboutPeer() {
+		if !f.HasSign(model.VoteIgnored, model.VoteRefused) || f.View != history.NoView || !f.IsAboutPeer() {
 			return false
 		}
-		if f.Sign == raftdiag.VoteRefused && !(f.Has(raftdiag.HasIndex|raftdiag.HasLast) && f.Index >= f.Last) {
+		if f.Sign == model.VoteRefused && !(f.Has(model.HasIndex|model.HasLast) && f.Index >= f.Last) {
 			return false
 		}
 		return slices.ContainsFunc(c.LeaderlessIndex[f.By.Index].Touching(f.At, f.At), func(s *history.Span) bool {
@@ -257,7 +257,7 @@ func seeRival(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 
-	rivals := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.VotedAlready && !c.HasLeaderSince(f.At) })
+	rivals := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == model.VotedAlready && !c.HasLeaderSince(f.At) })
 	campaigns := history.CountLines(history.Between(c.Campaigns[m.Index], c.From, c.To))
 	if float64(history.CountLines(rivals)) <= history.ChanceShare*float64(campaigns) {
 		return nil
@@ -268,19 +268,19 @@ func seeRival(c *Incident, m *history.Member) []*history.Fact {
 func seeStaysBehind(c *Incident, m *history.Member) []*history.Fact {
 	type entry struct {
 		group string
-		index raftdiag.Index
+		index model.Index
 	}
 
 	by := map[entry][]*history.Fact{}
 	var most []*history.Fact
 	refusals := append(c.linesAbout(m, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.AppendRefused && !f.IsOwnRefusal()
+		return f.Sign == model.AppendRefused && !f.IsOwnRefusal()
 	}), c.OwnLines(m, (*history.Fact).IsOwnRefusal)...)
 
 	for _, f := range refusals {
 		k := entry{f.Group, f.Index}
 		by[k] = append(by[k], f)
-		if f.Has(raftdiag.HasIndex) && history.CountLines(by[k]) > history.CountLines(most) {
+		if f.Has(model.HasIndex) && history.CountLines(by[k]) > history.CountLines(most) {
 			most = by[k]
 		}
 	}
@@ -292,13 +292,13 @@ func seeStaysBehind(c *Incident, m *history.Member) []*history.Fact {
 func seeSnapshots(c *Incident, m *history.Member) []*history.Fact {
 	type kind struct {
 		group  string
-		sign   raftdiag.Sign
-		fields raftdiag.Field
+		sign   model.Sign
+		fields model.Field
 	}
 
 	by, lines := map[kind][]*history.Fact{}, map[kind]int{}
 	var most kind
-	for _, f := range c.OwnLines(m, history.WithSign(raftdiag.SnapshotArrived, raftdiag.SnapshotApplied)) {
+	for _, f := range c.OwnLines(m, history.WithSign(model.SnapshotArrived, model.SnapshotApplied)) {
 		k := kind{f.Group, f.Sign, f.Set}
 		by[k] = append(by[k], f)
 		lines[k] += f.Times
@@ -323,7 +323,7 @@ func seeLostElections(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	list := history.Between(c.Campaigns[m.Index], c.From, c.To)
-	if history.CountLines(list) == 1 && len(c.mentions(m, history.WithSign(raftdiag.VoteGranted))) > 0 {
+	if history.CountLines(list) == 1 && len(c.mentions(m, history.WithSign(model.VoteGranted))) > 0 {
 		return nil // the logs end within its first campaign, which gets votes
 	}
 	return list
@@ -333,6 +333,6 @@ func seeDenied(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || slices.ContainsFunc(c.ChangesBetween(c.From, c.To), func(x *history.LeaderChange) bool { return x.New == m }) {
 		return nil
 	}
-	return append(c.mentions(m, history.WithSign(raftdiag.VoteRefused, raftdiag.VoteIgnored)),
-		generic.Filter(c.errorsBy[m.Index], history.WithSign(raftdiag.VoteDenied))...)
+	return append(c.mentions(m, history.WithSign(model.VoteRefused, model.VoteIgnored)),
+		generic.Filter(c.errorsBy[m.Index], history.WithSign(model.VoteDenied))...)
 }

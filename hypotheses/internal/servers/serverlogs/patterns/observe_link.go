@@ -4,10 +4,10 @@ import (
 	"net/netip"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Campaigns act as network probes: a vote request gets no response, a timely one, or one for an earlier term.
@@ -34,29 +34,29 @@ var (
 		}}
 	splits = &observation{"all links between two parts of the cluster fail together, while those within each part keep working",
 		seeSplit}
-	timesOut     = observeLinkError("connections time out", raftdiag.TimedOut, raftdiag.NoRoute)
+	timesOut     = observeLinkError("connections time out", model.TimedOut, model.NoRoute)
 	allLinksWeak = &observation{"every node loses contact with the others at times, but there is still a leader", seeAllLinksWeak}
 	linkFlaps    = &observation{"its connections fail and recover, and it has a leader in between", seeLinkFlapping}
 	findsAgain   = &observation{"it loses and regains the leader, but the others do not", seeFindingAgain}
-	badTLS       = observeIdentity("certificate verification fails", raftdiag.TLSExpired,
-		raftdiag.TLSAuthority, raftdiag.TLSHost, raftdiag.TLSOther)
+	badTLS       = observeIdentity("certificate verification fails", model.TLSExpired,
+		model.TLSAuthority, model.TLSHost, model.TLSOther)
 	failsHandshakes = &observation{"TLS handshakes with it fail, for peers or clients", func(c *Incident, m *history.Member) []*history.Fact {
-		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == raftdiag.AnyCaller })
+		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == model.AnyCaller })
 		if len(own) > 0 && slices.ContainsFunc(c.Errors, func(f *history.Fact) bool {
-			return f.HasTrouble(raftdiag.Refused, raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NameUnknown)
+			return f.HasTrouble(model.Refused, model.TimedOut, model.NoRoute, model.NameUnknown)
 		}) {
 			return nil // the links to peers fail before any handshake
 		}
 		return own
 	}}
-	badCluster     = observeIdentity("the cluster IDs differ", raftdiag.ClusterMismatch)
-	noAddress      = observeIdentity("no address is known for it", raftdiag.AddressUnknown)
-	otherNode      = observeIdentity("another node responds at its address", raftdiag.PeerMismatch)
+	badCluster     = observeIdentity("the cluster IDs differ", model.ClusterMismatch)
+	noAddress      = observeIdentity("no address is known for it", model.AddressUnknown)
+	otherNode      = observeIdentity("another node responds at its address", model.PeerMismatch)
 	routesToSender = &observation{"messages sent to it return to the sender", seeRoutingToSender}
 	atLoopback     = &observation{"its address is a loopback address, but that of the connecting node is not", seeLoopback}
 	movedBefore    = &observation{"its address was changed shortly before", seeMove}
 	badVoterKey    = &observation{"it rejects its entry in the voter set", func(c *Incident, m *history.Member) []*history.Fact {
-		return c.linesAbout(m, func(f *history.Fact) bool { return f.Sign == raftdiag.PeerRefuses && f.What() == "voter key" })
+		return c.linesAbout(m, func(f *history.Fact) bool { return f.Sign == model.PeerRefuses && f.What() == "voter key" })
 	}}
 )
 
@@ -67,8 +67,8 @@ func observeIdentity(text string, classes ...raftdiag.Trouble) *observation {
 
 func (c *Incident) identityLines(m *history.Member, classes ...raftdiag.Trouble) []*history.Fact {
 	return generic.Filter(c.attributedTo(m), func(f *history.Fact) bool {
-		preventsContact := history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(raftdiag.Died, raftdiag.JoinFailed)
-		return preventsContact && f.HasTrouble(classes...) && f.What() != raftdiag.AnyCaller
+		preventsContact := history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(model.Died, model.JoinFailed)
+		return preventsContact && f.HasTrouble(classes...) && f.What() != model.AnyCaller
 	})
 }
 
@@ -83,7 +83,7 @@ func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
 	var list []*history.Fact
 	for peer := range misses {
 		list = append(list, c.OwnLines(peer, func(f *history.Fact) bool {
-			return history.IsRefusal[f.Sign] && f.Trouble == raftdiag.PeerMismatch && f.About == f.By
+			return history.IsRefusal[f.Sign] && f.Trouble == model.PeerMismatch && f.About == f.By
 		})...)
 	}
 	slices.SortFunc(list, func(a, b *history.Fact) int { return a.Seq - b.Seq })
@@ -130,7 +130,7 @@ func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
 	}
 
 	isPeerTraffic := func(f *history.Fact) bool {
-		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == raftdiag.LinkUp
+		return history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.Sign == model.LinkUp
 	}
 	if slices.ContainsFunc(history.Between(c.FactsBy[m.Index], lost[0].At, history.Forever), isPeerTraffic) ||
 		slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At, c.ShutdownAt-1), isPeerTraffic) {
@@ -150,7 +150,7 @@ func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
 func seeLostPeers(c *Incident, m *history.Member) []*history.Fact {
 	list := generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
 		isOwnLinkError := f.By == m && f.About != nil && history.IsLink[f.Sign]
-		hasOtherCause := f.HasTrouble(raftdiag.Refused, raftdiag.Closed, raftdiag.Reset, raftdiag.NameUnknown) || history.IsIdentity[f.Trouble]
+		hasOtherCause := f.HasTrouble(model.Refused, model.Closed, model.Reset, model.NameUnknown) || history.IsIdentity[f.Trouble]
 		return isOwnLinkError && !hasOtherCause
 	})
 	if len(list) > 0 && slices.ContainsFunc(list, func(f *history.Fact) bool { return f.About != list[0].About }) {
@@ -164,7 +164,7 @@ func seeOthersLive(c *Incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.Observe(losesPeers, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
 }
 
-var isMessageOfPeer = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.HigherTermSeen)
+var isMessageOfPeer = history.WithSign(model.VoteIgnored, model.VoteRefused, model.VoteGranted, model.HigherTermSeen)
 
 // seeHeard finds that peers receive messages from m while it stays leaderless. A link that had recovered in both directions
 // would have given it a leader.
@@ -179,7 +179,7 @@ func seeHeard(c *Incident, m *history.Member) []*history.Fact {
 // seeOnlyRefused finds that m is repeatedly denied votes and stays leaderless, while no other member is: the voters hear
 // from a leader that m does not.
 func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
-	list := c.OwnLines(m, history.WithSign(raftdiag.VoteDenied))
+	list := c.OwnLines(m, history.WithSign(model.VoteDenied))
 	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 ||
 		!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
 		return nil
@@ -214,8 +214,8 @@ func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
 	return out
 }
 
-var isReaction = history.WithSign(raftdiag.VoteIgnored, raftdiag.VoteRefused, raftdiag.VoteGranted, raftdiag.VoteGot,
-	raftdiag.VoteDenied, raftdiag.HigherTermSeen, raftdiag.LowerTermIgnored)
+var isReaction = history.WithSign(model.VoteIgnored, model.VoteRefused, model.VoteGranted, model.VoteGot,
+	model.VoteDenied, model.HigherTermSeen, model.LowerTermIgnored)
 
 // isReactionTo reports whether f shows that a peer which is not isolated itself received a vote request of the candidate.
 func (c *Incident) isReactionTo(candidate *history.Member, f *history.Fact) bool {
@@ -223,7 +223,7 @@ func (c *Incident) isReactionTo(candidate *history.Member, f *history.Fact) bool
 		return false
 	}
 	if f.By == candidate {
-		return f.HasSign(raftdiag.VoteGot, raftdiag.VoteDenied) && len(c.isolated[f.About.Index]) == 0
+		return f.HasSign(model.VoteGot, model.VoteDenied) && len(c.isolated[f.About.Index]) == 0
 	}
 	return f.About == candidate && len(c.isolated[f.By.Index]) == 0
 }
@@ -290,12 +290,12 @@ func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
 }
 
 func seeIgnored(c *Incident, m *history.Member) []*history.Fact {
-	return generic.Filter(c.errorsOf[m], func(f *history.Fact) bool { return f.Sign == raftdiag.VoteIgnored && f.About == m && m != nil })
+	return generic.Filter(c.errorsOf[m], func(f *history.Fact) bool { return f.Sign == model.VoteIgnored && f.About == m && m != nil })
 }
 
 func seeLateResponses(c *Incident, m *history.Member) []*history.Fact {
 	late := c.OwnLines(m, func(f *history.Fact) bool { // any node that was offline sends vote requests with an old term
-		return f.Sign == raftdiag.LowerTermIgnored && f.Type != raftdiag.MsgVote && f.Type != raftdiag.MsgPreVote
+		return f.Sign == model.LowerTermIgnored && f.Type != model.MsgVote && f.Type != model.MsgPreVote
 	})
 	yes, no := c.splitCampaigns(m)
 	n := history.CountEvents(late, c.Timeouts(history.AtOnce))
@@ -318,7 +318,7 @@ func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
 			continue
 		}
 		for _, f := range history.Between(c.FactsBy[m.Index], x.At-c.Timeouts(history.AtOnce), x.At+c.Timeouts(history.AtOnce)) {
-			if f.About == x.New && f.HasSign(raftdiag.LeaderKnown, raftdiag.HigherTermSeen) {
+			if f.About == x.New && f.HasSign(model.LeaderKnown, model.HigherTermSeen) {
 				out = append(out, f)
 			}
 		}
@@ -331,8 +331,8 @@ func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
 func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
 	_, size := c.Voters("")
 	list := generic.Filter(c.Errors, func(f *history.Fact) bool {
-		isUnexplainedLoss := f.Trouble == raftdiag.NoTrouble && !c.refused[f.About] // a peer that refuses connections has closed them itself
-		isSilentLoss := isUnexplainedLoss || f.Trouble == raftdiag.TimedOut
+		isUnexplainedLoss := f.Trouble == model.NoTrouble && !c.refused[f.About] // a peer that refuses connections has closed them itself
+		isSilentLoss := isUnexplainedLoss || f.Trouble == model.TimedOut
 		return history.IsLink[f.Sign] && f.About != nil && isSilentLoss
 	})
 
@@ -382,7 +382,7 @@ func (c *Incident) findSplits() (list []split) {
 	}
 
 	lost := generic.Filter(c.Errors, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.LinkDown && f.About != nil && f.HasTrouble(raftdiag.NoTrouble, raftdiag.TimedOut, raftdiag.NoRoute)
+		return f.Sign == model.LinkDown && f.About != nil && f.HasTrouble(model.NoTrouble, model.TimedOut, model.NoRoute)
 	})
 	for _, first := range history.FirstOfEach(lost, c.Timeouts(history.Missed)) {
 		lines := history.Between(lost, first.At, first.At+c.Timeouts(history.Missed))
@@ -431,7 +431,7 @@ func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
 	}
 
 	bad := history.FirstOfEach(generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
-		return history.IsLink[f.Sign] && f.HasTrouble(raftdiag.Closed, raftdiag.Reset, raftdiag.TimedOut)
+		return history.IsLink[f.Sign] && f.HasTrouble(model.Closed, model.Reset, model.TimedOut)
 	}), c.Timeouts(history.Around))
 	if len(bad) < history.Repeated {
 		return nil
@@ -439,7 +439,7 @@ func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
 
 	isReconnect := func(f *history.Fact) bool {
 		staysLeaderless := func(s *history.Span) bool { return s.From < f.At && s.To > f.At+c.Timeout }
-		return f.Sign == raftdiag.LinkUp && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), staysLeaderless)
+		return f.Sign == model.LinkUp && !slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(f.At, f.At), staysLeaderless)
 	}
 
 	var out []*history.Fact

@@ -4,10 +4,10 @@ import (
 	"slices"
 	"sort"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
@@ -15,10 +15,10 @@ var (
 	diesAtStart   = &observation{"it crashed during startup", seeDeathAtStart}
 	stops         = &observation{"it was shut down and not restarted", seeStop}
 	restarts      = &observation{"its process restarted", seeRestarts}
-	refuses       = observeLinkError("connections to it are refused", raftdiag.Refused)
-	closes        = observeLinkError("its connections closed", raftdiag.Closed, raftdiag.Reset)
+	refuses       = observeLinkError("connections to it are refused", model.Refused)
+	closes        = observeLinkError("its connections closed", model.Closed, model.Reset)
 	unheard       = &observation{"others have lost contact with it", seeUnheard}
-	unresolvable  = observeLinkError("its host name does not resolve", raftdiag.NameUnknown)
+	unresolvable  = observeLinkError("its host name does not resolve", model.NameUnknown)
 	logEnds       = &observation{"others lose contact with it, and its log ends without a shutdown message", seeLogEnd}
 	silent        = &observation{"others have lost contact with it, and its own log is missing", seeSilence}
 	keepsRunning  = &observation{"its process keeps running throughout", seeRunning}
@@ -28,11 +28,11 @@ var (
 	runsLate      = &observation{"it reports that it is running late", seeLateness}
 	runsTwice     = &observation{"two processes run under its name at the same time", seeDuplicates}
 	measuresPause = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
-		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == raftdiag.MeasuredPause })
+		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == model.MeasuredPause })
 	}}
 	notListed = &observation{"its peers deny it their votes as a non-member", func(c *Incident, m *history.Member) []*history.Fact {
 		return c.mentions(m, func(f *history.Fact) bool {
-			return f.Sign == raftdiag.VoteRefused && f.What() == raftdiag.NotInConfiguration
+			return f.Sign == model.VoteRefused && f.What() == model.NotInConfiguration
 		})
 	}}
 	removed      = &observation{"it is no longer a member", seeRemoval}
@@ -40,7 +40,7 @@ var (
 )
 
 func seeDeath(c *Incident, m *history.Member) []*history.Fact {
-	return c.OwnLines(m, func(f *history.Fact) bool { return f.Sign == raftdiag.Died && f.Trouble != raftdiag.PeerRemoved })
+	return c.OwnLines(m, func(f *history.Fact) bool { return f.Sign == model.Died && f.Trouble != model.PeerRemoved })
 }
 
 func seeDeathAtStart(c *Incident, m *history.Member) []*history.Fact {
@@ -69,7 +69,7 @@ func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
 	if len(seeNeverJoining(c, m)) > 0 {
 		return nil
 	}
-	return c.OwnLines(m, history.WithSign(raftdiag.StartedUp))
+	return c.OwnLines(m, history.WithSign(model.StartedUp))
 }
 
 // seeUnheard finds link errors that show no response from m. Losing m as leader counts too, unless it is regained
@@ -77,9 +77,9 @@ func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
 func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
 	return c.linesAbout(m, func(f *history.Fact) bool {
 		if history.IsLink[f.Sign] {
-			return f.HasTrouble(raftdiag.TimedOut, raftdiag.NoRoute, raftdiag.NoTrouble, raftdiag.UnclearTrouble, raftdiag.Unavailable)
+			return f.HasTrouble(model.TimedOut, model.NoRoute, model.NoTrouble, model.UnclearTrouble, model.Unavailable)
 		}
-		return f.Sign == raftdiag.LeaderLost &&
+		return f.Sign == model.LeaderLost &&
 			!slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool {
 				return x.About == f.About && x.View == history.KnowsLeader
 			})
@@ -97,8 +97,8 @@ func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
 // took far less than an election timeout is no sign of that, and neither is a large entry.
 func seeLateness(c *Incident, m *history.Member) []*history.Fact {
 	return c.OwnLines(m, func(f *history.Fact) bool {
-		isBrief := f.Sign == raftdiag.LoopSlow && f.Has(raftdiag.HasDuration) && raftdiag.Stamp(f.Duration) < c.Timeouts(history.AtOnce)
-		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.Overload) && !isBrief && f.Trouble != raftdiag.TooLarge
+		isBrief := f.Sign == model.LoopSlow && f.Has(model.HasDuration) && model.Stamp(f.Duration) < c.Timeouts(history.AtOnce)
+		return f.HasSign(model.HeartbeatLate, model.LoopSlow, model.Overload) && !isBrief && f.Trouble != model.TooLarge
 	})
 }
 
@@ -135,7 +135,7 @@ func seeSilence(c *Incident, m *history.Member) []*history.Fact {
 		return closed
 	}
 	if n := len(lost); n > 0 && slices.ContainsFunc(history.Between(c.FactsAbout[m.Index], lost[0].At,
-		lost[n-1].End+c.Timeouts(history.Around)), history.WithSign(raftdiag.VoteIgnored)) {
+		lost[n-1].End+c.Timeouts(history.Around)), history.WithSign(model.VoteIgnored)) {
 		return nil // it is running, since it campaigns
 	}
 	return lost
@@ -182,12 +182,12 @@ func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 
-	quietFrom := func(from, to raftdiag.Stamp) bool {
+	quietFrom := func(from, to model.Stamp) bool {
 		facts := history.Between(c.FactsBy[m.Index], from-c.Timeouts(history.Missed), to)
 		lastLed := generic.LastIndex(facts, func(f *history.Fact) bool { return f.At <= from && f.View == history.KnowsLeader })
 		facts = facts[lastLed+1:] // anything from before it found its leader is resolved
 		return !slices.ContainsFunc(facts, func(f *history.Fact) bool {
-			return f.At < to && (f.View == history.Leaderless || f.HasSign(raftdiag.StartedUp, raftdiag.Died, raftdiag.ShuttingDown))
+			return f.At < to && (f.View == history.Leaderless || f.HasSign(model.StartedUp, model.Died, model.ShuttingDown))
 		})
 	}
 
@@ -248,11 +248,11 @@ func seeResuming(c *Incident, m *history.Member) []*history.Fact {
 
 	after := history.Between(c.FactsBy[m.Index], next, next+c.Timeouts(history.AtOnce))
 	late := slices.ContainsFunc(after, func(f *history.Fact) bool {
-		return f.HasSign(raftdiag.HeartbeatLate, raftdiag.LoopSlow, raftdiag.QuorumLost, raftdiag.LeaderLost) ||
-			f.HasTrouble(raftdiag.Closed, raftdiag.Reset)
+		return f.HasSign(model.HeartbeatLate, model.LoopSlow, model.QuorumLost, model.LeaderLost) ||
+			f.HasTrouble(model.Closed, model.Reset)
 	})
 
-	if !late || slices.ContainsFunc(after, history.WithSign(raftdiag.StartedUp)) {
+	if !late || slices.ContainsFunc(after, history.WithSign(model.StartedUp)) {
 		return nil
 	}
 	return after[:1]
@@ -275,18 +275,18 @@ func seeDuplicates(c *Incident, m *history.Member) []*history.Fact {
 }
 
 func seeRemoval(c *Incident, m *history.Member) []*history.Fact {
-	removals := c.linesAbout(m, history.WithSign(raftdiag.MemberRemoved))
+	removals := c.linesAbout(m, history.WithSign(model.MemberRemoved))
 	if len(c.Observe(removedLater, m)) > 0 {
 		removals = nil
 	}
-	return slices.Concat(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved)), removals, c.identityLines(m, raftdiag.PeerRemoved))
+	return slices.Concat(c.OwnLines(m, history.WithSign(model.SelfRemoved)), removals, c.identityLines(m, model.PeerRemoved))
 }
 
 // seeRemovalLater finds that m was removed after it became unreachable, as Consul's autopilot does. The removal is then an
 // effect, not the cause.
 func seeRemovalLater(c *Incident, m *history.Member) []*history.Fact {
-	removals, lost := c.linesAbout(m, history.WithSign(raftdiag.MemberRemoved)), c.LinesMissing(m)
-	if len(removals) == 0 || len(c.OwnLines(m, history.WithSign(raftdiag.SelfRemoved))) > 0 ||
+	removals, lost := c.linesAbout(m, history.WithSign(model.MemberRemoved)), c.LinesMissing(m)
+	if len(removals) == 0 || len(c.OwnLines(m, history.WithSign(model.SelfRemoved))) > 0 ||
 		len(history.Between(lost, removals[0].At-c.Timeouts(history.Quiet), removals[0].At-c.Timeouts(history.Around))) == 0 {
 		return nil
 	}

@@ -3,20 +3,20 @@ package patterns
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 var (
-	writesSlowly  = observeOwnSign("its disk writes are slow", raftdiag.DiskSlow, raftdiag.AppendSlow)
-	appliesSlowly = observeOwnSign("applying entries is slow", raftdiag.ApplySlow)
-	cannotApply   = observeOwnSign("its state machine fails", raftdiag.ApplyBroken)
-	appliesBehind = observeOwnSign("its applied index lags behind the commit index", raftdiag.ApplyBehind) // also normal at startup
-	noSpace       = observeOwnError("its disk is full", raftdiag.DiskFull)
-	diskFails     = observeOwnError("its disk returns errors", raftdiag.DiskBroken, raftdiag.PermissionDenied)
-	dataCorrupt   = observeOwnError("its data fails an integrity check", raftdiag.Corrupted)
+	writesSlowly  = observeOwnSign("its disk writes are slow", model.DiskSlow, model.AppendSlow)
+	appliesSlowly = observeOwnSign("applying entries is slow", model.ApplySlow)
+	cannotApply   = observeOwnSign("its state machine fails", model.ApplyBroken)
+	appliesBehind = observeOwnSign("its applied index lags behind the commit index", model.ApplyBehind) // also normal at startup
+	noSpace       = observeOwnError("its disk is full", model.DiskFull)
+	diskFails     = observeOwnError("its disk returns errors", model.DiskBroken, model.PermissionDenied)
+	dataCorrupt   = observeOwnError("its data fails an integrity check", model.Corrupted)
 	appendsWait   = &observation{"appends to it time out, but its leader reports no missed heartbeat", seeWaitingAppends}
-	overQuota     = observeOwnSign("the space quota is exceeded", raftdiag.QuotaExceeded)
+	overQuota     = observeOwnSign("the space quota is exceeded", model.QuotaExceeded)
 	losesData     = &observation{"entries that it had acknowledged are lost", seeLostData}
 )
 
@@ -24,11 +24,11 @@ func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 	return slices.Concat(
 		c.OwnLines(m, func(f *history.Fact) bool { return statesLoss(c, f) }),
 		c.OwnLines(m, func(f *history.Fact) bool {
-			hasEmptyLog := f.Has(raftdiag.HasIndex|raftdiag.HasTerm) && f.Index == 0
-			return f.Sign == raftdiag.CampaignBegun && hasEmptyLog && f.Term > history.Repeated && hadEntries(c, f)
+			hasEmptyLog := f.Has(model.HasIndex|model.HasTerm) && f.Index == 0
+			return f.Sign == model.CampaignBegun && hasEmptyLog && f.Term > history.Repeated && hadEntries(c, f)
 		}),
 		c.OwnLines(m, func(f *history.Fact) bool {
-			startsEmpty := f.HasSign(raftdiag.Died, raftdiag.JoinFailed) && f.What() == "bootstrapped before"
+			startsEmpty := f.HasSign(model.Died, model.JoinFailed) && f.What() == "bootstrapped before"
 			return startsEmpty || c.LacksAcknowledgedEntries(f)
 		}))
 }
@@ -36,20 +36,20 @@ func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 // statesLoss reports whether a line says that entries are lost, and does not only compare two indexes.
 func statesLoss(c *Incident, f *history.Fact) bool {
 	isTruncation := f.What() == "cut to what can be read" // it may remove only a torn write, which was never acknowledged
-	if f.Sign != raftdiag.EntriesLost || isTruncation || f.Has(raftdiag.HasCommit) {
+	if f.Sign != model.EntriesLost || isTruncation || f.Has(model.HasCommit) {
 		return false
 	}
 
 	named := c.Options.Packs.Condition(f.Condition())
-	return named == nil || named.Certainty != raftdiag.Possible
+	return named == nil || named.Certainty != model.Possible
 }
 
 // hadEntries reports whether an earlier line of f's node shows entries in its log. A high term does not: it also rises in a
 // node that has never heard from a leader.
 func hadEntries(c *Incident, f *history.Fact) bool {
 	return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], 0, f.At), func(o *history.Fact) bool {
-		showsOwnLog := o.HasSign(raftdiag.StartedUp, raftdiag.VoteGranted, raftdiag.VoteRefused) && o.Last > 0
-		return o.Group == f.Group && (showsOwnLog || o.Sign == raftdiag.CampaignBegun && o.Index > 0)
+		showsOwnLog := o.HasSign(model.StartedUp, model.VoteGranted, model.VoteRefused) && o.Last > 0
+		return o.Group == f.Group && (showsOwnLog || o.Sign == model.CampaignBegun && o.Index > 0)
 	})
 }
 
@@ -61,7 +61,7 @@ func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
 	}
 
 	waits := func(f *history.Fact) bool {
-		return f.Sign == raftdiag.LinkDown && f.What() == "append" && f.Trouble == raftdiag.TimedOut
+		return f.Sign == model.LinkDown && f.What() == "append" && f.Trouble == model.TimedOut
 	}
 	list := c.mentions(m, waits)
 	if len(list) == 0 {
@@ -76,7 +76,7 @@ func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
 	since := max(roles[len(roles)-1].At, list[0].At-c.Timeouts(history.Quiet))
 	if slices.ContainsFunc(history.Between(facts, since, c.To), func(f *history.Fact) bool {
 		stepsDown := f.View == history.Leaderless || f.View == history.Yields
-		missesHeartbeat := f.Sign == raftdiag.ContactLost || f.Sign == raftdiag.LinkDown && f.What() == "heartbeat"
+		missesHeartbeat := f.Sign == model.ContactLost || f.Sign == model.LinkDown && f.What() == "heartbeat"
 		return stepsDown || f.About == m && missesHeartbeat
 	}) {
 		return nil

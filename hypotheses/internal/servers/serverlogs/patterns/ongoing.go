@@ -3,9 +3,9 @@ package patterns
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // IsOngoing reports whether the logs end too soon after significant errors to show that the incident is over.
@@ -24,18 +24,18 @@ func (c *Incident) isSignificant(errs []*history.Fact) bool {
 	}
 
 	transient := generic.Filter(errs, func(f *history.Fact) bool {
-		isStalledWrite := f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > slow || f.IsAbandonedWrite()
+		isStalledWrite := f.Sign == model.RequestSlow && model.Stamp(f.Duration) > slow || f.IsAbandonedWrite()
 		return history.IsTransient[f.Sign] && !isStalledWrite
 	})
 
 	n := history.CountEvents(transient, c.Timeouts(history.AtOnce))
-	hasLeaderlessPeer := n > 1 && slices.ContainsFunc(transient, history.WithSign(raftdiag.VoteIgnored))
+	hasLeaderlessPeer := n > 1 && slices.ContainsFunc(transient, history.WithSign(model.VoteIgnored))
 	return len(transient) < len(errs) || n >= history.Repeated || hasLeaderlessPeer
 }
 
 // quietPeriod returns how long the logs must stay error-free to show that the incident is over. If the election timeout is
 // unknown, it is based on the longest gap within the incident.
-func (c *Incident) quietPeriod() raftdiag.Stamp {
+func (c *Incident) quietPeriod() model.Stamp {
 	if c.IsTimeoutKnown {
 		return c.Timeouts(history.Quiet)
 	}
@@ -57,7 +57,7 @@ func (c *Incident) isWonElection() bool {
 
 	tail := history.Between(c.Errors, c.ActiveUntil()-c.Timeouts(history.Missed), history.Forever)
 	if slices.ContainsFunc(tail, func(f *history.Fact) bool {
-		return f.Sign == raftdiag.RequestSlow && raftdiag.Stamp(f.Duration) > c.Timeouts(history.Around)
+		return f.Sign == model.RequestSlow && model.Stamp(f.Duration) > c.Timeouts(history.Around)
 	}) {
 		return false // the logs end with slow requests, and nothing shows that later ones were fast
 	}

@@ -4,13 +4,13 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Outcome is the effect of an incident on one group.
@@ -24,7 +24,7 @@ type Outcome struct {
 	IsUncertain bool   // the logs do not show whether writes succeeded
 	Summary     string // set if the outages alone do not describe the incident
 
-	Cause []raftdiag.Cause // the one that the conditions find, if any; it comes first
+	Cause []model.Cause // the one that the conditions find, if any; it comes first
 }
 
 // Join merges into o the result for the end of the logs, and the outages that last until then.
@@ -53,7 +53,7 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 		case t.HasLedThroughout(s):
 			o.IsUncertain, o.Summary = true, "a quorum lost contact with the leader, which kept its term"
 		case t.isBriefElection(s):
-			o.IsUncertain = o.IsUncertain || s.First.Sign == raftdiag.QuorumLost
+			o.IsUncertain = o.IsUncertain || s.First.Sign == model.QuorumLost
 		default:
 			o.Outages = append(o.Outages, s)
 			o.IsOngoing = o.IsOngoing || s.IsOpen()
@@ -63,7 +63,7 @@ func (t *ExplainedIncident) OutcomeFor(group string) Outcome {
 
 	o.Dead = t.findDeadVoters(group, &o)
 
-	isBriefQuorumLoss := !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == raftdiag.QuorumLost
+	isBriefQuorumLoss := !o.IsBlocked && len(o.Outages) == 1 && o.Outages[0].First.Sign == model.QuorumLost
 	switch {
 	case len(o.Dead) > 0:
 		o.Point, o.IsBlocked = catalogue.NoQuorum, true
@@ -112,7 +112,7 @@ func (t *ExplainedIncident) findDeadVoters(group string, o *Outcome) []*history.
 // findBlockingPoint returns the failure point of the first cause that blocks writes even with a leader, or nil.
 func (t *ExplainedIncident) findBlockingPoint(group string) *catalogue.Hypothesis {
 	voters, _ := t.Voters(group)
-	isCommitStuck := slices.ContainsFunc(t.Errors, history.WithSign(raftdiag.CommitStuck))
+	isCommitStuck := slices.ContainsFunc(t.Errors, history.WithSign(model.CommitStuck))
 	for _, x := range t.Causes {
 		affected := generic.Filter(x.Nodes, func(m *history.Member) bool { return slices.Contains(voters, m) })
 		affectsQuorum := len(affected) >= t.Quorum(group) && (isCommitStuck || !t.CanHaveMoreVoters(group))
@@ -138,7 +138,7 @@ func (t *ExplainedIncident) isFollower(nodes []*history.Member) bool {
 func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 	if !s.IsOpen() && s.To-s.From <= t.Timeouts(history.Around) &&
 		slices.ContainsFunc(history.Between(t.Facts, s.From-t.Timeouts(history.Around), s.To), func(f *history.Fact) bool {
-			return f.Sign == raftdiag.StartedUp && f.Group != "" && f.Group == s.Group
+			return f.Sign == model.StartedUp && f.Group != "" && f.Group == s.Group
 		}) {
 		return false // the first election of a group, which another clock may show as won already
 	}
@@ -162,7 +162,7 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 
 	// A leader that hands over learns of its successor immediately.
 	own := history.Between(t.FactsBy[s.OldLeader.Index], s.From, s.To+t.Timeouts(history.AtOnce))
-	return s.First.Sign == raftdiag.QuorumLost || !slices.ContainsFunc(own, (*history.Fact).FollowsOrYields)
+	return s.First.Sign == model.QuorumLost || !slices.ContainsFunc(own, (*history.Fact).FollowsOrYields)
 }
 
 // hasAbandonedWrites reports whether clients repeatedly abandon writes on a majority of the voters, which a fault in a
@@ -197,7 +197,7 @@ func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
 		return false
 	}
 
-	isLinkFailure := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != raftdiag.NoTrouble }
+	isLinkFailure := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.Trouble != model.NoTrouble }
 	isNodeFailure := func(f *history.Fact) bool {
 		return history.IsFatal[f.Sign] || history.IsLocalError[f.Sign] || f.BeginsRun
 	}

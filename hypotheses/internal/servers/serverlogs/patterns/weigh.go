@@ -7,7 +7,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -15,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // An Explanation is a cause with the affected nodes and the supporting lines.
@@ -24,7 +24,7 @@ type Explanation struct {
 	weight           int
 	reasons          []reason
 	Lines            []*history.Fact // all lines that support it
-	from             raftdiag.Stamp
+	from             model.Stamp
 	isAlternative    bool // it explains the same lines nearly as well as the preceding one
 	IsProven         bool // one of its lines is enough
 	hasSingleWitness bool // it rests on a single report by one peer
@@ -163,7 +163,7 @@ func (c *Incident) explain() []*Explanation {
 func (c *Incident) markExplained(x *Explanation, explained map[*history.Fact]bool) {
 	for _, f := range x.Lines {
 		// "Node down" does not explain the disk error that crashed the node.
-		isDiskCrash := f.Sign == raftdiag.Died && f.HasTrouble(raftdiag.DiskFull, raftdiag.DiskBroken)
+		isDiskCrash := f.Sign == model.Died && f.HasTrouble(model.DiskFull, model.DiskBroken)
 		explained[f] = explained[f] || x.IsProven || !isDiskCrash
 	}
 
@@ -171,7 +171,7 @@ func (c *Incident) markExplained(x *Explanation, explained map[*history.Fact]boo
 		for _, f := range c.attributedTo(m) {
 			isCovered := isLostContact(f)
 			if m == nil { // a group-wide cause covers everything except a missing member
-				isCovered = !f.HasTrouble(raftdiag.Refused, raftdiag.NameUnknown)
+				isCovered = !f.HasTrouble(model.Refused, model.NameUnknown)
 			}
 			if isCovered {
 				explained[f] = true
@@ -234,12 +234,12 @@ func (c *Incident) MembersOf(x *Explanation) []*history.Member {
 }
 
 // DescribeCause returns an explanation as a cause of a report.
-func (c *Incident) DescribeCause(x *Explanation) raftdiag.Cause {
+func (c *Incident) DescribeCause(x *Explanation) model.Cause {
 	who := c.MembersOf(x)
 	doc, _ := catalogue.Lookup(x.Cause.Name)
-	out := raftdiag.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []raftdiag.Quote{},
+	out := model.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []model.Quote{},
 		Remedy: doc.Remedy, Proven: x.IsProven && !x.isAlternative}
-	isInferred := causes.Has(out.Name, causes.FromSymptoms) && !slices.ContainsFunc(x.Lines, history.WithSign(raftdiag.Died))
+	isInferred := causes.Has(out.Name, causes.FromSymptoms) && !slices.ContainsFunc(x.Lines, history.WithSign(model.Died))
 	out.Proven = out.Proven && (!isInferred || tested.HasLogs(c.Options.Packs.Info(c.Options.System)))
 
 	// A complete lack of connections fits a wrong address and a firewall alike.
@@ -281,7 +281,7 @@ func (c *Incident) describeReason(x *Explanation, r reason) string {
 		text = r.describe()
 	}
 
-	if f.Sign == raftdiag.EntriesLost || f.Sign == raftdiag.Died {
+	if f.Sign == model.EntriesLost || f.Sign == model.Died {
 		if lost, ok := describeLostEntries(&f.Event); ok {
 			return lost
 		}
@@ -294,12 +294,12 @@ func (c *Incident) describeReason(x *Explanation, r reason) string {
 }
 
 // describeLostEntries describes an index that a line reports beyond the end of the log.
-func describeLostEntries(e *raftdiag.Event) (string, bool) {
+func describeLostEntries(e *model.Event) (string, bool) {
 	want := e.Commit
-	if e.Has(raftdiag.HasIndex) && !e.Has(raftdiag.HasCommit) {
+	if e.Has(model.HasIndex) && !e.Has(model.HasCommit) {
 		want = e.Index
 	}
-	if !e.Has(raftdiag.HasLast) || want <= e.Last {
+	if !e.Has(model.HasLast) || want <= e.Last {
 		return "", false
 	}
 

@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // A Scene is the cluster around a deviation, a finding, an election or a line.
 type Scene struct {

@@ -1,18 +1,18 @@
-package raftdiag_test
+package model_test
 
 import (
 	"encoding/json"
 	"reflect"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 func TestStatusSurvivesJSON(t *testing.T) {
-	want := raftdiag.Event{Kind: raftdiag.StatusSeen, Node: 1, Set: raftdiag.HasStatus,
-		Status: &raftdiag.Status{Self: []string{"m1"}, NoLeader: true}}
+	want := model.Event{Kind: model.StatusSeen, Node: 1, Set: model.HasStatus,
+		Status: &model.Status{Self: []string{"m1"}, NoLeader: true}}
 
-	var got raftdiag.Event
+	var got model.Event
 	if err := json.Unmarshal(want.AppendJSON(nil), &got); err != nil {
 		t.Fatal(err)
 	}

@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // A HypothesisRow is one step of a write, with the counts that decide whether writes stop there.
 type HypothesisRow struct {

@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // Owed is something that a cluster owes its clients or its members.
 type Owed string

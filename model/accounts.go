@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // Accounts say what became of a group's writes, and where its members stand at the end of the logs. They decide the state of a
 // program whose logs are read exactly. They cover the last run of the cluster.

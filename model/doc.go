@@ -1,4 +1,4 @@
-// Package raftdiag defines the types that all parts of raftdiag share. To diagnose logs
+// Package model defines the types that all parts of raftdiag share. To diagnose logs
 // from a program, start with package diagnose:
 //
 //	r, err := diagnose.Files(ctx, "node1.log", "node2.log", "node3.log")
@@ -29,4 +29,4 @@
 //	report.go      Report: groups, episodes, causes, remedies and test runs
 //	answer.go      Answer: claims, the member table, stored data and deviations
 //	transcript.go  Transcript: paired messages, entry paths and per-node timelines
-package raftdiag
+package model

@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 import (
 	"strings"

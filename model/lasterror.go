@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // A LastError is the error that someone would find at the end of a log: the last fatal or storage error of a node, or the
 // last error of an input in which nothing was recognised.

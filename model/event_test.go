@@ -1,11 +1,11 @@
-package raftdiag_test
+package model_test
 
 import (
 	"encoding/json"
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // Events survive a JSON round trip, including inferred fields and a node with ID 0.
@@ -20,7 +20,7 @@ func TestEventJSON(t *testing.T) {
 		{`{"kind":"applied","index":4,"seq":9,"request":2,"hash":"a1","at":"kv/raft.go:7","func":"apply","guards":["isNew"]}`, "applied Index:4"},
 		{`{"kind":"boot","snapshot":3,"tracer":"overlay","covers":[],"tracer_process":1,"sites":{"send":{"at":"a.go:1"},"vote":{"at":"b.go:2","func":"f"}}}`, "boot Snapshot:3"},
 	} {
-		var e raftdiag.Event
+		var e model.Event
 		if err := json.Unmarshal([]byte(c.line), &e); err != nil {
 			t.Fatalf("%s: %v", c.line, err)
 		}
@@ -31,7 +31,7 @@ func TestEventJSON(t *testing.T) {
 			t.Errorf("%s comes back as %s", c.line, back)
 		}
 	}
-	if b, err := json.Marshal(raftdiag.PeerPath{Node: raftdiag.NodeZero}); err != nil || !strings.Contains(string(b), `"node":0`) {
+	if b, err := json.Marshal(model.PeerPath{Node: model.NodeZero}); err != nil || !strings.Contains(string(b), `"node":0`) {
 		t.Errorf("%s, %v", b, err)
 	}
 }

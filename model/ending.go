@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // An Ending is how far a traced cluster had got when its run ended.
 type Ending struct {

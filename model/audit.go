@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // An Audit is the result of checking the invariants of Raft over the whole of a program's exactly read logs.
 type Audit struct {

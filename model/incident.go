@@ -1,4 +1,4 @@
-package raftdiag
+package model
 
 // An Incident is a period in which a group had a fault: one episode, or several that overlap, such as a member that is down and the
 // outage that follows from it. Its state, hypothesis and cause are those of its main episode.
