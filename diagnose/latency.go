@@ -4,11 +4,11 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/internal/answer/latency"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/hypotheses/answer/latency"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/screen"
+	"github.com/raftdiag/raftdiag/report/sequence"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 

@@ -7,9 +7,9 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/sequence"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 

@@ -9,7 +9,7 @@ import (
 )
 
 // judged returns the report for the events of one group, treated as heuristically parsed.
-func judged(events ...raftdiag.Event) *model.Report { return judgeEvents(true, events) }
+func judged(events ...model.Event) *model.Report { return judgeEvents(true, events) }
 
 func judgeEvents(byWords bool, events []model.Event) *model.Report {
 	s := timeline.New()

@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/raftdiag/raftdiag/internal/answer/latency"
+	"github.com/raftdiag/raftdiag/hypotheses/answer/latency"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"

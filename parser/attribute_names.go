@@ -6,9 +6,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 )

@@ -15,9 +15,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // TestContainers states the law of containers: the events of a log in any container, in either order of time, are those of the

@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/guess"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/template"
-	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/parser/status"
 	"github.com/raftdiag/raftdiag/systems"
 )
 

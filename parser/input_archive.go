@@ -10,7 +10,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // An archive is an archive among the inputs.

@@ -9,15 +9,15 @@ import (
 	"io"
 	"io/fs"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/flat"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
-	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/parser/status"
 )
 
 // maxLine is how much of a line is read; the rest is skipped and counted.

@@ -7,7 +7,7 @@ import (
 	"math"
 	"sort"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // A cursor rereads lines of one source, moving forwards where possible.

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // A File is a log file found among the inputs.

@@ -11,7 +11,7 @@ import (
 	"os"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // An openSegment is the whole lines that a segment had when it was opened.

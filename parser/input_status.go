@@ -6,7 +6,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
-	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/parser/status"
 )
 
 // The output of a status command may be a separate file or embedded in a log. Package status parses it; this file removes it

@@ -4,7 +4,7 @@ import (
 	"bytes"
 	"io"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // A Unit is inputs that are read together: the pieces of one log, or an archive.

@@ -12,10 +12,10 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/intern"
 	"github.com/raftdiag/raftdiag/parser/internal/meaning"
 )

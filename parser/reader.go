@@ -16,7 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/messages"
 	"github.com/raftdiag/raftdiag/parser/internal/rules"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
-	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/parser/status"
 )
 
 // A reader turns lines into items, one at a time, by choosing among the readers of the internal packages. Its state is only

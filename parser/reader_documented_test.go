@@ -12,7 +12,7 @@ import (
 )
 
 // eventsOfKinds reads one log, and returns its events of some kinds.
-func eventsOfKinds(t *testing.T, log string, kinds ...raftdiag.Kind) []model.Event {
+func eventsOfKinds(t *testing.T, log string, kinds ...model.Kind) []model.Event {
 	_, events := collect(t, []string{write(t, "kv.log", []byte(log))}, Options{})
 	return slices.DeleteFunc(events, func(e model.Event) bool { return !slices.Contains(kinds, e.Kind) })
 }

@@ -33,8 +33,8 @@ type filter struct {
 // A knownShape has the models of lines with one shape, such as one for each peer.
 type knownShape struct {
 	models  []*lineModel // the newest first
-	misses  int      // lines that no model matched, since the last attempt to learn
-	backoff int      // the misses before the next attempt; it grows while models do not help
+	misses  int          // lines that no model matched, since the last attempt to learn
+	backoff int          // the misses before the next attempt; it grows while models do not help
 }
 
 const (

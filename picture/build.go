@@ -8,12 +8,12 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/internal/answer"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/redact"
+	"github.com/raftdiag/raftdiag/report/screen"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // An Input holds the data that a model is built from.

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // maxCommandFiles is how many files a command lists. For more, it names their directory.

@@ -1,8 +1,8 @@
 package picture
 
 import (
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // A TimedWrite is a committed write for the plot of latencies.

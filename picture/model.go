@@ -1,9 +1,9 @@
 package picture
 
 import (
-	"github.com/raftdiag/raftdiag/internal/view/screen"
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // A Model is the data that the page draws. Times are microseconds after Start, as logged. Nodes are referred to by their

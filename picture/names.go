@@ -5,8 +5,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // decimalID converts a hexadecimal ID from a log to the decimal form that events use.

@@ -238,7 +238,7 @@ func (x *cell) pausedBefore(t model.Stamp) bool {
 	if x.times < 3 || t == model.NoStamp || x.time == model.NoStamp {
 		return false
 	}
-	return t-x.until > mergeWindow*max((x.until-x.time)/raftdiag.Stamp(x.times-1), 1e6)
+	return t-x.until > mergeWindow*max((x.until-x.time)/model.Stamp(x.times-1), 1e6)
 }
 
 // compare orders two cells by position.

@@ -5,6 +5,9 @@
 // messages of CI formats. full.go and fullgroup.go lay out the full report once, for text.go and markdown.go to draw;
 // postmortem.go folds it below the first screen. sequence_text.go and sequence_mermaid.go draw the model of package sequence.
 //
+// The folders prepare what the outputs show: screen the first screen, sequence and scene the diagrams, and redact the masked copy.
+// Package screen imports neither the parser, the timelines nor the judges, so it cannot decide an answer.
+//
 // Everything that a report holds may have come from a log, so nothing in it is trusted: all text passes through
 // [Safe] and then through the escaping of its form.
 package report

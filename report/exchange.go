@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // An ExchangePath is a request and its response, with their lines on both nodes. Its nodes have their names.

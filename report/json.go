@@ -13,8 +13,8 @@ import (
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // JSON writes the report as docs/report.schema.json describes it. Lists are never null. Anything that a terminal or a CI

@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 const (

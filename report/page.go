@@ -11,8 +11,8 @@ import (
 	"github.com/muesli/termenv"
 
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // Options control how text is rendered.

@@ -2,8 +2,8 @@ package report
 
 import (
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // ShowPayloads makes all outputs quote the lines of r whole. By default they mask the contents of Raft entries,

@@ -8,11 +8,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/redact"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // maxOpenProcedure is how many lines of Markdown the next step may take outside the fold: half a page.

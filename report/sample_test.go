@@ -19,7 +19,7 @@ var findingNames = []struct{ name, id string }{
 }
 
 // findings makes the eight rows; those that are not given are ruled out.
-func findings(given ...raftdiag.Finding) []model.Finding {
+func findings(given ...model.Finding) []model.Finding {
 	out := []model.Finding{}
 	for _, n := range findingNames {
 		f := model.Finding{Name: n.name, Verdict: model.RuledOut, Summary: "a later gate was passed"}
@@ -57,7 +57,7 @@ func episode(impact model.Impact, summary string) model.Episode {
 	}
 }
 
-func run(v model.RunVerdict, summary string, groups ...raftdiag.Group) *model.Report {
+func run(v model.RunVerdict, summary string, groups ...model.Group) *model.Report {
 	return &model.Report{Schema: model.ReportSchema, Verdict: &v, Summary: summary, Groups: groups, Notes: []string{}, Harmless: []model.Harmless{},
 		Inputs: []model.Input{input(1), input(2), input(3)}}
 }

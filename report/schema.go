@@ -66,7 +66,7 @@ func marshalIndented(o object) []byte {
 
 const maxUint64 = json.Number("18446744073709551615")
 
-// EventSchema is docs/event.schema.json, made from the kinds and fields of the
+// EventSchema is docs/event.schema.json, made from the kinds and fields of
 // package model. Keys that it does not name are allowed, and readers ignore
 // them: a logger adds keys of its own.
 func EventSchema() []byte {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // sequence writes a diagram as Mermaid, which GitHub and GitLab draw. Mermaid has one column of time, so the committed write is

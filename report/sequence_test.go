@@ -4,9 +4,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // lostResponse returns a write whose response does not arrive.

@@ -6,7 +6,7 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // The terminal puts the leader at the left edge, and the followers close together at the right, which leaves the arrows room for

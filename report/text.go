@@ -9,11 +9,11 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/redact"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // Text writes the full report for a terminal. It begins with the answer, of which Brief shows what fits on a screen.

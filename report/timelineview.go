@@ -8,8 +8,8 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // A TimelineView is what the timeline command shows: the stuck write, the links and the events.

@@ -6,8 +6,8 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag/internal/view/screen"
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
+	"github.com/raftdiag/raftdiag/report/screen"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // writeTimes draws the steps of a write as a waterfall. t may be nil.

@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // addWitness adds the witness of a stress run, which may be nil. It is shown whole or not at all.

@@ -10,9 +10,9 @@ import (
 
 	"github.com/apache/beam/sdks/v2/go/pkg/beam/io/filesystem"
 
+	"github.com/raftdiag/raftdiag/internal/command/steps"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
-	"github.com/raftdiag/raftdiag/steps"
 )
 
 // The files in a job's Output.

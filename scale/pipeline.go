@@ -18,8 +18,8 @@ import (
 	"github.com/apache/beam/sdks/v2/go/pkg/beam"
 	"github.com/apache/beam/sdks/v2/go/pkg/beam/register"
 
+	"github.com/raftdiag/raftdiag/internal/command/steps"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/steps"
 )
 
 // A Job specifies the logs to diagnose and the destination of the report.

@@ -275,7 +275,7 @@ func (l *Lane) ShowsIn() bool { return l.messageTypes(In) != 0 }
 
 // Heard reports whether the lane received a message of one of the types from a
 // node.
-func (l *Lane) Heard(from model.NodeID, types ...raftdiag.MessageType) bool {
+func (l *Lane) Heard(from model.NodeID, types ...model.MessageType) bool {
 	for c, positions := range l.receives.all() {
 		if c.From == from && len(positions) > 0 && slices.Contains(types, c.Type) {
 			return true

@@ -24,10 +24,10 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 func newAnalyze() *cobra.Command {

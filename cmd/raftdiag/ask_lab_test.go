@@ -9,9 +9,9 @@ import (
 
 	"github.com/raftdiag/raftdiag/cluster"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/hypotheses/remedies"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // Among the undecided stalls that some status command can decide, the first suggested command decides at least 80 %.

@@ -7,8 +7,8 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/diff"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
+	"github.com/raftdiag/raftdiag/internal/command/diff"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"

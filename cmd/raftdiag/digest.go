@@ -8,9 +8,9 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/raftdiag/raftdiag/digest"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
+	"github.com/raftdiag/raftdiag/internal/command/digest"
 	"github.com/raftdiag/raftdiag/report"
 )
 

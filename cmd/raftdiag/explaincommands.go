@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/remedies"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // systemsWithCommands returns the names of the systems that have status commands.

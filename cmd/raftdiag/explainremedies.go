@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
-	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/internal/command/lookup"
 	"github.com/raftdiag/raftdiag/model"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/interrupt"
-	"github.com/raftdiag/raftdiag/steps"
+	"github.com/raftdiag/raftdiag/internal/command/steps"
 )
 
 func newJudge() *cobra.Command {

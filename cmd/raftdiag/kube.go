@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	library "github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/answer/inpod"
+	"github.com/raftdiag/raftdiag/hypotheses/answer/inpod"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"

@@ -57,10 +57,10 @@ func TestWorkIsLinear(t *testing.T) {
 }
 
 // measuredPackages are those that run after the parser.
-const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/answer,../../internal/command/testrun," +
+const measuredPackages = ".,../../diagnose,../../hypotheses/...,../../internal/command/testrun," +
 	"../../internal/input/godump,../../internal/input/gotest,../../internal/input/nodenames,../../internal/input/stacks," +
 	"../../internal/input/testfail,../../internal/input/testrecord," +
-	"../../internal/trace/calltrace,../../picture,../../remedies,../../report,../../timeline"
+	"../../internal/trace/calltrace,../../picture,../../report,../../timeline"
 
 // checkLinear compares the block counts of an input with those of one that is four times as large, unless they are negligible.
 // Each of the packages must have done more work for the larger input, or else the counts do not measure it.

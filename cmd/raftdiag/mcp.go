@@ -7,10 +7,10 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 	"github.com/spf13/cobra"
 
+	"github.com/raftdiag/raftdiag/hypotheses/remedies"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/command/mcpserver"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/remedies"
 )
 
 func newMCP() *cobra.Command {

@@ -13,9 +13,9 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/hypotheses/remedies"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // shellNames are names that a shell would run, expand or split. The program pwned

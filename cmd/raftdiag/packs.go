@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/parser/status"
 	"github.com/raftdiag/raftdiag/systems"
 )
 

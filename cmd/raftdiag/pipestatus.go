@@ -13,18 +13,18 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	library "github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/pipestatus"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
+	"github.com/raftdiag/raftdiag/internal/command/watch"
 	"github.com/raftdiag/raftdiag/internal/input/gotest"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
-	"github.com/raftdiag/raftdiag/watch"
+	"github.com/raftdiag/raftdiag/report/redact"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // showPipeStatus keeps the state of the cluster on one line of the terminal while q reads standard input, in place of the

@@ -8,9 +8,9 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // A meter announces the cost of very large inputs and draws a progress bar on a terminal. It prints nothing for small

@@ -16,8 +16,8 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/internal/command/steps"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/steps"
 )
 
 func newScan() *cobra.Command {

@@ -9,12 +9,12 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/command/mcpserver"
 	"github.com/raftdiag/raftdiag/internal/dev/agree"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // destroys matches commands that delete or move data, or that change the membership by force.

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 )

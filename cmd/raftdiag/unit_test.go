@@ -334,7 +334,7 @@ func TestDifference(t *testing.T) {
 		}
 		return e
 	}
-	of := func(v model.RunVerdict, violation string, episodes ...raftdiag.Episode) *model.Report {
+	of := func(v model.RunVerdict, violation string, episodes ...model.Episode) *model.Report {
 		g := model.Group{Verdict: v, Episodes: episodes}
 		if violation != "" {
 			g.Violations = []model.Violation{{Name: violation}}

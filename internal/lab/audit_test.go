@@ -11,9 +11,9 @@ import (
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/command/watch"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/watch"
 )
 
 var auditWords = strings.NewReplacer(

@@ -20,7 +20,7 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/command/mcpserver"
@@ -28,11 +28,11 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
-	"github.com/raftdiag/raftdiag/internal/view/screen"
-	"github.com/raftdiag/raftdiag/internal/view/sequence"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/screen"
+	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
 // Every output tells the same story: each is read back as its reader would see it, and compared with the JSON report. The logs are cut

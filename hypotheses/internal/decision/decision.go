@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/model"
 )
 

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -14,7 +14,7 @@ var (
 	line        = []model.Quote{{Source: "m1.log", Line: 7, Text: "connection refused"}}
 )
 
-func reportOf(groups ...raftdiag.Group) *model.Report {
+func reportOf(groups ...model.Group) *model.Report {
 	r := &model.Report{Verdict: new(model.Healthy), Groups: groups}
 	for i, g := range groups {
 		groups[i].Hypotheses = []model.Finding{} // so that none is short
@@ -25,7 +25,7 @@ func reportOf(groups ...raftdiag.Group) *model.Report {
 	return r
 }
 
-func answerOf(t *testing.T, groups ...raftdiag.Group) *model.Answer {
+func answerOf(t *testing.T, groups ...model.Group) *model.Answer {
 	t.Helper()
 	r := reportOf(groups...)
 	New(r, false).Fill()

@@ -19,7 +19,7 @@
 // Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 and the hypotheses
 // that stay open come last, from package where (rows.go, open.go).
 //
-// Later stages add only advice and quotes to the answer. The outputs look up its group and its episode in internal/answer/subject.go.
+// Later stages add only advice and quotes to the answer. The outputs look up its group and its episode in hypotheses/answer/subject.go.
 //
 // This is the highest group of hypotheses/internal. It may import all the others, and none of them may import it. Its package verify
 // checks the claims of an answer against the events, and imports no judge.

@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/answer"
 	"github.com/raftdiag/raftdiag/model"
 )
 

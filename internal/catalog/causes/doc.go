@@ -16,7 +16,7 @@
 // Then run these commands, and review the new sentences. Code refers to the row by its constant, such as [Overloaded].
 //
 //	go generate ./systems
-//	go test ./internal/answer -update
+//	go test ./hypotheses/answer -update
 //
 // These are the usual keys, and [Row] has all of them:
 //

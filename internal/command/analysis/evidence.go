@@ -7,14 +7,14 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/parser/intake"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // WriteEvidence searches for a minimal set of input lines that reproduces the report's verdict, and writes it to dir. The lines

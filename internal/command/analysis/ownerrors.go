@@ -12,13 +12,13 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 const (
@@ -85,7 +85,7 @@ func spanOf(end *model.Ending) failureSpan {
 	s := failureSpan{phrase.DecodeStamp(end.LastWrite), phrase.DecodeStamp(&end.Time)}
 	for _, o := range end.Pending {
 		if s.from != model.NoStamp {
-			s.from = min(s.from, s.until-raftdiag.Stamp(o.Age*float64(time.Second)))
+			s.from = min(s.from, s.until-model.Stamp(o.Age*float64(time.Second)))
 		}
 	}
 	return s

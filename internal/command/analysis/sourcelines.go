@@ -69,7 +69,7 @@ func (q Query) quoteRust(l *model.Location, traced time.Time) *model.Location {
 
 // TracedAt returns the time after which a change to the source makes the line numbers in proof stale, or zero if it is
 // unknown. Log timestamps cannot be used: under testing/synctest they are in the year 2000.
-func (q Query) TracedAt(proof ...raftdiag.Quote) time.Time {
+func (q Query) TracedAt(proof ...model.Quote) time.Time {
 	const slack = 2 * time.Second // files that are copied together get their times in any order
 	if !q.Started.IsZero() || len(proof) == 0 {
 		return q.Started

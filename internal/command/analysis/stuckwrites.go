@@ -3,9 +3,9 @@ package analysis
 import (
 	"sync"
 
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // StuckWrites keeps the stuck write and the scenes of each diagnosis, for an output that is written after the logs are closed. The

@@ -12,10 +12,10 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses/remedies"
 	"github.com/raftdiag/raftdiag/internal/command/collect"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // shells returns the common shells that are installed on this machine.

@@ -213,10 +213,10 @@ func statementOfText(text string) *stage.Stage {
 func (in *logs) name(n model.NodeID) string { return cmp.Or(in.names[n.String()], n.String()) }
 
 // nodes names a set of nodes in a sentence.
-func (in *logs) nodes(ids ...raftdiag.NodeID) string { return phrase.SomeNodes(in.listNames(ids), "") }
+func (in *logs) nodes(ids ...model.NodeID) string { return phrase.SomeNodes(in.listNames(ids), "") }
 
 // subject is nodes for the beginning of a sentence.
-func (in *logs) subject(ids ...raftdiag.NodeID) string { return phrase.Subject(in.listNames(ids)) }
+func (in *logs) subject(ids ...model.NodeID) string { return phrase.Subject(in.listNames(ids)) }
 
 func (in *logs) listNames(ids []model.NodeID) (names []string) {
 	for _, n := range ids {
@@ -230,7 +230,7 @@ func (in *logs) listNames(ids []model.NodeID) (names []string) {
 func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
 // quote returns the lines at some positions, each once.
-func (in *logs) quote(positions ...raftdiag.Position) []Quote {
+func (in *logs) quote(positions ...model.Position) []Quote {
 	quotes := []Quote{}
 	for _, at := range slices.Compact(positions) {
 		switch {

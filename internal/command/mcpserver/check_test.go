@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // heartbeats returns 15 rounds of each group, one second apart. In the group "twice", the leader logs each send twice from 10:00:05 on.

@@ -3,7 +3,7 @@ package mcpserver
 import (
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/view/screen"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 func TestProcedure(t *testing.T) {

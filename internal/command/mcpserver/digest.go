@@ -3,7 +3,7 @@ package mcpserver
 import (
 	"context"
 
-	"github.com/raftdiag/raftdiag/digest"
+	"github.com/raftdiag/raftdiag/internal/command/digest"
 )
 
 // digest replies with the page of raftdiag digest. A redacting server redacts the lines first, since the page separates

@@ -11,8 +11,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // A folder is a directory below which the server may read.

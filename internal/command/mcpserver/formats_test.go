@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // An assistant names a kind of line that raftdiag does not know, and raftdiag checks that by the counts.

@@ -16,9 +16,9 @@ import (
 	"github.com/modelcontextprotocol/go-sdk/mcp"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // Size limits of a reply, in bytes. A token is about 3.3 bytes of prose, or 2.3 bytes of log lines.

@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/view/redact"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 func TestTimeline(t *testing.T) {

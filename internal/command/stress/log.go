@@ -5,8 +5,8 @@ import (
 	"os"
 	"sync"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // MaxLogMiB limits the log of each node. A run that reaches it ends, since a log that is cut would look like a node that hangs.

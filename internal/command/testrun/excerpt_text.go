@@ -8,11 +8,11 @@ import (
 	"regexp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // A test prints its own text among the lines of its nodes. Read as a log, the first of these would report a missing leader, and the second

@@ -6,7 +6,6 @@ import (
 	"io"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/process/spool"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
@@ -14,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // splitArtifact separates the runs in the files that run --trace keeps, without parsing them:

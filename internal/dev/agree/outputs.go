@@ -12,10 +12,10 @@ import (
 	"strings"
 	"unicode"
 
-	"github.com/raftdiag/raftdiag/internal/view/screen"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 // An output is one format, and how much of the answer it must show.

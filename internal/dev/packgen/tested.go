@@ -81,7 +81,7 @@ func testedFile(root string) ([]byte, error) {
 		return nil, err
 	}
 
-	b := bytes.NewBufferString(header + "package tested\n\nimport \"github.com/raftdiag/raftdiag\"\n\n")
+	b := bytes.NewBufferString(header + "package tested\n\nimport \"github.com/raftdiag/raftdiag/model\"\n\n")
 	b.WriteString("var versions = map[model.System][]string{\n")
 	for _, name := range slices.Sorted(maps.Keys(versions)) {
 		slices.Sort(versions[name])

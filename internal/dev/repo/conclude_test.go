@@ -25,7 +25,7 @@ var serverJudges = []string{
 	"/hypotheses/internal/decision/choose_then.go",
 	"/hypotheses/internal/decision/log_level.go",
 	"/hypotheses/internal/decision/merge_openraft.go",
-	"/internal/answer/recovery.go",
+	"/hypotheses/answer/recovery.go",
 }
 
 // Apart from the judges of servers, only answer.Conclude sets the state or the headline of an answer.
@@ -33,9 +33,9 @@ func TestOneFunctionConcludes(t *testing.T) {
 	sweep.OnlyFull(t)
 	const root = "github.com/raftdiag/raftdiag"
 	config := &packages.Config{Mode: packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo, BuildFlags: []string{"-pgo=off"}}
-	list, err := packages.Load(config, root, root+"/hypotheses/...", root+"/internal/answer", root+"/internal/command/analysis",
-		root+"/internal/command/testrun", root+"/internal/view/screen", root+"/internal/command/stress", root+"/diagnose", root+"/remedies", root+"/report",
-		root+"/watch", root+"/cmd/raftdiag")
+	list, err := packages.Load(config, root+"/model", root+"/hypotheses/...", root+"/internal/command/analysis",
+		root+"/internal/command/testrun", root+"/report/screen", root+"/internal/command/stress", root+"/diagnose", root+"/report",
+		root+"/internal/command/watch", root+"/cmd/raftdiag")
 	if err != nil || packages.PrintErrors(list) > 0 {
 		t.Fatal("load the packages:", err)
 	}
@@ -61,7 +61,7 @@ func TestOneFunctionConcludes(t *testing.T) {
 
 				switch {
 				case field == nil || !slices.Contains(guarded, placeOf(field)), slices.ContainsFunc(serverJudges, isIn):
-				case isIn("/internal/answer/conclude.go"):
+				case isIn("/hypotheses/answer/conclude.go"):
 					concluded++
 				default:
 					t.Errorf("%s sets the %s of an answer (hint: give answer.Conclude a subject)", at, name.Name)

@@ -26,8 +26,7 @@ var stacks = map[string]stack{
 		{"base"},
 		{"catalog"},
 		{"input"},
-		{"answer", "trace", "lab"},
-		{"view"},
+		{"trace", "lab"},
 		{"command"},
 		{"dev"},
 	},
@@ -45,38 +44,39 @@ var stacks = map[string]stack{
 	// The order of the packages.
 	"": {
 		// These import nothing of ours.
-		{".", "intake", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
+		{"model", "parser/intake", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
 			"internal/base/doc.go", "internal/catalog/doc.go", "internal/input/doc.go", "internal/trace/doc.go",
-			"internal/view/doc.go", "internal/command/doc.go"},
+			"internal/command/doc.go"},
 		// Shared types and utilities.
 		{"internal/catalog/causes", "internal/catalog/stage"},
 		{"internal/base/process/abort", "internal/base/privacy/secrets", "internal/base/privacy/payload",
 			"internal/base/text/logpath", "internal/base/text/moment", "internal/base/text/phrase", "internal/base/text/shell",
 			"internal/base/text/wordset", "internal/catalog/snippet", "internal/input/logtext", "internal/input/godump",
-			"internal/trace/shim", "systems", "status", "diff", "raftlog", "examples"},
+			"internal/trace/shim", "systems", "parser/status", "internal/command/diff", "raftlog", "examples"},
 		{"internal/base/overwrite", "internal/base/limit", "internal/base/majority", "internal/catalog/errclass", "internal/catalog/rule"},
 		{"internal/input/crash"},
 		{"internal/input/testfail", "internal/input/journal"},
 		{"internal/base/process/interrupt", "internal/base/process/spool", "internal/catalog/tested", "internal/input/testrecord"},
-		{"internal/catalog/mistakes", "internal/input/nodenames", "internal/input/stacks", "internal/answer/inpod",
+		{"internal/catalog/mistakes", "internal/input/nodenames", "internal/input/stacks", "hypotheses/answer/inpod",
 			"internal/trace/calltrace", "internal/command/pipestatus", "cluster"},
-		{"internal/view/redact"},
+		{"report/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/trace/inject"},
 		{"internal/trace/goshim", "internal/trace/leftover"},
-		{"parser", "timeline", "internal/input/datadir", "internal/input/gotest", "internal/answer", "internal/lab",
+		{"parser", "timeline", "internal/input/datadir", "internal/input/gotest", "hypotheses/answer", "internal/lab",
 			"internal/trace/instrument", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace",
 			"internal/command/collect"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
-		{"remedies", "internal/view/screen", "internal/answer/latency"},
+		{"hypotheses/remedies", "report/screen", "hypotheses/answer/latency"},
 		{"hypotheses"},
 		// Output.
-		{"internal/view/sequence", "internal/view/scene"},
+		{"report/sequence", "report/scene"},
 		{"report"},
-		{"picture", "internal/view/lookup"},
+		{"picture", "internal/command/lookup"},
 		// The whole pipeline, and its users.
 		{"diagnose", "export"},
-		{"digest", "steps", "watch", "raftdiagtest", "internal/command/evidence", "internal/command/logcheck"},
+		{"internal/command/digest", "internal/command/steps", "internal/command/watch", "raftdiagtest",
+			"internal/command/evidence", "internal/command/logcheck"},
 		{"internal/command/assistant", "internal/command/stress"},
 		{"internal/command/mcpserver", "internal/command/analysis", "scale"},
 		{"internal/command/testrun"},
@@ -85,6 +85,8 @@ var stacks = map[string]stack{
 		{"internal/dev"},
 	},
 	"hypotheses/": {
+		{"answer"},
+		{"remedies"},
 		{"internal/shared/generic", "internal/shared/catalogue", "internal/decision/verify", "internal/conditions",
 			"internal/shared/doc.go", "internal/why/doc.go", "internal/servers/doc.go", "internal/accounts/doc.go"},
 		{"internal/shared/check"},
@@ -102,6 +104,7 @@ var stacks = map[string]stack{
 		{"internal/fromlogs"},
 	},
 	"parser/": {
+		{"intake", "status"},
 		{"internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},
 		{"internal/scan", "internal/shape", "internal/stamp", "internal/template", "internal/vocabulary"},
 		{"internal/envelope", "internal/flat", "internal/pattern"},
@@ -114,39 +117,47 @@ var stacks = map[string]stack{
 	},
 }
 
-// forbidden lists the imports of lower layers that would let a stage do the work of another. Each folder includes those below it.
+// forbidden lists the imports of lower layers that would let a stage do the work of another. Each folder includes those below it that
+// have no layer of their own in the repository's stack.
 var forbidden = map[string][]string{
-	"remedies":             {"parser", "timeline"},
-	"hypotheses":           {"parser", "internal/view", "internal/lab", "cluster"},
-	"internal/view":        {"internal/trace", "internal/lab"},
-	"internal/view/screen": {"parser", "timeline"},
-	"report":               {"parser", "timeline", "remedies"},
-	"picture":              {"parser", "timeline", "remedies"},
+	"hypotheses":          {"parser", "report/screen", "report/redact", "internal/lab", "cluster"},
+	"hypotheses/answer":   {"internal/trace/calltrace", "report/redact", "cluster"},
+	"hypotheses/remedies": {"parser", "timeline"},
+	"report":              {"parser", "timeline", "hypotheses/remedies"},
+	"report/screen":       {"parser", "timeline", "internal/trace/calltrace", "internal/lab"},
+	"report/scene":        {"internal/trace/calltrace", "internal/lab"},
+	"report/sequence":     {"internal/trace/calltrace", "internal/lab"},
+	"picture":             {"parser", "timeline", "hypotheses/remedies"},
 
 	"hypotheses/internal/servers": {"hypotheses/internal/where", "hypotheses/internal/why", "hypotheses/internal/audit"},
 }
 
+// commandUsers lists the packages of internal/command that a folder other than cmd may import.
+var commandUsers = map[string]string{"scale": "internal/command/steps", "diagnose": "internal/command/lookup"}
+
 // outside lists, for the lowest groups of internal/, all packages of ours outside internal/ that each may import.
 var outside = map[string][]string{
-	"internal/base":    {".", "intake"},
-	"internal/catalog": {".", "systems"},
-	"internal/input":   {".", "intake"},
+	"internal/base":    {"model", "parser/intake"},
+	"internal/catalog": {"model", "systems"},
+	"internal/input":   {"model", "parser/intake"},
+	"internal/trace":   {"model"},
+	"internal/lab":     {"model", "cluster", "raftlog"},
 }
 
 // thirdParty lists the import path prefixes, beyond the standard library, that each folder may use.
 var thirdParty = map[string][]string{
-	"intake":     {"github.com/tidwall/gjson", "github.com/klauspost/compress", "github.com/ulikunitz/xz", "golang.org/x/text/"},
-	"systems":    {"go.yaml.in/yaml/v4"},
-	"parser":     {"github.com/tidwall/gjson", "go.yaml.in/yaml/v4"},
-	"timeline":   {"go.etcd.io/raft/v3/quorum"},
-	"hypotheses": {"go.etcd.io/raft/v3/quorum"},
-	"report":     {"github.com/charmbracelet/", "github.com/muesli/termenv"},
-	"steps":      {"github.com/klauspost/compress/zstd"},
-	"watch":      {"github.com/klauspost/compress/s2", "github.com/charmbracelet/x/ansi", "golang.org/x/term", "golang.org/x/sys/unix"},
-	"raftlog":    {"go.etcd.io/raft/v3"},
-	"cluster":    {"go.etcd.io/raft/v3", "go.etcd.io/bbolt", "google.golang.org/grpc", "google.golang.org/protobuf"},
-	"examples":   {"go.etcd.io/raft/v3", "github.com/hashicorp/raft", "github.com/klauspost/compress/zstd", "golang.org/x/sync/errgroup"},
-	"scale":      {"github.com/apache/beam/sdks/v2/"},
+	"parser/intake":          {"github.com/tidwall/gjson", "github.com/klauspost/compress", "github.com/ulikunitz/xz", "golang.org/x/text/"},
+	"systems":                {"go.yaml.in/yaml/v4"},
+	"parser":                 {"github.com/tidwall/gjson", "go.yaml.in/yaml/v4"},
+	"timeline":               {"go.etcd.io/raft/v3/quorum"},
+	"hypotheses":             {"go.etcd.io/raft/v3/quorum"},
+	"report":                 {"github.com/charmbracelet/", "github.com/muesli/termenv"},
+	"internal/command/steps": {"github.com/klauspost/compress/zstd"},
+	"internal/command/watch": {"github.com/klauspost/compress/s2", "github.com/charmbracelet/x/ansi", "golang.org/x/term", "golang.org/x/sys/unix"},
+	"raftlog":                {"go.etcd.io/raft/v3"},
+	"cluster":                {"go.etcd.io/raft/v3", "go.etcd.io/bbolt", "google.golang.org/grpc", "google.golang.org/protobuf"},
+	"examples":               {"go.etcd.io/raft/v3", "github.com/hashicorp/raft", "github.com/klauspost/compress/zstd", "golang.org/x/sync/errgroup"},
+	"scale":                  {"github.com/apache/beam/sdks/v2/"},
 	"fetch": {"github.com/hashicorp/go-retryablehttp", "github.com/klauspost/compress/zstd", "github.com/magiconair/properties",
 		"github.com/minio/minio-go/v7", "github.com/spf13/cobra", "github.com/tidwall/gjson", "github.com/twmb/franz-go/"},
 
@@ -157,7 +168,7 @@ var thirdParty = map[string][]string{
 	"internal/base/majority":          {"go.etcd.io/raft/v3/quorum"},
 	"internal/command/logcheck":       {"github.com/charmbracelet/x/ansi"},
 	"internal/command/analysis":       {"github.com/charmbracelet/x/ansi"},
-	"internal/view/redact":            {"github.com/tidwall/gjson"},
+	"report/redact":                   {"github.com/tidwall/gjson"},
 	"internal/base/process/stream":    {"golang.org/x/term", "golang.org/x/sys/unix"},
 	"internal/command/stress/network": {"github.com/mdlayher/", "golang.org/x/net/bpf", "golang.org/x/sys/unix"},
 	"internal/command/testrun":        {"golang.org/x/sys/unix"},
@@ -235,12 +246,14 @@ func mayImport(pkg, imported string) bool {
 
 // isForbidden reports whether an import is ruled out whatever its layers. Both packages are paths in the repository.
 func isForbidden(pkg, imported string) bool {
-	if isWithin(imported, "internal/command") && !isWithin(pkg, "internal/command", "cmd", "internal/dev") {
+	layerFolder, _ := stacks[""].find(pkg)
+	usesCommands := isWithin(pkg, "internal/command", "cmd", "internal/dev") || commandUsers[layerFolder] == imported
+	if isWithin(imported, "internal/command") && !usesCommands {
 		return true
 	}
 
 	for folder, others := range forbidden {
-		if isWithin(pkg, folder) && isWithin(imported, others...) {
+		if belongsTo(pkg, folder) && slices.ContainsFunc(others, func(other string) bool { return belongsTo(imported, other) }) {
 			return true
 		}
 	}
@@ -251,6 +264,12 @@ func isForbidden(pkg, imported string) bool {
 		}
 	}
 	return false
+}
+
+// belongsTo reports whether pkg is within a folder, and not within a lower one that has a layer of its own.
+func belongsTo(pkg, folder string) bool {
+	own, _ := stacks[""].find(pkg)
+	return isWithin(pkg, folder) && isWithin(folder, own)
 }
 
 // Every package has a layer, and imports only lower ones. Test files are exempt.
@@ -277,10 +296,10 @@ func TestImportsRejectsViolations(t *testing.T) {
 
 	for _, c := range []struct{ pkg, imported string }{
 		{"cmd/raftdiag", "internal/dev/loggen"},
-		{"internal/view/screen", "hypotheses"},
+		{"report/screen", "hypotheses"},
 		{"timeline", "parser"},
 		{"hypotheses", "parser"},
-		{"rafttrace", "."},
+		{"rafttrace", "model"},
 		{judges + "accounts/logs", judges + "servers/statuses"},
 		{"parser/internal/rules", "parser"},
 
@@ -288,19 +307,19 @@ func TestImportsRejectsViolations(t *testing.T) {
 		{"internal/base/text/phrase", "internal/catalog/causes"},
 		{"internal/catalog/mistakes", "internal/input/crash"},
 		{"internal/input/gotest", "internal/trace/calltrace"},
-		{"internal/answer", "internal/trace/calltrace"},
-		{"internal/lab", "internal/answer/inpod"},
-		{"internal/trace/goshim", "internal/view/redact"},
-		{"internal/view/screen", "internal/command/collect"},
+		{"hypotheses/answer", "internal/trace/calltrace"},
+		{"internal/lab", "hypotheses/answer/inpod"},
+		{"internal/trace/goshim", "report/redact"},
+		{"report/screen", "internal/command/collect"},
 		{judges + "why/replay", judges + "audit"},
 		{judges + "servers/statuses", judges + "accounts/owed"},
 		{judges + "accounts/logs", judges + "decision/verify"},
 
 		// Both orders allow these.
-		{"internal/view/scene", "internal/trace/calltrace"},
+		{"report/scene", "internal/trace/calltrace"},
 		{"internal/input/gotest", "cluster"},
-		{"watch", "internal/command/pipestatus"},
-		{judges + "where", "internal/view/redact"},
+		{"diagnose", "internal/command/pipestatus"},
+		{judges + "where", "report/redact"},
 		{judges + "servers/statuses", judges + "why/rules"},
 	} {
 		if mayImport(c.pkg, path.Join(module, c.imported)) {

@@ -17,7 +17,7 @@ var answerKeys = []string{"cluster/", "examples/", "internal/lab/", "internal/de
 
 // homonyms lists, by package, the names of other things that are spelt like a name of the catalogue.
 var homonyms = map[string][]string{
-	".":                       {"member-added", "no-leader", "quorum-lost"}, // kinds of episodes and claims
+	"model":                   {"member-added", "no-leader", "quorum-lost"}, // kinds of episodes and claims
 	"internal/input/testfail": {"no-leader"},                                // a kind of test failure
 
 	// Rows of conditions.yaml.

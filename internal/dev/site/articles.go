@@ -8,9 +8,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/hypotheses/remedies"
+	"github.com/raftdiag/raftdiag/internal/command/lookup"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/remedies"
 	"github.com/raftdiag/raftdiag/systems"
 )
 

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/internal/view/lookup"
+	"github.com/raftdiag/raftdiag/hypotheses/remedies"
+	"github.com/raftdiag/raftdiag/internal/command/lookup"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/remedies"
 )
 
 // A topic is all that the catalogue has under one name, which may be both a cause and a safety violation.

@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/internal/command/lookup"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/view/lookup"
 	"github.com/raftdiag/raftdiag/model"
 )
 

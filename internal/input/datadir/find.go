@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // Is reports whether dir has the contents of etcd's member/ or contains a raft.db. Its name is irrelevant.

@@ -13,7 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // Files are those among which a journal and its logs are found. Each may have been compressed since the run.

@@ -165,7 +165,7 @@ func (t *Table) Stops() (stops []Stop) {
 		x := &k.tally
 		lasted, wait := x.last-x.first, t.end-x.last
 		isOfStart := lasted < (t.end-start)/10
-		if x.lines >= regularLines && !isOfStart && wait > regularLines*lasted/raftdiag.Stamp(x.lines-1) && wait > lasted/10 {
+		if x.lines >= regularLines && !isOfStart && wait > regularLines*lasted/model.Stamp(x.lines-1) && wait > lasted/10 {
 			stops = append(stops, Stop{x.lines, x.lastAt, time.Duration(wait)})
 		}
 	}

@@ -86,7 +86,7 @@ func (p *Reader) readLoopLine(s []byte, it *item.Item, depth int) item.Outcome {
 					s = s[1+n:]
 					if ascii.HasPrefix(s, " +") || ascii.HasPrefix(s, " -") { // [2024/05/06 10:11:12.123 +08:00]
 						if offset, w := stamp.ReadOffset(s[1:]); w > 0 {
-							t, s = t-raftdiag.Stamp(offset), s[1+w:]
+							t, s = t-model.Stamp(offset), s[1+w:]
 						}
 					}
 					it.Event.Time = t

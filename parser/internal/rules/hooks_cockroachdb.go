@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
-	"github.com/raftdiag/raftdiag/status"
+	"github.com/raftdiag/raftdiag/parser/status"
 )
 
 // nameCockroachReplicas qualifies the Raft library's IDs, which are unique only within a range: replica a of r12 becomes

@@ -13,7 +13,7 @@ const go = (args, env) => execFileSync(process.env.GO ?? "go", args, { cwd: join
 const wasm = join(out, "raftdiag.wasm");
 // Inlining makes the download larger, and pays only in the packages that split and store each line.
 const coldPackages = [
-  ...["hypotheses/...", "internal/...", "diagnose", "intake", "picture", "remedies", "report", "status", "systems",
+  ...["hypotheses/...", "internal/...", "diagnose", "parser/intake", "parser/status", "picture", "report/...", "systems",
     ...["guess", "kinds", "mapped", "meaning", "rules", "vocabulary"].map(name => `parser/internal/${name}`)]
     .map(path => `./${path}`),
   "github.com/charmbracelet/...", "github.com/muesli/...", "github.com/lucasb-eyer/...", "go.yaml.in/...", "github.com/klauspost/...",

@@ -7,7 +7,7 @@ export interface Result { kind: "result"; page: string; screen: string; redacted
 
 export type Outcome = Result | { kind: "too-large" } | { kind: "error" | "unread" | "explanation"; text: string };
 
-/** The text of an explanation is this as JSON. The types are those of internal/view/lookup. */
+/** The text of an explanation is this as JSON. The types are those of internal/command/lookup. */
 export interface Explanation { cards: Card[]; others?: string[] }
 export interface Card { title: string; rows: Row[]; procedure?: Procedure; cause?: string }
 export interface Row { label: string; text: string; run?: string[] }

@@ -9,7 +9,7 @@ export interface Model {
   groups: { name: string; verdict: string; says: string; alike: number }[];
 }
 
-// These are the types of internal/view/screen.
+// These are the types of report/screen.
 export interface Screen {
   label: string; headline: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; no_stall?: string; members?: Members;
   witness?: Witness;
@@ -32,7 +32,7 @@ export interface Procedure {
   destructive: boolean; destroys?: string; not_when?: string; keep?: string; versions?: string; origin?: string; source?: string;
 }
 
-// These are the types of internal/view/sequence.
+// These are the types of report/sequence.
 export interface Sequence { writes: Write[]; finding: string; open: boolean; notes: string[] }
 export interface Write { title: string; index: number; stuck: boolean; nodes: string[]; steps: SequenceStep[]; times?: Times }
 export interface Times { title: string; parts: Part[] }

@@ -1,4 +1,4 @@
-// The report in the layout that all outputs share. internal/view/screen decides its content.
+// The report in the layout that all outputs share. report/screen decides its content.
 import { sources, stacks } from "./code";
 import type { Diagram } from "./diagram";
 import type { Hypothesis, Members, Model, Note, Procedure, Screen } from "./model";

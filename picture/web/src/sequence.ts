@@ -1,4 +1,4 @@
-// The sequence diagram of the stuck write, beside the last committed one. internal/view/sequence decides its content.
+// The sequence diagram of the stuck write, beside the last committed one. report/sequence decides its content.
 import type { Sequence, SequenceStep, Write } from "./model";
 import { element, shorten } from "./text";
 import { drawTimes } from "./times";

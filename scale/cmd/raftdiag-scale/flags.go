@@ -14,8 +14,8 @@ import (
 
 	"github.com/raftdiag/raftdiag/fetch"
 	"github.com/raftdiag/raftdiag/internal/base/overwrite"
+	"github.com/raftdiag/raftdiag/internal/command/steps"
 	"github.com/raftdiag/raftdiag/scale"
-	"github.com/raftdiag/raftdiag/steps"
 )
 
 const usage = `raftdiag-scale diagnoses a Raft cluster from its logs on an Apache Beam runner.

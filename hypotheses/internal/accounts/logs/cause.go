@@ -38,7 +38,7 @@ func mergeCauses(list []cause) []model.Cause {
 }
 
 // addNodes adds the nodes that c does not name yet.
-func addNodes(c *model.Cause, nodes ...raftdiag.NodeID) {
+func addNodes(c *model.Cause, nodes ...model.NodeID) {
 	for _, n := range nodes {
 		if s := n.String(); !slices.Contains(c.Nodes, s) {
 			c.Nodes = append(c.Nodes, s)

@@ -432,5 +432,5 @@ func (in *input) haveNeverRun(nodes []model.NodeID, voters timeline.Voters) bool
 func (in *input) commitsAfter(ten *timeline.Tenure, p timeline.Proof) bool {
 	commit, hasCommitted := ten.Lane.Last(model.Committed, ten.End)
 	offset, isComparable := in.timeline.Offset(ten.Leader, p.Lane.Node)
-	return hasCommitted && commit.I >= ten.Begin && isComparable && commit.Time() > p.Time()-raftdiag.Stamp(offset)
+	return hasCommitted && commit.I >= ten.Begin && isComparable && commit.Time() > p.Time()-model.Stamp(offset)
 }

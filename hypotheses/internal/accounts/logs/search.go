@@ -8,7 +8,7 @@ import (
 )
 
 // listSent returns the messages of the given types that l's node sent and logged with a term, in log order.
-func listSent(l *timeline.Lane, types ...raftdiag.MessageType) []timeline.Proof {
+func listSent(l *timeline.Lane, types ...model.MessageType) []timeline.Proof {
 	var positions []int32
 	for _, c := range l.Channels(timeline.Out) {
 		if c.From == l.Node && slices.Contains(types, c.Type) {

@@ -87,7 +87,7 @@ func (j *Judge) placeAfter(l *timeline.Lane, p timeline.Proof) int {
 }
 
 // listAfter returns the lines of some kinds that follow a line, in the order of time.
-func (j *Judge) listAfter(p timeline.Proof, kinds ...raftdiag.Kind) (lines []timeline.Proof) {
+func (j *Judge) listAfter(p timeline.Proof, kinds ...model.Kind) (lines []timeline.Proof) {
 	for _, l := range j.t.Lanes {
 		for _, kind := range kinds {
 			if end := j.endOf(l); l.Shows(kind) > 0 {

@@ -87,7 +87,7 @@ func (j *Judge) listResultsAfter(p timeline.Proof) []result {
 }
 
 // withOutcome returns the lines of the results that have one of some outcomes.
-func withOutcome(results []result, outcomes ...raftdiag.WriteOutcome) (lines []timeline.Proof) {
+func withOutcome(results []result, outcomes ...model.WriteOutcome) (lines []timeline.Proof) {
 	for _, r := range results {
 		if slices.Contains(outcomes, r.outcome) {
 			lines = append(lines, r.Proof)

@@ -100,7 +100,7 @@ func (e *Events) follows(l, other *Line) bool {
 	return e.IsOrdered && l.From > other.To+e.Timeout
 }
 
-func (l *Line) is(signs ...raftdiag.Sign) bool { return slices.Contains(signs, l.Sign) }
+func (l *Line) is(signs ...model.Sign) bool { return slices.Contains(signs, l.Sign) }
 
 func (l *Line) symptom() *model.Symptom {
 	if l.Symptom == nil {

@@ -12,7 +12,7 @@ import (
 // The claims about members. They hold by default in a stored report without a member table.
 
 // hasStatus reports whether the table gives any of the nodes one of the statuses.
-func (in *Input) hasStatus(nodes []string, statuses ...raftdiag.MemberStatus) bool {
+func (in *Input) hasStatus(nodes []string, statuses ...model.MemberStatus) bool {
 	if in.statusOf == nil {
 		in.statusOf = map[string]model.MemberStatus{}
 		for _, m := range in.Group.Members {

@@ -126,7 +126,7 @@ func (l *Logs) addMiss(f *history.Fact, kind missKind) {
 
 	if f.Times > 1 {
 		x.attempts += min(int((f.End-f.At)/SameMoment), f.Times-1)
-		x.longestGap = max(x.longestGap, (f.End-f.At)/raftdiag.Stamp(f.Times-1))
+		x.longestGap = max(x.longestGap, (f.End-f.At)/model.Stamp(f.Times-1))
 	}
 	if f.End >= x.Last.End {
 		x.Last = f

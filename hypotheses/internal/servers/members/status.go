@@ -187,7 +187,7 @@ func (l *Logs) classifyFailures(m *history.Member, failures []*history.Fact,
 	// Missed gossip probes count only if the member's own log bears them out. Nobody dials a member after its removal.
 	isSilent := m.HasLog() && (l.isRemovedSince(m, seenAt) || l.hasFallenSilent(m, seenAt))
 	failures = generic.Filter(failures, func(f *history.Fact) bool { return isSilent || f.What() != "gossip" })
-	lastWith := func(classes ...raftdiag.Trouble) *history.Fact {
+	lastWith := func(classes ...model.Trouble) *history.Fact {
 		return history.Latest(generic.Filter(failures, func(f *history.Fact) bool {
 			return f.HasTrouble(classes...) && f.End >= seenAt-h.Timeouts(history.AtOnce)
 		}))

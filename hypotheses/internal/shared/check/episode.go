@@ -44,7 +44,7 @@ func NewEpisode(r *Result) model.Episode {
 }
 
 // AppendNewCauses appends the causes whose names list lacks.
-func AppendNewCauses(list []model.Cause, more ...raftdiag.Cause) []model.Cause {
+func AppendNewCauses(list []model.Cause, more ...model.Cause) []model.Cause {
 	for _, c := range more {
 		if !slices.ContainsFunc(list, func(o model.Cause) bool { return o.Name == c.Name }) {
 			list = append(list, c)

@@ -6,7 +6,7 @@ import (
 )
 
 // AddQuotes appends quotes without repeating a line.
-func AddQuotes(list []model.Quote, more ...raftdiag.Quote) []model.Quote {
+func AddQuotes(list []model.Quote, more ...model.Quote) []model.Quote {
 	isQuoted := map[model.Where]bool{}
 	for _, q := range list {
 		isQuoted[model.Where{Source: q.Source, Line: q.Line}] = true

@@ -48,7 +48,7 @@ type Reach struct {
 }
 
 // Touch adds nodes to r.
-func (r *Reach) Touch(nodes ...raftdiag.NodeID) {
+func (r *Reach) Touch(nodes ...model.NodeID) {
 	for _, id := range nodes {
 		if id != 0 && !slices.Contains(r.Touched, id) {
 			r.Touched = append(r.Touched, id)

@@ -155,7 +155,7 @@ func (r *Result) Lower(ask string, missing ...string) {
 }
 
 // RuleOut rules out one failure point.
-func (r *Result) RuleOut(h *catalogue.Hypothesis, why string, proof ...raftdiag.Quote) {
+func (r *Result) RuleOut(h *catalogue.Hypothesis, why string, proof ...model.Quote) {
 	*r.Finding(h) = Finding{IsRuledOut: true, Says: why, Proof: proof}
 }
 

@@ -138,15 +138,15 @@ func (ls Lines) Find(fits func(*Line) bool) *Line {
 func (ls Lines) Any(fits func(*Line) bool) bool { return slices.ContainsFunc(ls, fits) }
 
 // Of returns the lines of some kinds.
-func (ls Lines) Of(kinds ...raftdiag.Kind) Lines {
+func (ls Lines) Of(kinds ...model.Kind) Lines {
 	return ls.Where(func(l *Line) bool { return slices.Contains(kinds, l.Kind) })
 }
 
 // Sent returns the sends of some types, or of all if none is given.
-func (ls Lines) Sent(types ...raftdiag.MessageType) Lines { return ls.messages(model.Sent, types) }
+func (ls Lines) Sent(types ...model.MessageType) Lines { return ls.messages(model.Sent, types) }
 
 // Received is [Lines.Sent] for receipts.
-func (ls Lines) Received(types ...raftdiag.MessageType) Lines {
+func (ls Lines) Received(types ...model.MessageType) Lines {
 	return ls.messages(model.Received, types)
 }
 

@@ -105,7 +105,7 @@ func findLeaderlessLines(s *Symptom, n model.NodeID) recent.Lines {
 }
 
 // findKeptTerm returns a test for a node that keeps its term after several messages of some types with a higher one.
-func findKeptTerm(types ...raftdiag.MessageType) func(*Symptom, model.NodeID) *Finding {
+func findKeptTerm(types ...model.MessageType) func(*Symptom, model.NodeID) *Finding {
 	return func(s *Symptom, n model.NodeID) *Finding {
 		// Some programs leave the term of a successful reply unset, or copy it from an older request.
 		run := s.Run(n)

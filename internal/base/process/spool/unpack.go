@@ -5,7 +5,7 @@ import (
 	"io"
 	"os"
 
-	"github.com/raftdiag/raftdiag/intake"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // OpenUnpacked returns the text of a file in UTF-8, and the function that closes it. The file may be compressed, or in UTF-16 as

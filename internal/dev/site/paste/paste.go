@@ -14,14 +14,14 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/intake"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
-	"github.com/raftdiag/raftdiag/internal/view/lookup"
-	"github.com/raftdiag/raftdiag/internal/view/redact"
+	"github.com/raftdiag/raftdiag/internal/command/lookup"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
+	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
+	"github.com/raftdiag/raftdiag/report/redact"
 )
 
 // MaxMegabytes is the size of all files together, unpacked, that the page takes. A browser has no

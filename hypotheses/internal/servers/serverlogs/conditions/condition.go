@@ -80,7 +80,7 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	}
 	if f.Times > 1 {
 		c.events += min(int((f.End-f.At)/members.SameMoment), f.Times-1)
-		c.longestGap = max(c.longestGap, (f.End-f.At)/raftdiag.Stamp(f.Times-1))
+		c.longestGap = max(c.longestGap, (f.End-f.At)/model.Stamp(f.Times-1))
 	}
 	if c.first == nil {
 		c.first = f

@@ -131,7 +131,7 @@ func (v *view) findRecentElections(list []*history.Fact, end model.Stamp) []*his
 	for i > 0 && list[i].At-list[i-1].At <= v.Timeouts(history.LongQuiet) {
 		i--
 	}
-	if i >= n-1 || !v.HasStamps || end-list[n-1].At > members.MissedPeriods*(list[n-1].At-list[i].At)/raftdiag.Stamp(n-1-i) {
+	if i >= n-1 || !v.HasStamps || end-list[n-1].At > members.MissedPeriods*(list[n-1].At-list[i].At)/model.Stamp(n-1-i) {
 		return nil
 	}
 	return list[i:]

@@ -196,7 +196,7 @@ func countStops(lines []*history.Fact) (most int, longestGap model.Stamp) {
 			}
 		}
 		if repeats := min(f.Times-1, int((f.End-f.At)/oneStop)); repeats > 0 {
-			stops[k], longestGap = stops[k]+repeats, max(longestGap, (f.End-f.At)/raftdiag.Stamp(repeats))
+			stops[k], longestGap = stops[k]+repeats, max(longestGap, (f.End-f.At)/model.Stamp(repeats))
 		}
 		last[k], most = f.End, max(most, stops[k], int(f.Count))
 	}

@@ -57,7 +57,7 @@ func (j *Judge) endByFoldedRecovery(c *condition, at model.Stamp) {
 	if run == nil || !awaitsPeer || at <= run.At {
 		return
 	}
-	period := max((run.End-run.At)/raftdiag.Stamp(run.Recurrences), 1)
+	period := max((run.End-run.At)/model.Stamp(run.Recurrences), 1)
 	if recovered := run.At + (min(at, run.End)-run.At)/period*period; recovered > c.last.End {
 		c.endedBy = run
 	}

@@ -145,7 +145,7 @@ func (v *view) endsWithIsolation(c *condition) bool {
 		since = before.first.At // finding the leader has split the series
 	}
 
-	at, lastBegan := v.Table.ReconnectedAt(c.node, v.group), c.last.End-raftdiag.Stamp(c.last.Duration)
+	at, lastBegan := v.Table.ReconnectedAt(c.node, v.group), c.last.End-model.Stamp(c.last.Duration)
 	return v.HasStamps && v.KnowsLeaderSince(c.node, since) && since <= at && lastBegan <= at+members.LongestDial
 }
 

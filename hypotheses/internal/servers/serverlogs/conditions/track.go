@@ -275,11 +275,11 @@ func (j *Judge) hasEndedWithElection(c *condition, f *history.Fact) bool {
 	until := c.last.End
 	if f.At-c.last.End > 2*quiet {
 		until += quiet // the last requests of an outage are routine, so the leader can follow the last one that counts by some seconds
-	} else if f.At-raftdiag.Stamp(f.Duration) <= c.last.End {
+	} else if f.At-model.Stamp(f.Duration) <= c.last.End {
 		return false
 	}
 
-	around := history.Between(j.FactsBy[c.node.Index], c.last.End-raftdiag.Stamp(c.last.Duration), until)
+	around := history.Between(j.FactsBy[c.node.Index], c.last.End-model.Stamp(c.last.Duration), until)
 	return slices.ContainsFunc(around, history.WithSign(model.LeaderKnown))
 }
 

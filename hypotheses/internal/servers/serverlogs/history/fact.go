@@ -106,10 +106,10 @@ func (f *Fact) IsOwnRefusal() bool {
 }
 
 // HasSign reports whether the fact has one of the signs.
-func (f *Fact) HasSign(signs ...raftdiag.Sign) bool { return slices.Contains(signs, f.Sign) }
+func (f *Fact) HasSign(signs ...model.Sign) bool { return slices.Contains(signs, f.Sign) }
 
 // HasTrouble reports whether the fact has one of the error classes.
-func (f *Fact) HasTrouble(classes ...raftdiag.Trouble) bool {
+func (f *Fact) HasTrouble(classes ...model.Trouble) bool {
 	return slices.Contains(classes, f.Trouble)
 }
 
@@ -265,7 +265,7 @@ func (f *Fact) IsStaleRoute() bool {
 }
 
 // WithSign returns a predicate for facts that have one of the signs.
-func WithSign(list ...raftdiag.Sign) func(*Fact) bool {
+func WithSign(list ...model.Sign) func(*Fact) bool {
 	return func(f *Fact) bool { return f.HasSign(list...) }
 }
 

@@ -58,7 +58,7 @@ func leadsAndFollows(facts []*Fact) bool {
 			lost = f
 		case f.Sign == model.ContactLost && f.Duration > 0:
 			before := reported[f.About]
-			isSameSilence := before != nil && before.Group == f.Group && f.End-raftdiag.Stamp(f.Duration) < before.At
+			isSameSilence := before != nil && before.Group == f.Group && f.End-model.Stamp(f.Duration) < before.At
 			if isSameSilence && lost != nil && lost.Group == f.Group && lost.About != f.About && lost.At > before.At {
 				return true
 			}

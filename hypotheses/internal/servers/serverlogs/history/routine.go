@@ -165,12 +165,12 @@ func (h *History) isDuringMaintenance(f *Fact) bool {
 	if !f.HasSign(model.RequestSlow, model.ReadSlow, model.ApplySlow, model.HeartbeatLate, model.DiskSlow) {
 		return false
 	}
-	later := Between(h.maintenance, f.End-raftdiag.Stamp(f.Duration)-h.Timeouts(Around), Forever)
+	later := Between(h.maintenance, f.End-model.Stamp(f.Duration)-h.Timeouts(Around), Forever)
 	if len(later) == 0 {
 		return false
 	}
 	task := later[0]
-	return task.Duration > 0 && task.At-raftdiag.Stamp(task.Duration) <= f.At && f.Duration <= 2*task.Duration
+	return task.Duration > 0 && task.At-model.Stamp(task.Duration) <= f.At && f.Duration <= 2*task.Duration
 }
 
 // IsStarting reports whether m has not started yet or is still starting up. Startup ends when it learns of a leader, or

@@ -233,7 +233,7 @@ func (h *History) isSameStart(f *Fact) bool {
 	}
 
 	since := generic.Filter(Between(h.FactsBy[f.By.Index], first.At, f.At), func(x *Fact) bool { return first.Seq < x.Seq && x.Seq < f.Seq })
-	shows := func(list ...raftdiag.Sign) bool { return slices.ContainsFunc(since, WithSign(list...)) }
+	shows := func(list ...model.Sign) bool { return slices.ContainsFunc(since, WithSign(list...)) }
 	if shows(model.ShuttingDown, model.Died) {
 		return false
 	}

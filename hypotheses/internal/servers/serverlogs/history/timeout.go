@@ -117,7 +117,7 @@ func (e *Evidence) measureTimeout() {
 
 			if f.Times > 1 && f.End > f.At && f.Recurrences == 0 {
 				for range f.Times - 1 {
-					gaps = append(gaps, (f.End-f.At)/raftdiag.Stamp(f.Times-1))
+					gaps = append(gaps, (f.End-f.At)/model.Stamp(f.Times-1))
 				}
 			}
 			last[k] = f.End

@@ -29,13 +29,13 @@ func (c *Incident) Observe(o *observation, m *history.Member) []*history.Fact {
 }
 
 // observeOwnSign matches the lines of a member that have one of the signs.
-func observeOwnSign(text string, list ...raftdiag.Sign) *observation {
+func observeOwnSign(text string, list ...model.Sign) *observation {
 	match := history.WithSign(list...)
 	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.OwnLines(m, match) }}
 }
 
 // observeOwnError matches a member's storage failures and crashes that have one of the error classes.
-func observeOwnError(text string, list ...raftdiag.Trouble) *observation {
+func observeOwnError(text string, list ...model.Trouble) *observation {
 	is := history.NewSet(list)
 	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact {
 		return c.OwnLines(m, func(f *history.Fact) bool { return f.HasSign(model.StorageBroken, model.Died) && is[f.Trouble] })
@@ -43,7 +43,7 @@ func observeOwnError(text string, list ...raftdiag.Trouble) *observation {
 }
 
 // observeLinkError matches peers' link errors about a member that have one of the error classes.
-func observeLinkError(text string, classes ...raftdiag.Trouble) *observation {
+func observeLinkError(text string, classes ...model.Trouble) *observation {
 	match := func(f *history.Fact) bool { return history.IsLink[f.Sign] && f.HasTrouble(classes...) }
 	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.linesAbout(m, match) }}
 }

@@ -61,11 +61,11 @@ var (
 )
 
 // observeIdentity matches certificate, cluster ID and address errors, which only an operator can fix.
-func observeIdentity(text string, classes ...raftdiag.Trouble) *observation {
+func observeIdentity(text string, classes ...model.Trouble) *observation {
 	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.identityLines(m, classes...) }}
 }
 
-func (c *Incident) identityLines(m *history.Member, classes ...raftdiag.Trouble) []*history.Fact {
+func (c *Incident) identityLines(m *history.Member, classes ...model.Trouble) []*history.Fact {
 	return generic.Filter(c.attributedTo(m), func(f *history.Fact) bool {
 		preventsContact := history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(model.Died, model.JoinFailed)
 		return preventsContact && f.HasTrouble(classes...) && f.What() != model.AnyCaller

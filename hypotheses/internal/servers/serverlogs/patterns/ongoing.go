@@ -72,7 +72,7 @@ func (c *Incident) isWonElection() bool {
 		return f.Seq > end.Seq && !history.IsError[f.Sign] && f.View == history.Leads
 	})
 	return i >= 0 && !c.isSignificant(generic.Filter(c.Errors, func(f *history.Fact) bool {
-		return f.End-raftdiag.Stamp(f.Duration) > after[i].At+c.Timeouts(history.Missed)
+		return f.End-model.Stamp(f.Duration) > after[i].At+c.Timeouts(history.Missed)
 	}))
 }
 

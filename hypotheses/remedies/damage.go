@@ -1,0 +1,61 @@
+package remedies
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
+)
+
+// isDamage reports whether a cause leaves a node without usable data.
+func isDamage(cause string) bool {
+	return causes.Has(cause, causes.StopsNode) && causes.Has(cause, causes.RemedyMovesData)
+}
+
+// addDamaged returns the nodes that have such a cause, and those whose data is damaged in another way.
+func addDamaged(g *model.Group, cause string, nodes []string) []string {
+	if !isDamage(cause) || g.Answer == nil || g.Answer.Data == nil || len(nodes) == 0 {
+		return nodes
+	}
+	for _, n := range g.Answer.Data.Nodes {
+		if n.Damage != "" && n.IsOut && !slices.Contains(nodes, n.Node) {
+			nodes = append(slices.Clip(nodes), n.Node)
+		}
+	}
+	return nodes
+}
+
+// isAllDamaged reports whether the cause concerns every one of several voters, so that none can be rebuilt from a peer.
+func (s *scene) isAllDamaged() bool {
+	nodes := s.roles[concerned]
+	if !isDamage(s.cause) || len(nodes) <= 1 {
+		return false
+	}
+	return len(nodes) >= countVoters(s.group) && containsAll(nodes, s.voters)
+}
+
+// mayBeAlone reports whether a damaged node may be the only member: no line lists the voters or mentions a peer.
+func (s *scene) mayBeAlone() bool {
+	return isDamage(s.cause) && countVoters(s.group) == 0 && len(s.group.Nodes) == 1
+}
+
+// offerRestore points a reader who may have no intact peer to the restore, before the first step that relies on one.
+func offerRestore(a *model.Answer, system model.System) {
+	at := slices.IndexFunc(a.Steps, func(s model.AnswerStep) bool { return s.Destroys })
+	if at < 0 {
+		return
+	}
+	a.Steps = slices.Insert(a.Steps, at, answer.RemedySteps(&model.Remedy{When: "no other member has intact data", Action: "restore the cluster",
+		Steps: []model.RemedyStep{{Does: "print the procedures", Run: "raftdiag explain restore --system " + string(system), ReadOnly: true}}})...)
+}
+
+// joinQuotes returns the text of some log lines, including the errors that were cut from them.
+func joinQuotes(quotes []model.Quote) string {
+	var texts []string
+	for _, q := range quotes {
+		texts = append(texts, q.Text, q.Says)
+	}
+	return strings.Join(texts, "\n")
+}

@@ -1,0 +1,79 @@
+package remedies
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/model"
+)
+
+// A remedy is chosen by the name of a cause. This file checks what its steps assume against the rest of the evidence.
+
+// quorumPurpose removes the purpose with which the packs end the title of a start.
+var quorumPurpose = strings.NewReplacer(" to restore a quorum", "", " to restore a majority of the voters", "")
+
+// showsAbsentMajority reports whether the member table lacks a quorum. Without a list of the voters, a table of one or two
+// rows is probably incomplete.
+func showsAbsentMajority(g *model.Group) bool {
+	return g.Members.LacksQuorum() && (countVoters(g) > 0 || g.Members.CountVoters() > 2)
+}
+
+// withoutQuorumLoss adapts the remedies of a cause to logs that do not show a lost quorum: a start does not claim to
+// restore one, and no forced recovery is offered.
+func withoutQuorumLoss(list []model.Remedy, cause string) []model.Remedy {
+	for i := range list {
+		list[i].Title, list[i].Action = quorumPurpose.Replace(list[i].Title), quorumPurpose.Replace(list[i].Action)
+	}
+	assumesLoss := causes.Has(cause, causes.LacksQuorum|causes.NamesObservers)
+	return slices.DeleteFunc(list, func(r model.Remedy) bool { return assumesLoss && r.Destroys != "" })
+}
+
+// withoutUnmet removes the remedies for missing nodes whose assumptions the member table or the answer contradicts.
+func withoutUnmet(list []model.Remedy, s *scene) []model.Remedy {
+	g, nodes := s.group, s.roles[concerned]
+	mayBeDown := func(m model.MemberState) bool { return m.Status != model.MemberRunning }
+	isComplete := g.Members.CountVoters() >= max(countVoters(g), 3) // see showsAbsentMajority
+	if causes.Has(s.cause, causes.NamesObservers) && len(nodes) == 0 && isComplete && !slices.ContainsFunc(g.Members, mayBeDown) {
+		return nil // there is no voter to start, and none is lost
+	}
+
+	// A node that has just logged a fatal error still has its machine and its disk, and removing a member takes a leader.
+	isLeaderless := g.Answer != nil && g.Answer.Claim != nil && g.Answer.Claim.Kind == model.ClaimNoLeader
+
+	// The address that a client dials may be that of a proxy, and does not show which member to remove.
+	hasOnlyClients := len(g.Members) > 0 && !slices.ContainsFunc(g.Members, func(m model.MemberState) bool {
+		return m.LastLine != nil || m.Status == model.MemberRunning
+	})
+	if s.cause == causes.NodeDown && (isLeaderless || hasOnlyClients || len(listCrashed(g, nodes)) > 0) {
+		return slices.DeleteFunc(list, func(r model.Remedy) bool { return r.Destroys != "" })
+	}
+	return list
+}
+
+// listCrashed returns those of nodes whose own logs end in a fatal error.
+func listCrashed(g *model.Group, nodes []string) []string {
+	return slices.DeleteFunc(slices.Clone(nodes), func(name string) bool {
+		m := g.Members.Find(name)
+		if m == nil || m.Evidence == nil || m.LastLine == nil {
+			return true
+		}
+		// In a stream that several nodes share, a peer's refused connection follows the node's last line.
+		isOwnLine := m.Evidence.Source == m.LastLine.Source && !m.Evidence.Time.After(m.LastLine.Time)
+		return m.Status != model.MemberDown || !isOwnLine
+	})
+}
+
+// fixBeforeStart puts a step before the start of nodes that crashed. A crash loop has its own.
+func fixBeforeStart(g *model.Group, cause string, nodes []string) {
+	a, crashed := g.Answer, listCrashed(g, nodes)
+	isCrashLoop := a.Claim != nil && a.Claim.Kind == model.ClaimCrashLoop
+	if len(crashed) > 0 && causes.Has(cause, causes.NodeIsDown) && !isCrashLoop {
+		at := 0
+		if len(a.Steps) > 0 && a.Steps[0].IsFromQuote { // that step says how to fix it
+			at = 1
+		}
+		a.Steps = slices.Insert(a.Steps, at, model.AnswerStep{Says: answer.Say("fix-exit", answer.About(g, crashed))})
+	}
+}

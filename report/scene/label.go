@@ -1,0 +1,181 @@
+package scene
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/internal/input/logtext"
+	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
+)
+
+// longestText keeps an error within three rows of a terminal.
+const longestText = 140
+
+// A label is a name, and the values that a line has.
+type label struct {
+	words  []string
+	logged model.Field
+}
+
+// format shows a number that has wrapped around as the negative one that it stands for.
+func (l *label) format(field model.Field, value uint64) string {
+	if !l.logged.Has(field) {
+		return "?"
+	}
+	return strconv.FormatInt(int64(value), 10)
+}
+
+func (l *label) add(key string, field model.Field, value uint64) {
+	if l.logged.Has(field) {
+		l.words = append(l.words, key+"="+l.format(field, value))
+	}
+}
+
+func (l *label) addEntry(key string, e *model.Event) {
+	if l.logged&(model.HasIndex|model.HasLogTerm) != 0 {
+		l.words = append(l.words, key+"="+l.format(model.HasIndex, uint64(e.Index))+"/"+l.format(model.HasLogTerm, uint64(e.LogTerm)))
+	}
+}
+
+func (l *label) addOutcome(key string, e *model.Event) {
+	if l.logged.Has(model.HasReject) {
+		l.words = append(l.words, fmt.Sprint(key, "=", !e.Reject))
+	}
+}
+
+// describe words the line of e.
+func describe(s *model.SceneStep, e *model.Event, g *model.Group) {
+	l := &label{logged: stage.LoggedFields(e)}
+	if isMessage(e) {
+		l.words = []string{answer.NameLine(g, e.Type, e.OfSnapshot)}
+		l.addHeader(e)
+	} else {
+		l.words = []string{nameAction(e)}
+		l.addValues(e)
+		s.Text = describeDetails(e, showsPayloads(g))
+	}
+
+	s.Label = strings.Join(l.words, " ")
+	s.IsRejection, s.IsOfProcess = e.Reject || isFailedWrite(e), slices.Contains(processKinds, e.Kind)
+}
+
+func (l *label) addHeader(e *model.Event) {
+	l.add("term", model.HasTerm, uint64(e.Term))
+	switch e.Type {
+	case model.MsgVote, model.MsgPreVote:
+		l.addEntry("last", e)
+	case model.MsgVoteResp, model.MsgPreVoteResp:
+		l.addOutcome("granted", e)
+	case model.MsgApp:
+		l.addEntry("prev", e)
+		l.add("entries", model.HasEntries, e.Entries)
+		l.add("commit", model.HasCommit, uint64(e.Commit))
+	case model.MsgAppResp:
+		l.addOutcome("success", e)
+		l.add("index", model.HasIndex, uint64(e.Index))
+		if e.Reject {
+			l.add("hint", model.HasHint, uint64(e.Hint))
+		}
+	case model.MsgHeartbeat:
+		l.add("commit", model.HasCommit, uint64(e.Commit))
+	case model.MsgSnap:
+		l.add("index", model.HasSnapshot, uint64(e.Snapshot))
+	}
+}
+
+func (l *label) addValues(e *model.Event) {
+	l.add("index", model.HasIndex, uint64(e.Index))
+	l.add("term", model.HasTerm, uint64(e.Term))
+	l.add("entry_term", model.HasEntryTerm, uint64(e.EntryTerm))
+	l.add("last_index", model.HasLast, uint64(e.Last))
+	l.add("commit", model.HasCommit, uint64(e.Commit))
+	l.add("applied", model.HasApplied, uint64(e.Applied))
+	l.add("match", model.HasMatch, uint64(e.Match))
+	l.add("next", model.HasNext, uint64(e.Next))
+}
+
+// actionNames has the kinds whose names in JSON do not read well.
+var actionNames = map[model.Kind]string{
+	model.Booted:           "starts",
+	model.Stopped:          "stops",
+	model.Panicked:         "crashes",
+	model.Injected:         "staged by the test",
+	model.Proposing:        "write arrives",
+	model.Waiting:          "client waits",
+	model.Replied:          "write succeeds",
+	model.ProposalDropped:  "write is dropped",
+	model.ProposalTimedOut: "write times out",
+	model.EntryCommitted:   "committed",
+	model.ConfigChanged:    "membership",
+	model.RuleBroken:       "reports a violation",
+}
+
+func nameAction(e *model.Event) string {
+	switch {
+	case e.Kind == model.RoleChanged && e.Role != model.UnknownRole:
+		return "becomes " + nameRole(e.Role)
+	case e.Kind == model.Replied && isFailedWrite(e):
+		return "write fails"
+	}
+	return cmp.Or(actionNames[e.Kind], strings.ReplaceAll(e.Kind.String(), "_", " "))
+}
+
+func nameRole(r model.Role) string {
+	switch r {
+	case model.UnknownRole:
+		return ""
+	case model.PreCandidate:
+		return "pre-candidate"
+	}
+	return strings.ToLower(r.String())
+}
+
+func isFailedWrite(e *model.Event) bool {
+	return e.Kind == model.ProposalDropped || e.Kind == model.ProposalTimedOut || e.Kind == model.Replied && e.Text != ""
+}
+
+// describeDetails returns the parts of an action that may identify a cluster.
+func describeDetails(e *model.Event, isWhole bool) string {
+	var words []string
+	if peer := peerOf(e); peer != 0 {
+		words = append(words, "for "+phrase.NodeID(peer))
+	}
+	if e.Kind == model.ConfigChanged && e.Config != nil {
+		words = append(words, e.Config.String())
+	}
+	if e.Text != "" && e.Kind != model.Booted {
+		text := screen.ShownText(model.Quote{Text: e.Text, ShowsPayload: isWhole})
+		words = append(words, "("+logtext.Shorten(text, longestText, "...")+")")
+	}
+	return strings.Join(words, " ")
+}
+
+// showsPayloads reports whether the evidence of a group is quoted whole. The rows around it then are too.
+func showsPayloads(g *model.Group) bool {
+	return g.Answer != nil && len(g.Answer.Proof) > 0 && g.Answer.Proof[0].ShowsPayload
+}
+
+// explainNotation explains what the rows use, other than their arrows.
+func (b *builder) explainNotation() (notes []string) {
+	var keys []string
+	for _, key := range []string{"prev", "last"} {
+		if slices.ContainsFunc(b.rows, func(r *row) bool { return strings.Contains(r.Label, " "+key+"=") }) {
+			keys = append(keys, key)
+		}
+	}
+
+	if len(keys) > 0 {
+		notes = append(notes, strings.Join(keys, ", ")+": index/term.")
+	}
+	if slices.ContainsFunc(b.rows, func(r *row) bool { return b.offsets[r.event.Node] != 0 }) {
+		notes = append(notes, "The nodes' clocks differ, and times are as logged.")
+	}
+	return notes
+}

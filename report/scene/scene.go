@@ -1,0 +1,210 @@
+// Package scene draws a finding, a term or a line of logs with messages as a [model.Scene], the view that traces have too.
+//
+// Each step of a scene is a line of the logs, and shows only the values that this line has. The package decides nothing: which line is
+// wrong, and why, comes from the report.
+//
+//   - finding.go and election.go choose the lines that a scene is about.
+//   - context.go adds the lines around those and folds repeats, and process.go adds starts, exits and staged faults.
+//   - order.go puts the lines of several logs in order, and label.go words them.
+//   - state.go and entries.go give each node's state and log at one moment.
+package scene
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/input/nodenames"
+	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/report/screen"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// An Input is one group of a report, with its logs.
+type Input struct {
+	Group  *model.Group
+	Lives  []*timeline.Timeline // oldest first; not empty
+	Faults []Fault
+}
+
+// A Fault is what raftdiag stress did to a node.
+type Fault struct {
+	model.Saying
+	Log string // the source of that node's lines
+}
+
+// A row is a step in the making.
+type row struct {
+	model.SceneStep
+	event model.Event
+
+	// at is where the row is drawn. A line that is no event is drawn before the event at that position, and has no lane if its node is
+	// unknown.
+	at        timeline.Proof
+	isBetween bool
+	isChange  bool // addProcesses has added it, without the lines around it
+
+	other timeline.Proof // the line of a message in its peer's log, if it has one
+}
+
+// A builder collects the rows of one scene.
+type builder struct {
+	Input
+	rows    []*row
+	covered map[timeline.Proof]*row // by each line that a row stands for
+	lifeOf  map[*timeline.Lane]*timeline.Timeline
+	ends    map[*timeline.Timeline]*timeline.Ends
+	offsets map[model.NodeID]model.Stamp // by how much each node's clock is proven to be ahead of the first one's
+
+	filter
+}
+
+func newBuilder(in Input) *builder {
+	b := &builder{Input: in, covered: map[timeline.Proof]*row{}, lifeOf: map[*timeline.Lane]*timeline.Timeline{},
+		ends: map[*timeline.Timeline]*timeline.Ends{}, offsets: map[model.NodeID]model.Stamp{}}
+	for _, t := range in.Lives {
+		b.ends[t] = t.Ends()
+		for _, l := range t.Lanes {
+			b.lifeOf[l] = t
+		}
+	}
+	return b
+}
+
+// alignClocks makes the times of all nodes comparable with those of one lane.
+func (b *builder) alignClocks(to *timeline.Lane) {
+	t := b.lifeOf[to]
+	for _, l := range t.Lanes {
+		offset, _ := t.Offset(to.Node, l.Node)
+		b.offsets[l.Node] = model.Stamp(offset)
+	}
+}
+
+// timeAt returns the aligned time of a line.
+func (b *builder) timeAt(p timeline.Proof) model.Stamp {
+	_, hi := p.Lane.Bounds()
+	return p.Lane.StampNear(min(p.I, hi-1)) - b.offsets[p.Lane.Node]
+}
+
+func (b *builder) timeOf(r *row) model.Stamp {
+	if r.event.Time == model.NoStamp && r.at.OK() {
+		return b.timeAt(r.at)
+	}
+	return r.event.Time - b.offsets[r.event.Node]
+}
+
+// findLine returns the event of a line in any life, or no proof.
+func (b *builder) findLine(at model.Position) timeline.Proof {
+	for _, t := range slices.Backward(b.Lives) {
+		if p := t.FindLine(at); p.OK() {
+			return p
+		}
+	}
+	return timeline.Proof{}
+}
+
+// newRow returns the row of a line, without adding it.
+func (b *builder) newRow(p timeline.Proof) *row {
+	r := &row{event: p.Event(), at: p}
+	r.event.Node, r.From = p.Lane.Node, p.Lane.Node.String()
+	describe(&r.SceneStep, &r.event, b.Group)
+	if isMessage(&r.event) {
+		b.addDelivery(r)
+	}
+	return r
+}
+
+// addDelivery gives the row of a message its ends and its fate.
+func (b *builder) addDelivery(r *row) {
+	e := &r.event
+	peer := peerOf(e)
+	if peer == 0 || peer == e.Node {
+		r.Label = e.Kind.String() + " " + r.Label
+		return
+	}
+
+	ends := b.ends[b.lifeOf[r.at.Lane]]
+	if e.Kind == model.Received {
+		r.From, r.To = peer.String(), e.Node.String()
+		r.other = ends.Send(r.at, timeline.Channel{From: peer, To: e.Node, Type: e.Type})
+		return
+	}
+
+	receipt, fate := ends.Receipt(r.at, timeline.Channel{From: e.Node, To: peer, Type: e.Type})
+	r.To, r.other = peer.String(), receipt
+	switch fate {
+	case model.Delivered, model.Duplicated, model.Reordered:
+	case model.LostOnWay:
+		r.IsLost = true
+	case model.NotSent: // an arrow would say that it left the node
+		r.To, r.Text = "", "for "+phrase.NodeID(peer)+" is not sent"
+	default:
+		r.IsUnconfirmed = true
+	}
+}
+
+// add returns the row that stands for a line, and adds one if there is none.
+func (b *builder) add(p timeline.Proof) *row {
+	if b.covered[p] == nil {
+		b.insert(b.newRow(p))
+	}
+	return b.covered[p]
+}
+
+func (b *builder) insert(r *row) {
+	b.rows = append(b.rows, r)
+	if !r.isBetween {
+		b.cover(r, r)
+	}
+}
+
+// cover records that a row stands for the lines of r.
+func (b *builder) cover(r, by *row) {
+	b.covered[r.at] = by
+	if r.other.OK() {
+		b.covered[r.other] = by
+	}
+}
+
+// finish adds the rows to s, which must be in order, and gives the nodes their names.
+func (b *builder) finish(s *model.Scene) *model.Scene {
+	s.Steps = []model.SceneStep{}
+	for _, r := range b.rows {
+		r.At, r.Time = model.Where(r.event.Pos), b.formatTime(r.event.Time)
+		s.Steps = append(s.Steps, r.SceneStep)
+	}
+	s.Notes = append(b.explainNotation(), s.Notes...)
+
+	nodenames.Restorer(b.Lives[0].Names).Scene(s)
+	nodenames.Restorer(screen.HexIDs(b.Group)).Scene(s)
+	slices.SortFunc(s.Nodes, func(x, y model.SceneNode) int { return compareNames(x.Node, y.Node) })
+	return s
+}
+
+func (b *builder) name(id model.NodeID) string {
+	return screen.HexIDs(b.Group).Replace(b.Lives[0].Names.Replace(id.String()))
+}
+
+// compareNames puts node9 before node10.
+func compareNames(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) }
+
+func (b *builder) formatTime(at model.Stamp) string {
+	switch {
+	case at == model.NoStamp:
+		return ""
+	case b.Lives[0].Resolution() >= time.Second:
+		return phrase.FormatTime(at.Time(), time.TimeOnly)
+	}
+	return phrase.FormatTime(at.Time(), "15:04:05.000")
+}
+
+func isMessage(e *model.Event) bool { return e.Kind == model.Sent || e.Kind == model.Received }
+
+// peerOf returns the other node that a line is about, or 0.
+func peerOf(e *model.Event) model.NodeID {
+	if e.Kind == model.Received || e.Kind == model.StepFailed {
+		return e.From
+	}
+	return cmp.Or(e.To, e.Peer)
+}

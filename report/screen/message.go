@@ -1,0 +1,39 @@
+package screen
+
+import (
+	"regexp"
+
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/model"
+)
+
+var (
+	// numberedType matches the type of a message as encoding/json prints raftpb's, once the quote has flattened its fields.
+	numberedType = regexp.MustCompile(`(?i) (?:\w+\.|msg_?|message_?)?type=([0-9]+)\b`)
+	messageEnd   = regexp.MustCompile(`(?i)[ .](?:from|to)=`)
+
+	// unusedField matches the fields of a raftpb.Message that most messages leave at their zero value, as %+v and JSON print them.
+	unusedField = regexp.MustCompile(` (?:(?:Vote:0|Reject:false|RejectHint:0|vote=0|rejectHint=0)\b|` +
+		`Snapshot:<nil>|(?:Context|Responses):\[\])`)
+	printedMessage = regexp.MustCompile(`\{Type:Msg\w+ To:| logTerm=`)
+)
+
+// TidyMessage makes the quote of a library's message readable. A numbered type gets its name, so type=8 becomes
+// type=MsgHeartbeat. Unused fields are dropped: a quote is shortened from its start, so they would push out the type and the index.
+// Other texts, and the numbers of other libraries, stay as they are.
+func TidyMessage(library model.System, text string) string {
+	if library != model.EtcdRaft && library != model.RaftRs {
+		return text
+	}
+
+	if at := numberedType.FindStringSubmatchIndex(text); at != nil && messageEnd.MatchString(text) {
+		if t, ok := model.MessageTypeByName(text[at[2]:at[3]]); ok {
+			text = text[:at[2]] + answer.NameMessage(&model.Group{Library: library}, t) + text[at[3]:]
+		}
+	}
+
+	if printedMessage.MatchString(text) {
+		text = unusedField.ReplaceAllString(text, "")
+	}
+	return text
+}
