@@ -14,6 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -386,7 +387,7 @@ func (c *Columns) writeHeader(p *page, order, at []int) {
 			name = "node " + name
 		}
 		if room := end - at[i] - 1; room > 0 {
-			runs = appendRun(runs, strong, pad(truncate(name, room, p.ellipsis()), room+1))
+			runs = appendRun(runs, strong, termtext.Pad(p.truncate(name, room), room+1))
 		}
 	}
 	p.writeRuns(runs)
@@ -425,7 +426,7 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 	}
 
 	for i, l := range lines {
-		runs := []span{{text: pad(clock, clockWidth), tone: faint}}
+		runs := []span{{text: termtext.Pad(clock, clockWidth), tone: faint}}
 		clock = ""
 		reached := clockWidth
 		for k, start := range at {
@@ -583,9 +584,9 @@ func (c *Columns) drawProgress(p *page) {
 	perTable := max((p.width-clockWidth-leaders)/(width+2), 1)
 	for list := range slices.Chunk(slices.Sorted(maps.Keys(peers)), perTable) {
 		p.blank()
-		runs := []span{{text: strings.Repeat(" ", clockWidth) + pad("leader", leaders), tone: strong}}
+		runs := []span{{text: strings.Repeat(" ", clockWidth) + termtext.Pad("leader", leaders), tone: strong}}
 		for _, peer := range list {
-			runs = appendRun(runs, strong, "  "+pad(name(peer), width))
+			runs = appendRun(runs, strong, "  "+termtext.Pad(name(peer), width))
 		}
 
 		p.writeRuns(runs)
@@ -594,13 +595,13 @@ func (c *Columns) drawProgress(p *page) {
 		for i := range c.rows {
 			r := &c.rows[i]
 			e := &model.Event{Time: r.at.time}
-			runs := []span{{text: pad(p.displayText(c.nodes[r.at.node].name), leaders)}}
+			runs := []span{{text: termtext.Pad(p.displayText(c.nodes[r.at.node].name), leaders)}}
 			for _, peer := range list {
 				t := normal
 				if r.regressed[peer] {
 					t = bad
 				}
-				runs = appendRun(runs, t, "  "+pad(text(r, peer), width))
+				runs = appendRun(runs, t, "  "+termtext.Pad(text(r, peer), width))
 			}
 
 			if now := fmt.Sprint(runs); now == before {
@@ -610,7 +611,7 @@ func (c *Columns) drawProgress(p *page) {
 			}
 
 			p.writeDateChange(e, &day)
-			p.writeRuns(append([]span{{text: pad(p.timeOf(e), clockWidth), tone: faint}}, runs...))
+			p.writeRuns(append([]span{{text: termtext.Pad(p.timeOf(e), clockWidth), tone: faint}}, runs...))
 		}
 	}
 }

@@ -147,7 +147,7 @@ func (p *page) writeMessageGroups(list []model.Passage, g *model.Group, room int
 			styled(normal, message), styled(t, strings.ToLower(word))})
 	}
 
-	if sumWidths(p.measureColumns(rows)) > p.width {
+	if p.gridWidth(rows) > p.width {
 		for i := range rows {
 			rows[i] = slices.Delete(rows[i], 1, 2)
 		}

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
@@ -126,7 +128,7 @@ func writeAnnotation(b *strings.Builder, level, file string, line int64, title s
 		}
 	}
 
-	b.WriteString("title=" + commandProperty(truncate(Safe(title), 200, "…")) + "::")
+	b.WriteString("title=" + commandProperty(ansi.Truncate(Safe(title), 200, "…")) + "::")
 	var lines []string
 	size := 0
 	for _, t := range text {

@@ -2,24 +2,91 @@ package report
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/charmbracelet/lipgloss"
+	"github.com/charmbracelet/x/ansi"
+
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 )
 
-// gridGap is the number of spaces before each column of a grid.
-const gridGap = 2
-
-// measureColumns returns the width of each column as the page shows it.
-func (p *page) measureColumns(rows [][]span) (widths []int) {
-	for _, row := range rows {
-		for k, cell := range row {
-			if k == len(widths) {
-				widths = append(widths, 0)
-			}
-			widths[k] = max(widths[k], lipgloss.Width(p.displayText(cell.text)))
+// paintCells returns the cells of rows as the page shows them, in their colours.
+func (p *page) paintCells(rows [][]span) [][]string {
+	cells := make([][]string, len(rows))
+	for i, row := range rows {
+		for _, cell := range row {
+			cells[i] = append(cells[i], p.paint(cell.tone, strings.TrimRight(p.cellText(cell), " ")))
 		}
 	}
-	return widths
+	return cells
+}
+
+func (p *page) cellText(sp span) string {
+	if sp.whole {
+		return strings.TrimPrefix(p.displayText(sp.text), p.displayText(p.dir))
+	}
+	return p.displayText(capText(sp.text))
+}
+
+// gridWidth returns the width that writeGrid needs for rows.
+func (p *page) gridWidth(rows [][]span) int { return termtext.Measure(p.paintCells(rows)).Total() }
+
+// writeGrid writes rows in aligned columns, and cuts them to the page's width.
+func (p *page) writeGrid(rows [][]span, rightAligned ...int) {
+	for _, line := range termtext.Table(p.paintCells(rows), rightAligned...) {
+		p.writeRow(line)
+	}
+}
+
+// writeRow writes a line of termtext.Table, cut to the page's width.
+func (p *page) writeRow(line string) { p.writeRuns([]span{{text: p.truncate(line, p.width)}}) }
+
+// table writes a table whose last column wraps. Where the others leave it no room, each row is written as prose.
+func (p *page) table(head []string, rows [][]span) {
+	var titles []span
+	for _, title := range head {
+		titles = append(titles, styled(faint, strings.ToUpper(title)))
+	}
+
+	p.tableBody(slices.Insert(slices.Clone(rows), 0, titles))
+}
+
+// tableBody writes a table without a head. It must have a row.
+func (p *page) tableBody(rows [][]span) {
+	const leastText, leastName = 20, 12
+	cells := p.paintCells(rows)
+	widths := termtext.Measure(cells)
+	last := len(widths) - 1
+	room := min(widths[last], leastText)
+
+	// Long names give way first.
+	if over := widths[:last].Total() + termtext.Gap + room - p.measure; over > 0 && widths[0] > leastName {
+		widths[0] = max(widths[0]-over, leastName)
+	}
+
+	offset := widths[:last].Total() + termtext.Gap
+	if offset+max(room, 8) > p.measure {
+		p.writeRowsAsProse(rows)
+		return
+	}
+
+	for i, row := range cells {
+		row[0] = p.truncate(row[0], widths[0])
+		cells[i] = row[:last]
+	}
+	for i, line := range termtext.Table(cells) {
+		p.wrapHanging([]span{{text: termtext.Pad(line, offset)}}, offset, p.measure, 0, rows[i][last:])
+	}
+}
+
+func (p *page) writeRowsAsProse(rows [][]span) {
+	for _, row := range rows {
+		var cells []span
+		for _, cell := range row {
+			cells = append(cells, withLeadingSpaces(termtext.Gap, cell))
+		}
+		p.wrap(indent, cells...)
+	}
 }
 
 // shortenNames returns a function that cuts the names of nodes by up to excess columns. It keeps their beginnings or their ends,
@@ -34,13 +101,13 @@ func (p *page) shortenNames(names []string, excess int) func(string) string {
 	}
 	width := max(longest-excess, shortest)
 
-	keepStart := func(name string) string { return truncate(p.displayText(name), width, p.ellipsis()) }
+	keepStart := func(name string) string { return p.truncate(p.displayText(name), width) }
 	keepEnd := func(name string) string {
-		shown := []rune(p.displayText(name))
-		if len(shown) <= width {
-			return string(shown)
+		shown := p.displayText(name)
+		if lipgloss.Width(shown) <= width {
+			return shown
 		}
-		return p.ellipsis() + string(shown[len(shown)-width+lipgloss.Width(p.ellipsis()):])
+		return ansi.TruncateLeft(shown, lipgloss.Width(p.ellipsis()+shown)-width, p.ellipsis())
 	}
 
 	for _, shorten := range []func(string) string{keepStart, keepEnd} {
@@ -53,33 +120,4 @@ func (p *page) shortenNames(names []string, excess int) func(string) string {
 		}
 	}
 	return p.displayText
-}
-
-// sumWidths returns the width of a grid with the given columns.
-func sumWidths(widths []int) (sum int) {
-	for _, w := range widths {
-		sum += gridGap + w
-	}
-	return sum
-}
-
-// writeGrid writes rows in aligned columns.
-func (p *page) writeGrid(rows [][]span) {
-	widths := p.measureColumns(rows)
-	for _, row := range rows {
-		p.writeRow(row, widths)
-	}
-}
-
-// writeRow writes one row of a grid. Its last cell may be wider than its column.
-func (p *page) writeRow(row []span, widths []int) {
-	var line []span
-	for k, cell := range row {
-		text := p.displayText(cell.text)
-		if k < len(row)-1 {
-			text = pad(text, widths[k])
-		}
-		line = append(line, styled(normal, pad("", gridGap)), styled(cell.tone, text))
-	}
-	p.line(line...)
 }

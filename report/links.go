@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -101,7 +102,7 @@ func (p *page) writeLinks(links []Link, g *model.Group, w *WritePath) {
 		return c.isOptional && !slices.ContainsFunc(links, func(l Link) bool { return c.cell(&l).text != "" && c.cell(&l).text != "0" })
 	})
 
-	measureExcess := func() int { return sumWidths(p.measureColumns(tabulateLinks(links, columns))) - p.width }
+	measureExcess := func() int { return p.gridWidth(tabulateLinks(links, columns)) - p.width }
 
 	// On a narrow page, long names are cut first. Then the median goes, and then what can be computed from the other columns.
 	var names []string
@@ -120,12 +121,17 @@ func (p *page) writeLinks(links []Link, g *model.Group, w *WritePath) {
 		}
 	}
 
+	var numbers []int
+	for i, c := range columns {
+		if c.isNumber {
+			numbers = append(numbers, i)
+		}
+	}
+
 	// No figure may be cut off, so the table may be wider than the page.
-	rows := tabulateLinks(links, columns)
-	width := p.width
-	p.width += max(measureExcess(), 0)
-	p.writeGrid(rows)
-	p.width = width
+	for _, line := range termtext.Table(p.paintCells(tabulateLinks(links, columns)), numbers...) {
+		p.writeRuns([]span{{text: line}})
+	}
 }
 
 func listLinkColumns(links []Link, g *model.Group, w *WritePath) []linkColumn {
@@ -225,17 +231,9 @@ func nameLink(l *Link, links []Link) string {
 func tabulateLinks(links []Link, columns []linkColumn) [][]span {
 	rows := make([][]span, len(links)+1)
 	for _, c := range columns {
-		cells, width := []span{styled(faint, c.title)}, len(c.title)
+		rows[0] = append(rows[0], styled(faint, c.title))
 		for i := range links {
-			cells = append(cells, c.cell(&links[i]))
-			width = max(width, len(cells[i+1].text))
-		}
-
-		for i, cell := range cells {
-			if c.isNumber {
-				cell.text = pad("", width-len(cell.text)) + cell.text
-			}
-			rows[i] = append(rows[i], cell)
+			rows[i+1] = append(rows[i+1], c.cell(&links[i]))
 		}
 	}
 	return rows

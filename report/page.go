@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/charmbracelet/lipgloss"
+	"github.com/charmbracelet/x/ansi"
 	"github.com/muesli/termenv"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/screen"
@@ -255,7 +258,13 @@ func (p *page) writeRuns(runs []span) {
 		bare.WriteString(r.text)
 	}
 
-	command := logtext.Defuse(bare.String()) != bare.String()
+	// The row of a table is one run, with its colours in it.
+	visible := bare.String()
+	if p.styles != nil {
+		visible = ansi.Strip(visible)
+	}
+
+	command := logtext.Defuse(visible) != visible
 	for _, r := range runs {
 		if k := strings.IndexByte(r.text, ':'); command && k >= 0 {
 			r.text = r.text[:k+1] + " " + r.text[k+1:]
@@ -304,7 +313,7 @@ func (p *page) line(spans ...span) {
 		if sp.whole {
 			text = strings.TrimPrefix(text, p.displayText(p.dir))
 		} else {
-			text = truncate(text, room, p.ellipsis())
+			text = p.truncate(text, room)
 		}
 		room -= lipgloss.Width(text)
 		runs = appendLink(runs, sp.tone, text, p.linkTarget(sp))
@@ -324,7 +333,7 @@ func (p *page) wrapToWidth(label []span, width, limit int, spans ...span) int {
 	var runs []span
 	indent := 0
 	for _, sp := range label {
-		text := truncate(p.displayText(sp.text), min(p.width/2, width-indent), p.ellipsis())
+		text := p.truncate(p.displayText(sp.text), min(p.width/2, width-indent))
 		indent += lipgloss.Width(text)
 		runs = appendRun(runs, sp.tone, text)
 	}
@@ -379,13 +388,9 @@ func (p *page) cutWords(l []span, width int) []span {
 		l = l[:len(l)-1]
 	}
 
-	l = append([]span(nil), l...)
+	l = slices.Clone(l)
 	last := &l[len(l)-1]
-	if lineWidth(l)+lipgloss.Width(e) > width {
-		last.text = prefixOfWidth(last.text, max(width-lipgloss.Width(e), 1))
-	}
-
-	l[len(l)-1].text += e
+	last.text = p.truncate(last.text+e, width)
 	return l
 }
 
@@ -400,123 +405,35 @@ func lineWidth(l []span) int {
 	return n
 }
 
-// breakLines breaks spans into lines of words. A word that does not fit in a line is
-// broken, unless it is whole.
+// breakLines breaks spans into lines of words. A word that does not fit in a line is broken, unless it is whole.
 func (p *page) breakLines(width int, spans []span) [][]span {
 	width = max(width, 8)
-	var lines [][]span
-	var line []span
-	used := 0
-	flush := func() {
-		if len(line) > 0 {
-			lines = append(lines, line)
-		}
-		line, used = nil, 0
-	}
 
-	put := func(w span, n int) {
-		if len(line) > 0 {
-			used += w.lead
-		}
-		used += n
-		line = append(line, w)
-	}
-
+	var words []span
 	for _, sp := range spans {
-		text := p.displayText(sp.text)
-		if sp.whole && !sp.literal {
-			text = strings.TrimPrefix(text, p.displayText(p.dir))
-		}
-
-		words := strings.Fields(text)
-		if sp.whole || sp.keep && lipgloss.Width(text) <= width {
-			words = []string{text}
-		}
-
-		for i, word := range words {
-			lead := 1
-			if i == 0 {
-				lead = max(sp.lead, 1)
-			}
-
-			for {
-				n := lipgloss.Width(word)
-				if len(line) > 0 && used+lead+n > width {
-					flush()
-				}
-				if n <= width || sp.whole {
-					put(span{text: word, tone: sp.tone, lead: lead, url: p.linkTarget(sp)}, n)
-					break
-				}
-				head := prefixOfWidth(word, width)
-				put(span{text: head, tone: sp.tone, lead: lead}, lipgloss.Width(head))
-				flush()
-				word = word[len(head):]
-			}
+		lead, url := max(sp.lead, 1), p.linkTarget(sp)
+		for _, text := range p.splitWords(sp, width) {
+			words = append(words, span{text: text, tone: sp.tone, lead: lead, url: url})
+			lead = 1
 		}
 	}
-
-	flush()
-	return lines
+	return termtext.Fill(words, width, func(w span) (string, int) { return w.text, w.lead })
 }
 
-// truncate shortens shown text to n columns, with an ellipsis where it was longer.
-func truncate(text string, n int, ellipsis string) string {
-	if len(text) <= n {
-		return text // no rune is wider than its bytes
-	}
-	if len(text) <= 8*n+64 && lipgloss.Width(text) <= n {
-		return text
-	}
-	if n <= lipgloss.Width(ellipsis) {
-		return strings.Repeat(".", max(n, 0))
+// splitWords returns the shown pieces of a span, between which a line of width columns may end.
+func (p *page) splitWords(sp span, width int) []string {
+	text := p.displayText(sp.text)
+	if sp.whole && !sp.literal {
+		text = strings.TrimPrefix(text, p.displayText(p.dir))
 	}
 
-	head := prefixOfWidth(text, n-lipgloss.Width(ellipsis)) // one rune at least, which may be two columns wide
-	if lipgloss.Width(head)+lipgloss.Width(ellipsis) > n {
-		return ellipsis
+	if staysTogether := sp.whole || sp.keep && lipgloss.Width(text) <= width; staysTogether && text != "" {
+		return []string{text}
 	}
-	return head + ellipsis
+	return strings.Fields(termtext.SplitLongWords(termtext.Squeeze(text), width))
 }
 
-// prefixOfWidth returns the longest prefix of text that takes at most n columns, but at least one rune. Its length is
-// bounded even for zero-width runes.
-func prefixOfWidth(text string, n int) string {
-	var ends []int
-	for i := range text {
-		if i > 0 {
-			ends = append(ends, i)
-		}
-		if len(ends) > 4*n+16 {
-			break
-		}
-	}
-
-	if len(ends) <= 4*n+16 {
-		ends = append(ends, len(text))
-	}
-
-	lo, hi := 0, len(ends)-1 // the widest that fits lies in ends[lo..hi], or none does
-	for lo < hi {
-		mid := (lo + hi + 1) / 2
-		if lipgloss.Width(text[:ends[mid]]) <= n {
-			lo = mid
-		} else {
-			hi = mid - 1
-		}
-	}
-	return strings.TrimSuffix(text[:ends[lo]], "\u200D") + rest(text[:ends[lo]])
-}
-
-// rest keeps a lone joiner, so that a prefix is never empty.
-func rest(t string) string {
-	if t == "\u200D" {
-		return t
-	}
-	return ""
-}
-
-// pad fills shown text with spaces to n columns.
-func pad(text string, n int) string {
-	return text + strings.Repeat(" ", max(n-lipgloss.Width(text), 0))
+// truncate shortens shown text to width columns, with an ellipsis where it was longer.
+func (p *page) truncate(text string, width int) string {
+	return ansi.Truncate(text, width, p.ellipsis())
 }

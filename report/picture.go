@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -198,7 +199,7 @@ func (p *page) writePicture(pic picture, indent int) {
 	labels := 0
 	for i := range pic.lanes {
 		l := &pic.lanes[i]
-		l.label = truncate(p.displayText(l.label), max(p.width/4, 9), p.ellipsis())
+		l.label = p.truncate(p.displayText(l.label), max(p.width/4, 9))
 		labels = max(labels, lipgloss.Width(l.label))
 	}
 
@@ -221,13 +222,13 @@ func (p *page) writePicture(pic picture, indent int) {
 	for _, words := range [][]string{above, titles} {
 		head := []span{styled(normal, strings.Repeat(" ", indent+labels))}
 		for i, word := range words {
-			head = append(head, styled(faint, strings.Repeat(" ", gap)+pad(word, len(titles[i]))))
+			head = append(head, styled(faint, strings.Repeat(" ", gap)+termtext.Pad(word, len(titles[i]))))
 		}
 		p.line(head...)
 	}
 
 	for _, l := range pic.lanes {
-		row := []span{styled(normal, strings.Repeat(" ", indent)), styled(l.tone, pad(l.label, labels))}
+		row := []span{styled(normal, strings.Repeat(" ", indent)), styled(l.tone, termtext.Pad(l.label, labels))}
 		for i, m := range l.marks {
 			lead := gap + (len(titles[i])-1)/2 // columns from the last name's end to the glyph
 			if i > 0 {
@@ -264,7 +265,7 @@ func (p *page) writeNarrowPicture(pic picture, indent, labels int) {
 	blank := strings.Repeat(" ", indent)
 	p.wrap([]span{styled(normal, blank)}, styled(faint, "stages: "+strings.Join(pic.gates, ", ")))
 	for _, l := range pic.lanes {
-		row := []span{styled(normal, blank), styled(l.tone, pad(l.label, labels)), styled(normal, " ")}
+		row := []span{styled(normal, blank), styled(l.tone, termtext.Pad(l.label, labels)), styled(normal, " ")}
 		at := ""
 		for i, m := range l.marks {
 			fill, t := " ", normal

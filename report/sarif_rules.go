@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -117,8 +119,8 @@ func newSARIFRule(id, title, description, help, page string) sarifRule {
 	const maxDescription = 1000 // GitHub takes 1,024 characters
 	return sarifRule{
 		ID:               id,
-		ShortDescription: sarifMessage(truncate(title, maxDescription, "…")),
-		FullDescription:  sarifMessage(truncate(description, maxDescription, "…")),
+		ShortDescription: sarifMessage(ansi.Truncate(title, maxDescription, "…")),
+		FullDescription:  sarifMessage(ansi.Truncate(description, maxDescription, "…")),
 		Help:             sarifMessage(help),
 		HelpURI:          manual + page,
 	}

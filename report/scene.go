@@ -7,6 +7,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -53,8 +54,8 @@ func (p *page) writeSceneBody(s *model.Scene) {
 		}
 
 		r := x.drawStep(step)
-		if step.Time != shown && x.left > gridGap {
-			r.put(gridGap, step.Time, faint)
+		if step.Time != shown && x.left > termtext.Gap {
+			r.put(termtext.Gap, step.Time, faint)
 			shown = step.Time
 		}
 		x.writeLabel(r, step)
@@ -68,7 +69,7 @@ func (p *page) writeSceneBody(s *model.Scene) {
 }
 
 func (p *page) layOutScene(s *model.Scene) *sceneLayout {
-	x := &sceneLayout{p: p, left: gridGap, spacing: laneSpacing}
+	x := &sceneLayout{p: p, left: termtext.Gap, spacing: laneSpacing}
 	for _, n := range s.Nodes {
 		if len(s.Nodes) <= maxSequenceNodes { // of more, only those with a step are drawn
 			x.nodes = append(x.nodes, n.Node)
@@ -77,7 +78,7 @@ func (p *page) layOutScene(s *model.Scene) *sceneLayout {
 	for _, step := range s.Steps {
 		x.nodes = append(x.nodes, step.From, step.To)
 		if step.Time != "" {
-			x.left = max(x.left, len(step.Time)+2*gridGap)
+			x.left = max(x.left, len(step.Time)+2*termtext.Gap)
 		}
 	}
 	slices.SortFunc(x.nodes, compareNames)
@@ -87,7 +88,7 @@ func (p *page) layOutScene(s *model.Scene) *sceneLayout {
 		x.spacing--
 	}
 	if x.room() < narrowestLabel {
-		x.left = gridGap
+		x.left = termtext.Gap
 	}
 	return x
 }
@@ -95,7 +96,7 @@ func (p *page) layOutScene(s *model.Scene) *sceneLayout {
 func (x *sceneLayout) column(k int) int { return x.left + k*x.spacing }
 
 // indent is the column of the labels.
-func (x *sceneLayout) indent() int { return x.column(len(x.nodes)-1) + 1 + gridGap }
+func (x *sceneLayout) indent() int { return x.column(len(x.nodes)-1) + 1 + termtext.Gap }
 
 func (x *sceneLayout) room() int { return x.p.width - x.indent() }
 
@@ -238,10 +239,10 @@ func (x *sceneLayout) writeMark(column int, mark span, caption []span) {
 
 // writeWords writes a row, and a line of breakLines from a column of the labels on.
 func (x *sceneLayout) writeWords(r *cellRow, column int, words []span) {
-	runs := appendRun(r.spans(), normal, pad("", column))
+	runs := appendRun(r.spans(), normal, termtext.Pad("", column))
 	for k, w := range words {
 		if k > 0 {
-			runs = appendRun(runs, words[k-1].tone, pad("", w.lead))
+			runs = appendRun(runs, words[k-1].tone, termtext.Pad("", w.lead))
 		}
 		runs = appendLink(runs, w.tone, x.p.displayText(w.text), w.url)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -23,8 +24,8 @@ func (p *page) writeLogs(s *model.Scene) {
 
 	// Logs differ at their ends, so the oldest entries give way.
 	rows, all := tabulateLogs(s, columns), len(columns)
-	for len(columns) > 1 && sumWidths(p.measureColumns(rows)) > p.width {
-		columns = columns[max(1, len(columns)-p.width/gridGap):]
+	for len(columns) > 1 && p.gridWidth(rows) > p.width {
+		columns = columns[max(1, len(columns)-p.width/termtext.Gap):]
 		rows = tabulateLogs(s, columns)
 	}
 

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/screen"
 )
@@ -70,17 +71,17 @@ func (p *page) writeCandidates(list []model.Candidacy) {
 			names(good, c.Granted), names(warn, c.Refused), names(normal, c.Unanswered)})
 	}
 
-	if sumWidths(p.measureColumns(rows)) <= p.width {
+	if p.gridWidth(rows) <= p.width {
 		p.writeGrid(rows)
 		return
 	}
 
 	// Long names get a row for each column.
-	width := slices.Max(p.measureColumns(rows[:1])) + gridGap
+	width := slices.Max(termtext.Measure(p.paintCells(rows[:1]))) + termtext.Gap
 	for _, row := range rows[1:] {
 		for k, cell := range row {
 			if cell.text != "-" {
-				p.wrap([]span{styled(faint, "  "+pad(rows[0][k].text, width))}, cell)
+				p.wrap([]span{styled(faint, "  "+termtext.Pad(rows[0][k].text, width))}, cell)
 			}
 		}
 	}

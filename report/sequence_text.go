@@ -6,6 +6,7 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/report/sequence"
 )
 
@@ -30,7 +31,7 @@ func canDraw(d *sequence.Diagram) bool {
 
 // writeSequence draws the writes side by side, or one below the other if their labels would not fit.
 func (p *page) writeSequence(d *sequence.Diagram) {
-	room := p.width - gridGap
+	room := p.width - termtext.Gap
 	panels := p.layOutPanels(d, min((room-panelGap)/2, maxPanelWidth))
 	if len(panels) == 2 && panels[0].width >= minPanelWidth && panels[0].fits(false) && panels[1].fits(false) {
 		p.writePanels(panels)
@@ -66,14 +67,14 @@ func (p *page) writePanels(panels []*panel) {
 	}
 
 	for row := range height {
-		line := []span{styled(normal, pad("", gridGap))}
+		line := []span{styled(normal, termtext.Pad("", termtext.Gap))}
 		for i, rows := range drawn {
 			cells := panels[i].newRow(len(panels[i].lanes)).spans()
 			if row < len(rows) {
 				cells = rows[row]
 			}
 			if i > 0 {
-				line = append(line, styled(normal, pad("", panelGap)))
+				line = append(line, styled(normal, termtext.Pad("", panelGap)))
 			}
 			line = append(line, cells...)
 		}
@@ -306,6 +307,6 @@ func (x *panel) drawArrow(r *cellRow, s *sequence.Step, label string) {
 		if x.roomOf(s) > lipgloss.Width(label) && direction < 0 {
 			start++
 		}
-		r.put(start, " "+truncate(x.p.displayText(label), x.roomOf(s), x.p.ellipsis())+" ", t)
+		r.put(start, " "+x.p.truncate(x.p.displayText(label), x.roomOf(s))+" ", t)
 	}
 }

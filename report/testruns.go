@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/screen"
@@ -414,7 +415,7 @@ func (p *page) writeTestTimeout(t *model.TestTimeout) {
 		if c.IsTest {
 			who = "the test"
 		}
-		p.wrap([]span{styled(normal, "  "+pad(who+" ", 15))}, keepTogether(bad, c.Call), keepTogether(normal, "in "+c.Function),
+		p.wrap([]span{styled(normal, "  "+termtext.Pad(who+" ", 15))}, keepTogether(bad, c.Call), keepTogether(normal, "in "+c.Function),
 			keepTogether(place, c.Position))
 	}
 

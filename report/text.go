@@ -10,6 +10,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/redact"
@@ -149,7 +150,8 @@ func (p *page) writeMarks(rows []screen.Hypothesis) {
 func (p *page) writeRows(rows []screen.Hypothesis) {
 	for _, h := range rows {
 		glyph, text := markTones(h.Mark)
-		label := []span{styled(normal, "  "), styled(glyph, h.Mark.Glyph()), styled(normal, " "), styled(text, pad(h.ID, 3)+pad(h.Name, 11))}
+		name := termtext.Pad(h.ID, 3) + termtext.Pad(h.Name, 11)
+		label := []span{styled(normal, "  "), styled(glyph, h.Mark.Glyph()), styled(normal, " "), styled(text, name)}
 		p.wrap(label, styled(text, capText(h.Counts)))
 	}
 }
@@ -190,63 +192,6 @@ func memberRows(t *screen.Table) (rows [][]span) {
 }
 
 var indent = []span{styled(normal, "  ")}
-
-// table writes a table whose last column wraps. Where the others leave it no room, each row is written as prose.
-func (p *page) table(head []string, rows [][]span) {
-	var titles []span
-	for _, title := range head {
-		titles = append(titles, styled(faint, strings.ToUpper(title)))
-	}
-
-	p.tableBody(slices.Insert(slices.Clone(rows), 0, titles))
-}
-
-// tableBody writes a table without a head. It must have a row.
-func (p *page) tableBody(rows [][]span) {
-	widths := make([]int, len(rows[0]))
-	for _, row := range rows {
-		for i, cell := range row {
-			widths[i] = max(widths[i], lipgloss.Width(p.cellText(cell)))
-		}
-	}
-
-	last := len(widths) - 1
-	used := func() (n int) {
-		for _, w := range widths[:last] {
-			n += w + 2
-		}
-		return n + 2
-	}
-
-	const leastText, leastName = 20, 12
-	room := min(widths[last], leastText)
-	if over := used() + room - p.measure; over > 0 && widths[0] > leastName { // long names give way first
-		widths[0] = max(widths[0]-over, leastName)
-	}
-
-	for _, row := range rows {
-		if used()+max(room, 8) > p.measure {
-			cells := slices.Clone(row)
-			for i := range cells {
-				cells[i].lead = 2
-			}
-			p.wrap(indent, cells...)
-			continue
-		}
-		runs := slices.Clone(indent)
-		for i, cell := range row[:last] {
-			runs = appendRun(runs, cell.tone, pad(truncate(p.cellText(cell), widths[i], p.ellipsis()), widths[i]+2))
-		}
-		p.wrapHanging(runs, used(), p.measure, 0, row[last:])
-	}
-}
-
-func (p *page) cellText(sp span) string {
-	if sp.whole {
-		return strings.TrimPrefix(p.displayText(sp.text), p.displayText(p.dir))
-	}
-	return p.displayText(capText(sp.text))
-}
 
 // positionColumn returns the width for the positions of some evidence, or 0 if they need rows of their own.
 func (p *page) positionColumn(list []screen.Evidence) (width int) {
@@ -378,7 +323,7 @@ func (p *page) rule(name string, v model.RunVerdict) {
 	if v != "" {
 		verdict = " verdict " + string(v) + " "
 	}
-	name = truncate(p.displayText(name), p.measure-len(verdict)-8, p.ellipsis())
+	name = p.truncate(p.displayText(name), p.measure-len(verdict)-8)
 	fill := max(p.measure-lipgloss.Width(name)-len(verdict)-6, 1)
 
 	p.blank()

@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -136,7 +137,7 @@ func (p *page) writeChronologyLine(s *model.Saying, names int, groups bool, day 
 		glyph, t, text = "✗", bad, bad
 	}
 
-	node := pad(truncate(p.displayText(s.Node), names, p.ellipsis()), names)
+	node := termtext.Pad(p.truncate(p.displayText(s.Node), names), names)
 	label := []span{styled(faint, "    "+p.timeOf(s.Event)+" "), styled(t, glyph), styled(strong, " "+node), styled(normal, "  ")}
 	line := []span{styled(text, p.displayText(s.Says))}
 	if groups && s.Event.Group != "" {
@@ -306,9 +307,9 @@ func (p *page) writeDateChange(e *model.Event, day *string) {
 func (p *page) timeOf(e *model.Event) string {
 	width := len(formatClock(0, p.resolution))
 	if e == nil || e.Time == model.NoStamp {
-		return pad("", width)
+		return termtext.Pad("", width)
 	}
-	return pad(formatClock(e.Time, p.resolution), width)
+	return termtext.Pad(formatClock(e.Time, p.resolution), width)
 }
 
 // formatWait formats the difference of two timestamps of one log.
@@ -387,7 +388,7 @@ func (p *page) writeProposal(x *model.ProposalPath, day *string) {
 
 // writeSteps writes the steps of one node with their times.
 func (p *page) writeSteps(who string, names int, steps []model.Step) {
-	label := []span{styled(normal, "      "), styled(normal, pad(truncate(who, names, p.ellipsis()), names)), styled(normal, "  ")}
+	label := []span{styled(normal, "      "), styled(normal, termtext.Pad(p.truncate(who, names), names)), styled(normal, "  ")}
 	var line []span
 	for _, s := range steps {
 		text := phrase.Stage(s.Gate)

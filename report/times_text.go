@@ -4,8 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/charmbracelet/lipgloss"
-
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/report/screen"
 	"github.com/raftdiag/raftdiag/report/sequence"
 )
@@ -23,35 +22,31 @@ func (p *page) writeTimes(t *sequence.Times) {
 	}
 
 	var rows [][]span
-	widest := 0
-	for _, part := range t.Parts {
-		widest = max(widest, lipgloss.Width(part.Text))
-	}
 	for _, part := range t.Parts {
 		tone := normal
 		if 2*part.Took > t.Total() {
 			tone = strong
 		}
-		rows = append(rows, []span{styled(tone, part.Label), styled(tone, pad("", widest-lipgloss.Width(part.Text))+part.Text)})
+		rows = append(rows, []span{styled(tone, part.Label), styled(tone, part.Text)})
 	}
 
 	p.blank()
 	p.wrap(indent, styled(strong, t.Title))
 
-	room := p.width - sumWidths(p.measureColumns(rows))
+	room := p.width - p.gridWidth(rows)
 	if room < 0 {
 		p.wrap(indent, listParts(normal, t)...)
 		return
 	}
 
-	if width := min(room-gridGap, longestBar); width >= shortestBar && t.Total() > 0 {
+	if width := min(room-termtext.Gap, longestBar); width >= shortestBar && t.Total() > 0 {
 		var begin time.Duration
 		for i, part := range t.Parts {
 			rows[i] = append(rows[i], drawBar(begin, part.Took, t.Total(), width))
 			begin += part.Took
 		}
 	}
-	p.writeGrid(rows)
+	p.writeGrid(rows, 1)
 }
 
 // drawBar draws a part of a total that is width columns long. A part that is too short for a column is a dot.
@@ -59,9 +54,9 @@ func drawBar(begin, took, total time.Duration, width int) span {
 	column := func(d time.Duration) int { return int(float64(d)/float64(total)*float64(width) + 0.5) }
 	from, to := column(begin), column(begin+took)
 	if from == to {
-		return styled(faint, pad("", min(from, width-1))+"·")
+		return styled(faint, termtext.Pad("", min(from, width-1))+"·")
 	}
-	return styled(place, pad("", from)+strings.Repeat("━", to-from))
+	return styled(place, termtext.Pad("", from)+strings.Repeat("━", to-from))
 }
 
 // writeLatency writes the table of a group's latency, which may be nil.

@@ -11,6 +11,7 @@ import (
 	"github.com/charmbracelet/lipgloss"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -249,23 +250,24 @@ func (p *page) writePathTable(t *pathTable) (notes []string) {
 	for _, n := range t.nodes {
 		names = append(names, n.Name)
 	}
-	shorten := p.shortenNames(names, sumWidths(p.measureColumns(rows))-p.width)
+	shorten := p.shortenNames(names, p.gridWidth(rows)-p.width)
 	for _, row := range rows[1:] {
 		row[0].text = shorten(row[0].text)
 	}
 
-	widths := p.measureColumns(rows)
-	p.writeRow(head, widths)
+	cells := p.paintCells(rows)
+	lines, widths := termtext.Table(cells), termtext.Measure(cells)
+	p.writeRow(lines[0])
 
 	// A stop takes the place of all further cells.
 	for i, n := range t.nodes {
-		row := rows[i+1]
+		line := lines[i+1]
 		if !t.endsAtStop(&n) {
-			p.writeRow(row, widths)
+			p.writeRow(line)
 			continue
 		}
 
-		text, used := t.describeStop(&n), sumWidths(widths[:len(row)])+2
+		text, used := t.describeStop(&n), widths[:len(rows[i+1])].Total()+termtext.Gap
 		if place := n.Stop.LastSeen; place != "" {
 			note := "The messages are last seen at " + place + "."
 			if long := text + ", last seen at " + place; used+lipgloss.Width(long) <= p.width {
@@ -276,10 +278,10 @@ func (p *page) writePathTable(t *pathTable) (notes []string) {
 		}
 
 		if used+lipgloss.Width(text) <= p.width {
-			p.writeRow(append(row, styled(t.stopTone(), text)), widths)
+			p.writeRow(termtext.Pad(line, used) + p.paint(t.stopTone(), p.displayText(text)))
 			continue
 		}
-		p.writeRow(row, widths)
+		p.writeRow(line)
 		p.wrap([]span{styled(normal, "    ")}, styled(faint, stepTitles[n.Stop.Step]), styled(t.stopTone(), text))
 	}
 	return notes

@@ -11,7 +11,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/charmbracelet/x/ansi"
 	"golang.org/x/term"
 
 	"github.com/raftdiag/raftdiag/cluster"
@@ -20,6 +19,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -105,7 +105,7 @@ func (d *demo) describeResult(differs []string, describesFault bool) string {
 	}
 
 	injected := fmt.Sprintf("Injected: %s%s. %s", d.config.Faults[0], doc, result)
-	return strings.ReplaceAll(ansi.Wordwrap(injected, 78, ""), "\n", "\n  ")
+	return strings.Join(termtext.Wrap(injected, 78, 78), "\n  ")
 }
 
 func (d *demo) suggestNext() string {

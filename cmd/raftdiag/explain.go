@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/remedies"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/command/lookup"
 	"github.com/raftdiag/raftdiag/model"
@@ -284,23 +285,14 @@ func (p *page) text(indent, s string) { p.hanging(indent, indent, s) }
 
 // hanging wraps a paragraph with a hanging indent.
 func (p *page) hanging(first, rest, s string) {
-	line := first
-	empty := true
-	for _, word := range strings.Fields(s) {
-		if !empty && len([]rune(line))+1+len([]rune(word)) > p.width {
-			p.line(line)
-			line, empty = rest, true
-		}
-		if !empty {
-			line += " "
-		}
-		line += word
-		empty = false
+	if text := termtext.Hang(first, rest, termtext.Squeeze(s), p.width); text != "" {
+		p.line(text)
 	}
+}
 
-	if !empty || strings.TrimSpace(first) != "" {
-		p.line(strings.TrimRight(line, " "))
-	}
+// entry writes a name in a column of the given width, and wraps its text beside it.
+func (p *page) entry(name string, width int, text string) {
+	p.hanging("  "+termtext.Pad(name+" ", width), strings.Repeat(" ", 2+width), text)
 }
 
 // block writes a titled paragraph, unless s is empty.
@@ -344,7 +336,7 @@ func (p *page) list(sections []section) {
 		}
 		p.line(s.title)
 		for _, t := range s.topics {
-			p.hanging(fmt.Sprintf("  %-*s  ", wide, t.name), strings.Repeat(" ", wide+4), t.title)
+			p.entry(t.name, wide+2, t.title)
 		}
 	}
 
@@ -458,8 +450,8 @@ func (p *page) gates() {
 	p.text("", "A write goes through these stages. The failure point is the first stage that it fails to complete for a majority.")
 	p.line("")
 	for _, g := range gates {
-		p.hanging(fmt.Sprintf("  %-10s ", g.name), strings.Repeat(" ", 13), "complete when "+g.passed+".")
-		p.hanging(strings.Repeat(" ", 13), strings.Repeat(" ", 13), "Logged by: "+g.log+". Failure: "+g.before+".")
+		p.entry(g.name, 11, "complete when "+g.passed+".")
+		p.entry("", 11, "Logged by: "+g.log+". Failure: "+g.before+".")
 	}
 }
 
@@ -533,6 +525,6 @@ func (p *page) formatFiles() {
 		{"raftdiag formats --format-file mine.yaml LOGS", "list unrecognised lines"},
 		{"raftdiag analyze --format-file mine.yaml LOGS", "diagnose the logs"},
 	} {
-		p.hanging(fmt.Sprintf("  %-46s ", c.command), strings.Repeat(" ", 49), c.doc)
+		p.entry(c.command, 47, c.doc)
 	}
 }

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -109,13 +108,13 @@ func (p *page) eventFormat() {
 		"A line has an RFC 3339 timestamp in time, and the fields below. Other output may be mixed with these lines.")
 	p.line("")
 	for _, f := range lineFields {
-		p.hanging(fmt.Sprintf("  %-8s ", f.name), strings.Repeat(" ", 11), f.doc)
+		p.entry(f.name, 9, f.doc)
 	}
 
 	p.line("")
 	p.line("When to log each kind:")
 	p.line("")
 	for _, k := range lineKinds {
-		p.hanging(fmt.Sprintf("  %-17s ", k.kind), strings.Repeat(" ", 20), k.where)
+		p.entry(k.kind.String(), 18, k.where)
 	}
 }

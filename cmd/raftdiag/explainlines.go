@@ -116,7 +116,7 @@ func (p *page) cards(cards []lookup.Card) {
 
 func (p *page) rows(rows []lookup.Row) {
 	for _, r := range rows {
-		p.hanging(fmt.Sprintf("  %-11s", r.Label), strings.Repeat(" ", 13), r.Text)
+		p.entry(r.Label, 11, r.Text)
 		for _, command := range r.Run {
 			p.line(strings.Repeat(" ", 15) + command) // never wrapped, so that it can be copied
 		}

@@ -114,7 +114,7 @@ func (p *page) logLevels() {
 	}
 
 	for _, text := range texts {
-		p.hanging(fmt.Sprintf("  %-22s ", strings.Join(titles[text], ", ")), strings.Repeat(" ", 25), text)
+		p.entry(strings.Join(titles[text], ", "), 23, text)
 	}
 }
 

@@ -32,7 +32,7 @@ func (p *page) remedies(cause string) {
 	p.line("")
 	p.line("Procedures by system")
 	for _, s := range systems {
-		p.hanging(fmt.Sprintf("  %-20s  ", s), strings.Repeat(" ", 24), summary(p.advice.All(cause, s)))
+		p.entry(string(s), 22, summary(p.advice.All(cause, s)))
 	}
 	p.lines("To print the commands and their risks:", []string{"raftdiag explain " + cause + " --system NAME"})
 }
@@ -76,6 +76,6 @@ func (p *page) systems() {
 	p.text("", "Supported systems. To print the recovery procedures for one, run raftdiag explain CAUSE --system NAME.")
 	p.line("")
 	for _, s := range p.advice.Packs.Systems() {
-		p.hanging(fmt.Sprintf("  %-20s  ", s.System), strings.Repeat(" ", 24), s.Title+" ("+tested.Describe(s)+")")
+		p.entry(string(s.System), 22, s.Title+" ("+tested.Describe(s)+")")
 	}
 }

@@ -43,7 +43,7 @@ var typeNotes = map[string]string{
 func (p *page) statementList() {
 	p.text("", "Each line has a time, one of these texts, the key node, and the keys below. Add group if a process runs several Raft groups.")
 
-	row := func(name, text string) { p.hanging(fmt.Sprintf("  %-22s ", name), strings.Repeat(" ", 25), text) }
+	row := func(name, text string) { p.entry(name, 23, text) }
 	var level stage.Level
 	for _, s := range stage.All {
 		if s.Level != level {

@@ -229,7 +229,7 @@ func newFormatsWords(name, short string, show func(*page)) *cobra.Command {
 
 func (p *page) signs() {
 	for _, s := range model.Signs() {
-		p.hanging(fmt.Sprintf("  %-20s ", s.Name), strings.Repeat(" ", 23), s.Doc)
+		p.entry(s.Name, 21, s.Doc)
 	}
 	p.line("")
 	p.hanging("Troubles: ", "  ", strings.Join(model.Troubles(), ", "))
@@ -241,8 +241,8 @@ func (p *page) kinds() {
 		if k.Kind == model.Garbled || k.Kind == model.SymptomSeen {
 			continue
 		}
-		p.hanging(fmt.Sprintf("  %-18s ", k.Name), strings.Repeat(" ", 21), k.Doc)
-		p.hanging(strings.Repeat(" ", 21), strings.Repeat(" ", 21), "holes: "+strings.Join(parser.Holes(k.Kind), ", "))
+		p.entry(k.Name, 19, k.Doc)
+		p.entry("", 19, "holes: "+strings.Join(parser.Holes(k.Kind), ", "))
 	}
 }
 
@@ -260,7 +260,7 @@ func (p *page) formats(list []parser.Format) {
 		p.line([]string{"Message formats: what a line means", "Line prefixes: time, node and source"}[i])
 		for _, f := range list {
 			if f.Class == class {
-				p.hanging(fmt.Sprintf("  %-*s  ", wide, f.Name), strings.Repeat(" ", wide+4), firstSentence(f.Doc))
+				p.entry(f.Name, wide+2, firstSentence(f.Doc))
 			}
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/charmbracelet/x/ansi"
+
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/command/assistant"
@@ -41,10 +43,7 @@ func (p *page) kind(k *parser.LineKind, details []string) {
 	const indent, sampleRows = "            ", 3
 	row := func(text string) {
 		limit := sampleRows * (cmp.Or(p.width, 100) - len(indent) - 2)
-		if runes := []rune(text); len(runes) > limit {
-			text = string(runes[:limit]) + "…"
-		}
-		p.hanging(indent, indent+"  ", report.Safe(text))
+		p.hanging(indent, indent+"  ", ansi.Truncate(report.Safe(text), limit+1, "…"))
 	}
 
 	p.hanging(fmt.Sprintf("%9d × ", k.Lines), indent, report.Safe(fmt.Sprintf("%v %s", k.ByLog, cmp.Or(k.Label, "not read"))))

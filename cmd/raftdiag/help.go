@@ -9,6 +9,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 )
 
 const (
@@ -175,18 +177,5 @@ func selectFlags(cmd *cobra.Command, names []string) *pflag.FlagSet {
 // wrapText fills lines of helpWidth with the words of text, after label and aligned with its end.
 // It breaks only at spaces, so flags and paths stay whole.
 func wrapText(text, label string) string {
-	var b strings.Builder
-	line := label
-	for i, word := range strings.Fields(text) {
-		switch {
-		case i == 0:
-			line += word
-		case len(line)+1+len(word) > helpWidth:
-			b.WriteString(line + "\n")
-			line = strings.Repeat(" ", len(label)) + word
-		default:
-			line += " " + word
-		}
-	}
-	return b.String() + line + "\n"
+	return termtext.Hang(label, strings.Repeat(" ", len(label)), termtext.Squeeze(text), helpWidth) + "\n"
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/pipestatus"
 	"github.com/raftdiag/raftdiag/internal/command/testrun"
@@ -139,7 +140,7 @@ func (l *statusLine) show(s pipestatus.Status) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, change := range l.announcer.Changes(time.Now()) {
-		fmt.Fprintf(l.w, "\r\x1b[K%s\n", ansi.Wrap(change.String(), stream.Columns(l.w), ""))
+		fmt.Fprintf(l.w, "\r\x1b[K%s\n", termtext.Hang("", "", change.String(), stream.Columns(l.w)))
 	}
 	if s.Answer != nil && l.report != nil && screen.IsOutdated(l.report, s.Answer, s.Quiet) {
 		outdated := answer.Subject{Topic: answer.Undecided, Says: screen.SayOutdated(s.Quiet)}

@@ -14,6 +14,7 @@
 //	text/moment        the values of --since and --until
 //	text/phrase        nodes, numbers and times in sentences
 //	text/shell         quoting for the commands that raftdiag prints
+//	text/termtext      wrapped paragraphs and tables for a terminal
 //	text/wordset       a fast search for a few words in a line
 //
 // This is the lowest group of internal/, and imports no other. Outside internal/, it may import model and intake.

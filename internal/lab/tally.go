@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 )
 
 // A Tally aggregates the marks of many runs.
@@ -579,23 +581,13 @@ func Text(list []Table) string {
 		}
 
 		fmt.Fprintf(&b, "%s\n", strings.ToUpper(t.Title))
-		widths := make([]int, len(t.Head))
-		for _, row := range append([][]string{t.Head}, t.Rows...) {
-			for i, c := range row {
-				widths[i] = max(widths[i], len(c))
-			}
-		}
 
-		for _, row := range append([][]string{t.Head}, t.Rows...) {
-			var line strings.Builder
-			for i, c := range row {
-				if i == 0 {
-					fmt.Fprintf(&line, "%-*s", widths[i], c)
-				} else {
-					fmt.Fprintf(&line, "  %*s", widths[i], c)
-				}
-			}
-			b.WriteString(strings.TrimRight(line.String(), " ") + "\n")
+		var figures []int
+		for column := 1; column < len(t.Head); column++ {
+			figures = append(figures, column)
+		}
+		for _, line := range termtext.Table(append([][]string{t.Head}, t.Rows...), figures...) {
+			b.WriteString(line[termtext.Gap:] + "\n")
 		}
 	}
 	return b.String()

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/parser"
 )
@@ -103,33 +104,26 @@ func rewordForMapping(u *rule, f *Finding) {
 
 // write writes a row for each rule, and with isFull its line.
 func (m *Mapping) write(p *page, isFull bool) {
-	rows := [][3]string{{"RULE", "LINES", "IS"}}
-	for _, r := range m.Rules {
-		rows = append(rows, [3]string{fmt.Sprint(r.Number), phrase.Count(r.Lines), r.Is})
-	}
-
-	var width [3]int
-	for _, row := range rows {
-		for i, cell := range row {
-			width[i] = max(width[i], len(cell))
-		}
-	}
-
+	// A longer name than this moves the text of its own row only.
 	const widestName = len("vote_response_received")
-	for i, row := range rows {
-		head := fmt.Sprintf("  %*s  %*s  %-*s  ", width[0], row[0], width[1], row[1], min(width[2], widestName), row[2])
-		if i == 0 {
-			p.line(faint, head+"ONE LINE, AS READ")
-			continue
-		}
 
-		r, limit := m.Rules[i-1], 2
+	rows, nameWidth := [][]string{{"RULE", "LINES"}}, len("IS")
+	for _, r := range m.Rules {
+		rows = append(rows, []string{fmt.Sprint(r.Number), phrase.Count(r.Lines)})
+		nameWidth = max(nameWidth, min(len(r.Is), widestName))
+	}
+
+	lines, numberWidth := termtext.Table(rows, 0, 1), termtext.Measure(rows)[0]
+	p.line(faint, lines[0]+"  "+termtext.Pad("IS", nameWidth)+"  ONE LINE, AS READ")
+
+	for i, r := range m.Rules {
+		head, limit := lines[i+1]+"  "+termtext.Pad(r.Is, nameWidth)+"  ", 2
 		if isFull {
 			limit = 0
 		}
 		p.wrap(plain, head, r.Read, min(len(head), p.width/2), limit)
 		if isFull && r.Sample != nil {
-			p.wrap(place, fmt.Sprintf("%*s%s:%d  ", width[0]+4, "", r.Sample.Source, r.Sample.Line), r.Sample.Text, width[0]+6, 0)
+			p.wrap(place, fmt.Sprintf("%*s%s:%d  ", numberWidth+4, "", r.Sample.Source, r.Sample.Line), r.Sample.Text, numberWidth+6, 0)
 		}
 	}
 }

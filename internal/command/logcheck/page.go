@@ -7,6 +7,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -79,28 +80,17 @@ func (p *page) line(t tone, text string) {
 // wrap adds a label and a text, whose further rows are indented. With a limit above 0, it cuts the text after that many rows.
 func (p *page) wrap(t tone, label, text string, indent, limit int) {
 	label = logtext.Defuse(p.show(label))
-	head, room := p.paint(t, label), p.width-ansi.StringWidth(label)
-	words := strings.Fields(p.show(text))
+	first, rest := p.width-ansi.StringWidth(label), p.width-indent
+	rows := termtext.Wrap(termtext.SplitLongWords(termtext.Squeeze(p.show(text)), rest), first, rest)
 
-	for n := 1; n == 1 || len(words) > 0; n++ {
-		row, taken := fill(words, room)
-		switch {
-		case n == limit && taken < len(words):
-			row, taken = ansi.Truncate(strings.Join(words, " "), room, p.show("…")), len(words)
-		case taken == 0 && n > 1: // a word that is longer than a row
-			row = ansi.Truncate(words[0], room, "")
-			words[0] = words[0][len(row):]
-		}
+	last := rest
+	if limit == 1 {
+		last = first
+	}
 
+	head := p.paint(t, label)
+	for _, row := range termtext.Clip(rows, limit, last, p.show("…")) {
 		p.rows = append(p.rows, strings.TrimRight(head+logtext.Defuse(row), " "))
-		head, room, words = strings.Repeat(" ", indent), p.width-indent, words[taken:]
+		head = strings.Repeat(" ", indent)
 	}
-}
-
-// fill returns the first words that fit into room columns, and their number.
-func fill(words []string, room int) (row string, n int) {
-	for n < len(words) && ansi.StringWidth(strings.Join(words[:n+1], " ")) <= room {
-		n++
-	}
-	return strings.Join(words[:n], " "), n
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
@@ -286,8 +287,7 @@ func (f Finding) write(p *page, t tone, label string, quotes []Quote, dir string
 
 		// A long file name gets a row of its own, since it would leave too little room for the line.
 		if indent := width + 4; 5*indent <= 2*p.width {
-			padding := strings.Repeat(" ", indent-2-ansi.StringWidth(p.show(places[i])))
-			p.wrap(place, "  "+places[i]+padding, text, indent, l.quoteRows)
+			p.wrap(place, termtext.Pad("  "+p.show(places[i]), indent), text, indent, l.quoteRows)
 		} else {
 			p.line(place, "  "+places[i])
 			p.wrap(plain, "    ", text, 4, l.quoteRows)

@@ -8,6 +8,7 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 )
 
@@ -61,13 +62,19 @@ func (n Node) list() string {
 
 // writeTable writes a column for each statement that decides H1 to H5, and one for the others.
 func writeTable(p *page, nodes []Node) {
-	var columns [][]string
+	const longName = 17
+	rows := [][]string{{"NODE"}}
+	for _, n := range nodes {
+		rows = append(rows, []string{shortenName(p.show(n.Node), longName, p.show("…"))})
+	}
+
+	var counts []int
 	addColumn := func(title string, isCounted func(*stage.Stage) bool) {
-		column := []string{title}
-		for _, n := range nodes {
-			column = append(column, n.count(isCounted))
+		counts = append(counts, len(rows[0]))
+		rows[0] = append(rows[0], title)
+		for i, n := range nodes {
+			rows[i+1] = append(rows[i+1], n.count(isCounted))
 		}
-		columns = append(columns, column)
 	}
 
 	for _, s := range stage.All {
@@ -77,30 +84,17 @@ func writeTable(p *page, nodes []Node) {
 	}
 	addColumn("OTHER", func(s *stage.Stage) bool { return s.Level != stage.Where })
 
-	names := []string{"NODE"}
-	for _, n := range nodes {
-		names = append(names, p.show(n.Node))
+	// A long name takes the place of the last column. A narrow terminal loses further ones.
+	for termtext.Measure(rows).Total() > p.width {
+		for i, row := range rows {
+			rows[i] = row[:len(row)-1]
+		}
 	}
 
-	// A long name takes the place of the last column. A narrow terminal loses further ones.
-	const longName = 17
-	nameWidth := min(widthOf(names), longName)
-	for i, name := range names {
-		name = shortenName(name, nameWidth, p.show("…"))
-		row := "  " + name + strings.Repeat(" ", nameWidth-ansi.StringWidth(name))
-		for _, column := range columns {
-			cell := fmt.Sprintf("  %*s", widthOf(column), column[i])
-			if ansi.StringWidth(row+cell) > p.width {
-				break
-			}
-			row += cell
-		}
-
-		if i == 0 {
-			p.line(faint, row)
-		} else {
-			p.line(plain, row)
-		}
+	lines := termtext.Table(rows, counts...)
+	p.line(faint, lines[0])
+	for _, line := range lines[1:] {
+		p.line(plain, line)
 	}
 }
 
@@ -116,13 +110,6 @@ func (n Node) count(isCounted func(*stage.Stage) bool) string {
 		return "-"
 	}
 	return phrase.Count(sum)
-}
-
-func widthOf(cells []string) (width int) {
-	for _, cell := range cells {
-		width = max(width, ansi.StringWidth(cell))
-	}
-	return width
 }
 
 // shortenName keeps both ends of a name, since pods differ at the start and addresses at the end.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
@@ -60,20 +61,14 @@ func (c Change) Wrapped(width int) string {
 	const indent = "  "
 	var rows []string
 	for i, part := range c.formatParts() {
-		row := ""
-		if i > 0 {
-			row = indent
+		switch {
+		case i == 0:
+			rows = append(rows, termtext.Hang("", indent, part, width))
+		case strings.HasPrefix(part, commandLabel):
+			rows = append(rows, indent+part)
+		default:
+			rows = append(rows, termtext.Hang(indent, indent, part, width))
 		}
-
-		for word := range strings.SplitAfterSeq(part, " ") {
-			isFull := ansi.StringWidth(strings.TrimRight(row+word, " ")) > width && strings.TrimSpace(row) != ""
-			if isFull && !strings.HasPrefix(part, commandLabel) {
-				rows = append(rows, strings.TrimRight(row, " "))
-				row = indent
-			}
-			row += word
-		}
-		rows = append(rows, row)
 	}
 	return strings.Join(rows, "\n")
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
@@ -231,11 +232,8 @@ func (v *view) writeCommand(name, run string) {
 // wrap breaks a text into at most n lines for the column of texts.
 func (v *view) wrap(text string, n int) []string {
 	width := max(v.width-fieldIndent, 10)
-	lines := strings.SplitN(ansi.Wrap(report.Safe(text), width, ""), "\n", n+1)
-	if len(lines) > n {
-		lines = append(lines[:n-1], ansi.Truncate(lines[n-1], width-3, "")+v.ellipsis())
-	}
-	return lines
+	lines := termtext.Wrap(termtext.SplitLongWords(report.Safe(text), width), width, width)
+	return termtext.Clip(lines, n, width, v.ellipsis())
 }
 
 // formatIncidentDuration returns the duration of a finished incident with a comma, or "".
@@ -357,6 +355,7 @@ func (v *view) writeNodeTable(r *model.Report, g *model.Group, end time.Time) {
 		}
 	}
 
+	tableWidth := func(columns []column) int { return termtext.Measure(v.tabulate(columns, len(g.Nodes))).Total() }
 	for tableWidth(columns) > v.width && len(columns) > 2 {
 		dearest := 0
 		for i, c := range columns {
@@ -370,39 +369,37 @@ func (v *view) writeNodeTable(r *model.Report, g *model.Group, end time.Time) {
 		columns = slices.Delete(columns, dearest, dearest+1)
 	}
 
-	for row := -1; row < len(g.Nodes) && v.rowsLeft() > 0; row++ {
-		if v.rowsLeft() == 1 && row < len(g.Nodes)-1 {
-			v.addLine(v.styled(faint, "and %d more nodes", len(g.Nodes)-row))
-			return
+	var numbers []int
+	for i, c := range columns {
+		if c.right {
+			numbers = append(numbers, i)
 		}
-
-		var cells []string
-		for i, c := range columns {
-			text, t := strings.ToUpper(c.head), faint
-			if row >= 0 {
-				text, t = c.cells[row], normal
-				switch {
-				case c.head != "role":
-				case text == model.Leader.String():
-					t = good
-				case text == "down":
-					t = bad
-				}
-			}
-
-			room := strings.Repeat(" ", max(c.width()-ansi.StringWidth(text), 0))
-			if i == len(columns)-1 && !c.right {
-				room = ""
-			}
-
-			if c.right {
-				cells = append(cells, room+v.styled(t, "%s", text))
-			} else {
-				cells = append(cells, v.styled(t, "%s", text)+room)
-			}
-		}
-		v.addLine("  ", strings.Join(cells, "  "))
 	}
+
+	lines := termtext.Table(v.tabulate(columns, len(g.Nodes)), numbers...)
+	for i, line := range lines[:min(len(lines), max(v.rowsLeft(), 0))] {
+		if left := len(lines) - i; v.rowsLeft() == 1 && left > 1 {
+			line = v.styled(faint, "and %d more nodes", left)
+		}
+		v.addLine(line)
+	}
+}
+
+// tabulate returns the headings and the rows of some nodes, in their colours.
+func (v *view) tabulate(columns []column, nodes int) [][]string {
+	roleTones := map[string]tone{model.Leader.String(): good, "down": bad}
+
+	rows := make([][]string, 1+nodes)
+	for _, c := range columns {
+		rows[0] = append(rows[0], v.styled(faint, "%s", strings.ToUpper(c.head)))
+		for i, cell := range c.cells {
+			if c.head == "role" {
+				cell = v.styled(roleTones[cell], "%s", cell)
+			}
+			rows[i+1] = append(rows[i+1], cell)
+		}
+	}
+	return rows
 }
 
 // downNodes returns the nodes that the logs show as not running. The first screen shows no status for an untested server, so nor does this.
@@ -418,22 +415,6 @@ func downNodes(g *model.Group) []string {
 		}
 	}
 	return out
-}
-
-func (c column) width() int {
-	w := ansi.StringWidth(c.head)
-	for _, s := range c.cells {
-		w = max(w, ansi.StringWidth(s))
-	}
-	return w
-}
-
-func tableWidth(columns []column) int {
-	w := 0
-	for _, c := range columns {
-		w += c.width() + 2
-	}
-	return w
 }
 
 func formatNumber(n *uint64) string {

@@ -51,6 +51,7 @@ var stacks = map[string]stack{
 		{"internal/catalog/causes", "internal/catalog/stage"},
 		{"internal/base/process/abort", "internal/base/privacy/secrets", "internal/base/privacy/payload",
 			"internal/base/text/logpath", "internal/base/text/moment", "internal/base/text/phrase", "internal/base/text/shell",
+			"internal/base/text/termtext",
 			"internal/base/text/wordset", "internal/catalog/snippet", "internal/input/logtext", "internal/input/godump",
 			"internal/trace/shim", "systems", "parser/status", "internal/command/diff", "raftlog", "examples"},
 		{"internal/base/overwrite", "internal/base/limit", "internal/base/majority", "internal/catalog/errclass", "internal/catalog/rule"},
@@ -166,6 +167,7 @@ var thirdParty = map[string][]string{
 
 	"internal/trace/calltrace":        {"github.com/tidwall/gjson"},
 	"internal/base/majority":          {"go.etcd.io/raft/v3/quorum"},
+	"internal/base/text/termtext":     {"github.com/charmbracelet/lipgloss", "github.com/charmbracelet/x/ansi"},
 	"internal/command/logcheck":       {"github.com/charmbracelet/x/ansi"},
 	"internal/command/analysis":       {"github.com/charmbracelet/x/ansi"},
 	"report/redact":                   {"github.com/tidwall/gjson"},
