@@ -1,23 +1,25 @@
 package model
 
-// Accounts say what became of a group's writes, and where its members stand at the end of the logs. They decide the state of a
-// program whose logs are read exactly. They cover the last run of the cluster.
+// Accounts say what became of the writes, and where the members stand at the end of the logs; they decide the state.
 type Accounts struct {
-	Writes  WriteAccount    `json:"writes"`
+	Writes  WriteAccount    `json:"writes"`  // the writes of the last run of the cluster
 	Members []MemberAccount `json:"members"` // each process that logs, and each node that a line names
 }
 
-// A WriteAccount counts writes by their outcome. Each attempt of a client counts as one write.
+// A WriteAccount counts writes by their outcome; each attempt of a client counts as one.
 type WriteAccount struct {
-	Newest WriteOutcome `json:"newest"` // of the newest writes, apart from a lone failure and from those in flight
-	Stage  WriteStage   `json:"stage"`  // that stands for a success
+	Newest WriteOutcome `json:"newest"` // the outcome of the newest writes, apart from a lone failure and from those in flight
+	Stage  WriteStage   `json:"stage"`  // what stands for a success: the client's result or the commit; entries if no write is logged
 
-	Succeeded  int `json:"succeeded"`
-	Rejected   int `json:"rejected"`
-	Refused    int `json:"refused"`
-	Failed     int `json:"failed"`
-	InFlight   int `json:"in_flight"`  // the leader took them just before the end of the logs
-	Unanswered int `json:"unanswered"` // a leader took them earlier, and they have not reached Stage
+	Succeeded int `json:"succeeded"` // writes that reached that stage; at the stage commit, 0 unless their indexes are logged
+	Rejected  int `json:"rejected"`  // writes that the application answered with its own error
+	Refused   int `json:"refused"`   // writes that a follower turned away
+	Failed    int `json:"failed"`    // writes that timed out, were dropped or got any other error
+
+	// InFlight is the number of writes that the leader took just before the end of the logs, and that have not reached that stage yet.
+	InFlight int `json:"in_flight"`
+
+	Unanswered int `json:"unanswered"` // writes that a leader took earlier, and that are not shown to reach that stage
 
 	// Commit is the highest commit index of any node.
 	Commit uint64 `json:"commit"`
@@ -54,8 +56,8 @@ const (
 
 // A MemberAccount is where one member stands.
 type MemberAccount struct {
-	Name     string         `json:"name"`
-	Standing MemberStanding `json:"standing"`
+	Name     string         `json:"name"`            // as in members
+	Standing MemberStanding `json:"standing"`        // whether it takes part in replication
 	Crash    string         `json:"crash,omitempty"` // the message with which it crashed
 }
 
@@ -95,9 +97,9 @@ const (
 	MembersAccount    Account = "members"
 )
 
-// An AccountSpan says what was owed during an episode. Unlike the episode's causes, it does not depend on any explanation.
+// An AccountSpan says what was owed during an episode; unlike its causes, this depends on no explanation.
 type AccountSpan struct {
-	Account Account     `json:"account"`
-	State   AnswerState `json:"state"` // of the cluster meanwhile: down, impaired or open
-	Nodes   []string    `json:"nodes"` // that owed it; empty if the whole cluster did
+	Account Account     `json:"account"` // that opened the span
+	State   AnswerState `json:"state"`   // of the cluster meanwhile: down, impaired or open
+	Nodes   []string    `json:"nodes"`   // that owed it; empty if the whole cluster did
 }

@@ -5,83 +5,93 @@ import (
 	"time"
 )
 
-// An Answer is the conclusion of a report: whether the cluster is down at the end of the logs, why, and what to do. Every
-// output format starts with it.
+// An Answer is the conclusion of a report: whether the cluster is down at the end of the logs, why, and what to do; every output format
+// starts with it.
 type Answer struct {
-	State        AnswerState `json:"state"`
-	Scope        Scope       `json:"scope"`
-	Group        string      `json:"group"`         // empty if the system does not name its groups
-	Nodes        []string    `json:"nodes"`         // the nodes that the state is about
-	Cause        *string     `json:"cause"`         // a name from the cause catalogue
-	CauseNodes   []string    `json:"cause_nodes"`   // the nodes to repair; if empty, those of Nodes
-	Certainty    Certainty   `json:"certainty"`     // of the cause; without one, of the state
-	FailurePoint *string     `json:"failure_point"` // the hypothesis that is confirmed, for the group or for the members named
-	Unsafe       bool        `json:"unsafe"`        // the cause is a broken safety property
+	// State is the state at the end of the logs. down: writes fail, or the node is down; impaired: writes succeed, but a problem persists;
+	// open (UNKNOWN): the logs are inconclusive; recovered: a line shows that the incident ended; fine (OK): no line shows a fault.
+	State AnswerState `json:"state"`
 
-	// CauseKind says how the cause is known, also if it is a deviation without a name in the catalogue. It is empty without
-	// a cause, and in reports of older releases.
+	Scope        Scope     `json:"scope"`         // whether the lines prove the state of the answer's nodes only, or of the cluster
+	Group        string    `json:"group"`         // the Raft group; empty where the system names none
+	Nodes        []string  `json:"nodes"`         // the nodes that the state is about
+	Cause        *string   `json:"cause"`         // a cause that raftdiag explain knows, or null; later releases may add names
+	CauseNodes   []string  `json:"cause_nodes"`   // the nodes that the cause concerns, and so those to repair; if empty, those of nodes
+	Certainty    Certainty `json:"certainty"`     // how well the logs support the cause; without a cause, the state
+	FailurePoint *string   `json:"failure_point"` // the hypothesis that is confirmed, for the group or for the members named; else null
+	Unsafe       bool      `json:"unsafe"`        // whether the cause is a broken safety property; true only with the verdict unsafe
+
+	// CauseKind is how the cause is known, also if it is a deviation without a name in the catalogue: a line states it, the messages or
+	// data prove it, or it is inferred from symptoms; absent without a cause.
 	CauseKind CauseKind `json:"cause_kind,omitempty"`
-	// PossibleCauses are at most three clauses, each of which would explain what was observed. If there are any, Because is
-	// that observation and no cause, and the first step is the check that separates them.
+	// PossibleCauses are at most three causes, each a clause, that fit what was observed; because is then that observation, and the first
+	// step separates them.
 	PossibleCauses []string `json:"possible_causes,omitzero"`
 
-	// OpenPoints are the hypotheses between which the lines do not decide, if a write is stuck. FailurePoint is then nil.
+	// OpenPoints are the hypotheses between which the lines do not decide, if a write is stuck; failure_point is then null.
 	OpenPoints []string `json:"open_points,omitzero"`
 
-	// Hypotheses are the rows H1 to H5, which every output prints. They are nil without Raft messages.
+	// Hypotheses are the rows H1 to H5, as every output prints them; absent without Raft messages.
 	Hypotheses []HypothesisRow `json:"hypotheses,omitzero"`
 
-	// Episode is the index, among the group's episodes, of the one that the answer is about; nil if there is none.
-	// Its first cause is the answer's.
+	// Episode is the index, among the episodes of its group, of the one that the answer is about; its first cause is that of the answer.
 	Episode *int `json:"episode,omitempty"`
 
-	// Claim is what the headline states beyond the state, in a form that can be checked; nil if it states nothing more.
+	// Claim is what the headline states beyond the state; absent if it states nothing more.
 	Claim *Claim `json:"claim,omitempty"`
-	// Withdrawn are the claims that the events did not support. The answer no longer makes them.
+	// Withdrawn are the claims that the events did not support, which the answer no longer makes; absent if there are none.
 	Withdrawn []Claim `json:"withdrawn,omitzero"`
 
 	// Each of these is one or more whole sentences.
-	Headline string   `json:"headline"` // the state
-	Because  string   `json:"because"`  // the cause; empty if there is none, or the headline has it
+
+	Headline string   `json:"headline"` // the state, in whole sentences
+	Because  string   `json:"because"`  // the cause, in whole sentences; empty if there is none, or the headline has it
 	Detail   string   `json:"detail"`   // figures, such as the commit index; may be empty
-	Rule     string   `json:"rule"`     // the relevant rule of the Raft paper or the library; may be empty
+	Rule     string   `json:"rule"`     // the rule of the Raft paper or of the library that is broken, for the author of a Raft; else empty
 	Also     []string `json:"also"`     // other problems, which the cause does not explain
 	Unknown  []string `json:"unknown"`  // what the logs do not show
 
-	Since    *string      `json:"since"` // RFC 3339: the first line of the incident
-	Until    *string      `json:"until"` // RFC 3339: the line that shows its end
-	Proof    []Quote      `json:"proof"` // the strongest evidence first
-	Harmless []Harmless   `json:"harmless"`
-	Steps    []AnswerStep `json:"steps"` // in order; the first is read-only unless the cause is proven
+	Since    *string    `json:"since"`    // the time of the first line of the incident, RFC 3339; null if unknown
+	Until    *string    `json:"until"`    // the time of the line that shows its end; null while it lasts, and without timestamps
+	Proof    []Quote    `json:"proof"`    // the evidence, strongest first
+	Harmless []Harmless `json:"harmless"` // lines that look alarming and are not the cause
+	// Steps say what to do, in order; the first destroys nothing unless the cause is proven.
+	//
+	// Without that proof, the first is read-only.
+	Steps []AnswerStep `json:"steps"`
 
-	// Deviations are the rules that a program broke, best first. Its logs give one and the breaches, and a server's give none.
+	// Deviations are the rules that a program broke, best first; logs give one and the breaches; absent for a server, and if neither a
+	// trace nor exactly read logs show one.
 	Deviations []Deviation `json:"deviations,omitzero"`
-	// TestFailure is the message of the failed test that the answer is about. It is the symptom, and not the cause. It may be nil.
+	// TestFailure is the message of the failed test that the answer is about, which is the symptom and not the cause; absent otherwise.
 	TestFailure *TestFailure `json:"test_failure,omitempty"`
 	// Pending is the oldest work that was still open when a traced test failed, if nothing explains that.
 	Pending []Obligation `json:"pending,omitzero"`
 
-	// IsStartUnknown is set if the logs do not show the state before Since, so the incident may be older.
-	IsStartUnknown bool `json:"start_unknown,omitempty"`
+	IsStartUnknown bool `json:"start_unknown,omitempty"` // the logs do not show the state before since, so the incident may be older
 
 	// Guess is set if the answer rests on lines whose meaning was guessed from their words.
 	Guess *Guess `json:"guess,omitempty"`
 
-	// Data identifies whose data to keep. It is nil if no node has a problem, or nothing is known about their data.
-	Data *Data `json:"data,omitempty"`
-	// These are set in the report's answer only.
-	Members      Members    `json:"members,omitzero"` // those of its group
-	Means        string     `json:"means,omitempty"`  // the pack's note on the first line of proof
-	Bugs         []KnownBug `json:"bugs,omitzero"`
-	UnknownError *ErrorLine `json:"unknown_error,omitempty"`
-	Untested     string     `json:"untested,omitempty"` // a sentence, if raftdiag has not been run against the system
+	// Data says whose data to keep; absent if no node is affected, or the inputs show nothing about the nodes' data.
+	Data    *Data   `json:"data,omitempty"`
+	Members Members `json:"members,omitzero"` // the member table of the answer's group; in the report's answer only
+	Means   string  `json:"means,omitempty"`  // what the first line of proof means, if its rule has a note; in the report's answer only
+
+	// Bugs are documented bugs of the version that a log prints, of which the report quotes a line; in the report's answer only.
+	Bugs []KnownBug `json:"bugs,omitzero"`
+
+	UnknownError *ErrorLine `json:"unknown_error,omitempty"` // the last unrecognised error in a server's log; in the report's answer only
+
+	// Untested is a sentence, set if raftdiag has not been run against the system, or against its commands; in the report's answer only.
+	Untested string `json:"untested,omitempty"`
 }
 
-// A Guess describes the lines of a program that no statement, mapping or built-in format has read.
+// A Guess describes the lines that no statement, mapping or built-in format has read.
 type Guess struct {
-	Lines int64 `json:"lines"`
+	Lines int64 `json:"lines"` // how many were guessed
 
-	// Problem is the check that the reading fails, whatever the state of the cluster. The answer is then open. It may be empty.
+	// Problem is the check that the guess fails, whatever the state of the cluster; the state is then open.
 	Problem string `json:"problem,omitempty"`
 }
 
@@ -126,52 +136,52 @@ const (
 	InferredCause CauseKind = "inferred" // it would explain the symptoms, which are mostly silence
 )
 
-// An AnswerStep is one recommended action or check.
+// An AnswerStep is one action or check; words in capitals are placeholders for values that the logs do not show.
 type AnswerStep struct {
-	Says     string   `json:"says"`     // a whole sentence
-	Run      []string `json:"run"`      // commands as typed, without comments
-	On       *string  `json:"on"`       // where to run them: a node, or words such as "every member"
-	When     *string  `json:"when"`     // the condition under which to take it; nil for always
-	Destroys bool     `json:"destroys"` // it moves or deletes data, or is part of a repair that does
+	Says     string   `json:"says"`     // what to do, in whole sentences
+	Run      []string `json:"run"`      // the commands as typed, without remarks
+	On       *string  `json:"on"`       // where to run them: a node, or words such as "every member"; null for anywhere
+	When     *string  `json:"when"`     // the condition under which to take the step; null for always
+	Destroys bool     `json:"destroys"` // whether it moves or deletes data, or is part of a repair that does
 
-	// Heading is set on the step that introduces a procedure. Says has the same facts as sentences.
+	// Heading is set on the step that introduces a procedure; says has the same facts as sentences.
 	Heading *Heading `json:"heading,omitempty"`
-	// IsPart is set if the step belongs to the procedure of the preceding heading.
+	// IsPart says whether it belongs to the procedure of the last heading before it.
 	IsPart   bool `json:"in_procedure,omitempty"`
-	ReadOnly bool `json:"read_only,omitempty"` // its commands are known to change nothing
-	IsBackup bool `json:"backup,omitempty"`    // it copies the data of every member before any other step
+	ReadOnly bool `json:"read_only,omitempty"` // whether its commands are known to change nothing
+	IsBackup bool `json:"backup,omitempty"`    // whether it copies the data of every member before any other step
 
 	// IsFromQuote is set while the answer is built, if the step follows from a quoted line. Advice for the cause then comes second.
 	IsFromQuote bool `json:"-"`
 }
 
-// A Heading describes a procedure and its risks.
+// A Heading says what a procedure does, and what it risks.
 type Heading struct {
 	Title    string `json:"title"`              // an imperative sentence, without its condition
-	Destroys string `json:"destroys,omitempty"` // what is lost even if it succeeds
+	Destroys string `json:"destroys,omitempty"` // what is lost even if all goes well
 	NotWhen  string `json:"not_when,omitempty"` // when not to do it
-	Keep     string `json:"keep,omitempty"`     // whose data must be kept
-	Versions string `json:"versions,omitempty"` // of the system, where it matters
+	Keep     string `json:"keep,omitempty"`     // whose data must stay
+	Versions string `json:"versions,omitempty"` // the versions of the system that it is for
 	Origin   string `json:"origin,omitempty"`   // whether it was tested, and on what
-	Source   string `json:"source,omitempty"`   // the URL of its documentation
+	Source   string `json:"source,omitempty"`   // address of the page that describes it
 }
 
-// A KnownBug is a documented defect that matches both the version and a line of a log.
+// A KnownBug is a documented defect of a release that matches both the version and a line of a log.
 type KnownBug struct {
-	Product   string `json:"product"`
-	Version   string `json:"version"`
-	Fixed     string `json:"fixed"` // the first version of the same branch, or of a later one, without it
-	Says      string `json:"says"`  // a whole sentence
-	LosesData bool   `json:"loses_data"`
-	Source    string `json:"source"` // the URL of the upstream changelog entry, advisory or fix
-	Shown     Quote  `json:"shown"`
+	Product   string `json:"product"`    // the system that has it
+	Version   string `json:"version"`    // the version that the log prints
+	Fixed     string `json:"fixed"`      // the first later version without it, of the same branch or of a later one
+	Says      string `json:"says"`       // what goes wrong, as a sentence
+	LosesData bool   `json:"loses_data"` // it can lose or change committed data
+	Source    string `json:"source"`     // the URL of the project's changelog entry, advisory or fix
+	Shown     Quote  `json:"shown"`      // the line that has its signature
 }
 
-// An ErrorLine is the last unrecognised line at level error or above in a server's log.
+// An ErrorLine is an unrecognised line at level error or above: the last one in a server's log.
 type ErrorLine struct {
-	Lines   int64  `json:"lines"` // how many such lines that log has
-	Last    Quote  `json:"last"`
-	Message string `json:"message"` // of that line, with its error
+	Lines   int64  `json:"lines"`   // how many such lines its log has
+	Last    Quote  `json:"last"`    // the last of them
+	Message string `json:"message"` // its message, with its error
 	Reason  string `json:"reason"`  // what an error of its class means; may be empty
 }
 
@@ -216,11 +226,11 @@ const (
 
 // A Claim is one statement of an answer, in a form that can be checked against the events.
 type Claim struct {
-	Kind   ClaimKind `json:"kind"`
-	Nodes  []string  `json:"nodes,omitzero"`
-	Count  int       `json:"count,omitempty"`
-	Until  *string   `json:"until,omitempty"`  // RFC 3339
-	Reason string    `json:"reason,omitempty"` // why it does not hold; set in Answer.Withdrawn only
+	Kind   ClaimKind `json:"kind"`             // what it states, such as down, no-leader or recovered; later releases may add kinds
+	Nodes  []string  `json:"nodes,omitzero"`   // the nodes that it is about
+	Count  int       `json:"count,omitempty"`  // the figure that it states
+	Until  *string   `json:"until,omitempty"`  // RFC 3339: when the errors stopped; only for the kind ceased
+	Reason string    `json:"reason,omitempty"` // why it does not hold; only for a withdrawn claim
 }
 
 // A MemberStatus is the state of a member's process at the end of the logs.
@@ -240,32 +250,36 @@ func (s MemberStatus) IsAbsent() bool {
 	return s == MemberDown || s == MemberStopped || s == MemberUnreachable
 }
 
-// A MemberState is one row of the member table.
+// A MemberState is one member at the end of the logs: a row of the member table.
 type MemberState struct {
-	Name      string       `json:"name"`
-	Status    MemberStatus `json:"status"`
-	Role      *string      `json:"role"` // leader, follower, candidate or pre-candidate; nil if unknown, or if it is not running
-	Voter     bool         `json:"voter"`
-	Joint     string       `json:"joint,omitempty"` // "old" or "new" for a voter of only that half of a joint configuration
-	LastIndex *uint64      `json:"last_index"`
-	LastLine  *LineTime    `json:"last_line"` // of its own log; nil without one
-	Evidence  *LineTime    `json:"evidence"`  // the newest line that shows the status; nil if there is none
+	Name string `json:"name"` // its name
+
+	// Status is the state of its process. down: it logged a fatal error or refuses connections; stopped: it shut down cleanly; unreachable:
+	// it does not respond.
+	Status MemberStatus `json:"status"`
+
+	Role      *string   `json:"role"`            // its Raft role; null if unknown, or if it is not running
+	Voter     bool      `json:"voter"`           // whether it has a vote
+	Joint     string    `json:"joint,omitempty"` // for a voter of only one half of a joint configuration, which; else absent
+	LastIndex *uint64   `json:"last_index"`      // the last index of its Raft log; null if unknown
+	LastLine  *LineTime `json:"last_line"`       // the last line of its own log; null without one
+	Evidence  *LineTime `json:"evidence"`        // the newest line that shows the status; null if that is unknown
 
 	// IsInFinalShutdown is set if it was stopped with the whole cluster. Its clock may differ, so the times need not show that.
 	IsInFinalShutdown bool `json:"-"`
 
-	// Version is the last that its log states, such as 3.6.4. That of an embedded server follows its name: etcd 3.5.21.
+	// Version is the last version that its log states, such as 3.6.4, or etcd 3.5.21 for an embedded server; else absent.
 	Version string `json:"version,omitempty"`
 
-	// LastRole is set if the group has IsStatusInferred, and the member's log states a role or a start.
+	// LastRole is the last role that its log states; only in a group with status_inferred.
 	LastRole *LoggedRole `json:"last_role,omitempty"`
 }
 
 // A LineTime is the position of a line, with its time.
 type LineTime struct {
-	Source string    `json:"source"`
-	Line   int64     `json:"line"`
-	Time   time.Time `json:"time,omitzero"` // zero if the log prints none
+	Source string    `json:"source"`        // the input
+	Line   int64     `json:"line"`          // the line, from 1
+	Time   time.Time `json:"time,omitzero"` // RFC 3339; absent if the log prints none
 }
 
 // Members is the member table of one group. Clients and other programs are not in it.
@@ -330,12 +344,16 @@ func (t Members) LacksQuorum() bool {
 	})
 }
 
-// Data compares what the nodes of a group have stored, and recommends whose data to keep.
+// Data is what the nodes have stored, compared, and a recommendation of whose data to keep.
 type Data struct {
-	Risk  DataRisk   `json:"risk"`
-	Keep  []string   `json:"keep"` // nodes that have every entry of the compared nodes; empty if inconclusive
-	Says  string     `json:"says"` // whose data to keep and why, in whole sentences
-	Nodes []NodeData `json:"nodes"`
+	// Risk is what has happened to the data. lost: the nodes that serve lack committed entries that they once had; diverged: nodes hold
+	// different entries at one index, or belong to different clusters; forced: a node was forced to form a cluster, and others hold entries
+	// that it lacks.
+	Risk DataRisk `json:"risk"`
+
+	Keep  []string   `json:"keep"`  // the nodes that each have every entry of the compared nodes; empty if that cannot be determined
+	Says  string     `json:"says"`  // whose data to keep and why, in whole sentences
+	Nodes []NodeData `json:"nodes"` // one row for each node
 }
 
 // A DataRisk is what has happened to the data of a group.
@@ -349,22 +367,24 @@ const (
 	DataForced   DataRisk = "forced"   // a node was forced to form a cluster, and others hold entries that it lacks
 )
 
-// NodeData is what one node has stored, as far as its log, a status output or its data
-// directory shows. A figure that none of them gives is nil.
+// NodeData is what one node has stored, by its log, a status output or its data directory; null is unknown.
 type NodeData struct {
-	Node         string  `json:"node"`
-	LastTerm     *uint64 `json:"last_term"` // of its last entry
-	LastIndex    *uint64 `json:"last_index"`
-	Commit       *uint64 `json:"commit"`
-	Applied      *uint64 `json:"applied"`
-	IsCurrent    bool    `json:"current"` // LastIndex is final; otherwise it is a lower bound
-	ClusterID    string  `json:"cluster_id"`
-	StartedEmpty bool    `json:"started_empty"` // it started without data after the group had had a leader
-	Forced       bool    `json:"forced"`        // it was forced to form a cluster, by a flag or a recovery file
-	Damage       string  `json:"damage"`        // what is unreadable or missing; empty if no damage is known
-	IsOut        bool    `json:"out"`           // it has exited or is unreachable
-	IsStored     bool    `json:"stored"`        // the figures were read from its data directory
-	From         *Where  `json:"from"`          // the line that gives LastIndex
+	Node      string  `json:"node"`       // its name
+	LastTerm  *uint64 `json:"last_term"`  // the term of its last entry
+	LastIndex *uint64 `json:"last_index"` // the index of its last entry
+	Commit    *uint64 `json:"commit"`     // the newest commit index that it shows
+	Applied   *uint64 `json:"applied"`    // the newest entry that its database shows as applied
+
+	// IsCurrent says whether last_index holds at the end; else it is a lower bound: the node may have got more entries since.
+	IsCurrent bool `json:"current"`
+
+	ClusterID    string `json:"cluster_id"`    // the id of its cluster; empty if unknown
+	StartedEmpty bool   `json:"started_empty"` // whether it started without data after the group had had a leader
+	Forced       bool   `json:"forced"`        // whether it was forced to form a cluster, by a flag or a recovery file
+	Damage       string `json:"damage"`        // what cannot be read or is missing; empty if nothing shows any
+	IsOut        bool   `json:"out"`           // whether it has exited or is unreachable
+	IsStored     bool   `json:"stored"`        // whether the figures were read from its data directory
+	From         *Where `json:"from"`          // the line that gives last_index
 }
 
 // FindNewest returns one of nodes that has all the data of the others, or "" if the figures are inconclusive. d may be nil.
@@ -420,27 +440,27 @@ func orZero(n *uint64) uint64 {
 	return *n
 }
 
-// A Replay is the result of checking the trace of a hand-written Raft against the rules of the Raft paper,
-// or the calls of a program against the contract of its Raft library.
+// A Replay is the result of checking a trace against the rules of the Raft paper, or the contract of a library.
 type Replay struct {
 	Deviations []Deviation `json:"deviations"`      // best first
-	Scene      *Scene      `json:"scene,omitempty"` // of the first deviation, unless that is only a hint
+	Scene      *Scene      `json:"scene,omitempty"` // of the first deviation; absent if that is a panic or only a hint
 
-	// Untraced lists the fields whose trace failed its self-check, such as commit. The rules that need them were skipped.
+	// Untraced has the fields whose trace failed its self-check, such as commit; the rules that need them were skipped.
 	Untraced []string `json:"untraced,omitzero"`
-	// IsIncomplete is set if lines are missing from the trace. A deviation that rests on an absent line may be wrong.
+	// IsIncomplete is set if lines are missing from the trace; a deviation that rests on an absent line may be wrong.
 	IsIncomplete bool `json:"incomplete,omitempty"`
-	// Agreed is set if a test of a service failed although Raft did its part: it is the index up to which the
-	// trace shows the same commands committed and applied in order.
+	// Agreed is set if a test of a service failed although Raft did its part: the index up to which Raft committed and applied the same
+	// commands in order.
 	Agreed uint64 `json:"agreed,omitempty"`
 
-	Ending *Ending `json:"ending,omitempty"` // of a run that has failed; may be nil
+	Ending *Ending `json:"ending,omitempty"` // how far the cluster had got when the run failed
 
 	// These are set for a trace of calls.
-	Contract  string  `json:"contract,omitempty"` // the library whose contract was checked
+
+	Contract  string  `json:"contract,omitempty"` // for a trace of calls: the library whose contract was checked
 	Cut       *Where  `json:"cut,omitempty"`      // the line from which calls are missing; nothing after it was judged
 	IsAtLimit bool    `json:"at_limit,omitempty"` // the cut is where the tracer reached its size limit
-	Errors    []Quote `json:"errors,omitzero"`    // the program's panics, and its errors from the last write to the failure
+	Errors    []Quote `json:"errors,omitzero"`    // the program's panics, and its most frequent errors from the last write to the failure
 }
 
 // IsExplained reports whether the first deviation leads to the failure at the end of the trace. r may be nil.
@@ -448,69 +468,75 @@ func (r *Replay) IsExplained() bool {
 	return r != nil && len(r.Deviations) > 0 && r.Deviations[0].Explains
 }
 
-// A Deviation is one rule that nodes broke at one place in the code. Node, Summary and Proof describe the
-// occurrence that explains the failure best.
+// A Deviation is one rule that was broken at one place in the code; also a panic, a hang or a data race; node, summary and proof describe
+// the occurrence that explains the failure best.
 type Deviation struct {
 	Rule string `json:"rule"` // a name that raftdiag explain knows
-	// Parts has the part of Raft that the rule belongs to. A second part is the handler that was running,
-	// or one that the trace cannot distinguish from the first.
+	// Parts are the rule's part of Raft, and possibly the running handler or a part that looks the same; none for a mere harm.
 	Parts    []string  `json:"parts"`
-	Node     string    `json:"node"` // empty for a panic
-	Must     bool      `json:"must"` // the rule protects safety; any other is needed for progress
-	Count    int       `json:"count"`
-	Location *Location `json:"location"` // nil if the trace has none
-	Proof    []Quote   `json:"proof"`    // in the order of the trace
+	Node     string    `json:"node"`     // of the occurrence that is described; empty for a panic, a hang or a data race
+	Must     bool      `json:"must"`     // the rule protects safety; any other is needed for progress
+	Count    int       `json:"count"`    // how often it occurred
+	Location *Location `json:"location"` // the code that acted, or should have; null if the trace does not say
+	Proof    []Quote   `json:"proof"`    // the lines that prove it, in the order of the trace or the logs
 
-	Nodes    []string `json:"nodes"`    // all that broke the rule there
+	Nodes    []string `json:"nodes"`    // all nodes that broke the rule there
 	Unsafe   bool     `json:"unsafe"`   // the trace proves a safety violation
 	Explains bool     `json:"explains"` // it can have caused the failure
-	Cause    *string  `json:"cause"`    // the matching name from the cause catalogue
+	Cause    *string  `json:"cause"`    // the name of the catalogue that fits it, or null
 
-	// IsInvariant is set for a breach that the [Audit] found.
-	IsInvariant bool `json:"invariant,omitempty"`
+	IsInvariant bool `json:"invariant,omitempty"` // the audit of the whole run found it
 
 	// Each of these is one or more whole sentences.
-	Summary  string `json:"summary"`
-	Earlier  string `json:"earlier,omitempty"` // the first occurrence, if that reads differently
-	NextStep string `json:"next_step"`         // cites the Raft paper, or the library's documentation
 
-	// These are set for a rule of a library's contract.
-	Call   string         `json:"call,omitempty"` // the method or field that is missing or misused
-	Level  DeviationLevel `json:"level,omitempty"`
-	IsNear bool           `json:"near,omitempty"` // the mistake may be in untraced code, and Location is where it shows
-	// IsSuspect is set if the deviation can stop writes, but the trace does not prove it to be a mistake.
-	IsSuspect bool `json:"suspect,omitempty"`
+	Summary  string `json:"summary"`           // what happened, as a sentence
+	Earlier  string `json:"earlier,omitempty"` // the first occurrence of a violation, if that reads differently
+	NextStep string `json:"next_step"`         // how to meet the rule, with its place in the Raft paper or in the library's documentation
+
+	Call string `json:"call,omitempty"` // for a library's contract: the method or field that is missing or misused
+
+	// Level is set for a library's contract: fault (work or data was lost), latent (no harm yet) or hint (a correct program can do this).
+	Level DeviationLevel `json:"level,omitempty"`
+
+	// IsNear is set if the mistake may be in Storage, the transport or the state machine, and location is where it shows.
+	IsNear bool `json:"near,omitempty"`
+
+	IsSuspect bool `json:"suspect,omitempty"` // it can stop writes, but the trace does not prove it to be a mistake
 	// Loss is set for appends, snapshots or their responses that are known to end before or after they are sent.
 	Loss *MessageLoss `json:"loss,omitempty"`
 	// StopsWrites is set if no write can take effect although Raft commits it, as when every node skips every command.
 	StopsWrites bool `json:"stops_writes,omitempty"`
 
-	// Certainty says how sure it is that the deviation caused the failure. It is empty if that is proven, or not claimed.
+	// Certainty is likely or possible, if it is not proven that the deviation caused the failure; absent if that is proven, or not claimed.
 	Certainty Certainty `json:"certainty,omitempty"`
 
 	// These are set where stacks were read.
-	Callers []Location        `json:"callers,omitzero"` // of Location, in the user's code, innermost first
-	Related []RelatedLocation `json:"related,omitzero"` // the first screen shows these below Location
-	Stacks  []Stack           `json:"stacks,omitzero"`  // of the goroutines that are involved
+
+	Callers []Location `json:"callers,omitzero"` // the callers of location in the user's code, innermost first; absent without a stack
+
+	// Related has further lines that it involves, such as the one that took a lock; the first screen shows them below location.
+	Related []RelatedLocation `json:"related,omitzero"`
+
+	Stacks []Stack `json:"stacks,omitzero"` // of the goroutines in a hang or a data race
 }
 
-// A MessageLoss says which hypothesis holds for the messages that end at the line of a deviation.
+// A MessageLoss has the hypothesis that holds for the messages that end at the line of a deviation.
 type MessageLoss struct {
 	Point string `json:"failure_point"` // no-broadcast, no-response or no-delivery
-	Type  string `json:"type"`          // of the messages
+	Type  string `json:"type"`          // the type of the messages
 }
 
-// A RelatedLocation is a further line that a deviation involves, such as the one that took a lock.
+// A RelatedLocation is a further line that a deviation involves.
 type RelatedLocation struct {
-	Label    string   `json:"label"` // precedes the location: "locked at"
-	Location Location `json:"location"`
+	Label    string   `json:"label"`    // the words that precede the location, such as: locked at
+	Location Location `json:"location"` // the line
 }
 
 // A Stack is the calls in the user's code of one or more goroutines.
 type Stack struct {
-	Label  string     `json:"label"` // their part in the deviation: "holds the mutex"
-	State  string     `json:"state"` // as the runtime prints it; read or write for a data race
-	Count  int        `json:"count"`
+	Label  string     `json:"label"`  // their part in the deviation, such as "holds the mutex"
+	State  string     `json:"state"`  // as the Go runtime prints it; read or write for a data race
+	Count  int        `json:"count"`  // how many goroutines have this stack
 	Frames []Location `json:"frames"` // innermost first
 }
 

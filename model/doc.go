@@ -19,6 +19,12 @@
 //
 // This package imports only the standard library. It contains no log formats and no analysis.
 //
+// # Comments of the JSON types
+//
+// The comments of Report, Status, Symptom, Config and the types in them are the descriptions in docs/report.schema.json and
+// docs/event.schema.json. They therefore name keys, and say null or absent for a nil or zero value. Only the first paragraph is
+// published, without its lead, such as "A Report is". After a change, run go generate ./internal/dev/schemagen.
+//
 // # Files
 //
 //	event.go       Event, its kinds and fields, and the basic Raft types

@@ -3,20 +3,19 @@ package model
 // An Ending is how far a traced cluster had got when its run ended.
 type Ending struct {
 	Time      string  `json:"time"`       // of the failure: the start of the shutdown, or else the last line
-	LastWrite *string `json:"last_write"` // when a proposed entry was last committed; nil if none was
+	LastWrite *string `json:"last_write"` // when a proposed entry was last committed; null if the trace shows none
 
-	// IsHalted is set if the trace shows that the cluster could not have committed another write.
-	IsHalted bool `json:"halted"`
+	IsHalted bool `json:"halted"` // the trace shows that the cluster could not have committed another write
 
-	// SendError is an error of its transport that the program kept printing up to the failure. It may be nil.
+	// SendError is an error of its transport that the program kept printing up to the failure.
 	SendError *Quote `json:"send_error,omitempty"`
 
-	Pending []Obligation `json:"pending"` // the oldest first
+	Pending []Obligation `json:"pending"` // the open obligations, the oldest first
 }
 
-// An Obligation is work that was still open at the end of a trace. That alone is no mistake: it may have been in flight.
+// An Obligation is work that was open at the end of a trace; it may just have been in flight.
 type Obligation struct {
-	Kind    ObligationKind `json:"kind"`
+	Kind    ObligationKind `json:"kind"`    // the step that it waits for: election, proposal, ready, response, commit or apply
 	Nodes   []string       `json:"nodes"`   // that owe the work, or wait for it
 	Age     float64        `json:"age"`     // seconds for which it had been open
 	Summary string         `json:"summary"` // a sentence that includes the age

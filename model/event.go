@@ -85,14 +85,13 @@ type Progress struct {
 	Inflight        uint64
 }
 
-// A Config is a group's membership. VotersOutgoing is empty unless the
-// configuration is joint.
+// A Config is a group's membership.
 type Config struct {
-	Voters         []NodeID `json:"voters"`
-	VotersOutgoing []NodeID `json:"voters_outgoing,omitempty"`
-	Learners       []NodeID `json:"learners,omitempty"`
-	LearnersNext   []NodeID `json:"learners_next,omitempty"`
-	AutoLeave      bool     `json:"auto_leave,omitempty"`
+	Voters         []NodeID `json:"voters"`                    // the voters; in a joint configuration, the incoming ones
+	VotersOutgoing []NodeID `json:"voters_outgoing,omitempty"` // the outgoing voters; absent unless the configuration is joint
+	Learners       []NodeID `json:"learners,omitempty"`        // the members without a vote
+	LearnersNext   []NodeID `json:"learners_next,omitempty"`   // the outgoing voters that become learners when the joint configuration ends
+	AutoLeave      bool     `json:"auto_leave,omitempty"`      // the joint configuration ends without a further proposal
 }
 
 // String prints the configuration as etcd raft does: voters=(1 2 3).
@@ -838,15 +837,18 @@ type Tracer struct {
 
 // A Location is a line in the source of the traced program.
 type Location struct {
-	File     string   `json:"file"` // with slashes; relative to the module root, if that is known
-	Line     int      `json:"line"`
-	Function string   `json:"function"`
-	Guards   []string `json:"guards,omitzero"`  // the functions that the guarding condition calls
-	Source   string   `json:"source,omitempty"` // the text of the line; never taken from a trace
-	// Before and After are the lines around Source, for the main locations of a deviation. Indent is that of Source.
+	File     string   `json:"file"`            // path with slashes; relative to the module root, if that is known
+	Line     int      `json:"line"`            // line number, from 1
+	Function string   `json:"function"`        // the enclosing function; empty if unknown
+	Guards   []string `json:"guards,omitzero"` // the functions that the guarding condition calls; absent if none are known
+
+	// Source is the text of the line, which is never taken from a trace; absent unless it is in the module under test, and with --redact.
+	Source string `json:"source,omitempty"`
+
+	// Before has the lines above source, for the main locations of a deviation.
 	Before []string `json:"before,omitzero"`
-	After  []string `json:"after,omitzero"`
-	Indent string   `json:"indent,omitempty"`
+	After  []string `json:"after,omitzero"`   // the lines below source
+	Indent string   `json:"indent,omitempty"` // the white space that precedes source
 }
 
 // String returns FILE:LINE.

@@ -1,21 +1,20 @@
 package model
 
-// An Incident is a period in which a group had a fault: one episode, or several that overlap, such as a member that is down and the
-// outage that follows from it. Its state, hypothesis and cause are those of its main episode.
+// An Incident is a period in which a group had a fault: one episode, or several that overlap, such as a member that is down and the outage
+// that follows from it; its state, hypothesis and cause are those of its main episode.
 type Incident struct {
-	Start   *string `json:"start"` // RFC 3339; nil in logs without timestamps
-	End     *string `json:"end"`   // nil while it lasts, and in such logs
-	Ongoing bool    `json:"ongoing"`
+	Start   *string `json:"start"`   // when it began, RFC 3339; null in logs without timestamps
+	End     *string `json:"end"`     // when it ended; null while it lasts, and in logs without timestamps
+	Ongoing bool    `json:"ongoing"` // whether it lasts to the end of the logs
 
-	State        AnswerState `json:"state"` // while it lasted, or now: down, impaired or open
-	FailurePoint *string     `json:"failure_point"`
-	OpenPoints   []string    `json:"open_points,omitzero"` // as in Answer
-	Nodes        []string    `json:"nodes"`
-	Cause        *string     `json:"cause"`     // a name from the cause catalogue
-	Certainty    Certainty   `json:"certainty"` // of the cause; without one, of the state
-	Headline     string      `json:"headline"`
-	Evidence     []Quote     `json:"evidence"`
+	State        AnswerState `json:"state"`                // the state of the group while it lasted, or at the end of the logs
+	FailurePoint *string     `json:"failure_point"`        // the hypothesis that is confirmed, for the group or for the nodes named
+	OpenPoints   []string    `json:"open_points,omitzero"` // the hypotheses between which the lines do not decide
+	Nodes        []string    `json:"nodes"`                // the nodes that it is about
+	Cause        *string     `json:"cause"`                // a name from the cause catalogue
+	Certainty    Certainty   `json:"certainty"`            // of the cause; without one, of the state
+	Headline     string      `json:"headline"`             // what happened, in one or two sentences
+	Evidence     []Quote     `json:"evidence"`             // the lines that show it, the strongest first
 
-	// Episodes are indexes into those of the group. The first is the main one.
-	Episodes []int `json:"episodes"`
+	Episodes []int `json:"episodes"` // indexes into the group's episodes; the first is the main one
 }

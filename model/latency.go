@@ -62,71 +62,72 @@ func (w *WriteTime) Total() (sum time.Duration) {
 	return sum
 }
 
-// A Latency sums up the times of a group's writes. In a long log, its figures come from an even sample.
+// A Latency is how long the writes of a group take; in a long log, the figures come from an even sample.
 type Latency struct {
-	Writes   int64 `json:"writes"`   // that were appended and committed within the logs
+	Writes   int64 `json:"writes"`   // the entries that were appended and committed within the logs
 	Measured int   `json:"measured"` // the size of the sample
 
-	Median     time.Duration `json:"median_ns"` // of the commit latency
-	P99        time.Duration `json:"p99_ns"`
-	Resolution time.Duration `json:"resolution_ns"` // of the timestamps; 0 if they have nanoseconds
+	Median     time.Duration `json:"median_ns"`     // the median time from a proposal to its commit, by the leader's clock
+	P99        time.Duration `json:"p99_ns"`        // its 99th percentile
+	Resolution time.Duration `json:"resolution_ns"` // the resolution of the timestamps; 0 if they have nanoseconds
 
-	// These are as in [WriteTime], for most writes.
-	StartsAtSend bool `json:"starts_at_send,omitempty"`
+	StartsAtSend bool `json:"starts_at_send,omitempty"` // for most writes, proposals are not logged, so times begin with the first append
+
+	// EndsAtQuorum is set if for most writes commits are not logged, so the latency ends with the response that completes the quorum.
 	EndsAtQuorum bool `json:"ends_at_quorum,omitempty"`
 
-	Steps []StepLatency `json:"steps"` // along the path that completed each quorum
-	Nodes []StepLatency `json:"nodes"` // by step and node, also for followers that no quorum waited for
+	Steps []StepLatency `json:"steps"` // the steps along the path that completed each quorum
+	Nodes []StepLatency `json:"nodes"` // the steps by node, also of followers that no quorum waited for
 
-	Slowdown *Slowdown `json:"slowdown,omitempty"`
+	Slowdown *Slowdown `json:"slowdown,omitempty"` // set if the latency has risen severalfold, and stayed there until the last commit
 
-	Slow *SlowWrites `json:"slow,omitempty"` // nil if no write takes much longer than the median
+	Slow *SlowWrites `json:"slow,omitempty"` // the writes that take several times the median; absent if there are none
 
 	// SlowFollowers are the steps of the followers that are often far slower than the commits, which did not wait for them.
 	SlowFollowers []StepLatency `json:"slow_followers,omitzero"`
 
-	// Since and Until are RFC 3339. They are set if the figures cover only the writes that begin in a time range.
-	Since string `json:"since,omitempty"`
-	Until string `json:"until,omitempty"`
+	Since string `json:"since,omitempty"` // with --since, the start of the time range in which the writes begin, RFC 3339
+	Until string `json:"until,omitempty"` // with --until, its end
 }
 
 // SlowWrites are the measured writes that take several times the median latency.
 type SlowWrites struct {
-	Count  int           `json:"count"`
-	Median time.Duration `json:"median_ns"`
+	Count  int           `json:"count"`     // their number
+	Median time.Duration `json:"median_ns"` // their median latency
 
-	// Step is where they spend most of their time. It is empty if there is no such step, or the logs do not show it.
+	// Step is the step in which they spend most of their time; absent if the logs show none.
 	Step    LatencyStep `json:"step,omitempty"`
-	Percent int         `json:"percent,omitempty"` // of their time
-	Nodes   []string    `json:"nodes,omitzero"`    // as in [StepTime]
+	Percent int         `json:"percent,omitempty"` // its share of their time
+
+	// Nodes are the nodes on which they spend it: the followers for a step of a link, and otherwise the leader.
+	Nodes []string `json:"nodes,omitzero"`
 }
 
-// A StepLatency sums up one step.
+// A StepLatency is how long one step of the writes takes.
 type StepLatency struct {
-	Step   LatencyStep   `json:"step"`
-	Node   string        `json:"node,omitempty"` // as in [StepTime]; empty for all nodes
+	Step   LatencyStep   `json:"step"`           // the step; those that the logs do not separate are joined by a plus sign
+	Node   string        `json:"node,omitempty"` // the follower for network and follower, and otherwise the leader; absent for all nodes
 	Count  int           `json:"count"`          // the measured writes that have the step
 	OnPath int           `json:"on_path"`        // those of them whose quorum this node completed or led
-	Median time.Duration `json:"median_ns"`
-	P99    time.Duration `json:"p99_ns"`
+	Median time.Duration `json:"median_ns"`      // the median time
+	P99    time.Duration `json:"p99_ns"`         // its 99th percentile
 }
 
-// A Slowdown is a severalfold rise of the latency that lasts until the last commit. Its durations are medians.
+// A Slowdown is a severalfold rise of the latency that lasts until the last commit; it changes no state or verdict.
 type Slowdown struct {
-	Since  string        `json:"since"` // RFC 3339, by the leader's clock: the start of the first slow write
-	Before time.Duration `json:"before_ns"`
-	After  time.Duration `json:"after_ns"`
+	Since  string        `json:"since"`     // the start of the first slow write, by the leader's clock, RFC 3339
+	Before time.Duration `json:"before_ns"` // the median latency before it
+	After  time.Duration `json:"after_ns"`  // the median latency since then
 
-	// IncludesApply is set if only applying has slowed down. Before and After then last until the entry is applied.
-	IncludesApply bool `json:"includes_apply,omitempty"`
+	IncludesApply bool `json:"includes_apply,omitempty"` // only applying has slowed down, so both medians last until the entry is applied
 
-	Steps []SlowStep `json:"steps"` // that account for the rise, the largest first; empty if the logs do not show them
+	Steps []SlowStep `json:"steps"` // the steps that account for the rise, the largest first; empty if the logs do not show them
 }
 
-// A SlowStep is a step that takes longer since a [Slowdown].
+// A SlowStep is a step that takes longer since a slowdown.
 type SlowStep struct {
-	Step   LatencyStep   `json:"step"`
-	Nodes  []string      `json:"nodes"` // on which it is slow
-	Before time.Duration `json:"before_ns"`
-	After  time.Duration `json:"after_ns"`
+	Step   LatencyStep   `json:"step"`      // the step; those that the logs do not separate are joined by a plus sign
+	Nodes  []string      `json:"nodes"`     // the nodes on which it is slow
+	Before time.Duration `json:"before_ns"` // its median before the slowdown
+	After  time.Duration `json:"after_ns"`  // its median since then
 }

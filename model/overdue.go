@@ -23,25 +23,24 @@ func (o Owed) IsOfMembers() bool { return o == OwedFollowerCommit || o == OwedAp
 
 // An Overdue is what is still owed at the end of a program's logs, where no single entry shows that.
 type Overdue struct {
-	What     Owed     `json:"what"`
-	Nodes    []string `json:"nodes"` // that owe it; empty if the whole cluster does
-	Evidence []Quote  `json:"evidence"`
+	What     Owed     `json:"what"`     // the first step of a write that is overdue
+	Nodes    []string `json:"nodes"`    // the nodes that owe it; empty if the whole cluster does
+	Evidence []Quote  `json:"evidence"` // the lines that show it
 }
 
 // An Explanation is what the rules of Raft and the program's own errors say of an ongoing finding in its logs.
 type Explanation struct {
-	// Deviation is the first broken rule of the step at which writes stop. That it is broken is a fact, and that it is the cause is likely.
+	// Deviation is the first broken rule of the step at which writes stop; absent if none is; that it is broken is a fact, and that it is
+	// the cause is likely.
 	Deviation *Deviation `json:"deviation,omitempty"`
-	Errors    []Quote    `json:"errors,omitzero"` // the program's own, which begin with the finding
+	Errors    []Quote    `json:"errors,omitzero"` // the program's own errors that begin with the finding
 
-	// Missing is set without a deviation. It lists what to log so that another rule of that step can be tested.
-	Missing []string `json:"missing,omitzero"`
+	Missing []string `json:"missing,omitzero"` // without a deviation: what to log so that another rule of that step can be tested
 
-	// These are set without a deviation too, and may be empty. History says in sentences what the node at fault has gone through since it
-	// was last right. NextStep is the measurement that narrows the finding down.
+	// History is set without a deviation: what the node at fault has gone through since it was last right, in sentences.
 	History      string  `json:"history,omitempty"`
-	HistoryLines []Quote `json:"history_lines,omitzero"`
-	NextStep     string  `json:"next_step,omitempty"`
+	HistoryLines []Quote `json:"history_lines,omitzero"` // the lines of that history
+	NextStep     string  `json:"next_step,omitempty"`    // without a deviation: the measurement that narrows the finding down
 }
 
 // Quotes returns the lists of lines that x quotes. x may be nil.

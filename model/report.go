@@ -57,18 +57,20 @@ const (
 
 // A Report is everything that one analysis found.
 type Report struct {
-	Schema  string      `json:"schema"`
-	Verdict *RunVerdict `json:"verdict"` // nil if no input yielded a Raft event
-	Summary string      `json:"summary"`
-	Answer  *Answer     `json:"answer" schema:"optional"` // nil if no input yielded a Raft event
-	Inputs  []Input     `json:"inputs"`
-	Groups  []Group     `json:"groups"`
-	Notes   []string    `json:"notes"` // about the inputs as a whole: what could not be attributed, ranges that do not overlap
+	Schema  string      `json:"schema"`                   // version of this form
+	Verdict *RunVerdict `json:"verdict"`                  // the worst of the groups' verdicts; null if no input yielded a Raft event
+	Summary string      `json:"summary"`                  // the worst finding, in one sentence
+	Answer  *Answer     `json:"answer" schema:"optional"` // the answer of the worst affected group; null if no input yielded a Raft event
+	Inputs  []Input     `json:"inputs"`                   // what was read
+	Groups  []Group     `json:"groups"`                   // the findings of each Raft group
 
-	System   System     `json:"system" schema:"optional"`   // UnknownSystem if it is unidentified, or the logs mix systems
-	Harmless []Harmless `json:"harmless" schema:"optional"` // the most alarming first
+	// Notes are remarks on the inputs as a whole: what could not be attributed, ranges that do not overlap.
+	Notes []string `json:"notes"`
+
+	System   System     `json:"system" schema:"optional"`   // the system that wrote the logs; empty if unknown, or if there are several
+	Harmless []Harmless `json:"harmless" schema:"optional"` // lines that look alarming and are not the cause, the most alarming first
 	Headline string     `json:"headline" schema:"optional"` // the worst finding in a few words
-	Ongoing  bool       `json:"ongoing" schema:"optional"`  // an episode is not over when the logs end
+	Ongoing  bool       `json:"ongoing" schema:"optional"`  // whether an episode is still in progress when the logs end
 
 	// ShowsPayloads is set if the outputs for people are to show credentials, as its quotes then show payloads.
 	ShowsPayloads bool `json:"-"`
@@ -76,7 +78,9 @@ type Report struct {
 	// Stopped is set if nothing was read, and some regular kinds of line stop before the logs end.
 	Stopped *StoppedLines `json:"stopped,omitempty"`
 
-	// HealthyGroups are, in the JSON form, the groups that are [Group.Short].
+	// HealthyGroups are the healthy groups except the first, if there are more than 1,000 groups; these are omitted from groups.
+	//
+	// Only the JSON form has them. They are the groups that are [Group.Short].
 	HealthyGroups []HealthyGroup `json:"healthy_groups,omitempty"`
 }
 
@@ -88,10 +92,12 @@ const MostWhole = 1000
 // its table.
 const MostTables = 16
 
-// A HealthyGroup summarises a healthy group in a report with more than [MostWhole] groups.
+// A HealthyGroup is a healthy group among more than 1,000.
+//
+// That limit is [MostWhole].
 type HealthyGroup struct {
-	Group   string `json:"group"`
-	Summary string `json:"summary"`
+	Group   string `json:"group"`   // its name
+	Summary string `json:"summary"` // the finding in a sentence
 }
 
 // Short reports whether the group was reduced to its name, verdict and summary; see [MostWhole].
@@ -99,52 +105,58 @@ func (g *Group) Short() bool { return g.Verdict == Healthy && g.Nodes == nil && 
 
 // An Input is one source and what was read from it.
 type Input struct {
-	Source        string  `json:"source"`
-	Node          *string `json:"node"`   // nil if unknown or several
-	Format        string  `json:"format"` // empty if not recognised
-	Lines         int64   `json:"lines"`
-	Events        int64   `json:"events"`
-	Garbled       int64   `json:"garbled"`
-	Unknown       int64   `json:"unattributed"` // events that could not be attributed to a node
-	First         *string `json:"first"`        // RFC 3339
-	Last          *string `json:"last"`
-	LastLine      string  `json:"last_line,omitempty"`    // set if lines unrelated to Raft follow the last event
+	Source        string  `json:"source"`                 // file name as given or found, or - for standard input
+	Node          *string `json:"node"`                   // the node that wrote it; null if unknown or several
+	Format        string  `json:"format"`                 // how it was read; empty if not recognised
+	Lines         int64   `json:"lines"`                  // lines read
+	Events        int64   `json:"events"`                 // facts read from them
+	Garbled       int64   `json:"garbled"`                // lines that begin like a Raft line and cannot be read
+	Unknown       int64   `json:"unattributed"`           // events that could not be attributed to a node
+	First         *string `json:"first"`                  // earliest time, RFC 3339; null without times
+	Last          *string `json:"last"`                   // latest time
+	LastLine      string  `json:"last_line,omitempty"`    // time of the last line, if unrelated lines follow the last Raft event
 	IsDateGuessed bool    `json:"date_guessed,omitempty"` // its lines print no year, or no date
-	Incarnation   int     `json:"incarnations"`
-	Error         *string `json:"error"`
-	System        System  `json:"system" schema:"optional"`
-	Missed        int64   `json:"missed" schema:"optional"` // unrecognised Raft lines near its start; counted if few were recognised
+	Incarnation   int     `json:"incarnations"`           // runs of the process
+	Error         *string `json:"error"`                  // why nothing, or not all, was read; null if all went well
 
-	// IsHeuristic is set if no exact rule matched any line, so that all events were parsed heuristically.
+	// System is the system that wrote it, or the distribution that runs it (raftdiag explain systems); empty if unknown; later releases may
+	// add names.
+	System System `json:"system" schema:"optional"`
+
+	// Missed is how many of its first 8192 lines mention Raft and were not recognised; counted only if fewer than a third of all lines were
+	// recognised, else 0.
+	Missed int64 `json:"missed" schema:"optional"`
+
+	// IsHeuristic is set if no exact rule recognised a line: all its events were parsed heuristically.
 	IsHeuristic bool `json:"heuristic,omitempty"`
 
-	// IsPassedOver marks another program's file that was found among server logs. Such rows come last.
+	// IsPassedOver is set for another program's file that was found among server logs, and skipped; such inputs come last.
 	IsPassedOver bool `json:"passed_over,omitempty"`
 
-	// WithoutRaft is set if no event was read and the log comes from a known program that does not use Raft.
+	// WithoutRaft is set if nothing was read, and the log is of a known program without Raft.
 	WithoutRaft *WithoutRaft `json:"without_raft,omitempty"`
 
-	// LastError is set if no event was read, and one of the last lines reports an error.
+	// LastError is set if nothing was read, and one of the last lines reports an error.
 	LastError *LastError `json:"last_error,omitempty"`
 
 	// LastText is the last line of standard input, if that has neither an event nor an error.
 	LastText *Quote `json:"last_text,omitempty"`
 }
 
-// WithoutRaft describes a program that elects a leader in another way, such as ZooKeeper, or a test runner's output in which no node ran.
+// WithoutRaft describes a program that elects a leader without Raft, such as ZooKeeper, or a test runner's output in which no node ran.
 type WithoutRaft struct {
-	Program string `json:"program"`
-	Says    string `json:"says"` // whole sentences
-	Hint    string `json:"hint"` // where to look instead
+	Program string `json:"program"` // its name
+	Says    string `json:"says"`    // what it does in place of Raft, in whole sentences
+	Hint    string `json:"hint"`    // where to look instead
 }
 
-// StoppedLines hint at a stall in logs whose meaning is unknown.
+// StoppedLines are a hint at a stall in logs whose meaning is unknown.
 type StoppedLines struct {
-	Lines []Quote  `json:"lines"` // the last of each kind
+	Lines []Quote  `json:"lines"` // the last line of each kind that stopped
 	Run   []string `json:"run"`   // the commands that read the logs through a mapping
 }
 
-// A Group holds the findings for one Raft group.
+// A Group holds the findings of one Raft group.
 type Group struct {
 	// BadGuess is set if its findings were withdrawn, and says why. The answer has it as the problem of its [Guess].
 	BadGuess string `json:"-"`
@@ -152,62 +164,70 @@ type Group struct {
 	// VerdictOfFindings is set if its answer has made Verdict worse. The answer is made from this one.
 	VerdictOfFindings RunVerdict `json:"-"`
 
-	Group      string      `json:"group"`
-	Verdict    RunVerdict  `json:"verdict"`
-	Summary    string      `json:"summary"`
-	Answer     *Answer     `json:"answer,omitempty"`
-	Test       string      `json:"test,omitempty"` // the failed Go test that wrote these logs, if any
-	Alike      int         `json:"alike"`          // the number of similar groups that it represents, including itself
-	Voters     []string    `json:"voters"`         // as far as known
-	Nodes      []NodeState `json:"nodes"`
-	Hypotheses []Finding   `json:"hypotheses"` // over the whole log
-	Violations []Violation `json:"violations"`
-	Episodes   []Episode   `json:"episodes"`
-	Notes      []Note      `json:"notes"`
-	Ledgers    Ledgers     `json:"ledgers"`
-	Headline   string      `json:"headline" schema:"optional"`
-	Ongoing    bool        `json:"ongoing" schema:"optional"` // an episode is not over when the logs end
-	Lanes      []Lane      `json:"lanes" schema:"optional"`   // set for the worst group, in the JSON output of analyze
+	Group   string     `json:"group"`            // its name; may be empty
+	Verdict RunVerdict `json:"verdict"`          // the worst of what was found in it
+	Summary string     `json:"summary"`          // the same in one sentence
+	Answer  *Answer    `json:"answer,omitempty"` // the answer for this group; absent in reports of older releases
+	Test    string     `json:"test,omitempty"`   // the Go test that failed, where these are its logs; else absent
 
-	// Incidents joins the episodes that overlap, in the order of time. It is set for logs with messages and for recordings, and
-	// is nil in reports of older releases.
+	// Alike is how many groups with the same finding it represents, including itself; 0 or 1 for itself only.
+	Alike int `json:"alike"`
+
+	Voters     []string    `json:"voters"`                     // the voters, as far as known
+	Nodes      []NodeState `json:"nodes"`                      // the state of each node at the end of its log
+	Hypotheses []Finding   `json:"hypotheses"`                 // all eight, in the order of the gates, over the whole log
+	Violations []Violation `json:"violations"`                 // impossible states
+	Episodes   []Episode   `json:"episodes"`                   // stalls, in order of time
+	Notes      []Note      `json:"notes"`                      // observations that are not faults
+	Ledgers    Ledgers     `json:"ledgers"`                    // message counts, elections, membership and clock offsets
+	Headline   string      `json:"headline" schema:"optional"` // the worst finding in a few words
+	Ongoing    bool        `json:"ongoing" schema:"optional"`  // whether an episode is still in progress when the logs end
+
+	// Lanes have the activity of each node over time; only for the worst affected group, from raftdiag analyze, and if the logs have
+	// timestamps.
+	Lanes []Lane `json:"lanes" schema:"optional"`
+
+	// Incidents are the episodes that overlap, joined into incidents, the oldest first; set for logs with messages and for recordings.
 	Incidents []Incident `json:"incidents,omitzero"`
 
-	// Latency is nil unless the logs time several committed writes, and for the healthy ones of more than [MostTables] groups.
+	// Latency is absent unless the logs time several committed writes, and for the healthy ones of more than 16 groups.
 	Latency *Latency `json:"latency,omitempty"`
 
-	// Members is the status of each member at the end of the logs. It is nil in reports of older
-	// releases, and for the healthy ones of more than [MostTables] groups.
+	// Members has the status of each member at the end of the logs; of more than 16 groups, healthy ones but for the first have none.
+	//
+	// That limit is [MostTables].
 	Members Members `json:"members,omitzero"`
 
-	// Accounts is nil unless the logs are those of a program, are read exactly, and have timestamps. It is also nil where Members is.
+	// Accounts is set for a program's exactly read logs with timestamps; absent where members is.
 	Accounts *Accounts `json:"accounts,omitempty"`
 
-	// Audit is nil unless the logs are those of a program, are read exactly, and are no trace. It is also nil where Members is.
+	// Audit has the invariants of Raft over the whole run; set for a program's exactly read logs that are no trace;
+	// absent where members is.
 	Audit *Audit `json:"audit,omitempty"`
 
-	// Allowed has the findings that the user has accepted. They count for neither the verdict nor the answer.
+	// Allowed has the findings that --allow has accepted; they count for neither the verdict nor the answer.
 	Allowed []AllowedFinding `json:"allowed,omitzero"`
 
-	// IsStatusInferred is set if Members comes from the logs of an untested or unidentified server. No recording confirms
-	// such statuses, so screens show each member's LastRole in their place.
+	// IsStatusInferred is set if the statuses of its members are inferred from the logs of an untested or unidentified server; no recording
+	// confirms them, so screens show last_role instead.
 	IsStatusInferred bool `json:"status_inferred,omitempty"`
 
-	// LastErrors has the last fatal or storage error of each node that logs one. It is nil where Members is.
+	// LastErrors has the last fatal or storage error of each node that logs one; absent where members is.
 	LastErrors []LastError `json:"last_errors,omitzero"`
 
-	// IsInstrumented is set if the program's author made it log Raft messages or proposals. The advice is then about its
-	// code.
+	// IsInstrumented is set if the program's author made it log Raft messages or proposals, and the advice is about its code; absent
+	// otherwise.
 	IsInstrumented bool `json:"instrumented,omitempty"`
 
-	// Library is the Raft library of an instrumented program, if its trace or its log shows one. The advice uses its terms.
+	// Library is the Raft library of an instrumented program, whose terms the advice uses; absent if neither its trace nor its log shows
+	// one.
 	Library System `json:"library,omitempty"`
 
-	// MessageNames has the program's own names for MsgApp and MsgAppResp. It is set only if the program's logs identify no library
-	// and name its messages as none does. The advice then uses the terms of the Raft paper.
+	// MessageNames are the program's own names for MsgApp and MsgAppResp; set only if its logs identify no library, and name its messages
+	// as none does; the advice then uses the terms of the Raft paper.
 	MessageNames map[string]string `json:"message_names,omitempty"`
 
-	// TestRun is the run of a Go test that wrote these logs; zero for other logs.
+	// TestRun is the run of a Go test that wrote these logs; absent for other logs.
 	TestRun TestRun `json:"test_run,omitzero"`
 
 	// Stress is set for the worst group in the folder of a run of raftdiag stress.
@@ -216,65 +236,69 @@ type Group struct {
 	// Explanation is what a program's logs add to the outcome of a failed run of raftdiag stress.
 	Explanation *Explanation `json:"explanation,omitempty"`
 
-	// Replay is set for the trace of a hand-written Raft, or of the calls into a library.
+	// Replay is absent unless the logs are the trace of a hand-written Raft, or of the calls into a library.
 	Replay *Replay `json:"replay,omitempty"`
 
-	// LastWrite are the rows H1 to H5 at the end of a trace, whatever its answer. They confirm nothing, and are nil for logs.
+	// LastWrite has the rows H1 to H5 at the end of a trace, whatever its answer; they confirm nothing, and are absent for logs.
 	LastWrite []HypothesisRow `json:"last_write,omitzero"`
 
-	// IsCommitStatic is set if the logs show a commit index, but never that it advances under a leader.
-	IsCommitStatic bool `json:"commit_static,omitempty"`
+	IsCommitStatic bool `json:"commit_static,omitempty"` // the logs show a commit index, but never that it advances under a leader
 
-	// History groups the incidents and events of logs without messages by kind, newest first.
+	// History counts the incidents and events of logs without messages by kind, the newest first; absent if there are none.
 	History []HistoryRow `json:"history,omitzero"`
 
-	// Messages are those around the start of the incident. They are set together with Lanes.
+	// Messages are up to 200 messages around the beginning of the incident, where lanes are and the logs show messages.
 	Messages []MessageRow `json:"messages" schema:"optional"`
 
-	// ToDecide is the evidence that would decide the unknown hypotheses; nil if there are none.
+	// ToDecide is what would decide the hypotheses that are unknown; absent if none is.
 	ToDecide *Question `json:"to_decide,omitempty"`
 }
 
 // A NodeState is the state of a node at the end of its log.
 type NodeState struct {
-	Node    string  `json:"node"`
-	Logged  bool    `json:"logged"` // its own log is among the inputs
-	Role    string  `json:"role"`
-	Term    *uint64 `json:"term"`
-	Commit  *uint64 `json:"commit"`
-	Last    *uint64 `json:"last_index"`
-	Applied *uint64 `json:"applied"`
-	Summary string  `json:"summary"`
+	Node    string  `json:"node"`       // the node
+	Logged  bool    `json:"logged"`     // whether its own log is among the inputs
+	Role    string  `json:"role"`       // its Raft role, or Unknown
+	Term    *uint64 `json:"term"`       // its term
+	Commit  *uint64 `json:"commit"`     // its commit index
+	Last    *uint64 `json:"last_index"` // its last index
+	Applied *uint64 `json:"applied"`    // its applied index
+	Summary string  `json:"summary"`    // further remarks
 
-	Also    []string `json:"also"`    // its aliases: IDs and addresses
-	Sources []string `json:"sources"` // the inputs that it wrote, if their content identifies it
+	Also    []string `json:"also"`    // its other names: IDs and addresses
+	Sources []string `json:"sources"` // the inputs that it wrote, if their content shows that
 
 	// For the commands of remedies.
-	OwnWords   []string `json:"own_words,omitzero"`    // the identifiers that it logged for itself, newest last
-	DataDir    string   `json:"data_dir,omitempty"`    // at its last start; empty if unknown
-	PeerScheme string   `json:"peer_scheme,omitempty"` // of its peer URL, http or https; empty if unknown
 
-	// ZoneSeconds is how far its timestamps are ahead of the other nodes', because of a time zone or a guessed year. The
-	// report's times are already corrected for it.
+	OwnWords   []string `json:"own_words,omitzero"`    // the names, IDs and addresses that it logged for itself, the latest last
+	DataDir    string   `json:"data_dir,omitempty"`    // the data directory with which it started last; absent if unknown
+	PeerScheme string   `json:"peer_scheme,omitempty"` // the scheme of its peer URL, http or https; absent if unknown
+
+	// ZoneSeconds is how far its timestamps are ahead of the others', because of a time zone, a guessed year or clock skew; the report's
+	// times are corrected for it.
 	ZoneSeconds int64 `json:"zone_seconds,omitempty"`
 
-	// UnreadLog is an input that is named after a node without events, and in which no line was recognised.
+	// UnreadLog is an input that is named after it, and in which no line was recognised; set only for a node without events.
 	UnreadLog string `json:"unread_log,omitempty"`
 }
 
 // A Quote is a line of an input.
 type Quote struct {
-	Source string `json:"source"`
-	Line   int64  `json:"line"`
-	Text   string `json:"text"`
-	Says   string `json:"says,omitempty"` // what it proves, in a few words
-	Time   string `json:"time,omitempty"` // RFC 3339; empty if the line prints none
-	Node   string `json:"node,omitempty"` // who wrote it; empty if unknown
+	Source string `json:"source"` // the input
+	Line   int64  `json:"line"`   // the line, from 1
 
-	// IsHeuristic is set if the line is from a log of Raft messages that was parsed heuristically, and so may be misread.
+	// Text is the line's text, made safe, capped in length, and masked unless --payloads is set; for a Rust panic, a space and the next
+	// line (its message) follow.
+	Text string `json:"text"`
+
+	Says string `json:"says,omitempty"` // what it proves, in a few words
+	Time string `json:"time,omitempty"` // when it was logged, RFC 3339; absent if the line prints no time
+	Node string `json:"node,omitempty"` // the node that logged it; absent if unknown
+
+	// IsHeuristic is set if the line is from a log of Raft messages that was parsed heuristically, and so may be misread; absent otherwise.
 	IsHeuristic bool `json:"heuristic,omitempty"`
 
-	// IsDecisive marks the line of a broken rule that has the wrong value, or the program's own error.
+	// IsDecisive is set for the line of a broken rule that has the wrong value, or the program's own error; absent otherwise.
 	IsDecisive bool `json:"decisive,omitempty"`
 
 	// ShowsPayload is set if the outputs for people are to quote the line whole, with the contents of its entries.
@@ -289,222 +313,230 @@ func (q Quote) Position() Position { return Position{q.Source, q.Line} }
 
 // A Finding is the verdict on one hypothesis, with its evidence.
 type Finding struct {
-	ID       *string  `json:"id"` // H1 to H5, or nil
-	Name     string   `json:"name"`
-	Verdict  Verdict  `json:"verdict"`
-	Summary  string   `json:"summary"`
-	Evidence []Quote  `json:"evidence"`
-	Missing  []string `json:"missing"`
-	Ask      string   `json:"ask"`
+	ID       *string  `json:"id"`       // H1 to H5, or null
+	Name     string   `json:"name"`     // the hypothesis
+	Verdict  Verdict  `json:"verdict"`  // the verdict
+	Summary  string   `json:"summary"`  // why
+	Evidence []Quote  `json:"evidence"` // the lines that show it
+	Missing  []string `json:"missing"`  // what would settle it, if it is unknown
+	Ask      string   `json:"ask"`      // what to do so that it can be settled
 
-	// IsConsequence is set if the verdict is ruled_out only because the hypothesis's symptoms follow from a [Violation].
+	// IsConsequence is set if it is ruled out only because what the logs show of it follows from an impossible state.
 	IsConsequence bool `json:"consequence,omitempty"`
 }
 
-// A Violation is a state that a correct Raft cannot reach.
+// A Violation is an impossible state: one that a correct Raft cannot reach.
 type Violation struct {
-	Name     string   `json:"name"`
-	Nodes    []string `json:"nodes"`
-	Summary  string   `json:"summary"`
-	Evidence []Quote  `json:"evidence"`
-	Unsafe   bool     `json:"unsafe"`
+	Name     string   `json:"name"`                    // its name
+	Nodes    []string `json:"nodes"`                   // the nodes involved
+	Summary  string   `json:"summary"`                 // the details of this case
+	Evidence []Quote  `json:"evidence"`                // the lines that show it
+	Unsafe   bool     `json:"unsafe"`                  // whether it breaks a safety property of Raft
 	Remedy   string   `json:"remedy"`                  // what to do now
 	Title    string   `json:"title" schema:"optional"` // what the name means
-	Rule     string   `json:"rule,omitempty"`          // the rule of the Raft paper that this breaks, if any
 
-	// SelfReported is set if the program's own check found it, so it does not depend on how lines were attributed.
+	// Rule is the rule of the Raft paper that code with this finding breaks; absent for other findings.
+	Rule string `json:"rule,omitempty"`
+
+	// SelfReported is set if the program's own check found it, so it does not depend on how lines were attributed; absent otherwise.
 	SelfReported bool `json:"self_reported,omitempty"`
 
-	// Mistake is as in [Episode].
+	// Mistake is as in an episode.
 	Mistake string `json:"mistake,omitempty"`
 
-	// Explanation is set if exactly read logs show what led to it.
+	// Explanation is as in an episode; set if exactly read logs show what led to it.
 	Explanation *Explanation `json:"explanation,omitempty"`
 }
 
-// A Cause is the underlying reason for a failure point. Its Name is from the cause catalogue.
+// A Cause is the underlying reason for a failure point.
 type Cause struct {
-	Name     string   `json:"name"`
-	Nodes    []string `json:"nodes"`
-	Summary  string   `json:"summary"`
-	Evidence []Quote  `json:"evidence"`
-	Remedy   string   `json:"remedy"`
+	Name     string   `json:"name"`                    // a cause that raftdiag explain knows; later releases may add names
+	Nodes    []string `json:"nodes"`                   // the nodes that it concerns
+	Summary  string   `json:"summary"`                 // the details of this case
+	Evidence []Quote  `json:"evidence"`                // the lines that show it
+	Remedy   string   `json:"remedy"`                  // what to do about it
 	Title    string   `json:"title" schema:"optional"` // what the name means
-	// Proven is set if a line proves the cause, such as a full disk, even if the failure point is undecided.
+	// Proven is set if a line proves it, such as a full disk, also where the failure point stays open.
 	Proven bool `json:"proven" schema:"optional"`
-	// Suggested is set if a line fits several causes, including this one, and nothing favours any of them.
-	Suggested bool   `json:"suggested,omitempty"`
-	Rule      string `json:"rule,omitempty"` // the rule of the Raft paper that this breaks, if any
+	// Suggested is set if the evidence fits it and other causes equally; absent otherwise.
+	Suggested bool `json:"suggested,omitempty"`
 
-	Kind CauseKind `json:"kind,omitempty"` // empty in reports of older releases
+	// Rule is the rule of the Raft paper that code with this finding breaks; absent for other findings.
+	Rule string `json:"rule,omitempty"`
+
+	// Kind is how it is known: a line states it, the messages or data prove it, or it is inferred from symptoms.
+	Kind CauseKind `json:"kind,omitempty"`
 }
 
-// A Suspect is a hypothesis that was not ruled out. Scores range from 0 to 1 and are comparable within an episode. They are
-// not probabilities.
+// A Suspect is a hypothesis that was not ruled out.
 type Suspect struct {
-	Name  string  `json:"name"`
-	Score float64 `json:"score"`
+	Name  string  `json:"name"`  // the hypothesis
+	Score float64 `json:"score"` // from 0 to 1, and comparable within one episode; no probability
 }
 
-// A Place is how far the stuck entry got with one node. A gate is a step that every write must pass, such as sent, received
-// or matched.
+// A Place is how far the stuck entry got on one voter; a gate is a step that every write must pass, such as sent, received or matched.
 type Place struct {
-	Node     string   `json:"node"`
-	Leader   bool     `json:"leader"`
-	Voter    bool     `json:"voter"`
-	Logged   bool     `json:"logged"`
-	Gate     string   `json:"gate"`   // the gate at which the entry stopped, or "matched"
-	Status   string   `json:"status"` // passed, late, blocked, unknown, down
-	Summary  string   `json:"summary"`
-	Passed   []string `json:"passed"` // gates passed, in order
-	Evidence []Quote  `json:"evidence"`
+	Node     string   `json:"node"`     // the voter
+	Leader   bool     `json:"leader"`   // whether it is the leader
+	Voter    bool     `json:"voter"`    // whether it has a vote
+	Logged   bool     `json:"logged"`   // whether its own log is among the inputs
+	Gate     string   `json:"gate"`     // the stage at which the entry stopped, or matched
+	Status   string   `json:"status"`   // the outcome of that stage
+	Summary  string   `json:"summary"`  // why
+	Passed   []string `json:"passed"`   // the gates that it passed, in order
+	Evidence []Quote  `json:"evidence"` // the lines that show it
 
-	// IsSendUnseen is set if the message that is missing at Gate was created, and no line shows whether it was sent.
+	// IsSendUnseen is set if the message that is missing at the gate was created, and no line shows whether it was sent.
 	IsSendUnseen bool `json:"send_unseen,omitempty"`
 
-	// IsSilent is set if the node's log ends just as its responses stop: it is stopped, paused or blocked, unless the log was cut.
+	// IsSilent is set if its log ends just as its responses stop: it is stopped, paused or blocked, unless the log was cut.
 	IsSilent bool `json:"silent,omitempty"`
 
-	// Traffic is nil for the leader, without the leader's log, and in reports of older releases.
+	// Traffic counts the messages between the leader and this follower; absent for the leader, and without the leader's log.
 	Traffic *Traffic `json:"traffic,omitempty"`
 }
 
-// Traffic counts the messages between the leader and one follower while an entry waited.
-// A count is nil if the log that would show it is missing, or does not log that message type.
+// Traffic has the message counts between the leader and one follower while the entry waited; a count is null if no log would show it.
 type Traffic struct {
-	AppendsSent        *int    `json:"appends_sent"` // MsgApp, with those that were held
-	AppendsHeld        int     `json:"appends_held"` // created, but never passed to the transport
-	AppendsReceived    *int    `json:"appends_received"`
-	SnapshotsSent      int     `json:"snapshots_sent"` // MsgSnap, which a follower acknowledges with MsgAppResp too
-	ResponsesSent      *int    `json:"responses_sent"` // MsgAppResp, with those that were held
-	ResponsesHeld      int     `json:"responses_held"`
-	ResponsesReceived  *int    `json:"responses_received"`
-	Rejections         int     `json:"rejections"`          // among the responses received
-	HeartbeatResponses int     `json:"heartbeat_responses"` // received by the leader
+	AppendsSent     *int `json:"appends_sent"`     // MsgApp created by the leader, with those that were held
+	AppendsHeld     int  `json:"appends_held"`     // those of them that were never passed to the transport
+	AppendsReceived *int `json:"appends_received"` // MsgApp received by the follower
+
+	// SnapshotsSent is the number of MsgSnap created by the leader, which a follower acknowledges with MsgAppResp too.
+	SnapshotsSent int `json:"snapshots_sent"`
+
+	ResponsesSent      *int    `json:"responses_sent"`      // MsgAppResp created by the follower, with those that were held
+	ResponsesHeld      int     `json:"responses_held"`      // those of them that were never passed to the transport
+	ResponsesReceived  *int    `json:"responses_received"`  // MsgAppResp received by the leader
+	Rejections         int     `json:"rejections"`          // those of them that reject the append
+	HeartbeatResponses int     `json:"heartbeat_responses"` // MsgHeartbeatResp received by the leader
 	Match              *uint64 `json:"match"`               // the follower's match index on the leader, at the end
 
-	IsAcknowledged bool `json:"acknowledged,omitempty"` // the leader received an accept that covers the entry
+	IsAcknowledged bool `json:"acknowledged,omitempty"` // the leader received an accept that covers the entry, whether or not it counted it
 
-	// WithEntries counts only the appends that carry what the follower lacks. It is set where the other appends are heartbeats.
+	// WithEntries counts only the appends that carry what the follower lacks; set where the other appends are heartbeats.
 	WithEntries *ExchangeCounts `json:"with_entries,omitempty"`
 }
 
-// ExchangeCounts say how many appends got how far. A count is nil if no log would show it.
+// ExchangeCounts say how many appends got how far; a count is null if no log would show it.
 type ExchangeCounts struct {
-	Sent     *int `json:"sent"`
-	Received *int `json:"received"`
+	Sent     *int `json:"sent"`     // sent by the leader
+	Received *int `json:"received"` // received by the follower
 	Answered *int `json:"answered"` // the follower sent a response
 	Heard    *int `json:"heard"`    // the leader received that response
 }
 
-// Where is the position of a line.
+// Where is the position of a line, without its text.
 type Where struct {
-	Source string `json:"source"`
-	Line   int64  `json:"line"`
+	Source string `json:"source"` // the input
+	Line   int64  `json:"line"`   // the line, from 1
 }
 
 // An Episode is one stall, from the first stuck entry to its commit or the end.
 type Episode struct {
-	Start        *string   `json:"start"`
-	End          *string   `json:"end"`
-	StartAt      *Where    `json:"start_at"`
-	EndAt        *Where    `json:"end_at"`
-	Leader       *string   `json:"leader"`
-	Term         *uint64   `json:"term"`
-	Index        *uint64   `json:"index"`
-	Impact       Impact    `json:"impact"`
-	FailurePoint *string   `json:"failure_point"`
-	Gate         *string   `json:"gate"`
-	Summary      string    `json:"summary"`
-	Remedy       string    `json:"remedy"` // what to do now, or what would decide
-	Suspects     []Suspect `json:"suspects"`
-	Causes       []Cause   `json:"causes"`
-	Hypotheses   []Finding `json:"hypotheses"`
-	Followers    []Place   `json:"followers"`
+	Start        *string   `json:"start"`         // RFC 3339, or null without clocks
+	End          *string   `json:"end"`           // RFC 3339, or null without clocks or while it lasts
+	StartAt      *Where    `json:"start_at"`      // the line at which it begins
+	EndAt        *Where    `json:"end_at"`        // the line at which it ends; null while it lasts
+	Leader       *string   `json:"leader"`        // the leader whose entry is stuck
+	Term         *uint64   `json:"term"`          // the term
+	Index        *uint64   `json:"index"`         // the index of the first stuck entry
+	Impact       Impact    `json:"impact"`        // what it cost
+	FailurePoint *string   `json:"failure_point"` // a hypothesis that is confirmed, else null
+	Gate         *string   `json:"gate"`          // the gate at which the quorum is lost; it gives no-delivery its direction
+	Summary      string    `json:"summary"`       // what happened, in one sentence
+	Remedy       string    `json:"remedy"`        // what to do now, or what would decide
+	Suspects     []Suspect `json:"suspects"`      // hypotheses not ruled out, best first
+	Causes       []Cause   `json:"causes"`        // causes, best first
+	Hypotheses   []Finding `json:"hypotheses"`    // all eight, in the order of the gates
+	Followers    []Place   `json:"followers"`     // each voter's place
 
-	System   System   `json:"system" schema:"optional"`
-	Remedies []Remedy `json:"remedies" schema:"optional"` // of its causes, the safest first
-	Headline string   `json:"headline" schema:"optional"`
-	Ongoing  bool     `json:"ongoing" schema:"optional"` // not over when the logs end
+	System   System   `json:"system" schema:"optional"`   // the system whose logs show it; empty if unknown
+	Remedies []Remedy `json:"remedies" schema:"optional"` // ways to repair its causes in that system, the safest first
+	Headline string   `json:"headline" schema:"optional"` // what happened, in a few words
+	Ongoing  bool     `json:"ongoing" schema:"optional"`  // whether it is still in progress when the logs end
 
-	// Served is a line that shows a commit or a served write after the start of an episode without impact. If it is nil, it
-	// is unknown whether writes continued.
+	// Served is a line that shows a commit or a served write after the episode began, if it blocked no write; null if there is none, in
+	// which case it is unknown whether writes continued.
 	Served *Where `json:"served" schema:"optional"`
 
-	// Period numbers the parts of a log between which every voter was in step with the leader, from 1. It orders episodes without
-	// comparing the clocks of two nodes, and is 0 if the log has no such parts.
+	// Period is the number, from 1, of its part of the logs, between two moments at which every voter was in step with the leader; it
+	// orders episodes without comparing the clocks of two nodes, and is absent if the logs have no such parts.
 	Period int `json:"period,omitempty"`
 
-	// MemberPoint names the hypothesis that holds for individual members while a quorum commits without them. FailurePoint
-	// is then nil, and the episode is not a fault.
+	// MemberPoint is the hypothesis that holds for single members, where a quorum commits without them; failure_point is then null, and the
+	// episode is not a fault.
 	MemberPoint string `json:"member_point,omitempty"`
 
-	// OpenPoints is set in place of FailurePoint or MemberPoint if the stall is proven, but an earlier step on its path is not
-	// shown. It lists those steps, and last the one at which the entry is seen to stop.
+	// OpenPoints is set in place of failure_point or member_point if the stall is proven, but an earlier step on the path is not shown:
+	// those steps, and last the one at which the entry is seen to stop.
 	OpenPoints []string `json:"open_points,omitzero"`
 
-	// Assumes is set where the episode rests on the absence of a kind of line that the logs never
-	// show, such as "the program logs every MsgApp that it sends". It is then likely, not proven.
+	// Assumes is what the program must log for the episode to hold, such as "the program logs every MsgApp that it sends", where it rests
+	// on a kind of line that the logs never show; it is then likely, not proven; absent if the lines prove it.
 	Assumes string `json:"assumes,omitempty"`
 
-	// IsTentative is set if the entry is uncommitted at the end of the logs, but is not known to be overdue.
+	// IsTentative is set if its entry is not committed where the logs end, and has not been shown to wait for too long.
 	IsTentative bool `json:"tentative,omitempty"`
 
-	// IsLossUntraced is set if messages go missing between a Ready and a peer's Step, and a trace of calls cannot show where.
+	// IsLossUntraced is set if messages go missing between a Ready and a peer's Step, and the trace cannot show where.
 	IsLossUntraced bool `json:"loss_untraced,omitempty"`
 
-	// Mistake identifies what a program on a Raft library did wrong, more narrowly than the cause does: snapshot-not-restored,
-	// joiner-bootstraps. If it is set, Summary is the answer's headline and Remedy its next step.
+	// Mistake is what a program on a Raft library did wrong, such as snapshot-not-restored or joiner-bootstraps; summary is then the
+	// answer's headline, and remedy its next step; absent if only the cause is known.
 	Mistake string `json:"mistake,omitempty"`
 
-	// Span is set for logs with messages. It is nil for the episodes of servers' own logs and status outputs.
+	// Span is set for logs with messages; absent for the episodes of servers' own logs and status outputs.
 	Span *AccountSpan `json:"span,omitempty"`
 
-	// Overdue is set if the episode rests on what the cluster still owes. Explanation is set for the ongoing episode of exactly read logs.
-	Overdue     *Overdue     `json:"overdue,omitempty"`
+	// Overdue is set if the episode rests on what is still owed at the end of the logs.
+	Overdue *Overdue `json:"overdue,omitempty"`
+
+	// Explanation is set for the ongoing episode of exactly read logs; absent unless the answer is about this episode, and a rule or an
+	// error says more.
 	Explanation *Explanation `json:"explanation,omitempty"`
 
-	// ToDecide is the evidence that would identify the failure point; nil if that is confirmed, or if the episode had no
-	// impact.
+	// ToDecide is what would name the failure point; absent if it is confirmed, or if the episode cost nothing.
 	ToDecide *Question `json:"to_decide,omitempty"`
 }
 
-// A Question requests the evidence that would decide an open verdict: more logs, and a command that queries the system. Text
-// in capitals is a placeholder for a value that the logs do not provide.
+// A Question is what would settle an undecided verdict: more logs, and a command that queries the system; words in capitals are
+// placeholders for values that the logs do not show.
 type Question struct {
 	Logs string `json:"logs"` // the log, the lines or the log level that would decide, as a request
 
-	// Run is a read-only command. It is empty if no command would help: a past incident cannot be queried, and no status
-	// output lists the messages that were sent.
+	// Run is a command that only reads, as typed; empty where no command decides: a past incident cannot be queried, and no status output
+	// lists the messages that were sent.
 	Run     string   `json:"run"`
-	Shows   string   `json:"shows"`   // what its output contains
-	Decides []string `json:"decides"` // hypotheses and causes that the output confirms or rules out
+	Shows   string   `json:"shows"`   // what its output has
+	Decides []string `json:"decides"` // the hypotheses and causes that the output confirms or rules out
 	On      string   `json:"on"`      // where to run it
-	Takes   string   `json:"takes"`   // how long it takes
-	Heed    string   `json:"heed"`    // caveats: how it can mislead or fail
-	Read    bool     `json:"read"`    // raftdiag accepts the output together with the logs
-	Collect string   `json:"collect"` // prints a script that gathers such outputs and the logs of all nodes; empty if none does
+	Takes   string   `json:"takes"`   // how long it takes if the nodes respond
+	Heed    string   `json:"heed"`    // pitfalls: how it can mislead or fail; empty if there are none
+	Read    bool     `json:"read"`    // whether raftdiag reads the output, given beside the logs
+
+	// Collect is the command that prints a script which gathers such outputs and the logs of all nodes; empty if none does.
+	Collect string `json:"collect"`
 }
 
-// A Remedy is one way to fix a cause in the system that wrote the logs. Text in capitals, such as MEMBER_ID, is a
-// placeholder for a value that the logs do not provide.
+// A Remedy is one way to repair a cause in the system that wrote the logs; words in capitals, such as MEMBER_ID, are placeholders for
+// values that the logs do not show.
 type Remedy struct {
-	Cause    string       `json:"cause"` // a name from the cause catalogue
-	Title    string       `json:"title"`
-	Destroys string       `json:"destroys"` // what is lost even if it succeeds; empty if nothing
+	Cause    string       `json:"cause"`    // the cause, by its name in the catalogue; empty for what helps to find one
+	Title    string       `json:"title"`    // what is done, in one line
+	Destroys string       `json:"destroys"` // what is lost even if all goes well; empty if nothing
 	NotWhen  string       `json:"not_when"` // when not to do it
-	Keep     string       `json:"keep"`     // whose data must be kept
-	Steps    []RemedyStep `json:"steps"`
-	Versions string       `json:"versions"` // of the system, where it matters
-	Source   string       `json:"source"`   // the URL of its official documentation, if any
+	Keep     string       `json:"keep"`     // whose data must stay
+	Steps    []RemedyStep `json:"steps"`    // what to do, in order
+	Versions string       `json:"versions"` // the versions of the system that it is for; empty if all
+	Source   string       `json:"source"`   // address of the page that describes it; empty if no official page does
 
-	If    string `json:"if,omitempty"`    // its precondition, if the cause is not proven
-	Tried string `json:"tried,omitempty"` // the servers on which a drill has run it; empty if none has
+	If    string `json:"if,omitempty"`    // what must be true for it, where its cause is not proven
+	Tried string `json:"tried,omitempty"` // the servers on which a drill has run it; absent if none has
 
-	// The parts of a Title that has a condition.
-	When          string `json:"when,omitempty"`
-	Action        string `json:"action,omitempty"`
-	IsSpecialCase bool   `json:"special_case,omitempty"` // another remedy is the usual one
+	When          string `json:"when,omitempty"`         // the condition in its title
+	Action        string `json:"action,omitempty"`       // the rest of a title that has a condition
+	IsSpecialCase bool   `json:"special_case,omitempty"` // whether another remedy is the usual one
 }
 
 // Origin returns a clause that states whether the remedy was tested.
@@ -520,57 +552,54 @@ func (r *Remedy) Origin() string {
 
 // A RemedyStep is one action or check of a remedy.
 type RemedyStep struct {
-	Run      string `json:"run"`      // the command as typed, if there is one
+	Run      string `json:"run"`      // the command as typed; empty where there is none
 	Does     string `json:"does"`     // what it does, and where to run it
 	Destroys string `json:"destroys"` // what this step destroys; empty if nothing
 
-	// The parts of a Does that states where to run the step.
-	Place    string `json:"place,omitempty"` // as in "on m1, one at a time"
-	On       string `json:"on,omitempty"`    // the nodes in Place
-	Action   string `json:"action,omitempty"`
-	ReadOnly bool   `json:"read_only,omitempty"`
+	Place    string `json:"place,omitempty"`     // where and how to take the step, such as "on m1, one at a time"
+	On       string `json:"on,omitempty"`        // the nodes of that place
+	Action   string `json:"action,omitempty"`    // the rest of a text that has a place
+	ReadOnly bool   `json:"read_only,omitempty"` // whether the command changes nothing
 }
 
 // Harmless is a kind of line that looks alarming and is not the cause here.
 type Harmless struct {
-	System System `json:"system"`
-	Kind   string `json:"kind"` // the text that identifies the line
-	Level  string `json:"level"`
-	Times  int64  `json:"times"`
-	First  Quote  `json:"first"`
-	Why    string `json:"why"`
-	Unless string `json:"unless"` // when it would matter
+	System System `json:"system"` // the system that writes it; empty if unknown
+	Kind   string `json:"kind"`   // the words by which the line is known
+	Level  string `json:"level"`  // the level at which it was logged; empty if none was printed
+	Times  int64  `json:"times"`  // how often it occurs in the logs
+	First  Quote  `json:"first"`  // its first occurrence
+	Why    string `json:"why"`    // why it is harmless here
+	Unless string `json:"unless"` // when to investigate it
 }
 
-// A Note is a relevant observation that is not a fault, such as entries of an older term that correctly wait for an entry of
-// the leader's own term.
+// A Note is an observation that is not a fault, such as entries of an older term that correctly wait for an entry of the leader's own term.
 type Note struct {
-	Name     string  `json:"name"`
-	Summary  string  `json:"summary"`
-	Evidence []Quote `json:"evidence"`
+	Name     string  `json:"name"`     // its name
+	Summary  string  `json:"summary"`  // the details of this case
+	Evidence []Quote `json:"evidence"` // the lines that show it
 }
 
-// Ledgers are a group's tables of message counts, terms, membership and clock offsets.
+// Ledgers are the message counts, elections, membership and clock offsets of a group.
 type Ledgers struct {
-	Pairs      []PairRow   `json:"pairs"`
-	Leadership []TermRow   `json:"leadership"`
-	Membership []MemberRow `json:"membership"`
-	Clocks     []ClockRow  `json:"clocks"`
+	Pairs      []PairRow   `json:"pairs"`      // messages between two nodes, by type
+	Leadership []TermRow   `json:"leadership"` // elections and leaders, by term
+	Membership []MemberRow `json:"membership"` // the voters according to each node
+	Clocks     []ClockRow  `json:"clocks"`     // how far the nodes' clocks differ
 }
 
-// A PairRow counts the messages of one type between two nodes. Lost counts those proven lost, and Open those whose fate is
-// unknown.
+// A PairRow counts the messages of one type between two nodes.
 type PairRow struct {
-	From      string `json:"from"`
-	To        string `json:"to"`
-	Type      string `json:"type"`
-	Sent      int64  `json:"sent"`
-	Delivered int64  `json:"delivered"`
-	Lost      int64  `json:"lost"`
-	Open      int64  `json:"open"`
-	Refused   int64  `json:"refused"`
-	First     *Where `json:"first"`
-	Last      *Where `json:"last"`
+	From      string `json:"from"`      // sender
+	To        string `json:"to"`        // receiver
+	Type      string `json:"type"`      // message type, as raftpb names it
+	Sent      int64  `json:"sent"`      // sends shown
+	Delivered int64  `json:"delivered"` // sends paired with a receipt
+	Lost      int64  `json:"lost"`      // sends proven lost
+	Open      int64  `json:"open"`      // sends whose outcome the logs do not show
+	Refused   int64  `json:"refused"`   // sends that the transport could not deliver
+	First     *Where `json:"first"`     // the first
+	Last      *Where `json:"last"`      // the last
 }
 
 // LogEnd is the [TermRow.Ended] of a leadership that lasts until the end of the logs.
@@ -578,36 +607,37 @@ const LogEnd = "log end"
 
 // A TermRow is one term's election and leadership.
 type TermRow struct {
-	Term       uint64   `json:"term"`
-	Leader     *string  `json:"leader"`
-	Candidates []string `json:"candidates"`
-	Grants     []string `json:"grants"` // voter for candidate, as "2 for 1"
-	Refusals   []string `json:"refusals"`
-	Ended      string   `json:"ended"`
-	At         *Where   `json:"at"`
-	From       *string  `json:"from,omitempty" schema:"optional"` // the earliest time at which the leader is known to lead
-	To         *string  `json:"to,omitempty" schema:"optional"`   // until when it led, or believed that it did; nil at the end of the logs
+	Term       uint64   `json:"term"`                             // the term
+	Leader     *string  `json:"leader"`                           // who led, or null
+	Candidates []string `json:"candidates"`                       // who campaigned
+	Grants     []string `json:"grants"`                           // voter for candidate, as 2 for 1
+	Refusals   []string `json:"refusals"`                         // refused votes, and why
+	Ended      string   `json:"ended"`                            // how it ended
+	At         *Where   `json:"at"`                               // where it begins
+	From       *string  `json:"from,omitempty" schema:"optional"` // since when the leader is known to lead, RFC 3339
+
+	// To is the time until which it led, or believed that it did; absent at the end of the logs.
+	To *string `json:"to,omitempty" schema:"optional"`
 }
 
-// A MemberRow is one node's view of the voters.
+// A MemberRow has the voters according to one node.
 type MemberRow struct {
-	Node   string   `json:"node"`
-	Voters []string `json:"voters"`
-	From   string   `json:"from"` // config, progress or seen
-	At     *Where   `json:"at"`
+	Node   string   `json:"node"`   // the node
+	Voters []string `json:"voters"` // its voters
+	From   string   `json:"from"`   // where that shows: config, progress or seen
+	At     *Where   `json:"at"`     // the line
 }
 
-// A ClockRow bounds how far the clock of To is ahead of From's, in
-// nanoseconds, over the paired messages.
+// A ClockRow is how far the clock of one node is ahead of another's.
 type ClockRow struct {
-	From    string   `json:"from"`
-	To      string   `json:"to"`
-	Low     *int64   `json:"low_ns"`
-	High    *int64   `json:"high_ns"`
-	DriftPM *float64 `json:"drift_ppm"`
-	Grade   string   `json:"grade"` // accurate, approximate, one-way, none, contradictory
-	Pairs   int      `json:"pairs"`
-	Steps   int      `json:"steps"`
+	From    string   `json:"from"`      // the node with the reference clock
+	To      string   `json:"to"`        // whose clock is measured
+	Low     *int64   `json:"low_ns"`    // at least so far ahead, in nanoseconds; null if unbounded
+	High    *int64   `json:"high_ns"`   // at most so far ahead
+	DriftPM *float64 `json:"drift_ppm"` // drift in parts per million
+	Grade   string   `json:"grade"`     // accurate, approximate, one-way, none or contradictory
+	Pairs   int      `json:"pairs"`     // paired messages that it rests on
+	Steps   int      `json:"steps"`     // clock jumps found
 }
 
 // Verdict returns what the episode means for its group: Fault if its failure point is
@@ -706,35 +736,38 @@ func (e *Episode) severity() int {
 
 // A HistoryRow counts the incidents of one cause, or the events of one kind, over the whole logs.
 type HistoryRow struct {
-	Kind      string `json:"kind"`    // a cause of the catalogue, or one of the kinds below
-	IsRoutine bool   `json:"routine"` // it is not a fault
-	Count     int    `json:"count"`
+	// Kind is a cause; or incident, outage, leader-change, handover, start, restart, stop, member-added, member-retired, backup,
+	// defragmentation or upgrade.
+	Kind string `json:"kind"`
 
-	// Set for incidents only: their cause as a sentence in the past tense, and their lowest certainty.
-	Says      string    `json:"says,omitempty"`
-	Certainty Certainty `json:"certainty,omitempty"`
+	IsRoutine bool `json:"routine"` // whether it is normal operation
+	Count     int  `json:"count"`   // how often it happened
 
-	First  *string     `json:"first"` // RFC 3339; nil if the logs have no timestamps
-	Last   *string     `json:"last"`  // when the newest began
-	LastAt Where       `json:"last_at"`
-	Days   []DayCount  `json:"days"`  // in order, without those on which nothing happened
-	Nodes  []NodeCount `json:"nodes"` // highest count first
+	Says      string    `json:"says,omitempty"`      // the cause of incidents, as a sentence in the past tense; absent for events
+	Certainty Certainty `json:"certainty,omitempty"` // of the least certain of the incidents; absent for events
 
-	// The longest period without a leader in any of the incidents, in RFC 3339; nil if there was none, or it has not ended.
+	First  *string     `json:"first"`   // when the first began, RFC 3339; null where the logs print no times
+	Last   *string     `json:"last"`    // when the newest began
+	LastAt Where       `json:"last_at"` // the line of the newest
+	Days   []DayCount  `json:"days"`    // the days on which it happened, in order
+	Nodes  []NodeCount `json:"nodes"`   // the nodes that it concerns, the most frequent first; for a leader change, the old leader
+
+	// LeaderlessFrom is the start of the longest period in these incidents in which a node or the group had no leader, RFC 3339; absent if
+	// there was none, or it has not ended.
 	LeaderlessFrom *string `json:"leaderless_from,omitempty"`
-	LeaderlessTo   *string `json:"leaderless_to,omitempty"`
+	LeaderlessTo   *string `json:"leaderless_to,omitempty"` // the end of that period
 }
 
-// A DayCount is the number of occurrences on one day.
+// A DayCount is how often something happened on one day.
 type DayCount struct {
-	Day   string `json:"day"` // 2006-01-02, in UTC
-	Count int    `json:"count"`
+	Day   string `json:"day"`   // the date in UTC, such as 2006-01-02
+	Count int    `json:"count"` // how often
 }
 
-// A NodeCount is the number of occurrences on one node.
+// A NodeCount is how often something happened to one node.
 type NodeCount struct {
-	Node  string `json:"node"`
-	Count int    `json:"count"`
+	Node  string `json:"node"`  // its name
+	Count int    `json:"count"` // how often
 }
 
 // The kinds of a HistoryRow that are not causes. The What of a [Maintenance] line is a kind too.
@@ -776,38 +809,50 @@ const (
 	PlainCommand TestRunner = "command" // only the exit code of a command is known, and it may have run no test
 )
 
-// A TestRun is one run of a test. The zero value means that the logs do not come from a test.
+// A TestRun is one run of a test.
+//
+// The zero value means that the logs do not come from a test.
 type TestRun struct {
-	Outcome TestOutcome `json:"outcome"`
-	Package string      `json:"package,omitempty"`
-	Name    string      `json:"name,omitempty"`   // TestA or TestA/case; empty if unknown
-	IsRust  bool        `json:"rust,omitempty"`   // Package is then the crate name of a cargo target, or nextest's ID for that
-	Runner  TestRunner  `json:"runner,omitempty"` // under Pytest, Package is the test's file
+	Outcome TestOutcome `json:"outcome"` // failed includes a panic and a timeout; unfinished is still running, skipped or cut off
 
-	// Rerun is the shell command that runs a failed test alone. It is empty if that is not known, and in a redacted report.
+	// Package is the test's package, its cargo target in Rust, or its file under pytest; absent if unknown.
+	Package string `json:"package,omitempty"`
+
+	Name string `json:"name,omitempty"` // the test or subtest, such as TestA or TestA/case; absent if unknown
+
+	// IsRust is set if the test is in Rust; package is then the crate name of a cargo target, or nextest's ID for that; absent otherwise.
+	IsRust bool `json:"rust,omitempty"`
+
+	// Runner is pytest, maven, gradle, junit for other JUnit XML, or command if only an exit code is known; absent for Go and Rust.
+	Runner TestRunner `json:"runner,omitempty"`
+
+	// Rerun is the shell command that runs the failed test alone, or with similar ones if its name has a credential; absent if unknown or
+	// redacted.
 	Rerun string `json:"rerun,omitempty"`
 
-	// Unsplit is set if the output does not show which test printed the lines, so that they may be another test's. It says how to
-	// get an output that does.
+	// Unsplit is how to get an output that shows which test printed the lines; absent unless they may be another test's.
 	Unsplit string `json:"unsplit,omitempty"`
 
-	// These are set where the output shows several runs of the test, as with go test -count.
-	Number   int `json:"number,omitempty"` // of this run, from 1
-	Runs     int `json:"runs,omitempty"`
-	Failures int `json:"failures,omitempty"` // how many of the runs failed
+	// Number is which run of the test this is, from 1; absent unless the output shows several, as with go test -count.
+	Number   int `json:"number,omitempty"`
+	Runs     int `json:"runs,omitempty"`     // how many runs of the test the output shows; likewise
+	Failures int `json:"failures,omitempty"` // how many of them failed; absent if none did
 
-	// LastLine is the time of the run's last log line, in RFC 3339. It is set in a report on several runs.
+	// LastLine is the time of the run's last log line, RFC 3339; absent unless the report is on several runs.
 	LastLine string `json:"last_line,omitempty"`
 
-	// Failure is nil unless the test's output shows why the run failed.
+	// Failure is why the run failed; absent unless the test's output shows it.
 	Failure *TestFailure `json:"failure,omitempty"`
 }
 
 // A TestFailure is the reason that a failed test printed.
 type TestFailure struct {
-	Message  string    `json:"message"`            // "raft_test.go:241: ...", the line of log.Fatal, or "panic: ..."
-	IsPanic  bool      `json:"is_panic"`           // also a fatal error of the runtime, but not the timeout of go test
-	Location *Location `json:"location,omitempty"` // of a panic: the top frame in the user's code
+	Message string `json:"message"` // the test's message, the line of log.Fatal, or the panic
+
+	// IsPanic is set if the process ended in a panic or a fatal error of the Go runtime, other than the timeout of go test.
+	IsPanic bool `json:"is_panic"`
+
+	Location *Location `json:"location,omitempty"` // the top frame of a panic in the user's code; otherwise absent
 	Shown    Quote     `json:"shown"`              // the line of the output
 
 	Context *FailureContext `json:"-"` // an input of the diagnosis; may be nil

@@ -1,65 +1,71 @@
 package model
 
-// A Scene is the cluster around a deviation, a finding, an election or a line.
+// A Scene is the cluster at the moment of a deviation, or around a finding, an election or a line.
 type Scene struct {
-	Nodes []SceneNode `json:"nodes"`
+	Nodes []SceneNode `json:"nodes"` // their states right after the offending step
 	Steps []SceneStep `json:"steps"` // about twenty messages and the offending step, in order
 
 	// These are set for a scene that is drawn from logs.
-	Title  string      `json:"title,omitempty"`  // whole sentences
-	Moment string      `json:"moment,omitempty"` // when Nodes have their states, such as "after the marked line"
+
+	Title  string      `json:"title,omitempty"`  // what a scene from logs is about, in whole sentences
+	Moment string      `json:"moment,omitempty"` // when the nodes have their states, such as "after the marked line"
 	Before []SceneNode `json:"before,omitzero"`  // the earlier states of the nodes that have lost entries by then
 	Notes  []string    `json:"notes,omitzero"`   // sentences on the notation, and on what is left out
 
-	// IsSecondary is set if the scene is about another finding than the headline's.
+	// IsSecondary is set if it is about another finding than the headline's.
 	IsSecondary bool `json:"secondary,omitempty"`
 }
 
-// A SceneNode is the state of a node right after the offending step.
+// A SceneNode is the state of one node, right after the offending step.
 type SceneNode struct {
-	Node         string       `json:"node"`
-	Role         string       `json:"role"` // leader, candidate, follower or stopped; in logs also pre-candidate, or empty if unknown
-	Term         uint64       `json:"term"`
-	Log          []EntryRange `json:"log,omitzero"` // nil if the trace does not show it
-	Commit       uint64       `json:"commit"`
-	CommitBefore uint64       `json:"commit_before"`      // before the step
+	Node string `json:"node"` // its name
+
+	// Role is leader, candidate, follower or stopped; in logs also pre-candidate, or empty if unknown.
+	Role string `json:"role"`
+
+	Term         uint64       `json:"term"`               // its current term
+	Log          []EntryRange `json:"log,omitzero"`       // the terms of its entries; absent if the trace does not show them
+	Commit       uint64       `json:"commit"`             // its commit index
+	CommitBefore uint64       `json:"commit_before"`      // its commit index before the step
 	Injected     string       `json:"injected,omitempty"` // what the test did to it: disconnected or crashed
 
 	// These are set for logs, which show less than a trace.
-	IsTermUnknown   bool    `json:"term_unknown,omitempty"`
-	IsCommitUnknown bool    `json:"commit_unknown,omitempty"`
-	IsEndUnknown    bool    `json:"end_unknown,omitempty"` // it may have entries beyond Log
-	Applied         *uint64 `json:"applied,omitempty"`
-	AsOf            *Where  `json:"as_of,omitempty"` // its newest line up to that moment
-	Time            string  `json:"time,omitempty"`  // of that line, as in SceneStep
+
+	IsTermUnknown   bool    `json:"term_unknown,omitempty"`   // no line shows its term
+	IsCommitUnknown bool    `json:"commit_unknown,omitempty"` // no line shows its commit index
+	IsEndUnknown    bool    `json:"end_unknown,omitempty"`    // it may have further entries
+	Applied         *uint64 `json:"applied,omitempty"`        // its applied index, if a line shows it
+	AsOf            *Where  `json:"as_of,omitempty"`          // its newest line up to that moment
+	Time            string  `json:"time,omitempty"`           // the time of day of that line
 }
 
 // An EntryRange is a range of log entries of one term.
 type EntryRange struct {
-	First uint64  `json:"first"`
-	Last  uint64  `json:"last"`
-	Term  *uint64 `json:"term"` // nil if the trace does not show it
+	First uint64  `json:"first"` // the first index
+	Last  uint64  `json:"last"`  // the last index
+	Term  *uint64 `json:"term"`  // null if the trace does not show it
 }
 
 // A SceneStep is a message, or an action of one node.
 type SceneStep struct {
-	From        string `json:"from"`         // empty for a line of an unknown node
-	To          string `json:"to,omitempty"` // empty for an action
-	Label       string `json:"label"`        // such as "AppendEntries term=2 prev=4/1 entries=2 commit=3"
-	At          Where  `json:"at"`
-	IsRejection bool   `json:"rejection,omitempty"`
-	IsLost      bool   `json:"lost,omitempty"` // no line shows that it arrived, although the receiver's log would
-	IsOffending bool   `json:"offending,omitempty"`
+	From        string `json:"from"`                // the node that sends or acts; empty for a line of an unknown node
+	To          string `json:"to,omitempty"`        // the receiver; absent for an action
+	Label       string `json:"label"`               // its type, term and index, such as "AppendEntries term=2 prev=4/1 entries=2 commit=3"
+	At          Where  `json:"at"`                  // its line
+	IsRejection bool   `json:"rejection,omitempty"` // it is a response that refuses
+	IsLost      bool   `json:"lost,omitempty"`      // no line shows that it arrived, although the receiver's log would
+	IsOffending bool   `json:"offending,omitempty"` // it is the deviation, or the step that obliged the node to act
 
 	// These are set for logs.
-	Time          string `json:"time,omitempty"`    // the time of day of At, as it is shown
-	Text          string `json:"text,omitempty"`    // follows Label, and may have names and errors from the line
-	Caption       string `json:"caption,omitempty"` // what the line proves
-	Wrong         string `json:"wrong,omitempty"`   // the word of Label that has the wrong value
-	Count         int    `json:"count,omitempty"`   // how many equal steps it stands for, if several
-	IsEvidence    bool   `json:"evidence,omitempty"`
+
+	Time          string `json:"time,omitempty"`        // the time of day of its line, as it is shown
+	Text          string `json:"text,omitempty"`        // the names and the error that follow the label
+	Caption       string `json:"caption,omitempty"`     // what the line proves
+	Wrong         string `json:"wrong,omitempty"`       // the word of the label that has the wrong value
+	Count         int    `json:"count,omitempty"`       // how many equal steps it stands for, if several
+	IsEvidence    bool   `json:"evidence,omitempty"`    // the finding quotes its line
 	IsUnconfirmed bool   `json:"unconfirmed,omitempty"` // the logs do not show whether it arrived
-	IsOfProcess   bool   `json:"process,omitempty"`     // a start, an exit, or a staged fault
+	IsOfProcess   bool   `json:"process,omitempty"`     // it is a start, an exit or a staged fault
 	FollowsGap    bool   `json:"gap,omitempty"`         // steps are left out before it
 }
 

@@ -8,33 +8,37 @@ import (
 	"time"
 )
 
-// A Symptom is the meaning of a server log line that shows no Raft message, such as a campaign, an unreachable peer or a
-// slow operation. Terms, indexes, durations, roles, configurations and text are in the [Event] itself. The event's Node is
-// unused, because such logs refer to nodes by IDs, names and addresses interchangeably.
+// A Symptom is the meaning of a server log line that shows no Raft message, such as a campaign, an unreachable peer or a slow operation;
+// terms, indexes, durations, roles, configurations and text are in the event itself.
+//
+// The event's Node is unused, because such logs refer to nodes by IDs, names and addresses interchangeably. The tags have the keys of an
+// event line, which gives the first four fields by their names.
 type Symptom struct {
-	Sign    Sign
-	Trouble Trouble
-	Level   Level
-	Way     Way
-	// Self and Peer are the line's identifiers for the node that wrote it and for the other node involved, best first. All
-	// identifiers in one list refer to the same node.
-	Self []string
-	Peer []string
-	// Members is set if the line lists several other nodes, as a member list does.
-	Members []Member
-	What    string // the link, file or operation that the line is about
-	// Condition is the condition that the line raises, or the signal that it shows, if its sign is not specific enough.
-	// docs/FORMATS.md lists them.
-	Condition string
-	// Election and Heartbeat are the election timeout and the heartbeat interval of the node that wrote the line, if it
-	// prints them, as etcd does at startup. 0 means unknown.
-	Election  time.Duration
-	Heartbeat time.Duration
+	Sign    Sign    `json:"sign"`              // what the line shows, by a name that is the same in every system
+	Trouble Trouble `json:"trouble,omitempty"` // the class of the error
+	Level   Level   `json:"level,omitempty"`   // the level at which it was logged
+	Way     Way     `json:"way,omitempty"`     // the direction of a link, seen from the node that speaks
+
+	// Self is what the line calls the node that wrote it, the best word first; all words refer to the same node.
+	Self []string `json:"self,omitempty"`
+
+	Peer    []string `json:"peer,omitempty"`    // what the line calls the other node, the best word first; all words refer to the same node
+	Members []Member `json:"members,omitempty"` // the nodes that a list of members names
+	What    string   `json:"what,omitempty"`    // the link, file or step of which the line speaks
+
+	// Condition is the condition that the line raises, or the signal that it shows, where its sign does not say enough; docs/FORMATS.md
+	// lists them.
+	Condition string `json:"condition,omitempty"`
+
+	// Election is the election timeout of the node that wrote the line, where it prints it, as etcd does at startup.
+	Election time.Duration `json:"election_ns,omitempty"`
+	// Heartbeat is the heartbeat interval of the node that wrote the line, where it prints it.
+	Heartbeat time.Duration `json:"heartbeat_ns,omitempty"`
 }
 
 // A Member is one of the nodes in a line that lists several.
 type Member struct {
-	Words   []string `json:"words"`             // its identifiers, as in Self and Peer
+	Words   []string `json:"words"`             // what the line calls it, the best word first
 	Learner bool     `json:"learner,omitempty"` // it has no vote
 }
 

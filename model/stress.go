@@ -2,66 +2,72 @@ package model
 
 import "time"
 
-// A StressRun is what the journal of raftdiag stress says of a run. It calls nodes by their names in the Procfile.
+// A StressRun is what the journal of raftdiag stress says; it calls nodes by their names in the Procfile.
 type StressRun struct {
-	Outcome StressOutcome `json:"outcome"`
-	Nodes   []string      `json:"nodes"`
-	Passed  []string      `json:"passed"`            // steps, in order
-	Step    string        `json:"step,omitempty"`    // that failed or did not finish
+	Outcome StressOutcome `json:"outcome"`           // how the run ended; all but passed and unfinished are failures of a step
+	Nodes   []string      `json:"nodes"`             // the names of the members in the Procfile
+	Passed  []string      `json:"passed"`            // the steps that passed, in order
+	Step    string        `json:"step,omitempty"`    // the step that failed or did not finish
 	Staged  string        `json:"staged,omitempty"`  // what that step did, as a clause
 	Stopped []string      `json:"stopped,omitzero"`  // the logs of the nodes that it had killed, paused or not started by its end
 	CutOff  string        `json:"cut_off,omitempty"` // the log of the node that it had isolated at its end
 	Others  []string      `json:"others,omitzero"`   // the processes of the Procfile that are no members
 
 	// A step may only reveal what an earlier one has caused.
+
 	AcknowledgedIn []string `json:"acknowledged_in,omitzero"` // the steps in which the lost writes were acknowledged
 	BreachIn       string   `json:"breach_in,omitempty"`      // the step in which the first breach was logged
 
 	Faults  []StressFault  `json:"faults,omitzero"`   // all that it staged, by their beginning
 	Witness *StressWitness `json:"witness,omitempty"` // set if reads and writes were not linearizable
-	Shrunk  *StressShrink  `json:"shrunk,omitempty"`
+	Shrunk  *StressShrink  `json:"shrunk,omitempty"`  // set after --shrink; the run is that of the shortest list of steps
 
 	Summary  string  `json:"summary,omitempty"` // how it failed, as a sentence
 	Lacking  string  `json:"lacking,omitempty"` // the node that does not find the lost writes, while another does
-	Evidence []Quote `json:"evidence,omitzero"`
-	Output   string  `json:"output,omitempty"` // of clients whose command may be at fault, one on each line
+	Evidence []Quote `json:"evidence,omitzero"` // the last line of a node that exited
+	Output   string  `json:"output,omitempty"`  // the exit status and the output of clients whose command may be at fault, one on each line
 
-	// MayNeedHost says that the first step has failed in the run's own network namespace, in a way that a lack of the host's can cause.
+	// MayNeedHost is set if the first step failed in the run's own network namespace, perhaps for lack of the host's network.
 	MayNeedHost bool `json:"may_need_host,omitempty"`
 
-	// Both commands run all steps up to the failure again.
-	Repeat     string `json:"repeat,omitempty"`      // has the user's commands
-	RepeatFrom string `json:"repeat_from,omitempty"` // takes them from the journal
+	// Repeat is the command that runs all steps up to the failure again; repeat_from takes its place if it has a credential.
+	Repeat     string `json:"repeat,omitempty"`
+	RepeatFrom string `json:"repeat_from,omitempty"` // the same with --from, which takes the user's commands from the journal
 
 	Untested []string       `json:"untested,omitzero"` // what a run that passed has not exercised, each as a noun phrase
-	Data     *StressData    `json:"data,omitempty"`
-	Stacks   []StressStacks `json:"stacks,omitzero"`
+	Data     *StressData    `json:"data,omitempty"`    // set if the nodes' data was kept after a failure
+	Stacks   []StressStacks `json:"stacks,omitzero"`   // of the Go and Java nodes, after a wait that timed out
 
-	FirstLost      *StressLoss     `json:"first_lost,omitempty"`
-	Successes      []StressSuccess `json:"-"`               // by their end
-	SlowestFailure time.Duration   `json:"-"`               // of a write through a running node, since the last success or action
-	Frame          *Location       `json:"frame,omitempty"` // the innermost in the program's own code, if a node has crashed
+	FirstLost      *StressLoss     `json:"first_lost,omitempty"` // the oldest lost write
+	Successes      []StressSuccess `json:"-"`                    // by their end
+	SlowestFailure time.Duration   `json:"-"`                    // of a write through a running node, since the last success or action
+	Frame          *Location       `json:"frame,omitempty"`      // if a node has crashed, the innermost frame in the program's own code
 
 	// These times are in RFC 3339, and empty if there is none.
-	Start       string `json:"start,omitempty"`
-	LastAction  string `json:"last_action,omitempty"`  // at which it last started, killed, paused or resumed a node, or changed a link
-	LastSuccess string `json:"last_success,omitempty"` // at which the newest write that succeeded began
-	End         string `json:"end,omitempty"`          // of its last record
 
-	Acknowledged int `json:"acknowledged"` // writes
-	ReadBack     int `json:"read_back"`    // those of them that a read has found
+	Start       string `json:"start,omitempty"`        // the time of its first record
+	LastAction  string `json:"last_action,omitempty"`  // when it last started, killed, paused or resumed a node, or changed a link
+	LastSuccess string `json:"last_success,omitempty"` // when the newest write that succeeded began
+	End         string `json:"end,omitempty"`          // the time of its last record
 
-	CheckedReads int `json:"checked_reads,omitempty"` // that returned a value of one of the keys of --linearizable
-	EmptyReads   int `json:"empty_reads,omitempty"`   // of such a key after a put had succeeded, that exited with 0 and showed no value
+	Acknowledged int `json:"acknowledged"` // how many writes succeeded
+	ReadBack     int `json:"read_back"`    // how many of those a read has found
+
+	CheckedReads int `json:"checked_reads,omitempty"` // how many reads of --linearizable returned a value
+
+	// EmptyReads is how many reads of --linearizable exited with 0 and showed no value, after a put of their key had succeeded.
+	EmptyReads int `json:"empty_reads,omitempty"`
 }
 
 // A StressFault is a period in which a run has stopped nodes, or impaired links.
 type StressFault struct {
-	Kind  StressFaultKind `json:"kind"`
-	Nodes []string        `json:"nodes"`
-	Peers []string        `json:"peers,omitzero"` // at the other end of the links
-	From  string          `json:"from"`
-	Until string          `json:"until,omitempty"` // empty if it lasted to the end
+	// Kind is what it does: one-way blocks what the nodes send to the peers; split leaves a node that reaches both sides.
+	Kind StressFaultKind `json:"kind"`
+
+	Nodes []string `json:"nodes"`           // those that are stopped, or at one end of the links
+	Peers []string `json:"peers,omitzero"`  // those at the other end
+	From  string   `json:"from"`            // when it began
+	Until string   `json:"until,omitempty"` // when it ended; absent if it lasted to the end
 }
 
 // A StressFaultKind says what a fault does to its nodes.
@@ -79,12 +85,12 @@ const (
 
 // A StressWitness shows that the reads and writes of a key were not linearizable.
 type StressWitness struct {
-	Key string `json:"key"`
+	Key string `json:"key"` // its $K
 
-	// Operations are those on the key at about that time, by their beginning. No order explains the two to four that are marked.
+	// Operations are those on the key at about that time, by their beginning; no order explains the two to four that are marked.
 	Operations []StressOperation `json:"operations"`
 
-	// Leaders led by their own logs when the wrong read began, the oldest term first. That needs exactly read logs.
+	// Leaders are the nodes that led by their own logs when the wrong read began, the oldest term first; that needs exactly read logs.
 	Leaders []StressLeader `json:"leaders,omitzero"`
 }
 
@@ -100,41 +106,42 @@ func (w *StressWitness) WrongRead() StressOperation {
 
 // A StressOperation is a run of --put, or one of --get that has shown the state of its key.
 type StressOperation struct {
-	Node  string `json:"node"`
-	IsPut bool   `json:"put"`
+	Node  string `json:"node"`  // the one that $I named
+	IsPut bool   `json:"put"`   // false for a get
 	Value int    `json:"value"` // the $N of its put; 0 if a get has found none
-	Began string `json:"began"`
-	Ended string `json:"ended,omitempty"` // empty for a put that was not acknowledged, and so may take effect at any later time
+	Began string `json:"began"` // before the command started
 
-	IsWitness bool `json:"witness,omitempty"`
-	IsWrong   bool `json:"wrong,omitempty"`
+	// Ended is the time after it exited; absent for a put that was not acknowledged, and so may take effect at any later time.
+	Ended string `json:"ended,omitempty"`
+
+	IsWitness bool `json:"witness,omitempty"` // it is one of the at most four that no order explains
+	IsWrong   bool `json:"wrong,omitempty"`   // it is the get that returned the wrong value
 }
 
 // A StressLeader is a node that leads a term.
 type StressLeader struct {
-	Node string `json:"node"`
-	Term uint64 `json:"term"`
+	Node string `json:"node"` // its name in the Procfile
+	Term uint64 `json:"term"` // the term that it leads
 }
 
-// StressShrink is the result of --shrink. The run is that of the shortest list of steps.
+// StressShrink is the result of --shrink.
 type StressShrink struct {
 	From int `json:"from"` // the steps up to the first failure
-	To   int `json:"to"`
+	To   int `json:"to"`   // the steps of the shortest list that failed in the same way
 
-	// The shortest list was then run again.
-	Runs     int `json:"runs"`
-	Failures int `json:"failures"` // in the same way
+	Runs     int `json:"runs"`     // how often that list was then run again
+	Failures int `json:"failures"` // how many of those runs failed in the same way
 
 	IsCutShort bool `json:"cut_short,omitempty"` // the search has not tried all its lists
 }
 
-// A StressLoss is the oldest of the lost writes.
+// A StressLoss is an acknowledged write that is lost.
 type StressLoss struct {
-	Began        string   `json:"began"`
-	Acknowledged string   `json:"acknowledged"`
-	SentTo       string   `json:"sent_to"`    // the log of that node
-	MissingIn    []string `json:"missing_in"` // the logs of the nodes that do not find it
-	WasFound     bool     `json:"was_found"`  // a read has shown that it took effect
+	Began        string   `json:"began"`        // when its client started
+	Acknowledged string   `json:"acknowledged"` // when that client reported success
+	SentTo       string   `json:"sent_to"`      // the log of the node that it was sent to
+	MissingIn    []string `json:"missing_in"`   // the logs of the nodes that do not find it
+	WasFound     bool     `json:"was_found"`    // a read has found it, earlier or through another node
 }
 
 // A StressSuccess is a write that has succeeded.
@@ -143,16 +150,16 @@ type StressSuccess struct {
 	Log          string // of the node that it was sent to
 }
 
-// StressData is the folder that has the $DATA of each node after a failure.
+// StressData is the folder that has the $DATA of each node.
 type StressData struct {
-	Path  string `json:"path"`
-	Bytes int64  `json:"bytes"`
+	Path  string `json:"path"`  // on the machine of the run
+	Bytes int64  `json:"bytes"` // the size of its files
 }
 
-// StressStacks are the stacks that were taken from a node after a wait had timed out.
+// StressStacks are the stacks of one node.
 type StressStacks struct {
-	Node    string `json:"node"`
-	File    string `json:"file"`
+	Node    string `json:"node"`              // its name in the Procfile
+	File    string `json:"file"`              // has the dump
 	Blocked string `json:"blocked,omitempty"` // the call that they show to be blocked, as a clause
 }
 

@@ -160,60 +160,59 @@ const (
 	Ailing  Mood = "ailing"  // something is wrong
 )
 
-// A MessageRow is one message between two nodes, with its fate. Times are RFC 3339, by the clocks of the sender and of the
-// receiver.
+// A MessageRow is one message between two nodes; times are RFC 3339, by the clocks of the sender and of the receiver.
 type MessageRow struct {
-	Type       string  `json:"type"`
-	From       string  `json:"from"`
-	To         string  `json:"to"`
-	Term       *uint64 `json:"term"`
-	Index      *uint64 `json:"index"`
-	Sent       *string `json:"sent"`
-	Received   *string `json:"received"`
-	SentAt     *Where  `json:"sent_at"`
-	ReceivedAt *Where  `json:"received_at"`
-	Fate       Fate    `json:"fate"`
+	Type       string  `json:"type"`        // its type, as raft calls it
+	From       string  `json:"from"`        // the sender
+	To         string  `json:"to"`          // the receiver
+	Term       *uint64 `json:"term"`        // its term, null if the logs do not show it
+	Index      *uint64 `json:"index"`       // its index, null if the logs do not show it
+	Sent       *string `json:"sent"`        // when it was sent, null if no line shows it
+	Received   *string `json:"received"`    // when it was received, null if no line shows it
+	SentAt     *Where  `json:"sent_at"`     // the line that shows it sent
+	ReceivedAt *Where  `json:"received_at"` // the line that shows it received
+	Fate       Fate    `json:"fate"`        // what became of it
 }
 
-// A Lane is the timeline of one node over the whole logs. Times are RFC 3339, by the node's clock.
+// A Lane is what one node did while the logs last; times are RFC 3339, by the clock of the node.
 type Lane struct {
-	Node     string      `json:"node"`
-	Lives    []Life      `json:"lives"`
-	Roles    []RoleTime  `json:"roles"`
-	Paused   *Span       `json:"paused"` // when the process was paused; nil if it was not
-	Troubles []Complaint `json:"troubles"`
+	Node     string      `json:"node"`     // the node
+	Lives    []Life      `json:"lives"`    // runs of its process, in order
+	Roles    []RoleTime  `json:"roles"`    // when it was leader or candidate; otherwise it was a follower
+	Paused   *Span       `json:"paused"`   // when the process was paused, if that is a cause; else null
+	Troubles []Complaint `json:"troubles"` // the problems that its log reports
 }
 
 // A Life is one run of a process.
 type Life struct {
-	From     string `json:"from"`
-	To       string `json:"to"` // when it ended, or the end of the logs
-	LastLine string `json:"last_line"`
-	End      string `json:"end"` // runs, stopped or died
+	From     string `json:"from"`      // when it began, or its log
+	To       string `json:"to"`        // when it ended, or the logs
+	LastLine string `json:"last_line"` // its last line
+	End      string `json:"end"`       // whether it is running when the logs end, shut down cleanly, or crashed
 }
 
-// A RoleTime is a period as leader or candidate. At all other times a running node is a follower.
+// A RoleTime is a time as leader or candidate.
 type RoleTime struct {
-	From      string `json:"from"`
-	To        string `json:"to"`
-	Role      string `json:"role"` // leader or candidate
-	Term      uint64 `json:"term"` // 0 if unknown
-	Campaigns int    `json:"campaigns"`
+	From      string `json:"from"`      // since when
+	To        string `json:"to"`        // until when
+	Role      string `json:"role"`      // the role
+	Term      uint64 `json:"term"`      // the last term of it; 0 if unknown
+	Campaigns int    `json:"campaigns"` // elections that a candidate began, one after the other
 }
 
 // A Span is a time interval.
 type Span struct {
-	From string `json:"from"`
-	To   string `json:"to"`
+	From string `json:"from"` // since when
+	To   string `json:"to"`   // until when
 }
 
-// A Complaint is a series of errors in a node's log.
+// A Complaint is a problem that the log of a node reports, in a series of errors.
 type Complaint struct {
-	From  string   `json:"from"`
-	To    string   `json:"to"`    // the last line that reports the error
+	From  string   `json:"from"`  // when it began
+	To    string   `json:"to"`    // the last line that reports it
 	Until string   `json:"until"` // when the logs show that it was over
-	Kind  string   `json:"kind"`  // link, or the sign of an event
-	Peers []string `json:"peers"` // the remote ends of a link
-	Times int      `json:"times"`
-	Says  string   `json:"says"`
+	Kind  string   `json:"kind"`  // link, or the sign of an event (event.schema.json); later releases may add kinds
+	Peers []string `json:"peers"` // the nodes that a link leads to
+	Times int      `json:"times"` // how many lines report it
+	Says  string   `json:"says"`  // the problem in a few words
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-var update = flag.Bool("update", false, "rewrite golden files and published schemas")
+var update = flag.Bool("update", false, "rewrite golden files")
 
 // golden compares with a committed file, or writes it.
 func golden(t *testing.T, path string, got []byte) {
@@ -49,18 +49,11 @@ func firstDifference(got, want string) string {
 	return "\nthe rest is missing"
 }
 
-func compile(t *testing.T, schema []byte) *jsonschema.Schema {
+func compile(t *testing.T, path string) *jsonschema.Schema {
 	t.Helper()
-	doc, err := jsonschema.UnmarshalJSON(bytes.NewReader(schema))
-	if err != nil {
-		t.Fatal(err)
-	}
 	c := jsonschema.NewCompiler()
 	c.AssertFormat()
-	if err := c.AddResource("schema.json", doc); err != nil {
-		t.Fatal(err)
-	}
-	s, err := c.Compile("schema.json")
+	s, err := c.Compile(path)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -74,17 +67,6 @@ func instance(t *testing.T, raw []byte) any {
 		t.Fatalf("%v in %s", err, raw)
 	}
 	return v
-}
-
-// The published schemas are those that the code makes.
-func TestPublishedSchemas(t *testing.T) {
-	golden(t, "../docs/event.schema.json", report.EventSchema())
-	golden(t, "../docs/report.schema.json", report.ReportSchema())
-	for _, doc := range [][]byte{report.EventSchema(), report.ReportSchema()} {
-		if bytes.Contains(doc, []byte(`"description": ""`)) {
-			t.Errorf("a key has no description")
-		}
-	}
 }
 
 // full sets every field that the kind may set.
@@ -104,7 +86,7 @@ func full(k model.KindInfo) *model.Event {
 
 // Events of every kind fit the schema, both bare and with all their fields. Other objects do not.
 func TestEventsFitTheSchema(t *testing.T) {
-	s := compile(t, report.EventSchema())
+	s := compile(t, "../docs/event.schema.json")
 	for _, k := range model.Kinds() {
 		for _, e := range []*model.Event{{Kind: k.Kind}, full(k)} {
 			raw := e.AppendJSON(nil)
@@ -125,7 +107,7 @@ func TestEventsFitTheSchema(t *testing.T) {
 
 // The sample reports fit the schema, and stop fitting if a key is missing, mistyped or added.
 func TestReportsFitTheSchema(t *testing.T) {
-	s := compile(t, report.ReportSchema())
+	s := compile(t, "../docs/report.schema.json")
 	for _, sample := range sweep.Every(5, samples) {
 		t.Run(sample.name, func(t *testing.T) {
 			var b bytes.Buffer

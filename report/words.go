@@ -13,11 +13,9 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// The gates and hypotheses by the names that reports use, in order.
+// The gates, impossible states and verdicts by the names that reports use, in order.
 var (
-	gateNames       = answer.Gates
-	hypothesisNames = []string{causes.ProposalDropped, causes.NoLeader, causes.NoBroadcast, causes.NoDelivery,
-		causes.NoResponse, causes.NoQuorum, causes.NoCommitAdvance, causes.ApplyStalled}
+	gateNames  = answer.Gates
 	stateNames = []string{causes.TwoLeaders, causes.CommittedConflict, causes.DoubleVote,
 		causes.TermRegressed, causes.CommitRegressed, causes.LogRegressed,
 		causes.LogLost, causes.LeaderUnmatched, causes.ProgressBroken, causes.AppliedAhead, causes.WrongPeerAddress, causes.DuplicateID}

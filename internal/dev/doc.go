@@ -38,6 +38,7 @@
 //	same        compares the outputs of two builds, for make same
 //	statements  lists the log statements of a system that no rule reads
 //	packgen     compiles the packs into Go, for go generate ./systems
+//	schemagen   writes the JSON Schemas of the report and of events, from the types of model
 //	release *   builds the archives and packages, with the templates in packaging
 //	site        the static site and its paste page
 //

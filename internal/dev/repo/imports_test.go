@@ -184,7 +184,8 @@ var thirdParty = map[string][]string{
 	"internal/input/testrecord":       {"github.com/tidwall/gjson"},
 	"internal/command/mcpserver":      {"github.com/modelcontextprotocol/go-sdk/"},
 
-	"cmd": {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/"},
+	"cmd": {"github.com/spf13/", "github.com/charmbracelet/", "github.com/modelcontextprotocol/go-sdk/", "golang.org/x/",
+		"github.com/hbollon/go-edlib"},
 }
 
 // find returns the innermost listed folder that contains a package, and its layer. The layer is -1 if there is none.
