@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"unicode/utf16"
 	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
@@ -25,151 +26,78 @@ func JSON(w io.Writer, r *model.Report) error {
 		r = redact.Mask(r)
 	}
 
-	// Group by group, since there may be many.
 	head := *r
 	head.Groups, head.HealthyGroups = nil, slices.Clip(r.HealthyGroups)
-	short := func(i int) bool { return len(r.Groups) > model.MostWhole && r.Groups[i].Short() }
+	var whole []*model.Group
 	for i := range r.Groups {
-		if short(i) {
-			g := &r.Groups[i]
+		g := &r.Groups[i]
+		if len(r.Groups) > model.MostWhole && g.Short() {
 			head.HealthyGroups = append(head.HealthyGroups, model.HealthyGroup{Group: g.Group, Summary: g.Summary})
+		} else {
+			whole = append(whole, g)
 		}
 	}
 
-	whole, err := marshalCompact(new(bytes.Buffer), &head)
+	text, err := newJSONEncoder("").encode(&head)
 	if err != nil {
 		return err
 	}
 
-	before, behind, _ := bytes.Cut(whole, []byte(`"groups":[]`))
-	p := &indenter{w: bufio.NewWriterSize(w, 1<<16)}
-	p.write(before)
-	p.write([]byte(`"groups":`))
-	next := byte('[')
-	var room bytes.Buffer
+	// encoding/json holds all of its output in memory, so the groups are encoded one by one into their place.
+	const groupsKey, groupIndent = "\n  \"groups\": [", "    "
+	before, after, _ := bytes.Cut(text, []byte(groupsKey))
+	out := bufio.NewWriterSize(w, 1<<16) // which keeps its first error
+	out.Write(before)
+	out.WriteString(groupsKey)
 
-	for i := range r.Groups {
-		if short(i) {
-			continue
-		}
-		g, err := marshalCompact(&room, &r.Groups[i])
+	enc := newJSONEncoder(groupIndent)
+	for i, g := range whole {
+		text, err := enc.encode(g)
 		if err != nil {
 			return err
 		}
-		p.write([]byte{next})
-		p.write(g)
-		next = ','
+
+		out.WriteString("\n" + groupIndent)
+		out.Write(text)
+		if i < len(whole)-1 {
+			out.WriteString(",")
+		} else {
+			out.WriteString("\n  ")
+		}
 	}
 
-	if next == '[' {
-		p.write([]byte(`[]`))
-	} else {
-		p.write([]byte(`]`))
-	}
-
-	p.write(behind)
-	p.w.WriteByte('\n')
-	return p.w.Flush()
+	out.Write(after)
+	out.WriteString("\n")
+	return out.Flush()
 }
 
-// marshalCompact encodes v as JSON without white space, with empty lists instead of null. The
-// result is valid until b is reused.
-func marshalCompact[T any](b *bytes.Buffer, v *T) ([]byte, error) {
-	b.Reset()
-	enc := json.NewEncoder(b)
-	enc.SetEscapeHTML(false)
+// A jsonEncoder encodes the parts of a report, and reuses its buffers.
+type jsonEncoder struct {
+	enc  *json.Encoder
+	text bytes.Buffer
+}
+
+// newJSONEncoder returns an encoder that begins each line but the first with prefix.
+func newJSONEncoder(prefix string) *jsonEncoder {
+	e := new(jsonEncoder)
+	e.enc = json.NewEncoder(&e.text)
+	e.enc.SetEscapeHTML(false)
+	e.enc.SetIndent(prefix, "  ")
+	return e
+}
+
+// encode returns v without a final newline. The result is valid until the next call.
+func (e *jsonEncoder) encode(v any) ([]byte, error) {
+	e.text.Reset()
 	filled, _ := withEmptySlices(reflect.ValueOf(v))
-	if err := enc.Encode(filled.Interface()); err != nil {
+	if err := e.enc.Encode(filled.Interface()); err != nil {
 		return nil, fmt.Errorf("encode the report: %w", err)
 	}
-	return bytes.TrimSuffix(b.Bytes(), []byte{'\n'}), nil
+	return Harmless(bytes.TrimSuffix(e.text.Bytes(), []byte("\n"))), nil
 }
 
-// An indenter indents compact JSON and escapes its strings for safe display. Its input may be split between any two tokens,
-// but not within an empty list.
-type indenter struct {
-	w     *bufio.Writer // which keeps its first error
-	depth int
-	out   []byte
-}
-
-func (p *indenter) write(b []byte) {
-	out := p.out[:0]
-	for i := 0; i < len(b); {
-		switch c := b[i]; c {
-		case '"':
-			end := i + 1
-			for ordinary[b[end]] {
-				end++
-			}
-			end++
-			if b[end-1] == '"' {
-				out = append(out, b[i:end]...)
-			} else {
-				end = stringEnd(b, i)
-				out = appendEscapedString(out, b[i:end])
-			}
-			i = end
-			continue
-		case '{', '[':
-			out = append(out, c)
-			if i+1 < len(b) && b[i+1] == c+2 { // in ASCII, a closing bracket is its opening one plus 2
-				i++
-				out = append(out, c+2)
-				break
-			}
-			p.depth++
-			out = appendNewline(out, p.depth)
-		case '}', ']':
-			p.depth--
-			out = append(appendNewline(out, p.depth), c)
-			if len(out) >= p.w.Size() { // one group may have megabytes
-				p.w.Write(out)
-				out = out[:0]
-			}
-		case ',':
-			out = appendNewline(append(out, c), p.depth)
-		case ':':
-			out = append(out, ": "...)
-		default:
-			out = append(out, c)
-		}
-		i++
-	}
-
-	p.w.Write(out)
-	p.out = out
-}
-
-func appendNewline(out []byte, depth int) []byte {
-	const indent = "\n                                "
-	n := min(2*depth, len(indent)-1)
-	out = append(out, indent[:1+n]...)
-	for ; n < 2*depth; n++ {
-		out = append(out, ' ')
-	}
-	return out
-}
-
-// ordinary are the bytes of a JSON string that neither end it nor need a second look.
-var ordinary = func() (is [256]bool) {
-	for c := range 0x7F {
-		is[c] = c != '"' && c != '\\' && c != '#'
-	}
-	return is
-}()
-
-// stringEnd returns the offset after the JSON string that starts at i.
-func stringEnd(b []byte, i int) int {
-	for i++; b[i] != '"'; i++ {
-		if b[i] == '\\' {
-			i++
-		}
-	}
-	return i + 1
-}
-
-// withEmptySlices returns v, or a copy in which every nil slice that would be encoded is empty.
+// withEmptySlices returns v, or a copy in which every nil slice that would be encoded is empty. encoding/json writes a nil slice
+// as null, and has no option against that.
 func withEmptySlices(v reflect.Value) (filled reflect.Value, isCopy bool) {
 	filled = v
 	switch v.Kind() {
@@ -251,61 +179,29 @@ func fieldsWithSlices(t reflect.Type) (fields []sliceField) {
 // Harmless escapes anything in the strings of json that a terminal or a CI runner could interpret as a command. json may
 // hold several values, which decode unchanged.
 func Harmless(json []byte) []byte {
-	if !bytes.Contains(json, []byte("##")) && !bytes.ContainsFunc(json, func(r rune) bool { return r != '\n' && logtext.IsHidden(r) }) {
+	var out []byte
+	copied := 0
+	for i, c := range json {
+		// Valid JSON has these bytes only within strings, and has escaped the control characters below them.
+		if c < 0x7F && c != '#' {
+			continue
+		}
+
+		r, size := utf8.DecodeRune(json[i:])
+		isRunnerCommand := c == '#' && i > 0 && json[i-1] == '#'
+		if !isRunnerCommand && !logtext.IsHidden(r) {
+			continue
+		}
+
+		out = append(out, json[copied:i]...)
+		for _, unit := range utf16.AppendRune(nil, r) {
+			out = fmt.Appendf(out, `\u%04x`, unit)
+		}
+		copied = i + size
+	}
+
+	if copied == 0 {
 		return json
 	}
-
-	out := make([]byte, 0, len(json)+16)
-	for i := 0; i < len(json); {
-		if json[i] != '"' {
-			out = append(out, json[i])
-			i++
-			continue
-		}
-		end := stringEnd(json, i)
-		out = appendEscapedString(out, json[i:end])
-		i = end
-	}
-	return out
-}
-
-// appendEscapedString appends a JSON string with hidden characters and the # pairs of
-// runner commands escaped.
-func appendEscapedString(out, b []byte) []byte {
-	for i := 0; i < len(b); {
-		start := i
-		for i < len(b) && b[i] < 0x7F && b[i] != '#' {
-			i++
-		}
-
-		out = append(out, b[start:i]...)
-		if i == len(b) {
-			break
-		}
-
-		if b[i] == '#' && i > 0 && b[i-1] == '#' {
-			out = append(out, `\u0023`...)
-			i++
-			continue
-		}
-
-		if b[i] < utf8.RuneSelf && b[i] != 0x7F {
-			out = append(out, b[i])
-			i++
-			continue
-		}
-
-		r, n := utf8.DecodeRune(b[i:])
-		switch {
-		case !logtext.IsHidden(r):
-			out = append(out, b[i:i+n]...)
-		case r > 0xFFFF:
-			r -= 0x10000
-			out = fmt.Appendf(out, `\u%04x\u%04x`, 0xD800+r>>10, 0xDC00+r&0x3FF)
-		default:
-			out = fmt.Appendf(out, `\u%04x`, r)
-		}
-		i += n
-	}
-	return out
+	return append(out, json[copied:]...)
 }
