@@ -25,7 +25,8 @@ func newMan() *cobra.Command {
 	}
 }
 
-// writeMan writes the commands below root as one page in the man macros of roff.
+// writeMan writes the commands below root as one page in the man macros of roff. Package cobra/doc would write a page for each
+// command, and add 2 CPU-seconds to the first build.
 func writeMan(w io.Writer, root *cobra.Command) error {
 	root.InitDefaultHelpFlag() // so that its usage line has [flags]
 	var b strings.Builder

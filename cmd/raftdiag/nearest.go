@@ -3,6 +3,8 @@ package main
 import (
 	"slices"
 	"strings"
+
+	"github.com/hbollon/go-edlib"
 )
 
 // nearest returns up to three names of which word may be a misspelling, best first.
@@ -16,7 +18,7 @@ func nearest(word string, names []string) []string {
 	var list []scored
 	for _, n := range names {
 		low := strings.ToLower(n)
-		edits := distance(word, low)
+		edits := edlib.OSADamerauLevenshteinDistance(word, low) // a transposition is one edit
 		switch {
 		case word != "" && strings.Contains(low, word): // a part of the name, however short
 			edits = min(edits, 1)
@@ -32,34 +34,6 @@ func nearest(word string, names []string) []string {
 		out = append(out, s.name)
 	}
 	return out
-}
-
-// distance returns the edit distance between a and b, counting insertions, deletions, substitutions and transpositions.
-func distance(a, b string) int {
-	x, y := []rune(a), []rune(b)
-	d := make([][]int, len(x)+1)
-	for i := range d {
-		d[i] = make([]int, len(y)+1)
-		d[i][0] = i
-	}
-
-	for j := range y {
-		d[0][j+1] = j + 1
-	}
-
-	for i := range x {
-		for j := range y {
-			cost := 1
-			if x[i] == y[j] {
-				cost = 0
-			}
-			d[i+1][j+1] = min(d[i][j+1]+1, d[i+1][j]+1, d[i][j]+cost)
-			if isTransposed := min(i, j) > 0 && x[i] == y[j-1] && x[i-1] == y[j]; isTransposed {
-				d[i+1][j+1] = min(d[i+1][j+1], d[i-1][j-1]+1)
-			}
-		}
-	}
-	return d[len(x)][len(y)]
 }
 
 // didYouMean returns a hint with the names nearest to word, or "" if none is close.

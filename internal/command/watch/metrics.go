@@ -59,7 +59,7 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 	_, _ = m.text.WriteTo(w) // fails only if the client has disconnected
 }
 
-// metrics is a page of metrics that is being written.
+// metrics is a page of metrics that is being written. Package expfmt would replace 25 lines, and add 3 CPU-seconds to the first build.
 type metrics struct {
 	text bytes.Buffer
 	name string // of the metric that was begun last
