@@ -12,14 +12,14 @@ import (
 
 // Advice is the part of system.yaml that describes how to query a running system for its state.
 type Advice struct {
-	Logging     string    `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
-	Client      string    `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
-	ClientSetup *Step     `yaml:"client_setup" doc:"For a distribution: the step before each inherited remedy that calls the client."`
-	Adopts      []string  `yaml:"adopts" doc:"The causes for which it inherits destructive remedies too."`
-	DataFolder  string    `yaml:"data_folder" doc:"A folder in the data directory. What stands before it in a logged path fills DATA_DIR."`
-	Settings    *Settings `yaml:"settings" doc:"Where the commands of remedies get a node's data directory and id from, beside the logs."`
-	Probes      []Probe   `yaml:"probes" doc:"Commands that only read and show where Raft stands, the most useful first."`
-	Collect     *Collect  `yaml:"collect" doc:"Where the system usually runs, answers and logs, for raftdiag collect."`
+	Logging     string       `yaml:"logging" doc:"How to make the system log more of its Raft, for raftdiag explain logging."`
+	Client      string       `yaml:"client" doc:"The system's command-line client. With it, a distribution inherits only the remedies that call nothing else."`
+	ClientSetup *Step        `yaml:"client_setup" doc:"For a distribution: the step before each inherited remedy that calls the client."`
+	Adopts      List[string] `yaml:"adopts" doc:"The causes for which it inherits destructive remedies too."`
+	DataFolder  string       `yaml:"data_folder" doc:"A folder in the data directory. What stands before it in a logged path fills DATA_DIR."`
+	Settings    *Settings    `yaml:"settings" doc:"Where the commands of remedies get a node's data directory and id from, beside the logs."`
+	Probes      []Probe      `yaml:"probes" doc:"Commands that only read and show where Raft stands, the most useful first."`
+	Collect     *Collect     `yaml:"collect" doc:"Where the system usually runs, answers and logs, for raftdiag collect."`
 }
 
 // Settings describe where to find the per-node values that remedy commands need.
@@ -33,30 +33,30 @@ func (s *Settings) Validate() error { return checkOneLine(s.FindDataDir, s.IDFil
 
 // A Probe is a read-only command that shows a system's Raft state.
 type Probe struct {
-	At      Position
-	Run     string     `yaml:"run,required" doc:"The command as it is typed. raftdiag prints it and never runs it."`
-	Twice   bool       `yaml:"twice" doc:"Print it in a loop that runs it twice, with the time: one output cannot show what stands still."`
-	Shows   string     `yaml:"shows,required" doc:"What its output has."`
-	Where   string     `yaml:"where,required" doc:"Where to run it. After a beginning such as 'every member', reports name the voters."`
-	Takes   string     `yaml:"takes,required" doc:"How long it takes."`
-	Decides []string   `yaml:"decides" doc:"The causes and hypotheses that its output confirms or rules out."`
-	Hints   []string   `yaml:"hints" doc:"Those that it only makes more or less likely."`
-	Heed    string     `yaml:"heed" doc:"What misleads, or fails."`
-	Status  string     `yaml:"status" doc:"The built-in reader of its output. Without it, the output is for people only."`
-	Group   *GroupName `yaml:"group" doc:"How the name of the Raft group fills placeholders of the command."`
-	Script  string     `yaml:"script" doc:"The lines that run it in the script of raftdiag collect."`
+	At      Position     `yaml:"-"`
+	Run     string       `yaml:"run" required:"true" doc:"The command as it is typed. raftdiag prints it and never runs it."`
+	Twice   bool         `yaml:"twice" doc:"Print it in a loop that runs it twice, with the time: one output cannot show what stands still."`
+	Shows   string       `yaml:"shows" required:"true" doc:"What its output has."`
+	Where   string       `yaml:"where" required:"true" doc:"Where to run it. After a beginning such as 'every member', reports name the voters."`
+	Takes   string       `yaml:"takes" required:"true" doc:"How long it takes."`
+	Decides List[string] `yaml:"decides" doc:"The causes and hypotheses that its output confirms or rules out."`
+	Hints   List[string] `yaml:"hints" doc:"Those that it only makes more or less likely."`
+	Heed    string       `yaml:"heed" doc:"What misleads, or fails."`
+	Status  string       `yaml:"status" doc:"The built-in reader of its output. Without it, the output is for people only."`
+	Group   *GroupName   `yaml:"group" doc:"How the name of the Raft group fills placeholders of the command."`
+	Script  string       `yaml:"script" doc:"The lines that run it in the script of raftdiag collect."`
 }
 
 // A GroupName takes values for placeholders from the name of a Raft group.
 type GroupName struct {
-	Match *regexp.Regexp `yaml:"match,required" doc:"A regular expression that the group's name must match."`
-	Fill  Pairs[string]  `yaml:"fill,required" doc:"For each placeholder its value, in which $1 is the first submatch."`
+	Match *regexp.Regexp `yaml:"match" required:"true" doc:"A regular expression that the group's name must match."`
+	Fill  Pairs[string]  `yaml:"fill" required:"true" doc:"For each placeholder its value, in which $1 is the first submatch."`
 }
 
 // A Collect describes where a system usually runs, listens and logs.
 type Collect struct {
-	At    Position
-	Via   string    `yaml:"via,required" doc:"How the script reaches the nodes: ssh, local, docker or kubectl."`
+	At    Position  `yaml:"-"`
+	Via   string    `yaml:"via" required:"true" doc:"How the script reaches the nodes: ssh, local, docker or kubectl."`
 	Unit  string    `yaml:"unit" doc:"The systemd unit that has the log."`
 	Files []LogFile `yaml:"files" doc:"The log files, in place of a unit's journal."`
 	Logs  string    `yaml:"logs" doc:"Lines of the script that copy the logs, in place of unit and files."`
@@ -81,7 +81,7 @@ type Collect struct {
 
 // A LogFile is a log on a node.
 type LogFile struct {
-	Path  string `yaml:"path,required" doc:"Its path, in which * stands for any text."`
+	Path  string `yaml:"path" required:"true" doc:"Its path, in which * stands for any text."`
 	Under string `yaml:"under" doc:"A folder of the archive, where a node has the logs of several clusters."`
 }
 

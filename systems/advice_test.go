@@ -21,7 +21,7 @@ func TestCheckNamesMistakesInAdvice(t *testing.T) {
 		{"", remedy + "  steps:\n    - {run: \"ls\\e[8m; reboot\", does: x}\n", `remedies.yaml:4: "ls\x1b[8m; reboot" must be one line of printable text`},
 		{probe + "}\n", "", "system.yaml:4: the probe needs decides or hints"},
 		{probe + ", decides: no-leader, script: ask x}\n", "", "system.yaml:4: the probe has a script, so the system needs collect"},
-		{probe + ", decides: no-leader, group: {match: '(', fill: {A: b}}}\n", "", "system.yaml:4: error parsing regexp"},
+		{probe + ", decides: no-leader, group: {match: '(', fill: {A: b}}}\n", "", "system.yaml:4:79: error parsing regexp"},
 		{"collect: {via: ssh, unit: x}\n", "", "system.yaml:3: collect needs a probe with a script"},
 		{"collect: {via: telnet, unit: x}\n", "", `system.yaml:3: "telnet" is not one of ssh, `},
 		{"collect: {via: ssh}\n", "", "collect needs unit, files or logs"},

@@ -14,18 +14,18 @@ const BugsFile = "bugs.yaml"
 
 // A Bug is a defect that a system's maintainers have documented and fixed.
 type Bug struct {
-	At        Position
-	Says      string     `yaml:"says,required" doc:"What goes wrong, in one whole sentence."`
-	Affects   []Releases `yaml:"affects,required" doc:"The releases that have it, one range for each branch."`
-	Signature []string   `yaml:"signature,required" doc:"Texts of which a line must hold one. {} stands for anything."`
-	LosesData bool       `yaml:"loses_data" doc:"It can lose or change committed data."`
-	Source    string     `yaml:"source,required" doc:"The address of the makers' changelog entry, advisory or fix."`
+	At        Position     `yaml:"-"`
+	Says      string       `yaml:"says" required:"true" doc:"What goes wrong, in one whole sentence."`
+	Affects   []Releases   `yaml:"affects" required:"true" doc:"The releases that have it, one range for each branch."`
+	Signature List[string] `yaml:"signature" required:"true" doc:"Texts of which a line must hold one. {} stands for anything."`
+	LosesData bool         `yaml:"loses_data" doc:"It can lose or change committed data."`
+	Source    string       `yaml:"source" required:"true" doc:"The address of the makers' changelog entry, advisory or fix."`
 }
 
 // Releases is the half-open range of versions from From to Fixed.
 type Releases struct {
-	From  Version `yaml:"from,required" doc:"The first version that has the bug."`
-	Fixed Version `yaml:"fixed,required" doc:"The first later version that does not have it."`
+	From  Version `yaml:"from" required:"true" doc:"The first version that has the bug."`
+	Fixed Version `yaml:"fixed" required:"true" doc:"The first later version that does not have it."`
 }
 
 // A Version is numbers with dots between them, such as 3.5.2.

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math"
 	"reflect"
 	"slices"
 	"strings"
@@ -33,23 +32,23 @@ func IsSignal(name string) bool { return slices.Contains(signals, name) }
 
 // A NodeCondition is one thing that can be wrong with a node, or between a node and a peer.
 type NodeCondition struct {
-	At          Position
-	Like        string   `yaml:"like" doc:"A condition of this pack or of the pack common, whose keys hold where this one has none."`
-	Layer       string   `yaml:"layer" doc:"storage, identity, process, link, election or request. A condition explains those in later layers."`
-	Effect      string   `yaml:"effect" doc:"What it does to its node: stopped, leaderless, blocked, impaired or none."`
-	About       string   `yaml:"about" doc:"peer if there is one for each peer."`
-	Rank        int      `yaml:"rank" doc:"From 0 to 100, how much it tells of the fault."`
-	Needs       int      `yaml:"needs" doc:"How often it must be seen to count."`
-	Every       int      `yaml:"every" doc:"Its period in election timeouts. It lapses after three periods without a line; without one, never."`
-	TooLong     int      `yaml:"too_long" doc:"One line is enough if it states a duration of more election timeouts than this."`
-	Until       []string `yaml:"until" doc:"The signals that end it."`
-	Takes       []string `yaml:"takes" doc:"The families of errors that give it their cause: disk, host, tls, answer, net, access."`
-	Follows     []string `yaml:"follows" doc:"The classes of errors whose advice replaces its step: too_large, timed_out, peer_removed."`
-	CostsVote   bool     `yaml:"costs_vote" doc:"The peer's vote is missing while it lasts."`
-	EndsProcess bool     `yaml:"ends_process" doc:"It explains an exit that follows it."`
-	Recurs      string   `yaml:"recurs" doc:"The condition that it raises when it ends and comes again."`
-	OnMajority  string   `yaml:"on_majority" doc:"The condition, as NAME or PACK/NAME, that it raises when a majority of the voters have it."`
-	Harmless    Excuse   `yaml:"harmless" doc:"What to say while it does not count."`
+	At          Position     `yaml:"-"`
+	Like        string       `yaml:"like" doc:"A condition of this pack or of the pack common, whose keys hold where this one has none."`
+	Layer       string       `yaml:"layer" doc:"storage, identity, process, link, election or request. A condition explains those in later layers."`
+	Effect      string       `yaml:"effect" doc:"What it does to its node: stopped, leaderless, blocked, impaired or none."`
+	About       string       `yaml:"about" doc:"peer if there is one for each peer."`
+	Rank        int          `yaml:"rank" doc:"From 0 to 100, how much it tells of the fault."`
+	Needs       int          `yaml:"needs" doc:"How often it must be seen to count."`
+	Every       int          `yaml:"every" doc:"Its period in election timeouts. It lapses after three periods without a line; without one, never."`
+	TooLong     int          `yaml:"too_long" doc:"One line is enough if it states a duration of more election timeouts than this."`
+	Until       List[string] `yaml:"until" doc:"The signals that end it."`
+	Takes       List[string] `yaml:"takes" doc:"The families of errors that give it their cause: disk, host, tls, answer, net, access."`
+	Follows     List[string] `yaml:"follows" doc:"The classes of errors whose advice replaces its step: too_large, timed_out, peer_removed."`
+	CostsVote   bool         `yaml:"costs_vote" doc:"The peer's vote is missing while it lasts."`
+	EndsProcess bool         `yaml:"ends_process" doc:"It explains an exit that follows it."`
+	Recurs      string       `yaml:"recurs" doc:"The condition that it raises when it ends and comes again."`
+	OnMajority  string       `yaml:"on_majority" doc:"The condition, as NAME or PACK/NAME, that it raises when a majority of the voters have it."`
+	Harmless    Excuse       `yaml:"harmless" doc:"What to say while it does not count."`
 	Meaning     `yaml:",inline"`
 
 	ancestors []string // the conditions that it inherits from through Like
@@ -73,8 +72,8 @@ type Meaning struct {
 
 // A FirstStep is the step with which an answer begins.
 type FirstStep struct {
-	Says string   `yaml:"says" doc:"Whole sentences."`
-	Run  []string `yaml:"run" doc:"Commands that only read, with {host}, {port} and {address} of the peer."`
+	Says string       `yaml:"says" doc:"Whole sentences."`
+	Run  List[string] `yaml:"run" doc:"Commands that only read, with {host}, {port} and {address} of the peer."`
 }
 
 // An Excuse explains why a condition's lines are harmless when it does not count as a fault.
@@ -126,7 +125,12 @@ func (p *Pack) inherit(rows map[string]NodeCondition, c NodeCondition, depth int
 		return c, fmt.Errorf("like: %q is not another condition of this pack or of the pack common", c.Like)
 	}
 
-	(&decoder{file: c.At.File, budget: math.MaxInt}).decode(c.At.node, reflect.ValueOf(&base).Elem())
+	for _, k := range keysOf(reflect.TypeFor[NodeCondition]()) {
+		if c.At.Has(k.name) {
+			reflect.ValueOf(&base).Elem().FieldByIndex(k.Index).Set(reflect.ValueOf(c).FieldByIndex(k.Index))
+		}
+	}
+	base.At = c.At
 	base.ancestors = append(slices.Clip(base.ancestors), c.Like)
 	return base, err
 }

@@ -12,15 +12,15 @@ const MessagesFile = "messages.yaml"
 // A Message is a well-known error message. Unlike a Rule, it can appear in any line or in a client's
 // output, and it has no effect on a diagnosis: only raftdiag explain and the site use it.
 type Message struct {
-	At      Position
-	Text    string    `yaml:"text,required" doc:"The message as it is printed, without values."`
-	Also    []string  `yaml:"also" doc:"Other spellings, and messages with the same meaning."`
-	Systems []string  `yaml:"systems" doc:"The systems that print it. The default is this pack's."`
-	Means   string    `yaml:"means,required" doc:"What it means, in whole sentences."`
-	Impact  string    `yaml:"impact,required" doc:"Its effect on the cluster and its clients."`
-	Step    FirstStep `yaml:"step" doc:"What to do first. The default is the step and the cause of its error class."`
-	Cause   string    `yaml:"cause" doc:"The most likely cause: a name that raftdiag explain knows."`
-	Proves  bool      `yaml:"proves" doc:"The message proves its cause, so the recovery procedure is printed with it."`
+	At      Position     `yaml:"-"`
+	Text    string       `yaml:"text" required:"true" doc:"The message as it is printed, without values."`
+	Also    List[string] `yaml:"also" doc:"Other spellings, and messages with the same meaning."`
+	Systems List[string] `yaml:"systems" doc:"The systems that print it. The default is this pack's."`
+	Means   string       `yaml:"means" required:"true" doc:"What it means, in whole sentences."`
+	Impact  string       `yaml:"impact" required:"true" doc:"Its effect on the cluster and its clients."`
+	Step    FirstStep    `yaml:"step" doc:"What to do first. The default is the step and the cause of its error class."`
+	Cause   string       `yaml:"cause" doc:"The most likely cause: a name that raftdiag explain knows."`
+	Proves  bool         `yaml:"proves" doc:"The message proves its cause, so the recovery procedure is printed with it."`
 }
 
 // Texts returns all spellings of the message.

@@ -13,27 +13,27 @@ import (
 // A Remedy is one entry of a pack's remedies.yaml: a way to repair some causes. Words in capitals are placeholders; package
 // remedies fills in those whose values are in the logs.
 type Remedy struct {
-	At           Position
-	Causes       []string    `yaml:"causes,required" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
-	Cluster      ClusterSize `yaml:"cluster" doc:"The clusters that it is for: one-voter, unknown-size, several-voters, can-remove-voter, cannot-remove-voter, with-quorum or all-damaged. Without it, all."`
-	Errors       []string    `yaml:"errors" doc:"It applies only if a quoted log line contains one of these texts, and then replaces the pack's other remedies."`
-	ProductsOnly bool        `yaml:"products_only" doc:"It is only for those who run a known product, not for programs on a Raft library or of an unknown system."`
-	OfLeader     bool        `yaml:"of_leader" doc:"It is only offered if NODE is a single node, and the leader of several voters."`
-	Title        string      `yaml:"title,required" doc:"What to do, in one sentence."`
-	If           string      `yaml:"if" doc:"What the reader can check to be true, such as: NODE does not run. The steps stand under it where the cause is not proven."`
-	Tried        []string    `yaml:"tried" doc:"The servers on which a drill has run it, such as etcd 3.6."`
-	Destroys     string      `yaml:"destroys" doc:"What is lost if all goes well. Without it, reports say that nothing is."`
-	NotWhen      string      `yaml:"not_when" doc:"When not to do it."`
-	Keep         string      `yaml:"keep" doc:"Whose data must stay."`
-	Versions     string      `yaml:"versions" doc:"The releases for which it holds, where that matters."`
-	Source       string      `yaml:"source" doc:"The address of the official page that describes it."`
-	Steps        []Step      `yaml:"steps,required" doc:"What to do, in order."`
+	At           Position     `yaml:"-"`
+	Causes       List[string] `yaml:"causes" required:"true" doc:"The causes or hypotheses that it repairs: see raftdiag explain."`
+	Cluster      ClusterSize  `yaml:"cluster" doc:"The clusters that it is for: one-voter, unknown-size, several-voters, can-remove-voter, cannot-remove-voter, with-quorum or all-damaged. Without it, all."`
+	Errors       List[string] `yaml:"errors" doc:"It applies only if a quoted log line contains one of these texts, and then replaces the pack's other remedies."`
+	ProductsOnly bool         `yaml:"products_only" doc:"It is only for those who run a known product, not for programs on a Raft library or of an unknown system."`
+	OfLeader     bool         `yaml:"of_leader" doc:"It is only offered if NODE is a single node, and the leader of several voters."`
+	Title        string       `yaml:"title" required:"true" doc:"What to do, in one sentence."`
+	If           string       `yaml:"if" doc:"What the reader can check to be true, such as: NODE does not run. The steps stand under it where the cause is not proven."`
+	Tried        List[string] `yaml:"tried" doc:"The servers on which a drill has run it, such as etcd 3.6."`
+	Destroys     string       `yaml:"destroys" doc:"What is lost if all goes well. Without it, reports say that nothing is."`
+	NotWhen      string       `yaml:"not_when" doc:"When not to do it."`
+	Keep         string       `yaml:"keep" doc:"Whose data must stay."`
+	Versions     string       `yaml:"versions" doc:"The releases for which it holds, where that matters."`
+	Source       string       `yaml:"source" doc:"The address of the official page that describes it."`
+	Steps        []Step       `yaml:"steps" required:"true" doc:"What to do, in order."`
 }
 
 // A Step is one thing to do, or to look at.
 type Step struct {
 	Run      string `yaml:"run" doc:"The command as it is typed, without a remark. raftdiag prints it and never runs it."`
-	Does     string `yaml:"does,required" doc:"An imperative, optionally after a place: on NODE: start etcd. Start it with check if the command is read-only."`
+	Does     string `yaml:"does" required:"true" doc:"An imperative, optionally after a place: on NODE: start etcd. Start it with check if the command is read-only."`
 	Destroys string `yaml:"destroys" doc:"What this step destroys."`
 	Each     string `yaml:"each" doc:"NODE, NEWEST or OTHERS. Steps in a row that have the same are repeated for each of those nodes, which NODE then stands for."`
 	Unless   string `yaml:"unless" doc:"NEWEST: the step is left out where the logs tell that node."`

@@ -2,6 +2,7 @@ package systems
 
 import (
 	"bytes"
+	"encoding"
 	"encoding/json"
 	"flag"
 	"os"
@@ -50,10 +51,16 @@ func valuesOf(key string) (names []string) {
 	return names
 }
 
+func isScalar(t reflect.Type) bool {
+	k := t.Kind()
+	isComposite := k == reflect.Struct || k == reflect.Slice || k == reflect.Map
+	return !isComposite || reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.TextUnmarshaler]())
+}
+
 // schemaOf describes what Decode reads into a type. Structs go to defs, by their names.
 func schemaOf(t reflect.Type, defs object) object {
 	switch {
-	case t == reflect.TypeFor[Unread]():
+	case t == reflect.TypeFor[yaml.Node]():
 		return object{}
 	case t.Kind() == reflect.Pointer:
 		return schemaOf(t.Elem(), defs)

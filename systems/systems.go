@@ -39,15 +39,15 @@ var embedded embed.FS
 
 // A System is the content of a pack's system.yaml.
 type System struct {
-	At    Position
-	Name  model.System `yaml:"name,required" doc:"The name in reports and for --system: lower-case letters, digits and hyphens."`
-	Title string       `yaml:"title,required" doc:"The name as the system's makers write it."`
+	At    Position     `yaml:"-"`
+	Name  model.System `yaml:"name" required:"true" doc:"The name in reports and for --system: lower-case letters, digits and hyphens."`
+	Title string       `yaml:"title" required:"true" doc:"The name as the system's makers write it."`
 	Runs  model.System `yaml:"runs" doc:"The system of which this one is a distribution."`
 
 	ElectionTimeout time.Duration `yaml:"election_timeout" doc:"The election timeout as the system is shipped, as 1500ms or 5s. It is assumed where no line shows one."`
 	Library         bool          `yaml:"library" doc:"The system is a Raft library, so that reports address the author of a program and not an operator."`
 	SharedTerms     bool          `yaml:"shared_terms" doc:"The system orders the leaders of one term by node ID, so that two of them are no safety violation."`
-	InferOnly       []string      `yaml:"infer_only" doc:"For a tested system whose faults leave similar lines: the only inferred causes that its recordings confirm. It is otherwise judged as an untested one."`
+	InferOnly       List[string]  `yaml:"infer_only" doc:"For a tested system whose faults leave similar lines: the only inferred causes that its recordings confirm. It is otherwise judged as an untested one."`
 	ShowCommits     string        `yaml:"show_commits" doc:"The setting that makes the system log its commits. If it is given, logs that show neither a commit nor a fault are UNKNOWN instead of OK, and the next step names it."`
 
 	Detection `yaml:",inline"`

@@ -12,10 +12,10 @@ import (
 
 // Detection is how a log shows that a system wrote it.
 type Detection struct {
-	Detect     []string `yaml:"detect" doc:"Texts by which a log shows this system. One that begins with a colon is a port, and counts only in the text of hclog or Go's log."`
-	Envelope   string   `yaml:"envelope" doc:"A log that is mostly in this envelope is of this system."`
-	Writes     []string `yaml:"writes" doc:"The families of lines in the system's logs, if they are not those of its own lines.yaml or of the system that it runs."`
-	AssumedFor []string `yaml:"assumed_for" doc:"A log of one of these families is of this system if nothing else tells."`
+	Detect     List[string] `yaml:"detect" doc:"Texts by which a log shows this system. One that begins with a colon is a port, and counts only in the text of hclog or Go's log."`
+	Envelope   string       `yaml:"envelope" doc:"A log that is mostly in this envelope is of this system."`
+	Writes     List[string] `yaml:"writes" doc:"The families of lines in the system's logs, if they are not those of its own lines.yaml or of the system that it runs."`
+	AssumedFor List[string] `yaml:"assumed_for" doc:"A log of one of these families is of this system if nothing else tells."`
 }
 
 // An Entry is the part of a pack that is needed to read a log.

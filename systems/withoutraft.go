@@ -9,10 +9,10 @@ import (
 
 // A Program is software that is often mistaken for a Raft server.
 type Program struct {
-	Name   string   `yaml:"name,required"`
-	Detect []string `yaml:"detect,required"`
-	Says   string   `yaml:"says,required"`
-	Hint   string   `yaml:"hint,required"` // where to look instead
+	Name   string       `yaml:"name" required:"true"`
+	Detect List[string] `yaml:"detect" required:"true"`
+	Says   string       `yaml:"says" required:"true"`
+	Hint   string       `yaml:"hint" required:"true"` // where to look instead
 }
 
 //go:embed without-raft.yaml

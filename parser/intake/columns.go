@@ -1,6 +1,10 @@
 package intake
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
+)
 
 // A columnRole is which part of a log record a column or key holds.
 type columnRole uint8
@@ -44,7 +48,7 @@ const (
 
 // plainName lowercases a name and removes punctuation other than inner dots.
 func plainName(name string) string {
-	isKept := func(c byte) bool { return c >= 0x80 || c == '.' || isAlphanumeric(c) }
+	isKept := func(c byte) bool { return c >= 0x80 || c == '.' || ascii.IsAlnum(c) }
 
 	// This runs on each key of each record, and most are plain already.
 	n := 0
@@ -165,7 +169,7 @@ func rolesOf(cells []cell) columnRoles {
 	return found
 }
 
-func isDigits(s string) bool { return s != "" && parseDigits(s) >= 0 }
+func isDigits(s string) bool { return s != "" && ascii.AllDigits(s) }
 
 // fitsRole reports whether value is plausible for the role r.
 func fitsRole(r columnRole, value string) bool {

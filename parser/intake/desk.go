@@ -77,7 +77,7 @@ type Found struct {
 	Err     error // why it was not read to its end
 
 	files   int
-	tooDeep error // names the first archive that was nested too deeply
+	refused error // names the first member that may hold logs and cannot be read
 }
 
 // A Log is a sequence of text lines in chronological order.
@@ -128,7 +128,7 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 			return nil, err
 		}
 		f.Form, f.Archive = "zip", true
-		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.tooDeep)
+		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.refused)
 		return f, nil
 	}
 	return d.inspect(ctx, f, in)
@@ -174,7 +174,7 @@ func (d *Desk) inspect(ctx context.Context, f *Found, in *bufio.Reader) (*Found,
 	if len(f.Logs) == 0 && !f.Archive && err != nil {
 		return nil, err
 	}
-	f.Err = cmp.Or(err, f.tooDeep)
+	f.Err = cmp.Or(err, f.refused)
 	return f, nil
 }
 
@@ -192,7 +192,7 @@ var errNotLog = errors.New("not a log")
 // readStream extracts the logs from in. If in is a top-level input (not an archive member) of plain
 // text, it reads nothing and returns true.
 func (d *Desk) readStream(ctx context.Context, f *Found, p streamOrigin, in *bufio.Reader) (plain bool, err error) {
-	if p.depth > 0 {
+	if p.depth > 0 || p.packed > 0 {
 		discardZeros(in)
 	}
 
@@ -301,18 +301,20 @@ func (r contextReader) Read(b []byte) (int, error) {
 	return r.r.Read(b)
 }
 
-// admitMember counts an archive member and reports whether its name allows it to be read.
-func (d *Desk) admitMember(f *Found, name string) error {
+// admitMember counts an archive member, and reports whether its name allows it to be read.
+func (d *Desk) admitMember(f *Found, name string) (bool, error) {
 	f.files++
 	if f.files > d.limits.Files {
 		f.Logs = nil // a partial result would omit the nodes whose logs come later
-		return archiveLimitError{&Refusal{fmt.Sprintf("it contains more than %d files", d.limits.Files), "unpack it and pass the log directory"}}
+		tooMany := &Refusal{fmt.Sprintf("it contains more than %d files", d.limits.Files), "unpack it and pass the log directory"}
+		return false, archiveLimitError{tooMany}
 	}
-	if base := path.Base(name); strings.HasPrefix(base, ".") || notLog(name) {
+
+	if strings.HasPrefix(path.Base(name), ".") || NoLog(path.Ext(name)) {
 		f.Passed++
-		return errNotLog
+		return false, nil
 	}
-	return nil
+	return true, nil
 }
 
 // readMember reads one archive member. It returns only errors that abort the whole archive.
@@ -320,15 +322,14 @@ func (d *Desk) readMember(ctx context.Context, f *Found, p streamOrigin, r io.Re
 	in, release := borrowReader(&headReaders, r, headSize)
 	defer release()
 
-	archives := f.Archive
 	_, err := d.readStream(ctx, f, p, in)
-	f.Archive = archives
-	switch {
-	case err == nil:
-	case errors.As(err, &archiveLimitError{}), endsEarly(err):
+	if err == nil || errors.As(err, &archiveLimitError{}) || endsEarly(err) {
 		return err
-	default:
-		f.Passed++
+	}
+
+	f.Passed++
+	if errors.Is(err, ErrEncoding) && f.refused == nil {
+		f.refused = fmt.Errorf("%s was skipped, because %w", p.name, err)
 	}
 	return nil
 }
@@ -340,8 +341,8 @@ func (d *Desk) isTooDeep(f *Found, name string, depth int) bool {
 		return false
 	}
 	f.Passed++
-	if f.tooDeep == nil {
-		f.tooDeep = &Refusal{fmt.Sprintf("%s was not opened, because archives are read only %d levels deep", name, d.limits.Depth),
+	if f.refused == nil {
+		f.refused = &Refusal{fmt.Sprintf("%s was not opened, because archives are read only %d levels deep", name, d.limits.Depth),
 			"unpack the outer archive and pass the directory"}
 	}
 	return true
@@ -381,10 +382,10 @@ func (d *Desk) readTar(ctx context.Context, f *Found, r io.Reader, outer string,
 		}
 
 		name := memberPath(outer, h.Name)
-		if err := d.admitMember(f, name); errors.Is(err, errNotLog) {
-			continue
-		} else if err != nil {
+		if isAdmitted, err := d.admitMember(f, name); err != nil {
 			return err
+		} else if !isAdmitted {
+			continue
 		}
 
 		if err := d.readMember(ctx, f, streamOrigin{name: name, written: h.ModTime, depth: depth}, t); err != nil {
@@ -414,10 +415,10 @@ func (d *Desk) readZip(ctx context.Context, f *Found, r io.ReaderAt, length int6
 		}
 
 		name := memberPath(outer, strings.ReplaceAll(x.Name, `\`, "/"))
-		if err := d.admitMember(f, name); errors.Is(err, errNotLog) {
-			continue
-		} else if err != nil {
+		if isAdmitted, err := d.admitMember(f, name); err != nil {
 			return err
+		} else if !isAdmitted {
+			continue
 		}
 
 		if x.Flags&1 != 0 {
@@ -455,8 +456,6 @@ func memberPath(outer, name string) string {
 	name = strings.TrimPrefix(path.Clean("/"+name), "/")
 	return strings.TrimPrefix(outer+"/"+name, "/")
 }
-
-func notLog(name string) bool { return NoLog(path.Ext(name)) }
 
 // NoLog reports whether a file extension belongs to something other than a log: source code, configuration, data, images or
 // keys.

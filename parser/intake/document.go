@@ -339,12 +339,6 @@ func (d *Desk) readDocument(s *logWriter, doc *document, r *bufio.Reader) (form 
 	}
 
 	err = splitJSON(r, doc.depth, d.limits.Record, func(unit []byte, line int64) error {
-		if text := unsafe.String(unsafe.SliceData(unit), len(unit)); !gjson.Valid(text) {
-			if other := WithoutPairs(unit); other != nil {
-				unit = other
-			}
-		}
-
 		text := unsafe.String(unsafe.SliceData(unit), len(unit))
 		if unit[0] == '{' && !gjson.Valid(text) { // the parser repairs it or counts it as garbled
 			s.records++

@@ -5,114 +5,46 @@ import (
 	"io"
 
 	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/encoding/unicode/utf32"
 	"golang.org/x/text/transform"
 )
 
-// An encoding is a character encoding or line-ending convention.
-type encoding uint8
+// ErrEncoding is the error of a text in UTF-32, or in UTF-16 without a byte-order mark.
+var ErrEncoding = &Refusal{"its text is in UTF-32, or in UTF-16 without a byte-order mark",
+	"convert it, as in iconv -f UTF-16LE -t UTF-8 FILE, or with -f UTF-32"}
 
-const (
-	utf8Text encoding = iota // or any ASCII-compatible code page
-	utf16Little
-	utf16Big
-	utf32Little
-	utf32Big
-	returns // lines end with a carriage return alone
-)
+// newDecoder removes a byte-order mark, and converts UTF-16 that has one to UTF-8. All other bytes stay, even invalid ones.
+func newDecoder() transform.Transformer { return unicode.BOMOverride(transform.Nop) }
 
-func (e encoding) String() string {
-	return [...]string{"", "UTF-16", "UTF-16", "UTF-32", "UTF-32", "lines that end with CR"}[e]
+// NewTextReader returns the text of r in UTF-8, without its byte-order mark.
+func NewTextReader(r io.Reader) io.Reader { return transform.NewReader(r, newDecoder()) }
+
+// DecodeText returns the text of data as [NewTextReader] reads it, or [ErrEncoding].
+func DecodeText(data []byte) ([]byte, error) {
+	text, _, err := transform.Bytes(newDecoder(), data)
+	if hasWideCharacters(text) {
+		return nil, ErrEncoding
+	}
+	return text, err
 }
 
-// encodingOf detects the encoding from a byte-order mark, or from the positions of zero bytes, since logs are mostly ASCII.
-func encodingOf(head []byte) encoding {
-	switch {
-	case hasPrefix(head, "\xff\xfe\x00\x00") && len(head)%4 == 0:
-		return utf32Little
-	case hasPrefix(head, "\x00\x00\xfe\xff"):
-		return utf32Big
-	case hasPrefix(head, "\xff\xfe"):
-		return utf16Little
-	case hasPrefix(head, "\xfe\xff"):
-		return utf16Big
-	}
+// HasUTF16Mark reports whether a text begins with a byte-order mark of UTF-16. Any other text can be read in place.
+func HasUTF16Mark(head []byte) bool {
+	return hasPrefix(head, "\xff\xfe") || hasPrefix(head, "\xfe\xff")
+}
 
-	s := head[:min(len(head), 4096)&^3]
-	if len(s) < 16 {
-		return utf8Text
-	}
+// hasWideCharacters reports whether most bytes at the start of a text, zeros aside, are ASCII characters with a zero after them.
+func hasWideCharacters(text []byte) bool {
+	const fewest, inspected = 4, 4096
+	text = text[:min(len(text), inspected)]
 
-	var zeros [4]int
-	for i, c := range s {
-		if c == 0 {
-			zeros[i&3]++
+	wide := 0
+	for i := 1; i < len(text); i++ {
+		if text[i] == 0 && text[i-1] >= ' ' && text[i-1] <= '~' {
+			wide++
 		}
 	}
-
-	quarter := len(s) / 4
-	most, few := quarter*3/4, quarter/8
-	switch {
-	case zeros[0] <= few && min(zeros[1], zeros[2], zeros[3]) >= most:
-		return utf32Little
-	case zeros[3] <= few && min(zeros[0], zeros[1], zeros[2]) >= most:
-		return utf32Big
-	case zeros[0]+zeros[2] <= 2*few && zeros[1]+zeros[3] >= 2*most:
-		return utf16Little
-	case zeros[1]+zeros[3] <= 2*few && zeros[0]+zeros[2] >= 2*most:
-		return utf16Big
-	}
-
-	if n := bytes.IndexByte(head, '\r'); n >= 0 && n < len(head)-1 && bytes.IndexByte(head, '\n') < 0 {
-		return returns
-	}
-	return utf8Text
+	return wide >= fewest && 2*wide > len(text)-bytes.Count(text, []byte{0})
 }
-
-// AsUTF8 returns a reader of the UTF-16 or UTF-32 text r in UTF-8, or nil if head, its start, shows no such encoding.
-func AsUTF8(r io.Reader, head []byte) io.Reader {
-	e := encodingOf(head)
-	if e == utf8Text || e == returns {
-		return nil
-	}
-	return newUTF8Reader(r, e)
-}
-
-// newUTF8Reader converts text in the encoding e to UTF-8 with \n line ends.
-func newUTF8Reader(r io.Reader, e encoding) io.Reader {
-	var t transform.Transformer
-	switch e {
-	case utf16Little:
-		t = unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewDecoder()
-	case utf16Big:
-		t = unicode.UTF16(unicode.BigEndian, unicode.UseBOM).NewDecoder()
-	case utf32Little:
-		t = utf32.UTF32(utf32.LittleEndian, utf32.UseBOM).NewDecoder()
-	case utf32Big:
-		t = utf32.UTF32(utf32.BigEndian, utf32.UseBOM).NewDecoder()
-	case returns:
-		return crToLFReader{r}
-	default:
-		return r
-	}
-	return transform.NewReader(r, t)
-}
-
-// A crToLFReader replaces \r line ends with \n.
-type crToLFReader struct{ r io.Reader }
-
-func (s crToLFReader) Read(b []byte) (int, error) {
-	n, err := s.r.Read(b)
-	for i, c := range b[:n] {
-		if c == '\r' {
-			b[i] = '\n'
-		}
-	}
-	return n, err
-}
-
-// mark is the byte-order mark of UTF-8.
-const mark = "\ufeff"
 
 // isText reports whether head has few enough control bytes to be a log.
 func isText(head []byte) bool {

@@ -147,7 +147,6 @@ func TestEncodings(t *testing.T) {
 		mark  unicode.BOMPolicy
 	}{
 		"little, marked": {unicode.LittleEndian, unicode.UseBOM}, "big, marked": {unicode.BigEndian, unicode.UseBOM},
-		"little": {unicode.LittleEndian, unicode.IgnoreBOM}, "big": {unicode.BigEndian, unicode.IgnoreBOM},
 	} {
 		text, err := unicode.UTF16(e.order, e.mark).NewEncoder().String(strings.ReplaceAll(inOrder, "\n", "\r\n"))
 		if err != nil {
@@ -306,17 +305,6 @@ func TestTitledTables(t *testing.T) {
 		if strings.Join(got, ",") != want {
 			t.Errorf("%s: %s, not %s", name, got, want)
 		}
-	}
-}
-
-// A double-byte character that ends in a backslash does not escape a closing quote.
-func TestCodePages(t *testing.T) {
-	const line = "{\"pod\":\"\x95\\\",\"msg\":\"raft: a\x95\\b\"}"
-	if got := string(WithoutPairs([]byte(line))); got != "{\"pod\":\"\x95_\",\"msg\":\"raft: a\x95_b\"}" {
-		t.Errorf("%q", got)
-	}
-	if got := WithoutPairs([]byte(`{"msg":"表 \"a\""}`)); got != nil {
-		t.Errorf("UTF-8 is changed: %q", got)
 	}
 }
 

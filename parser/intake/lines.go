@@ -80,12 +80,8 @@ func TrimZeros(s []byte) []byte {
 	return bytes.TrimLeft(s, "\x00")
 }
 
-// discardZeros skips a run of zero bytes at the start of in. A run of fewer than four
-// belongs to a character in UTF-16 or UTF-32, and stays. Read errors show at the next read.
+// discardZeros skips a run of zero bytes at the start of in. Read errors show at the next read.
 func discardZeros(in *bufio.Reader) {
-	if head, _ := in.Peek(4); string(head) != "\x00\x00\x00\x00" {
-		return
-	}
 	for {
 		head, _ := in.Peek(in.Size())
 		n, _ := in.Discard(len(head) - len(TrimZeros(head)))
@@ -93,4 +89,23 @@ func discardZeros(in *bufio.Reader) {
 			return
 		}
 	}
+}
+
+// hasCRLineEnds reports whether the lines of a text end with a carriage return alone.
+func hasCRLineEnds(head []byte) bool {
+	n := bytes.IndexByte(head, '\r')
+	return n >= 0 && n < len(head)-1 && bytes.IndexByte(head, '\n') < 0
+}
+
+// A crToLFReader replaces \r line ends with \n.
+type crToLFReader struct{ r io.Reader }
+
+func (s crToLFReader) Read(b []byte) (int, error) {
+	n, err := s.r.Read(b)
+	for i, c := range b[:n] {
+		if c == '\r' {
+			b[i] = '\n'
+		}
+	}
+	return n, err
 }

@@ -2,6 +2,7 @@ package intake
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 )
 
@@ -87,7 +88,8 @@ func Run(path string) (stem string, n int, ok bool) {
 	dir, base := path[:i], path[i:]
 	before, isLog := strings.CutSuffix(base, ".log")
 	if isLog && isDigits(before) && len(before) < 7 && Writer(path) != "" {
-		return dir + "#.log", parseDigits(before), true
+		n, _ = strconv.Atoi(before) // six digits fit
+		return dir + "#.log", n, true
 	}
 	if rest, found := strings.CutPrefix(base, "previous."); found {
 		return dir + "current." + rest, 0, true

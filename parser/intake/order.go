@@ -4,6 +4,8 @@ import (
 	"bytes"
 	"strings"
 	"time"
+
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // newestFirst reports whether the lines' timestamps decrease. Lines with only a timestamp are tracked separately: the web
@@ -74,7 +76,7 @@ func (o *timeOrder) add(writer string, t time.Time) {
 
 	o.last[strings.Clone(writer)] = t // the record's buffer is reused
 	switch {
-	case !ok, (was.Year() == noYear) != (t.Year() == noYear):
+	case !ok, (was.Year() == stamp.UnknownYear) != (t.Year() == stamp.UnknownYear):
 	case t.After(was):
 		o.rises++
 	case t.Before(was):

@@ -1,6 +1,7 @@
 package intake
 
 import (
+	"archive/tar"
 	"bufio"
 	"bytes"
 	"compress/bzip2"
@@ -180,23 +181,9 @@ func isTar(head []byte) bool {
 		return true
 	}
 
-	// Old archives have no magic string, so verify the header checksum.
-	sum, want := 0, 0
-	for i, c := range head[:512] {
-		if i >= 148 && i < 156 {
-			c = ' '
-		}
-		sum += int(c)
-	}
-
-	digits := bytes.Trim(head[148:156], " \x00")
-	for _, c := range digits {
-		if c < '0' || c > '7' {
-			return false
-		}
-		want = want*8 + int(c-'0')
-	}
-	return len(digits) > 0 && want == sum && head[0] != 0
+	// Old archives have no magic string, but their headers have a checksum.
+	_, err := tar.NewReader(bytes.NewReader(head[:512])).Next()
+	return err == nil
 }
 
 func isZip(head []byte) bool { return hasPrefix(head, "PK\x03\x04") || hasPrefix(head, "PK\x05\x06") }

@@ -6,6 +6,8 @@ import (
 	"strings"
 
 	"github.com/tidwall/gjson"
+
+	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
 // A log store takes a structured record apart: it moves the message or the time, nests the rest, or makes a column of each field.
@@ -17,7 +19,7 @@ var sentenceStart = regexp.MustCompile(`^[A-Za-z]+ [a-z]+[ :]`)
 // isWholeLine reports whether a message is a line as the program wrote it, so that any field beside it is a copy or the container's.
 func isWholeLine(message string) bool {
 	t, isStamped := findTimestamp(message)
-	return strings.HasPrefix(message, "{") || isStamped && t.Year() != noYear && !sentenceStart.MatchString(message)
+	return strings.HasPrefix(message, "{") || isStamped && t.Year() != stamp.UnknownYear && !sentenceStart.MatchString(message)
 }
 
 // payloadOf returns the program's record within a record of an export, or nil if it has no fields or no logger wrote it.

@@ -13,26 +13,38 @@ import (
 
 // A textFormat is the format detected from the start of a text.
 type textFormat struct {
-	encoding encoding
+	textEncoding
 	table    *table
 	document *document
 	wrap     *lineWrap
 	newest   bool // sorted newest first
 }
 
-// needsConversion reports whether the text must be converted before it can be parsed.
-func (s textFormat) needsConversion() bool { return s != textFormat{encoding: utf8Text} }
+// A textEncoding says how a text differs from UTF-8 with \n line ends.
+type textEncoding struct {
+	isUTF16   bool  // with a byte-order mark
+	hasCREnds bool  // lines end with a carriage return alone
+	err       error // why the text cannot be read
+}
+
+// needsConversion reports whether the text cannot be parsed as it is.
+func (s textFormat) needsConversion() bool { return s != textFormat{} }
 
 func (s textFormat) isExport() bool { return s.document != nil || s.table != nil }
 
-// detectFormat detects the format of a text from its start. whole means that head is the entire text.
-func detectFormat(head []byte, whole bool) textFormat {
-	s := textFormat{encoding: encodingOf(head)}
-	if s.encoding != utf8Text {
-		head, _ = io.ReadAll(newUTF8Reader(bytes.NewReader(head), s.encoding))
+// decodeHead returns the start of a text in UTF-8 with \n line ends, and the encoding that it had.
+func decodeHead(head []byte) ([]byte, textEncoding) {
+	text, err := DecodeText(head)
+	e := textEncoding{isUTF16: HasUTF16Mark(head), hasCREnds: hasCRLineEnds(text), err: err}
+	if e.hasCREnds {
+		text = bytes.ReplaceAll(text, []byte{'\r'}, []byte{'\n'})
 	}
+	return text, e
+}
 
-	head = bytes.TrimPrefix(head, []byte(mark))
+// detectFormat detects the format of a text from its start. whole means that head is the entire text.
+func detectFormat(head []byte, whole bool) (s textFormat) {
+	head, s.textEncoding = decodeHead(head)
 	if !isText(head) {
 		return s
 	}
@@ -74,11 +86,8 @@ func (d *Desk) detectFormat(head []byte, whole bool) textFormat {
 	if d.Plain == nil || !s.isExport() && !s.newest {
 		return s
 	}
-	if s.encoding != utf8Text {
-		head, _ = io.ReadAll(newUTF8Reader(bytes.NewReader(head), s.encoding))
-	}
-	if d.Plain(bytes.TrimPrefix(head, []byte(mark))) {
-		return textFormat{encoding: s.encoding}
+	if text, _ := decodeHead(head); d.Plain(text) {
+		return textFormat{textEncoding: s.textEncoding}
 	}
 	return s
 }
@@ -124,12 +133,18 @@ func (s *logWriter) writeLine(text []byte, pos int64, more bool) error {
 	return err
 }
 
+// errOnlyMark is what PowerShell leaves if it redirects a command that prints nothing.
+var errOnlyMark error = &Refusal{"it has no text after its byte-order mark", "check that it is the right file and that it was flushed"}
+
 // readText converts a text stream into a log. It returns true if the stream is a top-level input of
 // plain text.
 func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio.Reader, whole bool) (plain bool, err error) {
 	head, _ := in.Peek(headSize)
 	shape := d.detectFormat(head, whole)
-	if shape.encoding == utf8Text && !isText(head) {
+	if shape.err != nil {
+		return false, shape.err
+	}
+	if !shape.isUTF16 && !isText(head) {
 		return p.depth == 0, errNotLog
 	}
 	if p.depth == 0 && p.packed == 0 && !shape.needsConversion() {
@@ -139,15 +154,16 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 		return false, errNotLog
 	}
 
+	decoded := NewTextReader(contextReader{ctx, in})
+	if shape.hasCREnds {
+		decoded = crToLFReader{decoded}
+	}
+
 	log := &Log{Name: p.name, Written: p.written, text: &storedText{in: &d.kept}}
 	s := &logWriter{log: log}
-	file := &lineCountingReader{r: newUTF8Reader(contextReader{ctx, in}, shape.encoding)}
+	file := &lineCountingReader{r: decoded}
 	r, release := borrowReader(&lineReaders, file, MaxLine)
 	defer release()
-
-	if b, _ := r.Peek(len(mark)); string(b) == mark {
-		r.Discard(len(mark))
-	}
 
 	forms := []string{}
 	switch {
@@ -175,10 +191,10 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 	err = cmp.Or(err, log.text.finish())
 
 	if log.lines == 0 {
-		if err == nil {
-			err = errNotLog
+		if shape.isUTF16 && log.last == 0 {
+			err = cmp.Or(err, errOnlyMark)
 		}
-		return false, err
+		return false, cmp.Or(err, errNotLog)
 	}
 
 	if shape.newest || shape.isExport() && s.order.isNewestFirst(2) {
@@ -188,8 +204,11 @@ func (d *Desk) readText(ctx context.Context, f *Found, p streamOrigin, in *bufio
 		forms = append(forms, "newest first")
 	}
 
-	if name := shape.encoding.String(); name != "" {
-		forms = append(forms, name)
+	if shape.isUTF16 {
+		forms = append(forms, "UTF-16")
+	}
+	if shape.hasCREnds {
+		forms = append(forms, "lines that end with CR")
 	}
 
 	log.Form = strings.Join(forms, ", ")

@@ -8,6 +8,8 @@ import (
 	"io"
 	"regexp"
 	"unicode/utf8"
+
+	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
 // A lineWrap describes how a terminal hard-wrapped the lines of a log at a fixed number of columns.
@@ -22,9 +24,9 @@ func startOf(line []byte) (s [8]byte) {
 	for i := range s {
 		switch {
 		case i >= len(line):
-		case line[i] == ' ' || isDigit(line[i]):
+		case line[i] == ' ' || ascii.IsDigit(line[i]):
 			s[i] = '0'
-		case isLetter(line[i]):
+		case ascii.IsLetter(line[i]):
 			s[i] = 'a'
 		default:
 			s[i] = line[i]

@@ -4,23 +4,23 @@ import "cmp"
 
 // A Row is one entry of the catalogue.
 type Row struct {
-	Name   string   `yaml:"name,required"`
+	Name   string   `yaml:"name" required:"true"`
 	ID     string   `yaml:"id"`    // H1 to H5
 	Class  string   `yaml:"class"` // hypothesis, violation or note; empty for a cause
 	Points []string `yaml:"under"` // the failure points that a cause can explain; none means any
-	Title  string   `yaml:"title,required"`
-	Doc    string   `yaml:"doc,required"` // what the logs show
-	Needs  []string `yaml:"needs"`        // the log lines that decide a failure point
-	Ask    string   `yaml:"ask"`          // what to log if they are missing
-	Traits []string `yaml:"traits"`       // see Trait
+	Title  string   `yaml:"title" required:"true"`
+	Doc    string   `yaml:"doc" required:"true"` // what the logs show
+	Needs  []string `yaml:"needs"`               // the log lines that decide a failure point
+	Ask    string   `yaml:"ask"`                 // what to log if they are missing
+	Traits []string `yaml:"traits"`              // see Trait
 
-	Says         string `yaml:"says"`            // a template for phrase.Values
-	SaysOfMember string `yaml:"says_of_member"`  // where the nodes are known to be the affected end of their links
-	Step         Step   `yaml:"step"`            // for logs without messages
-	Remedy       string `yaml:"remedy,required"` // for any system
-	RemediesOf   string `yaml:"remedies_of"`     // the cause whose remedies apply where no pack has one for this
-	Code         string `yaml:"code"`            // where a program's author should look, if Remedy is for operators
-	Rule         string `yaml:"rule"`            // the rule of the Raft paper that is at stake
+	Says         string `yaml:"says"`                   // a template for phrase.Values
+	SaysOfMember string `yaml:"says_of_member"`         // where the nodes are known to be the affected end of their links
+	Step         Step   `yaml:"step"`                   // for logs without messages
+	Remedy       string `yaml:"remedy" required:"true"` // for any system
+	RemediesOf   string `yaml:"remedies_of"`            // the cause whose remedies apply where no pack has one for this
+	Code         string `yaml:"code"`                   // where a program's author should look, if Remedy is for operators
+	Rule         string `yaml:"rule"`                   // the rule of the Raft paper that is at stake
 
 	Observed Observation `yaml:"observed"` // for a cause that the lines suggest and do not show
 
@@ -78,9 +78,9 @@ type Wording struct {
 
 // A Violation documents a cause as an impossible state.
 type Violation struct {
-	Title  string `yaml:"title,required"`
-	Doc    string `yaml:"doc,required"`
-	Remedy string `yaml:"remedy,required"`
+	Title  string `yaml:"title" required:"true"`
+	Doc    string `yaml:"doc" required:"true"`
+	Remedy string `yaml:"remedy" required:"true"`
 }
 
 // Get returns the row with that name, or an empty row. The caller must not change it.

@@ -11,7 +11,7 @@ import (
 
 // A File is the content of errors.yaml.
 type File struct {
-	Classes      []Class      `yaml:"classes,required"` // by precedence
+	Classes      []Class      `yaml:"classes" required:"true"` // by precedence
 	AboutStorage []string     `yaml:"about_storage"`
 	AboutNetwork []string     `yaml:"about_network"`
 	ClientErrors ClientErrors `yaml:"client_errors"`
@@ -20,10 +20,10 @@ type File struct {
 
 // A Class is a kind of error, independent of how a program words it.
 type Class struct {
-	Name    string   `yaml:"name,required"`
+	Name    string   `yaml:"name" required:"true"`
 	Trouble string   `yaml:"trouble"` // the model.Trouble of its events, if that is not Name
 	Label   string   `yaml:"label"`   // a few words for lists and pictures
-	Words   []string `yaml:"words,required"`
+	Words   []string `yaml:"words" required:"true"`
 
 	InTransport string `yaml:"in_transport"` // the cause if a send fails with it
 	InStorage   string `yaml:"in_storage"`   // the cause if Raft's storage fails with it

@@ -25,7 +25,7 @@ var (
 
 // A reply is the only section that an assistant may write. Others, such as the remedies of a pack, would put its words into reports.
 type reply struct {
-	Mapping *systems.Mapping `yaml:"mapping,required"`
+	Mapping *systems.Mapping `yaml:"mapping" required:"true"`
 }
 
 // readReply returns the format file in a reply, without the text around it. The file is returned with an error in it too.

@@ -2,7 +2,6 @@ package stress
 
 import (
 	"fmt"
-	"os"
 	"regexp"
 	"slices"
 	"strings"
@@ -19,12 +18,12 @@ var (
 // readEnvFile returns the variables of a .env file, apart from our own. Their values are not expanded. Unless isStrict is set, it
 // skips the lines that are no assignments, since the file may be meant for another tool.
 func readEnvFile(path string, isStrict bool) (map[string]string, error) {
-	data, err := os.ReadFile(path)
+	data, err := readTextFile(path)
 	if err != nil {
 		return nil, err
 	}
 
-	text := strings.ReplaceAll(strings.TrimPrefix(string(data), "\uFEFF"), "\r\n", "\n")
+	text := strings.ReplaceAll(string(data), "\r\n", "\n")
 	values := map[string]string{}
 	for rest := text; rest != ""; {
 		if m := assignment.FindStringSubmatch(rest); m != nil {

@@ -21,6 +21,8 @@ func TestReadEnvFile(t *testing.T) {
 	for text, want := range map[string]string{
 		"\uFEFF# note\r\n\r\nexport A = x y # z\r\nB=#1\nC=\nD= # none": "map[A:x y B:#1 C: D:] <nil>",
 		"A='$x \"\nB=1'\nC=\"a\\n\\\"b\" # c":                           "map[A:$x \"\nB=1 C:a\n\"b] <nil>",
+		"\xff\xfeA\x00=\x00$\x00B\x00":                                  "map[A:$B] <nil>",
+		"A\x00=\x00$\x00B\x00":                                          "or with -f UTF-32)",
 		"I=9\nDATA=/srv":                                                "map[] <nil>",
 		"A=1\n\nB='open":                                                ".env:3: want NAME=VALUE",
 		"A=a\x00b":                                                      ".env:1: want NAME=VALUE",

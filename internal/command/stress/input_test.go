@@ -16,6 +16,7 @@ func TestReadProcfile(t *testing.T) {
 		"\uFEFF# nodes\r\n\na: x :1\r\nb-2:y\nc_3: z # z": "[a b-2 c_3] [x :1 y z # z]",
 
 		"a: x\n\n./kv --port :1":          "Procfile:3: want NAME: COMMAND",
+		"\xfe\xff\x00a\x00:\x00x":         "has 1 node",
 		"../a: x":                         "Procfile:1: want NAME: COMMAND",
 		"a: x\nb:":                        "Procfile:2: b has no command",
 		"a: x\nA: y":                      "Procfile:2: the name A is used twice",

@@ -2,6 +2,7 @@ package stress
 
 import (
 	"bufio"
+	"bytes"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/parser/intake"
 )
 
 // leastVoters is the smallest cluster that keeps a majority without one node.
@@ -23,16 +25,15 @@ type Procfile struct {
 
 // ReadProcfile reads lines of the form NAME: COMMAND. It skips blank lines and comments.
 func ReadProcfile(path string) (*Procfile, error) {
-	file, err := os.Open(path)
+	text, err := readTextFile(path)
 	if err != nil {
 		return nil, err
 	}
-	defer file.Close()
 
 	p := &Procfile{Dir: filepath.Dir(path)}
-	lines, number := bufio.NewScanner(file), 1
+	lines, number := bufio.NewScanner(bytes.NewReader(text)), 1
 	for ; lines.Scan(); number++ {
-		line := strings.TrimSpace(strings.TrimPrefix(lines.Text(), "\uFEFF"))
+		line := strings.TrimSpace(lines.Text())
 		if line == "" || line[0] == '#' {
 			continue
 		}
@@ -49,6 +50,20 @@ func ReadProcfile(path string) (*Procfile, error) {
 			path, phrase.CountOf(len(p.Names), "node"), leastVoters)
 	}
 	return p, nil
+}
+
+// readTextFile returns the text of a file in UTF-8.
+func readTextFile(path string) ([]byte, error) {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+
+	text, err := intake.DecodeText(data)
+	if err != nil {
+		return nil, fmt.Errorf("read %s: %w", path, err)
+	}
+	return text, nil
 }
 
 func (p *Procfile) envFile() string { return filepath.Join(p.Dir, ".env") }

@@ -152,6 +152,9 @@ func typeBefore(t reflect.Type) string {
 	case reflect.Pointer:
 		return "&" + typeBefore(t.Elem())
 	case reflect.Struct, reflect.Map, reflect.Slice:
+		if strings.HasPrefix(t.Name(), "List[") { // its name has the import path of its items
+			t = reflect.SliceOf(t.Elem())
+		}
 		return strings.Replace(t.String(), "causes.", "", 1) // its file is in that package
 	}
 	return ""

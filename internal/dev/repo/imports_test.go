@@ -44,9 +44,12 @@ var stacks = map[string]stack{
 	// The order of the packages.
 	"": {
 		// These import nothing of ours.
-		{"model", "parser/intake", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
+		{"model", "parser/internal/ascii", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
 			"internal/base/doc.go", "internal/catalog/doc.go", "internal/input/doc.go", "internal/trace/doc.go",
 			"internal/command/doc.go"},
+		// Bytes to lines.
+		{"parser/internal/stamp"},
+		{"parser/intake"},
 		// Shared types and utilities.
 		{"internal/catalog/causes", "internal/catalog/stage"},
 		{"internal/base/process/abort", "internal/base/privacy/secrets", "internal/base/privacy/payload",
@@ -105,9 +108,9 @@ var stacks = map[string]stack{
 		{"internal/fromlogs"},
 	},
 	"parser/": {
-		{"intake", "status"},
-		{"internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},
+		{"status", "internal/ascii", "internal/dialect", "internal/intern", "internal/builtin"},
 		{"internal/scan", "internal/shape", "internal/stamp", "internal/template", "internal/vocabulary"},
+		{"intake"},
 		{"internal/envelope", "internal/flat", "internal/pattern"},
 		{"internal/kinds", "internal/groupkey"},
 		{"internal/mapped"},
@@ -149,7 +152,7 @@ var outside = map[string][]string{
 var thirdParty = map[string][]string{
 	"parser/intake":          {"github.com/tidwall/gjson", "github.com/klauspost/compress", "github.com/ulikunitz/xz", "golang.org/x/text/"},
 	"systems":                {"go.yaml.in/yaml/v4"},
-	"parser":                 {"github.com/tidwall/gjson", "go.yaml.in/yaml/v4"},
+	"parser":                 {"github.com/tidwall/gjson", "go.yaml.in/yaml/v4", "golang.org/x/text/width"},
 	"timeline":               {"go.etcd.io/raft/v3/quorum"},
 	"hypotheses":             {"go.etcd.io/raft/v3/quorum"},
 	"report":                 {"github.com/charmbracelet/", "github.com/muesli/termenv"},

@@ -19,15 +19,15 @@ import (
 
 // A source is one repository at one version. A file in sources/ holds a list of them.
 type source struct {
-	Name       string       `yaml:"name,required"`
-	Title      string       `yaml:"title,required"`
-	Pack       model.System `yaml:"pack,required"` // the pack that has its rules
-	Repository string       `yaml:"repository,required"`
-	Version    string       `yaml:"version,required"` // a tag, or a commit
+	Name       string       `yaml:"name" required:"true"`
+	Title      string       `yaml:"title" required:"true"`
+	Pack       model.System `yaml:"pack" required:"true"` // the pack that has its rules
+	Repository string       `yaml:"repository" required:"true"`
+	Version    string       `yaml:"version" required:"true"` // a tag, or a commit
 	// Files is an expression for the paths about Raft, peers, storage, membership and start-up.
-	Files  string  `yaml:"files,required"`
+	Files  string  `yaml:"files" required:"true"`
 	Except string  `yaml:"except"` // paths to leave out of those, beside tests
-	Calls  []*call `yaml:"calls,required"`
+	Calls  []*call `yaml:"calls" required:"true"`
 
 	files, except *regexp.Regexp
 }
@@ -35,12 +35,12 @@ type source struct {
 // A call is one way in which the source logs.
 type call struct {
 	// Begins is an expression that ends before the arguments. Its group "level" names the level.
-	Begins string `yaml:"begins,required"`
+	Begins string `yaml:"begins" required:"true"`
 	// Holes is how values enter the message: none (they are fields), printf, braces, erlang,
 	// stream (<<), scala or shell.
-	Holes string `yaml:"holes,required"`
+	Holes string `yaml:"holes" required:"true"`
 	// Prints is a text/template of a sample, which gives the line that the system prints.
-	Prints string `yaml:"prints,required"`
+	Prints string `yaml:"prints" required:"true"`
 
 	begins *regexp.Regexp
 	prints *template.Template

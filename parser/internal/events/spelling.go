@@ -11,9 +11,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/tidwall/gjson"
+	"golang.org/x/text/width"
 
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
@@ -67,6 +67,9 @@ func plainKey(key string) string {
 
 var keySeparators = strings.NewReplacer("_", "", "-", "", " ", "", "\u00a0", "", "\ufeff", "")
 
+// plainText trims white space from s, and converts full-width letters and digits to ASCII.
+func plainText(s string) string { return strings.TrimSpace(width.Narrow.String(s)) }
+
 // wordsOf maps the lower-case names of message types, roles, states and entry types to their canonical spelling.
 var wordsOf = func() map[form]map[string]string {
 	all := map[form]map[string]string{asType: {}, asRole: {}, asState: {}, asEntryType: {}}
@@ -85,7 +88,7 @@ var wordsOf = func() map[form]map[string]string {
 // plainValue converts a value to its canonical JSON form. ok is false if the value is invalid or ambiguous.
 func (p *Reader) plainValue(key string, v *gjson.Result) (value json.RawMessage, ok bool) {
 	raw := json.RawMessage(v.Raw)
-	text := intake.PlainText(v.Str)
+	text := plainText(v.Str)
 	if v.Type != gjson.String {
 		text = v.Raw // keep the original digits
 		if strings.Contains(text, ".") && !strings.ContainsAny(text, "eE") {
@@ -233,7 +236,7 @@ func (p *Reader) decodeRespelled(s []byte, e *model.Event) (bool, error) {
 		seen[key] = true
 		switch key {
 		case "kind":
-			kind = strings.ToLower(intake.PlainText(v.Str))
+			kind = strings.ToLower(plainText(v.Str))
 		case "node", "line":
 			value, ok := p.plainValue(key, &v)
 			seen[key] = ok && string(value) != "null"

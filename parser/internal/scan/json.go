@@ -6,9 +6,6 @@ import (
 	"math/bits"
 	"unicode/utf8"
 
-	"github.com/tidwall/gjson"
-
-	"github.com/raftdiag/raftdiag/parser/intake"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
@@ -255,19 +252,12 @@ func ObjectLength(s []byte) int {
 	return 0
 }
 
-// RepairObject fixes two defects that make a complete object invalid JSON: a trailing comma, and characters in an East Asian
-// code page, whose second byte may be a backslash. It returns nil if it changes nothing.
+// RepairObject removes the trailing commas that make a complete object invalid JSON. It returns nil if it changes nothing.
 func RepairObject(s []byte) []byte {
 	out := bytes.TrimRight(s, " \t\r,")
 	if n := len(out); n > 2 && out[n-1] == '}' {
 		if body := bytes.TrimRight(out[:n-1], " \t"); body[len(body)-1] == ',' {
 			out = append(bytes.Clone(body[:len(body)-1]), '}')
-		}
-	}
-
-	if !ascii.Valid(out) && !gjson.ValidBytes(out) {
-		if other := intake.WithoutPairs(out); other != nil {
-			out = other
 		}
 	}
 

@@ -1,7 +1,6 @@
 package spool
 
 import (
-	"bufio"
 	"io"
 	"os"
 
@@ -34,15 +33,12 @@ func OpenUnpacked(name string) (*io.SectionReader, func(), error) {
 	return io.NewSectionReader(f, 0, size), func() { f.Close() }, nil
 }
 
-// Decode returns a reader of the text of f in UTF-8, or nil if f is neither compressed nor in UTF-16 or UTF-32. Closing it leaves f open.
+// Decode returns a reader of the text of f in UTF-8, or nil if f is neither compressed nor in UTF-16. Closing it leaves f open.
 func Decode(f *os.File) (io.ReadCloser, error) {
-	head := make([]byte, encodingHead)
+	head := make([]byte, 16)
 	n, _ := f.ReadAt(head, 0)
 	packing := intake.PackingOf(head[:n])
-	if packing == intake.Unpacked {
-		if text := intake.AsUTF8(f, head[:n]); text != nil {
-			return io.NopCloser(text), nil
-		}
+	if packing == intake.Unpacked && !intake.HasUTF16Mark(head[:n]) {
 		return nil, nil
 	}
 
@@ -50,21 +46,11 @@ func Decode(f *os.File) (io.ReadCloser, error) {
 	if err != nil {
 		return nil, err
 	}
-
-	in := bufio.NewReaderSize(unpacked, encodingHead)
-	head, _ = in.Peek(encodingHead) // an error shows when the text is read
-	var text io.Reader = in
-	if decoded := intake.AsUTF8(in, head); decoded != nil {
-		text = decoded
-	}
 	return struct {
 		io.Reader
 		io.Closer
-	}{text, unpacked}, nil
+	}{intake.NewTextReader(unpacked), unpacked}, nil
 }
-
-// encodingHead is how many bytes show the encoding of a text.
-const encodingHead = 4096
 
 func copyToFile(text io.Reader) (*io.SectionReader, func(), error) {
 	copied, err := CreateUnlinked("")

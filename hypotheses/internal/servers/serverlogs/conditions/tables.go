@@ -17,15 +17,15 @@ var files embed.FS
 
 // A signRow is a row of signs.yaml: the conditions that matching lines raise, and the signals that they emit (Shows).
 type signRow struct {
-	Signs   []string `yaml:"sign,required"`
-	Classes []string `yaml:"trouble"`
-	Whats   []string `yaml:"what"`
-	When    string   `yaml:"when"` // a key of tests
-	Raises  []string `yaml:"raises"`
-	Shows   []string `yaml:"shows"`
-	Until   []string `yaml:"until"`  // additional signals that clear the conditions that it raises
-	Lags    int      `yaml:"lags"`   // election timeouts for which such lines may continue after recovery
-	Proves  bool     `yaml:"proves"` // a single such line makes the condition count
+	Signs   systems.List[string] `yaml:"sign" required:"true"`
+	Classes systems.List[string] `yaml:"trouble"`
+	Whats   systems.List[string] `yaml:"what"`
+	When    string               `yaml:"when"` // a key of tests
+	Raises  systems.List[string] `yaml:"raises"`
+	Shows   systems.List[string] `yaml:"shows"`
+	Until   systems.List[string] `yaml:"until"`  // additional signals that clear the conditions that it raises
+	Lags    int                  `yaml:"lags"`   // election timeouts for which such lines may continue after recovery
+	Proves  bool                 `yaml:"proves"` // a single such line makes the condition count
 }
 
 // tests holds the predicates that a signRow can name in When.
@@ -103,7 +103,7 @@ const statedRank = errclass.FaultRank
 // The step is empty for a cause that only a condition can report.
 func meaningOf(cause string) systems.Meaning {
 	r := causes.Get(cause)
-	return systems.Meaning{Cause: cause, Says: r.MemberSentence(), Step: systems.FirstStep(r.Step)}
+	return systems.Meaning{Cause: cause, Says: r.MemberSentence(), Step: systems.FirstStep{Says: r.Step.Says, Run: r.Step.Run}}
 }
 
 // sentences holds sentences.yaml, the texts that belong to no condition.
