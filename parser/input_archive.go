@@ -68,6 +68,9 @@ func (r *Result) openArchives(ctx context.Context, all []*source, o *Options) []
 			r.archives = append(r.archives, h)
 			for _, l := range found.Logs {
 				part := &source{name: s.name + "/" + l.Name, path: s.path, label: s.label, node: s.node, log: l, archive: h, writerName: intake.Writer(s.name + "/" + l.Name)}
+				if l.Err != nil {
+					part.err = fmt.Errorf("read %s: %w", part.name, l.Err)
+				}
 				h.logs = append(h.logs, part)
 				out = append(out, part)
 			}

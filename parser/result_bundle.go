@@ -141,7 +141,7 @@ func (r *Result) hasEvents(s *source) bool {
 // mentions Raft is listed with an error instead, because a node's log may be missing.
 func (r *Result) isPassedOver(s *source, known servers) bool {
 	switch res := r.streams[s]; {
-	case s.archive != nil:
+	case s.archive != nil && s.err == nil:
 		return !r.hasEvents(s) || res.hasOnlyBystanders()
 	case res == nil || s.err != nil || !known.exist():
 		return false

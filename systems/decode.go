@@ -3,6 +3,7 @@ package systems
 import (
 	"errors"
 	"reflect"
+	"sync"
 
 	"go.yaml.in/yaml/v4"
 )
@@ -139,11 +140,20 @@ type key struct {
 	isRequired bool
 }
 
+// knownKeys caches the results of keysOf by type, since each run reads some packs.
+var knownKeys sync.Map
+
 func keysOf(t reflect.Type) (keys []key) {
+	if known, ok := knownKeys.Load(t); ok {
+		return known.([]key)
+	}
+
 	for _, field := range reflect.VisibleFields(t) {
 		if name := field.Tag.Get("yaml"); name != "" && name != "-" && !field.Anonymous {
 			keys = append(keys, key{field, name, field.Tag.Get("required") != ""})
 		}
 	}
+
+	knownKeys.Store(t, keys)
 	return keys
 }

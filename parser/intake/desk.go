@@ -77,7 +77,7 @@ type Found struct {
 	Err     error // why it was not read to its end
 
 	files   int
-	refused error // names the first member that may hold logs and cannot be read
+	tooDeep error // names the first archive that was nested too deeply
 }
 
 // A Log is a sequence of text lines in chronological order.
@@ -87,6 +87,7 @@ type Log struct {
 	Form    string    // the original format: "CSV, message in column 4"; "" for plain text
 	Turned  bool      // the original is sorted newest first
 	Counted bool      // positions count records, because the original has them on one line
+	Err     error     // why an archive member has no lines, although it may be a log
 
 	text      *storedText
 	positions lineMap
@@ -128,7 +129,7 @@ func (d *Desk) Look(ctx context.Context, name string) (*Found, error) {
 			return nil, err
 		}
 		f.Form, f.Archive = "zip", true
-		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.refused)
+		f.Err = cmp.Or(d.readZip(ctx, f, file, info.Size(), "", 1), f.tooDeep)
 		return f, nil
 	}
 	return d.inspect(ctx, f, in)
@@ -174,7 +175,7 @@ func (d *Desk) inspect(ctx context.Context, f *Found, in *bufio.Reader) (*Found,
 	if len(f.Logs) == 0 && !f.Archive && err != nil {
 		return nil, err
 	}
-	f.Err = cmp.Or(err, f.refused)
+	f.Err = cmp.Or(err, f.tooDeep)
 	return f, nil
 }
 
@@ -323,13 +324,13 @@ func (d *Desk) readMember(ctx context.Context, f *Found, p streamOrigin, r io.Re
 	defer release()
 
 	_, err := d.readStream(ctx, f, p, in)
-	if err == nil || errors.As(err, &archiveLimitError{}) || endsEarly(err) {
+	switch {
+	case err == nil, errors.As(err, &archiveLimitError{}), endsEarly(err):
 		return err
-	}
-
-	f.Passed++
-	if errors.Is(err, ErrEncoding) && f.refused == nil {
-		f.refused = fmt.Errorf("%s was skipped, because %w", p.name, err)
+	case errors.Is(err, ErrEncoding):
+		f.Logs = append(f.Logs, &Log{Name: p.name, Err: err, text: &storedText{in: &d.kept}})
+	default:
+		f.Passed++
 	}
 	return nil
 }
@@ -341,8 +342,8 @@ func (d *Desk) isTooDeep(f *Found, name string, depth int) bool {
 		return false
 	}
 	f.Passed++
-	if f.refused == nil {
-		f.refused = &Refusal{fmt.Sprintf("%s was not opened, because archives are read only %d levels deep", name, d.limits.Depth),
+	if f.tooDeep == nil {
+		f.tooDeep = &Refusal{fmt.Sprintf("%s was not opened, because archives are read only %d levels deep", name, d.limits.Depth),
 			"unpack the outer archive and pass the directory"}
 	}
 	return true

@@ -8,9 +8,10 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// ErrEncoding is the error of a text in UTF-32, or in UTF-16 without a byte-order mark.
-var ErrEncoding = &Refusal{"its text is in UTF-32, or in UTF-16 without a byte-order mark",
-	"convert it, as in iconv -f UTF-16LE -t UTF-8 FILE, or with -f UTF-32"}
+// ErrEncoding is the error of a text in UTF-32, or in UTF-16 without a byte-order mark. A warning has no hint, so the reason
+// names iconv too.
+var ErrEncoding = &Refusal{"it is in UTF-32, or in UTF-16 without a byte-order mark, so convert it with iconv",
+	"iconv -f UTF-16LE -t UTF-8 FILE, or with -f UTF-32"}
 
 // newDecoder removes a byte-order mark, and converts UTF-16 that has one to UTF-8. All other bytes stay, even invalid ones.
 func newDecoder() transform.Transformer { return unicode.BOMOverride(transform.Nop) }

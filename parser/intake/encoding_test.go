@@ -37,7 +37,7 @@ func TestOtherEncodingsAreRefused(t *testing.T) {
 		}
 
 		f := look(t, "a", tarOf(t, member{"n1.log", string(text)}, member{"n2.log", inOrder}))
-		if !errors.Is(f.Err, ErrEncoding) || !strings.HasPrefix(f.Err.Error(), "n1.log ") || len(f.Logs) != 1 {
+		if len(f.Logs) != 2 || !errors.Is(f.Logs[0].Err, ErrEncoding) || lines(t, f.Logs[0]) != "" || f.Logs[1].Err != nil {
 			t.Errorf("%v in an archive: got %+v", e, f)
 		}
 	}
