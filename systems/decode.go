@@ -3,6 +3,7 @@ package systems
 import (
 	"errors"
 	"reflect"
+	"regexp"
 	"sync"
 
 	"go.yaml.in/yaml/v4"
@@ -40,7 +41,6 @@ func Decode(file string, content []byte, into any) error {
 }
 
 // expand replaces the aliases below root with their values, and reports whether that gives at most limit nodes.
-// It also makes text of null, ~ and <<, since logs have these words.
 func expand(root *yaml.Node, limit int) bool {
 	nodes := []*yaml.Node{root}
 	for i := 0; i < len(nodes) && len(nodes) <= limit; i++ {
@@ -49,10 +49,8 @@ func expand(root *yaml.Node, limit int) bool {
 			if child.Kind == yaml.AliasNode {
 				child = child.Alias
 			}
-
-			isOmitted := n.Kind == yaml.MappingNode && child.Value == ""
-			if tag := child.ShortTag(); tag == "!!merge" || tag == "!!null" && !isOmitted {
-				child.Tag = "!!str"
+			if child.Kind == yaml.ScalarNode && (child.Value != "" || n.Kind == yaml.SequenceNode) {
+				retag(child)
 			}
 			n.Content[j] = child
 		}
@@ -60,6 +58,20 @@ func expand(root *yaml.Node, limit int) bool {
 	}
 	return len(nodes) <= limit
 }
+
+// retag lets the type of a field decide what a scalar is, with quotes or without. Logs have words such as null, ~ and <<.
+func retag(n *yaml.Node) {
+	switch tag := n.ShortTag(); {
+	case tag == "!!null", tag == "!!merge":
+		n.Tag = "!!str"
+	case n.Value == "true", n.Value == "false":
+		n.Tag = "!!bool"
+	case decimal.MatchString(n.Value):
+		n.Tag = "!!int"
+	}
+}
+
+var decimal = regexp.MustCompile(`^(?:0|[1-9]\d{0,8})$`)
 
 // complete gives positions to v, which has been read at a position, and to its parts, and validates them.
 func complete(at Position, v reflect.Value) error {

@@ -12,7 +12,8 @@ import (
 func TestDecodeKeepsTexts(t *testing.T) {
 	const text = `shared: {a: &lost lost}
 dialects:
-  - name: x
+  - name: "007"
+    messages: "true"
     words: {role: {null: ~, <<: 1.50}, none: }
     rules:
       - {text: *lost, set: {vote: null, vote: }, applies: {level: [~, *lost], msg: true}}
@@ -22,18 +23,25 @@ dialects:
 		t.Fatal(err)
 	}
 
-	for line, content := range map[int]string{6: text, 7: utf16} {
+	for line, content := range map[int]string{7: text, 8: utf16} {
 		var file FormatFile
 		if err := Decode("f", []byte(content), &file); err != nil {
 			t.Fatal(err)
 		}
 
 		d := file.Dialects[0]
-		got := fmt.Sprintln(d.Words, d.Rules[0].At, d.Rules[0].Text, d.Rules[0].Set, d.Rules[0].Applies)
-		want := "map[none:map[] role:map[<<:1.50 null:~]] @ lost [{@ vote null} {@ vote }] [[{@ level [~ lost]} {@ msg [true]}]]\n"
+		got := fmt.Sprintln(d.Name, d.Messages, d.Words, d.Rules[0].At, d.Rules[0].Text, d.Rules[0].Set, d.Rules[0].Applies)
+		want := "007 true map[none:map[] role:map[<<:1.50 null:~]] @ lost [{@ vote null} {@ vote }] [[{@ level [~ lost]} {@ msg [true]}]]\n"
 		if want = strings.ReplaceAll(want, "@", fmt.Sprint("f:", line)); got != want {
 			t.Errorf("got  %swant %s", got, want)
 		}
+	}
+}
+
+func TestDecodeQuotedNumber(t *testing.T) {
+	var c NodeCondition
+	if err := Decode("f", []byte(`{rank: "50", says: "60"}`), &c); err != nil || c.Rank != 50 || c.Says != "60" {
+		t.Errorf("got %+v, %v", c, err)
 	}
 }
 
