@@ -893,7 +893,7 @@ func catalogue() []FaultInfo {
 					if l := s.leader(); l != nil {
 						s.do(l, func(r *replica) {
 							if err := r.compact(); err != nil {
-								r.log.StorageFailed(err)
+								r.log.storageFailed(err)
 							}
 							for _, id := range s.nodes["on"] {
 								if !behind {

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag/raftlog"
+	"github.com/raftdiag/raftdiag/internal/base/eventlog"
 	"go.etcd.io/raft/v3/raftpb"
 )
 
@@ -48,7 +48,7 @@ type Config struct {
 
 	Voice Voice
 	// Sink, if set, formats a node's log instead of Voice.
-	Sink func(node uint64, w io.Writer) raftlog.Sink
+	Sink func(node uint64, w io.Writer) eventlog.Sink
 	// Log returns the writer of a node's log, which receives whole lines. It is called once per node. Nil discards the logs.
 	Log func(node uint64) io.Writer
 	// Library, if set, receives the Raft library's own log lines until the node's process exits.

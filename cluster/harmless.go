@@ -147,7 +147,7 @@ func harmless() []FaultInfo {
 				for _, b := range s.c.hosts {
 					s.do(b, func(r *replica) {
 						if err := r.compact(); err != nil {
-							r.log.StorageFailed(err)
+							r.log.storageFailed(err)
 						}
 					})
 				}

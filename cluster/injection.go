@@ -8,7 +8,6 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/raftdiag/raftdiag/raftlog"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -311,7 +310,7 @@ func (s *injection) stop(hosts []*host, why string) {
 		if n := b.running(); n != nil {
 			if s.f.param("how") == "panic" {
 				const text = "runtime error: index out of range [4096] with length 4096"
-				n.crash(text, func(l *raftlog.Log) { l.Panicked(text) })
+				n.crash(text, func(l *eventLog) { l.panicked(text) })
 			}
 			n.stop(why)
 			s.onHeal(func() { s.restart(b) })

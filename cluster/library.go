@@ -18,7 +18,7 @@ type LibraryLine struct {
 	Text  string
 }
 
-// quiet is a raft.Logger that writes nothing: the facts go through raftlog.
+// quiet is a raft.Logger that writes nothing: the facts go through the eventLog.
 // Panics stay panics.
 type quiet struct{}
 

@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/base/eventlog"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/raftlog"
 	"go.etcd.io/raft/v3/raftpb"
 	"google.golang.org/grpc/codes"
 )
@@ -116,8 +116,8 @@ type node struct {
 	c          *cluster
 	host       *host
 	disk       disk
-	sink       raftlog.Sink
-	log        *raftlog.Log // for events that belong to no group
+	sink       *hostSink
+	log        *eventLog // for events that belong to no group
 	net        *transport
 	ctx        *scope
 	tasks      taskGroup
@@ -167,7 +167,7 @@ func (c *cluster) boot(b *host) error {
 	n.processLog = &processLog{out: b.out}
 	b.sent = map[string][]int{}
 	n.sink = c.voice(b, n.processLog)
-	n.log = raftlog.New(n.sink, b.raft, "")
+	n.log = newEventLog(n.sink, b.raft, "")
 
 	n.net = newTransport(c.net, c.wires, b.id, b.book, sending{
 		clock: c.clock, timeout: c.o.sendTimeout, queue: c.o.queue, sent: n.sent, clusterID: b.clusterID.Load,
@@ -176,10 +176,10 @@ func (c *cluster) boot(b *host) error {
 	})
 
 	for _, g := range c.groups {
-		log := raftlog.New(n.sink, b.raft, g)
+		log := newEventLog(n.sink, b.raft, g)
 		r, err := newReplica(n, b.raft, g, c.o, &b.hooks, log, d)
 		if err != nil {
-			log.StorageFailed(err)
+			log.storageFailed(err)
 			n.net.close()
 			return errors.Join(err, d.close())
 		}
@@ -244,7 +244,7 @@ func (n *node) spawn(f func()) {
 		defer func() {
 			if v := recover(); v != nil {
 				text := fmt.Sprint(v)
-				n.crash(text, func(l *raftlog.Log) { l.Panicked(text) })
+				n.crash(text, func(l *eventLog) { l.panicked(text) })
 			}
 		}()
 		f()
@@ -252,7 +252,7 @@ func (n *node) spawn(f func()) {
 }
 
 // crash ends the process after an error or a panic. say writes its last lines.
-func (n *node) crash(why string, say func(l *raftlog.Log)) {
+func (n *node) crash(why string, say func(l *eventLog)) {
 	n.once.Do(func() {
 		n.err = why
 		n.last(say)
@@ -263,12 +263,12 @@ func (n *node) crash(why string, say func(l *raftlog.Log)) {
 }
 
 // last closes the log after the lines that say writes, if it is not nil.
-func (n *node) last(say func(l *raftlog.Log)) {
+func (n *node) last(say func(l *eventLog)) {
 	if say == nil {
 		n.processLog.finish(nil)
 		return
 	}
-	n.processLog.finish(func(w io.Writer) { say(raftlog.New(n.c.voice(n.host, w), n.host.raft, "")) })
+	n.processLog.finish(func(w io.Writer) { say(newEventLog(n.c.voice(n.host, w), n.host.raft, "")) })
 }
 
 // stop ends the process from outside and waits for it: a clean shutdown that logs why, or a kill if why is empty.
@@ -288,7 +288,7 @@ func (n *node) closeLog(why string) {
 		n.last(nil)
 		return
 	}
-	n.last(func(l *raftlog.Log) { l.Stopped(why) })
+	n.last(func(l *eventLog) { l.stopped(why) })
 }
 
 // release frees the process's resources, as the OS would on exit.
@@ -314,7 +314,7 @@ func (n *node) loop(d *driver) {
 		step, more := d.tick, true
 		if now := n.now(); !now.Before(next) {
 			if late := now.Sub(next); n.c.o.watchTicks && late > 2*period {
-				d.log.Slow(raftlog.SlowTick, late)
+				d.log.slow(eventlog.SlowTick, late)
 			}
 			next = after(next, period, now) // a slow loop misses ticks
 			if n.c.setup.closed() {
@@ -338,7 +338,7 @@ func (n *node) loop(d *driver) {
 		step()
 		d.drain(more)
 		if err := d.ready(); err != nil {
-			n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
+			n.crash(err.Error(), func(l *eventLog) { l.stopped(err.Error()) })
 			return
 		}
 	}
@@ -471,8 +471,8 @@ func (n *node) applyLoop(d *driver) {
 		}
 
 		if err := d.applyBatch(n.ctx, b); err != nil {
-			d.log.ApplyFailed(0, err)
-			n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
+			d.log.applyFailed(err)
+			n.crash(err.Error(), func(l *eventLog) { l.stopped(err.Error()) })
 			return
 		}
 
@@ -501,7 +501,7 @@ func (n *node) storeLoop(d *driver) {
 
 		for i, w := range list {
 			if err := d.keep(w.message, i == 0); err != nil {
-				n.crash(err.Error(), func(l *raftlog.Log) { l.Stopped(err.Error()) })
+				n.crash(err.Error(), func(l *eventLog) { l.stopped(err.Error()) })
 				return
 			}
 			if !n.host.pause.pass(n.c.clock, n.ctx) {
@@ -587,15 +587,14 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 	}
 
 	if err != nil {
-		e := model.Event{Kind: model.StepFailed, Set: model.HasText, Node: model.NodeID(n.host.raft), Group: group, Text: err.Error()}
-		n.sink.Emit(&e)
+		newEventLog(n.sink, n.host.raft, group).write(withText(err.Error(), &model.Event{Kind: model.StepFailed}))
 		n.logTransport(group, slog.LevelWarn, "failed to process raft message: %v", err)
 		return refused(codes.InvalidArgument, err)
 	}
 
 	if d == nil {
 		err := fmt.Errorf("no group %s here", group)
-		n.log.StepFailed(m, err)
+		n.log.stepFailed(m, err)
 		return refused(codes.NotFound, err)
 	}
 
@@ -621,7 +620,7 @@ func (n *node) receive(ctx context.Context, clusterID uint64, frame []byte) erro
 // received logs and records the arrival of a message.
 func (n *node) received(d *driver, id int, m raftpb.Message) {
 	before := n.host.out.count()
-	d.log.Received(m)
+	d.log.received(m)
 	n.logTransport(d.group, slog.LevelInfo, "recv %v", described(m))
 	line := n.host.out.count()
 	if line == before {
@@ -634,10 +633,10 @@ func (n *node) received(d *driver, id int, m raftpb.Message) {
 func (n *node) propose(group string, c command, size int, end func(Fate, uint64)) {
 	d := n.byName[group]
 	data := c.encode(size)
-	d.log.Proposing(len(data))
+	d.log.proposing(len(data))
 	for _, f := range n.host.hooks.takes.all() {
 		if err := (*f)(d.group, d.state().Lead == d.id); err != nil {
-			d.log.ProposalDropped(len(data), err)
+			d.log.proposalDropped(len(data), err)
 			end(Dropped, 0)
 			return
 		}
@@ -645,7 +644,7 @@ func (n *node) propose(group string, c command, size int, end func(Fate, uint64)
 
 	d.waiters.add(c.id, &waiter{since: n.now(), size: len(data), end: end})
 	if !d.post(func() { d.propose(c.id, data) }) {
-		d.log.ProposalDropped(len(data), errInboxFull)
+		d.log.proposalDropped(len(data), errInboxFull)
 		d.waiters.end(c.id, Dropped)
 	}
 }
@@ -660,7 +659,7 @@ func (n *node) expire(timeout time.Duration) {
 	for _, d := range n.drivers {
 		for _, id := range d.waiters.late(now.Add(-timeout)) {
 			if w := d.waiters.end(id, TimedOut); w != nil {
-				d.log.ProposalTimedOut(w.index, now.Sub(w.since))
+				d.log.waited(model.ProposalTimedOut, w.index, now.Sub(w.since))
 			}
 		}
 	}

@@ -10,7 +10,8 @@ import (
 	"sync"
 	"time"
 
-	"github.com/raftdiag/raftdiag/raftlog"
+	"github.com/raftdiag/raftdiag/internal/base/eventlog"
+	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
 )
@@ -57,7 +58,7 @@ type replica struct {
 	group string
 	o     *options
 	hooks *hooks
-	log   *raftlog.Log
+	log   *eventLog
 	store *store
 	rn    *raft.RawNode
 
@@ -76,7 +77,7 @@ type replica struct {
 }
 
 // newReplica opens the group on disk and logs its boot state.
-func newReplica(e env, id uint64, group string, o *options, h *hooks, log *raftlog.Log, d disk) (*replica, error) {
+func newReplica(e env, id uint64, group string, o *options, h *hooks, log *eventLog, d disk) (*replica, error) {
 	s, applied, state, err := openStore(d, group, o.confOf(id))
 	if err != nil {
 		return nil, err
@@ -96,7 +97,7 @@ func newReplica(e env, id uint64, group string, o *options, h *hooks, log *raftl
 
 	// The commit index may be persisted after the apply, or never. Raft delivers the entries above it again.
 	applied = min(applied, hs.Commit)
-	log.Boot(hs, cs, first, last, applied)
+	log.boot(hs, cs, first, last, applied)
 	r.rn, err = raft.NewRawNode(&raft.Config{
 		ID: id, ElectionTick: o.electionTick, HeartbeatTick: o.heartbeatTick,
 		Storage: s, Applied: applied, MaxSizePerMsg: 64 << 10, MaxInflightMsgs: o.maxInflight,
@@ -169,7 +170,7 @@ func (r *replica) step(m raftpb.Message) {
 // propose gives Raft a client's command.
 func (r *replica) propose(id uint64, data []byte) {
 	if err := r.rn.Propose(data); err != nil {
-		r.log.ProposalDropped(len(data), err)
+		r.log.proposalDropped(len(data), err)
 		r.waiters.end(id, Dropped)
 	}
 }
@@ -177,7 +178,7 @@ func (r *replica) propose(id uint64, data []byte) {
 // status logs the Raft status.
 func (r *replica) status() {
 	r.silent = 0
-	if !r.log.Enabled() {
+	if !r.log.enabled() {
 		return
 	}
 
@@ -194,7 +195,7 @@ func (r *replica) status() {
 	st := r.rn.Status()
 	// Report the state machine's index: Raft counts an entry as applied as soon as it is delivered.
 	st.Applied = min(st.Applied, r.sm.index())
-	r.log.Status(st, first, last)
+	r.log.status(st, first, last)
 }
 
 // ready handles Readys until none is left. An error is fatal to the node.
@@ -219,7 +220,7 @@ func (r *replica) ready() error {
 			(*f)(r.group, &rd)
 		}
 
-		r.log.Ready(rd)
+		r.log.ready(rd)
 		r.follow(rd)
 		if r.o.AsyncWrites {
 			if err := r.handOut(rd); err != nil {
@@ -261,7 +262,7 @@ func (r *replica) follow(rd raft.Ready) {
 		r.term = rd.HardState.Term
 	}
 	if rd.SoftState != nil {
-		r.log.Role(r.role, rd.SoftState.RaftState, r.term, rd.SoftState.Lead)
+		r.log.role(r.role, rd.SoftState.RaftState, r.term, rd.SoftState.Lead)
 		r.role = rd.SoftState.RaftState
 	}
 
@@ -272,7 +273,7 @@ func (r *replica) follow(rd raft.Ready) {
 			continue
 		}
 		if r.waiters.setIndex(c.id, e.Index) && r.role == raft.StateLeader {
-			r.log.Proposed(e.Index, e.Term, len(e.Data))
+			r.log.proposed(e)
 		}
 	}
 }
@@ -343,7 +344,7 @@ func (r *replica) transmit(m raftpb.Message, line int) error {
 		return err
 	}
 
-	r.log.HandedOver(m)
+	r.log.handedOver(m)
 	return nil
 }
 
@@ -426,15 +427,15 @@ func (r *replica) save(rd raft.Ready, wait bool, commit func() uint64) error {
 
 	if err != nil {
 		err = fmt.Errorf("append: %w", err)
-		r.log.StorageFailed(err)
+		r.log.storageFailed(err)
 		return err
 	}
 
 	if took := r.env.now().Sub(began); took > r.o.slow {
-		r.log.Slow("append", took)
+		r.log.slow(eventlog.SlowAppend, took)
 	}
 
-	r.log.Stored(logged)
+	r.log.stored(logged)
 	for _, f := range r.hooks.stored.all() {
 		(*f)(r.group, r.store, commit())
 	}
@@ -466,7 +467,7 @@ func (r *replica) configure(entries []raftpb.Entry) error {
 		if err := r.store.saveConf(*cs); err != nil {
 			return err
 		}
-		r.log.Config(*cs, e.Index)
+		r.log.configured(*cs, e.Index)
 	}
 	return nil
 }
@@ -479,7 +480,7 @@ func (r *replica) compact() error {
 	}
 	term, err := r.store.compact(index, state)
 	if err == nil {
-		r.log.SnapshotCreated(index, term)
+		r.log.snapshotCreated(index, term)
 	}
 	return err
 }
@@ -541,7 +542,7 @@ func (r *replica) applyBatch(ctx context.Context, b batch) error {
 		r.sm.mu.Lock()
 		r.sm.machine, r.sm.applied = m, b.snapshot.Metadata.Index
 		r.sm.mu.Unlock()
-		r.log.Applied(b.snapshot.Metadata.Index, 0)
+		r.log.applied(b.snapshot.Metadata.Index, 0)
 	}
 
 	for i := range b.entries {
@@ -571,7 +572,7 @@ func (r *replica) applyBatch(ctx context.Context, b batch) error {
 			return fmt.Errorf("apply %d: %w", e.Index, err)
 		}
 
-		r.log.Applied(e.Index, 1)
+		r.log.applied(e.Index, 1)
 		if !ok {
 			continue
 		}
@@ -581,7 +582,7 @@ func (r *replica) applyBatch(ctx context.Context, b batch) error {
 			continue
 		}
 		if w := r.waiters.end(c.id, Committed); w != nil {
-			r.log.Replied(e.Index, r.env.now().Sub(w.since))
+			r.log.waited(model.Replied, e.Index, r.env.now().Sub(w.since))
 		}
 	}
 	return nil

@@ -141,7 +141,7 @@ func (s *injection) change(cc raftpb.ConfChangeI) {
 	if l := s.leader(); l != nil {
 		s.do(l, func(r *replica) {
 			if err := r.rn.ProposeConfChange(cc); err != nil {
-				r.log.ProposalDropped(0, err)
+				r.log.proposalDropped(0, err)
 			}
 		})
 	}
@@ -223,7 +223,7 @@ func (s *injection) fallBehind(lead, b *host) bool {
 	for _, b := range s.c.hosts {
 		s.do(b, func(r *replica) {
 			if err := r.compact(); err != nil {
-				r.log.StorageFailed(err)
+				r.log.storageFailed(err)
 			}
 		})
 	}

@@ -45,12 +45,12 @@ func (m described) String() string {
 
 // sendFailed logs, in every voice, that the transport gave up on m.
 func (r *replica) sendFailed(m raftpb.Message, err error) {
-	r.log.SendFailed(m, err)
+	r.log.sendFailed(m, err)
 	r.env.logTransport(r.group, slog.LevelWarn, "failed to send message to %x: %v", m.To, err)
 }
 
 // stepFailed logs, in every voice, that m arrived and was refused.
 func (r *replica) stepFailed(m raftpb.Message, err error) {
-	r.log.StepFailed(m, err)
+	r.log.stepFailed(m, err)
 	r.env.logTransport(r.group, slog.LevelWarn, "failed to process raft message from %x: %v", m.From, err)
 }

@@ -4,11 +4,10 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"sync/atomic"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/base/eventlog"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/raftlog"
 )
 
 // A Voice is the form in which nodes write their logs.
@@ -73,69 +72,58 @@ func (v Voice) Hides(fault string) string {
 	return ""
 }
 
-func (v Voice) sink(w io.Writer) raftlog.Sink {
+// sink returns nil for Transport, whose lines are not events: logTransport writes them.
+func (v Voice) sink(w io.Writer) eventlog.Sink {
 	switch v {
 	case ReadyLoop, Mixed:
-		return raftlog.Text(w)
+		return eventlog.Text(w, false)
 	case Transport:
-		return raftlog.Tee() // no events: logTransport writes the lines
+		return nil
 	}
-	return raftlog.Slog(slog.New(slog.NewJSONHandler(w, nil)))
+	return eventlog.Slog(slog.New(slog.NewJSONHandler(w, nil)))
 }
 
-// voice returns the sink of a host's log, which uses the host's clock for timestamps.
-func (c *cluster) voice(b *host, w io.Writer) raftlog.Sink {
-	make := c.o.Sink
-	if make == nil {
-		make = func(_ uint64, w io.Writer) raftlog.Sink { return c.o.Voice.sink(w) }
+// voice returns the sink of a host's log.
+func (c *cluster) voice(b *host, w io.Writer) *hostSink {
+	if c.o.Sink != nil {
+		return &hostSink{c, b, c.o.Sink(b.id, w)}
 	}
-	if c.o.Virtual != nil {
-		return &virtualSink{c: c, host: b, sink: make(b.id, w)}
+	return &hostSink{c, b, c.o.Voice.sink(w)}
+}
+
+// A hostSink writes events with the time of a host's clock.
+type hostSink struct {
+	c    *cluster
+	host *host
+	sink eventlog.Sink
+}
+
+func (s *hostSink) enabled() bool { return s.sink != nil && s.sink.Enabled() }
+
+func (s *hostSink) write(events []*model.Event) {
+	if s.c.o.Virtual != nil {
+		for _, e := range events {
+			s.writeVirtual(e)
+		}
+		return
 	}
-	return &skewedSink{make(b.id, w), &b.skew}
-}
 
-// A skewedSink adds a host's clock offset to timestamps.
-type skewedSink struct {
-	raftlog.Sink
-	skew *atomic.Int64
-}
-
-func (s *skewedSink) Emit(e *model.Event) {
-	s.addSkew(e)
-	s.Sink.Emit(e)
-}
-
-func (s *skewedSink) EmitBlock(events []*model.Event) {
 	for _, e := range events {
-		s.addSkew(e)
+		e.Time = model.Stamp(time.Now().UnixNano() + s.host.skew.Load())
 	}
-	if b, ok := s.Sink.(raftlog.BlockSink); ok {
-		b.EmitBlock(events)
+
+	// On the real clock, the groups of a node write concurrently.
+	if block, ok := s.sink.(eventlog.BlockSink); ok {
+		block.EmitBlock(events)
 		return
 	}
 	for _, e := range events {
-		s.Sink.Emit(e)
+		s.sink.Emit(e)
 	}
 }
 
-func (s *skewedSink) addSkew(e *model.Event) {
-	if d := s.skew.Load(); d != 0 && e.Time == model.NoStamp {
-		e.Time = model.Stamp(time.Now().UnixNano() + d)
-	}
-}
-
-// A virtualSink is a host's sink on the virtual clock. Each line takes a microsecond, and the line numbers of sent messages
-// are recorded.
-type virtualSink struct {
-	c    *cluster
-	host *host
-	sink raftlog.Sink
-}
-
-func (s *virtualSink) Enabled() bool { return s.sink.Enabled() }
-
-func (s *virtualSink) Emit(e *model.Event) {
+// writeVirtual writes e on the virtual clock, where each line takes a microsecond. It records the line numbers of sent messages.
+func (s *hostSink) writeVirtual(e *model.Event) {
 	b := s.host
 	b.lastLineAt = max(b.lastLineAt+int64(time.Microsecond), s.c.clock.Now().UnixNano())
 	at := time.Unix(0, b.lastLineAt).UTC()

@@ -7,9 +7,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/docs"
 	"github.com/raftdiag/raftdiag/internal/base/process/exit"
 	"github.com/raftdiag/raftdiag/internal/catalog/snippet"
-	"github.com/raftdiag/raftdiag/raftlog"
 )
 
 //go:embed logging/trace.md
@@ -36,9 +36,9 @@ type libraryGuide struct {
 }
 
 var libraryGuides = []libraryGuide{
-	{"etcd-raft", "etcd's raft", func() string { return etcdGuide() + "\n" + goGuideFor("go.etcd.io/raft") + "\n" + raftlog.GoGuide }},
+	{"etcd-raft", "etcd's raft", etcdGuide},
 	{"hashicorp-raft", "hashicorp/raft", func() string { return goGuideFor("github.com/hashicorp/raft") }},
-	{"raft-rs", "raft-rs", func() string { return raftlog.RustGuide }},
+	{"raft-rs", "raft-rs", func() string { return docs.RaftRS }},
 	{"openraft", "openraft", func() string { return "# Logging from an application on openraft\n\n" + openraftGuide }},
 	{"rafttrace", "our Go module", func() string { return goGuide }},
 }

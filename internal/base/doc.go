@@ -1,5 +1,6 @@
 // Package base has no code. The packages below it are small utilities that any stage may use. None of them draws a conclusion.
 //
+//	eventlog           events as the log lines of the reference cluster
 //	limit              the error for input that is too large to judge
 //	majority           quorum arithmetic
 //	overwrite          the check that no output replaces an input

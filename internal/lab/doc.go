@@ -13,7 +13,7 @@
 // (generate_truth.go), and is compared with the rows H1 to H5 and their counts (generate_grade.go).
 //
 // The package is independent of the parser and the judges. It only compares their reports with the ground truth.
-// It imports model, cluster and raftlog. Of the other groups of internal/, it may import base, catalog and input.
+// It imports model and cluster. Of the other groups of internal/, it may import base, catalog and input.
 //
 // Only what raftdiag grade and raftdiag cluster ship belongs in its source. The other simulators are in internal/dev. The tests here
 // run all of them through the whole pipeline, and README.md has the method and the flags of each.

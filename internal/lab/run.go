@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/base/eventlog"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/raftlog"
 	"go.etcd.io/raft/v3"
 )
 
@@ -112,7 +112,7 @@ func runCluster(ctx context.Context, conf cluster.Config, events *[]NodeEvent) (
 		recorders[node] = &eventRecorder{node: node, events: events}
 		return recorders[node]
 	}
-	conf.Sink = func(node uint64, w io.Writer) raftlog.Sink { return eventSink{recorders[node], w, events != nil} }
+	conf.Sink = func(node uint64, w io.Writer) eventlog.Sink { return eventSink{recorders[node], w, events != nil} }
 	return cluster.Run(ctx, conf)
 }
 

@@ -14,8 +14,8 @@ import (
 
 	"github.com/tidwall/gjson"
 
+	"github.com/raftdiag/raftdiag/internal/base/eventlog"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/raftlog"
 )
 
 // A Style is an application's log format and file layout, shared by all its nodes. Unlike a Damage, it loses no information.
@@ -107,7 +107,7 @@ func (l *Style) Print(events []NodeEvent) []Line {
 type printer struct {
 	style *Style
 	buf   bytes.Buffer
-	sink  raftlog.Sink
+	sink  eventlog.Sink
 	rng   *rand.Rand
 }
 
@@ -115,11 +115,11 @@ func (l *Style) printer(node uint64) *printer {
 	p := &printer{style: l, rng: source(l.seed, fmt.Sprint(node))}
 	switch l.Voice {
 	case "text":
-		p.sink = raftlog.Text(&p.buf, raftlog.Bare())
+		p.sink = eventlog.Text(&p.buf, true)
 	case "slog":
-		p.sink = raftlog.Slog(slog.New(slog.NewJSONHandler(&p.buf, nil)))
+		p.sink = eventlog.Slog(slog.New(slog.NewJSONHandler(&p.buf, nil)))
 	case "slogtext":
-		p.sink = raftlog.Slog(slog.New(slog.NewTextHandler(&p.buf, nil)))
+		p.sink = eventlog.Slog(slog.New(slog.NewTextHandler(&p.buf, nil)))
 	}
 	return p
 }

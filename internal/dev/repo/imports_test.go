@@ -44,7 +44,7 @@ var stacks = map[string]stack{
 	// The order of the packages.
 	"": {
 		// These import nothing of ours.
-		{"model", "parser/internal/ascii", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
+		{"model", "parser/internal/ascii", "docs", "fetch", "rafttrace", "internal/base/process/exit", "internal/base/process/stream",
 			"internal/base/doc.go", "internal/catalog/doc.go", "internal/input/doc.go", "internal/trace/doc.go",
 			"internal/command/doc.go"},
 		// Bytes to lines.
@@ -56,7 +56,7 @@ var stacks = map[string]stack{
 			"internal/base/text/logpath", "internal/base/text/moment", "internal/base/text/phrase", "internal/base/text/shell",
 			"internal/base/text/termtext",
 			"internal/base/text/wordset", "internal/catalog/snippet", "internal/input/logtext", "internal/input/godump",
-			"internal/trace/shim", "systems", "parser/status", "internal/command/diff", "raftlog", "examples"},
+			"internal/trace/shim", "systems", "parser/status", "internal/command/diff", "internal/base/eventlog", "examples"},
 		{"internal/base/overwrite", "internal/base/limit", "internal/base/majority", "internal/catalog/errclass", "internal/catalog/rule"},
 		{"internal/input/crash"},
 		{"internal/input/testfail", "internal/input/journal"},
@@ -79,7 +79,7 @@ var stacks = map[string]stack{
 		{"picture", "internal/command/lookup"},
 		// The whole pipeline, and its users.
 		{"diagnose", "export"},
-		{"internal/command/digest", "internal/command/steps", "internal/command/watch", "raftdiagtest",
+		{"internal/command/digest", "internal/command/steps", "internal/command/watch",
 			"internal/command/evidence", "internal/command/logcheck"},
 		{"internal/command/assistant", "internal/command/stress"},
 		{"internal/command/mcpserver", "internal/command/analysis", "scale"},
@@ -145,7 +145,7 @@ var outside = map[string][]string{
 	"internal/catalog": {"model", "systems"},
 	"internal/input":   {"model", "parser/intake"},
 	"internal/trace":   {"model"},
-	"internal/lab":     {"model", "cluster", "raftlog"},
+	"internal/lab":     {"model", "cluster"},
 }
 
 // thirdParty lists the import path prefixes, beyond the standard library, that each folder may use.
@@ -158,7 +158,6 @@ var thirdParty = map[string][]string{
 	"report":                 {"github.com/charmbracelet/", "github.com/muesli/termenv"},
 	"internal/command/steps": {"github.com/klauspost/compress/zstd"},
 	"internal/command/watch": {"github.com/klauspost/compress/s2", "github.com/charmbracelet/x/ansi", "golang.org/x/term", "golang.org/x/sys/unix"},
-	"raftlog":                {"go.etcd.io/raft/v3"},
 	"cluster":                {"go.etcd.io/raft/v3", "go.etcd.io/bbolt", "google.golang.org/grpc", "google.golang.org/protobuf"},
 	"examples":               {"go.etcd.io/raft/v3", "github.com/hashicorp/raft", "github.com/klauspost/compress/zstd", "golang.org/x/sync/errgroup"},
 	"scale":                  {"github.com/apache/beam/sdks/v2/"},
@@ -169,6 +168,7 @@ var thirdParty = map[string][]string{
 	"rafttrace/hashicorptrace": {"github.com/hashicorp/raft"},
 
 	"internal/trace/calltrace":        {"github.com/tidwall/gjson"},
+	"internal/base/eventlog":          {"github.com/tidwall/gjson"},
 	"internal/base/majority":          {"go.etcd.io/raft/v3/quorum"},
 	"internal/base/text/termtext":     {"github.com/charmbracelet/lipgloss", "github.com/charmbracelet/x/ansi"},
 	"internal/command/logcheck":       {"github.com/charmbracelet/x/ansi"},

@@ -2,7 +2,7 @@
 
 use std::{env, fs, io, path::PathBuf};
 
-const GUIDE: &str = "../../../../../../raftlog/guide_rust.md";
+const GUIDE: &str = "../../../../../../docs/RAFT-RS.md";
 
 fn main() -> io::Result<()> {
     println!("cargo:rerun-if-changed={GUIDE}");

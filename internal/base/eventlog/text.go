@@ -11,6 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
+// The texts of Slow events: a slow storage write and a late tick.
+const (
+	SlowAppend = "append"
+	SlowTick   = "tick"
+)
+
 // Text returns a Sink that prints the Ready loop as applications on raft-rs
 // print theirs. Bare leaves out the time, level and target of each line.
 func Text(w io.Writer, bare bool) BlockSink { return &textSink{w: w, bare: bare} }
@@ -35,7 +41,7 @@ func (s *textSink) Emit(e *model.Event) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.buf = s.buf[:0]
-	s.print(e, now(e))
+	s.print(e, e.Time.Time())
 	s.flush()
 }
 
@@ -49,7 +55,7 @@ func (s *textSink) EmitBlock(events []*model.Event) {
 	defer s.mu.Unlock()
 
 	s.buf, s.kind = s.buf[:0], model.NoKind
-	at := now(events[0])
+	at := events[0].Time.Time()
 	for _, e := range events {
 		s.print(e, at)
 	}
@@ -61,13 +67,6 @@ func (s *textSink) flush() {
 		// A log that cannot be written must not stop Raft.
 		_, _ = s.w.Write(s.buf)
 	}
-}
-
-func now(e *model.Event) time.Time {
-	if e.Time != model.NoStamp {
-		return e.Time.Time()
-	}
-	return time.Now().UTC()
 }
 
 // A line is one line under construction.

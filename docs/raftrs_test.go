@@ -1,15 +1,9 @@
-package raftlog
+package docs
 
 import (
-	"go/ast"
-	"go/parser"
-	"go/token"
-	"reflect"
 	"regexp"
 	"strings"
 	"testing"
-
-	"github.com/raftdiag/raftdiag/model"
 )
 
 // blocks returns the code blocks of the language in a guide.
@@ -20,51 +14,6 @@ func blocks(guide, language string) []string {
 		out = append(out, code)
 	}
 	return out
-}
-
-// The Go guide's code parses, calls methods that exist, and is as short as it
-// says.
-func TestGoGuide(t *testing.T) {
-	code := blocks(GoGuide, "go")
-	if len(code) != 4 {
-		t.Fatalf("%d blocks", len(code))
-	}
-	calls := 1 // the import
-	for _, block := range code {
-		f, err := parser.ParseFile(token.NewFileSet(), "guide.go", "package p\nfunc f() {\n"+block+"}\n", 0)
-		if err != nil {
-			t.Errorf("%v in\n%s", err, block)
-			continue
-		}
-		ast.Inspect(f, func(n ast.Node) bool {
-			call, ok := n.(*ast.SelectorExpr)
-			if !ok {
-				return true
-			}
-			if x, ok := call.X.(*ast.Ident); ok && x.Name == "log" {
-				calls++
-				if _, ok := reflect.TypeFor[*Log]().MethodByName(call.Sel.Name); !ok {
-					t.Errorf("a Log has no method %s", call.Sel.Name)
-				}
-			}
-			return true
-		})
-	}
-	calls += 2 // the logger and New
-	if calls > 15 {
-		t.Errorf("the guide adds %d lines", calls)
-	}
-	for _, word := range regexp.MustCompile("`([A-Z][A-Za-z]+)`").FindAllStringSubmatch(GoGuide, -1) {
-		if _, ok := reflect.TypeFor[*Log]().MethodByName(word[1]); !ok {
-			t.Errorf("a Log has no method %s", word[1])
-		}
-	}
-	for line := range strings.Lines(blocks(GoGuide, "text")[0]) {
-		var e model.Event
-		if err := e.UnmarshalJSON([]byte(line)); err != nil {
-			t.Errorf("%v in %s", err, line)
-		}
-	}
 }
 
 // readyLoop holds the Ready loop's lines in the form that the parser reads.
@@ -89,14 +38,14 @@ Failed to send message to peer 2: Configuration error: No address for peer 2
 // The Rust guide's format strings print the lines that it quotes, and those
 // are the dialect's.
 func TestRustGuide(t *testing.T) {
-	code := blocks(RustGuide, "rust")[0]
+	code := blocks(RaftRS, "rust")[0]
 	var formats []*regexp.Regexp
 	for _, lit := range regexp.MustCompile(`"((?:[^"\\]|\\.)*)"`).FindAllStringSubmatch(code, -1) {
 		re := regexp.QuoteMeta(strings.NewReplacer("{{", "\x01", "}}", "\x02").Replace(lit[1]))
 		re = strings.NewReplacer(`\{:\?\}`, "(.+)", `\{\}`, "(.+)", "\x01", `\{`, "\x02", `\}`).Replace(re)
 		formats = append(formats, regexp.MustCompile("^"+re+"$"))
 	}
-	sample := blocks(RustGuide, "text")[0]
+	sample := blocks(RaftRS, "text")[0]
 	for line := range strings.Lines(sample) {
 		line = strings.TrimSuffix(line, "\n")
 		best := 0
@@ -112,7 +61,7 @@ func TestRustGuide(t *testing.T) {
 	if got := strings.ReplaceAll(sample, "entries=1, reject=false", "entries=1"); got != readyLoop {
 		t.Errorf("the sample is not the dialect's:\n%s", got)
 	}
-	// Message names and field order must match those of Text.
+	// Message names and field order must match those of eventlog.Text.
 	if !strings.Contains(code, `"type={:?}, from={}, to={}, term={}, log_term={}, index={}, commit={}, entries={}, reject={}"`) {
 		t.Error("the fields of a message are in another order")
 	}

@@ -24,7 +24,7 @@ func TestText(t *testing.T) {
 		s := Text(&out, !d.HasArg("prefix"))
 		switch d.Cmd {
 		case "block":
-			emitBlock(s, events)
+			s.EmitBlock(events)
 		case "events":
 			for _, e := range events {
 				s.Emit(e)
