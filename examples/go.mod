@@ -8,7 +8,6 @@ require (
 	github.com/klauspost/compress v1.20.4
 	github.com/raftdiag/raftdiag v1.0.0
 	github.com/raftdiag/raftdiag/rafttrace v1.0.0
-	github.com/raftdiag/raftdiag/rafttrace/etcdtrace v1.0.0
 	github.com/raftdiag/raftdiag/rafttrace/hashicorptrace v1.0.0
 	go.etcd.io/raft/v3 v3.6.0
 	golang.org/x/sync v0.23.0
@@ -54,6 +53,5 @@ require (
 replace (
 	github.com/raftdiag/raftdiag => ../
 	github.com/raftdiag/raftdiag/rafttrace => ../rafttrace
-	github.com/raftdiag/raftdiag/rafttrace/etcdtrace => ../rafttrace/etcdtrace
 	github.com/raftdiag/raftdiag/rafttrace/hashicorptrace => ../rafttrace/hashicorptrace
 )

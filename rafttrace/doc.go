@@ -18,6 +18,5 @@
 // On Unix, tracing to a test's trace does not hide the program's data races from go test -race. Any other output needs a
 // lock, which may hide them as a logger does.
 //
-// Programs on a Raft library need none of these calls: the modules etcdtrace and hashicorptrace in
-// this directory wrap go.etcd.io/raft/v3 and github.com/hashicorp/raft.
+// Programs on github.com/hashicorp/raft need none of these calls: the module hashicorptrace in this directory wraps it.
 package rafttrace

@@ -38,6 +38,7 @@ func TestReleasedTraces(t *testing.T) {
 		{"10ec1c21", examples + "own-no-broadcast", "no-broadcast"},
 		{"10ec1c21", examples + "own-commit-term", "no-commit-advance"},
 		{"10ec1c21", examples + "etcd-healthy", ""},
+		{"10ec1c21", examples + "etcd-lose-resp", "no-delivery"},
 		{"281eac4a", "fixtures/appends-lost", "no-delivery"},
 		{"281eac4a", examples + "own-no-broadcast", "no-broadcast"},
 	} {

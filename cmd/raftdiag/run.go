@@ -39,7 +39,7 @@ If the command fails, run diagnoses the Raft logs in its output and prints the
 first screen of the report to standard error.
 
 Each test of go test, cargo test, pytest, Maven or Gradle is analyzed separately,
-from its output or the logs that rafttrace or raftdiagtest recorded. For another
+from its output or the logs that rafttrace recorded. For another
 runner, pass the JUnit XML that it writes with --logs. Failed runs are grouped by
 diagnosis, or by the broken rule and its line of code, with one screen per kind.
 Their logs are kept in $RAFTDIAG_ARTIFACTS or the temporary directory, unmasked and

@@ -10,11 +10,11 @@ import (
 	"time"
 )
 
-// BenchmarkTracing runs each server with and without tracing, and reports the ratio of their throughputs.
+// BenchmarkTracing runs each instrumented server with and without tracing, and reports the ratio of their throughputs.
 // The clusters take turns, so that both see the same load on the machine. An iteration is one turn of each.
 func BenchmarkTracing(b *testing.B) {
 	b.Chdir("..")
-	for _, name := range []string{"etcd", "hashicorp", "own"} {
+	for _, name := range []string{"hashicorp", "own"} {
 		b.Run(name, func(b *testing.B) {
 			binary, err := build(run{name: name}, b.TempDir())
 			if err != nil {

@@ -4,7 +4,7 @@ import "github.com/raftdiag/raftdiag/model"
 
 // etcdSkipSend leaves the messages that match a condition out of the Ready loop's hand-over.
 func etcdSkipSend(condition string) []edit {
-	return before("node.go", "etcdtrace.HandedOver(n.raft, m)", "if "+condition+" { continue }")
+	return before("node.go", "n.net.send(m)", "if "+condition+" { continue }")
 }
 
 // etcdInTransit runs a statement in the transport, after the hand-over.
@@ -17,6 +17,8 @@ func etcdSkipStep(condition string) []edit {
 	return before("transport.go", "_ = t.raft.Step(", "if "+condition+" { return }")
 }
 
+// The stored recordings of these runs are by the adapter etcdtrace of 0.12, and their truths are what it could see.
+// probedTruths has those of run --trace.
 var etcdBugs = []run{
 	// No leader.
 	{name: "etcd-no-tick", why: "Tick is never called.",

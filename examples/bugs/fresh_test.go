@@ -21,8 +21,8 @@ import (
 )
 
 // freshRuns are recorded on every change. $RUNS replaces them by other patterns, such as hooks/hashicorp-*.
-const freshRuns = `adapter/*-healthy adapter/etcd-lose-resp adapter/hashicorp-fsm-blocks adapter/own-match-not-updated
-	hooks/*-healthy-snapshot hooks/hashicorp-restore-fails
+const freshRuns = `adapter/*-healthy adapter/hashicorp-fsm-blocks adapter/own-match-not-updated
+	hooks/etcd-healthy hooks/etcd-lose-resp hooks/*-healthy-snapshot hooks/hashicorp-restore-fails
 	hooks/etcd-queue-not-read hooks/etcd-select-drops hooks/etcd-app-refused hooks/etcd-resp-not-stepped`
 
 // TestFresh grades new recordings, so that the stored ones cannot hide a fault in a tracer. A server is traced by its own
@@ -73,7 +73,7 @@ func enterModule(t *testing.T) string {
 
 func listRuns(hasHooks bool) []run {
 	if !hasHooks {
-		return slices.Clone(runs)
+		return instrumentedRuns()
 	}
 	return slices.DeleteFunc(slices.Concat(runs, probedBugs), func(r run) bool { return r.program() == "ownkv" })
 }

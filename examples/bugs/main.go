@@ -1,4 +1,4 @@
-// Bugs records the example servers, healthy and with one bug each, into bugs/testdata. Run it in the folder of the module:
+// Bugs records hashicorpkv and ownkv, healthy and with one bug each, into bugs/testdata. Run it in the folder of the module:
 //
 //	go run ./bugs [-parallel N] [PATTERN...]
 //	go run ./bugs -safety N
@@ -33,9 +33,10 @@ func main() {
 		ok, _ := path.Match(pattern, r.name) // a malformed pattern matches nothing
 		return ok
 	}
+	runs := instrumentedRuns()
 	for _, pattern := range flag.Args() {
 		if !slices.ContainsFunc(runs, func(r run) bool { return matches(pattern, r) }) {
-			log.Fatalf("no run matches %q", pattern)
+			log.Fatalf("no run of hashicorpkv or ownkv matches %q", pattern)
 		}
 	}
 

@@ -29,7 +29,7 @@ func record(r run) error {
 		return err
 	}
 	for i := 1; ; i++ {
-		files, err := execute(r, &cluster{binary: binary, dir: filepath.Join(dir, fmt.Sprint(i)), forwards: r.program() == "etcdkv"})
+		files, err := execute(r, &cluster{binary: binary, dir: filepath.Join(dir, fmt.Sprint(i))})
 		if err == nil {
 			return store(filepath.Join("bugs", "testdata", r.name), files)
 		} else if i == attempts {

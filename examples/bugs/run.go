@@ -57,6 +57,11 @@ func (t truth) mayName(nodes string) truth {
 
 var runs = slices.Concat(healthyRuns("etcd"), etcdBugs, healthyRuns("hashicorp"), hashicorpBugs, healthyRuns("own"), ownBugs)
 
+// instrumentedRuns returns the runs whose program writes its own trace. Only those can be recorded again.
+func instrumentedRuns() []run {
+	return slices.DeleteFunc(slices.Clone(runs), func(r run) bool { return r.program() == "etcdkv" })
+}
+
 func healthyRuns(program string) []run {
 	fine := truth{states: string(model.Fine)}
 	missing := func(nodes string) truth { return truth{states: "fine recovered", nodes: nodes} }

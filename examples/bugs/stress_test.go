@@ -17,9 +17,8 @@ import (
 
 // withoutAdapter makes the servers those of a user who has never heard of raftdiag. The hooks stay out of a program with an adapter.
 var (
-	adapterLine    = regexp.MustCompile(`(?m)^.*(etcdtrace|/hashicorptrace).*\n`)
-	withoutAdapter = strings.NewReplacer("hashicorptrace.NewRaft(", "raft.NewRaft(", ", cfg.Trace)", ")",
-		"etcdtrace.TimedOut(n.raft, time.Since(start))", "_ = start")
+	adapterLine    = regexp.MustCompile(`(?m)^.*/hashicorptrace.*\n`)
+	withoutAdapter = strings.NewReplacer("hashicorptrace.NewRaft(", "raft.NewRaft(", ", cfg.Trace)", ")")
 )
 
 // TestStressTraced runs servers with a bug in the storage or in the transport under raftdiag stress --trace, and wants its line

@@ -1,5 +1,4 @@
-// Etcdkv is a key-value server on go.etcd.io/raft/v3. The lines marked "raftdiag" are its instrumentation.
-// Only the one in this file is required; the others narrow a diagnosis down.
+// Etcdkv is a key-value server on go.etcd.io/raft/v3. It has no instrumentation: raftdiag traces it with --trace.
 package main
 
 import (
@@ -9,7 +8,6 @@ import (
 	"go.etcd.io/raft/v3"
 
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
-	"github.com/raftdiag/raftdiag/rafttrace/etcdtrace"
 )
 
 func main() {
@@ -34,7 +32,6 @@ func main() {
 		}
 		n.raft = raft.StartNode(c, peers)
 	}
-	n.raft = etcdtrace.Wrap(n.raft, c, cfg.Trace) // raftdiag
 	n.net = &transport{raft: n.raft, peers: map[uint64]*peer{}}
 	for id, addr := range cfg.Peers {
 		n.net.addPeer(id, addr)

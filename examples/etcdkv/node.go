@@ -10,7 +10,6 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/raftdiag/raftdiag/examples/internal/kv"
-	"github.com/raftdiag/raftdiag/rafttrace/etcdtrace"
 )
 
 // A node drives Raft and applies what it commits.
@@ -46,16 +45,13 @@ func (n *node) run(stop <-chan struct{}) {
 		case rd := <-n.raft.Ready():
 			must(n.disk.save(rd))
 			for _, m := range rd.Messages {
-				etcdtrace.HandedOver(n.raft, m) // raftdiag
 				n.net.send(m)
 			}
 			if !raft.IsEmptySnap(rd.Snapshot) {
 				n.restore(rd.Snapshot)
-				etcdtrace.Applied(n.raft, rd.Snapshot.Metadata.Index) // raftdiag
 			}
 			for _, e := range rd.CommittedEntries {
 				n.apply(e)
-				etcdtrace.Applied(n.raft, e.Index) // raftdiag
 				n.notify(e)
 				n.maybeSnapshot(e.Index)
 			}
@@ -106,7 +102,7 @@ func (n *node) restore(snap raftpb.Snapshot) {
 
 // await calls propose and waits until the entry with that payload is applied.
 func (n *node) await(ctx context.Context, payload []byte, propose func() error) error {
-	start, done := time.Now(), make(chan struct{})
+	done := make(chan struct{})
 	n.waiters.Store(string(payload), done)
 	defer n.waiters.Delete(string(payload))
 
@@ -117,7 +113,6 @@ func (n *node) await(ctx context.Context, payload []byte, propose func() error) 
 	case <-done:
 		return nil
 	case <-ctx.Done():
-		etcdtrace.TimedOut(n.raft, time.Since(start)) // raftdiag
 		return ctx.Err()
 	}
 }

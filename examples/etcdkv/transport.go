@@ -10,8 +10,6 @@ import (
 
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
-
-	"github.com/raftdiag/raftdiag/rafttrace/etcdtrace"
 )
 
 const maxMessageSize = 64 << 20
@@ -67,7 +65,6 @@ func (t *transport) send(m raftpb.Message) {
 func (t *transport) report(m raftpb.Message, err error) {
 	status := raft.SnapshotFinish
 	if err != nil {
-		etcdtrace.SendFailed(t.raft, m, err) // raftdiag
 		t.raft.ReportUnreachable(m.To)
 		status = raft.SnapshotFailure
 	}
@@ -105,7 +102,6 @@ func (t *transport) listen(addr string) error {
 			http.Error(w, err.Error(), http.StatusBadRequest)
 			return
 		}
-		etcdtrace.Arrived(t.raft, m)    // raftdiag
 		_ = t.raft.Step(r.Context(), m) // Raft tolerates a lost message
 	})
 	return http.ListenAndServe(addr, mux)

@@ -17,7 +17,7 @@ type ownStyle struct {
 	logf func(p *ownPrinter, e *model.Event)
 }
 
-// ownStyles all log less than raftlog: like real programs, they omit some terms, recipients and Readys.
+// ownStyles all log less than the cluster: like real programs, they omit some terms, recipients and Readys.
 var ownStyles = []ownStyle{
 	{"own-counter",
 		"a custom Raft, logged as in university labs: all nodes in one file, a counter as the timestamp, nodes numbered from S0, free text",

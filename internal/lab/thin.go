@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A thin style describes an application that logs less than raftlog. It omits kinds of lines and fields consistently, as
+// A thin style describes an application that logs less than the cluster. It omits kinds of lines and fields consistently, as
 // opposed to losing lines at random.
 type thin struct {
 	heartbeats    bool

@@ -39,7 +39,7 @@ func ParseFlags() Config {
 		}
 		return nil
 	})
-	trace := flag.Bool("trace", true, "write a trace for raftdiag to standard error")
+	trace := flag.Bool("trace", true, "write a trace for raftdiag to standard error (not in etcdkv)")
 	flag.Parse()
 	if !*trace {
 		c.Trace = io.Discard

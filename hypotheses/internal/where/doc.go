@@ -71,7 +71,7 @@
 // If no line shows a MsgAppResp, either none was sent or the program does not log that type. What raftdiag concludes depends on
 // how the program logs:
 //
-//   - raftlog as JSON, which logs every type: a proven finding
+//   - event lines in JSON, which have every type: a proven finding
 //   - the event format, the raft-rs guide, or one statement that prints several types: a finding that says it assumes that every
 //     type is logged; its cause is only possible
 //   - debug prints, a format file, or a server with one statement per type: no finding; the report says which line to add

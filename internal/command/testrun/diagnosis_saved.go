@@ -155,7 +155,7 @@ func isPresent(path string) bool {
 	return err == nil
 }
 
-// trace diagnoses a run by the logs that --trace, rafttrace or raftdiagtest kept for it, and reports whether they exist.
+// trace diagnoses a run by the logs that --trace or rafttrace kept for it, and reports whether they exist.
 func (d *Diagnosis) trace(ctx context.Context, o analysis.Output, r *gotest.Run) (found bool, err error) {
 	for _, path := range r.Logs {
 		if !isPresent(path) {

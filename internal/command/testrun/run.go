@@ -89,9 +89,6 @@ func (r *runner) run(c *Command) error {
 	if self, err := os.Executable(); err == nil && os.Getenv(programVariable) == "" {
 		c.env = append(c.env, programVariable+"="+self)
 	}
-	if r.FailsIfUnsafe {
-		c.env = append(c.env, gotest.FailOnVariable+"="+string(model.Unsafe))
-	}
 
 	if len(r.Logs) == 0 {
 		err := r.watch(c)

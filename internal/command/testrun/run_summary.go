@@ -89,7 +89,7 @@ func (r *runner) writeChecked() {
 			"(hint: cargo test -- --test-threads=1 --nocapture 2>&1, without -q)")
 	case total > 0:
 		fmt.Fprintf(r.stderr, "raftdiag: %s; no run has Raft logs of its own in the output, so only tests that use "+
-			"rafttrace or raftdiagtest were checked\n", passed)
+			"rafttrace were checked\n", passed)
 	case r.Report != nil:
 		fmt.Fprintln(r.stderr, "raftdiag: no safety violation in the Raft logs")
 	default:

@@ -31,13 +31,6 @@ var (
 func TestExamples(t *testing.T) {
 	dir := writeModule(t)
 
-	t.Run("diagnose", func(t *testing.T) {
-		copyStalledLogs(t, dir)
-		if out := run(t, dir, "go", "run", "./diagnose"); !strings.HasPrefix(out, "down H3") || !strings.Contains(out, "\nDOWN  H3") {
-			t.Errorf("got\n%s\nwant the state, and the first screen of H3", out)
-		}
-	})
-
 	for program, events := range map[string]int64{"statements": 8, "etcd": 2} {
 		t.Run(program, func(t *testing.T) {
 			if got := countEvents(t, run(t, dir, "go", "run", "./"+program)); got != events {
@@ -54,6 +47,27 @@ func TestExamples(t *testing.T) {
 	})
 
 	t.Run("helpers", func(t *testing.T) { run(t, dir, "go", "test", "./helpers") })
+
+	// This is last, since it upgrades the module's raft.
+	copyStalledLogs(t, dir)
+	for _, version := range []string{"v3.6.0", "v3.7.0"} {
+		t.Run("diagnose with raft "+version, func(t *testing.T) { checkDiagnose(t, dir, version) })
+	}
+}
+
+// checkDiagnose runs the example of package diagnose in a module on that version of etcd's raft.
+func checkDiagnose(t *testing.T, dir, version string) {
+	const raft = "go.etcd.io/raft/v3"
+	run(t, dir, "go", "get", raft+"@"+version)
+	run(t, dir, "go", "mod", "tidy")
+	if got := run(t, dir, "go", "list", "-m", raft); got != raft+" "+version+"\n" {
+		t.Fatalf("the module uses %s", got)
+	}
+
+	if out := run(t, dir, "go", "run", "./diagnose"); !strings.HasPrefix(out, "down H3") || !strings.Contains(out, "\nDOWN  H3") {
+		t.Errorf("got\n%s\nwant the state, and the first screen of H3", out)
+	}
+	run(t, dir, "go", "build", "github.com/raftdiag/raftdiag/picture", "github.com/raftdiag/raftdiag/export")
 }
 
 // writeModule returns the folder of a module that has the programs of testdata, and is set up as the manual says.

@@ -80,7 +80,7 @@ func empty(dir string) error {
 }
 
 // taggedModules are the folders of the public modules beside the main one.
-var taggedModules = []string{"fetch", "raftlog/raft37", "rafttrace/etcdtrace", "rafttrace/hashicorptrace", "rafttrace", "scale"}
+var taggedModules = []string{"fetch", "rafttrace/hashicorptrace", "rafttrace", "scale"}
 
 // checkModules compares the version with what those modules require of one another and of
 // the main one: they are tagged on the same commit, and nobody could install them otherwise.

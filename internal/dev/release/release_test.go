@@ -229,10 +229,10 @@ func TestEmpty(t *testing.T) {
 	}
 }
 
-// A release that is older than what the module for raft v3.7 requires could not be used
+// A release that is older than what the module hashicorptrace requires could not be used
 // with it.
 func TestCheckModules(t *testing.T) {
-	if err := checkModules("../../..", "v0.9.0"); err == nil || !strings.Contains(err.Error(), "raft37") {
+	if err := checkModules("../../..", "v0.9.0"); err == nil || !strings.Contains(err.Error(), "requires") {
 		t.Errorf("v0.9.0: %v", err)
 	}
 	if err := checkModules("../../..", "v1.0.0"); err != nil {

@@ -164,7 +164,6 @@ var thirdParty = map[string][]string{
 	"fetch": {"github.com/hashicorp/go-retryablehttp", "github.com/klauspost/compress/zstd", "github.com/magiconair/properties",
 		"github.com/minio/minio-go/v7", "github.com/spf13/cobra", "github.com/tidwall/gjson", "github.com/twmb/franz-go/"},
 
-	"rafttrace/etcdtrace":      {"go.etcd.io/raft/v3"},
 	"rafttrace/hashicorptrace": {"github.com/hashicorp/raft"},
 
 	"internal/trace/calltrace":        {"github.com/tidwall/gjson"},

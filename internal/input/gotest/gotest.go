@@ -21,11 +21,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// Reported ends the line above a report that package raftdiagtest prints.
+// Reported ends the line above a report that rafttrace.Test prints.
 const Reported = "its Raft logs say:"
-
-// FailOnVariable passes the --fail-on of raftdiag run to package raftdiagtest.
-const FailOnVariable = "RAFTDIAG_FAIL_ON"
 
 // A Run is one run of a test or subtest. A Run without a name holds the output of a
 // package in which no test is named.
@@ -33,7 +30,7 @@ type Run struct {
 	model.TestRun
 	Subtests []*Run
 
-	Reported    bool // its output holds a report of package raftdiagtest
+	Reported    bool // its output holds a report of rafttrace.Test
 	Mixed       bool // without -v or -json: earlier tests that passed may have printed some of its lines
 	Interleaved bool // it ran beside other tests, so only what it printed through t.Log is known to be its own
 	IsGrouped   bool // it is Mixed, but the group of its Raft lines names their test
@@ -48,7 +45,7 @@ type Run struct {
 	// ToCapture says how to get the lines of a test into the output of its Runner, apart from those of other tests.
 	ToCapture string
 
-	Logs      []string // the paths of the logs that rafttrace or raftdiagtest kept for it
+	Logs      []string // the paths of the logs that rafttrace kept for it
 	StacksDir string   // where run --trace has kept the stacks of a failed Go test; may be empty
 
 	Witness *testfail.Witness // nil unless run --trace saw the run itself fail

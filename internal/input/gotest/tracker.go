@@ -183,7 +183,7 @@ func (t *tracker) end(r *Run, result, seconds string) {
 // timedOut matches a line below "running tests:" in the panic of a timeout.
 var timedOut = regexp.MustCompile(`^[\t ]+((?:Test|Fuzz|Example)\S*) \([0-9a-zµ.]+\)\s*$`)
 
-// keptLogs matches the command that rafttrace and raftdiagtest print for the logs of a run.
+// keptLogs matches the command that rafttrace prints for the logs of a run. Stored outputs of raftdiagtest have it too.
 var keptLogs = regexp.MustCompile(`raftdiag analyze --full --test-outcome \w+ (?:'(.+)'|(\S+))\r?\n?$`)
 
 const exitPrefix = "rafttrace: the process exited during "

@@ -12,7 +12,7 @@ var etcd = &library{
 	name: "etcd",
 	paths: []string{"go.etcd.io/raft/v3", "go.etcd.io/etcd/raft/v3", "go.etcd.io/etcd/v3/raft",
 		"go.etcd.io/etcd/raft", "github.com/coreos/etcd/raft"},
-	adapter: "github.com/raftdiag/raftdiag/rafttrace/etcdtrace",
+	adapter: "github.com/raftdiag/raftdiag/rafttrace/etcdtrace", // of older releases; hooks beside it would record each call twice
 	hook: func(s *source) {
 		chooseEtcdHooks(s)
 		s.addField("raft", "raftdiag *raftdiagTracer")

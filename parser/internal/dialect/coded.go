@@ -32,7 +32,7 @@ func CodedFormats() []Format {
 				"thread 'main' panicked at to_commit 7 is out of range [last_index 1]",
 			}},
 		{"events", "dialect",
-			"raftdiag's own events, one JSON object per line, as written by package raftlog and raftdiag events " +
+			"raftdiag's own events, one JSON object per line, as written by package rafttrace and raftdiag events " +
 				"(docs/event.schema.json). The key=value form of slog.TextHandler also works.",
 			[]string{
 				`{"time":"2025-10-20T12:00:00.123456Z","node":2,"group":"__meta-0","kind":"sent","type":"MsgApp","from":2,"to":1,"term":1,"log_term":0,"index":0,"commit":0,"entries":1}`,

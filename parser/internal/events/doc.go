@@ -1,4 +1,4 @@
-// Package events reads raftdiag's own events, as the packages raftlog and rafttrace write them
+// Package events reads raftdiag's own events, as the reference cluster and package rafttrace write them
 // (docs/event.schema.json).
 //
 // json.go decodes a JSON line in one pass, predicting its keys from the orders that keys.go has seen. spelling.go reads

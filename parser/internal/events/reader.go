@@ -90,7 +90,7 @@ func (p *Reader) loggerTime(s []byte) model.Stamp {
 	return model.NoStamp
 }
 
-// ReadPlain reads an event as package raftlog writes it, with the time first.
+// ReadPlain reads an event as the reference cluster writes it, with the time first.
 func (p *Reader) ReadPlain(s []byte, it *item.Item) bool {
 	if !ascii.HasPrefix(s, `{"time":`) {
 		return false
