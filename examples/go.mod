@@ -9,6 +9,7 @@ require (
 	github.com/raftdiag/raftdiag v1.0.0
 	github.com/raftdiag/raftdiag/rafttrace v1.0.0
 	github.com/raftdiag/raftdiag/rafttrace/hashicorptrace v1.0.0
+	github.com/tidwall/gjson v1.20.1
 	go.etcd.io/raft/v3 v3.6.0
 	golang.org/x/sync v0.23.0
 )
@@ -36,7 +37,6 @@ require (
 	github.com/mattn/go-runewidth v0.0.16 // indirect
 	github.com/muesli/termenv v0.16.0 // indirect
 	github.com/rivo/uniseg v0.4.7 // indirect
-	github.com/tidwall/gjson v1.20.1 // indirect
 	github.com/tidwall/match v1.1.1 // indirect
 	github.com/tidwall/pretty v1.2.0 // indirect
 	github.com/ulikunitz/xz v0.5.18 // indirect

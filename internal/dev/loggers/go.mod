@@ -3,7 +3,6 @@ module github.com/raftdiag/raftdiag/internal/dev/loggers
 go 1.26.0
 
 require (
-	github.com/go-logr/zerologr v1.2.3
 	github.com/hashicorp/go-hclog v1.6.3
 	github.com/raftdiag/raftdiag v1.0.0
 	github.com/rs/zerolog v1.35.1
@@ -20,7 +19,6 @@ require (
 	github.com/charmbracelet/x/cellbuf v0.0.13-0.20250311204145-2c3ea96c31dd // indirect
 	github.com/charmbracelet/x/term v0.2.1 // indirect
 	github.com/fatih/color v1.13.0 // indirect
-	github.com/go-logr/logr v1.4.4 // indirect
 	github.com/gogo/protobuf v1.3.2 // indirect
 	github.com/golang/protobuf v1.5.4 // indirect
 	github.com/klauspost/compress v1.20.4 // indirect

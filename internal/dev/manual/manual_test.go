@@ -17,7 +17,10 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 )
 
-const root = "../../.."
+const (
+	root       = "../../.."
+	raftModule = "go.etcd.io/raft/v3"
+)
 
 // illustrations are the blocks that show the user's own code, and call nothing.
 var illustrations = []string{"docs/TRACING.md 1"}
@@ -57,10 +60,9 @@ func TestExamples(t *testing.T) {
 
 // checkDiagnose runs the example of package diagnose in a module on that version of etcd's raft.
 func checkDiagnose(t *testing.T, dir, version string) {
-	const raft = "go.etcd.io/raft/v3"
-	run(t, dir, "go", "get", raft+"@"+version)
+	run(t, dir, "go", "get", raftModule+"@"+version)
 	run(t, dir, "go", "mod", "tidy")
-	if got := run(t, dir, "go", "list", "-m", raft); got != raft+" "+version+"\n" {
+	if got := run(t, dir, "go", "list", "-m", raftModule); got != raftModule+" "+version+"\n" {
 		t.Fatalf("the module uses %s", got)
 	}
 
@@ -112,6 +114,7 @@ func writeModule(t *testing.T) string {
 	run(t, dir, "go", "mod", "init", "example.com/user")
 	run(t, dir, "sh", "-c", strings.ReplaceAll(replace, "/path/to/raftdiag", `"$1"`), "sh", checkout)
 	run(t, dir, "go", "mod", "edit", "-replace", "github.com/raftdiag/raftdiag="+checkout)
+	run(t, dir, "go", "mod", "edit", "-require", raftModule+"@v3.6.0") // testdata/etcd has the types of that version
 	run(t, dir, "go", "mod", "tidy")
 	return dir
 }
