@@ -24,7 +24,8 @@ func keptLog() (*eventLog, *keeper) {
 }
 
 func TestLogRowHasOnlyKnownFields(t *testing.T) {
-	entries := raft.Ready{HardState: raftpb.HardState{Term: 2, Commit: 5}, Entries: []raftpb.Entry{{Index: 5, Term: 2}, {Index: 6, Term: 2}}}
+	entries := raft.Ready{HardState: raftpb.HardState{Term: 2, Commit: 5}}
+	entries.Entries = []raftpb.Entry{{Index: 5, Term: 2}, {Index: 6, Term: 2}}
 	snapshot := raft.Ready{HardState: raftpb.HardState{Term: 2, Commit: 9}}
 	snapshot.Snapshot.Metadata.Index = 9
 

@@ -83,7 +83,7 @@ func (l *Lane) messageTypes(d Direction) (s typeSet) {
 	return s
 }
 
-// IsRaftlog reports whether package raftlog wrote the lane, as JSON. It logs every message
+// IsRaftlog reports whether the reference cluster, or package raftlog of 0.12, wrote the lane as JSON. It logs every message
 // type, and no other known source logs Ready rows together with the log's first index.
 func (l *Lane) IsRaftlog() bool {
 	rows := l.byKind[model.LogRow]
