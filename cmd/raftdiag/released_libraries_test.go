@@ -10,7 +10,7 @@ import (
 
 // The packages raftlog, raftlog/raft37 and raftdiagtest of 0.12 wrote these files, for three RawNodes. The logs in raftlog/ are named
 // after their sink and their fault. examples/bugs/testdata/etcd-* has the traces of etcdtrace. None can be written again.
-const releasedLibraries = "testdata/released/85251d02"
+const releasedLibraries = "testdata/released/2a811da8/libraries"
 
 func TestReleasedRaftlog(t *testing.T) {
 	checkReleasedLogs(t, releasedFolder(t, releasedLibraries, "raftlog"), 12)

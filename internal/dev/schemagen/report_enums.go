@@ -22,6 +22,15 @@ func gates() (names []any) {
 	return names
 }
 
+func violations() (names []any) {
+	for _, row := range causes.Rows {
+		if row.Class == "violation" || row.AsViolation != nil {
+			names = append(names, row.Name)
+		}
+	}
+	return names
+}
+
 // enums are the closed sets of values, by type and key.
 var enums = map[string][]any{
 	"Report.schema":  {model.ReportSchema},
@@ -51,9 +60,7 @@ var enums = map[string][]any{
 	"Finding.id":      {"H1", "H2", "H3", "H4", "H5"},
 	"Finding.name":    hypotheses,
 	"Finding.verdict": enumOf(model.Confirmed, model.RuledOut, model.Unknown),
-	"Violation.name": enumOf(causes.TwoLeaders, causes.CommittedConflict, causes.DoubleVote, causes.TermRegressed,
-		causes.CommitRegressed, causes.LogRegressed, causes.LogLost, causes.LeaderUnmatched, causes.ProgressBroken, causes.AppliedAhead,
-		causes.WrongPeerAddress, causes.DuplicateID),
+	"Violation.name":  violations(),
 
 	"MemberState.status": enumOf(model.MemberRunning, model.MemberDown, model.MemberStopped, model.MemberUnreachable, model.MemberUnknown),
 	"MemberState.joint":  {"old", "new"},
