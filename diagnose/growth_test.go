@@ -6,8 +6,8 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 // Four times as many incidents or peers take four times the memory to judge. Listing the exchanges of a whole tenure for each
@@ -22,9 +22,9 @@ func TestAllocationsAreLinear(t *testing.T) {
 		n        int
 		episodes int // with 4n
 	}{
-		{"incidents", func(n int) []byte { return loggen.Incidents(n, 0) }, 40, 160},
-		{"elections", func(n int) []byte { return loggen.Elections(n, 0) }, 40, 160},
-		{"peers", loggen.Peers, 250, 1},
+		{"incidents", func(n int) []byte { return workload.Incidents(n, 0) }, 40, 160},
+		{"elections", func(n int) []byte { return workload.Elections(n, 0) }, 40, 160},
+		{"peers", workload.Peers, 250, 1},
 	} {
 		few, _ := measureJudging(t, c.write(c.n))
 		many, episodes := measureJudging(t, c.write(4*c.n))

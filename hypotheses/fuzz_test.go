@@ -7,6 +7,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -20,8 +21,8 @@ func FuzzJudge(f *testing.F) {
 		if err != nil {
 			f.Fatal(err)
 		}
-		f.Add(r.Few(1))
-		f.Add(r.Few(4))
+		f.Add(workload.Few(r.Events, 1))
+		f.Add(workload.Few(r.Events, 4))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
 		var events []model.Event

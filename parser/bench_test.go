@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 )
@@ -91,9 +91,10 @@ func eventsLog(b testing.TB, size int) []byte {
 }
 
 // served returns the log of one node of a healthy system.
-func served(b testing.TB, form loggen.Form, size int64) []byte {
-	var out [loggen.Nodes + 1]bytes.Buffer
-	if _, err := loggen.Write(loggen.Config{Form: form, Size: size * loggen.Nodes}, func(id int) io.Writer { return &out[id] }); err != nil {
+func served(b testing.TB, form workload.Form, size int64) []byte {
+	var out [workload.Nodes + 1]bytes.Buffer
+	c := workload.Config{Form: form, Size: size * workload.Nodes}
+	if _, err := workload.Write(c, func(id int) io.Writer { return &out[id] }); err != nil {
 		b.Fatal(err)
 	}
 	return out[1].Bytes()
@@ -106,8 +107,9 @@ func BenchmarkLines(b *testing.B) {
 		log  []byte
 	}{
 		{"readyloop", readyloopLog(4 << 20)}, {"other", otherLog(4 << 20)}, {"json", jsonRecords(4 << 20)}, {"events", eventsLog(b, 4<<20)},
-		{"unknown", served(b, loggen.UnknownPrefix, 4<<20)}, {"etcd", served(b, loggen.EtcdInfo, 4<<20)}, {"etcd-debug", served(b, loggen.EtcdDebug, 4<<20)},
-		{"consul", served(b, loggen.Consul, 4<<20)}, {"nats", served(b, loggen.NATS, 4<<20)},
+		{"unknown", served(b, workload.UnknownPrefix, 4<<20)}, {"etcd", served(b, workload.EtcdInfo, 4<<20)},
+		{"etcd-debug", served(b, workload.EtcdDebug, 4<<20)},
+		{"consul", served(b, workload.Consul, 4<<20)}, {"nats", served(b, workload.NATS, 4<<20)},
 	} {
 		b.Run(c.name, func(b *testing.B) {
 			p := newReader()

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -18,7 +19,7 @@ func labLogs(f testing.TB) (logs [][]byte) {
 		if err != nil {
 			f.Fatal(err)
 		}
-		logs = append(logs, r.Excerpts()...)
+		logs = append(logs, workload.Excerpts(r.Events)...)
 	}
 	return logs
 }

@@ -6,7 +6,7 @@ import (
 	"reflect"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
@@ -16,9 +16,10 @@ import (
 
 // The fast paths give the same results as a fresh reader.
 func TestFastPathsEqualGeneralPath(t *testing.T) {
-	for _, form := range []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.UnknownPrefix} {
+	for _, form := range []workload.Form{workload.Events, workload.ReadyLoop, workload.UnknownPrefix} {
 		var b bytes.Buffer
-		if _, err := loggen.Write(loggen.Config{Form: form, Groups: 4, Size: 150e3, Noise: 0.2}, func(int) io.Writer { return &b }); err != nil {
+		c := workload.Config{Form: form, Groups: 4, Size: 150e3, Noise: 0.2}
+		if _, err := workload.Write(c, func(int) io.Writer { return &b }); err != nil {
 			t.Fatal(err)
 		}
 		p, repeated := newReader(), 0
@@ -35,7 +36,7 @@ func TestFastPathsEqualGeneralPath(t *testing.T) {
 				t.Fatalf("%s has no time", line)
 			}
 		}
-		if form == loggen.UnknownPrefix && repeated == 0 {
+		if form == workload.UnknownPrefix && repeated == 0 {
 			t.Errorf("%v: the reader remembers nothing", form)
 		}
 	}
@@ -47,9 +48,9 @@ func serverLines(t *testing.T) (lines [][]byte) {
 	for _, sample := range packtest.SampleLines(t) {
 		lines = append(lines, []byte(sample))
 	}
-	for _, form := range []loggen.Form{loggen.EtcdDebug, loggen.EtcdPeerDown, loggen.Consul, loggen.NATS} {
+	for _, form := range []workload.Form{workload.EtcdDebug, workload.EtcdPeerDown, workload.Consul, workload.NATS} {
 		var b bytes.Buffer
-		if _, err := loggen.Write(loggen.Config{Form: form, Size: 20e3}, func(int) io.Writer { return &b }); err != nil {
+		if _, err := workload.Write(workload.Config{Form: form, Size: 20e3}, func(int) io.Writer { return &b }); err != nil {
 			t.Fatal(err)
 		}
 		lines = append(lines, bytes.Split(bytes.TrimSpace(b.Bytes()), []byte("\n"))...)

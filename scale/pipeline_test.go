@@ -26,7 +26,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/fetch"
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -109,8 +109,8 @@ func generate(t *testing.T, size int64, groups int) map[string][]byte {
 	t.Helper()
 	t.Chdir(t.TempDir())
 	check(t, os.Mkdir("logs", 0o700))
-	var texts [loggen.Nodes]bytes.Buffer
-	_, err := loggen.Write(loggen.Config{Size: size, Groups: groups}, func(id int) io.Writer { return &texts[id-1] })
+	var texts [workload.Nodes]bytes.Buffer
+	_, err := workload.Write(workload.Config{Size: size, Groups: groups}, func(id int) io.Writer { return &texts[id-1] })
 	check(t, err)
 	logs := map[string][]byte{}
 	for i := range texts {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -17,8 +18,8 @@ func FuzzTimeline(f *testing.F) {
 		if err != nil {
 			f.Fatal(err)
 		}
-		f.Add(r.Few(1))
-		f.Add(r.Few(3))
+		f.Add(workload.Few(r.Events, 1))
+		f.Add(workload.Few(r.Events, 3))
 	}
 	f.Fuzz(func(t *testing.T, text []byte) {
 		var events []model.Event

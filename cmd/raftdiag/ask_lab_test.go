@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/hypotheses/remedies"
+	"github.com/raftdiag/raftdiag/internal/dev/simstatus"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -32,7 +33,8 @@ func TestFirstAskDecides(t *testing.T) {
 			}
 			remedies.Advise(before.report, func(string) model.System { return model.Etcd }) // the lab's logs do not identify the system
 			first, last := moments(run)
-			all := run.Status(first) + run.Status(last)
+			asked := simstatus.Run{Run: run}
+			all := asked.Status(first) + asked.Status(last)
 			with := func(text string) bool {
 				if err := os.WriteFile(filepath.Join(dir, "status.txt"), []byte(text), 0o600); err != nil {
 					t.Fatal(err)

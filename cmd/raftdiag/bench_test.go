@@ -8,32 +8,22 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 // BenchmarkAnalyze measures analyze end to end. make profile uses it to generate the PGO profile.
 func BenchmarkAnalyze(b *testing.B) {
-	forms := []loggen.Form{loggen.Events, loggen.ReadyLoop, loggen.UnknownPrefix, loggen.EtcdInfo, loggen.EtcdDebug, loggen.Consul,
-		loggen.NATS, loggen.Slog, loggen.Statements}
-	analyze := func(form loggen.Form, flags ...string) func(*testing.B) {
+	forms := []workload.Form{workload.Events, workload.ReadyLoop, workload.UnknownPrefix, workload.EtcdInfo, workload.EtcdDebug,
+		workload.Consul, workload.NATS, workload.Slog, workload.Statements}
+	analyze := func(form workload.Form, flags ...string) func(*testing.B) {
 		return func(b *testing.B) {
 			dir := b.TempDir()
 			args := append([]string{"analyze", "--quiet", "-o", "json=" + filepath.Join(dir, "report.json")}, flags...)
-			var outs [loggen.Nodes + 1]*os.File
-			for id := 1; id <= loggen.Nodes; id++ {
-				name := filepath.Join(dir, fmt.Sprintf("node%d.log", id))
-				f, err := os.Create(name)
-				if err != nil {
-					b.Fatal(err)
-				}
-				defer f.Close()
-				outs[id] = f
-				args = append(args, name)
-			}
-			stats, err := loggen.Write(loggen.Config{Seed: 1, Form: form, Groups: 64, Size: 64 << 20}, func(id int) io.Writer { return outs[id] })
+			files, stats, err := workload.WriteFiles(workload.Config{Seed: 1, Form: form, Groups: 64, Size: 64 << 20}, dir)
 			if err != nil {
 				b.Fatal(err)
 			}
+			args = append(args, files...)
 			b.SetBytes(stats.Bytes)
 			b.ReportAllocs()
 			for b.Loop() {
@@ -48,11 +38,11 @@ func BenchmarkAnalyze(b *testing.B) {
 	for _, form := range forms {
 		b.Run(strings.ReplaceAll(form.String(), " ", "-"), analyze(form))
 	}
-	b.Run("mapped", analyze(loggen.Statements, "--format-file=../../internal/dev/bench/mapping.yaml"))
+	b.Run("mapped", analyze(workload.Statements, "--format-file=../../internal/dev/bench/mapping.yaml"))
 
 	b.Run("calls", func(b *testing.B) {
 		trace := filepath.Join(b.TempDir(), "trace.log")
-		stats, err := loggen.WriteCallFile(loggen.Config{Seed: 1, Groups: 3, Size: 64 << 20}, trace)
+		stats, err := workload.WriteCallFile(workload.Config{Seed: 1, Groups: 3, Size: 64 << 20}, trace)
 		if err != nil {
 			b.Fatal(err)
 		}
@@ -69,11 +59,11 @@ func BenchmarkAnalyze(b *testing.B) {
 
 // BenchmarkAnalyzeRecorded is the same for logs whose lines repeat.
 func BenchmarkAnalyzeRecorded(b *testing.B) {
-	etcd, err := loggen.ReadRecording("../../fixtures/real/etcd-two-killed")
+	etcd, err := workload.ReadRecording("../../fixtures/real/etcd-two-killed")
 	if err != nil {
 		b.Fatal(err)
 	}
-	for name, r := range map[string]loggen.Recording{"etcd": etcd, "journal": etcd.InJournal(), "Kafka": loggen.KafkaServers()} {
+	for name, r := range map[string]workload.Recording{"etcd": etcd, "journal": etcd.InJournal(), "Kafka": workload.KafkaServers()} {
 		b.Run(name, func(b *testing.B) {
 			files, size, err := r.Prolong(b.TempDir(), 128<<20)
 			if err != nil {
@@ -93,7 +83,7 @@ func BenchmarkAnalyzeRecorded(b *testing.B) {
 func BenchmarkAnalyzeIncidents(b *testing.B) {
 	for _, n := range []int{0, 1, 500} {
 		b.Run(fmt.Sprint(n), func(b *testing.B) {
-			path, log := filepath.Join(b.TempDir(), "app.log"), loggen.Incidents(n, 64<<20)
+			path, log := filepath.Join(b.TempDir(), "app.log"), workload.Incidents(n, 64<<20)
 			if err := os.WriteFile(path, log, 0o600); err != nil {
 				b.Fatal(err)
 			}

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -18,7 +19,7 @@ func FuzzAnalyze(f *testing.F) {
 		if err != nil {
 			f.Fatal(err)
 		}
-		list := r.Excerpts()
+		list := workload.Excerpts(r.Events)
 		for i := 1; i < len(list); i += 2 {
 			f.Add(bytes.Join(list[i-1:i+1], parting))
 		}

@@ -24,6 +24,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -372,7 +373,7 @@ func (e *grader) grade(ctx context.Context, p *matrix, c cluster.FaultInfo, seed
 }
 
 // writeLogs writes files under dir and returns their paths.
-func writeLogs(dir string, files []lab.File) (paths []string, err error) {
+func writeLogs(dir string, files []simlog.File) (paths []string, err error) {
 	for _, f := range files {
 		path := filepath.Join(dir, filepath.FromSlash(f.Name))
 		if err := os.MkdirAll(filepath.Dir(path), 0o777); err != nil {
@@ -387,7 +388,7 @@ func writeLogs(dir string, files []lab.File) (paths []string, err error) {
 }
 
 // store writes the logs of a run and its truth.json to dir.
-func store(dir string, files []lab.File, run *lab.Run) error {
+func store(dir string, files []simlog.File, run *lab.Run) error {
 	if err := os.MkdirAll(dir, 0o777); err != nil { // a run may have no lines
 		return err
 	}
@@ -404,7 +405,7 @@ func store(dir string, files []lab.File, run *lab.Run) error {
 
 // diagnoseFiles diagnoses files as analyze would. It recovers from a panic, which is graded as wrong. The extras are
 // optional because pairs doubles the cost and minimize multiplies it by about 100.
-func diagnoseFiles(ctx context.Context, files []lab.File, pairs, minimize bool) (got lab.Diagnosis, err error) {
+func diagnoseFiles(ctx context.Context, files []simlog.File, pairs, minimize bool) (got lab.Diagnosis, err error) {
 	defer func() {
 		if r := recover(); r != nil {
 			first, _, _ := strings.Cut(fmt.Sprint(r), "\n")

@@ -6,7 +6,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/txtar"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 var (
@@ -221,5 +221,5 @@ func dumpChain(n int) []txtar.File {
 
 // logIncidents has an incident for every tenth of n, since each takes hundreds of lines.
 func logIncidents(n int) []txtar.File {
-	return []txtar.File{{Name: "app.log", Data: loggen.Incidents(n/10, 0)}}
+	return []txtar.File{{Name: "app.log", Data: workload.Incidents(n/10, 0)}}
 }

@@ -27,6 +27,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
@@ -40,7 +41,7 @@ type trial struct {
 	Promise string
 	Case    string
 	Seed    uint64
-	Look    lab.Style
+	Look    simlog.Style
 	// Parameters of the log mutation. Each promise uses a subset.
 	How    string   `json:",omitempty"`
 	File   int      `json:",omitempty"` // which file or node, from 0
@@ -170,7 +171,7 @@ func labCases(short bool) (names []string, seeds []uint64) {
 	return names, seeds
 }
 
-func drawLook(t *rapid.T) (l lab.Style) {
+func drawLook(t *rapid.T) (l simlog.Style) {
 	of := func(name string, words ...string) string { return rapid.SampledFrom(words).Draw(t, name) }
 	l.Voice = of("voice", "text", "plain", "slog", "slogtext", "spaced", "shuffled")
 	l.Layout = of("layout", "files", "files", "compose", "pods", "merged")
@@ -250,7 +251,7 @@ func TestPromiseKept(t *testing.T) {
 }
 
 // written lays out lines as log files.
-func written(r *lab.Run, lines []lab.Line) (files []logFile) {
+func written(r *lab.Run, lines []simlog.Line) (files []logFile) {
 	laid := r.Style.Lay(lines)
 	for i := range laid {
 		laid[i].Bytes("\n")
@@ -318,7 +319,7 @@ func checkInterleaving(t tester, tr *trial, r *lab.Run) {
 	r = r.In(tr.Look)
 	lines := r.Style.Print(r.Events)
 	var nodes []uint64
-	rest := map[uint64][][]lab.Line{}
+	rest := map[uint64][][]simlog.Line{}
 	for _, l := range lines {
 		mine := rest[l.Node]
 		if mine == nil {
@@ -327,12 +328,12 @@ func checkInterleaving(t tester, tr *trial, r *lab.Run) {
 		if n := len(mine); n > 0 && below(l, mine[n-1]) {
 			mine[n-1] = append(mine[n-1], l)
 		} else {
-			mine = append(mine, []lab.Line{l})
+			mine = append(mine, []simlog.Line{l})
 		}
 		rest[l.Node] = mine
 	}
 	slices.Sort(nodes)
-	var woven []lab.Line
+	var woven []simlog.Line
 	for chance := tr.Chance; len(nodes) > 0; {
 		chance = chance*6364136223846793005 + 1442695040888963407
 		i := int(chance >> 33 % uint64(len(nodes)))
@@ -350,7 +351,7 @@ func checkInterleaving(t tester, tr *trial, r *lab.Run) {
 }
 
 // below reports whether l continues the block of lines above it.
-func below(l lab.Line, above []lab.Line) bool {
+func below(l simlog.Line, above []simlog.Line) bool {
 	last := above[len(above)-1]
 	if l.Kind == model.EntryCommitted && above[0].Kind == model.Committed {
 		return true
@@ -376,7 +377,7 @@ func checkClocks(t tester, tr *trial, r *lab.Run) {
 	node := r.Config.IDs[tr.File]
 	grain := int64(r.Style.Grain)
 	seen := map[int64]bool{}
-	shown := func(w *lab.NodeEvent) int64 { return w.Time.Time().Truncate(r.Style.Grain).UnixNano() }
+	shown := func(w *simlog.NodeEvent) int64 { return w.Time.Time().Truncate(r.Style.Grain).UnixNano() }
 	for i := range r.Events {
 		if w := &r.Events[i]; w.Node == node {
 			seen[shown(w)] = true
@@ -677,7 +678,7 @@ func checkSilence(t tester, tr *trial, r *lab.Run) {
 	if tr.File >= 0 {
 		what = fmt.Sprintf("that node %d prints no %s", r.Config.IDs[tr.File], tr.Kind)
 	}
-	less := slices.DeleteFunc(slices.Clone(lines), func(l lab.Line) bool {
+	less := slices.DeleteFunc(slices.Clone(lines), func(l simlog.Line) bool {
 		return kindOf(l.Event) == tr.Kind && (tr.File < 0 || l.Node == r.Config.IDs[tr.File])
 	})
 	checkNothingNew(t, what, diagnosed(t, written(r, lines)), diagnosed(t, written(r, less)))
@@ -708,7 +709,7 @@ func checkTruth(t tester, _ *trial, r *lab.Run) {
 }
 
 // findMismatch describes how the parsed events of a line differ from the emitted one.
-func findMismatch(look *lab.Style, l lab.Line, got []model.Event) string {
+func findMismatch(look *simlog.Style, l simlog.Line, got []model.Event) string {
 	if l.Number == 0 {
 		for _, e := range got {
 			if e.Kind != model.Outgoing || e.Group != l.Event.Group {

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/systems"
@@ -77,7 +77,7 @@ func drawPackTexts(seed uint64, accept func(packText) bool) (texts []string) {
 
 // checkRoutineLines requires the same events, answer and advice beside the routine lines of servers. Those of the common pack are
 // about any process, such as systemd's about a stop, and so are related.
-func checkRoutineLines(t tester, seed uint64, logs statementlog.Logs, want *reading) {
+func checkRoutineLines(t tester, seed uint64, logs simapp.Logs, want *reading) {
 	texts := drawPackTexts(seed, func(x packText) bool { return x.isRoutine && !x.pack.IsLibrary() && x.pack != "common" })
 	got := readStatements(t, "drawn", logs.AddTexts(seed, texts), want.style)
 	if difference := cmp.Or(want.compareEvents(got), want.compareAnswer(got), want.compareAdvice(got)); difference != "" {
@@ -87,7 +87,7 @@ func checkRoutineLines(t tester, seed uint64, logs statementlog.Logs, want *read
 
 // checkAnyLines requires the same events beside any lines. Errors and a library's lines may change the answer, but no line makes the
 // program a server, and none but a library's own identifies that.
-func checkAnyLines(t tester, seed uint64, logs statementlog.Logs, want *reading) {
+func checkAnyLines(t tester, seed uint64, logs simapp.Logs, want *reading) {
 	for _, hasLibraries := range []bool{false, true} {
 		texts := drawPackTexts(seed, func(x packText) bool { return hasLibraries || !x.pack.IsLibrary() })
 		got := readStatements(t, "drawn", logs.AddTexts(seed, texts), want.style)

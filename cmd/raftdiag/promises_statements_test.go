@@ -18,9 +18,10 @@ import (
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -37,10 +38,10 @@ func TestPromiseStatements(t *testing.T) {
 	sweep.OnlyFull(t)
 	t.Parallel()
 	for seed := *statementsSeed; seed < *statementsSeed+sweep.Size(1, *statementsRuns); seed++ {
-		placed := statementlog.DrawPlacements(seed)
+		placed := simapp.DrawPlacements(seed)
 
 		t.Run(fmt.Sprint("paper/", seed), func(t *testing.T) {
-			_, logs := statementlog.SimulatePaper(paperraft.Draw(seed), placed)
+			_, logs := simapp.SimulatePaper(paperraft.Draw(seed), placed)
 			runStatementLaws(t, seed, logs)
 		})
 
@@ -49,12 +50,12 @@ func TestPromiseStatements(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			runStatementLaws(t, seed, statementlog.FromEtcd(g.Run, placed))
+			runStatementLaws(t, seed, simapp.FromEtcd(g.Run, placed))
 		})
 	}
 }
 
-func runStatementLaws(t *testing.T, seed uint64, logs statementlog.Logs) {
+func runStatementLaws(t *testing.T, seed uint64, logs simapp.Logs) {
 	for _, l := range listStatementLaws(seed, logs) {
 		t.Run(l.name, func(t *testing.T) { l.check(t) })
 	}
@@ -63,7 +64,7 @@ func runStatementLaws(t *testing.T, seed uint64, logs statementlog.Logs) {
 func drawStatements(t *rapid.T, tr *trial, _ *lab.Run) { tr.Chance = rapid.Uint64().Draw(t, "program") }
 
 func checkStatements(t tester, tr *trial, r *lab.Run) {
-	for _, l := range listStatementLaws(tr.Chance, statementlog.FromEtcd(r, statementlog.DrawPlacements(tr.Chance))) {
+	for _, l := range listStatementLaws(tr.Chance, simapp.FromEtcd(r, simapp.DrawPlacements(tr.Chance))) {
 		l.check(t)
 	}
 }
@@ -75,11 +76,11 @@ type statementLaw struct {
 
 // listStatementLaws compares logs in slog's JSON with the same statements in a drawn style, then with other lines too, and
 // then under other names.
-func listStatementLaws(seed uint64, logs statementlog.Logs) []statementLaw {
-	drawn := statementlog.DrawStyle(seed, logs)
-	drawn.Resolution, drawn.Naming = time.Millisecond, statementlog.ByID
+func listStatementLaws(seed uint64, logs simapp.Logs) []statementLaw {
+	drawn := simapp.DrawStyle(seed, logs)
+	drawn.Resolution, drawn.Naming = time.Millisecond, simapp.ByID
 
-	plain := statementlog.Plain()
+	plain := simapp.Plain()
 	plain.Messages = drawn.Messages
 	var want *reading
 	readPlain := func(t tester) *reading {
@@ -89,7 +90,7 @@ func listStatementLaws(seed uint64, logs statementlog.Logs) []statementLaw {
 		return want
 	}
 
-	compare := func(t tester, style statementlog.Style, noise statementlog.Noise) {
+	compare := func(t tester, style simapp.Style, noise simapp.Noise) {
 		want := readPlain(t)
 		got := readStatements(t, "drawn", logs.AddNoise(seed, noise), style)
 		if difference := cmp.Or(want.compareEvents(got), want.compareAnswer(got)); difference != "" {
@@ -102,35 +103,35 @@ func listStatementLaws(seed uint64, logs statementlog.Logs) []statementLaw {
 
 	laws := []statementLaw{
 		{"prefix", func(t tester) { compare(t, drawn, 0) }},
-		{"other-lines", func(t tester) { compare(t, drawn, statementlog.DrawNoise(seed)) }},
+		{"other-lines", func(t tester) { compare(t, drawn, simapp.DrawNoise(seed)) }},
 		{"source", func(t tester) { compare(t, withSource, 0) }},
 		{"nested-keys", func(t tester) { compare(t, withNested, 0) }},
 		{"routine-lines-of-servers", func(t tester) { checkRoutineLines(t, seed, logs, readPlain(t)) }},
 		{"any-lines-of-packs", func(t tester) { checkAnyLines(t, seed, logs, readPlain(t)) }},
 	}
-	if drawn.Messages != statementlog.AsFields {
+	if drawn.Messages != simapp.AsFields {
 		return laws // a whole message has the library's IDs
 	}
 
 	renamed := drawn
-	renamed.Naming = 1 + statementlog.Naming(seed%uint64(statementlog.NumNamings-1))
+	renamed.Naming = 1 + simapp.Naming(seed%uint64(simapp.NumNamings-1))
 	return append(laws, statementLaw{"names", func(t tester) { compare(t, renamed, 0) }})
 }
 
 // A reading is what raftdiag makes of some logs, with each node under its ID in the simulator.
 type reading struct {
-	style      statementlog.Style
-	statements []*statementlog.Line
-	texts      map[*statementlog.Line]string
-	events     map[*statementlog.Line][]model.Event // without position and writer
+	style      simapp.Style
+	statements []*simapp.Line
+	texts      map[*simapp.Line]string
+	events     map[*simapp.Line][]model.Event // without position and writer
 	report     *model.Report
 	ids        map[string]model.NodeID // by the name in the logs
 }
 
-func readStatements(t tester, folder string, logs statementlog.Logs, style statementlog.Style) *reading {
+func readStatements(t tester, folder string, logs simapp.Logs, style simapp.Style) *reading {
 	t.Helper()
 	r := &reading{
-		style: style, texts: map[*statementlog.Line]string{}, events: map[*statementlog.Line][]model.Event{},
+		style: style, texts: map[*simapp.Line]string{}, events: map[*simapp.Line][]model.Event{},
 		ids: map[string]model.NodeID{},
 	}
 	for _, log := range logs {
@@ -138,7 +139,7 @@ func readStatements(t tester, folder string, logs statementlog.Logs, style state
 	}
 
 	var files []logFile
-	origins := map[string][]*statementlog.Line{}
+	origins := map[string][]*simapp.Line{}
 	for _, f := range style.Write(logs) {
 		files = append(files, logFile{f.Name, f.Data})
 		origins[f.Name] = f.Lines
@@ -217,7 +218,7 @@ func (r *reading) normalize(e model.Event) model.Event {
 // there is none.
 func (r *reading) compareEvents(other *reading) string {
 	isSame := func(a, b model.Event) bool {
-		if other.style.Prefix.Time == statementlog.TimeOfDay {
+		if other.style.Format.Time == simlog.TimeOfDay {
 			b.Time = a.Time
 		}
 		return reflect.DeepEqual(a, b)
@@ -231,7 +232,7 @@ func (r *reading) compareEvents(other *reading) string {
 	return ""
 }
 
-func (r *reading) describe(l *statementlog.Line) string {
+func (r *reading) describe(l *simapp.Line) string {
 	text := fmt.Sprintf("%s\n  gives %d events\n", r.texts[l], len(r.events[l]))
 	for _, e := range r.events[l] {
 		text += fmt.Sprintf("  %v node %v %s %s\n", e.Time, e.Node, e.Group, e.String())

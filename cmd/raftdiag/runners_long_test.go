@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 // TestRunners runs the suites of testdata/runners under the real runners, which .ci/runners installs.
@@ -42,8 +42,8 @@ func TestRunners(t *testing.T) {
 			if err := os.CopyFS(dir, os.DirFS("testdata/runners/"+c.folder)); err != nil {
 				t.Fatal(err)
 			}
-			writeSuiteFile(t, dir, "healthy.log", simulateTest(&statementlog.Suite{}, "", false))
-			writeSuiteFile(t, dir, "stuck.log", simulateTest(&statementlog.Suite{}, "", true))
+			writeSuiteFile(t, dir, "healthy.log", simulateTest(&simapp.Suite{}, "", false))
+			writeSuiteFile(t, dir, "stuck.log", simulateTest(&simapp.Suite{}, "", true))
 
 			// expect returns the output of a command, of which the part after the runner's own has some texts.
 			expect := func(cluster, command string, wantCode int, wants ...string) string {

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -42,7 +42,7 @@ type runnerOutput struct {
 }
 
 func listRunnerOutputs() map[string]runnerOutput {
-	var suite statementlog.Suite
+	var suite simapp.Suite
 	healthy, stuck, later := simulateTest(&suite, "", false), simulateTest(&suite, "", true), simulateTest(&suite, "", false)
 	records := asPlainLog(stuck, func(string) string { return "INFO     raft:node.py:40 " })
 
@@ -143,7 +143,7 @@ func TestRunnerOutputs(t *testing.T) {
 
 // Behind a prefix that the splitter does not know, the runner's line about the failure still forbids OK.
 func TestPrefixedRunnersAreNeverOK(t *testing.T) {
-	healthy := simulateTest(&statementlog.Suite{}, "", false)
+	healthy := simulateTest(&simapp.Suite{}, "", false)
 	for _, line := range []string{"FAILED kv.py::put", "Tests run: 1, Failures: 1 <<< FAILURE!", "KVTest > put() FAILED",
 		"FAIL src/kv.test.ts", "The following tests FAILED:"} {
 		if a := analyze(t, t.TempDir(), []byte(healthy+"ci-1 | "+line+"\n"), "-").report.Answer; a.State == model.Fine {
@@ -153,7 +153,7 @@ func TestPrefixedRunnersAreNeverOK(t *testing.T) {
 }
 
 func TestRunOfOtherCommands(t *testing.T) {
-	var suite statementlog.Suite
+	var suite simapp.Suite
 	healthy, stuck, later := simulateTest(&suite, "", false), simulateTest(&suite, "", true), simulateTest(&suite, "", false)
 	outputs := listRunnerOutputs()
 	files := map[string]string{

@@ -17,6 +17,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -184,7 +185,7 @@ func stageSituations(t *testing.T, seed uint64, list ...situation) *lab.Run {
 // rule would print them. The real library cannot be made to behave so.
 func freezeCommit(r *lab.Run, from, until time.Time) {
 	limit := model.Index(1)
-	var kept []lab.NodeEvent
+	var kept []simlog.NodeEvent
 	for _, w := range r.Events {
 		switch at := w.Time.Time(); {
 		case w.Group != r.Config.Names[0] || at.After(until):

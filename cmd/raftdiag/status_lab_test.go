@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/cluster"
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
+	"github.com/raftdiag/raftdiag/internal/dev/simstatus"
 	"github.com/raftdiag/raftdiag/internal/lab"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -48,18 +49,19 @@ func TestStatusDecides(t *testing.T) {
 		for seed := uint64(1); seed <= seeds; seed++ {
 			p, run, dir, args := likeEtcd(t, c, seed)
 			first, last := moments(run)
-			text := run.Status(first) + run.Status(last)
+			asked := simstatus.Run{Run: run}
+			text := asked.Status(first) + asked.Status(last)
 			if err := os.WriteFile(filepath.Join(dir, "status.txt"), []byte(text), 0o600); err != nil {
 				t.Fatal(err)
 			}
 			before, after := analyze(t, dir, nil, args...), analyze(t, dir, nil, append(args, "status.txt")...)
 			was, is := pointsOf(before), pointsOf(after)
 			for system, can := range systems {
-				d := analyze(t, dir, []byte(run.StatusOf(system, first)+run.StatusOf(system, last)), "-")
+				d := analyze(t, dir, []byte(asked.StatusOf(system, first)+asked.StatusOf(system, last)), "-")
 				for point := range pointsOf(d) {
 					switch {
 					case slices.Contains(points, point):
-					case point == "no-leader" && !run.Led(first) && !run.Led(last): // a result of the fault
+					case point == "no-leader" && !asked.Led(first) && !asked.Led(last): // a result of the fault
 					case point == "no-quorum" && system == model.Kafka && run.Impact != lab.NoImpact: // only its leader responds, and has lost its majority
 					default:
 						t.Errorf("%s: two outputs of %s confirm %s: %s", p, system, point, sketch(d))
@@ -71,7 +73,7 @@ func TestStatusDecides(t *testing.T) {
 				}
 			}
 			for point := range is {
-				isResult := point == "no-leader" && !run.Led(last) // with the logs, one output shows that the leader has stepped down
+				isResult := point == "no-leader" && !asked.Led(last) // with the logs, one output shows that the leader has stepped down
 				if !was[point] && !slices.Contains(points, point) && !isResult {
 					wrong++
 					t.Errorf("%s: two outputs confirm %s: %s", p, point, sketch(after))

@@ -18,12 +18,12 @@ import (
 
 	program "github.com/raftdiag/raftdiag/cmd/raftdiag"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
 // simulateTest returns the statements of a test whose cluster is healthy, or never commits.
-func simulateTest(suite *statementlog.Suite, group string, isStuck bool) string {
+func simulateTest(suite *simapp.Suite, group string, isStuck bool) string {
 	c := paperraft.Config{Seed: 1, Nodes: 3, HasService: true, Heartbeat: 100 * time.Millisecond, Election: 300 * time.Millisecond,
 		Latency: time.Millisecond, WriteEvery: time.Second, Duration: 3 * time.Second, Linger: 600 * time.Millisecond}
 	if isStuck {
@@ -34,7 +34,7 @@ func simulateTest(suite *statementlog.Suite, group string, isStuck bool) string 
 
 // simulateParallel returns the lines of a healthy and a stuck test, in the order of their times.
 func simulateParallel(healthy, stuck string) string {
-	both := simulateTest(&statementlog.Suite{}, healthy, false) + simulateTest(&statementlog.Suite{}, stuck, true)
+	both := simulateTest(&simapp.Suite{}, healthy, false) + simulateTest(&simapp.Suite{}, stuck, true)
 	timeOf := func(line string) string { return line[:strings.Index(line, ",")] }
 	byTime := func(a, b string) int { return strings.Compare(timeOf(a), timeOf(b)) }
 	return strings.Join(slices.SortedStableFunc(strings.Lines(both), byTime), "")
@@ -73,7 +73,7 @@ const suiteMessage = "timed out waiting for the leader"
 
 // listSuiteOutputs returns the ways in which runners print a suite whose TestGet passes, and whose TestPut fails.
 func listSuiteOutputs() map[string]suiteOutput {
-	var suite statementlog.Suite
+	var suite simapp.Suite
 	healthy := simulateTest(&suite, "", false)
 	stuck := simulateTest(&suite, "", true) + strings.Repeat("seen = map[1:3650000000000000123]\n", 3)
 	grouped, mixed := simulateParallel("TestGet", "TestPut"), simulateParallel("", "")
@@ -224,7 +224,7 @@ func TestRecipe(t *testing.T) {
 	recipe := string(regexp.MustCompile(`(?m)^    \S.*`).Find(page))
 
 	for wantCode, isStuck := range []bool{false, true} {
-		var suite statementlog.Suite
+		var suite simapp.Suite
 		dir := t.TempDir()
 		writeSuiteFile(t, dir, "go.mod", "module kv\n")
 		writeSuiteFile(t, dir, "kv_test.go", fmt.Sprintf(`package kv

@@ -8,12 +8,12 @@ import (
 
 	"github.com/tidwall/gjson"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 // A time range limits the latencies in the same way, whether the lines come from a log, from test runs or from scans.
 func TestWindowLimitsLatencies(t *testing.T) {
-	unnamed := string(loggen.Incidents(0, 300_000)) // one write a second
+	unnamed := string(workload.Incidents(0, 300_000)) // one write a second
 	inGroup := func(name string) string { return strings.ReplaceAll(unnamed, `"node"`, `"group":"`+name+`","node"`) }
 
 	for name, log := range map[string]string{"one group": unnamed, "two groups": inGroup("a") + inGroup("b")} {

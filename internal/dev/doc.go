@@ -3,13 +3,14 @@
 //
 // Simulators and generators:
 //
-//	paperraft     a simulated Raft that follows the paper, and its bugs
-//	ordinary      both simulated Rafts under the conditions of everyday deployments
-//	statementlog  writes a simulated run as the documented statements, with prefixes and unrelated lines
-//	mutants       mutation testing of the diagnosis
-//	incidents     regenerates fixtures/causes
-//	loggen        large synthetic logs for the benchmarks
-//	relog         programs in other languages that write fixtures/loggers
+//	paperraft  a simulated Raft that follows the paper, and its bugs
+//	ordinary   both simulated Rafts under the conditions of everyday deployments
+//	simapp     turns a simulated run into the documented statements, with drawn prefixes and unrelated lines
+//	simstatus  the status outputs of a simulated run
+//	mutants    mutation testing of the diagnosis
+//	incidents  regenerates fixtures/causes
+//	workload   large inputs for the benchmarks, and small ones for fuzzing
+//	relog      programs in other languages that write fixtures/loggers
 //
 // Test suites:
 //

@@ -9,7 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -62,7 +62,7 @@ func TestCorrectServerHasNoBreach(t *testing.T) {
 func TestCorrectRunHasNoBreach(t *testing.T) {
 	forSeeds(t, "restarts", auditSeeds.list(), func(t *testing.T, seed uint64) {
 		w, rng := runStress(ordinary.DrawStress(seed), nil), rand.New(rand.NewPCG(seed, 3))
-		for name, logs := range map[string]statementlog.Logs{
+		for name, logs := range map[string]simapp.Logs{
 			"whole": w.logs, "cut": keepHeads(w.logs, rng.Float64), "clock": changeClock(rng, w.logs),
 		} {
 			t.Run(name, func(t *testing.T) {
@@ -90,7 +90,7 @@ func TestClocksChangeNoBreach(t *testing.T) {
 }
 
 // keepHeads ends each log after a share of the run's time.
-func keepHeads(logs statementlog.Logs, share func() float64) (heads statementlog.Logs) {
+func keepHeads(logs simapp.Logs, share func() float64) (heads simapp.Logs) {
 	var length time.Duration
 	for _, log := range logs {
 		length = max(length, lengthOf(log))
@@ -98,7 +98,7 @@ func keepHeads(logs statementlog.Logs, share func() float64) (heads statementlog
 
 	for _, log := range logs {
 		end := log.Lines[0].Time.Add(time.Duration(share() * float64(length)))
-		if i := slices.IndexFunc(log.Lines, func(l *statementlog.Line) bool { return l.Time.After(end) }); i >= 0 {
+		if i := slices.IndexFunc(log.Lines, func(l *simapp.Line) bool { return l.Time.After(end) }); i >= 0 {
 			log.Lines = log.Lines[:i]
 		}
 		heads = append(heads, log)
@@ -107,7 +107,7 @@ func keepHeads(logs statementlog.Logs, share func() float64) (heads statementlog
 }
 
 // changeClock gives the clock of one node an offset, another rate, and one step forward.
-func changeClock(rng *rand.Rand, logs statementlog.Logs) statementlog.Logs {
+func changeClock(rng *rand.Rand, logs simapp.Logs) simapp.Logs {
 	logs = slices.Clone(logs)
 	log := &logs[rng.IntN(len(logs))]
 	log.Lines = slices.Clone(log.Lines)

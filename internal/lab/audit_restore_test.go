@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/input/journal"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -80,9 +80,9 @@ func TestReusedTermLosesNoWrite(t *testing.T) {
 }
 
 // formatJournal returns the journal of a run on three nodes that has the given records.
-func formatJournal(t *testing.T, records ...journal.Record) lab.File {
+func formatJournal(t *testing.T, records ...journal.Record) simlog.File {
 	nodes, start := []string{"node1", "node2", "node3"}, new(script).clock()
-	file := lab.File{Name: journal.FileName}
+	file := simlog.File{Name: journal.FileName}
 	for _, r := range slices.Concat([]journal.Record{
 		{Schema: "raftdiag/stress/v1", Time: start, Kind: journal.Began, Nodes: nodes},
 		{Time: start, Kind: journal.StepBegan, Step: "steady"},

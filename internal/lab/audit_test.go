@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/command/watch"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -130,7 +130,7 @@ func TestSharedID(t *testing.T) {
 		twin.now += 3 * scriptBeat
 		twin.log(2, "sending message", "peer=1 type=PreVote term=1")
 	}
-	files := append(s.files(), lab.File{Name: "other.log", Data: twin.files()[0].Data})
+	files := append(s.files(), simlog.File{Name: "other.log", Data: twin.files()[0].Data})
 	checkBreaches(t, analyze(t, "shared-id", files), []string{"shared-id"}, "Two processes run as node 2")
 
 	files[3].Data = []byte(strings.ReplaceAll(string(files[1].Data), "Z ", "4Z "))

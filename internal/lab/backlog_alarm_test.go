@@ -6,12 +6,12 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 // Once its backlogs have drained, a correct cluster has no fault and no breach.
 func TestBacklogsRaiseNoAlarm(t *testing.T) {
-	forBacklogs(t, func(t *testing.T, truth *ordinary.StressTruth, logs statementlog.Logs) {
+	forBacklogs(t, func(t *testing.T, truth *ordinary.StressTruth, logs simapp.Logs) {
 		r := reportOnLogs(t, logs)
 
 		// The partitions did stop writes for a while.

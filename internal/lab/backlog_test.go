@@ -7,13 +7,13 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // forBacklogs tests correct runs whose partitions and pauses heal with a backlog, with and without their start lines.
-func forBacklogs(t *testing.T, test func(*testing.T, *ordinary.StressTruth, statementlog.Logs)) {
+func forBacklogs(t *testing.T, test func(*testing.T, *ordinary.StressTruth, simapp.Logs)) {
 	seeds := seedRange{quick: 1, full: 30, nightly: 200}.list()
 	for _, name := range []string{"starts", "no-starts"} {
 		forSeeds(t, name, seeds, func(t *testing.T, seed uint64) {
@@ -22,7 +22,7 @@ func forBacklogs(t *testing.T, test func(*testing.T, *ordinary.StressTruth, stat
 				t.Fatalf("the simulated Raft does not recover: %v\n%s", truth.Harm, truth.Story)
 			}
 
-			isOmitted := func(l *statementlog.Line) bool { return name == "no-starts" && l.Stage == stage.Starting }
+			isOmitted := func(l *simapp.Line) bool { return name == "no-starts" && l.Stage == stage.Starting }
 			for i := range logs {
 				logs[i].Lines = slices.DeleteFunc(logs[i].Lines, isOmitted)
 			}
@@ -33,17 +33,17 @@ func forBacklogs(t *testing.T, test func(*testing.T, *ordinary.StressTruth, stat
 
 func TestBacklogsAreOneRun(t *testing.T) {
 	sweep.OnlyFull(t)
-	forBacklogs(t, func(t *testing.T, truth *ordinary.StressTruth, logs statementlog.Logs) {
+	forBacklogs(t, func(t *testing.T, truth *ordinary.StressTruth, logs simapp.Logs) {
 		// A run needs most of the nodes, which would hide a mistake about one.
-		for _, f := range statementlog.Plain().Write(logs) {
-			if got := countClusterRuns(t, lab.File{Name: f.Name, Data: f.Data}); got != 1 {
+		for _, f := range simapp.Plain().Write(logs) {
+			if got := countClusterRuns(t, simlog.File{Name: f.Name, Data: f.Data}); got != 1 {
 				t.Errorf("%s has %d runs\n%s", f.Name, got, truth.Story)
 			}
 		}
 	})
 }
 
-func countClusterRuns(t *testing.T, files ...lab.File) int {
+func countClusterRuns(t *testing.T, files ...simlog.File) int {
 	dir := writeLogs(t, t.Name()+"-"+files[0].Name, files)
 	logs, err := diagnose.Open(t.Context(), []string{dir}, diagnose.Options{})
 	if err != nil {

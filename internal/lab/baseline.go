@@ -7,21 +7,22 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Baseline is a naive diagnosis method that raftdiag is compared with.
 type Baseline struct {
 	Name string
-	Ask  func(r *Run, files []File, rng *rand.Rand) *model.Report
+	Ask  func(r *Run, files []simlog.File, rng *rand.Rand) *model.Report
 }
 
 // Baselines returns all baselines.
 func Baselines() []Baseline {
 	return []Baseline{
-		{"grep", func(_ *Run, files []File, _ *rand.Rand) *model.Report { return grep(files) }},
-		{"merge", func(_ *Run, files []File, _ *rand.Rand) *model.Report { return merge(files) }},
-		{"random", func(_ *Run, _ []File, rng *rand.Rand) *model.Report {
+		{"grep", func(_ *Run, files []simlog.File, _ *rand.Rand) *model.Report { return grep(files) }},
+		{"merge", func(_ *Run, files []simlog.File, _ *rand.Rand) *model.Report { return merge(files) }},
+		{"random", func(_ *Run, _ []simlog.File, rng *rand.Rand) *model.Report {
 			return guess(pick(rng, "", "no-leader", "proposal-dropped", "no-broadcast", "no-delivery",
 				"no-response", "no-quorum", "no-commit-advance", "apply-stalled"))
 		}},
@@ -29,7 +30,7 @@ func Baselines() []Baseline {
 }
 
 // Compare grades a baseline's guess by the same rules as raftdiag's diagnosis.
-func (r *Run) Compare(b Baseline, files []File, d Damage) *Scorecard {
+func (r *Run) Compare(b Baseline, files []simlog.File, d Damage) *Scorecard {
 	m := &Scorecard{Tool: b.Name, Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
 	r.fill(m, d, Diagnosis{Report: b.Ask(r, files, source(r.Seed, b.Name+" "+r.Case.Name))})
 	return m
@@ -69,7 +70,7 @@ var knownMessages = []known{
 }
 
 // grep counts lines with known messages. The most frequent one determines the failure point.
-func grep(files []File) *model.Report {
+func grep(files []simlog.File) *model.Report {
 	counts := make([]int, len(knownMessages))
 	for _, f := range files {
 		for _, l := range f.Lines {
@@ -111,7 +112,7 @@ func grep(files []File) *model.Report {
 }
 
 // merge sorts all events by timestamp and examines the first entry that does not commit.
-func merge(files []File) *model.Report {
+func merge(files []simlog.File) *model.Report {
 	var events []*model.Event
 	for _, f := range files {
 		for _, l := range f.Lines {

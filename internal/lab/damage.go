@@ -11,6 +11,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 )
@@ -22,16 +24,13 @@ type Damage struct {
 	// IsLossy is set if information is lost, so that an undecided diagnosis is acceptable.
 	IsLossy bool
 
-	// library restricts the logs to the Raft library's own lines and a few from the application.
-	library bool
-	own     *ownStyle // the nodes print in this style
-	// voice, if set, prints the run in another voice of the cluster.
-	voice func(r *Run, rng *rand.Rand) (*Style, []Line)
+	// print, if set, replaces the run's style of logging. It adapts the style, whose layout then applies.
+	print func(s *simlog.Stream, rng *rand.Rand, style *simlog.Style) []simlog.Line
 
-	style  func(rng *rand.Rand, l Style) Style
-	events func(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent
-	lines  func(rng *rand.Rand, r *Run, lines []Line) []Line
-	files  func(rng *rand.Rand, r *Run, files []File) []File
+	style  func(rng *rand.Rand, l simlog.Style) simlog.Style
+	events func(rng *rand.Rand, r *Run, events []simlog.NodeEvent) []simlog.NodeEvent
+	lines  func(rng *rand.Rand, r *Run, lines []simlog.Line) []simlog.Line
+	files  func(rng *rand.Rand, r *Run, files []simlog.File) []simlog.File
 	end    string // line terminator
 }
 
@@ -45,9 +44,10 @@ func Damages() []Damage {
 		{Name: "one-log", Doc: "only one node's log is available", IsLossy: true, lines: without("others")},
 		{Name: "kind", Doc: "all lines of one kind of one node are missing", IsLossy: true, lines: withoutKind(false)},
 		{Name: "kind-all", Doc: "no node prints one kind of line", IsLossy: true, lines: withoutKind(true)},
-		{Name: "level", Doc: "only warnings and errors are kept", IsLossy: true, lines: func(_ *rand.Rand, _ *Run, lines []Line) []Line {
-			return slices.DeleteFunc(lines, func(l Line) bool { return !survivesLevelFilter(l.Kind) })
-		}},
+		{Name: "level", Doc: "only warnings and errors are kept", IsLossy: true,
+			lines: func(_ *rand.Rand, _ *Run, lines []simlog.Line) []simlog.Line {
+				return slices.DeleteFunc(lines, func(l simlog.Line) bool { return !survivesLevelFilter(l.Kind) })
+			}},
 		{Name: "window", Doc: "a period of one node's log is missing", IsLossy: true, lines: window},
 		{Name: "head", Doc: "the first lines of one node's log are missing", IsLossy: true, lines: ends(true)},
 		{Name: "tail", Doc: "the last lines of one node's log are missing", IsLossy: true, lines: ends(false)},
@@ -55,18 +55,19 @@ func Damages() []Damage {
 		{Name: "shuffled", Doc: "a collector puts the nodes' lines into one stream, some of them late", style: oneStream, lines: shuffled},
 		{Name: "swapped", Doc: "lines that a node logged at almost the same time are reordered", IsLossy: true, lines: swapped},
 		{Name: "library", Doc: "no messages and no states: what go.etcd.io/raft prints through its logger, and a few lines of the application",
-			IsLossy: true, library: true},
+			IsLossy: true, print: (*simlog.Stream).PrintLibrary},
 		{Name: "thin",
 			Doc:     "an application that prints less: no heartbeats, no hand-over, no Ready or proposal lines, fields or a kind left out",
 			IsLossy: true, style: unusualStyle, events: thinned, files: cutShort},
 		{Name: "clocks", Doc: "each node's clock drifts at a varying rate and is off by hours", events: warp},
-		{Name: "coarse", Doc: "timestamps have whole seconds only", events: func(_ *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
-			for i := range events {
-				events[i].Time = model.Stamp(events[i].Time.Time().Truncate(time.Second).UnixNano())
-			}
-			return events
-		}},
-		{Name: "copies", Doc: "each file is duplicated", files: func(_ *rand.Rand, _ *Run, files []File) []File {
+		{Name: "coarse", Doc: "timestamps have whole seconds only",
+			events: func(_ *rand.Rand, _ *Run, events []simlog.NodeEvent) []simlog.NodeEvent {
+				for i := range events {
+					events[i].Time = model.Stamp(events[i].Time.Time().Truncate(time.Second).UnixNano())
+				}
+				return events
+			}},
+		{Name: "copies", Doc: "each file is duplicated", files: func(_ *rand.Rand, _ *Run, files []simlog.File) []simlog.File {
 			n := len(files)
 			for _, f := range files[:n] {
 				f.Name = "copy/" + f.Name
@@ -75,7 +76,7 @@ func Damages() []Damage {
 			return files
 		}},
 		{Name: "rotated", Doc: "each log is split into rotated files", files: rotate},
-		{Name: "gzip", Doc: "the files are compressed", files: func(_ *rand.Rand, _ *Run, files []File) []File {
+		{Name: "gzip", Doc: "the files are compressed", files: func(_ *rand.Rand, _ *Run, files []simlog.File) []simlog.File {
 			for i := range files {
 				files[i].Name += ".gz"
 			}
@@ -86,11 +87,27 @@ func Damages() []Damage {
 
 	for _, n := range []int{5, 10, 20, 30, 50} {
 		list = append(list, Damage{Name: "drop" + strconv.Itoa(n), Doc: fmt.Sprintf("%d %% of all lines are lost at random", n), IsLossy: true,
-			lines: func(rng *rand.Rand, _ *Run, lines []Line) []Line {
-				return slices.DeleteFunc(lines, func(Line) bool { return rng.IntN(100) < n })
+			lines: func(rng *rand.Rand, _ *Run, lines []simlog.Line) []simlog.Line {
+				return slices.DeleteFunc(lines, func(simlog.Line) bool { return rng.IntN(100) < n })
 			}})
 	}
-	return slices.Concat(list, ownDamages(), VoiceDamages())
+
+	for _, own := range simlog.OwnStyles {
+		list = append(list, Damage{Name: own.Name, Doc: own.Doc, IsLossy: true,
+			print: func(s *simlog.Stream, _ *rand.Rand, style *simlog.Style) []simlog.Line { return s.PrintOwn(own, style) }})
+	}
+	return append(list, VoiceDamages()...)
+}
+
+// VoiceDamages returns the damages that render a run in the voices cluster.Transport and cluster.Mixed. Each is named after
+// its voice.
+func VoiceDamages() []Damage {
+	return []Damage{
+		{Name: cluster.Transport.String(), IsLossy: true, print: (*simlog.Stream).PrintTransport,
+			Doc: "each message where it is sent and received, and the errors there; no Ready loop and no progress"},
+		{Name: cluster.Mixed.String(), print: (*simlog.Stream).PrintMixed,
+			Doc: "the Ready loop with the lines of the library's logger, start lines included"},
+	}
 }
 
 // DamageByName finds a damage.
@@ -105,27 +122,22 @@ func DamageByName(name string) (Damage, bool) {
 
 // Logs renders the run and damages it. The same run and damage give the same
 // bytes.
-func (r *Run) Logs(d Damage) []File {
+func (r *Run) Logs(d Damage) []simlog.File {
 	rng := source(r.Seed, "damage "+d.Name+" "+r.Case.Name)
 	events := slices.Clone(r.Events)
 	if d.events != nil {
 		events = d.events(rng, r, events)
 	}
 
-	style := &r.Style
+	style := r.Style
 	if d.style != nil {
-		style = new(d.style(rng, *style))
+		style = d.style(rng, style)
 	}
 
-	var lines []Line
-	switch {
-	case d.library:
-		style, lines = r.library(rng)
-	case d.voice != nil:
-		style, lines = d.voice(r, rng)
-	case d.own != nil:
-		style, lines = r.own(d.own)
-	default:
+	var lines []simlog.Line
+	if d.print != nil {
+		lines = d.print(&r.Stream, rng, &style)
+	} else {
 		lines = style.Print(events)
 	}
 
@@ -171,8 +183,8 @@ func (r *Run) leader() uint64 {
 }
 
 // without removes logs: that of the "leader", that of one "follower", or those of all "others" but a random node.
-func without(which string) func(*rand.Rand, *Run, []Line) []Line {
-	return func(rng *rand.Rand, r *Run, lines []Line) []Line {
+func without(which string) func(*rand.Rand, *Run, []simlog.Line) []simlog.Line {
+	return func(rng *rand.Rand, r *Run, lines []simlog.Line) []simlog.Line {
 		lead := r.leader()
 		var others []uint64
 		for _, id := range r.Config.IDs {
@@ -195,12 +207,12 @@ func without(which string) func(*rand.Rand, *Run, []Line) []Line {
 				gone[id] = id != kept
 			}
 		}
-		return slices.DeleteFunc(lines, func(l Line) bool { return gone[l.Node] && len(r.Config.IDs) > 1 })
+		return slices.DeleteFunc(lines, func(l simlog.Line) bool { return gone[l.Node] && len(r.Config.IDs) > 1 })
 	}
 }
 
 // kindOf returns the kind of a line, including the type of a message.
-func kindOf(l Line) string {
+func kindOf(l simlog.Line) string {
 	switch l.Kind {
 	case model.Sent, model.HandedOver, model.SendFailed, model.Received, model.StepFailed:
 		return l.Kind.String() + " " + l.Event.Type.String()
@@ -208,8 +220,8 @@ func kindOf(l Line) string {
 	return l.Kind.String()
 }
 
-func withoutKind(all bool) func(*rand.Rand, *Run, []Line) []Line {
-	return func(rng *rand.Rand, r *Run, lines []Line) []Line {
+func withoutKind(all bool) func(*rand.Rand, *Run, []simlog.Line) []simlog.Line {
+	return func(rng *rand.Rand, r *Run, lines []simlog.Line) []simlog.Line {
 		node := pick(rng, r.Config.IDs...)
 		var kinds []string
 		for _, l := range lines {
@@ -221,7 +233,7 @@ func withoutKind(all bool) func(*rand.Rand, *Run, []Line) []Line {
 			return lines
 		}
 		kind := pick(rng, kinds...)
-		return slices.DeleteFunc(lines, func(l Line) bool { return (all || l.Node == node) && kindOf(l) == kind })
+		return slices.DeleteFunc(lines, func(l simlog.Line) bool { return (all || l.Node == node) && kindOf(l) == kind })
 	}
 }
 
@@ -236,7 +248,7 @@ func survivesLevelFilter(k model.Kind) bool {
 }
 
 // indexesOf returns the indexes of a node's lines.
-func indexesOf(lines []Line, node uint64) (list []int) {
+func indexesOf(lines []simlog.Line, node uint64) (list []int) {
 	for i, l := range lines {
 		if l.Node == node {
 			list = append(list, i)
@@ -245,16 +257,16 @@ func indexesOf(lines []Line, node uint64) (list []int) {
 	return list
 }
 
-func deleteLines(lines []Line, indexes []int) []Line {
+func deleteLines(lines []simlog.Line, indexes []int) []simlog.Line {
 	gone := make(map[int]bool, len(indexes))
 	for _, i := range indexes {
 		gone[i] = true
 	}
 	i := -1
-	return slices.DeleteFunc(lines, func(Line) bool { i++; return gone[i] })
+	return slices.DeleteFunc(lines, func(simlog.Line) bool { i++; return gone[i] })
 }
 
-func window(rng *rand.Rand, r *Run, lines []Line) []Line {
+func window(rng *rand.Rand, r *Run, lines []simlog.Line) []simlog.Line {
 	mine := indexesOf(lines, pick(rng, r.Config.IDs...))
 	if len(mine) < 10 {
 		return lines
@@ -264,8 +276,8 @@ func window(rng *rand.Rand, r *Run, lines []Line) []Line {
 	return deleteLines(lines, mine[at:at+n])
 }
 
-func ends(head bool) func(*rand.Rand, *Run, []Line) []Line {
-	return func(rng *rand.Rand, r *Run, lines []Line) []Line {
+func ends(head bool) func(*rand.Rand, *Run, []simlog.Line) []simlog.Line {
+	return func(rng *rand.Rand, r *Run, lines []simlog.Line) []simlog.Line {
 		mine := indexesOf(lines, pick(rng, r.Config.IDs...))
 		n := len(mine) * (10 + rng.IntN(60)) / 100
 		if head {
@@ -275,8 +287,8 @@ func ends(head bool) func(*rand.Rand, *Run, []Line) []Line {
 	}
 }
 
-func twice(rng *rand.Rand, _ *Run, lines []Line) []Line {
-	var out []Line
+func twice(rng *rand.Rand, _ *Run, lines []simlog.Line) []simlog.Line {
+	var out []simlog.Line
 	for _, l := range lines {
 		out = append(out, l)
 		if l.Number > 0 && rng.IntN(10) == 0 {
@@ -287,7 +299,7 @@ func twice(rng *rand.Rand, _ *Run, lines []Line) []Line {
 }
 
 // oneStream switches to a single-file layout in which each line identifies its node.
-func oneStream(rng *rand.Rand, l Style) Style {
+func oneStream(rng *rand.Rand, l simlog.Style) simlog.Style {
 	if l.Layout == "files" {
 		l.Layout = pick(rng, "compose", "pods")
 	}
@@ -296,7 +308,7 @@ func oneStream(rng *rand.Rand, l Style) Style {
 
 // shuffled interleaves the lines like a collector that reads each node's log in batches, with varying delays. The order is
 // preserved within a node, but not across nodes.
-func shuffled(rng *rand.Rand, r *Run, lines []Line) []Line {
+func shuffled(rng *rand.Rand, r *Run, lines []simlog.Line) []simlog.Line {
 	reach := int(between(rng, 4, 400)) // maximum delay of a batch, in lines
 	due := make([]int, len(lines))
 	for _, id := range r.Config.IDs {
@@ -319,7 +331,7 @@ func shuffled(rng *rand.Rand, r *Run, lines []Line) []Line {
 
 // swapped reorders up to four lines that a node logged within one millisecond, like a log store that sorts unstably by
 // millisecond timestamps.
-func swapped(rng *rand.Rand, r *Run, lines []Line) []Line {
+func swapped(rng *rand.Rand, r *Run, lines []simlog.Line) []simlog.Line {
 	due := make([]int, len(lines))
 	for _, id := range r.Config.IDs {
 		mine := indexesOf(lines, id)
@@ -348,13 +360,13 @@ func swapped(rng *rand.Rand, r *Run, lines []Line) []Line {
 }
 
 // byDue sorts the lines by when they are due.
-func byDue(lines []Line, due []int) []Line {
+func byDue(lines []simlog.Line, due []int) []simlog.Line {
 	order := make([]int, len(lines))
 	for i := range order {
 		order[i] = i
 	}
 	slices.SortStableFunc(order, func(i, j int) int { return cmp.Compare(due[i], due[j]) })
-	out := make([]Line, len(lines))
+	out := make([]simlog.Line, len(lines))
 	for k, i := range order {
 		out[k] = lines[i]
 	}
@@ -362,7 +374,7 @@ func byDue(lines []Line, due []int) []Line {
 }
 
 // warp distorts each node's clock, keeping it strictly increasing.
-func warp(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent {
+func warp(rng *rand.Rand, r *Run, events []simlog.NodeEvent) []simlog.NodeEvent {
 	type distortion struct {
 		offset time.Duration
 		pace   []float64
@@ -395,12 +407,12 @@ func warp(rng *rand.Rand, r *Run, events []NodeEvent) []NodeEvent {
 	return events
 }
 
-func rotate(rng *rand.Rand, _ *Run, files []File) []File {
-	var out []File
+func rotate(rng *rand.Rand, _ *Run, files []simlog.File) []simlog.File {
+	var out []simlog.File
 	for _, f := range files {
 		n := 2 + rng.IntN(3)
 		for k := range n {
-			piece := File{Name: f.Name, Lines: f.Lines[len(f.Lines)*k/n : len(f.Lines)*(k+1)/n]}
+			piece := simlog.File{Name: f.Name, Lines: f.Lines[len(f.Lines)*k/n : len(f.Lines)*(k+1)/n]}
 			if k < n-1 { // app.log.2 is older than app.log.1, and app.log is the newest
 				piece.Name += "." + strconv.Itoa(n-1-k)
 			}

@@ -7,6 +7,8 @@
 // are deterministic. It carries the ground truth: the outcome of every message and proposal, each replica's states, and the
 // fault's impact relative to a control run without it.
 //
+// Package simlog, in a folder below, prints the logs.
+//
 // raftdiag grade iterates over seeds, cases and damages; raftdiag cluster --virtual writes one run with its ground truth.
 //
 // [Generate] draws faults that are in no catalogue. Their right answer comes from the recorded fate of each message

@@ -13,9 +13,9 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -48,7 +48,7 @@ func TestExplainingChangesNothing(t *testing.T) {
 		compareUnexplained(t, saveRun(t, run.Files), model.TestRun{})
 
 		// Without the journal, the staged faults are a history of incidents.
-		logs := slices.DeleteFunc(run.Files, func(f statementlog.File) bool { return !strings.HasSuffix(f.Name, ".log") })
+		logs := slices.DeleteFunc(run.Files, func(f simapp.File) bool { return !strings.HasSuffix(f.Name, ".log") })
 		t.Run("logs", func(t *testing.T) { compareUnexplained(t, saveRun(t, logs), model.TestRun{}) })
 	})
 
@@ -90,10 +90,10 @@ func TestSkippedExplainersFindNoCause(t *testing.T) {
 	}
 }
 
-func saveRun(t *testing.T, run []statementlog.File) (inputs []string) {
-	var files []lab.File
+func saveRun(t *testing.T, run []simapp.File) (inputs []string) {
+	var files []simlog.File
 	for _, f := range run {
-		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 	}
 	return []string{writeLogs(t, strings.ReplaceAll(t.Name(), "/", "-"), files)}
 }

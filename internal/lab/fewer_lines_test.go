@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -58,7 +58,7 @@ func TestFewerLinesFewerClaims(t *testing.T) {
 
 // A wholeRun is a run with all its lines.
 type wholeRun struct {
-	logs                    statementlog.Logs
+	logs                    simapp.Logs
 	story                   string
 	isStalled, isCommitting bool // at the end
 
@@ -143,7 +143,7 @@ func listViolations(r *model.Report) (names []string) {
 // A reduction removes lines.
 type reduction struct {
 	name          string
-	drops         func(statementlog.Log, *statementlog.Line) bool
+	drops         func(simapp.Log, *simapp.Line) bool
 	dropsMessages bool // all of some type, at one end or at both
 }
 
@@ -155,10 +155,10 @@ var removableStages = []*stage.Stage{
 }
 
 // drawReductions returns one reduction of each kind that applies to logs.
-func drawReductions(rng *rand.Rand, logs statementlog.Logs) []reduction {
+func drawReductions(rng *rand.Rand, logs simapp.Logs) []reduction {
 	type (
-		log  = statementlog.Log
-		line = statementlog.Line
+		log  = simapp.Log
+		line = simapp.Line
 	)
 
 	one := pickOne(rng, logs)
@@ -183,7 +183,7 @@ func drawReductions(rng *rand.Rand, logs statementlog.Logs) []reduction {
 }
 
 // listKindsOfLines returns the removable statements that logs have, and their types of messages.
-func listKindsOfLines(logs statementlog.Logs) (stages []*stage.Stage, types []string) {
+func listKindsOfLines(logs simapp.Logs) (stages []*stage.Stage, types []string) {
 	for _, log := range logs {
 		for _, l := range log.Lines {
 			if slices.Contains(removableStages, l.Stage) && !slices.Contains(stages, l.Stage) {
@@ -197,11 +197,11 @@ func listKindsOfLines(logs statementlog.Logs) (stages []*stage.Stage, types []st
 	return stages, types
 }
 
-func (r reduction) apply(logs statementlog.Logs) (rest statementlog.Logs) {
+func (r reduction) apply(logs simapp.Logs) (rest simapp.Logs) {
 	for _, log := range logs {
-		lines := slices.DeleteFunc(slices.Clone(log.Lines), func(l *statementlog.Line) bool { return r.drops(log, l) })
+		lines := slices.DeleteFunc(slices.Clone(log.Lines), func(l *simapp.Line) bool { return r.drops(log, l) })
 		if len(lines) > 0 {
-			rest = append(rest, statementlog.Log{Node: log.Node, Lines: lines})
+			rest = append(rest, simapp.Log{Node: log.Node, Lines: lines})
 		}
 	}
 	return rest

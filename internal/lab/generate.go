@@ -8,6 +8,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // lastingElections is for how many election timeouts the last disruptions of a generated run are in effect.
@@ -58,7 +59,7 @@ func Generate(ctx context.Context, seed uint64) (*Generated, error) {
 type Generated struct {
 	*Run
 	Voice string // the name of a Damage that loses no message, or a description of other logs
-	Files []File
+	Files []simlog.File
 
 	HidesProgress bool // no line has a leader's match indexes
 }

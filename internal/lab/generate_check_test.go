@@ -14,9 +14,9 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/command/logcheck"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -43,15 +43,16 @@ func TestCheckRegressions(t *testing.T) {
 }
 
 // A healthySimulator returns the logs of a healthy run, and describes it.
-type healthySimulator func(*testing.T, uint64, statementlog.Placements) (statementlog.Logs, string)
+type healthySimulator func(*testing.T, uint64, simapp.Placements) (simapp.Logs, string)
 
 func expectNoMistake(t *testing.T, simulate healthySimulator, seed uint64) {
-	placed := statementlog.DrawPlacements(seed)
+	placed := simapp.DrawPlacements(seed)
 	logs, story := simulate(t, seed, placed)
 	files, program := writeStatements(seed, logs, placed)
 
 	random := rand.New(rand.NewPCG(seed, 1))
-	for i, part := range [][]lab.File{files, cutFiles(random, files, false), cutFiles(random, files, false), cutFiles(random, files, true)} {
+	parts := [][]simlog.File{files, cutFiles(random, files, false), cutFiles(random, files, false), cutFiles(random, files, true)}
+	for i, part := range parts {
 		if mistakes := checkLogging(t, part); mistakes != "" {
 			t.Fatalf("-seed %d -runs 1, cut %d: %s; %s\n%s", seed, i, story, program, mistakes)
 		}
@@ -59,7 +60,7 @@ func expectNoMistake(t *testing.T, simulate healthySimulator, seed uint64) {
 }
 
 // simulateBusyPaper runs a cluster whose round trips take up to several heartbeats, with writes at about that rate.
-func simulateBusyPaper(_ *testing.T, seed uint64, placed statementlog.Placements) (statementlog.Logs, string) {
+func simulateBusyPaper(_ *testing.T, seed uint64, placed simapp.Placements) (simapp.Logs, string) {
 	random := rand.New(rand.NewPCG(seed, 2))
 	c := paperraft.Draw(seed)
 	c.Faults, c.IdleFrom, c.IdleUntil = nil, 0, 0
@@ -71,25 +72,25 @@ func simulateBusyPaper(_ *testing.T, seed uint64, placed statementlog.Placements
 	c.Duration = 2*c.LongestElection() + time.Duration(4+random.IntN(12))*c.WriteEvery
 	c.WritesUntil = c.Duration - time.Duration(random.IntN(10))*c.Heartbeat
 
-	run, logs := statementlog.SimulatePaper(c, placed)
+	run, logs := simapp.SimulatePaper(c, placed)
 	return logs, run.Config.String()
 }
 
 // cutFiles ends each file at a random line. With cutsStart, each also starts at one.
-func cutFiles(random *rand.Rand, files []lab.File, cutsStart bool) (cut []lab.File) {
+func cutFiles(random *rand.Rand, files []simlog.File, cutsStart bool) (cut []simlog.File) {
 	for _, f := range files {
 		lines := slices.Collect(bytes.Lines(f.Data))
 		lines = lines[:len(lines)-random.IntN(max(len(lines), 1))]
 		if cutsStart {
 			lines = lines[random.IntN(max(len(lines), 1)):]
 		}
-		cut = append(cut, lab.File{Name: f.Name, Data: bytes.Join(lines, nil)})
+		cut = append(cut, simlog.File{Name: f.Name, Data: bytes.Join(lines, nil)})
 	}
 	return cut
 }
 
 // checkLogging returns the text of raftdiag check if it finds a mistake.
-func checkLogging(t *testing.T, files []lab.File) string {
+func checkLogging(t *testing.T, files []simlog.File) string {
 	dir := t.TempDir()
 	if *keep != "" {
 		dir = filepath.Join(*keep, t.Name())

@@ -7,15 +7,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 func analyzePaper(t *testing.T, seed uint64) (*paperraft.Run, *model.Report) {
 	run := paperraft.Simulate(paperraft.Draw(seed))
-	var files []lab.File
+	var files []simlog.File
 	for _, f := range run.Logs() {
-		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 	}
 	return run, analyze(t, fmt.Sprint("paper-", seed), files)
 }

@@ -8,16 +8,17 @@ import (
 
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // writeStatements prints logs in the style of a seed, and describes the program.
-func writeStatements(seed uint64, logs statementlog.Logs, placed statementlog.Placements) (files []lab.File, program string) {
-	style := statementlog.DrawStyle(seed, logs)
+func writeStatements(seed uint64, logs simapp.Logs, placed simapp.Placements) (files []simlog.File, program string) {
+	style := simapp.DrawStyle(seed, logs)
 	for _, f := range style.Write(logs) {
-		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 	}
 	return files, fmt.Sprintf("statements %v, %v", placed, style)
 }
@@ -29,15 +30,15 @@ func generateStatements(ctx context.Context, seed uint64) (*lab.Generated, error
 		return nil, err
 	}
 
-	placed := statementlog.DrawPlacements(seed)
-	g.Files, g.Voice = writeStatements(seed, statementlog.FromEtcd(g.Run, placed), placed)
-	g.HidesProgress = placed.Has(statementlog.NoProgress)
+	placed := simapp.DrawPlacements(seed)
+	g.Files, g.Voice = writeStatements(seed, simapp.FromEtcd(g.Run, placed), placed)
+	g.HidesProgress = placed.Has(simapp.NoProgress)
 	return g, nil
 }
 
 func analyzePaperStatements(t *testing.T, seed uint64) (*paperraft.Run, *model.Report) {
-	placed := statementlog.DrawPlacements(seed)
-	run, logs := statementlog.SimulatePaper(paperraft.Draw(seed), placed)
+	placed := simapp.DrawPlacements(seed)
+	run, logs := simapp.SimulatePaper(paperraft.Draw(seed), placed)
 	files, program := writeStatements(seed, logs, placed)
 	t.Log(program)
 	return run, analyze(t, fmt.Sprint("statements-paper-", seed), files)
@@ -47,7 +48,7 @@ func analyzePaperStatements(t *testing.T, seed uint64) (*paperraft.Run, *model.R
 func TestGeneratedHealthy(t *testing.T) {
 	for _, simulator := range []struct {
 		name     string
-		simulate func(*testing.T, uint64, statementlog.Placements) (logs statementlog.Logs, story string)
+		simulate func(*testing.T, uint64, simapp.Placements) (logs simapp.Logs, story string)
 	}{
 		{"etcd", simulateHealthyEtcd},
 		{"paper", simulateHealthyPaper},
@@ -56,7 +57,7 @@ func TestGeneratedHealthy(t *testing.T) {
 			undecided := uint64(0)
 			for seed := *firstSeed; seed < *firstSeed+countRuns(); seed++ {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) {
-					placed := statementlog.DrawPlacements(seed)
+					placed := simapp.DrawPlacements(seed)
 					logs, story := simulator.simulate(t, seed, placed)
 					files, program := writeStatements(seed, logs, placed)
 					r := analyze(t, fmt.Sprint("healthy-", simulator.name, "-", seed), files)
@@ -82,10 +83,10 @@ func TestGeneratedHealthy(t *testing.T) {
 // A follower may apply what a heartbeat has committed, although the line of that has only zeros.
 func TestZeroHeartbeatsHideCommits(t *testing.T) {
 	const seed = 161
-	placed := statementlog.DrawPlacements(seed)
+	placed := simapp.DrawPlacements(seed)
 	logs, _ := simulateHealthyPaper(t, seed, placed)
 	files, _ := writeStatements(seed, logs, placed)
-	if alarms := listAlarms(analyze(t, "zero-heartbeats", files)); alarms != nil || !placed.Has(statementlog.ZeroHeartbeats) {
+	if alarms := listAlarms(analyze(t, "zero-heartbeats", files)); alarms != nil || !placed.Has(simapp.ZeroHeartbeats) {
 		t.Errorf("statements %v: %q", placed, alarms)
 	}
 }
@@ -113,7 +114,7 @@ func listAlarms(r *model.Report) (alarms []string) {
 }
 
 // simulateHealthyEtcd runs a case that fails no write, and leaves no node behind.
-func simulateHealthyEtcd(t *testing.T, seed uint64, placed statementlog.Placements) (statementlog.Logs, string) {
+func simulateHealthyEtcd(t *testing.T, seed uint64, placed simapp.Placements) (simapp.Logs, string) {
 	names := []string{"healthy", "idle", "leader-restart", "snapshot-catch-up", "joint-change", "learner-promoted", "vain-campaign"}
 	c, _ := cluster.Lookup(names[seed%uint64(len(names))])
 	plan, err := lab.Draw(c, seed, func(conf *cluster.Config) {
@@ -128,11 +129,11 @@ func simulateHealthyEtcd(t *testing.T, seed uint64, placed statementlog.Placemen
 	if err != nil {
 		t.Fatal(err)
 	}
-	return statementlog.FromEtcd(run, placed), fmt.Sprintf("%v, %d nodes", plan, plan.Config.Nodes)
+	return simapp.FromEtcd(run, placed), fmt.Sprintf("%v, %d nodes", plan, plan.Config.Nodes)
 }
 
 // simulateHealthyPaper runs a cluster with at most one routine event, which is over long before the end.
-func simulateHealthyPaper(_ *testing.T, seed uint64, placed statementlog.Placements) (statementlog.Logs, string) {
+func simulateHealthyPaper(_ *testing.T, seed uint64, placed simapp.Placements) (simapp.Logs, string) {
 	c := paperraft.Draw(seed)
 	at := 4 * c.LongestElection()
 	c.Duration, c.WritesUntil, c.Faults = 3*at, 0, nil
@@ -153,6 +154,6 @@ func simulateHealthyPaper(_ *testing.T, seed uint64, placed statementlog.Placeme
 		}
 	}
 
-	run, logs := statementlog.SimulatePaper(c, placed)
+	run, logs := simapp.SimulatePaper(c, placed)
 	return logs, run.Config.String()
 }

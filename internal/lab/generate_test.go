@@ -15,6 +15,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -85,7 +86,7 @@ func testGeneratedEtcd(t *testing.T, prefix string, generate func(context.Contex
 }
 
 // analyze writes the logs of a run to a folder with the given name, and returns the report on them.
-func analyze(t *testing.T, name string, files []lab.File) (r *model.Report) {
+func analyze(t *testing.T, name string, files []simlog.File) (r *model.Report) {
 	dir := writeLogs(t, name, files)
 	if *binary != "" {
 		out, exit := exec.CommandContext(t.Context(), *binary, "analyze", "-q", "-o", "json", dir).Output() // a fault is an exit code too
@@ -103,7 +104,7 @@ func analyze(t *testing.T, name string, files []lab.File) (r *model.Report) {
 }
 
 // writeLogs writes files into a new folder, and returns it.
-func writeLogs(t *testing.T, name string, files []lab.File) string {
+func writeLogs(t *testing.T, name string, files []simlog.File) string {
 	dir := filepath.Join(cmp.Or(*keep, t.ArtifactDir()), name)
 	for _, f := range files {
 		path := filepath.Join(dir, f.Name)

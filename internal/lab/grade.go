@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -99,10 +100,10 @@ type Scorecard struct {
 var quietVerdicts = []model.RunVerdict{model.Healthy, model.Degraded}
 
 // Judge grades a diagnosis of files, which are the run's logs under damage d.
-func (r *Run) Judge(files []File, d Damage, got Diagnosis) *Scorecard {
+func (r *Run) Judge(files []simlog.File, d Damage, got Diagnosis) *Scorecard {
 	m := &Scorecard{Tool: "raftdiag", Case: r.Case.Name, Seed: r.Seed, Damage: d.Name, Voice: r.Style.Voice, Impact: r.Impact}
-	r.handover = slices.ContainsFunc(files, func(f File) bool {
-		return slices.ContainsFunc(f.Lines, func(l Line) bool { return l.Kind == model.HandedOver })
+	r.handover = slices.ContainsFunc(files, func(f simlog.File) bool {
+		return slices.ContainsFunc(f.Lines, func(l simlog.Line) bool { return l.Kind == model.HandedOver })
 	})
 	r.fill(m, d, got)
 	r.gradeRequests(m, files, got.Report)
@@ -314,7 +315,7 @@ func (r *Run) acceptedVerdicts() []model.RunVerdict {
 var namesLog = regexp.MustCompile(`'s log\b|\blogs? of\b`)
 
 // gradeRequests records whether the report asks for logs, and whether it names the missing ones.
-func (r *Run) gradeRequests(m *Scorecard, files []File, report *model.Report) {
+func (r *Run) gradeRequests(m *Scorecard, files []simlog.File, report *model.Report) {
 	present := map[uint64]bool{}
 	for _, f := range files {
 		for _, l := range f.Lines {
@@ -326,7 +327,7 @@ func (r *Run) gradeRequests(m *Scorecard, files []File, report *model.Report) {
 	for _, id := range r.Config.IDs {
 		if !present[id] {
 			m.MissingLogs++
-			missing = append(missing, r.Style.aliases(id)...)
+			missing = append(missing, r.Style.Aliases(id)...)
 		}
 	}
 

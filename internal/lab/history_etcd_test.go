@@ -12,6 +12,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -46,7 +47,7 @@ func simulateEtcdHistory(t *testing.T, seed uint64, kinds []*faultKind) *history
 	}
 	h.description = fmt.Sprintf("%d nodes, voice %s, election %v, pre-vote %t, check quorum %t",
 		conf.Nodes, voice.Name, election, conf.PreVote, conf.CheckQuorum)
-	h.logsAfter = func(p phase) []lab.File { return cutRun(*run, run.Truth.Start.Add(p.end)).Logs(voice) }
+	h.logsAfter = func(p phase) []simlog.File { return cutRun(*run, run.Truth.Start.Add(p.end)).Logs(voice) }
 	return h
 }
 
@@ -113,8 +114,8 @@ func (h *history) takeEtcdTruth(truth *cluster.Outcome, ids []uint64) {
 
 // cutRun returns a run without what its nodes logged from some time on.
 func cutRun(r lab.Run, end time.Time) *lab.Run {
-	isLate := func(l lab.LoggerLine) bool { return !l.Time.Time().Before(end) }
-	r.Events = slices.DeleteFunc(slices.Clone(r.Events), func(e lab.NodeEvent) bool { return !e.Time.Time().Before(end) })
+	isLate := func(l simlog.LoggerLine) bool { return !l.Time.Time().Before(end) }
+	r.Events = slices.DeleteFunc(slices.Clone(r.Events), func(e simlog.NodeEvent) bool { return !e.Time.Time().Before(end) })
 	r.Library = slices.DeleteFunc(slices.Clone(r.Library), isLate)
 	r.Transport = slices.DeleteFunc(slices.Clone(r.Transport), isLate)
 	return &r

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 func simulatePaperHistory(t *testing.T, seed uint64, kinds []*faultKind) *history {
@@ -20,8 +20,8 @@ func simulatePaperHistory(t *testing.T, seed uint64, kinds []*faultKind) *histor
 
 	conf.Faults = nil
 	h.description = conf.String()
-	files := make([]lab.File, conf.Nodes)
-	h.logsAfter = func(p phase) []lab.File {
+	files := make([]simlog.File, conf.Nodes)
+	h.logsAfter = func(p phase) []simlog.File {
 		part := *run
 		part.Records = slices.DeleteFunc(slices.Clone(run.Records), func(r paperraft.Record) bool { return r.At < p.start || r.At >= p.end })
 		for i, f := range part.Logs() {

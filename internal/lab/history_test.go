@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -108,7 +108,7 @@ type history struct {
 	lines []map[string]int64 // by phase and file, the number of lines up to its end
 
 	// logsAfter returns the logs up to the end of a phase. It is called for each phase in turn.
-	logsAfter func(phase) []lab.File
+	logsAfter func(phase) []simlog.File
 }
 
 // isStalled reports whether nothing commits in the second half of a phase, although clients write.

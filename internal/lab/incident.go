@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -36,7 +37,7 @@ func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 		return nil, fmt.Errorf("lab: %s: %w", p, err)
 	}
 
-	p.Style = Style{Voice: "slog", Grain: time.Microsecond, Layout: "files", File: "node%d.log"}
+	p.Style = simlog.Style{Voice: "slog", Grain: time.Microsecond, Layout: "files", File: "node%d.log"}
 	if source(seed, "voice "+c.Name).IntN(3) == 0 {
 		p.Style.Voice, p.Style.Prefix, p.Style.Types = "text", "tracing", "rs"
 	}

@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -299,13 +299,13 @@ func (o *journalOracle) parseTime(text string) time.Time {
 }
 
 // fileOf returns a file of the run, or an empty one.
-func (o *journalOracle) fileOf(source string) statementlog.File {
+func (o *journalOracle) fileOf(source string) simapp.File {
 	for _, f := range o.Files {
 		if f.Name == filepath.Base(source) {
 			return f
 		}
 	}
-	return statementlog.File{}
+	return simapp.File{}
 }
 
 // timeOf returns when a line of a log or of the journal was written.

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -58,9 +58,9 @@ func analyzeJournaled(t *testing.T, flaw ordinary.Flaw, seed uint64) *journalOra
 		t.Fatal(err)
 	}
 
-	var files []lab.File
+	var files []simlog.File
 	for _, f := range run.Files {
-		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 	}
 	dir := writeLogs(t, strings.ReplaceAll(t.Name(), "/", "-"), files)
 

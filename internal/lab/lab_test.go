@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 func run(t *testing.T, name string, seed uint64) *Run {
@@ -106,10 +107,10 @@ func TestImpact(t *testing.T) {
 // The ground truth has the event number of each message at both ends.
 func TestTruthHasLines(t *testing.T) {
 	r := run(t, "healthy", 4)
-	events := map[uint64]map[int]NodeEvent{}
+	events := map[uint64]map[int]simlog.NodeEvent{}
 	for _, w := range r.Events {
 		if events[w.Node] == nil {
-			events[w.Node] = map[int]NodeEvent{}
+			events[w.Node] = map[int]simlog.NodeEvent{}
 		}
 		events[w.Node][w.Number] = w
 	}

@@ -12,9 +12,10 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -24,7 +25,7 @@ const writesPerPeriod = 25
 // A timedRun is a simulated run with skewed clocks, in which at most one step slows down.
 type timedRun struct {
 	description string
-	files       []lab.File
+	files       []simlog.File
 
 	step  model.LatencyStep // empty for a steady run
 	nodes []string
@@ -112,14 +113,14 @@ func TestSlowedSteps(t *testing.T) {
 var paperSteps = []struct {
 	slow   paperraft.SlowStep
 	step   model.LatencyStep
-	hiding statementlog.Placements
+	hiding simapp.Placements
 }{
 	{},
 	{paperraft.SlowSend, model.LeaderStep, 0},
-	{paperraft.SlowNetwork, model.NetworkStep, statementlog.ReceiptBeforeLock},
+	{paperraft.SlowNetwork, model.NetworkStep, simapp.ReceiptBeforeLock},
 	{paperraft.SlowFollower, model.FollowerStep, 0},
 	{paperraft.SlowCommit, model.CommitStep, 0},
-	{paperraft.SlowApply, model.ApplyStep, statementlog.AppliedAtHandOver | statementlog.AppliedBeforeCommit},
+	{paperraft.SlowApply, model.ApplyStep, simapp.AppliedAtHandOver | simapp.AppliedBeforeCommit},
 }
 
 func simulateSlowedPaper(_ *testing.T, seed uint64) *timedRun {
@@ -168,15 +169,15 @@ func simulateSlowedPaper(_ *testing.T, seed uint64) *timedRun {
 		}
 	}
 
-	placed := statementlog.DrawPlacements(seed) &^ kind.hiding
-	simulated, logs := statementlog.SimulatePaper(c, placed)
+	placed := simapp.DrawPlacements(seed) &^ kind.hiding
+	simulated, logs := simapp.SimulatePaper(c, placed)
 	run := &timedRun{step: kind.step, since: simulated.Clock(leader, from), slack: 2*c.WriteEvery + delay}
 	run.files, run.description = writeStatements(seed, logs, placed)
 	run.description = fmt.Sprintf("delay %v, %v, %s", delay, c, run.description)
 
-	naming := statementlog.DrawStyle(seed, logs).Naming
+	naming := simapp.DrawStyle(seed, logs).Naming
 	for _, id := range slowed {
-		run.nodes = append(run.nodes, naming.Name(logs, statementlog.NodeID(id)))
+		run.nodes = append(run.nodes, naming.Name(logs, simapp.NodeID(id)))
 	}
 	return run
 }
@@ -245,10 +246,10 @@ func simulateSlowedEtcd(t *testing.T, seed uint64) *timedRun {
 	run := &timedRun{step: kind.step, since: v.Clock(leader, simulated.Truth.Start.Add(from)), slack: 3 * interval}
 	name := func(id uint64) string { return model.NodeID(id).String() }
 	if seed/uint64(len(etcdSteps))%2 == 0 {
-		logs := statementlog.FromEtcd(simulated, 0)
+		logs := simapp.FromEtcd(simulated, 0)
 		run.files, run.description = writeStatements(seed, logs, 0)
 		name = func(id uint64) string {
-			return statementlog.DrawStyle(seed, logs).Naming.Name(logs, statementlog.NodeID(id))
+			return simapp.DrawStyle(seed, logs).Naming.Name(logs, simapp.NodeID(id))
 		}
 	} else {
 		run.files, run.description = simulated.Logs(lab.VoiceDamages()[1]), "the Ready loop"

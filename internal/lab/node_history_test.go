@@ -7,12 +7,12 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/input/journal"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // expectStory checks that the first screen has some texts, and leaves a checklist to the full report.
-func expectStory(t *testing.T, files []lab.File, texts ...string) {
+func expectStory(t *testing.T, files []simlog.File, texts ...string) {
 	t.Helper()
 	screen := render(t, analyze(t, "history", files), "screen")
 	joined := strings.Join(strings.Fields(screen), " ")
@@ -99,7 +99,7 @@ func TestExitHasMessageAndOwnFrame(t *testing.T) {
 
 	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressExited, Nodes: []string{"node3"}, Line: 10,
 		Summary: "The process node3 exited by itself."}
-	expectStory(t, []lab.File{s.files()[2], formatJournal(t, end)}, "torn page", "node.go:31")
+	expectStory(t, []simlog.File{s.files()[2], formatJournal(t, end)}, "torn page", "node.go:31")
 }
 
 func TestErrorOnFailingPathIsTheStep(t *testing.T) {
@@ -133,7 +133,7 @@ func TestResumedNodeGetsNoHintOnItsTimer(t *testing.T) {
 	s.depose(2)
 	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressPassed}
 
-	for hasHint, file := range map[bool]lab.File{true: formatJournal(t, end), false: formatJournal(t, paused, resumed, end)} {
+	for hasHint, file := range map[bool]simlog.File{true: formatJournal(t, end), false: formatJournal(t, paused, resumed, end)} {
 		g := analyze(t, "resumed", append(s.files(), file)).Groups[0]
 		if slices.ContainsFunc(g.Notes, func(n model.Note) bool { return n.Name == "needless-election" }) != hasHint {
 			t.Errorf("want a hint: %t, got %+v", hasHint, g.Notes)
@@ -211,10 +211,10 @@ func TestPassOmitsRefusalsOfFollowers(t *testing.T) {
 
 func TestExitAtStartAsksForNoStatements(t *testing.T) {
 	for outcome, asks := range map[model.StressOutcome]bool{model.StressExited: false, model.StressNoWrites: true} {
-		log := lab.File{Name: "node1.log", Data: []byte("FATAL cannot open the data directory\n")}
+		log := simlog.File{Name: "node1.log", Data: []byte("FATAL cannot open the data directory\n")}
 		end := journal.Record{Kind: journal.Ended, Time: new(script).clock(), Outcome: outcome, Nodes: []string{"node1"}}
 
-		screen := render(t, analyze(t, "exit-at-start", []lab.File{log, formatJournal(t, end)}), "screen")
+		screen := render(t, analyze(t, "exit-at-start", []simlog.File{log, formatJournal(t, end)}), "screen")
 		if strings.Contains(screen, "log the statements") != asks {
 			t.Errorf("want a hint on the statements: %t\n%s", asks, screen)
 		}

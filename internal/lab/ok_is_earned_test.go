@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -53,11 +53,11 @@ func forSeeds(t *testing.T, name string, seeds []uint64, test func(t *testing.T,
 func varySeed(seed uint64, nth int) uint64 { return 101*seed + uint64(nth) }
 
 // reportOnLogs prints logs plainly, in a folder that is named after the test.
-func reportOnLogs(t *testing.T, logs statementlog.Logs) *model.Report {
-	return reportOn(t, strings.ReplaceAll(t.Name(), "/", "-"), statementlog.Plain().Write(logs))
+func reportOnLogs(t *testing.T, logs simapp.Logs) *model.Report {
+	return reportOn(t, strings.ReplaceAll(t.Name(), "/", "-"), simapp.Plain().Write(logs))
 }
 
-func checkNotCalm(t *testing.T, logs statementlog.Logs, story string) {
+func checkNotCalm(t *testing.T, logs simapp.Logs, story string) {
 	if a := reportOnLogs(t, logs).Answer; !a.Unsafe && (a.State == model.Fine || a.State == model.Recovered) {
 		t.Errorf("%s: %s\n%s", a.State, a.Headline, story)
 	}
@@ -116,36 +116,36 @@ func (s symptom) check(t *testing.T, simulator ordinary.Simulator, seed uint64) 
 }
 
 // findLog returns the log of the node that has the symptom.
-func (s symptom) findLog(logs statementlog.Logs) *statementlog.Log {
+func (s symptom) findLog(logs simapp.Logs) *simapp.Log {
 	if s.isKilled {
-		shortest := slices.MinFunc(logs, func(a, b statementlog.Log) int { return cmp.Compare(lengthOf(a), lengthOf(b)) })
-		return &logs[slices.IndexFunc(logs, func(log statementlog.Log) bool { return log.Node == shortest.Node })]
+		shortest := slices.MinFunc(logs, func(a, b simapp.Log) int { return cmp.Compare(lengthOf(a), lengthOf(b)) })
+		return &logs[slices.IndexFunc(logs, func(log simapp.Log) bool { return log.Node == shortest.Node })]
 	}
-	return &logs[slices.IndexFunc(logs, func(log statementlog.Log) bool { return endsAsLeader(log) == s.isLeader })]
+	return &logs[slices.IndexFunc(logs, func(log simapp.Log) bool { return endsAsLeader(log) == s.isLeader })]
 }
 
 // edit writes the symptom into a log. Times count from its first line.
-func (s symptom) edit(log *statementlog.Log, turn time.Duration, writes []time.Duration) {
+func (s symptom) edit(log *simapp.Log, turn time.Duration, writes []time.Duration) {
 	start, length := log.Lines[0].Time, lengthOf(*log)
-	log.Lines = slices.DeleteFunc(log.Lines, func(l *statementlog.Line) bool {
+	log.Lines = slices.DeleteFunc(log.Lines, func(l *simapp.Line) bool {
 		return l.Time.Sub(start) > turn && slices.Contains(s.dropped, l.Stage)
 	})
 
 	for _, at := range writes {
 		at := start.Add(at)
-		log.Lines = append(log.Lines, &statementlog.Line{Time: at, Stage: stage.Proposing})
+		log.Lines = append(log.Lines, &simapp.Line{Time: at, Stage: stage.Proposing})
 		if s.failure != "" {
-			log.Lines = append(log.Lines, &statementlog.Line{Time: at, Stage: stage.ProposalFailed, Fields: statementlog.Fields{stage.Error: s.failure}})
+			log.Lines = append(log.Lines, &simapp.Line{Time: at, Stage: stage.ProposalFailed, Fields: simapp.Fields{stage.Error: s.failure}})
 		}
 	}
-	slices.SortStableFunc(log.Lines, func(a, b *statementlog.Line) int { return a.Time.Compare(b.Time) })
+	slices.SortStableFunc(log.Lines, func(a, b *simapp.Line) int { return a.Time.Compare(b.Time) })
 
 	if s.panics {
-		log.Lines = append(log.Lines, statementlog.Panic(start.Add(length), "apply", "assignment to entry in nil map")...)
+		log.Lines = append(log.Lines, simapp.Panic(start.Add(length), "apply", "assignment to entry in nil map")...)
 	}
 }
 
-func endsAsLeader(log statementlog.Log) bool {
+func endsAsLeader(log simapp.Log) bool {
 	for _, l := range slices.Backward(log.Lines) {
 		if l.Stage == stage.RoleChanged {
 			return l.Fields[stage.Role] == "leader"

@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
 )
@@ -26,8 +26,8 @@ func TestOneJudge(t *testing.T) {
 
 	for _, seed := range seeds {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			placed := statementlog.DrawPlacements(seed)
-			run, logs := statementlog.SimulatePaper(paperraft.Draw(seed), placed)
+			placed := simapp.DrawPlacements(seed)
+			run, logs := simapp.SimulatePaper(paperraft.Draw(seed), placed)
 			files, _ := writeStatements(seed, logs, placed)
 
 			stated := analyze(t, fmt.Sprint("stated-", seed), files).Answer
@@ -37,8 +37,8 @@ func TestOneJudge(t *testing.T) {
 					seed, describeAnswer(stated), stated.Headline, describeAnswer(converted), converted.Headline, placed, run.Config)
 			}
 
-			style := statementlog.Plain()
-			style.Layout = statementlog.DrawStyle(seed, logs).Layout
+			style := simapp.Plain()
+			style.Layout = simapp.DrawStyle(seed, logs).Layout
 			stated, mapped := analyzeInOtherWords(t, seed, style.Write(logs))
 			if describeAnswer(stated) != describeAnswer(mapped) || mapped.Guess != nil {
 				t.Errorf("-seed %d -runs 1: the statements give %s (%s), and the mapping %s (%s), with the guess %v; %v; %v",
@@ -57,10 +57,10 @@ func describeAnswer(a *model.Answer) string {
 }
 
 // toEventLines converts each file as raftdiag events does.
-func toEventLines(t *testing.T, files []lab.File) []lab.File {
+func toEventLines(t *testing.T, files []simlog.File) []simlog.File {
 	dir := t.TempDir()
-	paths, converted := make([]string, len(files)), make([]lab.File, len(files))
-	ofPath := map[string]*lab.File{}
+	paths, converted := make([]string, len(files)), make([]simlog.File, len(files))
+	ofPath := map[string]*simlog.File{}
 	for i, f := range files {
 		paths[i], converted[i].Name = filepath.Join(dir, f.Name), f.Name
 		ofPath[paths[i]] = &converted[i]
@@ -81,7 +81,7 @@ func toEventLines(t *testing.T, files []lab.File) []lab.File {
 }
 
 // analyzeInOtherWords returns the answer for statements in JSON, and that for the same lines in words that only a mapping explains.
-func analyzeInOtherWords(t *testing.T, seed uint64, written []statementlog.File) (stated, mapped *model.Answer) {
+func analyzeInOtherWords(t *testing.T, seed uint64, written []simapp.File) (stated, mapped *model.Answer) {
 	words, mapping := inventWords()
 	formats, err := parser.ParseFormats("mapping.yaml", []byte(mapping))
 	if err != nil {
@@ -89,9 +89,9 @@ func analyzeInOtherWords(t *testing.T, seed uint64, written []statementlog.File)
 	}
 
 	dir := t.TempDir()
-	var files []lab.File
+	var files []simlog.File
 	for _, f := range written {
-		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 		if err := os.WriteFile(filepath.Join(dir, f.Name), []byte(words.Replace(string(f.Data))), 0o600); err != nil {
 			t.Fatal(err)
 		}

@@ -27,7 +27,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -43,9 +43,9 @@ func TestOneStory(t *testing.T) {
 	for k := 0; k < len(bugs); k += sweep.Size(len(bugs)/2, 1) {
 		t.Run("bug/"+string(bugs[k].Rule), func(t *testing.T) {
 			t.Parallel()
-			var files []lab.File
+			var files []simlog.File
 			for _, f := range ordinary.RunPlain(bugs[k], true).Files() {
-				files = append(files, lab.File{Name: f.Name, Data: f.Data})
+				files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 			}
 
 			x := newTelling(t, files)
@@ -85,7 +85,7 @@ type telling struct {
 	scenes []model.Scene
 }
 
-func newTelling(t *testing.T, files []lab.File) *telling {
+func newTelling(t *testing.T, files []simlog.File) *telling {
 	x := &telling{T: t, dir: t.ArtifactDir(), rec: &picture.Recorder{}}
 	for _, f := range files {
 		path := filepath.Join(x.dir, f.Name)

@@ -6,10 +6,10 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
-type nodeID = statementlog.NodeID
+type nodeID = simapp.NodeID
 
 type members struct{ voters, learners []nodeID }
 
@@ -65,7 +65,7 @@ func observe(run *ordinary.Run) *observation {
 
 	o.readMessages(logs)
 	o.lacksStatement = slices.ContainsFunc(commonStatements, func(s *stage.Stage) bool {
-		return !slices.ContainsFunc(logs, func(log statementlog.Log) bool { return shows(log, s) })
+		return !slices.ContainsFunc(logs, func(log simapp.Log) bool { return shows(log, s) })
 	})
 	return o
 }
@@ -75,15 +75,15 @@ var commonStatements = []*stage.Stage{
 	stage.Proposing, stage.Proposed, stage.ProposalDone, stage.Applied, stage.RoleChanged,
 }
 
-func shows(log statementlog.Log, s *stage.Stage) bool {
-	return slices.ContainsFunc(log.Lines, func(l *statementlog.Line) bool { return l.Stage == s })
+func shows(log simapp.Log, s *stage.Stage) bool {
+	return slices.ContainsFunc(log.Lines, func(l *simapp.Line) bool { return l.Stage == s })
 }
 
-func lengthOf(log statementlog.Log) time.Duration {
+func lengthOf(log simapp.Log) time.Duration {
 	return log.Lines[len(log.Lines)-1].Time.Sub(log.Lines[0].Time)
 }
 
-func (o *observation) readMembers(log statementlog.Log) {
+func (o *observation) readMembers(log simapp.Log) {
 	var changes int
 	for _, l := range log.Lines {
 		voters, ok := l.Fields[stage.Voters].([]nodeID)
@@ -104,15 +104,15 @@ func (o *observation) readMembers(log statementlog.Log) {
 	}
 }
 
-func (o *observation) readRoles(log statementlog.Log) {
-	if slices.ContainsFunc(log.Lines, func(l *statementlog.Line) bool { return l.Fields[stage.Role] == "leader" }) {
+func (o *observation) readRoles(log simapp.Log) {
+	if slices.ContainsFunc(log.Lines, func(l *simapp.Line) bool { return l.Fields[stage.Role] == "leader" }) {
 		o.leaders[log.Node] = true
 		o.hidesMatches = o.hidesMatches || !shows(log, stage.Progress)
 	}
 }
 
 // readPauses skips the wait for the first leader.
-func (o *observation) readPauses(log statementlog.Log, heartbeat time.Duration) {
+func (o *observation) readPauses(log simapp.Log, heartbeat time.Duration) {
 	var hasCommitted bool
 	for i, l := range log.Lines {
 		if hasCommitted && l.Stage != stage.Starting && l.Time.Sub(log.Lines[i-1].Time) > 3*heartbeat {
@@ -122,8 +122,8 @@ func (o *observation) readPauses(log statementlog.Log, heartbeat time.Duration) 
 	}
 }
 
-func (o *observation) readCommits(log statementlog.Log) {
-	var waiting []*statementlog.Line
+func (o *observation) readCommits(log simapp.Log) {
+	var waiting []*simapp.Line
 	for _, l := range log.Lines {
 		switch l.Stage {
 		case stage.Proposed:
@@ -144,8 +144,8 @@ func (o *observation) readCommits(log statementlog.Log) {
 	}
 }
 
-func (o *observation) readWrites(log statementlog.Log) {
-	var previous *statementlog.Line
+func (o *observation) readWrites(log simapp.Log) {
+	var previous *simapp.Line
 	for _, l := range log.Lines {
 		if l.Stage == stage.ProposalFailed && l.Fields[stage.Error] == "timed out" {
 			o.timeoutAt = max(o.timeoutAt, l.Time.Sub(log.Lines[0].Time))
@@ -161,7 +161,7 @@ func (o *observation) readWrites(log statementlog.Log) {
 	}
 }
 
-func (o *observation) readMessages(logs statementlog.Logs) {
+func (o *observation) readMessages(logs simapp.Logs) {
 	type kind struct{ from, to, name any }
 	unreceived := map[kind]int{}
 
@@ -183,7 +183,7 @@ func (o *observation) readMessages(logs statementlog.Logs) {
 	}
 }
 
-func (o *observation) countInFlight(log statementlog.Log) {
+func (o *observation) countInFlight(log simapp.Log) {
 	inFlight := map[any]int{}
 	for _, l := range log.Lines {
 		switch peer, name := l.Fields[stage.Peer], l.Fields[stage.MessageType]; {

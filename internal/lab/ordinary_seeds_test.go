@@ -7,7 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // Each of these runs has one ordinary condition that takes a rule of its own.
@@ -61,9 +61,9 @@ func TestOrdinaryCases(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			var files []lab.File
+			var files []simlog.File
 			for _, f := range run.Files() {
-				files = append(files, lab.File{Name: f.Name, Data: f.Data})
+				files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 			}
 			r := analyze(t, fmt.Sprint("ordinary-", s.Name, "-", c.seed), files)
 			if g := run.Truth.Grade(r); g.False != "" || !g.IsRight && !c.mayBeUndecided {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/report"
 )
 
@@ -48,7 +48,7 @@ func TestPanicBesideLibraryLinesHasOwnFrame(t *testing.T) {
 	log := `2026-03-02T08:00:00.101Z [INFO]  raft: entering follower state: follower="Node at 127.0.0.1:9002 [Follower]" leader-id=` +
 		"\npanic: torn page\n\ngoroutine 9 [running]:\nexample.org/db.(*Tx).Put(0x1)\n" +
 		"\t/go/pkg/mod/example.org/db@v1.2.0/tx.go:7 +0x1\nmain.(*Node).store(0x1)\n\t/srv/node.go:31 +0x2\n"
-	screen := render(t, analyze(t, "library-panic", []lab.File{{Name: "node2.log", Data: []byte(log)}}), "screen")
+	screen := render(t, analyze(t, "library-panic", []simlog.File{{Name: "node2.log", Data: []byte(log)}}), "screen")
 	if !strings.Contains(screen, "node.go:31") {
 		t.Errorf("the frame of the program is missing:\n%s", screen)
 	}

@@ -9,9 +9,10 @@ import (
 func TestOwnStyles(t *testing.T) {
 	r := run(t, "drop-responses", 1)
 	for name, want := range map[string][]string{
-		"own-counter": {" VOTE S2 -> S0 RequestVote T", " LOG1 S0 <- S2 AppendEntries T", " LOG2 S0 -> S2 AppendEntries reply: accepted up to "},
-		"own-record":  {"Sending AppendEntriesRequest[term=", "Sending AppendEntriesResponse[term=2, success=true, matchIndex="},
-		"own-debug":   {"send to 1: AppendEntries {\n    term: ", "    leader_commit: "},
+		"own-counter": {" S2 -> S0 RequestVote term=", " S0 <- S2 AppendEntries term=",
+			" S0 -> S2 AppendEntriesReply term=2 success=true matchIndex="},
+		"own-record": {"Sending AppendEntries[term=", "Sending AppendEntriesReply[term=2, success=true, matchIndex="},
+		"own-debug":  {"send to 1: AppendEntries {\n    term: ", "    leader_commit: "},
 	} {
 		d, ok := DamageByName(name)
 		if !ok {

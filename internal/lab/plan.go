@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // A Plan specifies a run: a case and everything that the seed varies.
@@ -18,7 +19,7 @@ type Plan struct {
 	Case   cluster.FaultInfo
 	Seed   uint64
 	Config cluster.Config
-	Style  Style
+	Style  simlog.Style
 }
 
 // String returns the fault's text form and the seed.
@@ -131,7 +132,7 @@ func Draw(c cluster.FaultInfo, seed uint64, set ...func(*cluster.Config)) (*Plan
 	if err := conf.Check(); err != nil {
 		return nil, fmt.Errorf("lab: %s: %w", p, err)
 	}
-	p.Style = drawStyle(source(seed, "look"), conf.IDs, v.Start)
+	p.Style = simlog.DrawStyle(source(seed, "look"), conf.IDs)
 	return p, nil
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/base/eventlog"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 )
@@ -16,23 +17,20 @@ import (
 // A Run is the result of a simulation: the nodes' events and the ground truth.
 type Run struct {
 	*Plan
-	Events  []NodeEvent  // in the order of emission
-	Library []LoggerLine // the Raft library's own lines
-	// Transport holds the lines of the voice cluster.Transport.
-	Transport []LoggerLine
-	Truth     *cluster.Outcome
-	Control   *cluster.Outcome // of the same run without the fault
+	simlog.Stream
+	Truth   *cluster.Outcome
+	Control *cluster.Outcome // of the same run without the fault
 	// Impact is the effect of the fault, relative to Control.
 	Impact Impact
 
 	handover bool // the graded logs show hand-overs to the transport
 }
 
-// A NodeEvent is an event with its node and its one-based sequence number on that node.
-type NodeEvent struct {
-	Node   uint64
-	Number int
-	model.Event
+// In returns a copy of the run with another style. The nodes keep their names.
+func (r *Run) In(style simlog.Style) *Run {
+	p, other := *r.Plan, *r
+	p.Style, other.Plan = p.Style.As(style), &p
+	return &other
 }
 
 // An Impact is how much a run differs from its control run.
@@ -64,15 +62,10 @@ func Stage(ctx context.Context, name string, seed uint64) (*Run, error) {
 
 // Do runs the plan, and a control run if it has a fault.
 func (p *Plan) Do(ctx context.Context) (*Run, error) {
-	r := &Run{Plan: p}
+	r := &Run{Plan: p, Stream: simlog.Stream{Nodes: p.Config.IDs, HasSeveralGroups: len(p.Config.Names) > 1}}
 	var err error
 	conf := p.Config
-	conf.Library = func(node uint64, l cluster.LibraryLine) {
-		r.Library = append(r.Library, LoggerLine{node, len(r.Events), l})
-	}
-	conf.Transport = func(node uint64, l cluster.LibraryLine) {
-		r.Transport = append(r.Transport, LoggerLine{node, len(r.Events), l})
-	}
+	conf.Library, conf.Transport = r.collect(&r.Library), r.collect(&r.Transport)
 	if r.Truth, err = runCluster(ctx, conf, &r.Events); err != nil {
 		return nil, err
 	}
@@ -93,6 +86,14 @@ func (p *Plan) Do(ctx context.Context) (*Run, error) {
 	return r, nil
 }
 
+// collect returns a logger that appends to lines.
+func (r *Run) collect(lines *[]simlog.LoggerLine) func(uint64, cluster.LibraryLine) {
+	return func(node uint64, l cluster.LibraryLine) {
+		line := simlog.LoggerLine{Node: node, After: len(r.Events), Time: l.Time, Group: l.Group, Level: l.Level, Text: l.Text}
+		*lines = append(*lines, line)
+	}
+}
+
 // expectNoLeader changes the right answer where a fault from boot has prevented the first
 // election, although it normally stops a later step.
 func (r *Run) expectNoLeader() {
@@ -106,7 +107,7 @@ func (r *Run) expectNoLeader() {
 }
 
 // runCluster runs a cluster and appends its events to events, unless that is nil. Recording does not affect the outcome.
-func runCluster(ctx context.Context, conf cluster.Config, events *[]NodeEvent) (*cluster.Outcome, error) {
+func runCluster(ctx context.Context, conf cluster.Config, events *[]simlog.NodeEvent) (*cluster.Outcome, error) {
 	recorders := map[uint64]*eventRecorder{}
 	conf.Log = func(node uint64) io.Writer {
 		recorders[node] = &eventRecorder{node: node, events: events}
@@ -136,14 +137,14 @@ var newline = []byte{'\n'}
 // An eventRecorder records a node's pending event on each Write.
 type eventRecorder struct {
 	node   uint64
-	events *[]NodeEvent
+	events *[]simlog.NodeEvent
 	event  *model.Event
 	count  int
 }
 
 func (e *eventRecorder) Write(b []byte) (int, error) {
 	e.count++
-	*e.events = append(*e.events, NodeEvent{e.node, e.count, *e.event})
+	*e.events = append(*e.events, simlog.NodeEvent{Node: e.node, Number: e.count, Event: *e.event})
 	return len(b), nil
 }
 

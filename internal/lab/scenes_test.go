@@ -10,7 +10,7 @@ import (
 	"github.com/cockroachdb/datadriven"
 
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/report/redact"
@@ -65,7 +65,7 @@ func TestSceneOfStress(t *testing.T) {
 `
 	for _, last := range []string{"0", "3"} { // with a broken rule, and without
 		s := playAudit([]string{"serve 3", "wait 1", "3 starting node: term=1 last_index=" + last, "idle 2"}, "+")
-		x := newTelling(t, append(s.files(), lab.File{Name: "journal.jsonl", Data: []byte(journal)}))
+		x := newTelling(t, append(s.files(), simlog.File{Name: "journal.jsonl", Data: []byte(journal)}))
 		if text := x.drawTimeline(0, 80); strings.Count(text, "│   │   ■  is killed by the step follower-restart") != 1 {
 			t.Errorf("the kill is not drawn once on node 3:\n%s", text)
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // A script writes the statements of three nodes, of which node 1 leads, for programs that the simulators cannot imitate.
@@ -128,10 +128,10 @@ func (s *script) stall(writes int, each func()) *script {
 	return s
 }
 
-func (s *script) files() (files []lab.File) {
+func (s *script) files() (files []simlog.File) {
 	for node := 1; node <= 3; node++ {
 		if s.logs[node].Len() > 0 {
-			files = append(files, lab.File{Name: fmt.Sprintf("node%d.log", node), Data: []byte(s.logs[node].String())})
+			files = append(files, simlog.File{Name: fmt.Sprintf("node%d.log", node), Data: []byte(s.logs[node].String())})
 		}
 	}
 	return files

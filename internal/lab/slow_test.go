@@ -8,9 +8,9 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -54,18 +54,18 @@ func drawSlow(seed, n uint64) (list []*ordinary.Conditions) {
 }
 
 // withoutEnd returns the files of a run without its last part. The clocks differ, so that is measured from the end of each log.
-func withoutEnd(run *ordinary.Run, rest time.Duration) (files []lab.File) {
-	var logs statementlog.Logs
+func withoutEnd(run *ordinary.Run, rest time.Duration) (files []simlog.File) {
+	var logs simapp.Logs
 	for _, log := range run.Logs()[0] {
 		end := log.Lines[len(log.Lines)-1].Time.Add(-rest)
-		log.Lines = slices.DeleteFunc(slices.Clone(log.Lines), func(l *statementlog.Line) bool { return l.Time.After(end) })
+		log.Lines = slices.DeleteFunc(slices.Clone(log.Lines), func(l *simapp.Line) bool { return l.Time.After(end) })
 		if len(log.Lines) > 0 {
 			logs = append(logs, log)
 		}
 	}
 
-	for _, f := range statementlog.Plain().Write(logs) {
-		files = append(files, lab.File{Name: f.Name, Data: f.Data})
+	for _, f := range simapp.Plain().Write(logs) {
+		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
 	}
 	return files
 }

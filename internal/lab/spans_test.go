@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/input/journal"
-	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -88,7 +88,7 @@ func TestRefusalAfterRestartIsNoIncident(t *testing.T) {
 
 // withJournal returns the files of a script as those of a stress run. It has started some nodes, and its last step has failed. offset
 // is how far the zone of the logs is from the journal's.
-func (s *script) withJournal(started, ending string, offset time.Duration) []lab.File {
+func (s *script) withJournal(started, ending string, offset time.Duration) []simlog.File {
 	begin := time.Date(2026, 3, 2, 8, 0, 0, 0, time.UTC).Add(offset)
 	record := func(at time.Duration, fields string) string {
 		return fmt.Sprintf(`{%s,"time":%q}`+"\n", fields, begin.Add(at).Format(time.RFC3339Nano))
@@ -99,7 +99,7 @@ func (s *script) withJournal(started, ending string, offset time.Duration) []lab
 		record(0, `"what":"started","processes":`+started) +
 		record(0, fmt.Sprintf(`"what":"write","ok":true,"since":%q`, begin.Format(time.RFC3339))) +
 		record(s.now, `"what":"ended","summary":"The step failed.",`+ending)
-	return append(s.files(), lab.File{Name: "journal.jsonl", Data: []byte(journal)})
+	return append(s.files(), simlog.File{Name: "journal.jsonl", Data: []byte(journal)})
 }
 
 // The leader sends its entries only to the node that is not started. Their loss is staged, and the missing appends to node 2 are not.

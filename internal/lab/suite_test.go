@@ -12,16 +12,16 @@ import (
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 func answerOnTest(t *testing.T, output []byte, run model.TestRun) *model.Answer {
-	return answerOnTestFiles(t, []statementlog.File{{Name: "test.log", Data: output}}, run)
+	return answerOnTestFiles(t, []simapp.File{{Name: "test.log", Data: output}}, run)
 }
 
-func answerOnTestFiles(t *testing.T, files []statementlog.File, run model.TestRun) *model.Answer {
+func answerOnTestFiles(t *testing.T, files []simapp.File, run model.TestRun) *model.Answer {
 	dir := t.TempDir()
 	for _, f := range files {
 		if err := os.WriteFile(filepath.Join(dir, f.Name), f.Data, 0o600); err != nil {
@@ -43,7 +43,7 @@ func failedWith(message string) model.TestRun {
 // A correct program is not blamed for the faults of its test, or for the late lines of its stopped instances and of the previous test.
 func TestCorrectSuites(t *testing.T) {
 	forSeeds(t, "seed", seedRange{quick: 3, full: 15, nightly: 300}.list(), func(t *testing.T, seed uint64) {
-		var suite statementlog.Suite
+		var suite simapp.Suite
 		suite.Run(paperraft.DrawTest(2*seed), "")
 		c := paperraft.DrawTest(2*seed + 1)
 		output := suite.Run(c, "")

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -45,10 +46,10 @@ func drawThin(rng *rand.Rand) thin {
 }
 
 // thinned removes the events and fields that a random thin style omits.
-func thinned(rng *rand.Rand, _ *Run, events []NodeEvent) []NodeEvent {
+func thinned(rng *rand.Rand, _ *Run, events []simlog.NodeEvent) []simlog.NodeEvent {
 	t := drawThin(rng)
 	roles := map[string]model.Role{} // by node and group
-	events = slices.DeleteFunc(events, func(w NodeEvent) bool {
+	events = slices.DeleteFunc(events, func(w simlog.NodeEvent) bool {
 		key := model.NodeID(w.Node).String() + " " + w.Group
 		if w.Kind == model.State {
 			roles[key] = w.Role
@@ -89,7 +90,7 @@ func (t *thin) prints(e *model.Event, role model.Role) bool {
 }
 
 // unusualStyle sometimes switches to a rare prefix, a rare layout or one-second timestamps.
-func unusualStyle(rng *rand.Rand, l Style) Style {
+func unusualStyle(rng *rand.Rand, l simlog.Style) simlog.Style {
 	if l.Voice == "text" && rng.IntN(6) == 0 {
 		l.Prefix = "doc"
 	}
@@ -103,7 +104,7 @@ func unusualStyle(rng *rand.Rand, l Style) Style {
 }
 
 // cutShort sometimes truncates one file in mid-line.
-func cutShort(rng *rand.Rand, _ *Run, files []File) []File {
+func cutShort(rng *rand.Rand, _ *Run, files []simlog.File) []simlog.File {
 	if len(files) == 0 || rng.IntN(4) != 0 {
 		return files
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 	"go.etcd.io/raft/v3"
 	"go.etcd.io/raft/v3/raftpb"
@@ -215,13 +216,13 @@ func (r *Run) leaderless() time.Duration {
 }
 
 // pairs counts the correctly matched sends and receives.
-func (r *Run) pairs(m *Scorecard, files []File, found []Pair) {
+func (r *Run) pairs(m *Scorecard, files []simlog.File, found []Pair) {
 	type lineID struct {
 		node uint64
 		line int
 	}
 
-	at := map[string][]Line{}
+	at := map[string][]simlog.Line{}
 	kept := map[lineID]bool{}
 	for _, f := range files {
 		at[f.Name] = f.Lines

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 )
 
@@ -43,9 +43,9 @@ func TestUnknownValuesAccuseNobody(t *testing.T) {
 }
 
 // omitKey returns a copy of logs in which one statement lacks a key.
-func omitKey(logs statementlog.Logs, from *stage.Stage, key stage.Key) (rest statementlog.Logs) {
+func omitKey(logs simapp.Logs, from *stage.Stage, key stage.Key) (rest simapp.Logs) {
 	for _, log := range logs {
-		changed := statementlog.Log{Node: log.Node}
+		changed := simapp.Log{Node: log.Node}
 		for _, l := range log.Lines {
 			if l.Stage == from {
 				l = new(*l)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/cluster"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -89,6 +90,49 @@ func (t *Tally) hiddenFaults() Table {
 
 		for _, reason := range reasons {
 			x.row(strings.Join(faults[reason], ", "), v, reason)
+		}
+	}
+	return x
+}
+
+// ownStyles compares heuristically parsed logs with the same runs in a known format.
+func (t *Tally) ownStyles() Table {
+	x := Table{Title: "Custom log formats",
+		Note: "Runs with an impact whose failure point is right in a known format, read without configuration. " +
+			"Other point: consistent with the logs, but not the injected one.",
+		Head: []string{"style", "runs", "point correct", "other point", "undecided", "no alarm", "false findings"}}
+
+	exact := map[string]bool{}
+	for _, m := range t.Marks {
+		if m.isUnder("none") && hasImpact(m) && m.Grade <= Near {
+			exact[m.Plan] = true
+		}
+	}
+
+	for _, style := range simlog.OwnStyles {
+		var n, right, other, open, quiet, wrong int
+		for _, m := range t.Marks {
+			if m.Tool != "raftdiag" || m.Damage != style.Name || !exact[m.Plan] {
+				continue
+			}
+
+			n++
+			switch {
+			case m.Grade == Wrong:
+				wrong++
+			case m.Grade == Right, m.Grade == Near && m.Rank == 1:
+				right++
+			case m.Point != "":
+				other++
+			case slices.Contains(quietVerdicts, model.RunVerdict(m.Verdict)):
+				quiet++
+			default:
+				open++
+			}
+		}
+
+		if n > 0 {
+			x.row(style.Name, n, share(right, n), share(other, n), share(open, n), share(quiet, n), wrong)
 		}
 	}
 	return x

@@ -19,7 +19,7 @@ type slogSink struct{ handler slog.Handler }
 func (slogSink) Enabled() bool { return true }
 
 func (s slogSink) Emit(e *model.Event) {
-	record := slog.NewRecord(e.Time.Time(), levelOf(e.Kind), "raft", 0)
+	record := slog.NewRecord(e.Time.Time(), LevelOf(e.Kind), "raft", 0)
 	gjson.ParseBytes(e.AppendJSON(make([]byte, 0, 256))).ForEach(func(key, value gjson.Result) bool {
 		if key.Str != slog.TimeKey {
 			record.AddAttrs(slog.Attr{Key: key.Str, Value: valueOf(value)})
@@ -31,7 +31,8 @@ func (s slogSink) Emit(e *model.Event) {
 	_ = s.handler.Handle(context.Background(), record)
 }
 
-func levelOf(k model.Kind) slog.Level {
+// LevelOf returns the level of the record of an event.
+func LevelOf(k model.Kind) slog.Level {
 	switch k {
 	case model.Panicked, model.StorageFailed, model.ApplyFailed:
 		return slog.LevelError

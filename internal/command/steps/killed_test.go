@@ -4,16 +4,13 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
-	"io"
 	"io/fs"
 	"math/rand/v2"
 	"os"
-	"path/filepath"
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/command/steps"
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 // contents are the files of a directory, by name.
@@ -35,22 +32,11 @@ func contents(t *testing.T, dir string) map[string]string {
 }
 
 // generated writes the logs of a cluster of several groups, some of them stuck.
-func generated(t *testing.T, c loggen.Config) []string {
+func generated(t *testing.T, c workload.Config) []string {
 	t.Helper()
-	dir, logs := t.TempDir(), map[int]*bytes.Buffer{}
-	if _, err := loggen.Write(c, func(id int) io.Writer {
-		logs[id] = &bytes.Buffer{}
-		return logs[id]
-	}); err != nil {
+	names, _, err := workload.WriteFiles(c, t.TempDir())
+	if err != nil {
 		t.Fatal(err)
-	}
-	var names []string
-	for id := 1; id <= loggen.Nodes; id++ {
-		name := filepath.Join(dir, fmt.Sprintf("node%d.log", id))
-		if err := os.WriteFile(name, logs[id].Bytes(), 0o600); err != nil {
-			t.Fatal(err)
-		}
-		names = append(names, name)
 	}
 	return names
 }
@@ -91,7 +77,7 @@ func (f *dyingFile) Commit() error {
 
 // Retrying a scan that was killed at any point leaves exactly the files of an uninterrupted scan.
 func TestKilled(t *testing.T) {
-	logs := generated(t, loggen.Config{Seed: 3, Groups: 40, Size: 1 << 19})
+	logs := generated(t, workload.Config{Seed: 3, Groups: 40, Size: 1 << 19})
 	o := steps.ScanOptions{Parts: 3, Workers: 1}
 	whole := t.TempDir()
 	if err := steps.Scan(t.Context(), logs, steps.Dir(whole), o); err != nil {
@@ -142,7 +128,7 @@ func TestCancelled(t *testing.T) {
 
 // A report with many groups is abbreviated exactly as in a single process.
 func TestManyGroups(t *testing.T) {
-	logs := generated(t, loggen.Config{Seed: 5, Groups: 1100, Size: 3 << 20})
+	logs := generated(t, workload.Config{Seed: 5, Groups: 1100, Size: 3 << 20})
 	rng := rand.New(rand.NewPCG(3, 17))
 	if got, want := inJSON(t, divided(t, logs, rng)), inJSON(t, whole(t, logs)); got != want {
 		t.Error(difference(got, want))

@@ -12,7 +12,7 @@ import (
 	"strconv"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 // A growth is the cost of a tenfold increase in input.
@@ -40,7 +40,7 @@ func (l load) String() string {
 		s += ", " + phrase.Count(int64(l.groups)) + " groups"
 	}
 	if l.filesOfNode > 0 {
-		s += ", " + phrase.Count(int64(l.filesOfNode)*loggen.Nodes) + " files"
+		s += ", " + phrase.Count(int64(l.filesOfNode)*workload.Nodes) + " files"
 	}
 	return s
 }
@@ -51,11 +51,11 @@ func loads(size int64) []load {
 		{name: "etcd, a dead peer", logs: recorded("etcd-follower-killed", nil), size: size},
 		{name: "etcd, elections without a quorum", logs: recorded("etcd-two-killed", nil), size: size},
 		{name: "etcd, a link that comes and goes", logs: recorded("etcd-flapping-link", nil), size: size / 10},
-		{name: "slog JSON", logs: generated(loggen.Slog), size: size},
-		{name: "events", logs: generated(loggen.Events), size: size},
-		{name: "events", logs: generated(loggen.Events), size: size, groups: int(max(1, size/20e3))},
+		{name: "slog JSON", logs: generated(workload.Slog), size: size},
+		{name: "events", logs: generated(workload.Events), size: size},
+		{name: "events", logs: generated(workload.Events), size: size, groups: int(max(1, size/20e3))},
 		{name: "calls of one cluster", logs: generatedCalls(1), size: size / 2},
-		{name: "etcd at info", logs: generated(loggen.EtcdInfo), size: size / 10, filesOfNode: int(size/600e3) + 1},
+		{name: "etcd at info", logs: generated(workload.EtcdInfo), size: size / 10, filesOfNode: int(size/600e3) + 1},
 	}
 }
 

@@ -7,7 +7,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 // An input is a kind of logs, of any size.
@@ -26,29 +26,29 @@ var inputs = []input{
 	{"etcd, no quorum", recorded("etcd-two-killed", nil), countByKey("msg")},
 	{"Consul, a dead peer", recorded("consul-follower-killed", nil), countByKey("@message")},
 	{"NATS, a dead peer", recorded("nats-follower-killed", nil), countByText(42)},
-	{"a journal, 2 % of it etcd's", recorded("etcd-follower-killed", loggen.Recording.InJournal), countByText(33)},
+	{"a journal, 2 % of it etcd's", recorded("etcd-follower-killed", workload.Recording.InJournal), countByText(33)},
 	{"Kafka, 20 % of it KRaft's", func(o options, dir string) ([]string, int64, error) {
-		return loggen.KafkaServers().Prolong(dir, o.size)
+		return workload.KafkaServers().Prolong(dir, o.size)
 	}, countByText(27)},
-	{"generated etcd at info", generated(loggen.EtcdInfo), countByKey("msg")},
-	{"generated etcd at debug", generated(loggen.EtcdDebug), countByKey("msg")},
-	{"generated Ready-loop text", generated(loggen.ReadyLoop), countByText(29)},
-	{"generated events", generated(loggen.Events), countByKey("kind")},
-	{"generated slog JSON", generated(loggen.Slog), countByKey("msg")},
+	{"generated etcd at info", generated(workload.EtcdInfo), countByKey("msg")},
+	{"generated etcd at debug", generated(workload.EtcdDebug), countByKey("msg")},
+	{"generated Ready-loop text", generated(workload.ReadyLoop), countByText(29)},
+	{"generated events", generated(workload.Events), countByKey("kind")},
+	{"generated slog JSON", generated(workload.Slog), countByKey("msg")},
 	{"generated calls, one cluster", generatedCalls(1), countCalls},
 	{"generated calls, 64 clusters", generatedCalls(64), countCalls},
 	{"generated statements, healthy", generatedIncidents(0), countByKey("msg")},
 	{"generated statements, 1 incident", generatedIncidents(1), countByKey("msg")},
 	{"generated statements, 100 incidents", generatedIncidents(100), countByKey("msg")},
 	{"generated statements, 1,000 incidents", generatedIncidents(1000), countByKey("msg")},
-	{"generated statements, many groups", generated(loggen.Statements), countByKey("msg")},
+	{"generated statements, many groups", generated(workload.Statements), countByKey("msg")},
 	{"generated statements, through a mapping", mappedStatements, countByKey("msg")},
 }
 
 // recorded prolongs a recording of a real cluster, after an edit if there is one.
-func recorded(name string, edit func(loggen.Recording) loggen.Recording) writer {
+func recorded(name string, edit func(workload.Recording) workload.Recording) writer {
 	return func(o options, dir string) ([]string, int64, error) {
-		r, err := loggen.ReadRecording(filepath.Join(o.recordings, name))
+		r, err := workload.ReadRecording(filepath.Join(o.recordings, name))
 		if err != nil {
 			return nil, 0, fmt.Errorf("%w (hint: run this at the root of the repository, or give -recordings)", err)
 		}
@@ -59,7 +59,7 @@ func recorded(name string, edit func(loggen.Recording) loggen.Recording) writer 
 	}
 }
 
-func generated(form loggen.Form) writer {
+func generated(form workload.Form) writer {
 	return func(o options, dir string) ([]string, int64, error) {
 		files, stats, err := generate(o, form, dir)
 		return files, stats.Bytes, err
@@ -74,7 +74,7 @@ var statementMapping []byte
 
 // mappedStatements writes statements, and a mapping that takes all of them from their own reader.
 func mappedStatements(o options, dir string) ([]string, int64, error) {
-	files, size, err := generated(loggen.Statements)(o, dir)
+	files, size, err := generated(workload.Statements)(o, dir)
 	if err == nil {
 		err = os.WriteFile(filepath.Join(dir, mappingName), statementMapping, 0o600)
 	}
@@ -85,7 +85,7 @@ func mappedStatements(o options, dir string) ([]string, int64, error) {
 func generatedCalls(clusters int) writer {
 	return func(o options, dir string) ([]string, int64, error) {
 		path := filepath.Join(dir, "trace.log")
-		stats, err := loggen.WriteCallFile(loggen.Config{Seed: 1, Groups: clusters, Size: o.size}, path)
+		stats, err := workload.WriteCallFile(workload.Config{Seed: 1, Groups: clusters, Size: o.size}, path)
 		return []string{path}, stats.Bytes, err
 	}
 }
@@ -102,7 +102,7 @@ func generatedIncidents(n int) writer {
 			return nil, 0, err
 		}
 
-		size, err := loggen.WriteIncidents(f, min(n, int(o.size/loggen.IncidentSize)), o.size)
+		size, err := workload.WriteIncidents(f, min(n, int(o.size/workload.IncidentSize)), o.size)
 		return []string{path}, size, errors.Join(err, f.Close())
 	}
 }

@@ -33,7 +33,7 @@ import (
 	"strings"
 	"syscall"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 func main() {
@@ -125,11 +125,11 @@ func bench(ctx context.Context, args []string, stdout, stderr io.Writer) error {
 
 // measureSpeed compares analyze with other tools, and the forms of logs with each other.
 func (r *result) measureSpeed(ctx context.Context, o options, dir string, stderr io.Writer) (err error) {
-	for _, form := range []loggen.Form{loggen.Events, loggen.ReadyLoop} {
+	for i, form := range []workload.Form{workload.Events, workload.ReadyLoop} {
 		if o.forms {
 			break
 		}
-		m, err := measureForm(ctx, o, form, filepath.Join(dir, strconv.Itoa(int(form))), stderr)
+		m, err := measureForm(ctx, o, form, filepath.Join(dir, strconv.Itoa(i)), stderr)
 		if err != nil {
 			return err
 		}
@@ -192,25 +192,8 @@ func build(ctx context.Context, dir string) (string, error) {
 }
 
 // generate writes one log for each node.
-func generate(o options, form loggen.Form, dir string) (files []string, stats loggen.Stats, err error) {
-	if err := os.MkdirAll(dir, 0o700); err != nil {
-		return nil, stats, err
-	}
-
-	var outs [loggen.Nodes + 1]*os.File
-	for id := 1; id <= loggen.Nodes; id++ {
-		name := filepath.Join(dir, fmt.Sprintf("node%d.log", id))
-		f, err := os.Create(name)
-		if err != nil {
-			return nil, stats, err
-		}
-		defer f.Close()
-		outs[id] = f
-		files = append(files, name)
-	}
-
-	stats, err = loggen.Write(loggen.Config{Seed: 1, Form: form, Groups: o.groups, Size: o.size}, func(id int) io.Writer { return outs[id] })
-	return files, stats, err
+func generate(o options, form workload.Form, dir string) (files []string, stats workload.Stats, err error) {
+	return workload.WriteFiles(workload.Config{Seed: 1, Form: form, Groups: o.groups, Size: o.size}, dir)
 }
 
 // sampleSize limits the input of jq, which needs a second for this much.
@@ -247,7 +230,7 @@ func sample(file, to string) (size int64, err error) {
 }
 
 // measureForm generates logs of a form and runs the commands on them.
-func measureForm(ctx context.Context, o options, form loggen.Form, dir string, stderr io.Writer) (m formResult, err error) {
+func measureForm(ctx context.Context, o options, form workload.Form, dir string, stderr io.Writer) (m formResult, err error) {
 	fmt.Fprintf(stderr, "bench: writing %d MB of %v\n", o.size/1e6, form)
 	defer os.RemoveAll(dir)
 	files, stats, err := generate(o, form, dir)
@@ -256,7 +239,7 @@ func measureForm(ctx context.Context, o options, form loggen.Form, dir string, s
 	}
 	m = formResult{Form: form.String(), Bytes: stats.Bytes, Lines: stats.Lines, bar: 0.06}
 	needle := `"kind":"received"`
-	if form == loggen.ReadyLoop {
+	if form == workload.ReadyLoop {
 		needle, m.bar = "Received Raft message", 0.07
 	}
 
@@ -271,7 +254,7 @@ func measureForm(ctx context.Context, o options, form loggen.Form, dir string, s
 	} else {
 		m.Notes = append(m.Notes, "grep is not installed here")
 	}
-	if form == loggen.Events {
+	if form == workload.Events {
 		if _, err := exec.LookPath("jq"); err == nil {
 			name := filepath.Join(dir, "sample.log")
 			size, err := sample(files[0], name)

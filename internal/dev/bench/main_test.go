@@ -14,8 +14,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 )
 
 // With fakeVariable set, the test binary acts as raftdiag and counts lines as events. The value selects its behaviour.
@@ -130,8 +130,8 @@ func TestParseSize(t *testing.T) {
 
 func TestSample(t *testing.T) {
 	dir := t.TempDir()
-	files, stats, err := generate(options{size: 1e6, groups: 4}, loggen.Events, filepath.Join(dir, "logs"))
-	if err != nil || len(files) != loggen.Nodes || stats.Bytes < 1e6 {
+	files, stats, err := generate(options{size: 1e6, groups: 4}, workload.Events, filepath.Join(dir, "logs"))
+	if err != nil || len(files) != workload.Nodes || stats.Bytes < 1e6 {
 		t.Fatalf("%v, %+v, %v", files, stats, err)
 	}
 	to := filepath.Join(dir, "sample")

@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 // A run's directory has these.
@@ -32,7 +32,7 @@ type paperRun struct {
 	Seed     uint64 // of its ordinary.Stress
 	*ordinary.StressTruth
 
-	logs statementlog.Logs
+	logs simapp.Logs
 }
 
 // measurePaper draws a sample of runs, and grades them.
@@ -125,7 +125,7 @@ func (r *paperRun) save(dir string) error {
 	if err := os.MkdirAll(filepath.Join(dir, logsDir), 0o777); err != nil {
 		return err
 	}
-	for _, f := range statementlog.Plain().Write(r.logs) {
+	for _, f := range simapp.Plain().Write(r.logs) {
 		if err := os.WriteFile(filepath.Join(dir, logsDir, f.Name), f.Data, 0o666); err != nil {
 			return err
 		}

@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 // After its scenario, a run with a bug lasts for this many of the longest election timeouts, and for this many writes. That is
@@ -27,7 +27,7 @@ type BugRun struct {
 	// IsHarmHidden is set if the program lacks the statements that would show its failing writes or its stalled member.
 	IsHarmHidden bool
 
-	Files func() []statementlog.File // prints the logs, which takes longer than the run
+	Files func() []simapp.File // prints the logs, which takes longer than the run
 
 	hasEarlierRuns bool
 }
@@ -56,7 +56,7 @@ func RunPlain(bug paperraft.Bug, isOn bool) *BugRun {
 
 	r := &BugRun{Bug: bug, IsOn: isOn}
 	_, logs := r.simulate(c, conf, 0)
-	r.Files = func() []statementlog.File { return statementlog.Plain().Write(logs) }
+	r.Files = func() []simapp.File { return simapp.Plain().Write(logs) }
 	return r
 }
 
@@ -64,11 +64,11 @@ func RunPlain(bug paperraft.Bug, isOn bool) *BugRun {
 func RunBug(ctx context.Context, bug paperraft.Bug, isOn bool, seed uint64) (*BugRun, error) {
 	r := &BugRun{Bug: bug, IsOn: isOn}
 	c := drawFor(bug.Scenario, seed)
-	placed := statementlog.DrawPlacements(seed) | c.hiddenPlacements()
+	placed := simapp.DrawPlacements(seed) | c.hiddenPlacements()
 
 	// A node without a log has nothing to replay.
 	if bug.Scenario == paperraft.FollowerRestarts {
-		placed &^= statementlog.StartAfterReplay
+		placed &^= simapp.StartAfterReplay
 	}
 
 	var last *paperraft.Run
@@ -78,7 +78,7 @@ func RunBug(ctx context.Context, bug paperraft.Bug, isOn bool, seed uint64) (*Bu
 
 		// The earlier runs in the same files are from before the mistake was made.
 		if this != main {
-			return outcomeOf(statementlog.SimulatePaper(conf, placed)), nil
+			return outcomeOf(simapp.SimulatePaper(conf, placed)), nil
 		}
 		run, logs := r.simulate(this, conf, placed)
 		last = run
@@ -95,13 +95,13 @@ func RunBug(ctx context.Context, bug paperraft.Bug, isOn bool, seed uint64) (*Bu
 }
 
 // simulate plays the bug's scenario in place of the fault of c, and sets the harm and the story.
-func (r *BugRun) simulate(c *Conditions, conf paperraft.Config, placed statementlog.Placements) (*paperraft.Run, statementlog.Logs) {
+func (r *BugRun) simulate(c *Conditions, conf paperraft.Config, placed simapp.Placements) (*paperraft.Run, simapp.Logs) {
 	conf.Scenario, conf.ScenarioAt = r.Bug.Scenario, c.FaultAt
 	if r.IsOn {
 		conf.Bug = r.Bug.Rule
 	}
 
-	run, logs := statementlog.SimulatePaper(conf, placed)
+	run, logs := simapp.SimulatePaper(conf, placed)
 	r.Harm = run.Harm()
 	r.Story = fmt.Sprintf("%v at %v; %v\n%+v, statements %v", conf.Scenario, conf.ScenarioAt, c, conf.Dialect, placed)
 	if c.Hidden != nil {

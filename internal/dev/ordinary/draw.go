@@ -32,7 +32,7 @@ const (
 	beatsPerWrite    = 60  // at most, on average: a cluster with one write a minute has a heartbeat a second
 )
 
-// Each aspect has a random stream of its own, apart from those of the simulators and of statementlog.
+// Each aspect has a random stream of its own, apart from those of the simulators and of simapp.
 const (
 	clusterStream = iota + 200
 	scheduleStream

@@ -14,7 +14,7 @@ import (
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/lab"
 )
 
@@ -38,7 +38,7 @@ func simulateEtcd(ctx context.Context, c, main *Conditions) (*outcome, error) {
 	}
 
 	o := c.summarizeEtcd(run)
-	o.logs = statementlog.FromEtcd(run, 0)
+	o.logs = simapp.FromEtcd(run, 0)
 	o.program = fmt.Sprintf("pre-vote %t, check quorum %t, asynchronous writes %t, streams %t, faults %v",
 		conf.PreVote, conf.CheckQuorum, conf.AsyncWrites, conf.Virtual.Streams, conf.Disruptions)
 	return o, nil
@@ -112,7 +112,7 @@ func (c *Conditions) summarizeEtcd(run *lab.Run) *outcome {
 	o.lastCommit = why.LastCommit.At.Sub(truth.Start)
 	o.wait = truth.End.Sub(findOldestDemand(truth, why.LastCommit))
 
-	o.clock = func(node statementlog.NodeID, at time.Duration) time.Time {
+	o.clock = func(node simapp.NodeID, at time.Duration) time.Time {
 		if v.Clock == nil {
 			return truth.Start.Add(at)
 		}

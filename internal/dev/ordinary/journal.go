@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -23,8 +23,8 @@ type Flaw struct {
 // A JournaledRun is the paper's Raft under a simulated raftdiag stress.
 type JournaledRun struct {
 	Journal []journal.Record
-	Files   []statementlog.File // of the run's folder: a log for each node, and then the journal
-	Names   map[string]string   // of the process of each node, by its name in the logs
+	Files   []simapp.File     // of the run's folder: a log for each node, and then the journal
+	Names   map[string]string // of the process of each node, by its name in the logs
 
 	Election time.Duration // the longest election timeout
 	Story    string        // its steps and its program, for a failed test
@@ -44,16 +44,16 @@ func RunJournaled(flaw Flaw, seed uint64) (*JournaledRun, error) {
 	flaw.apply(rng, &conf, &plan)
 
 	// The logs must not invent calls of clients that the journal lacks, or accepts of the heartbeats of a deposed leader that resumes.
-	const unfit = inventingPlacements | statementlog.ForwardedWrites | statementlog.RefusedWrites | statementlog.ZeroHeartbeats
-	var placed statementlog.Placements
+	const unfit = inventingPlacements | simapp.ForwardedWrites | simapp.RefusedWrites | simapp.ZeroHeartbeats
+	var placed simapp.Placements
 	if oneIn(rng, 2) {
-		placed = statementlog.DrawPlacements(seed) &^ unfit
+		placed = simapp.DrawPlacements(seed) &^ unfit
 	}
 
 	run, records := paperraft.SimulateStress(conf, plan)
 	r := &JournaledRun{Journal: records, Names: map[string]string{}, Election: c.longestElection()}
 	r.Story = fmt.Sprintf("%+v; bug %q from %v; %v; statements %v", plan, conf.Bug, conf.BugFrom, run.Config, placed)
-	r.printLogs(conf.Nodes, statementlog.OfPaper(run, placed))
+	r.printLogs(conf.Nodes, simapp.OfPaper(run, placed))
 	return r, r.printJournal()
 }
 
@@ -96,15 +96,15 @@ func (f Flaw) apply(rng *rand.Rand, c *paperraft.Config, plan *paperraft.StressP
 	}
 }
 
-func (r *JournaledRun) printLogs(nodes int, logs statementlog.Logs) {
-	printed, end := statementlog.Plain().Write(logs), &r.Journal[len(r.Journal)-1]
+func (r *JournaledRun) printLogs(nodes int, logs simapp.Logs) {
+	printed, end := simapp.Plain().Write(logs), &r.Journal[len(r.Journal)-1]
 	for id := 1; id <= nodes; id++ {
 		name := paperraft.ProcessName(paperraft.NodeID(id))
 		r.Names[fmt.Sprint(id)] = name
 
 		// A node that was never started has an empty log.
-		var f statementlog.File
-		if i := slices.IndexFunc(logs, func(l statementlog.Log) bool { return int(l.Node) == id }); i >= 0 {
+		var f simapp.File
+		if i := slices.IndexFunc(logs, func(l simapp.Log) bool { return int(l.Node) == id }); i >= 0 {
 			f = printed[i]
 		}
 		f.Name = journal.LogOf("", name)
@@ -123,6 +123,6 @@ func (r *JournaledRun) printJournal() error {
 			return fmt.Errorf("print the journal: %w", err)
 		}
 	}
-	r.Files = append(r.Files, statementlog.File{Name: journal.FileName, Data: text.Bytes()})
+	r.Files = append(r.Files, simapp.File{Name: journal.FileName, Data: text.Bytes()})
 	return nil
 }

@@ -8,7 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 func simulatePaper(_ context.Context, c, main *Conditions) (*outcome, error) {
@@ -16,7 +16,7 @@ func simulatePaper(_ context.Context, c, main *Conditions) (*outcome, error) {
 	if c.HasFault() {
 		conf.Faults = append(conf.Faults, c.drawPaperFault(stream(c.Seed, faultStream), conf.Dialect))
 	}
-	return outcomeOf(statementlog.SimulatePaper(conf, main.hiddenPlacements())), nil
+	return outcomeOf(simapp.SimulatePaper(conf, main.hiddenPlacements())), nil
 }
 
 // paperConfig returns the run under c without its fault. The program and the clocks are those of main.
@@ -38,14 +38,14 @@ func (c *Conditions) paperConfig(main *Conditions) paperraft.Config {
 }
 
 // hiddenPlacements tells the simulator whether match indexes are logged, which its truth has to know.
-func (c *Conditions) hiddenPlacements() statementlog.Placements {
+func (c *Conditions) hiddenPlacements() simapp.Placements {
 	if c.Hidden == stage.Progress {
-		return statementlog.NoProgress
+		return simapp.NoProgress
 	}
 	return 0
 }
 
-func outcomeOf(run *paperraft.Run, logs statementlog.Logs) *outcome {
+func outcomeOf(run *paperraft.Run, logs simapp.Logs) *outcome {
 	o := summarizePaper(run)
 	o.logs = logs
 	o.program = fmt.Sprintf("%+v, faults %v", run.Dialect, run.Faults)
@@ -102,7 +102,7 @@ func (c *Conditions) drawPaperFault(rng *rand.Rand, d paperraft.Dialect) paperra
 func summarizePaper(run *paperraft.Run) *outcome {
 	truth := run.Truth()
 	o := &outcome{end: run.End, wait: truth.Wait, points: truth.Points, touched: truth.Touched, isMatchHidden: truth.Open != nil}
-	o.clock = func(node statementlog.NodeID, at time.Duration) time.Time {
+	o.clock = func(node simapp.NodeID, at time.Duration) time.Time {
 		return run.Clock(paperraft.NodeID(node), at)
 	}
 

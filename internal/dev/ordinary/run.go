@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 // A Simulator is one of the simulated Rafts.
@@ -22,11 +22,11 @@ func Simulators() []Simulator { return []Simulator{{"paper", simulatePaper}, {"e
 
 // An outcome is what a simulator recorded, in terms that apply to any Raft.
 type outcome struct {
-	logs    statementlog.Logs // complete
-	program string            // with its fault, for a failed test
+	logs    simapp.Logs // complete
+	program string      // with its fault, for a failed test
 
 	// clock returns what a node's clock shows at a time of the run.
-	clock func(node statementlog.NodeID, at time.Duration) time.Time
+	clock func(node simapp.NodeID, at time.Duration) time.Time
 
 	end        time.Duration
 	silence    time.Duration // from the last line of any node to the end
@@ -48,7 +48,7 @@ type Run struct {
 	Truth   *Truth
 	Program string // with its fault, for a failed test
 
-	logs []statementlog.Logs // of each run in the files, as the program prints them
+	logs []simapp.Logs // of each run in the files, as the program prints them
 }
 
 // Run simulates the conditions.
@@ -59,7 +59,7 @@ func (s Simulator) Run(ctx context.Context, c *Conditions) (*Run, error) {
 	}
 
 	logs, isStallSampled := c.thin(o)
-	r := &Run{Conditions: c, Truth: c.findTruth(o, isStallSampled), Program: o.program, logs: []statementlog.Logs{logs}}
+	r := &Run{Conditions: c, Truth: c.findTruth(o, isStallSampled), Program: o.program, logs: []simapp.Logs{logs}}
 
 	// The next run starts as soon as a test has cleaned up, or when someone starts it again.
 	gap := pick(stream(c.Seed, logStream), 50*time.Millisecond, 2*time.Second, time.Minute)
@@ -81,18 +81,18 @@ func (s Simulator) Run(ctx context.Context, c *Conditions) (*Run, error) {
 
 // thin returns the logs without the hidden statement and the lines that the sampler drops. isStallSampled is set if it
 // dropped any since a round trip before the last commit.
-func (c *Conditions) thin(o *outcome) (logs statementlog.Logs, isStallSampled bool) {
+func (c *Conditions) thin(o *outcome) (logs simapp.Logs, isStallSampled bool) {
 	for _, log := range o.logs {
-		lines := slices.DeleteFunc(log.Lines, func(l *statementlog.Line) bool { return c.Hidden != nil && l.Stage == c.Hidden })
+		lines := slices.DeleteFunc(log.Lines, func(l *simapp.Line) bool { return c.Hidden != nil && l.Stage == c.Hidden })
 		lines, lastDropped := c.Sampler.sample(lines)
-		logs = append(logs, statementlog.Log{Node: log.Node, Lines: lines})
+		logs = append(logs, simapp.Log{Node: log.Node, Lines: lines})
 
 		isStallSampled = isStallSampled || lastDropped.After(o.clock(log.Node, o.lastCommit-c.slowestRoundTrip()))
 	}
 	return logs, isStallSampled
 }
 
-func shift(logs statementlog.Logs, by time.Duration) statementlog.Logs {
+func shift(logs simapp.Logs, by time.Duration) simapp.Logs {
 	for _, log := range logs {
 		for _, l := range log.Lines {
 			l.Time = l.Time.Add(by)
@@ -102,14 +102,14 @@ func shift(logs statementlog.Logs, by time.Duration) statementlog.Logs {
 }
 
 // Files prints the logs as slog's JSON. Each run is appended to the files of the one before.
-func (r *Run) Files() (files []statementlog.File) {
+func (r *Run) Files() (files []simapp.File) {
 	// Other notations and prefixes yield the same events, and take several times as long to read.
-	drawn, style := statementlog.DrawStyle(r.Seed, r.logs[len(r.logs)-1]), statementlog.Plain()
+	drawn, style := simapp.DrawStyle(r.Seed, r.logs[len(r.logs)-1]), simapp.Plain()
 	style.Layout, style.Naming, style.Messages = drawn.Layout, drawn.Naming, drawn.Messages
 
 	for _, logs := range r.logs {
 		for _, f := range style.Write(logs) {
-			i := slices.IndexFunc(files, func(old statementlog.File) bool { return old.Name == f.Name })
+			i := slices.IndexFunc(files, func(old simapp.File) bool { return old.Name == f.Name })
 			if i < 0 {
 				files = append(files, f)
 				continue
@@ -122,4 +122,4 @@ func (r *Run) Files() (files []statementlog.File) {
 }
 
 // Logs returns the statements of each run in the files, in the order of time.
-func (r *Run) Logs() []statementlog.Logs { return r.logs }
+func (r *Run) Logs() []simapp.Logs { return r.logs }

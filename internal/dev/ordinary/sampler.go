@@ -4,7 +4,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 // A Sampler drops frequent lines without a notice, as zap's does. Of the lines of one node with one text, it keeps the First in
@@ -14,7 +14,7 @@ type Sampler struct {
 }
 
 // sample returns the lines that are kept, and the time of the last that is not.
-func (s Sampler) sample(lines []*statementlog.Line) (kept []*statementlog.Line, lastDropped time.Time) {
+func (s Sampler) sample(lines []*simapp.Line) (kept []*simapp.Line, lastDropped time.Time) {
 	if s == (Sampler{}) {
 		return lines, lastDropped
 	}

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/statementlog"
+	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 )
 
 // healingScenarios leave all members running, so that the right answer on a correct program is OK or RECOVERED.
@@ -16,7 +16,7 @@ var healingScenarios = []paperraft.Scenario{
 }
 
 // inventingPlacements derive lines from others as a correct program would, and so would misstate what a broken one did.
-const inventingPlacements = statementlog.DoneBeforeCommit | statementlog.AppliedAtHandOver | statementlog.StartAfterReplay
+const inventingPlacements = simapp.DoneBeforeCommit | simapp.AppliedAtHandOver | simapp.StartAfterReplay
 
 // A Stress is a run of the paper's Raft under concurrent writes. A leader and a follower are killed and restarted, nodes are
 // paused, a scenario is played, and then nothing disturbs the cluster.
@@ -24,7 +24,7 @@ type Stress struct {
 	Config paperraft.Config
 
 	conditions *Conditions
-	placed     statementlog.Placements
+	placed     simapp.Placements
 }
 
 // DrawStress returns the cluster, the program and the schedule of a seed.
@@ -53,7 +53,7 @@ func DrawStress(seed uint64) *Stress {
 	s.Config.Scenario, s.Config.ScenarioAt = scenario, at
 	s.Config.WriteEvery = c.election() // these go on if the run is extended
 	if oneIn(rng, 2) {
-		s.placed = statementlog.DrawPlacements(seed) &^ inventingPlacements
+		s.placed = simapp.DrawPlacements(seed) &^ inventingPlacements
 	}
 	return s
 }
@@ -102,7 +102,7 @@ func DrawBacklogs(seed uint64) *Stress {
 	c.Dialect.KeepsOrder = oneIn(rng, 4)
 
 	// This placement prints each heartbeat as accepted, which would be a breach for those of a deposed leader.
-	s.placed &^= statementlog.ZeroHeartbeats
+	s.placed &^= simapp.ZeroHeartbeats
 
 	// It is mostly the leader, so that most nodes come to have a backlog with an election in it.
 	at := (warmUpElections + 1) * longest
@@ -153,15 +153,15 @@ type StressTruth struct {
 }
 
 // Run returns the truth and the statements. The truth is nil if a mutant ran without end.
-func (s *Stress) Run() (*StressTruth, statementlog.Logs) {
-	run, logs := statementlog.SimulatePaper(s.Config, s.placed)
+func (s *Stress) Run() (*StressTruth, simapp.Logs) {
+	run, logs := simapp.SimulatePaper(s.Config, s.placed)
 	if run.IsRunaway {
 		return nil, nil
 	}
 	return s.findTruth(run, logs), logs
 }
 
-func (s *Stress) findTruth(run *paperraft.Run, logs statementlog.Logs) *StressTruth {
+func (s *Stress) findTruth(run *paperraft.Run, logs simapp.Logs) *StressTruth {
 	h, o := run.Harm(), run.Outcome()
 	t := &StressTruth{Harm: h, Outcome: o, PrintsFromZero: run.Logging.FromZero}
 	t.Story = fmt.Sprintf("%v; %v at %v; %+v; %+v; statements %v", run.Config, run.Scenario, run.ScenarioAt, run.Phases, run.Server, s.placed)

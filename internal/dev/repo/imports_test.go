@@ -300,7 +300,7 @@ func TestImportsRejectsViolations(t *testing.T) {
 	const judges = "hypotheses/internal/"
 
 	for _, c := range []struct{ pkg, imported string }{
-		{"cmd/raftdiag", "internal/dev/loggen"},
+		{"cmd/raftdiag", "internal/dev/workload"},
 		{"report/screen", "hypotheses"},
 		{"timeline", "parser"},
 		{"hypotheses", "parser"},

@@ -14,7 +14,7 @@ import (
 	"github.com/tidwall/gjson"
 	"pgregory.net/rapid"
 
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -250,7 +250,7 @@ func TestDecodeEventDoesNotAllocate(t *testing.T) {
 // benchmarkLines gives the lines of a large log, and their mean length.
 func benchmarkLines(b *testing.B) (lines [][]byte, size int64) {
 	var log bytes.Buffer
-	if _, err := loggen.Write(loggen.Config{Size: 16 << 20}, func(int) io.Writer { return &log }); err != nil {
+	if _, err := workload.Write(workload.Config{Size: 16 << 20}, func(int) io.Writer { return &log }); err != nil {
 		b.Fatal(err)
 	}
 	tail := log.Bytes()[log.Len()/2:]

@@ -8,13 +8,11 @@
 package main
 
 import (
-	"bufio"
 	"bytes"
 	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -22,7 +20,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/bench/peak"
-	"github.com/raftdiag/raftdiag/internal/dev/loggen"
+	"github.com/raftdiag/raftdiag/internal/dev/workload"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -51,7 +49,8 @@ func measure() (err error) {
 		defer func() { err = errors.Join(err, os.RemoveAll(*dir)) }()
 	}
 
-	logs, stats, err := generate(filepath.Join(*dir, "logs"), loggen.Config{Size: *size, Groups: *groups / *cells}, *cells)
+	config := workload.Config{Size: *size, Cells: *cells, Groups: *groups / *cells}
+	logs, stats, err := workload.WriteFiles(config, filepath.Join(*dir, "logs"))
 	if err != nil {
 		return err
 	}
@@ -96,30 +95,6 @@ func measure() (err error) {
 
 	m.print(*runs)
 	return nil
-}
-
-// generate writes one log per node into dir.
-func generate(dir string, c loggen.Config, cells int) (names []string, stats loggen.Stats, err error) {
-	if err := os.MkdirAll(dir, 0o777); err != nil {
-		return nil, stats, err
-	}
-
-	var files []*os.File
-	var buffers []*bufio.Writer
-	var opened error
-	stats, err = loggen.WriteCells(c, cells, func(id int) io.Writer {
-		f, ferr := os.Create(filepath.Join(dir, fmt.Sprintf("node%02d.log", id)))
-		opened = errors.Join(opened, ferr)
-		files, names = append(files, f), append(names, f.Name())
-		buffers = append(buffers, bufio.NewWriterSize(f, 1<<20))
-		return buffers[len(buffers)-1]
-	})
-
-	err = errors.Join(opened, err)
-	for i, f := range files {
-		err = errors.Join(err, buffers[i].Flush(), f.Close())
-	}
-	return names, stats, err
 }
 
 type meter struct {
