@@ -324,11 +324,11 @@ func listUnread(r *parser.Result) []hypotheses.Unread {
 		if d := r.Damage(in.Source); d != parser.NoDamage && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, CutEnds: d == parser.CutEnds, CutStarts: d == parser.CutStarts})
 		} else if m := r.Records(in.Source).Unread; m.Lines > 0 {
-			out = append(out, hypotheses.Unread{Source: in.Source, Lines: m.Lines, Read: in.Events, Problem: m.Why})
+			out = append(out, hypotheses.Unread{Source: in.Source, Lines: m.Lines, Problem: m.Why})
 		} else if why := r.Verification(in.Source).Problem; why != "" && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, Unverified: why})
 		} else if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {
-			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n, Read: in.Events})
+			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n})
 		} else if n := r.FailedStart(in.Source); n > 0 {
 			out = append(out, hypotheses.Unread{Source: in.Source, LastError: n})
 		}
@@ -533,13 +533,10 @@ func recovered(err *error) {
 	}
 }
 
-// Between limits a report to a time range, as [hypotheses.Between] does.
-func Between(r *model.Report, since, until model.Stamp) { hypotheses.Between(r, since, until) }
-
-// Between is [Between] for the report on l. It also limits the latencies to the time range, which needs the logs.
+// Between is [hypotheses.Between] for the report on l. It also limits the latencies to the time range, which needs the logs.
 func (l *Logs) Between(r *model.Report, since, until model.Stamp) {
 	for i := range r.Groups {
 		hypotheses.LimitLatency(&r.Groups[i], r.Groups[i].Group, l.Timelines, since, until)
 	}
-	Between(r, since, until)
+	hypotheses.Between(r, since, until)
 }

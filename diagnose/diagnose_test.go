@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -68,20 +69,20 @@ func TestBetween(t *testing.T) {
 		return model.Stamp(stamp.UnixNano())
 	}
 	r := files(t)
-	diagnose.Between(r, at(*r.Groups[0].Episodes[0].Start), model.NoStamp)
+	hypotheses.Between(r, at(*r.Groups[0].Episodes[0].Start), model.NoStamp)
 	if *r.Verdict != model.Fault || !r.Ongoing {
 		t.Errorf("since its beginning: %s, %s", *r.Verdict, r.Headline)
 	}
 
 	// The log of m1 ends at 16:00:34, and that of m3 at 16:00:44.
 	r = files(t)
-	diagnose.Between(r, model.NoStamp, at("2026-11-25T16:00:40Z"))
+	hypotheses.Between(r, model.NoStamp, at("2026-11-25T16:00:40Z"))
 	if *r.Verdict != model.Undecided || !slices.Equal(r.Answer.Nodes, []string{"m1"}) || len(r.Groups[0].Episodes) != 0 {
 		t.Errorf("until one member is down: %s, %s", *r.Verdict, r.Headline)
 	}
 
 	r = files(t)
-	diagnose.Between(r, model.NoStamp, at("2026-11-25T16:00:30Z"))
+	hypotheses.Between(r, model.NoStamp, at("2026-11-25T16:00:30Z"))
 	if *r.Verdict != model.Healthy || r.Answer.State != model.Fine || r.Ongoing || len(r.Groups[0].Episodes) != 0 {
 		t.Errorf("until before it: %s, %s", *r.Verdict, r.Headline)
 	}

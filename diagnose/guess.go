@@ -105,7 +105,7 @@ func (l *Logs) withdraw(r *model.Report, summary, ask, badGuess string) {
 
 	// What the clients of a stress run have seen needs no reading of the logs.
 	if run := l.stressRun(); run != nil {
-		hypotheses.AddStress(r, run)
+		hypotheses.LeaveToJournal(r, run)
 	}
 }
 

@@ -151,7 +151,7 @@ func TestPostMortemOfHistory(t *testing.T) {
 	r := diagnoseText(t, log)
 	write := func() string {
 		var b strings.Builder
-		if err := errors.Join(report.Markdown(&b, r), report.JUnit(&b, r), report.Text(&b, r, report.Options{})); err != nil {
+		if err := errors.Join(report.PostMortem(&b, r, report.Options{}), report.JUnit(&b, r), report.Text(&b, r, report.Options{})); err != nil {
 			t.Fatal(err)
 		}
 		return b.String()

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
@@ -104,7 +105,7 @@ func TestSlowdownInEveryOutput(t *testing.T) {
 
 		var brief, full, markdown strings.Builder
 		for _, err := range []error{report.Brief(&brief, r, report.Options{Width: 80}), report.Text(&full, r, report.Options{}),
-			report.Markdown(&markdown, r)} {
+			report.PostMortem(&markdown, r, report.Options{})} {
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -129,7 +130,7 @@ func TestSlowdownInEveryOutput(t *testing.T) {
 			t.Errorf("%s: the last point of the plot has %+v", c.step, times)
 		}
 
-		diagnose.Between(r, model.NoStamp, model.Stamp(time.Date(2025, 10, 20, 10, 0, 5, 0, time.UTC).UnixNano()))
+		hypotheses.Between(r, model.NoStamp, model.Stamp(time.Date(2025, 10, 20, 10, 0, 5, 0, time.UTC).UnixNano()))
 		if s := r.Groups[0].Latency.Slowdown; s != nil {
 			t.Errorf("a report that ends before the slowdown has %+v", s)
 		}

@@ -4,9 +4,9 @@ import (
 	"iter"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -19,7 +19,7 @@ const rowsAround = 1 << 13
 
 // Messages adds the messages around the start of the main incident to the report, if the logs have messages and timestamps.
 func (l *Logs) Messages(r *model.Report) {
-	g := picture.Worst(r)
+	g := answer.MainGroup(r)
 	if g == nil || g.Verdict == model.Healthy || len(g.Ledgers.Pairs) == 0 {
 		return
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
@@ -25,7 +26,7 @@ func (l *Logs) PictureAs(r *model.Report, rec *picture.Recorder, logged string) 
 // Lanes sets the lanes of the report's worst group. It is much cheaper than Picture, which pairs the messages, and takes the
 // same rec.
 func (l *Logs) Lanes(r *model.Report, rec *picture.Recorder) {
-	if g := picture.Worst(r); g != nil {
+	if g := answer.MainGroup(r); g != nil {
 		whole := *r
 		whole.ShowsPayloads = true // they become a part of the report, which is masked when it is written
 		g.Lanes = l.draw(picture.Input{Report: &whole, Recorder: rec, IsOnlyLanes: true}).Lanes()
@@ -34,7 +35,7 @@ func (l *Logs) Lanes(r *model.Report, rec *picture.Recorder) {
 
 func (l *Logs) draw(in picture.Input) *picture.Model {
 	r := in.Report
-	in.Group, in.Node = picture.Worst(r), l.Node
+	in.Group, in.Node = answer.MainGroup(r), l.Node
 	if in.Group == nil {
 		return picture.Build(in)
 	}

@@ -129,7 +129,7 @@ func TestOutlivedWithoutTimestamps(t *testing.T) {
 func TestIncidentsWithoutTimestamps(t *testing.T) {
 	log := rewrite(newPaperLog().stall(2, true).heal().stall(1, true), timeOfLine, "")
 	var b strings.Builder
-	if err := report.Markdown(&b, diagnoseText(t, log)); err != nil {
+	if err := report.PostMortem(&b, diagnoseText(t, log), report.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	screenCase{says: []string{":263 | ? | DOWN | H2", ":1003** | **ongoing** | **DOWN** | **H3"}}.check(t, b.String())

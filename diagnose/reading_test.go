@@ -166,7 +166,7 @@ func TestReading(t *testing.T) {
 	}
 }
 
-// A log in words of its own is undecided. The draft changes nothing, and four corrected lines of it decide the stall.
+// A log in words of its own is undecided. A key with its usual meaning changes nothing, and four named texts decide the stall.
 func TestCorrection(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "all.log")
 	text := rewrite(newPaperLog().stall(2, true), `.*RequestVote.*\n`, "", ` term=\d+| prev_log_index=\d| leader_commit=\d`, "",
@@ -192,18 +192,11 @@ func TestCorrection(t *testing.T) {
 		return strings.Join(strings.Fields(b.String()), " ")
 	}
 
-	draft, err := parser.Learn(t.Context(), "mine", []string{log}, parser.Options{})
-	if err != nil {
-		t.Fatal(err)
-	}
-	screenCase{says: []string{"formats learn"}, lack: []string{"OK", "✗"}}.check(t, screenWith(draft))
+	const idle = "fields: {keys: {node: node}}"
+	screenCase{says: []string{"formats learn"}, lack: []string{"OK", "✗"}}.check(t, screenWith(idle))
 
-	name := func(stages ...string) string {
-		mapping := draft
-		for i, word := range []string{"push", "pull", "pong", "hear"} {
-			mapping = regexp.MustCompile(`(# )?"`+word+`": \S+`).ReplaceAllString(mapping, fmt.Sprintf("%q: %s", word, stages[i]))
-		}
-		return mapping
+	name := func(stages ...any) string {
+		return fmt.Sprintf("fields: {texts: {push: %s, pull: %s, pong: %s, hear: %s}}", stages...)
 	}
 	screenCase{says: []string{"DOWN H2"}}.check(t, screenWith(name("append_sent", "append_received", "response_sent", "response_received")))
 	formats, _ := (*parser.Described)(nil).WithMapping("mine.yaml", []byte("fields: {texts: {pong: committed}}"))

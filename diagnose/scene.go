@@ -13,7 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
-	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/report/scene"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -25,7 +24,7 @@ const mostScenes = 5
 // Scenes draws the findings of the answer of r from their evidence, the main one first. It returns nil for logs without messages and for
 // traces. o are the options of the report.
 func (l *Logs) Scenes(r *model.Report, o Options) []model.Scene {
-	g := picture.Worst(r)
+	g := answer.MainGroup(r)
 	if g == nil || l.Timelines.CountNodes(g.Group) > hypotheses.MostNodes {
 		return nil
 	}

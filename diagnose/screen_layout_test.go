@@ -81,12 +81,12 @@ func TestStepsBeforeAViolationAreCounted(t *testing.T) {
 	}
 	g := &r.Groups[0]
 	e := &g.Episodes[*r.Answer.Episode]
-	r.Answer.Hypotheses = nil
 	e.Followers, g.Violations = nil, []model.Violation{{Name: e.Causes[0].Name}}
 	e.Causes[0].Nodes = []string{*e.Leader}
+	hypotheses.Decide(r)
+
 	marks := ""
-	a, _ := hypotheses.AnswersOf(r).OfReport()
-	for _, h := range screen.New(r, a, g, screen.Options{}).Hypotheses {
+	for _, h := range screen.New(r, r.Answer, g, screen.Options{}).Hypotheses {
 		marks += h.Mark.Glyph()
 	}
 	if marks != "✓✓✓✗-" {

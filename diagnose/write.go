@@ -8,7 +8,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/picture"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/report/scene"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -17,7 +16,7 @@ import (
 // StuckWrite returns the write that the answer of r is about, or else the last committed write of its group. It returns nil if
 // the logs show no messages or no write. o are the options of the report.
 func (l *Logs) StuckWrite(r *model.Report, o Options) *report.WritePath {
-	g := picture.Worst(r)
+	g := answer.MainGroup(r)
 	if g == nil || len(g.Ledgers.Pairs) == 0 || l.Timelines.CountNodes(g.Group) > hypotheses.MostNodes {
 		return nil
 	}

@@ -30,8 +30,7 @@
 //	why/recent     holds each node's newest lines
 //	why/rules      tests the rules of the failed step on those lines; accounts/owed takes the first that is broken
 //
-// Two folders of internal/ hold no judge. conditions declares the target of the released alias [Explanation], and fromlogs has the tests
-// that start from log files.
+// The folder internal/fromlogs holds no judge, but the tests that start from log files.
 //
 // # This package
 //
@@ -39,6 +38,5 @@
 // servers.go runs the others, whose results the decision merges in; messages take precedence. unread.go, unknown_error.go and fatal_line.go
 // keep unrecognised lines from producing an all-clear.
 //
-// [Decide] then sets the answer. A caller that adds or removes groups calls [SetVerdict], and then Decide again. For a report that another
-// program has built, use report.Headlines.
+// [Decide] then sets the answer. A caller that adds or removes groups calls [SetVerdict], and then Decide again.
 package hypotheses

@@ -1,7 +1,6 @@
 package hypotheses
 
 import (
-	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
@@ -9,7 +8,7 @@ import (
 
 // An Explanation says in whole sentences what one line or one error means, whether it matters
 // and what to do first.
-type Explanation = released.Explanation
+type Explanation = conditions.Explanation
 
 // ExplainEvent explains the event of a line without the lines around it. packs are the user's, or nil.
 func ExplainEvent(e *model.Event, packs systems.Set) Explanation {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -73,7 +74,7 @@ func brief(r *model.Report) string {
 // briefAnswer returns the headline and the rows of the answer, and checks the laws of those.
 func briefAnswer(t *testing.T, r *model.Report) string {
 	Decide(r)
-	a, g := AnswersOf(r).OfReport()
+	a, g := answer.OfReport(r)
 	for _, breach := range corpus.CheckRows(a, g) {
 		t.Errorf("%s, below %q", breach, a.Headline)
 	}

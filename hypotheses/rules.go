@@ -2,6 +2,7 @@ package hypotheses
 
 import (
 	"slices"
+	"sync"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -68,10 +69,23 @@ func Rules() []Rule {
 	return describeRules(all, model.UnknownSystem)
 }
 
+// allRules lists the rules for every kind of program. One that applies to several libraries is listed for each.
+var allRules = sync.OnceValue(func() []Rule {
+	return slices.Concat(Rules(), ContractRules(), EtcdRules(), HashicorpRules(), ProbeRules())
+})
+
+// titleOfRule returns the title of the rule with a name, or "".
+func titleOfRule(name string) string {
+	if i := slices.IndexFunc(allRules(), func(r Rule) bool { return r.Name == name }); i >= 0 {
+		return allRules()[i].Title
+	}
+	return ""
+}
+
 // AllowableNames lists the rules and the impossible states that [Options.Allowed] can name. A hang or a data race is none:
 // it fails its test in any case.
 func AllowableNames() (names []string) {
-	for _, r := range slices.Concat(Rules(), ContractRules(), EtcdRules(), HashicorpRules(), ProbeRules()) {
+	for _, r := range allRules() {
 		if !slices.ContainsFunc(testfail.Rules, func(ofTest *rule.Rule) bool { return ofTest.Name == r.Name }) {
 			names = append(names, r.Name)
 		}

@@ -16,20 +16,19 @@ import (
 type Unread struct {
 	Source string
 	Lines  int64 // unrecognised lines
-	Read   int64 // recognised events
 
 	Problem string // if Lines look like Raft messages, why they were not read
 
-	Unverified string // why the reading of its lines is not verified; Lines and Read are not set
+	Unverified string // why the reading of its lines is not verified; Lines is not set
 
 	Nodeless string // if Lines were read but name no node, the failure that they show
 	Group    string // of those lines
 
-	Incomplete bool // its end could not be read; Lines and Read are not set
+	Incomplete bool // its end could not be read; Lines is not set
 
-	CutEnds, CutStarts bool // many lines have lost that part; Lines and Read are not set
+	CutEnds, CutStarts bool // many lines have lost that part; Lines is not set
 
-	LastError int64 // the line of the error with which it ends, before any line about Raft; Lines and Read are not set
+	LastError int64 // the line of the error with which it ends, before any line about Raft; Lines is not set
 }
 
 // judgeUnread adds results to each group of which a log is mostly unread. A log of no known node counts for all groups.

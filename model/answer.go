@@ -485,6 +485,9 @@ type Deviation struct {
 	Explains bool     `json:"explains"` // it can have caused the failure
 	Cause    *string  `json:"cause"`    // the name of the catalogue that fits it, or null
 
+	// RuleTitle is the requirement, as an imperative. Only the deviation that CI formats annotate has it.
+	RuleTitle string `json:"-"`
+
 	IsInvariant bool `json:"invariant,omitempty"` // the audit of the whole run found it
 
 	// Each of these is one or more whole sentences.

@@ -11,21 +11,16 @@ import (
 // A Format is something that Read understands: an envelope (when, who and
 // where a line was written) or a dialect (what its words mean). Any dialect
 // may occur in any envelope.
-type Format struct {
-	Name    string
-	Class   string // envelope or dialect
-	Doc     string
-	Samples []string
-}
+type Format = dialect.Format
 
 // Formats lists the built-in formats: first the dialects, including those of packs, then the envelopes.
 func Formats() []Format {
 	var dialects, envelopes []Format
 	for _, f := range dialect.CodedFormats() {
 		if f.Class == "dialect" {
-			dialects = append(dialects, Format(f))
+			dialects = append(dialects, f)
 		} else {
-			envelopes = append(envelopes, Format(f))
+			envelopes = append(envelopes, f)
 		}
 	}
 

@@ -24,7 +24,6 @@ type Coverage struct {
 	Formats []Share          // most lines first
 	Garbled int64            // lines that begin like a Raft line and cannot be read
 	Other   int64            // lines unrelated to Raft
-	Leases  int64            // those of Other that are about Kubernetes leases, which elect a controller without Raft
 	Missed  int64            // unrecognised lines that appear to be about Raft
 	Shapes  []Shape          // of the missed lines, the most frequent first
 	Program *systems.Program `json:",omitempty"` // set if nothing was recognised and the log is from a known program without Raft
@@ -186,8 +185,7 @@ func (c *coverageCounter) line(p *reader, line []byte) {
 	}
 
 	rec := p.openRecord(line)
-	if guess.IsAboutLease(rec) {
-		c.c.Leases++
+	if guess.IsAboutLease(rec) { // Kubernetes elects a controller with it, without Raft
 		c.c.Other++
 		return
 	}

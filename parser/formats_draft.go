@@ -29,10 +29,10 @@ func (r *Result) DraftMapping(ctx context.Context, name string, mask func(line s
 		d.addKind(k)
 	}
 
-	d.comment("", name+": what each kind of line means. Correct the rules, which are guesses. To add one, remove the # before it, "+
+	d.comment(name + ": what each kind of line means. Correct the rules, which are guesses. To add one, remove the # before it, " +
 		"replace the ? and turn each {_} that matters into a hole. Then run raftdiag check --format-file FILE LOG...")
-	d.comment("", "Meanings: "+listMeanings()+".")
-	d.comment("", "Holes: "+strings.Join(stage.HoleNames(), ", ")+". {_} skips a word, and {} any text.")
+	d.comment("Meanings: " + listMeanings() + ".")
+	d.comment("Holes: " + strings.Join(stage.HoleNames(), ", ") + ". {_} skips a word, and {} any text.")
 	d.WriteString("mapping:\n")
 	d.addHead(table)
 	d.WriteString("  rules:\n" + d.proposed.String() + d.others.String())
@@ -53,7 +53,7 @@ func listMeanings() string {
 
 // A mappingDraft is the section mapping of a format file.
 type mappingDraft struct {
-	draft
+	strings.Builder
 	read *Result
 	mask func(string) string
 
@@ -63,6 +63,20 @@ type mappingDraft struct {
 
 	hasNodes  bool // some rule captures the writer
 	isShifted bool
+}
+
+// comment writes text in lines of a terminal's width.
+func (d *mappingDraft) comment(text string) {
+	const width = 100
+	line := "#"
+	for word := range strings.FieldsSeq(text) {
+		if len(line)+len(word) >= width {
+			d.WriteString(line + "\n")
+			line = "#"
+		}
+		line += " " + word
+	}
+	d.WriteString(line + "\n")
 }
 
 // mostCommented limits the rules without a meaning. The table ranks the kinds, so further ones are chatter.
@@ -213,7 +227,7 @@ func (d *mappingDraft) addHead(table *kinds.Table) {
 	if name := filepath.Base(table.Logs[0]); !d.hasNodes && len(table.Logs) > 1 {
 		stem, _, _ := strings.Cut(name, ".log")
 		if at := firstNumber.FindStringIndex(stem); at != nil {
-			fmt.Fprintf(&d.draft, "  # file: %s  # the writer, spelled as its peers call it\n",
+			fmt.Fprintf(d, "  # file: %s  # the writer, spelled as its peers call it\n",
 				quoteYAML(stem[:at[0]]+"{node}"+name[at[1]:len(stem)]))
 		}
 	}
@@ -225,7 +239,7 @@ func (d *mappingDraft) addHead(table *kinds.Table) {
 		if i == 0 {
 			d.WriteString("  names:\n")
 		}
-		fmt.Fprintf(&d.draft, "    %s: %s\n", quoteYAML(joined.Name), quoteYAML(joined.Node))
+		fmt.Fprintf(d, "    %s: %s\n", quoteYAML(joined.Name), quoteYAML(joined.Node))
 	}
 }
 

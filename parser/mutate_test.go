@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
 	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
@@ -13,7 +12,7 @@ import (
 // TestMutated checks that truncated, spliced and corrupted sample lines cause no panic.
 func TestMutated(t *testing.T) {
 	lines := packtest.SampleLines(t)
-	for _, s := range envelope.Samples() {
+	for _, s := range packtest.LoggerSamples(t) {
 		lines = append(lines, s.Line)
 	}
 	r := rand.New(rand.NewSource(1))

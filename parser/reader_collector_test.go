@@ -11,12 +11,13 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/envelope"
 	"github.com/raftdiag/raftdiag/parser/internal/item"
+	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
 // TestCollectorEnvelopes opens what collectors put around lines, and reads a
 // Ready loop's line and a describer's after each.
 func TestCollectorEnvelopes(t *testing.T) {
-	for _, s := range envelope.CollectorSamples {
+	for _, s := range packtest.CollectorSamples(t) {
 		p := newReader()
 		p.Clock.Written = time.Date(2024, 6, 1, 12, 0, 0, 0, time.UTC)
 		r := envelope.Record{Msg: []byte(s.Line)}

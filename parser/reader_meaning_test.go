@@ -34,8 +34,7 @@ func readRecords(t *testing.T, path string, o Options, show func(*model.Event) s
 	return slices.Concat(lines, res.all[0].recordNotes(), res.all[0].badValueNotes())
 }
 
-// TestRecords runs testdata/records.txt: "read" prints the events of its lines, "map" sets a format file for the next one, and
-// "learn" drafts one.
+// TestRecords runs testdata/records.txt: "read" prints the events of its lines, and "map" sets a format file for the next one.
 func TestRecords(t *testing.T) { runRecordScript(t, "testdata/records.txt", showWithNames) }
 
 // TestDocumented runs such a script on the documented statements, and also prints each event's time.
@@ -58,8 +57,6 @@ func runRecordScript(t *testing.T, script string, show func(*model.Event) string
 		switch d.Cmd {
 		case "map":
 			o.Formats, err = ParseFormats("my.yaml", []byte(d.Input))
-		case "learn":
-			out, err = Learn(t.Context(), "mine", []string{path}, o)
 		default:
 			out = strings.Join(readRecords(t, path, o, show), "\n")
 			o.Formats = nil

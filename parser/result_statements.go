@@ -37,9 +37,6 @@ type Statement struct {
 
 	// MentionsRaft is set if it has a word or a key of messages or writes.
 	MentionsRaft bool `json:",omitempty"`
-
-	unknownType string
-	isNamed     bool
 }
 
 // A FieldUse is a key of a record, with dots if it is nested, and its meaning in a format file. An unused key has none.
@@ -262,7 +259,7 @@ func (r *Result) listStatements(s *source) (list []Statement) {
 	for _, t := range s.statements.list {
 		x := Statement{Text: t.Text, Label: t.Label, Kind: t.Meaning, Type: t.Message, Problem: t.Problem, Lines: t.lines,
 			Stages: Stages(t.Stages), IsVerified: t.IsVerified, IsRepeat: t.IsRepeat, IsDocumented: t.IsDocumented,
-			MentionsRaft: t.MentionsRaft, unknownType: t.UnknownType, isNamed: !t.IsImplied}
+			MentionsRaft: t.MentionsRaft}
 		x.Sample = r.rawLine(s, t.line)
 		for _, f := range t.Fields {
 			x.Fields = append(x.Fields, FieldUse(f))
@@ -295,8 +292,7 @@ func joinStatements(lists ...[]Statement) (joined []Statement) {
 		if _, ok := at[key]; !ok {
 			at[key] = len(joined)
 			joined = append(joined, Statement{Text: x.Text, Label: x.Label, Kind: x.Kind, Type: x.Type, Sample: x.Sample,
-				IsRepeat: x.IsRepeat, IsDocumented: x.IsDocumented, MentionsRaft: x.MentionsRaft,
-				unknownType: x.unknownType, isNamed: x.isNamed})
+				IsRepeat: x.IsRepeat, IsDocumented: x.IsDocumented, MentionsRaft: x.MentionsRaft})
 		}
 
 		sum := &joined[at[key]]

@@ -7,7 +7,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
@@ -31,7 +30,7 @@ type Input struct {
 
 	IsOnlyLanes bool // the model is for [Model.Lanes], and needs no screen, proof or diagram
 
-	// These need the logs, and are nil for a stored report.
+	// These need the logs, and may be nil.
 	Sequence func(*sequence.Subject) *sequence.Diagram // draws a write, or the answer's for nil
 	Text     func(model.Position) string               // rereads a line
 	Mask     func(line string) string                  // gives a line its [model.Quote.Masked]
@@ -41,10 +40,6 @@ type Input struct {
 	// Scenes draws the findings of an answer. hasWrite says that the page has its stuck write. It may be nil.
 	Scenes func(a *model.Answer, hasWrite bool) []model.Scene
 }
-
-// Worst returns the group that the report's answer is about. Without an answer it is the
-// group with the worst verdict, the first of several, or nil.
-func Worst(r *model.Report) *model.Group { return answer.MainGroup(r) }
 
 // A builder holds what the parts of the model share.
 type builder struct {
@@ -77,7 +72,7 @@ func buildWhole(in Input) *Model {
 
 	for _, g := range in.Report.Groups {
 		if !b.m.Unproven && b.m.Verdict == string(model.Healthy) {
-			b.m.Unproven = len(g.Nodes) > 0 && !report.SeesCommits(&g)
+			b.m.Unproven = len(g.Nodes) > 0 && !answer.SeesCommits(&g)
 		}
 		b.m.Groups = append(b.m.Groups, GroupRow{g.Group, string(g.Verdict), g.Summary, g.Alike})
 	}
@@ -124,13 +119,12 @@ func buildWhole(in Input) *Model {
 
 // head chooses the group to draw, and fills in its answer.
 func (b *builder) head() {
-	answers := hypotheses.AnswersOf(b.Report)
-	a, g := answers.OfReport()
+	a, g := answer.OfReport(b.Report)
 	if b.Group != nil && b.Group != g {
-		a, g = answers.OfGroup(b.Group), b.Group
+		a, g = answer.NewSource(b.Report).OfGroup(b.Group), b.Group
 	}
 	if g == nil {
-		g = Worst(b.Report)
+		g = answer.MainGroup(b.Report)
 	}
 
 	b.Group, b.answer, b.m.Rows = g, a, []Row{}

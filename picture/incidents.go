@@ -125,7 +125,7 @@ func (b *builder) quoteSequence(d *sequence.Diagram) {
 	})
 }
 
-// drawFromReport draws as much as the report itself holds, for stored reports and status outputs.
+// drawFromReport draws as much as the report itself holds, for an input without the logs.
 func (b *builder) drawFromReport(x *sequence.Subject) *sequence.Diagram {
 	if x == nil {
 		x = newSubject(answer.FindStall(b.answer, b.Group), b.answer.FailurePoint, b.answer.OpenPoints)

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -35,6 +36,20 @@ func TestJUnitFailsEachRunOnce(t *testing.T) {
 		if out := b.String(); strings.Count(out, "<failure ") != c.failures || strings.Contains(out, "<error ") {
 			t.Errorf("%v: want %d failures in\n%s", c.verdicts, c.failures, out)
 		}
+	}
+}
+
+func TestSARIFStatesTheBrokenRule(t *testing.T) {
+	rule := hypotheses.Rules()[0]
+	g := group("", model.Fault, "x")
+	g.Replay = &model.Replay{Deviations: []model.Deviation{{Rule: rule.Name, Explains: true, Summary: "Node 1 broke it."}}}
+
+	var b bytes.Buffer
+	if err := report.SARIF(&b, decided(run(model.Fault, "x", g)), report.Options{}); err != nil {
+		t.Fatal(err)
+	}
+	if want := "A program must meet this requirement: " + rule.Title; !strings.Contains(b.String(), want) {
+		t.Errorf("no %q in\n%s", want, &b)
 	}
 }
 

@@ -8,7 +8,7 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/redact"
 	"github.com/raftdiag/raftdiag/report/screen"
@@ -32,7 +32,7 @@ func Brief(w io.Writer, r *model.Report, o Options) error {
 		how.Program = program
 	}
 
-	a, g := hypotheses.AnswersOf(r).OfReport()
+	a, g := answer.OfReport(r)
 	if s := screen.New(r, a, g, how); s == nil {
 		p.nothingRead(r)
 	} else {

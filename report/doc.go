@@ -6,7 +6,7 @@
 // postmortem.go folds it below the first screen. sequence_text.go and sequence_mermaid.go draw the model of package sequence.
 //
 // The folders prepare what the outputs show: screen the first screen, sequence and scene the diagrams, and redact the masked copy.
-// Package screen imports neither the parser, the timelines nor the judges, so it cannot decide an answer.
+// None of these packages imports the parser, the timelines or the judges: they show the answers that a report has, and decide none.
 //
 // Everything that a report holds may have come from a log, so nothing in it is trusted: all text passes through
 // [Safe] and then through the escaping of its form.

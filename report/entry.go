@@ -16,18 +16,6 @@ import (
 // messageRows is the room for the messages of one entry: two thirds of a screen.
 const messageRows = 15
 
-// Entry writes, for each transcript that has an Entry, how far that entry got on each node, and its
-// messages with the resends grouped. Timeline lists every message.
-func Entry(w io.Writer, transcripts []model.Transcript, o Options) error {
-	var view TimelineView
-	for i := range transcripts {
-		if t := &transcripts[i]; t.Entry != nil {
-			view.Parts = append(view.Parts, TimelinePart{Transcript: t, Write: NewWritePath(t, nil, WriteSelected)})
-		}
-	}
-	return view.WriteEntry(w, o)
-}
-
 // IntroduceSlowest returns the line above the slowest of some writes.
 func IntroduceSlowest(writes int) string {
 	return "The slowest of " + phrase.Count(writes) + phrase.Plural(writes, " timed write:", " timed writes:")

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -17,23 +16,22 @@ type Locator interface {
 
 // A head is the answer with which every output begins.
 type head struct {
-	report  *model.Report
-	answers hypotheses.Answers
-	source  *answer.Source
-	answer  *model.Answer // nil if nothing was read
-	group   *model.Group  // nil if the report has none
+	report *model.Report
+	source *answer.Source
+	answer *model.Answer // nil if nothing was read
+	group  *model.Group  // nil if the report has none
 }
 
 func headOf(r *model.Report) head {
-	h := head{report: r, answers: hypotheses.AnswersOf(r), source: answer.NewSource(r)}
-	h.answer, h.group = h.answers.OfReport()
+	h := head{report: r, source: answer.NewSource(r)}
+	h.answer, h.group = answer.OfReport(r)
 	return h
 }
 
 // forGroup returns the head of one group of the same report.
 func (h head) forGroup(g *model.Group) head {
 	if g != h.group {
-		h.answer, h.group = h.answers.OfGroup(g), g
+		h.answer, h.group = h.source.OfGroup(g), g
 	}
 	return h
 }

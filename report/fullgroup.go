@@ -361,7 +361,7 @@ func listUnlogged(g *model.Group) (out []string) {
 
 	add(len(nodes) > 0, phrase.Plural(len(nodes), "the log of ", "the logs of ")+phrase.SomeNodes(nodes, ""))
 	add(len(g.Ledgers.Pairs) == 0, "Raft messages")
-	add(!SeesCommits(g), "commits")
+	add(!answer.SeesCommits(g), "commits")
 	add(len(g.Voters) == 0, "the list of voters")
 	add(!hasRole, "roles")
 	add(!hasApplied, "applied indexes")

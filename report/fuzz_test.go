@@ -46,7 +46,7 @@ func FuzzReport(f *testing.F) {
 		for _, write := range []func(*bytes.Buffer) error{
 			func(b *bytes.Buffer) error { return report.JSON(b, &r) },
 			func(b *bytes.Buffer) error { return report.Text(b, &r, report.Options{Width: 80}) },
-			func(b *bytes.Buffer) error { return report.Markdown(b, &r) },
+			func(b *bytes.Buffer) error { return report.PostMortem(b, &r, report.Options{}) },
 			func(b *bytes.Buffer) error { return report.JUnit(b, &r) },
 		} {
 			var b bytes.Buffer

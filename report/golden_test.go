@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"encoding/json"
 	"io"
-	"os"
 	"reflect"
 	"regexp"
 	"strconv"
@@ -13,6 +12,7 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
@@ -27,11 +27,29 @@ func text(t *testing.T, r *model.Report, o report.Options) string {
 	return b.String()
 }
 
+// decided gives a sample the answers that package diagnose would.
+func decided(r *model.Report) *model.Report {
+	hypotheses.Decide(r)
+	return r
+}
+
+func viewOf(events []model.Saying, transcripts ...model.Transcript) *report.TimelineView {
+	view := &report.TimelineView{Events: events}
+	for _, t := range transcripts {
+		part := report.TimelinePart{Transcript: &t}
+		if t.Entry != nil {
+			part.Write = report.NewWritePath(&t, nil, report.WriteSelected)
+		}
+		view.Parts = append(view.Parts, part)
+	}
+	return view
+}
+
 // Each sample report matches its golden file in every format.
 func TestGolden(t *testing.T) {
 	for _, s := range samples {
 		t.Run(s.name, func(t *testing.T) {
-			r := s.make()
+			r := decided(s.make())
 			golden(t, "testdata/"+s.name+".txt", []byte(text(t, r, report.Options{Width: 100, Version: "1.0"})))
 			golden(t, "testdata/"+s.name+"-80.txt", []byte(text(t, r, report.Options{Width: 80})))
 			var b bytes.Buffer
@@ -40,7 +58,7 @@ func TestGolden(t *testing.T) {
 			}
 			golden(t, "testdata/"+s.name+"-brief.txt", b.Bytes())
 			b.Reset()
-			if err := report.Markdown(&b, r); err != nil {
+			if err := report.PostMortem(&b, r, report.Options{}); err != nil {
 				t.Fatal(err)
 			}
 			golden(t, "testdata/"+s.name+".md", b.Bytes())
@@ -53,27 +71,26 @@ func TestGolden(t *testing.T) {
 			}
 			golden(t, "testdata/"+s.name+".xml", b.Bytes())
 			b.Reset()
-			if err := report.JSON(&b, r); err != nil {
+			if err := report.JSON(&b, s.make()); err != nil {
 				t.Fatal(err)
 			}
 			golden(t, "testdata/"+s.name+".json", b.Bytes())
 		})
 	}
 	for name, write := range map[string]func(io.Writer, *model.Report, report.Options) error{"github": report.GitHub, "sarif": report.SARIF} {
-		r := lostAnswers()
-		report.Headlines(r)
+		r := decided(lostAnswers())
 		var b bytes.Buffer
 		if err := write(&b, r, report.Options{Version: "1.0"}); err != nil {
 			t.Fatal(err)
 		}
 		golden(t, "testdata/lost-answers."+name, b.Bytes())
 	}
-	golden(t, "testdata/lost-answers-ascii-40.txt", []byte(text(t, lostAnswers(), report.Options{Width: 40, ASCII: true})))
-	golden(t, "testdata/dead-voters-ascii.txt", []byte(text(t, deadVoters(), report.Options{Width: 100, ASCII: true})))
-	golden(t, "testdata/lost-answers-color.txt", []byte(text(t, lostAnswers(), report.Options{Width: 80, Color: true})))
+	golden(t, "testdata/lost-answers-ascii-40.txt", []byte(text(t, decided(lostAnswers()), report.Options{Width: 40, ASCII: true})))
+	golden(t, "testdata/dead-voters-ascii.txt", []byte(text(t, decided(deadVoters()), report.Options{Width: 100, ASCII: true})))
+	golden(t, "testdata/lost-answers-color.txt", []byte(text(t, decided(lostAnswers()), report.Options{Width: 80, Color: true})))
 	for _, w := range []int{80, 130} {
 		var b bytes.Buffer
-		if err := report.Timeline(&b, []model.Transcript{transcript()}, sayings(), report.Options{Width: w}); err != nil {
+		if err := viewOf(sayings(), transcript()).WriteFull(&b, report.Options{Width: w}); err != nil {
 			t.Fatal(err)
 		}
 		golden(t, "testdata/timeline-"+strconv.Itoa(w)+".txt", b.Bytes())
@@ -83,8 +100,7 @@ func TestGolden(t *testing.T) {
 // Every output begins with the same answer, whatever the width.
 func TestHead(t *testing.T) {
 	for _, s := range sweep.Every(3, samples) {
-		r := s.make()
-		report.Headlines(r)
+		r := decided(s.make())
 		if r.Verdict == nil {
 			if r.Answer != nil {
 				t.Errorf("%s: nothing was read, and there is an answer", s.name)
@@ -103,7 +119,7 @@ func TestHead(t *testing.T) {
 		}
 		for name, write := range map[string]func(io.Writer) error{
 			"brief":    func(w io.Writer) error { return report.Brief(w, r, report.Options{Width: 200}) },
-			"markdown": func(w io.Writer) error { return report.Markdown(w, r) },
+			"markdown": func(w io.Writer) error { return report.PostMortem(w, r, report.Options{}) },
 			"junit":    func(w io.Writer) error { return report.JUnit(w, r) },
 			"sarif":    func(w io.Writer) error { return report.SARIF(w, r, report.Options{}) },
 			"github":   func(w io.Writer) error { return report.GitHub(w, r, report.Options{}) },
@@ -132,8 +148,7 @@ func screen(t *testing.T, r *model.Report, width int) string {
 // The first screen has at most 22 rows, none wider than the page, and names the first step if there is a problem.
 func TestBriefFits(t *testing.T) {
 	for _, s := range samples {
-		r := s.make()
-		report.Headlines(r)
+		r := decided(s.make())
 		for width := 80; width <= 200; width += 20 {
 			out := screen(t, r, width)
 			if n := strings.Count(out, "\n"); n > 22 || lipgloss.Width(out) > width {
@@ -177,7 +192,7 @@ func TestProcedureIsWholeOrPointer(t *testing.T) {
 		}
 		g := group("", model.Fault, "x")
 		g.Answer = a
-		r := run(model.Fault, "x", g)
+		r := decided(run(model.Fault, "x", g))
 		out, rows := screen(t, r, 80), 0
 		for line := range strings.Lines(out) {
 			rows += (len([]rune(line))-2)/80 + 1
@@ -198,23 +213,14 @@ func TestProcedureIsWholeOrPointer(t *testing.T) {
 	}
 }
 
-// A stored report without answers renders as one that has them.
+// A report without answers says so, and gets no verdict from its rendering.
 func TestReportWithoutAnswer(t *testing.T) {
-	data, err := os.ReadFile("testdata/dead-voters.json")
-	if err != nil {
-		t.Fatal(err)
+	r := deadVoters()
+	if got := screen(t, r, 80); !strings.HasPrefix(got, "UNKNOWN") || !strings.Contains(got, "This report has no answer.") {
+		t.Errorf("got\n%s", got)
 	}
-	var stored model.Report
-	if err := json.Unmarshal(bytes.Replace(data, []byte(`"answer": null,`), nil, 1), &stored); err != nil {
-		t.Fatal(err)
-	}
-	before := screen(t, &stored, 80)
-	if stored.Answer != nil || stored.Groups[0].Answer != nil {
+	if r.Answer != nil || r.Groups[0].Answer != nil {
 		t.Error("rendering changes the report")
-	}
-	report.Headlines(&stored)
-	if !strings.HasPrefix(before, "DOWN ") || screen(t, &stored, 80) != before {
-		t.Errorf("without an answer:\n%swith one:\n%s", before, screen(t, &stored, 80))
 	}
 }
 
@@ -226,10 +232,10 @@ func (linker) Link(source string, _ int64) string { return "file:///" + source }
 func TestLinks(t *testing.T) {
 	for _, write := range []func(io.Writer, *model.Report, report.Options) error{report.Text, report.Brief} {
 		var with, without bytes.Buffer
-		if err := write(&with, lostAnswers(), report.Options{Width: 100, Links: linker{}}); err != nil {
+		if err := write(&with, decided(lostAnswers()), report.Options{Width: 100, Links: linker{}}); err != nil {
 			t.Fatal(err)
 		}
-		if err := write(&without, lostAnswers(), report.Options{Width: 100}); err != nil {
+		if err := write(&without, decided(lostAnswers()), report.Options{Width: 100}); err != nil {
 			t.Fatal(err)
 		}
 		const open, end = "\x1b]8;;file:///node2.log\x1b\\", "\x1b]8;;\x1b\\"
@@ -250,7 +256,7 @@ func TestWidth(t *testing.T) {
 			if s.name == "many" && width%40 != 0 {
 				continue
 			}
-			r := s.make()
+			r := decided(s.make())
 			shorten(reflect.ValueOf(r).Elem(), "")
 			for _, line := range strings.Split(text(t, r, report.Options{Width: width}), "\n") {
 				if n := lipgloss.Width(line); n > width {
@@ -261,7 +267,7 @@ func TestWidth(t *testing.T) {
 	}
 	for width := 40; width <= 200; width++ {
 		var b bytes.Buffer
-		if err := report.Timeline(&b, []model.Transcript{transcript()}, sayings(), report.Options{Width: width}); err != nil {
+		if err := viewOf(sayings(), transcript()).WriteFull(&b, report.Options{Width: width}); err != nil {
 			t.Fatal(err)
 		}
 		for _, line := range strings.Split(b.String(), "\n") {

@@ -212,7 +212,7 @@ func TestHostileTimeline(t *testing.T) {
 		}
 		o := report.Options{Width: rapid.IntRange(-5, 250).Draw(t, "width"), ASCII: rapid.Bool().Draw(t, "ascii")}
 		var b bytes.Buffer
-		if err := report.Timeline(&b, []model.Transcript{x, {}}, y, o); err != nil {
+		if err := viewOf(y, x, model.Transcript{}).WriteFull(&b, o); err != nil {
 			t.Fatal(err)
 		}
 		clean(t, b.String())
@@ -361,7 +361,7 @@ func TestHostileMarkdown(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		r := drawReport(t, hostile(false))
 		var b bytes.Buffer
-		if err := report.Markdown(&b, r); err != nil {
+		if err := report.PostMortem(&b, r, report.Options{}); err != nil {
 			t.Fatal(err)
 		}
 		clean(t, b.String())
@@ -493,7 +493,7 @@ func TestMarkdownIsBounded(t *testing.T) {
 		groups = append(groups, g)
 	}
 	var b bytes.Buffer
-	if err := report.Markdown(&b, run(model.Fault, "much", groups...)); err != nil {
+	if err := report.PostMortem(&b, run(model.Fault, "much", groups...), report.Options{}); err != nil {
 		t.Fatal(err)
 	}
 	if b.Len() > 65536 {
@@ -509,12 +509,12 @@ func TestMarkdownIsBounded(t *testing.T) {
 func TestSamplesAreWellFormed(t *testing.T) {
 	for _, s := range samples {
 		var b bytes.Buffer
-		if err := report.JUnit(&b, s.make()); err != nil {
+		if err := report.JUnit(&b, decided(s.make())); err != nil {
 			t.Fatal(err)
 		}
 		counted(t, b.Bytes())
 		b.Reset()
-		if err := report.Markdown(&b, s.make()); err != nil {
+		if err := report.PostMortem(&b, decided(s.make()), report.Options{}); err != nil {
 			t.Fatal(err)
 		}
 		wellFormed(t, b.String())

@@ -3,7 +3,7 @@ package report
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/screen"
@@ -28,7 +28,7 @@ func markHypotheses(a *model.Answer, g *model.Group) (list []markedHypothesis) {
 
 	for i := range g.Hypotheses {
 		f := &g.Hypotheses[i]
-		h := markedHypothesis{Finding: f, mark: screen.MarkOf(hypotheses.MarkOf(g, f)), reason: f.Summary}
+		h := markedHypothesis{Finding: f, mark: screen.MarkOf(answer.MarkOf(g, g.WorstEpisode(), f)), reason: f.Summary}
 
 		row := slices.IndexFunc(a.Hypotheses, func(r model.HypothesisRow) bool { return r.Point == f.Name })
 		switch {

@@ -50,8 +50,7 @@ func TestHostileGitHub(t *testing.T) {
 // The level follows the verdict.
 func TestGitHubLevels(t *testing.T) {
 	for _, s := range samples {
-		r := s.make()
-		report.Headlines(r)
+		r := decided(s.make())
 		level, _, _ := strings.Cut(github(t, r), " ")
 		want := "::error"
 		if r.Verdict != nil {
@@ -144,7 +143,7 @@ func (inRepo) Path(source string) string {
 
 // Only files of the repository are locations.
 func TestSARIFLocations(t *testing.T) {
-	log := sarif(t, lostAnswers(), report.Options{Files: inRepo{}})
+	log := sarif(t, decided(lostAnswers()), report.Options{Files: inRepo{}})
 	for _, x := range log.Runs[0].Results {
 		for _, l := range x.Locations {
 			if l.PhysicalLocation.ArtifactLocation.URI != "test%20data/node2.log" || l.PhysicalLocation.Region.StartLine == 0 {
@@ -161,7 +160,7 @@ func TestSARIFLocations(t *testing.T) {
 func TestJUnitUndecided(t *testing.T) {
 	for _, v := range []model.RunVerdict{model.Undecided, model.Healthy, model.Fault} {
 		var b bytes.Buffer
-		if err := report.JUnit(&b, run(v, "x", group("g", v, "x"))); err != nil {
+		if err := report.JUnit(&b, decided(run(v, "x", group("g", v, "x")))); err != nil {
 			t.Fatal(err)
 		}
 		if got := strings.Contains(b.String(), `<error message="UNKNOWN  These logs do not show whether writes commit." type="undecided">`); got != (v == model.Undecided) {

@@ -18,9 +18,6 @@ import (
 // maxOpenProcedure is how many lines of Markdown the next step may take outside the fold: half a page.
 const maxOpenProcedure = 25
 
-// Markdown is [PostMortem] without options, and so without the stuck write's timeline and the command.
-func Markdown(w io.Writer, r *model.Report) error { return PostMortem(w, r, Options{}) }
-
 // PostMortem writes about one page of Markdown: the first screen with its source excerpt, the timeline of o.StuckWrite, the scene
 // of the headline's finding, and the command that o.Arguments complete. Other incidents and the rest follow in one fold.
 //

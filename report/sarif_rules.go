@@ -7,7 +7,6 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -97,12 +96,7 @@ func ruleOfDeviation(d *model.Deviation) sarifRule {
 		name = "deviation"
 	}
 
-	title := name
-	all := slices.Concat(hypotheses.Rules(), hypotheses.ContractRules(), hypotheses.EtcdRules(), hypotheses.HashicorpRules(), hypotheses.ProbeRules())
-	if i := slices.IndexFunc(all, func(r hypotheses.Rule) bool { return r.Name == name }); i >= 0 {
-		title = all[i].Title
-	}
-
+	title := cmp.Or(d.RuleTitle, name)
 	purpose := "Raft needs this rule to make progress."
 	if d.Must {
 		purpose = "This rule protects safety."

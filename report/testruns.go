@@ -10,7 +10,6 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
@@ -139,14 +138,14 @@ func (p *page) writeMore(r *FailedRun) {
 	if r.Arguments != "" {
 		commands = append(commands, "raftdiag analyze --full "+r.Arguments)
 
-		a, g := hypotheses.AnswersOf(r.Report).OfReport()
+		a, g := answer.OfReport(r.Report)
 		if s := screen.New(r.Report, a, g, screen.Options{HasFlags: true}); s != nil && s.Narrow != "" {
 			commands = append(commands, "raftdiag "+s.Narrow+" "+r.Arguments)
 		}
 	}
 
 	rerun := ""
-	if _, g := hypotheses.AnswersOf(r.Report).OfReport(); g != nil {
+	if _, g := answer.OfReport(r.Report); g != nil {
 		rerun = g.TestRun.Rerun
 	}
 

@@ -15,43 +15,6 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// Timeline writes transcripts: the table of an entry if one was asked for, the messages
-// of each group in order, the progress of each proposal, and the clock offsets. The
-// other events of the logs follow.
-func Timeline(w io.Writer, transcripts []model.Transcript, sayings []model.Saying, o Options) error {
-	transcripts, sayings = maskInput(transcripts, o), maskInput(sayings, o)
-	p := newPage(o)
-	if len(transcripts) == 0 && len(sayings) == 0 {
-		p.line(styled(warn, noMessages))
-	}
-
-	for i := range transcripts {
-		t := &transcripts[i]
-		if i > 0 {
-			p.blank()
-		}
-		if t.Entry != nil {
-			p.writePath(NewWritePath(t, nil, WriteSelected))
-			p.blank()
-		}
-
-		p.line(styled(strong, groupTitle(t.Group)))
-		p.writeTotals(t)
-		p.writeLosses(t)
-		if err := p.writeListing(w, t, nil); err != nil {
-			return err
-		}
-	}
-
-	if len(sayings) > 0 && len(transcripts) > 0 {
-		p.blank()
-	}
-	if err := p.writeEvents(w, sayings); err != nil {
-		return err
-	}
-	return p.flush(w, 0)
-}
-
 const noMessages = "These logs contain no Raft messages or proposals."
 
 // flushSize is how many bytes of a long listing are collected before they are written.

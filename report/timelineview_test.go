@@ -86,15 +86,3 @@ func TestTimelineShortensLongIDs(t *testing.T) {
 		t.Errorf("want the leader's ID short, and the one that names a file whole:\n%s", text)
 	}
 }
-
-func TestEntrySkipsTranscriptsWithoutOne(t *testing.T) {
-	transcripts := []model.Transcript{{Group: "users"}, {Group: "orders", Entry: &model.EntryPath{Index: 5}}}
-
-	var b strings.Builder
-	if err := report.Entry(&b, transcripts, report.Options{Width: 100}); err != nil {
-		t.Fatal(err)
-	}
-	if got := b.String(); !strings.Contains(got, "Entry 5") || strings.Contains(got, "users") {
-		t.Errorf("want only entry 5 of orders, got\n%s", got)
-	}
-}

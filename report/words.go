@@ -24,15 +24,6 @@ var (
 
 func gateRank(name string) int { return slices.Index(gateNames, name) }
 
-// Worst returns the group that the report's answer is about, and that group's worst episode. Either may be nil.
-func Worst(r *model.Report) (*model.Group, *model.Episode) {
-	g := answer.MainGroup(r)
-	if g == nil {
-		return nil, nil
-	}
-	return g, g.WorstEpisode()
-}
-
 // groupsWorstFirst returns the groups, worst first and otherwise in their original order.
 func groupsWorstFirst(r *model.Report) []*model.Group {
 	out := make([]*model.Group, len(r.Groups))

@@ -61,7 +61,7 @@
 //	group_voters.go       the voting membership
 //	group_clock.go        clock offsets ([Timeline.Clock])
 //	group_disturbance.go  the periods between which all voters are in step ([Timeline.Periods])
-//	group_window.go       a part of a timeline, as a timeline of its own ([Timeline.VisitWindow])
+//	group_window.go       a part of a timeline, as a timeline of its own ([Timeline.Window])
 //
 // # Pairs
 //
@@ -86,7 +86,7 @@
 //	ledger_match.go             the leader's match index
 //	ledger_running.go           voters that are stopped or silent
 //	ledger_delay.go             an entry that committed late; ledger_transit.go measures round trips
-//	ledger_place.go             the released view of a ledger
+//	ledger_place.go             a ledger as one mark for each gate
 //
 // # Other faults
 //
@@ -116,13 +116,13 @@
 //
 // Package hypotheses chooses causes and verdicts, and new checks belong there. The
 // evaluations below also draw conclusions, most of them by comparing a wait with a
-// [Patience]. They are in this package because their names are released API.
+// [Patience].
 //
 //   - The gate at which an entry stopped, with a sentence for each [Mark]:
 //     [Timeline.Place], [Timeline.Trips].
 //   - Entries that do not commit: [Tenure.Stalls], [Stall.After], [Tenure.Behind],
 //     [Tenure.Unsent], [Timeline.Orphans], [Timeline.Replaced], [Timeline.CommittedLater],
-//     [Timeline.CommitLag], [Lane.Unanswered], [Lane.TimesOut].
+//     [Timeline.CommitLag], [Timeline.Unanswered], [Lane.TimesOut].
 //   - Entries that are not applied, or whose clients get no reply: [Lane.ApplyStall],
 //     [Lane.ClientsWait], [Timeline.Unapplied], [Lane.Untold].
 //   - Nodes that are down, paused, slow or leaderless: [Timeline.DownProof],

@@ -385,12 +385,6 @@ func (l *Lane) HasOutdatedCommit() bool {
 	return l.rec(at).kind == model.Sent && l.hearsTerm(l.rec(at).term()+1, at, l.hi)
 }
 
-// Unanswered returns the first proposal after the lane's last commit, the number of such proposals, and whether they are
-// overdue.
-func (l *Lane) Unanswered(p Patience) (Proof, int, bool) {
-	return l.unansweredAfter(l.lastCommitAt(), p)
-}
-
 // lastCommitAt returns the position of the lane's last commit, or of its first row.
 func (l *Lane) lastCommitAt() int {
 	if n := len(l.commits); n > 0 {

@@ -93,12 +93,6 @@ func (t *Timeline) findRestart(l *Lane, fits func(*Restart) bool) (Restart, bool
 	return Restart{}, false
 }
 
-// LostAfterRestart returns the first restart for which [Restart.LosesLog] holds.
-func (t *Timeline) LostAfterRestart(l *Lane) (ack, row Proof, index, last model.Index, ok bool) {
-	r, ok := t.findRestart(l, (*Restart).LosesLog)
-	return r.Ack, r.LastRow, r.Acknowledged, r.Last, ok
-}
-
 // TermLostAfterRestart returns the first restart for which [Restart.LosesTerm] holds.
 func (t *Timeline) TermLostAfterRestart(l *Lane) (vote, row Proof, was, now model.Term, ok bool) {
 	r, ok := t.findRestart(l, (*Restart).LosesTerm)

@@ -44,17 +44,17 @@ func TestLostAfterRestart(t *testing.T) {
 		life := buildCase(t, "1 1 > 4+1; 2 51.001 > 4+1; 2 51.002 < index=5 reject=false; 1 1.003 < index=5 reject=false; "+
 			"2 60 boot term=1 last="+lastIndex)
 
-		_, _, acknowledged, last, got := life.LostAfterRestart(life.Lane(2))
-		if got != want || got && (acknowledged != 5 || last != 3) {
-			t.Errorf("restart at %s: lost is %t, from %d to %d", lastIndex, got, acknowledged, last)
+		r, got := life.findRestart(life.Lane(2), (*Restart).LosesLog)
+		if got != want || got && (r.Acknowledged != 5 || r.Last != 3) {
+			t.Errorf("restart at %s: lost is %t, from %d to %d", lastIndex, got, r.Acknowledged, r.Last)
 		}
 	}
 }
 
 func TestUnansweredFollowsLastCommit(t *testing.T) {
-	lane := buildCase(t, "1 1 proposing; 1 1.1 committed commit=5; 1 2 proposing; 1 3 proposing").Lane(1)
+	life := buildCase(t, "1 1 proposing; 1 1.1 committed commit=5; 1 2 proposing; 1 3 proposing")
 
-	if first, count, _ := lane.Unanswered(shortPatience); count != 2 || first.Event().Pos.Line != 6 {
+	if first, count, _ := life.Unanswered(life.Lane(1), shortPatience); count != 2 || first.Event().Pos.Line != 6 {
 		t.Errorf("%d proposals from row %d, want the last 2", count, first.I)
 	}
 }

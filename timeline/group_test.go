@@ -39,12 +39,12 @@ func TestCommonLinesAreThinned(t *testing.T) {
 	}
 }
 
-func TestVisitWindow(t *testing.T) {
+func TestWindowHasItsRows(t *testing.T) {
 	life := buildScript(t, "1 1 proposing; 1 2 proposing; 1 3 proposing; 1 4 proposing")
 
-	var lo, hi int
-	life.VisitWindow(Cut{1: 1}, Cut{1: 3}, func(w *Timeline) { lo, hi = w.Lane(1).Bounds() })
-	if lo != 1 || hi != 3 {
+	w, release := life.Window(Cut{1: 1}, Cut{1: 3})
+	defer release()
+	if lo, hi := w.Lane(1).Bounds(); lo != 1 || hi != 3 {
 		t.Errorf("the window has the rows [%d, %d), want [1, 3)", lo, hi)
 	}
 }

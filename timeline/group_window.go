@@ -119,15 +119,8 @@ func (t *Timeline) offsetAt(p Proof, l *Lane) time.Duration {
 	return slices.Min(delays)
 }
 
-// VisitWindow calls see with the rows between two cuts as a timeline of their own. That still knows the voters, the election timeout
-// and the kinds of line that each node logs. Its positions are those of t, and it must not be used after see has returned.
-func (t *Timeline) VisitWindow(from, to Cut, see func(*Timeline)) {
-	w, release := t.Window(from, to)
-	see(w)
-	release()
-}
-
-// Window is [Timeline.VisitWindow] for a caller that needs several windows at once. w must not be used after release.
+// Window returns the rows between two cuts as a timeline of their own. That still knows the voters, the election timeout and the
+// kinds of line that each node logs. Its positions are those of t, and it must not be used after release.
 func (t *Timeline) Window(from, to Cut) (w *Timeline, release func()) {
 	w = &Timeline{Group: t.Group, Life: t.Life, Lives: t.Lives, Names: t.Names, whole: t}
 	for _, l := range t.Lanes {

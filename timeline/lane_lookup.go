@@ -1,7 +1,6 @@
 package timeline
 
 import (
-	"iter"
 	"slices"
 	"sort"
 
@@ -404,17 +403,6 @@ func (l *Lane) HasOldAnswer(rows int) bool {
 	return false
 }
 
-// CommittedEntries are the rows that name a committed entry.
-func (l *Lane) CommittedEntries() iter.Seq[Proof] {
-	return func(yield func(Proof) bool) {
-		for _, i := range l.byKind[model.EntryCommitted] {
-			if !yield(Proof{l, int(i)}) {
-				return
-			}
-		}
-	}
-}
-
 // Panic is the lane's last panic.
 func (l *Lane) Panic() (Proof, bool) { return l.Last(model.Panicked, l.hi) }
 
@@ -435,16 +423,6 @@ func (p Proof) Term() (model.Term, bool) {
 		return 0, false
 	}
 	return r.term(), r.has(model.HasTerm)
-}
-
-// Entry returns the index and term of a committed entry, if both are logged.
-func (p Proof) Entry() (model.Index, model.Term, bool) {
-	r := p.Lane.rec(p.I)
-	if r.isWide() {
-		e := p.Event()
-		return e.Index, e.Term, e.Has(model.HasIndex | model.HasTerm)
-	}
-	return model.Index(r.a), model.Term(r.b), r.has(model.HasIndex | model.HasTerm)
 }
 
 // AcceptsAfter reports whether the node's last response to some leader follows r, and accepts an append in its term. Only a follower does

@@ -9,24 +9,14 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-func TestCommittedEntries(t *testing.T) {
-	lane := buildCase(t, "1 1 entry index=5 term=1; 1 2 applied index=5; 1 3 entry index=6").Lane(1)
-
-	var got []string
-	for p := range lane.CommittedEntries() {
-		got = append(got, fmt.Sprint(p.Entry()))
-	}
-	if want := []string{"5 1 true", "6 0 false"}; !slices.Equal(got, want) {
-		t.Errorf("got %q, want %q", got, want)
-	}
-}
-
-func TestResponses(t *testing.T) {
+func TestCertainPairs(t *testing.T) {
 	lane := buildCase(t, "1 1 > 4+1; 1 1.1 > 5+1; 1 1.2 < index=6 reject=false").Lane(1)
 
 	var got []string
-	for request, response := range lane.Responses(lane.Bounds()) {
-		got = append(got, fmt.Sprint(lane.Event(request).Index, lane.Event(response).Index))
+	for pair := range lane.Pairs(lane.Bounds()) {
+		if pair.IsCertain {
+			got = append(got, fmt.Sprint(lane.Event(pair.Request).Index, lane.Event(pair.Response).Index))
+		}
 	}
 	if want := []string{"5 6"}; !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)

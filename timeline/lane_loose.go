@@ -140,8 +140,8 @@ func (l *Lane) repliesAfterCommits() bool {
 	return len(replies) > 0 && !l.rec(int(replies[0])).isLoose()
 }
 
-// Unanswered is [Lane.Unanswered] for a program that may log commits only on the leader. A follower then shows them by the entries
-// that it applies or, if no node logs those, by the commit index that it receives.
+// Unanswered returns the first proposal after the lane's last commit, the number of such proposals, and whether they are overdue. If only
+// the leader logs commits, a follower shows them by the entries that it applies or, failing that, by the commit index that it receives.
 func (t *Timeline) Unanswered(l *Lane, p Patience) (Proof, int, bool) {
 	from := l.lastCommitAt()
 	if l.Count(model.Proposing, from, l.hi) > 0 && l.Count(model.ProposalTimedOut, from, l.hi) == 0 {

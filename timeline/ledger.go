@@ -193,7 +193,7 @@ func (v *linkView) collectEvidence() {
 		}
 		return Proof{l, int(v.lines[g][0])}
 	}
-	p.Head, p.Receipt, p.Attempts = first(v.l, Sent), first(v.f, Received), len(v.lines[Sent])
+	p.Head, p.Receipt = first(v.l, Sent), first(v.f, Received)
 
 	if v.l != nil {
 		p.Failures = v.l.sharedFailures(p.Node, max(v.lo, v.l.StartupEnd(p.Node, v.s.From)), v.hi)

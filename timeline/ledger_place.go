@@ -68,7 +68,6 @@ type Place struct {
 	MatchBy  Proof
 	Head     Proof // the oldest append above the match, on the leader
 	HeadLast model.Index
-	Attempts int     // appends that cover the head
 	Row      Proof   // the leader's newest Progress row for the voter
 	Receipt  Proof   // the voter's receipt of the head
 	Reply    Proof   // the voter's response

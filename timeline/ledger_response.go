@@ -160,17 +160,6 @@ func (l *Lane) acknowledged(r response, request *record) (model.Index, bool) {
 	return lastIndexCarried(request), true
 }
 
-// Responses yields the positions of those of [Lane.Pairs] that are certain.
-func (l *Lane) Responses(lo, hi int) iter.Seq2[int, int] {
-	return func(yield func(request, response int) bool) {
-		for pair := range l.Pairs(lo, hi) {
-			if pair.IsCertain && !yield(pair.Request, pair.Response) {
-				return
-			}
-		}
-	}
-}
-
 // A ResponsePair is the position of an append in a lane, and that of its response.
 type ResponsePair struct {
 	Request, Response int

@@ -20,11 +20,6 @@ func (t *Timeline) Summary() model.Ledgers {
 	return out
 }
 
-// Ledgers is the released name of [Timeline.Summary]. It is unrelated to [Ledger].
-//
-// Deprecated: Use [Timeline.Summary].
-func (t *Timeline) Ledgers() model.Ledgers { return t.Summary() }
-
 // anyType labels the row for messages of unknown type.
 const anyType = "any"
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
@@ -28,7 +29,8 @@ func TestAnswersOfFixtures(t *testing.T) {
 			t.Fatal(err)
 		}
 		a, screen := r.Answer, b.String()
-		g, e := report.Worst(r)
+		g := answer.MainGroup(r)
+		e := g.WorstEpisode()
 		switch {
 		case strings.Count(screen, "\n") > 22, strings.Contains(screen, "kubectl"):
 		case (a.State == model.Fine) != (*r.Verdict == model.Healthy):

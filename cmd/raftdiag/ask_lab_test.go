@@ -31,7 +31,7 @@ func TestFirstAskDecides(t *testing.T) {
 			if before.report == nil || run.Impact != lab.Blocked || len(pointsOf(before)) > 0 {
 				continue
 			}
-			remedies.Advise(before.report, func(string) model.System { return model.Etcd }) // the lab's logs do not identify the system
+			new(remedies.Advisor).Advise(before.report, func(string) model.System { return model.Etcd }) // the lab's logs do not identify the system
 			first, last := moments(run)
 			asked := simstatus.Run{Run: run}
 			all := asked.Status(first) + asked.Status(last)

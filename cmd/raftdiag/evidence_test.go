@@ -9,10 +9,10 @@ import (
 	"sync"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/command/analysis"
 	"github.com/raftdiag/raftdiag/internal/command/evidence"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/report"
 )
 
 // The minimised evidence reproduces each incident's verdict, whether it comes from all logs, one log or a merged stream. Its
@@ -95,7 +95,7 @@ func evidenceOf(t *testing.T, f fixture, part string) int {
 	if !evidence.SameVerdict(whole, alone) {
 		t.Errorf("alone, the lines give %s, not %s", alone.Headline, whole.Headline)
 	}
-	if g, _ := report.Worst(alone); part == "all" && g != nil {
+	if g := answer.MainGroup(alone); part == "all" && g != nil {
 		if want, ok := f.expect.Groups[g.Group]; ok {
 			want.MayViolate = append(slices.Clone(want.MayViolate), want.Violations...)
 			want.Violations = nil // those that the verdict does not depend on may be dropped

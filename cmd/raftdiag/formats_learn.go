@@ -30,21 +30,18 @@ func newFormatsLearn() *cobra.Command {
 	var f learnFlags
 	cmd := &cobra.Command{
 		Use:   "learn LOG...",
-		Short: "Draft a format file from a log, or have your assistant write one",
-		Long: `learn writes a format file for a program's own logs. Pass the logs of all nodes.
+		Short: "Draft a mapping from logs, or have your assistant write one",
+		Long: `learn drafts a mapping for a program's own logs. Pass the logs of all nodes.
 
-A mapping says exactly what each kind of line means, in any wording. --mapping
-drafts one for you to edit; check it with raftdiag check --format-file.
+A mapping says exactly what each kind of line means, in any wording. Edit the
+draft, and check it with raftdiag check --format-file.
 
 --prompt prints an instruction and the kinds of line, in at most 16 KB, for a
 language model. Payloads and recognised secrets are masked, and all else in the
 samples is not: read it before you send it. --with gives that prompt to COMMAND
 on standard input, checks the reply, returns the findings at most twice, and
 prints the mapping. Run the assistant without tools, since anybody may have
-written to a log. raftdiag itself opens no connection.
-
-Without these flags, learn drafts the section fields, which corrects the guesses
-about single texts, types and keys.`,
+written to a log. raftdiag itself opens no connection.`,
 		Example: `  raftdiag formats learn --mapping logs/ > my.yaml
   raftdiag formats learn --prompt logs/ | less
   raftdiag formats learn --with 'my-assistant --no-tools' logs/ > my.yaml
@@ -54,7 +51,7 @@ about single texts, types and keys.`,
 	}
 
 	cmd.Flags().StringVar(&f.name, "name", "mine", "`NAME` of the program, for the title of the draft")
-	cmd.Flags().BoolVar(&f.mapping, "mapping", false, "draft an exact mapping, with a pattern for each kind of line")
+	cmd.Flags().BoolVar(&f.mapping, "mapping", false, "draft a mapping to edit; this is the default")
 	cmd.Flags().BoolVar(&f.prompt, "prompt", false, "print the prompt from which a language model writes a mapping")
 	cmd.Flags().StringVar(&f.with, "with", "", "have the shell `COMMAND` answer that prompt, and print the checked mapping")
 	cmd.Flags().DurationVar(&f.timeout, "timeout", 5*time.Minute, "the `DURATION` that --with waits for each reply")
@@ -87,16 +84,10 @@ func runLearn(cmd *cobra.Command, args []string, f learnFlags) error {
 	}
 
 	var text string
-	switch {
-	case f.with != "":
+	if f.with != "" {
 		text, err = learnWith(cmd, inputs, f)
-	case f.mapping, f.prompt:
+	} else {
 		text, err = describeKinds(cmd, inputs, f)
-	default:
-		if text, err = parser.Learn(cmd.Context(), f.name, inputs, parser.Options{Stdin: cmd.InOrStdin()}); err != nil {
-			err = exit.Error{Code: exit.NoEvent, Err: errors.New(safeLines(err))}
-		}
-		text = maskSamples(text)
 	}
 
 	if err == nil {
@@ -105,7 +96,7 @@ func runLearn(cmd *cobra.Command, args []string, f learnFlags) error {
 	return err
 }
 
-// describeKinds returns the draft of a mapping, or else the prompt.
+// describeKinds returns the prompt if f asks for an assistant, and otherwise the draft of a mapping.
 func describeKinds(cmd *cobra.Command, inputs []string, f learnFlags) (text string, err error) {
 	m := newMeter(cmd.ErrOrStderr(), false)
 	logs, err := parser.Inspect(cmd.Context(), inputs, parser.Options{Stdin: cmd.InOrStdin(), Progress: m.progress()})
@@ -115,7 +106,8 @@ func describeKinds(cmd *cobra.Command, inputs []string, f learnFlags) (text stri
 	}
 	defer logs.Close()
 
-	if err = errors.Join(logs.Unreadable()...); err == nil && f.mapping {
+	isDraft := !f.prompt && f.with == ""
+	if err = errors.Join(logs.Unreadable()...); err == nil && isDraft {
 		text, err = logs.DraftMapping(cmd.Context(), report.Safe(f.name), assistant.Mask)
 	} else if err == nil {
 		table := logs.Kinds(cmd.Context())

@@ -108,7 +108,7 @@ func TestAllCommandsRunInShells(t *testing.T) {
 		for _, name := range shellNames {
 			r := &model.Report{System: s.System, Groups: []model.Group{{Group: "%2F_" + name, Nodes: []model.NodeState{{Node: name, Also: []string{name + ":2380"}}},
 				Episodes: []model.Episode{{Impact: model.Blocked, Causes: []model.Cause{{Name: "log-lost", Nodes: []string{name}}, {Name: "partition", Nodes: []string{name}}, {Name: "no-leader"}}}}}}}
-			remedies.Advise(r, nil)
+			new(remedies.Advisor).Advise(r, nil)
 			lines = append(lines, commandsOf(&r.Groups[0])...)
 		}
 	}

@@ -1,8 +1,6 @@
 package main
 
 import (
-	"encoding/json"
-	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -97,19 +95,5 @@ func TestOrdinaryErrorIsNotMasked(t *testing.T) {
 	out := string(Run(t, t.TempDir(), []byte(log), "analyze", "-o", "junit", "-").Out)
 	if !strings.Contains(out, "token: connection refused") || strings.Contains(out, "***") {
 		t.Errorf("got\n%s", out)
-	}
-}
-
-// A draft keeps the samples that still have their meaning when they are masked, and loses the others.
-func TestMaskSamples(t *testing.T) {
-	const mapping = "fields:\n  keys: {spot: index}\n  samples:\n"
-	sample := func(fields, means string) string {
-		line, _ := json.Marshal(`{"msg":"proposed","node":1,` + fields + `}`) // a string cannot fail
-		return fmt.Sprintf("    - line: %s\n      means: %q\n", line, means)
-	}
-
-	got := maskSamples(mapping + sample(`"index":4,"user":"ann"`, "proposed Index:4") + sample(`"spot":4`, "proposed Index:4"))
-	if want := mapping + sample(`"index":4,"user":"***"`, "proposed Index:4"); got != want {
-		t.Errorf("got\n%swant\n%s", got, want)
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
-	library "github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/process/stream"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -80,7 +80,7 @@ func reportSoFar(ctx context.Context, q analysis.Query, w window, lines, head []
 		return nil
 	}
 	if since, until, err := w.resolve(end(r.Inputs)); err == nil {
-		library.Between(r, since, until)
+		hypotheses.Between(r, since, until)
 	}
 
 	if q.Redactor != nil {

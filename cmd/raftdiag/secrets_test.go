@@ -51,7 +51,7 @@ var searchedCommands = []searchedCommand{
 		lines: []string{"logs EACH", "logs --full", "logs --columns", "logs --index 6 EACH", "logs --term 1 EACH"}},
 	{name: "digest", lines: []string{"logs"}},
 	{name: "diff", formats: "text json", lines: []string{"logs - EACH"}},
-	{name: "formats", lines: []string{"logs", "learn logs", "learn --mapping logs", "learn --prompt logs"}},
+	{name: "formats", lines: []string{"logs", "learn logs", "learn --prompt logs"}},
 	{name: "check", formats: "text json", search: searchMistakes, lines: []string{"logs EACH", "logs --full"}},
 	{name: "explain", lines: []string{""}},
 	{name: "scan", lines: []string{"logs -o out/scan --parts 1 --keep-lines"}},

@@ -150,7 +150,7 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 	found.sayings = listSayings(all, chosen, f)
 
 	if x.hasView() {
-		library.Between(rep, f.Since, f.Until)
+		hypotheses.Between(rep, f.Since, f.Until)
 		found.view = x.buildView(logs, rep, groups, found, f)
 		found.view.Heading = heading
 	}

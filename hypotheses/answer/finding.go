@@ -160,8 +160,8 @@ func HasMessages(g *model.Group, e *model.Episode) bool {
 	return len(g.Ledgers.Pairs) > 0 || e.Gate != nil || FollowsEntry(e)
 }
 
-// listAbsent returns the voters that are still absent after an episode that is over. A stored report
-// without a member table shows that only for the nodes of the cause, by the end of their logs.
+// listAbsent returns the voters that are still absent after an episode that is over. A group without a member table, as
+// in an old file of raftdiag judge, shows that only for the nodes of the cause, by the end of their logs.
 func (s *Source) listAbsent(g *model.Group, e *model.Episode) []string {
 	switch {
 	case e.IsOngoing():

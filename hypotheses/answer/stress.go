@@ -25,7 +25,7 @@ func OfStress(g *model.Group) model.Answer {
 
 	if breaches := g.Breaches(); len(breaches) > 0 {
 		a.Also = []string{SayDeviation(&breaches[0])}
-	} else if g.Audit != nil && run.Outcome == model.StressBreach { // another release has judged the run
+	} else if g.Audit != nil && run.Outcome == model.StressBreach { // the journal may be of another release
 		a.Detail = "That was the result during the run. This audit finds none."
 	} else if g.Audit != nil && run.Witness == nil { // the audit sees no reads
 		a.Detail = strings.TrimSpace(a.Detail + " The audit found no broken invariant.")

@@ -43,7 +43,7 @@ func ShownEpisode(a *model.Answer, g *model.Group) *model.Episode {
 	return MainEpisode(g)
 }
 
-// namedEpisode returns the episode that a names, or nil. The index of a stored report may be out of range.
+// namedEpisode returns the episode that a names, or nil.
 func namedEpisode(a *model.Answer, g *model.Group) *model.Episode {
 	if a == nil || a.Episode == nil || *a.Episode < 0 || *a.Episode >= len(g.Episodes) {
 		return nil
@@ -51,7 +51,7 @@ func namedEpisode(a *model.Answer, g *model.Group) *model.Episode {
 	return &g.Episodes[*a.Episode]
 }
 
-// FindIncident returns the episode that an answer is about, or nil. For a stored answer that
+// FindIncident returns the episode that an answer is about, or nil. For an answer that
 // names none, it is the last one with a beginning.
 func FindIncident(a *model.Answer, g *model.Group) *model.Episode {
 	if e := namedEpisode(a, g); e != nil {

@@ -13,11 +13,6 @@ import (
 // maxCauses is how many causes of an episode get remedies.
 const maxCauses = 3
 
-// Advise is Advisor.Advise with the built-in packs.
-func Advise(r *model.Report, system func(source string) model.System) {
-	Advisor{}.Advise(r, system)
-}
-
 // Advise sets the system of each episode, adds the remedies for its causes, and adds steps to the groups' answers. system
 // returns the system that wrote an input, and may be nil. An episode whose inputs identify no system gets that of the
 // report.

@@ -16,7 +16,7 @@ func advisedSteps(system model.System, cause string, certainty model.Certainty) 
 	a := &model.Answer{State: model.Down, Nodes: []string{"m1"}, CauseNodes: []string{"m2"}, Cause: &cause, Certainty: certainty,
 		Proof: []model.Quote{{Text: "write /srv/etcd/member/wal/0.tmp: no space left on device"}},
 		Steps: []model.AnswerStep{{Says: "Own."}}}
-	remedies.Advise(&model.Report{System: system, Groups: []model.Group{{Verdict: model.Undecided, Answer: a}}}, nil)
+	new(remedies.Advisor).Advise(&model.Report{System: system, Groups: []model.Group{{Verdict: model.Undecided, Answer: a}}}, nil)
 	return a.Steps
 }
 
@@ -57,7 +57,7 @@ func TestStepsReadBeforeTheyDestroy(t *testing.T) {
 
 func TestNewCauseGetsTheNearestRemedy(t *testing.T) {
 	c := remedies.Cluster{System: model.Etcd}
-	if list := remedies.For("follower-lagging", c); len(list) == 0 || list[0].Cause != "follower-lagging" {
+	if list := new(remedies.Advisor).For("follower-lagging", c); len(list) == 0 || list[0].Cause != "follower-lagging" {
 		t.Errorf("%+v", list)
 	}
 }
@@ -71,7 +71,7 @@ func TestAdviceFitsTheReader(t *testing.T) {
 		}
 		for _, info := range model.Systems() {
 			texts := []string{doc.Remedy}
-			if list := remedies.For(doc.Name, remedies.Cluster{System: info.System}); len(list) > 0 {
+			if list := new(remedies.Advisor).For(doc.Name, remedies.Cluster{System: info.System}); len(list) > 0 {
 				texts = []string{list[0].Title}
 				for _, s := range list[0].Steps {
 					texts = append(texts, s.Run, s.Does)

@@ -70,7 +70,7 @@ func TestQuestion(t *testing.T) {
 		{model.UnknownSystem, []string{"no-quorum"}, ""},
 	} {
 		r := open(c.system, c.open...)
-		remedies.Advise(r, nil)
+		new(remedies.Advisor).Advise(r, nil)
 		q := r.Groups[0].Episodes[0].ToDecide
 		switch {
 		case q == nil || q.Logs == "":
@@ -85,7 +85,7 @@ func TestQuestion(t *testing.T) {
 	// The judge knows best which log is missing.
 	r := open(model.Etcd, "no-quorum")
 	r.Groups[0].Episodes[0].ToDecide = &model.Question{Logs: "Give the log of green"}
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	if q := r.Groups[0].Episodes[0].ToDecide; q.Logs != "Give the log of green" || q.Run == "" {
 		t.Errorf("got %+v", q)
 	}
@@ -97,7 +97,7 @@ func TestQuestion(t *testing.T) {
 	}{{model.Question{On: "green and blue"}, "green and blue"}, {model.Question{Logs: "Log the messages", Read: true}, ""}} {
 		r := open(model.Etcd, "no-quorum")
 		r.Groups[0].Episodes[0].ToDecide = &c.by
-		remedies.Advise(r, nil)
+		new(remedies.Advisor).Advise(r, nil)
 		if q := r.Groups[0].Episodes[0].ToDecide; q.On != c.on || (q.Run == "") != (c.on == "") {
 			t.Errorf("%+v became %+v", c.by, q)
 		}
@@ -106,7 +106,7 @@ func TestQuestion(t *testing.T) {
 	// A past incident cannot be queried.
 	r = open(model.Etcd, "no-quorum")
 	r.Groups[0].Episodes[0].EndAt = &model.Where{Source: "a.log", Line: 9}
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	if q := r.Groups[0].Episodes[0].ToDecide; q.Run != "" {
 		t.Errorf("asks today's cluster for what is over: %s", q.Run)
 	}
@@ -115,7 +115,7 @@ func TestQuestion(t *testing.T) {
 	r = open(model.Etcd)
 	point := "no-quorum"
 	r.Groups[0].Verdict, r.Groups[0].Episodes[0].FailurePoint = model.Fault, &point
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	if g := r.Groups[0]; g.ToDecide != nil || g.Episodes[0].ToDecide != nil {
 		t.Errorf("asks what is confirmed: %+v, %+v", g.ToDecide, g.Episodes[0].ToDecide)
 	}
@@ -132,7 +132,7 @@ func TestQuestionNamesTheGroup(t *testing.T) {
 	} {
 		r := open(c.system, "no-quorum")
 		r.Groups[0].Group = c.group
-		remedies.Advise(r, nil)
+		new(remedies.Advisor).Advise(r, nil)
 		if run := r.Groups[0].Episodes[0].ToDecide.Run; !strings.Contains(run, c.want) {
 			t.Errorf("group %s: %s", c.group, run)
 		}

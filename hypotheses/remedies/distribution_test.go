@@ -13,7 +13,7 @@ func TestDistributionOfReport(t *testing.T) {
 		Nodes:    []model.NodeState{{Node: "a", Logged: true, Sources: []string{"a.log"}}},
 		Episodes: []model.Episode{{Causes: []model.Cause{{Name: "node-down", Nodes: []string{"a"}}}}},
 	}}}
-	remedies.Advise(r, func(string) model.System { return model.Etcd })
+	new(remedies.Advisor).Advise(r, func(string) model.System { return model.Etcd })
 	if got := r.Groups[0].Episodes[0].System; got != model.Kubeadm {
 		t.Errorf("the remedies are those of %s", got)
 	}

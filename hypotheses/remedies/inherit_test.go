@@ -26,7 +26,7 @@ func TestNoInheritedStepMovesData(t *testing.T) {
 
 func TestDestructiveRemedyMustBeAdopted(t *testing.T) {
 	for system, want := range map[model.System]bool{model.Kubeadm: true, "talos": false} {
-		list := remedies.For("quota-exceeded", remedies.Cluster{System: system})
+		list := new(remedies.Advisor).For("quota-exceeded", remedies.Cluster{System: system})
 		if got := slices.ContainsFunc(list, func(r model.Remedy) bool { return r.Destroys != "" }); got != want || len(list) == 0 {
 			t.Errorf("%s compacts: %t, want %t: %+v", system, got, want, list)
 		}
@@ -49,7 +49,7 @@ func TestWipeIsDeclared(t *testing.T) {
 func TestEveryDistributionClearsQuotaAlarm(t *testing.T) {
 	disarms := func(s model.RemedyStep) bool { return strings.Contains(s.Run, "alarm disarm") }
 	for _, s := range model.Systems() {
-		list := remedies.For("quota-exceeded", remedies.Cluster{System: s.System})
+		list := new(remedies.Advisor).For("quota-exceeded", remedies.Cluster{System: s.System})
 		if s.Runs == model.Etcd && !slices.ContainsFunc(list[0].Steps, disarms) {
 			t.Errorf("%s: %+v", s.System, list[0])
 		}
@@ -59,7 +59,7 @@ func TestEveryDistributionClearsQuotaAlarm(t *testing.T) {
 // An inherited remedy counts as tested only in the distribution whose drill ran it.
 func TestInheritedRemedyKeepsOnlyItsOwnDrill(t *testing.T) {
 	for system, want := range map[model.System]string{model.Kubeadm: "kubeadm 1.34 with etcd 3.6", "minikube": "", "k3s": ""} {
-		if got := remedies.For("quota-exceeded", remedies.Cluster{System: system})[0].Tried; got != want {
+		if got := new(remedies.Advisor).For("quota-exceeded", remedies.Cluster{System: system})[0].Tried; got != want {
 			t.Errorf("%s: tried on %q, want %q", system, got, want)
 		}
 	}

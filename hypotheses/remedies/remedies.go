@@ -68,9 +68,6 @@ func (c Cluster) quotes(texts []string) bool {
 	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(quoted, strings.ToLower(text)) })
 }
 
-// For is Advisor.For with the built-in packs.
-func For(cause string, c Cluster) []model.Remedy { return Advisor{}.For(cause, c) }
-
 // For lists the remedies of a cause, those that destroy nothing first. Where the system
 // has none of its own, they are those of the system that it runs, as far as they work
 // there, and then those for any system. The list is empty for a cause that no pack has.
@@ -91,9 +88,6 @@ func (a Advisor) fillRemedies(s *scene, c Cluster) (list []model.Remedy) {
 	sortSafestFirst(list)
 	return list
 }
-
-// Systems is Advisor.Systems with the built-in packs.
-func Systems(cause string) []model.System { return Advisor{}.Systems(cause) }
 
 // Systems lists the systems that have remedies of their own for a cause.
 func (a Advisor) Systems(cause string) []model.System {

@@ -22,7 +22,7 @@ func each(f func(cause string, c remedies.Cluster, list []model.Remedy)) {
 		for _, s := range sweep.Every(4, systems) {
 			for _, c := range []remedies.Cluster{{}, {Voters: 1}, {Voters: 2}, {Voters: 3}, {Voters: 3, Stuck: true}, {Voters: 1, Stuck: true}} {
 				c.System = s.System
-				f(d.Name, c, remedies.For(d.Name, c))
+				f(d.Name, c, new(remedies.Advisor).For(d.Name, c))
 			}
 		}
 	}
@@ -101,7 +101,7 @@ func TestAllDamagedIsRestored(t *testing.T) {
 	restores := regexp.MustCompile(`(?i)restore|recover from`)
 	for _, s := range append(model.Systems(), model.SystemInfo{}) {
 		for _, cause := range []string{"log-lost", "log-corrupt"} {
-			list := remedies.For(cause, remedies.Cluster{System: s.System, Voters: 3, Stuck: true, AllDamaged: true})
+			list := new(remedies.Advisor).For(cause, remedies.Cluster{System: s.System, Voters: 3, Stuck: true, AllDamaged: true})
 			if !slices.ContainsFunc(list, func(r model.Remedy) bool { return restores.MatchString(r.Title) }) {
 				t.Errorf("%s in %q: no remedy restores: %+v", cause, s.System, list)
 			}
@@ -126,7 +126,7 @@ func incident(cause model.Cause, voters []string, nodes ...model.NodeState) *mod
 func TestAdviseNamesTheNodes(t *testing.T) {
 	r := incident(model.Cause{Name: "log-lost", Nodes: []string{"red"}, Remedy: "old"}, []string{"red", "green", "blue"},
 		model.NodeState{Node: "red", Also: []string{"10.4.0.1:2380", "7c1d09e2b4a86f35"}}, model.NodeState{Node: "green", Role: "Leader", Logged: true})
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	e := r.Groups[0].Episodes[0]
 	var runs []string
 	for _, s := range e.Remedies[0].Steps {
@@ -142,7 +142,7 @@ func TestAdviseNamesTheNodes(t *testing.T) {
 	}
 
 	r = incident(model.Cause{Name: "log-lost", Nodes: []string{"red;reboot"}}, nil, model.NodeState{Node: "red;reboot", Also: []string{"$(reboot)"}})
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	for _, s := range r.Groups[0].Episodes[0].Remedies[0].Steps {
 		if strings.Contains(s.Run, "reboot") {
 			t.Errorf("a name out of a log became a command: %s", s.Run)
@@ -158,7 +158,7 @@ func TestAdviseAlwaysAnswers(t *testing.T) {
 		}
 		r := incident(model.Cause{Name: d.Name, Remedy: d.Remedy}, nil)
 		r.System = model.UnknownSystem
-		remedies.Advise(r, nil)
+		new(remedies.Advisor).Advise(r, nil)
 		if len(r.Groups[0].Episodes[0].Remedies) == 0 {
 			t.Errorf("%s has no remedy for an unknown system", d.Name)
 		}
@@ -177,7 +177,7 @@ func TestAdviseCountsVoters(t *testing.T) {
 		if c.config != nil {
 			g.Ledgers.Membership = []model.MemberRow{{Node: "red", Voters: c.config, From: "config"}}
 		}
-		remedies.Advise(r, nil)
+		new(remedies.Advisor).Advise(r, nil)
 		list := g.Episodes[0].Remedies
 		if len(list) == 0 || !strings.HasPrefix(list[0].Title, c.want) || slices.ContainsFunc(list, func(r model.Remedy) bool { return r.Cause != "log-lost" }) {
 			t.Errorf("configuration %v: %+v", c.config, list)
@@ -189,7 +189,7 @@ func TestAdviseCountsVoters(t *testing.T) {
 func TestAdviseStartsTheMissing(t *testing.T) {
 	r := incident(model.Cause{Name: "quorum-lost", Nodes: []string{"red"}}, []string{"red", "green", "blue"},
 		model.NodeState{Node: "red", Logged: true}, model.NodeState{Node: "green"}, model.NodeState{Node: "blue"})
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	if got := r.Groups[0].Episodes[0].Remedies[0].Title; !strings.Contains(got, "blue and green") || strings.Contains(got, "red") {
 		t.Errorf("advice: %s", got)
 	}
@@ -198,7 +198,7 @@ func TestAdviseStartsTheMissing(t *testing.T) {
 	r = incident(model.Cause{Name: "node-down", Nodes: []string{"green"}}, nil)
 	e := &r.Groups[0].Episodes[0]
 	e.Causes = append(e.Causes, model.Cause{Name: "partition", Nodes: []string{"green"}})
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	if !strings.HasPrefix(e.Remedies[0].Title, "If it is not running: start etcd on green") {
 		t.Errorf("advice: %s", e.Remedies[0].Title)
 	}
@@ -206,7 +206,7 @@ func TestAdviseStartsTheMissing(t *testing.T) {
 	// Without a cause, the advice is a status command.
 	r = incident(model.Cause{}, nil)
 	r.Groups[0].Episodes[0].Causes = nil
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	if e := r.Groups[0].Episodes[0]; len(e.Remedies) != 1 || !strings.Contains(e.Remedies[0].Steps[0].Run, "endpoint status") {
 		t.Errorf("advice: %+v", e.Remedies)
 	}
@@ -250,7 +250,7 @@ func TestRemediesHaveNeededSteps(t *testing.T) {
 		{model.Etcd, "snapshot-loop", spare, `--snapshot-catchup-entries`},
 	} {
 		c.cluster.System = c.system
-		if !slices.ContainsFunc(remedies.For(c.cause, c.cluster), func(r model.Remedy) bool {
+		if !slices.ContainsFunc(new(remedies.Advisor).For(c.cause, c.cluster), func(r model.Remedy) bool {
 			var steps strings.Builder
 			for _, s := range r.Steps {
 				steps.WriteString(s.Run + " " + s.Does + " ")

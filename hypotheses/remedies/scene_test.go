@@ -26,7 +26,7 @@ func adviseOutage(system model.System, cause string, nodes []string, change func
 		change(&g)
 	}
 	r := &model.Report{System: system, Groups: []model.Group{g}}
-	remedies.Advise(r, nil)
+	new(remedies.Advisor).Advise(r, nil)
 	return r.Groups[0].Answer.Steps
 }
 
@@ -94,7 +94,7 @@ func TestNoStepNeedsAMissingQuorum(t *testing.T) {
 	makesQuorum := regexp.MustCompile(`FORCE_NEW_CLUSTER|snapshot restore|--cluster-reset|peers\.json`)
 	for _, system := range []model.System{"etcd", "kubeadm", "k3s", "rke2", "talos", "vault", "consul", "nomad"} {
 		for _, cause := range deadEnds {
-			list := remedies.For(cause, remedies.Cluster{System: system, Voters: 3, Stuck: true})
+			list := new(remedies.Advisor).For(cause, remedies.Cluster{System: system, Voters: 3, Stuck: true})
 			if len(list) == 0 {
 				t.Errorf("%s has no way out of %s", system, cause)
 			}
@@ -117,7 +117,7 @@ func TestReadingStepsSayWhatFollows(t *testing.T) {
 		for _, cause := range append(deadEnds, "node-down", "sealed", "disk-full", "partition", "cluster-id-mismatch", "recovery-refused") {
 			for _, c := range []remedies.Cluster{{Voters: 3, Stuck: true}, {Voters: 3}, {Voters: 1}} {
 				c.System = system
-				for _, r := range remedies.For(cause, c) {
+				for _, r := range new(remedies.Advisor).For(cause, c) {
 					for _, s := range r.Steps {
 						isReading := s.Run != "" && (strings.HasPrefix(s.Does, "check ") || strings.Contains(s.Does, ": check ")) && !strings.Contains(s.Does, "check that ")
 						if isReading && !strings.Contains(s.Does, " If ") && !strings.Contains(s.Does, "stop here") && !seen[s.Does] {

@@ -411,7 +411,7 @@ func render(t *testing.T, r *model.Report, format string) string {
 	case "full":
 		err = report.Text(&b, r, report.Options{})
 	case "markdown":
-		err = report.Markdown(&b, r)
+		err = report.PostMortem(&b, r, report.Options{})
 	case "json":
 		err = report.JSON(&b, r)
 	}

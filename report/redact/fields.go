@@ -78,6 +78,7 @@ var rules = map[string]rule{
 	"model.Stack.State":             fixed,
 	"model.MessageLoss.*":           fixed,
 	"model.Deviation.Rule":          fixed,
+	"model.Deviation.RuleTitle":     fixed,
 	"model.Deviation.Parts":         fixed,
 	"model.Deviation.Cause":         fixed,
 	"model.Deviation.NextStep":      command,

@@ -105,7 +105,7 @@ func TestRemediesStay(t *testing.T) {
 	texts := 0
 	for _, d := range hypotheses.Catalogue() {
 		for _, s := range model.Systems() {
-			for _, x := range remedies.For(d.Name, remedies.Cluster{System: s.System, Voters: 3}) {
+			for _, x := range new(remedies.Advisor).For(d.Name, remedies.Cluster{System: s.System, Voters: 3}) {
 				texts++
 				if got := Copy(r, &x); !reflect.DeepEqual(*got, x) {
 					t.Errorf("%+v\nbecame %+v", x, *got)

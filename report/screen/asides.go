@@ -70,7 +70,7 @@ func (b *builder) sayMissingLogs() string {
 }
 
 // isRoutineReading reports whether a note on the inputs says how they were read, with no line of a log lost or guessed.
-// A stored report has these notes only as text. An unknown one may limit the answer.
+// A report has these notes only as text. An unknown one may limit the answer.
 var isRoutineReading = regexp.MustCompile(`\d other files? skipped$|was read only once$|it was read in reverse$`).MatchString
 
 var isAboutShift = regexp.MustCompile(`is the logged one plus 1$`).MatchString

@@ -276,10 +276,7 @@ func (b *builder) describeTestRuns() string {
 		if g.Short() {
 			continue
 		}
-		o := g.Answer
-		if o == nil { // another program built the report, and set no answers to count
-			return fmt.Sprintf("Group %s.", b.group.Group)
-		}
+		o := deref(g.Answer)
 		hasSameCause := deref(o.Cause) == deref(a.Cause) && deref(o.FailurePoint) == deref(a.FailurePoint)
 		if o.State == a.State && o.Unsafe == a.Unsafe && hasSameCause {
 			alike[runKey(g.TestRun)] = true

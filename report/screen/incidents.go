@@ -75,7 +75,7 @@ func (b *builder) describeOtherIncidents() string {
 	return ""
 }
 
-// findStartLine returns the line at which an incident began, or nil. A report that another program built may lack its episodes.
+// findStartLine returns the line at which an incident began, or nil.
 func findStartLine(g *model.Group, x *model.Incident) *model.Where {
 	if len(x.Episodes) == 0 || x.Episodes[0] < 0 || x.Episodes[0] >= len(g.Episodes) {
 		return nil

@@ -53,7 +53,7 @@ func Procedures(steps []model.AnswerStep) []Procedure {
 	hasHeadings := slices.ContainsFunc(steps, func(s model.AnswerStep) bool { return s.Heading != nil })
 	for i, s := range steps {
 		text, isPart := s.Says, s.IsPart
-		if !hasHeadings && i > 0 { // older releases mark no procedures: all that follows a destructive step stays with it
+		if !hasHeadings && i > 0 { // no procedure is marked, so all that follows a destructive step stays with it
 			isPart = deref(s.When) == deref(steps[i-1].When) && (s.When != nil || list[len(list)-1].IsDestructive)
 		}
 		if on := deref(s.On); on != "" && len(s.Run) > 0 && !strings.Contains(text, on) {

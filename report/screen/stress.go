@@ -75,7 +75,7 @@ func (b *builder) stressNotes() (notes []Note) {
 		add(ShrunkNote, describeShrink(run.Shrunk))
 	}
 
-	// A stored report of 0.11 has only the whole command.
+	// A journal of 0.11 has only the whole command.
 	add(RepeatNote, cmp.Or(run.RepeatFrom, run.Repeat))
 	if run.Data != nil {
 		add(KeptDataNote, fmt.Sprintf("the nodes' data, %s, in %s", phrase.Bytes(run.Data.Bytes), run.Data.Path))

@@ -56,7 +56,7 @@ type WitnessSpan struct {
 	IsWrong bool `json:"wrong,omitempty"`
 }
 
-// hasWitness also tests the marks, since a stored report may have been edited.
+// hasWitness also tests the marks, since a journal may have been edited.
 func hasWitness(run *model.StressRun) bool {
 	return deref(run).Witness != nil && run.Witness.WrongRead().IsWitness
 }

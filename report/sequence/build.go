@@ -63,7 +63,7 @@ const (
 	numStages // also where an entry stops whose exchanges are complete
 )
 
-// gates are the released names of the stages.
+// gates are the names of the stages in JSON.
 var gates = [numStages]string{"sent", "received", "answered", "heard"}
 
 type builder struct {

@@ -18,7 +18,7 @@ func stallWith(c model.Cause, system model.System) *model.Answer {
 		Episodes: []model.Episode{{FailurePoint: new("no-leader"), Impact: model.Blocked, Start: early, Causes: []model.Cause{c}}}}
 
 	r := &model.Report{Verdict: &g.Verdict, System: system, Groups: []model.Group{g}}
-	New(r, true).Fill()
+	New(r).Fill()
 	return r.Answer
 }
 

@@ -86,7 +86,7 @@ func TestChoose(t *testing.T) {
 		if r := findRule(&pair{g, claims[1], claims[0]}); r != nil {
 			used[r.name] = true
 		}
-		if got, _ := New(&model.Report{}, true).choose(g, claims); describeClaim(got) != c.want {
+		if got, _ := New(&model.Report{}).choose(g, claims); describeClaim(got) != c.want {
 			t.Errorf("%q with %q of basis %d: got %q, want %q", c.logs, c.claim, c.basis, describeClaim(got), c.want)
 		}
 	}
@@ -94,7 +94,7 @@ func TestChoose(t *testing.T) {
 	undecided, fatal := &model.Group{Verdict: model.Undecided}, claimOf(check.FatalLine, "down - proven")
 	used[findRule(&pair{undecided, claimOf(check.Episodes, unknown), fatal}).name] = true
 	for logs, want := range map[string]string{unknown: "down - proven", full: full} {
-		if got, _ := New(&model.Report{}, true).choose(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
+		if got, _ := New(&model.Report{}).choose(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
 			t.Errorf("%q with a fatal line: got %q, want %q", logs, describeClaim(got), want)
 		}
 	}
@@ -110,7 +110,7 @@ func TestChooseFromEpisodes(t *testing.T) {
 	over := model.Episode{Start: early, End: late, Impact: model.Blocked, FailurePoint: new("no-leader")}
 	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{over, nodeDown("m2")}}
 	for _, claims := range [][]check.Claim{nil, {claimOf(check.LogEnd, "fine - proven")}} {
-		got, deciding := New(&model.Report{}, true).choose(g, claims)
+		got, deciding := New(&model.Report{}).choose(g, claims)
 		if got.State != model.Impaired || generic.Deref(got.Cause) != "node-down" || generic.Deref(got.Episode) != 1 || deciding != nil {
 			t.Errorf("%d claims: %+v", len(claims), got)
 		}
@@ -122,7 +122,7 @@ func TestChooseWhatBlocksWrites(t *testing.T) {
 	quota := model.Episode{Start: early, Impact: model.Blocked, FailurePoint: new("proposal-dropped"),
 		Causes: []model.Cause{{Name: "quota-exceeded", Proven: true}}}
 	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{quota}}
-	got, _ := New(&model.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
+	got, _ := New(&model.Report{}).choose(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
 	if want := "down quota-exceeded proven +also"; describeClaim(got) != want {
 		t.Errorf("got %q, want %q", describeClaim(got), want)
 	}
@@ -141,7 +141,7 @@ func TestLimitCause(t *testing.T) {
 		"open dns-failure possible m2":  "open dns-failure possible m2",
 		"down partition possible m2":    "down partition possible m2",
 	} {
-		got, _ := New(&model.Report{}, true).choose(g, []check.Claim{claimOf(check.LogEnd, claim)})
+		got, _ := New(&model.Report{}).choose(g, []check.Claim{claimOf(check.LogEnd, claim)})
 		if describeClaim(got) != want {
 			t.Errorf("%s becomes %s, want %s", claim, describeClaim(got), want)
 		}
@@ -151,7 +151,7 @@ func TestLimitCause(t *testing.T) {
 func TestNormalDiskRulesOutGuess(t *testing.T) {
 	metrics := claimOf(check.NormalMetrics, "- - proven")
 	metrics.Nodes = []string{"m2"}
-	got, _ := New(&model.Report{}, true).choose(&model.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
+	got, _ := New(&model.Report{}).choose(&model.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
 	if got.Cause != nil {
 		t.Errorf("got %q", describeClaim(got))
 	}

@@ -53,22 +53,19 @@ func TestOwedConditions(t *testing.T) {
 		"addExplanation": changes(addExplanation),
 		"state": func(s *owedScene) any {
 			s.Group.Accounts = &s.Accounts
-			dc := New(&model.Report{}, true)
+			dc := New(&model.Report{})
 			s.Derived, s.BreachLeads = dc.StateOfGroup(&s.Group), dc.findLead(&s.Group).Deviation != nil
 			return s
 		},
 		"addBreaches": func(s *owedScene) any {
-			about := New(&model.Report{}, true).findLead(&s.Group)
+			about := New(&model.Report{}).findLead(&s.Group)
 			answer.Conclude(&s.Answer, &s.Group, about)
 			addBreaches(&s.Answer, &s.Group, about)
 			return s
 		},
 		"derive": func(s *owedScene) any {
-			s.Answer = New(&model.Report{Inputs: s.Inputs}, true).deriveFromFindings(&s.Group)
+			s.Answer = New(&model.Report{Inputs: s.Inputs}).deriveFromFindings(&s.Group)
 			return s
-		},
-		"withRows": func(s *owedScene) any {
-			return New(&model.Report{}, true).withRows(&s.Answer, &s.Group) == &s.Answer
 		},
 		"dropRisks": func(s *owedScene) any { return DropRisks(&s.Group) },
 		"sumUp":     changes(func(g *model.Group, _ owedJudge) { sumUp(g, "", nil) }),

@@ -37,7 +37,7 @@ type scene struct {
 	History  *history.History
 	Losses   []follow.Loss // beside Loss
 
-	IsVerified, IsNeeded bool
+	IsNeeded bool
 }
 
 // An ending says the same of every stall.
@@ -51,7 +51,7 @@ func (s *scene) answer() *model.Answer       { return &s.Best.Answer }
 func (s *scene) deviation() *model.Deviation { return &s.Group.Replay.Deviations[0] }
 func (s *scene) lead() *check.Lead           { return &s.Calls.Leads[0] }
 func (s *scene) pair() *pair                 { return &pair{&s.Group, s.Best, s.Claim} }
-func (s *scene) decider() *Decider           { return New(&s.Report, true) }
+func (s *scene) decider() *Decider           { return New(&s.Report) }
 
 func (s *scene) episode() *model.Episode {
 	if len(s.Group.Episodes) == 0 {
@@ -176,7 +176,6 @@ var steps = map[string]step{
 	"isHaltedAlone":    func(s *scene) any { return s.trial().isHalted(nil) },
 	"isWorse":          func(s *scene) any { return isWorse(s.answer(), &s.Group, &s.Claim.Answer, &s.Other) },
 	"isUntested":       func(s *scene) any { return s.decider().isUntested },
-	"OfGroup":          func(s *scene) any { return New(&s.Report, s.IsVerified).OfGroup(&s.Group) },
 	"findWorstDecided": func(s *scene) any { return findWorstDecided(s.Report.Groups) },
 	"listLines":        func(s *scene) any { return len(listLines(s.History.Evidence)) },
 	"chooseFirst": func(s *scene) any {

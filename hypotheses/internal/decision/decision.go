@@ -14,19 +14,17 @@ import (
 type Decider struct {
 	*answer.Source
 	report     *model.Report
-	isVerified bool
 	isUntested bool // the system of the report
 }
 
-// New returns a Decider for r. isVerified says that the answers which r already has were made by this package.
-// Others are verified before they are kept.
-func New(r *model.Report, isVerified bool) *Decider {
+// New returns a Decider for r.
+func New(r *model.Report) *Decider {
 	// Only a user's pack knows whether the system that it describes runs a tested one, so that gets the benefit of the doubt.
 	_, isBuiltIn := model.SystemByName(string(r.System))
 	isOfUsersPack := r.System != model.UnknownSystem && !isBuiltIn
 	isUntested := !isOfUsersPack && !answer.IsTested(r, model.System.Info)
 
-	return &Decider{Source: answer.NewSource(r), report: r, isVerified: isVerified, isUntested: isUntested}
+	return &Decider{Source: answer.NewSource(r), report: r, isUntested: isUntested}
 }
 
 // Fill sets the answers and the headlines of the report and of its groups, and raises each verdict to what its answer reports.
@@ -39,38 +37,10 @@ func (dc *Decider) Fill() {
 
 	r.Answer = nil
 	if r.Verdict != nil {
-		r.Answer, _ = dc.findWorst(func(g *model.Group) *model.Answer {
-			a := dc.decide(g)
-			if !g.Short() {
-				g.Answer, g.Incidents = a, dc.listIncidents(g, a)
-			}
-			return a
-		})
+		r.Answer = dc.decideGroups()
 	}
 	setHeadlines(r)
 	raiseVerdicts(r)
-}
-
-// OfReport returns the answer that Fill has set or would set, and its group.
-func (dc *Decider) OfReport() (*model.Answer, *model.Group) {
-	r := dc.report
-	if r.Verdict == nil {
-		return nil, nil
-	}
-	if fitsVerdict(r.Answer, *r.Verdict) {
-		if i := slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == r.Answer.Group }); i >= 0 {
-			return dc.withRows(r.Answer, &r.Groups[i]), &r.Groups[i]
-		}
-	}
-	return dc.findWorst(dc.decide)
-}
-
-// OfGroup returns the answer that Fill has set or would set for g.
-func (dc *Decider) OfGroup(g *model.Group) *model.Answer {
-	if dc.isVerified && fitsVerdict(g.Answer, g.Verdict) {
-		return dc.withRows(g.Answer, g)
-	}
-	return dc.decide(g)
 }
 
 // decide returns the final answer of g, which it does not change.
@@ -81,8 +51,8 @@ func (dc *Decider) decide(g *model.Group) *model.Answer {
 	}
 
 	a, isKept := dc.draft(g)
-	if !isKept || !dc.isVerified {
-		dc.review(&a, g, isKept)
+	if !isKept {
+		dc.review(&a, g)
 	}
 
 	if g.Stress != nil && saysLessThanJournal(&a, g.Stress) {
@@ -121,7 +91,7 @@ func (dc *Decider) draft(g *model.Group) (a model.Answer, isKept bool) {
 		a.FailurePoint = nil // it rests on no episode, and addRuling sets it again
 	}
 
-	// Another program may have built the answer, and left fields unset.
+	// A judge sets only the fields that it knows.
 	a.Group = g.Group
 	a.Scope = cmp.Or(a.Scope, model.NodeScope)
 	a.Certainty = cmp.Or(a.Certainty, model.Likely)
@@ -131,22 +101,21 @@ func (dc *Decider) draft(g *model.Group) (a model.Answer, isKept bool) {
 	return a, isKept
 }
 
-// review keeps an answer within its evidence, and then adds what the output of a failed test shows.
-func (dc *Decider) review(a *model.Answer, g *model.Group, isKept bool) {
+// review keeps a derived answer within its evidence, and then adds what the output of a failed test shows.
+func (dc *Decider) review(a *model.Answer, g *model.Group) {
 	excuseStoppedNodes(a, g)
 
 	in := verify.Input{Answer: a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested}
-	if !isKept {
-		limitByKind(in)
-	}
+	limitByKind(in)
 	withdrawUnsupported(in)
 
 	reportPanic(a, g)
 	reportStacks(a, g)
 }
 
-// findWorst returns the worst answer of any group, with that group's members and the report's harmless lines.
-func (dc *Decider) findWorst(answerOf func(*model.Group) *model.Answer) (*model.Answer, *model.Group) {
+// decideGroups gives each group its answer and its incidents. It returns the worst answer, with that group's members and the
+// report's harmless lines.
+func (dc *Decider) decideGroups() *model.Answer {
 	r := dc.report
 	var worst model.Answer
 	var group *model.Group
@@ -155,7 +124,12 @@ func (dc *Decider) findWorst(answerOf func(*model.Group) *model.Answer) (*model.
 		if group != nil && g.Short() { // it is healthy, and so cannot be the worst
 			continue
 		}
-		if a := answerOf(g); group == nil || isWorse(a, g, &worst, group) {
+
+		a := dc.decide(g)
+		if !g.Short() {
+			g.Answer, g.Incidents = a, dc.listIncidents(g, a)
+		}
+		if group == nil || isWorse(a, g, &worst, group) {
 			worst = *a
 			group = g
 			worst.Members = g.Members
@@ -172,7 +146,7 @@ func (dc *Decider) findWorst(answerOf func(*model.Group) *model.Answer) (*model.
 			worst.Harmless = append(worst.Harmless, h)
 		}
 	}
-	return &worst, group
+	return &worst
 }
 
 // fitsVerdict reports whether a is set, and does not hide a violation or a fault that another judge has proven.

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -28,20 +29,29 @@ func reportOf(groups ...model.Group) *model.Report {
 func answerOf(t *testing.T, groups ...model.Group) *model.Answer {
 	t.Helper()
 	r := reportOf(groups...)
-	New(r, false).Fill()
+	New(r).Fill()
 	first := *r.Answer
-	New(r, false).Fill()
+	New(r).Fill()
 	if !reflect.DeepEqual(first, *r.Answer) {
 		t.Errorf("a second Fill changes %+v to %+v", first, *r.Answer)
 	}
 	return r.Answer
 }
 
+// verifiedAnswerOf is answerOf for a group with a judge's answer, whose claims are checked first.
+func verifiedAnswerOf(t *testing.T, g model.Group) *model.Answer {
+	t.Helper()
+	if fitsVerdict(g.Answer, g.Verdict) {
+		withdrawUnsupported(verify.Input{Answer: g.Answer, Group: &g})
+	}
+	return answerOf(t, g)
+}
+
 func nodeDown(node string) model.Episode {
 	return model.Episode{Start: early, Impact: model.NoImpact, Causes: []model.Cause{{Name: "node-down", Nodes: []string{node}, Proven: true, Evidence: line}}}
 }
 
-// An existing answer keeps only the claims that the report supports.
+// An answer keeps only the claims that the report supports.
 func TestChecks(t *testing.T) {
 	wipe := []model.AnswerStep{{Says: "Move the data away.", Destroys: true}}
 	for _, c := range []struct {
@@ -64,7 +74,7 @@ func TestChecks(t *testing.T) {
 		{"a likely cause reads first", model.Fault, model.Answer{State: model.Down, Cause: new("log-lost"), Certainty: model.Likely, Steps: wipe}, model.Down, 2},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := answerOf(t, model.Group{Verdict: c.verdict, Answer: &c.given})
+			a := verifiedAnswerOf(t, model.Group{Verdict: c.verdict, Answer: &c.given})
 			if a.State != c.state || a.Unsafe || len(a.Steps) != c.steps || c.steps == 2 && a.Steps[0].Destroys {
 				t.Errorf("%+v", *a)
 			}

@@ -6,7 +6,7 @@ import (
 )
 
 // OfIncident returns the answer about one of a group's incidents alone, with the hypothesis, nodes and headline that the list of incidents
-// has. One that has ended is recovered. It returns nil if the incident of a stored report has no episode.
+// has. One that has ended is recovered. It returns nil if x names no episode of g.
 func (dc *Decider) OfIncident(g *model.Group, x *model.Incident) *model.Answer {
 	if len(x.Episodes) == 0 || x.Episodes[0] < 0 || x.Episodes[0] >= len(g.Episodes) {
 		return nil

@@ -28,7 +28,7 @@ func TestIncidentRepeatsAnswer(t *testing.T) {
 
 		g := &model.Group{Episodes: []model.Episode{e, {}}, Ledgers: model.Ledgers{Pairs: []model.PairRow{{Type: "MsgApp"}}}}
 		a := &model.Answer{State: c.state, Episode: c.episode, Headline: "The answer."}
-		if list := New(&model.Report{}, true).listIncidents(g, a); len(list) != 1 || (list[0].Headline == a.Headline) != c.repeats {
+		if list := New(&model.Report{}).listIncidents(g, a); len(list) != 1 || (list[0].Headline == a.Headline) != c.repeats {
 			t.Errorf("%s: got %+v", name, list)
 		}
 	}
@@ -53,7 +53,7 @@ func TestIncidentOfExit(t *testing.T) {
 
 		g := &model.Group{Episodes: []model.Episode{e}, Stress: &model.StressRun{Outcome: c.outcome},
 			Ledgers: model.Ledgers{Pairs: []model.PairRow{{Type: "MsgApp"}}}}
-		list := New(&model.Report{}, true).listIncidents(g, &model.Answer{State: c.answer})
+		list := New(&model.Report{}).listIncidents(g, &model.Answer{State: c.answer})
 		if len(list) != 1 || list[0].State != c.want {
 			t.Errorf("%s: got %+v, want one that is %s", name, list, c.want)
 		}
@@ -70,7 +70,7 @@ func TestOtherIncidentsAreCounted(t *testing.T) {
 	g.Episodes[2].End, g.Episodes[2].EndAt = nil, nil
 
 	var a model.Answer
-	New(&model.Report{}, true).addOtherEpisodes(&a, g, &g.Episodes[1], nil)
+	New(&model.Report{}).addOtherEpisodes(&a, g, &g.Episodes[1], nil)
 	if !slices.ContainsFunc(a.Also, func(s string) bool { return strings.HasPrefix(s, "1 other incident") }) {
 		t.Errorf("got %q", a.Also)
 	}

@@ -12,16 +12,6 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// withRows returns a, or a copy with its rows if it is from a release whose answers had none.
-func (dc *Decider) withRows(a *model.Answer, g *model.Group) *model.Answer {
-	if a.Hypotheses != nil || g.Stress != nil {
-		return a
-	}
-	completed := *a
-	completed.Hypotheses = dc.rule(a, g).Rows
-	return &completed
-}
-
 // rule decides the path that an answer is about. The ruling is empty if the logs have nothing to fill the rows with.
 func (dc *Decider) rule(a *model.Answer, g *model.Group) where.Ruling {
 	point := generic.Deref(a.FailurePoint)
@@ -128,7 +118,7 @@ func (dc *Decider) addRuling(a *model.Answer, g *model.Group) {
 			a.Steps = slices.Insert(others, 0, ask[0])
 		}
 
-	case e.OpenPoints == nil: // another program, or an early release, has confirmed it
+	case e.OpenPoints == nil: // a judge has confirmed more than the rows show
 		a.Withdrawn = append(slices.Clip(a.Withdrawn), model.Claim{Kind: model.ClaimPath, Reason: "an earlier step on the path is not shown"})
 
 	// The check that separates the causes of lost messages logs each send, and so decides the hypotheses too.

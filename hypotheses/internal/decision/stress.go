@@ -37,6 +37,16 @@ func SetStress(r *model.Report, run *model.StressRun) {
 	SetReportVerdict(r, 0)
 }
 
+// LeaveToJournal gives a run to a report whose groups are all unjudged. The outcome replaces their doubts.
+func LeaveToJournal(r *model.Report, run *model.StressRun) {
+	for i := range r.Groups {
+		g := &r.Groups[i]
+		g.Verdict, g.Summary = model.Healthy, "no fault apart from those that were staged"
+		g.Episodes, g.BadGuess = []model.Episode{}, ""
+	}
+	SetStress(r, run)
+}
+
 // AdmitClaims returns those claims about the end of servers' logs that can be why a run failed.
 func AdmitClaims(j *check.Journal, claims []*check.Result) []*check.Result {
 	return generic.Filter(claims, func(r *check.Result) bool {

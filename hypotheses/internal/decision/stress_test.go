@@ -36,13 +36,13 @@ func TestStressVerdict(t *testing.T) {
 		{model.StressNoWrites, model.StressNoWrites, nil, model.Fault},
 	} {
 		s := newStaging(c.outcome)
-		s.group.Violations, s.group.Answer = c.violations, &model.Answer{}
+		s.group.Violations = c.violations
 		s.group.Episodes = []model.Episode{{Impact: model.Blocked, FailurePoint: new(causes.NoLeader)}}
 		r := &model.Report{Groups: []model.Group{*s.group, *newStaging(c.outcome).group}}
 
-		AddStress(r, s.run)
-		if *r.Verdict != c.verdict || s.run.Outcome != c.after || r.Groups[0].Answer != nil {
-			t.Errorf("%s: got the verdict %s, the outcome %s and the answer %v", c.outcome, *r.Verdict, s.run.Outcome, r.Groups[0].Answer)
+		LeaveToJournal(r, s.run)
+		if *r.Verdict != c.verdict || s.run.Outcome != c.after {
+			t.Errorf("%s: got the verdict %s and the outcome %s", c.outcome, *r.Verdict, s.run.Outcome)
 		}
 	}
 }
@@ -70,39 +70,6 @@ func TestClaimsOfServersUnderStress(t *testing.T) {
 		episodes := generic.Filter(all, func(e model.Episode) bool { return j.AdmitsStated(s.group, &e) })
 		if len(claims) != c.want || len(episodes) != c.want {
 			t.Errorf("%s: got %d claims and %d episodes, want %d of each", name, len(claims), len(episodes), c.want)
-		}
-	}
-}
-
-// A program that was written for 0.11 judges the logs first, and adds the run afterwards.
-func TestAddStressKeepsWhatRunningNodesOwe(t *testing.T) {
-	owedBy := func(node string) model.Episode {
-		return model.Episode{Span: &model.AccountSpan{Nodes: []string{node}}}
-	}
-	ended, ofStoppedLeader, withCause := owedBy("2"), owedBy("2"), owedBy("3")
-	ended.End, ofStoppedLeader.Leader, withCause.Causes = new(""), new("3"), []model.Cause{{Name: causes.Partition, Nodes: []string{"2"}}}
-	stated := model.Episode{Causes: []model.Cause{{Name: causes.DiskFull, Kind: model.StatedCause}}}
-
-	for name, c := range map[string]struct {
-		outcome model.StressOutcome
-		episode model.Episode
-		want    int
-	}{
-		"a running node":            {model.StressBehind, owedBy("2"), 1},
-		"a cause on a running node": {model.StressNoWrites, withCause, 1},
-		"a stopped node":            {model.StressBehind, owedBy("3"), 0},
-		"a stopped leader":          {model.StressNoWrites, ofStoppedLeader, 0},
-		"an ended incident":         {model.StressNoWrites, ended, 0},
-		"a run that passed":         {model.StressPassed, owedBy("2"), 0},
-		"a server's errors":         {model.StressNoWrites, model.Episode{}, 0},
-		"a server's stated cause":   {model.StressNoWrites, stated, 1},
-	} {
-		s := newStaging(c.outcome)
-		s.group.Episodes = []model.Episode{c.episode}
-		r := &model.Report{Groups: []model.Group{*s.group}}
-
-		if AddStress(r, s.run); len(r.Groups[0].Episodes) != c.want {
-			t.Errorf("%s: got %d episodes, want %d", name, len(r.Groups[0].Episodes), c.want)
 		}
 	}
 }
@@ -138,7 +105,7 @@ func TestStressHeadline(t *testing.T) {
 		"a risk":                             {model.StressBreach, model.Group{Violations: risk}, true},
 	} {
 		c.group.Stress, c.group.Verdict = newStaging(c.outcome).run, c.outcome.Verdict()
-		a := New(&model.Report{}, true).decide(&c.group)
+		a := New(&model.Report{}).decide(&c.group)
 
 		fitsOutcome := a.Unsafe == (c.outcome == model.StressLost) && (a.State == model.Down) == (c.outcome == model.StressNoWrites)
 		if (a.Headline == shown) != c.isOfLogs || !fitsOutcome {
@@ -147,12 +114,11 @@ func TestStressHeadline(t *testing.T) {
 	}
 }
 
-// Rows would describe the last write, which may have met a staged fault.
-func TestStressAnswerGetsNoRowsLater(t *testing.T) {
-	s, a := newStaging(model.StressPassed), &model.Answer{}
+func TestStressGroupHeadlineIsItsSummary(t *testing.T) {
+	s := newStaging(model.StressPassed)
 	s.group.Stress, s.group.Summary = s.run, "it passed"
-	if New(&model.Report{}, true).withRows(a, s.group) != a || groupHeadline(s.group) != "it passed" {
-		t.Error("the answer or the headline is derived from the logs again")
+	if got := groupHeadline(s.group); got != "it passed" {
+		t.Errorf("got %q", got)
 	}
 }
 
@@ -179,7 +145,7 @@ func TestLossIsExplainedOnlyByWhatCanLoseWrites(t *testing.T) {
 		g := &model.Group{Stress: newStaging(c.outcome).run, Audit: &model.Audit{
 			Breaches: []model.Deviation{{Rule: c.breach, IsInvariant: true}},
 			Untested: []model.UntestedInvariant{{Rule: c.untested, Needs: []string{"an index"}}}}}
-		a := New(&model.Report{}, true).decide(g)
+		a := New(&model.Report{}).decide(g)
 		if showsWhyRunFailed(g) != c.isExplained || strings.Contains(a.Steps[0].Says, "an index") != c.asks {
 			t.Errorf("%+v: got %+v", c, a)
 		}

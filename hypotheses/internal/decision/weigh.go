@@ -22,7 +22,7 @@ func Weigh(g *model.Group, results []*check.Result, isNeeded bool, v *Verifier) 
 		claims[i] = *r.Claim
 	}
 
-	chosen, deciding := New(&model.Report{}, true).choose(g, claims)
+	chosen, deciding := New(&model.Report{}).choose(g, claims)
 	a := &chosen.Answer
 	for _, i := range deciding {
 		a.Episode = recordEpisode(g, results[i], a)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 )
@@ -30,8 +31,8 @@ func TestEveryPreferenceDecides(t *testing.T) {
 		"the peers respond to heartbeats, and only their appends wait": "vault-appends-time-out",
 		"the condition is only a symptom or a guess":                   "consul-json-follower-misses-peer",
 	}
-	names := serverlogs.ListPreferences()
-	for _, name := range names[:len(names)-1] { // the last is the default
+	for _, p := range conditions.Preferences[:len(conditions.Preferences)-1] { // the last is the default
+		name := p.Name
 		t.Run(name, func(t *testing.T) {
 			var paths []string
 			if input := inputs[name]; strings.HasPrefix(input, "real/") {

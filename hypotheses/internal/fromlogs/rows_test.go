@@ -11,6 +11,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/diagnose"
 	"github.com/raftdiag/raftdiag/hypotheses"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
@@ -51,21 +52,21 @@ func TestUnseenSendLeavesTwoHypothesesOpen(t *testing.T) {
 		if !isKept {
 			g.Answer = nil
 		}
-		hypotheses.Review(r)
+		hypotheses.Decide(r)
 		if b := r.Answer; b.Headline != a.Headline || b.State != a.State || !reflect.DeepEqual(b.Hypotheses, a.Hypotheses) {
 			t.Errorf("kept %t: the answer became %+v", isKept, b)
 		}
 	}
 }
 
-// A report that confirms H3 without the send, as earlier releases did, does not pass the verifier.
+// An episode that confirms H3 without the send does not pass the verifier.
 func TestVerifierRequiresThePath(t *testing.T) {
 	r := judgeFailed(t, storedTraces+"etcd/never-stepped/trace.log.gz")
 	g := &r.Groups[0]
 	e := &g.Episodes[*r.Answer.Episode]
 	e.FailurePoint, e.OpenPoints, g.Answer = new("no-delivery"), nil, nil
 
-	hypotheses.Review(r)
+	hypotheses.Decide(r)
 	a := r.Answer
 	if len(a.Withdrawn) != 1 || a.Withdrawn[0].Kind != model.ClaimPath {
 		t.Errorf("withdrawn: %+v", a.Withdrawn)
@@ -84,7 +85,7 @@ func TestRowsAreAlwaysShown(t *testing.T) {
 			t.Parallel()
 
 			r := judgeFailed(t, path)
-			a, g := hypotheses.AnswersOf(r).OfReport()
+			a, g := answer.OfReport(r)
 			if !slices.ContainsFunc(g.Ledgers.Pairs, func(p model.PairRow) bool { return p.Type == "MsgApp" }) {
 				return
 			}

@@ -11,5 +11,5 @@
 //
 // These judges word their own claims, each with a state and a headline. Package decision ranks them.
 //
-// Of the other groups of hypotheses/internal, it may import only shared, and the released type in conditions.
+// Of the other groups of hypotheses/internal, it may import only shared.
 package servers

@@ -3,6 +3,7 @@ package where_test
 import (
 	"testing"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/dev/facts"
 	"github.com/raftdiag/raftdiag/model"
@@ -22,7 +23,7 @@ func TestConditions(t *testing.T) {
 	facts.Run(t, "testdata/conditions", map[string]func(*stored) any{
 		"decide":    func(s *stored) any { return s.decide() },
 		"marks":     func(s *stored) any { return marksOf(&model.Answer{Hypotheses: s.decide().Rows}) },
-		"MarkOf":    func(s *stored) any { return where.MarkOf(&s.Group, s.Group.WorstEpisode(), &s.Group.Hypotheses[0]) },
+		"MarkOf":    func(s *stored) any { return answer.MarkOf(&s.Group, s.Group.WorstEpisode(), &s.Group.Hypotheses[0]) },
 		"isOngoing": func(s *stored) any { return where.OngoingPoint(s.Group.WorstEpisode()) != nil },
 		"HideSending": func(s *stored) any {
 			where.HideSending(&s.Group.Episodes[0])

@@ -15,7 +15,7 @@
 // Each kind of input only fills a Path:
 //
 //	fill_entry.go    a stuck entry in the timelines, which entry.go follows to each voter and back
-//	fill_report.go   an episode or the ledgers of a group, also of a stored report
+//	fill_report.go   an episode or the ledgers of a group
 //	fill_trace.go    the last write of a trace, and a loss that the probes saw
 //	fill_replay.go   the messages that a replay has counted while a rule was broken
 //

@@ -188,7 +188,7 @@ func (p *Path) fillFromLedgers(e *model.Episode, stop *catalogue.Hypothesis) {
 	}
 
 	for _, h := range five {
-		o := outcomes[MarkOf(p.group, e, new(findFinding(findings, h.Point)))]
+		o := outcomes[answer.MarkOf(p.group, e, new(findFinding(findings, h.Point)))]
 		if stop != nil && h.Point.Gates[0] < p.gateOf(stop) {
 			o = passed
 		}
@@ -213,31 +213,6 @@ func (p *Path) setStep(point *catalogue.Hypothesis, o outcome) {
 	for _, g := range point.Gates {
 		p.gates[g] = o
 	}
-}
-
-// MarkOf returns what a finding alone shows of its step; e may be nil. A hypothesis is also ruled_out when another one is the
-// failure point, but its step is shown only if lines support that.
-func MarkOf(g *model.Group, e *model.Episode, f *model.Finding) model.Mark {
-	point := ""
-	if e != nil && e.Impact != model.NoImpact {
-		point = answer.StopPoint(e)
-	}
-
-	switch {
-	case f.Verdict == model.Confirmed:
-		return model.MarkBroken
-	case f.Verdict != model.RuledOut:
-		return model.MarkUndecided
-	case answer.IsConsequence(e, f), (point == causes.NoLeader || point == causes.NoQuorum) && !answer.FollowsEntry(e):
-		return model.MarkNotReached
-	case causes.Get(f.Name).ID == "", e != nil && len(e.Followers) > 0 && len(f.Evidence) > 0:
-		return model.MarkShown
-	case point != "" && point != causes.ApplyStalled:
-		return model.MarkUndecided
-	case answer.SeesCommits(g) || len(f.Evidence) > 0:
-		return model.MarkShown
-	}
-	return model.MarkUndecided
 }
 
 // findFinding returns the finding on a point, or the zero value.

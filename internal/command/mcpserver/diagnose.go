@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
@@ -39,7 +38,7 @@ func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error)
 	}
 	shown = redact.ShownReport(shown)
 
-	found, group := hypotheses.AnswersOf(shown).OfReport()
+	found, group := answer.OfReport(shown)
 	layout := screen.New(shown, found, group, screen.Options{})
 	if in.Procedure != 0 {
 		return describeProcedure(layout, in.Procedure)

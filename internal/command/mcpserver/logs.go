@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/moment"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
@@ -106,7 +107,7 @@ func (r *reading) isOutside(from, to model.Stamp) bool {
 
 // chooseGroup returns the requested group, or else the worst one, with a line that states the choice if there are several.
 func (r *reading) chooseGroup() (*model.Group, string, error) {
-	g := picture.Worst(r.report)
+	g := answer.MainGroup(r.report)
 	switch {
 	case g == nil:
 		return nil, "", errors.New("no Raft log lines were recognised (hint: digest and lines work on any log)")

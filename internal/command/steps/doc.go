@@ -10,31 +10,15 @@
 //
 // # In a pipeline
 //
-// Scan writes files to an [Out]. Without a shared file system, collect them in memory
-// with [Files] and route each one by its name:
+// Scan writes files to an [Out]. Without a shared file system, route each one by the [Part] of its name. In map-reduce terms, the key
+// is the part and the value is a named file:
 //
-//	var scan steps.Files
-//	err := steps.Scan(ctx, []string{"node1.log"}, &scan, steps.ScanOptions{Parts: 64, KeepLines: true})
-//	scan.Each(func(name string, data []byte) {
-//		switch part := steps.Part(name); part {
-//		case steps.AllParts: // facts: small; to the judge of each part, and to the merge
-//		case steps.NoPart:   // signs: to the merge
-//		default:             // events: to the judge of this part
-//		}
-//	})
+//	AllParts   facts, which are small: to the judge of each part, and to the merge
+//	NoPart     signs: to the merge
+//	any other  events: to the judge of that part
 //
-// In map-reduce terms, the key is the part and the value is a named file. Group the files
-// by part, and broadcast the facts. The worker for part 7 adds its files to a Files
-// (Files.Put), in any order, and calls
-//
-//	err := steps.Judge(ctx, []fs.FS{&files}, 7, &partial, steps.JudgeOptions{})
-//
-// Every part from 0 to Parts-1 must be judged, even if it has no events. The merge
-// takes the partial reports (ReadPartial), the facts and the signs:
-//
-//	m, err := steps.Merge(ctx, []fs.FS{&files}, partials, steps.MergeOptions{})
-//
-// and m.Report is the report.
+// Every part from 0 to Parts-1 must be judged, even if it has no events. The merge takes the partial reports ([ReadPartial]), the
+// facts and the signs.
 //
 // # Retries
 //

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/diagnose"
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/picture"
@@ -34,7 +35,7 @@ func (m *Merged) Picture() (*picture.Model, error) {
 
 // worst reloads the events of the worst affected group. It returns nil if there is none.
 func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
-	g := picture.Worst(m.Report)
+	g := answer.MainGroup(m.Report)
 	if g == nil || m.drawn != nil {
 		return m.drawn, m.recorder, nil
 	}
@@ -114,7 +115,7 @@ func (m *Merged) worst() (*diagnose.Logs, *picture.Recorder, error) {
 
 // DrawnPart returns the part whose files Lanes and Picture read, or NoPart.
 func (m *Merged) DrawnPart() int {
-	if g := picture.Worst(m.Report); g != nil {
+	if g := answer.MainGroup(m.Report); g != nil {
 		return m.findPart(g.Group)
 	}
 	return NoPart

@@ -12,12 +12,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-	"sync"
-	"time"
 )
 
-// Out takes the files of a scan. Dir writes them into a directory, and Files keeps them
-// in memory.
+// Out takes the files of a scan. Dir writes them into a directory.
 type Out interface {
 	// Create starts a file. It replaces any file of the same name only on Commit.
 	Create(name string) (File, error)
@@ -66,109 +63,6 @@ func (f *diskFile) Close() error {
 	f.done = true
 	return errors.Join(f.File.Close(), os.Remove(f.File.Name()))
 }
-
-// Files are files in memory, by name. They are an Out and an fs.FS.
-type Files struct {
-	mu   sync.Mutex
-	data map[string][]byte
-}
-
-// Put adds a file.
-func (m *Files) Put(name string, data []byte) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	if m.data == nil {
-		m.data = map[string][]byte{}
-	}
-	m.data[name] = data
-}
-
-// Each calls each for every file, in unspecified order.
-func (m *Files) Each(each func(name string, data []byte)) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-	for name, data := range m.data {
-		each(name, data)
-	}
-}
-
-// Create implements Out.
-func (m *Files) Create(name string) (File, error) { return &memFile{to: m, name: name}, nil }
-
-type memFile struct {
-	bytes.Buffer
-	to   *Files
-	name string
-}
-
-func (f *memFile) Commit() error { f.to.Put(f.name, f.Bytes()); return nil }
-func (f *memFile) Close() error  { return nil }
-
-// Open implements fs.FS.
-func (m *Files) Open(name string) (fs.File, error) {
-	m.mu.Lock()
-	defer m.mu.Unlock()
-
-	if name == "." {
-		d := &memDir{}
-		for n, data := range m.data {
-			d.list = append(d.list, memInfo{n, int64(len(data))})
-		}
-		return d, nil
-	}
-
-	data, ok := m.data[name]
-	if !ok {
-		return nil, &fs.PathError{Op: "open", Path: name, Err: fs.ErrNotExist}
-	}
-	return &openFile{bytes.NewReader(data), memInfo{name, int64(len(data))}}, nil
-}
-
-type openFile struct {
-	*bytes.Reader
-	info memInfo
-}
-
-func (f *openFile) Stat() (fs.FileInfo, error) { return f.info, nil }
-func (f *openFile) Close() error               { return nil }
-
-type memInfo struct {
-	name string
-	size int64
-}
-
-func (i memInfo) Name() string               { return i.name }
-func (i memInfo) Size() int64                { return i.size }
-func (i memInfo) Mode() fs.FileMode          { return 0o444 }
-func (i memInfo) ModTime() time.Time         { return time.Time{} }
-func (i memInfo) IsDir() bool                { return false }
-func (i memInfo) Sys() any                   { return nil }
-func (i memInfo) Type() fs.FileMode          { return 0 }
-func (i memInfo) Info() (fs.FileInfo, error) { return i, nil }
-
-// memDir lists the files.
-type memDir struct{ list []fs.DirEntry }
-
-func (d *memDir) Stat() (fs.FileInfo, error) { return dirInfo{}, nil }
-func (d *memDir) Read([]byte) (int, error)   { return 0, errors.New("is a directory") }
-func (d *memDir) Close() error               { return nil }
-func (d *memDir) ReadDir(n int) ([]fs.DirEntry, error) {
-	if n > 0 && len(d.list) == 0 {
-		return nil, io.EOF
-	}
-	if n <= 0 || n > len(d.list) {
-		n = len(d.list)
-	}
-	out := d.list[:n]
-	d.list = d.list[n:]
-	return out, nil
-}
-
-type dirInfo struct{ memInfo }
-
-func (dirInfo) Name() string      { return "." }
-func (dirInfo) Mode() fs.FileMode { return fs.ModeDir | 0o555 }
-func (dirInfo) IsDir() bool       { return true }
 
 // A file consists of a header, sections and a checksum:
 //

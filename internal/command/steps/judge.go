@@ -58,15 +58,6 @@ func (l *scanSet) sum() string {
 	return hex.EncodeToString(h.Sum(nil))
 }
 
-// Parts returns the number of parts that the scans were written with.
-func Parts(ctx context.Context, scans []fs.FS) (int, error) {
-	l, err := load(ctx, scans, nil)
-	if err != nil {
-		return 0, err
-	}
-	return l.parts, l.result.Close()
-}
-
 // groupsAtOnce is how many groups one section of a partial report holds.
 const groupsAtOnce = 256
 

@@ -21,11 +21,11 @@ func scanText(t *testing.T, path, text string, o steps.ScanOptions) fs.FS {
 	}
 	defer os.Remove(path)
 
-	scan := &steps.Files{}
-	if err := steps.Scan(t.Context(), []string{path}, scan, o); err != nil {
+	scan := t.TempDir()
+	if err := steps.Scan(t.Context(), []string{path}, steps.Dir(scan), o); err != nil {
 		t.Fatal(err)
 	}
-	return scan
+	return os.DirFS(scan)
 }
 
 // A status output has several lines, and the report may quote any of them after the file is gone.
@@ -52,18 +52,14 @@ func TestKeepsLinesOfStatus(t *testing.T) {
 	}
 }
 
-func TestPartsOfScans(t *testing.T) {
+// A rotated file belongs in the scan of its log.
+func TestSplitLogIsRefused(t *testing.T) {
 	const line = "2024-05-06T10:11:11Z sending 1->2 MsgApp Term:1 Log:1/1\n"
 	dir, o := t.TempDir(), steps.ScanOptions{Parts: 3}
 
 	current := scanText(t, filepath.Join(dir, "n1.log"), line, o)
-	if parts, err := steps.Parts(t.Context(), []fs.FS{current}); parts != 3 || err != nil {
-		t.Errorf("%d parts, want 3: %v", parts, err)
-	}
-
-	// A rotated file belongs in the scan of its log.
 	rotated := scanText(t, filepath.Join(dir, "n1.log.1"), line, o)
-	_, err := steps.Parts(t.Context(), []fs.FS{current, rotated})
+	err := steps.Judge(t.Context(), []fs.FS{current, rotated}, 0, &bytes.Buffer{}, steps.JudgeOptions{})
 	if split := new(parser.SplitError); !errors.As(err, &split) || !strings.Contains(err.Error(), "scanned separately") {
 		t.Errorf("got %v, want an error about the split log", err)
 	}

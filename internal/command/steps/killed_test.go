@@ -7,7 +7,9 @@ import (
 	"io/fs"
 	"math/rand/v2"
 	"os"
+	"path/filepath"
 	"testing"
+	"testing/fstest"
 
 	"github.com/raftdiag/raftdiag/internal/command/steps"
 	"github.com/raftdiag/raftdiag/internal/dev/workload"
@@ -137,18 +139,27 @@ func TestManyGroups(t *testing.T) {
 
 // A truncated or modified file is rejected.
 func TestDamaged(t *testing.T) {
-	var scan steps.Files
-	if err := steps.Scan(t.Context(), []string{"../../../fixtures/all-well/node2.log"}, &scan, steps.ScanOptions{Parts: 1}); err != nil {
+	scan := t.TempDir()
+	logs := []string{"../../../fixtures/all-well/node2.log"}
+	if err := steps.Scan(t.Context(), logs, steps.Dir(scan), steps.ScanOptions{Parts: 1}); err != nil {
 		t.Fatal(err)
 	}
 	files := map[string][]byte{}
-	scan.Each(func(name string, data []byte) { files[name] = data })
-	judge := func(change func(name string, b []byte) []byte) error {
-		var damaged steps.Files
-		for name, b := range files {
-			damaged.Put(name, change(name, bytes.Clone(b)))
+	entries, err := os.ReadDir(scan)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, entry := range entries {
+		if files[entry.Name()], err = os.ReadFile(filepath.Join(scan, entry.Name())); err != nil {
+			t.Fatal(err)
 		}
-		return steps.Judge(t.Context(), []fs.FS{&damaged}, 0, &bytes.Buffer{}, steps.JudgeOptions{})
+	}
+	judge := func(change func(name string, b []byte) []byte) error {
+		damaged := fstest.MapFS{}
+		for name, b := range files {
+			damaged[name] = &fstest.MapFile{Data: change(name, bytes.Clone(b))}
+		}
+		return steps.Judge(t.Context(), []fs.FS{damaged}, 0, &bytes.Buffer{}, steps.JudgeOptions{})
 	}
 	if err := judge(func(_ string, b []byte) []byte { return b }); err != nil {
 		t.Fatal(err)

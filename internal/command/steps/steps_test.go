@@ -47,15 +47,15 @@ func recordings(t *testing.T) [][]string {
 func divided(t *testing.T, logs []string, rng *rand.Rand) *model.Report {
 	t.Helper()
 	parts, keep := 1+rng.IntN(4), rng.IntN(2) == 0
-	scans := []*steps.Files{{}, {}, {}}
+	scans := []string{t.TempDir(), t.TempDir(), t.TempDir()}
 	logs = slices.Clone(logs)
 	rng.Shuffle(len(logs), func(i, j int) { logs[i], logs[j] = logs[j], logs[i] })
 	for _, log := range logs {
-		if err := steps.Scan(t.Context(), []string{log}, scans[rng.IntN(len(scans))], steps.ScanOptions{Parts: parts, Workers: 1 + rng.IntN(2), KeepLines: keep}); err != nil {
+		if err := steps.Scan(t.Context(), []string{log}, steps.Dir(scans[rng.IntN(len(scans))]), steps.ScanOptions{Parts: parts, Workers: 1 + rng.IntN(2), KeepLines: keep}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	all := []fs.FS{scans[0], scans[1], scans[2]}
+	all := []fs.FS{os.DirFS(scans[0]), os.DirFS(scans[1]), os.DirFS(scans[2])}
 	var partials []*steps.Partial
 	for part := range parts {
 		var b bytes.Buffer

@@ -7,6 +7,7 @@ import (
 
 	"github.com/charmbracelet/x/ansi"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
@@ -89,12 +90,12 @@ func (c Change) formatParts() []string {
 
 	when := "no time in the logs"
 	if !at.IsZero() {
-		when = report.Moment(at)
+		when = phrase.Moment(at)
 	}
 
 	news := string(c.News)
 	if c.News == Ended && c.End.After(c.Start) && !c.Start.IsZero() {
-		news += " after " + report.Lasting(c.End.Sub(c.Start))
+		news += " after " + phrase.Duration(c.End.Sub(c.Start))
 	}
 
 	label := c.formatLabel()

@@ -18,8 +18,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/process/abort"
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/picture"
-	"github.com/raftdiag/raftdiag/report"
 )
 
 //go:embed page
@@ -221,10 +221,10 @@ func (s *Server) reportStatus() string {
 		text = "The input has ended"
 	}
 	if end := newestLineTime(s.update.Report); !end.IsZero() {
-		text += ", logs up to " + report.Moment(end)
+		text += ", logs up to " + phrase.Moment(end)
 	}
 	if quiet := time.Since(s.update.Newest); !s.update.Final && !s.update.Newest.IsZero() && quiet > 5*time.Second {
-		text += ", no new line for " + report.Lasting(quiet)
+		text += ", no new line for " + phrase.Duration(quiet)
 	}
 	return fmt.Sprintf("%d-%d\n%s", s.begun.UnixNano(), s.version, text)
 }

@@ -4,8 +4,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/report"
 )
 
 // A silenceDetector tracks how often lines arrive. When all logs stop at once, no line reports it:
@@ -62,7 +62,7 @@ func (p *silenceDetector) check(now, end time.Time) []Change {
 	case p.silent == nil && p.arrivals == usualArrivals && quiet > max(minSilence, usualTimes*usual):
 		p.silent = &Incident{Verdict: model.Undecided, label: labelSilent, Start: end, Open: true, seen: end,
 			What: fmt.Sprintf("All logs have stopped, after a line at least every %s. "+
-				"Check whether every node is down, or log delivery has failed.", report.Lasting(max(usual, time.Second)))}
+				"Check whether every node is down, or log delivery has failed.", phrase.Duration(max(usual, time.Second)))}
 		return []Change{{Opened, *p.silent}}
 	}
 	return nil

@@ -13,7 +13,6 @@ import (
 	"github.com/charmbracelet/x/ansi"
 
 	"github.com/raftdiag/raftdiag/diagnose"
-	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
@@ -139,7 +138,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		return 0
 	})
 
-	a, g := hypotheses.AnswersOf(r).OfReport()
+	a, g := answer.OfReport(r)
 	v.writeStatus(u, end, now)
 	if u.Silent != nil { // the answer is based on logs that have stopped
 		for i, part := range v.wrap(u.Silent.What, 2) {
@@ -193,7 +192,7 @@ func (v *view) writeAnswer(u Update, a *model.Answer, g *model.Group, now time.T
 	isStale := quiet > minSilence || !u.Settled
 	v.writeFirstScreen(r, v.color && !(isStale && answer.IsAllClear(a))) // an all-clear that may be outdated is not green
 	if u.lacksStart {
-		v.addLine(v.styled(normal, "It began at %s, before the lines that are kept.", report.Moment(phrase.ParseTime(a.Since))))
+		v.addLine(v.styled(normal, "It began at %s, before the lines that are kept.", phrase.Moment(phrase.ParseTime(a.Since))))
 	}
 	if g != nil && screen.New(r, a, g, screen.Options{}).Members == nil {
 		v.writeGroups(r, g, newestLineTime(r))
@@ -204,10 +203,10 @@ func (v *view) writeAnswer(u Update, a *model.Answer, g *model.Group, now time.T
 func (v *view) writeStatus(u Update, end, now time.Time) {
 	text := "raftdiag watch: " + phrase.CountOf(answer.NewSource(u.Report).Extent().Logs, "log")
 	if !end.IsZero() {
-		text += ", up to " + report.Moment(end)
+		text += ", up to " + phrase.Moment(end)
 	}
 	if quiet := now.Sub(u.Newest); !u.Newest.IsZero() && quiet > 5*time.Second {
-		text += ", no new line for " + report.Lasting(quiet)
+		text += ", no new line for " + phrase.Duration(quiet)
 	}
 	v.addLine(v.styled(faint, "%s", text))
 }
@@ -241,7 +240,7 @@ func formatIncidentDuration(x *Incident) string {
 	if x.Start.IsZero() || !x.End.After(x.Start) {
 		return ""
 	}
-	return "for " + report.Lasting(x.End.Sub(x.Start)) + ": "
+	return "for " + phrase.Duration(x.End.Sub(x.Start)) + ": "
 }
 
 // writeIncident writes an open incident with its next step and evidence.
@@ -252,7 +251,7 @@ func (v *view) writeIncident(x *Incident, end time.Time) {
 
 	since := formatTimeOfDay(x.Start, end)
 	if !x.State && end.After(x.Start) && !x.Start.IsZero() {
-		since += ", " + report.Lasting(end.Sub(x.Start))
+		since += ", " + phrase.Duration(end.Sub(x.Start))
 	}
 
 	v.addLine(v.styled(toneOf(x.Verdict), "%-9s", x.formatLabel()), v.styled(normal, "  since %s", since))
@@ -325,7 +324,7 @@ func (v *view) writeNodeTable(r *model.Report, g *model.Group, end time.Time) {
 		if t := last[n.Node]; !t.IsZero() {
 			silent = phrase.FormatTime(t, time.TimeOnly)
 			if end.Sub(t) >= 10*time.Second {
-				silent = report.Lasting(end.Sub(t)) + " ago"
+				silent = phrase.Duration(end.Sub(t)) + " ago"
 			}
 		}
 

@@ -45,7 +45,7 @@ func TestOneFunctionConcludes(t *testing.T) {
 		at := list[0].Fset.Position(o.Pos())
 		return fmt.Sprint(o.Name(), filepath.Base(at.Filename), at.Line)
 	}
-	shared := list[slices.IndexFunc(list, func(p *packages.Package) bool { return p.ID == root })].Types
+	shared := list[slices.IndexFunc(list, func(p *packages.Package) bool { return p.ID == root+"/model" })].Types
 	var guarded []string
 	for _, name := range []string{"State", "Headline"} {
 		field, _, _ := types.LookupFieldOrMethod(shared.Scope().Lookup("Answer").Type(), true, shared, name)

@@ -31,7 +31,7 @@ var stacks = map[string]stack{
 		{"dev"},
 	},
 	"hypotheses/internal/": {
-		{"shared", "conditions"},
+		{"shared"},
 		{"where"},
 		{"why"},
 		{"audit"},
@@ -91,7 +91,7 @@ var stacks = map[string]stack{
 	"hypotheses/": {
 		{"answer"},
 		{"remedies"},
-		{"internal/shared/generic", "internal/shared/catalogue", "internal/decision/verify", "internal/conditions",
+		{"internal/shared/generic", "internal/shared/catalogue", "internal/decision/verify",
 			"internal/shared/doc.go", "internal/why/doc.go", "internal/servers/doc.go", "internal/accounts/doc.go"},
 		{"internal/shared/check"},
 		{"internal/shared/shows", "internal/where", "internal/why/recent"},
@@ -127,10 +127,10 @@ var forbidden = map[string][]string{
 	"hypotheses":          {"parser", "report/screen", "report/redact", "internal/lab", "cluster"},
 	"hypotheses/answer":   {"internal/trace/calltrace", "report/redact", "cluster"},
 	"hypotheses/remedies": {"parser", "timeline"},
-	"report":              {"parser", "timeline", "hypotheses/remedies"},
+	"report":              {"parser", "timeline", "hypotheses", "hypotheses/remedies"},
 	"report/screen":       {"parser", "timeline", "internal/trace/calltrace", "internal/lab"},
-	"report/scene":        {"internal/trace/calltrace", "internal/lab"},
-	"report/sequence":     {"internal/trace/calltrace", "internal/lab"},
+	"report/scene":        {"hypotheses", "internal/trace/calltrace", "internal/lab"},
+	"report/sequence":     {"hypotheses", "internal/trace/calltrace", "internal/lab"},
 	"picture":             {"parser", "timeline", "hypotheses/remedies"},
 
 	"hypotheses/internal/servers": {"hypotheses/internal/where", "hypotheses/internal/why", "hypotheses/internal/audit"},

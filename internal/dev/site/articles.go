@@ -111,7 +111,7 @@ func deservesPage(e lookup.Entry) bool {
 	case isBelowWarning || e.Condition == "" || e.Step == "":
 		return false
 	}
-	hasProcedure := slices.Contains(remedies.Systems(e.Cause), e.Pack)
+	hasProcedure := slices.Contains(new(remedies.Advisor).Systems(e.Cause), e.Pack)
 	isLibraryCause := e.Cause != "" && e.Pack.IsLibrary()
 	return strings.Contains(e.Condition, "/") || hasProcedure || isLibraryCause
 }

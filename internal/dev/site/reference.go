@@ -97,7 +97,7 @@ func listTopics() ([]*class, map[string]*topic) {
 			t := topics[d.Name]
 			if t == nil {
 				t = &topic{Name: d.Name, Title: d.Title, Path: "causes/" + d.Name + ".html"}
-				t.Advice = listAdvice(d.Name, remedies.Systems(d.Name))
+				t.Advice = listAdvice(d.Name, new(remedies.Advisor).Systems(d.Name))
 				topics[d.Name], c.Topics = t, append(c.Topics, t)
 			}
 			t.Docs = append(t.Docs, d)

@@ -2,6 +2,7 @@ package calltrace
 
 import (
 	"fmt"
+	"iter"
 	"testing"
 	"time"
 
@@ -33,7 +34,7 @@ func (h *skewedHosts) send(from, to replica, createdIndex, steppedIndex int) {
 // countEarlySteps returns how many messages are stepped before they are created.
 func countEarlySteps(t *Trace) (early int) {
 	isCreated := map[uint64]bool{}
-	for c := range t.Calls() {
+	for c := range callsOf(t) {
 		for m := range c.created {
 			isCreated[m.Key] = true
 		}
@@ -90,9 +91,20 @@ func TestAmbiguousPairsMoveNothing(t *testing.T) {
 	}
 
 	h.join(t, 2)
-	for c := range h.trace.Calls() {
+	for c := range callsOf(&h.trace) {
 		if moved := time.Duration(c.Time - c.ownTime()); moved > 2*time.Millisecond {
 			t.Fatalf("line %d moves by %v", c.Pos.Line, moved)
+		}
+	}
+}
+
+// callsOf yields the calls of a trace without its records.
+func callsOf(t *Trace) iter.Seq[*Call] {
+	return func(yield func(*Call) bool) {
+		for c := range t.CallsAndRecords() {
+			if c != nil && !yield(c) {
+				return
+			}
 		}
 	}
 }

@@ -6,17 +6,6 @@ import "iter"
 // well-formed records. One value of each pair is nil. The caller may keep them.
 func (t *Trace) CallsAndRecords() iter.Seq2[*Call, *Record] { return t.replay(owned) }
 
-// Calls is CallsAndRecords without the records. Programs reach it through the released field diagnose.Logs.Calls.
-func (t *Trace) Calls() iter.Seq[*Call] {
-	return func(yield func(*Call) bool) {
-		for c := range t.CallsAndRecords() {
-			if c != nil && !yield(c) {
-				return
-			}
-		}
-	}
-}
-
 func (t *Trace) replay(life lifetime) iter.Seq2[*Call, *Record] {
 	return func(yield func(*Call, *Record) bool) {
 		ticks := t.newCountdown()

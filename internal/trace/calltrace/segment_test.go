@@ -56,7 +56,7 @@ func describeWindows(t *Trace) string {
 	var windows []string
 	for _, w := range slices.Concat([]*Trace{t}, t.OtherWindows()) {
 		var calls []string
-		for c := range w.Calls() {
+		for c := range callsOf(w) {
 			calls = append(calls, fmt.Sprint(c.Op, c.Time.Time().Unix()-1e9))
 		}
 		windows = append(windows, strings.Join(calls, " "))
@@ -124,7 +124,7 @@ func TestEndOfRingCoversNothing(t *testing.T) {
 	trace := joinFiles(t, saveFiles(t, ringSegment(1, 0)+ringSegment(1, 1)+ringSegment(1, 2), ringSegment(2, 0)+ringSegment(2, 2))...)
 	first := trace.Clusters[0].Instances[0]
 
-	for c := range trace.Calls() {
+	for c := range callsOf(trace) {
 		if isOwn := c.Instance == first; first.Covers(c) != isOwn {
 			t.Errorf("%s of node %v: covered is %t", c.Op, c.Instance.ID, !isOwn)
 		}

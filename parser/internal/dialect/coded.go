@@ -1,9 +1,9 @@
 package dialect
 
-// A Format describes a dialect or an envelope. It has the fields of parser.Format.
+// A Format describes a dialect or an envelope.
 type Format struct {
 	Name    string
-	Class   string
+	Class   string // envelope or dialect
 	Doc     string
 	Samples []string
 }

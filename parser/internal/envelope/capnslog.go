@@ -7,15 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// capnslogSamples are lines of etcd before 3.4 and of dragonboat.
-var capnslogSamples = []Sample{
-	{`2024-05-06 10:11:12.104182 I | raft: 8e9e05c52164694d became leader at term 2`, "info raft|8e9e05c52164694d became leader at term 2|"},
-	{`2024-05-06 10:11:12.104182 W | etcdserver/membership: a: b`, "warn etcdserver/membership|a: b|"},
-	{`2024-05-06 10:11:12.123456 W | raft: [f:1,l:10,t:3,c:9,a:8] [00001:00002] t4 became candidate`,
-		"warn raft|became candidate|last=10 logterm=3 commit=9 applied=8 term=4 self=00001:00002 group=1"},
-	{`2024-05-06 10:11:12.123456 I | dragonboat: [00001:00002] replaying raft logs`, "info dragonboat|replaying raft logs| self=00001:00002 group=1"},
-}
-
 // readCapnslog strips the level letter and the package name that follow the timestamp:
 //
 //	I | raft: 8e9e05c52164694d became leader at term 2

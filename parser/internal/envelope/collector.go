@@ -13,53 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// CollectorSamples are lines as log collectors emit them, with the expected time, writer and message. Times without a year
-// assume a file that was written in June 2024.
-var CollectorSamples = []struct{ Line, Time, Writer, Want string }{
-	{`<14>May  6 10:11:12 n1 etcd[1234]: became leader`, "2024-05-06T10:11:12Z", "n1", "became leader"},
-	{`May 06 10:11:12 n1 etcd[1234]: became leader`, "2024-05-06T10:11:12Z", "n1", "became leader"},
-	{`May 06 10:11:12.123456 n1 etcd: became leader`, "2024-05-06T10:11:12.123456Z", "n1", "became leader"},
-	{`Dec 31 23:59:59 n1 raft-app[7]: became leader`, "2023-12-31T23:59:59Z", "n1", "became leader"},
-	{`<14>1 2024-05-06T10:11:12.123Z n1 etcd 1 - - became leader`, "2024-05-06T10:11:12.123Z", "n1", "became leader"},
-	{`<165>1 2024-05-06T10:11:12+02:00 n1 etcd 1 ID7 [x@1 k="a \"] b"][y@2] became leader`, "2024-05-06T08:11:12Z", "n1", "became leader"},
-	{"<14>1 - n1 etcd - - - \ufeffbecame leader", "", "n1", "became leader"},
-	{`2024-05-06T10:11:12+0000 n1 etcd[1234]: became leader`, "2024-05-06T10:11:12Z", "n1", "became leader"},
-	{`2024-05-06T10:11:12.123456+0000 n1 etcd.service[1234]: became leader`, "2024-05-06T10:11:12.123456Z", "n1", "became leader"},
-	{`Mon 2024-05-06 10:11:12 UTC n1 etcd[1234]: became leader`, "2024-05-06T10:11:12Z", "n1", "became leader"},
-	{`1715000000.123456 n1 etcd[1234]: became leader`, "2024-05-06T12:53:20.123456Z", "n1", "became leader"},
-	{`[ 1234.567890] n1 etcd[1234]: became leader`, "", "n1", "became leader"},
-	{`{"__REALTIME_TIMESTAMP":"1715000000123456","_HOSTNAME":"n1","PRIORITY":"6","MESSAGE":"became leader"}`, "2024-05-06T12:53:20.123456Z", "n1", "became leader"},
-	{`{"__REALTIME_TIMESTAMP":"1715000000123456","_HOSTNAME":"n1","MESSAGE":[98,101,99,97,109,101,32,108,101,97,100,101,114]}`, "2024-05-06T12:53:20.123456Z", "n1", "became leader"},
-	{`{"log":"became leader\n","stream":"stderr","time":"2024-05-06T10:11:12.000000001Z"}`, "2024-05-06T10:11:12.000000001Z", "", "became leader"},
-	{`2024-05-06T10:11:12.669794202Z stdout F became leader`, "2024-05-06T10:11:12.669794202Z", "", "became leader"},
-	{`2024-05-06T10:11:12.669794202Z stderr F May  6 10:11:13 n1 etcd[1]: became leader`, "2024-05-06T10:11:12.669794202Z", "n1", "became leader"},
-	{`etcd-1  | became leader`, "", "etcd-1", "became leader"},
-	{`etcd_1  | 2024-05-06T10:11:12.000000001Z became leader`, "2024-05-06T10:11:12.000000001Z", "etcd_1", "became leader"},
-	{`stack_etcd.1.abc123xyz@host1    | became leader`, "", "stack_etcd.1.abc123xyz@host1", "became leader"},
-	{`[pod/etcd-0/etcd] 2024-05-06T10:11:12.000000001Z became leader`, "2024-05-06T10:11:12.000000001Z", "pod/etcd-0/etcd", "became leader"},
-	{`etcd-0 etcd 2024-05-06T10:11:12Z became leader`, "2024-05-06T10:11:12Z", "etcd-0", "became leader"},
-	{`etcd-0 etcd {"level":"info","ts":"2024-05-06T10:11:12Z","msg":"became leader"}`, "2024-05-06T10:11:12Z", "etcd-0", "became leader"},
-	{`kube-system etcd-0 etcd I0506 10:11:12.123456    1234 raft.go:123] became leader`, "2024-05-06T10:11:12.123456Z", "etcd-0", "became leader"},
-	{`{"message":"became leader","nodeName":"n1","namespace":"ns","podName":"etcd-0","containerName":"etcd"}`, "", "etcd-0", "became leader"},
-	{`2024-05-06T10:11:12Z {app="etcd", pod="etcd-0"}   became leader`, "2024-05-06T10:11:12Z", "etcd-0", "became leader"},
-	{`{"labels":{"app":"etcd","pod":"etcd-0"},"line":"became leader","timestamp":"2024-05-06T10:11:12.5Z"}`, "2024-05-06T10:11:12.5Z", "etcd-0", "became leader"},
-	{`{"@timestamp":"2024-05-06T10:11:12.123Z","message":"became leader","kubernetes":{"pod":{"name":"etcd-0"},"container":{"name":"etcd"}},"host":{"name":"n1"}}`, "2024-05-06T10:11:12.123Z", "etcd-0", "became leader"},
-	{`{"log":"became leader","kubernetes":{"pod_name":"etcd-0"},"time":"2024-05-06T10:11:12Z"}`, "2024-05-06T10:11:12Z", "etcd-0", "became leader"},
-	{`{"message":"became leader","host":"n1","timestamp":"2024-05-06T10:11:12Z","source_type":"file"}`, "2024-05-06T10:11:12Z", "n1", "became leader"},
-	{"test\tRun the tests\t2024-05-06T10:11:12.1234567Z became leader", "2024-05-06T10:11:12.1234567Z", "", "became leader"},
-	{`node1/messages:May  6 10:11:12 n1 etcd[1]: became leader`, "2024-05-06T10:11:12Z", "node1/messages", "became leader"},
-	{`node1.log:12:Jun  1 10:11:12 n1 etcd[1]: became leader`, "2024-06-01T10:11:12Z", "node1.log", "became leader"},
-	{`2024-05-06T10:11:12Z INF became leader`, "2024-05-06T10:11:12Z", "", "became leader"},
-	{`10:11AM WRN became leader`, "", "", "became leader"},
-	{`{"level":"info","time":1715000000,"message":"became leader"}`, "2024-05-06T12:53:20Z", "", "became leader"},
-	{`{"level":30,"time":1715000000123,"pid":1,"hostname":"n1","msg":"became leader"}`, "2024-05-06T12:53:20.123Z", "n1", "became leader"},
-	{`{"name":"app","hostname":"n1","pid":1,"level":40,"msg":"became leader","time":"2024-05-06T10:11:12.123Z","v":0}`, "2024-05-06T10:11:12.123Z", "n1", "became leader"},
-	{`2024/05/06 10:11:12 INFO became leader`, "2024-05-06T10:11:12Z", "", "became leader"},
-	{`1715000000.5 became leader`, "2024-05-06T12:53:20.5Z", "", "became leader"},
-	{`1715000000123 became leader`, "2024-05-06T12:53:20.123Z", "", "became leader"},
-	{`{"resourceLogs":[{"resource":{"attributes":[{"key":"k8s.pod.name","value":{"stringValue":"etcd-0"}}]},"scopeLogs":[{"logRecords":[{"timeUnixNano":"1715000000000000001","severityNumber":9,"body":{"stringValue":"became leader"},"attributes":[]}]}]}]}`, "2024-05-06T12:53:20.000000001Z", "etcd-0", "became leader"},
-}
-
 // readSyslog strips the header that syslog or journald adds:
 //
 //	<14>May  6 10:11:12 host prog[1]: line        RFC 3164; without <14>, journalctl

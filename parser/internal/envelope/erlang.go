@@ -7,14 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// erlangSamples are lines of RabbitMQ's log and of OTP's logger.
-var erlangSamples = []Sample{
-	{`2024-05-06 10:11:12.123456+00:00 [notice] <0.812.0> queue 'q1' in vhost '/': candidate -> leader in term: 5 machine version: 7, last applied 120`,
-		"info |queue 'q1' in vhost '/': candidate -> leader in term: 5 machine version: 7, last applied 120|"},
-	{`2024-05-06 10:11:12.123 [error] <0.1.0> Disk alarm`, "error |Disk alarm|"},
-	{`2024-05-06T10:11:12.123456+00:00 notice: cluster_a: follower -> pre_vote in term: 5`, "info |cluster_a: follower -> pre_vote in term: 5|"},
-}
-
 // readErlang strips what follows the timestamp: the level and the process in RabbitMQ's log, or "level:" in OTP's.
 //
 //	[info] <0.812.0> granting vote

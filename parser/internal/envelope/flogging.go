@@ -9,15 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/template"
 )
 
-// floggingSamples are lines of Hyperledger Fabric, of 2.x and of 1.4.
-var floggingSamples = []Sample{
-	{`2024-01-02 15:04:05.123 UTC 0a3f INFO [orderer.consensus.etcdraft] becomeLeader -> 1a became leader at term 2 channel=c1 node=26`,
-		"info orderer.consensus.etcdraft|1a became leader at term 2| self=1a group=c1"},
-	{`2024-01-02 15:04:05.123 UTC [orderer.consensus.etcdraft] becomeLeader -> ERRO 0a3f 1 became leader at term 2 channel=c1 node=1`,
-		"error orderer.consensus.etcdraft|1 became leader at term 2| self=1 group=c1"},
-	{`2024-01-02 15:04:05.123 UTC 0001 PANI [orderer.common.server] Main -> it fails`, "fatal orderer.common.server|it fails|"},
-}
-
 // readFlogging strips the header that Fabric's logger prints after the timestamp, and the trailing channel and decimal node
 // ID:
 //

@@ -7,15 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// goLogSamples are lines as Go's log writes them, with prefixes and file names.
-var goLogSamples = []Sample{
-	{`[store] 2024/05/06 10:11:12 Leader is now unknown`, " store|Leader is now unknown|"},
-	{`[raft] 2024/05/06 10:11:12.123456 [WARN]  failed to contact: server-id=n2 time=1.2s`, "warn raft|failed to contact|server-id=n2 time=1.2s"},
-	{`raft2024/03/02 12:49:05 INFO: 1 became leader at term 2`, "info raft|1 became leader at term 2|"},
-	{`2024/05/06 10:11:12 store.go:120: node n1 at 10.0.0.1:4002 is now Leader`, " |node n1 at 10.0.0.1:4002 is now Leader|"},
-	{`INFO 2024/05/06 10:11:12 hello world`, "info |hello world|"},
-}
-
 var inGoLogPrefix = ascii.NewSet(ascii.UpperLetters + ascii.LowerLetters + "-_:")
 
 // readGoLog strips the header of Go's log package: an optional prefix, the timestamp, and an optional file and line.

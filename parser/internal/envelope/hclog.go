@@ -7,28 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// hclogSamples are lines as hashicorp's hclog writes them, and the level,
-// logger, message and fields that they hold.
-var hclogSamples = []Sample{
-	{`2024-05-06T10:11:12.000Z [INFO]  agent.server.raft: election won: term=2 tally=2`, "info agent.server.raft|election won|term=2 tally=2"},
-	{`2024-05-06T10:11:12.000+0100 [WARN]  raft: heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=`,
-		"warn raft|heartbeat timeout reached, starting election|last-leader-addr= last-leader-id="},
-	{`    2020-01-02T15:04:05.123Z [ERROR] nomad.raft: failed to heartbeat to: peer=10.0.0.3:4647 backoff time=50ms error="dial tcp 10.0.0.3:4647: connect: connection refused"`,
-		"error nomad.raft|failed to heartbeat to|peer=10.0.0.3:4647 backoff time=50ms error=dial tcp 10.0.0.3:4647: connect: connection refused"},
-	{`2024-05-06T10:11:12.000Z [DEBUG] raft: pre-vote denied: found newer term, falling back to follower: term=3`,
-		"debug raft|pre-vote denied: found newer term, falling back to follower|term=3"},
-	{`2018/05/06 10:11:12 [ERR] raft: Failed to heartbeat to 10.0.0.2:8300: EOF`, "error raft|Failed to heartbeat to 10.0.0.2:8300: EOF|"},
-	{`2024-05-06T10:11:12.000Z [INFO]  agent.server.serf.lan: serf: EventMemberFailed: server2 10.0.0.2`, "info agent.server.serf.lan|EventMemberFailed: server2 10.0.0.2|"},
-	{`[raft] 2024/05/06 10:11:12 [INFO]  entering follower state: follower="Node at 127.0.0.1:4002 [Follower]" leader-address= leader-id=`,
-		"info raft|entering follower state|follower=Node at 127.0.0.1:4002 [Follower] leader-address= leader-id="},
-	{`agent.server.raft: election won: term=2 tally=2`, " agent.server.raft|election won|term=2 tally=2"},
-	{`2024-05-06T10:11:12.000Z [ERROR] shutdown: error="a \"b\""`, `error |shutdown|error=a "b"`},
-	{`2020-05-06T10:11:12.000Z [WARN]  agent: sync failed: error="rename "a": taken" try=2`,
-		`warn agent|sync failed|error=rename "a": taken try=2`},
-	{`2024-05-06T10:11:12.000Z [INFO]  raft/api.go:605: raft: initial configuration: index=1 servers="[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300}]"`,
-		"info raft|initial configuration|index=1 servers=[{Suffrage:Voter ID:n1 Address:10.0.0.1:8300}]"},
-}
-
 // readHclog strips the bracketed level, the logger name and the fields from hclog's text format, and from lines of Go's log
 // package with such levels:
 //

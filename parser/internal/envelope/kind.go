@@ -1,7 +1,5 @@
 package envelope
 
-import "slices"
-
 // A Kind identifies an envelope format.
 type Kind uint8
 
@@ -69,13 +67,4 @@ func Descriptions(yield func(name, doc string) bool) {
 			return
 		}
 	}
-}
-
-// A Sample is a line, and the level, logger, message and fields that Open finds in it.
-type Sample struct{ Line, Want string }
-
-// Samples returns the sample lines of all loggers, for tests.
-func Samples() []Sample {
-	return slices.Concat(hclogSamples, goLogSamples, logfmtSamples, natsSamples, capnslogSamples, floggingSamples, erlangSamples,
-		tikvLogSamples, slogSamples, crdbSamples, klogSamples, tracingSamples, log4jSamples, ovsSamples, pdSamples)
 }

@@ -9,21 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// log4jSamples are lines in Java's layouts, and the level, logger, message, fields and
-// node that they hold.
-var log4jSamples = []Sample{
-	{`2024-05-06 10:11:12,123 [s1@group-1BB0-LeaderElection5] INFO org.apache.ratis.server.RaftServer$Division: message`,
-		"info org.apache.ratis.server.RaftServer$Division|message|"},
-	{`2024-05-06 10:11:12 [JRaft-Closure-1] WARN NodeImpl:2342 - message`,
-		"warn NodeImpl:2342|message|"},
-	{`2024-05-06 10:11:12.123  WARN 1234 --- [main] c.a.s.jraft.core.NodeImpl : message`,
-		"warn c.a.s.jraft.core.NodeImpl|message|"},
-	{`10:11:12.123 [main] INFO  c.f.Bar - message`,
-		"info c.f.Bar|message|"},
-	{`[2024-05-06 10:11:12,123] INFO [RaftManager id=1] message (org.apache.kafka.raft.KafkaRaftClient)`,
-		"info org.apache.kafka.raft.KafkaRaftClient|message|kafka=RaftManager self=1 group="},
-}
-
 var inClassName = ascii.NewSet(ascii.WordBytes + "$")
 
 // readLog4jRecord reads the thread, level and class that follow the timestamp in the layouts of log4j, logback and Spring:

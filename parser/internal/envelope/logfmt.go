@@ -9,16 +9,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/stamp"
 )
 
-// logfmtSamples are lines of logfmt and logrus, on a terminal too.
-var logfmtSamples = []Sample{
-	{`time="2024-05-06T10:11:12Z" level=info msg="1 became leader at term 2" module=raft node.id=abc`, "info raft|1 became leader at term 2|node.id=abc"},
-	{`time=2024-05-06T10:11:12.123+00:00 level=WARN msg=stalled peer=n2 err="i/o timeout"`, "warn |stalled|peer=n2 err=i/o timeout"},
-	{`ts=2024-05-06T10:11:12.123Z caller=main.go:12 level=error component=cluster msg="no leader"`, "error cluster|no leader|"},
-	{`INFO[0001] 1 became leader at term 2                   module=raft term=2`, "info raft|1 became leader at term 2|term=2"},
-	{`WARN[0102] no leader`, "warn |no leader|"},
-	{`FATA[0004] no leader`, "fatal |no leader|"},
-}
-
 // readLogfmt reads key=value lines that hold a message.
 //
 //	time="2024-05-06T10:11:12Z" level=info msg="no leader" module=raft

@@ -7,18 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// natsSamples are lines of NATS servers: with and without time, and with the
-// node and the group of a Raft line.
-var natsSamples = []Sample{
-	{`[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - S-R3F-Zx12Cv34] Switching to candidate`, "debug RAFT|Switching to candidate| self=aB3dE5gH group=S-R3F-Zx12Cv34"},
-	{`[7] 2024/05/06 10:11:12.123456 [INF]`, "info ||"},
-	{`[7] [INF] Server is ready`, "info |Server is ready|"},
-	{`[1] 2024/05/06 10:11:12.123456 [INF] STREAM: raft: Election won. Tally: 2`, "info raft|Election won. Tally: 2|"},
-	{`2024/05/06 10:11:12.123456 [WRN] RAFT [aB3dE5gH - _meta_] 10 append entries pending`, "warn RAFT|10 append entries pending| self=aB3dE5gH group=_meta_"},
-	{`[1234] 2024/05/06 10:11:12 [ERR] Error trying to connect to route (attempt 1): dial tcp 10.0.0.2:6222: connect: connection refused`,
-		"error |Error trying to connect to route (attempt 1): dial tcp 10.0.0.2:6222: connect: connection refused|"},
-}
-
 // readNATS strips the PID, timestamp, level and RAFT prefix from a NATS server's line:
 //
 //	[7] 2024/05/06 10:11:12.123456 [DBG] RAFT [aB3dE5gH - _meta_] Stepping down

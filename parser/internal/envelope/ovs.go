@@ -7,14 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// ovsSamples are lines as Open vSwitch's vlog writes them, with and without a
-// thread after the module.
-var ovsSamples = []Sample{
-	{`2025-02-11T08:14:02.551Z|00015|raft|INFO|server 5d0e is leader for term 4`, "info raft|server 5d0e is leader for term 4|"},
-	{`2025-02-11T08:14:02Z|00102|timeval(log_fsync2)|WARN|Unreasonably long 5210ms poll interval (12ms user, 40ms system)`,
-		"warn timeval(log_fsync2)|Unreasonably long 5210ms poll interval (12ms user, 40ms system)|"},
-}
-
 // readOVS strips Open vSwitch's header: timestamp, sequence number, module and level. Another reader may have stripped the
 // timestamp already.
 //

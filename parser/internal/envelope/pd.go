@@ -7,12 +7,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/ascii"
 )
 
-// pdSamples are lines that PD before 3.0 forwards from its embedded etcd.
-var pdSamples = []Sample{
-	{`2019/06/04 02:29:14.914 log.go:84: [warning] rafthttp: [the connection to peer b09c3e71f5a2d846 is unhealthy]`,
-		"warn rafthttp|the connection to peer b09c3e71f5a2d846 is unhealthy|"},
-}
-
 // pdPackages are the packages of etcd whose lines PD passes on.
 var pdPackages = [...]string{"rafthttp: [", "etcdserver: [", "etcdserver/membership: [", "wal: [", "snap: [", "embed: [", "raft: [",
 	"pkg/netutil: ["}

@@ -20,11 +20,7 @@ func TestEnvelopesOf(t *testing.T) {
 	for _, sample := range packtest.SampleLines(t) {
 		lines = append(lines, []byte(sample))
 	}
-	for _, s := range CollectorSamples {
-		lines = append(lines, []byte(s.Line))
-	}
-	for _, s := range slices.Concat(tracingSamples, slogSamples, logfmtSamples, goLogSamples, hclogSamples,
-		klogSamples, log4jSamples, erlangSamples, natsSamples, tikvLogSamples, crdbSamples) {
+	for _, s := range slices.Concat(packtest.CollectorSamples(t), packtest.LoggerSamples(t)) {
 		lines = append(lines, []byte(s.Line))
 	}
 	for _, line := range sweep.Every(20, lines) {

@@ -4,11 +4,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/raftdiag/raftdiag/parser/internal/packtest"
 )
 
 // TestTextEnvelopes opens the sample lines of the envelopes.
 func TestTextEnvelopes(t *testing.T) {
-	for _, s := range Samples() {
+	for _, s := range packtest.LoggerSamples(t) {
 		p := newReader()
 		r := Record{Msg: []byte(s.Line)}
 		p.Open(&r)

@@ -8,17 +8,6 @@ import (
 	"github.com/raftdiag/raftdiag/parser/internal/scan"
 )
 
-// tracingSamples are lines in Rust's tracing, and the level, logger, message, fields and
-// node that they hold.
-var tracingSamples = []Sample{
-	{`2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1 cluster="foo"}:handle_api_msg{state=Follower}: openraft::core: RAFT_event id=1`,
-		"debug openraft::core|RAFT_event id=1|id=1 cluster=foo state=Follower"},
-	{`2024-05-06T10:11:12.123456Z DEBUG RaftCore{id=1}:main:append_to_log: openraft::core: append_to_log`,
-		"debug openraft::core|append_to_log|id=1"},
-	{`2024-05-06T10:11:12.600123Z  INFO ThreadId(02) raft::raft: became leader at term 1`,
-		"info raft::raft|became leader at term 1|"},
-}
-
 var inRustPath = ascii.NewSet(ascii.WordBytes + "<>")
 
 // readTracingRecord reads what Rust's tracing-subscriber puts between level and

@@ -41,7 +41,6 @@ type Statement struct {
 
 	IsVerified   bool   // its counts agree with those of another stage, or its index rises as a commit index does
 	UnknownType  string // the value of the type's key, if it is no known name
-	IsImplied    bool   // its message is not logged, but follows from the line, or values have shown its type
 	IsUnread     bool   // it looks like a message, and Problem says why it is not read
 	IsRepeat     bool   // it is not read, since another statement logs the same messages
 	MentionsRaft bool   // it has a word or a key of messages or writes

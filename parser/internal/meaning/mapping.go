@@ -125,7 +125,7 @@ func (m *Mapping) overrides(r *record.Record) bool {
 			continue
 		}
 
-		// A draft of formats learn maps keys to their usual meanings.
+		// A format file may map keys to their usual meanings.
 		isUsual := x.Key.Field == v.KeyOf(v.Split([]byte(x.Key.Name))).Field
 		if !isUsual || st.At[x.Key.Field] != 0 {
 			return true

@@ -378,7 +378,7 @@ func (s *shape) describe() {
 		p := s.plans[0]
 		s.Meaning, s.Stages, s.isRemarkOnly = p.name(), p.stages(), p.isRemark()
 		if p.IsMessage {
-			s.Message, s.IsImplied = p.event.Type.String(), p.isImplied || s.lesson.name.Naming > 0
+			s.Message = p.event.Type.String()
 		}
 	}
 	if s.typeSlot != 0 {

@@ -1,4 +1,4 @@
-// Package packtest gives the tests of the parser's packages the sample lines of the built-in packs.
+// Package packtest gives the tests of the parser's packages the sample lines of the built-in packs and envelopes.
 package packtest
 
 import (

@@ -92,7 +92,7 @@ func (s *Scanner) newKey(parent *Key, name []byte) *Key {
 		k.Key = keyOfHead(k.Name)
 	}
 
-	// A draft of formats learn maps keys to their usual meanings, which must keep their precedence.
+	// A format file may map keys to their usual meanings, which must keep their precedence.
 	if mapped, ok := s.mapped[k.Path]; ok {
 		k.IsMapped = mapped != vocabulary.ID && mapped != vocabulary.Member // those two leave it to the values
 		if mapped != k.Field {

@@ -15,7 +15,6 @@ type Match struct {
 	From, To int // byte offsets in the line
 	Time     model.Stamp
 	Guess    Guess
-	hasZone  bool // its offset from UTC is known
 }
 
 // Find returns the first timestamp in s at or after from:
@@ -46,7 +45,7 @@ func (c *Clock) Find(s []byte, from int) (Match, bool) {
 
 			if n-i >= 10 || n-i == 1 && ascii.At(s, n) == '.' {
 				if t, w := readUnixTime(s[i:]); w > 0 && !ascii.IsWordByte(ascii.At(s, i-1)) && !isCounter(s[:i], s[i+w:]) {
-					return Match{From: i, To: i + w, Time: t, hasZone: true}, true
+					return Match{From: i, To: i + w, Time: t}, true
 				}
 			}
 			i = n - 1
@@ -166,7 +165,6 @@ func (c *Clock) readAroundTime(s []byte, i int) (Match, bool) {
 
 	f := Match{From: i, To: n}
 	offset, w := readZone(s[n:])
-	f.hasZone = w > 0
 	f.To += w
 	d, from := dateBefore(s, i)
 

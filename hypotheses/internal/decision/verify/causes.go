@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// The claims about how a cause is known. An answer of an older release has no kind of cause, and makes none of them.
+// The claims about how a cause is known. An answer without a kind of cause makes none of them.
 
 // checkStated requires a quoted line, which must be more than an assertion if the cause needs a second line.
 func checkStated(in *Input, _ model.Claim) string {

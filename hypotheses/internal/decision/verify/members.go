@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// The claims about members. They hold by default in a stored report without a member table.
+// The claims about members. They hold by default in a group without a member table.
 
 // hasStatus reports whether the table gives any of the nodes one of the statuses.
 func (in *Input) hasStatus(nodes []string, statuses ...model.MemberStatus) bool {

@@ -12,7 +12,7 @@ import (
 type Input struct {
 	*model.Answer
 	Group  *model.Group // for its member table, its message counts, its leaders and its verdict
-	Events *Events      // nil where the answer rests on Raft messages or status outputs, or the report was stored
+	Events *Events      // nil where the answer rests on Raft messages or status outputs
 
 	IsHeuristic func(source string) bool // whether a log was parsed heuristically; may be nil
 
@@ -71,11 +71,9 @@ func (in *Input) FindFailure() *Failure {
 	}
 
 	for i, c := range claims {
-		if check := checks[c.Kind]; check != nil { // a stored report may have a kind of a later release
-			c.Reason = check(in, c)
-			if c.Reason != "" {
-				return &Failure{c, i == 0 && in.Claim != nil}
-			}
+		c.Reason = checks[c.Kind](in, c)
+		if c.Reason != "" {
+			return &Failure{c, i == 0 && in.Claim != nil}
 		}
 	}
 	return nil

@@ -10,14 +10,6 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// ListPreferences returns the names of the rows that decide between a condition and a pattern.
-func ListPreferences() (names []string) {
-	for _, p := range conditions.Preferences {
-		names = append(names, p.Name)
-	}
-	return names
-}
-
 // FindPreferences returns the rows that decide for the groups of some logs.
 func FindPreferences(t *timeline.Timelines, o check.Options) (names []string) {
 	h := history.Build(t.Speakers(), o)

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
-	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -13,9 +12,7 @@ type Hypothesis struct {
 	ID     string // H1 to H5, or empty
 	Name   string
 	Title  string
-	Doc    string
-	Needs  []model.Kind    // kinds of events without which it cannot be decided
-	Lines  []string        // Needs, described as log lines for users
+	Lines  []string        // the log lines without which it cannot be decided
 	Gates  []timeline.Gate // the gates before which a proposal stops
 	Remedy string
 	Ask    string
@@ -38,21 +35,18 @@ func PointAt(g timeline.Gate) *Hypothesis {
 
 // The failure points. Their texts are rows of causes.yaml.
 var (
-	ProposalDropped = newPoint(causes.ProposalDropped, kinds{model.Proposing, model.ProposalDropped},
-		timeline.Forwarded, timeline.Proposed)
-	NoLeader        = newPoint(causes.NoLeader, kinds{model.State, model.Sent}, timeline.Proposed)
-	NoBroadcast     = newPoint(causes.NoBroadcast, kinds{model.Sent}, timeline.Sent)
-	NoDelivery      = newPoint(causes.NoDelivery, kinds{model.Sent, model.Received}, timeline.Received, timeline.Heard)
-	NoResponse      = newPoint(causes.NoResponse, kinds{model.Received, model.Sent}, timeline.Answered)
-	NoQuorum        = newPoint(causes.NoQuorum, kinds{model.Received, model.ProgressRow}, timeline.Matched)
-	NoCommitAdvance = newPoint(causes.NoCommitAdvance, kinds{model.ProgressRow, model.LogRow}, timeline.Committed)
-	ApplyStalled    = newPoint(causes.ApplyStalled, kinds{model.LogRow, model.Applied}, timeline.Applied)
+	ProposalDropped = newPoint(causes.ProposalDropped, timeline.Forwarded, timeline.Proposed)
+	NoLeader        = newPoint(causes.NoLeader, timeline.Proposed)
+	NoBroadcast     = newPoint(causes.NoBroadcast, timeline.Sent)
+	NoDelivery      = newPoint(causes.NoDelivery, timeline.Received, timeline.Heard)
+	NoResponse      = newPoint(causes.NoResponse, timeline.Answered)
+	NoQuorum        = newPoint(causes.NoQuorum, timeline.Matched)
+	NoCommitAdvance = newPoint(causes.NoCommitAdvance, timeline.Committed)
+	ApplyStalled    = newPoint(causes.ApplyStalled, timeline.Applied)
 )
 
-type kinds = []model.Kind
-
-func newPoint(name string, needs kinds, gates ...timeline.Gate) *Hypothesis {
+func newPoint(name string, gates ...timeline.Gate) *Hypothesis {
 	r := causes.Get(name)
-	return &Hypothesis{ID: r.ID, Name: name, Title: r.Title, Doc: r.Doc, Needs: needs, Lines: r.Needs,
+	return &Hypothesis{ID: r.ID, Name: name, Title: r.Title, Lines: r.Needs,
 		Gates: gates, Remedy: r.Remedy, Ask: r.Ask}
 }

@@ -14,7 +14,7 @@ type Basis uint8
 
 // The bases.
 const (
-	Episodes       Basis = iota // the group's episodes and violations: Raft messages, status outputs, stored reports
+	Episodes       Basis = iota // the group's episodes and violations: Raft messages and status outputs
 	LogEnd                      // the conditions that are open at the end of logs without messages
 	LibraryLog                  // openraft's own log
 	Directories                 // data directories without logs

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	released "github.com/raftdiag/raftdiag/hypotheses/internal/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -14,11 +13,24 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
+// An Explanation says what one line or one error means, without the lines around it.
+type Explanation struct {
+	Means   string // empty if the line shows no fault
+	Matters string
+	Step    string
+	Run     []string
+	Cause   string // a name of the catalogue, or empty
+
+	Condition string // the condition that the line raises; empty if there is none, or the error is not recognised
+	IsStated  bool   // the line's error names the fault itself
+	IsProven  bool   // one such line proves the cause
+}
+
 // lineTests are the tests that need no other line.
 var lineTests = []string{"", "lacks-entries", "may-reuse-identity", "loses-connection", "names-storage", "is-fatal"}
 
 // ExplainEvent explains the condition that an event raises.
-func ExplainEvent(e *model.Event, packs systems.Set) released.Explanation {
+func ExplainEvent(e *model.Event, packs systems.Set) Explanation {
 	t := *loadTables()
 	f := &history.Fact{Sighting: &timeline.Sighting{Event: *e, Times: 1}, Sign: history.SignOf(e)}
 	if e.Symptom != nil {
@@ -30,9 +42,9 @@ func ExplainEvent(e *model.Event, packs systems.Set) released.Explanation {
 	row := (&Judge{tables: &t, packs: packs}).findRow(f)
 	if row == nil || len(row.Raises) == 0 {
 		if isAlarming(f) {
-			return released.Explanation{Matters: t.Matters["unclear"]}
+			return Explanation{Matters: t.Matters["unclear"]}
 		}
-		return released.Explanation{Matters: t.Matters["no"]}
+		return Explanation{Matters: t.Matters["no"]}
 	}
 
 	c := &condition{NodeCondition: packs.Condition(row.Raises[0]), events: 1, isProven: row.Proves}
@@ -58,7 +70,7 @@ func ExplainEvent(e *model.Event, packs systems.Set) released.Explanation {
 		effect = stopped
 	}
 
-	found := released.Explanation{Means: x.fill(m.Says), Step: x.fill(causes.Fill(m.Step.Says, model.UnknownSystem)),
+	found := Explanation{Means: x.fill(m.Says), Step: x.fill(causes.Fill(m.Step.Says, model.UnknownSystem)),
 		Run: x.fillCommands(m.Step.Run), Cause: m.Cause,
 		IsStated: c.isStated()}
 	found.IsProven = c.counts() && m.Certainty == model.Proven && effect != noEffect
@@ -92,13 +104,13 @@ func DescribeExcuse(why, unless string) string {
 }
 
 // ExplainError explains an error class. Means is empty if the class has no entry.
-func ExplainError(class model.Trouble) released.Explanation {
+func ExplainError(class model.Trouble) Explanation {
 	t := loadTables()
 	r := t.reasons[class.String()]
 	if r == nil {
-		return released.Explanation{}
+		return Explanation{}
 	}
 	x := values{nodes: []string{thisNode}}
-	return released.Explanation{Means: x.fill(r.Says), Matters: t.Matters["unclear"], Step: x.fill(cmp.Or(r.Step.Says, t.Step.Says)),
+	return Explanation{Means: x.fill(r.Says), Matters: t.Matters["unclear"], Step: x.fill(cmp.Or(r.Step.Says, t.Step.Says)),
 		Run: x.fillCommands(r.Step.Run), Cause: r.Cause}
 }

@@ -11,6 +11,6 @@
 //
 // queries.go, health.go, routine.go and events.go query the result.
 //
-// Two names come from released packages: a [timeline.Speaker] is the log of one process, and a
+// Two names come from other packages: a [timeline.Speaker] is the log of one process, and a
 // [model.Trouble] is the class of an error, such as "connection refused" or "disk full".
 package history
