@@ -228,11 +228,15 @@ func TestHostileJSON(t *testing.T) {
 			r.HealthyGroups = nil // the key is left out
 		}
 		var b bytes.Buffer
-		if err := report.JSON(&b, r); err != nil {
-			t.Fatal(err)
+		for _, r.ShowsPayloads = range []bool{false, true} {
+			b.Reset()
+			if err := report.JSON(&b, r); err != nil {
+				t.Fatal(err)
+			}
+			clean(t, b.String())
 		}
-		clean(t, b.String())
-		var got model.Report
+
+		got := model.Report{ShowsPayloads: true}
 		if err := json.Unmarshal(b.Bytes(), &got); err != nil {
 			t.Fatal(err)
 		}

@@ -30,8 +30,13 @@ func (s *Source) OfGroup(g *model.Group) *model.Answer {
 	}
 
 	// A shortened group is healthy, and has dropped its answer with its details.
+	about := Subject{Topic: WholeGroup, Logs: s, Says: Say("fine", phrase.Values{Count: s.Extent().Lines})}
+	if s.FindDoubt(g) != NoDoubt {
+		about = Subject{Topic: Undecided, Says: CommitsUnknown}
+	}
+
 	a := &model.Answer{Group: g.Group}
-	Conclude(a, g, Subject{Topic: WholeGroup, Logs: s, Says: Say("fine", phrase.Values{Count: s.Extent().Lines})})
+	Conclude(a, g, about)
 	return a
 }
 

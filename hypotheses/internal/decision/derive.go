@@ -104,9 +104,9 @@ func (dc *Decider) hasAnonymousInput(node string) bool {
 
 // sayFine words the answer where nothing was found.
 func (dc *Decider) sayFine(g *model.Group) model.Answer {
-	why := noDoubt
+	why := answer.NoDoubt
 	if dc.StateOfGroup(g) == model.Fine {
-		why = dc.findDoubt(g)
+		why = dc.FindDoubt(g)
 	}
 
 	a := model.Answer{Scope: model.NodeScope, Certainty: model.Proven}
@@ -135,7 +135,7 @@ func (dc *Decider) sayFine(g *model.Group) model.Answer {
 		}
 	}
 
-	if g.Audit != nil && why == noDoubt {
+	if g.Audit != nil && why == answer.NoDoubt {
 		found := "The audit found no broken invariant."
 		if len(g.Allowed) > 0 {
 			found = "The audit found only what is allowed."
@@ -144,11 +144,11 @@ func (dc *Decider) sayFine(g *model.Group) model.Answer {
 	}
 
 	switch {
-	case why == testHasFailed:
+	case why == answer.TestHasFailed:
 		headline, a.Detail = answer.Say("test-open", phrase.Values{}), headline
-	case why == noSignOfHealth:
+	case why == answer.NoSignOfHealth:
 		headline, a.Unknown = answer.CommitsUnknown, nil
-	case why == linesAreSkipped:
+	case why == answer.LinesAreSkipped:
 		headline, a.Unknown = answer.CommitsUnknown, nil
 		a.Steps = []model.AnswerStep{{Says: "Pass one log per node, because most lines could not be attributed to one."}}
 	case len(a.Unknown)+len(answer.NodesWithoutLog(g)) > 0:
@@ -156,7 +156,7 @@ func (dc *Decider) sayFine(g *model.Group) model.Answer {
 		a.Steps = a.Steps[:min(len(a.Steps), 1)]
 	}
 
-	if why != noDoubt {
+	if why != answer.NoDoubt {
 		leaveOpen(&a, g, headline)
 		return a
 	}

@@ -42,7 +42,12 @@ func raiseVerdicts(r *model.Report) {
 		// The other groups of a stress run may only be waiting for a node that it has stopped.
 		least := leastVerdict(g)
 		isBystander := isOfStress && g.Stress == nil && !least.Worse(model.Undecided)
-		if isBystander || !least.Worse(g.Verdict) {
+
+		// A group whose logs say too little does not make the fault that the screen reports in another group undecided.
+		isOnlyUnknown := least == model.Undecided && g.Answer.State == model.Open && g.TestRun.Outcome != model.TestFailed
+		isOffScreen := isOnlyUnknown && r.Answer != nil && r.Answer.State != model.Open
+
+		if isBystander || isOffScreen || !least.Worse(g.Verdict) {
 			continue
 		}
 
