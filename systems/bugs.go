@@ -9,8 +9,8 @@ import (
 	"sync"
 )
 
-// BugsFile lists the documented bugs of a system that its log can show.
-const BugsFile = "bugs.yaml"
+// bugsFile lists the documented bugs of a system that its log can show.
+const bugsFile = "bugs.yaml"
 
 // A Bug is a defect that a system's maintainers have documented and fixed.
 type Bug struct {
@@ -111,7 +111,7 @@ type bugCache struct {
 func (p *Pack) Bugs() ([]Bug, error) {
 	c := &p.bugs
 	c.once.Do(func() {
-		_, c.err = p.Decode(BugsFile, &c.list)
+		_, c.err = p.Decode(bugsFile, &c.list)
 		if c.err != nil {
 			c.list = nil
 		}

@@ -27,7 +27,7 @@ func TestBugMistakes(t *testing.T) {
 		"is not later":     "affects: [{from: 1.10, fixed: 1.2}], signature: [a long enough text]",
 		"has fewer than":   "affects: [{from: 1.0, fixed: 1.2}], signature: [error]",
 	} {
-		err := Decode(BugsFile, []byte("- {says: It fails., source: x, "+bug+"}"), new([]Bug))
+		err := Decode(bugsFile, []byte("- {says: It fails., source: x, "+bug+"}"), new([]Bug))
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", bug, err, want)
 		}

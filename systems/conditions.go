@@ -13,9 +13,9 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// ConditionsFile holds a pack's conditions by name. Those of CommonPack hold for any
+// conditionsFile holds a pack's conditions by name. Those of CommonPack hold for any
 // system; another pack's are called PACK/NAME. docs/FORMATS.md is the reference.
-const ConditionsFile = "conditions.yaml"
+const conditionsFile = "conditions.yaml"
 
 // Layers are the layers of conditions. A condition explains those in later layers.
 var Layers = []string{"storage", "identity", "process", "link", "election", "request"}
@@ -95,7 +95,7 @@ type conditionCache struct {
 func (p *Pack) Conditions() (map[string]*NodeCondition, error) {
 	p.conditions.once.Do(func() {
 		var rows map[string]NodeCondition
-		_, p.conditions.err = p.Decode(ConditionsFile, &rows)
+		_, p.conditions.err = p.Decode(conditionsFile, &rows)
 		p.conditions.byName = map[string]*NodeCondition{}
 		for _, name := range slices.Sorted(maps.Keys(rows)) {
 			c, err := p.inherit(rows, rows[name], len(rows))

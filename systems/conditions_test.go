@@ -14,7 +14,7 @@ func TestInvalidConditions(t *testing.T) {
 		"layer: link, effect: none, certainty: sure": "want proven, likely or possible",
 		"layer: link, effect: blocked":               "says: want a sentence",
 	} {
-		p := &Pack{Dir: "mine", files: fstest.MapFS{ConditionsFile: {Data: []byte("cut: {" + keys + "}")}}}
+		p := &Pack{Dir: "mine", files: fstest.MapFS{conditionsFile: {Data: []byte("cut: {" + keys + "}")}}}
 
 		if _, err := p.Conditions(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: got %v, want %q", keys, err, want)

@@ -6,8 +6,8 @@ import (
 	"slices"
 )
 
-// MessagesFile explains the error messages that a system's users search for.
-const MessagesFile = "messages.yaml"
+// messagesFile explains the error messages that a system's users search for.
+const messagesFile = "messages.yaml"
 
 // A Message is a well-known error message. Unlike a Rule, it can appear in any line or in a client's
 // output, and it has no effect on a diagnosis: only raftdiag explain and the site use it.
@@ -37,6 +37,6 @@ func (m *Message) Validate() error {
 
 // Messages reads the pack's messages.yaml. The list is empty if the pack has no such file.
 func (p *Pack) Messages() (list []Message, err error) {
-	_, err = p.Decode(MessagesFile, &list)
+	_, err = p.Decode(messagesFile, &list)
 	return list, err
 }

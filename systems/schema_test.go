@@ -24,10 +24,10 @@ type object = map[string]any
 var schemaTypes = map[string]reflect.Type{
 	SystemFile:     reflect.TypeFor[System](),
 	LinesFile:      reflect.TypeFor[FormatFile](),
-	ConditionsFile: reflect.TypeFor[map[string]NodeCondition](),
+	conditionsFile: reflect.TypeFor[map[string]NodeCondition](),
 	RemediesFile:   reflect.TypeFor[[]Remedy](),
-	BugsFile:       reflect.TypeFor[[]Bug](),
-	MessagesFile:   reflect.TypeFor[[]Message](),
+	bugsFile:       reflect.TypeFor[[]Bug](),
+	messagesFile:   reflect.TypeFor[[]Message](),
 }
 
 func schemaName(file string) string { return strings.TrimSuffix(file, ".yaml") + ".schema.json" }

@@ -173,7 +173,7 @@ func (p *Pack) Check() error {
 		problems = append(problems, p.At.Errorf("runs: no other built-in system is called %q", p.Runs))
 	}
 
-	known := []string{SystemFile, LinesFile, ConditionsFile, RemediesFile, BugsFile, MessagesFile}
+	known := []string{SystemFile, LinesFile, conditionsFile, RemediesFile, bugsFile, messagesFile}
 	if p.Name == CommonPack {
 		known = append(known, "causes.yaml", "errors.yaml") // compiled in by go generate
 	}

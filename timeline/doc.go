@@ -119,7 +119,7 @@
 // [Patience].
 //
 //   - The gate at which an entry stopped, with a sentence for each [Mark]:
-//     [Timeline.Place], [Timeline.Trips].
+//     [Timeline.Place], [Timeline.trips].
 //   - Entries that do not commit: [Tenure.Stalls], [Stall.After], [Tenure.Behind],
 //     [Tenure.Unsent], [Timeline.Orphans], [Timeline.Replaced], [Timeline.CommittedLater],
 //     [Timeline.CommitLag], [Timeline.Unanswered], [Lane.TimesOut].

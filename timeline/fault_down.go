@@ -56,7 +56,7 @@ func (t *Timeline) DownProof(n model.NodeID, p Patience) (by Proof, why string) 
 		first := -1 // the first refusal after the last message from n
 		heard := l.lastReceiptFrom(n)
 		for _, i := range fails {
-			if int(i) > heard && Refused(l.Event(int(i)).Text) {
+			if int(i) > heard && refused(l.Event(int(i)).Text) {
 				first = int(i)
 				break
 			}
@@ -145,7 +145,7 @@ func (l *Lane) firstRefusalOf(f *Lane) int {
 		if int(i) < heard || l.StampNear(int(i)) <= alive {
 			break
 		}
-		if Refused(l.Event(int(i)).Text) {
+		if refused(l.Event(int(i)).Text) {
 			first = int(i)
 		}
 	}
@@ -350,8 +350,8 @@ func (l *Lane) sendsToSince(n model.NodeID, since int) bool {
 	return false
 }
 
-// Refused reports whether a transport error means that the connection was refused.
-func Refused(text string) bool {
+// refused reports whether a transport error means that the connection was refused.
+func refused(text string) bool {
 	return errclass.Trouble(text) == model.Refused
 }
 
@@ -361,7 +361,7 @@ func Refused(text string) bool {
 func (l *Lane) endsRefused(failures []int32) bool {
 	for _, i := range slices.Backward(failures) {
 		if text := l.Event(int(i)).Text; errclass.Of(text).InTransport != "" {
-			return Refused(text)
+			return refused(text)
 		}
 	}
 	return false

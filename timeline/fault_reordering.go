@@ -16,7 +16,7 @@ import (
 func (ten *Tenure) StuckBelowMatch(peer model.NodeID, p Patience) (Proof, bool) {
 	l := ten.Lane
 	for from := ten.Begin; ; {
-		first, ok := l.NextBehind(peer, from, ten.End)
+		first, ok := l.nextBehind(peer, from, ten.End)
 		if !ok {
 			return Proof{}, false
 		}

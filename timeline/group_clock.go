@@ -627,8 +627,8 @@ func (c *Clock) reportRow() model.ClockRow {
 		DriftPM: c.Drift, Grade: c.Grade, Pairs: c.Pairs, Steps: c.Steps}
 }
 
-// Clocks returns an estimate for every pair of lanes.
-func (t *Timeline) Clocks() []*Clock {
+// clocks returns an estimate for every pair of lanes.
+func (t *Timeline) clocks() []*Clock {
 	n := len(t.Lanes)
 	out := make([]*Clock, 0, n*(n-1)/2)
 	for i, a := range t.Lanes {

@@ -28,14 +28,14 @@ type place struct{ tenure, i int }
 
 func (a place) compare(b place) int { return cmp.Or(a.tenure-b.tenure, a.i-b.i) }
 
-// Overlaps reports whether two disturbances share a moment.
-func (d Disturbance) Overlaps(o Disturbance) bool {
+// overlaps reports whether two disturbances share a moment.
+func (d Disturbance) overlaps(o Disturbance) bool {
 	return d.from.compare(o.to) < 0 && o.from.compare(d.to) < 0
 }
 
 // IsMostOf reports whether d overlaps o, and is more than half as long.
 func (d Disturbance) IsMostOf(o Disturbance) bool {
-	return d.Overlaps(o) && (2*d.Lasts > o.Lasts || 2*d.Rounds > o.Rounds)
+	return d.overlaps(o) && (2*d.Lasts > o.Lasts || 2*d.Rounds > o.Rounds)
 }
 
 // A Period is the part of a life between two moments at which every voter is in step. Neighbouring periods share some of the healthy

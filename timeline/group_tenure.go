@@ -11,8 +11,8 @@ import (
 // Tenures returns the tenures in the leaders' own logs, sorted by term. The caller must not modify the result.
 func (t *Timeline) Tenures() []*Tenure { return t.tenures }
 
-// TenuresAfter returns those of [Timeline.Tenures] whose term is above the given one.
-func (t *Timeline) TenuresAfter(term model.Term) []*Tenure {
+// tenuresAfter returns those of [Timeline.Tenures] whose term is above the given one.
+func (t *Timeline) tenuresAfter(term model.Term) []*Tenure {
 	return t.tenures[sort.Search(len(t.tenures), func(k int) bool { return t.tenures[k].Term > term }):]
 }
 
@@ -26,7 +26,7 @@ func (t *Timeline) CommitThrough(term model.Term) model.Index {
 		}
 		return list
 	})
-	return highest[len(t.tenures)-len(t.TenuresAfter(term))]
+	return highest[len(t.tenures)-len(t.tenuresAfter(term))]
 }
 
 // tenureAt returns the tenure of the lane that holds position i, or nil.
@@ -238,7 +238,7 @@ func (t *Timeline) EverHeard(n model.NodeID) bool {
 // Replaced reports whether a later leader overwrote the stuck entry: its own entries start at or below that index, and it
 // committed the index.
 func (t *Timeline) Replaced(s *Stall) bool {
-	for _, ten := range t.TenuresAfter(s.Tenure.Term) {
+	for _, ten := range t.tenuresAfter(s.Tenure.Term) {
 		own := t.OwnTerm(ten)
 		if c, ok := ten.Lane.CommitAt(ten.End); own > 0 && ok && c >= s.Index {
 			return own <= s.Index
@@ -250,7 +250,7 @@ func (t *Timeline) Replaced(s *Stall) bool {
 // CommittedLater finds where a later leader committed the stuck entry itself: its own entries start above that index, and
 // its commit index covers it.
 func (t *Timeline) CommittedLater(s *Stall) (Proof, bool) {
-	for _, ten := range t.TenuresAfter(s.Tenure.Term) {
+	for _, ten := range t.tenuresAfter(s.Tenure.Term) {
 		if own := t.OwnTerm(ten); own == 0 || own <= s.Index {
 			continue
 		}
@@ -298,7 +298,7 @@ func (t *Timeline) IsCommittedUnseen(s *Stall) bool {
 func (t *Timeline) CommitUnderLaterLeader(s *Stall) Proof {
 	later := t.Tenures()
 	if s.Tenure.Term != 0 {
-		later = t.TenuresAfter(s.Tenure.Term)
+		later = t.tenuresAfter(s.Tenure.Term)
 	}
 
 	for _, ten := range later {

@@ -35,8 +35,8 @@ func (l *Lane) Rows(peer model.NodeID, lo, hi int) []Proof {
 	return l.proofsBetween(l.progressRows(peer), lo, hi)
 }
 
-// NextBehind returns the first Progress row for peer in [lo, hi) with next <= match.
-func (l *Lane) NextBehind(peer model.NodeID, lo, hi int) (Proof, bool) {
+// nextBehind returns the first Progress row for peer in [lo, hi) with next <= match.
+func (l *Lane) nextBehind(peer model.NodeID, lo, hi int) (Proof, bool) {
 	for _, i := range positionsIn(l.progressRows(peer), lo, hi) {
 		r := l.rec(int(i))
 		mayCountFromZero := r.a == 0 && l.HasLooseLines() // match=-1 next=0 is then an empty log
@@ -56,7 +56,7 @@ func (l *Lane) StartupEnd(peer model.NodeID, i int) int {
 			first = min(first, int(positions[0]))
 		}
 	}
-	if last, ok := l.FailuresTo(peer, l.lo, first); ok && first < i && Refused(last.Event().Text) {
+	if last, ok := l.FailuresTo(peer, l.lo, first); ok && first < i && refused(last.Event().Text) {
 		return first
 	}
 	return 0

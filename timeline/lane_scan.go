@@ -184,10 +184,10 @@ func (l *Lane) Rounds(i, j int) int {
 	return most
 }
 
-// Waits is like Rounds, but in a log without heartbeats it also counts activity under load: new appends that arrive, and
+// waits is like Rounds, but in a log without heartbeats it also counts activity under load: new appends that arrive, and
 // Ready blocks in which the log grows without a response. Heartbeats are preferred because this count overstates time:
 // several proposals can arrive within one round trip.
-func (l *Lane) Waits(i, j int) int {
+func (l *Lane) waits(i, j int) int {
 	if len(l.rounds[beatRound])+len(l.rounds[heardRound]) >= 3 {
 		return l.Rounds(i, j)
 	}

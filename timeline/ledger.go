@@ -212,7 +212,7 @@ func (v *linkView) collectEvidence() {
 // isOverdue reports whether the patience ran out between positions i and j of l.
 func (v *linkView) isOverdue(l *Lane, i, j int) bool {
 	if l.HasRounds() || len(l.busy) > 0 {
-		return l.Waits(i, j) >= v.pat.Rounds
+		return l.waits(i, j) >= v.pat.Rounds
 	}
 	return l.elapsed(i, j) >= v.pat.Clock
 }

@@ -300,13 +300,13 @@ func (v *linkView) respondsLate(receipt, reply int) bool {
 			}
 		}
 	}
-	return turns > 1 || v.f.StampNear(receipt) != model.NoStamp || v.f.Waits(receipt, reply) >= 4*v.pat.Rounds
+	return turns > 1 || v.f.StampNear(receipt) != model.NoStamp || v.f.waits(receipt, reply) >= 4*v.pat.Rounds
 }
 
 // isBacklog reports whether the rounds between the voter's positions i and j passed far faster than usual, as when messages
 // queued in the network or the leader arrive together. The test is relative because clocks may run at any rate.
 func (v *linkView) isBacklog(i, j int) bool {
-	rounds := v.f.Waits(v.f.lo, v.f.hi)
+	rounds := v.f.waits(v.f.lo, v.f.hi)
 	usual := v.f.elapsed(v.f.lo, v.f.hi) / time.Duration(max(rounds, 1))
 	return v.f.elapsed(i, j)*8 < usual*time.Duration(v.pat.Rounds)
 }

@@ -57,8 +57,8 @@ func (t *Timeline) startAtOwnEntry(s *Stall, p Patience) bool {
 	case !s.Open:
 		s.From, s.Rounds = at, l.Rounds(at, s.To)
 		return l.Passed(p, healedFactor, at, s.To)
-	case l.Waits(at, s.To) >= p.Rounds || p.Complete:
-		s.From, s.Rounds = at, l.Waits(at, s.To)
+	case l.waits(at, s.To) >= p.Rounds || p.Complete:
+		s.From, s.Rounds = at, l.waits(at, s.To)
 	default:
 		s.Last = own - 1
 	}
@@ -109,7 +109,7 @@ func (t *Timeline) findInterruptedStall(ten *Tenure, p Patience) (Stall, bool) {
 
 	// One change of leader is routine.
 	failed := 0
-	for _, later := range t.TenuresAfter(ten.Term) {
+	for _, later := range t.tenuresAfter(ten.Term) {
 		if commit, _ := later.Lane.CommitAt(later.End); commit >= s.Index {
 			if failed < 2 {
 				return s, false

@@ -173,7 +173,7 @@ func (s Stall) After(index model.Index, p Patience) (Stall, bool) {
 		return s, false
 	}
 	s.Index, s.Commit, s.From = index+1, index, int(lasts[k].At)
-	s.Rounds = l.Waits(s.From, s.To)
+	s.Rounds = l.waits(s.From, s.To)
 	return s, s.Rounds >= healedFactor*p.Rounds
 }
 
@@ -257,7 +257,7 @@ func (ten *Tenure) evaluateStall(p Patience, usual int, w wait) (Stall, bool) {
 	s.Rounds, s.Unlogged = l.Rounds(from, to), l.hidesCommits() && !l.group.commits
 	need := max(p.Rounds, slowFactor*usual)
 	if open {
-		s.Rounds = l.Waits(from, to)
+		s.Rounds = l.waits(from, to)
 		if need > p.Rounds && ten.isAcceptedByAll(s.Index, p) {
 			need = p.Rounds // all accepts have arrived, so network latency does not excuse this wait
 		}
@@ -305,7 +305,7 @@ func (l *Lane) confirmsCommit(from, to, need int, commit model.Index) bool {
 	mayBeHidden := l.mayHideCommit(from, to, commit)
 	for k := sort.Search(len(l.samples), func(k int) bool { return int(l.samples[k]) >= to }) - 1; k >= 0 && int(l.samples[k]) > from; k-- {
 		i := int(l.samples[k])
-		if l.Waits(from, i+1) < need {
+		if l.waits(from, i+1) < need {
 			break
 		}
 		if mayBeHidden && l.rec(i).isZeroHeartbeat() {
@@ -374,7 +374,7 @@ func (l *Lane) heartbeatsConfirm(from, to, need int, commit model.Index) bool {
 		if k < 0 || int(positions[k]) <= from {
 			continue // not a peer at that time
 		}
-		if l.Waits(from, int(positions[k])+1) < need {
+		if l.waits(from, int(positions[k])+1) < need {
 			return false
 		}
 		if r := l.rec(int(positions[k])); !r.has(model.HasCommit) || model.Index(r.c) > commit {

@@ -6,10 +6,10 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// Trips counts the fully logged round trips (append and accept) to voter n during a stall, and those that were in transit
+// trips counts the fully logged round trips (append and accept) to voter n during a stall, and those that were in transit
 // for longer than the patience. slow is 0 if either direction has a gap, since a lost message and its retransmission could
 // pass for one slow message.
-func (t *Timeline) Trips(s *Stall, n model.NodeID, pat Patience) (slow, all int) {
+func (t *Timeline) trips(s *Stall, n model.NodeID, pat Patience) (slow, all int) {
 	v := t.newLinkView(s, n, pat)
 	if v.l == nil || v.f == nil {
 		return 0, 0
@@ -33,14 +33,14 @@ func (t *Timeline) Trips(s *Stall, n model.NodeID, pat Patience) (slow, all int)
 	return slow, all
 }
 
-// HasSlowTrips reports whether most of the [Timeline.Trips] to voter n were slow, and at least as many as the patience has rounds.
+// HasSlowTrips reports whether most of the [Timeline.trips] to voter n were slow, and at least as many as the patience has rounds.
 func (t *Timeline) HasSlowTrips(s *Stall, n model.NodeID, pat Patience) bool {
 	// Trips lists the exchanges of the whole tenure. The pairing of the two logs mostly rules slow ones out without that.
 	if v := t.newLinkView(s, n, pat); v.countCertainResponses() < pat.Rounds || v.hasGaps() {
 		return false
 	}
 
-	slow, all := t.Trips(s, n, pat)
+	slow, all := t.trips(s, n, pat)
 	return slow >= pat.Rounds && 2*slow > all
 }
 

@@ -128,7 +128,7 @@ func (t *Timeline) Around(at model.Stamp, rows int) (f Filter) {
 // clocksAndResolutions returns the clocks between nodes and the timestamp resolution of each lane.
 func (t *Timeline) clocksAndResolutions() (map[nodePair]*Clock, map[*Lane]int64) {
 	clocks, ticks := map[nodePair]*Clock{}, map[*Lane]int64{}
-	for _, c := range t.Clocks() {
+	for _, c := range t.clocks() {
 		clocks[nodePair{c.From, c.To}] = c
 	}
 	for _, l := range t.Lanes {

@@ -12,7 +12,7 @@ import (
 // offsets.
 func (t *Timeline) Summary() model.Ledgers {
 	out := model.Ledgers{Pairs: t.pairRows(), Leadership: t.termRows(), Membership: t.memberRows()}
-	clocks := t.Clocks()
+	clocks := t.clocks()
 	out.Clocks = make([]model.ClockRow, 0, len(clocks))
 	for _, c := range clocks {
 		out.Clocks = append(out.Clocks, c.reportRow())

@@ -37,7 +37,7 @@ func (t *Timeline) Transcript(f Filter) model.Transcript {
 		Clocks: []model.ClockRow{}, Notes: []string{}}
 	note := func(format string, args ...any) { out.Notes = append(out.Notes, fmt.Sprintf(format, args...)) }
 	clocks, ticks := t.clocksAndResolutions()
-	for _, c := range t.Clocks() {
+	for _, c := range t.clocks() {
 		out.Clocks = append(out.Clocks, c.reportRow())
 	}
 

@@ -27,14 +27,14 @@ func LibraryOf(g *model.Group, system model.System) model.System {
 	return g.Library
 }
 
-// IsForAuthor reports whether an episode was found in logs whose reader can change the code that wrote them.
-func IsForAuthor(g *model.Group, e *model.Episode, system model.System) bool {
-	isOwnProgram := HasMessages(g, e) && !IsProduct(system)
+// isForAuthor reports whether an episode was found in logs whose reader can change the code that wrote them.
+func isForAuthor(g *model.Group, e *model.Episode, system model.System) bool {
+	isOwnProgram := hasMessages(g, e) && !IsProduct(system)
 	return g.IsOfTest() || g.IsInstrumented || e.Overdue != nil || isOwnProgram
 }
 
 func (s *Source) isForAuthor(g *model.Group, e *model.Episode) bool {
-	return IsForAuthor(g, e, cmp.Or(e.System, s.report.System))
+	return isForAuthor(g, e, cmp.Or(e.System, s.report.System))
 }
 
 // addAuthorsAdvice gives an answer the rule of the Raft paper that is broken, the step that

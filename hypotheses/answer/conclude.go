@@ -61,7 +61,7 @@ func Conclude(a *model.Answer, g *model.Group, about Subject) {
 	case OneFinding:
 		state, headline = about.stateOfFinding(g), about.sayFinding(g)
 	case DuringEpisode:
-		state, headline = StateDuring(g, about.Episode), about.Logs.HeadlineOf(g, about.Episode)
+		state, headline = stateDuring(g, about.Episode), about.Logs.HeadlineOf(g, about.Episode)
 	case AfterEpisode:
 		state, headline = model.Recovered, about.Logs.HeadlineOf(g, about.Episode)
 	case Listed:
@@ -81,7 +81,7 @@ func Conclude(a *model.Answer, g *model.Group, about Subject) {
 	case UnreachableVoters:
 		state, headline = a.State, Say("plain/no-quorum", phrase.Values{})
 	case OpenPoints:
-		state, headline = a.State, LeadWithPoints(a.Headline+about.Says, a.OpenPoints)
+		state, headline = a.State, leadWithPoints(a.Headline+about.Says, a.OpenPoints)
 	}
 
 	a.State, a.Headline = state, spell(headline, g)
@@ -150,7 +150,7 @@ func (s *Source) sayEpisode(g *model.Group, e *model.Episode) string {
 	}
 
 	// That rule does not explain why a member is absent, but why the others have suffered from it.
-	if deref(deref(e.Explanation).Deviation).Rule == WaitsForAll && e.Impact == model.NoImpact {
+	if deref(deref(e.Explanation).Deviation).Rule == waitsForAll && e.Impact == model.NoImpact {
 		headline += " " + Say("delayed-others", phrase.Values{})
 	}
 	return headline

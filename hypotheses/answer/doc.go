@@ -12,7 +12,7 @@
 //	conclude.go       selects the function that gives the state, by the [Topic]
 //	state.go          computes it from a group's episodes, violations and breaches ([Source.StateOfGroup])
 //	state_outside.go  computes it from a stress run's journal, a test's panic or the rules of a trace
-//	incidents.go      the state during one incident ([StateDuring])
+//	incidents.go      the state during one incident ([stateDuring])
 //
 // An ongoing episode with a span has the state that its account gave that span.
 //

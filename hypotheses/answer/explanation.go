@@ -72,8 +72,8 @@ func AddHistory(a *model.Answer, x *model.Explanation) {
 	}
 }
 
-// WaitsForAll names the rule that a node breaks if it waits for more than a majority.
-const WaitsForAll = "waits-for-all"
+// waitsForAll names the rule that a node breaks if it waits for more than a majority.
+const waitsForAll = "waits-for-all"
 
 // LikelyCause begins the sentence for a cause that is not proven.
 const LikelyCause = "Likely cause: "

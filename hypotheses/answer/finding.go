@@ -155,8 +155,8 @@ func isLeadersFault(a *model.Answer) bool {
 	return causes.Has(cause, causes.IsOfLeader) && point != causes.NoLeader
 }
 
-// HasMessages reports whether an episode is based on Raft messages or indexes rather than on servers' error lines.
-func HasMessages(g *model.Group, e *model.Episode) bool {
+// hasMessages reports whether an episode is based on Raft messages or indexes rather than on servers' error lines.
+func hasMessages(g *model.Group, e *model.Episode) bool {
 	return len(g.Ledgers.Pairs) > 0 || e.Gate != nil || FollowsEntry(e)
 }
 
@@ -216,7 +216,7 @@ func certaintyOf(g *model.Group, e *model.Episode, c *model.Cause) model.Certain
 		return model.Likely
 	case c.Proven, c.Name == causes.DeadVoters && deref(e.FailurePoint) == causes.NoQuorum:
 		return model.Proven
-	case HasMessages(g, e) && isDecided && isObserved:
+	case hasMessages(g, e) && isDecided && isObserved:
 		return model.Proven
 	}
 	return model.Likely
@@ -333,7 +333,7 @@ func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string,
 		text = cmp.Or(sentences["plain/"+key], sentences["plain/"+point], text)
 	}
 	if len(e.OpenPoints) > 0 {
-		return LeadWithPoints(fill(text, v), e.OpenPoints)
+		return leadWithPoints(fill(text, v), e.OpenPoints)
 	}
 	return fill(text, v)
 }
@@ -352,7 +352,7 @@ func (s *Source) detailOf(g *model.Group, e *model.Episode) string {
 	}
 	if len(e.Followers) == 0 || e.Index == nil {
 		isInHeadline := deref(e.FailurePoint) == causes.NoLeader || deref(e.FailurePoint) == causes.NoQuorum
-		isRepeated := isInHeadline || !HasMessages(g, e) && len(e.Causes) > 0
+		isRepeated := isInHeadline || !hasMessages(g, e) && len(e.Causes) > 0
 		if isRepeated {
 			return ""
 		}

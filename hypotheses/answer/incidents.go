@@ -155,8 +155,8 @@ func ListIncidents(g *model.Group, a *model.Answer) (list []model.Incident) {
 	return list
 }
 
-// StateDuring returns the state of a group while an episode lasts. An entry that committed late blocked the writes behind it.
-func StateDuring(g *model.Group, e *model.Episode) model.AnswerState {
+// stateDuring returns the state of a group while an episode lasts. An entry that committed late blocked the writes behind it.
+func stateDuring(g *model.Group, e *model.Episode) model.AnswerState {
 	if !e.IsOngoing() && e.Impact == model.SlowedBy && FollowsEntry(e) {
 		return model.Down
 	}

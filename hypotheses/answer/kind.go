@@ -24,7 +24,7 @@ func KindOf(g *model.Group, e *model.Episode, c *model.Cause) model.CauseKind {
 		return c.Kind
 	case !c.Proven && causes.Has(c.Name, causes.IsInferred|causes.RestsOnSilence):
 		return model.InferredCause
-	case HasMessages(g, e):
+	case hasMessages(g, e):
 		return model.ProvenCause
 	case !causes.Has(c.Name, causes.FromSymptoms):
 		return model.StatedCause
@@ -51,7 +51,7 @@ func OriginOf(g *model.Group, e *model.Episode, system model.System, isTested bo
 	isOfOwnCode := len(g.Ledgers.Pairs) > 0 || g.IsInstrumented || !isTested
 
 	switch {
-	case isOfOwnCode && IsForAuthor(g, e, system):
+	case isOfOwnCode && isForAuthor(g, e, system):
 		return Program
 	case isTested:
 		return TestedServer

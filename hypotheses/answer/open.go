@@ -28,8 +28,8 @@ func NamePoints(points []string, conjunction string) string {
 // namedPoint matches the start of a headline that names hypotheses, such as "H3 no delivery: " or "H2 or H3: ".
 var namedPoint = regexp.MustCompile(`^H[1-5][^:]*: `)
 
-// LeadWithPoints starts a headline with the hypotheses that are open, in place of any that it names.
-func LeadWithPoints(headline string, points []string) string {
+// leadWithPoints starts a headline with the hypotheses that are open, in place of any that it names.
+func leadWithPoints(headline string, points []string) string {
 	rest := namedPoint.ReplaceAllString(headline, "")
 	if rest == headline {
 		rest = Uncapitalize(headline, nil)

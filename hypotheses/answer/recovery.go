@@ -13,7 +13,7 @@ import (
 func HasRecoveryHeadline(a *model.Answer, g *model.Group) bool {
 	e := FindIncident(a, g)
 	isDatedRecovery := a.State == model.Recovered && !phrase.ParseTime(a.Since).IsZero()
-	namesPoint, namesCause := e != nil && HasMessages(g, e), a.Cause != nil && a.Because == ""
+	namesPoint, namesCause := e != nil && hasMessages(g, e), a.Cause != nil && a.Because == ""
 	return isDatedRecovery && !namesPoint && !namesCause
 }
 

@@ -42,8 +42,8 @@ func (t *Tally) Sort() {
 	})
 }
 
-// A Score counts a set of marks by Grade.
-type Score struct {
+// A score counts a set of marks by Grade.
+type score struct {
 	N       int `json:"n"`
 	Right   int `json:"right"`
 	Near    int `json:"near"`
@@ -56,7 +56,7 @@ type Score struct {
 	Asks    int `json:"asks"`   // unknown diagnoses that ask for more evidence
 }
 
-func (s *Score) add(m *Scorecard) {
+func (s *score) add(m *Scorecard) {
 	s.N++
 	switch m.Grade {
 	case Right:
@@ -93,11 +93,11 @@ func (t *Tally) Small() [5]int {
 }
 
 // Point returns the number of marks with the correct failure point.
-func (s *Score) Point() int { return s.Right + s.Near }
+func (s *score) Point() int { return s.Right + s.Near }
 
 // score sums the marks that are wanted.
-func (t *Tally) score(want func(m *Scorecard) bool) *Score {
-	s := &Score{}
+func (t *Tally) score(want func(m *Scorecard) bool) *score {
+	s := &score{}
 	for _, m := range t.Marks {
 		if want(m) {
 			s.add(m)
@@ -107,7 +107,7 @@ func (t *Tally) score(want func(m *Scorecard) bool) *Score {
 }
 
 // scoreByImpact scores the wanted marks separately for runs with an impact and healthy runs.
-func (t *Tally) scoreByImpact(want func(m *Scorecard) bool) (impacted, healthy *Score) {
+func (t *Tally) scoreByImpact(want func(m *Scorecard) bool) (impacted, healthy *score) {
 	impacted = t.score(func(m *Scorecard) bool { return want(m) && hasImpact(m) })
 	return impacted, t.score(func(m *Scorecard) bool { return want(m) && m.ExpectHealthy })
 }
@@ -290,7 +290,7 @@ func (t *Tally) curve() Table {
 		return x
 	}
 
-	row := func(name string, noImpact bool, of func(s *Score) string) {
+	row := func(name string, noImpact bool, of func(s *score) string) {
 		cells := []any{name}
 		for _, d := range columns {
 			cells = append(cells, of(t.score(func(m *Scorecard) bool { return m.isUnder(d) && m.ExpectHealthy == noImpact })))
@@ -298,11 +298,11 @@ func (t *Tally) curve() Table {
 		x.row(cells...)
 	}
 
-	row("point correct", false, func(s *Score) string { return share(s.Point(), s.N) })
-	row("correct or unknown", false, func(s *Score) string { return share(s.Point()+s.Unknown, s.N) })
-	row("false findings", false, func(s *Score) string { return share(s.Wrong, s.N) })
-	row("runs", false, func(s *Score) string { return fmt.Sprint(s.N) })
-	row("false alarms in healthy runs", true, func(s *Score) string { return share(s.Wrong, s.N) })
+	row("point correct", false, func(s *score) string { return share(s.Point(), s.N) })
+	row("correct or unknown", false, func(s *score) string { return share(s.Point()+s.Unknown, s.N) })
+	row("false findings", false, func(s *score) string { return share(s.Wrong, s.N) })
+	row("runs", false, func(s *score) string { return fmt.Sprint(s.N) })
+	row("false alarms in healthy runs", true, func(s *score) string { return share(s.Wrong, s.N) })
 	return x
 }
 

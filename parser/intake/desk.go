@@ -327,7 +327,7 @@ func (d *Desk) readMember(ctx context.Context, f *Found, p streamOrigin, r io.Re
 	switch {
 	case err == nil, errors.As(err, &archiveLimitError{}), endsEarly(err):
 		return err
-	case errors.Is(err, ErrEncoding):
+	case errors.Is(err, errEncoding):
 		f.Logs = append(f.Logs, &Log{Name: p.name, Err: err, text: &storedText{in: &d.kept}})
 	default:
 		f.Passed++

@@ -8,9 +8,9 @@ import (
 	"golang.org/x/text/transform"
 )
 
-// ErrEncoding is the error of a text in UTF-32, or in UTF-16 without a byte-order mark. A warning has no hint, so the reason
+// errEncoding is the error of a text in UTF-32, or in UTF-16 without a byte-order mark. A warning has no hint, so the reason
 // names iconv too.
-var ErrEncoding = &Refusal{"it is in UTF-32, or in UTF-16 without a byte-order mark, so convert it with iconv",
+var errEncoding = &Refusal{"it is in UTF-32, or in UTF-16 without a byte-order mark, so convert it with iconv",
 	"iconv -f UTF-16LE -t UTF-8 FILE, or with -f UTF-32"}
 
 // newDecoder removes a byte-order mark, and converts UTF-16 that has one to UTF-8. All other bytes stay, even invalid ones.
@@ -19,11 +19,11 @@ func newDecoder() transform.Transformer { return unicode.BOMOverride(transform.N
 // NewTextReader returns the text of r in UTF-8, without its byte-order mark.
 func NewTextReader(r io.Reader) io.Reader { return transform.NewReader(r, newDecoder()) }
 
-// DecodeText returns the text of data as [NewTextReader] reads it, or [ErrEncoding].
+// DecodeText returns the text of data as [NewTextReader] reads it, or [errEncoding].
 func DecodeText(data []byte) ([]byte, error) {
 	text, _, err := transform.Bytes(newDecoder(), data)
 	if hasWideCharacters(text) {
-		return nil, ErrEncoding
+		return nil, errEncoding
 	}
 	return text, err
 }

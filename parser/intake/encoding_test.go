@@ -31,13 +31,13 @@ func TestOtherEncodingsAreRefused(t *testing.T) {
 		}
 
 		for _, content := range [][]byte{text, pack(t, Gzip, text)} {
-			if _, err := take(t, content); !errors.Is(err, ErrEncoding) {
+			if _, err := take(t, content); !errors.Is(err, errEncoding) {
 				t.Errorf("%v: got %v", e, err)
 			}
 		}
 
 		f := look(t, "a", tarOf(t, member{"n1.log", string(text)}, member{"n2.log", inOrder}))
-		if len(f.Logs) != 2 || !errors.Is(f.Logs[0].Err, ErrEncoding) || lines(t, f.Logs[0]) != "" || f.Logs[1].Err != nil {
+		if len(f.Logs) != 2 || !errors.Is(f.Logs[0].Err, errEncoding) || lines(t, f.Logs[0]) != "" || f.Logs[1].Err != nil {
 			t.Errorf("%v in an archive: got %+v", e, f)
 		}
 	}

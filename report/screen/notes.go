@@ -136,7 +136,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 	add(a.State == model.Fine && isLong, RoutineNote, b.describeRoutine())
 
 	for _, h := range a.Harmless {
-		add(b.isAskedAbout(h), HarmlessNote, DescribeHarmless(h))
+		add(b.isAskedAbout(h), HarmlessNote, describeHarmless(h))
 	}
 
 	shown := slices.IndexFunc(b.report.Notes, func(text string) bool {
@@ -187,8 +187,8 @@ func (b *builder) isAskedAbout(h model.Harmless) bool {
 	return b.answer.State == model.Fine && (level >= model.Error || dominatesInput)
 }
 
-// DescribeHarmless explains why a kind of line is harmless, and when it is not.
-func DescribeHarmless(h model.Harmless) string {
+// describeHarmless explains why a kind of line is harmless, and when it is not.
+func describeHarmless(h model.Harmless) string {
 	why := answer.Uncapitalize(strings.TrimSuffix(h.Why, "."), nil)
 	text := fmt.Sprintf(`"%s" (%s %s): %s.`, h.Kind, phrase.Count(h.Times), phrase.Plural(int(h.Times), "time", "times"), why)
 	if h.Unless != "" {

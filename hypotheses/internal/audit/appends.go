@@ -10,21 +10,21 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// OldTermAccepted is broken where a node accepts the append of a deposed leader:
+// oldTermAccepted is broken where a node accepts the append of a deposed leader:
 //
 //	sending message  peer=2 type=AppendEntriesReply term=2
 //	received message peer=1 type=AppendEntries term=1
 //	sending message  peer=1 type=AppendEntriesReply success=true
-var OldTermAccepted = &Invariant{
+var oldTermAccepted = &Invariant{
 	Rule: &rules.OldTermAccepted.Rule, OtherPart: rules.StepDownPart, Needs: stage.Sends | stage.Receipts | stage.AppendOutcomes,
 }
 
-// MismatchAccepted is broken where a node accepts an append that starts beyond its log, or at an entry of another term:
+// mismatchAccepted is broken where a node accepts an append that starts beyond its log, or at an entry of another term:
 //
 //	starting node    term=1 last_index=3
 //	received message type=AppendEntries prev_log_index=9 commit=8
 //	sending message  type=AppendEntriesReply success=true
-var MismatchAccepted = &Invariant{Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts}
+var mismatchAccepted = &Invariant{Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts}
 
 // A follower is what a process's lines show of its Raft log.
 type follower struct {
@@ -288,7 +288,7 @@ func (n *node) checkOldTerm(reply *line, q *request) {
 		return
 	}
 
-	n.blame(OldTermAccepted, reply.at, q.usedTerm.value,
+	n.blame(oldTermAccepted, reply.at, q.usedTerm.value,
 		fmt.Sprintf("node %s accepted AppendEntries of term %d after it had reached term %d", n.id, q.term, q.usedTerm.value),
 		mark(q.usedTerm.at, "it is in term %d", q.usedTerm.value), mark(q.at, "an older term"), mark(reply.at, "should be rejected"))
 }
@@ -315,7 +315,7 @@ func (n *node) checkMatch(reply *line, o *openAppends) {
 	if !isBeyond {
 		says, shown = fmt.Sprintf("its entry %d is of term %d", q.previous, q.tail.term), q.tail.at
 	}
-	n.blame(MismatchAccepted, reply.at, q.term,
+	n.blame(mismatchAccepted, reply.at, q.term,
 		fmt.Sprintf("node %s accepted an append that does not match its log at index %d: %s", n.id, q.previous, says),
 		Mark{shown, says}, mark(q.at, ""), mark(reply.at, "should be rejected"))
 }

@@ -18,29 +18,29 @@ import (
 //	committed        commit=0
 var CommitLowered = &Invariant{Rule: &rules.CommitLowered.Rule, OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts}
 
-// CommitUnconfirmed is broken where a follower commits an index before its log matches the leader's there:
+// commitUnconfirmed is broken where a follower commits an index before its log matches the leader's there:
 //
 //	received message type=Heartbeat term=3
 //	committed        commit=17
 //	received message type=AppendEntries term=3 prev_log_index=16 entries=1 commit=17
-var CommitUnconfirmed = &Invariant{
+var commitUnconfirmed = &Invariant{
 	Rule: &rules.CommitUnconfirmed.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
 }
 
-// ConflictKept is broken where a follower applies its own older entry in place of one that it has accepted:
+// conflictKept is broken where a follower applies its own older entry in place of one that it has accepted:
 //
 //	received message type=AppendEntries term=2 prev_log_index=6 entries=1     which it accepts; the leader proposed entry 7 in term 2
 //	applied          index=7 entry_term=1
-var ConflictKept = &Invariant{
+var conflictKept = &Invariant{
 	Rule: &rules.ConflictKept.Rule, Needs: exchanges | stage.NewEntries | stage.AppliedTerms,
 	OnLibrary: "When the library hands over entries at indexes that are already stored, replace the stored ones",
 }
 
-// ApplyUncommitted is broken where a node applies an entry that cannot have committed:
+// applyUncommitted is broken where a node applies an entry that cannot have committed:
 //
 //	received message type=AppendEntries prev_log_index=6 entries=1 commit=6
 //	applied          index=7
-var ApplyUncommitted = &Invariant{
+var applyUncommitted = &Invariant{
 	Rule: &rules.ApplyUncommitted.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Applies | stage.AppendCommits,
 	OnLibrary: checkApply,
 }
@@ -55,13 +55,13 @@ var ApplyAgain = &Invariant{Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies |
 // applyStuck is an applied index that is repeated, and never reaches the commit index. A program may also log it after an empty batch.
 var applyStuck = &Invariant{Rule: &rules.ApplyAgain.Rule, least: repeated, onlyExplains: true}
 
-// ApplyOutOfOrder is broken where a node that logs each entry skips several, and applies them later. It is for debug prints,
+// applyOutOfOrder is broken where a node that logs each entry skips several, and applies them later. It is for debug prints,
 // which show no starts; with the statements it is [ApplyAgain].
 //
 //	applied index=4
 //	applied index=9
 //	applied index=5
-var ApplyOutOfOrder = &Invariant{
+var applyOutOfOrder = &Invariant{
 	Rule:     &rules.ApplyOutOfOrder.Rule,
 	Severity: Unsafe, Violation: causes.AppliedOutOfOrder, SuitsAnyLog: true, OnLibrary: checkApply,
 }
@@ -130,7 +130,7 @@ func (n *node) checkUnconfirmed(at timeline.Proof, lacksFrom, leaderCommit int64
 
 	n.unconfirmed = sighting{}
 	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, model.MsgAppResp) > 0 && n.isComplete(n.lane, n.Begin, at.I) {
-		n.blame(CommitUnconfirmed, early.at, n.term.value,
+		n.blame(commitUnconfirmed, early.at, n.term.value,
 			fmt.Sprintf("node %s committed entry %d, but a leader had confirmed its log only up to %d", n.id, early.value, n.confirmed),
 			mark(early.at, "should be at most %d", n.confirmed), mark(at, "it lacks the leader's entry %d", early.value))
 	}
@@ -164,7 +164,7 @@ func (n *node) apply(l *line) {
 	case index <= n.committed.value || l.at.I >= n.settled:
 	case g != nil && index >= g.firstOwn().value && n.showsReceivedAppends:
 		if n.showsUncommitted(index, l.at.I) {
-			n.checkBacked(ApplyUncommitted, l, index)
+			n.checkBacked(applyUncommitted, l, index)
 		}
 	case n.ledTerm == 0 && !n.mayBeTold && index > max(n.told.value, n.startLast):
 		n.checkTold(l, index)
@@ -234,13 +234,13 @@ func (r *run) checkOlderEntries(g *reign) {
 		switch {
 		case !isKnown || x.applied.index < first.value || x.held.at.Event().To != g.lane.Node:
 		case x.earlyCommit.OK():
-			r.blame(CommitUnconfirmed, x.earlyCommit, g.term,
+			r.blame(commitUnconfirmed, x.earlyCommit, g.term,
 				fmt.Sprintf("node %s committed its own entry %d of term %d on an append that ends before it", lane.Node, x.applied.index,
 					x.applied.term),
 				mark(x.earlyCommit, "no append so far both reaches and commits entry %d", x.applied.index),
 				mark(x.applied.at, "entry_term should be %d", g.term), mark(x.held.at, "only now does it accept that entry"))
 		default:
-			r.blame(ConflictKept, x.applied.at, g.term,
+			r.blame(conflictKept, x.applied.at, g.term,
 				fmt.Sprintf("node %s accepted entry %d of term %d, but kept and applied its own of term %d", lane.Node, x.applied.index, g.term,
 					x.applied.term),
 				mark(x.held.at, "it accepts entries up to %d", x.held.index),
@@ -255,7 +255,7 @@ func (r *run) checkOlderEntries(g *reign) {
 func (n *node) checkTold(l *line, index int64) {
 	isReceived := n.told.at.OK() && n.mostLast != unbounded && index <= n.mostLast
 	if isReceived && n.held.at.OK() && n.showsEachCommit() && n.isCertain(n.held.at) {
-		n.blame(ApplyUncommitted, l.at, n.term.value,
+		n.blame(applyUncommitted, l.at, n.term.value,
 			fmt.Sprintf("node %s applied entry %d when its leader had announced commit index %d", n.id, index, n.told.value),
 			mark(n.told.at, "the highest commit index so far"), mark(l.at, "not committed yet"))
 	}
@@ -283,7 +283,7 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 	case index > was.value:
 		n.inOrder = 0
 	case wasSkipped && n.shows.IsAllGuessed():
-		n.reportSkip(ApplyOutOfOrder, l, was)
+		n.reportSkip(applyOutOfOrder, l, was)
 	case !n.isComparable(was, l), index <= n.snapshot: // an outdated snapshot may be handed over, and then be declined
 	case wasSkipped && index == skipped.value+1:
 		n.reportSkip(ApplyAgain, l, was)

@@ -27,13 +27,13 @@ var EarlyAnswer = &Invariant{
 	OnLibrary: "Answer the client when its entry is applied, and not when the library has taken the proposal",
 }
 
-// ReplacedAnswer is broken where a deposed leader acknowledges a write whose entry a later leader has replaced. That is right only if
+// replacedAnswer is broken where a deposed leader acknowledges a write whose entry a later leader has replaced. That is right only if
 // the client has retried there, and the same write got the same index, which no line shows.
 //
 //	node1.log  proposed      index=11 term=1
 //	node2.log  proposed      index=11 term=2
 //	node1.log  proposal done index=11
-var ReplacedAnswer = &Invariant{
+var replacedAnswer = &Invariant{
 	Rule: &rule.Rule{
 		Name: "replaced-write-answered", Part: rules.ClientPart, IsMust: true,
 		Title: "answer a write only for its own entry",
@@ -136,7 +136,7 @@ func (r *run) checkLateAnswer(old *reign, later []*reign) {
 
 func (r *run) blameReplacedAnswer(old *reign, term int64, replacement Mark) {
 	answer := old.lateAnswer
-	r.blame(ReplacedAnswer, answer.at, term,
+	r.blame(replacedAnswer, answer.at, term,
 		fmt.Sprintf("node %s acknowledged write %d after term %d had replaced its entry: that write is lost, unless a later entry is its retry",
 			old.lane.Node, answer.value, term),
 		mark(old.lateProposal, "the write"), replacement, mark(answer.at, "should fail"))
@@ -156,7 +156,7 @@ func (r *run) blameLostAnswer(old *reign, term int64, replacement Mark) {
 	answer, write := old.lateAnswer, mark(old.lateProposal, "the write")
 	r.blame(WriteLost, answer.at, term, fmt.Sprintf("an acknowledged write was lost: entry %d was replaced", answer.value),
 		write, replacement, mark(answer.at, "acknowledged"))
-	r.blame(ReplacedAnswer, answer.at, term,
+	r.blame(replacedAnswer, answer.at, term,
 		fmt.Sprintf("node %s acknowledged write %d after it had applied an entry of term %d in its place", old.lane.Node, answer.value, term),
 		write, replacement, mark(answer.at, "should fail"))
 }

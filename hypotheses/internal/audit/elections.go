@@ -14,31 +14,31 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// TwoLeaders is broken where two nodes with common voters lead one term:
+// twoLeaders is broken where two nodes with common voters lead one term:
 //
 //	node1.log  sending message peer=3 type=AppendEntries term=4
 //	node2.log  sending message peer=3 type=AppendEntries term=4
-var TwoLeaders = &Invariant{
+var twoLeaders = &Invariant{
 	Rule: &rules.TwoLeaders.Rule, IsHarm: true, Needs: stage.Sends,
 	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
-	CausedBy: []*Invariant{DoubleVote, VoteRepeated, VoteForgotten, TermForgotten, TermLowered, MinorityLeader, UnelectedLeader, SharedID},
+	CausedBy: []*Invariant{doubleVote, voteRepeated, voteForgotten, termForgotten, termLowered, minorityLeader, unelectedLeader, sharedID},
 }
 
-// MinorityLeader is broken where a candidate leads without the votes for it:
+// minorityLeader is broken where a candidate leads without the votes for it:
 //
 //	received message peer=2 type=RequestVoteReply term=3 granted=false
 //	sending message  peer=2 type=AppendEntries term=3
-var MinorityLeader = &Invariant{
+var minorityLeader = &Invariant{
 	Rule: &rules.MinorityLeader.Rule, Needs: stage.Votes | stage.Sends | stage.Receipts | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
 }
 
-// UnelectedLeader is broken where a node leads a term that it has only heard of:
+// unelectedLeader is broken where a node leads a term that it has only heard of:
 //
 //	received message peer=2 type=AppendEntriesReply term=5 success=false
 //	sending message  peer=2 type=AppendEntries term=5
-var UnelectedLeader = &Invariant{
-	Rule: &rules.UnelectedLeader.Rule, OtherPart: rules.CampaignPart, Needs: MinorityLeader.Needs,
+var unelectedLeader = &Invariant{
+	Rule: &rules.UnelectedLeader.Rule, OtherPart: rules.CampaignPart, Needs: minorityLeader.Needs,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
 }
 
@@ -163,7 +163,7 @@ func (r *run) checkLeaders() {
 
 	for _, x := range append(found, r.rivals...) {
 		nodes := []model.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
-		r.report(Breach{Invariant: TwoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
+		r.report(Breach{Invariant: twoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
 			Says: fmt.Sprintf("nodes %s and %s both lead term %d", nodes[0], nodes[1], x.term),
 			Lines: []Mark{mark(x.a.at, "node %s leads term %d", x.a.candidate, x.term),
 				mark(x.b.at, "node %s leads term %d", x.b.candidate, x.term)}})
@@ -197,7 +197,7 @@ func (r *run) shareVoters(a, b *timeline.Tenure) bool {
 }
 
 func (r *run) blameUnelected(g *reign) {
-	b := Breach{Invariant: UnelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
+	b := Breach{Invariant: unelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
 		Says:  fmt.Sprintf("node %s acted as the leader of term %d without campaigning for it", g.lane.Node, g.term),
 		Lines: []Mark{mark(g.heard, "it learns of term %d", g.term), mark(g.firstSend, "it leads that term")}}
 
@@ -252,7 +252,7 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 	// A voter that it does not ask may have been removed without a line.
 	total := min(len(voters), len(c.asked)+1)
 	if !majority.Reached(len(supporters), total) && r.isComplete(g.lane, c.at.I, g.firstSend.I) {
-		r.blame(MinorityLeader, g.firstSend, g.term,
+		r.blame(minorityLeader, g.firstSend, g.term,
 			fmt.Sprintf("node %s acted as the leader of term %d with %d of %d votes", g.lane.Node, g.term, len(supporters), len(voters)),
 			mark(c.at, "its campaign"), mark(g.firstSend, "it needs %d votes first", majority.Of(len(voters))))
 	}

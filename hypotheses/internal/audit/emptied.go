@@ -13,11 +13,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// ClusterEmptied is broken where all nodes come back empty soon after they were killed. A new run of the program looks the same:
+// clusterEmptied is broken where all nodes come back empty soon after they were killed. A new run of the program looks the same:
 //
 //	committed     commit=13
 //	starting node term=0 last_index=0     on each node
-var ClusterEmptied = &Invariant{
+var clusterEmptied = &Invariant{
 	Rule: &rule.Rule{
 		Name: "restarted-empty", Part: rules.PersistPart, IsMust: true,
 		Title: "keep the log when all nodes restart",
@@ -52,7 +52,7 @@ func (r *run) checkEmptyRestart(previous *Result) {
 		return
 	}
 
-	b := Breach{Invariant: ClusterEmptied, At: starts[0],
+	b := Breach{Invariant: clusterEmptied, At: starts[0],
 		Lines: []Mark{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
 	for _, start := range starts {
 		b.Nodes = append(b.Nodes, start.Lane.Node)
@@ -76,7 +76,7 @@ func (r *run) checkEmptyRestart(previous *Result) {
 }
 
 func (r *run) reportTotalLoss(b Breach, writes int, index int64) {
-	b.Invariant, b.Says = LeaderIncomplete, fmt.Sprintf("the committed entries up to %d were lost when all nodes restarted", index)
+	b.Invariant, b.Says = leaderIncomplete, fmt.Sprintf("the committed entries up to %d were lost when all nodes restarted", index)
 	if writes > 0 {
 		b.Invariant, b.Says = WriteLost, sayLost(writes)+" when all nodes restarted"
 	}

@@ -28,14 +28,14 @@ var WriteLost = &Invariant{
 		Paper: "figure 3, Leader Completeness",
 	},
 	IsHarm: true, Needs: stage.NewEntries | stage.ResultIndexes,
-	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer, IndexReused, ReplacedAnswer}, lossCauses...),
+	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer, indexReused, replacedAnswer}, lossCauses...),
 }
 
-// LeaderIncomplete is broken where a leader lacks an entry that an earlier term has committed:
+// leaderIncomplete is broken where a leader lacks an entry that an earlier term has committed:
 //
 //	node1.log  committed commit=13     in term 1
 //	node3.log  proposed  index=7 term=5
-var LeaderIncomplete = &Invariant{
+var leaderIncomplete = &Invariant{
 	Rule: &rule.Rule{
 		Name: causes.LeaderIncomplete, Part: rules.VotePart, Cause: causes.LeaderIncomplete, IsMust: true, IsUnsafe: true,
 		Title: "lead only with every committed entry",
@@ -48,27 +48,27 @@ var LeaderIncomplete = &Invariant{
 }
 
 // lossCauses are the breaches that let a committed entry be replaced.
-var lossCauses = []*Invariant{TwoLeaders, MinorityLeader, UnelectedLeader, StaleLogVote, LogLost, TermForgotten, MinorityCommit,
-	OldTermCommitted, OldTermAccepted, MismatchAccepted, AcceptRetracted, CommittedTruncated, MessageChanged}
+var lossCauses = []*Invariant{twoLeaders, minorityLeader, unelectedLeader, staleLogVote, LogLost, termForgotten, minorityCommit,
+	oldTermCommitted, oldTermAccepted, mismatchAccepted, acceptRetracted, committedTruncated, messageChanged}
 
-// CommittedConflict is broken where an index is committed with two terms:
+// committedConflict is broken where an index is committed with two terms:
 //
 //	node1.log  applied index=7 entry_term=2
 //	node2.log  applied index=7 entry_term=3
-var CommittedConflict = &Invariant{
+var committedConflict = &Invariant{
 	Rule: &rules.CommittedConflict.Rule, IsHarm: true, Needs: stage.AppliedTerms,
 	Severity: Unsafe, Violation: causes.CommittedConflict, SuitsAnyLog: true,
-	CausedBy: append([]*Invariant{LogAltered, ConflictKept, CommitUnconfirmed, ApplyUncommitted}, lossCauses...),
+	CausedBy: append([]*Invariant{logAltered, conflictKept, commitUnconfirmed, applyUncommitted}, lossCauses...),
 }
 
-// CommandsDiffer is broken where different commands are applied at one index:
+// commandsDiffer is broken where different commands are applied at one index:
 //
 //	node1.log  applied index=7 hash=5c1e
 //	node2.log  applied index=7 hash=90ab
-var CommandsDiffer = &Invariant{
+var commandsDiffer = &Invariant{
 	Rule: &rules.CommandsDiffer.Rule, IsHarm: true, Needs: stage.AppliedHashes,
 	Severity: Unsafe, Violation: causes.CommittedConflict,
-	CausedBy: append([]*Invariant{IndexReused, EntryMisplaced}, CommittedConflict.CausedBy...),
+	CausedBy: append([]*Invariant{indexReused, entryMisplaced}, committedConflict.CausedBy...),
 }
 
 // adviseOnUnexplainedHarms gives a harm without a cause the measurement that narrows it down. That is a field with which a cause could be
@@ -147,7 +147,7 @@ func (r *run) checkComplete(g, committer *reign) {
 	}
 
 	if areOfOneCluster(g.lane, committer.lane) {
-		r.blame(LeaderIncomplete, first.at, g.term,
+		r.blame(leaderIncomplete, first.at, g.term,
 			fmt.Sprintf("node %s led term %d without %s, which term %d had committed", g.lane.Node, g.term,
 				sayEntries(first.value, commit.value-r.commitSlack()), committer.term),
 			mark(commit.at, "in term %d", committer.term), mark(first.at, "its log should reach index %d", commit.value),
@@ -300,7 +300,7 @@ func (r *run) reportConflict(old, later entry) {
 			a.Node, old.index, old.term, b.Node, later.index, later.term)
 	}
 	r.checkLateCommit(old, later)
-	r.report(Breach{Invariant: CommittedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at, Says: says,
+	r.report(Breach{Invariant: committedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at, Says: says,
 		firstTerm: model.Term(old.term),
 		Lines:     []Mark{mark(old.at, "term %d reaches entry %d", old.term, old.index), mark(later.at, "committed with term %d", later.term)}})
 }
@@ -332,7 +332,7 @@ func (n *node) compareApplied(l *line) {
 		put(&n.commands, index, command{l.Trace.Hash, l.at, isInitial})
 	case first.hash != l.Trace.Hash && (!n.showsMessages || areOfOneCluster(first.at.Lane, n.lane)):
 		nodes := slices.Compact([]model.NodeID{first.at.Lane.Node, n.id})
-		b := Breach{Invariant: CommandsDiffer, Nodes: nodes, At: l.at,
+		b := Breach{Invariant: commandsDiffer, Nodes: nodes, At: l.at,
 			Says:  fmt.Sprintf("%s applied different commands at index %d", phrase.NodeIDs(nodes), index),
 			Lines: []Mark{mark(first.at, ""), mark(l.at, "another command")}}
 		if other := lineAt(first.at); other.entryTerm() > 0 && l.entryTerm() > 0 {

@@ -11,11 +11,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// SharedID is broken where two processes run under one ID at the same time:
+// sharedID is broken where two processes run under one ID at the same time:
 //
 //	node2.log  starting node node=2
 //	node3.log  starting node node=2     and both logs go on
-var SharedID = &Invariant{
+var sharedID = &Invariant{
 	Rule: &rule.Rule{
 		Name: "shared-id", Part: rules.MembershipPart, Cause: causes.DuplicateID, IsMust: true,
 		Title: "run one process for each node ID",
@@ -45,7 +45,7 @@ func (r *run) checkSharedID(l *timeline.Lane) bool {
 
 		if last := findConcurrentLine(a, b, end); last.OK() {
 			r.hasSharedID = true
-			r.blame(SharedID, b, unknown, fmt.Sprintf("two processes run as node %s at the same time", l.Node),
+			r.blame(sharedID, b, unknown, fmt.Sprintf("two processes run as node %s at the same time", l.Node),
 				mark(a, ""), mark(b, "the same ID"), mark(last, "the first process still runs"))
 			return true
 		}

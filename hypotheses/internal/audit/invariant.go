@@ -61,15 +61,15 @@ const (
 
 // All lists the invariants: first the harms, the worst first, and then their causes, each before those that follow from it.
 var All = []*Invariant{
-	WriteLost, CommandsDiffer, CommittedConflict, LeaderIncomplete, TwoLeaders,
+	WriteLost, commandsDiffer, committedConflict, leaderIncomplete, twoLeaders,
 
-	SharedID, MessageChanged,
-	ClusterEmptied, VoteForgotten, VoteRepeated, TermForgotten, TermLowered,
-	DoubleVote, StaleLogVote, UnelectedLeader, MinorityLeader,
-	IndexReused, OvercountedCommit, MinorityCommit, EarlyAnswer, SuccessWithoutEntry, LogLost, OldTermCommitted, ReplacedAnswer,
-	OldTermAccepted, MismatchAccepted, ConflictKept, CommittedTruncated, AcceptRetracted, CommitUnconfirmed,
-	LogAltered, EntryMisplaced, SnapshotNotLoaded, StateNotRestored,
-	CommitRegressed, CommitLowered, AppliedAhead, ApplyUncommitted, ApplyOutOfOrder, ApplyAgain,
+	sharedID, messageChanged,
+	clusterEmptied, voteForgotten, voteRepeated, termForgotten, termLowered,
+	doubleVote, staleLogVote, unelectedLeader, minorityLeader,
+	indexReused, overcountedCommit, minorityCommit, EarlyAnswer, successWithoutEntry, LogLost, oldTermCommitted, replacedAnswer,
+	oldTermAccepted, mismatchAccepted, conflictKept, committedTruncated, acceptRetracted, commitUnconfirmed,
+	logAltered, entryMisplaced, snapshotNotLoaded, stateNotRestored,
+	commitRegressed, CommitLowered, appliedAhead, applyUncommitted, applyOutOfOrder, ApplyAgain,
 }
 
 func (v *Invariant) rank() int { return slices.Index(All, v) }
@@ -154,14 +154,14 @@ func compareFlags(a, b bool) int {
 
 // mayCause reports whether a breach can reach an effect. What a third node accepts after both entries were created changes neither.
 func mayCause(b, effect *Breach) bool {
-	isOfThirdNode := b.Invariant == MismatchAccepted && !slices.Contains(effect.Nodes, b.Nodes[0])
+	isOfThirdNode := b.Invariant == mismatchAccepted && !slices.Contains(effect.Nodes, b.Nodes[0])
 	followsEntries := effect.lastTerm > 0 && b.Term > effect.lastTerm
 	return !isLater(b, effect) && !(isOfThirdNode && followsEntries)
 }
 
 // isLater reports whether a is known to follow b in one life.
 func isLater(a, b *Breach) bool {
-	isOfElection := b.Invariant == WriteLost || b.Invariant == LeaderIncomplete
+	isOfElection := b.Invariant == WriteLost || b.Invariant == leaderIncomplete
 	isOfLaterTerm := b.Term > 0 && (a.Term > b.Term || isOfElection && findRejoinedTerm(a.At) >= b.Term)
 	return isOfLaterTerm || b.precedesElections
 }

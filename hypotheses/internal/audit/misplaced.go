@@ -10,7 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// EntryMisplaced is broken where a node applies some old entries again, and then skips as many new ones. Its applied index has kept
+// entryMisplaced is broken where a node applies some old entries again, and then skips as many new ones. Its applied index has kept
 // counting, so its log has the old entries in the wrong place.
 //
 //	applied index=9
@@ -18,7 +18,7 @@ import (
 //	applied index=11
 //
 // A program that logs the position in its log applies the old command at a new index. See [run.checkResends].
-var EntryMisplaced = &Invariant{
+var entryMisplaced = &Invariant{
 	Rule: &rule.Rule{
 		Name: "entry-misplaced", Part: rules.AppendPart, IsMust: true,
 		Title: "store each entry at its own index",
@@ -51,7 +51,7 @@ func (n *node) checkMisplaced(l *line, index int64) {
 		old := lineAt(r.first)
 		wasApplied := max(r.lastGap, n.snapshot) < old.index() && old.index() < r.furthest.value
 		if wasApplied && n.isComparable(r.furthest, l) {
-			n.blame(EntryMisplaced, r.first, n.term.value,
+			n.blame(entryMisplaced, r.first, n.term.value,
 				fmt.Sprintf("node %s applied entry %d again in place of entry %d, and went on at %d", n.id, old.index(), r.furthest.value+1, index),
 				mark(r.furthest.at, ""), mark(r.first, "should be %d", r.furthest.value+1), mark(l.at, "it counts on"))
 		}
@@ -85,7 +85,7 @@ func (n *node) noteResend(q *request) {
 // checkResends explains different commands at an index, if one of them is the first of a resend that found the log to end just before.
 func (r *run) checkResends() {
 	for _, b := range r.Breaches {
-		if b.Invariant != CommandsDiffer {
+		if b.Invariant != commandsDiffer {
 			continue
 		}
 
@@ -94,7 +94,7 @@ func (r *run) checkResends() {
 			again, isResent := r.resends[logEnd{node, l.index() - 1}]
 			original := r.commands[again.from]
 			if isResent && again.at.I < l.at.I && original.hash == l.Trace.Hash {
-				r.blame(EntryMisplaced, again.at, l.entryTerm(),
+				r.blame(entryMisplaced, again.at, l.entryTerm(),
 					fmt.Sprintf("node %s was sent entry %d again, and applied its command at index %d", node, again.from, l.index()),
 					mark(again.at, "it already has entry %d", again.from), mark(original.at, ""), mark(l.at, "the same hash"))
 			}

@@ -13,12 +13,12 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// OldTermCommitted is broken where a leader commits an entry of an earlier term by counting its replicas (Raft, figure 8):
+// oldTermCommitted is broken where a leader commits an entry of an earlier term by counting its replicas (Raft, figure 8):
 //
 //	sending message  type=AppendEntries term=4 prev_log_index=7 prev_log_term=2 entries=0 commit=5
 //	received message type=AppendEntriesReply term=4 success=true
 //	committed        commit=7
-var OldTermCommitted = &Invariant{
+var oldTermCommitted = &Invariant{
 	Rule: &rules.OldTermCommitted.Rule, Needs: exchanges | stage.AppendTerms | stage.AppendCommits,
 	Severity: Fault, Violation: causes.OldTermCommitted, SuitsAnyLog: true,
 }
@@ -69,7 +69,7 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 		return
 	}
 
-	r.blame(OldTermCommitted, rise, int64(ten.Term),
+	r.blame(oldTermCommitted, rise, int64(ten.Term),
 		fmt.Sprintf("leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term",
 			l.Node, ten.Term, now),
 		mark(old, "entry %d is from a term before %d", last, ten.Term), mark(rise, "the commit index is %d", now))

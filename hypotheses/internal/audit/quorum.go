@@ -17,26 +17,26 @@ import (
 // exchanges are the facts that show what each follower has accepted.
 const exchanges = stage.Sends | stage.Receipts | stage.AppendIndexes | stage.AppendOutcomes
 
-// MinorityCommit is broken where a leader commits an entry that no majority has accepted:
+// minorityCommit is broken where a leader commits an entry that no majority has accepted:
 //
 //	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
 //	received message peer=2 type=AppendEntriesReply success=true
 //	committed        commit=6
-var MinorityCommit = &Invariant{
+var minorityCommit = &Invariant{
 	Rule: &rules.CommitWithoutMajority.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityCommit, SuitsAnyLog: true,
-	CausedBy: []*Invariant{MessageChanged, OvercountedCommit},
+	CausedBy: []*Invariant{messageChanged, overcountedCommit},
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
 }
 
-// OvercountedCommit explains a [MinorityCommit] where the leader's match indexes claim the majority, so that its commit rule is right:
+// overcountedCommit explains a [minorityCommit] where the leader's match indexes claim the majority, so that its commit rule is right:
 //
 //	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
 //	progress         peer=2 match=6
 //	committed        commit=6
-var OvercountedCommit = &Invariant{
+var overcountedCommit = &Invariant{
 	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
-	CausedBy: []*Invariant{MessageChanged},
+	CausedBy: []*Invariant{messageChanged},
 }
 
 // commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
@@ -58,7 +58,7 @@ func (n *node) commitAsLeader(l *line, commit int64) {
 	g.commit = sighting{commit, l.at}
 	n.ledCommit.raise(commit, l.at)
 	if commit > min(g.base, g.firstOwn().value-1) {
-		n.checkBacked(MinorityCommit, l, commit)
+		n.checkBacked(minorityCommit, l, commit)
 	}
 }
 
@@ -78,7 +78,7 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 	}
 
 	hasBroken := func(x *Invariant) bool { return n.found[accusation{x, n.id, n.id}] != nil }
-	mayBeOvercounted := broken == MinorityCommit && n.IsOfProgram && !hasBroken(OvercountedCommit)
+	mayBeOvercounted := broken == minorityCommit && n.IsOfProgram && !hasBroken(overcountedCommit)
 	isReported := hasBroken(broken) && !(mayBeOvercounted && n.findHighMatch(index) != nil)
 	isTested := n.IsOfProgram || broken.SuitsAnyLog
 	if isReported || !isTested || n.incomplete[n.lane] || !n.showsAccepts() {
@@ -91,7 +91,7 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 		least = index
 	}
 
-	if least < index && broken == MinorityCommit {
+	if least < index && broken == minorityCommit {
 		n.noteCommitAhead(l, index)
 	}
 
@@ -123,7 +123,7 @@ func (n *node) noteCommitAhead(l *line, index int64) {
 }
 
 func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, voters int, lacking timeline.Proof) {
-	did := map[*Invariant]string{MinorityCommit: "committed entry", EarlyAnswer: "acknowledged write", ApplyUncommitted: "applied entry"}
+	did := map[*Invariant]string{minorityCommit: "committed entry", EarlyAnswer: "acknowledged write", applyUncommitted: "applied entry"}
 	lines := []Mark{mark(l.at, "it needs %d copies first", majority.Of(voters))}
 	if proposal := n.proposals[index%recentWrites]; proposal.value == index && n.IsOfProgram {
 		lines = append(lines, mark(proposal.at, ""))
@@ -147,9 +147,9 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 	says := fmt.Sprintf("leader %s %s %d when only %d of %d voters had accepted it", n.id, did[broken], index, copies, voters)
 	n.blame(broken, l.at, n.reign.term, says, lines...)
 
-	isCounted := broken == MinorityCommit && majority.Reached(n.countMatches(index), voters)
+	isCounted := broken == minorityCommit && majority.Reached(n.countMatches(index), voters)
 	if k := n.findHighMatch(index); isCounted && k != nil {
-		n.blame(OvercountedCommit, k.match.at, n.reign.term,
+		n.blame(overcountedCommit, k.match.at, n.reign.term,
 			fmt.Sprintf("leader %s had the match index %d for node %s before any accept of entry %d", n.id, k.match.value, k.peer, index),
 			mark(k.match.at, "too high"), mark(l.at, "it counts that copy"))
 	}
@@ -193,7 +193,7 @@ func (n *node) noteLateCommit(l *line) {
 func (r *run) checkLateCommit(old, later entry) {
 	for _, g := range r.reigns {
 		if commit := g.lateCommit; g.term == old.term && commit.value >= later.index && r.IsOfProgram {
-			r.blame(MinorityCommit, commit.at, g.term,
+			r.blame(minorityCommit, commit.at, g.term,
 				fmt.Sprintf("node %s was deposed, and then committed its entry %d although no follower had accepted it", g.lane.Node, commit.value),
 				mark(g.lastWrite.at, "its last write"), mark(commit.at, "no accept has arrived"))
 		}

@@ -13,13 +13,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// IndexReused is broken where a leader gives a second write the index of an entry that it has sent. Writes that are batched into one
+// indexReused is broken where a leader gives a second write the index of an entry that it has sent. Writes that are batched into one
 // entry share its index, and are all proposed before that:
 //
 //	proposed        index=7 term=2
 //	sending message type=AppendEntries term=2 prev_log_index=6 entries=1
 //	proposed        index=7 term=2
-var IndexReused = &Invariant{
+var indexReused = &Invariant{
 	Rule: &rule.Rule{
 		Name: "index-reused", Part: rules.ProposePart, IsMust: true,
 		Title: "use each index once in a term",
@@ -160,7 +160,7 @@ func (n *node) checkOverwrite(l *line, g *reign) {
 	}
 
 	g.overwrites = true
-	n.blame(IndexReused, write.at, g.term,
+	n.blame(indexReused, write.at, g.term,
 		fmt.Sprintf("leader %s gave a write the index %d, although its log already reached index %d", n.id, write.value, c.index),
 		mark(c.at, "its last entry"), mark(write.at, "index should be above %d", c.index), mark(l.at, "that entry is now of term %d", g.term))
 }
@@ -215,7 +215,7 @@ func (n *node) propose(l *line) {
 
 func (n *node) checkReuse(l *line, first timeline.Proof) {
 	if g := n.reign; g.sent.at.OK() && g.sent.value >= l.index() {
-		n.blame(IndexReused, l.at, g.term, fmt.Sprintf("leader %s gave two writes the index %d in term %d", n.id, l.Index, g.term),
+		n.blame(indexReused, l.at, g.term, fmt.Sprintf("leader %s gave two writes the index %d in term %d", n.id, l.Index, g.term),
 			mark(first, "the first write"), mark(g.sent.at, "entries up to %d are sent", g.sent.value),
 			mark(l.at, "index should be above %d", g.sent.value))
 	}
@@ -229,7 +229,7 @@ type earlySend struct{ proposal, sent sighting }
 func (r *run) checkEarlySend(g *reign) {
 	write, sent := g.earlySend.proposal, g.earlySend.sent
 	if write.at.OK() && r.hasDiverged(g.lane.Node, entry{g.term, write.value, write.at}) {
-		r.blame(IndexReused, write.at, g.term,
+		r.blame(indexReused, write.at, g.term,
 			fmt.Sprintf("leader %s gave a write the index %d, which it had already sent in term %d", g.lane.Node, write.value, g.term),
 			mark(sent.at, "entries up to %d are sent", sent.value), mark(write.at, "index should be above %d", sent.value))
 	}
@@ -242,7 +242,7 @@ func (r *run) hasDiverged(node model.NodeID, write entry) bool {
 		return applied.index() != write.index || applied.entryTerm() != write.term
 	}
 	return slices.ContainsFunc(r.Breaches, func(b *Breach) bool {
-		return b.Invariant == CommandsDiffer && slices.Contains(b.Nodes, node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
+		return b.Invariant == commandsDiffer && slices.Contains(b.Nodes, node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
 	})
 }
 
@@ -261,7 +261,7 @@ func (r *run) checkLateWrite(old *reign, later []*reign) {
 	}
 
 	if r.hasDiverged(old.lane.Node, write) {
-		r.blame(UnelectedLeader, write.at, write.term,
+		r.blame(unelectedLeader, write.at, write.term,
 			fmt.Sprintf("node %s appended write %d in term %d, which another node leads", old.lane.Node, write.index, write.term),
 			mark(old.firstSend, "it led term %d", old.term), mark(write.at, "should be refused"))
 	}

@@ -11,12 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// LogAltered is broken where a node loads another entry than it had applied at that index:
+// logAltered is broken where a node loads another entry than it had applied at that index:
 //
 //	applied       index=7 entry_term=2 hash=5c1e
 //	starting node term=2 last_index=9
 //	applied       index=7 entry_term=2 hash=90ab
-var LogAltered = &Invariant{
+var logAltered = &Invariant{
 	Rule: &rule.Rule{
 		Name: "log-altered", Part: rules.PersistPart, IsMust: true,
 		Title: "restart with the entries that it had",
@@ -29,7 +29,7 @@ var LogAltered = &Invariant{
 // checkReloads explains different entries at an index, if one of them is a node's own from its storage.
 func (r *run) checkReloads() {
 	for _, b := range r.Breaches {
-		if b.Invariant != CommandsDiffer && b.Invariant != CommittedConflict {
+		if b.Invariant != commandsDiffer && b.Invariant != committedConflict {
 			continue
 		}
 
@@ -56,7 +56,7 @@ func (r *run) checkReload(l *line) {
 	// An entry of a later term has come from a leader, which has replaced the applied one.
 	hasOtherCommand := before.Trace.Hash != 0 && l.Trace.Hash != 0 && before.Trace.Hash != l.Trace.Hash
 	if l.entryTerm() < before.entryTerm() || l.entryTerm() == before.entryTerm() && hasOtherCommand {
-		r.blame(LogAltered, start, before.entryTerm(),
+		r.blame(logAltered, start, before.entryTerm(),
 			fmt.Sprintf("node %s restarted with another entry at index %d than it had applied there", lane.Node, l.Index),
 			mark(before.at, "before the restart"), mark(start, ""), mark(l.at, "another entry"))
 	}

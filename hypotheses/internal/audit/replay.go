@@ -17,7 +17,7 @@ import (
 //	starting node last_index=41
 func (r *run) checkBlindReplays() {
 	for _, harm := range slices.Clone(r.Breaches) {
-		if harm.Invariant != CommandsDiffer && harm.Invariant != CommittedConflict {
+		if harm.Invariant != commandsDiffer && harm.Invariant != committedConflict {
 			continue
 		}
 
@@ -48,7 +48,7 @@ func (r *run) checkBlindReplay(applied *line) {
 		return
 	}
 
-	r.report(Breach{Invariant: ApplyUncommitted, Nodes: []model.NodeID{lane.Node}, At: applied.at,
+	r.report(Breach{Invariant: applyUncommitted, Nodes: []model.NodeID{lane.Node}, At: applied.at,
 		Says: fmt.Sprintf("node %s applied entry %d at a restart, before any message, although its commit index had been %d",
 			lane.Node, applied.index(), told.value),
 		Lines: []Mark{mark(told.at, "its highest commit index"), mark(start, "it restarts"), mark(applied.at, "not known to be committed")},

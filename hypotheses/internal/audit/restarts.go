@@ -21,21 +21,21 @@ var LogLost = &Invariant{
 	Step: "Store each entry before counting or acknowledging it, on the leader too, and load the whole log at startup",
 }
 
-// TermForgotten is broken where a node restarts in a lower term than one in which it has voted or accepted entries:
+// termForgotten is broken where a node restarts in a lower term than one in which it has voted or accepted entries:
 //
 //	sending message type=RequestVoteReply term=3 granted=true
 //	starting node   term=0
 //	sending message type=RequestVote term=1
-var TermForgotten = &Invariant{
+var termForgotten = &Invariant{
 	Rule: &rules.TermForgotten.Rule, Needs: stage.Sends | stage.Starts,
 	Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true, OnLibrary: checkStorage,
 }
 
-// VoteForgotten is broken where a start line shows that a node lacks its vote. Without that field, only [VoteRepeated] shows it.
+// voteForgotten is broken where a start line shows that a node lacks its vote. Without that field, only [voteRepeated] shows it.
 //
 //	sent type=MsgVoteResp to=2 term=3
 //	boot term=3 vote=0
-var VoteForgotten = &Invariant{
+var voteForgotten = &Invariant{
 	Rule:     &rules.VoteForgotten.Rule,
 	Severity: Unsafe, Violation: causes.VoteForgotten, SuitsAnyLog: true, OnLibrary: checkStorage,
 }
@@ -71,7 +71,7 @@ func (n *node) restart(k int) {
 	n.checkLogKept(&old, &restart, last)
 	n.checkVoteKept(old.lastVote)
 	if restart.LosesTerm() && n.accuses(restart.Promise) {
-		n.blame(TermForgotten, restart.TermRow, int64(restart.Term),
+		n.blame(termForgotten, restart.TermRow, int64(restart.Term),
 			fmt.Sprintf("node %s voted or responded in term %d, but after a restart its term is %d", n.id, restart.Promised, restart.Term),
 			mark(restart.Promise, "it voted or responded in term %d", restart.Promised),
 			mark(restart.TermRow, "after a restart its term is %d", restart.Term))
@@ -100,7 +100,7 @@ func (n *node) noteRestoredState() {
 // adviseOnBlankStarts changes the step for a restart that has lost everything, if another shows that the program does store its state.
 func (r *run) adviseOnBlankStarts() {
 	for _, b := range r.Breaches {
-		isOfRestart := b.Invariant == LogLost || b.Invariant == TermForgotten
+		isOfRestart := b.Invariant == LogLost || b.Invariant == termForgotten
 		if isOfRestart && r.hasRestored && slices.ContainsFunc(b.Lines, func(m Mark) bool { return r.blankStarts[m.At] }) {
 			b.step = "Unless its data was deleted, check that a kill cannot leave a half-written state file, " +
 				"and that a failed load stops the node. Another restart kept its state."
@@ -215,7 +215,7 @@ func (n *node) checkVoteKept(voted sighting) {
 	s := lineAt(n.start)
 	if s.Has(model.HasVote) && s.Vote == 0 && s.term() == voted.value && n.timeline.HasLeft(voted.at) {
 		to := voted.at.Event().To
-		n.blame(VoteForgotten, n.start, s.term(),
+		n.blame(voteForgotten, n.start, s.term(),
 			fmt.Sprintf("node %s voted for node %s in term %d, and restarted in that term without a vote", n.id, to, s.Term),
 			mark(voted.at, "a vote for node %s in term %d", to, s.Term), mark(n.start, "it restarts without a vote"))
 	}
@@ -234,7 +234,7 @@ func (n *node) checkTermKept(l *line) {
 		return
 	}
 	if s := lineAt(n.start); s.term() != unknown && s.term() <= l.term() {
-		n.blame(TermForgotten, l.at, l.term(),
+		n.blame(termForgotten, l.at, l.term(),
 			fmt.Sprintf("node %s forgot its term across a restart: it was in term %d before and in term %d after it", n.id, promised, l.Term),
 			mark(n.promise.at, "it responds in term %d", promised), mark(n.start, "it restarts"), mark(l.at, "it is in term %d", l.Term))
 	}

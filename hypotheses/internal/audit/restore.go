@@ -11,13 +11,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// SnapshotNotLoaded is broken where a node lacks a write that a received snapshot should have brought. These lines are legal, so it takes
+// snapshotNotLoaded is broken where a node lacks a write that a received snapshot should have brought. These lines are legal, so it takes
 // a stress run whose reads miss that write:
 //
 //	applied          index=25
 //	received message type=InstallSnapshot last_included_index=36
 //	applied          index=37
-var SnapshotNotLoaded = &Invariant{
+var snapshotNotLoaded = &Invariant{
 	Rule: &rule.Rule{
 		Name: "snapshot-not-loaded", Part: rules.SnapshotPart, IsMust: true,
 		Title: "load a received snapshot into the state machine",
@@ -27,12 +27,12 @@ var SnapshotNotLoaded = &Invariant{
 	Needs: stage.Applies, Certainty: model.Likely, OnLibrary: loadSnapshot,
 }
 
-// StateNotRestored is the same for a write that precedes the first entry which a node applies after a restart:
+// stateNotRestored is the same for a write that precedes the first entry which a node applies after a restart:
 //
 //	applied       index=5
 //	starting node last_index=5
 //	applied       index=6
-var StateNotRestored = &Invariant{
+var stateNotRestored = &Invariant{
 	Rule: &rule.Rule{
 		Name: "state-not-restored", Part: rules.PersistPart, IsMust: true,
 		Title: "restore the state machine after a restart",
@@ -103,7 +103,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	b := Breach{Nodes: []model.NodeID{lane.Node}}
 	if snapshot := findLastSnapshot(lane, process); snapshot.value >= last {
 		next, _ := lane.First(model.Applied, snapshot.at.I, process.End)
-		b.Invariant, b.At = SnapshotNotLoaded, snapshot.at
+		b.Invariant, b.At = snapshotNotLoaded, snapshot.at
 		b.Says = fmt.Sprintf("node %s received a snapshot at index %d, which should have brought %s", lane.Node, snapshot.value, write)
 		b.Lines = []Mark{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
 		return b, next.OK() && int64(next.Event().Index) > last
@@ -119,7 +119,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	}
 
 	resumed := int64(next.Event().Index)
-	b.Invariant, b.At = StateNotRestored, next
+	b.Invariant, b.At = stateNotRestored, next
 	b.Says = fmt.Sprintf("node %s restarted and went on applying at entry %d, so its stored state should have had %s",
 		lane.Node, resumed, write)
 	b.Lines = []Mark{mark(before, ""), mark(lane.Proof(process.Begin), "it restarts"), mark(next, "the first since the restart")}

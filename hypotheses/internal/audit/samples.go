@@ -10,22 +10,22 @@ import (
 
 // A sample of a node's state is taken at one moment, so it proves more than the statements do.
 
-// TermLowered is broken where the term of a running node falls:
+// termLowered is broken where the term of a running node falls:
 //
 //	state term=5
 //	state term=4
-var TermLowered = &Invariant{Rule: &rules.TermLowered.Rule, Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true}
+var termLowered = &Invariant{Rule: &rules.TermLowered.Rule, Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true}
 
-// CommitRegressed is [CommitLowered] in samples:
+// commitRegressed is [CommitLowered] in samples:
 //
 //	state commit=9
 //	state commit=7
-var CommitRegressed = &Invariant{Rule: &rules.CommitLowered.Rule, Severity: Unsafe, Violation: causes.CommitRegressed, SuitsAnyLog: true}
+var commitRegressed = &Invariant{Rule: &rules.CommitLowered.Rule, Severity: Unsafe, Violation: causes.CommitRegressed, SuitsAnyLog: true}
 
-// AppliedAhead is [ApplyUncommitted] in a sample:
+// appliedAhead is [applyUncommitted] in a sample:
 //
 //	log commit=7 applied=9
-var AppliedAhead = &Invariant{
+var appliedAhead = &Invariant{
 	Rule: &rules.ApplyUncommitted.Rule, Severity: Fault, Violation: causes.AppliedAhead, SuitsAnyLog: true, OnLibrary: checkApply,
 }
 
@@ -40,9 +40,9 @@ func (n *node) checkFalls() {
 		now, _ := l.CommitAt(f.At + 1)
 		mixesGroups := isKnown && now > was
 
-		broken, what := CommitRegressed, "commit index"
+		broken, what := commitRegressed, "commit index"
 		if f.What == "term" && !mixesGroups {
-			broken, what = TermLowered, "term"
+			broken, what = termLowered, "term"
 		} else if f.What != "commit" {
 			continue
 		}
@@ -56,7 +56,7 @@ func (n *node) checkFalls() {
 func (n *node) checkLogRows() {
 	for _, p := range n.lane.BrokenRows() {
 		if e := p.Event(); e.Applied > e.Commit {
-			n.blame(AppliedAhead, p, unknown, fmt.Sprintf("node %s reports applied index %d, above its commit index %d", n.id, e.Applied, e.Commit),
+			n.blame(appliedAhead, p, unknown, fmt.Sprintf("node %s reports applied index %d, above its commit index %d", n.id, e.Applied, e.Commit),
 				mark(p, "applied %d, commit %d", e.Applied, e.Commit))
 		}
 	}

@@ -16,13 +16,13 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// SuccessWithoutEntry is broken where the clients of a stress run get more successes than entries can have committed. It needs no index
+// successWithoutEntry is broken where the clients of a stress run get more successes than entries can have committed. It needs no index
 // in "proposal done", since a write that begins after another has succeeded needs a later entry.
 //
 //	10:00:01.0 node1.log      committed commit=7     no log has an entry above 7
 //	10:00:01.2 journal.jsonl  a write begins
 //	10:00:01.3 journal.jsonl  it succeeds
-var SuccessWithoutEntry = &Invariant{
+var successWithoutEntry = &Invariant{
 	Rule: &rule.Rule{
 		Name: "success-without-entry", Part: rules.ClientPart, IsMust: true,
 		Title: "report success only for a write that has a committed entry",
@@ -176,7 +176,7 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 		return
 	}
 
-	b := Breach{Invariant: SuccessWithoutEntry, Nodes: []model.NodeID{lane.Node}, At: highest.at,
+	b := Breach{Invariant: successWithoutEntry, Nodes: []model.NodeID{lane.Node}, At: highest.at,
 		Says: fmt.Sprintf("a write through node %s succeeded when no log had an entry for it: it needs at least index %d", lane.Node, needed)}
 	logsResults := func(l *timeline.Lane) bool { return l.Shows(model.Replied) > 0 }
 	done := findSuccess(lane, write.Began, write.Ended)
@@ -228,7 +228,7 @@ func (r *run) checkUnheardSuccess() {
 	// A follower may forward the write by other means than Raft's messages.
 	leads := func(t *timeline.Tenure) bool { return t.Begin <= arrival.I && done.I < t.End }
 	if slices.ContainsFunc(lane.Tenures(), leads) {
-		r.blame(SuccessWithoutEntry, done, 0,
+		r.blame(successWithoutEntry, done, 0,
 			fmt.Sprintf("leader %s acknowledged the first lost write before it had received any message since its arrival", lane.Node),
 			mark(arrival, "the write"), mark(done, "no follower can have accepted it"))
 	}

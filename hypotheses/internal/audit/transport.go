@@ -12,11 +12,11 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// MessageChanged is broken where a field keeps having one value where a message leaves, and another where it arrives:
+// messageChanged is broken where a field keeps having one value where a message leaves, and another where it arrives:
 //
 //	node1.log  sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
 //	node2.log  received message peer=1 type=AppendEntries prev_log_index=4 entries=0
-var MessageChanged = &Invariant{
+var messageChanged = &Invariant{
 	Rule: rules.MessageChanged.ForAuthors(), Needs: stage.Sends | stage.Receipts, OnLibrary: rules.MessageChanged.InLogs.OnLibrary,
 }
 
@@ -168,7 +168,7 @@ func (r *run) reportChange(p *timeline.Pairing, c change, field int) bool {
 		}
 		return h[field]
 	}
-	r.blame(MessageChanged, receipt, int64(p.From.Event(int(c.send)).Term),
+	r.blame(messageChanged, receipt, int64(p.From.Event(int(c.send)).Term),
 		fmt.Sprintf("%d %s from node %s reached node %s with %s=%v, which was sent as %v", c.count, rules.NameRPC(t), p.From.Node, p.To.Node,
 			name, format(got), format(want)),
 		mark(p.From.Proof(int(c.send)), ""), mark(receipt, "%s should be %v", name, format(want)))

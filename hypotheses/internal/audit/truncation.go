@@ -12,12 +12,12 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// AcceptRetracted is broken where a running node rejects an index that it has accepted from the same leader:
+// acceptRetracted is broken where a running node rejects an index that it has accepted from the same leader:
 //
 //	received message type=AppendEntries term=1 prev_log_index=8 prev_log_term=1 entries=2     which it accepts
 //	received message type=AppendEntries term=1 prev_log_index=10 prev_log_term=1
 //	sending message  type=AppendEntriesReply term=1 success=false
-var AcceptRetracted = &Invariant{
+var acceptRetracted = &Invariant{
 	Rule: &rule.Rule{
 		Name: "accept-retracted", Part: rules.AppendPart, IsMust: true,
 		Title: "keep the entries that were accepted",
@@ -28,13 +28,13 @@ var AcceptRetracted = &Invariant{
 	Needs: exchanges | stage.AppendTerms, OnLibrary: checkStorage,
 }
 
-// CommittedTruncated is broken where the log of a running node gets shorter, and loses a committed entry. Only event lines show that
-// directly; with the statements it is [AcceptRetracted].
+// committedTruncated is broken where the log of a running node gets shorter, and loses a committed entry. Only event lines show that
+// directly; with the statements it is [acceptRetracted].
 //
 //	appended last=5
 //	entry    index=4
 //	appended last=3
-var CommittedTruncated = &Invariant{
+var committedTruncated = &Invariant{
 	Rule:     &rules.CommittedTruncated.Rule,
 	Severity: Unsafe, Violation: causes.CommittedTruncated, SuitsAnyLog: true, OnLibrary: checkStorage,
 }
@@ -81,7 +81,7 @@ func (n *node) reportRetraction() {
 		return
 	}
 
-	broken, restart := AcceptRetracted, timeline.Proof{}
+	broken, restart := acceptRetracted, timeline.Proof{}
 	says := fmt.Sprintf("node %s accepted entry %d, and then rejected entry %d of the same leader", n.id, x.held.index, x.previous)
 	if x.held.at.I < n.Begin {
 		broken, restart = LogLost, n.start
@@ -139,7 +139,7 @@ func (n *node) checkStatedRetraction() {
 	// A hand-written Raft reads its storage only at a start, and a library all the time.
 	advice := LogLost
 	if keptRunning && !n.IsOnLibrary {
-		advice = AcceptRetracted
+		advice = acceptRetracted
 	}
 
 	n.report(Breach{Invariant: LogLost, Advice: advice, Nodes: []model.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
@@ -173,7 +173,7 @@ func (n *node) store(l *line) {
 	}
 	if proof := n.proveCommitted(l, l.Last+1); proof != nil {
 		lines := append([]Mark{mark(before.at, "its log ends at index %d", before.index), mark(l.at, "then at index %d", l.Last)}, proof...)
-		n.blame(CommittedTruncated, l.at, n.term.value,
+		n.blame(committedTruncated, l.at, n.term.value,
 			fmt.Sprintf("node %s truncated its log from index %d to %d, although entry %d is committed", n.id, before.index, l.Last, l.Last+1),
 			lines...)
 	}

@@ -11,34 +11,34 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// DoubleVote is broken where a node votes for two candidates in one term. One of them may be the node itself:
+// doubleVote is broken where a node votes for two candidates in one term. One of them may be the node itself:
 //
 //	sending message peer=2 type=RequestVoteReply term=4 granted=true
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
-var DoubleVote = &Invariant{
+var doubleVote = &Invariant{
 	Rule: &rules.DoubleVote.Rule, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true,
 }
 
-// VoteRepeated is [DoubleVote] with a restart between the votes:
+// voteRepeated is [doubleVote] with a restart between the votes:
 //
 //	sending message peer=2 type=RequestVoteReply term=4 granted=true
 //	starting node   term=4
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
-var VoteRepeated = &Invariant{
+var voteRepeated = &Invariant{
 	Rule: &rules.VoteForgotten.Rule, OtherPart: rules.VotePart, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true, OnLibrary: checkStorage,
 }
 
-// StaleLogVote is broken where a node votes for a log that is less up to date than its own:
+// staleLogVote is broken where a node votes for a log that is less up to date than its own:
 //
 //	received message peer=1 type=AppendEntries prev_log_index=4 prev_log_term=2     which it accepts
 //	received message peer=3 type=RequestVote last_log_index=6 last_log_term=1
 //	sending message  peer=3 type=RequestVoteReply granted=true
-var StaleLogVote = &Invariant{
+var staleLogVote = &Invariant{
 	Rule: &rules.StaleLogVote.Rule, OtherPart: rules.AppendPart, Needs: exchanges | stage.VoteLogs,
 	Severity: Unsafe, Violation: causes.StaleLogVote, SuitsAnyLog: true, OnLibrary: checkStorage,
-	CausedBy: []*Invariant{AcceptRetracted, CommittedTruncated},
+	CausedBy: []*Invariant{acceptRetracted, committedTruncated},
 }
 
 // A ballot is a node in a term.
@@ -183,7 +183,7 @@ func (n *node) reportOwnVote(granted, second timeline.Proof) {
 		return
 	}
 	term, rival := n.ownVote.value, granted.Event().To
-	n.blame(DoubleVote, second, term, fmt.Sprintf("node %s voted for itself and for node %s in term %d", n.id, rival, term),
+	n.blame(doubleVote, second, term, fmt.Sprintf("node %s voted for itself and for node %s in term %d", n.id, rival, term),
 		mark(n.ownVote.at, "a vote for itself in term %d", term), mark(granted, "a vote for node %s", rival))
 }
 
@@ -206,10 +206,10 @@ func (n *node) castVote(b ballot, second vote) {
 		return
 	}
 
-	broken, restart := DoubleVote, timeline.Proof{}
+	broken, restart := doubleVote, timeline.Proof{}
 	says := fmt.Sprintf("node %s voted for node %s and for node %s in term %d", b.node, first.candidate, second.candidate, b.term)
 	if own == n.lane && first.at.Lane == own && first.at.I < n.Begin {
-		broken, restart = VoteRepeated, own.Proof(n.Begin)
+		broken, restart = voteRepeated, own.Proof(n.Begin)
 		says = fmt.Sprintf("node %s lost its vote in a restart: in term %d it voted for node %s before the restart and for node %s after it",
 			b.node, b.term, first.candidate, second.candidate)
 	}
@@ -231,7 +231,7 @@ func (r *run) checkGrants() {
 		if request.logTerm() > 0 {
 			ends += fmt.Sprintf(" of term %d", request.LogTerm)
 		}
-		r.blame(StaleLogVote, g.reply, g.term,
+		r.blame(staleLogVote, g.reply, g.term,
 			fmt.Sprintf("node %s voted for node %s, which gave %s as its last entry, although the voter had index %d of term %d",
 				g.reply.Lane.Node, request.From, ends, own.index, own.term),
 			mark(own.at, "it has index %d of term %d", own.index, own.term),

@@ -75,7 +75,7 @@ func (end End) follow(s *timeline.Stall) *Path {
 	for i := range entry.Places {
 		e.Followers = append(e.Followers, entry.Describe(&entry.Places[i]))
 	}
-	if HidesTransport(end.Group) {
+	if hidesTransport(end.Group) {
 		HideSending(e)
 	}
 
@@ -110,7 +110,7 @@ func (end End) fillFromCommitted(p *Path, ten *timeline.Tenure) {
 
 	if appends := sumPairs(end.Group, model.MsgApp); appends.Sent > 0 && appends.Delivered == 0 {
 		p.give(catalogue.NoDelivery, unknown, say("undecided: 0 of %s %s received", phrase.Count(appends.Sent), p.Append))
-		if HidesTransport(end.Group) {
+		if hidesTransport(end.Group) {
 			p.give(catalogue.NoBroadcast, unknown, say("%s %s created; sending is not traced", phrase.Count(appends.Sent), p.Append))
 		}
 	}

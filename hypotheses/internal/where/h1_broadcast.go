@@ -13,7 +13,7 @@ import (
 //	node1.log  proposing
 //	node1.log  sent AppendEntries to=2 prevLogIndex=10 entries=[]    no append carries entry 11
 //	node1.log  received reply from=2 success=true
-var broadcast = &Hypothesis{
+var broadcast = &hypothesis{
 	Point: catalogue.NoBroadcast,
 	Step:  "broadcast",
 	claim: "no append sent with the new entries",

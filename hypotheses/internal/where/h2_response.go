@@ -13,7 +13,7 @@ import (
 //	node2.log  received AppendEntries prevLogIndex=10 entries=[e11]    no reply follows
 //	node2.log  received AppendEntries prevLogIndex=10 entries=[]
 //	node2.log  sent reply success=true                                 that of the heartbeat
-var response = &Hypothesis{
+var response = &hypothesis{
 	Point: catalogue.NoResponse,
 	Step:  "response",
 	claim: "no response sent to the leader",

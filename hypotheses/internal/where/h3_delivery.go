@@ -13,7 +13,7 @@ import (
 //	node1.log  sent MsgApp 1->2 index=10 entries=1        node2.log lacks this one
 //	node2.log  received MsgApp 1->2 index=11 entries=0
 //	node2.log  sent MsgAppResp 2->1 index=11 reject=true
-var delivery = &Hypothesis{
+var delivery = &hypothesis{
 	Point: catalogue.NoDelivery,
 	Step:  "delivery",
 	claim: "messages sent and not received",
@@ -87,7 +87,7 @@ func (p *Path) describeLoss(at followers) fact {
 		received, sent = at.count(responsesReceived), at.count(responsesSent)
 	}
 	verb := " received "
-	if HidesTransport(p.group) {
+	if hidesTransport(p.group) {
 		verb = " stepped "
 	}
 

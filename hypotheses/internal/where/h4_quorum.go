@@ -22,7 +22,7 @@ import (
 //
 //	node1.log  received MsgAppResp 2->1 index=11
 //	node1.log  progress peer=2 match=10 next=12
-var quorumOfVoters = &Hypothesis{
+var quorumOfVoters = &hypothesis{
 	Point: catalogue.NoQuorum,
 	Step:  "quorum",
 	claim: "no majority counted by the leader",

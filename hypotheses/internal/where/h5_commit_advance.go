@@ -17,7 +17,7 @@ import (
 //
 //	node1.log  progress peer=2 match=11 next=12
 //	node1.log  state role=Leader term=2 commit=10
-var commitAdvance = &Hypothesis{
+var commitAdvance = &hypothesis{
 	Point: catalogue.NoCommitAdvance,
 	Step:  "commit",
 	claim: "no advance of the commit index",

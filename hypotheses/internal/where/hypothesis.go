@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Hypothesis is the claim that writes stop at one step.
-type Hypothesis struct {
+// A hypothesis is the claim that writes stop at one step.
+type hypothesis struct {
 	Point *catalogue.Hypothesis // its ID, its name and its gates
 	Step  string
 	claim string // the text of its broken row, where no entry is followed
@@ -33,7 +33,7 @@ type Hypothesis struct {
 }
 
 // five are the hypotheses in the order of their rows.
-var five = []*Hypothesis{broadcast, response, delivery, quorumOfVoters, commitAdvance}
+var five = []*hypothesis{broadcast, response, delivery, quorumOfVoters, commitAdvance}
 
 // findBreak returns the first gate that a hypothesis holds at for one voter, or NumGates.
 func findBreak(l *timeline.Ledger) timeline.Gate {
@@ -58,7 +58,7 @@ func firstBroken(l *timeline.Ledger, gates ...timeline.Gate) timeline.Gate {
 }
 
 // Check returns the row of h.
-func (h *Hypothesis) Check(p *Path) Row {
+func (h *hypothesis) Check(p *Path) Row {
 	o := h.weigh(p)
 	f, isGiven := p.given[h.Point]
 	if !isGiven {
@@ -94,7 +94,7 @@ func (h *Hypothesis) Check(p *Path) Row {
 }
 
 // weigh returns the outcome of the step. H3 has two gates, and works if the write passes as many of them as it reaches.
-func (h *Hypothesis) weigh(p *Path) outcome {
+func (h *hypothesis) weigh(p *Path) outcome {
 	gates := h.Point.Gates
 	first, last := p.at(gates[0]), p.at(gates[len(gates)-1])
 	if last == failed || first == passed && last != unreached {
@@ -104,7 +104,7 @@ func (h *Hypothesis) weigh(p *Path) outcome {
 }
 
 // describe returns the counts that show an outcome.
-func (h *Hypothesis) describe(p *Path, o outcome) fact {
+func (h *hypothesis) describe(p *Path, o outcome) fact {
 	switch {
 	case o == unreached:
 		return h.describeUnreached(p)
@@ -119,7 +119,7 @@ func (h *Hypothesis) describe(p *Path, o outcome) fact {
 }
 
 // noteHeartbeats qualifies a count of messages that leaves out those of the same type without entries.
-func (h *Hypothesis) noteHeartbeats(p *Path, f fact) fact {
+func (h *hypothesis) noteHeartbeats(p *Path, f fact) fact {
 	omitsSome := func(f model.Place) bool {
 		t := generic.Deref(f.Traffic)
 		return t.WithEntries != nil && generic.Deref(t.WithEntries.Sent) < generic.Deref(t.AppendsSent)
@@ -130,7 +130,7 @@ func (h *Hypothesis) noteHeartbeats(p *Path, f fact) fact {
 	return f.before(", excluding heartbeats")
 }
 
-func (h *Hypothesis) describeBreak(p *Path) fact {
+func (h *hypothesis) describeBreak(p *Path) fact {
 	stopped := p.followers.with("blocked", "late", "down")
 	if here := stopped.at(p.findBreak()); len(here) > 0 {
 		stopped = here
@@ -150,7 +150,7 @@ func (h *Hypothesis) describeBreak(p *Path) fact {
 	return fact{text: h.claim}
 }
 
-func (h *Hypothesis) describeUnreached(p *Path) fact {
+func (h *hypothesis) describeUnreached(p *Path) fact {
 	gate := h.Point.Gates[0]
 	down := p.followers.with("down")
 	running := p.followers.with("blocked", "late")
@@ -216,7 +216,7 @@ func hasAmbiguousResponses(f *model.Place) bool {
 }
 
 // describeWait gives the age of the entry, the nodes for which it waits, and the messages that wait to be sent.
-func (h *Hypothesis) describeWait(p *Path) fact {
+func (h *hypothesis) describeWait(p *Path) fact {
 	f := say("%s is waiting here", p.entry)
 	at := p.followers.at(stopGateOf(p.episode))
 	if len(at) > 0 {

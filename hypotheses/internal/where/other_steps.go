@@ -69,7 +69,7 @@ func (p *Path) describeElection(cause string) fact {
 		leaders = fmt.Sprintf("%d of %d terms in the logs had a leader", won, len(terms))
 	}
 
-	isOnlyCreated := cause == causes.DroppedBeforeSend || HidesTransport(p.group)
+	isOnlyCreated := cause == causes.DroppedBeforeSend || hidesTransport(p.group)
 	for _, request := range []model.MessageType{model.MsgVote, model.MsgPreVote} {
 		name := answer.NameMessage(p.group, request)
 		switch n := sumPairs(p.group, request); {

@@ -82,7 +82,7 @@ func (p *Path) splitBySend(g timeline.Gate) (seen, unseen followers) {
 // describeCreated counts messages that are not seen to be sent.
 func (p *Path) describeCreated(sender string, n count, messageType, recipients string) fact {
 	lack := "not logged"
-	if HidesTransport(p.group) {
+	if hidesTransport(p.group) {
 		lack = "not traced"
 	}
 
@@ -92,7 +92,7 @@ func (p *Path) describeCreated(sender string, n count, messageType, recipients s
 	return reason("%s created %s%s; sending is %s", sender, n.of(messageType), recipients, lack).counting(n.total)
 }
 
-// HidesTransport reports whether g is from a trace that shows a message only in a Ready and where a peer steps it.
-func HidesTransport(g *model.Group) bool {
+// hidesTransport reports whether g is from a trace that shows a message only in a Ready and where a peer steps it.
+func hidesTransport(g *model.Group) bool {
 	return g.Replay != nil && slices.Contains([]model.System{model.EtcdRaft, model.RaftRs}, model.System(g.Replay.Contract))
 }

@@ -20,8 +20,8 @@ var (
 	// Proposal is [Proposed] if the line has an index, and otherwise [Proposing].
 	Proposal = &Meaning{Name: "proposal", Stage: Proposed}
 
-	// Context only supplies holes to other lines.
-	Context = &Meaning{Name: "context"}
+	// context only supplies holes to other lines.
+	context = &Meaning{Name: "context"}
 
 	// Ignore keeps later rules and the built-in formats from a line.
 	Ignore = &Meaning{Name: "ignore"}
@@ -47,7 +47,7 @@ var Meanings = slices.Concat(
 		{Name: "start", Stage: Starting},
 		{Name: "stop", Stage: Stopping},
 		{Name: "membership", Stage: MembershipChanged, Needs: []Hole{VotersHole}},
-		Context,
+		context,
 		Ignore,
 	})
 

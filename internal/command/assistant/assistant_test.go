@@ -45,7 +45,7 @@ func TestPromptHasALimit(t *testing.T) {
 		word := strings.Map(func(r rune) rune { return r - '0' + 'k' }, fmt.Sprint(100+n%290))
 		return "client " + word + strings.Repeat(" é"+word, 120)
 	}))
-	if len(prompt) > MaxPrompt || !strings.Contains(prompt, "kinds left out") || !strings.Contains(prompt, "one vote") {
+	if len(prompt) > maxPrompt || !strings.Contains(prompt, "kinds left out") || !strings.Contains(prompt, "one vote") {
 		t.Errorf("%d bytes:\n%s", len(prompt), prompt[len(Instruction):])
 	}
 }

@@ -25,8 +25,8 @@ import (
 //go:embed instruction.md
 var Instruction string
 
-// MaxPrompt is the most bytes of a prompt, for logs of any size.
-const MaxPrompt = 16_000
+// maxPrompt is the most bytes of a prompt, for logs of any size.
+const maxPrompt = 16_000
 
 // Mask hides the payloads and the recognised secrets of a flat line, and keeps its structure.
 func Mask(line string) string { return secrets.MaskCredentials(payload.MaskSample(line)) }
@@ -49,7 +49,7 @@ func Table(t *parser.KindTable, hide func(string) string) string {
 	write := w.describeWrite(t.Write)
 
 	const footer = 64 // the count of the kinds that are left out
-	room := MaxPrompt - len(Instruction) - len("\n") - len(head) - len(write) - footer
+	room := maxPrompt - len(Instruction) - len("\n") - len(head) - len(write) - footer
 
 	var rows []string
 	for _, l := range layouts {

@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// Schema is the version of the JSON form of a Result.
-const Schema = "raftdiag/diff/v1"
+// schema is the version of the JSON form of a Result.
+const schema = "raftdiag/diff/v1"
 
 // A Result describes how BAD differs from GOOD.
 type Result struct {
@@ -50,7 +50,7 @@ type Change struct {
 
 // Compare compares two runs. A stage counts as slower only if its latency grew by at least minSlowdown.
 func Compare(good, bad *Run, minSlowdown time.Duration) *Result {
-	r := &Result{Schema: Schema, Good: side(good), Bad: side(bad), Groups: []Group{}, Notes: []string{}}
+	r := &Result{Schema: schema, Good: side(good), Bad: side(bad), Groups: []Group{}, Notes: []string{}}
 	measured := false
 	for _, p := range pairs(good.report.Groups, bad.report.Groups) {
 		g := Group{Group: cmp.Or(p.bad, p.good).Group, Verdicts: changes(p.good, p.bad), Slower: []Stage{}}

@@ -19,8 +19,8 @@ type Rewriter interface {
 	Text(line string) string
 }
 
-// ErrOtherVerdict is returned if the rewritten lines no longer reproduce the verdict.
-var ErrOtherVerdict = errors.New("the redacted lines do not reproduce the verdict, so they were not written")
+// errOtherVerdict is returned if the rewritten lines no longer reproduce the verdict.
+var errOtherVerdict = errors.New("the redacted lines do not reproduce the verdict, so they were not written")
 
 // Learn passes the slice's lines, which are in the directory from, to w.Learn.
 func (s *Slice) Learn(from string, w Rewriter) error {
@@ -102,5 +102,5 @@ func (s *Slice) Rewrite(ctx context.Context, from, to string, w Rewriter, want *
 			return nil
 		}
 	}
-	return undo(ErrOtherVerdict)
+	return undo(errOtherVerdict)
 }

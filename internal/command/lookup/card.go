@@ -95,7 +95,7 @@ func (x *Index) makeCard(e Entry) Card {
 	c.add("Impact", e.Matters)
 	c.add("Next step", e.Step, e.Run...)
 	for _, b := range e.Bugs {
-		c.add("Known bug", b.Describe()+" "+b.Source)
+		c.add("Known bug", b.describe()+" "+b.Source)
 	}
 
 	c.add("Source", e.Source)
@@ -119,8 +119,8 @@ func (x *Index) makeCard(e Entry) Card {
 	return c
 }
 
-// Describe returns the affected releases and the bug's effect.
-func (b Bug) Describe() string {
+// describe returns the affected releases and the bug's effect.
+func (b Bug) describe() string {
 	var ranges []string
 	for _, r := range b.Affects {
 		ranges = append(ranges, fmt.Sprintf("since %s, fixed in %s", r.From, r.Fixed))

@@ -14,14 +14,14 @@ import (
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
-// DiagnoseInput is the input of the tool diagnose.
-type DiagnoseInput struct {
+// diagnoseInput is the input of the tool diagnose.
+type diagnoseInput struct {
 	Selection
 	Procedure int `json:"procedure,omitempty" jsonschema:"the number of a procedure; the reply is then all of its steps"`
 }
 
 // diagnose replies with the answer's fields, the first screen of raftdiag analyze, the logs and the incidents.
-func (s *Server) diagnose(ctx context.Context, in DiagnoseInput) (string, error) {
+func (s *Server) diagnose(ctx context.Context, in diagnoseInput) (string, error) {
 	r, err := s.read(ctx, in.Selection)
 	if err != nil {
 		return "", err

@@ -72,8 +72,8 @@ func (f *diskFile) Close() error {
 //
 // Readers reject files of any other version.
 
-// Version is the version of the files that Scan and Judge write.
-const Version = 1
+// version is the version of the files that Scan and Judge write.
+const version = 1
 
 const fileHead = "raftdiag steps %d\n"
 
@@ -99,7 +99,7 @@ type sectionWriter struct {
 
 func newSectionWriter(to io.Writer) *sectionWriter {
 	w := &sectionWriter{to: to}
-	w.write(fmt.Appendf(nil, fileHead, Version))
+	w.write(fmt.Appendf(nil, fileHead, version))
 	return w
 }
 
@@ -122,15 +122,15 @@ func (w *sectionWriter) end() error {
 	return w.err
 }
 
-// A VersionError is returned for a file of another version.
-type VersionError struct {
+// A versionError is returned for a file of another version.
+type versionError struct {
 	Name string
 	Head string
 }
 
-func (e *VersionError) Error() string {
+func (e *versionError) Error() string {
 	return fmt.Sprintf("read %s: not a version %d file; it starts with %q (hint: run scan and judge again with this version of raftdiag)",
-		e.Name, Version, e.Head)
+		e.Name, version, e.Head)
 }
 
 // sections calls each for every section whose tag is in want, or for all if want is empty. each may retain the bytes.
@@ -152,13 +152,13 @@ func readSections(f io.Reader, name, want string, each func(tag byte, b []byte) 
 		return fmt.Errorf("read %s: %w", name, err)
 	}
 
-	head := fmt.Appendf(nil, fileHead, Version)
+	head := fmt.Appendf(nil, fileHead, version)
 	got := make([]byte, len(head))
 	if n, err := io.ReadFull(in, got); err != nil || !bytes.Equal(got, head) {
 		if err != nil && !errors.Is(err, io.ErrUnexpectedEOF) && !errors.Is(err, io.EOF) {
 			return fmt.Errorf("read %s: %w", name, err)
 		}
-		return &VersionError{name, string(got[:n])}
+		return &versionError{name, string(got[:n])}
 	}
 
 	for {

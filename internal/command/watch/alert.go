@@ -12,14 +12,14 @@ import (
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
-// StateSilent is the state of an alert when all logs have stopped. It replaces every state except down, since old lines do
+// stateSilent is the state of an alert when all logs have stopped. It replaces every state except down, since old lines do
 // not show that a cluster still works.
-const StateSilent model.AnswerState = "silent"
+const stateSilent model.AnswerState = "silent"
 
 // An Alert announces a change in the answer's state, cause, certainty, group, nodes or source line.
 type Alert struct {
 	Time     time.Time         `json:"time"`     // when it was announced, by this machine's clock
-	State    model.AnswerState `json:"state"`    // that of Answer, or StateSilent
+	State    model.AnswerState `json:"state"`    // that of Answer, or stateSilent
 	Previous model.AnswerState `json:"previous"` // the state of the previous alert; empty in the first
 	Summary  string            `json:"summary"`  // one or two sentences, and the source line that they are about
 	Answer   *model.Answer     `json:"answer"`
@@ -165,7 +165,7 @@ func (t *alerter) observe(a *model.Answer, silence *Incident, now time.Time) {
 	names := screen.WithHexIDs(nil, t.report)
 	next := &Alert{State: a.State, Summary: names.Replace(summarize(a)), Answer: a, point: tracedPoint(t.report, a)}
 	if silence != nil && a.State != model.Down {
-		next.State, next.Summary = StateSilent, silence.What
+		next.State, next.Summary = stateSilent, silence.What
 	}
 
 	switch {
@@ -186,7 +186,7 @@ func (t *alerter) isDue(now time.Time) bool {
 	case t.pending == nil:
 		return false
 	case t.pending.isMilderThan(t.sent):
-	case t.pending.State == model.Down || t.pending.State == model.Impaired || t.pending.State == StateSilent:
+	case t.pending.State == model.Down || t.pending.State == model.Impaired || t.pending.State == stateSilent:
 		return now.Sub(t.changed) >= settle
 	}
 	return now.Sub(t.entered) >= settleEnd

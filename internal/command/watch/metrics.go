@@ -24,10 +24,10 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 		state = alert.State
 	}
 	if u.Final && state != model.Down { // the server outlasts a pipe that has ended
-		state = StateSilent
+		state = stateSilent
 	}
 	m.beginMetric("raftdiag_state", "gauge", "1 for the current state; all are 0 until the first diagnosis.")
-	for _, each := range []model.AnswerState{model.Down, model.Impaired, StateSilent, model.Open, model.Recovered, model.Fine} {
+	for _, each := range []model.AnswerState{model.Down, model.Impaired, stateSilent, model.Open, model.Recovered, model.Fine} {
 		value := int64(0)
 		if each == state {
 			value = 1

@@ -17,11 +17,11 @@ import (
 	"go.etcd.io/raft/v3/tracker"
 )
 
-// WriteCalls writes the call trace of one healthy process, as run --trace records it, until it has c.Size bytes. The process
+// writeCalls writes the call trace of one healthy process, as run --trace records it, until it has c.Size bytes. The process
 // runs c.Groups groups of three nodes on etcd's raft. Each leader takes two proposals between two ticks, on average.
 //
 // It uses only Seed, Groups and Size of c.
-func WriteCalls(c Config, out io.Writer) (Stats, error) {
+func writeCalls(c Config, out io.Writer) (Stats, error) {
 	w := &callWriter{
 		out:  bufio.NewWriter(out),
 		rand: rand.New(rand.NewPCG(c.Seed, 0)),
@@ -46,7 +46,7 @@ func WriteCalls(c Config, out io.Writer) (Stats, error) {
 	return w.stats, nil
 }
 
-// WriteCallFile is WriteCalls into a new file, whose folder it creates.
+// WriteCallFile is writeCalls into a new file, whose folder it creates.
 func WriteCallFile(c Config, path string) (Stats, error) {
 	if err := os.MkdirAll(filepath.Dir(path), 0o700); err != nil {
 		return Stats{}, err
@@ -56,7 +56,7 @@ func WriteCallFile(c Config, path string) (Stats, error) {
 		return Stats{}, err
 	}
 
-	stats, err := WriteCalls(c, f)
+	stats, err := writeCalls(c, f)
 	return stats, errors.Join(err, f.Close())
 }
 

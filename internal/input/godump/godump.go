@@ -17,13 +17,13 @@ import (
 
 // These bound the memory for any input. The runtime prints at most 100 frames of a goroutine.
 const (
-	MostGoroutines = 200_000
+	mostGoroutines = 200_000
 	mostFrames     = 100
 	mostRaces      = 200
 )
 
-// ErrTooLarge refuses a dump with more than MostGoroutines.
-var ErrTooLarge = errors.New("the dump has more than 200,000 goroutines (hint: look for a goroutine leak)")
+// errTooLarge refuses a dump with more than mostGoroutines.
+var errTooLarge = errors.New("the dump has more than 200,000 goroutines (hint: look for a goroutine leak)")
 
 // A Goroutine is one stack of a dump, or one access of a data race.
 type Goroutine struct {
@@ -47,7 +47,7 @@ type Reader struct {
 	Goroutines []*Goroutine
 	Races      []Race
 
-	// Err is nil or ErrTooLarge. Goroutines then has only the first, which is the one that panicked, if any did.
+	// Err is nil or errTooLarge. Goroutines then has only the first, which is the one that panicked, if any did.
 	// A larger part would look as if the others had ended.
 	Err error
 
@@ -129,8 +129,8 @@ func countOthers(heading string) int {
 }
 
 func (r *Reader) addGoroutine(g *Goroutine) {
-	if len(r.Goroutines) == MostGoroutines {
-		r.Err = ErrTooLarge
+	if len(r.Goroutines) == mostGoroutines {
+		r.Err = errTooLarge
 		r.Goroutines = []*Goroutine{r.Goroutines[0]}
 		r.current = nil
 		return

@@ -52,7 +52,7 @@ func TestParse(t *testing.T) {
 
 func TestTooManyGoroutines(t *testing.T) {
 	var r Reader
-	for range MostGoroutines {
+	for range mostGoroutines {
 		r.addGoroutine(&Goroutine{})
 	}
 	if r.Err != nil {
@@ -63,7 +63,7 @@ func TestTooManyGoroutines(t *testing.T) {
 	for line := range strings.SplitSeq(waiter+waiter, "\n") {
 		r.Read(model.Quote{Text: line})
 	}
-	if !errors.Is(r.Err, ErrTooLarge) || len(r.Goroutines) != 1 || r.Goroutines[0] != first || len(first.Frames) > 0 {
+	if !errors.Is(r.Err, errTooLarge) || len(r.Goroutines) != 1 || r.Goroutines[0] != first || len(first.Frames) > 0 {
 		t.Errorf("beyond the limit, %d goroutines are kept, and the error is %v", len(r.Goroutines), r.Err)
 	}
 }

@@ -56,7 +56,7 @@ func compareIDs(a, b *Instance) int {
 // namesakes returns the instances of c with an ID, in the order of their creation.
 func (c *Cluster) namesakes(id model.NodeID) []*Instance {
 	first, _ := slices.BinarySearchFunc(c.Instances, &Instance{ID: id, number: -1}, compareIDs)
-	end, _ := slices.BinarySearchFunc(c.Instances, &Instance{ID: id, number: MostInstances}, compareIDs)
+	end, _ := slices.BinarySearchFunc(c.Instances, &Instance{ID: id, number: mostInstances}, compareIDs)
 	return c.Instances[first:end]
 }
 

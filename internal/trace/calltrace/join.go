@@ -6,7 +6,7 @@ import (
 	"slices"
 )
 
-// Join finds the clusters, by the strongest evidence first. It refuses a trace beyond MostInstances or MostIDs.
+// Join finds the clusters, by the strongest evidence first. It refuses a trace beyond mostInstances or mostIDs.
 func (t *Trace) Join(testOf TestOf) error {
 	s, err := t.takeCensus(testOf)
 	if err != nil {
@@ -61,8 +61,8 @@ func (t *Trace) takeCensus(testOf TestOf) (*census, error) {
 	s := newCensus(testOf)
 	for c := range t.merge(borrowed) {
 		s.add(c)
-		if len(s.instances) > MostInstances {
-			return nil, refuse(c.Pos.Source, MostInstances, "starts of nodes")
+		if len(s.instances) > mostInstances {
+			return nil, refuse(c.Pos.Source, mostInstances, "starts of nodes")
 		}
 	}
 

@@ -153,7 +153,7 @@ func TestLimits(t *testing.T) {
 		}
 	}
 
-	for most, write := range map[int]func(*recorder, int){MostInstances: starts, MostIDs: ids} {
+	for most, write := range map[int]func(*recorder, int){mostInstances: starts, mostIDs: ids} {
 		for _, n := range []int{most, most + 1} {
 			r := newRecorder(t)
 			write(r, n)

@@ -7,11 +7,11 @@ import (
 )
 
 const (
-	// MostInstances is how many starts of nodes a trace may have. Each takes up to 50 KB until the report is written.
-	MostInstances = 50_000
+	// mostInstances is how many starts of nodes a trace may have. Each takes up to 50 KB until the report is written.
+	mostInstances = 50_000
 
-	// MostIDs is how many node IDs a cluster may have in its life. The judges compare each of its nodes with all others.
-	MostIDs = 1000
+	// mostIDs is how many node IDs a cluster may have in its life. The judges compare each of its nodes with all others.
+	mostIDs = 1000
 )
 
 // checkSize refuses a complete cluster with too many IDs.
@@ -21,8 +21,8 @@ func (c *Cluster) checkSize() error {
 		if n.Previous == nil {
 			ids++
 		}
-		if ids > MostIDs {
-			return refuse(n.lastSource(), MostIDs, "node IDs in one cluster")
+		if ids > mostIDs {
+			return refuse(n.lastSource(), mostIDs, "node IDs in one cluster")
 		}
 	}
 	return nil

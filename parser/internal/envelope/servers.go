@@ -11,7 +11,7 @@ import (
 type lineClass uint8
 
 const (
-	UnusualLine lineClass = iota // it must be opened with Open
+	unusualLine lineClass = iota // it must be opened with Open
 	ServerLine
 	ClientLine // about a client of the server; only the record's time and envelope are certain
 )
@@ -26,13 +26,13 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 	switch s[0] {
 	case '{':
 		if !p.readZapRecord(rec) {
-			return nil, UnusualLine
+			return nil, unusualLine
 		}
 		text = rec.Msg
 	case '[':
 		rec.Envelope = NATS
 		if !readNATS(p, rec) {
-			return nil, UnusualLine
+			return nil, unusualLine
 		}
 		if rec.Level <= model.Warn && rec.Time != model.NoStamp && isNATSClientLine(rec.Msg) {
 			return nil, ClientLine
@@ -40,7 +40,7 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 	default:
 		t, n := p.clock.Read(s)
 		if n == 0 || !ascii.HasPrefix(s[n:], " [") {
-			return nil, UnusualLine
+			return nil, unusualLine
 		}
 		if isConsulClientLine(s[n:]) {
 			rec.Time, rec.Level, rec.Envelope = t, model.Debug, Hclog
@@ -48,13 +48,13 @@ func (p *Reader) OpenServerLine(s []byte, rec *Record) (text []byte, class lineC
 		}
 		rec.Time, rec.Msg, rec.Envelope = t, s[n+1:], Hclog
 		if !readHclog(p, rec) {
-			return nil, UnusualLine
+			return nil, unusualLine
 		}
 	}
 
 	isOfServer := rec.IsKnownSystem() || ascii.HasSuffix(rec.Logger, ".raft")
 	if !isOfServer || !rec.isFullyOpened() || bytes.IndexByte(text, 0x1b) >= 0 {
-		return nil, UnusualLine
+		return nil, unusualLine
 	}
 	return text, ServerLine
 }

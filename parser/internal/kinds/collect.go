@@ -25,8 +25,8 @@ const (
 	maxSamples     = 8       // of one set of words
 	maxSampleBytes = 1 << 11 // of one
 
-	// MaxLogs is how many logs are counted apart. The last count includes all further ones.
-	MaxLogs = 9
+	// maxLogs is how many logs are counted apart. The last count includes all further ones.
+	maxLogs = 9
 )
 
 // A Line is a record of a log.
@@ -43,7 +43,7 @@ type Collector struct {
 	byWords map[string]*wordSet
 	lines   map[string]int64 // by word; exact only up to rareLines
 	dropped int64            // lines of further sets
-	early   [MaxLogs][]earlyLine
+	early   [maxLogs][]earlyLine
 	end     model.Stamp
 
 	flat  flat.Writer
@@ -63,7 +63,7 @@ type wordSet struct {
 // A tally counts lines.
 type tally struct {
 	lines       int64
-	byLog       [MaxLogs]int64
+	byLog       [maxLogs]int64
 	first, last model.Stamp
 	lastAt      model.Position
 }
@@ -100,7 +100,7 @@ func (c *Collector) Add(l Line, record []byte) {
 	}
 
 	one := tally{lines: 1, first: l.Time, last: l.Time, lastAt: l.At}
-	log := min(l.Log, MaxLogs-1)
+	log := min(l.Log, maxLogs-1)
 	one.byLog[log] = 1
 	s.join(&one)
 	s.addSample(hashSigns(c.seed, text), l.At, text, record)

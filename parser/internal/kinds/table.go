@@ -45,9 +45,9 @@ var setsApart = regexp.MustCompile(`(?i)sen[dt]|rec[ev]|^(in|out)(bound|coming|g
 
 // Table returns the kinds. logs has the name of each log.
 func (c *Collector) Table(logs []string) *Table {
-	t := &Table{Logs: slices.Clone(logs[:min(len(logs), MaxLogs)]), Dropped: c.dropped, end: c.end}
-	if len(logs) > MaxLogs {
-		t.Logs[MaxLogs-1] = "others"
+	t := &Table{Logs: slices.Clone(logs[:min(len(logs), maxLogs)]), Dropped: c.dropped, end: c.end}
+	if len(logs) > maxLogs {
+		t.Logs[maxLogs-1] = "others"
 	}
 
 	isKept := remember(func(w string) bool { return c.lines[w] > rareLines || ofRaft.MatchString(w) })
@@ -132,8 +132,8 @@ func (t *Table) rank() {
 	slices.SortStableFunc(t.Kinds, func(a, b *Kind) int { return cmp.Compare(turns[a], turns[b]) })
 }
 
-// MentionsRaft reports whether the kind has a word of messages, elections or writes.
-func (k *Kind) MentionsRaft() bool { return slices.ContainsFunc(k.words, ofRaft.MatchString) }
+// mentionsRaft reports whether the kind has a word of messages, elections or writes.
+func (k *Kind) mentionsRaft() bool { return slices.ContainsFunc(k.words, ofRaft.MatchString) }
 
 // Others returns a line for each of the further sets of words that the kind has, the most frequent first.
 func (k *Kind) Others() (lines []string) {

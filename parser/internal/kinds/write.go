@@ -44,7 +44,7 @@ func (c *Collector) findWrite(list []*Kind) (write []Sample) {
 	const mostLines = 16
 	shown := map[*Kind]bool{nil: true}
 	for _, l := range betweenWrites(lines, list, kindOf) {
-		if k := kindOf[l.set]; !shown[k] && k.MentionsRaft() && len(write) < mostLines {
+		if k := kindOf[l.set]; !shown[k] && k.mentionsRaft() && len(write) < mostLines {
 			shown[k], write = true, append(write, Sample{At: l.at, Text: l.text, Lines: k.Lines})
 		}
 	}

@@ -53,7 +53,7 @@ func (s *Survey) Add(o Origin, f *Fact) {
 
 	s.note(o, f, stage.AliasHole, f.Values[stage.AliasHole] != "")
 	s.note(o, f, stage.NodeHole, f.IsStatement())
-	s.note(o, f, stage.PeerHole, f.isMessage() && f.Values[stage.PeerHole] != "" && f.Values[stage.PeerHole] != Broadcast)
+	s.note(o, f, stage.PeerHole, f.isMessage() && f.Values[stage.PeerHole] != "" && f.Values[stage.PeerHole] != broadcast)
 	s.lacksSenders = s.lacksSenders || f.lacksSender()
 }
 
@@ -117,7 +117,7 @@ func NewCluster(rules *Rules, id func(string) model.NodeID, previous *Cluster, s
 }
 
 func (r *Rule) needsHistory() bool {
-	isBroadcast := func(c capture) bool { return c.hole == stage.PeerHole && string(c.value) == Broadcast }
+	isBroadcast := func(c capture) bool { return c.hole == stage.PeerHole && string(c.value) == broadcast }
 	return len(r.carry) > 0 || slices.ContainsFunc(r.set, isBroadcast)
 }
 

@@ -35,7 +35,7 @@ func (h *History) Complete(c *Cluster, f Fact, writer string, at model.Stamp, ea
 		f.Values[stage.PeerHole] = cmp.Or(h.Leaders.find(&f, at), c.Leaders.find(&f, at))
 	}
 
-	if f.Values[stage.PeerHole] != Broadcast {
+	if f.Values[stage.PeerHole] != broadcast {
 		each(&f)
 		return
 	}

@@ -128,8 +128,8 @@ func TestMistakesHaveTheirPlace(t *testing.T) {
 		"rules:\n  # - {is: stop, text: a}":                   "has 0 rules enabled",
 		"rules: []":                                           "has 0 rules",
 
-		"rules:" + strings.Repeat("\n- {is: stop, text: a}", MaxRules+1): "may have 1 to 256",
-		"every:" + strings.Repeat("\n- a", MaxPatterns) + rule:           "more than 1024 patterns",
+		"rules:" + strings.Repeat("\n- {is: stop, text: a}", maxRules+1): "may have 1 to 256",
+		"every:" + strings.Repeat("\n- a", maxPatterns) + rule:           "more than 1024 patterns",
 	} {
 		if _, err := load(mapping); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%.60q: got %v, want %q", mapping, err, want)

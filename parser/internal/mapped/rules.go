@@ -18,8 +18,8 @@ import (
 
 // The limits of a mapping. Each line may be tried on each pattern, and a usual mapping has 15 rules.
 const (
-	MaxRules    = 256
-	MaxPatterns = 1024
+	maxRules    = 256
+	maxPatterns = 1024
 )
 
 // Rules are a compiled mapping. They are safe for concurrent use.
@@ -59,8 +59,8 @@ type placed struct {
 	key string // under which the file has it
 }
 
-// Broadcast is the peer of a line that stands for a message to each other node.
-const Broadcast = "all"
+// broadcast is the peer of a line that stands for a message to each other node.
+const broadcast = "all"
 
 // A compiler collects the mistakes of a mapping.
 type compiler struct {
@@ -79,8 +79,8 @@ func Compile(m *systems.Mapping) (*Rules, error) {
 		c.report(m.At, "the mapping has 0 rules enabled (hint: in a draft, remove the # before each rule that you want, and fill in its is)")
 		return nil, c.problems[0]
 	}
-	if n := len(m.Rules); n > MaxRules {
-		c.report(m.At, "the mapping has %d rules, and may have 1 to %d", n, MaxRules)
+	if n := len(m.Rules); n > maxRules {
+		c.report(m.At, "the mapping has %d rules, and may have 1 to %d", n, maxRules)
 		return nil, c.problems[0]
 	}
 
@@ -144,8 +144,8 @@ func isRole(word string) bool {
 
 func (c *compiler) compileAll(key string, texts []systems.Text) (list []*placed) {
 	for _, t := range texts {
-		if len(c.patterns) == MaxPatterns {
-			c.report(t.At, "the mapping has more than %d patterns", MaxPatterns)
+		if len(c.patterns) == maxPatterns {
+			c.report(t.At, "the mapping has more than %d patterns", maxPatterns)
 			return list
 		}
 

@@ -111,13 +111,13 @@ func (p *Reader) parseNode(value []byte, use nodeUse, e *model.Event) model.Node
 	case use == asMention && len(r.nodes) > 0 && !r.nodes[id]:
 		return 0
 	default:
-		p.NoteName(name, e)
+		p.noteName(name, e)
 	}
 	return id
 }
 
-// NoteName adds a name to those of an event. Events with the same names share one list.
-func (p *Reader) NoteName(name []byte, e *model.Event) {
+// noteName adds a name to those of an event. Events with the same names share one list.
+func (p *Reader) noteName(name []byte, e *model.Event) {
 	var before []string
 	if e.Trace.Names != nil {
 		before = *e.Trace.Names

@@ -26,7 +26,7 @@ type Reader struct {
 
 	shapes    map[string]*shape // by signature
 	layouts   layouts
-	nameLists map[string]*[]string // see NoteName
+	nameLists map[string]*[]string // see noteName
 	inner     *Reader              // see prepareInner
 
 	// The last line.

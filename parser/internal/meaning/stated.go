@@ -313,7 +313,7 @@ func (p *Reader) parseStatedNode(value []byte, use nodeUse, e *model.Event) mode
 	}
 
 	if len(name) > 0 {
-		p.NoteName(name, e)
+		p.noteName(name, e)
 	}
 	return id
 }

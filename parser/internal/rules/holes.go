@@ -66,7 +66,7 @@ func (r *Rule) fill(p *Reader, e *model.Event, hole string, value []byte) bool {
 	name, _, _ := strings.Cut(hole, "=")
 	known := r.word(name, value)
 	ok := p.fill(e, hole, known)
-	if ok && NodeHoles[name] && !bytes.Equal(known, value) {
+	if ok && nodeHoles[name] && !bytes.Equal(known, value) {
 		p.fill(e, hole, value)
 	}
 	return ok
@@ -94,7 +94,7 @@ func (r *Rule) word(hole string, value []byte) []byte {
 		return []byte("[" + strings.Join(ids, " ") + "]")
 	}
 
-	if NodeHoles[hole] {
+	if nodeHoles[hole] {
 		if known, ok := r.of.Words["node"][word]; ok {
 			return []byte(known)
 		}
@@ -102,8 +102,8 @@ func (r *Rule) word(hole string, value []byte) []byte {
 	return value
 }
 
-// NodeHoles are the holes that take a node.
-var NodeHoles = ascii.WordSet("node from to vote lead self self2 peer peer2 peer3")
+// nodeHoles are the holes that take a node.
+var nodeHoles = ascii.WordSet("node from to vote lead self self2 peer peer2 peer3")
 
 // configHoles are the holes that take a list of nodes.
 var configHoles = ascii.WordSet("voters outgoing learners")

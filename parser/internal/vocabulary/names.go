@@ -10,25 +10,25 @@ import (
 // A name that the table lacks is often a listed one with more words around it: destinationNodeId, candidate_last_log_index,
 // "commit index is now". Any other word changes the meaning, as in globalIndex, so only the listed qualifiers are dropped.
 
-// A Qualifier is a kind of word that leaves the meaning of a name unchanged.
-type Qualifier uint8
+// A qualifier is a kind of word that leaves the meaning of a name unchanged.
+type qualifier uint8
 
 // The qualifiers.
 const (
-	BeforeAny Qualifier = iota
-	AfterNode
-	AfterEntries
-	BeforeValue // in a text, between a name and its value
+	beforeAny qualifier = iota
+	afterNode
+	afterEntries
+	beforeValue // in a text, between a name and its value
 )
 
-var qualifiers = func() (of [BeforeValue + 1][]string) {
+var qualifiers = func() (of [beforeValue + 1][]string) {
 	for q, list := range table.around {
 		of[q] = strings.Fields(list)
 	}
 	return of
 }()
 
-func qualifies(q Qualifier, word string) bool { return slices.Contains(qualifiers[q], word) }
+func qualifies(q qualifier, word string) bool { return slices.Contains(qualifiers[q], word) }
 
 // KeyOf returns the meaning of a key with the given words.
 func KeyOf(words []string) Key {
@@ -38,13 +38,13 @@ func KeyOf(words []string) Key {
 
 	first, last := words[0], words[len(words)-1]
 	head := KeyOf(words[:len(words)-1])
-	if head.Field.IsNode() && qualifies(AfterNode, last) || head.Field == Entries && qualifies(AfterEntries, last) {
+	if head.Field.IsNode() && qualifies(afterNode, last) || head.Field == Entries && qualifies(afterEntries, last) {
 		return head
 	}
-	if qualifies(AfterEntries, first) && KeyOf(words[1:]).Field == Entries {
+	if qualifies(afterEntries, first) && KeyOf(words[1:]).Field == Entries {
 		return Key{Field: Entries}
 	}
-	if !qualifies(BeforeAny, first) {
+	if !qualifies(beforeAny, first) {
 		return Key{}
 	}
 
@@ -73,7 +73,7 @@ func KeyOfProse(words []string) Field {
 		return nodeAfter(words[:end], words[end:])
 	}
 
-	for end > 0 && qualifies(BeforeValue, words[end-1]) {
+	for end > 0 && qualifies(beforeValue, words[end-1]) {
 		end--
 	}
 	name, fillers := words[:end], words[end:]
@@ -146,5 +146,5 @@ func nodeAfter(words, nouns []string) Field {
 
 // IsNoun reports whether a word in lower case may introduce the name of a node.
 func IsNoun(word string) bool {
-	return Words[word]&Node != 0 || Roles[word] != model.UnknownRole || word == "id"
+	return Words[word]&Node != 0 || roles[word] != model.UnknownRole || word == "id"
 }

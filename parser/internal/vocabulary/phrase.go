@@ -91,7 +91,7 @@ func (f *Phrase) addWord(word, previous string, rest []string) {
 		class = Unlisted
 	case class&Receives != 0 && next == "down": // "stepping down"
 		class, f.Role = Becomes, model.Follower
-	case (word == "->" || word == "to") && Roles[previous] != model.UnknownRole && Roles[next] != model.UnknownRole && len(rest) == 1:
+	case (word == "->" || word == "to") && roles[previous] != model.UnknownRole && roles[next] != model.UnknownRole && len(rest) == 1:
 		class = Becomes
 	case word == "not" && Words[next]&Accepts != 0:
 		class = Rejects
@@ -112,7 +112,7 @@ func (f *Phrase) addWord(word, previous string, rest []string) {
 
 	isSource := previous == "from" || previous == "by" // "commit index updated by leader"
 	if !isSource && (f.Role == model.UnknownRole || previous == "to" || previous == "->" || Words[previous]&Becomes != 0) {
-		f.Role = cmp.Or(Roles[previous+word], Roles[word], f.Role)
+		f.Role = cmp.Or(roles[previous+word], roles[word], f.Role)
 	}
 }
 

@@ -8,7 +8,7 @@ var table = struct {
 	fields   [NumFields]fieldRow
 	scopes   map[Scope]string
 	prefixes string
-	around   map[Qualifier]string
+	around   map[qualifier]string
 	types    map[model.MessageType]typeRow
 	roles    map[model.Role]string
 	words    map[Class]string
@@ -77,11 +77,11 @@ var table = struct {
 	},
 
 	prefixes: "raft message msg rpc request req args response resp reply",
-	around: map[Qualifier]string{
-		BeforeAny:    "new current cur my our own local leader candidate follower rf",
-		AfterNode:    "id node name peer server",
-		AfterEntries: "size len length count num",
-		BeforeValue:  "is now at to from was updated advanced changed has been set number up through until",
+	around: map[qualifier]string{
+		beforeAny:    "new current cur my our own local leader candidate follower rf",
+		afterNode:    "id node name peer server",
+		afterEntries: "size len length count num",
+		beforeValue:  "is now at to from was updated advanced changed has been set number up through until",
 	},
 
 	types: map[model.MessageType]typeRow{

@@ -143,8 +143,8 @@ var Types = func() map[string]TypeName {
 	return ascii.WordMap(lists)
 }()
 
-// Roles has the names of the roles.
-var Roles = ascii.WordMap(table.roles)
+// roles has the names of the roles.
+var roles = ascii.WordMap(table.roles)
 
 // A Class is a set of meanings that the words of a record's text have.
 type Class uint64
@@ -215,7 +215,7 @@ func AppendSpelling(b, name []byte) []byte {
 func ParseRole(name []byte) (model.Role, bool) {
 	var room [32]byte
 	spelling := string(AppendSpelling(room[:0], name))
-	role, ok := Roles[strings.TrimPrefix(strings.TrimPrefix(spelling, "state"), "role")]
+	role, ok := roles[strings.TrimPrefix(strings.TrimPrefix(spelling, "state"), "role")]
 	return role, ok
 }
 

@@ -12,7 +12,7 @@ import (
 // LocateStatement returns the place of the statement that has logged a line, or nil. A wrapper that logs several roles, or messages of
 // several types, is not near the code that handles any of them.
 func LocateStatement(p timeline.Proof, textOf func(model.Position) string) *model.Location {
-	place := FindSourcePosition(textOf(p.Position()))
+	place := findSourcePosition(textOf(p.Position()))
 	e := p.Event()
 	if place != nil && e.Kind == model.RoleChanged && logsOtherRoleAt(place, p, textOf) {
 		return nil
@@ -44,7 +44,7 @@ func logsOtherRoleAt(place *model.Location, p timeline.Proof, textOf func(model.
 }
 
 func isAt(place *model.Location, text string) bool {
-	other := FindSourcePosition(text)
+	other := findSourcePosition(text)
 	return other != nil && other.File == place.File && other.Line == place.Line
 }
 
@@ -55,8 +55,8 @@ var (
 	positionInText = regexp.MustCompile(`([\w./-]+\.(?:go|py|java|kt|scala|rs|ts|js|mjs|cjs|c|cc|cpp|cs|ex|erl|rb)):(\d+)`)
 )
 
-// FindSourcePosition returns the place of a log statement, if its logger records that.
-func FindSourcePosition(text string) *model.Location {
+// findSourcePosition returns the place of a log statement, if its logger records that.
+func findSourcePosition(text string) *model.Location {
 	if m := positionInKeys.FindStringSubmatch(text); m != nil {
 		return crash.NewFrame(m[1], m[2], "")
 	}

@@ -30,7 +30,7 @@ func (l *Logs) ListIsolated(group string) (list []Isolation) {
 
 	for _, m := range logged {
 		isLeaderless := l.ReportsNoLeader(m, group)
-		leads := m == p.LastLeader && !l.HasLoweredQuorum(m, group)
+		leads := m == p.LastLeader && !l.hasLoweredQuorum(m, group)
 		needsMajority := isLeaderless || leads || len(logged) == 1 && l.hasTimedOutOn(m, p.LastLeader)
 		mayVote := h.IsVoter(m, group) || !h.HasVoterList(group)
 		if !needsMajority || !mayVote || l.IsOutlived(m) {
@@ -48,7 +48,7 @@ func (l *Logs) ListIsolated(group string) (list []Isolation) {
 
 // hasTimedOutOn reports whether a member has lost its persistent connection to a peer, which may be nil, to a timeout.
 func (l *Logs) hasTimedOutOn(m, peer *history.Member) bool {
-	k := l.FindLink(m, peer)
+	k := l.findLink(m, peer)
 	return k != nil && k.isDisconnected && k.Timeout != nil && k.Timeout.IsConnectionLoss()
 }
 

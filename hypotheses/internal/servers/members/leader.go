@@ -107,8 +107,8 @@ func (l *Logs) isOverdue(s *history.Span) bool {
 	return h.HasStamps && h.ActiveUntil()-h.Groups[s.Group].LeaderlessUntil[s.First.By] > patience
 }
 
-// HasLoweredQuorum reports whether an operator has let m lead without a majority, for a period that outlasts its log.
-func (l *Logs) HasLoweredQuorum(m *history.Member, group string) bool {
+// hasLoweredQuorum reports whether an operator has let m lead without a majority, for a period that outlasts its log.
+func (l *Logs) hasLoweredQuorum(m *history.Member, group string) bool {
 	return slices.ContainsFunc(l.h.FactsBy[m.Index], func(f *history.Fact) bool {
 		return f.What() == "lowered quorum" && f.Group == group && f.End+model.Stamp(f.Duration) > m.LastLineAt()
 	})

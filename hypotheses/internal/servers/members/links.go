@@ -10,8 +10,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Link is the newest observation of one member's connection to a peer.
-type Link struct {
+// A link is the newest observation of one member's connection to a peer.
+type link struct {
 	By, About *history.Member
 
 	First, Last *history.Fact // of its newest series of failures
@@ -23,18 +23,18 @@ type Link struct {
 }
 
 // A linkSet holds links by one of their ends, and then by the other.
-type linkSet map[*history.Member]map[*history.Member]*Link
+type linkSet map[*history.Member]map[*history.Member]*link
 
-func (s linkSet) add(a, b *history.Member, k *Link) {
+func (s linkSet) add(a, b *history.Member, k *link) {
 	if s[a] == nil {
-		s[a] = map[*history.Member]*Link{}
+		s[a] = map[*history.Member]*link{}
 	}
 	s[a][b] = k
 }
 
 // listFailing returns the links of a member that have not been restored, in no particular order.
-func (s linkSet) listFailing(m *history.Member) []*Link {
-	return generic.Filter(slices.Collect(maps.Values(s[m])), (*Link).isFailing)
+func (s linkSet) listFailing(m *history.Member) []*link {
+	return generic.Filter(slices.Collect(maps.Values(s[m])), (*link).isFailing)
 }
 
 // These durations belong to transports, and do not depend on the election timeout.
@@ -61,15 +61,15 @@ func (l *Logs) readLinks() {
 		case isFailedContact(f) && !h.IsLateVoteTimeout(f):
 			l.addFailure(f)
 		case isRoundTrip(f):
-			l.restore(l.FindLink(f.By, f.About), f)
+			l.restore(l.findLink(f.By, f.About), f)
 			if h.IsAligned {
-				l.restore(l.FindLink(f.About, f.By), f)
+				l.restore(l.findLink(f.About, f.By), f)
 			}
 		}
 	}
 }
 
-func (l *Logs) dropLinks(links map[*history.Member]*Link) {
+func (l *Logs) dropLinks(links map[*history.Member]*link) {
 	for _, k := range links {
 		delete(l.links[k.By], k.About)
 		delete(l.linksTo[k.About], k.By)
@@ -78,9 +78,9 @@ func (l *Logs) dropLinks(links map[*history.Member]*Link) {
 
 // addFailure continues the series of failures of a link, or begins one.
 func (l *Logs) addFailure(f *history.Fact) {
-	k := l.FindLink(f.By, f.About)
+	k := l.findLink(f.By, f.About)
 	if k == nil {
-		k = &Link{By: f.By, About: f.About, First: f, Last: f}
+		k = &link{By: f.By, About: f.About, First: f, Last: f}
 		l.links.add(f.By, f.About, k)
 		l.linksTo.add(f.About, f.By, k)
 	}
@@ -106,13 +106,13 @@ func isRoundTrip(f *history.Fact) bool {
 	return isOfLeader || f.HasSign(model.LinkUp, model.VoteGot, model.VoteDenied) && f.What() != "gossip"
 }
 
-// FindLink returns the link from one member to another, or nil if it has not failed.
-func (l *Logs) FindLink(by, about *history.Member) *Link {
+// findLink returns the link from one member to another, or nil if it has not failed.
+func (l *Logs) findLink(by, about *history.Member) *link {
 	return l.links[by][about]
 }
 
 // restore ends the series of failures of a link, which may be nil.
-func (l *Logs) restore(k *Link, f *history.Fact) {
+func (l *Logs) restore(k *link, f *history.Fact) {
 	if k == nil || k.isRestored() || f.End < k.Last.End {
 		return
 	}
@@ -131,17 +131,17 @@ func (l *Logs) restore(k *Link, f *history.Fact) {
 	}
 }
 
-func (k *Link) isRestored() bool { return k.Restored != nil && k.Restored.Seq > k.Last.Seq }
+func (k *link) isRestored() bool { return k.Restored != nil && k.Restored.Seq > k.Last.Seq }
 
-// Works reports whether the link has been restored. An attempt that began before that may still time out afterwards. k may be nil.
-func (k *Link) Works() bool {
+// works reports whether the link has been restored. An attempt that began before that may still time out afterwards. k may be nil.
+func (k *link) works() bool {
 	if k == nil || k.Restored == nil {
 		return false
 	}
 	return k.isRestored() || k.First.Trouble == model.TimedOut && k.Last == k.Timeout && k.Last.End-k.Restored.At <= LongestDial
 }
 
-func (k *Link) isFailing() bool { return k != nil && !k.Works() }
+func (k *link) isFailing() bool { return k != nil && !k.works() }
 
 // IsOver reports whether a failure to reach a peer has been overtaken: the link works again, or one of its ends was cut off or
 // paused then, and is back.
@@ -149,7 +149,7 @@ func (l *Logs) IsOver(f *history.Fact) bool {
 	if l.IsAbsent(f.About) {
 		return false
 	}
-	if l.FindLink(f.By, f.About).Works() {
+	if l.findLink(f.By, f.About).works() {
 		return true
 	}
 
@@ -163,7 +163,7 @@ func (l *Logs) IsOver(f *history.Fact) bool {
 }
 
 // listCuts returns the links that keep timing out although both of their ends are running.
-func (l *Logs) listCuts() (cuts []*Link) {
+func (l *Logs) listCuts() (cuts []*link) {
 	patience := LongestDial + l.h.Timeouts(2) // a candidate dials again within two election timeouts
 	for _, links := range l.links {
 		for _, k := range links {
@@ -180,7 +180,7 @@ func (l *Logs) listCuts() (cuts []*Link) {
 
 // mayHavePaused reports whether the peer of a link logged nothing while the link timed out, and no failed link afterwards.
 // A running member would have noticed a partition within that time.
-func (l *Logs) mayHavePaused(k *Link) bool {
+func (l *Logs) mayHavePaused(k *link) bool {
 	h, peer := l.h, k.About
 	if !h.IsAligned || !h.IsTested() || k.Timeout.End-k.First.At <= h.Timeouts(history.Missed) || peer.LastLineAt() <= k.Timeout.End {
 		return false
@@ -188,12 +188,12 @@ func (l *Logs) mayHavePaused(k *Link) bool {
 	return len(history.Between(h.FactsBy[peer.Index], k.First.At, k.Timeout.End)) == 0 && len(l.links.listFailing(peer)) == 0
 }
 
-func compareOnsets(a, b *Link) int { return a.First.Seq - b.First.Seq }
+func compareOnsets(a, b *link) int { return a.First.Seq - b.First.Seq }
 
 // CountDisconnected returns to how many of its peers a member has lost a persistent connection.
 func (l *Logs) CountDisconnected(m *history.Member, peers []*history.Member) int {
 	return len(generic.Filter(peers, func(peer *history.Member) bool {
-		k := l.FindLink(m, peer)
+		k := l.findLink(m, peer)
 		return k != nil && k.isDisconnected
 	}))
 }
@@ -214,7 +214,7 @@ func (l *Logs) IsMissedOnce(m *history.Member) bool {
 
 // ReconnectedAt returns when a member last got through to a group's leader after a long time without one or after timeouts, or 0.
 func (l *Logs) ReconnectedAt(m *history.Member, group string) model.Stamp {
-	if k := l.FindLink(m, l.Present(group).Leader); k.Works() {
+	if k := l.findLink(m, l.Present(group).Leader); k.works() {
 		return max(l.returnedAt[m], k.resumedAt)
 	}
 	return l.returnedAt[m]
@@ -231,7 +231,7 @@ func (l *Logs) IsUnaccountedFor(m *history.Member) bool {
 	}
 
 	isSilent := m.HasLog() && !l.isSeenSince(m, electedAt-l.h.Timeouts(history.Around))
-	return isSilent && slices.ContainsFunc(l.linksTo.listFailing(m), func(k *Link) bool {
+	return isSilent && slices.ContainsFunc(l.linksTo.listFailing(m), func(k *link) bool {
 		return l.IsRunning(k.By) && k.First.Trouble == model.TimedOut && k.Last.End > m.LastLineAt()
 	})
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Miss is the newest series of lines in which a member has to do without the vote of a peer. A [Link] shows whether packets
+// A Miss is the newest series of lines in which a member has to do without the vote of a peer. A [link] shows whether packets
 // arrive. A Miss also covers a peer that rejects them, and one that no line identifies as a member.
 type Miss struct {
 	missKey
@@ -172,7 +172,7 @@ func (l *Logs) FollowsPause(f *history.Fact) bool { return l.followsPause[f] }
 // Lasts reports whether a member of a group still misses the peer when the logs end.
 func (l *Logs) Lasts(x *Miss, group string) bool {
 	switch {
-	case x.isAnswered, x.kind != rejected && l.IsAboutFormerMember(x.Last, group), l.HasLeftGroupAfter(x.Last):
+	case x.isAnswered, x.kind != rejected && l.IsAboutFormerMember(x.Last, group), l.hasLeftGroupAfter(x.Last):
 		return false
 	case x.Peer != nil && x.kind != rejected && !history.IsIdentity[x.Last.Trouble] && l.IsOver(x.Last):
 		return false

@@ -154,7 +154,7 @@ func (l *Logs) findQuorumLoss(group string, p *Present) model.Stamp {
 		size = max(size, AssumedVoters)
 	}
 
-	if p.Leader != nil && l.HasLoweredQuorum(p.Leader, group) {
+	if p.Leader != nil && l.hasLoweredQuorum(p.Leader, group) {
 		return history.Forever
 	}
 

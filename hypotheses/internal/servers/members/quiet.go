@@ -35,7 +35,7 @@ func (l *Logs) findQuiet(m *history.Member) bool {
 // reach. A running process would have gone on with them, or logged why it did not.
 func (l *Logs) hasStalled(m *history.Member, missedUntil []model.Stamp) bool {
 	h, end := l.h, m.LastLineAt()
-	return h.HasStamps && h.IsTested() && slices.ContainsFunc(l.links.listFailing(m), func(k *Link) bool {
+	return h.HasStamps && h.IsTested() && slices.ContainsFunc(l.links.listFailing(m), func(k *link) bool {
 		if k.Last.End < end || k.Last.Trouble != model.Refused {
 			return false
 		}

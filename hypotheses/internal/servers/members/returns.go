@@ -29,9 +29,9 @@ func (l *Logs) HasRejoinedAfter(f *history.Fact, group string) bool {
 	return l.IsRestartedAfter(f) && l.isBack(f.By, group)
 }
 
-// HasLeftGroupAfter reports whether the writer of a line has been restarted since, and has found a leader in other groups without
+// hasLeftGroupAfter reports whether the writer of a line has been restarted since, and has found a leader in other groups without
 // mentioning the group of the line.
-func (l *Logs) HasLeftGroupAfter(f *history.Fact) bool {
+func (l *Logs) hasLeftGroupAfter(f *history.Fact) bool {
 	if f.Group == "" || !l.IsRestartedAfter(f) {
 		return false
 	}

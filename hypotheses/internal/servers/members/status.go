@@ -117,7 +117,7 @@ func (l *Logs) isOnlyLinkDown(m *history.Member, failures []*history.Fact, seenA
 
 	// A follower with a slow disk responds to heartbeats, and only its appends time out.
 	if !slices.ContainsFunc(recent, func(f *history.Fact) bool {
-		return !l.FindLink(f.By, m).Works() && !(m.HasLog() && f.What() == "append" && f.Trouble == model.TimedOut)
+		return !l.findLink(f.By, m).works() && !(m.HasLog() && f.What() == "append" && f.Trouble == model.TimedOut)
 	}) {
 		return true
 	}
@@ -127,7 +127,7 @@ func (l *Logs) isOnlyLinkDown(m *history.Member, failures []*history.Fact, seenA
 		patience = h.Timeouts(history.Missed) // it is seen only while it campaigns
 	}
 	return history.Latest(recent).End-seenAt <= patience && slices.ContainsFunc(recent, func(f *history.Fact) bool {
-		k, back := l.FindLink(f.By, m), l.FindLink(m, f.By)
+		k, back := l.findLink(f.By, m), l.findLink(m, f.By)
 		isMutual := back.isFailing() && back.Timeout != nil && f.At-back.Last.End <= h.Timeouts(history.Missed)
 		return isMutual || k.isFailing() && k.First.At < seenAt-h.Timeouts(history.AtOnce)
 	})
@@ -234,7 +234,7 @@ func (l *Logs) findOnset(m *history.Member, failures []*history.Fact, seenAt mod
 	}
 
 	i := slices.IndexFunc(later, func(f *history.Fact) bool {
-		k := l.FindLink(f.By, m)
+		k := l.findLink(f.By, m)
 		isNew := k != nil && k.First.At >= seenAt && len(l.h.LeaderlessIndex[f.By.Index].Touching(f.At-LongestDial, f.At-LongestDial)) == 0
 		return isNew || f.HasTrouble(model.Refused, model.Closed, model.Reset)
 	})

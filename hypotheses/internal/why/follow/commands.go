@@ -328,7 +328,7 @@ func (r *Result) findApplyErrors(o check.Options) []model.Deviation {
 			summary += "; " + phrase.Nodes(names(others)) + " had none"
 		}
 
-		d := newDeviation(ApplyError, failed, at, 1, summary+".")
+		d := newDeviation(applyError, failed, at, 1, summary+".")
 		addProof(&d, o, first.record.Of.ID, first.record.Call)
 		d.IsSuspect = differs && o.Test == model.TestFailed
 		found = []model.Deviation{d}

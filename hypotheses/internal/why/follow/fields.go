@@ -37,8 +37,8 @@ func (r *Result) findUnread(o check.Options) (found []model.Deviation) {
 		}
 
 		id := c.Instance.ID
-		summary := FieldNotRead.Describe(rule.Facts{Nodes: []string{id.String()}, Values: rule.Values{"field": field}})
-		d := newDeviation(FieldNotRead, []nodeID{id}, c.Site, 1, summary)
+		summary := fieldNotRead.Describe(rule.Facts{Nodes: []string{id.String()}, Values: rule.Values{"field": field}})
+		d := newDeviation(fieldNotRead, []nodeID{id}, c.Site, 1, summary)
 		d.Call = "Ready." + field
 		d.IsNear = true
 		addProof(&d, o, id, c)

@@ -26,28 +26,28 @@ var (
 		Step:  "Check this condition. Skip only entries without data, and those that were applied before a restart",
 	}
 
-	CommandWaits = &rule.Rule{
+	commandWaits = &rule.Rule{
 		Name: "command-waits", Part: "apply", Cause: causes.ApplyStalled,
 		Title: "keep applying committed commands",
 		Step:  "Dump the goroutines, and find what the one that applies entries is waiting for",
 	}
 
-	FieldNotRead = &rule.Rule{
+	fieldNotRead = &rule.Rule{
 		Name: "field-not-read", Part: "loop",
 		Title: "handle every field of a Ready",
 		Says:  "{Node} got a Ready with {field}, and no line of the program reads that field",
 		Step:  "Handle this field in the Ready loop, before Advance()",
 	}
 
-	ApplyError = &rule.Rule{
+	applyError = &rule.Rule{
 		Name: "apply-error", Part: "apply",
 		Title: "check the error of applying a command",
 		Step:  "Check whether this error is a normal result. Every node must get the same one, and the client should see it",
 	}
 )
 
-// Rules lists the rules. Only ApplyError also applies to hashicorp/raft.
-var Rules = []*rule.Rule{MessageLost, CommandSkipped, CommandWaits, FieldNotRead, ApplyError}
+// Rules lists the rules. Only applyError also applies to hashicorp/raft.
+var Rules = []*rule.Rule{MessageLost, CommandSkipped, commandWaits, fieldNotRead, applyError}
 
 // HasRule reports whether one of Rules has that name.
 func HasRule(name string) bool {

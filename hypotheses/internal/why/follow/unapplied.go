@@ -73,10 +73,10 @@ func (r *Result) findUnapplied(o check.Options) []model.Deviation {
 
 	summary := fmt.Sprintf("%s has not applied committed entry %d for %s. It was last seen at this line.",
 		phrase.Subject(names(ids[:1])), n.unused[0].index, phrase.Duration(time.Duration(n.last.Time-oldest.ready.Time)))
-	d := newDeviation(CommandWaits, ids, &end.site.Location, len(ids), summary)
+	d := newDeviation(commandWaits, ids, &end.site.Location, len(ids), summary)
 	addProof(&d, o, n.ID, oldest.ready.call, oldest.record.Call)
 
-	d.Cause = new(CommandWaits.Cause)
+	d.Cause = new(commandWaits.Cause)
 	d.IsNear = true
 	d.Explains = true
 	d.Level = model.FaultLevel

@@ -221,5 +221,5 @@ func IndexOf(l *Line) int64 { return l.Index }
 // TermOf returns the Term of a line, for [Lines.Highest].
 func TermOf(l *Line) int64 { return l.Term }
 
-// CommitOf returns the Commit of a line, for [Lines.Highest].
-func CommitOf(l *Line) int64 { return l.Commit }
+// commitOf returns the Commit of a line, for [Lines.Highest].
+func commitOf(l *Line) int64 { return l.Commit }

@@ -134,7 +134,7 @@ func Committed(lines Lines) (index int64, by *Line) {
 func (log *Log) CommitAt(at time.Duration) int64 {
 	lines := log.All.Until(at)
 	committed, _ := Committed(lines)
-	announced := lines.Sent(FromLeader...).Highest(CommitOf)
+	announced := lines.Sent(FromLeader...).Highest(commitOf)
 	if announced == 0 { // which also stands for -1
 		announced = Unknown
 	}

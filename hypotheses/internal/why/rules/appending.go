@@ -70,12 +70,12 @@ func (k *link) mayIgnoreHeartbeats(unanswered recent.Lines) bool {
 	return ignored >= repeated && !unanswered.Any((*recent.Line).HasEntries) && !k.appends.Any((*recent.Line).HasEntries)
 }
 
-// SlowResponse is broken if each reply leaves after the leader has given up the call:
+// slowResponse is broken if each reply leaves after the leader has given up the call:
 //
 //	10:00:01.0 node2.log  received message type=AppendEntries entries=1
 //	10:00:02.2 node1.log  send failed      peer=2 error=timeout
 //	10:00:02.4 node2.log  sending message  type=AppendEntriesReply
-var SlowResponse = &Rule{
+var slowResponse = &Rule{
 	Rule: rule.Rule{
 		Name: "slow-response", Part: PersistPart,
 		Title: "respond before the caller gives up",

@@ -83,7 +83,7 @@ var NoCommit = &Rule{
 	Proof: "its last commit", Needs: CoversCommit | CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoCommitAdvance, IsOmission: true,
 	InLogs: &LogTest{Explains: Counted | Committed, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachReign(findMissingCommit),
-		Requires: []*Rule{MatchTooHigh, WrongReplyTerm, AckNotCounted}, NeedsLaterWork: true,
+		Requires: []*Rule{matchTooHigh, WrongReplyTerm, AckNotCounted}, NeedsLaterWork: true,
 		Covers: []string{causes.WrongQuorum, causes.LeaderUnmatched}},
 }
 

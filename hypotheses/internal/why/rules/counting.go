@@ -31,7 +31,7 @@ var NoBackOff = &Rule{
 	Proof: "the latest rejection", Needs: CoversEntries,
 	Stalls: StuckWrite, Point: catalogue.NoQuorum,
 	InLogs: &LogTest{Explains: Sent | Counted, Needs: stage.AppendIndexes | stage.AppendOutcomes, Find: forEachLink(findNoBackOff),
-		Requires: []*Rule{WrongPrevTerm, MatchRejected, PrevIsNext}},
+		Requires: []*Rule{WrongPrevTerm, MatchRejected, prevIsNext}},
 }
 
 // listLastingRejections returns the appends whose rejections reach the leader, if those go on to the end of its reign.
@@ -191,12 +191,12 @@ func (s *Symptom) countsMajorityAt(index int64) bool {
 	return copies >= s.Majority()
 }
 
-// NextNotAdvanced is broken if the leader sends accepted entries again in place of the next ones:
+// nextNotAdvanced is broken if the leader sends accepted entries again in place of the next ones:
 //
 //	sending message  peer=2 type=AppendEntries prev_log_index=0 entries=1
 //	received message peer=2 type=AppendEntriesReply success=true
 //	sending message  peer=2 type=AppendEntries prev_log_index=0 entries=1
-var NextNotAdvanced = &Rule{
+var nextNotAdvanced = &Rule{
 	Rule: rule.Rule{
 		Name: "next-not-advanced", Part: ProgressPart,
 		Title: "go on after the entries that were accepted",
@@ -232,11 +232,11 @@ func findRepeatedEntries(k *link) *Finding {
 	return f.in(ProgressPart, CommitPart)
 }
 
-// MatchTooHigh is broken if the leader counts an entry for a follower that has accepted nothing as far:
+// matchTooHigh is broken if the leader counts an entry for a follower that has accepted nothing as far:
 //
 //	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1    the highest that is accepted
 //	progress         peer=2 match=6
-var MatchTooHigh = &Rule{
+var matchTooHigh = &Rule{
 	Rule: rule.Rule{
 		Name: "match-too-high", Part: ProgressPart,
 		Title: "count only what a follower has accepted",

@@ -110,13 +110,13 @@ func PartsOfCrash(last *recent.Line) []Part {
 	return []Part{PanicPart, part}
 }
 
-// WaitsWhileLocked is broken if a node serves nobody until one of its own calls fails:
+// waitsWhileLocked is broken if a node serves nobody until one of its own calls fails:
 //
 //	10:00:01 sending message  peer=3 type=AppendEntries
 //	10:00:02 received message peer=2 type=RequestVote
 //	10:00:05 send failed      peer=3
 //	10:00:05 sending message  peer=2 type=RequestVoteReply
-var WaitsWhileLocked = &Rule{
+var waitsWhileLocked = &Rule{
 	Rule: *testfail.WaitsLocked,
 	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findLockedWait),
 		Says: "{Node} answered nobody{elapsed}, until its call to {peer} failed"},

@@ -47,8 +47,8 @@ func (c *Claim) quotes(fits func(*recent.Line) bool) bool {
 // mostParts is how many parts of a program a cause may leave open. With more, it says no more than the step at which writes stop.
 const mostParts = 2
 
-// Admit returns a claim if its premises hold, another one that explains the same lines better, or nil.
-func (s *Symptom) Admit(c *Claim) *Claim {
+// admit returns a claim if its premises hold, another one that explains the same lines better, or nil.
+func (s *Symptom) admit(c *Claim) *Claim {
 	if !c.hasLoggedValues() || !c.hasCertainPairs() || s.refutes(c) || s.isUnrelated(c) {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (s *Symptom) Admit(c *Claim) *Claim {
 		return earlier
 	}
 	if s.blamesFailingHandler(c) {
-		return s.Test(RequestFails)
+		return s.Test(requestFails)
 	}
 	c = cmp.Or(s.findHang(c), s.findBacklog(c), c)
 	if s.followsCrash(c) {
@@ -77,7 +77,7 @@ func (s *Symptom) AdmitsCause(f *Finding) bool {
 	if c.Rule != nil {
 		f.Parts = []Part{c.Rule.Part}
 	}
-	return s.Admit(c) == c
+	return s.admit(c) == c
 }
 
 // HasPremises reports whether [Symptom.AdmitsCause] can refuse a cause.
@@ -110,7 +110,7 @@ func (s *Symptom) Test(r *Rule) *Claim {
 	if f.Parts == nil {
 		f.Parts = []Part{r.Part}
 	}
-	return s.Admit(&Claim{Rule: r, Finding: f})
+	return s.admit(&Claim{Rule: r, Finding: f})
 }
 
 // hasLoggedValues reports whether each number that a claim compares, states or has computed comes from the logs.
@@ -141,7 +141,7 @@ func (c *Claim) hasCertainPairs() bool {
 // refutes reports whether a claim rests on send errors that no longer hold, or that show something else.
 func (s *Symptom) refutes(c *Claim) bool {
 	isUnreached := slices.Contains(causesOfNoContact, c.Cause)
-	isOfCodec := c.Rule == MessageUnsendable || c.Cause == causes.Undecodable
+	isOfCodec := c.Rule == messageUnsendable || c.Cause == causes.Undecodable
 
 	isFailure := func(l *recent.Line) bool { return l.Kind == model.SendFailed }
 	stands := func(l *recent.Line) bool {
@@ -167,7 +167,7 @@ func (s *Symptom) isUnrelated(c *Claim) bool {
 
 	hasLines := c.quotes(func(*recent.Line) bool { return true })
 	isLater := s.IsOver() && hasLines && !c.quotes(func(l *recent.Line) bool { return l.At <= s.Until })
-	isOfUnneededRequest := c.Rule == RequestFails && c.quotes(s.isOffWritePath)
+	isOfUnneededRequest := c.Rule == requestFails && c.quotes(s.isOffWritePath)
 	return isLater || isOfUnneededRequest || s.isBystander(c)
 }
 

@@ -51,7 +51,7 @@ func TestOnlyLoggedAndCertainLinesAccuse(t *testing.T) {
 		"another field":    {Finding{Lines: []Mark{mark(&recent.Line{Type: model.MsgApp, Commit: unknown}, "")}}, true},
 		"a guessed reply":  {Finding{Lines: []Mark{mark(&recent.Line{HasGuessedReply: true}, "")}}, false},
 	} {
-		if isAdmitted := s.Admit(&Claim{Rule: SlowBackOff, Finding: &c.Finding}) != nil; isAdmitted != c.isAdmitted {
+		if isAdmitted := s.admit(&Claim{Rule: SlowBackOff, Finding: &c.Finding}) != nil; isAdmitted != c.isAdmitted {
 			t.Errorf("%s: admitted is %t", name, isAdmitted)
 		}
 	}
@@ -61,7 +61,7 @@ func TestCauseDoesNotFollowItsSymptom(t *testing.T) {
 	s := &Symptom{Log: &recent.Log{}, Until: 5 * time.Second, HasCrash: func(*Finding) bool { return false }}
 	for at, want := range map[time.Duration]bool{4 * time.Second: true, 6 * time.Second: false} {
 		f := &Finding{Lines: []Mark{mark(&recent.Line{At: at}, "")}}
-		if isAdmitted := s.Admit(&Claim{Rule: SlowBackOff, Finding: f}) != nil; isAdmitted != want {
+		if isAdmitted := s.admit(&Claim{Rule: SlowBackOff, Finding: f}) != nil; isAdmitted != want {
 			t.Errorf("a line at %s: admitted is %t", at, isAdmitted)
 		}
 	}

@@ -42,12 +42,12 @@ func findRepeatedIndex(s *Symptom) *Finding {
 		mark(same[0], ""), expect(same[1], "should be %d", last.Index+1))
 }
 
-// WrongEntryTerm is broken where new entries have another term than the leader's appends:
+// wrongEntryTerm is broken where new entries have another term than the leader's appends:
 //
 //	sending message type=AppendEntries term=1
 //	proposed        index=1 term=2
 //	sending message type=AppendEntries term=1
-var WrongEntryTerm = &Rule{
+var wrongEntryTerm = &Rule{
 	Rule: rule.Rule{
 		Name: "wrong-entry-term", Part: ProposePart, IsMust: true,
 		Title: "give a new entry the current term",
@@ -115,12 +115,12 @@ func findRefusedCommands(s *Symptom) *Finding {
 		mark(lines.Before(last).Sent(recent.FromLeader...).Last(), "it leads"), mark(last, "")).in(ProposePart, ClientPart)
 }
 
-// ProposalStuck is broken if writes reach the leader, and no longer become entries:
+// proposalStuck is broken if writes reach the leader, and no longer become entries:
 //
 //	proposing
 //	sending message type=AppendEntries entries=0
 //	proposal failed error=timeout
-var ProposalStuck = &Rule{
+var proposalStuck = &Rule{
 	Rule: rule.Rule{
 		Name: "proposal-stuck", Part: ProposePart,
 		Title: "append each command that is not refused",
@@ -151,12 +151,12 @@ func findStuckProposals(s *Symptom) *Finding {
 		mark(writes[0], `no "proposed" follows`), mark(writes.Last(), "")).in(ProposePart, HangPart)
 }
 
-// ClientNotTold is broken if a write commits, and its client waits in vain:
+// clientNotTold is broken if a write commits, and its client waits in vain:
 //
 //	committed       commit=7
 //	applied         index=7
 //	proposal failed index=7 error=timeout
-var ClientNotTold = &Rule{
+var clientNotTold = &Rule{
 	Rule: rule.Rule{
 		Name: "client-not-told", Part: ClientPart, Cause: causes.WaiterNotNotified,
 		Title: "give each client the result of its write",

@@ -170,20 +170,20 @@ var Traced = []*Rule{
 // it was given has been checked.
 var InOrderOfCause = []*Rule{
 	// What happened to a node, or to its messages, may break any later rule.
-	LogLost, Panic, WaitsWhileLocked, LoopBlocked, MessageChanged, MessageUnsendable, WrongRequestTerm, OldTermKept, TermIgnored,
+	LogLost, Panic, waitsWhileLocked, LoopBlocked, MessageChanged, messageUnsendable, wrongRequestTerm, OldTermKept, TermIgnored,
 	CommitUnacknowledged,
 
 	// The path of a write.
-	WaitsForAll, NoHeartbeat, WrongIndex, WrongEntryTerm, CommandRefused, ProposalStuck,
-	SnapshotRepeated, NoInstall,
-	MatchTooHigh, PrevIsNext, WrongPrevTerm, SentBeyondLog, WrongLastEntry, RequestFails,
-	WrongReplyTerm, SlowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,
-	EntriesWithheld, AckNotCounted, NextNotAdvanced, NoCommit,
+	waitsForAll, NoHeartbeat, WrongIndex, wrongEntryTerm, CommandRefused, proposalStuck,
+	snapshotRepeated, NoInstall,
+	matchTooHigh, prevIsNext, WrongPrevTerm, SentBeyondLog, WrongLastEntry, requestFails,
+	WrongReplyTerm, slowResponse, NoResponse, MatchRejected, NoBackOff, SlowBackOff,
+	EntriesWithheld, AckNotCounted, nextNotAdvanced, NoCommit,
 	WrongLeaderCommit, CommitNotLearned,
-	ApplyAgain, NoApply, ClientNotTold,
+	ApplyAgain, NoApply, clientNotTold,
 
 	// Followers that cannot use a leader's appends also campaign against it, so the elections come last.
 	ConfNotApplied, NoVoters, NoAdvance, NoTick, NeverStepped,
-	NoVoteRequest, VoteCallExpires, HastyCampaign, WinUnused, VoteRefused, NoNewTerm, NoCampaign,
+	NoVoteRequest, voteCallExpires, HastyCampaign, WinUnused, VoteRefused, NoNewTerm, NoCampaign,
 	NeedlessStepDown, LeaderCampaigns, NeedlessElection, SilentLeader, SplitVotes,
 }

@@ -56,11 +56,11 @@ func (k *link) explains(wrong, rejected recent.Lines) bool {
 	return isMost(wrong, rejected) || !hasWorked && len(wrong) > 0 && wrong[0] == rejected[0]
 }
 
-// PrevIsNext is broken if an append names the entry that it carries as the one before it:
+// prevIsNext is broken if an append names the entry that it carries as the one before it:
 //
 //	progress        peer=2 match=0 next=1
 //	sending message peer=2 type=AppendEntries prev_log_index=1 entries=1
-var PrevIsNext = &Rule{
+var prevIsNext = &Rule{
 	Rule: rule.Rule{
 		Name: "prev-is-next", Part: SendPart, Cause: causes.Rejected,
 		Title: "send the index before nextIndex as prevLogIndex",
@@ -204,11 +204,11 @@ func findSendsBeyondLog(k *link) *Finding {
 		expect(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
 }
 
-// WrongRequestTerm is broken if a leader's appends have another term than the one that it has won:
+// wrongRequestTerm is broken if a leader's appends have another term than the one that it has won:
 //
 //	sending message type=RequestVote term=7
 //	sending message type=AppendEntries term=6
-var WrongRequestTerm = &Rule{
+var wrongRequestTerm = &Rule{
 	Rule: rule.Rule{
 		Name: "wrong-request-term", Part: SendPart, Cause: causes.TermMismatch,
 		Title: "send the current term",

@@ -117,11 +117,11 @@ func (k *link) hasCommitted(snapshot *recent.Line) bool {
 	return !hasStarted || start.I < commit.I || int64(start.Event().Last) >= snapshot.Index
 }
 
-// SnapshotRepeated is broken if the leader sends a snapshot again that the follower has applied:
+// snapshotRepeated is broken if the leader sends a snapshot again that the follower has applied:
 //
 //	node2.log  applied         index=20
 //	node1.log  sending message peer=2 type=InstallSnapshot last_included_index=20
-var SnapshotRepeated = &Rule{
+var snapshotRepeated = &Rule{
 	Rule: rule.Rule{
 		Name: "snapshot-repeated", Part: SnapshotPart, Cause: causes.SnapshotLoop,
 		Title: "go on after an installed snapshot",

@@ -33,10 +33,10 @@ var MessageChanged = &Rule{
 		OnLibrary: "Check the transport's encoding and decoding: serialise the whole message instead of copying some fields"},
 }
 
-// MessageUnsendable is broken if sends fail with an error that no network causes:
+// messageUnsendable is broken if sends fail with an error that no network causes:
 //
 //	send failed peer=2 type=AppendEntries error="NotSerializableException: LogEntry"
-var MessageUnsendable = &Rule{
+var messageUnsendable = &Rule{
 	Rule: rule.Rule{
 		Name: "message-unsendable", Part: TransportPart, Cause: causes.Undecodable,
 		Title: "encode and decode every message",
@@ -70,17 +70,17 @@ func findUnsendable(s *Symptom) *Finding {
 
 var brokenConnection = regexp.MustCompile(`(?i)\bEOF|connect|broken pipe|time(d )?out|closed|reset`)
 
-// RequestFails is broken if a running peer keeps answering requests with an error:
+// requestFails is broken if a running peer keeps answering requests with an error:
 //
 //	send failed peer=2 type=AppendEntries error="HTTP 413 Payload Too Large"
-var RequestFails = &Rule{
+var requestFails = &Rule{
 	Rule: rule.Rule{
 		Name: "request-fails", Part: TransportPart,
 		Title: "handle each request without an error",
 		Says:  "{Node} answered {count} requests from {sender} with an error",
 		Step:  "Find where that node returns the quoted error, and check the values of the request that it fails on",
 	},
-	InLogs: &LogTest{Explains: Elected | Steady | Replicated, Find: findErrorReplies, Requires: []*Rule{MessageUnsendable, WrongLastEntry},
+	InLogs: &LogTest{Explains: Elected | Steady | Replicated, Find: findErrorReplies, Requires: []*Rule{messageUnsendable, WrongLastEntry},
 		OnLibrary: "Find where that node returns the quoted error, between its server and the library"},
 }
 

@@ -172,12 +172,12 @@ func isUpToDate(s *Symptom, q *recent.Line, run recent.Lines) bool {
 // hasRunningMajority reports whether enough voters run to elect a leader. Otherwise no rule of elections is why there is none.
 func (s *Symptom) hasRunningMajority() bool { return len(s.Running()) >= s.Majority() }
 
-// VoteCallExpires is broken where a candidate gives up its calls before the voter has responded:
+// voteCallExpires is broken where a candidate gives up its calls before the voter has responded:
 //
 //	10:00:01.000 node1.log  sending message peer=2 type=RequestVote term=4
 //	10:00:01.004 node1.log  send failed     peer=2 error="deadline exceeded"
 //	10:00:01.009 node2.log  sending message peer=1 type=RequestVoteReply term=4 granted=true
-var VoteCallExpires = &Rule{
+var voteCallExpires = &Rule{
 	Rule: rule.Rule{
 		Name: "vote-call-expires", Part: TransportPart,
 		Title: "wait long enough for a vote",

@@ -12,12 +12,12 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// WaitsForAll is broken where a node has a majority, and acts only when its call to another peer ends:
+// waitsForAll is broken where a node has a majority, and acts only when its call to another peer ends:
 //
 //	10:00:01 received message peer=2 type=AppendEntriesReply success=true
 //	10:00:13 send failed      peer=3
 //	10:00:13 committed        commit=7
-var WaitsForAll = &Rule{
+var waitsForAll = &Rule{
 	Rule: rule.Rule{
 		Name: "waits-for-all", Part: SendPart,
 		Title: "wait for a majority, and not for every peer",

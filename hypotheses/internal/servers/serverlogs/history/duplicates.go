@@ -49,7 +49,7 @@ func isAliveDuring(a, b *timeline.Speaker) bool {
 
 	slices.Sort(starts)
 	isAliveAt := func(at model.Stamp) bool {
-		return writesBetween(a, at-aliveWithin, at) && writesBetween(a, at, at+aliveWithin) && !IsNear(starts, at+aliveWithin/2, aliveWithin/2)
+		return writesBetween(a, at-aliveWithin, at) && writesBetween(a, at, at+aliveWithin) && !isNear(starts, at+aliveWithin/2, aliveWithin/2)
 	}
 	return slices.ContainsFunc(b.Spans, func(s timeline.Span) bool { return isAliveAt(s.From) || isAliveAt(s.To) }) ||
 		slices.ContainsFunc(b.Seen, func(s timeline.Sighting) bool { return isAliveAt(s.Time) })

@@ -30,7 +30,7 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 				isAdded[f.About] = true
 				visit(model.KindMemberAdded, f, f.About)
 			}
-		case h.beginsRetirement(f) && !h.IsDuringStartup(f):
+		case h.beginsRetirement(f) && !h.isDuringStartup(f):
 			isAdded[f.About] = false
 			visit(model.KindMemberRetired, f, f.About)
 		case f.Sign == model.Maintenance && f.What() != "" && !h.isDuringFirstStart(f):
@@ -44,7 +44,7 @@ func (h *History) EachRoutineEvent(visit func(kind string, f *Fact, m *Member)) 
 }
 
 func (h *History) isCleanShutdown(stop *Fact) bool {
-	return stop == h.FinalStop[stop.By.Index] || h.IsPlannedStop(stop.By, stop.At)
+	return stop == h.FinalStop[stop.By.Index] || h.isPlannedStop(stop.By, stop.At)
 }
 
 func (h *History) beginsRetirement(f *Fact) bool {
@@ -61,7 +61,7 @@ func (h *History) isDuringFirstStart(f *Fact) bool {
 // hasRunBefore reports whether the logs show that a member was running before the given start.
 func (h *History) hasRunBefore(start *Fact) bool {
 	m := start.By
-	if h.Runs[m.Index][0] != start || h.IsPlannedStop(m, start.At) || h.IsUnplannedRestart(start) {
+	if h.Runs[m.Index][0] != start || h.isPlannedStop(m, start.At) || h.IsUnplannedRestart(start) {
 		return true
 	}
 

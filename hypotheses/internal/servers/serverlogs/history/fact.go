@@ -123,8 +123,8 @@ func (f *Fact) IsFirstStart() bool {
 	return f.Has(model.HasTerm|model.HasLast) && f.Term == 0 && f.Last == 0
 }
 
-// NamesLostLeader reports whether the line identifies the leader that its node lost, which proves that there was one.
-func (f *Fact) NamesLostLeader() bool {
+// namesLostLeader reports whether the line identifies the leader that its node lost, which proves that there was one.
+func (f *Fact) namesLostLeader() bool {
 	return f.Sign == model.LeaderLost && f.IsAboutPeer()
 }
 

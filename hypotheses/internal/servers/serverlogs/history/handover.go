@@ -22,7 +22,7 @@ func (l *Leadership) isBeforeLastChange(f *Fact) bool {
 		return false
 	}
 	isWinnersCampaign := c.New == f.By && f.HasSign(model.CampaignBegun, model.RoleTaken, model.VoteAsked)
-	return isWinnersCampaign || f.NamesLostLeader() && f.About != c.New
+	return isWinnersCampaign || f.namesLostLeader() && f.About != c.New
 }
 
 // isOutdated reports whether a line shortly after the last leader change has an older term. A lower term long afterwards

@@ -9,7 +9,7 @@ import (
 
 // ShowsHealth reports whether a line shows that something works: a leader, a connection, a served client.
 func (f *Fact) ShowsHealth() bool {
-	return f.ShowsLeader() || IsRecovery[f.Sign] && f.Sign != model.StartedUp
+	return f.ShowsLeader() || isRecovery[f.Sign] && f.Sign != model.StartedUp
 }
 
 // IsHealthyAfter reports whether the line of m at pos is followed by a sign of health in its log or by a leader
@@ -40,7 +40,7 @@ func (f *Fact) IsReady() bool { return f.Condition() == "ready" }
 func (h *History) ShowsStateBefore(at model.Stamp) bool {
 	isErrorFree := slices.ContainsFunc(h.Members, func(m *Member) bool { return m.FirstLineAt() < at-h.Timeouts(LongQuiet) })
 	for _, f := range Between(h.Facts, -Forever, at) {
-		if f.ShowsLeader() && !IsError[f.Sign] || f.NamesLostLeader() {
+		if f.ShowsLeader() && !IsError[f.Sign] || f.namesLostLeader() {
 			return true
 		}
 		isErrorFree = isErrorFree && (f.At == at || !IsError[f.Sign])

@@ -153,7 +153,7 @@ func buildHistory(e *Evidence) *History {
 			switch {
 			case f.ShowsLeader():
 				h.KnewLeaderAt[m.Index] = append(h.KnewLeaderAt[m.Index], f.At)
-			case f.NamesLostLeader():
+			case f.namesLostLeader():
 				h.KnewLeaderAt[m.Index] = append(h.KnewLeaderAt[m.Index], f.At-e.Timeout) // until then
 			}
 

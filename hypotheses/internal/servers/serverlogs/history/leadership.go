@@ -221,7 +221,7 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 	case l.Leader != nil:
 	case f.Sign == model.QuorumLost:
 		l.Leader = m // only a leader logs this
-	case f.NamesLostLeader():
+	case f.namesLostLeader():
 		l.Leader, l.HasKnownLeader = f.About, true
 		h.FirstLeaderAt = min(h.FirstLeaderAt, f.At-h.Timeout)
 	}
@@ -243,7 +243,7 @@ func (h *History) beginLeaderless(l *Leadership, f *Fact) {
 
 	if m == l.Leader || leaderless >= h.Quorum(l.Group) {
 		l.OpenOutage = &Span{From: f.At, To: Forever, First: f, Group: l.Group, OldLeader: l.Leader,
-			IsUnplanned: !h.IsPlannedHandover(l, f.At), Deposer: h.findDeposer(l, f)}
+			IsUnplanned: !h.isPlannedHandover(l, f.At), Deposer: h.findDeposer(l, f)}
 		for _, n := range h.Members { // backdate the outage to when a follower lost the leader, if that was down then
 			if s := l.OpenLeaderless[n]; s != nil && s.From < l.OpenOutage.From && h.isDownSince(l.Leader, s.From, f.At) {
 				l.OpenOutage.From, l.OpenOutage.First = s.From, s.First
@@ -348,7 +348,7 @@ func (l *Leadership) endLeaderless(m *Member, f *Fact) {
 // addChange records that leader leads from f on, and classifies the change.
 func (h *History) addChange(l *Leadership, f *Fact, leader *Member) {
 	h.FirstLeaderAt = min(h.FirstLeaderAt, f.At)
-	c := &LeaderChange{At: f.At, IsPlanned: h.IsPlannedHandover(l, f.At), Line: f, Group: l.Group, Old: l.Leader, New: leader}
+	c := &LeaderChange{At: f.At, IsPlanned: h.isPlannedHandover(l, f.At), Line: f, Group: l.Group, Old: l.Leader, New: leader}
 	if f.hasNonzeroTerm() {
 		c.Term = f.Term
 		if old := l.LeaderOfTerm[f.Term]; old != nil && old != leader {
@@ -361,7 +361,7 @@ func (h *History) addChange(l *Leadership, f *Fact, leader *Member) {
 	h.recordOutageBefore(l, c)
 	if last := l.LastChange(); last != nil && c.Old != leader && !c.IsUnplanned {
 		// A rolling restart may be quick. A leader that stops without a transfer is replaced a whole election later.
-		isRestart := h.isStoppingAt(c.Old, f.At) || h.IsPlannedStop(c.Old, f.At)
+		isRestart := h.isStoppingAt(c.Old, f.At) || h.isPlannedStop(c.Old, f.At)
 		c.IsRapid = f.At-last.At < h.Timeouts(Missed) && !isRestart
 		if !h.HasStamps {
 			// The interval is unknown, so repeated changes count, and one requested transfer does not.
@@ -513,7 +513,7 @@ func (h *History) markLateLoss(l *Leadership, f *Fact) {
 	if !wasUnaware || c.IsUnplanned {
 		return
 	}
-	if c.At-l.transferAt < h.Timeouts(Missed) || h.IsPlannedStop(c.Old, c.At) || h.isStoppingAt(f.By, f.At) {
+	if c.At-l.transferAt < h.Timeouts(Missed) || h.isPlannedStop(c.Old, c.At) || h.isStoppingAt(f.By, f.At) {
 		return // a transfer or a clean shutdown explains the line
 	}
 
@@ -522,9 +522,9 @@ func (h *History) markLateLoss(l *Leadership, f *Fact) {
 	h.addOutage(l, &Span{From: c.At - h.Timeout, To: c.At, First: c.Line, Last: c.Line, Group: l.Group, OldLeader: c.Old, IsUnplanned: true})
 }
 
-// IsPlannedHandover reports whether a transfer or a clean shutdown explains a leader change at the given time.
-func (h *History) IsPlannedHandover(l *Leadership, at model.Stamp) bool {
-	if at-l.transferAt < h.Timeouts(Missed) || h.IsPlannedStop(l.Leader, at) {
+// isPlannedHandover reports whether a transfer or a clean shutdown explains a leader change at the given time.
+func (h *History) isPlannedHandover(l *Leadership, at model.Stamp) bool {
+	if at-l.transferAt < h.Timeouts(Missed) || h.isPlannedStop(l.Leader, at) {
 		return true
 	}
 	if l.Leader == nil {

@@ -73,7 +73,7 @@ func (h *History) isAddition(f *Fact) bool {
 		slices.ContainsFunc(Between(h.FactsBy[f.By.Index], f.At-h.Timeouts(AtOnce), f.At), func(x *Fact) bool {
 			return x.Sign == model.Membership && x.Has(model.HasConfig)
 		})
-	return (isNew || f.Sign == model.MemberAdded) && !h.IsDuringStartup(f)
+	return (isNew || f.Sign == model.MemberAdded) && !h.isDuringStartup(f)
 }
 
 // evicted is the What of a removal that an operator forces on a group without a quorum.
@@ -94,9 +94,9 @@ func (h *History) IsRetired(m *Member, at model.Stamp) bool {
 	return s.From-h.Timeouts(Around) <= at && at <= s.To
 }
 
-// IsDuringStartup reports whether a line was logged before its process had known a leader for a while. Membership changes
+// isDuringStartup reports whether a line was logged before its process had known a leader for a while. Membership changes
 // logged then are replayed from the stored log, or bootstrap the cluster.
-func (h *History) IsDuringStartup(f *Fact) bool {
+func (h *History) isDuringStartup(f *Fact) bool {
 	runs := Between(h.Runs[f.By.Index], -Forever, f.At)
 	if len(runs) == 0 {
 		return false

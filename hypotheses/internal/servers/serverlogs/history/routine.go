@@ -9,7 +9,7 @@ import (
 
 // IsUnplannedRestart reports whether a run begins after one that did not end on purpose.
 func (h *History) IsUnplannedRestart(f *Fact) bool {
-	if !f.BeginsRun || f.IsFirstStart() || h.IsPlannedStop(f.By, f.At) {
+	if !f.BeginsRun || f.IsFirstStart() || h.isPlannedStop(f.By, f.At) {
 		return false
 	}
 
@@ -57,7 +57,7 @@ func (h *History) IsRoutine(f *Fact) bool {
 		canBoundStartup := h.IsTimeoutKnown || f.At < h.firstServedAt[f.By.Index]
 		return canBoundStartup && h.IsStarting(f.By, f.At) && h.FindDeath(f.By) == nil
 	case f.Sign == model.StorageBroken:
-		return h.IsPlannedStop(f.By, f.At) && !f.StatesStorageFault() || f.Trouble == model.UnclearTrouble && h.isDuringStop(f)
+		return h.isPlannedStop(f.By, f.At) && !f.StatesStorageFault() || f.Trouble == model.UnclearTrouble && h.isDuringStop(f)
 	case IsFatal[f.Sign] || IsIdentity[f.Trouble]:
 		return false
 	}
@@ -73,16 +73,16 @@ func (h *History) IsRoutine(f *Fact) bool {
 	}
 
 	isStarting := h.IsStarting(f.By, f.At) && !(h.IsUndatedTail(f) && f.What() == model.OwnRequest)
-	if isStarting || h.IsPlannedStop(f.By, f.At) || h.asksStoppedVoter(f) {
+	if isStarting || h.isPlannedStop(f.By, f.At) || h.asksStoppedVoter(f) {
 		return true
 	}
-	return f.About != nil && (h.IsPlannedStop(f.About, f.At) || h.IsStarting(f.About, f.At) && !h.wasDownBeforeLog(f.About, f.At))
+	return f.About != nil && (h.isPlannedStop(f.About, f.At) || h.IsStarting(f.About, f.At) && !h.wasDownBeforeLog(f.About, f.At))
 }
 
 // asksStoppedVoter reports whether a vote request to an unnamed peer fails while another member is stopped on purpose.
 func (h *History) asksStoppedVoter(f *Fact) bool {
 	isUnnamed := f.Sign == model.LinkDown && f.What() == "vote" && f.PeerName() == ""
-	return isUnnamed && h.IsAligned && slices.ContainsFunc(h.Members, func(m *Member) bool { return h.IsPlannedStop(m, f.At) })
+	return isUnnamed && h.IsAligned && slices.ContainsFunc(h.Members, func(m *Member) bool { return h.isPlannedStop(m, f.At) })
 }
 
 // awaitsSecondVoter reports whether the leader of a cluster of one cannot reach the voter that it has added, which starts only

@@ -112,7 +112,7 @@ func (p *process) read(f *Fact) {
 	case f == p.ready:
 		f.BeginsRun, p.hasView = true, false
 		p.Runs[p.m.Index] = append(runs, f)
-	case f.Sign == model.ShuttingDown && !IsNear(p.fatal, f.At, p.Timeouts(2*Around)):
+	case f.Sign == model.ShuttingDown && !isNear(p.fatal, f.At, p.Timeouts(2*Around)):
 		p.endStopInHealthyRun(f.At)
 		if p.stop == nil {
 			p.stop = f
@@ -177,7 +177,7 @@ func (p *process) endStopInHealthyRun(until model.Stamp) {
 
 // looksPlanned reports whether a restart fits a rolling restart, as opposed to a crash loop or a cluster-wide failure.
 func (p *process) looksPlanned(at model.Stamp) bool {
-	return p.hasRunLong(p.m, at) && !IsNear(p.fatal, at, p.Timeouts(Missed)) && !p.isMajorityStart(at)
+	return p.hasRunLong(p.m, at) && !isNear(p.fatal, at, p.Timeouts(Missed)) && !p.isMajorityStart(at)
 }
 
 func (p *process) beginRun(f *Fact) {
@@ -300,14 +300,14 @@ func (h *History) findMissedSince(m *Member, start *Fact) model.Stamp {
 	return start.At
 }
 
-// IsNear reports whether a time in the sorted list differs from at by less than by.
-func IsNear(list []model.Stamp, at, by model.Stamp) bool {
+// isNear reports whether a time in the sorted list differs from at by less than by.
+func isNear(list []model.Stamp, at, by model.Stamp) bool {
 	i := sort.Search(len(list), func(i int) bool { return list[i] > at-by })
 	return i < len(list) && list[i] < at+by
 }
 
-// IsPlannedStop reports whether a member was stopped on purpose at a moment, and came back or was retired.
-func (h *History) IsPlannedStop(m *Member, at model.Stamp) bool {
+// isPlannedStop reports whether a member was stopped on purpose at a moment, and came back or was retired.
+func (h *History) isPlannedStop(m *Member, at model.Stamp) bool {
 	if m == nil {
 		return false
 	}

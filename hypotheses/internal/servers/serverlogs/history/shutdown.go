@@ -28,7 +28,7 @@ func (h *History) findShutdown(stops []model.Stamp) model.Stamp {
 
 	for _, at := range slices.Backward(stops) {
 		if slices.ContainsFunc(Between(h.Facts, at+h.Timeouts(Missed), begin), func(f *Fact) bool {
-			wasRunning := h.IsAligned && f.By.FirstLineAt() <= at && h.IsBeforeStop(f)
+			wasRunning := h.IsAligned && f.By.FirstLineAt() <= at && h.isBeforeStop(f)
 			outlivesOthers := h.IsTimeoutKnown && f.At > gone+h.Timeouts(Missed) && h.FinalStop[f.By.Index] == nil
 			isStranded := outlivesOthers && f.View == Leaderless
 			return wasRunning && (isStranded || f.At >= at+h.Timeouts(Quiet))
@@ -74,8 +74,8 @@ func (h *History) isStoppingAt(m *Member, at model.Stamp) bool {
 		WithSign(model.ShuttingDown))
 }
 
-// IsBeforeStop reports whether a line is too early to come from the last stop of its process.
-func (h *History) IsBeforeStop(f *Fact) bool {
+// isBeforeStop reports whether a line is too early to come from the last stop of its process.
+func (h *History) isBeforeStop(f *Fact) bool {
 	stop := h.FinalStop[f.By.Index]
 	return stop == nil || f.At < stop.At-h.Timeouts(Missed)
 }

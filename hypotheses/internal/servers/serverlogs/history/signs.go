@@ -2,8 +2,8 @@ package history
 
 import "github.com/raftdiag/raftdiag/model"
 
-// IsRecovery holds the signs that show the end of a failure.
-var IsRecovery = NewSet([]model.Sign{
+// isRecovery holds the signs that show the end of a failure.
+var isRecovery = NewSet([]model.Sign{
 	model.LinkUp, model.Serving, model.StartedUp, model.SnapshotApplied, model.QuotaCleared,
 })
 

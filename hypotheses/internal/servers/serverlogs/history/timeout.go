@@ -99,7 +99,7 @@ func (e *Evidence) measureTimeout() {
 		case f.ShowsLeader():
 			delete(justStarted, f.By)
 			delete(last, k)
-		case f.NamesLostLeader():
+		case f.namesLostLeader():
 			delete(justStarted, f.By) // its first campaign was logged just before this line
 		case f.Sign == model.CampaignBegun:
 			old, ok := last[k]

@@ -56,7 +56,7 @@ func (t *ExplainedIncident) findDownAtOnce(of []*history.Member) []*history.Memb
 // is merely silent, like that of a hung process, gives no absence.
 func (t *ExplainedIncident) findLoggedAbsence(m *history.Member) []absence {
 	a := absence{m, history.Forever, history.Forever}
-	for _, f := range slices.Concat(t.LinesMissing(m), t.Observe(dies, m), t.Observe(stops, m)) {
+	for _, f := range slices.Concat(t.LinesMissing(m), t.observe(dies, m), t.observe(stops, m)) {
 		a.from = min(a.from, f.At)
 	}
 

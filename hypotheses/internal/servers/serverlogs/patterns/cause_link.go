@@ -75,5 +75,5 @@ var linkCauses = []*Cause{
 }
 
 func hasWorkingLink(c *Incident, _ *history.Member) bool {
-	return len(c.Observe(allLinksWeak, nil)) == 0
+	return len(c.observe(allLinksWeak, nil)) == 0
 }

@@ -41,7 +41,7 @@ func areLinksShown(c *Incident, m *history.Member) bool {
 	if m == nil || c.FirstConnectedAt[m.Index] >= c.From {
 		return false
 	}
-	lost := c.Observe(logEnds, m)
+	lost := c.observe(logEnds, m)
 	return history.CountLines(lost) < history.Repeated && !slices.ContainsFunc(lost, (*history.Fact).IsConnectionLoss) ||
 		c.IsConnectedSince(m, lost[0].At)
 }

@@ -119,9 +119,9 @@ func (c *Incident) impliesDown(cause *Cause, m *history.Member) bool {
 	case causes.NodeDown:
 		return true
 	case causes.NodeRestart:
-		return len(c.Observe(refuses, m)) > 0
+		return len(c.observe(refuses, m)) > 0
 	case causes.ProcessPaused:
-		return len(c.Observe(logEnds, m)) > 0
+		return len(c.observe(logEnds, m)) > 0
 	}
 	return cause.blocksWrites && c.FindDeath(m) != nil
 }
@@ -129,7 +129,7 @@ func (c *Incident) impliesDown(cause *Cause, m *history.Member) bool {
 // campaignsWhileRefused reports whether a member takes part in elections while connections
 // to it are refused: its Raft node runs.
 func (c *Incident) campaignsWhileRefused(m *history.Member) bool {
-	refused := c.Observe(keepsRunning, m)
+	refused := c.observe(keepsRunning, m)
 	return len(refused) > 0 && len(history.Between(c.Campaigns[m.Index], refused[0].At, refused[len(refused)-1].End)) > 0
 }
 

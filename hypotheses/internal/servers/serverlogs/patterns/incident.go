@@ -280,8 +280,8 @@ func (c *Incident) hasFallenSilent(m *history.Member) bool {
 		slices.ContainsFunc(c.Errors, func(f *history.Fact) bool { return f.Sign == model.QuorumLost && f.By != m })
 }
 
-// OwnLines returns the matching errors that m logged, or those of all members if m is nil.
-func (c *Incident) OwnLines(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
+// ownLines returns the matching errors that m logged, or those of all members if m is nil.
+func (c *Incident) ownLines(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
 	list := c.Errors
 	if m != nil {
 		list = c.errorsBy[m.Index]

@@ -17,8 +17,8 @@ type observationKey struct {
 	m *history.Member
 }
 
-// Observe returns the lines that show an observation for m. Results are cached.
-func (c *Incident) Observe(o *observation, m *history.Member) []*history.Fact {
+// observe returns the lines that show an observation for m. Results are cached.
+func (c *Incident) observe(o *observation, m *history.Member) []*history.Fact {
 	k := observationKey{o, m}
 	list, ok := c.observed[k]
 	if !ok {
@@ -31,14 +31,14 @@ func (c *Incident) Observe(o *observation, m *history.Member) []*history.Fact {
 // observeOwnSign matches the lines of a member that have one of the signs.
 func observeOwnSign(text string, list ...model.Sign) *observation {
 	match := history.WithSign(list...)
-	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.OwnLines(m, match) }}
+	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.ownLines(m, match) }}
 }
 
 // observeOwnError matches a member's storage failures and crashes that have one of the error classes.
 func observeOwnError(text string, list ...model.Trouble) *observation {
 	is := history.NewSet(list)
 	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact {
-		return c.OwnLines(m, func(f *history.Fact) bool { return f.HasSign(model.StorageBroken, model.Died) && is[f.Trouble] })
+		return c.ownLines(m, func(f *history.Fact) bool { return f.HasSign(model.StorageBroken, model.Died) && is[f.Trouble] })
 	}}
 }
 
@@ -51,7 +51,7 @@ func observeLinkError(text string, classes ...model.Trouble) *observation {
 // repeated matches if o occurs at least [history.Repeated] separate times.
 func repeated(o *observation) *observation {
 	return &observation{o.text + ", repeatedly", func(c *Incident, m *history.Member) []*history.Fact {
-		list := c.Observe(o, m)
+		list := c.observe(o, m)
 		if history.CountEvents(list, c.Timeouts(history.AtOnce)) < history.Repeated {
 			return nil
 		}

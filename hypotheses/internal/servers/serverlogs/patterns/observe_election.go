@@ -32,7 +32,7 @@ var (
 	knowsNoPeers    = observeBarred("its configuration is empty", "no known peers")
 	staysBehind     = &observation{"it keeps rejecting the same entry", seeStaysBehind}
 	rejectsEntry    = &observation{"it rejects an entry", func(c *Incident, m *history.Member) []*history.Fact {
-		list := c.Observe(staysBehind, m)
+		list := c.observe(staysBehind, m)
 		if history.CountLines(list) == 1 && list[0].Has(model.HasLast) && list[0].Last <= 1 {
 			return nil // a leader probes each new follower
 		}
@@ -44,7 +44,7 @@ var (
 			return f.Sign == model.SnapshotSendFailed && f.Trouble != model.Refused && !isRetry
 		}
 		// Some lines do not name the recipient.
-		return append(c.linesAbout(m, match), c.OwnLines(m, func(f *history.Fact) bool { return f.About == nil && match(f) })...)
+		return append(c.linesAbout(m, match), c.ownLines(m, func(f *history.Fact) bool { return f.About == nil && match(f) })...)
 	}}
 	receivesSnapshot = &observation{"it receives a snapshot", seeSnapshots}
 )
@@ -52,7 +52,7 @@ var (
 // observeBarred matches a member that may not campaign for one of the given reasons.
 func observeBarred(text string, reasons ...string) *observation {
 	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact {
-		return generic.Filter(c.Observe(barred, m), func(f *history.Fact) bool { return slices.Contains(reasons, f.What()) })
+		return generic.Filter(c.observe(barred, m), func(f *history.Fact) bool { return slices.Contains(reasons, f.What()) })
 	}}
 }
 
@@ -81,7 +81,7 @@ func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 		campaigns = nil
 	}
 
-	campaigns = append(campaigns, c.OwnLines(m, func(f *history.Fact) bool {
+	campaigns = append(campaigns, c.ownLines(m, func(f *history.Fact) bool {
 		return f.Sign == model.QuorumLost && !c.LateLosses[f] && !c.isLeaderFoundSoon(f)
 	})...)
 	for _, f := range history.Between(c.FactsBy[m.Index], c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around)) {
@@ -101,7 +101,7 @@ func (c *Incident) isLeaderFoundSoon(f *history.Fact) bool {
 
 // seeFailedRequests finds failed requests. It ignores the single "no leader" line that a process logs during startup.
 func seeFailedRequests(c *Incident, m *history.Member) []*history.Fact {
-	list := c.OwnLines(m, history.WithSign(model.NoLeaderKnown, model.RequestFailed))
+	list := c.ownLines(m, history.WithSign(model.NoLeaderKnown, model.RequestFailed))
 	isSingleNotice := history.CountLines(list) == 1 && list[0].Sign == model.NoLeaderKnown
 	if isSingleNotice && m != nil && len(c.Runs[m.Index]) > 0 && len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0 {
 		return nil
@@ -163,7 +163,7 @@ func haveSeveralCandidates(run map[model.Term]*history.Fact) bool {
 }
 
 func seeWinThenQuorumLoss(c *Incident, m *history.Member) []*history.Fact {
-	return generic.Filter(c.OwnLines(m, history.WithSign(model.QuorumLost)), func(f *history.Fact) bool {
+	return generic.Filter(c.ownLines(m, history.WithSign(model.QuorumLost)), func(f *history.Fact) bool {
 		return slices.ContainsFunc(c.ChangesBetween(f.At-c.Timeouts(history.Missed)+1, f.At-1), func(x *history.LeaderChange) bool {
 			return x.New == f.By && (x.Old != nil || len(c.Runs[f.By.Index]) == 0) // a new cluster's first leader got timely responses
 		})
@@ -175,7 +175,7 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 
-	list := c.OwnLines(m, history.WithSign(model.QuorumLost))
+	list := c.ownLines(m, history.WithSign(model.QuorumLost))
 	var out []*history.Fact
 	for i := 1; i < len(list); i++ {
 		a, b := list[i-1], list[i]
@@ -217,10 +217,10 @@ func seeDeposing(c *Incident, m *history.Member) []*history.Fact {
 
 // seeYielding finds a member that steps down on seeing a higher term, and never reports a lost quorum.
 func seeYielding(c *Incident, m *history.Member) []*history.Fact {
-	if m == nil || len(c.OwnLines(m, history.WithSign(model.QuorumLost))) > 0 {
+	if m == nil || len(c.ownLines(m, history.WithSign(model.QuorumLost))) > 0 {
 		return nil
 	}
-	return c.OwnLines(m, func(f *history.Fact) bool {
+	return c.ownLines(m, func(f *history.Fact) bool {
 		return f.Sign == model.HigherTermSeen &&
 			slices.ContainsFunc(history.Between(c.FactsBy[m.Index], f.At, f.At+c.Timeouts(history.AtOnce)), func(x *history.Fact) bool {
 				return x.Seq > f.Seq && x.View == history.Yields
@@ -257,7 +257,7 @@ func seeRival(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 
-	rivals := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == model.VotedAlready && !c.HasLeaderSince(f.At) })
+	rivals := c.ownLines(m, func(f *history.Fact) bool { return f.What() == model.VotedAlready && !c.HasLeaderSince(f.At) })
 	campaigns := history.CountLines(history.Between(c.Campaigns[m.Index], c.From, c.To))
 	if float64(history.CountLines(rivals)) <= history.ChanceShare*float64(campaigns) {
 		return nil
@@ -275,7 +275,7 @@ func seeStaysBehind(c *Incident, m *history.Member) []*history.Fact {
 	var most []*history.Fact
 	refusals := append(c.linesAbout(m, func(f *history.Fact) bool {
 		return f.Sign == model.AppendRefused && !f.IsOwnRefusal()
-	}), c.OwnLines(m, (*history.Fact).IsOwnRefusal)...)
+	}), c.ownLines(m, (*history.Fact).IsOwnRefusal)...)
 
 	for _, f := range refusals {
 		k := entry{f.Group, f.Index}
@@ -298,7 +298,7 @@ func seeSnapshots(c *Incident, m *history.Member) []*history.Fact {
 
 	by, lines := map[kind][]*history.Fact{}, map[kind]int{}
 	var most kind
-	for _, f := range c.OwnLines(m, history.WithSign(model.SnapshotArrived, model.SnapshotApplied)) {
+	for _, f := range c.ownLines(m, history.WithSign(model.SnapshotArrived, model.SnapshotApplied)) {
 		k := kind{f.Group, f.Sign, f.Set}
 		by[k] = append(by[k], f)
 		lines[k] += f.Times

@@ -30,7 +30,7 @@ var (
 	hearsSuccessor = &observation{"it learns of its successor immediately, although it cannot reach any peer", seeSuccessor}
 	leftBehind     = &observation{"the others elected a new leader, and it learned of that late",
 		func(c *Incident, m *history.Member) []*history.Fact {
-			return c.OwnLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
+			return c.ownLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
 		}}
 	splits = &observation{"all links between two parts of the cluster fail together, while those within each part keep working",
 		seeSplit}
@@ -41,7 +41,7 @@ var (
 	badTLS       = observeIdentity("certificate verification fails", model.TLSExpired,
 		model.TLSAuthority, model.TLSHost, model.TLSOther)
 	failsHandshakes = &observation{"TLS handshakes with it fail, for peers or clients", func(c *Incident, m *history.Member) []*history.Fact {
-		own := c.OwnLines(m, func(f *history.Fact) bool { return f.What() == model.AnyCaller })
+		own := c.ownLines(m, func(f *history.Fact) bool { return f.What() == model.AnyCaller })
 		if len(own) > 0 && slices.ContainsFunc(c.Errors, func(f *history.Fact) bool {
 			return f.HasTrouble(model.Refused, model.TimedOut, model.NoRoute, model.NameUnknown)
 		}) {
@@ -82,7 +82,7 @@ func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
 
 	var list []*history.Fact
 	for peer := range misses {
-		list = append(list, c.OwnLines(peer, func(f *history.Fact) bool {
+		list = append(list, c.ownLines(peer, func(f *history.Fact) bool {
 			return history.IsRefusal[f.Sign] && f.Trouble == model.PeerMismatch && f.About == f.By
 		})...)
 	}
@@ -95,7 +95,7 @@ func seeLoopback(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || !hasAddress(m, netip.Addr.IsLoopback) || hasAddress(m, netip.Addr.IsGlobalUnicast) {
 		return nil
 	}
-	return generic.Filter(c.Observe(refuses, m), func(f *history.Fact) bool {
+	return generic.Filter(c.observe(refuses, m), func(f *history.Fact) bool {
 		return hasAddress(f.By, netip.Addr.IsGlobalUnicast) && !hasAddress(f.By, netip.Addr.IsLoopback)
 	})
 }
@@ -119,12 +119,12 @@ func seeCutOff(c *Incident, m *history.Member) []*history.Fact {
 }
 
 func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
-	if !c.IsStillIsolated(m) || len(c.Runs[m.Index]) == 0 {
+	if !c.isStillIsolated(m) || len(c.Runs[m.Index]) == 0 {
 		return nil
 	}
 
 	start := c.Runs[m.Index][len(c.Runs[m.Index])-1].At
-	lost := history.Between(c.Observe(cutOff, m), start, history.Forever)
+	lost := history.Between(c.observe(cutOff, m), start, history.Forever)
 	if len(lost) == 0 || c.KnowsLeaderSince(m, start) {
 		return nil
 	}
@@ -141,10 +141,10 @@ func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
 
 // seeClosingSince ignores connections that a restart closed, since a restart is also when addresses change.
 func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
-	if len(c.Observe(neverJoins, m)) > 0 {
+	if len(c.observe(neverJoins, m)) > 0 {
 		return nil
 	}
-	return c.Observe(closes, m)
+	return c.observe(closes, m)
 }
 
 func seeLostPeers(c *Incident, m *history.Member) []*history.Fact {
@@ -161,7 +161,7 @@ func seeLostPeers(c *Incident, m *history.Member) []*history.Fact {
 
 // seeOthersLive finds that the peers that m has lost keep logging. Without their logs, they might just as well be down.
 func seeOthersLive(c *Incident, m *history.Member) []*history.Fact {
-	return generic.Filter(c.Observe(losesPeers, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
+	return generic.Filter(c.observe(losesPeers, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
 }
 
 var isMessageOfPeer = history.WithSign(model.VoteIgnored, model.VoteRefused, model.VoteGranted, model.HigherTermSeen)
@@ -179,7 +179,7 @@ func seeHeard(c *Incident, m *history.Member) []*history.Fact {
 // seeOnlyRefused finds that m is repeatedly denied votes and stays leaderless, while no other member is: the voters hear
 // from a leader that m does not.
 func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
-	list := c.OwnLines(m, history.WithSign(model.VoteDenied))
+	list := c.ownLines(m, history.WithSign(model.VoteDenied))
 	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 ||
 		!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
 		return nil
@@ -258,7 +258,7 @@ func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
 func isChance(n, all int) bool { return float64(n) <= max(1, history.ChanceShare*float64(all)) }
 
 func seeUnanswered(c *Incident, m *history.Member) []*history.Fact {
-	if !c.ShowsVotes || m != nil && len(c.Observe(barred, m)) > 0 { // a node that may not campaign sends no requests
+	if !c.ShowsVotes || m != nil && len(c.observe(barred, m)) > 0 { // a node that may not campaign sends no requests
 		return nil
 	}
 	yes, no := c.splitCampaigns(m)
@@ -270,7 +270,7 @@ func seeUnanswered(c *Incident, m *history.Member) []*history.Fact {
 
 func seeAnswered(c *Incident, m *history.Member) []*history.Fact {
 	yes, no := c.splitCampaigns(m)
-	if len(yes) >= 2 && isChance(len(no), len(yes)+len(no)) && len(c.Observe(cutOff, m)) > 0 {
+	if len(yes) >= 2 && isChance(len(no), len(yes)+len(no)) && len(c.observe(cutOff, m)) > 0 {
 		return yes
 	}
 	return nil
@@ -283,7 +283,7 @@ func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
 	}
 	n := float64(len(yes) + len(no))
 	isMixed := float64(len(no)) > history.ChanceShare*n && float64(len(no)) < (1-history.ChanceShare)*n
-	if n > history.Repeated && isMixed && len(c.Observe(unanswered, m)) == 0 {
+	if n > history.Repeated && isMixed && len(c.observe(unanswered, m)) == 0 {
 		return no
 	}
 	return nil
@@ -294,7 +294,7 @@ func seeIgnored(c *Incident, m *history.Member) []*history.Fact {
 }
 
 func seeLateResponses(c *Incident, m *history.Member) []*history.Fact {
-	late := c.OwnLines(m, func(f *history.Fact) bool { // any node that was offline sends vote requests with an old term
+	late := c.ownLines(m, func(f *history.Fact) bool { // any node that was offline sends vote requests with an old term
 		return f.Sign == model.LowerTermIgnored && f.Type != model.MsgVote && f.Type != model.MsgPreVote
 	})
 	yes, no := c.splitCampaigns(m)

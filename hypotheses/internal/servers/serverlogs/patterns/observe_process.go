@@ -28,7 +28,7 @@ var (
 	runsLate      = &observation{"it reports that it is running late", seeLateness}
 	runsTwice     = &observation{"two processes run under its name at the same time", seeDuplicates}
 	measuresPause = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
-		return generic.Filter(c.Observe(runsLate, m), func(f *history.Fact) bool { return f.What() == model.MeasuredPause })
+		return generic.Filter(c.observe(runsLate, m), func(f *history.Fact) bool { return f.What() == model.MeasuredPause })
 	}}
 	notListed = &observation{"its peers deny it their votes as a non-member", func(c *Incident, m *history.Member) []*history.Fact {
 		return c.mentions(m, func(f *history.Fact) bool {
@@ -40,7 +40,7 @@ var (
 )
 
 func seeDeath(c *Incident, m *history.Member) []*history.Fact {
-	return c.OwnLines(m, func(f *history.Fact) bool { return f.Sign == model.Died && f.Trouble != model.PeerRemoved })
+	return c.ownLines(m, func(f *history.Fact) bool { return f.Sign == model.Died && f.Trouble != model.PeerRemoved })
 }
 
 func seeDeathAtStart(c *Incident, m *history.Member) []*history.Fact {
@@ -48,7 +48,7 @@ func seeDeathAtStart(c *Incident, m *history.Member) []*history.Fact {
 		return nil
 	}
 	runs := c.Runs[m.Index]
-	return generic.Filter(c.Observe(dies, m), func(f *history.Fact) bool {
+	return generic.Filter(c.observe(dies, m), func(f *history.Fact) bool {
 		i := sort.Search(len(runs), func(i int) bool { return runs[i].At > f.At })
 		return i > 0 && f.At-runs[i-1].At < c.Timeouts(history.Missed)
 	})
@@ -69,7 +69,7 @@ func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
 	if len(seeNeverJoining(c, m)) > 0 {
 		return nil
 	}
-	return c.OwnLines(m, history.WithSign(model.StartedUp))
+	return c.ownLines(m, history.WithSign(model.StartedUp))
 }
 
 // seeUnheard finds link errors that show no response from m. Losing m as leader counts too, unless it is regained
@@ -88,7 +88,7 @@ func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
 
 // LinesMissing returns all lines in which peers fail to reach m, in order.
 func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
-	list := slices.Concat(c.Observe(refuses, m), c.Observe(closes, m), c.Observe(unheard, m), c.Observe(unresolvable, m))
+	list := slices.Concat(c.observe(refuses, m), c.observe(closes, m), c.observe(unheard, m), c.observe(unresolvable, m))
 	slices.SortFunc(list, func(a, b *history.Fact) int { return a.Seq - b.Seq })
 	return list
 }
@@ -96,7 +96,7 @@ func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
 // seeLateness finds that a member is late with its own work. A warning about a step that
 // took far less than an election timeout is no sign of that, and neither is a large entry.
 func seeLateness(c *Incident, m *history.Member) []*history.Fact {
-	return c.OwnLines(m, func(f *history.Fact) bool {
+	return c.ownLines(m, func(f *history.Fact) bool {
 		isBrief := f.Sign == model.LoopSlow && f.Has(model.HasDuration) && model.Stamp(f.Duration) < c.Timeouts(history.AtOnce)
 		return f.HasSign(model.HeartbeatLate, model.LoopSlow, model.Overload) && !isBrief && f.Trouble != model.TooLarge
 	})
@@ -114,23 +114,23 @@ func seeLogEnd(c *Incident, m *history.Member) []*history.Fact {
 	// has as down for its refusals must count as down here too, or the cause would call it running.
 	isKilled := m.HasLog() && c.table.HasExited(m) && c.FinalStop[m.Index] == nil
 	for _, sign := range []*observation{closes, refuses} {
-		if lost := c.Observe(sign, m); isKilled && len(lost) > 0 && m.LastLineAt() <= lost[0].At {
+		if lost := c.observe(sign, m); isKilled && len(lost) > 0 && m.LastLineAt() <= lost[0].At {
 			return lost
 		}
 	}
-	if list := c.Observe(isFrozen, m); len(list) > 0 && m.LastLineAt() < list[0].At+c.Timeouts(history.Around) {
+	if list := c.observe(isFrozen, m); len(list) > 0 && m.LastLineAt() < list[0].At+c.Timeouts(history.Around) {
 		return list
 	}
 	return nil
 }
 
 func seeSilence(c *Incident, m *history.Member) []*history.Fact {
-	if m == nil || m.HasLog() || len(c.Observe(refuses, m)) > 0 {
+	if m == nil || m.HasLog() || len(c.observe(refuses, m)) > 0 {
 		return nil
 	}
 
-	lost := c.Observe(unheard, m)
-	closed := generic.Filter(c.Observe(closes, m), (*history.Fact).IsConnectionLoss)
+	lost := c.observe(unheard, m)
+	closed := generic.Filter(c.observe(closes, m), (*history.Fact).IsConnectionLoss)
 	if len(lost) == 0 && len(closed) > 0 && !c.IsConnectedSince(m, closed[len(closed)-1].At) {
 		return closed
 	}
@@ -145,12 +145,12 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 	if m == nil || !m.HasLog() {
 		return nil
 	}
-	if stop := c.FinalStop[m.Index]; stop != nil && stop.At < c.ShutdownAt || len(c.Observe(dies, m)) > 0 {
+	if stop := c.FinalStop[m.Index]; stop != nil && stop.At < c.ShutdownAt || len(c.observe(dies, m)) > 0 {
 		return nil
 	}
 
 	runs := c.Runs[m.Index]
-	return generic.Filter(c.Observe(refuses, m), func(f *history.Fact) bool {
+	return generic.Filter(c.observe(refuses, m), func(f *history.Fact) bool {
 		next, ok := m.NextLineAt(f.At)
 		if !ok || m.FirstLineAt() > f.At {
 			return false
@@ -223,11 +223,11 @@ func seeOthersFrozen(c *Incident, m *history.Member) []*history.Fact {
 	voters, size := c.Voters("")
 	if c.frozen == nil {
 		c.frozen = append([]*history.Member{}, generic.Filter(voters, func(o *history.Member) bool {
-			return o.HasLog() && len(c.Observe(isFrozen, o)) > 0
+			return o.HasLog() && len(c.observe(isFrozen, o)) > 0
 		})...)
 	}
 	if others := generic.Filter(c.frozen, func(o *history.Member) bool { return o != m }); majority.Reached(len(others), size) {
-		return c.Observe(isFrozen, others[0])
+		return c.observe(isFrozen, others[0])
 	}
 	return nil
 }
@@ -276,17 +276,17 @@ func seeDuplicates(c *Incident, m *history.Member) []*history.Fact {
 
 func seeRemoval(c *Incident, m *history.Member) []*history.Fact {
 	removals := c.linesAbout(m, history.WithSign(model.MemberRemoved))
-	if len(c.Observe(removedLater, m)) > 0 {
+	if len(c.observe(removedLater, m)) > 0 {
 		removals = nil
 	}
-	return slices.Concat(c.OwnLines(m, history.WithSign(model.SelfRemoved)), removals, c.identityLines(m, model.PeerRemoved))
+	return slices.Concat(c.ownLines(m, history.WithSign(model.SelfRemoved)), removals, c.identityLines(m, model.PeerRemoved))
 }
 
 // seeRemovalLater finds that m was removed after it became unreachable, as Consul's autopilot does. The removal is then an
 // effect, not the cause.
 func seeRemovalLater(c *Incident, m *history.Member) []*history.Fact {
 	removals, lost := c.linesAbout(m, history.WithSign(model.MemberRemoved)), c.LinesMissing(m)
-	if len(removals) == 0 || len(c.OwnLines(m, history.WithSign(model.SelfRemoved))) > 0 ||
+	if len(removals) == 0 || len(c.ownLines(m, history.WithSign(model.SelfRemoved))) > 0 ||
 		len(history.Between(lost, removals[0].At-c.Timeouts(history.Quiet), removals[0].At-c.Timeouts(history.Around))) == 0 {
 		return nil
 	}

@@ -22,12 +22,12 @@ var (
 
 func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 	return slices.Concat(
-		c.OwnLines(m, func(f *history.Fact) bool { return statesLoss(c, f) }),
-		c.OwnLines(m, func(f *history.Fact) bool {
+		c.ownLines(m, func(f *history.Fact) bool { return statesLoss(c, f) }),
+		c.ownLines(m, func(f *history.Fact) bool {
 			hasEmptyLog := f.Has(model.HasIndex|model.HasTerm) && f.Index == 0
 			return f.Sign == model.CampaignBegun && hasEmptyLog && f.Term > history.Repeated && hadEntries(c, f)
 		}),
-		c.OwnLines(m, func(f *history.Fact) bool {
+		c.ownLines(m, func(f *history.Fact) bool {
 			startsEmpty := f.HasSign(model.Died, model.JoinFailed) && f.What() == "bootstrapped before"
 			return startsEmpty || c.LacksAcknowledgedEntries(f)
 		}))

@@ -76,8 +76,8 @@ func (c *Incident) isWonElection() bool {
 	}))
 }
 
-// IsStillIsolated reports whether m still has no leader at the end of the logs, while other members have one.
-func (c *Incident) IsStillIsolated(m *history.Member) bool {
+// isStillIsolated reports whether m still has no leader at the end of the logs, while other members have one.
+func (c *Incident) isStillIsolated(m *history.Member) bool {
 	return m != nil && slices.ContainsFunc(c.isolated[m.Index], func(s *history.Span) bool {
 		return s.IsOpen() && c.table.Present(s.Group).Lacks(m) && !c.table.IsLeaderless(s.Group)
 	})

@@ -170,7 +170,7 @@ func (t *ExplainedIncident) isSurelyUnplanned(s *history.Span) bool {
 func (t *ExplainedIncident) hasAbandonedWrites(group string) bool {
 	voters, _ := t.Voters(group)
 	return len(voters) > 0 && len(generic.Filter(voters, func(m *history.Member) bool {
-		return history.CountEvents(t.OwnLines(m, (*history.Fact).IsAbandonedWrite), t.Timeouts(history.AtOnce)) >= history.Repeated
+		return history.CountEvents(t.ownLines(m, (*history.Fact).IsAbandonedWrite), t.Timeouts(history.AtOnce)) >= history.Repeated
 	})) >= t.Quorum(group)
 }
 
@@ -182,7 +182,7 @@ func (t *ExplainedIncident) isBriefElection(s *history.Span) bool {
 	if !mayBeBrief || s.OldLeader == nil || s.OldLeader.LastLineAt() <= min(end, t.End-1) {
 		return false
 	}
-	if t.IsStillIsolated(s.OldLeader) && len(history.Between(t.Unreached[s.OldLeader.Index], s.From, history.Forever)) > 0 {
+	if t.isStillIsolated(s.OldLeader) && len(history.Between(t.Unreached[s.OldLeader.Index], s.From, history.Forever)) > 0 {
 		return false // its connections time out later
 	}
 	if slices.ContainsFunc(t.Causes, func(x *Explanation) bool { return x.IsProven && slices.Contains(x.Nodes, s.OldLeader) }) ||

@@ -69,7 +69,7 @@ func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []
 
 		x := &Explanation{Cause: cause, Nodes: []*history.Member{m}, from: history.Forever}
 		for _, e := range list {
-			all := c.Observe(e.see, m)
+			all := c.observe(e.see, m)
 			fresh := generic.Filter(all, func(f *history.Fact) bool { return !explained[f] })
 			switch {
 			case len(fresh) > 0, len(all) > 0 && e.yes == excludes:
@@ -99,7 +99,7 @@ func (c *Incident) explain() []*Explanation {
 	explained := map[*history.Fact]bool{}
 	suspects := []*history.Member{nil}
 	for _, m := range c.Members {
-		if m.HasLog() || len(c.errorsOf[m]) > 0 || len(c.Observe(notListed, m))+len(c.Observe(appendsWait, m))+len(c.Observe(deposes, m)) > 0 {
+		if m.HasLog() || len(c.errorsOf[m]) > 0 || len(c.observe(notListed, m))+len(c.observe(appendsWait, m))+len(c.observe(deposes, m)) > 0 {
 			suspects = append(suspects, m)
 		}
 	}
