@@ -191,9 +191,9 @@ func TestRunOfOtherCommands(t *testing.T) {
 		"analyze own.xml":                                                 {[]string{"raftdiag's own"}, 64},
 		"analyze own.xml old.xml":                                         {[]string{stuckCause}, 1},
 		"analyze cut.xml":                                                 {[]string{"XML syntax error", "hint:"}, 65},
-		"analyze old.xml healthy":                                         {[]string{"UNKNOWN", "put failed", unsplit}, 0},
+		"analyze old.xml healthy":                                         {[]string{"UNKNOWN", "put failed", unsplit}, 2},
 		"analyze --redact maven | grep -c Rerun":                          {[]string{"0"}, 1},
-		"analyze reports":                                                 {[]string{"reports"}, 65},
+		"analyze reports":                                                 {[]string{stuckCause, "reports/TEST-kv.xml"}, 1},
 	}
 
 	for _, command := range sweep.Every(3, slices.Sorted(maps.Keys(cases))) {

@@ -13,6 +13,10 @@ var pdPackages = [...]string{"rafthttp: [", "etcdserver: [", "etcdserver/members
 
 // readPD strips the level, package and brackets with which PD before 3.0 wraps the lines of its embedded etcd.
 func readPD(p *Reader, r *Record) bool {
+	if r.Time == model.NoStamp {
+		return false
+	}
+
 	s, level := r.Msg, r.Level
 	if s[0] == '[' {
 		word, rest, ok := bytes.Cut(s[1:], []byte("] "))
