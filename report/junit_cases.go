@@ -27,6 +27,11 @@ func listSuites(h head) (suites []suite) {
 		}
 	}
 
+	// Among equally bad ones, that is the group of the first screen.
+	if g := h.group; g != nil && g.TestRun.Outcome == model.TestFailed && !worstOfRun[nameRun(g)].Verdict.Worse(g.Verdict) {
+		worstOfRun[nameRun(g)] = g
+	}
+
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		worst := worstOfRun[nameRun(g)]
