@@ -14,13 +14,14 @@ const wasm = join(out, "raftdiag.wasm");
 // Inlining makes the download larger, and pays only in the packages that split and store each line.
 const coldPackages = [
   ...["hypotheses/...", "internal/...", "diagnose", "parser/intake", "parser/status", "picture", "report/...", "systems",
-    ...["dialect", "groupkey", "guess", "kinds", "mapped", "meaning", "messages", "pattern", "rules", "vocabulary"].map(name => `parser/internal/${name}`)]
+    ...["dialect", "flat", "groupkey", "guess", "kinds", "mapped", "meaning", "messages", "pattern", "record", "rules", "template", "vocabulary"]
+      .map(name => `parser/internal/${name}`)]
     .map(path => `./${path}`),
   "github.com/charmbracelet/...", "github.com/muesli/...", "github.com/lucasb-eyer/...", "go.yaml.in/...", "github.com/klauspost/...",
   "archive/...", "encoding/json", "encoding/xml", "image/...", "math/big", "net/...", "os/...", "regexp/syntax", "text/...",
   "crypto/...", "fmt", "reflect", "syscall/...", "compress/bzip2", "github.com/ulikunitz/...", "golang.org/x/...", "github.com/rivo/...",
   "go/...", "compress/zlib", "database/...", "github.com/mattn/...", "github.com/xo/...", "html", "log", "time",
-  "encoding/csv", "go.etcd.io/...", "io/fs", "math/rand/...", "path/...", "runtime/debug",
+  "encoding/base64", "encoding/csv", "encoding/hex", "go.etcd.io/...", "sort", "io/fs", "math/rand/...", "path/...", "runtime/debug",
 ];
 const withoutInlining = coldPackages.map(pattern => `-gcflags=${pattern}=-l`);
 go(["build", "-trimpath", "-ldflags=-s -w", ...withoutInlining, "-o", wasm, "./internal/dev/site/wasm"], { GOOS: "js", GOARCH: "wasm" });
