@@ -66,6 +66,7 @@ func TestCargo(t *testing.T) {
 		run      = "cargo run --locked -p onraft -- "
 		test     = "cargo test --locked -p onraft --test cluster "
 		openraft = "trace cargo run --locked -p onopenraft -- "
+		quiet    = `^(raftdiag: .*(was built with tracing|to record on any host).*\n)*exit 0`
 		debugLog = `DEBUG RaftCore\{id=1 .*replication\{id=1 target=2\}; !secret`
 	)
 	for _, c := range []struct{ name, script, output, trace string }{
@@ -80,8 +81,8 @@ func TestCargo(t *testing.T) {
 			"exit 0; no trace was written", "^$"},
 		{"stuck script", `trace sh -c '` + run + `drop-replies 1; true'`,
 			"exit 0; writes were stuck; DOWN  H2; in handle_ready", `"op":"ready"`},
-		{"passing script", `trace sh -c '` + test + `passes >/dev/null 2>&1'`, "^exit 0", "^$"},
-		{"server of a hidden test", `trace sh -c '` + test + `other_process >/dev/null 2>&1; true'`, "^exit 0", "^$"},
+		{"passing script", `trace sh -c '` + test + `passes >/dev/null 2>&1'`, quiet, "^$"},
+		{"server of a hidden test", `trace sh -c '` + test + `other_process >/dev/null 2>&1; true'`, quiet, "^$"},
 		{"server of a script", `trace sh -c '` + run + `drop-replies 1; ` + test + `-- passes without_raft'`, "exit 101; DOWN  H2; !alone",
 			`"program":"onraft"; !"passes"`},
 		{"wrapper option", `trace ` + build + ` --config 'build.rustc-wrapper="/no/wrapper"'`, "exit 101; /no/wrapper", "^$"},
