@@ -13,6 +13,8 @@ import (
 	"unicode/utf16"
 	"unicode/utf8"
 
+	"github.com/tidwall/pretty"
+
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/redact"
@@ -73,27 +75,29 @@ func JSON(w io.Writer, r *model.Report) error {
 
 // A jsonEncoder encodes the parts of a report, and reuses its buffers.
 type jsonEncoder struct {
-	enc  *json.Encoder
-	text bytes.Buffer
+	enc    *json.Encoder
+	text   bytes.Buffer
+	layout pretty.Options
 }
 
 // newJSONEncoder returns an encoder that begins each line but the first with prefix.
 func newJSONEncoder(prefix string) *jsonEncoder {
-	e := new(jsonEncoder)
+	e := &jsonEncoder{layout: pretty.Options{Prefix: prefix, Indent: "  "}}
 	e.enc = json.NewEncoder(&e.text)
 	e.enc.SetEscapeHTML(false)
-	e.enc.SetIndent(prefix, "  ")
 	return e
 }
 
-// encode returns v without a final newline. The result is valid until the next call.
+// encode returns v without a final newline.
 func (e *jsonEncoder) encode(v any) ([]byte, error) {
 	e.text.Reset()
 	filled, _ := withEmptySlices(reflect.ValueOf(v))
 	if err := e.enc.Encode(filled.Interface()); err != nil {
 		return nil, fmt.Errorf("encode the report: %w", err)
 	}
-	return Harmless(bytes.TrimSuffix(e.text.Bytes(), []byte("\n"))), nil
+
+	// The indenting of encoding/json takes three times as long as its encoding.
+	return Harmless(bytes.TrimSpace(pretty.PrettyOptions(e.text.Bytes(), &e.layout))), nil
 }
 
 // withEmptySlices returns v, or a copy in which every nil slice that would be encoded is empty. encoding/json writes a nil slice

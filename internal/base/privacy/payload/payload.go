@@ -9,6 +9,7 @@ package payload
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 )
 
@@ -19,10 +20,9 @@ const Hidden = "***"
 const separator = `(?:\\*["'])?(?:=|:(?: ?(?:b?\\*["']|[\[{(]|\w+[({])|\S))`
 
 var (
-	// aboutEntries matches the lines that may have a payload. In others, data and command mean a directory or a program.
-	aboutEntries = newSearch(`(?i)propos|entr(y|ies)|append|appl(y|ied)|commit|submit|\bMsg[A-Z]|client.?request|`+
-		`(?:sending|received) message`,
-		"propos", "entr", "append", "appl", "commit", "submit", "msg", "client", "sending", "received")
+	// Only a line about entries may have a payload. In others, data and command mean a directory or a program.
+	entryWords  = []string{"propos", "append", "entry", "entries", "commit", "apply", "applied", "submit", "sending message", "received message"}
+	entryPhrase = newSearch(`(?i)\bMsg[A-Z]|client.?request`, "msg", "client")
 
 	// key matches what precedes a payload.
 	key = newSearch(`(?i)(?:\b(?:data|payload|command|cmd|proposal)`+separator+`|\bEntry(?:Normal|ConfChange|ConfChangeV2) \\*")`,
@@ -52,7 +52,7 @@ var (
 
 // Mask returns a line without the payloads of its entries. The line may be cut short.
 func Mask(line string) string {
-	if aboutEntries.find(line) == nil {
+	if !isAboutEntries(line) {
 		return line
 	}
 
@@ -65,6 +65,11 @@ func Mask(line string) string {
 		return masked
 	}
 	return line
+}
+
+func isAboutEntries(line string) bool {
+	lower := toLowerASCII(line)
+	return slices.ContainsFunc(entryWords, func(word string) bool { return strings.Contains(lower, word) }) || entryPhrase.find(line) != nil
 }
 
 var colour = regexp.MustCompile(`(?:\x1b|\\u001[bB])\[[\d;]*m`)
@@ -83,8 +88,13 @@ func maskWrite(line string) string {
 
 // maskEntries masks the contents of each list of entries.
 func maskEntries(line string) string {
+	line = maskFormatted(line)
+	if hasList := strings.LastIndexAny(line, "[{") > 0; !hasList { // the pattern is slow
+		return line
+	}
+
 	var b strings.Builder
-	for line = maskFormatted(line); ; {
+	for {
 		at := list.find(line)
 		if at == nil {
 			return b.String() + line

@@ -2,8 +2,8 @@ package secrets
 
 import (
 	"regexp"
-	"slices"
 	"strings"
+	"sync"
 )
 
 // Hide masks the credentials in a text that people read for its diagnosis. [MaskCredentials] masks whatever may be a secret,
@@ -14,14 +14,16 @@ import (
 //
 // The text may have been cut short. One without a hint of a credential costs no regular expression.
 func Hide(text string) string {
-	lower := strings.ToLower(text)
-	hasHint := func(hint string) bool { return strings.Contains(lower, hint) }
-	if !slices.ContainsFunc(hints, hasHint) && !mayBeLineOfKey(text) {
+	// Colours would separate the names from their values.
+	plain := text
+	if strings.Contains(text, "\x1b") || strings.Contains(text, `\u001`) {
+		plain = colour.ReplaceAllString(text, "")
+	}
+
+	if !hasHint(plain) && !mayHaveBareSecret(plain) {
 		return text
 	}
 
-	// Colours would separate the names from their values.
-	plain := colour.ReplaceAllString(text, "")
 	hidden := plain
 	for _, f := range credentialFinders() {
 		if !f.isIdentifier {
@@ -43,22 +45,56 @@ var hints = []string{"pass", "pwd", "secret", "token", "credential", "auth", "co
 	"sig=", `sig"`, `sig\`, "signature", "://", `\/`, "@tcp(", "@unix(", "bearer", "basic",
 	"-u ", "-u=", "fu ", "su ", "ku ", "lu ", "iu ", "vu ", "-user", " -a ", " -p",
 	"xox", "xapp-", "glpat-", "github_pat_", "aiza", "ya29.", "npm_",
-	"sk-", "k_live_", "asia", "akia", "slack", "hvs.", "hvb.", "hvr.", "swm", "ghp_", "gho_", "ghu_", "ghs_", "ghr_", "eyj", "=="}
+	"sk-", "k_live_", "asia", "akia", "slack", "hvs.", "hvb.", "hvr.", "swm", "ghp_", "gho_", "ghu_", "ghs_", "ghr_", "eyj", "k10", "=="}
 
-// mayBeLineOfKey reports whether text has a run of base64 as long as the shortest secret that has no hint.
-func mayBeLineOfKey(text string) bool {
-	const shortest = 17 // the last line of a private key; one more than a member ID
+// hintsByStart has the hints by their first two bytes, so that one pass over a text finds any of them.
+var hintsByStart = sync.OnceValue(func() *[128][128][]string {
+	table := new([128][128][]string)
+	for _, hint := range hints {
+		table[hint[0]][hint[1]] = append(table[hint[0]][hint[1]], hint)
+	}
+	return table
+})
 
-	run := 0
-	for _, c := range []byte(text) {
-		isLetter := 'a' <= c|0x20 && c|0x20 <= 'z'
-		isDigit, isSign := '0' <= c && c <= '9', c == '+' || c == '/' || c == '='
-		if isLetter || isDigit || isSign {
-			run++
-		} else {
-			run = 0
+func hasHint(text string) bool {
+	lower, table := strings.ToLower(text), hintsByStart()
+	for i := 1; i < len(lower); i++ {
+		for _, hint := range table[lower[i-1]%128][lower[i]%128] {
+			if strings.HasPrefix(lower[i-1:], hint) {
+				return true
+			}
 		}
-		if run == shortest {
+	}
+	return false
+}
+
+// mayHaveBareSecret reports whether text has a run of base64 that can be a secret without a hint: a line of a private key, a token
+// of Vault after its "s.", or a seed of NATS. A long word among others, such as AppendEntriesReply, is none.
+func mayHaveBareSecret(text string) bool {
+	const (
+		shortestLine = 17 // the last one of a key; one more than a member ID
+		vaultToken   = 24
+		natsSeed     = 58
+	)
+
+	for line := range strings.Lines(text) {
+		line = strings.TrimSpace(line)
+		run := 0
+		for i, c := range []byte(line) {
+			isLetter := 'a' <= c|0x20 && c|0x20 <= 'z'
+			isDigit, isSign := '0' <= c && c <= '9', c == '+' || c == '/' || c == '='
+			if isLetter || isDigit || isSign {
+				run++
+			} else {
+				run = 0
+			}
+
+			if run == natsSeed || run == vaultToken && strings.HasSuffix(line[:i+1-run], "s.") {
+				return true
+			}
+		}
+
+		if run == len(line) && run >= shortestLine {
 			return true
 		}
 	}

@@ -84,3 +84,26 @@ parse "http://n2:raft": invalid port
 		checkHide(t, line)
 	}
 }
+
+// A JSON report may quote a hundred thousand such lines, and the expressions take 50 µs for each.
+func TestStatementsNeedNoExpression(t *testing.T) {
+	for _, line := range []string{
+		`{"level":"INFO","msg":"sending message","node":2,"peer":1,"type":"AppendEntriesReply","term":1,"success":true}`,
+		`received message node=1 peer=2 type=InstallSnapshotReply term=1 prev_log_index=1234567`,
+	} {
+		if hasHint(line) || mayHaveBareSecret(line) {
+			t.Errorf("%s looks as if it had a credential", line)
+		}
+	}
+}
+
+func TestHideFindsSecretsWithoutHint(t *testing.T) {
+	for _, line := range []string{
+		"login with ⟦s." + strings.Repeat("Ab3", 8) + "⟧ failed",
+		"user ⟦SU" + strings.Repeat("QZ27", 14) + "⟧ is unknown",
+		"first line\n  ⟦" + strings.Repeat("Qz2/", 16) + "⟧\nlast line",
+		"⟦" + strings.Repeat("Qz2", 6) + "x=⟧",
+	} {
+		checkHide(t, line)
+	}
+}
