@@ -255,7 +255,7 @@ func (p *Reader) decodePlain(b []byte, e *model.Event) decodeResult {
 			e.Trace.Call = new(string(b[i:next]))
 			i = next
 
-		case asTracer, asConfig: // once for each start of a node or change of members
+		case asTracer: // once for each start of a node
 			return unusual
 
 		case asFlag:
@@ -304,6 +304,14 @@ func (p *Reader) decodePlain(b []byte, e *model.Event) decodeResult {
 			if t == model.NoStamp {
 				return unusual
 			}
+			i = next
+
+		case asConfig:
+			config, next := plainConfig(b, i)
+			if next < 0 {
+				return unusual
+			}
+			e.Config = config
 			i = next
 
 		default: // a string
@@ -427,6 +435,67 @@ func (p *Reader) decodePlain(b []byte, e *model.Event) decodeResult {
 			e.Trace.Site = p.sites.location()
 		}
 		return plainEvent
+	}
+}
+
+// plainConfig reads the configuration at i, spelled without white space, and
+// gives the index after it, or -1 for any other spelling.
+func plainConfig(b []byte, i int) (*model.Config, int) {
+	if i >= len(b) || b[i] != '{' {
+		return nil, -1
+	}
+
+	c := &model.Config{}
+	for {
+		var list *[]model.NodeID
+		for _, k := range [...]struct {
+			key string
+			to  *[]model.NodeID
+		}{{`"voters":[`, &c.Voters}, {`"voters_outgoing":[`, &c.VotersOutgoing}, {`"learners":[`, &c.Learners},
+			{`"learners_next":[`, &c.LearnersNext}} {
+			if ascii.HasPrefix(b[i+1:], k.key) && *k.to == nil {
+				list, i = k.to, i+1+len(k.key)
+				break
+			}
+		}
+
+		if list == nil {
+			return nil, -1
+		}
+
+		for {
+			quoted := 0
+			if i < len(b) && b[i] == '"' {
+				quoted = 1
+			}
+
+			n, next := digits(b, i+quoted)
+			isID := next >= 0 && n != 0 && next+quoted < len(b)
+			if !isID || quoted == 1 && b[next] != '"' {
+				return nil, -1
+			}
+			if *list == nil {
+				*list = make([]model.NodeID, 0, 4)
+			}
+
+			*list = append(*list, model.NodeID(n))
+			i = next + quoted
+			if b[i] == ']' {
+				break
+			}
+			if b[i] != ',' {
+				return nil, -1
+			}
+			i++
+		}
+
+		i++
+		if i >= len(b) || b[i] != ',' && b[i] != '}' {
+			return nil, -1
+		}
+		if b[i] == '}' {
+			return c, i + 1
+		}
 	}
 }
 
