@@ -2,6 +2,7 @@ package secrets
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"sync"
 )
@@ -20,18 +21,17 @@ func Hide(text string) string {
 		plain = colour.ReplaceAllString(text, "")
 	}
 
-	if !hasHint(plain) && !mayHaveBareSecret(plain) {
+	hasURL := strings.Contains(plain, "://") || strings.Contains(plain, `\/`)
+	isSuspect := hasHint(plain) || mayHaveBareSecret(plain)
+	if !hasURL && !isSuspect {
 		return text
 	}
 
 	hidden := plain
-	for _, f := range credentialFinders() {
-		if !f.isIdentifier {
+	for _, f := range slices.Concat(credentialFinders(), cutFinders()) {
+		if !f.isIdentifier && (isSuspect || f.isInURL) {
 			hidden = f.hide(hidden)
 		}
-	}
-	for _, f := range cutFinders() {
-		hidden = f.hide(hidden)
 	}
 
 	if hidden == plain {
@@ -40,9 +40,9 @@ func Hide(text string) string {
 	return hidden
 }
 
-// hints has a part of each match of a rule, in lower case.
+// hints has a part of each match of a rule, in lower case, apart from the rules for URLs.
 var hints = []string{"pass", "pwd", "secret", "token", "credential", "auth", "cookie", "encrypt", "key",
-	"sig=", `sig"`, `sig\`, "signature", "://", `\/`, "@tcp(", "@unix(", "bearer", "basic",
+	"sig=", `sig"`, `sig\`, "signature", "@tcp(", "@unix(", "bearer", "basic",
 	"-u ", "-u=", "fu ", "su ", "ku ", "lu ", "iu ", "vu ", "-user", " -a ", " -p",
 	"xox", "xapp-", "glpat-", "github_pat_", "aiza", "ya29.", "npm_",
 	"sk-", "k_live_", "asia", "akia", "slack", "hvs.", "hvb.", "hvr.", "swm", "ghp_", "gho_", "ghu_", "ghs_", "ghr_", "eyj", "k10", "=="}
@@ -112,7 +112,7 @@ var cutFinders = compileOnce(func() []rule {
 	return []rule{
 		// A port begins with a digit, and is followed by punctuation.
 		{before: `://`, secret: `[A-Za-z0-9_.%-]*:([0-9]+[A-Za-z]|[0-9]{6}|[^0-9/@"\\[:space:].…<{$])[^/@"\\[:space:]…]*`,
-			after: ellipsis + `|$`},
+			after: ellipsis + `|$`, isInURL: true},
 		{before: `^|[^A-Za-z0-9_.-]`, secret: `(eyJ|hv[sbr]\.|gh[pousr]_|github_pat_|glpat-|xox[a-z]-|` +
 			`[rs]k_live_|sk-|npm_|AIza|ya29\.|A[KS]IA|K10)` +
 			`[A-Za-z0-9_.-]+`, after: ellipsis},
@@ -121,15 +121,16 @@ var cutFinders = compileOnce(func() []rule {
 
 // hide masks the matches that are no ordinary text.
 func (f finder) hide(text string) string {
+	find, group := f.compiled()
 	var out strings.Builder
 	written := 0
 	for at := 0; ; {
-		m := f.find.FindStringSubmatchIndex(text[at:])
+		m := find.FindStringSubmatchIndex(text[at:])
 		if m == nil {
 			return out.String() + text[written:]
 		}
 
-		from, to := at+m[2*f.group], at+m[2*f.group+1]
+		from, to := at+m[2*group], at+m[2*group+1]
 		at = to
 		if !strings.HasPrefix(text[to:], `"`) { // the punctuation of the sentence stays, and so does a closing quote
 			to = from + len(strings.TrimRight(text[from:to], ":.…'"))
@@ -137,7 +138,7 @@ func (f finder) hide(text string) string {
 
 		found := match{before: text[max(from-context, 0):from], value: text[from:to], after: text[to:min(to+context, len(text))]}
 		switch {
-		case (found.isNextField() || found.isInPath()) && m[2*f.group] > 0: // the search goes on there, since a secret may follow
+		case (found.isNextField() || found.isInPath()) && m[2*group] > 0: // the search goes on there, since a secret may follow
 			at = from
 		case maskedWord.MatchString(found.value): // and here in the next command
 			at = from + len(Mask)

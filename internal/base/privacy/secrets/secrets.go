@@ -21,6 +21,7 @@ type rule struct {
 	before, secret, after string
 
 	isIdentifier bool // it names an account or a machine, and grants no access
+	isInURL      bool // it needs only the slashes of a URL as its hint
 }
 
 // name matches the end of the name of a secret: ETCD_ROOT_PASSWORD, secret_id, Unseal Key 1.
@@ -72,7 +73,7 @@ func credentials() []rule {
 	return []rule{
 		{before: `-----BEGIN [A-Z ]*PRIVATE KEY-----`, secret: `[^-"]+`},
 		{before: `^[[:space:]]*`, secret: `[A-Za-z0-9+/]{64}|[A-Za-z0-9+/]{16,63}==?`, after: `[[:space:]]*$`}, // a line of a key
-		{before: `:\\*/\\*/`, secret: `[^/"\\[:space:],]+`, after: `@`},
+		{before: `:\\*/\\*/`, secret: `[^/"\\[:space:],]+`, after: `@`, isInURL: true},
 		{before: `[A-Za-z0-9_]:`, secret: `[^:"[:space:]]+`, after: `@(tcp|unix)\(`},
 		{before: user + `\\*"[^ :"]*:`, secret: `[^"\\]+`},
 		{before: user + `'[^ :"']*:`, secret: `[^'"]+`},
@@ -132,15 +133,17 @@ func (r rule) compile() (find *regexp.Regexp, secret, after int) {
 // A finder is a compiled rule.
 type finder struct {
 	rule
-	find  *regexp.Regexp
-	group int // the number of the secret's group
+	compiled func() (find *regexp.Regexp, group int) // the group is that of the secret
 }
 
+// compileOnce compiles each rule on its first use. All together take longer than the diagnosis of a small log.
 func compileOnce(rules func() []rule) func() []finder {
 	return sync.OnceValue(func() (list []finder) {
 		for _, r := range rules() {
-			find, secret, _ := r.compile()
-			list = append(list, finder{r, find, secret})
+			list = append(list, finder{r, sync.OnceValues(func() (*regexp.Regexp, int) {
+				find, secret, _ := r.compile()
+				return find, secret
+			})})
 		}
 		return list
 	})
@@ -151,11 +154,12 @@ var credentialFinders, hostFinders = compileOnce(credentials), compileOnce(hosts
 // MaskCredentials replaces each password, token and key in text with Mask.
 func MaskCredentials(text string) string {
 	for _, f := range credentialFinders() {
+		find, group := f.compiled()
 		var out strings.Builder
 		at := 0
-		for _, m := range f.find.FindAllStringSubmatchIndex(text, -1) {
-			out.WriteString(text[at:m[2*f.group]] + Mask)
-			at = m[2*f.group+1]
+		for _, m := range find.FindAllStringSubmatchIndex(text, -1) {
+			out.WriteString(text[at:m[2*group]] + Mask)
+			at = m[2*group+1]
 		}
 		text = out.String() + text[at:]
 	}
@@ -165,8 +169,9 @@ func MaskCredentials(text string) string {
 // FindHosts returns the host names in the DNS and x509 errors of text. For a wildcard it returns the domain.
 func FindHosts(text string) (names []string) {
 	for _, f := range hostFinders() {
-		for _, m := range f.find.FindAllStringSubmatch(text, -1) {
-			for _, w := range strings.FieldsFunc(m[f.group], func(c rune) bool { return strings.ContainsRune(`, "\`, c) }) {
+		find, group := f.compiled()
+		for _, m := range find.FindAllStringSubmatch(text, -1) {
+			for _, w := range strings.FieldsFunc(m[group], func(c rune) bool { return strings.ContainsRune(`, "\`, c) }) {
 				names = append(names, strings.TrimLeft(w, "*."))
 			}
 		}
