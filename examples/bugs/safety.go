@@ -84,7 +84,9 @@ func (b safetyBug) measure(program, dir string, times int) (n safetyCount, err e
 		if err := errors.Join(err, json.Unmarshal(out, &report)); err != nil {
 			return n, fmt.Errorf("raftdiag analyze: %w", err)
 		}
-		if n.passed++; report.Verdict == model.Unsafe {
+
+		n.passed++
+		if report.Verdict == model.Unsafe {
 			n.unsafe++
 		}
 		if slices.ContainsFunc(report.Groups[0].Violations, func(v model.Violation) bool { return v.Unsafe && v.Name == b.violation }) {
