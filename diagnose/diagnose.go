@@ -403,7 +403,7 @@ func (l *Logs) finish(r *model.Report, formats *parser.Described) {
 		}
 	}
 
-	findings := func(list []model.Finding) {
+	findings := func(list []model.HypothesisResult) {
 		for i := range list {
 			cite(list[i].Evidence)
 		}

@@ -37,6 +37,9 @@ type Answer struct {
 	// Episode is the index, among the episodes of its group, of the one that the answer is about; its first cause is that of the answer.
 	Episode *int `json:"episode,omitempty"`
 
+	// Findings are those from which the answer was made: the symptom, then its cause, then the others; absent in reports of older releases.
+	Findings []Finding `json:"findings,omitzero"`
+
 	// Claim is what the headline states beyond the state; absent if it states nothing more.
 	Claim *Claim `json:"claim,omitempty"`
 	// Withdrawn are the claims that the events did not support, which the answer no longer makes; absent if there are none.
@@ -479,6 +482,9 @@ type Deviation struct {
 	Count    int       `json:"count"`    // how often it occurred
 	Location *Location `json:"location"` // the code that acted, or should have; null if the trace does not say
 	Proof    []Quote   `json:"proof"`    // the lines that prove it, in the order of the trace or the logs
+
+	// Basis is as in a finding; absent in reports of older releases.
+	Basis Basis `json:"basis,omitempty"`
 
 	Nodes    []string `json:"nodes"`    // all nodes that broke the rule there
 	Unsafe   bool     `json:"unsafe"`   // the trace proves a safety violation

@@ -161,6 +161,9 @@ type Group struct {
 	// BadGuess is set if its findings were withdrawn, and says why. The answer has it as the problem of its [Guess].
 	BadGuess string `json:"-"`
 
+	// Server is set if the answer is to be made from these findings, and not from the episodes.
+	Server *ServerFindings `json:"-"`
+
 	// VerdictOfFindings is set if its answer has made Verdict worse. The answer is made from this one.
 	VerdictOfFindings RunVerdict `json:"-"`
 
@@ -173,15 +176,15 @@ type Group struct {
 	// Alike is how many groups with the same finding it represents, including itself; 0 or 1 for itself only.
 	Alike int `json:"alike"`
 
-	Voters     []string    `json:"voters"`                     // the voters, as far as known
-	Nodes      []NodeState `json:"nodes"`                      // the state of each node at the end of its log
-	Hypotheses []Finding   `json:"hypotheses"`                 // all eight, in the order of the gates, over the whole log
-	Violations []Violation `json:"violations"`                 // impossible states
-	Episodes   []Episode   `json:"episodes"`                   // stalls, in order of time
-	Notes      []Note      `json:"notes"`                      // observations that are not faults
-	Ledgers    Ledgers     `json:"ledgers"`                    // message counts, elections, membership and clock offsets
-	Headline   string      `json:"headline" schema:"optional"` // the worst finding in a few words
-	Ongoing    bool        `json:"ongoing" schema:"optional"`  // whether an episode is still in progress when the logs end
+	Voters     []string           `json:"voters"`                     // the voters, as far as known
+	Nodes      []NodeState        `json:"nodes"`                      // the state of each node at the end of its log
+	Hypotheses []HypothesisResult `json:"hypotheses"`                 // all eight, in the order of the gates, over the whole log
+	Violations []Violation        `json:"violations"`                 // impossible states
+	Episodes   []Episode          `json:"episodes"`                   // stalls, in order of time
+	Notes      []Note             `json:"notes"`                      // observations that are not faults
+	Ledgers    Ledgers            `json:"ledgers"`                    // message counts, elections, membership and clock offsets
+	Headline   string             `json:"headline" schema:"optional"` // the worst finding in a few words
+	Ongoing    bool               `json:"ongoing" schema:"optional"`  // whether an episode is still in progress when the logs end
 
 	// Lanes have the activity of each node over time; only for the worst affected group, from raftdiag analyze, and if the logs have
 	// timestamps.
@@ -311,8 +314,8 @@ type Quote struct {
 // Position returns the source and line of the quote.
 func (q Quote) Position() Position { return Position{q.Source, q.Line} }
 
-// A Finding is the verdict on one hypothesis, with its evidence.
-type Finding struct {
+// A HypothesisResult is the verdict on one hypothesis, with its evidence.
+type HypothesisResult struct {
 	ID       *string  `json:"id"`       // H1 to H5, or null
 	Name     string   `json:"name"`     // the hypothesis
 	Verdict  Verdict  `json:"verdict"`  // the verdict
@@ -434,22 +437,22 @@ type Where struct {
 
 // An Episode is one stall, from the first stuck entry to its commit or the end.
 type Episode struct {
-	Start        *string   `json:"start"`         // RFC 3339, or null without clocks
-	End          *string   `json:"end"`           // RFC 3339, or null without clocks or while it lasts
-	StartAt      *Where    `json:"start_at"`      // the line at which it begins
-	EndAt        *Where    `json:"end_at"`        // the line at which it ends; null while it lasts
-	Leader       *string   `json:"leader"`        // the leader whose entry is stuck
-	Term         *uint64   `json:"term"`          // the term
-	Index        *uint64   `json:"index"`         // the index of the first stuck entry
-	Impact       Impact    `json:"impact"`        // what it cost
-	FailurePoint *string   `json:"failure_point"` // a hypothesis that is confirmed, else null
-	Gate         *string   `json:"gate"`          // the gate at which the quorum is lost; it gives no-delivery its direction
-	Summary      string    `json:"summary"`       // what happened, in one sentence
-	Remedy       string    `json:"remedy"`        // what to do now, or what would decide
-	Suspects     []Suspect `json:"suspects"`      // hypotheses not ruled out, best first
-	Causes       []Cause   `json:"causes"`        // causes, best first
-	Hypotheses   []Finding `json:"hypotheses"`    // all eight, in the order of the gates
-	Followers    []Place   `json:"followers"`     // each voter's place
+	Start        *string            `json:"start"`         // RFC 3339, or null without clocks
+	End          *string            `json:"end"`           // RFC 3339, or null without clocks or while it lasts
+	StartAt      *Where             `json:"start_at"`      // the line at which it begins
+	EndAt        *Where             `json:"end_at"`        // the line at which it ends; null while it lasts
+	Leader       *string            `json:"leader"`        // the leader whose entry is stuck
+	Term         *uint64            `json:"term"`          // the term
+	Index        *uint64            `json:"index"`         // the index of the first stuck entry
+	Impact       Impact             `json:"impact"`        // what it cost
+	FailurePoint *string            `json:"failure_point"` // a hypothesis that is confirmed, else null
+	Gate         *string            `json:"gate"`          // the gate at which the quorum is lost; it gives no-delivery its direction
+	Summary      string             `json:"summary"`       // what happened, in one sentence
+	Remedy       string             `json:"remedy"`        // what to do now, or what would decide
+	Suspects     []Suspect          `json:"suspects"`      // hypotheses not ruled out, best first
+	Causes       []Cause            `json:"causes"`        // causes, best first
+	Hypotheses   []HypothesisResult `json:"hypotheses"`    // all eight, in the order of the gates
+	Followers    []Place            `json:"followers"`     // each voter's place
 
 	System   System   `json:"system" schema:"optional"`   // the system whose logs show it; empty if unknown
 	Remedies []Remedy `json:"remedies" schema:"optional"` // ways to repair its causes in that system, the safest first
@@ -471,6 +474,9 @@ type Episode struct {
 	// OpenPoints is set in place of failure_point or member_point if the stall is proven, but an earlier step on the path is not shown:
 	// those steps, and last the one at which the entry is seen to stop.
 	OpenPoints []string `json:"open_points,omitzero"`
+
+	// Basis is as in a finding, for its symptom and its hypothesis; absent in reports of older releases.
+	Basis Basis `json:"basis,omitempty"`
 
 	// Assumes is what the program must log for the episode to hold, such as "the program logs every MsgApp that it sends", where it rests
 	// on a kind of line that the logs never show; it is then likely, not proven; absent if the lines prove it.

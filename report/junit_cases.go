@@ -96,7 +96,7 @@ func hypothesisCase(g *model.Group, x markedHypothesis) testcase {
 		c.isFound = true
 	case x.Verdict == model.Confirmed: // in another incident than that of the answer
 		c.isFound, c.message = true, x.Summary
-	case x.mark == screen.Passed, !x.isRow && x.Verdict == model.RuledOut && !answer.IsConsequence(g.WorstEpisode(), x.Finding):
+	case x.mark == screen.Passed, !x.isRow && x.Verdict == model.RuledOut && !answer.IsConsequence(g.WorstEpisode(), x.HypothesisResult):
 		c.result = ""
 	case x.isRow:
 	case x.Verdict == model.RuledOut:

@@ -11,7 +11,7 @@ import (
 
 // A markedHypothesis is one of a group's eight hypotheses, in agreement with the rows of its answer.
 type markedHypothesis struct {
-	*model.Finding
+	*model.HypothesisResult
 	mark   screen.Mark
 	reason string
 	isRow  bool // the answer has a row for it, which gives the mark and the reason
@@ -28,7 +28,7 @@ func markHypotheses(a *model.Answer, g *model.Group) (list []markedHypothesis) {
 
 	for i := range g.Hypotheses {
 		f := &g.Hypotheses[i]
-		h := markedHypothesis{Finding: f, mark: screen.MarkOf(answer.MarkOf(g, g.WorstEpisode(), f)), reason: f.Summary}
+		h := markedHypothesis{HypothesisResult: f, mark: screen.MarkOf(answer.MarkOf(g, g.WorstEpisode(), f)), reason: f.Summary}
 
 		row := slices.IndexFunc(a.Hypotheses, func(r model.HypothesisRow) bool { return r.Point == f.Name })
 		switch {

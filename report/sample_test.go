@@ -19,10 +19,10 @@ var findingNames = []struct{ name, id string }{
 }
 
 // findings makes the eight rows; those that are not given are ruled out.
-func findings(given ...model.Finding) []model.Finding {
-	out := []model.Finding{}
+func findings(given ...model.HypothesisResult) []model.HypothesisResult {
+	out := []model.HypothesisResult{}
 	for _, n := range findingNames {
-		f := model.Finding{Name: n.name, Verdict: model.RuledOut, Summary: "a later gate was passed"}
+		f := model.HypothesisResult{Name: n.name, Verdict: model.RuledOut, Summary: "a later gate was passed"}
 		for _, g := range given {
 			if g.Name == n.name {
 				f = g
@@ -89,15 +89,15 @@ func lostAnswers() *model.Report {
 	row1 := quote("node2.log", 160, "what the leader knows of node 1", "  Peer 1: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true")
 	row3 := quote("node2.log", 162, "what the leader knows of node 3", "  Peer 3: matched=2, next_idx=4, state=Replicate, paused=false, pending_snapshot=0, recent_active=true")
 	received1 := quote("node1.log", 83, "received", "Received Raft message for __meta-0: type=MsgAppend, from=2, to=1, term=1, log_term=1, index=2, commit=2, entries=1")
-	confirmed := model.Finding{Name: "no-delivery", Verdict: model.Confirmed, Summary: summary, Evidence: []model.Quote{answered, answered3, row1, row3}}
+	confirmed := model.HypothesisResult{Name: "no-delivery", Verdict: model.Confirmed, Summary: summary, Evidence: []model.Quote{answered, answered3, row1, row3}}
 	own := findings(confirmed,
-		model.Finding{Name: "proposal-dropped", Verdict: model.RuledOut, Summary: "the entry has an index, so the proposal was taken"},
-		model.Finding{Name: "no-leader", Verdict: model.RuledOut, Summary: "node 2 leads in term 1"},
-		model.Finding{Name: "no-broadcast", Verdict: model.RuledOut, Summary: "nodes 1 and 3 passed sent", Evidence: []model.Quote{append1, append3}},
-		model.Finding{Name: "no-response", Verdict: model.RuledOut, Summary: "nodes 1 and 3 passed answered", Evidence: []model.Quote{answered}},
-		model.Finding{Name: "no-quorum", Verdict: model.RuledOut, Summary: "the entry did not come so far: it stopped before heard"},
-		model.Finding{Name: "no-commit-advance", Verdict: model.RuledOut, Summary: "the entry did not come so far: it stopped before heard"},
-		model.Finding{Name: "apply-stalled", Verdict: model.RuledOut, Summary: "the entry is not committed, so nothing waits to be applied"})
+		model.HypothesisResult{Name: "proposal-dropped", Verdict: model.RuledOut, Summary: "the entry has an index, so the proposal was taken"},
+		model.HypothesisResult{Name: "no-leader", Verdict: model.RuledOut, Summary: "node 2 leads in term 1"},
+		model.HypothesisResult{Name: "no-broadcast", Verdict: model.RuledOut, Summary: "nodes 1 and 3 passed sent", Evidence: []model.Quote{append1, append3}},
+		model.HypothesisResult{Name: "no-response", Verdict: model.RuledOut, Summary: "nodes 1 and 3 passed answered", Evidence: []model.Quote{answered}},
+		model.HypothesisResult{Name: "no-quorum", Verdict: model.RuledOut, Summary: "the entry did not come so far: it stopped before heard"},
+		model.HypothesisResult{Name: "no-commit-advance", Verdict: model.RuledOut, Summary: "the entry did not come so far: it stopped before heard"},
+		model.HypothesisResult{Name: "apply-stalled", Verdict: model.RuledOut, Summary: "the entry is not committed, so nothing waits to be applied"})
 	g.Hypotheses = own
 	e := episode(model.Blocked, summary)
 	e.Start, e.StartAt = ptr("2025-10-20T12:00:05.12Z"), &model.Where{Source: "node2.log", Line: 138}
@@ -150,7 +150,7 @@ func founding() *model.Report {
 	e.FailurePoint, e.Gate, e.Remedy = ptr("no-commit-advance"), ptr("committed"), remedy
 	e.Suspects = []model.Suspect{{Name: "no-commit-advance", Score: 1}}
 	e.Causes = []model.Cause{{Name: "log-regressed", Nodes: []string{"2"}, Summary: summary, Evidence: rows, Remedy: remedy}}
-	e.Hypotheses = findings(model.Finding{Name: "no-commit-advance", Verdict: model.Confirmed, Summary: e.Summary, Evidence: rows})
+	e.Hypotheses = findings(model.HypothesisResult{Name: "no-commit-advance", Verdict: model.Confirmed, Summary: e.Summary, Evidence: rows})
 	g.Hypotheses = e.Hypotheses
 	all := []string{"sent", "received", "answered", "heard", "matched"}
 	e.Followers = []model.Place{
@@ -180,7 +180,7 @@ func deadVoters() *model.Report {
 		{Name: "dead-voters", Nodes: []string{"9372538179322589801", "8211f1d0f64f3269"}, Summary: "two of three voters are down", Evidence: []model.Quote{down, refused}, Remedy: e.Remedy},
 		{Name: "node-down", Nodes: []string{"9372538179322589801"}, Summary: "node 9372538179322589801 died of a panic", Evidence: []model.Quote{down}, Remedy: "Restart the node, and read why it ended."},
 	}
-	e.Hypotheses = findings(model.Finding{Name: "no-quorum", Verdict: model.Confirmed, Summary: summary, Evidence: []model.Quote{down, refused}})
+	e.Hypotheses = findings(model.HypothesisResult{Name: "no-quorum", Verdict: model.Confirmed, Summary: summary, Evidence: []model.Quote{down, refused}})
 	g.Hypotheses = e.Hypotheses
 	e.Followers = []model.Place{
 		{Node: "10276657743932975437", Leader: true, Voter: true, Logged: true, Gate: "matched", Status: "passed", Summary: "its own match is 41", Passed: []string{"sent", "received", "answered", "heard", "matched"}, Evidence: []model.Quote{}},
@@ -201,8 +201,8 @@ func undecided() *model.Report {
 	e.Remedy = "to settle it, give node 2's log, or node 3's log"
 	e.ToDecide = &model.Question{Logs: "Give node 2's log, or node 3's log", Decides: []string{}}
 	e.Suspects = []model.Suspect{{Name: "no-delivery", Score: 0.67}, {Name: "no-response", Score: 0.33}}
-	open := func(name string) model.Finding {
-		return model.Finding{Name: name, Verdict: model.Unknown, Summary: "node 2's log is not among the inputs", Missing: []string{"node 2's log", "node 3's log"}, Ask: "log MsgApp received and MsgAppResp sent on the followers"}
+	open := func(name string) model.HypothesisResult {
+		return model.HypothesisResult{Name: name, Verdict: model.Unknown, Summary: "node 2's log is not among the inputs", Missing: []string{"node 2's log", "node 3's log"}, Ask: "log MsgApp received and MsgAppResp sent on the followers"}
 	}
 	e.Hypotheses = findings(open("no-delivery"), open("no-response"))
 	g.Hypotheses = e.Hypotheses
@@ -232,7 +232,7 @@ func asking() *model.Report {
 		Run:  "etcdctl --endpoints=URL1,URL2,URL3 endpoint status -w json", Shows: "who answers, and who leads",
 		Decides: []string{"no-leader", "apply-stalled"}, On: "every member (etcd1, etcd2 and etcd3)", Takes: "6 s", Heed: "--cluster fails without a leader", Read: true, Collect: "raftdiag collect etcd",
 	}
-	e.Hypotheses = findings(model.Finding{Name: "no-leader", Verdict: model.Unknown, Summary: "Raft messages are not recorded at this log level"})
+	e.Hypotheses = findings(model.HypothesisResult{Name: "no-leader", Verdict: model.Unknown, Summary: "Raft messages are not recorded at this log level"})
 	g.Hypotheses, g.Episodes = e.Hypotheses, []model.Episode{e}
 	return run(model.Undecided, summary, g)
 }

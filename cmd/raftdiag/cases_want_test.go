@@ -323,7 +323,7 @@ func quotesOf(g *model.Group) (list []model.Quote) {
 	for _, v := range g.Violations {
 		list = append(list, v.Evidence...)
 	}
-	confirmed := func(hs []model.Finding) {
+	confirmed := func(hs []model.HypothesisResult) {
 		for _, h := range hs {
 			if h.Verdict == model.Confirmed {
 				list = append(list, h.Evidence...)

@@ -229,7 +229,7 @@ func firstCause(e *model.Episode) string {
 // log or in an episode. Violations are not among them.
 func confirmedOf(g *model.Group) map[string]bool {
 	m := map[string]bool{}
-	collect := func(list []model.Finding) {
+	collect := func(list []model.HypothesisResult) {
 		for _, h := range list {
 			if h.Verdict == model.Confirmed {
 				m[h.Name] = true

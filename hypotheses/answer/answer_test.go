@@ -10,12 +10,12 @@ import (
 func TestIsConsequence(t *testing.T) {
 	e := &model.Episode{Impact: model.Blocked, FailurePoint: new("no-delivery"), Gate: new("heard"), Index: new(uint64(6))}
 	for name, want := range map[string]bool{"no-leader": false, "no-broadcast": false, "no-response": false, "no-quorum": true, "apply-stalled": true} {
-		if got := IsConsequence(e, &model.Finding{Name: name, Verdict: model.RuledOut}); got != want {
+		if got := IsConsequence(e, &model.HypothesisResult{Name: name, Verdict: model.RuledOut}); got != want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
 	e = &model.Episode{Impact: model.Blocked, FailurePoint: new("no-quorum")}
-	if !IsConsequence(e, &model.Finding{Name: "no-leader", Verdict: model.RuledOut}) {
+	if !IsConsequence(e, &model.HypothesisResult{Name: "no-leader", Verdict: model.RuledOut}) {
 		t.Error("without a quorum, no-leader is ruled out")
 	}
 }

@@ -49,7 +49,7 @@ func sayUndecided(g *model.Group) *model.Answer {
 
 // MarkOf returns what a finding alone shows of its step; e may be nil. A hypothesis is also ruled_out when another one is the
 // failure point, but its step is shown only if lines support that.
-func MarkOf(g *model.Group, e *model.Episode, f *model.Finding) model.Mark {
+func MarkOf(g *model.Group, e *model.Episode, f *model.HypothesisResult) model.Mark {
 	point := ""
 	if e != nil && e.Impact != model.NoImpact {
 		point = StopPoint(e)

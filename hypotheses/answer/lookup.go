@@ -20,7 +20,7 @@ var firstGates = map[string]string{causes.ProposalDropped: "forwarded", causes.N
 
 // IsConsequence reports whether a hypothesis holds only as a result of e's failure point. Its verdict is ruled_out although
 // no line refutes it.
-func IsConsequence(e *model.Episode, f *model.Finding) bool {
+func IsConsequence(e *model.Episode, f *model.HypothesisResult) bool {
 	if e == nil || StopPoint(e) == "" || e.Impact == model.NoImpact || f.Verdict != model.RuledOut {
 		return false
 	}

@@ -15,7 +15,7 @@ func proofOf(g *model.Group, e *model.Episode) []model.Quote {
 	list := slices.Clone(deref(e.Overdue).Evidence)
 	if len(e.Causes) > 0 {
 		list = append(list, e.Causes[0].Evidence...)
-	} else if i := slices.IndexFunc(e.Hypotheses, func(f model.Finding) bool { return f.Verdict == model.Confirmed }); i >= 0 && list == nil {
+	} else if i := slices.IndexFunc(e.Hypotheses, func(f model.HypothesisResult) bool { return f.Verdict == model.Confirmed }); i >= 0 && list == nil {
 		list = withoutGateNotes(e.Hypotheses[i].Evidence)
 	}
 

@@ -121,7 +121,7 @@ func chooseWords(g *model.Group, library model.System) {
 		}
 	}
 
-	chooseAsks := func(findings []model.Finding) {
+	chooseAsks := func(findings []model.HypothesisResult) {
 		for i, f := range findings {
 			choose(f.Name, &findings[i].Ask)
 			for k := range f.Missing {

@@ -45,7 +45,7 @@ func TestCommands(t *testing.T) {
 func open(system model.System, names ...string) *model.Report {
 	e := model.Episode{Impact: model.Blocked}
 	for _, n := range names {
-		e.Hypotheses = append(e.Hypotheses, model.Finding{Name: n, Verdict: model.Unknown})
+		e.Hypotheses = append(e.Hypotheses, model.HypothesisResult{Name: n, Verdict: model.Unknown})
 	}
 	return &model.Report{System: system, Groups: []model.Group{{Verdict: model.Undecided, Voters: []string{"red", "green", "blue"}, Episodes: []model.Episode{e},
 		Ledgers: model.Ledgers{Membership: []model.MemberRow{{Voters: []string{"red", "green", "blue"}, From: "config"}}}}}}

@@ -56,7 +56,7 @@ func (a Advisor) groupQuestion(g *model.Group, system model.System) *model.Quest
 	return q
 }
 
-func unknownHypotheses(findings []model.Finding) []string {
+func unknownHypotheses(findings []model.HypothesisResult) []string {
 	var names []string
 	for _, f := range findings {
 		if f.Verdict == model.Unknown {

@@ -219,7 +219,7 @@ func guess(point string, others ...string) *model.Report {
 			e.Suspects = append(e.Suspects, model.Suspect{Name: p, Score: 1 / float64(i+1)})
 		}
 		g.Episodes = append(g.Episodes, e)
-		g.Hypotheses = append(g.Hypotheses, model.Finding{Name: point, Verdict: model.Confirmed})
+		g.Hypotheses = append(g.Hypotheses, model.HypothesisResult{Name: point, Verdict: model.Confirmed})
 	}
 
 	g.Verdict = verdict

@@ -345,7 +345,7 @@ func (r *Run) gradeRequests(m *Scorecard, files []simlog.File, report *model.Rep
 		}
 	}
 
-	findings := func(list []model.Finding) {
+	findings := func(list []model.HypothesisResult) {
 		for _, f := range list {
 			if f.Verdict == model.Unknown {
 				inspect(f.Ask)

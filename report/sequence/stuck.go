@@ -189,7 +189,7 @@ func (s *stuckWrite) drawApply() (steps []Step) {
 
 // listEvidence returns the lines that the episode quotes for a hypothesis.
 func (s *stuckWrite) listEvidence(point string) []model.Quote {
-	if k := slices.IndexFunc(s.Stall.Hypotheses, func(f model.Finding) bool { return f.Name == point }); k >= 0 {
+	if k := slices.IndexFunc(s.Stall.Hypotheses, func(f model.HypothesisResult) bool { return f.Name == point }); k >= 0 {
 		return slices.Clone(s.Stall.Hypotheses[k].Evidence)
 	}
 	return nil

@@ -16,7 +16,7 @@ func askNoMoreOfTrace(g *model.Group) {
 		return
 	}
 
-	replace := func(q *model.Question, findings []model.Finding) {
+	replace := func(q *model.Question, findings []model.HypothesisResult) {
 		if q != nil {
 			q.Logs = answer.ToSentence(askOfTrace)
 		}

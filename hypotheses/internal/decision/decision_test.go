@@ -18,7 +18,7 @@ var (
 func reportOf(groups ...model.Group) *model.Report {
 	r := &model.Report{Verdict: new(model.Healthy), Groups: groups}
 	for i, g := range groups {
-		groups[i].Hypotheses = []model.Finding{} // so that none is short
+		groups[i].Hypotheses = []model.HypothesisResult{} // so that none is short
 		if g.Verdict.Worse(*r.Verdict) {
 			r.Verdict = new(g.Verdict)
 		}

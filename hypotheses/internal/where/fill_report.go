@@ -216,11 +216,11 @@ func (p *Path) setStep(point *catalogue.Hypothesis, o outcome) {
 }
 
 // findFinding returns the finding on a point, or the zero value.
-func findFinding(findings []model.Finding, point *catalogue.Hypothesis) model.Finding {
-	if i := slices.IndexFunc(findings, func(f model.Finding) bool { return f.Name == point.Name }); i >= 0 {
+func findFinding(findings []model.HypothesisResult, point *catalogue.Hypothesis) model.HypothesisResult {
+	if i := slices.IndexFunc(findings, func(f model.HypothesisResult) bool { return f.Name == point.Name }); i >= 0 {
 		return findings[i]
 	}
-	return model.Finding{}
+	return model.HypothesisResult{}
 }
 
 // findPoint returns the failure point with a name, or nil.

@@ -212,7 +212,7 @@ func (c *cutter) cited(rep *model.Report) (cited, pinned map[position]bool) {
 		}
 	}
 
-	findings := func(list []model.Finding) {
+	findings := func(list []model.HypothesisResult) {
 		for _, f := range list {
 			quotes(f.Evidence)
 		}

@@ -80,7 +80,7 @@ func checkPoint(s *subject) (breaches []string, applies bool) {
 func (s *subject) confirms(point string) bool {
 	for _, g := range s.report.Groups {
 		if g.Group == s.report.Answer.Group {
-			return slices.ContainsFunc(g.Hypotheses, func(f model.Finding) bool { return f.Name == point && f.Verdict == model.Confirmed })
+			return slices.ContainsFunc(g.Hypotheses, func(f model.HypothesisResult) bool { return f.Name == point && f.Verdict == model.Confirmed })
 		}
 	}
 	return false

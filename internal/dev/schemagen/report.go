@@ -41,7 +41,7 @@ func constrain(p property) {
 		s.Type, s.Enum = "", enums[path]
 	case slices.Contains(timestamps, path):
 		s.Format = "date-time"
-	case p.field.Type == reflect.TypeFor[[]model.Finding](): // one for each hypothesis
+	case p.field.Type == reflect.TypeFor[[]model.HypothesisResult](): // one for each hypothesis
 		s.MinItems = new(uint64(len(hypotheses)))
 		s.MaxItems = s.MinItems
 	case s.Type == "integer" && !strings.HasSuffix(p.key, "_ns"): // only a duration may be negative

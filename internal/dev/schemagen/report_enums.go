@@ -11,6 +11,7 @@ var (
 	faultStates = enumOf(model.Down, model.Impaired, model.Open)
 	certainties = enumOf(model.Proven, model.Likely, model.Possible)
 	causeKinds  = enumOf(model.StatedCause, model.ProvenCause, model.InferredCause)
+	bases       = enumOf(model.ObservedBasis, model.ProvenBasis, model.AbsentBasis, model.InferredBasis)
 	hypotheses  = enumOf(causes.ProposalDropped, causes.NoLeader, causes.NoBroadcast, causes.NoDelivery, causes.NoResponse,
 		causes.NoQuorum, causes.NoCommitAdvance, causes.ApplyStalled)
 )
@@ -42,6 +43,10 @@ var enums = map[string][]any{
 	"Answer.certainty":            certainties,
 	"Answer.cause_kind":           causeKinds,
 	"Answer.failure_point":        hypotheses,
+	"Finding.role":                enumOf(model.SymptomRole, model.CauseRole, model.OtherRole),
+	"Finding.basis":               bases,
+	"Deviation.basis":             bases,
+	"Episode.basis":               bases,
 	"HypothesisRow.failure_point": hypotheses,
 	"HypothesisRow.mark":          enumOf(model.MarkShown, model.MarkBroken, model.MarkUndecided, model.MarkNotReached),
 	"Data.risk":                   enumOf(model.NoRisk, model.DataLost, model.DataDiverged, model.DataForced),
@@ -57,10 +62,10 @@ var enums = map[string][]any{
 	"Place.gate":             gates(),
 	"Place.status":           {"passed", "late", "blocked", "unknown", "down"},
 
-	"Finding.id":      {"H1", "H2", "H3", "H4", "H5"},
-	"Finding.name":    hypotheses,
-	"Finding.verdict": enumOf(model.Confirmed, model.RuledOut, model.Unknown),
-	"Violation.name":  violations(),
+	"HypothesisResult.id":      {"H1", "H2", "H3", "H4", "H5"},
+	"HypothesisResult.name":    hypotheses,
+	"HypothesisResult.verdict": enumOf(model.Confirmed, model.RuledOut, model.Unknown),
+	"Violation.name":           violations(),
 
 	"MemberState.status": enumOf(model.MemberRunning, model.MemberDown, model.MemberStopped, model.MemberUnreachable, model.MemberUnknown),
 	"MemberState.joint":  {"old", "new"},

@@ -246,7 +246,7 @@ func (n Restorer) deviation(d *model.Deviation) {
 	each(d.Proof, n.quote)
 }
 
-func (n Restorer) finding(f *model.Finding) {
+func (n Restorer) finding(f *model.HypothesisResult) {
 	n.texts(&f.Summary, &f.Ask)
 	n.lists(&f.Missing)
 	each(f.Evidence, n.quote)

@@ -12,7 +12,7 @@ import (
 func NewGroup(name string) model.Group {
 	return model.Group{
 		Group: name, Verdict: model.Healthy, Voters: []string{}, Nodes: []model.NodeState{},
-		Hypotheses: []model.Finding{}, Violations: []model.Violation{}, Episodes: []model.Episode{}, Notes: []model.Note{},
+		Hypotheses: []model.HypothesisResult{}, Violations: []model.Violation{}, Episodes: []model.Episode{}, Notes: []model.Note{},
 		Ledgers: model.Ledgers{Pairs: []model.PairRow{}, Leadership: []model.TermRow{}, Membership: []model.MemberRow{},
 			Clocks: []model.ClockRow{}},
 	}
@@ -25,7 +25,7 @@ func NewEpisode(r *Result) model.Episode {
 		Impact: r.State.Impact(), Summary: r.Says, Remedy: r.Remedy, ToDecide: r.ToDecide, Served: r.Served, Assumes: r.Assumes,
 		MemberPoint: r.MemberPoint, IsTentative: r.IsTentative, Mistake: r.Mistake, Period: r.Period, Overdue: r.Overdue,
 		Suspects: generic.OrEmpty(r.Suspects), Causes: generic.OrEmpty(r.Causes), Followers: generic.OrEmpty(r.Followers),
-		Hypotheses: make([]model.Finding, len(catalogue.Points)),
+		Hypotheses: make([]model.HypothesisResult, len(catalogue.Points)),
 	}
 
 	for i, h := range catalogue.Points {

@@ -22,8 +22,8 @@ func AddQuotes(list []model.Quote, more ...model.Quote) []model.Quote {
 }
 
 // NewFinding returns the row of a hypothesis in a report.
-func NewFinding(h *catalogue.Hypothesis, v model.Verdict, summary string) model.Finding {
-	f := model.Finding{Name: h.Name, Verdict: v, Summary: summary, Evidence: []model.Quote{}, Missing: []string{}}
+func NewFinding(h *catalogue.Hypothesis, v model.Verdict, summary string) model.HypothesisResult {
+	f := model.HypothesisResult{Name: h.Name, Verdict: v, Summary: summary, Evidence: []model.Quote{}, Missing: []string{}}
 	if h.ID != "" {
 		f.ID = &h.ID
 	}

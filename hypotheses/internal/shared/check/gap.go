@@ -35,7 +35,7 @@ func NewLogGap(who string, open []*catalogue.Hypothesis) CoverageGap {
 
 // LeaveOpen makes f, the finding of a hypothesis without evidence, unknown if one of the gaps
 // leaves it open.
-func LeaveOpen(f *model.Finding, h *catalogue.Hypothesis, blanks []CoverageGap) {
+func LeaveOpen(f *model.HypothesisResult, h *catalogue.Hypothesis, blanks []CoverageGap) {
 	for i := range blanks {
 		b := &blanks[i]
 		if !b.leavesOpen(h) {

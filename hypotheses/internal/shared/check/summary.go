@@ -18,8 +18,8 @@ func Describe(g *model.Group, activity string, blanks []CoverageGap) {
 
 // OverallFinding returns the strongest finding for h in any episode. If no episode affected writes, gaps in the logs can
 // still leave it unknown.
-func OverallFinding(g *model.Group, h *catalogue.Hypothesis, activity string, blanks []CoverageGap) model.Finding {
-	var best *model.Finding
+func OverallFinding(g *model.Group, h *catalogue.Hypothesis, activity string, blanks []CoverageGap) model.HypothesisResult {
+	var best *model.HypothesisResult
 	strength := map[model.Verdict]int{model.Confirmed: 3, model.Unknown: 2, model.RuledOut: 1}
 	for i := range g.Episodes {
 		e := &g.Episodes[i]
