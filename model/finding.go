@@ -1,5 +1,7 @@
 package model
 
+import "slices"
+
 // A Basis says how the lines of a finding support it.
 type Basis string
 
@@ -80,6 +82,9 @@ type StateFinding struct {
 	Episode *int   // its index among the episodes of the group; nil if it is none of them
 	Claim   *Claim // what Summary states beyond the state; may be nil
 
+	Clause      string // if Summary begins with the name of its hypothesis, the text after that name
+	Requirement string // the rule of Raft that its hypothesis breaks, if no cause has a more exact one
+
 	Since, Until *string // RFC 3339; nil if unknown, and Until while it lasts
 	Detail       string  // figures, in whole sentences; may be empty
 
@@ -95,6 +100,9 @@ type CauseFinding struct {
 	Possible    []string  // if it is only an observation, the causes that fit, each a clause
 	Requirement string    // the rule of the Raft paper or of the library that is broken; may be empty
 	Steps       []AnswerStep
+
+	// Deviation is set if the cause is a rule that a program broke. Rule is then the cause of the catalogue that fits, and may be empty.
+	Deviation *Deviation
 }
 
 // Findings are those that one judge makes about the end of a group's logs.
@@ -103,6 +111,98 @@ type Findings struct {
 	Cause   *CauseFinding // may be nil
 	Others  []Finding     // further problems, which the cause does not explain
 	Limits  []string      // what the logs do not show, in whole sentences
+
+	Deviations []Deviation  // all the rules that a program broke, best first
+	Pending    []Obligation // the work that was open when a traced test failed, if nothing explains that
+}
+
+// State returns the state that the symptom shows. It is empty without one.
+func (f *Findings) State() AnswerState {
+	if f.Symptom == nil {
+		return ""
+	}
+	return f.Symptom.State
+}
+
+// IsFailing reports whether the state is down or impaired.
+func (f *Findings) IsFailing() bool { return f.State() == Down || f.State() == Impaired }
+
+// IsAllClear reports whether the state is fine or recovered.
+func (f *Findings) IsAllClear() bool { return f.State() == Fine || f.State() == Recovered }
+
+// CauseName returns the name of the cause in the catalogue, or the empty string.
+func (f *Findings) CauseName() string {
+	if f.Cause == nil {
+		return ""
+	}
+	return f.Cause.Rule
+}
+
+// Certainty returns that of the cause, or else that of the state.
+func (f *Findings) Certainty() Certainty {
+	switch {
+	case f.Cause != nil:
+		return f.Cause.Certainty
+	case f.Symptom != nil:
+		return f.Symptom.Certainty
+	}
+	return ""
+}
+
+// IsProven reports whether a cause of the catalogue is proven.
+func (f *Findings) IsProven() bool { return f.CauseName() != "" && f.Cause.Certainty == Proven }
+
+// Suspects returns the nodes that a remedy is for: those of the cause, or else those of the symptom.
+func (f *Findings) Suspects() []string {
+	switch {
+	case f.Cause != nil && len(f.Cause.Nodes) > 0:
+		return f.Cause.Nodes
+	case f.Symptom != nil:
+		return f.Symptom.Nodes
+	}
+	return nil
+}
+
+// Lines returns the evidence of the cause and the symptom, strongest first.
+func (f *Findings) Lines() []Quote {
+	var ofCause, ofSymptom []Quote
+	if f.Cause != nil {
+		ofCause = f.Cause.Lines
+	}
+	if f.Symptom != nil {
+		ofSymptom = f.Symptom.Lines
+	}
+
+	switch {
+	case len(withoutQuoted(ofCause, ofSymptom)) == 0: // the symptom's judge has put them in order
+		return ofSymptom
+	case f.Cause.Deviation != nil: // a broken rule has the lines that explain it, and the symptom's would only show its effect
+		return ofCause
+	}
+	return slices.Concat(ofCause, withoutQuoted(ofSymptom, ofCause))
+}
+
+func withoutQuoted(lines, quoted []Quote) []Quote {
+	return slices.DeleteFunc(slices.Clone(lines), func(q Quote) bool {
+		return slices.ContainsFunc(quoted, func(o Quote) bool { return o.Position() == q.Position() })
+	})
+}
+
+// Steps returns those of the cause, and then those of the symptom.
+func (f *Findings) Steps() []AnswerStep {
+	var steps []AnswerStep
+	if c := f.Cause; c != nil {
+		steps = slices.Clone(c.Steps)
+
+		// That step separates the possible causes, and any other would be for only one of them.
+		if len(c.Possible) > 0 && len(steps) > 0 {
+			return steps
+		}
+	}
+	if f.Symptom != nil {
+		steps = append(steps, f.Symptom.Steps...)
+	}
+	return steps
 }
 
 // ServerFindings are the findings of servers' logs, status outputs and stored data that have been weighed and verified.
