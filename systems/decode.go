@@ -3,7 +3,6 @@ package systems
 import (
 	"errors"
 	"reflect"
-	"regexp"
 	"sync"
 
 	"go.yaml.in/yaml/v4"
@@ -34,6 +33,8 @@ func Decode(file string, content []byte, into any) error {
 	if !expand(root.node, 16*len(content)+1<<16) {
 		return root.Errorf("aliases repeat too much of the file")
 	}
+
+	root.node = adapt(*root.node, reflect.TypeOf(into).Elem())
 	if err := root.node.Load(into, yaml.WithKnownFields()); err != nil {
 		return valueErrors(file, reflect.TypeOf(into), err)
 	}
@@ -47,40 +48,17 @@ func expand(root *yaml.Node, limit int) bool {
 		n := nodes[i]
 		for j, child := range n.Content {
 			if child.Kind == yaml.AliasNode {
-				child = child.Alias
+				n.Content[j] = child.Alias
 			}
-			if child.Kind == yaml.ScalarNode && (child.Value != "" || n.Kind == yaml.SequenceNode) {
-				retag(child)
-			}
-			n.Content[j] = child
 		}
 		nodes = append(nodes, n.Content...)
 	}
 	return len(nodes) <= limit
 }
 
-// retag lets the type of a field decide what a scalar is, with quotes or without. Logs have words such as null, ~ and <<.
-func retag(n *yaml.Node) {
-	switch tag := n.ShortTag(); {
-	case tag == "!!null", tag == "!!merge":
-		n.Tag = "!!str"
-	case n.Value == "true", n.Value == "false":
-		n.Tag = "!!bool"
-	case decimal.MatchString(n.Value):
-		n.Tag = "!!int"
-	}
-}
-
-var decimal = regexp.MustCompile(`^(?:0|[1-9]\d{0,8})$`)
-
 // complete gives positions to v, which has been read at a position, and to its parts, and validates them.
 func complete(at Position, v reflect.Value) error {
-	if v.Kind() == reflect.Pointer {
-		if v.IsNil() { // a key without a value
-			v.Set(reflect.New(v.Type().Elem()))
-		}
-		v = v.Elem()
-	}
+	v = reflect.Indirect(v)
 
 	var err error
 	switch v.Kind() {
@@ -91,11 +69,9 @@ func complete(at Position, v reflect.Value) error {
 	case reflect.Map:
 		for i := 0; i < len(at.node.Content); i += 2 {
 			key, item := reflect.ValueOf(at.node.Content[i].Value).Convert(v.Type().Key()), reflect.New(v.Type().Elem()).Elem()
-			if found := v.MapIndex(key); found.IsValid() {
-				item.Set(found)
-				err = errors.Join(err, complete(at.to(at.node.Content[i+1]), item))
-				v.SetMapIndex(key, item)
-			}
+			item.Set(v.MapIndex(key))
+			err = errors.Join(err, complete(at.to(at.node.Content[i+1]), item))
+			v.SetMapIndex(key, item)
 		}
 	}
 
