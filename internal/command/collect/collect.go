@@ -36,12 +36,12 @@ func Ways() []string { return []string{string(SSH), string(Local), string(Docker
 type Options struct {
 	Packs     systems.Set // a user's packs
 	Way       Way
-	Nodes     []string // machines, containers or pods
-	Minutes   int      // of logs
-	Group     string   // queue, range, region or account
-	URL       string   // a node's endpoint, as seen from its own machine
-	TLS       TLS
-	Unit      string // of systemd
+	Nodes     []string    // machines, containers or pods
+	Minutes   int         // of logs
+	Group     string      // queue, range, region or account
+	URL       string      // a node's endpoint, as seen from its own machine
+	TLS       systems.TLS // files on the nodes
+	Unit      string      // of systemd
 	Namespace string
 	Selector  string
 	Container string
@@ -49,9 +49,6 @@ type Options struct {
 	KubectlFlags []string // for each call of kubectl, such as --context and its value
 	Folder       string   // a new output folder, used instead of an archive
 }
-
-// TLS names the files on a node with which a client connects.
-type TLS = systems.TLS
 
 var (
 	//go:embed main.sh
@@ -79,7 +76,9 @@ func withOptions(c systems.Collect, o Options) *systems.Collect {
 	c.Via, c.URL, c.Group = cmp.Or(string(o.Way), c.Via), cmp.Or(o.URL, c.URL), cmp.Or(o.Group, c.Group)
 	c.Namespace, c.Selector = cmp.Or(o.Namespace, c.Namespace), cmp.Or(o.Selector, c.Selector)
 	c.Container, c.LogContainer = cmp.Or(o.Container, c.Container), cmp.Or(o.Container, c.LogContainer)
-	c.TLS = TLS{CACert: cmp.Or(o.TLS.CACert, c.TLS.CACert), Cert: cmp.Or(o.TLS.Cert, c.TLS.Cert), Key: cmp.Or(o.TLS.Key, c.TLS.Key)}
+	c.TLS.CACert = cmp.Or(o.TLS.CACert, c.TLS.CACert)
+	c.TLS.Cert = cmp.Or(o.TLS.Cert, c.TLS.Cert)
+	c.TLS.Key = cmp.Or(o.TLS.Key, c.TLS.Key)
 	if o.Unit != "" {
 		c.Unit, c.Files, c.Logs = o.Unit, nil, ""
 	}
@@ -270,7 +269,7 @@ func stateLines(c *systems.Collect, probes []systems.Probe) string {
 		case strings.HasPrefix(p.Script, forwards) && way != Kubectl:
 		case strings.HasPrefix(p.Script, "get_peer ") && !canReadSettings: // nothing shows whether that port uses TLS
 		case c.URL == "" && strings.Contains(p.Script, `"$url`): // another program's address
-		case isHTTP(p.Script) && way == Kubectl && c.TLS != TLS{}: // the API server has no certificate for it
+		case isHTTP(p.Script) && way == Kubectl && c.TLS != systems.TLS{}: // the API server has no certificate for it
 		case !isHTTP(p.Script) && lacksClient:
 		default:
 			lines = append(lines, strings.TrimSpace(p.Script))

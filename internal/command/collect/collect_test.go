@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/command/collect"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // shells returns the common shells that are installed on this machine.
@@ -255,13 +256,13 @@ esac`,
 	const k3s = "/var/lib/rancher/k3s/server/tls/etcd/"
 	for _, c := range []struct {
 		system model.System
-		tls    collect.TLS
+		tls    systems.TLS
 		calls  []string
 	}{
-		{model.Etcd, collect.TLS{CACert: "/my certs/*.crt"}, []string{"|--cacert|/my certs/*.crt|http://127.0.0.1:2379/health", "etcdctl|--endpoints=http://127.0.0.1:2379|--cacert|/my certs/*.crt|endpoint"}},
-		{model.Kubeadm, collect.TLS{}, []string{"/peer.key|https://10.7.0.5:2380/members"}},
-		{model.K3s, collect.TLS{}, []string{"/client.key|https://127.0.0.1:2382/debug/vars", "|--cacert|" + k3s + "peer-ca.crt|--cert|" + k3s + "peer-server-client.crt"}},
-		{model.CockroachDB, collect.TLS{}, []string{"/_status/range/1\n", "/_status/range/2\n", "journalctl|-q|-u|*cockroach*"}},
+		{model.Etcd, systems.TLS{CACert: "/my certs/*.crt"}, []string{"|--cacert|/my certs/*.crt|http://127.0.0.1:2379/health", "etcdctl|--endpoints=http://127.0.0.1:2379|--cacert|/my certs/*.crt|endpoint"}},
+		{model.Kubeadm, systems.TLS{}, []string{"/peer.key|https://10.7.0.5:2380/members"}},
+		{model.K3s, systems.TLS{}, []string{"/client.key|https://127.0.0.1:2382/debug/vars", "|--cacert|" + k3s + "peer-ca.crt|--cert|" + k3s + "peer-server-client.crt"}},
+		{model.CockroachDB, systems.TLS{}, []string{"/_status/range/1\n", "/_status/range/2\n", "journalctl|-q|-u|*cockroach*"}},
 	} {
 		text := strings.Replace(script(t, c.system, collect.Options{Way: collect.Local, TLS: c.tls}), "\napart=5", "\napart=0", 1)
 		cmd := exec.Command(shell[0], append(slices.Clone(shell[1:]), "-c", text)...)

@@ -27,7 +27,7 @@ import (
 // The sizes of a page in bytes. DefaultBudget is about 7,000 tokens of a language model.
 const (
 	DefaultBudget = 16000
-	MinBudget     = 2000
+	minBudget     = 2000
 )
 
 // Options select the lines to summarise. The zero value fits all of them into DefaultBudget.
@@ -63,8 +63,8 @@ type OptionError struct{ error }
 // for a terminal.
 func Page(ctx context.Context, inputs []string, o Options) (string, error) {
 	o.Budget = cmp.Or(o.Budget, DefaultBudget)
-	if o.Budget < MinBudget {
-		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the minimum is %d)", o.Budget, MinBudget)}
+	if o.Budget < minBudget {
+		return "", OptionError{fmt.Errorf("a budget of %d bytes is too small (hint: the minimum is %d)", o.Budget, minBudget)}
 	}
 
 	f := newAggregator(o.Group)

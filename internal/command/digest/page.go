@@ -115,7 +115,7 @@ func (p *page) write(budget int, unread []error) string {
 
 	var b strings.Builder
 	p.writeTitle(&b)
-	p.writeNodes(&b, max(budget/3, MinBudget/2))
+	p.writeNodes(&b, max(budget/3, minBudget/2))
 	b.WriteString("\nKINDS OF LINES, each with its first line, the values that differ (a|b, " +
 		"or first..last), and each node's counts and times\n")
 	chosen := chooseRows(rows, budget-b.Len()-len(p.describeRest(0, unread))-len(phrase.Count(len(p.kinds))))

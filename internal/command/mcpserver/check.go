@@ -11,7 +11,7 @@ import (
 )
 
 // check replies with the text of raftdiag check --full, or with its first screen if that is too long.
-func (s *Server) check(ctx context.Context, in Selection) (string, error) {
+func (s *Server) check(ctx context.Context, in selection) (string, error) {
 	r, err := s.read(ctx, in) // which places the window, and teaches the redactor
 	if err != nil {
 		return "", err

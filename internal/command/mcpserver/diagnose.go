@@ -16,13 +16,13 @@ import (
 
 // diagnoseInput is the input of the tool diagnose.
 type diagnoseInput struct {
-	Selection
+	selection
 	Procedure int `json:"procedure,omitempty" jsonschema:"the number of a procedure; the reply is then all of its steps"`
 }
 
 // diagnose replies with the answer's fields, the first screen of raftdiag analyze, the logs and the incidents.
 func (s *Server) diagnose(ctx context.Context, in diagnoseInput) (string, error) {
-	r, err := s.read(ctx, in.Selection)
+	r, err := s.read(ctx, in.selection)
 	if err != nil {
 		return "", err
 	}

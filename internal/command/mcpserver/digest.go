@@ -8,7 +8,7 @@ import (
 
 // digest replies with the page of raftdiag digest. A redacting server redacts the lines first, since the page separates
 // values from the keys that the redactor recognises them by.
-func (s *Server) digest(ctx context.Context, in Selection) (page string, err error) {
+func (s *Server) digest(ctx context.Context, in selection) (page string, err error) {
 	o := digest.Options{Since: in.Since, Until: in.Until, Group: in.Group, Budget: linesBudget, ShowPayloads: s.options.ShowPayloads}
 	if o.Formats, err = s.chooseFormats(in); err != nil {
 		return "", err
@@ -21,7 +21,7 @@ func (s *Server) digest(ctx context.Context, in Selection) (page string, err err
 		return digest.Page(ctx, nil, o)
 	}
 
-	r, err := s.read(ctx, Selection{Paths: in.Paths, Mapping: in.Mapping})
+	r, err := s.read(ctx, selection{Paths: in.Paths, Mapping: in.Mapping})
 	if err != nil {
 		return "", err
 	}

@@ -8,7 +8,7 @@ import (
 )
 
 type explainArguments struct {
-	Selection
+	selection
 	Text   string `json:"text,omitempty" jsonschema:"a log line, a part of one, an error, or a name such as disk-full or H3"`
 	System string `json:"system,omitempty" jsonschema:"whose commands to give, such as etcd; default that of the logs in paths"`
 }
@@ -17,7 +17,7 @@ type explainArguments struct {
 func (s *Server) explain(ctx context.Context, in explainArguments) (string, error) {
 	text, system := strings.TrimSpace(in.Text), in.System
 	if text == "" || system == "" && len(in.Paths) > 0 {
-		r, err := s.read(ctx, in.Selection)
+		r, err := s.read(ctx, in.selection)
 		if err != nil {
 			return "", err
 		}

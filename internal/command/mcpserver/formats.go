@@ -19,7 +19,7 @@ fields:
 `
 
 // formats replies with the table of raftdiag formats.
-func (s *Server) formats(ctx context.Context, in Selection) (string, error) {
+func (s *Server) formats(ctx context.Context, in selection) (string, error) {
 	r, err := s.read(ctx, in) // which also teaches the redactor
 	if err != nil {
 		return "", err
@@ -54,7 +54,7 @@ func (s *Server) formats(ctx context.Context, in Selection) (string, error) {
 }
 
 // chooseFormats returns the server's formats with the mapping of a call.
-func (s *Server) chooseFormats(in Selection) (*parser.Described, error) {
+func (s *Server) chooseFormats(in selection) (*parser.Described, error) {
 	if in.Mapping == "" {
 		return s.options.Formats, nil
 	}

@@ -17,7 +17,7 @@ import (
 )
 
 type linesArguments struct {
-	Selection
+	selection
 	Place   string `json:"place,omitempty" jsonschema:"FILE:LINE for that line and three on each side, FILE:FROM-TO, or FILE"`
 	Pattern string `json:"pattern,omitempty" jsonschema:"a regular expression (RE2); (?i) ignores case"`
 }
@@ -77,7 +77,7 @@ func (s *Server) lines(ctx context.Context, in linesArguments) (string, error) {
 		return "", err
 	}
 
-	r, err := s.read(ctx, in.Selection)
+	r, err := s.read(ctx, in.selection)
 	if err != nil {
 		return "", err
 	}

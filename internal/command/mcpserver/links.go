@@ -60,7 +60,7 @@ func (t *traffic) describeDelay(quantile float64) string {
 }
 
 // links replies with the paired messages of one group, and with the connection errors in its logs.
-func (s *Server) links(ctx context.Context, in Selection) (string, error) {
+func (s *Server) links(ctx context.Context, in selection) (string, error) {
 	r, err := s.read(ctx, in)
 	if err != nil {
 		return "", err

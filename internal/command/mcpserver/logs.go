@@ -17,8 +17,8 @@ import (
 	"github.com/raftdiag/raftdiag/report"
 )
 
-// A Selection is the arguments that all tools have.
-type Selection struct {
+// A selection is the arguments that all tools have.
+type selection struct {
 	Paths []string `json:"paths,omitempty" jsonschema:"files, directories, archives, globs or NODE=FILE below the server's folders; default all"`
 	Since string   `json:"since,omitempty" jsonschema:"RFC 3339, 12:00:00 (UTC), or 5m before the end of the logs"`
 	Until string   `json:"until,omitempty" jsonschema:"like since"`
@@ -38,7 +38,7 @@ type reading struct {
 	group        string // that was asked for, by its real name
 }
 
-func (s *Server) findLogs(in Selection) ([]parser.Held, error) {
+func (s *Server) findLogs(in selection) ([]parser.Held, error) {
 	paths := make([]string, len(in.Paths))
 	for i, p := range in.Paths {
 		paths[i] = s.reveal(p)
@@ -46,7 +46,7 @@ func (s *Server) findLogs(in Selection) ([]parser.Held, error) {
 	return s.folders.find(paths)
 }
 
-func (s *Server) read(ctx context.Context, in Selection) (_ *reading, err error) {
+func (s *Server) read(ctx context.Context, in selection) (_ *reading, err error) {
 	r := &reading{recorder: &picture.Recorder{}, group: s.reveal(in.Group)}
 	if err := r.setWindow(in, time.Unix(0, 1)); err != nil { // before the logs are read
 		return nil, err
@@ -91,7 +91,7 @@ func (s *Server) read(ctx context.Context, in Selection) (_ *reading, err error)
 	return r, nil
 }
 
-func (r *reading) setWindow(in Selection, end time.Time) (err error) {
+func (r *reading) setWindow(in selection, end time.Time) (err error) {
 	if r.since, err = moment.Parse("since", in.Since, end); err == nil {
 		r.until, err = moment.Parse("until", in.Until, end)
 	}

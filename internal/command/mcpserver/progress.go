@@ -38,7 +38,7 @@ type track struct {
 
 // progress replies with the states of the nodes of one group over time. It reads the logs a
 // second time, when the group, the window and the names of the nodes are known.
-func (s *Server) progress(ctx context.Context, in Selection) (string, error) {
+func (s *Server) progress(ctx context.Context, in selection) (string, error) {
 	r, err := s.read(ctx, in)
 	if err != nil {
 		return "", err

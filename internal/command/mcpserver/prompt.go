@@ -8,7 +8,7 @@ import (
 )
 
 // prompt replies with the text of raftdiag formats learn --prompt. The caller is the assistant, so no command is run.
-func (s *Server) prompt(ctx context.Context, in Selection) (string, error) {
+func (s *Server) prompt(ctx context.Context, in selection) (string, error) {
 	r, err := s.read(ctx, in) // which also teaches the redactor
 	if err != nil {
 		return "", err

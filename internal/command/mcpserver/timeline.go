@@ -16,7 +16,7 @@ import (
 )
 
 type timelineArguments struct {
-	Selection
+	selection
 	Line    string `json:"line,omitempty" jsonschema:"FILE:LINE; the reply is the exchange or the entry of this line, and each node's state"`
 	Term    uint64 `json:"term,omitempty" jsonschema:"a term; the reply is its election"`
 	Index   uint64 `json:"index,omitempty" jsonschema:"the index of an entry"`
@@ -30,7 +30,7 @@ func (s *Server) timeline(ctx context.Context, in timelineArguments) (string, er
 		return "", errors.New("term, line, index and slowest exclude each other")
 	}
 
-	r, err := s.read(ctx, in.Selection)
+	r, err := s.read(ctx, in.selection)
 	if err != nil {
 		return "", err
 	}

@@ -23,15 +23,15 @@ type Tracer struct {
 	IsLibrary func(importPath string) bool // reports whether another tracer covers a package
 
 	root      string
-	overlays  []*Overlay
+	overlays  []*overlay
 	warnings  []warning
 	converted []string // the names of the passing tests that have a trace
 
 	recordedSubtests []*goshim.Test // of the top-level test that is being finished
 }
 
-// An Overlay is the rewritten source of one Raft package.
-type Overlay struct {
+// An overlay is the rewritten source of one Raft package.
+type overlay struct {
 	*Tracer
 	id      string // see probe.FileName
 	program *rewriter
@@ -63,7 +63,7 @@ func (t *Tracer) Rewrite(ctx context.Context, c *goshim.Call, out *goshim.Overla
 }
 
 // findRafts rewrites the user's packages that mention votes and terms.
-func (t *Tracer) findRafts(ctx context.Context, c *goshim.Call) (found []*Overlay, refusals []refusal) {
+func (t *Tracer) findRafts(ctx context.Context, c *goshim.Call) (found []*overlay, refusals []refusal) {
 	hasLibrary := slices.ContainsFunc(c.Packages, func(p *goshim.Package) bool { return t.IsLibrary(p.ImportPath) })
 
 	for _, p := range c.Packages {
@@ -113,7 +113,7 @@ func sourceOf(p *goshim.Package) string {
 	return strings.ToLower(string(all))
 }
 
-func (t *Tracer) load(ctx context.Context, c *goshim.Call, l *goshim.Package, source string) (*Overlay, error) {
+func (t *Tracer) load(ctx context.Context, c *goshim.Call, l *goshim.Package, source string) (*overlay, error) {
 	if strings.Contains(source, "rafttrace.start(") {
 		return nil, errors.New("it writes its own trace with rafttrace")
 	}
@@ -137,7 +137,7 @@ func (t *Tracer) load(ctx context.Context, c *goshim.Call, l *goshim.Package, so
 	t.root = root
 	within, _ := filepath.Rel(root, l.Dir) // both are absolute
 	id := fmt.Sprintf("%.6x", sha256.Sum256([]byte(within+source)))
-	return &Overlay{Tracer: t, id: id, program: w, places: w.findPlaces()}, nil
+	return &overlay{Tracer: t, id: id, program: w, places: w.findPlaces()}, nil
 }
 
 // rewritePackage tags the requests where it can, because a tag pairs the ends of a call exactly.

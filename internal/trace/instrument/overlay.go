@@ -21,7 +21,7 @@ var probeSource embed.FS
 var probeRuntime = inject.Runtime{Name: "probe", Source: probeSource, Dir: "probe"}
 
 // write adds the rewritten packages and the probes of the harness to the overlay.
-func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) error {
+func (t *Tracer) write(c *goshim.Call, found []*overlay, out *goshim.Overlay) error {
 	hasRuntime := map[inject.Package]bool{}
 	for _, o := range found {
 		to := inject.Package{Dir: o.program.Dir, Name: o.program.Name}
@@ -51,7 +51,7 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) er
 		if h.hasFaults && (len(found) == 1 || o.program.isCourseLab()) { // among several Rafts, the course's harness runs only the lab's
 			t.noteFaults(o.program.Dir)
 		}
-		out.Summary = append(out.Summary, o.Summary()...)
+		out.Summary = append(out.Summary, o.summary()...)
 	}
 
 	if h.startsProcesses && c.Verb == "test" {
@@ -61,7 +61,7 @@ func (t *Tracer) write(c *goshim.Call, found []*Overlay, out *goshim.Overlay) er
 }
 
 // addTo adds the edits of a Raft package, the runtime, and the methods by which that reads the package's types.
-func (o *Overlay) addTo(out *goshim.Overlay, to inject.Package) error {
+func (o *overlay) addTo(out *goshim.Overlay, to inject.Package) error {
 	maps.Copy(out.Edits, o.program.edits)
 	out.Files[filepath.Join(to.Dir, "raftdiag_types.go")] = o.program.generate()
 	out.Root = o.program.root

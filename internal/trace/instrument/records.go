@@ -59,7 +59,7 @@ type call struct {
 
 // A run is the records of one test run or of one of its groups, and what is concluded from them.
 type run struct {
-	*Overlay
+	*overlay
 	test   *goshim.Test // nil in a group
 	groups []*run
 	conventions
@@ -70,8 +70,8 @@ type run struct {
 	untraced map[string]string // the reason, by word of covers
 }
 
-func newRun(o *Overlay, records []*record) *run {
-	return &run{Overlay: o, records: records, names: map[int64]string{}, untraced: map[string]string{}}
+func newRun(o *overlay, records []*record) *run {
+	return &run{overlay: o, records: records, names: map[int64]string{}, untraced: map[string]string{}}
 }
 
 // Finish replaces the records of a test run with its trace. It writes none if no node started, or if the messages fail their checks.
@@ -86,7 +86,7 @@ func (t *Tracer) Finish(test *goshim.Test) {
 		t.recordedSubtests = append(t.recordedSubtests, test)
 	}
 
-	var booted []*Overlay
+	var booted []*overlay
 	for _, o := range t.overlays {
 		if os.Remove(path+"."+o.id) == nil {
 			booted = append(booted, o)
@@ -191,7 +191,7 @@ func (r *run) convert() error {
 			e.position = i
 		}
 
-		part := newRun(r.Overlay, g.records)
+		part := newRun(r.overlay, g.records)
 		if err := part.convertGroup(); err != nil { // the other groups alone could clear Raft wrongly
 			return err
 		}

@@ -12,8 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/trace/instrument/probe"
 )
 
-// Summary lists what was recognised, and explains how to label the rest.
-func (o *Overlay) Summary() []string {
+// summary lists what was recognised, and explains how to label the rest.
+func (o *overlay) summary() []string {
 	w := o.program
 	fields, missed := w.describeFields()
 
@@ -64,7 +64,7 @@ func (p *program) tracedMethods() (names []string) {
 	return names
 }
 
-func (o *Overlay) tracedEvents() []string {
+func (o *overlay) tracedEvents() []string {
 	w := o.program
 	events := []string{phrase.CountOf(w.sendCount, "RPC call")}
 	if w.applyMessage != nil {

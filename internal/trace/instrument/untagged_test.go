@@ -54,7 +54,7 @@ func TestEarlyChunksAreDropped(t *testing.T) {
 }
 
 func untaggedRun() *run {
-	return &run{Overlay: &Overlay{program: &rewriter{program: &program{isUntagged: true}}}}
+	return &run{overlay: &overlay{program: &rewriter{program: &program{isUntagged: true}}}}
 }
 
 func TestUntagged(t *testing.T) {

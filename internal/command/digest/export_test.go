@@ -1,0 +1,4 @@
+package digest
+
+// MinBudget is for the tests outside the package.
+const MinBudget = minBudget
