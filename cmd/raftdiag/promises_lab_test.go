@@ -174,15 +174,15 @@ func labCases(short bool) (names []string, seeds []uint64) {
 func drawLook(t *rapid.T) (l simlog.Style) {
 	of := func(name string, words ...string) string { return rapid.SampledFrom(words).Draw(t, name) }
 	l.Voice = of("voice", "text", "plain", "slog", "slogtext", "spaced", "shuffled")
-	l.Layout = of("layout", "files", "files", "compose", "pods", "merged")
+	l.Layout = simlog.Layout(of("layout", "files", "files", "compose", "pods", "merged"))
 	l.File = of("names", "node%d.log", "raft-node%d.log", "n%d/raft.log", "node-%d.txt", "%s.log")
 	l.Grain = rapid.SampledFrom([]time.Duration{time.Microsecond, time.Microsecond, time.Millisecond, time.Second}).Draw(t, "grain")
 	if l.Voice != "text" {
 		l.Bare = rapid.Bool().Draw(t, "bare ids")
 		return l
 	}
-	if l.Layout == "merged" {
-		l.Layout = "files" // merged text lines would not identify their node
+	if l.Layout == simlog.Merged {
+		l.Layout = simlog.FilePerNode // merged text lines would not identify their node
 	}
 	l.Prefix = of("prefix", "tracing", "bare", "ansi", "lost", "thread", "json", "docker")
 	l.Types = of("types", "rs", "etcd", "number")
@@ -207,7 +207,7 @@ func TestPromiseLab(t *testing.T) {
 				tr.Seed = rapid.SampledFrom(seeds).Filter(func(seed uint64) bool { return fit(tr.Case, seed) }).Draw(t, "seed")
 				tr.Look = drawLook(t)
 				if p.name == "order" {
-					tr.Look.Layout = "files"
+					tr.Look.Layout = simlog.FilePerNode
 				}
 				r := labRun(t, tr.Case, tr.Seed).In(tr.Look)
 				if p.draw != nil {
@@ -315,7 +315,7 @@ func drawInterleaving(t *rapid.T, tr *trial, _ *lab.Run) {
 }
 
 func checkInterleaving(t tester, tr *trial, r *lab.Run) {
-	tr.Look.Layout = tr.How
+	tr.Look.Layout = simlog.Layout(tr.How)
 	r = r.In(tr.Look)
 	lines := r.Style.Print(r.Events)
 	var nodes []uint64

@@ -9,7 +9,6 @@ import (
 	"path/filepath"
 	"reflect"
 	"slices"
-	"strings"
 	"sync"
 	"testing"
 	"time"
@@ -78,9 +77,9 @@ type statementLaw struct {
 // then under other names.
 func listStatementLaws(seed uint64, logs simapp.Logs) []statementLaw {
 	drawn := simapp.DrawStyle(seed, logs)
-	drawn.Resolution, drawn.Naming = time.Millisecond, simapp.ByID
+	drawn.Grain, drawn.Naming = time.Millisecond, simlog.ByID
 
-	plain := simapp.Plain()
+	plain := simlog.Plain()
 	plain.Messages = drawn.Messages
 	var want *reading
 	readPlain := func(t tester) *reading {
@@ -90,7 +89,7 @@ func listStatementLaws(seed uint64, logs simapp.Logs) []statementLaw {
 		return want
 	}
 
-	compare := func(t tester, style simapp.Style, noise simapp.Noise) {
+	compare := func(t tester, style simlog.StatementStyle, noise simapp.Noise) {
 		want := readPlain(t)
 		got := readStatements(t, "drawn", logs.AddNoise(seed, noise), style)
 		if difference := cmp.Or(want.compareEvents(got), want.compareAnswer(got)); difference != "" {
@@ -109,44 +108,44 @@ func listStatementLaws(seed uint64, logs simapp.Logs) []statementLaw {
 		{"routine-lines-of-servers", func(t tester) { checkRoutineLines(t, seed, logs, readPlain(t)) }},
 		{"any-lines-of-packs", func(t tester) { checkAnyLines(t, seed, logs, readPlain(t)) }},
 	}
-	if drawn.Messages != simapp.AsFields {
+	if drawn.Messages != simlog.AsFields {
 		return laws // a whole message has the library's IDs
 	}
 
 	renamed := drawn
-	renamed.Naming = 1 + simapp.Naming(seed%uint64(simapp.NumNamings-1))
+	renamed.Naming = 1 + simlog.Naming(seed%uint64(simlog.NumNamings-1))
 	return append(laws, statementLaw{"names", func(t tester) { compare(t, renamed, 0) }})
 }
 
 // A reading is what raftdiag makes of some logs, with each node under its ID in the simulator.
 type reading struct {
-	style      simapp.Style
-	statements []*simapp.Line
-	texts      map[*simapp.Line]string
-	events     map[*simapp.Line][]model.Event // without position and writer
+	style      simlog.StatementStyle
+	statements []*simlog.Statement
+	texts      map[*simlog.Statement]string
+	events     map[*simlog.Statement][]model.Event // without position and writer
 	report     *model.Report
 	ids        map[string]model.NodeID // by the name in the logs
 }
 
-func readStatements(t tester, folder string, logs simapp.Logs, style simapp.Style) *reading {
+func readStatements(t tester, folder string, logs simapp.Logs, style simlog.StatementStyle) *reading {
 	t.Helper()
 	r := &reading{
-		style: style, texts: map[*simapp.Line]string{}, events: map[*simapp.Line][]model.Event{},
+		style: style, texts: map[*simlog.Statement]string{}, events: map[*simlog.Statement][]model.Event{},
 		ids: map[string]model.NodeID{},
 	}
 	for _, log := range logs {
-		r.ids[style.Naming.Name(logs, log.Node)] = model.NodeID(log.Node)
+		r.ids[style.Naming.Name(logs.Nodes(), log.Node)] = model.NodeID(log.Node)
 	}
 
 	var files []logFile
-	origins := map[string][]*simapp.Line{}
-	for _, f := range style.Write(logs) {
+	origins := map[string][]simlog.Line{}
+	for _, f := range logs.Write(style) {
 		files = append(files, logFile{f.Name, f.Data})
 		origins[f.Name] = f.Lines
-		for i, text := range strings.Split(string(f.Data), "\n")[:len(f.Lines)] {
-			if l := f.Lines[i]; l.Stage != nil {
+		for i, line := range f.Lines {
+			if l := line.Statement; l.Stage != nil {
 				r.statements = append(r.statements, l)
-				r.texts[l] = fmt.Sprintf("%s/%s:%d: %s", folder, f.Name, i+1, text)
+				r.texts[l] = fmt.Sprintf("%s/%s:%d: %s", folder, f.Name, i+1, line.Text)
 			}
 		}
 	}
@@ -156,7 +155,7 @@ func readStatements(t tester, folder string, logs simapp.Logs, style simapp.Styl
 	tap := func(source string, _ int, next func(*model.Event)) func(*model.Event) {
 		return func(e *model.Event) {
 			mu.Lock()
-			l := origins[filepath.Base(source)][e.Pos.Line-1]
+			l := origins[filepath.Base(source)][e.Pos.Line-1].Statement
 			r.events[l] = append(r.events[l], r.normalize(*e))
 			mu.Unlock()
 			next(e)
@@ -232,7 +231,7 @@ func (r *reading) compareEvents(other *reading) string {
 	return ""
 }
 
-func (r *reading) describe(l *simapp.Line) string {
+func (r *reading) describe(l *simlog.Statement) string {
 	text := fmt.Sprintf("%s\n  gives %d events\n", r.texts[l], len(r.events[l]))
 	for _, e := range r.events[l] {
 		text += fmt.Sprintf("  %v node %v %s %s\n", e.Time, e.Node, e.Group, e.String())

@@ -5,7 +5,7 @@
 //
 //	paperraft  a simulated Raft that follows the paper, and its bugs
 //	ordinary   both simulated Rafts under the conditions of everyday deployments
-//	simapp     turns a simulated run into the documented statements, with drawn prefixes and unrelated lines
+//	simapp     turns a simulated run into the documented statements, with drawn placements and unrelated lines
 //	simstatus  the status outputs of a simulated run
 //	mutants    mutation testing of the diagnosis
 //	incidents  regenerates fixtures/causes

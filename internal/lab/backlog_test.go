@@ -35,8 +35,8 @@ func TestBacklogsAreOneRun(t *testing.T) {
 	sweep.OnlyFull(t)
 	forBacklogs(t, func(t *testing.T, truth *ordinary.StressTruth, logs simapp.Logs) {
 		// A run needs most of the nodes, which would hide a mistake about one.
-		for _, f := range simapp.Plain().Write(logs) {
-			if got := countClusterRuns(t, simlog.File{Name: f.Name, Data: f.Data}); got != 1 {
+		for _, f := range logs.Write(simlog.Plain()) {
+			if got := countClusterRuns(t, f); got != 1 {
 				t.Errorf("%s has %d runs\n%s", f.Name, got, truth.Story)
 			}
 		}

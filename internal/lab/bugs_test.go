@@ -6,7 +6,6 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
@@ -146,16 +145,8 @@ func simulateBug(t *testing.T, bug paperraft.Bug, isOn bool, seed uint64) *ordin
 	return run
 }
 
-func answerOn(t *testing.T, name string, logs []simapp.File) *model.Answer {
-	return reportOn(t, name, logs).Answer
-}
-
-func reportOn(t *testing.T, name string, logs []simapp.File) *model.Report {
-	var files []simlog.File
-	for _, f := range logs {
-		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-	}
-	return analyze(t, name, files)
+func answerOn(t *testing.T, name string, logs []simlog.File) *model.Answer {
+	return analyze(t, name, logs).Answer
 }
 
 func describeBugRun(run *ordinary.BugRun, a *model.Answer) string {

@@ -300,8 +300,8 @@ func twice(rng *rand.Rand, _ *Run, lines []simlog.Line) []simlog.Line {
 
 // oneStream switches to a single-file layout in which each line identifies its node.
 func oneStream(rng *rand.Rand, l simlog.Style) simlog.Style {
-	if l.Layout == "files" {
-		l.Layout = pick(rng, "compose", "pods")
+	if l.Layout == simlog.FilePerNode {
+		l.Layout = pick(rng, simlog.Compose, simlog.Kubectl)
 	}
 	return l
 }

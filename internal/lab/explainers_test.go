@@ -13,7 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
 	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
@@ -48,7 +47,7 @@ func TestExplainingChangesNothing(t *testing.T) {
 		compareUnexplained(t, saveRun(t, run.Files), model.TestRun{})
 
 		// Without the journal, the staged faults are a history of incidents.
-		logs := slices.DeleteFunc(run.Files, func(f simapp.File) bool { return !strings.HasSuffix(f.Name, ".log") })
+		logs := slices.DeleteFunc(run.Files, func(f simlog.File) bool { return !strings.HasSuffix(f.Name, ".log") })
 		t.Run("logs", func(t *testing.T) { compareUnexplained(t, saveRun(t, logs), model.TestRun{}) })
 	})
 
@@ -90,11 +89,7 @@ func TestSkippedExplainersFindNoCause(t *testing.T) {
 	}
 }
 
-func saveRun(t *testing.T, run []simapp.File) (inputs []string) {
-	var files []simlog.File
-	for _, f := range run {
-		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-	}
+func saveRun(t *testing.T, files []simlog.File) (inputs []string) {
 	return []string{writeLogs(t, strings.ReplaceAll(t.Name(), "/", "-"), files)}
 }
 

@@ -7,17 +7,12 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/corpus"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 func analyzePaper(t *testing.T, seed uint64) (*paperraft.Run, *model.Report) {
 	run := paperraft.Simulate(paperraft.Draw(seed))
-	var files []simlog.File
-	for _, f := range run.Logs() {
-		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-	}
-	return run, analyze(t, fmt.Sprint("paper-", seed), files)
+	return run, analyze(t, fmt.Sprint("paper-", seed), run.Logs())
 }
 
 // Each of these seeds once had a false answer.

@@ -17,10 +17,7 @@ import (
 // writeStatements prints logs in the style of a seed, and describes the program.
 func writeStatements(seed uint64, logs simapp.Logs, placed simapp.Placements) (files []simlog.File, program string) {
 	style := simapp.DrawStyle(seed, logs)
-	for _, f := range style.Write(logs) {
-		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-	}
-	return files, fmt.Sprintf("statements %v, %v", placed, style)
+	return logs.Write(style), fmt.Sprintf("statements %v, %v", placed, style)
 }
 
 // generateStatements is lab.Generate with the documented statements for logs.

@@ -37,7 +37,7 @@ func Plain(c cluster.FaultInfo, seed uint64) (*Plan, error) {
 		return nil, fmt.Errorf("lab: %s: %w", p, err)
 	}
 
-	p.Style = simlog.Style{Voice: "slog", Grain: time.Microsecond, Layout: "files", File: "node%d.log"}
+	p.Style = simlog.Style{Voice: "slog", Grain: time.Microsecond, Layout: simlog.FilePerNode, File: "node%d.log"}
 	if source(seed, "voice "+c.Name).IntN(3) == 0 {
 		p.Style.Voice, p.Style.Prefix, p.Style.Types = "text", "tracing", "rs"
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
-	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -299,13 +299,13 @@ func (o *journalOracle) parseTime(text string) time.Time {
 }
 
 // fileOf returns a file of the run, or an empty one.
-func (o *journalOracle) fileOf(source string) simapp.File {
+func (o *journalOracle) fileOf(source string) simlog.File {
 	for _, f := range o.Files {
 		if f.Name == filepath.Base(source) {
 			return f
 		}
 	}
-	return simapp.File{}
+	return simlog.File{}
 }
 
 // timeOf returns when a line of a log or of the journal was written.
@@ -315,7 +315,7 @@ func (o *journalOracle) timeOf(source string, line int64) time.Time {
 	case f.Name == journal.FileName && line <= int64(len(o.Journal)):
 		return o.Journal[line-1].Time
 	case line <= int64(len(f.Lines)):
-		return f.Lines[line-1].Time
+		return f.Lines[line-1].Statement.Time
 	}
 
 	o.add("wrong-quote", "%s has no line %d", filepath.Base(source), line)

@@ -11,7 +11,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -58,11 +57,7 @@ func analyzeJournaled(t *testing.T, flaw ordinary.Flaw, seed uint64) *journalOra
 		t.Fatal(err)
 	}
 
-	var files []simlog.File
-	for _, f := range run.Files {
-		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-	}
-	dir := writeLogs(t, strings.ReplaceAll(t.Name(), "/", "-"), files)
+	dir := writeLogs(t, strings.ReplaceAll(t.Name(), "/", "-"), run.Files)
 
 	logs, err := diagnose.Open(t.Context(), []string{dir}, diagnose.Options{})
 	if err != nil {

@@ -177,7 +177,7 @@ func simulateSlowedPaper(_ *testing.T, seed uint64) *timedRun {
 
 	naming := simapp.DrawStyle(seed, logs).Naming
 	for _, id := range slowed {
-		run.nodes = append(run.nodes, naming.Name(logs, simapp.NodeID(id)))
+		run.nodes = append(run.nodes, naming.Name(logs.Nodes(), simlog.NodeID(id)))
 	}
 	return run
 }
@@ -249,7 +249,7 @@ func simulateSlowedEtcd(t *testing.T, seed uint64) *timedRun {
 		logs := simapp.FromEtcd(simulated, 0)
 		run.files, run.description = writeStatements(seed, logs, 0)
 		name = func(id uint64) string {
-			return simapp.DrawStyle(seed, logs).Naming.Name(logs, simapp.NodeID(id))
+			return simapp.DrawStyle(seed, logs).Naming.Name(logs.Nodes(), simlog.NodeID(id))
 		}
 	} else {
 		run.files, run.description = simulated.Logs(lab.VoiceDamages()[1]), "the Ready loop"

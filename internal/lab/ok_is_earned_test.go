@@ -13,6 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -54,7 +55,7 @@ func varySeed(seed uint64, nth int) uint64 { return 101*seed + uint64(nth) }
 
 // reportOnLogs prints logs plainly, in a folder that is named after the test.
 func reportOnLogs(t *testing.T, logs simapp.Logs) *model.Report {
-	return reportOn(t, strings.ReplaceAll(t.Name(), "/", "-"), simapp.Plain().Write(logs))
+	return analyze(t, strings.ReplaceAll(t.Name(), "/", "-"), logs.Write(simlog.Plain()))
 }
 
 func checkNotCalm(t *testing.T, logs simapp.Logs, story string) {
@@ -133,9 +134,9 @@ func (s symptom) edit(log *simapp.Log, turn time.Duration, writes []time.Duratio
 
 	for _, at := range writes {
 		at := start.Add(at)
-		log.Lines = append(log.Lines, &simapp.Line{Time: at, Stage: stage.Proposing})
+		log.Lines = append(log.Lines, simapp.NewLine(at, stage.Proposing, nil))
 		if s.failure != "" {
-			log.Lines = append(log.Lines, &simapp.Line{Time: at, Stage: stage.ProposalFailed, Fields: simapp.Fields{stage.Error: s.failure}})
+			log.Lines = append(log.Lines, simapp.NewLine(at, stage.ProposalFailed, simlog.Fields{stage.Error: s.failure}))
 		}
 	}
 	slices.SortStableFunc(log.Lines, func(a, b *simapp.Line) int { return a.Time.Compare(b.Time) })

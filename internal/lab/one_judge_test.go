@@ -37,9 +37,9 @@ func TestOneJudge(t *testing.T) {
 					seed, describeAnswer(stated), stated.Headline, describeAnswer(converted), converted.Headline, placed, run.Config)
 			}
 
-			style := simapp.Plain()
+			style := simlog.Plain()
 			style.Layout = simapp.DrawStyle(seed, logs).Layout
-			stated, mapped := analyzeInOtherWords(t, seed, style.Write(logs))
+			stated, mapped := analyzeInOtherWords(t, seed, logs.Write(style))
 			if describeAnswer(stated) != describeAnswer(mapped) || mapped.Guess != nil {
 				t.Errorf("-seed %d -runs 1: the statements give %s (%s), and the mapping %s (%s), with the guess %v; %v; %v",
 					seed, describeAnswer(stated), stated.Headline, describeAnswer(mapped), mapped.Headline, mapped.Guess, placed, run.Config)
@@ -81,7 +81,7 @@ func toEventLines(t *testing.T, files []simlog.File) []simlog.File {
 }
 
 // analyzeInOtherWords returns the answer for statements in JSON, and that for the same lines in words that only a mapping explains.
-func analyzeInOtherWords(t *testing.T, seed uint64, written []simapp.File) (stated, mapped *model.Answer) {
+func analyzeInOtherWords(t *testing.T, seed uint64, files []simlog.File) (stated, mapped *model.Answer) {
 	words, mapping := inventWords()
 	formats, err := parser.ParseFormats("mapping.yaml", []byte(mapping))
 	if err != nil {
@@ -89,9 +89,7 @@ func analyzeInOtherWords(t *testing.T, seed uint64, written []simapp.File) (stat
 	}
 
 	dir := t.TempDir()
-	var files []simlog.File
-	for _, f := range written {
-		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
+	for _, f := range files {
 		if err := os.WriteFile(filepath.Join(dir, f.Name), []byte(words.Replace(string(f.Data))), 0o600); err != nil {
 			t.Fatal(err)
 		}

@@ -43,12 +43,7 @@ func TestOneStory(t *testing.T) {
 	for k := 0; k < len(bugs); k += sweep.Size(len(bugs)/2, 1) {
 		t.Run("bug/"+string(bugs[k].Rule), func(t *testing.T) {
 			t.Parallel()
-			var files []simlog.File
-			for _, f := range ordinary.RunPlain(bugs[k], true).Files() {
-				files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-			}
-
-			x := newTelling(t, files)
+			x := newTelling(t, ordinary.RunPlain(bugs[k], true).Files())
 			x.compare()
 			x.compareValues()
 		})

@@ -7,9 +7,10 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
-type nodeID = simapp.NodeID
+type nodeID = simlog.NodeID
 
 type members struct{ voters, learners []nodeID }
 

@@ -7,7 +7,6 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
-	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // Each of these runs has one ordinary condition that takes a rule of its own.
@@ -61,11 +60,7 @@ func TestOrdinaryCases(t *testing.T) {
 				t.Fatal(err)
 			}
 
-			var files []simlog.File
-			for _, f := range run.Files() {
-				files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-			}
-			r := analyze(t, fmt.Sprint("ordinary-", s.Name, "-", c.seed), files)
+			r := analyze(t, fmt.Sprint("ordinary-", s.Name, "-", c.seed), run.Files())
 			if g := run.Truth.Grade(r); g.False != "" || !g.IsRight && !c.mayBeUndecided {
 				t.Errorf("want %v, got %s: %s", run.Truth, r.Answer.State, r.Answer.Headline)
 			}

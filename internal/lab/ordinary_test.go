@@ -28,7 +28,7 @@ func gradeOrdinary(t *testing.T, s ordinary.Simulator, seeds []uint64) {
 			}
 			checkTruth(t, run, observe(run))
 
-			r := reportOn(t, fmt.Sprint("ordinary-", s.Name, "-", seed), run.Files())
+			r := analyze(t, fmt.Sprint("ordinary-", s.Name, "-", seed), run.Files())
 			g := run.Truth.Grade(r)
 			table.add(run, g)
 

@@ -54,7 +54,7 @@ func drawSlow(seed, n uint64) (list []*ordinary.Conditions) {
 }
 
 // withoutEnd returns the files of a run without its last part. The clocks differ, so that is measured from the end of each log.
-func withoutEnd(run *ordinary.Run, rest time.Duration) (files []simlog.File) {
+func withoutEnd(run *ordinary.Run, rest time.Duration) []simlog.File {
 	var logs simapp.Logs
 	for _, log := range run.Logs()[0] {
 		end := log.Lines[len(log.Lines)-1].Time.Add(-rest)
@@ -63,9 +63,5 @@ func withoutEnd(run *ordinary.Run, rest time.Duration) (files []simlog.File) {
 			logs = append(logs, log)
 		}
 	}
-
-	for _, f := range simapp.Plain().Write(logs) {
-		files = append(files, simlog.File{Name: f.Name, Data: f.Data})
-	}
-	return files
+	return logs.Write(simlog.Plain())
 }

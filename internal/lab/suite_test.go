@@ -14,14 +14,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 func answerOnTest(t *testing.T, output []byte, run model.TestRun) *model.Answer {
-	return answerOnTestFiles(t, []simapp.File{{Name: "test.log", Data: output}}, run)
+	return answerOnTestFiles(t, []simlog.File{{Name: "test.log", Data: output}}, run)
 }
 
-func answerOnTestFiles(t *testing.T, files []simapp.File, run model.TestRun) *model.Answer {
+func answerOnTestFiles(t *testing.T, files []simlog.File, run model.TestRun) *model.Answer {
 	dir := t.TempDir()
 	for _, f := range files {
 		if err := os.WriteFile(filepath.Join(dir, f.Name), f.Data, 0o600); err != nil {

@@ -95,7 +95,7 @@ func unusualStyle(rng *rand.Rand, l simlog.Style) simlog.Style {
 		l.Prefix = "doc"
 	}
 	if rng.IntN(6) == 0 {
-		l.Layout = "grep"
+		l.Layout = simlog.Grep
 	}
 	if rng.IntN(3) == 0 {
 		l.Grain = time.Second

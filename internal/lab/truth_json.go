@@ -96,7 +96,7 @@ func (r *Run) GroundTruth() *GroundTruth {
 	s := &GroundTruth{
 		Plan: r.Plan.String(), Seed: r.Seed, Impact: r.Impact.String(),
 		Settings: Settings{c.IDs, c.Learners, c.Names, c.Tick.String(), c.Heartbeat, c.Election, c.PreVote, c.CheckQuorum, c.AsyncWrites,
-			c.Latency.String(), c.Virtual.Jitter.String(), c.Virtual.Streams, c.Rate, r.Style.Voice, r.Style.Layout},
+			c.Latency.String(), c.Virtual.Jitter.String(), c.Virtual.Streams, c.Rate, r.Style.Voice, string(r.Style.Layout)},
 	}
 
 	for _, f := range o.Faults {

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/ordinary"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // A run's directory has these.
@@ -125,7 +126,7 @@ func (r *paperRun) save(dir string) error {
 	if err := os.MkdirAll(filepath.Join(dir, logsDir), 0o777); err != nil {
 		return err
 	}
-	for _, f := range simapp.Plain().Write(r.logs) {
+	for _, f := range r.logs.Write(simlog.Plain()) {
 		if err := os.WriteFile(filepath.Join(dir, logsDir, f.Name), f.Data, 0o666); err != nil {
 			return err
 		}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // After its scenario, a run with a bug lasts for this many of the longest election timeouts, and for this many writes. That is
@@ -27,7 +28,7 @@ type BugRun struct {
 	// IsHarmHidden is set if the program lacks the statements that would show its failing writes or its stalled member.
 	IsHarmHidden bool
 
-	Files func() []simapp.File // prints the logs, which takes longer than the run
+	Files func() []simlog.File // prints the logs, which takes longer than the run
 
 	hasEarlierRuns bool
 }
@@ -56,7 +57,7 @@ func RunPlain(bug paperraft.Bug, isOn bool) *BugRun {
 
 	r := &BugRun{Bug: bug, IsOn: isOn}
 	_, logs := r.simulate(c, conf, 0)
-	r.Files = func() []simapp.File { return simapp.Plain().Write(logs) }
+	r.Files = func() []simlog.File { return logs.Write(simlog.Plain()) }
 	return r
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/lab"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 func simulateEtcd(ctx context.Context, c, main *Conditions) (*outcome, error) {
@@ -112,7 +113,7 @@ func (c *Conditions) summarizeEtcd(run *lab.Run) *outcome {
 	o.lastCommit = why.LastCommit.At.Sub(truth.Start)
 	o.wait = truth.End.Sub(findOldestDemand(truth, why.LastCommit))
 
-	o.clock = func(node simapp.NodeID, at time.Duration) time.Time {
+	o.clock = func(node simlog.NodeID, at time.Duration) time.Time {
 		if v.Clock == nil {
 			return truth.Start.Add(at)
 		}

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -23,7 +24,7 @@ type Flaw struct {
 // A JournaledRun is the paper's Raft under a simulated raftdiag stress.
 type JournaledRun struct {
 	Journal []journal.Record
-	Files   []simapp.File     // of the run's folder: a log for each node, and then the journal
+	Files   []simlog.File     // of the run's folder: a log for each node, and then the journal
 	Names   map[string]string // of the process of each node, by its name in the logs
 
 	Election time.Duration // the longest election timeout
@@ -97,13 +98,13 @@ func (f Flaw) apply(rng *rand.Rand, c *paperraft.Config, plan *paperraft.StressP
 }
 
 func (r *JournaledRun) printLogs(nodes int, logs simapp.Logs) {
-	printed, end := simapp.Plain().Write(logs), &r.Journal[len(r.Journal)-1]
+	printed, end := logs.Write(simlog.Plain()), &r.Journal[len(r.Journal)-1]
 	for id := 1; id <= nodes; id++ {
 		name := paperraft.ProcessName(paperraft.NodeID(id))
 		r.Names[fmt.Sprint(id)] = name
 
 		// A node that was never started has an empty log.
-		var f simapp.File
+		var f simlog.File
 		if i := slices.IndexFunc(logs, func(l simapp.Log) bool { return int(l.Node) == id }); i >= 0 {
 			f = printed[i]
 		}
@@ -123,6 +124,6 @@ func (r *JournaledRun) printJournal() error {
 			return fmt.Errorf("print the journal: %w", err)
 		}
 	}
-	r.Files = append(r.Files, simapp.File{Name: journal.FileName, Data: text.Bytes()})
+	r.Files = append(r.Files, simlog.File{Name: journal.FileName, Data: text.Bytes()})
 	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 func simulatePaper(_ context.Context, c, main *Conditions) (*outcome, error) {
@@ -102,7 +103,7 @@ func (c *Conditions) drawPaperFault(rng *rand.Rand, d paperraft.Dialect) paperra
 func summarizePaper(run *paperraft.Run) *outcome {
 	truth := run.Truth()
 	o := &outcome{end: run.End, wait: truth.Wait, points: truth.Points, touched: truth.Touched, isMatchHidden: truth.Open != nil}
-	o.clock = func(node simapp.NodeID, at time.Duration) time.Time {
+	o.clock = func(node simlog.NodeID, at time.Duration) time.Time {
 		return run.Clock(paperraft.NodeID(node), at)
 	}
 

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/simapp"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // A Simulator is one of the simulated Rafts.
@@ -26,7 +27,7 @@ type outcome struct {
 	program string      // with its fault, for a failed test
 
 	// clock returns what a node's clock shows at a time of the run.
-	clock func(node simapp.NodeID, at time.Duration) time.Time
+	clock func(node simlog.NodeID, at time.Duration) time.Time
 
 	end        time.Duration
 	silence    time.Duration // from the last line of any node to the end
@@ -102,14 +103,14 @@ func shift(logs simapp.Logs, by time.Duration) simapp.Logs {
 }
 
 // Files prints the logs as slog's JSON. Each run is appended to the files of the one before.
-func (r *Run) Files() (files []simapp.File) {
+func (r *Run) Files() (files []simlog.File) {
 	// Other notations and prefixes yield the same events, and take several times as long to read.
-	drawn, style := simapp.DrawStyle(r.Seed, r.logs[len(r.logs)-1]), simapp.Plain()
+	drawn, style := simapp.DrawStyle(r.Seed, r.logs[len(r.logs)-1]), simlog.Plain()
 	style.Layout, style.Naming, style.Messages = drawn.Layout, drawn.Naming, drawn.Messages
 
 	for _, logs := range r.logs {
-		for _, f := range style.Write(logs) {
-			i := slices.IndexFunc(files, func(old simapp.File) bool { return old.Name == f.Name })
+		for _, f := range logs.Write(style) {
+			i := slices.IndexFunc(files, func(old simlog.File) bool { return old.Name == f.Name })
 			if i < 0 {
 				files = append(files, f)
 				continue

@@ -5,13 +5,9 @@ import (
 	"fmt"
 	"log/slog"
 	"time"
-)
 
-// A File is the log of one node.
-type File struct {
-	Name string
-	Data []byte
-}
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
+)
 
 // epoch is the start of every run, by the true clock.
 var epoch = time.Date(2025, time.March, 4, 10, 0, 0, 0, time.UTC)
@@ -43,7 +39,7 @@ func (l *Logging) Shows(r Record) bool {
 //	{"time":"…","level":"INFO","msg":"proposed","node":1,"index":7,"term":2}
 //	{"time":"…","level":"DEBUG","msg":"sending AppendEntries","node":1,"to":2,"term":2,"prevLogIndex":6,…}
 //	{"time":"…","level":"DEBUG","msg":"received AppendEntries reply","node":1,"from":2,"term":2,"success":true}
-func (run *Run) Logs() []File {
+func (run *Run) Logs() []simlog.File {
 	buffers := make([]bytes.Buffer, run.Nodes)
 	for _, r := range run.Records {
 		if run.Logging.Shows(r) {
@@ -51,9 +47,9 @@ func (run *Run) Logs() []File {
 		}
 	}
 
-	files := make([]File, run.Nodes)
+	files := make([]simlog.File, run.Nodes)
 	for i := range files {
-		files[i] = File{fmt.Sprintf("node%d.log", i+1), buffers[i].Bytes()}
+		files[i] = simlog.File{Name: fmt.Sprintf("node%d.log", i+1), Data: buffers[i].Bytes()}
 	}
 	return files
 }

@@ -1,11 +1,11 @@
 // Package simapp simulates an application that logs the documented statements (internal/catalog/stage).
 //
 //	paperraft.Config ─SimulatePaper─┐
-//	                                ├─► Logs ─AddNoise─► Logs ─Style.Write─► Files
+//	                                ├─► Logs ─AddNoise─► Logs ─Write─► simlog.Files
 //	lab.Run ──────────FromEtcd──────┘
 //
-// [Placements] decide where the program logs a statement, [Noise] what else it logs, and a [Style] how lines look and into
-// which files they go. Each can be drawn from a seed, and changed without the others. No step modifies its input.
+// [Placements] decide where the program logs a statement, and [Noise] what else it logs. Package simlog prints the lines, in a
+// style. Each of the three can be drawn from a seed, and changed without the others. No step modifies its input.
 //
-// Package simlog encodes the lines. Neither uses the parser that they test.
+// The package does not use the parser that it tests.
 package simapp

@@ -1,6 +1,7 @@
 package simapp
 
 import (
+	"log/slog"
 	"strings"
 
 	"go.etcd.io/raft/v3/raftpb"
@@ -13,7 +14,7 @@ import (
 
 // FromEtcd returns the statements of a run of the reference cluster, with its panics and storage errors.
 func FromEtcd(run *lab.Run, set Placements) Logs {
-	w := &etcdWriter{run: run, set: set, lines: map[NodeID][]*Line{}, replicas: map[replicaID]*replica{}}
+	w := &etcdWriter{run: run, set: set, lines: map[simlog.NodeID][]*Line{}, replicas: map[replicaID]*replica{}}
 
 	// A send that the transport refuses at once has no event for its hand-over.
 	isSend := map[int]bool{}
@@ -35,7 +36,7 @@ func FromEtcd(run *lab.Run, set Placements) Logs {
 type etcdWriter struct {
 	run      *lab.Run
 	set      Placements
-	lines    map[NodeID][]*Line
+	lines    map[simlog.NodeID][]*Line
 	replicas map[replicaID]*replica
 
 	idleFollower *simlog.NodeEvent // the last receipt of any follower, unless it has refused a write since
@@ -65,18 +66,18 @@ var roles = map[model.Role]string{
 	model.Follower: follower, model.PreCandidate: candidate, model.Candidate: candidate, model.Leader: leader,
 }
 
-func (w *etcdWriter) log(e *simlog.NodeEvent, s *stage.Stage, f Fields) *Line {
-	l := &Line{Time: e.Time.Time(), Stage: s, Fields: f}
+func (w *etcdWriter) log(e *simlog.NodeEvent, s *stage.Stage, f simlog.Fields) *Line {
+	l := NewLine(e.Time.Time(), s, f)
 	if len(w.run.Config.Names) > 1 {
 		l.Group = e.Group
 	}
-	w.lines[NodeID(e.Node)] = append(w.lines[NodeID(e.Node)], l)
+	w.lines[simlog.NodeID(e.Node)] = append(w.lines[simlog.NodeID(e.Node)], l)
 	return l
 }
 
 func (w *etcdWriter) logError(e *simlog.NodeEvent, text string) {
 	l := w.log(e, nil, nil)
-	l.Format, l.Args, l.IsError = text+": %s", []any{e.Text}, true
+	l.Format, l.Args, l.Level = text+": %s", []any{e.Text}, slog.LevelError
 }
 
 func (w *etcdWriter) write(e *simlog.NodeEvent) {
@@ -108,14 +109,14 @@ func (w *etcdWriter) write(e *simlog.NodeEvent) {
 	case model.EntryCommitted:
 		r.isNoOp[e.Index] = e.Size == 0
 	case model.Applied:
-		w.log(e, stage.Applied, Fields{stage.Index: int64(e.Index)}).isNoOp = r.isNoOp[e.Index]
+		w.log(e, stage.Applied, simlog.Fields{stage.Index: int64(e.Index)}).isNoOp = r.isNoOp[e.Index]
 
 	case model.HandedOver:
 		w.log(e, stage.Sending, listMessageFields(e, e.To))
 	case model.Received:
 		w.receive(r, e)
 	case model.SendFailed:
-		f := Fields{stage.Peer: NodeID(e.To), stage.Error: e.Text}
+		f := simlog.Fields{stage.Peer: simlog.NodeID(e.To), stage.Error: e.Text}
 		if t := simlog.TypeOf(&e.Message); t != nil {
 			f[stage.MessageType] = t.Name
 		}
@@ -123,17 +124,19 @@ func (w *etcdWriter) write(e *simlog.NodeEvent) {
 	case model.ProgressRow:
 		if r.hasReplied[e.Peer] {
 			delete(r.hasReplied, e.Peer)
-			w.log(e, stage.Progress, Fields{stage.Peer: NodeID(e.Peer), stage.Match: int64(e.Match), stage.Next: int64(e.Next)})
+			w.log(e, stage.Progress, simlog.Fields{
+				stage.Peer: simlog.NodeID(e.Peer), stage.Match: int64(e.Match), stage.Next: int64(e.Next),
+			})
 		}
 
 	case model.Proposing:
 		w.propose(e)
 	case model.Replied:
-		w.log(e, stage.ProposalDone, Fields{stage.Index: int64(e.Index)})
+		w.log(e, stage.ProposalDone, simlog.Fields{stage.Index: int64(e.Index)})
 	case model.ProposalDropped:
-		w.log(e, stage.ProposalFailed, Fields{stage.Error: e.Text})
+		w.log(e, stage.ProposalFailed, simlog.Fields{stage.Error: e.Text})
 	case model.ProposalTimedOut:
-		f := Fields{stage.Error: "timed out"}
+		f := simlog.Fields{stage.Error: "timed out"}
 		if e.Has(model.HasIndex) {
 			f[stage.Index] = int64(e.Index)
 		}
@@ -146,7 +149,7 @@ func (w *etcdWriter) changeRole(r *replica, e *simlog.NodeEvent) {
 		return
 	}
 	r.role, r.term = e.Role, e.Term
-	w.log(e, stage.RoleChanged, Fields{stage.Role: roles[e.Role], stage.Term: int64(e.Term)})
+	w.log(e, stage.RoleChanged, simlog.Fields{stage.Role: roles[e.Role], stage.Term: int64(e.Term)})
 
 	r.hasReplied = map[model.NodeID]bool{}
 	r.firstOfTerm, r.last = r.stored+1, r.stored
@@ -158,14 +161,14 @@ func (w *etcdWriter) takeReady(r *replica, e *simlog.NodeEvent) {
 		for range e.Entries {
 			r.last++
 			if r.last > r.firstOfTerm {
-				w.log(e, stage.Proposed, Fields{stage.Index: int64(r.last), stage.Term: int64(r.term)})
+				w.log(e, stage.Proposed, simlog.Fields{stage.Index: int64(r.last), stage.Term: int64(r.term)})
 			}
 		}
 	}
 
 	if e.Has(model.HasCommit) && e.Commit != r.commit {
 		r.commit = e.Commit
-		w.log(e, stage.Committed, Fields{stage.Commit: int64(e.Commit)})
+		w.log(e, stage.Committed, simlog.Fields{stage.Commit: int64(e.Commit)})
 	}
 }
 
@@ -191,29 +194,24 @@ func (w *etcdWriter) propose(e *simlog.NodeEvent) {
 	f := w.idleFollower
 	hasFollower := f != nil && f.Node != e.Node && f.Group == e.Group
 	if w.set.Has(RefusedWrites) && w.writes%3 == 0 && hasFollower {
-		lines := w.lines[NodeID(f.Node)]
+		lines := w.lines[simlog.NodeID(f.Node)]
 		now := lines[len(lines)-1].Time
 		w.log(f, stage.Proposing, nil).Time = now
-		w.log(f, stage.ProposalFailed, Fields{stage.Error: "not the leader"}).Time = now
+		w.log(f, stage.ProposalFailed, simlog.Fields{stage.Error: "not the leader"}).Time = now
 		w.idleFollower = nil
 	}
 
 	w.log(e, stage.Proposing, nil)
 }
 
-func listMembers(c *model.Config) Fields {
-	return Fields{stage.Voters: convertIDs(c.Voters), stage.Learners: convertIDs(c.Learners)}
+func listMembers(c *model.Config) simlog.Fields {
+	return simlog.Fields{stage.Voters: convertIDs(c.Voters), stage.Learners: convertIDs(c.Learners)}
 }
 
 // listMessageFields returns a message both whole and as the fields of its type.
-func listMessageFields(e *simlog.NodeEvent, peer model.NodeID) Fields {
-	f := Fields{stage.Raft: rebuildMessage(&e.Message)}
-	if t := simlog.TypeOf(&e.Message); t != nil {
-		f[stage.Peer], f[stage.MessageType] = NodeID(peer), t.Name
-		for key, value := range simlog.MessageFields(&e.Message) {
-			f[key] = value.Any()
-		}
-	}
+func listMessageFields(e *simlog.NodeEvent, peer model.NodeID) simlog.Fields {
+	f := simlog.FieldsOf(&e.Message, peer)
+	f[stage.Raft] = rebuildMessage(&e.Message)
 	return f
 }
 

@@ -9,36 +9,19 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
-// A NodeID is a node's ID in its simulator. A [Naming] decides how it is printed.
-type NodeID uint64
-
-func convertIDs[ID ~int | ~uint64](ids []ID) (list []NodeID) {
+func convertIDs[ID ~int | ~uint64](ids []ID) (list []simlog.NodeID) {
 	for _, id := range ids {
-		list = append(list, NodeID(id))
+		list = append(list, simlog.NodeID(id))
 	}
 	return list
 }
 
-// Fields are the values of a statement, without its node and group. A value is an int64, a bool, a string, a NodeID or a
-// list of nodes. A message of etcd's raft is a raftpb.Message under stage.Raft, beside the fields of its type if it has one.
-type Fields map[stage.Key]any
-
 // A Line is a statement, or any other line of the program.
 type Line struct {
-	Time  time.Time // by its node's clock
-	Group string    // empty if the program has only one
-
-	Stage  *stage.Stage // nil for any other line
-	Fields Fields
-
-	// These describe any other line. A NodeID among Args or Pairs is printed by its name.
-	Format  string
-	Args    []any
-	Pairs   []Pair
-	IsError bool
-	isBare  bool // the runtime prints Format as it is, without the logger
+	simlog.Statement
 
 	// Placements need these facts, which the line does not print.
 	queued    time.Duration // of a receipt: for how long the message may have been on the node already
@@ -46,20 +29,38 @@ type Line struct {
 	isTimeout bool          // of a failed proposal
 }
 
-// A Pair is a key with its value.
-type Pair struct {
-	Key   string
-	Value any
+// NewLine returns a statement at its usual level.
+func NewLine(at time.Time, s *stage.Stage, f simlog.Fields) *Line {
+	return &Line{Statement: simlog.Statement{Time: at, Level: levelOf(s), Stage: s, Fields: f}}
+}
+
+// levelOf returns the level of a statement. Any other line has no stage, and is a debug line unless it says otherwise.
+func levelOf(s *stage.Stage) slog.Level {
+	switch {
+	case s == stage.SendFailed, s == stage.ProposalFailed:
+		return slog.LevelWarn
+	case s == nil, s.IsMessage(), s == stage.Progress:
+		return slog.LevelDebug
+	}
+	return slog.LevelInfo
 }
 
 // A Log has the lines of one node, in their order.
 type Log struct {
-	Node  NodeID
+	Node  simlog.NodeID
 	Lines []*Line
 }
 
 // Logs are those of all nodes, in the order of their IDs.
 type Logs []Log
+
+// Nodes lists the nodes that have a log.
+func (logs Logs) Nodes() (nodes []simlog.NodeID) {
+	for _, log := range logs {
+		nodes = append(nodes, log.Node)
+	}
+	return nodes
+}
 
 // The values of stage.Role.
 const (
@@ -70,14 +71,15 @@ const (
 
 // Each aspect of a program has a random stream of its own, so that a new choice in one does not change the others.
 const (
-	placementStream = iota + 100
-	styleStream
-	noiseStream
+	placementStream = 100
+	noiseStream     = 102 // 101 is that of the style
 )
 
 // derive returns another statement with the time and the group of l.
-func (l *Line) derive(s *stage.Stage, f Fields) *Line {
-	return &Line{Time: l.Time, Group: l.Group, Stage: s, Fields: f}
+func (l *Line) derive(s *stage.Stage, f simlog.Fields) *Line {
+	other := NewLine(l.Time, s, f)
+	other.Group = l.Group
+	return other
 }
 
 // with returns a copy of l with another value. A nil value removes the key.
@@ -91,20 +93,8 @@ func (l *Line) with(key stage.Key, value any) *Line {
 	return &changed
 }
 
-func (l *Line) level() slog.Level {
-	switch {
-	case l.IsError:
-		return slog.LevelError
-	case l.Stage == stage.SendFailed, l.Stage == stage.ProposalFailed:
-		return slog.LevelWarn
-	case l.Stage == nil, l.Stage.IsMessage(), l.Stage == stage.Progress:
-		return slog.LevelDebug
-	}
-	return slog.LevelInfo
-}
-
 // sortLogs returns the lines of each node as Logs.
-func sortLogs(lines map[NodeID][]*Line) (logs Logs) {
+func sortLogs(lines map[simlog.NodeID][]*Line) (logs Logs) {
 	for node, list := range lines {
 		logs = append(logs, Log{node, list})
 	}

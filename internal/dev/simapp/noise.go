@@ -2,6 +2,7 @@ package simapp
 
 import (
 	"fmt"
+	"log/slog"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // Noise is a set of the kinds of line that a program logs besides its statements. Each resembles a line about Raft, and none
@@ -29,7 +31,7 @@ const (
 var noises = []struct {
 	is     Noise
 	name   string
-	before func(rng *rand.Rand, node NodeID, l *Line) []*Line
+	before func(rng *rand.Rand, node simlog.NodeID, l *Line) []*Line
 }{
 	{ReadyDumps, "ready-dumps", dumpReady},
 	{DebugPrints, "debug-prints", printMessage},
@@ -98,15 +100,19 @@ func (logs Logs) AddTexts(seed uint64, texts []string) (noisy Logs) {
 
 // printf returns a line of text with the time of l.
 func (l *Line) printf(format string, args ...any) []*Line {
-	return []*Line{{Time: l.Time, Format: format, Args: args}}
+	other := NewLine(l.Time, nil, nil)
+	other.Format, other.Args = format, args
+	return []*Line{other}
 }
 
 // record returns a line with fields and the time of l.
-func (l *Line) record(text string, pairs ...Pair) []*Line {
-	return []*Line{{Time: l.Time, Format: text, Pairs: pairs}}
+func (l *Line) record(text string, attrs ...slog.Attr) []*Line {
+	other := NewLine(l.Time, nil, nil)
+	other.Format, other.Attrs = text, attrs
+	return []*Line{other}
 }
 
-func dumpReady(_ *rand.Rand, node NodeID, l *Line) []*Line {
+func dumpReady(_ *rand.Rand, node simlog.NodeID, l *Line) []*Line {
 	if l.Stage != stage.Sending {
 		return nil
 	}
@@ -128,7 +134,7 @@ var goNames = map[stage.Key]string{
 
 // describeFields formats each name and value that a message has by its type.
 func (l *Line) describeFields(format string) (text string) {
-	for _, key := range findType(l.Fields[stage.MessageType]).Keys {
+	for _, key := range simlog.TypeNamed(l.Fields[stage.MessageType]).Keys {
 		if value, ok := l.Fields[key]; ok {
 			text += fmt.Sprintf(format, goNames[key], value)
 		}
@@ -136,19 +142,20 @@ func (l *Line) describeFields(format string) (text string) {
 	return text
 }
 
-func printMessage(_ *rand.Rand, node NodeID, l *Line) []*Line {
+func printMessage(_ *rand.Rand, node simlog.NodeID, l *Line) []*Line {
 	f := l.Fields
 	switch {
 	case f[stage.MessageType] == nil:
 	case l.Stage == stage.Sending:
 		return l.printf("[%v] send %v to %v, term %v%s", node, f[stage.MessageType], f[stage.Peer], f[stage.Term], l.describeFields(", %s %v"))
 	case l.Stage == stage.Received:
-		return l.record(fmt.Sprint("got ", f[stage.MessageType]), Pair{"node", node}, Pair{"from", f[stage.Peer]}, Pair{"term", f[stage.Term]})
+		return l.record(fmt.Sprint("got ", f[stage.MessageType]),
+			slog.Any("node", node), slog.Any("from", f[stage.Peer]), slog.Any("term", f[stage.Term]))
 	}
 	return nil
 }
 
-func printWrites(_ *rand.Rand, _ NodeID, l *Line) (lines []*Line) {
+func printWrites(_ *rand.Rand, _ simlog.NodeID, l *Line) (lines []*Line) {
 	if count, ok := l.Fields[stage.Entries].(int64); ok && l.Stage == stage.Received {
 		for i := range count {
 			lines = append(lines, l.printf("Write at %d", l.Fields[stage.PrevLogIndex].(int64)+1+i)...)
@@ -157,35 +164,35 @@ func printWrites(_ *rand.Rand, _ NodeID, l *Line) (lines []*Line) {
 	return lines
 }
 
-func chat(rng *rand.Rand, node NodeID, l *Line) []*Line {
+func chat(rng *rand.Rand, node simlog.NodeID, l *Line) []*Line {
 	if !oneIn(rng, 10) {
 		return nil
 	}
 
 	text, from, to := pick(rng, stage.Sending, stage.Received).Text, pick(rng, "alice", "bob"), pick(rng, "carol", "dave")
 	if oneIn(rng, 2) {
-		return l.record(text, Pair{"from", from}, Pair{"to", to}, Pair{"room", "general"})
+		return l.record(text, slog.Any("from", from), slog.Any("to", to), slog.Any("room", "general"))
 	}
-	return l.record(text, Pair{"node", node}, Pair{"peer", to}, Pair{"type", pick(rng, "text", "typing")})
+	return l.record(text, slog.Any("node", node), slog.Any("peer", to), slog.Any("type", pick(rng, "text", "typing")))
 }
 
-func printGitCommit(rng *rand.Rand, node NodeID, l *Line) []*Line {
+func printGitCommit(rng *rand.Rand, node simlog.NodeID, l *Line) []*Line {
 	switch {
 	case l.Stage == stage.Starting:
-		return l.record("build info", Pair{"node", node}, Pair{"commit", "3f2a9c1"}, Pair{"branch", "main"})
+		return l.record("build info", slog.Any("node", node), slog.Any("commit", "3f2a9c1"), slog.Any("branch", "main"))
 	case oneIn(rng, 40):
-		return l.record(pick(rng, "configuration reloaded", "committed"), Pair{"repository", "settings"},
-			Pair{"commit", pick(rng, "3f2a9c1", "4815162", "9e01b7d")})
+		return l.record(pick(rng, "configuration reloaded", "committed"), slog.Any("repository", "settings"),
+			slog.Any("commit", pick(rng, "3f2a9c1", "4815162", "9e01b7d")))
 	}
 	return nil
 }
 
-func printOtherNodes(rng *rand.Rand, _ NodeID, l *Line) []*Line {
+func printOtherNodes(rng *rand.Rand, _ simlog.NodeID, l *Line) []*Line {
 	switch rng.IntN(60) {
 	case 0:
-		return l.record("pod scheduled", Pair{"node", pick(rng, "ip-10-0-3-7", "ip-10-0-4-2")}, Pair{"pod", "web-5d9c"})
+		return l.record("pod scheduled", slog.Any("node", pick(rng, "ip-10-0-3-7", "ip-10-0-4-2")), slog.Any("pod", "web-5d9c"))
 	case 1:
-		return l.record("heartbeat sent", Pair{"node", "cache-1"}, Pair{"peer", pick(rng, "cache-2", "cache-3")})
+		return l.record("heartbeat sent", slog.Any("node", "cache-1"), slog.Any("peer", pick(rng, "cache-2", "cache-3")))
 	case 2:
 		return l.printf("node %d joined the cache ring", 90+rng.IntN(3))
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // SimulatePaper runs the hand-written Raft, and returns the run and its statements. The run's Logging is set to what those
@@ -38,13 +39,13 @@ func OfPaper(run *paperraft.Run, set Placements) Logs {
 type paperWriter struct {
 	run     *paperraft.Run
 	set     Placements
-	lines   map[NodeID][]*Line
+	lines   map[simlog.NodeID][]*Line
 	nodes   []*paperNode
 	entries map[paperraft.Index]paperraft.Record // the append at each index in the highest term
 }
 
 func newPaperWriter(run *paperraft.Run, set Placements) *paperWriter {
-	w := &paperWriter{run: run, set: set, lines: map[NodeID][]*Line{}, entries: map[paperraft.Index]paperraft.Record{}}
+	w := &paperWriter{run: run, set: set, lines: map[simlog.NodeID][]*Line{}, entries: map[paperraft.Index]paperraft.Record{}}
 	for i := range run.Nodes {
 		w.nodes = append(w.nodes, &paperNode{id: paperraft.NodeID(i + 1)})
 	}
@@ -61,9 +62,9 @@ type paperNode struct {
 	waiting     []paperraft.Record // the proposals whose clients wait, the oldest first
 }
 
-func (w *paperWriter) log(node paperraft.NodeID, at time.Duration, s *stage.Stage, f Fields) *Line {
-	l := &Line{Time: w.run.Clock(node, at), Stage: s, Fields: f}
-	w.lines[NodeID(node)] = append(w.lines[NodeID(node)], l)
+func (w *paperWriter) log(node paperraft.NodeID, at time.Duration, s *stage.Stage, f simlog.Fields) *Line {
+	l := NewLine(w.run.Clock(node, at), s, f)
+	w.lines[simlog.NodeID(node)] = append(w.lines[simlog.NodeID(node)], l)
 	return l
 }
 
@@ -76,7 +77,7 @@ func (w *paperWriter) write(r paperraft.Record) {
 	}
 
 	n, m := w.nodes[r.Node-1], r.Message
-	log := func(s *stage.Stage, f Fields) *Line { return w.log(r.Node, r.At, s, f) }
+	log := func(s *stage.Stage, f simlog.Fields) *Line { return w.log(r.Node, r.At, s, f) }
 	switch r.Kind {
 	case paperraft.Started:
 		n.isUp = true
@@ -102,11 +103,13 @@ func (w *paperWriter) write(r paperraft.Record) {
 		// All but a tenth of the least latency counts as time in the receiver's queue.
 		log(stage.Received, w.listFields(m, m.From)).queued = r.At - m.Made - w.run.Latency/10
 	case paperraft.CallTimedOut:
-		log(stage.SendFailed, Fields{stage.Peer: NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: "context deadline exceeded"})
+		log(stage.SendFailed, simlog.Fields{
+			stage.Peer: simlog.NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: "context deadline exceeded",
+		})
 	case paperraft.SendFailed:
-		log(stage.SendFailed, Fields{stage.Peer: NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: r.Error})
+		log(stage.SendFailed, simlog.Fields{stage.Peer: simlog.NodeID(m.To), stage.MessageType: m.Type.String(), stage.Error: r.Error})
 	case paperraft.Panicked:
-		w.lines[NodeID(r.Node)] = append(w.lines[NodeID(r.Node)], Panic(w.run.Clock(r.Node, r.At), r.Function, r.Error)...)
+		w.lines[simlog.NodeID(r.Node)] = append(w.lines[simlog.NodeID(r.Node)], Panic(w.run.Clock(r.Node, r.At), r.Function, r.Error)...)
 	case paperraft.WriteArrived, paperraft.Applied, paperraft.Answered, paperraft.Forwarded, paperraft.Relayed:
 		w.writeService(r)
 	case paperraft.Proposed:
@@ -115,18 +118,18 @@ func (w *paperWriter) write(r paperraft.Record) {
 	case paperraft.NoOpAdded:
 		w.addEntry(r)
 	case paperraft.Progressed:
-		log(stage.Progress, Fields{stage.Peer: NodeID(r.Peer), stage.Match: w.index(r.Match), stage.Next: w.index(r.Next)})
+		log(stage.Progress, simlog.Fields{stage.Peer: simlog.NodeID(r.Peer), stage.Match: w.index(r.Match), stage.Next: w.index(r.Next)})
 	case paperraft.Committed:
 		w.commit(n, r)
 	}
 }
 
-func listPaperMembers(m *paperraft.Members) Fields {
-	return Fields{stage.Voters: convertIDs(m.Voters), stage.Learners: convertIDs(m.Learners)}
+func listPaperMembers(m *paperraft.Members) simlog.Fields {
+	return simlog.Fields{stage.Voters: convertIDs(m.Voters), stage.Learners: convertIDs(m.Learners)}
 }
 
-func (w *paperWriter) listFields(m *paperraft.Message, peer paperraft.NodeID) Fields {
-	f := Fields{stage.Peer: NodeID(peer), stage.MessageType: m.Type.String(), stage.Term: int64(m.Term)}
+func (w *paperWriter) listFields(m *paperraft.Message, peer paperraft.NodeID) simlog.Fields {
+	f := simlog.Fields{stage.Peer: simlog.NodeID(peer), stage.MessageType: m.Type.String(), stage.Term: int64(m.Term)}
 	switch m.Type {
 	case paperraft.Append:
 		f[stage.PrevLogIndex] = w.index(m.Index)
@@ -152,11 +155,11 @@ func (w *paperWriter) listFields(m *paperraft.Message, peer paperraft.NodeID) Fi
 
 func (w *paperWriter) changeRole(n *paperNode, r paperraft.Record) {
 	n.leads = r.Role == paperraft.Leader
-	w.log(n.id, r.At, stage.RoleChanged, Fields{stage.Role: r.Role.String(), stage.Term: int64(r.Term)})
+	w.log(n.id, r.At, stage.RoleChanged, simlog.Fields{stage.Role: r.Role.String(), stage.Term: int64(r.Term)})
 
 	// Only a leader has clients that wait.
 	for _, p := range n.waiting {
-		w.log(n.id, r.At, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: paperraft.LeadershipLost})
+		w.log(n.id, r.At, stage.ProposalFailed, simlog.Fields{stage.Index: w.index(p.Last), stage.Error: paperraft.LeadershipLost})
 	}
 	n.waiting = nil
 }
@@ -186,7 +189,7 @@ func (w *paperWriter) request(at time.Duration) {
 
 func (w *paperWriter) refuse(n *paperNode, at time.Duration) {
 	w.log(n.id, at, stage.Proposing, nil)
-	w.log(n.id, at, stage.ProposalFailed, Fields{stage.Error: paperraft.NotLeader})
+	w.log(n.id, at, stage.ProposalFailed, simlog.Fields{stage.Error: paperraft.NotLeader})
 }
 
 // arrive logs the write for an index on the leader. Under the placements, two in three have been on a follower first.
@@ -206,22 +209,22 @@ func (w *paperWriter) propose(n *paperNode, r paperraft.Record) {
 		w.arrive(n.id, r.At, r.Last)
 		n.waiting = append(n.waiting, r)
 	}
-	w.log(n.id, r.At, stage.Proposed, Fields{stage.Index: w.index(r.Index), stage.Term: int64(r.Term)})
+	w.log(n.id, r.At, stage.Proposed, simlog.Fields{stage.Index: w.index(r.Index), stage.Term: int64(r.Term)})
 }
 
 func (w *paperWriter) commit(n *paperNode, r paperraft.Record) {
-	w.log(n.id, r.At, stage.Committed, Fields{stage.Commit: w.index(r.Commit)})
+	w.log(n.id, r.At, stage.Committed, simlog.Fields{stage.Commit: w.index(r.Commit)})
 	if w.run.HasService {
 		return
 	}
 
 	for n.applied < r.Commit {
 		n.applied++
-		l := w.log(n.id, r.At, stage.Applied, Fields{stage.Index: w.index(n.applied)})
+		l := w.log(n.id, r.At, stage.Applied, simlog.Fields{stage.Index: w.index(n.applied)})
 		l.isNoOp = w.entries[n.applied].Kind == paperraft.NoOpAdded
 
 		if len(n.waiting) > 0 && n.waiting[0].Last == n.applied {
-			w.log(n.id, r.At, stage.ProposalDone, Fields{stage.Index: w.index(n.applied)})
+			w.log(n.id, r.At, stage.ProposalDone, simlog.Fields{stage.Index: w.index(n.applied)})
 			n.waiting = n.waiting[1:]
 		}
 	}
@@ -234,7 +237,8 @@ func (w *paperWriter) expireWaits(now time.Duration) {
 		for !n.isSuspended && len(n.waiting) > 0 && n.waiting[0].At+timeout <= now {
 			p := n.waiting[0]
 			at := max(p.At+timeout, n.resumed)
-			w.log(n.id, at, stage.ProposalFailed, Fields{stage.Index: w.index(p.Last), stage.Error: paperraft.TimedOut}).isTimeout = true
+			f := simlog.Fields{stage.Index: w.index(p.Last), stage.Error: paperraft.TimedOut}
+			w.log(n.id, at, stage.ProposalFailed, f).isTimeout = true
 			n.waiting = n.waiting[1:]
 		}
 	}

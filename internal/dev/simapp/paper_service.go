@@ -7,11 +7,12 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // writeService logs a record of a simulator that runs its own clients and state machines.
 func (w *paperWriter) writeService(r paperraft.Record) {
-	log := func(s *stage.Stage, f Fields) *Line { return w.log(r.Node, r.At, s, f) }
+	log := func(s *stage.Stage, f simlog.Fields) *Line { return w.log(r.Node, r.At, s, f) }
 
 	switch {
 	case r.Kind == paperraft.WriteArrived:
@@ -19,15 +20,15 @@ func (w *paperWriter) writeService(r paperraft.Record) {
 	case r.Kind == paperraft.Forwarded:
 		log(stage.Proposing, nil)
 	case r.Kind == paperraft.Applied:
-		f := Fields{stage.Index: w.index(r.Index), stage.EntryTerm: int64(r.EntryTerm)}
+		f := simlog.Fields{stage.Index: w.index(r.Index), stage.EntryTerm: int64(r.EntryTerm)}
 		if !r.IsSnapshot {
 			f[stage.Hash] = fmt.Sprintf("%08x", crc32.ChecksumIEEE(fmt.Append(nil, r.Write)))
 		}
 		log(stage.Applied, f).isNoOp = w.entries[r.Index].Kind == paperraft.NoOpAdded
 	case r.Error == "":
-		log(stage.ProposalDone, Fields{stage.Index: w.index(r.Index)})
+		log(stage.ProposalDone, simlog.Fields{stage.Index: w.index(r.Index)})
 	default:
-		f := Fields{stage.Error: r.Error}
+		f := simlog.Fields{stage.Error: r.Error}
 		if r.Index > 0 {
 			f[stage.Index] = w.index(r.Index)
 		}
@@ -46,7 +47,7 @@ func Panic(at time.Time, method, reason string) (lines []*Line) {
 		"created by main.(*Server).serve in goroutine 1",
 		"\t/src/kv/server.go:64 +0x8d",
 	} {
-		lines = append(lines, &Line{Time: at, Format: text, isBare: true})
+		lines = append(lines, &Line{Statement: simlog.Statement{Time: at, Format: text, IsBare: true}})
 	}
 	return lines
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // Placements are a set of the ways in which correct programs depart from the manual. None may cause an alarm.
@@ -148,7 +149,7 @@ func finishAtAppend(lines []*Line) (placed []*Line) {
 		_, wasAppended := l.Fields[stage.Index]
 		switch {
 		case l.Stage == stage.Proposed:
-			placed = append(placed, l, l.derive(stage.ProposalDone, Fields{}))
+			placed = append(placed, l, l.derive(stage.ProposalDone, simlog.Fields{}))
 		case l.Stage == stage.ProposalDone, l.Stage == stage.ProposalFailed && (wasAppended || l.isTimeout):
 		default:
 			placed = append(placed, l)
@@ -163,7 +164,7 @@ func applyAtHandOver(lines []*Line) (placed []*Line) {
 			placed = append(placed, l)
 		}
 		if l.Stage == stage.Committed {
-			placed = append(placed, l.derive(stage.Applied, Fields{stage.Index: l.Fields[stage.Commit]}))
+			placed = append(placed, l.derive(stage.Applied, simlog.Fields{stage.Index: l.Fields[stage.Commit]}))
 		}
 	}
 	return placed
@@ -271,7 +272,7 @@ func zeroHeartbeats(lines []*Line) []*Line {
 		case "Heartbeat":
 			l = l.with(stage.MessageType, "AppendEntries")
 			if l.Stage.IsMessage() {
-				for _, key := range findType("AppendEntries").Keys {
+				for _, key := range simlog.TypeNamed("AppendEntries").Keys {
 					l = l.with(key, int64(0))
 				}
 			}
@@ -295,9 +296,10 @@ func replayMembership(lines []*Line) (placed []*Line) {
 			continue
 		}
 
-		voters := l.Fields[stage.Voters].([]NodeID)
+		voters := l.Fields[stage.Voters].([]simlog.NodeID)
 		for n := 1; n < len(voters); n++ {
-			placed = append(placed, l.derive(stage.MembershipChanged, Fields{stage.Voters: voters[:n], stage.Learners: []NodeID(nil)}))
+			f := simlog.Fields{stage.Voters: voters[:n], stage.Learners: []simlog.NodeID(nil)}
+			placed = append(placed, l.derive(stage.MembershipChanged, f))
 		}
 		placed = append(placed, l.deriveMembership())
 	}
@@ -306,7 +308,7 @@ func replayMembership(lines []*Line) (placed []*Line) {
 
 // deriveMembership returns the "membership changed" that has the configuration of a start.
 func (l *Line) deriveMembership() *Line {
-	return l.derive(stage.MembershipChanged, Fields{stage.Voters: l.Fields[stage.Voters], stage.Learners: l.Fields[stage.Learners]})
+	return l.derive(stage.MembershipChanged, simlog.Fields{stage.Voters: l.Fields[stage.Voters], stage.Learners: l.Fields[stage.Learners]})
 }
 
 func startBeforeBootstrap(lines []*Line) (placed []*Line) {
@@ -318,7 +320,7 @@ func startBeforeBootstrap(lines []*Line) (placed []*Line) {
 		}
 		hasStarted[l.Group] = true
 
-		placed = append(placed, l.with(stage.Voters, []NodeID(nil)).with(stage.Learners, []NodeID(nil)))
+		placed = append(placed, l.with(stage.Voters, []simlog.NodeID(nil)).with(stage.Learners, []simlog.NodeID(nil)))
 		if isReplayed := i+1 < len(lines) && lines[i+1].Stage == stage.MembershipChanged; !isReplayed {
 			placed = append(placed, l.deriveMembership())
 		}
@@ -355,7 +357,7 @@ func failAfterStop(lines []*Line) (placed []*Line) {
 		case l.Stage == stage.Sending && l.Fields[stage.MessageType] != nil:
 			sent = l
 		case l.Stage == stage.Stopping && sent != nil:
-			failure := sent.derive(stage.SendFailed, Fields{
+			failure := sent.derive(stage.SendFailed, simlog.Fields{
 				stage.Peer: sent.Fields[stage.Peer], stage.MessageType: sent.Fields[stage.MessageType], stage.Error: "transport is closing",
 			})
 			failure.Time = l.Time.Add(time.Millisecond)

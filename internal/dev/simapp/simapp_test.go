@@ -2,14 +2,10 @@ package simapp
 
 import (
 	"bytes"
-	"log/slog"
 	"reflect"
 	"slices"
-	"strings"
 	"testing"
 	"time"
-
-	"go.etcd.io/raft/v3/raftpb"
 
 	"github.com/raftdiag/raftdiag/cluster"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -76,10 +72,10 @@ func TestPlacements(t *testing.T) {
 			}
 		}
 
-		documented := Plain().Write(simulate(0))
+		documented := simulate(0).Write(simlog.Plain())
 		for _, set := range append(EachPlacement(), ^Placements(0)) {
 			logs := simulate(set)
-			if slices.EqualFunc(documented, Plain().Write(logs), func(a, b File) bool { return bytes.Equal(a.Data, b.Data) }) {
+			if slices.EqualFunc(documented, logs.Write(simlog.Plain()), func(a, b simlog.File) bool { return bytes.Equal(a.Data, b.Data) }) {
 				t.Errorf("%s: %v changes no line", name, set)
 			}
 
@@ -113,7 +109,7 @@ func TestEtcdAgreesWithTruth(t *testing.T) {
 
 	proposed := selectLines(logs, stage.Proposed)
 	for _, e := range run.Events {
-		want := Fields{stage.Index: int64(e.Index), stage.Term: int64(e.Term)}
+		want := simlog.Fields{stage.Index: int64(e.Index), stage.Term: int64(e.Term)}
 		if e.Kind == model.Proposed && !slices.ContainsFunc(proposed, func(l *Line) bool { return reflect.DeepEqual(l.Fields, want) }) {
 			t.Errorf("no line proposes %v", want)
 		}
@@ -132,65 +128,15 @@ func TestDrawsCoverAll(t *testing.T) {
 	}
 }
 
-var noon = time.Date(2025, time.March, 4, 12, 0, 0, 250_000_000, time.UTC)
+// Lines are merged by their times, but a node's own keep their order when its clock steps back.
+func TestWriteInterleaves(t *testing.T) {
+	at := func(second int64, s *stage.Stage) *Line { return NewLine(time.Unix(second, 0), s, nil) }
+	logs := Logs{{1, []*Line{at(2, stage.Progress), at(0, stage.Stopping)}}, {2, []*Line{at(1, stage.Proposing), at(3, stage.SendFailed)}}}
+	style := simlog.Plain()
+	style.Layout, style.Format.Pattern = simlog.Merged, "%l %m"
 
-func TestWrite(t *testing.T) {
-	logs := Logs{{Node: 1, Lines: []*Line{
-		{Time: noon, Stage: stage.Starting, Fields: Fields{stage.Term: int64(0), stage.Voters: []NodeID{1, 2}, stage.Learners: []NodeID(nil)}},
-		{Time: noon, Stage: stage.Sending, Group: "g", Fields: Fields{stage.Peer: NodeID(2), stage.MessageType: "RequestVoteReply",
-			stage.Granted: true}},
-	}}, {Node: 2}}
-
-	for _, c := range []struct {
-		style Style
-		want  string
-	}{
-		{Style{Format: prefix{}.asJSON(pinoLogger), Naming: FromZero, IsNilNull: true, Layout: Kubectl}, `
-[pod/raft-0/server] {"time":1741089600250,"level":30,"node":0,"term":0,"voters":[0,1],"learners":null,"msg":"starting node"}
-[pod/raft-0/server] {"time":1741089600250,"level":20,"node":0,"group":"g","peer":1,"type":"RequestVoteReply","granted":true,"msg":"sending message"}
-`},
-		{Style{
-			Format: prefix{
-				time: simlog.TimeOfDay, levelFormat: " %-5s", logger: "NodeImpl", loggerFormat: "%s - ", isUnquoted: true,
-			}.asText(KeyValue),
-			Notation: KeyValue, Naming: ByName, List: JavaList, True: "True",
-		}, `
-12:00:00.250 INFO  NodeImpl - starting node node=kv-a term=0 voters=[kv-a, kv-b] learners=[]
-12:00:00.250 DEBUG NodeImpl - sending message node=kv-a group=g peer=kv-b type=RequestVoteReply granted=True
-`},
-		{Style{
-			Format:   prefix{time: simlog.Zoned, levelFormat: "|%-5v|"}.asText(TextAndJSON),
-			Notation: TextAndJSON, Constants: []Pair{{"server", "kv"}}, True: "1",
-		}, `
-2025-03-04T14:00:00.250+02:00|info |starting node {"server":"kv","node":1,"term":0,"voters":[1,2],"learners":[]}
-2025-03-04T14:00:00.250+02:00|debug|sending message {"server":"kv","node":1,"group":"g","peer":2,"type":"RequestVoteReply","granted":1}
-`},
-	} {
-		if got := string(c.style.Write(logs)[0].Data); got != c.want[1:] {
-			t.Errorf("got:\n%swant:%s", got, c.want)
-		}
-	}
-}
-
-// A whole message looks as it does under slog's handlers.
-func TestWholeMessageIsSlogs(t *testing.T) {
-	m := rebuildMessage(&model.Message{Type: model.MessageType(raftpb.MsgApp), From: 1, To: 2, Term: 3, Entries: 2, EntryTerm: 3})
-	logs := Logs{{Node: 1, Lines: []*Line{{Time: noon, Stage: stage.Sending, Fields: Fields{stage.Raft: m}}}}}
-
-	var printed bytes.Buffer
-	for notation, handler := range map[Notation]slog.Handler{JSON: slog.NewJSONHandler(&printed, nil),
-		KeyValue: slog.NewTextHandler(&printed, nil)} {
-		printed.Reset()
-		slog.New(handler).Info("sending message", "node", 1, "raft", m)
-		_, want, _ := strings.Cut(printed.String(), "sending message")
-
-		style := Plain()
-		style.Notation, style.Messages = notation, Whole
-		if notation == KeyValue {
-			style.Format = prefix{}.asLogfmt(slogLogger)
-		}
-		if _, got, _ := strings.Cut(string(style.Write(logs)[0].Data), "sending message"); got != want {
-			t.Errorf("%v: got %s, want %s", notation, got, want)
-		}
+	const want = "INFO proposing\nDEBUG progress\nINFO stopping node\nWARN send failed\n"
+	if got := string(logs.Write(style)[0].Data); got != want {
+		t.Errorf("got:\n%swant:\n%s", got, want)
 	}
 }

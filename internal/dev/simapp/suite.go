@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/dev/paperraft"
+	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // A Suite simulates tests that run one after another in one process. The zero value has run none.
 type Suite struct {
 	elapsed time.Duration
-	pending map[NodeID][]*Line // the late lines of earlier tests
+	pending map[simlog.NodeID][]*Line // the late lines of earlier tests
 }
 
 // Run simulates the next test, and returns what the process prints during it. c needs Linger and HasService. group may be empty.
@@ -19,7 +20,7 @@ func (s *Suite) Run(c paperraft.Config, group string) []byte {
 	logs = append(logs, writeLateLines(run)...)
 
 	if s.pending == nil {
-		s.pending = map[NodeID][]*Line{}
+		s.pending = map[simlog.NodeID][]*Line{}
 	}
 	for _, log := range logs {
 		for _, l := range log.Lines {
@@ -29,16 +30,16 @@ func (s *Suite) Run(c paperraft.Config, group string) []byte {
 	}
 
 	s.elapsed += run.End + time.Millisecond
-	printed := map[NodeID][]*Line{}
+	printed := map[simlog.NodeID][]*Line{}
 	for node, lines := range s.pending {
 		slices.SortStableFunc(lines, func(a, b *Line) int { return a.Time.Compare(b.Time) })
 		n, _ := slices.BinarySearchFunc(lines, run.Clock(1, s.elapsed), func(l *Line, end time.Time) int { return l.Time.Compare(end) })
 		printed[node], s.pending[node] = lines[:n], lines[n:]
 	}
 
-	style := Plain()
-	style.Layout = Merged
-	return style.Write(sortLogs(printed))[0].Data
+	style := simlog.Plain()
+	style.Layout = simlog.Merged
+	return sortLogs(printed).Write(style)[0].Data
 }
 
 func writeLateLines(run *paperraft.Run) Logs {

@@ -27,7 +27,7 @@ func Excerpts(events []simlog.NodeEvent) (list [][]byte) {
 	for i := range looks {
 		l := &looks[i]
 		l.Grain = []time.Duration{time.Microsecond, time.Millisecond, time.Second}[i%3]
-		l.Layout = []string{"files", "compose", "pods"}[i%3]
+		l.Layout = []simlog.Layout{simlog.FilePerNode, simlog.Compose, simlog.Kubectl}[i%3]
 		at := i * dozen % max(1, len(few))
 		for _, f := range l.Lay(l.Print(few[at:min(at+dozen, len(few))])) {
 			f.Bytes("\n")

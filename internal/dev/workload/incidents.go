@@ -4,9 +4,9 @@ import (
 	"bufio"
 	"bytes"
 	"io"
-	"log/slog"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
@@ -41,7 +41,7 @@ func formatIncidents(n int, size int64, hasElections bool) []byte {
 }
 
 func writeIncidents(w io.Writer, n int, size int64, hasElections bool) (written int64) {
-	l := incidentLog{out: w, term: 1}
+	l := newIncidentLog(w)
 	for i := range int64(n) {
 		l.runUntil(size * (i + 1) / int64(n+1))
 		for range lostBeats {
@@ -59,11 +59,11 @@ func writeIncidents(w io.Writer, n int, size int64, hasElections bool) (written 
 // Peers returns the log of one incident, whose leader also sends an append to each of n peers that never reply.
 func Peers(n int) []byte {
 	var text bytes.Buffer
-	l := incidentLog{out: &text, term: 1}
+	l := newIncidentLog(&text)
 	l.runUntil(0)
 
 	for i := range n {
-		l.message(1, "sending message", Nodes+1+i, "AppendEntries", l.appendFields(0)...)
+		l.message(1, stage.Sending, simlog.NodeID(Nodes+1+i), "AppendEntries", l.appendFields(0))
 	}
 	for range lostBeats {
 		l.beat(false)
@@ -76,11 +76,17 @@ type incidentLog struct {
 	out          io.Writer
 	size         int64
 	line         []byte
-	fields       []slog.Attr
+	printer      simlog.Printer
 	beats        int
 	now          time.Duration
-	term         int
-	last, commit int
+	term         int64
+	last, commit int64
+}
+
+func newIncidentLog(out io.Writer) *incidentLog {
+	l := &incidentLog{out: out, term: 1}
+	l.printer.Format = simlog.SlogJSON(simlog.Microseconds)
+	return l
 }
 
 // runUntil logs healthy time, until the log has size bytes and the last incident is over.
@@ -94,19 +100,19 @@ func (l *incidentLog) runUntil(size int64) {
 func (l *incidentLog) beat(isHeard bool) {
 	if l.beats%beatsPerSecond == 0 {
 		l.last++
-		l.say(1, "proposing")
+		l.say(1, stage.Proposing, nil)
 	}
 
-	for peer := 2; peer <= Nodes; peer++ {
-		l.exchange(peer, "AppendEntries", l.appendFields(l.last-l.commit), slog.Bool("success", true), isHeard)
+	for peer := simlog.NodeID(2); peer <= Nodes; peer++ {
+		l.exchange(peer, "AppendEntries", l.appendFields(l.last-l.commit), simlog.Fields{stage.Success: true}, isHeard)
 		if isHeard {
-			l.say(1, "progress", slog.Int("peer", peer), slog.Int("match", l.last))
+			l.say(1, stage.Progress, simlog.Fields{stage.Peer: peer, stage.Match: l.last})
 		}
 	}
 
 	if isHeard && l.last > l.commit {
 		l.commit = l.last
-		l.say(1, "committed", slog.Int("commit", l.commit))
+		l.say(1, stage.Committed, simlog.Fields{stage.Commit: l.commit})
 	}
 
 	l.beats++
@@ -115,38 +121,36 @@ func (l *incidentLog) beat(isHeard bool) {
 
 func (l *incidentLog) elect() {
 	l.term++
-	for peer := 2; peer <= Nodes; peer++ {
-		l.exchange(peer, "RequestVote", []slog.Attr{slog.Int("last_log_index", l.last)}, slog.Bool("granted", true), true)
+	for peer := simlog.NodeID(2); peer <= Nodes; peer++ {
+		l.exchange(peer, "RequestVote", simlog.Fields{stage.LastLogIndex: l.last}, simlog.Fields{stage.Granted: true}, true)
 	}
 }
 
-func (l *incidentLog) appendFields(entries int) []slog.Attr {
-	return []slog.Attr{slog.Int("prev_log_index", l.commit), slog.Int("entries", entries), slog.Int("commit", l.commit)}
+func (l *incidentLog) appendFields(entries int64) simlog.Fields {
+	return simlog.Fields{stage.PrevLogIndex: l.commit, stage.Entries: entries, stage.Commit: l.commit}
 }
 
 // exchange logs a request of the leader, and the peer's reply.
-func (l *incidentLog) exchange(peer int, name string, request []slog.Attr, reply slog.Attr, isHeard bool) {
-	l.message(1, "sending message", peer, name, request...)
-	l.message(peer, "received message", 1, name, request...)
-	l.message(peer, "sending message", 1, name+"Reply", reply)
+func (l *incidentLog) exchange(peer simlog.NodeID, name string, request, reply simlog.Fields, isHeard bool) {
+	l.message(1, stage.Sending, peer, name, request)
+	l.message(peer, stage.Received, 1, name, request)
+	l.message(peer, stage.Sending, 1, name+"Reply", reply)
 	if isHeard {
-		l.message(1, "received message", peer, name+"Reply", reply)
+		l.message(1, stage.Received, peer, name+"Reply", reply)
 	}
 }
 
-func (l *incidentLog) message(node int, text string, peer int, name string, fields ...slog.Attr) {
-	header := append(make([]slog.Attr, 0, 6), slog.Int("peer", peer), slog.String("type", name), slog.Int("term", l.term))
-	l.say(node, text, append(header, fields...)...)
+// message logs one end of a message. It sets the keys of f that all types have.
+func (l *incidentLog) message(node simlog.NodeID, s *stage.Stage, peer simlog.NodeID, name string, f simlog.Fields) {
+	f[stage.Peer], f[stage.MessageType], f[stage.Term] = peer, name, l.term
+	l.say(node, s, f)
 }
 
-var incidentFormat = newSlogJSON(simlog.Microseconds)
-
-func (l *incidentLog) say(node int, text string, fields ...slog.Attr) {
+func (l *incidentLog) say(node simlog.NodeID, s *stage.Stage, f simlog.Fields) {
 	l.now += 10 * time.Microsecond
 	at := time.Date(2026, 3, 4, 0, 0, 0, 0, time.UTC).Add(l.now)
-	l.fields = append(append(l.fields[:0], slog.Int("node", node)), fields...)
 
-	l.line = append(incidentFormat.Append(l.line[:0], &simlog.Record{Time: at, Text: text, Fields: l.fields}), '\n')
+	l.line = append(l.printer.Append(l.line[:0], node, &simlog.Statement{Time: at, Stage: s, Fields: f}), '\n')
 	l.size += int64(len(l.line))
 	_, _ = l.out.Write(l.line) // Flush reports the error
 }

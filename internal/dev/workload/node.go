@@ -5,19 +5,21 @@ import (
 	"log/slog"
 	"time"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // A node writes one log.
 type node struct {
-	gen    *generator
-	id     model.NodeID
-	voice  *voice
-	loop   simlog.ReadyLoop
-	object []byte      // the JSON form of the last event
-	fields []slog.Attr // of the last line
-	clock  int64       // of the last line
+	gen     *generator
+	id      model.NodeID
+	voice   *voice
+	loop    simlog.ReadyLoop
+	printer simlog.Printer
+	object  []byte      // the JSON form of the last event
+	fields  []slog.Attr // of the last line
+	clock   int64       // of the last line
 
 	out          io.Writer
 	buf          []byte
@@ -39,8 +41,19 @@ func (n *node) tick() time.Time {
 	return time.Unix(0, n.clock).UTC()
 }
 
-func (n *node) print(f *simlog.Format, level slog.Level, text string, fields ...slog.Attr) {
-	n.buf = f.Append(n.buf, &simlog.Record{Time: n.tick(), Level: level, Text: text, Fields: fields})
+func (n *node) printJSON(level slog.Level, text string, fields ...slog.Attr) {
+	n.buf = slogJSON.Append(n.buf, &simlog.Record{Time: n.tick(), Level: level, Text: text, Fields: fields})
+	n.endLine()
+}
+
+func (n *node) printText(level slog.Level, logger, text string) {
+	n.buf = n.voice.text.Append(n.buf, &simlog.Record{Time: n.tick(), Level: level, Logger: logger, Text: text})
+	n.endLine()
+}
+
+// state logs a documented statement in the group of an event.
+func (n *node) state(e *model.Event, s *stage.Stage, f simlog.Fields) {
+	n.buf = n.printer.Append(n.buf, simlog.NodeID(e.Node), &simlog.Statement{Time: n.tick(), Group: e.Group, Stage: s, Fields: f})
 	n.endLine()
 }
 

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/eventlog"
+	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -15,34 +16,17 @@ import (
 type voice struct {
 	say func(*node, *model.Event)
 
-	// These are set for Ready-loop text.
-	text, noise *simlog.Format
+	text *simlog.Format // of Ready-loop text
 }
 
-var (
-	slogJSON      = newSlogJSON(simlog.Nanoseconds)
-	unknownPrefix = &simlog.Format{Pattern: "~edge/raftd~ %t (7) >> %m", Time: "2006-01-02T15:04:05.000000"}
-)
-
-// newSlogJSON returns the format of slog's JSON handler.
-func newSlogJSON(t simlog.TimeFormat) *simlog.Format {
-	f := &simlog.Format{Pattern: `{"time":"%t","level":"%l","msg":"%m"%f}`, Time: t, Levels: simlog.UpperCase, Fields: simlog.JSON}
-
-	// No text of this package needs escapes, and looking for them would take a tenth of the time.
-	f.Fields.Quote = func(b []byte, s string) []byte { return append(append(append(b, '"'), s...), '"') }
-	return f
-}
+var slogJSON = simlog.SlogJSON(simlog.Nanoseconds)
 
 var voices = map[Form]*voice{
 	Events:        {say: (*node).sayEvent},
 	Slog:          {say: (*node).sayRecord},
 	Statements:    {say: (*node).sayStatement},
-	UnknownPrefix: {(*node).sayReadyLoop, unknownPrefix, unknownPrefix},
-	ReadyLoop: {
-		say:   (*node).sayReadyLoop,
-		text:  &simlog.Format{Pattern: "%t  INFO app::replica: %m", Time: simlog.Microseconds},
-		noise: &simlog.Format{Pattern: "%t DEBUG app::http: %m", Time: simlog.Microseconds},
-	},
+	UnknownPrefix: {(*node).sayReadyLoop, &simlog.UnknownPrefix},
+	ReadyLoop:     {(*node).sayReadyLoop, &simlog.Tracing},
 }
 
 func (n *node) sayEvent(e *model.Event) {
@@ -52,8 +36,10 @@ func (n *node) sayEvent(e *model.Event) {
 
 	n.object = e.AppendJSON(n.object[:0])
 	n.fields = append(n.fields[:0], slog.String("", string(n.object[1:len(n.object)-1])))
-	n.print(slogJSON, eventlog.LevelOf(e.Kind), e.Kind.String(), n.fields...)
+	n.printJSON(eventlog.LevelOf(e.Kind), e.Kind.String(), n.fields...)
 }
+
+const replicaLogger = "app::replica"
 
 // sayReadyLoop logs the state before each Ready, and no boot state, applied index or timeout.
 func (n *node) sayReadyLoop(e *model.Event) {
@@ -61,15 +47,15 @@ func (n *node) sayReadyLoop(e *model.Event) {
 	case model.State, model.Applied, model.ProposalTimedOut:
 		return
 	case model.Booted:
-		n.print(n.voice.text, slog.LevelInfo, "Starting replica "+e.Group)
+		n.printText(slog.LevelInfo, replicaLogger, "Starting replica "+e.Group)
 		return
 	case model.HandedOver:
-		n.print(n.voice.text, slog.LevelInfo, "Sending "+strconv.FormatUint(e.Count, 10)+" messages to peers for "+e.Group)
+		n.printText(slog.LevelInfo, replicaLogger, "Sending "+strconv.FormatUint(e.Count, 10)+" messages to peers for "+e.Group)
 		return
 	case model.Ready:
 		ready := e.Set
 		e.Kind, e.Set = model.State, model.HasRole|model.HasTerm|model.HasCommit|model.HasLead
-		n.print(n.voice.text, slog.LevelInfo, n.loop.Text(e))
+		n.printText(slog.LevelInfo, replicaLogger, n.loop.Text(e))
 		e.Kind, e.Set = model.Ready, ready
 	case model.Sent, model.Received:
 		e.Set |= model.HasLogTerm | model.HasIndex | model.HasCommit | model.HasEntries
@@ -79,7 +65,7 @@ func (n *node) sayReadyLoop(e *model.Event) {
 	}
 
 	for line := range strings.Lines(n.loop.Text(e)) {
-		n.print(n.voice.text, slog.LevelInfo, strings.TrimSuffix(line, "\n"))
+		n.printText(slog.LevelInfo, replicaLogger, strings.TrimSuffix(line, "\n"))
 	}
 }
 
@@ -87,7 +73,7 @@ func (n *node) sayReadyLoop(e *model.Event) {
 func (n *node) record(e *model.Event, text string, fields ...slog.Attr) {
 	n.fields = append(n.fields[:0], number("node", e.Node), slog.String("group", e.Group))
 	n.fields = append(n.fields, fields...)
-	n.print(slogJSON, slog.LevelInfo, text, n.fields...)
+	n.printJSON(slog.LevelInfo, text, n.fields...)
 }
 
 func number[N ~uint64](key string, n N) slog.Attr { return slog.Uint64(key, uint64(n)) }
@@ -120,50 +106,46 @@ func (n *node) sayRecord(e *model.Event) {
 func (n *node) sayStatement(e *model.Event) {
 	switch e.Kind {
 	case model.Booted:
-		n.record(e, "starting node", number("term", e.Term), number("last_index", e.Last), voters)
+		n.state(e, stage.Starting, simlog.Fields{
+			stage.Term: int64(e.Term), stage.LastIndex: int64(e.Last), stage.Voters: []simlog.NodeID{1, 2, 3},
+		})
 	case model.RoleChanged:
-		n.record(e, "role changed", slog.String("role", e.Role.String()), number("term", e.Term))
+		n.state(e, stage.RoleChanged, simlog.Fields{stage.Role: e.Role.String(), stage.Term: int64(e.Term)})
 	case model.Proposing:
-		n.record(e, "proposing")
+		n.state(e, stage.Proposing, nil)
 	case model.Proposed:
-		n.record(e, "proposed", number("index", e.Index), number("term", e.Term))
+		n.state(e, stage.Proposed, simlog.Fields{stage.Index: int64(e.Index), stage.Term: int64(e.Term)})
 	case model.Sent:
-		n.stateMessage(e, e.To)
+		n.state(e, stage.Sending, simlog.FieldsOf(&e.Message, e.To))
 	case model.Received:
-		n.stateMessage(e, e.From)
+		n.state(e, stage.Received, simlog.FieldsOf(&e.Message, e.From))
 		if e.Type == model.MsgAppResp {
-			n.record(e, "progress", number("peer", e.From), number("match", e.Match), number("next", e.Match+1))
+			n.state(e, stage.Progress, simlog.Fields{
+				stage.Peer: simlog.NodeID(e.From), stage.Match: int64(e.Match), stage.Next: int64(e.Match + 1),
+			})
 		}
 	case model.Committed:
-		n.record(e, "committed", number("commit", e.Last))
+		n.state(e, stage.Committed, simlog.Fields{stage.Commit: int64(e.Last)})
 	case model.Applied:
-		n.record(e, "applied", number("index", e.Index))
+		n.state(e, stage.Applied, simlog.Fields{stage.Index: int64(e.Index)})
 	case model.Replied:
-		n.record(e, "proposal done", number("index", e.Index))
+		n.state(e, stage.ProposalDone, simlog.Fields{stage.Index: int64(e.Index)})
 	case model.ProposalTimedOut:
-		n.record(e, "proposal failed", number("index", e.Index), slog.String("error", e.Text))
+		n.state(e, stage.ProposalFailed, simlog.Fields{stage.Index: int64(e.Index), stage.Error: e.Text})
 	}
-}
-
-func (n *node) stateMessage(e *model.Event, peer model.NodeID) {
-	fields := append(make([]slog.Attr, 0, 7), number("peer", peer), slog.String("type", simlog.TypeOf(&e.Message).Name))
-	for key, value := range simlog.MessageFields(&e.Message) {
-		fields = append(fields, slog.Attr{Key: key.String(), Value: value})
-	}
-	n.record(e, messageTexts[e.Kind], fields...)
 }
 
 // sayNoise logs a line that is not about Raft.
 func (n *node) sayNoise() {
 	x := n.gen.rand.Uint64N(500)
 	switch took := fmt.Sprint(x, ".41ms"); {
-	case n.voice.noise != nil:
-		n.print(n.voice.noise, slog.LevelDebug, "GET /metrics status=200 took="+took)
+	case n.voice.text != nil:
+		n.printText(slog.LevelDebug, "app::http", "GET /metrics status=200 took="+took)
 	case n.gen.rand.IntN(3) > 0:
-		n.print(slogJSON, slog.LevelInfo, "http request", slog.String("node", n.id.String()), slog.String("method", "GET"),
+		n.printJSON(slog.LevelInfo, "http request", slog.String("node", n.id.String()), slog.String("method", "GET"),
 			slog.String("path", "/metrics"), slog.Int("status", 200), slog.String("took", took))
 	default:
 		const source simlog.Raw = `{"function":"store.(*DB).compact","file":"store/compact.go","line":217}`
-		n.print(slogJSON, slog.LevelDebug, "compaction finished", slog.Any("source", source), number("tables", x))
+		n.printJSON(slog.LevelDebug, "compaction finished", slog.Any("source", source), number("tables", x))
 	}
 }

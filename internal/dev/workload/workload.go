@@ -78,6 +78,7 @@ func Write(c Config, out func(id int) io.Writer) (stats Stats, err error) {
 		for i := range g.nodes {
 			id := cell*Nodes + i + 1
 			g.nodes[i] = &node{gen: g, id: model.NodeID(id), out: out(id), voice: voices[c.Form]}
+			g.nodes[i].printer.Format = slogJSON
 		}
 
 		if s := servers[c.Form]; s != nil {

@@ -1,6 +1,8 @@
 package simlog
 
 import (
+	"bytes"
+	"encoding/json"
 	"fmt"
 	"log/slog"
 	"strconv"
@@ -124,6 +126,9 @@ type Notation struct {
 var (
 	JSON   = Notation{Open: ",", BeforeKey: `"`, Assign: `":`, Separator: ",", Quote: gjson.AppendJSONString}
 	Logfmt = Notation{Open: " ", Assign: "=", Separator: " ", Quote: quoteIfNeeded}
+
+	// jsonFields leaves < and > as they are, as slog does.
+	jsonFields = Notation{Open: ",", BeforeKey: `"`, Assign: `":`, Separator: ",", Quote: quoteJSON}
 )
 
 // Within returns the notation with other brackets.
@@ -168,6 +173,29 @@ func (n *Notation) Append(b []byte, fields []slog.Attr) []byte {
 		}
 	}
 	return append(b, n.Close...)
+}
+
+// quoteJSON calls the encoder only for a string that may need escapes, since the benchmarks print gigabytes.
+func quoteJSON(b []byte, s string) []byte {
+	for _, c := range []byte(s) {
+		if c < ' ' || c > '~' || c == '"' || c == '\\' {
+			return append(b, marshal(s)...)
+		}
+	}
+
+	b = append(b, '"')
+	b = append(b, s...)
+	return append(b, '"')
+}
+
+func marshal(value any) Raw {
+	var b bytes.Buffer
+	encoder := json.NewEncoder(&b)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(value); err != nil {
+		panic(err) // no value of a line is a channel, a function or a float
+	}
+	return Raw(bytes.TrimSpace(b.Bytes()))
 }
 
 // quoteIfNeeded quotes a string where slog's text handler would.

@@ -3,7 +3,6 @@ package simlog
 import (
 	"fmt"
 	"slices"
-	"strings"
 )
 
 // A File is one log.
@@ -11,47 +10,6 @@ type File struct {
 	Name  string
 	Lines []Line
 	Data  []byte
-}
-
-// Lay distributes lines over files according to the layout.
-func (l *Style) Lay(lines []Line) []File {
-	name := func(node uint64) string {
-		if strings.Contains(l.File, "%s") {
-			return fmt.Sprintf(l.File, l.names[node])
-		}
-		return fmt.Sprintf(l.File, node)
-	}
-
-	if l.Layout != "files" {
-		f := File{Name: "all.log", Lines: slices.Clone(lines)}
-		for i := range f.Lines {
-			n := f.Lines[i].Node
-			switch l.Layout {
-			case "compose":
-				f.Lines[i].Text = fmt.Sprintf("raft-node%-3d | %s", n, f.Lines[i].Text)
-			case "pods":
-				f.Lines[i].Text = fmt.Sprintf("[pod/raft-%d/app] %s", n, f.Lines[i].Text)
-			case "grep":
-				f.Lines[i].Text = fmt.Sprintf("logs/node%d.log:%s", n, f.Lines[i].Text)
-			}
-		}
-		return []File{f}
-	}
-
-	var files []File
-	at := map[uint64]int{}
-	for _, line := range lines {
-		i, ok := at[line.Node]
-		if !ok {
-			i = len(files)
-			at[line.Node] = i
-			files = append(files, File{Name: name(line.Node)})
-		}
-		files[i].Lines = append(files[i].Lines, line)
-	}
-
-	slices.SortFunc(files, func(a, b File) int { return strings.Compare(a.Name, b.Name) })
-	return files
 }
 
 // Bytes fills Data from Lines, each ended by end.
@@ -64,4 +22,63 @@ func (f *File) Bytes(end string) {
 	for _, l := range f.Lines {
 		f.Data = append(append(f.Data, l.Text...), end...)
 	}
+}
+
+// A Layout is how the lines of the nodes are collected.
+type Layout string
+
+// The layouts. All but the first have one file.
+const (
+	FilePerNode      Layout = "files"
+	Merged           Layout = "merged"     // without a prefix
+	Compose          Layout = "compose"    // raft-1  | LINE
+	Kubectl          Layout = "pods"       // [pod/raft-0/server] LINE
+	KubectlWithTimes Layout = "timed-pods" // [pod/raft-0/server] TIME LINE
+	Grep             Layout = "grep"       // logs/node1.log:LINE
+)
+
+// A process has the names under which a node's lines are collected.
+type process struct {
+	node      uint64
+	file      string
+	container string // with the padding of Compose
+	pod       string // with its container
+}
+
+// lay distributes lines over files. FilePerNode gives one for each process, in their order.
+func (l Layout) lay(lines []Line, processes []process) []File {
+	files := []File{{Name: "all.log"}}
+	if l == FilePerNode {
+		files = make([]File, len(processes))
+		for i, p := range processes {
+			files[i].Name = p.file
+		}
+	}
+
+	for _, line := range lines {
+		i := slices.IndexFunc(processes, func(p process) bool { return p.node == line.Node })
+		line.Text = l.prefix(&processes[i], &line) + line.Text
+
+		f := &files[0]
+		if l == FilePerNode {
+			f = &files[i]
+		}
+		f.Lines = append(f.Lines, line)
+	}
+	return files
+}
+
+// prefix returns what the collector adds to a line.
+func (l Layout) prefix(p *process, line *Line) string {
+	switch l {
+	case Compose:
+		return p.container + " | "
+	case Kubectl:
+		return "[pod/" + p.pod + "] "
+	case KubectlWithTimes:
+		return fmt.Sprintf("%s%s ", Kubectl.prefix(p, line), Nanoseconds.Append(nil, line.Time.Time()))
+	case Grep:
+		return fmt.Sprintf("logs/node%d.log:", p.node)
+	}
+	return ""
 }

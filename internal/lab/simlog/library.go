@@ -21,7 +21,7 @@ type libraryStyle struct {
 	wording string // of the application: plain, fields, fabric, none
 	every   int    // log every nth failure of a link
 	clients bool   // it logs failed requests
-	layout  string
+	layout  Layout
 	group   string // name of the field that names the group
 }
 
@@ -38,7 +38,7 @@ func drawLibraryStyle(rng *rand.Rand, hasSeveralGroups bool) libraryStyle {
 		wording: pick(rng, "plain", "plain", "fields", "fabric", "none"),
 		every:   pick(rng, 1, 1, 20),
 		clients: rng.IntN(3) > 0,
-		layout:  pick(rng, "files", "files", "files", "compose", "pods"),
+		layout:  pick(rng, FilePerNode, FilePerNode, FilePerNode, Compose, Kubectl),
 		group:   pick(rng, "group", "group_id", "shard"),
 	}
 
@@ -68,7 +68,7 @@ func (s *Stream) PrintLibrary(rng *rand.Rand, style *Style) []Line {
 
 // PrintTransport prints the transport's lines through a random logger. It sets the style's layout.
 func (s *Stream) PrintTransport(rng *rand.Rand, style *Style) []Line {
-	style.Layout = pick(rng, "files", "files", "files", "compose", "pods")
+	style.Layout = pick(rng, FilePerNode, FilePerNode, FilePerNode, Compose, Kubectl)
 	forms := []string{"zap", "console", "logrus", "slog"}
 	if !s.HasSeveralGroups { // the standard logger has no field for the group
 		forms = append(forms, "log", "log", "log", "log")
@@ -162,7 +162,7 @@ func (p *libraryPrinter) printEvent(w *NodeEvent) {
 		for _, t := range []string{"panic: " + e.Text, "", "goroutine 52 [running]:",
 			"go.etcd.io/raft/v3.(*raft).Step(0xc0001f2000, {0x3, 0x1, 0x2})",
 			"\t/go/pkg/mod/go.etcd.io/raft/v3@v3.6.0/raft.go:1262 +0xf45"} {
-			p.lines = append(p.lines, Line{Node: w.Node, Kind: e.Kind, Text: t})
+			p.lines = append(p.lines, Line{Node: w.Node, Time: e.Time, Kind: e.Kind, Text: t})
 		}
 	}
 }
@@ -208,5 +208,5 @@ func (p *libraryPrinter) print(node uint64, kind model.Kind, at model.Stamp, lev
 	case form == "capnslog" && logger == "app":
 		r.Logger = "server"
 	}
-	p.lines = appendSplit(p.lines, Line{Node: node, Kind: kind, Text: goFormats[form].Sprint(r)})
+	p.lines = appendSplit(p.lines, Line{Node: node, Time: at, Kind: kind, Text: goFormats[form].Sprint(r)})
 }

@@ -2,12 +2,21 @@ package simlog
 
 import "github.com/tidwall/gjson"
 
+// These print the Ready loops of the benchmarks: with the prefix of Rust's tracing, and with one that the parser does not know.
+var (
+	Tracing       = Format{Pattern: "%t %l %c: %m", Time: Microseconds, Levels: rightAligned}
+	UnknownPrefix = Format{Pattern: "~edge/raftd~ %t (7) >> %m", Time: "2006-01-02T15:04:05.000000"}
+)
+
+// SlogJSON returns the format of slog's JSON handler.
+func SlogJSON(t TimeFormat) Format { return prefix{time: t}.asJSON(slogLogger) }
+
 // textFormats has the prefixes of a Style, most of them those of Rust's tracing. Without a time format, the style's grain decides.
 var textFormats = map[string]Format{
 	"bare":    {Pattern: "%m"},
 	"doc":     {Pattern: `LOG: "%m"`},
 	"docker":  {Pattern: "%t %m", Time: "2006-01-02 15:04:05"},
-	"tracing": {Pattern: "%t %l %c: %m", Levels: rightAligned},
+	"tracing": {Pattern: Tracing.Pattern, Levels: rightAligned},
 	"thread":  {Pattern: "%t %l ThreadId(%g) %c: %m", Levels: rightAligned},
 	"json":    {Pattern: `{"timestamp":"%t","level":"%l","fields":{"message":%q},"target":"%c"}`, Levels: UpperCase, Fields: JSON},
 	"ansi": {
@@ -29,7 +38,7 @@ var goFormats = map[string]*Format{
 	"log":      {Pattern: "%t %m", Time: "2006/01/02 15:04:05.000000"},
 	"default":  {Pattern: "raft%t %l%m", Time: "2006/01/02 15:04:05", Levels: Levels{"DEBUG: ", "INFO: ", "WARN: ", "ERROR: ", ""}},
 	"capnslog": {Pattern: "%t %l | %c: %m", Time: "2006-01-02 15:04:05.000000", Levels: Levels{"D", "I", "W", "E", "C"}},
-	"slog":     {"time=%t level=%l msg=%q%f", Milliseconds, UpperCase, Logfmt},
+	"slog":     new(prefix{time: Milliseconds}.asLogfmt(slogLogger)),
 	"logrus":   {`time="%t" level=%l msg=%q%f`, Nanoseconds, Levels{"debug", "info", "warning", "error", "panic"}, Logfmt},
 	"zap":      {`{"level":"%l","ts":"%t","logger":"%c","caller":"raft/logger.go:42","msg":%q%f}`, Milliseconds, LowerCase, JSON},
 	"epoch":    {`{"level":"%l","ts":%t,"logger":"%c","caller":"raft/logger.go:42","msg":%q%f}`, EpochSeconds, LowerCase, JSON},

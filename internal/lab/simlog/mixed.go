@@ -12,8 +12,8 @@ import (
 // It sets the style's voice and layout.
 func (s *Stream) PrintMixed(rng *rand.Rand, style *Style) (lines []Line) {
 	style.Voice = "text"
-	if style.Layout == "merged" {
-		style.Layout = "files" // merged text lines would not identify their node
+	if style.Layout == Merged {
+		style.Layout = FilePerNode // merged text lines would not identify their node
 	}
 
 	isRust, hasDebug := rng.IntN(2) == 0, rng.IntN(3) == 0
@@ -36,7 +36,7 @@ func (s *Stream) PrintMixed(rng *rand.Rand, style *Style) (lines []Line) {
 		if s.HasSeveralGroups {
 			text = fmt.Sprintf(group, text)
 		}
-		lines = append(lines, Line{Node: l.Node, Text: style.wrap(l.Node, l.Time, l.Level, target, text)})
+		lines = append(lines, Line{Node: l.Node, Time: l.Time, Text: style.wrap(l.Node, l.Time, l.Level, target, text)})
 	}
 	return lines
 }

@@ -58,9 +58,9 @@ var OwnStyles = []*OwnStyle{{
 func (s *Stream) PrintOwn(own *OwnStyle, style *Style) []Line {
 	style.Voice = own.Name
 	if own.isOneProcess {
-		style.Layout = "merged"
-	} else if style.Layout == "merged" {
-		style.Layout = "files" // merged lines would not identify their node
+		style.Layout = Merged
+	} else if style.Layout == Merged {
+		style.Layout = FilePerNode // merged lines would not identify their node
 	}
 
 	p := &ownPrinter{OwnStyle: own, stream: s, nodes: slices.Clone(s.Nodes)}
@@ -143,7 +143,7 @@ func (p *ownPrinter) printMessage(format string, peer model.NodeID) {
 	}
 
 	var fields []slog.Attr
-	for key, value := range MessageFields(&p.event.Message) {
+	for key, value := range messageFields(&p.event.Message) {
 		fields = append(fields, slog.Attr{Key: p.spell(cmp.Or(paperKeys[key.String()], key.String())), Value: value})
 	}
 	p.print(fmt.Sprintf(format, p.name(uint64(peer)), p.message.Append([]byte(t.Name), fields)))

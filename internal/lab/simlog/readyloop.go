@@ -21,7 +21,7 @@ func (l *Style) printReadyLoop(events []NodeEvent) (lines []Line) {
 
 		text := loops[w.Node].Text(&w.Event)
 		if header, row, ok := strings.Cut(text, "\n"); ok {
-			lines = append(lines, Line{Node: w.Node, Kind: w.Kind, Event: &w.Event, Text: header}, w.line(row))
+			lines = append(lines, Line{Node: w.Node, Time: w.Time, Kind: w.Kind, Event: &w.Event, Text: header}, w.line(row))
 		} else if text != "" {
 			lines = append(lines, w.line(text))
 		}

@@ -53,17 +53,19 @@ func (s *Stream) withLibrary(hasDebug bool) iter.Seq2[*LoggerLine, *NodeEvent] {
 	}
 }
 
-// A Line is a log line with its node and the event that it renders.
+// A Line is a log line with its node, and the event or the statement that it renders.
 type Line struct {
-	Node   uint64
-	Number int // see NodeEvent; 0 for a header, and for a line that continues a record
-	Kind   model.Kind
-	Event  *model.Event
-	Text   string
+	Node      uint64
+	Time      model.Stamp // by the node's clock
+	Number    int         // see NodeEvent; 0 for a header, and for a line that continues a record
+	Kind      model.Kind
+	Event     *model.Event
+	Statement *Statement
+	Text      string
 }
 
 func (w *NodeEvent) line(text string) Line {
-	return Line{Node: w.Node, Number: w.Number, Kind: w.Kind, Event: &w.Event, Text: text}
+	return Line{Node: w.Node, Time: w.Time, Number: w.Number, Kind: w.Kind, Event: &w.Event, Text: text}
 }
 
 // appendSplit appends a record whose text may have several lines.

@@ -17,7 +17,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Style is an application's log format and file layout, shared by all its nodes. Unlike a Damage, it loses no information.
+// A Style is how an application logs events, and into which files. All its nodes share it.
+// Unlike a Damage, it loses no information.
 type Style struct {
 	Voice  string // text, slog, slogtext, plain, spaced, shuffled
 	Prefix string // of text lines: bare, tracing, ansi, lost, thread, json, docker, doc
@@ -28,7 +29,7 @@ type Style struct {
 	Under  bool   // unstable_entries
 	Topics bool   // Committed entries ready for application, with topic and partition
 	Bare   bool   // ids are JSON numbers
-	Layout string // files, compose, pods, grep, merged
+	Layout Layout
 	File   string // file name format: %d is the node's ID, %s its name
 	seed   uint64
 	names  map[uint64]string
@@ -46,14 +47,14 @@ func DrawStyle(rng *rand.Rand, ids []uint64) Style {
 		Under:  rng.IntN(2) == 0,
 		Topics: rng.IntN(3) == 0,
 		Bare:   rng.IntN(4) == 0,
-		Layout: pick(rng, "files", "files", "files", "files", "compose", "pods", "merged"),
+		Layout: pick(rng, FilePerNode, FilePerNode, FilePerNode, FilePerNode, Compose, Kubectl, Merged),
 		File:   pick(rng, "node%d.log", "raft-node%d.log", "n%d/raft.log", "node-%d.txt", "%s.log"),
 		seed:   rng.Uint64(),
 		names:  map[uint64]string{},
 	}
 
-	if l.Layout == "merged" && l.Voice == "text" {
-		l.Layout = "files" // merged text lines would not identify their node
+	if l.Layout == Merged && l.Voice == "text" {
+		l.Layout = FilePerNode // merged text lines would not identify their node
 	}
 
 	for i, id := range ids {
@@ -64,6 +65,8 @@ func DrawStyle(rng *rand.Rand, ids []uint64) Style {
 
 func pick[T any](rng *rand.Rand, list ...T) T { return list[rng.IntN(len(list))] }
 
+func oneIn(rng *rand.Rand, n int) bool { return rng.IntN(n) == 0 }
+
 // As returns another style for the same nodes, which keep their names.
 func (l *Style) As(other Style) Style {
 	other.seed, other.names = l.seed, l.names
@@ -73,6 +76,27 @@ func (l *Style) As(other Style) Style {
 // Aliases returns the names that a report may use for a node.
 func (l *Style) Aliases(node uint64) []string {
 	return []string{model.NodeID(node).String(), strconv.FormatUint(node, 16), l.names[node]}
+}
+
+// Lay distributes lines over files, which are sorted by name. A node without lines has none.
+func (l *Style) Lay(lines []Line) []File {
+	var processes []process
+	for _, line := range lines {
+		if !slices.ContainsFunc(processes, func(p process) bool { return p.node == line.Node }) {
+			processes = append(processes, l.processOf(line.Node))
+		}
+	}
+
+	slices.SortFunc(processes, func(a, b process) int { return strings.Compare(a.file, b.file) })
+	return l.Layout.lay(lines, processes)
+}
+
+func (l *Style) processOf(node uint64) process {
+	var name any = node
+	if strings.Contains(l.File, "%s") {
+		name = l.names[node]
+	}
+	return process{node, fmt.Sprintf(l.File, name), fmt.Sprintf("raft-node%-3d", node), fmt.Sprintf("raft-%d/app", node)}
 }
 
 // Print renders the events of all nodes, preserving their order.

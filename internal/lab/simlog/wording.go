@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"iter"
 	"log/slog"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/eventlog"
@@ -38,8 +39,25 @@ func TypeOf(m *model.Message) *stage.Type {
 	return nil
 }
 
-// MessageFields yields a message's term and the fields of its documented type, which it must have.
-func MessageFields(m *model.Message) iter.Seq2[stage.Key, slog.Value] {
+// TypeNamed returns the documented type that a statement has under stage.MessageType.
+func TypeNamed(name any) *stage.Type {
+	return stage.Types[slices.IndexFunc(stage.Types, func(t *stage.Type) bool { return t.Name == name })]
+}
+
+// FieldsOf returns the fields of the statement that sends or receives a message. They are empty if its type is not documented.
+func FieldsOf(m *model.Message, peer model.NodeID) Fields {
+	f := Fields{}
+	if t := TypeOf(m); t != nil {
+		f[stage.Peer], f[stage.MessageType] = NodeID(peer), t.Name
+		for key, value := range messageFields(m) {
+			f[key] = value.Any()
+		}
+	}
+	return f
+}
+
+// messageFields yields a message's term and the fields of its documented type, which it must have.
+func messageFields(m *model.Message) iter.Seq2[stage.Key, slog.Value] {
 	return func(yield func(stage.Key, slog.Value) bool) {
 		if !yield(stage.Term, slog.Int64Value(int64(m.Term))) {
 			return

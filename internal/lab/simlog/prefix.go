@@ -1,34 +1,30 @@
-package simapp
+package simlog
 
 import (
-	"bytes"
-	"encoding/json"
 	"fmt"
 	"log/slog"
 	"math/rand/v2"
 	"strings"
-
-	"github.com/raftdiag/raftdiag/internal/lab/simlog"
 )
 
 // A structuredLogger has the keys of a logger that prints no prefix of text.
 type structuredLogger struct {
 	time, thread, name string
 	ending             string // the pattern of a JSON record's text and fields
-	levels             simlog.Levels
-	epoch              simlog.TimeFormat // if set, the time is this number in JSON
+	levels             Levels
+	epoch              TimeFormat // if set, the time is this number in JSON
 }
 
 var (
-	slogLogger     = &structuredLogger{"time", "thread", "logger", `,"msg":%q%f}`, simlog.UpperCase, ""}
-	zapLogger      = &structuredLogger{"ts", "thread", "logger", `,"msg":%q%f}`, simlog.LowerCase, simlog.EpochSeconds}
-	pinoLogger     = &structuredLogger{"time", "thread", "name", `%f,"msg":%q}`, pinoLevels, simlog.EpochMilliseconds}
-	structLogger   = &structuredLogger{"timestamp", "thread_name", "logger", `,"event":%q%f}`, simlog.LowerCase, ""}
-	logstashLogger = &structuredLogger{"@timestamp", "thread_name", "logger_name", `,"message":%q%f}`, simlog.UpperCase, ""}
-	tracingLogger  = &structuredLogger{"timestamp", "threadName", "target", `,"fields":{"message":%q%f}}`, simlog.UpperCase, ""}
+	slogLogger     = &structuredLogger{"time", "thread", "logger", `,"msg":%q%f}`, UpperCase, ""}
+	zapLogger      = &structuredLogger{"ts", "thread", "logger", `,"msg":%q%f}`, LowerCase, EpochSeconds}
+	pinoLogger     = &structuredLogger{"time", "thread", "name", `%f,"msg":%q}`, pinoLevels, EpochMilliseconds}
+	structLogger   = &structuredLogger{"timestamp", "thread_name", "logger", `,"event":%q%f}`, LowerCase, ""}
+	logstashLogger = &structuredLogger{"@timestamp", "thread_name", "logger_name", `,"message":%q%f}`, UpperCase, ""}
+	tracingLogger  = &structuredLogger{"timestamp", "threadName", "target", `,"fields":{"message":%q%f}}`, UpperCase, ""}
 )
 
-var pinoLevels = simlog.Levels{"20", "30", "40", "50"}
+var pinoLevels = Levels{"20", "30", "40", "50"}
 
 // loggerNames has names with the way in which their loggers end them.
 var loggerNames = []struct{ name, format string }{
@@ -48,7 +44,7 @@ var loggerNames = []struct{ name, format string }{
 //	2025-03-04 10:00:00,250 INFO  [worker-2] NodeImpl - proposing node=1
 //	{"ts":1741082400.250,"level":"info","thread":"worker-2","logger":"NodeImpl","msg":"proposing","node":1}
 type prefix struct {
-	time           simlog.TimeFormat
+	time           TimeFormat
 	logger, thread string // may be empty
 
 	// These apply to a prefix of text. Each format has its separator.
@@ -58,28 +54,28 @@ type prefix struct {
 	isUnquoted   bool // a list or an error has no quotes, as with a format string
 }
 
-// drawFormat returns a format that suits a notation.
-func drawFormat(rng *rand.Rand, n Notation, isUnquoted bool) simlog.Format {
+// drawFormat returns a format that suits a syntax.
+func drawFormat(rng *rand.Rand, n syntax, isUnquoted bool) Format {
 	logger := pick(rng, loggerNames...)
 	p := prefix{logger: logger.name, loggerFormat: logger.format, isUnquoted: isUnquoted}
 	p.thread = pick(rng, "", "", "main", "pool-1-thread-3", "tokio-runtime-worker", "Thread-7")
-	p.time = pick(rng, simlog.Milliseconds, simlog.Microseconds, simlog.Trimmed, simlog.Zoned)
+	p.time = pick(rng, Milliseconds, Microseconds, Trimmed, Zoned)
 
 	switch {
-	case n == JSON:
+	case n == jsonRecord:
 		return p.asJSON(pick(rng, slogLogger, slogLogger, zapLogger, pinoLogger, structLogger, logstashLogger, tracingLogger))
-	case n == KeyValue && oneIn(rng, 3):
+	case n == keyValue && oneIn(rng, 3):
 		return p.asLogfmt(pick(rng, slogLogger, slogLogger, zapLogger))
 	}
 
 	p.time = pick(rng, p.time, p.time, p.time, "2006-01-02 15:04:05,000", "2006/01/02 15:04:05.000000", "[2006-01-02 15:04:05.000]",
-		simlog.TimeOfDay)
+		TimeOfDay)
 	p.levelFormat = pick(rng, "", " %-5s", " %5s", " [%s]", " [%v]", " - %s -", "\t%s", "|%-5v|")
 	p.isColoured = oneIn(rng, 4)
 	return p.asText(n)
 }
 
-func (p prefix) asJSON(l *structuredLogger) simlog.Format {
+func (p prefix) asJSON(l *structuredLogger) Format {
 	time, level := `"%t"`, `"%l"`
 	if l.epoch != "" {
 		p.time, time = l.epoch, "%t"
@@ -89,12 +85,12 @@ func (p prefix) asJSON(l *structuredLogger) simlog.Format {
 	}
 
 	head := fmt.Appendf(nil, `{%q:%s,"level":%s`, l.time, time, level)
-	return simlog.Format{Pattern: string(jsonFields.Append(head, p.names(l))) + l.ending, Time: p.time, Levels: l.levels, Fields: jsonFields}
+	return Format{Pattern: string(jsonFields.Append(head, p.names(l))) + l.ending, Time: p.time, Levels: l.levels, Fields: jsonFields}
 }
 
-func (p prefix) asLogfmt(l *structuredLogger) simlog.Format {
-	head := simlog.Logfmt.Append([]byte(l.time+"=%t level=%l"), p.names(l))
-	return simlog.Format{Pattern: string(head) + " msg=%q%f", Time: p.time, Levels: l.levels, Fields: simlog.Logfmt}
+func (p prefix) asLogfmt(l *structuredLogger) Format {
+	head := Logfmt.Append([]byte(l.time+"=%t level=%l"), p.names(l))
+	return Format{Pattern: string(head) + " msg=%q%f", Time: p.time, Levels: l.levels, Fields: Logfmt}
 }
 
 func (p prefix) names(l *structuredLogger) (fields []slog.Attr) {
@@ -107,12 +103,12 @@ func (p prefix) names(l *structuredLogger) (fields []slog.Attr) {
 	return fields
 }
 
-func (p prefix) asText(n Notation) simlog.Format {
-	f := simlog.Format{Pattern: p.colour("2", "%t"), Time: p.time, Fields: jsonFields.Within(" {", "}")}
+func (p prefix) asText(n syntax) Format {
+	f := Format{Pattern: p.colour("2", "%t"), Time: p.time, Fields: jsonFields.Within(" {", "}")}
 
 	if p.levelFormat != "" {
 		f.Pattern += "%l"
-		for i, name := range simlog.UpperCase {
+		for i, name := range UpperCase {
 			if strings.Contains(p.levelFormat, "v") {
 				name = strings.ToLower(name)
 			}
@@ -131,11 +127,11 @@ func (p prefix) asText(n Notation) simlog.Format {
 	}
 	f.Pattern += "%m%f"
 
-	if n == KeyValue {
-		f.Fields = simlog.Logfmt
+	if n == keyValue {
+		f.Fields = Logfmt
 		f.Fields.BeforeKey, f.Fields.Assign, _ = strings.Cut(p.colour("3", "KEY")+p.colour("2", "="), "KEY")
 		if p.isUnquoted {
-			f.Fields.Quote = simlog.Unquoted
+			f.Fields.Quote = Unquoted
 		}
 	}
 	return f
@@ -147,21 +143,4 @@ func (p prefix) colour(attribute, text string) string {
 		return text
 	}
 	return "\x1b[" + attribute + "m" + text + "\x1b[0m"
-}
-
-// jsonFields leaves < and > as they are, as slog does.
-var jsonFields = func() simlog.Notation {
-	n := simlog.JSON
-	n.Quote = func(b []byte, s string) []byte { return append(b, marshal(s)...) }
-	return n
-}()
-
-func marshal(value any) simlog.Raw {
-	var b bytes.Buffer
-	encoder := json.NewEncoder(&b)
-	encoder.SetEscapeHTML(false)
-	if err := encoder.Encode(value); err != nil {
-		panic(err) // no value of a line is a channel, a function or a float
-	}
-	return simlog.Raw(bytes.TrimSpace(b.Bytes()))
 }
