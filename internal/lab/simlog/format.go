@@ -110,8 +110,8 @@ type Levels [5]string
 
 // The common names of levels.
 var (
-	UpperCase = Levels{"DEBUG", "INFO", "WARN", "ERROR", "ERROR"}
-	LowerCase = Levels{"debug", "info", "warn", "error", "panic"}
+	upperCase = Levels{"DEBUG", "INFO", "WARN", "ERROR", "ERROR"}
+	lowerCase = Levels{"debug", "info", "warn", "error", "panic"}
 )
 
 // A Notation is the syntax of a list of fields.
@@ -124,15 +124,15 @@ type Notation struct {
 
 // The notations of fields that follow a record's text.
 var (
-	JSON   = Notation{Open: ",", BeforeKey: `"`, Assign: `":`, Separator: ",", Quote: gjson.AppendJSONString}
-	Logfmt = Notation{Open: " ", Assign: "=", Separator: " ", Quote: quoteIfNeeded}
+	escapedJSON = Notation{Open: ",", BeforeKey: `"`, Assign: `":`, Separator: ",", Quote: gjson.AppendJSONString}
+	logfmt      = Notation{Open: " ", Assign: "=", Separator: " ", Quote: quoteIfNeeded}
 
 	// jsonFields leaves < and > as they are, as slog does.
 	jsonFields = Notation{Open: ",", BeforeKey: `"`, Assign: `":`, Separator: ",", Quote: quoteJSON}
 )
 
-// Within returns the notation with other brackets.
-func (n Notation) Within(opening, closing string) Notation {
+// within returns the notation with other brackets.
+func (n Notation) within(opening, closing string) Notation {
 	n.Open, n.Close = opening, closing
 	return n
 }
@@ -206,8 +206,8 @@ func quoteIfNeeded(b []byte, s string) []byte {
 	return append(b, s...)
 }
 
-// Unquoted appends a string as a format string would. Only an empty one gets quotes.
-func Unquoted(b []byte, s string) []byte {
+// unquoted appends a string as a format string would. Only an empty one gets quotes.
+func unquoted(b []byte, s string) []byte {
 	if s == "" {
 		s = `""`
 	}

@@ -18,7 +18,7 @@ var textFormats = map[string]Format{
 	"docker":  {Pattern: "%t %m", Time: "2006-01-02 15:04:05"},
 	"tracing": {Pattern: Tracing.Pattern, Levels: rightAligned},
 	"thread":  {Pattern: "%t %l ThreadId(%g) %c: %m", Levels: rightAligned},
-	"json":    {Pattern: `{"timestamp":"%t","level":"%l","fields":{"message":%q},"target":"%c"}`, Levels: UpperCase, Fields: JSON},
+	"json":    {Pattern: `{"timestamp":"%t","level":"%l","fields":{"message":%q},"target":"%c"}`, Levels: upperCase, Fields: escapedJSON},
 	"ansi": {
 		Pattern: "\x1b[2m%t\x1b[0m \x1b[%l\x1b[0m \x1b[2m%c\x1b[0m\x1b[2m:\x1b[0m %m",
 		Levels:  colouredLevels,
@@ -39,15 +39,15 @@ var goFormats = map[string]*Format{
 	"default":  {Pattern: "raft%t %l%m", Time: "2006/01/02 15:04:05", Levels: Levels{"DEBUG: ", "INFO: ", "WARN: ", "ERROR: ", ""}},
 	"capnslog": {Pattern: "%t %l | %c: %m", Time: "2006-01-02 15:04:05.000000", Levels: Levels{"D", "I", "W", "E", "C"}},
 	"slog":     new(prefix{time: Milliseconds}.asLogfmt(slogLogger)),
-	"logrus":   {`time="%t" level=%l msg=%q%f`, Nanoseconds, Levels{"debug", "info", "warning", "error", "panic"}, Logfmt},
-	"zap":      {`{"level":"%l","ts":"%t","logger":"%c","caller":"raft/logger.go:42","msg":%q%f}`, Milliseconds, LowerCase, JSON},
-	"epoch":    {`{"level":"%l","ts":%t,"logger":"%c","caller":"raft/logger.go:42","msg":%q%f}`, EpochSeconds, LowerCase, JSON},
+	"logrus":   {`time="%t" level=%l msg=%q%f`, Nanoseconds, Levels{"debug", "info", "warning", "error", "panic"}, logfmt},
+	"zap":      {`{"level":"%l","ts":"%t","logger":"%c","caller":"raft/logger.go:42","msg":%q%f}`, Milliseconds, lowerCase, escapedJSON},
+	"epoch":    {`{"level":"%l","ts":%t,"logger":"%c","caller":"raft/logger.go:42","msg":%q%f}`, EpochSeconds, lowerCase, escapedJSON},
 	"console": {
-		"%t\t%l\t%c\traft/logger.go:42\t%m%f", Milliseconds, LowerCase,
+		"%t\t%l\t%c\traft/logger.go:42\t%m%f", Milliseconds, lowerCase,
 		Notation{Open: "\t{", Close: "}", BeforeKey: `"`, Assign: `": `, Separator: ", ", Quote: gjson.AppendJSONString},
 	},
 	"fabric": {
 		"%t UTC %g %l [orderer.consensus.etcdraft] %c -> %m%f", "2006-01-02 15:04:05.000",
-		Levels{"DEBU", "INFO", "WARN", "ERRO", "PANI"}, Logfmt,
+		Levels{"DEBU", "INFO", "WARN", "ERRO", "PANI"}, logfmt,
 	},
 }

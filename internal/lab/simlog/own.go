@@ -38,18 +38,18 @@ var OwnStyles = []*OwnStyle{{
 	Name: "own-counter",
 	Doc: "a custom Raft, logged as in university labs: all nodes in one file, a counter as the timestamp, " +
 		"nodes numbered from S0, free text",
-	format: Format{Pattern: "%g %c %m%f", Fields: Logfmt}, message: Logfmt,
+	format: Format{Pattern: "%g %c %m%f", Fields: logfmt}, message: logfmt,
 	sent: "-> %s %s", received: "<- %s %s", isCamelCase: true, isOneProcess: true,
 }, {
 	Name:    "own-record",
 	Doc:     "a custom Raft in Java: times without a date, messages as records, responses without a recipient",
-	format:  Format{"%t [raft-worker] %l c.ferry.raft.Server - %m%f", TimeOfDay, UpperCase, Logfmt},
+	format:  Format{"%t [raft-worker] %l c.ferry.raft.Server - %m%f", TimeOfDay, upperCase, logfmt},
 	message: Notation{Open: "[", Close: "]", Assign: "=", Separator: ", "},
 	sent:    "Sending %[2]s to %[1]s", received: "Received %[2]s from %[1]s", replied: "Sending %[2]s", isCamelCase: true,
 }, {
 	Name:    "own-debug",
 	Doc:     "a custom Raft in Rust: no timestamps, messages in multi-line Debug format",
-	format:  Format{Pattern: "[node %c] %m%f", Fields: Logfmt},
+	format:  Format{Pattern: "[node %c] %m%f", Fields: logfmt},
 	message: Notation{Open: " {\n    ", Close: ",\n}", Assign: ": ", Separator: ",\n    "},
 	sent:    "send to %s: %s", received: "recv from %s: %s",
 }}

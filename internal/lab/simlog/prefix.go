@@ -16,12 +16,12 @@ type structuredLogger struct {
 }
 
 var (
-	slogLogger     = &structuredLogger{"time", "thread", "logger", `,"msg":%q%f}`, UpperCase, ""}
-	zapLogger      = &structuredLogger{"ts", "thread", "logger", `,"msg":%q%f}`, LowerCase, EpochSeconds}
+	slogLogger     = &structuredLogger{"time", "thread", "logger", `,"msg":%q%f}`, upperCase, ""}
+	zapLogger      = &structuredLogger{"ts", "thread", "logger", `,"msg":%q%f}`, lowerCase, EpochSeconds}
 	pinoLogger     = &structuredLogger{"time", "thread", "name", `%f,"msg":%q}`, pinoLevels, EpochMilliseconds}
-	structLogger   = &structuredLogger{"timestamp", "thread_name", "logger", `,"event":%q%f}`, LowerCase, ""}
-	logstashLogger = &structuredLogger{"@timestamp", "thread_name", "logger_name", `,"message":%q%f}`, UpperCase, ""}
-	tracingLogger  = &structuredLogger{"timestamp", "threadName", "target", `,"fields":{"message":%q%f}}`, UpperCase, ""}
+	structLogger   = &structuredLogger{"timestamp", "thread_name", "logger", `,"event":%q%f}`, lowerCase, ""}
+	logstashLogger = &structuredLogger{"@timestamp", "thread_name", "logger_name", `,"message":%q%f}`, upperCase, ""}
+	tracingLogger  = &structuredLogger{"timestamp", "threadName", "target", `,"fields":{"message":%q%f}}`, upperCase, ""}
 )
 
 var pinoLevels = Levels{"20", "30", "40", "50"}
@@ -89,8 +89,8 @@ func (p prefix) asJSON(l *structuredLogger) Format {
 }
 
 func (p prefix) asLogfmt(l *structuredLogger) Format {
-	head := Logfmt.Append([]byte(l.time+"=%t level=%l"), p.names(l))
-	return Format{Pattern: string(head) + " msg=%q%f", Time: p.time, Levels: l.levels, Fields: Logfmt}
+	head := logfmt.Append([]byte(l.time+"=%t level=%l"), p.names(l))
+	return Format{Pattern: string(head) + " msg=%q%f", Time: p.time, Levels: l.levels, Fields: logfmt}
 }
 
 func (p prefix) names(l *structuredLogger) (fields []slog.Attr) {
@@ -104,11 +104,11 @@ func (p prefix) names(l *structuredLogger) (fields []slog.Attr) {
 }
 
 func (p prefix) asText(n syntax) Format {
-	f := Format{Pattern: p.colour("2", "%t"), Time: p.time, Fields: jsonFields.Within(" {", "}")}
+	f := Format{Pattern: p.colour("2", "%t"), Time: p.time, Fields: jsonFields.within(" {", "}")}
 
 	if p.levelFormat != "" {
 		f.Pattern += "%l"
-		for i, name := range UpperCase {
+		for i, name := range upperCase {
 			if strings.Contains(p.levelFormat, "v") {
 				name = strings.ToLower(name)
 			}
@@ -128,10 +128,10 @@ func (p prefix) asText(n syntax) Format {
 	f.Pattern += "%m%f"
 
 	if n == keyValue {
-		f.Fields = Logfmt
+		f.Fields = logfmt
 		f.Fields.BeforeKey, f.Fields.Assign, _ = strings.Cut(p.colour("3", "KEY")+p.colour("2", "="), "KEY")
 		if p.isUnquoted {
-			f.Fields.Quote = Unquoted
+			f.Fields.Quote = unquoted
 		}
 	}
 	return f

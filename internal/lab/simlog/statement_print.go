@@ -81,7 +81,7 @@ func (p *Printer) addContext(l *Statement) {
 // addObject adds a nested object. In key=value, its keys are joined with dots.
 func (p *Printer) addObject(key string, members ...slog.Attr) {
 	if p.syntax != keyValue {
-		braces := jsonFields.Within("{", "}")
+		braces := jsonFields.within("{", "}")
 		p.add(key, Raw(braces.Append(nil, members)))
 		return
 	}
