@@ -38,18 +38,18 @@ var OwnStyles = []*OwnStyle{{
 	Name: "own-counter",
 	Doc: "a custom Raft, logged as in university labs: all nodes in one file, a counter as the timestamp, " +
 		"nodes numbered from S0, free text",
-	format: Format{Pattern: "%g %c %m%f", Fields: Logfmt}, message: Logfmt,
+	format: Format{Pattern: "%g %c %m%f", Fields: logfmt}, message: logfmt,
 	sent: "-> %s %s", received: "<- %s %s", isCamelCase: true, isOneProcess: true,
 }, {
 	Name:    "own-record",
 	Doc:     "a custom Raft in Java: times without a date, messages as records, responses without a recipient",
-	format:  Format{"%t [raft-worker] %l c.ferry.raft.Server - %m%f", TimeOfDay, UpperCase, Logfmt},
+	format:  Format{"%t [raft-worker] %l c.ferry.raft.Server - %m%f", TimeOfDay, upperCase, logfmt},
 	message: Notation{Open: "[", Close: "]", Assign: "=", Separator: ", "},
 	sent:    "Sending %[2]s to %[1]s", received: "Received %[2]s from %[1]s", replied: "Sending %[2]s", isCamelCase: true,
 }, {
 	Name:    "own-debug",
 	Doc:     "a custom Raft in Rust: no timestamps, messages in multi-line Debug format",
-	format:  Format{Pattern: "[node %c] %m%f", Fields: Logfmt},
+	format:  Format{Pattern: "[node %c] %m%f", Fields: logfmt},
 	message: Notation{Open: " {\n    ", Close: ",\n}", Assign: ": ", Separator: ",\n    "},
 	sent:    "send to %s: %s", received: "recv from %s: %s",
 }}
@@ -58,9 +58,9 @@ var OwnStyles = []*OwnStyle{{
 func (s *Stream) PrintOwn(own *OwnStyle, style *Style) []Line {
 	style.Voice = own.Name
 	if own.isOneProcess {
-		style.Layout = "merged"
-	} else if style.Layout == "merged" {
-		style.Layout = "files" // merged lines would not identify their node
+		style.Layout = Merged
+	} else if style.Layout == Merged {
+		style.Layout = FilePerNode // merged lines would not identify their node
 	}
 
 	p := &ownPrinter{OwnStyle: own, stream: s, nodes: slices.Clone(s.Nodes)}
@@ -143,7 +143,7 @@ func (p *ownPrinter) printMessage(format string, peer model.NodeID) {
 	}
 
 	var fields []slog.Attr
-	for key, value := range MessageFields(&p.event.Message) {
+	for key, value := range messageFields(&p.event.Message) {
 		fields = append(fields, slog.Attr{Key: p.spell(cmp.Or(paperKeys[key.String()], key.String())), Value: value})
 	}
 	p.print(fmt.Sprintf(format, p.name(uint64(peer)), p.message.Append([]byte(t.Name), fields)))
