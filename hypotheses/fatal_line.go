@@ -42,17 +42,21 @@ func endsProcess(sp *timeline.Speaker, s *timeline.Sighting, o Options) bool {
 }
 
 func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
-	a := model.Answer{State: model.Down, Headline: "The process that wrote " + filepath.Base(s.LastPos.Source) + " exited with an error.",
-		Proof:   []model.Quote{{Source: s.LastPos.Source, Line: s.LastPos.Line, Text: text}},
-		Unknown: []string{"These logs do not show whether the other members have a leader."},
-		Steps:   []model.AnswerStep{{Says: "Read this error and the lines before it. Back up the data directory before any repair.", Run: []string{}}}}
+	says := "The process that wrote " + filepath.Base(s.LastPos.Source) + " exited with an error."
+	symptom := check.NewSymptom(model.Down, model.ObservedBasis, says, nil,
+		[]model.Quote{{Source: s.LastPos.Source, Line: s.LastPos.Line, Text: text}})
+	found := model.Findings{Symptom: symptom, Limits: []string{"These logs do not show whether the other members have a leader."}}
 
 	// Only the operating system's errors mean the same in every program.
 	switch class := s.Symptom.Trouble; class {
 	case model.PortInUse, model.AddressNotLocal, model.DiskFull, model.OutOfMemory:
 		x := ExplainError(class)
-		a.Cause, a.Certainty, a.Because = &x.Cause, model.Likely, x.Means
-		a.Steps = []model.AnswerStep{{Says: x.Step, Run: x.Run}}
+		cause := check.NewCause(x.Cause, model.ObservedBasis, x.Means, nil, symptom.Lines)
+		cause.Certainty, cause.Steps = model.Likely, []model.AnswerStep{{Says: x.Step, Run: x.Run}}
+		found.Cause = cause
+	default:
+		symptom.Steps = []model.AnswerStep{{Run: []string{},
+			Says: "Read this error and the lines before it. Back up the data directory before any repair."}}
 	}
-	return check.NewClaim(check.FatalLine, a)
+	return check.NewClaim(check.FatalLine, found)
 }

@@ -210,7 +210,9 @@ func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Rep
 			ends[g.Group] = decision.AdmitClaims(j, ends[g.Group])
 		}
 		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
-		data[i].Advise(g.Answer)
+		if a := g.Answer; a != nil && a.Data == nil {
+			a.Data = data[i].Recommend(decision.FindingsOf(a))
+		}
 	}
 
 	dropHealthyTables(groups)

@@ -51,21 +51,25 @@ func judgeUnknownErrors(groups []model.Group, ends check.Endings, histories hist
 
 // claimUnknownError returns the result for e. It keeps what the other results quote from the lines below e.
 func claimUnknownError(e UnknownError, others []*check.Result) *check.Result {
-	step := model.AnswerStep{Says: "Read this error and the lines around it.", Run: []string{}}
-	a := model.Answer{State: model.Open, Proof: []model.Quote{e.Last}, UnknownError: &e.ErrorLine, Steps: []model.AnswerStep{step},
-		Headline: "These logs do not show whether the cluster is healthy: no sign of health follows an unrecognised error.", Detail: e.Reason}
+	says := "These logs do not show whether the cluster is healthy: no sign of health follows an unrecognised error."
 	if e.IsExit {
-		a.Headline = "These logs end with a fatal error, and do not show whether the cluster is healthy."
-	}
-	for _, r := range others {
-		isBelow := func(q model.Quote) bool { return q.Source == e.Last.Source && q.Line > e.Last.Line }
-		a.Proof = check.AddQuotes(a.Proof, generic.Filter(r.Claim.Proof, isBelow)...)
+		says = "These logs end with a fatal error, and do not show whether the cluster is healthy."
 	}
 
-	if e.At != model.NoStamp && e.Lines == 1 {
-		a.Since = phrase.Stamp(e.At)
+	lines := []model.Quote{e.Last}
+	for _, r := range others {
+		isBelow := func(q model.Quote) bool { return q.Source == e.Last.Source && q.Line > e.Last.Line }
+		lines = check.AddQuotes(lines, generic.Filter(r.Claim.Lines(), isBelow)...)
 	}
-	r := check.NewClaim(check.UnknownError, a)
+
+	symptom := check.NewSymptom(model.Open, model.ObservedBasis, says, nil, lines)
+	symptom.Detail, symptom.UnknownError = e.Reason, &e.ErrorLine
+	symptom.Steps = []model.AnswerStep{{Says: "Read this error and the lines around it.", Run: []string{}}}
+	if e.At != model.NoStamp && e.Lines == 1 {
+		symptom.Since = phrase.Stamp(e.At)
+	}
+
+	r := check.NewClaim(check.UnknownError, model.Findings{Symptom: symptom})
 	r.Claim.IsExit = e.IsExit
 	return r
 }

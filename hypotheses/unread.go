@@ -65,7 +65,7 @@ func judgeUnread(groups []model.Group, ends check.Endings, unread []Unread) {
 			if u.CutStarts {
 				lost = "The starts of the lines are truncated, which is where timestamps and levels appear."
 			}
-			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, model.Answer{Unknown: []string{lost}}))
+			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, model.Findings{Limits: []string{lost}}))
 		}
 	}
 }
@@ -126,7 +126,7 @@ func (u Unread) describe() (summary, ask string) {
 
 // newDoubt returns the result for logs that could not be judged. ask says what to do about it.
 func newDoubt(summary, ask string) *check.Result {
-	r := check.NewClaim(check.Unread, model.Answer{})
+	r := check.NewClaim(check.Unread, model.Findings{})
 	r.Says = summary
 	r.Ask(ask)
 	for _, h := range catalogue.Points {

@@ -14,11 +14,11 @@ import (
 //
 // It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed against the
 // answer so far by the first row of precedence that fits it, and is ignored if none does.
-func (dc *Decider) choose(g *model.Group, claims []check.Claim) (best check.Claim, deciding []int) {
+func (dc *Decider) choose(g *model.Group, claims []adapted) (best adapted, deciding []int) {
 	best, deciding = dc.chooseFirst(g, claims)
 
 	for basis := check.UnknownError; basis <= check.CutLines; basis++ {
-		i := slices.IndexFunc(claims, func(c check.Claim) bool { return c.Basis == basis })
+		i := slices.IndexFunc(claims, func(c adapted) bool { return c.Basis == basis })
 		if i < 0 {
 			continue
 		}
@@ -38,15 +38,15 @@ func (dc *Decider) choose(g *model.Group, claims []check.Claim) (best check.Clai
 }
 
 // chooseFirst returns the answer against which the other claims are weighed, and the index of its claim if it has one.
-func (dc *Decider) chooseFirst(g *model.Group, claims []check.Claim) (check.Claim, []int) {
-	isOfLogEnd := func(c check.Claim) bool { return c.Basis <= check.Directories && fitsVerdict(&c.Answer, g.Verdict) }
+func (dc *Decider) chooseFirst(g *model.Group, claims []adapted) (adapted, []int) {
+	isOfLogEnd := func(c adapted) bool { return c.Basis <= check.Directories && fitsVerdict(&c.Answer, g.Verdict) }
 	i := slices.IndexFunc(claims, isOfLogEnd)
 
 	switch {
 	case i < 0:
-		return check.Claim{Answer: dc.derive(g)}, nil
+		return adapted{Answer: dc.derive(g)}, nil
 	case hidesBlockedWrites(&claims[i].Answer, g):
-		blocked := mention(pair{g, check.Claim{Answer: dc.derive(g), Basis: check.LogEnd}, claims[i]})
+		blocked := mention(pair{g, adapted{Answer: dc.derive(g), Basis: check.LogEnd}, claims[i]})
 		blocked.Steps = nil // the advice comes later
 		return blocked, nil
 	}
@@ -80,15 +80,15 @@ func hidesBlockedWrites(a *model.Answer, g *model.Group) bool {
 // A pair is the answer so far, and a claim that is weighed against it.
 type pair struct {
 	group       *model.Group
-	best, claim check.Claim
+	best, claim adapted
 }
 
 // A rule says what becomes of the answer so far if a claim of one basis meets it.
 type rule struct {
-	basis   check.Basis
+	basis   check.ClaimSource
 	name    string
 	when    func(*pair) bool
-	then    func(pair) check.Claim
+	then    func(pair) adapted
 	decides bool // the claim gives the answer its state or its cause
 }
 

@@ -71,7 +71,7 @@ func isOfMetricsAlone(p *pair) bool {
 }
 
 // replaceSlowdown takes the claim, and keeps the symptom that the logs show beside it.
-func replaceSlowdown(p pair) check.Claim {
+func replaceSlowdown(p pair) adapted {
 	a, logs := p.claim, p.best
 	hasUnexplainedLines := logs.Cause == nil && len(logs.Proof) > 0
 	hasCurrentClaim := logs.Claim != nil && logs.Claim.Kind != model.ClaimCeased
@@ -84,13 +84,13 @@ func replaceSlowdown(p pair) check.Claim {
 }
 
 // explainByLatency keeps the state. The cause is only likely, since the metrics do not show what the latency led to.
-func explainByLatency(p pair) check.Claim {
+func explainByLatency(p pair) adapted {
 	p.claim.Because, p.claim.Certainty = p.claim.Headline, model.Likely
 	return explain(p)
 }
 
 // narrowSlowdown adds the figures, and drops a guess at a disk that was measured. The claim's nodes are those with a normal disk.
-func narrowSlowdown(p pair) check.Claim {
+func narrowSlowdown(p pair) adapted {
 	a, c := p.best, p.claim
 	isUnmeasured := func(n string) bool { return !slices.Contains(c.Nodes, n) }
 	if nodes := answer.CauseNodes(&a.Answer); p.cause() == causes.SlowDisk && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {

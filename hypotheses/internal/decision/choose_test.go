@@ -12,9 +12,9 @@ import (
 )
 
 // claimOf reads a claim such as "down node-down likely m1": state, cause, certainty and nodes. A dash stands for none.
-func claimOf(basis check.Basis, text string) check.Claim {
+func claimOf(basis check.ClaimSource, text string) adapted {
 	words := strings.Split(strings.ReplaceAll(" "+text, " -", " ")[1:], " ")
-	c := check.Claim{Basis: basis}
+	c := adapted{Basis: basis}
 	c.State, c.Certainty, c.CauseNodes = model.AnswerState(words[0]), model.Certainty(words[2]), words[3:]
 	c.Headline, c.IsAtStart = text, strings.HasSuffix(text, " start")
 	if words[1] != "" {
@@ -23,7 +23,7 @@ func claimOf(basis check.Basis, text string) check.Claim {
 	return c
 }
 
-func describeClaim(c check.Claim) string {
+func describeClaim(c adapted) string {
 	text := fmt.Sprint(c.State, " ", cmp.Or(generic.Deref(c.Cause), "-"), " ", c.Certainty, " ", strings.Join(c.CauseNodes, " "))
 	return strings.TrimSpace(text) + strings.Repeat(" +also", len(c.Also))
 }
@@ -36,7 +36,7 @@ func TestChoose(t *testing.T) {
 	used := map[string]bool{}
 	for _, c := range []struct {
 		logs  string
-		basis check.Basis
+		basis check.ClaimSource
 		claim string
 		want  string
 	}{
@@ -82,7 +82,7 @@ func TestChoose(t *testing.T) {
 		{fine, check.CutLines, "- - -", unknown},
 	} {
 		g := &model.Group{Verdict: model.Healthy}
-		claims := []check.Claim{claimOf(c.basis, c.claim), claimOf(check.LogEnd, c.logs)}
+		claims := []adapted{claimOf(c.basis, c.claim), claimOf(check.LogEnd, c.logs)}
 		if r := findRule(&pair{g, claims[1], claims[0]}); r != nil {
 			used[r.name] = true
 		}
@@ -94,7 +94,7 @@ func TestChoose(t *testing.T) {
 	undecided, fatal := &model.Group{Verdict: model.Undecided}, claimOf(check.FatalLine, "down - proven")
 	used[findRule(&pair{undecided, claimOf(check.Episodes, unknown), fatal}).name] = true
 	for logs, want := range map[string]string{unknown: "down - proven", full: full} {
-		if got, _ := New(&model.Report{}).choose(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
+		if got, _ := New(&model.Report{}).choose(undecided, []adapted{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
 			t.Errorf("%q with a fatal line: got %q, want %q", logs, describeClaim(got), want)
 		}
 	}
@@ -109,7 +109,7 @@ func TestChoose(t *testing.T) {
 func TestChooseFromEpisodes(t *testing.T) {
 	over := model.Episode{Start: early, End: late, Impact: model.Blocked, FailurePoint: new("no-leader")}
 	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{over, nodeDown("m2")}}
-	for _, claims := range [][]check.Claim{nil, {claimOf(check.LogEnd, "fine - proven")}} {
+	for _, claims := range [][]adapted{nil, {claimOf(check.LogEnd, "fine - proven")}} {
 		got, deciding := New(&model.Report{}).choose(g, claims)
 		if got.State != model.Impaired || generic.Deref(got.Cause) != "node-down" || generic.Deref(got.Episode) != 1 || deciding != nil {
 			t.Errorf("%d claims: %+v", len(claims), got)
@@ -122,7 +122,7 @@ func TestChooseWhatBlocksWrites(t *testing.T) {
 	quota := model.Episode{Start: early, Impact: model.Blocked, FailurePoint: new("proposal-dropped"),
 		Causes: []model.Cause{{Name: "quota-exceeded", Proven: true}}}
 	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{quota}}
-	got, _ := New(&model.Report{}).choose(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
+	got, _ := New(&model.Report{}).choose(g, []adapted{claimOf(check.LogEnd, "impaired node-down proven m2")})
 	if want := "down quota-exceeded proven +also"; describeClaim(got) != want {
 		t.Errorf("got %q, want %q", describeClaim(got), want)
 	}
@@ -141,7 +141,7 @@ func TestLimitCause(t *testing.T) {
 		"open dns-failure possible m2":  "open dns-failure possible m2",
 		"down partition possible m2":    "down partition possible m2",
 	} {
-		got, _ := New(&model.Report{}).choose(g, []check.Claim{claimOf(check.LogEnd, claim)})
+		got, _ := New(&model.Report{}).choose(g, []adapted{claimOf(check.LogEnd, claim)})
 		if describeClaim(got) != want {
 			t.Errorf("%s becomes %s, want %s", claim, describeClaim(got), want)
 		}
@@ -151,7 +151,7 @@ func TestLimitCause(t *testing.T) {
 func TestNormalDiskRulesOutGuess(t *testing.T) {
 	metrics := claimOf(check.NormalMetrics, "- - proven")
 	metrics.Nodes = []string{"m2"}
-	got, _ := New(&model.Report{}).choose(&model.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
+	got, _ := New(&model.Report{}).choose(&model.Group{}, []adapted{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
 	if got.Cause != nil {
 		t.Errorf("got %q", describeClaim(got))
 	}

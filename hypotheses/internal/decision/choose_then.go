@@ -11,10 +11,10 @@ import (
 
 // The results of the rows of precedence. Those about metrics are in choose_metrics.go.
 
-func replace(p pair) check.Claim { return p.claim }
+func replace(p pair) adapted { return p.claim }
 
 // explain keeps the state, and takes the claim's cause.
-func explain(p pair) check.Claim {
+func explain(p pair) adapted {
 	a, c := p.best, p.claim
 	a.Basis = c.Basis
 	takeCause(&a.Answer, &c.Answer)
@@ -27,26 +27,26 @@ func explain(p pair) check.Claim {
 	return a
 }
 
-func blameNodes(p pair) check.Claim {
+func blameNodes(p pair) adapted {
 	p.best.CauseNodes = p.claim.CauseNodes
 	return p.best
 }
 
 // mention keeps the answer, and lists the claim among the other problems.
-func mention(p pair) check.Claim {
+func mention(p pair) adapted {
 	p.best.Also = append(slices.Clip(p.best.Also), cmp.Or(p.claim.Because, p.claim.Headline))
 	return p.best
 }
 
 // doubtHealth withdraws an all-clear that rests on truncated lines.
-func doubtHealth(p pair) check.Claim {
+func doubtHealth(p pair) adapted {
 	p.best.State = model.Open
 	p.best.Headline = "The lines of these logs are truncated, and the missing text may show a fault."
 	return weaken(p)
 }
 
 // weaken lowers a likely cause to possible, since truncation may have removed the text that contradicts it.
-func weaken(p pair) check.Claim {
+func weaken(p pair) adapted {
 	p.best.Unknown = slices.Concat(p.claim.Unknown, p.best.Unknown)
 	if p.best.Cause != nil && p.best.Certainty == model.Likely {
 		p.best.Certainty = model.Possible
@@ -55,7 +55,7 @@ func weaken(p pair) check.Claim {
 }
 
 // seal takes the claim that members are sealed, with the start and the severity of the incident that the logs show.
-func seal(p pair) check.Claim {
+func seal(p pair) adapted {
 	if isFailing(&p) {
 		p.claim.Since, p.claim.FailurePoint = p.best.Since, p.best.FailurePoint
 	}
@@ -65,7 +65,7 @@ func seal(p pair) check.Claim {
 	return p.claim
 }
 
-func finishStart(p pair) check.Claim {
+func finishStart(p pair) adapted {
 	p.claim.State = model.Fine
 	p.claim.Until = nil
 	p.claim.Headline = "The logs end during startup."
@@ -73,7 +73,7 @@ func finishStart(p pair) check.Claim {
 }
 
 // recovery ends the incident of the logs, and keeps its cause unless that is a guess.
-func recovery(p pair) check.Claim {
+func recovery(p pair) adapted {
 	a, past := p.claim, p.best
 	a.Nodes = past.Nodes
 	a.Since = past.Since
@@ -89,7 +89,7 @@ func recovery(p pair) check.Claim {
 }
 
 // putRiskFirst takes the claim, and keeps an outage beside it.
-func putRiskFirst(p pair) check.Claim {
+func putRiskFirst(p pair) adapted {
 	a, outage := p.claim, p.best
 	a.Since = cmp.Or(a.Since, outage.Since)
 	if outage.State == model.Down {

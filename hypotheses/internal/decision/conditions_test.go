@@ -1,6 +1,7 @@
 package decision
 
 import (
+	"cmp"
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
@@ -22,7 +23,8 @@ type scene struct {
 	Report      model.Report
 	Group       model.Group
 	Other       model.Group
-	Best, Claim check.Claim
+	Best, Claim adapted
+	End         check.Claim // of the server logs
 	Calls       check.Calls
 	Loss        follow.Loss
 	HasFailed   bool
@@ -53,6 +55,11 @@ func (s *scene) lead() *check.Lead           { return &s.Calls.Leads[0] }
 func (s *scene) pair() *pair                 { return &pair{&s.Group, s.Best, s.Claim} }
 func (s *scene) decider() *Decider           { return New(&s.Report) }
 
+func (s *scene) logEnd() *check.Claim {
+	s.End.Symptom = cmp.Or(s.End.Symptom, &model.StateFinding{})
+	return &s.End
+}
+
 func (s *scene) episode() *model.Episode {
 	if len(s.Group.Episodes) == 0 {
 		return nil
@@ -68,7 +75,7 @@ func (s *scene) trial() *trial {
 type step = func(*scene) any
 
 func ofPair[T any](f func(*pair) T) step { return func(s *scene) any { return f(s.pair()) } }
-func then(f func(pair) check.Claim) step { return func(s *scene) any { return f(*s.pair()) } }
+func then(f func(pair) adapted) step     { return func(s *scene) any { return f(*s.pair()) } }
 
 func ofLead[T any](f func(*trial, *check.Lead) T) step {
 	return func(s *scene) any { return f(s.trial(), s.lead()) }
@@ -179,7 +186,7 @@ var steps = map[string]step{
 	"findWorstDecided": func(s *scene) any { return findWorstDecided(s.Report.Groups) },
 	"listLines":        func(s *scene) any { return len(listLines(s.History.Evidence)) },
 	"chooseFirst": func(s *scene) any {
-		first, _ := s.decider().chooseFirst(&s.Group, []check.Claim{s.Best})
+		first, _ := s.decider().chooseFirst(&s.Group, []adapted{s.Best})
 		return first
 	},
 
@@ -210,15 +217,15 @@ var steps = map[string]step{
 	"SetReportVerdict": changes(func(s *scene) { SetReportVerdict(&s.Report, 0) }),
 	"addOtherEpisodes": changes(func(s *scene) { s.decider().addOtherEpisodes(s.answer(), &s.Group, s.episode(), nil) }),
 	"preferSymptoms": changes(func(s *scene) {
-		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: &s.Claim}}, check.Endings{}, false)
+		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: s.logEnd()}}, check.Endings{}, false)
 	}),
 	"addAlso":        changes(func(s *scene) { addAlso(s.answer(), s.Claim.Headline) }),
 	"addLosses":      changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, model.NoTest) }),
-	"requireCommits": changes(func(s *scene) { requireCommits(s.answer(), s.Pack) }),
+	"requireCommits": changes(func(s *scene) { s.End = *requireCommits(&s.End, s.Pack) }),
 	"MergeOpenraft": changes(func(s *scene) {
 		ends := check.Endings{}
 		MergeOpenraft(&s.Group, ends, &openraft.Result{Fault: &s.Fault})
-		s.Best = *ends[""][0].Claim
+		s.Best = adapt(ends[""][0].Claim)
 	}),
 	"explainReadyPanics":  changes(func(s *scene) { explainReadyPanics([]model.Group{s.Group}, nil) }),
 	"doubtHealthByStacks": changes(func(s *scene) { doubtHealthByStacks(&s.Group) }),
@@ -251,7 +258,7 @@ var steps = map[string]step{
 	}),
 	"takesSymptomsClaim": func(s *scene) any {
 		ends := check.Endings{}
-		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: &s.Claim}}, ends, false)
+		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: s.logEnd()}}, ends, false)
 		return len(ends) > 0
 	},
 }

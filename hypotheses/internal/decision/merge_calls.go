@@ -3,7 +3,6 @@ package decision
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -21,15 +20,15 @@ func hasCalls(g *model.Group) bool { return generic.Deref(g.Replay).Contract != 
 // mergeWithCalls merges the result of a server's logs into the group of its trace.
 func mergeWithCalls(g *model.Group, j *serverlogs.Result, ends check.Endings) {
 	logs := &j.Group
-	claim := &j.End.Claim.Answer
+	claim := j.End.Claim
 	absent := logs.Members.AbsentVoters()
 	members.Share(g, logs)
 
 	// Their episodes are then routine, and would read as incidents beside the trace.
-	if claim.State == model.Fine {
+	if claim.State() == model.Fine {
 		return
 	}
-	if !answer.IsFailing(claim) || isRefutedByCalls(claim, absent, g, logs) || !saysMoreThanCalls(claim, g, logs) {
+	if !claim.IsFailing() || isRefutedByCalls(claim, absent, g, logs) || !saysMoreThanCalls(claim, g, logs) {
 		addSymptoms(g, logs)
 		return
 	}
@@ -43,18 +42,18 @@ func mergeWithCalls(g *model.Group, j *serverlogs.Result, ends check.Endings) {
 }
 
 // isRefutedByCalls reports whether the trace shows that an outage has ended. A server need not log that.
-func isRefutedByCalls(claim *model.Answer, absent []string, g, logs *model.Group) bool {
+func isRefutedByCalls(claim *check.Claim, absent []string, g, logs *model.Group) bool {
 	if len(absent) > 0 {
 		return len(logs.Members.AbsentVoters()) < len(absent)
 	}
 
-	isOutage := slices.Contains([]string{causes.NoLeader, causes.NoQuorum}, generic.Deref(claim.FailurePoint))
+	isOutage := slices.Contains([]string{causes.NoLeader, causes.NoQuorum}, claim.Symptom.Point)
 	hasLeader := slices.ContainsFunc(g.Members, func(m model.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	return isOutage && hasLeader
 }
 
 // saysMoreThanCalls reports whether a fault that the logs show is the better answer.
-func saysMoreThanCalls(claim *model.Answer, g, logs *model.Group) bool {
+func saysMoreThanCalls(claim *check.Claim, g, logs *model.Group) bool {
 	hasEnded := func(m model.MemberState) bool {
 		return m.Status == model.MemberDown || m.Status == model.MemberStopped
 	}
@@ -65,8 +64,8 @@ func saysMoreThanCalls(claim *model.Answer, g, logs *model.Group) bool {
 		return false
 	case !isStalled:
 		return true
-	case claim.State != model.Down: // it would hide the stuck write
+	case claim.State() != model.Down: // it would hide the stuck write
 		return false
 	}
-	return claim.Cause != nil && claim.Certainty == model.Proven || slices.ContainsFunc(logs.Members, hasEnded)
+	return claim.IsProven() || slices.ContainsFunc(logs.Members, hasEnded)
 }

@@ -32,7 +32,7 @@ func newTracedServer() *tracedServer {
 	s.logs.Nodes = []model.NodeState{{Node: "m1", Also: []string{"a1"}}}
 	s.logs.Members = memberAt("m1", model.MemberRunning, 5)
 	s.logs.Episodes = []model.Episode{{Impact: model.NoImpact}}
-	s.claim.State = model.Down
+	s.claim.Symptom = &model.StateFinding{State: model.Down}
 	return s
 }
 
@@ -45,10 +45,17 @@ func TestLogsBesideCalls(t *testing.T) {
 	healed := func(s *tracedServer) { s.trace.Episodes[0].EndAt = &model.Where{} }
 	explained := func(s *tracedServer) { s.trace.Replay.Deviations = []model.Deviation{{Explains: true}} }
 	leads := func(s *tracedServer) { s.trace.Members[0].Role = new("leader") }
-	leaderless := func(s *tracedServer) { s.claim.FailurePoint = new(causes.NoLeader) }
-	diskFull := func(s *tracedServer) { s.claim.Cause = new(causes.DiskFull) }
-	proven := func(s *tracedServer) { s.claim.Certainty = model.Proven }
-	state := func(state model.AnswerState) edit { return func(s *tracedServer) { s.claim.State = state } }
+	leaderless := func(s *tracedServer) { s.claim.Symptom.Point = causes.NoLeader }
+	diskFull := func(s *tracedServer) {
+		s.claim.Cause = &model.CauseFinding{Finding: model.Finding{Rule: causes.DiskFull}}
+	}
+	proven := func(s *tracedServer) {
+		s.claim.Symptom.Certainty = model.Proven
+		if s.claim.Cause != nil {
+			s.claim.Cause.Certainty = model.Proven
+		}
+	}
+	state := func(state model.AnswerState) edit { return func(s *tracedServer) { s.claim.Symptom.State = state } }
 
 	for name, c := range map[string]struct {
 		edits    []edit
@@ -89,7 +96,7 @@ func TestRoutineLogsAddNoIncident(t *testing.T) {
 		s := newTracedServer()
 		s.trace.Episodes = nil
 		s.logs.Episodes[0].Causes = []model.Cause{{Name: causes.Overloaded}}
-		s.claim.State = state
+		s.claim.Symptom.State = state
 
 		mergeWithCalls(&s.trace, &serverlogs.Result{Group: s.logs, End: &check.Result{Claim: &s.claim}}, check.Endings{})
 		if got := len(s.trace.Episodes); got != want {

@@ -2,6 +2,7 @@ package decision
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -16,56 +17,65 @@ func MergeOpenraft(g *model.Group, ends check.Endings, found *openraft.Result) {
 	f := found.Fault
 	if f == nil {
 		if end := ends.FindLogEnd(g.Group); end != nil {
-			end.Claim.Answer = found.Reassess(end.Claim.Answer)
+			if findings, ok := found.Overrule(end.Claim); ok {
+				end.Claim = &check.Claim{Findings: findings, Source: check.LogEnd}
+			}
 		}
 		return
 	}
 
-	a, point := f.Answer, f.Point
+	point := f.Point
 	var stall model.Episode
 	for _, e := range g.Episodes { // messages show more exactly where writes stop
 		locatesEntry := e.FailurePoint != nil && e.Index != nil
-		if h := where.OngoingPoint(&e); h != nil && locatesEntry && a.State == model.Down {
+		if h := where.OngoingPoint(&e); h != nil && locatesEntry && f.State == model.Down {
 			point = h
 			stall = e
 		}
 	}
-	if point != f.Point && a.Claim == nil {
-		a.Headline = answer.NewSource(&model.Report{}).HeadlineOf(g, &stall)
+
+	symptom := check.NewSymptom(f.State, model.ObservedBasis, f.Headline, f.Nodes, f.Cause.Lines)
+	symptom.Since, symptom.Detail = f.Since, f.Detail
+	if f.Point != nil {
+		symptom.Scope = model.ClusterScope
+	}
+	if point != nil {
+		symptom.Point = point.Name
+	}
+	if f.HasStopped {
+		symptom.Claim = &model.Claim{Kind: model.ClaimDown, Nodes: f.Nodes}
+	} else if point != f.Point {
+		symptom.Summary = answer.NewSource(&model.Report{}).HeadlineOf(g, &stall)
+	}
+
+	remedy, row := f.Cause.Steps[0].Says, causes.Get(f.Cause.Rule)
+	isViolation := row.Class == "violation" || row.AsViolation != nil
+	if isViolation && !slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Name == row.Name }) {
+		g.Violations = append(g.Violations, model.Violation{Name: row.Name, Nodes: append([]string{}, f.Cause.Nodes...),
+			Summary: strings.TrimSuffix(symptom.Summary, "."), Evidence: slices.Clone(f.Cause.Lines), Remedy: remedy, Unsafe: f.IsUnsafe})
 	}
 
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
-	a.Episode = new(len(g.Episodes))
-	if point != nil {
-		a.FailurePoint = new(point.Name)
-	}
+	symptom.Episode, symptom.IsUnsafe = new(len(g.Episodes)), g.Rank() == model.Unsafe
 
-	r := check.NewClaim(check.LibraryLog, a)
-	r.Mistake = f.Mistake
-	r.Remedy = a.Steps[0].Says
+	r := check.NewClaim(check.LibraryLog, model.Findings{Symptom: symptom, Cause: f.Cause})
+	r.Mistake, r.Remedy = f.Mistake, remedy
 	if point != nil {
 		r.State = check.Down
-		r.Confirm(point, a.Proof)
+		r.Confirm(point, f.Cause.Lines)
 	}
-	g.Episodes = append(g.Episodes, check.NewEpisode(r))
-	if e := &g.Episodes[*a.Episode]; stall.Index != nil {
+
+	e := check.NewEpisode(r)
+	if stall.Index != nil {
 		e.Leader = stall.Leader
 		e.Term = stall.Term
 		e.Index = stall.Index
 		e.Gate = stall.Gate
 		e.Followers = stall.Followers
 	}
-	g.Members = f.Members
 
-	row := causes.Get(*a.Cause)
-	isViolation := row.Class == "violation" || row.AsViolation != nil
-	if isViolation && !slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Name == row.Name }) {
-		g.Violations = append(g.Violations, model.Violation{Name: row.Name, Nodes: r.Causes[0].Nodes, Summary: r.Says,
-			Evidence: slices.Clone(a.Proof), Remedy: r.Remedy, Unsafe: f.IsUnsafe})
-	}
-
+	g.Episodes, g.Members = append(g.Episodes, e), f.Members
 	g.Verdict, g.Hypotheses = model.Healthy, nil
 	sumUp(g, "", nil)
-	r.Claim.Unsafe = g.Verdict == model.Unsafe
 	ends[g.Group] = []*check.Result{r}
 }

@@ -50,7 +50,7 @@ func MergeServerLogs(groups []model.Group, ends check.Endings, results []serverl
 			position[g.Group] = len(groups)
 			ends[g.Group] = []*check.Result{j.End}
 		case i < 0:
-		case groups[i].Verdict == model.Healthy && generic.Deref(j.End.Claim.Cause) == causes.OneNodeGroups:
+		case groups[i].Verdict == model.Healthy && j.End.Claim.CauseName() == causes.OneNodeGroups:
 			preferSymptoms(&groups[i], &j, ends, hasMessages) // each node's commits are those of another cluster
 		case hasCalls(&groups[i]) && !o.Test.IsFinished():
 			mergeWithCalls(&groups[i], &j, ends)
@@ -62,7 +62,7 @@ func MergeServerLogs(groups []model.Group, ends check.Endings, results []serverl
 
 		// A commit index that rises shows that the log level suffices.
 		if !hasCommits {
-			requireCommits(&j.End.Claim.Answer, o.Packs.Find(o.System))
+			j.End.Claim = requireCommits(j.End.Claim, o.Packs.Find(o.System))
 		}
 	}
 
@@ -112,7 +112,7 @@ func preferSymptoms(g *model.Group, j *serverlogs.Result, ends check.Endings, ke
 		symptoms.Ledgers.Pairs = g.Ledgers.Pairs
 		symptoms.Ledgers.Clocks = g.Ledgers.Clocks
 		symptoms.Ledgers.Membership = g.Ledgers.Membership
-		symptoms.IsInstrumented = g.IsInstrumented && generic.Deref(claim.Cause) != causes.OneNodeGroups // no message would show that
+		symptoms.IsInstrumented = g.IsInstrumented && claim.CauseName() != causes.OneNodeGroups // no message would show that
 		if keepsNotes {
 			symptoms.Notes = append(g.Notes, symptoms.Notes...)
 		}
@@ -121,11 +121,11 @@ func preferSymptoms(g *model.Group, j *serverlogs.Result, ends check.Endings, ke
 	}
 
 	hasCause := slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return len(e.Causes) > 0 && e.IsOngoing() })
-	hidesCause := hasCause && claim.State == model.Fine
+	hidesCause := hasCause && claim.State() == model.Fine
 	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) && !hidesCause {
 		ends[g.Group] = []*check.Result{j.End}
-		if claim.Episode != nil {
-			claim.Episode = new(*claim.Episode + len(g.Episodes))
+		if claim.Symptom.Episode != nil {
+			j.End.Claim = j.ClaimAfter(len(g.Episodes))
 		}
 	}
 

@@ -1,11 +1,13 @@
 package decision
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
 	"github.com/raftdiag/raftdiag/model"
@@ -39,17 +41,21 @@ func explainReadyPanics(groups []model.Group, ends check.Endings) {
 			c.Remedy = mistakes.Advice(mistake, model.RaftRs)
 			e.Mistake, e.Summary, e.Remedy, e.Causes = mistake, says, c.Remedy, check.PutFirst(e.Causes, []model.Cause{c})
 			if end := ends.FindLogEnd(g.Group); end != nil {
-				a := end.Claim
-				end.Causes = []model.Cause{c}
-				a.Cause = &c.Name
-				a.CauseNodes = c.Nodes
-				a.Proof = c.Evidence
-				a.CauseKind = c.Kind
-				a.Because = says + "."
-				a.Steps = []model.AnswerStep{{Says: c.Remedy, Run: []string{}}}
+				end.Causes, end.Claim = []model.Cause{c}, blameReadyPanic(end.Claim, c)
 			}
 		}
 	}
+}
+
+// blameReadyPanic returns a claim with the symptom of another, and the panic as its cause.
+func blameReadyPanic(claim *check.Claim, c model.Cause) *check.Claim {
+	cause := check.NewCause(c.Name, model.ObservedBasis, c.Summary+".", c.Nodes, c.Evidence)
+	cause.Steps = []model.AnswerStep{{Says: c.Remedy, Run: []string{}}}
+
+	// The panic is certain, but it explains the symptom no better than the exit did.
+	cause.Certainty = cmp.Or(generic.Deref(claim.Cause).Certainty, claim.Symptom.Certainty)
+	return &check.Claim{Findings: model.Findings{Symptom: claim.Symptom, Cause: cause, Others: claim.Others, Limits: claim.Limits},
+		Source: claim.Source, IsAtStart: claim.IsAtStart}
 }
 
 func isReadyPanic(q model.Quote) bool {

@@ -63,7 +63,8 @@ func TestClaimsOfServersUnderStress(t *testing.T) {
 	} {
 		s := newStaging(c.outcome)
 		j := &check.Journal{StressRun: s.run}
-		claim := check.NewClaim(check.LogEnd, model.Answer{Cause: &c.cause, CauseKind: c.kind, Until: c.until})
+		claim := check.NewClaim(check.LogEnd, model.Findings{Symptom: &model.StateFinding{Until: c.until},
+			Cause: check.NewCause(c.cause, c.kind.Basis(), "", nil, nil)})
 		all := []model.Episode{{End: c.until, Causes: claim.Causes}, {}}
 
 		claims := AdmitClaims(j, []*check.Result{claim})

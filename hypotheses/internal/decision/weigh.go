@@ -17,9 +17,9 @@ func Weigh(g *model.Group, results []*check.Result, isNeeded bool, v *Verifier) 
 		return
 	}
 
-	claims := make([]check.Claim, len(results))
+	claims := make([]adapted, len(results))
 	for i, r := range results {
-		claims[i] = *r.Claim
+		claims[i] = adapt(r.Claim)
 	}
 
 	chosen, deciding := New(&model.Report{}).choose(g, claims)
@@ -71,12 +71,12 @@ func recordEpisode(g *model.Group, r *check.Result, a *model.Answer) *int {
 	}
 
 	i := generic.LastIndex(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
-	switch basis := r.Claim.Basis; {
+	switch basis := r.Claim.Source; {
 	case basis <= check.Directories: // it is among the episodes already; a status output may have added causes
-		if k := r.Claim.Episode; k != nil {
+		if k := generic.Deref(r.Claim.Symptom).Episode; k != nil {
 			g.Episodes[*k].Causes = check.PutFirst(g.Episodes[*k].Causes, r.Causes)
 		}
-		return r.Claim.Episode
+		return generic.Deref(r.Claim.Symptom).Episode
 	case basis == check.UnknownError: // it says nothing about the path of a write
 		return nil
 	case basis == check.Unread:

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/patterns"
@@ -20,9 +19,16 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// addEpisodes adds an episode to g for each of its incidents, and returns the result for the end of its logs. Unless the
-// logs end healthy, that result is merged into the last incident or becomes an episode of its own.
-func (r *groupBuilder) addEpisodes(g *model.Group) *check.Result {
+// A placedEnd is the end of a group's logs, with its place among the episodes.
+type placedEnd struct {
+	*conditions.End
+	episode *int   // nil if it is none of them
+	point   string // the failure point; may be empty
+}
+
+// addEpisodes adds an episode to g for each of its incidents, and returns the end of its logs. Unless they
+// end healthy, that is merged into the last incident or becomes an episode of its own.
+func (r *groupBuilder) addEpisodes(g *model.Group) placedEnd {
 	var incidents []*patterns.ExplainedIncident
 	var outcomes []patterns.Outcome
 	for _, t := range r.incidents {
@@ -37,19 +43,11 @@ func (r *groupBuilder) addEpisodes(g *model.Group) *check.Result {
 		finding = newFinding(incidents[n], &outcomes[n])
 	}
 
-	end, own := r.conditions.Judge(g.Group, finding), n
+	end, own := r.conditions.Judge(g, finding), n
 	outage := generic.LastIndex(outcomes, func(o patterns.Outcome) bool { return o.Point != nil })
-	isOver := end.Claim.State == model.Fine || end.Claim.State == model.Recovered
+	isOver := end.Final == model.Fine || end.Final == model.Recovered
 	if outage >= 0 && outage < n && isOver { // an outage matters more than a later incident without one
-		end, own = r.conditions.Judge(g.Group, newFinding(incidents[outage], &outcomes[outage])), outage
-	}
-
-	claim := end.Claim
-	if end.IsPast && claim.Cause != nil {
-		claim.Because = answer.SayPastCause(g, *claim.Cause, answer.CauseNodes(&claim.Answer))
-		if *claim.Cause == causes.NodeDown && r.isFirstStartAfter(claim.CauseNodes, end.Began) {
-			claim.Because = phrase.Subject(claim.CauseNodes) + " had not been started yet."
-		}
+		end, own = r.conditions.Judge(g, newFinding(incidents[outage], &outcomes[outage])), outage
 	}
 
 	isJoined := !end.IsSettled && n >= 0 && r.continues(incidents[n], &outcomes[n], end)
@@ -57,14 +55,15 @@ func (r *groupBuilder) addEpisodes(g *model.Group) *check.Result {
 		outcomes[n].Join(end.Result, end.First != nil, end.Outages)
 	}
 
+	placed := placedEnd{End: end}
 	switch {
-	case claim.State == model.Fine, r.Options.Journal != nil: // staged incidents get no episode, and so have no number
+	case end.Final == model.Fine, r.Options.Journal != nil: // staged incidents get no episode, and so have no number
 	case end.First != nil && !isJoined:
-		claim.Episode = new(n + 1)
+		placed.episode = new(n + 1)
 	case end.First != nil:
-		claim.Episode, outcomes[n].Cause = &n, end.Causes
+		placed.episode, outcomes[n].Cause = &n, end.Causes
 	case end.IsPast && own >= 0:
-		claim.Episode, outcomes[own].Cause = &own, end.Causes
+		placed.episode, outcomes[own].Cause = &own, end.Causes
 	}
 
 	for i, t := range incidents {
@@ -91,13 +90,13 @@ func (r *groupBuilder) addEpisodes(g *model.Group) *check.Result {
 	if len(g.Episodes) > 0 {
 		e := &g.Episodes[len(g.Episodes)-1]
 		if f := &e.Hypotheses[slices.Index(catalogue.Points, catalogue.NoLeader)]; len(e.Causes) == 0 && f.Verdict == model.Unknown {
-			f.Evidence = generic.OrEmpty(claim.Proof)
+			f.Evidence = end.Proof
 		}
 		if e.FailurePoint != nil && (e.IsOngoing() || end.First == nil) {
-			claim.FailurePoint = e.FailurePoint
+			placed.point = *e.FailurePoint
 		}
 	}
-	return end.Result
+	return placed
 }
 
 // addUnlessStaged adds an episode to g, unless a stress run accounts for it.
@@ -105,19 +104,6 @@ func (r *groupBuilder) addUnlessStaged(g *model.Group, e model.Episode) {
 	if j := r.Options.Journal; j == nil || j.AdmitsStated(g, &e) {
 		g.Episodes = append(g.Episodes, e)
 	}
-}
-
-// isFirstStartAfter reports whether names is a single member whose log begins after at, with an empty Raft log.
-func (r *groupBuilder) isFirstStartAfter(names []string, at model.Stamp) bool {
-	return len(names) == 1 && slices.ContainsFunc(r.Members, func(m *history.Member) bool {
-		runs := r.Runs[m.Index]
-		return m.Name == names[0] && m.FirstLineAt() > at && len(runs) > 0 && runs[0].IsFirstStart() && !r.wasReachedBefore(m, at)
-	})
-}
-
-// wasReachedBefore reports whether a peer has connected to m or followed it by then. Its data may have been wiped since.
-func (r *groupBuilder) wasReachedBefore(m *history.Member, at model.Stamp) bool {
-	return len(history.Between(r.Reached[m.Index], -history.Forever, at)) > 0
 }
 
 // continues reports whether the end of the logs belongs to an incident.

@@ -32,6 +32,9 @@ func judgeCluster(h *history.History) []Result {
 type Result struct {
 	model.Group
 	End *check.Result
+
+	// ClaimAfter returns the claim of End for a group in which that many other episodes precede those of Group.
+	ClaimAfter func(earlier int) *check.Claim
 }
 
 // A groupBuilder builds the report's groups for one cluster.
@@ -166,8 +169,8 @@ func (r *groupBuilder) buildGroup(name string) Result {
 	g.LastErrors = r.conditions.Table.ListLastErrors(name)
 	r.addLeaderships(g, name)
 	end := r.addEpisodes(g)
-	r.withdrawMembers(g, &end.Claim.Answer)
-	r.withdrawPeers(g, &end.Claim.Answer)
+	ofMembers := r.hideInterleaved(g)
+	limits := slices.Concat(r.hideAnonymousPeers(g, end.End), ofMembers, end.Limits)
 	if r.Options.Journal == nil { // otherwise it would list the staged faults
 		g.History = r.listHistory(g)
 	}
@@ -201,7 +204,17 @@ func (r *groupBuilder) buildGroup(name string) Result {
 			check.LeaveOpen(f, catalogue.Points[i], gaps)
 		}
 	}
-	return Result{group, end}
+
+	claim := func(earlier int) *check.Claim {
+		var episode *int
+		if end.episode != nil {
+			episode = new(earlier + *end.episode)
+		}
+		found := model.Findings{Symptom: end.NewSymptom(episode, end.point), Cause: end.Cause, Others: end.Others, Limits: limits}
+		return &check.Claim{Findings: found, Source: check.LogEnd, IsAtStart: end.IsAtStart}
+	}
+	end.Claim = claim(0)
+	return Result{Group: group, End: end.Result, ClaimAfter: claim}
 }
 
 // findGaps returns a coverage gap for the members whose logs are missing, if any.

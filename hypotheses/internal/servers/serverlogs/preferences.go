@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/patterns"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
@@ -17,7 +18,7 @@ func FindPreferences(t *timeline.Timelines, o check.Options) (names []string) {
 	judge, incidents := conditions.New(h, table, nil), patterns.Explain(h, table)
 	for _, group := range append(t.SymptomGroups(), "") {
 		if i := generic.LastIndex(incidents, func(x *patterns.ExplainedIncident) bool { return x.Concerns(group) }); i >= 0 {
-			names = append(names, judge.Judge(group, newFinding(incidents[i], new(incidents[i].OutcomeFor(group)))).Preference)
+			names = append(names, judge.Judge(&model.Group{Group: group}, newFinding(incidents[i], new(incidents[i].OutcomeFor(group)))).Preference)
 		}
 	}
 	return names

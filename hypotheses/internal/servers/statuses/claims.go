@@ -3,7 +3,6 @@ package statuses
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
@@ -17,7 +16,7 @@ import (
 func (s *Outputs) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.Stamp) (results []*check.Result) {
 	all, since, areLogsQuiet := s.listFinalStates(), model.NoStamp, false
 	if logs != nil {
-		since, areLogsQuiet = logs.Began, answer.IsAllClear(&logs.Claim.Answer)
+		since, areLogsQuiet = logs.Began, logs.Claim.IsAllClear()
 	}
 
 	recent := generic.Filter(all, func(x finalState) bool {
@@ -41,9 +40,9 @@ func (s *Outputs) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.S
 	}
 
 	if i := slices.IndexFunc(all, func(x finalState) bool { return x.NeverJoined != nil && !x.Responds }); i >= 0 {
-		results = append(results, check.NewClaim(check.NeverJoined, model.Answer{
-			Cause: new(causes.GhostVoters), CauseNodes: []string{all[i].Node}, Proof: all[i].NeverJoined,
-			Because: "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."}))
+		says := "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."
+		cause := check.NewCause(causes.GhostVoters, model.ObservedBasis, says, []string{all[i].Node}, all[i].NeverJoined)
+		results = append(results, check.NewClaim(check.NeverJoined, model.Findings{Cause: cause}))
 	}
 
 	led := generic.Filter(all, func(x finalState) bool { return x.HasLeader && x.At > changedAt && changedAt != model.NoStamp })
@@ -51,15 +50,15 @@ func (s *Outputs) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.S
 		results = append(results, claimRecovery(led))
 	}
 
-	blamed := answer.CauseNodes(&logs.Claim.Answer)
+	blamed := logs.Claim.CauseNodes()
 	if running := generic.Filter(all, func(x finalState) bool {
 		return x.Responds && x.At != model.NoStamp && since <= x.At && x.At <= changedAt && slices.Contains(blamed, x.Node)
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")
-		results = append(results, check.NewClaim(check.Responding, model.Answer{Cause: new(causes.Unreachable),
-			CauseNodes: nodes, Proof: proof,
-			Because: "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command."}))
+		says := "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command."
+		cause := check.NewCause(causes.Unreachable, model.ProvenBasis, says, nodes, proof)
+		results = append(results, check.NewClaim(check.Responding, model.Findings{Cause: cause}))
 	}
 	return results
 }
@@ -69,10 +68,11 @@ func (s *Outputs) claimKafkaTimeout() []*check.Result {
 	if s.system != model.Kafka || slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.silent == nil }) {
 		return nil
 	}
-	return []*check.Result{check.NewClaim(check.NoLeaderStatus, model.Answer{State: model.Open,
-		Headline: "No leader responded to the command.", Proof: s.quote(s.snapshots[0].silent, ""),
-		Unknown: []string{"The output is the same whether the controllers have no quorum or the address is wrong."},
-		Steps:   []model.AnswerStep{{Says: "Check which controllers are running, and pass their logs to raftdiag."}}})}
+
+	symptom := check.NewSymptom(model.Open, model.ObservedBasis, "No leader responded to the command.", nil, s.quote(s.snapshots[0].silent, ""))
+	symptom.Steps = []model.AnswerStep{{Says: "Check which controllers are running, and pass their logs to raftdiag."}}
+	return []*check.Result{check.NewClaim(check.NoLeaderStatus, model.Findings{Symptom: symptom,
+		Limits: []string{"The output is the same whether the controllers have no quorum or the address is wrong."}})}
 }
 
 func listNodes(list []finalState) (nodes []string, proof []model.Quote) {
@@ -84,31 +84,37 @@ func listNodes(list []finalState) (nodes []string, proof []model.Quote) {
 
 func claimSealed(sealed []finalState, voters, listed int) *check.Result {
 	nodes, proof := listNodes(sealed)
-	a := model.Answer{State: model.Impaired, Nodes: nodes, Cause: new(causes.Sealed), CauseNodes: nodes, Proof: proof}
-	a.Headline = phrase.Subject(nodes) +
+	says := phrase.Subject(nodes) +
 		phrase.Plural(len(nodes), " is running but sealed, so it neither votes nor serves requests.",
 			" are running but sealed, so they neither vote nor serve requests.")
+	symptom := check.NewSymptom(model.Impaired, model.ObservedBasis, says, nodes, proof)
+	cause := check.NewCause(causes.Sealed, model.ObservedBasis, "", nodes, proof)
 
 	if majority.LostWithout(len(nodes), max(voters, listed)) {
-		a.State = model.Down
+		symptom.State = model.Down
 		if voters > 1 {
-			a.Scope, a.Headline, a.Because = model.ClusterScope, "The cluster has no quorum, so writes fail.", a.Headline
+			symptom.Scope, symptom.Summary, cause.Summary = model.ClusterScope, "The cluster has no quorum, so writes fail.", says
 		}
 	}
-	return check.NewClaim(check.Sealed, a)
+	return check.NewClaim(check.Sealed, model.Findings{Symptom: symptom, Cause: cause})
 }
 
 func claimNoLeader(g *model.Group, leaderless []finalState) *check.Result {
-	a := model.Answer{State: model.Open, Since: phrase.Stamp(leaderless[0].At),
-		Unknown: []string{"One status output does not show whether this persists or was only an election."}}
+	var nodes []string
+	var proof []model.Quote
 	for _, x := range leaderless {
-		a.Nodes, a.Proof = append(a.Nodes, x.Node), append(a.Proof, x.LacksLeader...)
+		nodes, proof = append(nodes, x.Node), append(proof, x.LacksLeader...)
 	}
-	a.Headline = phrase.Subject(a.Nodes) + phrase.Plural(len(a.Nodes), " reports", " report") + " no leader, and the logs do not show why."
+
+	says := phrase.Subject(nodes) + phrase.Plural(len(nodes), " reports", " report") + " no leader, and the logs do not show why."
+	symptom := check.NewSymptom(model.Open, model.ObservedBasis, says, nodes, proof)
+	symptom.Since = phrase.Stamp(leaderless[0].At)
 	if i := slices.IndexFunc(g.Episodes, func(e model.Episode) bool { return e.FailurePoint != nil && e.IsOngoing() }); i >= 0 {
-		a.State, a.FailurePoint, a.Unknown = model.Down, g.Episodes[i].FailurePoint, nil
+		symptom.State, symptom.Point = model.Down, *g.Episodes[i].FailurePoint
+		return check.NewClaim(check.NoLeaderStatus, model.Findings{Symptom: symptom})
 	}
-	return check.NewClaim(check.NoLeaderStatus, a)
+	return check.NewClaim(check.NoLeaderStatus, model.Findings{Symptom: symptom,
+		Limits: []string{"One status output does not show whether this persists or was only an election."}})
 }
 
 func claimRecovery(led []finalState) *check.Result {
@@ -116,10 +122,14 @@ func claimRecovery(led []finalState) *check.Result {
 	for _, x := range led {
 		until = min(until, x.At)
 	}
+
 	_, proof := listNodes(led)
-	r := check.NewClaim(check.AllLed, model.Answer{State: model.Recovered, Scope: model.ClusterScope, Until: phrase.Stamp(until),
-		Proof: proof, Headline: "The incident is over.", Detail: "Every member has since responded and reported a leader."})
-	r.To = check.Moment{Time: r.Claim.Until, Line: r.From.Line}
+	symptom := check.NewSymptom(model.Recovered, model.ObservedBasis, "The incident is over.", nil, proof)
+	symptom.Scope, symptom.Until = model.ClusterScope, phrase.Stamp(until)
+	symptom.Detail = "Every member has since responded and reported a leader."
+
+	r := check.NewClaim(check.AllLed, model.Findings{Symptom: symptom})
+	r.To = check.Moment{Time: symptom.Until, Line: r.From.Line}
 	return r
 }
 

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -32,31 +31,54 @@ func (s *Outputs) judgeLatency(g *model.Group, logs *check.Result, changedAt mod
 	slices.SortStableFunc(all, func(a, b measure) int { return cmp.Compare(b.mean, a.mean) })
 	disks := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer == nil }))
 	links := preferCurrent(generic.Filter(all, func(x measure) bool { return x.peer != nil }))
-	a, other := s.claimSlowDisk(disks), s.claimSlowLink(links)
-	isProven := func(x *model.Answer) bool { return x != nil && x.Certainty == model.Proven }
-	if a == nil || isProven(other) && !isProven(a) {
-		a, other = other, a
+	worst, other := s.findSlowDisk(disks), s.findSlowLink(links)
+	if worst == nil || other != nil && other.isCurrent && !worst.isCurrent {
+		worst, other = other, worst
 	}
 
 	switch {
-	case a == nil && logs != nil && slices.ContainsFunc(all, func(x measure) bool { return isBefore(x.scrape, logs.Began) }):
-		return check.NewClaim(check.NormalMetrics, model.Answer{Headline: "The metrics are normal, but predate this incident.",
-			Unknown: []string{"These metrics do not show what is slow now. Scrape again while requests are slow."}})
-	case a == nil:
-		return check.NewClaim(check.NormalMetrics, s.claimNormal(g, disks, links))
-	case other != nil:
-		a.Also = []string{other.Headline}
-	case *a.Cause == causes.SlowDisk:
-		a.Detail = strings.TrimSpace(a.Detail + " " + describeSlowest(links, ""))
-	default:
-		a.Detail = strings.TrimSpace(a.Detail + " " + describeSlowest(disks, ""))
+	case worst != nil && worst.cause == causes.SlowDisk:
+		return s.claimSlowness(worst, other, links)
+	case worst != nil:
+		return s.claimSlowness(worst, other, disks)
+	case logs != nil && slices.ContainsFunc(all, func(x measure) bool { return isBefore(x.scrape, logs.Began) }):
+		return check.NewClaim(check.NormalMetrics, model.Findings{
+			Cause:  check.NewCause("", model.ProvenBasis, "The metrics are normal, but predate this incident.", nil, s.quoteSlowest(disks, links)),
+			Limits: []string{"These metrics do not show what is slow now. Scrape again while requests are slow."}})
+	}
+	return s.claimNormal(g, disks, links)
+}
+
+// A slowness is a disk or a link that the metrics show to be slow.
+type slowness struct {
+	cause        string
+	nodes        []string
+	says, detail string
+	lines        []model.Quote
+	isCurrent    bool // it is no mean since the process started
+	limits       []string
+}
+
+// claimSlowness returns the claim for the worst slowness. other is that of the other kind, or nil, and ofOtherKind are its measures.
+func (s *Outputs) claimSlowness(worst, other *slowness, ofOtherKind []measure) *check.Result {
+	symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, worst.says, worst.nodes, worst.lines)
+	cause := check.NewCause(worst.cause, model.ProvenBasis, "", worst.nodes, worst.lines)
+	found := model.Findings{Symptom: symptom, Cause: cause, Limits: worst.limits}
+	if !worst.isCurrent {
+		cause.Certainty, found.Limits = model.Likely, slices.Concat([]string{sinceStart}, worst.limits)
 	}
 
-	a.State, a.Nodes = model.Impaired, a.CauseNodes
-	if s.isAnyLeaderless() {
-		a.State, a.Unknown = model.Open, append(a.Unknown, "A member reports no leader, so writes may fail.")
+	if other != nil {
+		symptom.Detail = worst.detail
+		found.Others = []model.Finding{{Rule: other.cause, Basis: model.ProvenBasis, Nodes: other.nodes, Summary: other.says, Lines: other.lines}}
+	} else {
+		symptom.Detail = strings.TrimSpace(worst.detail + " " + describeSlowest(ofOtherKind, ""))
 	}
-	return check.NewClaim(check.SlowMetrics, *a)
+
+	if s.isAnyLeaderless() {
+		symptom.State, found.Limits = model.Open, append(found.Limits, "A member reports no leader, so writes may fail.")
+	}
+	return check.NewClaim(check.SlowMetrics, found)
 }
 
 func isBefore(e *model.Event, at model.Stamp) bool {
@@ -70,7 +92,7 @@ func findScrapeHorizon(g *model.Group, logs *check.Result, changedAt model.Stamp
 	}
 
 	from := model.NoStamp
-	if answer.IsAllClear(&logs.Claim.Answer) {
+	if logs.Claim.IsAllClear() {
 		from = changedAt
 	}
 
@@ -102,8 +124,8 @@ func findSlow(all []measure) []measure {
 	return slow
 }
 
-// claimSlowDisk returns the cause, without a state, if a disk is slow.
-func (s *Outputs) claimSlowDisk(disks []measure) *model.Answer {
+// findSlowDisk returns the slowness of the disks, or nil.
+func (s *Outputs) findSlowDisk(disks []measure) *slowness {
 	slow := findSlow(disks)
 	if len(slow) == 0 {
 		return nil
@@ -120,24 +142,22 @@ func (s *Outputs) claimSlowDisk(disks []measure) *model.Answer {
 	}
 
 	others := generic.Filter(disks, func(x measure) bool { return x.kind == worst.kind && !slices.Contains(members, x.by) })
-	a := s.newLatencyAnswer(causes.SlowDisk, members, shown, others)
+	found := s.newSlowness(causes.SlowDisk, members, shown, others)
 	figure := fmt.Sprintf("mean %s time is %s", limits[worst.kind].name, formatLatency(worst.mean))
 	if worst.tail.Slow > 0 {
 		figure = fmt.Sprintf("%d of %d WAL fsyncs took over 500 ms", worst.tail.Slow, worst.tail.Count)
 	}
 
-	a.Headline = "The disk of " + phrase.Nodes(a.CauseNodes) + " is slow: " + figure + "."
+	found.says = "The disk of " + phrase.Nodes(found.nodes) + " is slow: " + figure + "."
 	if len(members) > 1 {
-		a.Headline = "The disks of " + phrase.Nodes(a.CauseNodes) + " are slow: " + figure + " on " + phrase.Node(worst.by.Name) + "."
+		found.says = "The disks of " + phrase.Nodes(found.nodes) + " are slow: " + figure + " on " + phrase.Node(worst.by.Name) + "."
 	}
-
-	a.Detail = describeSlowest(others, "Elsewhere")
-	return a
+	return found
 }
 
-// claimSlowLink returns the cause, without a state, if a link is slow. It blames a member that is an end of every slow link
+// findSlowLink returns the slowness of the links, or nil. It blames a member that is an end of every slow link
 // and of no other. Once one link is slow, any link that reaches half the limit counts as slow too.
-func (s *Outputs) claimSlowLink(links []measure) *model.Answer {
+func (s *Outputs) findSlowLink(links []measure) *slowness {
 	slow := findSlow(links)
 	if len(slow) == 0 {
 		return nil
@@ -166,86 +186,106 @@ func (s *Outputs) claimSlowLink(links []measure) *model.Answer {
 		blamed = ends
 	}
 
-	a := s.newLatencyAnswer(causes.SlowNetwork, blamed, slow[:min(len(slow), 2)], others)
-	a.Headline = "The network " + where + " is slow: mean round trip time is " + formatLatency(worst.mean) + "."
-	a.Detail = describeSlowest(others, "Elsewhere")
+	found := s.newSlowness(causes.SlowNetwork, blamed, slow[:min(len(slow), 2)], others)
+	found.says = "The network " + where + " is slow: mean round trip time is " + formatLatency(worst.mean) + "."
 	if len(blamed) == 1 && len(others) == 0 {
-		a.Unknown = append(a.Unknown, "The links between the other members were not measured, and may be as slow.")
+		found.limits = []string{"The links between the other members were not measured, and may be as slow."}
 	}
-	return a
+	return found
 }
 
-// newLatencyAnswer quotes the slow measures, and one of the others for comparison.
-func (s *Outputs) newLatencyAnswer(cause string, blamed []*history.Member, slow, others []measure) *model.Answer {
-	a := &model.Answer{Cause: &cause, Certainty: model.Proven, CauseNodes: listNames(blamed)}
-	if !slow[0].isCurrent {
-		a.Certainty, a.Unknown = model.Likely, []string{sinceStart}
-	}
+// newSlowness quotes the slow measures, and one of the others for comparison.
+func (s *Outputs) newSlowness(cause string, blamed []*history.Member, slow, others []measure) *slowness {
+	found := &slowness{cause: cause, nodes: listNames(blamed), detail: describeSlowest(others, "Elsewhere"), isCurrent: slow[0].isCurrent}
 	for _, x := range slices.Concat(slow[:min(len(slow), 2)], others[:min(len(others), 1)]) {
-		a.Proof = append(a.Proof, s.quoteMeasure(x)...)
+		found.lines = append(found.lines, s.quoteMeasure(x)...)
 	}
-	return a
+	return found
 }
 
-// claimNormal returns the claim that no measure is slow, listing those that are missing. Its nodes are those whose disk is
-// currently normal. It has a state only if the scrapes are the whole input and do not show a healthy cluster.
-func (s *Outputs) claimNormal(g *model.Group, disks, links []measure) model.Answer {
-	a := model.Answer{Headline: "These metrics show no slow disk or link.",
-		Detail: strings.TrimSpace(describeSlowest(disks, "") + " " + describeSlowest(links, ""))}
-	var lackDisk, lackLink []string
+// claimNormal returns the claim that no measure is slow. Its nodes are those whose disk is currently normal.
+//
+// It has a symptom only if the scrapes are the whole input and do not show a healthy cluster. Otherwise it only narrows down why
+// requests are slow, as a cause without a name.
+func (s *Outputs) claimNormal(g *model.Group, disks, links []measure) *check.Result {
+	says := "These metrics show no slow disk or link."
+	if len(disks) == 0 {
+		says = "These metrics show no slow link."
+	} else if len(links) == 0 {
+		says = "These metrics show no slow disk."
+	}
+
+	var nodes []string
 	for _, n := range g.Nodes {
-		isOwn := func(x measure) bool { return x.by.Name == n.Node || x.peer != nil && x.peer.Name == n.Node }
-		if i := slices.IndexFunc(disks, isOwn); i < 0 {
-			lackDisk = append(lackDisk, n.Node)
-		} else if disks[i].isCurrent {
-			a.Nodes = append(a.Nodes, n.Node)
-		}
-		if !slices.ContainsFunc(links, isOwn) {
-			lackLink = append(lackLink, n.Node)
+		if i := findMeasure(disks, n.Node); i >= 0 && disks[i].isCurrent {
+			nodes = append(nodes, n.Node)
 		}
 	}
 
-	var missing []string
-	if len(disks) == 0 {
-		missing = append(missing, "disk latency")
-	} else if len(lackDisk) > 0 {
-		missing = append(missing, "the disk latency of "+phrase.Nodes(lackDisk))
-	}
-
-	if len(links) == 0 {
-		a.Headline, missing = "These metrics show no slow disk.", append(missing, "round trip times")
-	} else if len(lackLink) > 0 {
-		missing = append(missing, "the round trip times of "+phrase.Nodes(lackLink))
-	}
-
-	if len(missing) > 0 {
-		a.Unknown = []string{"The metrics do not include " + strings.Join(missing, " or ") + "."}
-	}
-	if len(disks) == 0 {
-		a.Headline = "These metrics show no slow link."
-	}
-	if slices.ContainsFunc(slices.Concat(disks, links), func(x measure) bool { return !x.isCurrent }) {
-		a.Unknown = append(a.Unknown, sinceStart)
-	}
-
-	if len(a.Unknown) > 0 {
-		a.Claim = &model.Claim{Kind: model.ClaimDuration}
-	} else {
-		a.Steps = []model.AnswerStep{{Run: []string{"vmstat 1 5", "ping -c 10 -M do -s 1472 PEER_HOST"},
+	var steps []model.AnswerStep
+	gaps := listUnmeasured(g, disks, links)
+	if len(gaps) == 0 {
+		steps = []model.AnswerStep{{Run: []string{"vmstat 1 5", "ping -c 10 -M do -s 1472 PEER_HOST"},
 			Says: "If requests are slow, check CPU limits and large requests, and test the links with full-size packets."}}
 	}
 
+	figures, lines := strings.TrimSpace(describeSlowest(disks, "")+" "+describeSlowest(links, "")), s.quoteSlowest(disks, links)
 	_, commits := s.findMovement()
-	showsHealth := commits && len(a.Unknown) == 0
-	if !showsHealth && s.hasOnlyScrapes(g) && !s.isAnyLeaderless() {
-		a.State = model.Open
-		for _, list := range [][]measure{disks, links} {
-			if len(list) > 0 {
-				a.Proof = append(a.Proof, s.quoteMeasure(list[0])...)
+	if showsHealth := commits && len(gaps) == 0; showsHealth || !s.hasOnlyScrapes(g) || s.isAnyLeaderless() {
+		cause := check.NewCause("", model.ProvenBasis, says+" "+figures, nodes, lines)
+		cause.Steps = steps
+		return check.NewClaim(check.NormalMetrics, model.Findings{Cause: cause, Limits: gaps})
+	}
+
+	symptom := check.NewSymptom(model.Open, model.ProvenBasis, says, nodes, lines)
+	symptom.Detail, symptom.Steps = figures, steps
+	if len(gaps) > 0 {
+		symptom.Claim = &model.Claim{Kind: model.ClaimDuration}
+	}
+	return check.NewClaim(check.NormalMetrics, model.Findings{Symptom: symptom, Limits: gaps})
+}
+
+// findMeasure returns the index of the first measure of a node's disk or links, or -1.
+func findMeasure(all []measure, node string) int {
+	return slices.IndexFunc(all, func(x measure) bool { return x.by.Name == node || x.peer != nil && x.peer.Name == node })
+}
+
+// listUnmeasured returns the limits of some measures: what they lack, and whether they are current.
+func listUnmeasured(g *model.Group, disks, links []measure) (gaps []string) {
+	describe := func(all []measure, what string) []string {
+		var lacking []string
+		for _, n := range g.Nodes {
+			if findMeasure(all, n.Node) < 0 {
+				lacking = append(lacking, n.Node)
 			}
 		}
+
+		switch {
+		case len(all) == 0:
+			return []string{what}
+		case len(lacking) > 0:
+			return []string{"the " + what + " of " + phrase.Nodes(lacking)}
+		}
+		return nil
 	}
-	return a
+
+	if missing := slices.Concat(describe(disks, "disk latency"), describe(links, "round trip times")); len(missing) > 0 {
+		gaps = []string{"The metrics do not include " + strings.Join(missing, " or ") + "."}
+	}
+	if slices.ContainsFunc(slices.Concat(disks, links), func(x measure) bool { return !x.isCurrent }) {
+		gaps = append(gaps, sinceStart)
+	}
+	return gaps
+}
+
+// quoteSlowest quotes the first measure of each list, which must be sorted.
+func (s *Outputs) quoteSlowest(lists ...[]measure) (lines []model.Quote) {
+	for _, list := range lists {
+		if len(list) > 0 {
+			lines = append(lines, s.quoteMeasure(list[0])...)
+		}
+	}
+	return lines
 }
 
 func (s *Outputs) hasOnlyScrapes(g *model.Group) bool {

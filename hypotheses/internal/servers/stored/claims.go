@@ -13,44 +13,59 @@ import (
 // listClaims returns a claim for the most serious risk, or else claims for any forced start, reverted reset and corruption.
 // isMismatch is true if the logs end with members that reject each other's cluster IDs.
 func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
-	copyFirst := []model.AnswerStep{answer.CopyFirst()}
 	if risk := s.findRisk(isMismatch); risk != nil {
-		a := model.Answer{State: model.Impaired, Scope: model.ClusterScope,
-			Nodes: risk.Nodes, Headline: risk.Headline, Since: risk.Since,
-			Cause: &risk.Cause, CauseNodes: risk.Nodes, Certainty: risk.Certainty, Because: risk.Because, Proof: risk.Proof,
-			Data: risk.Data, Steps: copyFirst, Unsafe: risk.Violation != ""}
-
-		if risk.Now != "" {
-			a.Steps[0].Says += " " + risk.Now
-		}
-
-		for _, says := range risk.Then {
-			a.Steps = append(a.Steps, model.AnswerStep{Says: says, Run: []string{}})
-		}
-
-		r := check.NewClaim(check.DataRisk, a)
-		if a.Unsafe {
-			r.Breaks = &model.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(a.Proof),
-				Unsafe: true, Remedy: answer.CopyFirst().Says}
-		}
-		return []*check.Result{r}
+		return []*check.Result{claimRisk(risk)}
 	}
 
 	if nodes, proof := s.findForced(); len(nodes) > 0 {
-		results = append(results, check.NewClaim(check.Forced, model.Answer{Cause: new(causes.ForcedNewCluster),
-			CauseNodes: nodes, Proof: proof,
-			Because: phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members.", Steps: copyFirst}))
+		says := phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members."
+		cause := check.NewCause(causes.ForcedNewCluster, model.ObservedBasis, says, nodes, proof)
+		cause.Steps = []model.AnswerStep{answer.CopyFirst()}
+		results = append(results, check.NewClaim(check.Forced, model.Findings{Cause: cause}))
 	}
-	if nodes := s.filter(func(n *node) bool { return n.hasReverted }); len(nodes) > 0 {
-		results = append(results, check.NewClaim(check.Reverted, model.Answer{Because: subject(nodes...) +
-			" ran on another data directory before returning to the previous one. Any writes from that time exist only in the other directory."}))
+
+	if nodes := s.filter(func(n *node) bool { return n.reversion != nil }); len(nodes) > 0 {
+		says := subject(nodes...) +
+			" ran on another data directory before returning to the previous one. Any writes from that time exist only in the other directory."
+		var starts []model.Quote
+		for _, n := range nodes {
+			starts = append(starts, s.h.Quote(n.reversion, ""))
+		}
+
+		cause := check.NewCause("", model.ProvenBasis, says, listNames(nodes), starts)
+		results = append(results, check.NewClaim(check.Reverted, model.Findings{Cause: cause}))
 	}
 
 	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
-		results = append(results, check.NewClaim(check.Damage, model.Answer{State: model.Impaired, Nodes: nodes,
-			Headline: "The stored data of " + phrase.Nodes(nodes) + " is corrupt.",
-			Cause:    new(causes.LogCorrupt), CauseNodes: nodes, Because: says, Proof: proof, Steps: copyFirst,
-			Unknown: []string{"Files that a running server wrote to while they were read or copied can look corrupt."}}))
+		symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, "The stored data of "+phrase.Nodes(nodes)+" is corrupt.", nodes, proof)
+		cause := check.NewCause(causes.LogCorrupt, model.ProvenBasis, says, nodes, proof)
+		cause.Steps = []model.AnswerStep{answer.CopyFirst()}
+		results = append(results, check.NewClaim(check.Damage, model.Findings{Symptom: symptom, Cause: cause,
+			Limits: []string{"Files that a running server wrote to while they were read or copied can look corrupt."}}))
 	}
 	return results
+}
+
+func claimRisk(risk *dataRisk) *check.Result {
+	symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, risk.Headline, risk.Nodes, risk.Proof)
+	symptom.Scope, symptom.Since, symptom.IsUnsafe = model.ClusterScope, risk.Since, risk.Violation != ""
+
+	backup := answer.CopyFirst()
+	if risk.Now != "" {
+		backup.Says += " " + risk.Now
+	}
+
+	cause := check.NewCause(risk.Cause, model.ProvenBasis, risk.Because, risk.Nodes, risk.Proof)
+	cause.Certainty, cause.Steps = risk.Certainty, []model.AnswerStep{backup}
+	for _, says := range risk.Then {
+		cause.Steps = append(cause.Steps, model.AnswerStep{Says: says, Run: []string{}})
+	}
+
+	r := check.NewClaim(check.DataRisk, model.Findings{Symptom: symptom, Cause: cause})
+	r.Claim.Data = risk.Data
+	if symptom.IsUnsafe {
+		r.Breaks = &model.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(risk.Proof),
+			Unsafe: true, Remedy: answer.CopyFirst().Says}
+	}
+	return r
 }

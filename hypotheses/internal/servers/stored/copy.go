@@ -32,7 +32,7 @@ type node struct {
 	emptyStart    *history.Fact // its last start without data
 	lostState     *history.Fact // at its last start it found no state, although it was a member before
 	reset         *reset
-	hasReverted   bool // it served from another data directory after a reset, and is back on the former one
+	reversion     *history.Fact // its start on its former data directory, after it had served from another since a reset
 	force         *force
 	isTruncated   bool // its log ends before its database's applied index
 

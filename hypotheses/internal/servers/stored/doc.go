@@ -1,5 +1,5 @@
 // Package stored finds lost and diverged data, and decides whose copy to keep. It compares each node with its own
-// history and with the other nodes. [Judge] is the entry point, and [Data.Advise] adds the choice to an answer.
+// history and with the other nodes. [Judge] is the entry point, and [Data.Recommend] returns the choice.
 //
 //	judge.go, claims.go         the claims for each group, including those of its newest status outputs
 //	copy.go                     the model of each node's copy

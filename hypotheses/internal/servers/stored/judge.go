@@ -3,7 +3,6 @@ package stored
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -42,7 +41,7 @@ func Judge(groups []model.Group, ends check.Endings, histories history.Histories
 	data := map[int]Data{}
 	for i := range groups {
 		g, own, logs := &groups[i], byIndex[i], ends.FindLogEnd(groups[i].Group)
-		logsMatter := logs != nil && (g.Group == "" || logs.Claim.State != model.Fine)
+		logsMatter := logs != nil && (g.Group == "" || logs.Claim.State() != model.Fine)
 		if len(data) == mostCompared || len(own) == 0 && !logsMatter {
 			continue
 		}
@@ -57,23 +56,26 @@ func Judge(groups []model.Group, ends check.Endings, histories history.Histories
 			ends[g.Group] = append(ends[g.Group], statuses.Read(asked, g.Nodes, o).JudgeEnd(g, logs, findLastChange(h))...)
 		}
 
-		isMismatch := logs != nil && answer.IsFailing(&logs.Claim.Answer) && generic.Deref(logs.Claim.Cause) == causes.ClusterIDMismatch
+		isMismatch := logs != nil && logs.Claim.IsFailing() && logs.Claim.CauseName() == causes.ClusterIDMismatch
 		ends[g.Group] = append(ends[g.Group], set.listClaims(isMismatch)...)
 		data[i] = Data{set, slices.ContainsFunc(own, isStored)}
 	}
 	return groups, data
 }
 
-// Advise adds to an answer whose data to keep, where that may matter. a may be nil.
-func (s Data) Advise(a *model.Answer) {
-	if s.replicaSet == nil || a == nil || a.Data != nil {
-		return
+// Recommend returns whose data to keep, or nil if that does not matter for these findings. f may be nil.
+func (s Data) Recommend(f *model.Findings) *model.Data {
+	if s.replicaSet == nil || f == nil || f.Symptom == nil {
+		return nil
 	}
-	lacksQuorum := a.State == model.Down && causes.Has(generic.Deref(a.Cause), causes.LacksQuorum)
-	mayNeedRecovery := lacksQuorum || answer.IsFailing(a) && s.hasEvidence()
-	if s.HasDirectories || mayNeedRecovery {
-		a.Data = s.recommend(a.State != model.Down && a.State != model.Open && a.Scope == model.ClusterScope)
+
+	state := f.Symptom.State
+	lacksQuorum := state == model.Down && causes.Has(generic.Deref(f.Cause).Rule, causes.LacksQuorum)
+	mayNeedRecovery := lacksQuorum || (state == model.Down || state == model.Impaired) && s.hasEvidence()
+	if !s.HasDirectories && !mayNeedRecovery {
+		return nil
 	}
+	return s.recommend(state != model.Down && state != model.Open && f.Symptom.Scope == model.ClusterScope)
 }
 
 // findLastChange returns the time of the last error, start, stop or leader in the logs. h may be nil.
@@ -96,8 +98,11 @@ func judgeDirectories(name string) (model.Group, *check.Result) {
 		Ask: "add the logs of the nodes", About: catalogue.Points}
 	g.Episodes = append(g.Episodes, check.NewEpisode(q.Result()))
 	check.Describe(&g, "", nil)
-	step := model.AnswerStep{Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories.",
-		Run: []string{}}
-	return g, check.NewClaim(check.Directories, model.Answer{State: model.Open, Episode: new(0), Steps: []model.AnswerStep{step},
-		Headline: "These data directories show no corruption or conflict. They do not show whether the cluster is running."})
+
+	const says = "These data directories show no corruption or conflict. They do not show whether the cluster is running."
+	symptom := check.NewSymptom(model.Open, model.ProvenBasis, says, nil, nil)
+	symptom.Episode = new(0)
+	symptom.Steps = []model.AnswerStep{{Run: []string{},
+		Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories."}}
+	return g, check.NewClaim(check.Directories, model.Findings{Symptom: symptom})
 }

@@ -154,7 +154,10 @@ func (r *logReader) readStart(f *history.Fact) {
 
 	isBackInFormerDir := r.reset != nil && r.reset.formerDir != "" && r.reset.formerDir == r.dir
 	if x := r.reset; isBackInFormerDir && f.Term >= x.before.Term {
-		r.reset, r.led, r.hasReverted = nil, nil, x.reusedTerm != nil && x.isOtherElection()
+		r.reset, r.led, r.reversion = nil, nil, nil
+		if x.reusedTerm != nil && x.isOtherElection() {
+			r.reversion = f
+		}
 	}
 
 	// Only a cluster ID shows that the start belongs to the same group: a library logs the same lines for every new group.

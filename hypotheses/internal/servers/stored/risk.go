@@ -12,7 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A dataRisk describes lost, diverged or forced data, in the fields of an answer.
+// A dataRisk describes lost, diverged or forced data.
 type dataRisk struct {
 	Data      *model.Data
 	Cause     string

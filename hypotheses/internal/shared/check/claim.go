@@ -2,85 +2,112 @@ package check
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Basis is the evidence on which a claim rests. Claims are weighed in this order.
-type Basis uint8
+// A ClaimSource is the evidence on which a claim rests. Claims are weighed in this order.
+type ClaimSource uint8
 
-// The bases.
+// The sources.
 const (
-	Episodes       Basis = iota // the group's episodes and violations: Raft messages and status outputs
-	LogEnd                      // the conditions that are open at the end of logs without messages
-	LibraryLog                  // openraft's own log
-	Directories                 // data directories without logs
-	UnknownError                // an error that no rule recognises, after the last sign of health
-	FatalLine                   // a log in an unknown format ends with a fatal error
-	Sealed                      // status outputs: members are sealed
-	NoLeaderStatus              // status outputs: members have no leader
-	NeverJoined                 // status outputs: a voter has never started
-	AllLed                      // status outputs: every voter has a leader after the incident
-	Responding                  // status outputs: members respond during the incident
-	SlowMetrics                 // metrics: a disk or a link is slow
-	NormalMetrics               // metrics: what they measure is not slow
-	DataRisk                    // data is lost, diverged or overwritten
-	Forced                      // a member was forced to form a new cluster
-	Reverted                    // members are back on their data directory after a reset
-	Damage                      // a data directory is damaged
-	Unread                      // much of a log was not understood
-	CutLines                    // the lines of a log are truncated
+	Episodes       ClaimSource = iota // the group's episodes and violations: Raft messages and status outputs
+	LogEnd                            // the conditions that are open at the end of logs without messages
+	LibraryLog                        // openraft's own log
+	Directories                       // data directories without logs
+	UnknownError                      // an error that no rule recognises, after the last sign of health
+	FatalLine                         // a log in an unknown format ends with a fatal error
+	Sealed                            // status outputs: members are sealed
+	NoLeaderStatus                    // status outputs: members have no leader
+	NeverJoined                       // status outputs: a voter has never started
+	AllLed                            // status outputs: every voter has a leader after the incident
+	Responding                        // status outputs: members respond during the incident
+	SlowMetrics                       // metrics: a disk or a link is slow
+	NormalMetrics                     // metrics: what they measure is not slow
+	DataRisk                          // data is lost, diverged or overwritten
+	Forced                            // a member was forced to form a new cluster
+	Reverted                          // members are back on their data directory after a reset
+	Damage                            // a data directory is damaged
+	Unread                            // much of a log was not understood
+	CutLines                          // the lines of a log are truncated
 )
 
-// kindOf returns how a cause on this basis is known, where its judge does not say.
-func (b Basis) kindOf(cause string, certainty model.Certainty) model.CauseKind {
-	isMeasured := b == SlowMetrics || b == DataRisk || b == Damage || b == Responding
-
-	switch {
-	case certainty == model.Possible:
-		return model.InferredCause
-	case isMeasured:
-		return model.ProvenCause
-	case b == LibraryLog && !causes.Has(cause, causes.IsInferred): // the library logs the error of each call
-		return model.StatedCause
-	case certainty == model.Likely && causes.Has(cause, causes.FromSymptoms):
-		return model.InferredCause
-	}
-	return model.StatedCause
-}
-
-// A Claim is what one judge states about the end of a group's logs. A claim without a state offers only a cause.
+// A Claim is what one judge states about the end of a group's logs. A claim without a symptom offers only a cause or a limit.
+//
+// A cause without a rule has a sentence, but no name in the catalogue.
 type Claim struct {
-	model.Answer
-	Basis     Basis
-	IsExit    bool // its error has ended a program, and so concerns an author too
-	IsAtStart bool // its lines are those of a node that is starting
+	model.Findings
+	Source    ClaimSource
+	Data      *model.Data // whose data to keep, if the claim is about a risk to it
+	IsExit    bool        // its error has ended a program, and so concerns an author too
+	IsAtStart bool        // its lines are those of a node that is starting
 }
 
-// NewClaim returns the result that claims a about the end of the logs. It is proven and about single
-// nodes unless a says otherwise.
-func NewClaim(basis Basis, a model.Answer) *Result {
-	a.Scope, a.Certainty = cmp.Or(a.Scope, model.NodeScope), cmp.Or(a.Certainty, model.Proven)
-	if a.Cause != nil && a.CauseKind == "" {
-		a.CauseKind = basis.kindOf(*a.Cause, a.Certainty)
-	}
+// State returns the state of the symptom, or "".
+func (c *Claim) State() model.AnswerState { return generic.Deref(c.Symptom).State }
 
-	r := &Result{Claim: &Claim{Answer: a, Basis: basis}, Says: strings.TrimSuffix(cmp.Or(a.Headline, a.Because), ".")}
-	if a.State == model.Impaired {
+// IsFailing reports whether the state is down or impaired.
+func (c *Claim) IsFailing() bool { return c.State() == model.Down || c.State() == model.Impaired }
+
+// IsAllClear reports whether the state is fine or recovered.
+func (c *Claim) IsAllClear() bool { return c.State() == model.Fine || c.State() == model.Recovered }
+
+// CauseName returns the name of the cause, or "".
+func (c *Claim) CauseName() string { return generic.Deref(c.Cause).Rule }
+
+// IsProven reports whether the claim has a proven cause with a name.
+func (c *Claim) IsProven() bool { return c.CauseName() != "" && c.Cause.Certainty == model.Proven }
+
+// CauseNodes returns the nodes of the cause, or else those of the symptom.
+func (c *Claim) CauseNodes() []string {
+	if nodes := generic.Deref(c.Cause).Nodes; len(nodes) > 0 {
+		return nodes
+	}
+	return generic.Deref(c.Symptom).Nodes
+}
+
+// Lines returns the lines of the cause, and then those of the symptom, each once.
+func (c *Claim) Lines() []model.Quote {
+	return AddQuotes([]model.Quote{}, slices.Concat(generic.Deref(c.Cause).Lines, generic.Deref(c.Symptom).Lines)...)
+}
+
+// NewSymptom returns a proven symptom of single nodes.
+func NewSymptom(state model.AnswerState, basis model.Basis, summary string, nodes []string, lines []model.Quote) *model.StateFinding {
+	return &model.StateFinding{Finding: model.Finding{Basis: basis, Nodes: nodes, Summary: summary, Lines: lines},
+		State: state, Scope: model.NodeScope, Certainty: model.Proven}
+}
+
+// NewCause returns a proven cause. summary is empty if the symptom states it.
+func NewCause(name string, basis model.Basis, summary string, nodes []string, lines []model.Quote) *model.CauseFinding {
+	return &model.CauseFinding{Finding: model.Finding{Rule: name, Basis: basis, Nodes: nodes, Summary: summary, Lines: lines},
+		Certainty: model.Proven}
+}
+
+// DescribeCause returns a cause of the catalogue as an episode lists it.
+func DescribeCause(name string, basis model.Basis, certainty model.Certainty, nodes []string, lines []model.Quote) model.Cause {
+	doc, _ := catalogue.Lookup(name)
+	return model.Cause{Name: name, Nodes: append([]string{}, nodes...), Summary: doc.Title, Remedy: doc.Remedy, Evidence: lines,
+		Proven: certainty == model.Proven, Suggested: certainty == model.Possible, Kind: basis.Kind()}
+}
+
+// NewClaim returns the result that claims f about the end of the logs.
+func NewClaim(source ClaimSource, f model.Findings) *Result {
+	symptom, cause := generic.Deref(f.Symptom), generic.Deref(f.Cause)
+	r := &Result{Claim: &Claim{Findings: f, Source: source}, Says: strings.TrimSuffix(cmp.Or(symptom.Summary, cause.Summary), ".")}
+	if symptom.State == model.Impaired {
 		r.State = Impaired
 	}
-	if len(a.Proof) > 0 {
-		r.From = Moment{Time: a.Since, Line: &model.Where{Source: a.Proof[0].Source, Line: a.Proof[0].Line}}
-	}
 
-	if a.Cause != nil {
-		doc, _ := catalogue.Lookup(*a.Cause)
-		r.SetCauses([]model.Cause{{Name: *a.Cause, Nodes: append([]string{}, a.CauseNodes...), Summary: doc.Title, Remedy: doc.Remedy,
-			Evidence: append([]model.Quote{}, a.Proof...), Proven: a.Certainty == model.Proven, Suggested: a.Certainty == model.Possible,
-			Kind: a.CauseKind}})
+	lines := r.Claim.Lines()
+	if len(lines) > 0 {
+		r.From = Moment{Time: symptom.Since, Line: &model.Where{Source: lines[0].Source, Line: lines[0].Line}}
+	}
+	if cause.Rule != "" {
+		r.SetCauses([]model.Cause{DescribeCause(cause.Rule, cause.Basis, cause.Certainty, cause.Nodes, lines)})
 	}
 	return r
 }
@@ -90,7 +117,7 @@ type Endings map[string][]*Result
 
 // FindLogEnd returns the claim of the server logs about a group, or nil.
 func (e Endings) FindLogEnd(group string) *Result {
-	if list := e[group]; len(list) > 0 && list[0].Claim.Basis == LogEnd {
+	if list := e[group]; len(list) > 0 && list[0].Claim.Source == LogEnd {
 		return list[0]
 	}
 	return nil

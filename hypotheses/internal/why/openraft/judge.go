@@ -29,11 +29,21 @@ type Result struct {
 
 // A Fault is the fault with the highest rank at the end of the log.
 type Fault struct {
-	Answer   model.Answer
-	Mistake  string                // see model.Episode
-	Point    *catalogue.Hypothesis // nil if writes go on
+	Impact
+	Cause    *model.CauseFinding
+	Since    *string // RFC 3339; nil if unknown
+	Mistake  string  // see model.Episode
 	IsUnsafe bool
 	Members  model.Members
+}
+
+// An Impact is what a fault does to writes, as far as openraft's log shows. Messages may show more exactly where they stop.
+type Impact struct {
+	State            model.AnswerState
+	Nodes            []string
+	Headline, Detail string
+	Point            *catalogue.Hypothesis // nil unless the writes of the whole cluster fail
+	HasStopped       bool                  // Raft has stopped on Nodes
 }
 
 // Judge returns a result for each of the named groups in which a node logs openraft's lines.
@@ -60,22 +70,31 @@ func Judge(groups []string, processes []*timeline.Speaker, o check.Options) map[
 	return results
 }
 
-// Reassess returns what is left of a claim about unreachable peers: nothing if the errors have stopped, or end with the peer's start.
-// openraft logs each failed call, and at info level no successful one.
-func (r *Result) Reassess(claim model.Answer) model.Answer {
-	c := r.cluster
-	cause := generic.Deref(claim.Cause)
+// Overrule returns the findings that replace a claim about unreachable peers, and false if that stands. openraft logs each failed call,
+// and at info level no successful one.
+func (r *Result) Overrule(claim *check.Claim) (model.Findings, bool) {
+	cause := claim.CauseName()
 	isOfErrors := cause == causes.Unreachable || causes.Has(cause, causes.LooksLikeDown|causes.NodeIsDown|causes.IsInferred)
-	if claim.State != model.Impaired || !isOfErrors {
-		return claim
-	}
-	if cause == causes.ProcessPaused && !c.find(cmp.Or(claim.CauseNodes...)).HasTicks { // at info level, a healthy follower is silent too
-		claim.Cause = nil
-		claim.CauseNodes = nil
-		claim.Because = ""
-		claim.Steps = nil
+	if claim.State() != model.Impaired || !isOfErrors {
+		return model.Findings{}, false
 	}
 
+	if peers := r.cluster.listLapsedPeers(); len(peers) > 0 {
+		says := phrase.Values{Nodes: peers}.Fill("Calls to {node} failed earlier. This log level does not show whether they succeed now.")
+		symptom := check.NewSymptom(model.Open, model.ObservedBasis, says, peers, claim.Lines())
+		symptom.Steps = []model.AnswerStep{{Says: "Run the program with RUST_LOG=openraft=debug, and make a write.", Run: []string{}}}
+		return model.Findings{Symptom: symptom}, true
+	}
+
+	// At info level, a healthy follower is silent too.
+	if cause == causes.ProcessPaused && !r.cluster.find(cmp.Or(claim.Cause.Nodes...)).HasTicks {
+		return model.Findings{Symptom: claim.Symptom, Others: claim.Others, Limits: claim.Limits}, true
+	}
+	return model.Findings{}, false
+}
+
+// listLapsedPeers returns the peers to which calls have failed, if all those errors have stopped or end with the peer's start.
+func (c *cluster) listLapsedPeers() []string {
 	var peers []string
 	for _, n := range c.nodes {
 		for id, link := range n.Links {
@@ -83,20 +102,14 @@ func (r *Result) Reassess(claim model.Answer) model.Answer {
 				continue
 			}
 			if link.Errors.Lasts(n.log.End) && c.find(id).Start.Last.Time <= link.Errors.First.Time {
-				return claim
+				return nil
 			}
 			peers = append(peers, id)
 		}
 	}
 
 	slices.Sort(peers)
-	if len(peers) > 0 {
-		values := phrase.Values{Nodes: slices.Compact(peers)}
-		return model.Answer{State: model.Open, Certainty: model.Proven, Nodes: values.Nodes, Proof: claim.Proof,
-			Headline: values.Fill("Calls to {node} failed earlier. This log level does not show whether they succeed now."),
-			Steps:    []model.AnswerStep{{Says: "Run the program with RUST_LOG=openraft=debug, and make a write.", Run: []string{}}}}
-	}
-	return claim
+	return slices.Compact(peers)
 }
 
 // findFaults returns the faults at the end of the logs, by rank.
@@ -139,32 +152,50 @@ func (c *cluster) report(faults []fault) *Fault {
 		return nil
 	}
 
-	f := &Fault{Answer: c.explain(faults), Mistake: faults[0].name, IsUnsafe: c.isUnsafe(faults[0])}
-	f.Point = c.addImpact(&f.Answer, faults)
-	f.Members = c.table
-	return f
+	top := faults[0]
+	same := generic.Filter(faults, func(f fault) bool { return f.name == top.name })
+	values := phrase.Values{Nodes: listNodes(same, func(fault) bool { return true }), Took: time.Duration(top.took)}
+	nodes, says, lines := c.blame(same, values)
+
+	impact := c.findImpact(faults, values.Nodes)
+	if impact.Headline == "" {
+		impact.Headline, says = says, ""
+	}
+
+	name := top.Cause
+	if top.name == "peer-down" && impact.Point == catalogue.NoQuorum {
+		name = causes.DeadVoters
+	}
+
+	certainty := cmp.Or(top.Certainty, model.Proven)
+	cause := check.NewCause(name, findBasis(name, certainty), says, nodes, lines)
+	cause.Certainty = certainty
+	cause.Steps = []model.AnswerStep{{Says: values.Fill(top.Step.Says) + nameForAdaptor(top), Run: []string{}}}
+	return &Fault{Impact: impact, Cause: cause, Since: phrase.Stamp(top.since), Mistake: top.name, IsUnsafe: c.isUnsafe(top), Members: c.table}
 }
 
-// explain returns the cause, the evidence and the step of the first fault, for all nodes that have it.
-func (c *cluster) explain(faults []fault) model.Answer {
-	top := faults[0]
-	isSame := func(f fault) bool { return f.name == top.name }
-	values := phrase.Values{Nodes: listNodes(faults, isSame), Took: time.Duration(top.took)}
-	a := model.Answer{Nodes: values.Nodes, CauseNodes: values.Nodes, Cause: new(top.Cause), Certainty: top.Certainty,
-		Because: values.Fill(top.Says), Since: phrase.Stamp(top.since),
-		Steps: []model.AnswerStep{{Says: values.Fill(top.Step.Says) + nameForAdaptor(top), Run: []string{}}}}
-	var lines []model.Position
+// findBasis returns how the lines support a cause. The library logs the error of each call, so they state most.
+func findBasis(cause string, certainty model.Certainty) model.Basis {
+	if certainty == model.Possible || certainty == model.Likely && causes.Has(cause, causes.IsInferred) {
+		return model.InferredBasis
+	}
+	return model.ObservedBasis
+}
 
-	for _, f := range generic.Filter(faults, isSame) {
+// blame returns the nodes, the sentence and the lines of the cause of some faults with one name. values fill their sentence.
+func (c *cluster) blame(same []fault, values phrase.Values) (nodes []string, says string, proof []model.Quote) {
+	nodes, says = values.Nodes, values.Fill(same[0].Says)
+	var lines []model.Position
+	for _, f := range same {
 		lines = append(lines, f.proof...)
 	}
 
-	if top.name == "log-reverted" { // the leader panics, and does not name the follower
-		a.CauseNodes = nil
+	if same[0].name == "log-reverted" { // the leader panics, and does not name the follower
+		nodes = nil
 		for _, n := range c.nodes {
 			if start := n.Start.First; n.Starts > 1 && start.Has(model.HasLast) && start.Last == 0 {
-				a.CauseNodes, lines = append(a.CauseNodes, n.ID), append(lines, start.Pos)
-				a.Because = phrase.Values{Nodes: a.CauseNodes}.Fill("{Node} restarted without the entries that {it|they} had acknowledged.")
+				nodes, lines = append(nodes, n.ID), append(lines, start.Pos)
+				says = phrase.Values{Nodes: nodes}.Fill("{Node} restarted without the entries that {it|they} had acknowledged.")
 			}
 		}
 	}
@@ -175,13 +206,13 @@ func (c *cluster) explain(faults []fault) model.Answer {
 		if c.Text != nil {
 			q.Text = c.Text(at)
 		}
-		a.Proof = append(a.Proof, q)
+		proof = append(proof, q)
 	}
-	return a
+	return nodes, says, proof
 }
 
-// addImpact sets the state and the headline of a, and returns the failure point if the cluster's writes fail.
-func (c *cluster) addImpact(a *model.Answer, faults []fault) (point *catalogue.Hypothesis) {
+// findImpact returns the impact of the faults. nodes have the first one. The headline is empty if the cause says all that is known.
+func (c *cluster) findImpact(faults []fault, nodes []string) Impact {
 	top := faults[0]
 	leader := c.find(c.leader)
 	lost := listNodes(faults, func(f fault) bool {
@@ -193,49 +224,36 @@ func (c *cluster) addImpact(a *model.Answer, faults []fault) (point *catalogue.H
 	isCutOff := top.Layer == "link" && top.caller != c.leader && top.Cause == causes.Unreachable &&
 		(len(c.nodes) == 1 || c.table.StatusOf(c.leader) == model.MemberRunning)
 	isStuck := c.isWaiting(leader, &leader.Commit)
-	a.State = model.Impaired
 
+	x := Impact{State: model.Down, Nodes: nodes, HasStopped: top.stopsRaft()}
 	switch {
-	case top.name == "apply-waits" && slices.Contains(a.Nodes, c.leader):
-		point = catalogue.ApplyStalled
-		a.Headline = "Writes get no reply."
-	case top.Cause == causes.EmptyVoters && (c.voters == nil || c.lacksQuorum(a.Nodes)):
-		point = catalogue.NoLeader
-		a.Headline = "The cluster has no leader."
+	case top.name == "apply-waits" && slices.Contains(nodes, c.leader):
+		x.Point, x.Headline = catalogue.ApplyStalled, "Writes get no reply."
+	case top.Cause == causes.EmptyVoters && (c.voters == nil || c.lacksQuorum(nodes)):
+		x.Point, x.Headline = catalogue.NoLeader, "The cluster has no leader."
 	case c.lacksQuorum(lost) && isCutOff:
-		a.State = model.Down
-		a.Headline = phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
+		x.Headline = phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
 	case c.lacksQuorum(lost):
 		voters := generic.Filter(lost, func(id string) bool { return slices.Contains(c.voters, id) })
-		point = catalogue.NoQuorum
-		a.Headline = fmt.Sprintf("No quorum: %d of %d voters cannot acknowledge writes.", len(voters), len(c.voters))
-		if top.name == "peer-down" {
-			a.Cause = new(causes.DeadVoters)
-		}
+		x.Point = catalogue.NoQuorum
+		x.Headline = fmt.Sprintf("No quorum: %d of %d voters cannot acknowledge writes.", len(voters), len(c.voters))
 	case isStuck, slices.Contains(lost, c.leader) && top.Layer != "link":
-		a.State = model.Down
-		a.Headline = "Writes to leader " + c.leader + " do not complete."
+		x.Headline = "Writes to leader " + c.leader + " do not complete."
 	case top.Layer == "link":
-		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Replication to {node} fails.")
-	case !top.stopsRaft():
-		a.Headline, a.Because = a.Because, ""
+		x.State, x.Headline = model.Impaired, phrase.Values{Nodes: nodes}.Fill("Replication to {node} fails.")
+	default:
+		x.State = model.Impaired
 	}
 
-	if top.stopsRaft() {
-		a.Nodes = listNodes(faults, fault.stopsRaft)
-		a.State = model.Down
-		a.Claim = &model.Claim{Kind: model.ClaimDown, Nodes: a.Nodes}
-		a.Headline = phrase.Values{Nodes: a.Nodes}.Fill("Raft has stopped on {node}.")
+	if x.HasStopped {
+		x.State, x.Nodes = model.Down, listNodes(faults, fault.stopsRaft)
+		x.Headline = phrase.Values{Nodes: x.Nodes}.Fill("Raft has stopped on {node}.")
 	}
 
-	if point != nil {
-		a.State, a.Scope = model.Down, model.ClusterScope
-	}
-
-	if top.stopsRaft() && len(a.Nodes) == 0 && len(c.nodes) > 1 {
-		a.Detail = "The error names no node. One log per node would show which have stopped."
+	if x.HasStopped && len(x.Nodes) == 0 && len(c.nodes) > 1 {
+		x.Detail = "The error names no node. One log per node would show which have stopped."
 	} else if isStuck {
-		a.Detail = fmt.Sprintf("Leader %s has applied index %d of %d.", c.leader, leader.Metrics.Applied, leader.Metrics.Last)
+		x.Detail = fmt.Sprintf("Leader %s has applied index %d of %d.", c.leader, leader.Metrics.Applied, leader.Metrics.Last)
 	}
-	return point
+	return x
 }

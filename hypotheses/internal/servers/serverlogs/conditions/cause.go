@@ -12,83 +12,88 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// setCause gives an answer the cause, the sentences, the step and the proof of a condition.
-func (v *view) setCause(a *model.Answer, c *condition) {
-	v.setMeaning(a, c.findMeaning(), v.valuesOf(c))
-	v.source = c
-	v.followLine(a, c, c.best)
-	if c.best.What() == model.Hint && causes.Has(generic.Deref(a.Cause), causes.RemedyMovesData) {
-		a.Certainty = model.Possible // the line was only parsed heuristically
-	}
-	if c.detail != "" {
-		a.Because += " " + c.detail
-	}
-
-	v.suspects = nil
-	for _, p := range append(slices.Clip(c.parts), c) {
-		if p.peer != nil {
-			v.suspects = append(v.suspects, p.peer)
-		}
-	}
-
-	if v.isOutvoted(c) {
-		v.suspects, a.Unknown = []*history.Member{c.node}, []string{}
-	} else if len(v.suspects) == 0 && !v.blamePeers(a, c) && c.isAboutSelf() {
-		v.suspects = v.listAlike(c)
-		if others := v.suspects[1:]; len(others) > 0 && !c.isCollective() && strings.Contains(strings.ToLower(c.Says), "{node}") {
-			a.Because += " " + values{nodes: v.nameNodes(others)}.fill(v.States["same-elsewhere"])
-			if step := c.findMeaning().Step.Says; c.isStated() && strings.Contains(step, "{node}") {
-				a.Steps[0].Says, a.Steps[0].On = values{nodes: v.nameNodes(v.suspects)}.fill(step), nil
-			}
-		}
-	}
-
-	v.addProof(a, c.best)
-	for _, p := range c.parts {
-		v.addProof(a, p.best)
-	}
+// A candidate is one explanation of a symptom. One without a name is no cause of the catalogue, and only has what its lines suggest.
+type candidate struct {
+	name      string
+	certainty model.Certainty
+	says      string   // empty if the headline says it
+	possible  []string // see model.CauseFinding
+	suspects  []*history.Member
+	source    *condition // nil if it comes from a pattern or the member table
+	lines     []line
+	steps     []model.AnswerStep
+	limits    []string
 }
 
-// setMeaning gives an answer a cause with its sentence, its first step and what stays unknown.
-func (v *view) setMeaning(a *model.Answer, m systems.Meaning, x values) {
-	a.Cause, a.Because, a.Unknown, v.source = nil, x.fill(m.Says), []string{}, nil
+// newCandidate returns the explanation with that meaning. x fills its sentences.
+func (v *view) newCandidate(m systems.Meaning, x values, suspects []*history.Member, lines []line) candidate {
+	c := candidate{name: m.Cause, certainty: model.Proven, says: x.fill(m.Says), suspects: suspects, lines: lines, steps: v.listSteps(m, x)}
 	if m.Cause != "" {
-		a.Cause, a.Certainty = &m.Cause, cmp.Or(m.Certainty, model.Likely)
+		c.certainty = cmp.Or(m.Certainty, model.Likely)
 	}
 	if m.Unknown != "" {
-		a.Unknown = append(a.Unknown, "These logs do not show "+x.fill(strings.ToLower(m.Unknown[:1])+m.Unknown[1:]))
+		c.limits = []string{"These logs do not show " + x.fill(strings.ToLower(m.Unknown[:1])+m.Unknown[1:])}
 	}
-
-	step := m.Step
-	a.Steps = []model.AnswerStep{}
-	if step.Says == "" && (m.Certainty == model.Proven || v.Options.System.IsLibrary()) {
-		return // the system's remedy comes first, or the lines that the program should log
-	} else if step.Says == "" {
-		step = v.Step
-	}
-
-	if slices.Equal(x.nodes, []string{someNode}) {
-		x.nodes = []string{everyNode}
-	}
-
-	a.Steps = []model.AnswerStep{{Says: x.fill(causes.Fill(step.Says, v.Options.System)), Run: x.fillCommands(step.Run)}}
-	if len(x.nodes) == 1 && x.nodes[0] != thisNode && x.nodes[0] != everyNode && len(a.Steps[0].Run) > 0 && !x.isFromPeers {
-		a.Steps[0].On = &x.nodes[0]
-	}
+	return c
 }
 
-// setCauseNodes names the suspects in an answer that has a cause.
-func (v *view) setCauseNodes(a *model.Answer) {
-	if a.Cause == nil {
-		return
+// blame returns a condition as the explanation.
+func (v *view) blame(c *condition) candidate {
+	m, facts := c.findMeaning(), []*history.Fact{c.best}
+	for _, p := range c.parts {
+		facts = append(facts, p.best)
 	}
 
-	for _, m := range v.suspects {
-		if m != v.Interleaved && !slices.Contains(a.CauseNodes, m.Name) {
-			a.CauseNodes = append(a.CauseNodes, m.Name)
+	x := v.newCandidate(m, v.valuesOf(c), nil, v.quote(facts...))
+	x.source = c
+	if advice := v.adviseOn(c, c.best); advice != nil {
+		x.steps = advice
+	}
+	if c.best.What() == model.Hint && causes.Has(m.Cause, causes.RemedyMovesData) {
+		x.certainty = model.Possible // the line was only parsed heuristically
+	}
+	if c.detail != "" {
+		x.says += " " + c.detail
+	}
+
+	// A node that still logs is not the one that is down. If no line names a peer, the condition has only its own cause.
+	x.suspects = c.listPeers()
+	isOfPeers := func() bool { return causes.Has(x.name, causes.NodeIsDown) && c.Effect != stopped }
+	if v.isOutvoted(c) {
+		x.suspects, x.limits = []*history.Member{c.node}, nil
+	} else if len(x.suspects) == 0 && isOfPeers() {
+		x.suspects = v.listMissedPeers(c)
+		if len(x.suspects) == 0 {
+			x.name = cmp.Or(c.Cause, x.name)
 		}
 	}
+	if len(x.suspects) > 0 || isOfPeers() || !c.isAboutSelf() {
+		return x
+	}
+
+	// The fault is in the node itself, and others may have it too.
+	x.suspects = v.listAlike(c)
+	if others := x.suspects[1:]; len(others) > 0 && !c.isCollective() && strings.Contains(strings.ToLower(c.Says), "{node}") {
+		x.says += " " + v.say("same-elsewhere", others...).says
+		if c.isStated() && strings.Contains(m.Step.Says, "{node}") {
+			x.steps[0].Says, x.steps[0].On = values{nodes: v.nameNodes(x.suspects)}.fill(m.Step.Says), nil
+		}
+	}
+	return x
 }
+
+// listPeers returns the known peers of a condition and of its parts.
+func (c *condition) listPeers() (peers []*history.Member) {
+	for _, p := range append(slices.Clip(c.parts), c) {
+		if p.peer != nil {
+			peers = append(peers, p.peer)
+		}
+	}
+	return peers
+}
+
+// sayReason returns the sentence of the error in a condition's line, or "".
+func (v *view) sayReason(c *condition) string { return v.valuesOf(c).fill(c.reasonText()) }
 
 // listAlike returns the node of a condition, followed by the other nodes that have the same local fault.
 func (v *view) listAlike(c *condition) []*history.Member {
@@ -101,28 +106,19 @@ func (v *view) listAlike(c *condition) []*history.Member {
 	})...)
 }
 
-// blamePeers attributes a node-down cause to the peers that the condition's node cannot reach, since that node is itself
-// still logging. If no line names a peer, it falls back to the condition's own cause. It reports whether it leaves a
-// node-down cause that is about peers.
-func (v *view) blamePeers(a *model.Answer, c *condition) bool {
-	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || c.Effect == stopped {
-		return false
-	}
-
+// listMissedPeers returns the peers that the node of a condition cannot reach, or else the one that its line is about.
+func (v *view) listMissedPeers(c *condition) (peers []*history.Member) {
 	for _, o := range v.open {
 		missesPeer := o.node == c.node && o.missesKnownPeer()
-		if missesPeer && !slices.Contains(v.suspects, o.peer) {
-			v.suspects = append(v.suspects, o.peer)
+		if missesPeer && !slices.Contains(peers, o.peer) {
+			peers = append(peers, o.peer)
 		}
 	}
 
-	if peer := c.best.About; len(v.suspects) == 0 && peer != nil && peer != c.node {
-		v.suspects = append(v.suspects, peer)
+	if peer := c.best.About; len(peers) == 0 && peer != nil && peer != c.node {
+		return []*history.Member{peer}
 	}
-	if len(v.suspects) == 0 && c.Cause != "" {
-		a.Cause = new(c.Cause)
-	}
-	return causes.Has(*a.Cause, causes.NodeIsDown)
+	return peers
 }
 
 // isOutvoted reports whether a majority of the voters is in another cluster than the node of a condition.
@@ -141,78 +137,43 @@ func (v *view) isOutvoted(c *condition) bool {
 	return c.is("other-cluster") && len(others) >= max(v.Quorum(v.group), 2)
 }
 
-// excuseRunningNodes withdraws a node-down cause from the suspects that later lines show running.
-func (v *view) excuseRunningNodes(a *model.Answer) {
-	running := generic.Filter(v.suspects, v.Table.IsRunning)
-	if !causes.Has(generic.Deref(a.Cause), causes.NodeIsDown) || len(running) == 0 {
-		return
-	}
+// chooseCause returns the cause that an ending offers, or a weaker one if the rest of the logs does not bear that out.
+func (v *view) chooseCause(e ending) candidate {
+	c := e.offered
+	down := generic.Filter(c.suspects, func(m *history.Member) bool { return !v.Table.IsRunning(m) })
+	blamesRunningNodes := causes.Has(c.name, causes.NodeIsDown) && len(down) < len(c.suspects)
 
-	if down := generic.Filter(v.suspects, func(m *history.Member) bool { return !slices.Contains(running, m) }); len(down) > 0 {
-		v.suspects = down
-		for _, f := range v.quoted {
-			if history.IsLink[f.Sign] && slices.Contains(running, f.About) && len(a.Proof) > 1 {
-				a.Proof = slices.DeleteFunc(a.Proof, func(q model.Quote) bool { return q.Position() == f.Pos })
-			}
-		}
-		m := meaningOf(causes.NodeDown)
-		m.Certainty = lower(a.Certainty, model.Likely)
-		v.setMeaning(a, m, values{nodes: v.nameNodes(down)})
-		return
+	switch {
+	case e.symptom.isPast: // the present says nothing about it
+		return c
+	case blamesRunningNodes && len(down) == 0:
+		return v.blameReturned(c)
+	case blamesRunningNodes:
+		return v.blameOnly(down, c)
+	case v.mayBeOwnCode(c, e.symptom.since):
+		return v.describeSilence(c)
 	}
-	v.setMeaning(a, v.Returned, values{nodes: v.nameNodes(running)})
+	return c
 }
 
-// addSecondFault mentions the highest-ranked open condition that is independent of the root cause, if it is certain or
-// identifies another missing peer.
-func (v *view) addSecondFault(a *model.Answer, worst, root *condition) {
-	cause := generic.Deref(a.Cause)
-	rootNamesPeers := len(root.parts) > 0 || root.CostsVote
-	others := generic.Filter(v.open, func(c *condition) bool {
-		isSameCause := c.Cause == cause || c.isStated() && c.reason.Cause == cause
-		isIndependent := c.name != root.name && !isSameCause && v.isRoot(c)
-		if !isIndependent || c.Effect == stopped || c.isGuessed {
-			return false
-		}
-		if c.CostsVote && c.peerName != "" && c.peerName != worst.peerName && c.node == root.node && !rootNamesPeers {
-			return true
-		}
-		isProven := c.Certainty == model.Proven && c.Effect != noEffect && v.holds(c)
-		return isProven || c.isStated() || v.isSecondLinkFault(c, root)
+// blameReturned returns the explanation for the suspects of an exit that later lines show running.
+func (v *view) blameReturned(exit candidate) candidate {
+	return v.newCandidate(v.Returned, values{nodes: v.nameNodes(exit.suspects)}, exit.suspects, exit.lines)
+}
+
+// blameOnly returns the explanation that only some suspects of an exit are down, without the lines about the others.
+func (v *view) blameOnly(down []*history.Member, exit candidate) candidate {
+	lines := generic.Filter(exit.lines, func(l line) bool {
+		isOfLink := l.fact != nil && history.IsLink[l.fact.Sign]
+		return !isOfLink || slices.Contains(down, l.fact.About) || !slices.Contains(exit.suspects, l.fact.About)
 	})
-
-	if len(others) > 0 {
-		c := slices.MaxFunc(others, compareRanks)
-		a.Also = append(a.Also, v.valuesOf(c).fill(c.Says+" "+c.reasonText()))
-	} else if !worst.is("quota") && slices.ContainsFunc(v.open, v.isQuotaUnsettled) {
-		a.Also = append(a.Also, v.States["quota-unsettled"])
-	}
-}
-
-// isSecondLinkFault reports whether c is a failed link between two nodes, neither of which has the local fault root.
-func (v *view) isSecondLinkFault(c, root *condition) bool {
-	if !root.isLocal() || !c.missesKnownPeer() || c.reason == nil {
-		return false
-	}
-	return v.holds(c) && !slices.Contains(v.suspects, c.node) && !slices.Contains(v.suspects, c.peer)
-}
-
-// dropLoneQuorumLoss removes a lost quorum as the cause if the only voter is a quorum by itself. It waits for its own
-// election timeout after each start.
-func (v *view) dropLoneQuorumLoss(a *model.Answer) {
-	if !v.isPast || generic.Deref(a.Cause) != causes.QuorumLost {
-		return
+	if len(lines) == 0 {
+		lines = exit.lines
 	}
 
-	_, size := v.Voters(v.group)
-	winsAlone := func(f *history.Fact) bool { return f.View == history.Leads && f.Has(model.HasCount) && f.Count == 1 }
-	hasLeftPeers := slices.ContainsFunc(v.Facts, func(f *history.Fact) bool {
-		return history.IsLinkError(f) || f.IsForcedStart() || f.IsForcedShrink()
-	})
-	isAlone := size == 1 && v.HasVoterList(v.group) || slices.ContainsFunc(v.Facts, winsAlone)
-	if isAlone && !hasLeftPeers {
-		a.Cause, v.suspects = nil, nil
-	}
+	m := meaningOf(causes.NodeDown)
+	m.Certainty = lower(exit.certainty, model.Likely)
+	return v.newCandidate(m, values{nodes: v.nameNodes(down)}, down, lines)
 }
 
 // lower returns the lesser of two certainties.

@@ -220,12 +220,13 @@ func withWriter(f *history.Fact, m *history.Member) *history.Fact {
 	return &own
 }
 
-// askWhoStopped adds the system's step for a stop loop to a fault-free answer, if the member's last run was short.
-func (v *view) askWhoStopped(a *model.Answer, m *history.Member) {
+// askWhoStopped returns the system's step for a stop loop, if the last run of a member that has shut down cleanly was short.
+func (v *view) askWhoStopped(m *history.Member) []model.AnswerStep {
 	row := v.findOwnRow(unexplainedStops)
-	if row != nil && row.Step.Says != "" && v.HasStamps && len(v.listShortRuns(m)) > 0 {
-		x := values{nodes: v.nameNodes([]*history.Member{m})}
-		says := v.States["stopped-early"] + " " + row.Step.Says
-		a.Steps = []model.AnswerStep{{Says: x.fill(says), Run: x.fillCommands(row.Step.Run)}}
+	if row == nil || row.Step.Says == "" || !v.HasStamps || len(v.listShortRuns(m)) == 0 {
+		return nil
 	}
+
+	x := values{nodes: v.nameNodes([]*history.Member{m})}
+	return []model.AnswerStep{{Says: x.fill(v.States["stopped-early"] + " " + row.Step.Says), Run: x.fillCommands(row.Step.Run)}}
 }

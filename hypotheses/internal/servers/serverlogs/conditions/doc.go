@@ -11,16 +11,17 @@
 //	open.go      which conditions are open, and which hold; package members says whether a leader, a peer or a process is back
 //	derived.go   conditions that only several lines show (derived_*.go)
 //	root.go      which condition explains the others
-//	answer_*.go  the answer for each way in which logs can end (sentences.yaml)
-//	cause.go     its cause and the nodes to blame; proof.go quotes the evidence
-//	unavailable.go  the cause from the table of the present (package members), where no line states one
-//	unstarted.go  the cause if a voter runs, but has not joined
+//	ending_*.go  for each way in which logs can end, the symptom (symptom.go, sentences.yaml) and the cause that it offers
+//	cause.go     the candidates for the cause, and the choice among them
+//	unavailable.go  the candidate from the table of the present (package members), where no line states one
+//	unstarted.go  the candidate if a voter runs, but has not joined
 //	prefer.go    when a cause from package patterns takes precedence
-//	step.go      the step that a quoted line calls for
 //	sideeffect.go  what looks like a cause, and may be an effect
-//	kind.go      whether the cause is stated, proven or inferred
+//	basis.go     whether the cause is observed, proven or inferred
 //	untested.go  what may be said about a system that has not been run
-//	result.go    the result that carries the answer
+//	proof.go     the lines of the symptom and of the cause; step.go has their steps
+//	others.go    the problems that the cause does not explain
+//	findings.go  makes the findings from these decisions; result.go adds their effect on writes
 //
 // explain.go applies the same tables to a single line. docs/FORMATS.md is their reference.
 //

@@ -28,26 +28,19 @@ type Finding struct {
 // A view holds the conditions of one group at the end of the logs.
 type view struct {
 	*Judge
-	group             string
-	finding           *Finding // may be nil
-	open, past        []*condition
-	openBy, openAbout map[*history.Member][]*condition // the open ones by their node, and by their peer
-	repaired          []*condition                     // see listRepairedFaults; nil until it is needed
-	leader            *history.Member                  // the last known leader
-	present           *members.Present
-	absences          []absence
-	dead              []*history.Member // the absent voters, if they leave no quorum
+	group              string
+	finding            *Finding // may be nil
+	open, past         []*condition
+	openBy, openAbout  map[*history.Member][]*condition // the open ones by their node, and by their peer
+	repaired           []*condition                     // see listRepairedFaults; nil until it is needed
+	leader             *history.Member                  // the last known leader
+	present            *members.Present
+	absences           []absence
+	dead               []*history.Member // the absent voters, if they leave no quorum
+	holding, suspected []*condition      // the open ones that establish a fault, and those that only suggest one
+	isLed              bool              // see hasLeader
 
-	// The remaining fields describe the answer, and are set while it is built.
-	isPast         bool        // its incident has ended
-	isAtStart      bool        // its incident is within the startup of the node's only run
-	isTooSoon      bool        // its incident ended just before the logs do
-	isInconclusive bool        // a leader is known, but that does not show a healthy cluster
-	since          model.Stamp // when its incident began
-	preference     string      // the Preference that chose its cause
-	source         *condition  // the condition that gives its cause; nil if a pattern or the member table does
-	quoted         []*history.Fact
-	suspects       []*history.Member // the nodes that have its cause
+	preference string // the Preference that was applied, if a pattern competed with a condition
 }
 
 // Summarize returns the name of the worst open condition in a group's own lines, or "". Groups with the same summary end in
@@ -62,8 +55,9 @@ func (j *Judge) Summarize(group string) string {
 	return ""
 }
 
-// Judge decides how the logs of a group end. finding may be nil.
-func (j *Judge) Judge(group string, finding *Finding) *End {
+// Judge decides how the logs of a group end. g supplies the names of its nodes, and finding may be nil.
+func (j *Judge) Judge(g *model.Group, finding *Finding) *End {
+	group := g.Group
 	v := &view{Judge: j, group: group, finding: finding, present: j.Table.Present(group)}
 	v.absences = v.listAbsences()
 	v.dead = j.Table.ListDeadVoters(group)
@@ -88,58 +82,34 @@ func (j *Judge) Judge(group string, finding *Finding) *End {
 	v.addStopLoops()
 	doubted := v.dropDelayedProbes()
 
-	var a *model.Answer
-	end := &End{HasLeader: v.hasLeader()}
-	var skew *condition // Raft does not depend on clocks, so an outage takes precedence
-	counted := generic.Filter(v.open, func(c *condition) bool {
-		if c.is("clocks-differ") && finding != nil && finding.HadOutage {
-			skew = c
-			return false
-		}
-		return c.Effect != noEffect && v.holds(c)
-	})
-	suspected := generic.Filter(v.open, v.isSuspected)
-	switch worst := v.findBlocking(counted); {
+	// Raft does not depend on clocks, so an outage takes precedence.
+	isAside := func(c *condition) bool { return c.is("clocks-differ") && finding != nil && finding.HadOutage }
+	v.holding = generic.Filter(v.open, func(c *condition) bool { return !isAside(c) && c.Effect != noEffect && v.holds(c) })
+	v.suspected = generic.Filter(v.open, v.isSuspected)
+	v.isLed = v.hasLeader()
+
+	return v.conclude(g, v.findEnding(), v.describeClocks(generic.Filter(v.open, isAside), doubted))
+}
+
+// An ending is how the logs of a group end.
+type ending struct {
+	symptom symptom
+	offered candidate       // the cause that its lines suggest; see chooseCause
+	others  []model.Finding // problems that this cause does not explain
+	first   *history.Fact   // the first line of a problem that lasts to the end; nil if none does
+}
+
+// findEnding returns the worst way in which the logs end.
+func (v *view) findEnding() ending {
+	switch worst := v.findBlocking(v.holding); {
 	case len(v.dead) > 0:
-		a, end.First = v.answerVotersDown(v.dead), v.findEnd(v.dead[0])
+		return v.endWithoutQuorum()
 	case worst != nil:
-		a, end.First = v.answerFault(worst, counted, end.HasLeader), worst.first
-		if root := v.findRoot(worst, v.open); root.first.At < worst.first.At {
-			end.First = root.first
-		}
-	case len(suspected) > 0:
-		worst = findWorst(suspected)
-		a, end.First = v.answerSuspected(worst), worst.first
-	default:
-		a, end.First = v.answerQuiet(end.HasLeader)
+		return v.endInFault(worst)
+	case len(v.suspected) > 0:
+		return v.endInSuspicion(findWorst(v.suspected))
 	}
-	v.dropLoneQuorumLoss(a)
-	end.IsPast = v.isPast
-	if end.IsPast {
-		a.Because = ""
-	} else {
-		v.excuseRunningNodes(a)
-	}
-	v.limitUntested(a)
-	v.doubtNetwork(a)
-	v.followBacktracking(a)
-	v.followSizeLimit(a)
-	if skew != nil && len(a.Also) == 0 {
-		a.Also = append(a.Also, v.valuesOf(skew).fill(skew.Says))
-	} else if doubted != nil && len(a.Also) == 0 {
-		a.Also = append(a.Also, v.valuesOf(doubted).fill(v.States["clocks-or-delay"]))
-	}
-	v.setCauseNodes(a)
-	v.quoteWarnings(a)
-	v.removeWitnesses(a)
-	v.conclude(end, a, counted, suspected)
-	v.doubtAllClear(end)
-
-	end.Claim.CauseKind = v.findKind(&end.Claim.Answer)
-
-	// This changes only the answer. The episode keeps its cause, for the full report.
-	v.withholdInference(&end.Claim.Answer)
-	return end
+	return v.endQuietly()
 }
 
 // findBlocking returns the worst of the conditions. An alarm that rejects the writes of the whole cluster

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -14,10 +13,10 @@ type contest struct {
 	*view
 	root        *condition
 	pattern     *Finding
-	answer      *model.Answer // with the cause of root
-	isOpen      bool          // root lasts to the end
-	isSingleLog bool          // only one node has a log
-	isNetwork   bool          // the pattern blames the network, which only the logs of both ends show
+	own         candidate // the cause of root
+	isOpen      bool      // root lasts to the end
+	isSingleLog bool      // only one node has a log
+	isNetwork   bool      // the pattern blames the network, which only the logs of both ends show
 }
 
 // A Preference is one reason to take the cause of the condition, or that of the pattern.
@@ -71,7 +70,7 @@ var Preferences = []Preference{
 	}},
 	{"the pattern compares several logs", true, func(c *contest) bool { return !c.isSingleLog }},
 	{"the pattern is a guess, or adds nothing", false, func(c *contest) bool {
-		return c.answer.Cause != nil && (c.pattern.Certainty == model.Possible || *c.answer.Cause == c.pattern.Cause)
+		return c.own.name != "" && (c.pattern.Certainty == model.Possible || c.own.name == c.pattern.Cause)
 	}},
 	{"the peers respond to heartbeats, and only their appends wait", true, func(c *contest) bool {
 		return c.pattern.Cause == causes.SlowDisk && c.root.waitsFor(c.pattern.Nodes)
@@ -79,36 +78,35 @@ var Preferences = []Preference{
 	{"the condition is only a symptom or a guess", true, func(c *contest) bool {
 		isElection := c.root.Layer == "election" && !c.root.is("outsider-campaigns") && c.root.name != "votes-split"
 		isSymptom := c.root.is("slow-requests") && c.pattern.Certainty != model.Possible
-		isWeak := isSymptom || c.answer.Certainty == model.Possible
+		isWeak := isSymptom || c.own.certainty == model.Possible
 		return isElection || isWeak && !c.isNetwork
 	}},
 	{"one log shows no more than its conditions", false, func(*contest) bool { return true }},
 }
 
-// preferFinding replaces the cause of root with that of the pattern if Preferences favour it, and reports whether it did.
-// root may be nil.
-func (v *view) preferFinding(a *model.Answer, root *condition) bool {
+// preferPattern returns the cause of the pattern, if Preferences favour it over own, which is that of root. root may be nil.
+func (v *view) preferPattern(root *condition, own candidate) (candidate, bool) {
 	f := v.finding
 	if f == nil {
-		return false
+		return candidate{}, false
 	}
 
 	row, needsBothEnds := meaningOf(f.Cause), causes.Has(f.Cause, causes.NeedsBothEnds)
 	if row.Step.Says == "" {
-		return false
+		return candidate{}, false
 	}
 
 	isSingleLog := v.countLogs() == 1
 	if root != nil && v.isUntestedGuess(f, root) {
-		return false
+		return candidate{}, false
 	}
 
 	if root != nil {
-		c := &contest{v, root, f, a, slices.Contains(v.open, root), isSingleLog, needsBothEnds}
+		c := &contest{v, root, f, own, slices.Contains(v.open, root), isSingleLog, needsBothEnds}
 		p := Preferences[slices.IndexFunc(Preferences, func(p Preference) bool { return p.applies(c) })]
 		v.preference = p.Name
 		if !p.takesPattern {
-			return false
+			return candidate{}, false
 		}
 	}
 
@@ -129,13 +127,8 @@ func (v *view) preferFinding(a *model.Answer, root *condition) bool {
 		x.addresses = []string{findAddress(f.Nodes[0], nil)}
 	}
 
-	v.suspects = f.Nodes
-	proof := a.Proof
-	a.Proof = nil
-	v.setMeaning(a, row, x)
-	v.addProof(a, f.Lines[:min(len(f.Lines), 2)]...)
-	a.Proof = check.AddQuotes(a.Proof, proof[:min(len(proof), 1)]...)
-	return true
+	lines := addLines(v.quote(f.Lines[:min(len(f.Lines), 2)]...), own.lines[:min(len(own.lines), 1)]...)
+	return v.newCandidate(row, x, f.Nodes, lines), true
 }
 
 // waitsFor reports whether one of the nodes is among the peers that a combined condition misses.

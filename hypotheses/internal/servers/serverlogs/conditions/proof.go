@@ -6,52 +6,128 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
 
+// maxProofs is how many lines a symptom and its cause quote together.
 const maxProofs = 4
 
-// addProof quotes lines, skipping those equivalent to one that is already quoted.
-func (v *view) addProof(a *model.Answer, lines ...*history.Fact) {
-	for _, f := range lines {
-		note := ""
-		if peer := f.PeerName(); peer != "" && history.IsLink[f.Sign] {
-			note = "about " + peer
-			if f.IsUnfinishedProbe {
-				note = "an old error; the next probe of " + peer + " has no response"
-			}
-		}
-
-		isAlike := slices.ContainsFunc(v.quoted, func(o *history.Fact) bool {
-			isRepeat := o.By == f.By && statementOf(o) == statementOf(f) && o.Trouble == f.Trouble
-			return isRepeat && slices.ContainsFunc(a.Proof, func(q model.Quote) bool { return q.Position() == o.Pos })
-		})
-
-		if len(a.Proof) < maxProofs && !isAlike {
-			v.quoted = append(v.quoted, f)
-			q := v.Quote(f, note)
-			isReasonCutOff := strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, f.Text)
-			if isReasonCutOff && (v.reasons[f.Trouble.String()] != nil || note == "") {
-				q.Says = phrase.Shorten(f.Text)
-			}
-			a.Proof = check.AddQuotes(a.Proof, slices.Concat([]model.Quote{q}, v.quoteException(f, q), v.quoteErrorChain(f))...)
-		}
-	}
+// A line is a quote, with the fact that it shows. That is nil if it only continues the line before it, or is quoted for its note.
+type line struct {
+	model.Quote
+	fact *history.Fact
 }
 
-// addLastErrors quotes the first of the unexplained errors that immediately precede a crash. A signal or a nil dereference
+func listQuotes(lines []line) []model.Quote {
+	quotes := []model.Quote{}
+	for _, l := range lines {
+		quotes = append(quotes, l.Quote)
+	}
+	return quotes
+}
+
+// addLines returns the lines of both lists, each once.
+func addLines(lines []line, more ...line) []line {
+	all := slices.Clone(lines)
+	for _, l := range more {
+		if !slices.ContainsFunc(all, func(o line) bool { return o.Position() == l.Position() }) {
+			all = append(all, l)
+		}
+	}
+	return all
+}
+
+// quote returns the lines of the first facts, skipping those that are equivalent to an earlier one.
+func (v *view) quote(facts ...*history.Fact) []line {
+	return v.quoteBeside(nil, maxProofs, facts...)
+}
+
+// quoteBeside is quote for a finding that is shown with other lines. It takes an equivalent one of those where it can, and adds
+// lines only until all are as many as most.
+func (v *view) quoteBeside(shown []line, most int, facts ...*history.Fact) (own []line) {
+	for _, f := range facts {
+		all := addLines(shown, own...)
+		i := slices.IndexFunc(all, func(l line) bool {
+			return l.fact != nil && l.fact.By == f.By && statementOf(l.fact) == statementOf(f) && l.fact.Trouble == f.Trouble
+		})
+
+		if i >= 0 {
+			own = addLines(own, all[i])
+		} else if len(all) < most {
+			own = addLines(own, v.quoteFact(f)...)
+		}
+	}
+	return own
+}
+
+// quoteFact returns the line of a fact, and those below it that hold its reason.
+func (v *view) quoteFact(f *history.Fact) []line {
+	note := ""
+	if peer := f.PeerName(); peer != "" && history.IsLink[f.Sign] {
+		note = "about " + peer
+		if f.IsUnfinishedProbe {
+			note = "an old error; the next probe of " + peer + " has no response"
+		}
+	}
+
+	q := v.Quote(f, note)
+	isReasonCutOff := strings.HasSuffix(q.Text, "…") && !strings.Contains(q.Text, f.Text)
+	if isReasonCutOff && (v.reasons[f.Trouble.String()] != nil || note == "") {
+		q.Says = phrase.Shorten(f.Text)
+	}
+
+	lines := []line{{q, f}}
+	for _, below := range slices.Concat(v.quoteException(f, q), v.quoteErrorChain(f)) {
+		lines = append(lines, line{Quote: below})
+	}
+	return lines
+}
+
+// quoteFindings returns the lines of a cause, and those of its symptom, which end with any warnings.
+func (v *view) quoteFindings(s symptom, c candidate, warnings []*history.Fact) (ofCause, ofSymptom []line) {
+	ofCause = c.lines
+	if b := v.findBacktracking(c); b != nil {
+		ofCause = addLines([]line{{Quote: v.Quote(b.first, "")}, {Quote: v.Quote(b.last, "")}}, ofCause...)
+		ofCause = ofCause[:min(len(ofCause), maxProofs)]
+	}
+
+	// The line that shows the end of an incident is its symptom, and must not be crowded out.
+	switch {
+	case s.recovery != nil:
+		ofCause = ofCause[:min(len(ofCause), maxBeforeRecovery)]
+		return ofCause, addLines(v.quoteBeside(ofCause, maxBeforeRecovery, s.lines...), line{Quote: v.Quote(s.recovery, "end of the incident")})
+	case s.lastError != nil: // the verifier reads the first line as the one that does not recur
+		last := []line{{Quote: v.Quote(s.lastError, "the last error")}}
+		ofCause = ofCause[:min(len(ofCause), maxProofs-1)]
+		return addLines(last, ofCause...), addLines(last, v.quoteBeside(ofCause, maxProofs-1, s.lines...)...)
+	}
+
+	// A symptom needs a line even if its cause has taken all the room.
+	ofSymptom = v.quoteBeside(ofCause, maxProofs, s.lines...)
+	if len(ofSymptom) == 0 && len(s.lines) > 0 {
+		ofSymptom = v.quote(s.lines[0])
+	}
+	if s.crash != nil {
+		ofSymptom = addLines(ofSymptom, v.quoteErrorBefore(s.crash)...)
+	}
+	return ofCause, addLines(ofSymptom, v.quoteBeside(addLines(ofCause, ofSymptom...), maxProofs, warnings...)...)
+}
+
+// maxBeforeRecovery is how many lines of an incident that is over are quoted, besides its end.
+const maxBeforeRecovery = 2
+
+// quoteErrorBefore quotes the first of the unexplained errors that immediately precede a crash. A signal or a nil dereference
 // gives no reason of its own.
-func (v *view) addLastErrors(a *model.Answer, crash *history.Fact) {
+func (v *view) quoteErrorBefore(crash *history.Fact) []line {
 	const within = 5 // lines
 	for _, s := range crash.By.Lines {
 		isAbove := s.Pos.Source == crash.Pos.Source && s.Pos.Line < crash.Pos.Line && crash.Pos.Line-s.Pos.Line <= within
 		if isAbove && history.SignOf(&s.Event) == model.UnknownError && s.Time >= crash.At-v.Timeouts(history.Around) {
-			a.Proof = check.AddQuotes(a.Proof, v.Quote(&history.Fact{Sighting: s, By: crash.By}, "just before the crash"))
-			return
+			return []line{{Quote: v.Quote(&history.Fact{Sighting: s, By: crash.By}, "just before the crash")}}
 		}
 	}
+	return nil
 }
 
 // exceptionText finds the reason that the parser has taken from a Java stack trace.

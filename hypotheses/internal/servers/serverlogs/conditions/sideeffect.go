@@ -37,22 +37,23 @@ func (v *view) isDelayedDuring(c *condition) bool {
 	}) != nil
 }
 
-// doubtNetwork makes a partition one of several possible causes if a program on a library logs no failed connection. Its
-// own code sends and handles the messages, and the library falls silent in the same way if that code stops.
-func (v *view) doubtNetwork(a *model.Answer) {
-	cause := generic.Deref(a.Cause)
-	isPartition := cause == causes.Partition || cause == causes.OneWayPartition
-	if !v.Options.System.IsLibrary() || !isPartition || v.isPast {
-		return
+// mayBeOwnCode reports whether a candidate is a partition, and a program on a library logs no failed connection since its symptom
+// began. The program's own code sends and handles the messages, and the library falls silent in the same way if that code stops.
+func (v *view) mayBeOwnCode(c candidate, since model.Stamp) bool {
+	isPartition := c.name == causes.Partition || c.name == causes.OneWayPartition
+	if !v.Options.System.IsLibrary() || !isPartition {
+		return false
 	}
 
 	// Members fail to dial each other while they start.
-	recent := history.Between(v.Facts, v.since-v.Timeouts(history.Quiet), history.Forever)
-	if slices.ContainsFunc(recent, func(f *history.Fact) bool { return history.IsLinkError(f) && !v.IsRoutine(f) }) {
-		return
-	}
+	recent := history.Between(v.Facts, since-v.Timeouts(history.Quiet), history.Forever)
+	return !slices.ContainsFunc(recent, func(f *history.Fact) bool { return history.IsLinkError(f) && !v.IsRoutine(f) })
+}
 
-	a.Certainty, a.PossibleCauses = model.Possible, causes.For(causes.Partition, v.Options.System).Observed.Possible
-	a.Because = values{nodes: v.nameNodes(v.suspects)}.fill(v.States["unheard"])
-	a.Steps = []model.AnswerStep{{Says: v.States["check-sends"], Run: []string{}}}
+// describeSilence returns what the lines of a partition show, with the partition as one of several possible causes.
+func (v *view) describeSilence(partition candidate) candidate {
+	return candidate{name: partition.name, certainty: model.Possible, says: v.say("unheard", partition.suspects...).says,
+		possible: causes.For(causes.Partition, v.Options.System).Observed.Possible,
+		suspects: partition.suspects, source: partition.source, lines: partition.lines, limits: partition.limits,
+		steps: []model.AnswerStep{{Says: v.States["check-sends"], Run: []string{}}}}
 }

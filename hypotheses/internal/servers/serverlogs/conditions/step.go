@@ -3,38 +3,69 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
-// The step of a condition fits all of its lines. This file replaces it where the quoted line says more.
+// The step of a condition fits all of its lines. Where a quoted line says more, the advice for that line takes its place.
 
-// followLine gives an answer the advice for the error in f, the quoted line of c. Without a condition, any advice applies.
-func (v *view) followLine(a *model.Answer, c *condition, f *history.Fact) {
+// listSteps returns the first step of a meaning, or the default one. x fills it.
+func (v *view) listSteps(m systems.Meaning, x values) []model.AnswerStep {
+	first := m.Step
+	if first.Says == "" && (m.Certainty == model.Proven || v.Options.System.IsLibrary()) {
+		return nil // the system's remedy comes first, or the lines that the program should log
+	} else if first.Says == "" {
+		first = v.Step
+	}
+
+	if slices.Equal(x.nodes, []string{someNode}) {
+		x.nodes = []string{everyNode}
+	}
+
+	step := model.AnswerStep{Says: x.fill(causes.Fill(first.Says, v.Options.System)), Run: x.fillCommands(first.Run)}
+	isOfOneMember := len(x.nodes) == 1 && x.nodes[0] != thisNode && x.nodes[0] != everyNode && !v.isWitness(x.nodes[0])
+	if isOfOneMember && len(step.Run) > 0 && !x.isFromPeers {
+		step.On = &x.nodes[0]
+	}
+	return []model.AnswerStep{step}
+}
+
+// chooseSteps returns the steps of a cause, and those of its symptom. Advice for a quoted line holds whatever the cause is, so it
+// belongs to the symptom. shown are the lines of both.
+func (v *view) chooseSteps(s symptom, c candidate, shown []line) (ofCause, ofSymptom []model.AnswerStep) {
+	tooLarge := slices.IndexFunc(shown, func(l line) bool {
+		return l.fact != nil && l.fact.Trouble == model.TooLarge && l.fact.Sign != model.Overload // a large entry is still accepted
+	})
+	if tooLarge >= 0 && c.source == nil && !s.isPast && !v.isProven(c) {
+		if advice := v.adviseOn(nil, shown[tooLarge].fact); advice != nil {
+			return nil, advice
+		}
+	}
+
+	switch {
+	case v.findBacktracking(c) != nil:
+		return nil, []model.AnswerStep{{Says: v.States["backtracks"], Run: []string{}, IsFromQuote: true}}
+	case len(c.steps) > 0 && c.steps[0].IsFromQuote:
+		return nil, c.steps
+	}
+	return c.steps, s.steps
+}
+
+// adviseOn returns the advice for the error in f, the quoted line of c, or nil. Without a condition, any advice applies.
+func (v *view) adviseOn(c *condition, f *history.Fact) []model.AnswerStep {
 	trouble := f.Trouble
 	if trouble == model.NoTrouble && c != nil && c.Layer == "request" && f.Duration == 0 { // its rule captures no error
 		trouble = errclass.Trouble(v.Quote(f, "").Text)
 	}
 
 	if advice := v.findAdvice(c, trouble); advice != "" {
-		a.Steps = []model.AnswerStep{{Says: advice, Run: []string{}, IsFromQuote: true}}
+		return []model.AnswerStep{{Says: advice, Run: []string{}, IsFromQuote: true}}
 	}
-}
-
-// followSizeLimit gives an answer without a proven cause the advice for a size limit that one of its quotes states.
-func (v *view) followSizeLimit(a *model.Answer) {
-	i := slices.IndexFunc(v.quoted, func(f *history.Fact) bool {
-		isOverLimit := f.Trouble == model.TooLarge && f.Sign != model.Overload // a large entry is still accepted
-		return isOverLimit && slices.ContainsFunc(a.Proof, func(q model.Quote) bool { return q.Position() == f.Pos })
-	})
-	if i >= 0 && v.source == nil && !v.isPast && !answer.IsProven(a) {
-		v.followLine(a, nil, v.quoted[i])
-	}
+	return nil
 }
 
 // findAdvice returns the step for an error in a line of c, which may be nil, or "".
@@ -52,17 +83,15 @@ func (t *tables) findAdvice(c *condition, trouble model.Trouble) string {
 	return t.advice[class]
 }
 
-// followBacktracking replaces the step for rejected appends if their index falls. The leader then does what it should, only slowly.
-func (v *view) followBacktracking(a *model.Answer) {
-	i := slices.IndexFunc(v.open, v.isBacktracking)
-	if i < 0 || generic.Deref(a.Cause) != causes.Rejected {
-		return
+// findBacktracking returns the rejected appends of a cause if their index falls, or nil. The leader then does what it should, only slowly.
+func (v *view) findBacktracking(c candidate) *condition {
+	if c.name != causes.Rejected {
+		return nil
 	}
-
-	c := v.open[i]
-	a.Proof = check.AddQuotes([]model.Quote{v.Quote(c.first, ""), v.Quote(c.last, "")}, a.Proof...)
-	a.Proof = a.Proof[:min(len(a.Proof), maxProofs)]
-	a.Steps = []model.AnswerStep{{Says: v.States["backtracks"], Run: []string{}, IsFromQuote: true}}
+	if i := slices.IndexFunc(v.open, v.isBacktracking); i >= 0 {
+		return v.open[i]
+	}
+	return nil
 }
 
 // isBacktracking reports whether c is a series of rejected appends whose last index is lower than all before it.

@@ -59,12 +59,6 @@ func (v *view) findPartition() absence {
 	return x
 }
 
-// valuesOfAbsence returns the values for the sentence and the step of an absence.
-func (v *view) valuesOfAbsence(x absence) values {
-	return values{nodes: v.nameNodes(x.nodes), peers: v.nameNodes(x.peers),
-		addresses: []string{findAddress(x.nodes[0], nil)}, isFromPeers: true}
-}
-
 // isSymptom reports whether a condition is one that any unavailable member causes.
 func (v *view) isSymptom(c *condition) bool {
 	if c.isStated() || c.reason != nil && c.reason.Family != "net" || c.reason == v.reasons["name_unknown"] {
@@ -110,27 +104,11 @@ func (v *view) isOnlyMinorityDown() bool {
 	return isOnlyAbsence && !v.present.HasLeader && v.HasVoterList(v.group) && v.Table.KeepsQuorumWithout(v.group, v.absences[0].nodes)
 }
 
-// explainByAbsence gives an answer the first absence as its cause, and reports whether there is one.
-func (v *view) explainByAbsence(a *model.Answer) bool {
-	if len(v.absences) == 0 {
-		return false
-	}
-
-	x := v.absences[0]
-	a.Proof, v.suspects = nil, x.nodes
-	v.setMeaning(a, x.Meaning, v.valuesOfAbsence(x))
-	v.addProof(a, x.lines...)
-	return true
-}
-
-// addOtherAbsences mentions the absences of members that the cause does not cover.
-func (v *view) addOtherAbsences(a *model.Answer) {
-	for _, x := range v.absences {
-		x.nodes = generic.Filter(x.nodes, func(m *history.Member) bool { return !slices.Contains(v.suspects, m) })
-		if len(x.nodes) > 0 {
-			a.Also = append(a.Also, v.valuesOfAbsence(x).fill(x.Says))
-		}
-	}
+// blameAbsence returns an absence as the explanation.
+func (v *view) blameAbsence(x absence) candidate {
+	about := values{nodes: v.nameNodes(x.nodes), peers: v.nameNodes(x.peers),
+		addresses: []string{findAddress(x.nodes[0], nil)}, isFromPeers: true}
+	return v.newCandidate(x.Meaning, about, x.nodes, v.quote(x.lines...))
 }
 
 // fitsPresent reports whether a pattern of the last incident may explain the open condition root. An incident lasts as long as

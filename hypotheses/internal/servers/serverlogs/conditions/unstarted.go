@@ -5,7 +5,6 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
-	"github.com/raftdiag/raftdiag/model"
 )
 
 // A voter whose process waits to be unsealed or to join keeps logging, but its Raft port is closed and it does not vote.
@@ -52,18 +51,16 @@ func (v *view) lacksStartedQuorum() bool {
 	})
 }
 
-// explainByUnstarted makes a lost quorum the cause if a node without a leader misses a voter that waits to join, and lacks a
-// majority only together with other missing voters. It reports whether it did.
-func (v *view) explainByUnstarted(a *model.Answer, worst *condition) bool {
+// blameUnstarted returns a lost quorum as the cause if a node without a leader misses a voter that waits to join, and lacks a
+// majority only together with other missing voters.
+func (v *view) blameUnstarted(worst *condition) (candidate, bool) {
 	isUnjoined := func(c *condition) bool { return c.isWaitingToStart() && c.Cause == causes.JoinIncomplete }
 	missed := v.listMissedVoters(worst.node, isUnjoined)
 	hasBoth := len(missed.waiting) > 0 && len(missed.absent) > 0
 	if worst.Effect != leaderless || !hasBoth || !v.Table.LacksQuorumWithout(v.group, missed.all()) {
-		return false
+		return candidate{}, false
 	}
 
-	v.setMeaning(a, v.Unstarted, values{nodes: v.nameNodes(missed.waiting), peers: v.nameNodes(missed.absent)})
-	v.suspects, a.Proof = missed.all(), nil
-	v.addProof(a, missed.lines...)
-	return true
+	x := values{nodes: v.nameNodes(missed.waiting), peers: v.nameNodes(missed.absent)}
+	return v.newCandidate(v.Unstarted, x, missed.all(), v.quote(missed.lines...)), true
 }

@@ -1,23 +1,28 @@
 package conditions
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// For a system that we have not run, no recording shows what else produces the symptoms of a cause. Its answer therefore
-// has only what lines state or show directly. Inferred causes stay in the episodes, which the full report prints.
+// For a system that we have not run, no recording shows what else produces the symptoms of a cause. Its findings therefore
+// have only what lines state or show directly. Inferred causes stay in the episodes, which the full report prints.
 
-// limitUntested keeps a cause that no line states from being proven.
-func (v *view) limitUntested(a *model.Answer) {
-	cause := generic.Deref(a.Cause)
-	if !v.IsTested() && causes.Has(cause, causes.FromSymptoms) && !v.isCauseStated(cause) {
-		a.Certainty = lower(a.Certainty, model.Likely)
+// findCertainty returns the certainty of a candidate. For an untested system, a cause that no line states is not proven.
+func (v *view) findCertainty(c candidate, isPast bool) model.Certainty {
+	if !v.IsTested() && causes.Has(c.name, causes.FromSymptoms) && !v.isCauseStated(c, isPast) {
+		return lower(c.certainty, model.Likely)
 	}
+	return cmp.Or(c.certainty, model.Proven)
+}
+
+// isProven reports whether a candidate for a lasting symptom is a proven cause.
+func (v *view) isProven(c candidate) bool {
+	return c.name != "" && v.findCertainty(c, false) == model.Proven
 }
 
 // isUntestedGuess reports whether a pattern would replace what the lines of root say with an inference about an untested
@@ -39,42 +44,17 @@ func (v *view) isBriefLinkError(c *condition) bool {
 // briefErrors is about as long as the members of a cluster take to shut down together.
 const briefErrors = model.Stamp(5 * time.Second)
 
-// withholdInference removes an inferred cause and its step from the answer about an untested system.
-func (v *view) withholdInference(a *model.Answer) {
-	if a.Cause == nil || v.IsTested() {
-		return
+// mayName reports whether a candidate has a name that its finding may give.
+func (v *view) mayName(c candidate, isPast bool) bool {
+	switch {
+	case c.name == "":
+		return false
+	case v.IsTested():
+		return true
+	case c.name == causes.QuorumLost && isPast:
+		return false // it calls for action while it lasts; afterwards it is what happened, and no line states why
 	}
-
-	// The node that reports a lost quorum is not the one to repair.
-	if *a.Cause == causes.QuorumLost {
-		a.CauseNodes = []string{}
-	}
-
-	// A lost quorum calls for action while it lasts. Afterwards it is what happened, and no line states why.
-	if *a.Cause == causes.QuorumLost && v.isPast {
-		a.Cause, a.CauseKind = nil, ""
-		return
-	}
-
-	if a.CauseKind != model.InferredCause || v.MayInfer(*a.Cause) {
-		return
-	}
-
-	a.Cause, a.CauseKind, a.CauseNodes, a.Certainty = nil, "", []string{}, model.Likely
-
-	if v.source != nil && v.isObservation(v.source) {
-		return
-	}
-
-	a.Because = ""
-	if isFromQuote := len(a.Steps) > 0 && a.Steps[0].IsFromQuote; isFromQuote && !v.isPast { // that step needs no cause
-		return
-	}
-
-	a.Steps = []model.AnswerStep{}
-	if !v.isPast {
-		a.Steps = []model.AnswerStep{{Says: v.States["check-members"]}}
-	}
+	return v.findBasis(c, isPast) != model.InferredBasis || v.MayInfer(c.name)
 }
 
 // isObservation reports whether the sentence of a condition only repeats its lines, and its step only checks them: the error of a

@@ -18,19 +18,20 @@ func isAlarming(f *history.Fact) bool {
 // longestExcerpt is the number of lines up to which somebody has probably picked each of them.
 const longestExcerpt = 30
 
-// quoteWarnings adds the other warnings of an excerpt to an answer that has no cause or only a guess, the newest first. One
+// listWarnings returns the warnings of an excerpt whose symptom has no cause or only a guess, the newest first. One
 // that is too rare to count as a fault may still be the reason.
-func (v *view) quoteWarnings(a *model.Answer) {
-	isExplained := a.Cause != nil && a.Certainty != model.Possible
+func (v *view) listWarnings(s symptom, c candidate) (warnings []*history.Fact) {
+	isExplained := c.name != "" && c.certainty != model.Possible
 	isLong := slices.ContainsFunc(v.Facts, func(f *history.Fact) bool { return f.LastPos.Line > longestExcerpt })
-	if isExplained || isLong || a.State == model.Fine || v.isPast {
-		return
+	if isExplained || isLong || s.state == model.Fine || s.isPast {
+		return nil
 	}
 
 	for _, f := range slices.Backward(v.Facts) {
 		isOfGroup := f.Group == v.group || f.Group == ""
 		if isOfGroup && isAlarming(f) && !v.IsHealthyAfter(f.By, f.LastPos, f.End) {
-			v.addProof(a, f)
+			warnings = append(warnings, f)
 		}
 	}
+	return warnings
 }

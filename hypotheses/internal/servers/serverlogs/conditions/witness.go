@@ -3,7 +3,7 @@ package conditions
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 )
 
 // witnessPrefix marks a pack's variant of a condition that is worded for the system's usual clients.
@@ -22,25 +22,18 @@ func (v *view) dropWitnessDuplicates() {
 	})
 }
 
-// removeWitnesses takes the witnesses out of the nodes that an answer is about. What a client
-// reports is true of the member that it uses, and its log does not say which one that is.
-func (v *view) removeWitnesses(a *model.Answer) {
-	isWitness := map[string]bool{}
-	for _, m := range v.Members {
-		isWitness[m.Name] = isWitness[m.Name] || m.IsWitness
-	}
-	without := func(names []string) []string {
-		return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return isWitness[name] })
-	}
-
-	a.Nodes, a.CauseNodes = without(a.Nodes), without(a.CauseNodes)
-	if a.Claim != nil {
-		a.Claim.Nodes = without(a.Claim.Nodes)
-	}
-
-	for i, step := range a.Steps {
-		if step.On != nil && len(without([]string{*step.On})) == 0 {
-			a.Steps[i].On = nil
+// listMemberNames returns the names of nodes, each once and without the witnesses. What a client reports is true of the member
+// that it uses, and its log does not say which one that is.
+func listMemberNames(nodes []*history.Member) []string {
+	names := []string{}
+	for _, m := range nodes {
+		if !m.IsWitness && !slices.Contains(names, m.Name) {
+			names = append(names, m.Name)
 		}
 	}
+	return names
+}
+
+func (v *view) isWitness(name string) bool {
+	return slices.ContainsFunc(v.Members, func(m *history.Member) bool { return m.IsWitness && m.Name == name })
 }

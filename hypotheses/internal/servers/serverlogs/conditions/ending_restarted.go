@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/model"
 )
 
 // mayFailAgain reports whether a node has rejoined after a stated storage fault too recently to show that the fault is gone.
@@ -34,12 +33,4 @@ func (v *view) mayFailAgain(c *condition) bool {
 
 	// No recording shows that an untested system fails before it rejoins.
 	return !v.IsTested() && uptime <= v.Timeouts(history.Missed)
-}
-
-// answerRestarted returns the open answer for a condition of which mayFailAgain holds.
-func (v *view) answerRestarted(c *condition) *model.Answer {
-	a := v.newAnswer(model.Open, "may-fail-again", []*history.Member{c.node})
-	v.setCause(a, c)
-	v.setSince(a, c.first.At)
-	return a
 }

@@ -10,8 +10,8 @@ import (
 // A warning that is too rare to count as a fault is harmless only if the logs show what came of it. An excerpt often ends with
 // the first lines of an incident.
 
-// answerLastWarning returns an open answer that quotes the last warning which no sign of health follows, or nil if there is none.
-func (v *view) answerLastWarning() *model.Answer {
+// describeLastWarning returns an open symptom that quotes the last warning which no sign of health follows, if there is one.
+func (v *view) describeLastWarning() (symptom, bool) {
 	var last *history.Fact
 	var source *condition
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
@@ -25,20 +25,20 @@ func (v *view) answerLastWarning() *model.Answer {
 		last = v.findUnweighedWarning()
 	}
 	if last == nil {
-		return nil
+		return symptom{}, false
 	}
-
-	v.isTooSoon = true
-	a := v.newAnswer(model.Open, "unjudged", []*history.Member{last.By})
-	v.addProof(a, last)
 
 	step := v.States["add-later-lines"]
 	if source != nil && source.Harmless.Unless != "" {
 		step += " " + v.Matters["unless"] + " " + source.Harmless.Unless + "."
 	}
-	a.Steps = []model.AnswerStep{{Says: step}}
-	v.followLine(a, source, last)
-	return a
+
+	s := newSymptom(model.Open, v.say("unjudged", last.By), last)
+	s.steps, s.doubt = []model.AnswerStep{{Says: step}}, endsTooSoon
+	if advice := v.adviseOn(source, last); advice != nil {
+		s.steps = advice
+	}
+	return s, true
 }
 
 // isShownHarmless reports whether the logs show that the cluster went on working after a condition that may be harmless.
@@ -105,18 +105,19 @@ func (v *view) showsHealth() bool {
 	return v.present.HasLeader || v.lastCommit != nil || v.hasHealthyLine()
 }
 
-// addHarmless lists the warnings that never occurred often enough to count, once for each explanation.
-func (v *view) addHarmless(a *model.Answer) {
+// listHarmless returns the warnings that never occurred often enough to count, once for each explanation.
+func (v *view) listHarmless() (list []model.Harmless) {
 	for _, k := range slices.Concat(v.keys[""], v.keys[v.group]) {
 		c := v.newest[k]
-		isListed := slices.ContainsFunc(a.Harmless, func(h model.Harmless) bool { return h.Why == c.Harmless.Why })
+		isListed := slices.ContainsFunc(list, func(h model.Harmless) bool { return h.Why == c.Harmless.Why })
 		if !c.mayBeHarmless() || c.counts() || v.counted[k] != nil || isListed || !v.isShownHarmless(c) {
 			continue
 		}
 
-		a.Harmless = append(a.Harmless, model.Harmless{
+		list = append(list, model.Harmless{
 			System: v.Options.System, Kind: c.Harmless.Kind, Level: c.first.Symptom.Level.String(),
 			Times: int64(c.lines), First: v.Quote(c.first, ""), Why: c.Harmless.Why, Unless: c.Harmless.Unless,
 		})
 	}
+	return list
 }

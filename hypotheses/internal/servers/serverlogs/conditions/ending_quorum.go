@@ -10,54 +10,55 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// answerVotersDown answers that too many voters are down for a quorum.
-func (v *view) answerVotersDown(dead []*history.Member) *model.Answer {
-	a := v.newAnswer(model.Down, "voters-down", dead)
-	size := v.Table.OfGroup(v.group).CountVoters()
-	a.Scope = model.ClusterScope
-	sentence := "voters-down"
+// endWithoutQuorum returns the ending in which too many voters are down for a quorum.
+func (v *view) endWithoutQuorum() ending {
+	var ends []*history.Fact
+	areProvenDown := true
+	for _, m := range v.dead {
+		ends = append(ends, v.findEnd(m))
+		areProvenDown = areProvenDown && v.Table.HasExited(m) && (v.IsTested() && v.wasSeenRunning(m) || v.Table.LoggedExit(m))
+	}
+
+	key := "voters-down"
 	if !v.HasVoterList(v.group) {
-		sentence = "named-voters-down"
+		key = "named-voters-down"
 	}
 
-	a.Claim.Count = len(dead)
-	a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States[sentence])
-	isDead := func(m *history.Member) bool { return slices.Contains(dead, m) }
-	var root *condition
-	if c := findWorst(generic.Filter(v.open, func(c *condition) bool { return isDead(c.node) && c.Effect == stopped })); c != nil {
-		root = v.findRoot(c, v.open)
-	}
-
-	missed := generic.Filter(v.open, func(c *condition) bool { return c.CostsVote && isDead(c.peer) })
-	if len(missed) > 0 && root == nil {
-		root = v.findRoot(slices.MaxFunc(missed, compareRanks), v.open)
-	}
-
-	if root != nil && v.explainsDeath(root) {
-		v.setCause(a, root)
-	} else if !slices.ContainsFunc(dead, v.mayHaveAddress) {
-		v.setMeaning(a, meaningOf(causes.NoAddress), values{nodes: v.nameNodes(dead)})
-	} else {
-		v.setMeaning(a, meaningOf(causes.DeadVoters), values{nodes: v.nameNodes(dead)})
-	}
-
-	v.setSince(a, v.present.LostAt)
-	isProven := true
-	for _, m := range dead {
-		isProven = isProven && v.Table.HasExited(m) && (v.IsTested() && v.wasSeenRunning(m) || v.Table.LoggedExit(m))
-		v.addProof(a, v.findEnd(m))
-	}
-
+	cause := v.explainDeaths(ends)
 	switch {
-	case generic.Deref(a.Cause) != causes.DeadVoters:
-	case isProven:
-		a.Certainty = model.Proven
-		a.Headline = values{nodes: v.nameNodes(dead), count: len(dead), voters: size}.fill(v.States[sentence+"-proven"])
+	case cause.name != causes.DeadVoters:
+	case areProvenDown:
+		cause.certainty, key = model.Proven, key+"-proven"
 	default:
-		a.Certainty = lower(a.Certainty, model.Likely)
+		cause.certainty = lower(cause.certainty, model.Likely)
 	}
 
-	return a
+	x := values{nodes: v.nameNodes(v.dead), count: len(v.dead), voters: v.Table.OfGroup(v.group).CountVoters()}
+	claim := &model.Claim{Kind: model.ClaimMajorityDown, Nodes: listMemberNames(v.dead), Count: len(v.dead)}
+	s := symptom{headline: headline{x.fill(v.States[key]), v.dead, claim}, state: model.Down, scope: model.ClusterScope,
+		basis: model.ProvenBasis, since: v.present.LostAt, lines: ends}
+	return ending{symptom: s, offered: cause, first: ends[0]}
+}
+
+// explainDeaths chooses the cause for the voters that are down. ends are the lines that show that they are.
+func (v *view) explainDeaths(ends []*history.Fact) candidate {
+	isDead := func(m *history.Member) bool { return slices.Contains(v.dead, m) }
+	c := findWorst(generic.Filter(v.open, func(c *condition) bool { return isDead(c.node) && c.Effect == stopped }))
+	if missed := generic.Filter(v.open, func(c *condition) bool { return c.CostsVote && isDead(c.peer) }); c == nil && len(missed) > 0 {
+		c = slices.MaxFunc(missed, compareRanks)
+	}
+
+	if c != nil {
+		if root := v.findRoot(c, v.open); v.explainsDeath(root) {
+			return v.blame(root)
+		}
+	}
+
+	name := causes.DeadVoters
+	if !slices.ContainsFunc(v.dead, v.mayHaveAddress) {
+		name = causes.NoAddress
+	}
+	return v.newCandidate(meaningOf(name), values{nodes: v.nameNodes(v.dead)}, nil, v.quote(ends...))
 }
 
 // mayHaveAddress is false if the newest line about m says that its address is unknown, which does not show that m is down.
