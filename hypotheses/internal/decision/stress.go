@@ -50,7 +50,8 @@ func LeaveToJournal(r *model.Report, run *model.StressRun) {
 // AdmitClaims returns those claims about the end of servers' logs that can be why a run failed.
 func AdmitClaims(j *check.Journal, claims []*check.Result) []*check.Result {
 	return generic.Filter(claims, func(r *check.Result) bool {
-		return generic.Deref(r.Claim.Symptom).Until == nil && r.Claim.CauseName() != "" && j.Admits(r.Claim.CauseName(), r.Claim.Cause.Basis.Kind())
+		return generic.Deref(r.Claim.Symptom).Until == nil && r.Claim.CauseName() != "" &&
+			j.Admits(r.Claim.CauseName(), r.Claim.Cause.Basis.Kind())
 	})
 }
 

@@ -69,7 +69,8 @@ func (s *Outputs) claimKafkaTimeout() []*check.Result {
 		return nil
 	}
 
-	symptom := check.NewSymptom(model.Open, model.ObservedBasis, "No leader responded to the command.", nil, s.quote(s.snapshots[0].silent, ""))
+	timeout := s.quote(s.snapshots[0].silent, "")
+	symptom := check.NewSymptom(model.Open, model.ObservedBasis, "No leader responded to the command.", nil, timeout)
 	symptom.Steps = []model.AnswerStep{{Says: "Check which controllers are running, and pass their logs to raftdiag."}}
 	return []*check.Result{check.NewClaim(check.NoLeaderStatus, model.Findings{Symptom: symptom,
 		Limits: []string{"The output is the same whether the controllers have no quorum or the address is wrong."}})}
