@@ -13,43 +13,35 @@ import (
 	"github.com/raftdiag/raftdiag/systems"
 )
 
-// addPackAdvice adds the packs' note on the first quoted line, and known bugs that match any of quotes, to the report's
-// answer. An unrecognised error that did not decide the answer becomes a footnote.
-func (l *Logs) addPackAdvice(r *model.Report, quotes []*model.Quote, formats *parser.Described) {
-	if r.Answer == nil {
-		return
-	}
-
-	a := *r.Answer
-	a.Proof = l.completeFatalRecords(a.Proof)
+// annotate returns the footnotes of the answer that a report shows: the packs' note on the first quoted line, the known bugs that match
+// any of quotes, and an unrecognised error that did not decide the answer.
+func (l *Logs) annotate(r *model.Report, a *model.Answer, g *model.Group, quotes []*model.Quote, formats *parser.Described) *answer.Footnotes {
+	notes := &answer.Footnotes{Proof: l.completeFatalRecords(a.Proof), UnknownError: a.UnknownError}
 	if len(a.Deviations) == 0 { // a deviation has its own location
-		a.Proof = l.addLinesBelow(a.Proof)
+		notes.Proof = l.addLinesBelow(notes.Proof)
 	}
-	if len(a.Proof) > 0 && a.State != model.Fine {
-		if reading, ok := formats.ReadLine(a.Proof[0].Text); ok && reading.Rule != nil {
-			a.Means = reading.Rule.Note
+	if len(notes.Proof) > 0 && a.State != model.Fine {
+		if reading, ok := formats.ReadLine(notes.Proof[0].Text); ok && reading.Rule != nil {
+			notes.Means = reading.Rule.Note
 		}
 	}
 
 	errors := l.listUnknownErrors(r.Inputs, formats, false)
-	if slices.ContainsFunc(r.Groups, func(g model.Group) bool { return g.Stress != nil }) { // its clients also write to followers
+	if g.Stress != nil { // its clients also write to followers
 		errors = slices.DeleteFunc(errors, func(e hypotheses.UnknownError) bool { return errclass.IsRedirect(e.Message) })
 	}
-	if a.UnknownError == nil && len(errors) > 0 {
-		a.UnknownError = &errors[0].ErrorLine
+	if notes.UnknownError == nil && len(errors) > 0 {
+		notes.UnknownError = &errors[0].ErrorLine
 	}
-	if a.UnknownError != nil {
-		quotes = append(quotes, &a.UnknownError.Last)
-	}
-	if i := slices.IndexFunc(r.Groups, func(g model.Group) bool { return g.Group == a.Group }); i >= 0 {
-		a.Untested = answer.SayUntested(r, &a, &r.Groups[i], systems.Set(formats.Packs()).Info)
+	if notes.UnknownError != nil {
+		quotes = append(slices.Clip(quotes), &notes.UnknownError.Last)
 	}
 
-	a.Bugs = l.findBugs(quotes, formats.Packs())
-	if len(a.Bugs) > 0 && a.Bugs[0].LosesData {
-		answer.PutCopyFirst(&a)
+	if len(r.Groups) > 0 {
+		notes.Untested = answer.SayUntested(r, a, g, systems.Set(formats.Packs()).Info)
 	}
-	r.Answer = &a
+	notes.Bugs = l.findBugs(quotes, formats.Packs())
+	return notes
 }
 
 // oldestError is how long before the end of its log an error without a rule is still shown.

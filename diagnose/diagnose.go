@@ -204,7 +204,7 @@ func (l *Logs) Report(o Options) (r *model.Report, err error) {
 	return r, nil
 }
 
-// Judge is a cheaper Report for repeated calls: it omits the report's answer, headlines, titles and the times of quotes. It
+// Judge is a cheaper Report for repeated calls: it omits the answers, the headlines, titles and the times of quotes. It
 // does not recover from panics or validate o.Groups.
 func (l *Logs) Judge(o Options) *model.Report {
 	return l.addInputs(hypotheses.Judge(l.Timelines, l.judgeOptions(o)), o)
@@ -417,8 +417,14 @@ func (l *Logs) finish(r *model.Report, formats *parser.Described) {
 
 	for i := range r.Groups {
 		g := &r.Groups[i]
-		if g.Answer != nil {
-			cite(g.Answer.Proof)
+		if found := g.Server; found != nil {
+			cite(found.Symptom.Lines)
+			if found.Cause != nil {
+				cite(found.Cause.Lines)
+			}
+			for _, other := range found.Others {
+				cite(other.Lines)
+			}
 		}
 
 		for _, d := range g.Breaches() {
@@ -462,12 +468,8 @@ func (l *Logs) finish(r *model.Report, formats *parser.Described) {
 	annotateQuotes(quotes, r.Inputs, formats)
 	l.dateBreach(r)
 	l.findLeaders(r)
-	hypotheses.Decide(r)
-	l.addPackAdvice(r, quotes, formats)
+	hypotheses.DecideWith(r, l.describeReading(r, quotes, formats))
 	l.addLastErrors(r, formats)
-	l.askForFields(r)
-	l.explainReading(r)
-	l.declareGuess(r)
 	l.explainNothingRead(r)
 
 	if formats != nil {

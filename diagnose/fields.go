@@ -1,7 +1,6 @@
 package diagnose
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
@@ -19,32 +18,7 @@ var neededFields = []struct {
 	{model.HasReject, "", `"reject"`},
 }
 
-// askForFields makes it the next step of an undecided answer to add the fields that the program's records lack.
-func (l *Logs) askForFields(r *model.Report) {
-	step := l.describeMissingFields()
-	if step == "" {
-		return
-	}
-
-	// The ledger of a stuck entry names the one statement that would decide.
-	ask := func(a *model.Answer) {
-		if a == nil || a.Unsafe || len(a.OpenPoints) > 0 {
-			return
-		}
-
-		isUndecided := a.State == model.Open || a.State == model.Down && a.FailurePoint == nil
-		if isUndecided && (len(a.Steps) == 0 || a.Steps[0].Says != step) {
-			a.Steps = slices.Concat([]model.AnswerStep{{Says: step, Run: []string{}}}, a.Steps)
-		}
-	}
-
-	ask(r.Answer)
-	for _, g := range r.Groups {
-		ask(g.Answer)
-	}
-}
-
-// describeMissingFields returns the step, or "" if no field is missing.
+// describeMissingFields returns the step that adds the fields which the program's records lack, or "" if no field is missing.
 func (l *Logs) describeMissingFields() string {
 	var ofAppends, ofResponses model.Field
 	for _, in := range l.Inputs {

@@ -112,35 +112,8 @@ func (l *Logs) withdraw(r *model.Report, summary, ask, badGuess string) {
 // isStatedFault reports whether a line states what is wrong with a group, as a panic or a test's own check does. That is no guess.
 func isStatedFault(g model.Group) bool {
 	isStated := func(c model.Cause) bool { return c.Kind == model.StatedCause }
-	return g.Answer != nil && g.Answer.CauseKind == model.StatedCause ||
+	return g.Server != nil && g.Server.Cause != nil && g.Server.Cause.Basis == model.ObservedBasis ||
 		slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return slices.ContainsFunc(e.Causes, isStated) })
-}
-
-// declareGuess says in the answers that they rest on guessed lines. If there is a problem, they show how to go on.
-func (l *Logs) declareGuess(r *model.Report) {
-	g := l.findGuess()
-	if g == nil || r.Answer == nil {
-		return
-	}
-
-	answers, problem := []*model.Answer{r.Answer}, ""
-	for _, group := range r.Groups {
-		problem = group.BadGuess
-		if group.Answer != nil {
-			answers = append(answers, group.Answer)
-		}
-	}
-
-	var stopped []model.Quote
-	if problem != "" {
-		stopped = append(l.quoteCrash(), l.quoteStopped()...)
-	}
-	for _, a := range answers {
-		a.Guess = &model.Guess{Lines: g.Guessed, Problem: problem}
-		if problem != "" {
-			a.Proof, a.Steps = stopped, []model.AnswerStep{askForMapping("Say what the lines mean in a mapping.", g.sources)}
-		}
-	}
 }
 
 // askForMapping returns the step that continues from lines that were not understood.

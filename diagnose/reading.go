@@ -4,8 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
-	"strings"
+	"sync"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser"
@@ -21,8 +22,27 @@ func (l *Logs) trust(source string) (untrusted, generic timeline.Gates) {
 	return timeline.Gates(v.Untrusted), timeline.Gates(v.Generic)
 }
 
-// explainReading adds to an undecided answer what was not understood, if that may be why it is undecided.
-func (l *Logs) explainReading(r *model.Report) {
+// describeReading returns what the answers of a report need to know about its inputs. quotes are the lines of all its findings.
+func (l *Logs) describeReading(r *model.Report, quotes []*model.Quote, formats *parser.Described) answer.Reading {
+	reading := answer.Reading{MissingFields: l.describeMissingFields(), FindUnread: sync.OnceValue(l.findUnreadStages),
+		Annotate: func(a *model.Answer, g *model.Group) *answer.Footnotes { return l.annotate(r, a, g, quotes, formats) }}
+
+	g := l.findGuess()
+	if g == nil || len(r.Groups) == 0 {
+		return reading
+	}
+
+	// A bad guess has withdrawn all groups alike.
+	reading.Guess = &model.Guess{Lines: g.Guessed, Problem: r.Groups[0].BadGuess}
+	if reading.Guess.Problem != "" {
+		reading.Stopped = append(l.quoteCrash(), l.quoteStopped()...)
+		reading.AskForMapping = askForMapping("Say what the lines mean in a mapping.", g.sources)
+	}
+	return reading
+}
+
+// findUnreadStages returns what was not understood, if that may be why an answer is undecided. Otherwise it returns nil.
+func (l *Logs) findUnreadStages() *answer.UnreadStages {
 	var sources []string
 	isUnverified := false
 	for _, in := range l.Inputs {
@@ -32,8 +52,8 @@ func (l *Logs) explainReading(r *model.Report) {
 		}
 	}
 
-	if len(sources) == 0 || !mayLackStage(r.Answer) {
-		return
+	if len(sources) == 0 {
+		return nil
 	}
 
 	list := l.Statements()
@@ -45,31 +65,14 @@ func (l *Logs) explainReading(r *model.Report) {
 
 	quotes := quoteUnread(list, l.End())
 	if len(quotes) == 0 || !mayBeUnread && !isUnverified {
-		return
+		return nil
 	}
 	for i := range quotes {
 		quotes[i].Text = l.Text(quotes[i].Position())
 	}
 
-	step := askForMapping("If a line that was not read shows a stage, name it in a mapping.", sources)
-	explain := func(a *model.Answer) {
-		if missing != 0 {
-			a.Detail = strings.TrimSpace(a.Detail + " No kind of line was read as " + phrase.Or(missing.Names()) + ".")
-		}
-
-		first, rest := step, a.Steps
-		if len(rest) > 0 && len(rest[0].Run) == 0 && rest[0].Heading == nil && !isUnverified {
-			first.Says, rest = first.Says+" Otherwise, "+strings.ToLower(rest[0].Says[:1])+rest[0].Says[1:], rest[1:]
-		}
-		a.Steps, a.Proof = slices.Concat([]model.AnswerStep{first}, rest), slices.Concat(quotes, a.Proof)
-	}
-
-	explain(r.Answer)
-	for _, g := range r.Groups {
-		if g.Answer != r.Answer && g.Group == r.Answer.Group && mayLackStage(g.Answer) {
-			explain(g.Answer)
-		}
-	}
+	return &answer.UnreadStages{Lines: quotes, Missing: missing.Names(), IsVerified: !isUnverified,
+		Step: askForMapping("If a line that was not read shows a stage, name it in a mapping.", sources)}
 }
 
 // skipsStage reports whether the statements show a stage of an append that comes after a missing one. Otherwise the
@@ -101,21 +104,6 @@ func withoutRareKinds(list []parser.Statement) []parser.Statement {
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(list), func(x parser.Statement) bool { return appendsPerLine*x.Lines < appends })
-}
-
-// mayLackStage reports whether an answer is undecided for lack of lines about the stages of a write. a may be nil.
-func mayLackStage(a *model.Answer) bool {
-	if a == nil || a.Unsafe || a.State != model.Open && (a.State != model.Down || a.FailurePoint != nil) {
-		return false
-	}
-
-	isProven := a.Certainty == model.Proven
-	if a.State == model.Down && isProven && a.Cause != nil || a.State == model.Open && !isProven {
-		return false // it is about a finding, whose lines are the better evidence
-	}
-
-	isUndecided := func(h model.HypothesisRow) bool { return h.Mark != model.MarkShown }
-	return len(a.Hypotheses) == 0 || slices.ContainsFunc(a.Hypotheses, isUndecided)
 }
 
 // quoteUnread returns the last lines of the regular statements without a meaning that stop before end, or else of the most

@@ -9,8 +9,13 @@ import (
 // Decide sets the answers and the headlines of a report that [Judge] or [Conclude] made. Call it once the report has
 // its inputs, since an answer states how much was read, and again after removing or renaming groups.
 // A group keeps the answer that it has: after changing its findings, set that to nil.
-func Decide(r *model.Report) {
-	decision.New(r).Fill()
+func Decide(r *model.Report) { DecideWith(r, answer.Reading{}) }
+
+// DecideWith is [Decide] for a caller that knows more about the inputs than their events.
+func DecideWith(r *model.Report, reading answer.Reading) {
+	decider := decision.New(r)
+	decider.Reading = reading
+	decider.Fill()
 
 	for i := range r.Groups {
 		if d := answer.AnnotatedDeviation(&r.Groups[i]); d != nil {

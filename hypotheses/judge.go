@@ -209,8 +209,7 @@ func Conclude(t *timeline.Timelines, groups []model.Group, o Options) *model.Rep
 			g.Members, g.Latency = j.Correct(g.Members), nil // its latencies are those of the staged faults
 			ends[g.Group] = decision.AdmitClaims(j, ends[g.Group])
 		}
-		decision.Weigh(g, ends[g.Group], data[i].HasDirectories, verifier)
-		data[i].Advise(g.Answer)
+		decision.Weigh(g, ends[g.Group], data[i], verifier)
 	}
 
 	dropHealthyTables(groups)

@@ -38,6 +38,9 @@ type StressRun struct {
 	Data     *StressData    `json:"data,omitempty"`    // set if the nodes' data was kept after a failure
 	Stacks   []StressStacks `json:"stacks,omitzero"`   // of the Go and Java nodes, after a wait that timed out
 
+	// Failing are the processes on which the step failed. It is empty if that was the whole cluster.
+	Failing []string `json:"-"`
+
 	FirstLost      *StressLoss     `json:"first_lost,omitempty"` // the oldest lost write
 	Successes      []StressSuccess `json:"-"`                    // by their end
 	SlowestFailure time.Duration   `json:"-"`                    // of a write through a running node, since the last success or action

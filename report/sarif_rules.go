@@ -37,14 +37,14 @@ func listSARIFFindings(h head) []sarifFinding {
 	}
 	list := []sarifFinding{main}
 
-	add := func(a model.Answer, verdict model.RunVerdict) {
+	add := func(a *model.Answer, verdict model.RunVerdict) {
 		other := h
-		other.answer = &a
-		text := string(screen.LabelOf(&a)) + "  " + screen.Summary(&a)
+		other.answer = a
+		text := string(screen.LabelOf(a)) + "  " + screen.Summary(a)
 		if g.Group != "" {
 			text += " Group " + g.Group + "."
 		}
-		list = append(list, sarifFinding{Answer: &a, verdict: verdict, text: capText(text), rule: ruleOfAnswer(other)})
+		list = append(list, sarifFinding{Answer: a, verdict: verdict, text: capText(text), rule: ruleOfAnswer(other)})
 	}
 
 	mainViolation, mainEpisode := answer.MainFinding(g)

@@ -397,7 +397,7 @@ func difference(r *model.Report, want cluster.FaultInfo) []string {
 // their logs look the same.
 func listShownCauses(e *model.Episode) []string {
 	first := e.Causes[0].Name
-	if answer.BlamesSilentVoters(&model.Answer{Cause: &first}, e) {
+	if answer.BlamesSilentVoters(first, e) {
 		return []string{first, causes.ProcessPaused}
 	}
 	return []string{first}

@@ -143,9 +143,7 @@ func (l *statusLine) show(s pipestatus.Status) {
 		fmt.Fprintf(l.w, "\r\x1b[K%s\n", termtext.Hang("", "", change.String(), stream.Columns(l.w)))
 	}
 	if s.Answer != nil && l.report != nil && screen.IsOutdated(l.report, s.Answer, s.Quiet) {
-		outdated := answer.Subject{Topic: answer.Undecided, Says: screen.SayOutdated(s.Quiet)}
-		s.Answer, s.Quiet = &model.Answer{}, 0
-		answer.Conclude(s.Answer, &model.Group{}, outdated)
+		s.Answer, s.Quiet = answer.OfDoubt(screen.SayOutdated(s.Quiet)), 0
 	}
 
 	// Text that wraps cannot be erased, so leave room for the echo of Ctrl-C too.

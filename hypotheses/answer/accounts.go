@@ -142,13 +142,20 @@ func (c crash) isExplainedBy(d *model.Deviation) bool {
 	return d != nil && d.Rule == "panic" && slices.Contains(c.nodes, d.Node)
 }
 
-// AddCrash gives an answer the message with which a member crashed, whichever finding it is about.
-func AddCrash(a *model.Answer, g *model.Group) {
-	c := findCrash(g)
-	isCause := !a.Unsafe && slices.ContainsFunc(a.Deviations, func(d model.Deviation) bool { return c.isExplainedBy(&d) })
-	isQuoted := len(a.Proof) > 0 && strings.Contains(a.Proof[0].Text, c.message) // the screen always has that line
-
-	if c.message != "" && !isCause && !isQuoted && a.Headline != c.whole {
-		a.Detail = strings.TrimSpace(strings.TrimPrefix(a.Detail, c.brief) + " " + c.whole)
+// ListCrash returns the crash of a member as a finding, unless the given findings have its message already.
+func ListCrash(g *model.Group, found *model.Findings) []model.Finding {
+	c, lines := findCrash(g), found.Lines()
+	isCause := !found.Symptom.IsUnsafe && slices.ContainsFunc(found.Deviations, func(d model.Deviation) bool { return c.isExplainedBy(&d) })
+	isQuoted := len(lines) > 0 && strings.Contains(lines[0].Text, c.message) // the screen always has that line
+	if c.message == "" || isCause || isQuoted || found.Symptom.Summary == c.whole {
+		return nil
 	}
+
+	var evidence []model.Quote
+	for _, e := range g.LastErrors {
+		if strings.Contains(e.Line.Text, c.message) {
+			evidence = append(evidence, e.Line)
+		}
+	}
+	return []model.Finding{{Rule: "panic", Basis: model.ObservedBasis, Nodes: c.nodes, Summary: c.whole, Lines: evidence}}
 }

@@ -1,7 +1,9 @@
 package answer
 
 import (
-	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"slices"
+	"strings"
+
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -10,6 +12,26 @@ func deref[T any](p *T) (v T) {
 		v = *p
 	}
 	return v
+}
+
+func orNil(text string) *string {
+	if text == "" {
+		return nil
+	}
+	return &text
+}
+
+// orEmpty is for the lists that JSON has as arrays.
+func orEmpty[T any](list []T) []T {
+	if list == nil {
+		return []T{}
+	}
+	return list
+}
+
+// JoinSentences joins those that are not empty.
+func JoinSentences(sentences ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(sentences), func(s string) bool { return s == "" }), " ")
 }
 
 // IsFailing reports whether an answer is down or impaired.
@@ -21,16 +43,6 @@ func IsFailing(a *model.Answer) bool {
 func IsAllClear(a *model.Answer) bool {
 	return a.State == model.Fine || a.State == model.Recovered
 }
-
-// IsUnexplainedDelay reports whether an answer states how long something takes, and at most guesses why.
-func IsUnexplainedDelay(a *model.Answer) bool {
-	isGuess := !IsProven(a) && causes.Has(deref(a.Cause), causes.MayBeLatency)
-	statesDuration := a.Claim != nil && a.Claim.Kind == model.ClaimDuration
-	return statesDuration && (a.Cause == nil || isGuess)
-}
-
-// IsProven reports whether an answer has a proven cause.
-func IsProven(a *model.Answer) bool { return a.Cause != nil && a.Certainty == model.Proven }
 
 // CauseNodes are the nodes that an answer's remedy is for.
 func CauseNodes(a *model.Answer) []string {

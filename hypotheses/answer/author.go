@@ -37,39 +37,47 @@ func (s *Source) isForAuthor(g *model.Group, e *model.Episode) bool {
 	return isForAuthor(g, e, cmp.Or(e.System, s.report.System))
 }
 
-// addAuthorsAdvice gives an answer the rule of the Raft paper that is broken, the step that
-// points at the code, and the failure points that are still possible.
-func addAuthorsAdvice(a *model.Answer, g *model.Group, e *model.Episode, library model.System) {
-	point, cause := deref(a.FailurePoint), deref(a.Cause)
-	a.Rule = causes.For(point, library).Rule
+// findRequirement returns the rule of the Raft paper that the code with an episode breaks. It is empty for an operator, and for a known
+// mistake, whose sentence is more exact.
+func (s *Source) findRequirement(g *model.Group, e *model.Episode) string {
+	if !s.isForAuthor(g, e) || e.Mistake != "" {
+		return ""
+	}
+	ofPoint := causes.For(cmp.Or(e.MemberPoint, deref(e.FailurePoint)), LibraryOf(g, s.report.System)).Rule
+	return cmp.Or(deref(firstCause(e)).Rule, ofPoint)
+}
+
+// adviseAuthor returns the steps that point at the code for the findings of an episode.
+func adviseAuthor(g *model.Group, e *model.Episode, found *model.Findings, library model.System) (steps []model.AnswerStep) {
+	point, cause := found.Symptom.Point, found.CauseName()
 	step := CodeStep(cause, point, library)
+	isDownCause := causes.Has(cause, causes.NodeIsDown)
 	hasJudgesStep := e.Index == nil && e.Remedy != "" && e.MemberPoint == ""
+
 	switch {
 	case g.IsOfTest() && causes.Has(cause, causes.EndsProcess):
 		step = Say("test-stops-nodes", phrase.Values{})
-	case !e.IsOngoing() && causes.Has(cause, causes.NodeIsDown) && len(a.CauseNodes) > 0 && !IsFailing(a): // they are back
-		step = Say("read-exit", About(g, a.CauseNodes))
-	case e.Overdue != nil && causes.Has(cause, causes.NodeIsDown): // they have crashed
+	case isDownCause && !e.IsOngoing() && len(found.Cause.Nodes) > 0 && !found.IsFailing(): // they are back
+		step = Say("read-exit", About(g, found.Cause.Nodes))
+	case isDownCause && e.Overdue != nil: // they have crashed
 		step = e.Remedy
 	case len(e.Causes) > 0:
-		a.Rule, step = cmp.Or(e.Causes[0].Rule, a.Rule), cmp.Or(step, e.Causes[0].Remedy)
+		step = cmp.Or(step, e.Causes[0].Remedy)
 	case e.Overdue != nil, point != "" && (step == "" || hasJudgesStep):
 		step = e.Remedy
 	}
 
 	if step != "" {
-		a.Steps = []model.AnswerStep{{Says: ToSentence(step),
-			Destroys: CodeStep(cause, point, library) == "" && causes.Has(cause, causes.RemedyMovesData)}}
+		movesData := CodeStep(cause, point, library) == "" && causes.Has(cause, causes.RemedyMovesData)
+		steps = append(steps, model.AnswerStep{Says: ToSentence(step), Destroys: movesData})
 	}
 	if len(e.Causes) > 1 && e.Causes[0].Suggested && CodeStep(e.Causes[1].Name, point, library) != "" {
-		a.Steps = append(a.Steps, model.AnswerStep{Says: CodeStep(e.Causes[1].Name, point, library)})
+		steps = append(steps, model.AnswerStep{Says: CodeStep(e.Causes[1].Name, point, library)})
 	}
 	if point == "" && e.Overdue == nil && e.ToDecide != nil && e.ToDecide.Logs != "" {
-		a.Steps = append(a.Steps, model.AnswerStep{Says: ToSentence(e.ToDecide.Logs)})
+		steps = append(steps, model.AnswerStep{Says: ToSentence(e.ToDecide.Logs)})
 	}
-	if text := SaySuspects(e); point == "" && text != "" {
-		a.Unknown = append(a.Unknown, text)
-	}
+	return steps
 }
 
 // SaySuspects lists the failure points that are still possible. It is empty for one, for many, and if e is nil.

@@ -7,44 +7,51 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// LimitCause keeps the cause of an answer to what the evidence supports. Only the member table says that a node is down,
-// and an answer that does not know the state offers no generic cause.
-func LimitCause(a *model.Answer, g *model.Group) {
-	cause := deref(a.Cause)
-	if IsFailing(a) && a.Until == nil && causes.Has(cause, causes.NodeIsDown) && mayStillRun(g, CauseNodes(a)) {
-		if !causes.Has(cause, causes.LacksQuorum) {
-			a.Certainty = model.Possible
+// LimitCause returns a cause as far as the evidence supports it, or nil. Only the member table says that a node is down, and an unknown
+// state gets no generic cause. c may be nil.
+func LimitCause(g *model.Group, symptom *model.StateFinding, c *model.CauseFinding) *model.CauseFinding {
+	if c == nil {
+		return nil
+	}
+
+	found := &model.Findings{Symptom: symptom, Cause: c}
+	nodes, certainty, says := found.Suspects(), c.Certainty, c.Summary
+	if found.IsFailing() && symptom.Until == nil && causes.Has(c.Rule, causes.NodeIsDown) && mayStillRun(g, nodes) {
+		if !causes.Has(c.Rule, causes.LacksQuorum) {
+			certainty = model.Possible
 		}
-		if a.Certainty != model.Proven && a.Because != "" && !isAnyRunning(g, CauseNodes(a)) {
-			a.Because = Say("not-responding", About(g, CauseNodes(a)))
+		if certainty != model.Proven && says != "" && !isAnyRunning(g, nodes) {
+			says = Say("not-responding", About(g, nodes))
 		}
 	}
 
-	if causes.Has(cause, causes.IsGeneric) && isGuess(a, g) {
-		a.Cause, a.CauseNodes, a.Because, a.Rule, a.Certainty = nil, nil, "", "", model.Proven
-		a.CauseKind = ""
-		if len(a.Steps) == 0 || !a.Steps[0].IsFromQuote { // that step does not rest on the cause
-			a.Steps = nil
-		}
+	if causes.Has(c.Rule, causes.IsGeneric) && isGuess(g, found, certainty) {
+		return nil
 	}
+	return &model.CauseFinding{Certainty: certainty, Possible: c.Possible, Requirement: c.Requirement, Steps: c.Steps, Deviation: c.Deviation,
+		Finding: model.Finding{Rule: c.Rule, Basis: c.Basis, Nodes: c.Nodes, Summary: says, Lines: c.Lines}}
 }
 
-// isGuess reports whether an answer offers a cause for a state or a stall that the logs do not explain.
-func isGuess(a *model.Answer, g *model.Group) bool {
-	var e model.Episode
-	if a.Episode != nil && *a.Episode < len(g.Episodes) {
-		e = g.Episodes[*a.Episode]
-	}
+// isGuess reports whether a cause with this certainty is offered for a state or a stall that the logs do not explain.
+func isGuess(g *model.Group, found *model.Findings, certainty model.Certainty) bool {
+	e, cause := deref(episodeAt(g, found.Symptom.Episode)), found.CauseName()
 
-	switch a.Certainty {
+	switch certainty {
 	case model.Possible:
-		return a.State == model.Open || a.FailurePoint == nil && e.Index != nil
+		return found.State() == model.Open || found.Symptom.Point == "" && e.Index != nil
 	case model.Likely:
-		hasExited := causes.Has(*a.Cause, causes.NodeIsDown) && !mayStillRun(g, CauseNodes(a))
-		explainsPastOutage := e.FailurePoint != nil && !e.IsOngoing() && !causes.Has(*a.Cause, causes.IsConsequence)
-		return a.State == model.Open && !hasExited && !explainsPastOutage
+		hasExited := causes.Has(cause, causes.NodeIsDown) && !mayStillRun(g, found.Suspects())
+		explainsPastOutage := e.FailurePoint != nil && !e.IsOngoing() && !causes.Has(cause, causes.IsConsequence)
+		return found.State() == model.Open && !hasExited && !explainsPastOutage
 	}
 	return false
+}
+
+// IsUnexplainedDelay reports whether findings state how long something takes, and at most guess why.
+func IsUnexplainedDelay(found *model.Findings) bool {
+	isGuess := !found.IsProven() && causes.Has(found.CauseName(), causes.MayBeLatency)
+	statesDuration := deref(found.Symptom.Claim).Kind == model.ClaimDuration
+	return statesDuration && (found.CauseName() == "" || isGuess)
 }
 
 // mayStillRun reports whether the member table has any of the nodes as neither down nor stopped.

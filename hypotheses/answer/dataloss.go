@@ -15,85 +15,76 @@ func CopyFirst() model.AnswerStep {
 		Run: []string{}, IsBackup: true}
 }
 
-// PutCopyFirst makes the copy the first step, unless a step has it already.
-func PutCopyFirst(a *model.Answer) {
-	if !slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.IsBackup }) {
-		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, CopyFirst())
+// withCopyFirst returns steps that begin with the copy, unless one has it already.
+func withCopyFirst(steps []model.AnswerStep) []model.AnswerStep {
+	if slices.ContainsFunc(steps, func(s model.AnswerStep) bool { return s.IsBackup }) {
+		return steps
 	}
+	return slices.Concat([]model.AnswerStep{CopyFirst()}, steps)
 }
 
 // DestroysData reports whether any step of an answer moves or deletes data.
-func DestroysData(a *model.Answer) bool {
-	return slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.Destroys })
-}
+func DestroysData(a *model.Answer) bool { return slices.ContainsFunc(a.Steps, destroys) }
 
-// addBackup makes the backup the first step if data is already at risk. Otherwise the checks and the safe repairs
+func destroys(s model.AnswerStep) bool { return s.Destroys }
+
+// withBackup returns steps that begin with the backup if data is already at risk. Otherwise the checks and the safe repairs
 // come first, and each procedure that destroys data begins with it.
-func addBackup(a *model.Answer) {
-	isAtRisk := a.Data.Risk != model.NoRisk || slices.ContainsFunc(a.Data.Nodes, func(n model.NodeData) bool {
+func withBackup(steps []model.AnswerStep, data *model.Data) (all []model.AnswerStep) {
+	isAtRisk := data.Risk != model.NoRisk || slices.ContainsFunc(data.Nodes, func(n model.NodeData) bool {
 		return n.StartedEmpty || n.Forced || n.Damage != ""
 	})
-	hasNoHeading := slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.Destroys && s.Heading == nil && !s.IsPart })
-	backup := Say("backup", phrase.Values{})
-
-	switch {
-	case isAtRisk || hasNoHeading:
-		PutCopyFirst(a)
-	case !slices.ContainsFunc(a.Steps, func(s model.AnswerStep) bool { return s.Says == backup }):
-		var steps []model.AnswerStep
-		for _, s := range a.Steps {
-			steps = append(steps, s)
-			if s.Destroys && s.Heading != nil {
-				steps = append(steps, model.AnswerStep{Says: backup, Run: []string{}, When: s.When, IsPart: true})
-			}
-		}
-		a.Steps = steps
+	hasNoHeading := slices.ContainsFunc(steps, func(s model.AnswerStep) bool { return s.Destroys && s.Heading == nil && !s.IsPart })
+	if isAtRisk || hasNoHeading {
+		return withCopyFirst(steps)
 	}
+
+	for _, s := range steps {
+		all = append(all, s)
+		if s.Destroys && s.Heading != nil {
+			all = append(all, model.AnswerStep{Says: Say("backup", phrase.Values{}), When: s.When, IsPart: true})
+		}
+	}
+	return all
 }
 
-// HasBetterCopy reports whether a member other than these nodes leads at the end of the logs, or has the data to keep.
-func HasBetterCopy(a *model.Answer, g *model.Group, nodes []string) bool {
-	isOther := func(name string) bool { return !slices.Contains(nodes, name) && !g.Members.StatusOf(name).IsAbsent() }
+// hasBetterCopy reports whether a member other than these nodes leads at the end of the logs, or has the data to keep.
+func hasBetterCopy(g *model.Group, nodes []string) bool {
+	isOther := func(name string) bool { return !slices.Contains(nodes, name) }
 	if terms := g.Ledgers.Leadership; len(terms) > 0 {
-		if t := terms[len(terms)-1]; t.Leader != nil && t.To == nil && isOther(*t.Leader) {
+		t := terms[len(terms)-1]
+		if t.Leader != nil && t.To == nil && isOther(*t.Leader) && !g.Members.StatusOf(*t.Leader).IsAbsent() {
 			return true
 		}
 	}
-	return a.Data != nil && slices.ContainsFunc(a.Data.Keep, func(name string) bool { return !slices.Contains(nodes, name) })
+	return slices.ContainsFunc(deref(deref(g.Server).Data).Keep, isOther)
 }
 
-// IsUnconditionalLoss reports whether a step destroys data and has no precondition.
-func IsUnconditionalLoss(s model.AnswerStep) bool { return s.Destroys && s.When == nil }
+// guardLosses puts the first step that destroys data, and the unconditional ones after it, under the condition that a copy exists. A proven
+// cause needs no such condition, unless data is at stake that only the node to repair has.
+func guardLosses(g *model.Group, found *model.Findings, steps []model.AnswerStep) []model.AnswerStep {
+	isJustified := found.IsProven() && (!causes.Has(found.CauseName(), causes.RemedyMovesData) || hasBetterCopy(g, found.Suspects()))
+	first := slices.IndexFunc(steps, func(s model.AnswerStep) bool { return s.Destroys && s.When == nil })
+	if isJustified || first < 0 {
+		return steps
+	}
 
-// GuardLosses puts the first step that destroys data, and the unconditional ones after it, under the condition that a copy exists.
-func GuardLosses(steps []model.AnswerStep) []model.AnswerStep {
 	steps = slices.Clone(steps)
-	if first := slices.IndexFunc(steps, IsUnconditionalLoss); first >= 0 {
-		for i := range steps[first:] {
-			step := &steps[first+i]
-			step.When = cmp.Or(step.When, new("it is confirmed that another member or a backup has the data"))
-		}
+	for i := first; i < len(steps); i++ {
+		steps[i].When = cmp.Or(steps[i].When, new("it is confirmed that another member or a backup has the data"))
 	}
 	return steps
 }
 
-// GuardUnjustifiedLosses puts the steps that destroy data under a condition, unless the cause is proven and no data is at stake
-// that only the node to repair has.
-func GuardUnjustifiedLosses(a *model.Answer, g *model.Group) {
-	if !IsProven(a) || causes.Has(*a.Cause, causes.RemedyMovesData) && !HasBetterCopy(a, g, CauseNodes(a)) {
-		a.Steps = GuardLosses(a.Steps)
-	}
-}
-
-// DropLosses removes the procedures that lose data. It is for a cause that is a guess: one of several that fit, or
+// WithoutLosses returns steps without the procedures that lose data. It is for a cause that is a guess: one of several that fit, or
 // taken from lines that were parsed heuristically.
-func DropLosses(a *model.Answer) {
-	kept, isDropped := []model.AnswerStep{}, false
-	for _, step := range a.Steps {
+func WithoutLosses(steps []model.AnswerStep) (kept []model.AnswerStep) {
+	isDropped := false
+	for _, step := range steps {
 		isDropped = step.Destroys || isDropped && step.IsPart
 		if !isDropped {
 			kept = append(kept, step)
 		}
 	}
-	a.Steps = kept
+	return kept
 }

@@ -1,18 +1,24 @@
-// Package answer has the parts of an answer that the judges, the remedies and the outputs share: its state, its sentences, its steps,
-// lookups in a group, and the description of a single finding ([Source.OfEpisode], [Source.OfViolation]).
+// Package answer makes the answer of a group from its findings, and has the lookups that the judges, the remedies and the outputs share.
 //
-// It sets no answer in a report. Package hypotheses does that.
+//	judges ──► model.Findings ──► Choose ──► model.Answer ──► outputs
 //
-// # The state
+// [Source.Choose] is the only function that makes an answer, and nothing changes one afterwards. What the reader of the logs knows
+// ([Reading]), where a write stops ([Location]) and what raftdiag stress observed are inputs of it.
 //
-// Package decision chooses the [Subject] of an answer, and [Conclude] writes the state and the headline for it. No other function
-// writes those two fields, except in the judges of servers' logs, status outputs, data directories and openraft's log, and in
-// recovery.go. TestOneFunctionConcludes in internal/dev/repo lists the exceptions.
+//	choose.go       the answer, and its copies for a report or another installation
+//	stress_join.go  which finding of the logs explains the outcome of a stress run
+//	steps_order.go  the order of the steps, and the guards around those that destroy data
+//	reading.go      what is said about lines that were guessed, or not read
 //
-//	conclude.go       selects the function that gives the state, by the [Topic]
-//	state.go          computes it from a group's episodes, violations and breaches ([Source.StateOfGroup])
-//	state_outside.go  computes it from a stress run's journal, a test's panic or the rules of a trace
-//	incidents.go      the state during one incident ([stateDuring])
+// # Findings
+//
+// Package decision says which evidence leads. These files turn it into findings:
+//
+//	episode.go      an episode, with the sentences of episode_sentences.go and the states of state.go
+//	violation.go    an impossible state
+//	explanation.go  a broken rule
+//	stress.go       the journal of a stress run
+//	observation.go  an inferred cause in a program, as what was observed
 //
 // An ongoing episode with a span has the state that its account gave that span.
 //

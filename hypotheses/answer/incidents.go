@@ -128,15 +128,15 @@ func findPresent(g *model.Group) *series {
 }
 
 // ListIncidents returns the incidents of a group in the order of time, with only their times and episodes. It returns nil if the
-// group has no messages, or nothing to order its episodes by. a is the group's answer, whose episode leads its incident.
-func ListIncidents(g *model.Group, a *model.Answer) (list []model.Incident) {
+// group has no messages, or nothing to order its episodes by. The episode at the index answered, which may be nil, leads its incident.
+func ListIncidents(g *model.Group, answered *int) (list []model.Incident) {
 	index := map[*model.Episode]int{}
 	for i := range g.Episodes {
 		index[&g.Episodes[i]] = i
 	}
 
 	for _, s := range listSeries(g) {
-		main := namedEpisode(a, g)
+		main := episodeAt(g, answered)
 		if !slices.Contains(s.episodes, main) || main.IsOngoing() != s.isOngoing {
 			main = s.findMain(g, func(*model.Episode) bool { return true })
 		}

@@ -3,7 +3,6 @@ package answer
 import (
 	"cmp"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -72,30 +71,30 @@ func NameMessages(g *model.Group) MessageNames {
 	return names
 }
 
-// SpellMessages gives the message types in the sentences of an answer the names of the group's library. The judges of logs use
-// those of etcd's raft.
-func SpellMessages(a *model.Answer, g *model.Group) {
-	if !uses(g, model.RaftRs) && !UsesPaperNames(g) {
-		return
+func spellAll(texts []string, g *model.Group) []string {
+	spelled := make([]string, len(texts))
+	for i, text := range texts {
+		spelled[i] = spell(text, g)
 	}
-
-	// The lists may be shared with an earlier answer.
-	a.Also, a.Unknown, a.Steps = slices.Clone(a.Also), slices.Clone(a.Unknown), slices.Clone(a.Steps)
-	texts := []*string{&a.Because, &a.Detail, &a.Rule}
-	for _, list := range [][]string{a.Also, a.Unknown} {
-		for i := range list {
-			texts = append(texts, &list[i])
-		}
-	}
-	for i := range a.Steps {
-		texts = append(texts, &a.Steps[i].Says)
-	}
-
-	for _, text := range texts {
-		*text = spell(*text, g)
-	}
+	return spelled
 }
 
+// toSavedStacks keeps a step from asking for a stack dump that a stress run has taken.
+var toSavedStacks = strings.NewReplacer("Take a stack dump", "Read the saved stacks", "take a stack dump", "read the saved stacks")
+
+func spellSteps(steps []model.AnswerStep, g *model.Group) []model.AnswerStep {
+	spelled := make([]model.AnswerStep, len(steps))
+	for i, step := range steps {
+		step.Says, step.Run, step.IsFromQuote = spell(step.Says, g), orEmpty(step.Run), false
+		if len(deref(g.Stress).Stacks) > 0 {
+			step.Says = toSavedStacks.Replace(step.Says)
+		}
+		spelled[i] = step
+	}
+	return spelled
+}
+
+// spell gives the message types in a sentence the names of the group's library. The judges of logs use those of etcd's raft.
 func spell(text string, g *model.Group) string {
 	// The first test is only for speed: a report may have thousands of groups.
 	if !strings.Contains(text, "Msg") || !uses(g, model.RaftRs) && !UsesPaperNames(g) {

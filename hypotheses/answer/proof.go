@@ -79,11 +79,26 @@ func withoutGateNotes(list []model.Quote) []model.Quote {
 func selectProof(list []model.Quote) []model.Quote {
 	var out []model.Quote
 	for _, q := range list {
-		if len(out) < mostProof && !slices.ContainsFunc(out, func(o model.Quote) bool { return o.Position() == q.Position() }) {
+		if len(out) < mostProof && !isQuoted(out, q) {
 			out = append(out, q)
 		}
 	}
 	return out
+}
+
+// AddLines returns some lines, followed by those of more that they lack.
+func AddLines(lines, more []model.Quote) []model.Quote {
+	lines = slices.Clone(lines)
+	for _, q := range more {
+		if !isQuoted(lines, q) {
+			lines = append(lines, q)
+		}
+	}
+	return lines
+}
+
+func isQuoted(lines []model.Quote, q model.Quote) bool {
+	return slices.ContainsFunc(lines, func(o model.Quote) bool { return o.Position() == q.Position() })
 }
 
 // HeldCaption is the caption for the line of a message that was created and never sent.

@@ -9,22 +9,20 @@ import (
 )
 
 // HasRecoveryHeadline reports whether an answer's headline says what ended, when it began and how long it lasted.
-// With Raft messages it names the failure point instead, and a cause without a sentence of its own stays in it.
-func HasRecoveryHeadline(a *model.Answer, g *model.Group) bool {
-	e := FindIncident(a, g)
-	isDatedRecovery := a.State == model.Recovered && !phrase.ParseTime(a.Since).IsZero()
-	namesPoint, namesCause := e != nil && hasMessages(g, e), a.Cause != nil && a.Because == ""
-	return isDatedRecovery && !namesPoint && !namesCause
+func HasRecoveryHeadline(a *model.Answer, g *model.Group) bool { return subjectOfAnswer(a).isDatedRecovery(g) }
+
+// isDatedRecovery is false with Raft messages, where the headline names the failure point, and for a cause that has no sentence
+// apart from the headline.
+func (about subject) isDatedRecovery(g *model.Group) bool {
+	e := about.findIncident(g)
+	namesPoint := e != nil && hasMessages(g, e)
+	return about.state == model.Recovered && !phrase.ParseTime(about.since).IsZero() && !namesPoint && !about.isCauseInHeadline
 }
 
-// NameRecovery gives a past incident its headline, as in "No leader for 13 s from 16:01:47 UTC."
-func (s *Source) NameRecovery(a *model.Answer, g *model.Group) {
-	if !HasRecoveryHeadline(a, g) {
-		return
-	}
-
-	key, from, to := "past/incident", phrase.ParseTime(a.Since), phrase.ParseTime(a.Until)
-	e := FindIncident(a, g)
+// sayRecovery returns the headline of a past incident, as in "No leader for 13 s from 16:01:47 UTC."
+func (s *Source) sayRecovery(g *model.Group, found *model.Findings, isStartUnknown bool) string {
+	key, from, to := "past/incident", phrase.ParseTime(found.Symptom.Since), phrase.ParseTime(found.Symptom.Until)
+	e := subjectOfFindings(found).findIncident(g)
 	hasSpan := e != nil && e.Start != nil && e.End != nil
 	if hasSpan && e.Impact == model.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {
 		key, from, to = "past/"+*e.FailurePoint, phrase.ParseTime(e.Start), phrase.ParseTime(e.End)
@@ -43,12 +41,12 @@ func (s *Source) NameRecovery(a *model.Answer, g *model.Group) {
 	}
 
 	v := phrase.Values{What: "at " + s.Clock(from)}
-	if a.IsStartUnknown && !to.IsZero() {
+	if isStartUnknown && !to.IsZero() {
 		v.What = "until " + s.Clock(to)
 	} else if took := to.Sub(from); took >= 10*time.Millisecond {
 		v.What, v.Took = "from "+s.Clock(from), took
 	}
-	a.Headline = v.Fill(sentences[key])
+	return v.Fill(sentences[key])
 }
 
 // trimLed removes from either end of a period the time in which the group had a leader, if that exceeds both slack and a
@@ -104,11 +102,7 @@ func isLedInBetween(g *model.Group, from, to time.Time) bool {
 	})
 }
 
-// NameLastError gives the time of the last error in the headline of an answer whose errors have stopped. The cluster may have
-// recovered, so it also removes the procedures that lose data.
-func (s *Source) NameLastError(a *model.Answer) {
-	if a.State == model.Open && a.Claim != nil && a.Claim.Kind == model.ClaimCeased {
-		a.Headline = Say("ceased", phrase.Values{What: s.Clock(phrase.ParseTime(a.Claim.Until))})
-		DropLosses(a)
-	}
+// hasCeased reports whether a symptom is that errors have stopped, without a line that shows a recovery.
+func hasCeased(symptom *model.StateFinding) bool {
+	return symptom.State == model.Open && symptom.Claim != nil && symptom.Claim.Kind == model.ClaimCeased
 }

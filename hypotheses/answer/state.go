@@ -9,15 +9,15 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// StateOfGroup returns the state in which its open spans, its breaches and a journal leave a group. OK and RECOVERED are never the default.
+// StateOfGroup returns the state in which its open spans and its breaches leave a group. OK and RECOVERED are never the default.
 func (s *Source) StateOfGroup(g *model.Group) model.AnswerState {
 	open := findOpenState(g)
 	showsWork := deref(g.Accounts).Writes.Newest != model.WriteNotShown
 
 	switch main := MainEpisode(g); {
-	case open == model.Down, g.Stress != nil && stateOfRun(g.Stress) == model.Down:
+	case open == model.Down:
 		return model.Down
-	case open == model.Impaired, g.Stress != nil:
+	case open == model.Impaired:
 		return model.Impaired
 	case len(g.Violations) > 0:
 		return s.stateOfViolation(g, &g.Violations[0])
@@ -53,13 +53,6 @@ func findOpenState(g *model.Group) model.AnswerState {
 		}
 	}
 	return cmp.Or(ofMembers...)
-}
-
-func (about Subject) stateOfFinding(g *model.Group) model.AnswerState {
-	if about.Violation != nil {
-		return about.Logs.stateOfViolation(g, about.Violation)
-	}
-	return about.Logs.StateOf(g, about.Episode)
 }
 
 // stateOfViolation is the state of a group whose answer is about an impossible state.

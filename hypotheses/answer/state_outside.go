@@ -8,7 +8,8 @@ import (
 
 // A journal, a test's output and the rules of a trace show faults that no message does.
 
-func stateOfRun(run *model.StressRun) model.AnswerState {
+// StateOfRun returns the state in which a run of raftdiag stress has found its cluster.
+func StateOfRun(run *model.StressRun) model.AnswerState {
 	switch run.Outcome {
 	case model.StressPassed:
 		return model.Fine
@@ -24,8 +25,8 @@ func stateOfRun(run *model.StressRun) model.AnswerState {
 	return model.Impaired
 }
 
-// stateAfterPanic returns the state of a test's cluster. If writes committed until the panic, that may be the test's own.
-func stateAfterPanic(g *model.Group) model.AnswerState {
+// StateAfterPanic returns the state of a test's cluster. If writes committed until the panic, that may be the test's own.
+func StateAfterPanic(g *model.Group) model.AnswerState {
 	switch {
 	case g.Verdict != model.Healthy && g.Verdict != model.Degraded:
 		return model.Down
@@ -35,31 +36,32 @@ func stateAfterPanic(g *model.Group) model.AnswerState {
 	return model.Open
 }
 
-// stateOfBrokenRule returns the state of a trace with a deviation, which is a fault even if writes commit.
-func (about Subject) stateOfBrokenRule(g *model.Group) model.AnswerState {
-	d, r := about.Deviation, deref(g.Replay)
+// StateOfBrokenRule returns the state of a trace with a deviation, which is a fault even if writes commit.
+func StateOfBrokenRule(g *model.Group, d *model.Deviation) model.AnswerState {
+	r := deref(g.Replay)
 	explainsTest := r.Contract == "" && d.Explains
 
 	switch {
 	case findOpenState(g) == model.Down, r.Contract != "" && (deref(r.Ending).IsHalted || d.StopsWrites):
 		return model.Down
 	case explainsTest && len(g.Episodes) == 0: // damage, or what stacks show
-		return stateOfDeviation(d)
+		return StateOfDeviation(d)
 	case explainsTest && g.TestRun.Outcome.IsFinished() && g.Episodes[0].IsOngoing() && g.Episodes[0].Impact != model.NoImpact:
 		return model.Down
 	}
 	return model.Impaired
 }
 
-func stateOfWait(g *model.Group) model.AnswerState {
+// StateOfWait returns the state of a trace that leaves an obligation open for long.
+func StateOfWait(g *model.Group) model.AnswerState {
 	if g.Replay.Ending.IsHalted && g.Verdict != model.Degraded {
 		return model.Down
 	}
 	return model.Impaired
 }
 
-// stateOfDeviation returns the state for a deviation that explains a failure without an episode.
-func stateOfDeviation(d *model.Deviation) model.AnswerState {
+// StateOfDeviation returns the state for a deviation that explains a failure without an episode.
+func StateOfDeviation(d *model.Deviation) model.AnswerState {
 	// The race detector fails a test whose cluster still commits.
 	if d.Rule == testfail.DataRace.Name {
 		return model.Impaired

@@ -11,28 +11,28 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// AddAdvice appends steps to an answer. A proven cause gets its safest remedy. Otherwise a read-only check comes first, and
-// the remedy is conditional. Remedies for worse cases follow, each with its own condition. q may be nil.
-func AddAdvice(a *model.Answer, g *model.Group, remedies []model.Remedy, q *model.Question) {
+// Advise returns the steps for some findings: their own, and then the remedies. A proven cause gets its safest remedy. Otherwise a
+// read-only check comes first, and the remedy is conditional. Remedies for worse cases follow, each with its own condition. q may be nil.
+func Advise(g *model.Group, found *model.Findings, own []model.AnswerStep, remedies []model.Remedy, q *model.Question) []model.AnswerStep {
 	if g.IsOfTest() { // a test has no machines to repair
 		remedies, q = slices.DeleteFunc(slices.Clone(remedies), func(m model.Remedy) bool { return len(m.Steps) > 0 }), nil
 	}
 
-	own, m := a.Steps, chooseRemedy(a, remedies)
-	isCrashLoop := a.Claim != nil && a.Claim.Kind == model.ClaimCrashLoop
+	m, symptom := chooseRemedy(found, remedies), found.Symptom
+	isCrashLoop := deref(symptom.Claim).Kind == model.ClaimCrashLoop
 	hasNoStep, wouldRestart := m == nil && len(own) == 0, m != nil && causes.Has(m.Cause, causes.NeedsStart)
 	if isCrashLoop && (hasNoStep || wouldRestart) {
-		a.Steps = []model.AnswerStep{{Says: Say("fix-crash", About(g, a.Nodes))}} // another start would fail in the same way
-		return
+		return []model.AnswerStep{{Says: Say("fix-crash", About(g, symptom.Nodes))}} // another start would fail in the same way
 	}
 
 	var steps []model.AnswerStep
-	isPremature := m != nil && !isSettled(a) && !isWorthOffering(a, m)
+	isPremature := m != nil && !isSettled(found) && !isWorthOffering(found, m)
+	isOver := symptom.State == model.Recovered
 	switch {
-	case m == nil && IsProven(a) && len(own) > 0: // nothing is left to decide
+	case m == nil && found.IsProven() && len(own) > 0: // nothing is left to decide
 	case m == nil:
 		steps = AskSteps(q)
-	case len(m.Steps) == 0 && (IsProven(a) || a.FailurePoint != nil): // the catalogue's sentence says where to look
+	case len(m.Steps) == 0 && (found.IsProven() || symptom.Point != ""): // the catalogue's sentence says where to look
 		steps = RemedySteps(m)
 	case len(own) > 0 && len(m.Steps) > 0 && isPremature:
 		steps = AskSteps(q)
@@ -40,67 +40,46 @@ func AddAdvice(a *model.Answer, g *model.Group, remedies []model.Remedy, q *mode
 			steps[0], steps[1] = steps[1], steps[0]
 		}
 		steps = steps[:min(len(steps), 2)]
-	case a.State == model.Recovered && len(m.Steps) > 0 && causes.Has(m.Cause, causes.NodeIsDown): // they would start a node that runs again
-	case a.State == model.Recovered && m.Destroys != "":
+	case isOver && len(m.Steps) > 0 && causes.Has(m.Cause, causes.NodeIsDown): // they would start a node that runs again
+	case isOver && m.Destroys != "":
 		steps = WithCondition(RemedySteps(m), "it happens again")
-	case isSettled(a) || IsProven(a) && len(own) == 0:
-		steps = append(provenSteps(a, g, m, q), alternativeSteps(a, m, remedies)...)
+	case isSettled(found) || found.IsProven() && len(own) == 0:
+		steps = append(provenSteps(g, found, m, q), alternativeSteps(found, m, remedies)...)
 		isCovered := causes.Has(m.Cause, causes.NodeIsDown) || len(g.Voters) == 1 && m.Tried != ""
 		if len(own) == 1 && len(own[0].Run) == 0 && !own[0].IsFromQuote && isCovered {
 			own = nil // the system's remedy replaces the generic sentence
 		}
 	default:
-		steps = append(confirmingSteps(a, m, q), alternativeSteps(a, m, remedies)...)
+		steps = append(confirmingSteps(len(own) > 0, m, q), alternativeSteps(found, m, remedies)...)
 	}
-
-	a.Steps = slices.Concat(own, withoutRepeats(steps, own))
-	GuardUnjustifiedLosses(a, g)
-}
-
-// AddFirstStep gives every answer but fine and recovered a first step that destroys nothing, unless the cause is proven and a
-// better copy exists. Where the cluster is down and the figures do not say whose data to keep, it adds a backup of all data,
-// except for a full quota: that cluster has a leader, and its remedies touch no data directory.
-func AddFirstStep(a *model.Answer, g *model.Group) {
-	isBestCopyUnknown := a.Data != nil && len(a.Data.Keep) == 0
-	touchesData := DestroysData(a) && deref(a.Cause) != causes.QuotaExceeded
-	if a.State == model.Down && isBestCopyUnknown && touchesData {
-		addBackup(a)
-	}
-
-	lacks := len(a.Steps) == 0 && !IsAllClear(a)
-	isLossJustified := IsProven(a) && HasBetterCopy(a, g, CauseNodes(a))
-	risks := len(a.Steps) > 0 && a.Steps[0].Destroys && !isLossJustified
-	if lacks || risks {
-		a.Steps = slices.Insert(slices.Clone(a.Steps), 0, readingStep(a, g))
-	}
+	return guardLosses(g, found, slices.Concat(own, withoutRepeats(steps, own)))
 }
 
 // isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
-func isSettled(a *model.Answer) bool { return IsProven(a) && *a.Cause != causes.QuorumLost }
+func isSettled(found *model.Findings) bool { return found.IsProven() && found.CauseName() != causes.QuorumLost }
 
 // isWorthOffering reports whether the remedy of an unproven cause may follow the check for it. The cause must be likely and
 // ongoing, and the remedy may destroy data only on a node that cannot start anyway.
-func isWorthOffering(a *model.Answer, m *model.Remedy) bool {
+func isWorthOffering(found *model.Findings, m *model.Remedy) bool {
 	isSafe := m.Destroys == "" || causes.Has(m.Cause, causes.StopsNode)
-	return a.Certainty != model.Possible && IsFailing(a) && isSafe
+	return found.Certainty() != model.Possible && found.IsFailing() && isSafe
 }
 
 // provenSteps are the remedy of a proven cause. If it destroys data and no line shows that a
 // better copy exists, a step that reads comes first.
-func provenSteps(a *model.Answer, g *model.Group, m *model.Remedy, q *model.Question) []model.AnswerStep {
-	if m.Destroys == "" || HasBetterCopy(a, g, CauseNodes(a)) {
+func provenSteps(g *model.Group, found *model.Findings, m *model.Remedy, q *model.Question) []model.AnswerStep {
+	if m.Destroys == "" || hasBetterCopy(g, found.Suspects()) {
 		return RemedySteps(m)
 	}
 	return append(findCheck(m, q), RemedySteps(m)...)
 }
 
-// confirmingSteps are a step that tests an unproven cause, unless the answer has its own, and
-// then its remedy under a condition.
-func confirmingSteps(a *model.Answer, m *model.Remedy, q *model.Question) []model.AnswerStep {
+// confirmingSteps are a step that tests an unproven cause, unless the findings have their own, and then its remedy under a condition.
+func confirmingSteps(hasOwn bool, m *model.Remedy, q *model.Question) []model.AnswerStep {
 	first := findCheck(m, q)
-	if len(a.Steps) > 0 && m.Destroys == "" {
+	if hasOwn && m.Destroys == "" {
 		first = nil
-	} else if len(a.Steps)+len(first) == 0 {
+	} else if !hasOwn && len(first) == 0 {
 		first = AskSteps(q)
 	}
 	return append(first, WithCondition(RemedySteps(m), conditionOf(m))...)
@@ -125,8 +104,8 @@ func findCheck(m *model.Remedy, q *model.Question) []model.AnswerStep {
 
 // alternativeSteps are the remedies of the cause that follow m and have a condition of their
 // own, and the first without one if m is only for a special case.
-func alternativeSteps(a *model.Answer, m *model.Remedy, list []model.Remedy) (steps []model.AnswerStep) {
-	if !IsFailing(a) || a.Certainty == model.Possible {
+func alternativeSteps(found *model.Findings, m *model.Remedy, list []model.Remedy) (steps []model.AnswerStep) {
+	if !found.IsFailing() || found.Certainty() == model.Possible {
 		return nil
 	}
 
@@ -140,7 +119,7 @@ func alternativeSteps(a *model.Answer, m *model.Remedy, list []model.Remedy) (st
 		}
 		lacksUsual = lacksUsual && isConditional
 		more := RemedySteps(other)
-		if !IsProven(a) && !causes.Has(m.Cause, causes.LacksQuorum|causes.NodeIsDown) { // the reader knows who is permanently lost
+		if !found.IsProven() && !causes.Has(m.Cause, causes.LacksQuorum|causes.NodeIsDown) { // the reader knows who is permanently lost
 			more = WithCondition(more, conditionOf(other))
 		}
 		steps = append(steps, more...)
@@ -182,13 +161,9 @@ func withoutRepeats(steps, earlier []model.AnswerStep) (kept []model.AnswerStep)
 	return kept
 }
 
-// chooseRemedy returns the first remedy of the answer's cause, or without a cause that of
-// its failure point. The list has the safest first.
-func chooseRemedy(a *model.Answer, list []model.Remedy) *model.Remedy {
-	name := deref(a.Cause)
-	if name == "" {
-		name = deref(a.FailurePoint)
-	}
+// chooseRemedy returns the first remedy of the cause, or without one that of the failure point. The list has the safest first.
+func chooseRemedy(found *model.Findings, list []model.Remedy) *model.Remedy {
+	name := cmp.Or(found.CauseName(), found.Symptom.Point)
 	if i := slices.IndexFunc(list, func(m model.Remedy) bool { return m.Cause == name && name != "" }); i >= 0 {
 		return &list[i]
 	}
@@ -225,20 +200,6 @@ func AskSteps(q *model.Question) []model.AnswerStep {
 		steps = append(steps, model.AnswerStep{Says: Say("collect", phrase.Values{}), Run: []string{q.Collect}})
 	}
 	return steps
-}
-
-// readingStep is a step that changes nothing, for an answer that has no better one.
-func readingStep(a *model.Answer, g *model.Group) model.AnswerStep {
-	key := "read-logs"
-	switch steps := probeSteps(g.ToDecide); {
-	case g.Test != "":
-		key = "read-test"
-	case len(steps) > 0:
-		return steps[0]
-	case len(a.Proof) > 0:
-		key = "read-proof"
-	}
-	return model.AnswerStep{Says: Say(key, phrase.Values{})}
 }
 
 // RemedySteps returns a remedy's title with its risks as one step, and then its own steps.

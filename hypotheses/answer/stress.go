@@ -1,78 +1,71 @@
 package answer
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// OfStress returns the answer for a run of raftdiag stress to which the logs of g add nothing.
-func OfStress(g *model.Group) model.Answer {
+// FindInRun returns what the runner of raftdiag stress observed, and what explains that without an incident in the logs. stall is where
+// the logs show writes to stop, and may be nil. steps replace the usual measurement, if there are any.
+func FindInRun(g *model.Group, stall *model.StateFinding, steps []model.AnswerStep) model.Findings {
+	run, x := g.Stress, deref(g.Explanation)
+	lines := AddLines(slices.Concat(run.Evidence, x.Errors), x.HistoryLines)
+
+	symptom := NewSymptom(Headline{State: StateOfRun(run), Says: SayStress(run)}, model.Finding{Basis: model.ObservedBasis, Lines: lines})
+	symptom.Scope, symptom.IsUnsafe, symptom.Detail = model.ClusterScope, IsUnsafeToClients(run), sayDetailOfRun(g)
+	if stall != nil {
+		symptom.Nodes, symptom.Lines = stall.Nodes, AddLines(stall.Lines, run.Evidence)
+		symptom.Point, symptom.Episode, symptom.Since = stall.Point, stall.Episode, stall.Since
+	}
+
+	// An exit or a lag is all that the clients could see, and the logs may show that it leaves no majority.
+	if deref(stall).State == model.Down {
+		symptom.State = model.Down
+	}
+
+	if x.Deviation != nil {
+		return model.Findings{Symptom: symptom, Cause: causeOfExplanation(&x, nil), Deviations: []model.Deviation{*x.Deviation}}
+	}
+
+	if measure := adviseToMeasure(run, len(x.Errors) > 0); len(steps) == 0 && measure != "" {
+		steps = []model.AnswerStep{{Says: measure}}
+	}
+	if suspects := listSuspects(run); suspects != "" {
+		steps = append(steps, model.AnswerStep{Says: suspects})
+	}
+	symptom.Steps = withMeasurement(steps, g.Explanation)
+	return model.Findings{Symptom: symptom}
+}
+
+// sayDetailOfRun returns the circumstances of a run's outcome, and the result of the audit if that has found nothing.
+func sayDetailOfRun(g *model.Group) string {
 	run := g.Stress
-	a := model.Answer{Scope: model.ClusterScope, Certainty: model.Proven, Group: g.Group,
-		Unsafe: IsUnsafeToClients(run), Proof: run.Evidence}
-	Conclude(&a, g, Subject{Topic: Journal})
-	if run.Outcome == model.StressPassed {
-		a.Detail = sayReadBack(run)
-	}
-	if run.Witness != nil {
-		a.Detail = sayCircumstances(run)
-	}
-
-	if breaches := g.Breaches(); len(breaches) > 0 {
-		a.Also = []string{SayDeviation(&breaches[0])}
-	} else if g.Audit != nil && run.Outcome == model.StressBreach { // the journal may be of another release
-		a.Detail = "That was the result during the run. This audit finds none."
-	} else if g.Audit != nil && run.Witness == nil { // the audit sees no reads
-		a.Detail = strings.TrimSpace(a.Detail + " The audit found no broken invariant.")
+	var faults, seen, audit string
+	switch {
+	case run.Outcome == model.StressPassed:
+		seen = sayReadBack(run)
+	case run.Witness != nil:
+		seen = sayCircumstances(run)
+	case run.FirstLost != nil:
+		faults = sayFaultsOfLoss(run)
 	}
 
-	x := deref(g.Explanation)
-	a.Proof = slices.Concat(a.Proof, x.Errors)
-	for _, advice := range []string{adviseToMeasure(run, len(x.Errors) > 0), listSuspects(run)} {
-		if advice != "" {
-			a.Steps = append(a.Steps, model.AnswerStep{Says: advice})
-		}
+	switch {
+	case g.Audit == nil, len(g.Breaches()) > 0:
+	case run.Outcome == model.StressBreach: // the journal may be of another release
+		audit = "That was the result during the run. This audit finds none."
+	case run.Witness == nil && len(g.Episodes) == 0: // the audit sees no reads, and says nothing about a stall
+		audit = "The audit found no broken invariant."
 	}
-	AddHistory(&a, g.Explanation)
-	if run.FirstLost != nil {
-		a.Detail = strings.TrimSpace(sayFaultsOfLoss(run) + " " + a.Detail)
-	}
-
-	// A trace proves that the call is broken, but not that it has caused what the clients saw.
-	if g.Replay.IsExplained() {
-		d := g.Replay.Deviations[0]
-		d.Certainty = model.Likely
-		a.Certainty, a.Because, a.Proof = d.Certainty, d.Summary, d.Proof
-		a.Deviations, a.Steps = []model.Deviation{d}, []model.AnswerStep{{Says: d.NextStep}}
-	} else if x.Deviation != nil {
-		addExplanation(&a, &x)
-	}
-	return a
+	return JoinSentences(faults, deref(g.Explanation).History, seen, audit)
 }
 
 // IsUnsafeToClients reports whether the clients of a run have seen a breach of safety, which needs no line of a log. run may be nil.
 func IsUnsafeToClients(run *model.StressRun) bool {
 	return run != nil && run.Outcome.Verdict() == model.Unsafe
-}
-
-// ExplainRun completes an answer whose headline is what the clients of a stress run have seen. The subject's finding explains that.
-func (about Subject) ExplainRun(a *model.Answer, g *model.Group) {
-	if g.Stress.Outcome != model.StressLost {
-		a.Scope, a.Detail, a.Since, a.Unknown = model.ClusterScope, about.sayFinding(g), nil, nil
-		return
-	}
-
-	a.Unsafe, a.Certainty, a.Detail = true, model.Likely, ""
-	a.Because = cmp.Or(a.Because, about.sayFinding(g))
-	if len(a.Deviations) > 0 {
-		a.Deviations = slices.Clone(a.Deviations)
-		a.Deviations[0].Certainty = model.Likely
-	}
 }
 
 // FailsAudit reports whether the logs of a group fail a step of raftdiag stress. A breach that is only possible does not.

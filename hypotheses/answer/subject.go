@@ -37,35 +37,54 @@ func GroupOfVerdict(r *model.Report) *model.Group {
 
 // ShownEpisode returns the episode that a diagram draws: the one that a names, or else [MainEpisode]. a may be nil.
 func ShownEpisode(a *model.Answer, g *model.Group) *model.Episode {
-	if e := namedEpisode(a, g); e != nil {
+	if e := episodeAt(g, deref(a).Episode); e != nil {
 		return e
 	}
 	return MainEpisode(g)
 }
 
-// namedEpisode returns the episode that a names, or nil.
-func namedEpisode(a *model.Answer, g *model.Group) *model.Episode {
-	if a == nil || a.Episode == nil || *a.Episode < 0 || *a.Episode >= len(g.Episodes) {
+// episodeAt returns the episode of a group at an index, or nil. index may be nil.
+func episodeAt(g *model.Group, index *int) *model.Episode {
+	if index == nil || *index < 0 || *index >= len(g.Episodes) {
 		return nil
 	}
-	return &g.Episodes[*a.Episode]
+	return &g.Episodes[*index]
 }
 
-// FindIncident returns the episode that an answer is about, or nil. For an answer that
-// names none, it is the last one with a beginning.
-func FindIncident(a *model.Answer, g *model.Group) *model.Episode {
-	if e := namedEpisode(a, g); e != nil {
+// A subject identifies the incident that an answer is about. The same lookups serve its findings, before it is made.
+type subject struct {
+	state             model.AnswerState
+	point             string
+	episode           *int
+	since             *string
+	isCauseInHeadline bool
+}
+
+func subjectOfAnswer(a *model.Answer) subject {
+	return subject{a.State, deref(a.FailurePoint), a.Episode, a.Since, a.Cause != nil && a.Because == ""}
+}
+
+func subjectOfFindings(found *model.Findings) subject {
+	symptom := found.Symptom
+	return subject{symptom.State, symptom.Point, symptom.Episode, symptom.Since, found.CauseName() != "" && found.Cause.Summary == ""}
+}
+
+// FindIncident returns the episode that an answer is about, or nil. For an answer that names none, it is the last one with a beginning.
+func FindIncident(a *model.Answer, g *model.Group) *model.Episode { return subjectOfAnswer(a).findIncident(g) }
+
+func (about subject) findIncident(g *model.Group) *model.Episode {
+	if e := episodeAt(g, about.episode); e != nil {
 		return e
 	}
 
 	// An answer about a misuse of a library is not about a member that lags beside it, or an incident that is over.
-	isOfCall := g.Replay.IsExplained() && g.Replay.Contract != "" && a.FailurePoint == nil
+	isOfCall := g.Replay.IsExplained() && g.Replay.Contract != "" && about.point == ""
 	for i := range slices.Backward(g.Episodes) {
 		e := &g.Episodes[i]
 		if isOfCall && (e.Impact == model.NoImpact || !e.IsOngoing()) {
 			continue
 		}
-		if a.State != model.Fine && (i == 0 || HasBeginning(e)) {
+		if about.state != model.Fine && (i == 0 || HasBeginning(e)) {
 			return e
 		}
 	}

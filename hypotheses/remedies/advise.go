@@ -13,7 +13,7 @@ import (
 // maxCauses is how many causes of an episode get remedies.
 const maxCauses = 3
 
-// Advise sets the system of each episode, adds the remedies for its causes, and adds steps to the groups' answers. system
+// Advise sets the system of each episode, adds the remedies for its causes, and advises on the findings of servers. system
 // returns the system that wrote an input, and may be nil. An episode whose inputs identify no system gets that of the
 // report.
 //
@@ -48,8 +48,8 @@ func (a Advisor) Advise(r *model.Report, system func(source string) model.System
 		if g.IsInstrumented {
 			adviseAuthor(g, library)
 		}
-		if g.Answer != nil {
-			a.addSteps(g, whole)
+		if g.Server != nil {
+			g.Server.Advice = a.adviseOnServer(g, whole)
 		}
 	}
 }
@@ -103,7 +103,7 @@ func (a Advisor) addRemedies(g *model.Group, e *model.Episode) {
 		s := a.newScene(g, e.System, cause, addDamaged(g, cause, findConcerned(g, cause, nodes)))
 		c.AllDamaged, c.Quoted = s.isAllDamaged(), joinQuotes(evidence)
 		list := withoutUnmet(a.fillRemedies(s, c), s)
-		if e.FailurePoint == nil && !showsAbsentMajority(g) && (g.Answer == nil || !isStuck(g, s)) {
+		if e.FailurePoint == nil && !showsAbsentMajority(g) && (g.Server == nil || !isStuck(g, s)) {
 			list = withoutQuorumLoss(list, cause)
 		}
 		if s.isGuessed || isDamageUnproven(g, e, cause) {
@@ -185,10 +185,9 @@ func isDamageUnproven(g *model.Group, e *model.Episode, cause string) bool {
 		return false
 	}
 
-	a := g.Answer
-	isOfAnswer := a != nil && a.Cause != nil && *a.Cause == cause
+	isGuessOfServer := g.Server != nil && g.Server.CauseName() == cause && g.Server.Certainty() == model.Possible
 	isSuggested := slices.ContainsFunc(e.Causes, func(c model.Cause) bool { return c.Name == cause && c.Suggested })
-	return isSuggested || isOfAnswer && a.Certainty == model.Possible
+	return isSuggested || isGuessOfServer
 }
 
 // askCluster returns the status command that shows the running members and the leader, for an episode whose cause is

@@ -40,33 +40,25 @@ func (a Advisor) isGuessed(g *model.Group) bool {
 	return isGuessed
 }
 
-// addCodeStep removes the server commands from an answer's steps, and puts the step for its cause before all but
-// a backup. It leaves that out if a quoted line has given a more exact one. It reports whether the cause has such a step.
-func addCodeStep(found *model.Answer, cause string, library model.System) bool {
-	for i := range found.Steps {
-		s := &found.Steps[i]
-		s.Run = slices.DeleteFunc(s.Run, serverCommand.MatchString)
+// forAuthor returns steps without their server commands, and with the step that points at the code before all but a backup. It leaves
+// that out if it is empty, or if a quoted line has given a more exact one.
+func forAuthor(steps []model.AnswerStep, code string) []model.AnswerStep {
+	steps = slices.Clone(steps)
+	for i := range steps {
+		s := &steps[i]
+		s.Run = slices.DeleteFunc(slices.Clone(s.Run), serverCommand.MatchString)
 		if len(s.Run) == 0 {
 			s.On = nil
 		}
 	}
 
-	step := answer.CodeStep(cause, "", library)
-	if cause == "" || step == "" {
-		return false
+	switch {
+	case code == "", len(steps) > 0 && steps[0].IsFromQuote:
+		return steps
+	case len(steps) > 0 && steps[0].IsBackup:
+		return slices.Insert(steps, 1, model.AnswerStep{Says: code})
 	}
-
-	if len(found.Steps) > 0 && found.Steps[0].IsFromQuote {
-		return true
-	}
-
-	at := 0
-	if len(found.Steps) > 0 && found.Steps[0].IsBackup {
-		at = 1
-	}
-
-	found.Steps = slices.Insert(found.Steps, at, model.AnswerStep{Says: step, Run: []string{}})
-	return true
+	return slices.Insert(steps, 0, model.AnswerStep{Says: code})
 }
 
 // dropServerSteps removes the steps that run a server command.

@@ -16,10 +16,10 @@ func isDamage(cause string) bool {
 
 // addDamaged returns the nodes that have such a cause, and those whose data is damaged in another way.
 func addDamaged(g *model.Group, cause string, nodes []string) []string {
-	if !isDamage(cause) || g.Answer == nil || g.Answer.Data == nil || len(nodes) == 0 {
+	if !isDamage(cause) || dataOf(g) == nil || len(nodes) == 0 {
 		return nodes
 	}
-	for _, n := range g.Answer.Data.Nodes {
+	for _, n := range dataOf(g).Nodes {
 		if n.Damage != "" && n.IsOut && !slices.Contains(nodes, n.Node) {
 			nodes = append(slices.Clip(nodes), n.Node)
 		}
@@ -41,13 +41,13 @@ func (s *scene) mayBeAlone() bool {
 	return isDamage(s.cause) && countVoters(s.group) == 0 && len(s.group.Nodes) == 1
 }
 
-// offerRestore points a reader who may have no intact peer to the restore, before the first step that relies on one.
-func offerRestore(a *model.Answer, system model.System) {
-	at := slices.IndexFunc(a.Steps, func(s model.AnswerStep) bool { return s.Destroys })
+// withRestore points a reader who may have no intact peer to the restore, before the first step that relies on one.
+func withRestore(steps []model.AnswerStep, system model.System) []model.AnswerStep {
+	at := slices.IndexFunc(steps, func(s model.AnswerStep) bool { return s.Destroys })
 	if at < 0 {
-		return
+		return steps
 	}
-	a.Steps = slices.Insert(a.Steps, at, answer.RemedySteps(&model.Remedy{When: "no other member has intact data", Action: "restore the cluster",
+	return slices.Insert(slices.Clone(steps), at, answer.RemedySteps(&model.Remedy{When: "no other member has intact data", Action: "restore the cluster",
 		Steps: []model.RemedyStep{{Does: "print the procedures", Run: "raftdiag explain restore --system " + string(system), ReadOnly: true}}})...)
 }
 

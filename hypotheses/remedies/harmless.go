@@ -87,7 +87,7 @@ func isEvidence(r *model.Report, a *model.Alarm) bool {
 	}
 	for _, g := range r.Groups {
 		// A warning that leaves the state open is not harmless, although it has stopped.
-		if found := g.Answer; found != nil && found.State == model.Open && len(found.Proof) > 0 && is(found.Proof[0]) {
+		if found := g.Server; found != nil && found.State() == model.Open && len(found.Lines()) > 0 && is(found.Lines()[0]) {
 			return true
 		}
 

@@ -40,7 +40,7 @@ func withoutUnmet(list []model.Remedy, s *scene) []model.Remedy {
 	}
 
 	// A node that has just logged a fatal error still has its machine and its disk, and removing a member takes a leader.
-	isLeaderless := g.Answer != nil && g.Answer.Claim != nil && g.Answer.Claim.Kind == model.ClaimNoLeader
+	isLeaderless := claims(g, model.ClaimNoLeader)
 
 	// The address that a client dials may be that of a proxy, and does not show which member to remove.
 	hasOnlyClients := len(g.Members) > 0 && !slices.ContainsFunc(g.Members, func(m model.MemberState) bool {
@@ -65,15 +65,16 @@ func listCrashed(g *model.Group, nodes []string) []string {
 	})
 }
 
-// fixBeforeStart puts a step before the start of nodes that crashed. A crash loop has its own.
-func fixBeforeStart(g *model.Group, cause string, nodes []string) {
-	a, crashed := g.Answer, listCrashed(g, nodes)
-	isCrashLoop := a.Claim != nil && a.Claim.Kind == model.ClaimCrashLoop
-	if len(crashed) > 0 && causes.Has(cause, causes.NodeIsDown) && !isCrashLoop {
-		at := 0
-		if len(a.Steps) > 0 && a.Steps[0].IsFromQuote { // that step says how to fix it
-			at = 1
-		}
-		a.Steps = slices.Insert(a.Steps, at, model.AnswerStep{Says: answer.Say("fix-exit", answer.About(g, crashed))})
+// withFixFirst puts a step before the start of nodes that crashed. A crash loop has its own.
+func withFixFirst(steps []model.AnswerStep, g *model.Group, cause string, nodes []string) []model.AnswerStep {
+	crashed := listCrashed(g, nodes)
+	if len(crashed) == 0 || !causes.Has(cause, causes.NodeIsDown) || claims(g, model.ClaimCrashLoop) {
+		return steps
 	}
+
+	at := 0
+	if len(steps) > 0 && steps[0].IsFromQuote { // that step says how to fix it
+		at = 1
+	}
+	return slices.Insert(slices.Clone(steps), at, model.AnswerStep{Says: answer.Say("fix-exit", answer.About(g, crashed))})
 }

@@ -148,8 +148,8 @@ func (s *scene) findSuccessor() []string {
 // findEmpty returns the nodes that are known to have no entry.
 func findEmpty(g *model.Group) map[string]bool {
 	isEmpty := map[string]bool{}
-	if g.Answer != nil && g.Answer.Data != nil {
-		for _, n := range g.Answer.Data.Nodes {
+	if dataOf(g) != nil {
+		for _, n := range dataOf(g).Nodes {
 			isEmpty[n.Node] = isEmpty[n.Node] || n.IsEmpty()
 		}
 	}
@@ -162,13 +162,13 @@ func findNewest(g *model.Group, candidates []string) string {
 	switch {
 	case len(candidates) == 1:
 		return candidates[0]
-	case g.Answer == nil || g.Answer.Data == nil:
+	case dataOf(g) == nil:
 		return ""
 	}
-	if node := g.Answer.Data.FindNewest(candidates); node != "" {
+	if node := dataOf(g).FindNewest(candidates); node != "" {
 		return node
 	}
-	return (&model.Data{Risk: model.NoRisk, Nodes: g.Answer.Data.Nodes}).FindNewest(candidates)
+	return (&model.Data{Risk: model.NoRisk, Nodes: dataOf(g).Nodes}).FindNewest(candidates)
 }
 
 var (

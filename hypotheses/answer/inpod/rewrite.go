@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/shell"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
@@ -45,11 +46,11 @@ func (t *Target) Rewrite(r *model.Report) {
 	for i := range r.Groups {
 		g := &r.Groups[i]
 		w := &rewriter{Target: t, group: g, clients: listClients(t.System)}
-		for _, a := range []*model.Answer{g.Answer, r.Answer} {
-			if a != nil && (a == g.Answer || a.Group == g.Group) {
-				w.suspects = slices.Concat(a.Nodes, a.CauseNodes)
-				a.Steps = w.rewriteAnswer(a.Steps)
-			}
+		if g.Answer != nil {
+			g.Answer = w.adapt(g.Answer)
+		}
+		if r.Answer != nil && r.Answer.Group == g.Group {
+			r.Answer = w.adapt(r.Answer)
 		}
 
 		w.rewriteQuestion(g.ToDecide)
@@ -61,6 +62,12 @@ func (t *Target) Rewrite(r *model.Report) {
 			}
 		}
 	}
+}
+
+// adapt returns a copy of an answer with the commands for pods.
+func (w *rewriter) adapt(a *model.Answer) *model.Answer {
+	w.suspects = slices.Concat(a.Nodes, a.CauseNodes)
+	return answer.WithCommands(a, w.rewriteAnswer(a.Steps))
 }
 
 // listClients returns the programs that the collection script runs in a system's pods.

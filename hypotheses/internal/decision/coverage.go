@@ -8,11 +8,12 @@ import (
 // askOfTrace is what is left to ask where a trace has every line that a log could have.
 const askOfTrace = "check that a leader is elected and that each proposal returns no error, and keep tracing for a few seconds after the write"
 
-// askNoMoreOfTrace replaces the requests for more logging in a group whose trace is written by a tracer and is whole.
+// askNoMoreOfTrace replaces the requests for more logging in a group whose trace has every kind of line: one of calls, or the whole
+// trace of a test.
 func askNoMoreOfTrace(g *model.Group) {
 	r := g.Replay
-	isAutomatic := r != nil && (r.Contract != "" || g.TestRun.Outcome.IsFinished())
-	if !isAutomatic || r.IsIncomplete || len(answer.NodesWithoutLog(g)) > 0 {
+	isWhole := r != nil && g.TestRun.Outcome.IsFinished() && !r.IsIncomplete
+	if !hasCalls(g) && !isWhole || len(answer.NodesWithoutLog(g)) > 0 {
 		return
 	}
 

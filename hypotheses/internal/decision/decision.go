@@ -6,13 +6,14 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // A Decider decides the answers of one report.
 type Decider struct {
 	*answer.Source
+	Reading answer.Reading
+
 	report     *model.Report
 	isUntested bool // the system of the report
 }
@@ -28,7 +29,7 @@ func New(r *model.Report) *Decider {
 }
 
 // Fill sets the answers and the headlines of the report and of its groups, and raises each verdict to what its answer reports.
-// Shortened groups get no answer.
+// Shortened groups get no answer, and a group that has one keeps it.
 func (dc *Decider) Fill() {
 	r := dc.report
 	for i := range r.Groups {
@@ -43,81 +44,10 @@ func (dc *Decider) Fill() {
 	raiseVerdicts(r)
 }
 
-// decide returns the final answer of g, which it does not change.
-func (dc *Decider) decide(g *model.Group) *model.Answer {
-	g = observe(g)
-	if g.Stress != nil && !showsWhyRunFailed(g) {
-		return dc.ofJournal(g)
-	}
-
-	a, isKept := dc.draft(g)
-	if !isKept {
-		dc.review(&a, g)
-	}
-
-	if g.Stress != nil && saysLessThanJournal(&a, g.Stress) {
-		return dc.ofJournal(g)
-	}
-
-	a.TestFailure = g.TestRun.Failure
-
-	// The remedies may have added steps since Weigh.
-	answer.GuardUnjustifiedLosses(&a, g)
-	dc.NameLastError(&a)
-	answer.AddFirstStep(&a, g)
-	dc.NameRecovery(&a, g)
-
-	// An answer with open points is final, and its rows fit them.
-	if a.OpenPoints == nil {
-		dc.addRuling(&a, g)
-	}
-	answer.AskToExplain(&a, answer.FindStall(&a, g))
-	answer.ReferToSavedStacks(&a, g.Stress)
-	answer.SpellMessages(&a, g)
-	return &a
-}
-
-// draft returns the answer that g has, if that fits its verdict, and otherwise derives one.
-func (dc *Decider) draft(g *model.Group) (a model.Answer, isKept bool) {
-	isKept = fitsVerdict(g.Answer, g.Verdict)
-	if isKept {
-		a = *g.Answer
-	} else {
-		chosen, _ := dc.choose(g, nil)
-		a = chosen.Answer
-	}
-
-	if where.LeadingLoss(&a) != nil {
-		a.FailurePoint = nil // it rests on no episode, and addRuling sets it again
-	}
-
-	// A judge sets only the fields that it knows.
-	a.Group = g.Group
-	a.Scope = cmp.Or(a.Scope, model.NodeScope)
-	a.Certainty = cmp.Or(a.Certainty, model.Likely)
-	if !slices.Contains(statesWorstFirst, a.State) {
-		leaveOpen(&a, g, a.Headline)
-	}
-	return a, isKept
-}
-
-// review keeps a derived answer within its evidence, and then adds what the output of a failed test shows.
-func (dc *Decider) review(a *model.Answer, g *model.Group) {
-	excuseStoppedNodes(a, g)
-
-	in := verify.Input{Answer: a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested}
-	limitByKind(in)
-	withdrawUnsupported(in)
-
-	reportPanic(a, g)
-	reportStacks(a, g)
-}
-
-// decideGroups gives each group its answer and its incidents. It returns the worst answer, with that group's members and the
-// report's harmless lines.
+// decideGroups gives each group its answer and its incidents, and returns the answer of the report.
 func (dc *Decider) decideGroups() *model.Answer {
 	r := dc.report
-	var worst model.Answer
+	var worst *model.Answer
 	var group *model.Group
 	for i := range r.Groups {
 		g := &r.Groups[i]
@@ -127,37 +57,94 @@ func (dc *Decider) decideGroups() *model.Answer {
 
 		a := dc.decide(g)
 		if !g.Short() {
-			g.Answer, g.Incidents = a, dc.listIncidents(g, a)
+			g.Answer, g.Server = a, nil
+			g.Incidents = dc.listIncidents(g, a)
 		}
-		if group == nil || isWorse(a, g, &worst, group) {
-			worst = *a
-			group = g
-			worst.Members = g.Members
+		if group == nil || isWorse(a, g, worst, group) {
+			worst, group = a, g
 		}
 	}
 
 	if group == nil {
-		worst = *dc.decide(&model.Group{Verdict: *r.Verdict, Summary: r.Summary})
+		group = &model.Group{Verdict: *r.Verdict, Summary: r.Summary}
+		worst = dc.decide(group)
 	}
 
-	worst.Harmless = slices.Clip(worst.Harmless)
-	for _, h := range r.Harmless {
-		if !slices.ContainsFunc(worst.Harmless, func(o model.Harmless) bool { return o.Kind == h.Kind }) {
-			worst.Harmless = append(worst.Harmless, h)
-		}
+	var notes *answer.Footnotes
+	if dc.Reading.Annotate != nil {
+		notes = dc.Reading.Annotate(worst, group)
 	}
-	return &worst
+	return answer.ForReport(r, group, worst, notes)
 }
 
-// fitsVerdict reports whether a is set, and does not hide a violation or a fault that another judge has proven.
-func fitsVerdict(a *model.Answer, v model.RunVerdict) bool {
-	switch {
-	case a == nil:
-		return false
-	case v == model.Unsafe:
-		return a.Unsafe
+// decide returns the answer of g, which it does not change.
+func (dc *Decider) decide(g *model.Group) *model.Answer {
+	if g.Answer != nil {
+		return answer.Renamed(g)
 	}
-	return v != model.Fault || a.State != model.Fine
+
+	g = observe(g)
+	in := answer.Input{Group: g, Reading: dc.Reading}
+	if g.Server != nil {
+		in.Logs, in.Withdrawn = g.Server.Findings, g.Server.Withdrawn
+	} else {
+		in.Logs, in.Withdrawn = dc.findVerified(g)
+	}
+
+	switch {
+	case g.Stress != nil:
+		in.Run = new(findInRun(g, &in.Logs))
+	case g.Server == nil:
+		in.Remarks = dc.countEndedIncidents(g, &in.Logs)
+	}
+
+	in.Locate = func(found *model.Findings) answer.Location {
+		// Without a stall in the logs, the rows would describe the last write, which may have met a staged fault.
+		isOnlyObserved := in.Run != nil && found.Symptom == in.Run.Symptom && found.Symptom.Episode == nil
+		if isOnlyObserved && !isNoStall(found, g) {
+			return answer.Location{}
+		}
+		return dc.locate(found, g)
+	}
+	return dc.Choose(in)
+}
+
+// findVerified returns the findings of a group's messages, traces and test, and the claims that those do not support.
+func (dc *Decider) findVerified(g *model.Group) (model.Findings, []model.Claim) {
+	found := dc.find(g)
+	if isStagedStop(g, &found) {
+		found = findStagedStop(g, &found)
+	}
+
+	// A test's own output needs no verification.
+	verified, withdrawn := withdrawUnsupported(dc.inputOf(g, found))
+	if comesAfterPanic(g, &verified) {
+		verified, withdrawn = findInPanic(g, &verified), nil
+	}
+	return findInStacks(g, &verified), withdrawn
+}
+
+// find returns the findings of the judge that a group's evidence calls for.
+func (dc *Decider) find(g *model.Group) model.Findings {
+	switch {
+	case hasCalls(g):
+		return dc.findInCalls(g)
+	case g.Replay != nil:
+		return dc.findInTrace(g)
+	}
+	return dc.findInGroup(g)
+}
+
+func (dc *Decider) inputOf(g *model.Group, found model.Findings) verify.Input {
+	return verify.Input{Findings: found, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested}
+}
+
+// fitsVerdict reports whether findings do not hide a violation or a fault that another judge has proven.
+func fitsVerdict(found *model.Findings, v model.RunVerdict) bool {
+	if v == model.Unsafe {
+		return found.Symptom.IsUnsafe
+	}
+	return v != model.Fault || found.State() != model.Fine
 }
 
 var statesWorstFirst = []model.AnswerState{model.Down, model.Impaired, model.Open, model.Recovered, model.Fine}
@@ -177,8 +164,8 @@ func isWorse(a *model.Answer, g *model.Group, than *model.Answer, thanGroup *mod
 	if order := cmp.Compare(slices.Index(statesWorstFirst, a.State), slices.Index(statesWorstFirst, than.State)); order != 0 {
 		return order < 0
 	}
-	if hasSuspectCall(a) != hasSuspectCall(than) {
-		return hasSuspectCall(a)
+	if hasSuspect(a.Deviations) != hasSuspect(than.Deviations) {
+		return hasSuspect(a.Deviations)
 	}
 	if isBystander := answer.HasNote(g, answer.NotAtFailure); isBystander != answer.HasNote(thanGroup, answer.NotAtFailure) {
 		return !isBystander

@@ -2,20 +2,20 @@ package decision
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// listIncidents returns the incidents of a group. An ongoing one says what a, the group's answer, says of it.
+// listIncidents returns the incidents of a group. An ongoing one says what a, the group's answer, says of it, unless that has the
+// headline of a stress run.
 func (dc *Decider) listIncidents(g *model.Group, a *model.Answer) []model.Incident {
 	g = observe(g)
-	list := answer.ListIncidents(g, a)
+	list := answer.ListIncidents(g, a.Episode)
 	for i := range list {
 		x := &list[i]
 		own := a
-		if isAnswered := a.Episode != nil && *a.Episode == x.Episodes[0]; !x.Ongoing || !isAnswered || answer.IsAllClear(a) {
-			own = dc.describeEpisode(g, x.Episodes[0], answer.DuringEpisode)
+		if isAnswered := a.Episode != nil && *a.Episode == x.Episodes[0]; !x.Ongoing || !isAnswered || answer.IsAllClear(a) || g.Stress != nil {
+			own = dc.ofEpisode(g, x, dc.HeadlineDuring(g, &g.Episodes[x.Episodes[0]]))
 		}
 
 		x.State, x.FailurePoint, x.OpenPoints = own.State, own.FailurePoint, own.OpenPoints
@@ -30,11 +30,24 @@ func (dc *Decider) listIncidents(g *model.Group, a *model.Answer) []model.Incide
 	return list
 }
 
-// describeEpisode returns an answer about one episode alone: what has happened to the group since then is no part of it.
-func (dc *Decider) describeEpisode(g *model.Group, index int, topic answer.Topic) *model.Answer {
-	a := answer.Subject{Topic: topic, Logs: dc.Source, Episode: &g.Episodes[index]}.OfEpisodeAt(g, &index)
-	limitByKind(verify.Input{Answer: &a, Group: g, IsHeuristic: dc.IsHeuristic, System: dc.report.System, IsUntested: dc.isUntested})
-	dc.addRuling(&a, g)
-	answer.SpellMessages(&a, g)
-	return &a
+// OfIncident returns the answer about one of a group's incidents alone, with the hypothesis, nodes and headline that the list of incidents
+// has. One that has ended is recovered. It returns nil if x names no episode of g.
+func (dc *Decider) OfIncident(g *model.Group, x *model.Incident) *model.Answer {
+	if len(x.Episodes) == 0 || x.Episodes[0] < 0 || x.Episodes[0] >= len(g.Episodes) {
+		return nil
+	}
+
+	g = observe(g)
+	h := dc.HeadlineDuring(g, &g.Episodes[x.Episodes[0]])
+	if !x.Ongoing {
+		h.State = model.Recovered
+	}
+	return dc.ofEpisode(g, x, h)
+}
+
+// ofEpisode returns the answer about the main episode of an incident alone: what has happened to the group since then is no part of it.
+func (dc *Decider) ofEpisode(g *model.Group, x *model.Incident, h answer.Headline) *model.Answer {
+	h.Incident = x
+	found := limitByKind(dc.inputOf(g, dc.FindInEpisode(g, x.Episodes[0], h)))
+	return dc.Choose(answer.Input{Group: g, Logs: found, Locate: func(found *model.Findings) answer.Location { return dc.locate(found, g) }})
 }

@@ -68,13 +68,14 @@ func (t *trial) outlives(l *check.Lead) bool {
 	return isRemote || t.LastCommit > l.Until || time.Duration(t.LastCall[t.Leader]-l.Until) > survival
 }
 
-// addPending lists what was still owed, if nothing explains the failure.
-func addPending(a *model.Answer, g *model.Group) {
+// listPending returns what was still owed, if nothing explains the failure of a trace with this state.
+func listPending(g *model.Group, state model.AnswerState) []model.Obligation {
 	pending := generic.Deref(g.Replay.Ending).Pending
-	isUnexplained := a.State == model.Open && !g.Replay.IsExplained() && g.TestRun.Outcome == model.TestFailed
-	if isUnexplained {
-		a.Pending = append(a.Pending, pending[:min(len(pending), mostPending)]...)
+	isUnexplained := state == model.Open && !g.Replay.IsExplained() && g.TestRun.Outcome == model.TestFailed
+	if !isUnexplained || len(pending) == 0 {
+		return nil
 	}
+	return slices.Clone(pending[:min(len(pending), mostPending)])
 }
 
 // failsWithoutStall reports whether the test of g has failed, and no episode says anything about why.
@@ -87,13 +88,6 @@ func (dc *Decider) decidesNothing(g *model.Group) bool {
 	_, e := answer.MainFinding(g)
 	namesNothing := e != nil && e.FailurePoint == nil && len(e.Causes) == 0
 	return namesNothing && dc.StateOf(g, e) == model.Open
-}
-
-// askForLongerTrace replaces a request for more log lines, since a trace of calls has all that the library could log.
-func askForLongerTrace(a *model.Answer, g *model.Group) {
-	if a.State == model.Open && a.Cause == nil && g.ToDecide != nil {
-		a.Steps = []model.AnswerStep{{Says: "Trace a run that makes a write, and goes on for a few election timeouts after it."}}
-	}
 }
 
 // findLongWait returns the oldest obligation that is the state of the cluster, or else of some nodes. It may be nil.
@@ -114,17 +108,14 @@ func findLongWait(r *model.Replay) *model.Obligation {
 	return nil
 }
 
-// ofLongWait returns the state that an obligation shows, where the messages locate no stall.
-// ok is false if none has been open for long enough.
-func ofLongWait(g *model.Group) (a model.Answer, ok bool) {
+// findOverdueWork returns the symptom that an obligation shows, where the messages locate no stall. It is nil if none has been open
+// for long enough.
+func findOverdueWork(g *model.Group) *model.StateFinding {
 	o := findLongWait(g.Replay)
 	if o == nil || g.Verdict == model.Healthy {
-		return a, false
+		return nil
 	}
-
-	a = model.Answer{Scope: model.NodeScope, Nodes: o.Nodes}
-	answer.Conclude(&a, g, answer.Subject{Topic: answer.LongWait, Says: o.Summary})
-	return a, true
+	return answer.NewSymptom(answer.Headline{State: answer.StateOfWait(g), Says: o.Summary}, model.Finding{Basis: model.AbsentBasis, Nodes: o.Nodes})
 }
 
 // sayLastWrite says how far a cluster had got whose failure nothing explains.

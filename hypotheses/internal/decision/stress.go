@@ -1,22 +1,18 @@
 package decision
 
 import (
-	"cmp"
-	"slices"
-
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // raftdiag stress kills and pauses nodes on purpose, and its clients have seen whether the cluster recovered. The accounts take its
-// journal as an input. This file has the rest: the claims about servers, and the answer if the logs show less than the clients have seen.
+// journal as an input. This file has the rest: the claims about servers, and the findings of the runner itself.
 
 // SetStress gives a run to the worst group of its report.
 func SetStress(r *model.Report, run *model.StressRun) {
@@ -33,7 +29,11 @@ func SetStress(r *model.Report, run *model.StressRun) {
 		g.Summary = answer.SayStress(run)
 	}
 
+	// If every step has passed, only a broken invariant fails the run.
 	SetVerdict(g)
+	if run.Outcome == model.StressPassed && g.Verdict.Worse(model.Degraded) {
+		g.Verdict = model.Degraded
+	}
 	SetReportVerdict(r, 0)
 }
 
@@ -50,73 +50,49 @@ func LeaveToJournal(r *model.Report, run *model.StressRun) {
 // AdmitClaims returns those claims about the end of servers' logs that can be why a run failed.
 func AdmitClaims(j *check.Journal, claims []*check.Result) []*check.Result {
 	return generic.Filter(claims, func(r *check.Result) bool {
-		return r.Claim.Until == nil && j.Admits(generic.Deref(r.Claim.Cause), r.Claim.CauseKind)
+		return generic.Deref(r.Claim.Symptom).Until == nil && j.Admits(r.Claim.CauseName(), generic.Deref(r.Claim.Cause).Basis.Kind())
 	})
 }
 
-// showsWhyRunFailed reports whether the logs of a stress run have a breach, an incident or a broken call that fits its outcome.
-func showsWhyRunFailed(g *model.Group) bool {
-	isUnsafe := slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Unsafe })
-	hasFittingBreach := answer.FailsAudit(g) && fitsBreach(g)
-	hasIncident := len(g.Episodes) > 0 || generic.Deref(g.Answer).Cause != nil
-	return isUnsafe || hasFittingBreach || hasIncident || g.Replay.IsExplained()
-}
-
-// saysLessThanJournal reports whether an answer is milder than what the clients have seen. The judge of a server's logs does not know
-// the journal, and the verifier may withdraw what any logs seemed to show.
-func saysLessThanJournal(a *model.Answer, run *model.StressRun) bool {
-	hidesOutage := run.Outcome == model.StressNoWrites && a.State != model.Down
-
-	// The journal has the exit status and the last line. Peers only see that the node is gone, as after a kill.
-	hidesExit := run.Outcome == model.StressExited && generic.Deref(a.Cause) == causes.NodeDown && len(a.Deviations) == 0
-	hidesFailure := hidesOutage || hidesExit || answer.IsUnsafeToClients(run)
-	return !a.Unsafe && (a.State == model.Open || hidesFailure)
-}
-
-// fitsBreach reports whether the first breach can explain how the step failed. A commit index that falls removes no entry, and an
-// entry that is applied again sets only its own key.
-func fitsBreach(g *model.Group) bool {
-	if breaches := g.Breaches(); g.Stress.Outcome == model.StressLost && len(breaches) > 0 {
-		return !slices.Contains([]string{audit.CommitLowered.Rule.Name, audit.ApplyAgain.Rule.Name}, breaches[0].Rule)
-	}
-	return !check.Journal{StressRun: g.Stress}.EndsInStall()
-}
-
-// ofJournal returns the answer that has only what the clients have seen.
-func (dc *Decider) ofJournal(g *model.Group) *model.Answer {
-	a := answer.OfStress(g)
-	if server := g.Answer; server != nil && server.CauseKind == model.StatedCause {
-		takeCause(&a, server)
-		a.Because, a.Proof, a.Steps = cmp.Or(server.Because, server.Headline), server.Proof, server.Steps
-		return &a
+// findInRun returns what the runner observed. logs are the findings of the nodes' logs, which may locate that.
+func findInRun(g *model.Group, logs *model.Findings) model.Findings {
+	var stall *model.StateFinding
+	var steps []model.AnswerStep
+	switch {
+	case answer.ShowsStallOfRun(g, logs):
+		stall, steps = logs.Symptom, logs.Symptom.Steps
+	case g.Stress.Outcome == model.StressLost:
+		steps = askToAudit(g)
 	}
 
-	// The audit may lack what would tell whether lost writes were acknowledged too early.
+	run := answer.FindInRun(g, stall, steps)
+	crash := findCrashOfRun(g.Stress)
+	if crash == nil {
+		return run
+	}
+	return model.Findings{Symptom: run.Symptom, Cause: answer.CauseOfDeviation(crash, crash.Certainty), Deviations: []model.Deviation{*crash}}
+}
+
+// askToAudit returns the step that asks for what would tell whether lost writes were acknowledged too early, if the audit lacks that.
+func askToAudit(g *model.Group) []model.AnswerStep {
 	for _, v := range generic.Deref(g.Audit).Untested {
-		if g.Stress.Outcome == model.StressLost && v.Rule == audit.EarlyAnswer.Rule.Name && len(a.Deviations) == 0 {
-			a.Steps[0].Says = "To name the bug, also log " + phrase.List(v.Needs) + ", and run it again."
+		if v.Rule == audit.EarlyAnswer.Rule.Name {
+			return []model.AnswerStep{{Says: "To name the bug, also log " + phrase.List(v.Needs) + ", and run it again."}}
 		}
 	}
-	if len(a.Proof) > 0 && a.Proof[0].IsDecisive && g.Stress.Outcome == model.StressExited {
-		blameCrash(&a, g.Stress)
-	}
-
-	// The rows of any other outcome would describe the last write, which may have met a staged fault.
-	if isNoStall(&a, g) {
-		dc.addRuling(&a, g)
-	}
-	return &a
+	return nil
 }
 
-// blameCrash makes the crash that the journal's evidence quotes the cause of a node's exit.
-func blameCrash(a *model.Answer, run *model.StressRun) {
-	crash, node := run.Evidence[0], journal.NodeOf(run.Evidence[0].Source)
-	d := model.Deviation{Rule: rules.Panic.Name, Node: node, Nodes: []string{node}, Must: true, Count: 1, Explains: true,
-		Certainty: model.Likely, Parts: []string{string(rules.PanicPart)}, Proof: run.Evidence, Location: run.Frame,
-		Summary: "It crashed with the quoted error.", NextStep: rules.StepForCrash(crash.Text, run.Frame) + "."}
+// findCrashOfRun returns the crash that the journal's evidence quotes for a node's exit, or nil.
+func findCrashOfRun(run *model.StressRun) *model.Deviation {
+	if run.Outcome != model.StressExited || len(run.Evidence) == 0 || !run.Evidence[0].IsDecisive {
+		return nil
+	}
 
-	a.Certainty, a.Because, a.CauseKind = d.Certainty, d.Summary, model.ProvenCause
-	a.Deviations, a.Steps = []model.Deviation{d}, []model.AnswerStep{{Says: d.NextStep}}
+	crash, node := run.Evidence[0], journal.NodeOf(run.Evidence[0].Source)
+	return &model.Deviation{Rule: rules.Panic.Name, Basis: model.ObservedBasis, Node: node, Nodes: []string{node}, Must: true, Count: 1,
+		Explains: true, Certainty: model.Likely, Parts: []string{string(rules.PanicPart)}, Proof: run.Evidence, Location: run.Frame,
+		Summary: "It crashed with the quoted error.", NextStep: rules.StepForCrash(crash.Text, run.Frame) + "."}
 }
 
 // explainByEarlySuccess returns a success without an entry as the likely cause of a run's outcome, if it can be that. Either may be nil.

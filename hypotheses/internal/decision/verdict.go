@@ -67,7 +67,7 @@ func SumUpRest(g *model.Group, removed int) {
 
 // sumUpAgain is SumUpRest with the summary if no finding is left, and the reason for which a hypothesis is then no longer confirmed.
 func sumUpAgain(g *model.Group, summary, unconfirmed string) {
-	g.Answer = nil
+	g.Answer, g.Server = nil, nil
 	restoreVerdict(g)
 	if rest := g.Rank(); g.Verdict.Worse(rest) {
 		g.Verdict = rest

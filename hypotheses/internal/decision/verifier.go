@@ -6,12 +6,11 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Verifier checks answers against the lines of their clusters.
+// A Verifier checks findings against the lines of their clusters.
 type Verifier struct {
 	Histories   history.Histories
 	IsHeuristic func(source string) bool // may be nil
@@ -22,9 +21,9 @@ type Verifier struct {
 	lines  []verify.Line
 }
 
-// verify weakens the new answer of g where the evidence does not support it.
-func (v *Verifier) verify(g *model.Group) {
-	in := verify.Input{Answer: g.Answer, Group: g, IsHeuristic: v.IsHeuristic, System: v.System, IsUntested: !v.IsTested}
+// verify returns as much of a group's findings as the evidence supports. data may be nil.
+func (v *Verifier) verify(g *model.Group, found model.Findings, data *model.Data) *model.ServerFindings {
+	in := verify.Input{Findings: found, Data: data, Group: g, IsHeuristic: v.IsHeuristic, System: v.System, IsUntested: !v.IsTested}
 	h, name := v.Histories.FindCluster(g.Group)
 	if h != nil {
 		if v.cached != h {
@@ -33,14 +32,17 @@ func (v *Verifier) verify(g *model.Group) {
 		in.Events = &verify.Events{Lines: v.lines, Timeout: h.Timeouts(1), IsOrdered: h.IsAligned, Group: name}
 
 		// A pack may list the few inferences that its recordings confirm.
-		in.IsUntested = !h.IsTested() && !h.MayInfer(generic.Deref(g.Answer.Cause))
+		in.IsUntested = !h.IsTested() && !h.MayInfer(found.CauseName())
 	}
 
-	limitByKind(in)
-	withdrawUnsupported(in)
-	if a := g.Answer; h != nil && a.Since != nil {
-		a.IsStartUnknown = !h.ShowsStateBefore(phrase.DecodeStamp(a.Since))
+	verified, withdrawn := withdrawUnsupported(in)
+	if verified.State() == model.Open && found.State() != model.Open { // whose data to keep rests on the state
+		data = nil
 	}
+
+	since := verified.Symptom.Since
+	isStartUnknown := h != nil && since != nil && !h.ShowsStateBefore(phrase.DecodeStamp(since))
+	return &model.ServerFindings{Findings: verified, Withdrawn: withdrawn, IsStartUnknown: isStartUnknown, Data: data}
 }
 
 // listLines returns the events with their members and their common times, and nothing that was concluded from them.

@@ -3,17 +3,18 @@ package decision
 import (
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/stored"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// Weigh ranks the claims of results, records those that decide as episodes of g, and sets the verified answer.
-// If the answer rests on the episodes alone, it is left to [Decider.Fill], unless isNeeded.
-func Weigh(g *model.Group, results []*check.Result, isNeeded bool, v *Verifier) {
+// Weigh ranks the claims of results, records those that decide as episodes of g, and gives g the verified findings. If those rest on
+// the episodes alone, they are left to [Decider.Fill], unless data has directories to compare.
+func Weigh(g *model.Group, results []*check.Result, data stored.Data, v *Verifier) {
 	doubtHealthByStacks(g)
 	findOpenPoints(g)
-	if len(results) == 0 && !isNeeded {
+	if len(results) == 0 && !data.HasDirectories {
 		return
 	}
 
@@ -22,64 +23,55 @@ func Weigh(g *model.Group, results []*check.Result, isNeeded bool, v *Verifier) 
 		claims[i] = *r.Claim
 	}
 
-	chosen, deciding := New(&model.Report{}).choose(g, claims)
-	a := &chosen.Answer
+	best, deciding := New(&model.Report{}).rank(g, claims)
+	episode := generic.Deref(best.Symptom).Episode
 	for _, i := range deciding {
-		a.Episode = recordEpisode(g, results[i], a)
+		episode = recordEpisode(g, results[i], best.State(), episode)
 	}
-
-	a.Group = g.Group
-	fillEmptyLists(a)
 	if len(deciding) > 0 {
 		rankAgain(g)
 	}
 
+	found := best.Findings
 	switch {
-	case chosen.Basis == check.LibraryLog: // it is worded for the program's author, and rests on lines that the histories omit
-		g.Answer = a
+	case best.Source == check.LibraryLog: // it is worded for the program's author, and rests on lines that the histories omit
 		v = &Verifier{IsHeuristic: v.IsHeuristic, System: v.System, IsTested: v.IsTested}
-	case g.IsOfTest(), g.IsInstrumented && !chosen.IsExit, chosen.Basis == check.Unread:
-		// A claim is worded for operators, and a doubt only as an episode.
-	case chosen.Basis != check.Episodes:
-		g.Answer = a
-	case isNeeded:
-		g.Answer, a.Steps = a, []model.AnswerStep{} // the advice comes later
+	case g.IsOfTest(), g.IsInstrumented && !best.IsExit, best.Source == check.Unread:
+		return // a claim is worded for operators, and a doubt only as an episode
+	case best.Source == check.Episodes && !data.HasDirectories:
+		return
+	case best.Source == check.Episodes:
+		found = withoutSteps(&found)
 	}
 
-	if g.Answer != nil {
-		v.verify(g)
+	verified := v.verify(g, atEpisode(&found, episode), best.Data)
+	if verified.Data == nil {
+		verified.Data = data.Recommend(&verified.Findings)
+	}
+	if fitsVerdict(&verified.Findings, g.Verdict) {
+		g.Server = verified
 	}
 }
 
-// fillEmptyLists replaces the nil lists of an answer, since its JSON form has arrays there.
-func fillEmptyLists(a *model.Answer) {
-	a.Nodes = generic.OrEmpty(a.Nodes)
-	a.CauseNodes = generic.OrEmpty(a.CauseNodes)
-	a.Also = generic.OrEmpty(a.Also)
-	a.Unknown = generic.OrEmpty(a.Unknown)
-	a.Proof = generic.OrEmpty(a.Proof)
-	a.Harmless = generic.OrEmpty(a.Harmless)
-	a.Steps = generic.OrEmpty(a.Steps)
-}
-
-// recordEpisode enters a result that decides an answer among the episodes, and returns the index of the answer's episode.
+// recordEpisode enters a result that decides an answer among the episodes, and returns the index of the answer's episode, which
+// has been answered so far.
 // A result with an end closes the ongoing episodes. Another joins the ongoing episode, or becomes one.
-func recordEpisode(g *model.Group, r *check.Result, a *model.Answer) *int {
+func recordEpisode(g *model.Group, r *check.Result, state model.AnswerState, answered *int) *int {
 	if v := r.Breaks; v != nil {
 		others := slices.DeleteFunc(g.Violations, func(o model.Violation) bool { return o.Name == v.Name })
 		g.Violations, g.Verdict, g.Summary = slices.Insert(others, 0, *v), v.Verdict(), v.Summary
 	}
 
 	i := generic.LastIndex(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
-	switch basis := r.Claim.Basis; {
-	case basis <= check.Directories: // it is among the episodes already; a status output may have added causes
-		if k := r.Claim.Episode; k != nil {
+	switch source := r.Claim.Source; {
+	case source <= check.Directories: // it is among the episodes already; a status output may have added causes
+		if k := r.Claim.Symptom.Episode; k != nil {
 			g.Episodes[*k].Causes = check.PutFirst(g.Episodes[*k].Causes, r.Causes)
 		}
-		return r.Claim.Episode
-	case basis == check.UnknownError: // it says nothing about the path of a write
+		return r.Claim.Symptom.Episode
+	case source == check.UnknownError: // it says nothing about the path of a write
 		return nil
-	case basis == check.Unread:
+	case source == check.Unread:
 		LeaveUndecided(g, r)
 		return new(len(g.Episodes) - 1)
 	case !r.IsOngoing():
@@ -88,7 +80,7 @@ func recordEpisode(g *model.Group, r *check.Result, a *model.Answer) *int {
 				e.End, e.EndAt = r.To.Time, r.To.Line
 			}
 		}
-		return a.Episode
+		return answered
 	case i < 0:
 		i = len(g.Episodes)
 		g.Episodes = append(g.Episodes, check.NewEpisode(r))
@@ -98,7 +90,7 @@ func recordEpisode(g *model.Group, r *check.Result, a *model.Answer) *int {
 
 	e := &g.Episodes[i]
 	e.Causes = check.PutFirst(e.Causes, r.Causes)
-	if a.State == model.Down && e.Impact == model.NoImpact {
+	if state == model.Down && e.Impact == model.NoImpact {
 		e.Impact = check.Open.Impact()
 	}
 	return &i

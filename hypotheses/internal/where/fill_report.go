@@ -36,15 +36,15 @@ func newPath(g *model.Group, e *model.Episode) *Path {
 	return p
 }
 
-// OfAnswer returns the path that an answer is about. isHeuristic says that all lines were parsed heuristically.
-func OfAnswer(a *model.Answer, g *model.Group, isHeuristic bool) *Path {
-	point := generic.Deref(a.FailurePoint)
-	p := OfEpisode(g, answer.FindStall(a, g), point)
+// OfFindings returns the path that some findings are about. isHeuristic says that all lines were parsed heuristically.
+func OfFindings(found *model.Findings, g *model.Group, isHeuristic bool) *Path {
+	point := found.Symptom.Point
+	p := OfEpisode(g, answer.StallOf(found, g), point)
 
 	// On a trace, an answer without a stall of its own shows where the last write stands. "Writes commit" counts all of them.
-	loss := LeadingLoss(a)
+	loss := LeadingLoss(found)
 	isOfWholeLog := point == "" && !p.followsEntry()
-	commitsNormally := a.State == model.Fine && answer.ShowsCommit(g)
+	commitsNormally := found.State() == model.Fine && answer.ShowsCommit(g)
 
 	switch {
 	case loss != nil:
@@ -52,22 +52,22 @@ func OfAnswer(a *model.Answer, g *model.Group, isHeuristic bool) *Path {
 		p.addLoss(loss)
 	case isOfWholeLog && g.LastWrite != nil && !commitsNormally:
 		p = ofLastWrite(g)
-		p.doubtLastQuorum(a)
+		p.doubtLastQuorum(found)
 	case generic.Deref(p.episode.Overdue).What == model.OwedResult: // the entries commit
-	case generic.Deref(p.episode.Overdue).What == model.OwedCommit && a.State != model.Down:
+	case generic.Deref(p.episode.Overdue).What == model.OwedCommit && found.State() != model.Down:
 		p.doubts[catalogue.NoQuorum], p.doubts[catalogue.NoCommitAdvance] = "", ", but late"
-	case isOfWholeLog && a.State == model.Down: // earlier writes do not show that a step still works
+	case isOfWholeLog && found.State() == model.Down: // earlier writes do not show that a step still works
 		for _, h := range five {
 			p.doubts[h.Point] = ""
 		}
-	case isOfWholeLog && a.Unsafe: // a commit then does not stand for a majority
+	case isOfWholeLog && found.Symptom.IsUnsafe: // a commit then does not stand for a majority
 		p.doubts[catalogue.NoQuorum] = ""
 	}
 
 	if loss == nil && causes.Get(point).ID == "" {
 		p.doubtByOtherStalls()
 	}
-	p.addOtherStep(a)
+	p.addOtherStep(found)
 	p.isHeuristic = isHeuristic
 	return p
 }

@@ -149,21 +149,21 @@ func ofLastWrite(g *model.Group) *Path {
 }
 
 // doubtLastQuorum doubts H4 below the answer that a node commits or acknowledges wrongly.
-func (p *Path) doubtLastQuorum(a *model.Answer) {
-	if len(a.Deviations) == 0 {
+func (p *Path) doubtLastQuorum(found *model.Findings) {
+	if len(found.Deviations) == 0 {
 		return
 	}
-	if d := a.Deviations[0]; d.Unsafe && slices.Contains(d.Parts, "commit") || d.Rule == "mismatch-accepted" {
+	if d := found.Deviations[0]; d.Unsafe && slices.Contains(d.Parts, "commit") || d.Rule == "mismatch-accepted" {
 		p.doubts[catalogue.NoQuorum] = ""
 	}
 }
 
-// LeadingLoss returns the lost messages that an answer is about without a stall, as when a test fails early. It may be nil.
-func LeadingLoss(a *model.Answer) *model.Deviation {
-	if len(a.Deviations) == 0 || a.Episode != nil || a.State == model.Open {
+// LeadingLoss returns the lost messages that some findings are about without a stall, as when a test fails early. It may be nil.
+func LeadingLoss(found *model.Findings) *model.Deviation {
+	if len(found.Deviations) == 0 || found.Symptom.Episode != nil || found.State() == model.Open {
 		return nil
 	}
-	if d := &a.Deviations[0]; d.Explains && findPoint(generic.Deref(d.Loss).Point) != nil {
+	if d := &found.Deviations[0]; d.Explains && findPoint(generic.Deref(d.Loss).Point) != nil {
 		return d
 	}
 	return nil

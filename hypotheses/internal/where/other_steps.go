@@ -14,8 +14,8 @@ import (
 )
 
 // addOtherStep adds the row of a failure point before H1 or after H5.
-func (p *Path) addOtherStep(a *model.Answer) {
-	point := findPoint(generic.Deref(a.FailurePoint))
+func (p *Path) addOtherStep(found *model.Findings) {
+	point := findPoint(found.Symptom.Point)
 	row := func(step string, f fact) []Row {
 		return []Row{{Step: step, Point: point.Name, Mark: model.MarkBroken, Counts: cmp.Or(p.given[point], f).text}}
 	}
@@ -36,9 +36,9 @@ func (p *Path) addOtherStep(a *model.Answer) {
 	case catalogue.ProposalDropped:
 		p.before = row("proposal", say("proposals are rejected before they reach the log"))
 	case catalogue.NoLeader:
-		p.before = row("election", p.describeElection(generic.Deref(a.Cause)))
+		p.before = row("election", p.describeElection(found.CauseName()))
 	case catalogue.ApplyStalled:
-		p.after = row("apply", p.describeApply(a.Nodes))
+		p.after = row("apply", p.describeApply(found.Symptom.Nodes))
 	}
 }
 

@@ -87,15 +87,14 @@ func describePlace(d *model.Deviation) string {
 
 // abridge returns shorter forms of an answer's summary, the longest first. The source line is the last thing to go.
 func abridge(a *model.Answer) []string {
-	observed := *a
-	observed.PossibleCauses, observed.Because = nil, ""
+	brief := a.Headline
 	if len(a.PossibleCauses) == 0 {
-		observed.Because = a.Because
+		brief = screen.Summary(a)
 	}
 
 	d := locatedDeviation(a)
 	if d == nil {
-		return []string{screen.Summary(&observed), a.Headline}
+		return []string{brief, a.Headline}
 	}
 
 	// These forms omit what a suspect did. Without the label, its line would read as the place of what the headline states.
@@ -105,13 +104,13 @@ func abridge(a *model.Answer) []string {
 	}
 
 	place := label + describePlace(d)
-	forms := []string{screen.Summary(&observed) + place, a.Headline + place}
-	if hypothesis, _, ok := strings.Cut(a.Headline, ": "); ok && a.FailurePoint != nil && strings.HasPrefix(hypothesis, "H") {
-		forms = append(forms, hypothesis+"."+place)
+	forms := []string{brief + place, a.Headline + place}
+	if point := a.FailurePoint; point != nil && answer.TitleOf(*point) != "" {
+		forms = append(forms, answer.TitleOf(*point)+"."+place)
 	}
 
 	place = label + " " + map[bool]string{true: "Near ", false: "At "}[d.IsNear] + d.Location.String() + "."
-	return append(forms, screen.Summary(&observed)+place, a.Headline+place)
+	return append(forms, brief+place, a.Headline+place)
 }
 
 // locatedDeviation returns the deviation that an answer blames or suspects, if its line is known, or nil.

@@ -3,6 +3,7 @@ package watch
 import (
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -43,7 +44,7 @@ func (l *incidentTracker) observeReport(r *model.Report, isPartial bool, quiet t
 func (l *incidentTracker) restoreStart(r *model.Report) bool {
 	for _, e := range l.entries {
 		if a := r.Answer; a != nil && e.isMain && e.Open && l.hasLostStart(e) && e.Start.Before(phrase.ParseTime(a.Since)) {
-			a.Since, a.IsStartUnknown = new(e.Start.UTC().Format(time.RFC3339Nano)), false
+			r.Answer = answer.WithStart(a, e.Start)
 			return true
 		}
 	}

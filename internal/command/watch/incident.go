@@ -142,23 +142,23 @@ func incidentsOfEpisodes(source *answer.Source, r *model.Report, g *model.Group,
 			continue
 		}
 
-		a := source.OfEpisode(g, e)
+		var a *model.Answer
 		isAnswered := e == main && g.Answer != nil && g.Answer.State != model.Fine
 		switch isLast := k == len(g.Episodes)-1; {
 		case isAnswered && e.Ongoing:
-			a = *g.Answer
+			a = g.Answer
 		case whole != nil:
-			a = model.Answer{FailurePoint: whole.FailurePoint, Nodes: whole.Nodes, Cause: whole.Cause, Certainty: whole.Certainty,
-				Proof: whole.Evidence}
-			answer.Conclude(&a, g, answer.Subject{Topic: answer.Listed, Incident: whole})
+			a = source.OfListed(g, whole)
 		case isAnswered && isLast && explainsRecovery(g.Answer):
-			a.Cause, a.CauseNodes, a.Certainty, a.Because = g.Answer.Cause, g.Answer.CauseNodes, g.Answer.Certainty, g.Answer.Because
+			a = source.OfRecovery(g, e)
+		default:
+			a = source.OfEpisode(g, e)
 		}
 
 		x := incidentOfEpisode(e, a)
-		x.takeCause(g, &a)
+		x.takeCause(g, a)
 		x.isMain = e == main
-		x.point = tracedPoint(r, &a)
+		x.point = tracedPoint(r, a)
 		x.mayVanish = answer.MayLackStart(g)
 
 		x.label = screen.LabelOfState(answer.OngoingStateOf(g, e))
@@ -201,9 +201,9 @@ func isSubset(some, all []string) bool {
 }
 
 // incidentOfEpisode converts an episode to an incident, worded as in its answer a.
-func incidentOfEpisode(e *model.Episode, a model.Answer) Incident {
-	x := Incident{Verdict: e.Verdict(), What: summarize(&a), Do: answer.FirstCommand(&a), Start: phrase.ParseTime(e.Start),
-		End: phrase.ParseTime(e.End), Open: e.Ongoing, place: placeOf(&a), shorter: abridge(&a)}
+func incidentOfEpisode(e *model.Episode, a *model.Answer) Incident {
+	x := Incident{Verdict: e.Verdict(), What: summarize(a), Do: answer.FirstCommand(a), Start: phrase.ParseTime(e.Start),
+		End: phrase.ParseTime(e.End), Open: e.Ongoing, place: placeOf(a), shorter: abridge(a)}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
 	}
@@ -224,8 +224,8 @@ func incidentOfDeviation(g *model.Group, d *model.Deviation) Incident {
 	return x
 }
 
-func incidentOfViolation(v *model.Violation, a model.Answer) Incident {
-	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true, label: screen.LabelOf(&a)}
+func incidentOfViolation(v *model.Violation, a *model.Answer) Incident {
+	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true, label: screen.LabelOf(a)}
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
 		x.setEvidence(q)

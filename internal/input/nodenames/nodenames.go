@@ -34,6 +34,7 @@ func (n Restorer) Group(g *model.Group) {
 	n.texts(&g.Summary, &g.Headline)
 	n.lists(&g.Voters)
 	n.answer(g.Answer)
+	n.server(g.Server)
 	n.texts(&g.BadGuess)
 	n.question(g.ToDecide)
 	n.ledgers(&g.Ledgers)
@@ -112,22 +113,68 @@ func (n Restorer) answer(a *model.Answer) {
 	each(a.Members, n.member)
 	each(a.Bugs, func(b *model.KnownBug) { n.quote(&b.Shown) })
 
-	each(a.Steps, func(s *model.AnswerStep) {
-		n.texts(&s.Says, s.On, s.When)
-		n.lists(&s.Run)
-		if h := s.Heading; h != nil {
-			n.texts(&h.Title, &h.Destroys, &h.NotWhen, &h.Keep)
-		}
-	})
+	each(a.Findings, n.statement)
+	each(a.Steps, n.step)
+	n.data(a.Data)
+	n.errorLine(a.UnknownError)
+}
 
-	if d := a.Data; d != nil {
+func (n Restorer) server(found *model.ServerFindings) {
+	if found == nil {
+		return
+	}
+
+	s := found.Symptom
+	n.statement(&s.Finding)
+	n.texts(&s.Clause, &s.Detail)
+	n.claim(s.Claim)
+	n.errorLine(s.UnknownError)
+	each(s.Steps, n.step)
+	each(s.Harmless, n.harmless)
+
+	if c := found.Cause; c != nil {
+		n.statement(&c.Finding)
+		n.lists(&c.Possible)
+		each(c.Steps, n.step)
+		if c.Deviation != nil {
+			n.deviation(c.Deviation)
+		}
+	}
+
+	n.lists(&found.Limits)
+	n.data(found.Data)
+	each(found.Others, n.statement)
+	each(found.Deviations, n.deviation)
+	each(found.Pending, n.obligation)
+	each(found.Withdrawn, n.claim)
+	each(found.Advice, n.step)
+}
+
+func (n Restorer) statement(f *model.Finding) {
+	n.texts(&f.Summary)
+	n.lists(&f.Nodes)
+	each(f.Lines, n.quote)
+}
+
+func (n Restorer) step(s *model.AnswerStep) {
+	n.texts(&s.Says, s.On, s.When)
+	n.lists(&s.Run)
+	if h := s.Heading; h != nil {
+		n.texts(&h.Title, &h.Destroys, &h.NotWhen, &h.Keep)
+	}
+}
+
+func (n Restorer) data(d *model.Data) {
+	if d != nil {
 		n.texts(&d.Says)
 		n.lists(&d.Keep)
 		each(d.Nodes, func(d *model.NodeData) { n.texts(&d.Node) })
 	}
+}
 
-	if a.UnknownError != nil {
-		n.quote(&a.UnknownError.Last)
+func (n Restorer) errorLine(e *model.ErrorLine) {
+	if e != nil {
+		n.quote(&e.Last)
 	}
 }
 

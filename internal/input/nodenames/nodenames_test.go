@@ -15,10 +15,10 @@ var unchanged = regexp.MustCompile(`\b(` + strings.Join(strings.Fields(`
 	(Location|RelatedLocation|Stack|WithoutRaft|KnownBug|Harmless|ErrorLine|LastError|Life|RoleTime|Span|DayCount|Suspect)\.\w+
 	(Group\.TestRun|Answer\.TestFailure)\b.* Group.Test Report.Schema Answer.(Since|Until|Means|Untested) Quote.(Text|Masked|Time) Heading.Origin
 	Input.(Format|First|Last|LastLine|Error) Deviation.(Parts|Call|RuleTitle) NodeData.(ClusterID|Damage) MemberState.(Joint|Version) Claim.Until
-	NodeState.(DataDir|PeerScheme|UnreadLog) Finding.ID (Finding|Violation|Cause|Note).Name Episode.(Start|End|MemberPoint)
+	NodeState.(DataDir|PeerScheme|UnreadLog) HypothesisResult.ID (HypothesisResult|Violation|Cause|Note).Name Episode.(Start|End|MemberPoint)
 	Place.(Status|Passed) Remedy.Tried Question.Decides TermRow.(From|To) MemberRow.From ClockRow.Grade Replay.(Untraced|Contract)
 	Complaint.(From|To|Until) SceneNode.(Injected|Time) SceneStep.(Label|Wrong|Time) Latency.(Since|Until)
-	HistoryRow.(First|Last|Leaderless\w+)
+	StateFinding.(Point|Since|Until) Requirement HistoryRow.(First|Last|Leaderless\w+)
 	Incident.(Start|End) MessageRow.(Sent|Received) Ending.(Time|LastWrite) HypothesisRow.(ID|Step|Point) MessageLoss.Point
 	Group\.Stress\b.* Explanation.Missing UntestedInvariant.Needs Slowdown.Since Guess.Problem Report\.Stopped\b.*`), "|") + `)$`)
 

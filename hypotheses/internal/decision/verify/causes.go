@@ -13,7 +13,7 @@ import (
 
 // checkStated requires a quoted line, which must be more than an assertion if the cause needs a second line.
 func checkStated(in *Input, _ model.Claim) string {
-	if len(in.Proof) == 0 {
+	if len(in.Lines()) == 0 {
 		return "no line is quoted"
 	}
 	return unless(!in.RestsOnAssertion(), "an assertion proves only its comparison")
@@ -24,12 +24,12 @@ func checkInferred(in *Input, _ model.Claim) string {
 	switch origin := in.Origin(); {
 	case origin == answer.UntestedServer:
 		return "no recording of this system confirms the inference"
-	case in.Certainty == model.Proven:
+	case in.Certainty() == model.Proven:
 		return "an inference is no proof"
-	case origin == answer.Program && in.Certainty != model.Possible && !answer.BlamesSilentVoters(in.Answer, in.FindEpisode()):
+	case origin == answer.Program && in.Certainty() != model.Possible && !answer.BlamesSilentVoters(in.CauseName(), in.FindEpisode()):
 		return "a program's own code can cause the same symptoms"
 	}
-	return unless(len(in.PossibleCauses) <= answer.MostPossibleCauses, "too many causes are offered")
+	return unless(len(in.Cause.Possible) <= answer.MostPossibleCauses, "too many causes are offered")
 }
 
 // checkExact keeps lines that may be misread from proving a cause, and from supporting a fault of identity or safety at all.
@@ -37,7 +37,7 @@ func checkExact(in *Input, _ model.Claim) string {
 	if !in.RestsOnHeuristics() {
 		return ""
 	}
-	return unless(in.Certainty != model.Proven && !causes.Has(*in.Cause, causes.NeedsExactLines), "the lines were parsed heuristically")
+	return unless(in.Certainty() != model.Proven && !causes.Has(in.CauseName(), causes.NeedsExactLines), "the lines were parsed heuristically")
 }
 
 // passesHeartbeats reports whether the leader keeps hearing from every voter at which the answer's entry stops.
@@ -69,7 +69,7 @@ func (in *Input) Origin() answer.Origin {
 func (in *Input) RestsOnHeuristics() bool {
 	var guessed []model.Position
 	if in.Events != nil {
-		for _, l := range in.Events.findQuoted(in.Proof) {
+		for _, l := range in.Events.findQuoted(in.Lines()) {
 			if l.symptom().What == model.Hint {
 				guessed = append(guessed, l.Pos)
 			}
@@ -80,19 +80,19 @@ func (in *Input) RestsOnHeuristics() bool {
 		isOfHeuristicLog := in.IsHeuristic != nil && in.IsHeuristic(q.Source)
 		return !q.IsHeuristic && !isOfHeuristicLog && !slices.Contains(guessed, q.Position())
 	}
-	return len(in.Proof) > 0 && !slices.ContainsFunc(in.Proof, isExact)
+	return len(in.Lines()) > 0 && !slices.ContainsFunc(in.Lines(), isExact)
 }
 
 // RestsOnAssertion reports whether the cause needs a second line, and has only a failed comparison of indexes. One that fails
 // again after a restart is about stored data, and counts as that line.
 func (in *Input) RestsOnAssertion() bool {
-	if in.Cause == nil || !causes.Has(*in.Cause, causes.NeedsSecondLine) || len(in.Proof) == 0 {
+	if !causes.Has(in.CauseName(), causes.NeedsSecondLine) || len(in.Lines()) == 0 {
 		return false
 	}
-	if in.Claim != nil && in.Claim.Kind == model.ClaimCrashLoop {
+	if in.Symptom.Claim != nil && in.Symptom.Claim.Kind == model.ClaimCrashLoop {
 		return false
 	}
-	return errclass.IsAssertion(in.Proof[0].Text) && !slices.ContainsFunc(in.Proof[1:], func(q model.Quote) bool {
+	return errclass.IsAssertion(in.Lines()[0].Text) && !slices.ContainsFunc(in.Lines()[1:], func(q model.Quote) bool {
 		return errclass.Trouble(q.Text) == model.Corrupted
 	})
 }

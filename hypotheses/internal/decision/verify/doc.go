@@ -1,9 +1,9 @@
-// Package verify checks the claims of an answer against the events and the member table. It uses no conclusion of the
-// judges, and parses no sentence: the claims are the answer's typed fields, and [model.Answer.Claim] for its headline.
+// Package verify checks the claims of a symptom and its cause against the events and the member table, before an answer is made from them.
+// It parses no sentence: the claims are the findings' typed fields, and [model.StateFinding.Claim] for the symptom's sentence.
 //
-// It only reports the claims that fail. Package decision weakens the answer.
+// It only reports the claims that fail. Package decision replaces the finding by a weaker one.
 //
-// An answer from messages or status outputs has no [Events], so it is checked only against the member table, the message counts and
+// Findings from messages or status outputs have no [Events], so they are checked only against the member table, the message counts and
 // the verdict. The kinds of claims, by their names in JSON, and when each is kept:
 //
 //	down                     The member is down or stopped.
@@ -33,5 +33,4 @@
 //	proven                   The cause does not rest on one storage warning that the system retries.
 //	stated, inferred, exact  The cause keeps to the limits of its kind (docs/CAUSES.md, "Kinds of causes").
 //	unsafe, verdict          The verdict is severe enough for the state.
-//	destructive              The cause is proven, and another member has the data. Otherwise the step becomes conditional.
 package verify

@@ -11,16 +11,16 @@ import (
 
 // checkSince requires the time to be that of a line about Raft, and to come before the end of the incident.
 func checkSince(in *Input, _ model.Claim) string {
-	since := phrase.DecodeStamp(in.Since)
-	if in.Until != nil && phrase.DecodeStamp(in.Until) < since {
+	since := phrase.DecodeStamp(in.Symptom.Since)
+	if in.Symptom.Until != nil && phrase.DecodeStamp(in.Symptom.Until) < since {
 		return "the incident ends before that time"
 	}
-	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {
+	if in.Events == nil || len(in.Events.findQuoted(in.Lines())) < len(in.Lines()) {
 		return ""
 	}
 
-	if len(in.Nodes) == 1 && in.Scope == model.NodeScope && in.State == model.Down {
-		if start := in.Events.findRejoin(in.Nodes[0]); start != nil && since < start.From-in.Events.Timeout {
+	if len(in.Symptom.Nodes) == 1 && in.Symptom.Scope == model.NodeScope && in.State() == model.Down {
+		if start := in.Events.findRejoin(in.Symptom.Nodes[0]); start != nil && since < start.From-in.Events.Timeout {
 			return "the node has restarted and found a leader since that time"
 		}
 	}
@@ -36,7 +36,7 @@ func checkCount(in *Input, c model.Claim) string {
 		return ""
 	}
 
-	quoted := in.Events.findQuoted(in.Proof)
+	quoted := in.Events.findQuoted(in.Lines())
 	n, _ := in.Events.count(func(l *Line) bool {
 		return slices.ContainsFunc(quoted, func(q *Line) bool {
 			areOfElections, areOfLinks := q.isAboutElection() && l.isAboutElection(), q.isFailedContact() && l.isFailedContact()

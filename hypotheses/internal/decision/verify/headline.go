@@ -32,20 +32,20 @@ func checkLeader(in *Input, c model.Claim) string {
 
 // checkTable requires the state of a whole cluster to agree with the member table.
 func checkTable(in *Input, _ model.Claim) string {
-	if in.State == model.Impaired {
+	if in.State() == model.Impaired {
 		return unless(in.hasMajority(in.hasFailed), "the member table has no quorum")
 	}
 
-	deniesLeader := in.Claim != nil && in.Claim.Kind == model.ClaimNoLeader
+	deniesLeader := in.Symptom.Claim != nil && in.Symptom.Claim.Kind == model.ClaimNoLeader
 	return unless(!deniesLeader || len(in.listLeaders()) == 0, "the member table has a leader")
 }
 
 // checkReported is for a headline that restates what nodes report. It requires a quoted line, and a line by or about each node.
 func checkReported(in *Input, c model.Claim) string {
-	if len(in.Proof) == 0 {
+	if len(in.Lines()) == 0 {
 		return "no line is quoted"
 	}
-	if in.State == model.Open { // its nodes may be all those with a log, of which some logged nothing about this group
+	if in.State() == model.Open { // its nodes may be all those with a log, of which some logged nothing about this group
 		return unless(slices.ContainsFunc(c.Nodes, func(n string) bool { return checkMentioned(in, []string{n}) == "" }),
 			"no line is about the nodes")
 	}
@@ -58,7 +58,7 @@ func checkCeased(in *Input, c model.Claim) string {
 		return ""
 	}
 
-	quoted, until := in.Events.findQuoted(in.Proof[:min(len(in.Proof), 1)]), phrase.DecodeStamp(c.Until)
+	quoted, until := in.Events.findQuoted(in.Lines()[:min(len(in.Lines()), 1)]), phrase.DecodeStamp(c.Until)
 	return unless(in.Events.last(func(l *Line) bool {
 		isRepeat := func(q *Line) bool { return q.By == l.By && q.About == l.About && q.Sign == l.Sign && q.Text == l.Text }
 		return l.From > until+in.Events.Timeout && slices.ContainsFunc(quoted, isRepeat)
@@ -111,7 +111,7 @@ func (in *Input) hasFailed(name string) bool {
 func (in *Input) hasMajority(isOut func(name string) bool) bool {
 	table := in.Group.Members
 	out := slices.DeleteFunc(slices.Clone(table), func(m model.MemberState) bool { return !m.Voter || !isOut(m.Name) })
-	isForced := in.Cause != nil && *in.Cause == causes.ForcedNewCluster
+	isForced := in.CauseName() == causes.ForcedNewCluster
 	isLowered := in.Events != nil && in.Events.last(func(l *Line) bool { return l.symptom().What == "lowered quorum" }) != nil
 	return isForced || isLowered || !majority.LostWithout(len(out), max(table.CountVoters(), 3))
 }

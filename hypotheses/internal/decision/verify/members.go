@@ -75,7 +75,7 @@ func checkMajorityDown(in *Input, c model.Claim) string {
 // checkPartition requires a link that has not worked since it last failed. Where the lines name no
 // link, the partition is inferred from elections and only its ends are checked.
 func checkPartition(in *Input, c model.Claim) string {
-	if in.CauseKind != "" && in.passesHeartbeats() {
+	if in.passesHeartbeats() {
 		return "heartbeats arrive on the link"
 	}
 	if in.Events == nil {
@@ -84,7 +84,7 @@ func checkPartition(in *Input, c model.Claim) string {
 
 	failedAt, workedAt := map[[2]string]model.Stamp{}, map[[2]string]model.Stamp{}
 	in.Events.each(func(l *Line) bool {
-		isOfIncident := in.Since == nil || l.To >= phrase.DecodeStamp(in.Since)
+		isOfIncident := in.Symptom.Since == nil || l.To >= phrase.DecodeStamp(in.Symptom.Since)
 		involvesNodes := slices.Contains(c.Nodes, l.By) || slices.Contains(c.Nodes, l.About)
 		return isOfIncident && l.About != "" && involvesNodes
 	}, func(l *Line) {
@@ -108,7 +108,7 @@ func checkPartition(in *Input, c model.Claim) string {
 func checkRepair(in *Input, c model.Claim) string {
 	voters := in.Group.Members.CountVoters()
 	outnumberRest := voters > 2 && majority.Reached(len(c.Nodes), voters) && len(c.Nodes) < voters
-	if *in.Cause == causes.ClusterIDMismatch && outnumberRest {
+	if in.CauseName() == causes.ClusterIDMismatch && outnumberRest {
 		return "the nodes are the majority"
 	}
 	return checkMentioned(in, c.Nodes)
@@ -116,7 +116,7 @@ func checkRepair(in *Input, c model.Claim) string {
 
 // checkMentioned requires a line by or about each of the nodes, unless the evidence includes a status output.
 func checkMentioned(in *Input, nodes []string) string {
-	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) {
+	if in.Events == nil || len(in.Events.findQuoted(in.Lines())) < len(in.Lines()) {
 		return ""
 	}
 

@@ -4,9 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -27,7 +25,7 @@ func checkQuorumLost(in *Input, _ model.Claim) string {
 		return level != model.UnknownLevel && level <= model.Info && !l.lacksLeader()
 	}
 
-	isSilent := n == 0 && in.Claim != nil && in.State != model.Open // the headline is about nodes that never campaign
+	isSilent := n == 0 && in.Symptom.Claim != nil && in.State() != model.Open // the headline is about nodes that never campaign
 	warning := in.Events.last(func(l *Line) bool { return isReport(l) && !isRoutine(l) })
 	return unless(isSilent || span >= in.Events.Timeout || warning != nil, "no member keeps reporting that it has no leader or no majority")
 }
@@ -47,25 +45,25 @@ func checkNoLeader(in *Input, c model.Claim) string {
 
 	missed, led := in.Events.last((*Line).lacksLeader), in.Events.last((*Line).namesLeader)
 	isLed := missed != nil && led != nil && in.Events.follows(led, missed)
-	return unless(in.Scope != model.ClusterScope || !isLed, "a later line names a leader")
+	return unless(in.Symptom.Scope != model.ClusterScope || !isLed, "a later line names a leader")
 }
 
 func checkRecovered(in *Input, _ model.Claim) string {
-	if len(in.Group.Members.AbsentAfter(phrase.ParseTime(in.Until))) > 0 {
+	if len(in.Group.Members.AbsentAfter(phrase.ParseTime(in.Symptom.Until))) > 0 {
 		return "a member is still absent"
 	}
-	hasEnd := in.Until != nil || in.Since == nil && len(in.Proof) > 0            // logs without times show an end by a line alone
-	if in.Events == nil || len(in.Events.findQuoted(in.Proof)) < len(in.Proof) { // or a status output shows it
+	hasEnd := in.Symptom.Until != nil || in.Symptom.Since == nil && len(in.Lines()) > 0 // logs without times show an end by a line alone
+	if in.Events == nil || len(in.Events.findQuoted(in.Lines())) < len(in.Lines()) {    // or a status output shows it
 		return unless(hasEnd, "no line shows that the incident ended")
 	}
 	success := in.Events.last((*Line).showsSuccess)
-	for _, l := range in.Events.findQuoted(in.Proof) { // a process may name the leader of only one of its groups
+	for _, l := range in.Events.findQuoted(in.Lines()) { // a process may name the leader of only one of its groups
 		if l.namesLeader() && (success == nil || l.To > success.To) {
 			success = l
 		}
 	}
 
-	hasLaterSuccess := success != nil && (in.Since == nil || success.To >= phrase.DecodeStamp(in.Since))
+	hasLaterSuccess := success != nil && (in.Symptom.Since == nil || success.To >= phrase.DecodeStamp(in.Symptom.Since))
 	return unless(hasEnd && hasLaterSuccess, "no line shows that the incident ended")
 }
 
@@ -111,7 +109,7 @@ func (in *Input) isOutlived(l *Line) bool {
 
 func checkVerdict(in *Input, _ model.Claim) string {
 	verdict := in.Group.Verdict
-	return unless(verdict != model.Healthy && (verdict != model.Degraded || in.State != model.Down), "the verdict is better")
+	return unless(verdict != model.Healthy && (verdict != model.Degraded || in.State() != model.Down), "the verdict is better")
 }
 
 // checkCurrent requires a quoted line that is still in force: its node has not since restarted and found a leader.
@@ -120,8 +118,8 @@ func checkCurrent(in *Input, _ model.Claim) string {
 	if in.Events == nil || in.Data != nil && in.Data.Risk != model.NoRisk {
 		return ""
 	}
-	quoted := in.Events.findQuoted(in.Proof)
-	return unless(len(quoted) == 0 || len(quoted) < len(in.Proof) || slices.ContainsFunc(quoted, func(q *Line) bool {
+	quoted := in.Events.findQuoted(in.Lines())
+	return unless(len(quoted) == 0 || len(quoted) < len(in.Lines()) || slices.ContainsFunc(quoted, func(q *Line) bool {
 		start := in.Events.findRejoin(q.By)
 		return start == nil || !in.Events.follows(start, q)
 	}), "every quoted line is from a previous run of a node that has a leader again")
@@ -146,11 +144,11 @@ func checkCrashLoop(in *Input, c model.Claim) string {
 
 // checkProven refuses a single warning about an operation that the system retries.
 func checkProven(in *Input, _ model.Claim) string {
-	if in.Events == nil || len(in.Proof) != 1 {
-		return unless(len(in.Proof) > 0 || in.Events == nil, "no line is quoted")
+	if in.Events == nil || len(in.Lines()) != 1 {
+		return unless(len(in.Lines()) > 0 || in.Events == nil, "no line is quoted")
 	}
 
-	quoted := in.Events.findQuoted(in.Proof)
+	quoted := in.Events.findQuoted(in.Lines())
 	if len(quoted) != 1 {
 		return ""
 	}
@@ -165,13 +163,4 @@ func checkProven(in *Input, _ model.Claim) string {
 
 	n, _ := in.Events.count(func(l *Line) bool { return l.By == q.By && (l.Sign == q.Sign || l.Sign == model.Died) })
 	return unless(!isWarning || !isRetried || n > 1, "it rests on one warning that the system retries")
-}
-
-// checkDestructive requires a proven cause, and a better copy before the data of a node is moved away.
-func checkDestructive(in *Input, c model.Claim) string {
-	if in.Cause == nil || in.Certainty != model.Proven {
-		return "the cause is not proven"
-	}
-	return unless(!causes.Has(*in.Cause, causes.RemedyMovesData) || answer.HasBetterCopy(in.Answer, in.Group, c.Nodes),
-		"no line shows a better copy of the data")
 }

@@ -3,14 +3,17 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// An Input is an answer with what it is checked against.
+// An Input is some findings, which have a symptom, with what they are checked against.
 type Input struct {
-	*model.Answer
+	model.Findings
+	Data      *model.Data   // the nodes' stored data, compared; may be nil
+	Withdrawn []model.Claim // those that earlier findings made in their place
+
 	Group  *model.Group // for its member table, its message counts, its leaders and its verdict
 	Events *Events      // nil where the answer rests on Raft messages or status outputs
 
@@ -20,6 +23,11 @@ type Input struct {
 	IsUntested bool         // raftdiag has not been run against that system, or could not identify it
 
 	statusOf map[string]model.MemberStatus // from the member table; nil until it is needed
+}
+
+// About returns the input for other findings of the same group.
+func (in Input) About(found model.Findings) Input {
+	return Input{found, in.Data, in.Withdrawn, in.Group, in.Events, in.IsHeuristic, in.System, in.IsUntested, in.statusOf}
 }
 
 // checks says for each kind of claim why it does not hold, or returns the empty string.
@@ -54,7 +62,6 @@ var checks = map[model.ClaimKind]func(*Input, model.Claim) string{
 	model.ClaimInferred:     checkInferred,
 	model.ClaimExact:        checkExact,
 	model.ClaimUnsafe:       checkUnsafe,
-	model.ClaimDestructive:  checkDestructive,
 }
 
 // A Failure is a claim that does not hold. Its Reason says why.
@@ -66,14 +73,14 @@ type Failure struct {
 // FindFailure returns the first claim of the answer that does not hold, or nil. Those about the state come first.
 func (in *Input) FindFailure() *Failure {
 	claims := in.listClaims()
-	if in.Claim != nil {
-		claims = slices.Insert(claims, 0, *in.Claim)
+	if in.Symptom.Claim != nil {
+		claims = slices.Insert(claims, 0, *in.Symptom.Claim)
 	}
 
 	for i, c := range claims {
 		c.Reason = checks[c.Kind](in, c)
 		if c.Reason != "" {
-			return &Failure{c, i == 0 && in.Claim != nil}
+			return &Failure{c, i == 0 && in.Symptom.Claim != nil}
 		}
 	}
 	return nil
@@ -90,19 +97,15 @@ func (in *Input) listClaims() (claims []model.Claim) {
 			claims = append(claims, model.Claim{Kind: kind, Nodes: nodes})
 		}
 	}
-	isFailing := in.State == model.Down || in.State == model.Impaired
-	cause, guess, suspects := "", "", in.CauseNodes
-	if in.Cause != nil && in.Certainty != model.Possible {
-		cause = *in.Cause
-	} else if in.Cause != nil {
-		guess = *in.Cause
+	isFailing := in.State() == model.Down || in.State() == model.Impaired
+	cause, guess, suspects := in.CauseName(), "", in.Suspects()
+	if in.Certainty() == model.Possible {
+		cause, guess = "", cause
 	}
-	if len(suspects) == 0 {
-		suspects = in.Nodes
-	}
-	isProven := cause != "" && in.Certainty == model.Proven
+	blamed := generic.Deref(in.Cause).Nodes
+	isProven := cause != "" && in.Certainty() == model.Proven
 	// The member table must agree with an incident for as long as its episode is open; the lines, until the answer's end.
-	isUnended := isFailing && in.Until == nil
+	isUnended := isFailing && in.Symptom.Until == nil
 	lasts := isUnended
 	if e := in.FindEpisode(); e != nil {
 		isOpenInLines := isUnended && in.Events != nil
@@ -110,41 +113,40 @@ func (in *Input) listClaims() (claims []model.Claim) {
 	}
 
 	isSeenByClients := in.Group.Stress != nil && in.Group.Stress.Outcome.Verdict() == model.Unsafe // that needs no line
-	add(in.Unsafe && !isSeenByClients, model.ClaimUnsafe)
-	add(in.State == model.Fine, model.ClaimFine)
-	add(in.State == model.Recovered, model.ClaimRecovered)
+	add(in.Symptom.IsUnsafe && !isSeenByClients, model.ClaimUnsafe)
+	add(in.State() == model.Fine, model.ClaimFine)
+	add(in.State() == model.Recovered, model.ClaimRecovered)
 	add(isFailing, model.ClaimVerdict)
-	add(isUnended && in.Events != nil && in.Scope == model.ClusterScope, model.ClaimTable)
-	add(isUnended && in.Events != nil && in.Claim == nil, model.ClaimReported, in.Nodes...)
+	add(isUnended && in.Events != nil && in.Symptom.Scope == model.ClusterScope, model.ClaimTable)
+	add(isUnended && in.Events != nil && in.Symptom.Claim == nil, model.ClaimReported, in.Symptom.Nodes...)
 	// An open answer without nodes or quotes states only what is unknown, as does one that replaces a withdrawn claim.
-	isOpenAboutNodes := in.State == model.Open && len(in.Nodes) > 0 && len(in.Proof) > 0 && len(in.Withdrawn) == 0
-	add(isOpenAboutNodes && in.Events != nil && in.Claim == nil, model.ClaimReported, in.Nodes...)
-	if in.Claim != nil {
-		add(true, model.ClaimMember, in.Claim.Nodes...)
+	isOpenAboutNodes := in.State() == model.Open && len(in.Symptom.Nodes) > 0 && len(in.Lines()) > 0 && len(in.Withdrawn) == 0
+	add(isOpenAboutNodes && in.Events != nil && in.Symptom.Claim == nil, model.ClaimReported, in.Symptom.Nodes...)
+	if in.Symptom.Claim != nil {
+		add(true, model.ClaimMember, in.Symptom.Claim.Nodes...)
 	}
-	add(cause != "" && in.State != model.Fine, model.ClaimMember, suspects...)
-	add(in.FailurePoint != nil, model.ClaimFailurePoint)
+	add(cause != "" && in.State() != model.Fine, model.ClaimMember, suspects...)
+	add(in.Symptom.Point != "", model.ClaimFailurePoint)
 	add(lasts && cause == causes.DeadVoters, model.ClaimMajorityDown, suspects...)
 	add(lasts && causes.Has(cause, causes.NodeIsDown), model.ClaimAbsent, suspects...)
-	add(lasts && causes.Has(guess, causes.NodeIsDown), model.ClaimAbsent, in.CauseNodes...)
+	add(lasts && causes.Has(guess, causes.NodeIsDown), model.ClaimAbsent, blamed...)
 	impliesExit := causes.Has(cause, causes.NodeIsDown) && (isProven || !causes.Has(cause, causes.LacksQuorum))
 	add(lasts && impliesExit, model.ClaimDown, suspects...)
-	explainsExit := in.Claim != nil && (in.Claim.Kind == model.ClaimDown || in.Claim.Kind == model.ClaimCrashLoop)
+	explainsExit := in.Symptom.Claim != nil && (in.Symptom.Claim.Kind == model.ClaimDown || in.Symptom.Claim.Kind == model.ClaimCrashLoop)
 	add(lasts && !explainsExit && slices.Contains(needRunningNodes, cause), model.ClaimRunning, suspects...)
-	add(lasts && !explainsExit && slices.Contains(needRunningNodes, guess), model.ClaimRunning, in.CauseNodes...)
+	add(lasts && !explainsExit && slices.Contains(needRunningNodes, guess), model.ClaimRunning, blamed...)
 	add(isUnended && cause == causes.QuorumLost, model.ClaimQuorumLost)
 	add(isUnended && isPartition(cause), model.ClaimPartition, suspects...)
-	add(cause != "" && len(in.CauseNodes) > 0, model.ClaimRepair, in.CauseNodes...)
+	add(cause != "" && len(blamed) > 0, model.ClaimRepair, blamed...)
 	add(isUnended && cause != "", model.ClaimCurrent)
 	add(isProven && isFailing, model.ClaimProven)
-	if in.Cause != nil && in.CauseKind != "" {
+	if in.CauseName() != "" && in.Cause.Basis != "" {
 		add(true, model.ClaimExact)
-		add(in.CauseKind == model.StatedCause, model.ClaimStated)
-		add(in.CauseKind == model.InferredCause, model.ClaimInferred)
-		add(isPartition(*in.Cause) && in.passesHeartbeats(), model.ClaimPartition)
+		add(in.Cause.Basis == model.ObservedBasis, model.ClaimStated)
+		add(in.Cause.Basis == model.InferredBasis, model.ClaimInferred)
+		add(isPartition(in.CauseName()) && in.passesHeartbeats(), model.ClaimPartition)
 	}
-	add(in.Since != nil, model.ClaimSince)
-	add(slices.ContainsFunc(in.Steps, answer.IsUnconditionalLoss), model.ClaimDestructive, suspects...)
+	add(in.Symptom.Since != nil, model.ClaimSince)
 	return claims
 }
 
@@ -154,7 +156,7 @@ func isPartition(cause string) bool {
 
 // FindEpisode returns the episode that the answer is about, or nil.
 func (in *Input) FindEpisode() *model.Episode {
-	if i := in.Episode; i != nil && *i >= 0 && *i < len(in.Group.Episodes) {
+	if i := in.Symptom.Episode; i != nil && *i >= 0 && *i < len(in.Group.Episodes) {
 		return &in.Group.Episodes[*i]
 	}
 	return nil

@@ -21,13 +21,7 @@ func (j *Journal) HasFailed() bool {
 
 // EndsInStall reports whether the run failed in a way that the end of the logs can explain. Lost writes need a breach, and in a run
 // that passed, the cluster has recovered from everything that was staged.
-func (j Journal) EndsInStall() bool {
-	switch j.Outcome {
-	case model.StressNoWrites, model.StressExited, model.StressBehind, model.StressUnreadable:
-		return true
-	}
-	return false
-}
+func (j Journal) EndsInStall() bool { return answer.EndsInStall(j.StressRun) }
 
 // OwnsNetwork reports whether the run has cut a link. It is then the nodes' whole network, which has no faults but the staged ones.
 func (j Journal) OwnsNetwork() bool {

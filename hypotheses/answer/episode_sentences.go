@@ -3,157 +3,12 @@ package answer
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
-
-// OfViolation derives an answer from one impossible state of a group.
-func (s *Source) OfViolation(g *model.Group, v *model.Violation) model.Answer {
-	return Subject{Topic: OneFinding, Logs: s, Violation: v}.OfViolation(g)
-}
-
-// OfViolation returns the answer about a subject with an impossible state.
-func (about Subject) OfViolation(g *model.Group) model.Answer {
-	s, v := about.Logs, about.Violation
-	a := model.Answer{Scope: model.NodeScope, Nodes: v.Nodes, Cause: new(v.Name), Certainty: model.Proven, Unsafe: v.Unsafe,
-		Proof: selectProof(v.Evidence)}
-	Conclude(&a, g, about)
-
-	a.Detail = ToSentence(v.Summary)
-	a.CauseKind = model.ProvenCause
-	if v.SelfReported {
-		a.CauseKind = model.StatedCause
-	}
-
-	if e := s.findOutage(g); e != nil && e.FailurePoint != nil {
-		a.FailurePoint = e.FailurePoint
-		if FollowsEntry(e) || len(e.Causes) > 0 { // else it only restates the impossible state
-			a.Also = []string{s.HeadlineOf(g, e)}
-		}
-	}
-
-	if len(a.Proof) > 0 && a.Proof[0].Time != "" {
-		a.Since = new(a.Proof[0].Time)
-	}
-	if !IsProduct(s.report.System) {
-		a.Rule = v.Rule
-	}
-	if v.Mistake != "" {
-		a.Detail, a.Rule, a.Also = "", "", nil
-	}
-
-	if code := CodeStep(v.Name, "", LibraryOf(g, s.report.System)); g.IsOfTest() && v.Mistake == "" && code != "" {
-		a.Steps = []model.AnswerStep{{Says: ToSentence(code)}} // a test has no cluster to repair
-	} else if g.IsInstrumented && v.Remedy != "" {
-		a.Steps = []model.AnswerStep{{Says: ToSentence(v.Remedy)}}
-	} else if v.Remedy != "" {
-		a.Steps = []model.AnswerStep{{Says: ToSentence(v.Remedy), Destroys: causes.Has(v.Name, causes.RemedyMovesData)}}
-	} else if v.Unsafe {
-		a.Steps = []model.AnswerStep{{Says: Say("stop-writes", phrase.Values{})}}
-	}
-
-	explainViolation(&a, v)
-	return a
-}
-
-// OfEpisode derives an answer from one episode of a group.
-func (s *Source) OfEpisode(g *model.Group, e *model.Episode) model.Answer {
-	return Subject{Topic: OneFinding, Logs: s, Episode: e}.OfEpisode(g)
-}
-
-// OfEpisode returns the answer about a subject with an episode.
-func (about Subject) OfEpisode(g *model.Group) model.Answer {
-	for i := range g.Episodes {
-		if about.Episode == &g.Episodes[i] {
-			return about.OfEpisodeAt(g, new(i))
-		}
-	}
-	return about.OfEpisodeAt(g, nil)
-}
-
-// OfEpisodeAt is [Subject.OfEpisode] without the search for its index, for a caller that goes through all episodes.
-func (about Subject) OfEpisodeAt(g *model.Group, index *int) model.Answer {
-	s, e := about.Logs, about.Episode
-	a := model.Answer{Scope: scopeOf(g, e), Nodes: InvolvedNodes(e), Certainty: model.Proven, FailurePoint: pointOf(e),
-		Episode: index, Detail: s.detailOf(g, e), Since: e.Start, Until: e.End, Proof: proofOf(g, e)}
-	Conclude(&a, g, about)
-
-	symptom := s.HeadlineOf(g, e)
-
-	if len(e.Causes) > 0 {
-		c := &e.Causes[0]
-		a.Cause, a.CauseNodes, a.Certainty = new(c.Name), c.Nodes, certaintyOf(g, e, c)
-		a.CauseKind = KindOf(g, e, c)
-		if because := s.causeOf(g, e); because != symptom {
-			a.Because = because
-		}
-	}
-
-	a.IsStartUnknown = e.Start != nil && len(g.Ledgers.Pairs) == 0 && phrase.ParseTime(e.Start).Equal(s.from)
-	if e.Leader != nil && isLeadersFault(&a) {
-		a.CauseNodes = []string{*e.Leader}
-	}
-
-	switch {
-	case e.Impact == model.NoImpact && e.Served != nil:
-		a.Detail = Say("served", phrase.Values{})
-	case e.Served != nil && g.Accounts != nil:
-		a.Detail = strings.TrimSpace(a.Detail + " " + Say("served", phrase.Values{}))
-	case a.State == model.Open && !e.IsOngoing():
-		a.Unknown = []string{Say("end-unknown", phrase.Values{})}
-	case e.Impact == model.NoImpact:
-		a.Unknown = []string{Say("commits-unknown", phrase.Values{})}
-	}
-
-	LimitCause(&a, g)
-	if s.isForAuthor(g, e) {
-		addAuthorsAdvice(&a, g, e, LibraryOf(g, s.report.System))
-	}
-	if e.Mistake != "" {
-		a.Because, a.Rule, a.Steps = "", "", []model.AnswerStep{{Says: e.Remedy}}
-	}
-	if a.Detail == symptom {
-		a.Detail = ""
-	}
-
-	if e.Assumes != "" {
-		if a.Cause == nil {
-			a.Certainty = model.Likely
-		}
-		a.Unknown = append(a.Unknown, Say("assumes", phrase.Values{What: e.Assumes}))
-	}
-
-	if len(a.Steps) == 0 {
-		AddAdvice(&a, g, e.Remedies, cmp.Or(e.ToDecide, g.ToDecide))
-	}
-	if len(a.Steps)+len(e.Remedies) == 0 && e.Remedy != "" { // a report without remedies and questions
-		a.Steps = []model.AnswerStep{{Says: ToSentence(e.Remedy), Destroys: causes.Has(deref(a.Cause), causes.RemedyMovesData)}}
-	}
-
-	addExplanation(&a, e.Explanation)
-	return a
-}
-
-// pointOf returns the failure point of an episode, or the one at which a single member stops. It may be nil.
-func pointOf(e *model.Episode) *string {
-	if e.MemberPoint != "" {
-		return new(e.MemberPoint)
-	}
-	return e.FailurePoint
-}
-
-// isLeadersFault reports whether the node to repair is the leader, although the cause names the followers that it affects.
-func isLeadersFault(a *model.Answer) bool {
-	point, cause := deref(a.FailurePoint), deref(a.Cause)
-	if cause == "" {
-		return point == causes.NoBroadcast || point == causes.NoCommitAdvance
-	}
-	return causes.Has(cause, causes.IsOfLeader) && point != causes.NoLeader
-}
 
 // hasMessages reports whether an episode is based on Raft messages or indexes rather than on servers' error lines.
 func hasMessages(g *model.Group, e *model.Episode) bool {
@@ -233,18 +88,26 @@ func (s *Source) causeOf(g *model.Group, e *model.Episode) string {
 	return SayCause(c.Name, c.Title, v)
 }
 
-// HeadlineOf returns the sentence for the state of an episode.
-func (s *Source) HeadlineOf(g *model.Group, e *model.Episode) string {
+// sayEpisode returns the headline for the symptom of an episode, without a state.
+func (s *Source) sayEpisode(g *model.Group, e *model.Episode) Headline {
 	v := About(g, InvolvedNodes(e))
 	v.IsPast, v.Leader, v.Index = !e.IsOngoing(), deref(e.Leader), deref(e.Index)
-	isFromStatus := len(g.Nodes) > 0 && !slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Logged })
+
 	switch {
 	case e.Mistake != "", e.Overdue != nil && e.FailurePoint == nil:
-		return ToSentence(e.Summary)
+		return Headline{Says: ToSentence(e.Summary)}
 	case e.FailurePoint != nil && e.Impact != model.NoImpact:
 		return s.sayFailurePoint(g, e, *e.FailurePoint, v)
 	case e.MemberPoint != "" && s.isForAuthor(g, e):
 		return s.sayFailurePoint(g, e, e.MemberPoint, v)
+	}
+	return Headline{Says: s.sayUnlocated(g, e, v)}
+}
+
+// sayUnlocated returns the sentence for an episode without a failure point.
+func (s *Source) sayUnlocated(g *model.Group, e *model.Episode, v phrase.Values) string {
+	isFromStatus := len(g.Nodes) > 0 && !slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Logged })
+	switch {
 	case e.Index != nil && e.IsTentative:
 		return Say("entry-pending", v)
 	case e.Index != nil && e.Impact == model.SlowedBy:
@@ -266,7 +129,7 @@ func (s *Source) HeadlineOf(g *model.Group, e *model.Episode) string {
 }
 
 // sayFailurePoint returns the headline for a confirmed failure point. It has the hypothesis ID if messages show it.
-func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string, v phrase.Values) string {
+func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string, v phrase.Values) Headline {
 	key, cause := point, ""
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
@@ -327,15 +190,25 @@ func (s *Source) sayFailurePoint(g *model.Group, e *model.Episode, point string,
 
 	text, isKnown := sentences[key]
 	if !isKnown {
-		return ToSentence(e.Summary)
+		return Headline{Says: ToSentence(e.Summary)}
 	}
-	if !isNumbered {
-		text = cmp.Or(sentences["plain/"+key], sentences["plain/"+point], text)
+
+	var h Headline
+	switch plain := cmp.Or(sentences["plain/"+key], sentences["plain/"+point]); {
+	case !isNumbered && plain != "":
+		h = Headline{Says: fill(plain, v)}
+	case key == "member/no-quorum": // the cluster has its quorum
+		h = titled("H4 for "+v.Who, v.Fill(text))
+	case TitleOf(point) != "":
+		h = titled(TitleOf(point), v.Fill(text))
+	default:
+		h = Headline{Says: fill(text, v)}
 	}
+
 	if len(e.OpenPoints) > 0 {
-		return leadWithPoints(fill(text, v), e.OpenPoints)
+		return h.under(e.OpenPoints)
 	}
-	return fill(text, v)
+	return h
 }
 
 // isDeposed reports whether the leader of an episode has moved to a later term, and does not lead that.

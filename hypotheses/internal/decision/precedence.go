@@ -10,15 +10,15 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// choose returns the answer of a group, and the indexes of the claims that decide its state or its cause.
+// rank returns the claim that leads a group, and the indexes of the claims that decide its state or its cause.
 //
 // It starts from the claim about the end of the logs, or else from the episodes. Each further claim is weighed against the
-// answer so far by the first row of precedence that fits it, and is ignored if none does.
-func (dc *Decider) choose(g *model.Group, claims []check.Claim) (best check.Claim, deciding []int) {
-	best, deciding = dc.chooseFirst(g, claims)
+// best so far by the first row of precedence that fits it, and is ignored if none does.
+func (dc *Decider) rank(g *model.Group, claims []check.Claim) (best check.Claim, deciding []int) {
+	best, deciding = dc.findFirst(g, claims)
 
-	for basis := check.UnknownError; basis <= check.CutLines; basis++ {
-		i := slices.IndexFunc(claims, func(c check.Claim) bool { return c.Basis == basis })
+	for source := check.UnknownError; source <= check.CutLines; source++ {
+		i := slices.IndexFunc(claims, func(c check.Claim) bool { return c.Source == source })
 		if i < 0 {
 			continue
 		}
@@ -31,61 +31,58 @@ func (dc *Decider) choose(g *model.Group, claims []check.Claim) (best check.Clai
 		}
 	}
 
-	if best.Basis != check.Episodes {
-		answer.LimitCause(&best.Answer, g)
+	if best.Source == check.Episodes { // their cause is limited already
+		return best, deciding
 	}
-	return best, deciding
+	return withFindings(best, withLimitedCause(&best.Findings, g)), deciding
 }
 
-// chooseFirst returns the answer against which the other claims are weighed, and the index of its claim if it has one.
-func (dc *Decider) chooseFirst(g *model.Group, claims []check.Claim) (check.Claim, []int) {
-	isOfLogEnd := func(c check.Claim) bool { return c.Basis <= check.Directories && fitsVerdict(&c.Answer, g.Verdict) }
-	i := slices.IndexFunc(claims, isOfLogEnd)
+// findFirst returns the claim against which the others are weighed, and its index if it is one of them.
+func (dc *Decider) findFirst(g *model.Group, claims []check.Claim) (check.Claim, []int) {
+	i := slices.IndexFunc(claims, func(c check.Claim) bool { return c.Source <= check.Directories && fitsVerdict(&c.Findings, g.Verdict) })
 
 	switch {
 	case i < 0:
-		return check.Claim{Answer: dc.derive(g)}, nil
-	case hidesBlockedWrites(&claims[i].Answer, g):
-		blocked := mention(pair{g, check.Claim{Answer: dc.derive(g), Basis: check.LogEnd}, claims[i]})
-		blocked.Steps = nil // the advice comes later
-		return blocked, nil
+		return check.Claim{Findings: dc.find(g)}, nil
+	case hidesBlockedWrites(&claims[i].Findings, g):
+		return mention(pair{g, check.Claim{Findings: withoutSteps(new(dc.find(g))), Source: check.LogEnd}, claims[i]}), nil
 	}
 
 	// Quiet server logs show no commit, but two status outputs may.
 	first := claims[i]
-	if first.Basis == check.LogEnd && first.State == model.Fine && !answer.HasNote(g, "writes-commit") {
-		first.Unknown = slices.Concat([]string{answer.CommitsUnknown}, first.Unknown)
+	if first.Source == check.LogEnd && first.State() == model.Fine && !answer.HasNote(g, "writes-commit") {
+		return withLimits(first, []string{answer.CommitsUnknown}), []int{i}
 	}
 	return first, []int{i}
 }
 
-// hidesBlockedWrites reports whether an answer is about single nodes, while the leader rejects all writes for another reason.
-func hidesBlockedWrites(a *model.Answer, g *model.Group) bool {
+// hidesBlockedWrites reports whether findings are about single nodes, while the leader rejects all writes for another reason.
+func hidesBlockedWrites(found *model.Findings, g *model.Group) bool {
 	e := answer.MainEpisode(g)
 	if e == nil || !e.IsOngoing() {
 		return false
 	}
 
 	// Failing requests are the effect of the stall that a status output shows.
-	if e.Index != nil && a.State == model.Impaired && a.Cause == nil {
+	if e.Index != nil && found.State() == model.Impaired && found.CauseName() == "" {
 		return answer.OngoingStateOf(g, e) == model.Down
 	}
 
 	isRejecting := generic.Deref(e.FailurePoint) == causes.ProposalDropped
-	hasOtherCause := len(e.Causes) > 0 && e.Causes[0].Name != generic.Deref(a.Cause)
-	isClusterDown := a.State == model.Down && a.Scope == model.ClusterScope
-	return isRejecting && hasOtherCause && answer.IsFailing(a) && !isClusterDown
+	hasOtherCause := len(e.Causes) > 0 && e.Causes[0].Name != found.CauseName()
+	isClusterDown := found.State() == model.Down && found.Symptom.Scope == model.ClusterScope
+	return isRejecting && hasOtherCause && found.IsFailing() && !isClusterDown
 }
 
-// A pair is the answer so far, and a claim that is weighed against it.
+// A pair is the best claim so far, and one that is weighed against it.
 type pair struct {
 	group       *model.Group
 	best, claim check.Claim
 }
 
-// A rule says what becomes of the answer so far if a claim of one basis meets it.
+// A rule says what becomes of the best claim so far if one of a source meets it.
 type rule struct {
-	basis   check.Basis
+	source  check.ClaimSource
 	name    string
 	when    func(*pair) bool
 	then    func(pair) check.Claim
@@ -122,7 +119,7 @@ var precedence = []rule{
 }
 
 func findRule(p *pair) *rule {
-	if i := slices.IndexFunc(precedence, func(r rule) bool { return r.basis == p.claim.Basis && r.when(p) }); i >= 0 {
+	if i := slices.IndexFunc(precedence, func(r rule) bool { return r.source == p.claim.Source && r.when(p) }); i >= 0 {
 		return &precedence[i]
 	}
 	return nil
