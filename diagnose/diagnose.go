@@ -266,7 +266,7 @@ func (l *Logs) addInputs(r *model.Report, o Options) *model.Report {
 	l.withdrawMixedGroups(r)
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
-	r.Notes = append(r.Notes, l.Notes...)
+	r.Notes, r.RoutineNotes = append(r.Notes, l.Notes...), append(r.RoutineNotes, l.RoutineNotes...)
 	r.Notes = append(r.Notes, l.testNotes(l.Test(o.Test))...)
 	if names := l.Timelines.Names; len(names) > 0 {
 		nodenames.Restorer(names).Report(r)

@@ -67,6 +67,9 @@ type Report struct {
 	// Notes are remarks on the inputs as a whole: what could not be attributed, ranges that do not overlap.
 	Notes []string `json:"notes"`
 
+	// RoutineNotes are those of Notes that only say how an input was read, and limit no answer. The first screen leaves them out.
+	RoutineNotes []string `json:"-"`
+
 	System   System     `json:"system" schema:"optional"`   // the system that wrote the logs; empty if unknown, or if there are several
 	Harmless []Harmless `json:"harmless" schema:"optional"` // lines that look alarming and are not the cause, the most alarming first
 	Headline string     `json:"headline" schema:"optional"` // the worst finding in a few words

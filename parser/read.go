@@ -67,6 +67,8 @@ type Result struct {
 	PassedOver []model.Input
 	// Notes are warnings with hints, for example about unattributed lines or logs that do not overlap in time.
 	Notes []string
+	// RoutineNotes are those of Notes that only say how an input was read, with no line of a log lost.
+	RoutineNotes []string
 
 	disjoint []disjointNote
 	all      []*source // in the order of the inputs

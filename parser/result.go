@@ -237,6 +237,12 @@ func (s *source) format() string {
 	return b.String()
 }
 
+// addRoutineNote adds a note that says how an input was read, and limits no answer.
+func (r *Result) addRoutineNote(format string, args ...any) {
+	text := fmt.Sprintf(format, args...)
+	r.Notes, r.RoutineNotes = append(r.Notes, text), append(r.RoutineNotes, text)
+}
+
 // addNotes adds the warnings about a source.
 func (r *Result) addNotes(s *source, in model.Input) {
 	res := r.streams[s]
@@ -262,18 +268,18 @@ func (r *Result) addNotes(s *source, in model.Input) {
 	r.Notes = append(r.Notes, s.recordNotes()...)
 	r.Notes = append(r.Notes, s.badValueNotes()...)
 	if s.freeformLines > 0 {
-		r.Notes = append(r.Notes, s.freeformNote())
+		r.addRoutineNote("%s", s.freeformNote()) // an answer that rests on a guess says so itself
 		if res.st.sources[0] == s {
 			r.Notes = append(r.Notes, r.unnamedLogNotes(res, s)...)
 		}
 	}
 
 	for _, c := range s.copies {
-		add("%s is identical to %s and was read only once", c, s.name)
+		r.addRoutineNote("%s is identical to %s and was read only once", c, s.name)
 	}
 
 	if s.log != nil && s.log.Turned {
-		add("%s is sorted newest first; it was read in reverse", s.name)
+		r.addRoutineNote("%s is sorted newest first; it was read in reverse", s.name)
 	}
 	if s.log != nil && s.log.Counted {
 		add("%s has all its records on one line: positions such as %s:2 count records", s.name, filepath.Base(s.name))
@@ -296,7 +302,7 @@ func (r *Result) addNotes(s *source, in model.Input) {
 		case s.system() == model.Etcd: // it logs no messages, and a restore changes its ID
 			add("%s has several member IDs%s: the member was restored or replaced, or the file mixes logs", s.name, byWriter(w))
 		case w.all.hasUnnamed:
-			add("%s contains lines from several nodes%s; they were attributed by sender and recipient (hint: pass one log per node, "+
+			r.addRoutineNote("%s contains lines from several nodes%s; they were attributed by sender and recipient (hint: pass one log per node, "+
 				"or prefix each line, to avoid ambiguity)", s.name, byWriter(w))
 		}
 		merged = res.node == 0
@@ -336,9 +342,9 @@ func (r *Result) addNotes(s *source, in model.Input) {
 	if res.calendar.LatestWithYear == model.NoStamp && s.yearless > 0 && s.stamped > 0 {
 		switch {
 		case s.written().IsZero():
-			add("%s has no year in its timestamps; %d was assumed", s.name, stamp.UnknownYear)
+			r.addRoutineNote("%s has no year in its timestamps; %d was assumed", s.name, stamp.UnknownYear)
 		default:
-			add("%s has incomplete dates; the missing part was taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
+			r.addRoutineNote("%s has incomplete dates; the missing part was taken from the file's time, %s", s.name, s.written().UTC().Format("2006-01-02"))
 		}
 	}
 

@@ -191,7 +191,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 	}
 
 	if passed[nil] > 0 {
-		r.Notes = append(r.Notes, fmt.Sprintf("%s read, %s skipped", count(logs[nil], "log"), count(passed[nil], "other file")))
+		r.addRoutineNote("%s read, %s skipped", count(logs[nil], "log"), count(passed[nil], "other file"))
 	}
 
 	for _, h := range r.archives {
@@ -200,7 +200,7 @@ func (r *Result) passOver(all []*source, cancelled bool) []*source {
 			r.Notes = append(r.Notes, fmt.Sprintf("%s was not read in full: %v", h.name, h.found.Err))
 		}
 		if n := logs[h]; n > 0 {
-			r.Notes = append(r.Notes, fmt.Sprintf("%s: %s, %s, %s skipped", h.name, h.found.Form, count(n, "log"), count(others, "other file")))
+			r.addRoutineNote("%s: %s, %s, %s skipped", h.name, h.found.Form, count(n, "log"), count(others, "other file"))
 			continue
 		}
 

@@ -165,8 +165,8 @@ func (b *builder) nothingRead() {
 	var text strings.Builder
 	_ = report.Plain(&text, b.Report) // writing to a builder does not fail
 
-	first, rest, _ := strings.Cut(text.String(), "\n")
-	b.m.Label, b.m.Headline, _ = strings.Cut(first, "  ")
+	_, rest, _ := strings.Cut(text.String(), "\n")
+	b.m.Label, b.m.Headline = report.NothingRead(b.Report)
 	b.m.Unread = strings.Split(strings.Trim(rest, "\n"), "\n")
 }
 

@@ -27,13 +27,9 @@ const (
 func Brief(w io.Writer, r *model.Report, o Options) error {
 	r = redact.ShownReport(r)
 	p := newPage(o)
-	how := screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(cmp.Or(o.Arguments, o.PipeArguments), "--")}
-	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {
-		how.Program = program
-	}
 
 	a, g := answer.OfReport(r)
-	if s := screen.New(r, a, g, how); s == nil {
+	if s := screen.New(r, a, g, o.describeCommand()); s == nil {
 		p.nothingRead(r)
 	} else {
 		p.b.WriteString(newFitter(p, s, o).fit(cmp.Or(o.Rows, screenRows)))
@@ -41,6 +37,15 @@ func Brief(w io.Writer, r *model.Report, o Options) error {
 
 	_, err := io.WriteString(w, p.b.String())
 	return err
+}
+
+// describeCommand returns what a screen needs to offer further commands.
+func (o Options) describeCommand() screen.Options {
+	how := screen.Options{Arguments: o.Arguments, HasFlags: strings.HasPrefix(cmp.Or(o.Arguments, o.PipeArguments), "--")}
+	if program, ok := strings.CutSuffix(o.Command, " analyze"); ok {
+		how.Program = program
+	}
+	return how
 }
 
 // A screenPart is a piece of the screen, which can be drawn in several forms.
@@ -93,6 +98,7 @@ const (
 	noteSection
 	nextSection
 	pointerSection
+	repeatSection
 	moreSection
 )
 
@@ -114,9 +120,9 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	headline := f.add(headSection, func(p *page) { p.headline(s, 2) })
 	f.offer(rankHeadline, headline, func(p *page) { p.headline(s, 5) })
 	for i, line := range s.Lines {
-		x, short := f.add(headSection, nil), s.Abridge(line)
+		x, short := f.add(headSection, nil), s.Abridge(i)
 		rank := min(rankCause+i*rankLines, rankLines)
-		if s.NamesFailedTest(i) {
+		if s.NamesFailure(i) {
 			rank = rankHeadline
 		}
 		f.offer(rank, x, func(p *page) { p.subline(s, short, 3) })
@@ -135,8 +141,27 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 	f.addCentre(s)
 	f.addWitness(s.Witness)
 	f.addEvidence(s)
+	f.addNotes(s.Notes)
+	f.addSteps(s)
+
+	if i := slices.IndexFunc(s.Notes, isRepeat); i >= 0 {
+		f.offer(rankMore, f.add(repeatSection, nil), func(p *page) { p.note(s.Notes[i]) })
+	}
+	if s.Rerun != "" && !o.hasOwnRerun {
+		f.offer(rankMore, f.add(repeatSection, nil), func(p *page) { p.writeRerun(s.Rerun) })
+	}
+	f.addMore(s, o)
+	return f
+}
+
+func isRepeat(n screen.Note) bool { return n.Kind == screen.RepeatNote }
+
+// addNotes adds the notes, except the command that repeats a run, which belongs with the other commands.
+func (f *fitter) addNotes(notes []screen.Note) {
+	notes = slices.DeleteFunc(slices.Clone(notes), isRepeat)
+
 	i := 0 // a slowdown and the notes that limit the answer are always shown, and do not take the first note's rank
-	for _, n := range s.Notes[:min(len(s.Notes), screenNotes)] {
+	for _, n := range notes[:min(len(notes), screenNotes)] {
 		rank := min(rankFirstNote+i*rankNotes, rankNotes)
 		if n.IsWarning() || i == 0 && n.Kind == screen.OutputNote {
 			rank = rankWarning
@@ -151,15 +176,13 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 		default:
 			i++
 		}
-		f.offer(rank, f.add(noteSection, nil), func(p *page) { p.note(n) })
-	}
 
-	f.addSteps(s)
-	if s.Rerun != "" && !o.hasOwnRerun {
-		f.offer(rankMore, f.add(moreSection, nil), func(p *page) { p.writeRerun(s.Rerun) })
+		part := f.add(noteSection, nil)
+		f.offer(rank, part, func(p *page) { p.note(n) })
+		if n.Line != nil {
+			f.offer(rankRest, part, func(p *page) { p.noteWithLine(n, 2) })
+		}
 	}
-	f.addMore(s, o)
-	return f
 }
 
 // addCentre adds the hypotheses and the table. The hypotheses are never dropped: without room, they become one line.
@@ -174,14 +197,14 @@ func (f *fitter) addCentre(s *screen.Screen) {
 
 	centre := f.add(tableSection, nil)
 	f.centre = centre
-	f.offer(rankHeadline, centre, func(p *page) { p.writeOneRow(s) })
+	f.offer(rankHeadline, centre, func(p *page) { p.writeMarks(s.Hypotheses) })
 	if s.Members != nil {
 		f.offer(rank, centre, func(p *page) {
-			p.writeOneRow(s)
+			p.writeMarks(s.Hypotheses)
 			p.writeMembers(s)
 		})
 	}
-	if s.Members != nil || s.NoStall != "" {
+	if s.Members != nil {
 		return
 	}
 
@@ -191,7 +214,6 @@ func (f *fitter) addCentre(s *screen.Screen) {
 			p.writeRows(s.Hypotheses[:1])
 			p.writeMarks(s.Hypotheses[1:])
 		})
-		f.offer(rankNotes, centre, func(p *page) { p.writeRows(s.Hypotheses) })
 		return
 	}
 
@@ -201,6 +223,8 @@ func (f *fitter) addCentre(s *screen.Screen) {
 		if rank == rankTable && s.Code == nil { // a source line or a broken rule says more than the counts
 			f.offerFailedRow(rank, s.Hypotheses)
 		}
+	case isUniform && !s.IsOfRows && s.Label != screen.OK && s.Label != screen.Unknown: // the fault is not on the path of a write
+		return
 	case isUniform: // the counts decide nothing, so the evidence and the notes come first
 		rank = rankRest
 	case s.Label == screen.Unknown:
@@ -244,7 +268,7 @@ func (f *fitter) addEvidence(s *screen.Screen) {
 	case hasDecisive && s.Label != screen.Unsafe:
 		f.addProof(s.EvidenceTitle, list, column, rankSecondEvidence)
 		return
-	case hasDecisive && slices.ContainsFunc(s.Notes, func(n screen.Note) bool { return n.IsOfStress }): // which leave little room
+	case hasDecisive && slices.ContainsFunc(s.Notes, func(n screen.Note) bool { return n.IsOfStress }): // which may leave little room
 		f.addProof(s.EvidenceTitle, list, column, rankWarning)
 		return
 	}
@@ -488,6 +512,18 @@ func (f *fitter) arePredecessorsShown(x *screenPart) bool {
 	return !slices.ContainsFunc(before, func(o *screenPart) bool { return o.section == x.section && o.text == "" })
 }
 
+// continues reports whether a section follows another without a blank row. The command that repeats a failure completes the next
+// step, and a pointer leads to the command for the full report.
+func continues(section, before int) bool {
+	switch section {
+	case repeatSection:
+		return before == nextSection || before == pointerSection
+	case moreSection:
+		return before == pointerSection || before == repeatSection
+	}
+	return false
+}
+
 // compose counts the rows of the screen, and writes it to b unless that is nil.
 func (f *fitter) compose(b *strings.Builder) (rows int) {
 	section := headSection
@@ -497,7 +533,7 @@ func (f *fitter) compose(b *strings.Builder) (rows int) {
 			continue
 		}
 		gap := ""
-		if x.section != section && !(x.section == moreSection && section == pointerSection) { // a pointer leads to that command
+		if x.section != section && !continues(x.section, section) {
 			gap = "\n"
 		}
 		section, rows = x.section, rows+len(gap)+x.rows

@@ -63,11 +63,11 @@ func newFullReport(m medium, r *model.Report) *fullReport {
 }
 
 // screen returns the layout of the report's answer, for the caller to write. It is nil if nothing was read.
-func (f *fullReport) screen() *screen.Screen {
+func (f *fullReport) screen(o screen.Options) *screen.Screen {
 	if f.main.answer == nil {
 		return nil
 	}
-	return f.screenOf(f.main, screen.Options{})
+	return f.screenOf(f.main, o)
 }
 
 // screenOf lays out an answer, and records the sentences at its head as written.
@@ -80,18 +80,28 @@ func (f *fullReport) screenOf(h head, o screen.Options) *screen.Screen {
 	return s
 }
 
+func (f *fullReport) sentenceOf(text string) sentence {
+	text = text[:min(len(text), maxField)] // the rest is never shown
+	return sentence{f.group, strings.ToLower(strings.TrimSuffix(text, "."))}
+}
+
 // take reports whether a text is new for the current group, and records it as written.
 func (f *fullReport) take(text string) bool {
-	text = text[:min(len(text), maxField)] // the rest is never shown
-	key := sentence{f.group, strings.ToLower(strings.TrimSuffix(text, "."))}
+	key := f.sentenceOf(text)
 	isNew := text != "" && !f.said[key]
 	f.said[key] = true
 	return isNew
 }
 
-// takeNotes returns the notes that are new, and records them as written.
+// takeNotes returns the notes that are new, and records them and their lines as written.
 func (f *fullReport) takeNotes(list []screen.Note) []screen.Note {
-	return slices.DeleteFunc(slices.Clone(list), func(n screen.Note) bool { return !f.take(n.Text) })
+	fresh := slices.DeleteFunc(slices.Clone(list), func(n screen.Note) bool { return !f.take(n.Text) })
+	for _, n := range fresh {
+		if n.Line != nil {
+			f.quoted[model.Position{Source: n.Line.Source, Line: n.Line.Line}] = true
+		}
+	}
+	return fresh
 }
 
 // takeEvidence returns the lines that are new, with their whole paths, and records them as written.
@@ -112,6 +122,7 @@ func (f *fullReport) takeProcedure(p screen.Procedure) { f.procedures = append(f
 
 // writeAnswer writes what follows the head of the report's screen, as far as it is not written yet, with nothing left out.
 func (f *fullReport) writeAnswer(s *screen.Screen, evidenceTitle string) {
+	f.writeMembers(s.AllMembers)
 	if evidence := f.takeEvidence(s.Evidence); len(evidence) > 0 {
 		f.title(evidenceTitle)
 		f.quotes(evidence)
@@ -129,6 +140,19 @@ func (f *fullReport) writeAnswer(s *screen.Screen, evidenceTitle string) {
 	f.writeProcedures(s)
 	if f.main.group != nil {
 		f.otherProcedures(f.main)
+	}
+}
+
+// writeMembers writes a member table, which may be nil.
+func (f *fullReport) writeMembers(t *screen.Table) {
+	if t == nil {
+		return
+	}
+
+	f.title("Members")
+	f.table(t.Columns, memberRows(t))
+	if t.Folded != "" {
+		f.paragraph(styled(faint, t.Folded))
 	}
 }
 

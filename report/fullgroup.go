@@ -92,6 +92,7 @@ func (f *fullReport) writeOtherAnswer(h head) {
 	s := f.screenOf(h, screen.Options{IsAlone: true})
 	f.blank()
 	f.head(s)
+	f.writeMembers(s.AllMembers)
 
 	if evidence := f.takeEvidence(s.Evidence); len(evidence) > 0 {
 		f.title(s.EvidenceTitle)
@@ -126,9 +127,7 @@ func (f *fullReport) writeRule(rule string) {
 
 // writeRemedy writes a generic remedy, unless a procedure has it.
 func (f *fullReport) writeRemedy(label, remedy string) {
-	isWritten := func(p screen.Procedure) bool {
-		return strings.Contains(strings.ToLower(p.Title), strings.ToLower(strings.TrimSuffix(remedy, "."))) || strings.HasSuffix(remedy, p.Title)
-	}
+	isWritten := func(p screen.Procedure) bool { return f.sentenceOf(p.Title) == f.sentenceOf(remedy) }
 	if !slices.ContainsFunc(f.procedures, isWritten) && f.take(remedy) {
 		f.paragraph(styled(strong, label), styled(normal, remedy))
 	}
@@ -518,16 +517,15 @@ func (f *fullReport) writeNodes(g *model.Group) {
 // describeNode returns a node's summary and its other names.
 func describeNode(n *model.NodeState) string {
 	const most = 4 // a store has a name in each of its regions
-	summary := screen.DescribeNode(n)
 	if len(n.Also) == 0 {
-		return summary
+		return n.Summary
 	}
 
 	also := "also known as " + strings.Join(n.Also[:min(len(n.Also), most)], ", ")
 	if more := len(n.Also) - most; more > 0 {
 		also += " and " + phrase.Count(more) + " more"
 	}
-	return strings.TrimPrefix(summary+"; "+also, "; ")
+	return strings.TrimPrefix(n.Summary+"; "+also, "; ")
 }
 
 // writeBreaches gives the names of the broken invariants, which explain and --allow take.

@@ -30,9 +30,8 @@ func GitHub(w io.Writer, r *model.Report, o Options) error {
 	var b strings.Builder
 	h := headOf(r)
 	if r.Verdict == nil {
-		text := h.plain(maxAnnotation)
-		label, _, _ := splitPlain(text)
-		writeAnnotation(&b, "error", "", 0, "Raft: "+label, text)
+		label, _ := NothingRead(r)
+		writeAnnotation(&b, "error", "", 0, "Raft: "+label, h.plain(maxAnnotation))
 	}
 
 	groups := groupsWorstFirst(r)

@@ -264,8 +264,6 @@ func (d *document) head(s *screen.Screen) {
 		}
 	}
 
-	d.paragraph(styled(normal, s.NoStall))
-
 	var rows [][]span
 	for _, h := range s.Hypotheses {
 		_, t := markTones(h.Mark)
@@ -340,7 +338,7 @@ func (d *document) drawing(title, text string) {
 }
 
 func (d *document) nothingRead(r *model.Report) {
-	label, headline, _ := splitPlain(headOf(r).plain(maxPlain))
+	label, headline := NothingRead(r)
 	d.addBlocks("## " + label + " · " + escapeMarkdown(headline))
 
 	shown := *r
@@ -399,6 +397,11 @@ func (d *document) notes(list []screen.Note) {
 			continue
 		}
 		items = append(items, []span{styled(strong, string(n.Kind)+":"), styled(normal, n.Text)})
+		if n.Line != nil {
+			d.list(items)
+			d.quotes([]screen.Evidence{*n.Line})
+			items = nil
+		}
 	}
 	d.list(items)
 }

@@ -19,19 +19,36 @@ const (
 // listedInputs is how many inputs the screen lists, with the row that counts the rest.
 const listedInputs = 5
 
+// NothingRead returns the label and the headline of a report without an answer.
+func NothingRead(r *model.Report) (label, headline string) {
+	if program := findProgramWithoutRaft(r.Inputs); program != nil {
+		return "NO RAFT", program.Says
+	}
+	return "NOTHING READ", nothingReadHeadline
+}
+
+// findProgramWithoutRaft returns the program that wrote all inputs, if it is known to run no Raft, or else nil.
+func findProgramWithoutRaft(inputs []model.Input) *model.WithoutRaft {
+	i := slices.IndexFunc(inputs, func(in model.Input) bool { return in.WithoutRaft != nil })
+	if i < 0 || !isOfOneProgram(inputs, inputs[i].WithoutRaft) {
+		return nil
+	}
+	return inputs[i].WithoutRaft
+}
+
 // nothingRead is the screen for inputs in which no line was recognised.
 func (p *page) nothingRead(r *model.Report) {
-	i := slices.IndexFunc(r.Inputs, func(in model.Input) bool { return in.WithoutRaft != nil })
-	if i >= 0 && isOfOneProgram(r.Inputs, r.Inputs[i].WithoutRaft) {
-		p.wrapToWidth([]span{styled(warnStrong, "NO RAFT"), styled(normal, "  ")}, p.measure, 0, styled(strong, r.Inputs[i].WithoutRaft.Says))
+	label, headline := NothingRead(r)
+	if program := findProgramWithoutRaft(r.Inputs); program != nil {
+		p.wrapToWidth([]span{styled(warnStrong, label), styled(normal, "  ")}, p.measure, 0, styled(strong, headline))
 		p.blank()
-		p.writeLabelled("Next step:", r.Inputs[i].WithoutRaft.Hint)
+		p.writeLabelled("Next step:", program.Hint)
 		return
 	}
 
 	f := &fitter{page: p}
 	f.add(headSection, func(p *page) {
-		p.wrapToWidth([]span{styled(badStrong, "NOTHING READ"), styled(normal, "  ")}, p.measure, 2, styled(strong, nothingReadHeadline))
+		p.wrapToWidth([]span{styled(badStrong, label), styled(normal, "  ")}, p.measure, 2, styled(strong, headline))
 	})
 
 	inputs := f.add(tableSection, nil)

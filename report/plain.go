@@ -60,26 +60,11 @@ func firstLines(text string, limit int) string {
 	return text[:max(strings.LastIndexByte(text, '\n'), 0)]
 }
 
-// splitPlain returns the parts of a plain screen.
-func splitPlain(text string) (label, headline, rest string) {
-	first, rest, _ := strings.Cut(text, "\n")
-	label, headline, _ = strings.Cut(first, "  ")
-	return label, headline, strings.Trim(rest, "\n")
-}
-
 // summary is the label, the headline and the cause of the first screen in one line, for a list of failures.
 func (h head) summary() string {
 	if h.answer == nil {
-		label, headline, _ := splitPlain(h.plain(maxPlain))
-		return label + "  " + headline
+		label, headline := NothingRead(h.report)
+		return label + "  " + capText(headline)
 	}
-
-	s := screen.Of(h.source, h.report, h.answer, h.group, screen.Options{})
-	text, withCause := string(s.Label)+"  "+s.Headline, screen.Summary(h.answer)
-	for _, line := range s.Lines {
-		if strings.Contains(withCause, line) {
-			text += " " + line
-		}
-	}
-	return text
+	return screen.Of(h.source, h.report, h.answer, h.group, screen.Options{}).Summary()
 }

@@ -37,7 +37,7 @@ func PostMortem(w io.Writer, r *model.Report, o Options) error {
 	d := &document{dir: screen.SharedDir(r.Inputs), names: screen.WithHexIDs(nil, r)}
 	f := newFullReport(d, r)
 
-	s := f.screen()
+	s := f.screen(screen.Options{})
 	if s == nil {
 		d.nothingRead(r)
 	} else {
@@ -93,9 +93,7 @@ func writeFirstPage(d *document, f *fullReport, s *screen.Screen) {
 		d.addBlocks("**" + escapeMarkdown(s.EvidenceTitle) + "**\n" + near.formatQuotes(evidence))
 	}
 
-	// As on the screen, "Also" gives way to a source excerpt.
-	notes := slices.DeleteFunc(slices.Clone(s.Notes), func(n screen.Note) bool { return n.Kind == screen.AlsoNote && s.Code != nil })
-	d.notes(f.takeNotes(notes[:min(len(notes), screenNotes)]))
+	d.notes(f.takeNotes(s.Notes[:min(len(s.Notes), screenNotes)]))
 
 	pointers, label := s.Pointers, "**Next step:** "
 	if next := s.Next; next != nil {

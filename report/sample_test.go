@@ -73,7 +73,7 @@ func state(node, role string, logged bool, term, commit, last, applied uint64) m
 		n.Role, n.Summary = "Unknown", "its log is not among the inputs"
 		return n
 	}
-	n.Term, n.Commit, n.Last, n.Applied, n.Summary = &term, &commit, &last, &applied, "980 events"
+	n.Term, n.Commit, n.Last, n.Applied = &term, &commit, &last, &applied
 	return n
 }
 

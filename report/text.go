@@ -25,11 +25,15 @@ func Text(w io.Writer, r *model.Report, o Options) error {
 	p.names = screen.WithHexIDs(p.names, r)
 
 	f := newFullReport(p, r)
-	if s := f.screen(); s == nil {
+	if s := f.screen(o.describeCommand()); s == nil {
 		p.nothingRead(r)
 	} else {
 		p.head(s)
 		f.writeAnswer(s, s.EvidenceTitle)
+		if s.Further != "" {
+			p.blank()
+			p.writeRuns([]span{styled(strong, "More: "), styled(normal, p.displayText(s.Further))})
+		}
 	}
 	f.writeDetails()
 
@@ -79,7 +83,7 @@ func (p *page) head(s *screen.Screen) {
 		p.stacks(s.Code.Stacks)
 	}
 
-	if s.Hypotheses != nil || s.NoStall != "" || s.Members != nil {
+	if s.Hypotheses != nil || s.Members != nil {
 		p.blank()
 		p.writeCentre(s)
 	}
@@ -113,24 +117,11 @@ func (p *page) stacks(all []model.Stack) {
 
 // writeCentre writes the hypotheses or the member table.
 func (p *page) writeCentre(s *screen.Screen) {
-	p.writeNoStall(s)
 	p.writeRows(s.Hypotheses)
-	if (s.Hypotheses != nil || s.NoStall != "") && s.Members != nil {
+	if s.Hypotheses != nil && s.Members != nil {
 		p.blank()
 	}
 	p.writeMembers(s)
-}
-
-// writeOneRow writes the shortest form of the hypotheses.
-func (p *page) writeOneRow(s *screen.Screen) {
-	p.writeNoStall(s)
-	p.writeMarks(s.Hypotheses)
-}
-
-func (p *page) writeNoStall(s *screen.Screen) {
-	if s.NoStall != "" {
-		p.wrap(indent, styled(faint, s.NoStall))
-	}
 }
 
 // writeMarks writes the hypotheses in one line, without their counts.
@@ -256,9 +247,17 @@ func (p *page) note(n screen.Note) {
 	p.wrapHanging(nil, 2, p.measure, 0, []span{styled(t, string(n.Kind)+":"), styled(normal, capText(n.Text))})
 }
 
+// noteWithLine writes a note, and its line in at most limit rows unless that is 0.
+func (p *page) noteWithLine(n screen.Note, limit int) {
+	p.note(n)
+	if n.Line != nil {
+		p.evidence(*n.Line, p.positionColumn([]screen.Evidence{*n.Line}), limit)
+	}
+}
+
 func (p *page) notes(list []screen.Note) {
 	for _, n := range list {
-		p.note(n)
+		p.noteWithLine(n, 0)
 	}
 }
 

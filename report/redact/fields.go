@@ -161,7 +161,7 @@ var rules = map[string]rule{
 	"report.WriteStop.LastSeen": place,
 	"report.Instant.Source":     file,
 
-	"screen.Screen.NoStall":        fixed,
+	"screen.Screen.Further":        arguments,
 	"screen.Screen.Narrow":         fixed,
 	"screen.Screen.Rerun":          omitted,
 	"screen.Screen.More":           arguments,
@@ -237,6 +237,11 @@ func (r *Redactor) LearnReport(rep *model.Report) {
 		if g.Answer != nil {
 			for _, n := range slices.Concat(g.Answer.Nodes, g.Answer.CauseNodes) {
 				r.LearnNode(n)
+			}
+			for _, f := range g.Answer.Findings {
+				for _, n := range f.Nodes {
+					r.LearnNode(n)
+				}
 			}
 		}
 

@@ -1,36 +1,38 @@
 package screen
 
 import (
+	"cmp"
 	"path"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// NamesFailedTest reports whether s.Lines[i] has the name and the message of a test that failed, or the caveat that the lines may be
-// another test's.
-func (s *Screen) NamesFailedTest(i int) bool {
-	isCaveat := s.testRun.Unsplit != "" && i == s.testLine+1
-	return s.testRun.Outcome == model.TestFailed && (i == s.testLine || isCaveat)
+// NamesFailure reports whether s.Lines[i] has the step or the test that failed, or the caveat that the lines may be another test's.
+func (s *Screen) NamesFailure(i int) bool { return s.kinds[i] == testLine || s.kinds[i] == failureLine }
+
+// Abridge returns the form of s.Lines[i] for a screen that is short of rows.
+func (s *Screen) Abridge(i int) string {
+	if s.kinds[i] != testLine {
+		return s.Lines[i]
+	}
+	return cmp.Or(s.shortTest, s.Lines[i])
 }
 
-// Abridge returns a shorter form of one of s.Lines, for a screen that is short of rows. The line with a test's failure loses
-// the message if the first evidence quotes it, and otherwise the package.
-func (s *Screen) Abridge(line string) string {
-	failure := s.testRun.Failure
-	if failure == nil {
-		return line
-	}
-
-	test, hasMessage := strings.CutSuffix(line, ": "+failure.Message)
-	isEvidenceShown := len(s.Evidence) > 0 && !s.IsOfCall
+// abridgeTest returns the line of a test's failure without the message if the first evidence quotes it, and otherwise without the
+// package. It is empty if that line has no message.
+func (b *builder) abridgeTest(s *Screen) string {
+	o := b.describeTest()
+	isQuoted := len(s.Evidence) > 0 && !s.IsOfCall && strings.TrimSpace(s.Evidence[0].Text) == o.message
 	switch {
-	case !hasMessage:
-		return line
-	case isEvidenceShown && strings.TrimSpace(s.Evidence[0].Text) == failure.Message:
-		return test + "."
+	case o.message == "":
+		return ""
+	case isQuoted:
+		o.message = ""
+	default:
+		o.place = ""
 	}
-	return strings.TrimSuffix(test, describePackage(s.testRun)) + ": " + failure.Message
+	return o.String()
 }
 
 // describePackage returns the words that say where a test is, after its outcome.

@@ -18,21 +18,16 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		d.Summary = "Node 2 sent twice."
 		return Answer{Deviations: []model.Deviation{{}, d}, Also: []string{answer.SayDeviation(&d)}}
 	}
-	noting := func(name string) Group { return Group{Notes: []model.Note{{Name: name, Summary: "it is so"}}} }
+	severalRuns := Group{Notes: []model.Note{{Name: answer.SeveralRuns, Summary: "it is so"}}}
 	missing, unlogged := []string{"The log of node 3 is missing."}, Group{Nodes: []model.NodeState{{Node: "3"}}}
 
 	for name, c := range map[string]struct {
-		a      Answer
-		g      Group
-		inputs []string
-		stays  bool
+		a     Answer
+		g     Group
+		stays bool
 	}{
 		"slowdown":          {g: Group{Latency: &model.Latency{Slowdown: &model.Slowdown{}}}},
-		"early campaign":    {a: Answer{Also: []string{"Hint: it is so."}}, g: noting("needless-election")},
-		"several runs":      {a: Answer{Unknown: []string{"It is so."}}, g: noting(answer.SeveralRuns)},
-		"empty restart":     {a: Answer{Also: []string{"It is so."}}, g: noting(answer.RestartedEmpty), stays: true},
-		"repeated":          {a: Answer{Also: []string{"Node 2 crashed."}, Detail: "Node 2 crashed."}},
-		"repeated in part":  {a: Answer{Also: []string{"Node 2 crashed."}, Detail: "Node 2 crashed: no memory."}},
+		"several runs":      {a: Answer{Unknown: []string{"It is so."}}, g: severalRuns},
 		"other incident":    {a: Answer{Also: []string{"Node 2 crashed."}}, stays: true},
 		"harmless":          {a: deviating(model.Deviation{})},
 		"rule of safety":    {a: deviating(model.Deviation{Must: true}), stays: true},
@@ -43,21 +38,36 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		"hang":              {a: deviating(model.Deviation{Stacks: []model.Stack{{}}}), stays: true},
 		"stall, and no log": {a: Answer{Unknown: missing}, g: unlogged, stays: true},
 		"crash, and no log": {a: Answer{Unknown: missing, Hypotheses: []model.HypothesisRow{{IsInapplicable: true}}}, g: unlogged},
-		"routine reading": {inputs: []string{"3 logs read, 1 other file skipped", "a is identical to b and was read only once",
-			"a is sorted newest first; it was read in reverse"}},
-		"lost lines": {inputs: []string{"3 logs read, 2 other files skipped", "a.zip was not read in full: EOF"}, stays: true},
 	} {
-		r := &model.Report{Notes: c.inputs}
-		layOutAs := func(state model.AnswerState) *screen.Screen {
-			c.a.State = state
-			return screen.Of(answer.NewSource(r), r, &c.a, &c.g, screen.Options{})
-		}
+		c.a.State = model.Down
+		down := layOut(&c.a, &c.g)
+		c.a.State = model.Open
+		unknown := layOut(&c.a, &c.g)
 
-		down, unknown := layOutAs(model.Down), layOutAs(model.Open)
 		if (len(down.Notes) > 0) != c.stays || len(unknown.Notes) == 0 {
 			t.Errorf("%s: got %v beside a fault, and %v without one", name, down.Notes, unknown.Notes)
 		} else if !slices.Contains(slices.Concat(down.Notes, down.Details), unknown.Notes[0]) {
 			t.Errorf("%s: the full report lacks %v", name, unknown.Notes[0])
+		}
+	}
+}
+
+func TestOnlyANoteThatLimitsTheAnswerIsShown(t *testing.T) {
+	const routine, lost = "3 logs read, 2 other files skipped", "a.zip was not read in full: EOF"
+	r := &model.Report{Notes: []string{routine, lost}, RoutineNotes: []string{routine}}
+
+	s := screen.Of(answer.NewSource(r), r, &model.Answer{State: model.Down}, nil, screen.Options{})
+	if !slices.Equal(textsOf(s.Notes), []string{lost}) || !slices.Equal(textsOf(s.Details), []string{routine}) {
+		t.Errorf("got %v, and %v for the full report", s.Notes, s.Details)
+	}
+}
+
+func TestUnrecognisedErrorIsShownIfNothingElseIsKnown(t *testing.T) {
+	for because, isShown := range map[string]bool{"": true, "Its disk is full.": false} {
+		s := layOut(&model.Answer{State: model.Down, Because: because, Certainty: model.Proven,
+			UnknownError: &model.ErrorLine{Last: model.Quote{Source: "a.log", Line: 3}, Message: "no luck"}}, nil)
+		if len(s.Notes) == 1 != isShown || len(s.Notes)+len(s.Details) != 1 {
+			t.Errorf("with the cause %q: got %v, and %v for the full report", because, s.Notes, s.Details)
 		}
 	}
 }
@@ -70,4 +80,11 @@ func TestLatencyBesideAFault(t *testing.T) {
 	if notes := layOut(&model.Answer{State: model.Impaired, Unsafe: true}, g).Notes; len(notes) != 0 {
 		t.Errorf("got %v beside a violation", notes)
 	}
+}
+
+func textsOf(notes []screen.Note) (texts []string) {
+	for _, n := range notes {
+		texts = append(texts, n.Text)
+	}
+	return texts
 }

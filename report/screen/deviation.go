@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
@@ -103,41 +102,26 @@ func (b *builder) ownErrors() (texts []string) {
 	return texts
 }
 
-// otherDeviations describes the deviations other than the main one. Without a main one or a failure they are only hints.
-func (b *builder) otherDeviations() (texts []string, kind NoteKind) {
-	for _, d := range b.answer.Deviations {
-		texts = append(texts, answer.SayDeviation(&d))
-	}
-
-	if b.suspect() != nil {
-		return texts[1:], HintNote
-	}
-	if b.deviation == nil && b.group.TestRun.Outcome == model.TestFailed && !b.isOfCalls() {
-		return texts, AlsoNote
-	}
-	if b.deviation == nil && len(b.group.Breaches()) > 0 {
-		return texts, AlsoNote
-	}
-	if b.deviation == nil {
-		return texts, HintNote
-	}
-	return texts[1:], AlsoNote
-}
-
-// table returns the table of nodes that takes the place of the hypotheses, or nil.
-func (b *builder) table() *Table {
+// addTable adds the table of nodes that takes the place of the hypotheses, if there is one.
+func (b *builder) addTable(s *Screen) {
 	g, d := b.group, b.deviation
 	switch {
 	case (b.isOfCalls() || g.Replay == nil) && cmp.Or(d, b.suspect()) != nil:
-		if !b.isLocated() {
-			return nil
+		if !isLocated(b.answer) {
+			return
 		}
 	case d != nil && (g.TestRun.Outcome.IsFinished() || !d.Explains):
-		return sceneTable(g.Replay.Scene, d.Node)
+		s.Members = sceneTable(g.Replay.Scene, d.Node)
+		return
 	case g.Replay != nil && g.TestRun.Outcome == model.TestFailed && b.answer.State == model.Open:
-		return nil
+		return
 	}
-	return b.members()
+
+	if b.hasMessages() && !b.hasMemberDown() {
+		s.AllMembers = b.members()
+	} else {
+		s.Members = b.members()
+	}
 }
 
 // sceneTable lists the nodes at the moment of a deviation, the offender first. Nodes in the same state share a row.

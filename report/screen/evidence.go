@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/payload"
 	"github.com/raftdiag/raftdiag/internal/base/privacy/secrets"
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -41,7 +42,7 @@ func (b *builder) evidence() (title string, list []Evidence) {
 	if len(all) > len(list) {
 		title = "Evidence"
 	}
-	return title, all
+	return title + b.dateBreach(), all
 }
 
 // quoteProof quotes the answer's proof. Where nothing else is known, that is the last unrecognised error.
@@ -78,6 +79,24 @@ func (b *builder) quoteProof(dir string) (title string, list []Evidence) {
 		list = slices.Insert(list, 1, last)
 	}
 	return title, list
+}
+
+// dateBreach returns the time of a breach's line, for the title of the evidence. It is empty for any other answer.
+func (b *builder) dateBreach() string {
+	a := b.answer
+	since := phrase.ParseTime(a.Since)
+	if since.IsZero() || !b.isOfBreach() {
+		return ""
+	}
+
+	i := slices.IndexFunc(a.Proof, func(q model.Quote) bool { return q.IsDecisive && q.Time != "" })
+	if i < 0 {
+		i = slices.IndexFunc(a.Proof, func(q model.Quote) bool { return phrase.ParseTime(&q.Time).Equal(since) })
+	}
+	if i < 0 {
+		return ""
+	}
+	return " (" + position(a.Proof[i]) + " at " + b.Clock(phrase.ParseTime(&a.Proof[i].Time)) + ")"
 }
 
 // ShownText returns a line as the outputs for people quote it.

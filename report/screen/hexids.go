@@ -1,6 +1,7 @@
 package screen
 
 import (
+	"cmp"
 	"maps"
 	"math"
 	"slices"
@@ -54,7 +55,7 @@ func (s *Screen) useHexIDs(names model.NodeNames) {
 
 // sentences returns the texts that may name a node.
 func (s *Screen) sentences() []*string {
-	texts := []*string{&s.Headline}
+	texts := []*string{&s.Headline, &s.shortTest}
 	for i := range s.Lines {
 		texts = append(texts, &s.Lines[i])
 	}
@@ -66,12 +67,13 @@ func (s *Screen) sentences() []*string {
 	}
 	for i := range s.Notes {
 		texts = append(texts, &s.Notes[i].Text)
+		if x := s.Notes[i].Line; x != nil {
+			texts = append(texts, &x.Text, &x.Note)
+		}
 	}
 
-	if s.Members != nil {
-		for _, row := range s.Members.Rows {
-			texts = append(texts, &row.Cells[0])
-		}
+	for _, row := range deref(cmp.Or(s.Members, s.AllMembers)).Rows {
+		texts = append(texts, &row.Cells[0])
 	}
 	if s.Next != nil {
 		texts = append(texts, &s.Next.Title)

@@ -16,9 +16,6 @@ type Hypothesis struct {
 	Counts string `json:"counts"` // a fragment
 }
 
-// NoStall takes the place of the rows if no entry of the finding waits to commit, as with a breach, a crash or a slow disk.
-const NoStall = "H1, H2, H3, H4 and H5 do not apply: this finding is not a commit stall."
-
 // A Mark is a [model.Mark] under the name that the HTML report uses.
 type Mark string
 
@@ -56,10 +53,8 @@ func (b *builder) hypotheses() (rows []Hypothesis) {
 	return rows
 }
 
-// isLocated reports whether the answer says where writes stop.
-func (b *builder) isLocated() bool {
-	return b.answer.FailurePoint != nil || len(b.answer.OpenPoints) > 0
-}
+// isLocated reports whether an answer says where writes stop.
+func isLocated(a *model.Answer) bool { return a.FailurePoint != nil || len(a.OpenPoints) > 0 }
 
 // isOfRows reports whether the answer is about the path of a write. Otherwise a table or a source line says more than the rows.
 func (b *builder) isOfRows() bool {
@@ -71,10 +66,10 @@ func (b *builder) isOfRows() bool {
 	case a.Hypotheses == nil:
 		return false
 	case d != nil && g.Replay != nil && !b.isOfCalls() && (g.TestRun.Outcome.IsFinished() || !d.Explains):
-		return b.isLocated() && e != nil && e.Leader != nil
+		return isLocated(a) && e != nil && e.Leader != nil
 	case isOfMistake: // the member table shows who is behind or has no vote
 		return false
-	case b.isLocated():
+	case isLocated(a):
 		return true
 	case a.Unsafe, cmp.Or(d, b.suspect()) != nil:
 		return false

@@ -55,24 +55,9 @@ func ListIncidents(source *answer.Source, g *model.Group, a *model.Answer) *Inci
 			nodes += ", ..."
 		}
 		t.Rows = append(t.Rows, IncidentRow{IsMain: a.Episode != nil && slices.Contains(x.Episodes, *a.Episode),
-			Cells: []string{start, duration, string(label), nameHypothesis(&x), cmp.Or(nodes, "-"),
-				rename(answer.WithoutPoints(x.Headline))}})
+			Cells: []string{start, duration, string(label), nameHypothesis(&x), cmp.Or(nodes, "-"), rename(x.Headline)}})
 	}
 	return t
-}
-
-// describeOtherIncidents returns the sentence of the answer that counts the incidents which it is not about, or the empty string.
-func (b *builder) describeOtherIncidents() string {
-	if len(b.answer.Also) == 0 {
-		return ""
-	}
-
-	for n := range max(len(b.group.Incidents), len(b.group.Episodes)) {
-		if text := answer.Say("other-incidents", phrase.Values{Count: int64(n + 1)}); slices.Contains(b.answer.Also, text) {
-			return text
-		}
-	}
-	return ""
 }
 
 // findStartLine returns the line at which an incident began, or nil.

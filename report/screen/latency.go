@@ -36,15 +36,17 @@ func (b *builder) addLatency(s *Screen) {
 	}
 	s.Latency = ListLatencies(b.group)
 
-	note := Note{Kind: LatencyNote, Text: describeLatency(l)}
-	if s.Label == OK {
-		s.Notes = append(s.Notes, note)
-	} else {
-		s.Details = append(s.Details, note)
+	s.addNote(s.Label == OK, LatencyNote, describeLatency(l))
+	if l.Slowdown == nil {
+		return
 	}
 
-	if l.Slowdown != nil {
-		s.Notes = slices.Insert(s.Notes, 0, Note{Kind: SlowdownNote, Text: b.describeSlowdown(l)})
+	// While writes succeed, a slowdown is an ongoing incident.
+	note := Note{Kind: SlowdownNote, Text: b.describeSlowdown(l)}
+	if s.Label == Down || s.Label == Unsafe {
+		s.Details = slices.Insert(s.Details, 0, note)
+	} else {
+		s.Notes = slices.Insert(s.Notes, 0, note)
 	}
 }
 

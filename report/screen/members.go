@@ -11,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Table is the member table, without the columns of which the logs show nothing.
+// A Table is the member table, without the columns of which the logs show nothing. A cell whose value no line shows is empty.
 type Table struct {
 	Columns []string `json:"columns"` // MEMBER comes first, and then its status or its last role
 	Rows    []Member `json:"rows"`
@@ -43,18 +43,50 @@ func (b *builder) members() *Table {
 
 	t := &Table{Columns: []string{"MEMBER", "STATUS", "ROLE", "LAST INDEX", "LAST LINE"}}
 	list, folded := b.foldMembers(list)
-	t.Folded = countRows(folded, func(m model.MemberState) string { return string(m.Status) })
+	t.Folded = countRows(folded, func(m model.MemberState) string { return cmp.Or(string(b.findStagedStop(&m)), string(m.Status)) })
 
 	for _, m := range list {
-		index := "?"
-		if m.LastIndex != nil {
-			index = strconv.FormatUint(*m.LastIndex, 10)
+		status, role := string(m.Status), deref(m.Role)
+		if fault := b.findStagedStop(&m); fault != "" {
+			status, role = string(fault), ""
 		}
-		t.Rows = append(t.Rows, Member{m.Status, []string{m.Name, string(m.Status), cmp.Or(deref(m.Role), "-"), index, b.describeLastLine(&m)}})
+		t.Rows = append(t.Rows, Member{m.Status, []string{b.nameMember(&m), status, role, b.describeLastIndex(&m), b.describeLastLine(&m)}})
 	}
 
 	t.dropEmptyColumns()
 	return t
+}
+
+// hasMessages reports whether the logs show Raft messages, which say more about the members than a table does.
+func (b *builder) hasMessages() bool {
+	return b.answer.Hypotheses != nil || b.group.IsInstrumented && len(b.group.Ledgers.Pairs) > 0
+}
+
+// hasMemberDown reports whether a member is absent at the end of the logs. If none runs, a clean shutdown is only the end of the run.
+func (b *builder) hasMemberDown() bool {
+	members := b.group.Members
+	isAnyRunning := slices.ContainsFunc(members, func(m model.MemberState) bool { return m.Status == model.MemberRunning })
+	return slices.ContainsFunc(members, func(m model.MemberState) bool {
+		if m.Status == model.MemberStopped {
+			return isAnyRunning && !m.IsInFinalShutdown
+		}
+		return m.Status.IsAbsent()
+	})
+}
+
+// describeLastIndex is empty unless the index is known. One below the member's commit or applied index is from an earlier time.
+func (b *builder) describeLastIndex(m *model.MemberState) string {
+	if m.LastIndex == nil {
+		return ""
+	}
+
+	isBeyond := func(n model.NodeState) bool {
+		return n.Node == m.Name && max(deref(n.Commit), deref(n.Applied)) > *m.LastIndex
+	}
+	if slices.ContainsFunc(b.group.Nodes, isBeyond) {
+		return ""
+	}
+	return strconv.FormatUint(*m.LastIndex, 10)
 }
 
 // foldMembers sorts the members by name, and splits off the least interesting ones if there are too many for a table.
@@ -72,7 +104,7 @@ func (b *builder) foldMembers(list model.Members) (shown, folded model.Members) 
 
 func (t *Table) dropEmptyColumns() {
 	for i := len(t.Columns) - 1; i >= 2; i-- {
-		if !slices.ContainsFunc(t.Rows, func(m Member) bool { return !slices.Contains([]string{"", "-", "?", noLog}, m.Cells[i]) }) {
+		if !slices.ContainsFunc(t.Rows, func(m Member) bool { return !slices.Contains([]string{"", "?", noLog}, m.Cells[i]) }) {
 			t.Columns = slices.Delete(t.Columns, i, i+1)
 			for k := range t.Rows {
 				t.Rows[k].Cells = slices.Delete(t.Rows[k].Cells, i, i+1)
@@ -156,7 +188,7 @@ func (b *builder) describeLastLine(m *model.MemberState) string {
 
 	text := b.describeMoment(b.findLastLine(m))
 	isSeenDown := m.Status == model.MemberDown && m.Evidence != nil && m.Evidence.Source != m.LastLine.Source
-	if isSeenDown && !b.group.IsStatusInferred {
+	if isSeenDown && !b.group.IsStatusInferred && b.findStagedStop(m) == "" {
 		text += ", no shutdown message"
 	}
 	return text

@@ -9,25 +9,39 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// addMore adds the commands with which a screen ends.
+// addMore adds the one or two commands with which a screen ends.
 func (b *builder) addMore(s *Screen, o Options) {
 	const full = "analyze --full"
-	commands := []string{full}
+
+	further := ""
 	switch {
 	case b.lacksCause():
-		s.Narrow = b.chooseNarrow(s, o)
-		commands = append(commands, s.Narrow)
+		further = b.chooseNarrow(s, o)
 	case b.deviation != nil && s.IsOfLogs:
-		commands = []string{"timeline", full}
+		further = "timeline"
 	case b.followsEntry(s) && b.Groups <= 1:
-		commands = []string{b.chooseNarrow(s, o), full}
+		further = b.chooseNarrow(s, o)
+	}
+
+	complete := func(command string) string { return cmp.Or(o.Program, "raftdiag") + " " + command + " " + o.Arguments }
+	commands := []string{full}
+	switch {
+	case further == "":
+	case s.Rerun != "" || b.repeatCommand() != "": // that is the second command
+		if o.Arguments != "" {
+			s.Further = complete(further)
+		}
+	case b.lacksCause():
+		s.Narrow, commands = further, []string{full, further}
+	default:
+		commands = []string{further, full}
 	}
 
 	if o.Arguments == "" {
 		return
 	}
 	for _, command := range commands {
-		s.More = append(s.More, cmp.Or(o.Program, "raftdiag")+" "+command+" "+o.Arguments)
+		s.More = append(s.More, complete(command))
 	}
 }
 

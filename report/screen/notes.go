@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"fmt"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -18,8 +18,7 @@ type Note struct {
 	Kind NoteKind `json:"kind"`
 	Text string   `json:"text"`
 
-	// IsOfIncidents marks the count of the other incidents. Without it, the screen would seem to describe the only one.
-	IsOfIncidents bool `json:"-"`
+	Line *Evidence `json:"line,omitempty"` // that shows a further finding, unless the evidence has it
 
 	// IsOfStress marks what the journal of raftdiag stress adds to the answer.
 	IsOfStress bool `json:"-"`
@@ -34,6 +33,7 @@ const (
 	FiguresNote  NoteKind = "Stored"
 	BugNote      NoteKind = "Known bug"
 	AlsoNote     NoteKind = "Also"
+	GroupsNote   NoteKind = "Groups"
 	AllowedNote  NoteKind = "Allowed"
 	OutputNote   NoteKind = "Program output"
 	PendingNote  NoteKind = "Pending"
@@ -57,96 +57,139 @@ func (n Note) IsWarning() bool { return n.Kind == DataNote || n.Kind == BugNote 
 // ExplainsIndexes reports whether the indexes of a screen would contradict its evidence without the note.
 func (n Note) ExplainsIndexes() bool { return n.Kind == InputNote && isAboutShift(n.Text) }
 
+var isAboutShift = regexp.MustCompile(`is the logged one plus 1$`).MatchString
+
 // LimitsAnswer reports whether the answer would seem more certain or more complete than it is without the note.
 func (n Note) LimitsAnswer() bool {
-	return n.IsOfIncidents || slices.Contains([]NoteKind{AllowedNote, GuessedNote, UntestedNote, VersionsNote}, n.Kind)
+	return slices.Contains([]NoteKind{AllowedNote, GuessedNote, UntestedNote, VersionsNote}, n.Kind)
 }
 
-// notes returns the remarks of the first screen, and those of the full report only.
-func (b *builder) notes(s *Screen) (notes, details []Note) {
-	a, incidents := b.answer, b.describeOtherIncidents()
-	notes, details = append([]Note{}, b.stressNotes()...), []Note{}
-	add := func(isOnScreen bool, kind NoteKind, texts ...string) {
-		for _, text := range texts {
-			if text != "" && isOnScreen {
-				notes = append(notes, Note{Kind: kind, Text: text, IsOfIncidents: text == incidents})
-			} else if text != "" {
-				details = append(details, Note{Kind: kind, Text: text})
-			}
+// addNote adds notes to the first screen, or else to the full report. It skips a text that is empty or that the screen has.
+func (s *Screen) addNote(isOnScreen bool, kind NoteKind, texts ...string) {
+	for _, text := range texts {
+		isSame := func(n Note) bool { return n.Text == text }
+		switch {
+		case text == "", slices.ContainsFunc(s.Notes, isSame), slices.ContainsFunc(s.Details, isSame):
+		case isOnScreen:
+			s.Notes = append(s.Notes, Note{Kind: kind, Text: text})
+		default:
+			s.Details = append(s.Details, Note{Kind: kind, Text: text})
 		}
 	}
+}
 
-	if a.Because != "" && s.Label == Unknown && b.describeCause(s) == "" {
-		add(false, CaveatNote, causeLine(a))
+// addNotes adds the remarks. The first screen gets those that are findings, limit the answer, or are all that is known.
+func (b *builder) addNotes(s *Screen) {
+	a := b.answer
+	s.Notes, s.Details = []Note{}, []Note{}
+	b.addStressNotes(s)
+
+	if hasOwnCause(a) && isCauseWithheld(a) {
+		s.addNote(false, CaveatNote, labelCause(a))
 	}
-
-	if d := a.Data; d != nil {
-		isStored := slices.ContainsFunc(d.Nodes, func(n model.NodeData) bool { return n.IsStored })
-		figures := describeData(d)
-		isProminent := d.Risk != model.NoRisk || isStored
-		informsRepair := len(figures) > 0 && answer.DestroysData(a)
-		picksCopy := len(figures) > 1 && len(d.Keep) > 0
-		if isProminent || informsRepair || picksCopy {
-			add(isProminent, DataNote, d.Says)
-			add(isStored && s.Members == nil, FiguresNote, strings.Join(figures, "; "))
-		}
-	}
-
+	b.addData(s)
 	for _, bug := range a.Bugs {
-		add(true, BugNote, describeBug(bug))
+		s.addNote(true, BugNote, describeBug(bug))
 	}
 
-	add(true, AllowedNote, b.describeAllowed())
-	add(true, GuessedNote, describeGuess(a.Guess))
-	add(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, model.System.Info)))
+	s.addNote(true, AllowedNote, b.describeAllowed())
+	s.addNote(true, GuessedNote, describeGuess(a.Guess))
+	s.addNote(true, UntestedNote, cmp.Or(a.Untested, answer.SayUntested(b.report, a, b.group, model.System.Info)))
 
 	versions, differ := describeVersions(b.group.Members)
-	add(differ, VersionsNote, versions)
+	s.addNote(differ, VersionsNote, versions)
 
 	for _, o := range a.Pending {
-		add(true, PendingNote, o.Summary)
+		s.addNote(true, PendingNote, o.Summary)
 	}
-
-	add(true, OutputNote, b.ownErrors()...)
-	others, otherKind := b.otherDeviations()
-	add(true, AlsoNote, slices.DeleteFunc(slices.Clone(a.Also), func(text string) bool { return slices.Contains(others, text) })...)
-	for _, text := range others {
-		add(slices.Contains(a.Also, text), otherKind, text)
-	}
+	s.addNote(true, OutputNote, b.ownErrors()...)
+	b.addOtherFindings(s)
+	s.addNote(false, GroupsNote, b.countGroups())
 
 	for _, text := range a.Unknown {
-		add(text != answer.CommitsUnknown && (!s.IsOfRows || text != answer.SaySuspects(b.episode)), CaveatNote, text)
+		s.addNote(b.limitsAnswer(s, text), CaveatNote, text)
 	}
+	b.addUnknownError(s)
 
-	if e := a.UnknownError; e != nil {
-		_, reason, _ := strings.Cut(shownMessage(e.Last, e.Message), ": ") // each layer logs an error again, behind a prefix of its own
-		isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool {
-			hasSameReason := reason != "" && strings.HasSuffix(x.Text, ": "+reason)
-			return x.Source == e.Last.Source && (x.Line == e.Last.Line || hasSameReason)
-		})
-		if !isQuoted {
-			add(a.Until == nil || phrase.ParseTime(&e.Last.Time).After(phrase.ParseTime(a.Until)), ErrorNote, b.describeUnknownError(e))
-		}
-	}
+	isOnlyExplanation := !b.isExplained() && !s.IsOfRows && s.Members == nil
+	s.addNote(isOnlyExplanation || s.Label == Unknown, MeaningNote, a.Means)
+	s.addNote(false, RuleNote, a.Rule)
 
-	add(s.Members == nil && !s.IsOfRows || s.Label == Unknown, MeaningNote, a.Means)
-	add(a.Unsafe, RuleNote, a.Rule)
-	isLong := b.To.Sub(b.From) > time.Hour
-	add(answer.IsAllClear(a) || isLong, EarlierNote, b.describeEarlier()...)
-	add(a.State == model.Fine && isLong, RoutineNote, b.describeRoutine())
-
+	// An all-clear would seem to cover the incidents before it.
+	s.addNote(a.State == model.Fine, EarlierNote, b.describeEarlier()...)
+	s.addNote(false, RoutineNote, b.describeRoutine())
 	for _, h := range a.Harmless {
-		add(b.isAskedAbout(h), HarmlessNote, describeHarmless(h))
+		s.addNote(b.isAskedAbout(h), HarmlessNote, describeHarmless(h))
 	}
 
-	shown := slices.IndexFunc(b.report.Notes, func(text string) bool {
-		isOfShortRun := b.group.IsOfTest() && isAboutYear(text) // no figure of a test depends on the year
-		return !isOfShortRun && (!s.Label.isFault() || !isRoutineReading(text))
-	})
+	shown := slices.IndexFunc(b.report.Notes, func(text string) bool { return !slices.Contains(b.report.RoutineNotes, text) })
 	for i, text := range b.report.Notes {
-		add(i == shown || s.Label.isFault() && isAboutShift(text), InputNote, text)
+		s.addNote(i == shown || s.Label.isFault() && isAboutShift(text), InputNote, text)
 	}
-	return notes, details
+}
+
+// addData says whose data to keep, if that is at risk or a repair depends on it.
+func (b *builder) addData(s *Screen) {
+	d := b.answer.Data
+	if d == nil {
+		return
+	}
+
+	isStored := slices.ContainsFunc(d.Nodes, func(n model.NodeData) bool { return n.IsStored })
+	figures := describeData(d)
+	isProminent := d.Risk != model.NoRisk || isStored
+	informsRepair := len(figures) > 0 && answer.DestroysData(b.answer)
+	picksCopy := len(figures) > 1 && len(d.Keep) > 0
+	if isProminent || informsRepair || picksCopy {
+		s.addNote(isProminent, DataNote, d.Says)
+		s.addNote(isStored && s.Members == nil, FiguresNote, strings.Join(figures, "; "))
+	}
+}
+
+// limitsAnswer reports whether one of the things that the logs do not show could change what the screen says.
+func (b *builder) limitsAnswer(s *Screen, unknown string) bool {
+	g := b.group
+	isOfEarlierRuns := func(n model.Note) bool {
+		return n.Name == answer.SeveralRuns && answer.ToSentence(n.Summary) == unknown
+	}
+
+	switch {
+	case unknown == answer.CommitsUnknown:
+		return false
+	case unknown == answer.SaySuspects(b.episode): // the rows mark them
+		return !s.IsOfRows
+	case unknown == answer.Say("logs-missing", answer.About(g, answer.NodesWithoutLog(g))): // a breach or a crash rests on present lines
+		return !b.answer.IsNoStall() || !s.Label.isFault()
+	case slices.ContainsFunc(g.Notes, isOfEarlierRuns):
+		return !s.Label.isFault()
+	}
+	return true
+}
+
+// addUnknownError adds the last unrecognised error, unless the evidence has it.
+func (b *builder) addUnknownError(s *Screen) {
+	a, e := b.answer, b.answer.UnknownError
+	if e == nil {
+		return
+	}
+
+	_, reason, _ := strings.Cut(shownMessage(e.Last, e.Message), ": ") // each layer logs an error again, behind a prefix of its own
+	isQuoted := slices.ContainsFunc(s.Evidence, func(x Evidence) bool {
+		hasSameReason := reason != "" && strings.HasSuffix(x.Text, ": "+reason)
+		return x.Source == e.Last.Source && (x.Line == e.Last.Line || hasSameReason)
+	})
+	if isQuoted {
+		return
+	}
+
+	isOnScreen := !b.isExplained()
+	switch {
+	case deref(b.group.Stress).Outcome == model.StressPassed: // the faults were staged, and the clients have seen the recovery
+		isOnScreen = false
+	case a.Until != nil: // a later error casts doubt on the recovery
+		isOnScreen = phrase.ParseTime(&e.Last.Time).After(phrase.ParseTime(a.Until))
+	}
+	s.addNote(isOnScreen, ErrorNote, b.describeUnknownError(e))
 }
 
 // describeAllowed names the accepted findings of all groups that the screen stands for, or returns "".
@@ -184,7 +227,7 @@ func (b *builder) isAskedAbout(h model.Harmless) bool {
 	const excerpt = 30 // lines
 	level, _ := model.LevelByName(h.Level)
 	dominatesInput := b.Lines <= excerpt || 10*h.Times >= b.Lines
-	return b.answer.State == model.Fine && (level >= model.Error || dominatesInput)
+	return b.answer.State == model.Fine && b.group.Stress == nil && (level >= model.Error || dominatesInput)
 }
 
 // describeHarmless explains why a kind of line is harmless, and when it is not.

@@ -27,8 +27,10 @@ func (b *builder) roleTable(list model.Members) *Table {
 	})
 
 	for _, m := range list {
-		row := Member{model.MemberUnknown, []string{m.Name, "-", "-", b.describeLastLine(&m)}}
-		if r := m.LastRole; r != nil {
+		row := Member{model.MemberUnknown, []string{b.nameMember(&m), "", "", b.describeLastLine(&m)}}
+		if fault := b.findStagedStop(&m); fault != "" {
+			row.Cells[1] = string(fault)
+		} else if r := m.LastRole; r != nil {
 			row.Cells[1], row.Cells[2] = describeRole(r), b.describeMoment(&r.Since)
 			if r.Role == "failed" {
 				row.Status = model.MemberDown

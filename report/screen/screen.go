@@ -1,5 +1,6 @@
 // Package screen is the layout that every output shares: a headline, the five hypotheses or the member table,
-// quoted evidence, and one next step.
+// quoted evidence, and one next step. Every sentence can be false, so whatever is no finding and does not limit the answer is left
+// to the full report.
 //
 // A [Screen] is built from the typed fields of a report, and can be serialised as JSON. It holds more than 22 rows
 // can show; an output with little room drops notes and evidence, and replaces a procedure by its pointer. Its texts
@@ -8,7 +9,6 @@ package screen
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
@@ -18,7 +18,7 @@ import (
 type Screen struct {
 	Label    Label  `json:"label"`
 	Headline string `json:"headline"`
-	// Lines follow the headline: the cause, the time and the figures, the test or the group. Each is whole sentences.
+	// Lines follow the headline: the cause, the time and the figures, the step or test that failed, and the group. Each is whole sentences.
 	Lines []string `json:"lines"`
 
 	// IsOfDeviation is set if the answer is a broken rule of Raft. Code is its location, if the trace has one.
@@ -32,8 +32,7 @@ type Screen struct {
 	// IsOfRows is set if the hypotheses are the centre of the screen. There is no table then.
 	IsOfRows bool `json:"-"`
 
-	Hypotheses []Hypothesis `json:"hypotheses,omitempty"`
-	NoStall    string       `json:"no_stall,omitempty"` // the sentence that replaces hypotheses which do not apply
+	Hypotheses []Hypothesis `json:"hypotheses,omitempty"` // nil for a crash or a breach that stalls no commit
 	Members    *Table       `json:"members,omitempty"`
 	Witness    *Witness     `json:"witness,omitempty"` // of a stress run whose reads are not linearizable
 
@@ -52,13 +51,15 @@ type Screen struct {
 	Narrow string `json:"-"`
 
 	// These belong to the full report only.
+	AllMembers *Table         `json:"all_members,omitempty"` // the member table, if the first screen does without it
+	Further    string         `json:"-"`                     // the command that has given its place in More to the one that repeats the failure
 	Incidents  *IncidentTable `json:"incidents,omitempty"`
 	Latency    *LatencyTable  `json:"latency,omitempty"`
 	Details    []Note         `json:"details"`
 	Procedures []Procedure    `json:"procedures"` // all of them, with the next step
 
-	testRun  model.TestRun // see Abridge
-	testLine int           // its index in Lines, or -1
+	kinds     []lineKind // of Lines
+	shortTest string     // see Abridge; empty if the test's line has no shorter form
 }
 
 // A Label is the first word of a screen.
@@ -135,32 +136,17 @@ func Of(source *answer.Source, r *model.Report, a *model.Answer, g *model.Group,
 		b.deviation = answer.MainDeviation(g)
 	}
 
-	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), More: []string{}, testRun: g.TestRun}
+	s := &Screen{Label: LabelOf(a), IsOfDeviation: b.deviation != nil, Code: b.code(), Rerun: g.TestRun.Rerun, More: []string{}}
 	s.IsOfLogs = b.deviation != nil && g.Replay == nil && len(b.deviation.Stacks) == 0
 	d := cmp.Or(b.deviation, b.suspect())
 	s.IsOfCall = d != nil && (b.isOfCalls() || len(d.Stacks) > 0)
-	if a.IsNoStall() {
-		s.NoStall = NoStall
-	} else {
-		s.Hypotheses, s.IsOfRows = b.hypotheses(), b.isOfRows()
-	}
-	if !s.IsOfRows {
-		s.Members = b.table()
-	}
 
-	// No entry is stuck, and the members are as the step has left them.
-	if s.Witness = WitnessOf(g.Stress); IsOfWitness(a, g.Stress) {
-		s.NoStall, s.Hypotheses, s.IsOfRows, s.Members = "", nil, false, nil
-		s.Witness.IsAnswer = true
-	}
-
-	s.Headline, s.Lines = b.head(s)
-	s.Rerun = g.TestRun.Rerun
-	s.testLine = slices.Index(s.Lines, b.describeTest())
+	b.addCentre(s)
+	b.addHead(s)
 	s.EvidenceTitle, s.Evidence = b.evidence()
-	s.Notes, s.Details = b.notes(s)
+	s.shortTest = b.abridgeTest(s)
+	b.addNotes(s)
 	b.addLatency(s)
-	b.moveAsides(s)
 	s.Incidents, s.Procedures = ListIncidents(source, g, a), Procedures(a.Steps)
 	s.Next, s.Pointers = b.chooseNext(s.Procedures)
 	s.useHexIDs(HexIDs(g))
@@ -168,6 +154,23 @@ func Of(source *answer.Source, r *model.Report, a *model.Answer, g *model.Group,
 
 	b.addMore(s, o)
 	return s
+}
+
+// addCentre adds the witness, the hypotheses or the table.
+func (b *builder) addCentre(s *Screen) {
+	// With a witness, no entry is stuck, and the members are as the step has left them.
+	s.Witness = WitnessOf(b.group.Stress)
+	if IsOfWitness(b.answer, b.group.Stress) {
+		s.Witness.IsAnswer = true
+		return
+	}
+
+	if !b.answer.IsNoStall() {
+		s.Hypotheses, s.IsOfRows = b.hypotheses(), b.isOfRows()
+	}
+	if !s.IsOfRows {
+		b.addTable(s)
+	}
 }
 
 // A builder holds the inputs of a screen.

@@ -15,6 +15,7 @@ import (
 // The notes on a run of raftdiag stress.
 const (
 	StepNote         NoteKind = "Step"
+	WritesNote       NoteKind = "Writes"
 	ClientOutputNote NoteKind = "Client"
 	StacksNote       NoteKind = "Stacks"
 	NamesNote        NoteKind = "Names"
@@ -30,71 +31,90 @@ const mostClientOutput = 140
 
 const mostClientsOfStart = 3
 
-// stressNotes returns the step that failed, what its clients saw, and the command that repeats it. For a pass, they say what it
-// does not prove.
-func (b *builder) stressNotes() (notes []Note) {
+// addStressNotes adds what the clients of a failed step saw, and the command that repeats it. For a pass, it adds what that does not prove.
+func (b *builder) addStressNotes(s *Screen) {
 	run := b.group.Stress
 	if run == nil {
-		return nil
-	}
-	add := func(kind NoteKind, text string) {
-		if text != "" {
-			notes = append(notes, Note{Kind: kind, Text: text, IsOfStress: true})
-		}
+		return
 	}
 
 	if run.Step != "" {
-		add(StepNote, b.describeStep(run))
-
-		// The first screen has room for only some notes, and the one on the network must not displace the last.
-		outputs := slices.Collect(strings.Lines(strings.TrimSpace(run.Output)))
-		if run.MayNeedHost {
-			outputs = outputs[:min(len(outputs), mostClientsOfStart)]
-		}
-
-		// Where the logs name a cause, its evidence comes before what the clients have printed.
-		for _, line := range outputs {
-			text := fmt.Sprintf("%.*s", mostClientOutput, strings.TrimSpace(line))
-			notes = append(notes, Note{Kind: ClientOutputNote, Text: text, IsOfStress: len(b.answer.Deviations) == 0})
-		}
-		if len(run.Stacks) > 0 {
-			// Stacks that name no call give way to the evidence.
-			namesCall := slices.ContainsFunc(run.Stacks, func(s model.StressStacks) bool { return s.Blocked != "" })
-			notes = append(notes, Note{Kind: StacksNote, Text: describeStacks(run.Stacks), IsOfStress: namesCall})
-		}
-		add(NamesNote, b.describeNames())
-
-		// After a write has succeeded, a cause that the logs name is more likely.
-		if run.MayNeedHost {
-			isLikely := run.Acknowledged == 0 || run.Outcome == model.StressExited || len(b.answer.Deviations) == 0
-			notes = append(notes, Note{Kind: NetworkNote, Text: journal.IsolationHint + ".", IsOfStress: isLikely})
-		}
+		b.addFailedStep(s)
 	}
-
 	if run.Shrunk != nil {
-		add(ShrunkNote, describeShrink(run.Shrunk))
+		s.addNote(true, ShrunkNote, describeShrink(run.Shrunk))
 	}
-
-	// A journal of 0.11 has only the whole command.
-	add(RepeatNote, cmp.Or(run.RepeatFrom, run.Repeat))
+	s.addNote(true, RepeatNote, b.repeatCommand())
 	if run.Data != nil {
-		add(KeptDataNote, fmt.Sprintf("the nodes' data, %s, in %s", phrase.Bytes(run.Data.Bytes), run.Data.Path))
+		s.addNote(false, KeptDataNote, fmt.Sprintf("the nodes' data, %s, in %s", phrase.Bytes(run.Data.Bytes), run.Data.Path))
 	}
 
 	if len(run.Untested) > 0 {
-		add(NotTestedNote, strings.Join(run.Untested, "; ")+".")
+		s.addNote(true, NotTestedNote, strings.Join(run.Untested, "; ")+".")
 	}
 	if len(run.Others) > 0 && run.Step == "" {
 		verb := phrase.Plural(len(run.Others), " is no member, and was", " are no members, and were")
-		add(InputNote, phrase.List(run.Others)+verb+" left alone.")
+		s.addNote(true, InputNote, phrase.List(run.Others)+verb+" left alone.")
 	}
 
 	// A process that exits before the first write may have statements that it has not reached.
 	exitsAtStart := run.Outcome == model.StressExited && run.Acknowledged == 0
 	if b.group.Audit == nil && !b.isTraced() && !exitsAtStart {
-		add(HintNote, `to name a bug, log the statements of "raftdiag explain logging", or try --trace.`)
+		s.addNote(run.Outcome.IsFailure() && !b.isExplained(), HintNote,
+			`to name a bug, log the statements of "raftdiag explain logging", or try --trace.`)
 	}
-	return notes
+
+	// These are the first notes.
+	for i := range s.Notes {
+		s.Notes[i].IsOfStress = true
+	}
+}
+
+// repeatCommand returns the command that repeats a failed run of raftdiag stress, or "". A journal of 0.11 has only the whole one.
+func (b *builder) repeatCommand() string {
+	run := deref(b.group.Stress)
+	return cmp.Or(run.RepeatFrom, run.Repeat)
+}
+
+// addFailedStep adds what the journal has on the step that failed or did not finish.
+func (b *builder) addFailedStep(s *Screen) {
+	run := b.group.Stress
+	if !b.showsStep() {
+		s.addNote(false, StepNote, b.describeStep())
+	}
+	s.addNote(false, WritesNote, fmt.Sprintf("Clients saw %s succeed in this run.", phrase.CountOf(run.Acknowledged, "write")))
+
+	// Where the logs name a cause, the clients' errors are its consequence.
+	isOnlyLead := len(b.answer.Deviations) == 0
+	for i, line := range slices.Collect(strings.Lines(strings.TrimSpace(run.Output))) {
+		displacesNetwork := run.MayNeedHost && i >= mostClientsOfStart
+		s.addNote(isOnlyLead && !displacesNetwork, ClientOutputNote, fmt.Sprintf("%.*s", mostClientOutput, strings.TrimSpace(line)))
+	}
+
+	if len(run.Stacks) > 0 {
+		namesCall := slices.ContainsFunc(run.Stacks, func(s model.StressStacks) bool { return s.Blocked != "" })
+		s.addNote(namesCall, StacksNote, describeStacks(run.Stacks))
+	}
+	s.addNote(true, NamesNote, b.describeNames())
+
+	// After a write has succeeded, a cause that the logs name is more likely.
+	if run.MayNeedHost {
+		s.addNote(run.Acknowledged == 0 || run.Outcome == model.StressExited || isOnlyLead, NetworkNote, journal.IsolationHint+".")
+	}
+}
+
+// showsStep reports whether the step that failed is part of the symptom. A breach is shown by its lines, whichever step has revealed it.
+func (b *builder) showsStep() bool {
+	run := deref(b.group.Stress)
+	return run.Step != "" && run.Outcome != model.StressBreach
+}
+
+// isOfRun reports whether the headline of an answer is what the runner observed.
+func isOfRun(a *model.Answer, run *model.StressRun) bool {
+	if len(a.Findings) == 0 { // a report of an older release
+		return a.Headline == run.Summary
+	}
+	return a.Findings[0].Basis == model.ObservedBasis
 }
 
 func (b *builder) isTraced() bool {
@@ -104,27 +124,28 @@ func (b *builder) isTraced() bool {
 	return b.group.Replay != nil || slices.ContainsFunc(b.group.Nodes, isRecorded)
 }
 
-func (b *builder) describeStep(run *model.StressRun) string {
+// describeStep names the step with its faults, and says how it failed unless the headline does.
+func (b *builder) describeStep() string {
+	run := b.group.Stress
 	text := run.Step
 	if run.Staged != "" {
 		text += " (" + run.Staged + ")"
 	}
+
 	isOfBreach := len(b.answer.Deviations) > 0 && b.answer.Deviations[0].IsInvariant
 	if isOfBreach && run.BreachIn != "" && run.BreachIn != run.Step {
 		text = run.BreachIn + " logged the breach. The run failed in " + text
 	}
 
-	// The headline has the loss already. A breach is the answer itself, and no client has seen it.
-	saw := run.Summary
+	isLossEarlier := slices.ContainsFunc(run.AcknowledgedIn, func(step string) bool { return step != run.Step })
+	isUnsaid := !isOfRun(b.answer, run) && run.Outcome != model.StressBreach
 	switch {
-	case IsOfWitness(b.answer, run):
-		return text + "."
-	case len(run.AcknowledgedIn) > 0:
-		saw = "Reads miss what was acknowledged in " + phrase.List(run.AcknowledgedIn) + "."
-	case saw == "" || saw == b.answer.Headline || run.Outcome == model.StressBreach:
-		saw = fmt.Sprintf("Clients saw %s succeed in this run.", phrase.CountOf(run.Acknowledged, "write"))
+	case isLossEarlier, isUnsaid && len(run.AcknowledgedIn) > 0:
+		return text + ". Reads miss what was acknowledged in " + phrase.List(run.AcknowledgedIn) + "."
+	case isUnsaid && run.Summary != "":
+		return text + ". " + run.Summary
 	}
-	return text + ". " + saw
+	return text + "."
 }
 
 func describeShrink(s *model.StressShrink) string {
@@ -168,19 +189,12 @@ func describeStacks(all []model.StressStacks) string {
 
 // describeNames says which process each member is, if a name could be taken for that of another, as when IDs start at 0.
 func (b *builder) describeNames() string {
-	number := func(name string) string { return name[len(strings.TrimRight(name, "0123456789")):] }
-
 	var pairs []string
 	isConfusing := false
 	for _, m := range b.group.Members {
-		if m.LastLine == nil {
-			continue
-		}
-
-		process := journal.NodeOf(m.LastLine.Source)
-		if slices.Contains(b.group.Stress.Nodes, process) {
+		if process := b.findProcess(&m); process != "" {
 			pairs = append(pairs, phrase.Node(m.Name)+" is "+process)
-			isConfusing = isConfusing || process != m.Name && (number(process) == "" || number(process) != number(m.Name))
+			isConfusing = isConfusing || !isEvident(m.Name, process)
 		}
 	}
 
@@ -188,4 +202,37 @@ func (b *builder) describeNames() string {
 		return ""
 	}
 	return strings.Join(pairs, ", ") + "."
+}
+
+// isEvident reports whether a member's name shows its process: it is that, with or without a port, or it ends in the same number.
+func isEvident(member, process string) bool {
+	number := func(name string) string { return name[len(strings.TrimRight(name, "0123456789")):] }
+	host, _, _ := strings.Cut(member, ":")
+	return host == process || number(process) != "" && number(process) == number(member)
+}
+
+// findProcess returns the name of a member in the Procfile of a stress run, or "".
+func (b *builder) findProcess(m *model.MemberState) string {
+	process := m.Name
+	if m.LastLine != nil {
+		process = journal.NodeOf(m.LastLine.Source)
+	}
+
+	if !slices.Contains(deref(b.group.Stress).Nodes, process) {
+		return ""
+	}
+	return process
+}
+
+func (b *builder) nameMember(m *model.MemberState) string { return cmp.Or(b.findProcess(m), m.Name) }
+
+// findStagedStop says whether a stress run has left a member killed or paused. It returns "" for neither.
+func (b *builder) findStagedStop(m *model.MemberState) model.StressFaultKind {
+	for _, f := range deref(b.group.Stress).Faults {
+		stopsProcess := f.Kind == model.StressKilled || f.Kind == model.StressPaused
+		if stopsProcess && f.Until == "" && slices.Contains(f.Nodes, b.findProcess(m)) {
+			return f.Kind
+		}
+	}
+	return ""
 }

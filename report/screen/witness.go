@@ -63,7 +63,7 @@ func hasWitness(run *model.StressRun) bool {
 
 // IsOfWitness reports whether an answer is that the reads of a run are not linearizable. Both may be nil.
 func IsOfWitness(a *model.Answer, run *model.StressRun) bool {
-	return hasWitness(run) && a != nil && a.Headline == run.Summary
+	return hasWitness(run) && a != nil && isOfRun(a, run)
 }
 
 // WitnessOf lays out the witness of a run. It returns nil if there is no run, or no witness.

@@ -31,6 +31,10 @@ func SetStress(r *model.Report, run *model.StressRun) {
 	}
 	if len(g.Episodes)+len(g.Violations) == 0 {
 		g.Summary = answer.SayStress(run)
+		if run.Outcome.IsFailure() { // the groups whose logs are alike may hold none of the clients' writes
+			g.Alike = 0
+			g.Notes = slices.DeleteFunc(g.Notes, func(n model.Note) bool { return n.Name == "alike" })
+		}
 	}
 
 	SetVerdict(g)

@@ -98,8 +98,8 @@ func TestRowsAreAlwaysShown(t *testing.T) {
 
 				marks := marked.FindAllString(screen.String(), -1)
 				switch {
-				case a.IsNoStall() && (len(marks) > 0 || !strings.Contains(screen.String(), "H1, H2, H3, H4 and H5 do not apply")):
-					t.Errorf("want one line in place of the marks in:\n%s", &screen)
+				case a.IsNoStall() && (len(marks) > 0 || strings.Contains(screen.String(), "H1, H2")):
+					t.Errorf("want neither marks nor a line about them in:\n%s", &screen)
 				case !a.IsNoStall() && len(marks) != 5:
 					t.Errorf("want five marks in:\n%s", &screen)
 				}

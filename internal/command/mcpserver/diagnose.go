@@ -20,7 +20,7 @@ type diagnoseInput struct {
 	Procedure int `json:"procedure,omitempty" jsonschema:"the number of a procedure; the reply is then all of its steps"`
 }
 
-// diagnose replies with the answer's fields, the first screen of raftdiag analyze, the logs and the incidents.
+// diagnose replies with the answer's fields, the first screen of raftdiag analyze, the findings, the logs and the incidents.
 func (s *Server) diagnose(ctx context.Context, in diagnoseInput) (string, error) {
 	r, err := s.read(ctx, in.Selection)
 	if err != nil {
@@ -59,6 +59,9 @@ func (s *Server) diagnose(ctx context.Context, in diagnoseInput) (string, error)
 	}
 
 	const least = 300 // bytes for each list, however long the screen is
+	if findings := listFindings(shown.Answer); len(findings) > 0 {
+		b.WriteString("\nFindings:\n" + fitRows(findings, findingsBudget, "narrow since, until or group"))
+	}
 	b.WriteString("\nLogs:\n" + fitRows(listInputs(r, shown), least+100, "digest lists the logs"))
 	if violations := listViolations(shown); len(violations) > 0 {
 		b.WriteString("Violations:\n" + fitRows(violations, least, "narrow since, until or group"))
@@ -93,7 +96,7 @@ func describeProcedure(layout *screen.Screen, number int) (string, error) {
 	return strings.Join(lines, "\n"), nil
 }
 
-// A fieldList has the key=value pairs of an answer or an incident.
+// A fieldList has the key=value pairs of an answer, a finding or an incident.
 type fieldList []string
 
 // add adds a key unless it has no value.
@@ -136,6 +139,28 @@ func describeFields(a *model.Answer, system model.System) string {
 	fields.add("group", a.Group)
 	fields.add("system", string(system))
 	return strings.Join(fields, " ")
+}
+
+// listFindings returns a row for each finding. Its lines are places that the tool lines takes.
+func listFindings(a *model.Answer) (rows []string) {
+	for _, f := range a.Findings {
+		var places []string
+		for _, q := range f.Lines {
+			places = append(places, fmt.Sprintf("%s:%d", q.Source, q.Line))
+		}
+
+		fields := fieldList{"role=" + string(f.Role), "basis=" + string(f.Basis)}
+		fields.add("rule", f.Rule)
+		fields.add("nodes", f.Nodes...)
+		fields.add("lines", places...)
+
+		row := strings.Join(fields, " ")
+		if f.Role != model.SymptomRole && f.Summary != "" { // the symptom is the headline, while the screen may omit any other
+			row += ": " + f.Summary
+		}
+		rows = append(rows, report.Safe(row))
+	}
+	return rows
 }
 
 // listInputs returns a row for each log with Raft lines, and one that counts the others.

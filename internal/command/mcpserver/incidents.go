@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report"
 )
@@ -82,7 +81,7 @@ func describeIncident(answers hypotheses.Answers, g *model.Group, x *model.Incid
 		own := answers.OfIncident(g, x)
 		fields.addCause(*x.Cause, x.Certainty, own != nil && len(own.PossibleCauses) > 0)
 	}
-	return answer.WithoutPoints(x.Headline) + " [" + strings.Join(fields, " ") + "]"
+	return x.Headline + " [" + strings.Join(fields, " ") + "]"
 }
 
 func describeEpisode(e *model.Episode) string {

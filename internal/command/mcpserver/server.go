@@ -24,6 +24,7 @@ import (
 // Size limits of a reply, in bytes. A token is about 3.3 bytes of prose, or 2.3 bytes of log lines.
 const (
 	diagnoseBudget = 3200
+	findingsBudget = 1500
 	tableBudget    = 4500
 	linesBudget    = 6800
 )
@@ -82,7 +83,9 @@ func (s *Server) Run(ctx context.Context, t mcp.Transport) error {
 
 	m := mcp.NewServer(&mcp.Implementation{Name: "raftdiag", Version: s.options.Version},
 		&mcp.ServerOptions{Instructions: about, Capabilities: &mcp.ServerCapabilities{}})
-	addTool(s, m, "diagnose", s.diagnose, "The state of the cluster, the cause, the nodes, the evidence, the next step, and the incidents in the logs. Call this first.")
+	addTool(s, m, "diagnose", s.diagnose,
+		"The state of the cluster, the cause, the nodes, the evidence, the next step, and the incidents in the logs. "+
+			"Each finding has its lines and its basis: observed, proven and absent are facts, and inferred is not. Call this first.")
 	addTool(s, m, "digest", s.digest, "A one-page summary of all logs, without a diagnosis: each kind of line with its count and times. Works on any log.")
 	addTool(s, m, "formats", s.formats,
 		"How each kind of line in a program's own logs was read, and whether counts verify that.")

@@ -57,6 +57,7 @@ func (d *Diagnosis) merge() *model.Report {
 		}
 
 		all.Inputs, all.Harmless = append(all.Inputs, r.Inputs...), append(all.Harmless, r.Harmless...)
+		all.RoutineNotes = append(all.RoutineNotes, r.RoutineNotes...)
 		note(run.note)
 		for _, n := range r.Notes {
 			note(n)

@@ -337,7 +337,7 @@ func (v *view) writeNodeTable(r *model.Report, g *model.Group, end time.Time) {
 
 		name := screen.HexIDs(g).Replace(n.Node)
 		for i, cell := range []string{name, role, formatNumber(n.Term), formatNumber(n.Commit), lag, formatNumber(n.Applied), silent,
-			screen.DescribeNode(&n)} {
+			n.Summary} {
 			columns[i].cells = append(columns[i].cells, report.Safe(cell))
 		}
 	}

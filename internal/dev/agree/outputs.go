@@ -109,10 +109,9 @@ func listStatements(a *model.Answer, s *screen.Screen, isOneScreen bool) []strin
 		if !isOneScreen {
 			text += " " + row.Step + " " + row.Counts
 		}
-		if row.IsInapplicable {
-			text = screen.NoStall
+		if !row.IsInapplicable {
+			list = append(list, text)
 		}
-		list = append(list, text)
 	}
 
 	if s.Next != nil || len(s.Pointers) > 0 {
@@ -165,7 +164,7 @@ func readHTML(r *model.Report) (string, error) {
 	m := picture.Build(picture.Input{Report: r})
 	s := m.Screen
 
-	texts := append([]string{m.Label, m.Headline, s.NoStall}, s.Lines...)
+	texts := append([]string{m.Label, m.Headline}, s.Lines...)
 	for _, h := range s.Hypotheses {
 		texts = append(texts, h.Mark.Glyph(), h.ID, h.Name, h.Counts)
 	}

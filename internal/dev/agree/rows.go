@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/report/screen"
 )
 
 var hypothesisIDs = []string{"H1", "H2", "H3", "H4", "H5"}
@@ -34,10 +33,10 @@ func checkRows(s *subject) (breaches []string, applies bool) {
 		}
 
 		want := symbols[a.Hypotheses[i].Mark] + " " + id
-		if a.IsNoStall() {
-			want = screen.NoStall
-		}
-		if !strings.Contains(s.screen, want) {
+		switch isShown := strings.Contains(s.screen, want); {
+		case isShown && a.IsNoStall():
+			return []string{fmt.Sprintf("the first screen has %q, although the finding is not a stall", want)}, true
+		case !isShown && !a.IsNoStall():
 			return []string{fmt.Sprintf("the first screen lacks %q", want)}, true
 		}
 	}

@@ -11,7 +11,7 @@ export interface Model {
 
 // These are the types of report/screen.
 export interface Screen {
-  label: string; headline: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; no_stall?: string; members?: Members;
+  label: string; headline: string; lines: string[] | null; code?: Code; hypotheses?: Hypothesis[]; members?: Members; all_members?: Members;
   witness?: Witness;
   evidence_title: string; evidence: { file: string; line: number; text: string; note?: string }[];
   notes: Note[]; details: Note[]; incidents?: Incidents; latency?: LatencyTable;
@@ -26,7 +26,7 @@ export interface Witness {
   rows: { time: string; node: string; says: string; fault?: boolean; wrong?: boolean }[];
 }
 export interface WitnessSpan { node: string; from: number; to: number | null; says: string; label?: string; put?: boolean; wrong?: boolean }
-export interface Note { kind: string; text: string }
+export interface Note { kind: string; text: string; line?: { file: string; line: number; text: string } }
 export interface Procedure {
   number: number; title: string; run: string[]; steps: { text: string; run: string[] }[];
   destructive: boolean; destroys?: string; not_when?: string; keep?: string; versions?: string; origin?: string; source?: string;

@@ -25,7 +25,6 @@ export function report(model: Model, names: Names) {
   if (screen.code) $("lines").append(sources(screen.code));
   if (screen.code?.stacks?.length) $("notes").append(stacks(screen.code.stacks));
   if (screen.hypotheses) $("status").append(hypotheses(screen.hypotheses));
-  if (screen.no_stall) $("status").append(element("p", screen.no_stall));
   if (screen.members) $("status").append(members(screen.members));
   const slowdowns = screen.notes.filter(note => note.kind === "Slowdown"); // the headline alone may say that all is well
   $("lines").append(...slowdowns.map(note => element("p", note.text, "slowdown")));
@@ -36,7 +35,8 @@ export function report(model: Model, names: Names) {
   const details = screen.details.filter(note => !aboutData.includes(note));
   const title = `${screen.next ? "Other procedures" : "Procedures"} (${others.length})`;
   if (others.length) $("procedures").append(fold(title, ...notes(aboutData), ...others.map(numbered)));
-  if (details.length) $("procedures").append(fold("Details", ...notes(details)));
+  const folded = [...(screen.all_members ? [members(screen.all_members)] : []), ...notes(details)];
+  if (folded.length) $("procedures").append(fold("Details", ...folded));
 }
 
 const GLYPHS = { "passed": "✓", "failed": "✗", "not reached": "–", "not logged": "?" };
@@ -62,11 +62,12 @@ function members({ columns, rows, folded }: Members): HTMLElement {
 /** Lists labelled texts. It leaves out those that are empty, and a label that repeats. */
 function notes(list: Partial<Note>[]): HTMLElement[] {
   const box = element("dl"), shown = list.filter(note => note.text);
-  shown.forEach(({ kind, text }, i) => {
+  shown.forEach(({ kind, text, line }, i) => {
     const term = element("dt", shown[i - 1]?.kind === kind ? "" : kind);
     term.dataset.kind = kind;
     const value = kind === "Repeat" ? element("dd") : prose("dd", text);
     if (kind === "Repeat") value.append(command(text!)); // as prose, it would lose its backticks
+    if (line) value.append(element("br"), element("code", `${line.file}:${line.line}  ${line.text}`));
     box.append(term, value);
   });
   return shown.length ? [box] : [];

@@ -262,7 +262,7 @@ test("a finding in logs: its wrong value, and logs that tell a missing entry fro
 test("a finding that is no stall has no marks, no write, and no other finding's diagram first", { skip }, async () => {
   const file = writeLostEntry();
   const own = await open(pathToFileURL(file).href, 1440, "light");
-  assert.match(await own.page.locator("#status").textContent(), /^H1, H2, H3, H4 and H5 do not apply/);
+  assert.doesNotMatch(await own.page.locator("#status").textContent(), /H1/);
   assert.equal(await own.page.locator("#status .hypotheses").count(), 0);
   assert.ok(await own.page.locator("#sequence").isHidden());
   assert.ok(await own.page.locator(".step.offending").isVisible());

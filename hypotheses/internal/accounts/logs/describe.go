@@ -3,6 +3,7 @@ package logs
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"sort"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -151,13 +152,15 @@ func (in *input) describeNode(n model.NodeID) model.NodeState {
 
 	applied, ok := l.AppliedAt(hi)
 	put(&s.Applied, applied, ok)
-	s.Summary = fmt.Sprintf("%d events", l.Len())
-	if n := len(l.Incarnations); n > 1 {
-		s.Summary += fmt.Sprintf(", %d runs", n)
+
+	var remarks []string
+	if runs := len(l.Incarnations); runs > 1 {
+		remarks = append(remarks, fmt.Sprintf("%d runs", runs))
 	}
 	if by, why := in.timeline.DownProof(n, in.patience); by.OK() {
-		s.Summary += "; down: " + why
+		remarks = append(remarks, "down: "+why)
 	}
+	s.Summary = strings.Join(remarks, "; ")
 	return s
 }
 
