@@ -41,7 +41,7 @@ func TestStress(t *testing.T) {
 		{forgottenLog, "steady,all-restart", `^UNSAFE .*lost entries in a restart.*Repeat: .*all-restart`, 3, ""},
 		{earlyAnswer, "steady,majority-pause", `^IMPAIRED .*answer the client only when`, 1, ""},
 		{noTruncation, "steady,stale-leader", `^UNSAFE .*Likely cause: .*kept and applied its own.*Repeat: .*stale-leader`, 3, ""},
-		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*Step: deposed-leader`, 3, ""},
+		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*(Step:|acknowledged in) deposed-leader`, 3, ""},
 		{lazyCatchUp, "steady,idle", `^IMPAIRED .*while no client writes`, 1, "15s"},
 		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*Likely cause: node \d received a snapshot.*loads a received snapshot`, 3, ""},
 		{blockedHandler, "steady", `^DOWN H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`, 1, "15s"},

@@ -114,8 +114,13 @@ func TestSharedWrapperIsNoPlace(t *testing.T) {
 		s.start()
 		s.elect(1)
 
-		s.position = place + " "
-		s.serve(4).retry(20, func(n int) { s.log(n, "received message", "%s peer=1", s.offer(n, 4)) })
+		others := s.position
+		s.serve(4).retry(20, func(n int) {
+			keys := s.offer(n, 4)
+			s.position = place + " "
+			s.log(n, "received message", "%s peer=1", keys)
+			s.position = others
+		})
 		expectOnScreen(t, s, !isShared, "near "+place)
 	}
 }

@@ -159,7 +159,7 @@ func (b *builder) limitsAnswer(s *Screen, unknown string) bool {
 	case unknown == answer.SaySuspects(b.episode): // the rows mark them
 		return !s.IsOfRows
 	case unknown == answer.Say("logs-missing", answer.About(g, answer.NodesWithoutLog(g))): // a breach or a crash rests on present lines
-		return !b.answer.IsNoStall() || !s.Label.isFault()
+		return !s.Label.isFault() || !b.answer.IsNoStall() && !b.isOfBreach()
 	case slices.ContainsFunc(g.Notes, isOfEarlierRuns):
 		return !s.Label.isFault()
 	}
