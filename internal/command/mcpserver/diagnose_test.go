@@ -20,7 +20,8 @@ func TestFindingsHaveTheirBasisAndLines(t *testing.T) {
 		{Role: model.OtherRole, Basis: model.InferredBasis, Summary: "Node 3 may hang."},
 	}})
 
-	want := []string{"role=symptom basis=proven rule=two-leaders nodes=1,2 lines=a.log:3,b.log:5", "role=other basis=inferred: Node 3 may hang."}
+	want := []string{"role=symptom basis=proven rule=two-leaders nodes=1,2 lines=a.log:3,b.log:5",
+		"role=other basis=inferred: Node 3 may hang."}
 	if !slices.Equal(got, want) {
 		t.Errorf("got %q, want %q", got, want)
 	}
