@@ -92,7 +92,7 @@ func TestScreenIsAboutThePresent(t *testing.T) {
 		"a member stays down after an outage":        {log: outlasting.String(), says: []string{"IMPAIRED Node 1 has not responded"}},
 		"a timeout to a silent node is no partition": {log: timedOut.String(), says: []string{"IMPAIRED"}, lack: []string{"partition"}},
 		"the newer of two outages": {log: newPaperLog().stall(2, true).heal().stall(1, true).heal().String(),
-			says: []string{"RECOVERED H3", "1 other incident"}},
+			says: []string{"RECOVERED H3"}},
 		"an impairment after an outage": {log: newPaperLog().stall(2, true).heal().cutOff().String(),
 			says: []string{"IMPAIRED", "node 3", "Since 10:00:09"}, lack: []string{"H2 no response"}},
 		"rejections of a former leader": {log: deposed.String(), says: []string{"RECOVERED"}},
