@@ -224,7 +224,6 @@ const (
 	ClaimInferred     ClaimKind = "inferred" // an inferred cause is offered no more firmly than its evidence allows
 	ClaimExact        ClaimKind = "exact"    // the cause does not rest on heuristically parsed lines alone
 	ClaimUnsafe       ClaimKind = "unsafe"
-	ClaimDestructive  ClaimKind = "destructive" // a step that destroys data is justified
 )
 
 // A Claim is one statement of an answer, in a form that can be checked against the events.

@@ -174,10 +174,10 @@ func (f *Findings) Lines() []Quote {
 	}
 
 	switch {
+	case len(ofCause) > 0 && f.Cause.Deviation != nil: // a broken rule has the lines that explain it; the symptom's only show its effect
+		return ofCause
 	case len(withoutQuoted(ofCause, ofSymptom)) == 0: // the symptom's judge has put them in order
 		return ofSymptom
-	case f.Cause.Deviation != nil: // a broken rule has the lines that explain it, and the symptom's would only show its effect
-		return ofCause
 	}
 	return slices.Concat(ofCause, withoutQuoted(ofSymptom, ofCause))
 }

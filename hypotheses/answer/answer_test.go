@@ -22,11 +22,15 @@ func TestIsConsequence(t *testing.T) {
 
 // After a recovery, destructive steps apply only if the fault recurs.
 func TestRecoveredRepairsOnlyIfItRecurs(t *testing.T) {
-	a := &model.Answer{State: model.Recovered, Cause: new("log-corrupt"), Certainty: model.Proven}
-	AddAdvice(a, &model.Group{}, []model.Remedy{{Cause: "log-corrupt", Title: "Replace it", Destroys: "its data", Steps: []model.RemedyStep{{Run: "mv a b"}}}}, nil)
-	if len(a.Steps) != 2 || a.Steps[0].When == nil || a.Steps[1].When == nil {
-		t.Errorf("%+v", a.Steps)
+	replace := []model.Remedy{{Cause: "log-corrupt", Title: "Replace it", Destroys: "its data", Steps: []model.RemedyStep{{Run: "mv a b"}}}}
+	steps := Advise(&model.Group{}, proven(model.StateFinding{State: model.Recovered}, "log-corrupt"), nil, replace, nil)
+	if len(steps) != 2 || steps[0].When == nil || steps[1].When == nil {
+		t.Errorf("%+v", steps)
 	}
+}
+
+func proven(symptom model.StateFinding, cause string) *model.Findings {
+	return &model.Findings{Symptom: &symptom, Cause: &model.CauseFinding{Finding: model.Finding{Rule: cause}, Certainty: model.Proven}}
 }
 
 // A crash loop gets no restart step.
@@ -34,10 +38,32 @@ func TestCrashLoopIsNotRestarted(t *testing.T) {
 	start := []model.Remedy{{Cause: "node-down", Title: "Start it",
 		Steps: []model.RemedyStep{{Run: "systemctl start etcd", Does: "start it"}}}}
 	for kind, starts := range map[model.ClaimKind]bool{model.ClaimDown: true, model.ClaimCrashLoop: false} {
-		a := &model.Answer{State: model.Down, Cause: new("node-down"), Certainty: model.Proven, Claim: &model.Claim{Kind: kind}}
-		AddAdvice(a, &model.Group{}, start, nil)
+		found := proven(model.StateFinding{State: model.Down, Claim: &model.Claim{Kind: kind}}, "node-down")
+		a := &model.Answer{Steps: Advise(&model.Group{}, found, nil, start, nil)}
 		if len(a.Steps) == 0 || (FirstCommand(a) != "") != starts {
 			t.Errorf("%s: %+v", kind, a.Steps)
+		}
+	}
+}
+
+// A step that destroys data is unconditional only for a proven cause, and only if another member has the data.
+func TestLossesAreGuarded(t *testing.T) {
+	for name, c := range map[string]struct {
+		certainty model.Certainty
+		keep      string
+		isGuarded bool
+	}{
+		"another copy":   {model.Proven, "m2", false},
+		"the only copy":  {model.Proven, "m1", true},
+		"a likely cause": {model.Likely, "m2", true},
+	} {
+		found := &model.Findings{Symptom: &model.StateFinding{State: model.Impaired}, Cause: &model.CauseFinding{Certainty: c.certainty,
+			Finding: model.Finding{Rule: "log-corrupt", Nodes: []string{"m1"}}, Steps: []model.AnswerStep{{Destroys: true}}}}
+		g := &model.Group{Server: &model.ServerFindings{Findings: *found, Data: &model.Data{Keep: []string{c.keep}}, Advice: found.Steps()}}
+
+		steps := listSteps(g, found, Location{})
+		if last := steps[len(steps)-1]; (last.When != nil) != c.isGuarded || steps[0].Destroys == c.isGuarded {
+			t.Errorf("%s: got %+v", name, steps)
 		}
 	}
 }

@@ -27,8 +27,7 @@ func TestBriefLeadersAreNotNoLeader(t *testing.T) {
 			g.Ledgers.Leadership = append(g.Ledgers.Leadership, model.TermRow{Leader: new("1"), From: at(2 + 4*k), To: at(3 + 4*k)})
 		}
 
-		a := &model.Answer{State: model.Recovered, Since: at(0), Until: at(20)}
-		NewSource(&model.Report{}).NameRecovery(a, g)
+		a := NewSource(&model.Report{}).of(g, model.Findings{Symptom: &model.StateFinding{State: model.Recovered, Since: at(0), Until: at(20)}})
 		if !strings.HasPrefix(a.Headline, want) {
 			t.Errorf("with %d leaders: got %q, want %q", leaders, a.Headline, want)
 		}
@@ -38,7 +37,7 @@ func TestBriefLeadersAreNotNoLeader(t *testing.T) {
 func TestExitThatLeavesNoMajorityIsDown(t *testing.T) {
 	for stopped, want := range []model.AnswerState{model.Impaired, model.Down} {
 		run := &model.StressRun{Outcome: model.StressExited, Nodes: make([]string, 3), Stopped: make([]string, stopped)}
-		if got := OfStress(&model.Group{Stress: run}).State; got != want {
+		if got := StateOfRun(run); got != want {
 			t.Errorf("beside %d stopped nodes: got %s, want %s", stopped, got, want)
 		}
 	}

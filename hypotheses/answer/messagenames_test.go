@@ -13,11 +13,8 @@ func TestSpellMessages(t *testing.T) {
 	for library, want := range map[model.System]string{model.EtcdRaft: etcd, model.RaftRs: raftRs,
 		model.HashicorpRaft: paper, "openraft": paper} {
 		steps := []model.AnswerStep{{Says: etcd}}
-		a := &model.Answer{Unknown: []string{etcd}, Steps: steps}
-		Conclude(a, &model.Group{Library: library}, Subject{Topic: Undecided, Says: etcd})
-		for range 2 { // an answer may be decided again
-			SpellMessages(a, &model.Group{Library: library})
-		}
+		found := model.Findings{Symptom: Undecided(etcd, steps...), Limits: []string{etcd}}
+		a := new(Source).of(&model.Group{Library: library}, found)
 
 		if a.Headline != want || a.Unknown[0] != want || a.Steps[0].Says != want || steps[0].Says != etcd {
 			t.Errorf("%s: got %+v, want %q", library, a, want)

@@ -25,14 +25,6 @@ func NamePoints(points []string, conjunction string) string {
 	return strings.Join(ids[:len(ids)-1], ", ") + " " + conjunction + " " + ids[len(ids)-1]
 }
 
-// namedPoint matches the start of a headline that names hypotheses, such as "H3 no delivery: " or "H2 or H3: ".
-var namedPoint = regexp.MustCompile(`^H[1-5][^:]*: `)
-
-// WithoutPoints returns a headline without the hypotheses that it starts with.
-func WithoutPoints(headline string) string {
-	return ToSentence(namedPoint.ReplaceAllString(headline, ""))
-}
-
 // AskToDecide returns the logging that would decide between the open points of an episode, as an imperative clause.
 func AskToDecide(e *model.Episode) string {
 	var senders []string

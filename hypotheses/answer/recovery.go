@@ -9,7 +9,9 @@ import (
 )
 
 // HasRecoveryHeadline reports whether an answer's headline says what ended, when it began and how long it lasted.
-func HasRecoveryHeadline(a *model.Answer, g *model.Group) bool { return subjectOfAnswer(a).isDatedRecovery(g) }
+func HasRecoveryHeadline(a *model.Answer, g *model.Group) bool {
+	return subjectOfAnswer(a).isDatedRecovery(g)
+}
 
 // isDatedRecovery is false with Raft messages, where the headline names the failure point, and for a cause that has no sentence
 // apart from the headline.

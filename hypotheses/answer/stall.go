@@ -8,10 +8,14 @@ import (
 
 // FindStall returns the episode that the rows H1 to H5 and the timeline of an answer follow. It returns nil if the answer
 // does not rest on where an episode stops.
-func FindStall(a *model.Answer, g *model.Group) *model.Episode { return subjectOfAnswer(a).findStall(g) }
+func FindStall(a *model.Answer, g *model.Group) *model.Episode {
+	return subjectOfAnswer(a).findStall(g)
+}
 
 // StallOf is [FindStall] for the findings from which an answer is made.
-func StallOf(found *model.Findings, g *model.Group) *model.Episode { return subjectOfFindings(found).findStall(g) }
+func StallOf(found *model.Findings, g *model.Group) *model.Episode {
+	return subjectOfFindings(found).findStall(g)
+}
 
 func (about subject) findStall(g *model.Group) *model.Episode {
 	e := about.findIncident(g)

@@ -56,7 +56,9 @@ func Advise(g *model.Group, found *model.Findings, own []model.AnswerStep, remed
 }
 
 // isSettled reports whether the cause is proven, and says what to repair. A lost quorum does not.
-func isSettled(found *model.Findings) bool { return found.IsProven() && found.CauseName() != causes.QuorumLost }
+func isSettled(found *model.Findings) bool {
+	return found.IsProven() && found.CauseName() != causes.QuorumLost
+}
 
 // isWorthOffering reports whether the remedy of an unproven cause may follow the check for it. The cause must be likely and
 // ongoing, and the remedy may destroy data only on a node that cannot start anyway.

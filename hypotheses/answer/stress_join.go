@@ -38,8 +38,13 @@ func joinWithRun(g *model.Group, run, logs *model.Findings) model.Findings {
 	if cause.Deviation != nil && len(deviations) > 0 {
 		deviations[0].Certainty = cause.Certainty
 	}
-	return model.Findings{Symptom: run.Symptom, Cause: cause, Limits: logs.Limits, Deviations: deviations,
-		Others: slices.Concat(listApart(logs, cause), logs.Others)}
+
+	// A crash without a failure point is the exit that the runner has seen.
+	others := logs.Others
+	if isSameExit := outcome == model.StressExited && logs.Symptom.Point == "" && cause.Basis == model.ObservedBasis; !isSameExit {
+		others = slices.Concat(listApart(logs, cause), others)
+	}
+	return model.Findings{Symptom: run.Symptom, Cause: cause, Others: others, Limits: logs.Limits, Deviations: deviations}
 }
 
 // onlyMissesNode reports whether all that some logs show is that a node is gone, as after a kill. The journal has its exit status
@@ -104,9 +109,16 @@ func leadsToOutcome(g *model.Group, logs *model.Findings) bool {
 // concernsFailedNode reports whether the finding of some logs names a node on which a run failed, or quotes its log. An outcome without
 // such a node is the whole cluster's.
 func concernsFailedNode(g *model.Group, logs *model.Findings) bool {
-	failed := g.Stress.Failing
-	if len(failed) == 0 || g.Stress.Outcome == model.StressNoWrites {
+	run := g.Stress
+	isLostEverywhere := run.Outcome == model.StressLost && run.Lacking == "" // the reads only began with those nodes
+	if len(run.Failing) == 0 || run.Outcome == model.StressNoWrites || isLostEverywhere {
 		return true
+	}
+
+	// The node that acknowledged a write may be the one that has lost it.
+	failed := run.Failing
+	if sentTo := deref(run.FirstLost).SentTo; sentTo != "" {
+		failed = append(slices.Clip(failed), journal.NodeOf(sentTo))
 	}
 
 	// The logs call a node by its ID, and the journal by its process.

@@ -70,7 +70,9 @@ func subjectOfFindings(found *model.Findings) subject {
 }
 
 // FindIncident returns the episode that an answer is about, or nil. For an answer that names none, it is the last one with a beginning.
-func FindIncident(a *model.Answer, g *model.Group) *model.Episode { return subjectOfAnswer(a).findIncident(g) }
+func FindIncident(a *model.Answer, g *model.Group) *model.Episode {
+	return subjectOfAnswer(a).findIncident(g)
+}
 
 func (about subject) findIncident(g *model.Group) *model.Episode {
 	if e := episodeAt(g, about.episode); e != nil {

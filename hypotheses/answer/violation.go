@@ -69,7 +69,9 @@ func (s *Source) FindingOfEpisode(g *model.Group, e *model.Episode) model.Findin
 }
 
 // FindOutagePoint returns the failure point of the episode that leaves a group down, or the empty string.
-func (s *Source) FindOutagePoint(g *model.Group) string { return deref(deref(s.findOutage(g)).FailurePoint) }
+func (s *Source) FindOutagePoint(g *model.Group) string {
+	return deref(deref(s.findOutage(g)).FailurePoint)
+}
 
 // ListOutage returns the located outage beside an impossible state, unless it only restates that.
 func (s *Source) ListOutage(g *model.Group) []model.Finding {

@@ -16,8 +16,9 @@ func advisedSteps(system model.System, cause string, certainty model.Certainty) 
 	a := &model.Answer{State: model.Down, Nodes: []string{"m1"}, CauseNodes: []string{"m2"}, Cause: &cause, Certainty: certainty,
 		Proof: []model.Quote{{Text: "write /srv/etcd/member/wal/0.tmp: no space left on device"}},
 		Steps: []model.AnswerStep{{Says: "Own."}}}
-	new(remedies.Advisor).Advise(&model.Report{System: system, Groups: []model.Group{{Verdict: model.Undecided, Answer: a}}}, nil)
-	return a.Steps
+	found := &model.ServerFindings{Findings: *facts.FindingsOf(a)}
+	new(remedies.Advisor).Advise(&model.Report{System: system, Groups: []model.Group{{Verdict: model.Undecided, Server: found}}}, nil)
+	return found.Advice
 }
 
 func findStep(steps []model.AnswerStep, run string) int {

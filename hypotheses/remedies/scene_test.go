@@ -25,9 +25,10 @@ func adviseOutage(system model.System, cause string, nodes []string, change func
 	if change != nil {
 		change(&g)
 	}
+	g.Server, g.Answer = &model.ServerFindings{Findings: *facts.FindingsOf(g.Answer), Data: g.Answer.Data}, nil
 	r := &model.Report{System: system, Groups: []model.Group{g}}
 	new(remedies.Advisor).Advise(r, nil)
-	return r.Groups[0].Answer.Steps
+	return r.Groups[0].Server.Advice
 }
 
 // listCommands prints each command as "place$ command".

@@ -34,7 +34,8 @@ func hasOwnCause(a *model.Answer) bool { return a.Because != "" && a.Because != 
 // isCauseWithheld reports whether the cause is only a guess, and so left to the full report: the single possible cause of a state that is
 // not known, or one that is inferred for a program whose failure point is not.
 func isCauseWithheld(a *model.Answer) bool {
-	if len(a.PossibleCauses) > 0 { // Because is then an observation
+	// Because is then an observation, or what a trace or a stack shows at a line of code. Only that it explains the symptom is a guess.
+	if len(a.PossibleCauses) > 0 || len(a.Deviations) > 0 && a.Deviations[0].IsSuspect {
 		return false
 	}
 

@@ -23,7 +23,7 @@ type scene struct {
 	Report      model.Report
 	Group       model.Group
 	Other       model.Group
-	Best, Claim adapted
+	Best, Claim flatClaim
 	End         check.Claim // of the server logs
 	Calls       check.Calls
 	Loss        follow.Loss
@@ -49,10 +49,10 @@ func (e ending) IsInjected(*model.Episode) bool    { return e.Injected }
 func (e ending) NeedsElection(*model.Episode) bool { return e.Leaderless }
 func (e ending) HasHealed(*model.Episode) bool     { return e.Healed }
 
-func (s *scene) answer() *model.Answer       { return &s.Best.Answer }
+func (s *scene) found() *model.Findings      { return s.Best.findings() }
 func (s *scene) deviation() *model.Deviation { return &s.Group.Replay.Deviations[0] }
 func (s *scene) lead() *check.Lead           { return &s.Calls.Leads[0] }
-func (s *scene) pair() *pair                 { return &pair{&s.Group, s.Best, s.Claim} }
+func (s *scene) pair() *pair                 { return &pair{&s.Group, s.Best.claim(), s.Claim.claim()} }
 func (s *scene) decider() *Decider           { return New(&s.Report) }
 
 func (s *scene) logEnd() *check.Claim {
@@ -75,7 +75,10 @@ func (s *scene) trial() *trial {
 type step = func(*scene) any
 
 func ofPair[T any](f func(*pair) T) step { return func(s *scene) any { return f(s.pair()) } }
-func then(f func(pair) adapted) step     { return func(s *scene) any { return f(*s.pair()) } }
+
+func then(f func(pair) check.Claim) step {
+	return func(s *scene) any { return flatten(&s.Group, f(*s.pair()).Findings) }
+}
 
 func ofLead[T any](f func(*trial, *check.Lead) T) step {
 	return func(s *scene) any { return f(s.trial(), s.lead()) }
@@ -85,8 +88,13 @@ func ofGroup[T any](f func(*Decider, *model.Group) T) step {
 	return func(s *scene) any { return f(s.decider(), &s.Group) }
 }
 
-func ofFirst(f func(*Decider, *model.Group, *model.Deviation) model.Answer) step {
-	return func(s *scene) any { return f(s.decider(), &s.Group, s.deviation()) }
+func ofFirst(f func(*Decider, *model.Group, *model.Deviation) model.Findings) step {
+	return answers(func(s *scene) model.Findings { return f(s.decider(), &s.Group, s.deviation()) })
+}
+
+// answers returns the step whose result is the answer that some findings give.
+func answers(f func(*scene) model.Findings) step {
+	return func(s *scene) any { return flatten(&s.Group, f(s)) }
 }
 
 func changes(f func(*scene)) step {
@@ -96,11 +104,46 @@ func changes(f func(*scene)) step {
 	}
 }
 
-func edits(f func(*model.Answer, *model.Group)) step {
-	return changes(func(s *scene) { f(s.answer(), &s.Group) })
-}
-
 var steps = map[string]step{
+	"find":             answers(func(s *scene) model.Findings { return s.decider().find(&s.Group) }),
+	"findInBrokenCall": ofFirst((*Decider).findInBrokenCall), "findInSuspectCall": ofFirst((*Decider).findInSuspectCall),
+	"findInDeviation": ofFirst((*Decider).findInDeviation),
+	"findInStacks":    answers(func(s *scene) model.Findings { return findInStacks(&s.Group, s.found()) }),
+	"findInPanic":     answers(func(s *scene) model.Findings { return findInPanic(&s.Group, s.found()) }),
+	"findFirst": answers(func(s *scene) model.Findings {
+		first, _ := s.decider().findFirst(&s.Group, []check.Claim{s.Best.claim()})
+		return first.Findings
+	}),
+
+	"limitHeuristic":  answers(func(s *scene) model.Findings { return limitHeuristic(s.found()) }),
+	"withoutCause":    answers(func(s *scene) model.Findings { return withoutCause(s.found()) }),
+	"withoutAllClear": answers(func(s *scene) model.Findings { return withoutAllClear(s.found(), &s.Group) }),
+	"limitByKind": answers(func(s *scene) model.Findings {
+		return limitByKind(verify.Input{Findings: *s.found(), Group: &s.Group, System: s.Report.System})
+	}),
+	"verify": func(s *scene) any {
+		o := s.Evidence.Options
+		v := Verifier{Histories: history.Histories{history.Build(nil, o)}, System: o.System}
+		return v.verify(&s.Group, *s.found(), nil)
+	},
+
+	"decide":             ofGroup((*Decider).decide),
+	"locate":             func(s *scene) any { return s.decider().locate(s.found(), &s.Group) },
+	"hasRows":            func(s *scene) any { return s.decider().rule(s.found(), &s.Group).Rows != nil },
+	"firstRow":           func(s *scene) any { return s.decider().rule(s.found(), &s.Group).Rows[0] },
+	"listPending":        func(s *scene) any { return listPending(&s.Group, s.Best.State) != nil },
+	"isStagedStop":       func(s *scene) any { return isStagedStop(&s.Group, s.found()) },
+	"comesAfterPanic":    func(s *scene) any { return comesAfterPanic(&s.Group, s.found()) },
+	"hasNoLineOfTest":    func(s *scene) any { return hasNoLineOfTest(&s.Group) },
+	"findSendError":      func(s *scene) any { return findSendError(&s.Group, s.found()) != nil },
+	"findUntracedLoss":   func(s *scene) any { return findUntracedLoss(&s.Group, s.found()) != nil },
+	"hidesBlockedWrites": func(s *scene) any { return hidesBlockedWrites(s.found(), &s.Group) },
+	"isCauseOfServer":    func(s *scene) any { return isCauseOfServer(&s.Group, 0) },
+	"basisOfDeviation":   func(s *scene) any { return answer.BasisOf(s.deviation()) },
+	"hasOthers":          func(s *scene) any { return len(s.decider().listOthers(&s.Group, s.episode(), s.found())) > 0 },
+	"selectOthers":       func(s *scene) any { return len(selectOthers(s.found().Others, s.found().Symptom)) },
+	"recordEpisode":      changes(func(s *scene) { recordEpisode(&s.Group, &s.Status, s.Best.State, s.Best.Episode) }),
+
 	"isSlowdown": ofPair(isSlowdown), "hasNoFinding": ofPair(hasNoFinding), "isStatusUndecided": ofPair(isStatusUndecided),
 	"isExplainedByLatency": ofPair(isExplainedByLatency), "isOfMetricsAlone": ofPair(isOfMetricsAlone), "isHealthy": ofPair(isHealthy),
 	"isAtStart": ofPair(isAtStart), "isUnexplained": ofPair(isUnexplained), "isClearOrUndecided": ofPair(isClearOrUndecided),
@@ -115,18 +158,10 @@ var steps = map[string]step{
 	"needsLoop": ofLead((*trial).needsLoop), "needsMessages": ofLead((*trial).needsMessages), "suffices": ofLead((*trial).suffices),
 	"isEstablished": ofLead((*trial).isEstablished), "weigh": ofLead((*trial).weigh), "precedesViolation": ofLead((*trial).precedesViolation),
 
-	"decidesNothing": ofGroup((*Decider).decidesNothing), "derive": ofGroup((*Decider).derive),
+	"decidesNothing": ofGroup((*Decider).decidesNothing),
 
-	"ofBrokenCall": ofFirst((*Decider).ofBrokenCall), "ofSuspectCall": ofFirst((*Decider).ofSuspectCall),
-	"ofDeviation": ofFirst((*Decider).ofDeviation),
-
-	"addPending": edits(addPending), "askForLongerTrace": edits(askForLongerTrace), "reportPanic": edits(reportPanic),
-	"excuseStoppedNodes": edits(excuseStoppedNodes), "reportStacks": edits(reportStacks), "preferSendError": edits(preferSendError),
-
-	"addRuling":        changes(func(s *scene) { s.decider().addRuling(s.answer(), &s.Group) }),
 	"addSymptoms":      changes(func(s *scene) { addSymptoms(&s.Group, &s.Other) }),
 	"askNoMoreOfTrace": changes(func(s *scene) { askNoMoreOfTrace(&s.Group) }),
-	"limitHeuristic":   edits(limitHeuristic),
 	"confirmSending":   changes(func(s *scene) { confirmSending(s.episode(), s.Loss, append(s.Losses, s.Loss)) }),
 	"addFollowed": changes(func(s *scene) {
 		addFollowed(&s.Group, follow.Findings{Deviations: []model.Deviation{s.Loss.Deviation}}, s.Group.TestRun.Outcome)
@@ -135,14 +170,13 @@ var steps = map[string]step{
 		closeWithCommits(&s.Group, &statuses.CommitRise{Since: check.Moment{Time: s.Claim.Since, Line: &model.Where{}}})
 	}),
 
-	"hidesBlockedWrites": func(s *scene) any { return hidesBlockedWrites(s.answer(), &s.Group) },
-	"isHalted":           func(s *scene) any { return s.trial().isHalted([]*check.Lead{s.lead()}) },
-	"concludeCause":      func(s *scene) any { return s.trial().conclude(s.lead(), isCause) },
-	"findStall":          func(s *scene) any { return findStall(&s.Group) },
-	"findLongWait":       func(s *scene) any { return findLongWait(s.Group.Replay) },
-	"addDeviation":       func(s *scene) any { return len(addDeviation(s.Group.Replay.Deviations, s.Loss.Deviation)) },
-	"weighLoss":          func(s *scene) any { return weighLoss(s.Loss, s.episode(), s.Group.TestRun.Outcome) },
-	"isBlockedBy":        func(s *scene) any { return isBlockedBy(s.episode(), s.Loss) },
+	"isHalted":      func(s *scene) any { return s.trial().isHalted([]*check.Lead{s.lead()}) },
+	"concludeCause": func(s *scene) any { return s.trial().conclude(s.lead(), isCause) },
+	"findStall":     func(s *scene) any { return findStall(&s.Group) },
+	"findLongWait":  func(s *scene) any { return findLongWait(s.Group.Replay) },
+	"addDeviation":  func(s *scene) any { return len(addDeviation(s.Group.Replay.Deviations, s.Loss.Deviation)) },
+	"weighLoss":     func(s *scene) any { return weighLoss(s.Loss, s.episode(), s.Group.TestRun.Outcome) },
+	"isBlockedBy":   func(s *scene) any { return isBlockedBy(s.episode(), s.Loss) },
 	"mergeFollowed": func(s *scene) any {
 		return mergeFollowed(s.Group.Replay.Deviations, []model.Deviation{s.Loss.Deviation})[0].Rule
 	},
@@ -151,7 +185,6 @@ var steps = map[string]step{
 	"isStuck":           func(s *scene) any { return isStuck(s.episode()) },
 	"isAlike":           func(s *scene) any { return isAlike(&s.Other.Episodes[0], s.episode()) },
 	"isTransportError":  func(s *scene) any { return isTransportError(s.episode().Causes[0]) },
-	"isCauseOfAnswer":   func(s *scene) any { return isCauseOfAnswer(&s.Group, 0) },
 	"isCleared":         func(s *scene) any { return isCleared(&s.Group) },
 	"hasOtherViolation": func(s *scene) any { return hasOtherViolation(&s.Group) },
 	"canDecide":         func(s *scene) any { return canDecide(s.Group) },
@@ -159,10 +192,7 @@ var steps = map[string]step{
 	"hasCaughtUp":       func(s *scene) any { return hasCaughtUp(&s.Group, s.episode().Causes[0]) },
 	"isConcurrent":      func(s *scene) any { return isConcurrent(s.episode(), &s.Other.Episodes[0]) },
 	"includesBlocked":   func(s *scene) any { return includesBlocked(s.deviation(), &s.Loss.Deviation) },
-	"kindOfDeviation":   func(s *scene) any { return kindOfDeviation(s.deviation()) },
 	"groupHeadline":     func(s *scene) any { return groupHeadline(&s.Group) },
-	"hasRows":           func(s *scene) any { return s.decider().rule(s.answer(), &s.Group).Rows != nil },
-	"firstRow":          func(s *scene) any { return s.decider().rule(s.answer(), &s.Group).Rows[0] },
 	"hasIncident":       func(s *scene) any { return s.decider().OfIncident(&s.Group, &s.Group.Incidents[0]) != nil },
 	"supportEpisode": func(s *scene) any {
 		return supportEpisode(&s.Group, &statuses.Finding{Result: &check.Result{}, About: catalogue.NoQuorum})
@@ -181,16 +211,11 @@ var steps = map[string]step{
 	},
 	"concludeAside":    func(s *scene) any { return s.trial().conclude(s.lead(), isAside) },
 	"isHaltedAlone":    func(s *scene) any { return s.trial().isHalted(nil) },
-	"isWorse":          func(s *scene) any { return isWorse(s.answer(), &s.Group, &s.Claim.Answer, &s.Other) },
+	"isWorse":          func(s *scene) any { return isWorse(&s.Best.Answer, &s.Group, &s.Claim.Answer, &s.Other) },
 	"isUntested":       func(s *scene) any { return s.decider().isUntested },
 	"findWorstDecided": func(s *scene) any { return findWorstDecided(s.Report.Groups) },
 	"listLines":        func(s *scene) any { return len(listLines(s.History.Evidence)) },
-	"chooseFirst": func(s *scene) any {
-		first, _ := s.decider().chooseFirst(&s.Group, []adapted{s.Best})
-		return first
-	},
 
-	"relateToTest":     edits(relateToTest),
 	"areBreachesAside": func(s *scene) any { return areBreachesAside(&s.Group, s.Group.TestRun.Failure) },
 	"paperExpects": func(s *scene) any {
 		origin := map[bool]check.Origin{true: check.OwnError}[s.HasFailed]
@@ -201,50 +226,34 @@ var steps = map[string]step{
 		return v != nil
 	},
 
-	"ofJournal":           func(s *scene) any { return s.decider().ofJournal(&s.Group) },
-	"showsWhyRunFailed":   func(s *scene) any { return showsWhyRunFailed(&s.Group) },
-	"saysLessThanJournal": func(s *scene) any { return saysLessThanJournal(s.answer(), s.Group.Stress) },
-	"hidesTransport":      func(s *scene) any { return s.Evidence.StagingOfCalls().(callStaging).hidesTransport },
-	"limitToCalls":        edits(limitToCalls), "withdrawAllClear": edits(withdrawAllClear),
-	"noteStagedStall": changes(func(s *scene) { noteStagedStall(&s.Group, s.Other.Episodes, s.Ending) }),
-	"limitByKind": changes(func(s *scene) {
-		limitByKind(verify.Input{Answer: s.answer(), Group: &s.Group, System: s.Report.System})
-	}),
+	"hidesTransport":   func(s *scene) any { return s.Evidence.StagingOfCalls().(callStaging).hidesTransport },
+	"noteStagedStall":  changes(func(s *scene) { noteStagedStall(&s.Group, s.Other.Episodes, s.Ending) }),
 	"Publish":          changes(func(s *scene) { Publish(&s.Group, s.Report.System, true) }),
 	"findOpenPoints":   changes(func(s *scene) { findOpenPoints(&s.Group) }),
 	"Fill":             changes(func(s *scene) { s.decider().Fill() }),
 	"setHeadlines":     changes(func(s *scene) { setHeadlines(&s.Report) }),
 	"SetReportVerdict": changes(func(s *scene) { SetReportVerdict(&s.Report, 0) }),
-	"addOtherEpisodes": changes(func(s *scene) { s.decider().addOtherEpisodes(s.answer(), &s.Group, s.episode(), nil) }),
 	"preferSymptoms": changes(func(s *scene) {
 		preferSymptoms(&s.Group, &serverlogs.Result{Group: s.Other, End: &check.Result{Claim: s.logEnd()}}, check.Endings{}, false)
 	}),
-	"addAlso":        changes(func(s *scene) { addAlso(s.answer(), s.Claim.Headline) }),
 	"addLosses":      changes(func(s *scene) { addFollowed(&s.Group, follow.Findings{Losses: []follow.Loss{s.Loss}}, model.NoTest) }),
 	"requireCommits": changes(func(s *scene) { s.End = *requireCommits(&s.End, s.Pack) }),
 	"MergeOpenraft": changes(func(s *scene) {
 		ends := check.Endings{}
 		MergeOpenraft(&s.Group, ends, &openraft.Result{Fault: &s.Fault})
-		s.Best = adapt(ends[""][0].Claim)
+		s.Best.Answer = *flatten(&s.Group, ends[""][0].Claim.Findings)
 	}),
 	"explainReadyPanics":  changes(func(s *scene) { explainReadyPanics([]model.Group{s.Group}, nil) }),
 	"doubtHealthByStacks": changes(func(s *scene) { doubtHealthByStacks(&s.Group) }),
 	"leaveTransportOpen":  changes(func(s *scene) { leaveTransportOpen(s.episode()) }),
 	"rankAgain":           changes(func(s *scene) { rankAgain(&s.Group) }),
 	"SumUpRest":           changes(func(s *scene) { SumUpRest(&s.Group, 1) }),
-	"withdrawCause":       edits(withdrawCause),
-	"recordEpisode":       changes(func(s *scene) { recordEpisode(&s.Group, &s.Status, s.answer()) }),
 	"Weigh": changes(func(s *scene) {
 		var results []*check.Result
 		if s.Status.Claim != nil {
 			results = append(results, &s.Status)
 		}
-		Weigh(&s.Group, results, s.IsNeeded, &Verifier{})
-	}),
-	"verify": changes(func(s *scene) {
-		o := s.Evidence.Options
-		v := Verifier{Histories: history.Histories{history.Build(nil, o)}, System: o.System}
-		v.verify(&s.Group)
+		Weigh(&s.Group, results, stored.Data{HasDirectories: s.IsNeeded}, &Verifier{})
 	}),
 	"MergeServerLogs": changes(func(s *scene) {
 		s.Report.Groups = MergeServerLogs(s.Report.Groups, check.Endings{}, s.Server, s.Evidence.Options)

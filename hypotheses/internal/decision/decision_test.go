@@ -38,11 +38,12 @@ func answerOf(t *testing.T, groups ...model.Group) *model.Answer {
 	return r.Answer
 }
 
-// verifiedAnswerOf is answerOf for a group with a judge's answer, whose claims are checked first.
-func verifiedAnswerOf(t *testing.T, g model.Group) *model.Answer {
+// verifiedAnswerOf is answerOf for a group with the findings of a server's judge, which are written as an answer.
+func verifiedAnswerOf(t *testing.T, g model.Group, given *model.Answer) *model.Answer {
 	t.Helper()
-	if fitsVerdict(g.Answer, g.Verdict) {
-		withdrawUnsupported(verify.Input{Answer: g.Answer, Group: &g})
+	if found := facts.FindingsOf(given); fitsVerdict(found, g.Verdict) {
+		g.Server = new(Verifier).verify(&g, *found, nil)
+		g.Server.Advice = g.Server.Steps()
 	}
 	return answerOf(t, g)
 }
@@ -74,7 +75,7 @@ func TestChecks(t *testing.T) {
 		{"a likely cause reads first", model.Fault, model.Answer{State: model.Down, Cause: new("log-lost"), Certainty: model.Likely, Steps: wipe}, model.Down, 2},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := verifiedAnswerOf(t, model.Group{Verdict: c.verdict, Answer: &c.given})
+			a := verifiedAnswerOf(t, model.Group{Verdict: c.verdict}, &c.given)
 			if a.State != c.state || a.Unsafe || len(a.Steps) != c.steps || c.steps == 2 && a.Steps[0].Destroys {
 				t.Errorf("%+v", *a)
 			}
@@ -86,7 +87,7 @@ func TestChecks(t *testing.T) {
 func TestReportTakesTheWorstAnswer(t *testing.T) {
 	over := model.Group{Group: "over", Verdict: model.Fault, Episodes: []model.Episode{{Start: early, End: late, Impact: model.Blocked, FailurePoint: new("no-leader")}}}
 	lasts := model.Group{Group: "lasts", Verdict: model.Degraded, Episodes: []model.Episode{nodeDown("m2")}}
-	unsafe := model.Group{Group: "unsafe", Verdict: model.Unsafe, Violations: []model.Violation{{Name: "two-leaders", Unsafe: true}}, Answer: &model.Answer{State: model.Fine}}
+	unsafe := model.Group{Group: "unsafe", Verdict: model.Unsafe, Violations: []model.Violation{{Name: "two-leaders", Unsafe: true}}}
 	if a := answerOf(t, over); a.State != model.Recovered {
 		t.Errorf("%+v", *a)
 	}

@@ -34,7 +34,7 @@ func (dc *Decider) findInBreach(g *model.Group, v *model.Violation) model.Findin
 	cause := answer.CauseOfDeviation(&blamed, cmp.Or(harm.Certainty, model.Proven))
 	cause.Rule = generic.Deref(harm.Cause)
 	if origin == harm {
-		cause.Summary = ""
+		cause.Summary, cause.Lines = "", symptom.Lines
 	} else {
 		blamed.Certainty, cause.Lines = model.Likely, answer.AddLines(keyLines(origin), keyLines(harm))
 	}

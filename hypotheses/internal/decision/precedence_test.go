@@ -12,24 +12,23 @@ import (
 )
 
 // claimOf reads a claim such as "down node-down likely m1": state, cause, certainty and nodes. A dash stands for none.
-func claimOf(basis check.Basis, text string) check.Claim {
+func claimOf(source check.ClaimSource, text string) check.Claim {
 	words := strings.Split(strings.ReplaceAll(" "+text, " -", " ")[1:], " ")
-	c := check.Claim{Basis: basis}
-	c.State, c.Certainty, c.CauseNodes = model.AnswerState(words[0]), model.Certainty(words[2]), words[3:]
-	c.Headline, c.IsAtStart = text, strings.HasSuffix(text, " start")
+	c := flatClaim{Basis: source, IsAtStart: strings.HasSuffix(text, " start")}
+	c.State, c.Certainty, c.CauseNodes, c.Headline = model.AnswerState(words[0]), model.Certainty(words[2]), words[3:], text
 	if words[1] != "" {
 		c.Cause = &words[1]
 	}
-	return c
+	return c.claim()
 }
 
 func describeClaim(c check.Claim) string {
-	text := fmt.Sprint(c.State, " ", cmp.Or(generic.Deref(c.Cause), "-"), " ", c.Certainty, " ", strings.Join(c.CauseNodes, " "))
-	return strings.TrimSpace(text) + strings.Repeat(" +also", len(c.Also))
+	text := fmt.Sprint(c.State(), " ", cmp.Or(c.CauseName(), "-"), " ", c.Certainty(), " ", strings.Join(generic.Deref(c.Cause).Nodes, " "))
+	return strings.TrimSpace(text) + strings.Repeat(" +also", len(c.Others))
 }
 
 // Each row of precedence decides one of these, and some claims have none that fits.
-func TestChoose(t *testing.T) {
+func TestRank(t *testing.T) {
 	const fine, unknown, sealed = "fine - proven", "open - proven", "impaired sealed proven m2"
 	const damage, absent, full = "impaired log-corrupt proven m2", "down node-down likely m2", "down disk-full proven m1"
 	const slowLink = "impaired slow-network proven m1"
@@ -86,7 +85,7 @@ func TestChoose(t *testing.T) {
 		if r := findRule(&pair{g, claims[1], claims[0]}); r != nil {
 			used[r.name] = true
 		}
-		if got, _ := New(&model.Report{}).choose(g, claims); describeClaim(got) != c.want {
+		if got, _ := New(&model.Report{}).rank(g, claims); describeClaim(got) != c.want {
 			t.Errorf("%q with %q of basis %d: got %q, want %q", c.logs, c.claim, c.basis, describeClaim(got), c.want)
 		}
 	}
@@ -94,7 +93,7 @@ func TestChoose(t *testing.T) {
 	undecided, fatal := &model.Group{Verdict: model.Undecided}, claimOf(check.FatalLine, "down - proven")
 	used[findRule(&pair{undecided, claimOf(check.Episodes, unknown), fatal}).name] = true
 	for logs, want := range map[string]string{unknown: "down - proven", full: full} {
-		if got, _ := New(&model.Report{}).choose(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
+		if got, _ := New(&model.Report{}).rank(undecided, []check.Claim{fatal, claimOf(check.Episodes, logs)}); describeClaim(got) != want {
 			t.Errorf("%q with a fatal line: got %q, want %q", logs, describeClaim(got), want)
 		}
 	}
@@ -106,23 +105,23 @@ func TestChoose(t *testing.T) {
 }
 
 // Without a claim, or with one that hides a confirmed fault, the episodes decide; ongoing ones come first.
-func TestChooseFromEpisodes(t *testing.T) {
+func TestRankFromEpisodes(t *testing.T) {
 	over := model.Episode{Start: early, End: late, Impact: model.Blocked, FailurePoint: new("no-leader")}
 	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{over, nodeDown("m2")}}
 	for _, claims := range [][]check.Claim{nil, {claimOf(check.LogEnd, "fine - proven")}} {
-		got, deciding := New(&model.Report{}).choose(g, claims)
-		if got.State != model.Impaired || generic.Deref(got.Cause) != "node-down" || generic.Deref(got.Episode) != 1 || deciding != nil {
+		got, deciding := New(&model.Report{}).rank(g, claims)
+		if got.State() != model.Impaired || got.CauseName() != "node-down" || generic.Deref(got.Symptom.Episode) != 1 || deciding != nil {
 			t.Errorf("%d claims: %+v", len(claims), got)
 		}
 	}
 }
 
 // A leader that rejects all writes comes before a member that is down.
-func TestChooseWhatBlocksWrites(t *testing.T) {
+func TestRankWhatBlocksWrites(t *testing.T) {
 	quota := model.Episode{Start: early, Impact: model.Blocked, FailurePoint: new("proposal-dropped"),
 		Causes: []model.Cause{{Name: "quota-exceeded", Proven: true}}}
 	g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{quota}}
-	got, _ := New(&model.Report{}).choose(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
+	got, _ := New(&model.Report{}).rank(g, []check.Claim{claimOf(check.LogEnd, "impaired node-down proven m2")})
 	if want := "down quota-exceeded proven +also"; describeClaim(got) != want {
 		t.Errorf("got %q, want %q", describeClaim(got), want)
 	}
@@ -141,7 +140,7 @@ func TestLimitCause(t *testing.T) {
 		"open dns-failure possible m2":  "open dns-failure possible m2",
 		"down partition possible m2":    "down partition possible m2",
 	} {
-		got, _ := New(&model.Report{}).choose(g, []check.Claim{claimOf(check.LogEnd, claim)})
+		got, _ := New(&model.Report{}).rank(g, []check.Claim{claimOf(check.LogEnd, claim)})
 		if describeClaim(got) != want {
 			t.Errorf("%s becomes %s, want %s", claim, describeClaim(got), want)
 		}
@@ -150,8 +149,8 @@ func TestLimitCause(t *testing.T) {
 
 func TestNormalDiskRulesOutGuess(t *testing.T) {
 	metrics := claimOf(check.NormalMetrics, "- - proven")
-	metrics.Nodes = []string{"m2"}
-	got, _ := New(&model.Report{}).choose(&model.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
+	metrics.Symptom.Nodes = []string{"m2"}
+	got, _ := New(&model.Report{}).rank(&model.Group{}, []check.Claim{claimOf(check.LogEnd, "impaired slow-disk possible m2"), metrics})
 	if got.Cause != nil {
 		t.Errorf("got %q", describeClaim(got))
 	}

@@ -38,10 +38,10 @@ func TestIsNoStall(t *testing.T) {
 		"rule of progress":        {a: Answer{Deviations: []model.Deviation{{}}}},
 		"rule of a library":       {a: Answer{Deviations: must}, g: Group{Replay: &model.Replay{Contract: "etcd"}}},
 		"rule with an incident":   {a: Answer{Deviations: must, Episode: new(0)}},
-		"another headline":        {a: Answer{Deviations: must, Headline: "Node 2 is slow."}},
+		"another symptom":         {a: Answer{Deviations: []model.Deviation{{Must: true, Rule: "double-vote"}}}},
 	} {
 		c.a.State = cmp.Or(c.a.State, model.Impaired)
-		if got := isNoStall(&c.a, &c.g); got != c.want {
+		if got := isNoStall(facts.FindingsOf(&c.a), &c.g); got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}
@@ -69,7 +69,7 @@ func TestRowsOfFaultAreNotThoseOfOtherWrites(t *testing.T) {
 		"an entry that is unapplied": {ticks, model.Down, "", "apply", false},
 	} {
 		a := &model.Answer{State: c.state, Deviations: []model.Deviation{{Parts: []string{c.part}}}}
-		if got := isOfOtherWrites(c.ruling, a, &model.Episode{Overdue: &model.Overdue{What: c.owed}}); got != c.want {
+		if got := isOfOtherWrites(c.ruling, facts.FindingsOf(a), &model.Episode{Overdue: &model.Overdue{What: c.owed}}); got != c.want {
 			t.Errorf("%s: got %t", name, got)
 		}
 	}

@@ -16,7 +16,7 @@ func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
 	for line, want := range map[int]string{41: held.Rule, 50: "loop-blocked"} {
 		a := model.Answer{State: model.Down, FailurePoint: new("no-response"), Deviations: []model.Deviation{
 			{Rule: "loop-blocked", Explains: true, Level: model.FaultLevel, Location: &model.Location{File: "/kv/kv.go", Line: line}}}}
-		reportStacks(&a, &g)
+		a = *flatten(&g, findInStacks(&g, facts.FindingsOf(&a)))
 		if d := a.Deviations; d[0].Rule != want || !d[0].Explains || a.FailurePoint == nil {
 			t.Errorf("with the loop at line %d: got %+v, want %s under the same hypothesis", line, a, want)
 		}
@@ -25,7 +25,7 @@ func TestHeldMutexExplainsBlockedLoop(t *testing.T) {
 
 func TestStepFitsUnexplainedFailure(t *testing.T) {
 	g := model.Group{TestRun: model.TestRun{Failure: &model.TestFailure{Message: "sent too many idle RPCs"}}}
-	if a := ofUnexplainedFailure(&g, ""); a.Steps[0].Says != testfail.OverBudget.NextStep() {
-		t.Errorf("got the step %q", a.Steps[0].Says)
+	if found := findUnexplainedFailure(&g, "", ""); found.Steps()[0].Says != testfail.OverBudget.NextStep() {
+		t.Errorf("got the step %q", found.Steps()[0].Says)
 	}
 }

@@ -75,43 +75,81 @@ func TestClaimsOfServersUnderStress(t *testing.T) {
 	}
 }
 
+// The headline is what the runner observed. A finding of the logs follows it, and is its cause only if it can lead to that outcome, on
+// the node that failed.
 func TestStressHeadline(t *testing.T) {
 	const shown = "The logs show it."
+	const headline, cause, other, unlisted = model.SymptomRole, model.CauseRole, model.OtherRole, model.FindingRole("")
+
 	spanOf := func(state model.AnswerState, impact model.Impact) []model.Episode {
 		return []model.Episode{{Impact: impact, Summary: shown, Overdue: &model.Overdue{}, Span: &model.AccountSpan{State: state}}}
 	}
 	outage, lag := spanOf(model.Down, model.Blocked), spanOf(model.Impaired, model.NoImpact)
-	risk := []model.Violation{{Name: causes.LogLost, Summary: shown, Mistake: "own"}}
+	risk := []model.Violation{{Name: causes.LogLost, Summary: shown, Mistake: "own", Evidence: []model.Quote{{Source: "n2.log"}}}}
 	loss := []model.Violation{{Name: causes.LogLost, Summary: shown, Mistake: "own", Unsafe: true}}
-	stated := &model.Answer{State: model.Impaired, Headline: shown, Cause: new(causes.DiskFull)}
-	doubt := &model.Answer{State: model.Open, Headline: shown, Cause: new(causes.DiskFull)}
+	serverOf := func(state model.AnswerState, kind model.CauseKind) model.Group {
+		found := facts.FindingsOf(&model.Answer{State: state, Headline: shown, Cause: new(causes.DiskFull), CauseKind: kind})
+		return model.Group{Server: &model.ServerFindings{Findings: *found}}
+	}
 
 	for name, c := range map[string]struct {
-		outcome  model.StressOutcome
-		group    model.Group
-		isOfLogs bool
+		outcome model.StressOutcome
+		lacking string
+		group   model.Group
+		want    model.FindingRole
 	}{
-		"an outage":                          {model.StressNoWrites, model.Group{Episodes: outage}, true},
-		"a lag":                              {model.StressBehind, model.Group{Episodes: lag}, true},
-		"a lag while writes fail":            {model.StressNoWrites, model.Group{Episodes: lag}, false},
-		"a server's cause":                   {model.StressBehind, model.Group{Answer: stated}, true},
-		"a server's cause while writes fail": {model.StressNoWrites, model.Group{Answer: stated}, false},
-		"a doubt":                            {model.StressBehind, model.Group{Answer: doubt}, false},
-		"no finding":                         {model.StressNoWrites, model.Group{}, false},
-		"a proven loss":                      {model.StressLost, model.Group{Violations: loss}, true},
-		"a loss after a risk":                {model.StressLost, model.Group{Violations: risk}, false},
-		"a loss without lines":               {model.StressLost, model.Group{}, false},
-		"a risk beside a stall":              {model.StressBehind, model.Group{Violations: risk}, false},
-		"no breach":                          {model.StressNoMajority, model.Group{}, false},
-		"a risk":                             {model.StressBreach, model.Group{Violations: risk}, true},
+		"an outage":                   {outcome: model.StressNoWrites, group: model.Group{Episodes: outage}, want: other},
+		"a lag":                       {outcome: model.StressBehind, group: model.Group{Episodes: lag}, want: other},
+		"a lag while writes fail":     {outcome: model.StressNoWrites, group: model.Group{Episodes: lag}, want: other},
+		"a lag beside a loss":         {outcome: model.StressLost, group: model.Group{Episodes: lag}, want: other},
+		"a lag in a pass":             {outcome: model.StressPassed, group: model.Group{Episodes: lag}, want: other},
+		"a lag in an interrupted run": {outcome: model.StressUnfinished, group: model.Group{Episodes: lag}, want: headline},
+		"a server's cause":            {outcome: model.StressNoWrites, group: serverOf(model.Impaired, model.StatedCause), want: cause},
+		"a doubt":                     {outcome: model.StressBehind, group: serverOf(model.Open, model.InferredCause), want: unlisted},
+		"no finding":                  {outcome: model.StressNoWrites, want: unlisted},
+		"a proven loss":               {outcome: model.StressLost, group: model.Group{Violations: loss}, want: cause},
+		"a loss after a risk":         {outcome: model.StressLost, lacking: "n2", group: model.Group{Violations: risk}, want: cause},
+		"a loss on another node":      {outcome: model.StressLost, lacking: "n3", group: model.Group{Violations: risk}, want: other},
+		"a risk beside a stall":       {outcome: model.StressBehind, group: model.Group{Violations: risk}, want: other},
+		"a risk":                      {outcome: model.StressBreach, group: model.Group{Violations: risk}, want: headline},
 	} {
-		c.group.Stress, c.group.Verdict = newStaging(c.outcome).run, c.outcome.Verdict()
+		run := newStaging(c.outcome).run
+		if run.Lacking = c.lacking; c.lacking != "" {
+			run.Failing = []string{c.lacking}
+		}
+		c.group.Stress, c.group.Verdict = run, c.outcome.Verdict()
+		if c.outcome == model.StressPassed || c.outcome == model.StressUnfinished {
+			c.group.Verdict = model.Degraded
+		}
 		a := New(&model.Report{}).decide(&c.group)
 
-		fitsOutcome := a.Unsafe == (c.outcome == model.StressLost) && (a.State == model.Down) == (c.outcome == model.StressNoWrites)
-		if (a.Headline == shown) != c.isOfLogs || !fitsOutcome {
-			t.Errorf("%s: got %s, unsafe %t: %s", name, a.State, a.Unsafe, a.Headline)
+		got := unlisted
+		if i := slices.IndexFunc(a.Findings, func(f model.Finding) bool { return f.Summary == shown }); i >= 0 {
+			got = a.Findings[i].Role
 		}
+		fitsOutcome := a.Unsafe == (c.outcome == model.StressLost) && (a.State == model.Down) == (c.outcome == model.StressNoWrites)
+		if got != c.want || !fitsOutcome || c.want != headline && a.Headline != answer.SayStress(run) {
+			t.Errorf("%s: got %s, unsafe %t: %+v", name, a.State, a.Unsafe, a.Findings)
+		}
+	}
+}
+
+// The label UNSAFE has its reason in the headline, and what the runner observed follows.
+func TestViolationLeadsAnOutage(t *testing.T) {
+	g := &model.Group{Stress: newStaging(model.StressNoWrites).run, Verdict: model.Unsafe,
+		Violations: []model.Violation{{Name: causes.LogLost, Summary: "It is lost.", Mistake: "own", Unsafe: true}}}
+	if a := New(&model.Report{}).decide(g); !a.Unsafe || a.Headline != "It is lost." || !slices.Equal(a.Also, []string{g.Stress.Summary}) {
+		t.Errorf("got %+v", a)
+	}
+}
+
+// If every step has passed, only a broken invariant fails the run.
+func TestPassHasNoFailingVerdict(t *testing.T) {
+	r := &model.Report{Groups: []model.Group{{Episodes: []model.Episode{{Impact: model.Blocked, FailurePoint: new(causes.NoLeader)}}}}}
+	SetStress(r, &model.StressRun{Outcome: model.StressPassed})
+	New(r).Fill()
+	if r.Answer.State != model.Fine || r.Verdict.Worse(model.Degraded) {
+		t.Errorf("got the verdict %s and %+v", *r.Verdict, r.Answer)
 	}
 }
 
@@ -143,11 +181,11 @@ func TestLossIsExplainedOnlyByWhatCanLoseWrites(t *testing.T) {
 		{model.StressLost, "apply-again", "commands-differ", false, false},
 		{model.StressNoWrites, "apply-again", "answered-before-commit", false, false},
 	} {
-		g := &model.Group{Stress: newStaging(c.outcome).run, Audit: &model.Audit{
+		g := &model.Group{Stress: newStaging(c.outcome).run, Verdict: model.Fault, Audit: &model.Audit{
 			Breaches: []model.Deviation{{Rule: c.breach, IsInvariant: true}},
 			Untested: []model.UntestedInvariant{{Rule: c.untested, Needs: []string{"an index"}}}}}
 		a := New(&model.Report{}).decide(g)
-		if showsWhyRunFailed(g) != c.isExplained || strings.Contains(a.Steps[0].Says, "an index") != c.asks {
+		if a.Deviations[0].Explains != c.isExplained || strings.Contains(a.Steps[0].Says, "an index") != c.asks {
 			t.Errorf("%+v: got %+v", c, a)
 		}
 	}

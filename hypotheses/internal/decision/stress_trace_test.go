@@ -12,18 +12,18 @@ import (
 func TestBrokenCallUnderStress(t *testing.T) {
 	s := newStaging(model.StressLost)
 	s.group.Stress = s.run
-	if showsWhyRunFailed(s.group) || !(&check.Journal{StressRun: s.run}).HasFailed() {
+	if a := New(&model.Report{}).decide(s.group); a.Because != "" || !(&check.Journal{StressRun: s.run}).HasFailed() {
 		t.Fatal("want a failure that nothing explains")
 	}
 
-	s.group.Replay = &model.Replay{Deviations: []model.Deviation{{Explains: true, Summary: "It skipped an entry."}}}
-	if !showsWhyRunFailed(s.group) || answer.FailsAudit(s.group) {
+	s.group.Replay = &model.Replay{Contract: "etcd-raft", Deviations: []model.Deviation{{Explains: true, Summary: "It skipped an entry."}}}
+	if answer.FailsAudit(s.group) {
 		t.Error("want a call that stops progress to explain a step, and not to fail one")
 	}
 
 	// The loss stays the headline.
-	a := answer.OfStress(s.group)
-	if !saysLessThanJournal(&model.Answer{State: model.Impaired}, s.run) || !a.Unsafe || a.Because != "It skipped an entry." {
+	a := New(&model.Report{}).decide(s.group)
+	if a.Headline != s.run.Summary || !a.Unsafe || a.Because != "It skipped an entry." || a.Certainty != model.Likely {
 		t.Errorf("got %+v", a)
 	}
 
@@ -45,7 +45,7 @@ func TestEarlySuccessExplainsOnlyWhatItCanCause(t *testing.T) {
 		{model.StressRun{Outcome: model.StressBehind}, false},
 	} {
 		x := explainByEarlySuccess(&model.Deviation{Summary: "It was early."}, &check.Journal{StressRun: &c.run})
-		a := answer.OfStress(&model.Group{Stress: &c.run, Explanation: x})
+		a := New(&model.Report{}).decide(&model.Group{Stress: &c.run, Explanation: x})
 		if (a.Because == "It was early.") != c.isItsWork {
 			t.Errorf("%s: got %q", c.run.Outcome, a.Because)
 		}
@@ -56,20 +56,23 @@ func TestEarlySuccessExplainsOnlyWhatItCanCause(t *testing.T) {
 	}
 }
 
+// The journal has the exit status and the last line. Peers only see that the node is gone, as after a kill.
 func TestExitSaysMoreThanThatNodeIsDown(t *testing.T) {
-	exited, down := &model.StressRun{Outcome: model.StressExited}, new(causes.NodeDown)
 	for _, c := range []struct {
-		answer model.Answer
-		run    *model.StressRun
-		want   bool
+		outcome    model.StressOutcome
+		cause      string
+		deviations []model.Deviation
+		isCause    bool
 	}{
-		{model.Answer{Cause: down}, exited, true},
-		{model.Answer{Cause: down, Deviations: []model.Deviation{{Rule: "panic"}}}, exited, false},
-		{model.Answer{Cause: new(causes.DiskFull)}, exited, false},
-		{model.Answer{Cause: down}, &model.StressRun{Outcome: model.StressBehind}, false},
+		{model.StressExited, causes.NodeDown, nil, false},
+		{model.StressExited, causes.NodeDown, []model.Deviation{{Rule: "panic"}}, true},
+		{model.StressExited, causes.DiskFull, nil, true},
+		{model.StressBehind, causes.NodeDown, nil, true},
 	} {
-		if saysLessThanJournal(&c.answer, c.run) != c.want {
-			t.Errorf("%s beside %s: want %t", *c.answer.Cause, c.run.Outcome, c.want)
+		found := facts.FindingsOf(&model.Answer{State: model.Impaired, Cause: &c.cause, CauseKind: model.StatedCause, Deviations: c.deviations})
+		g := &model.Group{Stress: &model.StressRun{Outcome: c.outcome}, Server: &model.ServerFindings{Findings: *found}}
+		if a := New(&model.Report{}).decide(g); (a.Cause != nil) != c.isCause {
+			t.Errorf("%s beside %s: want %t", c.cause, c.outcome, c.isCause)
 		}
 	}
 }

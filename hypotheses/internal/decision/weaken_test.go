@@ -32,7 +32,7 @@ func TestWithdrawnClaimsLeaveNoSentence(t *testing.T) {
 		{"recovered without a member", model.Answer{State: model.Recovered, Since: early, Until: late, Headline: wrong}, model.Impaired, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			a := verifiedAnswerOf(t, model.Group{Verdict: model.Fault, Members: table, Answer: &c.given})
+			a := verifiedAnswerOf(t, model.Group{Verdict: model.Fault, Members: table}, &c.given)
 			text := a.Headline + a.Because + a.Detail + a.Steps[0].Says
 			if a.State != c.state || generic.Deref(a.Cause) != c.cause || len(a.Withdrawn) != 1 || strings.Contains(text, wrong) {
 				t.Errorf("%+v", *a)

@@ -16,7 +16,9 @@ type stored struct {
 	Answer model.Answer
 }
 
-func (s *stored) decide() where.Ruling { return where.OfAnswer(&s.Answer, &s.Group, false).Decide() }
+func (s *stored) decide() where.Ruling {
+	return where.OfFindings(facts.FindingsOf(&s.Answer), &s.Group, false).Decide()
+}
 
 // A path can be rebuilt from a report, whichever judge made that.
 func TestConditions(t *testing.T) {

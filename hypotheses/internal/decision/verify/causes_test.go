@@ -47,7 +47,7 @@ func TestKindsOfCauses(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			a := &answer{State: model.Down, Cause: &c.cause, CauseKind: c.kind, Certainty: c.certainty, Proof: c.proof}
 			g := &model.Group{Verdict: model.Fault, IsInstrumented: c.writer == "program"}
-			expect(t, verify.Input{Answer: a, Group: g, IsUntested: c.writer == "untested"}, c.fails)
+			expect(t, verify.Input{Findings: *facts.FindingsOf(a), Group: g, IsUntested: c.writer == "untested"}, c.fails)
 		})
 	}
 }
@@ -60,6 +60,6 @@ func TestNoPartitionWhileHeartbeatsArrive(t *testing.T) {
 		a := &answer{State: model.Down, Episode: new(0), Cause: new("one-way-partition"), CauseKind: model.InferredCause,
 			Certainty: model.Possible}
 
-		expect(t, verify.Input{Answer: a, Group: g}, fails)
+		expect(t, verify.Input{Findings: *facts.FindingsOf(a), Group: g}, fails)
 	}
 }

@@ -71,11 +71,6 @@ func states(kind model.ClaimKind, scope model.Scope, count int, nodes ...string)
 	return answer{State: model.Down, Scope: scope, Claim: &model.Claim{Kind: kind, Nodes: nodes, Count: count}, Proof: firstLine}
 }
 
-func wipes(a answer, when *string, keep ...string) answer {
-	a.Steps, a.Data = []model.AnswerStep{{Destroys: true, When: when}}, &model.Data{Keep: keep}
-	return a
-}
-
 func TestClaims(t *testing.T) {
 	const (
 		proven, likely, possible = model.Proven, model.Likely, model.Possible
@@ -174,15 +169,10 @@ func TestClaims(t *testing.T) {
 		{"one error", blames("log-corrupt", proven, "m1"), allRun, "1 m1 storage_broken corrupted error", ""},
 		{"one warning of a full disk", blames("disk-full", proven, "m1"), allRun, "1 m1 storage_broken disk_full warn", ""},
 		{"unsafe without that verdict", answer{State: model.Down, Unsafe: true}, allRun, "", "unsafe"},
-
-		{"wipe beside a better copy", wipes(blames("log-corrupt", proven, "m1"), nil, "m2"), allRun, "", ""},
-		{"wipe the only copy", wipes(blames("log-corrupt", proven, "m1"), nil, "m1"), allRun, "", "destructive"},
-		{"wipe for a likely cause", wipes(blames("log-corrupt", likely, "m1"), nil, "m2"), allRun, "", "destructive"},
-		{"wipe as a last resort", wipes(blames("log-corrupt", likely, "m1"), new("the disk is lost")), allRun, "", ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			g := &model.Group{Verdict: model.Fault, Members: parseTable(c.table), Nodes: []model.NodeState{{Node: "client", Logged: true}}}
-			expect(t, verify.Input{Answer: &c.answer, Group: g, Events: parseEvents(t, c.events)}, c.fails)
+			expect(t, verify.Input{Findings: *facts.FindingsOf(&c.answer), Data: c.answer.Data, Group: g, Events: parseEvents(t, c.events)}, c.fails)
 		})
 	}
 }
@@ -205,7 +195,7 @@ func TestFailurePoints(t *testing.T) {
 	} {
 		t.Run(c.point, func(t *testing.T) {
 			g := &model.Group{Verdict: model.Fault, Ledgers: c.ledgers}
-			expect(t, verify.Input{Answer: &answer{State: model.Down, FailurePoint: &c.point}, Group: g}, c.fails)
+			expect(t, verify.Input{Findings: *facts.FindingsOf(&answer{State: model.Down, FailurePoint: &c.point}), Group: g}, c.fails)
 		})
 	}
 }
@@ -232,14 +222,14 @@ func TestStuckEntry(t *testing.T) {
 			}
 			g := &model.Group{Verdict: model.Fault, Episodes: []model.Episode{e}, Nodes: []model.NodeState{{Node: "1", Commit: &c.commit}},
 				Ledgers: model.Ledgers{Leadership: []model.TermRow{{Leader: new("1")}}, Pairs: []model.PairRow{{Type: "MsgApp", Sent: 3}}}}
-			expect(t, verify.Input{Answer: &answer{State: model.Down, FailurePoint: &c.point, Episode: new(0)}, Group: g}, c.fails)
+			expect(t, verify.Input{Findings: *facts.FindingsOf(&answer{State: model.Down, FailurePoint: &c.point, Episode: new(0)}), Group: g}, c.fails)
 		})
 	}
 }
 
 func TestUnsafeNeedsExactRules(t *testing.T) {
 	for isHeuristic, fails := range map[bool]model.ClaimKind{false: "", true: "unsafe"} {
-		expect(t, verify.Input{Answer: &answer{State: model.Open, Unsafe: true, Proof: firstLine}, Group: &model.Group{Verdict: model.Unsafe},
+		expect(t, verify.Input{Findings: *facts.FindingsOf(&answer{State: model.Open, Unsafe: true, Proof: firstLine}), Group: &model.Group{Verdict: model.Unsafe},
 			IsHeuristic: func(string) bool { return isHeuristic }}, fails)
 	}
 }

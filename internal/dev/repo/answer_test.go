@@ -1,0 +1,174 @@
+package repo
+
+import (
+	"go/ast"
+	"go/token"
+	"go/types"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/go/packages"
+
+	"github.com/raftdiag/raftdiag/internal/dev/sweep"
+)
+
+const modelPath = "github.com/raftdiag/raftdiag/model"
+
+// chooseFile is the only one that makes an answer. Masking and redaction work on a copy, by reflection.
+const chooseFile = "/hypotheses/answer/choose.go"
+
+// derivingFiles may begin a new finding as a copy of another one.
+var derivingFiles = []string{
+	"/hypotheses/internal/decision/weaken.go",          // the verifier replaces a finding by a weaker one
+	"/hypotheses/internal/decision/precedence_then.go", // two judges each have a part of one symptom
+}
+
+var findingTypes = []string{"Finding", "StateFinding", "CauseFinding", "Findings"}
+
+// Only the file of Choose makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
+func TestAnswerIsMadeOnce(t *testing.T) {
+	sweep.OnlyFull(t)
+	config := &packages.Config{Mode: packages.NeedName | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo,
+		BuildFlags: []string{"-pgo=off"}}
+	list, err := packages.Load(config, "github.com/raftdiag/raftdiag/...")
+	if err != nil || packages.PrintErrors(list) > 0 {
+		t.Fatal("load the packages:", err)
+	}
+
+	made := 0
+	for _, p := range list {
+		if strings.Contains(p.PkgPath, "/internal/dev/") { // graders and test tables write the answers that they expect
+			continue
+		}
+
+		for _, file := range p.Syntax {
+			s := sourceFile{p.TypesInfo, file}
+			name := filepath.ToSlash(p.Fset.Position(file.Pos()).Filename)
+			isNamed := func(suffix string) bool { return strings.HasSuffix(name, suffix) }
+
+			for _, at := range s.listAnswerWrites() {
+				if made++; !isNamed(chooseFile) {
+					t.Errorf("%s makes or changes an answer (hint: make it a finding, or an input of Choose)", p.Fset.Position(at))
+				}
+			}
+			for _, at := range s.listFindingChanges(slices.ContainsFunc(derivingFiles, isNamed)) {
+				t.Errorf("%s changes a finding that another function has made (hint: return a new one)", p.Fset.Position(at))
+			}
+		}
+	}
+	if made == 0 {
+		t.Error("no answer is made, so this test misses how that is done")
+	}
+}
+
+type sourceFile struct {
+	info *types.Info
+	*ast.File
+}
+
+// isOf reports whether x has one of some types of package model, or points to one.
+func (s sourceFile) isOf(x ast.Expr, names ...string) bool {
+	t := s.info.TypeOf(x)
+	if pointer, ok := t.(*types.Pointer); ok {
+		t = pointer.Elem()
+	}
+	named, ok := types.Unalias(t).(*types.Named)
+	return ok && named.Obj().Pkg() != nil && named.Obj().Pkg().Path() == modelPath && slices.Contains(names, named.Obj().Name())
+}
+
+// findOwner returns the variable through which an assignment to target writes into a value of one of some types. ok is false if it
+// writes into none.
+func (s sourceFile) findOwner(target ast.Expr, names ...string) (owner *ast.Ident, ok bool) {
+	for {
+		switch x := ast.Unparen(target).(type) {
+		case *ast.IndexExpr:
+			target = x.X
+		case *ast.StarExpr:
+			target, ok = x.X, ok || s.isOf(x.X, names...)
+		case *ast.SelectorExpr:
+			target, ok = x.X, ok || s.isOf(x.X, names...) || s.isPromotedFrom(x, names)
+		case *ast.Ident:
+			return x, ok
+		default:
+			return nil, ok
+		}
+	}
+}
+
+// isPromotedFrom reports whether a selector reaches its field through an embedded value of one of some types.
+func (s sourceFile) isPromotedFrom(x *ast.SelectorExpr, names []string) bool {
+	selection := s.info.Selections[x]
+	if selection == nil {
+		return false
+	}
+
+	t := selection.Recv()
+	for _, i := range selection.Index()[:len(selection.Index())-1] {
+		if pointer, ok := t.Underlying().(*types.Pointer); ok {
+			t = pointer.Elem()
+		}
+		field := t.Underlying().(*types.Struct).Field(i)
+		if t = field.Type(); slices.Contains(names, field.Name()) && strings.Contains(t.String(), modelPath+".") {
+			return true
+		}
+	}
+	return false
+}
+
+// listAnswerWrites returns the assignments to an answer, and the literals that give one a value.
+func (s sourceFile) listAnswerWrites() (writes []token.Pos) {
+	for node := range ast.Preorder(s.File) {
+		switch n := node.(type) {
+		case *ast.CompositeLit:
+			if len(n.Elts) > 0 && s.isOf(n, "Answer") {
+				writes = append(writes, n.Pos())
+			}
+		case *ast.AssignStmt:
+			for _, target := range n.Lhs {
+				if _, ok := s.findOwner(target, "Answer"); ok {
+					writes = append(writes, target.Pos())
+				}
+			}
+		}
+	}
+	return writes
+}
+
+// listFindingChanges returns the assignments to a finding other than through a local variable that holds a new one.
+func (s sourceFile) listFindingChanges(mayCopy bool) (changes []token.Pos) {
+	isNew := map[types.Object]bool{}
+	for node := range ast.Preorder(s.File) {
+		switch n := node.(type) {
+		case *ast.ValueSpec:
+			for _, name := range n.Names {
+				isNew[s.info.Defs[name]] = len(n.Values) == 0
+			}
+
+		case *ast.AssignStmt:
+			for i, target := range n.Lhs {
+				if name, ok := target.(*ast.Ident); ok && s.info.Defs[name] != nil {
+					isNew[s.info.Defs[name]] = makesValue(n.Rhs[min(i, len(n.Rhs)-1)], mayCopy)
+				} else if owner, ok := s.findOwner(target, findingTypes...); ok && (owner == nil || !isNew[s.info.Uses[owner]]) {
+					changes = append(changes, target.Pos())
+				}
+			}
+		}
+	}
+	return changes
+}
+
+// makesValue reports whether x is a literal or the result of a call, or with mayCopy, the copy of what a pointer points to.
+func makesValue(x ast.Expr, mayCopy bool) bool {
+	switch x := ast.Unparen(x).(type) {
+	case *ast.CompositeLit, *ast.CallExpr:
+		return true
+	case *ast.UnaryExpr:
+		_, isLiteral := x.X.(*ast.CompositeLit)
+		return isLiteral
+	case *ast.StarExpr:
+		return mayCopy
+	}
+	return false
+}
