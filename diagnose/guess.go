@@ -1,6 +1,7 @@
 package diagnose
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -38,6 +39,7 @@ func (l *Logs) findGuess() *guess {
 		}
 		g.Guessed, g.GuessedWrites = g.Guessed+stats.Guessed, g.GuessedWrites+stats.GuessedWrites
 		g.GuessedAppends, g.HasProposals = g.GuessedAppends|stats.GuessedAppends, g.HasProposals || stats.HasProposals
+		g.GuessedLines += cmp.Or(stats.GuessedLines, stats.Guessed) // the scan of an older release has only the events
 		g.exact += in.Events - stats.Guessed
 
 		// Each node runs the same code, so such lines are the stages of the other nodes' messages.
@@ -136,7 +138,7 @@ func (l *Logs) declareGuess(r *model.Report) {
 		stopped = append(l.quoteCrash(), l.quoteStopped()...)
 	}
 	for _, a := range answers {
-		a.Guess = &model.Guess{Lines: g.Guessed, Problem: problem}
+		a.Guess = &model.Guess{Lines: g.GuessedLines, Problem: problem}
 		if problem != "" {
 			a.Proof, a.Steps = stopped, []model.AnswerStep{askForMapping("Say what the lines mean in a mapping.", g.sources)}
 		}

@@ -25,7 +25,7 @@ func describeTimes(t *timeline.Timeline, g *model.Group, w *timeline.Write) *seq
 
 	hexIDs := screen.HexIDs(g)
 	name := func(id model.NodeID) string { return hexIDs.Replace(t.Names.Replace(id.String())) }
-	return sequence.NewTimes(uint64(w.Index), latency.Reconcile(w, g), name, w.Resolution)
+	return sequence.NewTimes(uint64(t.Logged(w.Index)), latency.Reconcile(w, g), name, w.Resolution)
 }
 
 // addResponses gives the table of a write the responses from which its times come. One without an index is missing there, or has an

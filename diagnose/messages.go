@@ -109,8 +109,8 @@ func row(p *model.Passage) model.MessageRow {
 	if e.Has(model.HasTerm) {
 		out.Term = new(uint64(e.Term))
 	}
-	if e.Has(model.HasIndex) {
-		out.Index = new(uint64(e.Index))
+	if index := e.Unshift(e.Index); e.Has(model.HasIndex) && index >= 0 {
+		out.Index = new(uint64(index))
 	}
 
 	end := func(e *model.Event) (when *string, where *model.Where) {

@@ -131,7 +131,7 @@ func TestReading(t *testing.T) {
 		"a 12-hour time": {says: []string{"up to 2026-01-01 22:00:30"},
 			log: "raft2026/01/01 22:00:00 INFO: 1 became leader at term 1\n" +
 				regexp.MustCompile(`2026-01-01T10:(\d\d:\d\d)[.\d]*Z`).ReplaceAllString(idleCluster(), "10:$1 PM")},
-		"a first entry at 0": {log: first.String(), says: []string{"DOWN H3", "the logged one plus 1"}},
+		"a first entry at 0": {log: first.String(), says: []string{"DOWN H3"}, lack: []string{"entry 1", "at 0"}},
 
 		"a rejection has the follower's last index": {log: unanswered.String(), says: []string{"DOWN H2"}},
 		"a rejection with a remark": {says: []string{"DOWN H2"},

@@ -4,15 +4,12 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/parser"
 	"github.com/raftdiag/raftdiag/report"
 	"github.com/raftdiag/raftdiag/report/scene"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -73,20 +70,10 @@ func (l *Logs) drawFindings(a *model.Answer, g *model.Group, lives []*timeline.T
 	return list
 }
 
-var minusOne = regexp.MustCompile(`[=:] ?-1\b`)
-
-// explainIndexes says where the numbers of a scene are not those of its lines, as in a program whose first entry has index 0.
+// explainIndexes says so if the states of a scene do not have the numbers of its lines.
 func (l *Logs) explainIndexes(s *model.Scene) {
-	if slices.Contains(l.Notes, parser.ShiftNote) {
-		s.Notes = append(s.Notes, "Each index is the logged one plus 1, since the first entry has index 0.")
-	}
-
-	// Reading a line again is slow in a compressed log.
-	if slices.ContainsFunc(s.Steps, func(x model.SceneStep) bool {
-		mayDiffer := strings.Contains(x.Label, "=?") || strings.Contains(x.Label, "=0")
-		return mayDiffer && minusOne.MatchString(l.Text(model.Position(x.At)))
-	}) {
-		s.Notes = append(s.Notes, "A logged -1 is drawn as 0, or as unknown.")
+	if l.ShiftsIndexes() && s.Moment != "" {
+		s.Notes = append(s.Notes, "The nodes' states count entries from 1, and the logs from 0.")
 	}
 }
 

@@ -20,7 +20,7 @@ func (s *subject) drawStall() *sequence.Diagram {
 		OpenPoints: s.openPoints, IsWaiting: s.outcome == report.WriteWaiting && len(s.openPoints) == 0}}
 
 	if k := slices.IndexFunc(t.Tenures(), func(ten *timeline.Tenure) bool { return isTenureOf(e, ten, t.Names) }); k >= 0 {
-		ten, index := t.Tenures()[k], model.Index(*e.Index)
+		ten, index := t.Tenures()[k], t.IndexOf(*e.Index)
 		drawer := newEntryDrawer(t, s.group)
 		in.Stuck = drawer.convert(t.StuckExchanges(ten, index, phrase.DecodeStamp(e.End), s.patience))
 		in.Committed = drawer.convertCommitted(t.CommittedExchanges(ten, max(index, 1)-1, s.patience))
@@ -117,7 +117,7 @@ func (d *entryDrawer) convert(x *timeline.EntryExchanges) *sequence.Entry {
 	}
 
 	leader := x.Tenure.Leader
-	e := &sequence.Entry{Index: uint64(x.Index), Leader: t.Names.Replace(leader.String()),
+	e := &sequence.Entry{Index: uint64(t.Logged(x.Index)), Leader: t.Names.Replace(leader.String()),
 		Start: event(x.Start), Committed: event(x.Committed), Times: describeTimes(t, d.group, d.findWrite(x))}
 	for _, l := range x.Links {
 		ends := [2]model.NodeID{leader, l.Node}

@@ -137,8 +137,8 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 	var stall *model.Episode
 	index, outcome := f.Index, report.WriteSelected
 	switch {
-	case t == s.life && s.stall != nil && (index == 0 || index == model.Index(*s.stall.Index)):
-		index, outcome, stall = model.Index(*s.stall.Index), s.outcome, s.stall
+	case t == s.life && s.stall != nil && (index == 0 || index == t.IndexOf(*s.stall.Index)):
+		index, outcome, stall = t.IndexOf(*s.stall.Index), s.outcome, s.stall
 	case index == 0:
 		index, outcome = findLastWrite(t, f)
 	}
@@ -152,6 +152,7 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 	}
 
 	w := report.NewWritePath(x, stall, outcome)
+	w.Index = uint64(t.Logged(index))
 	if w.Outcome == report.WriteAbsent && f.Index == 0 {
 		return nil
 	}
@@ -243,10 +244,11 @@ func findResult(w *report.WritePath, t *timeline.Timeline) *report.WriteResult {
 		return nil
 	}
 
+	index := t.IndexOf(w.Index)
 	_, hi := p.Lane.Bounds()
 	for i := p.I + 1; i < hi; i++ {
 		e := p.Lane.Event(i)
-		isOwn, isTimeout := uint64(e.Index) == w.Index, e.Kind == model.ProposalTimedOut
+		isOwn, isTimeout := e.Index == index, e.Kind == model.ProposalTimedOut
 		switch {
 		case e.Kind == model.Booted, isOwn && e.Kind == model.Proposed:
 			return nil
@@ -265,6 +267,6 @@ func (s *subject) disputes(w *report.WritePath, t *timeline.Timeline) bool {
 	}
 	return slices.ContainsFunc(s.harm, func(q model.Quote) bool {
 		p := t.FindLine(q.Position())
-		return p.OK() && uint64(findIndex(t, p)) == w.Index
+		return p.OK() && findIndex(t, p) == t.IndexOf(w.Index)
 	})
 }

@@ -271,6 +271,8 @@ type NodeState struct {
 	Also    []string `json:"also"`    // its other names: IDs and addresses
 	Sources []string `json:"sources"` // the inputs that it wrote, if their content shows that
 
+	CountsFromZero bool `json:"-"` // its indexes of 0 are those of the first entry, and not of an empty log
+
 	// For the commands of remedies.
 
 	OwnWords   []string `json:"own_words,omitzero"`    // the names, IDs and addresses that it logged for itself, the latest last
@@ -283,6 +285,11 @@ type NodeState struct {
 
 	// UnreadLog is an input that is named after it, and in which no line was recognised; set only for a node without events.
 	UnreadLog string `json:"unread_log,omitempty"`
+}
+
+// HasCommitted reports whether the commit index of the node is known to cover an entry.
+func (n *NodeState) HasCommitted() bool {
+	return n.Commit != nil && (*n.Commit > 0 || n.CountsFromZero)
 }
 
 // A Quote is a line of an input.

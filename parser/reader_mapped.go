@@ -60,10 +60,13 @@ func (m *mapper) setSource(s *source) {
 type mappedLines struct {
 	Lines        int64 // whose rule gives events
 	IsSinceStart bool  `json:",omitempty"` // their times count from the start of the program
+
+	Rules mapped.RuleSet `json:",omitzero"` // that have read them
 }
 
 func (l *mappedLines) add(more mappedLines) {
 	l.Lines, l.IsSinceStart = l.Lines+more.Lines, l.IsSinceStart || more.IsSinceStart
+	l.Rules.Join(more.Rules)
 }
 
 // readMappedRecord reads a line together with the indented ones at the start of rest. If a rule fits, it takes those from rest.
@@ -85,7 +88,8 @@ func (b *block) readMappedRecord(p *reader, line []byte, rest *[]byte, it *item.
 		return true
 	}
 
-	if b.mapped.add(mappedLines{1, m.isSinceStart}); b.mapped.Lines == 1 {
+	b.mapped.Rules.Add(m.rule)
+	if b.mapped.add(mappedLines{Lines: 1, IsSinceStart: m.isSinceStart}); b.mapped.Lines == 1 {
 		m.HasMatched.Store(true)
 	}
 	return true

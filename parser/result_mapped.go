@@ -3,9 +3,11 @@ package parser
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/parser/internal/dialect"
@@ -23,20 +25,42 @@ func (s *source) nameDialect(d dialect.ID) string {
 }
 
 // mappingNotes returns the warnings about the user's mapping.
-func (r *Result) mappingNotes(all []*source) []string {
+func (r *Result) mappingNotes(all []*source) (notes []string) {
 	var sum mappedLines
 	for _, s := range all {
 		sum.add(s.mapped)
 	}
 
 	hasLines := slices.ContainsFunc(all, func(s *source) bool { return s.lines > 0 })
-	switch rules := r.formats.mappedRules(); {
-	case rules != nil && sum.Lines == 0 && hasLines:
+	rules := r.formats.mappedRules()
+	if rules != nil && sum.Lines == 0 && hasLines {
 		return []string{describeUnused(rules)}
-	case sum.IsSinceStart:
-		return []string{"these logs have a time since their start and no clock; this report shows their start as midnight"}
 	}
-	return nil
+
+	// The stored scan of an older release does not say which rules have read its lines.
+	if rules != nil && sum.Rules != (mapped.RuleSet{}) {
+		notes = describeUnusedRules(rules, sum.Rules)
+	}
+	if sum.IsSinceStart {
+		notes = append(notes, "these logs have a time since their start and no clock; this report shows their start as midnight")
+	}
+	return notes
+}
+
+// describeUnusedRules names the rules that have read no line. A mistyped one hides a stage as a missing statement does.
+func describeUnusedRules(rules *mapped.Rules, used mapped.RuleSet) []string {
+	var names []string
+	for _, rule := range rules.List {
+		if rule.GivesEvents() && !used.Has(rule) {
+			names = append(names, fmt.Sprintf("%d (%s)", rule.Number, rule.Names()))
+		}
+	}
+	if len(names) == 0 {
+		return nil
+	}
+
+	return []string{fmt.Sprintf("in %s, %s %s %s no line (hint: raftdiag check --format-file shows how far each pattern matches)",
+		rules.File, phrase.Plural(len(names), "rule", "rules"), phrase.List(names), phrase.Plural(len(names), "reads", "read"))}
 }
 
 const ofUnusedMapping = " matches no line, and was not used (hint: raftdiag check --format-file shows how far each pattern matches)"

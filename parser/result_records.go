@@ -20,7 +20,11 @@ type RecordStats struct {
 	// The fields that any append has, and any response to one.
 	OfAppends, OfResponses model.Field `json:",omitempty"`
 
-	// Guessed counts the lines whose meaning was guessed, and GuessedWrites the messages and proposals among them.
+	// GuessedLines counts the lines whose meaning was guessed. One line may give several events.
+	GuessedLines int64 `json:",omitempty"`
+	lastGuessed  int64
+
+	// Guessed counts their events, and GuessedWrites the messages and proposals among those.
 	Guessed, GuessedWrites int64       `json:",omitempty"`
 	GuessedMessages        int64       `json:",omitempty"` // the messages alone
 	GuessedAppends         model.Field `json:",omitempty"` // the fields that any guessed append has
@@ -82,6 +86,11 @@ func (s *RecordStats) addStatement(it *item.Item) {
 	s.HasProposals, s.HasOtherKeys = s.HasProposals || isProposal, s.HasOtherKeys || shape.HasOtherKeys
 	if shape.IsDocumented || shape.IsWhole || shape.IsMapped || shape.IsAdditional {
 		return
+	}
+
+	if e.Pos.Line != s.lastGuessed {
+		s.GuessedLines++
+		s.lastGuessed = e.Pos.Line
 	}
 
 	s.Guessed++

@@ -99,6 +99,14 @@ func (r *Result) isVerified(s *source) bool {
 	return v.IsOfProgram && v.Problem == ""
 }
 
+// ShiftsIndexes reports whether some events have [model.ShiftedIndexes].
+func (r *Result) ShiftsIndexes() bool {
+	return slices.ContainsFunc(r.all, func(s *source) bool {
+		res := r.streams[s]
+		return res != nil && res.reading != nil && res.reading.IsShifted
+	})
+}
+
 // readingNotes returns the warnings about the readings of all logs.
 func (r *Result) readingNotes() (notes []string) {
 	seen := map[*meaning.Reading]bool{nil: true}
@@ -112,9 +120,6 @@ func (r *Result) readingNotes() (notes []string) {
 		notes = append(notes, res.reading.Warnings...)
 		if res.reading.HasCounter(res.order()) && res.reading.UseOf(res.order()).IsOfProgram() {
 			notes = append(notes, "these logs have a counter and no clock; the durations in this report assume 0.1 ms for each count")
-		}
-		if res.reading.IsShifted {
-			notes = append(notes, meaning.ShiftNote)
 		}
 	}
 
@@ -336,6 +341,3 @@ func (r *Result) rawLine(s *source, line int64) string {
 	}
 	return string(bytes.ToValidUTF8(bytes.TrimSpace(raw[:min(len(raw), longestSample)]), nil))
 }
-
-// ShiftNote is the note of a result whose indexes are the logged ones plus 1.
-const ShiftNote = meaning.ShiftNote

@@ -26,7 +26,8 @@ type Input struct {
 	Proposals iter.Seq[model.ProposalPath]                    // all entries of the group; nil as above
 	Sayings   []model.Saying                                  // the chronology of everything other than messages
 
-	LeftMessages int // those that Messages leaves out; see [MostMessages]
+	LeftMessages int  // those that Messages leaves out; see [MostMessages]
+	IsShifted    bool // their events have [model.ShiftedIndexes]
 
 	IsOnlyLanes bool // the model is for [Model.Lanes], and needs no screen, proof or diagram
 

@@ -76,6 +76,10 @@ func (b *builder) messages() {
 		return
 	}
 
+	if b.IsShifted && b.m.Screen != nil {
+		b.m.Screen.Notes = append(b.m.Screen.Notes, screen.Note{Kind: screen.InputNote,
+			Text: "The lists of messages and entries count entries from 1, and the logs from 0."})
+	}
 	if m.Left = int64(b.LeftMessages); m.Left > 0 && b.m.Screen != nil {
 		b.m.Screen.Notes = append(b.m.Screen.Notes, screen.Note{Kind: screen.InputNote, Text: fmt.Sprintf(
 			"The timeline has the messages nearest to the incidents and to the end of the logs, and leaves out %s others. "+

@@ -142,7 +142,7 @@ func newFitter(p *page, s *screen.Screen, o Options) *fitter {
 			rank = rankWarning
 		}
 		switch {
-		case n.IsOfStress, n.ExplainsIndexes():
+		case n.IsOfStress:
 			rank = rankMore
 		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote:
 			rank = rankWarning

@@ -55,11 +55,11 @@ type Stage struct {
 func (s *Stage) IsBroken() bool { return s.IsTrusted && !s.IsPassed }
 
 func passedStage(by Proof, note string, args ...any) Stage {
-	return Stage{IsPassed: true, By: by, Note: fmt.Sprintf(note, args...)}
+	return Stage{IsPassed: true, By: by, Note: by.Lane.Sprintf(note, args...)}
 }
 
 func brokenStage(by Proof, note string, args ...any) Stage {
-	return Stage{IsTrusted: true, By: by, Note: fmt.Sprintf(note, args...)}
+	return Stage{IsTrusted: true, By: by, Note: by.Lane.Sprintf(note, args...)}
 }
 
 func untrustedStage(missing, note string, args ...any) Stage {

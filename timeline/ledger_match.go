@@ -366,7 +366,7 @@ func (v *linkView) weighMatch() Stage {
 	case v.l.Coverage(In, model.MsgAppResp, v.pat) == NotLogged:
 		return v.lacksStatement(Heard)
 	}
-	return brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.s.Index)
+	return brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.l.Logged(v.s.Index))
 }
 
 // mayAcknowledgeEntry reports whether a response has arrived that may accept the entry, although its fields do not say so, and no

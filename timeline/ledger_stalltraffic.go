@@ -40,8 +40,8 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *model.Traffic {
 	}
 
 	out.IsAcknowledged = s.Tenure.FirstAccept(p.Node, s.Index) < hi || s.Open && s.Tenure.acceptsByOrder(p.Node, s.Index)
-	if p.MatchBy.OK() {
-		out.Match = new(uint64(p.Match))
+	if match := p.MatchBy.Logged(p.Match); p.MatchBy.OK() && match >= 0 {
+		out.Match = new(uint64(match))
 	}
 
 	heard := positionsIn(l.Receives(responses), lo, hi)

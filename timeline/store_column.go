@@ -44,6 +44,11 @@ const (
 	// flagOfSnapshot stands for OfSnapshot, in the place of the type of an entry, which no message has.
 	flagOfSnapshot = 1 << entryShift
 
+	// The fields that say how a line counts are stored lower, in the bits of those that no packed event has.
+	numberingFields = model.ShiftedIndexes | model.NegativeIndex | model.NegativeTerm
+	packedNumbering = model.HasStatus | model.InferredText | model.InferredNode
+	numberingFactor = numberingFields / packedNumbering
+
 	extendedBit = 1 << 46
 	wideBit     = 1 << 47
 	setMask     = 1<<46 - 1
@@ -121,7 +126,8 @@ func (f *sourceFeed) pack(r *record, e *model.Event) bool {
 		set &^= model.InferredOrder | model.HasDone | model.HasOfSnapshot
 	}
 
-	fitsHeader := uint64(e.Pos.Line) < 1<<32 && set <= setMask
+	fitsHeader := uint64(e.Pos.Line) < 1<<32 && set&^numberingFields <= setMask && set&packedNumbering == 0
+	set = set&^numberingFields | set&numberingFields/numberingFactor
 	fitsFlags := e.Role|e.OldRole <= 7 && e.Progress.State <= 3 && e.EntryType <= 3
 	if !fitsHeader || !fitsFlags || e.Config != nil {
 		return false
@@ -258,6 +264,7 @@ func unpack(r *record, e *model.Event, nodes []model.NodeID, texts []string) {
 	*e = model.Event{} // a literal with fields would be built apart, and copied
 	e.Kind, e.Set, e.Time, e.Role = r.kind, model.Field(r.set&setMask), model.Stamp(r.time), r.role()
 	e.OldRole, e.EntryType = model.Role(r.flags>>oldRoleShift&7), model.EntryType(r.flags>>entryShift&3)
+	e.Set = e.Set&^packedNumbering | e.Set&packedNumbering*numberingFactor
 
 	if r.kind == model.LogRow {
 		e.First = model.Index(r.text)

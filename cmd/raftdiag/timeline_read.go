@@ -87,6 +87,13 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		return nil, err
 	}
 
+	if logs.ShiftsIndexes() && x.index != 0 {
+		x.index++
+	}
+	if x.listsMessages() {
+		warnOfEventIndexes(x.warnings, logs.Result)
+	}
+
 	line, err := x.selectLine(logs)
 	if err != nil {
 		return nil, err

@@ -45,7 +45,7 @@ func FollowsEntry(e *model.Episode) bool { return len(e.Followers) > 0 || e.Inde
 // SeesCommits reports whether the logs show how far the group committed.
 func SeesCommits(g *model.Group) bool {
 	return HasNote(g, "writes-commit") || slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
-		return deref(n.Commit) > 0 && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit index alone may be from startup
+		return n.HasCommitted() && (len(g.Ledgers.Pairs) > 0 || n.Applied != nil) // a commit index alone may be from startup
 	})
 }
 

@@ -9,7 +9,6 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/report/screen"
@@ -20,45 +19,46 @@ const longestText = 140
 
 // A label is a name, and the values that a line has.
 type label struct {
-	words  []string
-	logged model.Field
+	words []string
+	event *model.Event
 }
 
-// format shows a number that has wrapped around as the negative one that it stands for.
-func (l *label) format(field model.Field, value uint64) string {
-	if !l.logged.Has(field) {
-		return "?"
+const unknownValue = "?"
+
+func (l *label) format(field model.Field) string {
+	if n, isLogged := l.event.Logged(field); isLogged {
+		return strconv.FormatInt(n, 10)
 	}
-	return strconv.FormatInt(int64(value), 10)
+	return unknownValue
 }
 
-func (l *label) add(key string, field model.Field, value uint64) {
-	if l.logged.Has(field) {
-		l.words = append(l.words, key+"="+l.format(field, value))
+func (l *label) add(key string, field model.Field) {
+	if value := l.format(field); value != unknownValue {
+		l.words = append(l.words, key+"="+value)
 	}
 }
 
-func (l *label) addEntry(key string, e *model.Event) {
-	if l.logged&(model.HasIndex|model.HasLogTerm) != 0 {
-		l.words = append(l.words, key+"="+l.format(model.HasIndex, uint64(e.Index))+"/"+l.format(model.HasLogTerm, uint64(e.LogTerm)))
+func (l *label) addEntry(key string) {
+	if index, term := l.format(model.HasIndex), l.format(model.HasLogTerm); index != unknownValue || term != unknownValue {
+		l.words = append(l.words, key+"="+index+"/"+term)
 	}
 }
 
 func (l *label) addOutcome(key string, e *model.Event) {
-	if l.logged.Has(model.HasReject) {
+	if e.Has(model.HasReject) {
 		l.words = append(l.words, fmt.Sprint(key, "=", !e.Reject))
 	}
 }
 
 // describe words the line of e.
 func describe(s *model.SceneStep, e *model.Event, g *model.Group) {
-	l := &label{logged: stage.LoggedFields(e)}
+	l := &label{event: e}
 	if isMessage(e) {
 		l.words = []string{answer.NameLine(g, e.Type, e.OfSnapshot)}
 		l.addHeader(e)
 	} else {
 		l.words = []string{nameAction(e)}
-		l.addValues(e)
+		l.addValues()
 		s.Text = describeDetails(e, showsPayloads(g))
 	}
 
@@ -67,38 +67,38 @@ func describe(s *model.SceneStep, e *model.Event, g *model.Group) {
 }
 
 func (l *label) addHeader(e *model.Event) {
-	l.add("term", model.HasTerm, uint64(e.Term))
+	l.add("term", model.HasTerm)
 	switch e.Type {
 	case model.MsgVote, model.MsgPreVote:
-		l.addEntry("last", e)
+		l.addEntry("last")
 	case model.MsgVoteResp, model.MsgPreVoteResp:
 		l.addOutcome("granted", e)
 	case model.MsgApp:
-		l.addEntry("prev", e)
-		l.add("entries", model.HasEntries, e.Entries)
-		l.add("commit", model.HasCommit, uint64(e.Commit))
+		l.addEntry("prev")
+		l.add("entries", model.HasEntries)
+		l.add("commit", model.HasCommit)
 	case model.MsgAppResp:
 		l.addOutcome("success", e)
-		l.add("index", model.HasIndex, uint64(e.Index))
+		l.add("index", model.HasIndex)
 		if e.Reject {
-			l.add("hint", model.HasHint, uint64(e.Hint))
+			l.add("hint", model.HasHint)
 		}
 	case model.MsgHeartbeat:
-		l.add("commit", model.HasCommit, uint64(e.Commit))
+		l.add("commit", model.HasCommit)
 	case model.MsgSnap:
-		l.add("index", model.HasSnapshot, uint64(e.Snapshot))
+		l.add("index", model.HasSnapshot)
 	}
 }
 
-func (l *label) addValues(e *model.Event) {
-	l.add("index", model.HasIndex, uint64(e.Index))
-	l.add("term", model.HasTerm, uint64(e.Term))
-	l.add("entry_term", model.HasEntryTerm, uint64(e.EntryTerm))
-	l.add("last_index", model.HasLast, uint64(e.Last))
-	l.add("commit", model.HasCommit, uint64(e.Commit))
-	l.add("applied", model.HasApplied, uint64(e.Applied))
-	l.add("match", model.HasMatch, uint64(e.Match))
-	l.add("next", model.HasNext, uint64(e.Next))
+func (l *label) addValues() {
+	l.add("index", model.HasIndex)
+	l.add("term", model.HasTerm)
+	l.add("entry_term", model.HasEntryTerm)
+	l.add("last_index", model.HasLast)
+	l.add("commit", model.HasCommit)
+	l.add("applied", model.HasApplied)
+	l.add("match", model.HasMatch)
+	l.add("next", model.HasNext)
 }
 
 // actionNames has the kinds whose names in JSON do not read well.

@@ -73,6 +73,4 @@ func (b *builder) sayMissingLogs() string {
 // A report has these notes only as text. An unknown one may limit the answer.
 var isRoutineReading = regexp.MustCompile(`\d other files? skipped$|was read only once$|it was read in reverse$`).MatchString
 
-var isAboutShift = regexp.MustCompile(`is the logged one plus 1$`).MatchString
-
 var isAboutYear = regexp.MustCompile(`has no year in its timestamps; \d+ was assumed$`).MatchString

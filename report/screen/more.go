@@ -47,7 +47,7 @@ func (b *builder) chooseNarrow(s *Screen, o Options) string {
 	mayBeLeaderless := b.answer.State == model.Open || b.answer.State == model.Down && deref(b.answer.FailurePoint) == causes.NoLeader
 
 	switch {
-	case b.followsEntry(s):
+	case b.followsEntry(s) && *b.episode.Index > 0: // the flag cannot select entry 0, which is then the default
 		return fmt.Sprint("timeline --index ", *b.episode.Index)
 	case hasMessages && mayBeLeaderless && term > 0:
 		return fmt.Sprint("timeline --term ", term)

@@ -54,9 +54,6 @@ const (
 // IsWarning reports whether acting without the note could lose data.
 func (n Note) IsWarning() bool { return n.Kind == DataNote || n.Kind == BugNote }
 
-// ExplainsIndexes reports whether the indexes of a screen would contradict its evidence without the note.
-func (n Note) ExplainsIndexes() bool { return n.Kind == InputNote && isAboutShift(n.Text) }
-
 // LimitsAnswer reports whether the answer would seem more certain or more complete than it is without the note.
 func (n Note) LimitsAnswer() bool {
 	return n.IsOfIncidents || slices.Contains([]NoteKind{AllowedNote, GuessedNote, UntestedNote, VersionsNote}, n.Kind)
@@ -144,7 +141,7 @@ func (b *builder) notes(s *Screen) (notes, details []Note) {
 		return !isOfShortRun && (!s.Label.isFault() || !isRoutineReading(text))
 	})
 	for i, text := range b.report.Notes {
-		add(i == shown || s.Label.isFault() && isAboutShift(text), InputNote, text)
+		add(i == shown, InputNote, text)
 	}
 	return notes, details
 }

@@ -97,7 +97,7 @@ func (a *arrow) absent(state State, remark string) Step {
 // index formats the entries that the message is about, if its lines state them. A response without an index has those of its request.
 func (a *arrow) index() string {
 	if e := a.line(); a.first == responded && e != nil && e.Has(model.HasIndex) && !a.link.IsRejected {
-		return fmt.Sprintf("#%d", e.Index)
+		return fmt.Sprintf("#%d", e.Unshift(e.Index))
 	}
 
 	e := cmp.Or(a.link.Lines[sent], a.link.Lines[received])
@@ -105,13 +105,13 @@ func (a *arrow) index() string {
 	case e == nil:
 		return ""
 	case e.Type == model.MsgSnap && e.Has(model.HasSnapshot):
-		return fmt.Sprintf("#%d", e.Snapshot)
+		return fmt.Sprintf("#%d", e.Unshift(e.Snapshot))
 	case e.Type == model.MsgSnap, !e.Has(model.HasIndex):
 		return ""
 	case e.Entries == 0:
-		return fmt.Sprintf("after #%d", e.Index)
+		return fmt.Sprintf("after #%d", e.Unshift(e.Index))
 	case e.Entries == 1:
-		return fmt.Sprintf("#%d", e.Index+1)
+		return fmt.Sprintf("#%d", e.Unshift(e.Index+1))
 	}
-	return fmt.Sprintf("#%d-%d", e.Index+1, uint64(e.Index)+e.Entries)
+	return fmt.Sprintf("#%d-%d", e.Unshift(e.Index+1), e.Unshift(e.LastIndex()))
 }

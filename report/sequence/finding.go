@@ -56,7 +56,7 @@ func (s *stuckWrite) blameAbsence(node, status string) {
 // The clause names the entry and not the message, since heartbeats of the same name may well get through.
 func (s *stuckWrite) blameStage(step *Step, g stage, node string) {
 	subject := "new entries"
-	if s.index() > 0 {
+	if s.Stall.Index != nil {
 		subject = fmt.Sprintf("entry %d", s.index())
 	}
 	if g >= responded {

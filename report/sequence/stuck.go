@@ -86,7 +86,7 @@ func (s *stuckWrite) index() uint64 {
 
 func (s *stuckWrite) title() string {
 	e := s.Stall
-	if s.index() == 0 {
+	if s.Stall.Index == nil {
 		return "The next write"
 	}
 
@@ -117,7 +117,7 @@ func (s *stuckWrite) drawLeader() (quorum, commit Step) {
 		quorum.Detail, quorum.State, quorum.Lines = "late", Late, s.listEvidence(s.Point)
 	case s.Point == causes.NoQuorum:
 		quorum = Step{Name: "no quorum", Detail: s.describeMatch(), State: Blocked, Lines: s.listEvidence(s.Point)}
-		if s.isDown(s.leader) && s.index() == 0 {
+		if s.isDown(s.leader) && s.Stall.Index == nil {
 			quorum.Detail = "(node down)"
 			s.blameAbsence(s.leader, "down")
 		}

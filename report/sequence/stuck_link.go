@@ -155,7 +155,7 @@ func (s *stuckWrite) drawUnsent(a *arrow) Step {
 	index := ""
 	if a.first == responded {
 		index = a.index()
-	} else if s.index() > 0 {
+	} else if s.Stall.Index != nil {
 		index = fmt.Sprintf("#%d", s.index())
 	}
 	return a.absent(Blocked, join(index, "not sent"))

@@ -52,7 +52,7 @@ func (e *Entry) doubtCommit(p *Path) {
 	case e.OwnAt == 0 || e.OwnAt > e.Stall.Last:
 		p.leaveOpen(timeline.Committed, timeline.Committed,
 			fmt.Sprintf("the logs do not show whether entry %d is from the leader's own term %d, "+
-				"and entries from an earlier term are expected to wait", e.Stall.Index, e.Stall.Tenure.Term))
+				"and entries from an earlier term are expected to wait", e.Stall.Tenure.Lane.Logged(e.Stall.Index), e.Stall.Tenure.Term))
 		p.ask = "log the index and term of each entry that the leader appends"
 
 	case e.isCommitLate():
@@ -145,8 +145,8 @@ func (e *Entry) EveryoneMatches() bool {
 // listCommits returns the commit indexes of the nodes, or nil if none is seen to advance.
 func listCommits(g *model.Group) (commits []uint64) {
 	for _, n := range g.Nodes {
-		if commit := generic.Deref(n.Commit); commit > 0 && !g.IsCommitStatic {
-			commits = append(commits, commit)
+		if n.HasCommitted() && !g.IsCommitStatic {
+			commits = append(commits, *n.Commit)
 		}
 	}
 	return commits

@@ -59,6 +59,13 @@ func (c *channel) add(e *model.Event) {
 	c.tally.add(e)
 	c.fields |= set
 
+	// An event cannot hold -1, but its line has that key.
+	for _, f := range [...]model.Field{model.HasIndex, model.HasCommit} {
+		if !set.Has(f) && isNegative(e, f) {
+			c.fields |= f
+		}
+	}
+
 	now := content{[5]uint64{0, 0, e.Entries, uint64(e.Commit), uint64(e.Last)}, e.Pos.Line, e.Time}
 	if set.Has(model.HasTerm) {
 		now.values[0] = uint64(e.Term)
@@ -82,6 +89,11 @@ func (c *channel) add(e *model.Event) {
 	c.pairs++
 	c.pairsTime += now.time - c.unpaired[i].time
 	c.unpaired = slices.Delete(c.unpaired, i, i+1)
+}
+
+func isNegative(e *model.Event, f model.Field) bool {
+	n, isLogged := e.Logged(f)
+	return isLogged && n < 0
 }
 
 // isPaired reports whether the lines come in pairs that say the same.

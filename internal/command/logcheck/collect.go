@@ -38,6 +38,7 @@ type feed struct {
 	lines     tally // of statements
 	timed     int64 // lines that have a time
 	subsecond int64 // lines whose time has a fraction of a second
+	counted   model.Position
 	facts     stage.Facts
 
 	tracer                   string
@@ -75,7 +76,7 @@ func (f *feed) add(e *model.Event) {
 		return
 	}
 
-	f.lines.add(e)
+	f.countLine(e)
 	f.showsLeader = f.showsLeader || e.Role == model.Leader || e.Type == model.MsgApp || e.Type == model.MsgAppResp
 
 	// A library commits its bootstrap entries without a leader.
@@ -83,12 +84,6 @@ func (f *feed) add(e *model.Event) {
 	f.showsCommit = f.showsCommit || isCommit && f.showsLeader
 
 	f.facts |= stage.FactsOf(e)
-	if e.Time != model.NoStamp {
-		f.timed++
-	}
-	if e.Time.Time().Nanosecond() != 0 {
-		f.subsecond++
-	}
 
 	if e.Trace.Names != nil {
 		for _, name := range *e.Trace.Names {
@@ -98,6 +93,22 @@ func (f *feed) add(e *model.Event) {
 		}
 	}
 	f.laneOf(e).add(e, s)
+}
+
+// countLine counts the line of an event once. That of a broadcast or a table has several.
+func (f *feed) countLine(e *model.Event) {
+	if e.Pos == f.counted {
+		return
+	}
+
+	f.counted = e.Pos
+	f.lines.add(e)
+	if e.Time != model.NoStamp {
+		f.timed++
+	}
+	if e.Time.Time().Nanosecond() != 0 {
+		f.subsecond++
+	}
 }
 
 func (f *feed) laneOf(e *model.Event) *lane {

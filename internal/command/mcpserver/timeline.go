@@ -55,6 +55,9 @@ func (s *Server) timeline(ctx context.Context, in timelineArguments) (string, er
 	}
 
 	f := timeline.Filter{Index: model.Index(in.Index), Since: r.since, Until: r.until}
+	if r.ShiftsIndexes() && f.Index != 0 {
+		f.Index++
+	}
 	if in.Slowest {
 		w, life, count := diagnose.SlowestWrite(lives, f)
 		if w == nil {

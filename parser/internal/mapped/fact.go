@@ -36,9 +36,7 @@ type capture struct {
 func (m *Rules) take(f *Fact, c capture, scratch []byte) []byte {
 	value := ascii.String(c.value)
 	switch h := c.hole; h.Form() {
-	case stage.LogIndex:
-		f.Values[h], scratch = shiftNumber(value, c.shift+m.shift, scratch)
-	case stage.TermNumber, stage.Count:
+	case stage.LogIndex, stage.TermNumber, stage.Count:
 		f.Values[h], scratch = shiftNumber(value, c.shift, scratch)
 
 	case stage.Flag:

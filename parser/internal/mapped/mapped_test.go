@@ -78,7 +78,7 @@ func TestRules(t *testing.T) {
 		{"words", "{words: {L: leader, Yes: true}, rules: [{is: role, text: 'am {role}'}, {is: response_sent, text: 'say {ok}'}]}",
 			"am L\nam odd\nsay yes\nsay other", "role role=leader; response_sent ok=true; response_sent ok=false"},
 		{"shifts", "{first_index: 0, rules: [{is: append_sent, text: '{term} {prev-1} {entries} {commit}'}]}", "1 4 2 -1",
-			"append_sent term=1 prev=4 entries=2 commit=0"},
+			"append_sent term=1 prev=3 entries=2 commit=-1"},
 		{"no index", "rules: [{is: append_sent, text: 'p={prev}'}]", "p=18446744073709551615", "append_sent"},
 		{"the last index", "rules: [{is: append_sent, text: '{prev}..{last}'}]", "4..7", "append_sent prev=4 entries=3"},
 		{"count", "rules: [{is: append_sent, text: AE, count: 'Entry('}]", "AE Entry(a) Entry(b)\nAE",

@@ -27,13 +27,14 @@ type Rules struct {
 	File string // that has the mapping
 	List []*Rule
 
+	StartsAtZero bool // the first entry has index 0
+
 	HasMatched atomic.Bool // a reader sets it once a line has given an event
 
 	every, file []*placed
 	patterns    []*placed // all
 
 	unit  time.Duration // of a time that is a number; 0 if its size decides
-	shift int64         // makes the first index 1
 	words map[string]string
 	names map[string]string
 
@@ -50,6 +51,22 @@ type Rule struct {
 	text, maybe, unless, each, count []*placed
 	set                              []capture
 	carry                            []stage.Hole
+}
+
+// A RuleSet has a bit for each rule of a mapping.
+type RuleSet [maxRules / 64]uint64
+
+// Add puts a rule into the set.
+func (s *RuleSet) Add(r *Rule) { s[(r.Number-1)/64] |= 1 << ((r.Number - 1) % 64) }
+
+// Has reports whether a rule is in the set.
+func (s *RuleSet) Has(r *Rule) bool { return s[(r.Number-1)/64]&(1<<((r.Number-1)%64)) != 0 }
+
+// Join adds the rules of another set.
+func (s *RuleSet) Join(other RuleSet) {
+	for k := range s {
+		s[k] |= other[k]
+	}
 }
 
 // A placed is a pattern of a mapping.
@@ -121,7 +138,7 @@ func (c *compiler) setFirstIndex(first *systems.Text) {
 	switch {
 	case first == nil || first.Value == "1":
 	case first.Value == "0":
-		c.shift = 1
+		c.StartsAtZero = true
 	default:
 		c.report(first.At, "first_index cannot be %q (valid values: 0, 1)", first.Value)
 	}
@@ -249,9 +266,6 @@ func (m *Rules) translate(word string) string {
 	}
 	return word
 }
-
-// ShiftsIndexes reports whether each index of an event is the logged one plus 1.
-func (m *Rules) ShiftsIndexes() bool { return m.shift != 0 }
 
 // Has reports whether some rule has the meaning with a name.
 func (m *Rules) Has(name string) bool { return len(m.rulesFor(name)) > 0 }

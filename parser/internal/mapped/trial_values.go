@@ -151,7 +151,7 @@ func (t *Trial) addIndexes(f *Fact, line func() Line) {
 	}
 
 	for _, h := range [...]stage.Hole{stage.PrevHole, stage.CommitHole} {
-		if f.Values[h] == "-1" && uses(h) {
+		if f.Values[h] == "-1" && uses(h) && !t.matcher.StartsAtZero {
 			t.addFlaw(f.Rule, NegativeIndex, h.String(), "", line)
 		}
 	}

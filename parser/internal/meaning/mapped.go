@@ -223,14 +223,14 @@ func Close(previous *Reading, rules *mapped.Rules, logs []*MappedLog) *Reading {
 		r.IsVerified, r.Problem = false, fmt.Sprintf("nothing shows which node has the name %s", name)
 		r.Untrusted, r.Generic = Sent|Received|Answered|Heard, 0
 	}
-	if rules.ShiftsIndexes() {
-		r.Warnings = append(r.Warnings, ShiftNote)
+
+	// As in findFirstIndex, indexes are shifted only if the first entry may be the stuck one. A later log must not change that.
+	r.IsShifted = rules.StartsAtZero && all.rises == 0
+	if previous.IsClosed() {
+		r.IsShifted = previous.IsShifted
 	}
 	return r
 }
-
-// ShiftNote tells the user why the indexes of a report are not those of the logs.
-const ShiftNote = "the first entry of these logs has index 0; each index in this report is the logged one plus 1"
 
 // trustRules says at which stages a missing line is a missing message.
 func (r *Reading) trustRules(rules *mapped.Rules, all *MappedLog) {

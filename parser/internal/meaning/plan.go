@@ -194,6 +194,9 @@ func (p *Reader) copyValue(e *model.Event, s *step, x *record.Slot, plan *plan) 
 	case countForm, termForm:
 		n, isMinusOne, _ := record.ParseNumber(x.Value)
 		*(*uint64)(to) = n
+		if isMinusOne && s.form == termForm && s.bit != model.HasEntryTerm {
+			e.Set |= model.NegativeTerm
+		}
 		return !isMinusOne || s.form == termForm
 
 	case indexForm, nextForm:
@@ -245,7 +248,11 @@ func (p *Reader) copyIndex(e *model.Event, s *step, x *record.Slot, to *uint64) 
 	case isMinusOne && !p.reading.IsShifted && s.bit == model.HasCommit: // 0 says the same once the first entries have committed
 		e.Set |= model.InferredCommit
 	case isMinusOne && !p.reading.IsShifted:
-		return s.bit == model.HasMatch || s.bit == model.HasLast && e.Kind == model.Booted // 0 also means no entry
+		meansNoEntry := s.bit == model.HasMatch || s.bit == model.HasLast && e.Kind == model.Booted // as 0 does
+		if meansNoEntry || s.bit == model.HasIndex {
+			e.Set |= model.NegativeIndex
+		}
+		return meansNoEntry
 	}
 
 	if s.form == nextForm {

@@ -274,6 +274,9 @@ func (p *Reader) buildOne(plan *plan, r *record.Record, it *item.Item) {
 	if e.Group == "" {
 		e.Group = group
 	}
+	if p.reading.IsShifted {
+		e.Set |= model.ShiftedIndexes
+	}
 
 	it.Shape, it.Row = &plan.Shape, int64(plan.Wording)<<item.WordingShift&item.WordingBits
 	if plan.IsFailure {

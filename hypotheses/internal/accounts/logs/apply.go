@@ -75,7 +75,7 @@ func (in *input) newApplySpan(stalls []applyStall) *span {
 		}
 	} else {
 		r = in.newSpan(check.Down, a.CommitBy, role.Term, a.describe())
-		r.Index = new(uint64(a.Applied) + 1)
+		r.Index = in.reportIndex(a.Applied + 1)
 		r.setLeader(role.Lead)
 		in.confirm(r, catalogue.ApplyStalled)
 	}
@@ -98,15 +98,15 @@ func (a applyStall) describe() string {
 	n := a.lane.Node
 	switch {
 	case a.Hang.Last.OK():
-		return fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", n, a.Commit)
+		return a.lane.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", n, a.Commit)
 	case a.repeated.OK():
 		return fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", n)
 	case a.Unstored.OK():
-		return fmt.Sprintf("entry %d is committed before the storage of node %s has it, and waits to be applied", a.Commit, n)
+		return a.lane.Sprintf("entry %d is committed before the storage of node %s has it, and waits to be applied", a.Commit, n)
 	case a.Moving:
-		return fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", n, a.Commit, a.Applied)
+		return a.lane.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", n, a.Commit, a.Applied)
 	}
-	return fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", n, a.Commit, a.Applied)
+	return a.lane.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", n, a.Commit, a.Applied)
 }
 
 // blocksWrites reports whether clients wait for an apply stall.
@@ -146,7 +146,7 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*span {
 	}
 
 	first := skips[0]
-	summary := fmt.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
+	summary := in.timeline.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
 	if len(skips) > 1 {
 		summary += fmt.Sprintf(" and at least %d more", len(skips)-1)
 	}
@@ -175,7 +175,7 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*span {
 	}
 
 	at := skips[0].Applied
-	r := in.newSpan(check.Open, at, termAt(at), fmt.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
+	r := in.newSpan(check.Open, at, termAt(at), in.timeline.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
 		"pass one log per node, because some lines of this stream could belong to any node")
 	return one(r)
@@ -216,7 +216,7 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	var found []cause
 	for _, l := range lanes {
 		if w, applied, ok := l.Untold(in.patience); ok && !in.answersOthers(w) {
-			summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, w.Event().Index)
+			summary := in.timeline.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, w.Event().Index)
 			waiters = append(waiters, w)
 			found = append(found, cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 				check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)})
@@ -227,7 +227,7 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	}
 
 	r := in.newSpan(check.Down, waiters[0], termAt(waiters[0]), found[0].summary, found...)
-	r.Index, r.waiters = new(uint64(waiters[0].Event().Index)), waiters
+	r.Index, r.waiters = in.reportIndex(waiters[0].Event().Index), waiters
 	return one(in.confirm(r, catalogue.ApplyStalled))
 }
 
@@ -252,7 +252,7 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
+	summary := in.timeline.Sprintf("%s fails to apply entry %d and the next %d that it tries",
 		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
 	r := in.newSpan(check.Down, first, 0, summary,
 		cause{causes.StateMachineBlocked, []model.NodeID{l.Node}, summary,
@@ -294,10 +294,10 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
+	summary := in.timeline.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
 		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
 	if e := first.Receipt.Event(); e.Has(model.HasCommit) && e.Commit < first.Index {
-		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
+		summary += in.timeline.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
 	}
 
 	r := in.newDegraded(first.Committed, []cause{{causes.FollowerLagging, who, summary, lines}}, summary)
@@ -308,7 +308,7 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 	r.stopMember(timeline.Applied, ten.Leader)
 	if voters := in.allVoters(); in.test == model.TestFailed || len(who) == len(voters.All())-1 {
 		r.State = check.Delayed
-		r.Index = new(uint64(first.Index))
+		r.Index = in.reportIndex(first.Index)
 		r.MemberPoint = ""
 		in.confirm(r, catalogue.ApplyStalled)
 	}

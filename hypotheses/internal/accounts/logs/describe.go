@@ -122,12 +122,13 @@ func (in *input) describeNode(n model.NodeID) model.NodeState {
 		return s
 	}
 
-	s.Logged = true
+	s.Logged, s.CountsFromZero = true, l.IsShifted()
 	_, hi := l.Bounds()
-	numbers := make([]uint64, 0, 4) // one allocation for the four numbers that s points to
+	numbers := make([]uint64, 0, 3) // one allocation for the three indexes that s points to
+	start := l.Proof(l.Incarnations[len(l.Incarnations)-1].Begin)
 	put := func(to **uint64, v model.Index, ok bool) {
-		if ok {
-			numbers = append(numbers, uint64(v))
+		if logged := start.Logged(v); ok && logged >= 0 { // a report cannot hold -1
+			numbers = append(numbers, uint64(logged))
 			*to = &numbers[len(numbers)-1]
 		}
 	}
@@ -137,20 +138,23 @@ func (in *input) describeNode(n model.NodeID) model.NodeState {
 			r.Role = model.Follower
 		}
 		s.Role = r.Role.String()
-		put(&s.Term, model.Index(r.Term), r.Term > 0)
+		if r.Term > 0 {
+			s.Term = new(uint64(r.Term))
+		}
 	}
 
 	commit, ok := l.CommitAt(hi)
 	put(&s.Commit, commit, ok && (commit > 0 || l.LogsCommitZero()) && !l.HasOutdatedCommit())
-	if _, last, ok := l.LastRow(hi-l.Len(), hi); ok {
-		put(&s.Last, last, true)
-	} else {
-		last, ok := l.LastAt(hi)
-		put(&s.Last, last, ok)
-	}
-
 	applied, ok := l.AppliedAt(hi)
 	put(&s.Applied, applied, ok)
+
+	// A last index below the applied one is outdated: the later entries, or a snapshot, have come without a line.
+	_, last, ok := l.LastRow(hi-l.Len(), hi)
+	if !ok {
+		last, ok = l.LastAt(hi)
+	}
+	put(&s.Last, last, ok && last >= applied)
+
 	s.Summary = fmt.Sprintf("%d events", l.Len())
 	if n := len(l.Incarnations); n > 1 {
 		s.Summary += fmt.Sprintf(", %d runs", n)
@@ -202,9 +206,9 @@ func (in *input) describeCommits() string {
 	case !seen || last == 0:
 		return ""
 	case first == last:
-		return fmt.Sprintf("the commit index is %d, and no entry is stuck", last)
+		return in.timeline.Sprintf("the commit index is %d, and no entry is stuck", last)
 	}
-	return fmt.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
+	return in.timeline.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
 }
 
 // findCommitSince returns the first line after at that raises a commit index. It prefers at's own log, and aligns the others

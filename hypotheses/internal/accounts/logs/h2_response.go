@@ -56,7 +56,7 @@ func newSilentVoter(c *stalledEntry, p *timeline.Place) *silentVoter {
 // blame returns a cause on the voter, whose evidence begins with the receipt of the append.
 func (v *silentVoter) blame(name string, evidence []model.Quote, format string, args ...any) cause {
 	receipt := v.in.quote(v.Receipt, "node %s received the append", v.Node)
-	return cause{name, []model.NodeID{v.Node}, fmt.Sprintf(format, args...), check.AddQuotes(nil, slices.Concat(receipt, evidence)...)}
+	return cause{name, []model.NodeID{v.Node}, v.Lane.Sprintf(format, args...), check.AddQuotes(nil, slices.Concat(receipt, evidence)...)}
 }
 
 // errorCauses returns the errors that the voter logs.

@@ -137,7 +137,7 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 
 	case responds && response.Has(model.HasIndex):
 		return []cause{{causes.StaleAnswer, who,
-			fmt.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
+			c.in.timeline.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
 			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
 	}
 	return nil
@@ -151,7 +151,7 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 
 	summary := fmt.Sprintf("node %s rejects appends %s", p.Node, phrase.Times(len(p.Rejects)))
 	if e.Has(model.HasIndex) {
-		summary += fmt.Sprintf(", most recently at index %d", e.Index)
+		summary += c.in.timeline.Sprintf(", most recently at index %d", e.Index)
 	}
 	out := []cause{{causes.Rejected, who, summary,
 		check.AddQuotes(c.in.quote(first, "the first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
@@ -159,7 +159,7 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 	if p.Row.OK() {
 		if r := p.Row.Event(); r.Has(model.HasMatch) && e.Has(model.HasHint) && e.Hint < r.Match {
 			out = append(out, cause{causes.LogLost, who,
-				fmt.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
+				c.in.timeline.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
 					p.Node, e.Hint, r.Match), row})
 		}
 	}
@@ -173,9 +173,9 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 
 // uncountedAccept returns the cause for an acknowledgement that the leader receives but does not count.
 func uncountedAccept(c *stalledEntry, n model.NodeID, heard timeline.Proof, match model.Index, row []model.Quote) cause {
-	summary := fmt.Sprintf("node %s's acknowledgement arrives, but its match index stays below entry %d", n, c.Stall.Index)
+	summary := c.in.timeline.Sprintf("node %s's acknowledgement arrives, but its match index stays below entry %d", n, c.Stall.Index)
 	if e := heard.Event(); e.Has(model.HasIndex) {
-		summary = fmt.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, e.Index, match)
+		summary = c.in.timeline.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, e.Index, match)
 	}
 	return cause{causes.ProgressUninitialised, []model.NodeID{n}, summary,
 		check.AddQuotes(c.in.quote(heard, "the acknowledgement"), row...)}

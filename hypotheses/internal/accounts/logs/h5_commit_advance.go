@@ -1,8 +1,6 @@
 package logs
 
 import (
-	"fmt"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -34,7 +32,7 @@ func commitCauses(c *stalledEntry) []cause {
 		switch {
 		case ok:
 			out = append(out, cause{causes.LogRegressed, who,
-				fmt.Sprintf("the leader's own log ends at %d, but followers have acknowledged entry %d", lastIndex, c.Stall.Index),
+				c.in.timeline.Sprintf("the leader's own log ends at %d, but followers have acknowledged entry %d", lastIndex, c.Stall.Index),
 				check.AddQuotes(c.in.quote(row, "the leader's last index is %d", lastIndex), c.quoteMatches()...)})
 		case m.Answer == timeline.No:
 			out = append(out, cause{causes.LeaderUnmatched, who, m.Why, check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
@@ -46,7 +44,7 @@ func commitCauses(c *stalledEntry) []cause {
 
 	if q, ok := l.CommitFellBack(c.Stall.From, c.Stall.To, c.Stall.Index); ok {
 		out = append(out, cause{causes.HardstateUnpersisted, who,
-			fmt.Sprintf("a Ready carries a HardState with commit index %d, but the commit index then reverts", q.Event().Commit),
+			c.in.timeline.Sprintf("a Ready carries a HardState with commit index %d, but the commit index then reverts", q.Event().Commit),
 			c.in.quote(q, "the commit index advanced here")})
 	}
 

@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"fmt"
 	"sync"
 	"time"
 
@@ -87,9 +86,14 @@ const heldCaption = answer.HeldCaption
 // quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
 func (in *input) quote(p timeline.Proof, says string, args ...any) []model.Quote {
 	if p.OK() && len(args) > 0 {
-		says = fmt.Sprintf(says, args...)
+		says = p.Lane.Sprintf(says, args...)
 	}
 	return in.cite(p, says)
+}
+
+// reportIndex returns the index of an entry as the logs have it.
+func (in *input) reportIndex(i model.Index) *uint64 {
+	return new(uint64(max(in.timeline.Logged(i), 0)))
 }
 
 // cite is quote with a literal caption.

@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -148,10 +147,10 @@ func (in *input) judgeRejections(r refusal) *span {
 		leader = "leader " + r.leader.String()
 	}
 
-	summary := fmt.Sprintf("node %s rejects appends from %s at entry %d (%s) and never accepts one",
+	summary := in.timeline.Sprintf("node %s rejects appends from %s at entry %d (%s) and never accepts one",
 		r.follower, leader, r.index, phrase.Times(r.times))
 	if r.isCommitted {
-		summary = fmt.Sprintf("node %s rejects appends from %s at entry %d (%s), although it has committed that entry",
+		summary = in.timeline.Sprintf("node %s rejects appends from %s at entry %d (%s), although it has committed that entry",
 			r.follower, leader, r.index, phrase.Times(r.times))
 	}
 

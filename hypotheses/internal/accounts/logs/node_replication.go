@@ -156,7 +156,7 @@ func (in *input) findStuckProgress(s *timeline.Stall, n model.NodeID) []*span {
 	}
 
 	last := rows[len(rows)-1]
-	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
+	summary := in.timeline.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
 	var found []cause
 	if last.Event().Progress.State == model.Snapshot {
 		found = []cause{{causes.SnapshotPending, []model.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}

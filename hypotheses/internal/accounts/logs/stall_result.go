@@ -48,7 +48,7 @@ func (c *stalledEntry) newSpan() *span {
 	r := c.in.newSpan(state, c.begin(), c.term(), "")
 	r.To, r.Assumes = momentAt(end), c.findAssumption()
 	r.Stall, r.entries = s, []*stalledEntry{c}
-	r.Leader, r.Term, r.Index = new(s.Tenure.Leader.String()), new(uint64(c.term())), new(uint64(s.Index))
+	r.Leader, r.Term, r.Index = new(s.Tenure.Leader.String()), new(uint64(c.term())), c.in.reportIndex(s.Index)
 	if c.oldest != s.Index && c.IsHeldByMajority(c.oldest) {
 		r.Note = c.noteOldTerm()
 	}
@@ -124,7 +124,7 @@ func (c *stalledEntry) listSilent() []model.NodeID {
 func (c *stalledEntry) noteOldTerm() *model.Note {
 	return &model.Note{
 		Name: causes.OldTermEntries,
-		Summary: fmt.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
+		Summary: c.in.timeline.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
 			"Raft requires it to wait for entry %d of the leader's own term",
 			c.oldest, c.Stall.Tenure.Leader, c.Stall.Tenure.Term, c.OwnAt),
 		Evidence: c.in.quote(timeline.Proof{Lane: c.Stall.Tenure.Lane, I: c.Stall.From}, "the leader's log extends past it"),
@@ -150,7 +150,7 @@ func (in *input) seesAllVoters() bool {
 // describe sets r's summary, and the findings for all failure points except the ruling's.
 func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 	ten := c.Stall.Tenure
-	what := fmt.Sprintf("entry %d of leader %s in term %d", c.Stall.Index, ten.Leader, ten.Term)
+	what := c.in.timeline.Sprintf("entry %d of leader %s in term %d", c.Stall.Index, ten.Leader, ten.Term)
 	still := "does not commit"
 	switch later, isCommitted := c.Timeline.CommittedLater(c.Stall); {
 	case !c.Stall.Open && ten.Lane == nil:

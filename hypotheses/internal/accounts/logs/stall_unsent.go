@@ -91,9 +91,9 @@ func (in *input) findDroppedProposals() (spans []*span) {
 
 func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 	ten, proposals := u.Tenure, countProposals(u.Proposals)
-	summary := fmt.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", ten.Leader, proposals, u.Commit)
+	summary := in.timeline.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", ten.Leader, proposals, u.Commit)
 	if u.Next.OK() {
-		summary = fmt.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries",
+		summary = in.timeline.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries",
 			ten.Leader, proposals, u.Commit)
 	}
 

@@ -123,7 +123,7 @@ func (in *input) findReportedViolations(l *timeline.Lane) (found []*violation) {
 
 		switch {
 		case e.Has(model.HasIndex):
-			about += fmt.Sprintf(" at entry %d", e.Index)
+			about += in.timeline.Sprintf(" at entry %d", e.Index)
 		case e.Has(model.HasTerm):
 			about += fmt.Sprintf(" in term %d", e.Term)
 		}

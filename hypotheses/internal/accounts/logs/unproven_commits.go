@@ -75,7 +75,7 @@ func (in *input) findEarlyStall() []*span {
 	r := c.newSpan()
 	isHopeless := r.lacksVoters() || r.hasOwnError() || in.isProbingMajority() // so waiting would not help
 	r.IsTentative = !isHopeless
-	r.Says = fmt.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
+	r.Says = in.timeline.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
 		stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
 	ask := "add more of the log, or pass --complete if nothing follows its end"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {

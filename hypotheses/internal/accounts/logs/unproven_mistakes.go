@@ -93,7 +93,7 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term model.Term) []
 
 	match := rows[i].Event().Match
 	found := cause{causes.LogLost, []model.NodeID{peer},
-		fmt.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
+		in.timeline.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
 		check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(last, "entry %d is rejected", e.Index)...)}
 	ask := fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)
 	return one(in.newSuspicion(catalogue.NoQuorum, last, found, ask))
@@ -129,12 +129,12 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*span {
 
 	before := list[at-1].Event().Index
 	now := list[at].Event().Index
-	summary := fmt.Sprintf("node %s applies entry %d after entry %d", l.Node, now, before)
+	summary := in.timeline.Sprintf("node %s applies entry %d after entry %d", l.Node, now, before)
 	if now == before {
 		if single < 3*odd {
 			return nil // the lines are samples of the applied index
 		}
-		summary = fmt.Sprintf("node %s applies entry %d twice", l.Node, now)
+		summary = in.timeline.Sprintf("node %s applies entry %d twice", l.Node, now)
 	}
 
 	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{causes.AppliedOutOfOrder, []model.NodeID{l.Node}, summary,
@@ -150,7 +150,7 @@ func (in *input) findCommitBeyondLog(l *timeline.Lane) []*span {
 			continue
 		}
 
-		summary := fmt.Sprintf("node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last)
+		summary := in.timeline.Sprintf("node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last)
 		found := cause{causes.LogLost, []model.NodeID{l.Node}, summary, in.quote(p, "commit %d, last index %d", e.Commit, e.Last)}
 		r := in.newSuspicion(catalogue.NoQuorum, p, found, "log the node's accepted appends, and its last index at each start")
 		r.Causes[0].Suggested = true

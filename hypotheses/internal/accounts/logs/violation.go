@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -22,7 +21,7 @@ func (in *input) newViolation(name string, unsafe bool, nodes []model.NodeID, at
 	evidence []model.Quote, summary string, args ...any) *violation {
 	doc, _ := catalogue.Lookup(name)
 	return &violation{At: at, Term: term, Violation: model.Violation{Name: name, Nodes: formatIDs(nodes), Unsafe: unsafe,
-		Summary: fmt.Sprintf(summary, args...), Evidence: append([]model.Quote{}, evidence...), Remedy: doc.Remedy}}
+		Summary: at.Lane.Sprintf(summary, args...), Evidence: append([]model.Quote{}, evidence...), Remedy: doc.Remedy}}
 }
 
 // listViolations returns the impossible states of a life: those that its lines prove, and those that they only suggest.

@@ -83,8 +83,8 @@ func (f *Failure) findUncommitted(r *recent.Reign) *overdue {
 		return nil
 	}
 	return &overdue{outcome: model.WriteOverdue, owed: model.OwedCommit, lines: []mark{{entry.Proof, "no commit follows"}},
-		says: fmt.Sprintf("leader %s reaches a majority, and has not committed entry %d in %s", r.Leader, entry.Index,
-			phrase.Duration(end-max(f.begin, entry.At)))}
+		says: fmt.Sprintf("leader %s reaches a majority, and has not committed entry %d in %s", r.Leader,
+			f.t.Logged(model.Index(entry.Index)), phrase.Duration(end-max(f.begin, entry.At)))}
 }
 
 // findLaggards finds the connected nodes that stay behind a committed write in the same way.
@@ -137,10 +137,10 @@ func (f *Failure) findLag(n model.NodeID, write int64) *overdue {
 	switch {
 	case commit < write && told != nil && wouldShowCommit:
 		return &overdue{owed: model.OwedFollowerCommit, lines: []mark{{told.Proof, "no commit follows"}},
-			says: fmt.Sprintf("{node} {has|have} entry %d, and {does|do} not follow the leader's commit", write)}
+			says: fmt.Sprintf("{node} {has|have} entry %d, and {does|do} not follow the leader's commit", f.t.Logged(model.Index(write)))}
 	case commit >= write && logsApplies && own.Of(model.Applied).Highest(recent.IndexOf) < write:
 		return &overdue{owed: model.OwedApply, lines: []mark{{committed.Proof, "not applied"}},
-			says: fmt.Sprintf("{node} {does|do} not apply committed entry %d", write)}
+			says: fmt.Sprintf("{node} {does|do} not apply committed entry %d", f.t.Logged(model.Index(write)))}
 	}
 	return nil
 }

@@ -146,7 +146,7 @@ func findLastRight(lane *timeline.Lane, end int, most model.Index) (since string
 	if highest == 0 {
 		return "", from
 	}
-	return fmt.Sprintf("since it first applied entry %d", highest), from
+	return lane.Sprintf("since it first applied entry %d", highest), from
 }
 
 // addHistory adds a sentence and its lines for the events of a lane in [from, to), if there are any.
@@ -190,7 +190,7 @@ func (j *Judge) addHistory(x *model.Explanation, lane *timeline.Lane, from, to i
 // note counts an event, and keeps the words of the earliest.
 func (m *moment) note(at timeline.Proof, says string, args ...any) {
 	if m.count == 0 || at.I < m.I {
-		m.Proof, m.says = at, fmt.Sprintf(says, args...)
+		m.Proof, m.says = at, at.Lane.Sprintf(says, args...)
 	}
 	m.count++
 }
@@ -203,7 +203,7 @@ func findRestarts(lane *timeline.Lane, from, to int) (m moment) {
 
 		at := lane.Proof(process.Begin)
 		if start := at.Event(); start.Has(model.HasLast) {
-			m.note(at, "restarted with last index %d", start.Last)
+			m.note(at, "restarted with last index %d", at.Logged(start.Last))
 		} else {
 			m.note(at, "restarted")
 		}

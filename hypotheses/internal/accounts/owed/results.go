@@ -145,7 +145,7 @@ func (j *Judge) countWrites() {
 		w.Succeeded -= countAnsweredTwice(direct, forwarded)
 	}
 
-	w.Commit = uint64(j.commit)
+	w.Commit = uint64(max(j.t.Logged(j.commit), 0))
 	switch {
 	case j.lastSuccess.OK() && !j.isHandOver(j.lastSuccess):
 		w.Stage, w.Unanswered = model.ToResult, max(0, taken-answered)

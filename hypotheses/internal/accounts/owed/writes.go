@@ -147,7 +147,7 @@ func (j *Judge) describeFailures(failed, writes []timeline.Proof) *overdue {
 			d.says += " on " + phrase.NodeIDs(nodesOf(failed))
 		}
 		if j.committed.OK() && j.isBefore(j.committed, first) {
-			d.says += fmt.Sprintf(", and the commit index stays at %d", j.commit)
+			d.says += fmt.Sprintf(", and the commit index stays at %d", j.committed.Logged(j.commit))
 		}
 	}
 	return d
