@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -54,7 +55,7 @@ func (b *builder) stressNotes() (notes []Note) {
 
 		// Where the logs name a cause, its evidence comes before what the clients have printed.
 		for _, line := range outputs {
-			text := fmt.Sprintf("%.*s", mostClientOutput, strings.TrimSpace(line))
+			text := shortenClientOutput(strings.TrimSpace(line))
 			notes = append(notes, Note{Kind: ClientOutputNote, Text: text, IsOfStress: len(b.answer.Deviations) == 0})
 		}
 		if len(run.Stacks) > 0 {
@@ -188,4 +189,20 @@ func (b *builder) describeNames() string {
 		return ""
 	}
 	return strings.Join(pairs, ", ") + "."
+}
+
+// jsonReason matches a field of a JSON object that may say why a request has failed.
+var jsonReason = regexp.MustCompile(`"(?i:err|error|errors|message|msg|reason|detail|cause)": ?\[?"(?:[^"\\]|\\.)+"?`)
+
+// shortenClientOutput cuts a line at its end. In a JSON object the reason often comes last, so the other fields go first.
+func shortenClientOutput(line string) string {
+	call, object, hasObject := strings.Cut(line, "{")
+	if reasons := jsonReason.FindAllString(object, -1); hasObject && len(reasons) > 0 && len(line) > mostClientOutput {
+		// The last is the most specific, as a message is after the name of an HTTP status.
+		for len(reasons) > 1 && len(call)+len(strings.Join(reasons, ","))+len("{… }") > mostClientOutput {
+			reasons = reasons[1:]
+		}
+		line = call + "{… " + strings.Join(reasons, ",") + "}"
+	}
+	return fmt.Sprintf("%.*s", mostClientOutput, line)
 }

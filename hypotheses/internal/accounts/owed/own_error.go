@@ -64,7 +64,7 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 			isAtFault := slices.Contains(s.Followers, n) && (f == nil || slices.Contains(f.Nodes, n))
 			found.isCrash = found.isCrash || isAtFault
 		}
-		if best == nil || found.outranks(best) {
+		if found.reachesSymptom(s, f) && (best == nil || found.outranks(best)) {
 			best = found
 		}
 	}
@@ -103,6 +103,14 @@ func (j *Judge) explainByErrors(e *model.Episode) *model.Explanation {
 		return &model.Explanation{Errors: own.quote(), NextStep: own.advise(s)}
 	}
 	return nil
+}
+
+// reachesSymptom reports whether more than its time ties an error to a symptom. A warning counts only on a node that the symptom is
+// about, since the others rightly warn of that node. f may be nil.
+func (e *ownError) reachesSymptom(s *rules.Symptom, f *rules.Finding) bool {
+	isBlamed := f != nil && slices.Contains(f.Nodes, e.node)
+	mayBeInvolved := e.node == 0 || s.Reign == nil || isBlamed || stopsWrites(s, e.node)
+	return mayBeInvolved || e.rank() >= errorOnPath || classify(e.line.Text) >= anError
 }
 
 // stopsWrites reports whether the step at which writes stop is one of a node's.

@@ -62,6 +62,16 @@ func TestDescribe(t *testing.T) {
 		{"a deadlock", javaStart + javaThread("BLOCKED", "at kv.A.f(A.java:1)", "- waiting to lock <0x1> (a B)", "- locked <0x2> (a A)") +
 			javaThread("BLOCKED", "at kv.B.g(B.java:2)", "- waiting to lock <0x2> (a A)", "- locked <0x1> (a B)"),
 			"A.f at A.java:1 is in a deadlock"},
+		{"a deadlock of locks", javaStart + strings.Repeat(parkedAt("0x1", "kv.Node.get(Node.java:3)"), 3) +
+			strings.Replace(parkedAt("0x2", "kv.A.f(A.java:1)"), `"`, `"a" "`, 1) +
+			strings.Replace(parkedAt("0x1", "kv.B.g(B.java:2)"), `"`, `"b" "`, 1) + JavaEnd +
+			"\n  waiting for ownable synchronizer 0x2, (a Sync),\n  which is held by \"b\"" +
+			"\n  waiting for ownable synchronizer 0x1, (a Sync),\n  which is held by \"a\"",
+			"A.f at A.java:1 is in a deadlock"},
+		{"holders before waiters", javaStart + strings.Repeat(parkedAt("0x2", "kv.Node.append(Node.java:40)"), 9) +
+			strings.Repeat(parkedAt("0x1", "kv.Node.put(Node.java:7)"), 3) +
+			parkedAt("0x2", "kv.Node.put(Node.java:8)") + parkedAt("0x1", "kv.Node.replicate(Node.java:92)"),
+			"Node.put at Node.java:8 seems to hold a lock that blocks 3 threads, and waits for another, which Node.replicate at Node.java:92 may hold"},
 		{"threads pile up", javaStart + strings.Repeat(javaThread("WAITING", parked, "at kv.Node.put(Node.java:7)"), 3),
 			"3 threads are blocked in Node.put at Node.java:7 (WAITING)"},
 		{"idle threads", javaStart + strings.Repeat(javaThread("WAITING", parked,
@@ -73,4 +83,9 @@ func TestDescribe(t *testing.T) {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
+}
+
+// parkedAt returns a thread that waits for a lock of java.util.concurrent in a frame.
+func parkedAt(lock, frame string) string {
+	return javaThread("WAITING", "- parking to wait for  <"+lock+"> (a java.util.concurrent.locks.ReentrantLock$NonfairSync)", "at "+frame)
 }

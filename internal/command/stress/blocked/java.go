@@ -1,6 +1,7 @@
 package blocked
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -18,9 +19,11 @@ import (
 //		at kv.Node.commit(Node.java:88)
 //		- waiting to lock <0x000000008a41> (a kv.Node)
 type thread struct {
-	wait            // its place is empty if it has no frame outside of the JDK
-	holds  []string // monitors
-	awaits string   // a monitor
+	wait   // its place is empty if it has no frame outside of the JDK
+	name   string
+	at     model.Location // that place
+	holds  []string       // locks, by their addresses
+	awaits string         // a lock
 	isIdle bool
 }
 
@@ -28,6 +31,10 @@ var (
 	javaState   = regexp.MustCompile(`java\.lang\.Thread\.State: (\w+)`)
 	javaFrame   = regexp.MustCompile(`^\tat (?:\S+/)?([\w.$]+)\.([\w$<>]+)\((?:\S+/)?([^:()]+)(?::(\d+))?\)`)
 	javaMonitor = regexp.MustCompile(`^\t- (locked|waiting to lock|waiting on|waiting to re-lock in wait\(\)) <(0x\w+)>`)
+
+	// The JVM names the holder of a lock of java.util.concurrent only in its report of a deadlock, and never that of a read lock.
+	javaLock  = regexp.MustCompile(`^\t- parking to wait for +<(0x\w+)> \(a java\.util\.concurrent\.locks\.Reentrant`)
+	javaOwner = regexp.MustCompile(`waiting for ownable synchronizer (0x\w+),.*\s+which is held by "(.*)"`)
 
 	// javaForeign matches the JDK, and the frameworks whose threads wait for work in their own classes.
 	javaForeign = regexp.MustCompile(`^(java|javax|jdk|sun|com\.sun|kotlin|kotlinx|scala|io\.netty|io\.grpc|com\.lmax|org\.eclipse\.jetty)\.`)
@@ -38,13 +45,18 @@ var (
 
 func describeJava(dump string) string {
 	// The report of a deadlock follows the threads, and repeats their stacks.
-	dump, _, _ = strings.Cut(dump, JavaEnd)
+	dump, report, _ := strings.Cut(dump, JavaEnd)
 
 	var threads []thread
 	for _, text := range strings.Split(dump, "\n\"")[1:] {
 		threads = append(threads, readThread(text))
 	}
-	if holder := describeJavaHolder(threads); holder != "" {
+	for _, m := range javaOwner.FindAllStringSubmatch(report, -1) {
+		if i := slices.IndexFunc(threads, func(t thread) bool { return t.name == m[2] }); i >= 0 {
+			threads[i].holds = append(threads[i].holds, m[1])
+		}
+	}
+	if holder := cmp.Or(describeJavaHolder(threads), describeNestedLock(threads)); holder != "" {
 		return holder
 	}
 
@@ -58,6 +70,7 @@ func describeJava(dump string) string {
 }
 
 func readThread(text string) (t thread) {
+	t.name, _, _ = strings.Cut(text, `"`)
 	if m := javaState.FindStringSubmatch(text); m != nil {
 		t.state = m[1]
 	}
@@ -66,6 +79,9 @@ func readThread(text string) (t thread) {
 	for line := range strings.Lines(text) {
 		if m := javaFrame.FindStringSubmatch(line); m != nil && t.place == "" {
 			t.readFrame(m[1], m[2], m[3], m[4])
+		}
+		if m := javaLock.FindStringSubmatch(line); m != nil {
+			t.awaits = m[1]
 		}
 
 		switch m := javaMonitor.FindStringSubmatch(line); {
@@ -92,7 +108,8 @@ func (t *thread) readFrame(class, method, file, line string) {
 	// A native method has no line, so its caller is named.
 	if number, err := strconv.Atoi(line); err == nil {
 		function := class[strings.LastIndexByte(class, '.')+1:] + "." + method
-		t.place = formatPlace(model.Location{Function: function, File: file, Line: number})
+		t.at = model.Location{Function: function, File: file, Line: number}
+		t.place = formatPlace(t.at)
 	}
 }
 
@@ -119,7 +136,7 @@ func describeJavaHolder(threads []thread) string {
 	}
 
 	if i := slices.Index(isDeadlocked, true); i >= 0 && threads[i].place != "" {
-		return fmt.Sprintf("%s is in a deadlock of monitors", threads[i].place)
+		return fmt.Sprintf("%s is in a deadlock", threads[i].place)
 	}
 
 	// A single waiter may be ordinary contention.
@@ -130,3 +147,35 @@ func describeJavaHolder(threads []thread) string {
 	}
 	return ""
 }
+
+// describeNestedLock returns the clause for a thread that has passed the line at which others pile up for a lock, and waits for a second
+// lock in the same method. It is empty if there is none.
+func describeNestedLock(threads []thread) string {
+	for _, holder := range threads {
+		behind := slices.DeleteFunc(slices.Clone(threads), func(t thread) bool {
+			awaitsOther := t.awaits != "" && holder.awaits != "" && t.awaits != holder.awaits
+			return !awaitsOther || t.at.Function != holder.at.Function || t.at.Line >= holder.at.Line
+		})
+		if len(behind) < leastPile {
+			continue
+		}
+
+		text := fmt.Sprintf("%s seems to hold a lock that blocks %s, and waits for another", holder.place, phrase.CountOf(len(behind), "thread"))
+
+		// If the order of the locks is the bug, the holder of the second waits for the first elsewhere.
+		var others []string
+		for _, t := range threads {
+			if t.awaits == behind[0].awaits && t.at.Function != holder.at.Function && !slices.Contains(others, t.place) {
+				others = append(others, t.place)
+			}
+		}
+		if slices.Sort(others); len(others) > 0 && len(others) <= mostSuspects {
+			text += ", which " + phrase.Or(others) + " may hold"
+		}
+		return text
+	}
+	return ""
+}
+
+// mostSuspects is how many places are named for a holder that the dump does not show.
+const mostSuspects = 2
