@@ -247,6 +247,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 			return stats.GuessedMessages > 0 || stats.Messages == 0 && !stats.IsStated && guessesAny
 		},
 		Trust:             l.trust,
+		UnreadLines:       l.indexUnread(),
 		EndOf:             l.EndOf,
 		HasRecords:        func(source string) bool { return l.Records(source).Messages > 0 },
 		MayOmitTypes:      func(source string) bool { return l.Records(source).MayOmitTypes() },
@@ -325,6 +326,8 @@ func listUnread(r *parser.Result) []hypotheses.Unread {
 			out = append(out, hypotheses.Unread{Source: in.Source, CutEnds: d == parser.CutEnds, CutStarts: d == parser.CutStarts})
 		} else if m := r.Records(in.Source).Unread; m.Lines > 0 {
 			out = append(out, hypotheses.Unread{Source: in.Source, Lines: m.Lines, Problem: m.Why})
+		} else if n, _ := r.CutLines(in.Source); n > 0 && r.Records(in.Source).Messages > 0 {
+			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n, Problem: "they are too long, so log no payloads"})
 		} else if why := r.Verification(in.Source).Problem; why != "" && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, Unverified: why})
 		} else if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {

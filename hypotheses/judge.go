@@ -76,6 +76,9 @@ type Options struct {
 	// Trust returns the stages at which the statements of a source miss messages, and those at which they log any type. It may be nil.
 	Trust func(source string) (untrusted, generic timeline.Gates)
 
+	// UnreadLines returns the lines of a source that may be about Raft, and gave no event. It may be nil.
+	UnreadLines func(source string) []timeline.UnreadLines
+
 	// EndOf returns the last timestamp of a source, even if that line was not recognised. It may be nil.
 	EndOf func(source string) model.Stamp
 
@@ -101,7 +104,8 @@ func (o Options) forChecks() check.Options {
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
-		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
+		UnreadLines: o.UnreadLines,
+		Quiet:       o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
 		IsOneRun: o.IsOneRun || o.Stress != nil, Journal: o.journal(), SkipsExplainers: o.SkipsExplainers, Search: o.Search,
 		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
 }

@@ -39,6 +39,7 @@ type block struct {
 
 	offset    int64 // of its first byte in the source, unpacked
 	capped    int64 // lines longer than maxLine
+	lostToCap cutLines
 	dayOrder  stamp.DayOrder
 	damage    Damage
 	cutWidth  int
@@ -386,7 +387,8 @@ func (b *block) parse(p *reader) {
 		if b.damage != NoDamage || ascii.HasSuffix(line, "…") {
 			line = dropFragments(line, b.damage, b.cutWidth)
 		}
-		if isTooLong(line) {
+		isCapped := isTooLong(line)
+		if isCapped {
 			line, p.IsCut = line[:maxLine], true
 			b.capped++
 		}
@@ -441,6 +443,9 @@ func (b *block) parse(p *reader) {
 			b.keepItems(p, p.dateByMapping(v.outcome, it), line, it, n)
 		}
 
+		if isCapped && (len(b.items) == n || !isDeclared(&b.items[n])) {
+			b.lostToCap = cutLines{b.lostToCap.Lines + 1, b.lines}
+		}
 		if v.hasCrashMark {
 			b.markedLines = append(b.markedLines, first)
 		}

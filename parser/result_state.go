@@ -59,17 +59,19 @@ type SourceState struct {
 
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
 	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
-	First, Last                                                               model.Stamp
-	LastOther                                                                 model.Stamp                 `json:",omitempty"`
-	EitherDay                                                                 bool                        `json:",omitempty"`
-	Damage                                                                    Damage                      `json:",omitempty"`
-	Nodeless                                                                  map[string]NodelessFailures `json:",omitempty"`
-	Records                                                                   RecordStats                 `json:",omitzero"`
-	BadStatements                                                             []BadStatement              `json:",omitempty"`
-	Flawed                                                                    flawedEvents                `json:",omitzero"`
-	OwnNote                                                                   string                      `json:",omitempty"`
-	Error                                                                     string                      `json:",omitempty"`
-	Seen                                                                      *Coverage                   `json:",omitempty"`
+
+	LostToCap     cutLines `json:",omitzero"`
+	First, Last   model.Stamp
+	LastOther     model.Stamp                 `json:",omitempty"`
+	EitherDay     bool                        `json:",omitempty"`
+	Damage        Damage                      `json:",omitempty"`
+	Nodeless      map[string]NodelessFailures `json:",omitempty"`
+	Records       RecordStats                 `json:",omitzero"`
+	BadStatements []BadStatement              `json:",omitempty"`
+	Flawed        flawedEvents                `json:",omitzero"`
+	OwnNote       string                      `json:",omitempty"`
+	Error         string                      `json:",omitempty"`
+	Seen          *Coverage                   `json:",omitempty"`
 }
 
 // An ArchiveState is an archive that held sources.
@@ -201,7 +203,7 @@ func (s *source) state() SourceState {
 		Converted: s.isConverted(), Format: s.fullFormat(), System: s.system(), Alarms: s.alarmList(),
 		UnknownErrors: s.findUnknownErrors(), Versions: s.versions, WriterVersions: s.writerVersions, Tests: s.tests,
 		Lines: s.lines, Events: s.events, Garbled: s.garbled, LostEvents: s.lostEvents, Orphans: s.orphans, Undirected: s.undirected,
-		Capped: s.capped, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
+		Capped: s.capped, LostToCap: s.lostToCap, Yearless: s.yearless, Stamped: s.stamped, FirstLine: s.firstLine,
 		Binary: s.binary, Sniffed: s.sniffed, OwnLines: s.freeformLines, Flawed: s.flawed, Records: s.recordStats, Nodeless: s.nodeless,
 		First: s.first, Last: s.last, LastOther: s.lastOther, Damage: s.damage, EitherDay: s.dayOrder == stamp.AmbiguousOrder,
 		BadStatements: s.badStatements, Piece: s.piece, FirstPiece: s.firstPiece, FailedTest: s.failedTest, Ending: s.ending,
@@ -412,7 +414,7 @@ func (x *SourceState) source(text func(string, int64) (string, bool)) *source {
 		name: x.Name, path: x.Path, label: x.Label, node: model.NodeID(x.Node), pipe: x.Pipe,
 		copies: x.Copies, kind: intake.Packing(x.Packing),
 		lines: x.Lines, events: x.Events, garbled: x.Garbled, lostEvents: x.LostEvents, orphans: x.Orphans, undirected: x.Undirected,
-		capped: x.Capped, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
+		capped: x.Capped, lostToCap: x.LostToCap, yearless: x.Yearless, stamped: x.Stamped, firstLine: x.FirstLine,
 		binary: x.Binary, sniffed: x.Sniffed, freeformLines: x.OwnLines, flawed: x.Flawed, recordStats: x.Records, nodeless: x.Nodeless,
 		badStatements: x.BadStatements, mapped: x.Mapped,
 		first: x.First, last: x.Last, lastOther: x.LastOther, damage: x.Damage, coverage: x.Seen, versions: x.Versions,

@@ -40,6 +40,17 @@ func (r *Result) Unread(source string) int64 {
 	return 0
 }
 
+// cutLines counts the lines that are too long to be read whole, and whose beginning is no documented statement or event.
+type cutLines struct{ Lines, Last int64 }
+
+// CutLines returns how many lines of a source are too long to be read, and the number of the last one.
+func (r *Result) CutLines(source string) (count, last int64) {
+	if s := r.sources[source]; s != nil {
+		return s.lostToCap.Lines, s.lostToCap.Last
+	}
+	return 0, 0
+}
+
 // listLaterPieces returns the files that continue the log of a source.
 func (r *Result) listLaterPieces(s *source) []*source {
 	if res := r.streams[s]; res != nil {

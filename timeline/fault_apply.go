@@ -18,8 +18,16 @@ type ApplyStall struct {
 	Unstored  Proof // the row or append showing that local storage lacks the committed entry
 	Open      bool
 	To        int
-	Hang      Hang   // set if the Raft loop stopped too
-	Assumes   string // the assumption about logging that the stall depends on; empty if the lines prove it
+	Hang      Hang // set if the Raft loop stopped too
+	IsSampled bool // rows show the applied index, so that the stall rests on no missing line
+}
+
+// Expectation returns the lines of the state machine that are missing.
+func (a *ApplyStall) Expectation() Expectation {
+	l := a.CommitBy.Lane
+	commit, _ := l.CommitAt(a.To + 1)
+	return Expectation{Line: LineOf(model.Applied), Count: int(max(commit, a.Commit) - a.Applied), Due: a.CommitBy,
+		Log: l, From: a.CommitBy.I, To: a.To + 1, IsOverdue: true}
 }
 
 // ApplyStall returns the apply stall that lasts to the end of the lane, or else the first one. It checks Raft's applied
@@ -27,6 +35,7 @@ type ApplyStall struct {
 func (l *Lane) ApplyStall(p Patience) (ApplyStall, bool) {
 	if len(l.sampled) > 0 {
 		if a, ok := l.lastingApplyStall(p, l.applies, l.sampled); ok {
+			a.IsSampled = true
 			return a, true
 		}
 	}

@@ -60,7 +60,7 @@ func (ten *Tenure) Absences(n model.NodeID, p Patience) (out []Absence) {
 		// The reply to a snapshot has the same type, and may be the only one that is logged.
 		replies := l.Prints(In, responseTo[mt])
 		areOfSnapshots := mt == model.MsgApp && replies > 0 && replies <= l.Prints(Out, model.MsgSnap)
-		if l.Coverage(In, responseTo[mt], p) != NotLogged && !areOfSnapshots {
+		if l.messageCoverage(In, responseTo[mt], p) != notLogged && !areOfSnapshots {
 			requests = append(requests, l.Sends(Channel{l.Node, n, mt}))
 		}
 	}
@@ -209,7 +209,7 @@ func (t *Timeline) Exchange(leader, peer *Lane, p Patience) (x Exchange) {
 
 	for _, mt := range [...]model.MessageType{model.MsgApp, model.MsgHeartbeat} {
 		there, back := Channel{leader.Node, peer.Node, mt}, Channel{peer.Node, leader.Node, responseTo[mt]}
-		if peer.Coverage(In, mt, p) == NotLogged {
+		if peer.messageCoverage(In, mt, p) == notLogged {
 			continue
 		}
 		if endsEarly {
@@ -218,7 +218,7 @@ func (t *Timeline) Exchange(leader, peer *Lane, p Patience) (x Exchange) {
 		}
 
 		x.Lost += max(0, len(leader.Sends(there))-len(peer.Receives(there)))
-		if peer.Coverage(Out, back.Type, p) != NotLogged {
+		if peer.messageCoverage(Out, back.Type, p) != notLogged {
 			x.Unanswered += max(0, len(peer.Receives(there))-len(peer.Sends(back)))
 			x.Unheard += max(0, len(peer.Sends(back))-len(leader.Receives(back)))
 		}
@@ -288,6 +288,15 @@ type CommitLag struct {
 	Committed Proof       // the leader's commit
 	Receipt   Proof       // the follower's last receipt of a message sent after it
 	Messages  int         // how many such messages it received
+
+	first int // the position of the first of them
+}
+
+// Expectation returns the follower's commit that is missing.
+func (lag *CommitLag) Expectation() Expectation {
+	f := lag.Receipt.Lane
+	return Expectation{Line: LineOf(model.Committed), Count: lag.Messages, Due: lag.Committed, Log: f, From: lag.first, To: f.hi,
+		IsOverdue: true}
 }
 
 // CommitLag finds whether a follower's lane ends with such a lag in a tenure.
@@ -297,6 +306,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 		return lag, false
 	}
 
+	// Some programs log commits only on the leader.
 	wouldLogCommits := p.InfersTypes && f.group.commits && f.BeginsWithBoot()
 	showsFollowersCommits := f.printsCommit() && slices.ContainsFunc(t.Lanes, (*Lane).printsCommitAsFollower)
 	if !showsFollowersCommits && !wouldLogCommits {
@@ -346,6 +356,7 @@ func (t *Timeline) CommitLag(ten *Tenure, f *Lane, p Patience) (lag CommitLag, o
 
 	// A Ready loop may step many messages at once, and shows its commit index only in the next Ready. One or two more may
 	// have been prepared before.
+	lag.first = first
 	awaitsReady := f.kinds[model.Ready] > 0 && f.Count(model.Ready, first, f.hi) < p.Rounds
 	if p.Whole && !awaitsReady {
 		return lag, lag.Messages >= p.Rounds

@@ -6,8 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// Orphans returns the stalls of leaders whose logs are missing, as seen by their followers: entries arrive, and the leader's
-// commit index stays below them for longer than the patience. An open stall counts only if no lane shows its entry
+// Orphans returns the stalls that only followers see: entries arrive, and the leader's commit index stays below them for longer than
+// the patience. The leader's log is missing, or does not show those entries. An open stall counts only if no lane shows its entry
 // committed.
 func (t *Timeline) Orphans(p Patience) []Stall {
 	var committed model.Index
@@ -19,12 +19,33 @@ func (t *Timeline) Orphans(p Patience) []Stall {
 
 	var out []Stall
 	for _, c := range t.Leaders() {
-		if t.Lane(c.Leader) != nil || slices.ContainsFunc(t.tenures, func(ten *Tenure) bool { return ten.Term == c.Term }) {
+		k := slices.IndexFunc(t.tenures, func(ten *Tenure) bool { return ten.Term == c.Term })
+		if k >= 0 && !t.outgrowsLeader(t.tenures[k]) || k < 0 && t.Lane(c.Leader) != nil {
 			continue
 		}
-		out = append(out, t.joinHeardStalls(&Tenure{Leader: c.Leader, Term: c.Term}, p, committed)...)
+
+		for _, s := range t.joinHeardStalls(&Tenure{Leader: c.Leader, Term: c.Term}, p, committed) {
+			if s.Open || k < 0 { // the leader's own log shows how long an entry took that has committed
+				out = append(out, s)
+			}
+		}
 	}
 	return out
+}
+
+// outgrowsLeader reports whether the last append that a follower receives in a tenure carries entries, while the leader's log shows
+// none that waits.
+func (t *Timeline) outgrowsLeader(ten *Tenure) bool {
+	known, _ := ten.Lane.LastAt(ten.End)
+	commit, _ := ten.Lane.CommitAt(ten.End)
+	return known <= commit && slices.ContainsFunc(t.Lanes, func(f *Lane) bool {
+		receipts := f.Receives(Channel{ten.Leader, f.Node, model.MsgApp})
+		if len(receipts) == 0 {
+			return false
+		}
+		r := f.rec(int(receipts[len(receipts)-1]))
+		return r.hasTerm(ten.Term) && r.has(model.HasIndex|model.HasEntries) && lastIndexCarried(r) > commit
+	})
 }
 
 // A heardStall is a stall as one follower's lane shows it.

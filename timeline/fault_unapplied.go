@@ -7,14 +7,10 @@ import (
 )
 
 // Unapplied finds an apply stall at the end of a lane that ApplyStall misses, because too few commits follow or the lane
-// never logs an apply. A missing line is not enough: the loop must hang, or other lines must show that the apply was due.
+// never logs an apply. The loop must hang, or other lines must show that the apply was due. See [ApplyStall.Expectation].
 func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	begin := l.Incarnations[len(l.Incarnations)-1].Begin
 	isLogged := l.kinds[model.Applied] > 0
-	isAssumed := p.InfersTypes && l.BeginsWithBoot()
-	if !isLogged && !l.IsRaftlog() && !isAssumed {
-		return a, false
-	}
 
 	a = ApplyStall{Open: true, To: l.hi - 1}
 	if k := len(l.machine) - 1; k >= 0 && int(l.machine[k].At) >= begin {
@@ -35,14 +31,8 @@ func (t *Timeline) Unapplied(l *Lane, p Patience) (a ApplyStall, ok bool) {
 	if len(due) == 0 || l.Count(model.Replied, a.CommitBy.I, l.hi) > 0 {
 		return a, false
 	}
-	if !isLogged {
-		a.Assumes = "the program logs every entry that it applies"
-	}
 
 	at := a.CommitBy.I
-	if l.beyondChance(1) > 1 || t.Chance(l, at, l.hi) > 1 {
-		return a, false // the log lacks lines
-	}
 	if hang, ok := t.Hang(l, p); ok && l.Count(model.Ready, at, l.hi) == 0 {
 		a.Hang = hang
 		return a, isLogged || len(due) == 1

@@ -25,10 +25,14 @@ type Unsent struct {
 	// Appended is whether the proposals became entries, as the appends from Next on show.
 	Appended Answer
 
-	Assumes string // the assumption about logging that the finding depends on; empty if the lines prove it
-
 	end       int  // the position at which the last index or the commit index rises, or the end of the tenure
 	mayBeSent bool // appends in that time may carry the proposals, but lack the fields that would show it
+}
+
+// Expectation returns the appends that are missing.
+func (u *Unsent) Expectation() Expectation {
+	return Expectation{Line: SendLine(model.MsgApp), Count: u.Proposals, Due: u.First, Log: u.Tenure.Lane, From: u.First.I, To: u.end,
+		IsOverdue: true}
 }
 
 // Unsent returns the periods in which the leader sent no append for its proposals, in order. It returns nil if the lane
@@ -40,7 +44,7 @@ func (ten *Tenure) Unsent(p Patience) []Unsent {
 // listWaitingProposals returns the periods in which proposals wait, and no line shows an entry for them.
 func (ten *Tenure) listWaitingProposals(p Patience) []Unsent {
 	l := ten.Lane
-	if l == nil || l.Coverage(Out, model.MsgApp, p) == NotLogged {
+	if l == nil || l.messageCoverage(Out, model.MsgApp, p) == notLogged {
 		return nil
 	}
 
@@ -163,7 +167,6 @@ func (ten *Tenure) checkUnsent(p Patience, proposals []int32, to int) (Unsent, b
 
 	newest := Proof{l, int(proposals[len(proposals)-1])}
 	u := Unsent{Tenure: ten, Proposals: taken, First: Proof{l, from}, Last: newest, Commit: commit, end: to}
-	u.Assumes = l.Coverage(Out, model.MsgApp, p).Assumption(AssumesMessage(Out, model.MsgApp))
 	u.mayBeSent = ten.maySendEntries(from, to, p.Rounds)
 	for c, positions := range l.sends.all() {
 		k := lastIndexBefore(positions, to)

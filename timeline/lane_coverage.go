@@ -8,15 +8,15 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Coverage states whether a lane would log a kind of event if it occurred. It distinguishes "never sent" from "not
+// A coverage states whether a lane would log a kind of event if it occurred. It distinguishes "never sent" from "not
 // logged".
-type Coverage uint8
+type coverage uint8
 
 // The coverages, from weakest to strongest.
 const (
-	NotLogged Coverage = iota // absence proves nothing
-	Assumed                   // the program logs other message types there; absence gives a likely finding
-	Logged                    // the lane shows such lines, or raftlog wrote it; absence is proof
+	notLogged coverage = iota // absence proves nothing
+	assumed                   // the program logs similar lines; a proof of absence states that assumption
+	logged                    // the lane shows such lines, or raftlog wrote it
 )
 
 // A typeSet is a set of message types.
@@ -90,29 +90,46 @@ func (l *Lane) IsRaftlog() bool {
 	return l.kinds[model.Ready] > 0 && len(rows) > 0 && l.rec(int(rows[0])).has(model.HasFirst)
 }
 
-// Coverage returns whether the lane would show messages of a type in a direction.
-func (l *Lane) Coverage(d Direction, mt model.MessageType, p Patience) Coverage {
+// messageCoverage returns whether the lane would show messages of a type in a direction.
+func (l *Lane) messageCoverage(d Direction, mt model.MessageType, p Patience) coverage {
+	isOfAppends := mt == model.MsgApp || mt == model.MsgAppResp
+
 	switch isRaftlog, others := l.IsRaftlog(), l.group.types[d]; {
-	case l.hidesPeer(d, mt):
-		return NotLogged
+	case l.hidesPeer(d, mt), p.distrusts(d, mt):
+		return notLogged
 	case l.Prints(d, mt) > 0, l.whole != nil && l.whole.Prints(d, mt) > 0:
-		return Logged
+		return logged
+	case isOfAppends && p.Generic.Has(stageOf(d, mt)):
+		return assumed
 	case l.omitsType(d, mt), l.hasInvalidLines():
-		return NotLogged
+		return notLogged
 	case isRaftlog && l.messageTypes(d) != 0:
-		return Logged
+		return logged
 	case isRaftlog:
-		return Assumed
+		return assumed
 	case l.messageTypes(Out)|l.messageTypes(In) == 0 && !l.BeginsWithBoot():
-		return NotLogged
+		return notLogged
 	case p.InfersStages && (others.has(mt) || l.group.logsVotesLike(d, mt)):
-		return Assumed
+		return assumed
 	case !p.InfersTypes:
-		return NotLogged
+		return notLogged
 	case others.has(mt), others.len() > 1 && others&typesLike(mt) != 0, others != 0 && l.kinds[model.Ready] > 0:
-		return Assumed
+		return assumed
 	}
-	return NotLogged
+	return notLogged
+}
+
+// distrusts reports whether the statement that logs a message of replication is known to miss some.
+func (r *Reading) distrusts(d Direction, mt model.MessageType) bool {
+	return replicationTypes.has(mt) && r.Untrusted.Has(stageOf(d, mt))
+}
+
+// stageOf returns the stage of an exchange that a message shows.
+func stageOf(d Direction, mt model.MessageType) Gate {
+	if responseTypes.has(mt) {
+		return [...]Gate{Out: Answered, In: Heard}[d]
+	}
+	return [...]Gate{Out: Sent, In: Received}[d]
 }
 
 // hidesPeer reports whether the lane has messages of a type whose other end is not logged. They may belong to any link.
@@ -210,23 +227,23 @@ func (l *Lane) findReplication() (asLeader, asFollower bool) {
 	return asLeader, asFollower || rises(from, l.hi)
 }
 
-// HandOverCoverage returns whether the lane would show the hand-over of messages of a type
+// handOverCoverage returns whether the lane would show the hand-over of messages of a type
 // to the transport.
-func (l *Lane) HandOverCoverage(mt model.MessageType, p Patience) Coverage {
+func (l *Lane) handOverCoverage(mt model.MessageType, p Patience) coverage {
 	switch isRaftlog := l.IsRaftlog(); {
 	case l.handed.has(mt):
-		return Logged
+		return logged
 	case l.group.delivered.has(mt):
-		return NotLogged
+		return notLogged
 	case isRaftlog && l.handed != 0, l.emptyHandOvers > 0 && (l.handed != 0 || l.emptyHandOvers == l.kinds[model.HandedOver]):
-		return Logged
+		return logged
 	case !isRaftlog && !p.InfersTypes:
 	case l.group.handed&typesLike(mt) != 0, l.group.handed != 0 && l.kinds[model.Ready] > 0:
-		return Assumed
+		return assumed
 	case l.kinds[model.Ready] > 0 && l.kinds[model.HandedOver]+l.kinds[model.SendFailed] == 0 && l.group.isMute:
-		return Assumed // hand-overs are logged in the send loop, and that loop may be missing altogether
+		return assumed // hand-overs are logged in the send loop, and that loop may be missing altogether
 	}
-	return NotLogged
+	return notLogged
 }
 
 // HeldBack returns the messages of c in [lo, hi) that were created but never handed to the transport. It returns nil if any
@@ -241,24 +258,4 @@ func (l *Lane) HeldBack(c Channel, lo, hi int, p Patience) (held []Proof) {
 		}
 	}
 	return held
-}
-
-// The assumptions on which a finding rests where the coverage is Assumed.
-
-// AssumesMessage describes the assumption that a message type would have been logged.
-func AssumesMessage(d Direction, mt model.MessageType) string {
-	return "the program logs every " + mt.String() + " that it " + [...]string{Out: "sends", In: "receives"}[d]
-}
-
-// AssumesHandOver describes the assumption that a hand-over would have been logged.
-func AssumesHandOver(mt model.MessageType) string {
-	return "the program logs every " + mt.String() + " that it hands to the transport"
-}
-
-// Assumption returns the words if c is Assumed, and else the empty string.
-func (c Coverage) Assumption(words string) string {
-	if c == Assumed {
-		return words
-	}
-	return ""
 }

@@ -36,14 +36,13 @@ type Stage struct {
 	IsPassed bool // one of them got through within the patience, as this line or a later one shows
 	IsLate   bool // one got through only after the patience
 
-	// IsTrusted is set for a stage that is not passed, if a missing line is a missing message there: the log covers the stall
-	// without sampling, and shows that statement for other messages.
+	// IsTrusted is set for a stage that is not passed, if a line shows the break, or Absence proves it.
 	IsTrusted bool
+	Absence   AbsenceProof
 
 	By      Proof  // the line that shows the passage or the break, if one does
 	Note    string // describes that evidence, or why the stage is not trusted
 	Missing string // the lines or the log that it would take to trust it
-	Assumes string // the assumption about logging that the trust rests on; empty if the lines prove it
 
 	// Ask is the step that supplies what is missing, as an imperative clause. {node} stands for AskOf, so that the steps of several
 	// voters can be joined.
@@ -58,6 +57,7 @@ func passedStage(by Proof, note string, args ...any) Stage {
 	return Stage{IsPassed: true, By: by, Note: fmt.Sprintf(note, args...)}
 }
 
+// brokenStage returns a break that lines show. One that rests on a missing line comes from [linkView.missedStage].
 func brokenStage(by Proof, note string, args ...any) Stage {
 	return Stage{IsTrusted: true, By: by, Note: fmt.Sprintf(note, args...)}
 }

@@ -130,9 +130,10 @@ func (v *linkView) findUncountedAccept(heard int) (Gate, Stage) {
 	case n >= v.pat.Rounds && v.l.Passed(v.pat, 1, heard, int(below[n-1])+1):
 		return Matched, brokenStage(Proof{v.l, int(below[n-1])},
 			"its acknowledgement arrived, but its match index stayed below entry %d for a long time", v.s.Index)
-	case v.match.isUnchanged:
-		return Matched, brokenStage(v.match.By,
-			"its acknowledgement arrived, but its match index stayed below entry %d for a long time", v.s.Index)
+	case v.match.unchanged.OK():
+		stage := brokenStage(v.match.By, "its acknowledgement arrived, but its match index stayed below entry %d for a long time", v.s.Index)
+		stage.Absence = v.match.unchanged
+		return Matched, stage
 	case v.match.Resent.OK():
 		return Matched, brokenStage(v.match.Resent,
 			"its acknowledgement arrived, but the leader kept resending the accepted entries for a long time")
@@ -143,8 +144,11 @@ func (v *linkView) findUncountedAccept(heard int) (Gate, Stage) {
 // findLateSend reports whether the first of sends was created late, or was long held back from the transport.
 func (v *linkView) findLateSend(sends []int32) (stage Stage, isLate bool) {
 	from, first := v.s.From, int(sends[0])
-	if v.l.Rounds(from, first) >= v.pat.Rounds && v.countExpectedAppends(first) >= v.t.Chance(v.l, from, first) {
-		return brokenStage(Proof{v.l, first}, "the leader sent it late"), true
+	stage = v.missedStage(awaited{broken: brokenStage(Proof{v.l, first}, "the leader sent it late"),
+		Expectation: Expectation{Line: SendLine(model.MsgApp), Count: v.countExpectedAppends(first), Due: Proof{v.l, from},
+			Log: v.l, From: from, To: first, IsOverdue: v.l.Rounds(from, first) >= v.pat.Rounds}})
+	if stage.IsBroken() {
+		return stage, true
 	}
 
 	handed, held := v.findHandedOver(v.l, sends)
@@ -153,9 +157,10 @@ func (v *linkView) findLateSend(sends []int32) (stage Stage, isLate bool) {
 		before, over = positionsIn(sends, v.lo, int(handed)), int(handed)
 	}
 	if len(held) == 0 || len(held) < len(before) || v.l.Rounds(from, over) < v.pat.Rounds {
-		return stage, false
+		return Stage{}, false
 	}
-	return brokenStage(Proof{v.l, first}, "it was created but not handed to the transport for a long time"), true
+	stage = v.missedHandOver(Proof{v.l, first}, over, len(held), "it was created but not handed to the transport for a long time")
+	return stage, stage.IsBroken()
 }
 
 // findDelayBetweenLogs locates the delay of an append that was sent in time, given the voter's receipt and accept. heard is where
@@ -200,18 +205,23 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 
 	case v.isOverdue(v.f, receipt, reply):
 		owed := len(positionsIn(v.f.Receives(v.there()), receipt, reply))
-		if v.respondsLate(receipt, reply) && owed >= v.t.Chance(v.f, receipt, accept) {
-			return Answered, brokenStage(p.Receipt, "node %s received it but responded late", n)
-		}
+		return Answered, v.missedStage(awaited{broken: brokenStage(p.Receipt, "node %s received it but responded late", n),
+			Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: owed, Due: p.Receipt, Log: v.f, From: receipt, To: accept,
+				IsOverdue: v.respondsLate(receipt, reply)}})
 
 	case isRepeated && isUnheard:
 		return Heard, brokenStage(p.Reply, "node %s responded, but the leader kept resending it", n)
 	case v.missesFirst(sends):
 		return Received, brokenStage(head, "the first append that carries it did not arrive, but the leader's later messages did")
 	case lostThere >= v.pat.Rounds:
-		return Received, brokenStage(head, "%d messages to node %s did not arrive", lostThere, n)
+		lo, _ := v.t.expectedReceiveRange(v.leader, n, head.I, head.I)
+		return Received, v.missedStage(awaited{broken: brokenStage(head, "%d messages to node %s did not arrive", lostThere, n),
+			Expectation: Expectation{Line: ReceiptLine(model.MsgApp), Count: lostThere, Due: head, Log: v.f, From: lo, To: receipt,
+				IsOverdue: true}})
 	case lostBack >= v.pat.Rounds:
-		return Heard, brokenStage(p.Reply, "%d responses from node %s did not arrive", lostBack, n)
+		return Heard, v.missedStage(awaited{broken: brokenStage(p.Reply, "%d responses from node %s did not arrive", lostBack, n),
+			Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: lostBack, Due: head, Log: v.l, From: head.I, To: end,
+				IsOverdue: true}})
 	}
 	return Received, Stage{}
 }
@@ -236,7 +246,8 @@ func (v *linkView) missesFirst(sends []int32) bool {
 	}
 	lost := positionsIn(sends, v.lo, max(int(sends[0])+1, int(v.sendOf(int32(v.p.Receipt.I)))))
 	lo, _ := v.t.expectedReceiveRange(v.leader, v.p.Node, int(sends[0]), int(lost[len(lost)-1]))
-	return len(lost) >= v.t.Chance(v.f, lo, v.p.Receipt.I)
+	return v.isProven(Expectation{Line: ReceiptLine(model.MsgApp), Count: len(lost), Due: Proof{v.l, int(sends[0])},
+		Log: v.f, From: lo, To: v.p.Receipt.I, IsOverdue: true})
 }
 
 // isOvertaken reports whether at least Patience.Rounds messages of c were sent after position send but received before

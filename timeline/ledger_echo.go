@@ -39,7 +39,7 @@ func (v *linkView) dropEchoes(list []exchange, has model.Index) []exchange {
 		if v.match.Index > 0 {
 			lowest = max(lowest, int64(has))
 		}
-		if v.match.Index > 0 && v.losesLines() { // the usable appends may be among the missing lines
+		if v.match.Index > 0 && v.losesLines(v.s.From) { // the usable appends may be among the missing lines
 			lowest = int64(has)
 		}
 	}
@@ -151,11 +151,13 @@ func (v *linkView) ignoresRejections(usable, full, rejections []exchange) bool {
 func (v *linkView) mayIgnoreEntries(rejections int) bool {
 	arrived := keep(v.all, func(x *exchange) bool { return x.received != absent && x.start() >= int64(v.s.Index)-1 })
 	full := len(keep(arrived, (*exchange).isFull))
-	return v.losesLines() || full >= v.pat.Rounds && rejections <= len(arrived)-full
+	return v.losesLines(v.s.From) || full >= v.pat.Rounds && rejections <= len(arrived)-full
 }
 
-// losesLines reports whether the leader's log is known to lack lines during the stall.
-func (v *linkView) losesLines() bool { return v.l != nil && v.mayLackLines(v.l, v.s.From, v.hi, 1) }
+// losesLines reports whether the leader's log is known to lack lines from a position to the end of the stall.
+func (v *linkView) losesLines(from int) bool {
+	return v.l != nil && !v.l.IsOfCalls() && v.t.leastBeyondLoss(v.l, from, v.hi) > 1
+}
 
 // noteDropped records whether the leader received a response of unknown outcome in exchanges that do not count.
 func (v *linkView) noteDropped(list []exchange) {

@@ -201,7 +201,7 @@ func (v *linkView) responsesAmong(l *Lane, positions []int32) []int32 {
 
 // listUnanswered returns, for each of the sends with which a list begins, whether the voter's log shows that it has not responded.
 func (v *linkView) listUnanswered(list []exchange, sends int) []bool {
-	if v.f == nil || v.f.Prints(In, model.MsgApp) == 0 && v.f.Coverage(In, model.MsgApp, v.pat) == NotLogged {
+	if v.f == nil || v.f.Prints(In, model.MsgApp) == 0 && v.f.messageCoverage(In, model.MsgApp, v.pat) == notLogged {
 		return nil
 	}
 	if slices.ContainsFunc(list[sends:], func(x exchange) bool { return x.isFull() }) {

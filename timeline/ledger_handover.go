@@ -13,6 +13,11 @@ type Probes struct {
 	Held []Channel // their messages end between the Ready and the transport
 }
 
+// holds reports whether the probes saw messages of a type end inside a node. p may be nil.
+func (p *Probes) holds(n model.NodeID, mt model.MessageType) bool {
+	return p != nil && slices.ContainsFunc(p.Held, func(c Channel) bool { return c.From == n && c.Type == mt })
+}
+
 // handOver is [Lane.handOver] with the evidence of the probes. That covers only the last term: earlier losses may have had another cause.
 func (t *Timeline) handOver(l *Lane, i int, pat Patience) Answer {
 	r := l.rec(i)
@@ -31,7 +36,7 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 	switch {
 	case pat.CreatedOnly:
 		return CannotSay
-	case l.handed.has(r.mtype) || l.HandOverCoverage(r.mtype, pat) != NotLogged:
+	case l.handed.has(r.mtype) || l.handOverCoverage(r.mtype, pat) != notLogged:
 	case l.handed == 0:
 		return Yes
 	default:
@@ -104,6 +109,12 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 		return No
 	}
 	return CannotSay
+}
+
+// ExpectHandOver returns what is missing for count messages that [Lane.HeldBack] has found, from the first one up to position end.
+func ExpectHandOver(first Proof, end, count int) Expectation {
+	l := first.Lane
+	return Expectation{Line: HandOverLine(l.rec(first.I).mtype), Count: count, Due: first, Log: l, From: first.I, To: end, IsOverdue: true}
 }
 
 // countHandOvers counts the lines of the transport in [lo, hi) that may be about a message of c.

@@ -23,7 +23,7 @@ type Match struct {
 	Resent   Proof
 	IsResent bool
 
-	isUnchanged bool // By is from before the accept, and a row would have shown a change
+	unchanged AbsenceProof // set if By is from before the accept, and a row would have shown a change
 }
 
 func (m *Match) covers(i model.Index) bool { return m.By.OK() && m.Index >= i }
@@ -222,7 +222,13 @@ func (l *Lane) capsHeartbeatsAt(peer model.NodeID, row, hi int, p Patience) bool
 func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement, total int) {
 	m := v.match
 	hasOnlyEarlierRows := !m.IsLogged && len(rows) > 0 && m.At >= 0
-	if !hasOnlyEarlierRows || !v.l.Passed(v.pat, 1, m.At, v.hi) || v.mayLackLines(v.l, m.At, v.hi, total) {
+	if !hasOnlyEarlierRows {
+		return
+	}
+
+	proof := v.t.ProveAbsence(Expectation{Line: LineOf(model.ProgressRow), Count: total, Due: Proof{v.l, m.At},
+		Log: v.l, From: m.At, To: v.hi, IsOverdue: v.l.Passed(v.pat, 1, m.At, v.hi)}, v.pat)
+	if !proof.OK() {
 		return
 	}
 
@@ -241,7 +247,7 @@ func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement, total i
 			return
 		}
 	}
-	m.Index, m.By, m.IsLogged, m.isUnchanged = match, row, true, true
+	m.Index, m.By, m.IsLogged, m.unchanged = match, row, true, proof
 }
 
 // capMatchByWindow lowers the match index to what a Progress row without that field allows. Each append in flight carries at least
@@ -362,11 +368,19 @@ func (v *linkView) weighMatch() Stage {
 	case v.until > v.hi && len(v.p.Rejects) > 0 && len(v.p.Rejects) < v.pat.Rounds:
 		return untrustedStage("", "node %s lost its leadership before it had found where the log of node %s matches", v.leader, n)
 	case m.By.OK():
-		return brokenStage(m.By, "the match index is %d, below entry %d", m.Index, v.s.Index)
-	case v.l.Coverage(In, model.MsgAppResp, v.pat) == NotLogged:
+		stage := brokenStage(m.By, "the match index is %d, below entry %d", m.Index, v.s.Index)
+		stage.Absence = m.unchanged
+		return stage
+	}
+
+	stage := v.missedStage(awaited{what: "an accept",
+		broken: brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.s.Index),
+		Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: max(len(v.lines[Sent]), len(v.lines[Heard])),
+			Due: Proof{v.l, v.s.From}, Log: v.l, From: v.s.From, To: v.hi, IsOverdue: true}})
+	if stage.Absence.Doubt() == NoStatement {
 		return v.lacksStatement(Heard)
 	}
-	return brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.s.Index)
+	return stage
 }
 
 // mayAcknowledgeEntry reports whether a response has arrived that may accept the entry, although its fields do not say so, and no

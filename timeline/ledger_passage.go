@@ -63,7 +63,6 @@ func (v *linkView) findHandedOver(l *Lane, created []int32) (first int32, held [
 // weighHeld returns the stage Sent or Answered if none of its messages is seen to be handed to the transport.
 func (v *linkView) weighHeld(g Gate, held []int32, subject string) Stage {
 	l, created := v.laneAt(g), v.lines[g]
-	mt := l.rec(int(created[0])).mtype
 	missing := fmt.Sprintf("lines of node %s that show %s being handed to the transport", l.Node, stageLines[g].mt)
 	const ask = "log each send to the transport on {node}"
 
@@ -79,13 +78,14 @@ func (v *linkView) weighHeld(g Gate, held []int32, subject string) Stage {
 	case g == Sent && len(failures) > 0 && failures[len(failures)-1].I > lo:
 		return untrustedStage(missing, "no line shows it being handed to the transport, which reports errors for node %s", v.p.Node).
 			asking(l.Node, ask)
-	case v.mayLackLines(l, lo, hi, len(held)):
-		return v.lacksLines(l, "its send")
 	}
+	return v.missedHandOver(Proof{l, int(held[0])}, hi, len(held), "%s was created but never handed to the transport", subject)
+}
 
-	stage := brokenStage(Proof{l, int(held[0])}, "%s was created but never handed to the transport", subject)
-	stage.Assumes = l.HandOverCoverage(mt, v.pat).Assumption(AssumesHandOver(mt))
-	return stage
+// missedHandOver returns the stage of count messages that are created from a line on, and not handed to the transport before position end.
+func (v *linkView) missedHandOver(first Proof, end, count int, note string, args ...any) Stage {
+	return v.missedStage(awaited{what: "its send", broken: brokenStage(first, note, args...),
+		Expectation: ExpectHandOver(first, end, count)})
 }
 
 func (v *linkView) weighSends() Stage {
@@ -152,15 +152,15 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage Stage, isBlocked boo
 		return v.endsTooSoon(n, "node %s creates its response, but its log ends before the entry is persisted", n), true
 	}
 
-	switch unprocessed := v.countUnprocessed(first); {
-	case unprocessed == 0:
+	unprocessed := v.countUnprocessed(first)
+	if unprocessed == 0 {
 		return stage, false
-	case v.mayLackLines(v.f, receipt, v.f.hi, unprocessed):
-		return v.lacksLines(v.f, "its Raft loop's later activity"), true
-	default:
-		return brokenStage(reply,
-			"its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive", unprocessed), true
 	}
+	return v.missedStage(awaited{what: "its Raft loop's later activity",
+		broken: brokenStage(reply, "its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive",
+			unprocessed),
+		Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: unprocessed, Due: v.p.Receipt, Log: v.f, From: receipt, To: v.f.hi,
+			IsOverdue: true}}), true
 }
 
 // findUnstoredRow returns the voter's newest row if it shows unpersisted entries: since the receipt, the stored log ends below
@@ -240,9 +240,16 @@ func (v *linkView) followPausedProbe() {
 
 	back := Channel{n, v.leader, model.MsgHeartbeatResp}
 	responses := v.messagesOfTerm(v.f, Out, back)
-	coverage := v.l.Coverage(In, back.Type, v.pat)
-	noneArrived := coverage != NotLogged && len(positionsIn(v.l.Receives(back), v.lo, v.hi)) == 0
-	if !noneArrived || len(responses) < healedFactor*v.pat.Rounds {
+	if len(positionsIn(v.l.Receives(back), v.lo, v.hi)) > 0 || len(responses) < healedFactor*v.pat.Rounds {
+		return
+	}
+
+	first := Proof{v.f, int(responses[0])}
+	unheard := v.missedStage(awaited{what: "their arrival",
+		broken: brokenStage(Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses)),
+		Expectation: Expectation{Line: ReceiptLine(back.Type), Count: len(responses), Due: first, Log: v.l, From: v.lo, To: v.hi,
+			IsOverdue: true}})
+	if !unheard.IsBroken() {
 		return
 	}
 
@@ -253,15 +260,12 @@ func (v *linkView) followPausedProbe() {
 
 	stages[Received] = passedStage(Proof{}, "node %s receives the leader's heartbeats", n)
 	if len(held) > 0 {
-		stages[Answered] = brokenStage(held[0], "its heartbeat responses are created but never handed to the transport")
-		stages[Answered].Assumes = v.f.HandOverCoverage(back.Type, v.pat).Assumption(AssumesHandOver(back.Type))
+		stages[Answered] = v.missedHandOver(held[0], v.f.hi, len(held), "its heartbeat responses are created but never handed to the transport")
 		return
 	}
 
-	v.p.Reply = Proof{v.f, int(responses[0])}
-	stages[Answered] = passedStage(v.p.Reply, "node %s responds to them", n)
-	stages[Heard] = brokenStage(Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses))
-	stages[Heard].Assumes = coverage.Assumption(AssumesMessage(In, back.Type))
+	v.p.Reply = first
+	stages[Answered], stages[Heard] = passedStage(first, "node %s responds to them", n), unheard
 }
 
 // findStrippedEntries breaks the stage Received if appends arrive without their entries, as with a transport that does not encode

@@ -50,7 +50,8 @@ type Mark struct {
 	Why     string // describes the evidence, or why there is none
 	Missing string // for CannotSay: the lines or log needed to decide
 	Late    bool   // for No: passed in the end, after a long wait
-	Assumes string // for No: the assumption about logging that it depends on; empty if the lines prove it
+
+	Absence AbsenceProof // if the answer rests on a missing line
 }
 
 // A Place is a view of a [Ledger]: how far the replication of a stuck entry to one voter got, with the lines that show it.
@@ -113,7 +114,7 @@ func (t *Timeline) Place(s *Stall, n model.NodeID, pat Patience) Place {
 }
 
 func (s *Stage) mark() Mark {
-	m := Mark{Proof: s.By, Why: s.Note, Missing: s.Missing, Late: s.IsLate, Assumes: s.Assumes}
+	m := Mark{Proof: s.By, Why: s.Note, Missing: s.Missing, Late: s.IsLate, Absence: s.Absence}
 	if s.IsPassed {
 		m.Answer = Yes
 	} else if s.IsTrusted {

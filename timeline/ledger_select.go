@@ -57,7 +57,7 @@ func (v *linkView) matchByHeartbeat() model.Index {
 	}
 
 	beats := positionsIn(v.l.Sends(Channel{v.leader, v.p.Node, model.MsgHeartbeat}), v.lo, v.hi)
-	if len(beats) == 0 || !v.mayLackLines(v.l, v.lo, v.hi, 1) {
+	if len(beats) == 0 || !v.losesLines(v.lo) {
 		return 0
 	}
 	return min(model.Index(v.l.rec(int(beats[len(beats)-1])).c), v.s.Index-1)

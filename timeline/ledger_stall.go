@@ -14,19 +14,14 @@ type Patience struct {
 	Clock    time.Duration // used if a lane has no rounds
 	Complete bool          // the input is final, so an entry still pending at its end is stuck
 
-	Whole        bool // no log is cut short, so a log that ends early shows that its node fell silent
-	OneProcess   bool // all nodes run in one process, as in a Go test
-	InfersTypes  bool // a log that shows some message types may be assumed to show all; see Coverage
-	InfersStages bool // each type has its own statements, and a log that shows one for votes or on another node may be assumed to show it
-	MayUseCalls  bool // an append may be a call that waits for its response, as in the Raft paper
+	Whole       bool // no log is cut short, so a log that ends early shows that its node fell silent
+	OneProcess  bool // all nodes run in one process, as in a Go test
+	MayUseCalls bool // an append may be a call that waits for its response, as in the Raft paper
 
 	HasHeartbeatType bool // the library's heartbeats are not appends, whether or not the logs show them
 	CreatedOnly      bool // messages are logged when Raft creates them, and no line shows a send or a receipt
 
-	// The reader of a program's logs has compared the counts of the stages. Untrusted are those whose statements miss messages, and
-	// Generic those whose statement logs messages of any type.
-	Untrusted, Generic Gates
-
+	Reading
 	Probes *Probes // may be nil
 }
 

@@ -24,7 +24,7 @@ func (t *Timeline) Traffic(s *Stall, p *Place, pat Patience) *model.Traffic {
 	}
 
 	count := func(l *Lane, d Direction, mt model.MessageType, n int) *int {
-		if n == 0 && l.Coverage(d, mt, pat) == NotLogged {
+		if n == 0 && l.messageCoverage(d, mt, pat) == notLogged {
 			return nil
 		}
 		return &n
@@ -141,7 +141,7 @@ func (t *Timeline) countHeld(c Channel, lo, hi int, pat Patience) (held int) {
 	}
 
 	// A hand-over without an index may be credited to several messages. Their totals show that.
-	if l := p.From; l != nil && l.handed.has(c.Type) && t.Chance(l, lo, hi) == 1 {
+	if l := p.From; l != nil && l.handed.has(c.Type) && t.leastBeyondLoss(l, lo, hi) == 1 {
 		if lacking := len(positionsIn(p.Sends, lo, hi)) - l.countHandOvers(c, lo, hi); lacking > held+pat.Rounds {
 			return lacking
 		}

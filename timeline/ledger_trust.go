@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,12 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A missing line is a missing message only at a trusted stage. That takes four things of the log that would have the line:
-//
-//  1. It is there.
-//  2. It shows that statement for other messages ([Lane.Coverage]), and for all of them ([Patience.Untrusted]).
-//  3. It begins before the message was due, and goes on for the patience.
-//  4. It does not lack so many other lines that this one may be among them ([Timeline.Chance]).
+// A missing line is a missing message only if [Timeline.ProveAbsence] says so. This file finds what each stage expects, and where.
 
 // Gates is a set of the stages from Sent to Heard.
 type Gates uint8
@@ -45,54 +41,73 @@ func (v *linkView) weighAbsence(g Gate) Stage {
 		}
 	}
 
-	l, line := v.laneAt(g), stageLines[g]
-	if l == nil && (g == Sent || g == Heard) {
-		return v.lacksLog(v.leader)
-	}
-	if l == nil {
-		return v.lacksLog(v.p.Node)
-	}
-
 	// Nothing is due at a stage of the voter until the one before is passed.
 	switch {
+	case v.laneAt(g) == nil && (g == Sent || g == Heard):
+		return v.lacksLog(v.leader)
+	case v.laneAt(g) == nil:
+		return v.lacksLog(v.p.Node)
 	case g == Received && v.l != nil && !v.p.Head.OK():
 		return untrustedStage("", "it is unknown whether it was sent")
-	case g == Answered && !v.p.Receipt.OK() && v.coverageAt(g) != NotLogged:
-		return untrustedStage("", "it is unknown whether node %s received it", v.p.Node)
 	case g == Answered && v.resumesAt(v.p.Receipt), g == Heard && v.resumesAt(v.p.Reply):
 		return untrustedStage("", "node %s logged nothing for most of the wait, and responded after that", v.p.Node)
 	}
 
-	coverage := v.coverageAt(g)
-	if coverage == NotLogged {
+	x := [...]func(*linkView) awaited{Sent: (*linkView).awaitSend, Received: (*linkView).awaitReceipt,
+		Answered: (*linkView).awaitResponse, Heard: (*linkView).awaitHearing}[g](v)
+	stage := v.missedStage(x)
+	if stage.Absence.Doubt() == NoStatement {
 		return v.lacksStatement(g)
 	}
-	if stage, isDoubtful := v.doubtFields(g); isDoubtful {
-		return stage
+	if doubtful, isDoubtful := v.doubtFields(g); isDoubtful && (g != Answered || v.p.Receipt.OK()) {
+		return doubtful
 	}
 
-	stage := [...]func(*linkView) Stage{Sent: (*linkView).weighUnsent, Received: (*linkView).weighUnreceived,
-		Answered: (*linkView).weighUnanswered, Heard: (*linkView).weighUnheard}[g](v)
-	if stage.IsTrusted {
-		stage.Assumes = coverage.Assumption(AssumesMessage(line.d, line.mt))
+	// An error that the voter's handler has returned shows that the link works in both directions.
+	if reply := v.findErrorReply(); g == Heard && reply.OK() && v.p.Reply.OK() {
+		return passedStage(reply, "an error arrived in place of its response")
+	}
+
+	endsUnexplained := g == Received && stage.Absence.Doubt() == Uncovered && !v.f.endsWithExit()
+	if endsUnexplained && v.l != nil && v.isHeadOverdue() {
+		v.p.Quiet = v.f.End()
 	}
 	return stage
 }
 
-// coverageAt returns whether the lane of a stage would log its messages. A Ready that lists all its messages does.
-func (v *linkView) coverageAt(g Gate) Coverage {
-	l := v.laneAt(g)
-	coverage := l.Coverage(stageLines[g].d, stageLines[g].mt, v.pat)
-	switch {
-	case v.pat.Untrusted.Has(g):
-		return NotLogged
-	case coverage == Logged:
-	case v.pat.Generic.Has(g) && !l.hidesPeer(stageLines[g].d, stageLines[g].mt):
-		return Assumed
-	case g == Sent && l.listsAll(v.s.From, v.hi), g == Answered && v.p.Receipt.OK() && l.listsAll(v.p.Receipt.I, l.hi):
-		return Logged
+// An awaited is a line that a stage lacks, with what to say of it.
+type awaited struct {
+	Expectation
+	what   string // names the line
+	broken Stage  // if its absence is proven
+	open   Stage  // if it is not due, or not yet overdue
+}
+
+// missedStage returns the stage that a missing line breaks, or why that proves nothing.
+func (v *linkView) missedStage(x awaited) (stage Stage) {
+	x.Term = v.term
+	proof := v.t.ProveAbsence(x.Expectation, v.pat)
+	switch at := proof.Interruption(); {
+	case proof.OK():
+		stage = x.broken
+	case proof.Doubt() == LacksLines:
+		stage = v.lacksLines(x.Log, x.what)
+	case at.OK():
+		stage = untrustedStage("", "no line shows %s, but %s before that was overdue", x.what, at)
+		stage.By = at.Proof
+	case x.open.Note != "":
+		stage = x.open
+	default:
+		stage = untrustedStage("", "no line shows %s", x.what)
 	}
-	return coverage
+
+	stage.Absence = proof
+	return stage
+}
+
+// isProven reports whether a line of the link's term is proven to be absent.
+func (v *linkView) isProven(e Expectation) bool {
+	return v.missedStage(awaited{Expectation: e}).Absence.OK()
 }
 
 // doubtFields reports whether there are lines at a stage that may be those of the entry, although their fields do not say so.
@@ -198,6 +213,10 @@ func (v *linkView) doubtCatchUp() {
 }
 
 func (v *linkView) lacksLog(n model.NodeID) Stage {
+	if n == v.leader && v.l == nil && v.t.Lane(n) != nil {
+		return v.endsTooSoon(n, "the leader's log does not show the entry")
+	}
+
 	stage := untrustedStage(fmt.Sprintf("node %s's log", n), "node %s's log was not provided", n)
 	if n == v.leader {
 		stage.Note = "the leader's log was not provided"
@@ -226,39 +245,38 @@ func (v *linkView) endsTooSoon(n model.NodeID, note string, args ...any) Stage {
 	return untrustedStage(fmt.Sprintf("more of node %s's log", n), note, args...).asking(n, "add more of the {log|logs} of {node}")
 }
 
-// mayLackLines reports whether log loss between positions lo and hi could explain n missing lines.
-func (v *linkView) mayLackLines(l *Lane, lo, hi, n int) bool {
-	return !l.IsOfCalls() && n < v.t.Chance(l, lo, hi)
-}
-
 func (v *linkView) lacksLines(l *Lane, what string) Stage {
 	return untrustedStage(fmt.Sprintf("the lines missing from node %s's log", l.Node),
 		"so many lines are known to be missing from node %s's log that %s may be among them", l.Node, what).
 		asking(l.Node, "add the lines that are missing from the {log|logs} of {node}, and turn off any sampling")
 }
 
-func (v *linkView) weighUnsent() Stage {
+func (v *linkView) awaitSend() awaited {
 	s := v.s
+	x := awaited{what: "an append", Expectation: Expectation{Line: SendLine(model.MsgApp), Count: v.countExpectedAppends(v.hi),
+		Due: Proof{v.l, s.From}, Log: v.l, From: s.From, To: v.hi}}
+
 	switch {
 	case !v.showsEntryCreation():
-		return untrustedStage(fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended").
+		x.open = untrustedStage(fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended").
 			asking(v.leader, "add the earlier part of the log of {node}")
 	case v.until > v.hi && (!v.isDeposedAfter(s.From) || v.mayHaveSteppedDown()):
-		return untrustedStage("", "node %s lost its leadership before the append was due", v.leader)
-	case v.mayLackLines(v.l, s.From, v.hi, v.countExpectedAppends(v.hi)):
-		return v.lacksLines(v.l, "an append")
+		x.open = untrustedStage("", "node %s lost its leadership before the append was due", v.leader)
+	default:
+		x.IsOverdue = true
 	}
 
-	by := Proof{v.l, s.From}
+	by := x.Due
 	if r, ok := v.l.Last(model.Ready, v.hi); ok && r.I > s.From && v.l.Prints(Out, model.MsgApp) == 0 {
 		by = r // a Ready row states its number of messages
 	}
 
 	// Entry 1 also stands for an unknown end of the voter's log.
+	x.broken = brokenStage(by, "the leader sends node %s no entries", v.p.Node)
 	if next := max(v.match.Index+1, s.Index); next > 1 {
-		return brokenStage(by, "the leader sends node %s no append that covers entry %d", v.p.Node, next)
+		x.broken = brokenStage(by, "the leader sends node %s no append that covers entry %d", v.p.Node, next)
 	}
-	return brokenStage(by, "the leader sends node %s no entries", v.p.Node)
+	return x
 }
 
 // mayHaveSteppedDown reports whether the leader would not log that it steps down, and takes no proposal after its heartbeats end.
@@ -391,31 +409,29 @@ func (v *linkView) findLogGrowth() Proof {
 	return Proof{}
 }
 
-func (v *linkView) weighUnreceived() Stage {
+func (v *linkView) awaitReceipt() awaited {
 	n := v.p.Node
+	x := awaited{what: "its arrival", Expectation: Expectation{Line: ReceiptLine(model.MsgApp), Due: cmp.Or(v.p.Head, v.s.Receipt), Log: v.f}}
 	if why := v.explainShortLog(); why != "" {
-		if v.l != nil && v.isHeadOverdue() && !v.f.endsWithExit() {
-			v.p.Quiet = v.f.End()
-		}
-		return v.endsTooSoon(n, "%s", why)
+		x.open = v.endsTooSoon(n, "%s", why)
+		return x
 	}
 
 	// Undelivered heartbeats that follow the head count as missing receipts too.
-	missing := len(v.lines[Sent])
+	x.IsOverdue, x.Count = true, len(v.lines[Sent])
 	beats := v.t.Pair(Channel{v.leader, n, model.MsgHeartbeat})
 	k, _ := slices.BinarySearch(beats.Sends, int32(v.p.Head.I))
 	for ; k < len(beats.Sends) && int(beats.Sends[k]) < v.hi && beats.ReceiveOf[k] < 0; k++ {
-		missing++
+		x.Count++
 	}
-	if lo, hi := v.t.expectedReceiveRange(v.leader, n, v.p.Head.I, v.p.Head.I); v.mayLackLines(v.f, lo, hi, missing) {
-		return v.lacksLines(v.f, "its arrival")
-	}
+	x.From, x.To = v.t.expectedReceiveRange(v.leader, n, v.p.Head.I, v.p.Head.I)
 
 	by := v.f.End()
 	if at := v.lastHeard(); at >= 0 {
 		by.I = at
 	}
-	return brokenStage(by, "node %s's log continues without showing the append", n)
+	x.broken = brokenStage(by, "node %s's log continues without showing the append", n)
+	return x
 }
 
 // lastHeard returns the position of the voter's last message from the leader in its term, or -1.
@@ -532,26 +548,33 @@ func (v *linkView) beginsBeforeHead() bool {
 	return len(v.messagesOfTerm(f, In, c)) > len(positionsIn(v.l.Sends(c), v.p.Head.I, v.l.hi))
 }
 
-func (v *linkView) weighUnanswered() Stage {
+func (v *linkView) awaitResponse() awaited {
 	n, receipt := v.p.Node, v.p.Receipt
+	x := awaited{what: "a response", Expectation: Expectation{Line: SendLine(model.MsgAppResp), Log: v.f}}
+	if !receipt.OK() {
+		x.open = untrustedStage("", "it is unknown whether node %s received it", n)
+		return x
+	}
+
+	x.Due, x.From, x.To, x.Count = receipt, receipt.I, v.f.hi, len(v.lines[Received])
 	hasWholeLog := v.pat.Complete || v.pat.Whole && v.l != nil && v.isHeadOverdue()
 	isOverdue := v.isOverdue(v.f, receipt.I, v.f.hi) || v.goesOn(v.f, receipt.I) || hasWholeLog
 
 	switch isStale := v.isStaleAppend(receipt.I); {
 	case !isOverdue:
-		return v.endsTooSoon(n, "node %s's log ends too soon after it received the append", n)
-	case v.mayLackLines(v.f, receipt.I, v.f.hi, len(v.lines[Received])):
-		return v.lacksLines(v.f, "a response")
+		x.open = v.endsTooSoon(n, "node %s's log ends too soon after it received the append", n)
 	case v.s.Until > 0 && (isStale || !v.staysInTerm(receipt.I)):
-		return untrustedStage("", "node %s left term %d before its response was due", n, v.term)
+		x.open = untrustedStage("", "node %s left term %d before its response was due", n, v.term)
 	case isStale && len(keep(v.all, func(x *exchange) bool { return int(x.sent) > v.s.From && x.outcome() == rejected })) >= v.pat.Rounds:
-		return untrustedStage("", "node %s rejected the appends until it left term %d", n, v.term)
+		x.open = untrustedStage("", "node %s rejected the appends until it left term %d", n, v.term)
 	case isStale && v.rejectsInLaterTerm(receipt.I):
-		return untrustedStage("", "node %s is in a later term, and rejects the appends of term %d", n, v.term)
+		x.open = untrustedStage("", "node %s is in a later term, and rejects the appends of term %d", n, v.term)
 	case isStale:
-		return brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
+		x.IsOverdue, x.broken = true, brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
+	default:
+		x.IsOverdue, x.broken = true, brokenStage(receipt, "node %s received it and kept running, but sent no response", n)
 	}
-	return brokenStage(receipt, "node %s received it and kept running, but sent no response", n)
+	return x
 }
 
 // rejectsInLaterTerm reports whether the voter's next response after position i is a rejection with a later term than the leader's.
@@ -591,21 +614,20 @@ func (v *linkView) findErrorReply() (last Proof) {
 	return last
 }
 
-func (v *linkView) weighUnheard() Stage {
-	// An error that the voter's handler has returned shows that the link works in both directions.
-	if reply := v.findErrorReply(); reply.OK() && v.p.Reply.OK() {
-		return passedStage(reply, "an error arrived in place of its response")
-	}
+func (v *linkView) awaitHearing() awaited {
+	x := awaited{what: "the response", broken: brokenStage(Proof{}, "no response to it from node %s arrived", v.p.Node),
+		Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: max(len(v.lines[Answered]), len(v.lines[Sent])),
+			Due: cmp.Or(v.p.Head, Proof{v.l, v.s.From}), Log: v.l, From: v.s.From, To: v.hi}}
 
 	switch {
 	case !v.isHeadOverdue():
-		return v.endsTooSoon(v.leader, "the leader's log ends too soon after the append")
-	case v.mayLackLines(v.l, v.s.From, v.hi, max(len(v.lines[Answered]), len(v.lines[Sent]), 1)):
-		return v.lacksLines(v.l, "the response")
+		x.open = v.endsTooSoon(v.leader, "the leader's log ends too soon after the append")
 	case v.ledger.Stages[Answered].IsPassed && !v.leaderLogCoversResponse():
-		return v.endsTooSoon(v.leader, "node %s's log may end before the response could arrive", v.leader)
+		x.open = v.endsTooSoon(v.leader, "node %s's log may end before the response could arrive", v.leader)
+	default:
+		x.IsOverdue = true
 	}
-	return brokenStage(Proof{}, "no response to it from node %s arrived", v.p.Node)
+	return x
 }
 
 // resumesAt reports whether a line of the voter closely follows a gap in its log of half the wait, and its responses arrive

@@ -120,7 +120,7 @@ func inGaps(list []gap, i int32) bool {
 // mayBeLogLoss reports whether the receiver's log drops enough lines around sends to explain their missing receipts.
 func (t *Timeline) mayBeLogLoss(c Channel, sends []Proof) bool {
 	lo, hi := t.expectedReceiveRange(c.From, c.To, sends[0].I, sends[len(sends)-1].I)
-	return len(sends) < t.Chance(t.Lane(c.To), lo, hi)
+	return len(sends) < t.leastBeyondLoss(t.Lane(c.To), lo, hi)
 }
 
 // isLinkLossy reports whether other message types between the two nodes are missing at the same

@@ -115,9 +115,9 @@ func (x *missingLines) overlapsHole(lo, hi int) bool {
 // lossSample is the minimum sample size for estimating the rate of lost lines.
 const lossSample = 32
 
-// Chance returns how many lines must be absent between positions lo and hi to rule out log loss. It is 1 if the lane has no
+// leastBeyondLoss returns how many lines must be absent between positions lo and hi to rule out log loss. It is 1 if the lane has no
 // known losses, and math.MaxInt if a section of the log is missing there.
-func (t *Timeline) Chance(l *Lane, lo, hi int) int {
+func (t *Timeline) leastBeyondLoss(l *Lane, lo, hi int) int {
 	if l == nil {
 		return 1
 	}

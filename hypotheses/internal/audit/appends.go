@@ -276,7 +276,7 @@ func (n *node) findOutrun(peer model.NodeID) int {
 
 // isCertain reports whether a reply is known to answer the open appends of its link.
 func (n *node) isCertain(reply timeline.Proof) bool {
-	return n.isPaired(reply) && n.isComplete(n.lane, n.Begin, reply.I)
+	return n.isPaired(reply) && n.isComplete(n.Begin, reply)
 }
 
 func (n *node) checkOldTerm(reply *line, q *request) {

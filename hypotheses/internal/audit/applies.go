@@ -129,7 +129,7 @@ func (n *node) checkUnconfirmed(at timeline.Proof, lacksFrom, leaderCommit int64
 	}
 
 	n.unconfirmed = sighting{}
-	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, model.MsgAppResp) > 0 && n.isComplete(n.lane, n.Begin, at.I) {
+	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, model.MsgAppResp) > 0 && n.isComplete(n.Begin, at) {
 		n.blame(commitUnconfirmed, early.at, n.term.value,
 			fmt.Sprintf("node %s committed entry %d, but a leader had confirmed its log only up to %d", n.id, early.value, n.confirmed),
 			mark(early.at, "should be at most %d", n.confirmed), mark(at, "it lacks the leader's entry %d", early.value))

@@ -226,7 +226,7 @@ func (r *run) checkElections() {
 		voters := r.fewestVoters(leads)
 		switch c := r.campaigns[ballot{g.lane.Node, g.term}]; {
 		case len(voters) < 2:
-		case c == nil && g.heard.OK() && !r.hasAnyVote(g, voters) && r.isComplete(g.lane, g.heard.I, leads.I):
+		case c == nil && g.heard.OK() && !r.hasAnyVote(g, voters) && r.isComplete(g.heard.I, leads):
 			r.blameUnelected(g)
 		case c != nil && c.isFromStart && c.at.I < leads.I:
 			r.checkVoteCount(g, c, voters)
@@ -251,7 +251,7 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 
 	// A voter that it does not ask may have been removed without a line.
 	total := min(len(voters), len(c.asked)+1)
-	if !majority.Reached(len(supporters), total) && r.isComplete(g.lane, c.at.I, g.firstSend.I) {
+	if !majority.Reached(len(supporters), total) && r.isComplete(c.at.I, g.firstSend) {
 		r.blame(minorityLeader, g.firstSend, g.term,
 			fmt.Sprintf("node %s acted as the leader of term %d with %d of %d votes", g.lane.Node, g.term, len(supporters), len(voters)),
 			mark(c.at, "its campaign"), mark(g.firstSend, "it needs %d votes first", majority.Of(len(voters))))

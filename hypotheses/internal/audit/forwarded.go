@@ -54,7 +54,7 @@ func (r *run) checkForwardedAnswers() {
 		if !received.OK() || !r.lacksMajority(g, answer.index, received) {
 			continue
 		}
-		if !r.isComplete(g.lane, g.begin, received.I) || !r.isComplete(sent.Lane, answer.begin, sent.I) {
+		if !r.isComplete(g.begin, received) || !r.isComplete(answer.begin, sent) {
 			continue
 		}
 

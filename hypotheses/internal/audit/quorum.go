@@ -110,7 +110,7 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 			lacking = k.lastOffer
 		}
 	}
-	if len(voters) > 0 && !majority.Reached(copies, len(voters)) && n.isComplete(n.lane, g.begin, l.at.I) {
+	if len(voters) > 0 && !majority.Reached(copies, len(voters)) && n.isComplete(g.begin, l.at) {
 		n.reportUnbacked(broken, l, index, copies, len(declared), lacking)
 	}
 }
@@ -183,7 +183,7 @@ func (n *node) noteLateCommit(l *line) {
 	}
 
 	isUnbacked := index > max(n.confirmed, n.told.value) && !n.mayBeTold
-	if isUnbacked && n.showsAccepts() && n.showsReceivedAppends && n.isComplete(n.lane, g.begin, l.at.I) {
+	if isUnbacked && n.showsAccepts() && n.isComplete(g.begin, l.at) {
 		g.lateCommit = n.committed
 	}
 }

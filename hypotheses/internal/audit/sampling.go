@@ -1,6 +1,8 @@
 package audit
 
 import (
+	"slices"
+
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -18,6 +20,13 @@ type sampling struct {
 
 // dropsLines reports whether single logs contradict themselves more often than a cut or a crash explains.
 func (s *sampling) dropsLines() bool { return s.appliesUnreceived || s.unasked+s.skips >= repeated }
+
+// mayBeSampled reports whether a sampler may have dropped lines of a log. Only the receipts in a peer's log can rule that out.
+func (r *run) mayBeSampled(l *timeline.Lane) bool {
+	hasWitness := slices.ContainsFunc(r.timeline.Lanes, func(o *timeline.Lane) bool { return o != l && o.Shows(model.Received) > 0 })
+	signs := r.findSampling()
+	return !hasWitness || !r.showsReceivedAppends || signs.dropsLines() || signs.unsent >= repeated
+}
 
 // findSampling counts when it is first needed, which in most correct runs is never.
 func (r *run) findSampling() *sampling {

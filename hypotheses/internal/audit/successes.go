@@ -98,7 +98,7 @@ func (r *run) checkSuccesses() {
 func (r *run) findCoveredTime() (from, until model.Stamp, ok bool) {
 	j := r.options.Journal
 	isTrace := r.shows.HasEachCall() || r.shows.HasEachStep()
-	if !r.findNumbering().showsEntries || !isTrace && r.findSampling().dropsLines() {
+	if !r.findNumbering().showsEntries || !isTrace && r.findSampling().dropsLines() || r.shows.Patience().Untrusted != 0 {
 		return 0, 0, false
 	}
 
@@ -107,7 +107,7 @@ func (r *run) findCoveredTime() (from, until model.Stamp, ok bool) {
 		if l.Len() == 0 {
 			continue
 		}
-		if j.FindLane(r.timeline, journal.LogBeside(l.End().Position().Source)) != l || r.shows.Log(l).Untrusted != 0 {
+		if j.FindLane(r.timeline, journal.LogBeside(l.End().Position().Source)) != l {
 			return 0, 0, false
 		}
 		lo, _ := l.Bounds()

@@ -19,11 +19,13 @@ type survey struct {
 
 	numbering  *numbering // see findNumbering
 	sampling   *sampling  // see findSampling
-	incomplete map[*timeline.Lane]bool
+	patience   timeline.Patience
+	incomplete map[*timeline.Lane]bool // see isComplete
 }
 
 func (r *run) surveyLogs() {
 	t := r.timeline
+	r.patience = r.shows.Patience()
 	r.IsOfProgram = !slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return l.Len() > 1 && !r.shows.IsOfProgram(l) })
 	r.IsOnLibrary = r.shows.Library != model.UnknownSystem || r.shows.IsOnReadyLibrary()
 	r.isLoose = r.shows.Any(func(log shows.Log) bool { return log.IsLoose })
@@ -59,22 +61,24 @@ func (r *run) accuses(sent timeline.Proof) bool {
 	return !r.hasLateLines || r.timeline.IsReceived(sent)
 }
 
-// isComplete reports whether a message without a line in [from, to] of a log is a message that did not exist. The logs of the peers
-// show whether lines are missing, so one of them must be there. The first gap settles it for the rest of that log.
-func (r *run) isComplete(l *timeline.Lane, from, to int) bool {
+// isComplete reports whether it is proven that no message lacks its line between a position of a log and the line that needs one. The
+// first failure settles it for the rest of that log, since each proof may take a pass over the log.
+func (r *run) isComplete(from int, needs timeline.Proof) bool {
+	l := needs.Lane
 	if r.incomplete[l] {
 		return false
 	}
 
-	hasWitness := slices.ContainsFunc(r.timeline.Lanes, func(o *timeline.Lane) bool { return o != l && o.Shows(model.Received) > 0 })
-	signs := r.findSampling()
-	mayBeSampled := signs.dropsLines() || signs.unsent >= repeated
-	isTrusted := r.showsReceivedAppends && !mayBeSampled && r.shows.Log(l).Untrusted == 0
-	if hasWitness && isTrusted && r.timeline.Chance(l, from, to) == 1 {
-		return true
+	p := r.patience
+	p.MayBeSampled = r.mayBeSampled(l)
+	for _, kind := range [...]model.Kind{model.Sent, model.Received} {
+		e := timeline.Expectation{Line: timeline.LineOf(kind), Due: needs, Log: l, From: from, To: needs.I, IsOverdue: true}
+		if !r.timeline.ProveAbsence(e, p).OK() {
+			put(&r.incomplete, l, true)
+			return false
+		}
 	}
-	put(&r.incomplete, l, true)
-	return false
+	return true
 }
 
 // A numbering is how a program counts its entries.

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // "Paper" stands for a hand-written Raft, whose trace package replay checks against the rules of the Raft paper. Two judges read
@@ -45,7 +46,9 @@ func combinePaperTest(ev *Evidence) model.Group {
 		noteStagedStall(&g, ev.Logs.StagedStalls, ev.Paper.Ending)
 	}
 	if stall := ev.addReplay(&g); stall != nil {
-		g.Episodes = slices.Insert(g.Episodes, 0, check.NewEpisode(stall))
+		e := check.NewEpisode(stall)
+		e.Basis = findBasisOfReplay(stall)
+		g.Episodes = slices.Insert(g.Episodes, 0, e)
 	}
 	ev.sumUp(&g)
 
@@ -138,4 +141,16 @@ func isOutsideRaft(e model.Episode) bool {
 	cause := e.Causes[0].Name
 	isOfApplication := causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == causes.WaiterNotNotified
 	return isOfApplication || where.OngoingPoint(&e) == catalogue.NoDelivery
+}
+
+// findBasisOfReplay returns the basis of the incident that a broken rule causes. A rule that rests on no missing line is broken by
+// traced values.
+func findBasisOfReplay(stall *check.Result) model.Basis {
+	switch {
+	case stall.Absence.OK():
+		return model.AbsentBasis
+	case stall.Absence.Doubt() != timeline.NoDoubt:
+		return model.InferredBasis
+	}
+	return model.ProvenBasis
 }

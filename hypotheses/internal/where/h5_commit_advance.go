@@ -58,13 +58,53 @@ func (e *Entry) doubtCommit(p *Path) {
 	case e.isCommitLate():
 		// It did commit, but the delay was here.
 
+	case len(e.Places) > 1 && !e.hadTimeToCommit() && e.isLeaderHung():
+		p.leaveOpen(timeline.Committed, timeline.Committed,
+			"the leader keeps logging, but sends no heartbeat or other message after a majority acknowledged the entry")
+		p.ask = "take a stack dump of the leader, and look for what blocks the loop that sends its messages"
+
 	case len(e.Places) > 1 && !e.hadTimeToCommit(): // the only voter has had the whole stall
 		p.leaveOpen(timeline.Committed, timeline.Committed,
 			"the leader's log does not show its commit index long enough after a majority acknowledged the entry")
 
 	case !e.Stall.Open:
 		p.leaveOpen(timeline.Received, timeline.Committed, "the entry eventually committed, and the logs do not show where it was delayed")
+
+	default:
+		if proof, isShown := e.ProveUncommitted(); !isShown && !proof.OK() {
+			p.leaveOpen(timeline.Committed, timeline.Committed, "no line shows the leader's commit index after a majority acknowledged the entry")
+		}
 	}
+}
+
+// ProveUncommitted returns what shows that the leader does not commit once a majority has the entry: a later line with its commit index,
+// or else the absence of a line for the commit.
+func (e *Entry) ProveUncommitted() (proof timeline.AbsenceProof, isShown bool) {
+	s, l := e.Stall, e.Stall.Tenure.Lane
+	if l == nil {
+		return proof, true // the appends in the followers' logs carry it
+	}
+
+	at, _ := e.MajorityAt()
+	at = max(at, s.From)
+	_, hasRow := l.CommitRow(at, s.To)
+	if sent, ok := l.Last(model.Sent, s.To); hasRow || ok && sent.I > at && sent.Event().Set.Has(model.HasCommit) {
+		return proof, true
+	}
+	return e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(model.Committed), Count: s.Rounds, Due: l.Proof(at),
+		Log: l, From: at, To: s.To, IsOverdue: true}, e.Patience), false
+}
+
+// isLeaderHung reports whether the leader's log goes on without any message.
+func (e *Entry) isLeaderHung() bool {
+	l := e.Stall.Tenure.Lane
+	if l == nil {
+		return false
+	}
+
+	hang, isHung := e.Timeline.Hang(l, e.Patience)
+	return isHung && e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(model.Sent), Due: hang.Last,
+		Log: l, From: hang.Last.I, To: e.Stall.To, IsOverdue: hang.Witness.Lane == l}, e.Patience).OK()
 }
 
 const (

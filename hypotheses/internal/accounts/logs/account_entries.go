@@ -36,9 +36,7 @@ func (in *input) accountForEntries() []*span {
 	}
 
 	for _, f := range freezes {
-		if r := in.judgeFreeze(f); r != nil {
-			first = append(first, r)
-		}
+		first = append(first, in.judgeFreeze(f)...)
 	}
 	return slices.Concat(first, later, in.findDroppedProposals())
 }

@@ -18,26 +18,30 @@ import (
 type applyStall struct {
 	timeline.ApplyStall
 	lane     *timeline.Lane
-	repeated timeline.Proof // a Ready that has the same entries as the one before, if storage seems to lack them
+	absence  timeline.AbsenceProof // of its lines, unless rows show the applied index
+	repeated timeline.Proof        // a Ready that has the same entries as the one before, if storage seems to lack them
 }
 
 func (in *input) findUnapplied(l *timeline.Lane) (applyStall, bool) {
-	if in.isTrace() && in.shows.HidesApplies() {
-		return applyStall{}, false
-	}
-
 	stall, ok := l.ApplyStall(in.patience)
 	if !ok {
 		stall, ok = in.timeline.Unapplied(l, in.patience)
 	}
 
 	a := applyStall{ApplyStall: stall, lane: l}
-	if ok && a.Open && a.Unstored.OK() {
+	if !ok {
+		return a, false
+	}
+	if !a.IsSampled {
+		a.absence = in.prove(a.Expectation())
+	}
+
+	if a.Open && a.Unstored.OK() {
 		if again, isRepeated := l.RepeatsReady(in.patience, a.CommitBy.I, a.To); isRepeated { // so they were never handed to the disk
 			a.repeated, a.Unstored = again, timeline.Proof{}
 		}
 	}
-	return a, ok
+	return a, a.absence.Doubt() != timeline.NoStatement
 }
 
 // findApplyStalls returns a span for each apply stall that has ended, and one for all nodes whose stall goes on.
@@ -48,6 +52,9 @@ func (in *input) findApplyStalls() (spans []*span) {
 		switch a, ok := in.findUnapplied(l); {
 		case !ok:
 			spans, applying = append(spans, in.findSkippedEntries(l)...), append(applying, l)
+		case !a.IsSampled && !a.absence.OK():
+			what := fmt.Sprintf("that node %s applies committed entry %d", l.Node, a.Commit)
+			spans = append(spans, in.restOn(in.newApplySpan([]applyStall{a}), a.absence, what)...)
 		case a.Open:
 			open = append(open, a)
 		default:
@@ -87,7 +94,8 @@ func (in *input) newApplySpan(stalls []applyStall) *span {
 		r.State = check.Delayed
 	}
 
-	r.Assumes, r.unapplied = a.Assumes, slices.Concat([]applyStall{a}, stalls[:max(k, 0)], stalls[max(k, 0)+1:])
+	r.Absence, r.Assumes, r.isOfValues = a.absence, a.absence.Assumes(), a.IsSampled
+	r.unapplied = slices.Concat([]applyStall{a}, stalls[:max(k, 0)], stalls[max(k, 0)+1:])
 	for _, o := range r.unapplied {
 		r.Nodes = append(r.Nodes, o.lane.Node)
 	}
@@ -117,7 +125,7 @@ func (in *input) blocksWrites(a applyStall) bool {
 	}
 
 	// A stall that rests on an assumption about the log needs a failing client to support it.
-	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
+	isOnlyAssumed := a.absence.Assumes() != "" && !a.Hang.Last.OK()
 	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
 		return false
 	}
@@ -265,12 +273,13 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 // span names them all. Programs log a commit where they apply it, so a node in one of the spans of unapplied has no lag of its own.
 func (in *input) findCommitLags(unapplied []*span) []*span {
 	tenures := in.timeline.Tenures()
-	if len(tenures) == 0 || in.isTrace() && in.shows.HidesCommits() || len(in.violations) > 0 {
+	if len(tenures) == 0 || len(in.violations) > 0 {
 		return nil
 	}
 
 	ten := tenures[len(tenures)-1]
 	var first timeline.CommitLag
+	var proof timeline.AbsenceProof
 	var who []model.NodeID
 	var lines []model.Quote
 	for _, f := range in.timeline.Lanes {
@@ -281,9 +290,14 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 			continue
 		}
 		if lag, ok := in.timeline.CommitLag(ten, f, in.patience); ok && f != ten.Lane && !in.isRemoved(f.Node) {
+			absence := in.prove(lag.Expectation())
+			if absence.Doubt() == timeline.NoStatement {
+				continue
+			}
+
 			who = append(who, f.Node)
 			if len(who) == 1 {
-				first = lag
+				first, proof = lag, absence
 				lines = in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
 			}
 			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
@@ -312,7 +326,7 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 		r.MemberPoint = ""
 		in.confirm(r, catalogue.ApplyStalled)
 	}
-	return one(r)
+	return in.restOn(r, proof, fmt.Sprintf("that %s entry %d", phrase.NodeIDs(who)+phrase.Plural(len(who), " commits", " commit"), first.Index))
 }
 
 // areFollowers reports whether writes succeed while some nodes do not apply them: none of those has led, and they are a minority, or

@@ -34,7 +34,7 @@ func (in *input) describe() Cluster {
 		Voters:         in.allVoters(),
 		Ledgers:        in.timeline.Summary(),
 		IsInstrumented: in.isInstrumented(),
-		HidesCommits:   in.shows.HidesCommits(),
+		HidesCommits:   in.options.HidesCommits,
 	}
 	c.IsCommitStatic = slices.ContainsFunc(in.timeline.Lanes, (*timeline.Lane).Committed) && !in.advancesCommit()
 	if c.IsInstrumented {

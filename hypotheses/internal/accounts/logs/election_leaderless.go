@@ -169,6 +169,7 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 	say := func(format string, args ...any) *span {
 		r := in.newSpan(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
 		r.Nodes, r.vacancies = append(r.Nodes, who...), vacs
+		r.isOfValues = slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) // its terms rise
 		return r
 	}
 

@@ -146,6 +146,7 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(len(d.leaders))),
 				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
 		r.To = momentAt(in.findSteadyLeader(d.leaders))
+		r.isOfValues = true
 		spans = append(spans, in.confirm(r, catalogue.NoLeader))
 	}
 	return spans
@@ -153,7 +154,14 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 
 // isNeverAccepted reports whether a leader's log shows that no follower accepted any of its appends.
 func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
-	return !ten.IsAccepted() && ten.Lane.Coverage(timeline.In, model.MsgAppResp, in.patience) != timeline.NotLogged
+	return !ten.IsAccepted() && in.prove(expectInTenure(ten, timeline.ReceiptLine(model.MsgAppResp), len(in.timeline.Nodes)-1)).OK()
+}
+
+// expectInTenure returns count lines that are due once a node leads, and overdue when it no longer does.
+func expectInTenure(ten *timeline.Tenure, line timeline.Statement, count int) timeline.Expectation {
+	e := expectAfter(ten.Lane.Proof(ten.Begin), line, count)
+	e.To = ten.End
+	return e
 }
 
 // isRejectedAtOnce reports whether the first response to a leader's appends has deposed it. It has had no time for a heartbeat.
@@ -251,9 +259,8 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 	}
 
 	// Leaders that send no heartbeats are the reason for the elections.
-	coverage := first.Lane.Coverage(timeline.Out, model.MsgHeartbeat, in.patience)
-	isSilent := !slices.ContainsFunc(run, hasHeartbeats) && coverage != timeline.NotLogged &&
-		first.Lane.Prints(timeline.Out, model.MsgHeartbeat) == 0 && !in.patience.Untrusted.Has(timeline.Sent)
+	silence := in.prove(expectInTenure(first, timeline.SendLine(model.MsgHeartbeat), len(run)))
+	isSilent := silence.OK() && !slices.ContainsFunc(run, hasHeartbeats) && first.Lane.Prints(timeline.Out, model.MsgHeartbeat) == 0
 	if own := first.Lane.Receives(timeline.Channel{From: first.Leader, To: first.Leader, Type: model.MsgApp}); len(own) > 0 {
 		isSilent = false // a leader that steps down for its own append has no time for a heartbeat
 		found.evidence = check.AddQuotes(in.quote(first.Lane.Proof(int(own[0])), "the leader receives its own append"), found.evidence...)
@@ -265,7 +272,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 		found.name = causes.NoTick
 		found.nodes = who
 		found.summary = "the leaders send no heartbeats, so their followers campaign"
-		in.assume(coverage.Assumption("the program logs every heartbeat that it sends"), first.Lane.Proof(first.Begin))
+		in.assume(silence.Assumes(), first.Lane.Proof(first.Begin))
 	}
 	if isSilent && !slices.ContainsFunc(run, func(ten *timeline.Tenure) bool { return !ten.SentNothing() }) {
 		point = catalogue.NoBroadcast
@@ -281,7 +288,10 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 
 	r := in.newSpan(state, first.Lane.Proof(begin), first.Term,
 		fmt.Sprintf("%d consecutive leaders (terms %d to %d) %s", len(run), first.Term, last.Term, what), found)
-	r.LeaderTerms, r.To = terms, momentAt(in.findSteadyLeader(run))
+	r.LeaderTerms, r.To, r.isOfValues = terms, momentAt(in.findSteadyLeader(run)), true
+	if point == catalogue.NoBroadcast {
+		r.Absence = silence
+	}
 
 	// Each leader is then taken to commit, but nothing shows whether writes are delayed or fail.
 	if state == check.Delayed && !in.hasCommit() {

@@ -2,7 +2,6 @@ package logs
 
 import (
 	"fmt"
-	"slices"
 
 	"go.etcd.io/raft/v3/quorum"
 
@@ -51,11 +50,9 @@ func (in *input) findIdleVoters() []*span {
 	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, phrase.NodeIDs(who) + " never campaign", lines})
 	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
 	r := in.confirm(in.newSpan(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
-	showsRoles := func(l *timeline.Lane) bool { return l.Shows(model.State)+l.Shows(model.RoleChanged) > 0 }
-	if !slices.ContainsFunc(in.timeline.Lanes, showsRoles) {
-		r.Assumes = timeline.AssumesMessage(timeline.Out, model.MsgVote)
-	}
-	return one(r)
+
+	proof := in.prove(expectAfter(boot, timeline.LineOf(model.State), 1), timeline.LineOf(model.RoleChanged), timeline.SendLine(model.MsgVote))
+	return in.restOn(r, proof, "a campaign or a leader")
 }
 
 // findWaitForLeader returns a line that shows a node still without a leader long after its start.
@@ -82,8 +79,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 	l := v.Lane
 	me := v.Lane.Node
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
-	if held := l.HeldBack(request, v.From, v.To, in.patience); len(held) > 1 {
-		in.assume(l.HandOverCoverage(request.Type, in.patience).Assumption(timeline.AssumesHandOver(request.Type)), held[0])
+	if held := l.HeldBack(request, v.From, v.To, in.patience); in.areHeldBack(held, v.To) {
 		return cause{causes.DroppedBeforeSend, []model.NodeID{me},
 			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
 			in.quote(held[0], heldCaption)}, true
@@ -95,28 +91,31 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 		return cause{}, false
 	}
 
-	if !other.ShowsIn() || !t.HearsVotes && !l.ShowsIn() {
-		if len(in.timeline.Leaders()) > 0 || other.Coverage(timeline.In, request.Type, in.patience) == timeline.NotLogged {
-			return cause{}, false
-		}
-		if !other.ShowsIn() {
-			in.assume(timeline.AssumesMessage(timeline.In, request.Type), t.Ask)
-		}
+	lo, hi := other.Bounds()
+	e := timeline.Expectation{Line: timeline.ReceiptLine(request.Type), Count: len(l.Sends(request)), Due: t.Ask,
+		Log: other, From: lo, To: hi, IsOverdue: true}
+
+	// Under an earlier leader, a log without any receipt would have had some.
+	showsReceipts := other.ShowsIn() && (t.HearsVotes || l.ShowsIn())
+	if !showsReceipts && (len(in.timeline.Leaders()) > 0 || in.prove(e).Doubt() == timeline.NoStatement) {
+		return cause{}, false
 	}
 
 	if !other.Heard(me, model.MsgVote, model.MsgPreVote) || !v.Open && !mostArrive(l, other) {
+		unreceived := in.prove(e, timeline.LineOf(model.Received))
+		if !other.ShowsIn() {
+			in.assume(unreceived.Assumes(), t.Ask)
+		}
 		return cause{causes.Partition, link, fmt.Sprintf("node %s's requests do not reach node %s", me, n),
-			in.quote(t.Ask, "a request that does not arrive")}, true
+			in.quote(t.Ask, "a request that does not arrive")}, unreceived.OK()
 	}
 
-	lo, hi := other.Bounds()
 	response := timeline.Channel{From: n, To: me, Type: model.MsgVoteResp}
 	if request.Type == model.MsgPreVote {
 		response.Type = model.MsgPreVoteResp
 	}
 
-	if held := other.HeldBack(response, lo, hi, in.patience); len(held) > 1 {
-		in.assume(other.HandOverCoverage(response.Type, in.patience).Assumption(timeline.AssumesHandOver(response.Type)), held[0])
+	if held := other.HeldBack(response, lo, hi, in.patience); in.areHeldBack(held, hi) {
 		return cause{causes.AnswerNotSent, []model.NodeID{n},
 			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
 			in.quote(held[0], heldCaption)}, true
@@ -127,17 +126,13 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
 	}
 
-	receipts := other.Receives(request)
-	coverage := other.Coverage(timeline.Out, response.Type, in.patience)
-	if coverage == timeline.NotLogged && in.patience.InfersTypes && !l.Heard(n, response.Type) {
-		coverage = timeline.Assumed // the candidate's log shows that the program logs what it sends
-	}
-
-	if len(receipts) > 1 && other.Prints(timeline.Out, response.Type) == 0 && coverage != timeline.NotLogged {
+	if receipts := other.Receives(request); len(receipts) > 1 && other.Prints(timeline.Out, response.Type) == 0 {
 		receipt := other.Proof(int(receipts[0]))
-		in.assume(coverage.Assumption(timeline.AssumesMessage(timeline.Out, response.Type)), receipt)
-		return cause{causes.StepError, []model.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
-			in.quote(receipt, "received; no response follows")}, true
+		if unsent := in.prove(expectAfter(receipt, timeline.SendLine(response.Type), len(receipts))); unsent.OK() {
+			in.assume(unsent.Assumes(), receipt)
+			return cause{causes.StepError, []model.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
+				in.quote(receipt, "received; no response follows")}, true
+		}
 	}
 
 	if c, ok := in.repeatedErrorCause(other, me, lo, hi); ok {
@@ -146,6 +141,16 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 
 	return cause{causes.OneWayPartition, link, fmt.Sprintf("node %s receives node %s's requests, but its responses do not arrive", n, me),
 		in.quote(t.Ask, "a request that was received")}, true
+}
+
+// areHeldBack reports whether several created messages are proven not to be handed to the transport before position end.
+func (in *input) areHeldBack(held []timeline.Proof, end int) bool {
+	if len(held) < 2 {
+		return false
+	}
+	proof := in.prove(timeline.ExpectHandOver(held[0], end, len(held)))
+	in.assume(proof.Assumes(), held[0])
+	return proof.OK()
 }
 
 // uncountedVoteCauses names the candidates that receive the votes of a majority in time, term

@@ -222,7 +222,8 @@ func (c *stalledEntry) hasLogGap(p *timeline.Place) bool {
 	beyond := func(at timeline.Proof) bool {
 		e := at.Event()
 		last, ok := p.Lane.LastAt(at.I)
-		return ok && e.Type == model.MsgApp && e.Has(model.HasIndex) && e.Index > last
+		commit, _ := p.Lane.CommitAt(at.I) // the entries of a bootstrap show only as they commit
+		return ok && e.Type == model.MsgApp && e.Has(model.HasIndex) && e.Index > max(last, commit)
 	}
 
 	if beyond(p.Receipt) {

@@ -423,7 +423,7 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to model.NodeID) (f
 	for which, pr := range pairs {
 		tally := &f.types[which]
 		first, end := countBefore(pr.Sends, lo), countBefore(pr.Sends, max(lo, hi))
-		showsLosses := pr.To != nil && pr.To.Coverage(timeline.In, pr.Channel.Type, c.in.patience) != timeline.NotLogged
+		showsLosses := c.in.proveUnreceived(pr, c.begin(), end-first).OK()
 
 		// If the last receipt precedes the stall, so does whichever receipt has the values of one of these messages.
 		if isAllLost := !isFromLeader && countBefore(pr.Receives, begin) == len(pr.Receives); isAllLost {
@@ -516,4 +516,16 @@ func countLossRuns(sends []pairedSend) (runs int) {
 		}
 	}
 	return runs
+}
+
+// proveUnreceived decides whether it counts that the receiver of a channel logs none of count messages, which are sent from a line on.
+func (in *input) proveUnreceived(pr *timeline.Pairing, due timeline.Proof, count int) timeline.AbsenceProof {
+	e := timeline.Expectation{Line: timeline.ReceiptLine(pr.Channel.Type), Count: count, Due: due, Log: pr.To, IsOverdue: true}
+	if pr.To != nil {
+		e.From, e.To = pr.To.Bounds()
+		if due.Lane == pr.From {
+			e.From = max(e.From, in.timeline.CutAt(due, 0)[pr.To.Node]-1)
+		}
+	}
+	return in.prove(e)
 }

@@ -4,6 +4,7 @@ import (
 	"sort"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -15,6 +16,69 @@ const idleAfter = 10 * time.Second
 // unseenAfter is how long a client usually waits for a write before someone looks at the logs.
 const unseenAfter = 3 * time.Second
 
+// findUnprovenIdleness prevents an all-clear for a cluster that only looks idle. Once commits have ended, an all-clear says that no
+// write waits, which rests on the lines that such a write would have.
+func (in *input) findUnprovenIdleness() []*span {
+	l := in.findLogOfWrites()
+	if l == nil || in.test == model.TestPassed {
+		return nil
+	}
+	last := findLastCommit(l)
+	if !last.OK() {
+		return nil
+	}
+
+	// A log without times may go on for any time in lines that were not read.
+	hasEnded := l.GoesOn || l.Outlasts(last.I, unseenAfter) || l.Overdue(in.patience, last.I, l.End().I)
+	if !hasEnded && last.Time() != model.NoStamp {
+		return nil
+	}
+
+	// A write that waits keeps being sent, or is followed by others. An exit is a span of its member.
+	proof := in.prove(expectAfter(last, timeline.WriteLine(), in.patience.Rounds))
+	hidesWrites := proof.Doubt() == timeline.NoStatement && hasEnded
+	if !hidesWrites && proof.Doubt() != timeline.LacksLines && !proof.Interruption().IsError {
+		return nil
+	}
+
+	r := in.newUnproven(last, proof, "a write since the last commit", catalogue.Points)
+	if hidesWrites {
+		r.Says = "commits have ended, and these logs do not show whether writes are waiting"
+		r.Ask("log each write where it arrives, and the entries of each append")
+	}
+	return one(r)
+}
+
+// findLogOfWrites returns the log that would show a waiting write: the newest leader's, or else the one that goes on longest. It is nil
+// for logs without appends, whose all-clear does not speak of idleness.
+func (in *input) findLogOfWrites() (found *timeline.Lane) {
+	for _, l := range in.timeline.Lanes {
+		hasAppends := l.Prints(timeline.In, model.MsgApp)+l.Prints(timeline.Out, model.MsgApp) > 0
+		if hasAppends && (found == nil || l.End().Time() > found.End().Time()) {
+			found = l
+		}
+	}
+
+	if ten := in.lastTenure(); ten != nil && found != nil {
+		return ten.Lane
+	}
+	return found
+}
+
+// findLastCommit returns the first line that shows a node's final commit index, if it has one.
+func findLastCommit(l *timeline.Lane) timeline.Proof {
+	lo, hi := l.Bounds()
+	final, ok := l.CommitAt(hi)
+	if !ok {
+		return timeline.Proof{}
+	}
+
+	return l.Proof(lo + sort.Search(hi-lo-1, func(i int) bool {
+		commit, _ := l.CommitAt(lo + i + 1)
+		return commit >= final
+	}))
+}
+
 // noteIdleness returns a note with the time of the last commit, if the leader's log goes on long after it. An all-clear says
 // nothing about the writes that were not made since.
 func (in *input) noteIdleness() []model.Note {
@@ -24,16 +88,11 @@ func (in *input) noteIdleness() []model.Note {
 	}
 
 	l := tenures[len(tenures)-1].Lane
-	lo, hi := l.Bounds()
-	final, ok := l.CommitAt(hi)
-	if !ok {
+	last := findLastCommit(l)
+	if !last.OK() {
 		return nil
 	}
 
-	last := l.Proof(lo + sort.Search(hi-lo-1, func(i int) bool {
-		commit, _ := l.CommitAt(lo + i + 1)
-		return commit >= final
-	}))
 	at := last.Event().Time
 	idle := time.Duration(l.End().Event().Time - at)
 	mayHideWrites := idle >= unseenAfter && hidesProposals(l)

@@ -245,6 +245,7 @@ func (x incident) describe() model.Episode {
 	}
 
 	e := check.NewEpisode(&r)
+	e.Basis = s.findBasis()
 	nodes := slices.Compact(slices.Sorted(slices.Values(s.Nodes)))
 	e.Span = &model.AccountSpan{Account: s.account, State: s.state(), Nodes: formatIDs(nodes)}
 	return withExplanation(e, s.in, explain(x.symptom()))

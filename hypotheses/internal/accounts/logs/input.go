@@ -47,18 +47,11 @@ type input struct {
 
 // newInput returns the input for one life of a group.
 func newInput(t *timeline.Timeline, o check.Options) *input {
-	pat := timeline.DefaultPatience
-	if o.Patience > 0 {
-		pat.Rounds = o.Patience
+	in := &input{test: o.Test, timeline: t, options: o, shows: shows.Of(t.Lanes, &o)}
+	in.life, in.shutdown, in.patience = in, sync.OnceValue(t.ShutdownBegins), in.shows.Patience()
+	in.patience.FindUncaught = func(l *timeline.Lane, from, to int) timeline.Proof {
+		return owed.FindUncaught(&in.options, t.Lanes, l, from, to)
 	}
-	pat.Complete = o.Complete
-	pat.Probes = o.Probes
-	pat.Whole = o.Test.IsFinished()
-	pat.OneProcess = o.Test.IsFinished()
-
-	in := &input{test: o.Test, timeline: t, options: o, patience: pat, shows: shows.Of(t.Lanes, &o)}
-	in.life, in.shutdown = in, sync.OnceValue(t.ShutdownBegins)
-	in.shows.Assume(&in.patience)
 	in.shows.MarkOutlasted()
 	in.patience.CreatedOnly = in.logsCreationOnly()
 	return in

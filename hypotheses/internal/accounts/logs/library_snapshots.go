@@ -345,9 +345,11 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span 
 	f := x.follower
 	leader := x.tenure.Leader
 	index := snapshotIndex(sent)
-	lo, hi := f.Bounds()
-	isCovered := f.Coverage(timeline.In, model.MsgSnap, x.patience) != timeline.NotLogged && x.timeline.Chance(f, lo, hi) == 1
-	if since, ok := f.PlaceAt(sent.Time()); !ok || !isCovered || !x.isOverdue(f.Proof(since)) {
+	since, hasLaterLines := f.PlaceAt(sent.Time())
+	_, hi := f.Bounds()
+	proof := x.prove(timeline.Expectation{Line: timeline.ReceiptLine(model.MsgSnap), Due: sent, Log: f, From: since, To: hi,
+		IsOverdue: hasLaterLines && x.isOverdue(f.Proof(since))})
+	if !proof.OK() {
 		return nil
 	}
 
@@ -360,5 +362,7 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span 
 	}
 
 	report := sent.Next(model.SnapshotReported, func(e model.Event) bool { return e.Peer == f.Node })
-	return x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, index, leader, f.Node)
+	r := x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, index, leader, f.Node)
+	r.Absence = proof
+	return r
 }

@@ -23,6 +23,8 @@ type absence struct {
 	restart timeline.Proof // that ends it
 	failure timeline.Proof // of one of the leader's sends
 	hang    timeline.Proof // the last line of the member's Raft loop, if its process goes on
+
+	proof timeline.AbsenceProof // of the lines at the place where the exchanges stop
 }
 
 type absenceKind int
@@ -31,6 +33,7 @@ const (
 	notLogged absenceKind = iota // no log shows whether the member runs
 	processStopped
 	processPaused
+	loopStopped  // and no line shows that the requests arrive
 	requestsLost // or delayed until afterwards
 	responsesUnsent
 	responsesLost
@@ -60,29 +63,82 @@ func (in *input) locateAbsence(of timeline.Absence) absence {
 		a.hang = hang.Last
 	}
 
-	switch x, isRunning := a.exchange, in.runsDuring(&a, f); {
-	case a.restart.OK():
-		a.kind = processStopped
-	case a.hang.OK():
-		a.kind = responsesUnsent
-	case !isRunning && a.failure.OK(): // its log may have been cut short, and the error says more
-		a.kind = notLogged
-	case !isRunning:
-		a.kind = processStopped
-	case a.covers(x.Unanswered):
-		a.kind = responsesUnsent
-	case a.hasFailingSends(), a.covers(x.Lost):
-		a.kind = requestsLost
-	case !a.covers(x.Unheard) && 2*f.LongestSilence() > absenceDuration(&of):
-		a.kind = processPaused
-	case !a.covers(x.Unheard):
-		a.kind = requestsLost
-	case in.findHeldResponse(&a, f).OK():
-		a.kind = responsesUnsent
-	default:
-		a.kind = responsesLost
+	a.kind = in.findAbsenceKind(&a, f)
+	if isLocated := absencePoints[a.kind] != nil; isLocated && !a.hasFailingSends() || a.kind == responsesUnsent {
+		if a.proof = in.proveAbsenceKind(&a, f); !a.proof.OK() {
+			a.kind = notLogged
+		}
 	}
 	return a
+}
+
+// findAbsenceKind returns the kind that the counts of the exchanges suggest. f is the member's log.
+func (in *input) findAbsenceKind(a *absence, f *timeline.Lane) absenceKind {
+	switch x, isRunning := a.exchange, in.runsDuring(a, f); {
+	case a.restart.OK():
+		return processStopped
+	case a.hang.OK() && findRequestAfter(a.hang, a.Tenure).OK():
+		return responsesUnsent
+	case a.hang.OK() && !a.hasFailingSends():
+		return loopStopped
+	case a.hang.OK():
+		return requestsLost
+	case !isRunning && a.failure.OK(): // its log may have been cut short, and the error says more
+		return notLogged
+	case !isRunning:
+		return processStopped
+	case a.covers(x.Unanswered):
+		return responsesUnsent
+	case a.hasFailingSends(), a.covers(x.Lost):
+		return requestsLost
+	case !a.covers(x.Unheard) && 2*f.LongestSilence() > absenceDuration(&a.Absence):
+		return processPaused
+	case !a.covers(x.Unheard):
+		return requestsLost
+	case in.findHeldResponse(a, f).OK():
+		return responsesUnsent
+	}
+	return responsesLost
+}
+
+// proveAbsenceKind decides whether the lines count that are missing where the exchanges of an absence stop. f is the member's log.
+func (in *input) proveAbsenceKind(a *absence, f *timeline.Lane) timeline.AbsenceProof {
+	switch a.kind {
+	case requestsLost:
+		requests := timeline.Channel{From: a.Tenure.Leader, To: a.Node, Type: a.First.Event().Type}
+		return in.proveUnreceived(in.timeline.Pair(requests), a.First, a.Requests)
+	case responsesLost:
+		return in.proveUnheard(a)
+	}
+
+	lo, hi := f.Bounds()
+	if held := in.findHeldResponse(a, f); held.OK() {
+		return in.prove(timeline.ExpectHandOver(held, hi, a.Requests))
+	}
+
+	since := cmp.Or(a.hang, f.Proof(max(lo, in.timeline.CutAt(a.First, 0)[a.Node]-1)))
+	return in.prove(timeline.Expectation{Line: timeline.LineOf(model.Sent), Count: a.Requests, Due: findRequestAfter(since, a.Tenure),
+		Term: a.Tenure.Term, Log: f, From: since.I, To: hi, IsOverdue: true})
+}
+
+// proveUnheard decides whether it counts that the leader logs no response during an absence.
+func (in *input) proveUnheard(a *absence) timeline.AbsenceProof {
+	response := model.MsgAppResp
+	if a.First.Event().Type == model.MsgHeartbeat {
+		response = model.MsgHeartbeatResp
+	}
+
+	e := expectAfter(a.First, timeline.ReceiptLine(response), a.Requests)
+	e.To = a.End()
+	return in.prove(e)
+}
+
+// findRequestAfter returns the first append or heartbeat of a tenure that a node receives after one of its lines.
+func findRequestAfter(at timeline.Proof, ten *timeline.Tenure) timeline.Proof {
+	return at.Next(model.Received, func(e model.Event) bool {
+		isRequest := e.Type == model.MsgApp || e.Type == model.MsgHeartbeat
+		return isRequest && e.From == ten.Leader && (e.Term == ten.Term || e.Term == 0)
+	})
 }
 
 // runsDuring reports whether the member's process is shown to run during its absence. f is its log.
@@ -221,7 +277,7 @@ func (in *input) findAbsentMember(n model.NodeID) []*span {
 	if h := absencePoints[a.kind]; h != nil {
 		r.MemberPoint = h.Name
 	}
-	return one(r)
+	return in.restOn(r, in.proveUnheard(&a), fmt.Sprintf("a response from node %s to leader %s", n, a.Tenure.Leader))
 }
 
 func absenceDuration(a *timeline.Absence) time.Duration {

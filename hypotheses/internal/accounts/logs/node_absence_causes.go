@@ -31,11 +31,13 @@ func (in *input) absenceCause(a *absence) cause {
 	}
 
 	switch sendError := in.cite(a.failure, "transport error"); {
+	case a.kind == notLogged && f != nil && !a.failure.OK():
+		return blame(causes.Unreachable, in.cite(a.proof.Interruption().Proof, ""), "node %s does not respond, and no line shows why", n)
 	case a.kind == notLogged:
 		return blame(causes.Unreachable, sendError, "node %s does not respond, and no log from it shows whether it is running", n)
 	case a.kind == processPaused:
 		return blame(causes.ProcessPaused, nil, "node %s logs nothing during that time, then responds to the leader's requests", n)
-	case a.kind == responsesUnsent:
+	case a.kind == responsesUnsent, a.kind == loopStopped:
 		return in.unsentResponseCause(a, f)
 
 	case a.kind == responsesLost:

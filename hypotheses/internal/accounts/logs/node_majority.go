@@ -146,6 +146,7 @@ func (in *input) findAbsentMajority() []*span {
 	r.Nodes, r.absences = generic.SortedKeys(since), absent
 	r.setLeader(leader)
 
+	point := catalogue.NoQuorum
 	for _, h := range []*catalogue.Hypothesis{catalogue.NoDelivery, catalogue.NoResponse} {
 		stopped := map[model.NodeID]timeline.Proof{}
 		for _, a := range absent {
@@ -154,10 +155,11 @@ func (in *input) findAbsentMajority() []*span {
 			}
 		}
 		if lacksQuorum(stopped, &voters) {
-			return one(in.confirm(r, h))
+			point = h
+			break
 		}
 	}
-	return one(in.confirm(r, catalogue.NoQuorum))
+	return in.restOn(in.confirm(r, point), in.proveUnheard(&newest), fmt.Sprintf("a response from a majority to leader %s", leader))
 }
 
 // findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.

@@ -114,7 +114,8 @@ func (in *input) findLaggingVoter(n model.NodeID) []*span {
 	r := in.newDegraded(at, nil, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
 	r.entries, r.To = []*stalledEntry{c}, momentAt(in.findUnloggedLeader(n))
 	r.Followers = []model.Place{*c.place(p)}
-	r.Assumes = p.Marks[p.Stop].Assumes
+	r.Absence = p.Marks[p.Stop].Absence
+	r.Assumes, r.isOfValues = r.Absence.Assumes(), p.Marks[p.Stop].Answer == timeline.No
 	r.stopMember(p.Stop, ten.Leader)
 	return one(r)
 }

@@ -35,7 +35,7 @@ func (in *input) findOneNodeGroups() []*span {
 	assumes := ""
 	if len(alone) == 0 {
 		alone = in.findLoneProposers()
-		assumes = timeline.AssumesMessage(timeline.Out, model.MsgApp)
+		assumes = timeline.SendLine(model.MsgApp).Assumption()
 	}
 
 	who := generic.SortedKeys(alone)

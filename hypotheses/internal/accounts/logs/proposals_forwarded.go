@@ -99,7 +99,10 @@ func (in *input) newForwardSpan(all []lostForwards) *span {
 	r := in.newSpan(check.Lost, first, termAt(first), says, found...)
 	r.setLeader(f.To)
 	if f.isHeldBack {
-		r.Assumes = first.Lane.HandOverCoverage(f.Type, in.patience).Assumption(timeline.AssumesHandOver(f.Type))
+		r.Absence = in.prove(timeline.ExpectHandOver(first, first.Lane.End().I+1, len(f.lines)))
+		r.Assumes = r.Absence.Assumes()
+	} else {
+		r.Absence = in.proveUnreceived(in.timeline.Pair(f.Channel), first, len(f.lines))
 	}
 
 	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
@@ -125,7 +128,7 @@ func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 	if to == nil || !to.BeginsWithBoot() {
 		return nil
 	}
-	if to.Prints(timeline.In, c.Type) > 0 || to.Coverage(timeline.In, c.Type, in.patience) != timeline.Logged {
+	if to.Prints(timeline.In, c.Type) > 0 {
 		return nil
 	}
 
@@ -144,6 +147,11 @@ func (in *input) findUnreceivedForwards(l *timeline.Lane, c timeline.Channel) (l
 	}
 
 	if 2*entries >= len(lost) || len(lost) == 0 || !in.timeline.IsHeardAfter(lost[len(lost)-1], c.To) {
+		return nil
+	}
+
+	// Many programs take a forwarded proposal on another path than the other messages, so their lines are no precedent.
+	if proof := in.proveUnreceived(in.timeline.Pair(c), lost[0], len(lost)); !proof.OK() || proof.Assumes() != "" {
 		return nil
 	}
 	return lost

@@ -121,6 +121,8 @@ func (in *input) canFailStep(s *span) bool {
 		return (isOfDown || s.isOwnFault) && !isOfStopped
 	case s.Stall != nil:
 		return !in.isStopped(s.Stall.Tenure.Leader) && !in.isServedInJournal(s)
+	case len(s.absences) > 0 && in.isStopped(s.absences[0].Tenure.Leader): // nobody can respond to a leader that is cut off
+		return false
 	}
 	return !isOfStopped && !in.isServedInJournal(s)
 }

@@ -98,7 +98,7 @@ func (c *stalledEntry) findAssumption() string {
 	l, isOfCommit := c.Stall.Tenure.Lane, c.ruling.Point == catalogue.NoCommitAdvance
 	switch {
 	case c.Stall.Unlogged && c.point == catalogue.NoCommitAdvance:
-		return "the program logs every entry that it commits"
+		return timeline.LineOf(model.Committed).Assumption()
 	case isOfCommit && logsOnlyTransport(l):
 		return "the leader passes each response that it logs to Raft"
 	case isOfCommit && c.in.shows.HasEachStep() && l.Shows(model.ProgressRow) == 0:
@@ -106,7 +106,7 @@ func (c *stalledEntry) findAssumption() string {
 	}
 
 	for _, p := range c.blocked {
-		if assumption := p.Marks[p.Stop].Assumes; assumption != "" {
+		if assumption := p.Marks[p.Stop].Absence.Assumes(); assumption != "" {
 			return assumption
 		}
 	}

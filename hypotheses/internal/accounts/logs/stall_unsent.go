@@ -11,10 +11,17 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// judgeFreeze returns the span of a leader whose loop does nothing while proposals come in, or nil if its log would not show that.
-func (in *input) judgeFreeze(f timeline.Freeze) *span {
-	if in.shows.IsOwnRaft() && in.shows.Log(f.Last.Lane).MayHideMessages || in.patience.Untrusted.Has(timeline.Sent) {
-		return nil // its activity may be in the lines that were not read
+// judgeFreeze returns the span of a leader whose loop does nothing while proposals come in, if its log would show that.
+func (in *input) judgeFreeze(f timeline.Freeze) []*span {
+	e := expectAfter(f.First, timeline.LineOf(model.Sent), f.Waiting+f.Received)
+	e.From = f.Last.I
+	if f.Next.OK() {
+		e.To = f.Next.I
+	}
+
+	proof := in.prove(e, timeline.LineOf(model.Ready), timeline.LineOf(model.State))
+	if proof.Doubt() == timeline.NoStatement {
+		return nil
 	}
 	if in.patience.MayUseCalls && f.MayAwaitResponse() {
 		return nil
@@ -45,16 +52,16 @@ func (in *input) judgeFreeze(f timeline.Freeze) *span {
 	r.Leader = new(leader.String())
 	if f.Next.OK() {
 		r.State, r.To = check.Delayed, momentAt(f.Next)
-		return in.confirm(r, catalogue.NoBroadcast)
+	} else {
+		r.LeaderTerms = []model.Term{f.Tenure.Term}
 	}
 
-	r.LeaderTerms = []model.Term{f.Tenure.Term}
-	if l := f.Tenure.Lane; !showsLoop(l) {
+	if l := f.Tenure.Lane; !f.Next.OK() && !showsLoop(l) {
 		// A log of messages alone does not show that the node still takes itself for the leader.
 		commit, _ := l.CommitAt(f.Tenure.End)
 		r.To = momentAt(in.timeline.CommitUnderLaterLeader(&timeline.Stall{Tenure: f.Tenure, Index: commit + 1, Last: commit}))
 	}
-	return in.confirm(r, catalogue.NoBroadcast)
+	return in.restOn(in.confirm(r, catalogue.NoBroadcast), proof, fmt.Sprintf("a message from leader %s after its proposals", leader))
 }
 
 func showsLoop(l *timeline.Lane) bool { return l.Shows(model.Ready)+l.Shows(model.State) > 0 }
@@ -82,7 +89,8 @@ func (in *input) findDroppedProposals() (spans []*span) {
 	for _, ten := range in.timeline.Tenures() {
 		for _, u := range ten.Unsent(in.patience) {
 			if u.Appended == timeline.No {
-				spans = append(spans, in.judgeDroppedProposals(&u))
+				proof := in.prove(u.Expectation())
+				spans = append(spans, in.restOn(in.judgeDroppedProposals(&u), proof, "an entry for the leader's proposals")...)
 			}
 		}
 	}
@@ -102,7 +110,6 @@ func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 	if !u.Next.OK() {
 		r.LeaderTerms = []model.Term{ten.Term}
 	}
-	r.Assumes = u.Assumes
 	r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to %s.", ten.Leader,
 		in.word("{Propose} or {Step}, and log the error that they return", "Raft, and log its error"))
 

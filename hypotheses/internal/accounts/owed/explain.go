@@ -181,7 +181,7 @@ func findSteps(e *model.Episode) (steps rules.Steps) {
 
 func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom {
 	if j.recent == nil {
-		j.recent = recent.Read(j.t, j.voters, j.grace)
+		j.recent = recent.Read(j.t, j.voters, j.grace, j.patience)
 	}
 
 	log := j.recent
@@ -309,6 +309,9 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model
 	}
 
 	d.Proof = j.quoteFinding(f)
+	if f.Absence.OK() {
+		d.Basis = model.AbsentBasis
+	}
 
 	if f.Frame != nil {
 		d.Location = f.Frame

@@ -43,7 +43,7 @@ func (j *Judge) newFailure() *Failure {
 	if j.options.Test != model.TestFailed || !j.hasRules || j.t.Resolution() > longestDelivery {
 		return nil
 	}
-	log := recent.Read(j.t, j.voters, j.grace)
+	log := recent.Read(j.t, j.voters, j.grace, j.patience)
 	if !log.Facts.Has(stage.Sends | stage.Receipts) {
 		return nil
 	}

@@ -23,12 +23,13 @@ import (
 type Judge struct {
 	breaches []*audit.Breach // of the audit; one of them may explain a symptom
 
-	t       *timeline.Timeline
-	options check.Options
-	shows   *shows.Group
-	config  timeline.Voters
-	voters  []model.NodeID
-	grace   time.Duration // after which anything is overdue
+	t        *timeline.Timeline
+	options  check.Options
+	shows    *shows.Group
+	patience timeline.Patience
+	config   timeline.Voters
+	voters   []model.NodeID
+	grace    time.Duration // after which anything is overdue
 
 	// hasRules is false if the logs have the steps of a library's loop. Other checks read its elections and its mistakes more exactly.
 	hasRules bool
@@ -61,8 +62,8 @@ const (
 
 // New returns the judge of one life of a group, or nil if its logs do not suit the accounts. They do not if they are guessed, are those
 // of a server or of a library alone, or lack timestamps.
-func New(t *timeline.Timeline, config timeline.Voters, o check.Options, breaches []*audit.Breach) *Judge {
-	j := &Judge{breaches: breaches,
+func New(t *timeline.Timeline, config timeline.Voters, o check.Options, p timeline.Patience, breaches []*audit.Breach) *Judge {
+	j := &Judge{breaches: breaches, patience: p,
 		t: t, options: o, config: config, voters: config.All(), shows: shows.Of(t.Lanes, &o), grace: leastGrace, hasRules: true}
 	if !slices.ContainsFunc(t.Lanes, showsWork) || max(len(j.voters), len(t.Lanes)) > mostVoters || o.Test == model.TestPassed {
 		return nil
@@ -79,6 +80,7 @@ func New(t *timeline.Timeline, config timeline.Voters, o check.Options, breaches
 		j.grace = max(j.grace, graceBeats*l.HeartbeatInterval())
 	}
 	j.grace = max(j.grace, 3*t.Resolution())
+	j.patience.Clock = j.grace
 
 	j.demand, j.shutdown = model.Proposing, t.ShutdownBegins()
 	if !j.logs(j.demand) && !j.shows.Log(t.Lanes[0]).ProposesOwnEntries {

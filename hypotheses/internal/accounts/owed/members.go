@@ -152,7 +152,11 @@ func (j *Judge) findSilence(n model.NodeID, ten *timeline.Tenure, status model.M
 	if own != nil {
 		d.lines = append(d.lines, mark{own.End(), "its last line"})
 	}
-	return d
+
+	// Its silence is measured against the messages of the others, so as many of its own are missing.
+	from := l.Proof(max(heard.I, ten.Begin))
+	missing := l.Count(model.Received, from.I, ten.End) / max(len(j.voters)-1, 1)
+	return d.restOn(j.proveAfter(from, l, model.Received, missing), fmt.Sprintf("a message from {node} to leader %s", ten.Leader))
 }
 
 // FindUnloggedLeader returns the first line that shows a node to be or to hear the newest leader, if that leader's log is missing. What an

@@ -13,6 +13,8 @@ import (
 // A running member is stalled if one of its indexes stands still below the leader's for a grace, while it hears from that leader.
 // How far it is behind does not matter: one that moves is catching up.
 
+const unapplied = "that {node} {applies|apply} the committed entries"
+
 // findProgress returns where a running node stands. ten is the lasting tenure, and may be nil.
 func (j *Judge) findProgress(f *timeline.Lane, ten *timeline.Tenure) (model.MemberStanding, *overdue) {
 	goal := j.commit
@@ -96,12 +98,15 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	switch lacksEntries := isKnown && match < goal; {
 	case isCommitStill && lacksEntries && (showsCommits || showsApplies):
 		return stall(model.OwedMember, match, "{node} {hears|hear} from the leader, and {does|do} not catch up", mark{newest, ""})
-	case isCommitStill && (showsCommits || isUntold):
+	case isCommitStill && isUntold: // the appends' own values show it
 		return stall(model.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"})
+	case isCommitStill && showsCommits:
+		return stall(model.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"}).
+			restOn(j.proveAfter(receipts[0], f, model.Committed, int(goal-commit)), "that {node} {commits|commit} the leader's entries")
 	case showsApplies:
 		d := stall(model.OwedApply, applied, "{node} {does|do} not apply committed entries", mark{committed, "not applied"})
 		d.step = adviseOnApply(f)
-		return d
+		return d.restOn(j.proveAfter(cmp.Or(committed, receipts[0]), f, model.Applied, int(goal-applied)), unapplied)
 	}
 	return nil
 }
@@ -126,8 +131,9 @@ func (j *Judge) findUnapplied(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	for _, peer := range j.t.Lanes {
 		shown := peer.Reaches(peer.AppliedAt, applied+1)
 		if shown.OK() && shown.Event().Kind == model.Applied && shown.Event().Index <= committed.Event().Commit && !leadsAt(shown) {
-			return &overdue{owed: model.OwedApply, says: "{node} {does|do} not apply committed entries", step: adviseOnApply(f),
+			d := &overdue{owed: model.OwedApply, says: "{node} {does|do} not apply committed entries", step: adviseOnApply(f),
 				lines: []mark{{committed, "not applied"}, {shown, fmt.Sprintf("node %s applies it", peer.Node)}}}
+			return d.restOn(j.proveAfter(committed, f, model.Applied, int(committed.Event().Commit-applied)), unapplied)
 		}
 	}
 	return nil

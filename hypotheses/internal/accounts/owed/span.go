@@ -39,7 +39,7 @@ type Span struct {
 // describe returns the open span of something that is owed.
 func (j *Judge) describe(d *overdue) Span {
 	start := d.lines[0]
-	r := &check.Result{State: check.Impaired, Says: d.says, Remedy: cmp.Or(d.step, steps[d.owed]),
+	r := &check.Result{State: check.Impaired, Says: d.says, Absence: d.absence, Remedy: cmp.Or(d.step, steps[d.owed]),
 		From: check.Moment{Time: phrase.Stamp(start.Lane.StampNear(start.I)), Line: locate(start.Proof)}}
 	if ten := j.lastTenure(); ten != nil && d.point != catalogue.NoLeader {
 		r.Leader, r.Term = new(ten.Leader.String()), new(uint64(ten.Term))

@@ -22,6 +22,8 @@ type overdue struct {
 	step  string         // empty for the usual one
 	nodes []model.NodeID // that owe it
 	lines []mark         // the first is where it begins
+
+	absence timeline.AbsenceProof // set if it rests on a missing line
 }
 
 // A mark is a line with what it shows.
@@ -44,7 +46,6 @@ var table = []struct {
 	{(*Judge).findErrorsAfterEnd, true},
 	{(*Judge).findEndOfHeartbeats, true},
 	{(*Judge).findEntriesAfterLastCommit, true},
-	{(*Judge).findHiddenWrites, true},
 }
 
 // findOverdue returns the first row that stops all writes, or else the first. It returns nil if nothing is owed.

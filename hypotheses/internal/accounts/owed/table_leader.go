@@ -111,8 +111,7 @@ func (j *Judge) findLastLead() (last timeline.Proof) {
 //	node2.log  10:00:03 proposing
 //	node3.log  10:00:15 proposing
 func (j *Judge) findNoLeader() *overdue {
-	showsLeaders := j.logs(model.Sent) || j.logs(model.RoleChanged)
-	if !showsLeaders || !j.seesAllVoters() || j.isQuietlyLed() {
+	if !j.seesAllVoters() || j.isQuietlyLed() {
 		return nil
 	}
 
@@ -136,9 +135,29 @@ func (j *Judge) findNoLeader() *overdue {
 	}
 
 	wait := j.align(demand[len(demand)-1]) - j.align(demand[0])
-	return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
+	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
 		says:  fmt.Sprintf("no node acts as the leader, while %s %s over %s", phrase.Count(len(demand)), what, phrase.Duration(wait)),
 		lines: []mark{{demand[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
+
+	proof := j.proveNoLead(demand)
+	if proof.Doubt() == timeline.NoStatement {
+		return nil
+	}
+	return d.restOn(proof, "a leader since the quoted line")
+}
+
+// proveNoLead decides whether it counts that no node logs a leader's message or role while some writes or campaigns go on. One proof is
+// enough, since a leader would send to that node too. A node that has exited leads nobody.
+func (j *Judge) proveNoLead(demand []timeline.Proof) (proof timeline.AbsenceProof) {
+	for _, l := range j.t.Lanes {
+		if proof = j.proveAfter(demand[0], l, model.Sent, len(demand)); proof.Doubt() == timeline.NoStatement {
+			proof = j.proveAfter(demand[0], l, model.RoleChanged, 1)
+		}
+		if proof.OK() {
+			break
+		}
+	}
+	return proof
 }
 
 // findSilentLeader finds a leader that takes writes long after its last message, although it used to send heartbeats, and that no other
@@ -160,9 +179,11 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 		return nil
 	}
 
-	return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader, nodes: []model.NodeID{ten.Leader},
+	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader, nodes: []model.NodeID{ten.Leader},
 		says:  fmt.Sprintf("leader %s has stopped sending, and no other node has been elected", ten.Leader),
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
+	beats := int(silence / l.HeartbeatInterval())
+	return d.restOn(j.proveAfter(last, l, model.Sent, beats), fmt.Sprintf("a message from leader %s since the quoted line", ten.Leader))
 }
 
 // listCampaignsAfter returns the vote requests of the node that sends the most after a line.

@@ -211,10 +211,11 @@ func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue 
 		return nil
 	}
 
-	return &overdue{outcome: outcome, owed: model.OwedResult, nodes: []model.NodeID{ten.Leader},
+	d := &overdue{outcome: outcome, owed: model.OwedResult, nodes: []model.NodeID{ten.Leader},
 		says: fmt.Sprintf("%s %s had no result for over %s, although leader %s commits entries", phrase.CountOf(len(waiting), "write"),
 			phrase.Plural(len(waiting), "has", "have"), phrase.Duration(wait), ten.Leader),
 		lines: []mark{{waiting[0], "no write succeeds after this"}, {j.lastSuccess, "the last success"}}}
+	return d.restOn(j.proveAfter(waiting[0], l, model.Replied, len(waiting)), "the result of the last "+phrase.CountOf(len(waiting), "write"))
 }
 
 func (j *Judge) logsFailures() bool { return j.writes.Failed+j.writes.Refused+j.writes.Rejected > 0 }

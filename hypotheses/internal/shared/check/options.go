@@ -31,6 +31,8 @@ type Options struct {
 	EndOf                                                                       func(source string) model.Stamp
 	SpellType                                                                   func(line string, t model.MessageType) string
 
+	UnreadLines func(source string) []timeline.UnreadLines // may be nil
+
 	ErrorLines *ErrorLines // shared by all groups; may be nil
 
 	Speakers  []*timeline.Speaker              // with the symptoms in a library's own lines

@@ -73,6 +73,8 @@ type Result struct {
 	Overdue     *model.Overdue // likewise
 	IsTentative bool           // its entry has not been shown to wait for too long
 
+	Absence timeline.AbsenceProof // set if it rests on a missing line
+
 	Claim  *Claim           // what it states about the end of the logs; nil if that follows from its episode
 	Began  model.Stamp      // the time of the claim's Since; NoStamp if it has none
 	Breaks *model.Violation // the safety property that the claim finds broken

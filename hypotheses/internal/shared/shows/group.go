@@ -90,25 +90,38 @@ func (g *Group) HasEachStep() bool { return g.options.Trace == check.PaperTrace 
 // HasEachCall reports whether the lines are derived from every call into a library.
 func (g *Group) HasEachCall() bool { return g.options.Trace == check.CallTrace }
 
-// HidesCommits reports whether a trace declares that it does not record commits, so that their absence shows nothing.
-func (g *Group) HidesCommits() bool { return g.options.HidesCommits }
+// Patience returns how long the judges wait for a line, and what they may conclude from one that is missing.
+func (g *Group) Patience() timeline.Patience {
+	o, p := g.options, timeline.DefaultPatience
+	if o.Patience > 0 {
+		p.Rounds = o.Patience
+	}
+	p.Complete, p.Probes = o.Complete, o.Probes
+	p.Whole, p.OneProcess = o.Test.IsFinished(), o.Test.IsFinished()
+	p.MayUseCalls, p.HasHeartbeatType = g.IsOwnRaft(), g.IsOnReadyLibrary()
+	p.Reading = g.reading()
+	return p
+}
 
-// HidesApplies is the same for applied entries.
-func (g *Group) HidesApplies() bool { return g.options.HidesApplies }
+func (g *Group) reading() timeline.Reading {
+	r := timeline.Reading{IsTrace: g.HasEachStep(), Unread: g.options.UnreadLines}
 
-// Assume sets what the ledger may conclude from a missing line.
-func (g *Group) Assume(p *timeline.Patience) {
 	hasOnlyBuiltInRules := len(g.options.Packs) == 0 // a user's pack may read some messages and not others
-	p.InfersTypes = hasOnlyBuiltInRules && !g.Any(func(log Log) bool { return log.IsSelective })
-	p.InfersStages = hasOnlyBuiltInRules && !p.InfersTypes && !g.Any(func(log Log) bool { return log.MayHideMessages })
+	r.InfersTypes = hasOnlyBuiltInRules && !g.Any(func(log Log) bool { return log.IsSelective })
+	r.InfersStages = hasOnlyBuiltInRules && !r.InfersTypes && !g.Any(func(log Log) bool { return log.mayHideMessages })
 
 	for _, log := range g.logs {
-		p.Untrusted |= log.Untrusted
-		p.Generic |= log.Generic
+		r.Untrusted |= log.untrusted
+		r.Generic |= log.generic
 	}
 
-	p.MayUseCalls = g.IsOwnRaft()
-	p.HasHeartbeatType = g.IsOnReadyLibrary()
+	if g.options.HidesCommits {
+		r.Hidden = append(r.Hidden, model.Committed)
+	}
+	if g.options.HidesApplies {
+		r.Hidden = append(r.Hidden, model.Applied)
+	}
+	return r
 }
 
 // longestTeardown is for how long a process that has stopped its Raft may still log.

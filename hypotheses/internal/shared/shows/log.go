@@ -1,6 +1,6 @@
 // Package shows says what each node's log shows: how it was read, which lines it would have, and which library wrote it. The judges of
-// messages ask this package, and never which kind of input they have. [timeline.Lane.Coverage] answers the same for one type of message,
-// with the assumptions that [Group.Assume] allows.
+// messages ask this package, and never which kind of input they have. It does not decide whether a missing line counts:
+// [timeline.Timeline.ProveAbsence] does, with the facts in [Group.Patience].
 package shows
 
 import (
@@ -22,11 +22,11 @@ type Log struct {
 	// logged. That holds for debug prints, and for the servers that packs describe.
 	IsSelective bool
 
-	// MayHideMessages is set unless every line about a message is known to have been read.
-	MayHideMessages bool
+	// mayHideMessages is set unless every line about a message is known to have been read.
+	mayHideMessages bool
 
-	// Untrusted are the stages whose statements miss messages, and Generic those whose statement logs messages of any type.
-	Untrusted, Generic timeline.Gates
+	// untrusted are the stages whose statements miss messages, and generic those whose statement logs messages of any type.
+	untrusted, generic timeline.Gates
 
 	System        model.System // the server or library whose own log this is
 	Library       model.System // the library that the tracer or the library's own lines identify
@@ -40,7 +40,7 @@ type Log struct {
 // lane of the group.
 func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 	if l.Len() == 0 {
-		return Log{MayHideMessages: o.HasUnreadMessages == nil}
+		return Log{mayHideMessages: o.HasUnreadMessages == nil}
 	}
 
 	lo, _ := l.Bounds()
@@ -60,7 +60,7 @@ func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 	log.IsSelective = log.IsGuessed || ask(o.MayOmitTypes, first) || isOfServer
 
 	mayHaveUnread := o.HasUnreadMessages == nil || o.HasUnreadMessages(last)
-	log.MayHideMessages = mayHaveUnread || ask(o.ByWords, last) || answer.IsProduct(ask(o.SystemOf, last))
+	log.mayHideMessages = mayHaveUnread || ask(o.ByWords, last) || answer.IsProduct(ask(o.SystemOf, last))
 
 	hasMessages := l.Shows(model.Sent)+l.Shows(model.Received) > 0
 	isOfEventLines := o.HasRecords != nil && !hasRecords && !log.IsGuessed
@@ -68,7 +68,7 @@ func logOf(l *timeline.Lane, o *check.Options, mayBeLibrary bool) (log Log) {
 	log.HasPaperNames = hasMessages && hasOwnNames && ask(o.SystemOf, last) == model.UnknownSystem
 
 	if o.Trust != nil {
-		log.Untrusted, log.Generic = o.Trust(last)
+		log.untrusted, log.generic = o.Trust(last)
 	}
 	return log
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Log is the newest lines of the nodes of one group.
@@ -25,7 +26,9 @@ type Log struct {
 	Empty              int64 // the last index of an empty log: 0, or -1 if entries count from zero
 	HasBlankHeartbeats bool
 
-	lines map[model.NodeID]Lines
+	lines    map[model.NodeID]Lines
+	timeline *timeline.Timeline
+	patience timeline.Patience
 }
 
 // A Reign is the lines of a leader in one term.

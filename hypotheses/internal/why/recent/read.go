@@ -14,8 +14,8 @@ import (
 const mostLines = 8192
 
 // Read returns the newest lines of a life of a group, which must have timestamps.
-func Read(t *timeline.Timeline, voters []model.NodeID, grace time.Duration) *Log {
-	log := &Log{Voters: voters, Grace: grace, Resolution: t.Resolution(), lines: map[model.NodeID]Lines{}}
+func Read(t *timeline.Timeline, voters []model.NodeID, grace time.Duration, p timeline.Patience) *Log {
+	log := &Log{Voters: voters, Grace: grace, Resolution: t.Resolution(), lines: map[model.NodeID]Lines{}, timeline: t, patience: p}
 	offsets := Offsets(t)
 	for _, l := range t.Lanes {
 		if l.Len() == 0 {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // mostKept is how many occurrences of one rule are kept: the first ones and the latest ones.
@@ -49,6 +50,7 @@ type deviation struct {
 	elapsed      time.Duration
 
 	// Inputs of the ranking.
+	absence    timeline.AbsenceProof // of the line that would have met an obligation
 	violation  certainty
 	isCutOff   bool        // the node stopped before the patience ran out
 	damage     span        // the entries that it put at risk
@@ -210,6 +212,7 @@ func (r *replay) abandonObligations(n *node) {
 }
 
 func (r *replay) recordUnmet(n *node, d deviation) {
+	d.absence = r.proveUnmet(&d)
 	if d.rule == rules.NoResponse {
 		r.recordBlocked(n, d)
 		return

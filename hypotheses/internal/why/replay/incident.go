@@ -37,7 +37,7 @@ func newIncident(d *model.Deviation) *check.Result {
 func (r *replay) describeStall(x ranked, d *model.Deviation, w *watcher) *check.Result {
 	incident := newIncident(d)
 	point := x.rule.Point
-	incident.Assumes = r.assumption(x.deviation)
+	incident.Absence, incident.Assumes = x.absence, r.assumption(x.deviation)
 	isAboutVotes := x.request != nil && !x.request.changesLog()
 	if x.stall == rules.NoLeader && (point == nil || isAboutVotes) {
 		point = catalogue.NoLeader

@@ -305,7 +305,7 @@ func (r *replay) isHint(d *deviation) bool {
 		return true
 	case d.rule.Part == rules.PersistPart: // a crash may lose what no peer has seen
 		return hasFailed && d.node.starts > 1
-	case r.isIncomplete || r.assumption(d) != "":
+	case r.isIncomplete || d.mayBeUnlogged() || r.assumption(d) != "":
 		return hasFailed
 	case d.rule.IsMust:
 		return true

@@ -294,7 +294,7 @@ func TestMemoryIsBounded(t *testing.T) {
 		runtime.ReadMemStats(&stats)
 		return int64(stats.HeapAlloc)
 	}
-	r := newReplay(newTrace(build(simulate(3, 15*time.Minute, false))[0].Lanes), check.Options{})
+	r := newReplay(newTrace(build(simulate(3, 15*time.Minute, false))[:1]), check.Options{})
 	r.entries.at(mostRecent - 1) // at its full size
 	var early int64
 	r.run(func(*node) {

@@ -15,6 +15,7 @@ var coverageNames = map[string]rules.Coverage{"term": rules.CoversTerm, "vote": 
 
 // A trace is one run of one cluster, with what is known of it before the replay.
 type trace struct {
+	lives       []*timeline.Timeline
 	lanes       []*timeline.Lane // a node has several if the timeline took its restart for a new cluster
 	tracer      model.Tracer     // zero in older traces
 	coverage    rules.Coverage
@@ -85,14 +86,13 @@ func lastEvent(l *timeline.Lane) model.Event {
 // splitRuns returns a trace for each cluster. The timeline starts a new life where most nodes restart empty.
 // In a failed test that restarted them one at a time, it is the same cluster, which has lost its state.
 func splitRuns(lives []*timeline.Timeline, outcome model.TestOutcome) (traces []*trace) {
-	var lanes []*timeline.Lane
+	first := 0
 	for i, t := range lives {
-		lanes = append(lanes, t.Lanes...)
 		if i+1 == len(lives) || outcome != model.TestFailed || !overlap(t, lives[i+1]) {
-			run := newTrace(lanes)
+			run := newTrace(lives[first : i+1])
 			run.isCutOff = t.IsCutOff
 			traces = append(traces, run)
-			lanes = nil
+			first = i + 1
 		}
 	}
 	return traces
@@ -108,8 +108,13 @@ func overlap(earlier, later *timeline.Timeline) bool {
 	})
 }
 
-func newTrace(lanes []*timeline.Lane) *trace {
-	t := &trace{lanes: lanes, coverage: ^rules.Coverage(0)}
+func newTrace(lives []*timeline.Timeline) *trace {
+	var lanes []*timeline.Lane
+	for _, life := range lives {
+		lanes = append(lanes, life.Lanes...)
+	}
+
+	t := &trace{lives: lives, lanes: lanes, coverage: ^rules.Coverage(0)}
 	start := firstEvent(lanes[0]).Time
 	hasClock := false
 	for _, l := range lanes {

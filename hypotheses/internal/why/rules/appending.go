@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The AppendEntries handler.
@@ -44,10 +45,8 @@ func findUnansweredAppends(k *link) *Finding {
 		unanswered = k.received.Until(k.End - k.Grace/2)
 	}
 
-	// The replies that cannot be paired may be theirs, and a node that never logs one may send them all.
-	// While entries commit, some node sends them.
-	logsReplies := k.All.Sent().Any(func(l *recent.Line) bool { return l.Type == model.MsgAppResp || k.IsDown && l.Type.IsResponse() })
-	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) || !logsReplies {
+	// The replies that cannot be paired may be theirs.
+	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) {
 		return nil
 	}
 	if k.mayIgnoreHeartbeats(unanswered) {
@@ -57,9 +56,15 @@ func findUnansweredAppends(k *link) *Finding {
 		return nil
 	}
 
+	// While entries commit, some node sends replies, so a log that shows none omits them.
+	unsent := k.ProveAbsence(k.follower, timeline.SendLine(model.MsgAppResp), len(unanswered), unanswered[0], nil)
+	if !k.IsDown && len(k.All.Sent(model.MsgAppResp)) == 0 {
+		return nil
+	}
+
 	values := rule.Values{"sender": phrase.NodeID(k.Reign.Leader)}
 	return blame(unanswered[0], len(unanswered), values, mark(unanswered[0], "no reply follows"), mark(unanswered.Last(), "nor here")).
-		in(AppendPart, HangPart)
+		in(AppendPart, HangPart).given(unsent)
 }
 
 // mayIgnoreHeartbeats reports whether some unanswered appends may all be heartbeats, which the follower did not answer while writes
@@ -406,5 +411,5 @@ func findUnlearnedCommit(k *link) *Finding {
 	f := blame(last, len(told), rule.Values{"want.index": last.Commit}, mark(by, "its last commit"),
 		expect(last, "should commit %d", min(last.Commit, last.End())),
 		mark(last.Reply, ""))
-	return f.in(AppendPart, CommitPart)
+	return f.in(AppendPart, CommitPart).given(k.ProveAbsence(k.follower, timeline.LineOf(model.Committed), len(told), told[0], nil))
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The apply loop.
@@ -153,6 +154,7 @@ func findMissingApply(s *Symptom, n model.NodeID) *Finding {
 			saying("{Node} applied each committed entry late, or only after the next commit")
 	}
 	values := rule.Values{"want.index": late[0].Commit, "elapsed": ""}
+	unapplied := s.ProveAbsence(n, timeline.LineOf(model.Applied), len(late), late[0], nil)
 	return blame(late[0], len(late), values, mark(applies.Last(), "the last that it applied"), mark(late[0], `no "applied" follows`),
-		mark(late.Last(), "")).in(ApplyPart, HangPart)
+		mark(late.Last(), "")).in(ApplyPart, HangPart).given(unapplied)
 }

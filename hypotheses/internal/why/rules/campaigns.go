@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Candidates.
@@ -171,7 +172,7 @@ var NoVoteRequest = &Rule{
 func findSilentCandidate(s *Symptom, n model.NodeID) *Finding {
 	lines := s.Run(n).Since(s.Since - s.Grace)
 	candidacies := lines.Of(model.RoleChanged).Where(func(l *recent.Line) bool { return l.Role == model.Candidate })
-	if len(candidacies) == 0 || candidacies[0].At > s.Due() || !s.Facts.Has(stage.Votes) && len(s.Reigns) > 0 {
+	if len(candidacies) == 0 || candidacies[0].At > s.Due() {
 		return nil
 	}
 
@@ -184,7 +185,7 @@ func findSilentCandidate(s *Symptom, n model.NodeID) *Finding {
 	}
 	f := blame(candidacies[0], len(candidacies), nil, mark(candidacies[0], "no request follows"), mark(lines.Last(), "its last line"))
 	f.Cause = causes.QuorumLost
-	return f.in(CampaignPart, LockPart)
+	return f.in(CampaignPart, LockPart).given(s.ProveAbsence(n, timeline.SendLine(model.MsgVote), len(candidacies), candidacies[0], nil))
 }
 
 // WinUnused is broken where a candidate has a majority with its own vote, and campaigns again:
@@ -233,7 +234,10 @@ func findUnusedWins(s *Symptom) *Finding {
 	c := unused[len(unused)-1]
 	values := rule.Values{"count": len(c.grants) + 1, "total": len(s.Voters), "term": c.ask.Term}
 	f := blame(c.grants.Last(), len(unused), values, mark(c.ask, ""), mark(c.grants.Last(), "a majority, with its own vote"),
-		mark(c.end, "it has not led"))
+		mark(c.end, "it has not led")).given(s.ProveAbsence(c.ask.Node, timeline.LineOf(model.Sent), len(unused), c.grants.Last(), c.end))
+	if f == nil {
+		return nil
+	}
 	if !s.Facts.Has(stage.Roles) && len(s.Reigns) == 0 { // it may lead, and send nothing
 		return f.in(CampaignPart, SendPart)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The leader's commit rule.
@@ -166,6 +167,14 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 	values := rule.Values{"want.index": index, "elapsed": "", "count": len(acks.Until(until.At)) + 1, "total": len(s.Voters)}
 	f := blame(decisive, 1, values, mark(committed, "its last commit"), mark(entry, ""),
 		expect(decisive, "a majority; commit should become %d", index))
+
+	// An append that still carries the old commit index shows it. Otherwise only the missing line does.
+	if next := due.Sent(model.MsgApp).First(); next == nil || next.Commit == recent.Unknown || next.Commit >= index {
+		if f = f.given(s.ProveAbsence(r.Leader, timeline.LineOf(model.Committed), 1, decisive, until)); f == nil {
+			return nil
+		}
+	}
+
 	if isCounted {
 		f.Step = "After each change of a match index, commit the highest N of the current term that a majority has, counting the leader"
 

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // nextIndex and matchIndex.
@@ -164,10 +165,11 @@ func findUncountedAcks(k *link) *Finding {
 	row := rowAfter(last)
 	values := rule.Values{"peer": k.peer(), "count": len(uncounted), "error": "too low", "want.index": last.End()}
 	if row == nil || row.Proof.I < last.Reply.Proof.I {
+		unchanged := k.ProveAbsence(k.Reign.Leader, timeline.LineOf(model.ProgressRow), len(uncounted), last.Reply, k.Reign.Lines.Last())
 		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""),
 			expect(last.Reply, "match should become %d", last.End())).in(ProgressPart, StepDownPart).
 			advising("On a successful reply, set matchIndex to prevLogIndex + len(entries) of the request. " + checkReplyTerms).
-			saying("{Leader} did not update its match index for {peer}, which had accepted the entries up to {want.index}")
+			saying("{Leader} did not update its match index for {peer}, which had accepted the entries up to {want.index}").given(unchanged)
 	}
 
 	if !uncounted.Any(func(l *recent.Line) bool { return rowAfter(l).Match != l.End()-1 }) {

@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A node that crashes, or stops acting.
@@ -207,7 +208,12 @@ func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 		return nil
 	}
 
-	f := blame(last, len(requests), rule.Values{"after": ""}, mark(last, "its last message"), mark(requests.Last(), "it still receives"))
+	f := blame(last, len(requests), rule.Values{"after": ""}, mark(last, "its last message"), mark(requests.Last(), "it still receives")).
+		given(s.ProveAbsence(n, timeline.LineOf(model.Sent), len(requests), requests[0], nil))
+	if f == nil {
+		return nil
+	}
+
 	f.Site = nil // its last send has worked
 	if isLeftAlone {
 		f.Cause = causes.LeaderStalled

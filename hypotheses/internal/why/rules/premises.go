@@ -11,6 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Several rules fit most symptoms. One is named as the cause only if all of these premises hold:
@@ -270,7 +271,12 @@ func (s *Symptom) findHang(c *Claim) *Claim {
 		return nil
 	}
 
-	f := blame(last, 1, nil, mark(last, "the last message that it takes"), mark(requests.Last(), "it still sends"))
+	f := blame(last, 1, nil, mark(last, "the last message that it takes"), mark(requests.Last(), "it still sends")).
+		given(s.ProveAbsence(n, timeline.LineOf(model.Received), len(requests), requests[0], nil))
+	if f == nil {
+		return nil
+	}
+
 	f.Step = "Take a stack dump of that node, and look for an endless loop or a wait in the handler of the quoted message"
 	f.Says = "{Node} did not act on a reply, and has taken no message since"
 	return &Claim{Rule: LoopBlocked, Finding: f.in(HangPart, c.Parts[0])}

@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Clients' commands, and their results.
@@ -148,7 +149,8 @@ func findStuckProposals(s *Symptom) *Finding {
 		return nil
 	}
 	return blame(writes[0], len(writes), rule.Values{"count": len(writes)}, mark(last, "the last entry"),
-		mark(writes[0], `no "proposed" follows`), mark(writes.Last(), "")).in(ProposePart, HangPart)
+		mark(writes[0], `no "proposed" follows`), mark(writes.Last(), "")).in(ProposePart, HangPart).
+		given(s.ProveAbsence(s.Reign.Leader, timeline.LineOf(model.Proposed), len(writes), writes[0], nil))
 }
 
 // clientNotTold is broken if a write commits, and its client waits in vain:

@@ -3,6 +3,7 @@ package rules
 import (
 	"cmp"
 	"fmt"
+	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
@@ -11,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The leader's requests.
@@ -313,7 +315,8 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 			return nil
 		}
 		values := rule.Values{"peer": phrase.NodeID(n), "elapsed": elapsed(until.At - r.Start())}
-		return blame(r.Lines[0], 1, values, mark(r.Lines[0], "it leads from here"), mark(until, "node %s has heard nothing from it", n))
+		return blame(r.Lines[0], 1, values, mark(r.Lines[0], "it leads from here"), mark(until, "node %s has heard nothing from it", n)).
+			given(s.ProveAbsence(r.Leader, timeline.LineOf(model.Sent), s.countBeats(until.At-r.Start()), r.Lines[0], until))
 	}
 
 	if f := s.findInTakeovers(2, func(t takeover) *Finding {
@@ -338,6 +341,14 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 	})(s)
 }
 
+// countBeats returns how many heartbeats are due within a time, or 1 if their interval is unknown.
+func (s *Symptom) countBeats(d time.Duration) int {
+	if s.Beat == 0 {
+		return 1
+	}
+	return int(d / s.Beat)
+}
+
 // findStoppedSends finds a leader that used to send heartbeats, and goes on taking writes without sending a follower anything.
 func findStoppedSends(k *link) *Finding {
 	last := k.leader.Sent(recent.FromLeader...).Last()
@@ -355,7 +366,8 @@ func findStoppedSends(k *link) *Finding {
 
 	values := rule.Values{"peer": k.peer(), "elapsed": elapsed(writes.Last().At - last.At)}
 	return blame(last, 1, values, mark(last, "its last message to node %s", k.follower),
-		mark(writes.Last(), "it still leads")).in(SendPart, HangPart)
+		mark(writes.Last(), "it still leads")).in(SendPart, HangPart).
+		given(k.ProveAbsence(last.Node, timeline.SendLine(last.Type), k.countBeats(writes.Last().At-last.At), last, writes.Last()))
 }
 
 // SilentLeader is broken where leaders fall silent for longer than their followers wait:
@@ -392,7 +404,8 @@ func findLateHeartbeats(s *Symptom) *Finding {
 		}
 
 		values := rule.Values{"peer": phrase.NodeID(t.ask.Node), "elapsed": elapsed(t.ask.At - last.At), "outstanding": ""}
-		return blame(last, 0, values, mark(last, "its last message to node %s", t.ask.Node), mark(t.ask, "the election")).in(SendPart, TimerPart)
+		return blame(last, 0, values, mark(last, "its last message to node %s", t.ask.Node), mark(t.ask, "the election")).in(SendPart, TimerPart).
+			given(s.ProveAbsence(last.Node, timeline.SendLine(last.Type), s.countBeats(t.ask.At-last.At), last, t.ask))
 	})
 }
 
@@ -442,7 +455,12 @@ func findWithheldEntries(k *link) *Finding {
 	}
 
 	values := rule.Values{"want.index": want, "peer": k.peer(), "count": len(responses)}
-	f := blame(requests.Last(), len(requests), values, mark(entry, ""), expect(requests.Last(), "should carry entry %d", want))
+	f := blame(requests.Last(), len(requests), values, mark(entry, ""), expect(requests.Last(), "should carry entry %d", want)).
+		given(k.ProveAbsence(k.Reign.Leader, timeline.SendLine(model.MsgApp), len(responses), entry, requests.Last()))
+	if f == nil {
+		return nil
+	}
+
 	if isEntryUnseen {
 		f.Step = "Check that the leader appends each write, and sends the entries from nextIndex on"
 		f.Asks = stage.NewEntries

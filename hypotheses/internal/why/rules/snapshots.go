@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Snapshots.
@@ -94,15 +95,17 @@ func findUninstalledSnapshot(k *link) *Finding {
 		return nil
 	}
 
-	proof := mark(later.Last(), "no line shows that it has applied the snapshot")
+	f := blame(snapshot, len(received), rule.Values{"want.index": snapshot.Index, "elapsed": ""}, mark(snapshot, ""))
 	switch {
 	case len(rejected) > 0:
-		proof = mark(rejected.Last(), "it still rejects appends")
+		f.Lines = append(f.Lines, mark(rejected.Last(), "it still rejects appends"))
 	case len(received) >= repeated:
-		proof = mark(received.Last(), "it is sent another snapshot")
+		f.Lines = append(f.Lines, mark(received.Last(), "it is sent another snapshot"))
+	default:
+		f.Lines = append(f.Lines, mark(later.Last(), "no line shows that it has applied the snapshot"))
+		return f.given(k.ProveAbsence(k.follower, timeline.LineOf(model.Applied), 1, snapshot, nil))
 	}
-	return blame(snapshot, len(received), rule.Values{"want.index": snapshot.Index, "elapsed": ""},
-		mark(snapshot, ""), proof)
+	return f
 }
 
 // hasCommitted reports whether the follower had committed all that a snapshot has, and has not restarted with less.

@@ -10,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Steps is a set of the steps that a write passes.
@@ -73,6 +74,8 @@ type Finding struct {
 	OnLibrary  string
 
 	Asks stage.Facts // that would tell its two parts apart
+
+	Absence timeline.AbsenceProof // set if it rests on a missing line; see [Finding.given]
 }
 
 // A Mark is a line with what it shows. Line may be nil.
@@ -107,6 +110,15 @@ func blame(site *recent.Line, count int, values rule.Values, lines ...Mark) *Fin
 // in sets the parts, and returns f.
 func (f *Finding) in(parts ...Part) *Finding {
 	f.Parts = parts
+	return f
+}
+
+// given returns f with the proof of the missing line that it rests on, or nil if that is not proven.
+func (f *Finding) given(absence timeline.AbsenceProof) *Finding {
+	if !absence.OK() {
+		return nil
+	}
+	f.Absence = absence
 	return f
 }
 

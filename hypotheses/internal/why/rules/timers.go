@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The election timer.
@@ -38,11 +39,6 @@ var NoCampaign = &Rule{
 }
 
 func findIdleVoters(s *Symptom) *Finding {
-	showsCampaigns := s.Facts.Has(stage.Votes) || s.Facts.Has(stage.Roles)
-	if !showsCampaigns {
-		return nil
-	}
-
 	limit := s.findLongestTimeout()
 	var found *Finding
 	areCandidates, shortest := true, s.End
@@ -67,9 +63,14 @@ func findIdleVoters(s *Symptom) *Finding {
 		if s.leadsAtEnd(n) {
 			continue
 		}
+
+		absence := s.proveNoCampaign(n, reset)
+		if !absence.OK() {
+			continue
+		}
 		if found == nil {
 			found = blame(reset, 0, nil, mark(reset, "its timer runs from here"),
-				mark(run.Last(), "it still runs, and has not campaigned since")).in(TimerPart, HangPart)
+				mark(run.Last(), "it still runs, and has not campaigned since")).in(TimerPart, HangPart).given(absence)
 			found.Site, found.Nodes = nil, nil
 		}
 		found.Nodes = append(found.Nodes, n)
@@ -87,6 +88,14 @@ func findIdleVoters(s *Symptom) *Finding {
 		found.Step = "When the election timer of a candidate expires, raise the term and campaign again"
 	}
 	return found
+}
+
+// proveNoCampaign decides whether it counts that a node logs no campaign after a line. Either its requests or its role would show one.
+func (s *Symptom) proveNoCampaign(n model.NodeID, since *recent.Line) timeline.AbsenceProof {
+	if absence := s.ProveAbsence(n, timeline.LineOf(model.RoleChanged), 1, since, nil); absence.Doubt() != timeline.NoStatement {
+		return absence
+	}
+	return s.ProveAbsence(n, timeline.SendLine(model.MsgVote), 1, since, nil)
 }
 
 // leadsAtEnd reports whether a node is the leader by its last logged role or, if it logs none, by its messages.

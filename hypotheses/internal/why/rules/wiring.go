@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The calls that a program owes etcd's raft or raft-rs. Without any one of them, no leader is ever elected.
@@ -109,7 +110,14 @@ func (s *Symptom) blameIdleVoters(first Mark) *Finding {
 	if len(s.listCandidacies()) > 0 {
 		return nil
 	}
-	return &Finding{Nodes: s.Voters, Lines: []Mark{first, mark(s.All.Last(), "no node has campaigned")}}
+
+	f := &Finding{Nodes: s.Voters, Lines: []Mark{first, mark(s.All.Last(), "no node has campaigned")}}
+	for _, n := range s.Voters {
+		if f = f.given(s.proveNoCampaign(n, s.Run(n)[0])); f == nil {
+			return nil
+		}
+	}
+	return f
 }
 
 func findNoVoters(s *Symptom) *Finding {
@@ -155,11 +163,13 @@ func findUnsteppedVotes(s *Symptom) *Finding {
 	case len(received) >= repeated:
 		f := blame(received.Last(), len(received), nil, mark(received[0], "no response follows"), mark(received.Last(), "nor here"))
 		f.Cause, f.OnLibrary = causes.StepError, "Pass each received message to {step()}, log its error, and send all messages of each Ready"
-		return f.in(TransportPart, SendPart).saying("{Node} received vote requests, and responded to none")
+		return f.in(TransportPart, SendPart).saying("{Node} received vote requests, and responded to none").
+			given(s.ProveAbsence(f.Nodes[0], timeline.SendLine(model.MsgVoteResp), len(received), s.Of(f.Nodes[0]).Received().First(), nil))
 	case len(sent) == 0:
 		f := blame(candidacies[0], len(candidacies), nil, mark(candidacies[0], "no request follows"), mark(candidacies.Last(), "nor here"))
 		f.Cause, f.OnLibrary = causes.DroppedBeforeSend, "Send all messages of each Ready, and then call {advance()} to get the next one"
-		return f.in(SendPart, HangPart).saying("{Node} campaigned, and logged no vote request")
+		return f.in(SendPart, HangPart).saying("{Node} campaigned, and logged no vote request").
+			given(s.ProveAbsence(f.Nodes[0], timeline.SendLine(model.MsgVote), len(candidacies), candidacies[0], nil))
 	}
 
 	last := sent.Where(func(l *recent.Line) bool { return s.Runs(l.Peer) }).Last()
@@ -169,5 +179,6 @@ func findUnsteppedVotes(s *Symptom) *Finding {
 	failure := s.Of(last.Node).Since(s.Due()).With(last.Peer).Of(model.SendFailed).Last()
 	f := blame(last, len(sent), rule.Values{"peer": phrase.NodeID(last.Peer)}, mark(last, "no receipt or response follows"), mark(failure, ""))
 	f.Site = nil // either end may be at fault
-	return f.in(TransportPart).saying("No vote request of {node} has reached the library on {peer}, although that node runs")
+	return f.in(TransportPart).saying("No vote request of {node} has reached the library on {peer}, although that node runs").
+		given(s.ProveAbsence(last.Peer, timeline.SendLine(model.MsgVoteResp), len(sent), sent.With(last.Peer)[0], nil))
 }

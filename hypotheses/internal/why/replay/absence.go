@@ -1,0 +1,41 @@
+package replay
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// owedLines has the line that meets each obligation.
+var owedLines = map[*rules.Rule]timeline.Statement{
+	rules.NoCampaign:    timeline.SendLine(model.MsgVote),
+	rules.NoVoteRequest: timeline.SendLine(model.MsgVote),
+	rules.WinUnused:     timeline.SendLine(model.MsgApp),
+	rules.NoHeartbeat:   timeline.SendLine(model.MsgApp),
+	rules.NoResponse:    timeline.LineOf(model.Sent),
+	rules.NoCommit:      timeline.LineOf(model.Committed),
+	rules.NoApply:       timeline.LineOf(model.Applied),
+	rules.NoInstall:     timeline.LineOf(model.Applied),
+}
+
+// proveUnmet decides whether it counts that no line has met an obligation up to now.
+func (r *replay) proveUnmet(d *deviation) timeline.AbsenceProof {
+	t := r.lives[slices.IndexFunc(r.lives, func(t *timeline.Timeline) bool { return slices.Contains(t.Lanes, d.at.Lane) })]
+	e := timeline.Expectation{Line: owedLines[d.rule], Due: d.at.Proof, Log: t.Lane(d.node.id), IsOverdue: r.now > d.due}
+	if e.Log != nil {
+		e.From, _ = e.Log.PlaceAt(r.start + model.Stamp(d.time))
+		e.To, _ = e.Log.PlaceAt(r.start + model.Stamp(r.now))
+	}
+
+	p := timeline.DefaultPatience
+	p.IsTrace, p.Whole = true, r.options.Test.IsFinished()
+	return t.ProveAbsence(e, p)
+}
+
+// mayBeUnlogged reports whether an obligation may have been met without a line. One that is not yet overdue is ranked as cut off.
+func (d *deviation) mayBeUnlogged() bool {
+	doubt := d.absence.Doubt()
+	return doubt != timeline.NoDoubt && doubt != timeline.Uncovered
+}
