@@ -2,6 +2,7 @@ package parser
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -77,5 +78,19 @@ func TestMappingThatOnlyRejects(t *testing.T) {
 		if v := res.Verification(path); strings.Contains(v.Problem, "every response rejects") != want {
 			t.Errorf("the flag means %s: got %+v", field, v)
 		}
+	}
+}
+
+func TestRuleWithoutLinesIsNamed(t *testing.T) {
+	formats, err := ParseFormats("my.yaml", []byte("mapping: {every: ['^{time}', 'me={node}'], rules: ["+
+		"{is: commit, text: 'upto={commit}'}, {is: proposal, text: 'tok={index}'}, {is: ignore, text: noise}]}"))
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	log := "2026-04-01T10:00:04.5Z me=1 took=3\n2026-04-01T10:00:04.6Z me=1 upto=3\n"
+	r, _ := collect(t, []string{write(t, "kv.log", []byte(log))}, Options{Formats: formats})
+	if !slices.ContainsFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, "in my.yaml, rule 2 (proposal) reads no line") }) {
+		t.Errorf("got the notes %q", r.Notes)
 	}
 }

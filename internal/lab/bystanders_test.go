@@ -198,9 +198,6 @@ func TestCrowdedScreenKeepsWhatProvesIt(t *testing.T) {
 	}
 	expectInRun(t, deposed, crowd(deposed, model.StressNoWrites), true, "it leads that term")
 
-	fromZero := &script{followers: []int{2, 3}, last: -1, commit: -1}
-	fromZero.start()
-	fromZero.elect(1)
-	fromZero.stall(10, func() {})
-	expectInRun(t, fromZero, crowd(fromZero, model.StressNoWrites), true, "the logged one plus")
+	fromZero := newScriptFromZero().stall(10, func() {})
+	expectInRun(t, fromZero, crowd(fromZero, model.StressNoWrites), true, "entry 0")
 }

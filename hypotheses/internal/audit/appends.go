@@ -1,9 +1,9 @@
 package audit
 
 import (
-	"fmt"
 	"math"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
@@ -17,6 +17,7 @@ import (
 //	sending message  peer=1 type=AppendEntriesReply success=true
 var oldTermAccepted = &Invariant{
 	Rule: &rules.OldTermAccepted.Rule, OtherPart: rules.StepDownPart, Needs: stage.Sends | stage.Receipts | stage.AppendOutcomes,
+	Says: "{node} accepted AppendEntries of term {old} after it had reached term {reached}",
 }
 
 // mismatchAccepted is broken where a node accepts an append that starts beyond its log, or at an entry of another term:
@@ -24,7 +25,10 @@ var oldTermAccepted = &Invariant{
 //	starting node    term=1 last_index=3
 //	received message type=AppendEntries prev_log_index=9 commit=8
 //	sending message  type=AppendEntriesReply success=true
-var mismatchAccepted = &Invariant{Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts}
+var mismatchAccepted = &Invariant{
+	Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts,
+	Says: "{node} accepted an append that does not match its log at index {previous}[[: {log}]]",
+}
 
 // A follower is what a process's lines show of its Raft log.
 type follower struct {
@@ -288,9 +292,8 @@ func (n *node) checkOldTerm(reply *line, q *request) {
 		return
 	}
 
-	n.blame(oldTermAccepted, reply.at, q.usedTerm.value,
-		fmt.Sprintf("node %s accepted AppendEntries of term %d after it had reached term %d", n.id, q.term, q.usedTerm.value),
-		mark(q.usedTerm.at, "it is in term %d", q.usedTerm.value), mark(q.at, "an older term"), mark(reply.at, "should be rejected"))
+	n.blame(oldTermAccepted, reply.at, q.usedTerm.value, say.Values{"old": say.Term(q.at, q.term), "reached": q.usedTerm.asTerm()},
+		mark(q.usedTerm.at, "it is in term {reached}"), mark(q.at, "an older term"), mark(reply.at, "should be rejected"))
 }
 
 // checkMatch checks the accept of a single append against the log that it found.
@@ -310,12 +313,10 @@ func (n *node) checkMatch(reply *line, o *openAppends) {
 		return
 	}
 
-	says := fmt.Sprintf("its log ends at index %d at most", q.mostLast.value)
-	shown := q.mostLast.at
+	log, shown := say.Clause("its log ends at index {} at most", q.mostLast.asIndex()), q.mostLast.at
 	if !isBeyond {
-		says, shown = fmt.Sprintf("its entry %d is of term %d", q.previous, q.tail.term), q.tail.at
+		log, shown = say.Clause("its entry {} is of term {}", say.Index(q.at, q.previous), q.tail.asTerm()), q.tail.at
 	}
-	n.blame(mismatchAccepted, reply.at, q.term,
-		fmt.Sprintf("node %s accepted an append that does not match its log at index %d: %s", n.id, q.previous, says),
-		Mark{shown, says}, mark(q.at, ""), mark(reply.at, "should be rejected"))
+	n.blame(mismatchAccepted, reply.at, q.term, say.Values{"previous": say.Index(q.at, q.previous), "log": log},
+		mark(shown, "{log}"), mark(q.at, ""), mark(reply.at, "should be rejected"))
 }

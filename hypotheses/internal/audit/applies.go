@@ -1,9 +1,9 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -16,7 +16,10 @@ import (
 //	committed        commit=12
 //	received message type=AppendEntries commit=0
 //	committed        commit=0
-var CommitLowered = &Invariant{Rule: &rules.CommitLowered.Rule, OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts}
+var CommitLowered = &Invariant{
+	Rule: &rules.CommitLowered.Rule, OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts,
+	Says: "{node} lowered its commit index from {from} to {to}",
+}
 
 // commitUnconfirmed is broken where a follower commits an index before its log matches the leader's there:
 //
@@ -25,6 +28,8 @@ var CommitLowered = &Invariant{Rule: &rules.CommitLowered.Rule, OtherPart: rules
 //	received message type=AppendEntries term=3 prev_log_index=16 entries=1 commit=17
 var commitUnconfirmed = &Invariant{
 	Rule: &rules.CommitUnconfirmed.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
+	Basis: model.AbsentBasis,
+	Says:  "{node} committed entry {index}, but a leader had confirmed its log only up to {confirmed}",
 }
 
 // conflictKept is broken where a follower applies its own older entry in place of one that it has accepted:
@@ -34,6 +39,7 @@ var commitUnconfirmed = &Invariant{
 var conflictKept = &Invariant{
 	Rule: &rules.ConflictKept.Rule, Needs: exchanges | stage.NewEntries | stage.AppliedTerms,
 	OnLibrary: "When the library hands over entries at indexes that are already stored, replace the stored ones",
+	Says:      "{node} accepted entry {index} of term {term}, but kept and applied its own of term {old}",
 }
 
 // applyUncommitted is broken where a node applies an entry that cannot have committed:
@@ -43,6 +49,8 @@ var conflictKept = &Invariant{
 var applyUncommitted = &Invariant{
 	Rule: &rules.ApplyUncommitted.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Applies | stage.AppendCommits,
 	OnLibrary: checkApply,
+	Basis:     model.AbsentBasis,
+	Says:      "{node} applied entry {index} when its leader had announced commit index {commit}",
 }
 
 // ApplyAgain is broken where a running node keeps going back to entries that it has applied or passed:
@@ -50,10 +58,16 @@ var applyUncommitted = &Invariant{
 //	applied index=2
 //	applied index=1
 //	applied index=2
-var ApplyAgain = &Invariant{Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies | stage.Starts, OnLibrary: checkApply, least: repeated}
+var ApplyAgain = &Invariant{
+	Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies | stage.Starts, OnLibrary: checkApply, least: repeated,
+	Says: "{node} applied entry {index} when it had already applied up to {applied}",
+}
 
 // applyStuck is an applied index that is repeated, and never reaches the commit index. A program may also log it after an empty batch.
-var applyStuck = &Invariant{Rule: &rules.ApplyAgain.Rule, least: repeated, onlyExplains: true}
+var applyStuck = &Invariant{
+	Rule: &rules.ApplyAgain.Rule, least: repeated, onlyExplains: true,
+	Says: ApplyAgain.Says,
+}
 
 // applyOutOfOrder is broken where a node that logs each entry skips several, and applies them later. It is for debug prints,
 // which show no starts; with the statements it is [ApplyAgain].
@@ -64,6 +78,7 @@ var applyStuck = &Invariant{Rule: &rules.ApplyAgain.Rule, least: repeated, onlyE
 var applyOutOfOrder = &Invariant{
 	Rule:     &rules.ApplyOutOfOrder.Rule,
 	Severity: Unsafe, Violation: causes.AppliedOutOfOrder, SuitsAnyLog: true, OnLibrary: checkApply,
+	Says: "{node} applied entry {ahead} before entry {index}",
 }
 
 // An applier is the part of a process that commits and applies.
@@ -96,8 +111,8 @@ func (n *node) commitTo(l *line, commit int64) {
 	was := n.committed
 	hasFallen := l.Kind == model.Committed && commit < was.value && n.lastMessage > was.at.I
 	if hasFallen && n.isComparable(was, l) {
-		n.blame(CommitLowered, l.at, n.term.value, fmt.Sprintf("node %s lowered its commit index from %d to %d", n.id, was.value, commit),
-			mark(was.at, ""), mark(l.at, "should be at least %d", was.value))
+		n.blame(CommitLowered, l.at, n.term.value, say.Values{"from": was.asIndex(), "to": l.field(model.HasCommit)},
+			mark(was.at, ""), mark(l.at, "should be at least {from}"))
 	}
 	n.committed.raise(commit, l.at)
 
@@ -130,9 +145,8 @@ func (n *node) checkUnconfirmed(at timeline.Proof, lacksFrom, leaderCommit int64
 
 	n.unconfirmed = sighting{}
 	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, model.MsgAppResp) > 0 && n.isComplete(n.Begin, at) {
-		n.blame(commitUnconfirmed, early.at, n.term.value,
-			fmt.Sprintf("node %s committed entry %d, but a leader had confirmed its log only up to %d", n.id, early.value, n.confirmed),
-			mark(early.at, "should be at most %d", n.confirmed), mark(at, "it lacks the leader's entry %d", early.value))
+		n.blame(commitUnconfirmed, early.at, n.term.value, say.Values{"index": early.asIndex(), "confirmed": say.Index(at, n.confirmed)},
+			mark(early.at, "should be at most {confirmed}"), mark(at, "it lacks the leader's entry {index}"))
 	}
 }
 
@@ -231,21 +245,21 @@ func (r *run) checkOlderEntries(g *reign) {
 	first := g.replacesFrom()
 	for _, lane := range r.timeline.Lanes {
 		x, isKnown := r.olderEntries[ballot{lane.Node, g.term}]
-		switch {
-		case !isKnown || x.applied.index < first.value || x.held.at.Event().To != g.lane.Node:
-		case x.earlyCommit.OK():
-			r.blame(commitUnconfirmed, x.earlyCommit, g.term,
-				fmt.Sprintf("node %s committed its own entry %d of term %d on an append that ends before it", lane.Node, x.applied.index,
-					x.applied.term),
-				mark(x.earlyCommit, "no append so far both reaches and commits entry %d", x.applied.index),
-				mark(x.applied.at, "entry_term should be %d", g.term), mark(x.held.at, "only now does it accept that entry"))
-		default:
-			r.blame(conflictKept, x.applied.at, g.term,
-				fmt.Sprintf("node %s accepted entry %d of term %d, but kept and applied its own of term %d", lane.Node, x.applied.index, g.term,
-					x.applied.term),
-				mark(x.held.at, "it accepts entries up to %d", x.held.index),
-				mark(first.at, "term %d has its own from index %d on", g.term, first.value),
-				mark(x.applied.at, "entry_term should be %d", g.term))
+		if !isKnown || x.applied.index < first.value || x.held.at.Event().To != g.lane.Node {
+			continue
+		}
+
+		values := say.Values{"index": x.applied.asIndex(), "old": x.applied.asTerm(), "term": x.held.asTerm(), "held": x.held.asIndex(),
+			"first": first.asIndex()}
+		applied := mark(x.applied.at, "entry_term should be {term}")
+		if x.earlyCommit.OK() {
+			r.blameAs("{node} committed its own entry {index} of term {old} on an append that ends before it",
+				commitUnconfirmed, x.earlyCommit, g.term, values,
+				mark(x.earlyCommit, "no append so far both reaches and commits entry {index}"), applied,
+				mark(x.held.at, "only now does it accept that entry"))
+		} else {
+			r.blame(conflictKept, x.applied.at, g.term, values,
+				mark(x.held.at, "it accepts entries up to {held}"), mark(first.at, "term {term} has its own from index {first} on"), applied)
 		}
 	}
 }
@@ -255,8 +269,7 @@ func (r *run) checkOlderEntries(g *reign) {
 func (n *node) checkTold(l *line, index int64) {
 	isReceived := n.told.at.OK() && n.mostLast != unbounded && index <= n.mostLast
 	if isReceived && n.held.at.OK() && n.showsEachCommit() && n.isCertain(n.held.at) {
-		n.blame(applyUncommitted, l.at, n.term.value,
-			fmt.Sprintf("node %s applied entry %d when its leader had announced commit index %d", n.id, index, n.told.value),
+		n.blame(applyUncommitted, l.at, n.term.value, say.Values{"index": l.field(model.HasIndex), "commit": n.told.asIndex()},
 			mark(n.told.at, "the highest commit index so far"), mark(l.at, "not committed yet"))
 	}
 }
@@ -298,15 +311,16 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 
 func (n *node) reportSkip(broken *Invariant, l *line, ahead sighting) {
 	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{n.id}, At: ahead.at, Term: model.Term(n.term.value), isConclusive: true,
-		Says: fmt.Sprintf("node %s applied entry %d before entry %d", n.id, ahead.value, l.Index),
-		Lines: []Mark{mark(n.skipped.at, "entry %d is applied", n.skipped.value), mark(ahead.at, "then entry %d", ahead.value),
-			mark(l.at, "and only then entry %d", l.Index)}})
+		wording: applyOutOfOrder.Says,
+		values:  say.Values{"last": n.skipped.asIndex(), "ahead": ahead.asIndex(), "index": l.field(model.HasIndex)},
+		Lines: []Mark{mark(n.skipped.at, "entry {last} is applied"), mark(ahead.at, "then entry {ahead}"),
+			mark(l.at, "and only then entry {index}")}})
 }
 
 func (n *node) reportRepeat(broken *Invariant, l *line, was sighting) {
 	b := Breach{Invariant: broken, Nodes: []model.NodeID{n.id}, At: l.at, Term: model.Term(max(n.term.value, 0)),
-		Says:  fmt.Sprintf("node %s applied entry %d when it had already applied up to %d", n.id, l.Index, was.value),
-		Lines: []Mark{mark(was.at, ""), mark(l.at, "should be %d", was.value+1)}}
+		values: say.Values{"index": l.field(model.HasIndex), "applied": was.asIndex(), "next": say.Index(was.at, was.value+1)},
+		Lines:  []Mark{mark(was.at, ""), mark(l.at, "should be {next}")}}
 
 	// An entry that had no line is late, and not repeated.
 	if l.index() == n.lastGap && n.lastGap > 0 && !n.IsOnLibrary {

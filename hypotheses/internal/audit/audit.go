@@ -2,11 +2,12 @@ package audit
 
 import (
 	"cmp"
-	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
@@ -21,8 +22,13 @@ type Breach struct {
 	Term  model.Term     // in which it happened; 0 if that is unknown
 	Life  int
 	Says  string // a clause
+	Basis model.Basis
 	Lines []Mark
 	Count int // of the occurrences that were seen
+
+	wording string // replaces the template of the invariant, if set
+	values  say.Values
+	index   int64 // the entry at which nodes differ; 0 for other breaches
 
 	// Advice is the invariant whose parts and step fit these lines, which is mostly its own.
 	Advice *Invariant
@@ -43,15 +49,13 @@ type Breach struct {
 	isConclusive      bool // threads that log out of order cannot imitate it, so it need not repeat
 }
 
-// A Mark is a line with what it shows.
+// A Mark is a line with what it shows. Until its breach is reported, Says is a template with the values of that breach.
 type Mark struct {
 	At   timeline.Proof
 	Says string
 }
 
-func mark(at timeline.Proof, says string, args ...any) Mark {
-	return Mark{at, fmt.Sprintf(says, args...)}
-}
+func mark(at timeline.Proof, says string) Mark { return Mark{at, says} }
 
 // A Result is the audit of one life of a group.
 type Result struct {
@@ -138,6 +142,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 
 	r.adviseOnBlankStarts()
 	r.adviseOnUnexplainedHarms()
+	r.addContext()
 
 	result := r.Result
 	result.Suspects = generic.Filter(r.Breaches, func(b *Breach) bool { return b.Count >= b.least || b.isConclusive })
@@ -169,6 +174,7 @@ func (r *run) report(b Breach) {
 	key := accusation{b.Invariant, slices.Min(b.Nodes), slices.Max(b.Nodes)}
 	if first := r.found[key]; first != nil {
 		if b.isConclusive && !first.isConclusive && first.Count < first.least {
+			b.render()
 			first.At, first.Says, first.Lines, first.isConclusive = b.At, b.Says, b.Lines, true
 		}
 		first.Count++
@@ -176,15 +182,53 @@ func (r *run) report(b Breach) {
 	}
 
 	b.Count, b.Life, b.Advice = 1, r.timeline.Life, cmp.Or(b.Advice, b.Invariant)
-	b.Lines = slices.DeleteFunc(b.Lines, func(m Mark) bool { return !m.At.OK() })
+	b.Basis = cmp.Or(b.Basis, b.Invariant.Basis, model.ProvenBasis)
+	b.render()
 	put(&r.found, key, &b)
 	r.Breaches = append(r.Breaches, &b)
 }
 
+// render puts a breach into words, and adds the lines that its values come from.
+func (b *Breach) render() {
+	values := say.Values{"node": say.Nodes(b.Nodes), "leader": say.Clause("leader {}", say.ID(b.Nodes[0]))}
+	maps.Copy(values, b.values)
+
+	// A breach stands even if its sentence lacks a value.
+	template := cmp.Or(b.wording, b.Invariant.Says)
+	says, isComplete := values.Fill(template)
+	if !isComplete {
+		says, _ = values.Fill("{node} broke the rule to " + b.Rule.Title)
+	}
+	b.Says = says
+
+	b.Lines = generic.Filter(b.Lines, func(m Mark) bool { return m.At.OK() })
+	for k := range b.Lines {
+		b.Lines[k].Says, _ = values.Fill(b.Lines[k].Says)
+	}
+	for _, at := range values.Lines(template) {
+		b.quote(at, "")
+	}
+}
+
+// mostLines is how many lines a breach quotes.
+const mostLines = 4
+
+// quote adds a line, unless it is missing, or the breach has it already or has no room.
+func (b *Breach) quote(at timeline.Proof, says string) {
+	if at.OK() && len(b.Lines) < mostLines && !slices.ContainsFunc(b.Lines, func(m Mark) bool { return m.At == at }) {
+		b.Lines = append(b.Lines, mark(at, says))
+	}
+}
+
 // blame reports a breach of the node that logged at.
-func (r *run) blame(broken *Invariant, at timeline.Proof, term int64, says string, lines ...Mark) {
-	r.report(Breach{Invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Says: says,
-		Lines: lines})
+func (r *run) blame(broken *Invariant, at timeline.Proof, term int64, values say.Values, lines ...Mark) {
+	r.blameAs("", broken, at, term, values, lines...)
+}
+
+// blameAs is blame with another wording than that of the invariant.
+func (r *run) blameAs(wording string, broken *Invariant, at timeline.Proof, term int64, values say.Values, lines ...Mark) {
+	r.report(Breach{Invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Lines: lines,
+		wording: wording, values: values})
 }
 
 // put sets a key of a map that is allocated on demand, since an input may have thousands of idle groups.

@@ -1,10 +1,10 @@
 package audit
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -25,6 +25,8 @@ var EarlyAnswer = &Invariant{
 	},
 	OtherPart: rules.CommitPart, Needs: exchanges | stage.ResultIndexes | stage.DeclaredVoters,
 	OnLibrary: "Answer the client when its entry is applied, and not when the library has taken the proposal",
+	Basis:     model.AbsentBasis,
+	Says:      "{leader} acknowledged write {index} when only {copies} of {voters} voters had accepted it",
 }
 
 // replacedAnswer is broken where a deposed leader acknowledges a write whose entry a later leader has replaced. That is right only if
@@ -41,6 +43,9 @@ var replacedAnswer = &Invariant{
 		Paper: "section 8",
 	},
 	Needs: stage.Proposals | stage.NewEntries | stage.ResultIndexes, Certainty: model.Likely, OnLibrary: checkEntry,
+	Basis: model.InferredBasis,
+	Says: "{node} acknowledged write {index} after term {term} had replaced its entry: " +
+		"that write is lost, unless a later entry is its retry",
 }
 
 const checkEntry = "Before answering a waiting client, check that the applied entry has the term or the request ID of its proposal"
@@ -107,11 +112,10 @@ func (r *run) checkLateAnswer(old *reign, later []*reign) {
 
 	later = later[:min(len(later), mostRivals)]
 	if other := old.replaced; other.at.OK() && other.index <= answer.value && other.at.I < answer.at.I {
-		replacement := mark(other.at, "entry %d is of term %d", other.index, other.term)
 		if mayBeRetried(old, later) {
-			r.blameReplacedAnswer(old, other.term, replacement)
+			r.blameReplacedAnswer(old, other, isOfLaterTerm)
 		} else {
-			r.blameLostAnswer(old, other.term, replacement)
+			r.blameLostAnswer(old, other)
 		}
 		return
 	}
@@ -119,7 +123,7 @@ func (r *run) checkLateAnswer(old *reign, later []*reign) {
 	for _, g := range later {
 		first := g.replacesFrom()
 		if g.term > old.term && first.value <= min(answer.value, g.commit.value-r.commitSlack()) && areOfOneCluster(g.lane, old.lane) {
-			r.blameReplacedAnswer(old, g.term, mark(first.at, "term %d has other entries from index %d on", g.term, first.value))
+			r.blameReplacedAnswer(old, entry{g.term, first.value, first.at}, hasOtherEntries)
 			return
 		}
 	}
@@ -128,18 +132,26 @@ func (r *run) checkLateAnswer(old *reign, later []*reign) {
 	for _, term := range slices.Sorted(maps.Keys(r.committedTerms)) {
 		low := r.committedTerms[term].low
 		if term > old.term && low.value <= answer.value && !r.hasReusedTerms && areOfOneCluster(low.at.Lane, old.lane) {
-			r.blameReplacedAnswer(old, term, mark(low.at, "entry %d is of term %d", low.value, term))
+			r.blameReplacedAnswer(old, entry{term, low.value, low.at}, isOfLaterTerm)
 			return
 		}
 	}
 }
 
-func (r *run) blameReplacedAnswer(old *reign, term int64, replacement Mark) {
-	answer := old.lateAnswer
-	r.blame(replacedAnswer, answer.at, term,
-		fmt.Sprintf("node %s acknowledged write %d after term %d had replaced its entry: that write is lost, unless a later entry is its retry",
-			old.lane.Node, answer.value, term),
-		mark(old.lateProposal, "the write"), replacement, mark(answer.at, "should fail"))
+// These are captions for the line of an entry that has replaced others.
+const (
+	isOfLaterTerm   = "entry {first} is of term {term}"
+	hasOtherEntries = "term {term} has other entries from index {first} on"
+)
+
+func (g *reign) describeLateAnswer(replacement entry) say.Values {
+	return say.Values{"index": g.lateAnswer.asIndex(), "first": replacement.asIndex(), "term": replacement.asTerm()}
+}
+
+func (r *run) blameReplacedAnswer(old *reign, replacement entry, caption string) {
+	answer := old.lateAnswer.at
+	r.blame(replacedAnswer, answer, replacement.term, old.describeLateAnswer(replacement),
+		mark(old.lateProposal, "the write"), mark(replacement.at, caption), mark(answer, "should fail"))
 }
 
 // mayBeRetried reports whether a deposed leader may have applied a retry of its write by the time of the success. It has not if all
@@ -152,11 +164,12 @@ func mayBeRetried(old *reign, later []*reign) bool {
 }
 
 // blameLostAnswer reports a late success for an entry that a no-op or another entry without a write has replaced.
-func (r *run) blameLostAnswer(old *reign, term int64, replacement Mark) {
-	answer, write := old.lateAnswer, mark(old.lateProposal, "the write")
-	r.blame(WriteLost, answer.at, term, fmt.Sprintf("an acknowledged write was lost: entry %d was replaced", answer.value),
-		write, replacement, mark(answer.at, "acknowledged"))
-	r.blame(replacedAnswer, answer.at, term,
-		fmt.Sprintf("node %s acknowledged write %d after it had applied an entry of term %d in its place", old.lane.Node, answer.value, term),
-		write, replacement, mark(answer.at, "should fail"))
+func (r *run) blameLostAnswer(old *reign, replacement entry) {
+	answer, values := old.lateAnswer.at, old.describeLateAnswer(replacement)
+	write, replaced := mark(old.lateProposal, "the write"), mark(replacement.at, isOfLaterTerm)
+	r.blameAs("an acknowledged write was lost: entry {index} was replaced", WriteLost, answer, replacement.term, values,
+		write, replaced, mark(answer, "acknowledged"))
+	r.report(Breach{Invariant: replacedAnswer, Basis: model.ProvenBasis, Nodes: []model.NodeID{old.lane.Node}, At: answer,
+		Term: model.Term(replacement.term), Lines: []Mark{write, replaced, mark(answer, "should fail")}, values: values,
+		wording: "{node} acknowledged write {index} after it had applied an entry of term {term} in its place"})
 }

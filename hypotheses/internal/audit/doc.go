@@ -12,6 +12,6 @@
 // Of the other groups of hypotheses/internal, it may import shared, where and why. It imports no account, so a breach does not depend
 // on an incident.
 //
-// To add an invariant, write its value beside its test, and give it a place in [All]. Add a case that breaks it, and a similar one that is
-// legal, to internal/lab/testdata/audit.txt.
+// To add an invariant, write its value with its wording beside its test, and give it a place in [All]. The holes of that wording and of the
+// captions are values of package say. Add a case that breaks it, and a similar one that is legal, to internal/lab/testdata/audit.txt.
 package audit

@@ -1,11 +1,11 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 	"sort"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -22,6 +22,7 @@ var twoLeaders = &Invariant{
 	Rule: &rules.TwoLeaders.Rule, IsHarm: true, Needs: stage.Sends,
 	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
 	CausedBy: []*Invariant{doubleVote, voteRepeated, voteForgotten, termForgotten, termLowered, minorityLeader, unelectedLeader, sharedID},
+	Says:     "{node} both lead term {term}",
 }
 
 // minorityLeader is broken where a candidate leads without the votes for it:
@@ -31,6 +32,8 @@ var twoLeaders = &Invariant{
 var minorityLeader = &Invariant{
 	Rule: &rules.MinorityLeader.Rule, Needs: stage.Votes | stage.Sends | stage.Receipts | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
+	Basis: model.AbsentBasis,
+	Says:  "{node} acted as the leader of term {term} with {votes} of {voters} votes",
 }
 
 // unelectedLeader is broken where a node leads a term that it has only heard of:
@@ -40,6 +43,8 @@ var minorityLeader = &Invariant{
 var unelectedLeader = &Invariant{
 	Rule: &rules.UnelectedLeader.Rule, OtherPart: rules.CampaignPart, Needs: minorityLeader.Needs,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
+	Basis: model.AbsentBasis,
+	Says:  "{node} acted as the leader of term {term} without campaigning for it",
 }
 
 // A campaign is a node's attempt to win one term.
@@ -164,9 +169,8 @@ func (r *run) checkLeaders() {
 	for _, x := range append(found, r.rivals...) {
 		nodes := []model.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
 		r.report(Breach{Invariant: twoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
-			Says: fmt.Sprintf("nodes %s and %s both lead term %d", nodes[0], nodes[1], x.term),
-			Lines: []Mark{mark(x.a.at, "node %s leads term %d", x.a.candidate, x.term),
-				mark(x.b.at, "node %s leads term %d", x.b.candidate, x.term)}})
+			values: say.Values{"term": say.Term(x.b.at, x.term), "first": say.Node(x.a.candidate), "second": say.Node(x.b.candidate)},
+			Lines:  []Mark{mark(x.a.at, "{first} leads term {term}"), mark(x.b.at, "{second} leads term {term}")}})
 	}
 }
 
@@ -198,8 +202,8 @@ func (r *run) shareVoters(a, b *timeline.Tenure) bool {
 
 func (r *run) blameUnelected(g *reign) {
 	b := Breach{Invariant: unelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
-		Says:  fmt.Sprintf("node %s acted as the leader of term %d without campaigning for it", g.lane.Node, g.term),
-		Lines: []Mark{mark(g.heard, "it learns of term %d", g.term), mark(g.firstSend, "it leads that term")}}
+		values: say.Values{"term": say.Term(g.firstSend, g.term)},
+		Lines:  []Mark{mark(g.heard, "it learns of term {term}"), mark(g.firstSend, "it leads that term")}}
 
 	stepDown, _ := g.lane.Last(model.RoleChanged, g.firstSend.I)
 	if stepDown.I > g.heard.I && stepDown.Event().Role == model.Follower && !r.IsOnLibrary {
@@ -252,10 +256,22 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 	// A voter that it does not ask may have been removed without a line.
 	total := min(len(voters), len(c.asked)+1)
 	if !majority.Reached(len(supporters), total) && r.isComplete(c.at.I, g.firstSend) {
-		r.blame(minorityLeader, g.firstSend, g.term,
-			fmt.Sprintf("node %s acted as the leader of term %d with %d of %d votes", g.lane.Node, g.term, len(supporters), len(voters)),
-			mark(c.at, "its campaign"), mark(g.firstSend, "it needs %d votes first", majority.Of(len(voters))))
+		values := r.describeVoters(g.firstSend, voters)
+		values["term"], values["votes"] = say.Term(g.firstSend, g.term), say.Count(len(supporters))
+		r.blame(minorityLeader, g.firstSend, g.term, values, mark(c.at, "its campaign"), mark(g.firstSend, "it needs {quorum} votes first"))
 	}
+}
+
+// describeVoters returns {voters} and {quorum} for the configuration that is in effect at a line. The judge has counted with fewest, which
+// may be an older one, and which stands in if the node declares none.
+func (r *run) describeVoters(p timeline.Proof, fewest []model.NodeID) say.Values {
+	count, at := len(fewest), timeline.Proof{}
+	for _, config := range r.configs[p.Lane] {
+		if config.I <= p.I {
+			count, at = len(config.Event().Config.Voters), config
+		}
+	}
+	return say.Values{"voters": say.Voters(at, count), "quorum": say.Voters(at, majority.Of(count))}
 }
 
 // fewestVoters returns the smallest of the configurations that a node may use at a line, or nil if it declares none with itself. A change

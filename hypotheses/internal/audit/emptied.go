@@ -1,12 +1,11 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
@@ -25,6 +24,9 @@ var clusterEmptied = &Invariant{
 	},
 	Needs: stage.Starts, Certainty: model.Possible,
 	OnLibrary: "If this is one run, give the library durable storage, and bootstrap only once. Otherwise analyse each run on its own",
+	Basis:     model.InferredBasis,
+	Says: "{node} restarted without any entry after entry {index} was written: " +
+		"either their state is not durable, or this is a new run",
 }
 
 // longestRestart is the pause after which empty nodes are taken for a new run.
@@ -52,33 +54,31 @@ func (r *run) checkEmptyRestart(previous *Result) {
 		return
 	}
 
-	b := Breach{Invariant: clusterEmptied, At: starts[0],
+	b := Breach{Invariant: clusterEmptied, At: starts[0], values: say.Values{"index": had.asIndex(), "lost": sayLost(writes)},
 		Lines: []Mark{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
 	for _, start := range starts {
 		b.Nodes = append(b.Nodes, start.Lane.Node)
 	}
-	b.Says = phrase.NodeIDs(b.Nodes) + " restarted without any entry"
 
 	switch survivor := r.findSurvivor(); {
 	case survivor.OK() && r.isRestart(previous.timeline, starts):
 		r.reportMajorityLoss(previous, starts, survivor)
 	case !had.at.OK():
 	case r.options.IsOneRun:
-		b.Invariant = LogLost
+		b.Invariant, b.wording = LogLost, "{node} restarted without any entry"
 		r.report(b)
 		if len(starts) == len(r.timeline.Lanes) {
-			r.reportTotalLoss(b, writes, had.value)
+			r.reportTotalLoss(b, writes)
 		}
 	case r.isRestart(previous.timeline, starts):
-		b.Says += fmt.Sprintf(" after entry %d was written: either their state is not durable, or this is a new run", had.value)
 		r.report(b)
 	}
 }
 
-func (r *run) reportTotalLoss(b Breach, writes int, index int64) {
-	b.Invariant, b.Says = leaderIncomplete, fmt.Sprintf("the committed entries up to %d were lost when all nodes restarted", index)
+func (r *run) reportTotalLoss(b Breach, writes int) {
+	b.Invariant, b.wording = leaderIncomplete, "the committed entries up to {index} were lost when all nodes restarted"
 	if writes > 0 {
-		b.Invariant, b.Says = WriteLost, sayLost(writes)+" when all nodes restarted"
+		b.Invariant, b.wording = WriteLost, "{lost} when all nodes restarted"
 	}
 	r.report(b)
 }
@@ -87,10 +87,9 @@ func (r *run) reportTotalLoss(b Breach, writes int, index int64) {
 func (r *run) reportMajorityLoss(previous *Result, starts []timeline.Proof, survivor timeline.Proof) {
 	for _, start := range starts {
 		if held := previous.lastHeld[start.Lane.Node]; held.at.OK() {
-			r.blame(LogLost, start, unknown,
-				fmt.Sprintf("node %s acknowledged entry %d, but after a restart its log is empty", start.Lane.Node, held.index),
-				mark(held.at, "it acknowledged entry %d", held.index), mark(start, "it starts empty"),
-				mark(survivor, "node %s has kept its log", survivor.Lane.Node))
+			r.blameAs("{node} acknowledged entry {index}, but after a restart its log is empty", LogLost, start, unknown,
+				say.Values{"index": held.asIndex(), "survivor": say.Node(survivor.Lane.Node)},
+				mark(held.at, "it acknowledged entry {index}"), mark(start, "it starts empty"), mark(survivor, "{survivor} has kept its log"))
 		}
 	}
 }

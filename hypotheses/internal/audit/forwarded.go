@@ -1,9 +1,9 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -60,8 +60,8 @@ func (r *run) checkForwardedAnswers() {
 
 		early[follower]++
 		if early[follower] >= repeated {
-			r.blame(EarlyAnswer, answer.at, g.term,
-				fmt.Sprintf("follower %s acknowledged write %d before leader %s had heard a majority accept it", follower, answer.index, g.lane.Node),
+			r.blameAs("follower {follower} acknowledged write {index} before leader {leader} had heard a majority accept it",
+				EarlyAnswer, answer.at, g.term, say.Values{"follower": say.ID(follower), "leader": say.ID(g.lane.Node), "index": answer.asIndex()},
 				mark(answer.at, "too early"), mark(sent, "its next reply"), mark(received, "no majority before this"))
 		}
 	}

@@ -1,11 +1,11 @@
 package audit
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -29,6 +29,7 @@ var WriteLost = &Invariant{
 	},
 	IsHarm: true, Needs: stage.NewEntries | stage.ResultIndexes,
 	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer, indexReused, replacedAnswer}, lossCauses...),
+	Says: "{lost}: {replaced}",
 }
 
 // leaderIncomplete is broken where a leader lacks an entry that an earlier term has committed:
@@ -45,6 +46,7 @@ var leaderIncomplete = &Invariant{
 	IsHarm: true, Needs: stage.Sends | stage.VoteLogs | stage.AppendIndexes | stage.AppendCommits,
 	Severity: Unsafe, Violation: causes.LeaderIncomplete,
 	CausedBy: lossCauses,
+	Says:     "{node} led term {term} without {entries}, which term {earlier} had committed",
 }
 
 // lossCauses are the breaches that let a committed entry be replaced.
@@ -59,6 +61,7 @@ var committedConflict = &Invariant{
 	Rule: &rules.CommittedConflict.Rule, IsHarm: true, Needs: stage.AppliedTerms,
 	Severity: Unsafe, Violation: causes.CommittedConflict, SuitsAnyLog: true,
 	CausedBy: append([]*Invariant{logAltered, conflictKept, commitUnconfirmed, applyUncommitted}, lossCauses...),
+	Says:     "entry {index} is committed with term {earlier} on {first} and with term {term} on {second}",
 }
 
 // commandsDiffer is broken where different commands are applied at one index:
@@ -69,6 +72,7 @@ var commandsDiffer = &Invariant{
 	Rule: &rules.CommandsDiffer.Rule, IsHarm: true, Needs: stage.AppliedHashes,
 	Severity: Unsafe, Violation: causes.CommittedConflict,
 	CausedBy: append([]*Invariant{indexReused, entryMisplaced}, committedConflict.CausedBy...),
+	Says:     "{node} applied different commands at index {index}",
 }
 
 // adviseOnUnexplainedHarms gives a harm without a cause the measurement that narrows it down. That is a field with which a cause could be
@@ -90,10 +94,11 @@ func (r *run) adviseOnUnexplainedHarms() {
 		}
 
 		i := slices.IndexFunc(b.CausedBy, func(v *Invariant) bool { return !facts.Has(v.Needs) })
+		values := say.Values{"index": say.Field(b.At, model.HasIndex)}
 		if at := lineAt(b.At); i >= 0 && !r.IsOnLibrary {
 			b.Measurement = "To name the bug, also log " + phrase.List((b.CausedBy[i].Needs &^ facts).List()) + ", and run it again."
-		} else if at.index() > 0 {
-			b.Measurement = fmt.Sprintf("Compare how each node got entry %d: pass the same logs to raftdiag timeline --index %[1]d.", at.index())
+		} else if at.index() > 0 && at.Unshift(at.Index) > 0 { // the flag cannot select entry 0
+			b.Measurement, _ = values.Fill("Compare how each node got entry {index}: pass the same logs to raftdiag timeline --index {index}.")
 		} else {
 			b.Measurement = "Read the elections before the quoted lines: pass the same logs to raftdiag timeline."
 		}
@@ -147,11 +152,10 @@ func (r *run) checkComplete(g, committer *reign) {
 	}
 
 	if areOfOneCluster(g.lane, committer.lane) {
-		r.blame(leaderIncomplete, first.at, g.term,
-			fmt.Sprintf("node %s led term %d without %s, which term %d had committed", g.lane.Node, g.term,
-				sayEntries(first.value, commit.value-r.commitSlack()), committer.term),
-			mark(commit.at, "in term %d", committer.term), mark(first.at, "its log should reach index %d", commit.value),
-			mark(g.firstSend, "it leads"))
+		values := say.Values{"term": say.Term(first.at, g.term), "earlier": say.Term(commit.at, committer.term), "commit": commit.asIndex(),
+			"entries": sayEntries(first, sighting{commit.value - r.commitSlack(), commit.at})}
+		r.blame(leaderIncomplete, first.at, g.term, values,
+			mark(commit.at, "in term {earlier}"), mark(first.at, "its log should reach index {commit}"), mark(g.firstSend, "it leads"))
 	}
 }
 
@@ -181,12 +185,14 @@ func (r *run) checkWritesKept(g, acknowledger *reign, earlier []*reign) {
 	}
 
 	r.hasLostWrites = true
-	highest := acknowledger.acknowledged.value
-	r.blame(WriteLost, first.at, g.term,
-		fmt.Sprintf("%s: %s %s replaced", sayLost(lost), sayEntries(lowest.value, highest),
-			phrase.Plural(int(highest-lowest.value+1), "was", "were")),
-		mark(lowest.at, "acknowledged"), mark(first.at, "term %d has other entries from index %d on", g.term, first.value),
-		mark(g.commit.at, "and commits them"))
+	replaced := say.Clause("{} was replaced", sayEntries(lowest, lowest))
+	if highest := acknowledger.acknowledged; highest.value > lowest.value {
+		replaced = say.Clause("{} were replaced", sayEntries(lowest, highest))
+	}
+
+	values := say.Values{"lost": sayLost(lost), "replaced": replaced, "term": say.Term(first.at, g.term), "first": first.asIndex()}
+	r.blame(WriteLost, first.at, g.term, values,
+		mark(lowest.at, "acknowledged"), mark(first.at, hasOtherEntries), mark(g.commit.at, "and commits them"))
 }
 
 // checkSharedIndex looks for an index at which writes of two reigns have succeeded.
@@ -199,8 +205,9 @@ func (r *run) checkSharedIndex(a, b *reign) {
 	r.comparedReigns++
 	if _, first := a.countWrites(second.value); first.value == second.value {
 		r.hasLostWrites = true
-		r.blame(WriteLost, second.at, b.term, fmt.Sprintf("two writes succeeded at index %d, and the log can keep only one", second.value),
-			mark(first.at, "on leader %s of term %d", a.lane.Node, a.term), mark(second.at, "on leader %s of term %d", b.lane.Node, b.term))
+		values := say.Values{"index": second.asIndex(), "first": a.describeAt(first.at), "second": b.describeAt(second.at)}
+		r.blameAs("two writes succeeded at index {index}, and the log can keep only one", WriteLost, second.at, b.term, values,
+			mark(first.at, "on {first}"), mark(second.at, "on {second}"))
 	}
 }
 
@@ -221,15 +228,23 @@ func (g *reign) countWrites(from int64) (count int, lowest sighting) {
 	return len(indexes), lowest
 }
 
-func sayLost(writes int) string {
-	return phrase.CountOf(writes, "acknowledged write") + phrase.Plural(writes, " was lost", " were lost")
+// describeAt names a reign by one of its lines.
+func (g *reign) describeAt(at timeline.Proof) say.Value {
+	return say.Clause("leader {} of term {}", say.ID(g.lane.Node), say.Term(at, g.term))
 }
 
-func sayEntries(first, last int64) string {
-	if first == last {
-		return fmt.Sprintf("entry %d", first)
+func sayLost(writes int) say.Value {
+	if writes == 1 {
+		return say.Words("1 acknowledged write was lost")
 	}
-	return fmt.Sprintf("entries %d to %d", first, last)
+	return say.Clause("{} acknowledged writes were lost", say.Count(writes))
+}
+
+func sayEntries(first, last sighting) say.Value {
+	if first.value == last.value {
+		return say.Clause("entry {}", first.asIndex())
+	}
+	return say.Clause("entries {} to {}", first.asIndex(), last.asIndex())
 }
 
 // A committedRange is the lowest and the highest index that is committed with one term. Terms never fall along a log, so all entries
@@ -293,16 +308,18 @@ func (r *run) reportConflict(old, later entry) {
 		return
 	}
 
-	says := fmt.Sprintf("entry %d is committed with term %d on node %s and with term %d on node %s",
-		later.index, old.term, a.Node, later.term, b.Node)
+	conflict := Breach{Invariant: committedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at,
+		index: later.index, firstTerm: model.Term(old.term),
+		values: say.Values{"first": say.Node(a.Node), "reach": old.asIndex(), "earlier": old.asTerm(),
+			"second": say.Node(b.Node), "index": later.asIndex(), "term": later.asTerm()},
+		Lines: []Mark{mark(old.at, "term {earlier} reaches entry {reach}"), mark(later.at, "committed with term {term}")}}
 	if later.index < r.committedTerms[old.term].low.value {
-		says = fmt.Sprintf("node %s committed entry %d of term %d, but node %s committed the earlier entry %d with the later term %d",
-			a.Node, old.index, old.term, b.Node, later.index, later.term)
+		conflict.wording = "{first} committed entry {reach} of term {earlier}, " +
+			"but {second} committed the earlier entry {index} with the later term {term}"
 	}
+
 	r.checkLateCommit(old, later)
-	r.report(Breach{Invariant: committedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at, Says: says,
-		firstTerm: model.Term(old.term),
-		Lines:     []Mark{mark(old.at, "term %d reaches entry %d", old.term, old.index), mark(later.at, "committed with term %d", later.term)}})
+	r.report(conflict)
 }
 
 // A command is the first that was applied at an index.
@@ -332,15 +349,14 @@ func (n *node) compareApplied(l *line) {
 		put(&n.commands, index, command{l.Trace.Hash, l.at, isInitial})
 	case first.hash != l.Trace.Hash && (!n.showsMessages || areOfOneCluster(first.at.Lane, n.lane)):
 		nodes := slices.Compact([]model.NodeID{first.at.Lane.Node, n.id})
-		b := Breach{Invariant: commandsDiffer, Nodes: nodes, At: l.at,
-			Says:  fmt.Sprintf("%s applied different commands at index %d", phrase.NodeIDs(nodes), index),
+		b := Breach{Invariant: commandsDiffer, Nodes: nodes, At: l.at, index: index, values: say.Values{"index": l.field(model.HasIndex)},
 			Lines: []Mark{mark(first.at, ""), mark(l.at, "another command")}}
 		if other := lineAt(first.at); other.entryTerm() > 0 && l.entryTerm() > 0 {
 			b.firstTerm = model.Term(min(other.entryTerm(), l.entryTerm()))
 			b.lastTerm = model.Term(max(other.entryTerm(), l.entryTerm()))
 		}
 		if first.isInitial && isInitial {
-			b.Says += ", which each had in its log before the first election"
+			b.wording = commandsDiffer.Says + ", which each had in its log before the first election"
 			b.precedesElections, b.step = true, stepForBootstrap
 		}
 		n.report(b)

@@ -1,8 +1,6 @@
 package audit
 
 import (
-	"fmt"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -22,6 +20,7 @@ var sharedID = &Invariant{
 		Step:  giveOwnID,
 	},
 	Needs: stage.Starts, OnLibrary: giveOwnID,
+	Says: "two processes run as {node} at the same time",
 }
 
 const giveOwnID = "Give each process its own node ID and storage, and check that the peers' addresses match those IDs"
@@ -45,8 +44,7 @@ func (r *run) checkSharedID(l *timeline.Lane) bool {
 
 		if last := findConcurrentLine(a, b, end); last.OK() {
 			r.hasSharedID = true
-			r.blame(sharedID, b, unknown, fmt.Sprintf("two processes run as node %s at the same time", l.Node),
-				mark(a, ""), mark(b, "the same ID"), mark(last, "the first process still runs"))
+			r.blame(sharedID, b, unknown, nil, mark(a, ""), mark(b, "the same ID"), mark(last, "the first process still runs"))
 			return true
 		}
 	}

@@ -36,6 +36,10 @@ type Invariant struct {
 	// CausedBy lists the invariants whose breach can lead to this one.
 	CausedBy []*Invariant
 
+	// Says is the clause for a breach, as a template of package say. {node} and {leader} are the nodes that break the invariant.
+	Says  string
+	Basis model.Basis // of a breach; proven if it is empty
+
 	Step      string // replaces that of the rule, if set
 	OnLibrary string // the step for a program on a library; checkSetup if empty
 
@@ -114,7 +118,7 @@ func Explain(breaches []*Breach) (harm, cause *Breach) {
 	harm = slices.MinFunc(breaches, func(a, b *Breach) int {
 		// Entries that differ from the start are often the nodes' own lists of peers, so a harm that Raft has done leads.
 		byOrigin := compareFlags(a.precedesElections, b.precedesElections)
-		return cmp.Or(cmp.Compare(b.Severity, a.Severity), byOrigin, a.rank()-b.rank(), compareOrder(a, b))
+		return cmp.Or(cmp.Compare(b.Severity, a.Severity), byOrigin, a.rank()-b.rank(), compareOrder(a, b), cmp.Compare(a.index, b.index))
 	})
 
 	// A breach from before the terms of the entries is recorded in place of its later repeats. One of those terms is more likely.

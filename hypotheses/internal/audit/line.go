@@ -3,6 +3,7 @@ package audit
 import (
 	"math"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -49,6 +50,9 @@ func (l *line) commit() int64    { return l.number(model.HasCommit, uint64(l.Com
 func (l *line) entryTerm() int64 { return l.number(model.HasEntryTerm, uint64(l.EntryTerm)) }
 func (l *line) last() int64      { return l.number(model.HasLast, uint64(l.Last)) }
 
+// field returns a field for a sentence, as it is logged.
+func (l *line) field(f model.Field) say.Value { return say.Field(l.at, f) }
+
 func (l *line) is(k model.Kind, t model.MessageType) bool { return l.Kind == k && l.Type == t }
 
 // succeeds reports whether a response is known to accept or to grant.
@@ -90,6 +94,9 @@ type sighting struct {
 	at    timeline.Proof
 }
 
+func (s sighting) asIndex() say.Value { return say.Index(s.at, s.value) }
+func (s sighting) asTerm() say.Value  { return say.Term(s.at, s.value) }
+
 // raise keeps the first line with the highest value.
 func (s *sighting) raise(value int64, at timeline.Proof) {
 	if value > s.value {
@@ -102,6 +109,9 @@ type entry struct {
 	term, index int64
 	at          timeline.Proof
 }
+
+func (e entry) asIndex() say.Value { return say.Index(e.at, e.index) }
+func (e entry) asTerm() say.Value  { return say.Term(e.at, e.term) }
 
 // isBehind reports whether a log that ends at a is less up to date than one that ends at b (Raft, section 5.4.1).
 func (a entry) isBehind(b entry) bool {

@@ -1,8 +1,7 @@
 package audit
 
 import (
-	"fmt"
-
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -26,6 +25,7 @@ var entryMisplaced = &Invariant{
 		Paper: "figure 2, AppendEntries",
 	},
 	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, OnLibrary: checkStorage,
+	Says: "{node} applied entry {old} again in place of entry {next}, and went on at {index}",
 }
 
 // A rewind follows the entries that a process applies below the highest so far.
@@ -51,9 +51,10 @@ func (n *node) checkMisplaced(l *line, index int64) {
 		old := lineAt(r.first)
 		wasApplied := max(r.lastGap, n.snapshot) < old.index() && old.index() < r.furthest.value
 		if wasApplied && n.isComparable(r.furthest, l) {
-			n.blame(entryMisplaced, r.first, n.term.value,
-				fmt.Sprintf("node %s applied entry %d again in place of entry %d, and went on at %d", n.id, old.index(), r.furthest.value+1, index),
-				mark(r.furthest.at, ""), mark(r.first, "should be %d", r.furthest.value+1), mark(l.at, "it counts on"))
+			values := say.Values{"old": old.field(model.HasIndex), "next": say.Index(r.furthest.at, r.furthest.value+1),
+				"index": l.field(model.HasIndex)}
+			n.blame(entryMisplaced, r.first, n.term.value, values,
+				mark(r.furthest.at, ""), mark(r.first, "should be {next}"), mark(l.at, "it counts on"))
 		}
 	}
 
@@ -94,9 +95,9 @@ func (r *run) checkResends() {
 			again, isResent := r.resends[logEnd{node, l.index() - 1}]
 			original := r.commands[again.from]
 			if isResent && again.at.I < l.at.I && original.hash == l.Trace.Hash {
-				r.blame(entryMisplaced, again.at, l.entryTerm(),
-					fmt.Sprintf("node %s was sent entry %d again, and applied its command at index %d", node, again.from, l.index()),
-					mark(again.at, "it already has entry %d", again.from), mark(original.at, ""), mark(l.at, "the same hash"))
+				r.blameAs("{node} was sent entry {old} again, and applied its command at index {index}", entryMisplaced, again.at, l.entryTerm(),
+					say.Values{"old": say.Index(again.at, again.from), "index": l.field(model.HasIndex)},
+					mark(again.at, "it already has entry {old}"), mark(original.at, ""), mark(l.at, "the same hash"))
 			}
 		}
 	}

@@ -2,10 +2,10 @@ package audit
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sort"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -21,6 +21,7 @@ import (
 var oldTermCommitted = &Invariant{
 	Rule: &rules.OldTermCommitted.Rule, Needs: exchanges | stage.AppendTerms | stage.AppendCommits,
 	Severity: Fault, Violation: causes.OldTermCommitted, SuitsAnyLog: true,
+	Says: "{leader} of term {term} commits entry {index}, which is from an earlier term, before any entry of its own term",
 }
 
 func (r *run) checkOldTermCommits() {
@@ -69,10 +70,9 @@ func (r *run) checkFirstCommit(ten *timeline.Tenure) {
 		return
 	}
 
-	r.blame(oldTermCommitted, rise, int64(ten.Term),
-		fmt.Sprintf("leader %s of term %d commits entry %d, which is from an earlier term, before any entry of its own term",
-			l.Node, ten.Term, now),
-		mark(old, "entry %d is from a term before %d", last, ten.Term), mark(rise, "the commit index is %d", now))
+	values := say.Values{"term": say.Term(old, int64(ten.Term)), "last": say.Index(old, int64(last)), "index": say.Index(rise, int64(now))}
+	r.blame(oldTermCommitted, rise, int64(ten.Term), values,
+		mark(old, "entry {last} is from a term before {term}"), mark(rise, "the commit index is {index}"))
 }
 
 // isOnEveryVoter reports whether each voter has sent a leader an accept before a commit. No later leader can lack an entry that all

@@ -1,11 +1,11 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -27,6 +27,8 @@ var minorityCommit = &Invariant{
 	Severity: Unsafe, Violation: causes.MinorityCommit, SuitsAnyLog: true,
 	CausedBy: []*Invariant{messageChanged, overcountedCommit},
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
+	Basis:    model.AbsentBasis,
+	Says:     "{leader} committed entry {index} when only {copies} of {voters} voters had accepted it",
 }
 
 // overcountedCommit explains a [minorityCommit] where the leader's match indexes claim the majority, so that its commit rule is right:
@@ -37,11 +39,17 @@ var minorityCommit = &Invariant{
 var overcountedCommit = &Invariant{
 	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
 	CausedBy: []*Invariant{messageChanged},
+	Basis:    model.AbsentBasis,
+	Says:     "{leader} had the match index {match} for {peer} before any accept of entry {index}",
 }
 
 // commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
 // same, so it is no breach, and only explains a stall.
-var commitAhead = &Invariant{Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated, onlyExplains: true}
+var commitAhead = &Invariant{
+	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated, onlyExplains: true,
+	Basis: model.InferredBasis,
+	Says:  "{leader} committed entry {index} before it had sent that entry",
+}
 
 // commitAsLeader reads a commit index in a line of the present reign.
 func (n *node) commitAsLeader(l *line, commit int64) {
@@ -111,20 +119,22 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 		}
 	}
 	if len(voters) > 0 && !majority.Reached(copies, len(voters)) && n.isComplete(g.begin, l.at) {
-		n.reportUnbacked(broken, l, index, copies, len(declared), lacking)
+		n.reportUnbacked(broken, l, index, copies, declared, lacking)
 	}
 }
 
 func (n *node) noteCommitAhead(l *line, index int64) {
 	if g := n.reign; g.sent.at.OK() && !slices.ContainsFunc(n.links, func(k *link) bool { return k.offered >= index }) {
-		n.blame(commitAhead, l.at, g.term, fmt.Sprintf("leader %s committed entry %d before it had sent that entry", n.id, index),
+		n.blame(commitAhead, l.at, g.term, say.Values{"index": say.Index(l.at, index)},
 			mark(g.sent.at, "its longest append"), mark(l.at, "too high"))
 	}
 }
 
-func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, voters int, lacking timeline.Proof) {
-	did := map[*Invariant]string{minorityCommit: "committed entry", EarlyAnswer: "acknowledged write", applyUncommitted: "applied entry"}
-	lines := []Mark{mark(l.at, "it needs %d copies first", majority.Of(voters))}
+func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies int, voters []model.NodeID, lacking timeline.Proof) {
+	values := n.describeVoters(l.at, voters)
+	values["index"], values["copies"] = say.Index(l.at, index), say.Count(copies)
+
+	lines := []Mark{mark(l.at, "it needs {quorum} copies first")}
 	if proposal := n.proposals[index%recentWrites]; proposal.value == index && n.IsOfProgram {
 		lines = append(lines, mark(proposal.at, ""))
 	}
@@ -135,22 +145,25 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies, v
 		if offer := lineAt(lacking); offer.Kind == model.ProgressRow {
 			says = "its last match index"
 		} else if n.mostEnd(&offer) < index {
-			says = fmt.Sprintf("it ends before entry %d", index)
+			says = "it ends before entry {index}"
 		}
-		lines = append(lines, Mark{lacking, says})
+		lines = append(lines, mark(lacking, says))
 	}
 	if len(lines) == 1 {
 		lines = append(lines, mark(n.lane.Proof(n.reign.begin), "it leads"))
 	}
 
 	slices.SortFunc(lines, func(a, b Mark) int { return a.At.I - b.At.I })
-	says := fmt.Sprintf("leader %s %s %d when only %d of %d voters had accepted it", n.id, did[broken], index, copies, voters)
-	n.blame(broken, l.at, n.reign.term, says, lines...)
+	wording := broken.Says
+	if broken == applyUncommitted {
+		wording = "{leader} applied entry {index} when only {copies} of {voters} voters had accepted it"
+	}
+	n.blameAs(wording, broken, l.at, n.reign.term, values, lines...)
 
-	isCounted := broken == minorityCommit && majority.Reached(n.countMatches(index), voters)
+	isCounted := broken == minorityCommit && majority.Reached(n.countMatches(index), len(voters))
 	if k := n.findHighMatch(index); isCounted && k != nil {
-		n.blame(overcountedCommit, k.match.at, n.reign.term,
-			fmt.Sprintf("leader %s had the match index %d for node %s before any accept of entry %d", n.id, k.match.value, k.peer, index),
+		values["match"], values["peer"] = k.match.asIndex(), say.Node(k.peer)
+		n.blame(overcountedCommit, k.match.at, n.reign.term, values,
 			mark(k.match.at, "too high"), mark(l.at, "it counts that copy"))
 	}
 }
@@ -193,8 +206,8 @@ func (n *node) noteLateCommit(l *line) {
 func (r *run) checkLateCommit(old, later entry) {
 	for _, g := range r.reigns {
 		if commit := g.lateCommit; g.term == old.term && commit.value >= later.index && r.IsOfProgram {
-			r.blame(minorityCommit, commit.at, g.term,
-				fmt.Sprintf("node %s was deposed, and then committed its entry %d although no follower had accepted it", g.lane.Node, commit.value),
+			r.blameAs("{node} was deposed, and then committed its entry {index} although no follower had accepted it",
+				minorityCommit, commit.at, g.term, say.Values{"index": commit.asIndex()},
 				mark(g.lastWrite.at, "its last write"), mark(commit.at, "no accept has arrived"))
 		}
 	}

@@ -2,10 +2,10 @@ package audit
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sort"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -29,6 +29,7 @@ var indexReused = &Invariant{
 	},
 	Needs:     stage.NewEntries | stage.AppendIndexes | stage.Sends,
 	OnLibrary: "Take the index of a write from the library, and check that the storage returns every entry that was appended",
+	Says:      "{leader} gave two writes the index {index} in term {term}",
 }
 
 // A reign is what one process did as the leader of one term, until it saw a later one.
@@ -160,9 +161,9 @@ func (n *node) checkOverwrite(l *line, g *reign) {
 	}
 
 	g.overwrites = true
-	n.blame(indexReused, write.at, g.term,
-		fmt.Sprintf("leader %s gave a write the index %d, although its log already reached index %d", n.id, write.value, c.index),
-		mark(c.at, "its last entry"), mark(write.at, "index should be above %d", c.index), mark(l.at, "that entry is now of term %d", g.term))
+	n.blameAs("{leader} gave a write the index {index}, although its log already reached index {last}", indexReused, write.at, g.term,
+		say.Values{"index": write.asIndex(), "last": c.asIndex(), "term": l.field(model.HasLogTerm)},
+		mark(c.at, "its last entry"), mark(write.at, "index should be above {last}"), mark(l.at, "that entry is now of term {term}"))
 }
 
 // countAccept takes an accept for the reply to the longest append so far, which is the most generous pairing.
@@ -215,9 +216,9 @@ func (n *node) propose(l *line) {
 
 func (n *node) checkReuse(l *line, first timeline.Proof) {
 	if g := n.reign; g.sent.at.OK() && g.sent.value >= l.index() {
-		n.blame(indexReused, l.at, g.term, fmt.Sprintf("leader %s gave two writes the index %d in term %d", n.id, l.Index, g.term),
-			mark(first, "the first write"), mark(g.sent.at, "entries up to %d are sent", g.sent.value),
-			mark(l.at, "index should be above %d", g.sent.value))
+		values := say.Values{"index": l.field(model.HasIndex), "term": say.Term(g.sent.at, g.term), "sent": g.sent.asIndex()}
+		n.blame(indexReused, l.at, g.term, values,
+			mark(first, "the first write"), mark(g.sent.at, "entries up to {sent} are sent"), mark(l.at, "index should be above {sent}"))
 	}
 }
 
@@ -229,9 +230,9 @@ type earlySend struct{ proposal, sent sighting }
 func (r *run) checkEarlySend(g *reign) {
 	write, sent := g.earlySend.proposal, g.earlySend.sent
 	if write.at.OK() && r.hasDiverged(g.lane.Node, entry{g.term, write.value, write.at}) {
-		r.blame(indexReused, write.at, g.term,
-			fmt.Sprintf("leader %s gave a write the index %d, which it had already sent in term %d", g.lane.Node, write.value, g.term),
-			mark(sent.at, "entries up to %d are sent", sent.value), mark(write.at, "index should be above %d", sent.value))
+		r.blameAs("{leader} gave a write the index {index}, which it had already sent in term {term}", indexReused, write.at, g.term,
+			say.Values{"index": write.asIndex(), "term": say.Term(sent.at, g.term), "sent": sent.asIndex()},
+			mark(sent.at, "entries up to {sent} are sent"), mark(write.at, "index should be above {sent}"))
 	}
 }
 
@@ -261,9 +262,9 @@ func (r *run) checkLateWrite(old *reign, later []*reign) {
 	}
 
 	if r.hasDiverged(old.lane.Node, write) {
-		r.blame(unelectedLeader, write.at, write.term,
-			fmt.Sprintf("node %s appended write %d in term %d, which another node leads", old.lane.Node, write.index, write.term),
-			mark(old.firstSend, "it led term %d", old.term), mark(write.at, "should be refused"))
+		r.blameAs("{node} appended write {index} in term {term}, which another node leads", unelectedLeader, write.at, write.term,
+			say.Values{"index": write.asIndex(), "term": write.asTerm(), "led": say.Term(old.firstSend, old.term)},
+			mark(old.firstSend, "it led term {led}"), mark(write.at, "should be refused"))
 	}
 }
 

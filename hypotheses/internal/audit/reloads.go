@@ -1,9 +1,9 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -24,6 +24,7 @@ var logAltered = &Invariant{
 		Paper: "figure 2, persistent state",
 	},
 	Needs: stage.AppliedTerms | stage.Starts, OnLibrary: checkStorage,
+	Says: "{node} restarted with another entry at index {index} than it had applied there",
 }
 
 // checkReloads explains different entries at an index, if one of them is a node's own from its storage.
@@ -56,8 +57,7 @@ func (r *run) checkReload(l *line) {
 	// An entry of a later term has come from a leader, which has replaced the applied one.
 	hasOtherCommand := before.Trace.Hash != 0 && l.Trace.Hash != 0 && before.Trace.Hash != l.Trace.Hash
 	if l.entryTerm() < before.entryTerm() || l.entryTerm() == before.entryTerm() && hasOtherCommand {
-		r.blame(logAltered, start, before.entryTerm(),
-			fmt.Sprintf("node %s restarted with another entry at index %d than it had applied there", lane.Node, l.Index),
+		r.blame(logAltered, start, before.entryTerm(), say.Values{"index": l.field(model.HasIndex)},
 			mark(before.at, "before the restart"), mark(start, ""), mark(l.at, "another entry"))
 	}
 }

@@ -1,9 +1,9 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -49,10 +49,10 @@ func (r *run) checkBlindReplay(applied *line) {
 	}
 
 	r.report(Breach{Invariant: applyUncommitted, Nodes: []model.NodeID{lane.Node}, At: applied.at,
-		Says: fmt.Sprintf("node %s applied entry %d at a restart, before any message, although its commit index had been %d",
-			lane.Node, applied.index(), told.value),
-		Lines: []Mark{mark(told.at, "its highest commit index"), mark(start, "it restarts"), mark(applied.at, "not known to be committed")},
-		step:  "At startup, apply the stored log only up to a stored commit index, or wait for the leader's (Raft figure 2, volatile state)."})
+		wording: "{node} applied entry {index} at a restart, before any message[[, although its commit index had been {commit}]]",
+		values:  say.Values{"index": applied.field(model.HasIndex), "commit": say.Field(told.at, model.HasCommit)},
+		Lines:   []Mark{mark(told.at, "its highest commit index"), mark(start, "it restarts"), mark(applied.at, "not known to be committed")},
+		step:    "At startup, apply the stored log only up to a stored commit index, or wait for the leader's (Raft figure 2, volatile state)."})
 }
 
 // findSilence returns the positions between the last message before position i and the first one after it.

@@ -1,9 +1,9 @@
 package audit
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -19,6 +19,7 @@ var LogLost = &Invariant{
 	Rule: &rules.LogLost.Rule, Needs: exchanges | stage.Starts,
 	Severity: Fault, Violation: causes.LogLost, SuitsAnyLog: true, OnLibrary: checkStorage,
 	Step: "Store each entry before counting or acknowledging it, on the leader too, and load the whole log at startup",
+	Says: "{node} lost entries in a restart: it had {did} entry {index}, and {log}",
 }
 
 // termForgotten is broken where a node restarts in a lower term than one in which it has voted or accepted entries:
@@ -29,6 +30,7 @@ var LogLost = &Invariant{
 var termForgotten = &Invariant{
 	Rule: &rules.TermForgotten.Rule, Needs: stage.Sends | stage.Starts,
 	Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Says: "{node} voted or responded in term {promised}, but after a restart its term is {term}",
 }
 
 // voteForgotten is broken where a start line shows that a node lacks its vote. Without that field, only [voteRepeated] shows it.
@@ -38,6 +40,7 @@ var termForgotten = &Invariant{
 var voteForgotten = &Invariant{
 	Rule:     &rules.VoteForgotten.Rule,
 	Severity: Unsafe, Violation: causes.VoteForgotten, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Says: "{node} voted for {candidate} in term {term}, and restarted in that term without a vote",
 }
 
 // restart begins incarnation k of the node, and compares its state with what its predecessor had promised.
@@ -71,10 +74,10 @@ func (n *node) restart(k int) {
 	n.checkLogKept(&old, &restart, last)
 	n.checkVoteKept(old.lastVote)
 	if restart.LosesTerm() && n.accuses(restart.Promise) {
-		n.blame(termForgotten, restart.TermRow, int64(restart.Term),
-			fmt.Sprintf("node %s voted or responded in term %d, but after a restart its term is %d", n.id, restart.Promised, restart.Term),
-			mark(restart.Promise, "it voted or responded in term %d", restart.Promised),
-			mark(restart.TermRow, "after a restart its term is %d", restart.Term))
+		values := say.Values{"promised": say.Term(restart.Promise, int64(restart.Promised)),
+			"term": say.Term(restart.TermRow, int64(restart.Term))}
+		n.blame(termForgotten, restart.TermRow, int64(restart.Term), values,
+			mark(restart.Promise, "it voted or responded in term {promised}"), mark(restart.TermRow, "after a restart its term is {term}"))
 	}
 	if old.tail.at.OK() && old.tail.index == n.startLast {
 		n.tail = old.tail
@@ -173,7 +176,7 @@ func (r *run) findStartLast(start timeline.Proof, end int) (last sighting) {
 }
 
 func (n *node) checkLogKept(old *process, restart *timeline.Restart, last sighting) {
-	had, did := sighting{}, "acknowledged"
+	had, did := sighting{}, say.Phrase("acknowledged")
 	switch {
 	case !n.isLoose && restart.LosesLog():
 		had, last = sighting{int64(restart.Acknowledged), restart.Ack}, sighting{int64(restart.Last), restart.LastRow}
@@ -187,9 +190,11 @@ func (n *node) checkLogKept(old *process, restart *timeline.Restart, last sighti
 		return
 	}
 
-	n.blame(LogLost, last.at, old.term.value,
-		fmt.Sprintf("node %s lost entries in a restart: it had %s entry %d, and its log ends at %d", n.id, did, had.value, last.value),
-		mark(had.at, "it %s entry %d", did, had.value), mark(last.at, "after a restart its log ends at %d", last.value))
+	values := say.Values{"did": say.Words(did), "index": had.asIndex(), "log": say.Clause("its log ends at {}", last.asIndex())}
+	if last.at.Logged(model.Index(last.value)) < 0 {
+		values["log"] = say.Words("its log is empty")
+	}
+	n.blame(LogLost, last.at, old.term.value, values, mark(had.at, "it {did} entry {index}"), mark(last.at, "after a restart {log}"))
 }
 
 func (n *node) lacksAccepted(held entry, last int64) bool {
@@ -214,10 +219,8 @@ func (n *node) checkVoteKept(voted sighting) {
 
 	s := lineAt(n.start)
 	if s.Has(model.HasVote) && s.Vote == 0 && s.term() == voted.value && n.timeline.HasLeft(voted.at) {
-		to := voted.at.Event().To
-		n.blame(voteForgotten, n.start, s.term(),
-			fmt.Sprintf("node %s voted for node %s in term %d, and restarted in that term without a vote", n.id, to, s.Term),
-			mark(voted.at, "a vote for node %s in term %d", to, s.Term), mark(n.start, "it restarts without a vote"))
+		n.blame(voteForgotten, n.start, s.term(), say.Values{"candidate": say.Node(voted.at.Event().To), "term": s.field(model.HasTerm)},
+			mark(voted.at, "a vote for {candidate} in term {term}"), mark(n.start, "it restarts without a vote"))
 	}
 }
 
@@ -234,9 +237,9 @@ func (n *node) checkTermKept(l *line) {
 		return
 	}
 	if s := lineAt(n.start); s.term() != unknown && s.term() <= l.term() {
-		n.blame(termForgotten, l.at, l.term(),
-			fmt.Sprintf("node %s forgot its term across a restart: it was in term %d before and in term %d after it", n.id, promised, l.Term),
-			mark(n.promise.at, "it responds in term %d", promised), mark(n.start, "it restarts"), mark(l.at, "it is in term %d", l.Term))
+		n.blameAs("{node} forgot its term across a restart: it was in term {promised} before and in term {term} after it",
+			termForgotten, l.at, l.term(), say.Values{"promised": n.promise.asTerm(), "term": say.Term(l.at, l.term())},
+			mark(n.promise.at, "it responds in term {promised}"), mark(n.start, "it restarts"), mark(l.at, "it is in term {term}"))
 	}
 }
 

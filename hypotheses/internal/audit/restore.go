@@ -1,8 +1,7 @@
 package audit
 
 import (
-	"fmt"
-
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -25,6 +24,8 @@ var snapshotNotLoaded = &Invariant{
 		Paper: "figure 13",
 	},
 	Needs: stage.Applies, Certainty: model.Likely, OnLibrary: loadSnapshot,
+	Basis: model.InferredBasis,
+	Says:  "{node} received a snapshot at index {index}, which should have brought the first lost write, {write}",
 }
 
 // stateNotRestored is the same for a write that precedes the first entry which a node applies after a restart:
@@ -40,6 +41,9 @@ var stateNotRestored = &Invariant{
 		Paper: "section 7",
 	},
 	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, Certainty: model.Likely, OnLibrary: restoreState,
+	Basis: model.InferredBasis,
+	Says: "{node} restarted and went on applying at entry {index}, " +
+		"so its stored state should have had the first lost write, {write}",
 }
 
 const (
@@ -94,9 +98,13 @@ func (r *run) findAppliedBy(time string) (highest int64) {
 // explainMissing returns what should have given a node's last process a write whose index lies in [first, last], unless that process
 // may have applied it.
 func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
-	write := fmt.Sprintf("the first lost write, entry %d", first)
-	if first < last {
-		write = fmt.Sprintf("the first lost write, one of entries %d to %d", first, last)
+	// No one line has the index of the write, so it is quoted with the line that should cover it.
+	describe := func(at timeline.Proof, index int64) say.Values {
+		write := say.Clause("entry {}", say.Index(at, first))
+		if first < last {
+			write = say.Clause("one of entries {} to {}", say.Index(at, first), say.Index(at, last))
+		}
+		return say.Values{"index": say.Index(at, index), "write": write}
 	}
 
 	process := lane.Incarnations[len(lane.Incarnations)-1]
@@ -104,7 +112,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	if snapshot := findLastSnapshot(lane, process); snapshot.value >= last {
 		next, _ := lane.First(model.Applied, snapshot.at.I, process.End)
 		b.Invariant, b.At = snapshotNotLoaded, snapshot.at
-		b.Says = fmt.Sprintf("node %s received a snapshot at index %d, which should have brought %s", lane.Node, snapshot.value, write)
+		b.values = describe(snapshot.at, snapshot.value)
 		b.Lines = []Mark{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
 		return b, next.OK() && int64(next.Event().Index) > last
 	}
@@ -120,8 +128,7 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 
 	resumed := int64(next.Event().Index)
 	b.Invariant, b.At = stateNotRestored, next
-	b.Says = fmt.Sprintf("node %s restarted and went on applying at entry %d, so its stored state should have had %s",
-		lane.Node, resumed, write)
+	b.values = describe(next, resumed)
 	b.Lines = []Mark{mark(before, ""), mark(lane.Proof(process.Begin), "it restarts"), mark(next, "the first since the restart")}
 	return b, resumed > last && int64(before.Event().Index) >= last && !appliesBatches(lane, process)
 }

@@ -1,8 +1,7 @@
 package audit
 
 import (
-	"fmt"
-
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -14,19 +13,26 @@ import (
 //
 //	state term=5
 //	state term=4
-var termLowered = &Invariant{Rule: &rules.TermLowered.Rule, Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true}
+var termLowered = &Invariant{
+	Rule: &rules.TermLowered.Rule, Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true,
+	Says: "the term of {node} decreased from {from} to {to}",
+}
 
 // commitRegressed is [CommitLowered] in samples:
 //
 //	state commit=9
 //	state commit=7
-var commitRegressed = &Invariant{Rule: &rules.CommitLowered.Rule, Severity: Unsafe, Violation: causes.CommitRegressed, SuitsAnyLog: true}
+var commitRegressed = &Invariant{
+	Rule: &rules.CommitLowered.Rule, Severity: Unsafe, Violation: causes.CommitRegressed, SuitsAnyLog: true,
+	Says: "the commit index of {node} decreased from {from} to {to}",
+}
 
 // appliedAhead is [applyUncommitted] in a sample:
 //
 //	log commit=7 applied=9
 var appliedAhead = &Invariant{
 	Rule: &rules.ApplyUncommitted.Rule, Severity: Fault, Violation: causes.AppliedAhead, SuitsAnyLog: true, OnLibrary: checkApply,
+	Says: "{node} reports applied index {applied}, above its commit index {commit}",
 }
 
 func (n *node) checkFalls() {
@@ -40,24 +46,25 @@ func (n *node) checkFalls() {
 		now, _ := l.CommitAt(f.At + 1)
 		mixesGroups := isKnown && now > was
 
-		broken, what := commitRegressed, "commit index"
+		broken, what, number := commitRegressed, say.Words("commit"), say.Index
 		if f.What == "term" && !mixesGroups {
-			broken, what = termLowered, "term"
+			broken, what, number = termLowered, say.Words("term"), say.Term
 		} else if f.What != "commit" {
 			continue
 		}
 
 		role, _ := l.RoleAt(f.At + 1)
-		n.blame(broken, l.Proof(f.At), int64(role.Term), fmt.Sprintf("the %s of node %s decreased from %d to %d", what, n.id, f.From, f.To),
-			mark(l.Proof(f.Before), "%s is %d", f.What, f.From), mark(l.Proof(f.At), "%s is %d", f.What, f.To))
+		before, at := l.Proof(f.Before), l.Proof(f.At)
+		n.blame(broken, at, int64(role.Term), say.Values{"what": what, "from": number(before, int64(f.From)), "to": number(at, int64(f.To))},
+			mark(before, "{what} is {from}"), mark(at, "{what} is {to}"))
 	}
 }
 
 func (n *node) checkLogRows() {
 	for _, p := range n.lane.BrokenRows() {
 		if e := p.Event(); e.Applied > e.Commit {
-			n.blame(appliedAhead, p, unknown, fmt.Sprintf("node %s reports applied index %d, above its commit index %d", n.id, e.Applied, e.Commit),
-				mark(p, "applied %d, commit %d", e.Applied, e.Commit))
+			values := say.Values{"applied": say.Index(p, int64(e.Applied)), "commit": say.Index(p, int64(e.Commit))}
+			n.blame(appliedAhead, p, unknown, values, mark(p, "applied {applied}, commit {commit}"))
 		}
 	}
 }
@@ -74,9 +81,9 @@ func (n *node) checkPanic() {
 	e := p.Event()
 	mayBeNew := e.Last == 0 && n.shows.IsOwnRaft() && n.lane.Shows(model.Sent) == 0
 	if e.Has(model.HasCommit|model.HasLast) && e.Commit > e.Last && !mayBeNew && n.showsMessages {
-		n.blame(LogLost, p, unknown,
-			fmt.Sprintf("node %s's log ends at %d, but the cluster committed up to %d: %d entries are missing",
-				n.id, e.Last, e.Commit, e.Commit-e.Last),
-			Mark{p, e.Text})
+		n.report(Breach{Invariant: LogLost, Basis: model.ObservedBasis, Nodes: []model.NodeID{n.id}, At: p, Lines: []Mark{mark(p, "{error}")},
+			wording: "{node}'s log ends at {last}, but the cluster committed up to {commit}: {missing} entries are missing",
+			values: say.Values{"last": say.Field(p, model.HasLast), "commit": say.Field(p, model.HasCommit),
+				"missing": say.Count(int(e.Commit - e.Last)), "error": say.Field(p, model.HasText)}})
 	}
 }

@@ -2,11 +2,11 @@ package audit
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sort"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -30,6 +30,8 @@ var successWithoutEntry = &Invariant{
 		Paper: "section 5.3",
 	},
 	Needs: stage.AppendIndexes, OnLibrary: EarlyAnswer.OnLibrary,
+	Basis: model.AbsentBasis,
+	Says:  "a write through {node} succeeded when no log had an entry for it: it needs at least index {needed}",
 }
 
 // lateLine is by how long a thread may log an append after it has sent it, on a busy machine.
@@ -177,7 +179,7 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 	}
 
 	b := Breach{Invariant: successWithoutEntry, Nodes: []model.NodeID{lane.Node}, At: highest.at,
-		Says: fmt.Sprintf("a write through node %s succeeded when no log had an entry for it: it needs at least index %d", lane.Node, needed)}
+		values: say.Values{"needed": say.Index(highest.at, needed), "newest": highest.asIndex()}}
 	logsResults := func(l *timeline.Lane) bool { return l.Shows(model.Replied) > 0 }
 	done := findSuccess(lane, write.Began, write.Ended)
 	if done.OK() {
@@ -188,7 +190,7 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 		b.step = "The server has logged no success for it. Run the write command by hand through a follower, and make it test the reply."
 	}
 
-	b.Lines = []Mark{mark(highest.at, "the newest entry in any log is %d", highest.value), mark(done, "the success")}
+	b.Lines = []Mark{mark(highest.at, "the newest entry in any log is {newest}"), mark(done, "the success")}
 	r.report(b)
 }
 
@@ -228,8 +230,8 @@ func (r *run) checkUnheardSuccess() {
 	// A follower may forward the write by other means than Raft's messages.
 	leads := func(t *timeline.Tenure) bool { return t.Begin <= arrival.I && done.I < t.End }
 	if slices.ContainsFunc(lane.Tenures(), leads) {
-		r.blame(successWithoutEntry, done, 0,
-			fmt.Sprintf("leader %s acknowledged the first lost write before it had received any message since its arrival", lane.Node),
+		r.blameAs("{leader} acknowledged the first lost write before it had received any message since its arrival",
+			successWithoutEntry, done, 0, nil,
 			mark(arrival, "the write"), mark(done, "no follower can have accepted it"))
 	}
 }

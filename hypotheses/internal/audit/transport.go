@@ -2,9 +2,8 @@ package audit
 
 import (
 	"cmp"
-	"fmt"
-	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -18,17 +17,24 @@ import (
 //	node2.log  received message peer=1 type=AppendEntries prev_log_index=4 entries=0
 var messageChanged = &Invariant{
 	Rule: rules.MessageChanged.ForAuthors(), Needs: stage.Sends | stage.Receipts, OnLibrary: rules.MessageChanged.InLogs.OnLibrary,
+	Says: "{count} {type} from {sender} reached {node} with {key}={got}, which was sent as {want}",
 }
 
 // A header is the values of a message that both ends log, in the order of its names in fieldNames.
 type header [5]int64
 
 // The term of a response is left out: many programs log their own where the call returns.
-var fieldNames = map[model.MessageType][]string{
-	model.MsgApp:      {"term", "prev_log_index", "prev_log_term", "entries", "commit"},
-	model.MsgVote:     {"term", "last_log_index", "last_log_term"},
-	model.MsgAppResp:  {"success"},
-	model.MsgVoteResp: {"granted"},
+var fieldNames = map[model.MessageType][]headerField{
+	model.MsgApp: {{"term", model.HasTerm}, {"prev_log_index", model.HasIndex}, {"prev_log_term", model.HasLogTerm},
+		{"entries", model.HasEntries}, {"commit", model.HasCommit}},
+	model.MsgVote:     {{"term", model.HasTerm}, {"last_log_index", model.HasIndex}, {"last_log_term", model.HasLogTerm}},
+	model.MsgAppResp:  {{"success", model.HasReject}},
+	model.MsgVoteResp: {{"granted", model.HasReject}},
+}
+
+type headerField struct {
+	key say.Phrase
+	bit model.Field
 }
 
 func headerAt(lane *timeline.Lane, i int32) header {
@@ -155,22 +161,14 @@ func (r *run) reportChange(p *timeline.Pairing, c change, field int) bool {
 	if field == anyField {
 		// A sampler keeps different messages at the two ends, whose indexes then differ. No leader sends two terms for one index.
 		field = want.differsAt(got)
-		if field < 0 || !strings.HasSuffix(fieldNames[p.Channel.Type][field], "log_term") {
+		if field < 0 || fieldNames[p.Channel.Type][field].bit != model.HasLogTerm {
 			return false
 		}
 	}
 
-	t, receipt := p.Channel.Type, p.To.Proof(int(c.receipt))
-	name := fieldNames[t][field]
-	format := func(h header) any {
-		if t.IsResponse() {
-			return h[field] > 0
-		}
-		return h[field]
-	}
-	r.blame(messageChanged, receipt, int64(p.From.Event(int(c.send)).Term),
-		fmt.Sprintf("%d %s from node %s reached node %s with %s=%v, which was sent as %v", c.count, rules.NameRPC(t), p.From.Node, p.To.Node,
-			name, format(got), format(want)),
-		mark(p.From.Proof(int(c.send)), ""), mark(receipt, "%s should be %v", name, format(want)))
+	send, receipt, changed := p.From.Proof(int(c.send)), p.To.Proof(int(c.receipt)), fieldNames[p.Channel.Type][field]
+	values := say.Values{"count": say.Count(c.count), "type": say.Type(p.Channel.Type), "sender": say.Node(p.From.Node),
+		"key": say.Words(changed.key), "got": say.Field(receipt, changed.bit), "want": say.Field(send, changed.bit)}
+	r.blame(messageChanged, receipt, int64(send.Event().Term), values, mark(send, ""), mark(receipt, "{key} should be {want}"))
 	return true
 }

@@ -1,9 +1,9 @@
 package audit
 
 import (
-	"fmt"
 	"sort"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -26,6 +26,7 @@ var acceptRetracted = &Invariant{
 		Paper: "figure 2, AppendEntries",
 	},
 	Needs: exchanges | stage.AppendTerms, OnLibrary: checkStorage,
+	Says: "{node} accepted entry {held}, and then rejected entry {index} of the same leader",
 }
 
 // committedTruncated is broken where the log of a running node gets shorter, and loses a committed entry. Only event lines show that
@@ -37,6 +38,7 @@ var acceptRetracted = &Invariant{
 var committedTruncated = &Invariant{
 	Rule:     &rules.CommittedTruncated.Rule,
 	Severity: Unsafe, Violation: causes.CommittedTruncated, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Says: "{node} truncated its log from index {from} to {to}, although entry {index} is committed",
 }
 
 // A retraction is the rejection of an index that the node had accepted.
@@ -81,14 +83,12 @@ func (n *node) reportRetraction() {
 		return
 	}
 
-	broken, restart := acceptRetracted, timeline.Proof{}
-	says := fmt.Sprintf("node %s accepted entry %d, and then rejected entry %d of the same leader", n.id, x.held.index, x.previous)
+	broken, wording, restart := acceptRetracted, acceptRetracted.Says, timeline.Proof{}
 	if x.held.at.I < n.Begin {
-		broken, restart = LogLost, n.start
-		says = fmt.Sprintf("node %s acknowledged entry %d, but after a restart it rejects entry %d", n.id, x.held.index, x.previous)
+		broken, wording, restart = LogLost, "{node} acknowledged entry {held}, but after a restart it rejects entry {index}", n.start
 	}
-	n.blame(broken, x.reply, x.held.term, says, mark(x.held.at, "it accepts entries up to %d", x.held.index), mark(restart, "it restarts"),
-		mark(x.request, ""), mark(x.reply, "should be accepted"))
+	n.blameAs(wording, broken, x.reply, x.held.term, say.Values{"held": x.held.asIndex(), "index": say.Index(x.request, x.previous)},
+		mark(x.held.at, "it accepts entries up to {held}"), mark(restart, "it restarts"), mark(x.request, ""), mark(x.reply, "should be accepted"))
 }
 
 // checkStatedRetraction checks the responses that state the rejected index, as those of etcd's raft do. The leader's log shows them too.
@@ -143,9 +143,10 @@ func (n *node) checkStatedRetraction() {
 	}
 
 	n.report(Breach{Invariant: LogLost, Advice: advice, Nodes: []model.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
-		Says: fmt.Sprintf("node %s accepted entry %d, then rejects entry %d in the same term %d: its log lost entries",
-			a.From, a.Index, r.Index, a.Term),
-		Lines: []Mark{mark(ack, "node %s has entries up to %d", a.From, a.Index), mark(reject, "in the same term it rejects entry %d", r.Index)}})
+		wording: "{node} accepted entry {held}, then rejects entry {index} in the same term {term}: its log lost entries",
+		values: say.Values{"held": say.Index(ack, int64(a.Index)), "index": say.Index(reject, int64(r.Index)),
+			"term": say.Term(ack, int64(a.Term))},
+		Lines: []Mark{mark(ack, "{node} has entries up to {held}"), mark(reject, "in the same term it rejects entry {index}")}})
 }
 
 // keepsCommitted reports whether a follower runs on with an entry committed, and no line shows where its log ends. A rejection of
@@ -172,10 +173,10 @@ func (n *node) store(l *line) {
 		return
 	}
 	if proof := n.proveCommitted(l, l.Last+1); proof != nil {
-		lines := append([]Mark{mark(before.at, "its log ends at index %d", before.index), mark(l.at, "then at index %d", l.Last)}, proof...)
-		n.blame(committedTruncated, l.at, n.term.value,
-			fmt.Sprintf("node %s truncated its log from index %d to %d, although entry %d is committed", n.id, before.index, l.Last, l.Last+1),
-			lines...)
+		values := say.Values{"from": before.asIndex(), "to": l.field(model.HasLast), "index": say.Index(l.at, l.last()+1),
+			"committer": say.ID(proof[0].At.Lane.Node)}
+		lines := append([]Mark{mark(before.at, "its log ends at index {from}"), mark(l.at, "then at index {to}")}, proof...)
+		n.blame(committedTruncated, l.at, n.term.value, values, lines...)
 	}
 }
 
@@ -184,7 +185,7 @@ func (n *node) store(l *line) {
 func (n *node) proveCommitted(truncation *line, index model.Index) []Mark {
 	if reached, _ := n.lane.CommitAt(truncation.at.I); reached >= index {
 		if commit := n.lane.CommitBetween(n.Begin, truncation.at.I, index); commit.OK() {
-			return []Mark{mark(commit, "it had committed entry %d", index)}
+			return []Mark{mark(commit, "it had committed entry {index}")}
 		}
 	}
 	if n.held.index < int64(index) || n.held.term != n.term.value || n.lane.Prints(timeline.In, model.MsgApp) == 0 {
@@ -193,7 +194,7 @@ func (n *node) proveCommitted(truncation *line, index model.Index) []Mark {
 
 	if ten := n.findTenure(n.held.at.Event().To, n.held.term); ten != nil {
 		if commit := ten.Lane.CommitBetween(ten.Begin-1, ten.End, index); commit.OK() {
-			return []Mark{mark(commit, "leader %s commits entry %d", ten.Leader, index), mark(n.held.at, "it had acknowledged that entry")}
+			return []Mark{mark(commit, "leader {committer} commits entry {index}"), mark(n.held.at, "it had acknowledged that entry")}
 		}
 	}
 	return nil

@@ -2,8 +2,8 @@ package audit
 
 import (
 	"cmp"
-	"fmt"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -18,6 +18,7 @@ import (
 var doubleVote = &Invariant{
 	Rule: &rules.DoubleVote.Rule, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true,
+	Says: "{node} voted for {first} and for {second} in term {term}",
 }
 
 // voteRepeated is [doubleVote] with a restart between the votes:
@@ -28,6 +29,7 @@ var doubleVote = &Invariant{
 var voteRepeated = &Invariant{
 	Rule: &rules.VoteForgotten.Rule, OtherPart: rules.VotePart, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true, OnLibrary: checkStorage,
+	Says: "{node} lost its vote in a restart: in term {term} it voted for {first} before the restart and for {second} after it",
 }
 
 // staleLogVote is broken where a node votes for a log that is less up to date than its own:
@@ -39,6 +41,8 @@ var staleLogVote = &Invariant{
 	Rule: &rules.StaleLogVote.Rule, OtherPart: rules.AppendPart, Needs: exchanges | stage.VoteLogs,
 	Severity: Unsafe, Violation: causes.StaleLogVote, SuitsAnyLog: true, OnLibrary: checkStorage,
 	CausedBy: []*Invariant{acceptRetracted, committedTruncated},
+	Says: "{node} voted for {candidate}, which gave index {last}[[ of term {last.term}]] as its last entry, " +
+		"although the voter had index {own} of term {own.term}",
 }
 
 // A ballot is a node in a term.
@@ -182,9 +186,9 @@ func (n *node) reportOwnVote(granted, second timeline.Proof) {
 	if n.sharesTerms || n.lane.Adrift {
 		return
 	}
-	term, rival := n.ownVote.value, granted.Event().To
-	n.blame(doubleVote, second, term, fmt.Sprintf("node %s voted for itself and for node %s in term %d", n.id, rival, term),
-		mark(n.ownVote.at, "a vote for itself in term %d", term), mark(granted, "a vote for node %s", rival))
+	values := say.Values{"first": say.Words("itself"), "second": say.Node(granted.Event().To), "term": n.ownVote.asTerm()}
+	n.blame(doubleVote, second, n.ownVote.value, values,
+		mark(n.ownVote.at, "a vote for itself in term {term}"), mark(granted, "a vote for {second}"))
 }
 
 func (n *node) castVote(b ballot, second vote) {
@@ -207,16 +211,14 @@ func (n *node) castVote(b ballot, second vote) {
 	}
 
 	broken, restart := doubleVote, timeline.Proof{}
-	says := fmt.Sprintf("node %s voted for node %s and for node %s in term %d", b.node, first.candidate, second.candidate, b.term)
 	if own == n.lane && first.at.Lane == own && first.at.I < n.Begin {
 		broken, restart = voteRepeated, own.Proof(n.Begin)
-		says = fmt.Sprintf("node %s lost its vote in a restart: in term %d it voted for node %s before the restart and for node %s after it",
-			b.node, b.term, first.candidate, second.candidate)
 	}
 
-	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term), Says: says,
-		Lines: []Mark{mark(first.at, "a vote for node %s in term %d", first.candidate, b.term), mark(restart, "it restarts"),
-			mark(second.at, "a vote for node %s in term %d", second.candidate, b.term)}})
+	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term),
+		values: say.Values{"first": say.Node(first.candidate), "second": say.Node(second.candidate), "term": say.Term(second.at, b.term)},
+		Lines: []Mark{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
+			mark(second.at, "a vote for {second} in term {term}")}})
 }
 
 // checkGrants compares the log of each voter with that of its candidate.
@@ -227,15 +229,13 @@ func (r *run) checkGrants() {
 			continue
 		}
 
-		ends := fmt.Sprintf("index %d", request.Index)
-		if request.logTerm() > 0 {
-			ends += fmt.Sprintf(" of term %d", request.LogTerm)
+		values := say.Values{"candidate": say.Node(request.From), "last": request.field(model.HasIndex),
+			"own": own.asIndex(), "own.term": own.asTerm()}
+		if request.logTerm() > 0 { // that of an empty log is a placeholder
+			values["last.term"] = request.field(model.HasLogTerm)
 		}
-		r.blame(staleLogVote, g.reply, g.term,
-			fmt.Sprintf("node %s voted for node %s, which gave %s as its last entry, although the voter had index %d of term %d",
-				g.reply.Lane.Node, request.From, ends, own.index, own.term),
-			mark(own.at, "it has index %d of term %d", own.index, own.term),
-			mark(g.request, "it gives index %d as the candidate's last", request.Index), mark(g.reply, "it grants the vote"))
+		r.blame(staleLogVote, g.reply, g.term, values, mark(own.at, "it has index {own} of term {own.term}"),
+			mark(g.request, "it gives index {last} as the candidate's last"), mark(g.reply, "it grants the vote"))
 	}
 }
 

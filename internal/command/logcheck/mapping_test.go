@@ -130,3 +130,10 @@ func TestRepliesHaveTheirOwnMeaning(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestRuleWithoutLinesIsNamed(t *testing.T) {
+	r := checkMapped(t, "'safe {} commit", "'save {} commit")
+	if !slices.ContainsFunc(r.Hints, func(f Finding) bool { return strings.HasPrefix(f.Text, "Rule 6 (commit)") }) {
+		t.Errorf("got the hints %+v", r.Hints)
+	}
+}

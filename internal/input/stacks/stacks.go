@@ -105,7 +105,7 @@ func top(g *godump.Goroutine) model.Location { return userFrames(g)[0].Location(
 func newDeviation(broken *rule.Rule, g *godump.Goroutine, label, summary string) *model.Deviation {
 	at := godump.Locations(userFrames(g))
 	d := &model.Deviation{Rule: broken.Name, Parts: []string{testfail.Part}, Count: 1, Nodes: []string{}, Location: &at[0],
-		Callers: at[1:], Summary: summary, NextStep: broken.NextStep(model.UnknownSystem)}
+		Basis: model.ObservedBasis, Callers: at[1:], Summary: summary, NextStep: broken.NextStep(model.UnknownSystem)}
 	addStack(d, g, label)
 	return d
 }

@@ -94,14 +94,20 @@ func (d *declaration) findBase() {
 
 // findFirstEntry is findFirstIndex for statements. An index of -1 is evidence of a bug, unless an empty log always ends there.
 func (d *declaration) findFirstEntry() {
+	startsBelowZero := false
 	for _, l := range d.lines {
 		end := l.value(v.LastIndex)
 		if l.isAppend() {
 			end = l.value(v.PrevIndex)
 		}
-		if _, isMinusOne, isNumber := record.ParseNumber(end); isNumber && !isMinusOne {
+
+		// After such starts, a wrong index in the first append is the bug.
+		_, isMinusOne, isNumber := record.ParseNumber(end)
+		if isNumber && !isMinusOne && !(l.isAppend() && startsBelowZero) {
 			return
 		}
+
+		startsBelowZero = startsBelowZero || isMinusOne
 		if l.isAppend() {
 			d.findFirstIndex()
 			return

@@ -185,7 +185,7 @@ func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom 
 	}
 
 	log := j.recent
-	s := &rules.Symptom{Log: log, Library: j.shows.Library, Since: log.Due() - j.grace}
+	s := &rules.Symptom{Log: log, VotersAt: j.config.At, Library: j.shows.Library, Since: log.Due() - j.grace}
 	s.IsOnLibrary = s.Library != model.UnknownSystem || j.shows.IsOnReadyLibrary() || log.HasBlankHeartbeats
 	s.HasReadyLoop = j.shows.IsOnReadyLibrary() && (s.Library != model.UnknownSystem || len(log.All.Sent()) > 0)
 	s.IsCampaignBarred = j.isCampaignBarred()
@@ -281,7 +281,7 @@ const mostProof = 4
 func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model.Deviation {
 	names := formatIDs(f.Nodes)
 	values := rule.Values{"Leader": phrase.Plural(len(names), "Leader ", "Leaders ") + phrase.List(names)}
-	for name, value := range f.Values {
+	for name, value := range f.Values.Render() {
 		values[name] = value
 	}
 
@@ -290,9 +290,9 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model
 		values["count"] = "at least " + phrase.Count(count)
 	}
 
-	worded := r.ForLogs(s, f)
+	worded, facts := r.ForLogs(s, f), rule.Facts{Library: s.Library, Nodes: names, Values: values}
 	d := &model.Deviation{Rule: r.Name, Nodes: names, Must: r.IsMust, Count: max(1, f.Count), Explains: true, Certainty: model.Likely,
-		Summary: worded.Describe(rule.Facts{Library: s.Library, Nodes: names, Values: values}), NextStep: worded.NextStep(s.Library)}
+		Basis: f.FindBasis(), Summary: worded.Describe(facts), NextStep: facts.Fill(worded.NextStep(s.Library))}
 	if len(names) > 0 {
 		d.Node = names[0]
 	}
@@ -308,7 +308,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model
 		d.Parts = append(d.Parts, string(part))
 	}
 
-	d.Proof = j.quoteFinding(f)
+	d.Proof = j.quoteFinding(f, f.Evidence(s, worded.Says))
 	if f.Absence.OK() {
 		d.Basis = model.AbsentBasis
 	}
@@ -323,8 +323,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model
 }
 
 // quoteFinding returns the lines of a finding. Unless one has a wrong value, the decisive one is that nearest to the faulty code.
-func (j *Judge) quoteFinding(f *rules.Finding) []model.Quote {
-	marks := generic.Filter(f.Lines, func(m rules.Mark) bool { return m.Line != nil })
+func (j *Judge) quoteFinding(f *rules.Finding, marks []rules.Mark) []model.Quote {
 	marks = marks[:min(len(marks), mostProof)]
 
 	decisive := slices.IndexFunc(marks, func(m rules.Mark) bool { return m.IsDecisive })

@@ -383,6 +383,7 @@ func (e *ownError) quoteCounted(where string) model.Quote {
 // blame returns the finding for a crash that no other rule explains.
 func (e *ownError) blame() *rules.Finding {
 	f := &rules.Finding{Count: e.count, Says: "The program logs an unhandled error as the symptom begins", Parts: []rule.Part{rules.PanicPart}}
+	f.Basis = model.ObservedBasis
 	f.Frame, f.Step = e.Frame, rules.StepForCrash(e.line.Text, e.Frame)
 	if e.node != 0 {
 		f.Nodes, f.Says = []model.NodeID{e.node}, "{Node} logs an unhandled error as the symptom begins"

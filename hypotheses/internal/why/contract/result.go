@@ -224,11 +224,31 @@ func (r *Result) HasSilentStall() bool {
 
 func (d *deviation) isUnsafe() bool { return d.rule.IsUnsafe && d.level == fault }
 
+// omissions are the rules that a missing call breaks.
+var omissions = []*libraryRule{noAdvance, notAdvanced, loopStopped, readyHeld, notTaken, onlyBorrowed, noReady, noTick, tickGap,
+	noPersistNotice, noAdvanceApply, confNotApplied, confNotReplayed, voterMissing, snapshotPending, noSnapshotReport, neverStepped,
+	notBootstrapped}
+
+// findBasis returns how the calls of a deviation support it.
+func (d *deviation) findBasis() model.Basis {
+	isBlocked := d.rule == loopBlocked || d.rule == callbackBlocked || d.rule == notifyUnread
+	switch {
+	case d.level == hint:
+		return model.InferredBasis
+	case d.at.Panic != "" || d.values["error"] != nil || isBlocked || d.rule == loopPanicked || d.rule == loopReturned:
+		return model.ObservedBasis
+	case slices.Contains(omissions, d.rule):
+		return model.AbsentBasis
+	}
+	return model.ProvenBasis
+}
+
 func (d *deviation) report(library model.System, o check.Options) model.Deviation {
 	r := d.rule
 	facts := rule.Facts{Library: library, Nodes: []string{d.node.String()}, Values: d.values}
 	out := model.Deviation{
 		Rule:     r.Name,
+		Basis:    d.findBasis(),
 		Parts:    []string{string(r.Part)},
 		Node:     d.node.String(),
 		Nodes:    nameNodes(d.nodes),

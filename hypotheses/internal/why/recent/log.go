@@ -1,6 +1,7 @@
 package recent
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -57,6 +58,12 @@ func (log *Log) LastReign() *Reign {
 
 // Of returns a node's lines, of which there may be none.
 func (log *Log) Of(n model.NodeID) Lines { return log.lines[n] }
+
+// LineAt returns the line of an event. If that is older than the kept lines, it has only its place.
+func (log *Log) LineAt(p timeline.Proof) *Line {
+	kept := log.Of(p.Lane.Node).Find(func(l *Line) bool { return l.Proof == p })
+	return cmp.Or(kept, &Line{Proof: p, Node: p.Lane.Node})
+}
 
 // Run returns a node's lines since its last start.
 func (log *Log) Run(n model.NodeID) Lines { return sinceStart(log.lines[n]) }

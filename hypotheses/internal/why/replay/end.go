@@ -336,7 +336,10 @@ func (x *ending) findStraggler() *Unfinished {
 
 		advanced := l.Proof(x.tenure.MatchedAt(n.id, match))
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
-			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, match+1)
+			if match == 0 { // no line shows an entry that it has
+				return u.say("node %s responds to leader %s, but has lacked committed entries", n.id, l.Node)
+			}
+			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, l.Logged(match+1))
 		}
 	}
 	return nil

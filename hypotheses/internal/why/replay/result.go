@@ -82,6 +82,7 @@ func (result *Result) addPanic(f *model.TestFailure) {
 	message := strings.TrimSuffix(strings.TrimPrefix(f.Message, "panic: "), ".")
 	result.Deviations = append(result.Deviations, model.Deviation{
 		Rule:     rules.Panic.Name,
+		Basis:    model.ObservedBasis,
 		Parts:    []string{string(rules.PanicPart)},
 		Nodes:    []string{},
 		Count:    1,
@@ -170,6 +171,18 @@ func asClause(sentence string, names []string) string {
 	return answer.Uncapitalize(strings.TrimSuffix(sentence, "."), names)
 }
 
+// findBasis returns how the lines of a deviation support it.
+func (r *replay) findBasis(d *deviation) model.Basis {
+	mayBeLegal := r.isIncomplete || d.mayBeUnlogged() || r.assumption(d) != ""
+	switch {
+	case mayBeLegal && !r.isViolation(d):
+		return model.InferredBasis
+	case d.rule.IsOmission || owedLines[d.rule] != (timeline.Statement{}):
+		return model.AbsentBasis
+	}
+	return model.ProvenBasis
+}
+
 func (r *replay) report(x ranked) model.Deviation {
 	d, rule := x.deviation, x.rule
 
@@ -184,6 +197,7 @@ func (r *replay) report(x ranked) model.Deviation {
 
 	out := model.Deviation{
 		Rule:     rule.Name,
+		Basis:    r.findBasis(d),
 		Parts:    []string{string(d.mainPart())},
 		Node:     d.node.name(),
 		Nodes:    r.names(d.group.nodes),

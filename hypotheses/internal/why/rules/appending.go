@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -62,7 +62,7 @@ func findUnansweredAppends(k *link) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"sender": phrase.NodeID(k.Reign.Leader)}
+	values := say.Values{"sender": say.Node(k.Reign.Leader)}
 	return blame(unanswered[0], len(unanswered), values, mark(unanswered[0], "no reply follows"), mark(unanswered.Last(), "nor here")).
 		in(AppendPart, HangPart).given(unsent)
 }
@@ -118,7 +118,8 @@ func findSlowResponses(k *link) *Finding {
 
 		if failure := failures.Since(request.At + handling).Until(reply.At).Last(); failure != nil {
 			slow = append(slow, request)
-			found = blame(reply, len(slow), rule.Values{"delay": phrase.Duration((reply.At - request.At).Round(100 * time.Millisecond))},
+			delay := say.Elapsed(request.Proof, reply.Proof, (reply.At - request.At).Round(100*time.Millisecond))
+			found = blame(reply, len(slow), say.Values{"delay": delay},
 				mark(request, ""), mark(failure, "the leader gives up"), mark(reply, "too late")).in(PersistPart, AppendPart)
 		}
 	}
@@ -180,8 +181,8 @@ func findWrongReplyTerm(k *link) *Finding {
 
 	last := wrong.Last()
 	return &Finding{Nodes: []model.NodeID{k.follower}, Count: len(wrong), Parts: []Part{AppendPart, ProgressPart},
-		Values: rule.Values{"request": "AppendEntries", "got.term": last.Reply.Term, "want.term": last.Term},
-		Lines:  []Mark{mark(last, ""), expect(last.Reply, "term should be %d", last.Term)}}
+		Values: say.Values{"request": say.Type(last.Type), "got.term": termOf(last.Reply), "want.term": termOf(last)},
+		Lines:  []Mark{mark(last, ""), expect(last.Reply, "term should be {}", termOf(last))}}
 }
 
 // MismatchAccepted requires a node to reject an append that does not match the log.
@@ -235,8 +236,8 @@ func findRejectedMatch(k *link) *Finding {
 	if last.Index <= k.Empty {
 		ack = nil
 	}
-	f := blame(last.Reply, len(wrong), rule.Values{"got.index": last.Index}, mark(ack, "it has the entries up to %d", held), mark(last, ""),
-		expect(last.Reply, "success should be true"))
+	f := blame(last.Reply, len(wrong), say.Values{"got.index": indexOf(last)},
+		mark(ack, "it has the entries up to {}", indexAt(ack, held)), mark(last, ""), expect(last.Reply, "success should be true"))
 	f.Nodes[0] = k.follower
 
 	// The same check has passed before the restart, so what it reads has changed.
@@ -408,8 +409,8 @@ func findUnlearnedCommit(k *link) *Finding {
 	}
 
 	last := told.Last()
-	f := blame(last, len(told), rule.Values{"want.index": last.Commit}, mark(by, "its last commit"),
-		expect(last, "should commit %d", min(last.Commit, last.End())),
+	f := blame(last, len(told), say.Values{"want.index": field(last, model.HasCommit)}, mark(by, "its last commit"),
+		expect(last, "should commit {}", indexAt(last, min(last.Commit, last.End()))),
 		mark(last.Reply, ""))
 	return f.in(AppendPart, CommitPart).given(k.ProveAbsence(k.follower, timeline.LineOf(model.Committed), len(told), told[0], nil))
 }

@@ -1,9 +1,11 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -146,15 +148,19 @@ func findMissingApply(s *Symptom, n model.NodeID) *Finding {
 		// An apply loop that is only late catches up with the previous commit. One that reads a shifted log does not.
 		next := applies.After(last).Until(last.At + handling).Last()
 		if next != nil && next.Index < late[len(late)-repeated].Commit {
-			return blame(last, len(late), nil, mark(last, ""), expect(next, "should reach %d", last.Commit)).in(ApplyPart, AppendPart).
+			return blame(last, len(late), nil, mark(last, ""), expect(next, "should reach {}", field(last, model.HasCommit))).in(ApplyPart, AppendPart).
 				saying("{Node} applied entries after each commit, but far below the commit index").
 				advising("Check that the apply loop goes on up to commitIndex, and that each entry is stored at its own index, without duplicates")
 		}
-		return blame(last, len(late), nil, mark(last, ""), expect(applies.After(last).First(), "should be %d", last.Commit)).
+		return blame(last, len(late), nil, mark(last, ""), expect(applies.After(last).First(), "should be {}", field(last, model.HasCommit))).
 			saying("{Node} applied each committed entry late, or only after the next commit")
 	}
-	values := rule.Values{"want.index": late[0].Commit, "elapsed": ""}
+
+	// Only the newest commits were compared. The sentence is about the first that it has not applied.
+	applied := applies.Highest(recent.IndexOf)
+	first := cmp.Or(run.Of(model.Committed).Find(func(l *recent.Line) bool { return l.Commit > applied && isWrite[l.Commit] }), late[0])
+	values := say.Values{"want.index": field(first, model.HasCommit), "elapsed": say.Words("")}
 	unapplied := s.ProveAbsence(n, timeline.LineOf(model.Applied), len(late), late[0], nil)
-	return blame(late[0], len(late), values, mark(applies.Last(), "the last that it applied"), mark(late[0], `no "applied" follows`),
+	return blame(first, len(late), values, mark(applies.Last(), "the last that it applied"), mark(first, `no "applied" follows`),
 		mark(late.Last(), "")).in(ApplyPart, HangPart).given(unapplied)
 }

@@ -5,8 +5,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -48,7 +48,7 @@ func findRepeatedTerm(s *Symptom, n model.NodeID) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"term": last.Term, "elapsed": elapsed(same.Span())}
+	values := say.Values{"term": termOf(last), "elapsed": elapsed(same[0], last)}
 	return blame(last, len(same), values, mark(same[0], ""), expect(last, "should be a higher term")).in(CampaignPart, TimerPart)
 }
 
@@ -83,12 +83,13 @@ func findWrongLastEntry(s *Symptom, n model.NodeID) *Finding {
 		commit, by = start.Index, start
 	}
 
-	values := rule.Values{"field": "lastLogIndex", "got": ask.Index, "want.index": commit}
+	values := say.Values{"field": say.Words("lastLogIndex"), "got": field(ask, model.HasIndex), "want.index": indexAt(by, commit)}
 	switch {
 	case ask.Index != recent.Unknown && ask.Index+1 < commit: // one of the two may be a length
-		return blame(ask, 1, values, mark(by, "its log has this entry"), expect(ask, "last_log_index should be at least %d", commit))
+		return blame(ask, 1, values, mark(by, "its log has this entry"),
+			expect(ask, "last_log_index should be at least {}", indexAt(by, commit)))
 	case ask.LogTerm == 0 && commit > 1 && run.Any(func(l *recent.Line) bool { return l.Type == model.MsgApp && l.LogTerm > 0 }):
-		values["field"], values["got"] = "lastLogTerm", 0
+		values["field"], values["got"] = say.Words("lastLogTerm"), field(ask, model.HasLogTerm)
 		return blame(ask, 1, values, mark(by, "its log has this entry"), expect(ask, "last_log_term should be that of its last entry"))
 	}
 	return nil
@@ -232,7 +233,7 @@ func findUnusedWins(s *Symptom) *Finding {
 	}
 
 	c := unused[len(unused)-1]
-	values := rule.Values{"count": len(c.grants) + 1, "total": len(s.Voters), "term": c.ask.Term}
+	values := say.Values{"count": say.Count(len(c.grants) + 1), "total": s.sayVoters(), "term": termOf(c.ask)}
 	f := blame(c.grants.Last(), len(unused), values, mark(c.ask, ""), mark(c.grants.Last(), "a majority, with its own vote"),
 		mark(c.end, "it has not led")).given(s.ProveAbsence(c.ask.Node, timeline.LineOf(model.Sent), len(unused), c.grants.Last(), c.end))
 	if f == nil {
@@ -249,8 +250,8 @@ func findUnusedWins(s *Symptom) *Finding {
 	later := s.Of(c.ask.Node).After(c.ask)
 	for _, n := range s.Voters {
 		if isPending := n != c.ask.Node && len(later.With(n).Received()) == 0 && len(later.With(n).Of(model.SendFailed)) == 0; isPending {
-			return f.advising("Lead as soon as the votes and the candidate's own are a majority, without waiting for the reply of " +
-				phrase.NodeID(n))
+			f.Values["pending"] = say.Node(n)
+			return f.advising("Lead as soon as the votes and the candidate's own are a majority, without waiting for the reply of {pending}")
 		}
 	}
 	return f

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -164,9 +165,10 @@ func findUncommitted(s *Symptom, r *recent.Reign, entry *recent.Line, wait time.
 	}
 
 	_, committed := recent.Committed(s.Of(r.Leader).Before(until))
-	values := rule.Values{"want.index": index, "elapsed": "", "count": len(acks.Until(until.At)) + 1, "total": len(s.Voters)}
+	values := say.Values{"want.index": indexAt(entry, index), "elapsed": say.Words(""),
+		"count": say.Count(len(acks.Until(until.At)) + 1), "total": s.sayVoters()}
 	f := blame(decisive, 1, values, mark(committed, "its last commit"), mark(entry, ""),
-		expect(decisive, "a majority; commit should become %d", index))
+		expect(decisive, "a majority; commit should become {}", indexAt(entry, index)))
 
 	// An append that still carries the old commit index shows it. Otherwise only the missing line does.
 	if next := due.Sent(model.MsgApp).First(); next == nil || next.Commit == recent.Unknown || next.Commit >= index {

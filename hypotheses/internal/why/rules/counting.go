@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -65,9 +66,9 @@ func findNoBackOff(k *link) *Finding {
 	}
 
 	last := later.Last()
-	values := rule.Values{"count": len(rejected), "peer": k.peer(), "got.index": lowest.Index}
+	values := say.Values{"count": say.Count(len(rejected)), "peer": k.peer(), "got.index": indexOf(lowest)}
 	return blame(last.Reply, len(rejected), values, mark(lowest, ""), mark(lowest.Reply, ""),
-		expect(last, "prev_log_index should be below %d", lowest.Index)).in(ProgressPart, k.partOfRejection(last))
+		expect(last, "prev_log_index should be below {}", indexOf(lowest))).in(ProgressPart, k.partOfRejection(last))
 }
 
 // partOfRejection returns the part of the follower that may be why it rejects: its storage, if it has restarted without entries, or
@@ -105,7 +106,7 @@ func findSlowBackOff(k *link) *Finding {
 	}
 
 	first, last := rejected[0], rejected.Last()
-	values := rule.Values{"count": len(rejected), "peer": k.peer(), "elapsed": elapsed(rejected.Span())}
+	values := say.Values{"count": say.Count(len(rejected)), "peer": k.peer(), "elapsed": elapsed(first, last)}
 	return blame(last.Reply, len(rejected), values, mark(first, "rejected"), mark(last, "still rejected")).
 		in(ProgressPart, k.partOfRejection(last))
 }
@@ -163,19 +164,19 @@ func findUncountedAcks(k *link) *Finding {
 	}
 
 	row := rowAfter(last)
-	values := rule.Values{"peer": k.peer(), "count": len(uncounted), "error": "too low", "want.index": last.End()}
+	values := say.Values{"peer": k.peer(), "count": say.Count(len(uncounted)), "error": say.Words("too low"), "want.index": endOf(last)}
 	if row == nil || row.Proof.I < last.Reply.Proof.I {
 		unchanged := k.ProveAbsence(k.Reign.Leader, timeline.LineOf(model.ProgressRow), len(uncounted), last.Reply, k.Reign.Lines.Last())
 		return blame(last.Reply, len(uncounted), values, mark(row, "its last match index"), mark(last, ""),
-			expect(last.Reply, "match should become %d", last.End())).in(ProgressPart, StepDownPart).
+			expect(last.Reply, "match should become {}", endOf(last))).in(ProgressPart, StepDownPart).
 			advising("On a successful reply, set matchIndex to prevLogIndex + len(entries) of the request. " + checkReplyTerms).
 			saying("{Leader} did not update its match index for {peer}, which had accepted the entries up to {want.index}").given(unchanged)
 	}
 
 	if !uncounted.Any(func(l *recent.Line) bool { return rowAfter(l).Match != l.End()-1 }) {
-		values["error"] = "one too low"
+		values["error"] = say.Words("one too low")
 	}
-	f := blame(row, len(uncounted), values, mark(last, ""), expect(row, "should be %d", last.End()))
+	f := blame(row, len(uncounted), values, mark(last, ""), expect(row, "should be {}", endOf(last)))
 	if len(uncounted) == 1 {
 		f.Says = "{Leader} had a match index for {peer} that was {error} after a successful reply"
 	}
@@ -225,9 +226,9 @@ func findRepeatedEntries(k *link) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"peer": k.peer(), "got.index": last.Index + 1, "count": len(same) - 1}
+	values := say.Values{"peer": k.peer(), "got.index": indexAt(last, last.Index+1), "count": say.Count(len(same) - 1)}
 	f := blame(same[0].Reply, len(same), values, mark(same[0], ""), mark(same[0].Reply, ""),
-		expect(last, "prev_log_index should be at least %d", same[0].End()))
+		expect(last, "prev_log_index should be at least {}", endOf(same[0])))
 	if last.End() < want {
 		return f.in(ProgressPart, SendPart)
 	}
@@ -268,9 +269,11 @@ func findHighMatch(k *link) *Finding {
 	if most <= 0 || row.Match <= most || row.Match == most+1 && !countsIndexes {
 		return nil
 	}
-	f := blame(row, 1, rule.Values{"peer": k.peer(), "got.index": row.Match, "want.index": most},
-		mark(sent.Find(func(l *recent.Line) bool { return l.End() == most }), "the highest that it has sent"),
-		expect(row, "should be at most %d", most))
+
+	longest := sent.Find(func(l *recent.Line) bool { return l.End() == most })
+	bound := indexAt(cmp.Or(longest, row), most) // only the follower may have a line for that append
+	f := blame(row, 1, say.Values{"peer": k.peer(), "got.index": field(row, model.HasMatch), "want.index": bound},
+		mark(longest, "the highest that it has sent"), expect(row, "should be at most {}", bound))
 	if most > k.CommitAt(k.End) { // it has accepted entries that do not commit either
 		return f.in(ProgressPart, CommitPart)
 	}

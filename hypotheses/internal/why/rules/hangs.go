@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -41,7 +41,8 @@ func findPanic(s *Symptom) *Finding {
 			continue
 		}
 
-		f := blame(crash, 1, rule.Values{"error": crash.Text}, mark(crash, ""))
+		f := blame(crash, 1, say.Values{"error": field(crash, model.HasText)}, mark(crash, ""))
+		f.Basis = model.ObservedBasis
 		f.Site, f.Frame = nil, crash.Proof.Event().Trace.Site
 		f.Step = StepForCrash(crash.Text, f.Frame)
 		if !s.Runs(n) {
@@ -142,7 +143,7 @@ func findLockedWait(s *Symptom, n model.NodeID) *Finding {
 		}
 
 		if reply := sends[i:].Until(next.At+2*handling).With(request.Peer).Sent(model.MsgAppResp, model.MsgVoteResp).First(); reply != nil {
-			values := rule.Values{"elapsed": elapsed(wait), "peer": phrase.NodeID(cmp.Or(failure.Peer, call.Peer))}
+			values := say.Values{"elapsed": elapsed(call, next), "peer": say.Node(cmp.Or(failure.Peer, call.Peer))}
 			return blame(call, 1, values, mark(call, ""), mark(request, "this request waits"), mark(failure, ""), mark(reply, "only now")).
 				in(LockPart, HangPart)
 		}
@@ -208,7 +209,7 @@ func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 		return nil
 	}
 
-	f := blame(last, len(requests), rule.Values{"after": ""}, mark(last, "its last message"), mark(requests.Last(), "it still receives")).
+	f := blame(last, len(requests), say.Values{"after": say.Words("")}, mark(last, "its last message"), mark(requests.Last(), "it still receives")).
 		given(s.ProveAbsence(n, timeline.LineOf(model.Sent), len(requests), requests[0], nil))
 	if f == nil {
 		return nil
@@ -221,7 +222,7 @@ func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 
 	committed, by := recent.Committed(run.Of(model.Committed))
 	if s.Facts.Has(stage.Applies) && by != nil && by.At > last.At-s.Grace && committed > run.Of(model.Applied).Highest(recent.IndexOf) {
-		f.Values["after"], f.Site = " after a commit that was never applied", by
+		f.Values["after"], f.Site = say.Words(" after a commit that was never applied"), by
 		f.Lines = slices.Insert(f.Lines, 1, mark(by, `no "applied" follows`))
 		return f.in(HangPart, ApplyPart)
 	}

@@ -5,6 +5,7 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Membership.
@@ -55,6 +56,7 @@ func findLostVoters(s *Symptom) *Finding {
 		if found == nil {
 			found = blame(run[0], 0, nil, mark(run[0], "no configuration follows"),
 				mark(s.All.Last(), "no node has campaigned since")).in(MembershipPart, ApplyPart)
+			found.supportedBy(s.ProveAbsence(n, timeline.SendLine(model.MsgVote), 1, run[0], nil))
 			found.Nodes = nil
 		}
 		found.Nodes = append(found.Nodes, n)

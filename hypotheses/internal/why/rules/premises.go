@@ -4,11 +4,10 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
-	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -120,17 +119,10 @@ func (c *Claim) hasLoggedValues() bool {
 		return false
 	}
 
-	for _, value := range c.Values {
-		if isUnknown(value) {
-			return false
-		}
+	if len(c.Values.Render()) < len(c.Values) {
+		return false
 	}
 	return !slices.ContainsFunc(c.Lines, func(m Mark) bool { return m.Line != nil && m.hasUnknown })
-}
-
-func isUnknown(value any) bool {
-	n, isNumber := value.(int64)
-	return isNumber && !recent.IsLogged(n)
 }
 
 // hasCertainPairs reports whether a claim about the responses to some appends quotes none whose response is a guess.
@@ -319,9 +311,10 @@ func (s *Symptom) findBacklog(c *Claim) *Claim {
 		return nil
 	}
 
-	values := rule.Values{"peer": phrase.NodeIDs([]model.NodeID{row.Peer}), "count": len(earlier), "got.index": row.Match}
-	f := blame(row, len(later), values, mark(later[0].Reply, "it accepts entry %d", later[0].End()), mark(row, "its newest match index"))
+	values := say.Values{"peer": say.Node(row.Peer), "count": say.Count(len(earlier)), "got.index": field(row, model.HasMatch)}
+	f := blame(row, len(later), values, mark(later[0].Reply, "it accepts entry {}", indexAt(later[0].Reply, later[0].End())), mark(row, "its newest match index"))
 	f.Says = "{Leader} handles the replies of {peer} late: it was still working through {count} that accept entry {got.index}"
+	f.Basis = model.InferredBasis
 	f.Step = "Measure how long the handler of a reply waits and runs. Send a follower no further append while one is unanswered"
 	return &Claim{Rule: LoopBlocked, Finding: f.in(HangPart, LockPart)}
 }

@@ -5,10 +5,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
-	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 func TestCatalogue(t *testing.T) {
@@ -37,16 +38,16 @@ func TestCatalogue(t *testing.T) {
 func TestOnlyLoggedAndCertainLinesAccuse(t *testing.T) {
 	const unknown = int64(recent.Unknown)
 
+	known, missing := say.Count(7), say.Index(timeline.Proof{}, 7)
 	s := &Symptom{Log: &recent.Log{}, HasCrash: func(*Finding) bool { return false }}
 	for name, c := range map[string]struct {
 		Finding
 		isAdmitted bool
 	}{
-		"logged":           {Finding{Values: rule.Values{"got": int64(-1)}, Lines: []Mark{expect(&recent.Line{}, "%d", int64(7))}}, true},
-		"unknown":          {Finding{Values: rule.Values{"got": unknown}}, false},
-		"difference":       {Finding{Values: rule.Values{"got": 7 - unknown}}, false},
-		"in a caption":     {Finding{Lines: []Mark{expect(&recent.Line{}, "%d", unknown+1)}}, false},
-		"without a line":   {Finding{Lines: []Mark{mark(nil, "%d", unknown)}}, true},
+		"logged":           {Finding{Values: say.Values{"got": known}, Lines: []Mark{expect(&recent.Line{}, "{}", known)}}, true},
+		"missing":          {Finding{Values: say.Values{"got": missing}}, false},
+		"in a caption":     {Finding{Lines: []Mark{expect(&recent.Line{}, "{}", missing)}}, false},
+		"without a line":   {Finding{Lines: []Mark{mark(nil, "{}", missing)}}, true},
 		"a compared field": {Finding{Lines: []Mark{mark(&recent.Line{Type: model.MsgApp, Index: unknown}, "")}}, false},
 		"another field":    {Finding{Lines: []Mark{mark(&recent.Line{Type: model.MsgApp, Commit: unknown}, "")}}, true},
 		"a guessed reply":  {Finding{Lines: []Mark{mark(&recent.Line{HasGuessedReply: true}, "")}}, false},

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -39,8 +40,8 @@ func findRepeatedIndex(s *Symptom) *Finding {
 	if len(same) < repeated {
 		return nil
 	}
-	return blame(last, len(same), rule.Values{"count": len(same), "got.index": last.Index},
-		mark(same[0], ""), expect(same[1], "should be %d", last.Index+1))
+	return blame(last, len(same), say.Values{"count": say.Count(len(same)), "got.index": indexOf(last)},
+		mark(same[0], ""), expect(same[1], "should be {}", indexAt(last, last.Index+1)))
 }
 
 // wrongEntryTerm is broken where new entries have another term than the leader's appends:
@@ -75,8 +76,8 @@ func findWrongEntryTerm(s *Symptom, n model.NodeID) *Finding {
 
 	last := wrong.Last()
 	sent := appends.After(last).First()
-	return blame(last, len(wrong), rule.Values{"count": len(wrong), "got.term": last.Term, "want.term": sent.Term},
-		expect(last, "term should be %d", sent.Term), mark(sent, "its current term"))
+	values := say.Values{"count": say.Count(len(wrong)), "got.term": termOf(last), "want.term": termOf(sent)}
+	return blame(last, len(wrong), values, expect(last, "term should be {}", termOf(sent)), mark(sent, "its current term"))
 }
 
 // CommandRefused is broken where the leader turns writes away:
@@ -112,7 +113,7 @@ func findRefusedCommands(s *Symptom) *Finding {
 	}
 
 	last := refusals.Last()
-	return blame(last, len(refusals), rule.Values{"term": s.Reign.Term},
+	return blame(last, len(refusals), say.Values{"term": termAt(last, s.Reign.Term)},
 		mark(lines.Before(last).Sent(recent.FromLeader...).Last(), "it leads"), mark(last, "")).in(ProposePart, ClientPart)
 }
 
@@ -148,7 +149,7 @@ func findStuckProposals(s *Symptom) *Finding {
 	if len(writes) < 2 || isEarlierStuck || len(lines.After(writes[0]).Of(model.Replied)) >= len(writes) {
 		return nil
 	}
-	return blame(writes[0], len(writes), rule.Values{"count": len(writes)}, mark(last, "the last entry"),
+	return blame(writes[0], len(writes), say.Values{"count": say.Count(len(writes))}, mark(last, "the last entry"),
 		mark(writes[0], `no "proposed" follows`), mark(writes.Last(), "")).in(ProposePart, HangPart).
 		given(s.ProveAbsence(s.Reign.Leader, timeline.LineOf(model.Proposed), len(writes), writes[0], nil))
 }
@@ -202,13 +203,13 @@ func findUntoldClients(s *Symptom) *Finding {
 
 	last := untold.Last()
 	if applied := lines.Before(last).Of(model.Applied).Last(); applied != nil {
-		values := rule.Values{"count": len(untold), "done": "applied"}
+		values := say.Values{"count": say.Count(len(untold)), "done": say.Words("applied")}
 		return blame(applied, len(untold), values, expect(applied, "its client should be woken"), mark(last, ""))
 	}
 
 	committed := lines.Before(last).Of(model.Committed).Last()
-	f := blame(last, len(untold), rule.Values{"count": len(untold), "done": "committed"}, mark(committed, `no "applied" follows`),
-		mark(last, ""))
+	values := say.Values{"count": say.Count(len(untold)), "done": say.Words("committed")}
+	f := blame(last, len(untold), values, mark(committed, `no "applied" follows`), mark(last, ""))
 	f.Step = "Check that each commit wakes the loop that applies entries, and that it wakes the waiter"
 	f.Asks = stage.Applies
 	return f.in(ApplyPart, ClientPart)

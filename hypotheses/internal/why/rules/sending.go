@@ -2,12 +2,11 @@ package rules
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -88,8 +87,8 @@ func findPrevAtNext(k *link) *Finding {
 	}
 
 	last := wrong.Last()
-	return blame(last, len(wrong), rule.Values{"got.index": last.Index, "peer": k.peer()}, mark(rows.Before(last).Last(), ""),
-		expect(last, "prev_log_index should be %d", last.Index-1), mark(last.Reply, "")).in(SendPart, ProgressPart)
+	return blame(last, len(wrong), say.Values{"got.index": indexOf(last), "peer": k.peer()}, mark(rows.Before(last).Last(), ""),
+		expect(last, "prev_log_index should be {}", indexAt(last, last.Index-1)), mark(last.Reply, "")).in(SendPart, ProgressPart)
 }
 
 // WrongPrevTerm is broken where an append gives the entry before it a term that the entry does not have:
@@ -124,13 +123,13 @@ func findWrongPrevTerm(k *link) *Finding {
 	}
 
 	last := wrong.Last()
-	entry, want := terms[last.Index], int64(0)
+	entry, want := terms[last.Index], termAt(last, 0) // that of an empty log
 	if entry != nil {
-		want = entry.Term
+		want = termOf(entry)
 	}
 
-	values := rule.Values{"got.term": last.LogTerm, "got.index": last.Index, "want.term": want}
-	f := blame(cmp.Or(k.appends.Last(), last), len(wrong), values, mark(entry, "that entry"), expect(last, "prev_log_term should be %d", want),
+	values := say.Values{"got.term": field(last, model.HasLogTerm), "got.index": indexOf(last), "want.term": want}
+	f := blame(cmp.Or(k.appends.Last(), last), len(wrong), values, mark(entry, "that entry"), expect(last, "prev_log_term should be {}", want),
 		mark(last.Reply, ""))
 	f.Nodes[0] = k.Reign.Leader
 	return f
@@ -201,9 +200,9 @@ func findSendsBeyondLog(k *link) *Finding {
 	}
 
 	last, entry := wrong.Last(), lastAt(wrong.Last())
-	values := rule.Values{"peer": k.peer(), "got.index": last.End(), "want.ends": fmt.Sprint("ends at index ", entry.Index)}
+	values := say.Values{"peer": k.peer(), "got.index": endOf(last), "want.ends": say.Clause("ends at index {}", indexOf(entry))}
 	return blame(last, len(wrong), values, mark(entry, "its last entry"),
-		expect(last, "should end at %d", entry.Index)).in(SendPart, ProgressPart)
+		expect(last, "should end at {}", indexOf(entry))).in(SendPart, ProgressPart)
 }
 
 // wrongRequestTerm is broken if a leader's appends have another term than the one that it has won:
@@ -246,8 +245,8 @@ func findWrongRequestTerm(s *Symptom, n model.NodeID) *Finding {
 
 	last := wrong.Last()
 	ask := asks.Before(last).Last()
-	return blame(last, len(wrong), rule.Values{"got.term": last.Term, "want.term": ask.Term},
-		mark(ask, ""), expect(last, "term should be %d", ask.Term))
+	return blame(last, len(wrong), say.Values{"got.term": termOf(last), "want.term": termOf(ask)},
+		mark(ask, ""), expect(last, "term should be {}", termOf(ask)))
 }
 
 // WrongLeaderCommit is broken where the leader's appends do not carry its commit index:
@@ -280,8 +279,8 @@ func findWrongLeaderCommit(k *link) *Finding {
 
 	last := appends.Last()
 	want, by := recent.Committed(k.Reign.Lines.Before(last).Of(model.Committed))
-	return blame(last, len(k.appends.Where(isLow)), rule.Values{"got.index": last.Commit, "want.index": want},
-		mark(by, ""), expect(last, "commit should be %d", want))
+	values := say.Values{"got.index": field(last, model.HasCommit), "want.index": indexAt(by, want)}
+	return blame(last, len(k.appends.Where(isLow)), values, mark(by, ""), expect(last, "commit should be {}", indexAt(by, want)))
 }
 
 // NoHeartbeat is broken where leaders send a running follower nothing at all:
@@ -314,8 +313,8 @@ func findMissingHeartbeats(s *Symptom) *Finding {
 		if len(heard)+len(responses) > 0 {
 			return nil
 		}
-		values := rule.Values{"peer": phrase.NodeID(n), "elapsed": elapsed(until.At - r.Start())}
-		return blame(r.Lines[0], 1, values, mark(r.Lines[0], "it leads from here"), mark(until, "node %s has heard nothing from it", n)).
+		values := say.Values{"peer": say.Node(n), "elapsed": elapsed(r.Lines[0], until)}
+		return blame(r.Lines[0], 1, values, mark(r.Lines[0], "it leads from here"), mark(until, "{} has heard nothing from it", say.Node(n))).
 			given(s.ProveAbsence(r.Leader, timeline.LineOf(model.Sent), s.countBeats(until.At-r.Start()), r.Lines[0], until))
 	}
 
@@ -364,8 +363,8 @@ func findStoppedSends(k *link) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"peer": k.peer(), "elapsed": elapsed(writes.Last().At - last.At)}
-	return blame(last, 1, values, mark(last, "its last message to node %s", k.follower),
+	values := say.Values{"peer": k.peer(), "elapsed": elapsed(last, writes.Last())}
+	return blame(last, 1, values, mark(last, "its last message to {}", k.peer()),
 		mark(writes.Last(), "it still leads")).in(SendPart, HangPart).
 		given(k.ProveAbsence(last.Node, timeline.SendLine(last.Type), k.countBeats(writes.Last().At-last.At), last, writes.Last()))
 }
@@ -403,8 +402,9 @@ func findLateHeartbeats(s *Symptom) *Finding {
 			return nil
 		}
 
-		values := rule.Values{"peer": phrase.NodeID(t.ask.Node), "elapsed": elapsed(t.ask.At - last.At), "outstanding": ""}
-		return blame(last, 0, values, mark(last, "its last message to node %s", t.ask.Node), mark(t.ask, "the election")).in(SendPart, TimerPart).
+		values := say.Values{"peer": say.Node(t.ask.Node), "elapsed": elapsed(last, t.ask), "outstanding": say.Words("")}
+		return blame(last, 0, values, mark(last, "its last message to {}", say.Node(t.ask.Node)), mark(t.ask, "the election")).
+			in(SendPart, TimerPart).
 			given(s.ProveAbsence(last.Node, timeline.SendLine(last.Type), s.countBeats(t.ask.At-last.At), last, t.ask))
 	})
 }
@@ -454,8 +454,8 @@ func findWithheldEntries(k *link) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"want.index": want, "peer": k.peer(), "count": len(responses)}
-	f := blame(requests.Last(), len(requests), values, mark(entry, ""), expect(requests.Last(), "should carry entry %d", want)).
+	values := say.Values{"want.index": indexAt(entry, want), "peer": k.peer(), "count": say.Count(len(responses))}
+	f := blame(requests.Last(), len(requests), values, mark(entry, ""), expect(requests.Last(), "should carry entry {}", values["want.index"])).
 		given(k.ProveAbsence(k.Reign.Leader, timeline.SendLine(model.MsgApp), len(responses), entry, requests.Last()))
 	if f == nil {
 		return nil
@@ -486,7 +486,7 @@ func findShortAppends(k *link) *Finding {
 	if len(entries) <= repeated || k.CommitAt(entries.Last().At-handling) >= lastEntry.Index && k.Steps&Counted == 0 {
 		return nil
 	}
-	return blame(last, len(entries)-1, nil, mark(lastEntry, ""), expect(last, "should end at %d", lastEntry.Index)).
+	return blame(last, len(entries)-1, nil, mark(lastEntry, ""), expect(last, "should end at {}", indexOf(lastEntry))).
 		saying("The appends of {node} always end one entry before its last")
 }
 

@@ -2,6 +2,7 @@ package rules
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -95,7 +96,7 @@ func findUninstalledSnapshot(k *link) *Finding {
 		return nil
 	}
 
-	f := blame(snapshot, len(received), rule.Values{"want.index": snapshot.Index, "elapsed": ""}, mark(snapshot, ""))
+	f := blame(snapshot, len(received), say.Values{"want.index": indexOf(snapshot), "elapsed": say.Words("")}, mark(snapshot, ""))
 	switch {
 	case len(rejected) > 0:
 		f.Lines = append(f.Lines, mark(rejected.Last(), "it still rejects appends"))
@@ -145,7 +146,7 @@ func findRepeatedSnapshots(k *link) *Finding {
 	if applied == nil || len(sent.Since(applied.At+handling)) < repeated-1 || k.leader.Since(applied.At).Any((*recent.Line).HasEntries) {
 		return nil
 	}
-	return blame(sent.Last(), len(sent), rule.Values{"peer": k.peer(), "count": len(sent)},
+	return blame(sent.Last(), len(sent), say.Values{"peer": k.peer(), "count": say.Count(len(sent))},
 		mark(applied, "the follower has the snapshot"), expect(sent.Last(), "should be AppendEntries")).in(SnapshotPart, ProgressPart)
 }
 

@@ -1,13 +1,11 @@
 package rules
 
 import (
-	"fmt"
-	"slices"
+	"maps"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -47,6 +45,8 @@ type Symptom struct {
 	Reign     *recent.Reign  // of the last leader, or nil
 	Followers []model.NodeID // the voters that it may be about, without that leader
 
+	VotersAt timeline.Proof // the line that lists the voters; may be missing
+
 	Breaches map[string][]*Finding // of the audit, by the names of their rules
 
 	IsOnLibrary      bool
@@ -62,7 +62,8 @@ type Symptom struct {
 type Finding struct {
 	Nodes  []model.NodeID // that break the rule
 	Count  int
-	Values rule.Values
+	Basis  model.Basis // proven if it is empty, or absent if the finding has a proof of absence
+	Values say.Values
 	Lines  []Mark          // two to four, which prove it
 	Site   *recent.Line    // the statement that is nearest to the faulty code; may be nil
 	Frame  *model.Location // of a crash; may be nil
@@ -87,13 +88,17 @@ type Mark struct {
 	hasUnknown bool // Says has a number that is not logged
 }
 
-func mark(l *recent.Line, says string, args ...any) Mark {
-	return Mark{Line: l, Says: fmt.Sprintf(says, args...), hasUnknown: slices.ContainsFunc(args, isUnknown)}
+// mark returns a line with a caption, which has a {} for each value.
+func mark(l *recent.Line, says say.Phrase, values ...say.Value) Mark {
+	text, isKnown := say.Clause(says, values...).Text()
+	return Mark{Line: l, Says: text, hasUnknown: !isKnown}
 }
 
 // expect marks the line with the wrong value, and says what it should be.
-func expect(l *recent.Line, says string, args ...any) Mark {
-	return Mark{Line: l, Says: fmt.Sprintf(says, args...), hasUnknown: slices.ContainsFunc(args, isUnknown), IsDecisive: true}
+func expect(l *recent.Line, says say.Phrase, values ...say.Value) Mark {
+	m := mark(l, says, values...)
+	m.IsDecisive = true
+	return m
 }
 
 // repeated is how often a pattern must occur to be no race, and no missing line.
@@ -103,7 +108,7 @@ const repeated = 3
 func isMost(some, all recent.Lines) bool { return len(some) >= repeated && 2*len(some) > len(all) }
 
 // blame returns the finding for the node that logged site.
-func blame(site *recent.Line, count int, values rule.Values, lines ...Mark) *Finding {
+func blame(site *recent.Line, count int, values say.Values, lines ...Mark) *Finding {
 	return &Finding{Nodes: []model.NodeID{site.Node}, Site: site, Count: count, Values: values, Lines: lines}
 }
 
@@ -141,7 +146,7 @@ func findAmong(nodes []model.NodeID, find func(model.NodeID) *Finding) (first *F
 		case f == nil:
 		case first == nil:
 			first = f
-		case f.Nodes[0] != first.Nodes[0] && f.Says == first.Says && fmt.Sprint(f.Values) == fmt.Sprint(first.Values):
+		case f.Nodes[0] != first.Nodes[0] && f.Says == first.Says && maps.Equal(f.Values.Render(), first.Values.Render()):
 			first.Nodes = append(first.Nodes, f.Nodes[0])
 			first.Count += f.Count
 		}
@@ -248,7 +253,7 @@ func (s *Symptom) findLink(n model.NodeID) *link {
 }
 
 // peer returns the follower as the object of a sentence.
-func (k *link) peer() string { return phrase.NodeID(k.follower) }
+func (k *link) peer() say.Value { return say.Node(k.follower) }
 
 // newest returns the highest index that the leader has long had, and the line that shows it.
 func (s *Symptom) newest() (index int64, by *recent.Line) {
@@ -264,17 +269,4 @@ func (s *Symptom) newest() (index int64, by *recent.Line) {
 		}
 	}
 	return index, by
-}
-
-// elapsed returns a duration as the end of a sentence.
-func elapsed(d time.Duration) string { return " for " + phrase.Duration(d) }
-
-// NameRPC returns the paper's name for a type of message.
-func NameRPC(t model.MessageType) string {
-	for _, known := range stage.Types {
-		if known.Message == t {
-			return known.Name
-		}
-	}
-	return t.String()
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -78,8 +79,9 @@ func findTermKeptByVoter(s *Symptom, n model.NodeID) *Finding {
 		own := campaigns.After(b.reply).First()
 		if own != nil && b.reply.Term < own.Term && own.Term <= b.request.Term {
 			terms[own.Term] = true
-			found = blame(b.reply, len(terms), rule.Values{"got.term": b.reply.Term, "want.term": b.request.Term},
-				mark(b.request, "the higher term"), expect(b.reply, "term should be %d", b.request.Term), mark(own, "it had not adopted that term"))
+			found = blame(b.reply, len(terms), say.Values{"got.term": termOf(b.reply), "want.term": termOf(b.request)},
+				mark(b.request, "the higher term"), expect(b.reply, "term should be {}", termOf(b.request)),
+				mark(own, "it had not adopted that term"))
 		}
 	}
 
@@ -124,8 +126,8 @@ func findKeptTerm(types ...model.MessageType) func(*Symptom, model.NodeID) *Find
 		}
 
 		seen := higher.Last()
-		values := rule.Values{"got.term": last.Term, "want.term": seen.Term}
-		return blame(seen, len(higher), values, mark(seen, "the higher term"), expect(last, "term should be at least %d", seen.Term))
+		values := say.Values{"got.term": termOf(last), "want.term": termOf(seen)}
+		return blame(seen, len(higher), values, mark(seen, "the higher term"), expect(last, "term should be at least {}", termOf(seen)))
 	}
 }
 
@@ -203,7 +205,7 @@ func findNeedlessStepDowns(s *Symptom) *Finding {
 
 		if len(heard) >= s.Majority() {
 			count++
-			found = blame(quit, count, rule.Values{"term": r.Term}, mark(responses.Last(), "a majority responds"),
+			found = blame(quit, count, say.Values{"term": termOf(quit)}, mark(responses.Last(), "a majority responds"),
 				mark(quit, "no higher term was seen"))
 		}
 	}

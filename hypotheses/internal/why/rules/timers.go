@@ -6,8 +6,8 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -41,7 +41,8 @@ var NoCampaign = &Rule{
 func findIdleVoters(s *Symptom) *Finding {
 	limit := s.findLongestTimeout()
 	var found *Finding
-	areCandidates, shortest := true, s.End
+	var silence say.Value // the shortest
+	areCandidates, shortest := true, s.End+1
 	for _, n := range s.Running() {
 		run := s.Run(n)
 		reset := cmp.Or(run.Where(resetsTimer).Last(), run[0])
@@ -76,13 +77,16 @@ func findIdleVoters(s *Symptom) *Finding {
 		found.Nodes = append(found.Nodes, n)
 
 		isCampaign := reset.Role == model.Candidate || reset.Kind == model.Sent && reset.Type == model.MsgVote
-		areCandidates, shortest = areCandidates && isCampaign, min(shortest, run.Last().At-reset.At)
+		areCandidates = areCandidates && isCampaign
+		if wait := run.Last().At - reset.At; wait < shortest {
+			shortest, silence = wait, say.Elapsed(reset.Proof, run.Last().Proof, wait.Truncate(time.Second))
+		}
 	}
 	if found == nil {
 		return nil
 	}
 
-	found.Values = rule.Values{"silence": phrase.Duration(shortest.Truncate(time.Second))}
+	found.Values = say.Values{"silence": silence}
 	if areCandidates {
 		found.Says = "{Node} campaigned without success, and started no further election for at least {silence}"
 		found.Step = "When the election timer of a candidate expires, raise the term and campaign again"
@@ -246,8 +250,8 @@ func findNeedlessElections(s *Symptom) *Finding {
 }
 
 func (t takeover) blameCampaignAfter(heard *recent.Line) *Finding {
-	values := rule.Values{"delay": phrase.Duration(t.ask.At - heard.At), "response": "receiving " + NameRPC(heard.Type) + " from",
-		"sender": phrase.NodeID(heard.Peer)}
+	values := say.Values{"delay": between(heard, t.ask), "response": say.Clause("receiving {} from", say.Type(heard.Type)),
+		"sender": say.Node(heard.Peer)}
 	return blame(t.ask, 1, values, expect(heard, "this should reset the timer"), mark(t.ask, ""))
 }
 
@@ -299,7 +303,7 @@ func (t takeover) findStalePreVote(own recent.Lines) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"term": t.ask.Term, "sender": phrase.NodeID(t.reign.Leader)}
+	values := say.Values{"term": termOf(t.ask), "sender": say.Node(t.reign.Leader)}
 	return blame(t.ask, 1, values, mark(preVote, "its pre-vote begins"), mark(follows, "this should end it"),
 		expect(t.ask, "no new pre-vote")).
 		saying("{Node} campaigned in term {term} on a pre-vote that it had begun before it followed {sender}").
@@ -369,7 +373,7 @@ func findCampaigningLeaders(s *Symptom) *Finding {
 		if led == nil || heard == nil || lines.Received().Highest(recent.TermOf) > t.reign.Term {
 			return nil
 		}
-		return blame(t.ask, 0, rule.Values{"term": t.reign.Term}, mark(led, "it leads"), mark(t.ask, ""))
+		return blame(t.ask, 0, say.Values{"term": termAt(led, t.reign.Term)}, mark(led, "it leads"), mark(t.ask, ""))
 	})
 }
 
@@ -402,7 +406,7 @@ func findHastyCampaigns(s *Symptom, n model.NodeID) *Finding {
 		case l.Kind != model.Received || l.Type != model.MsgVoteResp || !l.Succeeds() || previous == nil:
 		case l.Term > 0 && l.Term < ask.Term:
 			grants, late = append(grants, l), append(late, l)
-			found = blame(ask, len(late), rule.Values{"delay": phrase.Duration(ask.At - previous.At)},
+			found = blame(ask, len(late), say.Values{"delay": between(previous, ask)},
 				mark(previous, "the previous election"), mark(ask, ""), mark(l, "too late"))
 		default:
 			grants = append(grants, l)
@@ -466,7 +470,7 @@ func findSplitVotes(s *Symptom) *Finding {
 		return nil
 	}
 
-	f := blame(asks[last][0], count, rule.Values{"count": count}, mark(asks[last][0], ""), mark(asks[last][1], "the same term"))
+	f := blame(asks[last][0], count, say.Values{"count": say.Count(count)}, mark(asks[last][0], ""), mark(asks[last][1], "the same term"))
 	f.Nodes = append(f.Nodes, asks[last][1].Node)
 	return f
 }

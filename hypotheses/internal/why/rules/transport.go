@@ -4,8 +4,8 @@ import (
 	"regexp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
@@ -61,11 +61,13 @@ func findUnsendable(s *Symptom) *Finding {
 
 	last := failures.Last()
 	failures = failures.With(last.Peer).Where(func(l *recent.Line) bool { return l.Node == last.Node })
-	values := rule.Values{"count": len(failures), "peer": "its peers"}
+	values := say.Values{"count": say.Count(len(failures)), "peer": say.Words("its peers")}
 	if last.Peer != 0 {
-		values["peer"] = phrase.NodeID(last.Peer)
+		values["peer"] = say.Node(last.Peer)
 	}
-	return blame(last, len(failures), values, mark(s.Of(last.Node).Before(last).With(last.Peer).Sent().Last(), ""), mark(last, ""))
+	f := blame(last, len(failures), values, mark(s.Of(last.Node).Before(last).With(last.Peer).Sent().Last(), ""), mark(last, ""))
+	f.Basis = model.ObservedBasis
+	return f
 }
 
 var brokenConnection = regexp.MustCompile(`(?i)\bEOF|connect|broken pipe|time(d )?out|closed|reset`)
@@ -108,8 +110,8 @@ func findErrorReplies(s *Symptom) *Finding {
 	// Requests of another type may only be the sender's reaction to the first failure.
 	last = failures.Where(func(l *recent.Line) bool { return l.Type == failures[0].Type }).Last()
 
-	f := &Finding{Nodes: []model.NodeID{last.Peer}, Count: len(failures),
-		Values: rule.Values{"count": len(failures), "sender": phrase.NodeID(last.Node)},
+	f := &Finding{Nodes: []model.NodeID{last.Peer}, Count: len(failures), Basis: model.ObservedBasis,
+		Values: say.Values{"count": say.Count(len(failures)), "sender": say.Node(last.Node)},
 		Lines:  []Mark{mark(link.Before(last).Sent().Last(), ""), expect(last, "an error reply, so the node is reachable")}}
 	if errclass.Trouble(last.Text) == model.TooLarge {
 		f.Step = "Limit the size of each request, or raise the size limit of the receiving server"

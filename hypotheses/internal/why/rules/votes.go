@@ -2,13 +2,14 @@ package rules
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The RequestVote handler.
@@ -105,15 +106,17 @@ func findRefusedVotes(s *Symptom) *Finding {
 	}
 
 	last := refused[len(refused)-1]
-	values := rule.Values{"sender": phrase.NodeID(last.request.Peer), "request.term": last.request.Term, "request": "RequestVote"}
+	values := say.Values{"sender": say.Node(last.request.Peer), "request.term": termOf(last.request)}
 	if last.reply == nil {
 		f := blame(last.request, len(refused), values, mark(refused[0].request, "no reply"), mark(last.request, "no reply"))
+		f.supportedBy(s.ProveAbsence(last.request.Node, timeline.SendLine(model.MsgVoteResp), 1, last.request, nil))
 		return f.in(VotePart, HangPart).saying("{Node} did not reply to the RequestVote of {sender} in term {request.term}, " +
 			"although its vote was unused and the candidate's log was up to date")
 	}
 	if last.reply.Term > last.request.Term { // for which the refusal is right
-		values["got.term"] = last.reply.Term
-		f := blame(last.reply, len(refused), values, mark(last.request, "a new term"), expect(last.reply, "term should be %d", last.request.Term))
+		values["got.term"] = termOf(last.reply)
+		f := blame(last.reply, len(refused), values, mark(last.request, "a new term"),
+			expect(last.reply, "term should be {}", termOf(last.request)))
 		f.Step = "On a message with a higher term, set currentTerm to exactly that term"
 		return f.in(StepDownPart, VotePart).saying("{Node} refused the RequestVote of {sender} in term {request.term} with term {got.term}")
 	}
@@ -215,7 +218,7 @@ func (s *Symptom) findExpiredCalls(candidate, voter model.NodeID) (found *Findin
 		next := asks.After(ask).First()
 		if reply.At > end.At && (next == nil || reply.At < next.At) {
 			expired = append(expired, ask)
-			values := rule.Values{"count": len(expired), "peer": phrase.NodeID(voter), "timeout": phrase.Duration(end.At - ask.At)}
+			values := say.Values{"count": say.Count(len(expired)), "peer": say.Node(voter), "timeout": between(ask, end)}
 			found = blame(ask, len(expired), values, mark(ask, ""), expect(end, "it gives up"), mark(reply, "only now"))
 		}
 	}

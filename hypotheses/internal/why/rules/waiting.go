@@ -5,11 +5,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // waitsForAll is broken where a node has a majority, and acts only when its call to another peer ends:
@@ -35,7 +36,7 @@ const leastWait = 500 * time.Millisecond
 // A wait lasts from the line after which a node could act to the line at which it does.
 type wait struct {
 	ready, act *recent.Line
-	had, acted string
+	had, acted say.Phrase
 	parts      []Part
 }
 
@@ -67,7 +68,8 @@ func findWaitForAll(s *Symptom, n model.NodeID) *Finding {
 		isOwed := w.ready.Kind != model.Sent // an idle leader owes no send
 		isAwake = isAwake || isOwed && len(between.Since(w.ready.At+length/4).Until(w.act.At-length/4)) > 0
 		if found == nil {
-			values := rule.Values{"had": w.had, "acted": w.acted, "elapsed": elapsed(length), "peer": phrase.NodeID(end.Peer)}
+			values := say.Values{"had": say.Words(w.had), "acted": say.Words(w.acted), "elapsed": elapsed(w.ready, w.act),
+				"peer": say.Node(end.Peer)}
 			found = blame(w.act, 1, values, mark(w.ready, "it could go on from here"), mark(end, "the call ends"), expect(w.act, "only now")).
 				in(w.parts...)
 		}
@@ -124,8 +126,8 @@ func (s *Symptom) findHeldRounds(n model.NodeID) *Finding {
 	}
 
 	call, next := held[0].Line, held[2].Line
-	values := rule.Values{"had": "sent no request to any peer", "acted": "went on", "elapsed": elapsed(next.At - call.At),
-		"peer": phrase.NodeID(call.Peer)}
+	values := say.Values{"had": say.Words("sent no request to any peer"), "acted": say.Words("went on"),
+		"elapsed": elapsed(call, next), "peer": say.Node(call.Peer)}
 	return blame(next, count, values, held...).in(SendPart, LockPart).
 		advising("Give each call a deadline, and begin the next round of requests without waiting for the calls of the last")
 }
@@ -143,8 +145,10 @@ func (s *Symptom) findOpenCampaign(n model.NodeID) *Finding {
 		return nil
 	}
 
-	f := blame(call, 1, rule.Values{"peer": phrase.NodeID(call.Peer)}, mark(call, "this call never ends"), mark(run.Last(), "it still runs")).
+	f := blame(call, 1, say.Values{"peer": say.Node(call.Peer)}, mark(call, "this call never ends"), mark(run.Last(), "it still runs")).
 		in(CampaignPart, HangPart)
+	f.supportedBy(s.ProveAbsence(n, timeline.SendLine(model.MsgVote), 1, call, nil))
+
 	campaigns := listCampaigns(run)
 	if grants := campaigns[len(campaigns)-1].grants.Before(call); len(grants)+1 >= s.Majority() {
 		return f.saying("{Node} had a majority of the votes, and kept waiting for that of {peer}")
@@ -154,7 +158,7 @@ func (s *Symptom) findOpenCampaign(n model.NodeID) *Finding {
 		isOfTerm := func(l *recent.Line) bool { return l.Term == call.Term }
 		isAsked := run.With(other).Sent(model.MsgVote).Any(isOfTerm) || s.Of(other).With(n).Received(model.MsgVote).Any(isOfTerm)
 		if other != n && !isAsked {
-			f.Values["rival"] = phrase.NodeID(other)
+			f.Values["rival"] = say.Node(other)
 			return f.saying("{Node} kept waiting for the vote of {peer}, and never asked {rival}")
 		}
 	}

@@ -1,9 +1,8 @@
 package rules
 
 import (
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -43,8 +42,9 @@ func (s *Symptom) findWaitToAnswer(n model.NodeID) *Finding {
 			continue
 		}
 
-		f := blame(waiting[0], len(waiting), rule.Values{"peer": phrase.NodeID(peer)}, mark(heard, "the last from that node"),
+		f := blame(waiting[0], len(waiting), say.Values{"peer": say.Node(peer)}, mark(heard, "the last from that node"),
 			expect(waiting[0], "no write succeeds from here on"), mark(committed, "a majority has them"))
+		f.Basis = model.InferredBasis // only their time ties the waiting clients to that peer
 		f.Step = "Answer the client once a majority has its entry, and do not wait for a call to each follower in the write handler"
 		return f.in(ClientPart, SendPart).saying("{Node} kept committing writes, but acknowledged none after {peer} stopped responding")
 	}
