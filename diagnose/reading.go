@@ -33,7 +33,7 @@ func (l *Logs) describeReading(r *model.Report, quotes []*model.Quote, formats *
 	}
 
 	// A bad guess has withdrawn all groups alike.
-	reading.Guess = &model.Guess{Lines: g.Guessed, Problem: r.Groups[0].BadGuess}
+	reading.Guess = &model.Guess{Lines: g.GuessedLines, Problem: r.Groups[0].BadGuess}
 	if reading.Guess.Problem != "" {
 		reading.Stopped = append(l.quoteCrash(), l.quoteStopped()...)
 		reading.AskForMapping = askForMapping("Say what the lines mean in a mapping.", g.sources)

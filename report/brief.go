@@ -167,7 +167,7 @@ func (f *fitter) addNotes(notes []screen.Note) {
 			rank = rankWarning
 		}
 		switch {
-		case n.IsOfStress, n.ExplainsIndexes():
+		case n.IsOfStress:
 			rank = rankMore
 		case n.LimitsAnswer(), n.Kind == screen.SlowdownNote:
 			rank = rankWarning

@@ -54,11 +54,6 @@ const (
 // IsWarning reports whether acting without the note could lose data.
 func (n Note) IsWarning() bool { return n.Kind == DataNote || n.Kind == BugNote }
 
-// ExplainsIndexes reports whether the indexes of a screen would contradict its evidence without the note.
-func (n Note) ExplainsIndexes() bool { return n.Kind == InputNote && isAboutShift(n.Text) }
-
-var isAboutShift = regexp.MustCompile(`is the logged one plus 1$`).MatchString
-
 // LimitsAnswer reports whether the answer would seem more certain or more complete than it is without the note.
 func (n Note) LimitsAnswer() bool {
 	return slices.Contains([]NoteKind{AllowedNote, GuessedNote, UntestedNote, VersionsNote}, n.Kind)
@@ -124,7 +119,7 @@ func (b *builder) addNotes(s *Screen) {
 
 	shown := slices.IndexFunc(b.report.Notes, func(text string) bool { return !slices.Contains(b.report.RoutineNotes, text) })
 	for i, text := range b.report.Notes {
-		s.addNote(i == shown || s.Label.isFault() && isAboutShift(text), InputNote, text)
+		s.addNote(i == shown, InputNote, text)
 	}
 }
 

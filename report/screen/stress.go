@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -88,7 +89,7 @@ func (b *builder) addFailedStep(s *Screen) {
 	isOnlyLead := len(b.answer.Deviations) == 0
 	for i, line := range slices.Collect(strings.Lines(strings.TrimSpace(run.Output))) {
 		displacesNetwork := run.MayNeedHost && i >= mostClientsOfStart
-		s.addNote(isOnlyLead && !displacesNetwork, ClientOutputNote, fmt.Sprintf("%.*s", mostClientOutput, strings.TrimSpace(line)))
+		s.addNote(isOnlyLead && !displacesNetwork, ClientOutputNote, shortenClientOutput(strings.TrimSpace(line)))
 	}
 
 	if len(run.Stacks) > 0 {
@@ -235,4 +236,20 @@ func (b *builder) findStagedStop(m *model.MemberState) model.StressFaultKind {
 		}
 	}
 	return ""
+}
+
+// jsonReason matches a field of a JSON object that may say why a request has failed.
+var jsonReason = regexp.MustCompile(`"(?i:err|error|errors|message|msg|reason|detail|cause)": ?\[?"(?:[^"\\]|\\.)+"?`)
+
+// shortenClientOutput cuts a line at its end. In a JSON object the reason often comes last, so the other fields go first.
+func shortenClientOutput(line string) string {
+	call, object, hasObject := strings.Cut(line, "{")
+	if reasons := jsonReason.FindAllString(object, -1); hasObject && len(reasons) > 0 && len(line) > mostClientOutput {
+		// The last is the most specific, as a message is after the name of an HTTP status.
+		for len(reasons) > 1 && len(call)+len(strings.Join(reasons, ","))+len("{… }") > mostClientOutput {
+			reasons = reasons[1:]
+		}
+		line = call + "{… " + strings.Join(reasons, ",") + "}"
+	}
+	return fmt.Sprintf("%.*s", mostClientOutput, line)
 }

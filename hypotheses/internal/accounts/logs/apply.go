@@ -18,26 +18,30 @@ import (
 type applyStall struct {
 	timeline.ApplyStall
 	lane     *timeline.Lane
-	repeated timeline.Proof // a Ready that has the same entries as the one before, if storage seems to lack them
+	absence  timeline.AbsenceProof // of its lines, unless rows show the applied index
+	repeated timeline.Proof        // a Ready that has the same entries as the one before, if storage seems to lack them
 }
 
 func (in *input) findUnapplied(l *timeline.Lane) (applyStall, bool) {
-	if in.isTrace() && in.shows.HidesApplies() {
-		return applyStall{}, false
-	}
-
 	stall, ok := l.ApplyStall(in.patience)
 	if !ok {
 		stall, ok = in.timeline.Unapplied(l, in.patience)
 	}
 
 	a := applyStall{ApplyStall: stall, lane: l}
-	if ok && a.Open && a.Unstored.OK() {
+	if !ok {
+		return a, false
+	}
+	if !a.IsSampled {
+		a.absence = in.prove(a.Expectation())
+	}
+
+	if a.Open && a.Unstored.OK() {
 		if again, isRepeated := l.RepeatsReady(in.patience, a.CommitBy.I, a.To); isRepeated { // so they were never handed to the disk
 			a.repeated, a.Unstored = again, timeline.Proof{}
 		}
 	}
-	return a, ok
+	return a, a.absence.Doubt() != timeline.NoStatement
 }
 
 // findApplyStalls returns a span for each apply stall that has ended, and one for all nodes whose stall goes on.
@@ -48,6 +52,9 @@ func (in *input) findApplyStalls() (spans []*span) {
 		switch a, ok := in.findUnapplied(l); {
 		case !ok:
 			spans, applying = append(spans, in.findSkippedEntries(l)...), append(applying, l)
+		case !a.IsSampled && !a.absence.OK():
+			what := fmt.Sprintf("that node %s applies committed entry %d", l.Node, a.Commit)
+			spans = append(spans, in.restOn(in.newApplySpan([]applyStall{a}), a.absence, what)...)
 		case a.Open:
 			open = append(open, a)
 		default:
@@ -75,7 +82,7 @@ func (in *input) newApplySpan(stalls []applyStall) *span {
 		}
 	} else {
 		r = in.newSpan(check.Down, a.CommitBy, role.Term, a.describe())
-		r.Index = new(uint64(a.Applied) + 1)
+		r.Index = in.reportIndex(a.Applied + 1)
 		r.setLeader(role.Lead)
 		in.confirm(r, catalogue.ApplyStalled)
 	}
@@ -87,7 +94,8 @@ func (in *input) newApplySpan(stalls []applyStall) *span {
 		r.State = check.Delayed
 	}
 
-	r.Assumes, r.unapplied = a.Assumes, slices.Concat([]applyStall{a}, stalls[:max(k, 0)], stalls[max(k, 0)+1:])
+	r.Absence, r.Assumes, r.isOfValues = a.absence, a.absence.Assumes(), a.IsSampled
+	r.unapplied = slices.Concat([]applyStall{a}, stalls[:max(k, 0)], stalls[max(k, 0)+1:])
 	for _, o := range r.unapplied {
 		r.Nodes = append(r.Nodes, o.lane.Node)
 	}
@@ -98,15 +106,15 @@ func (a applyStall) describe() string {
 	n := a.lane.Node
 	switch {
 	case a.Hang.Last.OK():
-		return fmt.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", n, a.Commit)
+		return a.lane.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", n, a.Commit)
 	case a.repeated.OK():
 		return fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", n)
 	case a.Unstored.OK():
-		return fmt.Sprintf("entry %d is committed before the storage of node %s has it, and waits to be applied", a.Commit, n)
+		return a.lane.Sprintf("entry %d is committed before the storage of node %s has it, and waits to be applied", a.Commit, n)
 	case a.Moving:
-		return fmt.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", n, a.Commit, a.Applied)
+		return a.lane.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", n, a.Commit, a.Applied)
 	}
-	return fmt.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", n, a.Commit, a.Applied)
+	return a.lane.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", n, a.Commit, a.Applied)
 }
 
 // blocksWrites reports whether clients wait for an apply stall.
@@ -117,7 +125,7 @@ func (in *input) blocksWrites(a applyStall) bool {
 	}
 
 	// A stall that rests on an assumption about the log needs a failing client to support it.
-	isOnlyAssumed := a.Assumes != "" && !a.Hang.Last.OK()
+	isOnlyAssumed := a.absence.Assumes() != "" && !a.Hang.Last.OK()
 	if isOnlyAssumed && !in.showsClientFailure(l, a.CommitBy.I, a.To+1) {
 		return false
 	}
@@ -146,7 +154,7 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*span {
 	}
 
 	first := skips[0]
-	summary := fmt.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
+	summary := in.timeline.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
 	if len(skips) > 1 {
 		summary += fmt.Sprintf(" and at least %d more", len(skips)-1)
 	}
@@ -175,7 +183,7 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*span {
 	}
 
 	at := skips[0].Applied
-	r := in.newSpan(check.Open, at, termAt(at), fmt.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
+	r := in.newSpan(check.Open, at, termAt(at), in.timeline.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
 		"pass one log per node, because some lines of this stream could belong to any node")
 	return one(r)
@@ -216,7 +224,7 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	var found []cause
 	for _, l := range lanes {
 		if w, applied, ok := l.Untold(in.patience); ok && !in.answersOthers(w) {
-			summary := fmt.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, w.Event().Index)
+			summary := in.timeline.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, w.Event().Index)
 			waiters = append(waiters, w)
 			found = append(found, cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 				check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)})
@@ -227,7 +235,7 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	}
 
 	r := in.newSpan(check.Down, waiters[0], termAt(waiters[0]), found[0].summary, found...)
-	r.Index, r.waiters = new(uint64(waiters[0].Event().Index)), waiters
+	r.Index, r.waiters = in.reportIndex(waiters[0].Event().Index), waiters
 	return one(in.confirm(r, catalogue.ApplyStalled))
 }
 
@@ -252,7 +260,7 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("%s fails to apply entry %d and the next %d that it tries",
+	summary := in.timeline.Sprintf("%s fails to apply entry %d and the next %d that it tries",
 		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
 	r := in.newSpan(check.Down, first, 0, summary,
 		cause{causes.StateMachineBlocked, []model.NodeID{l.Node}, summary,
@@ -265,12 +273,13 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 // span names them all. Programs log a commit where they apply it, so a node in one of the spans of unapplied has no lag of its own.
 func (in *input) findCommitLags(unapplied []*span) []*span {
 	tenures := in.timeline.Tenures()
-	if len(tenures) == 0 || in.isTrace() && in.shows.HidesCommits() || len(in.violations) > 0 {
+	if len(tenures) == 0 || len(in.violations) > 0 {
 		return nil
 	}
 
 	ten := tenures[len(tenures)-1]
 	var first timeline.CommitLag
+	var proof timeline.AbsenceProof
 	var who []model.NodeID
 	var lines []model.Quote
 	for _, f := range in.timeline.Lanes {
@@ -281,9 +290,14 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 			continue
 		}
 		if lag, ok := in.timeline.CommitLag(ten, f, in.patience); ok && f != ten.Lane && !in.isRemoved(f.Node) {
+			absence := in.prove(lag.Expectation())
+			if absence.Doubt() == timeline.NoStatement {
+				continue
+			}
+
 			who = append(who, f.Node)
 			if len(who) == 1 {
-				first = lag
+				first, proof = lag, absence
 				lines = in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
 			}
 			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
@@ -294,10 +308,10 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
+	summary := in.timeline.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
 		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
 	if e := first.Receipt.Event(); e.Has(model.HasCommit) && e.Commit < first.Index {
-		summary += fmt.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
+		summary += in.timeline.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
 	}
 
 	r := in.newDegraded(first.Committed, []cause{{causes.FollowerLagging, who, summary, lines}}, summary)
@@ -308,11 +322,11 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 	r.stopMember(timeline.Applied, ten.Leader)
 	if voters := in.allVoters(); in.test == model.TestFailed || len(who) == len(voters.All())-1 {
 		r.State = check.Delayed
-		r.Index = new(uint64(first.Index))
+		r.Index = in.reportIndex(first.Index)
 		r.MemberPoint = ""
 		in.confirm(r, catalogue.ApplyStalled)
 	}
-	return one(r)
+	return in.restOn(r, proof, fmt.Sprintf("that %s entry %d", phrase.NodeIDs(who)+phrase.Plural(len(who), " commits", " commit"), first.Index))
 }
 
 // areFollowers reports whether writes succeed while some nodes do not apply them: none of those has led, and they are a minority, or

@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"fmt"
 	"sync"
 	"time"
 
@@ -47,18 +46,11 @@ type input struct {
 
 // newInput returns the input for one life of a group.
 func newInput(t *timeline.Timeline, o check.Options) *input {
-	pat := timeline.DefaultPatience
-	if o.Patience > 0 {
-		pat.Rounds = o.Patience
+	in := &input{test: o.Test, timeline: t, options: o, shows: shows.Of(t.Lanes, &o)}
+	in.life, in.shutdown, in.patience = in, sync.OnceValue(t.ShutdownBegins), in.shows.Patience()
+	in.patience.FindUncaught = func(l *timeline.Lane, from, to int) timeline.Proof {
+		return owed.FindUncaught(&in.options, t.Lanes, l, from, to)
 	}
-	pat.Complete = o.Complete
-	pat.Probes = o.Probes
-	pat.Whole = o.Test.IsFinished()
-	pat.OneProcess = o.Test.IsFinished()
-
-	in := &input{test: o.Test, timeline: t, options: o, patience: pat, shows: shows.Of(t.Lanes, &o)}
-	in.life, in.shutdown = in, sync.OnceValue(t.ShutdownBegins)
-	in.shows.Assume(&in.patience)
 	in.shows.MarkOutlasted()
 	in.patience.CreatedOnly = in.logsCreationOnly()
 	return in
@@ -87,9 +79,14 @@ const heldCaption = answer.HeldCaption
 // quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
 func (in *input) quote(p timeline.Proof, says string, args ...any) []model.Quote {
 	if p.OK() && len(args) > 0 {
-		says = fmt.Sprintf(says, args...)
+		says = p.Lane.Sprintf(says, args...)
 	}
 	return in.cite(p, says)
+}
+
+// reportIndex returns the index of an entry as the logs have it.
+func (in *input) reportIndex(i model.Index) *uint64 {
+	return new(uint64(max(in.timeline.Logged(i), 0)))
 }
 
 // cite is quote with a literal caption.

@@ -114,7 +114,8 @@ func (in *input) findLaggingVoter(n model.NodeID) []*span {
 	r := in.newDegraded(at, nil, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
 	r.entries, r.To = []*stalledEntry{c}, momentAt(in.findUnloggedLeader(n))
 	r.Followers = []model.Place{*c.place(p)}
-	r.Assumes = p.Marks[p.Stop].Assumes
+	r.Absence = p.Marks[p.Stop].Absence
+	r.Assumes, r.isOfValues = r.Absence.Assumes(), p.Marks[p.Stop].Answer == timeline.No
 	r.stopMember(p.Stop, ten.Leader)
 	return one(r)
 }
@@ -156,7 +157,7 @@ func (in *input) findStuckProgress(s *timeline.Stall, n model.NodeID) []*span {
 	}
 
 	last := rows[len(rows)-1]
-	summary := fmt.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
+	summary := in.timeline.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
 	var found []cause
 	if last.Event().Progress.State == model.Snapshot {
 		found = []cause{{causes.SnapshotPending, []model.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}

@@ -1,11 +1,13 @@
 package recent
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Log is the newest lines of the nodes of one group.
@@ -25,7 +27,9 @@ type Log struct {
 	Empty              int64 // the last index of an empty log: 0, or -1 if entries count from zero
 	HasBlankHeartbeats bool
 
-	lines map[model.NodeID]Lines
+	lines    map[model.NodeID]Lines
+	timeline *timeline.Timeline
+	patience timeline.Patience
 }
 
 // A Reign is the lines of a leader in one term.
@@ -54,6 +58,12 @@ func (log *Log) LastReign() *Reign {
 
 // Of returns a node's lines, of which there may be none.
 func (log *Log) Of(n model.NodeID) Lines { return log.lines[n] }
+
+// LineAt returns the line of an event. If that is older than the kept lines, it has only its place.
+func (log *Log) LineAt(p timeline.Proof) *Line {
+	kept := log.Of(p.Lane.Node).Find(func(l *Line) bool { return l.Proof == p })
+	return cmp.Or(kept, &Line{Proof: p, Node: p.Lane.Node})
+}
 
 // Run returns a node's lines since its last start.
 func (log *Log) Run(n model.NodeID) Lines { return sinceStart(log.lines[n]) }

@@ -5,12 +5,13 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The AppendEntries handler.
@@ -44,10 +45,8 @@ func findUnansweredAppends(k *link) *Finding {
 		unanswered = k.received.Until(k.End - k.Grace/2)
 	}
 
-	// The replies that cannot be paired may be theirs, and a node that never logs one may send them all.
-	// While entries commit, some node sends them.
-	logsReplies := k.All.Sent().Any(func(l *recent.Line) bool { return l.Type == model.MsgAppResp || k.IsDown && l.Type.IsResponse() })
-	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) || !logsReplies {
+	// The replies that cannot be paired may be theirs.
+	if len(unanswered) < repeated || 5*(len(all)-len(replies)) < 4*len(unanswered) {
 		return nil
 	}
 	if k.mayIgnoreHeartbeats(unanswered) {
@@ -57,9 +56,15 @@ func findUnansweredAppends(k *link) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"sender": phrase.NodeID(k.Reign.Leader)}
+	// While entries commit, some node sends replies, so a log that shows none omits them.
+	unsent := k.ProveAbsence(k.follower, timeline.SendLine(model.MsgAppResp), len(unanswered), unanswered[0], nil)
+	if !k.IsDown && len(k.All.Sent(model.MsgAppResp)) == 0 {
+		return nil
+	}
+
+	values := say.Values{"sender": say.Node(k.Reign.Leader)}
 	return blame(unanswered[0], len(unanswered), values, mark(unanswered[0], "no reply follows"), mark(unanswered.Last(), "nor here")).
-		in(AppendPart, HangPart)
+		in(AppendPart, HangPart).given(unsent)
 }
 
 // mayIgnoreHeartbeats reports whether some unanswered appends may all be heartbeats, which the follower did not answer while writes
@@ -113,7 +118,8 @@ func findSlowResponses(k *link) *Finding {
 
 		if failure := failures.Since(request.At + handling).Until(reply.At).Last(); failure != nil {
 			slow = append(slow, request)
-			found = blame(reply, len(slow), rule.Values{"delay": phrase.Duration((reply.At - request.At).Round(100 * time.Millisecond))},
+			delay := say.Elapsed(request.Proof, reply.Proof, (reply.At - request.At).Round(100*time.Millisecond))
+			found = blame(reply, len(slow), say.Values{"delay": delay},
 				mark(request, ""), mark(failure, "the leader gives up"), mark(reply, "too late")).in(PersistPart, AppendPart)
 		}
 	}
@@ -175,8 +181,8 @@ func findWrongReplyTerm(k *link) *Finding {
 
 	last := wrong.Last()
 	return &Finding{Nodes: []model.NodeID{k.follower}, Count: len(wrong), Parts: []Part{AppendPart, ProgressPart},
-		Values: rule.Values{"request": "AppendEntries", "got.term": last.Reply.Term, "want.term": last.Term},
-		Lines:  []Mark{mark(last, ""), expect(last.Reply, "term should be %d", last.Term)}}
+		Values: say.Values{"request": say.Type(last.Type), "got.term": termOf(last.Reply), "want.term": termOf(last)},
+		Lines:  []Mark{mark(last, ""), expect(last.Reply, "term should be {}", termOf(last))}}
 }
 
 // MismatchAccepted requires a node to reject an append that does not match the log.
@@ -230,8 +236,8 @@ func findRejectedMatch(k *link) *Finding {
 	if last.Index <= k.Empty {
 		ack = nil
 	}
-	f := blame(last.Reply, len(wrong), rule.Values{"got.index": last.Index}, mark(ack, "it has the entries up to %d", held), mark(last, ""),
-		expect(last.Reply, "success should be true"))
+	f := blame(last.Reply, len(wrong), say.Values{"got.index": indexOf(last)},
+		mark(ack, "it has the entries up to {}", indexAt(ack, held)), mark(last, ""), expect(last.Reply, "success should be true"))
 	f.Nodes[0] = k.follower
 
 	// The same check has passed before the restart, so what it reads has changed.
@@ -403,8 +409,8 @@ func findUnlearnedCommit(k *link) *Finding {
 	}
 
 	last := told.Last()
-	f := blame(last, len(told), rule.Values{"want.index": last.Commit}, mark(by, "its last commit"),
-		expect(last, "should commit %d", min(last.Commit, last.End())),
+	f := blame(last, len(told), say.Values{"want.index": field(last, model.HasCommit)}, mark(by, "its last commit"),
+		expect(last, "should commit {}", indexAt(last, min(last.Commit, last.End()))),
 		mark(last.Reply, ""))
-	return f.in(AppendPart, CommitPart)
+	return f.in(AppendPart, CommitPart).given(k.ProveAbsence(k.follower, timeline.LineOf(model.Committed), len(told), told[0], nil))
 }

@@ -2,11 +2,13 @@ package rules
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Snapshots.
@@ -94,15 +96,17 @@ func findUninstalledSnapshot(k *link) *Finding {
 		return nil
 	}
 
-	proof := mark(later.Last(), "no line shows that it has applied the snapshot")
+	f := blame(snapshot, len(received), say.Values{"want.index": indexOf(snapshot), "elapsed": say.Words("")}, mark(snapshot, ""))
 	switch {
 	case len(rejected) > 0:
-		proof = mark(rejected.Last(), "it still rejects appends")
+		f.Lines = append(f.Lines, mark(rejected.Last(), "it still rejects appends"))
 	case len(received) >= repeated:
-		proof = mark(received.Last(), "it is sent another snapshot")
+		f.Lines = append(f.Lines, mark(received.Last(), "it is sent another snapshot"))
+	default:
+		f.Lines = append(f.Lines, mark(later.Last(), "no line shows that it has applied the snapshot"))
+		return f.given(k.ProveAbsence(k.follower, timeline.LineOf(model.Applied), 1, snapshot, nil))
 	}
-	return blame(snapshot, len(received), rule.Values{"want.index": snapshot.Index, "elapsed": ""},
-		mark(snapshot, ""), proof)
+	return f
 }
 
 // hasCommitted reports whether the follower had committed all that a snapshot has, and has not restarted with less.
@@ -142,7 +146,7 @@ func findRepeatedSnapshots(k *link) *Finding {
 	if applied == nil || len(sent.Since(applied.At+handling)) < repeated-1 || k.leader.Since(applied.At).Any((*recent.Line).HasEntries) {
 		return nil
 	}
-	return blame(sent.Last(), len(sent), rule.Values{"peer": k.peer(), "count": len(sent)},
+	return blame(sent.Last(), len(sent), say.Values{"peer": k.peer(), "count": say.Count(len(sent))},
 		mark(applied, "the follower has the snapshot"), expect(sent.Last(), "should be AppendEntries")).in(SnapshotPart, ProgressPart)
 }
 

@@ -6,12 +6,13 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // The election timer.
@@ -38,14 +39,10 @@ var NoCampaign = &Rule{
 }
 
 func findIdleVoters(s *Symptom) *Finding {
-	showsCampaigns := s.Facts.Has(stage.Votes) || s.Facts.Has(stage.Roles)
-	if !showsCampaigns {
-		return nil
-	}
-
 	limit := s.findLongestTimeout()
 	var found *Finding
-	areCandidates, shortest := true, s.End
+	var silence say.Value // the shortest
+	areCandidates, shortest := true, s.End+1
 	for _, n := range s.Running() {
 		run := s.Run(n)
 		reset := cmp.Or(run.Where(resetsTimer).Last(), run[0])
@@ -67,26 +64,42 @@ func findIdleVoters(s *Symptom) *Finding {
 		if s.leadsAtEnd(n) {
 			continue
 		}
+
+		absence := s.proveNoCampaign(n, reset)
+		if !absence.OK() {
+			continue
+		}
 		if found == nil {
 			found = blame(reset, 0, nil, mark(reset, "its timer runs from here"),
-				mark(run.Last(), "it still runs, and has not campaigned since")).in(TimerPart, HangPart)
+				mark(run.Last(), "it still runs, and has not campaigned since")).in(TimerPart, HangPart).given(absence)
 			found.Site, found.Nodes = nil, nil
 		}
 		found.Nodes = append(found.Nodes, n)
 
 		isCampaign := reset.Role == model.Candidate || reset.Kind == model.Sent && reset.Type == model.MsgVote
-		areCandidates, shortest = areCandidates && isCampaign, min(shortest, run.Last().At-reset.At)
+		areCandidates = areCandidates && isCampaign
+		if wait := run.Last().At - reset.At; wait < shortest {
+			shortest, silence = wait, say.Elapsed(reset.Proof, run.Last().Proof, wait.Truncate(time.Second))
+		}
 	}
 	if found == nil {
 		return nil
 	}
 
-	found.Values = rule.Values{"silence": phrase.Duration(shortest.Truncate(time.Second))}
+	found.Values = say.Values{"silence": silence}
 	if areCandidates {
 		found.Says = "{Node} campaigned without success, and started no further election for at least {silence}"
 		found.Step = "When the election timer of a candidate expires, raise the term and campaign again"
 	}
 	return found
+}
+
+// proveNoCampaign decides whether it counts that a node logs no campaign after a line. Either its requests or its role would show one.
+func (s *Symptom) proveNoCampaign(n model.NodeID, since *recent.Line) timeline.AbsenceProof {
+	if absence := s.ProveAbsence(n, timeline.LineOf(model.RoleChanged), 1, since, nil); absence.Doubt() != timeline.NoStatement {
+		return absence
+	}
+	return s.ProveAbsence(n, timeline.SendLine(model.MsgVote), 1, since, nil)
 }
 
 // leadsAtEnd reports whether a node is the leader by its last logged role or, if it logs none, by its messages.
@@ -237,8 +250,8 @@ func findNeedlessElections(s *Symptom) *Finding {
 }
 
 func (t takeover) blameCampaignAfter(heard *recent.Line) *Finding {
-	values := rule.Values{"delay": phrase.Duration(t.ask.At - heard.At), "response": "receiving " + NameRPC(heard.Type) + " from",
-		"sender": phrase.NodeID(heard.Peer)}
+	values := say.Values{"delay": between(heard, t.ask), "response": say.Clause("receiving {} from", say.Type(heard.Type)),
+		"sender": say.Node(heard.Peer)}
 	return blame(t.ask, 1, values, expect(heard, "this should reset the timer"), mark(t.ask, ""))
 }
 
@@ -290,7 +303,7 @@ func (t takeover) findStalePreVote(own recent.Lines) *Finding {
 		return nil
 	}
 
-	values := rule.Values{"term": t.ask.Term, "sender": phrase.NodeID(t.reign.Leader)}
+	values := say.Values{"term": termOf(t.ask), "sender": say.Node(t.reign.Leader)}
 	return blame(t.ask, 1, values, mark(preVote, "its pre-vote begins"), mark(follows, "this should end it"),
 		expect(t.ask, "no new pre-vote")).
 		saying("{Node} campaigned in term {term} on a pre-vote that it had begun before it followed {sender}").
@@ -360,7 +373,7 @@ func findCampaigningLeaders(s *Symptom) *Finding {
 		if led == nil || heard == nil || lines.Received().Highest(recent.TermOf) > t.reign.Term {
 			return nil
 		}
-		return blame(t.ask, 0, rule.Values{"term": t.reign.Term}, mark(led, "it leads"), mark(t.ask, ""))
+		return blame(t.ask, 0, say.Values{"term": termAt(led, t.reign.Term)}, mark(led, "it leads"), mark(t.ask, ""))
 	})
 }
 
@@ -393,7 +406,7 @@ func findHastyCampaigns(s *Symptom, n model.NodeID) *Finding {
 		case l.Kind != model.Received || l.Type != model.MsgVoteResp || !l.Succeeds() || previous == nil:
 		case l.Term > 0 && l.Term < ask.Term:
 			grants, late = append(grants, l), append(late, l)
-			found = blame(ask, len(late), rule.Values{"delay": phrase.Duration(ask.At - previous.At)},
+			found = blame(ask, len(late), say.Values{"delay": between(previous, ask)},
 				mark(previous, "the previous election"), mark(ask, ""), mark(l, "too late"))
 		default:
 			grants = append(grants, l)
@@ -457,7 +470,7 @@ func findSplitVotes(s *Symptom) *Finding {
 		return nil
 	}
 
-	f := blame(asks[last][0], count, rule.Values{"count": count}, mark(asks[last][0], ""), mark(asks[last][1], "the same term"))
+	f := blame(asks[last][0], count, say.Values{"count": say.Count(count)}, mark(asks[last][0], ""), mark(asks[last][1], "the same term"))
 	f.Nodes = append(f.Nodes, asks[last][1].Node)
 	return f
 }
