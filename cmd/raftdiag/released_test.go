@@ -155,7 +155,6 @@ func TestReleasedProbes(t *testing.T) {
 	}{
 		{"predicate", "message-lost", "transport.go", 32},
 		{"truncated", "message-lost", "transport.go", 97},
-		{"large-command", "command-skipped", "node.go", 82},
 		{"apply-error", "apply-error", "node.go", 85},
 		{"read-states", "field-not-read", "node.go", 47},
 		{"hand-written", "match-rejected", "raft.go", 103},
@@ -166,6 +165,17 @@ func TestReleasedProbes(t *testing.T) {
 				t.Errorf("got %v, want %s:%d", at, c.file, c.line)
 			}
 		})
+	}
+}
+
+// The probes of 0.7 also recorded the path of each command. Such records open, and accuse nobody.
+func TestReleasedCommandPaths(t *testing.T) {
+	r, err := analysis.Diagnose(t.Context(), analysis.Query{Inputs: []string{filepath.Join(releasedFiles, "large-command.log.gz")}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if replay := r.Groups[0].Replay; r.Inputs[0].Garbled > 0 || replay == nil || replay.IsIncomplete || replay.IsExplained() {
+		t.Errorf("got %+v and %+v, want a whole trace without a cause", r.Inputs[0], replay)
 	}
 }
 

@@ -9,15 +9,15 @@ import (
 // MessageLost is the rule of a deviation that names the statement at which messages end.
 const MessageLost = "message-lost"
 
-// AnnotatedDeviation returns the deviation whose line an annotation marks, or nil. A line that probes have seen a message or
-// a command end at is exact, even if that is only a possible cause.
+// AnnotatedDeviation returns the deviation whose line an annotation marks, or nil. A line that probes have seen a message end
+// or a command fail at is exact, even if that is only a possible cause.
 func AnnotatedDeviation(g *model.Group) *model.Deviation {
 	if d := MainDeviation(g); d != nil || g.Replay == nil || len(g.Replay.Deviations) == 0 {
 		return d
 	}
 
 	d := &g.Replay.Deviations[0]
-	if d.IsSuspect && slices.Contains([]string{MessageLost, "command-skipped", "apply-error"}, d.Rule) {
+	if d.IsSuspect && slices.Contains([]string{MessageLost, "apply-error"}, d.Rule) {
 		return d
 	}
 	return nil

@@ -13,6 +13,8 @@ import (
 )
 
 // addFollowed adds what the probes in the user's code have found to a group with the deviations of its calls.
+//
+// A probe detects nothing. It says where a message was last seen, once an episode shows that message lost.
 func addFollowed(g *model.Group, found follow.Findings, test model.TestOutcome) {
 	var added []model.Deviation
 	isStalled := slices.ContainsFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
@@ -25,15 +27,13 @@ func addFollowed(g *model.Group, found follow.Findings, test model.TestOutcome) 
 				blocked = e
 			}
 		}
-		if d := weighLoss(loss, blocked, test); d.Explains || d.IsSuspect {
-			added = append(added, d)
+		if blocked != nil {
+			added = append(added, weighLoss(loss, blocked, test))
 		}
 	}
 
 	for _, d := range found.Deviations {
-		mayHaveLostData := d.IsSuspect && d.Rule == follow.CommandSkipped.Name
-		hasFailed := test == model.TestFailed || isStalled
-		if d.Explains || hasFailed || mayHaveLostData {
+		if d.Explains || test == model.TestFailed || isStalled {
 			added = append(added, d)
 		}
 	}
@@ -54,25 +54,14 @@ func isInFlight(e *model.Episode, found follow.Findings) bool {
 	return len(inFlight) > 0 && len(found.Losses) == 0 && len(inFlight) == len(waiting)
 }
 
-// weighLoss returns the deviation of a loss. blocked is the episode that waits for its messages, and may be nil: nothing waits
-// for a proposal that the leader never got, and a test may fail before an entry is overdue.
+// weighLoss returns the deviation of a loss. blocked is the episode that waits for its messages.
 func weighLoss(loss follow.Loss, blocked *model.Episode, test model.TestOutcome) model.Deviation {
-	d := loss.Deviation
-	isFailed := test == model.TestFailed
-
 	// A test may cut off a minority, also through a switch in the program, and then fail for another reason.
-	mayBeInjected := loss.IsInTest || isFailed && !loss.IsSelective
+	mayBeInjected := loss.IsInTest || test == model.TestFailed && !loss.IsSelective
 
-	switch {
-	case !loss.IsExact:
-	case blocked != nil && blocked.FailurePoint != nil:
-		d.Explains = true
-	case blocked != nil || loss.IsSelective:
-		d.Explains = !mayBeInjected
-	}
-
-	mayHaveFailedTest := isFailed && loss.IsExact && !loss.IsInTest
-	d.IsSuspect = !d.Explains && (blocked != nil || mayHaveFailedTest)
+	d := loss.Deviation
+	d.Explains = loss.IsExact && (blocked.FailurePoint != nil || !mayBeInjected)
+	d.IsSuspect = !d.Explains
 	if d.Explains {
 		d.Level = model.FaultLevel
 	}

@@ -11,14 +11,11 @@ import (
 // These lines are about an instance without being its calls. They name it with "of", so only [Trace.CallsAndRecords] has them.
 const (
 	Probed     Op = "probed"      // the program has probes
-	Followed   Op = "followed"    // the path of some messages or commands through the user's code
+	Followed   Op = "followed"    // the path of some messages through the user's code, or the use and the errors of some commands
 	ApplyError Op = "apply_error" // FSM.Apply has returned an error as its result
 )
 
 func (op Op) isRecord() bool { return op == Probed || op == Followed || op == ApplyError }
-
-// EntryData is among the unread fields if no probed statement reads the data of a command.
-const EntryData = "Entry.Data"
 
 // A SiteKind is what a statement does with a message or a command. A trace may have others, which are like SiteReach.
 type SiteKind string

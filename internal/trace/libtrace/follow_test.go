@@ -43,23 +43,21 @@ func TestEtcdFollow(t *testing.T) {
 		rule, point, says string
 		related           int
 	}{
-		"predicate":     {"message-lost", "no-broadcast", "before it is sent", 2},
-		"removed":       {"message-lost", "no-broadcast", "before it is sent", 1},
-		"not-read":      {"message-lost", "no-broadcast", "never taken", 0},
-		"no-recipient":  {"message-lost", "no-response", "before it is sent", 1},
-		"no-else":       {"message-lost", "no-response", "before it is sent", 0},
-		"full":          {"message-lost", "no-response", "before it is sent", 1},
-		"loop-bound":    {"message-lost", "no-response", "never reached", 0},
-		"crowded":       {"message-lost", "no-response", "never reached", 0},
-		"in-hand":       {"message-lost", "no-response", "never reached", 0},
-		"closed":        {"message-lost", "no-delivery", "closed network connection", 0},
-		"truncated":     {"message-lost", "no-delivery", "unexpected EOF", 1},
-		"receiver":      {"message-lost", "no-delivery", "on its way to Step()", 0},
-		"direct":        {"message-lost", "", "is dropped at this line.", 2},
-		"large-command": {"command-skipped", "", "Node 1 skipped", 1},
-		"batch-dropped": {"command-skipped", "", "Node 1 skipped", 1},
-		"apply-error":   {"apply-error", "", "nodes 1 and 2 had none", 0},
-		"read-states":   {"field-not-read", "", "ReadStates", 0},
+		"predicate":    {"message-lost", "no-broadcast", "before it is sent", 2},
+		"removed":      {"message-lost", "no-broadcast", "before it is sent", 1},
+		"not-read":     {"message-lost", "no-broadcast", "never taken", 0},
+		"no-recipient": {"message-lost", "no-response", "before it is sent", 1},
+		"no-else":      {"message-lost", "no-response", "before it is sent", 0},
+		"full":         {"message-lost", "no-response", "before it is sent", 1},
+		"loop-bound":   {"message-lost", "no-response", "never reached", 0},
+		"crowded":      {"message-lost", "no-response", "never reached", 0},
+		"in-hand":      {"message-lost", "no-response", "never reached", 0},
+		"closed":       {"message-lost", "no-delivery", "closed network connection", 0},
+		"truncated":    {"message-lost", "no-delivery", "unexpected EOF", 1},
+		"receiver":     {"message-lost", "no-delivery", "on its way to Step()", 0},
+		"direct":       {"message-lost", "", "is dropped at this line.", 2},
+		"apply-error":  {"apply-error", "", "nodes 1 and 2 had none", 0},
+		"read-states":  {"field-not-read", "", "ReadStates", 0},
 
 		// These drop a message without reading it. In the last, no probe knows its new address.
 		"slice-unread":   {"message-lost", "no-broadcast", "before it is sent", 1},
@@ -92,7 +90,7 @@ func TestEtcdFollow(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, r := counter{t, c.dir}.run("TestCluster", "", name)
 			for _, d := range r.Answer.Deviations {
-				if d.Rule == "message-lost" || d.Rule == "command-skipped" || d.Rule == "apply-error" && (d.Explains || d.IsSuspect) {
+				if d.Rule == "message-lost" || d.Rule == "apply-error" && (d.Explains || d.IsSuspect) {
 					t.Errorf("blamed: %s at %v", d.Summary, d.Location)
 				}
 			}

@@ -24,7 +24,7 @@ type Findings struct {
 	// UnderWay has the followers whose missing appends and responses are merely in flight at the end.
 	UnderWay []string
 
-	// Deviations are about commands, errors and the fields of Ready, best first. One that explains the failure, or is
+	// Deviations are about errors and the fields of Ready, best first. One that explains the failure, or is
 	// suspect, says so.
 	Deviations []model.Deviation
 }
@@ -53,11 +53,7 @@ type node struct {
 
 	isDropped   bool
 	applying    []calltrace.Entry // in a call of FSM.Apply
-	firstUsed   index             // the first command that it has not skipped; 0 if none
 	lastAdvance moment
-
-	lastUse *record    // of its newest command whose data was used
-	unused  []*command // the first commands after that one
 }
 
 // A moment is a call with the cluster's clock.
@@ -183,7 +179,7 @@ func (r *Result) addRecord(rec *record) {
 	case rec.Op == calltrace.ApplyError:
 		r.addApplyError(n, rec)
 	case len(rec.Commands) > 0:
-		r.addCommandPaths(n, rec)
+		r.addCommandErrors(n, rec)
 	default:
 		r.addMessagePaths(rec)
 	}
@@ -220,7 +216,7 @@ func (r *Result) Find(o check.Options) (f Findings) {
 		f.UnderWay = r.findUnderWay()
 	}
 
-	f.Deviations = slices.Concat(r.findUnread(o), r.findSkips(o), r.findUnapplied(o), r.findLastErrors(o), r.findApplyErrors(o))
+	f.Deviations = slices.Concat(r.findUnread(o), r.findLastErrors(o), r.findApplyErrors(o))
 
 	weight := func(d model.Deviation) int { return slices.Index([]bool{d.Explains, d.IsSuspect, true}, true) }
 	slices.SortStableFunc(f.Deviations, func(a, b model.Deviation) int { return weight(a) - weight(b) })

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -14,11 +13,12 @@ import (
 )
 
 const (
-	mostNotable  = 1024 // commands with a skip or an error
+	mostNotable  = 1024 // commands with an error
 	lastCommands = 3    // before the failure, whose errors are quoted
 )
 
-// A command is what the nodes have done with one committed entry.
+// A command is the errors that the nodes got from one committed entry. The probes can lose sight of an entry, so a command without a
+// record shows nothing.
 type command struct {
 	index     index
 	outcomes  map[*node]*outcome
@@ -27,9 +27,7 @@ type command struct {
 
 // An outcome is what one node has done with a command.
 type outcome struct {
-	ready  moment // its Ready
 	record *record
-	exit   *site               // where it was skipped; may be nil
 	err    *calltrace.OwnError // may be nil
 	isDone bool                // its data was used
 }
@@ -41,15 +39,11 @@ type commandState struct {
 	newest          [lastCommands]index
 	lastCommit      moment
 	lastGivenTo     map[nodeID]index // the last command that any instance has got
-	usedExits       map[*site]bool   // a command has reached it and was used all the same
-
-	usesCommands bool // some node has read the data of one
 }
 
 func newCommandState() commandState {
 	return commandState{
 		lastGivenTo:     map[nodeID]index{},
-		usedExits:       map[*site]bool{},
 		committedHashes: calltrace.Recent[uint64, bool]{Size: mostNotable},
 	}
 }
@@ -71,17 +65,16 @@ func (r *Result) give(n *node, i index) *outcome {
 	}
 
 	if c.outcomes[n] == nil {
-		c.outcomes[n] = &outcome{ready: n.last}
+		c.outcomes[n] = &outcome{}
 	}
 	return c.outcomes[n]
 }
 
-// noteCommitted leaves out what a node may have applied before a restart, since it must skip that.
+// noteCommitted leaves out what a node may have applied before a restart, since its errors are not new.
 func (r *Result) noteCommitted(n *node) {
 	for _, e := range n.lastReady.Committed {
 		if isCommand(e) && e.Index > max(n.Boot.Last, r.lastGivenTo[n.ID]) {
 			r.give(n, e.Index)
-			n.noteGiven(r.commands.Get(e.Index))
 			r.lastGivenTo[n.ID] = e.Index
 			r.committedHashes.Put(e.Data, true)
 		}
@@ -101,22 +94,9 @@ func (r *Result) markNotable(c *command) {
 	r.notable = append(r.notable, c)
 }
 
-func (r *Result) addCommandPaths(n *node, rec *record) {
+// addCommandErrors takes the record of some commands. Older traces have their whole paths, of which only the use and the errors count.
+func (r *Result) addCommandErrors(n *node, rec *record) {
 	p := newPath(rec, nil)
-	isUsed := slices.ContainsFunc(p.sites, is(calltrace.SiteUse))
-	isPassedOn := slices.ContainsFunc(p.sites, is(calltrace.SiteQueue, calltrace.SiteForward))
-
-	var exit *site
-	if isUsed {
-		r.usesCommands = true
-		n.noteUsed(rec)
-		for _, s := range p.sites[:lastIndex(p.sites, is(calltrace.SiteUse))] {
-			r.usedExits[s] = true
-		}
-	} else {
-		exit = p.findSkip()
-	}
-
 	for _, i := range rec.Commands {
 		c := r.commands.Get(i)
 		if c == nil || c.outcomes[n] == nil {
@@ -124,35 +104,11 @@ func (r *Result) addCommandPaths(n *node, rec *record) {
 		}
 
 		o := c.outcomes[n]
-		o.record = rec
-		o.exit = exit
-		o.err = p.findDroppedError()
-		o.isDone = isUsed
-		if exit == nil && (isUsed || isPassedOn) && (n.firstUsed == 0 || i < n.firstUsed) {
-			n.firstUsed = i
-		}
-		if o.exit != nil || o.err != nil {
+		o.record, o.err, o.isDone = rec, p.findDroppedError(), slices.ContainsFunc(p.sites, is(calltrace.SiteUse))
+		if o.err != nil {
 			r.markNotable(c)
 		}
 	}
-}
-
-// findSkip returns the statement that leaves a command behind. It returns nil if the command may be used where no probe is.
-func (p path) findSkip() *site {
-	i := p.findExit(func(*site) bool { return false })
-	if i < 0 {
-		return nil
-	}
-
-	for j, s := range p.sites[:i] {
-		isStored := s.Kind == calltrace.SiteKeep && p.sites[i].Kind != calltrace.SiteFull
-		isWaiting := s.Kind == calltrace.SiteQueue && !slices.ContainsFunc(p.sites[j:], is(calltrace.SiteTake))
-		isUnseen := s.Kind == calltrace.SiteCall && !isBinding(p.sites[j+1])
-		if isStored || isWaiting || isUnseen || s.Kind == calltrace.SiteForward {
-			return nil
-		}
-	}
-	return p.sites[i]
 }
 
 // findDroppedError returns an error that is discarded, or after which the program turns to the next entry.
@@ -166,39 +122,6 @@ func (p path) findDroppedError() *calltrace.OwnError {
 	return nil
 }
 
-// A skip is one command that one node has skipped.
-type skip struct {
-	*outcome
-	node  *node
-	index index
-}
-
-// listSkips returns the skips that are final, by statement and in the order of the log.
-func (r *Result) listSkips() (sites []*site, bySite map[*site][]skip) {
-	bySite = map[*site][]skip{}
-	for _, c := range r.sortedNotable() {
-		for _, n := range sortedNodes(c) {
-			o := c.outcomes[n]
-			if o.exit == nil || r.usedExits[o.exit] || r.nodes[n.ID] != n {
-				continue
-			}
-
-			// A node that is being stopped leaves its work, and a state machine with a disk of its own skips the start of the log.
-			hasGoneOn := n.lastAdvance.call != nil && n.lastAdvance.Time > o.ready.Time && n.hasWaited(o.ready, repeatTicks)
-			mayBeLegal := n.Creation == nil && n.lastUse == nil // without a checkpoint, nothing shows how it applies a command
-			if !hasGoneOn || c.index < n.firstUsed || mayBeLegal {
-				continue
-			}
-
-			if bySite[o.exit] == nil {
-				sites = append(sites, o.exit)
-			}
-			bySite[o.exit] = append(bySite[o.exit], skip{o, n, c.index})
-		}
-	}
-	return sites, bySite
-}
-
 func (r *Result) sortedNotable() []*command {
 	return slices.SortedStableFunc(slices.Values(r.notable), func(a, b *command) int { return cmp.Compare(a.index, b.index) })
 }
@@ -206,59 +129,6 @@ func (r *Result) sortedNotable() []*command {
 func sortedNodes(c *command) []*node {
 	byIDAndStart := func(a, b *node) int { return cmp.Or(cmp.Compare(a.ID, b.ID), cmp.Compare(a.Start, b.Start)) }
 	return slices.SortedFunc(maps.Keys(c.outcomes), byIDAndStart)
-}
-
-func (r *Result) findSkips(o check.Options) (found []model.Deviation) {
-	// A state machine may ignore the payload, as a counter does.
-	if slices.Contains(r.unread, calltrace.EntryData) {
-		return nil
-	}
-
-	sites, bySite := r.listSkips()
-	for _, s := range sites {
-		// Without a command that was used, a branch that leaves one unread may be how this program applies it.
-		if s.Kind == calltrace.SiteSkip && !r.usesCommands {
-			continue
-		}
-
-		var nodes []nodeID
-		isSelective, isShared := false, false
-		for _, one := range bySite[s] {
-			nodes = append(nodes, one.node.ID)
-			isSelective = isSelective || one.node.firstUsed != 0
-			isShared = isShared || one.record.IsShared
-		}
-		isEverywhere := len(names(nodes)) == len(r.nodes)
-
-		// The summary is about the first node.
-		own := slices.DeleteFunc(slices.Clone(bySite[s]), func(one skip) bool { return one.node.ID != slices.Min(nodes) })
-		first := own[0]
-
-		subject := phrase.Subject(names(nodes)[:1])
-		if isShared && !isEverywhere {
-			subject, nodes = "A node", nil
-		}
-		what := fmt.Sprintf("the committed command at index %d", first.index)
-		if len(own) > 1 {
-			what = fmt.Sprintf("committed commands from index %d on", first.index)
-		}
-
-		d := newDeviation(CommandSkipped, nodes, &s.Location, len(bySite[s]), fmt.Sprintf("%s skipped %s at this line.", subject, what))
-		addCondition(&d, s)
-		addProof(&d, o, first.node.ID, first.ready.call, first.record.Call)
-
-		// A witness skips all commands, and so may a test that is only about elections or members.
-		if isSelective || isEverywhere && !strings.HasSuffix(s.File, "_test.go") {
-			d.Explains = true
-			d.Level = model.FaultLevel
-			d.Certainty = model.Likely
-			d.StopsWrites = isEverywhere && !isSelective
-		} else {
-			d.IsSuspect = true
-		}
-		found = append(found, d)
-	}
-	return found
 }
 
 func (r *Result) addHashicorpCall(n *node, c *call) {

@@ -354,22 +354,15 @@ func describeFirst(all []model.Deviation) string {
 	return all[0].Rule
 }
 
-func TestCommands(t *testing.T) {
-	const used, skipped, counted = "bind10 use12", "bind10 exit11", "bind10 skip13"
+func TestCommandErrors(t *testing.T) {
+	const used = "bind10 use12"
 	for name, c := range map[string]struct {
 		paths [2][2]string // of each node, for the commands 5 and 6
 		want  string
 	}{
-		"all are used":           {[2][2]string{{used, used}, {used, used}}, ""},
-		"one is skipped":         {[2][2]string{{used, skipped}, {used, skipped}}, "command-skipped explains"},
-		"the start of the log":   {[2][2]string{{skipped, used}, {skipped, used}}, ""},
-		"all are counted":        {[2][2]string{{counted, counted}, {counted, counted}}, ""},
-		"all are skipped":        {[2][2]string{{skipped, skipped}, {skipped, skipped}}, "command-skipped explains"},
-		"a witness":              {[2][2]string{{used, used}, {skipped, skipped}}, "command-skipped suspect"},
-		"a duplicate":            {[2][2]string{{used, "bind10 use12 exit13"}, {used, "bind10 use12 exit13"}}, ""},
-		"a scan before an apply": {[2][2]string{{used, "bind20 queue21 " + skipped}, {used, used}}, ""},
-		"an error on all nodes":  {[2][2]string{{used, used + " ignore12:missing"}, {used, used + " ignore12:missing"}}, "apply-error"},
-		"an error on one":        {[2][2]string{{used, used}, {used + " ignore12:missing", used}}, "apply-error suspect"},
+		"all are used":          {[2][2]string{{used, used}, {used, used}}, ""},
+		"an error on all nodes": {[2][2]string{{used, used + " ignore12:missing"}, {used, used + " ignore12:missing"}}, "apply-error"},
+		"an error on one":       {[2][2]string{{used, used}, {used + " ignore12:missing", used}}, "apply-error suspect"},
 	} {
 		s := newScript("etcd-raft", true)
 		for i, paths := range c.paths {
@@ -383,21 +376,6 @@ func TestCommands(t *testing.T) {
 		if got := describeFirst(s.find(t, model.TestFailed).Deviations); got != c.want {
 			t.Errorf("%s: got %q, want %q", name, got, c.want)
 		}
-	}
-}
-
-func TestIgnoredPayloadIsNoSkip(t *testing.T) {
-	s := newScript("etcd-raft", true)
-	s.record(1, "probed", `,"unread":"Entry.Data"`)
-	for node := 1; node <= 2; node++ {
-		s.call(node, "ready", `,"committed_entries":[[5,1,0,7,0]]`)
-		s.call(node, "advance", "")
-		s.record(node, "followed", `,"commands":[5]`+sites("bind10 exit11"))
-	}
-	s.tick(6, 1, 2)
-
-	if got := describeFirst(s.find(t, model.TestFailed).Deviations); got != "" {
-		t.Errorf("got %q", got)
 	}
 }
 

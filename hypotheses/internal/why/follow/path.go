@@ -20,7 +20,7 @@ const (
 	refused               // Step fails
 )
 
-// An end is where and how a message or a command ends.
+// An end is where and how a message ends.
 type end struct {
 	fate
 	site   *site
@@ -105,7 +105,7 @@ var (
 	isBinding     = is(calltrace.SiteBind, calltrace.SiteTake)
 	isSendOrQueue = is(calltrace.SiteQueue, calltrace.SiteSend)
 	isHandOver    = is(calltrace.SiteKeep, calltrace.SiteReturn, calltrace.SiteQueue, calltrace.SiteSend,
-		calltrace.SiteStep, calltrace.SiteUse, calltrace.SitePart)
+		calltrace.SiteStep, calltrace.SitePart)
 	isError = is(calltrace.SiteError, calltrace.SiteIgnore)
 	isExit  = is(calltrace.SiteExit, calltrace.SiteSkip, calltrace.SiteFull, calltrace.SiteDiscard)
 )

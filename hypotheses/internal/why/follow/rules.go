@@ -6,30 +6,17 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// The rules that the probes check. Most of their sentences depend on the path that a message or a command takes.
+// The rules that the probes check. Most of their sentences depend on the path that a message takes.
 var (
 	MessageLost = &rule.Rule{
 		Name: answer.MessageLost, Part: "send",
 		Title: "pass each message from its Ready to the recipient's Step",
 		Step:  "Check why these messages take this path. Each message of a Ready must be sent, and passed to Step() by its recipient",
-	}
-
-	CommandSkipped = &rule.Rule{
-		Name: "command-skipped", Part: "apply",
-		Title: "apply each committed command",
-		Step:  "Check this condition. Skip only entries without data, and those that were applied before a restart",
-	}
-
-	commandWaits = &rule.Rule{
-		Name: "command-waits", Part: "apply", Cause: causes.ApplyStalled,
-		Title: "keep applying committed commands",
-		Step:  "Dump the goroutines, and find what the one that applies entries is waiting for",
 	}
 
 	fieldNotRead = &rule.Rule{
@@ -47,7 +34,7 @@ var (
 )
 
 // Rules lists the rules. Only applyError also applies to hashicorp/raft.
-var Rules = []*rule.Rule{MessageLost, CommandSkipped, commandWaits, fieldNotRead, applyError}
+var Rules = []*rule.Rule{MessageLost, fieldNotRead, applyError}
 
 // HasRule reports whether one of Rules has that name.
 func HasRule(name string) bool {

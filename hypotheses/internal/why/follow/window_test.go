@@ -7,30 +7,20 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-func TestWaitingCommands(t *testing.T) {
-	const used, queued = "bind10 queue11 take20 use22", "bind10 queue11"
-	for name, c := range map[string]struct {
-		paths        [3]string // of the commands 5 to 7
-		milliseconds int
-		want         string
-	}{
-		"blocked":         {[3]string{used, queued, queued}, 6000, "command-waits explains"},
-		"slow":            {[3]string{used, queued, queued}, 3000, ""},
-		"never followed":  {[3]string{queued, queued, queued}, 6000, ""},
-		"only the last":   {[3]string{used, used, queued}, 6000, ""},
-		"a later is used": {[3]string{queued, queued, used}, 6000, ""},
-		"another path":    {[3]string{used, "bind10 keep13", "bind10 keep13"}, 6000, ""},
-	} {
+// The probes can lose sight of an entry, as at a channel, so its path shows no stall. Older traces have such paths.
+func TestPathOfCommandShowsNothing(t *testing.T) {
+	for _, later := range []string{"bind10 queue11", "bind10 exit11", "bind10 skip13"} {
 		s := newScript("etcd-raft", true)
+		s.record(1, "probed", `,"unread":"Entry.Data"`)
 		s.call(1, "ready", `,"committed_entries":[[5,1,0,7,0],[6,1,0,8,0],[7,1,0,9,0]]`)
 		s.call(1, "advance", "")
-		for i, path := range c.paths {
+		for i, path := range []string{"bind10 queue11 take20 use22", later, later} {
 			s.record(1, "followed", fmt.Sprintf(`,"commands":[%d]`, 5+i)+sites(path))
 		}
-		s.tick(c.milliseconds, 1)
+		s.tick(6000, 1)
 
-		if got := describeFirst(s.find(t, model.NoTest).Deviations); got != c.want {
-			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		if got := describeFirst(s.find(t, model.TestFailed).Deviations); got != "" {
+			t.Errorf("%s: got %q", later, got)
 		}
 	}
 }

@@ -1,5 +1,5 @@
-// Package follow adds probes to the user's packages that follow each message of etcd's raft from its Ready to Step, and each
-// committed command from its Ready to its use. The runtime is in the hooks of package libtrace.
+// Package follow adds probes to the user's packages that follow each message of etcd's raft from its Ready to Step, and that
+// note the errors of applying a committed command. The runtime is in the hooks of package libtrace.
 //
 //	tracer.go    chooses the packages, and finds the fields of Ready that no line reads
 //	carrier.go   the variables that hold messages or entries

@@ -32,6 +32,7 @@ type scope struct {
 	outer       []ast.Stmt           // in the function, outermost first
 	guard       token.Pos            // of the innermost condition in the function; 0 if none
 	opening     token.Pos            // of the innermost block, where declarations go: a goto cannot jump over them there
+	checksError bool                 // the innermost if compares an error with nil
 	undecoded   map[*ast.IfStmt]bool // see findUndecoded
 }
 
@@ -63,11 +64,6 @@ func (f *file) line(at token.Pos) int { return f.Fset.PositionFor(at, false).Lin
 
 // site returns the text of a probe's site. c may be nil.
 func (f *file) site(sc scope, c *carrier, k kind, at token.Pos) string {
-	// A site that passes a command on counts as a read of its data.
-	if c != nil && c.isEntry && (k == calltrace.SiteUse || k == calltrace.SiteForward || k == calltrace.SiteQueue && !c.isBatch) {
-		f.read[calltrace.EntryData] = true
-	}
-
 	s := calltrace.Site{Kind: k, Location: model.Location{File: f.name, Line: f.line(at), Function: sc.function}}
 	if c != nil {
 		s.Scope = f.line(c.start)
@@ -280,13 +276,15 @@ func (f *file) probeBefore(sc scope, s ast.Stmt, at token.Pos) (after []string) 
 		}
 
 		switch site := f.site(sc, c, k, s.Pos()); {
-		case k == calltrace.SiteForward && f.callsOwn(c, s):
+		case k == calltrace.SiteForward && c.isMessage && f.callsOwn(c, s):
 			// In send(filter(messages)), the filter runs first.
 			f.add(at, c.at(f.site(sc, c, calltrace.SiteCall, s.Pos())))
 			after = append(after, c.at(site))
 		case c.isBatch && f.readsNow(c, s):
 			f.add(at, c.bind(f.site(sc, c, weightier(k, calltrace.SiteReach), s.Pos()), true))
-		case k == "", k == calltrace.SiteReach && (c.isBatch || c.isEntry || !c.isPassedOn()):
+		case k == "", k == calltrace.SiteReach && (c.isBatch || !c.isPassedOn()):
+		case c.isEntry && k != calltrace.SiteUse && !(k == calltrace.SiteExit && sc.checksError):
+			// Only the errors of a command are reported, so its way needs no probes.
 		default:
 			f.add(at, c.at(site))
 		}
@@ -425,7 +423,7 @@ func (f *file) rewriteLoop(sc scope, body *ast.BlockStmt, values []*carrier, ele
 	f.rewriteList(f.enter(sc, values, body.Lbrace, sc.opening, body.List), body.List)
 }
 
-// skipProbes returns the probes for a branch that does not hand a carrier on, although another branch of its statement s
+// skipProbes returns the probes for a branch that does not hand a message on, although another branch of its statement s
 // does, and no later statement. A branch that ends in a jump has its own probe. at is the place of an empty branch.
 func (f *file) skipProbes(sc scope, s ast.Stmt, branch []ast.Stmt, at token.Pos, others ...ast.Stmt) (probes []string) {
 	if len(branch) > 0 {
@@ -437,7 +435,7 @@ func (f *file) skipProbes(sc scope, s ast.Stmt, branch []ast.Stmt, at token.Pos,
 	}
 
 	for _, c := range sc.active() {
-		if c.lastUse < s.End() && !f.passesOn(c, branch...) && f.passesOn(c, others...) {
+		if c.isMessage && c.lastUse < s.End() && !f.passesOn(c, branch...) && f.passesOn(c, others...) {
 			probes = append(probes, c.at(f.site(sc, c, calltrace.SiteSkip, at)))
 		}
 	}
@@ -445,7 +443,8 @@ func (f *file) skipProbes(sc scope, s ast.Stmt, branch []ast.Stmt, at token.Pos,
 }
 
 func (f *file) rewriteIf(sc scope, s *ast.IfStmt) {
-	sc.guard = s.Cond.Pos()
+	checked, _ := f.checkedError(s.Cond)
+	sc.guard, sc.checksError = s.Cond.Pos(), checked != ""
 	success := f.successOf(s)
 
 	branch := func(node ast.Stmt, opening token.Pos, list []ast.Stmt, other ast.Stmt) {
@@ -508,12 +507,12 @@ func (f *file) rewriteSwitch(sc scope, s ast.Stmt, body *ast.BlockStmt) {
 }
 
 func (f *file) rewriteSelect(sc scope, s *ast.SelectStmt) {
-	// offers has the case that tries to send each carrier.
+	// offers has the case that tries to send each message.
 	offers := map[*carrier]*ast.CommClause{}
 	for _, node := range s.Body.List {
 		clause := node.(*ast.CommClause)
 		for _, c := range sc.active() {
-			if _, isSend := clause.Comm.(*ast.SendStmt); isSend && isHandOver(f.kindOf(c, clause.Comm)) {
+			if _, isSend := clause.Comm.(*ast.SendStmt); isSend && c.isMessage && isHandOver(f.kindOf(c, clause.Comm)) {
 				offers[c] = clause
 			}
 		}

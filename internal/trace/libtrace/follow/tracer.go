@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/internal/trace/goshim"
 	"github.com/raftdiag/raftdiag/internal/trace/libtrace"
 )
@@ -194,8 +193,7 @@ func (prog *program) scanFields(p *goshim.Package) {
 
 // addImport also adds the call that turns the runtime on.
 func (prog *program) addImport(f *file) {
-	unread := append(slices.Clone(readyFields), calltrace.EntryData)
-	unread = slices.DeleteFunc(unread, func(field string) bool { return prog.read[field] })
+	unread := slices.DeleteFunc(slices.Clone(readyFields), func(field string) bool { return prog.read[field] })
 
 	// Source that is vendored in GOPATH mode is imported without its directory.
 	path := prog.library

@@ -345,16 +345,6 @@ func (f *file) kindOfNode(c *carrier, n ast.Node) kind {
 		if n.Op == token.ARROW {
 			return calltrace.SiteReach
 		}
-	case *ast.BinaryExpr:
-		// A program that looks at a command may have a reason to skip it.
-		isNilCheck := f.Info.Types[n.X].IsNil() || f.Info.Types[n.Y].IsNil()
-		if c.isEntry && !isNilCheck && max(f.formOf(c, n.X), f.formOf(c, n.Y)) == encoded {
-			return calltrace.SiteUse
-		}
-	case *ast.IndexExpr:
-		if c.isEntry && (f.formOf(c, n.Index) == encoded || isBytes(f.Info.TypeOf(n.X)) && f.formOf(c, n.X) == encoded) {
-			return calltrace.SiteUse
-		}
 	}
 	return ""
 }

@@ -4,7 +4,6 @@ package hooks
 
 import (
 	"runtime"
-	"strings"
 
 	pb "go.etcd.io/raft/v3/raftpb"
 )
@@ -19,9 +18,6 @@ type raftdiagSaved struct {
 	lastReady    uint64
 	openReadys   [16]uint64 // the numbers of the oldest, then zeros
 	follower     *raftdiagFollower
-	usedIndex    uint64 // of the newest command whose data the program has read
-	usedPath     *raftdiagPath
-	isUsedShared bool
 }
 
 // A raftdiagStatus is a calltrace.State.
@@ -135,37 +131,6 @@ func (s *raftdiagSaved) writeCheckpoint(n *raftdiagNode) {
 	if s.follower != nil {
 		s.follower.writeKnownSites()
 		s.follower.renewPaths()
-	}
-
-	// Without an example of a command that is applied, a window within a blocked apply would look healthy.
-	if s.usedPath != nil {
-		b := n.openRecord("followed").key("commands").tuple(s.usedIndex).flag("shared", s.isUsedShared)
-		n.file.writeCall(0, b.key("sites").raw("[").path(s.usedPath).raw("]"))
-	}
-}
-
-// noteCommand precedes the line of an item. A program may advance a Ready before it applies it, and only the probes see that wait.
-//
-//go:norace
-func (f *raftdiagFollower) noteCommand(item *raftdiagItem) {
-	n := f.node
-	s := n.state.(*raftdiagSaved)
-	if !item.key.isCommand || item.key.index < s.usedIndex {
-		return
-	}
-
-	for p := item.path; p.parent != nil; p = p.parent {
-		if strings.HasPrefix(p.site, "use ") {
-			s.usedIndex = item.key.index
-			s.usedPath = item.path
-			s.isUsedShared = item.isShared
-			break
-		}
-	}
-
-	// If no command was ever used, the program applies them where there are no probes.
-	if s.usedPath != nil {
-		n.noteCommands(item.key.index, s.usedIndex)
 	}
 }
 

@@ -121,8 +121,6 @@ func (f *raftdiagFollower) flush(isFinal bool) {
 			continue
 		}
 
-		f.noteCommand(item)
-
 		i := 0
 		for i < used && !groups[i].first.isLike(item) {
 			i++

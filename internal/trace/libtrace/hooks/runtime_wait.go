@@ -33,8 +33,6 @@ type raftdiagBacklog struct {
 	appends       *raftdiagAppends // oldest first
 	proposedIn    uint64           // a proposal that is not in the log, which is all that a follower may see of a stuck leader
 	leaderlessIn  uint64
-
-	lastCommand, usedCommand uint64 // the indexes that the probes have reported
 }
 
 // raftdiagAppends says that the log ended at last when a segment did.
@@ -60,14 +58,6 @@ func (n *raftdiagNode) noteLog(last, applied uint64, isProposing bool) {
 	}
 	b.last = last
 	b.applied = applied
-}
-
-//go:norace
-func (n *raftdiagNode) noteCommands(seen, used uint64) {
-	if seen > n.backlog.lastCommand {
-		n.backlog.lastCommand = seen
-	}
-	n.backlog.usedCommand = used
 }
 
 //go:norace
@@ -101,17 +91,11 @@ func (f *raftdiagFile) findWaits() (waits raftdiagWaits) {
 //
 //go:norace
 func (b *raftdiagBacklog) findWrite(current uint64) uint64 {
-	applied := b.applied
-	if b.usedCommand < b.lastCommand && b.usedCommand < applied {
-		applied = b.usedCommand
-	}
-
-	// The probes report late, so the appends of all segments in the ring are kept, even if they seem to be applied.
 	var oldest uint64
 	link := &b.appends
 	for *link != nil {
 		a := *link
-		if oldest == 0 && a.last > applied {
+		if oldest == 0 && a.last > b.applied {
 			oldest = a.segment
 		} else if a.segment+raftdiagSegments < current {
 			*link = a.next
@@ -121,7 +105,7 @@ func (b *raftdiagBacklog) findWrite(current uint64) uint64 {
 	}
 	*link = &raftdiagAppends{segment: current, last: b.last}
 
-	if oldest == 0 && b.last > applied {
+	if oldest == 0 && b.last > b.applied {
 		oldest = current
 	}
 	return raftdiagOlder(oldest, b.proposedIn)

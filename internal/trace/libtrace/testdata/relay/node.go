@@ -96,8 +96,8 @@ func (n *node) publish(entries []pb.Entry) {
 			cc.Unmarshal(entries[i].Data)
 			n.raft.ApplyConfChange(cc)
 		case pb.EntryNormal:
-			if len(entries[i].Data) == 0 || has("large-command") && len(entries[i].Data) > 10 {
-				break // ends: large-command
+			if len(entries[i].Data) == 0 {
+				break
 			}
 			if bug == "apply-error" || bug == "normal-error" {
 				_ = n.check(entries[i].Data) // ends: apply-error
@@ -106,13 +106,9 @@ func (n *node) publish(entries []pb.Entry) {
 		}
 	}
 
-	batches := n.batches
-	if has("batch-dropped") {
-		batches = nil
-	}
 	select {
-	case batches <- batch:
-	default: // ends: batch-dropped
+	case n.batches <- batch:
+	default:
 	}
 }
 
