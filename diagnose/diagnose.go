@@ -248,6 +248,7 @@ func (l *Logs) judgeOptions(o Options) hypotheses.Options {
 		},
 		Trust:             l.trust,
 		UnreadLines:       l.indexUnread(),
+		MapsProposals:     o.Formats.MapsProposals(),
 		EndOf:             l.EndOf,
 		HasRecords:        func(source string) bool { return l.Records(source).Messages > 0 },
 		MayOmitTypes:      func(source string) bool { return l.Records(source).MayOmitTypes() },
@@ -327,7 +328,7 @@ func listUnread(r *parser.Result) []hypotheses.Unread {
 		} else if m := r.Records(in.Source).Unread; m.Lines > 0 {
 			out = append(out, hypotheses.Unread{Source: in.Source, Lines: m.Lines, Problem: m.Why})
 		} else if n, _ := r.CutLines(in.Source); n > 0 && r.Records(in.Source).Messages > 0 {
-			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n, Problem: "they are too long, so log no payloads"})
+			out = append(out, hypotheses.Unread{Source: in.Source, Lines: n, Problem: "they are too long because of their payloads"})
 		} else if why := r.Verification(in.Source).Problem; why != "" && !r.IsLeftOut(in.Source) {
 			out = append(out, hypotheses.Unread{Source: in.Source, Unverified: why})
 		} else if n := r.Unread(in.Source); n > 0 && !r.IsLeftOut(in.Source) {

@@ -79,6 +79,9 @@ type Options struct {
 	// UnreadLines returns the lines of a source that may be about Raft, and gave no event. It may be nil.
 	UnreadLines func(source string) []timeline.UnreadLines
 
+	// MapsProposals is set if a mapping has a rule for the line of a write.
+	MapsProposals bool
+
 	// EndOf returns the last timestamp of a source, even if that line was not recognised. It may be nil.
 	EndOf func(source string) model.Stamp
 
@@ -104,8 +107,8 @@ func (o Options) forChecks() check.Options {
 		System: o.System, SystemOf: o.SystemOf, Packs: o.Packs, ByWords: o.ByWords, Failure: o.Test.Failure, LibraryOf: o.LibraryOf,
 		HasRecords: o.HasRecords, MayOmitTypes: o.MayOmitTypes, HasPaperNames: o.HasPaperNames, SpellType: o.SpellType,
 		HasUnreadMessages: o.HasUnreadMessages, GuessesMessages: o.GuessesMessages, Trust: o.Trust, EndOf: o.EndOf,
-		UnreadLines: o.UnreadLines,
-		Quiet:       o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
+		UnreadLines: o.UnreadLines, MapsProposals: o.MapsProposals,
+		Quiet: o.Quiet, HasUnreadMember: o.HasUnreadMember, LastVersion: o.LastVersion, ErrorLines: &check.ErrorLines{},
 		IsOneRun: o.IsOneRun || o.Stress != nil, Journal: o.journal(), SkipsExplainers: o.SkipsExplainers, Search: o.Search,
 		HasCutEnds: slices.ContainsFunc(o.Unread, func(u Unread) bool { return u.CutEnds })}
 }

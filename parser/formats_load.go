@@ -62,6 +62,12 @@ func (f *Described) mappedRules() *mapped.Rules {
 	return f.rules
 }
 
+// MapsProposals reports whether the mapping has a rule for a client's write. f may be nil.
+func (f *Described) MapsProposals() bool {
+	rules := f.mappedRules()
+	return rules != nil && rules.Has("proposal")
+}
+
 // WithMapping returns f with the sections mapping and fields of one more format file, which take precedence. f may be nil.
 func (f *Described) WithMapping(name string, content []byte) (*Described, error) {
 	more, err := rules.Parse(name, content)

@@ -77,7 +77,8 @@ type Reading struct {
 	IsTrace bool
 	Hidden  []model.Kind
 
-	MayBeSampled bool // a sampler may have dropped lines, and nothing shows where
+	MapsProposals bool // a mapping says that the program has a line for each write
+	MayBeSampled  bool // a sampler may have dropped lines, and nothing shows where
 
 	Unread func(source string) []UnreadLines // may be nil
 
@@ -114,7 +115,7 @@ func (t *Timeline) coverageOf(e *Expectation, p Patience) coverage {
 	switch {
 	case shown == logged, p.distrusts(s.direction(), s.mtype):
 		return shown
-	case s.kind == model.Sent && (s.mtype == model.MsgApp || s.mtype == model.MsgAppResp) && l.listsAll(e.From, e.To): // a Ready states its number of messages
+	case s.kind == model.Sent && isOfAppends(s.mtype) && l.listsAll(e.From, e.To): // a Ready states its number of messages
 		return logged
 	case shown == notLogged && t.isFirstOfItsType(l, s, p):
 		return assumed
@@ -155,6 +156,12 @@ func (t *Timeline) writeCoverage(l *Lane, p Patience) coverage {
 				return logged
 			}
 		}
+	}
+
+	// A rule for proposals that reads no line may be mistyped, and then the waiting writes are in the lines that it misses.
+	readsProposals := max(t.kindCoverage(l, model.Proposing, p), t.kindCoverage(l, model.Proposed, p)) != notLogged
+	if p.MapsProposals && !readsProposals {
+		return notLogged
 	}
 
 	for _, positions := range [...]*traffic{Out: &l.sends, In: &l.receives}[d].all() {

@@ -19,6 +19,7 @@
 //	lane_    builds and indexes the log of one node in one group
 //	group_   joins the lanes of a group: its leaders, voters and clocks
 //	pair_    matches each receive to its send, and gives each message a fate
+//	absence  decides whether a missing line counts
 //	ledger_  finds a stall, and how far its entry got on each link
 //	fault_   measures the other faults, such as a pause or a stalled apply
 //	view_    answers the queries of the outputs: tables, transcripts and latencies
@@ -48,7 +49,7 @@
 //	lane_instance.go     drops what a stopped instance logs after its successor has started
 //	lane_walk.go         indexes a lane in one pass; lane_scan.go and lane_lookup.go query the result
 //	lane_memo.go         keeps what depends on a whole lane, so that no stall has to scan one
-//	lane_coverage.go     whether a lane would log a kind of event
+//	lane_coverage.go     whether a lane would log a type of message
 //	lane_loose.go        what a statement proves that is logged near its step, and not atomically with it
 //
 // # Groups
@@ -134,9 +135,11 @@
 //     [Timeline.HasLeft], [Lane.HeldBack], and the fates in [Timeline.Transcript] and
 //     [Timeline.Summary].
 //
-// A missing line is evidence only if it would have been logged: the lane logs lines of
-// that kind ([Lane.Coverage]), spans that time, and does not lose too many lines
-// ([Timeline.Chance]). Otherwise the result is unknown.
+// # Missing lines
+//
+// Only [Timeline.ProveAbsence] decides whether a missing line counts, for the ledger and for every judge. Its proof needs a line that
+// made the missing one due, a log that covers the wait without a dropped or unread line, the same statement for other messages, and
+// no exit or uncaught error in between. Otherwise the result is unknown.
 //
 //	node1.log   sent 1->2 MsgApp Log:1/1 Entries:1
 //	node1.log   sent 1->2 MsgApp Log:1/2 Entries:1

@@ -92,14 +92,12 @@ func (l *Lane) IsRaftlog() bool {
 
 // messageCoverage returns whether the lane would show messages of a type in a direction.
 func (l *Lane) messageCoverage(d Direction, mt model.MessageType, p Patience) coverage {
-	isOfAppends := mt == model.MsgApp || mt == model.MsgAppResp
-
 	switch isRaftlog, others := l.IsRaftlog(), l.group.types[d]; {
 	case l.hidesPeer(d, mt), p.distrusts(d, mt):
 		return notLogged
 	case l.Prints(d, mt) > 0, l.whole != nil && l.whole.Prints(d, mt) > 0:
 		return logged
-	case isOfAppends && p.Generic.Has(stageOf(d, mt)):
+	case isOfAppends(mt) && p.Generic.Has(stageOf(d, mt)):
 		return assumed
 	case l.omitsType(d, mt), l.hasInvalidLines():
 		return notLogged
@@ -118,6 +116,8 @@ func (l *Lane) messageCoverage(d Direction, mt model.MessageType, p Patience) co
 	}
 	return notLogged
 }
+
+func isOfAppends(mt model.MessageType) bool { return mt == model.MsgApp || mt == model.MsgAppResp }
 
 // distrusts reports whether the statement that logs a message of replication is known to miss some.
 func (r *Reading) distrusts(d Direction, mt model.MessageType) bool {

@@ -4,7 +4,7 @@
 // two clocks. Each [Invariant] is one value beside its test, and [All] lists them.
 //
 // A false breach is worse than a missed one. So a value is compared with the most generous bound that the lines allow, and a missing line
-// counts only in a log that is complete (trust.go).
+// counts only where [timeline.Timeline.ProveAbsence] says so (trust.go).
 //
 // Time is linear in the lines, apart from sorting the terms. Memory is a fixed record for each link, each term and each vote, 4 bytes for
 // each acknowledged write, and one table entry for each index whose hash is logged. Nothing is kept for each append or reply.

@@ -14,6 +14,9 @@
 //	account_members.go      a member is down, silent or stalled, or has a fault of its own (node_*.go, library*.go)
 //	account_past.go         the spans that closed when the cluster recovered
 //
+// A span that rests on a missing line holds the proof of that absence, and is otherwise only a doubt (basis.go). So does the all-clear for
+// an idle cluster (idle.go).
+//
 // A span is expected if a test, a stress run or the final shutdown accounts for it (staged*.go, routine.go). The others are joined into
 // incidents (incident.go), each of which is one episode of the report. balance.go says what they leave owed.
 //

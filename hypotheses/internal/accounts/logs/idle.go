@@ -16,6 +16,9 @@ const idleAfter = 10 * time.Second
 // unseenAfter is how long a client usually waits for a write before someone looks at the logs.
 const unseenAfter = 3 * time.Second
 
+// idlePatience is how many times the patience shows that commits have ended, where only heartbeats measure the time.
+const idlePatience = 6
+
 // findUnprovenIdleness prevents an all-clear for a cluster that only looks idle. Once commits have ended, an all-clear says that no
 // write waits, which rests on the lines that such a write would have.
 func (in *input) findUnprovenIdleness() []*span {
@@ -29,7 +32,7 @@ func (in *input) findUnprovenIdleness() []*span {
 	}
 
 	// A log without times may go on for any time in lines that were not read.
-	hasEnded := l.GoesOn || l.Outlasts(last.I, unseenAfter) || l.Overdue(in.patience, last.I, l.End().I)
+	hasEnded := l.GoesOn || l.Outlasts(last.I, unseenAfter) || l.Passed(in.patience, idlePatience, last.I, l.End().I)
 	if !hasEnded && last.Time() != model.NoStamp {
 		return nil
 	}

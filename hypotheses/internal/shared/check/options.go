@@ -31,7 +31,8 @@ type Options struct {
 	EndOf                                                                       func(source string) model.Stamp
 	SpellType                                                                   func(line string, t model.MessageType) string
 
-	UnreadLines func(source string) []timeline.UnreadLines // may be nil
+	UnreadLines   func(source string) []timeline.UnreadLines // may be nil
+	MapsProposals bool                                       // see hypotheses.Options
 
 	ErrorLines *ErrorLines // shared by all groups; may be nil
 

@@ -1,0 +1,76 @@
+package timeline
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/raftdiag/raftdiag/model"
+)
+
+// Each case takes one premise from the proof that node 2 does not respond to the append at 1 s.
+func TestProveAbsence(t *testing.T) {
+	const (
+		earlier = "2 0 boot term=1; 2 .5 received 1->2 MsgApp term=1 index=3 entries=1; 2 .501 sent 2->1 MsgAppResp term=1 index=4;"
+		due     = "2 1 received 1->2 MsgApp term=1 index=4 entries=1;"
+		later   = "2 2 proposing; 2 9 proposing;"
+	)
+	unread := func(u UnreadLines) func(*Expectation, *Patience) {
+		return func(_ *Expectation, p *Patience) { p.Unread = func(string) []UnreadLines { return []UnreadLines{u} } }
+	}
+
+	for name, c := range map[string]struct {
+		script  string
+		change  func(*Expectation, *Patience)
+		want    Doubt
+		assumes bool
+	}{
+		"all premises":    {script: earlier + due + later},
+		"no log":          {script: earlier + due + later, change: func(e *Expectation, _ *Patience) { e.Log = nil }, want: NoLog},
+		"no other reply":  {script: "2 0 boot term=1;" + due + later, want: NoStatement},
+		"nothing is due":  {script: earlier + due + later, change: func(e *Expectation, _ *Patience) { e.Due = Proof{} }, want: NotDue},
+		"in another term": {script: earlier + due + later, change: func(e *Expectation, _ *Patience) { e.Term = 2 }, want: NotDue},
+		"not yet overdue": {script: earlier + due + later, change: func(e *Expectation, _ *Patience) { e.IsOverdue = false }, want: Uncovered},
+		"a sampler":       {script: earlier + due + later, change: func(_ *Expectation, p *Patience) { p.MayBeSampled = true }, want: LacksLines},
+		"a statement that misses replies": {script: earlier + due + later, want: NoStatement,
+			change: func(_ *Expectation, p *Patience) { p.Untrusted = p.Untrusted.With(Answered) }},
+		"a statement for any reply": {script: "2 0 boot term=1;" + due + later, assumes: true,
+			change: func(_ *Expectation, p *Patience) { p.Generic = p.Generic.With(Answered) }},
+
+		"a cut line there":   {script: earlier + due + later, change: unread(UnreadLines{Lines: 1, Last: 6, IsDamaged: true}), want: LacksLines},
+		"a cut line before":  {script: earlier + due + later, change: unread(UnreadLines{Lines: 1, Last: 2, IsDamaged: true})},
+		"another kind there": {script: earlier + due + later, change: unread(UnreadLines{Lines: 1, Last: 6})},
+
+		"a crash":               {script: earlier + due + "2 1.1 panic", want: Interrupted},
+		"a restart":             {script: earlier + due + "2 1.1 boot term=1; 2 2 proposing", want: Interrupted},
+		"a crash once overdue":  {script: earlier + due + later + "2 9.1 panic"},
+		"a long run afterwards": {script: earlier + due + "2 1.1 boot term=1;" + later},
+		"an exception": {script: earlier + due + later, want: Interrupted,
+			change: func(_ *Expectation, p *Patience) {
+				p.FindUncaught = func(l *Lane, from, _ int) Proof { return l.Proof(from) }
+			}},
+	} {
+		life := buildScript(t, strings.TrimSuffix(c.script, ";"))
+		l := life.Lane(2)
+		receipt, _ := l.Last(model.Received, l.hi)
+
+		e := Expectation{Line: SendLine(model.MsgAppResp), Due: receipt, Term: 1, Log: l, From: receipt.I, To: l.hi, IsOverdue: true}
+		p := DefaultPatience
+		if c.change != nil {
+			c.change(&e, &p)
+		}
+
+		got := life.ProveAbsence(e, p)
+		if got.Doubt() != c.want || got.OK() != (c.want == NoDoubt) || got.Interruption().OK() != (c.want == Interrupted) {
+			t.Errorf("%s: got %+v, want the doubt %d", name, got, c.want)
+		}
+		if (got.Assumes() != "") != c.assumes {
+			t.Errorf("%s: it assumes %q", name, got.Assumes())
+		}
+	}
+}
+
+func TestZeroProofProvesNothing(t *testing.T) {
+	if (AbsenceProof{}).OK() {
+		t.Error("a proof that nothing has made holds")
+	}
+}
