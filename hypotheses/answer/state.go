@@ -17,7 +17,7 @@ func (s *Source) StateOfGroup(g *model.Group) model.AnswerState {
 	switch main := MainEpisode(g); {
 	case open == model.Down:
 		return model.Down
-	case open == model.Impaired:
+	case open == model.Impaired, g.Stress != nil && len(g.Violations) > 0: // the journal shows whether writes succeed
 		return model.Impaired
 	case len(g.Violations) > 0:
 		return s.stateOfViolation(g, &g.Violations[0])

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses"
 	"github.com/raftdiag/raftdiag/hypotheses/remedies"
+	"github.com/raftdiag/raftdiag/internal/dev/facts"
 	"github.com/raftdiag/raftdiag/model"
 )
 

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses/remedies"
+	"github.com/raftdiag/raftdiag/internal/dev/facts"
 	"github.com/raftdiag/raftdiag/model"
 )
 

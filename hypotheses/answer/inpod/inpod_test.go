@@ -25,6 +25,8 @@ func rewrite(target *inpod.Target, on string, commands ...string) string {
 		{Node: "m0", Also: []string{"p-0.headless:8201"}}, {Node: "m1", Sources: []string{"dir/p-1/current.log"}}, {Node: "m9"}}}}}
 	target.Rewrite(r)
 	target.Rewrite(r)
+
+	a = r.Answer
 	text := a.Steps[0].Heading.Title
 	for _, s := range a.Steps[1:] {
 		text += "\n" + strings.Join(s.Run, "\n")

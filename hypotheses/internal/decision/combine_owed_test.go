@@ -4,7 +4,6 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/dev/facts"
 	"github.com/raftdiag/raftdiag/model"
@@ -54,17 +53,11 @@ func TestOwedConditions(t *testing.T) {
 		"state": func(s *owedScene) any {
 			s.Group.Accounts = &s.Accounts
 			dc := New(&model.Report{})
-			s.Derived, s.BreachLeads = dc.StateOfGroup(&s.Group), dc.findLead(&s.Group).Deviation != nil
+			s.Derived, s.BreachLeads = dc.StateOfGroup(&s.Group), findLead(&s.Group).breach != nil
 			return s
 		},
-		"addBreaches": func(s *owedScene) any {
-			about := New(&model.Report{}).findLead(&s.Group)
-			answer.Conclude(&s.Answer, &s.Group, about)
-			addBreaches(&s.Answer, &s.Group, about)
-			return s
-		},
-		"derive": func(s *owedScene) any {
-			s.Answer = New(&model.Report{Inputs: s.Inputs}).deriveFromFindings(&s.Group)
+		"find": func(s *owedScene) any {
+			s.Answer = *flatten(&s.Group, New(&model.Report{Inputs: s.Inputs}).findInGroup(&s.Group))
 			return s
 		},
 		"dropRisks": func(s *owedScene) any { return DropRisks(&s.Group) },

@@ -80,7 +80,7 @@ func listUnusedBreach(g *model.Group, first lead, found *model.Findings) []model
 		if name := generic.Deref(breaches[0].Cause); name == "" || name != found.CauseName() {
 			k = 0
 		}
-	case first.violation != nil && found.Cause.Summary == "":
+	case first.violation != nil && found.Cause.Deviation.Rule == first.breach.Rule:
 		k = slices.IndexFunc(breaches, func(d model.Deviation) bool { return d.Rule != first.breach.Rule && len(d.Parts) > 0 })
 	}
 

@@ -145,7 +145,12 @@ func (dc *Decider) countEndedIncidents(g *model.Group, found *model.Findings) []
 		return nil
 	}
 
-	main, ended := findLead(g).episode, 0
+	var main *model.Episode
+	if i := found.Symptom.Episode; i != nil {
+		main = &g.Episodes[*i]
+	}
+
+	ended := 0
 	if list := answer.ListIncidents(g, found.Symptom.Episode); list != nil {
 		isMain := func(k int) bool { return &g.Episodes[k] == main }
 		ended = len(slices.DeleteFunc(list, func(x model.Incident) bool { return x.Ongoing || slices.ContainsFunc(x.Episodes, isMain) }))

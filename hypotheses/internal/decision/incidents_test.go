@@ -1,7 +1,6 @@
 package decision
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -69,9 +68,8 @@ func TestOtherIncidentsAreCounted(t *testing.T) {
 	}
 	g.Episodes[2].End, g.Episodes[2].EndAt = nil, nil
 
-	var a model.Answer
-	New(&model.Report{}).addOtherEpisodes(&a, g, &g.Episodes[1], nil)
-	if !slices.ContainsFunc(a.Also, func(s string) bool { return strings.HasPrefix(s, "1 other incident") }) {
-		t.Errorf("got %q", a.Also)
+	found := &model.Findings{Symptom: &model.StateFinding{Episode: new(1)}}
+	if got := New(&model.Report{}).countEndedIncidents(g, found); len(got) != 1 || !strings.HasPrefix(got[0], "1 other incident") {
+		t.Errorf("got %q", got)
 	}
 }

@@ -35,7 +35,7 @@ func TestRank(t *testing.T) {
 	used := map[string]bool{}
 	for _, c := range []struct {
 		logs  string
-		basis check.Basis
+		basis check.ClaimSource
 		claim string
 		want  string
 	}{

@@ -3,6 +3,7 @@ package decision
 import (
 	"testing"
 
+	"github.com/raftdiag/raftdiag/internal/dev/facts"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/model"
 )

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
+	"github.com/raftdiag/raftdiag/internal/dev/facts"
 	"github.com/raftdiag/raftdiag/model"
 )
 
