@@ -87,6 +87,7 @@ type StateFinding struct {
 
 	Since, Until *string // RFC 3339; nil if unknown, and Until while it lasts
 	Detail       string  // figures, in whole sentences; may be empty
+	History      string  // what happened before it, for a reader who is given no cause; may be empty
 
 	Steps        []AnswerStep // what to do, whatever the cause
 	Harmless     []Harmless   // lines that look alarming, and do not contradict it

@@ -60,6 +60,11 @@ func (s *Source) Choose(in Input) *model.Answer {
 		headline = s.sayHeadline(g, &found, at, isStartUnknown)
 	}
 
+	history := symptom.History
+	if found.Cause != nil {
+		history = ""
+	}
+
 	return &model.Answer{
 		State:    symptom.State,
 		Scope:    symptom.Scope,
@@ -67,7 +72,7 @@ func (s *Source) Choose(in Input) *model.Answer {
 		Nodes:    orEmpty(symptom.Nodes),
 		Unsafe:   symptom.IsUnsafe,
 		Headline: spell(headline, g),
-		Detail:   spell(JoinSentences(symptom.Detail, shown.detail), g),
+		Detail:   spell(JoinSentences(history, symptom.Detail, shown.detail), g),
 		Episode:  symptom.Episode,
 		Claim:    symptom.Claim,
 

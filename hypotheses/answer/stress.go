@@ -16,6 +16,7 @@ func FindInRun(g *model.Group, stall *model.StateFinding, steps []model.AnswerSt
 
 	symptom := NewSymptom(Headline{State: StateOfRun(run), Says: SayStress(run)}, model.Finding{Basis: model.ObservedBasis, Lines: lines})
 	symptom.Scope, symptom.IsUnsafe, symptom.Detail = model.ClusterScope, IsUnsafeToClients(run), sayDetailOfRun(g)
+	symptom.History = sayHistoryOfRun(run, &x)
 	if stall != nil {
 		symptom.Nodes, symptom.Lines = stall.Nodes, AddLines(stall.Lines, run.Evidence)
 		symptom.Point, symptom.Episode, symptom.Since = stall.Point, stall.Episode, stall.Since
@@ -43,14 +44,12 @@ func FindInRun(g *model.Group, stall *model.StateFinding, steps []model.AnswerSt
 // sayDetailOfRun returns the circumstances of a run's outcome, and the result of the audit if that has found nothing.
 func sayDetailOfRun(g *model.Group) string {
 	run := g.Stress
-	var faults, seen, audit string
+	var seen, audit string
 	switch {
 	case run.Outcome == model.StressPassed:
 		seen = sayReadBack(run)
 	case run.Witness != nil:
 		seen = sayCircumstances(run)
-	case run.FirstLost != nil:
-		faults = sayFaultsOfLoss(run)
 	}
 
 	switch {
@@ -60,7 +59,15 @@ func sayDetailOfRun(g *model.Group) string {
 	case run.Witness == nil && len(g.Episodes) == 0: // the audit sees no reads, and says nothing about a stall
 		audit = "The audit found no broken invariant."
 	}
-	return JoinSentences(faults, deref(g.Explanation).History, seen, audit)
+	return JoinSentences(seen, audit)
+}
+
+// sayHistoryOfRun returns the faults around a lost write, and what the logs show of the entry or the node that failed.
+func sayHistoryOfRun(run *model.StressRun, x *model.Explanation) string {
+	if run.FirstLost == nil || run.Witness != nil {
+		return x.History
+	}
+	return JoinSentences(sayFaultsOfLoss(run), x.History)
 }
 
 // IsUnsafeToClients reports whether the clients of a run have seen a breach of safety, which needs no line of a log. run may be nil.

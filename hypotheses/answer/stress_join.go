@@ -127,7 +127,10 @@ func concernsFailedNode(g *model.Group, logs *model.Findings) bool {
 	isNamed := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
 		return slices.Contains(named, n.Node) && slices.ContainsFunc(n.Sources, isFailed)
 	})
-	return isNamed || slices.ContainsFunc(logs.Lines(), func(q model.Quote) bool { return isFailed(q.Source) })
+	isNamedInTrace := slices.ContainsFunc(g.Members, func(m model.MemberState) bool {
+		return slices.Contains(named, m.Name) && (slices.Contains(failed, m.Name) || isFailed(deref(m.LastLine).Source))
+	})
+	return isNamed || isNamedInTrace || slices.ContainsFunc(logs.Lines(), func(q model.Quote) bool { return isFailed(q.Source) })
 }
 
 // listApart returns the symptom of some logs and its cause, as far as the cause of the run, which may be nil, does not say the same.

@@ -58,10 +58,18 @@ func leadsOldTerm(w *model.StressWitness, node string) bool {
 }
 
 func adviseOnWitness(run *model.StressRun) string {
-	if w := run.Witness; w != nil && leadsOldTerm(w, w.WrongRead().Node) {
-		return "Have the leader confirm its term with a majority before it serves a read (ReadIndex, Raft section 8). " +
-			"If it uses a lease, check that this ends before another node can be elected."
+	const byDesign = " If reads may be stale by design, omit --linearizable."
+	if w := run.Witness; w != nil && len(w.Leaders) > 0 {
+		node := w.WrongRead().Node
+		switch isLeader := slices.ContainsFunc(w.Leaders, func(l model.StressLeader) bool { return l.Node == node }); {
+		case leadsOldTerm(w, node):
+			return "Have the leader confirm its term with a majority before it serves a read (ReadIndex, Raft section 8). " +
+				"If it uses a lease, check that this ends before another node can be elected."
+		case !isLeader:
+			return "If " + node + " answers a get from its own state, have it forward the get to the leader, or wait until it has applied " +
+				"the leader's commit index (Raft section 8)." + byDesign
+		}
 	}
-	return "In the timeline of these logs, find the newer put's entry. If it committed after its success, the write path is at fault, " +
-		"and otherwise the read or that node's state. If reads may be stale by design, omit --linearizable."
+	return "Log the applied index where a put is answered and where a get reads its value, and repeat the run. " +
+		"That shows whether the put was answered too early, or the get read too soon." + byDesign
 }

@@ -34,14 +34,20 @@ func (b *builder) listFirstOthers(s *Screen) (others []model.Finding) {
 	room := mostFindings
 	for _, f := range b.answer.Findings {
 		isFact := f.Basis != model.InferredBasis && f.Summary != ""
+		isOfStep := b.showsStep() && f.Summary == b.group.Stress.Summary // the line on the step has it
 		switch {
-		case f.Role == model.CauseRole:
+		case f.Role == model.CauseRole, b.locatesRun(f):
 			room--
-		case f.Role == model.OtherRole && isFact && !b.isAside(s, f.Summary):
+		case f.Role == model.OtherRole && isFact && !isOfStep && !b.isAside(s, f.Summary):
 			others = append(others, f)
 		}
 	}
 	return others[:min(len(others), max(room, 0))]
+}
+
+// locatesRun reports whether a finding is the hypothesis at which the writes of a stress run stop. It follows the headline.
+func (b *builder) locatesRun(f model.Finding) bool {
+	return b.group.Stress != nil && f.Role == model.OtherRole && f.Rule != "" && f.Rule == deref(b.answer.FailurePoint)
 }
 
 // isAside reports whether a summary would only distract from a fault: its deviation neither risks safety nor may have caused a failure.

@@ -37,6 +37,9 @@ func (b *builder) addHead(s *Screen) {
 	if answer.HasRecoveryHeadline(a, b.group) {
 		s.Headline = describeRecovery(a)
 	} else {
+		if i := slices.IndexFunc(a.Findings, b.locatesRun); i >= 0 {
+			add(causeLine, a.Findings[i].Summary)
+		}
 		add(causeLine, b.describeCause(s))
 		add(causeLine, answer.SayPossibleCauses(a))
 	}
