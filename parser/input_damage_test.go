@@ -14,7 +14,7 @@ var hashicorpLines = []string{
 	`2026-03-02T10:00:05.000Z [WARN]  raft: failed to contact quorum of nodes, stepping down while entering the follower state`,
 }
 
-func cutLines(cut func(string) string) []byte {
+func damagedLog(cut func(string) string) []byte {
 	var text []byte
 	for _, line := range hashicorpLines {
 		text = append(text, cut(line)+"\n"...)
@@ -36,14 +36,14 @@ func TestFindDamage(t *testing.T) {
 		"within the message":       {func(s string) string { return s[41:] }, CutStarts},
 		"at both ends of a window": {func(s string) string { return s[16:100] }, CutStarts},
 	} {
-		if got, _ := findDamage(cutLines(c.cut)); got != c.want {
+		if got, _ := findDamage(damagedLog(c.cut)); got != c.want {
 			t.Errorf("%s: damage %d, want %d", name, got, c.want)
 		}
 	}
 }
 
 func TestCutBetweenFields(t *testing.T) {
-	if got, _ := findDamage(slices.Repeat(cutLines(func(s string) string { return s[38:] }), 4)); got != CutStarts {
+	if got, _ := findDamage(slices.Repeat(damagedLog(func(s string) string { return s[38:] }), 4)); got != CutStarts {
 		t.Errorf("damage %d, want %d", got, CutStarts)
 	}
 }
@@ -51,7 +51,7 @@ func TestCutBetweenFields(t *testing.T) {
 // A truncated address is not taken for a node.
 func TestCutAddress(t *testing.T) {
 	for _, marker := range []string{"", ">", "…"} {
-		_, events := collect(t, []string{write(t, "n1.log", cutLines(func(s string) string { return s[:77] + marker }))}, Options{})
+		_, events := collect(t, []string{write(t, "n1.log", damagedLog(func(s string) string { return s[:77] + marker }))}, Options{})
 		for _, e := range events {
 			if y := e.Symptom; y != nil && slices.ContainsFunc(y.Peer, func(w string) bool { return strings.HasPrefix(w, "10.0.0.1") }) {
 				t.Errorf("marker %q: line %d names the peer %v", marker, e.Pos.Line, y.Peer)

@@ -1343,8 +1343,8 @@
     Stop writes. The state machines diverge from this index. Find the node that lost its log or voted twice, and rebuild from the
     side that clients saw.
   code: >-
-    Check that no node votes twice in a term, that no leader lacks a committed entry, and that conflicting entries are replaced. If a
-    node has restarted, check that it kept its log and its vote.
+    Check that no node votes twice in a term, that conflicting entries are replaced, and that any node that restarted kept its log and
+    its vote.
   rule: >-
     Raft section 5.4; figure 3, State Machine Safety; figure 2, RequestVote RPC, step 2. With a library: your storage must replace
     conflicting entries.

@@ -86,7 +86,7 @@ func (in *input) suspectPendingWork(u *replay.Unfinished) *span {
 	r.Causes = nil
 	r.IsTentative = !u.IsOverdue
 	if u.Work == replay.Commit {
-		r.Index = new(uint64(u.Index))
+		r.Index = in.reportIndex(u.Index)
 	}
 	return r
 }

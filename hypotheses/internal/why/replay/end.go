@@ -170,7 +170,7 @@ func (x *ending) findIdleLeader() *Unfinished {
 // say sets u's summary, with its age appended. u may be nil.
 func (u *Unfinished) say(format string, args ...any) *Unfinished {
 	if u != nil {
-		u.Says = fmt.Sprintf(format, args...) + " for at least " + phrase.Duration(u.age())
+		u.Says = u.Until.Lane.Sprintf(format, args...) + " for at least " + phrase.Duration(u.age())
 	}
 	return u
 }
@@ -339,7 +339,7 @@ func (x *ending) findStraggler() *Unfinished {
 			if match == 0 { // no line shows an entry that it has
 				return u.say("node %s responds to leader %s, but has lacked committed entries", n.id, l.Node)
 			}
-			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, l.Logged(match+1))
+			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, match+1)
 		}
 	}
 	return nil

@@ -40,8 +40,8 @@ func findRepeatedIndex(s *Symptom) *Finding {
 	if len(same) < repeated {
 		return nil
 	}
-	return blame(last, len(same), say.Values{"count": say.Count(len(same)), "got.index": indexOf(last)},
-		mark(same[0], ""), expect(same[1], "should be {}", indexAt(last, last.Index+1)))
+	return blame(last, len(same), say.Values{"count": say.Count(len(same)), "got.index": indexOf(same[1])},
+		mark(same[0], ""), expect(same[1], "should be {}", indexAt(same[0], last.Index+1)))
 }
 
 // wrongEntryTerm is broken where new entries have another term than the leader's appends:

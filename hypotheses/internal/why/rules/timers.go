@@ -70,8 +70,7 @@ func findIdleVoters(s *Symptom) *Finding {
 			continue
 		}
 		if found == nil {
-			found = blame(reset, 0, nil, mark(reset, "its timer runs from here"),
-				mark(run.Last(), "it still runs, and has not campaigned since")).in(TimerPart, HangPart).given(absence)
+			found = blame(reset, 0, nil).in(TimerPart, HangPart).given(absence)
 			found.Site, found.Nodes = nil, nil
 		}
 		found.Nodes = append(found.Nodes, n)
@@ -80,6 +79,7 @@ func findIdleVoters(s *Symptom) *Finding {
 		areCandidates = areCandidates && isCampaign
 		if wait := run.Last().At - reset.At; wait < shortest {
 			shortest, silence = wait, say.Elapsed(reset.Proof, run.Last().Proof, wait.Truncate(time.Second))
+			found.Lines = []Mark{mark(reset, "its timer runs from here"), mark(run.Last(), "it still runs, and has not campaigned since")}
 		}
 	}
 	if found == nil {
