@@ -90,7 +90,8 @@ func TestRuleWithoutLinesIsNamed(t *testing.T) {
 
 	log := "2026-04-01T10:00:04.5Z me=1 took=3\n2026-04-01T10:00:04.6Z me=1 upto=3\n"
 	r, _ := collect(t, []string{write(t, "kv.log", []byte(log))}, Options{Formats: formats})
-	if !slices.ContainsFunc(r.Notes, func(note string) bool { return strings.HasPrefix(note, "in my.yaml, rule 2 (proposal) reads no line") }) {
+	namesRule := func(note string) bool { return strings.HasPrefix(note, "in my.yaml, rule 2 (proposal) reads no line") }
+	if !slices.ContainsFunc(r.Notes, namesRule) {
 		t.Errorf("got the notes %q", r.Notes)
 	}
 }

@@ -115,7 +115,10 @@ func checkBreaches(t *testing.T, r *model.Report, want []string, says string) {
 
 	for _, d := range r.Groups[0].Breaches() {
 		isListed := slices.ContainsFunc(r.Answer.Deviations, func(o model.Deviation) bool { return o.Rule == d.Rule && o.IsInvariant })
-		if !isListed || d.Basis == "" || strings.Contains(d.Summary, "broke the rule to") || len(d.Proof) < 2 || len(d.Proof) > 4 || *r.Verdict == model.Healthy {
+		if d.Basis == "" || strings.Contains(d.Summary, "broke the rule to") {
+			t.Errorf("%s lacks its basis or a value: %s", d.Rule, d.Summary)
+		}
+		if !isListed || len(d.Proof) < 2 || len(d.Proof) > 4 || *r.Verdict == model.Healthy {
 			t.Errorf("%s: listed %t, with %d lines and the verdict %s", d.Rule, isListed, len(d.Proof), *r.Verdict)
 		}
 	}

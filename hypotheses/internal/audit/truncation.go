@@ -88,7 +88,8 @@ func (n *node) reportRetraction() {
 		broken, wording, restart = LogLost, "{node} acknowledged entry {held}, but after a restart it rejects entry {index}", n.start
 	}
 	n.blameAs(wording, broken, x.reply, x.held.term, say.Values{"held": x.held.asIndex(), "index": say.Index(x.request, x.previous)},
-		mark(x.held.at, "it accepts entries up to {held}"), mark(restart, "it restarts"), mark(x.request, ""), mark(x.reply, "should be accepted"))
+		mark(x.held.at, "it accepts entries up to {held}"), mark(restart, "it restarts"),
+		mark(x.request, ""), mark(x.reply, "should be accepted"))
 }
 
 // checkStatedRetraction checks the responses that state the rejected index, as those of etcd's raft do. The leader's log shows them too.

@@ -93,7 +93,7 @@ var stacks = map[string]stack{
 		{"remedies"},
 		{"internal/shared/generic", "internal/shared/catalogue", "internal/decision/verify",
 			"internal/shared/doc.go", "internal/why/doc.go", "internal/servers/doc.go", "internal/accounts/doc.go"},
-		{"internal/shared/check"},
+		{"internal/shared/check", "internal/shared/say"},
 		{"internal/shared/shows", "internal/where", "internal/why/recent"},
 		{"internal/why/rules"},
 		{"internal/audit"},

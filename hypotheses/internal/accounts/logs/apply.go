@@ -183,7 +183,8 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*span {
 	}
 
 	at := skips[0].Applied
-	r := in.newSpan(check.Open, at, termAt(at), in.timeline.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
+	r := in.newSpan(check.Open, at, termAt(at),
+		in.timeline.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
 		"pass one log per node, because some lines of this stream could belong to any node")
 	return one(r)
@@ -224,7 +225,8 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	var found []cause
 	for _, l := range lanes {
 		if w, applied, ok := l.Untold(in.patience); ok && !in.answersOthers(w) {
-			summary := in.timeline.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified", l.Node, w.Event().Index)
+			summary := in.timeline.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified",
+				l.Node, w.Event().Index)
 			waiters = append(waiters, w)
 			found = append(found, cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 				check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)})

@@ -41,7 +41,8 @@ func (in *input) applyStallCause(a applyStall) cause {
 		c = cause{v.Name, []model.NodeID{v.At.Lane.Node}, v.Summary, v.Evidence}
 	case a.Unstored.OK():
 		c.name = causes.SlowDisk
-		c.summary = in.timeline.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it", a.Commit, n)
+		c.summary = in.timeline.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it",
+			a.Commit, n)
 	case a.Moving:
 		c.name = causes.SlowApply
 	}

@@ -137,7 +137,8 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 
 	case responds && response.Has(model.HasIndex):
 		return []cause{{causes.StaleAnswer, who,
-			c.in.timeline.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d", p.Node, heard.Event().Index, c.Stall.Index),
+			c.in.timeline.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d",
+				p.Node, heard.Event().Index, c.Stall.Index),
 			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
 	}
 	return nil

@@ -93,7 +93,8 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term model.Term) []
 
 	match := rows[i].Event().Match
 	found := cause{causes.LogLost, []model.NodeID{peer},
-		in.timeline.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale", peer, e.Hint, match),
+		in.timeline.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale",
+			peer, e.Hint, match),
 		check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(last, "entry %d is rejected", e.Index)...)}
 	ask := fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)
 	return one(in.newSuspicion(catalogue.NoQuorum, last, found, ask))

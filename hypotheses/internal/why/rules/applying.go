@@ -148,7 +148,8 @@ func findMissingApply(s *Symptom, n model.NodeID) *Finding {
 		// An apply loop that is only late catches up with the previous commit. One that reads a shifted log does not.
 		next := applies.After(last).Until(last.At + handling).Last()
 		if next != nil && next.Index < late[len(late)-repeated].Commit {
-			return blame(last, len(late), nil, mark(last, ""), expect(next, "should reach {}", field(last, model.HasCommit))).in(ApplyPart, AppendPart).
+			return blame(last, len(late), nil, mark(last, ""),
+				expect(next, "should reach {}", field(last, model.HasCommit))).in(ApplyPart, AppendPart).
 				saying("{Node} applied entries after each commit, but far below the commit index").
 				advising("Check that the apply loop goes on up to commitIndex, and that each entry is stored at its own index, without duplicates")
 		}

@@ -209,7 +209,8 @@ func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 		return nil
 	}
 
-	f := blame(last, len(requests), say.Values{"after": say.Words("")}, mark(last, "its last message"), mark(requests.Last(), "it still receives")).
+	f := blame(last, len(requests), say.Values{"after": say.Words("")},
+		mark(last, "its last message"), mark(requests.Last(), "it still receives")).
 		given(s.ProveAbsence(n, timeline.LineOf(model.Sent), len(requests), requests[0], nil))
 	if f == nil {
 		return nil

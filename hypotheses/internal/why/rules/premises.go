@@ -312,7 +312,8 @@ func (s *Symptom) findBacklog(c *Claim) *Claim {
 	}
 
 	values := say.Values{"peer": say.Node(row.Peer), "count": say.Count(len(earlier)), "got.index": field(row, model.HasMatch)}
-	f := blame(row, len(later), values, mark(later[0].Reply, "it accepts entry {}", indexAt(later[0].Reply, later[0].End())), mark(row, "its newest match index"))
+	f := blame(row, len(later), values, mark(later[0].Reply, "it accepts entry {}", indexAt(later[0].Reply, later[0].End())),
+		mark(row, "its newest match index"))
 	f.Says = "{Leader} handles the replies of {peer} late: it was still working through {count} that accept entry {got.index}"
 	f.Basis = model.InferredBasis
 	f.Step = "Measure how long the handler of a reply waits and runs. Send a follower no further append while one is unanswered"

@@ -455,7 +455,8 @@ func findWithheldEntries(k *link) *Finding {
 	}
 
 	values := say.Values{"want.index": indexAt(entry, want), "peer": k.peer(), "count": say.Count(len(responses))}
-	f := blame(requests.Last(), len(requests), values, mark(entry, ""), expect(requests.Last(), "should carry entry {}", values["want.index"])).
+	f := blame(requests.Last(), len(requests), values, mark(entry, ""),
+		expect(requests.Last(), "should carry entry {}", values["want.index"])).
 		given(k.ProveAbsence(k.Reign.Leader, timeline.SendLine(model.MsgApp), len(responses), entry, requests.Last()))
 	if f == nil {
 		return nil

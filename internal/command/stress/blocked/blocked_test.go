@@ -71,7 +71,8 @@ func TestDescribe(t *testing.T) {
 		{"holders before waiters", javaStart + strings.Repeat(parkedAt("0x2", "kv.Node.append(Node.java:40)"), 9) +
 			strings.Repeat(parkedAt("0x1", "kv.Node.put(Node.java:7)"), 3) +
 			parkedAt("0x2", "kv.Node.put(Node.java:8)") + parkedAt("0x1", "kv.Node.replicate(Node.java:92)"),
-			"Node.put at Node.java:8 seems to hold a lock that blocks 3 threads, and waits for another, which Node.replicate at Node.java:92 may hold"},
+			"Node.put at Node.java:8 seems to hold a lock that blocks 3 threads, and waits for another, " +
+				"which Node.replicate at Node.java:92 may hold"},
 		{"threads pile up", javaStart + strings.Repeat(javaThread("WAITING", parked, "at kv.Node.put(Node.java:7)"), 3),
 			"3 threads are blocked in Node.put at Node.java:7 (WAITING)"},
 		{"idle threads", javaStart + strings.Repeat(javaThread("WAITING", parked,
