@@ -127,6 +127,11 @@ func (t *Timeline) mayLackLine(e *Expectation, shown coverage, p Patience) bool 
 	}
 
 	least := t.leastBeyondLoss(l, e.From, e.To)
+
+	// A section that is missing takes the lines that made others due with it, so it does not explain many that remain without theirs.
+	if e.Due.Lane == l && !e.Line.isOfMessages() {
+		least = min(least, longestChanceRun)
+	}
 	if e.Line.kind == model.Applied { // no peer's log can show that these are missing, but their own indexes do
 		least = l.beyondChance(least)
 	}

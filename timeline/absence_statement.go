@@ -33,6 +33,10 @@ func LineOf(k model.Kind) Statement {
 // WriteLine stands for any line that shows a new write: its proposal, its entry, or an append that carries it.
 func WriteLine() Statement { return Statement{kind: model.Proposing, isAny: true} }
 
+func (s Statement) isOfMessages() bool {
+	return s.kind == model.Sent || s.kind == model.Received || s.kind == model.HandedOver
+}
+
 func (s Statement) direction() Direction {
 	if s.kind == model.Sent {
 		return Out
@@ -105,7 +109,7 @@ func (t *Timeline) coverageOf(e *Expectation, p Patience) coverage {
 		return l.handOverCoverage(s.mtype, p)
 	case s == WriteLine():
 		return t.writeCoverage(l, p)
-	case s.kind != model.Sent && s.kind != model.Received:
+	case !s.isOfMessages():
 		return t.kindCoverage(l, s.kind, p)
 	case s.isAny:
 		return t.directionCoverage(l, s, p)

@@ -373,9 +373,13 @@ func (v *linkView) weighMatch() Stage {
 		return stage
 	}
 
-	stage := v.missedStage(awaited{what: "an accept",
-		broken: brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.s.Index),
-		Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: max(len(v.lines[Sent]), len(v.lines[Heard])),
+	unmatched := brokenStage(Proof{}, "no response that the leader received raises its match index to entry %d", v.s.Index)
+	if len(v.lines[Heard]) > 0 { // their values show it
+		return unmatched
+	}
+
+	stage := v.missedStage(awaited{what: "an accept", broken: unmatched,
+		Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: len(v.lines[Sent]),
 			Due: Proof{v.l, v.s.From}, Log: v.l, From: v.s.From, To: v.hi, IsOverdue: true}})
 	if stage.Absence.Doubt() == NoStatement {
 		return v.lacksStatement(Heard)

@@ -93,7 +93,8 @@ func (v *linkView) missedStage(x awaited) (stage Stage) {
 	case proof.Doubt() == LacksLines:
 		stage = v.lacksLines(x.Log, x.what)
 	case at.OK():
-		stage = untrustedStage("", "no line shows %s, but %s before that was overdue", x.what, at)
+		stage = untrustedStage("", "no line shows %s, but %s before that was overdue", x.what, at).
+			asking(x.Log.Node, "read the exit or the uncaught error in the {log|logs} of {node}")
 		stage.By = at.Proof
 	case x.open.Note != "":
 		stage = x.open

@@ -249,6 +249,9 @@ func (t *Timeline) expectedReceiveRange(from, to model.NodeID, i, k int) (lo, hi
 	return lo, max(lo, hi)
 }
 
+// longestChanceRun is how many lines in a row no rate of loss explains.
+const longestChanceRun = 64
+
 // runBeyondChance returns the length of the shortest run of missing lines whose probability is at most chance, given a loss
 // rate of lost/all.
 func runBeyondChance(lost, all int, chance float64) int {
@@ -256,7 +259,7 @@ func runBeyondChance(lost, all int, chance float64) int {
 		return 1
 	}
 	share, n := float64(lost)/float64(all), 1
-	for p := share; p > chance && n < 64; p *= share {
+	for p := share; p > chance && n < longestChanceRun; p *= share {
 		n++
 	}
 	return n

@@ -77,7 +77,7 @@ func isBlockedBy(e *model.Episode, loss follow.Loss) bool {
 		return point == causes.NoLeader
 	case model.MsgProp:
 		return point == causes.ProposalDropped
-	case model.MsgApp, model.MsgSnap, model.MsgAppResp:
+	case model.MsgApp, model.MsgSnap, model.MsgAppResp, model.MsgHeartbeatResp:
 		if point == causes.NoLeader || point == causes.ProposalDropped || point == causes.ApplyStalled {
 			return false
 		}
@@ -91,7 +91,8 @@ func isBlockedBy(e *model.Episode, loss follow.Loss) bool {
 
 // concerns reports whether a loss has the message that the entry waits for at a follower.
 func concerns(loss follow.Loss, f model.Place) bool {
-	if loss.Type == model.MsgAppResp {
+	// A leader repeats a paused probe only after the response to a heartbeat, so the ledger follows those too.
+	if loss.Type.IsResponse() {
 		lacksAppend := f.Gate == "sent" || f.Gate == "received"
 		return !lacksAppend && slices.ContainsFunc(loss.Links, func(l follow.Link) bool { return l.From.String() == f.Node })
 	}

@@ -23,7 +23,8 @@ const idlePatience = 6
 // write waits, which rests on the lines that such a write would have.
 func (in *input) findUnprovenIdleness() []*span {
 	l := in.findLogOfWrites()
-	if l == nil || in.test == model.TestPassed {
+	isLastLife := in.timeline.Life == in.timeline.Lives-1
+	if l == nil || !isLastLife || in.test == model.TestPassed {
 		return nil
 	}
 	last := findLastCommit(l)
