@@ -6,7 +6,7 @@
 //	H4 no quorum           h4_quorum.go           no majority is running, or responses arrive and the leader counts no majority
 //	H5 no commit advance   h5_commit_advance.go   the leader counts a majority, and its commit index does not advance
 //
-// A hypothesis is confirmed only by log lines, or by the absence of lines that the log would have printed. Otherwise it is
+// A hypothesis is confirmed only by log lines, or by the absence of a line, which only Timeline.ProveAbsence can prove. Otherwise it is
 // unknown, and the report names the line or the log that would decide it.
 //
 // # The judges
@@ -20,7 +20,7 @@
 //	audit     the invariants of Raft, over the whole run
 //	servers   evidence without messages: servers' own logs, status outputs and data directories
 //	accounts  logs with Raft messages: the incidents, and the explainers of those
-//	decision  combines the results, sets the verdict, and chooses and verifies the answer
+//	decision  combines the results, sets the verdict, and verifies the findings from which package answer chooses
 //
 // A stall in a log with messages passes through these packages:
 //

@@ -18,7 +18,7 @@ func CodeStep(cause, point string, library model.System) string {
 
 // LibraryOf returns the library in whose words a group is described. system wrote its logs.
 func LibraryOf(g *model.Group, system model.System) model.System {
-	if g.Library == model.UnknownSystem && causes.IsRust(system) { // only an instrumented group names its library
+	if g.Library == model.UnknownSystem && system.IsLibrary() { // only an instrumented group names its library
 		return system
 	}
 	if g.Library == model.UnknownSystem && g.MessageNames != nil {

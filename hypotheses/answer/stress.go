@@ -31,7 +31,7 @@ func FindInRun(g *model.Group, stall *model.StateFinding, steps []model.AnswerSt
 		return model.Findings{Symptom: symptom, Cause: causeOfExplanation(&x, nil), Deviations: []model.Deviation{*x.Deviation}}
 	}
 
-	if measure := adviseToMeasure(run, len(x.Errors) > 0); len(steps) == 0 && measure != "" {
+	if measure := adviseToMeasure(run, len(x.Errors)+len(g.LastErrors) > 0); len(steps) == 0 && measure != "" {
 		steps = []model.AnswerStep{{Says: measure}}
 	}
 	if suspects := listSuspects(run); suspects != "" {

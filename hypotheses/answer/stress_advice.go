@@ -32,7 +32,7 @@ func sayFaultsOfLoss(run *model.StressRun) string {
 }
 
 // adviseToMeasure returns the next step, which narrows a failure down and accuses no code. It is empty for a run that has passed.
-// quotesError says that the answer quotes an error which a node keeps logging.
+// quotesError says that the answer quotes an error which a node keeps logging, or its last fatal or storage error.
 func adviseToMeasure(run *model.StressRun, quotesError bool) string {
 	byHand := func(command string) string {
 		if quotesError {
@@ -43,7 +43,7 @@ func adviseToMeasure(run *model.StressRun, quotesError bool) string {
 
 	switch run.Outcome {
 	case model.StressNoWrites:
-		return adviseOnNoWrites(run, byHand("write"))
+		return adviseOnNoWrites(run, byHand("write"), quotesError)
 	case model.StressUnfinished:
 		return "Run it again."
 	case model.StressExited:
@@ -67,7 +67,7 @@ func adviseToMeasure(run *model.StressRun, quotesError bool) string {
 // shortestWait tells a write that waits for a commit from one that is refused. Few servers time a write out sooner.
 const shortestWait = 500 * time.Millisecond
 
-func adviseOnNoWrites(run *model.StressRun, byHand string) string {
+func adviseOnNoWrites(run *model.StressRun, byHand string, quotesError bool) string {
 	switch {
 	case run.Acknowledged == 0 && len(run.Stopped) > 0:
 		return byHand + " If the cluster needs all nodes for its first start, omit late-start from --steps."
@@ -76,6 +76,8 @@ func adviseOnNoWrites(run *model.StressRun, byHand string) string {
 	case 0 < run.SlowestFailure && run.SlowestFailure < shortestWait:
 		return fmt.Sprintf("Find out why the running nodes refuse writes: each write has failed within %s. Start from the clients' errors.",
 			phrase.Duration(run.SlowestFailure))
+	case len(run.Stacks) > 0 && quotesError && !slices.ContainsFunc(run.Stacks, func(s model.StressStacks) bool { return s.Blocked != "" }):
+		return "Find out what the quoted error refers to. No blocked call was recognised in the stacks."
 	case len(run.Stacks) > 0:
 		return "Read the leader's stacks for the call in which a write waits."
 	}

@@ -57,6 +57,8 @@
   rule: >-
     A leader sends its new entries to every follower (Raft paper, section 5.3). With a library, the application must send every
     message of Ready.
+  library_code: >-
+    Check that the leader's {Ready loop} runs after each proposal, and that every message of {Ready.Messages} reaches the transport.
   own_loop:
     rule: A leader sends its new entries to every follower (Raft paper, section 5.3).
   own_raft:
@@ -154,6 +156,7 @@
   code: >-
     Check the leader's commit rule: it must count the leader itself, compare matchIndex with >=, and need more than half of the
     voters.
+  library_code: Check that the leader has the right voters, and that the library learns when the leader's own entries are stored.
   rule: A leader commits an entry of its own term once matchIndex covers it on a majority (Raft paper, figure 2, Rules for Servers).
   observed: &uncommitted-observed
     says: A majority [has|had] acknowledged the entry.
@@ -832,6 +835,7 @@
   code: >-
     Check that the leader lowers nextIndex after a rejection, and that the follower's storage returns the entries and terms that it
     was given.
+  library_code: Check that {log} on that follower returns the entries and terms that it was given.
   rule: >-
     Raft section 5.3; figure 2, Rules for Servers, Leaders (lower nextIndex and retry). With a library: check the terms and indexes
     that your storage returns.

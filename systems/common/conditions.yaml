@@ -869,6 +869,9 @@ entries-rejected:
   step:
     says: Check that follower's log for storage errors, and compare its last index with the leader's.
   harmless: {kind: rejected entries, why: the leader is probing for the end of a follower's log, unless: it continues}
+peer-rejects-entries:
+  like: entries-rejected
+  says: "{Peer} {rejects|reject} the leader's entries."
 follower-lags:
   layer: link
   about: peer

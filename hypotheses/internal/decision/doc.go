@@ -1,30 +1,22 @@
-// Package decision decides the answer of each group and of the report.
+// Package decision gives each group its verdict, and the findings from which its answer is made.
 //
 // [Combine] makes a group, with its verdict, from what the judges found in its messages, states and calls (combine*.go).
 // The Merge functions add the results of the other judges (merge_*.go). No other package writes a verdict (verdict.go).
-// [Allow] sets aside what the user has accepted (allow.go). The finished answer then raises the verdict, from which the exit code and the
+// [Allow] sets aside what the user has accepted (allow.go).
+//
+// The findings of a group have one of two sources:
+//
+//   - [Weigh] ranks those of server logs, status outputs and stored data by the table precedence (precedence*.go).
+//   - For any other group they come from its breaches, violations, episodes, trace, calls or failed test (find_*.go).
+//
+// Package verify checks their claims against the events, and imports no judge. A finding that says more than its evidence is replaced by
+// a weaker one (weaken.go). [Decider.Fill] then hands them to answer.Choose, with what raftdiag stress observed (stress.go) and the
+// function that gives the rows H1 to H5 (rows.go). Nothing changes that answer. It raises the verdict, from which the exit code and the
 // levels of all CI formats follow (verdict_answer.go).
 //
-// An answer is made in one of two ways, and is verified where it is made:
+// This is the highest group of hypotheses/internal. It may import all the others, and none of them may import it.
 //
-//   - [Weigh] ranks the claims that the judges of server logs, status outputs and stored data make about the end of
-//     the logs (choose.go).
-//   - For any other group, [Decider.Fill] derives it from the deviations, violations and episodes (derive.go,
-//     deviations.go, contract.go, testrun.go, stacks.go). That needs the report's inputs and remedies, so it comes last.
-//
-// For logs with messages, this package chooses what the answer is about (subject.go), and [answer.Conclude] sets its state and headline.
-// decidePoint (rows.go) gives the failure point.
-//
-// What an answer may say of its cause depends on the kind of that cause (cause_kind.go).
-// Verification only weakens an answer (weaken.go), and advice only adds steps to it. Its rows H1 to H5 and the hypotheses
-// that stay open come last, from package where (rows.go, open.go).
-//
-// Later stages add only advice and quotes to the answer. The outputs look up its group and its episode in hypotheses/answer/subject.go.
-//
-// This is the highest group of hypotheses/internal. It may import all the others, and none of them may import it. Its package verify
-// checks the claims of an answer against the events, and imports no judge.
-//
-// A new kind of evidence needs a basis for its claim, a row in the table precedence (choose.go) and a case in TestChoose.
+// A new kind of evidence needs a basis for its claim, a row in the table precedence and a case in TestRank.
 //
 // # Which cause wins
 //

@@ -31,6 +31,7 @@
 //	remedy          the generic remedy
 //	remedies_of     the cause whose remedies it borrows
 //	code, rule      for Raft developers: where to look, and the rule of the Raft paper
+//	library_code    replaces code in a program on a library, whose author cannot change the library's part
 //	at              a different says or code under one failure point
 //	as_violation    title, doc and remedy, if it is also an impossible state
 //

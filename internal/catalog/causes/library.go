@@ -31,7 +31,7 @@ var etcdTerms = []struct{ placeholder, raftRs, ownLoop string }{
 	{"{Tick}", "tick()", ""},
 	{"{Advance}", "advance()", ""},
 	{"{Ready loop}", "", "Raft loop"},
-	{"{Ready.Messages}", "Ready::messages()", ""},
+	{"{Ready.Messages}", "Ready::messages()", "the library"},
 	{"{HardState}", "", "term and vote"},
 	{"{ConfState}", "", "the configuration"},
 	{"{PreVote}", "pre_vote", ""},
@@ -149,6 +149,10 @@ func (r Row) wordFor(library model.System) Row {
 	}
 	if library == OwnRaft {
 		own = r.OwnRaft.over(own)
+	}
+
+	if library.IsLibrary() {
+		r.Code = cmp.Or(r.LibraryCode, r.Code)
 	}
 
 	pick := func(texts ...string) string { return Fill(cmp.Or(texts...), library) }

@@ -112,6 +112,7 @@
 - {sign: snapshot_send_failed, raises: [snapshot-not-sent]}
 - {sign: snapshot_sent, shows: [snapshot-sent]}
 - {sign: snapshot_applied, raises: [snapshot-repeats], shows: [peer-answers]}
+- {sign: append_refused, when: names-follower, raises: [peer-rejects-entries], shows: [peer-answers]}
 - {sign: append_refused, raises: [entries-rejected], shows: [peer-answers]}
 - {sign: commit_stuck, what: [backlog], raises: [apply-behind]}
 - {sign: commit_stuck, when: outlasts-election, raises: [commits-wait], proves: true}
