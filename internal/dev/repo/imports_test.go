@@ -61,18 +61,17 @@ var stacks = map[string]stack{
 		{"internal/input/crash"},
 		{"internal/input/testfail", "internal/input/journal"},
 		{"internal/base/process/interrupt", "internal/base/process/spool", "internal/catalog/tested", "internal/input/testrecord"},
-		{"internal/catalog/mistakes", "internal/input/nodenames", "internal/input/stacks", "hypotheses/answer/inpod",
+		{"internal/catalog/mistakes", "internal/input/nodenames", "internal/input/stacks",
 			"internal/trace/calltrace", "internal/command/pipestatus", "cluster"},
 		{"report/redact"},
 		// Input. The lab cannot import the parser or the judges that it grades.
 		{"internal/trace/inject"},
 		{"internal/trace/goshim", "internal/trace/leftover"},
 		{"parser", "timeline", "internal/input/datadir", "internal/input/gotest", "hypotheses/answer", "internal/lab",
-			"internal/trace/instrument", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace",
-			"internal/command/collect"},
+			"internal/trace/instrument", "internal/trace/libtrace", "internal/trace/locktrace", "internal/trace/rusttrace"},
 		// The diagnosis. The screen is below it, and so cannot decide an answer.
-		{"hypotheses/remedies", "report/screen", "hypotheses/answer/latency"},
-		{"hypotheses"},
+		{"hypotheses/remedies", "report/screen", "hypotheses/answer/latency", "hypotheses/answer/inpod"},
+		{"hypotheses", "internal/command/collect"},
 		// Output.
 		{"report/sequence", "report/scene"},
 		{"report"},

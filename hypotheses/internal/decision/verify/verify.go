@@ -3,7 +3,6 @@ package verify
 import (
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -102,7 +101,10 @@ func (in *Input) listClaims() (claims []model.Claim) {
 	if in.Certainty() == model.Possible {
 		cause, guess = "", cause
 	}
-	blamed := generic.Deref(in.Cause).Nodes
+	var blamed []string
+	if in.Cause != nil {
+		blamed = in.Cause.Nodes
+	}
 	isProven := cause != "" && in.Certainty() == model.Proven
 	// The member table must agree with an incident for as long as its episode is open; the lines, until the answer's end.
 	isUnended := isFailing && in.Symptom.Until == nil
