@@ -16,6 +16,9 @@ func documented(log fmt.Stringer, pairs ...string) string {
 		`"became leader" (node=\d)`, `"role changed" $1 role=leader`, `("committed" node=\d) index=`, "$1 commit="}, pairs...)...)
 }
 
+// withoutWrites matches all that would show a waiting write.
+const withoutWrites = `.*"proposed".*\n| entries=\d| prev_log_index=\d`
+
 // An all-clear for a cluster whose commits have ended says that no write waits.
 func TestIdleNeedsProof(t *testing.T) {
 	isNotOK := []string{"OK", "idle"}
@@ -36,6 +39,8 @@ func TestIdleNeedsProof(t *testing.T) {
 		"an idle cluster": {log: documented(quiet), says: []string{"OK"}},
 		"only followers log the entry": {says: []string{"DOWN", "entry 6"}, lack: append(isNotOK, "not provided"),
 			log: documented(newPaperLog().stall(3, false), `.*"sending message" node=1 .*\n|.*"proposed".*\n`, "")},
+		"no line for a write": {says: []string{"UNKNOWN", "whether writes are waiting"}, lack: isNotOK,
+			log: rewrite(newPaperLog().stall(4, false), "sending message", "send", "received message", "recv", withoutWrites, "")},
 		"appends that are too long": {log: longAppends, says: []string{"too long"}, lack: isNotOK},
 		"writes in lines that are not read": {says: []string{"UNKNOWN", "not read"}, lack: isNotOK,
 			log: rewrite(unknownWrites, `.*"proposed".*\n`, "", "sending message", "send rpc", "received message", "recv rpc")},

@@ -146,7 +146,7 @@ func TestBadGuessIsWithdrawn(t *testing.T) {
 
 	for problem, log := range map[string]string{
 		"3 logs give 4 nodes": guessed(`(node=1 type=AppendEntries) peer=3 (.* entries=0)`, "$1 peer=7 $2"),
-		"would look idle":     guessed(`.*"proposed".*\n| entries=\d| prev_log_index=\d`, ""),
+		"would look idle":     rewrite(newPaperLog(), "sending message", "send", "received message", "recv", withoutWrites, ""),
 		"many look like": guessed(`(node=(\d)) type=AppendEntries\w* peer=(\d) (term=\d).*`, "$1 type=blip peer=$3 $4",
 			`.*node=1 (type=Req|[^t]|term).*\n`, ""),
 		"contradict": guessed(`"send" (node=\d type=AppendEntries )`, `"recv!" $1`, `"recv" (node=\d type=AppendEntries )`, `"send" $1`, "!", ""),

@@ -1,6 +1,7 @@
 package diagnose
 
 import (
+	"math"
 	"sync"
 
 	"github.com/raftdiag/raftdiag/timeline"
@@ -15,6 +16,9 @@ func (l *Logs) indexUnread() func(source string) []timeline.UnreadLines {
 		for _, in := range l.Inputs {
 			if count, last := l.CutLines(in.Source); count > 0 {
 				all[in.Source] = []timeline.UnreadLines{{Lines: int(count), Last: last, IsDamaged: true}}
+			}
+			if m := l.Records(in.Source).Unread; m.Lines > 0 { // they look like messages
+				all[in.Source] = append(all[in.Source], timeline.UnreadLines{Lines: int(m.Lines), First: m.First, Last: math.MaxInt64})
 			}
 		}
 

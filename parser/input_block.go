@@ -39,7 +39,7 @@ type block struct {
 
 	offset    int64 // of its first byte in the source, unpacked
 	capped    int64 // lines longer than maxLine
-	lostToCap cutLines
+	lostToCap longLines
 	dayOrder  stamp.DayOrder
 	damage    Damage
 	cutWidth  int
@@ -444,7 +444,7 @@ func (b *block) parse(p *reader) {
 		}
 
 		if isCapped && (len(b.items) == n || !isDeclared(&b.items[n])) {
-			b.lostToCap = cutLines{b.lostToCap.Lines + 1, b.lines}
+			b.lostToCap = longLines{b.lostToCap.Lines + 1, b.lines}
 		}
 		if v.hasCrashMark {
 			b.markedLines = append(b.markedLines, first)

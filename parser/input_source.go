@@ -60,7 +60,7 @@ type source struct {
 	orphans                int64 // rows without a header, and lines with an ambiguous group
 	undirected             int64 // messages not marked as sent or received
 	capped                 int64 // lines longer than maxLine
-	lostToCap              cutLines
+	lostToCap              longLines
 	yearless               int64 // timestamps without a year
 	first, last            model.Stamp
 	lastOther              model.Stamp // latest time of the lines unrelated to Raft

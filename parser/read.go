@@ -423,7 +423,7 @@ func (f *streamJob) resolve(p *reader, b *block) []*block {
 
 	b.src.versions.AddAll(b.versions)
 	if lost := b.lostToCap; lost.Lines > 0 {
-		b.src.lostToCap = cutLines{b.src.lostToCap.Lines + lost.Lines, b.src.originalLine(b.src.lines + lost.Last)}
+		b.src.lostToCap = longLines{b.src.lostToCap.Lines + lost.Lines, b.src.originalLine(b.src.lines + lost.Last)}
 	}
 	b.src.lines += b.lines
 	b.src.capped += b.capped

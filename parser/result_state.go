@@ -60,7 +60,7 @@ type SourceState struct {
 	Lines, Events, Garbled, LostEvents, Orphans, Undirected, Capped, Yearless int64 `json:",omitempty"`
 	Stamped, FirstLine, Binary, Sniffed, OwnLines, Places                     int64 `json:",omitempty"`
 
-	LostToCap     cutLines `json:",omitzero"`
+	LostToCap     longLines `json:",omitzero"`
 	First, Last   model.Stamp
 	LastOther     model.Stamp                 `json:",omitempty"`
 	EitherDay     bool                        `json:",omitempty"`

@@ -40,8 +40,8 @@ func (r *Result) Unread(source string) int64 {
 	return 0
 }
 
-// cutLines counts the lines that are too long to be read whole, and whose beginning is no documented statement or event.
-type cutLines struct{ Lines, Last int64 }
+// longLines counts the lines that are too long to be read whole, and whose beginning is no documented statement or event.
+type longLines struct{ Lines, Last int64 }
 
 // CutLines returns how many lines of a source are too long to be read, and the number of the last one.
 func (r *Result) CutLines(source string) (count, last int64) {

@@ -144,9 +144,10 @@ func (t *Timeline) mayLackLine(e *Expectation, shown coverage, p Patience) bool 
 
 	// A kind of line that was not understood is another statement than one that is known. It can stand only for one that is not.
 	mayBeAnyKind := shown == assumed || e.Line.isAny
-	start, unread := l.Position(min(e.From, l.hi-1)), 0
+	start, end, unread := l.Position(min(e.From, l.hi-1)), l.Position(min(e.To, l.hi-1)), 0
 	for _, u := range p.Unread(start.Source) {
-		if u.Last > start.Line && (u.IsDamaged || mayBeAnyKind) {
+		areLater := e.To < l.hi && end.Source == start.Source && u.First > end.Line
+		if u.Last > start.Line && !areLater && (u.IsDamaged || mayBeAnyKind) {
 			unread += u.Lines
 		}
 	}

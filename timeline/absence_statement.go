@@ -92,9 +92,9 @@ type Reading struct {
 
 // UnreadLines are lines of one source that may be about Raft, and gave no event.
 type UnreadLines struct {
-	Lines     int
-	Last      int64 // the number of the last one
-	IsDamaged bool  // they are cut or malformed, so they may be of any statement; otherwise they are of one that is not understood
+	Lines       int
+	First, Last int64 // all of them lie within these line numbers
+	IsDamaged   bool  // they are cut or malformed, so they may be of any statement; otherwise they are of one that is not understood
 }
 
 // coverageOf returns whether a log would show the expected line.

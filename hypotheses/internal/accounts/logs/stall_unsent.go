@@ -20,9 +20,6 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 	}
 
 	proof := in.prove(e, timeline.LineOf(model.Ready), timeline.LineOf(model.State))
-	if proof.Doubt() == timeline.NoStatement {
-		return nil
-	}
 	if in.patience.MayUseCalls && f.MayAwaitResponse() {
 		return nil
 	}
@@ -31,6 +28,14 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 	voters := in.timeline.VotersOf(f.Tenure.Lane, f.First.I)
 	isAlone := voters.From == "config" && len(voters.All())+len(voters.Learners) == 1
 	if isAlone && !showsLoop(f.Tenure.Lane) {
+		return nil
+	}
+
+	// A log that shows some messages may still omit what a leader sends, and its rows of state do not make up for that.
+	e.Line = timeline.SendLine(model.MsgApp)
+	hidesSends := in.prove(e, timeline.SendLine(model.MsgHeartbeat), timeline.LineOf(model.Ready)).Doubt() == timeline.NoStatement
+	hasMessages := e.Log.Shows(model.Sent)+e.Log.Shows(model.Received) > 0
+	if proof.Doubt() == timeline.NoStatement || hidesSends && hasMessages {
 		return nil
 	}
 
