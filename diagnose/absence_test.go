@@ -93,7 +93,8 @@ func TestExceptionIsTheFinding(t *testing.T) {
 		}
 
 		screen := firstScreen(t, documented(l))
-		if !strings.HasPrefix(screen, "DOWN") || strings.Contains(screen, "no majority") != isH4 || !isH4 && !strings.Contains(screen, "KeyError") {
+		hasError := strings.Contains(screen, "KeyError")
+		if !strings.HasPrefix(screen, "DOWN") || strings.Contains(screen, "no majority") != isH4 || !isH4 && !hasError {
 			t.Errorf("want H4 %t, got\n%s", isH4, screen)
 		}
 	}
