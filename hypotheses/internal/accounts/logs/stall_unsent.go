@@ -20,9 +20,6 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 	}
 
 	proof := in.prove(e, timeline.LineOf(model.Ready), timeline.LineOf(model.State))
-	if proof.Doubt() == timeline.NoStatement {
-		return nil
-	}
 	if in.patience.MayUseCalls && f.MayAwaitResponse() {
 		return nil
 	}
@@ -31,6 +28,13 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 	voters := in.timeline.VotersOf(f.Tenure.Lane, f.First.I)
 	isAlone := voters.From == "config" && len(voters.All())+len(voters.Learners) == 1
 	if isAlone && !showsLoop(f.Tenure.Lane) {
+		return nil
+	}
+
+	// A log that shows some sends may still omit those of a leader, and its rows of state do not make up for that.
+	e.Line = timeline.SendLine(model.MsgApp)
+	hidesSends := in.prove(e, timeline.SendLine(model.MsgHeartbeat), timeline.LineOf(model.Ready)).Doubt() == timeline.NoStatement
+	if proof.Doubt() == timeline.NoStatement || hidesSends && e.Log.Shows(model.Sent) > 0 {
 		return nil
 	}
 
