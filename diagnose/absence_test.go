@@ -93,7 +93,8 @@ func TestExceptionIsTheFinding(t *testing.T) {
 		}
 
 		screen := firstScreen(t, documented(l))
-		if !strings.HasPrefix(screen, "DOWN") || strings.Contains(screen, "no majority") != isH4 || !isH4 && !strings.Contains(screen, "KeyError") {
+		hasError := strings.Contains(screen, "KeyError")
+		if !strings.HasPrefix(screen, "DOWN") || strings.Contains(screen, "no majority") != isH4 || !isH4 && !hasError {
 			t.Errorf("want H4 %t, got\n%s", isH4, screen)
 		}
 	}
@@ -119,7 +120,10 @@ func TestCommittedEntryIsNotLacking(t *testing.T) {
 		l.log(n, "committed", "index=3")
 	}
 	l.elect(1, 1, 2, 3)
-	screenCase{says: []string{"DOWN H2"}, lack: []string{"lack the entry"}}.check(t, firstScreen(t, documented(l.stall(2, false))))
+	log := documented(l.stall(2, true),
+		`type=AppendEntries( .* entries=0)`, "type=MsgHeartbeat$1", `type=AppendEntries `, "type=MsgApp ",
+		`AppendEntriesReply`, "MsgHeartbeatResp", `RequestVoteReply`, "MsgVoteResp", `RequestVote`, "MsgVote")
+	screenCase{says: []string{"DOWN H2"}, lack: []string{"lack the entry"}}.check(t, firstScreen(t, log))
 }
 
 func TestEpisodeBasis(t *testing.T) {

@@ -259,7 +259,8 @@ func (v *linkView) awaitSend() awaited {
 
 	switch {
 	case !v.showsEntryCreation():
-		x.open = untrustedStage(fmt.Sprintf("the earlier part of node %s's log", v.leader), "the leader's log begins after the entry was appended").
+		lacks := fmt.Sprintf("the earlier part of node %s's log", v.leader)
+		x.open = untrustedStage(lacks, "the leader's log begins after the entry was appended").
 			asking(v.leader, "add the earlier part of the log of {node}")
 	case v.until > v.hi && (!v.isDeposedAfter(s.From) || v.mayHaveSteppedDown()):
 		x.open = untrustedStage("", "node %s lost its leadership before the append was due", v.leader)

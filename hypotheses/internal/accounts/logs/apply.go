@@ -326,7 +326,8 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 		r.MemberPoint = ""
 		in.confirm(r, catalogue.ApplyStalled)
 	}
-	return in.restOn(r, proof, fmt.Sprintf("that %s entry %d", phrase.NodeIDs(who)+phrase.Plural(len(who), " commits", " commit"), first.Index))
+	verb := phrase.Plural(len(who), "commits", "commit")
+	return in.restOn(r, proof, fmt.Sprintf("that %s %s entry %d", phrase.NodeIDs(who), verb, first.Index))
 }
 
 // areFollowers reports whether writes succeed while some nodes do not apply them: none of those has led, and they are a minority, or

@@ -31,11 +31,10 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 		return nil
 	}
 
-	// A log that shows some messages may still omit what a leader sends, and its rows of state do not make up for that.
+	// A log that shows some sends may still omit those of a leader, and its rows of state do not make up for that.
 	e.Line = timeline.SendLine(model.MsgApp)
 	hidesSends := in.prove(e, timeline.SendLine(model.MsgHeartbeat), timeline.LineOf(model.Ready)).Doubt() == timeline.NoStatement
-	hasMessages := e.Log.Shows(model.Sent)+e.Log.Shows(model.Received) > 0
-	if proof.Doubt() == timeline.NoStatement || hidesSends && hasMessages {
+	if proof.Doubt() == timeline.NoStatement || hidesSends && e.Log.Shows(model.Sent) > 0 {
 		return nil
 	}
 
