@@ -120,7 +120,10 @@ func TestCommittedEntryIsNotLacking(t *testing.T) {
 		l.log(n, "committed", "index=3")
 	}
 	l.elect(1, 1, 2, 3)
-	screenCase{says: []string{"DOWN H2"}, lack: []string{"lack the entry"}}.check(t, firstScreen(t, documented(l.stall(2, false))))
+	log := documented(l.stall(2, true),
+		`type=AppendEntries( .* entries=0)`, "type=MsgHeartbeat$1", `type=AppendEntries `, "type=MsgApp ",
+		`AppendEntriesReply`, "MsgHeartbeatResp", `RequestVoteReply`, "MsgVoteResp", `RequestVote`, "MsgVote")
+	screenCase{says: []string{"DOWN H2"}, lack: []string{"lack the entry"}}.check(t, firstScreen(t, log))
 }
 
 func TestEpisodeBasis(t *testing.T) {
