@@ -451,6 +451,7 @@ type Episode struct {
 	End          *string            `json:"end"`           // RFC 3339, or null without clocks or while it lasts
 	StartAt      *Where             `json:"start_at"`      // the line at which it begins
 	EndAt        *Where             `json:"end_at"`        // the line at which it ends; null while it lasts
+	Opening      []Quote            `json:"-"`             // the line of StartAt, if no cause or hypothesis has evidence
 	Leader       *string            `json:"leader"`        // the leader whose entry is stuck
 	Term         *uint64            `json:"term"`          // the term
 	Index        *uint64            `json:"index"`         // the index of the first stuck entry

@@ -49,6 +49,9 @@ func proofOf(g *model.Group, e *model.Episode) []model.Quote {
 		}
 	}
 
+	if len(list) == 0 {
+		list = slices.Clone(e.Opening)
+	}
 	if len(list) == 0 && e.StartAt != nil {
 		list = []model.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "start of the incident"}}
 	}

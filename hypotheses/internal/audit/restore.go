@@ -40,15 +40,14 @@ var stateNotRestored = &Invariant{
 		Step:  restoreState,
 		Paper: "section 7",
 	},
-	OtherPart: rules.SnapshotPart, Needs: stage.Applies | stage.Starts, Certainty: model.Likely, OnLibrary: restoreState,
+	OtherPart: rules.ApplyPart, Needs: stage.Applies | stage.Starts, Certainty: model.Likely, OnLibrary: restoreState,
 	Basis: model.InferredBasis,
-	Says: "{node} restarted and went on applying at entry {index}, " +
-		"so its stored state should have had the first lost write, {write}",
+	Says:  "{node} restarted and went on applying at entry {index}, past the first lost write, {write}",
 }
 
 const (
 	loadSnapshot = "Check that the node loads a received snapshot into its state machine, and that a snapshot has every write up to its index"
-	restoreState = "After a restart, load the stored state or snapshot, and apply every committed entry that it does not have"
+	restoreState = "After a restart, apply every committed entry that the state machine lacks, in any role. If it is stored, load it first"
 )
 
 // checkFirstLost explains the first lost write of a stress run, if each node that lacks it has taken its entry from a snapshot or

@@ -13,8 +13,8 @@ import (
 // timeout. The first fails during the cut, and the second after the heal.
 func TestCutIsNeverTheCause(t *testing.T) {
 	for recording, want := range map[string]struct {
-		headline string
-		cutOff   []string
+		symptom string
+		cutOff  []string
 	}{
 		"needs-all":                 {"H5 no commit advance", []string{"2"}},
 		"follower-never-reconnects": {"H3 no delivery", nil},
@@ -31,8 +31,12 @@ func TestCutIsNeverTheCause(t *testing.T) {
 				cutOff = append(cutOff, m.Name)
 			}
 		}
-		if a := r.Answer; !strings.HasPrefix(a.Headline, want.headline) || a.Cause != nil || !slices.Equal(cutOff, want.cutOff) {
-			t.Errorf("%s: got %q because %q, and the unreachable nodes %v", recording, a.Headline, a.Because, cutOff)
+		a := r.Answer
+		isFound := slices.ContainsFunc(a.Findings, func(f model.Finding) bool {
+			return strings.HasPrefix(f.Summary, want.symptom) && f.Basis != model.InferredBasis && f.Lines[0].Text != ""
+		})
+		if a.Headline != r.Groups[0].Stress.Summary || !isFound || a.Cause != nil || !slices.Equal(cutOff, want.cutOff) {
+			t.Errorf("%s: got the findings %+v, and the unreachable nodes %v", recording, a.Findings, cutOff)
 		}
 	}
 }

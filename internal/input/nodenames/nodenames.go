@@ -126,7 +126,7 @@ func (n Restorer) server(found *model.ServerFindings) {
 
 	s := found.Symptom
 	n.statement(&s.Finding)
-	n.texts(&s.Clause, &s.Detail)
+	n.texts(&s.Clause, &s.Detail, &s.History)
 	n.claim(s.Claim)
 	n.errorLine(s.UnknownError)
 	each(s.Steps, n.step)
@@ -182,6 +182,7 @@ func (n Restorer) episode(e *model.Episode) {
 	n.texts(e.Leader, &e.Summary, &e.Headline, &e.Remedy, &e.Assumes)
 	n.question(e.ToDecide)
 	n.explanation(e.Explanation)
+	each(e.Opening, n.quote)
 	if span := e.Span; span != nil {
 		n.lists(&span.Nodes)
 	}

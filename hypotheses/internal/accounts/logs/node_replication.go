@@ -335,7 +335,7 @@ func (in *input) findIsolatedNode(n model.NodeID) []*span {
 		}
 
 		r := in.newDegraded(l.Proof(v.From), nil, fmt.Sprintf("node %s %s %s while the others had a leader", n, did, phrase.Times(v.Campaigns)))
-		r.vacancies = []timeline.Vacancy{v}
+		r.vacancies, r.isOfValues = []timeline.Vacancy{v}, true
 		last := l.Vacancies()[len(l.Vacancies())-1]
 		if !last.Open && (l.Commits(last.To) > 0 || isFollowing(l, last.To)) {
 			r.To = momentAt(l.Proof(v.To))

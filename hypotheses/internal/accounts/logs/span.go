@@ -113,6 +113,9 @@ func (in *input) newSpan(state check.State, at timeline.Proof, term model.Term, 
 func (in *input) newDegraded(at timeline.Proof, found []cause, says string) *span {
 	r := in.newSpan(check.Impaired, at, termAt(at), says, found...)
 	r.RuleOutAll("no write was delayed: a quorum kept working")
+	if len(found) == 0 {
+		r.Opening = in.quote(at, "start of the incident")
+	}
 	return r
 }
 

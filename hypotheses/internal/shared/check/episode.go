@@ -23,7 +23,7 @@ func NewEpisode(r *Result) model.Episode {
 	e := model.Episode{
 		Start: r.From.Time, StartAt: r.From.Line, End: r.To.Time, EndAt: r.To.Line, Leader: r.Leader, Term: r.Term, Index: r.Index,
 		Impact: r.State.Impact(), Summary: r.Says, Remedy: r.Remedy, ToDecide: r.ToDecide, Served: r.Served, Assumes: r.Assumes,
-		MemberPoint: r.MemberPoint, IsTentative: r.IsTentative, Mistake: r.Mistake, Period: r.Period, Overdue: r.Overdue,
+		MemberPoint: r.MemberPoint, IsTentative: r.IsTentative, Mistake: r.Mistake, Period: r.Period, Overdue: r.Overdue, Opening: r.Opening,
 		Suspects: generic.OrEmpty(r.Suspects), Causes: generic.OrEmpty(r.Causes), Followers: generic.OrEmpty(r.Followers),
 		Hypotheses: make([]model.HypothesisResult, len(catalogue.Points)),
 	}

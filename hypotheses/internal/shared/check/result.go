@@ -57,6 +57,7 @@ type Result struct {
 	State       State
 	Says        string
 	From, To    Moment
+	Opening     []model.Quote // see model.Episode
 	Leader      *string
 	Term, Index *uint64
 	Gate        timeline.Gate // before which writes stop; it counts only with a failure point

@@ -161,9 +161,8 @@ var LoopBlocked = &Rule{
 		Name: "loop-blocked", Part: "loop", Cause: causes.LoopStalled,
 		Title: "never block the loop",
 		Says:  "{Node} made no progress in its Ready loop for {took}: it is {activity}",
-		Step: "Check whether what this line waits for needs the loop itself, as a proposal does. " +
-			"Move the wait out of the loop, or bound it",
-		Docs: "{doc.ready}",
+		Step:  "Find the code that should end this wait, and check that it still runs and does not need the loop itself, as a proposal does",
+		Docs:  "{doc.ready}",
 	},
 	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findBlockedLoop), Part: HangPart,
 		NeedsReturn: true,
