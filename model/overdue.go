@@ -33,7 +33,8 @@ type Explanation struct {
 	// Deviation is the first broken rule of the step at which writes stop; absent if none is; that it is broken is a fact, and that it is
 	// the cause is likely.
 	Deviation *Deviation `json:"deviation,omitempty"`
-	Errors    []Quote    `json:"errors,omitzero"` // the program's own errors that begin with the finding
+	Errors    []Quote    `json:"errors,omitzero"`   // the program's own errors that begin with the finding
+	Assumes   string     `json:"assumes,omitempty"` // what the program must log for the deviation to hold, if its logs do not show that
 
 	Missing []string `json:"missing,omitzero"` // without a deviation: what to log so that another rule of that step can be tested
 

@@ -56,6 +56,12 @@ func (v *linkView) weighAbsence(g Gate) Stage {
 	x := [...]func(*linkView) awaited{Sent: (*linkView).awaitSend, Received: (*linkView).awaitReceipt,
 		Answered: (*linkView).awaitResponse, Heard: (*linkView).awaitHearing}[g](v)
 	stage := v.missedStage(x)
+
+	// A restart may lose the first append, but not those that are sent after it.
+	if sends := v.lines[Sent]; g == Received && stage.Absence.Doubt() == Interrupted && len(sends) > 1 {
+		x.From, x.To = v.t.expectedReceiveRange(v.leader, v.p.Node, v.p.Head.I, int(sends[len(sends)-1]))
+		stage = v.missedStage(x)
+	}
 	if stage.Absence.Doubt() == NoStatement {
 		return v.lacksStatement(g)
 	}

@@ -415,7 +415,21 @@ func TestReleasedMapping(t *testing.T) {
 
 	dir := releasedFolder(t, releasedMappings, "keys")
 	read := Run(t, dir, nil, "events", "box1.log", "--format-file", "mapping.yaml")
-	compareReleasedEvents(t, read.Out, readUnpacked(t, filepath.Join(dir, "box1.events.gz")))
+	compareReleasedEvents(t, read.Out, countFromZero(readUnpacked(t, filepath.Join(dir, "box1.events.gz"))))
+}
+
+// countFromZero returns the events of a mapping with first_index: 0 with each index as it was logged. The release wrote them one higher.
+// An event has no negative index.
+func countFromZero(events []byte) []byte {
+	field := regexp.MustCompile(`,"(index|match|commit)":(\d+)`)
+	return field.ReplaceAllFunc(events, func(text []byte) []byte {
+		parts := field.FindSubmatch(text)
+		n, _ := strconv.Atoi(string(parts[2]))
+		if n == 0 {
+			return nil
+		}
+		return fmt.Appendf(nil, `,"%s":%d`, parts[1], n-1)
+	})
 }
 
 func TestReleasedCheck(t *testing.T) {

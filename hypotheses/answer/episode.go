@@ -103,8 +103,10 @@ func listLimits(e *model.Episode, state model.AnswerState) (limits []string) {
 		limits = append(limits, CommitsUnknown)
 	}
 
-	if e.Assumes != "" {
-		limits = append(limits, Say("assumes", phrase.Values{What: e.Assumes}))
+	for _, what := range slices.Compact([]string{e.Assumes, deref(e.Explanation).Assumes}) {
+		if what != "" {
+			limits = append(limits, Say("assumes", phrase.Values{What: what}))
+		}
 	}
 	return limits
 }

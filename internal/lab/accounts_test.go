@@ -135,7 +135,7 @@ func TestAccountOfWrites(t *testing.T) {
 			s.idle(2)
 			s.commitWith(8, "")
 		}},
-		{name: "never ticked", state: down, says: "no line shows a leader", play: func(s *script) {
+		{name: "never ticked", state: down, says: "this assumes that the program logs", rule: "no-campaign", play: func(s *script) {
 			s.logs = [4]strings.Builder{}
 			s.start()
 			s.commitTo(3)

@@ -67,8 +67,10 @@ func TestExitDuringStagedFault(t *testing.T) {
 	const seed = 79
 	o := analyzeJournaled(t, ordinary.Flaw{Bug: drawBug(seed)}, seed)
 
-	if a := o.report.Answer; a.State != model.Down || a.Headline != "Node 3 crashed." || strings.Contains(a.Detail, "quorum") {
-		t.Errorf("got %s: %s %s", a.State, a.Headline, a.Detail)
+	a := o.report.Answer
+	isOfExit := strings.HasPrefix(a.Headline, "The process node3 exited") && slices.Equal(a.CauseNodes, []string{"3"})
+	if a.State != model.Down || !isOfExit || strings.Contains(a.Detail, "quorum") {
+		t.Errorf("got %s: %s %s %v", a.State, a.Headline, a.Detail, a.CauseNodes)
 	}
 	compareUnexplained(t, saveRun(t, o.Files), model.TestRun{})
 }

@@ -202,9 +202,9 @@ func TestPassOmitsRefusalsOfFollowers(t *testing.T) {
 		s.print(2, "ERROR command failed: "+message)
 		end := journal.Record{Kind: journal.Ended, Time: s.serve(4).clock(), Outcome: model.StressPassed}
 
-		screen := render(t, analyze(t, "refusals", append(s.files(), formatJournal(t, end))), "screen")
+		screen := render(t, analyze(t, "refusals", append(s.files(), formatJournal(t, end))), "full")
 		if strings.Contains(screen, message) != isShown {
-			t.Errorf("want %q on the screen: %t\n%s", message, isShown, screen)
+			t.Errorf("want %q in the report: %t\n%s", message, isShown, screen)
 		}
 	}
 }

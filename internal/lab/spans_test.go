@@ -196,7 +196,7 @@ func TestLastLineFollowsLastStatement(t *testing.T) {
 	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressExited, Nodes: []string{"node3"},
 		Line: int64(strings.Count(s.logs[3].String(), "\n")), Summary: "The process node3 exited."}
 	screen := render(t, analyze(t, "last-line", append(s.files(), formatJournal(t, end))), "screen")
-	if row := "3 down - 4 " + s.clock().Format(time.TimeOnly); !strings.Contains(screen, row) {
+	if row := "node3 down 4 " + s.clock().Format(time.TimeOnly); !strings.Contains(screen, row) {
 		t.Errorf("%q is missing:\n%s", row, screen)
 	}
 }

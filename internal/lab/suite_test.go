@@ -147,8 +147,9 @@ func TestBreachInFailedTest(t *testing.T) {
 		{10, "failed to reach agreement", "commit-not-learned", false},
 	} {
 		a := answerOnTest(t, play(c.rounds), failedWith(c.message))
-		if len(a.Deviations) == 0 || a.Deviations[0].Rule != c.rule || strings.Contains(a.Detail, "why the test failed") != c.isDoubted {
-			t.Errorf("%+v: %s %s %s", c, a.Headline, a.Because, a.Detail)
+		isDoubted := strings.Contains(fmt.Sprint(a.Unknown), "why the test failed")
+		if len(a.Deviations) == 0 || a.Deviations[0].Rule != c.rule || isDoubted != c.isDoubted {
+			t.Errorf("%+v: %s %s %s", c, a.Headline, a.Because, a.Unknown)
 		}
 	}
 }
@@ -247,7 +248,7 @@ func TestFailedTests(t *testing.T) {
 			if len(a.Deviations) > 0 {
 				rule = a.Deviations[0].Rule
 			}
-			if says := fmt.Sprint(a.Headline, a.Detail, a.Steps); a.State != c.state || rule != c.rule || !strings.Contains(says, c.says) {
+			if says := fmt.Sprint(a.Headline, a.Detail, a.Unknown, a.Steps); a.State != c.state || rule != c.rule || !strings.Contains(says, c.says) {
 				t.Errorf("%s by the rule %q: %s", a.State, rule, says)
 			}
 			if a := answerOnTest(t, output, model.TestRun{Outcome: model.TestPassed}); a.State != model.Fine {

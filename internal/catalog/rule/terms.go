@@ -82,7 +82,7 @@ func (s spelling) in(library model.System) string {
 	switch library {
 	case model.RaftRs:
 		return s.raftRs
-	case model.EtcdRaft:
+	case model.EtcdRaft, model.UnknownSystem: // logs may show a Ready loop without naming its library
 		return s.etcd
 	case model.HashicorpRaft:
 		return s.hashicorp

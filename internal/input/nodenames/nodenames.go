@@ -214,7 +214,7 @@ func (n Restorer) explanation(x *model.Explanation) {
 		return
 	}
 
-	n.texts(&x.History, &x.NextStep)
+	n.texts(&x.History, &x.NextStep, &x.Assumes)
 	each(x.Errors, n.quote)
 	each(x.HistoryLines, n.quote)
 	if x.Deviation != nil {

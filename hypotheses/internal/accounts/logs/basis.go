@@ -30,7 +30,8 @@ func expectAfter(due timeline.Proof, line timeline.Statement, count int) timelin
 
 // restOn returns a span that rests on a missing line, with the proof. what completes "no line shows".
 //
-// Without the proof, the span decides no state. One that is still open becomes a doubt, which only rules out an all-clear.
+// Without the proof, the span decides no state. One that is still open becomes a doubt, which only rules out an all-clear, unless a
+// member's uncaught error is the finding in its place.
 func (in *input) restOn(r *span, proof timeline.AbsenceProof, what string) []*span {
 	if proof.OK() {
 		r.Absence, r.Assumes = proof, cmp.Or(r.Assumes, proof.Assumes())
@@ -38,6 +39,15 @@ func (in *input) restOn(r *span, proof timeline.AbsenceProof, what string) []*sp
 	}
 	if !r.IsOngoing() {
 		return nil
+	}
+
+	if exit := proof.Interruption(); exit.IsError && r.State == check.Impaired {
+		failed := in.newDegraded(r.At, nil, fmt.Sprintf("%s, and no line shows %s", exit, what))
+		failed.Nodes, failed.isOfError = []model.NodeID{exit.Lane.Node}, true
+		if r.MemberPoint != "" {
+			failed.Suspects = []model.Suspect{{Name: r.MemberPoint}}
+		}
+		return one(failed)
 	}
 
 	suspects := catalogue.Points
@@ -90,7 +100,9 @@ var statingKinds = []model.Kind{model.Panicked, model.Stopped, model.SendFailed,
 	model.ProposalDropped, model.ProposalTimedOut, model.Slow}
 
 // isStated reports whether the line that opens a span is an exit, an error or a client's failure.
-func (s *span) isStated() bool { return s.At.OK() && slices.Contains(statingKinds, s.At.Kind()) }
+func (s *span) isStated() bool {
+	return s.isOfError || s.At.OK() && slices.Contains(statingKinds, s.At.Kind())
+}
 
 // findBasis returns how the ledger supports its ruling: by the weakest of the breaks that cost the quorum.
 func (c *stalledEntry) findBasis() model.Basis {

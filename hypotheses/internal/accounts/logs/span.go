@@ -30,6 +30,7 @@ type span struct {
 	isOwnFault    bool               // of a member's process or storage, and so no effect of an outage
 	isBreach      bool               // it shows or suggests an impossible state, which is reported whatever else happens
 	isInterrupted bool               // its entry waits only because leaders keep changing
+	isOfError     bool               // an uncaught error shows it, which may be no event
 	isOfValues    bool               // logged values show it
 	isAftermath   bool               // no write has been made since an outage, so nothing shows that it is over
 }

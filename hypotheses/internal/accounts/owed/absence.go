@@ -17,15 +17,21 @@ func (j *Judge) proveAfter(due timeline.Proof, l *timeline.Lane, kind model.Kind
 
 // restOn returns d with the proof of the missing line that it rests on. what completes "no line shows".
 //
-// Without the proof, d only rules out an all-clear.
+// Without the proof, d only rules out an all-clear, unless a member's uncaught error is the finding in its place.
 func (d *overdue) restOn(proof timeline.AbsenceProof, what string) *overdue {
 	if proof.OK() {
 		d.absence = proof
 		return d
 	}
 
+	exit := proof.Interruption()
+	if isOfMember := d.outcome == ""; isOfMember && exit.IsError {
+		d.point, d.says, d.step = nil, "{node} logged an uncaught error, and no line shows "+what, ""
+		return d
+	}
+
 	d.outcome, d.point, d.says = model.WriteNotShown, nil, "no line shows "+what
-	if exit := proof.Interruption(); exit.OK() {
+	if exit.OK() {
 		d.says += fmt.Sprintf(", but %s first", exit)
 		d.lines, d.step = append(d.lines, mark{exit.Proof, exit.String()}), "read the quoted line, and the lines after it"
 	}

@@ -81,7 +81,7 @@ func (j *Judge) explainByClaim(c *rules.Claim, s *rules.Symptom) *model.Explanat
 			d.Proof[i].IsDecisive = false
 		}
 	}
-	return &model.Explanation{Deviation: d, Errors: own.quote()}
+	return &model.Explanation{Deviation: d, Errors: own.quote(), Assumes: c.Finding.Absence.Assumes()}
 }
 
 // ExplainPast returns the deviation that made an episode last, if it has ended within the newest lines, or else nil.
