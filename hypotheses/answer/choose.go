@@ -28,6 +28,9 @@ type Input struct {
 	Locate func(*model.Findings) Location
 
 	Reading Reading
+
+	// IsOfIncident is set for the answer about one incident, whose caller prints its times. Its headline is the symptom's own sentence.
+	IsOfIncident bool
 }
 
 // A Location is where writes stop.
@@ -56,7 +59,7 @@ func (s *Source) Choose(in Input) *model.Answer {
 	isStartUnknown := server.IsStartUnknown || s.beginsWithLogs(g, symptom)
 
 	headline := symptom.Summary
-	if isOfRunner := in.Run != nil && symptom == in.Run.Symptom; !isOfRunner {
+	if isOfRunner := in.Run != nil && symptom == in.Run.Symptom; !isOfRunner && !in.IsOfIncident {
 		headline = s.sayHeadline(g, &found, at, isStartUnknown)
 	}
 

@@ -78,7 +78,7 @@ func (s *Source) OfListed(g *model.Group, x *model.Incident) *model.Answer {
 }
 
 func (s *Source) of(g *model.Group, found model.Findings) *model.Answer {
-	return s.Choose(Input{Group: g, Logs: found})
+	return s.Choose(Input{Group: g, Logs: found, IsOfIncident: true})
 }
 
 // MarkOf returns what a finding alone shows of its step; e may be nil. A hypothesis is also ruled_out when another one is the
