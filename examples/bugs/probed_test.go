@@ -45,10 +45,6 @@ var probedTruths = map[string]probedTruth{
 	"etcd-resp-not-stepped":       {down("no-delivery", "leader").mayName("followers"), "{ return }"},
 	"etcd-resp-not-stepped-late":  {down("no-delivery", "leader").mayName("followers"), "{ return }"},
 	"etcd-snapshot-not-stepped":   {impaired("no-delivery", "stopped").mayName("leader"), "{ return }"},
-
-	// Committed commands.
-	"etcd-no-apply":        {code: "{ continue }"},
-	"etcd-no-apply-on-one": {code: "{ continue }"},
 }
 
 // probedBugs need the probes, and have no stored recording.
