@@ -193,7 +193,7 @@ func (p *Path) describeMissing() fact {
 	case len(p.followers.where(hasAmbiguousResponses)) > 0:
 		return reason("undecided: the responses may be those to heartbeats")
 	case p.followsEntry() && logsEveryStage(p.group):
-		return reason("undecided: no line about %s", p.entry)
+		return reason("undecided for %s", p.entry)
 	}
 	return reason("not logged")
 }

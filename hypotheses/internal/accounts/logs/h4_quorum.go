@@ -51,7 +51,7 @@ func (c *stalledEntry) absentVoterCauses() (out []cause) {
 	} else if absent := c.AbsentVoters(); c.LacksQuorumWithout(absent) {
 		var evidence []model.Quote
 		for _, p := range absent {
-			evidence = check.AddQuotes(evidence, c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last line from node %s", p.Node)...)
+			evidence = check.AddQuotes(evidence, c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last recognised line of node %s", p.Node)...)
 		}
 
 		nodes := where.NodesOf(absent)

@@ -182,7 +182,7 @@ func (in *input) observeStops(all ...absence) (found []cause) {
 				in.quote(a.restart, "node %s restarts", a.Node)))
 		case a.kind == processStopped:
 			found = append(found, in.blameAbsence(&a, causes.NodeDown, fmt.Sprintf("node %s stopped logging and responding", a.Node),
-				in.quote(in.timeline.Lane(a.Node).End(), "the last line from node %s", a.Node)))
+				in.quote(in.timeline.Lane(a.Node).End(), "the last recognised line of node %s", a.Node)))
 		}
 	}
 	return found

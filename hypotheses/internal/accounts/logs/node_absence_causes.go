@@ -84,7 +84,7 @@ func (in *input) unsentResponseCause(a *absence, f *timeline.Lane) cause {
 
 // blameAbsence returns a cause whose proof stands between the first and the last line of an absence.
 func (in *input) blameAbsence(a *absence, name, summary string, proof []model.Quote) cause {
-	first := in.quote(a.First, "the first request without a response")
+	first := in.quote(a.First, "no response follows this request")
 	lines := slices.Concat(first, proof, in.quote(a.Back, "node %s responds again", a.Node))
 	return cause{name, []model.NodeID{a.Node}, summary, check.AddQuotes(nil, lines...)}
 }

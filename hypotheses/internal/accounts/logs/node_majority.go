@@ -175,7 +175,7 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 			silent[n] = in.timeline.Lane(n).End()
 			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
 			errors = append(errors, in.cite(failure, "transport error")...)
-			ends = append(ends, in.quote(silent[n], "the last line from node %s", n)...)
+			ends = append(ends, in.quote(silent[n], "the last recognised line of node %s", n)...)
 		}
 	}
 

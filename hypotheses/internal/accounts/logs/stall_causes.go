@@ -110,7 +110,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 		}
 
 		who := []model.NodeID{p.Node}
-		ev := c.in.quote(p.Quiet, "the last line from node %s", p.Node)
+		ev := c.in.quote(p.Quiet, "the last recognised line of node %s", p.Node)
 		out = append(out, cause{causes.ProcessPaused, who,
 			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
 				p.Node), ev},
