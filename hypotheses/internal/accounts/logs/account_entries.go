@@ -68,7 +68,11 @@ func (in *input) newStallSpan(s stall) *span {
 
 	var r *span
 	if neverCommits := state == check.Down && !last.isFollowedByCommit(); neverCommits || !end.OK() {
-		r = located[len(located)-1].newConfirmedSpan()
+		newest := located[len(located)-1]
+		if newest.isAnsweredIn(last) {
+			newest = last
+		}
+		r = newest.newConfirmedSpan()
 		r.State = state
 	} else {
 		r = located[0].newConfirmedSpan()
@@ -91,6 +95,16 @@ func (in *input) newStallSpan(s stall) *span {
 		r.Says += fmt.Sprintf("; the stall spans terms %d to %d", first.term(), last.term())
 	}
 	return r
+}
+
+// isAnsweredIn reports whether the voters that did not respond to an entry have responded to a later leader's, so that H2 is outdated.
+func (c *stalledEntry) isAnsweredIn(later *stalledEntry) bool {
+	isStillSilent := func(p *timeline.Place) bool {
+		return p.Stop != timeline.Answered || !slices.ContainsFunc(later.Places, func(q timeline.Place) bool {
+			return q.Node == p.Node && (q.Leader || q.Marks[timeline.Answered].Answer == timeline.Yes)
+		})
+	}
+	return c != later && len(c.blocked) > 0 && !slices.ContainsFunc(c.blocked, isStillSilent)
 }
 
 // outlastsLeader reports whether the entry of a stall is still owed after the term of its last leader.
