@@ -27,7 +27,8 @@ func TestBriefLeadersAreNotNoLeader(t *testing.T) {
 			g.Ledgers.Leadership = append(g.Ledgers.Leadership, model.TermRow{Leader: new("1"), From: at(2 + 4*k), To: at(3 + 4*k)})
 		}
 
-		a := NewSource(&model.Report{}).of(g, model.Findings{Symptom: &model.StateFinding{State: model.Recovered, Since: at(0), Until: at(20)}})
+		symptom := &model.StateFinding{State: model.Recovered, Since: at(0), Until: at(20)}
+		a := NewSource(&model.Report{}).Choose(Input{Group: g, Logs: model.Findings{Symptom: symptom}})
 		if !strings.HasPrefix(a.Headline, want) {
 			t.Errorf("with %d leaders: got %q, want %q", leaders, a.Headline, want)
 		}
