@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -41,5 +42,15 @@ func TestExitThatLeavesNoMajorityIsDown(t *testing.T) {
 		if got := StateOfRun(run); got != want {
 			t.Errorf("beside %d stopped nodes: got %s, want %s", stopped, got, want)
 		}
+	}
+}
+
+func TestPassHasLongestGap(t *testing.T) {
+	run := &model.StressRun{Outcome: model.StressPassed}
+	for _, second := range []time.Duration{9, 10, 14, 16} {
+		run.Successes = append(run.Successes, model.StressSuccess{Ended: model.Stamp(second * time.Second)})
+	}
+	if got := FindInRun(&model.Group{Stress: run}, nil, nil).Symptom.Detail; !strings.Contains(got, "two successful writes was 4 s.") {
+		t.Errorf("got %q", got)
 	}
 }

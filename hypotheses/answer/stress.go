@@ -3,6 +3,7 @@ package answer
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
@@ -47,7 +48,7 @@ func sayDetailOfRun(g *model.Group) string {
 	var seen, audit string
 	switch {
 	case run.Outcome == model.StressPassed:
-		seen = sayReadBack(run)
+		seen = JoinSentences(sayReadBack(run), sayLongestGap(run.Successes))
 	case run.Witness != nil:
 		seen = sayCircumstances(run)
 	}
@@ -109,4 +110,17 @@ func sayReadBack(run *model.StressRun) string {
 		text += fmt.Sprintf(" All %s reads of overwritten keys were linearizable.", phrase.Count(run.CheckedReads))
 	}
 	return text
+}
+
+// sayLongestGap returns the longest time in which no write succeeded, if there were two. successes are in the order of their ends.
+func sayLongestGap(successes []model.StressSuccess) string {
+	if len(successes) < 2 {
+		return ""
+	}
+
+	var longest model.Stamp
+	for i := 1; i < len(successes); i++ {
+		longest = max(longest, successes[i].Ended-successes[i-1].Ended)
+	}
+	return "The longest time between two successful writes was " + phrase.Duration(time.Duration(longest)) + "."
 }

@@ -75,3 +75,12 @@ func TestBreachHasTheTimeOfItsLine(t *testing.T) {
 		t.Errorf("got %+v", s)
 	}
 }
+
+func TestCrashHasNoUndecidedHypotheses(t *testing.T) {
+	for mark, want := range map[model.Mark]int{model.MarkUndecided: 0, model.MarkBroken: 1} {
+		a := &model.Answer{State: model.Down, Cause: new("node-down"), Hypotheses: []model.HypothesisRow{{ID: "H4", Mark: mark}}}
+		if got := layOut(a, nil).Hypotheses; len(got) != want {
+			t.Errorf("%s: got %+v", mark, got)
+		}
+	}
+}

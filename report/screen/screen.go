@@ -9,8 +9,10 @@ package screen
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -165,12 +167,19 @@ func (b *builder) addCentre(s *Screen) {
 		return
 	}
 
-	if !b.answer.IsNoStall() {
+	if !b.answer.IsNoStall() && !b.isOnlyCrash() {
 		s.Hypotheses, s.IsOfRows = b.hypotheses(), b.isOfRows()
 	}
 	if !s.IsOfRows {
 		b.addTable(s)
 	}
+}
+
+// isOnlyCrash reports whether a crash is the cause, and no line decides any of the hypotheses.
+func (b *builder) isOnlyCrash() bool {
+	isDecided := func(row model.HypothesisRow) bool { return row.Mark != model.MarkUndecided }
+	isCrash := deref(b.deviation).Rule == "panic" || causes.Has(deref(b.answer.Cause), causes.EndsProcess)
+	return isCrash && !slices.ContainsFunc(b.answer.Hypotheses, isDecided)
 }
 
 // A builder holds the inputs of a screen.
