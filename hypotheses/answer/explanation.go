@@ -11,7 +11,11 @@ import (
 
 // FindingOfDeviation returns a broken rule as a finding beside the symptom, with its location and its count.
 func FindingOfDeviation(d *model.Deviation) model.Finding {
-	return model.Finding{Rule: d.Rule, Basis: BasisOf(d), Nodes: d.Nodes, Summary: SayDeviation(d), Lines: d.Proof}
+	basis := BasisOf(d)
+	if d.Basis == model.ObservedBasis { // that a call is blocked is a fact, even if it only may be the cause
+		basis = d.Basis
+	}
+	return model.Finding{Rule: d.Rule, Basis: basis, Nodes: d.Nodes, Summary: SayDeviation(d), Lines: d.Proof}
 }
 
 // BasisOf returns what a deviation rests on.
