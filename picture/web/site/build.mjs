@@ -11,9 +11,9 @@ const out = resolve(process.argv[2]), here = fileURLToPath(new URL(".", import.m
 const go = (args, env) => execFileSync(process.env.GO ?? "go", args, { cwd: join(here, "../../.."), env: { ...process.env, ...env }, encoding: "utf8", stdio: ["ignore", "pipe", "inherit"] });
 
 const wasm = join(out, "raftdiag.wasm");
-// Inlining makes the download larger, and pays only in the packages that split and store each line.
+// Inlining makes the download larger, and pays only in the packages that split each line.
 const coldPackages = [
-  ...["hypotheses/...", "internal/...", "diagnose", "parser/intake", "parser/status", "picture", "report/...", "systems",
+  ...["hypotheses/...", "internal/...", "diagnose", "parser/intake", "parser/status", "picture", "report/...", "systems", "timeline",
     ...["dialect", "flat", "groupkey", "guess", "kinds", "mapped", "meaning", "messages", "pattern", "record", "rules", "template", "vocabulary"]
       .map(name => `parser/internal/${name}`)]
     .map(path => `./${path}`),
