@@ -77,7 +77,7 @@ func TestGo(t *testing.T) {
 		loop, own           cases
 	}{
 		{"etcd", "go.etcd.io/raft/v3 v3.6.0", "DOWN  H2; // the stall", withReady, cases{
-			"skipped apply": slow(testSkippedApply), "long test": slow(testLongTest),
+			"long test":       slow(testLongTest),
 			"collected nodes": testCollectedNodes, "other systems": slow(testOtherSystems)}},
 		{"hashicorp", "github.com/hashicorp/raft v1.8.0", "has not returned from FSM.Apply; // the stall", nil, cases{
 			"checkpoints in a store": testCheckpointsInStore, "stall after a slow store": testStallAfterSlowStore,

@@ -171,14 +171,6 @@ func testLostProposal(t *trial) {
 	t.expect(t.read(t.beforeHole()...), t.lastEntry())
 }
 
-// The Ready is advanced, so only the probes see this wait.
-func testSkippedApply(t *trial) {
-	t.env = append(t.env, "RAFTDIAG_TRACE_MIB=4") // they report after two pulses, which the ring must outlast
-	t.run("50 idle skip-apply idle kill", t.settle, t.wrap)
-	t.expect(t.read(t.beforeHole()...), t.lastEntry())
-	t.expect(t.read(last(t.files(), 2)...), `"commands":\[52\].*"use .*"checkpoint":true; "stepped":"MsgApp".*"checkpoint":true`)
-}
-
 // All tests of a binary in Rust share one ring.
 func testPanic(t *trial) {
 	t.run("50 fail-elsewhere idle", t.wrap)

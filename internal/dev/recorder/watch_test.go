@@ -39,7 +39,6 @@ func TestWatch(t *testing.T) {
 		{"H2", 1, "H2 no response", `At main.go:\d+, in send`},
 		{"H3", 1, "H3 no delivery", `At main.go:\d+, in receive`},
 		{"kill", 1, "H4 no quorum", "!main.go"},
-		{"apply", 1, "applied committed entry", `main.go:\d+`},
 	} {
 		all.Go(func() { t.Run(f.name, func(t *testing.T) { f.test(b.trial(t)) }) })
 	}

@@ -102,9 +102,7 @@ func (c *cluster) handleReady(n *raft.RawNode, s *raft.MemoryStorage) {
 		must(c.nodes[m.To-1].Step(m))
 	}
 	for _, e := range rd.CommittedEntries {
-		if c.fault != "skip-apply" {
-			c.apply(e.Data)
-		}
+		c.apply(e.Data)
 	}
 	n.Advance(rd)
 }

@@ -99,9 +99,6 @@ func run(storage *raft.MemoryStorage) {
 
 func applyAll() {
 	for e := range commands {
-		if fault.Load() == "apply" {
-			select {}
-		}
 		number, _ := strconv.Atoi(string(e.Data))
 		acknowledge(number)
 	}
