@@ -134,6 +134,11 @@ func (j *Judge) findNoLeader() *overdue {
 		return nil
 	}
 
+	// A leader whose followers have stopped may log its failed sends in other words, and their logs cannot show what it sent.
+	if _, leads := demand[0].Lane.LeadsAtEnd(); leads && !j.isQuorum(isRunning) {
+		return nil
+	}
+
 	wait := j.align(demand[len(demand)-1]) - j.align(demand[0])
 	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
 		says:  fmt.Sprintf("no node acts as the leader, while %s %s over %s", phrase.Count(len(demand)), what, phrase.Duration(wait)),
