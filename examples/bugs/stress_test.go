@@ -37,7 +37,7 @@ func TestStressTraced(t *testing.T) {
 	for _, c := range []struct{ name, steps, screen string }{
 		{"etcd-healthy", "leader-restart", `^OK The cluster passed 3 steps`},
 		{"etcd-no-hardstate", "all-restart", `^(DOWN|UNSAFE) .*etcdkv/\w+\.go:\d+, in .*HardState`},
-		{"etcd-drop-resp-late", "steady:2", `^DOWN H2 .*\.go:\d+, in .*continue`},
+		{"etcd-drop-resp-late", "steady:2", `^DOWN No write succeeded .*H2 .*\.go:\d+, in .*continue`},
 		{"hashicorp-follower-store-blocks-late", "steady:2", `^DOWN .*StoreLogs.*\.go:\d+`},
 		{"hashicorp-append-hangs-late", "steady:2", `^DOWN .*Stacks: on node\d, .* blocked in fault at main\.go:\d+`},
 	} {

@@ -44,7 +44,7 @@ func TestStress(t *testing.T) {
 		{replacedWrite, "steady,deposed-leader", `^UNSAFE .*(Step:|acknowledged in) deposed-leader`, 3, ""},
 		{lazyCatchUp, "steady,idle", `^IMPAIRED .*while no client writes`, 1, "15s"},
 		{unloadedSnapshot, "long-lag", `^UNSAFE .*lost on node\d.*Likely cause: node \d received a snapshot.*loads a received snapshot`, 3, ""},
-		{blockedHandler, "steady", `^DOWN H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`, 1, "15s"},
+		{blockedHandler, "steady", `^DOWN No write succeeded .*H2 no response.*Stacks: on node\d, \d+ goroutines are blocked in AppendEntries at`, 1, "15s"},
 	} {
 		slots <- struct{}{}
 		ports = findFreePorts(ports + 1)

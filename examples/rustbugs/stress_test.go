@@ -17,7 +17,7 @@ func TestStressTraced(t *testing.T) {
 
 	for flags, want := range map[string]string{
 		"":               `OK The cluster passed 2 steps; exit 0$`,
-		"-bug no-store":  `DOWN H5; called advance\(\) before; src/lib.rs:\d+; exit 1$`,
+		"-bug no-store":  `DOWN No write succeeded; H5 no commit advance; called advance\(\) before; src/lib.rs:\d+; exit 1$`,
 		"-bug not-taken": `DOWN; src/lib.rs:\d+; take_persisted_messages; exit 1$`,
 	} {
 		try(t, "raftrscounter "+flags, func(t *testing.T) error {

@@ -78,7 +78,7 @@ func (b *builder) addNotes(s *Screen) {
 	s.Notes, s.Details = []Note{}, []Note{}
 	b.addStressNotes(s)
 
-	if hasOwnCause(a) && isCauseWithheld(a) {
+	if hasOwnCause(a) && b.withholdsCause() {
 		s.addNote(false, CaveatNote, labelCause(a))
 	}
 	b.addData(s)
