@@ -39,7 +39,7 @@ func TestBriefLeadersAreNotNoLeader(t *testing.T) {
 func TestExitThatLeavesNoMajorityIsDown(t *testing.T) {
 	for stopped, want := range []model.AnswerState{model.Impaired, model.Down} {
 		run := &model.StressRun{Outcome: model.StressExited, Nodes: make([]string, 3), Stopped: make([]string, stopped)}
-		if got := StateOfRun(run); got != want {
+		if got := stateOfRun(run); got != want {
 			t.Errorf("beside %d stopped nodes: got %s, want %s", stopped, got, want)
 		}
 	}

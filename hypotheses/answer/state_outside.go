@@ -8,8 +8,8 @@ import (
 
 // A journal, a test's output and the rules of a trace show faults that no message does.
 
-// StateOfRun returns the state in which a run of raftdiag stress has found its cluster.
-func StateOfRun(run *model.StressRun) model.AnswerState {
+// stateOfRun returns the state in which a run of raftdiag stress has found its cluster.
+func stateOfRun(run *model.StressRun) model.AnswerState {
 	switch run.Outcome {
 	case model.StressPassed:
 		return model.Fine

@@ -15,8 +15,8 @@ func FindInRun(g *model.Group, stall *model.StateFinding, steps []model.AnswerSt
 	run, x := g.Stress, deref(g.Explanation)
 	lines := AddLines(slices.Concat(run.Evidence, x.Errors), x.HistoryLines)
 
-	symptom := NewSymptom(Headline{State: StateOfRun(run), Says: SayStress(run)}, model.Finding{Basis: model.ObservedBasis, Lines: lines})
-	symptom.Scope, symptom.IsUnsafe, symptom.Detail = model.ClusterScope, IsUnsafeToClients(run), sayDetailOfRun(g)
+	symptom := NewSymptom(Headline{State: stateOfRun(run), Says: SayStress(run)}, model.Finding{Basis: model.ObservedBasis, Lines: lines})
+	symptom.Scope, symptom.IsUnsafe, symptom.Detail = model.ClusterScope, isUnsafeToClients(run), sayDetailOfRun(g)
 	symptom.History = sayHistoryOfRun(run, &x)
 	if stall != nil {
 		symptom.Nodes, symptom.Lines = stall.Nodes, AddLines(stall.Lines, run.Evidence)
@@ -71,8 +71,8 @@ func sayHistoryOfRun(run *model.StressRun, x *model.Explanation) string {
 	return JoinSentences(sayFaultsOfLoss(run), x.History)
 }
 
-// IsUnsafeToClients reports whether the clients of a run have seen a breach of safety, which needs no line of a log. run may be nil.
-func IsUnsafeToClients(run *model.StressRun) bool {
+// isUnsafeToClients reports whether the clients of a run have seen a breach of safety, which needs no line of a log. run may be nil.
+func isUnsafeToClients(run *model.StressRun) bool {
 	return run != nil && run.Outcome.Verdict() == model.Unsafe
 }
 

@@ -11,12 +11,12 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// CommitLowered is broken where the commit index of a running node falls:
+// commitLowered is broken where the commit index of a running node falls:
 //
 //	committed        commit=12
 //	received message type=AppendEntries commit=0
 //	committed        commit=0
-var CommitLowered = &Invariant{
+var commitLowered = &Invariant{
 	Rule: &rules.CommitLowered.Rule, OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts,
 	Says: "{node} lowered its commit index from {from} to {to}",
 }
@@ -53,12 +53,12 @@ var applyUncommitted = &Invariant{
 	Says:      "{node} applied entry {index} when its leader had announced commit index {commit}",
 }
 
-// ApplyAgain is broken where a running node keeps going back to entries that it has applied or passed:
+// applyAgain is broken where a running node keeps going back to entries that it has applied or passed:
 //
 //	applied index=2
 //	applied index=1
 //	applied index=2
-var ApplyAgain = &Invariant{
+var applyAgain = &Invariant{
 	Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies | stage.Starts, OnLibrary: checkApply, least: repeated,
 	Says: "{node} applied entry {index} when it had already applied up to {applied}",
 }
@@ -66,11 +66,11 @@ var ApplyAgain = &Invariant{
 // applyStuck is an applied index that is repeated, and never reaches the commit index. A program may also log it after an empty batch.
 var applyStuck = &Invariant{
 	Rule: &rules.ApplyAgain.Rule, least: repeated, onlyExplains: true,
-	Says: ApplyAgain.Says,
+	Says: applyAgain.Says,
 }
 
 // applyOutOfOrder is broken where a node that logs each entry skips several, and applies them later. It is for debug prints,
-// which show no starts; with the statements it is [ApplyAgain].
+// which show no starts; with the statements it is [applyAgain].
 //
 //	applied index=4
 //	applied index=9
@@ -111,7 +111,7 @@ func (n *node) commitTo(l *line, commit int64) {
 	was := n.committed
 	hasFallen := l.Kind == model.Committed && commit < was.value && n.lastMessage > was.at.I
 	if hasFallen && n.isComparable(was, l) {
-		n.blame(CommitLowered, l.at, n.term.value, say.Values{"from": was.asIndex(), "to": l.field(model.HasCommit)},
+		n.blame(commitLowered, l.at, n.term.value, say.Values{"from": was.asIndex(), "to": l.field(model.HasCommit)},
 			mark(was.at, ""), mark(l.at, "should be at least {from}"))
 	}
 	n.committed.raise(commit, l.at)
@@ -299,9 +299,9 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 		n.reportSkip(applyOutOfOrder, l, was)
 	case !n.isComparable(was, l), index <= n.snapshot: // an outdated snapshot may be handed over, and then be declined
 	case wasSkipped && index == skipped.value+1:
-		n.reportSkip(ApplyAgain, l, was)
+		n.reportSkip(applyAgain, l, was)
 	case index < was.value:
-		n.reportRepeat(ApplyAgain, l, was)
+		n.reportRepeat(applyAgain, l, was)
 	case n.committed.value > index+1:
 		if last, _ := n.lane.AppliedAt(n.End); last == l.Index {
 			n.reportRepeat(applyStuck, l, was)

@@ -25,7 +25,7 @@ func (r *run) addContext() {
 		switch b.Invariant {
 		case commandsDiffer, committedConflict:
 			b.quoteRequest(findOlderApply(b.Lines))
-		case CommitLowered, commitUnconfirmed, applyUncommitted:
+		case commitLowered, commitUnconfirmed, applyUncommitted:
 			b.quoteRequest(b.At)
 		case minorityLeader, leaderIncomplete, WriteLost:
 			r.quoteVotes(b)

@@ -73,7 +73,7 @@ var All = []*Invariant{
 	indexReused, overcountedCommit, minorityCommit, EarlyAnswer, successWithoutEntry, LogLost, oldTermCommitted, replacedAnswer,
 	oldTermAccepted, mismatchAccepted, conflictKept, committedTruncated, acceptRetracted, commitUnconfirmed,
 	logAltered, entryMisplaced, snapshotNotLoaded, stateNotRestored,
-	commitRegressed, CommitLowered, appliedAhead, applyUncommitted, applyOutOfOrder, ApplyAgain,
+	commitRegressed, commitLowered, appliedAhead, applyUncommitted, applyOutOfOrder, applyAgain,
 }
 
 func (v *Invariant) rank() int { return slices.Index(All, v) }

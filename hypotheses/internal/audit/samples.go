@@ -18,7 +18,7 @@ var termLowered = &Invariant{
 	Says: "the term of {node} decreased from {from} to {to}",
 }
 
-// commitRegressed is [CommitLowered] in samples:
+// commitRegressed is [commitLowered] in samples:
 //
 //	state commit=9
 //	state commit=7
