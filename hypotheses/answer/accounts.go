@@ -148,7 +148,8 @@ func ListCrash(g *model.Group, found *model.Findings) []model.Finding {
 	isCause := !found.Symptom.IsUnsafe && slices.ContainsFunc(found.Deviations, func(d model.Deviation) bool { return c.isExplainedBy(&d) })
 	isQuoted := len(lines) > 0 && strings.Contains(lines[0].Text, c.message) // the screen always has that line
 	isListed := slices.ContainsFunc(found.Others, func(f model.Finding) bool { return f.Rule == "panic" && slices.Equal(f.Nodes, c.nodes) })
-	if c.message == "" || isCause || isQuoted || isListed || found.Symptom.Summary == c.whole {
+	isStated := isCause || isListed || found.Symptom.Summary == c.whole
+	if c.message == "" || isStated || isQuoted {
 		return nil
 	}
 

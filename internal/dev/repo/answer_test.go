@@ -49,7 +49,8 @@ func TestAnswerIsMadeOnce(t *testing.T) {
 			isNamed := func(suffix string) bool { return strings.HasSuffix(name, suffix) }
 
 			for _, at := range s.listAnswerWrites() {
-				if made++; !isNamed(chooseFile) {
+				made++
+				if !isNamed(chooseFile) {
 					t.Errorf("%s makes or changes an answer (hint: make it a finding, or an input of Choose)", p.Fset.Position(at))
 				}
 			}
