@@ -1,43 +1,15 @@
 package answer
 
 import (
-	"cmp"
 	"regexp"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// paperNames are what the Raft paper calls the message types.
-var paperNames = map[model.MessageType]string{
-	model.MsgApp:           "AppendEntries",
-	model.MsgAppResp:       "AppendEntries reply",
-	model.MsgVote:          "RequestVote",
-	model.MsgVoteResp:      "RequestVote reply",
-	model.MsgPreVote:       "PreVote",
-	model.MsgPreVoteResp:   "PreVote reply",
-	model.MsgSnap:          "InstallSnapshot",
-	model.MsgHeartbeat:     "heartbeat",
-	model.MsgHeartbeatResp: "heartbeat reply",
-	model.MsgProp:          "proposal",
-	model.MsgTimeoutNow:    "TimeoutNow",
-}
-
-// NameMessage returns what the program of a group, which may be nil, calls a message type: its own name if the logs have one,
-// the paper's in a hand-written Raft, hashicorp/raft and openraft, raft-rs's in a program on that library, and otherwise
-// that of etcd's raft.
-func NameMessage(g *model.Group, t model.MessageType) string {
-	switch {
-	case deref(g).MessageNames[t.String()] != "":
-		return g.MessageNames[t.String()]
-	case UsesPaperNames(g):
-		return cmp.Or(paperNames[t], t.String())
-	case uses(g, model.RaftRs):
-		return causes.InRaftRsNames(t.String())
-	}
-	return t.String()
-}
+// NameMessage returns what the program of a group, which may be nil, calls a message type.
+func NameMessage(g *model.Group, t model.MessageType) string { return msgname.OfGroup(g).Of(t) }
 
 // NameLine is [NameMessage] for the message of one line, which may say that it responds to a snapshot.
 func NameLine(g *model.Group, t model.MessageType, isOfSnapshot bool) string {
@@ -53,7 +25,7 @@ func uses(g *model.Group, library model.System) bool {
 
 // UsesPaperNames reports whether the program of a group names its messages as the Raft paper does.
 func UsesPaperNames(g *model.Group) bool {
-	return IsHandWritten(g) || deref(g).MessageNames != nil || uses(g, model.HashicorpRaft) || uses(g, "openraft")
+	return msgname.OfGroup(g).AreOfPaper()
 }
 
 var messageType = regexp.MustCompile(`\bMsg[A-Za-z]+`)

@@ -4,6 +4,7 @@
 //	causes    every failure point, cause and impossible state that a report can name
 //	errclass  the classes of errors, and the words that identify each
 //	mistakes  the advice for the mistakes of programs on a Raft library
+//	msgname   what a program calls each type of message
 //	rule      the type of a rule, and each library's terms for its sentences
 //	snippet   the documented statements as code in each language
 //	stage     the documented statements: their texts, keys and events

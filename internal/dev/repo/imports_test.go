@@ -51,6 +51,7 @@ var stacks = map[string]stack{
 		{"parser/internal/stamp"},
 		{"parser/intake"},
 		// Shared types and utilities.
+		{"internal/catalog/msgname"},
 		{"internal/catalog/causes", "internal/catalog/stage"},
 		{"internal/base/process/abort", "internal/base/privacy/secrets", "internal/base/privacy/payload",
 			"internal/base/text/logpath", "internal/base/text/moment", "internal/base/text/phrase", "internal/base/text/shell",

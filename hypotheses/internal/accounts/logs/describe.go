@@ -41,9 +41,7 @@ func (in *input) describe() Cluster {
 	if c.IsInstrumented {
 		c.Library = in.shows.Library
 	}
-	if in.shows.IsOwnRaft() {
-		c.MessageNames = in.findMessageNames()
-	}
+	c.MessageNames = in.shows.Names().Own
 
 	c.Nodes = make([]model.NodeState, len(in.timeline.Nodes))
 	for i, n := range in.timeline.Nodes {

@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -11,30 +10,6 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
-
-// findMessageNames returns what the program calls an append and its response, by the first line of each. A response without a
-// name of its own is the reply to its request.
-func (in *input) findMessageNames() map[string]string {
-	spell := func(t model.MessageType) string {
-		for _, l := range in.timeline.Lanes {
-			for _, c := range l.Channels(timeline.Out) {
-				if c.Type != t {
-					continue
-				}
-				for _, i := range l.Sends(c) {
-					if p := (timeline.Proof{Lane: l, I: int(i)}); !p.Event().OfSnapshot {
-						return in.shows.Spell(p, t)
-					}
-				}
-			}
-		}
-		return ""
-	}
-
-	request := cmp.Or(spell(model.MsgApp), "AppendEntries")
-	response := cmp.Or(spell(model.MsgAppResp), request+" reply")
-	return map[string]string{model.MsgApp.String(): request, model.MsgAppResp.String(): response}
-}
 
 // word fills in the library's terms. ownLoop, if given, replaces text for a library without a Ready loop.
 func (in *input) word(text string, ownLoop ...string) string {

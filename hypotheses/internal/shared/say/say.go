@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
@@ -57,6 +58,9 @@ func Type(t model.MessageType) Value {
 	}
 	return fixed(t)
 }
+
+// Message returns the program's name for a type of message.
+func Message(names msgname.Names, t model.MessageType) Value { return fixed(names.Of(t)) }
 
 // Count returns a number of lines, or of the writes, terms or votes that they show.
 func Count(n int) Value { return fixed(n) }

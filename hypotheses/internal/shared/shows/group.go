@@ -7,6 +7,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -19,7 +20,8 @@ type Group struct {
 	logs    []Log // of each lane
 	options *check.Options
 
-	mayBeLibrary bool // see logOf
+	mayBeLibrary bool           // see logOf
+	names        *msgname.Names // nil until Names is called
 }
 
 // Of returns what the lanes of a group show.
