@@ -30,15 +30,26 @@ func Decode(file string, content []byte, into any) error {
 	}
 
 	root := Position{file, doc.Content[0].Line, doc.Content[0]}
+	t := reflect.TypeOf(into).Elem()
+	dropUnread(root.node, t)
 	if !expand(root.node, 16*len(content)+1<<16) {
 		return root.Errorf("aliases repeat too much of the file")
 	}
 
-	root.node = adapt(*root.node, reflect.TypeOf(into).Elem())
+	root.node = adapt(*root.node, t)
 	if err := root.node.Load(into, yaml.WithKnownFields()); err != nil {
 		return valueErrors(file, reflect.TypeOf(into), err)
 	}
 	return complete(root, reflect.ValueOf(into).Elem())
+}
+
+// dropUnread empties the values that a file of the type t has only for their anchors. Those count only where an alias uses them.
+func dropUnread(root *yaml.Node, t reflect.Type) {
+	for i := 1; root.Kind == yaml.MappingNode && i < len(root.Content); i += 2 {
+		if typeOfValue(t, root.Content[i-1].Value) == reflect.TypeFor[yaml.Node]() {
+			root.Content[i] = &yaml.Node{Kind: yaml.MappingNode}
+		}
+	}
 }
 
 // expand replaces the aliases below root with their values, and reports whether that gives at most limit nodes.

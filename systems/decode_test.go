@@ -82,6 +82,14 @@ func TestDecodeTakesEmptyValues(t *testing.T) {
 	}
 }
 
+func TestDecodeIgnoresUnusedAnchors(t *testing.T) {
+	var file FormatFile
+	err := Decode("f", []byte("shared: {loop: &a [*a], name: &b app}\ndialects: [{name: *b}]"), &file)
+	if err != nil || file.Dialects[0].Name != "app" {
+		t.Errorf("got %+v, %v", file.Dialects, err)
+	}
+}
+
 func TestDecodeNamesMistakes(t *testing.T) {
 	for text, want := range map[string]string{
 		"mapping: {rules: [{is: stop, text: {node}}]}":              "f:1:36: expected a string (hint: quote",
