@@ -79,7 +79,7 @@ func listLifeEvents(l *timeline.Lane) (list []model.Saying) {
 			case model.Injected:
 				s.Says = "is " + e.Text + " by the test"
 			case model.SnapshotInstalled:
-				s.Says = fmt.Sprintf("installs the snapshot at index %d", e.Index)
+				s.Says = fmt.Sprintf("installs the snapshot at index %d", e.Unshift(e.Index))
 			}
 			list = append(list, s)
 		}

@@ -51,7 +51,6 @@ func (l *Logs) draw(in picture.Input) *picture.Model {
 		}
 
 		last := lives[len(lives)-1]
-		in.IsShifted = l.ShiftsIndexes()
 		in.Messages, in.LeftMessages = last.PassagesNear(l.listMoments(in.Group), picture.MostMessages)
 		in.Proposals = last.Proposals(timeline.Filter{})
 		in.Text, in.Mask, in.Writer = l.Text, l.MaskMapped, last.Writer

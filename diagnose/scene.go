@@ -63,18 +63,10 @@ func (l *Logs) drawFindings(a *model.Answer, g *model.Group, lives []*timeline.T
 		hasProcess := slices.ContainsFunc(s.Steps, func(s model.SceneStep) bool { return s.IsOfProcess })
 		addsToWrite := f.Rule != "" || s.Moment != "" || hasProcess
 		if !hasWrite || addsToWrite {
-			l.explainIndexes(s)
 			list = append(list, *s)
 		}
 	}
 	return list
-}
-
-// explainIndexes says so if the states of a scene do not have the numbers of its lines.
-func (l *Logs) explainIndexes(s *model.Scene) {
-	if l.ShiftsIndexes() && s.Moment != "" {
-		s.Notes = append(s.Notes, "The nodes' states count entries from 1, and the logs from 0.")
-	}
 }
 
 // causesOfEntries are about lost or conflicting entries, also where they are not proven to be unsafe.
@@ -124,7 +116,6 @@ func (l *Logs) DescribeTerm(r *model.Report, lives []*timeline.Timeline, term mo
 	if len(lives) > 0 {
 		g := findGroup(r, lives[0].Group)
 		if x, s := scene.OfTerm(l.sceneInput(g, lives), term, listFindings(answerOn(r, g), g)); x != nil {
-			l.explainIndexes(s)
 			return &report.SceneView{Scene: s, Election: x, Inputs: r.Inputs}, nil
 		}
 	}
@@ -145,7 +136,6 @@ func (l *Logs) DescribeStates(r *model.Report, line *Line) *report.SceneView {
 	if line.Exchange != nil || line.Index != 0 {
 		s = &model.Scene{Nodes: s.Nodes, Steps: []model.SceneStep{}}
 	}
-	l.explainIndexes(s)
 	return &report.SceneView{Scene: s, IsOfLine: true, Inputs: r.Inputs}
 }
 

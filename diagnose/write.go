@@ -152,7 +152,6 @@ func (s *subject) follow(t *timeline.Timeline, f timeline.Filter) *report.WriteP
 	}
 
 	w := report.NewWritePath(x, stall, outcome)
-	w.Index = uint64(t.Logged(index))
 	if w.Outcome == report.WriteAbsent && f.Index == 0 {
 		return nil
 	}

@@ -31,7 +31,7 @@ var columns = []string{"record", "group", "node", "direction", "peer", "type", "
 // A tableRow is a row before formatting. Its fields are named after the columns.
 type tableRow struct {
 	record, group, node, direction, peer, kind string
-	term, index, entries                       *uint64
+	term, index, entries                       string
 	start, end                                 model.Stamp
 	fate                                       string
 	latency                                    *time.Duration
@@ -139,16 +139,7 @@ func messageRow(group string, p *model.Passage, nodeName func(model.NodeID) stri
 	}
 
 	x.kind = one.Type.String()
-	term, index, entries := uint64(one.Term), uint64(one.Index), one.Entries
-	if one.Has(model.HasTerm) {
-		x.term = &term
-	}
-	if one.Has(model.HasIndex) {
-		x.index = &index
-	}
-	if one.Has(model.HasEntries) {
-		x.entries = &entries
-	}
+	x.term, x.index, x.entries = one.Listed(model.HasTerm), one.Listed(model.HasIndex), one.Listed(model.HasEntries)
 
 	x.measure()
 	return x
@@ -156,9 +147,8 @@ func messageRow(group string, p *model.Passage, nodeName func(model.NodeID) stri
 
 // proposalRow is an entry from its proposal to its commit, in the leader's log.
 func proposalRow(group string, p *model.ProposalPath, nodeName func(model.NodeID) string) *tableRow {
-	index := uint64(p.Index)
 	x := &tableRow{record: "proposal", group: group, node: nodeName(p.Leader), direction: "proposed", kind: "entry",
-		term: p.Term, index: &index, fate: p.Fate, latency: p.ToCommit}
+		term: count(p.Term), index: count(new(uint64(p.Index))), fate: p.Fate, latency: p.ToCommit}
 	for _, s := range p.Steps {
 		switch s.Gate {
 		case "proposed":
@@ -192,7 +182,7 @@ func (x *tableRow) cells() []string {
 	source, line := position(x.from)
 	peerSource, peerLine := position(x.to)
 	return []string{x.record, cell(x.group), cell(x.node), x.direction, cell(x.peer),
-		cell(x.kind), count(x.term), count(x.index), count(x.entries),
+		cell(x.kind), x.term, x.index, x.entries,
 		x.start.String(), x.end.String(), cell(x.fate), latency, source, line, peerSource, peerLine, cell(x.note)}
 }
 

@@ -26,8 +26,8 @@ type step struct {
 	note  bool
 	gap   bool // where steps are left out
 	text  string
-	times int    // the number of messages merged into the arrow
-	index uint64 // the last entry that they are about
+	times int   // the number of messages merged into the arrow
+	index int64 // the last entry that they are about
 
 	message *picture.Message // the first of them
 }
@@ -77,9 +77,9 @@ func (r *Run) excerpt() *excerpt {
 		case x.Sent > d.to:
 			d.after++
 		default:
-			s := step{at: x.Sent, link: link{x.From, x.To, x.Type, x.Fate}, times: 1, index: x.Index, message: x}
+			s := step{at: x.Sent, link: link{x.From, x.To, x.Type, x.Fate}, times: 1, index: x.LoggedIndex(), message: x}
 			if x.Type == "append" {
-				s.index += x.Entries // the message names the entry before those that it carries
+				s.index += int64(x.Entries) // the message names the entry before those that it carries
 			}
 			d.steps = append(d.steps, s)
 		}

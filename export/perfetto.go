@@ -323,7 +323,7 @@ func (t *trace) messages(tracks []int) {
 }
 
 func (t *trace) message(m *picture.Message, e end, at int64, track int, files []string) {
-	args := map[string]any{"term": m.Term, "index": m.Index}
+	args := map[string]any{"term": m.Term, "index": m.LoggedIndex()}
 	if m.Entries > 0 {
 		args["entries"] = m.Entries
 	}

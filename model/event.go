@@ -208,6 +208,8 @@ func (e *Event) message(w *words) {
 
 // String describes the event in Raft's terms, without its position, time, node and group.
 func (e *Event) String() string {
+	e, _ = e.asLogged()
+
 	var w words
 	w.add(e.Kind.String())
 	switch e.Kind {
@@ -498,52 +500,12 @@ const (
 	HasDone
 	HasOfSnapshot
 
-	// These say where the numbers of an event are not those of its line; see [Event.Logged]. They are no part of an event line.
+	// These say where the numbers of an event are not those of its line; see [Event.Logged].
 
 	ShiftedIndexes // the program's first entry has index 0, and each index is the logged one plus 1
 	NegativeIndex  // the line has -1 as its index, last index or match index, which is then 0 or unknown
 	NegativeTerm   // the line has -1 as its log term or, without one, as its term, which is then 0
 )
-
-// Logged returns a term, an index or the number of entries as the line of e has it. f is one field, such as HasCommit. It reports false if
-// the line lacks that field, also if the event has it from another line.
-func (e *Event) Logged(f Field) (n int64, ok bool) {
-	ownIndex := HasIndex
-	if e.Kind == Booted || e.Kind == ProgressRow {
-		ownIndex = e.Set & (HasLast | HasMatch)
-	}
-	isOwnTerm := e.Has(f) && (f == HasLogTerm || f == HasTerm && !e.Has(HasLogTerm))
-
-	switch {
-	case f == ownIndex && e.Has(NegativeIndex), isOwnTerm && e.Has(NegativeTerm):
-		return -1, true
-	case f == HasCommit && e.Has(InferredCommit): // only a sample of the state takes it from another line
-		return -1, e.Kind != State
-	case !e.Has(f), f == HasTerm && e.Has(InferredTerm), f == HasIndex && e.Has(InferredIndex):
-		return 0, false
-
-	case f == HasTerm:
-		return int64(e.Term), true
-	case f == HasLogTerm:
-		return int64(e.LogTerm), true
-	case f == HasEntryTerm:
-		return int64(e.EntryTerm), true
-	case f == HasEntries:
-		return int64(e.Entries), true
-	}
-
-	index, ok := map[Field]Index{HasIndex: e.Index, HasCommit: e.Commit, HasLast: e.Last, HasApplied: e.Applied,
-		HasSnapshot: e.Snapshot, HasHint: e.Hint, HasMatch: e.Match, HasNext: e.Next}[f]
-	return e.Unshift(index), ok
-}
-
-// Unshift returns an index of e, or one that follows from it, as the program counts.
-func (e *Event) Unshift(i Index) int64 {
-	if e.Has(ShiftedIndexes) {
-		return int64(i) - 1
-	}
-	return int64(i)
-}
 
 // inferredKeys maps the Inferred bits to the JSON keys of their fields.
 var inferredKeys = [...]struct {

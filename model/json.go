@@ -291,8 +291,10 @@ func readConfig(e *Event, raw json.RawMessage) error {
 
 // AppendJSON appends the event as one line of JSON, without the newline:
 // time, node, group, writer and kind, then the fields that the event sets and its trace, then which
-// fields were inferred, then the position as source and line.
+// fields were inferred or are -1, then the position as source and line. Indexes are those that the program logged.
 func (e *Event) AppendJSON(b []byte) []byte {
+	e, minusOne := e.asLogged()
+
 	b = append(b, '{')
 	if e.Time != NoStamp {
 		b = append(b, `"time":"`...)
@@ -330,6 +332,13 @@ func (e *Event) AppendJSON(b []byte) []byte {
 		b = append(b, `,"inferred":["`...)
 		b = append(b, strings.Join(keys, `","`)...)
 		b = append(b, `"]`...)
+	}
+
+	if e.Has(ShiftedIndexes) {
+		b = append(b, `,"counts_from_zero":true`...)
+	}
+	if minusOne != nil {
+		b = appendStrings(append(b, `,"minus_one":`...), minusOne)
 	}
 
 	if !e.Pos.IsZero() {
@@ -446,6 +455,7 @@ func (e *Event) UnmarshalJSON(data []byte) error {
 	}
 
 	e.Trace = readTrace(kind, m)
+	e.readNumbering(m)
 	e.ResolveNodeZero()
 	return nil
 }

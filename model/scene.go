@@ -32,7 +32,7 @@ type SceneNode struct {
 	// These are set for logs, which show less than a trace.
 
 	IsTermUnknown   bool    `json:"term_unknown,omitempty"`   // no line shows its term
-	IsCommitUnknown bool    `json:"commit_unknown,omitempty"` // no line shows its commit index
+	IsCommitUnknown bool    `json:"commit_unknown,omitempty"` // no line shows its commit index, or that is -1
 	IsEndUnknown    bool    `json:"end_unknown,omitempty"`    // it may have further entries
 	Applied         *uint64 `json:"applied,omitempty"`        // its applied index, if a line shows it
 	AsOf            *Where  `json:"as_of,omitempty"`          // its newest line up to that moment
@@ -80,7 +80,7 @@ type Election struct {
 type Candidacy struct {
 	Node      string  `json:"node"`
 	IsPreVote bool    `json:"pre_vote,omitempty"`
-	LastIndex *uint64 `json:"last_index"` // as in its requests; nil if they do not show it
+	LastIndex *uint64 `json:"last_index"` // as in its requests; nil if they do not show it, or have -1
 	LastTerm  *uint64 `json:"last_term"`
 
 	Granted    []string `json:"granted,omitzero"`
@@ -92,7 +92,7 @@ type Candidacy struct {
 type Winner struct {
 	Node string `json:"node"`
 
-	// These are its commit index before it led and at the end of its term. Each is nil if its log does not show it.
+	// These are its commit index before it led and at the end of its term. Each is nil if its log does not show it, or has -1.
 	CommitBefore *uint64 `json:"commit_before"`
 	Commit       *uint64 `json:"commit"`
 }

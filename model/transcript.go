@@ -61,7 +61,7 @@ type PeerPath struct {
 // A ProposalPath follows one entry through the gates.
 type ProposalPath struct {
 	Term    *uint64    `json:"term"`
-	Index   Index      `json:"index"`
+	Index   Index      `json:"index"` // as the program counts
 	Leader  NodeID     `json:"leader"`
 	Steps   []Step     `json:"steps"` // proposed, committed, applied, replied on the leader
 	Peers   []PeerPath `json:"peers"`
@@ -93,7 +93,7 @@ type Transcript struct {
 // An EntryPath is how far the entry at one index got on each node. If a leader replaced
 // the entry, it is about the newer one.
 type EntryPath struct {
-	Index   Index           `json:"index"`
+	Index   Index           `json:"index"`   // as the program counts
 	Leaders []ProposalPath  `json:"leaders"` // the leaders that appended or inherited it, by term
 	Nodes   []EntryProgress `json:"nodes"`
 

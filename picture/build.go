@@ -26,8 +26,7 @@ type Input struct {
 	Proposals iter.Seq[model.ProposalPath]                    // all entries of the group; nil as above
 	Sayings   []model.Saying                                  // the chronology of everything other than messages
 
-	LeftMessages int  // those that Messages leaves out; see [MostMessages]
-	IsShifted    bool // their events have [model.ShiftedIndexes]
+	LeftMessages int // those that Messages leaves out; see [MostMessages]
 
 	IsOnlyLanes bool // the model is for [Model.Lanes], and needs no screen, proof or diagram
 

@@ -58,7 +58,8 @@ type row struct {
 	from, to         int8
 	kind, fate       int8
 	why              int16
-	term, index, n   uint64
+	term, n          uint64
+	index            int64 // as logged; 0 if it is unknown
 	sentLine, inLine int64
 }
 
@@ -76,10 +77,6 @@ func (b *builder) messages() {
 		return
 	}
 
-	if b.IsShifted && b.m.Screen != nil {
-		b.m.Screen.Notes = append(b.m.Screen.Notes, screen.Note{Kind: screen.InputNote,
-			Text: "The lists of messages and entries count entries from 1, and the logs from 0."})
-	}
 	if m.Left = int64(b.LeftMessages); m.Left > 0 && b.m.Screen != nil {
 		b.m.Screen.Notes = append(b.m.Screen.Notes, screen.Note{Kind: screen.InputNote, Text: fmt.Sprintf(
 			"The timeline has the messages nearest to the incidents and to the end of the logs, and leaves out %s others. "+
@@ -112,11 +109,14 @@ func (b *builder) messages() {
 
 	b.losses(rows)
 	last := int64(0)
-	for _, r := range rows {
+	for i, r := range rows {
+		if r.index == -1 {
+			m.MinusOne = append(m.MinusOne, i)
+		}
 		m.Sent, m.Latency = append(m.Sent, r.at-last), append(m.Latency, r.latency)
 		m.From, m.To = append(m.From, int(r.from)), append(m.To, int(r.to))
 		m.Type, m.Fate = append(m.Type, int(r.kind)), append(m.Fate, int(r.fate))
-		m.Term, m.Index, m.Entries = append(m.Term, r.term), append(m.Index, r.index), append(m.Entries, r.n)
+		m.Term, m.Index, m.Entries = append(m.Term, r.term), append(m.Index, uint64(max(r.index, 0))), append(m.Entries, r.n)
 		m.SentLine, m.ReadLine, m.Why = append(m.SentLine, r.sentLine), append(m.ReadLine, r.inLine), append(m.Why, int(r.why))
 		last = r.at
 	}
@@ -158,7 +158,13 @@ func (b *builder) row(p *model.Passage) (row, bool) {
 	}
 
 	r := row{at: b.at(one.Time), latency: noTime, from: int8(from), to: int8(to), kind: int8(typeOf(one.Type)), fate: int8(max(slices.Index(messageFates, p.Fate), 0)),
-		term: uint64(one.Term), index: uint64(one.Index), n: one.Entries}
+		term: uint64(one.Term), n: one.Entries}
+	if index, isLogged := one.Logged(model.HasIndex); isLogged {
+		r.index = index
+	} else if one.Has(model.HasIndex) {
+		r.index = one.Unshift(one.Index)
+	}
+
 	if p.Sent != nil {
 		r.sentLine = p.Sent.Pos.Line
 	}

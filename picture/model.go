@@ -209,6 +209,7 @@ type Messages struct {
 	Fate     []int    `json:"fate"` // an index into Fates
 	Term     []uint64 `json:"term"`
 	Index    []uint64 `json:"index"`
+	MinusOne []int    `json:"minus_one,omitempty"` // the messages, in order, whose index was logged as -1; Index has 0 there
 	Entries  []uint64 `json:"entries"`
 	SentLine []int64  `json:"sent_line"`
 	ReadLine []int64  `json:"read_line"`

@@ -2,6 +2,7 @@ package picture
 
 import (
 	"iter"
+	"slices"
 
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -22,6 +23,16 @@ type Message struct {
 	Entries  uint64
 	SentLine int64 // in the log of From; 0 if it is not logged
 	ReadLine int64 // in the log of To; 0 if it is not logged
+
+	IsMinusOne bool // the index was logged as -1, and Index is 0
+}
+
+// LoggedIndex returns the index as the program logged it.
+func (m *Message) LoggedIndex() int64 {
+	if m.IsMinusOne {
+		return -1
+	}
+	return int64(m.Index)
 }
 
 // All yields the messages of a model in the order in which they were sent.
@@ -33,6 +44,7 @@ func (m *Model) All() iter.Seq[Message] {
 			x := Message{From: c.From[i], To: c.To[i], Type: c.Types[c.Type[i]], Label: messageLabels[c.Type[i]],
 				Fate: model.Fate(c.Fates[c.Fate[i]]), Why: c.Whys[c.Why[i]],
 				Term: c.Term[i], Index: c.Index[i], Entries: c.Entries[i], SentLine: c.SentLine[i], ReadLine: c.ReadLine[i]}
+			_, x.IsMinusOne = slices.BinarySearch(c.MinusOne, i)
 			x.Sent = m.Aligned(x.From, at)
 			if x.SentLine == 0 {
 				x.Sent = m.Aligned(x.To, at)

@@ -469,7 +469,7 @@ func (p *page) writeCell(x *cell, clock string, at []int, column, width int, cro
 
 // A progressCell is a leader's view of one follower.
 type progressCell struct {
-	match, next model.Index
+	match, next int64 // as logged
 	has         model.Field
 	state       model.ProgressState
 }
@@ -502,7 +502,9 @@ func (c *Columns) addProgress(n *columnNode, at cell, e *model.Event) {
 	}
 
 	n.touched[e.Peer] = true
-	n.progress[e.Peer] = progressCell{e.Match, e.Next, e.Set & (model.HasMatch | model.HasNext), e.State}
+	match, _ := e.Logged(model.HasMatch)
+	next, _ := e.Logged(model.HasNext)
+	n.progress[e.Peer] = progressCell{match, next, e.Set & (model.HasMatch | model.HasNext), e.State}
 }
 
 // supersedes reports whether r may replace prev: the same leader logged both in one millisecond, and neither shows a regression.
@@ -616,9 +618,9 @@ func (c *Columns) drawProgress(p *page) {
 	}
 }
 
-func indexOr(known bool, i model.Index) string {
+func indexOr(known bool, i int64) string {
 	if !known {
 		return "?"
 	}
-	return fmt.Sprint(uint64(i))
+	return fmt.Sprint(i)
 }

@@ -31,14 +31,9 @@ func (n *columnNode) describeEvent(e *model.Event, fate func(model.Position) mod
 		for _, f := range [...]struct {
 			has  model.Field
 			name string
-			n    uint64
-		}{
-			{model.HasTerm, "term", uint64(e.Term)},
-			{model.HasLast, "last", uint64(e.Last)},
-			{model.HasCommit, "commit", uint64(e.Commit)},
-		} {
-			if e.Has(f.has) {
-				text += fmt.Sprintf(", %s %d", f.name, f.n)
+		}{{model.HasTerm, "term"}, {model.HasLast, "last"}, {model.HasCommit, "commit"}} {
+			if value := e.Listed(f.has); value != "" {
+				text += ", " + f.name + " " + value
 			}
 		}
 		return []statement{{topics: Nodes, text: text, isRoleChange: true}}
@@ -68,39 +63,43 @@ func (n *columnNode) describeEvent(e *model.Event, fate func(model.Position) mod
 		add(s.topics|Trouble, "%s %s%s", s.text, failed, reasonSuffix(e))
 	case model.Appended:
 		if last := max(e.Index, e.Last); last > 0 {
-			add(Replication, "appends up to %d", last)
+			add(Replication, "appends up to %d", e.Unshift(last))
 		}
 	case model.Proposed:
 		if e.Has(model.HasIndex) {
-			add(Replication, "proposes %d", e.Index)
+			add(Replication, "proposes %d", e.Unshift(e.Index))
 		}
 	case model.ProposalDropped:
 		add(Replication|Trouble, "drops a proposal%s", reasonSuffix(e))
 	case model.ProposalTimedOut:
 		text := "proposal times out"
 		if e.Has(model.HasIndex) {
-			text += fmt.Sprintf(" at %d", e.Index)
+			text += fmt.Sprintf(" at %d", e.Unshift(e.Index))
 		}
 		add(Commits|Trouble, "%s%s", text, reasonSuffix(e))
 	case model.Committed:
-		out = n.describeCommit(max(e.Last, e.Commit), false)
+		out = n.describeCommit(e, max(e.Last, e.Commit), false)
 	case model.EntryCommitted:
-		out = n.describeCommit(e.Index, false)
+		out = n.describeCommit(e, e.Index, false)
 	case model.Applied:
 		if e.Index != n.applied {
 			n.applied = e.Index
-			add(Commits, "applied %d", e.Index)
+			add(Commits, "applied %d", e.Unshift(e.Index))
 		}
 	case model.Replied:
-		add(Commits, "notifies the client of %d", e.Index)
+		if index := e.Listed(model.HasIndex); index != "" {
+			add(Commits, "notifies the client of %s", index)
+		} else {
+			add(Commits, "notifies a client")
+		}
 	case model.ConfigChanged:
 		add(Nodes, "%s", e.Config)
 	case model.SnapshotCreated:
-		add(Replication, "creates snapshot %d", e.Index)
+		add(Replication, "creates snapshot %d", e.Unshift(e.Index))
 	case model.SnapshotReceived:
-		add(Replication, "receives snapshot %d", e.Index)
+		add(Replication, "receives snapshot %d", e.Unshift(e.Index))
 	case model.SnapshotInstalled:
-		add(Replication, "installs snapshot %d", e.Index)
+		add(Replication, "installs snapshot %d", e.Unshift(e.Index))
 	case model.Misconfigured:
 		add(Nodes|Trouble, "is misconfigured%s", reasonSuffix(e))
 	case model.Slow:
@@ -170,21 +169,21 @@ func (n *columnNode) describeState(e *model.Event) []statement {
 	}
 	if e.Has(model.HasCommit) {
 		// A saved hard state or a Ready may be older than the last state sample.
-		out = append(out, n.describeCommit(e.Commit, e.Kind == model.State || e.Kind == model.LogRow)...)
+		out = append(out, n.describeCommit(e, e.Commit, e.Kind == model.State || e.Kind == model.LogRow)...)
 	}
 	return out
 }
 
 // describeCommit describes a new commit index. A lower one counts only in a state sample.
-func (n *columnNode) describeCommit(to model.Index, sample bool) []statement {
+func (n *columnNode) describeCommit(e *model.Event, to model.Index, sample bool) []statement {
 	was := n.commit
 	switch {
 	case to > was:
 		n.commit = to
-		return []statement{{topics: Commits, text: fmt.Sprintf("commit %d", to)}}
+		return []statement{{topics: Commits, text: fmt.Sprintf("commit %d", e.Unshift(to))}}
 	case to < was && sample:
 		n.commit = to
-		return []statement{{topics: Commits | Trouble, text: fmt.Sprintf("commit decreases from %d to %d", was, to)}}
+		return []statement{{topics: Commits | Trouble, text: fmt.Sprintf("commit decreases from %d to %d", e.Unshift(was), e.Unshift(to))}}
 	}
 	return nil
 }
@@ -194,7 +193,6 @@ func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.No
 	s := statement{topics: Replication}
 	areTermsKnown := e.Has(model.HasTerm) && e.Term != 0 && n.term != 0
 	term := areTermsKnown && e.Term != n.term
-	entries := e.Has(model.HasEntries)
 	answer := func(yes, no string) string {
 		if e.Reject {
 			return no
@@ -204,25 +202,14 @@ func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.No
 
 	switch e.Type {
 	case model.MsgApp:
-		switch {
-		case entries && e.Entries == 0:
-			s.text = fmt.Sprintf("empty append at %d", e.Index)
-		case entries && e.Has(model.HasIndex) && e.Entries == 1:
-			s.text = fmt.Sprintf("append %d", e.LastIndex())
-		case entries && e.Has(model.HasIndex):
-			s.text = fmt.Sprintf("append %d-%d", e.Index+1, e.LastIndex())
-		case e.Has(model.HasIndex):
-			s.text = fmt.Sprintf("append after %d", e.Index)
-		default:
-			s.text = "append"
-		}
+		s.text = describeAppend(e)
 	case model.MsgAppResp:
 		s.text = answer("ack", "reject")
-		if e.Has(model.HasIndex) {
-			s.text += fmt.Sprintf(" %d", e.Index)
+		if index := e.Listed(model.HasIndex); index != "" {
+			s.text += " " + index
 		}
 		if e.Reject && e.Has(model.HasHint) {
-			s.text += fmt.Sprintf(" (hint %d)", e.Hint)
+			s.text += fmt.Sprintf(" (hint %d)", e.Unshift(e.Hint))
 		}
 	case model.MsgHeartbeat:
 		s.text, s.isPeriodic = "heartbeat", true
@@ -231,7 +218,7 @@ func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.No
 	case model.MsgSnap:
 		s.text = "snapshot"
 		if e.Has(model.HasSnapshot) {
-			s.text += fmt.Sprintf(" %d", e.Snapshot)
+			s.text += fmt.Sprintf(" %d", e.Unshift(e.Snapshot))
 		}
 	case model.MsgVote, model.MsgPreVote, model.MsgVoteResp, model.MsgPreVoteResp:
 		s.topics, term = Elections, e.Has(model.HasTerm)
@@ -264,6 +251,28 @@ func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.No
 		s.topics |= Trouble
 	}
 	return s
+}
+
+func describeAppend(e *model.Event) string {
+	previous, isEmpty := e.Listed(model.HasIndex), e.Has(model.HasEntries) && e.Entries == 0
+	first := e.Unshift(e.Index + 1)
+	if previous == "-1" {
+		first = 0
+	}
+
+	switch {
+	case isEmpty && previous != "":
+		return "empty append at " + previous
+	case isEmpty:
+		return "empty append"
+	case previous == "":
+		return "append"
+	case !e.Has(model.HasEntries):
+		return "append after " + previous
+	case e.Entries == 1:
+		return fmt.Sprintf("append %d", first)
+	}
+	return fmt.Sprintf("append %d-%d", first, first+int64(e.Entries)-1)
 }
 
 // signTopics gives the topics of signs beyond those implied by their Mood.

@@ -132,7 +132,7 @@ func (in *ExchangeInput) listNotes() (notes []string) {
 		notes = append(notes, text)
 	}
 	if e.Type == model.MsgApp && e.Has(model.HasIndex) && e.Entries > 0 {
-		notes = append(notes, fmt.Sprintf("To follow the entry, select index %d.", e.Index+1))
+		notes = append(notes, fmt.Sprintf("To follow the entry, select index %d.", e.Unshift(e.Index+1)))
 	}
 	return notes
 }

@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -19,12 +18,12 @@ func describeHeader(e *model.Event, g *model.Group) string {
 	}
 	words := []string{node(model.HasFrom, e.From) + "->" + node(model.HasTo, e.To), answer.NameLine(g, e.Type, e.OfSnapshot)}
 
-	add := func(key string, value uint64, isShown bool) {
-		if isShown {
-			words = append(words, fmt.Sprintf("%s=%d", key, value))
+	add := func(key string, f model.Field, isShown bool) {
+		if value := e.Listed(f); value != "" && isShown {
+			words = append(words, key+"="+value)
 		}
 	}
-	add("term", uint64(e.Term), e.Has(model.HasTerm) && e.Term > 0) // a forwarded proposal has none
+	add("term", model.HasTerm, e.Term > 0) // a forwarded proposal has none
 
 	// The two fields identify the entry before an append, or the last entry of a candidate. Other types leave them at 0.
 	index, term, isPosition := "index", "log_term", true
@@ -36,16 +35,16 @@ func describeHeader(e *model.Event, g *model.Group) string {
 	default:
 		isPosition = false
 	}
-	add(index, uint64(e.Index), e.Has(model.HasIndex) && (isPosition || e.Index > 0 || e.Type == model.MsgAppResp))
-	add(term, uint64(e.LogTerm), e.Has(model.HasLogTerm) && (isPosition || e.LogTerm > 0))
+	add(index, model.HasIndex, isPosition || e.Index > 0 || e.Type == model.MsgAppResp)
+	add(term, model.HasLogTerm, isPosition || e.LogTerm > 0)
 
 	if e.Reject {
 		words = append(words, "rejected")
-		add("hint", uint64(e.Hint), e.Has(model.HasHint))
+		add("hint", model.HasHint, true)
 	}
-	add("entries", e.Entries, e.Has(model.HasEntries) && e.Entries > 0)
-	add("commit", uint64(e.Commit), e.Has(model.HasCommit) && e.Commit > 0)
-	add("snapshot", uint64(e.Snapshot), e.Has(model.HasSnapshot) && e.Snapshot > 0)
+	add("entries", model.HasEntries, e.Entries > 0)
+	add("commit", model.HasCommit, e.Commit > 0)
+	add("snapshot", model.HasSnapshot, e.Snapshot > 0)
 
 	if keys := e.Set.Inferred(); keys != nil {
 		words = append(words, "(inferred: "+strings.Join(keys, ", ")+")")

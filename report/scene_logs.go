@@ -42,18 +42,22 @@ func (p *page) writeLogs(s *model.Scene) {
 
 // splitIndexes returns the ranges in which no node's term or commit state changes.
 func splitIndexes(nodes []model.SceneNode) (columns []model.EntryRange) {
-	ends := []uint64{0}
+	first := uint64(1) // or 0, if the program has such an entry
+	var starts []uint64
 	for _, n := range nodes {
-		ends = append(ends, n.Commit)
+		if !n.IsCommitUnknown {
+			starts = append(starts, n.Commit+1)
+		}
 		for _, r := range n.Log {
-			ends = append(ends, r.Last)
+			first, starts = min(first, r.First), append(starts, r.Last+1)
 		}
 	}
-	slices.Sort(ends)
-	ends = slices.Compact(ends)
+	starts = append(starts, first)
+	slices.Sort(starts)
+	starts = slices.Compact(starts)
 
-	for k := 1; k < len(ends); k++ {
-		columns = append(columns, model.EntryRange{First: ends[k-1] + 1, Last: ends[k]})
+	for k := 1; k < len(starts); k++ {
+		columns = append(columns, model.EntryRange{First: starts[k-1], Last: starts[k] - 1})
 	}
 	return columns
 }
@@ -134,7 +138,7 @@ func formatEntry(n *model.SceneNode, index uint64, isConflict bool) span {
 		cell = styled(normal, formatNumber(r.Term))
 	}
 
-	if index <= n.Commit {
+	if !n.IsCommitUnknown && index <= n.Commit {
 		return styled(cell.tone, "["+cell.text+"]")
 	}
 	return styled(cell.tone, " "+cell.text)

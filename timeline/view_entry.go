@@ -54,7 +54,7 @@ func (t *Timeline) dropLaterAccepts(index model.Index, messages []tracedMessage)
 func (t *Timeline) traceEntry(index model.Index, messages []tracedMessage) *model.EntryPath {
 	f := Filter{Index: index, Limit: defaultLimit}
 	paths, _ := t.traceProposals(f)
-	out := &model.EntryPath{Index: index, Leaders: paths, Nodes: make([]model.EntryProgress, len(t.Nodes))}
+	out := &model.EntryPath{Index: model.Index(t.Logged(index)), Leaders: paths, Nodes: make([]model.EntryProgress, len(t.Nodes))}
 	since := t.findCurrentTerm(index)
 	for k, n := range t.Nodes {
 		out.Nodes[k] = t.Lane(n).progressOf(n, index)

@@ -68,6 +68,7 @@ type tenureProgress struct {
 	stuck       []Stall
 	later       *laterTenure // the tenures after it, the next one first; may be nil
 	commitEnd   model.Index
+	shift       model.Index // by which an index exceeds the logged one
 }
 
 type peerProgress struct {
@@ -116,7 +117,7 @@ func positionReaching(steps []Step, i model.Index) int {
 func (t *Timeline) newTenureProgress(ten *Tenure, later *laterTenure) *tenureProgress {
 	l := ten.Lane
 	c := &tenureProgress{t: t, ten: ten, l: l, own: t.OwnTerm(ten), later: later, voters: map[int]*Voters{},
-		proposed: map[model.Index]int32{}, replied: map[model.Index]int32{}}
+		proposed: map[model.Index]int32{}, replied: map[model.Index]int32{}, shift: t.IndexOf(0)}
 	begin, lastKnown := l.LastAt(ten.Begin + 1)
 	commit, commitKnown := l.CommitAt(ten.Begin + 1)
 	steps := stepsBetween(l.lasts, ten.Begin, ten.End)
@@ -276,7 +277,7 @@ func (c *tenureProgress) firstPositionOf(i model.Index) int {
 
 func (c *tenureProgress) proposalPath(i model.Index, at int) model.ProposalPath {
 	l := c.l
-	p := model.ProposalPath{Index: i, Leader: c.ten.Leader, Steps: []model.Step{}, Peers: []model.PeerPath{}}
+	p := model.ProposalPath{Index: i - c.shift, Leader: c.ten.Leader, Steps: []model.Step{}, Peers: []model.PeerPath{}}
 	if c.own > 0 && i >= c.own {
 		p.Term = new(uint64(c.ten.Term))
 	}

@@ -94,7 +94,6 @@ func events(ctx context.Context, inputs []string, o parser.Options, m *meter, st
 	defer r.Close()
 
 	warn(stderr, r.Inputs, r.Notes)
-	warnOfEventIndexes(stderr, r)
 	slices.SortStableFunc(spools, func(a, b *eventSpool) int { return a.order - b.order })
 	var count int64
 	err = buffered(stdout, func(w io.Writer) error {
@@ -236,11 +235,4 @@ func (s *eventSpool) close() error {
 	}
 	defer os.Remove(s.file.Name()) // for systems that cannot unlink an open file
 	return s.file.Close()
-}
-
-// warnOfEventIndexes says so if a list of events does not have the indexes of its lines. The format of events has no index below 0.
-func warnOfEventIndexes(stderr io.Writer, r *parser.Result) {
-	if r.ShiftsIndexes() {
-		warn(stderr, nil, []string{"lists of events count entries from 1, and these logs from 0"})
-	}
 }

@@ -137,7 +137,7 @@ on the last day of the logs (12:00:00, UTC) or a duration before their end (30s)
 
 			stderr := cmd.ErrOrStderr()
 			request := timelineRequest{query: q, window: window, index: model.Index(index), from: from, to: to, grid: grid,
-				line: selected, term: model.Term(term), isSlowest: slowest, isFull: full,
+				line: selected, term: model.Term(term), hasIndex: cmd.Flags().Changed("index"), isSlowest: slowest, isFull: full,
 				hasText: hasFormat(outs, "text"), hasJSON: hasFormat(outs, "json"), warnings: stderr}
 			if quiet {
 				request.warnings = io.Discard

@@ -34,7 +34,7 @@ type timelineRequest struct {
 	from, to string
 	grid     *grid // receives the events; nil without --columns
 
-	isSlowest, isFull, hasText, hasJSON bool
+	hasIndex, isSlowest, isFull, hasText, hasJSON bool
 
 	warnings io.Writer
 
@@ -87,11 +87,8 @@ func (x *timelineRequest) read(ctx context.Context, m *meter) (*timelineResult, 
 		return nil, err
 	}
 
-	if logs.ShiftsIndexes() && x.index != 0 {
+	if logs.ShiftsIndexes() && x.hasIndex {
 		x.index++
-	}
-	if x.listsMessages() {
-		warnOfEventIndexes(x.warnings, logs.Result)
 	}
 
 	line, err := x.selectLine(logs)

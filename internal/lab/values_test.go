@@ -1,7 +1,6 @@
 package lab_test
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
 	"math/rand/v2"
@@ -20,8 +19,8 @@ import (
 // A numbering is where a program starts counting: the last index of its empty log, and its term before the first election.
 type numbering struct{ index, term int64 }
 
-// Promise 33: a term or an index in a report is the one in its line, wherever the program starts counting. So if all lines of a run have
-// their numbers moved, each statement that stays in the report has its numbers moved as far.
+// Promise 33: a term or an index in a report or a listing is the one in its line, wherever the program starts counting. So if all lines
+// of a run have their numbers moved, each statement that stays has its numbers moved as far.
 func TestValuesAsLogged(t *testing.T) {
 	compared := 0
 	forSeeds(t, "bug", seedRange{quick: 4, full: 24, nightly: 400}.list(), func(t *testing.T, seed uint64) {
@@ -83,20 +82,16 @@ type statedNumber struct {
 var (
 	anyNumber     = regexp.MustCompile(`((?i:nodes?|leader) \d+)|-?\d[\d.,]*`) // apart from that of a node
 	numberInWords = regexp.MustCompile(`(?i)\b(term|entry|entries|index|leaderCommit|acknowledged write|up to|ends? at|stuck at|stays at|` +
-		`matched at|is still|reached|rose to|should become|should reach|should commit|be at (?:least|most)) (-?\d+)\b`)
-	indexFields = []string{"index", "last_index", "commit", "applied", "match"}
+		`matched at|is still|reached|rose to|should become|should reach|should commit|be at (?:least|most)|prev_index|last_index|hint|` +
+		`commit|applied|append|append at|ack|proposes|client of)[ =](-?\d+)\b`)
+	indexFields = []string{"index", "last_index", "commit", "applied", "match", "next", "last"}
 
 	// Two reports may differ in more than their numbers. These fields tell whether two objects are about the same.
 	identifyingFields = []string{"node", "leader", "line", "start", "rule"}
 )
 
-// listNumbers returns the terms and indexes of the report on some logs. Each has a key from its place, its wording and its line, if any.
+// listNumbers returns the terms and indexes of all outputs on some logs. Each has a key from its place, its wording and its line, if any.
 func listNumbers(t *testing.T, logs simapp.Logs) map[string]statedNumber {
-	var report any
-	if err := json.Unmarshal([]byte(render(t, reportOnLogs(t, logs), "json")), &report); err != nil {
-		t.Fatal(err)
-	}
-
 	numbers := map[string]statedNumber{}
 	var walk func(path, name string, value any)
 	walk = func(path, name string, value any) {
@@ -105,10 +100,19 @@ func listNumbers(t *testing.T, logs simapp.Logs) map[string]statedNumber {
 			if _, isQuote := value["source"]; isQuote {
 				delete(value, "text")
 			}
+			for _, key := range []string{"commit", "term"} {
+				if value[key+"_unknown"] == true {
+					delete(value, key)
+				}
+			}
 			for _, key := range identifyingFields {
 				if id, isSet := value[key]; isSet {
 					path += fmt.Sprint(" ", id)
 				}
+			}
+			minusOne, _ := value["minus_one"].([]any)
+			for _, key := range minusOne {
+				value[key.(string)] = -1.0
 			}
 			for key, inner := range value {
 				walk(path+"."+key, key, inner)
@@ -130,7 +134,7 @@ func listNumbers(t *testing.T, logs simapp.Logs) map[string]statedNumber {
 			}
 		}
 	}
-	walk("", "", report)
+	walk("", "", listOutputs(t, logs))
 	return numbers
 }
 

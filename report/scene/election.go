@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -145,8 +144,9 @@ func (b *builder) countVote(x *model.Election, e *model.Event) {
 	list := &c.Unanswered
 	switch {
 	case !e.Type.IsResponse():
-		c.LastIndex = cmp.Or(c.LastIndex, numberIf(stage.LoggedFields(e).Has(model.HasIndex), uint64(e.Index)))
-		c.LastTerm = cmp.Or(c.LastTerm, numberIf(e.Has(model.HasLogTerm), uint64(e.LogTerm)))
+		index, hasIndex := e.Logged(model.HasIndex)
+		term, hasTerm := e.Logged(model.HasLogTerm)
+		c.LastIndex, c.LastTerm = cmp.Or(c.LastIndex, numberIf(hasIndex, index)), cmp.Or(c.LastTerm, numberIf(hasTerm, term))
 	case e.Reject:
 		list = &c.Refused
 	case e.Has(model.HasReject):
@@ -158,11 +158,11 @@ func (b *builder) countVote(x *model.Election, e *model.Event) {
 	}
 }
 
-func numberIf(isKnown bool, n uint64) *uint64 {
-	if !isKnown || !isPlausible(n) {
+func numberIf(isKnown bool, n int64) *uint64 {
+	if !isKnown || !isPlausible(uint64(n)) {
 		return nil
 	}
-	return &n
+	return new(uint64(n))
 }
 
 // addWinners adds each node that acts as the leader of the term, with its first line as such and its last commit.
@@ -186,7 +186,7 @@ func (b *builder) addWinners(x *model.Election, t *timeline.Timeline) {
 			first = ten.Lane.Proof(ten.Begin)
 			before, hasBefore := ten.Lane.CommitAt(ten.Begin + 1)
 			after, hasAfter := ten.Lane.CommitAt(ten.End)
-			w.CommitBefore, w.Commit = numberIf(hasBefore, uint64(before)), numberIf(hasAfter, uint64(after))
+			w.CommitBefore, w.Commit = numberIf(hasBefore, t.Logged(before)), numberIf(hasAfter, t.Logged(after))
 
 			if p := ten.Lane.CommitBetween(ten.Begin, ten.End, after); p.OK() && after > before {
 				b.add(p).FollowsGap = true
@@ -223,10 +223,12 @@ func describeElection(x *model.Election) string {
 func describeCommits(w model.Winner) string {
 	switch {
 	case w.Commit == nil:
-		return ", and no line shows its commit index"
+		return ", and no line shows that it committed an entry"
 	case w.CommitBefore == nil && *w.Commit > 0:
 		return fmt.Sprintf(", and its commit index reached %d", *w.Commit)
-	case w.CommitBefore == nil || *w.Commit <= *w.CommitBefore:
+	case w.CommitBefore == nil:
+		return ", and its commit index ended at 0"
+	case *w.Commit <= *w.CommitBefore:
 		return fmt.Sprintf(", and its commit index stayed at %d", *w.Commit)
 	}
 	return fmt.Sprintf(", and raised its commit index from %d to %d", *w.CommitBefore, *w.Commit)

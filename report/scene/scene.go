@@ -175,6 +175,10 @@ func (b *builder) finish(s *model.Scene) *model.Scene {
 		s.Steps = append(s.Steps, r.SceneStep)
 	}
 	s.Notes = append(b.explainNotation(), s.Notes...)
+	if slices.ContainsFunc(b.Lives, func(t *timeline.Timeline) bool { return t.Logged(0) < 0 }) {
+		unshift(s.Nodes)
+		unshift(s.Before)
+	}
 
 	nodenames.Restorer(b.Lives[0].Names).Scene(s)
 	nodenames.Restorer(screen.HexIDs(b.Group)).Scene(s)

@@ -95,7 +95,7 @@ func updateRole(s *model.SceneNode, e *model.Event) {
 		if uint64(e.Term) != s.Term {
 			s.Role = ""
 		}
-		s.Term, s.IsTermUnknown = uint64(e.Term), false
+		s.Term, s.IsTermUnknown = uint64(e.Term), e.Listed(model.HasTerm) == "-1"
 	}
 	s.Role = cmp.Or(nameRole(role), s.Role)
 }
@@ -142,6 +142,24 @@ func updateIndexes(s *model.SceneNode, e *model.Event) {
 		}
 		if e.Has(model.HasApplied) {
 			s.Applied = new(uint64(e.Applied))
+		}
+	}
+}
+
+// unshift gives states with [model.ShiftedIndexes] the indexes that their nodes logged. A state cannot hold -1, and then has none.
+func unshift(states []model.SceneNode) {
+	for k := range states {
+		s := &states[k]
+		s.IsCommitUnknown = s.IsCommitUnknown || s.Commit == 0
+		s.Commit = max(s.Commit, 1) - 1
+		s.CommitBefore = s.Commit
+		if s.Applied != nil {
+			s.Applied = numberIf(true, int64(*s.Applied)-1)
+		}
+
+		for i := range s.Log {
+			s.Log[i].First--
+			s.Log[i].Last--
 		}
 	}
 }

@@ -20,8 +20,8 @@ const periods = 8
 // A nodeState is the state that a node last logged. Its indexes are those logged in this role and term.
 type nodeState struct {
 	role                        string
-	term, commit, last, applied *uint64
-	match                       map[model.NodeID]model.Index
+	term, commit, last, applied string // as logged; empty if unknown
+	match                       map[model.NodeID]string
 }
 
 // A track is the states of one node in one log.
@@ -161,7 +161,7 @@ func (t *tracker) add(k *track, e *model.Event, period int64) {
 
 	k.lastSeen = model.Event{Kind: e.Kind, Time: e.Time, Pos: e.Pos}
 	next, isChanged := k.state.apply(e)
-	isTurn := next.role != k.state.role || !isEqual(next.term, k.state.term) || e.Kind == model.Booted
+	isTurn := next.role != k.state.role || next.term != k.state.term || e.Kind == model.Booted
 	if isChanged && isInside {
 		if isTurn || period != k.period {
 			t.flush(k)
@@ -194,10 +194,10 @@ func (s nodeState) apply(e *model.Event) (_ nodeState, isChanged bool) {
 	}
 
 	if e.Kind == model.ProgressRow && e.Has(model.HasPeer|model.HasMatch) {
-		if old, ok := s.match[e.Peer]; !ok || old != e.Match {
-			match := map[model.NodeID]model.Index{}
+		if now := e.Listed(model.HasMatch); s.match[e.Peer] != now {
+			match := map[model.NodeID]string{}
 			maps.Copy(match, s.match)
-			match[e.Peer], s.match, isChanged = e.Match, match, true
+			match[e.Peer], s.match, isChanged = now, match, true
 		}
 	}
 
@@ -206,7 +206,7 @@ func (s nodeState) apply(e *model.Event) (_ nodeState, isChanged bool) {
 	}
 
 	isNewRole := e.Has(model.HasRole) && e.Role.String() != s.role
-	if isNewRole || e.Has(model.HasTerm) && !isEqual(s.term, new(uint64(e.Term))) {
+	if isNewRole || e.Has(model.HasTerm) && s.term != e.Listed(model.HasTerm) {
 		// Most systems log indexes only at startup, and those would look current in a later row.
 		s, isChanged = nodeState{role: s.role, term: s.term}, true
 	}
@@ -214,16 +214,16 @@ func (s nodeState) apply(e *model.Event) (_ nodeState, isChanged bool) {
 		s.role = e.Role.String()
 	}
 
-	set := func(to **uint64, field model.Field, value uint64) {
-		if e.Has(field) && !isEqual(*to, &value) {
-			*to, isChanged = new(value), true
+	set := func(to *string, field model.Field) {
+		if value := e.Listed(field); value != "" && value != *to {
+			*to, isChanged = value, true
 		}
 	}
 
-	set(&s.term, model.HasTerm, uint64(e.Term))
-	set(&s.commit, model.HasCommit, uint64(e.Commit))
-	set(&s.last, model.HasLast, uint64(e.Last))
-	set(&s.applied, model.HasApplied, uint64(e.Applied))
+	set(&s.term, model.HasTerm)
+	set(&s.commit, model.HasCommit)
+	set(&s.last, model.HasLast)
+	set(&s.applied, model.HasApplied)
 	return s, isChanged
 }
 
@@ -239,27 +239,20 @@ func isAboutWriter(e *model.Event) bool {
 	return false
 }
 
-func isEqual(a, b *uint64) bool {
-	if a == nil || b == nil {
-		return a == b
-	}
-	return *a == *b
-}
-
 // describe returns the known values, each after a space.
 func (s nodeState) describe(names map[string]string) (text string) {
 	if s.role != "" {
 		text = " " + s.role
 	}
 
-	for i, value := range []*uint64{s.term, s.commit, s.last, s.applied} {
-		if value != nil {
-			text += fmt.Sprintf(" %s=%d", []string{"term", "commit", "last", "applied"}[i], *value)
+	for i, value := range []string{s.term, s.commit, s.last, s.applied} {
+		if value != "" {
+			text += fmt.Sprintf(" %s=%s", []string{"term", "commit", "last", "applied"}[i], value)
 		}
 	}
 
 	for _, peer := range slices.Sorted(maps.Keys(s.match)) {
-		text += fmt.Sprintf(" match[%s]=%d", nameID(names, peer), s.match[peer])
+		text += fmt.Sprintf(" match[%s]=%s", nameID(names, peer), s.match[peer])
 	}
 	return text
 }

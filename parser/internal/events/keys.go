@@ -185,8 +185,9 @@ func (p *Reader) learnKey(s *keyStep, b []byte, i int) *keyStep {
 	if end+1 >= len(b) || b[end] != '"' || b[end+1] != ':' {
 		return nil
 	}
-	if string(b[i:end+1]) == `"inferred"` {
-		return nil // it qualifies other fields
+	switch string(b[i+1 : end]) {
+	case "inferred", "counts_from_zero", "minus_one":
+		return nil // these qualify other fields
 	}
 
 	n := &keyStep{text: string(b[i : end+2]), kind: s.kind, seen: s.seen, other: s.next}

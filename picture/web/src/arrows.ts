@@ -32,7 +32,7 @@ function describe(s: Scene, { message, count, isMixed }: Arrow): string {
   const c = s.model.messages, r = s.messages.row[message], index = c.index[r], entries = c.entries[r];
   let about = "";
   if (c.type[r] === 0 && entries && index) about = entries > 1 ? `#${index + 1}-${index + entries}` : `#${index + 1}`;
-  if (c.type[r] === 1 && index) about = `#${index}`;
+  if (c.type[r] === 1 && index > 0) about = `#${index}`;
   const took = s.messages.received[message] - s.messages.sent[message];
   let fate = isNaN(took) || arrivesNearby(s, message) ? "" : "takes " + s.names.span(took);
   if (s.broken(message)) fate = c.fate[r] === NOT_SENT ? "not sent" : "lost";

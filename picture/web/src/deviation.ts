@@ -99,11 +99,13 @@ const SHORT_LOG = 12;
 
 /** Splits the indexes into ranges in which no node's term or commit state changes. */
 function columns(nodes: SceneNode[], short: number): [number, number][] {
-  const ends = nodes.flatMap(n => [n.commit, n.commit_before, ...(n.log ?? []).flatMap(run => [run.first - 1, run.last])]);
-  const last = ends.reduce((a, b) => Math.max(a, b), 0);
-  const sorted = last <= short ? Array.from({ length: last }, (_, i) => i + 1)
-    : [...new Set(ends)].filter(i => i > 0).sort((a, b) => a - b);
-  return sorted.map((end, i) => [(sorted[i - 1] ?? 0) + 1, end]);
+  const commits = nodes.filter(n => !n.commit_unknown).flatMap(n => [n.commit, n.commit_before]);
+  const ends = [...commits, ...nodes.flatMap(n => n.log ?? []).flatMap(run => [run.first - 1, run.last])];
+  const empty = ends.includes(-1) ? -1 : 0; // where an empty log ends
+  const last = ends.reduce((a, b) => Math.max(a, b), empty);
+  const sorted = last <= short ? Array.from({ length: last - empty }, (_, i) => empty + i + 1)
+    : [...new Set(ends)].filter(i => i > empty).sort((a, b) => a - b);
+  return sorted.map((end, i) => [(sorted[i - 1] ?? empty) + 1, end]);
 }
 
 /** The term of an entry: null if the trace does not show it, undefined if the node has no such entry. */
@@ -130,11 +132,11 @@ function logs(scene: SceneData, offender?: string): HTMLElement {
     if (!ranges.length) row.append(element("td", n.log ? "empty" : "not traced", "none"));
     ranges.forEach(([index], k) => {
       const term = termAt(n, index), cell = row.appendChild(element("td", term === undefined ? "" : String(term ?? "?")));
-      const isAbsent = term === undefined && !n.end_unknown;
+      const isAbsent = term === undefined && !n.end_unknown, isCommitted = !n.commit_unknown && index <= n.commit;
       cell.classList.toggle("entry", term !== undefined);
-      cell.classList.toggle("committed", index <= n.commit);
-      cell.classList.toggle("missing", index <= n.commit && isAbsent);
-      cell.classList.toggle("absent", index > n.commit && isAbsent && !!scene.moment);
+      cell.classList.toggle("committed", isCommitted);
+      cell.classList.toggle("missing", isCommitted && isAbsent);
+      cell.classList.toggle("absent", !isCommitted && isAbsent && !!scene.moment);
       cell.classList.toggle("unshown", term === undefined && !isAbsent);
       cell.classList.toggle("changed", (index <= n.commit) !== (index <= n.commit_before));
       cell.classList.toggle("conflict", conflicts[k] && typeof term === "number");

@@ -147,7 +147,7 @@ export class Diagram {
 
   private message(i: number): { text: string; more: string } {
     const s = this.scene, m = s.messages, c = s.model.messages, r = m.row[i], type = c.names[c.type[r]], fate = c.fates[c.fate[r]], n = c.entries[r];
-    const what = n > 1 ? ` with ${n} entries from ${c.index[r] + 1}` : n ? ` with entry ${c.index[r] + 1}` : c.type[r] === 1 && c.index[r] ? ` up to entry ${c.index[r]}` : "";
+    const what = n > 1 ? ` with ${n} entries from ${c.index[r] + 1}` : n ? ` with entry ${c.index[r] + 1}` : c.type[r] === 1 && c.index[r] > 0 ? ` up to entry ${c.index[r]}` : "";
     const became = fate === "delivered" ? isNaN(m.received[i]) ? "arrived" : "arrived after " + s.names.span(Math.abs(m.received[i] - m.sent[i])) : FATES[fate] ?? "delivery unknown";
     return {
       text: `${type[0].toUpperCase()}${type.slice(1)} from ${s.names.node(c.from[r])} to ${s.names.node(c.to[r])}${what}: ${became}`,

@@ -84,11 +84,17 @@ export interface LatencyPoint { at: number; from: number; to: number; outlier: b
 interface Columns {
   sent: number[]; latency: number[]; from: number[]; to: number[]; type: number[]; fate: number[]; term: number[]; index: number[];
   entries: number[]; sent_line: number[]; read_line: number[]; why: number[]; labels: string[]; names: string[];
-  fates: string[]; whys: string[]; left: number;
+  fates: string[]; whys: string[]; left: number; minus_one?: number[];
 }
 
 /** Reads the model out of the page. */
 export async function load(): Promise<Model> {
+  const model = await decode();
+  for (const row of model.messages?.minus_one ?? []) model.messages.index[row] = -1;
+  return model;
+}
+
+async function decode(): Promise<Model> {
   const element = document.getElementById("model")!;
   const text = element.textContent!;
   if (element.getAttribute("type") !== "application/gzip") return JSON.parse(text);
