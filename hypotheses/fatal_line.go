@@ -42,8 +42,8 @@ func endsProcess(sp *timeline.Speaker, s *timeline.Sighting, o Options) bool {
 }
 
 func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
-	says := "The process that wrote " + filepath.Base(s.LastPos.Source) + " exited with an error."
-	symptom := check.NewSymptom(model.Down, model.ObservedBasis, says, nil,
+	says := "The process that wrote " + filepath.Base(s.LastPos.Source) + " exited with an error"
+	symptom := check.NewSymptom(model.Down, model.ObservedBasis, says+".", nil,
 		[]model.Quote{{Source: s.LastPos.Source, Line: s.LastPos.Line, Text: text}})
 	found := model.Findings{Symptom: symptom, Limits: []string{"These logs do not show whether the other members have a leader."}}
 
@@ -58,5 +58,5 @@ func claimFatalLine(s *timeline.Sighting, text string) *check.Result {
 		symptom.Steps = []model.AnswerStep{{Run: []string{},
 			Says: "Read this error and the lines before it. Back up the data directory before any repair."}}
 	}
-	return check.NewClaim(check.FatalLine, found)
+	return check.NewClaim(check.FatalLine, says, found)
 }

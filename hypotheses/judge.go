@@ -12,6 +12,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/remedies"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
@@ -150,9 +151,10 @@ func Alone(t *timeline.Timelines, o Options, atLeast int) []model.Group {
 	runParallel(names, o.Workers, func(i int) {
 		if n := t.CountNodes(names[i]); n > MostNodes {
 			groups[i] = check.NewGroup(names[i])
+			says := say.Format("this group has lines from {} nodes, and groups of more than {} are not analyzed",
+				say.Count(n), say.Count(MostNodes))
 			decision.LeaveUndecided(&groups[i],
-				newDoubt(fmt.Sprintf("this group has lines from %d nodes, and groups of more than %d are not analyzed", n, MostNodes),
-					"pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
+				newDoubt(says, "pass the logs of a single cluster, and check which field is parsed as the node (see raftdiag events LOG)"))
 			return
 		}
 

@@ -69,7 +69,7 @@ func claimUnknownError(e UnknownError, others []*check.Result) *check.Result {
 		symptom.Since = phrase.Stamp(e.At)
 	}
 
-	r := check.NewClaim(check.UnknownError, model.Findings{Symptom: symptom})
+	r := check.NewClaim(check.UnknownError, "", model.Findings{Symptom: symptom})
 	r.Claim.IsExit = e.IsExit
 	return r
 }

@@ -1,14 +1,13 @@
 package hypotheses
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/logpath"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -65,7 +64,7 @@ func judgeUnread(groups []model.Group, ends check.Endings, unread []Unread) {
 			if u.CutStarts {
 				lost = "The starts of the lines are truncated, which is where timestamps and levels appear."
 			}
-			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, model.Findings{Limits: []string{lost}}))
+			ends[g.Group] = append(ends[g.Group], check.NewClaim(check.CutLines, "", model.Findings{Limits: []string{lost}}))
 		}
 	}
 }
@@ -94,11 +93,12 @@ func judgeLeaderless(groups []model.Group, ends check.Endings) {
 
 // describe returns why the log was not read, and how to fix that.
 func (u Unread) describe() (summary, ask string) {
-	summary = fmt.Sprintf("%s of %s with Raft terms could not be parsed and may show a fault", phrase.CountOf(int(u.Lines), "line"), u.Source)
+	source, lines := say.Input(u.Source), say.Several(int(u.Lines), "line")
+	summary = say.Format("{} of {} with Raft terms could not be parsed and may show a fault", lines, source)
 	ask = "save the log exactly as the program wrote it, or describe its format " +
 		"(raftdiag formats LOG lists the lines; raftdiag explain format-files shows how)"
 	if u.Problem != "" {
-		summary = fmt.Sprintf("%s has %s that may be Raft messages and could not be read", u.Source, phrase.CountOf(int(u.Lines), "line"))
+		summary = say.Format("{} has {} that may be Raft messages and could not be read", source, lines)
 		ask = "change their log statement, or correct the mapping that raftdiag formats learn LOG writes: " + u.Problem
 	}
 	if u.Unverified != "" {
@@ -106,7 +106,8 @@ func (u Unread) describe() (summary, ask string) {
 		ask = "check how each kind of line was read (raftdiag formats LOG...), or log more (raftdiag explain logging)"
 	}
 	if u.Nodeless != "" {
-		summary = fmt.Sprintf("at the end of %s, %d lines show %s and do not identify the node", u.Source, u.Lines, u.Nodeless)
+		summary = say.Format("at the end of {}, {} lines show {} and do not identify the node",
+			source, say.Count(int(u.Lines)), say.Input(u.Nodeless))
 		ask = "log the node's ID in each line, or pass one log per node"
 	}
 	if u.Incomplete {
@@ -119,15 +120,14 @@ func (u Unread) describe() (summary, ask string) {
 	}
 	if u.LastError > 0 {
 		summary = u.Source + " ends with an error before any Raft line, so that server may have failed to start"
-		ask = fmt.Sprintf("read the error in %s:%d", u.Source, u.LastError)
+		ask = "read the error in " + model.Position{Source: u.Source, Line: u.LastError}.String()
 	}
 	return summary, ask
 }
 
 // newDoubt returns the result for logs that could not be judged. ask says what to do about it.
 func newDoubt(summary, ask string) *check.Result {
-	r := check.NewClaim(check.Unread, model.Findings{})
-	r.Says = summary
+	r := check.NewClaim(check.Unread, summary, model.Findings{})
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
 		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}

@@ -66,7 +66,7 @@ func TestClaimsOfServersUnderStress(t *testing.T) {
 	} {
 		s := newStaging(c.outcome)
 		j := &check.Journal{StressRun: s.run}
-		claim := check.NewClaim(check.LogEnd, model.Findings{Symptom: &model.StateFinding{Until: c.until},
+		claim := check.NewClaim(check.LogEnd, "", model.Findings{Symptom: &model.StateFinding{Until: c.until},
 			Cause: check.NewCause(c.cause, c.kind.Basis(), "", nil, nil)})
 		all := []model.Episode{{End: c.until, Causes: claim.Causes}, {}}
 

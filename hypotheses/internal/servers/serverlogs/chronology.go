@@ -157,8 +157,8 @@ func fillTemplate(text string, e *model.Event, peer string) string {
 		part, fallback, _ := strings.Cut(part, "|")
 		for _, f := range [...]struct{ name, value string }{
 			{"PEER", peer}, {"WHAT", describeWork(e)},
-			{"TERM", formatField(e, model.HasTerm, uint64(e.Term))}, {"INDEX", formatField(e, model.HasIndex, uint64(e.Index))},
-			{"LAST", formatField(e, model.HasLast, uint64(e.Last))}, {"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeErrorClass(e)},
+			{"TERM", e.Listed(model.HasTerm)}, {"INDEX", e.Listed(model.HasIndex)}, {"LAST", e.Listed(model.HasLast)},
+			{"TEXT", phrase.Shorten(e.Text)}, {"TROUBLE", describeErrorClass(e)},
 		} {
 			if strings.Contains(part, f.name) {
 				if f.value == "" {
@@ -171,13 +171,6 @@ func fillTemplate(text string, e *model.Event, peer string) string {
 		}
 		out.WriteString(part)
 	}
-}
-
-func formatField(e *model.Event, bit model.Field, n uint64) string {
-	if !e.Has(bit) {
-		return ""
-	}
-	return strconv.FormatUint(n, 10)
 }
 
 func describeWork(e *model.Event) string {

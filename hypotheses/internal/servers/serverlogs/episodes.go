@@ -2,9 +2,7 @@ package serverlogs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/conditions"
@@ -13,7 +11,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
@@ -139,7 +137,8 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		_, size := t.Voters("")
 		doc, _ := catalogue.Lookup(causes.DeadVoters)
 		c := model.Cause{Name: causes.DeadVoters, Nodes: []string{}, Evidence: []model.Quote{}, Remedy: doc.Remedy,
-			Summary: fmt.Sprintf("%d of %d voters are down (%s), so no quorum can form", len(o.Dead), size, history.JoinNames(o.Dead))}
+			Summary: say.Format("{} of {} voters are down ({}), so no quorum can form",
+				say.Count(len(o.Dead)), say.Count(size), say.Input(history.JoinNames(o.Dead)))}
 		for _, m := range o.Dead {
 			c.Nodes = append(c.Nodes, m.Name)
 			if lost := t.LinesMissing(m); len(lost) > 0 {
@@ -174,7 +173,7 @@ func (r *groupBuilder) buildEpisode(t *patterns.ExplainedIncident, o *patterns.O
 		case !r.HasStamps || longest.To-longest.From < r.Timeouts(history.AtOnce):
 			what = "the leader was lost and a new one was elected"
 		default:
-			what = "there was no leader for " + phrase.Duration(time.Duration(longest.To-longest.From))
+			what = say.Format("there was no leader for {}", say.Period(time.Duration(longest.To-longest.From)))
 		}
 	}
 
@@ -258,7 +257,10 @@ func (r *groupBuilder) describeOutcome(at *history.Fact, o *patterns.Outcome, wh
 
 	res.SetCauses(causes)
 	if len(causes) > 0 {
-		res.Says = strings.TrimPrefix(what+": "+hedgeDamage(&causes[0]), ": ")
+		res.Says = hedgeDamage(&causes[0])
+		if what != "" {
+			res.Says = what + ": " + res.Says
+		}
 		proof = check.AddQuotes(proof, causes[0].Evidence...)
 	}
 

@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -124,7 +124,7 @@ func (r *groupBuilder) buildGroups() []Result {
 
 		if n := len(list); n > 1 {
 			g.Alike = n
-			g.Summary = fmt.Sprintf("%s; %s are affected in the same way (--group NAME shows one)", g.Summary, phrase.CountOf(n, "group"))
+			g.Summary += say.Format("; {} are affected in the same way (--group NAME shows one)", say.Several(n, "group"))
 			for _, o := range list[1:min(n, 4)] {
 				g.Notes = append(g.Notes, model.Note{Name: "alike", Summary: "group " + o + ": same finding", Evidence: []model.Quote{}})
 			}

@@ -1,12 +1,11 @@
 package serverlogs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -100,11 +99,11 @@ func (r *groupBuilder) noteTwoLeaders(group string) []model.Note {
 		}
 		when := ""
 		if from, to := r.FormatStamp(c.At), r.FormatStamp(c.LearnedAt); from != nil && to != nil {
-			when = fmt.Sprintf(" from %s to %s", *from, *to)
+			when = " from " + *from + " to " + *to
 		}
 		list = append(list, model.Note{Name: "two-leaders-at-once", Evidence: []model.Quote{r.Quote(c.Line, "another leader is elected")},
-			Summary: fmt.Sprintf("%s still considered itself the leader%s while %s led a newer term; it could not commit anything",
-				c.Old, when, c.New)})
+			Summary: say.Format("{} still considered itself the leader{} while {} led a newer term; it could not commit anything",
+				say.Input(c.Old.String()), say.Input(when), say.Input(c.New.String()))})
 	}
 	return list
 }
@@ -128,7 +127,7 @@ func (r *groupBuilder) noteCampaigner(group string) []model.Note {
 	}
 
 	return []model.Note{{Name: "starts-elections", Evidence: []model.Quote{r.Quote(first, "its first election")},
-		Summary: fmt.Sprintf("%s starts %d of %s", who, most, phrase.CountOf(all, "election"))}}
+		Summary: say.Format("{} starts {} of {}", say.Input(who.String()), say.Count(most), say.Several(all, "election"))}}
 }
 
 // describeLeaders summarises the leadership history of a group.
@@ -138,15 +137,13 @@ func (r *groupBuilder) describeLeaders(group string) string {
 		return ""
 	}
 
-	leaders := 0
-	for i, c := range l.Changes {
-		if i == 0 || c.New != l.Changes[i-1].New {
-			leaders++
-		}
+	leaders := map[*history.Member]bool{}
+	for _, c := range l.Changes {
+		leaders[c.New] = true
 	}
 
-	if leaders <= 1 {
-		return fmt.Sprintf("%s was the leader throughout", l.Leader)
+	if len(leaders) <= 1 {
+		return l.Leader.String() + " was the leader throughout"
 	}
-	return fmt.Sprintf("%d leaders, most recently %s", leaders, l.Leader)
+	return say.Format("{} leaders, most recently {}", say.Count(len(leaders)), say.Input(l.Leader.String()))
 }

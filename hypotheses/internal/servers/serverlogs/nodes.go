@@ -1,12 +1,11 @@
 package serverlogs
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -49,7 +48,7 @@ func (r *groupBuilder) describeNode(m *history.Member, group string) model.NodeS
 	case status == model.MemberUnknown:
 		s.Summary = "no recent line shows whether it is running"
 	case n > 1:
-		s.Summary = fmt.Sprintf("running, after %s", phrase.CountOf(n-1, "restart"))
+		s.Summary = say.Format("running, after {}", say.Several(n-1, "restart"))
 	default:
 		s.Summary = "running"
 	}

@@ -1,12 +1,12 @@
 package statuses
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -18,7 +18,7 @@ const maxApplyLag = 5000
 const busyQueue = 16
 
 // judgeUnapplied judges a state machine that stays behind the commit.
-func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
+func (s *outputSet) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 	snapshots := s.snapshotsOf(m)
 	var behind []*snapshot
 	for _, l := range snapshots {
@@ -35,7 +35,8 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 
 	a, b := behind[0], behind[len(behind)-1]
 	name, words := causes.StateMachineBlocked, ""
-	gap := func(l *snapshot) uint64 { return l.commit.n - l.applied.n }
+	commit, applied := b.commit.value(), b.applied.value()
+	isFarBehind := b.commit.exceeds(b.applied) && b.commit.n-b.applied.n > maxApplyLag
 	isLasting := a != b && areApart(a, b)
 	switch {
 	case !b.applied.ok():
@@ -43,24 +44,25 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 		if !isLasting || b.unapplied.n == 0 || isJustBusy {
 			return nil, nil
 		}
-		words = fmt.Sprintf("in two outputs, committed entries are waiting to be applied on %s", m.Name)
+		words = "in two outputs, committed entries are waiting to be applied on " + m.Name
 	case isLasting && a.applied.equals(b.applied):
-		words = fmt.Sprintf("%s has committed entry %d, but its applied index is stuck at %d", m.Name, b.commit.n, b.applied.n)
-	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == model.Etcd && gap(b) > maxApplyLag:
-		name, words = causes.SlowApply,
-			fmt.Sprintf("%s applies entries but lags behind: commit index %d, applied index %d", m.Name, b.commit.n, b.applied.n)
+		words = say.Format("{} has committed[[ entry {}]], but its applied index is stuck at {}", nameOf(m), commit, applied)
+	case isLasting && a.applied.ok() && b.applied.n < a.commit.n, s.system == model.Etcd && isFarBehind:
+		name = causes.SlowApply
+		words = say.Format("{} applies entries but lags behind: [[commit index {}, ]]applied index {}", nameOf(m), commit, applied)
 		if a == b || a.applied.n == b.applied.n {
-			name, words = causes.StateMachineBlocked,
-				fmt.Sprintf("%s has commit index %d and applied index %d; it rejects writes while it is that far behind",
-					m.Name, b.commit.n, b.applied.n)
+			name = causes.StateMachineBlocked
+			words = say.Format("{} has commit index {} and applied index {}; it rejects writes while it is that far behind",
+				nameOf(m), commit, applied)
 		}
 	default:
 		return nil, nil
 	}
 
-	ev := s.quote(b.outputs[0], "%s: commit %d, applied %d", m.Name, b.commit.n, b.applied.n)
-	if !b.applied.ok() {
-		ev = s.quote(b.unapplied.from, "%s: %d waiting to be applied", m.Name, b.unapplied.n)
+	ev := s.quote(b.unapplied.from, "{}: {} waiting to be applied", nameOf(m), b.unapplied.value())
+	if b.applied.ok() {
+		ev = check.AddQuotes(s.quote(b.applied.from, "{}: [[commit {}, ]]applied {}", nameOf(m), commit, applied),
+			s.quote(b.commit.from, "{}: commit {}", nameOf(m), commit)...)
 	}
 	if a != b {
 		ev = check.AddQuotes(ev, s.quote(a.outputs[0], "the earlier output")...)
@@ -81,7 +83,7 @@ func (s *Outputs) judgeUnapplied(m *history.Member) ([]draft, []Question) {
 }
 
 // findLeader returns the leader according to the newest snapshot that identifies one, or nil.
-func (s *Outputs) findLeader() *history.Member {
+func (s *outputSet) findLeader() *history.Member {
 	for _, l := range slices.Backward(s.snapshots) {
 		switch {
 		case l.isLeader():

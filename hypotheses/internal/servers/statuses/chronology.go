@@ -1,15 +1,21 @@
 package statuses
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
+
+// listedFields are the numbers of a row, in order.
+var listedFields = []struct {
+	field model.Field
+	says  say.Phrase
+}{{model.HasTerm, "term {}"}, {model.HasCommit, "commit {}"}, {model.HasLast, "last index {}"}, {model.HasApplied, "applied {}"}}
 
 // Chronology returns a chronology row for each status output. If groups is not empty, outputs that name another group are
 // omitted.
@@ -24,31 +30,21 @@ func Chronology(outputs []*model.Event, groups []string) []model.Saying {
 		y := e.Status
 		var words []string
 		mood := model.Routine
-		say := func(format string, args ...any) { words = append(words, fmt.Sprintf(format, args...)) }
 		if e.Has(model.HasRole) {
-			say("is %s", strings.ToLower(e.Role.String()))
+			words = append(words, "is "+strings.ToLower(e.Role.String()))
 		}
-		if e.Has(model.HasTerm) {
-			say("term %d", e.Term)
-		}
-		if e.Has(model.HasCommit) {
-			say("commit %d", e.Commit)
+		for _, f := range listedFields {
+			if text := say.Format(f.says, say.Listed(e, f.field)); text != "" {
+				words = append(words, text)
+			}
 		}
 
-		if e.Has(model.HasLast) {
-			say("last index %d", e.Last)
-		}
-		if e.Has(model.HasApplied) {
-			say("applied %d", e.Applied)
-		}
 		if y.NoLeader {
-			say("has no leader")
-			mood = model.Ailing
+			words, mood = append(words, "has no leader"), model.Ailing
 		}
 
 		for _, t := range y.Troubles {
-			say("%s", catalogue.Title(t))
-			mood = model.Ailing
+			words, mood = append(words, catalogue.Title(t)), model.Ailing
 		}
 
 		if y.Failed != "" {

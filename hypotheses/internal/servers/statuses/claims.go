@@ -13,7 +13,7 @@ import (
 
 // JudgeEnd returns the claims of the newest outputs about a group's final state. logs is the result of the group's logs, or
 // nil. changedAt is the time of their last error, start, stop or leader line.
-func (s *Outputs) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.Stamp) (results []*check.Result) {
+func (s *outputSet) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.Stamp) (results []*check.Result) {
 	all, since, areLogsQuiet := s.listFinalStates(), model.NoStamp, false
 	if logs != nil {
 		since, areLogsQuiet = logs.Began, logs.Claim.IsAllClear()
@@ -40,9 +40,9 @@ func (s *Outputs) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.S
 	}
 
 	if i := slices.IndexFunc(all, func(x finalState) bool { return x.NeverJoined != nil && !x.Responds }); i >= 0 {
-		says := "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum."
-		cause := check.NewCause(causes.GhostVoters, model.ObservedBasis, says, []string{all[i].Node}, all[i].NeverJoined)
-		results = append(results, check.NewClaim(check.NeverJoined, model.Findings{Cause: cause}))
+		says := "The member list has a voter that never started, " + phrase.Node(all[i].Node) + ". It still counts towards the quorum"
+		cause := check.NewCause(causes.GhostVoters, model.ObservedBasis, says+".", []string{all[i].Node}, all[i].NeverJoined)
+		results = append(results, check.NewClaim(check.NeverJoined, says, model.Findings{Cause: cause}))
 	}
 
 	led := generic.Filter(all, func(x finalState) bool { return x.HasLeader && x.At > changedAt && changedAt != model.NoStamp })
@@ -56,23 +56,24 @@ func (s *Outputs) JudgeEnd(g *model.Group, logs *check.Result, changedAt model.S
 	}); len(running) > 0 {
 		nodes, proof := listNodes(running)
 		verb := phrase.Plural(len(nodes), "responds", "respond")
-		says := "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command."
-		cause := check.NewCause(causes.Unreachable, model.ProvenBasis, says, nodes, proof)
-		results = append(results, check.NewClaim(check.Responding, model.Findings{Cause: cause}))
+		says := "The other members cannot reach " + phrase.Nodes(nodes) + ", which " + verb + " to a status command"
+		cause := check.NewCause(causes.Unreachable, model.ProvenBasis, says+".", nodes, proof)
+		results = append(results, check.NewClaim(check.Responding, says, model.Findings{Cause: cause}))
 	}
 	return results
 }
 
 // claimKafkaTimeout answers for outputs of Kafka's command that have all timed out. Repeating it would show nothing more.
-func (s *Outputs) claimKafkaTimeout() []*check.Result {
+func (s *outputSet) claimKafkaTimeout() []*check.Result {
 	if s.system != model.Kafka || slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.silent == nil }) {
 		return nil
 	}
 
+	const says = "No leader responded to the command"
 	timeout := s.quote(s.snapshots[0].silent, "")
-	symptom := check.NewSymptom(model.Open, model.ObservedBasis, "No leader responded to the command.", nil, timeout)
+	symptom := check.NewSymptom(model.Open, model.ObservedBasis, says+".", nil, timeout)
 	symptom.Steps = []model.AnswerStep{{Says: "Check which controllers are running, and pass their logs to raftdiag."}}
-	return []*check.Result{check.NewClaim(check.NoLeaderStatus, model.Findings{Symptom: symptom,
+	return []*check.Result{check.NewClaim(check.NoLeaderStatus, says, model.Findings{Symptom: symptom,
 		Limits: []string{"The output is the same whether the controllers have no quorum or the address is wrong."}})}
 }
 
@@ -86,18 +87,19 @@ func listNodes(list []finalState) (nodes []string, proof []model.Quote) {
 func claimSealed(sealed []finalState, voters, listed int) *check.Result {
 	nodes, proof := listNodes(sealed)
 	says := phrase.Subject(nodes) +
-		phrase.Plural(len(nodes), " is running but sealed, so it neither votes nor serves requests.",
-			" are running but sealed, so they neither vote nor serve requests.")
-	symptom := check.NewSymptom(model.Impaired, model.ObservedBasis, says, nodes, proof)
+		phrase.Plural(len(nodes), " is running but sealed, so it neither votes nor serves requests",
+			" are running but sealed, so they neither vote nor serve requests")
+	symptom := check.NewSymptom(model.Impaired, model.ObservedBasis, says+".", nodes, proof)
 	cause := check.NewCause(causes.Sealed, model.ObservedBasis, "", nodes, proof)
 
 	if majority.LostWithout(len(nodes), max(voters, listed)) {
 		symptom.State = model.Down
 		if voters > 1 {
-			symptom.Scope, symptom.Summary, cause.Summary = model.ClusterScope, "The cluster has no quorum, so writes fail.", says
+			cause.Summary, says = symptom.Summary, "The cluster has no quorum, so writes fail"
+			symptom.Scope, symptom.Summary = model.ClusterScope, says+"."
 		}
 	}
-	return check.NewClaim(check.Sealed, model.Findings{Symptom: symptom, Cause: cause})
+	return check.NewClaim(check.Sealed, says, model.Findings{Symptom: symptom, Cause: cause})
 }
 
 func claimNoLeader(g *model.Group, leaderless []finalState) *check.Result {
@@ -107,14 +109,14 @@ func claimNoLeader(g *model.Group, leaderless []finalState) *check.Result {
 		nodes, proof = append(nodes, x.Node), append(proof, x.LacksLeader...)
 	}
 
-	says := phrase.Subject(nodes) + phrase.Plural(len(nodes), " reports", " report") + " no leader, and the logs do not show why."
-	symptom := check.NewSymptom(model.Open, model.ObservedBasis, says, nodes, proof)
+	says := phrase.Subject(nodes) + phrase.Plural(len(nodes), " reports", " report") + " no leader, and the logs do not show why"
+	symptom := check.NewSymptom(model.Open, model.ObservedBasis, says+".", nodes, proof)
 	symptom.Since = phrase.Stamp(leaderless[0].At)
 	if i := slices.IndexFunc(g.Episodes, func(e model.Episode) bool { return e.FailurePoint != nil && e.IsOngoing() }); i >= 0 {
 		symptom.State, symptom.Point = model.Down, *g.Episodes[i].FailurePoint
-		return check.NewClaim(check.NoLeaderStatus, model.Findings{Symptom: symptom})
+		return check.NewClaim(check.NoLeaderStatus, says, model.Findings{Symptom: symptom})
 	}
-	return check.NewClaim(check.NoLeaderStatus, model.Findings{Symptom: symptom,
+	return check.NewClaim(check.NoLeaderStatus, says, model.Findings{Symptom: symptom,
 		Limits: []string{"One status output does not show whether this persists or was only an election."}})
 }
 
@@ -124,12 +126,13 @@ func claimRecovery(led []finalState) *check.Result {
 		until = min(until, x.At)
 	}
 
+	const says = "The incident is over"
 	_, proof := listNodes(led)
-	symptom := check.NewSymptom(model.Recovered, model.ObservedBasis, "The incident is over.", nil, proof)
+	symptom := check.NewSymptom(model.Recovered, model.ObservedBasis, says+".", nil, proof)
 	symptom.Scope, symptom.Until = model.ClusterScope, phrase.Stamp(until)
 	symptom.Detail = "Every member has since responded and reported a leader."
 
-	r := check.NewClaim(check.AllLed, model.Findings{Symptom: symptom})
+	r := check.NewClaim(check.AllLed, says, model.Findings{Symptom: symptom})
 	r.To = check.Moment{Time: symptom.Until, Line: r.From.Line}
 	return r
 }
@@ -147,7 +150,7 @@ type finalState struct {
 }
 
 // listFinalStates returns the state of each member that was queried or is a voter.
-func (s *Outputs) listFinalStates() (list []finalState) {
+func (s *outputSet) listFinalStates() (list []finalState) {
 	for _, m := range s.members {
 		x := finalState{Node: m.Name}
 		isListed := slices.Contains(s.voters, m)
@@ -162,7 +165,7 @@ func (s *Outputs) listFinalStates() (list []finalState) {
 				isSealed := slices.Contains(e.Status.Troubles, causes.Sealed)
 				isBetterProof := !x.IsSealed && (x.Proof == nil || len(e.Status.Leader) > 0)
 				if isSealed || e.Status.Failed == "" && isBetterProof {
-					x.Responds, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "%s responds", m.Name)
+					x.Responds, x.IsSealed, x.Proof = true, isSealed, s.quote(e, "{} responds", nameOf(m))
 				}
 				hasFault = hasFault || len(e.Status.Troubles) > 0
 			}

@@ -1,7 +1,6 @@
 package statuses
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -9,14 +8,14 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // findCommitPlateaus returns the runs of snapshots in which m leads with the same term and commit index.
-func (s *Outputs) findCommitPlateaus(m *history.Member) [][]*snapshot {
+func (s *outputSet) findCommitPlateaus(m *history.Member) [][]*snapshot {
 	var out [][]*snapshot
 	var run []*snapshot
 	for _, l := range s.snapshotsOf(m) {
@@ -42,7 +41,7 @@ func (l *snapshot) continuesPlateau(first *snapshot) bool {
 }
 
 // judgeWaiting judges a leader's entries above its commit index.
-func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question) {
+func (s *outputSet) judgeWaiting(m *history.Member) (out []draft, asks []Question) {
 	runs := s.findCommitPlateaus(m)
 	for i, run := range runs {
 		last := run[len(run)-1]
@@ -68,8 +67,8 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 			if i == len(runs)-1 && s.findNextCommit(last) == nil {
 				q := s.askAgain(last)
 				if twice {
-					q.Says = fmt.Sprintf("entries above commit index %d are pending on leader %s in two outputs, "+
-						"which do not show which members are voters", last.commit.n, last.by.Name)
+					q.Says = say.Format("entries above commit index {} are pending on leader {} in two outputs, "+
+						"which do not show which members are voters", last.commit.value(), nameOf(m))
 					q.Ask = "add the member list (for etcd: etcdctl member list)"
 				}
 				asks = append(asks, q)
@@ -84,7 +83,7 @@ func (s *Outputs) judgeWaiting(m *history.Member) (out []draft, asks []Question)
 }
 
 // findNextCommit returns the first snapshot after l with a higher commit index, or nil.
-func (s *Outputs) findNextCommit(l *snapshot) *snapshot {
+func (s *outputSet) findNextCommit(l *snapshot) *snapshot {
 	at := slices.Index(s.snapshots, l)
 	for _, o := range s.snapshots[at+1:] {
 		if o.commit.ok() && o.commit.n > l.commit.n {
@@ -94,20 +93,20 @@ func (s *Outputs) findNextCommit(l *snapshot) *snapshot {
 	return nil
 }
 
-func (s *Outputs) askAgain(l *snapshot) Question {
-	what := l.outputs[0].Status
-	n := uint64(0)
-	if l.last.ok() {
-		n = l.last.n - l.commit.n
-	} else {
-		n = l.waiting.n
+func (s *outputSet) askAgain(l *snapshot) Question {
+	var pending number // unknown if only the followers' rows show them
+	if l.last.exceeds(l.commit) {
+		pending = number{l.last.n - l.commit.n, l.last.from}
+	} else if l.waiting.n > 0 {
+		pending = l.waiting
 	}
 
 	return Question{
-		Says: fmt.Sprintf("leader %s has commit index %d and %d %s above it, which is briefly true of any busy leader",
-			l.by.Name, l.commit.n, n, phrase.Plural(int(n), "entry", "entries")),
-		Ask:   "repeat the command after 5 seconds, with the time before each output (date -u; " + commandOf(what) + ")",
-		Lines: s.quoteIndexes(l), About: []*catalogue.Hypothesis{catalogue.NoQuorum, catalogue.NoCommitAdvance},
+		Says: say.Format("leader {} has commit index {} and [[{} ]]{} above it, which is briefly true of any busy leader",
+			nameOf(l.by), l.commit.value(), pending.value(), say.Agree(int(pending.n), "entry", "entries")),
+		Ask:   "repeat the command after 5 seconds, with the time before each output (date -u; " + commandOf(l.outputs[0].Status) + ")",
+		Lines: check.AddQuotes(s.quoteIndexes(l), s.quote(pending.from, "")...),
+		About: []*catalogue.Hypothesis{catalogue.NoQuorum, catalogue.NoCommitAdvance},
 	}
 }
 
@@ -120,21 +119,18 @@ func commandOf(y *model.Status) string {
 }
 
 // quoteIndexes quotes a leader's commit index and last index.
-func (s *Outputs) quoteIndexes(l *snapshot) []model.Quote {
-	y := l.commit.from.Status
+func (s *outputSet) quoteIndexes(l *snapshot) []model.Quote {
+	y, name, commit, last := l.commit.from.Status, nameOf(l.by), l.commit.value(), l.last.value()
 	if !l.last.ok() || l.last.from == l.commit.from && len(y.Lines) == 0 {
-		says := fmt.Sprintf("%s: commit %d", l.by.Name, l.commit.n)
-		if l.last.ok() {
-			says += fmt.Sprintf(", last index %d", l.last.n)
-		}
-		return s.quote(l.commit.from, "%s", says)
+		return s.quote(l.commit.from, "{}: commit {}[[, last index {}]]", name, commit, last)
 	}
 
-	out := s.quote(l.commit.from, "%s: commit %d", l.by.Name, l.commit.n)
+	at := l.last.from.Pos
 	if l.last.from == l.commit.from {
-		return check.AddQuotes(out, s.cite(l.commit.from.Pos.Source, y.Lines[0], fmt.Sprintf("%s: last index %d", l.by.Name, l.last.n))...)
+		at.Line = y.Lines[0]
 	}
-	return check.AddQuotes(out, s.quote(l.last.from, "%s: last index %d", l.by.Name, l.last.n)...)
+	return check.AddQuotes(s.quote(l.commit.from, "{}: commit {}", name, commit),
+		s.cite(at.Source, at.Line, say.Format("{}: last index {}", name, last))...)
 }
 
 // A tally is the replication progress of the voters, as the leader sees it.
@@ -154,7 +150,7 @@ func findQuorumIndex(voters []*history.Member, match map[*history.Member]uint64)
 }
 
 // tallyMatches returns the voters' match indexes from the leader's snapshot, or false if any of them is missing.
-func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
+func (s *outputSet) tallyMatches(l *snapshot) (tally, bool) {
 	t := tally{match: map[*history.Member]uint64{}}
 	if len(s.voters) == 0 || l.peers == nil {
 		return t, false
@@ -178,7 +174,7 @@ func (s *Outputs) tallyMatches(l *snapshot) (tally, bool) {
 
 // dependsOnLearners reports whether the verdict would change if one of the presumed voters were a learner. Some outputs do
 // not distinguish the two.
-func (s *Outputs) dependsOnLearners(l *snapshot, t tally) bool {
+func (s *outputSet) dependsOnLearners(l *snapshot, t tally) bool {
 	above := t.quorum > l.commit.n
 	if above && s.unmarked && slices.ContainsFunc(s.voters, func(m *history.Member) bool { return t.match[m] == 0 }) {
 		return true // it may be half of a joint configuration that has no majority
@@ -201,18 +197,18 @@ func (s *Outputs) dependsOnLearners(l *snapshot, t tally) bool {
 
 // decide finds the failure point of a leader's uncommitted entries, or returns false. twice is true if first and last are
 // far enough apart to show a stall.
-func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (draft, bool) {
+func (s *outputSet) decide(m *history.Member, first, last *snapshot, twice bool) (draft, bool) {
 	r := draft{from: first, leader: m, term: last.term, index: last.commit.n + 1}
 	r.evidence = s.quoteIndexes(last)
 	if first != last {
 		r.evidence = check.AddQuotes(r.evidence, s.quoteIndexes(first)...)
 	}
 
-	span := "at that moment"
+	span := say.Words("at that moment")
 	if twice {
-		span = "in two outputs"
+		span = say.Words("in two outputs")
 		if d := last.at - first.at; first.at != model.NoStamp && d > 0 {
-			span = "for " + phrase.Duration(time.Duration(d))
+			span = say.Clause("for {}", say.Period(time.Duration(d)))
 		}
 	}
 
@@ -222,11 +218,11 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 			return r, false
 		case t.quorum > last.commit.n && s.isOfOwnTerm(first, last, t):
 			r.point = catalogue.NoCommitAdvance
-			r.summary = fmt.Sprintf("a majority of the voters has entry %d, but the commit index of leader %s is stuck at %d",
-				t.quorum, m.Name, last.commit.n)
+			r.summary = say.Format("a majority of the voters has entry {}, but the commit index of leader {} is stuck at {}",
+				say.Stated(last.rows.Pos, t.quorum), nameOf(m), last.commit.value())
 			if own, ok := t.match[m]; ok && own < t.quorum {
-				r.causes = append(r.causes, cause{causes.LeaderUnmatched, []*history.Member{m},
-					fmt.Sprintf("leader %s's own match index is %d, behind its followers", m.Name, own), s.quoteRow(last, m)})
+				says := say.Format("leader {}'s own match index is {}, behind its followers", nameOf(m), say.Stated(last.rows.Pos, own))
+				r.causes = append(r.causes, cause{causes.LeaderUnmatched, []*history.Member{m}, says, s.quoteRow(last, m)})
 			}
 
 			for _, v := range s.voters {
@@ -247,8 +243,8 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 		}
 
 		r.point = catalogue.NoQuorum
-		r.summary = fmt.Sprintf("entry %d of leader %s is stored on less than a majority of the %d voters %s",
-			r.index, m.Name, len(s.voters), span)
+		r.summary = say.Format("entry {} of leader {} is acknowledged by less than a majority of the {} voters {}",
+			say.Stated(last.commit.from.Pos, r.index), nameOf(m), say.Count(len(s.voters)), span)
 		r.causes = s.findCauses(last, t, lost)
 		r.behind = s.places(last, t)
 
@@ -264,7 +260,7 @@ func (s *Outputs) decide(m *history.Member, first, last *snapshot, twice bool) (
 
 // leavePointOpen makes H1 to H4 suspects, for lagging followers that are not known to be down. A status output has no
 // messages, so unsent, lost, unanswered and rejected appends all look the same.
-func (s *Outputs) leavePointOpen(r *draft, l *snapshot, has func(*history.Member) bool) {
+func (s *outputSet) leavePointOpen(r *draft, l *snapshot, has func(*history.Member) bool) {
 	var behind, unasked []*history.Member
 	for _, m := range s.voters {
 		if m == l.by || has(m) {
@@ -277,7 +273,7 @@ func (s *Outputs) leavePointOpen(r *draft, l *snapshot, has func(*history.Member
 	}
 
 	r.point, r.among = nil, []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery, catalogue.NoResponse, catalogue.NoQuorum}
-	r.summary += fmt.Sprintf("; %s %s not acknowledge it", history.JoinNames(behind), phrase.Plural(len(behind), "does", "do"))
+	r.summary += say.Format("; {} {} not acknowledge it", namesOf(behind), say.Agree(len(behind), "does", "do"))
 	r.ask = "log the messages between " + l.by.Name +
 		" and the other members, since status output has none (see raftdiag explain logging)"
 	if len(unasked) > 0 {
@@ -289,7 +285,7 @@ func (s *Outputs) leavePointOpen(r *draft, l *snapshot, has func(*history.Member
 
 // isOfOwnTerm reports whether the entry that a majority has is from the leader's own term, the only kind that it commits by
 // counting replicas. A leader's last entry always is, because it appends one at the start of its term.
-func (s *Outputs) isOfOwnTerm(first, last *snapshot, t tally) bool {
+func (s *outputSet) isOfOwnTerm(first, last *snapshot, t tally) bool {
 	switch {
 	case last.lastTerm.differsFrom(last.term):
 		return false
@@ -300,7 +296,7 @@ func (s *Outputs) isOfOwnTerm(first, last *snapshot, t tally) bool {
 }
 
 // quoteRow quotes the row for member m in l's table of peers.
-func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []model.Quote {
+func (s *outputSet) quoteRow(l *snapshot, m *history.Member) []model.Quote {
 	p := l.peers[m]
 	if p == nil || p.Line == 0 {
 		return nil
@@ -308,7 +304,7 @@ func (s *Outputs) quoteRow(l *snapshot, m *history.Member) []model.Quote {
 
 	var says []string
 	if p.Match != nil {
-		says = append(says, fmt.Sprintf("match %d", *p.Match))
+		says = append(says, say.Format("match {}", say.Stated(l.rows.Pos, *p.Match)))
 	}
 	if p.Down {
 		says = append(says, "no connection")
@@ -328,11 +324,11 @@ func describeContact(c *model.Contact) string {
 	if c.Never {
 		return "no contact"
 	}
-	return "last contact " + phrase.Duration(c.Ago) + " ago"
+	return say.Format("last contact {} ago", say.Period(c.Ago))
 }
 
 // findLost returns the voters that l reports as disconnected, never started, or out of contact for too long.
-func (s *Outputs) findLost(l *snapshot) []*history.Member {
+func (s *outputSet) findLost(l *snapshot) []*history.Member {
 	var out []*history.Member
 	for _, m := range s.voters {
 		p := l.peers[m]
@@ -348,7 +344,7 @@ func (s *Outputs) findLost(l *snapshot) []*history.Member {
 }
 
 // findLast returns m's last successful and last failed snapshot. Either may be nil.
-func (s *Outputs) findLast(m *history.Member) (answered, silent *snapshot) {
+func (s *outputSet) findLast(m *history.Member) (answered, silent *snapshot) {
 	return findLastIn(s.snapshots, m)
 }
 
@@ -367,12 +363,12 @@ func findLastIn(snapshots []*snapshot, m *history.Member) (answered, silent *sna
 }
 
 // isHung reports whether a member accepted the connection of a status command and then sent nothing.
-func (s *Outputs) isHung(m *history.Member) bool {
+func (s *outputSet) isHung(m *history.Member) bool {
 	return slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.by == m && l.isHung })
 }
 
 // findCauses returns the common cause of the voters that lack an entry, or nil if the outputs do not show one.
-func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cause {
+func (s *outputSet) findCauses(l *snapshot, t tally, lost []*history.Member) []cause {
 	var down, cut []*history.Member
 	var downLines, cutLines []model.Quote
 	for _, m := range s.voters {
@@ -395,8 +391,7 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 			down = append(down, m)
 			downLines = check.AddQuotes(downLines, s.quoteRow(l, m)...)
 			if silent != nil {
-				downLines = check.AddQuotes(downLines,
-					s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+				downLines = check.AddQuotes(downLines, s.quoteFailure(silent)...)
 			}
 		}
 	}
@@ -404,18 +399,21 @@ func (s *Outputs) findCauses(l *snapshot, t tally, lost []*history.Member) []cau
 	switch {
 	case majority.LostWithout(len(down), len(s.voters)):
 		return []cause{{causes.DeadVoters, down,
-			fmt.Sprintf("%d of %d voters do not respond (%s), so no quorum can acknowledge: they are down or unreachable",
-				len(down), len(s.voters), history.JoinNames(down)), downLines}}
+			describeSilent(down, len(s.voters)) + ", so no quorum can acknowledge: they are down or unreachable", downLines}}
 	case len(cut) > 0 && majority.LostWithout(len(cut)+len(down), len(s.voters)):
 		return []cause{{causes.Partition, cut,
-			fmt.Sprintf("%s %s but cannot exchange messages with leader %s: there is a network partition between them", history.JoinNames(cut),
-				phrase.Plural(len(cut), "is running", "are running"), l.by.Name), cutLines}}
+			say.Format("{} {} running but cannot exchange messages with leader {}: there is a network partition between them",
+				namesOf(cut), say.Agree(len(cut), "is", "are"), nameOf(l.by)), cutLines}}
 	}
 	return nil
 }
 
+func describeSilent(silent []*history.Member, voters int) string {
+	return say.Format("{} of {} voters do not respond ({})", say.Count(len(silent)), say.Count(voters), namesOf(silent))
+}
+
 // places returns each voter's replication progress, for the report.
-func (s *Outputs) places(l *snapshot, t tally) []model.Place {
+func (s *outputSet) places(l *snapshot, t tally) []model.Place {
 	out := []model.Place{}
 	for _, m := range s.voters {
 		p := model.Place{Node: m.Name, Leader: m == l.by, Voter: true, Gate: "matched",
@@ -423,7 +421,7 @@ func (s *Outputs) places(l *snapshot, t tally) []model.Place {
 		if p.Evidence == nil {
 			p.Evidence = []model.Quote{}
 		}
-		p.Summary = fmt.Sprintf("has entries up to %d", t.match[m])
+		p.Summary = say.Format("has entries up to {}", say.Stated(l.rows.Pos, t.match[m]))
 		if t.match[m] > l.commit.n {
 			p.Status = "passed"
 		}
@@ -434,13 +432,14 @@ func (s *Outputs) places(l *snapshot, t tally) []model.Place {
 
 // decideStored is decide for systems that print no match index. It uses each member's last index, which is an upper bound
 // for it.
-func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string) (draft, bool) {
+func (s *outputSet) decideStored(r draft, last *snapshot, twice bool, span say.Value) (draft, bool) {
 	voters := len(s.voters)
 	if voters == 0 {
 		if twice && last.waiting.ok() { // nothing is known about the other members
 			r.among = []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery,
 				catalogue.NoResponse, catalogue.NoQuorum, catalogue.NoCommitAdvance}
-			r.summary = fmt.Sprintf("proposals are pending on leader %s, and its commit index is stuck at %d %s", r.leader.Name, last.commit.n, span)
+			r.summary = say.Format("proposals are pending on leader {}, and its commit index is stuck at {} {}",
+				nameOf(r.leader), last.commit.value(), span)
 			r.ask, r.on = "run the command that shows each member's log position on every member", "every member"
 		}
 		return r, len(r.among) > 0
@@ -459,17 +458,17 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 			if answered.last.n > last.commit.n {
 				stored++
 			}
-			lines = check.AddQuotes(lines, s.quote(answered.last.from, "%s: last index %d", m.Name, answered.last.n)...)
+			lines = check.AddQuotes(lines, s.quote(answered.last.from, "{}: last index {}", nameOf(m), answered.last.value())...)
 		case last.peers[m] != nil && last.peers[m].Last != nil && !last.peers[m].Down:
 			have++
 			if uint64(*last.peers[m].Last) > last.commit.n {
 				stored++
 			}
-			lines = check.AddQuotes(lines,
-				s.cite(last.rows.Pos.Source, last.peers[m].Line, fmt.Sprintf("%s: last index %d", m.Name, *last.peers[m].Last))...)
+			says := say.Format("{}: last index {}", nameOf(m), say.Stated(last.rows.Pos, *last.peers[m].Last))
+			lines = check.AddQuotes(lines, s.cite(last.rows.Pos.Source, last.peers[m].Line, says)...)
 		case silent != nil:
 			gone = append(gone, m)
-			lines = check.AddQuotes(lines, s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+			lines = check.AddQuotes(lines, s.quoteFailure(silent)...)
 		case slices.Contains(lost, m):
 			gone = append(gone, m)
 			lines = check.AddQuotes(lines, s.quoteRow(last, m)...)
@@ -484,11 +483,11 @@ func (s *Outputs) decideStored(r draft, last *snapshot, twice bool, span string)
 	}
 
 	r.point = catalogue.NoQuorum
-	r.summary = fmt.Sprintf("entry %d of leader %s is stored on %d of %d voters %s", r.index, r.leader.Name, stored, voters, span)
+	r.summary = say.Format("entry {} of leader {} is known to be stored on {} of {} voters {}",
+		say.Stated(last.commit.from.Pos, r.index), nameOf(r.leader), say.Count(stored), say.Count(voters), span)
 	r.evidence = check.AddQuotes(r.evidence, lines...)
 	if majority.LostWithout(len(gone), voters) {
-		r.causes = append(r.causes,
-			cause{causes.DeadVoters, gone, fmt.Sprintf("%d of %d voters do not respond (%s)", len(gone), voters, history.JoinNames(gone)), lines})
+		r.causes = append(r.causes, cause{causes.DeadVoters, gone, describeSilent(gone, voters), lines})
 		return r, true
 	}
 

@@ -77,7 +77,7 @@ func FindGroup(groups []model.Group, name string, outputs []*model.Event) int {
 
 // Describe adds each member's last reported state to g. If the group has logs, it adds no member that neither responded nor
 // votes.
-func (s *Outputs) Describe(g *model.Group, hasLogs bool) {
+func (s *outputSet) Describe(g *model.Group, hasLogs bool) {
 	newest := map[*history.Member]*snapshot{}
 	for _, l := range s.snapshots {
 		if l.by != nil && l.silent == nil {
@@ -126,7 +126,7 @@ func (s *Outputs) Describe(g *model.Group, hasLogs bool) {
 }
 
 // NameOf returns the name of the node that produced an output.
-func (s *Outputs) NameOf(e *model.Event) string {
+func (s *outputSet) NameOf(e *model.Event) string {
 	if m := s.findMember(s.self(e)); m != nil {
 		return m.Name
 	}

@@ -1,7 +1,6 @@
 package statuses
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -9,6 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -17,7 +17,7 @@ import (
 
 // findMovement returns the newest movement of a commit index: it shows that writes committed
 // between two outputs.
-func (s *Outputs) findMovement() (movement, bool) {
+func (s *outputSet) findMovement() (movement, bool) {
 	var best movement
 	for _, m := range s.members {
 		snapshots := s.snapshotsOf(m)
@@ -33,7 +33,7 @@ func (s *Outputs) findMovement() (movement, bool) {
 
 // findIdleLeader returns the newest snapshot of a leader, if it has nothing uncommitted and a majority is reachable and up
 // to date. Otherwise it returns nil.
-func (s *Outputs) findIdleLeader() *snapshot {
+func (s *outputSet) findIdleLeader() *snapshot {
 	for _, l := range slices.Backward(s.snapshots) {
 		if !l.isLeader() || !l.commit.ok() {
 			continue
@@ -55,7 +55,7 @@ func (s *Outputs) findIdleLeader() *snapshot {
 }
 
 // isHeldByMajority reports whether a majority of the voters report a log that ends exactly at the commit index.
-func (s *Outputs) isHeldByMajority(l *snapshot) bool {
+func (s *outputSet) isHeldByMajority(l *snapshot) bool {
 	have := 0
 	for _, m := range s.voters {
 		if answered, _ := s.findLast(m); answered != nil && answered.last.ok() && answered.last.n == max(l.commit.n, answered.commit.n) {
@@ -67,7 +67,7 @@ func (s *Outputs) isHeldByMajority(l *snapshot) bool {
 
 // quoteHealthy quotes the members that passed a health check, which needs a quorum, if they are a majority of both the
 // voters and the queried members.
-func (s *Outputs) quoteHealthy() []model.Quote {
+func (s *outputSet) quoteHealthy() []model.Quote {
 	var lines []model.Quote
 	asked, healthy := 0, 0
 	for _, m := range s.members {
@@ -78,7 +78,7 @@ func (s *Outputs) quoteHealthy() []model.Quote {
 		isResponding := answered != nil && (silent == nil || silent.at <= answered.at)
 		if isResponding && answered.healthy != nil {
 			healthy++
-			lines = check.AddQuotes(lines, s.quote(answered.healthy, "%s is healthy", m.Name)...)
+			lines = check.AddQuotes(lines, s.quote(answered.healthy, "{} is healthy", nameOf(m))...)
 		}
 	}
 
@@ -89,7 +89,7 @@ func (s *Outputs) quoteHealthy() []model.Quote {
 }
 
 // judgeSilent judges voters that do not respond while the others keep working, which blocks no write.
-func (s *Outputs) judgeSilent() (out []draft) {
+func (s *outputSet) judgeSilent() (out []draft) {
 	if _, moves := s.findMovement(); !moves && s.noteIdle() == nil {
 		return nil
 	}
@@ -99,9 +99,9 @@ func (s *Outputs) judgeSilent() (out []draft) {
 		if silent == nil || answered != nil {
 			continue
 		}
-		ev := s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))
+		ev := s.quoteFailure(silent)
 		r := draft{isHarmless: true, from: silent, evidence: ev,
-			summary: fmt.Sprintf("%s does not respond (%s), but a majority is healthy", m.Name, phrase.Shorten(silent.silent.Status.Failed))}
+			summary: m.Name + " does not respond (" + phrase.Shorten(silent.silent.Status.Failed) + "), but a majority is healthy"}
 		if silent.refused || strings.Contains(silent.silent.Status.Failed, "nodedown") {
 			r.causes = []cause{{causes.NodeDown, []*history.Member{m}, m.Name + " has no responding process", ev}}
 		}
@@ -112,7 +112,7 @@ func (s *Outputs) judgeSilent() (out []draft) {
 
 // judgeNotFetching judges the voters that a Kafka leader no longer hears from. Only the leader responds to Kafka's command, so
 // no failed command shows them.
-func (s *Outputs) judgeNotFetching() (out []draft) {
+func (s *outputSet) judgeNotFetching() (out []draft) {
 	i := generic.LastIndex(s.snapshots, func(l *snapshot) bool { return l.isLeader() && l.last.ok() })
 	if i < 0 || s.system != model.Kafka {
 		return nil
@@ -124,9 +124,9 @@ func (s *Outputs) judgeNotFetching() (out []draft) {
 		if !hasNeverFetched && !slices.Contains(s.findLost(l), m) {
 			continue
 		}
-		p, name, summary := l.peers[m], causes.Unreachable, fmt.Sprintf("voter %s does not fetch from leader %s", m.Name, l.by.Name)
+		p, name, summary := l.peers[m], causes.Unreachable, "voter "+m.Name+" does not fetch from leader "+l.by.Name
 		if p.State == "Observer" {
-			name, summary = causes.MembershipMismatch, fmt.Sprintf("node %s is only an observer: its voter key has another directory ID", m.Name)
+			name, summary = causes.MembershipMismatch, "node "+m.Name+" is only an observer: its voter key has another directory ID"
 		}
 		ev := s.cite(l.rows.Pos.Source, p.Line, summary)
 		out = append(out, draft{isHarmless: true, from: l, evidence: ev, summary: summary,
@@ -146,22 +146,23 @@ type CommitRise struct {
 }
 
 // findCommits returns the newest rise of a commit index, or nil.
-func (s *Outputs) findCommits() *CommitRise {
+func (s *outputSet) findCommits() *CommitRise {
 	m, ok := s.findMovement()
 	if !ok {
 		return nil
 	}
 	a, b := m.a.commit, m.b.commit
 	return &CommitRise{Since: m.a.moment(), From: a.n, To: b.n, Note: model.Note{Name: "writes-commit",
-		Summary:  fmt.Sprintf("writes commit between two outputs: the commit index of %s rises from %d to %d", m.b.by.Name, a.n, b.n),
-		Evidence: check.AddQuotes(s.quote(a.from, "commit %d", a.n), s.quote(b.from, "commit %d", b.n)...)}}
+		Summary: say.Format("writes commit between two outputs: the commit index of {} rises from {} to {}",
+			nameOf(m.b.by), a.value(), b.value()),
+		Evidence: check.AddQuotes(s.quote(a.from, "commit {}", a.value()), s.quote(b.from, "commit {}", b.value())...)}}
 }
 
 // noteIdle returns a note if one output shows that the group works and nothing waits, or nil.
-func (s *Outputs) noteIdle() *model.Note {
+func (s *outputSet) noteIdle() *model.Note {
 	if l := s.findIdleLeader(); l != nil {
 		return &model.Note{Name: "nothing-waits", Evidence: s.quoteIndexes(l),
-			Summary: fmt.Sprintf("leader %s has committed all its entries, and a majority has them: nothing is pending at that moment", l.by.Name)}
+			Summary: "leader " + l.by.Name + " has committed all its entries, and a majority has them: nothing is pending at that moment"}
 	}
 	if lines := s.quoteHealthy(); lines != nil {
 		return &model.Note{Name: "nothing-waits", Evidence: lines,
@@ -171,7 +172,7 @@ func (s *Outputs) noteIdle() *model.Note {
 }
 
 // judgeReported judges the alarms that members report.
-func (s *Outputs) judgeReported() (out []draft) {
+func (s *outputSet) judgeReported() (out []draft) {
 	seen := map[string]int{}
 	for _, l := range s.snapshots {
 		for _, e := range l.outputs {
@@ -193,7 +194,7 @@ func (s *Outputs) judgeReported() (out []draft) {
 					out = append(out, r)
 				}
 
-				ev := s.quote(e, "%s", catalogue.Title(t))
+				ev := s.cite(e.Pos.Source, e.Pos.Line, catalogue.Title(t))
 				out[i].evidence, out[i].causes[0].evidence = check.AddQuotes(out[i].evidence, ev...), check.AddQuotes(out[i].causes[0].evidence, ev...)
 				if l.by != nil && !slices.Contains(out[i].causes[0].who, l.by) {
 					out[i].causes[0].who = append(out[i].causes[0].who, l.by)

@@ -98,7 +98,7 @@ func inDecimal(w string) string {
 }
 
 // self returns the aliases of the node that produced e.
-func (s *Outputs) self(e *model.Event) []string {
+func (s *outputSet) self(e *model.Event) []string {
 	if words := s.inferredSelf[e]; words != nil {
 		return words
 	}
@@ -132,7 +132,7 @@ func selfOf(e *model.Event) []string {
 const unnamedLeader = "\x00leader"
 
 // joinSameHost joins aliases of one host, unless it has several nodes.
-func (s *Outputs) joinSameHost(sets *history.AliasSets) {
+func (s *outputSet) joinSameHost(sets *history.AliasSets) {
 	hosts := map[string][]string{}
 	for w := range sets.Parent {
 		if host := hostOf(w); host != "" && w[0] != 0 {
@@ -161,7 +161,7 @@ func (s *Outputs) joinSameHost(sets *history.AliasSets) {
 }
 
 // findMember returns the member that has one of the aliases, or nil.
-func (s *Outputs) findMember(words []string) *history.Member {
+func (s *outputSet) findMember(words []string) *history.Member {
 	for _, w := range words {
 		if m := s.byAlias[trimScheme(w)]; m != nil {
 			return m
@@ -172,7 +172,7 @@ func (s *Outputs) findMember(words []string) *history.Member {
 
 // identifySilent matches addresses that never respond to the voter IDs that have no output, if there are equally many. The
 // leader lists IDs, while failed commands show only addresses. With more than one of each, the pairing is arbitrary.
-func (s *Outputs) identifySilent() {
+func (s *outputSet) identifySilent() {
 	seen, silent := map[*history.Member]bool{}, []*history.Member{}
 	for _, l := range s.snapshots {
 		if l.by == nil || seen[l.by] {

@@ -36,7 +36,7 @@ type Finding struct {
 }
 
 // Judge runs the checks on the outputs of one group.
-func Judge(outputs *Outputs) *Findings {
+func Judge(outputs *outputSet) *Findings {
 	found := &Findings{Commits: outputs.findCommits(), Idle: outputs.noteIdle(), SecondOutput: outputs.askForSecondOutput()}
 	for _, row := range statusChecks {
 		faults, questions := runChecks(outputs, row...)
@@ -48,7 +48,7 @@ func Judge(outputs *Outputs) *Findings {
 	return found
 }
 
-func runChecks(outputs *Outputs, checks ...*statusCheck) (faults []Finding, questions []*Question) {
+func runChecks(outputs *outputSet, checks ...*statusCheck) (faults []Finding, questions []*Question) {
 	var results []*result
 	for _, c := range checks {
 		results = append(results, c.Run(outputs)...)

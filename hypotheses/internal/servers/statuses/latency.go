@@ -2,7 +2,6 @@ package statuses
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -21,7 +21,7 @@ const scrapeLifetime = 10 * time.Minute
 const sinceStart = "A single scrape gives the mean since the process started. Scrape twice, 30 s apart, for the current latency."
 
 // judgeLatency returns a claim about the members' disks and the links between them, or nil without metrics.
-func (s *Outputs) judgeLatency(g *model.Group, logs *check.Result, changedAt model.Stamp) *check.Result {
+func (s *outputSet) judgeLatency(g *model.Group, logs *check.Result, changedAt model.Stamp) *check.Result {
 	from := findScrapeHorizon(g, logs, changedAt)
 	all := s.measureAll(func(e *model.Event) bool { return !isBefore(e, from) })
 	if len(all) == 0 {
@@ -42,8 +42,9 @@ func (s *Outputs) judgeLatency(g *model.Group, logs *check.Result, changedAt mod
 	case worst != nil:
 		return s.claimSlowness(worst, other, disks)
 	case logs != nil && slices.ContainsFunc(all, func(x measure) bool { return isBefore(x.scrape, logs.Began) }):
-		return check.NewClaim(check.NormalMetrics, model.Findings{
-			Cause:  check.NewCause("", model.ProvenBasis, "The metrics are normal, but predate this incident.", nil, s.quoteSlowest(disks, links)),
+		const says = "The metrics are normal, but predate this incident"
+		return check.NewClaim(check.NormalMetrics, says, model.Findings{
+			Cause:  check.NewCause("", model.ProvenBasis, says+".", nil, s.quoteSlowest(disks, links)),
 			Limits: []string{"These metrics do not show what is slow now. Scrape again while requests are slow."}})
 	}
 	return s.claimNormal(g, disks, links)
@@ -51,34 +52,37 @@ func (s *Outputs) judgeLatency(g *model.Group, logs *check.Result, changedAt mod
 
 // A slowness is a disk or a link that the metrics show to be slow.
 type slowness struct {
-	cause        string
-	nodes        []string
-	says, detail string
-	lines        []model.Quote
-	isCurrent    bool // it is no mean since the process started
-	limits       []string
+	cause     string
+	nodes     []string
+	says      string   // without a full stop
+	detail    []string // sentences
+	lines     []model.Quote
+	isCurrent bool // it is no mean since the process started
+	limits    []string
 }
 
 // claimSlowness returns the claim for the worst slowness. other is that of the other kind, or nil, and ofOtherKind are its measures.
-func (s *Outputs) claimSlowness(worst, other *slowness, ofOtherKind []measure) *check.Result {
-	symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, worst.says, worst.nodes, worst.lines)
+func (s *outputSet) claimSlowness(worst, other *slowness, ofOtherKind []measure) *check.Result {
+	symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, worst.says+".", worst.nodes, worst.lines)
 	cause := check.NewCause(worst.cause, model.ProvenBasis, "", worst.nodes, worst.lines)
 	found := model.Findings{Symptom: symptom, Cause: cause, Limits: worst.limits}
 	if !worst.isCurrent {
 		cause.Certainty, found.Limits = model.Likely, slices.Concat([]string{sinceStart}, worst.limits)
 	}
 
+	detail := worst.detail
 	if other != nil {
-		symptom.Detail = worst.detail
-		found.Others = []model.Finding{{Rule: other.cause, Basis: model.ProvenBasis, Nodes: other.nodes, Summary: other.says, Lines: other.lines}}
+		found.Others = []model.Finding{{Rule: other.cause, Basis: model.ProvenBasis, Nodes: other.nodes, Summary: other.says + ".",
+			Lines: other.lines}}
 	} else {
-		symptom.Detail = strings.TrimSpace(worst.detail + " " + describeSlowest(ofOtherKind, ""))
+		detail, symptom.Lines = slices.Concat(detail, describeSlowest(ofOtherKind)), slices.Concat(worst.lines, s.quoteSlowest(ofOtherKind))
 	}
+	symptom.Detail = strings.Join(detail, " ")
 
 	if s.isAnyLeaderless() {
 		symptom.State, found.Limits = model.Open, append(found.Limits, "A member reports no leader, so writes may fail.")
 	}
-	return check.NewClaim(check.SlowMetrics, found)
+	return check.NewClaim(check.SlowMetrics, worst.says, found)
 }
 
 func isBefore(e *model.Event, at model.Stamp) bool {
@@ -104,7 +108,7 @@ func findScrapeHorizon(g *model.Group, logs *check.Result, changedAt model.Stamp
 	return from
 }
 
-func (s *Outputs) isAnyLeaderless() bool {
+func (s *outputSet) isAnyLeaderless() bool {
 	return slices.ContainsFunc(s.listFinalStates(), func(x finalState) bool { return x.LacksLeader != nil })
 }
 
@@ -125,7 +129,7 @@ func findSlow(all []measure) []measure {
 }
 
 // findSlowDisk returns the slowness of the disks, or nil.
-func (s *Outputs) findSlowDisk(disks []measure) *slowness {
+func (s *outputSet) findSlowDisk(disks []measure) *slowness {
 	slow := findSlow(disks)
 	if len(slow) == 0 {
 		return nil
@@ -143,21 +147,22 @@ func (s *Outputs) findSlowDisk(disks []measure) *slowness {
 
 	others := generic.Filter(disks, func(x measure) bool { return x.kind == worst.kind && !slices.Contains(members, x.by) })
 	found := s.newSlowness(causes.SlowDisk, members, shown, others)
-	figure := fmt.Sprintf("mean %s time is %s", limits[worst.kind].name, formatLatency(worst.mean))
+	figure := say.Format("mean {} time is {}", say.Words(limits[worst.kind].name), say.Latency(worst.mean))
 	if worst.tail.Slow > 0 {
-		figure = fmt.Sprintf("%d of %d WAL fsyncs took over 500 ms", worst.tail.Slow, worst.tail.Count)
+		figure = say.Format("{} of {} WAL fsyncs took over 500 ms",
+			say.Stated(worst.scrape.Pos, worst.tail.Slow), say.Stated(worst.scrape.Pos, worst.tail.Count))
 	}
 
-	found.says = "The disk of " + phrase.Nodes(found.nodes) + " is slow: " + figure + "."
+	found.says = "The disk of " + phrase.Nodes(found.nodes) + " is slow: " + figure
 	if len(members) > 1 {
-		found.says = "The disks of " + phrase.Nodes(found.nodes) + " are slow: " + figure + " on " + phrase.Node(worst.by.Name) + "."
+		found.says = "The disks of " + phrase.Nodes(found.nodes) + " are slow: " + figure + " on " + phrase.Node(worst.by.Name)
 	}
 	return found
 }
 
 // findSlowLink returns the slowness of the links, or nil. It blames a member that is an end of every slow link
 // and of no other. Once one link is slow, any link that reaches half the limit counts as slow too.
-func (s *Outputs) findSlowLink(links []measure) *slowness {
+func (s *outputSet) findSlowLink(links []measure) *slowness {
 	slow := findSlow(links)
 	if len(slow) == 0 {
 		return nil
@@ -187,7 +192,7 @@ func (s *Outputs) findSlowLink(links []measure) *slowness {
 	}
 
 	found := s.newSlowness(causes.SlowNetwork, blamed, slow[:min(len(slow), 2)], others)
-	found.says = "The network " + where + " is slow: mean round trip time is " + formatLatency(worst.mean) + "."
+	found.says = say.Format("The network {} is slow: mean round trip time is {}", say.Input(where), say.Latency(worst.mean))
 	if len(blamed) == 1 && len(others) == 0 {
 		found.limits = []string{"The links between the other members were not measured, and may be as slow."}
 	}
@@ -195,10 +200,15 @@ func (s *Outputs) findSlowLink(links []measure) *slowness {
 }
 
 // newSlowness quotes the slow measures, and one of the others for comparison.
-func (s *Outputs) newSlowness(cause string, blamed []*history.Member, slow, others []measure) *slowness {
-	found := &slowness{cause: cause, nodes: listNames(blamed), detail: describeSlowest(others, "Elsewhere"), isCurrent: slow[0].isCurrent}
-	for _, x := range slices.Concat(slow[:min(len(slow), 2)], others[:min(len(others), 1)]) {
+func (s *outputSet) newSlowness(cause string, blamed []*history.Member, slow, others []measure) *slowness {
+	found := &slowness{cause: cause, nodes: listNames(blamed), isCurrent: slow[0].isCurrent}
+	for _, x := range slow[:min(len(slow), 2)] {
 		found.lines = append(found.lines, s.quoteMeasure(x)...)
+	}
+
+	if len(others) > 0 {
+		found.detail = []string{say.Format("Elsewhere it is at most {}.", say.Latency(findSlowest(others).mean))}
+		found.lines = append(found.lines, s.quoteSlowest(others)...)
 	}
 	return found
 }
@@ -207,12 +217,12 @@ func (s *Outputs) newSlowness(cause string, blamed []*history.Member, slow, othe
 //
 // It has a symptom only if the scrapes are the whole input and do not show a healthy cluster. Otherwise it only narrows down why
 // requests are slow, as a cause without a name.
-func (s *Outputs) claimNormal(g *model.Group, disks, links []measure) *check.Result {
-	says := "These metrics show no slow disk or link."
+func (s *outputSet) claimNormal(g *model.Group, disks, links []measure) *check.Result {
+	says := "These metrics show no slow disk or link"
 	if len(disks) == 0 {
-		says = "These metrics show no slow link."
+		says = "These metrics show no slow link"
 	} else if len(links) == 0 {
-		says = "These metrics show no slow disk."
+		says = "These metrics show no slow disk"
 	}
 
 	var nodes []string
@@ -229,20 +239,20 @@ func (s *Outputs) claimNormal(g *model.Group, disks, links []measure) *check.Res
 			Says: "If requests are slow, check CPU limits and large requests, and test the links with full-size packets."}}
 	}
 
-	figures, lines := strings.TrimSpace(describeSlowest(disks, "")+" "+describeSlowest(links, "")), s.quoteSlowest(disks, links)
+	figures, lines := strings.Join(describeSlowest(disks, links), " "), s.quoteSlowest(disks, links)
 	_, commits := s.findMovement()
 	if showsHealth := commits && len(gaps) == 0; showsHealth || !s.hasOnlyScrapes(g) || s.isAnyLeaderless() {
-		cause := check.NewCause("", model.ProvenBasis, says+" "+figures, nodes, lines)
+		cause := check.NewCause("", model.ProvenBasis, says+". "+figures, nodes, lines)
 		cause.Steps = steps
-		return check.NewClaim(check.NormalMetrics, model.Findings{Cause: cause, Limits: gaps})
+		return check.NewClaim(check.NormalMetrics, says, model.Findings{Cause: cause, Limits: gaps})
 	}
 
-	symptom := check.NewSymptom(model.Open, model.ProvenBasis, says, nodes, lines)
+	symptom := check.NewSymptom(model.Open, model.ProvenBasis, says+".", nodes, lines)
 	symptom.Detail, symptom.Steps = figures, steps
 	if len(gaps) > 0 {
 		symptom.Claim = &model.Claim{Kind: model.ClaimDuration}
 	}
-	return check.NewClaim(check.NormalMetrics, model.Findings{Symptom: symptom, Limits: gaps})
+	return check.NewClaim(check.NormalMetrics, says, model.Findings{Symptom: symptom, Limits: gaps})
 }
 
 // findMeasure returns the index of the first measure of a node's disk or links, or -1.
@@ -278,55 +288,48 @@ func listUnmeasured(g *model.Group, disks, links []measure) (gaps []string) {
 	return gaps
 }
 
-// quoteSlowest quotes the first measure of each list, which must be sorted.
-func (s *Outputs) quoteSlowest(lists ...[]measure) (lines []model.Quote) {
+// quoteSlowest quotes the measures that describeSlowest states.
+func (s *outputSet) quoteSlowest(lists ...[]measure) (lines []model.Quote) {
 	for _, list := range lists {
 		if len(list) > 0 {
-			lines = append(lines, s.quoteMeasure(list[0])...)
+			lines = append(lines, s.quoteMeasure(findSlowest(list))...)
 		}
 	}
 	return lines
 }
 
-func (s *Outputs) hasOnlyScrapes(g *model.Group) bool {
+func (s *outputSet) hasOnlyScrapes(g *model.Group) bool {
 	hasLogs := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.Logged })
 	return !hasLogs && !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool {
 		return slices.ContainsFunc(l.outputs, func(e *model.Event) bool { return len(e.Status.Timings) == 0 })
 	})
 }
 
-// describeSlowest returns a sentence with the highest mean in all, which must be sorted. For disks it prefers the Raft log's
-// latency to the backend's.
-func describeSlowest(all []measure, lead string) string {
-	if len(all) == 0 {
-		return ""
-	}
-	x := all[max(slices.IndexFunc(all, func(x measure) bool { return x.kind != model.BackendCommitTime }), 0)]
-	if lead != "" {
-		return fmt.Sprintf("%s it is at most %s.", lead, formatLatency(x.mean))
-	}
-	return fmt.Sprintf("Mean %s time is at most %s.", limits[x.kind].name, formatLatency(x.mean))
+// findSlowest returns the highest mean in all, which must be sorted and not empty. For disks it prefers the Raft log's latency to the
+// backend's.
+func findSlowest(all []measure) measure {
+	return all[max(slices.IndexFunc(all, func(x measure) bool { return x.kind != model.BackendCommitTime }), 0)]
 }
 
-func (s *Outputs) quoteMeasure(x measure) []model.Quote {
-	who, figure := x.by.Name, "mean "+formatLatency(x.mean)
+// describeSlowest returns a sentence for each list that is not empty.
+func describeSlowest(lists ...[]measure) (sentences []string) {
+	for _, list := range lists {
+		if len(list) > 0 {
+			x := findSlowest(list)
+			sentences = append(sentences, say.Format("Mean {} time is at most {}.", say.Words(limits[x.kind].name), say.Latency(x.mean)))
+		}
+	}
+	return sentences
+}
+
+func (s *outputSet) quoteMeasure(x measure) []model.Quote {
+	says := say.Format("{}: {}, mean {}", nameOf(x.by), say.Words(limits[x.kind].name), say.Latency(x.mean))
 	if x.peer != nil {
-		who += " to " + x.peer.Name
-	} else {
-		figure = limits[x.kind].name + ", " + figure
+		says = say.Format("{} to {}: mean {}", nameOf(x.by), nameOf(x.peer), say.Latency(x.mean))
+	} else if x.tail.Slow > 0 {
+		says = say.Format("{}: {} slow fsyncs since the previous scrape", nameOf(x.by), say.Stated(x.scrape.Pos, x.tail.Slow))
 	}
-	if x.tail.Slow > 0 {
-		figure = fmt.Sprintf("%d slow fsyncs since the previous scrape", x.tail.Slow)
-	}
-	return s.cite(x.scrape.Pos.Source, x.line, who+": "+figure)
-}
-
-// formatLatency keeps one decimal below 10 ms.
-func formatLatency(d time.Duration) string {
-	if d < 10*time.Millisecond {
-		return strings.TrimSuffix(fmt.Sprintf("%.1f", max(d.Seconds()*1000, 0.1)), ".0") + " ms"
-	}
-	return phrase.Duration(d)
+	return s.cite(x.scrape.Pos.Source, x.line, says)
 }
 
 func listNames(members []*history.Member) (names []string) {

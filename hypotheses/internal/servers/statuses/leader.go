@@ -1,12 +1,12 @@
 package statuses
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -15,7 +15,7 @@ import (
 
 // judgeVacancies judges the periods in which no responding member knows a leader. Without timestamps, only each member's
 // last response counts.
-func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
+func (s *outputSet) judgeVacancies() (out []draft, asks []Question) {
 	if slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == model.NoStamp }) {
 		var last []*snapshot
 		for _, m := range s.members {
@@ -53,7 +53,7 @@ func (s *Outputs) judgeVacancies() (out []draft, asks []Question) {
 func (l *snapshot) hasLeader() bool { return l.isLeader() || l.leader != nil || l.healthy != nil }
 
 // judgeLeaderless judges a run of snapshots without a leader. until is the next snapshot with one, or nil.
-func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out []draft, asks []Question) {
+func (s *outputSet) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out []draft, asks []Question) {
 	var none, gone []*history.Member
 	var lines, missing []model.Quote
 	refused := []*history.Member{}
@@ -80,8 +80,7 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 			if silent.refused {
 				refused = append(refused, m)
 			}
-			missing = check.AddQuotes(missing,
-				s.quote(silent.silent, "%s does not respond: %s", m.Name, phrase.Shorten(silent.silent.Status.Failed))...)
+			missing = check.AddQuotes(missing, s.quoteFailure(silent)...)
 		}
 	}
 
@@ -91,13 +90,17 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 
 	voters := max(len(s.voters), answered+len(gone))
 	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
+	lackLeader := say.Format("{} {} no leader", namesOf(none), say.Agree(len(none), "has", "have"))
 	lacksQuorum := majority.LostWithout(len(gone), voters)
 	switch {
 	case lacksQuorum && (until == nil || again): // if it is over by the next snapshot, the cluster may have been starting
-		r.summary = fmt.Sprintf("%s %s no leader, and %d of %d voters do not respond (%s)", history.JoinNames(none),
-			phrase.Plural(len(none), "has", "have"), len(gone), voters, history.JoinNames(gone))
-		r.causes = append(r.causes, cause{causes.QuorumLost, gone,
-			fmt.Sprintf("only %d of %d voters respond, which is not a majority", voters-len(gone), voters), check.AddQuotes(missing, lines...)})
+		r.summary = lackLeader + ", and " + describeSilent(gone, voters)
+		bound := say.Words("only")
+		if answered+len(gone) < voters { // the others were not queried
+			bound = say.Words("at most")
+		}
+		says := say.Format("{} {} of {} voters respond, which is not a majority", bound, say.Count(voters-len(gone)), say.Count(voters))
+		r.causes = append(r.causes, cause{causes.QuorumLost, gone, says, check.AddQuotes(missing, lines...)})
 		if len(refused) > 0 {
 			r.causes = append(r.causes,
 				cause{causes.NodeDown, refused, history.JoinNames(refused) + " " + phrase.Plural(len(refused), "refuses",
@@ -105,17 +108,15 @@ func (s *Outputs) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out [
 		}
 		return []draft{r}, nil
 	case again && majority.Reached(len(none), voters) && voters > 1:
-		r.summary = fmt.Sprintf("%d of %d voters have no leader, in outputs taken at different times", len(none), voters)
+		r.summary = say.Format("{} of {} voters have no leader, in outputs taken at different times", say.Count(len(none)), say.Count(voters))
 		if rising {
 			r.causes = append(r.causes, cause{causes.ElectionStorm, none, "terms rise, but no candidate wins", lines})
 		}
 		return []draft{r}, nil
 	}
 
-	summary := fmt.Sprintf("%s %s no leader at that moment, as during any election; the other voters were queried once or not at all",
-		history.JoinNames(none), phrase.Plural(len(none), "has", "have"))
 	return nil, []Question{{
-		Says:  summary,
+		Says:  lackLeader + " at that moment, as during any election; the other voters were queried once or not at all",
 		Ask:   "run the same command on every voter, and repeat it after 5 seconds (date -u; " + commandOf(first.outputs[0].Status) + ")",
 		Lines: lines, About: []*catalogue.Hypothesis{catalogue.NoLeader},
 	}}

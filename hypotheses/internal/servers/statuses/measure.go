@@ -6,13 +6,14 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
 
 // A limit is the threshold at which one kind of operation is slow.
 type limit struct {
-	name    string
+	name    say.Phrase
 	slow    time.Duration // the least mean that is slow
 	samples uint64        // how many a mean needs, unless they add up to longWait
 }
@@ -51,7 +52,7 @@ func (x *measure) hasSameEnds(o *measure) bool {
 }
 
 // measureAll returns the measures of each member's newest scrape, if that is wanted.
-func (s *Outputs) measureAll(isWanted func(*model.Event) bool) (all []measure) {
+func (s *outputSet) measureAll(isWanted func(*model.Event) bool) (all []measure) {
 	for _, m := range s.members {
 		scrapes := s.listScrapes(m)
 		if len(scrapes) == 0 || !isWanted(scrapes[len(scrapes)-1]) {
@@ -75,7 +76,7 @@ func (s *Outputs) measureAll(isWanted func(*model.Event) bool) (all []measure) {
 }
 
 // findNamesake returns the first member with the name of m, which may be nil. Only the logs may show that two aliases are one node.
-func (s *Outputs) findNamesake(m *history.Member) *history.Member {
+func (s *outputSet) findNamesake(m *history.Member) *history.Member {
 	if m == nil || m.Name == phrase.UnnamedNode {
 		return m
 	}
@@ -86,7 +87,7 @@ func (s *Outputs) findNamesake(m *history.Member) *history.Member {
 }
 
 // listScrapes returns the scrapes of a member's last process, oldest first. Without times, files are ordered by their counts.
-func (s *Outputs) listScrapes(m *history.Member) (scrapes []*model.Event) {
+func (s *outputSet) listScrapes(m *history.Member) (scrapes []*model.Event) {
 	isTimed, files := true, map[string]bool{}
 	for _, l := range s.snapshots {
 		for _, e := range l.outputs {

@@ -9,7 +9,7 @@ import (
 
 // ListMembers returns the member table by the newest output about each member. A data directory
 // gives the last index, and no status.
-func (s *Outputs) ListMembers() model.Members {
+func (s *outputSet) ListMembers() model.Members {
 	rows := make(model.Members, len(s.members))
 	wasAsked := make([]bool, len(s.members))
 	indexes := map[string]int{}

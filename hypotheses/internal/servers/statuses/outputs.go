@@ -2,7 +2,6 @@ package statuses
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,12 +9,13 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// Outputs holds the status outputs of one group, attributed to its members.
-type Outputs struct {
+// An outputSet holds the status outputs of one group, attributed to its members.
+type outputSet struct {
 	o            check.Options
 	system       model.System
 	logged       int // how many members have a log beside the outputs
@@ -50,7 +50,7 @@ type snapshot struct {
 	rows      *model.Event // the output that peers comes from
 	silent    *model.Event // the command that failed, if any
 	refused   bool
-	isHung    bool // see Outputs.isHung
+	isHung    bool // see outputSet.isHung
 	healthy   *model.Event
 	election  time.Duration
 }
@@ -63,6 +63,14 @@ type number struct {
 
 func (f number) ok() bool { return f.from != nil }
 
+// value returns the number for a sentence, where it is missing if it is unknown.
+func (f number) value() say.Value {
+	if !f.ok() {
+		return say.Value{}
+	}
+	return say.Stated(f.from.Pos, f.n)
+}
+
 // These comparisons are false unless both numbers are known.
 func (f number) equals(o number) bool      { return f.ok() && o.ok() && f.n == o.n }
 func (f number) differsFrom(o number) bool { return f.ok() && o.ok() && f.n != o.n }
@@ -71,7 +79,7 @@ func (f number) exceeds(o number) bool     { return f.ok() && o.ok() && f.n > o.
 func (l *snapshot) isLeader() bool { return l.role == model.Leader }
 
 // addOutput merges an output into the snapshot.
-func (l *snapshot) addOutput(s *Outputs, e *model.Event) {
+func (l *snapshot) addOutput(s *outputSet, e *model.Event) {
 	y := e.Status
 	l.outputs = append(l.outputs, e)
 	set := func(f *number, bit model.Field, n uint64) {
@@ -158,8 +166,8 @@ func (l *snapshot) includes(e *model.Event) bool {
 
 // Read attributes the outputs of one group to members, and merges them into snapshots. Members that are among known, the
 // nodes of the logs, keep their names from there.
-func Read(outputs []*model.Event, known []model.NodeState, o check.Options) *Outputs {
-	s := &Outputs{o: o, byAlias: map[string]*history.Member{}, paired: map[*history.Member]bool{}}
+func Read(outputs []*model.Event, known []model.NodeState, o check.Options) *outputSet {
+	s := &outputSet{o: o, byAlias: map[string]*history.Member{}, paired: map[*history.Member]bool{}}
 	sets := history.NewAliasSets()
 	all := func(words []string) {
 		words = withoutLocalAddresses(words)
@@ -257,7 +265,7 @@ func Read(outputs []*model.Event, known []model.NodeState, o check.Options) *Out
 
 // deriveContacts infers the time since a peer's last contact from byte counters: between two snapshots, the member sent to
 // the peer but received nothing.
-func (s *Outputs) deriveContacts() {
+func (s *outputSet) deriveContacts() {
 	for _, m := range s.members {
 		var before *snapshot
 		for _, l := range s.snapshotsOf(m) {
@@ -287,7 +295,7 @@ func isUnresponsive(before, after *model.Standing) bool {
 
 // sortSnapshots sorts the snapshots by time. If any lacks a timestamp, it orders those of each member by term and indexes,
 // which only rise.
-func (s *Outputs) sortSnapshots() {
+func (s *outputSet) sortSnapshots() {
 	timed := !slices.ContainsFunc(s.snapshots, func(l *snapshot) bool { return l.at == model.NoStamp })
 	slices.SortStableFunc(s.snapshots, func(a, b *snapshot) int {
 		if timed {
@@ -307,7 +315,7 @@ func (s *Outputs) sortSnapshots() {
 }
 
 // findVoters sets s.voters from the newest reliable member list.
-func (s *Outputs) findVoters() {
+func (s *outputSet) findVoters() {
 	learners, lists := map[*history.Member]bool{}, map[*history.Member]bool{}
 	for _, l := range s.snapshots {
 		for _, e := range l.outputs {
@@ -362,7 +370,7 @@ func marksLearners(format string) bool {
 }
 
 // snapshotsOf returns the snapshots of one member in which it answered, in order.
-func (s *Outputs) snapshotsOf(m *history.Member) []*snapshot {
+func (s *outputSet) snapshotsOf(m *history.Member) []*snapshot {
 	return generic.Filter(s.snapshots, func(l *snapshot) bool { return l.by == m && m != nil && l.silent == nil })
 }
 
@@ -395,7 +403,7 @@ func areApart(a, b *snapshot) bool {
 }
 
 // maxSilence returns how long a member may be out of contact before it counts as lost.
-func (s *Outputs) maxSilence(l *snapshot) time.Duration {
+func (s *outputSet) maxSilence(l *snapshot) time.Duration {
 	switch {
 	case l.election > 0:
 		return 2 * l.election
@@ -406,19 +414,28 @@ func (s *Outputs) maxSilence(l *snapshot) time.Duration {
 }
 
 // quote cites the main line of an output.
-func (s *Outputs) quote(e *model.Event, says string, args ...any) []model.Quote {
+func (s *outputSet) quote(e *model.Event, says say.Phrase, values ...say.Value) []model.Quote {
 	if e == nil {
 		return nil
 	}
-	return s.cite(e.Pos.Source, e.Pos.Line, fmt.Sprintf(says, args...))
+	return s.cite(e.Pos.Source, e.Pos.Line, say.Format(says, values...))
 }
 
+// quoteFailure cites the command of a snapshot that has failed.
+func (s *outputSet) quoteFailure(l *snapshot) []model.Quote {
+	return s.quote(l.silent, "{} does not respond: {}", nameOf(l.by), say.Input(phrase.Shorten(l.silent.Status.Failed)))
+}
+
+func nameOf(m *history.Member) say.Value { return say.Input(m.Name) }
+
+func namesOf(members []*history.Member) say.Value { return say.Input(history.JoinNames(members)) }
+
 // quoteLeader cites the output's line about the leader.
-func (s *Outputs) quoteLeader(e *model.Event, says string) []model.Quote {
+func (s *outputSet) quoteLeader(e *model.Event, says string) []model.Quote {
 	return s.cite(e.Pos.Source, cmp.Or(e.Status.LeaderLine, e.Pos.Line), says)
 }
 
-func (s *Outputs) cite(source string, line int64, says string) []model.Quote {
+func (s *outputSet) cite(source string, line int64, says string) []model.Quote {
 	q := model.Quote{Source: source, Line: line, Says: says}
 	if s.o.Text != nil {
 		q.Text = s.o.Text(model.Position{Source: source, Line: line})

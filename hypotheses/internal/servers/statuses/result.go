@@ -1,7 +1,6 @@
 package statuses
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
@@ -160,7 +159,7 @@ func (l *snapshot) moment() check.Moment {
 }
 
 // askForSecondOutput returns the question for outputs that show neither a fault nor health.
-func (s *Outputs) askForSecondOutput() *Question {
+func (s *outputSet) askForSecondOutput() *Question {
 	const ask = "repeat the command after 5 seconds, with the time before each output (date -u"
 	q := &Question{Says: "these outputs do not show whether writes commit", Ask: ask + ")", About: catalogue.Points}
 	if len(s.snapshots) > 0 {
@@ -170,8 +169,8 @@ func (s *Outputs) askForSecondOutput() *Question {
 
 	for _, l := range slices.Backward(s.snapshots) {
 		if l.isLeader() && l.last.equals(l.commit) {
-			q.Says = fmt.Sprintf("leader %s had committed all its entries, so nothing was stuck at that moment; "+
-				"one output cannot show whether later writes commit", l.by.Name)
+			q.Says = "leader " + l.by.Name + " had committed all its entries, so nothing was stuck at that moment; " +
+				"one output cannot show whether later writes commit"
 			q.Lines = s.quoteIndexes(l)
 			break
 		}

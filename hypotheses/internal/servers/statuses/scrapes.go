@@ -15,7 +15,7 @@ import (
 
 // identifyScrapes attributes scrapes to members. Only etcd's metrics name their member, and grep often removes that line.
 // known are the nodes of the logs, and named has their names by alias.
-func (s *Outputs) identifyScrapes(outputs []*model.Event, known []model.NodeState, named map[string]string) {
+func (s *outputSet) identifyScrapes(outputs []*model.Event, known []model.NodeState, named map[string]string) {
 	scrapes := slices.DeleteFunc(slices.Clone(outputs), func(e *model.Event) bool { return len(e.Status.Timings) == 0 })
 	nameOf := func(word string) string { return cmp.Or(named[word], named[inDecimal(word)], word) }
 	asked := s.findAsked(scrapes, nameOf)
@@ -77,7 +77,7 @@ func (s *Outputs) identifyScrapes(outputs []*model.Event, known []model.NodeStat
 // findAsked returns the aliases that a scrape, its prompt or its label give its member. Vault's standbys return the metrics
 // of the active server, so there a name counts only if the scrape does not list it as a peer, and no other name has the same
 // peers.
-func (s *Outputs) findAsked(scrapes []*model.Event, nameOf func(string) string) map[*model.Event][]string {
+func (s *outputSet) findAsked(scrapes []*model.Event, nameOf func(string) string) map[*model.Event][]string {
 	asked, byPeers := map[*model.Event][]string{}, map[string][]string{}
 	keyOf := func(e *model.Event) string { return strings.Join(listTimedPeers(e), " ") }
 	for _, e := range scrapes {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -18,36 +19,37 @@ func (s *replicaSet) listClaims(isMismatch bool) (results []*check.Result) {
 	}
 
 	if nodes, proof := s.findForced(); len(nodes) > 0 {
-		says := phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members."
-		cause := check.NewCause(causes.ForcedNewCluster, model.ObservedBasis, says, nodes, proof)
+		says := phrase.Subject(nodes) + " was forced to form a new cluster, which removed the other members"
+		cause := check.NewCause(causes.ForcedNewCluster, model.ObservedBasis, says+".", nodes, proof)
 		cause.Steps = []model.AnswerStep{answer.CopyFirst()}
-		results = append(results, check.NewClaim(check.Forced, model.Findings{Cause: cause}))
+		results = append(results, check.NewClaim(check.Forced, says, model.Findings{Cause: cause}))
 	}
 
 	if nodes := s.filter(func(n *node) bool { return n.reversion != nil }); len(nodes) > 0 {
-		says := subject(nodes...) +
-			" ran on another data directory before returning to the previous one. Any writes from that time exist only in the other directory."
+		says := say.Format("{} ran on another data directory before returning to the previous one. "+
+			"Any writes from that time exist only in the other directory", subject(nodes...))
 		var starts []model.Quote
 		for _, n := range nodes {
 			starts = append(starts, s.h.Quote(n.reversion, ""))
 		}
 
-		cause := check.NewCause("", model.ProvenBasis, says, listNames(nodes), starts)
-		results = append(results, check.NewClaim(check.Reverted, model.Findings{Cause: cause}))
+		cause := check.NewCause("", model.ProvenBasis, says+".", listNames(nodes), starts)
+		results = append(results, check.NewClaim(check.Reverted, says, model.Findings{Cause: cause}))
 	}
 
 	if nodes, says, proof := s.findDamage(); len(nodes) > 0 {
-		symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, "The stored data of "+phrase.Nodes(nodes)+" is corrupt.", nodes, proof)
+		headline := "The stored data of " + phrase.Nodes(nodes) + " is corrupt"
+		symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, headline+".", nodes, proof)
 		cause := check.NewCause(causes.LogCorrupt, model.ProvenBasis, says, nodes, proof)
 		cause.Steps = []model.AnswerStep{answer.CopyFirst()}
-		results = append(results, check.NewClaim(check.Damage, model.Findings{Symptom: symptom, Cause: cause,
+		results = append(results, check.NewClaim(check.Damage, headline, model.Findings{Symptom: symptom, Cause: cause,
 			Limits: []string{"Files that a running server wrote to while they were read or copied can look corrupt."}}))
 	}
 	return results
 }
 
 func claimRisk(risk *dataRisk) *check.Result {
-	symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, risk.Headline, risk.Nodes, risk.Proof)
+	symptom := check.NewSymptom(model.Impaired, model.ProvenBasis, risk.Headline+".", risk.Nodes, risk.Proof)
 	symptom.Scope, symptom.Since, symptom.IsUnsafe = model.ClusterScope, risk.Since, risk.Violation != ""
 
 	backup := answer.CopyFirst()
@@ -61,7 +63,7 @@ func claimRisk(risk *dataRisk) *check.Result {
 		cause.Steps = append(cause.Steps, model.AnswerStep{Says: says, Run: []string{}})
 	}
 
-	r := check.NewClaim(check.DataRisk, model.Findings{Symptom: symptom, Cause: cause})
+	r := check.NewClaim(check.DataRisk, risk.Headline, model.Findings{Symptom: symptom, Cause: cause})
 	r.Claim.Data = risk.Data
 	if symptom.IsUnsafe {
 		r.Breaks = &model.Violation{Name: risk.Violation, Nodes: r.Causes[0].Nodes, Summary: r.Says, Evidence: slices.Clone(risk.Proof),

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -26,7 +27,7 @@ type node struct {
 	isRunning bool            // according to the member table
 	isVoter   bool            // or may be one
 
-	commitLine, clusterLine, damageLine *model.Where
+	commitLine, appliedLine, clusterLine, damageLine *model.Where
 
 	formerCluster string        // the cluster that it was in before
 	emptyStart    *history.Fact // its last start without data
@@ -34,7 +35,7 @@ type node struct {
 	reset         *reset
 	reversion     *history.Fact // its start on its former data directory, after it had served from another since a reset
 	force         *force
-	isTruncated   bool // its log ends before its database's applied index
+	truncation    string // if its log ends before its database's applied index, what follows "the log" in that statement
 
 	stored   *model.Event   // the state of its data directory
 	statuses []*model.Event // its status outputs with a term and a commit index, in order
@@ -114,6 +115,14 @@ func (s *replicaSet) quote(at *model.Where, says string) []model.Quote {
 	return []model.Quote{q}
 }
 
+// stated returns a number of a node for a sentence. It is missing if it or its line is nil.
+func stated(at *model.Where, n *uint64) say.Value {
+	if at == nil || n == nil {
+		return say.Value{}
+	}
+	return say.Stated(model.Position(*at), *n)
+}
+
 func locate(p model.Position) *model.Where {
 	return &model.Where{Source: p.Source, Line: p.Line}
 }
@@ -128,10 +137,12 @@ func listNames(nodes []*node) []string {
 }
 
 // name formats nodes for use within a sentence.
-func name(nodes ...*node) string { return phrase.Nodes(listNames(nodes)) }
+func name(nodes ...*node) say.Value { return say.Input(phrase.Nodes(listNames(nodes))) }
 
 // subject formats nodes for the start of a sentence.
-func subject(nodes ...*node) string { return phrase.Subject(listNames(nodes)) }
+func subject(nodes ...*node) say.Value { return say.Input(phrase.Subject(listNames(nodes))) }
 
 // verb returns the form that fits the number of nodes.
-func verb(nodes []*node, one, several string) string { return phrase.Plural(len(nodes), one, several) }
+func verb(nodes []*node, one, several say.Phrase) say.Value {
+	return say.Agree(len(nodes), one, several)
+}

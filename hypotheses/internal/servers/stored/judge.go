@@ -104,5 +104,5 @@ func judgeDirectories(name string) (model.Group, *check.Result) {
 	symptom.Episode = new(0)
 	symptom.Steps = []model.AnswerStep{{Run: []string{},
 		Says: "If the cluster has a problem, run raftdiag again with the nodes' logs as well as the directories."}}
-	return g, check.NewClaim(check.Directories, model.Findings{Symptom: symptom})
+	return g, check.NewClaim(check.Directories, "", model.Findings{Symptom: symptom})
 }

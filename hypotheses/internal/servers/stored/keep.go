@@ -2,10 +2,10 @@ package stored
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -23,7 +23,7 @@ func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 		if leaders := s.filter(func(n *node) bool {
 			return n.member != nil && n.member == s.h.Groups[s.group].Leader && !n.IsOut && n.Damage == ""
 		}); len(leaders) == 1 {
-			return leaders, fmt.Sprintf("%s is the leader, so it has every committed entry.", subject(leaders...))
+			return leaders, say.Format("{} is the leader, so it has every committed entry.", subject(leaders...))
 		}
 	}
 
@@ -41,7 +41,7 @@ func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 	}
 
 	if forced := generic.Filter(compared, func(n *node) bool { return n.Forced }); len(forced) > 0 && len(forced) < len(compared) {
-		return nil, fmt.Sprintf("%s %s forced to form a new cluster, so a higher term or index does not imply newer data.",
+		return nil, say.Format("{} {} forced to form a new cluster, so a higher term or index does not imply newer data.",
 			subject(forced...), verb(forced, "was", "were"))
 	}
 
@@ -53,22 +53,22 @@ func (s *replicaSet) choose(hasLeader bool) ([]*node, string) {
 	says := ""
 	switch {
 	case len(keep) == 0 && len(s.nodes) == 1 && s.nodes[0].Damage != "":
-		return nil, fmt.Sprintf("The only available copy is corrupt. On %s, %s.", name(s.nodes...), s.nodes[0].Damage)
+		return nil, say.Format("The only available copy is corrupt. On {}, {}.", name(s.nodes...), say.Input(s.nodes[0].Damage))
 	case len(keep) == 0, len(compared) == 1 && !s.isConclusiveAlone(keep[0], excluded):
 		return nil, undecided
 	case len(compared) == 1 && len(excluded) > 0 && !keep[0].IsStored:
-		says = fmt.Sprintf("Among the reachable voters, only %s has data.", name(keep...))
+		says = say.Format("Among the reachable voters, only {} has data.", name(keep...))
 	case len(compared) == 1:
-		says = fmt.Sprintf("These inputs show data only on %s.", name(keep...))
+		says = say.Format("These inputs show data only on {}.", name(keep...))
 	case len(keep) == len(compared):
-		says = fmt.Sprintf("%s have the same entries, so you can recover from any of them.", subject(keep...))
+		says = say.Format("{} have the same entries, so you can recover from any of them.", subject(keep...))
 	default:
 		behind := generic.Filter(compared, func(n *node) bool { return !slices.Contains(keep, n) })
-		says = fmt.Sprintf("%s %s the newest data. Do not recover from %s.", subject(keep...), verb(keep, "has", "have"), name(behind...))
+		says = say.Format("{} {} the newest data. Do not recover from {}.", subject(keep...), verb(keep, "has", "have"), name(behind...))
 	}
 
 	if len(excluded) > 0 {
-		says += fmt.Sprintf(" %s may hold newer entries.", subject(excluded...))
+		says += say.Format(" {} may hold newer entries.", subject(excluded...))
 	} else if n := s.countUnseenVoters(); n > 0 {
 		says += " Voters that are missing from these inputs may hold newer entries."
 	}

@@ -2,12 +2,12 @@ package stored
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -183,9 +183,9 @@ func (r *logReader) readStart(f *history.Fact) {
 		r.Commit, r.commitLine = new(uint64(f.Commit)), locate(f.Pos)
 	}
 
-	r.Applied, r.Damage, r.isTruncated = nil, "", false
+	r.Applied, r.Damage, r.truncation = nil, "", ""
 	if r.applied != nil {
-		r.Applied, r.applied = new(uint64(r.applied.Applied)), nil
+		r.Applied, r.appliedLine, r.applied = new(uint64(r.applied.Applied)), locate(r.applied.Pos), nil
 		r.compareWithDatabase(locate(f.Pos))
 	}
 }
@@ -204,9 +204,11 @@ func (n *node) compareWithDatabase(at *model.Where) {
 	if last := generic.Deref(n.LastIndex); last == 0 || generic.Deref(n.Applied) <= last {
 		return
 	}
-	n.isTruncated = true
+
+	n.truncation = say.Format("ends at entry {}, but the database has applied entry {}",
+		stated(n.From, n.LastIndex), stated(n.appliedLine, n.Applied))
 	if n.Damage == "" {
-		n.Damage, n.damageLine = fmt.Sprintf("the log ends at entry %d, but the database has applied entry %d", *n.LastIndex, *n.Applied), at
+		n.Damage, n.damageLine = "the log "+n.truncation, at
 	}
 }
 

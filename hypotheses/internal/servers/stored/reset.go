@@ -2,11 +2,11 @@ package stored
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -47,15 +47,16 @@ func (s *replicaSet) findReset() *dataRisk {
 		return nil // all were bootstrapped again, or the cluster was rebuilt from the old data
 	}
 
-	how := "without data"
+	how := say.Words("without data")
 	if x.start.Last > 0 {
-		how = "with older data"
+		how = say.Words("with older data")
 	}
 
 	r := &dataRisk{Cause: causes.LogLost, Violation: causes.LogLost, Certainty: model.Proven,
 		Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
-		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with last index %d.",
-			subject(first), x.before.Term, x.start.Term, x.start.Last),
+		Because: say.Format("{} had reached term {}, then restarted at term {} with last index {}.",
+			subject(first), say.Stated(x.before.Pos, x.before.Term), say.Stated(x.start.Pos, x.start.Term),
+			say.Stated(x.start.Pos, x.start.Last)),
 		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart"),
 			s.quote(locate(x.reusedTerm.Pos), "after the restart"))}
 
@@ -65,26 +66,26 @@ func (s *replicaSet) findReset() *dataRisk {
 	}
 
 	if joined := generic.Filter(holders, hasRejoined); len(joined) > 0 {
-		r.Headline = fmt.Sprintf("The members' data may have diverged. %s started %s and elected a leader, "+
-			"and %s then joined with the old data.", subject(reset...), how, name(joined...))
+		r.Headline = say.Format("The members' data may have diverged. {} started {} and elected a leader, "+
+			"and {} then joined with the old data", subject(reset...), how, name(joined...))
 		r.Data = s.newData(model.DataDiverged, nil, "No member is known to have all writes, and members that agree may still be wrong.")
 		r.Then = []string{"Stop the clients and compare the members' data. Rebuild the cluster from the member that has what you need, " +
 			"then replay the remaining writes from the copies."}
 		return r
 	}
 
-	r.Headline = fmt.Sprintf("%s started %s and bootstrapped the cluster again, so the earlier writes are missing there.",
+	r.Headline = say.Format("{} started {} and bootstrapped the cluster again, so the earlier writes are missing there",
 		subject(reset...), how)
-	says := fmt.Sprintf("Only %s can still have the old data. Writes since that restart exist only on %s.", name(holders...), name(reset...))
+	says := say.Format("Only {} can still have the old data. Writes since that restart exist only on {}.", name(holders...), name(reset...))
 	if len(holders) > 1 {
 		r.Data = s.newData(model.DataLost, nil, says)
 	} else {
 		r.Data = s.newData(model.DataLost, holders, says)
 	}
 
-	r.Then = []string{fmt.Sprintf("Do not start %s alongside %s: their data would diverge permanently. "+
-		"Stop %[2]s and check whether %s old data is merely not mounted. If it is lost, rebuild the cluster from %[1]s.",
-		name(holders...), name(reset...), verb(reset, "its", "their"))}
+	r.Then = []string{say.Format("Do not start {} alongside {}: their data would diverge permanently. "+
+		"Stop {} and check whether {} old data is merely not mounted. If it is lost, rebuild the cluster from {}.",
+		name(holders...), name(reset...), name(reset...), verb(reset, "its", "their"), name(holders...))}
 	return r
 }
 
@@ -93,9 +94,9 @@ func (s *replicaSet) findReset() *dataRisk {
 func (s *replicaSet) describeEmptyRestart(reset []*node, first *node) *dataRisk {
 	x := first.reset
 	return &dataRisk{Cause: causes.LogLost, Certainty: model.Likely, Nodes: listNames(reset), Since: s.h.FormatStamp(x.start.At),
-		Headline: subject(reset...) + " restarted without data and bootstrapped again, so the cluster lacks all earlier writes.",
-		Because: fmt.Sprintf("%s had reached term %d, then restarted at term %d with an empty log.",
-			subject(first), x.before.Term, x.start.Term),
+		Headline: say.Format("{} restarted without data and bootstrapped again, so the cluster lacks all earlier writes", subject(reset...)),
+		Because: say.Format("{} had reached term {}, then restarted at term {} with an empty log.",
+			subject(first), say.Stated(x.before.Pos, x.before.Term), say.Stated(x.start.Pos, x.start.Term)),
 		Proof: slices.Concat(s.quote(locate(x.start.Pos), ""), s.quote(locate(x.before.Pos), "before the restart")),
 		Data:  s.newData(model.DataLost, nil, "Only the previous data directories, or a backup, have the earlier writes."),
 		Now:   checkDataDirectory}
@@ -131,7 +132,7 @@ func (s *replicaSet) findEmptyMajority() *dataRisk {
 	}
 
 	r := &dataRisk{Cause: causes.LogLost, Certainty: model.Likely, Nodes: listNames(empty), Since: s.h.FormatStamp(last.At),
-		Headline: subject(empty...) + " restarted without data and elected a leader, so the earlier writes are probably lost.",
+		Headline: say.Format("{} restarted without data and elected a leader, so the earlier writes are probably lost", subject(empty...)),
 		Because:  "They lost their stored state together. Their leader lacks committed writes, and overwrites the other replicas.",
 		Data:     s.newData(model.DataLost, nil, "Only the previous data directories, or a backup, are sure to have the earlier writes."),
 		Now:      checkDataDirectory,

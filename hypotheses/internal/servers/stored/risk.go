@@ -2,12 +2,13 @@ package stored
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -19,7 +20,7 @@ type dataRisk struct {
 	Violation string // the safety property that is broken; empty unless lines prove it
 	Certainty model.Certainty
 	Nodes     []string // that the cause applies to
-	Headline  string
+	Headline  string   // without its last full stop
 	Because   string
 	Now       string   // the step that cannot wait until the data is copied
 	Then      []string // the steps after the data is copied
@@ -37,6 +38,7 @@ func (s *replicaSet) findRisk(isMismatch bool) *dataRisk {
 func (s *replicaSet) findForce() *dataRisk {
 	for _, n := range s.filter(func(n *node) bool { return n.force != nil && n.force.commit > 0 }) {
 		x := n.force
+		forcedAt := say.Stated(x.line.Pos, x.commit)
 		dropped := s.filter(func(o *node) bool { return o != n && s.isLeftBehind(o, n) })
 		ahead := generic.Filter(dropped, func(o *node) bool { return generic.Deref(o.Commit) > x.commit })
 		r := &dataRisk{Cause: causes.ForcedNewCluster, Violation: causes.CommittedConflict, Certainty: model.Proven,
@@ -44,19 +46,19 @@ func (s *replicaSet) findForce() *dataRisk {
 
 		if len(ahead) > 0 {
 			most := slices.MaxFunc(ahead, func(a, b *node) int { return cmp.Compare(*a.Commit, *b.Commit) })
-			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks committed writes that %s %s.",
+			r.Headline = say.Format("{} was forced to form a new cluster, and lacks committed writes that {} {}",
 				subject(n), name(ahead...), verb(ahead, "holds", "hold"))
-			r.Because = fmt.Sprintf("%s was forced at commit index %d, but %s had committed up to %d.",
-				subject(n), x.commit, name(most), *most.Commit)
+			r.Because = say.Format("{} was forced at index {}, but {} had committed up to {}.",
+				subject(n), forcedAt, name(most), stated(most.commitLine, most.Commit))
 			r.Proof = append(r.Proof, s.quote(most.commitLine, "")...)
 		} else if ahead = generic.Filter(dropped, func(o *node) bool {
 			return generic.Deref(o.LastIndex) > max(x.commit, x.last)+1
 		}); len(ahead) > 0 {
 			r.Violation, r.Certainty = "", model.Likely
-			r.Headline = fmt.Sprintf("%s was forced to form a new cluster, and lacks entries that %s %s.",
+			r.Headline = say.Format("{} was forced to form a new cluster, and lacks entries that {} {}",
 				subject(n), name(ahead...), verb(ahead, "holds", "hold"))
-			r.Because = fmt.Sprintf("%s was forced at commit index %d, but the log of %s extends to %d.",
-				subject(n), x.commit, name(ahead[0]), *ahead[0].LastIndex)
+			r.Because = say.Format("{} was forced at index {}, but the log of {} extends to {}.",
+				subject(n), forcedAt, name(ahead[0]), stated(ahead[0].From, ahead[0].LastIndex))
 			r.Proof = append(r.Proof, s.quote(ahead[0].From, "")...)
 		} else {
 			continue
@@ -67,10 +69,10 @@ func (s *replicaSet) findForce() *dataRisk {
 		}
 
 		r.Data = s.newData(model.DataForced, nil,
-			fmt.Sprintf("Keep both sides. The old writes after entry %d exist only on %s, and any writes since the forced start only on %s.",
-				x.commit, name(ahead...), name(n)))
-		r.Then = []string{fmt.Sprintf(
-			"Do not delete the data of %s, even if %s for that. Remove the flag that forces a new cluster from %s. "+
+			say.Format("Keep both sides. The old writes after entry {} exist only on {}, and any writes since the forced start only on {}.",
+				forcedAt, name(ahead...), name(n)))
+		r.Then = []string{say.Format(
+			"Do not delete the data of {}, even if {} for that. Remove the flag that forces a new cluster from {}. "+
 				"Then choose which side to keep, and replay the writes it lacks from a copy of the other.",
 			name(ahead...), verb(ahead, "its log asks", "their logs ask"), name(n))}
 		return r
@@ -126,7 +128,7 @@ func (s *replicaSet) findConflict() *dataRisk {
 
 			r := &dataRisk{Cause: causes.CommittedConflict, Violation: causes.CommittedConflict, Certainty: model.Proven,
 				Nodes: listNames([]*node{a, b}), Because: why,
-				Headline: fmt.Sprintf("%s hold different data, and a higher term or index does not show which is correct.", subject(a, b)),
+				Headline: say.Format("{} hold different data, and a higher term or index does not show which is correct", subject(a, b)),
 				Proof: slices.Concat(s.quote(&model.Where{Source: a.stored.Pos.Source, Line: x.Line}, ""),
 					s.quote(&model.Where{Source: b.stored.Pos.Source, Line: y.Line}, "")),
 				Then: []string{"Compare the data to choose which side to keep, and replay the writes it lacks from a copy of the other."}}
@@ -147,19 +149,21 @@ func (s *replicaSet) findConflict() *dataRisk {
 func findConflictingRuns(a, b *node) (x, y model.TermRun, why string) {
 	committed := model.Index(min(max(generic.Deref(a.Commit), generic.Deref(a.Applied)),
 		max(generic.Deref(b.Commit), generic.Deref(b.Applied))))
-	if a.isTruncated || b.isTruncated {
+	if a.truncation != "" || b.truncation != "" {
 		committed = 0
 	}
 
+	inA, inB := a.stored.Pos, b.stored.Pos
 	for _, x := range a.stored.Status.Stored.Terms {
 		for _, y := range b.stored.Status.Stored.Terms {
 			isSameRun := x.Term == y.Term && x.First == y.First && x.Last == y.Last
 			switch first := max(x.First, y.First); {
 			case isSameRun && x.Term > 1 && x.Sum != y.Sum:
-				return x, y, fmt.Sprintf("Their entries %d to %d have the same term but different content.", x.First, x.Last)
+				return x, y, say.Format("Their entries {} to {} have the same term but different content.",
+					say.Stated(inA, x.First), say.Stated(inA, x.Last))
 			case x.Term != y.Term && first <= min(x.Last, y.Last, committed):
-				return x, y, fmt.Sprintf("Both have committed entry %d, but with term %d on %s and term %d on %s.",
-					first, x.Term, name(a), y.Term, name(b))
+				return x, y, say.Format("Both have committed entry {}, but with term {} on {} and term {} on {}.",
+					say.Stated(inA, first), say.Stated(inA, x.Term), name(a), say.Stated(inB, y.Term), name(b))
 			}
 		}
 	}
@@ -186,10 +190,10 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 	var parts []string
 
 	for _, id := range ids {
-		parts = append(parts, fmt.Sprintf("%s %s in cluster %s.", subject(sides[id]...), verb(sides[id], "is", "are"), id))
+		parts = append(parts, say.Format("{} {} in cluster {}.", subject(sides[id]...), verb(sides[id], "is", "are"), say.Input(id)))
 	}
 
-	r.Headline, r.Because = "The members belong to different clusters, and each side has its own data.", strings.Join(parts, " ")
+	r.Headline, r.Because = "The members belong to different clusters, and each side has its own data", strings.Join(parts, " ")
 	if len(smallest) < len(most) {
 		r.Nodes = listNames(smallest)
 	}
@@ -198,10 +202,10 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 	hasOneMinority := len(ids) == 2 && len(smallest) < len(most)
 	cameFromMajority := !slices.ContainsFunc(smallest, func(n *node) bool { return n.formerCluster != ids[1] })
 	if hasOneMinority && cameFromMajority && !slices.ContainsFunc(most, hasMoved) {
-		r.Headline = fmt.Sprintf("%s %s left the cluster of %s and started with different data.",
+		r.Headline = say.Format("{} {} left the cluster of {} and started with different data",
 			subject(smallest...), verb(smallest, "has", "have"), name(most...))
 		r.Data = s.newData(model.DataDiverged, most,
-			fmt.Sprintf("%s still have the cluster's data. Writes that %s accepted since then exist only there.",
+			say.Format("{} still have the cluster's data. Writes that {} accepted since then exist only there.",
 				subject(most...), name(smallest...)))
 		return r
 	}
@@ -215,18 +219,18 @@ func (s *replicaSet) findOtherCluster(isMismatch bool) *dataRisk {
 // findTruncatedLog finds a single-voter cluster whose log ends before its database's applied index. With other voters, a
 // leader would send the entries again.
 func (s *replicaSet) findTruncatedLog() *dataRisk {
-	cut := s.filter(func(n *node) bool { return n.isTruncated && !n.Forced })
+	cut := s.filter(func(n *node) bool { return n.truncation != "" && !n.Forced })
 	if len(cut) != 1 || !s.hasOneVoter() || len(s.filter(func(n *node) bool { return n.LastIndex != nil || n.ClusterID != "" })) > 1 {
 		return nil
 	}
 
 	n := cut[0]
-	return &dataRisk{Cause: causes.LogCorrupt, Certainty: model.Proven, Nodes: []string{n.Node}, Proof: s.quote(n.damageLine, ""),
-		Headline: fmt.Sprintf("The log of %s is truncated, and no other member has the lost entries.", name(n)),
-		Because: fmt.Sprintf("The log ends at entry %d, but the database has applied entry %d. "+
-			"New writes reuse the indexes in between and may never be applied.", *n.LastIndex, *n.Applied),
-		Data: s.newData(model.DataLost, cut, fmt.Sprintf("The database of %s holds more than its log.", name(n))),
-		Then: []string{"Stop the clients and restore the node from its own database file."}}
+	return &dataRisk{Cause: causes.LogCorrupt, Certainty: model.Proven, Nodes: []string{n.Node},
+		Proof:    check.AddQuotes(s.quote(n.damageLine, ""), s.quote(n.appliedLine, "")...),
+		Headline: say.Format("The log of {} is truncated, and no other member has the lost entries", name(n)),
+		Because:  "The log " + n.truncation + ". New writes reuse the indexes in between and may never be applied.",
+		Data:     s.newData(model.DataLost, cut, say.Format("The database of {} holds more than its log.", name(n))),
+		Then:     []string{"Stop the clients and restore the node from its own database file."}}
 }
 
 // findForced returns the nodes that were forced to form a cluster, with the first such line.
@@ -242,7 +246,7 @@ func (s *replicaSet) findForced() ([]string, []model.Quote) {
 func (s *replicaSet) findDamage() (nodes []string, says string, proof []model.Quote) {
 	damaged := s.filter(func(n *node) bool { return n.IsStored && n.stored.Status.Stored.Damage != "" })
 	for _, n := range damaged {
-		says, proof = cmp.Or(says, fmt.Sprintf("On %s, %s.", name(n), n.Damage)), append(proof, s.quote(n.damageLine, "")...)
+		says, proof = cmp.Or(says, say.Format("On {}, {}.", name(n), say.Input(n.Damage))), append(proof, s.quote(n.damageLine, "")...)
 	}
 	return listNames(damaged), says, proof
 }

@@ -1,11 +1,11 @@
 package stored
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -16,7 +16,7 @@ import (
 func (s *replicaSet) newSplit(cause string, nodes, keep []*node) *dataRisk {
 	says := "Each side may have acknowledged writes that the others lack."
 	if len(keep) > 0 {
-		says = fmt.Sprintf("Only %s %s the earlier writes. Later writes may exist only on %s.",
+		says = say.Format("Only {} {} the earlier writes. Later writes may exist only on {}.",
 			name(keep...), verb(keep, "has", "have"), name(nodes...))
 	}
 	return &dataRisk{Cause: cause, Violation: causes.CommittedConflict, Certainty: model.Proven, Nodes: listNames(nodes),
@@ -70,7 +70,7 @@ func (s *replicaSet) findSoleLeaders() *dataRisk {
 	}
 
 	r := s.newSplit(causes.OneNodeGroups, sides, nil)
-	r.Headline = fmt.Sprintf("The data is split: %s each lead a separate cluster.", name(sides...))
+	r.Headline = say.Format("The data is split: {} each lead a separate cluster", name(sides...))
 	r.Because = "Each started from a member list that has only itself."
 	for _, f := range elections {
 		r.Proof = append(r.Proof, s.quote(locate(f.Pos), "as the only voter")...)
@@ -123,8 +123,8 @@ func (s *replicaSet) findTakeover() *dataRisk {
 		}
 
 		r := s.newSplit(causes.CommittedConflict, []*node{n}, holders)
-		r.Headline = fmt.Sprintf("The data is split: %s leads without the writes of %s.", name(n), name(holders...))
-		r.Because = subject(n) + " bootstrapped a cluster of its own, then joined the others."
+		r.Headline = say.Format("The data is split: {} leads without the writes of {}", name(n), name(holders...))
+		r.Because = say.Format("{} bootstrapped a cluster of its own, then joined the others.", subject(n))
 		r.Proof = slices.Concat(s.quote(locate(won.Pos), "as the only voter"), s.quote(locate(yielded.Pos), "the previous leader"))
 		return r
 	}

@@ -1,13 +1,13 @@
 package stored
 
 import (
-	"fmt"
 	"net"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -22,9 +22,9 @@ func (s *replicaSet) findLeaderBehind() *dataRisk {
 		}
 		follower := ahead[0].statuses[0]
 		r := s.newSplit(causes.CommittedConflict, []*node{n}, ahead)
-		r.Headline = fmt.Sprintf("The data is split: %s leads without the writes of %s.", name(n), name(ahead...))
-		r.Because = fmt.Sprintf("The leader is at index %d, but %s had already committed index %d.",
-			max(leader.Last, leader.Commit), name(ahead[0]), follower.Commit)
+		r.Headline = say.Format("The data is split: {} leads without the writes of {}", name(n), name(ahead...))
+		r.Because = say.Format("The leader is at index {}, but {} had already committed index {}.",
+			say.Stated(leader.Pos, max(leader.Last, leader.Commit)), name(ahead[0]), say.Listed(follower, model.HasCommit))
 		r.Proof = slices.Concat(s.quote(locate(leader.Pos), "the leader"), s.quote(locate(follower.Pos), "a follower"))
 		return r
 	}
@@ -64,10 +64,11 @@ func (s *replicaSet) findSharedLeaderID() (likely *dataRisk) {
 			}
 
 			r := s.newSplit(causes.OneNodeGroups, nil, nil)
-			r.Headline = fmt.Sprintf("%s and %s both lead, under one member ID.", findHost(a), findHost(b))
+			r.Headline = findHost(a) + " and " + findHost(b) + " both lead, under one member ID"
 			r.Proof = check.AddQuotes(s.quote(locate(a.Pos), ""), s.quote(locate(b.Pos), "")...)
 			if termOf(b) <= termOf(a) && b.Commit < a.Commit {
-				r.Because = fmt.Sprintf("The data is split between separate clusters, at index %d and %d.", a.Commit, b.Commit)
+				r.Because = say.Format("The data is split between separate clusters, at index {} and {}.",
+					say.Listed(a, model.HasCommit), say.Listed(b, model.HasCommit))
 				return r
 			}
 			if a.Status.Self[0] == defaultEtcdID {

@@ -46,7 +46,7 @@ func (s *replicaSet) addStatus(nodeName string, e *model.Event) {
 		n.IsCurrent = n.IsCurrent && *n.Commit <= *n.LastIndex
 	}
 	if e.Has(model.HasApplied) {
-		n.Applied = new(uint64(e.Applied))
+		n.Applied, n.appliedLine = new(uint64(e.Applied)), at
 	}
 
 	if e.Has(model.HasLast) {
@@ -61,7 +61,7 @@ func (s *replicaSet) addStatus(nodeName string, e *model.Event) {
 	}
 
 	n.stored, n.IsStored, n.IsCurrent = e, true, e.Has(model.HasLast) && !y.Stored.IsPartial
-	n.Damage, n.isTruncated = y.Stored.Damage, false
+	n.Damage, n.truncation = y.Stored.Damage, ""
 	n.damageLine = &model.Where{Source: e.Pos.Source, Line: cmp.Or(y.Stored.DamageLine, e.Pos.Line)}
 	n.compareWithDatabase(at)
 }

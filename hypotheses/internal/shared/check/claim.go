@@ -1,9 +1,6 @@
 package check
 
 import (
-	"cmp"
-	"strings"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/model"
@@ -65,10 +62,11 @@ func DescribeCause(name string, basis model.Basis, certainty model.Certainty, no
 		Proven: certainty == model.Proven, Suggested: certainty == model.Possible, Kind: basis.Kind()}
 }
 
-// NewClaim returns the result that claims f about the end of the logs.
-func NewClaim(source ClaimSource, f model.Findings) *Result {
+// NewClaim returns the result that claims f about the end of the logs. says is its statement without a full stop, for an episode
+// or a violation. It may be empty if the claim never becomes one.
+func NewClaim(source ClaimSource, says string, f model.Findings) *Result {
 	symptom, cause := generic.Deref(f.Symptom), generic.Deref(f.Cause)
-	r := &Result{Claim: &Claim{Findings: f, Source: source}, Says: strings.TrimSuffix(cmp.Or(symptom.Summary, cause.Summary), ".")}
+	r := &Result{Claim: &Claim{Findings: f, Source: source}, Says: says}
 	if symptom.State == model.Impaired {
 		r.State = Impaired
 	}

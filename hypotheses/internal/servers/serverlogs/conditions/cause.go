@@ -16,7 +16,7 @@ import (
 type candidate struct {
 	name      string
 	certainty model.Certainty
-	says      string   // empty if the headline says it
+	says      string   // without its last full stop; empty if the headline says it
 	possible  []string // see model.CauseFinding
 	suspects  []*history.Member
 	source    *condition // nil if it comes from a pattern or the member table
@@ -27,7 +27,7 @@ type candidate struct {
 
 // newCandidate returns the explanation with that meaning. x fills its sentences.
 func (v *view) newCandidate(m systems.Meaning, x values, suspects []*history.Member, lines []line) candidate {
-	c := candidate{name: m.Cause, certainty: model.Proven, says: x.fill(m.Says), suspects: suspects, lines: lines, steps: v.listSteps(m, x)}
+	c := candidate{name: m.Cause, certainty: model.Proven, says: x.clause(m.Says), suspects: suspects, lines: lines, steps: v.listSteps(m, x)}
 	if m.Cause != "" {
 		c.certainty = cmp.Or(m.Certainty, model.Likely)
 	}
@@ -39,12 +39,15 @@ func (v *view) newCandidate(m systems.Meaning, x values, suspects []*history.Mem
 
 // blame returns a condition as the explanation.
 func (v *view) blame(c *condition) candidate {
-	m, facts := c.findMeaning(), []*history.Fact{c.best}
+	m, own, facts := c.findMeaning(), v.valuesOf(c), []*history.Fact{c.best}
+	if own.longest != nil && strings.Contains(m.Says, "{took}") { // it comes first, to take the place of an equivalent line
+		facts = []*history.Fact{own.longest, c.best}
+	}
 	for _, p := range c.parts {
 		facts = append(facts, p.best)
 	}
 
-	x := v.newCandidate(m, v.valuesOf(c), nil, v.quote(facts...))
+	x := v.newCandidate(m, own, nil, v.quote(facts...))
 	x.source = c
 	if advice := v.adviseOn(c, c.best); advice != nil {
 		x.steps = advice
@@ -53,7 +56,7 @@ func (v *view) blame(c *condition) candidate {
 		x.certainty = model.Possible // the line was only parsed heuristically
 	}
 	if c.detail != "" {
-		x.says += " " + c.detail
+		x.says += ". " + c.detail
 	}
 
 	// A node that still logs is not the one that is down. If no line names a peer, the condition has only its own cause.
@@ -74,7 +77,7 @@ func (v *view) blame(c *condition) candidate {
 	// The fault is in the node itself, and others may have it too.
 	x.suspects = v.listAlike(c)
 	if others := x.suspects[1:]; len(others) > 0 && !c.isCollective() && strings.Contains(strings.ToLower(c.Says), "{node}") {
-		x.says += " " + v.say("same-elsewhere", others...).says
+		x.says += ". " + v.say("same-elsewhere", others...).says
 		if c.isStated() && strings.Contains(m.Step.Says, "{node}") {
 			x.steps[0].Says, x.steps[0].On = values{nodes: v.nameNodes(x.suspects)}.fill(m.Step.Says), nil
 		}
@@ -92,8 +95,8 @@ func (c *condition) listPeers() (peers []*history.Member) {
 	return peers
 }
 
-// sayReason returns the sentence of the error in a condition's line, or "".
-func (v *view) sayReason(c *condition) string { return v.valuesOf(c).fill(c.reasonText()) }
+// sayReason returns the clause for the error in a condition's line, or "".
+func (v *view) sayReason(c *condition) string { return v.valuesOf(c).clause(c.reasonText()) }
 
 // listAlike returns the node of a condition, followed by the other nodes that have the same local fault.
 func (v *view) listAlike(c *condition) []*history.Member {

@@ -30,6 +30,7 @@ type condition struct {
 	eventAt      model.Stamp
 	longestGap   model.Stamp   // between two events
 	took         time.Duration // the longest duration in any of its lines
+	longest      *history.Fact // the newest line that has took; may be nil
 	isGuessed    bool          // its lines were parsed heuristically, so it only suggests a cause
 	isRecurrence bool          // it counts the recurrences of another condition
 	isProven     bool          // one of its lines is enough
@@ -100,7 +101,10 @@ func (c *condition) add(h *history.History, f *history.Fact, r *reason) {
 	}
 
 	c.lines += f.Times
-	c.took = max(c.took, f.Duration)
+	if f.Duration > 0 && f.Duration >= c.took {
+		c.took, c.longest = f.Duration, f
+	}
+
 	provesLostVote := r != nil && r.Proves && c.CostsVote
 	isTooLong := c.TooLong > 0 && model.Stamp(f.Duration) > h.Timeouts(float64(c.TooLong))
 	c.isProven = c.isProven || c.isStated() || provesLostVote || isTooLong

@@ -1,7 +1,6 @@
 package conditions
 
 import (
-	"fmt"
 	"net/netip"
 	"slices"
 	"time"
@@ -104,7 +103,7 @@ func (v *view) addOutdatedEntries() {
 		start, entry := v.FindOutdatedEntry(m)
 		if start != nil && len(parseAddresses([]string{start.OwnAddress(), entry.OwnAddress()})) == 2 {
 			c := v.derive("entry-outdated", m, entry)
-			c.first, c.detail = start, fmt.Sprintf("It advertises %s, but the list has %s.", start.OwnAddress(), entry.OwnAddress())
+			c.first, c.detail = start, "It advertises "+start.OwnAddress()+", but the list has "+entry.OwnAddress()
 			v.addOpen(c)
 		}
 	}

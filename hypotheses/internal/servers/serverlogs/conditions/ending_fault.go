@@ -112,7 +112,7 @@ func (v *view) explainFault(worst, root *condition, reach reach) (cause candidat
 	case reach == ofNobody:
 		stated.says = v.sayReason(worst)
 	case reach == ofClient:
-		stated.says = v.States["client-few-votes"]
+		stated.says = v.say("client-few-votes").says
 	case worst.isPlainOutage(reach) && key == leaderless && worst.name == "no-leader", v.isLoneExit(worst, reach):
 		stated.says = ""
 	}
@@ -152,13 +152,13 @@ func (v *view) describeFault(worst, root *condition, reach reach, cause candidat
 
 	switch reach {
 	case ofQuorum:
-		s.headline = headline{v.States["no-majority"], nodes, &model.Claim{Kind: model.ClaimQuorumLost}}
+		s.headline = headline{v.say("no-majority").says, nodes, &model.Claim{Kind: model.ClaimQuorumLost}}
 		s.scope, s.basis, s.since = model.ClusterScope, model.ProvenBasis, v.present.LostAt
 
 	case ofNobody:
 		s.state, s.headline = model.Impaired, v.sayCondition(worst, nodes...)
 		if worst.name == unknownError && worst.isStated() {
-			s.says = v.valuesOf(worst).fill(v.States["logs-error"])
+			s.says = v.valuesOf(worst).clause(v.States["logs-error"])
 		}
 		if v.isLed {
 			s.scope = model.ClusterScope
@@ -172,7 +172,7 @@ func (v *view) describeFault(worst, root *condition, reach reach, cause candidat
 			s.state, s.scope, s.claim = model.Impaired, model.ClusterScope, nil
 		}
 		if worst.isReworded() {
-			s.says = v.valuesOf(worst).fill(worst.Says)
+			s.says = v.valuesOf(worst).clause(worst.Says)
 		}
 
 	case ofMinority:

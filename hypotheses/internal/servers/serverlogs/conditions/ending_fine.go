@@ -53,9 +53,9 @@ func (v *view) describeCalm(stops []*history.Member, since model.Stamp) symptom 
 		x.took, ifRunning, ifStopped = time.Duration(v.ActiveUntil()-since), "calm-since", "stopped-after-calm"
 	}
 
-	s := newSymptom(model.Fine, headline{says: x.fill(v.States[ifRunning]), nodes: v.logged})
+	s := newSymptom(model.Fine, headline{says: x.clause(v.States[ifRunning]), nodes: v.logged})
 	if len(stops) > 0 {
-		s = newSymptom(model.Fine, headline{says: x.fill(v.States[ifStopped]), nodes: stops}, v.findStop(stops[0]).first)
+		s = newSymptom(model.Fine, headline{says: x.clause(v.States[ifStopped]), nodes: stops}, v.findStop(stops[0]).first)
 	}
 
 	s.basis = model.InferredBasis // a fault need not be logged

@@ -37,7 +37,7 @@ func (v *view) describeLeaderDoubt(state model.AnswerState) (symptom, bool) {
 
 	describe := func(key, step, doubt string, nodes []*history.Member, lines []*history.Fact) (symptom, bool) {
 		s := newSymptom(model.Open, v.say(key, nodes...), lines...)
-		s.steps, s.doubt = []model.AnswerStep{{Says: v.say(step, nodes...).says}}, doubt
+		s.steps, s.doubt = []model.AnswerStep{{Says: endSentence(v.say(step, nodes...).says)}}, doubt
 		return s, true
 	}
 

@@ -120,7 +120,7 @@ func (v *view) endAfter(x incident) ending {
 	case f != nil && f.IsOngoing && x.recovery == nil && !v.Table.HasGoneQuiet(f.Last.By):
 		s := newSymptom(model.Open, v.say("too-little", v.logged...), x.first)
 		if x.worst == nil && f.Cause == causes.NodeRestart {
-			s.says, s.claim = v.States["just-restarted"], &model.Claim{Kind: model.ClaimRestarted}
+			s.says, s.claim = v.say("just-restarted").says, &model.Claim{Kind: model.ClaimRestarted}
 		}
 		s.since, cause.certainty = x.since, model.Possible
 		return ending{symptom: s, offered: cause, first: x.first}

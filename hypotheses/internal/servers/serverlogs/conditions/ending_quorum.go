@@ -35,7 +35,7 @@ func (v *view) endWithoutQuorum() ending {
 
 	x := values{nodes: v.nameNodes(v.dead), count: len(v.dead), voters: v.Table.OfGroup(v.group).CountVoters()}
 	claim := &model.Claim{Kind: model.ClaimMajorityDown, Nodes: listMemberNames(v.dead), Count: len(v.dead)}
-	s := symptom{headline: headline{x.fill(v.States[key]), v.dead, claim}, state: model.Down, scope: model.ClusterScope,
+	s := symptom{headline: headline{x.clause(v.States[key]), v.dead, claim}, state: model.Down, scope: model.ClusterScope,
 		basis: model.ProvenBasis, since: v.present.LostAt, lines: ends}
 	return ending{symptom: s, offered: cause, first: ends[0]}
 }

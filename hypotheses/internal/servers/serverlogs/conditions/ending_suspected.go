@@ -44,7 +44,7 @@ func (v *view) describeSuspicion(worst *condition) symptom {
 	switch {
 	case worst.Effect == stopped:
 		s.headline = v.say("restarted", worst.node)
-		s.says = v.valuesOf(worst).fill(v.States["restarted"]) // it also names the nodes that failed in the same way
+		s.says = v.valuesOf(worst).clause(v.States["restarted"]) // it also names the nodes that failed in the same way
 	case v.isQuotaUnsettled(worst):
 		s.headline = v.say("quota-unsettled", worst.node)
 	case !worst.is("no-leader"):
@@ -72,7 +72,7 @@ func (v *view) explainSuspicion(worst, root *condition) candidate {
 	case worst.last.Sign != model.NoLeaderKnown: // every election begins like this
 		return candidate{certainty: model.Proven, source: root, lines: cause.lines, steps: cause.steps}
 	default:
-		cause.says = v.States["few-votes"]
+		cause.says = v.say("few-votes").says
 	}
 
 	if cause.name != "" && worst.Effect != stopped && !v.isCauseEstablished(cause, root, usesPattern) {

@@ -3,7 +3,6 @@ package conditions
 import (
 	"cmp"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
@@ -53,7 +52,7 @@ func ExplainEvent(e *model.Event, packs systems.Set) Explanation {
 		c.reason, c.isProven = r, c.isProven || r.Rank >= statedRank
 	}
 
-	x := values{nodes: []string{thisNode}, took: e.Duration, count: max(c.Needs, 1)}
+	x := values{nodes: []string{thisNode}, took: e.Duration}
 	if e.Symptom != nil && len(e.Symptom.Peer) > 0 {
 		x.peers = e.Symptom.Peer[:1]
 	}
@@ -96,9 +95,9 @@ func ExplainEvent(e *model.Event, packs systems.Set) Explanation {
 // DescribeExcuse says why a line is often harmless, and when it is not. Both are clauses.
 func DescribeExcuse(why, unless string) string {
 	t := loadTables()
-	text := t.Matters["seldom"] + " " + strings.TrimSuffix(why, ".") + "."
+	text := t.Matters["seldom"] + " " + values{}.clause(why) + "."
 	if unless != "" {
-		text += " " + t.Matters["unless"] + " " + strings.TrimSuffix(unless, ".") + "."
+		text += " " + t.Matters["unless"] + " " + values{}.clause(unless) + "."
 	}
 	return text
 }

@@ -20,16 +20,16 @@ func (v *view) newFindings(g *model.Group, s symptom, c candidate, ofCause, ofSy
 
 	switch {
 	case v.mayName(c, s.isPast):
-		cause.Rule, cause.Summary, cause.Possible = c.name, c.says, c.possible
+		cause.Rule, cause.Summary, cause.Possible = c.name, endSentence(c.says), c.possible
 		if v.IsTested() || c.name != causes.QuorumLost { // the node that reports a lost quorum is not the one to repair
 			cause.Nodes = v.nameSuspects(c)
 		}
 
 	case c.name == "" || c.name == causes.QuorumLost && s.isPast:
-		cause.Summary = c.says
+		cause.Summary = endSentence(c.says)
 
 	case c.source != nil && v.isObservation(c.source): // without its name, it only repeats its lines
-		cause.Summary, cause.Basis, cause.Certainty = c.says, model.ObservedBasis, model.Likely
+		cause.Summary, cause.Basis, cause.Certainty = endSentence(c.says), model.ObservedBasis, model.Likely
 
 	default: // nothing but its lines is left
 		cause.Certainty, cause.Steps = model.Likely, nil
@@ -53,7 +53,7 @@ func (v *view) newFindings(g *model.Group, s symptom, c candidate, ofCause, ofSy
 
 	return cause, func(episode *int, point string) *model.StateFinding {
 		found := &model.StateFinding{State: s.state, Scope: s.scope, Certainty: certainty, Point: point, Episode: episode, Claim: s.claim,
-			Finding: model.Finding{Basis: s.basis, Nodes: listMemberNames(s.nodes), Summary: s.says, Lines: listQuotes(ofSymptom)},
+			Finding: model.Finding{Basis: s.basis, Nodes: listMemberNames(s.nodes), Summary: endSentence(s.says), Lines: listQuotes(ofSymptom)},
 			Since:   v.formatSince(s), Steps: steps, Harmless: s.harmless}
 		if s.recovery != nil {
 			found.Until = v.FormatStamp(s.recovery.At)

@@ -67,8 +67,8 @@ func (v *view) listOtherAbsences(suspects []*history.Member) (others []model.Fin
 		}
 
 		c := v.blameAbsence(x)
-		others = append(others, model.Finding{Rule: c.name, Basis: v.findBasis(c, false), Nodes: listMemberNames(x.nodes), Summary: c.says,
-			Lines: listQuotes(c.lines)})
+		others = append(others, model.Finding{Rule: c.name, Basis: v.findBasis(c, false), Nodes: listMemberNames(x.nodes),
+			Summary: endSentence(c.says), Lines: listQuotes(c.lines)})
 	}
 	return others
 }

@@ -3,7 +3,6 @@ package conditions
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -76,7 +75,7 @@ func (v *view) findEffect(e ending) *check.Result {
 		return r
 	}
 
-	r.Says = strings.TrimSuffix(s.says, ".")
+	r.Says = s.says
 	switch {
 	case len(v.present.Outage) > 0 || s.state == model.Down && s.scope == model.ClusterScope:
 		r.State = check.Down

@@ -19,6 +19,7 @@ type values struct {
 	isFromPeers   bool     // commands are run on another node than the one that the sentence is about
 	count, voters int
 	took          time.Duration
+	longest       *history.Fact // the line that has took; may be nil
 }
 
 // thisNode is the name of the only node with a log, where no line says which it is.
@@ -32,7 +33,8 @@ const (
 
 // valuesOf returns the values for a condition, including the other peers with which its node has the same condition.
 func (v *view) valuesOf(c *condition) values {
-	x := values{nodes: v.nameNodes([]*history.Member{c.node}), count: c.events, took: c.took, isFromPeers: c.is("leader-flaps")}
+	x := values{nodes: v.nameNodes([]*history.Member{c.node}), count: c.events, took: c.took, longest: c.longest,
+		isFromPeers: c.is("leader-flaps")}
 	if c.isCollective() {
 		x.nodes = v.nameNodes(v.listAlike(c))
 	}
@@ -44,8 +46,13 @@ func (v *view) valuesOf(c *condition) values {
 		for _, o := range v.open {
 			isSibling := o != c && o.scope == c.scope && o.isSameFault(c)
 			fitsSentence := o.counts() == c.counts() && (o.events == c.events || !strings.Contains(c.Says, "{count}"))
-			if isOpen && isSibling && fitsSentence {
-				parts, x.took = append(parts, o), max(x.took, o.took)
+			if !isOpen || !isSibling || !fitsSentence {
+				continue
+			}
+
+			parts = append(parts, o)
+			if o.took > x.took {
+				x.took, x.longest = o.took, o.longest
 			}
 		}
 	}
@@ -112,8 +119,22 @@ func findAddress(m *history.Member, f *history.Fact) string {
 	return ""
 }
 
+// clause is fill without the last full stop. Headlines and causes are kept in that form, which episodes need.
+func (x values) clause(template string) string { return x.fill(strings.TrimSuffix(template, ".")) }
+
+// endSentence returns a clause as a sentence. An empty one stays empty.
+func endSentence(clause string) string {
+	if clause == "" {
+		return ""
+	}
+	return clause + "."
+}
+
 // fill fills the placeholders of a sentence.
 func (x values) fill(sentence string) string {
+	if x.count == 0 { // no lines were counted
+		sentence = strings.ReplaceAll(sentence, "{count}", "several")
+	}
 	return phrase.Values{Nodes: x.nodes, Peers: x.peers, Count: int64(x.count), Voters: x.voters, Took: x.took}.Fill(sentence)
 }
 

@@ -36,7 +36,7 @@ type symptom struct {
 
 // A headline is the sentence of a symptom.
 type headline struct {
-	says  string
+	says  string            // without its last full stop
 	nodes []*history.Member // that it is about
 	claim *model.Claim      // what it states beyond the state; may be nil
 }
@@ -48,7 +48,7 @@ func newSymptom(state model.AnswerState, h headline, lines ...*history.Fact) sym
 
 // say returns the headline with that key in sentences.yaml.
 func (v *view) say(key string, nodes ...*history.Member) headline {
-	h := headline{says: values{nodes: v.nameNodes(nodes)}.fill(v.States[key]), nodes: nodes}
+	h := headline{says: values{nodes: v.nameNodes(nodes)}.clause(v.States[key]), nodes: nodes}
 	if kind, ok := headlineClaims[key]; ok {
 		h.claim = &model.Claim{Kind: kind, Nodes: listMemberNames(nodes)}
 	}
@@ -71,7 +71,7 @@ var headlineClaims = map[string]model.ClaimKind{
 
 // sayCondition returns the sentence of a condition as the headline about some nodes.
 func (v *view) sayCondition(c *condition, nodes ...*history.Member) headline {
-	h := headline{says: v.valuesOf(c).fill(c.Says), nodes: nodes}
+	h := headline{says: v.valuesOf(c).clause(c.Says), nodes: nodes}
 	if strings.Contains(c.Says, "{count}") {
 		h.claim = &model.Claim{Kind: model.ClaimCount, Count: c.events}
 	} else if strings.Contains(c.Says, "{took}") && !c.isMeasured {

@@ -1,11 +1,10 @@
 package history
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -245,16 +244,17 @@ func (e *Evidence) shiftClocks(logs []*timeline.Speaker, offsets map[*Member]mod
 
 // noteClockOffsets returns a note for each clock that was corrected. format takes the member, the
 // offset and its direction.
-func (e *Evidence) noteClockOffsets(offsets map[*Member]model.Stamp, format string) []model.Note {
+func (e *Evidence) noteClockOffsets(offsets map[*Member]model.Stamp, format say.Phrase) []model.Note {
 	var list []model.Note
 	for _, m := range e.Members {
-		d, way := offsets[m], "ahead"
+		d, way := offsets[m], say.Words("ahead")
 		if d < 0 {
-			d, way = -d, "behind"
+			d, way = -d, say.Words("behind")
 		}
 		if d != 0 && m.HasLog() {
 			list = append(list, model.Note{Name: "clock-offset", Evidence: []model.Quote{},
-				Summary: fmt.Sprintf(format+"; its timestamps were adjusted for comparison", m, phrase.Duration(time.Duration(d)), way)})
+				Summary: say.Format(format+"; its timestamps were adjusted for comparison",
+					say.Input(m.String()), say.Period(time.Duration(d)), way)})
 		}
 	}
 	return list

@@ -105,6 +105,7 @@ func GatherEvidence(logs []*timeline.Speaker, o check.Options) *Evidence {
 	e.dropEarlySelfDials()
 	e.sortFacts()
 	e.markWitnesses()
+	e.markStrayFiles()
 	return e
 }
 

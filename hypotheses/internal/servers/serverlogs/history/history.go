@@ -2,13 +2,12 @@ package history
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -209,14 +208,14 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 				bySkew[m] = d
 			}
 		}
-		const found = "based on events shared with other nodes, the clock of %s is %s %s"
+		const found = "based on events shared with other nodes, the clock of {} is {} {}"
 		notes = append(e.noteClockOffsets(byZone, found+", which suggests a different time zone or year"), e.noteClockOffsets(bySkew, found)...)
 		logs = e.shiftClocks(logs, offsets)
 		e = GatherEvidence(logs, o)
 	}
 
 	if offsets := e.FindClockOffsets(); len(offsets) > 0 {
-		notes = append(notes, e.noteClockOffsets(offsets, "based on its elections, the clock of %s is %s %s")...)
+		notes = append(notes, e.noteClockOffsets(offsets, "based on its elections, the clock of {} is {} {}")...)
 		e = GatherEvidence(e.shiftClocks(logs, offsets), o)
 	}
 
@@ -227,8 +226,8 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 
 	if dropped > 0 {
 		notes = append(notes, model.Note{Name: "too-many", Evidence: []model.Quote{},
-			Summary: fmt.Sprintf("%s over the limit for one log were not analyzed (hint: pass a shorter time range)",
-				phrase.CountOf(dropped, "line"))})
+			Summary: say.Format("{} over the limit for one log were not analyzed (hint: pass a shorter time range)",
+				say.Several(dropped, "line"))})
 	}
 
 	e.dropKernelAccepts()

@@ -1,7 +1,6 @@
 package history
 
 import (
-	"fmt"
 	"slices"
 	"sort"
 	"strings"
@@ -155,7 +154,7 @@ func (m *Member) HasAlias(w string) bool { _, ok := slices.BinarySearch(m.Aliase
 func (m *Member) String() string {
 	for _, w := range m.Aliases {
 		if w != m.Name && KindOf(w) == IDAlias {
-			return fmt.Sprintf("%s (%s)", m.Name, w)
+			return m.Name + " (" + w + ")"
 		}
 	}
 	return m.Name

@@ -88,6 +88,26 @@ func (e *Evidence) markWitnesses() {
 	}
 }
 
+// markStrayFiles marks a nameless file without a timestamp, beside logs that have them, if it only quotes errors that clients get
+// too. It is no server's log, but a test's results or a note.
+func (e *Evidence) markStrayFiles() {
+	isDated := func(m *Member) bool {
+		return slices.ContainsFunc(m.Logs, func(log *timeline.Speaker) bool { return len(log.Spans) > 0 })
+	}
+	if !slices.ContainsFunc(e.Members, func(m *Member) bool { return isDated(m) && e.LogsAsServer(m) }) {
+		return
+	}
+
+	for _, m := range e.Members {
+		m.IsWitness = m.IsWitness || !isDated(m) && e.mayBeClient(m)
+	}
+}
+
+// mayBeClient reports whether a log is nameless, and only has errors that clients get too.
+func (e *Evidence) mayBeClient(m *Member) bool {
+	return len(m.Aliases) == 0 && !slices.ContainsFunc(e.FactsBy[m.Index], func(f *Fact) bool { return !returnedToClients[f.Sign] })
+}
+
 // markSurplusLogs marks a nameless log as a client's if it only has errors that clients get too, and each voter has another log.
 func (h *History) markSurplusLogs() {
 	voters, size := h.Voters("")
@@ -95,7 +115,7 @@ func (h *History) markSurplusLogs() {
 		return
 	}
 	for _, m := range h.Members {
-		if len(m.Aliases) == 0 && !slices.ContainsFunc(h.FactsBy[m.Index], func(f *Fact) bool { return !returnedToClients[f.Sign] }) {
+		if h.mayBeClient(m) {
 			m.IsWitness = true
 		}
 	}

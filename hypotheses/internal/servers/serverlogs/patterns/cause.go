@@ -40,7 +40,7 @@ type weight struct {
 	see     *observation
 	yes     int                                       // added if it is observed
 	no      int                                       // added if it is not, although the logs could have shown it
-	canShow func(c *Incident, m *history.Member) bool // whether they could; nil means always
+	canShow func(c *incident, m *history.Member) bool // whether they could; nil means always
 }
 
 // allCauses returns all causes. Their order decides nothing.
@@ -48,4 +48,4 @@ func allCauses() []*Cause {
 	return slices.Concat(processCauses, storageCauses, linkCauses, identityCauses, electionCauses)
 }
 
-func areVotesShown(c *Incident, _ *history.Member) bool { return c.ShowsVotes }
+func areVotesShown(c *incident, _ *history.Member) bool { return c.ShowsVotes }

@@ -74,6 +74,6 @@ var linkCauses = []*Cause{
 	},
 }
 
-func hasWorkingLink(c *Incident, _ *history.Member) bool {
+func hasWorkingLink(c *incident, _ *history.Member) bool {
 	return len(c.observe(allLinksWeak, nil)) == 0
 }

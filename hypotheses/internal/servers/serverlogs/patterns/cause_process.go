@@ -37,7 +37,7 @@ var processCauses = []*Cause{
 
 // areLinksShown reports whether peers would have logged that their connections to m closed. They would if they logged them
 // opening, unless its whole machine disappeared.
-func areLinksShown(c *Incident, m *history.Member) bool {
+func areLinksShown(c *incident, m *history.Member) bool {
 	if m == nil || c.FirstConnectedAt[m.Index] >= c.From {
 		return false
 	}

@@ -50,7 +50,7 @@ func (t *ExplainedIncident) SupportingLines() []*history.Fact {
 
 // An ExplainedIncident is an incident with its causes.
 type ExplainedIncident struct {
-	*Incident
+	*incident
 	Causes        []*Explanation
 	isUnexplained bool              // no cause is well supported, and nothing shows recovery
 	Down          []*history.Member // the members that are down according to the causes
@@ -74,7 +74,7 @@ func Explain(h *history.History, table *members.Logs) []*ExplainedIncident {
 	for _, c := range list {
 		clear(seen)
 		c.observed = seen
-		t := &ExplainedIncident{Incident: c, Causes: c.explain()}
+		t := &ExplainedIncident{incident: c, Causes: c.explain()}
 		hasOutage := slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool { return o.IsUnplanned })
 		if len(t.Causes) == 0 && !hasOutage && c.isUnresolved() { // try again with a lower threshold
 			c.isTentative, c.frozen, c.observed = true, nil, map[observationKey][]*history.Fact{}
@@ -106,15 +106,15 @@ func isCorroborated(list []*Explanation) bool {
 	return slices.ContainsFunc(list, func(x *Explanation) bool { return !x.hasSingleWitness })
 }
 
-func (c *Incident) lastsToEnd() bool { return c.IsLast && c.IsOngoing() }
+func (c *incident) lastsToEnd() bool { return c.IsLast && c.IsOngoing() }
 
 // isUnresolved reports whether an incident needs reporting even though it has no cause.
-func (c *Incident) isUnresolved() bool {
+func (c *incident) isUnresolved() bool {
 	return c.lastsToEnd() && !c.isWonElection() || c.hasUnexplainedChange()
 }
 
 // impliesDown reports whether a cause leaves m unable to vote.
-func (c *Incident) impliesDown(cause *Cause, m *history.Member) bool {
+func (c *incident) impliesDown(cause *Cause, m *history.Member) bool {
 	switch cause.Name {
 	case causes.NodeDown:
 		return true
@@ -128,7 +128,7 @@ func (c *Incident) impliesDown(cause *Cause, m *history.Member) bool {
 
 // campaignsWhileRefused reports whether a member takes part in elections while connections
 // to it are refused: its Raft node runs.
-func (c *Incident) campaignsWhileRefused(m *history.Member) bool {
+func (c *incident) campaignsWhileRefused(m *history.Member) bool {
 	refused := c.observe(keepsRunning, m)
 	return len(refused) > 0 && len(history.Between(c.Campaigns[m.Index], refused[0].At, refused[len(refused)-1].End)) > 0
 }

@@ -9,8 +9,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// An Incident is a sequence of errors without a long gap. Each of them is attributed to one suspect.
-type Incident struct {
+// An incident is a sequence of errors without a long gap. Each of them is attributed to one suspect.
+type incident struct {
 	*history.History
 	From, To    model.Stamp
 	Errors      []*history.Fact
@@ -42,13 +42,13 @@ func isLostContact(f *history.Fact) bool {
 }
 
 // findIncidents splits the errors into incidents at long error-free gaps that no outage spans.
-func findIncidents(h *history.History, table *members.Logs) []*Incident {
+func findIncidents(h *history.History, table *members.Logs) []*incident {
 	abnormal := map[*history.Fact]bool{} // leader changes that count as errors
 	for _, c := range h.Changes {
 		abnormal[c.Line] = abnormal[c.Line] || c.IsRapid || c.IsLearnedLate
 	}
 
-	var list []*Incident
+	var list []*incident
 	var part []*history.Fact
 	until := model.Stamp(0)
 	cut := func() {
@@ -117,7 +117,7 @@ func isOfOtherPeer(h *history.History, part []*history.Fact, until model.Stamp, 
 
 // findFinalIncident returns the errors since the leader was lost, if the logs end without one. If members are still
 // leaderless, startup and shutdown errors count too, since no recovery followed them.
-func findFinalIncident(h *history.History, table *members.Logs) *Incident {
+func findFinalIncident(h *history.History, table *members.Logs) *incident {
 	stuck := table.Present("").Outage
 	led := h.HasKnownLeader("")
 	if len(stuck) == 0 && led {
@@ -149,17 +149,17 @@ func findFinalIncident(h *history.History, table *members.Logs) *Incident {
 }
 
 // changesNear returns the leader changes during the incident, with a margin on both sides.
-func (c *Incident) changesNear() []*history.LeaderChange {
+func (c *incident) changesNear() []*history.LeaderChange {
 	return c.ChangesBetween(c.From-c.Timeouts(history.Around), c.To+c.Timeouts(history.Around))
 }
 
-func (c *Incident) hasUnexplainedChange() bool {
+func (c *incident) hasUnexplainedChange() bool {
 	return slices.ContainsFunc(c.changesNear(), func(x *history.LeaderChange) bool { return x.IsUnexplained })
 }
 
-func newIncident(h *history.History, table *members.Logs, errs []*history.Fact, until model.Stamp) *Incident {
+func newIncident(h *history.History, table *members.Logs, errs []*history.Fact, until model.Stamp) *incident {
 	n := len(h.Members)
-	c := &Incident{
+	c := &incident{
 		History: h, Errors: errs, From: errs[0].At, To: until,
 		errorsBy: make([][]*history.Fact, n), errorsOf: map[*history.Member][]*history.Fact{},
 		links: make([]map[*history.Member]bool, n), missedBy: map[*history.Member]map[*history.Member]bool{},
@@ -209,7 +209,7 @@ func newIncident(h *history.History, table *members.Logs, errs []*history.Fact, 
 }
 
 // isIsolated reports whether another member had a leader during a leaderless span of m, for longer than an election takes.
-func (c *Incident) isIsolated(m *history.Member, s *history.Span) bool {
+func (c *incident) isIsolated(m *history.Member, s *history.Span) bool {
 	l := c.Groups[s.Group]
 	end := min(s.To, c.ActiveUntil())
 	wait := c.Timeouts(history.Missed)
@@ -236,7 +236,7 @@ func (c *Incident) isIsolated(m *history.Member, s *history.Span) bool {
 // findSuspect returns the member that an error is attributed to, or nil for a link error with an unknown peer. Of the two
 // ends of a failed link, it prefers the one whose log ends, then the one with more failed links, then the one that is
 // isolated, and finally the peer.
-func (c *Incident) findSuspect(f *history.Fact) *history.Member {
+func (c *incident) findSuspect(f *history.Fact) *history.Member {
 	concernsPeer := isLostContact(f) || history.IsPeerError[f.Sign] || history.IsRefusal[f.Sign]
 	switch {
 	case (history.IsLink[f.Sign] || f.Sign == model.SnapshotSendFailed) && f.About == nil:
@@ -270,7 +270,7 @@ func (c *Incident) findSuspect(f *history.Fact) *history.Member {
 
 // hasFallenSilent reports whether the log of m ends, without a shutdown, at the start of a long incident. The silence counts
 // only if a running process would have been noticed: it normally logs link changes, or a leader lost its quorum.
-func (c *Incident) hasFallenSilent(m *history.Member) bool {
+func (c *incident) hasFallenSilent(m *history.Member) bool {
 	isComparable := c.IsAligned && m.HasLog()
 	endsEarly := m.LastLineAt() < c.From+c.Timeouts(history.Around) && c.To-m.LastLineAt() > c.Timeouts(history.Missed)
 	if !isComparable || !endsEarly || c.FinalStop[m.Index] != nil {
@@ -281,7 +281,7 @@ func (c *Incident) hasFallenSilent(m *history.Member) bool {
 }
 
 // ownLines returns the matching errors that m logged, or those of all members if m is nil.
-func (c *Incident) ownLines(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
+func (c *incident) ownLines(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
 	list := c.Errors
 	if m != nil {
 		list = c.errorsBy[m.Index]
@@ -290,7 +290,7 @@ func (c *Incident) ownLines(m *history.Member, match func(*history.Fact) bool) [
 }
 
 // attributedTo returns the errors whose suspect is m, or all errors if m is nil.
-func (c *Incident) attributedTo(m *history.Member) []*history.Fact {
+func (c *incident) attributedTo(m *history.Member) []*history.Fact {
 	if m == nil {
 		return c.Errors
 	}
@@ -298,7 +298,7 @@ func (c *Incident) attributedTo(m *history.Member) []*history.Fact {
 }
 
 // linesAbout returns the matching errors that peers logged about the suspect m, or all of them if m is nil.
-func (c *Incident) linesAbout(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
+func (c *incident) linesAbout(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
 	return generic.Filter(c.attributedTo(m), func(f *history.Fact) bool {
 		isFromPeer := m == nil || f.About == m && f.By != m
 		return isFromPeer && match(f)

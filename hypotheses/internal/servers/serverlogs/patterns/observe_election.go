@@ -21,7 +21,7 @@ var (
 	deposes             = &observation{"its higher term makes the leader step down", seeDeposing}
 	losesElections      = &observation{"it campaigns but is not elected", seeLostElections}
 	denied              = &observation{"others reject its vote requests", seeDenied}
-	raisesTerm          = &observation{"it raises the term", func(c *Incident, m *history.Member) []*history.Fact {
+	raisesTerm          = &observation{"it raises the term", func(c *incident, m *history.Member) []*history.Fact {
 		return c.mentions(m, history.WithSign(model.HigherTermSeen))
 	}}
 	requestsFail    = &observation{"requests fail for lack of a leader", seeFailedRequests}
@@ -31,14 +31,14 @@ var (
 	barred          = observeOwnSign("it is not allowed to campaign", model.CampaignBarred)
 	knowsNoPeers    = observeBarred("its configuration is empty", "no known peers")
 	staysBehind     = &observation{"it keeps rejecting the same entry", seeStaysBehind}
-	rejectsEntry    = &observation{"it rejects an entry", func(c *Incident, m *history.Member) []*history.Fact {
+	rejectsEntry    = &observation{"it rejects an entry", func(c *incident, m *history.Member) []*history.Fact {
 		list := c.observe(staysBehind, m)
 		if history.CountLines(list) == 1 && list[0].Has(model.HasLast) && list[0].Last <= 1 {
 			return nil // a leader probes each new follower
 		}
 		return list
 	}}
-	snapshotFails = &observation{"snapshots do not reach it", func(c *Incident, m *history.Member) []*history.Fact {
+	snapshotFails = &observation{"snapshots do not reach it", func(c *incident, m *history.Member) []*history.Fact {
 		match := func(f *history.Fact) bool {
 			isRetry := f.Way() == model.Inbound && f.Condition() != "" // its condition says how many retries are a fault
 			return f.Sign == model.SnapshotSendFailed && f.Trouble != model.Refused && !isRetry
@@ -51,13 +51,13 @@ var (
 
 // observeBarred matches a member that may not campaign for one of the given reasons.
 func observeBarred(text string, reasons ...string) *observation {
-	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact {
+	return &observation{text, func(c *incident, m *history.Member) []*history.Fact {
 		return generic.Filter(c.observe(barred, m), func(f *history.Fact) bool { return slices.Contains(reasons, f.What()) })
 	}}
 }
 
 // seeNoLeader finds repeated campaigns that do not win immediately, a lost quorum, and many terms without a new entry.
-func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
+func seeNoLeader(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -93,14 +93,14 @@ func seeNoLeader(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // isLeaderFoundSoon reports whether the group has a leader soon after f, which shows that a quorum is available.
-func (c *Incident) isLeaderFoundSoon(f *history.Fact) bool {
+func (c *incident) isLeaderFoundSoon(f *history.Fact) bool {
 	return slices.ContainsFunc(history.Between(c.Facts, f.At, f.End+c.Timeouts(history.Around)), func(x *history.Fact) bool {
 		return x.Seq > f.Seq && x.Group == f.Group && x.ShowsLeader()
 	})
 }
 
 // seeFailedRequests finds failed requests. It ignores the single "no leader" line that a process logs during startup.
-func seeFailedRequests(c *Incident, m *history.Member) []*history.Fact {
+func seeFailedRequests(c *incident, m *history.Member) []*history.Fact {
 	list := c.ownLines(m, history.WithSign(model.NoLeaderKnown, model.RequestFailed))
 	isSingleNotice := history.CountLines(list) == 1 && list[0].Sign == model.NoLeaderKnown
 	if isSingleNotice && m != nil && len(c.Runs[m.Index]) > 0 && len(c.KnewLeaderAt[m.Index])+len(c.Campaigns[m.Index]) == 0 {
@@ -109,7 +109,7 @@ func seeFailedRequests(c *Incident, m *history.Member) []*history.Fact {
 	return list
 }
 
-func seeAllCampaign(c *Incident, _ *history.Member) []*history.Fact {
+func seeAllCampaign(c *incident, _ *history.Member) []*history.Fact {
 	var first []*history.Fact
 	for _, m := range c.Members {
 		var campaigns []*history.Fact
@@ -130,7 +130,7 @@ func seeAllCampaign(c *Incident, _ *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeTermsRace(c *Incident, _ *history.Member) []*history.Fact {
+func seeTermsRace(c *incident, _ *history.Member) []*history.Fact {
 	hasSingleLog := len(generic.Filter(c.Members, (*history.Member).HasLog)) == 1
 	runs := map[string]map[model.Term]*history.Fact{}
 	for _, f := range c.events {
@@ -162,7 +162,7 @@ func haveSeveralCandidates(run map[model.Term]*history.Fact) bool {
 	return len(who) > 1
 }
 
-func seeWinThenQuorumLoss(c *Incident, m *history.Member) []*history.Fact {
+func seeWinThenQuorumLoss(c *incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.ownLines(m, history.WithSign(model.QuorumLost)), func(f *history.Fact) bool {
 		return slices.ContainsFunc(c.ChangesBetween(f.At-c.Timeouts(history.Missed)+1, f.At-1), func(x *history.LeaderChange) bool {
 			return x.New == f.By && (x.Old != nil || len(c.Runs[f.By.Index]) == 0) // a new cluster's first leader got timely responses
@@ -170,7 +170,7 @@ func seeWinThenQuorumLoss(c *Incident, m *history.Member) []*history.Fact {
 	})
 }
 
-func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
+func seeLosesAgain(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -192,7 +192,7 @@ func seeLosesAgain(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeChanges(c *Incident, _ *history.Member) []*history.Fact {
+func seeChanges(c *incident, _ *history.Member) []*history.Fact {
 	var out []*history.Fact
 	for _, x := range c.changesNear() {
 		if x.IsRapid {
@@ -202,7 +202,7 @@ func seeChanges(c *Incident, _ *history.Member) []*history.Fact {
 	return out
 }
 
-func seeDeposing(c *Incident, m *history.Member) []*history.Fact {
+func seeDeposing(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -216,7 +216,7 @@ func seeDeposing(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeYielding finds a member that steps down on seeing a higher term, and never reports a lost quorum.
-func seeYielding(c *Incident, m *history.Member) []*history.Fact {
+func seeYielding(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || len(c.ownLines(m, history.WithSign(model.QuorumLost))) > 0 {
 		return nil
 	}
@@ -229,7 +229,7 @@ func seeYielding(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeEqualLogRejections finds a leaderless node that rejects a vote request although the candidate's log is not behind.
-func seeEqualLogRejections(c *Incident, _ *history.Member) []*history.Fact {
+func seeEqualLogRejections(c *incident, _ *history.Member) []*history.Fact {
 	return generic.Filter(c.Errors, func(f *history.Fact) bool {
 		if !f.HasSign(model.VoteIgnored, model.VoteRefused) || f.View != history.NoView || !f.IsAboutPeer() {
 			return false
@@ -245,7 +245,7 @@ func seeEqualLogRejections(c *Incident, _ *history.Member) []*history.Fact {
 
 // seeRival finds that another node campaigns in the same terms as m, which finds no leader
 // to the end of the logs although enough voters are reachable.
-func seeRival(c *Incident, m *history.Member) []*history.Fact {
+func seeRival(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || len(c.LeaderlessIndex[m.Index].Touching(history.Forever, history.Forever)) == 0 {
 		return nil
 	}
@@ -265,7 +265,7 @@ func seeRival(c *Incident, m *history.Member) []*history.Fact {
 	return rivals
 }
 
-func seeStaysBehind(c *Incident, m *history.Member) []*history.Fact {
+func seeStaysBehind(c *incident, m *history.Member) []*history.Fact {
 	type entry struct {
 		group string
 		index model.Index
@@ -289,7 +289,7 @@ func seeStaysBehind(c *Incident, m *history.Member) []*history.Fact {
 
 // seeSnapshots finds one line for each snapshot of one group. A large snapshot prints
 // different lines over minutes, so only the most frequent kind of line counts.
-func seeSnapshots(c *Incident, m *history.Member) []*history.Fact {
+func seeSnapshots(c *incident, m *history.Member) []*history.Fact {
 	type kind struct {
 		group  string
 		sign   model.Sign
@@ -310,7 +310,7 @@ func seeSnapshots(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // mentions returns the matching lines of peers about m during the incident, regardless of their suspect.
-func (c *Incident) mentions(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
+func (c *incident) mentions(m *history.Member, match func(*history.Fact) bool) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -318,7 +318,7 @@ func (c *Incident) mentions(m *history.Member, match func(*history.Fact) bool) [
 }
 
 // seeLostElections finds campaigns of a member that does not lead afterwards.
-func seeLostElections(c *Incident, m *history.Member) []*history.Fact {
+func seeLostElections(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || slices.ContainsFunc(c.ChangesBetween(c.From, c.To), func(x *history.LeaderChange) bool { return x.New == m }) {
 		return nil
 	}
@@ -329,7 +329,7 @@ func seeLostElections(c *Incident, m *history.Member) []*history.Fact {
 	return list
 }
 
-func seeDenied(c *Incident, m *history.Member) []*history.Fact {
+func seeDenied(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || slices.ContainsFunc(c.ChangesBetween(c.From, c.To), func(x *history.LeaderChange) bool { return x.New == m }) {
 		return nil
 	}

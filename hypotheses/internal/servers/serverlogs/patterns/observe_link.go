@@ -29,7 +29,7 @@ var (
 	heardBetween   = &observation{"it regains contact with the leader and loses it again", seeHeardBetween}
 	hearsSuccessor = &observation{"it learns of its successor immediately, although it cannot reach any peer", seeSuccessor}
 	leftBehind     = &observation{"the others elected a new leader, and it learned of that late",
-		func(c *Incident, m *history.Member) []*history.Fact {
+		func(c *incident, m *history.Member) []*history.Fact {
 			return c.ownLines(m, func(f *history.Fact) bool { return m != nil && c.LateLosses[f] })
 		}}
 	splits = &observation{"all links between two parts of the cluster fail together, while those within each part keep working",
@@ -40,7 +40,7 @@ var (
 	findsAgain   = &observation{"it loses and regains the leader, but the others do not", seeFindingAgain}
 	badTLS       = observeIdentity("certificate verification fails", model.TLSExpired,
 		model.TLSAuthority, model.TLSHost, model.TLSOther)
-	failsHandshakes = &observation{"TLS handshakes with it fail, for peers or clients", func(c *Incident, m *history.Member) []*history.Fact {
+	failsHandshakes = &observation{"TLS handshakes with it fail, for peers or clients", func(c *incident, m *history.Member) []*history.Fact {
 		own := c.ownLines(m, func(f *history.Fact) bool { return f.What() == model.AnyCaller })
 		if len(own) > 0 && slices.ContainsFunc(c.Errors, func(f *history.Fact) bool {
 			return f.HasTrouble(model.Refused, model.TimedOut, model.NoRoute, model.NameUnknown)
@@ -55,17 +55,17 @@ var (
 	routesToSender = &observation{"messages sent to it return to the sender", seeRoutingToSender}
 	atLoopback     = &observation{"its address is a loopback address, but that of the connecting node is not", seeLoopback}
 	movedBefore    = &observation{"its address was changed shortly before", seeMove}
-	badVoterKey    = &observation{"it rejects its entry in the voter set", func(c *Incident, m *history.Member) []*history.Fact {
+	badVoterKey    = &observation{"it rejects its entry in the voter set", func(c *incident, m *history.Member) []*history.Fact {
 		return c.linesAbout(m, func(f *history.Fact) bool { return f.Sign == model.PeerRefuses && f.What() == "voter key" })
 	}}
 )
 
 // observeIdentity matches certificate, cluster ID and address errors, which only an operator can fix.
 func observeIdentity(text string, classes ...model.Trouble) *observation {
-	return &observation{text, func(c *Incident, m *history.Member) []*history.Fact { return c.identityLines(m, classes...) }}
+	return &observation{text, func(c *incident, m *history.Member) []*history.Fact { return c.identityLines(m, classes...) }}
 }
 
-func (c *Incident) identityLines(m *history.Member, classes ...model.Trouble) []*history.Fact {
+func (c *incident) identityLines(m *history.Member, classes ...model.Trouble) []*history.Fact {
 	return generic.Filter(c.attributedTo(m), func(f *history.Fact) bool {
 		preventsContact := history.IsLink[f.Sign] || history.IsRefusal[f.Sign] || f.HasSign(model.Died, model.JoinFailed)
 		return preventsContact && f.HasTrouble(classes...) && f.What() != model.AnyCaller
@@ -74,7 +74,7 @@ func (c *Incident) identityLines(m *history.Member, classes ...model.Trouble) []
 
 // seeRoutingToSender finds a node that cannot reach m and rejects a connection from itself: the address of m points at that
 // node.
-func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
+func seeRoutingToSender(c *incident, m *history.Member) []*history.Fact {
 	misses := map[*history.Member]bool{}
 	for _, f := range c.linesAbout(m, history.WithSign(history.LinkSigns...)) {
 		misses[f.By] = true
@@ -91,7 +91,7 @@ func seeRoutingToSender(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeLoopback finds a node with a routable address that dials m at a loopback address, where nothing listens.
-func seeLoopback(c *Incident, m *history.Member) []*history.Fact {
+func seeLoopback(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || !hasAddress(m, netip.Addr.IsLoopback) || hasAddress(m, netip.Addr.IsGlobalUnicast) {
 		return nil
 	}
@@ -107,7 +107,7 @@ func hasAddress(m *history.Member, is func(netip.Addr) bool) bool {
 	})
 }
 
-func seeCutOff(c *Incident, m *history.Member) []*history.Fact {
+func seeCutOff(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -118,7 +118,7 @@ func seeCutOff(c *Incident, m *history.Member) []*history.Fact {
 	return out
 }
 
-func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
+func seeNeverJoining(c *incident, m *history.Member) []*history.Fact {
 	if !c.isStillIsolated(m) || len(c.Runs[m.Index]) == 0 {
 		return nil
 	}
@@ -140,14 +140,14 @@ func seeNeverJoining(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeClosingSince ignores connections that a restart closed, since a restart is also when addresses change.
-func seeClosingSince(c *Incident, m *history.Member) []*history.Fact {
+func seeClosingSince(c *incident, m *history.Member) []*history.Fact {
 	if len(c.observe(neverJoins, m)) > 0 {
 		return nil
 	}
 	return c.observe(closes, m)
 }
 
-func seeLostPeers(c *Incident, m *history.Member) []*history.Fact {
+func seeLostPeers(c *incident, m *history.Member) []*history.Fact {
 	list := generic.Filter(c.errorsOf[m], func(f *history.Fact) bool {
 		isOwnLinkError := f.By == m && f.About != nil && history.IsLink[f.Sign]
 		hasOtherCause := f.HasTrouble(model.Refused, model.Closed, model.Reset, model.NameUnknown) || history.IsIdentity[f.Trouble]
@@ -160,7 +160,7 @@ func seeLostPeers(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeOthersLive finds that the peers that m has lost keep logging. Without their logs, they might just as well be down.
-func seeOthersLive(c *Incident, m *history.Member) []*history.Fact {
+func seeOthersLive(c *incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.observe(losesPeers, m), func(f *history.Fact) bool { return f.About.LastLineAt() > f.At })
 }
 
@@ -168,7 +168,7 @@ var isMessageOfPeer = history.WithSign(model.VoteIgnored, model.VoteRefused, mod
 
 // seeHeard finds that peers receive messages from m while it stays leaderless. A link that had recovered in both directions
 // would have given it a leader.
-func seeHeard(c *Incident, m *history.Member) []*history.Fact {
+func seeHeard(c *incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.mentions(m, isMessageOfPeer), func(f *history.Fact) bool {
 		persists := func(s *history.Span) bool { return min(s.To, c.End)-f.At > c.Timeouts(history.Missed) }
 		return len(c.isolated[f.By.Index]) == 0 &&
@@ -178,7 +178,7 @@ func seeHeard(c *Incident, m *history.Member) []*history.Fact {
 
 // seeOnlyRefused finds that m is repeatedly denied votes and stays leaderless, while no other member is: the voters hear
 // from a leader that m does not.
-func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
+func seeOnlyRefused(c *incident, m *history.Member) []*history.Fact {
 	list := c.ownLines(m, history.WithSign(model.VoteDenied))
 	if m == nil || history.CountEvents(list, c.Timeouts(history.AtOnce)) < 2 ||
 		!slices.ContainsFunc(c.LeaderlessIndex[m.Index].Touching(c.From, c.To), (*history.Span).IsOpen) {
@@ -194,7 +194,7 @@ func seeOnlyRefused(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeHeardBetween finds that an isolated member regains a leader and loses it again, so some messages get through.
-func seeHeardBetween(c *Incident, m *history.Member) []*history.Fact {
+func seeHeardBetween(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || len(c.isolated[m.Index]) == 0 {
 		return nil
 	}
@@ -218,7 +218,7 @@ var isReaction = history.WithSign(model.VoteIgnored, model.VoteRefused, model.Vo
 	model.VoteDenied, model.HigherTermSeen, model.LowerTermIgnored)
 
 // isReactionTo reports whether f shows that a peer which is not isolated itself received a vote request of the candidate.
-func (c *Incident) isReactionTo(candidate *history.Member, f *history.Fact) bool {
+func (c *incident) isReactionTo(candidate *history.Member, f *history.Fact) bool {
 	if !isReaction(f) || !f.IsAboutPeer() {
 		return false
 	}
@@ -229,7 +229,7 @@ func (c *Incident) isReactionTo(candidate *history.Member, f *history.Fact) bool
 }
 
 // splitCampaigns divides the campaigns of m, or of all members if m is nil, by whether a peer reacted before the next one.
-func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
+func (c *incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
 	who := c.Members
 	if m != nil {
 		who = []*history.Member{m}
@@ -257,7 +257,7 @@ func (c *Incident) splitCampaigns(m *history.Member) (yes, no []*history.Fact) {
 // isChance reports whether n out of all is few enough to be coincidence.
 func isChance(n, all int) bool { return float64(n) <= max(1, history.ChanceShare*float64(all)) }
 
-func seeUnanswered(c *Incident, m *history.Member) []*history.Fact {
+func seeUnanswered(c *incident, m *history.Member) []*history.Fact {
 	if !c.ShowsVotes || m != nil && len(c.observe(barred, m)) > 0 { // a node that may not campaign sends no requests
 		return nil
 	}
@@ -268,7 +268,7 @@ func seeUnanswered(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeAnswered(c *Incident, m *history.Member) []*history.Fact {
+func seeAnswered(c *incident, m *history.Member) []*history.Fact {
 	yes, no := c.splitCampaigns(m)
 	if len(yes) >= 2 && isChance(len(no), len(yes)+len(no)) && len(c.observe(cutOff, m)) > 0 {
 		return yes
@@ -276,7 +276,7 @@ func seeAnswered(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
+func seeHalfAnswered(c *incident, m *history.Member) []*history.Fact {
 	yes, no := c.splitCampaigns(m)
 	if len(yes) == 1 && len(no) > 0 && yes[0].Seq > no[len(no)-1].Seq {
 		return nil // the link recovered before its last campaign
@@ -289,11 +289,11 @@ func seeHalfAnswered(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeIgnored(c *Incident, m *history.Member) []*history.Fact {
+func seeIgnored(c *incident, m *history.Member) []*history.Fact {
 	return generic.Filter(c.errorsOf[m], func(f *history.Fact) bool { return f.Sign == model.VoteIgnored && f.About == m && m != nil })
 }
 
-func seeLateResponses(c *Incident, m *history.Member) []*history.Fact {
+func seeLateResponses(c *incident, m *history.Member) []*history.Fact {
 	late := c.ownLines(m, func(f *history.Fact) bool { // any node that was offline sends vote requests with an old term
 		return f.Sign == model.LowerTermIgnored && f.Type != model.MsgVote && f.Type != model.MsgPreVote
 	})
@@ -307,7 +307,7 @@ func seeLateResponses(c *Incident, m *history.Member) []*history.Fact {
 
 // seeSuccessor finds a replaced leader that learns of its successor immediately: its inbound links work, although its
 // outbound links do not.
-func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
+func seeSuccessor(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -328,7 +328,7 @@ func seeSuccessor(c *Incident, m *history.Member) []*history.Fact {
 
 // seeAllLinksWeak finds that every voter has too many failed links for any partition to leave a quorum, and yet there is a
 // leader. Some messages must therefore get through.
-func seeAllLinksWeak(c *Incident, _ *history.Member) []*history.Fact {
+func seeAllLinksWeak(c *incident, _ *history.Member) []*history.Fact {
 	_, size := c.Voters("")
 	list := generic.Filter(c.Errors, func(f *history.Fact) bool {
 		isUnexplainedLoss := f.Trouble == model.NoTrouble && !c.refused[f.About] // a peer that refuses connections has closed them itself
@@ -375,7 +375,7 @@ type split struct {
 }
 
 // findSplits returns the splits of the incident.
-func (c *Incident) findSplits() (list []split) {
+func (c *incident) findSplits() (list []split) {
 	voters, size := c.Voters("")
 	if size < history.Repeated || len(voters) < size {
 		return nil
@@ -409,7 +409,7 @@ func (c *Incident) findSplits() (list []split) {
 
 // seeSplit finds the splits that leave m in the minority, or all splits if m is nil. A single node's links also fail
 // together for other reasons, so a minority of one counts only if it happens to several nodes in turn.
-func seeSplit(c *Incident, m *history.Member) (out []*history.Fact) {
+func seeSplit(c *incident, m *history.Member) (out []*history.Fact) {
 	if c.splits == nil {
 		c.splits = generic.OrEmpty(c.findSplits())
 	}
@@ -425,7 +425,7 @@ func seeSplit(c *Incident, m *history.Member) (out []*history.Fact) {
 	return out
 }
 
-func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
+func seeLinkFlapping(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -457,7 +457,7 @@ func seeLinkFlapping(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
+func seeFindingAgain(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -480,7 +480,7 @@ func seeFindingAgain(c *Incident, m *history.Member) []*history.Fact {
 
 // seeMove finds an address change of m shortly before the incident. For the whole group, the voters that kept their
 // addresses must be fewer than a quorum.
-func seeMove(c *Incident, m *history.Member) []*history.Fact {
+func seeMove(c *incident, m *history.Member) []*history.Fact {
 	if len(seeDuplicates(c, m)) > 0 {
 		return nil // the other address is that of a second process with its ID
 	}

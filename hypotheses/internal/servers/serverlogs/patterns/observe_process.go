@@ -27,10 +27,10 @@ var (
 	resumes       = &observation{"it resumes after a long pause and reports that it is late", seeResuming}
 	runsLate      = &observation{"it reports that it is running late", seeLateness}
 	runsTwice     = &observation{"two processes run under its name at the same time", seeDuplicates}
-	measuresPause = &observation{"it measured a pause of its process or machine", func(c *Incident, m *history.Member) []*history.Fact {
+	measuresPause = &observation{"it measured a pause of its process or machine", func(c *incident, m *history.Member) []*history.Fact {
 		return generic.Filter(c.observe(runsLate, m), func(f *history.Fact) bool { return f.What() == model.MeasuredPause })
 	}}
-	notListed = &observation{"its peers deny it their votes as a non-member", func(c *Incident, m *history.Member) []*history.Fact {
+	notListed = &observation{"its peers deny it their votes as a non-member", func(c *incident, m *history.Member) []*history.Fact {
 		return c.mentions(m, func(f *history.Fact) bool {
 			return f.Sign == model.VoteRefused && f.What() == model.NotInConfiguration
 		})
@@ -39,11 +39,11 @@ var (
 	removedLater = &observation{"the others removed it after losing contact with it", seeRemovalLater}
 )
 
-func seeDeath(c *Incident, m *history.Member) []*history.Fact {
+func seeDeath(c *incident, m *history.Member) []*history.Fact {
 	return c.ownLines(m, func(f *history.Fact) bool { return f.Sign == model.Died && f.Trouble != model.PeerRemoved })
 }
 
-func seeDeathAtStart(c *Incident, m *history.Member) []*history.Fact {
+func seeDeathAtStart(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -54,7 +54,7 @@ func seeDeathAtStart(c *Incident, m *history.Member) []*history.Fact {
 	})
 }
 
-func seeStop(c *Incident, m *history.Member) []*history.Fact {
+func seeStop(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || c.FinalStop[m.Index] == nil || c.StartsAgain(m, c.FinalStop[m.Index].At) {
 		return nil
 	}
@@ -65,7 +65,7 @@ func seeStop(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeRestarts ignores a member that stays isolated after its restart, since that has another cause.
-func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
+func seeRestarts(c *incident, m *history.Member) []*history.Fact {
 	if len(seeNeverJoining(c, m)) > 0 {
 		return nil
 	}
@@ -74,7 +74,7 @@ func seeRestarts(c *Incident, m *history.Member) []*history.Fact {
 
 // seeUnheard finds link errors that show no response from m. Losing m as leader counts too, unless it is regained
 // immediately.
-func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
+func seeUnheard(c *incident, m *history.Member) []*history.Fact {
 	return c.linesAbout(m, func(f *history.Fact) bool {
 		if history.IsLink[f.Sign] {
 			return f.HasTrouble(model.TimedOut, model.NoRoute, model.NoTrouble, model.UnclearTrouble, model.Unavailable)
@@ -87,7 +87,7 @@ func seeUnheard(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // LinesMissing returns all lines in which peers fail to reach m, in order.
-func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
+func (c *incident) LinesMissing(m *history.Member) []*history.Fact {
 	list := slices.Concat(c.observe(refuses, m), c.observe(closes, m), c.observe(unheard, m), c.observe(unresolvable, m))
 	slices.SortFunc(list, func(a, b *history.Fact) int { return a.Seq - b.Seq })
 	return list
@@ -95,14 +95,14 @@ func (c *Incident) LinesMissing(m *history.Member) []*history.Fact {
 
 // seeLateness finds that a member is late with its own work. A warning about a step that
 // took far less than an election timeout is no sign of that, and neither is a large entry.
-func seeLateness(c *Incident, m *history.Member) []*history.Fact {
+func seeLateness(c *incident, m *history.Member) []*history.Fact {
 	return c.ownLines(m, func(f *history.Fact) bool {
 		isBrief := f.Sign == model.LoopSlow && f.Has(model.HasDuration) && model.Stamp(f.Duration) < c.Timeouts(history.AtOnce)
 		return f.HasSign(model.HeartbeatLate, model.LoopSlow, model.Overload) && !isBrief && f.Trouble != model.TooLarge
 	})
 }
 
-func seeLogEnd(c *Incident, m *history.Member) []*history.Fact {
+func seeLogEnd(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -124,7 +124,7 @@ func seeLogEnd(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeSilence(c *Incident, m *history.Member) []*history.Fact {
+func seeSilence(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || m.HasLog() || len(c.observe(refuses, m)) > 0 {
 		return nil
 	}
@@ -141,7 +141,7 @@ func seeSilence(c *Incident, m *history.Member) []*history.Fact {
 	return lost
 }
 
-func seeRunning(c *Incident, m *history.Member) []*history.Fact {
+func seeRunning(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || !m.HasLog() {
 		return nil
 	}
@@ -172,7 +172,7 @@ func seeRunning(c *Incident, m *history.Member) []*history.Fact {
 
 // seeFrozen finds that m was unreachable, or the group leaderless, for long enough that m should have campaigned, and
 // yet its log shows no campaign.
-func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
+func seeFrozen(c *incident, m *history.Member) []*history.Fact {
 	if m == nil || !m.HasLog() || !c.IsAligned || !c.ShowsCampaigns {
 		return nil
 	}
@@ -219,7 +219,7 @@ func seeFrozen(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeOthersFrozen finds that a majority of voters other than m appear frozen, which clears m.
-func seeOthersFrozen(c *Incident, m *history.Member) []*history.Fact {
+func seeOthersFrozen(c *incident, m *history.Member) []*history.Fact {
 	voters, size := c.Voters("")
 	if c.frozen == nil {
 		c.frozen = append([]*history.Member{}, generic.Filter(voters, func(o *history.Member) bool {
@@ -234,7 +234,7 @@ func seeOthersFrozen(c *Incident, m *history.Member) []*history.Fact {
 
 // seeResuming finds that the log of m resumes long after peers lost it, beginning with late timers or with connections that
 // the peers have dropped.
-func seeResuming(c *Incident, m *history.Member) []*history.Fact {
+func seeResuming(c *incident, m *history.Member) []*history.Fact {
 	lost := c.LinesMissing(m)
 	coversLoss := m != nil && len(lost) > 0 && m.FirstLineAt() <= lost[0].At
 	if !coversLoss || !c.HasStamps {
@@ -259,7 +259,7 @@ func seeResuming(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // seeDuplicates finds two concurrent processes with the ID of m.
-func seeDuplicates(c *Incident, m *history.Member) []*history.Fact {
+func seeDuplicates(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}
@@ -274,7 +274,7 @@ func seeDuplicates(c *Incident, m *history.Member) []*history.Fact {
 	return nil
 }
 
-func seeRemoval(c *Incident, m *history.Member) []*history.Fact {
+func seeRemoval(c *incident, m *history.Member) []*history.Fact {
 	removals := c.linesAbout(m, history.WithSign(model.MemberRemoved))
 	if len(c.observe(removedLater, m)) > 0 {
 		removals = nil
@@ -284,7 +284,7 @@ func seeRemoval(c *Incident, m *history.Member) []*history.Fact {
 
 // seeRemovalLater finds that m was removed after it became unreachable, as Consul's autopilot does. The removal is then an
 // effect, not the cause.
-func seeRemovalLater(c *Incident, m *history.Member) []*history.Fact {
+func seeRemovalLater(c *incident, m *history.Member) []*history.Fact {
 	removals, lost := c.linesAbout(m, history.WithSign(model.MemberRemoved)), c.LinesMissing(m)
 	if len(removals) == 0 || len(c.ownLines(m, history.WithSign(model.SelfRemoved))) > 0 ||
 		len(history.Between(lost, removals[0].At-c.Timeouts(history.Quiet), removals[0].At-c.Timeouts(history.Around))) == 0 {

@@ -20,7 +20,7 @@ var (
 	losesData     = &observation{"entries that it had acknowledged are lost", seeLostData}
 )
 
-func seeLostData(c *Incident, m *history.Member) []*history.Fact {
+func seeLostData(c *incident, m *history.Member) []*history.Fact {
 	return slices.Concat(
 		c.ownLines(m, func(f *history.Fact) bool { return statesLoss(c, f) }),
 		c.ownLines(m, func(f *history.Fact) bool {
@@ -34,7 +34,7 @@ func seeLostData(c *Incident, m *history.Member) []*history.Fact {
 }
 
 // statesLoss reports whether a line says that entries are lost, and does not only compare two indexes.
-func statesLoss(c *Incident, f *history.Fact) bool {
+func statesLoss(c *incident, f *history.Fact) bool {
 	isTruncation := f.What() == "cut to what can be read" // it may remove only a torn write, which was never acknowledged
 	if f.Sign != model.EntriesLost || isTruncation || f.Has(model.HasCommit) {
 		return false
@@ -46,7 +46,7 @@ func statesLoss(c *Incident, f *history.Fact) bool {
 
 // hadEntries reports whether an earlier line of f's node shows entries in its log. A high term does not: it also rises in a
 // node that has never heard from a leader.
-func hadEntries(c *Incident, f *history.Fact) bool {
+func hadEntries(c *incident, f *history.Fact) bool {
 	return slices.ContainsFunc(history.Between(c.FactsBy[f.By.Index], 0, f.At), func(o *history.Fact) bool {
 		showsOwnLog := o.HasSign(model.StartedUp, model.VoteGranted, model.VoteRefused) && o.Last > 0
 		return o.Group == f.Group && (showsOwnLog || o.Sign == model.CampaignBegun && o.Index > 0)
@@ -55,7 +55,7 @@ func hadEntries(c *Incident, f *history.Fact) bool {
 
 // seeWaitingAppends finds that appends to m time out while heartbeats, which need no disk access, succeed. The leader's log
 // must include its election, to show that no heartbeat failed.
-func seeWaitingAppends(c *Incident, m *history.Member) []*history.Fact {
+func seeWaitingAppends(c *incident, m *history.Member) []*history.Fact {
 	if m == nil {
 		return nil
 	}

@@ -9,14 +9,14 @@ import (
 )
 
 // IsOngoing reports whether the logs end too soon after significant errors to show that the incident is over.
-func (c *Incident) IsOngoing() bool {
+func (c *incident) IsOngoing() bool {
 	return c.ActiveUntil()-c.To <= c.quietPeriod() && c.isSignificant(c.Errors)
 }
 
 // isSignificant reports whether the errors exceed what healthy groups log occasionally. Transient errors count if they
 // repeat or come with a vote request. A slow write counts if it exceeded an election timeout (less at the very end of the
 // logs), or if its client abandoned it.
-func (c *Incident) isSignificant(errs []*history.Fact) bool {
+func (c *incident) isSignificant(errs []*history.Fact) bool {
 	errs = generic.Filter(errs, func(f *history.Fact) bool { return !c.IsBriefWait(f) })
 	slow := c.Timeouts(history.Around)
 	if c.ActiveUntil()-c.To <= c.Timeouts(history.Around) {
@@ -35,7 +35,7 @@ func (c *Incident) isSignificant(errs []*history.Fact) bool {
 
 // quietPeriod returns how long the logs must stay error-free to show that the incident is over. If the election timeout is
 // unknown, it is based on the longest gap within the incident.
-func (c *Incident) quietPeriod() model.Stamp {
+func (c *incident) quietPeriod() model.Stamp {
 	if c.IsTimeoutKnown {
 		return c.Timeouts(history.Quiet)
 	}
@@ -50,7 +50,7 @@ func (c *Incident) quietPeriod() model.Stamp {
 
 // isWonElection reports whether the incident is just an election that succeeded. Slow requests and ignored votes are logged
 // late, so they count against that only if they began after the election.
-func (c *Incident) isWonElection() bool {
+func (c *incident) isWonElection() bool {
 	if slices.ContainsFunc(c.Errors, func(f *history.Fact) bool { return !history.IsGroupError[f.Sign] }) {
 		return false
 	}
@@ -77,7 +77,7 @@ func (c *Incident) isWonElection() bool {
 }
 
 // isStillIsolated reports whether m still has no leader at the end of the logs, while other members have one.
-func (c *Incident) isStillIsolated(m *history.Member) bool {
+func (c *incident) isStillIsolated(m *history.Member) bool {
 	return m != nil && slices.ContainsFunc(c.isolated[m.Index], func(s *history.Span) bool {
 		return s.IsOpen() && c.table.Present(s.Group).Lacks(m) && !c.table.IsLeaderless(s.Group)
 	})

@@ -2,7 +2,6 @@ package patterns
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
 	"time"
@@ -11,6 +10,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
@@ -54,7 +54,7 @@ func (r reason) describe() string {
 
 // weigh scores every cause for m, and returns those that reach the threshold. Lines that are already explained count only to
 // exclude a cause.
-func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []*Explanation {
+func (c *incident) weigh(m *history.Member, explained map[*history.Fact]bool) []*Explanation {
 	floor := strong
 	if c.isTentative {
 		floor = weak
@@ -94,7 +94,7 @@ func (c *Incident) weigh(m *history.Member, explained map[*history.Fact]bool) []
 
 // explain finds the causes of an incident greedily, best first. Each cause consumes its own lines and the link errors of its
 // nodes, and the next one has to explain the rest.
-func (c *Incident) explain() []*Explanation {
+func (c *incident) explain() []*Explanation {
 	var out []*Explanation
 	explained := map[*history.Fact]bool{}
 	suspects := []*history.Member{nil}
@@ -160,7 +160,7 @@ func (c *Incident) explain() []*Explanation {
 }
 
 // markExplained adds the lines that x accounts for to explained.
-func (c *Incident) markExplained(x *Explanation, explained map[*history.Fact]bool) {
+func (c *incident) markExplained(x *Explanation, explained map[*history.Fact]bool) {
 	for _, f := range x.Lines {
 		// "Node down" does not explain the disk error that crashed the node.
 		isDiskCrash := f.Sign == model.Died && f.HasTrouble(model.DiskFull, model.DiskBroken)
@@ -182,7 +182,7 @@ func (c *Incident) markExplained(x *Explanation, explained map[*history.Fact]boo
 
 // moveAbsentFirst ranks a member that was already down ahead of a group-wide cause, since its absence left the group unable
 // to lose another voter.
-func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
+func (c *incident) moveAbsentFirst(list []*Explanation) []*Explanation {
 	if len(list) == 0 || !slices.Contains(list[0].Nodes, nil) {
 		return list
 	}
@@ -204,13 +204,13 @@ func (c *Incident) moveAbsentFirst(list []*Explanation) []*Explanation {
 }
 
 // wasLeader reports whether one of the incident's outages began with the loss of m as leader.
-func (c *Incident) wasLeader(m *history.Member) bool {
+func (c *incident) wasLeader(m *history.Member) bool {
 	return slices.ContainsFunc(c.OutagesNear, func(o *history.Span) bool { return o.OldLeader == m })
 }
 
 // hasSingleWitness reports whether an explanation rests on one node's report, at one moment, about a peer whose log is
 // missing. Such a report has many possible causes.
-func (c *Incident) hasSingleWitness(x *Explanation) bool {
+func (c *incident) hasSingleWitness(x *Explanation) bool {
 	if slices.ContainsFunc(x.Nodes, func(m *history.Member) bool { return m == nil || m.HasLog() }) {
 		return false
 	}
@@ -226,7 +226,7 @@ func (c *Incident) hasSingleWitness(x *Explanation) bool {
 }
 
 // MembersOf returns the members of an explanation: all with a log if it concerns the group.
-func (c *Incident) MembersOf(x *Explanation) []*history.Member {
+func (c *incident) MembersOf(x *Explanation) []*history.Member {
 	if !slices.Contains(x.Nodes, nil) {
 		return x.Nodes
 	}
@@ -234,7 +234,7 @@ func (c *Incident) MembersOf(x *Explanation) []*history.Member {
 }
 
 // DescribeCause returns an explanation as a cause of a report.
-func (c *Incident) DescribeCause(x *Explanation) model.Cause {
+func (c *incident) DescribeCause(x *Explanation) model.Cause {
 	who := c.MembersOf(x)
 	doc, _ := catalogue.Lookup(x.Cause.Name)
 	out := model.Cause{Name: x.Cause.Name, Nodes: []string{}, Evidence: []model.Quote{},
@@ -260,11 +260,11 @@ func (c *Incident) DescribeCause(x *Explanation) model.Cause {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
 		text := r.describe()
 		if n := history.CountLines(r.lines); n > 1 {
-			text += fmt.Sprintf(" (%s", phrase.CountOf(n, "line"))
+			var span say.Value
 			if d := time.Duration(last.End - first.At); c.HasStamps && d >= 10*time.Millisecond {
-				text += " in " + phrase.Duration(d)
+				span = say.Period(d)
 			}
-			text += ")"
+			text += say.Format(" ({}[[ in {}]])", say.Several(n, "line"), span)
 		}
 		if len(out.Evidence) < 6 {
 			out.Evidence = check.AddQuotes(out.Evidence, c.Quote(first, text))
@@ -274,7 +274,7 @@ func (c *Incident) DescribeCause(x *Explanation) model.Cause {
 }
 
 // describeReason returns the text of a reason, with the error message of its first line where that helps.
-func (c *Incident) describeReason(x *Explanation, r reason) string {
+func (c *incident) describeReason(x *Explanation, r reason) string {
 	f := r.lines[0]
 	text := r.text
 	if len(x.Nodes) > 1 {
@@ -303,10 +303,10 @@ func describeLostEntries(e *model.Event) (string, bool) {
 		return "", false
 	}
 
-	if e.Last <= 1 {
-		return fmt.Sprintf("entry %d is requested, but its log is empty", want), true
+	if e.Last == 0 {
+		return say.Format("entry {} is requested, but its log is empty", say.Stated(e.Pos, want)), true
 	}
-	return fmt.Sprintf("entry %d is requested, but its log ends at %d", want, e.Last), true
+	return say.Format("entry {} is requested, but its log ends at {}", say.Stated(e.Pos, want), say.Listed(e, model.HasLast)), true
 }
 
 // The weights of observations. The score of a cause is their sum.
