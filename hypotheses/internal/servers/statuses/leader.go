@@ -108,7 +108,8 @@ func (s *outputSet) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out
 		}
 		return []draft{r}, nil
 	case again && majority.Reached(len(none), voters) && voters > 1:
-		r.summary = say.Format("{} of {} voters have no leader, in outputs taken at different times", say.Count(len(none)), say.Count(voters))
+		r.summary = say.Format("{} of {} voters have no leader, in outputs taken at different times",
+			say.Count(len(none)), say.Count(voters))
 		if rising {
 			r.causes = append(r.causes, cause{causes.ElectionStorm, none, "terms rise, but no candidate wins", lines})
 		}

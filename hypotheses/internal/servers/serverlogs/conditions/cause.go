@@ -27,7 +27,8 @@ type candidate struct {
 
 // newCandidate returns the explanation with that meaning. x fills its sentences.
 func (v *view) newCandidate(m systems.Meaning, x values, suspects []*history.Member, lines []line) candidate {
-	c := candidate{name: m.Cause, certainty: model.Proven, says: x.clause(m.Says), suspects: suspects, lines: lines, steps: v.listSteps(m, x)}
+	c := candidate{name: m.Cause, certainty: model.Proven, says: x.clause(m.Says), suspects: suspects, lines: lines,
+		steps: v.listSteps(m, x)}
 	if m.Cause != "" {
 		c.certainty = cmp.Or(m.Certainty, model.Likely)
 	}

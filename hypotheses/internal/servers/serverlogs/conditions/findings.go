@@ -53,8 +53,9 @@ func (v *view) newFindings(g *model.Group, s symptom, c candidate, ofCause, ofSy
 
 	return cause, func(episode *int, point string) *model.StateFinding {
 		found := &model.StateFinding{State: s.state, Scope: s.scope, Certainty: certainty, Point: point, Episode: episode, Claim: s.claim,
-			Finding: model.Finding{Basis: s.basis, Nodes: listMemberNames(s.nodes), Summary: endSentence(s.says), Lines: listQuotes(ofSymptom)},
-			Since:   v.formatSince(s), Steps: steps, Harmless: s.harmless}
+			Finding: model.Finding{Basis: s.basis, Nodes: listMemberNames(s.nodes), Summary: endSentence(s.says),
+				Lines: listQuotes(ofSymptom)},
+			Since: v.formatSince(s), Steps: steps, Harmless: s.harmless}
 		if s.recovery != nil {
 			found.Until = v.FormatStamp(s.recovery.At)
 		}
