@@ -20,13 +20,15 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
+	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A Value fills one hole of a template. The zero value is missing.
 type Value struct {
-	lines []timeline.Proof // that a reader needs to check it
+	lines []timeline.Proof  // that a reader needs to check it
+	calls []*calltrace.Call // likewise
 
 	// render returns nil if the value is missing. It is called late, since a judge drops most repeats of a finding.
 	render func() any
@@ -67,7 +69,7 @@ func Count(n int) Value { return fixed(n) }
 
 // Elapsed returns the time d between two lines. The judge measures it, since they may have different clocks.
 func Elapsed(from, to timeline.Proof, d time.Duration) Value {
-	return Value{[]timeline.Proof{from, to}, func() any { return phrase.Duration(d) }}
+	return Value{lines: []timeline.Proof{from, to}, render: func() any { return phrase.Duration(d) }}
 }
 
 // Voters returns a number of voters. A reader needs the line that lists them only if that changes the membership.
@@ -84,7 +86,7 @@ func of(at timeline.Proof, render func(*model.Event) any) Value {
 	if !at.OK() {
 		return Value{}
 	}
-	return Value{[]timeline.Proof{at}, func() any { return render(new(at.Event())) }}
+	return Value{lines: []timeline.Proof{at}, render: func() any { return render(new(at.Event())) }}
 }
 
 // Field returns one field of a line: a term, an index, the number of entries, the text of an error, or for HasReject the success.
@@ -130,6 +132,7 @@ func Term(at timeline.Proof, term int64) Value {
 func Clause(template Phrase, values ...Value) (v Value) {
 	for _, part := range values {
 		v.lines = append(v.lines, part.lines...)
+		v.calls = append(v.calls, part.calls...)
 	}
 
 	v.render = func() any {
@@ -191,9 +194,12 @@ var optionalClause = regexp.MustCompile(`\[\[.*?\]\]`)
 
 // Fill fills in a template, without the clauses in [[ ]] that lack a value. It reports false if any other value is missing.
 func (values Values) Fill(template string) (string, bool) {
-	rendered := values.Render()
+	return fill(template, rule.Facts{Values: values.Render()})
+}
+
+func fill(template string, facts rule.Facts) (string, bool) {
 	isComplete := func(part string) bool {
-		return !slices.ContainsFunc(rule.ValueNames(part), func(name string) bool { return rendered[name] == nil })
+		return !slices.ContainsFunc(rule.ValueNames(part), func(name string) bool { return facts.Values[name] == nil })
 	}
 
 	template = optionalClause.ReplaceAllStringFunc(template, func(clause string) string {
@@ -205,5 +211,5 @@ func (values Values) Fill(template string) (string, bool) {
 	if !isComplete(template) {
 		return "", false
 	}
-	return rule.Facts{Values: rendered}.Fill(template), true
+	return facts.Fill(template), true
 }
