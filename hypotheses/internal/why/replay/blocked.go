@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"fmt"
 	"path"
 	"slices"
 
@@ -45,7 +44,7 @@ func (result *Result) blameBlockedTimer(r *replay, found []model.Deviation) []mo
 		Rule: rule.Name, Parts: []string{string(rule.Part)}, Node: symptom.Node, Nodes: symptom.Nodes, Count: 1,
 		Location: new(s.Frames[0]), Callers: slices.Clone(s.Frames[1:]), Stacks: blocked, Proof: symptom.Proof,
 		Basis: model.ObservedBasis, Explains: true, Certainty: model.Likely, NextStep: rule.NextStep(model.UnknownSystem),
-		Summary: fmt.Sprintf("The goroutine of the election timer is blocked %s in %s.", describeWait(s.State), s.Frames[0].Function),
+		Summary: "The goroutine of the election timer is blocked " + describeWait(s.State) + " in " + s.Frames[0].Function + ".",
 	})
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -47,7 +48,8 @@ type deviation struct {
 	request      *request
 	got, want    entry
 	count, total int
-	elapsed      time.Duration
+	elapsed      time.Duration // from its first line to lastLine
+	lastLine     line
 
 	// Inputs of the ranking.
 	absence    timeline.AbsenceProof // of the line that would have met an obligation
@@ -94,7 +96,23 @@ func (r *replay) deviate(n *node, rule *rules.Rule, d deviation) *deviation {
 	d.term = n.term
 	d.at = cmp.Or(d.at, r.line)
 	d.time, d.until = r.now, r.now
+	d.lastLine = r.line
 	return r.record(&d)
+}
+
+// measure sets for how long d has lasted by the current line.
+func (r *replay) measure(d *deviation) { d.elapsed, d.lastLine = r.now-d.time, r.line }
+
+// listLines returns the lines that prove d, in the order of the trace.
+func (d *deviation) listLines() []line {
+	lines := []line{d.at, d.because}
+	if d.request != nil {
+		lines = append(lines, d.request.at)
+	}
+
+	lines = generic.Filter(lines, line.OK)
+	slices.SortFunc(lines, func(a, b line) int { return a.step - b.step })
+	return slices.Compact(lines)
 }
 
 func (r *replay) record(d *deviation) *deviation {
@@ -190,7 +208,7 @@ func (r *replay) settleAll(n *node, settled ...*rules.Rule) {
 func (r *replay) abandonObligations(n *node) {
 	n.abandoned = nil
 	for _, d := range n.obligations {
-		d.elapsed = r.now - d.time
+		r.measure(&d)
 		n.abandoned = append(n.abandoned, d)
 
 		// A follower may wait for its whole election timeout, so a campaign that is not yet due suggests nothing.
@@ -224,7 +242,7 @@ func (r *replay) recordUnmet(n *node, d deviation) {
 	}
 
 	d.until = r.now
-	d.elapsed = r.now - d.time
+	r.measure(&d)
 
 	// The test may have cut that peer off.
 	if d.call != nil && !d.call.isDelivered {
@@ -255,7 +273,7 @@ func (r *replay) recordBlocked(n *node, d deviation) *deviation {
 		r.record(&d)
 	}
 	n.blocked.until = r.now
-	n.blocked.elapsed = r.now - d.time
+	n.blocked.elapsed, n.blocked.lastLine = r.now-d.time, r.line
 	n.blocked.isCutOff = r.now <= d.due
 	return n.blocked
 }
@@ -269,7 +287,7 @@ func (r *replay) repeat(n *node, rule *rules.Rule, round deviation) {
 	}
 
 	d.until = r.now
-	d.elapsed = r.now - d.time
+	r.measure(d)
 	d.because = r.line
 
 	// Rounds alone would blame a burst of requests that were all sent before the first response came.

@@ -2,13 +2,13 @@ package replay
 
 import (
 	"cmp"
-	"fmt"
+	"maps"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -30,10 +30,10 @@ const (
 	FirstAppend Work = iota // a new leader's empty entry
 	Apply
 	Commit
-	Proposal
-	Election
+	pendingProposal
+	pendingElection
 	CatchUp
-	Reply
+	pendingReply
 )
 
 // Unfinished is work that is pending when a trace ends, while nothing advances.
@@ -164,14 +164,20 @@ func (x *ending) findIdleLeader() *Unfinished {
 			u = &late
 		}
 	}
-	return u.say("leader %s won term %d, and has appended and sent nothing", l.Node, x.tenure.Term)
+	return u.say("leader {id} won term {term}, and has appended and sent nothing for at least {took}",
+		say.Values{"term": say.Term(won, int64(x.tenure.Term))})
 }
 
-// say sets u's summary, with its age appended. u may be nil.
-func (u *Unfinished) say(format string, args ...any) *Unfinished {
-	if u != nil {
-		u.Says = u.Until.Lane.Sprintf(format, args...) + " for at least " + phrase.Duration(u.age())
+// say sets the summary of u, which may be nil. Besides the further values, the template may have its nodes, its entry and its age.
+func (u *Unfinished) say(template string, further say.Values) *Unfinished {
+	if u == nil {
+		return nil
 	}
+
+	values := say.Values{"node": say.Nodes(u.Nodes), "id": say.ID(u.Nodes[0]), "index": say.Index(u.Since, int64(u.Index)),
+		"took": say.Elapsed(u.Since, u.Until, u.age())}
+	maps.Copy(values, further)
+	u.Says = say.Wording{Template: template, Nodes: say.NodeNames(u.Nodes...), Values: values}.Clause()
 	return u
 }
 
@@ -206,8 +212,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 	// A logger may drop one node's line. It is unlikely to drop the same line on several, and a tracer drops none.
 	mayBeLostLine := len(oldest.Nodes) == 1 && oldest.Since.Lane.Tracer() == ""
 	oldest.IsOverdue = oldest.IsOverdue && !mayBeLostLine
-	return oldest.say("entry %d is committed, but %s %s not applied it", oldest.Index, phrase.NodeIDs(oldest.Nodes),
-		phrase.Plural(len(oldest.Nodes), "has", "have"))
+	return oldest.say("entry {index} is committed, but {node} {has|have} not applied it for at least {took}", nil)
 }
 
 // isCommand reports whether a committed entry is a client's. Programs skip other entries without logging an apply.
@@ -242,7 +247,7 @@ func (x *ending) findUncommitted() *Unfinished {
 	}
 
 	u := x.waits(Commit, n, i, appended, n.commitAt.Proof, l.Proof(x.tenure.Begin))
-	return u.say("entry %d of leader %s has not committed", i, n.id)
+	return u.say("entry {index} of leader {id} has not committed for at least {took}", nil)
 }
 
 // findVacancy looks for a trace that ends without a leader. That is undecidable if a log is missing or the cluster is
@@ -264,7 +269,7 @@ func (x *ending) findVacancy() *Unfinished {
 		isCampaigning := role.Role == model.Candidate || role.Role == model.PreCandidate
 		isWithoutLeader := ok && (isCampaigning || n.term > led)
 		if isWithoutLeader && !n.followsSince(l.Proof(int(role.At))) {
-			u = cmp.Or(u, &Unfinished{Work: Election, Since: l.Proof(int(role.At)), Until: l.End()})
+			u = cmp.Or(u, &Unfinished{Work: pendingElection, Since: l.Proof(int(role.At)), Until: l.End()})
 			u.Nodes = append(u.Nodes, n.id)
 		}
 	}
@@ -274,9 +279,7 @@ func (x *ending) findVacancy() *Unfinished {
 		return nil
 	}
 
-	u.Says = fmt.Sprintf("the logs end during an election: %s %s no leader",
-		phrase.NodeIDs(u.Nodes), phrase.Plural(len(u.Nodes), "has", "have"))
-	return u
+	return u.say("the logs end during an election: {node} {has|have} no leader", nil)
 }
 
 // followsSince reports whether later messages show that the node has a leader. A transport's log has no line for that change.
@@ -308,8 +311,8 @@ func (x *ending) findProposal() *Unfinished {
 		}
 
 		if dropped < len(waiting) {
-			if u := x.waits(Proposal, n, 0, waiting[dropped]); u != nil {
-				return u.say("a proposal on node %s has been neither committed nor rejected", n.id)
+			if u := x.waits(pendingProposal, n, 0, waiting[dropped]); u != nil {
+				return u.say("a proposal on {node} has been neither committed nor rejected for at least {took}", nil)
 			}
 		}
 	}
@@ -336,10 +339,11 @@ func (x *ending) findStraggler() *Unfinished {
 
 		advanced := l.Proof(x.tenure.MatchedAt(n.id, match))
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
+			leader := say.Values{"leader": say.ID(l.Node)}
 			if match == 0 { // no line shows an entry that it has
-				return u.say("node %s responds to leader %s, but has lacked committed entries", n.id, l.Node)
+				return u.say("{node} responds to leader {leader}, but has lacked committed entries for at least {took}", leader)
 			}
-			return u.say("node %s responds to leader %s, but has lacked committed entry %d", n.id, l.Node, match+1)
+			return u.say("{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", leader)
 		}
 	}
 	return nil
@@ -359,14 +363,13 @@ func (x *ending) findTimeouts() *Unfinished {
 		return nil
 	}
 
-	u := &Unfinished{Work: Reply, Nodes: []model.NodeID{l.Node}, Since: last, Until: l.End(),
-		Says: fmt.Sprintf("the logs end while clients of leader %s time out", l.Node)}
+	u := &Unfinished{Work: pendingReply, Nodes: []model.NodeID{l.Node}, Since: last, Until: l.End()}
 
 	// A client may time out during an election, and an old timeout says nothing about the end.
 	if last.I < x.tenure.Begin || u.age() > minPatience {
 		return nil
 	}
-	return u
+	return u.say("the logs end while clients of leader {id} time out", nil)
 }
 
 // FindLostCommits returns the last commit of a cluster and the restart that lost it, if the same nodes

@@ -7,16 +7,16 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // newIncident returns the incident that a deviation leads to, without a failure point.
-func newIncident(d *model.Deviation) *check.Result {
-	incident := &check.Result{State: check.Down, Says: asClause(d.Summary, d.Nodes), Remedy: d.NextStep}
+func newIncident(d *model.Deviation, clause string) *check.Result {
+	incident := &check.Result{State: check.Down, Says: clause, Remedy: d.NextStep}
 	first := d.Proof[slices.IndexFunc(d.Proof, func(q model.Quote) bool { return q.Says == "" })] // the others give context
 	incident.From.Line = (&model.Where{Source: first.Source, Line: first.Line})
 	if first.Time != "" {
@@ -35,7 +35,7 @@ func newIncident(d *model.Deviation) *check.Result {
 
 // describeStall returns the incident that a deviation causes, with a finding for each of the five hypotheses.
 func (r *replay) describeStall(x ranked, d *model.Deviation, w *watcher) *check.Result {
-	incident := newIncident(d)
+	incident := newIncident(d, r.wordGroup(x.deviation).Clause())
 	point := x.rule.Point
 	incident.Absence, incident.Assumes = x.absence, r.assumption(x.deviation)
 	isAboutVotes := x.request != nil && !x.request.changesLog()
@@ -56,7 +56,7 @@ func (r *replay) describeStall(x ranked, d *model.Deviation, w *watcher) *check.
 	// The first two points are no leader and a dropped proposal. Only a later one rules them out.
 	if leader, followers := r.findParties(x.deviation, w); leader != nil && slices.Index(catalogue.Points, point) > 1 {
 		incident.Leader = new(leader.name())
-		incident.RuleOut(catalogue.NoLeader, leader.phrase()+" was elected")
+		incident.RuleOut(catalogue.NoLeader, say.Wording{Template: "{node} was elected", Nodes: []string{leader.name()}}.Clause())
 		incident.RuleOut(catalogue.ProposalDropped, "the failure comes at a later stage")
 		r.countExchange(w, leader, followers).Record(incident, point)
 		if x.stall == rules.StuckWrite && r.servesClients() {
@@ -119,7 +119,7 @@ func (r *replay) findParties(d *deviation, w *watcher) (leader *node, followers 
 
 // countExchange counts the messages between a leader and some followers while the watched deviation lasted.
 func (r *replay) countExchange(w *watcher, leader *node, followers []*node) where.Exchange {
-	x := where.Exchange{Leader: leader.name(), Commit: r.highestCommit()}
+	x := where.Exchange{Leader: leader.name(), Commit: index(max(r.logged(r.highestCommit()), 0))}
 	var set nodeSet
 	for _, n := range followers {
 		x.Sent += w.traffic[route{model.Sent, leader.id, n.id, false}]
@@ -128,10 +128,13 @@ func (r *replay) countExchange(w *watcher, leader *node, followers []*node) wher
 		x.Returned += w.traffic[route{model.Received, n.id, leader.id, true}]
 		set = set.with(n)
 	}
-	x.Followers = cmp.Or(textIf(set == 0, "followers"), phrase.Nodes(r.names(set)))
+	x.Followers = "followers"
+	if set != 0 {
+		x.Followers, _ = say.Named(r.names(set)).Text()
+	}
 
 	if w.d.rule == rules.NoCommit {
-		x.Entry = w.d.want.index
+		x.Entry = index(r.logged(w.d.want.index))
 		x.Acknowledged = w.d.count
 		x.Voters = w.d.total
 	}

@@ -2,9 +2,10 @@ package replay
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
@@ -26,29 +27,32 @@ func (r *replay) describeEnding(p *progress) *model.Ending {
 		return nil
 	}
 
-	end := &model.Ending{Time: (r.start + model.Stamp(r.now)).String(), Pending: []model.Obligation{}}
+	end := &model.Ending{Time: generic.Deref(phrase.Stamp(r.start + model.Stamp(r.now))), Pending: []model.Obligation{}}
 	if r.progressedAt > 0 {
 		end.LastWrite = phrase.Stamp(r.start + model.Stamp(r.progressedAt))
 	}
-	add := func(kind model.ObligationKind, d *deviation, summary string) {
+	add := func(kind model.ObligationKind, d *deviation, w say.Wording) {
 		end.Pending = append(end.Pending, model.Obligation{Kind: kind, Nodes: []string{d.node.name()}, Age: d.elapsed.Seconds(),
-			Summary: summary, Proof: r.quoteProof(d)})
+			Summary: w.Sentence(), Proof: r.quoteProof(d)})
 	}
 
 	// A node that the test has stopped or cut off owes nothing.
 	for _, n := range r.nodes {
 		for _, d := range n.abandoned {
 			if kind := pendingKinds[d.rule]; kind != "" && r.covers(d.rule.Needs) && !r.isFaulted(n) {
-				add(kind, &d, r.describe(&d, n.name()))
+				add(kind, &d, r.word(&d, n.name()))
 			}
 		}
 	}
 
 	identifiesApplies := r.covers(rules.CoversApply) && !p.lacksHashes
 	if c := p.awaited; identifiesApplies && c.hash != 0 && c.applied.node == nil {
-		d := &deviation{rule: rules.NoApply, node: c.proposer, at: c.proposedAt, elapsed: r.now - c.time}
-		add(model.PendingApply, d, fmt.Sprintf("%s accepted the last command as entry %d, and no node applied it for %s.",
-			phrase.Subject([]string{c.proposer.name()}), c.entry.index, phrase.Duration(d.elapsed)))
+		d := &deviation{rule: rules.NoApply, node: c.proposer, at: c.proposedAt, time: c.time, got: c.entry}
+		r.measure(d)
+
+		w := r.word(d, c.proposer.name())
+		w.Template = "{Node} accepted the last command as entry {got.index}, and no node applied it{elapsed}"
+		add(model.PendingApply, d, w)
 	}
 
 	slices.SortStableFunc(end.Pending, func(a, b model.Obligation) int { return cmp.Compare(b.Age, a.Age) })

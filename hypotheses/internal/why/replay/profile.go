@@ -1,7 +1,6 @@
 package replay
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
@@ -58,7 +57,7 @@ func findObstacle(t *timeline.Timeline, o check.Options) string {
 	case len(t.Lanes) == 0, slices.ContainsFunc(t.Lanes, isOfNoNode), shows.Of(t.Lanes, &o).Any(isNoTrace):
 		return "some lines are not event lines of a known node"
 	case len(t.Nodes) >= mostNodes:
-		return fmt.Sprintf("the cluster has more than %d nodes", mostNodes-1)
+		return "the cluster has too many nodes"
 	}
 	return ""
 }

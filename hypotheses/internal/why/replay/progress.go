@@ -210,7 +210,7 @@ func (p *progress) conclude() {
 	isCommitOverdue := d != nil && d.node.term == d.term && r.now-d.time > r.patience()
 	if isCommitOverdue && len(r.found[rules.NoCommit]) == 0 {
 		d.until = r.now
-		d.elapsed = r.now - d.time
+		r.measure(d)
 		// That commitIndex did not move holds under either meaning of it.
 		if r.record(d) == nil && r.follows(exclusiveCommit) && !r.isStateUnknown {
 			r.keep(d)

@@ -5,10 +5,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
@@ -68,7 +68,7 @@ func (result *Result) addFailure(r *replay) {
 
 	// Without a cause, the trace may still clear Raft, or show where a write is stuck.
 	if !result.IsExplained() {
-		result.Agreed = uint64(r.findAgreed(all, p))
+		result.Agreed = uint64(max(r.logged(r.findAgreed(all, p)), 0))
 		if d := r.findStuckWrite(all); d != nil {
 			x := ranked{deviation: d, effect: d, stall: rules.StuckWrite}
 			result.Stall = r.describeStall(x, new(r.report(x)), r.watch(d))
@@ -161,14 +161,10 @@ func (result *Result) addViolation(r *replay, d *deviation) {
 		Name:     d.rule.Violation,
 		Nodes:    r.names(nodes),
 		Unsafe:   d.rule.IsUnsafe,
-		Summary:  asClause(r.describe(d, d.node.name()), r.names(nodes)),
+		Summary:  r.word(d, d.node.name()).Clause(),
 		Evidence: r.quoteProof(d),
 		Remedy:   cmp.Or(d.step, d.rule.NextStep()),
 	})
-}
-
-func asClause(sentence string, names []string) string {
-	return answer.Uncapitalize(strings.TrimSuffix(sentence, "."), names)
 }
 
 // findBasis returns how the lines of a deviation support it.
@@ -183,18 +179,20 @@ func (r *replay) findBasis(d *deviation) model.Basis {
 	return model.ProvenBasis
 }
 
-func (r *replay) report(x ranked) model.Deviation {
-	d, rule := x.deviation, x.rule
-
-	// The summary names all nodes of which the same sentence is true.
-	sentence := r.describe(d, d.node.name())
+// wordGroup returns the wording of d, with all the nodes of its group of which the same is true.
+func (r *replay) wordGroup(d *deviation) say.Wording {
+	own := r.word(d, d.node.name())
 	alike := nodeSet(0).with(d.node)
-	for _, o := range r.found[rule] {
-		if o.group == d.group && !alike.has(o.node) && r.describe(o, d.node.name()) == sentence {
+	for _, o := range r.found[d.rule] {
+		if o.group == d.group && !alike.has(o.node) && r.word(o, d.node.name()).IsLike(own) {
 			alike = alike.with(o.node)
 		}
 	}
+	return r.word(d, r.names(alike)...)
+}
 
+func (r *replay) report(x ranked) model.Deviation {
+	d, rule := x.deviation, x.rule
 	out := model.Deviation{
 		Rule:     rule.Name,
 		Basis:    r.findBasis(d),
@@ -206,7 +204,7 @@ func (r *replay) report(x ranked) model.Deviation {
 		Explains: x.explains,
 		Location: cloneLocation(r.locate(d)),
 		Proof:    r.quoteProof(d),
-		Summary:  r.describe(d, r.names(alike)...),
+		Summary:  r.wordGroup(d).Sentence(),
 		NextStep: cmp.Or(d.step, rule.NextStep()),
 	}
 
@@ -216,8 +214,8 @@ func (r *replay) report(x ranked) model.Deviation {
 	if d.also != "" && d.also != d.mainPart() {
 		out.Parts = append(out.Parts, string(d.also))
 	}
-	if first := d.group.first; r.isViolation(first) && r.describe(first, d.node.name()) != sentence {
-		out.Earlier = r.describe(first, first.node.name())
+	if first := d.group.first; r.isViolation(first) && !r.word(first, d.node.name()).IsLike(r.word(d, d.node.name())) {
+		out.Earlier = r.word(first, first.node.name()).Sentence()
 	}
 
 	// The cause of a rule with a failure point describes a stall, and does not fit damage.
@@ -239,6 +237,9 @@ func (r *replay) names(s nodeSet) (names []string) {
 	slices.SortFunc(names, compareNames)
 	return names
 }
+
+// logged returns an index as the program counts.
+func (r *replay) logged(i index) int64 { return r.lanes[0].Logged(i) }
 
 func compareNames(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) }
 
@@ -262,17 +263,10 @@ func cloneLocation(l *model.Location) *model.Location {
 
 // quoteProof returns the lines that prove a deviation, in the order of the trace.
 func (r *replay) quoteProof(d *deviation) []model.Quote {
-	lines := []line{d.at, d.because}
-	if d.request != nil {
-		lines = append(lines, d.request.at)
-	}
-
-	lines = generic.Filter(lines, line.OK)
-	slices.SortFunc(lines, func(a, b line) int { return a.step - b.step })
 	quotes := []model.Quote{}
-	for _, l := range slices.Compact(lines) {
+	for _, l := range d.listLines() {
 		e := l.Event()
-		q := model.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: e.Node.String(), Time: generic.Deref(phrase.Stamp(e.Time)),
+		q := model.Quote{Source: e.Pos.Source, Line: e.Pos.Line, Node: say.NodeName(e.Node), Time: generic.Deref(phrase.Stamp(e.Time)),
 			Says: textIf(l == d.because && l != d.at, d.rule.Proof)}
 		if r.options.Text != nil {
 			q.Text = r.options.Text(e.Pos)

@@ -1,11 +1,11 @@
 package replay
 
 import (
-	"fmt"
+	"cmp"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
-	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -16,52 +16,75 @@ func partIf(applies bool, p rules.Part) rules.Part {
 	return ""
 }
 
-// describe returns the sentence of a deviation. subjects are the nodes of which it is true.
-func (r *replay) describe(d *deviation, subjects ...string) string {
-	return d.rule.Describe(rule.Facts{Nodes: subjects, Values: r.listValues(d, subjects)})
+// word returns the wording of a deviation. subjects are the nodes of which it is true.
+func (r *replay) word(d *deviation, subjects ...string) say.Wording {
+	return say.Wording{Template: d.rule.Says, Fallback: "{Node} broke the rule to " + d.rule.Title, Nodes: subjects,
+		Values: r.listValues(d, subjects)}
 }
 
-// listValues returns everything that the sentence of a rule can mention.
-func (r *replay) listValues(d *deviation, subjects []string) rule.Values {
-	values := rule.Values{
-		"Node":   phrase.Subject(subjects), // all of them, however many
-		"Leader": phrase.Plural(len(subjects), "Leader ", "Leaders ") + phrase.List(subjects),
-		"peer":   d.peer.phrase(),
+// listValues returns everything that the sentence of a rule can mention. What the node did comes from the offending line, and what it
+// should have done from the further line of proof, if there is one.
+func (r *replay) listValues(d *deviation, subjects []string) say.Values {
+	did, knew := d.at, cmp.Or(d.because, d.at)
+	elapsed := say.Elapsed(cmp.Or(d.listLines()...).Proof, d.lastLine.Proof, d.elapsed)
 
-		"rival":         d.rival.phrase(),
-		"rival.subject": d.rival.phrase(),
-		"outstanding":   textIf(d.rival != nil, " after a call to "+d.rival.phrase()+" got no response"),
+	values := say.Values{
+		"Node":   say.Subject(subjects), // all of them, however many
+		"node":   say.Named(subjects),
+		"Leader": say.Clause(byNumber(len(subjects), "Leader {}", "Leaders {}"), say.BareNames(subjects)),
+		"leader": say.Clause(byNumber(len(subjects), "leader {}", "leaders {}"), say.BareNames(subjects)),
+		"peer":   d.peer.say(),
 
-		"term":       formatTerm(d.term),
-		"got.index":  int64(d.got.index), // which shows an underflow as a negative number
-		"got.term":   formatTerm(d.got.term),
-		"got.ends":   describeEnd(d.got),
-		"want.index": d.want.index,
-		"want.term":  formatTerm(d.want.term),
-		"want.ends":  describeEnd(d.want),
+		"rival":         d.rival.say(),
+		"rival.subject": d.rival.say(),
+		"outstanding":   clauseIf(d.rival != nil, " after a call to {} got no response", d.rival.say()),
 
-		"count":  phrase.Count(d.count),
-		"total":  phrase.Count(d.total),
-		"copies": phrase.Plural(d.count, "before any follower had it", fmt.Sprintf("with %d of %d copies", d.count, d.total)),
+		"term":       did.sayTerm(d.term),
+		"got.index":  did.sayIndex(d.got.index),
+		"got.term":   did.sayTerm(d.got.term),
+		"got.ends":   did.sayEnd(d.got),
+		"want.index": knew.sayIndex(d.want.index),
+		"want.term":  knew.sayTerm(d.want.term),
+		"want.ends":  knew.sayEnd(d.want),
 
-		"delay":   fmt.Sprintf("%d ms", d.elapsed.Milliseconds()),
-		"elapsed": textIf(r.covers(rules.CoversClock), " for "+phrase.Duration(d.elapsed)),
+		"count":  say.Count(d.count),
+		"total":  say.Count(d.total),
+		"copies": say.Clause(byNumber(d.count, "before any follower had it", "with {} of {} copies"), say.Count(d.count), say.Count(d.total)),
+
+		"delay":   elapsed,
+		"elapsed": clauseIf(r.covers(rules.CoversClock), " for {}", elapsed),
 	}
 
 	if d.rival == d.node {
-		values["rival"] = phrase.Plural(len(subjects), "itself", "themselves")
-		values["rival.subject"] = phrase.Plural(len(subjects), "it", "they")
+		values["rival"] = say.Words(byNumber(len(subjects), "itself", "themselves"))
+		values["rival.subject"] = say.Words(byNumber(len(subjects), "it", "they"))
 	}
 
 	if q := d.request; q != nil {
-		values["request"] = rpcName(q.kind)
-		values["request.term"] = formatTerm(q.term)
-		values["request.prev"] = int64(q.prev.index)
-		values["entries"] = fmt.Sprint(q.entries(), phrase.Plural(q.entries(), " entry", " entries"))
-		values["sender"] = q.from.phrase()
-		values["response"] = describeResponse(q)
+		at, entries := cmp.Or(q.at, d.at), int(q.entries())
+		values["request"] = sayRPC(q.kind)
+		values["request.term"] = at.sayTerm(q.term)
+		values["request.prev"] = at.sayIndex(q.prev.index)
+		values["entries"] = say.Clause(byNumber(entries, "{} entry", "{} entries"), say.Count(entries))
+		values["sender"] = q.from.say()
+		values["response"] = sayResponse(q)
 	}
 	return values
+}
+
+func byNumber(n int, one, several say.Phrase) say.Phrase {
+	if n == 1 {
+		return one
+	}
+	return several
+}
+
+// clauseIf returns a part of a sentence that is empty unless it applies.
+func clauseIf(applies bool, template say.Phrase, value say.Value) say.Value {
+	if applies {
+		return say.Clause(template, value)
+	}
+	return say.Words("")
 }
 
 func textIf(applies bool, text string) string {
@@ -71,50 +94,53 @@ func textIf(applies bool, text string) string {
 	return ""
 }
 
-func (n *node) name() string { return n.id.String() }
+func (n *node) name() string { return say.NodeName(n.id) }
 
-func (n *node) phrase() string {
+// say returns a missing value if n is nil.
+func (n *node) say() say.Value {
 	if n == nil {
-		return ""
+		return say.Value{}
 	}
-	return phrase.Node(n.name())
+	return say.Node(n.id)
 }
 
-func formatTerm(t term) string {
+func (l line) sayTerm(t term) say.Value {
 	if t == unknownTerm {
-		return "?"
+		return say.Value{}
 	}
-	return fmt.Sprint(t)
+	return say.Term(l.Proof, int64(t))
 }
 
-func describeEnd(tip entry) string {
-	if tip.index == 0 {
-		return "is empty"
+// sayIndex shows an underflow as a negative number.
+func (l line) sayIndex(i index) say.Value {
+	if i > mostIndex && l.OK() && l.Event().Index == i {
+		return say.Field(l.Proof, model.HasIndex)
 	}
-	return fmt.Sprint("ends at index ", tip.index, textIf(tip.term != unknownTerm, " with term "+formatTerm(tip.term)))
+	return say.Index(l.Proof, int64(i))
 }
 
-func describeResponse(q *request) string {
+// sayEnd returns the predicate for a log with that last entry.
+func (l line) sayEnd(tip entry) say.Value {
+	switch {
+	case tip.index == 0:
+		return say.Words("is empty")
+	case tip.term == unknownTerm:
+		return say.Clause("ends at index {}", l.sayIndex(tip.index))
+	}
+	return say.Clause("ends at index {} with term {}", l.sayIndex(tip.index), l.sayTerm(tip.term))
+}
+
+func sayResponse(q *request) say.Value {
 	switch {
 	case q.kind == model.MsgVote:
-		return "voting for"
+		return say.Words("voting for")
 	case q.isRefused:
-		return "rejecting " + rpcName(q.kind) + " of the current term from"
+		return say.Clause("rejecting {} of the current term from", sayRPC(q.kind))
 	}
-	return "accepting " + rpcName(q.kind) + " from"
+	return say.Clause("accepting {} from", sayRPC(q.kind))
 }
 
-// rpcName returns the paper's name for a request.
-func rpcName(kind model.MessageType) string {
-	switch kind {
-	case model.MsgVote:
-		return "RequestVote"
-	case model.MsgPreVote:
-		return "PreVote"
-	case model.MsgApp:
-		return "AppendEntries"
-	case model.MsgSnap:
-		return "InstallSnapshot"
-	}
-	return kind.String()
+// sayRPC returns the paper's name for a request.
+func sayRPC(kind model.MessageType) say.Value {
+	return say.Message(msgname.Names{IsHandWritten: true}, kind)
 }

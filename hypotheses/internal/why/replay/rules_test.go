@@ -28,7 +28,7 @@ func TestRules(t *testing.T) {
 			r.run(nil)
 			for _, x := range r.listDeviations() {
 				if x.rule == rule && !x.isCutOff {
-					return textIf(r.isUnsafe(x), "UNSAFE ") + r.describe(x, x.node.name())
+					return textIf(r.isUnsafe(x), "UNSAFE ") + r.word(x, x.node.name()).Sentence()
 				}
 			}
 			return ""
@@ -56,7 +56,7 @@ func TestSentencesHaveTheirValues(t *testing.T) {
 	values := (&replay{trace: &trace{}}).listValues(&deviation{request: &request{}}, nil)
 	for _, r := range rules.Traced {
 		for _, name := range rule.ValueNames(r.Says) {
-			if values[name] == nil {
+			if _, isListed := values[name]; !isListed {
 				t.Errorf("%s: listValues has no %s", r.Name, name)
 			}
 		}

@@ -2,11 +2,11 @@ package replay
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -95,10 +95,10 @@ func (w *watcher) count(e *model.Event) {
 }
 
 func (w *watcher) addStep(e *model.Event, m *message) {
-	s := model.SceneStep{From: e.Node.String(), Label: label(e), At: model.Where{Source: e.Pos.Source, Line: e.Pos.Line},
+	s := model.SceneStep{From: say.NodeName(e.Node), Label: w.r.line.label(e), At: model.Where{Source: e.Pos.Source, Line: e.Pos.Line},
 		IsRejection: e.Reject, IsOffending: w.r.line.step == w.d.at.step}
 	if m != nil {
-		s.To = e.To.String()
+		s.To = say.NodeName(e.To)
 	}
 	w.Steps, w.messages = append(w.Steps, s), append(w.messages, m)
 }
@@ -109,12 +109,17 @@ func (w *watcher) addNodes(actor *node) {
 			continue
 		}
 
-		s := model.SceneNode{Node: n.name(), Term: uint64(n.term), Commit: uint64(n.commit), CommitBefore: uint64(n.commit),
-			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(w.r.roleOf(n).String())),
-			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}
+		before, role := n.commit, w.r.roleOf(n)
 		if n == actor {
-			s.CommitBefore = uint64(w.commit)
+			before = w.commit
 		}
+
+		// A scene cannot hold the -1 of a program that counts from 0.
+		commit := w.r.logged(n.commit)
+		s := model.SceneNode{Node: n.name(), Term: uint64(n.term),
+			Commit: uint64(max(commit, 0)), CommitBefore: uint64(max(w.r.logged(before), 0)), IsCommitUnknown: commit == -1,
+			Role:     cmp.Or(textIf(!n.isUp, "stopped"), strings.ToLower(role.String())),
+			Injected: cmp.Or(textIf(n.isCrashed, "crashed"), textIf(n.isDisconnected, "disconnected"))}
 		if n == actor && (w.d.rule == rules.OldTermKept || w.d.rule == rules.TermLowered) {
 			s.Term = uint64(w.d.got.term)
 		}
@@ -125,7 +130,7 @@ func (w *watcher) addNodes(actor *node) {
 			if tip := cmp.Or(n.unexplainedTip, n.assignedTip); tip != nil && !log.endsAt(*tip) {
 				log = w.r.likeliestLog(n, *tip)
 			}
-			s.Log = listRuns(log)
+			s.Log = w.r.listRuns(log)
 		}
 		w.Nodes = append(w.Nodes, s)
 	}
@@ -151,11 +156,11 @@ func (n *node) role() model.Role {
 	return model.Follower
 }
 
-func listRuns(log termLog) []model.EntryRange {
+func (r *replay) listRuns(log termLog) []model.EntryRange {
 	runs := []model.EntryRange{}
 	for _, first := range log.runs {
 		t, last := log.runAt(first.index)
-		run := model.EntryRange{First: uint64(first.index), Last: uint64(last)}
+		run := model.EntryRange{First: uint64(r.logged(first.index)), Last: uint64(r.logged(last))}
 		if t != unknownTerm {
 			run.Term = new(uint64(t))
 		}
@@ -164,47 +169,59 @@ func listRuns(log termLog) []model.EntryRange {
 	return runs
 }
 
-// label describes an event in the paper's words.
-func label(e *model.Event) string {
-	switch e.Kind {
+// label describes the event of l in the paper's words.
+func (l line) label(e *model.Event) string {
+	h := headerOf(e)
+	values := say.Values{"term": l.sayTerm(e.Term), "index": l.sayIndex(e.Index), "last": l.sayIndex(max(e.Index, e.Last)),
+		"ends": l.sayEnd(entry{max(e.Index, e.Last), cmp.Or(e.LogTerm, e.Term, unknownTerm)}),
+
+		"request": sayRPC(h.kind), "prev": l.sayIndex(h.prev.index), "prevTerm": l.sayTerm(h.prev.term), "end": l.sayIndex(h.end),
+		"entries": say.Count(int(h.entries())), "commit": say.Field(l.Proof, model.HasCommit)}
+
+	label, _ := values.Fill(templateOfLabel(e))
+	return label
+}
+
+func templateOfLabel(e *model.Event) string {
+	kind, role := e.Kind, e.Role
+	switch kind {
 	case model.Sent:
-		return labelMessage(headerOf(e))
+		return templateOfMessage(e)
 	case model.Received:
-		return "receives " + labelMessage(headerOf(e))
+		return "receives " + templateOfMessage(e)
 	case model.Booted:
-		return fmt.Sprintf("starts in term %d", e.Term)
+		return "starts[[ in term {term}]]"
 	case model.State, model.HardStateSaved:
-		return fmt.Sprintf("currentTerm = %d", e.Term)
+		return "currentTerm[[ = {term}]]"
 	case model.LogRow, model.Appended:
-		return "log " + describeEnd(entry{max(e.Index, e.Last), cmp.Or(e.LogTerm, e.Term, unknownTerm)})
+		return "log[[ {ends}]]"
 	case model.EntryCommitted, model.Committed:
-		return fmt.Sprintf("commitIndex = %d", max(e.Index, e.Last))
+		return "commitIndex[[ = {last}]]"
 	case model.Applied:
-		return fmt.Sprintf("applies index %d", e.Index)
+		return "applies[[ index {index}]]"
 	case model.Proposed:
-		return fmt.Sprintf("returns index %d", e.Index)
+		return "returns[[ index {index}]]"
 	case model.ProposalDropped:
 		return "refuses a command"
 	case model.RoleChanged:
-		return "becomes " + e.Role.String()
+		return "becomes " + role.String()
 	}
-	return e.Kind.String()
+	return kind.String()
 }
 
-func labelMessage(h header) string {
-	name := fmt.Sprintf("%s term=%d", rpcName(h.kind), h.term)
-	switch h.kind {
+func templateOfMessage(e *model.Event) string {
+	const term = "[[ term={term}]]"
+	switch e.Type {
 	case model.MsgVote, model.MsgPreVote:
-		return fmt.Sprintf("%s last_index=%d last_term=%s", name, h.prev.index, formatTerm(h.prev.term))
+		return "{request}" + term + "[[ last_index={prev}]][[ last_term={prevTerm}]]"
 	case model.MsgApp:
-		commit := textIf(h.hasCommit, fmt.Sprint(" commit=", h.commit))
-		return fmt.Sprintf("%s prev_index=%d prev_term=%s entries=%d%s", name, h.prev.index, formatTerm(h.prev.term), h.entries(), commit)
+		return "{request}" + term + "[[ prev_index={prev}]][[ prev_term={prevTerm}]] entries={entries}[[ commit={commit}]]"
 	case model.MsgSnap:
-		return fmt.Sprintf("%s index=%d", name, h.end)
+		return "{request}" + term + "[[ index={end}]]"
 	case model.MsgAppResp:
-		return fmt.Sprintf("%s term=%d index=%d", cmp.Or(textIf(h.isRejection, "rejected"), "success"), h.term, h.end)
+		return cmp.Or(textIf(e.Reject, "rejected"), "success") + term + "[[ index={end}]]"
 	case model.MsgVoteResp, model.MsgPreVoteResp:
-		return fmt.Sprintf("vote %s term=%d", cmp.Or(textIf(h.isRejection, "refused"), "granted"), h.term)
+		return "vote " + cmp.Or(textIf(e.Reject, "refused"), "granted") + term
 	}
-	return name
+	return "{request}" + term
 }
