@@ -2,7 +2,6 @@ package decision
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -34,7 +33,7 @@ func MergeOpenraft(g *model.Group, ends check.Endings, found *openraft.Result) {
 		}
 	}
 
-	symptom := check.NewSymptom(f.State, model.ObservedBasis, f.Headline, f.Nodes, f.Cause.Lines)
+	symptom := check.NewSymptom(f.State, model.ObservedBasis, f.Headline.Sentence(), f.Nodes, f.Cause.Lines)
 	symptom.Since, symptom.Detail = f.Since, f.Detail
 	if f.Point != nil {
 		symptom.Scope = model.ClusterScope
@@ -52,7 +51,7 @@ func MergeOpenraft(g *model.Group, ends check.Endings, found *openraft.Result) {
 	isViolation := row.Class == "violation" || row.AsViolation != nil
 	if isViolation && !slices.ContainsFunc(g.Violations, func(v model.Violation) bool { return v.Name == row.Name }) {
 		g.Violations = append(g.Violations, model.Violation{Name: row.Name, Nodes: append([]string{}, f.Cause.Nodes...),
-			Summary: strings.TrimSuffix(symptom.Summary, "."), Evidence: slices.Clone(f.Cause.Lines), Remedy: remedy, Unsafe: f.IsUnsafe})
+			Summary: f.Headline.Clause(), Evidence: slices.Clone(f.Cause.Lines), Remedy: remedy, Unsafe: f.IsUnsafe})
 	}
 
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })

@@ -1,6 +1,9 @@
 package openraft
 
-import "github.com/raftdiag/raftdiag/model"
+import (
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/model"
+)
 
 // With the default features of 0.9, a program cannot implement RaftLogStorage and RaftStateMachine. It implements RaftStorage,
 // whose methods the Adaptor calls under one lock. The log does not show which of the two a program does.
@@ -17,7 +20,7 @@ func (n node) wasApplyingBefore() bool {
 // blameApply returns the fault of a node whose RaftCore waits behind such an apply.
 func (c *cluster) blameApply(n node) fault {
 	f := c.newFault("apply-blocks-log", n.ID, &n.Apply.First)
-	f.took = n.Blocked.Last.Time - f.since
+	f.took = say.BetweenEvents(&n.Apply.First, &n.Blocked.Last)
 	f.proof = append(f.proof, n.Blocked.First.Pos, n.Blocked.Last.Pos)
 	return f
 }

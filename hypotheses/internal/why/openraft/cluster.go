@@ -146,7 +146,8 @@ func (c *cluster) describe(n node) {
 	case c.end-n.Seen.Last.Time <= patience:
 		c.setStatus(n.ID, model.MemberRunning, &n.Seen.Last)
 		if n.Metrics.Has(model.HasRole) {
-			m.Role = new(strings.ToLower(n.Metrics.Role.String()))
+			role := n.Metrics.Role
+			m.Role = new(strings.ToLower(role.String()))
 		} else if n.ID == c.leader {
 			m.Role = new("leader")
 		}

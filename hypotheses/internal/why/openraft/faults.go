@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/systems"
@@ -15,10 +16,11 @@ import (
 // A fault is a condition of systems/openraft/conditions.yaml on one node.
 type fault struct {
 	*systems.NodeCondition
-	name, node  string
-	caller      string // who fails to reach the node
-	since, took model.Stamp
-	proof       []model.Position
+	name, node string
+	caller     string // who fails to reach the node
+	since      model.Stamp
+	took       say.Value // from the lines of its proof
+	proof      []model.Position
 }
 
 func (c *cluster) newFault(name, node string, first *model.Event) fault {
@@ -94,7 +96,7 @@ func (c *cluster) findWaits(n node) (faults []fault) {
 	add := func(name string, wait *timeline.Streak) {
 		if c.isWaiting(n, wait) {
 			f := c.newFault(name, n.ID, &wait.First)
-			f.took = wait.Length()
+			f.took = say.BetweenEvents(&wait.First, &wait.Last)
 			f.proof = append(f.proof, wait.Last.Pos)
 			faults = append(faults, f)
 		}
@@ -262,6 +264,6 @@ func (c *cluster) judgeLink(n node, id string) (fault, bool) {
 	f := c.newFault(name, id, last)
 	f.caller = n.ID
 	f.since = first.Time
-	f.took = model.Stamp(last.Duration)
+	f.took = say.StatedDuration(last)
 	return f, true
 }

@@ -7,13 +7,12 @@ package openraft
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -29,7 +28,7 @@ type Result struct {
 
 // A Fault is the fault with the highest rank at the end of the log.
 type Fault struct {
-	Impact
+	impact
 	Cause    *model.CauseFinding
 	Since    *string // RFC 3339; nil if unknown
 	Mistake  string  // see model.Episode
@@ -37,13 +36,14 @@ type Fault struct {
 	Members  model.Members
 }
 
-// An Impact is what a fault does to writes, as far as openraft's log shows. Messages may show more exactly where they stop.
-type Impact struct {
-	State            model.AnswerState
-	Nodes            []string
-	Headline, Detail string
-	Point            *catalogue.Hypothesis // nil unless the writes of the whole cluster fail
-	HasStopped       bool                  // Raft has stopped on Nodes
+// An impact is what a fault does to writes, as far as openraft's log shows. Messages may show more exactly where they stop.
+type impact struct {
+	State      model.AnswerState
+	Nodes      []string
+	Headline   say.Wording
+	Detail     string
+	Point      *catalogue.Hypothesis // nil unless the writes of the whole cluster fail
+	HasStopped bool                  // Raft has stopped on Nodes
 }
 
 // Judge returns a result for each of the named groups in which a node logs openraft's lines.
@@ -80,8 +80,8 @@ func (r *Result) Overrule(claim *check.Claim) (model.Findings, bool) {
 	}
 
 	if peers := r.cluster.listLapsedPeers(); len(peers) > 0 {
-		says := phrase.Values{Nodes: peers}.Fill("Calls to {node} failed earlier. This log level does not show whether they succeed now.")
-		symptom := check.NewSymptom(model.Open, model.ObservedBasis, says, peers, claim.Lines())
+		says := about(peers, "Calls to {node} failed earlier. This log level does not show whether they succeed now")
+		symptom := check.NewSymptom(model.Open, model.ObservedBasis, says.Sentence(), peers, claim.Lines())
 		symptom.Steps = []model.AnswerStep{{Says: "Run the program with RUST_LOG=openraft=debug, and make a write.", Run: []string{}}}
 		return model.Findings{Symptom: symptom}, true
 	}
@@ -154,24 +154,34 @@ func (c *cluster) report(faults []fault) *Fault {
 
 	top := faults[0]
 	same := generic.Filter(faults, func(f fault) bool { return f.name == top.name })
-	values := phrase.Values{Nodes: listNodes(same, func(fault) bool { return true }), Took: time.Duration(top.took)}
-	nodes, says, lines := c.blame(same, values)
+	named := listNodes(same, func(fault) bool { return true })
+	nodes, wording, lines := c.blame(same, named)
 
-	impact := c.findImpact(faults, values.Nodes)
-	if impact.Headline == "" {
-		impact.Headline, says = says, ""
+	effect, says := c.findImpact(faults, named), wording.Sentence()
+	if effect.Headline.Template == "" {
+		effect.Headline, says = wording, ""
 	}
 
 	name := top.Cause
-	if top.name == "peer-down" && impact.Point == catalogue.NoQuorum {
+	if top.name == "peer-down" && effect.Point == catalogue.NoQuorum {
 		name = causes.DeadVoters
 	}
 
 	certainty := cmp.Or(top.Certainty, model.Proven)
 	cause := check.NewCause(name, findBasis(name, certainty), says, nodes, lines)
 	cause.Certainty = certainty
-	cause.Steps = []model.AnswerStep{{Says: values.Fill(top.Step.Says) + nameForAdaptor(top), Run: []string{}}}
-	return &Fault{Impact: impact, Cause: cause, Since: phrase.Stamp(top.since), Mistake: top.name, IsUnsafe: c.isUnsafe(top), Members: c.table}
+	cause.Steps = []model.AnswerStep{{Says: top.word(top.Step.Says, named).Sentence() + nameForAdaptor(top), Run: []string{}}}
+	return &Fault{impact: effect, Cause: cause, Since: phrase.Stamp(top.since), Mistake: top.name, IsUnsafe: c.isUnsafe(top),
+		Members: c.table}
+}
+
+func about(nodes []string, template string) say.Wording {
+	return say.Wording{Template: template, Nodes: nodes}
+}
+
+// word returns a template of the condition of f with its values. A user's pack may have one with a value that f lacks.
+func (f fault) word(template string, nodes []string) say.Wording {
+	return say.Wording{Template: template, Fallback: "See the quoted line of {node}", Nodes: nodes, Values: say.Values{"took": f.took}}
 }
 
 // findBasis returns how the lines support a cause. The library logs the error of each call, so they state most.
@@ -182,9 +192,9 @@ func findBasis(cause string, certainty model.Certainty) model.Basis {
 	return model.ObservedBasis
 }
 
-// blame returns the nodes, the sentence and the lines of the cause of some faults with one name. values fill their sentence.
-func (c *cluster) blame(same []fault, values phrase.Values) (nodes []string, says string, proof []model.Quote) {
-	nodes, says = values.Nodes, values.Fill(same[0].Says)
+// blame returns the nodes, the wording and the lines of the cause of some faults with one name, which are those of the named nodes.
+func (c *cluster) blame(same []fault, named []string) (nodes []string, says say.Wording, proof []model.Quote) {
+	nodes, says = named, same[0].word(same[0].Says, named)
 	var lines []model.Position
 	for _, f := range same {
 		lines = append(lines, f.proof...)
@@ -195,7 +205,7 @@ func (c *cluster) blame(same []fault, values phrase.Values) (nodes []string, say
 		for _, n := range c.nodes {
 			if start := n.Start.First; n.Starts > 1 && start.Has(model.HasLast) && start.Last == 0 {
 				nodes, lines = append(nodes, n.ID), append(lines, start.Pos)
-				says = phrase.Values{Nodes: nodes}.Fill("{Node} restarted without the entries that {it|they} had acknowledged.")
+				says = about(nodes, "{Node} restarted without the entries that {it|they} had acknowledged")
 			}
 		}
 	}
@@ -212,7 +222,7 @@ func (c *cluster) blame(same []fault, values phrase.Values) (nodes []string, say
 }
 
 // findImpact returns the impact of the faults. nodes have the first one. The headline is empty if the cause says all that is known.
-func (c *cluster) findImpact(faults []fault, nodes []string) Impact {
+func (c *cluster) findImpact(faults []fault, nodes []string) impact {
 	top := faults[0]
 	leader := c.find(c.leader)
 	lost := listNodes(faults, func(f fault) bool {
@@ -224,36 +234,39 @@ func (c *cluster) findImpact(faults []fault, nodes []string) Impact {
 	isCutOff := top.Layer == "link" && top.caller != c.leader && top.Cause == causes.Unreachable &&
 		(len(c.nodes) == 1 || c.table.StatusOf(c.leader) == model.MemberRunning)
 	isStuck := c.isWaiting(leader, &leader.Commit)
+	ofLeader := say.Values{"id": say.BareNames([]string{c.leader}),
+		"applied": say.FieldOfEvent(&leader.Metrics, model.HasApplied), "last": say.FieldOfEvent(&leader.Metrics, model.HasLast)}
 
-	x := Impact{State: model.Down, Nodes: nodes, HasStopped: top.stopsRaft()}
+	x := impact{State: model.Down, Nodes: nodes, HasStopped: top.stopsRaft()}
 	switch {
 	case top.name == "apply-waits" && slices.Contains(nodes, c.leader):
-		x.Point, x.Headline = catalogue.ApplyStalled, "Writes get no reply."
+		x.Point, x.Headline = catalogue.ApplyStalled, about(nil, "Writes get no reply")
 	case top.Cause == causes.EmptyVoters && (c.voters == nil || c.lacksQuorum(nodes)):
-		x.Point, x.Headline = catalogue.NoLeader, "The cluster has no leader."
+		x.Point, x.Headline = catalogue.NoLeader, about(nil, "The cluster has no leader")
 	case c.lacksQuorum(lost) && isCutOff:
-		x.Headline = phrase.Values{Nodes: []string{top.caller}}.Fill("{Node} cannot reach a majority.")
+		x.Headline = about([]string{top.caller}, "{Node} cannot reach a majority")
 	case c.lacksQuorum(lost):
 		voters := generic.Filter(lost, func(id string) bool { return slices.Contains(c.voters, id) })
 		x.Point = catalogue.NoQuorum
-		x.Headline = fmt.Sprintf("No quorum: %d of %d voters cannot acknowledge writes.", len(voters), len(c.voters))
+		x.Headline = say.Wording{Template: "No quorum: {lost} of {voters} voters cannot acknowledge writes",
+			Values: say.Values{"lost": say.Count(len(voters)), "voters": say.Count(len(c.voters))}}
 	case isStuck, slices.Contains(lost, c.leader) && top.Layer != "link":
-		x.Headline = "Writes to leader " + c.leader + " do not complete."
+		x.Headline = say.Wording{Template: "Writes to leader {id} do not complete", Values: ofLeader}
 	case top.Layer == "link":
-		x.State, x.Headline = model.Impaired, phrase.Values{Nodes: nodes}.Fill("Replication to {node} fails.")
+		x.State, x.Headline = model.Impaired, about(nodes, "Replication to {node} fails")
 	default:
 		x.State = model.Impaired
 	}
 
 	if x.HasStopped {
 		x.State, x.Nodes = model.Down, listNodes(faults, fault.stopsRaft)
-		x.Headline = phrase.Values{Nodes: x.Nodes}.Fill("Raft has stopped on {node}.")
+		x.Headline = about(x.Nodes, "Raft has stopped on {node}")
 	}
 
 	if x.HasStopped && len(x.Nodes) == 0 && len(c.nodes) > 1 {
 		x.Detail = "The error names no node. One log per node would show which have stopped."
 	} else if isStuck {
-		x.Detail = fmt.Sprintf("Leader %s has applied index %d of %d.", c.leader, leader.Metrics.Applied, leader.Metrics.Last)
+		x.Detail, _ = ofLeader.Fill("Leader {id} has applied index {applied} of {last}.")
 	}
 	return x
 }
