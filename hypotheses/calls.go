@@ -5,6 +5,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // callResults are the results of both judges of calls on one cluster.
@@ -65,11 +66,11 @@ func (r *callResults) addWindow(other *callResults) {
 }
 
 // findFollowed returns the findings of the probes. Messages that are still being lost come before those of an earlier window.
-func (r *callResults) findFollowed(o check.Options) follow.Findings {
-	found := r.probes.Find(o)
+func (r *callResults) findFollowed(lives []*timeline.Timeline, o check.Options) follow.Findings {
+	found := r.probes.Find(lives, o)
 	for _, onset := range r.onsets {
 		if len(found.Losses) == 0 {
-			found.Losses = r.probes.StillOpen(onset.Find(o).Losses)
+			found.Losses = r.probes.StillOpen(onset.Find(lives, o).Losses)
 		}
 	}
 	return found

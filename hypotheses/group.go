@@ -25,10 +25,10 @@ func judgeCalls(lives []*timeline.Timeline, o check.Options, results *callResult
 		o.Test = model.TestPassed
 	}
 
-	followed := results.findFollowed(o)
+	followed := results.findFollowed(lives, o)
 	o.Probes = followed.Probes()
 
-	ev := &decision.Evidence{Options: o, Calls: calls, Facts: calls.Describe(o), Followed: followed}
+	ev := &decision.Evidence{Options: o, Calls: calls, Facts: calls.Describe(lives, o), Followed: followed}
 	o.Staging = ev.StagingOfCalls()
 	ev.Logs = logs.Judge(lives, o)
 

@@ -1,15 +1,12 @@
 package decision
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -36,7 +33,7 @@ func combineCalls(ev *Evidence) model.Group {
 
 	// The calls of one node prove a shrunk log, so that does not rest on a guessed cluster.
 	own := generic.Filter(g.Violations, func(v model.Violation) bool { return v.Name == causes.LogRegressed })
-	g.Violations = append(listViolations(g.Replay), own...)
+	g.Violations = append(listViolations(g.Replay, ev.Facts.Leads), own...)
 
 	if calls.Library == string(model.EtcdRaft) {
 		for i := range g.Episodes {
@@ -50,6 +47,11 @@ func combineCalls(ev *Evidence) model.Group {
 	if len(g.Episodes) == 0 {
 		run.doubtHealth(&g)
 	}
+
+	// The outcome of a test or of a stress run says whether the state machine and the clients were served.
+	if test == model.NoTest && ev.Options.Journal == nil {
+		addDoubt(&g, ev.Followed.Doubt)
+	}
 	return g
 }
 
@@ -59,8 +61,8 @@ const endsEarly = "trace-ends-early"
 func noteEarlyEnds(g *model.Group, instances []*calltrace.Instance) {
 	for _, n := range instances {
 		if n.EndsEarly {
-			summary := fmt.Sprintf("the trace of node %v ends %s early, so its later messages were not judged",
-				n.ID, phrase.Duration(n.Shortfall()))
+			summary, _ := say.Clause("the trace of {} ends {} early, so its later messages were not judged",
+				say.Node(n.ID), say.Shortfall(n)).Text()
 			g.Notes = append(g.Notes, model.Note{Name: endsEarly, Summary: summary, Evidence: []model.Quote{}})
 		}
 	}
@@ -148,12 +150,14 @@ func (run tracedRun) doubtHealth(g *model.Group) {
 }
 
 // listViolations returns the violations that the calls prove. Those that the messages suggest may rest on a guessed cluster.
-func listViolations(r *model.Replay) []model.Violation {
-	for _, d := range r.Deviations {
-		if d.Unsafe {
-			return []model.Violation{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Unsafe: true, Remedy: d.NextStep,
-				Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes)}}
-		}
+func listViolations(r *model.Replay, leads []check.Lead) []model.Violation {
+	i := slices.IndexFunc(r.Deviations, func(d model.Deviation) bool { return d.Unsafe })
+	if i < 0 {
+		return []model.Violation{}
 	}
-	return []model.Violation{}
+
+	d := &r.Deviations[i]
+	isItsLead := func(l check.Lead) bool { return l.Unsafe && l.Rule == d.Rule && l.Location == d.Location }
+	return []model.Violation{{Name: *d.Cause, Nodes: d.Nodes, Evidence: d.Proof, Unsafe: true, Remedy: d.NextStep,
+		Summary: leads[slices.IndexFunc(leads, isItsLead)].Clause}}
 }

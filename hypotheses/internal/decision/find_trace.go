@@ -2,11 +2,11 @@ package decision
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/model"
@@ -130,16 +130,17 @@ func blameService(g *model.Group) *model.StateFinding {
 		model.AnswerStep{Says: "Check how the service executes commands, detects duplicate requests, " +
 			"matches results to waiting clients, and restores its state."})
 	symptom.Certainty = model.Likely
-	symptom.Detail = fmt.Sprintf("No node skipped, repeated or changed an entry, up to index %d.", g.Replay.Agreed)
+	symptom.Detail = "No node skipped, repeated or changed an entry."
 	return symptom
 }
 
 func sayRepeats(d *model.Deviation) string {
 	switch {
 	case d.Earlier != "":
-		return "Earlier, " + answer.Uncapitalize(d.Earlier, d.Nodes)
+		return "Earlier: " + d.Earlier
 	case d.Count > 1:
-		return fmt.Sprintf("Seen %s, on %s.", phrase.Times(d.Count), phrase.Nodes(d.Nodes))
+		seen, _ := say.Clause("Seen {}, on {}.", say.Repeats(d.Count), say.Named(d.Nodes)).Text()
+		return seen
 	}
 	return ""
 }
@@ -169,7 +170,8 @@ func findUnexplainedFailure(g *model.Group, headline, detail string) model.Findi
 	var others []model.Finding
 	step := "Check what the trace does not show: the state machine, the contents of commands and snapshots, and the test's own expectations."
 	if i := slices.IndexFunc(g.Notes, func(n model.Note) bool { return n.Name == answer.StalledAtEnd }); i >= 0 {
-		others = []model.Finding{{Basis: model.AbsentBasis, Summary: "At the end of the trace, " + g.Notes[i].Summary + ".", Lines: g.Notes[i].Evidence}}
+		stall := &g.Notes[i]
+		others = []model.Finding{{Basis: model.AbsentBasis, Summary: "At the end of the trace, " + stall.Summary + ".", Lines: stall.Evidence}}
 		step = "Check whether the test leaves a majority running and connected, and allows for a change of leader. Then check the transport."
 	}
 
@@ -178,7 +180,7 @@ func findUnexplainedFailure(g *model.Group, headline, detail string) model.Findi
 		step = cmp.Or(kind.NextStep(), step)
 	}
 	if pending := generic.Deref(generic.Deref(g.Replay).Ending).Pending; len(pending) > 0 {
-		step = "Unless the test waits for the pending work, " + answer.Uncapitalize(step, nil)
+		step = answer.JoinSentences("Check whether the test waits for the pending work.", step)
 	}
 	if g.TestRun.Failure == nil && g.TestRun.Name == "" {
 		step += " A panic shows only in the test's output, so pass that too."
@@ -189,25 +191,17 @@ func findUnexplainedFailure(g *model.Group, headline, detail string) model.Findi
 	return model.Findings{Symptom: symptom, Others: others}
 }
 
-// sayCommonApplied says how far all nodes have applied their logs. It is empty if they differ.
+// sayCommonApplied says so if all nodes have applied their logs up to the same index. Otherwise it is empty.
 func sayCommonApplied(g *model.Group) string {
-	applied := findCommonApplied(g)
+	differs := func(n model.NodeState) bool {
+		return generic.Deref(n.Applied) == 0 || *n.Applied != generic.Deref(g.Nodes[0].Applied)
+	}
+
 	switch {
-	case applied == 0:
+	case len(g.Nodes) == 0, slices.ContainsFunc(g.Nodes, differs):
 		return ""
 	case hasCalls(g): // the state machine is not traced
-		return fmt.Sprintf("All nodes were given the committed entries up to index %d.", applied)
+		return "All nodes were given the committed entries up to the same index."
 	}
-	return fmt.Sprintf("All nodes applied the log up to index %d.", applied)
-}
-
-// findCommonApplied returns the applied index if it is the same on all nodes, or 0.
-func findCommonApplied(g *model.Group) (applied uint64) {
-	for i, n := range g.Nodes {
-		if i > 0 && generic.Deref(n.Applied) != applied {
-			return 0
-		}
-		applied = generic.Deref(n.Applied)
-	}
-	return applied
+	return "All nodes applied the log up to the same index."
 }

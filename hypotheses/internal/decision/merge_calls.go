@@ -38,7 +38,7 @@ func mergeWithCalls(g *model.Group, j *serverlogs.Result, ends check.Endings) {
 	logs.Ledgers.Clocks = g.Ledgers.Clocks
 	logs.Notes = append(logs.Notes, g.Notes...)
 	*g = *logs
-	ends[g.Group] = []*check.Result{j.End}
+	ends[g.Group] = []*check.Result{weighAgainstDoubt(j.End, g)}
 }
 
 // isRefutedByCalls reports whether the trace shows that an outage has ended. A server need not log that.

@@ -26,7 +26,8 @@ type Lead struct {
 	model.Deviation
 	Reach
 
-	MayStall bool // it can be why writes stop, although it is no fault
+	Clause   string // its summary, for use inside a sentence
+	MayStall bool   // it can be why writes stop, although it is no fault
 }
 
 // A Reach says what a deviation touches, and from when to when.

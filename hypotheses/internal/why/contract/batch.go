@@ -2,11 +2,12 @@ package contract
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
+	"github.com/raftdiag/raftdiag/model"
 )
 
 // mostBatches is how many batches of a node may wait to be read or persisted.
@@ -17,7 +18,8 @@ type batch struct {
 	moment
 	accesses   [len(allParts)]*call // in the order of allParts
 	lastAccess *call
-	advancedBy *call // of a Ready
+	advancedBy *call       // of a Ready
+	followedAt model.Stamp // the time of the next Ready, if this one was still open then
 }
 
 // A channel is one part of all Readys, or of all that advancing them returns.
@@ -26,8 +28,8 @@ type channel struct {
 	part    calltrace.Part
 }
 
-// String returns the accessor, as a template.
-func (ch channel) String() string {
+// accessor returns the method that takes the part, as a template.
+func (ch channel) accessor() string {
 	if ch.isLight {
 		return "{LightReady." + string(ch.part) + "}"
 	}
@@ -258,14 +260,14 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 
 	rule := notTaken
 	level := fault
-	what := "read states"
+	what := say.Words("read states")
 
 	switch messages := b.MessagesOf(p); {
 	case len(messages) > 0:
 		if isBorrowed && !n.TakesMessages {
 			return // it may send copies, which the transport loses
 		}
-		what = messages[0].Name
+		what = say.Recorded(b.call, messages[0].Name)
 
 		// Messages for a peer that is not running are lost in any case, and skipping some is how a test cuts a link.
 		hasPeer := slices.ContainsFunc(messages, func(m message) bool { return g.find(m.To, b.Time) != nil })
@@ -278,7 +280,7 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 		if isBorrowed && !hasContents {
 			return
 		}
-		what = fmt.Sprint("committed entry ", b.Committed[max(i, 0)].Index)
+		what = say.Clause("committed entry {}", say.Recorded(b.call, b.Committed[max(i, 0)].Index))
 
 		mayBeQueued := ch.isLight && u.isRead && n.lastLightNumber < b.Number // for a thread that has not reached it
 		switch {
@@ -292,7 +294,9 @@ func (n *node) reportUnread(b *batch, p calltrace.Part) {
 		}
 	}
 
-	o := n.deviate(rule.naming(ch.String()), level, n.locate(b, p), values{"what": what, "call": asCall(ch.String())})
+	// The program is done with a Ready when it advances it. Only its later calls show that for what an advance returns.
+	missing := n.lacks(b.call, cmp.Or(b.advancedBy, n.lastCall).Time)
+	o := n.omit(rule.naming(ch.accessor()), level, n.locate(b, p), values{"what": what, "call": asCall(ch.accessor())}, missing)
 	o.only(b.call, b.advancedBy)
 	o.touchPart(b, p)
 }

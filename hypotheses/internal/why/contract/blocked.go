@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -80,13 +80,13 @@ func (n *node) checkOverdue() bool {
 	case !c.IsPolling && !b.isIdle(ready.Site, n.hadWork || n.hasWork()):
 		level := faultIf(n.staysBlocked() && c.Waited >= longSilence && b.isStuck(n), hint)
 		b.loop = ready.Site
-		o := n.deviate(loopBlocked, level, c, values{"took": phrase.Duration(c.Waited), "activity": b.describe()})
+		o := n.deviate(loopBlocked, level, c, values{"took": say.Waited(c), "activity": say.Recorded(c, b.describe())})
 		o.blockage = b
 
 	case n.holdsReady() && !hasResumed:
 		// In a program that does call it, another goroutine may be slow with this one.
 		isNeverCalled := n.callCounts[calltrace.Advance] == 0 && !n.IsResumed() && c.Waited >= longSilence
-		n.deviate(notAdvanced, faultIf(isNeverCalled, hint), ready, values{"number": n.lastReady.Number}).because(c)
+		n.omit(notAdvanced, faultIf(isNeverCalled, hint), ready, values{"number": n.lastReady.sayNumber()}, n.lacks(ready, n.End)).because(c)
 
 	default:
 		return false

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -57,6 +57,7 @@ type node struct {
 	cluster     *cluster
 	state       calltrace.State // during a check, before the call
 	conf        calltrace.Conf  // likewise
+	confShownBy *call           // the last call with a membership
 	callCounts  map[calltrace.Op]int
 	lastCallOf  map[calltrace.Op]*call
 	lastCall    *call // apart from its drop
@@ -79,6 +80,9 @@ type moment struct {
 	*call
 	ticks, readys int
 }
+
+// sayNumber returns the number of the Ready that the call of m returns or advances.
+func (m moment) sayNumber() say.Value { return say.Recorded(m.call, m.Number) }
 
 // A Checker follows the calls of all clusters of a trace. The zero value is ready to use.
 type Checker struct {
@@ -196,7 +200,9 @@ func (n *node) check(c *call) {
 	n.callCounts[c.Op]++
 	n.lastCall, n.lastCallOf[c.Op] = c, c
 	n.state = *cmp.Or(c.State, &n.state)
-	n.conf = *cmp.Or(c.Conf, &n.conf)
+	if c.Conf != nil {
+		n.conf, n.confShownBy = *c.Conf, c
+	}
 }
 
 // checkEnd applies the rules that need the whole run. After a gap, a call that is owed may be among the missing ones.
@@ -234,7 +240,12 @@ func (n *node) timeoutsSince(m moment) int { return n.ticksSince(m) / n.Election
 
 func (n *node) ticksSince(m moment) int { return n.callCounts[calltrace.Tick] - m.ticks }
 
-func (n *node) describeTicksSince(m moment) string { return phrase.CountOf(n.ticksSince(m), "tick") }
+func (n *node) sayTicksSince(m moment) say.Value { return say.TicksSince(m.call, n.ticksSince(m)) }
+
+func sayConf(c *call, conf calltrace.Conf) say.Value { return say.Recorded(c, conf.Config()) }
+
+// sayOwnConf returns the last membership of n.
+func (n *node) sayOwnConf() say.Value { return sayConf(cmp.Or(n.confShownBy, n.Creation), n.conf) }
 
 // isTraced reports whether any instance has had an ID.
 func (g *cluster) isTraced(id nodeID) bool { return g.byID[id] != nil }
@@ -264,15 +275,15 @@ func method(c *call) string {
 	case !c.Instance.HasAccessors():
 		return "{" + string(c.Op) + "}"
 	case c.Part != "":
-		return channel{c.IsLight, c.Part}.String()
+		return channel{c.IsLight, c.Part}.accessor()
 	}
 	return cmp.Or(c.Method, string(c.Op))
 }
 
 // asCall adds parentheses to the name of a method. Those of a placeholder go inside, since a library may word the call differently.
-func asCall(name string) rule.Template {
+func asCall(name string) say.Value {
 	if opened, isPlaceholder := strings.CutSuffix(name, "}"); isPlaceholder {
-		return rule.Template(opened + "()}")
+		return say.LibraryTerm(rule.Template(opened + "()}"))
 	}
-	return rule.Template(name + "()")
+	return say.LibraryTerm(rule.Template(name + "()"))
 }

@@ -3,6 +3,7 @@ package contract
 import (
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -74,9 +75,10 @@ func (n *node) checkChangesApplied(others []*node) {
 		return
 	}
 	if l, isWrong := skipper.weighSkippedChange(others); isWrong {
-		o := skipper.deviate(confNotApplied, l, skipper.locate(b, calltrace.CommittedEntries),
-			values{"changes": phrase.CountOf(skipper.unappliedChanges, "committed change"), "index": skipper.changeIndex})
-		o.because(b.call)
+		count := skipper.unappliedChanges
+		changes := say.Clause(say.Phrase(phrase.Plural(count, "{} committed change", "{} committed changes")), say.Count(count))
+		o := skipper.omit(confNotApplied, l, skipper.locate(b, calltrace.CommittedEntries),
+			values{"changes": changes, "index": say.Recorded(b.call, skipper.changeIndex)}, skipper.lacks(b.call, skipper.lastCall.Time))
 		o.touchEntry(skipper.changeIndex)
 	}
 }
@@ -130,8 +132,9 @@ func (n *node) checkReplayedChanges() {
 
 	// A forced recovery replaces the members on purpose, but never by none.
 	level := faultIf(len(n.conf.Voters) == 0, hint)
-	o := n.deviate(confNotReplayed, level, n.locate(b, calltrace.CommittedEntries), values{"conf": n.conf.Config(), "index": n.replayedIndex})
-	o.because(n.Creation, b.call)
+	o := n.omit(confNotReplayed, level, n.locate(b, calltrace.CommittedEntries),
+		values{"conf": n.sayOwnConf(), "index": say.Recorded(b.call, n.replayedIndex)}, n.lacks(b.call, n.lastCall.Time))
+	o.because(n.Creation)
 	o.touchEntry(n.replayedIndex)
 }
 
@@ -170,5 +173,5 @@ func (n *node) checkIgnoredChange() {
 	if n.livedAfter(n.emptiedBy) > longSilence {
 		r = r.stalling()
 	}
-	n.deviate(r, hint, n.proposedChange, values{"index": n.proposedChange.State.Last}).because(n.emptiedBy)
+	n.deviate(r, hint, n.proposedChange, values{"index": say.Recorded(n.emptiedBy, n.proposedChange.State.Last)})
 }

@@ -16,6 +16,7 @@
 //	reach.go            the nodes, messages and entries that a deviation touches, and for how long
 //	progress.go         how far the cluster gets
 //	owed.go             the obligations that are open at the end
+//	absence.go          whether a missing call counts
 //	result.go           the deviations and the progress, for the decision
 //
 // The memory for each instance is bounded by the constants named most*, whatever the number of calls.

@@ -2,13 +2,12 @@ package contract
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -124,17 +123,21 @@ func (n *node) checkReturn(c *call) {
 	case c.Method == calltrace.Persist:
 		n.lastPersist = c
 	case c.HasFailed && n.lastPersist != nil && c.Method == calltrace.ListSnapshots:
-		n.deviate(snapshotNotKept, fault, c, values{"index": n.lastPersist.Index}).because(n.lastPersist)
+		n.deviate(snapshotNotKept, fault, c, values{"index": sayIndex(n.lastPersist)})
 	case c.HasFailed && n.lastPersist != nil:
-		n.deviate(snapshotNotKept, fault, n.lastPersist, values{"index": n.lastPersist.Index}).because(c)
+		n.deviate(snapshotNotKept, fault, n.lastPersist, values{"index": sayIndex(n.lastPersist)}).because(c)
 	case c.Method == calltrace.FSMRestore && c.Size == 0:
 		// An FSM may keep its state elsewhere, so an empty snapshot is a hint.
 		if i := slices.IndexFunc(n.cluster.nodes, func(o *node) bool { return o.lastPersist != nil && o.lastPersist.Index == c.Index }); i >= 0 {
 			writer := n.cluster.nodes[i]
-			writer.deviate(snapshotEmpty, hint, writer.lastPersist, values{"index": c.Index, "peer": n.ID}).because(c)
+			writer.deviate(snapshotEmpty, hint, writer.lastPersist, values{"index": sayIndex(c), "peer": say.ID(n.ID)})
 		}
 	}
 }
+
+func sayIndex(c *call) say.Value  { return say.Recorded(c, c.Index) }
+func sayMethod(c *call) say.Value { return say.Recorded(c, c.Method) }
+func sayError(c *call) say.Value  { return say.RecordedError(c, c.Error) }
 
 // noteStored takes the successful return of a method.
 func (n *node) noteStored(c *call) {
@@ -170,7 +173,7 @@ func (n *node) checkData(c *call) {
 		} else if origin != nil && !slices.Contains(origin.Entries, e) {
 			// A store may transform payloads on purpose, as for encryption.
 			n.deviate(dataChanged, hint, n.atCreation(c),
-				values{"index": e.Index, "term": e.Term, "peer": origin.Instance.ID}).because(origin)
+				values{"index": say.Recorded(origin, e.Index), "term": say.Recorded(origin, e.Term), "peer": say.ID(origin.Instance.ID)})
 		}
 	}
 }
@@ -180,7 +183,8 @@ func (n *node) checkSent(c *call) {
 	for _, e := range c.Message.Log {
 		origin := n.cluster.firstStored.Get(calltrace.Entry{Index: e.Index, Term: e.Term})
 		if origin != nil && origin.Instance == n.Instance && !slices.Contains(origin.Entries, e) {
-			n.deviate(dataMisread, fault, cmp.Or(n.lastCallOf[calltrace.Declare], n.Creation), values{"index": e.Index}).only(origin, c)
+			at := cmp.Or(n.lastCallOf[calltrace.Declare], n.Creation)
+			n.deviate(dataMisread, fault, at, values{"index": say.Recorded(c, e.Index)}).only(origin)
 		}
 	}
 }
@@ -193,9 +197,10 @@ func (n *node) checkKept(c *call) {
 	}
 	if last := max(n.state.Last, c.Index); last < old.state.Commit || n.state.Term < old.state.Term {
 		// A test or an operator may wipe a node on purpose, so this is a hint.
-		o := n.deviate(stateNotKept, hint, n.Creation,
-			values{"last": last, "term": n.state.Term, "oldCommit": old.state.Commit, "oldTerm": old.state.Term})
-		o.because(old.lastCallOf[calltrace.SetCommit])
+		shown := func(op calltrace.Op) *call { return cmp.Or(old.lastCallOf[op], old.Creation) }
+		n.deviate(stateNotKept, hint, n.Creation, values{
+			"last": say.Recorded(n.Creation, last), "oldCommit": say.Recorded(shown(calltrace.SetCommit), old.state.Commit),
+			"term": say.Recorded(n.Creation, n.state.Term), "oldTerm": say.Recorded(shown(calltrace.SetTerm), old.state.Term)})
 	}
 }
 
@@ -227,29 +232,29 @@ func (n *node) checkHashicorpEnd() {
 	}
 
 	if n.start != nil && n.start.Error != "" && len(n.failing) == 0 {
-		n.deviate(startRefused, hint, n.start, values{"error": n.start.Error}) // a test may expect it
+		n.deviate(startRefused, hint, n.start, values{"error": sayError(n.start)}) // a test may expect it
 	}
 	n.checkServersEnd()
 }
 
 func (n *node) reportBlocked(c *call) {
-	waited := phrase.Duration(c.Waited)
+	waited := say.Waited(c)
 	if c.Method == calltrace.NotifyCh {
 		n.deviate(notifyUnread, faultIf(c.Waited >= lasting, hint), n.atCreation(c), values{"took": waited})
 		return
 	}
 
-	what := c.Method
+	what := sayMethod(c)
 	entered := n.entered[c.Method]
 	if entered != nil && len(entered.Committed) == 1 {
-		what += fmt.Sprintf(" of entry %d", entered.Committed[0].Index)
+		what = say.Clause("{} of entry {}", what, say.Recorded(entered, entered.Committed[0].Index))
 	}
 
 	b := readBlockage(c)
-	activity := ""
+	var activity say.Value
 	isStuck := false
 	if w := b.worker; w != nil {
-		activity = ": it is " + b.describe()
+		activity = say.Recorded(c, b.describe())
 
 		// Large snapshots and slow disks take their time.
 		isWorking := w.IsRunning() || slices.Contains([]string{"syscall", "IO wait", "sleep"}, w.State)
@@ -289,22 +294,22 @@ func (n *node) reportFailing(s *streak) {
 		silence := n.judgedAfter(c)
 		mayBackOff := s.count >= repeated && silence < time.Duration(c.Time-s.first.Time)
 		if silence < lasting || mayBackOff {
-			reason := cmp.Or(c.Error, "it returned an entry with another index")
-			n.deviate(entryUnreadable, faultIf(n.mustHave(c.Index), level), c, values{"index": c.Index, "error": reason})
+			reason := say.RecordedError(c, cmp.Or(c.Error, "it returned an entry with another index"))
+			n.deviate(entryUnreadable, faultIf(n.mustHave(c.Index), level), c, values{"index": sayIndex(c), "error": reason})
 		}
 
 	case c.Method == calltrace.FSMRestore:
-		n.deviate(restoreFailed, fault, c, values{"index": c.Index, "size": c.Size, "error": c.Error})
+		n.deviate(restoreFailed, fault, c, values{"index": sayIndex(c), "size": say.Recorded(c, c.Size), "error": sayError(c)})
 
 	case c.Method == calltrace.FSMSnapshot:
 		// An FSM also declines a snapshot with an error. The log is then kept, so no follower needs that snapshot.
-		n.deviate(snapshotDeclined, hint, c, values{"method": c.Method, "error": c.Error})
+		n.deviate(snapshotDeclined, hint, c, values{"method": sayMethod(c), "error": sayError(c)})
 
 	case strings.Contains(c.Method, "Snapshot"):
-		n.deviate(snapshotNotWritten, level, c, values{"method": c.Method, "error": c.Error})
+		n.deviate(snapshotNotWritten, level, c, values{"method": sayMethod(c), "error": sayError(c)})
 
 	default:
-		o := n.deviate(storeFailed, level, c, values{"method": c.Method, "error": c.Error})
+		o := n.deviate(storeFailed, level, c, values{"method": sayMethod(c), "error": sayError(c)})
 		o.because(s.first)
 		o.reach.From = min(o.reach.From, s.first.Time)
 		o.reach.Errors += s.count

@@ -3,8 +3,8 @@ package contract
 import (
 	"cmp"
 	"slices"
-	"strconv"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -46,7 +46,7 @@ func (n *node) checkServers(c *call) {
 		if m := c.Message; m.Type.IsResponse() {
 			delete(n.sendFailures, m.From)
 		} else if c.IsAnonymous && g.find(m.From, c.Time) != nil {
-			n.deviate(headerLost, hint, n.atCreation(c), values{"peer": m.From})
+			n.deviate(headerLost, hint, n.atCreation(c), values{"peer": say.ID(m.From)})
 		}
 	}
 }
@@ -84,14 +84,15 @@ func (n *node) checkServersEnd() {
 	case waiting != nil:
 		hasCluster := slices.ContainsFunc(n.listOthers(), func(o *calltrace.Instance) bool { return len(o.Conf.Voters) > 0 })
 		isStuck := !hasCluster && n.judgedAfter(n.Creation) >= 2*lasting // a node may wait a while to be added
-		n.deviate(notBootstrapped, faultIf(isStuck, latent), n.Creation, nil).because(waiting)
+		n.omit(notBootstrapped, faultIf(isStuck, latent), n.Creation, nil, n.lacks(n.Creation, n.End)).because(waiting)
 	}
 
 	for _, c := range g.changes {
 		// Another call has added the same member, so the refusal did no harm.
 		isMoot := c.Method != "RemoveServer" && slices.Contains(n.servers, calltrace.Server{ID: c.Peer, Name: c.Name, Address: c.Address})
 		if c.Instance == n.Instance && c.refusal != "" && !isMoot {
-			n.deviate(changeRefused, hint, c.call, values{"method": c.Method, "name": strconv.Quote(c.Name), "error": c.refusal})
+			n.deviate(changeRefused, hint, c.call,
+				values{"method": sayMethod(c.call), "name": say.RecordedText(c.call, c.Name), "error": say.RecordedError(c.call, c.refusal)})
 		}
 	}
 
@@ -111,7 +112,7 @@ func (n *node) checkBootstrap() {
 		if b := o.acceptedBootstrap; b != nil && b.Time < own.Time && !b.Conf.Equal(*own.Conf) {
 			isSplit := n.hasLed && o.hasLed && n.IsProvenPeer(o.Instance)
 			n.deviate(bootstrapConflict, faultIf(isSplit, hint), own,
-				values{"voters": own.Conf.Voters, "peer": o.ID, "peerVoters": b.Conf.Voters}).because(b)
+				values{"voters": say.Recorded(own, own.Conf.Voters), "peer": say.ID(o.ID), "peerVoters": say.Recorded(b, b.Conf.Voters)})
 			return
 		}
 	}
@@ -128,7 +129,7 @@ func (n *node) checkBootstrap() {
 			if n.SharesProcess(o) {
 				rule = rule.inPast()
 			}
-			n.deviate(rule, hint, own, values{"peer": strconv.Quote(o.Creation.Name)})
+			n.deviate(rule, hint, own, values{"peer": say.RecordedText(o.Creation, o.Creation.Name)})
 			return
 		}
 	}
@@ -163,9 +164,8 @@ func (n *node) checkServer(s calltrace.Server) {
 	}
 	for _, other := range n.listOthers() {
 		if other.Creation.Address == s.Address && !n.lists(other.ID) {
-			o := n.deviate(memberID, faultIf(other.Cluster == g.Cluster, hint), origin,
-				values{"address": s.Address, "name": strconv.Quote(s.Name), "localID": strconv.Quote(other.Creation.Name)})
-			o.because(other.Creation)
+			n.deviate(memberID, faultIf(other.Cluster == g.Cluster, hint), origin, values{"address": say.Recorded(origin, s.Address),
+				"name": say.RecordedText(origin, s.Name), "localID": say.RecordedText(other.Creation, other.Creation.Name)})
 		}
 	}
 }
@@ -184,7 +184,6 @@ func (n *node) checkAddress(s calltrace.Server, origin *call) {
 	}
 
 	// A transport may listen on all interfaces, or behind a proxy that the test has cut, so this stays a hint.
-	o := n.deviate(memberAddress, hint, origin,
-		values{"peer": s.ID, "address": c.Address, "peerAddress": peer.Creation.Address, "error": c.Error})
-	o.because(peer.Creation, c)
+	n.deviate(memberAddress, hint, origin, values{"peer": say.ID(s.ID), "address": say.Recorded(c, c.Address),
+		"peerAddress": say.Recorded(peer.Creation, peer.Creation.Address), "error": sayError(c)})
 }

@@ -19,7 +19,7 @@ var (
 		Rule: rule.Rule{
 			Name: "callback-blocked", Part: "apply",
 			Title: "return from each method of the FSM and the stores",
-			Says:  "{Node} has not returned from {method} for {took}{activity}",
+			Says:  "{Node} has not returned from {method} for {took}[[: it is {activity}]]",
 			Step: "Find what this line waits for. The method must not wait for a Raft future, " +
 				"or for a lock or a channel whose owner does",
 			Docs: "FSM",

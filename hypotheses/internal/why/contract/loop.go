@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -55,6 +55,9 @@ func (n *node) checkOrder(c *call) {
 	switch {
 	case c.Op == calltrace.Ready:
 		n.callInReady = nil
+		if n.holdsReady() {
+			n.lastReady.followedAt = c.Time
+		}
 		if n.holdsReady() && (n.lastReady.writesLog() || n.lastReady.HardState != nil) {
 			n.skippedReadys = append(n.skippedReadys[:min(len(n.skippedReadys), mostBatches)], n.lastReady)
 		}
@@ -90,7 +93,7 @@ func (n *node) checkPendingWork(c *call) {
 	// A leader that takes no Ready is deposed before its work is overdue, and then takes one as a follower.
 	isDeposed := n.state.Role == model.Leader && c.State.Role != model.Leader
 	if w := n.pendingWork; isDeposed && w.call != nil && n.timeoutsSince(w) > 0 && !n.holdsReady() {
-		n.deviate(noReady, hint, w.call, values{"took": n.describeTicksSince(w)}).because(c)
+		n.omit(noReady, hint, w.call, values{"took": n.sayTicksSince(w)}, n.lacks(w.call, c.Time)).because(c)
 	}
 
 	if c.Op == calltrace.Ready || c.State.Queued+c.State.Unstable == 0 {
@@ -156,7 +159,7 @@ func (n *node) checkTickGap(rule *libraryRule, until model.Stamp) {
 	missed := n.cluster.clock - n.clockAtLastTick
 	gap := time.Duration(until - tick.Time)
 	if missed >= 2*n.ElectionTick && gap > time.Second/2 {
-		n.deviate(rule, hint, tick, values{"took": phrase.Duration(gap), "ticks": missed})
+		n.omit(rule, hint, tick, values{"took": say.SinceCall(tick, until), "ticks": say.Count(missed)}, n.lacks(tick, until))
 	}
 }
 
@@ -178,13 +181,13 @@ func (n *node) checkPanic(c *call) {
 	text, _, _ := strings.Cut(c.Panic, ", raft_id") // the logger's context
 	switch {
 	case c.Op == calltrace.New && strings.HasPrefix(text, "applied("):
-		n.deviate(appliedRefused, fault, c, values{"applied": n.Applied, "error": text})
+		n.deviate(appliedRefused, fault, c, values{"applied": say.Recorded(c, n.Applied), "error": say.RecordedError(c, text)})
 	case c.Op == calltrace.AdvanceApply && strings.HasPrefix(text, "applied("):
-		n.deviate(applyOutOfRange, fault, c, values{"error": text})
+		n.deviate(applyOutOfRange, fault, c, values{"error": say.RecordedError(c, text)})
 	case strings.Contains(text, "need non-empty snapshot"):
 		n.deviate(badSnapshot, fault, c, nil)
 	default:
-		n.deviate(libraryPanic, fault, c, values{"call": asCall(method(c)), "error": text})
+		n.deviate(libraryPanic, fault, c, values{"call": asCall(method(c)), "error": say.RecordedError(c, text)})
 	}
 }
 
@@ -197,16 +200,20 @@ func (n *node) checkAdvances() {
 
 	// Raft repeats a lost message, but that is no use if a loop that used to work abandons every Ready up to the end.
 	if b := n.abandoned; n.abandonedCount >= manyLost && hasAdvanced && len(n.skippedReadys) == 0 {
-		n.deviate(noAdvance, fault, n.locate(b, ""), values{"number": b.Number}).because(b.call)
+		n.reportSkipped(b, fault)
 	}
 
 	// A panic unwinds the calls that would have advanced the outer Readys.
 	isInterrupted := n.nestsReadys && slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.panic != nil })
 	if len(n.skippedReadys) > 0 && !isInterrupted {
-		b := n.skippedReadys[0]
 		// A program that advances its other Readys may go on working after it skips one.
-		n.deviate(noAdvance, faultIf(n.panic != nil || !hasAdvanced, latent), n.locate(b, ""), values{"number": b.Number}).because(b.call)
+		n.reportSkipped(n.skippedReadys[0], faultIf(n.panic != nil || !hasAdvanced, latent))
 	}
+}
+
+// reportSkipped takes a Ready that was not advanced before the next.
+func (n *node) reportSkipped(b *batch, l level) {
+	n.omit(noAdvance, l, n.locate(b, ""), values{"number": b.sayNumber()}, n.lacks(b.call, b.followedAt)).because(b.call)
 }
 
 func (n *node) checkLoopEnd() {
@@ -239,7 +246,7 @@ func (n *node) checkErrors() {
 		if slices.Contains(inputs, op) { // routine without a leader, and after a removal
 			rule = rule.inPast()
 		}
-		n.deviate(rule, hint, c, values{"call": asCall(method(c)), "error": c.Error})
+		n.deviate(rule, hint, c, values{"call": asCall(method(c)), "error": say.RecordedError(c, c.Error)})
 	}
 }
 
@@ -255,7 +262,8 @@ func (n *node) checkPersistNotice() {
 
 	// A disk may be slow, so a late notice is a fault only if the program has never given one.
 	if isOverdue || isNeverCalled && n.panic != nil {
-		n.deviate(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), oldest.call, values{"number": oldest.Number})
+		n.omit(noPersistNotice, faultIf(isNeverCalled && isOverdue, hint), oldest.call, values{"number": oldest.sayNumber()},
+			n.lacks(oldest.call, n.End))
 	}
 }
 
@@ -269,7 +277,9 @@ func (n *node) checkAppliedNotice() {
 
 	// The library needs the applied index to finish a membership change. Other writes commit without it.
 	isNeeded := n.hasChanges || n.callCounts[calltrace.ProposeConfChange] > 0
-	n.deviate(noAdvanceApply, faultIf(isNeeded, latent), cmp.Or(b.advancedBy, b.call), values{"applied": n.state.Applied})
+	at := cmp.Or(b.advancedBy, b.call)
+	n.omit(noAdvanceApply, faultIf(isNeeded, latent), at, values{"applied": say.Recorded(at, n.state.Applied)},
+		n.lacks(b.call, n.lastCall.Time))
 }
 
 // checkActivity finds a loop that has stopped, or that runs without one of its calls.
@@ -282,9 +292,9 @@ func (n *node) checkActivity() {
 	case !n.HasAccessors() && n.callCounts[calltrace.Tick] == 0 && !n.hasWork():
 		// A loop in Go does not poll, so without ticks it is silent.
 	case n.livedAfter(n.lastCall) > longSilence:
-		n.deviate(loopStopped, hint, n.lastCall, values{"took": phrase.Duration(n.livedAfter(n.lastCall))})
+		n.omit(loopStopped, hint, n.lastCall, values{"took": say.SinceCall(n.lastCall, n.End)}, n.lacks(n.lastCall, n.End))
 	case w.call != nil && !n.holdsReady() && (n.timeoutsSince(w) >= overdue || n.livedAfter(w.call) > longSilence):
-		n.deviate(noReady, faultIf(n.timeoutsSince(w) >= longOverdue, hint), w.call, values{"took": n.describeTicksSince(w)})
+		n.omit(noReady, faultIf(n.timeoutsSince(w) >= longOverdue, hint), w.call, values{"took": n.sayTicksSince(w)}, n.lacks(w.call, n.End))
 	case n.lastCallOf[calltrace.Drop] == nil && !slices.ContainsFunc(n.cluster.nodes, n.isOutlivedBy):
 		n.checkTickGap(tickGap, n.End)
 	}
@@ -306,7 +316,8 @@ func (n *node) checkHeldReady() bool {
 		return false
 	}
 
-	n.deviate(rule, hint, cmp.Or(b.lastAccess, b.call), values{"number": b.Number, "took": phrase.Duration(held)})
+	n.omit(rule, hint, cmp.Or(b.lastAccess, b.call), values{"number": b.sayNumber(), "took": say.SinceCall(b.call, n.End)},
+		n.lacks(b.call, n.End))
 	return true
 }
 
@@ -330,7 +341,7 @@ func (n *node) checkNeverTicked() {
 
 	// A loop that spins makes many turns before its first tick is due.
 	isProlonged := !hasCampaigned && isTickDue
-	o := n.deviate(noTick, faultIf(isBusy && isProlonged, hint), inLoop, nil)
+	o := n.omit(noTick, faultIf(isBusy && isProlonged, hint), inLoop, nil, n.lacks(n.Creation, n.End))
 	if isProlonged {
 		o.preventsCampaign(n)
 	}

@@ -2,10 +2,10 @@ package contract
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -43,7 +43,7 @@ func (n *node) checkMembers(c *call) {
 		// A sole voter would win any election, and a test of a single node has no rival.
 		if len(n.conf.Voters) > 1 && len(n.cluster.nodes) > 1 {
 			n.cluster.isStaged = true
-			n.deviate(forcedLeader, hint, c, values{"voters": len(n.conf.Voters)})
+			n.deviate(forcedLeader, hint, c, values{"voters": say.Recorded(cmp.Or(n.confShownBy, c), len(n.conf.Voters))})
 		}
 	case calltrace.ReportSnapshot:
 		delete(n.snapshotWaits, c.Peer)
@@ -160,8 +160,8 @@ func (n *node) compareVoters(p *node) {
 		if n.state.Applied == 0 {
 			level = hint
 		}
-		n.deviate(confDiffers, level, n.Creation,
-			values{"conf": n.conf.Config(), "applied": n.state.Applied, "peer": p.ID, "peerConf": p.conf.Config()})
+		n.deviate(confDiffers, level, n.Creation, values{"conf": n.sayOwnConf(), "applied": say.Recorded(n.lastCall, n.state.Applied),
+			"peer": say.ID(p.ID), "peerConf": p.sayOwnConf()})
 	}
 }
 
@@ -175,15 +175,15 @@ func (n *node) checkVoters() {
 		return
 	}
 
-	twins := ""
+	var twin nodeID // an ID that several instances have
 	for _, c := range n.Cluster.Nearby() {
 		for _, o := range c.Instances {
 			switch {
 			case c == n.Cluster || !o.Overlaps(n.Instance):
 			case n.cluster.find(o.ID, max(o.Start, n.Start)) != nil:
-				twins = fmt.Sprintf(", and several with ID %v", o.ID)
+				twin = o.ID
 			case isAlone(o) && isAlone(n.Instance):
-				n.deviate(separateGroups, hint, n.Creation, values{"peer": o.ID}).because(o.Creation)
+				n.deviate(separateGroups, hint, n.Creation, values{"peer": say.ID(o.ID)}).because(o.Creation)
 				return
 			}
 		}
@@ -191,14 +191,19 @@ func (n *node) checkVoters() {
 
 	// A process that exits while it starts has had no time to create its other nodes.
 	hasRun := n.callCounts[calltrace.Tick]+n.callCounts[calltrace.Campaign] > 0 || n.livedAfter(n.Creation) >= firstElection
-	if !hasRun && twins == "" {
+	if !hasRun && twin == 0 {
 		return
+	}
+
+	var duplicate say.Value
+	if twin != 0 {
+		duplicate = say.ID(twin)
 	}
 
 	for _, id := range slices.DeleteFunc(missing, n.Cluster.IsAmongSiblings) {
 		// A voter whose messages arrive exists, in a process that is not traced.
 		if !slices.ContainsFunc(n.cluster.nodes, func(p *node) bool { return p.stepsBySender[id] > 0 }) {
-			n.deviate(voterMissing, hint, cmp.Or(n.lastConfChange, n.Creation), values{"peer": id, "duplicates": twins})
+			n.deviate(voterMissing, hint, cmp.Or(n.lastConfChange, n.Creation), values{"peer": say.ID(id), "duplicate": duplicate})
 		}
 	}
 }
@@ -210,7 +215,7 @@ func (n *node) checkSnapshots() {
 		if m.firstStep != nil && !hasCaughtUp && !slices.Contains(m.Metadata.Conf.Members(), id) {
 			// A newer snapshot may follow at once.
 			n.deviate(foreignSnapshot, faultIf(n.timeoutsSince(m.batch.moment) > 0, hint), m.batch.call,
-				values{"index": m.Metadata.Index, "peer": id}).because(m.firstStep)
+				values{"index": say.Recorded(m.batch.call, m.Metadata.Index), "peer": say.ID(id)}).because(m.firstStep)
 		}
 	}
 
@@ -228,7 +233,7 @@ func (n *node) checkSnapshotWait(id nodeID) {
 
 	if !w.isSent {
 		if isLong {
-			n.deviate(snapshotPending, hint, w.call, values{"took": n.describeTicksSince(w.moment), "peer": id})
+			n.deviate(snapshotPending, hint, w.call, values{"took": n.sayTicksSince(w.moment), "peer": say.ID(id)})
 		}
 		return
 	}
@@ -240,10 +245,10 @@ func (n *node) checkSnapshotWait(id nodeID) {
 	recipient := n.cluster.find(id, m.batch.Time)
 	hasEnded := m.firstStep != nil || recipient != nil && recipient.Next != nil
 
-	at := n.locate(m.batch, m.part)
+	at, unreported := n.locate(m.batch, m.part), n.lacks(m.batch.call, n.End)
 	if hasEnded {
-		n.deviate(noSnapshotReport, faultIf(isLong, hint), at, values{"peer": id}).because(m.batch.call, m.firstStep)
+		n.omit(noSnapshotReport, faultIf(isLong, hint), at, values{"peer": say.ID(id)}, unreported).because(m.batch.call, m.firstStep)
 	} else {
-		n.deviate(snapshotInTransit, hint, at, values{"index": m.Metadata.Index, "peer": id}).because(m.batch.call)
+		n.omit(snapshotInTransit, hint, at, values{"index": say.Recorded(m.batch.call, m.Metadata.Index), "peer": say.ID(id)}, unreported)
 	}
 }

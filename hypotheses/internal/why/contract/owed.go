@@ -6,10 +6,12 @@ import (
 	"slices"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // Work is merely in flight until a few heartbeats have passed. Those are counted in ticks, because a simulation takes
@@ -23,20 +25,37 @@ const (
 type obligation struct {
 	mark
 	kind      model.ObligationKind
-	nodes     []nodeID
-	says      string // a template, whose {took} is the age
-	values    values // for its other placeholders
+	missing   []MissingCall // the call that would meet it, for each of its nodes
+	wording   say.Wording   // without its nodes, and without the age for {took}
 	age       time.Duration
 	ticks     int
 	isOverdue bool
 }
 
-// describeAge prefers ticks in a simulation, where they take no time.
-func (o *obligation) describeAge() string {
+// sayAge prefers ticks in a simulation, where they take no time.
+func (o *obligation) sayAge() say.Value {
 	if o.age < time.Duration(o.ticks)*time.Millisecond {
-		return phrase.CountOf(o.ticks, "tick")
+		return say.TicksSince(o.call, o.ticks)
 	}
-	return phrase.Duration(o.age)
+	return say.SinceCall(o.call, o.Time+model.Stamp(o.age))
+}
+
+// describe returns o for the nodes on which its call is proven to be missing, and false if there are none.
+func (o *obligation) describe(library model.System, lives []*timeline.Timeline, text lineText) (owed check.Owed, isOwed bool) {
+	for _, m := range o.missing {
+		if m.Prove(lives).OK() {
+			owed.Touched = append(owed.Touched, m.Node)
+		}
+	}
+
+	w := say.Wording{Template: o.wording.Template, Library: library, Nodes: say.NodeNames(owed.Touched...),
+		Values: values{"took": o.sayAge()}}
+	maps.Copy(w.Values, o.wording.Values)
+
+	owed.Since, owed.IsOverdue = o.Time, o.isOverdue
+	owed.Obligation = model.Obligation{Kind: o.kind, Nodes: w.Nodes, Age: o.age.Seconds(), Summary: w.Sentence(),
+		Proof: quoteCalls([]*call{o.call}, text)}
+	return owed, len(owed.Touched) > 0
 }
 
 // A ledger collects the obligations that are open at one time.
@@ -48,22 +67,28 @@ type ledger struct {
 
 // add records an obligation of n. Nodes that owe the same share one, with the age of the youngest.
 func (l *ledger) add(n *node, kind model.ObligationKind, since mark, says string, v values) {
-	o := obligation{mark: since, kind: kind, nodes: []nodeID{n.ID}, says: says, values: v}
+	// A node owes nothing before it is created.
+	missing := n.lacks(since.call, l.at)
+	if n.Creation != nil && since.Time < n.Creation.Time {
+		missing.Due = n.Creation
+	}
+
+	o := obligation{mark: since, kind: kind, missing: []MissingCall{missing}, wording: say.Wording{Template: says, Values: v}}
 	o.age = max(time.Duration(l.at-since.Time), 0)
 	o.ticks = l.clock - since.clock
 	o.isOverdue = o.age >= overdueTime || o.ticks >= overdueTicks
 
-	i := slices.IndexFunc(l.open, func(other obligation) bool { return other.says == says && maps.Equal(other.values, v) })
+	i := slices.IndexFunc(l.open, func(other obligation) bool { return other.wording.IsLike(o.wording) })
 	if i < 0 {
 		l.open = append(l.open, o)
 		return
 	}
 
-	o.nodes = append(l.open[i].nodes, n.ID)
+	o.missing = append(l.open[i].missing, missing)
 	if o.age < l.open[i].age {
 		l.open[i] = o
 	}
-	l.open[i].nodes = o.nodes
+	l.open[i].missing = o.missing
 }
 
 // listOwed returns the obligations of the running nodes, the oldest first. leader may be nil.
@@ -111,14 +136,14 @@ func (n *node) addLoopWork(l *ledger) {
 	switch {
 	case n.holdsReady():
 		l.add(n, model.PendingReady, n.readyTaken,
-			"{Node} {has|have} held Ready {number} for {took} without calling {advance()}.", values{"number": n.lastReady.Number})
+			"{Node} {has|have} held Ready {number} for {took} without calling {advance()}.", values{"number": n.lastReady.sayNumber()})
 	case n.pendingWork.call != nil:
 		l.add(n, model.PendingReady, since(n.pendingWork), "{Node} {has|have} had work for {took} without calling {ready()}.", nil)
 	}
 	if len(n.unpersisted) > 0 {
 		m := n.unpersisted[0]
 		l.add(n, model.PendingReady, since(m),
-			"{Node} {has|have} not reported Ready {number} as persisted for {took}.", values{"number": m.Number})
+			"{Node} {has|have} not reported Ready {number} as persisted for {took}.", values{"number": m.sayNumber()})
 	}
 
 	for _, method := range generic.SortedKeys(n.openCallbacks) {
@@ -130,7 +155,8 @@ func (n *node) addLoopWork(l *ledger) {
 		if method == calltrace.StoreLogs {
 			kind = model.PendingCommit
 		}
-		l.add(n, kind, n.openCallbacks[method], "{Node} {has|have} not returned from {method} for {took}.", values{"method": method})
+		entered := n.openCallbacks[method]
+		l.add(n, kind, entered, "{Node} {has|have} not returned from {method} for {took}.", values{"method": sayMethod(entered.call)})
 	}
 }
 
@@ -150,7 +176,7 @@ func (n *node) addUndelivered(l *ledger) {
 		missing.mark = mark{n.Creation, l.clock - n.callCounts[calltrace.Tick]}
 	}
 	l.add(n, model.PendingApply, missing.mark,
-		"{Node} {has|have} been waiting for committed entry {index} for {took}.", values{"index": missing.Index})
+		"{Node} {has|have} been waiting for committed entry {index} for {took}.", values{"index": say.Recorded(missing.call, missing.Index)})
 }
 
 // addUncommitted adds the first entry of the leader n that is not committed.
@@ -172,6 +198,6 @@ func (n *node) addUncommitted(l *ledger) {
 	}
 	if first <= last {
 		l.add(n, model.PendingCommit, n.appended[i].mark,
-			"{Node}, the leader, has not committed entry {index} for {took}.", values{"index": first})
+			"{Node}, the leader, has not committed entry {index} for {took}.", values{"index": say.Recorded(n.appended[i].call, first)})
 	}
 }

@@ -2,16 +2,17 @@ package contract
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A level is a [model.DeviationLevel], the gravest first.
@@ -57,17 +58,22 @@ type deviation struct {
 	nodes   []nodeID
 	count   int
 	touches check.Reach
+	lacking map[nodeID]MissingCall // on each of its nodes, if it is an omission
 }
 
 type occurrence struct {
-	rule   *libraryRule
-	level  level
-	node   nodeID
-	at     *call
-	values values
-	proof  []*call      // may contain nil
-	reach  *check.Reach // of its deviation
+	rule    *libraryRule
+	level   level
+	node    nodeID
+	at      *call
+	values  values
+	proof   []*call     // besides the calls of its values; may contain nil
+	missing MissingCall // if it is an omission
 	blockage
+
+	// These are of its deviation.
+	reach     *check.Reach
+	missingOn map[nodeID]MissingCall
 }
 
 // deviate records that n broke a rule. at gives the location, and v fills in the rule's sentence.
@@ -97,7 +103,7 @@ func (n *node) deviate(r *libraryRule, l level, at *call, v values) *occurrence 
 	if !slices.Contains(d.nodes, n.ID) {
 		d.nodes = append(d.nodes, n.ID)
 	}
-	o.reach = &d.touches
+	o.reach, o.missingOn = &d.touches, d.lacking
 	d.extendReach(n, &o)
 
 	// Only the first of the gravest occurrences is reported. The caller may still add to the reach of any other.
@@ -117,7 +123,7 @@ func (r *Result) deviationAt(broken *libraryRule, site *model.Location) *deviati
 
 	d := r.byPlace[key]
 	if d == nil {
-		d = &deviation{}
+		d = &deviation{lacking: map[nodeID]MissingCall{}}
 		r.byPlace[key] = d
 		r.found = append(r.found, d)
 	}
@@ -153,14 +159,15 @@ func (o *occurrence) rank() int {
 	return class*len(rankedRules) + slices.IndexFunc(rankedRules, func(r *libraryRule) bool { return r.Name == o.rule.Name })
 }
 
-// Describe returns the deviations and the progress of the cluster, or nil if the library's contract is not known.
-func (r *Result) Describe(o check.Options) *check.Calls {
+// Describe returns the deviations and the progress of the cluster, or nil if the library's contract is not known. lives are its
+// timelines.
+func (r *Result) Describe(lives []*timeline.Timeline, o check.Options) *check.Calls {
 	library := cmp.Or(model.System(r.Library), model.RaftRs) // only the creation of a node names it
 	if Rules(library) == nil {
 		return nil
 	}
 
-	out := &check.Calls{Contract: library, Leads: r.listLeads(library, o), Progress: r.describeProgress(library, o),
+	out := &check.Calls{Contract: library, Leads: r.listLeads(library, lives, o), Progress: r.describeProgress(library, lives, o),
 		IsIncomplete: r.IsWindow || r.IsHeadless || r.Gap != nil, IsAmongTests: r.IsAmongTests, MayBeNew: r.IsRestartedEmpty}
 	if r.Gap != nil {
 		out.Cut = &model.Where{Source: r.Gap.Pos.Source, Line: r.Gap.Pos.Line}
@@ -169,11 +176,10 @@ func (r *Result) Describe(o check.Options) *check.Calls {
 	return out
 }
 
-func (r *Result) listLeads(library model.System, o check.Options) (leads []check.Lead) {
+func (r *Result) listLeads(library model.System, lives []*timeline.Timeline, o check.Options) (leads []check.Lead) {
 	for _, d := range slices.SortedStableFunc(slices.Values(r.found), func(a, b *deviation) int { return a.rank() - b.rank() }) {
-		lead := check.Lead{Deviation: d.report(library, o), Reach: d.touches, MayStall: d.rule.mayStall}
+		lead := d.newLead(library, lives, o.Text)
 		lead.StopsWrites = r.stopsWrites(d)
-		lead.IsBrief = d.rule.isBrief
 		lead.IsFatal = d.at.Panic != "" || hasPanickedWith(d.at, o.Failure)
 		leads = append(leads, lead)
 	}
@@ -194,21 +200,12 @@ func hasPanickedWith(c *call, f *model.TestFailure) bool {
 	return f != nil && f.IsPanic && c.Error != "" && strings.Contains(f.Message, c.Error) && isLast
 }
 
-func (r *Result) describeProgress(library model.System, o check.Options) check.Progress {
+func (r *Result) describeProgress(library model.System, lives []*timeline.Timeline, o check.Options) check.Progress {
 	p := r.progress
 	for _, x := range r.owed {
-		facts := rule.Facts{Library: library, Nodes: nameNodes(x.nodes), Values: values{"took": x.describeAge()}}
-		maps.Copy(facts.Values, x.values)
-
-		owed := check.Owed{Touched: x.nodes, Since: x.Time, IsOverdue: x.isOverdue}
-		owed.Obligation = model.Obligation{
-			Kind:    x.kind,
-			Nodes:   facts.Nodes,
-			Age:     x.age.Seconds(),
-			Summary: facts.Fill(x.says),
-			Proof:   []model.Quote{quote(x.call, o)},
+		if owed, isOwed := x.describe(library, lives, o.Text); isOwed {
+			p.Owed = append(p.Owed, owed)
 		}
-		p.Owed = append(p.Owed, owed)
 	}
 	return p
 }
@@ -224,43 +221,60 @@ func (r *Result) HasSilentStall() bool {
 
 func (d *deviation) isUnsafe() bool { return d.rule.IsUnsafe && d.level == fault }
 
-// omissions are the rules that a missing call breaks.
-var omissions = []*libraryRule{noAdvance, notAdvanced, loopStopped, readyHeld, notTaken, onlyBorrowed, noReady, noTick, tickGap,
-	noPersistNotice, noAdvanceApply, confNotApplied, confNotReplayed, voterMissing, snapshotPending, noSnapshotReport, neverStepped,
-	notBootstrapped}
-
 // findBasis returns how the calls of a deviation support it.
-func (d *deviation) findBasis() model.Basis {
-	isBlocked := d.rule == loopBlocked || d.rule == callbackBlocked || d.rule == notifyUnread
-	switch {
-	case d.level == hint:
-		return model.InferredBasis
-	case d.at.Panic != "" || d.values["error"] != nil || isBlocked || d.rule == loopPanicked || d.rule == loopReturned:
-		return model.ObservedBasis
-	case slices.Contains(omissions, d.rule):
+func (d *deviation) findBasis(lives []*timeline.Timeline) model.Basis {
+	_, hasError := d.values["error"]
+	isInStacks := slices.Contains([]string{loopBlocked.Name, callbackBlocked.Name, notifyUnread.Name}, d.rule.Name)
+
+	switch isOmission := d.missing.Due != nil; {
+	case isOmission && d.missing.Prove(lives).OK():
 		return model.AbsentBasis
+	case isOmission, d.level == hint:
+		return model.InferredBasis
+	case d.at.Panic != "", hasError, isInStacks:
+		return model.ObservedBasis
 	}
 	return model.ProvenBasis
 }
 
-func (d *deviation) report(library model.System, o check.Options) model.Deviation {
+func (d *deviation) newLead(library model.System, lives []*timeline.Timeline, text lineText) check.Lead {
+	lead := check.Lead{Deviation: d.report(library, text), Reach: d.touches, MayStall: d.rule.mayStall}
+	lead.Basis, lead.IsBrief = d.findBasis(lives), d.rule.isBrief
+
+	w := say.Wording{Template: d.rule.Says, Fallback: "{Node} broke the rule to " + d.rule.Title, Library: library,
+		Nodes: say.NodeNames(d.node), Values: d.values}
+	nodes := d.nodes
+
+	switch {
+	case lead.Basis == model.AbsentBasis:
+		nodes = generic.Filter(nodes, func(id nodeID) bool {
+			other, isOmission := d.lacking[id]
+			return id == d.node || !isOmission || other.Prove(lives).OK()
+		})
+	case d.missing.Due != nil: // it may be a suspect, but nothing can establish it as the cause
+		w, nodes = d.wordUnproven(library), []nodeID{d.node}
+		lead.Level, lead.Effect = model.HintLevel, check.OtherEffect
+	}
+
+	lead.Nodes, lead.Summary, lead.Clause = say.NodeNames(nodes...), w.Sentence(), w.Clause()
+	return lead
+}
+
+// report returns the parts of a deviation that do not depend on its basis.
+func (d *deviation) report(library model.System, text lineText) model.Deviation {
 	r := d.rule
-	facts := rule.Facts{Library: library, Nodes: []string{d.node.String()}, Values: d.values}
 	out := model.Deviation{
 		Rule:     r.Name,
-		Basis:    d.findBasis(),
 		Parts:    []string{string(r.Part)},
-		Node:     d.node.String(),
-		Nodes:    nameNodes(d.nodes),
+		Node:     say.NodeName(d.node),
 		Count:    d.count,
 		Must:     r.IsMust,
 		Unsafe:   d.isUnsafe(),
 		Level:    levelNames[d.level],
 		IsNear:   r.isNear,
-		Call:     facts.Fill(cmp.Or(r.call, method(d.at))),
-		Summary:  r.Describe(facts),
+		Call:     rule.Facts{Library: library}.Fill(cmp.Or(r.call, method(d.at))),
 		NextStep: r.NextStep(library),
-		Proof:    d.quoteProof(o),
+		Proof:    quoteCalls(slices.Concat(d.proof, d.values.Calls(r.Says)), text),
 	}
 
 	if d.at.Site != nil {
@@ -277,28 +291,17 @@ func (d *deviation) report(library model.System, o check.Options) model.Deviatio
 	return out
 }
 
-// quoteProof returns the calls that prove d, in the order of the trace.
-func (d *deviation) quoteProof(o check.Options) (quotes []model.Quote) {
-	proof := generic.Filter(d.proof, func(c *call) bool { return c != nil })
-	slices.SortFunc(proof, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })
+// lineText returns the line at a position. It may be nil.
+type lineText = func(model.Position) string
 
-	for _, c := range slices.Compact(proof) {
-		quotes = append(quotes, quote(c, o))
+// quoteCalls returns some calls, which may be nil or repeated, in the order of the trace.
+func quoteCalls(calls []*call, text lineText) (quotes []model.Quote) {
+	calls = generic.Filter(calls, func(c *call) bool { return c != nil })
+	slices.SortFunc(calls, func(a, b *call) int { return cmp.Or(cmp.Compare(a.Time, b.Time), cmp.Compare(a.Pos.Line, b.Pos.Line)) })
+
+	// A call may also be there as a copy with another location.
+	for _, c := range slices.CompactFunc(calls, func(a, b *call) bool { return a.Pos == b.Pos }) {
+		quotes = append(quotes, say.QuoteCall(c, c.Instance.ID, text))
 	}
 	return quotes
-}
-
-func quote(c *call, o check.Options) model.Quote {
-	q := model.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: c.Instance.ID.String(), Time: c.Time.String()}
-	if o.Text != nil {
-		q.Text = o.Text(c.Pos)
-	}
-	return q
-}
-
-func nameNodes(ids []nodeID) (names []string) {
-	for _, id := range slices.Sorted(slices.Values(ids)) {
-		names = append(names, id.String())
-	}
-	return names
 }

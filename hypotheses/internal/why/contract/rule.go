@@ -2,6 +2,7 @@ package contract
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -22,7 +23,7 @@ type libraryRule struct {
 }
 
 // values fill in the sentence of a rule. TestSentencesHaveTheirValues compares each literal with that sentence.
-type values = rule.Values
+type values = say.Values
 
 // Rules returns the rules for a program on a library, causes before their effects. It returns nil if the contract is not known.
 func Rules(library model.System) (all []*rule.Rule) {

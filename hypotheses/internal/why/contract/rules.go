@@ -353,7 +353,7 @@ var (
 		Rule: rule.Rule{
 			Name: "voter-missing", Part: "membership",
 			Title: "run one node for each voter",
-			Says:  "{Node} counted node {peer} as a voter, but the trace has no {RawNode} with that ID{duplicates}",
+			Says:  "{Node} counted node {peer} as a voter, but the trace has no {RawNode} with that ID[[, and several with ID {duplicate}]]",
 			Step:  "Check that each voter is started and traced, with its own {Config.id}",
 			Docs:  "{Config.id}",
 		},

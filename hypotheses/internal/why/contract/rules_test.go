@@ -44,7 +44,7 @@ func TestRules(t *testing.T) {
 					t.Errorf("%s: a placeholder is left: %+v", d.Pos, x)
 				}
 				tested[x.Rule] = true
-				return fmt.Sprintf("%s, %s, line %d: %s", x.Level, x.Call, x.Location.Line, x.Summary)
+				return fmt.Sprintf("%s, %s, %s, line %d: %s", x.Level, x.Basis, x.Call, x.Location.Line, x.Summary)
 			}
 		}
 		return "not broken"

@@ -55,13 +55,16 @@ func expand(script string) string {
 				fields += fmt.Sprintf(",%q:%s", key, shortMessage.ReplaceAllString(value, `["$1",$2,$3,$4,0,$5,0,0,false,0,0,[],null]`))
 			}
 		}
-		if !slices.Contains([]string{"take", "borrow", "drop", "overdue"}, op) && !strings.Contains(fields, `"panic"`) {
+		if !slices.Contains([]string{"take", "borrow", "drop", "overdue", "followed"}, op) && !strings.Contains(fields, `"panic"`) {
 			fields += `,"state":[` + strings.Join(states[name], ",") + "]"
 		}
-		pid := cmp.Or(pids[name], "7")
+		pid, relation := cmp.Or(pids[name], "7"), "instance"
+		if op == "followed" { // the record of a probe
+			relation = "of"
+		}
 		now, seq[pid] = now.Add(time.Millisecond), seq[pid]+1
-		fmt.Fprintf(&out, `{"time":%q,"node":%q,"kind":"call","seq":%d,"at":"src/node.rs:%d","call":{"pid":%s,"instance":%d,"op":%q%s}}`+"\n",
-			now.Format(time.RFC3339Nano), name[:1], seq[pid], line, pid, slices.Index(names, name)+1, op, fields)
+		fmt.Fprintf(&out, `{"time":%q,"node":%q,"kind":"call","seq":%d,"at":"src/node.rs:%d","call":{"pid":%s,%q:%d,"op":%q%s}}`+"\n",
+			now.Format(time.RFC3339Nano), name[:1], seq[pid], line, pid, relation, slices.Index(names, name)+1, op, fields)
 	}
 	for i, line := range strings.Split(script, "\n") {
 		for statement := range strings.SplitSeq(line, ";") {

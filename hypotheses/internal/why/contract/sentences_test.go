@@ -29,7 +29,11 @@ func TestSentencesHaveTheirValues(t *testing.T) {
 	}
 
 	for _, f := range functions {
-		for _, call := range findCalls(f, "deviate") {
+		for _, call := range slices.Concat(findCalls(f, "deviate"), findCalls(f, "omit")) {
+			if f.Name.Name == "omit" { // it passes on the rule and the values of its caller
+				continue
+			}
+
 			rules := findRules(call.Args[0], f, functions, sentences)
 			if len(rules) == 0 {
 				t.Errorf("%s: the rule of this deviation is unknown", positions.Position(call.Pos()))

@@ -2,8 +2,8 @@ package contract
 
 import (
 	"cmp"
-	"fmt"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -92,21 +92,21 @@ func (n *node) checkStoredLog(b *batch, at, read *call) {
 	isCompacted := got.First > end.index+1 || got.First > end.index && len(b.Entries) > 0
 	if got.Last >= end.index && (isCompacted || got.Term == end.term) {
 		if got.Last > end.index {
-			n.deviate(staleSuffix, fault, at, values{"index": end.index, "last": got.Last}).because(b.call, read)
+			n.deviate(staleSuffix, fault, at, values{"index": say.Recorded(b.call, end.index), "last": say.Recorded(read, got.Last)})
 		}
 		return
 	}
 
-	has := fmt.Sprint("which ends at ", got.Last)
+	has := say.Clause("which ends at {}", say.Recorded(read, got.Last))
 	if got.Last >= end.index {
-		has = fmt.Sprintf("which has term %d there", got.Term)
+		has = say.Clause("which has term {} there", say.Recorded(read, got.Term))
 	}
 
 	if s != nil && (got.Last < s.Index || len(b.Entries) == 0) {
-		n.deviate(snapshotNotStored, fault, at, values{"call": asCall(method(at)), "index": s.Index, "stored": has}).because(b.call, read)
+		n.deviate(snapshotNotStored, fault, at, values{"call": asCall(method(at)), "index": say.Recorded(b.call, s.Index), "stored": has})
 	} else {
-		n.deviate(entriesNotStored, fault, at,
-			values{"call": asCall(method(at)), "index": end.index, "term": end.term, "stored": has}).because(b.call, read)
+		n.deviate(entriesNotStored, fault, at, values{"call": asCall(method(at)),
+			"index": say.Recorded(b.call, end.index), "term": say.Recorded(b.call, end.term), "stored": has})
 	}
 }
 
@@ -146,18 +146,19 @@ func (n *node) checkRange(b *batch, first index, entries []calltrace.Entry) {
 	for i, e := range entries {
 		switch due, was := first+index(i), n.writtenEntries.Get(entryID{e.Index, e.Term}); {
 		case e.Index != due:
-			n.deviate(storageRead, fault, b.call, values{"index": e.Index, "expected": due})
+			n.deviate(storageRead, fault, b.call, values{"index": say.Recorded(b.call, e.Index), "expected": say.Recorded(b.call, due)})
 			return
 		case was.Index != 0 && was != e:
 			field := differingField(was, e)
 			// The context is for the program's own use, so a Storage may drop it without harm to Raft.
-			n.deviate(entryChanged, faultIf(field != "context", latent), b.call, values{"index": e.Index, "field": field})
+			n.deviate(entryChanged, faultIf(field != "context", latent), b.call,
+				values{"index": say.Recorded(b.call, e.Index), "field": say.Words(field)})
 		}
 	}
 }
 
 // differingField names the most important difference between two unequal entries.
-func differingField(a, b calltrace.Entry) string {
+func differingField(a, b calltrace.Entry) say.Phrase {
 	switch {
 	case a.Index != b.Index || a.Term != b.Term:
 		return "index or term"
@@ -195,10 +196,11 @@ func (n *node) checkStart(c *call) {
 	isOwnLog := c.First <= n.Applied && n.Last <= old.state.Last // and not a snapshot or a backup from elsewhere
 	switch replayed := min(old.state.Applied, n.Last); {
 	case n.Applied > old.lastCommitted && isOwnLog && n.cluster.readsCommitted():
-		n.deviate(appliedAtRestart, fault, c, values{"applied": n.Applied, "index": old.lastCommitted})
+		n.deviate(appliedAtRestart, fault, c,
+			values{"applied": say.Recorded(c, n.Applied), "index": say.Recorded(old.lastCall, old.lastCommitted)})
 	case n.Applied == 0 && c.State.Applied < replayed:
 		// A state machine in memory needs all entries again, so this is a hint.
-		n.deviate(appliedAgain, hint, c, values{"index": replayed})
+		n.deviate(appliedAgain, hint, c, values{"index": say.Recorded(c, replayed)})
 	}
 }
 
@@ -241,8 +243,7 @@ func (n *node) isCurrent(read *call) bool {
 // reportUnsavedHardState takes the start of the successor, which may be nil.
 func (n *node) reportUnsavedHardState(start *call) {
 	b := n.unsavedReady
-	want := b.HardState
-	got := n.staleHardStateRead.StoredHardState
+	want, read := b.HardState, n.staleHardStateRead
 
 	level := hint
 	switch {
@@ -254,16 +255,17 @@ func (n *node) reportUnsavedHardState(start *call) {
 
 	// Only a restart tells a Storage that does not save the state from one that does not show it.
 	rule := hardStateNotStored
-	if level == hint && !n.isCurrent(n.staleHardStateRead) {
+	if level == hint && !n.isCurrent(read) {
 		if start != nil {
 			return
 		}
 		rule = hardStateNotShown
 	}
 
-	o := n.deviate(rule, level, cmp.Or(b.advancedBy, b.call),
-		values{"term": want.Term, "vote": want.Vote, "storedTerm": got.Term, "storedVote": got.Vote})
-	o.because(b.call, start)
+	o := n.deviate(rule, level, cmp.Or(b.advancedBy, b.call), values{
+		"term": say.Recorded(b.call, want.Term), "storedTerm": say.Recorded(read, read.StoredHardState.Term),
+		"vote": say.Recorded(b.call, want.Vote), "storedVote": say.Recorded(read, read.StoredHardState.Vote)})
+	o.because(start)
 }
 
 // reportUnsavedConf takes the start of the successor, which may be nil.
@@ -275,17 +277,17 @@ func (n *node) reportUnsavedConf(start *call) {
 	}
 
 	o := n.deviate(confNotStored, faultIf(isLost, hint), n.lastConfChange,
-		values{"conf": n.conf.Config(), "storedConf": n.lastConfRead.StoredConf.Config()})
-	o.because(n.lastConfRead, start)
+		values{"conf": sayConf(n.lastConfChange, n.conf), "storedConf": sayConf(n.lastConfRead, *n.lastConfRead.StoredConf)})
+	o.because(start)
 }
 
 // checkInitialState stands in for reading it back, which is not safe while etcd's raft runs.
 func (n *node) checkInitialState(start *call) {
 	got := start.State
 	if b := n.savedHardStateReady; b != nil && forgets(got, b.HardState.Term, b.HardState.Vote) {
-		o := n.deviate(hardStateNotStored, fault, b.advancedBy,
-			values{"term": b.HardState.Term, "vote": b.HardState.Vote, "storedTerm": got.Term, "storedVote": got.Vote})
-		o.because(b.call, start)
+		n.deviate(hardStateNotStored, fault, b.advancedBy, values{
+			"term": say.Recorded(b.call, b.HardState.Term), "storedTerm": say.Recorded(start, got.Term),
+			"vote": say.Recorded(b.call, b.HardState.Vote), "storedVote": say.Recorded(start, got.Vote)})
 	}
 
 	if start.Conf == nil || start.Conf.Equal(n.conf) || n.confIndex == 0 {
@@ -303,7 +305,8 @@ func (n *node) checkInitialState(start *call) {
 
 	// A forced recovery replaces the members on purpose, but never by none.
 	level := faultIf(len(next.conf.Voters) == 0, hint)
-	n.deviate(confLost, level, start, values{"conf": start.Conf.Config(), "applied": got.Applied, "oldConf": n.conf.Config()})
+	n.deviate(confLost, level, start,
+		values{"conf": sayConf(start, *start.Conf), "applied": say.Recorded(start, got.Applied), "oldConf": n.sayOwnConf()})
 }
 
 func forgets(s *calltrace.State, term model.Term, vote nodeID) bool {
@@ -317,16 +320,18 @@ func (n *node) checkPromises(start *call) {
 	switch ack, vote, term := n.promisedEntry, n.promisedVote, n.promisedTerm; {
 	case ack != nil && start.Boot.Last < ack.Index && ack.Term == n.state.Term: // the leader of a later term may have truncated the log
 		if !n.checkSentEarly(ack, start) {
-			n.deviate(restartLost, fault, start, values{"index": ack.Index, "last": start.Boot.Last}).because(ack.firstStep)
+			n.deviate(restartLost, fault, start,
+				values{"index": say.Recorded(ack.firstStep, ack.Index), "last": say.Recorded(start, start.Boot.Last)})
 		}
 	case vote != nil && restored.Term == vote.Term && restored.Vote != vote.To:
 		if !n.checkSentEarly(vote, start) {
-			n.deviate(voteLost, fault, start, values{"peer": vote.To, "term": vote.Term, "vote": restored.Vote}).because(vote.firstStep)
+			n.deviate(voteLost, fault, start,
+				values{"peer": say.ID(vote.To), "term": say.Recorded(vote.firstStep, vote.Term), "vote": say.Recorded(start, restored.Vote)})
 		}
 	case term != nil && restored.Term < term.Term:
 		if !n.checkSentEarly(term, start) {
-			n.deviate(termLost, fault, start,
-				values{"type": term.Name, "term": term.Term, "storedTerm": restored.Term}).because(term.firstStep)
+			n.deviate(termLost, fault, start, values{"type": term.sayType(),
+				"term": say.Recorded(term.firstStep, term.Term), "storedTerm": say.Recorded(start, restored.Term)})
 		}
 	}
 }
@@ -336,7 +341,7 @@ func (n *node) checkPromises(start *call) {
 func (n *node) checkSentEarly(m *sent, start *call) bool {
 	isEarly := m.batch.Number > n.lastPersisted && start.Boot.Last >= min(n.state.Persisted, n.state.Commit)
 	if isEarly {
-		n.deviate(sentAndLost, fault, n.locate(m.batch, m.part), values{"type": m.Name}).because(m.firstStep, start)
+		n.deviate(sentAndLost, fault, n.locate(m.batch, m.part), values{"type": m.sayType()}).because(start)
 	}
 	return isEarly
 }

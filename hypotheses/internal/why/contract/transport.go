@@ -2,13 +2,12 @@ package contract
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"reflect"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -31,6 +30,9 @@ type sent struct {
 
 	copies, steps int // how often it was created, and stepped
 }
+
+// sayType returns the library's name for the type of m, which a peer has stepped.
+func (m *sent) sayType() say.Value { return say.Recorded(m.firstStep, m.Name) }
 
 type messageKind struct {
 	model.MessageType
@@ -121,7 +123,7 @@ func (m *sent) neededPart() calltrace.Part {
 // noteHandedOver is called for the first access to a part.
 func (n *node) noteHandedOver(b *batch, part calltrace.Part) {
 	if m := n.sentEarly; m != nil && m.batch == b && m.neededPart() == part {
-		n.deviate(sentBeforeStored, latent, b.accessOf(m.part), values{"type": m.Name}).because(m.firstStep, b.accessOf(part))
+		n.deviate(sentBeforeStored, latent, b.accessOf(m.part), values{"type": m.sayType()}).because(b.accessOf(part))
 	}
 
 	for _, m := range b.MessagesOf(part) {
@@ -149,7 +151,7 @@ func (n *node) checkStep(c *call) {
 		return
 	}
 	if m.To != 0 && m.To != n.ID {
-		n.deviate(wrongRecipient, fault, c, values{"type": m.Name, "peer": m.To})
+		n.deviate(wrongRecipient, fault, c, values{"type": say.Recorded(c, m.Name), "peer": say.ID(m.To)})
 		return
 	}
 
@@ -170,8 +172,8 @@ func (n *node) checkStep(c *call) {
 
 		// A program may send the data separately, or attach it in its transport.
 		if a, b := original.Metadata, m.Metadata; a != nil && b != nil && a.Data != b.Data && min(a.Size, b.Size) > 0 {
-			n.deviate(snapshotChanged, hint, c,
-				values{"index": a.Index, "peer": m.From, "size": b.Size, "sentSize": a.Size}).because(original.batch.call)
+			n.deviate(snapshotChanged, hint, c, values{"index": say.Recorded(c, b.Index), "peer": say.ID(m.From),
+				"size": say.Recorded(c, b.Size), "sentSize": say.Recorded(original.batch.call, a.Size)})
 		}
 	} else if !g.forgotten[messageKind{m.Type, m.Reject}] { // or the original may just have been evicted
 		n.findOriginal(c, 1)
@@ -270,20 +272,20 @@ type difference struct {
 	level  level // of the gravest
 
 	// Some programs change every message, and each is then compared with dozens of others. Wording is too slow for that.
-	isDescribed bool
-	changes     []string
+	created, stepped *call // of the two messages; nil unless the changes are wanted
+	changes          []say.Value
 }
 
 // count adds a field, and reports whether it is to be described.
 func (d *difference) count(l level) bool {
 	d.fields++
 	d.level = min(d.level, l)
-	return d.isDescribed
+	return d.stepped != nil
 }
 
-func compareField[T comparable](d *difference, name string, l level, was, is T) {
+func compareField[T comparable](d *difference, name say.Phrase, l level, was, is T) {
 	if was != is && d.count(l) {
-		d.changes = append(d.changes, fmt.Sprintf("%s %v became %v", name, was, is))
+		d.changes = append(d.changes, say.Clause(name+" {} became {}", say.Recorded(d.created, was), say.Recorded(d.stepped, is)))
 	}
 }
 
@@ -306,12 +308,12 @@ func (d *difference) compare(a, b *message) {
 
 	// Programs add a context of their own, and replace a snapshot by a newer one.
 	if a.Context != b.Context && d.count(faultIf(b.Context == 0, hint)) {
-		d.changes = append(d.changes, "the context differs")
+		d.changes = append(d.changes, say.Words("the context differs"))
 	}
 	if a.Metadata != nil && !reflect.DeepEqual(a.Metadata, b.Metadata) {
 		isLost := b.Metadata == nil || len(b.Metadata.Conf.Voters) == 0
 		if d.count(faultIf(isLost, hint)) {
-			d.changes = append(d.changes, "the snapshot's metadata differs")
+			d.changes = append(d.changes, say.Words("the snapshot's metadata differs"))
 		}
 	}
 
@@ -320,7 +322,7 @@ func (d *difference) compare(a, b *message) {
 			continue
 		}
 		if d.count(levelOfChange(a.Type, e, b.Log[i])) {
-			d.changes = append(d.changes, fmt.Sprintf("the %s of %s differs", differingField(e, b.Log[i]), nameEntry(e)))
+			d.changes = append(d.changes, say.Clause("the {} of {} differs", say.Words(differingField(e, b.Log[i])), sayEntry(d.created, e)))
 		}
 		break
 	}
@@ -338,12 +340,12 @@ func levelOfChange(kind model.MessageType, a, b calltrace.Entry) level {
 	return fault
 }
 
-// nameEntry allows for the entry of a read or a proposal, which has no index.
-func nameEntry(e calltrace.Entry) string {
+// sayEntry allows for the entry of a read or a proposal, which has no index.
+func sayEntry(c *call, e calltrace.Entry) say.Value {
 	if e.Index == 0 {
-		return "its entry"
+		return say.Words("its entry")
 	}
-	return fmt.Sprint("entry ", e.Index)
+	return say.Clause("entry {}", say.Recorded(c, e.Index))
 }
 
 func (n *node) checkDeliveries() {
@@ -362,7 +364,7 @@ func (n *node) checkDeliveries() {
 func (n *node) reportChange(x change) {
 	// If the original arrived too, the other message was not a changed copy of it.
 	original := x.original
-	d := difference{isDescribed: true}
+	d := difference{created: original.batch.call, stepped: x.step}
 	d.compare(original.message, x.step.Message)
 	if original.firstStep != nil || d.fields == 0 {
 		return
@@ -375,8 +377,7 @@ func (n *node) reportChange(x change) {
 	}
 
 	o := n.deviate(messageChanged.about(original.Type), d.level, x.step,
-		values{"type": original.Name, "changes": strings.Join(d.changes, ", ")})
-	o.because(original.batch.call)
+		values{"type": say.Recorded(d.created, original.Name), "changes": say.Series(d.changes)})
 	o.touchChange(original.message, x.step.Message)
 }
 
@@ -392,7 +393,8 @@ func (n *node) reportLoss(r route, l *link) {
 	}
 
 	// A node that is being stopped for a restart misses its last messages.
-	if to := n.cluster.find(r.to, l.last.Time); worksForType && to != nil && to.Next != nil {
+	to := n.cluster.find(r.to, l.last.Time)
+	if worksForType && to.Next != nil {
 		return
 	}
 
@@ -401,7 +403,9 @@ func (n *node) reportLoss(r route, l *link) {
 		rule = proposalsLost
 	}
 
-	o := n.deviate(rule.about(l.message.Type), hint, n.locate(l.first, l.part), values{"count": l.count, "type": r.name, "peer": r.to})
+	o := n.omit(rule.about(l.message.Type), hint, n.locate(l.first, l.part),
+		values{"count": say.Count(l.count), "type": say.Recorded(l.first.call, r.name), "peer": say.ID(r.to)},
+		MissingCall{Node: r.to, Due: l.first.call, Until: to.End, Count: l.count})
 	o.only(l.first.call)
 	o.touchLink(n, l)
 }

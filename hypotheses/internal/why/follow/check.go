@@ -1,12 +1,14 @@
 package follow
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 type (
@@ -27,6 +29,9 @@ type Findings struct {
 	// Deviations are about errors and the fields of Ready, best first. One that explains the failure, or is
 	// suspect, says so.
 	Deviations []model.Deviation
+
+	// Doubt says why the calls cannot show that the program is healthy, although Raft may commit. It may be nil.
+	Doubt *model.Note
 }
 
 // A Result is the model of one cluster at the end of its trace.
@@ -54,6 +59,7 @@ type node struct {
 	isDropped   bool
 	applying    []calltrace.Entry // in a call of FSM.Apply
 	lastAdvance moment
+	useState
 }
 
 // A moment is a call with the cluster's clock.
@@ -204,19 +210,20 @@ func (r *Result) StillOpen(losses []Loss) []Loss {
 	return slices.DeleteFunc(losses, func(l Loss) bool { return slices.ContainsFunc(l.Links, hasEnded) })
 }
 
-// Find returns the findings. r may be nil.
-func (r *Result) Find(o check.Options) (f Findings) {
+// Find returns the findings. lives are the timelines of the cluster. r may be nil.
+func (r *Result) Find(lives []*timeline.Timeline, o check.Options) (f Findings) {
 	if r == nil || o.Test == model.TestPassed {
 		return f
 	}
 
 	// In a guessed cluster, the Step of a message may have been given to another.
 	if !r.cluster.IsGuessed {
-		f.Losses = r.findLosses(o)
+		f.Losses = r.findLosses(lives, o)
 		f.UnderWay = r.findUnderWay()
 	}
 
-	f.Deviations = slices.Concat(r.findUnread(o), r.findLastErrors(o), r.findApplyErrors(o))
+	f.Deviations = slices.Concat(r.findUnread(o), r.findLastErrors(lives, o), r.findApplyErrors(o))
+	f.Doubt = cmp.Or(r.doubtApplies(o), doubtDelivery(f.Losses))
 
 	weight := func(d model.Deviation) int { return slices.Index([]bool{d.Explains, d.IsSuspect, true}, true) }
 	slices.SortStableFunc(f.Deviations, func(a, b model.Deviation) int { return weight(a) - weight(b) })

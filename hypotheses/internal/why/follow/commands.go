@@ -2,12 +2,11 @@ package follow
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -75,6 +74,7 @@ func (r *Result) noteCommitted(n *node) {
 	for _, e := range n.lastReady.Committed {
 		if isCommand(e) && e.Index > max(n.Boot.Last, r.lastGivenTo[n.ID]) {
 			r.give(n, e.Index)
+			n.awaitUse(e.Index)
 			r.lastGivenTo[n.ID] = e.Index
 			r.committedHashes.Put(e.Data, true)
 		}
@@ -97,6 +97,11 @@ func (r *Result) markNotable(c *command) {
 // addCommandErrors takes the record of some commands. Older traces have their whole paths, of which only the use and the errors count.
 func (r *Result) addCommandErrors(n *node, rec *record) {
 	p := newPath(rec, nil)
+	isUsed := slices.ContainsFunc(p.sites, is(calltrace.SiteUse))
+	if isUsed {
+		r.noteUse(rec)
+	}
+
 	for _, i := range rec.Commands {
 		c := r.commands.Get(i)
 		if c == nil || c.outcomes[n] == nil {
@@ -104,7 +109,7 @@ func (r *Result) addCommandErrors(n *node, rec *record) {
 		}
 
 		o := c.outcomes[n]
-		o.record, o.err, o.isDone = rec, p.findDroppedError(), slices.ContainsFunc(p.sites, is(calltrace.SiteUse))
+		o.record, o.err, o.isDone = rec, p.findDroppedError(), isUsed
 		if o.err != nil {
 			r.markNotable(c)
 		}
@@ -190,15 +195,18 @@ func (r *Result) findApplyErrors(o check.Options) []model.Deviation {
 		if first.err.Site != nil {
 			at = &first.err.Site.Location
 		}
-		summary := fmt.Sprintf("%s applied entry %d %s", phrase.Subject(names(failed)), c.index, withError(first.err.Text))
+
+		w := say.Wording{Template: "{Node} applied entry {index} " + withError, Nodes: say.NodeNames(failed...), Values: say.Values{
+			"index": say.Recorded(first.record.Call, c.index), "error": say.RecordedText(first.record.Call, first.err.Text),
+			"others": say.Named(say.NodeNames(others...))}}
 		if first.err.Site != nil && first.err.Site.Kind == calltrace.SiteIgnore {
-			summary += ", which this line drops"
+			w.Template += ", which this line drops"
 		}
 		if differs {
-			summary += "; " + phrase.Nodes(names(others)) + " had none"
+			w.Template += "; {others} had none"
 		}
 
-		d := newDeviation(applyError, failed, at, 1, summary+".")
+		d := newDeviation(applyError, model.ObservedBasis, failed, at, w)
 		addProof(&d, o, first.record.Of.ID, first.record.Call)
 		d.IsSuspect = differs && o.Test == model.TestFailed
 		found = []model.Deviation{d}

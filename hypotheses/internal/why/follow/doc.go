@@ -7,6 +7,7 @@
 //	path.go       where a path ends
 //	losses.go     the losses of a cluster, and their sentences
 //	commands.go   the errors of applying a command
+//	doubt.go      what keeps a trace without a stall from being healthy
 //	fields.go     the fields of Ready that no line reads
 //	rules.go      the names and steps of the deviations
 //

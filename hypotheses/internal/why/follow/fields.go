@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/catalog/rule"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -37,8 +37,8 @@ func (r *Result) findUnread(o check.Options) (found []model.Deviation) {
 		}
 
 		id := c.Instance.ID
-		summary := fieldNotRead.Describe(rule.Facts{Nodes: []string{id.String()}, Values: rule.Values{"field": field}})
-		d := newDeviation(fieldNotRead, []nodeID{id}, c.Site, 1, summary)
+		w := say.Wording{Template: fieldNotRead.Says, Nodes: say.NodeNames(id), Values: say.Values{"field": say.Recorded(c, field)}}
+		d := newDeviation(fieldNotRead, model.ProvenBasis, []nodeID{id}, c.Site, w)
 		d.Call = "Ready." + field
 		d.IsNear = true
 		addProof(&d, o, id, c)

@@ -1,4 +1,4 @@
-package follow_test
+package follow
 
 import (
 	"fmt"
@@ -9,14 +9,16 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/follow"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A script writes the trace of nodes 1 and 2, of which 1 leads.
 type script struct {
 	trace     calltrace.Trace
+	store     *timeline.Store
 	add       func(*model.Event)
 	line      int64
 	seq       map[int]uint64
@@ -27,7 +29,8 @@ type script struct {
 
 func newScript(library string, isOneProcess bool) *script {
 	s := &script{seq: map[int]uint64{}, instances: map[int]int{}, last: map[int]int{1: 5, 2: 4}, isOne: isOneProcess}
-	s.add = s.trace.Tap(func(*model.Event) {})
+	s.store = timeline.New()
+	s.add = s.trace.Tap(s.store.Open("trace", 0))
 	for node := 1; node <= 2; node++ {
 		s.start(node, library)
 	}
@@ -78,8 +81,8 @@ const (
 
 var shortSite = regexp.MustCompile(`^([a-z]+)(\d)(\d)(?::(\w+))?$`)
 
-// sites expands words such as exit12, which is at line 12 in the scope that starts at line 10, or error12:TEXT.
-func sites(path string) string {
+// formatSites expands words such as exit12, which is at line 12 in the scope that starts at line 10, or error12:TEXT.
+func formatSites(path string) string {
 	var all, errors []string
 	for word := range strings.FieldsSeq(path) {
 		m := shortSite.FindStringSubmatch(word)
@@ -96,17 +99,17 @@ func sites(path string) string {
 func (s *script) lose(path string) {
 	s.call(1, "ready", `,"messages":[`+heartbeat+`,`+appendMessage+`]`)
 	s.call(2, "step", `,"message":`+heartbeat)
-	s.record(1, "followed", appendHeader+sites(path))
+	s.record(1, "followed", appendHeader+formatSites(path))
 }
 
-func (s *script) find(t *testing.T, test model.TestOutcome) follow.Findings {
+func (s *script) find(t *testing.T, test model.TestOutcome) Findings {
 	t.Helper()
 	s.trace.Join(calltrace.TestOfThread)
 	if len(s.trace.Clusters) != 1 || s.trace.Clusters[0].Gap != nil {
 		t.Fatalf("the script makes %d clusters, or has a gap", len(s.trace.Clusters))
 	}
 
-	checker := follow.NewChecker(s.trace.Clusters)
+	checker := NewChecker(s.trace.Clusters)
 	for c, rec := range s.trace.CallsAndRecords() {
 		if rec != nil {
 			checker.AddRecord(rec)
@@ -114,15 +117,17 @@ func (s *script) find(t *testing.T, test model.TestOutcome) follow.Findings {
 			checker.Add(c)
 		}
 	}
-	return checker.Finish()[""].Find(check.Options{Test: test})
+
+	s.trace.Emit()
+	return checker.Finish()[""].Find(s.store.Finish(nil).Build(""), check.Options{Test: test})
 }
 
-func describe(losses []follow.Loss) string {
+func describeLosses(losses []Loss) string {
 	if len(losses) == 0 {
 		return ""
 	}
 	l := losses[0]
-	side := map[follow.Side]string{follow.UnknownSide: "unknown", follow.BeforeSend: "before", follow.AfterSend: "after"}[l.Side]
+	side := map[sideOfSend]string{unknownSide: "unknown", BeforeSend: "before", AfterSend: "after"}[l.Side]
 	return fmt.Sprint(l.Deviation.Location.Line, " ", side)
 }
 
@@ -161,12 +166,12 @@ func TestEnds(t *testing.T) {
 		s := newScript("etcd-raft", false)
 		s.lose(c.path)
 		if c.inbound != "" {
-			s.record(2, "followed", appendHeader+`,"inbound":true`+sites(c.inbound))
+			s.record(2, "followed", appendHeader+`,"inbound":true`+formatSites(c.inbound))
 		}
-		s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+sites(c.delivered))
+		s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+formatSites(c.delivered))
 		s.tick(6, 1, 2)
 
-		if got := describe(s.find(t, model.TestFailed).Losses); got != c.want {
+		if got := describeLosses(s.find(t, model.TestFailed).Losses); got != c.want {
 			t.Errorf("%s: got %q, want %q", c.name, got, c.want)
 		}
 	}
@@ -189,7 +194,7 @@ func TestUnidentified(t *testing.T) {
 			s.lose("bind10 queue11")
 		}
 		s.tick(6, 1, 2)
-		s.record(c.node, "followed", c.fields+sites("take20"))
+		s.record(c.node, "followed", c.fields+formatSites("take20"))
 
 		if losses := s.find(t, model.TestFailed).Losses; len(losses) != 1 || losses[0].IsExact != c.isExact {
 			t.Errorf("%s: got %+v, want one loss with IsExact %t", name, losses, c.isExact)
@@ -218,7 +223,7 @@ func TestHarmlessLosses(t *testing.T) {
 		s := newScript("etcd-raft", true)
 		s.lose("bind10 exit11")
 		goOn(s)
-		if got := describe(s.find(t, model.TestFailed).Losses); got != "" {
+		if got := describeLosses(s.find(t, model.TestFailed).Losses); got != "" {
 			t.Errorf("%s: a loss at %s", name, got)
 		}
 	}
@@ -253,11 +258,11 @@ func TestReadForFormerLeader(t *testing.T) {
 		s.call(1, "step", `,"message":`+read)
 
 		s.call(2, "ready", `,"messages":[`+read+`]`)
-		s.record(2, "followed", `,"headers":[["MsgReadIndex",2,1,0,0,0,0,false,0,0,0]]`+sites("bind10 send11"))
+		s.record(2, "followed", `,"headers":[["MsgReadIndex",2,1,0,0,0,0,false,0,0,0]]`+formatSites("bind10 send11"))
 		s.tick(6, 1, 2)
 		s.write(1, fmt.Sprintf(`"instance":1,"op":"tick","state":["Leader",%d,1,1,4,4,4,5,0,0]`, term))
 
-		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
+		if got := describeLosses(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("in term %d: got %q, want %q", term, got, want)
 		}
 	}
@@ -274,7 +279,7 @@ func TestSlowQueueIsNoLoss(t *testing.T) {
 			s.call(2, "step", `,"message":`+older)
 		}
 
-		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
+		if got := describeLosses(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("older messages arrive: %t: got %q, want %q", isMoving, got, want)
 		}
 	}
@@ -284,10 +289,10 @@ func TestDirectDeliveryHasNoSide(t *testing.T) {
 	for delivered, want := range map[string]string{"step12": "11 unknown", "send12": "11 before"} {
 		s := newScript("etcd-raft", true)
 		s.lose("bind10 exit11")
-		s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+sites(delivered))
+		s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+formatSites(delivered))
 		s.tick(6, 1, 2)
 
-		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
+		if got := describeLosses(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("%s: got %q, want %q", delivered, got, want)
 		}
 	}
@@ -296,11 +301,11 @@ func TestDirectDeliveryHasNoSide(t *testing.T) {
 func TestUnrecognisedSendHasNoSide(t *testing.T) {
 	s := newScript("etcd-raft", true)
 	s.lose("bind10 bind20 exit21")
-	s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+sites("send12 bind10"))
-	s.record(1, "followed", `,"stepped":"MsgApp"`+sites("step22 bind20 bind10"))
+	s.record(1, "followed", `,"stepped":"MsgHeartbeat"`+formatSites("send12 bind10"))
+	s.record(1, "followed", `,"stepped":"MsgApp"`+formatSites("step22 bind20 bind10"))
 	s.tick(6, 1, 2)
 
-	if got := describe(s.find(t, model.TestFailed).Losses); got != "21 unknown" {
+	if got := describeLosses(s.find(t, model.TestFailed).Losses); got != "21 unknown" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -311,10 +316,10 @@ func TestHeartbeatResponseOfLaggingFollower(t *testing.T) {
 		s.last[2] = last
 		s.call(2, "apply_conf_change", `,"conf":[[2,3],[],[]]`) // it does not know the leader yet
 		s.call(2, "ready", `,"messages":[["MsgHeartbeatResp",2,1,1,0,0,0,0,false,0,0,[],null]]`)
-		s.record(2, "followed", `,"headers":[["MsgHeartbeatResp",2,1,1,0,0,0,false,0,0,0]]`+sites("bind10 exit11"))
+		s.record(2, "followed", `,"headers":[["MsgHeartbeatResp",2,1,1,0,0,0,false,0,0,0]]`+formatSites("bind10 exit11"))
 		s.tick(6, 1, 2)
 
-		if got := describe(s.find(t, model.TestFailed).Losses); got != want {
+		if got := describeLosses(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("its log ends at %d: got %q, want %q", last, got, want)
 		}
 	}
@@ -337,7 +342,7 @@ func TestMalformedRecordIsIgnored(t *testing.T) {
 	}
 	s.tick(6, 1, 2)
 
-	if got := describe(s.find(t, model.TestFailed).Losses); got != "11 before" {
+	if got := describeLosses(s.find(t, model.TestFailed).Losses); got != "11 before" {
 		t.Errorf("got %q", got)
 	}
 }
@@ -368,8 +373,8 @@ func TestCommandErrors(t *testing.T) {
 		for i, paths := range c.paths {
 			s.call(i+1, "ready", `,"committed_entries":[[5,1,0,7,0],[6,1,0,8,0]]`)
 			s.call(i+1, "advance", "")
-			s.record(i+1, "followed", `,"commands":[5]`+sites(paths[0]))
-			s.record(i+1, "followed", `,"commands":[6]`+sites(paths[1]))
+			s.record(i+1, "followed", `,"commands":[5]`+formatSites(paths[0]))
+			s.record(i+1, "followed", `,"commands":[6]`+formatSites(paths[1]))
 		}
 		s.tick(6, 1, 2)
 
@@ -413,7 +418,7 @@ func TestProposalRetriedAtLeader(t *testing.T) {
 		s.call(1, "ready", `,"messages":[`+heartbeat+`]`)
 		s.call(2, "step", `,"message":`+heartbeat)
 		s.call(2, "ready", `,"messages":[`+proposal+`]`)
-		s.record(2, "followed", `,"headers":[["MsgProp",2,1,0,0,0,0,false,0,1,77]]`+sites("bind10 exit11"))
+		s.record(2, "followed", `,"headers":[["MsgProp",2,1,0,0,0,0,false,0,1,77]]`+formatSites("bind10 exit11"))
 
 		s.tick(1, 1, 2)
 		s.call(1, "ready", fmt.Sprintf(`,"committed_entries":[[5,1,0,%d,0]]`, committedHash))
@@ -422,5 +427,39 @@ func TestProposalRetriedAtLeader(t *testing.T) {
 		if got := len(s.find(t, model.TestFailed).Losses); got != want {
 			t.Errorf("command %d commits: %d losses, want %d", committedHash, got, want)
 		}
+	}
+}
+
+// No entry waits for a read, so the accounts find no stall.
+func TestDroppedReadIsADoubt(t *testing.T) {
+	const read = `["MsgReadIndex",2,1,0,0,0,0,0,false,0,0,[],null]`
+	const response = `["MsgHeartbeatResp",2,1,1,0,0,0,0,false,0,0,[],null]`
+
+	for hasLink, want := range map[bool]string{true: DeliveryUnconfirmed, false: ""} {
+		s := newScript("etcd-raft", false)
+		s.call(1, "ready", `,"messages":[`+heartbeat+`]`)
+		s.call(2, "step", `,"message":`+heartbeat)
+		s.call(2, "ready", `,"messages":[`+read+`]`)
+		s.record(2, "followed", `,"headers":[["MsgReadIndex",2,1,0,0,0,0,false,0,0,0]]`+formatSites("bind10 exit12"))
+		if hasLink {
+			s.call(2, "ready", `,"messages":[`+response+`]`)
+			s.call(1, "step", `,"message":`+response)
+		}
+		s.tick(6, 1, 2)
+
+		if got := generic.Deref(s.find(t, model.NoTest).Doubt); got.Name != want {
+			t.Errorf("with a link that works: %t: got %+v", hasLink, got)
+		}
+	}
+}
+
+func TestPanicOfRecipientIsNoLoss(t *testing.T) {
+	s := newScript("etcd-raft", false)
+	s.lose("bind10 exit12")
+	s.call(2, "tick", `,"panic":"overflow"`)
+	s.tick(6, 1, 2)
+
+	if got := describeLosses(s.find(t, model.TestFailed).Losses); got != "" {
+		t.Errorf("got %q", got)
 	}
 }

@@ -2,27 +2,28 @@ package follow
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Side says on which side of the attempt to send a message ends.
-type Side int
+// A sideOfSend says on which side of the attempt to send a message ends.
+type sideOfSend int
 
 // The sides.
 const (
-	UnknownSide Side = iota // as when a test delivers messages directly
-	BeforeSend              // H1 or H2
-	AfterSend               // H3
+	unknownSide sideOfSend = iota // as when a test delivers messages directly
+	BeforeSend                    // H1 or H2
+	AfterSend                     // H3
 )
 
 // A Link is one direction between two nodes.
@@ -32,12 +33,14 @@ type Link struct{ From, To model.NodeID }
 type Loss struct {
 	Type      model.MessageType
 	Links     []Link
-	Side      Side
+	Side      sideOfSend
 	Deviation model.Deviation // a hint, which the decision may raise
 
 	IsInTest    bool // the statement is in a _test.go file, so the test may have injected the fault
 	IsExact     bool // they are known to end there, and were not just last seen there
 	IsSelective bool // they are dropped or refused while later messages arrive, so their link is not cut
+
+	whereabouts say.Wording // for a loss that is not reported as a deviation
 }
 
 // Probes returns the losses as evidence for the ledger.
@@ -66,14 +69,14 @@ const repeatTicks = 3
 // manyAttempts is how often a send must fail while others succeed, for that to be no chance.
 const manyAttempts = 3
 
-func (r *Result) findLosses(o check.Options) (losses []Loss) {
+func (r *Result) findLosses(lives []*timeline.Timeline, o check.Options) (losses []Loss) {
 	byLink := r.findEnds()
 
 	type place struct {
 		kind model.MessageType
 		site *site
 		fate fate
-		side Side
+		side sideOfSend
 	}
 	var places []place
 	byPlace := map[place][]lost{}
@@ -81,7 +84,7 @@ func (r *Result) findLosses(o check.Options) (losses []Loss) {
 	for _, link := range slices.SortedFunc(maps.Keys(byLink), compareLinks) {
 		for _, kind := range typesByImportance {
 			chosen := r.chooseEnd(byLink[link], kind, o.Test)
-			if len(chosen) == 0 {
+			if len(chosen) == 0 || !r.findMissingStep(chosen).Prove(lives).OK() {
 				continue
 			}
 
@@ -180,6 +183,16 @@ func (r *Result) findWitness(m lost) *node {
 	return r.nodes[m.From]
 }
 
+// findMissingStep returns the Step that some messages of one link lack, oldest first, or that of their response.
+func (r *Result) findMissingStep(all []lost) contract.MissingCall {
+	witness := r.findWitness(all[0])
+	missing := contract.MissingCall{Node: witness.ID, Due: all[0].first.call, Until: witness.End}
+	for _, m := range all {
+		missing.Count += m.count
+	}
+	return missing
+}
+
 // chooseEnd returns the needed messages of one type on a link that share the most frequent end, or nil if none is overdue.
 func (r *Result) chooseEnd(onLink []lost, kind model.MessageType, test model.TestOutcome) []lost {
 	var best []lost
@@ -260,7 +273,7 @@ func findBlockage(onLink []lost, m lost) end {
 	return e
 }
 
-func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
+func (r *Result) newLoss(o check.Options, all []lost, side sideOfSend) Loss {
 	m := all[0]
 	l := Loss{Type: m.Type, Side: side, IsInTest: strings.HasSuffix(m.site.File, "_test.go"), IsExact: m.fate != lastSeen}
 
@@ -282,19 +295,36 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 	if m.isSent && m.fate != sent && m.fate != sendError {
 		nodes = recipients
 	}
-	subject := fmt.Sprintf("%s from %s to %s", m.Type, phrase.Nodes(names(senders)), phrase.Nodes(names(recipients)))
-	if slices.Equal(names(senders), names(recipients)) {
-		subject = fmt.Sprintf("%s between %s", m.Type, phrase.Nodes(names(senders)))
+
+	subject := "{type} from {senders} to {recipients}"
+	if slices.Equal(say.NodeNames(senders...), say.NodeNames(recipients...)) {
+		subject = "{type} between {senders}"
 	}
-	d := newDeviation(MessageLost, nodes, &m.site.Location, total, subject+" "+describe(m, side)+".")
+	values := say.Values{"type": say.Message(msgname.Names{Library: model.EtcdRaft}, m.Type),
+		"senders": say.Named(say.NodeNames(senders...)), "recipients": say.Named(say.NodeNames(recipients...)),
+		"line": say.Recorded(m.record.Call, &m.site.Location)}
+	l.whereabouts = say.Wording{Template: subject + " was last seen at {line}, and its recipient still needs it", Values: values}
+
+	w := say.Wording{Template: subject + " " + describe(m, side), Values: values}
+	if l.IsInTest {
+		w.Template += ". The test may cause that on purpose"
+	}
+
+	undecoded := r.findUndecoded(m)
+	if m.err != nil {
+		values["error"] = say.RecordedText(m.record.Call, m.err.Text)
+	} else if undecoded != nil {
+		values["error"] = say.RecordedText(undecoded.Call, undecoded.Errors[0].Text)
+		w.Template += ". Decoding a message failed " + withError
+	}
+
+	d := newDeviation(MessageLost, model.AbsentBasis, nodes, &m.site.Location, w)
+	d.Count = total
 	d.IsNear = m.fate == lastSeen
-	if point := pointOf(m.Type, side); point != nil {
-		d.Loss = &model.MessageLoss{Point: point.Name, Type: m.Type.String()}
+	if kind := m.Type; pointOf(kind, side) != nil {
+		d.Loss = &model.MessageLoss{Point: pointOf(kind, side).Name, Type: kind.String()}
 	}
 	d.NextStep = cmp.Or(nextSteps[m.fate], d.NextStep)
-	if l.IsInTest {
-		d.Summary += " The test may cause that on purpose."
-	}
 
 	if m.fate == dropped {
 		addCondition(&d, m.site)
@@ -308,8 +338,9 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 
 	addProof(&d, o, m.From, m.first.call)
 	addProof(&d, o, m.record.Of.ID, m.record.Call)
-	if m.fate == sent || m.fate == sendError {
-		r.addUndecoded(&d, o, m)
+	if undecoded != nil {
+		addRelated(&d, "decoding fails at", undecoded.Errors[0].Site.Location)
+		addProof(&d, o, m.To, undecoded.Call)
 	}
 
 	l.Deviation = d
@@ -317,9 +348,9 @@ func (r *Result) newLoss(o check.Options, all []lost, side Side) Loss {
 }
 
 // pointOf returns the hypothesis that holds for a lost message, or nil.
-func pointOf(kind model.MessageType, side Side) *catalogue.Hypothesis {
+func pointOf(kind model.MessageType, side sideOfSend) *catalogue.Hypothesis {
 	switch {
-	case side == UnknownSide, kind != model.MsgApp && kind != model.MsgSnap && kind != model.MsgAppResp:
+	case side == unknownSide, kind != model.MsgApp && kind != model.MsgSnap && kind != model.MsgAppResp:
 		return nil
 	case side == AfterSend:
 		return catalogue.NoDelivery
@@ -338,14 +369,14 @@ var nextSteps = map[fate]string{
 	refused:   "Check the context that is passed to Step(), and handle its error.",
 }
 
-// describe returns the predicate of the sentence about m.
-func describe(m lost, side Side) string {
-	where := map[Side]string{BeforeSend: " before it is sent", AfterSend: " on its way to Step()"}[side]
+// describe returns the predicate of the template for m.
+func describe(m lost, side sideOfSend) string {
+	where := map[sideOfSend]string{BeforeSend: " before it is sent", AfterSend: " on its way to Step()"}[side]
 
 	var text string
 	switch m.fate {
 	case lastSeen:
-		text = "was last seen at this line" + map[Side]string{AfterSend: ", after it was sent"}[side]
+		text = "was last seen at this line" + map[sideOfSend]string{AfterSend: ", after it was sent"}[side]
 	case dropped:
 		text = "is dropped at this line" + where
 	case passedBy:
@@ -364,32 +395,29 @@ func describe(m lost, side Side) string {
 	case m.err == nil:
 		return text
 	case m.fate == queued:
-		return text + ". An earlier send failed " + withError(m.err.Text)
+		return text + ". An earlier send failed " + withError
 	}
-	return text + ", " + withError(m.err.Text)
+	return text + ", " + withError
 }
 
-// addUndecoded adds the error that keeps the recipient from decoding messages, if it has had one since m was last sent.
-func (r *Result) addUndecoded(d *model.Deviation, o check.Options, m lost) {
-	for _, rec := range slices.Backward(r.undecoded) {
-		e := rec.Errors[0]
-
-		// Any stream ends in EOF, and the error may be that of another message.
-		if !rec.Of.IsInProcessOf(r.nodes[m.To].Instance) || rec.Time < m.first.Time || e.Text == "EOF" {
-			continue
-		}
-
-		if m.err == nil {
-			d.Summary += " Decoding a message failed " + withError(e.Text) + "."
-		}
-		addRelated(d, "decoding fails at", e.Site.Location)
-		addProof(d, o, m.To, rec.Call)
-		return
+// findUndecoded returns the record of the error that keeps the recipient from decoding messages, if it has had one since m was sent.
+// Otherwise it returns nil.
+func (r *Result) findUndecoded(m lost) *record {
+	if m.fate != sent && m.fate != sendError {
+		return nil
 	}
+
+	for _, rec := range slices.Backward(r.undecoded) {
+		// Any stream ends in EOF, and the error may be that of another message.
+		if rec.Of.IsInProcessOf(r.nodes[m.To].Instance) && rec.Time >= m.first.Time && rec.Errors[0].Text != "EOF" {
+			return rec
+		}
+	}
+	return nil
 }
 
 // findLastErrors returns the error with which a Ready loop ended, if that kept the messages of its last Ready from being sent.
-func (r *Result) findLastErrors(o check.Options) (found []model.Deviation) {
+func (r *Result) findLastErrors(lives []*timeline.Timeline, o check.Options) (found []model.Deviation) {
 	bySender := map[nodeID]lost{}
 	for _, p := range r.pending {
 		rec := usual(p.outbound)
@@ -408,9 +436,14 @@ func (r *Result) findLastErrors(o check.Options) (found []model.Deviation) {
 
 	for _, sender := range slices.Sorted(maps.Keys(bySender)) {
 		m := bySender[sender]
-		summary := fmt.Sprintf("%s left its last Ready unfinished %s.", phrase.Subject([]string{m.From.String()}), withError(m.err.Text))
+		advance := contract.MissingCall{Node: sender, Due: m.last, Until: r.nodes[sender].End}
+		if !advance.Prove(lives).OK() {
+			continue
+		}
 
-		d := newDeviation(MessageLost, []nodeID{m.From}, &m.site.Location, 1, summary)
+		w := say.Wording{Template: "{Node} left its last Ready unfinished " + withError, Nodes: say.NodeNames(sender),
+			Values: say.Values{"error": say.RecordedText(m.record.Call, m.err.Text)}}
+		d := newDeviation(MessageLost, model.AbsentBasis, []nodeID{sender}, &m.site.Location, w)
 		d.NextStep = "Fix the cause of this error. A Ready that is not finished stops its node."
 		d.IsSuspect = true
 		addCondition(&d, m.site)

@@ -1,11 +1,11 @@
 package follow
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -42,14 +42,15 @@ func HasRule(name string) bool {
 }
 
 // newDeviation returns a hint. at may be nil.
-func newDeviation(r *rule.Rule, nodes []nodeID, at *model.Location, count int, summary string) model.Deviation {
+func newDeviation(r *rule.Rule, basis model.Basis, nodes []nodeID, at *model.Location, w say.Wording) model.Deviation {
 	d := model.Deviation{
 		Rule:     r.Name,
 		Parts:    []string{string(r.Part)},
-		Nodes:    names(nodes),
-		Count:    count,
+		Nodes:    say.NodeNames(nodes...),
+		Basis:    basis,
+		Count:    1,
 		Level:    model.HintLevel,
-		Summary:  summary,
+		Summary:  w.Sentence(),
 		NextStep: r.NextStep(model.UnknownSystem),
 		Proof:    []model.Quote{},
 	}
@@ -63,22 +64,10 @@ func newDeviation(r *rule.Rule, nodes []nodeID, at *model.Location, count int, s
 	return d
 }
 
-func names(nodes []nodeID) []string {
-	all := []string{}
-	for _, id := range slices.Compact(slices.Sorted(slices.Values(nodes))) {
-		all = append(all, id.String())
-	}
-	return all
-}
-
 // addProof quotes lines of the trace about a node.
 func addProof(d *model.Deviation, o check.Options, id nodeID, lines ...*calltrace.Call) {
 	for _, c := range lines {
-		q := model.Quote{Source: c.Pos.Source, Line: c.Pos.Line, Node: id.String(), Time: c.Time.String()}
-		if o.Text != nil {
-			q.Text = o.Text(c.Pos)
-		}
-		d.Proof = append(d.Proof, q)
+		d.Proof = append(d.Proof, say.QuoteCall(c, id, o.Text))
 	}
 }
 
@@ -93,5 +82,5 @@ func addRelated(d *model.Deviation, label string, at model.Location) {
 	d.Related = append(d.Related, model.RelatedLocation{Label: label, Location: at})
 }
 
-// withError returns the end of a sentence that quotes an error. Package redact knows these words, and replaces the text.
-func withError(text string) string { return fmt.Sprintf("with the error %q", text) }
+// withError is the part of a template that quotes an error. Package redact knows these words, and replaces the text.
+const withError = "with the error {error}"

@@ -49,19 +49,19 @@ func (r *Result) isOfRecipient(s *site) bool {
 }
 
 // sideOf takes a statement to be the sender's only in a program with a transport.
-func (r *Result) sideOf(m lost) Side {
+func (r *Result) sideOf(m lost) sideOfSend {
 	switch {
 	case m.isSent:
 		return AfterSend
 	case m.fate == lastSeen, m.fate == refused, m.mayBeSent:
-		return UnknownSide
+		return unknownSide
 	case !r.nodes[m.From].IsInProcessOf(r.nodes[m.To].Instance):
 		return BeforeSend
 	}
 
 	// Messages of this type arrive without any known send, so missing that of other types proves nothing.
 	if hasSend, isDelivered := r.sends.hasSend[m.Type]; isDelivered && !hasSend {
-		return UnknownSide
+		return unknownSide
 	}
 
 	for s := range r.delivered {
@@ -69,5 +69,5 @@ func (r *Result) sideOf(m lost) Side {
 			return BeforeSend
 		}
 	}
-	return UnknownSide
+	return unknownSide
 }

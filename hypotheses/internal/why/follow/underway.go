@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -27,7 +28,7 @@ func (r *Result) findUnderWay() (followers []string) {
 	}
 
 	maps.DeleteFunc(mayArrive, func(_ nodeID, may bool) bool { return !may })
-	return names(slices.Collect(maps.Keys(mayArrive)))
+	return say.NodeNames(slices.Collect(maps.Keys(mayArrive))...)
 }
 
 // isUnderWay reports whether nothing suggests that p is lost: its type and its link have worked, and it is not old.

@@ -1,4 +1,4 @@
-package follow_test
+package follow
 
 import (
 	"fmt"
@@ -15,7 +15,7 @@ func TestPathOfCommandShowsNothing(t *testing.T) {
 		s.call(1, "ready", `,"committed_entries":[[5,1,0,7,0],[6,1,0,8,0],[7,1,0,9,0]]`)
 		s.call(1, "advance", "")
 		for i, path := range []string{"bind10 queue11 take20 use22", later, later} {
-			s.record(1, "followed", fmt.Sprintf(`,"commands":[%d]`, 5+i)+sites(path))
+			s.record(1, "followed", fmt.Sprintf(`,"commands":[%d]`, 5+i)+formatSites(path))
 		}
 		s.tick(6000, 1)
 
@@ -35,7 +35,7 @@ func TestSenderEndsEarly(t *testing.T) {
 			s.call(2, "step", `,"message":`+heartbeat)
 		}
 
-		if got := describe(s.find(t, model.NoTest).Losses); got != want {
+		if got := describeLosses(s.find(t, model.NoTest).Losses); got != want {
 			t.Errorf("heard %t: got %q, want %q", isHeard, got, want)
 		}
 	}
@@ -48,7 +48,7 @@ func TestStepBeyondFile(t *testing.T) {
 	s.call(1, "step", `,"message":["MsgAppResp",2,1,1,0,5,0,0,false,0,0,[],null]`)
 	s.tick(20, 1, 2)
 
-	if got := describe(s.find(t, model.NoTest).Losses); got != "" {
+	if got := describeLosses(s.find(t, model.NoTest).Losses); got != "" {
 		t.Errorf("got the loss %q", got)
 	}
 }
@@ -67,7 +67,7 @@ func TestBacklogBehindEqualHeartbeats(t *testing.T) {
 		s.call(2, "step", `,"message":`+heartbeat)
 		s.tick(ticks, 1, 2)
 
-		if got := describe(s.find(t, model.NoTest).Losses); got != want {
+		if got := describeLosses(s.find(t, model.NoTest).Losses); got != want {
 			t.Errorf("after %d ticks: got %q, want %q", ticks, got, want)
 		}
 	}
