@@ -4,6 +4,7 @@ package hooks
 
 import (
 	"runtime"
+	"strings"
 
 	pb "go.etcd.io/raft/v3/raftpb"
 )
@@ -18,6 +19,9 @@ type raftdiagSaved struct {
 	lastReady    uint64
 	openReadys   [16]uint64 // the numbers of the oldest, then zeros
 	follower     *raftdiagFollower
+	usedIndex    uint64 // of the newest command whose data the program has read
+	usedPath     *raftdiagPath
+	isUsedShared bool
 }
 
 // A raftdiagStatus is a calltrace.State.
@@ -131,6 +135,31 @@ func (s *raftdiagSaved) writeCheckpoint(n *raftdiagNode) {
 	if s.follower != nil {
 		s.follower.writeKnownSites()
 		s.follower.renewPaths()
+	}
+
+	// Without an example of a command that was read, a window within a blocked apply would look healthy.
+	if s.usedPath != nil {
+		b := n.openRecord("followed").key("commands").tuple(s.usedIndex).flag("shared", s.isUsedShared)
+		n.file.writeCall(0, b.key("sites").raw("[").path(s.usedPath).raw("]"))
+	}
+}
+
+// noteUse keeps that example. It precedes the line of an item.
+//
+//go:norace
+func (f *raftdiagFollower) noteUse(item *raftdiagItem) {
+	s := f.node.state.(*raftdiagSaved)
+	if !item.key.isCommand || item.key.index < s.usedIndex {
+		return
+	}
+
+	for p := item.path; p.parent != nil; p = p.parent {
+		if strings.HasPrefix(p.site, "use ") {
+			s.usedIndex = item.key.index
+			s.usedPath = item.path
+			s.isUsedShared = item.isShared
+			return
+		}
 	}
 }
 

@@ -121,6 +121,8 @@ func (f *raftdiagFollower) flush(isFinal bool) {
 			continue
 		}
 
+		f.noteUse(item)
+
 		i := 0
 		for i < used && !groups[i].first.isLike(item) {
 			i++
