@@ -18,7 +18,7 @@ type Config struct {
 	State  State // as restored from storage, or as initialized on the first start
 
 	// ZeroIndexed says that the first log entry has index 0 and that -1 means none.
-	// The trace and raftdiag's reports count from 1, so they show each index plus one.
+	// The trace and raftdiag's reports then count in the same way.
 	ZeroIndexed bool
 
 	// Output receives the JSON lines. nil is the trace of the running [Test], or else standard error.
@@ -41,7 +41,7 @@ type State struct {
 type Node struct {
 	log    *sink.Log
 	id     uint64
-	offset int    // added to each index
+	offset int    // added to each index, so that the first entry has index 1
 	root   string // see caller.moduleRoot
 
 	// Guarded by the log's batch.
@@ -78,18 +78,19 @@ func start(at caller, c Config, snapshot *int) *Node {
 	}
 	if c.ZeroIndexed {
 		n.offset = 1
+		n.log.CountFromZero()
 	}
 
 	n.root = at.moduleRoot()
 	n.state.Set(c.State)
 	n.setVoters(c.Voters)
 	b, last := n.begin(at), n.index(c.State.LastLogIndex)
-	n.termAndVote(b.Event("boot")).Num("last", last)
+	n.termAndVote(b.Event("boot")).Index("last", last)
 	if len(c.Voters) > 0 {
 		b.Config(members(c.Voters))
 	}
 	if snapshot != nil {
-		b.Num("snapshot", n.index(*snapshot))
+		b.Index("snapshot", n.index(*snapshot))
 	}
 
 	b.Word("tracer", "rafttrace")
@@ -141,7 +142,7 @@ func (n *Node) Proposed(index, term int, err error) {
 	case err == nil:
 		n.proposed(b, index, term)
 	case errors.Is(err, context.DeadlineExceeded):
-		b.Event("proposal_timeout").Num("index", n.index(index)).Err(err)
+		b.Event("proposal_timeout").Index("index", n.index(index)).Err(err)
 	default:
 		b.Event("proposing").Event("proposal_dropped").Num("term", unsigned(term)).Err(err)
 	}
@@ -193,9 +194,9 @@ func (n *Node) Committed(index, term int) {
 
 	if e, old := (entry{n.index(index), unsigned(term)}), n.commit.Get(); e.index > 0 && e != old {
 		if e.index > old.index+1 {
-			b.Event("committed").Num("first", old.index+1).Num("last", e.index).Num("count", e.index-old.index)
+			b.Event("committed").Index("first", old.index+1).Index("last", e.index).Num("count", e.index-old.index)
 		}
-		b.Event("entry").Num("term", e.term).Num("index", e.index)
+		b.Event("entry").Num("term", e.term).Index("index", e.index)
 		n.commit.Set(e)
 	}
 	b.Flush()
@@ -205,14 +206,14 @@ func (n *Node) Committed(index, term int) {
 // Without it, raftdiag assumes that the leader counts every acknowledgement.
 func (n *Node) Matched(peer, matchIndex, nextIndex int) {
 	if n != nil {
-		n.begin(here()).Event("progress").ID("peer", uint64(peer)).Num("match", n.index(matchIndex)).Num("next", n.index(nextIndex)).Flush()
+		n.begin(here()).Event("progress").ID("peer", uint64(peer)).Index("match", n.index(matchIndex)).Index("next", n.index(nextIndex)).Flush()
 	}
 }
 
 // Applied traces that the state machine has applied the entries up to index, or a snapshot that ends there.
 func (n *Node) Applied(index int) {
 	if n != nil {
-		n.begin(here()).Event("applied").Num("index", n.index(index)).Flush()
+		n.begin(here()).Event("applied").Index("index", n.index(index)).Flush()
 	}
 }
 
@@ -221,14 +222,14 @@ func (n *Node) Applied(index int) {
 func (n *Node) AppliedCommand(index int, command []byte) {
 	if n != nil {
 		hash := hashOf(command)
-		n.begin(here()).Event("applied").Num("index", n.index(index)).Word("hash", hash).Flush()
+		n.begin(here()).Event("applied").Index("index", n.index(index)).Word("hash", hash).Flush()
 	}
 }
 
 // AppliedSnapshot is [Node.Applied] for a snapshot that ends at index.
 func (n *Node) AppliedSnapshot(index int) {
 	if n != nil {
-		n.begin(here()).Event("applied").Num("index", n.index(index)).Num("snapshot", n.index(index)).Flush()
+		n.begin(here()).Event("applied").Index("index", n.index(index)).Index("snapshot", n.index(index)).Flush()
 	}
 }
 
@@ -279,7 +280,7 @@ func (n *Node) message(at caller, kind string, from, to uint64, m Message, err e
 }
 
 func (n *Node) proposed(b *sink.Batch, index, term int) *sink.Batch {
-	return b.Event("proposing").Event("proposed").Num("term", unsigned(term)).Num("index", n.index(index))
+	return b.Event("proposing").Event("proposed").Num("term", unsigned(term)).Index("index", n.index(index))
 }
 
 func (n *Node) setVoters(voters []int) {
@@ -307,7 +308,7 @@ func (n *Node) termAndVote(b *sink.Batch) *sink.Batch {
 // lastEntry adds the end of the log. The field last says that no entry follows, which shows a truncation.
 func (n *Node) lastEntry(b *sink.Batch) {
 	last := n.index(n.state.Get().LastLogIndex)
-	b.Event("appended").Num("term", unsigned(n.state.Get().LastLogTerm)).Num("index", last).Num("last", last)
+	b.Event("appended").Num("term", unsigned(n.state.Get().LastLogTerm)).Index("index", last).Index("last", last)
 }
 
 func (n *Node) index(i int) uint64 { return unsigned(i + n.offset) }

@@ -70,17 +70,17 @@ node:2,kind:stop`},
 			n.Committed(2, 1)
 			n.Applied(2)
 		}, `
-node:0,kind:boot,term:0,vote:0,last:0,tracer:rafttrace
-node:0,kind:hardstate,term:1
-node:0,kind:proposing
-node:0,kind:proposed,term:1,index:1
-node:0,kind:sent,type:MsgApp,from:0,to:1,term:1,log_term:0,index:0,entries:3,commit:0
-node:0,kind:received,type:MsgAppResp,from:1,to:0,term:1,index:3,reject:false
-node:0,kind:received,type:MsgAppResp,from:2,to:0,term:1,index:0,reject:true
-node:0,kind:progress,peer:1,match:0,next:1
-node:0,kind:committed,first:1,last:3,count:3
-node:0,kind:entry,term:1,index:3
-node:0,kind:applied,index:3`},
+node:0,kind:boot,term:0,vote:0,tracer:rafttrace,counts_from_zero:true,minus_one:[last]
+node:0,kind:hardstate,term:1,counts_from_zero:true
+node:0,kind:proposing,counts_from_zero:true
+node:0,kind:proposed,term:1,index:0,counts_from_zero:true
+node:0,kind:sent,type:MsgApp,from:0,to:1,term:1,log_term:0,entries:3,counts_from_zero:true,minus_one:[index,commit]
+node:0,kind:received,type:MsgAppResp,from:1,to:0,term:1,index:2,reject:false,counts_from_zero:true
+node:0,kind:received,type:MsgAppResp,from:2,to:0,term:1,reject:true,counts_from_zero:true,minus_one:[index]
+node:0,kind:progress,peer:1,next:0,counts_from_zero:true,minus_one:[match]
+node:0,kind:committed,first:0,last:2,count:3,counts_from_zero:true
+node:0,kind:entry,term:1,index:2,counts_from_zero:true
+node:0,kind:applied,index:2,counts_from_zero:true`},
 		{"failures", Config{ID: 1}, func(n *Node) {
 			n.SendFailed(2, InstallSnapshot{Term: 2, LastIncludedIndex: 9}, errors.New("bad\nframe"))
 			n.SendFailed(2, RequestVote{Term: 3, PreVote: true}, nil)

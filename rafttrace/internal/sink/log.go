@@ -21,6 +21,8 @@ type Log struct {
 	closed Cell[bool]
 	seq    Cell[uint64] // of the latest event
 	batch  Batch
+
+	countsFromZero Cell[bool] // the program's first entry has index 0
 }
 
 // Grouped is a writer whose events belong to a named Raft group.
@@ -82,6 +84,8 @@ type Batch struct {
 	buf  []byte
 	time []byte
 	site Site
+
+	minusOne []string // the keys of the current event whose index is -1
 }
 
 // A Site is a line of the traced program. The zero value is unknown.
@@ -163,6 +167,8 @@ func (b *Batch) At(site Site) *Batch {
 }
 
 func (b *Batch) endEvent() {
+	b.endNumbering()
+
 	seq := b.log.seq.Get() + 1
 	b.log.seq.Set(seq)
 	b.Num("seq", seq)

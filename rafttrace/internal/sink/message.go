@@ -21,23 +21,23 @@ func (b *Batch) Message(kind string, m Message) *Batch {
 	b.Event(kind).Word("type", m.Type).ID("from", m.From).ID("to", m.To).Num("term", m.Term)
 	switch m.Type {
 	case "MsgApp":
-		b.Num("log_term", m.LogTerm).Num("index", m.Index).Num("entries", m.Entries)
+		b.Num("log_term", m.LogTerm).Index("index", m.Index).Num("entries", m.Entries)
 		if !m.NoCommit {
-			b.Num("commit", m.Commit)
+			b.Index("commit", m.Commit)
 		}
 	case "MsgAppResp":
-		b.Num("index", m.Index).Flag("reject", m.Reject)
+		b.Index("index", m.Index).Flag("reject", m.Reject)
 		if m.Reject && m.HasHint {
-			b.Num("hint", m.Hint)
+			b.Index("hint", m.Hint)
 		}
 	case "MsgVote", "MsgPreVote":
-		b.Num("log_term", m.LogTerm).Num("index", m.Index)
+		b.Num("log_term", m.LogTerm).Index("index", m.Index)
 	case "MsgVoteResp", "MsgPreVoteResp":
 		b.Flag("reject", m.Reject)
 	case "MsgSnap":
-		b.Num("snapshot", m.Index)
+		b.Index("snapshot", m.Index)
 	case "MsgHeartbeat":
-		b.Num("commit", m.Commit)
+		b.Index("commit", m.Commit)
 	case "MsgProp":
 		b.Num("entries", m.Entries)
 	}
