@@ -60,7 +60,7 @@ func (dc *Decider) findMainInCalls(g *model.Group) (main model.Findings, unused 
 	case g.TestRun.Outcome == model.TestPassed && (len(g.Members.AbsentVoters()) > 0 || g.Verdict == model.Undecided):
 		main = undecided("The trace shows no safety violation.") // it stopped its nodes, or never let them run
 	case findProbesDoubt(g) != nil:
-		main = model.Findings{Symptom: findProbesDoubt(g)}
+		main = model.Findings{Symptom: newSymptomOfProbesDoubt(findProbesDoubt(g))}
 	default:
 		main = dc.findInGroup(g)
 	}

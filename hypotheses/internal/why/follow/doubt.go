@@ -66,7 +66,7 @@ func (r *Result) hasUnconfirmedApplies(n *node) bool {
 	return time.Duration(n.last.Time-max(n.unused[manyUnused-1].ready.Time, n.lastUse.Time)) >= longestPause
 }
 
-// doubtApplies returns a note on the nodes with the oldest command that no use confirms, or nil.
+// doubtApplies returns a note on the nodes whose newest commands no use confirms, or nil.
 func (r *Result) doubtApplies(o check.Options) *model.Note {
 	ids := generic.Filter(generic.SortedKeys(r.nodes), func(id nodeID) bool { return r.hasUnconfirmedApplies(r.nodes[id]) })
 	if len(ids) == 0 {
@@ -76,12 +76,11 @@ func (r *Result) doubtApplies(o check.Options) *model.Note {
 	oldestOf := func(id nodeID) awaited { return r.nodes[id].unused[0] }
 	waitOf := func(id nodeID) model.Stamp { return r.nodes[id].last.Time - oldestOf(id).ready.Time }
 
-	// The shortest wait is true of all the nodes that the note names.
-	id := slices.MinFunc(ids, func(a, b nodeID) int {
-		return cmp.Or(cmp.Compare(oldestOf(a).index, oldestOf(b).index), cmp.Compare(waitOf(a), waitOf(b)))
+	// The highest index and the shortest wait are true of all of them.
+	id := slices.MaxFunc(ids, func(a, b nodeID) int {
+		return cmp.Or(cmp.Compare(oldestOf(a).index, oldestOf(b).index), cmp.Compare(waitOf(b), waitOf(a)))
 	})
 	first := oldestOf(id)
-	ids = generic.Filter(ids, func(other nodeID) bool { return oldestOf(other).index == first.index })
 
 	w := say.Wording{Template: "No line shows that {node} applied entry {index} or a later one in the {took} since it was committed",
 		Nodes:  say.NodeNames(ids...),
