@@ -24,5 +24,10 @@ func TestUnconfirmedApplyOutranksUnprovenCause(t *testing.T) {
 		if got := ends[""][0].Claim; got.CauseName() != want || got.State() != model.Impaired {
 			t.Errorf("a %s cause: got %s, with the cause %q", certainty, got.State(), got.CauseName())
 		}
+
+		s.trace.Answer = &model.Answer{State: model.Impaired}
+		if got := leastVerdict(&s.trace); got != model.Undecided {
+			t.Errorf("a %s cause: got the verdict %s", certainty, got)
+		}
 	}
 }

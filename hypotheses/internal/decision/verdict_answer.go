@@ -23,6 +23,8 @@ func leastVerdict(g *model.Group) model.RunVerdict {
 		return model.Fault
 	case a.State == model.Down, a.State == model.Open, g.TestRun.Outcome == model.TestFailed:
 		return model.Undecided
+	case findProbesDoubt(g) != nil: // a server's log may call that a mere impairment
+		return model.Undecided
 	case a.State == model.Impaired:
 		return model.Degraded
 	}
