@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -25,8 +26,8 @@ const (
 type obligation struct {
 	mark
 	kind      model.ObligationKind
-	missing   []MissingCall // the call that would meet it, for each of its nodes
-	wording   say.Wording   // without its nodes, and without the age for {took}
+	missing   []shows.MissingCall // the call that would meet it, for each of its nodes
+	wording   say.Wording         // without its nodes, and without the age for {took}
 	age       time.Duration
 	ticks     int
 	isOverdue bool
@@ -73,7 +74,7 @@ func (l *ledger) add(n *node, kind model.ObligationKind, since mark, says string
 		missing.Due = n.Creation
 	}
 
-	o := obligation{mark: since, kind: kind, missing: []MissingCall{missing}, wording: say.Wording{Template: says, Values: v}}
+	o := obligation{mark: since, kind: kind, missing: []shows.MissingCall{missing}, wording: say.Wording{Template: says, Values: v}}
 	o.age = max(time.Duration(l.at-since.Time), 0)
 	o.ticks = l.clock - since.clock
 	o.isOverdue = o.age >= overdueTime || o.ticks >= overdueTicks

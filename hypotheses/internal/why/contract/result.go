@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -58,7 +59,7 @@ type deviation struct {
 	nodes   []nodeID
 	count   int
 	touches check.Reach
-	lacking map[nodeID]MissingCall // on each of its nodes, if it is an omission
+	lacking map[nodeID]shows.MissingCall // on each of its nodes, if it is an omission
 }
 
 type occurrence struct {
@@ -67,13 +68,13 @@ type occurrence struct {
 	node    nodeID
 	at      *call
 	values  values
-	proof   []*call     // besides the calls of its values; may contain nil
-	missing MissingCall // if it is an omission
+	proof   []*call           // besides the calls of its values; may contain nil
+	missing shows.MissingCall // if it is an omission
 	blockage
 
 	// These are of its deviation.
 	reach     *check.Reach
-	missingOn map[nodeID]MissingCall
+	missingOn map[nodeID]shows.MissingCall
 }
 
 // deviate records that n broke a rule. at gives the location, and v fills in the rule's sentence.
@@ -123,7 +124,7 @@ func (r *Result) deviationAt(broken *libraryRule, site *model.Location) *deviati
 
 	d := r.byPlace[key]
 	if d == nil {
-		d = &deviation{lacking: map[nodeID]MissingCall{}}
+		d = &deviation{lacking: map[nodeID]shows.MissingCall{}}
 		r.byPlace[key] = d
 		r.found = append(r.found, d)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -405,7 +406,7 @@ func (n *node) reportLoss(r route, l *link) {
 
 	o := n.omit(rule.about(l.message.Type), hint, n.locate(l.first, l.part),
 		values{"count": say.Count(l.count), "type": say.Recorded(l.first.call, r.name), "peer": say.ID(r.to)},
-		MissingCall{Node: r.to, Due: l.first.call, Until: to.End, Count: l.count})
+		shows.MissingCall{Node: r.to, Due: l.first.call, Until: to.End, Count: l.count})
 	o.only(l.first.call)
 	o.touchLink(n, l)
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
-	"github.com/raftdiag/raftdiag/hypotheses/internal/why/contract"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
@@ -184,9 +184,9 @@ func (r *Result) findWitness(m lost) *node {
 }
 
 // findMissingStep returns the Step that some messages of one link lack, oldest first, or that of their response.
-func (r *Result) findMissingStep(all []lost) contract.MissingCall {
+func (r *Result) findMissingStep(all []lost) shows.MissingCall {
 	witness := r.findWitness(all[0])
-	missing := contract.MissingCall{Node: witness.ID, Due: all[0].first.call, Until: witness.End}
+	missing := shows.MissingCall{Node: witness.ID, Due: all[0].first.call, Until: witness.End}
 	for _, m := range all {
 		missing.Count += m.count
 	}
@@ -436,7 +436,7 @@ func (r *Result) findLastErrors(lives []*timeline.Timeline, o check.Options) (fo
 
 	for _, sender := range slices.Sorted(maps.Keys(bySender)) {
 		m := bySender[sender]
-		advance := contract.MissingCall{Node: sender, Due: m.last, Until: r.nodes[sender].End}
+		advance := shows.MissingCall{Node: sender, Due: m.last, Until: r.nodes[sender].End}
 		if !advance.Prove(lives).OK() {
 			continue
 		}
