@@ -57,7 +57,7 @@ func MergeOpenraft(g *model.Group, ends check.Endings, found *openraft.Result) {
 	g.Episodes = slices.DeleteFunc(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
 	symptom.Episode, symptom.IsUnsafe = new(len(g.Episodes)), g.Rank() == model.Unsafe
 
-	r := check.NewClaim(check.LibraryLog, strings.TrimSuffix(symptom.Summary, "."), model.Findings{Symptom: symptom, Cause: f.Cause})
+	r := check.NewClaim(check.LibraryLog, f.Headline.Clause(), model.Findings{Symptom: symptom, Cause: f.Cause})
 	r.Mistake, r.Remedy = f.Mistake, remedy
 	if point != nil {
 		r.State = check.Down
