@@ -1,10 +1,9 @@
 package where
 
 import (
-	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -18,19 +17,21 @@ type fact struct {
 	ifUndecided string // takes the place of a text that would decide the row; may be empty
 }
 
-// say returns a fact without figures.
-func say(format string, args ...any) fact { return fact{text: fmt.Sprintf(format, args...)} }
-
-func reason(format string, args ...any) fact {
-	return fact{text: fmt.Sprintf(format, args...), isReason: true}
+// newFact returns a fact without figures. It is the zero fact if the template lacks a value.
+func newFact(template say.Phrase, values ...say.Value) fact {
+	return fact{text: say.Format(template, values...)}
 }
 
-// saySent returns the fact that n messages were sent, or the zero fact for none.
-func saySent(n int64, messageType string) fact {
+func newReason(template say.Phrase, values ...say.Value) fact {
+	return fact{text: say.Format(template, values...), isReason: true}
+}
+
+// countSent returns the fact that n messages were sent, or the zero fact for none.
+func countSent(n int64, messageType say.Value) fact {
 	if n == 0 {
 		return fact{}
 	}
-	return say("%s %s sent", phrase.Count(n), messageType).counting(int(n))
+	return newFact("{} {} sent", say.Total(n), messageType).counting(int(n))
 }
 
 // counting sets the figure that decides the row.
@@ -90,14 +91,14 @@ func (list followers) thatPassed(g timeline.Gate) followers {
 	return list.where(func(f *model.Place) bool { return f.Status == "passed" || slices.Contains(f.Passed, g.String()) })
 }
 
-func (list followers) names() string { return list.say("{node}") }
+func (list followers) names() say.Value { return list.say("{node}") }
 
-func (list followers) say(template string) string {
-	var v phrase.Values
+func (list followers) say(template say.Phrase) say.Value {
+	var names []string
 	for _, f := range list {
-		v.Nodes = append(v.Nodes, f.Node)
+		names = append(names, f.Node)
 	}
-	return v.Fill(template)
+	return say.Part(say.ForNodes(template, names))
 }
 
 // A count sums one figure over some followers. It is zero unless it is known for all of them.
@@ -122,20 +123,20 @@ func (list followers) count(figure func(*model.Traffic) *int) (c count) {
 	return c
 }
 
-// of formats the count as "46 MsgApp each" or "91 MsgApp".
-func (c count) of(messageType string) string {
+// of returns the count as "46 MsgApp each" or "91 MsgApp".
+func (c count) of(messageType say.Value) say.Value {
 	if c.nodes > 1 && c.total == c.nodes*c.least {
-		return phrase.Count(c.least) + " " + messageType + " each"
+		return say.Clause("{} {} each", say.Total(c.least), messageType)
 	}
-	return phrase.Count(c.total) + " " + messageType
+	return say.Clause("{} {}", say.Total(c.total), messageType)
 }
 
-// outOf formats the count as "0 of 92 MsgAppResp".
-func (c count) outOf(all count, messageType string) fact {
+// outOf returns the count as "leader 1 received 0 of 92 MsgAppResp". action is its subject and verb.
+func (c count) outOf(all count, action, messageType say.Value) fact {
 	if all.total == 0 || all.total < c.total {
-		return say("%s %s", phrase.Count(c.total), messageType).counting(c.total)
+		return newFact("{} {} {}", action, say.Total(c.total), messageType).counting(c.total)
 	}
-	return say("%s of %s %s", phrase.Count(c.total), phrase.Count(all.total), messageType).counting(c.total).outOf(all.total)
+	return newFact("{} {} of {} {}", action, say.Total(c.total), say.Total(all.total), messageType).counting(c.total).outOf(all.total)
 }
 
 // Where heartbeats are appends, the rows count only those with entries.

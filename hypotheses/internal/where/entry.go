@@ -43,6 +43,14 @@ func Follow(t *timeline.Timeline, s *timeline.Stall, pat timeline.Patience) *Ent
 	return e
 }
 
+// Begin returns the first line that shows the entry.
+func (e *Entry) Begin() timeline.Proof {
+	if l := e.Stall.Tenure.Lane; l != nil {
+		return l.Proof(e.Stall.From)
+	}
+	return e.Stall.Receipt
+}
+
 // Describe returns a voter's progress in the report's form, without evidence.
 func (e *Entry) Describe(p *timeline.Place) model.Place {
 	out := model.Place{Node: p.Node.String(), Leader: p.Leader, Voter: e.Voters.Has(p.Node), Logged: p.Lane != nil,
@@ -61,7 +69,7 @@ func (e *Entry) Describe(p *timeline.Place) model.Place {
 	mark := p.Marks[p.Stop]
 	out.Gate = p.Stop.String()
 	out.Summary = mark.Why
-	out.IsSendUnseen = e.IsSendUnseen(p)
+	out.IsSendUnseen = e.isSendUnseen(p)
 	switch {
 	case p.Down.OK():
 		out.Status, out.Summary = "down", p.DownWhy

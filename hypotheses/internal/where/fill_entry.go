@@ -2,22 +2,20 @@ package where
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
-	"go.etcd.io/raft/v3/quorum"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // Locate returns where the entry stops, without rows, and the voters that it stops there for.
 func (e *Entry) Locate() (Ruling, []*timeline.Place) {
 	p := &Path{}
 	absent, why := e.findAbsentMajority()
-	noLog := fmt.Sprintf("node %s's log was not provided", e.Stall.Tenure.Leader)
+	noLog := say.Format("node {}'s log was not provided", say.ID(e.Stall.Tenure.Leader))
 
 	// Without the leader's log, only a follower's receipt shows that the entry was sent.
 	if e.someFollowerPasses(timeline.Sent) {
@@ -62,7 +60,7 @@ func (e *Entry) followMessages(p *Path) {
 			p.gates[g] = failed
 		default:
 			p.gates[g] = unknown
-			p.why = cmp.Or(p.why, e.PendingWhy(g))
+			p.why = cmp.Or(p.why, e.pendingWhy(g))
 		}
 	}
 
@@ -107,7 +105,8 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 	}
 }
 
-func (e *Entry) PendingWhy(g timeline.Gate) string {
+// pendingWhy says why the lines do not show whether a voter passes gate g.
+func (e *Entry) pendingWhy(g timeline.Gate) string {
 	for _, p := range e.Places {
 		if m := p.Marks[g]; e.Answer(&p, g) == timeline.CannotSay && m.Why != "" {
 			return m.Why
@@ -117,10 +116,10 @@ func (e *Entry) PendingWhy(g timeline.Gate) string {
 }
 
 // sayOf fills a template with the nodes of some places.
-func sayOf(places []*timeline.Place, template string) string {
-	var v phrase.Values
+func sayOf(places []*timeline.Place, template say.Phrase) string {
+	var names []string
 	for _, p := range places {
-		v.Nodes = append(v.Nodes, p.Node.String())
+		names = append(names, p.Node.String())
 	}
-	return v.Fill(template)
+	return say.ForNodes(template, names)
 }

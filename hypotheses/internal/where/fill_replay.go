@@ -4,7 +4,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -37,17 +37,18 @@ func (x Exchange) Record(r *check.Result, stop *catalogue.Hypothesis) {
 
 // path fills the gates. Tests drop messages on purpose, and a deviation is about one that got through, so one is enough.
 func (x Exchange) path() *Path {
-	arrived := phrase.CountOf(x.Received, "request")
+	leader, followers, commit := say.Part(x.Leader), say.Part(x.Followers), say.Reported(uint64(x.Commit))
+	arrived := say.CountOf(x.Received, "request")
 	if x.Responses > 0 {
-		arrived += " and " + phrase.CountOf(x.Returned, "response")
+		arrived = say.Clause("{} and {}", arrived, say.CountOf(x.Returned, "response"))
 	}
 
 	p := &Path{given: map[*catalogue.Hypothesis]fact{
-		catalogue.NoBroadcast:     say("leader %s sent %s to %s", x.Leader, phrase.CountOf(x.Sent, "request"), x.Followers),
-		catalogue.NoResponse:      say("%s sent %s", x.Followers, phrase.CountOf(x.Responses, "response")),
-		catalogue.NoDelivery:      say("%s arrived", arrived),
-		catalogue.NoQuorum:        say("a majority acknowledged entry %d", x.Commit),
-		catalogue.NoCommitAdvance: say("commit reached %d", x.Commit),
+		catalogue.NoBroadcast:     newFact("leader {} sent {} to {}", leader, say.CountOf(x.Sent, "request"), followers),
+		catalogue.NoResponse:      newFact("{} sent {}", followers, say.CountOf(x.Responses, "response")),
+		catalogue.NoDelivery:      newFact("{} arrived", arrived),
+		catalogue.NoQuorum:        newFact("a majority acknowledged entry {}", commit),
+		catalogue.NoCommitAdvance: newFact("commit reached {}", commit),
 	}}
 
 	for g, n := range []int{timeline.Sent: x.Sent, timeline.Received: x.Received, timeline.Answered: x.Responses, timeline.Heard: x.Returned} {
@@ -59,7 +60,8 @@ func (x Exchange) path() *Path {
 		p.set(passed, timeline.Matched, timeline.Committed)
 	}
 	if x.Voters > 0 {
-		p.give(catalogue.NoQuorum, passed, say("%d of %d voters acknowledged entry %d", x.Acknowledged, x.Voters, x.Entry))
+		p.give(catalogue.NoQuorum, passed,
+			newFact("{} of {} voters acknowledged entry {}", say.Count(x.Acknowledged), say.Count(x.Voters), say.Reported(uint64(x.Entry))))
 	}
 	return p
 }

@@ -2,12 +2,12 @@ package where
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -16,24 +16,36 @@ import (
 // newPath returns a path on which nothing is known yet. e may be nil.
 func newPath(g *model.Group, e *model.Episode) *Path {
 	e = cmp.Or(e, &model.Episode{})
-	p := &Path{group: g, episode: e, MessageNames: answer.NameMessages(g), leader: "the leader", entry: "the new entries",
+	p := &Path{group: g, episode: e, leader: say.Words("the leader"), entry: say.Words("the new entries"),
 		doubts: map[*catalogue.Hypothesis]string{}, given: map[*catalogue.Hypothesis]fact{}}
 	p.isCut = generic.Deref(g.Replay).Cut != nil
 	p.followers = followers(e.Followers).where(func(f *model.Place) bool { return !f.Leader })
 
+	names := answer.NameMessages(g)
 	// The paper gives the reply to a snapshot a name of its own, and the counts have both kinds.
-	hasSnapshots := func(f model.Place) bool { return generic.Deref(f.Traffic).SnapshotsSent > 0 }
-	if answer.UsesPaperNames(g) && slices.ContainsFunc(p.followers, hasSnapshots) {
-		p.Response, p.Responses = "reply", "replies"
+	if answer.UsesPaperNames(g) && p.countsSnapshots() {
+		names.Response, names.Responses = "reply", "replies"
 	}
+	p.append, p.snapshot = say.Part(names.Append), say.Part(names.Snapshot)
+	p.response, p.responses = say.Part(names.Response), say.Part(names.Responses)
 
 	if e.Leader != nil {
-		p.leader = "leader " + *e.Leader
+		p.leader = say.Clause("leader {}", say.Part(*e.Leader))
 	}
 	if e.Index != nil {
-		p.entry = fmt.Sprintf("entry %d", *e.Index)
+		p.entry = say.Clause("entry {}", say.Reported(*e.Index))
 	}
 	return p
+}
+
+// countsSnapshots reports whether a snapshot is among the messages that the rows count.
+func (p *Path) countsSnapshots() bool {
+	if p.followsEntry() {
+		return slices.ContainsFunc(p.followers, func(f model.Place) bool { return generic.Deref(f.Traffic).SnapshotsSent > 0 })
+	}
+
+	snapshots := sumPairs(p.group, model.MsgSnap)
+	return snapshots.Sent+snapshots.Delivered > 0
 }
 
 // OfFindings returns the path that some findings are about. isHeuristic says that all lines were parsed heuristically.
@@ -241,5 +253,7 @@ func OngoingPoint(e *model.Episode) *catalogue.Hypothesis {
 
 // HasAppends reports whether the logs of g show the messages that replicate entries.
 func HasAppends(g *model.Group) bool {
-	return slices.ContainsFunc(g.Ledgers.Pairs, func(p model.PairRow) bool { return p.Type == "MsgApp" || p.Type == "MsgAppResp" })
+	return slices.ContainsFunc(g.Ledgers.Pairs, func(p model.PairRow) bool {
+		return p.Type == model.MsgApp.String() || p.Type == model.MsgAppResp.String()
+	})
 }

@@ -7,8 +7,9 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -29,7 +30,7 @@ func (end End) Path() *Path {
 	ten := end.findLeader()
 	if ten == nil {
 		p.set(unreached, timeline.Sent, timeline.Committed)
-		p.given[catalogue.NoBroadcast] = say("not reached: no leader at the end of the trace")
+		p.given[catalogue.NoBroadcast] = newFact("not reached: no leader at the end of the trace")
 		return p
 	}
 
@@ -81,8 +82,9 @@ func (end End) follow(s *timeline.Stall) *Path {
 	}
 
 	p := newPath(end.Group, e)
-	if from := s.Tenure.Lane.StampNear(s.From); from != model.NoStamp {
-		p.age = time.Duration(s.Tenure.Lane.StampNear(s.To-1) - from)
+	first, last := s.Tenure.Lane.Proof(s.From), s.Tenure.Lane.Proof(s.To-1)
+	if age := time.Duration(last.Time() - first.Time()); first.Time() != model.NoStamp && age >= time.Millisecond {
+		p.age = say.Elapsed(first, last, age)
 	}
 
 	// A voter that the test stopped afterwards still counts.
@@ -105,26 +107,27 @@ func (end End) fillFromCommitted(p *Path, ten *timeline.Tenure) {
 	for _, h := range five {
 		p.setStep(h.Point, passed)
 		if h.inLog(p).text == "" {
-			p.give(h.Point, unreached, say("not reached: none in this trace"))
+			p.give(h.Point, unreached, newFact("not reached: none in this trace"))
 		}
 	}
 
 	if appends := sumPairs(end.Group, model.MsgApp); appends.Sent > 0 && appends.Delivered == 0 {
-		p.give(catalogue.NoDelivery, unknown, say("undecided: 0 of %s %s received", phrase.Count(appends.Sent), p.Append))
+		p.give(catalogue.NoDelivery, unknown, newFact("undecided: 0 of {} {} received", say.Total(appends.Sent), p.append))
 		if hidesTransport(end.Group) {
-			p.give(catalogue.NoBroadcast, unknown, say("%s %s created; sending is not traced", phrase.Count(appends.Sent), p.Append))
+			p.give(catalogue.NoBroadcast, unknown, newFact("{} {} created; sending is not traced", say.Total(appends.Sent), p.append))
 		}
 	}
 
 	switch commit, _ := ten.Lane.CommitAt(ten.End); {
 	case end.HidesCommits:
-		p.give(catalogue.NoQuorum, unknown, say("commits are not traced"))
-		p.give(catalogue.NoCommitAdvance, unknown, say("commits are not traced"))
+		p.give(catalogue.NoQuorum, unknown, newFact("commits are not traced"))
+		p.give(catalogue.NoCommitAdvance, unknown, newFact("commits are not traced"))
 	case !answer.IsHandWritten(end.Group):
 	case commit == 0:
-		p.give(catalogue.NoQuorum, unreached, say("not reached: the last leader has committed nothing"))
+		p.give(catalogue.NoQuorum, unreached, newFact("not reached: the last leader has committed nothing"))
 	default: // a hand-written Raft may commit without a majority, so its commit index does not stand for the acknowledgements
-		last := end.follow(&timeline.Stall{Tenure: ten, Index: commit, Last: commit, Commit: commit - 1, From: ten.Begin, To: ten.End, Open: true})
+		last := end.follow(&timeline.Stall{Tenure: ten, Index: commit, Last: commit, Commit: commit - 1, From: ten.Begin, To: ten.End,
+			Open: true})
 		p.give(catalogue.NoQuorum, passed, last.describeMatched())
 		if last.gates[timeline.Matched] != passed {
 			p.doubts[catalogue.NoQuorum] = ""
@@ -173,7 +176,7 @@ func LeadingLoss(found *model.Findings) *model.Deviation {
 // addLoss ends the path where the probes saw messages end. Other writes may still commit.
 func (p *Path) addLoss(d *model.Deviation) {
 	lost, _ := model.MessageTypeByName(d.Loss.Type)
-	messages := phrase.Count(d.Count) + " " + answer.NameMessage(p.group, lost)
+	messages := say.Clause("{} {}", say.Total(d.Count), say.Message(msgname.OfGroup(p.group), lost))
 	show := func(point *catalogue.Hypothesis, text string) {
 		if p.gates[point.Gates[0]] != passed {
 			p.give(point, passed, fact{text: text})
@@ -187,15 +190,15 @@ func (p *Path) addLoss(d *model.Deviation) {
 		show(catalogue.NoBroadcast, "the appends that these responses answer were sent")
 		show(catalogue.NoDelivery, "the appends that these responses answer arrived")
 	} else {
-		p.give(catalogue.NoResponse, unreached, say("not reached by these messages"))
-		p.give(catalogue.NoDelivery, unreached, say("not reached by these messages"))
+		p.give(catalogue.NoResponse, unreached, newFact("not reached by these messages"))
+		p.give(catalogue.NoDelivery, unreached, newFact("not reached by these messages"))
 	}
 
 	if d.Loss.Point == sending.Name {
-		p.give(sending, failed, say("%s created and not sent", messages))
+		p.give(sending, failed, newFact("{} created and not sent", messages))
 		return
 	}
-	show(sending, messages+" sent")
+	show(sending, say.Format("{} sent", messages))
 	p.gates[sending.Gates[0]+1] = failed
-	p.given[catalogue.NoDelivery] = say("%s sent and not stepped", messages)
+	p.given[catalogue.NoDelivery] = newFact("{} sent and not stepped", messages)
 }

@@ -2,7 +2,7 @@ package where
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -28,16 +28,16 @@ var broadcast = &hypothesis{
 
 func (p *Path) countAllAppends() fact {
 	appends, name := p.sumAppends()
-	return saySent(appends.Sent, name)
+	return countSent(appends.Sent, name)
 }
 
 // sumAppends sums the appends of the whole log, or else its snapshots, which a follower acknowledges too.
-func (p *Path) sumAppends() (sum model.PairRow, name string) {
+func (p *Path) sumAppends() (sum model.PairRow, name say.Value) {
 	appends := sumPairs(p.group, model.MsgApp)
 	if appends.Sent+appends.Delivered == 0 {
-		return sumPairs(p.group, model.MsgSnap), p.Snapshot
+		return sumPairs(p.group, model.MsgSnap), p.snapshot
 	}
-	return appends, p.Append
+	return appends, p.append
 }
 
 func (p *Path) describeAppends() fact {
@@ -52,27 +52,27 @@ func (p *Path) describeAppends() fact {
 
 	switch {
 	case len(unseen) > 0:
-		return p.describeCreated(p.leader, unseen.count(appendsCreated), p.Append, " for "+unseen.names())
+		return p.describeCreated(p.leader, unseen.count(appendsCreated), p.append, unseen.names())
 	case len(to) == 0 && open.count(appendsCreated).isKnown: // appends are logged, and do not decide it
-		return say("%s", open[0].Summary)
+		return fact{text: open[0].Summary}
 	case len(to) == 0:
 		return fact{}
 	case snapshots.total > 0 && appends.total <= 0:
-		return say("%s sent %s to %s", p.leader, snapshots.of(p.Snapshot), to.names()).counting(snapshots.total)
+		return newFact("{} sent {} to {}", p.leader, snapshots.of(p.snapshot), to.names()).counting(snapshots.total)
 	case snapshots.total > 0:
-		return say("%s sent %s %s and %s %s to %s", p.leader, phrase.Count(appends.total), p.Append,
-			phrase.Count(snapshots.total), p.Snapshot, to.names()).counting(appends.total + snapshots.total)
+		return newFact("{} sent {} {} and {} {} to {}", p.leader, say.Total(appends.total), p.append,
+			say.Total(snapshots.total), p.snapshot, to.names()).counting(appends.total + snapshots.total)
 	case appends.total > 0:
-		return say("%s sent %s to %s", p.leader, appends.of(p.Append), to.names()).counting(appends.total)
+		return newFact("{} sent {} to {}", p.leader, appends.of(p.append), to.names()).counting(appends.total)
 	}
-	return say("%s sent %s to %s", p.leader, p.entry, to.names())
+	return newFact("{} sent {} to {}", p.leader, p.entry, to.names())
 }
 
 func (p *Path) describeMissingAppends(at followers) fact {
 	if n := at.count(appendsCreated); n.least > 0 && at.count(appendsSent).total == 0 {
-		return say("%s created %s %s for %s and sent none", p.leader, phrase.Count(n.total), p.Append, at.names()).counting(0).outOf(n.total)
+		return newFact("{} created {} {} for {} and sent none", p.leader, say.Total(n.total), p.append, at.names()).counting(0).outOf(n.total)
 	}
-	return say("%s sent 0 %s with %s to %s", p.leader, p.Append, p.entry, at.names()).counting(0)
+	return newFact("{} sent 0 {} with {} to {}", p.leader, p.append, p.entry, at.names()).counting(0)
 }
 
 func (p *Path) describeHeldAppends(at followers) fact {
@@ -80,5 +80,5 @@ func (p *Path) describeHeldAppends(at followers) fact {
 		return fact{}
 	}
 	n := at.count(appendsCreated)
-	return say("%s created %s", p.leader, n.of(p.Append)).counting(n.total)
+	return newFact("{} created {}", p.leader, n.of(p.append)).counting(n.total)
 }

@@ -2,7 +2,7 @@ package where
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -27,7 +27,7 @@ var response = &hypothesis{
 }
 
 func (p *Path) countAllResponses() fact {
-	return saySent(sumPairs(p.group, model.MsgAppResp).Sent, p.Responses)
+	return countSent(sumPairs(p.group, model.MsgAppResp).Sent, p.responses)
 }
 
 func (p *Path) describeResponses() fact {
@@ -35,23 +35,25 @@ func (p *Path) describeResponses() fact {
 
 	switch n := from.count(responsesSent); {
 	case len(unseen) > 0:
-		return p.describeCreated(unseen.names(), unseen.count(responsesCreated), p.Responses, "")
+		return p.describeCreated(unseen.names(), unseen.count(responsesCreated), p.responses, say.Value{})
 	case len(from) == 0:
 		return fact{}
+	case n.total == 1:
+		return newFact("{} sent {}", from.names(), n.of(p.response)).counting(n.total)
 	case n.total > 0:
-		return say("%s sent %s", from.names(), n.of(phrase.Plural(n.total, p.Response, p.Responses))).counting(n.total)
+		return newFact("{} sent {}", from.names(), n.of(p.responses)).counting(n.total)
 	}
-	return say("%s responded to %s", from.names(), p.entry)
+	return newFact("{} responded to {}", from.names(), p.entry)
 }
 
 func (p *Path) describeMissingResponses(at followers) fact {
 	switch created, sent := at.count(responsesCreated), at.count(responsesSent); {
 	case !sent.isKnown || sent.total > 0:
-		return say("%s sent no %s for %s", at.names(), p.Response, p.entry).counting(0)
+		return newFact("{} sent no {} for {}", at.names(), p.response, p.entry).counting(0)
 	case created.least > 0:
-		return say("%s created %s and sent none", at.names(), created.of(p.Responses)).counting(0).outOf(created.total)
+		return newFact("{} created {} and sent none", at.names(), created.of(p.responses)).counting(0).outOf(created.total)
 	}
-	return say("%s sent 0 %s", at.names(), p.Responses).counting(0)
+	return newFact("{} sent 0 {}", at.names(), p.responses).counting(0)
 }
 
 func (p *Path) describeHeldResponses(at followers) fact {
@@ -59,5 +61,5 @@ func (p *Path) describeHeldResponses(at followers) fact {
 		return fact{}
 	}
 	n := at.count(responsesCreated)
-	return say("%s created %s", at.names(), n.of(p.Responses)).counting(n.total)
+	return newFact("{} created {}", at.names(), n.of(p.responses)).counting(n.total)
 }

@@ -2,7 +2,7 @@ package where
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -35,12 +35,12 @@ func (p *Path) countAllReceipts() fact {
 
 	// Beside a tick, a count of 0 means that those receipts are not logged.
 	if responses.Delivered == 0 {
-		return say("%s %s received", phrase.Count(appends.Delivered), name).counting(all)
+		return newFact("{} {} received", say.Total(appends.Delivered), name).counting(all)
 	}
 	if appends.Delivered == 0 {
-		return say("%s %s received", phrase.Count(responses.Delivered), p.Responses).counting(all)
+		return newFact("{} {} received", say.Total(responses.Delivered), p.responses).counting(all)
 	}
-	return say("%s %s and %s %s received", phrase.Count(appends.Delivered), name, phrase.Count(responses.Delivered), p.Responses).counting(all)
+	return newFact("{} {} and {} {} received", say.Total(appends.Delivered), name, say.Total(responses.Delivered), p.responses).counting(all)
 }
 
 // mostInFlight is how many responses of one node may be under way when the logs end. A larger gap beside a tick needs a word.
@@ -51,13 +51,13 @@ func (p *Path) describeReceipts() fact {
 	if heard := p.followers.thatPassed(timeline.Heard); p.at(timeline.Heard) == passed {
 		if n := heard.count(responsesReceived); n.total > 0 {
 			sent := heard.count(responsesSent)
-			f := n.outOf(sent, p.Responses).after(p.leader + " received ")
+			f := n.outOf(sent, say.Clause("{} received", p.leader), p.responses)
 			if sent.total-n.total > mostInFlight*n.nodes {
 				f.text += "; one from each node is enough"
 			}
 			return f
 		}
-		return say("%s received the responses of %s", p.leader, heard.names())
+		return newFact("{} received the responses of {}", p.leader, heard.names())
 	}
 
 	silent := p.followers.with("unknown").where(func(f *model.Place) bool { return f.Logged })
@@ -66,13 +66,13 @@ func (p *Path) describeReceipts() fact {
 
 	switch n := reached.count(appendsReceived); {
 	case len(silent) > 0 && p.mayLackRunningVoters():
-		return say("%s", p.describeSilence(silent))
+		return newFact("{}", p.describeSilence(silent))
 	case n.total > 0:
-		return n.outOf(reached.count(appendsSent), p.Append).after(reached.names() + " received ")
+		return n.outOf(reached.count(appendsSent), say.Clause("{} received", reached.names()), p.append)
 	case len(reached) > 0:
-		return say("%s received %s", reached.names(), p.entry)
+		return newFact("{} received {}", reached.names(), p.entry)
 	case len(missed) > 0:
-		return say("%s does not reach %s", p.entry, missed.names())
+		return newFact("{} does not reach {}", p.entry, missed.names())
 	}
 	return fact{}
 }
@@ -80,22 +80,22 @@ func (p *Path) describeReceipts() fact {
 // describeLoss counts the appends that reached the followers in at, or their responses that reached the leader.
 func (p *Path) describeLoss(at followers) fact {
 	receiver := at.names()
-	messageType := p.Append
+	messageType := p.append
 	received, sent := at.count(appendsReceived), at.count(appendsSent)
 	if p.findBreak() == timeline.Heard {
-		receiver, messageType = p.leader, p.Responses
+		receiver, messageType = p.leader, p.responses
 		received, sent = at.count(responsesReceived), at.count(responsesSent)
 	}
-	verb := " received "
+	action := say.Clause("{} received", receiver)
 	if hidesTransport(p.group) {
-		verb = " stepped "
+		action = say.Clause("{} stepped", receiver)
 	}
 
-	f := received.outOf(sent, messageType).after(receiver + verb)
+	f := received.outOf(sent, action, messageType)
 	if !received.isKnown {
-		f = say("%s%sno %s for %s", receiver, verb, messageType, p.entry)
+		f = newFact("{} no {} for {}", action, messageType, p.entry)
 	} else if received.total > 0 {
-		f.text += ", none for " + p.entry
+		f.text += say.Format(", none for {}", p.entry)
 	}
 
 	if at.count(heartbeatResponses).least > 1 { // one may have been in flight

@@ -3,17 +3,15 @@ package where
 import (
 	"cmp"
 	"slices"
-	"strconv"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // H4 holds if no majority is left without the voters that have stopped or are silent. It also holds if responses arrive and the
@@ -112,8 +110,9 @@ func (p *Path) holders() followers {
 
 func (p *Path) describeLastQuorum() fact {
 	if commits := listCommits(p.group); commits != nil {
-		f := say("a majority acknowledged entry %d", slices.Max(commits))
-		f.ifUndecided = say("commit %d alone proves no majority", slices.Max(commits)).text
+		commit := say.Reported(slices.Max(commits))
+		f := newFact("a majority acknowledged entry {}", commit)
+		f.ifUndecided = say.Format("commit {} alone proves no majority", commit)
 		return f
 	}
 	return fact{}
@@ -125,15 +124,15 @@ func (p *Path) describeQuorum() fact {
 
 	switch matched := p.voters().with("passed"); {
 	case p.isOfMinority:
-		return say("the other voters form a quorum")
+		return newFact("the other voters form a quorum")
 	case len(p.followers) == 0 && p.at(timeline.Matched) == unknown:
-		return reason("the voters are not logged")
+		return newReason("the voters are not logged")
 	case p.isQuorum(matched) && p.at(timeline.Matched) == unknown:
 		return p.describeMatched().before(", but no line shows that the leader counts them")
 	case p.isQuorum(matched):
 	case isLeadersStep:
 		n, all := len(p.holders())-1, len(p.voters())-1
-		return say("%d of %d followers acknowledged %s", n, all, p.entry).counting(n).outOf(all)
+		return newFact("{} of {} followers acknowledged {}", say.Count(n), say.Count(all), p.entry).counting(n).outOf(all)
 	case isHidden:
 		return fact{}
 	}
@@ -143,15 +142,16 @@ func (p *Path) describeQuorum() fact {
 // describeMatched counts the voters that the leader knows to have the entry.
 func (p *Path) describeMatched() fact {
 	matched, voters := len(p.voters().with("passed")), len(p.voters())
-	f := say("%d of %d voters acknowledged %s", matched, voters, p.entry)
+	f := newFact("{} of {} voters acknowledged {}", say.Count(matched), say.Count(voters), p.entry)
 
 	// A voter that was down has acknowledged the entry only after its restart.
 	isUncounted := func(f *model.Place) bool { return !f.Leader && f.Status != "passed" && f.Status != "down" }
 	if uncounted := p.holders().where(isUncounted); len(uncounted) > 0 && p.at(timeline.Matched) != passed {
 		if p.isQuorum(p.voters().with("passed")) { // some pass only because no line shows their match index
-			return say("the leader may not count the acknowledgement from %s", uncounted.names())
+			return newFact("the leader may not count the acknowledgement from {}", uncounted.names())
 		}
-		f = say("%s counts %d of %d voters, although %s acknowledged %s", p.leader, matched, voters, uncounted.names(), p.entry)
+		f = newFact("{} counts {} of {} voters, although {} acknowledged {}",
+			p.leader, say.Count(matched), say.Count(voters), uncounted.names(), p.entry)
 	}
 	return f.counting(matched).outOf(voters)
 }
@@ -159,13 +159,13 @@ func (p *Path) describeMatched() fact {
 func (p *Path) describeMissingQuorum(at followers) fact {
 	f := p.describeMatched()
 	if p.isOfMinority {
-		f = fact{text: cmp.Or(p.describeMatch(at), "the match index of "+at.names()+" does not advance")}
+		f = fact{text: cmp.Or(p.describeMatch(at), say.Format("the match index of {} does not advance", at.names()))}
 	}
 
 	if n := at.count(rejections); n.total > 0 {
-		f.text += "; " + phrase.Count(n.total) + " " + p.Append + " rejected"
+		f.text += say.Format("; {} {} rejected", say.Total(n.total), p.append)
 	} else if down := p.followers.with("down"); len(down) > 0 {
-		f.text += "; " + down.say("{node} {is|are} down")
+		f.text += say.Format("; {}", down.say("{node} {is|are} down"))
 	}
 	return f
 }
@@ -173,21 +173,26 @@ func (p *Path) describeMissingQuorum(at followers) fact {
 // describeMatch gives the match indexes of followers that still lack the entry, or the empty string.
 func (p *Path) describeMatch(list followers) string {
 	list = list.where(func(f *model.Place) bool { return f.Status != "passed" })
-	if len(list) == 0 || len(list) > phrase.MostNamed || !p.episode.IsOngoing() {
+	if len(list) == 0 || len(list) > say.MostNamed || !p.episode.IsOngoing() {
 		return ""
 	}
 
-	var matches []string
+	var matches []uint64
 	for _, f := range list {
 		if generic.Deref(f.Traffic).Match == nil {
 			return ""
 		}
-		matches = append(matches, strconv.FormatUint(*f.Traffic.Match, 10))
+		matches = append(matches, *f.Traffic.Match)
 	}
 	if len(slices.Compact(slices.Clone(matches))) == 1 {
 		matches = matches[:1]
 	}
-	return list.say("{node} {is|are} matched at") + " " + phrase.List(matches)
+
+	var values []say.Value
+	for _, match := range matches {
+		values = append(values, say.Reported(match))
+	}
+	return say.Format("{} {}", list.say("{node} {is|are} matched at"), say.List(values))
 }
 
 // describeAbsentVoters counts the absent voters, without those that were only shut down after the start of the stall.
@@ -195,9 +200,9 @@ func (p *Path) describeAbsentVoters() fact {
 	absent := answer.AbsentVotersDuring(p.group, p.episode)
 	switch {
 	case len(absent) == 0 && !p.episode.IsOngoing():
-		return say("no majority responded")
+		return newFact("no majority responded")
 	case len(absent) == 0:
-		return say("no majority responds")
+		return newFact("no majority responds")
 	}
-	return say("%d of %d voters unavailable", len(absent), p.group.Members.CountVoters())
+	return newFact("{} of {} voters unavailable", say.Count(len(absent)), say.Count(p.group.Members.CountVoters()))
 }

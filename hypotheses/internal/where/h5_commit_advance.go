@@ -2,11 +2,11 @@ package where
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -50,9 +50,11 @@ func (e *Entry) doubtCommit(p *Path) {
 		p.doubtCount("a configuration change is committed, but no log shows the new configuration", askForVoters)
 
 	case e.OwnAt == 0 || e.OwnAt > e.Stall.Last:
+		first := e.Begin()
 		p.leaveOpen(timeline.Committed, timeline.Committed,
-			fmt.Sprintf("the logs do not show whether entry %d is from the leader's own term %d, "+
-				"and entries from an earlier term are expected to wait", e.Stall.Tenure.Lane.Logged(e.Stall.Index), e.Stall.Tenure.Term))
+			say.Format("the logs do not show whether entry {} is from the leader's own term {}, "+
+				"and entries from an earlier term are expected to wait", say.Index(first, int64(e.Stall.Index)),
+				say.Term(first, int64(e.Stall.Tenure.Term))))
 		p.ask = "log the index and term of each entry that the leader appends"
 
 	case e.isCommitLate():
@@ -91,8 +93,14 @@ func (e *Entry) ProveUncommitted() (proof timeline.AbsenceProof, isShown bool) {
 	if sent, ok := l.Last(model.Sent, s.To); hasRow || ok && sent.I > at && sent.Event().Set.Has(model.HasCommit) {
 		return proof, true
 	}
-	return e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(model.Committed), Count: s.Rounds, Due: l.Proof(at),
-		Log: l, From: at, To: s.To, IsOverdue: true}, e.Patience), false
+	return e.proveMissing(model.Committed, s.Rounds, l.Proof(at)), false
+}
+
+// proveMissing decides whether it counts that the leader logs none of count lines of a kind, from the line that makes them due to the end
+// of the stall.
+func (e *Entry) proveMissing(kind model.Kind, count int, due timeline.Proof) timeline.AbsenceProof {
+	return e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(kind), Count: count, Due: due,
+		Log: due.Lane, From: due.I, To: e.Stall.To, IsOverdue: true}, e.Patience)
 }
 
 // isLeaderHung reports whether the leader's log goes on without any message.
@@ -103,8 +111,7 @@ func (e *Entry) isLeaderHung() bool {
 	}
 
 	hang, isHung := e.Timeline.Hang(l, e.Patience)
-	return isHung && e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(model.Sent), Due: hang.Last,
-		Log: l, From: hang.Last.I, To: e.Stall.To, IsOverdue: hang.Witness.Lane == l}, e.Patience).OK()
+	return isHung && hang.Witness.Lane == l && e.proveMissing(model.Sent, 1, hang.Last).OK()
 }
 
 const (
@@ -142,7 +149,7 @@ func (e *Entry) mayCountLearners() bool {
 	}
 
 	mayLackVoters := e.Voters.From == "seen" && !e.Stall.Tenure.Lane.BeginsWithBoot()
-	return mayLackVoters || !e.EveryoneMatches() && !e.areInitialVoters()
+	return mayLackVoters || !e.everyoneMatches() && !e.areInitialVoters()
 }
 
 // findEarliestStop returns the first gate up to Matched by which the entry has stopped for two nodes. With the leader, they may be
@@ -178,7 +185,7 @@ func (e *Entry) areInitialVoters() bool {
 	return hasAskedAll && l.BeginsWithBoot()
 }
 
-func (e *Entry) EveryoneMatches() bool {
+func (e *Entry) everyoneMatches() bool {
 	return !slices.ContainsFunc(e.Places, func(p timeline.Place) bool { return !p.Leader && p.Marks[timeline.Matched].Answer != timeline.Yes })
 }
 
@@ -200,17 +207,17 @@ func (p *Path) describeLastCommit() fact {
 
 	highest := slices.Max(commits)
 	if len(commits) > 1 && slices.Min(commits) == highest {
-		return say("commit reached %d on %d nodes", highest, len(commits)).counting(int(highest))
+		return newFact("commit reached {} on {} nodes", say.Reported(highest), say.Count(len(commits))).counting(int(highest))
 	}
-	return say("commit reached %d", highest).counting(int(highest))
+	return newFact("commit reached {}", say.Reported(highest)).counting(int(highest))
 }
 
 func (p *Path) describeCommit() fact {
 	if p.at(timeline.Committed) == passed {
-		return cmp.Or(p.describeLastCommit(), say("commit advances"))
+		return cmp.Or(p.describeLastCommit(), newFact("commit advances"))
 	}
 	if p.at(timeline.Matched) == passed {
-		return say("%s", findFinding(p.episode.Hypotheses, catalogue.NoCommitAdvance).Summary)
+		return fact{text: findFinding(p.episode.Hypotheses, catalogue.NoCommitAdvance).Summary}
 	}
 
 	leaderLogsCommit := slices.ContainsFunc(p.group.Nodes, func(n model.NodeState) bool {
@@ -219,14 +226,14 @@ func (p *Path) describeCommit() fact {
 	if p.isQuorum(p.voters().thatPassed(timeline.Heard)) || leaderLogsCommit && p.episode.Index != nil {
 		return p.describeStuckCommit(nil)
 	}
-	return reason("not logged")
+	return newReason("not logged")
 }
 
 func (p *Path) describeStuckCommit(followers) fact {
 	for _, n := range p.group.Nodes {
 		if n.Node == generic.Deref(p.episode.Leader) && n.Commit != nil && p.episode.IsOngoing() {
-			return say("the commit index of %s is still %d", p.leader, *n.Commit).counting(int(*n.Commit))
+			return newFact("the commit index of {} is still {}", p.leader, say.Reported(*n.Commit)).counting(int(*n.Commit))
 		}
 	}
-	return say("%s did not commit %s in time", p.leader, p.entry)
+	return newFact("{} did not commit {} in time", p.leader, p.entry)
 }

@@ -3,12 +3,11 @@ package where
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -141,11 +140,11 @@ func (h *hypothesis) describeBreak(p *Path) fact {
 
 	switch {
 	case isLate:
-		return say("%s was delayed here for %s", p.entry, stopped.names())
+		return newFact("{} was delayed here for {}", p.entry, stopped.names())
 	case p.followsEntry():
 		return h.fails(p, stopped)
 	case p.isOfMinority:
-		return say("fails for %s", phrase.Values{Nodes: answer.InvolvedNodes(p.episode)}.Fill("{node}"))
+		return fact{text: say.ForNodes("fails for {node}", answer.InvolvedNodes(p.episode))}
 	}
 	return fact{text: h.claim}
 }
@@ -162,19 +161,19 @@ func (h *hypothesis) describeUnreached(p *Path) fact {
 
 	switch match := p.describeMatch(p.followers); {
 	case gate == timeline.Matched && match != "":
-		return say("not reached: %s", match)
+		return newFact("not reached: {}", say.Part(match))
 	case gate < timeline.Matched && len(down) > 0 && len(running) == 0:
-		return say("not reached: %s", down.say("{node} {is|are} down"))
+		return newFact("not reached: {}", down.say("{node} {is|are} down"))
 	case gate < timeline.Matched && len(p.followers.silent()) > 0 && len(running) == 0:
-		return say("not reached: %s", p.describeSilence(p.followers.silent()))
+		return newFact("not reached: {}", p.describeSilence(p.followers.silent()))
 	case gate == timeline.Answered && len(ended) > 0:
-		return say("not reached: %s", ended.say("the {log|logs} of {node} {ends|end} as the append arrives"))
+		return newFact("not reached: {}", ended.say("the {log|logs} of {node} {ends|end} as the append arrives"))
 	}
-	return say("not reached")
+	return newFact("not reached")
 }
 
 // describeSilence says that some followers log nothing during the stall. After one that is over, their logs may go on.
-func (p *Path) describeSilence(list followers) string {
+func (p *Path) describeSilence(list followers) say.Value {
 	if !p.episode.IsOngoing() {
 		return list.say("{node} logged nothing at that time")
 	}
@@ -185,17 +184,17 @@ func (p *Path) describeSilence(list followers) string {
 func (p *Path) describeMissing() fact {
 	switch missing := p.followers.where(func(f *model.Place) bool { return !f.Logged }); {
 	case len(missing) > 0 && p.isHeuristic: // their logs may be among the inputs
-		return reason("not recognised: no line from %s", missing.names())
+		return newReason("not recognised: no line from {}", missing.names())
 	case len(missing) > 0:
-		return reason("not logged: no log of %s", missing.names())
+		return newReason("not logged: no log of {}", missing.names())
 	case p.isHeuristic:
-		return reason("not recognised")
+		return newReason("not recognised")
 	case len(p.followers.where(hasAmbiguousResponses)) > 0:
-		return reason("undecided: the responses may be those to heartbeats")
+		return newReason("undecided: the responses may be those to heartbeats")
 	case p.followsEntry() && logsEveryStage(p.group):
-		return reason("undecided for %s", p.entry)
+		return newReason("undecided for {}", p.entry)
 	}
-	return reason("not logged")
+	return newReason("not logged")
 }
 
 // logsEveryStage reports whether both ends log appends and their responses, at some time.
@@ -217,14 +216,12 @@ func hasAmbiguousResponses(f *model.Place) bool {
 
 // describeWait gives the age of the entry, the nodes for which it waits, and the messages that wait to be sent.
 func (h *hypothesis) describeWait(p *Path) fact {
-	f := say("%s is waiting here", p.entry)
+	f := newFact("{} is waiting here", p.entry)
 	at := p.followers.at(stopGateOf(p.episode))
 	if len(at) > 0 {
-		f.text += " for " + at.names()
+		f.text += say.Format(" for {}", at.names())
 	}
-	if p.age >= time.Millisecond {
-		f.text += ", " + phrase.Duration(p.age) + " old"
-	}
+	f.text += say.Format(", {} old", p.age)
 
 	if h.holds == nil {
 		return f

@@ -2,14 +2,13 @@ package where
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -34,7 +33,7 @@ func (p *Path) addOtherStep(found *model.Findings) {
 
 	switch point {
 	case catalogue.ProposalDropped:
-		p.before = row("proposal", say("proposals are rejected before they reach the log"))
+		p.before = row("proposal", newFact("proposals are rejected before they reach the log"))
 	case catalogue.NoLeader:
 		p.before = row("election", p.describeElection(found.CauseName()))
 	case catalogue.ApplyStalled:
@@ -46,49 +45,50 @@ func (p *Path) describeApply(nodes []string) fact {
 	for _, n := range p.group.Nodes {
 		isBehind := n.Applied != nil && *n.Applied < generic.Deref(n.Commit)
 		if isBehind && p.episode.IsOngoing() && slices.Contains(nodes, n.Node) {
-			return say("%s applied up to %d of %d", phrase.Node(n.Node), *n.Applied, *n.Commit)
+			return newFact("{} applied up to {} of {}",
+				say.Part(say.ForNodes("{node}", []string{n.Node})), say.Reported(*n.Applied), say.Reported(*n.Commit))
 		}
 	}
-	return say("committed entries are applied late, or their clients are not told")
+	return newFact("committed entries are applied late, or their clients are not told")
 }
 
 func (p *Path) describeElection(cause string) fact {
 	if cause == causes.OneNodeGroups {
-		return say("each node elected itself")
+		return newFact("each node elected itself")
 	}
 
 	// The counts below are those of the whole log. Without a campaign since the last leader, none is about the incident.
 	terms := p.group.Ledgers.Leadership
 	awaitsLeader := p.episode.IsOngoing() && generic.Deref(p.episode.Overdue).What == model.OwedLeader
 	if last := len(terms) - 1; awaitsLeader && last >= 0 && terms[last].Leader != nil {
-		return say("no candidate is logged after term %d", terms[last].Term)
+		return newFact("no candidate is logged after term {}", say.Reported(terms[last].Term))
 	}
 
-	leaders := "no leader elected"
+	leaders := say.Words("no leader elected")
 	if won := len(generic.Filter(terms, func(t model.TermRow) bool { return t.Leader != nil })); won > 0 {
-		leaders = fmt.Sprintf("%d of %d terms in the logs had a leader", won, len(terms))
+		leaders = say.Clause("{} of {} terms in the logs had a leader", say.Count(won), say.Count(len(terms)))
 	}
 
 	isOnlyCreated := cause == causes.DroppedBeforeSend || hidesTransport(p.group)
 	for _, request := range []model.MessageType{model.MsgVote, model.MsgPreVote} {
-		name := answer.NameMessage(p.group, request)
+		name := say.Message(msgname.OfGroup(p.group), request)
 		switch n := sumPairs(p.group, request); {
 		case n.Sent == 0:
 		case isOnlyCreated && n.Delivered > 0:
-			return say("%s %s created, %s received, %s", phrase.Count(n.Sent), name, phrase.Count(n.Delivered), leaders)
+			return newFact("{} {} created, {} received, {}", say.Total(n.Sent), name, say.Total(n.Delivered), leaders)
 		case isOnlyCreated:
-			return say("%s %s created, %s", phrase.Count(n.Sent), name, leaders)
+			return newFact("{} {} created, {}", say.Total(n.Sent), name, leaders)
 		case n.Lost > 0:
-			return say("%s of %s %s not delivered, %s", phrase.Count(n.Lost), phrase.Count(n.Sent), name, leaders)
+			return newFact("{} of {} {} not delivered, {}", say.Total(n.Lost), say.Total(n.Sent), name, leaders)
 		default:
-			return say("%s %s sent, %s", phrase.Count(n.Sent), name, leaders)
+			return newFact("{} {} sent, {}", say.Total(n.Sent), name, leaders)
 		}
 	}
-	return say("no %s logged, %s", answer.NameMessage(p.group, model.MsgVote), leaders)
+	return newFact("no {} logged, {}", say.Message(msgname.OfGroup(p.group), model.MsgVote), leaders)
 }
 
 // newOverdueRow returns the broken row of a step after the commit.
-func (p *Path) newOverdueRow(step, text string) Row {
-	counts := phrase.Values{Nodes: p.episode.Overdue.Nodes}.Fill(text)
+func (p *Path) newOverdueRow(step string, template say.Phrase) Row {
+	counts := say.ForNodes(template, p.episode.Overdue.Nodes)
 	return Row{Step: step, Point: catalogue.ApplyStalled.Name, Mark: model.MarkBroken, Counts: counts}
 }

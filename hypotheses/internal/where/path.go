@@ -3,10 +3,9 @@ package where
 import (
 	"cmp"
 	"slices"
-	"time"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -47,11 +46,12 @@ type Path struct {
 	group       *model.Group
 	episode     *model.Episode // never nil; without followers, the counts are those of the whole log
 	followers   followers      // how far the entry got towards each, with their traffic
-	leader      string         // "leader 1"
-	entry       string         // "entry 11"
-	age         time.Duration  // of an entry that is waiting
+	leader      say.Value      // "leader 1"
+	entry       say.Value      // "entry 11"
+	age         say.Value      // of an entry that is waiting
 	isHeuristic bool           // a missing line may just not be recognised
-	answer.MessageNames
+
+	append, response, responses, snapshot say.Value // the program's names for those messages
 
 	before, after []Row // a broken step outside the five
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -11,9 +12,9 @@ import (
 // A message in a Ready has been created, not sent. If it does not arrive, only a line between the two ends tells whether the
 // sender dropped it (H1 for an append, H2 for a response) or it was lost on its way (H3).
 
-// IsSendUnseen reports whether the message that a voter misses comes from a log that lists each Ready, and neither a hand-over
+// isSendUnseen reports whether the message that a voter misses comes from a log that lists each Ready, and neither a hand-over
 // to the transport nor an error of it. A log without Readys is taken at its word where it calls a message sent.
-func (e *Entry) IsSendUnseen(p *timeline.Place) bool {
+func (e *Entry) isSendUnseen(p *timeline.Place) bool {
 	sender := e.Stall.Tenure.Lane
 	to := p.Node
 	if p.Stop == timeline.Heard {
@@ -79,17 +80,17 @@ func (p *Path) splitBySend(g timeline.Gate) (seen, unseen followers) {
 	return seen, nil
 }
 
-// describeCreated counts messages that are not seen to be sent.
-func (p *Path) describeCreated(sender string, n count, messageType, recipients string) fact {
-	lack := "not logged"
+// describeCreated counts messages that are not seen to be sent. recipients may be missing.
+func (p *Path) describeCreated(sender say.Value, n count, messageType, recipients say.Value) fact {
+	lack := say.Words("not logged")
 	if hidesTransport(p.group) {
-		lack = "not traced"
+		lack = say.Words("not traced")
 	}
 
 	if n.total == 0 { // a snapshot, or its response
-		return reason("%s created a message%s; sending is %s", sender, recipients, lack)
+		return newReason("{} created a message[[ for {}]]; sending is {}", sender, recipients, lack)
 	}
-	return reason("%s created %s%s; sending is %s", sender, n.of(messageType), recipients, lack).counting(n.total)
+	return newReason("{} created {}[[ for {}]]; sending is {}", sender, n.of(messageType), recipients, lack).counting(n.total)
 }
 
 // hidesTransport reports whether g is from a trace that shows a message only in a Ready and where a peer steps it.

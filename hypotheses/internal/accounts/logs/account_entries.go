@@ -1,16 +1,14 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // A stall is a period in which the commit index stands still below an entry. It continues across terms, so it has the ledger of each
@@ -77,7 +75,7 @@ func (in *input) newStallSpan(s stall) *span {
 	} else {
 		r = located[0].newConfirmedSpan()
 	}
-	r.From, r.To = momentAt(first.begin()), momentAt(end)
+	r.From, r.To = momentAt(first.Begin()), momentAt(end)
 
 	for _, c := range s {
 		if c.Stall.Open {
@@ -89,10 +87,10 @@ func (in *input) newStallSpan(s stall) *span {
 	}
 
 	if who := in.leaderlessNodes(); r.Stall.Open && r.term() == in.lastLeaderTerm() && len(who) > 0 {
-		r.Says += phrase.Values{Nodes: formatIDs(who)}.Fill("; then {node} {is|are} left without a leader")
+		r.Says += say.Format("; then {} left without a leader", sayAre(who))
 	}
 	if len(s) > 1 {
-		r.Says += fmt.Sprintf("; the stall spans terms %d to %d", first.term(), last.term())
+		r.Says += say.Format("; the stall spans terms {} to {}", first.sayTerm(), last.sayTerm())
 	}
 	return r
 }
@@ -138,7 +136,7 @@ func (in *input) outlastsLeader(s stall) bool {
 // learns of earlier commits does not end a stall.
 func (c *stalledEntry) isFollowedByCommit() bool {
 	coversEntry := func(l *timeline.Lane) bool { return len(l.CommitRange()) > 0 && l.CommitRange()[1] >= c.Stall.Index }
-	return slices.ContainsFunc(c.Timeline.Lanes, coversEntry) && c.in.findCommitSince(c.begin()).OK()
+	return slices.ContainsFunc(c.Timeline.Lanes, coversEntry) && c.in.findCommitSince(c.Begin()).OK()
 }
 
 // isPassedLater reports whether the logs end as a later leader gets a majority's acknowledgements for a stuck entry, so that no

@@ -1,13 +1,12 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 	"sort"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -130,11 +129,11 @@ func (in *input) readDisturbance(p period, d timeline.Disturbance) *span {
 	s.At, s.entries, s.vacancies, s.absences = in.inLife(s.At), nil, nil, nil
 
 	if d.Node != 0 {
-		s.Says = fmt.Sprintf("node %s did not keep up with the leader for %s", d.Node, describeLength(d))
+		s.Says = say.Format("node {} did not keep up with the leader for {}", say.ID(d.Node), sayLength(d))
 		return s
 	}
 
-	s.Says = fmt.Sprintf("writes did not commit for %s; meanwhile, %s", describeLength(d), s.Says)
+	s.Says = say.Format("writes did not commit for {}; meanwhile, {}", sayLength(d), say.Part(s.Says))
 	if s.Stall != nil {
 		s.State = check.Delayed
 	}
@@ -172,7 +171,7 @@ func (in *input) endEarlierRun(spans []*span) (ended []*span) {
 			ten := in.lastTenure()
 			s.To = momentAt(ten.Lane.Proof(ten.Begin))
 			if s.fault() == causes.NodeDown {
-				s.Says = phrase.NodeIDs(s.Nodes) + " was down until the cluster started again"
+				s.Says = say.Format("{} {} down until the cluster started again", say.Nodes(s.Nodes), say.Plural(len(s.Nodes), "was", "were"))
 			}
 		}
 		ended = append(ended, s)
@@ -180,9 +179,9 @@ func (in *input) endEarlierRun(spans []*span) (ended []*span) {
 	return ended
 }
 
-func describeLength(d timeline.Disturbance) string {
+func sayLength(d timeline.Disturbance) say.Value {
 	if d.Lasts == 0 {
-		return phrase.CountOf(d.Rounds, "round")
+		return say.CountOf(d.Rounds, "round")
 	}
-	return phrase.Duration(d.Lasts)
+	return say.Elapsed(d.From, d.To, d.Lasts)
 }

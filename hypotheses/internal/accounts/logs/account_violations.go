@@ -2,11 +2,11 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -50,7 +50,7 @@ func (in *input) findBlocking(s *timeline.Stall, located *catalogue.Hypothesis) 
 // confirmBlocked makes h the failure point of a stall that an impossible state blocks. proof has the ledger's lines for h.
 func (s *span) confirmBlocked(h *catalogue.Hypothesis, proof []model.Quote) {
 	v := s.violation
-	s.Says = fmt.Sprintf("entry %d of leader %s in term %d does not commit: %s", *s.Index, *s.Leader, *s.Term, v.Summary)
+	s.Says = say.Format("{} does not commit: {}", s.entries[0].sayEntry(), say.Part(v.Summary))
 
 	for _, other := range catalogue.Points {
 		if f := s.Finding(other); !f.IsRuledOut {

@@ -1,14 +1,13 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -53,7 +52,7 @@ func (in *input) findApplyStalls() (spans []*span) {
 		case !ok:
 			spans, applying = append(spans, in.findSkippedEntries(l)...), append(applying, l)
 		case !a.IsSampled && !a.absence.OK():
-			what := fmt.Sprintf("that node %s applies committed entry %d", l.Node, a.Commit)
+			what := say.Format("that node {} applies committed entry {}", say.ID(l.Node), sayIndex(a.CommitBy, a.Commit))
 			spans = append(spans, in.restOn(in.newApplySpan([]applyStall{a}), a.absence, what)...)
 		case a.Open:
 			open = append(open, a)
@@ -103,18 +102,20 @@ func (in *input) newApplySpan(stalls []applyStall) *span {
 }
 
 func (a applyStall) describe() string {
-	n := a.lane.Node
+	n, commit, applied := say.ID(a.lane.Node), sayIndex(a.CommitBy, a.Commit), sayIndex(a.AppliedBy, a.Applied)
 	switch {
 	case a.Hang.Last.OK():
-		return a.lane.Sprintf("node %s commits entry %d but does not apply it, and its Raft loop stops logging", n, a.Commit)
+		return say.Format("node {} commits entry {} but does not apply it, and its Raft loop stops logging", n, commit)
 	case a.repeated.OK():
-		return fmt.Sprintf("every Ready on node %s repeats the same entries, so Advance is not being called", n)
+		return say.Format("every Ready on node {} repeats the same entries, so Advance is not being called", n)
 	case a.Unstored.OK():
-		return a.lane.Sprintf("entry %d is committed before the storage of node %s has it, and waits to be applied", a.Commit, n)
+		return say.Format("entry {} is committed before the storage of node {} has it, and waits to be applied", commit, n)
 	case a.Moving:
-		return a.lane.Sprintf("node %s applies entries but lags behind: commit index %d, applied index %d", n, a.Commit, a.Applied)
+		return say.Format("node {} applies entries but lags behind: commit index {}[[, applied index {}]]", n, commit, applied)
+	case !a.AppliedBy.OK():
+		return say.Format("node {} has committed entry {}, but does not apply it", n, commit)
 	}
-	return a.lane.Sprintf("node %s has committed entry %d, but its applied index is stuck at %d", n, a.Commit, a.Applied)
+	return say.Format("node {} has committed entry {}, but its applied index is stuck at {}", n, commit, applied)
 }
 
 // blocksWrites reports whether clients wait for an apply stall.
@@ -154,21 +155,26 @@ func (in *input) findSkippedEntries(l *timeline.Lane) []*span {
 	}
 
 	first := skips[0]
-	summary := in.timeline.Sprintf("node %s skips committed entry %d", l.Node, first.Index)
+	node, entry := say.ID(l.Node), sayIndex(first.Pending, first.Index)
+	summary := say.Format("node {} skips committed entry {}", node, entry)
 	if len(skips) > 1 {
-		summary += fmt.Sprintf(" and at least %d more", len(skips)-1)
+		summary += say.Format(" and at least {} more", say.Count(len(skips)-1))
 	}
-
-	lines := append(in.quote(first.Pending, "entry %d is not persisted yet", first.Index),
+	lines := append(in.quote(first.Pending, "entry {} is not persisted yet", entry),
 		in.quote(first.Applied, "counted as applied, but never listed as committed")...)
-	r := in.newMistake("light-ready-dropped", causes.ReadyNotDrained, []model.NodeID{l.Node}, first.Pending, lines, "%s", summary)
+
+	r := in.newMistake("light-ready-dropped", causes.ReadyNotDrained, []model.NodeID{l.Node}, first.Pending, lines, summary)
 	r.Assumes = "the program logs every committed entry that it applies"
 	if !listsEntries { // a sole voter gets all of its entries that way, so nothing shows that it would log one
 		r.State = check.Open
-		r.Says = fmt.Sprintf("node %s commits entries, but no line shows that it applies them", l.Node)
+		r.Says = say.Format("node {} commits entries, but no line shows that it applies them", node)
 		r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, lines, "log each committed entry where it is applied")
+		return one(r)
 	}
-	return one(r)
+
+	end := skips[len(skips)-1].Applied.I + 1
+	proof := in.prove(expectUntil(first.Pending, end, timeline.LineOf(model.EntryCommitted), len(skips)), timeline.LineOf(model.Committed))
+	return in.restOn(r, proof, say.Format("that node {} applies committed entry {}", node, entry))
 }
 
 // suspectSkippedEntry covers a stream of several nodes, in which Readies that interleave are attributed to none of them.
@@ -184,7 +190,7 @@ func (in *input) suspectSkippedEntry(l *timeline.Lane) []*span {
 
 	at := skips[0].Applied
 	r := in.newSpan(check.Open, at, termAt(at),
-		in.timeline.Sprintf("no line shows that node %s applies committed entry %d", l.Node, skips[0].Index))
+		say.Format("no line shows that node {} applies committed entry {}", say.ID(l.Node), sayIndex(at, skips[0].Index)))
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, in.quote(at, "counted as applied, but never listed as committed"),
 		"pass one log per node, because some lines of this stream could belong to any node")
 	return one(r)
@@ -210,7 +216,7 @@ func (in *input) findUnnotifiedClients() []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("leader %s keeps applying entries, but its clients time out (%s)", l.Node, phrase.Times(timeouts))
+	summary := say.Format("leader {} keeps applying entries, but its clients time out ({})", say.ID(l.Node), say.Times(timeouts))
 	r := in.newSpan(check.Down, first, ten.Term, summary,
 		cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(in.quote(first, "the first client timeout"), in.quote(applied, "entries are applied")...)})
@@ -224,9 +230,9 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	var waiters []timeline.Proof
 	var found []cause
 	for _, l := range lanes {
-		if w, applied, ok := l.Untold(in.patience); ok && !in.answersOthers(w) {
-			summary := in.timeline.Sprintf("a client of node %s waits for entry %d, which has been applied, and is never notified",
-				l.Node, w.Event().Index)
+		if w, applied, ok := l.Untold(in.patience); ok && in.isUnnotified(w) && !in.answersOthers(w) {
+			summary := say.Format("a client of node {} waits for entry {}, which has been applied, and is never notified",
+				say.ID(l.Node), sayIndex(w, w.Event().Index))
 			waiters = append(waiters, w)
 			found = append(found, cause{causes.WaiterNotNotified, []model.NodeID{l.Node}, summary,
 				check.AddQuotes(in.quote(w, "the client waits"), in.quote(applied, "the entry is applied")...)})
@@ -239,6 +245,11 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	r := in.newSpan(check.Down, waiters[0], termAt(waiters[0]), found[0].summary, found...)
 	r.Index, r.waiters = in.reportIndex(waiters[0].Event().Index), waiters
 	return one(in.confirm(r, catalogue.ApplyStalled))
+}
+
+// isUnnotified reports whether the client of a line is known to get no reply: it times out, or the log would show the reply.
+func (in *input) isUnnotified(wait timeline.Proof) bool {
+	return wait.Kind() == model.ProposalTimedOut || in.prove(expectAfter(wait, timeline.LineOf(model.Replied), 1)).OK()
 }
 
 // answersOthers reports whether a node tells many clients of their success after one has got no reply. The account of writes then decides
@@ -262,8 +273,8 @@ func (in *input) findApplyFailures(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	summary := in.timeline.Sprintf("%s fails to apply entry %d and the next %d that it tries",
-		phrase.NodeID(l.Node), first.Event().Index, len(fails)-1)
+	summary := say.Format("{} fails to apply entries ({})[[, beginning with entry {}]]",
+		say.Node(l.Node), say.Times(len(fails)), say.Field(first, model.HasIndex))
 	r := in.newSpan(check.Down, first, 0, summary,
 		cause{causes.StateMachineBlocked, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(in.cite(first, first.Event().Text), in.quote(last, "still failing")...)})
@@ -300,9 +311,10 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 			who = append(who, f.Node)
 			if len(who) == 1 {
 				first, proof = lag, absence
-				lines = in.quote(lag.Committed, "leader %s commits entry %d", ten.Leader, lag.Index)
+				lines = in.quote(lag.Committed, "leader {} commits entry {}", say.ID(ten.Leader), sayIndex(lag.Committed, lag.Index))
 			}
-			lines = check.AddQuotes(lines, in.quote(lag.Receipt, "node %s still receives the leader's messages but has not committed it", f.Node)...)
+			lines = check.AddQuotes(lines,
+				in.quote(lag.Receipt, "node {} still receives the leader's messages but has not committed it", say.ID(f.Node))...)
 		}
 	}
 
@@ -310,10 +322,11 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 		return nil
 	}
 
-	summary := in.timeline.Sprintf("%s stored entry %d, which leader %s has committed, but %s not commit it",
-		phrase.NodeIDs(who), first.Index, ten.Leader, phrase.Plural(len(who), "does", "do"))
+	entry := sayIndex(first.Committed, first.Index)
+	summary := say.Format("{} stored entry {}, which leader {} has committed, but {} not commit it",
+		say.Nodes(who), entry, say.ID(ten.Leader), say.Plural(len(who), "does", "do"))
 	if e := first.Receipt.Event(); e.Has(model.HasCommit) && e.Commit < first.Index {
-		summary += in.timeline.Sprintf("; the leader's messages still carry commit index %d", e.Commit)
+		summary += say.Format("; the leader's messages still carry commit index {}", say.Field(first.Receipt, model.HasCommit))
 	}
 
 	r := in.newDegraded(first.Committed, []cause{{causes.FollowerLagging, who, summary, lines}}, summary)
@@ -328,8 +341,8 @@ func (in *input) findCommitLags(unapplied []*span) []*span {
 		r.MemberPoint = ""
 		in.confirm(r, catalogue.ApplyStalled)
 	}
-	verb := phrase.Plural(len(who), "commits", "commit")
-	return in.restOn(r, proof, fmt.Sprintf("that %s %s entry %d", phrase.NodeIDs(who), verb, first.Index))
+	verb := say.Plural(len(who), "commits", "commit")
+	return in.restOn(r, proof, say.Format("that {} {} entry {}", say.Nodes(who), verb, entry))
 }
 
 // areFollowers reports whether writes succeed while some nodes do not apply them: none of those has led, and they are a minority, or

@@ -1,11 +1,11 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -24,14 +24,14 @@ func (in *input) applyStallCause(a applyStall) cause {
 	n := a.lane.Node
 	lines := slices.Concat(
 		in.quote(a.repeated, "the same entries again"),
-		in.quote(a.CommitBy, "commit index reaches %d", a.Commit),
-		in.quote(a.AppliedBy, "applied index is %d", a.Applied),
+		in.quote(a.CommitBy, "commit index reaches {}", sayIndex(a.CommitBy, a.Commit)),
+		in.quote(a.AppliedBy, "applied index is {}", sayIndex(a.AppliedBy, a.Applied)),
 		in.quote(a.Hang.Last, "the last line from its Raft loop"),
 	)
 	if a.Failed.OK() {
 		lines = append(lines, in.cite(a.Failed, a.Failed.Event().Text)...)
 	}
-	lines = append(lines, in.quote(a.Unstored, "storage of node %s", n)...)
+	lines = append(lines, in.quote(a.Unstored, "storage of node {}", say.ID(n))...)
 
 	c := cause{causes.StateMachineBlocked, []model.NodeID{n}, a.describe(), check.AddQuotes(nil, lines...)}
 	switch v := in.findUnstored(a.lane); {
@@ -41,8 +41,8 @@ func (in *input) applyStallCause(a applyStall) cause {
 		c = cause{v.Name, []model.NodeID{v.At.Lane.Node}, v.Summary, v.Evidence}
 	case a.Unstored.OK():
 		c.name = causes.SlowDisk
-		c.summary = in.timeline.Sprintf("entry %d is committed, but node %s applies it late because its storage is slow to persist it",
-			a.Commit, n)
+		c.summary = say.Format("entry {} is committed, but node {} applies it late because its storage is slow to persist it",
+			sayIndex(a.CommitBy, a.Commit), say.ID(n))
 	case a.Moving:
 		c.name = causes.SlowApply
 	}
@@ -73,8 +73,8 @@ func explainWaiters(x symptom) explanation {
 			continue
 		}
 
-		summary := fmt.Sprintf("node %s received %d snapshots, one of which contained entry %d: the entry was never applied on its own, "+
-			"so its client was not notified", l.Node, len(installed), i)
+		summary := say.Format("node {} received {} snapshots, one of which contained entry {}: the entry was never applied on its own, "+
+			"so its client was not notified", say.ID(l.Node), say.Count(len(installed)), sayIndex(w, i))
 		found = append(found, cause{causes.SnapshotLoop, []model.NodeID{l.Node}, summary,
 			check.AddQuotes(x.in.quote(installed[0], "the first snapshot"), x.in.quote(installed[at], "the snapshot that covers the entry")...)})
 	}

@@ -126,7 +126,7 @@ func (in *input) listViolatedInvariants() (found []*violation) {
 	for _, b := range generic.Deref(in.audit).Breaches {
 		if b.Severity > audit.AtRisk {
 			found = append(found, in.newViolation(b.Violation, b.Severity == audit.Unsafe, b.Nodes, b.At, b.Term,
-				in.quoteBreach(b), "%s", b.Says))
+				in.quoteBreach(b), b.Says))
 		}
 	}
 	return found

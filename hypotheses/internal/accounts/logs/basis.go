@@ -2,11 +2,11 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -22,10 +22,20 @@ func (in *input) prove(e timeline.Expectation, alternatives ...timeline.Statemen
 	return proof
 }
 
-// expectAfter returns count lines that a line of the same log has made due, and that are overdue at the end of that log.
+// expectIn returns count lines that due has made due, and that are overdue at the end of the positions [from, to) of a log.
+func expectIn(log *timeline.Lane, from, to int, due timeline.Proof, line timeline.Statement, count int) timeline.Expectation {
+	return timeline.Expectation{Line: line, Count: count, Due: due, Log: log, From: from, To: to, IsOverdue: true}
+}
+
+// expectUntil is expectIn for the log that has the due line, from there to position end.
+func expectUntil(due timeline.Proof, end int, line timeline.Statement, count int) timeline.Expectation {
+	return expectIn(due.Lane, due.I, end, due, line, count)
+}
+
+// expectAfter is expectUntil the end of that log.
 func expectAfter(due timeline.Proof, line timeline.Statement, count int) timeline.Expectation {
 	_, hi := due.Lane.Bounds()
-	return timeline.Expectation{Line: line, Count: count, Due: due, Log: due.Lane, From: due.I, To: hi, IsOverdue: true}
+	return expectUntil(due, hi, line, count)
 }
 
 // restOn returns a span that rests on a missing line, with the proof. what completes "no line shows".
@@ -42,7 +52,7 @@ func (in *input) restOn(r *span, proof timeline.AbsenceProof, what string) []*sp
 	}
 
 	if exit := proof.Interruption(); exit.IsError && r.State == check.Impaired {
-		failed := in.newDegraded(r.At, nil, fmt.Sprintf("%s, and no line shows %s", exit, what))
+		failed := in.newDegraded(r.At, nil, say.Format("{}, and no line shows {}", say.Part(exit.String()), say.Part(what)))
 		failed.Nodes, failed.isOfError = []model.NodeID{exit.Lane.Node}, true
 		if r.MemberPoint != "" {
 			failed.Suspects = []model.Suspect{{Name: r.MemberPoint}}
@@ -64,7 +74,7 @@ func (in *input) newUnproven(at timeline.Proof, proof timeline.AbsenceProof, wha
 
 	switch exit := proof.Interruption(); {
 	case exit.OK():
-		says += fmt.Sprintf(", but %s first", exit)
+		says += say.Format(", but {} first", say.Part(exit.String()))
 		ask, lines = "read the quoted line, and the lines after it", append(in.cite(exit.Proof, exit.String()), lines...)
 	case proof.Doubt() == timeline.LacksLines:
 		says += ", but some lines after the quoted one are missing or were not read"

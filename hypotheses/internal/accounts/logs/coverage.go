@@ -1,13 +1,12 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/majority"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -32,18 +31,19 @@ func (in *input) findMissingLines() []check.CoverageGap {
 		head, tail, within, shown := in.timeline.Lacking(l)
 		for _, part := range []struct {
 			n        int
-			what, is string
+			what, is say.Phrase
 		}{{head, "the beginning", "is"}, {tail, "the end", "is"}, {within, "lines in the middle", "are"}} {
 			if part.n < in.patience.Rounds || 100*part.n < shown {
 				continue
 			}
-			what := fmt.Sprintf("%s of node %s's log", part.what, l.Node)
+			what := say.Format("{} of node {}'s log", say.Words(part.what), say.ID(l.Node))
+			isMissing := say.Format("{} {} missing", say.Part(what), say.Words(part.is))
 			out = append(out, check.CoverageGap{
-				Why: fmt.Sprintf("these logs contain no evidence for it, but %s %s missing: other nodes received %s that the log does not show",
-					what, part.is, phrase.CountOf(part.n, "message")),
-				Summary: what + " " + part.is + " missing",
+				Why: say.Format("these logs contain no evidence for it, but {}: other nodes received {} that the log does not show",
+					say.Part(isMissing), say.CountOf(part.n, "message")),
+				Summary: isMissing,
 				Missing: what,
-				Ask:     fmt.Sprintf("add the complete log of node %s: %s %s missing", l.Node, part.what, part.is),
+				Ask:     say.Format("add the complete log of node {}: {} {} missing", say.ID(l.Node), say.Words(part.what), say.Words(part.is)),
 				Open:    catalogue.Points,
 			})
 		}
@@ -78,7 +78,7 @@ func (in *input) findMissingLogs() (check.CoverageGap, bool) {
 	if majority.Reached(len(missing), len(voters.All())) {
 		open = append(open, catalogue.NoLeader)
 	}
-	return check.NewLogGap(phrase.NodeIDs(missing), open), true
+	return check.NewLogGap(say.Format("{}", say.Nodes(missing)), open), true
 }
 
 // findWarningsOnly returns the gap for logs that contain only warnings and errors, and so cannot show a silent stall.
@@ -97,7 +97,7 @@ func (in *input) findWarningsOnly() (check.CoverageGap, bool) {
 	summary := "these logs contain only warnings and errors"
 	of := "the logs"
 	if len(who) < len(in.timeline.Lanes) {
-		of = "the log of " + phrase.NodeIDs(who)
+		of = describeLogOf(who)
 		summary = of + " contains only warnings and errors"
 	}
 

@@ -3,6 +3,7 @@ package logs
 import (
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
 	"github.com/raftdiag/raftdiag/model"
@@ -27,7 +28,7 @@ func (c *stalledEntry) suggestUnsentResponses() []model.Cause {
 		return nil
 	}
 
-	var found []cause
+	unsent := cause{name: causes.AnswerNotSent, summary: "the leader reacts to no response that its followers create"}
 	for _, p := range c.Places {
 		if p.Leader {
 			continue
@@ -36,15 +37,15 @@ func (c *stalledEntry) suggestUnsentResponses() []model.Cause {
 		if !p.Reply.OK() || len(appends) > 1 && int(appends[len(appends)-2]) >= ten.Begin {
 			return nil
 		}
-		found = append(found, cause{causes.AnswerNotSent, []model.NodeID{p.Node},
-			"the leader reacts to no response that its followers create",
-			c.in.quote(p.Reply, "created; raft-rs does not log the send")})
+		unsent.nodes = append(unsent.nodes, p.Node)
+		unsent.evidence = check.AddQuotes(unsent.evidence, c.in.quote(p.Reply, "created; raft-rs does not log the send")...)
+	}
+	if len(unsent.nodes) == 0 {
+		return nil
 	}
 
-	list := mergeCauses(found)
-	if len(found) > 0 {
-		list[0].Suggested = true
-	}
+	list := mergeCauses([]cause{unsent})
+	list[0].Suggested = true
 	return list
 }
 

@@ -1,19 +1,20 @@
 package logs
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 	"sort"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Cluster describes a group at the end of its logs.
-type Cluster struct {
+// A cluster describes a group at the end of its logs.
+type cluster struct {
 	Timeline *timeline.Timeline // valid during the visit of the group
 	Patience timeline.Patience
 	Voters   timeline.Voters
@@ -28,8 +29,8 @@ type Cluster struct {
 	MessageNames   map[string]string // see model.Group
 }
 
-func (in *input) describe() Cluster {
-	c := Cluster{
+func (in *input) describe() cluster {
+	c := cluster{
 		Timeline:       in.timeline,
 		Patience:       in.patience,
 		Voters:         in.allVoters(),
@@ -51,8 +52,8 @@ func (in *input) describe() Cluster {
 	c.Remarks = in.noteMemberChanges()
 	for _, clock := range c.Ledgers.Clocks {
 		if clock.Steps > 0 && in.options.Journal == nil { // the nodes of a stress run share a clock, and are paused
-			summary := fmt.Sprintf("the clock offset between nodes %s and %s jumps %d times; this does not affect Raft, "+
-				"and durations are only measured within one log", clock.From, clock.To, clock.Steps)
+			summary := say.Format("the clock offset between nodes {} and {} jumps {} times; this does not affect Raft, "+
+				"and durations are only measured within one log", say.Part(clock.From), say.Part(clock.To), say.Total(clock.Steps))
 			c.Remarks = append(c.Remarks, model.Note{Name: causes.ClockStep, Summary: summary, Evidence: []model.Quote{}})
 		}
 	}
@@ -61,10 +62,16 @@ func (in *input) describe() Cluster {
 
 // noteMemberChanges returns a note for each voter that a configuration change added or removed.
 func (in *input) noteMemberChanges() (notes []model.Note) {
-	note := func(name, verb string, n model.NodeID, p timeline.Proof) {
-		summary := fmt.Sprintf("node %s %s the voters", n, verb)
-		if !slices.ContainsFunc(notes, func(o model.Note) bool { return o.Summary == summary }) {
-			notes = append(notes, model.Note{Name: name, Summary: summary, Evidence: in.quote(p, "the configuration from here on")})
+	type change struct {
+		name string
+		node model.NodeID
+	}
+	isNoted := map[change]bool{}
+	note := func(name string, verb say.Phrase, n model.NodeID, p timeline.Proof) {
+		if !isNoted[change{name, n}] {
+			isNoted[change{name, n}] = true
+			notes = append(notes, model.Note{Name: name, Summary: say.Format("node {} {} the voters", say.ID(n), say.Words(verb)),
+				Evidence: in.quote(p, "the configuration from here on")})
 		}
 	}
 
@@ -156,7 +163,7 @@ func (in *input) describeNode(n model.NodeID) model.NodeState {
 
 	var remarks []string
 	if runs := len(l.Incarnations); runs > 1 {
-		remarks = append(remarks, fmt.Sprintf("%d runs", runs))
+		remarks = append(remarks, say.Format("{} runs", say.Count(runs)))
 	}
 	if by, why := in.timeline.DownProof(n, in.patience); by.OK() {
 		remarks = append(remarks, "down: "+why)
@@ -188,27 +195,28 @@ func (in *input) advancesCommit() bool {
 // describeCommits returns a sentence on the progress of the commit index, or "" if the logs show no commit.
 func (in *input) describeCommits() string {
 	var first, last model.Index
-	seen := false
+	var firstAt, lastAt timeline.Proof
 	for _, l := range in.timeline.Lanes {
 		if !printsRoutineLines(l) {
 			continue // the commit index in a boot line is no evidence of progress
 		}
 		for _, i := range l.CommitRange() {
-			if !seen || i < first {
-				first = i
+			if !firstAt.OK() || i < first {
+				first, firstAt = i, cmp.Or(l.Reaches(l.CommitAt, i), l.End())
 			}
-			last = max(last, i)
-			seen = true
+			if i > last {
+				last, lastAt = i, cmp.Or(l.Reaches(l.CommitAt, i), l.End())
+			}
 		}
 	}
 
 	switch {
-	case !seen || last == 0:
+	case last == 0:
 		return ""
 	case first == last:
-		return in.timeline.Sprintf("the commit index is %d, and no entry is stuck", last)
+		return say.Format("the commit index is {}, and no entry is stuck", sayIndex(lastAt, last))
 	}
-	return in.timeline.Sprintf("the commit index rose from %d to %d, and no entry was stuck", first, last)
+	return say.Format("the commit index rose from {} to {}, and no entry was stuck", sayIndex(firstAt, first), sayIndex(lastAt, last))
 }
 
 // findCommitSince returns the first line after at that raises a commit index. It prefers at's own log, and aligns the others

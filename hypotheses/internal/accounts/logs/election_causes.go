@@ -1,19 +1,17 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // Why a group whose logs show messages has no leader.
@@ -28,7 +26,7 @@ func (in *input) emptyVoterCauses() (out []cause) {
 		p := configs[len(configs)-1]
 		_, hi := l.Bounds()
 		if len(p.Event().Config.Voters) == 0 && l.Elections(p.I, hi) == 0 && !in.isWaitingToJoin(l) {
-			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, fmt.Sprintf("node %s's configuration has no voters", l.Node),
+			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, say.Format("node {}'s configuration has no voters", say.ID(l.Node)),
 				in.quote(p, "the configuration")})
 		}
 	}
@@ -36,7 +34,7 @@ func (in *input) emptyVoterCauses() (out []cause) {
 	for _, l := range in.timeline.Lanes {
 		_, hi := l.Bounds()
 		if p, ok := l.Last(model.Misconfigured, hi); ok && reportsNoVoters(p.Event().Text) {
-			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, fmt.Sprintf("node %s reports: %s", l.Node, p.Event().Text),
+			out = append(out, cause{causes.EmptyVoters, []model.NodeID{l.Node}, say.Format("node {} reports: {}", say.ID(l.Node), sayText(p)),
 				in.cite(p, p.Event().Text)})
 		}
 	}
@@ -59,7 +57,7 @@ func explainVacancies(x symptom) explanation {
 
 	switch n := v.Lane.Node; {
 	case len(found) == 0 && !x.affectsWrites:
-		found = []cause{{causes.Partition, []model.NodeID{n}, fmt.Sprintf("node %s campaigns alone while the others have a leader", n),
+		found = []cause{{causes.Partition, []model.NodeID{n}, say.Format("node {} campaigns alone while the others have a leader", say.ID(n)),
 			in.quote(v.Lane.Proof(v.From), "no leader from here on")}}
 	case len(found) > 0 && x.point == catalogue.NoLeader && v.Open:
 		return in.nameElectionMistake(mergeCauses(found), v)
@@ -78,7 +76,8 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	candidates := in.sortCandidates(vacs, voters)
 	for _, v := range candidates.undrained {
 		out = append(out, cause{causes.ReadyNotDrained, []model.NodeID{v.Lane.Node},
-			fmt.Sprintf("node %s campaigns %s, but no Ready is consumed: its vote requests are never sent", v.Lane.Node, phrase.Times(v.Campaigns)),
+			say.Format("node {} campaigns {}, but no Ready is consumed: its vote requests are never sent",
+				say.ID(v.Lane.Node), say.Times(v.Campaigns)),
 			in.quote(timeline.Proof{Lane: v.Lane, I: v.From}, "no Ready from here on")})
 	}
 
@@ -89,13 +88,13 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	}
 
 	if split := in.countSplitTerms(); split >= 2 && candidates.isAnyAnswered {
-		out = append(out, cause{causes.SplitVote, nil, fmt.Sprintf("%d terms had several candidates, none of which won a majority", split),
+		out = append(out, cause{causes.SplitVote, nil, say.Format("{} terms had several candidates, and no known leader", say.Count(split)),
 			in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")})
 	}
 
 	late := candidates.lateVotes
 	if len(late) >= 2 {
-		out = append(out, cause{causes.SlowNetwork, nil, fmt.Sprintf("votes arrive after their term has ended (%s)", phrase.Times(len(late))),
+		out = append(out, cause{causes.SlowNetwork, nil, say.Format("votes arrive after their term has ended ({})", say.Times(len(late))),
 			check.AddQuotes(in.quote(late[0], "a late vote"), in.quote(late[len(late)-1], "another late vote")...)})
 	}
 
@@ -104,7 +103,7 @@ func (in *input) vacancyCauses(vacs []timeline.Vacancy, voters timeline.Voters) 
 	}
 
 	// The campaigns themselves come first if they outrun their votes, or if nothing else is wrong.
-	storm := cause{causes.ElectionStorm, nil, fmt.Sprintf("%d consecutive campaigns", candidates.campaigns),
+	storm := cause{causes.ElectionStorm, nil, say.Format("the nodes campaign {}", say.Times(candidates.campaigns)),
 		in.quote(timeline.Proof{Lane: vacs[0].Lane, I: vacs[0].From}, "no leader from here on")}
 	if len(late) >= 2 || candidates.isAnyAnswered && len(out) == 0 {
 		return append([]cause{storm}, out...)
@@ -161,9 +160,11 @@ func (in *input) sortCandidates(vacs []timeline.Vacancy, voters timeline.Voters)
 // Ready, consumes none.
 func (in *input) isReadyUndrained(v timeline.Vacancy) bool {
 	l := v.Lane
-	logsReadies := l.Shows(model.Ready) > 0 && l.Shows(model.Sent) > 0
-	return logsReadies && l.Count(model.State, v.From, v.To) >= in.patience.Rounds &&
-		l.Count(model.Ready, v.From, v.To)+l.Count(model.Sent, v.From, v.To) == 0
+	states := l.Count(model.State, v.From, v.To)
+	if l.Shows(model.Sent) == 0 || states < in.patience.Rounds || l.Count(model.Ready, v.From, v.To)+l.Count(model.Sent, v.From, v.To) > 0 {
+		return false
+	}
+	return in.prove(expectUntil(l.Proof(v.From), v.To, timeline.LineOf(model.Ready), states)).OK()
 }
 
 // transportCauses returns the send errors of candidates that did get responses eventually, if the errors recur in at least
@@ -188,7 +189,7 @@ func (in *input) transportCauses(vacs []timeline.Vacancy, voters timeline.Voters
 			if name := errclass.Of(p.Event().Text).InTransport; name != "" {
 				votes[n] = false
 				found = append(found, cause{name, []model.NodeID{me, n},
-					fmt.Sprintf("while there is no leader, the transport from node %s to node %s reports: %s", me, n, p.Event().Text),
+					"while there is no leader, " + describeSendError(p, n),
 					in.cite(p, p.Event().Text)})
 			}
 		}
@@ -211,9 +212,8 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	var out, links []cause
 
 	absent := in.findAbsentVoters(vacs[0], voters)
-	areDown := fmt.Sprintf("%s %s down", phrase.NodeIDs(absent.down), phrase.Plural(len(absent.down), "is", "are"))
 	if absent.leavesNoQuorum {
-		out = append(out, cause{causes.DeadVoters, absent.down, areDown + ", which leaves no quorum", absent.downProof})
+		out = append(out, downVotersCause(absent.down, absent.downProof))
 	}
 
 	var campaigns []model.Quote
@@ -223,7 +223,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 			continue
 		}
 
-		campaigns = check.AddQuotes(campaigns, in.quote(t.Ask, "node %s campaigns", v.Lane.Node)...)
+		campaigns = check.AddQuotes(campaigns, in.quote(t.Ask, "node {} campaigns", say.ID(v.Lane.Node))...)
 		if c, ok := in.unsentVoteCause(v); ok {
 			out = append(out, c)
 			continue
@@ -246,7 +246,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	}
 
 	if len(absent.down) > 0 {
-		links = append(links, cause{causes.NodeDown, absent.down, areDown, absent.downProof})
+		links = append(links, cause{causes.NodeDown, absent.down, say.Format("{} down", sayAre(absent.down)), absent.downProof})
 	}
 
 	// If voters that were heard before are silent too, the unseen ones may just be behind the same partition.
@@ -256,9 +256,7 @@ func (in *input) silenceCauses(vacs []timeline.Vacancy, voters timeline.Voters, 
 	})
 	mayBlameGhosts := len(out) == 0 && len(ghosts) > 0 && !in.hasCommittedWith(voters, ghosts)
 	if mayBlameGhosts && (!isOtherSilent || slices.ContainsFunc(ghosts, in.isUnknownToAll)) {
-		ghost := cause{causes.GhostVoters, ghosts,
-			fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(ghosts), phrase.Plural(len(ghosts), "is", "are")),
-			check.AddQuotes(in.quote(voters.At, "the configuration"), absent.ghostProof...)}
+		ghost := ghostVotersCause(ghosts, check.AddQuotes(in.quote(voters.At, "the configuration"), absent.ghostProof...))
 
 		if slices.ContainsFunc(ghosts, in.isUnknownToAll) || len(in.timeline.Lanes) > 1 && in.areAllFromBoot() {
 			out = append(out, ghost)
@@ -415,8 +413,9 @@ func (in *input) misroutedVoteCause() (cause, bool) {
 		if slices.ContainsFunc(others, func(o *timeline.Lane) bool { return o.Shows(model.Sent) > 0 }) {
 			name = causes.WrongPeerAddress // the other processes have IDs of their own
 		}
-		return cause{name, []model.NodeID{l.Node}, fmt.Sprintf("a vote request from node %s to a peer is answered under its own ID", l.Node),
-			in.quote(l.Proof(int(votes[0])), "a vote from node %s to itself", l.Node)}, true
+		return cause{name, []model.NodeID{l.Node},
+			say.Format("a vote request from node {} to a peer is answered under its own ID", say.ID(l.Node)),
+			in.quote(l.Proof(int(votes[0])), "a vote from node {} to itself", say.ID(l.Node))}, true
 	}
 	return cause{}, false
 }

@@ -1,19 +1,17 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // bootPatience multiplies the patience for nodes that have not campaigned yet, since they log their state several times per
@@ -165,18 +163,18 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 
 	at := vacs[0].Lane.Proof(vacs[0].From)
 	var found []cause
-	campaigns := in.describeCampaigns(vacs)
-	say := func(format string, args ...any) *span {
-		r := in.newSpan(check.Down, at, termAt(at), fmt.Sprintf(format, args...), found...)
+	campaigns := sayCampaigns(vacs)
+	report := func(template say.Phrase, values ...say.Value) *span {
+		r := in.newSpan(check.Down, at, termAt(at), say.Format(template, values...), found...)
 		r.Nodes, r.vacancies = append(r.Nodes, who...), vacs
 		r.isOfValues = slices.ContainsFunc(vacs, func(v timeline.Vacancy) bool { return v.Campaigns > 0 }) // its terms rise
 		return r
 	}
 
-	noLeader := fmt.Sprintf("%s %s no leader", phrase.NodeIDs(who), phrase.Plural(len(who), "has", "have"))
+	noLeader := say.Clause("{} {} no leader", say.Nodes(who), say.Plural(len(who), "has", "have"))
 	if in.options.HasUnreadMember && !voters.Printed() && in.findLeaderAtEnd() == 0 { // the unread nodes may have a quorum
 		const missing = "a format for the logs that are not recognised (raftdiag explain format-files)"
-		r := say("no recognised line of %s shows a leader, and another node's log was not recognised", phrase.NodeIDs(who))
+		r := report("no recognised line of {} shows a leader, and another node's log was not recognised", say.Nodes(who))
 		return in.suspect(r, catalogue.NoLeader, "add "+missing, missing)
 	}
 
@@ -187,13 +185,13 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		if ten := in.lastTenure(); ten != nil && slices.Contains(gone, ten.Leader) && in.commitsAfter(ten, at) {
 			at = ten.Lane.Proof(ten.End - 1)
 		}
-		return in.confirm(say("%s %s down or never started, so there is no quorum to elect a leader: %s", phrase.NodeIDs(gone),
-			phrase.Plural(len(gone), "is", "are"), campaigns), catalogue.NoQuorum)
+		return in.confirm(report("{} down or never started, so there is no quorum to elect a leader: {}", sayAre(gone), campaigns),
+			catalogue.NoQuorum)
 	}
 
 	if silent, ok := in.findSilentMajority(vacs[0], voters); ok && !in.stopsAfterStorm(silent.nodes) {
 		found, vacs = []cause{silent}, nil // their silence says why no vote arrives
-		return in.confirm(say("%s: %s", silent.summary, campaigns), catalogue.NoQuorum)
+		return in.confirm(report("{}: {}", say.Part(silent.summary), campaigns), catalogue.NoQuorum)
 	}
 
 	askFor := func(r *span, missing string) *span {
@@ -205,20 +203,19 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 
 	switch {
 	case leader != 0 && isLost:
-		return askFor(say("%s (%s), but node %s is the leader where its log ends; more of that log would show whether it still was",
-			noLeader, campaigns, leader), fmt.Sprintf("more of node %s's log", leader))
+		return askFor(report("{} ({}), but node {} is the leader where its log ends; more of that log would show whether it still was",
+			noLeader, campaigns, say.ID(leader)), say.Format("more of node {}'s log", say.ID(leader)))
 	case leader != 0:
 		return nil // those without a leader are cut off
 	case isLost && needsUnheard && !in.haveNeverRun(unheard, voters):
-		logs := "the log of " + phrase.NodeIDs(unheard)
-		r := askFor(say("%s (%s); the missing logs would show whether %s %s down", noLeader, campaigns, phrase.NodeIDs(unheard),
-			phrase.Plural(len(unheard), "is", "are")), logs)
+		logs := describeLogOf(unheard)
+		r := askFor(report("{} ({}); the missing logs would show whether {} down", noLeader, campaigns, sayAre(unheard)), logs)
 		r.Suspects[0].Score = 0.5
 		r.AddSuspect(catalogue.NoQuorum, 0.5)
 		*r.Finding(catalogue.NoQuorum) = check.Finding{Says: "it is unknown whether that many voters are down", Ask: "add " + logs}
 		return r
 	case isLost:
-		r := say("%s, and without %s no leader can be elected: %s", noLeader, phrase.Plural(len(who), "it", "them"), campaigns)
+		r := report("{}, and without {} no leader can be elected: {}", noLeader, say.Plural(len(who), "it", "them"), campaigns)
 		isElectionDue := func(v timeline.Vacancy) bool { return v.Campaigns > 0 || v.Rounds >= bootPatience*in.patience.Rounds }
 		if len(in.emptyVoterCauses()) == 0 && !slices.ContainsFunc(vacs, isElectionDue) {
 			return in.suspect(r, catalogue.NoLeader, "add more of the logs: no node has campaigned yet", "more of the logs")
@@ -235,9 +232,9 @@ func (in *input) judgeLeaderlessVoters(vacs []timeline.Vacancy, voters timeline.
 		return nil
 	}
 
-	return askFor(say("%s (%s); to find out whether %s one, check %s", noLeader, campaigns,
-		phrase.NodeIDs(missing)+phrase.Plural(len(missing), " has", " have"), phrase.Plural(len(missing), "its log", "their logs")),
-		"the log of "+phrase.NodeIDs(missing))
+	return askFor(report("{} ({}); to find out whether {} {} one, check {}", noLeader, campaigns,
+		say.Nodes(missing), say.Plural(len(missing), "has", "have"), say.Plural(len(missing), "its log", "their logs")),
+		describeLogOf(missing))
 }
 
 func printsVoteRequests(l *timeline.Lane) bool {
@@ -255,8 +252,7 @@ func (in *input) describeDeaths(gone []model.NodeID) (out []cause) {
 	}
 
 	if len(down) == len(gone) {
-		out = append(out, cause{causes.DeadVoters, down,
-			fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(down), phrase.Plural(len(down), "is", "are")), lines})
+		out = append(out, downVotersCause(down, lines))
 	}
 	return out
 }
@@ -323,18 +319,18 @@ func (in *input) judgeOutsiders(open map[model.NodeID]timeline.Vacancy, voters t
 		}
 
 		at := v.Lane.Proof(v.From)
-		others := phrase.NodeIDs(voters.All())
+		others := say.Nodes(voters.All())
 		lines := check.AddQuotes(in.quote(voters.At, "the voters"), in.quote(refused[0], "the first rejected proposal")...)
 		r := in.newSpan(check.Down, at, termAt(at),
-			fmt.Sprintf("node %s has no leader and rejects proposals (%s); it is not a voter in its own configuration, "+
-				"and there is no sign of the voters (%s)", n, phrase.Times(len(refused)), others),
+			say.Format("node {} has no leader and rejects proposals ({}); it is not a voter in its own configuration, "+
+				"and there is no sign of the voters ({})", say.ID(n), say.Times(len(refused)), others),
 			cause{causes.DuplicateID, []model.NodeID{n},
-				fmt.Sprintf("the process runs as node %s, which is not a voter in its configuration: it may have been given another node's ID",
-					n), lines},
-			cause{causes.MemberRemoved, []model.NodeID{n}, fmt.Sprintf("or node %s was removed from the cluster", n), lines})
+				say.Format("the process runs as node {}, which is not a voter in its configuration: it may have been given another node's ID",
+					say.ID(n)), lines},
+			cause{causes.MemberRemoved, []model.NodeID{n}, say.Format("or node {} was removed from the cluster", say.ID(n)), lines})
 
 		spans = append(spans, in.suspect(r, catalogue.NoLeader,
-			fmt.Sprintf("add the log of %s, and check which ID each process was given", others), "the log of "+others))
+			say.Format("add the log of {}, and check which ID each process was given", others), describeLogOf(voters.All())))
 	}
 	return spans
 }
@@ -408,19 +404,23 @@ func (in *input) stopsAfterStorm(nodes []model.NodeID) bool {
 	return !slices.ContainsFunc(in.timeline.Lanes, runsOn) && !slices.ContainsFunc(nodes, stopsEarly)
 }
 
-func (in *input) describeCampaigns(vacs []timeline.Vacancy) string {
-	n := 0
+// sayCampaigns counts the campaigns of some vacancies that last to the end of the logs.
+func sayCampaigns(vacs []timeline.Vacancy) say.Value {
+	n := countCampaigns(vacs)
+	switch n {
+	case 0:
+		return say.Words("no line shows a campaign")
+	case 1:
+		return say.Words("one campaign without a winner")
+	}
+	return say.Clause("{} campaigns without a winner", say.Count(n))
+}
+
+func countCampaigns(vacs []timeline.Vacancy) (n int) {
 	for _, v := range vacs {
 		n += v.Campaigns
 	}
-
-	switch n {
-	case 0:
-		return "no line shows a campaign"
-	case 1:
-		return "one campaign without a winner"
-	}
-	return fmt.Sprintf("%d campaigns without a winner", n)
+	return n
 }
 
 // haveNeverRun reports whether some voters without a log exist only in the configuration. Logs that begin with a start would show them.

@@ -1,14 +1,13 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -48,10 +47,10 @@ func (in *input) findNeedlessElections() (hint []model.Cause, terms []model.Term
 	}
 
 	first := slices.MinFunc(all, func(a, b needlessElection) int { return int(a.after - b.after) })
-	summary := fmt.Sprintf("node %s campaigned %s after a valid heartbeat, while the leader reached it every %s",
-		first.campaign.Lane.Node, phrase.Duration(first.after), phrase.Duration(first.interval))
+	summary := say.Format("node {} campaigned {} after a valid heartbeat, while the leader reached it every {}",
+		say.ID(first.campaign.Lane.Node), say.Elapsed(first.heartbeat, first.campaign, first.after), say.Median(first.heartbeat, first.interval))
 	if len(all) > 1 {
-		summary += fmt.Sprintf(" (%d such elections)", len(all))
+		summary += say.Format(" ({} such elections)", say.Count(len(all)))
 	}
 
 	lines := check.AddQuotes(in.quote(first.heartbeat, "it responds to its leader"), in.quote(first.campaign, "it campaigns")...)

@@ -2,13 +2,13 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -93,12 +93,23 @@ func (in *input) confirmLongElection(vacs []timeline.Vacancy, before, after mode
 	v := vacs[0]
 	at := v.Lane.Proof(v.From)
 
-	summary := fmt.Sprintf("there was no leader before term %d: %s", after, in.describeCampaigns(vacs))
+	summary := say.Format("there was no leader until term {}, after {}",
+		sayTerm(in.findClaim(after), after), say.CountOf(countCampaigns(vacs), "campaign"))
 	r := in.newSpan(check.Delayed, at, termAt(at), summary)
 	r.vacancies = vacs
 	r.To = check.Moment{Time: phrase.Stamp(v.Lane.StampNear(v.To)), Line: lineOf(v.Lane.Proof(min(v.To, v.From+v.Lane.Len()-1)))}
 	r.LeaderTerms = []model.Term{before}
 	return in.confirm(r, catalogue.NoLeader)
+}
+
+// findClaim returns a line that shows the leader of a term, if there is one.
+func (in *input) findClaim(term model.Term) timeline.Proof {
+	for _, c := range in.timeline.Leaders() {
+		if c.Term == term {
+			return c.By
+		}
+	}
+	return timeline.Proof{}
 }
 
 // findDisruptiveNodes looks for a node that repeatedly deposes leaders with a higher term, and never leads.
@@ -141,9 +152,9 @@ func (in *input) findDisruptiveNodes() (spans []*span) {
 			continue // the elections do not merely delay writes, and may follow from the stall
 		}
 		r := in.newSpan(check.Delayed, d.first, d.leaders[0].Term,
-			fmt.Sprintf("node %s deposes the leader with a higher term (%s) but never becomes leader", n, phrase.Times(len(d.leaders))),
+			say.Format("node {} deposes the leader with a higher term ({}) but never becomes leader", say.ID(n), say.Times(len(d.leaders))),
 			cause{causes.DisruptiveNode, []model.NodeID{n},
-				fmt.Sprintf("node %s raises the term %s without winning an election", n, phrase.Times(len(d.leaders))),
+				say.Format("node {} raises the term without winning an election", say.ID(n)),
 				check.AddQuotes(in.quote(d.first, "first occurrence"), in.quote(d.last, "last occurrence")...)})
 		r.To = momentAt(in.findSteadyLeader(d.leaders))
 		r.isOfValues = true
@@ -159,9 +170,7 @@ func (in *input) isNeverAccepted(ten *timeline.Tenure) bool {
 
 // expectInTenure returns count lines that are due once a node leads, and overdue when it no longer does.
 func expectInTenure(ten *timeline.Tenure, line timeline.Statement, count int) timeline.Expectation {
-	e := expectAfter(ten.Lane.Proof(ten.Begin), line, count)
-	e.To = ten.End
-	return e
+	return expectUntil(ten.Lane.Proof(ten.Begin), ten.End, line, count)
 }
 
 // isRejectedAtOnce reports whether the first response to a leader's appends has deposed it. It has had no time for a heartbeat.
@@ -240,10 +249,10 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 
 	point := catalogue.NoLeader
 	state := check.Down
-	what := "commit nothing"
+	what := say.Phrase("commit nothing")
 	found := cause{causes.LeaderFlapping, nil, "each leader is deposed before its first entry commits", in.quoteLeaders(first, last)}
 	if slices.ContainsFunc(run, (*timeline.Tenure).RaisedCommit) {
-		what = "last less than " + phrase.Duration(in.patience.Clock) + " on average"
+		what = "are short-lived"
 		found.summary = "each leader is deposed soon after its election"
 
 		// Writes are only delayed if none is waiting, or if a recent leader has committed some.
@@ -287,7 +296,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 	}
 
 	r := in.newSpan(state, first.Lane.Proof(begin), first.Term,
-		fmt.Sprintf("%d consecutive leaders (terms %d to %d) %s", len(run), first.Term, last.Term, what), found)
+		say.Format("{} consecutive leaders (terms {} to {}) {}", say.Count(len(run)), sayTenure(first), sayTenure(last), say.Words(what)), found)
 	r.LeaderTerms, r.To, r.isOfValues = terms, momentAt(in.findSteadyLeader(run)), true
 	if point == catalogue.NoBroadcast {
 		r.Absence = silence
@@ -341,9 +350,9 @@ func (in *input) findEndlessVotes() (spans []*span) {
 		}
 
 		e := last.Event()
-		summary := fmt.Sprintf("%s campaign in term after term (%d so far), and no leader is elected", phrase.NodeIDs(by), len(terms))
-		lines := check.AddQuotes(in.quote(first, "a vote request in term %d", first.Event().Term),
-			in.quote(last, "another vote request in term %d", e.Term)...)
+		summary := say.Format("{} campaign in term after term ({} so far), and no line shows a leader", say.Nodes(by), say.Count(len(terms)))
+		lines := check.AddQuotes(in.quote(first, "a vote request in term {}", sayTerm(first, first.Event().Term)),
+			in.quote(last, "another vote request in term {}", sayTerm(last, e.Term))...)
 		storm := cause{causes.ElectionStorm, by, summary, lines}
 		return one(in.confirm(in.newSpan(check.Down, first, e.Term, summary, storm), catalogue.NoLeader))
 	}
@@ -351,6 +360,6 @@ func (in *input) findEndlessVotes() (spans []*span) {
 }
 
 func (in *input) quoteLeaders(a, b *timeline.Tenure) []model.Quote {
-	return check.AddQuotes(in.quote(a.Lane.Proof(a.Begin), "node %s leads term %d", a.Leader, a.Term),
-		in.quote(b.Lane.Proof(b.Begin), "node %s leads term %d", b.Leader, b.Term)...)
+	return check.AddQuotes(in.quote(a.Lane.Proof(a.Begin), "node {} leads term {}", say.ID(a.Leader), sayTenure(a)),
+		in.quote(b.Lane.Proof(b.Begin), "node {} leads term {}", say.ID(b.Leader), sayTenure(b))...)
 }

@@ -1,10 +1,9 @@
 package logs
 
 import (
-	"fmt"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -30,7 +29,7 @@ func (in *input) findVoterlessNode(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("node %s reports that its configuration has no voters", l.Node)
+	summary := say.Format("node {} reports that its configuration has no voters", say.ID(l.Node))
 	found := cause{causes.EmptyVoters, []model.NodeID{l.Node}, summary, in.cite(report, report.Event().Text)}
 	r := in.newSpan(check.Down, report, termAt(report), summary, found)
 	return one(in.suspect(r, catalogue.NoLeader, "add the logs of all nodes, from their start", "the logs of all nodes"))

@@ -1,16 +1,13 @@
 package logs
 
 import (
-	"fmt"
-
-	"go.etcd.io/raft/v3/quorum"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // These checks follow the stages of an election: a node campaigns, its requests reach the transport, the voters respond, and
@@ -18,7 +15,6 @@ import (
 
 // findIdleVoters looks for a group in which no node has campaigned, led or committed since it started.
 func (in *input) findIdleVoters() []*span {
-	voters := in.allVoters()
 	if len(in.timeline.Lanes) < 2 || len(in.votersWithoutLog()) > 0 || !in.hasRoutineLines() {
 		return nil
 	}
@@ -32,7 +28,7 @@ func (in *input) findIdleVoters() []*span {
 			return nil
 		}
 		who = append(who, l.Node)
-		starts = check.AddQuotes(starts, in.quote(start, "node %s starts", l.Node)...)
+		starts = check.AddQuotes(starts, in.quote(start, "node {} starts", say.ID(l.Node))...)
 		if late, ok := in.findWaitForLeader(l, start.I); ok && !waited.OK() {
 			boot, waited = start, late
 		}
@@ -47,8 +43,8 @@ func (in *input) findIdleVoters() []*span {
 	}
 
 	lines := check.AddQuotes(in.quote(waited, "still no campaign"), starts...)
-	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, phrase.NodeIDs(who) + " never campaign", lines})
-	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
+	found := append(in.emptyVoterCauses(), cause{causes.NoTick, who, say.Format("{} never campaign", say.Nodes(who)), lines})
+	summary := say.Format("none of {} nodes has campaigned or heard from a leader since it started", say.Count(len(who)))
 	r := in.confirm(in.newSpan(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
 
 	proof := in.prove(expectAfter(boot, timeline.LineOf(model.State), 1), timeline.LineOf(model.RoleChanged), timeline.SendLine(model.MsgVote))
@@ -81,7 +77,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 	request := timeline.Channel{From: me, To: n, Type: t.Ask.Event().Type}
 	if held := l.HeldBack(request, v.From, v.To, in.patience); in.areHeldBack(held, v.To) {
 		return cause{causes.DroppedBeforeSend, []model.NodeID{me},
-			fmt.Sprintf("node %s creates vote requests but never hands them to the transport", me),
+			say.Format("node {} creates vote requests but never hands them to the transport", say.ID(me)),
 			in.quote(held[0], heldCaption)}, true
 	}
 
@@ -92,8 +88,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 	}
 
 	lo, hi := other.Bounds()
-	e := timeline.Expectation{Line: timeline.ReceiptLine(request.Type), Count: len(l.Sends(request)), Due: t.Ask,
-		Log: other, From: lo, To: hi, IsOverdue: true}
+	e := expectIn(other, lo, hi, t.Ask, timeline.ReceiptLine(request.Type), len(l.Sends(request)))
 
 	// Under an earlier leader, a log without any receipt would have had some.
 	showsReceipts := other.ShowsIn() && (t.HearsVotes || l.ShowsIn())
@@ -106,7 +101,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 		if !other.ShowsIn() {
 			in.assume(unreceived.Assumes(), t.Ask)
 		}
-		return cause{causes.Partition, link, fmt.Sprintf("node %s's requests do not reach node %s", me, n),
+		return cause{causes.Partition, link, say.Format("node {}'s requests do not reach node {}", say.ID(me), say.ID(n)),
 			in.quote(t.Ask, "a request that does not arrive")}, unreceived.OK()
 	}
 
@@ -117,20 +112,19 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 
 	if held := other.HeldBack(response, lo, hi, in.patience); in.areHeldBack(held, hi) {
 		return cause{causes.AnswerNotSent, []model.NodeID{n},
-			fmt.Sprintf("node %s creates vote responses but never hands them to the transport", n),
+			say.Format("node {} creates vote responses but never hands them to the transport", say.ID(n)),
 			in.quote(held[0], heldCaption)}, true
 	}
 
 	if ready, ok := other.Unlisted(lo, hi, in.patience); ok && !l.Heard(n, response.Type) {
-		return cause{causes.AnswerNotSent, []model.NodeID{n},
-			fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", n), in.quoteUnlisted(ready)}, true
+		return in.unlistedCause(causes.AnswerNotSent, ready), true
 	}
 
 	if receipts := other.Receives(request); len(receipts) > 1 && other.Prints(timeline.Out, response.Type) == 0 {
 		receipt := other.Proof(int(receipts[0]))
 		if unsent := in.prove(expectAfter(receipt, timeline.SendLine(response.Type), len(receipts))); unsent.OK() {
 			in.assume(unsent.Assumes(), receipt)
-			return cause{causes.StepError, []model.NodeID{n}, fmt.Sprintf("node %s receives vote requests but responds to none", n),
+			return cause{causes.StepError, []model.NodeID{n}, say.Format("node {} receives vote requests but responds to none", say.ID(n)),
 				in.quote(receipt, "received; no response follows")}, true
 		}
 	}
@@ -139,7 +133,8 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 		return c, true
 	}
 
-	return cause{causes.OneWayPartition, link, fmt.Sprintf("node %s receives node %s's requests, but its responses do not arrive", n, me),
+	return cause{causes.OneWayPartition, link,
+		say.Format("node {} receives node {}'s requests, but its responses do not arrive", say.ID(n), say.ID(me)),
 		in.quote(t.Ask, "a request that was received")}, true
 }
 
@@ -179,7 +174,7 @@ func (in *input) uncountedVoteCauses(vacs []timeline.Vacancy, voters timeline.Vo
 
 		if won.OK() {
 			out = append(out, cause{causes.VotesNotCounted, []model.NodeID{v.Lane.Node},
-				fmt.Sprintf("node %s receives votes from a majority but does not become leader", v.Lane.Node),
+				say.Format("node {} receives votes from a majority but does not become leader", say.ID(v.Lane.Node)),
 				in.quote(won, "this vote completes a majority")})
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -172,7 +173,7 @@ func (in *input) proveByRestarts(c model.Cause, moment timeline.Cut) model.Cause
 	restarts := 0
 	for _, l := range in.timeline.Lanes {
 		if start, ok := in.timeline.ResumesWithStart(l.Node, moment); ok && slices.Contains(c.Nodes, l.Node.String()) {
-			c.Evidence = check.AddQuotes(slices.Clip(c.Evidence), in.quote(start, "node %s restarts", l.Node)...)
+			c.Evidence = check.AddQuotes(slices.Clip(c.Evidence), in.quote(start, "node {} restarts", say.ID(l.Node))...)
 			restarts++
 		}
 	}

@@ -1,9 +1,9 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -11,14 +11,23 @@ import (
 
 // broadcastCauses explains H1: the leader sends the blocked voters no append for the entry.
 func broadcastCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
-	var out []cause
+	out := c.configCauses()
+	var unexplained []model.NodeID
 	for _, p := range blocked {
-		out = append(out, c.unsentAppendCauses(p)...)
+		found := c.unsentAppendCauses(p)
+		if len(found) == 0 {
+			unexplained = append(unexplained, p.Node)
+		}
+		out = append(out, found...)
 	}
-	return append(c.configCauses(), out...)
+
+	if len(unexplained) == 0 {
+		return out
+	}
+	return append(out, c.leaderLoopCauses(unexplained)...)
 }
 
-// unsentAppendCauses explains H1 for one voter, from the last step that the leader's log shows.
+// unsentAppendCauses explains H1 for one voter, from the last step that the leader's log shows for it.
 func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 	l := c.Stall.Tenure.Lane
 	who := []model.NodeID{p.Node}
@@ -27,7 +36,7 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 	case p.Head.OK() && p.Marks[timeline.Sent].Late && c.place(p).Traffic.AppendsHeld == 0: // it was created late
 	case p.Head.OK():
 		return []cause{{causes.DroppedBeforeSend, who,
-			fmt.Sprintf("the append for node %s is created but, unlike other messages, never handed to the transport", p.Node),
+			say.Format("the append for node {} is created but, unlike other messages, never handed to the transport", say.ID(p.Node)),
 			c.in.quote(p.Head, heldCaption)}}
 
 	case p.Row.OK():
@@ -35,36 +44,38 @@ func (c *stalledEntry) unsentAppendCauses(p *timeline.Place) []cause {
 
 	// Other programs log a match index only when it changes.
 	case c.in.shows.IsOnReadyLibrary() && l != nil && slices.ContainsFunc(l.Peers(), func(n model.NodeID) bool { return n != l.Node }):
-		return []cause{{causes.NotAVoter, who, fmt.Sprintf("the leader has no Progress row for node %s", p.Node),
-			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node %s", p.Node)}}
+		return []cause{{causes.NotAVoter, who, say.Format("the leader logs no Progress row for node {}", say.ID(p.Node)),
+			c.in.quote(l.AnyPeer(c.Stall.To), "Progress rows for other peers, but none for node {}", say.ID(p.Node))}}
 	}
-	return c.leaderLoopCauses(who)
+	return nil
 }
 
 // progressCauses explains from the leader's Progress for a voter why no append is created.
 func (c *stalledEntry) progressCauses(p *timeline.Place) []cause {
 	who := []model.NodeID{p.Node}
-	named := func(name, format string, args ...any) []cause {
-		return []cause{{name, who, fmt.Sprintf(format, args...), c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)}}
+	named := func(name string, template say.Phrase, values ...say.Value) []cause {
+		return []cause{{name, who, say.Format(template, values...), c.quoteRow(p)}}
 	}
 
 	row := p.Row.Event()
 	switch {
 	case row.Progress.State == model.Snapshot || row.PendingSnapshot > 0:
-		return named(causes.SnapshotPending, "node %s is in state Snapshot, with snapshot %d pending", p.Node, row.PendingSnapshot)
+		return named(causes.SnapshotPending, "node {} is in state Snapshot[[, with snapshot {} pending]]",
+			say.ID(p.Node), sayNonzeroIndex(p.Row, row.PendingSnapshot))
 	case row.Paused && row.Progress.State == model.Replicate:
 		return named(causes.InflightFull,
-			"node %s is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response", p.Node)
+			"node {} is in state Replicate and paused: its inflight window is full, although the first append for the entry has a response",
+			say.ID(p.Node))
 	case row.Paused:
-		return named(causes.ProgressPaused, "node %s is in state %s and paused at match index %d with nothing in flight",
-			p.Node, row.Progress.State, row.Match)
+		return named(causes.ProgressPaused, "node {} is in state {} and paused[[ at match index {}]] with nothing in flight",
+			say.ID(p.Node), say.Part(row.Progress.State.String()), say.Field(p.Row, model.HasMatch))
 	case c.in.shows.IsOnReadyLibrary() && row.Has(model.HasNext) && row.Next > c.Stall.Index:
 		return named(causes.DroppedBeforeSend,
-			"the next index of node %s is %d: Raft created the append for entry %d, but it is not among the outgoing messages",
-			p.Node, row.Next, c.Stall.Index)
+			"the next index of node {} is {}: Raft created the append for entry {}, but it is not among the outgoing messages",
+			say.ID(p.Node), sayIndex(p.Row, row.Next), c.sayIndex())
 	}
 
-	return c.leaderLoopCauses(who)
+	return nil
 }
 
 // leaderLoopCauses returns the fault in the leader's Raft loop, if any, that explains why it sends nothing.
@@ -78,10 +89,14 @@ func (c *stalledEntry) leaderLoopCauses(who []model.NodeID) []cause {
 	states := l.Count(model.State, c.Stall.From, c.Stall.To)
 	readies := l.Count(model.Ready, c.Stall.From+1, c.Stall.To)
 	sent := l.Count(model.Sent, c.Stall.From, c.Stall.To)
-	switch {
-	case states >= c.in.patience.Rounds && readies == 0 && l.Shows(model.Ready) > 0:
+	lacks := func(kind model.Kind, count int) bool {
+		return c.in.prove(expectUntil(c.Begin(), c.Stall.To, timeline.LineOf(kind), count)).OK()
+	}
+
+	switch messages := l.ReadyMessages(c.Stall.From, c.Stall.To); {
+	case states >= c.in.patience.Rounds && readies == 0 && lacks(model.Ready, states):
 		return []cause{{causes.ReadyNotDrained, who, "HAS_READY is logged repeatedly, but no Ready is consumed", by}}
-	case readies > 0 && sent == 0 && l.ReadyMessages(c.Stall.From, c.Stall.To) > 0:
+	case sent == 0 && messages > 0 && lacks(model.Sent, messages):
 		return []cause{{causes.ReadyNotDrained, who, "Ready contains messages, but none is sent", by}}
 	case c.Stall.Until > 0: // it was deposed within the patience, and its loop handled that
 	case states == 0 && readies == 0 && sent == 0:

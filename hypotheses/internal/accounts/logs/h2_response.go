@@ -1,10 +1,10 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
@@ -54,9 +54,13 @@ func newSilentVoter(c *stalledEntry, p *timeline.Place) *silentVoter {
 }
 
 // blame returns a cause on the voter, whose evidence begins with the receipt of the append.
-func (v *silentVoter) blame(name string, evidence []model.Quote, format string, args ...any) cause {
-	receipt := v.in.quote(v.Receipt, "node %s received the append", v.Node)
-	return cause{name, []model.NodeID{v.Node}, v.Lane.Sprintf(format, args...), check.AddQuotes(nil, slices.Concat(receipt, evidence)...)}
+func (v *silentVoter) blame(name string, evidence []model.Quote, template say.Phrase, values ...say.Value) cause {
+	return v.afterReceipt(cause{name, []model.NodeID{v.Node}, say.Format(template, values...), evidence})
+}
+
+func (v *silentVoter) afterReceipt(c cause) cause {
+	c.evidence = check.AddQuotes(v.in.quote(v.Receipt, "node {} received the append", say.ID(v.Node)), c.evidence...)
+	return c
 }
 
 // errorCauses returns the errors that the voter logs.
@@ -67,12 +71,11 @@ func (v *silentVoter) errorCauses() (out []cause) {
 		if errclass.Of(text).InTransport == causes.Undecodable {
 			name = causes.Undecodable
 		}
-		out = append(out, v.blame(name, v.in.cite(q, text), "node %s did not pass it to Raft: %s", v.Node, text))
+		out = append(out, v.blame(name, v.in.cite(q, text), "node {} did not pass it to Raft[[: {}]]", say.ID(v.Node), sayText(q)))
 	}
 
 	if q, ok := v.Lane.First(model.StorageFailed, v.from, v.to); ok {
-		text := q.Event().Text
-		out = append(out, v.blame(storageCause(text), v.in.cite(q, text), "node %s's storage failed: %s", v.Node, text))
+		out = append(out, v.afterReceipt(v.in.storageErrorCause(q)))
 	}
 	return out
 }
@@ -95,13 +98,16 @@ func (v *silentVoter) termCauses() []cause {
 		return nil
 	}
 
-	shown := v.in.quote(timeline.Proof{Lane: f, I: int(role.At)}, "node %s is in term %d", v.Node, role.Term)
-	out := []cause{v.blame(causes.TermMismatch, shown, "node %s is in term %d, but the leader is in term %d", v.Node, role.Term, term)}
+	at := f.Proof(int(role.At))
+	later := sayTerm(at, role.Term)
+	shown := v.in.quote(at, "node {} is in term {}", say.ID(v.Node), later)
+	out := []cause{v.blame(causes.TermMismatch, shown, "node {} is in term {}, but the leader is in term {}",
+		say.ID(v.Node), later, v.entry.sayTerm())}
 
 	if n, q := v.entry.findDisruptor(f, role); n != 0 {
 		out = append(out, cause{causes.DisruptiveNode, []model.NodeID{n},
-			fmt.Sprintf("node %s, which never becomes leader, requested node %s's vote in term %d and so moved it past the leader's term",
-				n, v.Node, role.Term),
+			say.Format("node {}, which never becomes leader, requested node {}'s vote in term {} and so moved it past the leader's term",
+				say.ID(n), say.ID(v.Node), later),
 			v.in.quote(q, "its vote request")})
 	}
 	return out
@@ -120,8 +126,7 @@ func (v *silentVoter) loopCauses() []cause {
 
 	switch {
 	case isUnlisted && !isUnstable:
-		return []cause{v.blame(causes.AnswerNotSent, v.in.quoteUnlisted(ready),
-			"each Ready of node %s has persisted messages, and none is sent", v.Node)}
+		return []cause{v.afterReceipt(v.in.unlistedCause(causes.AnswerNotSent, ready))}
 
 	case isReplyCreated && v.entry.countTurnsAfter(reply) == 0:
 		caption := heldCaption
@@ -130,42 +135,43 @@ func (v *silentVoter) loopCauses() []cause {
 		}
 		created := v.in.cite(reply, caption)
 		return []cause{
-			v.blame(causes.LoopStalled, created, "node %s creates its response, then its Raft loop stops logging: it is blocked before the send, "+
-				"at the point where entries are persisted", v.Node),
-			v.blame(causes.SlowDisk, created, "node %s may be blocked writing the entry, which must finish before it responds", v.Node),
+			v.blame(causes.LoopStalled, created, "node {} creates its response, then its Raft loop stops logging: it is blocked before the send, "+
+				"at the point where entries are persisted", say.ID(v.Node)),
+			v.blame(causes.SlowDisk, created, "node {} may be blocked writing the entry, which must finish before it responds", say.ID(v.Node)),
 		}
 
 	case isReplyCreated:
 		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(reply, heldCaption),
-			"node %s creates its response but never hands it to the transport", v.Node)}
+			"node {} creates its response but never hands it to the transport", say.ID(v.Node))}
 
 	case isUnstable:
 		return []cause{v.blame(causes.SlowDisk, v.in.quote(unstable, "entries remain unstable"),
-			"node %s's entries remain unstable: its storage does not persist them", v.Node)}
+			"node {}'s entries remain unstable: its storage does not persist them", say.ID(v.Node))}
 
 	case grown.OK():
-		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(grown, "node %s's log has grown", v.Node),
-			"node %s stored the entry but sends no response", v.Node)}
+		return []cause{v.blame(causes.AnswerNotSent, v.in.quote(grown, "node {}'s log has grown", say.ID(v.Node)),
+			"node {} stored the entry but sends no response", say.ID(v.Node))}
 
 	case f.Elections(v.from, v.to) > 0:
 		return []cause{
-			v.blame(causes.StepError, nil, "node %s receives the leader's messages but still campaigns: they do not reach its Raft module", v.Node),
-			v.blame(causes.WrongState, nil, "node %s is a candidate while the leader's messages arrive", v.Node),
+			v.blame(causes.StepError, nil, "node {} receives the leader's messages but still campaigns: they do not reach its Raft module",
+				say.ID(v.Node)),
+			v.blame(causes.WrongState, nil, "node {} is a candidate while the leader's messages arrive", say.ID(v.Node)),
 		}
 
 	case v.isLoopSilent():
-		return []cause{v.blame(causes.LoopStalled, nil, "node %s logs incoming messages but no further %s: its Raft loop is stalled",
-			v.Node, v.in.word("Ready", "message or state"))}
+		return []cause{v.blame(causes.LoopStalled, nil, "node {} logs incoming messages but no further {}: its Raft loop is stalled",
+			say.ID(v.Node), say.Part(v.in.word("Ready", "message or state")))}
 
 	// If other voters have no gap and are silent too, the gap is not the reason.
 	case !slices.ContainsFunc(v.entry.StoppedAt(timeline.Answered), func(p *timeline.Place) bool { return !v.entry.hasLogGap(p) }) &&
 		v.entry.hasLogGap(v.Place):
 		return []cause{v.blame(causes.LogMismatch, nil,
-			"node %s's log ends before the append's previous entry, but it sends no rejection", v.Node)}
+			"node {}'s log ends before the append's previous entry, but it sends no rejection", say.ID(v.Node))}
 
 	case hasRow && row.Event().Kind == model.LogRow && last < v.HeadLast:
-		return []cause{v.blame(causes.StepError, v.in.quote(row, "node %s's log still ends at %d", v.Node, last),
-			"node %s keeps running, and its log does not grow", v.Node)}
+		return []cause{v.blame(causes.StepError, v.in.quote(row, "node {}'s log still ends at {}", say.ID(v.Node), sayIndex(row, last)),
+			"node {} keeps running, and its log does not grow", say.ID(v.Node))}
 	}
 
 	return nil

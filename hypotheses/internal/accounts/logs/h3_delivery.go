@@ -2,12 +2,12 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
@@ -20,7 +20,7 @@ func deliveryCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 	for _, p := range blocked {
 		if p.Emptied.OK() {
 			out = append(out, cause{causes.Undecodable, []model.NodeID{c.Stall.Tenure.Leader, p.Node},
-				fmt.Sprintf("node %s receives the appends without their entries", p.Node),
+				say.Format("node {} receives the appends without their entries", say.ID(p.Node)),
 				check.AddQuotes(c.in.quote(p.Head, "sent with entries"), c.in.quote(p.Emptied, "received without entries")...)})
 		} else if p.Stop == timeline.Heard {
 			out = append(out, c.linkCauses(p, p.Node, c.Stall.Tenure.Leader)...)
@@ -55,7 +55,7 @@ func (c *stalledEntry) linkCauses(p *timeline.Place, from, to model.NodeID) []ca
 	var out []cause
 	if isPersistedUnlogged(p) && len(c.StoppedAt(timeline.Heard)) == len(c.Places)-1 {
 		out = append(out, cause{causes.AnswerNotSent, []model.NodeID{from},
-			fmt.Sprintf("node %s's responses are among the persisted messages of a Ready, but no line shows that those are sent", from),
+			say.Format("node {}'s responses are among the persisted messages of a Ready, but no line shows that those are sent", say.ID(from)),
 			c.in.quote(p.Reply, "created; no send is logged")})
 		c.guessedCause = causes.AnswerNotSent
 	}
@@ -73,8 +73,8 @@ func (c *stalledEntry) misroutingCauses(from, to model.NodeID) (out []cause) {
 	for _, l := range c.in.timeline.Lanes {
 		if q, ok := l.Stray(from, to); ok {
 			out = append(out, cause{causes.WrongPeerAddress, []model.NodeID{from},
-				fmt.Sprintf("node %s receives messages from node %s that are addressed to node %s", l.Node, from, to),
-				c.in.quote(q, "a message to node %s arrived at node %s", to, l.Node)})
+				say.Format("node {} receives messages from node {} that are addressed to node {}", say.ID(l.Node), say.ID(from), say.ID(to)),
+				c.in.quote(q, "a message to node {} arrived at node {}", say.ID(to), say.ID(l.Node))})
 		}
 	}
 	return out
@@ -118,16 +118,14 @@ func (c *stalledEntry) senderErrorCauses(p *timeline.Place, from, to model.NodeI
 			unclassified = append(unclassified, q)
 		default:
 			q = c.in.preferRepeatedError(q, to, hi)
-			text := q.Event().Text
-			summary := fmt.Sprintf("the transport from node %s to node %s reports: %s", from, to, text)
-			out = append(out, cause{name, []model.NodeID{from, to}, summary, c.in.cite(q, text)})
+			out = append(out, cause{name, []model.NodeID{from, to}, describeSendError(q, to), c.in.cite(q, q.Event().Text)})
 		}
 	}
 	return out, unclassified
 }
 
 // receiverErrors says what a node does that logs an error of one of these classes.
-var receiverErrors = map[string]string{
+var receiverErrors = map[string]say.Phrase{
 	causes.Undecodable:       "cannot decode incoming messages",
 	causes.ClusterIDMismatch: "rejects incoming messages",
 	causes.TLSFailure:        "rejects incoming connections",
@@ -150,7 +148,8 @@ func (c *stalledEntry) receiverErrorCauses(from, to model.NodeID) []cause {
 	if receiverErrors[name] == "" {
 		return nil
 	}
-	return []cause{{name, []model.NodeID{from, to}, fmt.Sprintf("node %s %s: %s", to, receiverErrors[name], text), c.in.cite(q, text)}}
+	return []cause{{name, []model.NodeID{from, to},
+		say.Format("node {} {}: {}", say.ID(to), say.Words(receiverErrors[name]), sayError(q)), c.in.cite(q, text)}}
 }
 
 // followsAppend reports whether q was logged after the stuck append was sent or received. Earlier errors may be from startup.
@@ -209,10 +208,11 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to model.NodeID) []ca
 	ev := c.place(p).Evidence
 	if p.OnWay {
 		slow := cause{causes.SlowNetwork, who,
-			fmt.Sprintf("messages between nodes %s and %s arrive with high latency: %s", from, to, p.Marks[p.Stop].Why), ev}
+			say.Format("messages between nodes {} and {} arrive with high latency: {}", say.ID(from), say.ID(to), say.Part(p.Marks[p.Stop].Why)), ev}
 		if c.arrivesInBurst(p) {
 			return []cause{{causes.SenderBlocked, []model.NodeID{p.Node, c.Stall.Tenure.Leader},
-				fmt.Sprintf("messages that node %s sent over a long period arrive in one burst, which suggests a blocked queue", p.Node), ev}, slow}
+				say.Format("messages that node {} sent over a long period arrive in one burst, which suggests a blocked queue", say.ID(p.Node)),
+				ev}, slow}
 		}
 		return []cause{slow}
 	}
@@ -226,60 +226,67 @@ func (c *stalledEntry) lossCauses(p *timeline.Place, from, to model.NodeID) []ca
 	switch cuts := c.in.timeline.LossRuns(from, to); {
 	case c.in.timeline.LosesOnlyEntries(from, to):
 		return []cause{{causes.PacketLoss, who,
-			fmt.Sprintf("appends without entries from node %s reach node %s, and those with entries do not", from, to), ev}}
+			say.Format("appends without entries from node {} reach node {}, and those with entries do not", say.ID(from), say.ID(to)), ev}}
 	case cuts >= 3 && there.late == 0:
 		return []cause{{causes.FlappingLink, who,
-			fmt.Sprintf("delivery from node %s to node %s is interrupted %d times and resumes in between", from, to, cuts), ev}}
+			say.Format("delivery from node {} to node {} is interrupted {} times and resumes in between", say.ID(from), say.ID(to), say.Count(cuts)),
+			ev}}
 	case c.hasSlowRoundTrips(p):
 		return []cause{{causes.SlowNetwork, who,
-			fmt.Sprintf("messages between nodes %s and %s arrive with high latency; only the most recent ones are still missing", from, to), ev}}
+			say.Format("messages between nodes {} and {} arrive with high latency; only the most recent ones are still missing",
+				say.ID(from), say.ID(to)), ev}}
 	case c.in.losesAllAppends():
-		return []cause{{causes.PacketLoss, who, "votes arrive and elect one leader after another, but no append ever arrives", ev}}
+		return []cause{{causes.PacketLoss, who,
+			say.Format("votes elect one leader after another, but no append reaches node {}", say.ID(p.Node)), ev}}
 	case isCut && (back.isCut() || back.passed == 0):
 		return []cause{{causes.Partition, who,
-			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
-				"and nothing arrives in the other direction", from, to, there.lost), ev},
+			say.Format("delivery from node {} to node {} stops while the entry is pending ({} consecutive messages lost), "+
+				"and nothing arrives in the other direction", say.ID(from), say.ID(to), say.Count(there.lost)), ev},
 			{causes.OneWayPartition, who,
-				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
+				say.Format("no message from node {} reaches node {}; the logs do not show whether the other direction works", say.ID(from), say.ID(to)),
+				ev}}
 	case isCut && back.passed > 0:
 		return []cause{{causes.OneWayPartition, who,
-			fmt.Sprintf("delivery from node %s to node %s stops while the entry is pending (%d consecutive messages lost), "+
-				"but %d messages arrive in the other direction", from, to, there.lost, back.passed), ev}}
+			say.Format("delivery from node {} to node {} stops while the entry is pending ({} consecutive messages lost), "+
+				"but {} messages arrive in the other direction", say.ID(from), say.ID(to), say.Count(there.lost), say.Count(back.passed)), ev}}
 	case there.late > 0:
 		slow := cause{causes.SlowNetwork, who,
-			fmt.Sprintf("%d messages from node %s to node %s arrive after the leader has lost leadership", there.late, from, to), ev}
+			say.Format("{} messages from node {} to node {} arrive after the leader has lost leadership",
+				say.Count(there.late), say.ID(from), say.ID(to)), ev}
 		held := cause{causes.SenderBlocked, who,
-			fmt.Sprintf("or they were queued in node %s's transport; these two logs cannot distinguish that from network delay", from), ev}
+			say.Format("or they were queued in node {}'s transport; these two logs cannot distinguish that from network delay", say.ID(from)), ev}
 		if c.arrivesInBurstLater(from, to) {
-			held.summary = fmt.Sprintf("%d messages from node %s to node %s arrive in one burst after the leader has lost leadership, "+
-				"which suggests a blocked queue", there.late, from, to)
+			held.summary = say.Format("{} messages from node {} to node {} arrive in one burst after the leader has lost leadership, "+
+				"which suggests a blocked queue", say.Count(there.late), say.ID(from), say.ID(to))
 			return []cause{held, slow}
 		}
 		return []cause{slow, held}
 	case there.passed > 0 && there.lost > 0:
 		return []cause{{causes.PacketLoss, who,
-			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are missing and %d arrive: %s",
-				from, to, there.lost, there.passed, there.describe()), ev}}
+			say.Format("of the messages from node {} to node {} while the entry is pending, {} are missing and {} arrive: {}",
+				say.ID(from), say.ID(to), say.Count(there.lost), say.Count(there.passed), c.sayArrivals(there)), ev}}
 	case there.passed > 0 && back.passed > 0 && back.lost > 0:
 		// The delay in this direction comes from losses in the other.
 		return []cause{{causes.PacketLoss, []model.NodeID{to, from},
-			fmt.Sprintf("of the messages from node %s to node %s while the entry is pending, %d are missing and %d arrive: %s",
-				to, from, back.lost, back.passed, back.describe()), ev}}
+			say.Format("of the messages from node {} to node {} while the entry is pending, {} are missing and {} arrive: {}",
+				say.ID(to), say.ID(from), say.Count(back.lost), say.Count(back.passed), c.sayArrivals(back)), ev}}
 	case isUp:
 		return []cause{{causes.PacketLoss, who,
-			fmt.Sprintf("the message from node %s to node %s that the entry waits for is lost, while heartbeats arrive", from, to), ev}}
+			say.Format("the message from node {} to node {} that the entry waits for is lost, while heartbeats arrive", say.ID(from), say.ID(to)),
+			ev}}
 	case back.passed > 0:
 		return []cause{{causes.OneWayPartition, who,
-			fmt.Sprintf("no message from node %s reaches node %s while the entry is pending, but %d messages arrive in the other direction",
-				from, to, back.passed), ev}}
+			say.Format("no message from node {} reaches node {} while the entry is pending, but {} messages arrive in the other direction",
+				say.ID(from), say.ID(to), say.Count(back.passed)), ev}}
 	case back.lost > 0 || p.Stop == timeline.Received:
 		return []cause{{causes.Partition, who,
-			fmt.Sprintf("no message is delivered between node %s and node %s while the entry is pending", from, to), ev},
+			say.Format("no message is delivered between node {} and node {} while the entry is pending", say.ID(from), say.ID(to)), ev},
 			{causes.OneWayPartition, who,
-				fmt.Sprintf("no message from node %s reaches node %s; the logs do not show whether the other direction works", from, to), ev}}
+				say.Format("no message from node {} reaches node {}; the logs do not show whether the other direction works", say.ID(from), say.ID(to)),
+				ev}}
 	}
 	return []cause{{causes.OneWayPartition, who,
-		fmt.Sprintf("no message from node %s reaches node %s while the entry is pending", from, to), ev}}
+		say.Format("no message from node {} reaches node {} while the entry is pending", say.ID(from), say.ID(to)), ev}}
 }
 
 // losesAllAppends reports whether several leaders were elected and no node ever received an append. Then the links work, for some messages.
@@ -378,17 +385,15 @@ var linkTypes = [...]model.MessageType{model.MsgApp, model.MsgAppResp,
 // between.
 func (f flow) isCut() bool { return f.runs == 1 && f.lost >= timeline.DefaultPatience.Rounds }
 
-func (f flow) describe() string {
-	s := ""
+// sayArrivals counts the messages of each type that arrive.
+func (c *stalledEntry) sayArrivals(f flow) say.Value {
+	var counts []say.Value
 	for k, mt := range linkTypes {
 		if n := f.types[k]; n.passed+n.lost > 0 {
-			if s != "" {
-				s += ", "
-			}
-			s += fmt.Sprintf("%s %d of %d", mt, n.passed, n.passed+n.lost)
+			counts = append(counts, say.Clause("{} {} of {}", c.in.sayType(mt), say.Count(n.passed), say.Count(n.passed+n.lost)))
 		}
 	}
-	return s + " arrive"
+	return say.Clause("{} arrive", say.List(counts))
 }
 
 // countTraffic counts the messages of a link during the stall, whose bounds are positions in the leader's lane.
@@ -423,7 +428,7 @@ func (c *stalledEntry) countTraffic(p *timeline.Place, from, to model.NodeID) (f
 	for which, pr := range pairs {
 		tally := &f.types[which]
 		first, end := countBefore(pr.Sends, lo), countBefore(pr.Sends, max(lo, hi))
-		showsLosses := c.in.proveUnreceived(pr, c.begin(), end-first).OK()
+		showsLosses := c.in.proveUnreceived(pr, c.Begin(), end-first).OK()
 
 		// If the last receipt precedes the stall, so does whichever receipt has the values of one of these messages.
 		if isAllLost := !isFromLeader && countBefore(pr.Receives, begin) == len(pr.Receives); isAllLost {
@@ -520,12 +525,12 @@ func countLossRuns(sends []pairedSend) (runs int) {
 
 // proveUnreceived decides whether it counts that the receiver of a channel logs none of count messages, which are sent from a line on.
 func (in *input) proveUnreceived(pr *timeline.Pairing, due timeline.Proof, count int) timeline.AbsenceProof {
-	e := timeline.Expectation{Line: timeline.ReceiptLine(pr.Channel.Type), Count: count, Due: due, Log: pr.To, IsOverdue: true}
+	var from, to int
 	if pr.To != nil {
-		e.From, e.To = pr.To.Bounds()
+		from, to = pr.To.Bounds()
 		if due.Lane == pr.From {
-			e.From = max(e.From, in.timeline.CutAt(due, 0)[pr.To.Node]-1)
+			from = max(from, in.timeline.CutAt(due, 0)[pr.To.Node]-1)
 		}
 	}
-	return in.prove(e)
+	return in.prove(expectIn(pr.To, from, to, due, timeline.ReceiptLine(pr.Channel.Type), count))
 }

@@ -2,18 +2,16 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // quorumCauses explains H4: too few voters acknowledge the entry, or the leader does not count their acknowledgements.
@@ -28,10 +26,19 @@ func quorumCauses(c *stalledEntry, blocked []*timeline.Place) []cause {
 			out = append(out, cause{causes.LeaderUnmatched, []model.NodeID{p.Node}, matched.Why, c.in.cite(matched.Proof, matched.Why)})
 		}
 
-		// A voter that is stopped at an earlier gate also contributes to the lost quorum.
-		isLiveFollower := !p.Leader && !p.Down.OK() && !p.Ledger.Silent.OK()
-		if g := p.Stop; isLiveFollower && g < timeline.Matched && p.Marks[g].Answer == timeline.No {
-			out = append(out, gateCauses(catalogue.PointAt(g), c, []*timeline.Place{&p})...)
+	}
+
+	// A voter that is stopped at an earlier gate also contributes to the lost quorum.
+	for g := timeline.Sent; g < timeline.Matched; g++ {
+		var stopped []*timeline.Place
+		for i, p := range c.Places {
+			isLiveFollower := !p.Leader && !p.Down.OK() && !p.Ledger.Silent.OK()
+			if isLiveFollower && p.Stop == g && p.Marks[g].Answer == timeline.No {
+				stopped = append(stopped, &c.Places[i])
+			}
+		}
+		if len(stopped) > 0 {
+			out = append(out, gateCauses(catalogue.PointAt(g), c, stopped)...)
 		}
 	}
 	return out
@@ -45,25 +52,20 @@ func (c *stalledEntry) absentVoterCauses() (out []cause) {
 			evidence = check.AddQuotes(evidence, c.in.cite(p.Down, p.DownWhy)...)
 		}
 
-		nodes := where.NodesOf(down)
-		summary := fmt.Sprintf("%s %s down, which leaves no quorum", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
-		out = append(out, cause{causes.DeadVoters, nodes, summary, evidence})
+		out = append(out, downVotersCause(where.NodesOf(down), evidence))
 	} else if absent := c.AbsentVoters(); c.LacksQuorumWithout(absent) {
 		var evidence []model.Quote
 		for _, p := range absent {
-			evidence = check.AddQuotes(evidence, c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last recognised line of node %s", p.Node)...)
+			evidence = check.AddQuotes(evidence,
+				c.in.quote(cmp.Or(p.Down, p.Ledger.Silent), "the last recognised line of node {}", say.ID(p.Node))...)
 		}
 
-		nodes := where.NodesOf(absent)
-		summary := phrase.NodeIDs(nodes) + " stopped logging and responding, which leaves no quorum"
-		out = append(out, cause{causes.DeadVoters, nodes, summary, evidence},
+		out = append(out, silentVotersCause(where.NodesOf(absent), evidence),
 			cause{causes.ProcessPaused, c.listSilent(), "a process that is paused to the end of the logs looks the same", evidence})
 	}
 
 	if ghosts := c.GhostVoters(); c.LacksQuorumWithout(ghosts) {
-		nodes := where.NodesOf(ghosts)
-		summary := fmt.Sprintf("%s %s in the configuration but never seen", phrase.NodeIDs(nodes), phrase.Plural(len(nodes), "is", "are"))
-		out = append(out, cause{causes.GhostVoters, nodes, summary, c.in.quote(c.Voters.At, "the configuration")})
+		out = append(out, ghostVotersCause(where.NodesOf(ghosts), c.in.quote(c.Voters.At, "the configuration")))
 	}
 	return out
 }
@@ -79,9 +81,9 @@ func (c *stalledEntry) jointHalfCauses() (out []cause) {
 		hasEntry[p.Node] = c.Answer(&p, timeline.Matched) == timeline.Yes
 	}
 
-	weigh := func(name string, half []model.NodeID) {
+	weigh := func(name say.Phrase, half []model.NodeID) {
 		if voters := (timeline.Voters{Incoming: half}); voters.Vote(hasEntry) == quorum.VoteLost {
-			summary := fmt.Sprintf("the configuration is joint, and its %s half has no majority", name)
+			summary := say.Format("the configuration is joint, and its {} half has no majority", say.Words(name))
 			out = append(out, cause{causes.JointHalf, half, summary, c.in.quote(c.Voters.At, "the configuration")})
 		}
 	}
@@ -102,18 +104,17 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 	isCovering := response.Index >= min(p.HeadLast, c.Stall.Index) || !response.Has(model.HasIndex) && response.Has(model.HasReject)
 	accepts := responds && !response.Reject && isCovering
 
-	match := p.Match
-	row := c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)
+	match, row := sayIndex(p.Row, p.Match), c.quoteRow(p)
 	matched := p.Marks[timeline.Matched]
 	if matched.Late && matched.Proof.OK() && matched.Proof.Event().Kind == model.ProgressRow {
 		// The newest row is from after the recovery.
-		match = matched.Proof.Event().Match
+		match = say.Field(matched.Proof, model.HasMatch)
 		row = c.in.cite(matched.Proof, matched.Why)
 	}
 
 	switch {
 	case p.Down.OK():
-		return []cause{{causes.NodeDown, who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)}}
+		return []cause{c.in.downCause(p.Node, p.Down, p.DownWhy)}
 
 	case p.Ledger.Silent.OK():
 		return nil
@@ -122,8 +123,8 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 		leader := c.Stall.Tenure.Leader
 		q, _ := c.Stall.Tenure.Lane.Last(model.Slow, c.Stall.To)
 		return []cause{{c.slowLoopCause(), []model.NodeID{leader},
-			fmt.Sprintf("the Raft loop of leader %s is slow (%s took %s), and incoming acknowledgements queue behind it",
-				leader, q.Event().Text, q.Event().Duration),
+			say.Format("the Raft loop of leader {} is slow[[ ({} took {})]], and incoming acknowledgements queue behind it",
+				say.ID(leader), sayText(q), say.Took(q)),
 			check.AddQuotes(c.in.quote(q, "a repeated slow operation"), slices.Concat(c.in.quote(heard, "a queued acknowledgement"), row)...)}}
 
 	case accepts && (matched.Late || len(p.Rejects) == 0):
@@ -137,8 +138,8 @@ func (c *stalledEntry) unmatchedVoterCauses(p *timeline.Place) []cause {
 
 	case responds && response.Has(model.HasIndex):
 		return []cause{{causes.StaleAnswer, who,
-			c.in.timeline.Sprintf("node %s's responses acknowledge index %d, which does not cover entry %d",
-				p.Node, heard.Event().Index, c.Stall.Index),
+			say.Format("node {}'s responses acknowledge index {}, which does not cover entry {}",
+				say.ID(p.Node), sayIndex(heard, response.Index), c.sayIndex()),
 			check.AddQuotes(c.in.quote(heard, "a response with a lower index"), row...)}}
 	}
 	return nil
@@ -150,34 +151,32 @@ func (c *stalledEntry) rejectionCauses(p *timeline.Place, row []model.Quote) []c
 	first, last := p.Rejects[0], p.Rejects[len(p.Rejects)-1]
 	e := last.Event()
 
-	summary := fmt.Sprintf("node %s rejects appends %s", p.Node, phrase.Times(len(p.Rejects)))
-	if e.Has(model.HasIndex) {
-		summary += c.in.timeline.Sprintf(", most recently at index %d", e.Index)
-	}
+	summary := say.Format("node {} rejects appends {}[[, most recently at index {}]]",
+		say.ID(p.Node), say.Times(len(p.Rejects)), say.Field(last, model.HasIndex))
 	out := []cause{{causes.Rejected, who, summary,
 		check.AddQuotes(c.in.quote(first, "the first rejection"), slices.Concat(c.in.quote(last, "the last rejection"), row)...)}}
 
 	if p.Row.OK() {
 		if r := p.Row.Event(); r.Has(model.HasMatch) && e.Has(model.HasHint) && e.Hint < r.Match {
 			out = append(out, cause{causes.LogLost, who,
-				c.in.timeline.Sprintf("node %s's log now ends at %d, below its match index %d: it lost entries that it had acknowledged",
-					p.Node, e.Hint, r.Match), row})
+				say.Format("node {}'s log now ends at {}, below its match index {}: it lost entries that it had acknowledged",
+					say.ID(p.Node), sayIndex(last, e.Hint), sayIndex(p.Row, r.Match)), row})
 		}
 	}
 
 	if e.Has(model.HasTerm) && e.Term > c.Stall.Tenure.Term {
-		summary := fmt.Sprintf("node %s responds in term %d", p.Node, e.Term)
+		summary := say.Format("node {} responds in term {}", say.ID(p.Node), sayTerm(last, e.Term))
 		out = append(out, cause{causes.TermMismatch, who, summary, c.in.quote(last, "a higher term")})
 	}
 	return out
 }
 
 // uncountedAccept returns the cause for an acknowledgement that the leader receives but does not count.
-func uncountedAccept(c *stalledEntry, n model.NodeID, heard timeline.Proof, match model.Index, row []model.Quote) cause {
-	summary := c.in.timeline.Sprintf("node %s's acknowledgement arrives, but its match index stays below entry %d", n, c.Stall.Index)
-	if e := heard.Event(); e.Has(model.HasIndex) {
-		summary = c.in.timeline.Sprintf("node %s's acknowledgement of index %d arrives, but its match index stays at %d", n, e.Index, match)
-	}
+func uncountedAccept(c *stalledEntry, n model.NodeID, heard timeline.Proof, match say.Value, row []model.Quote) cause {
+	summary := cmp.Or(
+		say.Format("node {}'s acknowledgement of index {} arrives, but its match index stays at {}",
+			say.ID(n), say.Field(heard, model.HasIndex), match),
+		say.Format("node {}'s acknowledgement arrives, but its match index stays below entry {}", say.ID(n), c.sayIndex()))
 	return cause{causes.ProgressUninitialised, []model.NodeID{n}, summary,
 		check.AddQuotes(c.in.quote(heard, "the acknowledgement"), row...)}
 }

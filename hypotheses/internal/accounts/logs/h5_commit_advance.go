@@ -2,6 +2,7 @@ package logs
 
 import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -32,8 +33,8 @@ func commitCauses(c *stalledEntry) []cause {
 		switch {
 		case ok:
 			out = append(out, cause{causes.LogRegressed, who,
-				c.in.timeline.Sprintf("the leader's own log ends at %d, but followers have acknowledged entry %d", lastIndex, c.Stall.Index),
-				check.AddQuotes(c.in.quote(row, "the leader's last index is %d", lastIndex), c.quoteMatches()...)})
+				say.Format("the leader's own log ends at {}, but followers have acknowledged entry {}", sayIndex(row, lastIndex), c.sayIndex()),
+				check.AddQuotes(c.in.quote(row, "the leader's last index is {}", sayIndex(row, lastIndex)), c.quoteMatches()...)})
 		case m.Answer == timeline.No:
 			out = append(out, cause{causes.LeaderUnmatched, who, m.Why, check.AddQuotes(c.in.cite(m.Proof, m.Why), c.quoteMatches()...)})
 		case m.Answer == timeline.CannotSay && m.Proof.OK():
@@ -44,7 +45,7 @@ func commitCauses(c *stalledEntry) []cause {
 
 	if q, ok := l.CommitFellBack(c.Stall.From, c.Stall.To, c.Stall.Index); ok {
 		out = append(out, cause{causes.HardstateUnpersisted, who,
-			c.in.timeline.Sprintf("a Ready carries a HardState with commit index %d, but the commit index then reverts", q.Event().Commit),
+			say.Format("a Ready carries a HardState with commit index {}, but the commit index then reverts", sayIndex(q, q.Event().Commit)),
 			c.in.quote(q, "the commit index advanced here")})
 	}
 
@@ -59,7 +60,7 @@ func (c *stalledEntry) quoteMatches() []model.Quote {
 	var out []model.Quote
 	for _, p := range c.Places {
 		if m := p.Marks[timeline.Matched]; !p.Leader && m.Answer == timeline.Yes {
-			out = check.AddQuotes(out, c.in.quote(m.Proof, "node %s: %s", p.Node, m.Why)...)
+			out = check.AddQuotes(out, c.in.quote(m.Proof, "node {}: {}", say.ID(p.Node), say.Part(m.Why))...)
 		}
 	}
 	return out

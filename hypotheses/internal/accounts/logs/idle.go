@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -104,7 +104,7 @@ func (in *input) noteIdleness() []model.Note {
 		return nil
 	}
 
-	summary := "the last commit was at " + phrase.Clock(at.Time())
+	summary := say.Format("the last commit was at {}", say.Clock(last))
 	if mayHideWrites {
 		summary += "; if later writes hang, log each proposal, because H1 otherwise looks like an idle leader"
 	}

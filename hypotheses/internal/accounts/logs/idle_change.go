@@ -1,12 +1,12 @@
 package logs
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -38,7 +38,8 @@ func (in *input) findIdleChange() []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("membership change %d is committed, but leader %s tracks the same peers as before", change.Event().Index, t.Leader)
+	summary := say.Format("a membership change is committed[[ at index {}]], but leader {} tracks the same peers as before",
+		say.Field(change, model.HasIndex), say.ID(t.Leader))
 	proof := append(in.quote(change, "the change"), in.quote(rows[len(rows)-1], "the same peers afterwards")...)
 	r := in.newSpan(check.Open, change, t.Term, summary)
 	r.SuspectAny([]*catalogue.Hypothesis{catalogue.ApplyStalled}, proof,

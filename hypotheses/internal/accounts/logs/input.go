@@ -9,6 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/members"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -76,12 +77,12 @@ func (in *input) assume(assumption string, p timeline.Proof) {
 // heldCaption is for the line of a message that was not sent. That line may well say "sent".
 const heldCaption = answer.HeldCaption
 
-// quote returns the line of p as evidence, with a formatted caption. It returns nil if p has no line.
-func (in *input) quote(p timeline.Proof, says string, args ...any) []model.Quote {
-	if p.OK() && len(args) > 0 {
-		says = p.Lane.Sprintf(says, args...)
+// quote returns the line of p as evidence, with a caption that is left out if it lacks a value. It returns nil if p has no line.
+func (in *input) quote(p timeline.Proof, caption say.Phrase, values ...say.Value) []model.Quote {
+	if !p.OK() {
+		return nil
 	}
-	return in.cite(p, says)
+	return in.cite(p, say.Format(caption, values...))
 }
 
 // reportIndex returns the index of an entry as the logs have it.

@@ -22,7 +22,7 @@ type Findings struct {
 	EarlySuccess *model.Deviation
 
 	// These are about the last life of the group.
-	Cluster
+	cluster
 	Members      model.Members
 	Accounts     *model.Accounts     // nil without Owed
 	StagedStalls []model.Episode     // that block writes at the end, and that a test may have staged
@@ -42,7 +42,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 	}
 
 	last := inputs[len(inputs)-1]
-	found := &Findings{Cluster: last.describe(), Activity: last.describeCommits(), Gaps: last.findGaps(), Owed: last.owed}
+	found := &Findings{cluster: last.describe(), Activity: last.describeCommits(), Gaps: last.findGaps(), Owed: last.owed}
 
 	var violations []*violation
 	for _, in := range inputs {

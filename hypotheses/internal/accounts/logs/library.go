@@ -1,7 +1,6 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
@@ -23,9 +22,6 @@ func (in *input) word(text string, ownLoop ...string) string {
 	return causes.Fill(text, library)
 }
 
-// nameProgress returns what to call the leader's record of one follower.
-func (in *input) nameProgress() string { return in.word("Progress", "match index") }
-
 // isLibraryTrace reports whether all logs are traces of a program that may use a Raft library.
 func (in *input) isLibraryTrace() bool {
 	isPartial := func(l *timeline.Lane) bool { return l.Adrift || in.shows.Log(l).IsSelective }
@@ -34,9 +30,7 @@ func (in *input) isLibraryTrace() bool {
 }
 
 // newMistake returns the span for a mistake that blocks no write. name is a row of mistakes.Advice.
-func (in *input) newMistake(name, causeName string, nodes []model.NodeID, at timeline.Proof, proof []model.Quote,
-	says string, args ...any) *span {
-	says = fmt.Sprintf(says, args...)
+func (in *input) newMistake(name, causeName string, nodes []model.NodeID, at timeline.Proof, proof []model.Quote, says string) *span {
 	library := in.shows.Library
 	if library == model.UnknownSystem && at.Lane.IsRaftlog() {
 		library = model.EtcdRaft

@@ -8,7 +8,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
@@ -143,7 +143,7 @@ func (in *input) findExtraBootstraps() []*span {
 		if before, again := findSecondBootstrap(l); again.OK() {
 			return one(in.newMistake("restart-bootstraps", causes.OneNodeGroups, []model.NodeID{l.Node}, again,
 				append(in.quote(before, "its members before the restart"), in.quote(again, "its members afterwards")...),
-				"node %s restarted without its state and bootstrapped a cluster of its own", l.Node))
+				say.Format("node {} restarted without its state and bootstrapped a cluster of its own", say.ID(l.Node))))
 		}
 	}
 
@@ -160,7 +160,7 @@ func (in *input) findExtraBootstraps() []*span {
 			if own := findBootstrap(l); own.OK() && findConfigWith(bootstrapper, l.Node).I > bootstrap.I {
 				who = append(who, l.Node)
 				at = own
-				proof = append(proof, in.quote(own, "node %s bootstraps", l.Node)...)
+				proof = append(proof, in.quote(own, "node {} bootstraps", say.ID(l.Node))...)
 			}
 		}
 
@@ -168,13 +168,13 @@ func (in *input) findExtraBootstraps() []*span {
 			continue
 		}
 
-		proof = append(proof[:1], in.quote(bootstrap, "node %s bootstrapped without it", bootstrapper.Node)...)
+		proof = append(proof[:1], in.quote(bootstrap, "node {} bootstrapped without it", say.ID(bootstrapper.Node))...)
 		if len(who) == len(in.timeline.Lanes)-1 && len(membersOf(at)) == 1 {
 			return one(in.newMistake("all-bootstrap", causes.OneNodeGroups, who, at, proof, "every node bootstrapped a cluster of its own"))
 		}
 
 		return one(in.newMistake("joiner-bootstraps", causes.MembershipMismatch, who, at, proof,
-			"%s bootstrapped a new log instead of joining with an empty one", phrase.NodeIDs(who)))
+			say.Format("{} bootstrapped a new log instead of joining with an empty one", say.Nodes(who))))
 	}
 	return nil
 }
@@ -201,18 +201,18 @@ func (in *input) findMisaddedMembers() (spans []*span) {
 		}
 	}
 
-	proof := in.quote(config, "the configuration of leader %s", ten.Leader)
+	proof := in.quote(config, "the configuration of leader {}", say.ID(ten.Leader))
 	if len(unlisted) > 0 {
 		r := in.newMistake("wrong-member-id", causes.MembershipMismatch, unlisted, config, proof,
-			"%s %s, and cannot campaign", phrase.NodeIDs(unlisted),
-			phrase.Plural(len(unlisted), "was added under an ID that is not its own", "were added under IDs that are not their own"))
+			say.Format("{} {}, and cannot campaign", say.Nodes(unlisted),
+				say.Plural(len(unlisted), "was added under an ID that is not its own", "were added under IDs that are not their own")))
 		in.confirmLeaderless(r, unlisted)
 		spans = append(spans, r)
 	}
 
 	if len(learners) > 0 && len(unknown) == 0 {
-		r := in.newMistake("added-as-non-voter", causes.NotAVoter, learners, config, proof, "%s %s, and cannot replace leader %s",
-			phrase.NodeIDs(learners), phrase.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), ten.Leader)
+		r := in.newMistake("added-as-non-voter", causes.NotAVoter, learners, config, proof, say.Format("{} {}, and cannot replace leader {}",
+			say.Nodes(learners), say.Plural(len(learners), "was added as a non-voter", "were added as non-voters"), say.ID(ten.Leader)))
 		if len(config.Event().Config.Voters) == 1 && in.confirmLeaderless(r, learners) {
 			spans = append(spans, r)
 		}
@@ -248,8 +248,9 @@ func (in *input) findWrongAddress(added timeline.Proof, l *timeline.Lane) []*spa
 	}
 
 	r := in.newMistake("wrong-member-address", causes.WrongPeerAddress, []model.NodeID{l.Node}, failures[0],
-		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node %s starts", l.Node)...),
-		"node %s has started, but leader %s has never reached it at the address under which it was added", l.Node, leader.Node)
+		append(in.cite(last, last.Event().Text), in.quote(l.Proof(lo), "node {} starts", say.ID(l.Node))...),
+		say.Format("node {} has started, but leader {} has never reached it at the address under which it was added",
+			say.ID(l.Node), say.ID(leader.Node)))
 	r.Assumes = "the node is listening, and that no firewall blocks it"
 	r.stopMember(timeline.Received, leader.Node)
 	return one(r)
@@ -271,7 +272,7 @@ func (in *input) confirmLeaderless(r *span, nodes []model.NodeID) bool {
 			r.State = check.Down
 			r.From = momentAt(heard)
 			r.Says = "no leader: " + r.Says
-			r.Causes[0].Evidence = append(r.Causes[0].Evidence, in.quote(waiting, "node %s no longer hears from a leader", n)...)
+			r.Causes[0].Evidence = append(r.Causes[0].Evidence, in.quote(waiting, "node {} no longer hears from a leader", say.ID(n))...)
 			in.life.silentLeader = members.Silence{Node: in.lastTenure().Leader, Shown: in.inLife(waiting)}
 			in.confirm(r, catalogue.NoLeader)
 			return true

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -43,7 +43,7 @@ func (in *input) findFailedSnapshots() []*span {
 	}
 
 	return one(in.newMistake("snapshot-not-"+stage, causes.SnapshotFailed, who, first, proof,
-		"snapshot not %s on %s: %s", stage, phrase.NodeIDs(who), first.Event().Text))
+		say.Format("snapshot not {} on {}[[: {}]]", say.Part(stage), say.Nodes(who), sayText(first))))
 }
 
 // emptyStore is what hashicorptrace reports when the library finds no snapshot to send. Its early releases also report it when
@@ -91,6 +91,11 @@ func snapshotIndex(p timeline.Proof) model.Index {
 	return cmp.Or(p.Event().Snapshot, p.Event().Index)
 }
 
+// saySnapshot returns "snapshot 7", or "a snapshot" if a line lacks its index.
+func saySnapshot(p timeline.Proof) say.Value {
+	return say.Part(cmp.Or(say.Format("snapshot {}", sayNonzeroIndex(p, snapshotIndex(p))), "a snapshot"))
+}
+
 // A transfer holds the logs needed to follow a snapshot to one follower.
 type transfer struct {
 	*input
@@ -112,9 +117,10 @@ func (in *input) findStuckSnapshot(l *timeline.Lane) []*span {
 }
 
 // fail returns the span for a stage. gate is where that stops replication to the follower.
-func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then timeline.Proof, says string, args ...any) *span {
+func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then timeline.Proof,
+	template say.Phrase, values ...say.Value) *span {
 	r := x.newMistake("snapshot-not-"+stage, causeName, []model.NodeID{x.follower.Node}, at,
-		append(x.cite(at, ""), x.cite(then, "")...), "snapshot not "+stage+": "+says, args...)
+		append(x.cite(at, ""), x.cite(then, "")...), "snapshot not "+stage+": "+say.Format(template, values...))
 	if x.tenure != nil {
 		r.stopMember(gate, x.tenure.Leader)
 	}
@@ -159,7 +165,7 @@ func (x transfer) checkStored() *span {
 	if stored.OK() {
 		if short := cmp.Or(stored.Next(model.Booted, endsBefore), stored.Next(model.LogRow, endsBefore)); short.OK() {
 			return x.fail("stored", causes.LogLost, timeline.Matched, accepted, short,
-				"node %s accepted snapshot %d, but its log then ends at %d", l.Node, index, short.Event().Last)
+				"node {} accepted {}, but its log then ends at {}", say.ID(l.Node), saySnapshot(accepted), sayIndex(short, short.Event().Last))
 		}
 		return nil
 	}
@@ -175,13 +181,13 @@ func (x transfer) checkStored() *span {
 
 	if !crash.OK() && endsLoop(accepted) && !accepted.Next(model.Received, nil).OK() {
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, accepted, crash,
-			"the %s of node %s stops at snapshot %d", x.word("{Ready loop}"), l.Node, index)
+			"the {} of node {} stops at {}", say.Part(x.word("{Ready loop}")), say.ID(l.Node), saySnapshot(accepted))
 		r.Assumes = "its log is complete"
 		return r
 	}
 
 	return x.fail("stored", causes.SnapshotFailed, timeline.Matched, accepted, crash,
-		"node %s accepted snapshot %d, which never reaches its storage", l.Node, index)
+		"node {} accepted {}, which never reaches its storage", say.ID(l.Node), saySnapshot(accepted))
 }
 
 // firstAttempt returns the first of the failed restores that end with p.
@@ -208,7 +214,7 @@ func (x transfer) checkRestored() *span {
 
 	if failed := cmp.Or(begun.Next(model.ApplyFailed, nil), begun.Next(model.Panicked, nil)); failed.OK() {
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, begun, failed,
-			"node %s fails to restore snapshot %d: %s", l.Node, snapshotIndex(begun), failed.Event().Text)
+			"node {} fails to restore {}[[: {}]]", say.ID(l.Node), saySnapshot(begun), sayText(failed))
 		r.From = momentAt(firstAttempt(begun))
 		return r
 	}
@@ -218,7 +224,7 @@ func (x transfer) checkRestored() *span {
 	}
 
 	return x.fail("restored", causes.StateMachineBlocked, timeline.Answered, begun, timeline.Proof{},
-		"node %s has stored snapshot %d, and has not finished restoring it", l.Node, snapshotIndex(begun))
+		"node {} has stored {}, and has not finished restoring it", say.ID(l.Node), saySnapshot(begun))
 }
 
 // checkSent follows the snapshots that the leader sends to a follower that is behind and responds.
@@ -260,7 +266,7 @@ func (x transfer) checkSent() *span {
 	}
 	if held := l.HeldBack(channel, sent.I, ten.End, x.patience); len(held) > 0 {
 		return x.fail("sent", causes.DroppedBeforeSend, timeline.Sent, held[0], progress,
-			"leader %s never hands snapshot %d for node %s to the transport", l.Node, snapshotIndex(sent), n)
+			"leader {} never hands {} for node {} to the transport", say.ID(l.Node), saySnapshot(sent), say.ID(n))
 	}
 	return x.checkReceived(sent, progress, isPaused)
 }
@@ -282,7 +288,8 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *span {
 	}
 
 	r := x.fail("taken", causes.SnapshotFailed, timeline.Sent, progress, row,
-		"leader %s has compacted entry %d, which node %s needs, and sends no snapshot that covers it", l.Node, progress.Event().Next, n)
+		"leader {} has compacted entry {}, which node {} needs, and sends no snapshot that covers it",
+		say.ID(l.Node), sayIndex(progress, progress.Event().Next), say.ID(n))
 	r.From = momentAt(l.Proof(since))
 	r.At = l.Proof(since)
 	r.Causes[0].Nodes = formatIDs([]model.NodeID{l.Node})
@@ -294,7 +301,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *span {
 func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *span {
 	f := x.follower
 	leader := x.tenure.Leader
-	index := snapshotIndex(sent)
+	index, snapshot := snapshotIndex(sent), saySnapshot(sent)
 	start := f.Proof(f.Incarnations[len(f.Incarnations)-1].Begin)
 	received := start.Next(model.Received, func(e model.Event) bool { return isSnapshot(e) && cmp.Or(e.Snapshot, e.Index) >= index })
 	if !received.OK() {
@@ -314,28 +321,30 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 		return nil
 	case accept.OK() && isPaused:
 		return x.fail("reported", causes.SnapshotPending, timeline.Heard, accept, progress,
-			"node %s has installed snapshot %d, but leader %s gets neither its response nor a report on the transfer", f.Node, index, leader)
+			"node {} has installed {}, but leader {} gets neither its response nor a report on the transfer",
+			say.ID(f.Node), snapshot, say.ID(leader))
 	case accept.OK():
 		return x.fail("acknowledged", causes.SnapshotFailed, timeline.Heard, accept, sent,
-			"node %s has installed snapshot %d, but its response does not reach leader %s", f.Node, index, leader)
+			"node {} has installed {}, but its response does not reach leader {}", say.ID(f.Node), snapshot, say.ID(leader))
 	case applyError.OK():
 		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, applyError,
-			"node %s fails to restore snapshot %d: %s", f.Node, index, applyError.Event().Text)
+			"node {} fails to restore {}[[: {}]]", say.ID(f.Node), snapshot, sayText(applyError))
 	case stepError.OK():
 		return x.fail("stored", causes.SnapshotFailed, timeline.Answered, received, stepError,
-			"node %s refuses snapshot %d: %s", f.Node, index, stepError.Event().Text)
+			"node {} refuses {}[[: {}]]", say.ID(f.Node), snapshot, sayText(stepError))
 	case !f.IsRaftlog() && !isIgnored:
 		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, sent,
-			"node %s has received snapshot %d, and has not finished storing and restoring it", f.Node, index)
+			"node {} has received {}, and has not finished storing and restoring it", say.ID(f.Node), snapshot)
 	case !response.OK():
 		return x.fail("received", causes.StepError, timeline.Answered, received, progress,
-			"snapshot %d arrives at node %s, but Raft does not process it", index, f.Node)
+			"{} arrives at node {}, but Raft does not process it", snapshot, say.ID(f.Node))
 	}
 
 	// etcd's raft ignores a snapshot above the commit index for one reason only.
 	r := x.newMistake("snapshot-lacks-member", causes.SnapshotFailed, []model.NodeID{leader, f.Node}, received,
 		append(x.cite(received, ""), x.cite(response, "its log is unchanged")...),
-		"snapshot not stored: node %s ignores snapshot %d from leader %s, whose member list lacks it", f.Node, index, leader)
+		say.Format("snapshot not stored: node {} ignores {} from leader {}, whose member list lacks it",
+			say.ID(f.Node), snapshot, say.ID(leader)))
 	r.stopMember(timeline.Matched, leader)
 	return r
 }
@@ -344,25 +353,28 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span {
 	f := x.follower
 	leader := x.tenure.Leader
-	index := snapshotIndex(sent)
 	since, hasLaterLines := f.PlaceAt(sent.Time())
+	if !hasLaterLines || !x.isOverdue(f.Proof(since)) {
+		return nil
+	}
+
 	_, hi := f.Bounds()
-	proof := x.prove(timeline.Expectation{Line: timeline.ReceiptLine(model.MsgSnap), Due: sent, Log: f, From: since, To: hi,
-		IsOverdue: hasLaterLines && x.isOverdue(f.Proof(since))})
+	proof := x.prove(expectIn(f, since, hi, sent, timeline.ReceiptLine(model.MsgSnap), 1))
 	if !proof.OK() {
 		return nil
 	}
 
-	says := "snapshot %d from leader %s does not reach node %s, although heartbeats do"
+	says := say.Phrase("{} from leader {} does not reach node {}, although heartbeats do")
 	name := causes.SnapshotFailed
 	failure := sent.Next(model.SendFailed, func(e model.Event) bool { return isSnapshot(e) && e.To == f.Node })
 	if isPaused && !sent.Next(model.Sent, func(e model.Event) bool { return isSnapshot(e) && e.To == f.Node }).OK() {
-		says = "snapshot %d from leader %s did not reach node %s, and is not sent again because no failure was reported"
+		says = "{} from leader {} did not reach node {}, and is not sent again because no failure was reported"
 		name = causes.SnapshotPending
 	}
 
 	report := sent.Next(model.SnapshotReported, func(e model.Event) bool { return e.Peer == f.Node })
-	r := x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, index, leader, f.Node)
+	r := x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, saySnapshot(sent), say.ID(leader),
+		say.ID(f.Node))
 	r.Absence = proof
 	return r
 }

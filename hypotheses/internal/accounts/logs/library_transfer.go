@@ -1,10 +1,9 @@
 package logs
 
 import (
-	"fmt"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/trace/calltrace"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -49,12 +48,13 @@ func (in *input) findAwaitedTransfer(n model.NodeID) *span {
 		}
 		at = sent
 		point = catalogue.NoDelivery
-		awaited = fmt.Sprintf("snapshot %d to arrive", snapshotIndex(sent))
+		awaited = say.Format("{} to arrive", saySnapshot(sent))
 	} else if lastSend(leader, n, model.MsgSnap).I > appended { // snapshots are built, and their transfers fail
 		return nil
 	}
 
-	r := in.newSpan(check.Open, at, ten.Term, fmt.Sprintf("node %s is behind, and leader %s still waits for %s", n, ten.Leader, awaited))
+	r := in.newSpan(check.Open, at, ten.Term,
+		say.Format("node {} is behind, and leader {} still waits for {}", say.ID(n), say.ID(ten.Leader), say.Part(awaited)))
 	r.setLeader(ten.Leader)
 	return in.suspect(r, point, "let the program run until that snapshot is due", "the end of the transfer")
 }

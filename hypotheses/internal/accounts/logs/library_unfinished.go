@@ -1,13 +1,13 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
@@ -47,7 +47,7 @@ func (in *input) findOverdueWork() []*span {
 	}
 
 	proof := in.quoteUnfinished(u)
-	r := in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, "%s", u.Says)
+	r := in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, u.Says)
 	if u.Until.Lane != u.Since.Lane {
 		r.Assumes = "its process is running and its log is complete"
 	}
@@ -74,7 +74,7 @@ func (in *input) quoteUnfinished(u *replay.Unfinished) []model.Quote {
 
 // suspectPendingWork returns the open span for work that proves no fault.
 func (in *input) suspectPendingWork(u *replay.Unfinished) *span {
-	r := in.newMistake("work-pending", "", nil, u.Since, nil, "%s", u.Says)
+	r := in.newMistake("work-pending", "", nil, u.Since, nil, u.Says)
 	step := r.Remedy
 	r.SuspectAny(catalogue.Points, in.quoteUnfinished(u), "add more of the logs")
 
@@ -106,7 +106,7 @@ func (in *input) findLostCommits() []*span {
 
 	proof := append(in.cite(committed, "the last commit before the restart"), in.cite(restart, "it starts empty")...)
 	r := in.newMistake("state-not-durable", causes.LogLost, in.timeline.Nodes, restart, proof,
-		"the nodes restarted with empty logs, and the entries committed up to index %d are lost", commit)
+		say.Format("the nodes restarted with empty logs, and the entries committed[[ up to index {}]] are lost", sayIndex(committed, commit)))
 	r.Assumes = "the cluster was meant to keep its data"
 	return one(r)
 }
@@ -126,8 +126,8 @@ func (in *input) noteEmptyRestart() (notes []model.Note) {
 
 	if commit, committed, restart := replay.FindLostCommits(in.previous, in.timeline); commit > 0 {
 		notes = append(notes, model.Note{Name: answer.RestartedEmpty,
-			Summary: fmt.Sprintf("the nodes started again with empty logs after entry %d had committed: "+
-				"that is a new run, or their state is not durable", commit),
+			Summary: say.Format("the nodes started again with empty logs[[ after entry {} had committed]]: "+
+				"that is a new run, or their state is not durable", sayIndex(committed, commit)),
 			Evidence: append(in.cite(committed, "the last commit before the restart"), in.cite(restart, "it starts empty")...)})
 	}
 	return notes
@@ -141,5 +141,5 @@ func (in *input) noteEarlierRuns() []model.Note {
 		return nil
 	}
 	return []model.Note{{Name: answer.SeveralRuns, Evidence: []model.Quote{},
-		Summary: fmt.Sprintf("these logs hold %d runs of the cluster; the totals are those of the last", t.Lives)}}
+		Summary: say.Format("these logs hold {} runs of the cluster; the totals are those of the last", say.Count(t.Lives))}}
 }

@@ -2,11 +2,10 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/mistakes"
@@ -73,7 +72,7 @@ func (in *input) sendErrorCause(p timeline.Proof, to model.NodeID) cause {
 	if name == causes.StepError || name == causes.Unreachable { // these describe the receiver
 		who = who[1:]
 	}
-	return cause{name, who, fmt.Sprintf("the transport from node %s to node %s reports: %s", p.Lane.Node, to, text), in.cite(p, text)}
+	return cause{name, who, describeSendError(p, to), in.cite(p, text)}
 }
 
 // lacksGroup reports whether voter n keeps responding to the candidate of v that it does not run this group.
@@ -95,16 +94,15 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 		if l.Shows(model.Sent) == 0 {
 			in.assume(timeline.SendLine(model.MsgVote).Assumption(), ready)
 		}
-		return cause{causes.DroppedBeforeSend, who, fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", l.Node),
-			in.quoteUnlisted(ready)}, true
+		return in.unlistedCause(causes.DroppedBeforeSend, ready), true
 	}
 
 	panics := l.All(model.Panicked, v.From, v.To)
 	if len(panics) >= max(v.Campaigns, in.patience.Rounds) && !l.RestartBetween(v.From, v.To-1) {
 		in.assume("the thread that panics is the one that sends", panics[0])
 		in.senderPanics = append(in.senderPanics, panics[0].Position())
-		return cause{causes.DroppedBeforeSend, who, fmt.Sprintf("a thread of node %s panics in every campaign", l.Node),
-			in.quote(panics[0], "%d panics in %d campaigns", len(panics), v.Campaigns)}, true
+		return cause{causes.DroppedBeforeSend, who, say.Format("a thread of node {} panics in every campaign", say.ID(l.Node)),
+			in.quote(panics[0], "{} panics in {} campaigns", say.Count(len(panics)), say.Count(v.Campaigns))}, true
 	}
 	return cause{}, false
 }
@@ -118,7 +116,7 @@ func (in *input) nameElectionMistake(found []model.Cause, v timeline.Vacancy) ex
 	case slices.ContainsFunc(found[0].Evidence, in.isSenderPanic):
 		why.mistake, why.says = "sender-panics", "no leader: a thread panics in every campaign, and no vote request arrives"
 	case len(missing) > 0 && found[0].Name == causes.StepError:
-		why.mistake, why.says = "group-not-created", "no leader: this Raft group does not exist on "+phrase.NodeIDs(missing)
+		why.mistake, why.says = "group-not-created", say.Format("no leader: this Raft group does not exist on {}", say.Nodes(missing))
 	default:
 		return in.suggestUnsentVotes(found)
 	}
@@ -129,10 +127,6 @@ func (in *input) nameElectionMistake(found []model.Cause, v timeline.Vacancy) ex
 
 func (in *input) isSenderPanic(q model.Quote) bool {
 	return slices.Contains(in.senderPanics, q.Position())
-}
-
-func (in *input) quoteUnlisted(ready timeline.Proof) []model.Quote {
-	return in.quote(ready, "%s, not listed as outgoing", phrase.CountOf(int(ready.Event().Persisted), "persisted message"))
 }
 
 // hidesFailedSends reports whether the last leader of a hand-written Raft keeps logging refused connections after its last logged send.

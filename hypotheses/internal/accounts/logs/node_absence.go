@@ -2,12 +2,11 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
@@ -117,8 +116,9 @@ func (in *input) proveAbsenceKind(a *absence, f *timeline.Lane) timeline.Absence
 	}
 
 	since := cmp.Or(a.hang, f.Proof(max(lo, in.timeline.CutAt(a.First, 0)[a.Node]-1)))
-	return in.prove(timeline.Expectation{Line: timeline.LineOf(model.Sent), Count: a.Requests, Due: findRequestAfter(since, a.Tenure),
-		Term: a.Tenure.Term, Log: f, From: since.I, To: hi, IsOverdue: true})
+	e := expectIn(f, since.I, hi, findRequestAfter(since, a.Tenure), timeline.LineOf(model.Sent), a.Requests)
+	e.Term = a.Tenure.Term
+	return in.prove(e)
 }
 
 // proveUnheard decides whether it counts that the leader logs no response during an absence.
@@ -128,9 +128,7 @@ func (in *input) proveUnheard(a *absence) timeline.AbsenceProof {
 		response = model.MsgHeartbeatResp
 	}
 
-	e := expectAfter(a.First, timeline.ReceiptLine(response), a.Requests)
-	e.To = a.End()
-	return in.prove(e)
+	return in.prove(expectUntil(a.First, a.End(), timeline.ReceiptLine(response), a.Requests))
 }
 
 // findRequestAfter returns the first append or heartbeat of a tenure that a node receives after one of its lines.
@@ -178,11 +176,11 @@ func (in *input) observeStops(all ...absence) (found []cause) {
 	for _, a := range all {
 		switch {
 		case a.restart.OK():
-			found = append(found, in.blameAbsence(&a, causes.NodeDown, fmt.Sprintf("node %s was down until it was restarted", a.Node),
-				in.quote(a.restart, "node %s restarts", a.Node)))
+			found = append(found, in.blameAbsence(&a, causes.NodeDown, say.Format("node {} was down until it was restarted", say.ID(a.Node)),
+				in.quote(a.restart, "node {} restarts", say.ID(a.Node))))
 		case a.kind == processStopped:
-			found = append(found, in.blameAbsence(&a, causes.NodeDown, fmt.Sprintf("node %s stopped logging and responding", a.Node),
-				in.quote(in.timeline.Lane(a.Node).End(), "the last recognised line of node %s", a.Node)))
+			found = append(found, in.blameAbsence(&a, causes.NodeDown, say.Format("node {} stopped logging and responding", say.ID(a.Node)),
+				in.quote(in.timeline.Lane(a.Node).End(), "the last recognised line of node {}", say.ID(a.Node))))
 		}
 	}
 	return found
@@ -266,18 +264,19 @@ func (in *input) findAbsentMember(n model.NodeID) []*span {
 		return nil
 	}
 
-	end, verb := in.endOfAbsence(&last), "has not responded"
+	// The count begins at the last response. Earlier requests may lack theirs too, and those in the absence may get theirs after it.
+	end, leader, requests := in.endOfAbsence(&last), say.ID(a.Tenure.Leader), say.CountOf(a.Requests, "request")
+	summary := say.Format("node {} has not responded to the last {} from leader {}", say.ID(n), requests, leader)
 	if end.OK() {
-		verb = "did not respond"
+		summary = say.Format("node {} did not respond while leader {} sent it {}", say.ID(n), leader, requests)
 	}
 
-	summary := fmt.Sprintf("node %s %s to %s from leader %s", n, verb, phrase.CountOf(a.Requests, "request"), a.Tenure.Leader)
 	r := in.newDegraded(a.First, in.observeStops(a), summary)
 	r.To, r.absences = momentAt(cmp.Or(end, in.findUnloggedLeader(n))), []absence{a}
 	if h := absencePoints[a.kind]; h != nil {
 		r.MemberPoint = h.Name
 	}
-	return in.restOn(r, in.proveUnheard(&a), fmt.Sprintf("a response from node %s to leader %s", n, a.Tenure.Leader))
+	return in.restOn(r, in.proveUnheard(&a), say.Format("a response from node {} to leader {}", say.ID(n), say.ID(a.Tenure.Leader)))
 }
 
 func absenceDuration(a *timeline.Absence) time.Duration {

@@ -1,18 +1,16 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // findQuorumDown looks for a quorum that is lost because voters are down, whether or not an entry is pending.
@@ -30,7 +28,7 @@ func (in *input) findQuorumDown() []*span {
 	last := down[who[0]]
 	var why []model.Quote
 	for _, n := range who {
-		why = check.AddQuotes(why, in.quote(down[n], "node %s is down", n)...)
+		why = check.AddQuotes(why, in.quote(down[n], "node {} is down", say.ID(n))...)
 		if down[n].Event().Time > last.Event().Time {
 			last = down[n]
 		}
@@ -40,7 +38,8 @@ func (in *input) findQuorumDown() []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("%s of %d voters are down, which leaves no quorum: no write can commit", phrase.NodeIDs(who), len(voters.All()))
+	summary := say.Format("{} of {} voters are down, which leaves no quorum: no write can commit",
+		say.Nodes(who), say.Voters(voters.At, len(voters.All())))
 	r := in.newSpan(check.Down, last, termAt(last), summary, cause{causes.DeadVoters, who, summary, why})
 	return one(in.confirm(r, catalogue.NoQuorum))
 }
@@ -141,7 +140,7 @@ func (in *input) findAbsentMajority() []*span {
 	}
 
 	leader := newest.Tenure.Leader
-	r := in.newSpan(check.Down, newest.First, newest.Tenure.Term, fmt.Sprintf("no majority responds to leader %s", leader),
+	r := in.newSpan(check.Down, newest.First, newest.Tenure.Term, say.Format("no majority responds to leader {}", say.ID(leader)),
 		in.observeStops(absent...)...)
 	r.Nodes, r.absences = generic.SortedKeys(since), absent
 	r.setLeader(leader)
@@ -159,7 +158,7 @@ func (in *input) findAbsentMajority() []*span {
 			break
 		}
 	}
-	return in.restOn(in.confirm(r, point), in.proveUnheard(&newest), fmt.Sprintf("a response from a majority to leader %s", leader))
+	return in.restOn(in.confirm(r, point), in.proveUnheard(&newest), say.Format("a response from a majority to leader {}", say.ID(leader)))
 }
 
 // findSilentMajority explains the open vacancy v by the voters whose logs ended before it, if the others have no quorum.
@@ -175,13 +174,11 @@ func (in *input) findSilentMajority(v timeline.Vacancy, voters timeline.Voters) 
 			silent[n] = in.timeline.Lane(n).End()
 			failure, _ := v.Lane.FailuresTo(n, v.From, v.To)
 			errors = append(errors, in.cite(failure, "transport error")...)
-			ends = append(ends, in.quote(silent[n], "the last recognised line of node %s", n)...)
+			ends = append(ends, in.quote(silent[n], "the last recognised line of node {}", say.ID(n))...)
 		}
 	}
 
-	who := generic.SortedKeys(silent)
-	summary := phrase.NodeIDs(who) + " stopped logging and responding, which leaves no quorum"
-	return cause{causes.DeadVoters, who, summary, append(errors, ends...)}, lacksQuorum(silent, &voters) && !in.shows.IsAllGuessed()
+	return silentVotersCause(generic.SortedKeys(silent), append(errors, ends...)), lacksQuorum(silent, &voters) && !in.shows.IsAllGuessed()
 }
 
 // hasSilentMajority reports whether v's node campaigns repeatedly after the logs of a majority have ended.

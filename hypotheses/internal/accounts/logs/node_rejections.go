@@ -5,7 +5,7 @@ import (
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -142,20 +142,18 @@ func isBackingOff(rejects []timeline.Proof, rounds int) bool {
 
 // judgeRejections reports a fault of one follower if the group commits afterwards, and otherwise suspects a lost quorum.
 func (in *input) judgeRejections(r refusal) *span {
-	leader := "the leader"
+	leader := say.Words("the leader")
 	if r.leader != 0 {
-		leader = "leader " + r.leader.String()
+		leader = say.Clause("leader {}", say.ID(r.leader))
 	}
-
-	summary := in.timeline.Sprintf("node %s rejects appends from %s at entry %d (%s) and never accepts one",
-		r.follower, leader, r.index, phrase.Times(r.times))
+	summary := say.Format("node {} keeps rejecting appends from {} at entry {} ({})",
+		say.ID(r.follower), leader, sayIndex(r.last, r.index), say.Times(r.times))
 	if r.isCommitted {
-		summary = in.timeline.Sprintf("node %s rejects appends from %s at entry %d (%s), although it has committed that entry",
-			r.follower, leader, r.index, phrase.Times(r.times))
+		summary += ", although it has committed that entry"
 	}
 
 	found := []cause{{causes.Rejected, []model.NodeID{r.follower}, summary,
-		check.AddQuotes(in.quote(r.first, "it rejects entry %d", r.index), in.quote(r.last, "it still rejects it")...)}}
+		check.AddQuotes(in.quote(r.first, "the first rejection"), in.quote(r.last, "the last rejection")...)}}
 	if in.findCommitSince(r.first).OK() {
 		degraded := in.newDegraded(r.first, found, summary)
 		degraded.stopMember(timeline.Matched, r.leader)

@@ -1,11 +1,11 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -41,12 +41,12 @@ func (in *input) findUnknownVoter(n model.NodeID) []*span {
 
 		at := own[len(own)-1]
 		found := cause{causes.NotAVoter, []model.NodeID{n},
-			fmt.Sprintf("leader %s has no Progress row for node %s, and its configuration does not include that node", ten.Leader, n),
-			check.AddQuotes(in.quote(at, "the configuration according to node %s", n),
-				in.quote(theirs[len(theirs)-1], "the configuration of leader %s", ten.Leader)...)}
+			say.Format("the configuration of leader {} does not include node {}", say.ID(ten.Leader), say.ID(n)),
+			check.AddQuotes(in.quote(at, "the configuration according to node {}", say.ID(n)),
+				in.quote(theirs[len(theirs)-1], "the configuration of leader {}", say.ID(ten.Leader))...)}
 
 		return one(in.newDegraded(at, []cause{found},
-			fmt.Sprintf("node %s considers itself a voter, but is not in the leader's configuration", n)))
+			say.Format("node {} considers itself a voter, but is not in the leader's configuration", say.ID(n))))
 	}
 	return nil
 }
@@ -111,7 +111,7 @@ func (in *input) findLaggingVoter(n model.NodeID) []*span {
 	}
 
 	c.ruling.Point, c.blocked = catalogue.PointAt(p.Stop), []*timeline.Place{p}
-	r := in.newDegraded(at, nil, fmt.Sprintf("node %s lags behind while a quorum continues without it", n))
+	r := in.newDegraded(at, nil, say.Format("node {} lags behind while a quorum continues without it", say.ID(n)))
 	r.entries, r.To = []*stalledEntry{c}, momentAt(in.findUnloggedLeader(n))
 	r.Followers = []model.Place{*c.place(p)}
 	r.Absence = p.Marks[p.Stop].Absence
@@ -157,10 +157,11 @@ func (in *input) findStuckProgress(s *timeline.Stall, n model.NodeID) []*span {
 	}
 
 	last := rows[len(rows)-1]
-	summary := in.timeline.Sprintf("node %s stays at index %d while a quorum commits up to %d", n, s.Commit, s.Last)
+	summary := say.Format("node {} stays at index {} while a quorum commits up to {}",
+		say.ID(n), sayIndex(last, s.Commit), sayIndex(l.Proof(s.To-1), s.Last))
 	var found []cause
 	if last.Event().Progress.State == model.Snapshot {
-		found = []cause{{causes.SnapshotPending, []model.NodeID{n}, summary, in.quote(last, "the leader's Progress for node %s", n)}}
+		found = []cause{{causes.SnapshotPending, []model.NodeID{n}, summary, in.quote(last, "the leader's Progress for node {}", say.ID(n))}}
 	}
 	r := in.newDegraded(rows[0], found, summary)
 	r.To = momentAt(in.findUnloggedLeader(n))
@@ -217,20 +218,20 @@ func (in *input) findIgnoredNode(n model.NodeID) []*span {
 	}
 
 	ten := tenures[len(tenures)-1]
-	summary := fmt.Sprintf("node %s has started, but no leader sends it an append or a heartbeat", n)
+	summary := say.Format("node {} has started, but no leader sends it an append or a heartbeat", say.ID(n))
 	var found []cause
 	voters := in.timeline.VotersOf(ten.Lane, ten.End)
 	if len(held) > 0 {
 		found = []cause{{causes.DroppedBeforeSend, []model.NodeID{n}, summary, in.quote(held[0], heldCaption)}}
 	} else if !voters.Has(n) && !slices.Contains(voters.Learners, n) {
 		found = []cause{{causes.NotAVoter, []model.NodeID{n}, summary,
-			check.AddQuotes(in.quote(boot, "node %s starts", n), in.quote(voters.At, "the leader's voters")...)}}
+			check.AddQuotes(in.quote(boot, "node {} starts", say.ID(n)), in.quote(voters.At, "the leader's voters")...)}}
 	}
 
 	r := in.newDegraded(boot, found, summary)
 	r.Followers = []model.Place{{Node: n.String(), Voter: found == nil || len(held) > 0, Logged: true,
 		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
-		Summary: summary, Evidence: in.quote(boot, "node %s starts", n)}}
+		Summary: summary, Evidence: in.quote(boot, "node {} starts", say.ID(n))}}
 	r.stopMember(timeline.Sent, ten.Leader)
 	return one(r)
 }
@@ -244,14 +245,14 @@ func (in *input) findDownNode(n model.NodeID) []*span {
 	if in.statusInJournal(n) == model.MemberDown && in.lacksQuorumWithStopped() { // it has exited during a staged fault
 		return nil
 	}
-	found := []cause{{causes.NodeDown, []model.NodeID{n}, fmt.Sprintf("node %s is down: %s", n, why), in.cite(by, why)}}
+	found := []cause{in.downCause(n, by, why)}
 
 	// The logs may end before the others have elected a leader, or have had anything to commit.
 	rest := "the other voters are enough for a quorum"
 	if in.findCommitSince(by).OK() {
 		rest = "a quorum continues without it"
 	}
-	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), fmt.Sprintf("node %s is down, and %s", n, rest)))
+	return one(in.newDegraded(by, append(found, in.panicCauses(n)...), say.Format("node {} is down, and {}", say.ID(n), say.Part(rest))))
 }
 
 // mayHaveLeft reports whether a node that has shut down may have been removed before the leader's log begins: no logged configuration
@@ -305,9 +306,10 @@ func (in *input) findReturnedNode(n model.NodeID) []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("node %s was down, then restarted and caught up", n)
+	summary := say.Format("node {} was down, then restarted and caught up", say.ID(n))
 	r := in.newDegraded(refused, []cause{{causes.NodeRestart, []model.NodeID{n}, summary,
-		check.AddQuotes(in.quote(refused, "node %s refuses connections", n), in.quote(start, "node %s restarts", n)...)}}, summary)
+		check.AddQuotes(in.quote(refused, "node {} refuses connections", say.ID(n)),
+			in.quote(start, "node {} restarts", say.ID(n))...)}}, summary)
 	r.To = momentAt(start)
 	return one(r)
 }
@@ -334,7 +336,8 @@ func (in *input) findIsolatedNode(n model.NodeID) []*span {
 			did = "campaigned"
 		}
 
-		r := in.newDegraded(l.Proof(v.From), nil, fmt.Sprintf("node %s %s %s while the others had a leader", n, did, phrase.Times(v.Campaigns)))
+		r := in.newDegraded(l.Proof(v.From), nil,
+			say.Format("node {} {} {} while the others had a leader", say.ID(n), say.Part(did), say.Times(v.Campaigns)))
 		r.vacancies, r.isOfValues = []timeline.Vacancy{v}, true
 		last := l.Vacancies()[len(l.Vacancies())-1]
 		if !last.Open && (l.Commits(last.To) > 0 || isFollowing(l, last.To)) {
@@ -404,14 +407,14 @@ func (in *input) judgeSingleLog(v timeline.Vacancy) *span {
 	at := v.Lane.Proof(v.From)
 	logs := "the logs of the other nodes"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		logs = "the log of " + phrase.NodeIDs(missing)
+		logs = describeLogOf(missing)
 	} else if len(in.timeline.Lanes) > 1 {
 		logs = "more of the other nodes' logs, or check that those nodes are still running"
 	}
 
 	r := in.newSpan(check.Open, at, termAt(at),
-		fmt.Sprintf("node %s had no leader and campaigned %s; the other nodes' logs would show whether they had one",
-			l.Node, phrase.Times(v.Campaigns)))
+		say.Format("node {} had no leader and campaigned {}; the other nodes' logs would show whether they had one",
+			say.ID(l.Node), say.Times(v.Campaigns)))
 	r.vacancies = []timeline.Vacancy{v}
 	_, hi := l.Bounds()
 	if !v.Open {

@@ -1,10 +1,10 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -40,9 +40,10 @@ func (in *input) findSnapshotLoop(ten *timeline.Tenure, c timeline.Channel) []*s
 	}
 
 	found := cause{causes.SnapshotLoop, []model.NodeID{c.To},
-		fmt.Sprintf("node %s is sent %d snapshots, each newer than the previous one", c.To, len(sent)),
+		say.Format("node {} is sent {} snapshots, each newer than the previous one", say.ID(c.To), say.Count(len(sent))),
 		check.AddQuotes(in.quote(first, "the first snapshot"), in.quote(last, "the last snapshot")...)}
-	r := in.newDegraded(first, []cause{found}, fmt.Sprintf("node %s is repeatedly sent snapshots while a quorum continues without it", c.To))
+	r := in.newDegraded(first, []cause{found},
+		say.Format("node {} is repeatedly sent snapshots while a quorum continues without it", say.ID(c.To)))
 	return one(r)
 }
 
@@ -122,7 +123,7 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 	snapshots := l.Sends(c)
 	if last := l.Proof(int(snapshots[len(snapshots)-1])); ten.Ended == "log end" &&
 		len(accepts) > 3*in.patience.Rounds && last.I > accepts[len(accepts)-2].I {
-		summary := fmt.Sprintf("node %s accepts %d snapshots, but leader %s sends it no append afterwards", c.To, len(accepts), ten.Leader)
+		summary := say.Format("node {} keeps accepting snapshots, but leader {} sends it no append afterwards", say.ID(c.To), say.ID(ten.Leader))
 		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []model.NodeID{c.To}, summary,
 			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
 		r.stopMember(timeline.Matched, ten.Leader)

@@ -2,18 +2,15 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
-	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -33,9 +30,9 @@ func (in *input) findStorageFault(l *timeline.Lane) []*span {
 	first, last := slow[0], slow[len(slow)-1]
 	return one(in.newDegraded(first,
 		[]cause{{causes.SlowDisk, []model.NodeID{l.Node},
-			fmt.Sprintf("node %s's storage is slow (%s): %s took %s", l.Node, phrase.Times(len(slow)), first.Event().Text, first.Event().Duration),
+			say.Format("node {}'s storage is slow ({})[[: {} took {}]]", say.ID(l.Node), say.Times(len(slow)), sayText(first), say.Took(first)),
 			check.AddQuotes(in.quote(first, "first occurrence"), in.quote(last, "last occurrence")...)}},
-		fmt.Sprintf("node %s's storage is slow", l.Node)))
+		say.Format("node {}'s storage is slow", say.ID(l.Node))))
 }
 
 // findSlowWrites infers a slow disk from timestamps: the node's loop repeatedly delays work by a heartbeat interval after
@@ -49,35 +46,30 @@ func (in *input) findSlowWrites(l *timeline.Lane) []*span {
 	first, last := t.Slow[0], t.Slow[len(t.Slow)-1]
 	return one(in.newDegraded(first,
 		[]cause{{causes.SlowDisk, []model.NodeID{l.Node},
-			fmt.Sprintf(
-				"incoming messages on node %s wait %s for disk writes (%s), with a heartbeat interval of %s: its disk is too slow for this cluster",
-				l.Node, t.Wait.Round(time.Millisecond), phrase.Times(len(t.Slow)), t.Beat.Round(time.Millisecond)),
+			say.Format(
+				"incoming messages on node {} wait {} for disk writes ({}), with a heartbeat interval of {}: its disk is too slow for this cluster",
+				say.ID(l.Node), say.Median(first, t.Wait), say.Times(len(t.Slow)), say.Median(first, t.Beat)),
 			check.AddQuotes(in.quote(first, "the first slow write"), in.quote(last, "the last slow write")...)}},
-		fmt.Sprintf("node %s's writes are slow", l.Node)))
+		say.Format("node {}'s writes are slow", say.ID(l.Node))))
 }
 
 // judgeStorageError judges a storage error. It is known to have blocked no write only if the node commits afterwards, or the
 // other voters form a quorum and commit.
 func (in *input) judgeStorageError(p timeline.Proof) []*span {
 	l := p.Lane
-	text := p.Event().Text
-	summary := fmt.Sprintf("node %s's storage failed: %s", l.Node, text)
-	found := []cause{{storageCause(text), []model.NodeID{l.Node}, summary, in.cite(p, text)}}
+	found := []cause{in.storageErrorCause(p)}
 	_, hi := l.Bounds()
 	before, _ := l.CommitAt(p.I)
 	after, _ := l.CommitAt(hi)
 	if voters := in.allVoters(); after > before || in.canOthersCommit(l.Node, map[model.NodeID]timeline.Proof{l.Node: p}, &voters) {
-		return one(in.newDegraded(p, found, fmt.Sprintf("node %s's storage failed, and a quorum kept working", l.Node)))
+		return one(in.newDegraded(p, found, say.Format("node {}'s storage failed, and a quorum kept working", say.ID(l.Node))))
 	}
 
 	role, _ := l.RoleAt(p.I)
-	r := in.newSpan(check.Open, p, role.Term, summary, found...)
-	r.SuspectAny(catalogue.Points, in.cite(p, text), "add later logs from all nodes to show whether a majority is still working")
+	r := in.newSpan(check.Open, p, role.Term, found[0].summary, found...)
+	r.SuspectAny(catalogue.Points, found[0].evidence, "add later logs from all nodes to show whether a majority is still working")
 	return one(r)
 }
-
-// storageCause returns the name of the cause for a storage error's text.
-func storageCause(text string) string { return cmp.Or(errclass.Of(text).InStorage, causes.DiskFailed) }
 
 // mentions reports whether a text has one of the words, which are in lower case.
 func mentions(text string, words ...string) bool {
@@ -94,17 +86,18 @@ func (in *input) findLostHardState(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	_, last, _ := l.LastRow(row.I, row.I+16)
+	lastRow, last, _ := l.LastRow(row.I, row.I+16)
 	last = max(last, row.Event().Last)
 	if last <= 1 {
 		return nil
 	}
 
 	found := cause{causes.HardstateUnpersisted, []model.NodeID{l.Node},
-		fmt.Sprintf(in.word("node %s restarts with its log up to %d, but in term %d instead of %d: its {HardState} was not persisted"),
-			l.Node, last, now, was),
-		check.AddQuotes(in.quote(vote, "it voted or responded in term %d", was), in.quote(row, "after a restart its term is %d", now)...)}
-	r := in.newDegraded(row, []cause{found}, fmt.Sprintf("node %s lost its term and vote in a restart, but kept its log", l.Node))
+		say.Format("node {} restarts with its log up to {}, but in term {} instead of {}: its {} was not persisted",
+			say.ID(l.Node), sayIndex(cmp.Or(lastRow, row), last), sayTerm(row, now), sayTerm(vote, was), say.Part(in.word("{HardState}"))),
+		check.AddQuotes(in.quote(vote, "it voted or responded in term {}", sayTerm(vote, was)),
+			in.quote(row, "after a restart its term is {}", sayTerm(row, now))...)}
+	r := in.newDegraded(row, []cause{found}, say.Format("node {} lost its term and vote in a restart, but kept its log", say.ID(l.Node)))
 	r.isBreach = true
 	return one(r)
 }

@@ -1,14 +1,13 @@
 package logs
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -45,11 +44,11 @@ func (in *input) findOneNodeGroups() []*span {
 
 	var lines []model.Quote
 	for _, n := range who {
-		lines = check.AddQuotes(lines, in.quote(alone[n], "node %s leads alone", n)...)
+		lines = check.AddQuotes(lines, in.quote(alone[n], "node {} leads alone", say.ID(n))...)
 	}
 
 	at := alone[who[0]]
-	says := fmt.Sprintf("%s each lead without knowing of the others: every node formed its own cluster", phrase.NodeIDs(who))
+	says := say.Format("{} each lead without knowing of the others: every node formed its own cluster", say.Nodes(who))
 	r := in.newSpan(check.Down, at, termAt(at), says,
 		cause{causes.OneNodeGroups, who, "each leads the group with itself as the only voter", lines})
 	r.Assumes = assumes

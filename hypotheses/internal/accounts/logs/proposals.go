@@ -2,7 +2,6 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -10,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
@@ -75,15 +74,17 @@ func (in *input) newRefusalSpan(reason string, all []refusals) *span {
 	var found []cause
 	for _, r := range all {
 		first, last := r.lines[0], r.lines[len(r.lines)-1]
-		found = append(found, cause{reason, []model.NodeID{first.Lane.Node}, fmt.Sprintf("node %s: %s", first.Lane.Node, refusalWords[reason]),
-			check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
+		found = append(found,
+			cause{reason, []model.NodeID{first.Lane.Node}, say.Format("node {}: {}", say.ID(first.Lane.Node), say.Words(refusalWords[reason])),
+				check.AddQuotes(in.quote(first, "the first rejected proposal"), in.quote(last, "the last rejected proposal")...)})
 	}
 
 	lead := all[max(0, slices.IndexFunc(all, func(r refusals) bool { return !r.mayBeRetried }))]
 	first := lead.lines[0]
 	role, _ := first.Lane.RoleAt(first.I + 1)
 
-	says := fmt.Sprintf("node %s rejects proposals (%s): %s", first.Lane.Node, phrase.Times(len(lead.lines)), refusalWords[reason])
+	says := say.Format("node {} rejects proposals ({}): {}",
+		say.ID(first.Lane.Node), say.Times(len(lead.lines)), say.Words(refusalWords[reason]))
 	r := in.newSpan(check.Down, first, role.Term, says, found...)
 	r.setLeader(role.Lead)
 	if lead.mayBeRetried {
@@ -149,7 +150,7 @@ func (in *input) findRefusedForwards(l *timeline.Lane) []timeline.Proof {
 	})
 }
 
-var refusalWords = map[string]string{
+var refusalWords = map[string]say.Phrase{
 	causes.NotLeader:          "it is not the leader and does not forward them",
 	causes.ForwardingDisabled: "it has a leader but does not forward to it",
 	causes.TransferInProgress: "a leadership transfer is in progress",

@@ -1,12 +1,12 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -87,7 +87,8 @@ func (in *input) newForwardSpan(all []lostForwards) *span {
 			who, detail = who[:1], "never hands them to the transport"
 		}
 
-		found = append(found, cause{causes.ForwardLost, who, fmt.Sprintf("node %s forwards proposals to node %s, but %s", sender, f.To, detail),
+		found = append(found, cause{causes.ForwardLost, who,
+			say.Format("node {} forwards proposals to node {}, but {}", say.ID(sender), say.ID(f.To), say.Part(detail)),
 			check.AddQuotes(in.quote(f.lines[0], "the first lost proposal"), in.quote(f.lines[len(f.lines)-1], "the last lost proposal")...)})
 		if f.failure.OK() {
 			found = append(found, in.transportCause(f.To, f.failure)...)
@@ -95,7 +96,8 @@ func (in *input) newForwardSpan(all []lostForwards) *span {
 	}
 
 	f, first := all[0], all[0].lines[0]
-	says := fmt.Sprintf("%d proposals that node %s forwards to node %s do not arrive", len(f.lines), first.Lane.Node, f.To)
+	says := say.Format("{} proposals that node {} forwards to node {} do not arrive",
+		say.Count(len(f.lines)), say.ID(first.Lane.Node), say.ID(f.To))
 	r := in.newSpan(check.Lost, first, termAt(first), says, found...)
 	r.setLeader(f.To)
 	if f.isHeldBack {
@@ -191,8 +193,8 @@ func (in *input) findUnappendedProposals() []*span {
 		return nil
 	}
 
-	summary := fmt.Sprintf("leader %s receives %d forwarded proposals, but its log grows by only %d entries",
-		l.Node, len(forwards), after-before)
+	summary := say.Format("leader {} receives {} forwarded proposals, but its last index goes only from {} to {}",
+		say.ID(l.Node), say.Count(len(forwards)), sayIndex(first, before), sayIndex(l.Proof(ten.End-1), after))
 	r := in.newSpan(check.Lost, first, ten.Term, summary,
 		cause{causes.StepError, []model.NodeID{l.Node}, summary, in.quote(first, "a forwarded proposal arrives")})
 	r.setLeader(l.Node)

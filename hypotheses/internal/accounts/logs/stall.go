@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"go.etcd.io/raft/v3/quorum"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // A stalledEntry is the ledger of an entry that one leader does not commit in time.
@@ -74,12 +74,12 @@ func (in *input) follow(s *timeline.Stall) *stalledEntry {
 
 func (c *stalledEntry) term() model.Term { return c.Stall.Tenure.Term }
 
-// begin returns the first line that shows the entry.
-func (c *stalledEntry) begin() timeline.Proof {
-	if l := c.Stall.Tenure.Lane; l != nil {
-		return l.Proof(c.Stall.From)
-	}
-	return c.Stall.Receipt
+func (c *stalledEntry) sayTerm() say.Value { return sayTerm(c.Begin(), c.term()) }
+
+func (c *stalledEntry) sayIndex() say.Value { return sayIndex(c.Begin(), c.Stall.Index) }
+
+func (c *stalledEntry) sayEntry() say.Value {
+	return say.Clause("entry {} of leader {} in term {}", c.sayIndex(), say.ID(c.Stall.Tenure.Leader), c.sayTerm())
 }
 
 // isAcknowledged reports whether a majority holds the entry.

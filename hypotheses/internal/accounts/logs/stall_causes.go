@@ -1,17 +1,16 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // explainEntries explains why the entries of a stall, or of a member that lags, stop where the ledger says.
@@ -100,7 +99,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 		p := &c.Places[i]
 		if p.Asleep.OK() {
 			out = append(out, cause{causes.ProcessPaused, []model.NodeID{p.Node},
-				fmt.Sprintf("node %s's log pauses, then resumes without a restart; the append appears after the pause", p.Node),
+				say.Format("node {}'s log pauses, then resumes without a restart; the append appears after the pause", say.ID(p.Node)),
 				check.AddQuotes(c.in.quote(p.Asleep, "the last line before the gap"),
 					c.in.quote(p.Asleep.Lane.Proof(p.Asleep.I+1), "the first line after the gap")...)})
 		}
@@ -110,12 +109,12 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 		}
 
 		who := []model.NodeID{p.Node}
-		ev := c.in.quote(p.Quiet, "the last recognised line of node %s", p.Node)
+		ev := c.in.quote(p.Quiet, "the last recognised line of node {}", say.ID(p.Node))
 		out = append(out, cause{causes.ProcessPaused, who,
-			fmt.Sprintf("node %s's log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
-				p.Node), ev},
+			say.Format("node {}'s log ends abruptly while the leader keeps logging: the process may be paused, unless the log is truncated",
+				say.ID(p.Node)), ev},
 			cause{causes.NodeDown, who,
-				fmt.Sprintf("node %s's log ends abruptly: the process may have exited, unless the log is truncated", p.Node), ev})
+				say.Format("node {}'s log ends abruptly: the process may have exited, unless the log is truncated", say.ID(p.Node)), ev})
 
 		// Sends to a paused process time out. Without such errors, check first whether it runs at all.
 		if p.EndsEarly && len(p.Failures) == 0 {
@@ -124,7 +123,7 @@ func (c *stalledEntry) possibleCauses(r where.Ruling) []cause {
 	}
 
 	for _, p := range c.DownVoters() {
-		out = append(out, cause{causes.NodeDown, []model.NodeID{p.Node}, p.DownWhy, c.in.cite(p.Down, p.DownWhy)})
+		out = append(out, c.in.downCause(p.Node, p.Down, p.DownWhy))
 	}
 	return out
 }
@@ -137,7 +136,7 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 	for _, p := range c.Places {
 		who := []model.NodeID{p.Node}
 		if p.Down.OK() && !has(causes.NodeDown) {
-			found = append(found, cause{causes.NodeDown, who, fmt.Sprintf("node %s is down: %s", p.Node, p.DownWhy), c.in.cite(p.Down, p.DownWhy)})
+			found = append(found, c.in.downCause(p.Node, p.Down, p.DownWhy))
 		}
 		if p.Down.OK() {
 			found = append(found, c.in.panicCauses(p.Node)...)
@@ -153,15 +152,13 @@ func (c *stalledEntry) addNodeCauses(found []cause) []cause {
 
 		hasDiskCause := has(causes.SlowDisk) || has(causes.DiskFull)
 		if q, ok := p.Lane.Last(model.StorageFailed, hi); ok && q.I >= lo && !hasDiskCause {
-			name := storageCause(q.Event().Text)
-			found = append(found, cause{name, who, fmt.Sprintf("node %s's storage failed: %s", p.Node, q.Event().Text),
-				c.in.cite(q, q.Event().Text)})
+			found = append(found, c.in.storageErrorCause(q))
 		}
 
 		if q, ok := p.Lane.Last(model.Slow, hi); ok && q.I >= lo && !has(causes.SlowDisk) {
 			if where.IsAboutStorage(q.Event().Text) {
 				found = append(found, cause{causes.SlowDisk, who,
-					fmt.Sprintf("node %s reports: %s took %s", p.Node, q.Event().Text, q.Event().Duration),
+					say.Format("node {} reports: {}[[ took {}]]", say.ID(p.Node), sayText(q), say.Took(q)),
 					c.in.quote(q, "slow storage")})
 			}
 		}

@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -93,5 +93,5 @@ func (c *stalledEntry) ask(r where.Ruling) string {
 	}
 
 	ask = cmp.Or(ask, "repeat the run for longer, and keep the whole log of each node")
-	return phrase.Values{Nodes: formatIDs(nodes)}.Fill(ask)
+	return say.ForNodes(say.Phrase(ask), formatIDs(nodes))
 }

@@ -2,14 +2,13 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"sort"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/where"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -45,7 +44,7 @@ func (c *stalledEntry) newSpan() *span {
 	s := c.Stall
 	state, end := c.findEnd()
 
-	r := c.in.newSpan(state, c.begin(), c.term(), "")
+	r := c.in.newSpan(state, c.Begin(), c.term(), "")
 	r.To, r.Assumes = momentAt(end), c.findAssumption()
 	r.Stall, r.entries = s, []*stalledEntry{c}
 	r.Leader, r.Term, r.Index = new(s.Tenure.Leader.String()), new(uint64(c.term())), c.in.reportIndex(s.Index)
@@ -111,7 +110,7 @@ func (c *stalledEntry) findAssumption() string {
 		}
 	}
 	if silent := c.listSilent(); len(silent) > 0 && c.ruling.Point != nil && !c.LacksQuorumWithout(c.DownVoters()) {
-		return phrase.Values{Nodes: formatIDs(silent)}.Fill("the {log|logs} of {node} {was|were} not cut short")
+		return say.ForNodes("the {log|logs} of {node} {was|were} not cut short", formatIDs(silent))
 	}
 	return ""
 }
@@ -124,9 +123,9 @@ func (c *stalledEntry) listSilent() []model.NodeID {
 func (c *stalledEntry) noteOldTerm() *model.Note {
 	return &model.Note{
 		Name: causes.OldTermEntries,
-		Summary: c.in.timeline.Sprintf("a majority has entry %d, which is from before leader %s's term %d; "+
-			"Raft requires it to wait for entry %d of the leader's own term",
-			c.oldest, c.Stall.Tenure.Leader, c.Stall.Tenure.Term, c.OwnAt),
+		Summary: say.Format("a majority has entry {}, which is from before leader {}'s term {}; "+
+			"Raft requires it to wait for entry {} of the leader's own term",
+			sayIndex(c.Begin(), c.oldest), say.ID(c.Stall.Tenure.Leader), c.sayTerm(), sayIndex(c.Begin(), c.OwnAt)),
 		Evidence: c.in.quote(timeline.Proof{Lane: c.Stall.Tenure.Lane, I: c.Stall.From}, "the leader's log extends past it"),
 	}
 }
@@ -150,7 +149,7 @@ func (in *input) seesAllVoters() bool {
 // describe sets r's summary, and the findings for all failure points except the ruling's.
 func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 	ten := c.Stall.Tenure
-	what := c.in.timeline.Sprintf("entry %d of leader %s in term %d", c.Stall.Index, ten.Leader, ten.Term)
+
 	still := "does not commit"
 	switch later, isCommitted := c.Timeline.CommittedLater(c.Stall); {
 	case !c.Stall.Open && ten.Lane == nil:
@@ -158,20 +157,19 @@ func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 	case !c.Stall.Open:
 		still = "committed late"
 	case isCommitted && r.State == check.Delayed:
-		still = fmt.Sprintf("commits only under a later leader, node %s", later.Lane.Node)
-	}
-
-	clock := ""
-	if c.Stall.ByClock {
-		clock = " (based on timestamps alone: the log shows no heartbeat rounds)"
+		still = say.Format("commits only under a later leader, node {}", say.ID(later.Lane.Node))
 	}
 
 	if ruling.Point != nil {
-		r.Says = fmt.Sprintf("%s %s: %s%s", what, still, cmp.Or(ruling.Why, c.describeGate(ruling.Gate, c.blocked)), clock)
+		why := cmp.Or(ruling.Why, describeGate(ruling.Gate, c.blocked))
+		r.Says = say.Format("{} {}: {}", c.sayEntry(), say.Part(still), say.Part(why))
 	} else {
-		r.Says = fmt.Sprintf("%s %s; the failure point is unknown: %s%s", what, still, ruling.Why, clock)
+		r.Says = say.Format("{} {}; the failure point is unknown[[: {}]]", c.sayEntry(), say.Part(still), say.Part(ruling.Why))
 		r.Suspects = c.suspects(ruling)
 		r.Ask(c.ask(ruling))
+	}
+	if c.Stall.ByClock {
+		r.Says += " (based on timestamps alone: the log shows no heartbeat rounds)"
 	}
 
 	for _, h := range catalogue.Points {
@@ -180,7 +178,7 @@ func (c *stalledEntry) describe(r *span, ruling where.Ruling) {
 		case catalogue.ProposalDropped:
 			r.RuleOut(h, "the entry has an index, so the proposal was accepted")
 		case catalogue.NoLeader:
-			r.RuleOut(h, fmt.Sprintf("node %s leads in term %d", ten.Leader, ten.Term))
+			r.RuleOut(h, say.Format("node {} leads in term {}", say.ID(ten.Leader), c.sayTerm()))
 		case catalogue.ApplyStalled:
 			r.RuleOut(h, "the entry is not committed, so there is nothing to apply")
 		default:
@@ -211,7 +209,7 @@ func (c *stalledEntry) quoteProof() (proof []model.Quote) {
 	}
 
 	if len(proof) == 0 { // the evidence is the absence of a line
-		return c.in.quote(c.begin(), "the incident starts here")
+		return c.in.quote(c.Begin(), "the incident starts here")
 	}
 	return proof[:min(len(proof), maxProof)]
 }
@@ -223,9 +221,9 @@ func (c *stalledEntry) judgeOtherPoint(r *span, h *catalogue.Hypothesis, ruling 
 	case isKnown && first < ruling.Gate, !isKnown && final < ruling.From:
 		r.RuleOut(h, c.passedWhy(first), c.passedEvidence(first)...)
 	case isKnown:
-		r.RuleOut(h, fmt.Sprintf("not reached: the entry stopped at stage %s", ruling.Gate))
+		r.RuleOut(h, say.Format("not reached: the entry stopped at stage {}", say.Part(ruling.Gate.String())))
 	case !slices.Contains(ruling.Open, h.Name):
-		r.RuleOut(h, fmt.Sprintf("the quorum is lost before stage %s", first))
+		r.RuleOut(h, say.Format("the quorum is lost before stage {}", say.Part(first.String())))
 	default:
 		f := r.Finding(h)
 		f.Says, f.Ask = ruling.Why, h.Ask
@@ -268,14 +266,14 @@ func (c *stalledEntry) describePlace(p *timeline.Place) model.Place {
 	out := c.Describe(p)
 	if p.Stop == timeline.Committed {
 		m := p.Marks[timeline.Matched]
-		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(m.Proof, "node %s: %s", p.Node, m.Why)...)
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(m.Proof, "node {}: {}", say.ID(p.Node), say.Part(m.Why))...)
 		return out
 	}
 
 	m := p.Marks[p.Stop]
 	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(p.Down, p.DownWhy)...)
 	if p.Head.OK() && !p.Leader {
-		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Head, "the leader's append to node %s", p.Node)...)
+		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Head, "the leader's append to node {}", say.ID(p.Node))...)
 	}
 	for g := timeline.Received; g < p.Stop; g++ {
 		if pr := p.Marks[g].Proof; pr.OK() {
@@ -283,30 +281,33 @@ func (c *stalledEntry) describePlace(p *timeline.Place) model.Place {
 		}
 	}
 	out.Evidence = check.AddQuotes(out.Evidence, c.in.cite(m.Proof, m.Why)...)
-	if p.Row.OK() {
-		out.Evidence = check.AddQuotes(out.Evidence, c.in.quote(p.Row, "the leader's %s for node %s", c.in.nameProgress(), p.Node)...)
-	}
+	out.Evidence = check.AddQuotes(out.Evidence, c.quoteRow(p)...)
 	return out
 }
 
+// quoteRow quotes the leader's record of one follower, if it has logged that.
+func (c *stalledEntry) quoteRow(p *timeline.Place) []model.Quote {
+	return c.in.quote(p.Row, "the leader's {} for node {}", say.Part(c.in.word("Progress", "match index")), say.ID(p.Node))
+}
+
 // describeGate returns a sentence on how the voters in because fail at gate g.
-func (c *stalledEntry) describeGate(g timeline.Gate, because []*timeline.Place) string {
+func describeGate(g timeline.Gate, because []*timeline.Place) string {
 	at := where.NodesOf(because)
-	who := phrase.NodeIDs(at)
+	who := say.Nodes(at)
 	switch g {
 	case timeline.Sent:
-		return fmt.Sprintf("the leader sends %s no append that carries it", who)
+		return say.Format("the leader sends {} no append that carries it", who)
 	case timeline.Received:
-		return fmt.Sprintf("the append does not reach %s", who)
+		return say.Format("the append does not reach {}", who)
 	case timeline.Answered:
-		return fmt.Sprintf("%s received the append but %s not respond", who, phrase.Plural(len(at), "does", "do"))
+		return say.Format("{} received the append but {} not respond", who, say.Plural(len(at), "does", "do"))
 	case timeline.Heard:
-		return fmt.Sprintf("the responses from %s do not reach the leader", who)
+		return say.Format("the responses from {} do not reach the leader", who)
 	case timeline.Matched:
 		if len(at) == 0 {
 			return "no majority has acknowledged it"
 		}
-		return fmt.Sprintf("the responses from %s arrive but do not acknowledge it", who)
+		return say.Format("the responses from {} arrive but do not acknowledge it", who)
 	}
 	return "a majority has acknowledged it, but the leader's commit index does not advance"
 }
@@ -318,7 +319,7 @@ func (c *stalledEntry) quoteCommit() []model.Quote {
 		return nil
 	}
 	if p, ok := l.CommitRow(c.Stall.From, c.Stall.To); ok {
-		return c.in.quote(p, "the commit index is still %d", c.Stall.Commit)
+		return c.in.quote(p, "the commit index is still {}", sayIndex(p, c.Stall.Commit))
 	}
 	return nil
 }
@@ -335,18 +336,15 @@ func (c *stalledEntry) passedWhy(g timeline.Gate) string {
 		return "the entry reached a later stage"
 	}
 
-	text := map[timeline.Gate]string{
-		timeline.Sent:     "the append was sent to %s",
-		timeline.Received: "%s received the append",
-		timeline.Answered: "%s responded to the append",
-		timeline.Heard:    "the leader received the responses from %s",
-		timeline.Matched:  "%s acknowledged the entry",
-	}[g]
+	return say.Format(passedGates[g], say.Nodes(who))
+}
 
-	if text == "" {
-		text = "%s passed stage " + g.String()
-	}
-	return fmt.Sprintf(text, phrase.NodeIDs(who))
+// passedGates says what some followers show that pass the first gate of a hypothesis.
+var passedGates = map[timeline.Gate]say.Phrase{
+	timeline.Sent:     "the append was sent to {}",
+	timeline.Received: "{} received the append",
+	timeline.Answered: "{} responded to the append",
+	timeline.Matched:  "{} acknowledged the entry",
 }
 
 func (c *stalledEntry) passedEvidence(g timeline.Gate) []model.Quote {

@@ -1,11 +1,11 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -40,18 +40,22 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 
 	leader := f.Tenure.Leader
 	name := causes.LeaderStalled
-	what := "sends nothing"
-	detail := fmt.Sprintf("node %s's Raft loop is stalled: its log continues with %d proposals and %d incoming messages, "+
-		"but no %s or outgoing message", leader, f.Waiting, f.Received, in.word("Ready, state", "state"))
+	what := say.Phrase("sends nothing")
+	detail := say.Format("node {}'s Raft loop is stalled: its log continues with {} and {}, but no {} or outgoing message",
+		say.ID(leader), say.CountOf(f.Waiting, "proposal"), say.CountOf(f.Received, "incoming message"),
+		say.Part(in.word("Ready, state", "state")))
 	if f.States > 1 {
 		name, what = causes.ReadyNotDrained, "processes no Ready"
-		detail = fmt.Sprintf("node %s logs %d times that a Ready is available, but none is consumed and no message is sent", leader, f.States)
+		detail = say.Format("node {} logs {} times that a Ready is available, but none is consumed and no message is sent",
+			say.ID(leader), say.Count(f.States))
 	}
 
 	evidence := check.AddQuotes(in.quote(f.Last, "the loop's last activity"), in.quote(f.First, "the first proposal after that")...)
 	evidence = check.AddQuotes(evidence, in.quote(f.Next, "the loop resumes")...)
-	says := fmt.Sprintf("leader %s of term %d receives %s, and its Raft loop %s after that",
-		leader, f.Tenure.Term, countProposals(f.Waiting), what)
+
+	// The later proposals have no count here, since a node whose loop is frozen can step down without a line.
+	says := say.Format("leader {} of term {} receives a proposal, and its Raft loop {} after that",
+		say.ID(leader), sayTenure(f.Tenure), say.Words(what))
 	r := in.newSpan(check.Down, f.First, f.Tenure.Term, says, cause{name, []model.NodeID{leader}, detail, evidence})
 	r.Leader = new(leader.String())
 	if f.Next.OK() {
@@ -65,7 +69,7 @@ func (in *input) judgeFreeze(f timeline.Freeze) []*span {
 		commit, _ := l.CommitAt(f.Tenure.End)
 		r.To = momentAt(in.timeline.CommitUnderLaterLeader(&timeline.Stall{Tenure: f.Tenure, Index: commit + 1, Last: commit}))
 	}
-	return in.restOn(in.confirm(r, catalogue.NoBroadcast), proof, fmt.Sprintf("a message from leader %s after its proposals", leader))
+	return in.restOn(in.confirm(r, catalogue.NoBroadcast), proof, say.Format("a message from leader {} after its proposals", say.ID(leader)))
 }
 
 func showsLoop(l *timeline.Lane) bool { return l.Shows(model.Ready)+l.Shows(model.State) > 0 }
@@ -83,7 +87,7 @@ func (c *stalledEntry) doubtProposals(r *span, u *timeline.Unsent, proof []model
 func (in *input) quoteUnsent(u *timeline.Unsent) []model.Quote {
 	return check.AddQuotes(nil, slices.Concat(
 		in.quote(u.First, "the first proposal without an append"),
-		in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still %d", u.Commit),
+		in.quote(u.Heartbeat, "heartbeats are sent, but the commit index is still {}", sayIndex(u.Heartbeat, u.Commit)),
 		in.quote(u.Next, "appends are sent again"),
 		in.quote(u.Last, "the last proposal without an append"))...)
 }
@@ -102,11 +106,11 @@ func (in *input) findDroppedProposals() (spans []*span) {
 }
 
 func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
-	ten, proposals := u.Tenure, countProposals(u.Proposals)
-	summary := in.timeline.Sprintf("leader %s accepts %s, but its log does not grow beyond entry %d", ten.Leader, proposals, u.Commit)
+	ten, proposals, commit := u.Tenure, sayProposals(u.Proposals), sayIndex(u.First, u.Commit)
+	summary := say.Format("leader {} accepts {}, but its log does not grow beyond entry {}", say.ID(ten.Leader), proposals, commit)
 	if u.Next.OK() {
-		summary = in.timeline.Sprintf("leader %s accepted %s while commit was stuck at %d, and most of them never became entries",
-			ten.Leader, proposals, u.Commit)
+		summary = say.Format("leader {} accepted {} while commit was stuck at {}, and most of them never became entries",
+			say.ID(ten.Leader), proposals, commit)
 	}
 
 	r := in.newSpan(check.Lost, u.First, ten.Term, summary)
@@ -114,8 +118,8 @@ func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 	if !u.Next.OK() {
 		r.LeaderTerms = []model.Term{ten.Term}
 	}
-	r.Remedy = fmt.Sprintf("On node %s, check that each proposal is passed to %s.", ten.Leader,
-		in.word("{Propose} or {Step}, and log the error that they return", "Raft, and log its error"))
+	r.Remedy = say.Format("On node {}, check that each proposal is passed to {}.", say.ID(ten.Leader),
+		say.Part(in.word("{Propose} or {Step}, and log the error that they return", "Raft, and log its error")))
 
 	// It ends with the next append, or else with the leadership.
 	_, hi := ten.Lane.Bounds()
@@ -130,13 +134,13 @@ func (in *input) judgeDroppedProposals(u *timeline.Unsent) *span {
 	return r
 }
 
-// countProposals formats a number of local proposals. If it is 0, they were all forwarded by other nodes.
-func countProposals(n int) string {
+// sayProposals counts the local proposals. If there are none, they were all forwarded by other nodes.
+func sayProposals(n int) say.Value {
 	switch n {
 	case 0:
-		return "proposals from other nodes"
+		return say.Words("proposals from other nodes")
 	case 1:
-		return "a proposal"
+		return say.Words("a proposal")
 	}
-	return fmt.Sprintf("%d proposals", n)
+	return say.CountOf(n, "proposal")
 }

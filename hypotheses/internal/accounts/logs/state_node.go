@@ -1,12 +1,12 @@
 package logs
 
 import (
-	"fmt"
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -23,9 +23,12 @@ func (in *input) findShrunkLeaderLog(l *timeline.Lane) (found []*violation) {
 			continue
 		}
 
-		lines := check.AddQuotes(in.quote(l.Proof(f.Before), "last is %d", f.From), in.quote(l.Proof(f.At), "last is %d", f.To)...)
-		found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, []model.NodeID{l.Node}, l.Proof(f.At), role.Term, lines,
-			"the last index of leader %s decreased from %d to %d within term %d", l.Node, f.From, f.To, role.Term))
+		earlier, at := l.Proof(f.Before), l.Proof(f.At)
+		from, to := sayIndex(earlier, model.Index(f.From)), sayIndex(at, model.Index(f.To))
+		lines := check.AddQuotes(in.quote(earlier, "last is {}", from), in.quote(at, "last is {}", to)...)
+		summary := say.Format("the last index of leader {} decreased from {} to {} within term {}",
+			say.ID(l.Node), from, to, sayTerm(at, role.Term))
+		found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, []model.NodeID{l.Node}, at, role.Term, lines, summary))
 	}
 	return found
 }
@@ -35,16 +38,18 @@ func (in *input) findBrokenLogRows(l *timeline.Lane) (found []*violation) {
 	who := []model.NodeID{l.Node}
 	for _, ten := range l.Tenures() {
 		if row, match, ok := in.timeline.BelowMatch(ten); ok {
-			e := row.Event()
 			m := match.Event()
-			peer, value := m.Peer, m.Match
+			peer, value := say.ID(m.Peer), sayIndex(match, m.Match)
 			if m.Kind == model.Received {
-				peer, value = m.From, m.Index
+				peer, value = say.ID(m.From), sayIndex(match, m.Index)
 			}
-			found = in.addViolation(found,
-				in.newViolation(causes.LogRegressed, false, who, row, ten.Term,
-					check.AddQuotes(in.quote(match, "node %s has entries up to %d", peer, value), in.quote(row, "the leader's log ends at %d", e.Last)...),
-					"node %s acknowledged entry %d, but the log of leader %s ends at %d in term %d", peer, value, l.Node, e.Last, ten.Term))
+
+			last := sayIndex(row, row.Event().Last)
+			lines := check.AddQuotes(in.quote(match, "node {} has entries up to {}", peer, value),
+				in.quote(row, "the leader's log ends at {}", last)...)
+			summary := say.Format("node {} acknowledged entry {}, but the log of leader {} ends at {} in term {}",
+				peer, value, say.ID(l.Node), last, sayTenure(ten))
+			found = in.addViolation(found, in.newViolation(causes.LogRegressed, false, who, row, ten.Term, lines, summary))
 		}
 	}
 	return found
@@ -62,21 +67,26 @@ func (in *input) findStrayMessages(l *timeline.Lane) (found []*violation) {
 		switch {
 		case c.From == l.Node && c.To != l.Node && !l.EverLed() && !isLoopedBack(l, c):
 			// A node that never led receives a message from its own ID, so another process uses that ID.
-			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []model.NodeID{l.Node}, p, 0,
-				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
+			found = in.addViolation(found, in.newDuplicateID(p))
 		case c.To != l.Node && c.To != 0 && c.From != 0: // a line that names only its peer may have been read in the wrong direction
 			found = in.addViolation(found, in.newViolation(causes.WrongPeerAddress, false, []model.NodeID{l.Node}, p, 0,
-				in.quote(p, "from node %s to node %s, received by node %s", c.From, c.To, l.Node),
-				"node %s receives messages that node %s sends to node %s", l.Node, c.From, c.To))
+				in.quote(p, "from node {} to node {}, received by node {}", say.ID(c.From), say.ID(c.To), say.ID(l.Node)),
+				say.Format("node {} receives messages that node {} sends to node {}", say.ID(l.Node), say.ID(c.From), say.ID(c.To))))
 		case c.From == l.Node && c.To == l.Node:
 			if c.Type.IsResponse() || slices.Contains(l.Channels(timeline.Out), c) {
 				continue // async storage writes send responses to the node itself, and some programs broadcast to themselves
 			}
-			found = in.addViolation(found, in.newViolation(causes.DuplicateID, false, []model.NodeID{l.Node}, p, 0,
-				in.quote(p, "from its own ID"), "node %s receives %s from its own ID", l.Node, c.Type))
+			found = in.addViolation(found, in.newDuplicateID(p))
 		}
 	}
 	return found
+}
+
+// newDuplicateID returns the violation for the receipt of a message from the node's own ID.
+func (in *input) newDuplicateID(p timeline.Proof) *violation {
+	n := p.Lane.Node
+	return in.newViolation(causes.DuplicateID, false, []model.NodeID{n}, p, 0, in.quote(p, "from its own ID"),
+		say.Format("node {} receives {} from its own ID", say.ID(n), in.sayType(p.Event().Type)))
 }
 
 // isLoopedBack reports whether the messages that l receives on c are the ones that the same process has just sent: its
@@ -116,20 +126,14 @@ func (in *input) findReportedViolations(l *timeline.Lane) (found []*violation) {
 			nodes = append(nodes, e.Peer)
 		}
 
-		about := " of " + phrase.NodeIDs(nodes)
+		who := say.Nodes(nodes)
 		if e.Has(model.InferredNode) {
-			nodes, about = nil, ""
+			nodes, who = nil, say.Value{}
 		}
+		place := cmp.Or(say.Format("at entry {}", say.Field(p, model.HasIndex)), say.Format("in term {}", say.Field(p, model.HasTerm)))
+		summary := say.Format("the program's own check reports a violation[[ of {}]][[ {}]]: {}", who, say.Part(place), say.Part(doc.Title))
 
-		switch {
-		case e.Has(model.HasIndex):
-			about += in.timeline.Sprintf(" at entry %d", e.Index)
-		case e.Has(model.HasTerm):
-			about += fmt.Sprintf(" in term %d", e.Term)
-		}
-
-		r := in.newViolation(e.Text, causes.Has(e.Text, causes.BreaksSafety), nodes, p, e.Term,
-			in.cite(p, "the program's own check"), "the program's own check reports a violation%s: %s", about, doc.Title)
+		r := in.newViolation(e.Text, causes.Has(e.Text, causes.BreaksSafety), nodes, p, e.Term, in.cite(p, "the program's own check"), summary)
 		r.SelfReported = true
 		found = in.addViolation(found, r)
 	}

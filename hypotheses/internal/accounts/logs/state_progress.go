@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -29,14 +29,14 @@ func (in *input) findNextZero(l *timeline.Lane) (found []*violation) {
 			continue
 		}
 
-		ev := in.quote(p, "next is 0")
-		summary := "leader %s sets the next index of node %s to 0"
+		ev := in.quote(p, "next is {}", sayIndex(p, e.Next))
+		summary := say.Format("leader {} sets the next index of node {} to {}", say.ID(l.Node), say.ID(e.Peer), sayIndex(p, e.Next))
 		if answer, ok := in.findStaleResponse(l, p); ok {
-			ev = check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), ev...)
+			ev = check.AddQuotes(in.quote(answer, "a response from term {}", sayTerm(answer, answer.Event().Term)), ev...)
 			summary += ", after a response from an earlier term"
 		}
 		found = in.addViolation(found,
-			in.newViolation(causes.ProgressBroken, false, []model.NodeID{l.Node}, p, 0, ev, summary, l.Node, e.Peer))
+			in.newViolation(causes.ProgressBroken, false, []model.NodeID{l.Node}, p, 0, ev, summary))
 		return found
 	}
 	return found
@@ -91,8 +91,10 @@ func (in *input) findStaleMatch(l *timeline.Lane) (found []*violation) {
 
 		role, _ := l.RoleAt(p.I + 1)
 		found = in.addViolation(found, in.newViolation(causes.StaleMatch, false, []model.NodeID{l.Node}, p, role.Term,
-			check.AddQuotes(in.quote(answer, "a response from term %d", answer.Event().Term), in.quote(p, "match is %d", e.Match)...),
-			"leader %s of term %d updates the match index of node %s from a response of term %d", l.Node, role.Term, e.Peer, answer.Event().Term))
+			check.AddQuotes(in.quote(answer, "a response from term {}", sayTerm(answer, answer.Event().Term)),
+				in.quote(p, "match is {}", sayIndex(p, e.Match))...),
+			say.Format("leader {} of term {} updates the match index of node {} from a response of term {}",
+				say.ID(l.Node), sayTerm(p, role.Term), say.ID(e.Peer), sayTerm(answer, answer.Event().Term))))
 		return found
 	}
 	return found
@@ -117,7 +119,7 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (found []*violation) {
 					at = p
 				}
 				e := p.Event()
-				ev = check.AddQuotes(ev, in.quote(p, "next %d, match %d", e.Next, e.Match)...)
+				ev = check.AddQuotes(ev, in.quote(p, "next {}, match {}", sayIndex(p, e.Next), sayIndex(p, e.Match))...)
 				of = append(of, peer)
 			}
 		}
@@ -125,7 +127,8 @@ func (in *input) findNextBelowMatch(l *timeline.Lane) (found []*violation) {
 		if at.OK() {
 			e := at.Event()
 			found = in.addViolation(found, in.newViolation(causes.ProgressBroken, false, []model.NodeID{l.Node}, at, ten.Term, ev,
-				"leader %s's Progress for %s has next at or below match (next %d, match %d)", l.Node, phrase.NodeIDs(of), e.Next, e.Match))
+				say.Format("leader {}'s Progress for {} has next at or below match (next {}, match {})",
+					say.ID(l.Node), say.Nodes(of), sayIndex(at, e.Next), sayIndex(at, e.Match))))
 		}
 	}
 	return found
@@ -145,8 +148,10 @@ func (in *input) findOwnMatchBehind(l *timeline.Lane) (found []*violation) {
 		from, to, match, stored, ok := l.OwnMatchBehind(ten, in.patience)
 		if ok {
 			found = in.addViolation(found, in.newViolation(causes.LeaderUnmatched, false, []model.NodeID{l.Node}, from, ten.Term,
-				check.AddQuotes(in.quote(from, "its own match index is %d", match), in.quote(to, "it has persisted up to %d", stored)...),
-				"leader %s has persisted entry %d, but its own match index stays at %d", l.Node, stored, match))
+				check.AddQuotes(in.quote(from, "its own match index is {}", sayIndex(from, match)),
+					in.quote(to, "it has persisted up to {}", sayIndex(to, stored))...),
+				say.Format("leader {} has persisted entry {}, but its own match index stays at {}",
+					say.ID(l.Node), sayIndex(to, stored), sayIndex(from, match))))
 		}
 	}
 	return found

@@ -1,11 +1,9 @@
 package logs
 
 import (
-	"fmt"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -36,8 +34,8 @@ func (in *input) findUnservedClients() []*span {
 
 	l := first.Lane
 	role, _ := l.RoleAt(last.I + 1)
-	summary := fmt.Sprintf("client requests to %s are rejected or time out (%s); these logs do not show why",
-		phrase.NodeID(l.Node), phrase.Times(n))
+	summary := say.Format("client requests to {} are rejected or time out ({}); these logs do not show why",
+		say.Node(l.Node), say.Times(n))
 	ask := "log each node's role, term and leader whenever they change (fields role, term and lead), and the commit index"
 	open := []*catalogue.Hypothesis{catalogue.ProposalDropped, catalogue.NoLeader, catalogue.NoBroadcast, catalogue.ApplyStalled}
 	if l.Shows(model.State) > 0 {
@@ -45,8 +43,8 @@ func (in *input) findUnservedClients() []*span {
 	}
 
 	if isCampaigning(role) && !hearsLeader(l, int(role.At), last.I) {
-		summary = fmt.Sprintf("%s campaigns without finding a leader, and client requests to it are rejected or time out (%s)",
-			phrase.NodeID(l.Node), phrase.Times(n))
+		summary = say.Format("{} campaigns without finding a leader, and client requests to it are rejected or time out ({})",
+			say.Node(l.Node), say.Times(n))
 		ask = "add the logs of all nodes, including vote requests and responses"
 		open = []*catalogue.Hypothesis{catalogue.NoLeader, catalogue.NoBroadcast, catalogue.NoQuorum}
 	}

@@ -1,18 +1,16 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 	"sort"
 	"time"
 
-	"go.etcd.io/raft/v3/quorum"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // isProbingMajority reports whether the newest leader's last Progress rows have too many followers in state Probe or
@@ -75,11 +73,10 @@ func (in *input) findEarlyStall() []*span {
 	r := c.newSpan()
 	isHopeless := r.lacksVoters() || r.hasOwnError() || in.isProbingMajority() // so waiting would not help
 	r.IsTentative = !isHopeless
-	r.Says = in.timeline.Sprintf("entry %d of leader %s in term %d is uncommitted when the log ends, too briefly to count as stuck",
-		stall.Index, stall.Tenure.Leader, stall.Tenure.Term)
+	r.Says = say.Format("{} is uncommitted when the log ends, too briefly to count as stuck", c.sayEntry())
 	ask := "add more of the log, or pass --complete if nothing follows its end"
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask += "; add the log of " + phrase.NodeIDs(missing)
+		ask += "; add " + describeLogOf(missing)
 	}
 
 	r.Ask(ask)
@@ -106,7 +103,7 @@ func (in *input) findUncommitted() []*span {
 				return one(in.judgeUncommitted(l, at, what, catalogue.NoLeader, catalogue.ProposalDropped, catalogue.ApplyStalled))
 			}
 		} else if at, n, ok := in.timeline.Unanswered(l, in.patience); ok && !in.hasCommittedElsewhere(at) && isUnserved(l, at) {
-			return one(in.judgeUncommitted(l, at, phrase.CountOf(n, "proposal")+" after its last commit", catalogue.ApplyStalled))
+			return one(in.judgeUncommitted(l, at, describeLateProposals(n), catalogue.ApplyStalled))
 		}
 	}
 
@@ -118,10 +115,14 @@ func (in *input) findUncommitted() []*span {
 			return one(in.judgeUncommitted(l, at, "a proposal after its last commit"))
 		}
 		if list := in.listWaitingEntries(l); list != nil && isUnserved(l, list[0]) {
-			return one(in.judgeUncommitted(l, list[0], phrase.CountOf(len(list), "proposal")+" after its last commit"))
+			return one(in.judgeUncommitted(l, list[0], describeLateProposals(len(list))))
 		}
 	}
 	return nil
+}
+
+func describeLateProposals(n int) string {
+	return say.Format("{} after its last commit", say.CountOf(n, "proposal"))
 }
 
 // hasCommittedElsewhere reports whether another log shows the commits after a proposal, where its own log cannot.
@@ -210,7 +211,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 		lack, note = "no later line was recognised as a commit", "no commit recognised after it"
 	}
 
-	r := in.newSpan(check.Down, at, role.Term, fmt.Sprintf("%s shows %s, but %s", phrase.NodeID(l.Node), what, lack))
+	r := in.newSpan(check.Down, at, role.Term, say.Format("{} shows {}, but {}", say.Node(l.Node), say.Part(what), say.Part(lack)))
 	r.setLeader(role.Lead)
 	ask := "add more of the logs, and log the result of each proposal"
 	if !in.hasCommit() {
@@ -219,7 +220,7 @@ func (in *input) judgeUncommitted(l *timeline.Lane, at timeline.Proof, what stri
 		ask = "log \"committed\" with the commit index wherever that changes (see raftdiag explain logging)"
 	}
 	if missing := in.votersWithoutLog(); len(missing) > 0 {
-		ask = "add the log of " + phrase.NodeIDs(missing)
+		ask = "add " + describeLogOf(missing)
 	}
 
 	r.Ask(ask)
@@ -272,7 +273,7 @@ func (in *input) findTooLittleRead() []*span {
 
 	const ask = "describe the log in a format file (raftdiag explain format-files), or log more (raftdiag explain logging)"
 	r := in.newSpan(check.Open, timeline.Proof{}, 0,
-		fmt.Sprintf("these logs have %s that raftdiag recognises, too few to tell whether entries commit", phrase.CountOf(n, "event")))
+		say.Format("these logs have {} that raftdiag recognises, too few to tell whether entries commit", say.CountOf(n, "event")))
 	r.Ask(ask)
 	for _, h := range catalogue.Points {
 		*r.Finding(h) = check.Finding{Says: "too little of these logs was recognised", Missing: slices.Clone(h.Lines), Ask: ask}

@@ -1,12 +1,12 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -99,8 +99,9 @@ func (in *input) findRisingTerms() []*span {
 
 		const missing = "each change of role, and each vote request with its response"
 		r := in.newSpan(check.Open, l.End(), l.Term(),
-			fmt.Sprintf("node %s has reached term %d, and the last term with a known leader is %d", l.Node, l.Term(), last))
-		r.SuspectAny([]*catalogue.Hypothesis{catalogue.NoLeader}, in.quote(l.End(), "in term %d", l.Term()), "log "+missing)
+			say.Format("node {} has reached term {}, and the last term with a known leader is {}",
+				say.ID(l.Node), sayTerm(l.End(), l.Term()), sayTerm(in.findClaim(last), last)))
+		r.SuspectAny([]*catalogue.Hypothesis{catalogue.NoLeader}, in.quote(l.End(), "in term {}", sayTerm(l.End(), l.Term())), "log "+missing)
 		return one(r)
 	}
 	return nil

@@ -1,13 +1,12 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -61,11 +60,11 @@ func (in *input) findOscillatingNext(rows []timeline.Proof) []*span {
 
 	if list := falls[newest]; len(list) > in.patience.Rounds {
 		first := list[0]
-		peer := list[0].Event().Peer
+		peer, low := first.Event().Peer, sayIndex(first, newest)
 		return one(in.newSuspicion(catalogue.NoQuorum, first, cause{causes.Rejected, []model.NodeID{peer},
-			fmt.Sprintf("the next index of node %s oscillates: it rises and falls back to %d (%s), and its match index does not advance",
-				peer, newest, phrase.Times(len(list))),
-			check.AddQuotes(in.quote(first, "next falls to %d", newest), in.quote(list[len(list)-1], "next falls to %d again", newest)...)},
+			say.Format("the next index of node {} oscillates: it rises and falls back to {} ({}), and its match index does not advance",
+				say.ID(peer), low, say.Times(len(list))),
+			check.AddQuotes(in.quote(first, "next falls to {}", low), in.quote(list[len(list)-1], "next falls to {} again", low)...)},
 			"log the term, index and result of each append and response to show what resets the next index"))
 	}
 	return nil
@@ -91,12 +90,12 @@ func (in *input) findRejectBelowMatch(rows []timeline.Proof, term model.Term) []
 		return nil
 	}
 
-	match := rows[i].Event().Match
+	match := sayIndex(rows[i], rows[i].Event().Match)
 	found := cause{causes.LogLost, []model.NodeID{peer},
-		in.timeline.Sprintf("node %s reports that its log ends at %d, below its match index %d, unless that response is stale",
-			peer, e.Hint, match),
-		check.AddQuotes(in.quote(rows[i], "match is %d", match), in.quote(last, "entry %d is rejected", e.Index)...)}
-	ask := fmt.Sprintf("log the accepted appends of node %s, and its last index after each", peer)
+		say.Format("node {} reports that its log ends at {}, below its match index {}, unless that response is stale",
+			say.ID(peer), sayIndex(last, e.Hint), match),
+		check.AddQuotes(in.quote(rows[i], "match is {}", match), in.quote(last, "entry {} is rejected", sayIndex(last, e.Index))...)}
+	ask := say.Format("log the accepted appends of node {}, and its last index after each", say.ID(peer))
 	return one(in.newSuspicion(catalogue.NoQuorum, last, found, ask))
 }
 
@@ -128,18 +127,18 @@ func (in *input) findAppliedAgain(l *timeline.Lane) []*span {
 		return nil
 	}
 
-	before := list[at-1].Event().Index
-	now := list[at].Event().Index
-	summary := in.timeline.Sprintf("node %s applies entry %d after entry %d", l.Node, now, before)
-	if now == before {
+	isRepeat := list[at-1].Event().Index == list[at].Event().Index
+	before, now := sayIndex(list[at-1], list[at-1].Event().Index), sayIndex(list[at], list[at].Event().Index)
+	summary := say.Format("node {} applies entry {} after entry {}", say.ID(l.Node), now, before)
+	if isRepeat {
 		if single < 3*odd {
 			return nil // the lines are samples of the applied index
 		}
-		summary = in.timeline.Sprintf("node %s applies entry %d twice", l.Node, now)
+		summary = say.Format("node {} applies entry {} twice", say.ID(l.Node), now)
 	}
 
 	return one(in.newSuspicion(catalogue.ApplyStalled, list[at], cause{causes.AppliedOutOfOrder, []model.NodeID{l.Node}, summary,
-		check.AddQuotes(in.quote(list[at-1], "entry %d is applied", before), in.quote(list[at], "then entry %d is applied", now)...)},
+		check.AddQuotes(in.quote(list[at-1], "entry {} is applied", before), in.quote(list[at], "then entry {} is applied", now)...)},
 		"log each start of the node, and log each entry once, while holding the lock under which it is applied"))
 }
 
@@ -151,8 +150,9 @@ func (in *input) findCommitBeyondLog(l *timeline.Lane) []*span {
 			continue
 		}
 
-		summary := in.timeline.Sprintf("node %s reports commit index %d, above its last index %d", l.Node, e.Commit, e.Last)
-		found := cause{causes.LogLost, []model.NodeID{l.Node}, summary, in.quote(p, "commit %d, last index %d", e.Commit, e.Last)}
+		commit, last := sayIndex(p, e.Commit), sayIndex(p, e.Last)
+		summary := say.Format("node {} reports commit index {}, above its last index {}", say.ID(l.Node), commit, last)
+		found := cause{causes.LogLost, []model.NodeID{l.Node}, summary, in.quote(p, "commit {}, last index {}", commit, last)}
 		r := in.newSuspicion(catalogue.NoQuorum, p, found, "log the node's accepted appends, and its last index at each start")
 		r.Causes[0].Suggested = true
 		return one(r)

@@ -2,17 +2,15 @@ package logs
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-
-	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
+	"go.etcd.io/raft/v3/quorum"
 )
 
 // findRepeatedWarnings judges logs that contain only warnings and errors. They cannot confirm a failure point, but the group
@@ -30,8 +28,8 @@ func (in *input) findRepeatedWarnings() []*span {
 		lo, hi := l.Bounds()
 		for _, k := range []struct {
 			kind model.Kind
-			says string
-		}{{model.ProposalDropped, "node %s rejects proposals (%s)"}, {model.ProposalTimedOut, "clients of node %s time out (%s)"}} {
+			says say.Phrase
+		}{{model.ProposalDropped, "node {} rejects proposals ({})"}, {model.ProposalTimedOut, "clients of node {} time out ({})"}} {
 			list := l.All(k.kind, lo, hi)
 			total += len(list)
 			if len(list) < in.patience.Rounds {
@@ -40,7 +38,7 @@ func (in *input) findRepeatedWarnings() []*span {
 			if !at.OK() {
 				at = list[0]
 			}
-			what = append(what, fmt.Sprintf(k.says, l.Node, phrase.Times(len(list))))
+			what = append(what, say.Format(k.says, say.ID(l.Node), say.Times(len(list))))
 		}
 	}
 
@@ -61,7 +59,7 @@ func (in *input) findRepeatedWarnings() []*span {
 
 	summary := what[0]
 	if len(what) > 1 {
-		summary += fmt.Sprintf("; and %s", phrase.Plural(len(what)-1, what[1], "other nodes report similar errors"))
+		summary += "; and " + what[1]
 	}
 
 	var links []cause

@@ -18,10 +18,10 @@ type violation struct {
 
 // newViolation returns an impossible state. at and term locate it.
 func (in *input) newViolation(name string, unsafe bool, nodes []model.NodeID, at timeline.Proof, term model.Term,
-	evidence []model.Quote, summary string, args ...any) *violation {
+	evidence []model.Quote, summary string) *violation {
 	doc, _ := catalogue.Lookup(name)
 	return &violation{At: at, Term: term, Violation: model.Violation{Name: name, Nodes: formatIDs(nodes), Unsafe: unsafe,
-		Summary: at.Lane.Sprintf(summary, args...), Evidence: append([]model.Quote{}, evidence...), Remedy: doc.Remedy}}
+		Summary: summary, Evidence: append([]model.Quote{}, evidence...), Remedy: doc.Remedy}}
 }
 
 // listViolations returns the impossible states of a life: those that its lines prove, and those that they only suggest.

@@ -42,9 +42,18 @@ func TestOnlyPossibleNumbersAreKnown(t *testing.T) {
 
 // The rules for logs get each number and each node of a sentence from this package.
 func TestRulesFormatNothing(t *testing.T) {
-	allowed := []string{"phrase.List", "phrase.ParseTime", "phrase.DecodeStamp"} // of names of fields, and of the journal's times
+	// These are for names of fields, and for the times of a journal or a report.
+	allowed := []string{"phrase.List", "phrase.ParseTime", "phrase.DecodeStamp", "phrase.Stamp"}
 
-	for _, dir := range []string{"../../audit", "../../why/rules"} {
+	// These also fill the fields of a report that hold a node, a role or a gate by its name.
+	fillsReport := []string{"../../accounts/logs", "../../where"}
+
+	for _, dir := range []string{
+		"../../accounts/logs",
+		"../../audit",
+		"../../where",
+		"../../why/rules",
+	} {
 		files, _ := filepath.Glob(filepath.Join(dir, "*.go"))
 		if len(files) == 0 {
 			t.Fatalf("%s has no source", dir)
@@ -58,7 +67,9 @@ func TestRulesFormatNothing(t *testing.T) {
 			}
 
 			ast.Inspect(file, func(n ast.Node) bool {
-				if call := nameOf(n); isFormatting(call) && !slices.Contains(allowed, call) {
+				call := nameOf(n)
+				isName := strings.HasSuffix(call, ".String") && slices.Contains(fillsReport, dir)
+				if isFormatting(call) && !isName && !slices.Contains(allowed, call) {
 					t.Errorf("%s: use a value of package say in place of %s", positions.Position(n.Pos()), call)
 				}
 				return true

@@ -1,0 +1,7 @@
+package where
+
+var (
+	PendingWhy      = (*Entry).pendingWhy
+	EveryoneMatches = (*Entry).everyoneMatches
+	IsSendUnseen    = (*Entry).isSendUnseen
+)
