@@ -390,7 +390,8 @@ const coarse = 10 * time.Millisecond
 
 // dedupe drops the rows of one source that repeat another's content and timestamp. The rule depends on the resolution:
 //
-//   - Finer than a millisecond, every repeat is a duplicate.
+//   - Finer than a millisecond, every repeat is a duplicate. But a program may read the clock once for all messages of a Ready, two of
+//     which can be equal. So a send is kept if different sends share timestamps too, and no other line has been repeated.
 //   - At a millisecond, only one that directly follows its original in the lane. Two equal messages can arrive that
 //     close together, so the remaining row counts its repeats. Appends and their responses are all kept if the source
 //     repeats no other line.
@@ -417,6 +418,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 	var newest int64
 	var marks monotonicValues
 	effort := maxCompared
+	sharesStamps := false
 
 	for i := 0; i < col.n; i++ {
 		r := col.at(i)
@@ -431,7 +433,8 @@ func (s *Store) dedupe(col *column) (forwards int) {
 		isComparable := r.time != 0 && !(rough && r.isMessage()) && !(keepsAppends && r.isReplication())
 		repeatsTime := n > 0 && col.at(n-1).time == r.time
 		goesBack := n > 0 && fine && r.time < newest
-		if isComparable && (repeatsTime || goesBack) {
+		isOfBatch := fine && sharesStamps && n == i && r.time == newest && (r.kind == model.Sent || r.kind == model.HandedOver)
+		if isComparable && !isOfBatch && (repeatsTime || goesBack) {
 			if k := s.findDuplicate(col, n, r, fine, newest); k >= 0 {
 				if o := col.at(k); o.repeatCount() < 3 {
 					o.flags += 1 << repeatShift
@@ -444,6 +447,7 @@ func (s *Store) dedupe(col *column) (forwards int) {
 		}
 
 		newest = max(newest, r.time)
+		sharesStamps = sharesStamps || repeatsTime && r.kind == model.Sent && col.at(n-1).kind == model.Sent
 		if n != i {
 			*col.at(n) = *r
 		}
