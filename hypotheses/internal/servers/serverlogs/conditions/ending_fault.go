@@ -3,6 +3,7 @@ package conditions
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -157,6 +158,7 @@ func (v *view) describeFault(worst, root *condition, reach reach, cause candidat
 
 	case ofNobody:
 		s.state, s.headline = model.Impaired, v.sayCondition(worst, nodes...)
+		s.since = v.findSeriesStart(worst, onset)
 		if worst.name == unknownError && worst.isStated() {
 			s.says = v.valuesOf(worst).fill(v.States["logs-error"])
 		}
@@ -261,6 +263,24 @@ func (v *view) findSince(c *condition) model.Stamp {
 		return runs[len(runs)-1].At
 	}
 	return c.first.At
+}
+
+// seriesGap is the longest pause between the errors of an attempt that is retried.
+const seriesGap = model.Stamp(5 * time.Second)
+
+// findSeriesStart returns when the node began to log a condition's class of error without a pause, which is at onset or before. Other
+// lines, such as a connection that lasts for a moment, may have ended the condition in between.
+func (v *view) findSeriesStart(c *condition, onset model.Stamp) model.Stamp {
+	for _, f := range slices.Backward(history.Between(v.FactsBy[c.node.Index], 0, onset)) {
+		isSameError := f.Sign == c.first.Sign && f.Trouble == c.first.Trouble && f.Trouble != model.NoTrouble
+		if f.BeginsRun || isSameError && onset-f.End > seriesGap {
+			break
+		}
+		if isSameError {
+			onset = min(onset, f.At)
+		}
+	}
+	return onset
 }
 
 // findFirstFailedRun returns the first occurrence of the condition's last error since its node last had a leader or served.
