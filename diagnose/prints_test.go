@@ -96,7 +96,7 @@ func TestPrintsWithoutTimestamps(t *testing.T) {
 		"a few times are not the extent of the log": {says: []string{"OK"}, lack: []string{"lines cover"},
 			log: rewrite(newPaperLog(), timeOfLine+`(.*(AppendEntries|committed|proposed))`, "$1")},
 		"commits measure an absence under load": {log: untimed(newPaperLog().cutOff()),
-			says: []string{"IMPAIRED Node 3 has not responded to 60", "3 unreachable"}},
+			says: []string{"IMPAIRED Node 3 has not responded to the last 60", "3 unreachable"}},
 		"a few commits are no absence": {log: untimed(newPaperLog().writeWith(2)), says: []string{"OK"}},
 		"a counter is no clock": {log: withCounter(newPaperLog()), says: []string{"OK", "a counter and no clock", "up to count "},
 			lack: []string{"UTC"}},

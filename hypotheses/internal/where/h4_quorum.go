@@ -135,6 +135,8 @@ func (p *Path) describeQuorum() fact {
 		return newFact("{} of {} followers acknowledged {}", say.Count(n), say.Count(all), p.entry).counting(n).outOf(all)
 	case isHidden:
 		return fact{}
+	case p.at(timeline.Matched) == unknown && !p.isQuorum(p.holders()): // more voters may have acknowledged it than the lines show
+		return newReason("undecided for {}", p.entry)
 	}
 	return p.describeMatched()
 }
@@ -152,6 +154,11 @@ func (p *Path) describeMatched() fact {
 		}
 		f = newFact("{} counts {} of {} voters, although {} acknowledged {}",
 			p.leader, say.Count(matched), say.Count(voters), uncounted.names(), p.entry)
+	}
+
+	// The others may have acknowledged it since.
+	if !p.episode.IsOngoing() && p.at(timeline.Matched) == failed {
+		f = f.after("during the stall, ")
 	}
 	return f.counting(matched).outOf(voters)
 }

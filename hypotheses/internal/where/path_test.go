@@ -159,3 +159,28 @@ func TestUnrecognisedStep(t *testing.T) {
 		t.Errorf("H2 says %q", got)
 	}
 }
+
+// The responses of a whole log include those to snapshots, which the Raft paper names differently.
+func TestResponsesToSnapshotsAreNoAppendReplies(t *testing.T) {
+	pairs := []model.PairRow{{Type: "MsgApp", Sent: 8}, {Type: "MsgAppResp", Sent: 9}, {Type: "MsgSnap", Sent: 1}}
+	for types, want := range map[int]string{2: "9 AppendReply sent", 3: "9 replies sent"} {
+		g := &model.Group{MessageNames: map[string]string{"MsgAppResp": "AppendReply"}, Ledgers: model.Ledgers{Pairs: pairs[:types]}}
+		if got := where.OfEpisode(g, nil, "").Decide().Rows[1].Counts; !strings.HasSuffix(got, want) {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
+
+// Voters whose acknowledgements no line shows may have acknowledged the entry all the same.
+func TestUndecidedQuorumHasNoCount(t *testing.T) {
+	follower := func(node string) model.Place {
+		return model.Place{Node: node, Voter: true, Logged: true, Status: "unknown", Gate: "matched",
+			Traffic: &model.Traffic{Match: new(uint64(9))}}
+	}
+	leader := model.Place{Node: "1", Leader: true, Voter: true, Status: "passed"}
+	e := &model.Episode{Index: new(uint64(10)), Followers: []model.Place{leader, follower("2"), follower("3")}}
+
+	if row := where.OfEpisode(&model.Group{}, e, "").Decide().Rows[3]; row.Mark != model.MarkUndecided || row.Count != nil {
+		t.Errorf("H4 is %s: %s", row.Mark, row.Counts)
+	}
+}

@@ -67,7 +67,7 @@ func (in *input) newStallSpan(s stall) *span {
 	var r *span
 	if neverCommits := state == check.Down && !last.isFollowedByCommit(); neverCommits || !end.OK() {
 		newest := located[len(located)-1]
-		if newest.isAnsweredIn(last) {
+		if newest.isRefutedBy(last) {
 			newest = last
 		}
 		r = newest.newConfirmedSpan()
@@ -95,14 +95,17 @@ func (in *input) newStallSpan(s stall) *span {
 	return r
 }
 
-// isAnsweredIn reports whether the voters that did not respond to an entry have responded to a later leader's, so that H2 is outdated.
-func (c *stalledEntry) isAnsweredIn(later *stalledEntry) bool {
-	isStillSilent := func(p *timeline.Place) bool {
+// isRefutedBy reports whether a later leader's ledger shows that the break of an entry no longer holds.
+//
+// Only a break at the voters' own step, the response, can be refuted so. The other steps are those of the earlier leader or of its links,
+// about which the success of another leader says nothing. A voter that now leads owes no response.
+func (c *stalledEntry) isRefutedBy(later *stalledEntry) bool {
+	isStillStopped := func(p *timeline.Place) bool {
 		return p.Stop != timeline.Answered || !slices.ContainsFunc(later.Places, func(q timeline.Place) bool {
 			return q.Node == p.Node && (q.Leader || q.Marks[timeline.Answered].Answer == timeline.Yes)
 		})
 	}
-	return c != later && len(c.blocked) > 0 && !slices.ContainsFunc(c.blocked, isStillSilent)
+	return c != later && len(c.blocked) > 0 && !slices.ContainsFunc(c.blocked, isStillStopped)
 }
 
 // outlastsLeader reports whether the entry of a stall is still owed after the term of its last leader.
@@ -161,7 +164,10 @@ func (in *input) isIdle(ten *timeline.Tenure) bool {
 	s, waits := ten.Waiting()
 	own := in.timeline.OwnTerm(ten)
 	hasDemand := waits && own != 0 && own <= s.Last || ten.Lane.Count(model.Proposing, ten.Begin, ten.End) > 0
-	return !hasDemand && ten.IsAccepted() && ten.Heartbeats() >= 3*manyRounds*in.patience.Rounds
+	if hasDemand || !ten.IsAccepted() || ten.Heartbeats() < 3*manyRounds*in.patience.Rounds {
+		return false
+	}
+	return in.prove(expectInTenure(ten, timeline.WriteLine(), in.patience.Rounds)).OK()
 }
 
 // stallContinues reports whether nothing commits from the start of one stall to the start of a later leader's.

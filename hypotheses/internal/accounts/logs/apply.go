@@ -230,7 +230,7 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	var waiters []timeline.Proof
 	var found []cause
 	for _, l := range lanes {
-		if w, applied, ok := l.Untold(in.patience); ok && in.isUnnotified(w) && !in.answersOthers(w) {
+		if w, applied, ok := l.Untold(in.patience); ok && !in.answersOthers(w) {
 			summary := say.Format("a client of node {} waits for entry {}, which has been applied, and is never notified",
 				say.ID(l.Node), sayIndex(w, w.Event().Index))
 			waiters = append(waiters, w)
@@ -245,11 +245,6 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 	r := in.newSpan(check.Down, waiters[0], termAt(waiters[0]), found[0].summary, found...)
 	r.Index, r.waiters = in.reportIndex(waiters[0].Event().Index), waiters
 	return one(in.confirm(r, catalogue.ApplyStalled))
-}
-
-// isUnnotified reports whether the client of a line is known to get no reply: it times out, or the log would show the reply.
-func (in *input) isUnnotified(wait timeline.Proof) bool {
-	return wait.Kind() == model.ProposalTimedOut || in.prove(expectAfter(wait, timeline.LineOf(model.Replied), 1)).OK()
 }
 
 // answersOthers reports whether a node tells many clients of their success after one has got no reply. The account of writes then decides

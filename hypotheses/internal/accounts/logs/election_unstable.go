@@ -296,7 +296,7 @@ func (in *input) judgeFlapping(run []*timeline.Tenure) *span {
 	}
 
 	r := in.newSpan(state, first.Lane.Proof(begin), first.Term,
-		say.Format("{} consecutive leaders (terms {} to {}) {}", say.Count(len(run)), sayTenure(first), sayTenure(last), say.Words(what)), found)
+		say.Format("the leaders of terms {} to {} {}", sayTenure(first), sayTenure(last), say.Words(what)), found)
 	r.LeaderTerms, r.To, r.isOfValues = terms, momentAt(in.findSteadyLeader(run)), true
 	if point == catalogue.NoBroadcast {
 		r.Absence = silence

@@ -133,9 +133,10 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 		return c, true
 	}
 
+	unheard := in.prove(expectUntil(t.Ask, v.To, timeline.ReceiptLine(response.Type), e.Count), timeline.LineOf(model.Received))
 	return cause{causes.OneWayPartition, link,
 		say.Format("node {} receives node {}'s requests, but its responses do not arrive", say.ID(n), say.ID(me)),
-		in.quote(t.Ask, "a request that was received")}, true
+		in.quote(t.Ask, "a request that was received")}, unheard.OK()
 }
 
 // areHeldBack reports whether several created messages are proven not to be handed to the transport before position end.

@@ -127,6 +127,16 @@ func (x transfer) fail(stage, causeName string, gate timeline.Gate, at, then tim
 	return r
 }
 
+// ifMissing returns r with the proof that a stage has no line, or nil without that proof. The account of members then still says that the
+// follower lags.
+func (x transfer) ifMissing(r *span, e timeline.Expectation, alternatives ...timeline.Statement) *span {
+	r.Absence = x.prove(e, alternatives...)
+	if !r.Absence.OK() {
+		return nil
+	}
+	return r
+}
+
 // isOverdue reports whether the stage that begins at p has taken too long. A blocked node may stop logging, so the leader's
 // log counts too.
 func (x transfer) isOverdue(p timeline.Proof) bool {
@@ -183,11 +193,18 @@ func (x transfer) checkStored() *span {
 		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, accepted, crash,
 			"the {} of node {} stops at {}", say.Part(x.word("{Ready loop}")), say.ID(l.Node), saySnapshot(accepted))
 		r.Assumes = "its log is complete"
+		return x.ifMissing(r, expectAfter(accepted, timeline.LineOf(model.Ready), 1))
+	}
+
+	r := x.fail("stored", causes.SnapshotFailed, timeline.Matched, accepted, crash,
+		"node {} accepted {}, which never reaches its storage", say.ID(l.Node), saySnapshot(accepted))
+	if crash.OK() {
 		return r
 	}
 
-	return x.fail("stored", causes.SnapshotFailed, timeline.Matched, accepted, crash,
-		"node {} accepted {}, which never reaches its storage", say.ID(l.Node), saySnapshot(accepted))
+	// An adapter that logs each Ready logs what is stored of it too.
+	unstored := expectAfter(accepted, timeline.LineOf(model.SnapshotInstalled), 1)
+	return x.ifMissing(r, unstored, timeline.LineOf(model.Appended), timeline.LineOf(model.Ready))
 }
 
 // firstAttempt returns the first of the failed restores that end with p.
@@ -223,8 +240,9 @@ func (x transfer) checkRestored() *span {
 		return nil
 	}
 
-	return x.fail("restored", causes.StateMachineBlocked, timeline.Answered, begun, timeline.Proof{},
+	r := x.fail("restored", causes.StateMachineBlocked, timeline.Answered, begun, timeline.Proof{},
 		"node {} has stored {}, and has not finished restoring it", say.ID(l.Node), saySnapshot(begun))
+	return x.ifMissing(r, expectAfter(begun, timeline.LineOf(model.Applied), 1), timeline.LineOf(model.Ready))
 }
 
 // checkSent follows the snapshots that the leader sends to a follower that is behind and responds.
@@ -265,8 +283,9 @@ func (x transfer) checkSent() *span {
 		return nil
 	}
 	if held := l.HeldBack(channel, sent.I, ten.End, x.patience); len(held) > 0 {
-		return x.fail("sent", causes.DroppedBeforeSend, timeline.Sent, held[0], progress,
+		r := x.fail("sent", causes.DroppedBeforeSend, timeline.Sent, held[0], progress,
 			"leader {} never hands {} for node {} to the transport", say.ID(l.Node), saySnapshot(sent), say.ID(n))
+		return x.ifMissing(r, timeline.ExpectHandOver(held[0], ten.End, len(held)))
 	}
 	return x.checkReceived(sent, progress, isPaused)
 }
@@ -293,7 +312,7 @@ func (x transfer) checkTaken(row, progress timeline.Proof) *span {
 	r.From = momentAt(l.Proof(since))
 	r.At = l.Proof(since)
 	r.Causes[0].Nodes = formatIDs([]model.NodeID{l.Node})
-	return r
+	return x.ifMissing(r, expectAfter(r.At, timeline.SendLine(model.MsgSnap), 1), timeline.LineOf(model.Sent))
 }
 
 // checkReceived follows a snapshot that was sent but not acknowledged. isPaused is true if the leader is waiting for its
@@ -320,12 +339,14 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 	case !x.isOverdue(cmp.Or(accept, received)):
 		return nil
 	case accept.OK() && isPaused:
-		return x.fail("reported", causes.SnapshotPending, timeline.Heard, accept, progress,
+		r := x.fail("reported", causes.SnapshotPending, timeline.Heard, accept, progress,
 			"node {} has installed {}, but leader {} gets neither its response nor a report on the transfer",
 			say.ID(f.Node), snapshot, say.ID(leader))
+		return x.ifMissing(r, expectAfter(sent, timeline.ReceiptLine(model.MsgAppResp), 1))
 	case accept.OK():
-		return x.fail("acknowledged", causes.SnapshotFailed, timeline.Heard, accept, sent,
+		r := x.fail("acknowledged", causes.SnapshotFailed, timeline.Heard, accept, sent,
 			"node {} has installed {}, but its response does not reach leader {}", say.ID(f.Node), snapshot, say.ID(leader))
+		return x.ifMissing(r, expectAfter(sent, timeline.ReceiptLine(model.MsgAppResp), 1))
 	case applyError.OK():
 		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, applyError,
 			"node {} fails to restore {}[[: {}]]", say.ID(f.Node), snapshot, sayText(applyError))
@@ -333,11 +354,13 @@ func (x transfer) checkReceived(sent, progress timeline.Proof, isPaused bool) *s
 		return x.fail("stored", causes.SnapshotFailed, timeline.Answered, received, stepError,
 			"node {} refuses {}[[: {}]]", say.ID(f.Node), snapshot, sayText(stepError))
 	case !f.IsRaftlog() && !isIgnored:
-		return x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, sent,
+		r := x.fail("restored", causes.SnapshotFailed, timeline.Answered, received, sent,
 			"node {} has received {}, and has not finished storing and restoring it", say.ID(f.Node), snapshot)
+		return x.ifMissing(r, expectAfter(received, timeline.SendLine(model.MsgAppResp), 1))
 	case !response.OK():
-		return x.fail("received", causes.StepError, timeline.Answered, received, progress,
+		r := x.fail("received", causes.StepError, timeline.Answered, received, progress,
 			"{} arrives at node {}, but Raft does not process it", snapshot, say.ID(f.Node))
+		return x.ifMissing(r, expectAfter(received, timeline.SendLine(model.MsgAppResp), 1))
 	}
 
 	// etcd's raft ignores a snapshot above the commit index for one reason only.
@@ -359,10 +382,7 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span 
 	}
 
 	_, hi := f.Bounds()
-	proof := x.prove(expectIn(f, since, hi, sent, timeline.ReceiptLine(model.MsgSnap), 1))
-	if !proof.OK() {
-		return nil
-	}
+	unreceived := expectIn(f, since, hi, sent, timeline.ReceiptLine(model.MsgSnap), 1)
 
 	says := say.Phrase("{} from leader {} does not reach node {}, although heartbeats do")
 	name := causes.SnapshotFailed
@@ -375,6 +395,5 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span 
 	report := sent.Next(model.SnapshotReported, func(e model.Event) bool { return e.Peer == f.Node })
 	r := x.fail("received", name, timeline.Received, sent, cmp.Or(failure, report, progress), says, saySnapshot(sent), say.ID(leader),
 		say.ID(f.Node))
-	r.Absence = proof
-	return r
+	return x.ifMissing(r, unreceived)
 }

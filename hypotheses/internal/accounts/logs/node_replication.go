@@ -233,7 +233,12 @@ func (in *input) findIgnoredNode(n model.NodeID) []*span {
 		Passed: []string{}, Gate: timeline.Sent.String(), Status: "blocked",
 		Summary: summary, Evidence: in.quote(boot, "node {} starts", say.ID(n))}}
 	r.stopMember(timeline.Sent, ten.Leader)
-	return one(r)
+
+	unsent := expectInTenure(ten, timeline.SendLine(model.MsgApp), waited)
+	if len(held) > 0 {
+		unsent = timeline.ExpectHandOver(held[0], held[0].Lane.End().I+1, len(held))
+	}
+	return in.restOn(r, in.prove(unsent), say.Format("an append or a heartbeat to node {}", say.ID(n)))
 }
 
 // findDownNode looks for a node that is down while a quorum commits without it.

@@ -127,7 +127,9 @@ func (in *input) findRepeatedSnapshot(ten *timeline.Tenure, c timeline.Channel) 
 		r := in.newDegraded(accepts[0], []cause{{causes.ProgressUninitialised, []model.NodeID{c.To}, summary,
 			check.AddQuotes(in.quote(accepts[0], "the first accepted snapshot"), in.quote(last, "another snapshot")...)}}, summary)
 		r.stopMember(timeline.Matched, ten.Leader)
-		return one(r)
+
+		proof := in.prove(expectUntil(accepts[0], ten.End, timeline.SendLine(model.MsgApp), len(accepts)), timeline.LineOf(model.Sent))
+		return in.restOn(r, proof, say.Format("an append to node {} after its snapshots", say.ID(c.To)))
 	}
 	return nil
 }

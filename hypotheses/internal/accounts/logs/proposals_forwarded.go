@@ -40,14 +40,17 @@ func (in *input) findLostForwards() (spans []*span) {
 				continue
 			}
 
-			r := in.newForwardSpan([]lostForwards{f})
-			r.At, r.From, r.To, r.absences = a.First, momentAt(a.First), momentAt(a.Back), []absence{in.locateAbsence(a)}
-			spans = append(spans, r)
+			for _, r := range in.judgeForwards([]lostForwards{f}) {
+				r.At, r.From, r.To, r.absences = a.First, momentAt(a.First), momentAt(a.Back), []absence{in.locateAbsence(a)}
+				if !r.isDoubt() { // it is over
+					spans = append(spans, r)
+				}
+			}
 		}
 	}
 
 	if len(open) > 0 {
-		spans = append(spans, in.newForwardSpan(open))
+		spans = append(spans, in.judgeForwards(open)...)
 	}
 	return spans
 }
@@ -77,8 +80,8 @@ func (in *input) followForwards(l *timeline.Lane, c timeline.Channel) lostForwar
 	return f
 }
 
-// newForwardSpan returns the span of some lost proposals, which begins with the first node's.
-func (in *input) newForwardSpan(all []lostForwards) *span {
+// judgeForwards returns the span of some lost proposals, which begins with the first node's.
+func (in *input) judgeForwards(all []lostForwards) []*span {
 	var found []cause
 	for _, f := range all {
 		sender := f.lines[0].Lane.Node
@@ -100,15 +103,15 @@ func (in *input) newForwardSpan(all []lostForwards) *span {
 		say.Count(len(f.lines)), say.ID(first.Lane.Node), say.ID(f.To))
 	r := in.newSpan(check.Lost, first, termAt(first), says, found...)
 	r.setLeader(f.To)
-	if f.isHeldBack {
-		r.Absence = in.prove(timeline.ExpectHandOver(first, first.Lane.End().I+1, len(f.lines)))
-		r.Assumes = r.Absence.Assumes()
-	} else {
-		r.Absence = in.proveUnreceived(in.timeline.Pair(f.Channel), first, len(f.lines))
-	}
-
 	in.confirm(r, catalogue.ProposalDropped).Gate = timeline.Forwarded
-	return r
+
+	proof := in.proveUnreceived(in.timeline.Pair(f.Channel), first, len(f.lines))
+	if f.isHeldBack {
+		proof = in.prove(timeline.ExpectHandOver(first, first.Lane.End().I+1, len(f.lines)))
+	} else if f.failure.OK() && !proof.OK() { // the transport's error states the loss
+		return one(r)
+	}
+	return in.restOn(r, proof, say.Format("that the proposals of node {} reach node {}", say.ID(first.Lane.Node), say.ID(f.To)))
 }
 
 // findAbsenceAround returns the absence of a follower that has ended, and is long enough to have lost its messages from first to last.

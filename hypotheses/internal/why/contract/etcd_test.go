@@ -60,7 +60,7 @@ func TestRestartWithoutHardStateIsDown(t *testing.T) {
 	}
 	script += `1 drop; 2 drop; 1b new conf=[[],[],[]] last=19 last_term=1 Last=19
 		2b new conf=[[],[],[]] last=19 last_term=1 Last=19; 9x 1b tick; 9x 2b tick`
-	expectReport(t, script, "DOWN", "Storage kept term 0", "!grows by only", "!1 Leader")
+	expectReport(t, script, "DOWN", "Storage kept term 0", "!goes only from", "!1 Leader")
 }
 
 func TestAsyncAdviceNamesResponses(t *testing.T) {
