@@ -433,7 +433,9 @@ func (s *Store) dedupe(col *column) (forwards int) {
 		isComparable := r.time != 0 && !(rough && r.isMessage()) && !(keepsAppends && r.isReplication())
 		repeatsTime := n > 0 && col.at(n-1).time == r.time
 		goesBack := n > 0 && fine && r.time < newest
-		isOfBatch := fine && sharesStamps && n == i && r.time == newest && (r.kind == model.Sent || r.kind == model.HandedOver)
+		isSend, hasRepeats := r.kind == model.Sent || r.kind == model.HandedOver, n < i
+		stampsBatches := fine && sharesStamps && !hasRepeats
+		isOfBatch := stampsBatches && isSend && r.time == newest
 		if isComparable && !isOfBatch && (repeatsTime || goesBack) {
 			if k := s.findDuplicate(col, n, r, fine, newest); k >= 0 {
 				if o := col.at(k); o.repeatCount() < 3 {

@@ -6,7 +6,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A program that reads the clock once for a Ready logs its equal messages as equal lines. A collector that repeats lines repeats others too.
+// A program that reads the clock once for a Ready logs its equal messages as equal lines.
+// A collector that repeats lines repeats others too.
 func TestEqualSendsOfOneReadyAreKept(t *testing.T) {
 	const readAt = model.Stamp(1_700_000_000_123_456_000)
 	send := func(to model.NodeID) model.Event {

@@ -4,11 +4,12 @@ import (
 	"cmp"
 	"slices"
 
+	"go.etcd.io/raft/v3/quorum"
+
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
-	"go.etcd.io/raft/v3/quorum"
 )
 
 // Locate returns where the entry stops, without rows, and the voters that it stops there for.

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 
+	"go.etcd.io/raft/v3/quorum"
+
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -11,7 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
-	"go.etcd.io/raft/v3/quorum"
 )
 
 // H4 holds if no majority is left without the voters that have stopped or are silent. It also holds if responses arrive and the

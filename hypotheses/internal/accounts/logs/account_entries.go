@@ -3,12 +3,13 @@ package logs
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/quorum"
+
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
-	"go.etcd.io/raft/v3/quorum"
 )
 
 // A stall is a period in which the commit index stands still below an entry. It continues across terms, so it has the ledger of each

@@ -3,6 +3,8 @@ package logs
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/quorum"
+
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -11,7 +13,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
-	"go.etcd.io/raft/v3/quorum"
 )
 
 // Why a group whose logs show messages has no leader.

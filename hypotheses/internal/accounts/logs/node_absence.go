@@ -64,7 +64,8 @@ func (in *input) locateAbsence(of timeline.Absence) absence {
 
 	a.kind = in.findAbsenceKind(&a, f)
 	if isLocated := absencePoints[a.kind] != nil; isLocated && !a.hasFailingSends() || a.kind == responsesUnsent {
-		if a.proof = in.proveAbsenceKind(&a, f); !a.proof.OK() {
+		a.proof = in.proveAbsenceKind(&a, f)
+		if !a.proof.OK() {
 			a.kind = notLogged
 		}
 	}

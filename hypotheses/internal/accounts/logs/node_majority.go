@@ -3,6 +3,8 @@ package logs
 import (
 	"slices"
 
+	"go.etcd.io/raft/v3/quorum"
+
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -10,7 +12,6 @@ import (
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
-	"go.etcd.io/raft/v3/quorum"
 )
 
 // findQuorumDown looks for a quorum that is lost because voters are down, whether or not an entry is pending.
