@@ -93,7 +93,7 @@ func judgeLeaderless(groups []model.Group, ends check.Endings) {
 
 // describe returns why the log was not read, and how to fix that.
 func (u Unread) describe() (summary, ask string) {
-	source, lines := say.Input(u.Source), say.Several(int(u.Lines), "line")
+	source, lines := say.Input(u.Source), say.CountOf(int(u.Lines), "line")
 	summary = say.Format("{} of {} with Raft terms could not be parsed and may show a fault", lines, source)
 	ask = "save the log exactly as the program wrote it, or describe its format " +
 		"(raftdiag formats LOG lists the lines; raftdiag explain format-files shows how)"

@@ -1,14 +1,13 @@
 package logs
 
 import (
-	"fmt"
 	"slices"
 
 	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -69,7 +68,7 @@ func (in *input) newStallSpan(s stall) *span {
 	var r *span
 	if neverCommits := state == check.Down && !last.isFollowedByCommit(); neverCommits || !end.OK() {
 		newest := located[len(located)-1]
-		if newest.isAnsweredIn(last) {
+		if newest.isRefutedBy(last) {
 			newest = last
 		}
 		r = newest.newConfirmedSpan()
@@ -77,7 +76,7 @@ func (in *input) newStallSpan(s stall) *span {
 	} else {
 		r = located[0].newConfirmedSpan()
 	}
-	r.From, r.To = momentAt(first.begin()), momentAt(end)
+	r.From, r.To = momentAt(first.Begin()), momentAt(end)
 
 	for _, c := range s {
 		if c.Stall.Open {
@@ -89,22 +88,25 @@ func (in *input) newStallSpan(s stall) *span {
 	}
 
 	if who := in.leaderlessNodes(); r.Stall.Open && r.term() == in.lastLeaderTerm() && len(who) > 0 {
-		r.Says += phrase.Values{Nodes: formatIDs(who)}.Fill("; then {node} {is|are} left without a leader")
+		r.Says += say.Format("; then {} left without a leader", sayAre(who))
 	}
 	if len(s) > 1 {
-		r.Says += fmt.Sprintf("; the stall spans terms %d to %d", first.term(), last.term())
+		r.Says += say.Format("; the stall spans terms {} to {}", first.sayTerm(), last.sayTerm())
 	}
 	return r
 }
 
-// isAnsweredIn reports whether the voters that did not respond to an entry have responded to a later leader's, so that H2 is outdated.
-func (c *stalledEntry) isAnsweredIn(later *stalledEntry) bool {
-	isStillSilent := func(p *timeline.Place) bool {
+// isRefutedBy reports whether a later leader's ledger shows that the break of an entry no longer holds.
+//
+// Only a break at the voters' own step, the response, can be refuted so. The other steps are those of the earlier leader or of its links,
+// about which the success of another leader says nothing. A voter that now leads owes no response.
+func (c *stalledEntry) isRefutedBy(later *stalledEntry) bool {
+	isStillStopped := func(p *timeline.Place) bool {
 		return p.Stop != timeline.Answered || !slices.ContainsFunc(later.Places, func(q timeline.Place) bool {
 			return q.Node == p.Node && (q.Leader || q.Marks[timeline.Answered].Answer == timeline.Yes)
 		})
 	}
-	return c != later && len(c.blocked) > 0 && !slices.ContainsFunc(c.blocked, isStillSilent)
+	return c != later && len(c.blocked) > 0 && !slices.ContainsFunc(c.blocked, isStillStopped)
 }
 
 // outlastsLeader reports whether the entry of a stall is still owed after the term of its last leader.
@@ -138,7 +140,7 @@ func (in *input) outlastsLeader(s stall) bool {
 // learns of earlier commits does not end a stall.
 func (c *stalledEntry) isFollowedByCommit() bool {
 	coversEntry := func(l *timeline.Lane) bool { return len(l.CommitRange()) > 0 && l.CommitRange()[1] >= c.Stall.Index }
-	return slices.ContainsFunc(c.Timeline.Lanes, coversEntry) && c.in.findCommitSince(c.begin()).OK()
+	return slices.ContainsFunc(c.Timeline.Lanes, coversEntry) && c.in.findCommitSince(c.Begin()).OK()
 }
 
 // isPassedLater reports whether the logs end as a later leader gets a majority's acknowledgements for a stuck entry, so that no
@@ -163,7 +165,10 @@ func (in *input) isIdle(ten *timeline.Tenure) bool {
 	s, waits := ten.Waiting()
 	own := in.timeline.OwnTerm(ten)
 	hasDemand := waits && own != 0 && own <= s.Last || ten.Lane.Count(model.Proposing, ten.Begin, ten.End) > 0
-	return !hasDemand && ten.IsAccepted() && ten.Heartbeats() >= 3*manyRounds*in.patience.Rounds
+	if hasDemand || !ten.IsAccepted() || ten.Heartbeats() < 3*manyRounds*in.patience.Rounds {
+		return false
+	}
+	return in.prove(expectInTenure(ten, timeline.WriteLine(), in.patience.Rounds)).OK()
 }
 
 // stallContinues reports whether nothing commits from the start of one stall to the start of a later leader's.

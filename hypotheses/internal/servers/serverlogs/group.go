@@ -124,7 +124,7 @@ func (r *groupBuilder) buildGroups() []Result {
 
 		if n := len(list); n > 1 {
 			g.Alike = n
-			g.Summary += say.Format("; {} are affected in the same way (--group NAME shows one)", say.Several(n, "group"))
+			g.Summary += say.Format("; {} are affected in the same way (--group NAME shows one)", say.CountOf(n, "group"))
 			for _, o := range list[1:min(n, 4)] {
 				g.Notes = append(g.Notes, model.Note{Name: "alike", Summary: "group " + o + ": same finding", Evidence: []model.Quote{}})
 			}

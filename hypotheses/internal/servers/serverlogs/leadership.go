@@ -127,7 +127,7 @@ func (r *groupBuilder) noteCampaigner(group string) []model.Note {
 	}
 
 	return []model.Note{{Name: "starts-elections", Evidence: []model.Quote{r.Quote(first, "its first election")},
-		Summary: say.Format("{} starts {} of {}", say.Input(who.String()), say.Count(most), say.Several(all, "election"))}}
+		Summary: say.Format("{} starts {} of {}", say.Input(who.String()), say.Count(most), say.CountOf(all, "election"))}}
 }
 
 // describeLeaders summarises the leadership history of a group.

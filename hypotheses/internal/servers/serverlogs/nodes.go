@@ -48,7 +48,7 @@ func (r *groupBuilder) describeNode(m *history.Member, group string) model.NodeS
 	case status == model.MemberUnknown:
 		s.Summary = "no recent line shows whether it is running"
 	case n > 1:
-		s.Summary = say.Format("running, after {}", say.Several(n-1, "restart"))
+		s.Summary = say.Format("running, after {}", say.CountOf(n-1, "restart"))
 	default:
 		s.Summary = "running"
 	}

@@ -103,7 +103,7 @@ func (s *outputSet) askAgain(l *snapshot) Question {
 
 	return Question{
 		Says: say.Format("leader {} has commit index {} and [[{} ]]{} above it, which is briefly true of any busy leader",
-			nameOf(l.by), l.commit.value(), pending.value(), say.Agree(int(pending.n), "entry", "entries")),
+			nameOf(l.by), l.commit.value(), pending.value(), say.Plural(int(pending.n), "entry", "entries")),
 		Ask:   "repeat the command after 5 seconds, with the time before each output (date -u; " + commandOf(l.outputs[0].Status) + ")",
 		Lines: check.AddQuotes(s.quoteIndexes(l), s.quote(pending.from, "")...),
 		About: []*catalogue.Hypothesis{catalogue.NoQuorum, catalogue.NoCommitAdvance},
@@ -273,7 +273,7 @@ func (s *outputSet) leavePointOpen(r *draft, l *snapshot, has func(*history.Memb
 	}
 
 	r.point, r.among = nil, []*catalogue.Hypothesis{catalogue.NoBroadcast, catalogue.NoDelivery, catalogue.NoResponse, catalogue.NoQuorum}
-	r.summary += say.Format("; {} {} not acknowledge it", namesOf(behind), say.Agree(len(behind), "does", "do"))
+	r.summary += say.Format("; {} {} not acknowledge it", namesOf(behind), say.Plural(len(behind), "does", "do"))
 	r.ask = "log the messages between " + l.by.Name +
 		" and the other members, since status output has none (see raftdiag explain logging)"
 	if len(unasked) > 0 {
@@ -403,7 +403,7 @@ func (s *outputSet) findCauses(l *snapshot, t tally, lost []*history.Member) []c
 	case len(cut) > 0 && majority.LostWithout(len(cut)+len(down), len(s.voters)):
 		return []cause{{causes.Partition, cut,
 			say.Format("{} {} running but cannot exchange messages with leader {}: there is a network partition between them",
-				namesOf(cut), say.Agree(len(cut), "is", "are"), nameOf(l.by)), cutLines}}
+				namesOf(cut), say.Plural(len(cut), "is", "are"), nameOf(l.by)), cutLines}}
 	}
 	return nil
 }

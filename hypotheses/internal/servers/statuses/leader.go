@@ -90,7 +90,7 @@ func (s *outputSet) judgeLeaderless(snapshots []*snapshot, until *snapshot) (out
 
 	voters := max(len(s.voters), answered+len(gone))
 	r := draft{point: catalogue.NoLeader, from: first, until: until, evidence: check.AddQuotes(lines, missing...)}
-	lackLeader := say.Format("{} {} no leader", namesOf(none), say.Agree(len(none), "has", "have"))
+	lackLeader := say.Format("{} {} no leader", namesOf(none), say.Plural(len(none), "has", "have"))
 	lacksQuorum := majority.LostWithout(len(gone), voters)
 	switch {
 	case lacksQuorum && (until == nil || again): // if it is over by the next snapshot, the cluster may have been starting

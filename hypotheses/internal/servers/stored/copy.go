@@ -144,5 +144,5 @@ func subject(nodes ...*node) say.Value { return say.Input(phrase.Subject(listNam
 
 // verb returns the form that fits the number of nodes.
 func verb(nodes []*node, one, several say.Phrase) say.Value {
-	return say.Agree(len(nodes), one, several)
+	return say.Plural(len(nodes), one, several)
 }

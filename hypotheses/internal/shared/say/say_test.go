@@ -42,11 +42,16 @@ func TestOnlyPossibleNumbersAreKnown(t *testing.T) {
 
 // The rules for logs get each number and each node of a sentence from this package.
 func TestRulesFormatNothing(t *testing.T) {
-	allowed := []string{"phrase.List", "phrase.ParseTime", "phrase.DecodeStamp"}             // of names of fields, and of the journal's times
-	allowed = append(allowed, "phrase.Plural", "phrase.Stamp", "role.String", "kind.String") // these give words, or fields of the report
+	// These give words, or the times and names in the fields of a journal or a report.
+	allowed := []string{"phrase.List", "phrase.Plural", "phrase.ParseTime", "phrase.DecodeStamp", "phrase.Stamp", "role.String", "kind.String"}
+
+	// These also fill the fields of a report that hold a node, a role or a gate by its name.
+	fillsReport := []string{"../../accounts/logs", "../../where"}
 
 	for _, dir := range []string{
+		"../../accounts/logs",
 		"../../audit",
+		"../../where",
 		"../../why/contract",
 		"../../why/follow",
 		"../../why/openraft",
@@ -66,7 +71,9 @@ func TestRulesFormatNothing(t *testing.T) {
 			}
 
 			ast.Inspect(file, func(n ast.Node) bool {
-				if call := nameOf(n); isFormatting(call) && !slices.Contains(allowed, call) {
+				call := nameOf(n)
+				isName := strings.HasSuffix(call, ".String") && slices.Contains(fillsReport, dir)
+				if isFormatting(call) && !isName && !slices.Contains(allowed, call) {
 					t.Errorf("%s: use a value of package say in place of %s", positions.Position(n.Pos()), call)
 				}
 				return true

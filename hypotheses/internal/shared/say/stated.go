@@ -2,7 +2,6 @@ package say
 
 import (
 	"fmt"
-	"strconv"
 	"strings"
 	"time"
 
@@ -39,23 +38,5 @@ func Latency(d time.Duration) Value {
 	return fixed(strings.TrimSuffix(fmt.Sprintf("%.1f", max(d.Seconds()*1000, 0.1)), ".0") + " ms")
 }
 
-// Several returns a number of lines or members with its noun: "3 lines".
-func Several(n int, noun Phrase) Value { return fixed(phrase.CountOf(n, string(noun))) }
-
-// Agree returns the form of a word for n lines or members.
-func Agree(n int, one, more Phrase) Value { return fixed(phrase.Plural(n, string(one), string(more))) }
-
 // Input returns words that come from the input, such as names, an address or an error.
 func Input(text string) Value { return fixed(text) }
-
-// Format is [Values.Fill] for a template with a {} for each value, in their order. It is empty if a value outside of [[ ]] is missing.
-func Format(template Phrase, values ...Value) string {
-	text, named := string(template), Values{}
-	for k, v := range values {
-		name := "v" + strconv.Itoa(k)
-		text, named[name] = strings.Replace(text, "{}", "{"+name+"}", 1), v
-	}
-
-	filled, _ := named.Fill(text)
-	return filled
-}

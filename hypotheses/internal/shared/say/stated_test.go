@@ -13,7 +13,7 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-func TestFormat(t *testing.T) {
+func TestStatedValues(t *testing.T) {
 	e := &model.Event{Set: model.HasCommit, Pos: model.Position{Source: "status.txt", Line: 3}}
 	commit, last := Listed(e, model.HasCommit), Listed(e, model.HasLast)
 

@@ -77,9 +77,6 @@ func Subject(names []string) Value { return Value{render: func() any { return ph
 // BareNames returns "2 and 3", as in "leaders {}".
 func BareNames(names []string) Value { return Value{render: func() any { return phrase.List(names) }} }
 
-// Repeats returns how many lines show the same, as in "twice".
-func Repeats(n int) Value { return fixed(phrase.Times(n)) }
-
 // Series returns some values with commas between them. It is missing if one of them is.
 func Series(values []Value) Value {
 	return Clause(Phrase(strings.TrimPrefix(strings.Repeat(", {}", len(values)), ", ")), values...)

@@ -227,7 +227,7 @@ func Build(logs []*timeline.Speaker, o check.Options) *History {
 	if dropped > 0 {
 		notes = append(notes, model.Note{Name: "too-many", Evidence: []model.Quote{},
 			Summary: say.Format("{} over the limit for one log were not analyzed (hint: pass a shorter time range)",
-				say.Several(dropped, "line"))})
+				say.CountOf(dropped, "line"))})
 	}
 
 	e.dropKernelAccepts()
