@@ -64,7 +64,7 @@ type Scorecard struct {
 	Damage        string   `json:"damage"`
 	Plan          string   `json:"plan"`
 	Voice         string   `json:"voice"`
-	Impact        Impact   `json:"-"`
+	Impact        impact   `json:"-"`
 	ExpectHealthy bool     `json:"calm"` // the case is harmless, or its fault had no impact
 	Grade         Grade    `json:"-"`
 	GradeName     string   `json:"grade"`

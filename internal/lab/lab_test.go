@@ -97,7 +97,7 @@ func TestRecordingChangesNothing(t *testing.T) {
 
 // A fault that stops the writes has an impact; healthy runs have none.
 func TestImpact(t *testing.T) {
-	for name, want := range map[string]Impact{"healthy": NoImpact, "drop-responses": Blocked, "node-down": Harm, "one-node-groups": Harm} {
+	for name, want := range map[string]impact{"healthy": NoImpact, "drop-responses": Blocked, "node-down": Harm, "one-node-groups": Harm} {
 		if r := run(t, name, 3); r.Impact < want || want == NoImpact && r.Impact != want {
 			t.Errorf("%s: impact %s and not %s", name, r.Impact, want)
 		}

@@ -21,7 +21,7 @@ type Run struct {
 	Truth   *cluster.Outcome
 	Control *cluster.Outcome // of the same run without the fault
 	// Impact is the effect of the fault, relative to Control.
-	Impact Impact
+	Impact impact
 
 	handover bool // the graded logs show hand-overs to the transport
 }
@@ -33,19 +33,19 @@ func (r *Run) In(style simlog.Style) *Run {
 	return &other
 }
 
-// An Impact is how much a run differs from its control run.
-type Impact int
+// An impact is how much a run differs from its control run.
+type impact int
 
 // The impacts.
 const (
-	NoImpact Impact = iota
+	NoImpact impact = iota
 	Harm            // a node or its lag differs, and every client was served
 	Slow            // clients waited longer
 	Blocked         // requests were rejected, timed out or are still pending
 )
 
 // String returns the impact's name.
-func (i Impact) String() string { return [...]string{"none", "harm", "slow", "blocked"}[i] }
+func (i impact) String() string { return [...]string{"none", "harm", "slow", "blocked"}[i] }
 
 // Stage draws and runs the plan for the named case and a seed.
 func Stage(ctx context.Context, name string, seed uint64) (*Run, error) {
@@ -82,7 +82,7 @@ func (p *Plan) Do(ctx context.Context) (*Run, error) {
 		return nil, err
 	}
 
-	r.Impact = impact(r.Truth, r.Control, &p.Config)
+	r.Impact = measureImpact(r.Truth, r.Control, &p.Config)
 	return r, nil
 }
 
@@ -148,8 +148,8 @@ func (e *eventRecorder) Write(b []byte) (int, error) {
 	return len(b), nil
 }
 
-// impact compares run a with its control run b.
-func impact(a, b *cluster.Outcome, conf *cluster.Config) Impact {
+// measureImpact compares run a with its control run b.
+func measureImpact(a, b *cluster.Outcome, conf *cluster.Config) impact {
 	served := func(o *cluster.Outcome) (bad int, waits []time.Duration) {
 		// Two kinds of pending proposal do not count: those made just before the end, which a healthy run has too, and those
 		// whose process exited.

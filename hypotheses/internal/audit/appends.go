@@ -15,7 +15,7 @@ import (
 //	sending message  peer=2 type=AppendEntriesReply term=2
 //	received message peer=1 type=AppendEntries term=1
 //	sending message  peer=1 type=AppendEntriesReply success=true
-var oldTermAccepted = &Invariant{
+var oldTermAccepted = &invariant{
 	Rule: &rules.OldTermAccepted.Rule, OtherPart: rules.StepDownPart, Needs: stage.Sends | stage.Receipts | stage.AppendOutcomes,
 	Says: "{node} accepted AppendEntries of term {old} after it had reached term {reached}",
 }
@@ -25,7 +25,7 @@ var oldTermAccepted = &Invariant{
 //	starting node    term=1 last_index=3
 //	received message type=AppendEntries prev_log_index=9 commit=8
 //	sending message  type=AppendEntriesReply success=true
-var mismatchAccepted = &Invariant{
+var mismatchAccepted = &invariant{
 	Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts,
 	Says: "{node} accepted an append that does not match its log at index {previous}[[: {log}]]",
 }

@@ -16,7 +16,7 @@ import (
 //	committed        commit=12
 //	received message type=AppendEntries commit=0
 //	committed        commit=0
-var commitLowered = &Invariant{
+var commitLowered = &invariant{
 	Rule: &rules.CommitLowered.Rule, OtherPart: rules.CommitPart, Needs: stage.Commits | stage.Starts,
 	Says: "{node} lowered its commit index from {from} to {to}",
 }
@@ -26,7 +26,7 @@ var commitLowered = &Invariant{
 //	received message type=Heartbeat term=3
 //	committed        commit=17
 //	received message type=AppendEntries term=3 prev_log_index=16 entries=1 commit=17
-var commitUnconfirmed = &Invariant{
+var commitUnconfirmed = &invariant{
 	Rule: &rules.CommitUnconfirmed.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
 	Basis: model.AbsentBasis,
 	Says:  "{node} committed entry {index}, but a leader had confirmed its log only up to {confirmed}",
@@ -36,7 +36,7 @@ var commitUnconfirmed = &Invariant{
 //
 //	received message type=AppendEntries term=2 prev_log_index=6 entries=1     which it accepts; the leader proposed entry 7 in term 2
 //	applied          index=7 entry_term=1
-var conflictKept = &Invariant{
+var conflictKept = &invariant{
 	Rule: &rules.ConflictKept.Rule, Needs: exchanges | stage.NewEntries | stage.AppliedTerms,
 	OnLibrary: "When the library hands over entries at indexes that are already stored, replace the stored ones",
 	Says:      "{node} accepted entry {index} of term {term}, but kept and applied its own of term {old}",
@@ -46,7 +46,7 @@ var conflictKept = &Invariant{
 //
 //	received message type=AppendEntries prev_log_index=6 entries=1 commit=6
 //	applied          index=7
-var applyUncommitted = &Invariant{
+var applyUncommitted = &invariant{
 	Rule: &rules.ApplyUncommitted.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Applies | stage.AppendCommits,
 	OnLibrary: checkApply,
 	Basis:     model.AbsentBasis,
@@ -58,13 +58,13 @@ var applyUncommitted = &Invariant{
 //	applied index=2
 //	applied index=1
 //	applied index=2
-var applyAgain = &Invariant{
+var applyAgain = &invariant{
 	Rule: &rules.ApplyAgain.Rule, Needs: stage.Applies | stage.Starts, OnLibrary: checkApply, least: repeated,
 	Says: "{node} applied entry {index} when it had already applied up to {applied}",
 }
 
 // applyStuck is an applied index that is repeated, and never reaches the commit index. A program may also log it after an empty batch.
-var applyStuck = &Invariant{
+var applyStuck = &invariant{
 	Rule: &rules.ApplyAgain.Rule, least: repeated, onlyExplains: true,
 	Says: applyAgain.Says,
 }
@@ -75,7 +75,7 @@ var applyStuck = &Invariant{
 //	applied index=4
 //	applied index=9
 //	applied index=5
-var applyOutOfOrder = &Invariant{
+var applyOutOfOrder = &invariant{
 	Rule:     &rules.ApplyOutOfOrder.Rule,
 	Severity: Unsafe, Violation: causes.AppliedOutOfOrder, SuitsAnyLog: true, OnLibrary: checkApply,
 	Says: "{node} applied entry {ahead} before entry {index}",
@@ -309,18 +309,18 @@ func (n *node) checkApplyOrder(l *line, index int64) {
 	}
 }
 
-func (n *node) reportSkip(broken *Invariant, l *line, ahead sighting) {
-	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{n.id}, At: ahead.at, Term: model.Term(n.term.value), isConclusive: true,
+func (n *node) reportSkip(broken *invariant, l *line, ahead sighting) {
+	n.report(Breach{invariant: broken, Nodes: []model.NodeID{n.id}, At: ahead.at, Term: model.Term(n.term.value), isConclusive: true,
 		wording: applyOutOfOrder.Says,
 		values:  say.Values{"last": n.skipped.asIndex(), "ahead": ahead.asIndex(), "index": l.field(model.HasIndex)},
-		Lines: []Mark{mark(n.skipped.at, "entry {last} is applied"), mark(ahead.at, "then entry {ahead}"),
+		Lines: []markedLine{mark(n.skipped.at, "entry {last} is applied"), mark(ahead.at, "then entry {ahead}"),
 			mark(l.at, "and only then entry {index}")}})
 }
 
-func (n *node) reportRepeat(broken *Invariant, l *line, was sighting) {
-	b := Breach{Invariant: broken, Nodes: []model.NodeID{n.id}, At: l.at, Term: model.Term(max(n.term.value, 0)),
+func (n *node) reportRepeat(broken *invariant, l *line, was sighting) {
+	b := Breach{invariant: broken, Nodes: []model.NodeID{n.id}, At: l.at, Term: model.Term(max(n.term.value, 0)),
 		values: say.Values{"index": l.field(model.HasIndex), "applied": was.asIndex(), "next": say.Index(was.at, was.value+1)},
-		Lines:  []Mark{mark(was.at, ""), mark(l.at, "should be {next}")}}
+		Lines:  []markedLine{mark(was.at, ""), mark(l.at, "should be {next}")}}
 
 	// An entry that had no line is late, and not repeated.
 	if l.index() == n.lastGap && n.lastGap > 0 && !n.IsOnLibrary {

@@ -16,14 +16,14 @@ import (
 
 // A Breach is the first occurrence of a broken invariant on some nodes.
 type Breach struct {
-	*Invariant
+	*invariant
 	Nodes []model.NodeID
 	At    timeline.Proof // the line that breaks it
 	Term  model.Term     // in which it happened; 0 if that is unknown
 	Life  int
 	Says  string // a clause
 	Basis model.Basis
-	Lines []Mark
+	Lines []markedLine
 	Count int // of the occurrences that were seen
 
 	wording string // replaces the template of the invariant, if set
@@ -31,7 +31,7 @@ type Breach struct {
 	index   int64 // the entry at which nodes differ; 0 for other breaches
 
 	// Advice is the invariant whose parts and step fit these lines, which is mostly its own.
-	Advice *Invariant
+	Advice *invariant
 
 	// Measurement is the next step for a harm that no other breach explains, as a sentence. It may be empty.
 	Measurement string
@@ -49,13 +49,13 @@ type Breach struct {
 	isConclusive      bool // threads that log out of order cannot imitate it, so it need not repeat
 }
 
-// A Mark is a line with what it shows. Until its breach is reported, Says is a template with the values of that breach.
-type Mark struct {
+// A markedLine is a line with what it shows. Until its breach is reported, Says is a template with the values of that breach.
+type markedLine struct {
 	At   timeline.Proof
 	Says string
 }
 
-func mark(at timeline.Proof, says string) Mark { return Mark{at, says} }
+func mark(at timeline.Proof, says string) markedLine { return markedLine{at, says} }
 
 // A Result is the audit of one life of a group.
 type Result struct {
@@ -105,7 +105,7 @@ type run struct {
 
 // An accusation identifies a breach.
 type accusation struct {
-	*Invariant
+	*invariant
 	node, other model.NodeID
 }
 
@@ -171,7 +171,7 @@ func (r *run) report(b Breach) {
 		return
 	}
 
-	key := accusation{b.Invariant, slices.Min(b.Nodes), slices.Max(b.Nodes)}
+	key := accusation{b.invariant, slices.Min(b.Nodes), slices.Max(b.Nodes)}
 	if first := r.found[key]; first != nil {
 		if b.isConclusive && !first.isConclusive && first.Count < first.least {
 			b.render()
@@ -181,8 +181,8 @@ func (r *run) report(b Breach) {
 		return
 	}
 
-	b.Count, b.Life, b.Advice = 1, r.timeline.Life, cmp.Or(b.Advice, b.Invariant)
-	b.Basis = cmp.Or(b.Basis, b.Invariant.Basis, model.ProvenBasis)
+	b.Count, b.Life, b.Advice = 1, r.timeline.Life, cmp.Or(b.Advice, b.invariant)
+	b.Basis = cmp.Or(b.Basis, b.invariant.Basis, model.ProvenBasis)
 	b.render()
 	put(&r.found, key, &b)
 	r.Breaches = append(r.Breaches, &b)
@@ -194,14 +194,14 @@ func (b *Breach) render() {
 	maps.Copy(values, b.values)
 
 	// A breach stands even if its sentence lacks a value.
-	template := cmp.Or(b.wording, b.Invariant.Says)
+	template := cmp.Or(b.wording, b.invariant.Says)
 	says, isComplete := values.Fill(template)
 	if !isComplete {
 		says, _ = values.Fill("{node} broke the rule to " + b.Rule.Title)
 	}
 	b.Says = says
 
-	b.Lines = generic.Filter(b.Lines, func(m Mark) bool { return m.At.OK() })
+	b.Lines = generic.Filter(b.Lines, func(m markedLine) bool { return m.At.OK() })
 	for k := range b.Lines {
 		b.Lines[k].Says, _ = values.Fill(b.Lines[k].Says)
 	}
@@ -215,19 +215,19 @@ const mostLines = 4
 
 // quote adds a line, unless it is missing, or the breach has it already or has no room.
 func (b *Breach) quote(at timeline.Proof, says string) {
-	if at.OK() && len(b.Lines) < mostLines && !slices.ContainsFunc(b.Lines, func(m Mark) bool { return m.At == at }) {
+	if at.OK() && len(b.Lines) < mostLines && !slices.ContainsFunc(b.Lines, func(m markedLine) bool { return m.At == at }) {
 		b.Lines = append(b.Lines, mark(at, says))
 	}
 }
 
 // blame reports a breach of the node that logged at.
-func (r *run) blame(broken *Invariant, at timeline.Proof, term int64, values say.Values, lines ...Mark) {
+func (r *run) blame(broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) {
 	r.blameAs("", broken, at, term, values, lines...)
 }
 
 // blameAs is blame with another wording than that of the invariant.
-func (r *run) blameAs(wording string, broken *Invariant, at timeline.Proof, term int64, values say.Values, lines ...Mark) {
-	r.report(Breach{Invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Lines: lines,
+func (r *run) blameAs(wording string, broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) {
+	r.report(Breach{invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Lines: lines,
 		wording: wording, values: values})
 }
 

@@ -16,7 +16,7 @@ import (
 //	proposed        index=7
 //	proposal done   index=7
 //	sending message peer=2 type=AppendEntries prev_log_index=6 entries=1
-var EarlyAnswer = &Invariant{
+var EarlyAnswer = &invariant{
 	Rule: &rule.Rule{
 		Name: "answered-before-commit", Part: rules.ClientPart, IsMust: true,
 		Title: "answer a write only once it has committed",
@@ -35,7 +35,7 @@ var EarlyAnswer = &Invariant{
 //	node1.log  proposed      index=11 term=1
 //	node2.log  proposed      index=11 term=2
 //	node1.log  proposal done index=11
-var replacedAnswer = &Invariant{
+var replacedAnswer = &invariant{
 	Rule: &rule.Rule{
 		Name: "replaced-write-answered", Part: rules.ClientPart, IsMust: true,
 		Title: "answer a write only for its own entry",
@@ -169,7 +169,7 @@ func (r *run) blameLostAnswer(old *reign, replacement entry) {
 	write, replaced := mark(old.lateProposal, "the write"), mark(replacement.at, isOfLaterTerm)
 	r.blameAs("an acknowledged write was lost: entry {index} was replaced", WriteLost, answer, replacement.term, values,
 		write, replaced, mark(answer, "acknowledged"))
-	r.report(Breach{Invariant: replacedAnswer, Basis: model.ProvenBasis, Nodes: []model.NodeID{old.lane.Node}, At: answer,
-		Term: model.Term(replacement.term), Lines: []Mark{write, replaced, mark(answer, "should fail")}, values: values,
+	r.report(Breach{invariant: replacedAnswer, Basis: model.ProvenBasis, Nodes: []model.NodeID{old.lane.Node}, At: answer,
+		Term: model.Term(replacement.term), Lines: []markedLine{write, replaced, mark(answer, "should fail")}, values: values,
 		wording: "{node} acknowledged write {index} after it had applied an entry of term {term} in its place"})
 }

@@ -1,7 +1,7 @@
 // Package audit checks the invariants of Raft over a whole run, with or without a stall.
 //
 // It reads each node's log once, in that log's own order (node.go), and then compares what the nodes did in each term. It never compares
-// two clocks. Each [Invariant] is one value beside its test, and [All] lists them.
+// two clocks. Each invariant is one value beside its test, and [All] lists them.
 //
 // A false breach is worse than a missed one. So a value is compared with the most generous bound that the lines allow, and a missing line
 // counts only where [timeline.Timeline.ProveAbsence] says so (trust.go).

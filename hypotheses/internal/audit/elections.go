@@ -18,10 +18,10 @@ import (
 //
 //	node1.log  sending message peer=3 type=AppendEntries term=4
 //	node2.log  sending message peer=3 type=AppendEntries term=4
-var twoLeaders = &Invariant{
+var twoLeaders = &invariant{
 	Rule: &rules.TwoLeaders.Rule, IsHarm: true, Needs: stage.Sends,
 	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
-	CausedBy: []*Invariant{doubleVote, voteRepeated, voteForgotten, termForgotten, termLowered, minorityLeader, unelectedLeader, sharedID},
+	CausedBy: []*invariant{doubleVote, voteRepeated, voteForgotten, termForgotten, termLowered, minorityLeader, unelectedLeader, sharedID},
 	Says:     "{node} both lead term {term}",
 }
 
@@ -29,7 +29,7 @@ var twoLeaders = &Invariant{
 //
 //	received message peer=2 type=RequestVoteReply term=3 granted=false
 //	sending message  peer=2 type=AppendEntries term=3
-var minorityLeader = &Invariant{
+var minorityLeader = &invariant{
 	Rule: &rules.MinorityLeader.Rule, Needs: stage.Votes | stage.Sends | stage.Receipts | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
 	Basis: model.AbsentBasis,
@@ -40,7 +40,7 @@ var minorityLeader = &Invariant{
 //
 //	received message peer=2 type=AppendEntriesReply term=5 success=false
 //	sending message  peer=2 type=AppendEntries term=5
-var unelectedLeader = &Invariant{
+var unelectedLeader = &invariant{
 	Rule: &rules.UnelectedLeader.Rule, OtherPart: rules.CampaignPart, Needs: minorityLeader.Needs,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
 	Basis: model.AbsentBasis,
@@ -168,9 +168,9 @@ func (r *run) checkLeaders() {
 
 	for _, x := range append(found, r.rivals...) {
 		nodes := []model.NodeID{min(x.a.candidate, x.b.candidate), max(x.a.candidate, x.b.candidate)}
-		r.report(Breach{Invariant: twoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
+		r.report(Breach{invariant: twoLeaders, Nodes: nodes, At: x.b.at, Term: model.Term(x.term),
 			values: say.Values{"term": say.Term(x.b.at, x.term), "first": say.Node(x.a.candidate), "second": say.Node(x.b.candidate)},
-			Lines:  []Mark{mark(x.a.at, "{first} leads term {term}"), mark(x.b.at, "{second} leads term {term}")}})
+			Lines:  []markedLine{mark(x.a.at, "{first} leads term {term}"), mark(x.b.at, "{second} leads term {term}")}})
 	}
 }
 
@@ -201,9 +201,9 @@ func (r *run) shareVoters(a, b *timeline.Tenure) bool {
 }
 
 func (r *run) blameUnelected(g *reign) {
-	b := Breach{Invariant: unelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
+	b := Breach{invariant: unelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
 		values: say.Values{"term": say.Term(g.firstSend, g.term)},
-		Lines:  []Mark{mark(g.heard, "it learns of term {term}"), mark(g.firstSend, "it leads that term")}}
+		Lines:  []markedLine{mark(g.heard, "it learns of term {term}"), mark(g.firstSend, "it leads that term")}}
 
 	stepDown, _ := g.lane.Last(model.RoleChanged, g.firstSend.I)
 	if stepDown.I > g.heard.I && stepDown.Event().Role == model.Follower && !r.IsOnLibrary {

@@ -16,7 +16,7 @@ import (
 //
 //	committed     commit=13
 //	starting node term=0 last_index=0     on each node
-var clusterEmptied = &Invariant{
+var clusterEmptied = &invariant{
 	Rule: &rule.Rule{
 		Name: "restarted-empty", Part: rules.PersistPart, IsMust: true,
 		Title: "keep the log when all nodes restart",
@@ -54,8 +54,8 @@ func (r *run) checkEmptyRestart(previous *Result) {
 		return
 	}
 
-	b := Breach{Invariant: clusterEmptied, At: starts[0], values: say.Values{"index": had.asIndex(), "lost": sayLost(writes)},
-		Lines: []Mark{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
+	b := Breach{invariant: clusterEmptied, At: starts[0], values: say.Values{"index": had.asIndex(), "lost": sayLost(writes)},
+		Lines: []markedLine{mark(had.at, "before the restart"), mark(starts[0], "it starts empty")}}
 	for _, start := range starts {
 		b.Nodes = append(b.Nodes, start.Lane.Node)
 	}
@@ -65,7 +65,7 @@ func (r *run) checkEmptyRestart(previous *Result) {
 		r.reportMajorityLoss(previous, starts, survivor)
 	case !had.at.OK():
 	case r.options.IsOneRun:
-		b.Invariant, b.wording = LogLost, "{node} restarted without any entry"
+		b.invariant, b.wording = LogLost, "{node} restarted without any entry"
 		r.report(b)
 		if len(starts) == len(r.timeline.Lanes) {
 			r.reportTotalLoss(b, writes)
@@ -76,9 +76,9 @@ func (r *run) checkEmptyRestart(previous *Result) {
 }
 
 func (r *run) reportTotalLoss(b Breach, writes int) {
-	b.Invariant, b.wording = leaderIncomplete, "the committed entries up to {index} were lost when all nodes restarted"
+	b.invariant, b.wording = leaderIncomplete, "the committed entries up to {index} were lost when all nodes restarted"
 	if writes > 0 {
-		b.Invariant, b.wording = WriteLost, "{lost} when all nodes restarted"
+		b.invariant, b.wording = WriteLost, "{lost} when all nodes restarted"
 	}
 	r.report(b)
 }

@@ -17,12 +17,12 @@ import (
 func (r *run) addContext() {
 	for _, b := range r.Breaches {
 		// The lines of a cause say more than these.
-		hasCause := slices.ContainsFunc(r.Breaches, func(c *Breach) bool { return slices.Contains(b.CausedBy, c.Invariant) })
+		hasCause := slices.ContainsFunc(r.Breaches, func(c *Breach) bool { return slices.Contains(b.CausedBy, c.invariant) })
 		if hasCause || !r.IsOfProgram {
 			continue
 		}
 
-		switch b.Invariant {
+		switch b.invariant {
 		case commandsDiffer, committedConflict:
 			b.quoteRequest(findOlderApply(b.Lines))
 		case commitLowered, commitUnconfirmed, applyUncommitted:
@@ -34,7 +34,7 @@ func (r *run) addContext() {
 }
 
 // findOlderApply returns the line that applies the entry of the lower term, which should have been replaced, if the terms differ.
-func findOlderApply(lines []Mark) timeline.Proof {
+func findOlderApply(lines []markedLine) timeline.Proof {
 	a, b := lineAt(lines[0].At), lineAt(lines[len(lines)-1].At)
 	switch {
 	case min(a.entryTerm(), b.entryTerm()) == unknown || a.entryTerm() == b.entryTerm():

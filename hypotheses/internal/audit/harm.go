@@ -20,7 +20,7 @@ import (
 //	node1.log  proposal done index=11     in term 1
 //	node2.log  proposed      index=11 term=3
 //	node2.log  committed     commit=11
-var WriteLost = &Invariant{
+var WriteLost = &invariant{
 	Rule: &rule.Rule{
 		Name: causes.WriteLost, Part: rules.PersistPart, Cause: causes.WriteLost, IsMust: true, IsUnsafe: true,
 		Title: "keep each acknowledged write",
@@ -28,7 +28,7 @@ var WriteLost = &Invariant{
 		Paper: "figure 3, Leader Completeness",
 	},
 	IsHarm: true, Needs: stage.NewEntries | stage.ResultIndexes,
-	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*Invariant{EarlyAnswer, indexReused, replacedAnswer}, lossCauses...),
+	Severity: Unsafe, Violation: causes.WriteLost, CausedBy: append([]*invariant{EarlyAnswer, indexReused, replacedAnswer}, lossCauses...),
 	Says: "{lost}: {replaced}",
 }
 
@@ -36,7 +36,7 @@ var WriteLost = &Invariant{
 //
 //	node1.log  committed commit=13     in term 1
 //	node3.log  proposed  index=7 term=5
-var leaderIncomplete = &Invariant{
+var leaderIncomplete = &invariant{
 	Rule: &rule.Rule{
 		Name: causes.LeaderIncomplete, Part: rules.VotePart, Cause: causes.LeaderIncomplete, IsMust: true, IsUnsafe: true,
 		Title: "lead only with every committed entry",
@@ -50,17 +50,17 @@ var leaderIncomplete = &Invariant{
 }
 
 // lossCauses are the breaches that let a committed entry be replaced.
-var lossCauses = []*Invariant{twoLeaders, minorityLeader, unelectedLeader, staleLogVote, LogLost, termForgotten, minorityCommit,
+var lossCauses = []*invariant{twoLeaders, minorityLeader, unelectedLeader, staleLogVote, LogLost, termForgotten, minorityCommit,
 	oldTermCommitted, oldTermAccepted, mismatchAccepted, acceptRetracted, committedTruncated, messageChanged}
 
 // committedConflict is broken where an index is committed with two terms:
 //
 //	node1.log  applied index=7 entry_term=2
 //	node2.log  applied index=7 entry_term=3
-var committedConflict = &Invariant{
+var committedConflict = &invariant{
 	Rule: &rules.CommittedConflict.Rule, IsHarm: true, Needs: stage.AppliedTerms,
 	Severity: Unsafe, Violation: causes.CommittedConflict, SuitsAnyLog: true,
-	CausedBy: append([]*Invariant{logAltered, conflictKept, commitUnconfirmed, applyUncommitted}, lossCauses...),
+	CausedBy: append([]*invariant{logAltered, conflictKept, commitUnconfirmed, applyUncommitted}, lossCauses...),
 	Says:     "entry {index} is committed with term {earlier} on {first} and with term {term} on {second}",
 }
 
@@ -68,10 +68,10 @@ var committedConflict = &Invariant{
 //
 //	node1.log  applied index=7 hash=5c1e
 //	node2.log  applied index=7 hash=90ab
-var commandsDiffer = &Invariant{
+var commandsDiffer = &invariant{
 	Rule: &rules.CommandsDiffer.Rule, IsHarm: true, Needs: stage.AppliedHashes,
 	Severity: Unsafe, Violation: causes.CommittedConflict,
-	CausedBy: append([]*Invariant{indexReused, entryMisplaced}, committedConflict.CausedBy...),
+	CausedBy: append([]*invariant{indexReused, entryMisplaced}, committedConflict.CausedBy...),
 	Says:     "{node} applied different commands at index {index}",
 }
 
@@ -93,7 +93,7 @@ func (r *run) adviseOnUnexplainedHarms() {
 			continue
 		}
 
-		i := slices.IndexFunc(b.CausedBy, func(v *Invariant) bool { return !facts.Has(v.Needs) })
+		i := slices.IndexFunc(b.CausedBy, func(v *invariant) bool { return !facts.Has(v.Needs) })
 		values := say.Values{"index": say.Field(b.At, model.HasIndex)}
 		if at := lineAt(b.At); i >= 0 && !r.IsOnLibrary {
 			b.Measurement = "To name the bug, also log " + phrase.List((b.CausedBy[i].Needs &^ facts).List()) + ", and run it again."
@@ -308,11 +308,11 @@ func (r *run) reportConflict(old, later entry) {
 		return
 	}
 
-	conflict := Breach{Invariant: committedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at,
+	conflict := Breach{invariant: committedConflict, Nodes: slices.Compact([]model.NodeID{a.Node, b.Node}), At: later.at,
 		index: later.index, firstTerm: model.Term(old.term),
 		values: say.Values{"first": say.Node(a.Node), "reach": old.asIndex(), "earlier": old.asTerm(),
 			"second": say.Node(b.Node), "index": later.asIndex(), "term": later.asTerm()},
-		Lines: []Mark{mark(old.at, "term {earlier} reaches entry {reach}"), mark(later.at, "committed with term {term}")}}
+		Lines: []markedLine{mark(old.at, "term {earlier} reaches entry {reach}"), mark(later.at, "committed with term {term}")}}
 	if later.index < r.committedTerms[old.term].low.value {
 		conflict.wording = "{first} committed entry {reach} of term {earlier}, " +
 			"but {second} committed the earlier entry {index} with the later term {term}"
@@ -349,8 +349,8 @@ func (n *node) compareApplied(l *line) {
 		put(&n.commands, index, command{l.Trace.Hash, l.at, isInitial})
 	case first.hash != l.Trace.Hash && (!n.showsMessages || areOfOneCluster(first.at.Lane, n.lane)):
 		nodes := slices.Compact([]model.NodeID{first.at.Lane.Node, n.id})
-		b := Breach{Invariant: commandsDiffer, Nodes: nodes, At: l.at, index: index, values: say.Values{"index": l.field(model.HasIndex)},
-			Lines: []Mark{mark(first.at, ""), mark(l.at, "another command")}}
+		b := Breach{invariant: commandsDiffer, Nodes: nodes, At: l.at, index: index, values: say.Values{"index": l.field(model.HasIndex)},
+			Lines: []markedLine{mark(first.at, ""), mark(l.at, "another command")}}
 		if other := lineAt(first.at); other.entryTerm() > 0 && l.entryTerm() > 0 {
 			b.firstTerm = model.Term(min(other.entryTerm(), l.entryTerm()))
 			b.lastTerm = model.Term(max(other.entryTerm(), l.entryTerm()))

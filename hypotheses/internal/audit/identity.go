@@ -13,7 +13,7 @@ import (
 //
 //	node2.log  starting node node=2
 //	node3.log  starting node node=2     and both logs go on
-var sharedID = &Invariant{
+var sharedID = &invariant{
 	Rule: &rule.Rule{
 		Name: "shared-id", Part: rules.MembershipPart, Cause: causes.DuplicateID, IsMust: true,
 		Title: "run one process for each node ID",

@@ -21,8 +21,8 @@ const (
 	Unsafe
 )
 
-// An Invariant is a rule that holds throughout every run of a correct Raft.
-type Invariant struct {
+// An invariant is a rule that holds throughout every run of a correct Raft.
+type invariant struct {
 	Rule      *rule.Rule
 	OtherPart rule.Part   // that logs cannot tell from the rule's own; may be empty
 	Needs     stage.Facts // what a program logs so that it is tested
@@ -34,7 +34,7 @@ type Invariant struct {
 	Violation string // the name under which it is listed among the violations; empty if it is at risk
 
 	// CausedBy lists the invariants whose breach can lead to this one.
-	CausedBy []*Invariant
+	CausedBy []*invariant
 
 	// Says is the clause for a breach, as a template of package say. {node} and {leader} are the nodes that break the invariant.
 	Says  string
@@ -64,7 +64,7 @@ const (
 )
 
 // All lists the invariants: first the harms, the worst first, and then their causes, each before those that follow from it.
-var All = []*Invariant{
+var All = []*invariant{
 	WriteLost, commandsDiffer, committedConflict, leaderIncomplete, twoLeaders,
 
 	sharedID, messageChanged,
@@ -76,10 +76,10 @@ var All = []*Invariant{
 	commitRegressed, commitLowered, appliedAhead, applyUncommitted, applyOutOfOrder, applyAgain,
 }
 
-func (v *Invariant) rank() int { return slices.Index(All, v) }
+func (v *invariant) rank() int { return slices.Index(All, v) }
 
 // NextStep returns the advice for a breach, as a sentence.
-func (v *Invariant) NextStep(isOnLibrary bool) string {
+func (v *invariant) NextStep(isOnLibrary bool) string {
 	if isOnLibrary {
 		return cmp.Or(v.OnLibrary, checkSetup) + "."
 	}
@@ -93,7 +93,7 @@ func (b *Breach) NextStep(isOnLibrary bool) string {
 }
 
 // Parts returns the parts of a program that may be at fault.
-func (v *Invariant) Parts() []rules.Part {
+func (v *invariant) Parts() []rules.Part {
 	if v.IsHarm {
 		return nil
 	}
@@ -130,7 +130,9 @@ func Explain(breaches []*Breach) (harm, cause *Breach) {
 	for chain := []*Breach{harm}; len(chain) > 0; chain = chain[1:] {
 		effect := chain[0]
 		for _, broken := range effect.CausedBy {
-			fitting := generic.Filter(breaches, func(b *Breach) bool { return b.Invariant == broken && b.Life == harm.Life && mayCause(b, effect) })
+			fitting := generic.Filter(breaches, func(b *Breach) bool {
+				return b.invariant == broken && b.Life == harm.Life && mayCause(b, effect)
+			})
 			if len(fitting) == 0 {
 				continue
 			}
@@ -158,14 +160,14 @@ func compareFlags(a, b bool) int {
 
 // mayCause reports whether a breach can reach an effect. What a third node accepts after both entries were created changes neither.
 func mayCause(b, effect *Breach) bool {
-	isOfThirdNode := b.Invariant == mismatchAccepted && !slices.Contains(effect.Nodes, b.Nodes[0])
+	isOfThirdNode := b.invariant == mismatchAccepted && !slices.Contains(effect.Nodes, b.Nodes[0])
 	followsEntries := effect.lastTerm > 0 && b.Term > effect.lastTerm
 	return !isLater(b, effect) && !(isOfThirdNode && followsEntries)
 }
 
 // isLater reports whether a is known to follow b in one life.
 func isLater(a, b *Breach) bool {
-	isOfElection := b.Invariant == WriteLost || b.Invariant == leaderIncomplete
+	isOfElection := b.invariant == WriteLost || b.invariant == leaderIncomplete
 	isOfLaterTerm := b.Term > 0 && (a.Term > b.Term || isOfElection && findRejoinedTerm(a.At) >= b.Term)
 	return isOfLaterTerm || b.precedesElections
 }

@@ -17,7 +17,7 @@ import (
 //	applied index=11
 //
 // A program that logs the position in its log applies the old command at a new index. See [run.checkResends].
-var entryMisplaced = &Invariant{
+var entryMisplaced = &invariant{
 	Rule: &rule.Rule{
 		Name: "entry-misplaced", Part: rules.AppendPart, IsMust: true,
 		Title: "store each entry at its own index",
@@ -86,7 +86,7 @@ func (n *node) noteResend(q *request) {
 // checkResends explains different commands at an index, if one of them is the first of a resend that found the log to end just before.
 func (r *run) checkResends() {
 	for _, b := range r.Breaches {
-		if b.Invariant != commandsDiffer {
+		if b.invariant != commandsDiffer {
 			continue
 		}
 

@@ -18,7 +18,7 @@ import (
 //	sending message  type=AppendEntries term=4 prev_log_index=7 prev_log_term=2 entries=0 commit=5
 //	received message type=AppendEntriesReply term=4 success=true
 //	committed        commit=7
-var oldTermCommitted = &Invariant{
+var oldTermCommitted = &invariant{
 	Rule: &rules.OldTermCommitted.Rule, Needs: exchanges | stage.AppendTerms | stage.AppendCommits,
 	Severity: Fault, Violation: causes.OldTermCommitted, SuitsAnyLog: true,
 	Says: "{leader} of term {term} commits entry {index}, which is from an earlier term, before any entry of its own term",

@@ -22,10 +22,10 @@ const exchanges = stage.Sends | stage.Receipts | stage.AppendIndexes | stage.App
 //	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
 //	received message peer=2 type=AppendEntriesReply success=true
 //	committed        commit=6
-var minorityCommit = &Invariant{
+var minorityCommit = &invariant{
 	Rule: &rules.CommitWithoutMajority.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityCommit, SuitsAnyLog: true,
-	CausedBy: []*Invariant{messageChanged, overcountedCommit},
+	CausedBy: []*invariant{messageChanged, overcountedCommit},
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
 	Basis:    model.AbsentBasis,
 	Says:     "{leader} committed entry {index} when only {copies} of {voters} voters had accepted it",
@@ -36,16 +36,16 @@ var minorityCommit = &Invariant{
 //	sending message  peer=2 type=AppendEntries prev_log_index=4 entries=1
 //	progress         peer=2 match=6
 //	committed        commit=6
-var overcountedCommit = &Invariant{
+var overcountedCommit = &invariant{
 	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
-	CausedBy: []*Invariant{messageChanged},
+	CausedBy: []*invariant{messageChanged},
 	Basis:    model.AbsentBasis,
 	Says:     "{leader} had the match index {match} for {peer} before any accept of entry {index}",
 }
 
 // commitAhead is a commit index that keeps being one above what the leader has sent. A program whose commit index counts entries logs the
 // same, so it is no breach, and only explains a stall.
-var commitAhead = &Invariant{
+var commitAhead = &invariant{
 	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, least: repeated, onlyExplains: true,
 	Basis: model.InferredBasis,
 	Says:  "{leader} committed entry {index} before it had sent that entry",
@@ -71,7 +71,7 @@ func (n *node) commitAsLeader(l *line, commit int64) {
 }
 
 // checkBacked checks that a majority can have accepted an index before a line of its leader.
-func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
+func (n *node) checkBacked(broken *invariant, l *line, index int64) {
 	g := n.reign
 	if index <= g.backed {
 		return
@@ -85,7 +85,7 @@ func (n *node) checkBacked(broken *Invariant, l *line, index int64) {
 		return
 	}
 
-	hasBroken := func(x *Invariant) bool { return n.found[accusation{x, n.id, n.id}] != nil }
+	hasBroken := func(x *invariant) bool { return n.found[accusation{x, n.id, n.id}] != nil }
 	mayBeOvercounted := broken == minorityCommit && n.IsOfProgram && !hasBroken(overcountedCommit)
 	isReported := hasBroken(broken) && !(mayBeOvercounted && n.findHighMatch(index) != nil)
 	isTested := n.IsOfProgram || broken.SuitsAnyLog
@@ -130,11 +130,11 @@ func (n *node) noteCommitAhead(l *line, index int64) {
 	}
 }
 
-func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies int, voters []model.NodeID, lacking timeline.Proof) {
+func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies int, voters []model.NodeID, lacking timeline.Proof) {
 	values := n.describeVoters(l.at, voters)
 	values["index"], values["copies"] = say.Index(l.at, index), say.Count(copies)
 
-	lines := []Mark{mark(l.at, "it needs {quorum} copies first")}
+	lines := []markedLine{mark(l.at, "it needs {quorum} copies first")}
 	if proposal := n.proposals[index%recentWrites]; proposal.value == index && n.IsOfProgram {
 		lines = append(lines, mark(proposal.at, ""))
 	}
@@ -153,7 +153,7 @@ func (n *node) reportUnbacked(broken *Invariant, l *line, index int64, copies in
 		lines = append(lines, mark(n.lane.Proof(n.reign.begin), "it leads"))
 	}
 
-	slices.SortFunc(lines, func(a, b Mark) int { return a.At.I - b.At.I })
+	slices.SortFunc(lines, func(a, b markedLine) int { return a.At.I - b.At.I })
 	wording := broken.Says
 	if broken == applyUncommitted {
 		wording = "{leader} applied entry {index} when only {copies} of {voters} voters had accepted it"

@@ -19,7 +19,7 @@ import (
 //	proposed        index=7 term=2
 //	sending message type=AppendEntries term=2 prev_log_index=6 entries=1
 //	proposed        index=7 term=2
-var indexReused = &Invariant{
+var indexReused = &invariant{
 	Rule: &rule.Rule{
 		Name: "index-reused", Part: rules.ProposePart, IsMust: true,
 		Title: "use each index once in a term",
@@ -238,12 +238,12 @@ func (r *run) checkEarlySend(g *reign) {
 
 // hasDiverged reports whether a node and another have applied different commands with the index and the term of a write.
 func (r *run) hasDiverged(node model.NodeID, write entry) bool {
-	isOtherEntry := func(m Mark) bool {
+	isOtherEntry := func(m markedLine) bool {
 		applied := lineAt(m.At)
 		return applied.index() != write.index || applied.entryTerm() != write.term
 	}
 	return slices.ContainsFunc(r.Breaches, func(b *Breach) bool {
-		return b.Invariant == commandsDiffer && slices.Contains(b.Nodes, node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
+		return b.invariant == commandsDiffer && slices.Contains(b.Nodes, node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
 	})
 }
 

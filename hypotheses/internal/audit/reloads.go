@@ -16,7 +16,7 @@ import (
 //	applied       index=7 entry_term=2 hash=5c1e
 //	starting node term=2 last_index=9
 //	applied       index=7 entry_term=2 hash=90ab
-var logAltered = &Invariant{
+var logAltered = &invariant{
 	Rule: &rule.Rule{
 		Name: "log-altered", Part: rules.PersistPart, IsMust: true,
 		Title: "restart with the entries that it had",
@@ -30,7 +30,7 @@ var logAltered = &Invariant{
 // checkReloads explains different entries at an index, if one of them is a node's own from its storage.
 func (r *run) checkReloads() {
 	for _, b := range r.Breaches {
-		if b.Invariant != commandsDiffer && b.Invariant != committedConflict {
+		if b.invariant != commandsDiffer && b.invariant != committedConflict {
 			continue
 		}
 

@@ -17,12 +17,12 @@ import (
 //	starting node last_index=41
 func (r *run) checkBlindReplays() {
 	for _, harm := range slices.Clone(r.Breaches) {
-		if harm.Invariant != commandsDiffer && harm.Invariant != committedConflict {
+		if harm.invariant != commandsDiffer && harm.invariant != committedConflict {
 			continue
 		}
 
 		// The entry of the later term is the one that has committed.
-		older := slices.MinFunc(harm.Lines, func(a, b Mark) int { return int(a.At.Event().EntryTerm) - int(b.At.Event().EntryTerm) })
+		older := slices.MinFunc(harm.Lines, func(a, b markedLine) int { return int(a.At.Event().EntryTerm) - int(b.At.Event().EntryTerm) })
 		if applied := lineAt(older.At); applied.Kind == model.Applied {
 			r.checkBlindReplay(&applied)
 		}
@@ -48,11 +48,12 @@ func (r *run) checkBlindReplay(applied *line) {
 		return
 	}
 
-	r.report(Breach{Invariant: applyUncommitted, Nodes: []model.NodeID{lane.Node}, At: applied.at,
+	r.report(Breach{invariant: applyUncommitted, Nodes: []model.NodeID{lane.Node}, At: applied.at,
 		wording: "{node} applied entry {index} at a restart, before any message[[, although its commit index had been {commit}]]",
 		values:  say.Values{"index": applied.field(model.HasIndex), "commit": say.Field(told.at, model.HasCommit)},
-		Lines:   []Mark{mark(told.at, "its highest commit index"), mark(start, "it restarts"), mark(applied.at, "not known to be committed")},
-		step:    "At startup, apply the stored log only up to a stored commit index, or wait for the leader's (Raft figure 2, volatile state)."})
+		Lines: []markedLine{mark(told.at, "its highest commit index"), mark(start, "it restarts"),
+			mark(applied.at, "not known to be committed")},
+		step: "At startup, apply the stored log only up to a stored commit index, or wait for the leader's (Raft figure 2, volatile state)."})
 }
 
 // findSilence returns the positions between the last message before position i and the first one after it.

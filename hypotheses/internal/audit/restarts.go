@@ -15,7 +15,7 @@ import (
 //
 //	sending message type=AppendEntriesReply success=true match=8
 //	starting node   term=1 last_index=0
-var LogLost = &Invariant{
+var LogLost = &invariant{
 	Rule: &rules.LogLost.Rule, Needs: exchanges | stage.Starts,
 	Severity: Fault, Violation: causes.LogLost, SuitsAnyLog: true, OnLibrary: checkStorage,
 	Step: "Store each entry before counting or acknowledging it, on the leader too, and load the whole log at startup",
@@ -27,7 +27,7 @@ var LogLost = &Invariant{
 //	sending message type=RequestVoteReply term=3 granted=true
 //	starting node   term=0
 //	sending message type=RequestVote term=1
-var termForgotten = &Invariant{
+var termForgotten = &invariant{
 	Rule: &rules.TermForgotten.Rule, Needs: stage.Sends | stage.Starts,
 	Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true, OnLibrary: checkStorage,
 	Says: "{node} voted or responded in term {promised}, but after a restart its term is {term}",
@@ -37,7 +37,7 @@ var termForgotten = &Invariant{
 //
 //	sent type=MsgVoteResp to=2 term=3
 //	boot term=3 vote=0
-var voteForgotten = &Invariant{
+var voteForgotten = &invariant{
 	Rule:     &rules.VoteForgotten.Rule,
 	Severity: Unsafe, Violation: causes.VoteForgotten, SuitsAnyLog: true, OnLibrary: checkStorage,
 	Says: "{node} voted for {candidate} in term {term}, and restarted in that term without a vote",
@@ -103,8 +103,8 @@ func (n *node) noteRestoredState() {
 // adviseOnBlankStarts changes the step for a restart that has lost everything, if another shows that the program does store its state.
 func (r *run) adviseOnBlankStarts() {
 	for _, b := range r.Breaches {
-		isOfRestart := b.Invariant == LogLost || b.Invariant == termForgotten
-		if isOfRestart && r.hasRestored && slices.ContainsFunc(b.Lines, func(m Mark) bool { return r.blankStarts[m.At] }) {
+		isOfRestart := b.invariant == LogLost || b.invariant == termForgotten
+		if isOfRestart && r.hasRestored && slices.ContainsFunc(b.Lines, func(m markedLine) bool { return r.blankStarts[m.At] }) {
 			b.step = "Unless its data was deleted, check that a kill cannot leave a half-written state file, " +
 				"and that a failed load stops the node. Another restart kept its state."
 		}

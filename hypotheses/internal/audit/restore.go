@@ -16,7 +16,7 @@ import (
 //	applied          index=25
 //	received message type=InstallSnapshot last_included_index=36
 //	applied          index=37
-var snapshotNotLoaded = &Invariant{
+var snapshotNotLoaded = &invariant{
 	Rule: &rule.Rule{
 		Name: "snapshot-not-loaded", Part: rules.SnapshotPart, IsMust: true,
 		Title: "load a received snapshot into the state machine",
@@ -33,7 +33,7 @@ var snapshotNotLoaded = &Invariant{
 //	applied       index=5
 //	starting node last_index=5
 //	applied       index=6
-var stateNotRestored = &Invariant{
+var stateNotRestored = &invariant{
 	Rule: &rule.Rule{
 		Name: "state-not-restored", Part: rules.PersistPart, IsMust: true,
 		Title: "restore the state machine after a restart",
@@ -110,9 +110,9 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	b := Breach{Nodes: []model.NodeID{lane.Node}}
 	if snapshot := findLastSnapshot(lane, process); snapshot.value >= last {
 		next, _ := lane.First(model.Applied, snapshot.at.I, process.End)
-		b.Invariant, b.At = snapshotNotLoaded, snapshot.at
+		b.invariant, b.At = snapshotNotLoaded, snapshot.at
 		b.values = describe(snapshot.at, snapshot.value)
-		b.Lines = []Mark{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
+		b.Lines = []markedLine{mark(snapshot.at, ""), mark(next, "the first since the snapshot")}
 		return b, next.OK() && int64(next.Event().Index) > last
 	}
 
@@ -126,9 +126,9 @@ func explainMissing(lane *timeline.Lane, first, last int64) (Breach, bool) {
 	}
 
 	resumed := int64(next.Event().Index)
-	b.Invariant, b.At = stateNotRestored, next
+	b.invariant, b.At = stateNotRestored, next
 	b.values = describe(next, resumed)
-	b.Lines = []Mark{mark(before, ""), mark(lane.Proof(process.Begin), "it restarts"), mark(next, "the first since the restart")}
+	b.Lines = []markedLine{mark(before, ""), mark(lane.Proof(process.Begin), "it restarts"), mark(next, "the first since the restart")}
 	return b, resumed > last && int64(before.Event().Index) >= last && !appliesBatches(lane, process)
 }
 

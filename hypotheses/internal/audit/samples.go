@@ -13,7 +13,7 @@ import (
 //
 //	state term=5
 //	state term=4
-var termLowered = &Invariant{
+var termLowered = &invariant{
 	Rule: &rules.TermLowered.Rule, Severity: Unsafe, Violation: causes.TermRegressed, SuitsAnyLog: true,
 	Says: "the term of {node} decreased from {from} to {to}",
 }
@@ -22,7 +22,7 @@ var termLowered = &Invariant{
 //
 //	state commit=9
 //	state commit=7
-var commitRegressed = &Invariant{
+var commitRegressed = &invariant{
 	Rule: &rules.CommitLowered.Rule, Severity: Unsafe, Violation: causes.CommitRegressed, SuitsAnyLog: true,
 	Says: "the commit index of {node} decreased from {from} to {to}",
 }
@@ -30,7 +30,7 @@ var commitRegressed = &Invariant{
 // appliedAhead is [applyUncommitted] in a sample:
 //
 //	log commit=7 applied=9
-var appliedAhead = &Invariant{
+var appliedAhead = &invariant{
 	Rule: &rules.ApplyUncommitted.Rule, Severity: Fault, Violation: causes.AppliedAhead, SuitsAnyLog: true, OnLibrary: checkApply,
 	Says: "{node} reports applied index {applied}, above its commit index {commit}",
 }
@@ -81,7 +81,8 @@ func (n *node) checkPanic() {
 	e := p.Event()
 	mayBeNew := e.Last == 0 && n.shows.IsOwnRaft() && n.lane.Shows(model.Sent) == 0
 	if e.Has(model.HasCommit|model.HasLast) && e.Commit > e.Last && !mayBeNew && n.showsMessages {
-		n.report(Breach{Invariant: LogLost, Basis: model.ObservedBasis, Nodes: []model.NodeID{n.id}, At: p, Lines: []Mark{mark(p, "{error}")},
+		n.report(Breach{invariant: LogLost, Basis: model.ObservedBasis, Nodes: []model.NodeID{n.id}, At: p,
+			Lines:   []markedLine{mark(p, "{error}")},
 			wording: "{node}'s log ends at {last}, but the cluster committed up to {commit}: {missing} entries are missing",
 			values: say.Values{"last": say.Field(p, model.HasLast), "commit": say.Field(p, model.HasCommit),
 				"missing": say.Count(int(e.Commit - e.Last)), "error": say.Field(p, model.HasText)}})

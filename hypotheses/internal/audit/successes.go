@@ -22,7 +22,7 @@ import (
 //	10:00:01.0 node1.log      committed commit=7     no log has an entry above 7
 //	10:00:01.2 journal.jsonl  a write begins
 //	10:00:01.3 journal.jsonl  it succeeds
-var successWithoutEntry = &Invariant{
+var successWithoutEntry = &invariant{
 	Rule: &rule.Rule{
 		Name: "success-without-entry", Part: rules.ClientPart, IsMust: true,
 		Title: "report success only for a write that has a committed entry",
@@ -178,7 +178,7 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 		return
 	}
 
-	b := Breach{Invariant: successWithoutEntry, Nodes: []model.NodeID{lane.Node}, At: highest.at,
+	b := Breach{invariant: successWithoutEntry, Nodes: []model.NodeID{lane.Node}, At: highest.at,
 		values: say.Values{"needed": say.Index(highest.at, needed), "newest": highest.asIndex()}}
 	logsResults := func(l *timeline.Lane) bool { return l.Shows(model.Replied) > 0 }
 	done := findSuccess(lane, write.Began, write.Ended)
@@ -190,7 +190,7 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 		b.step = "The server has logged no success for it. Run the write command by hand through a follower, and make it test the reply."
 	}
 
-	b.Lines = []Mark{mark(highest.at, "the newest entry in any log is {newest}"), mark(done, "the success")}
+	b.Lines = []markedLine{mark(highest.at, "the newest entry in any log is {newest}"), mark(done, "the success")}
 	r.report(b)
 }
 

@@ -17,7 +17,7 @@ import (
 //	received message type=AppendEntries term=1 prev_log_index=8 prev_log_term=1 entries=2     which it accepts
 //	received message type=AppendEntries term=1 prev_log_index=10 prev_log_term=1
 //	sending message  type=AppendEntriesReply term=1 success=false
-var acceptRetracted = &Invariant{
+var acceptRetracted = &invariant{
 	Rule: &rule.Rule{
 		Name: "accept-retracted", Part: rules.AppendPart, IsMust: true,
 		Title: "keep the entries that were accepted",
@@ -35,7 +35,7 @@ var acceptRetracted = &Invariant{
 //	appended last=5
 //	entry    index=4
 //	appended last=3
-var committedTruncated = &Invariant{
+var committedTruncated = &invariant{
 	Rule:     &rules.CommittedTruncated.Rule,
 	Severity: Unsafe, Violation: causes.CommittedTruncated, SuitsAnyLog: true, OnLibrary: checkStorage,
 	Says: "{node} truncated its log from index {from} to {to}, although entry {index} is committed",
@@ -143,11 +143,11 @@ func (n *node) checkStatedRetraction() {
 		advice = acceptRetracted
 	}
 
-	n.report(Breach{Invariant: LogLost, Advice: advice, Nodes: []model.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
+	n.report(Breach{invariant: LogLost, Advice: advice, Nodes: []model.NodeID{a.From}, At: reject, Term: a.Term, UsesReplyIndex: true,
 		wording: "{node} accepted entry {held}, then rejects entry {index} in the same term {term}: its log lost entries",
 		values: say.Values{"held": say.Index(ack, int64(a.Index)), "index": say.Index(reject, int64(r.Index)),
 			"term": say.Term(ack, int64(a.Term))},
-		Lines: []Mark{mark(ack, "{node} has entries up to {held}"), mark(reject, "in the same term it rejects entry {index}")}})
+		Lines: []markedLine{mark(ack, "{node} has entries up to {held}"), mark(reject, "in the same term it rejects entry {index}")}})
 }
 
 // keepsCommitted reports whether a follower runs on with an entry committed, and no line shows where its log ends. A rejection of
@@ -176,17 +176,17 @@ func (n *node) store(l *line) {
 	if proof := n.proveCommitted(l, l.Last+1); proof != nil {
 		values := say.Values{"from": before.asIndex(), "to": l.field(model.HasLast), "index": say.Index(l.at, l.last()+1),
 			"committer": say.ID(proof[0].At.Lane.Node)}
-		lines := append([]Mark{mark(before.at, "its log ends at index {from}"), mark(l.at, "then at index {to}")}, proof...)
+		lines := append([]markedLine{mark(before.at, "its log ends at index {from}"), mark(l.at, "then at index {to}")}, proof...)
 		n.blame(committedTruncated, l.at, n.term.value, values, lines...)
 	}
 }
 
 // proveCommitted returns the lines that show a node's entry to be committed when a truncation removes it: the node's own commit, or
 // its acknowledgment and the commit of the leader that it still follows.
-func (n *node) proveCommitted(truncation *line, index model.Index) []Mark {
+func (n *node) proveCommitted(truncation *line, index model.Index) []markedLine {
 	if reached, _ := n.lane.CommitAt(truncation.at.I); reached >= index {
 		if commit := n.lane.CommitBetween(n.Begin, truncation.at.I, index); commit.OK() {
-			return []Mark{mark(commit, "it had committed entry {index}")}
+			return []markedLine{mark(commit, "it had committed entry {index}")}
 		}
 	}
 	if n.held.index < int64(index) || n.held.term != n.term.value || n.lane.Prints(timeline.In, model.MsgApp) == 0 {
@@ -195,7 +195,7 @@ func (n *node) proveCommitted(truncation *line, index model.Index) []Mark {
 
 	if ten := n.findTenure(n.held.at.Event().To, n.held.term); ten != nil {
 		if commit := ten.Lane.CommitBetween(ten.Begin-1, ten.End, index); commit.OK() {
-			return []Mark{mark(commit, "leader {committer} commits entry {index}"), mark(n.held.at, "it had acknowledged that entry")}
+			return []markedLine{mark(commit, "leader {committer} commits entry {index}"), mark(n.held.at, "it had acknowledged that entry")}
 		}
 	}
 	return nil

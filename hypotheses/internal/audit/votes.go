@@ -15,7 +15,7 @@ import (
 //
 //	sending message peer=2 type=RequestVoteReply term=4 granted=true
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
-var doubleVote = &Invariant{
+var doubleVote = &invariant{
 	Rule: &rules.DoubleVote.Rule, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true,
 	Says: "{node} voted for {first} and for {second} in term {term}",
@@ -26,7 +26,7 @@ var doubleVote = &Invariant{
 //	sending message peer=2 type=RequestVoteReply term=4 granted=true
 //	starting node   term=4
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
-var voteRepeated = &Invariant{
+var voteRepeated = &invariant{
 	Rule: &rules.VoteForgotten.Rule, OtherPart: rules.VotePart, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true, OnLibrary: checkStorage,
 	Says: "{node} lost its vote in a restart: in term {term} it voted for {first} before the restart and for {second} after it",
@@ -37,10 +37,10 @@ var voteRepeated = &Invariant{
 //	received message peer=1 type=AppendEntries prev_log_index=4 prev_log_term=2     which it accepts
 //	received message peer=3 type=RequestVote last_log_index=6 last_log_term=1
 //	sending message  peer=3 type=RequestVoteReply granted=true
-var staleLogVote = &Invariant{
+var staleLogVote = &invariant{
 	Rule: &rules.StaleLogVote.Rule, OtherPart: rules.AppendPart, Needs: exchanges | stage.VoteLogs,
 	Severity: Unsafe, Violation: causes.StaleLogVote, SuitsAnyLog: true, OnLibrary: checkStorage,
-	CausedBy: []*Invariant{acceptRetracted, committedTruncated},
+	CausedBy: []*invariant{acceptRetracted, committedTruncated},
 	Says: "{node} voted for {candidate}, which gave index {last}[[ of term {last.term}]] as its last entry, " +
 		"although the voter had index {own} of term {own.term}",
 }
@@ -215,9 +215,9 @@ func (n *node) castVote(b ballot, second vote) {
 		broken, restart = voteRepeated, own.Proof(n.Begin)
 	}
 
-	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term),
+	n.report(Breach{invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term),
 		values: say.Values{"first": say.Node(first.candidate), "second": say.Node(second.candidate), "term": say.Term(second.at, b.term)},
-		Lines: []Mark{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
+		Lines: []markedLine{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
 			mark(second.at, "a vote for {second} in term {term}")}})
 }
 

@@ -20,13 +20,13 @@ type Write struct {
 	Node   NodeID
 	At     time.Duration
 	Index  Index  // that the answer states, or 0
-	Result string // Succeeded, Unanswered or an error
+	Result string // Succeeded, noResult or an error
 }
 
 // The results of a write, besides the errors.
 const (
-	Succeeded  = "succeeded"
-	Unanswered = "unanswered"
+	Succeeded = "succeeded"
+	noResult  = "unanswered"
 )
 
 // Outcome follows each write of a run that has [Config.HasService] set.
@@ -37,10 +37,10 @@ func (run *Run) Outcome() *Outcome {
 		case Panicked:
 			o.Crashed = append(o.Crashed, r.Node)
 		case WriteArrived:
-			o.Writes = append(o.Writes, Write{ID: r.Write, Node: r.Node, At: r.At, Result: Unanswered})
+			o.Writes = append(o.Writes, Write{ID: r.Write, Node: r.Node, At: r.At, Result: noResult})
 		case Answered:
 			// A mutant may answer twice. The client has left with the first result.
-			if w := &o.Writes[r.Write-1]; w.Result == Unanswered {
+			if w := &o.Writes[r.Write-1]; w.Result == noResult {
 				w.Index, w.Result = r.Index, cmp.Or(r.Error, Succeeded)
 			}
 		}

@@ -13,9 +13,9 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// An OwnStyle is the log format of a hand-written Raft, which no format file or built-in dialect describes.
+// An ownStyle is the log format of a hand-written Raft, which no format file or built-in dialect describes.
 // Like real programs, all of them log fewer events and fields than the reference cluster.
-type OwnStyle struct {
+type ownStyle struct {
 	Name, Doc string
 
 	format   Format
@@ -34,7 +34,7 @@ type OwnStyle struct {
 //	14:12:51.229 [raft-worker] DEBUG c.ferry.raft.Server - Sending AppendEntriesReply[term=2, success=true, matchIndex=2]
 //	[node 3] send to 1: AppendEntries {
 //	    term: 2,
-var OwnStyles = []*OwnStyle{{
+var OwnStyles = []*ownStyle{{
 	Name: "own-counter",
 	Doc: "a custom Raft, logged as in university labs: all nodes in one file, a counter as the timestamp, " +
 		"nodes numbered from S0, free text",
@@ -55,7 +55,7 @@ var OwnStyles = []*OwnStyle{{
 }}
 
 // PrintOwn prints the events as a hand-written Raft would. It sets the style's voice and layout.
-func (s *Stream) PrintOwn(own *OwnStyle, style *Style) []Line {
+func (s *Stream) PrintOwn(own *ownStyle, style *Style) []Line {
 	style.Voice = own.Name
 	if own.isOneProcess {
 		style.Layout = Merged
@@ -63,7 +63,7 @@ func (s *Stream) PrintOwn(own *OwnStyle, style *Style) []Line {
 		style.Layout = FilePerNode // merged lines would not identify their node
 	}
 
-	p := &ownPrinter{OwnStyle: own, stream: s, nodes: slices.Clone(s.Nodes)}
+	p := &ownPrinter{ownStyle: own, stream: s, nodes: slices.Clone(s.Nodes)}
 	p.begin, p.states = map[uint64]model.Stamp{}, map[string]*NodeEvent{}
 	for i := range s.Events {
 		p.event = &s.Events[i]
@@ -73,7 +73,7 @@ func (s *Stream) PrintOwn(own *OwnStyle, style *Style) []Line {
 }
 
 type ownPrinter struct {
-	*OwnStyle
+	*ownStyle
 	stream *Stream
 	event  *NodeEvent
 	lines  []Line
@@ -184,7 +184,7 @@ func (p *ownPrinter) name(node uint64) string {
 var laterWord = regexp.MustCompile(`_.`)
 
 // spell returns a key of snake case in the style's case.
-func (s *OwnStyle) spell(key string) string {
+func (s *ownStyle) spell(key string) string {
 	if !s.isCamelCase {
 		return key
 	}
