@@ -11,6 +11,7 @@ import (
 // The evidence of a breach is its own lines, and the few that explain them:
 //
 //	a follower's commit or apply  the request that led to it, and the reply if that rejects it
+//	a leader's commit or apply    the reply that led to it
 //	an election, a lost entry     the votes for that leader, with what each voter had
 
 // addContext adds those lines. It runs last, since several checks read the lines of earlier breaches.
@@ -25,7 +26,10 @@ func (r *run) addContext() {
 		switch b.invariant {
 		case commandsDiffer, committedConflict:
 			b.quoteRequest(findOlderApply(b.Lines))
-		case commitLowered, commitUnconfirmed, applyUncommitted:
+		case commitLowered, applyAgain:
+			b.quoteRequest(b.At)
+			b.quoteReply(b.At)
+		case commitUnconfirmed, applyUncommitted:
 			b.quoteRequest(b.At)
 		case minorityLeader, leaderIncomplete, WriteLost:
 			r.quoteVotes(b)
@@ -74,6 +78,18 @@ func (b *Breach) quoteRequest(effect timeline.Proof) {
 			b.quote(findRejection(&l), "it rejects that request")
 			return
 		}
+	}
+}
+
+// quoteReply adds the accept before a leader's commit or apply, if no other message lies between them.
+func (b *Breach) quoteReply(effect timeline.Proof) {
+	lane := effect.Lane
+	received, hasReceived := lane.Last(model.Received, effect.I)
+	if !hasReceived || lane.Count(model.Sent, received.I, effect.I) > 0 {
+		return
+	}
+	if l := lineAt(received); l.Type == model.MsgAppResp && l.succeeds() {
+		b.quote(received, "the last reply before it")
 	}
 }
 

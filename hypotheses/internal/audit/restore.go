@@ -77,7 +77,13 @@ func (r *run) checkFirstLost() {
 		}
 		found = append(found, b)
 	}
+
+	var result markedLine
+	if write := (runLogs{t, j}).findFirstLost(); write != nil {
+		result = write.quoteResult()
+	}
 	for _, b := range found {
+		b.Lines = append(b.Lines, result)
 		r.report(b)
 	}
 }

@@ -190,7 +190,9 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 		b.step = "The server has logged no success for it. Run the write command by hand through a follower, and make it test the reply."
 	}
 
-	b.Lines = []markedLine{mark(highest.at, "the newest entry in any log is {newest}"), mark(done, "the success")}
+	w := clientWrite{runLogs{r.timeline, r.options.Journal}, "that write", lane, write.Began, write.Ended}
+	b.Lines = []markedLine{mark(highest.at, "the newest entry in any log is {newest}"), w.quoteFirst(w.list(model.Proposing)),
+		mark(done, "the success")}
 	r.report(b)
 }
 

@@ -50,6 +50,10 @@ func (j *Judge) ExplainRun() *model.Explanation {
 	}
 
 	x := &model.Explanation{}
+	for _, m := range audit.QuoteRun(j.t, run) {
+		x.HistoryLines = append(x.HistoryLines, j.quote([]mark{{m.At, m.Says}})...)
+	}
+
 	if run.FirstLost != nil {
 		j.addHistoryOfLoss(x, run.FirstLost)
 	} else if run.EndsInStall() || run.Outcome == model.StressUnreliable {
@@ -65,7 +69,7 @@ func (j *Judge) ExplainRun() *model.Explanation {
 		j.addRemovals(x)
 	}
 
-	if x.History == "" && x.Errors == nil {
+	if x.History == "" && x.HistoryLines == nil && x.Errors == nil {
 		return nil
 	}
 	return x
