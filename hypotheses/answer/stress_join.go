@@ -8,8 +8,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// The clients of raftdiag stress have seen what the cluster did, and its logs can only say why. So the headline is what the runner observed,
-// and a finding of the logs is its cause only if it can lead to that outcome, and concerns the node that failed.
+// The clients of raftdiag stress have seen what the cluster did, and its logs can only say why. So the headline is what the runner
+// observed, and a finding of the logs is its cause only if it can lead to that outcome, and concerns the node that failed.
 
 // joinWithRun returns the findings of a run's answer, from what the runner observed and what the logs show.
 func joinWithRun(g *model.Group, run, logs *model.Findings) model.Findings {
@@ -61,7 +61,8 @@ func ShowsStallOfRun(g *model.Group, logs *model.Findings) bool {
 
 // EndsInStall reports whether a run failed in a way that the end of its logs can explain. Lost writes and wrong reads need a breach.
 func EndsInStall(run *model.StressRun) bool {
-	return slices.Contains([]model.StressOutcome{model.StressNoWrites, model.StressExited, model.StressBehind, model.StressUnreadable}, run.Outcome)
+	stalls := []model.StressOutcome{model.StressNoWrites, model.StressExited, model.StressBehind, model.StressUnreadable}
+	return slices.Contains(stalls, run.Outcome)
 }
 
 // findCauseOfRun returns the cause that the logs give for the outcome of a run, or nil.
@@ -81,8 +82,8 @@ func findCauseOfRun(g *model.Group, logs *model.Findings) *model.CauseFinding {
 	if says == "" && len(c.Possible) == 0 {
 		says = logs.Symptom.Summary
 	}
-	return &model.CauseFinding{Certainty: certainty, Possible: c.Possible, Requirement: c.Requirement, Steps: logs.Steps(), Deviation: c.Deviation,
-		Finding: model.Finding{Rule: c.Rule, Basis: c.Basis, Nodes: c.Nodes, Summary: says, Lines: lines}}
+	return &model.CauseFinding{Certainty: certainty, Possible: c.Possible, Requirement: c.Requirement, Steps: logs.Steps(),
+		Deviation: c.Deviation, Finding: model.Finding{Rule: c.Rule, Basis: c.Basis, Nodes: c.Nodes, Summary: says, Lines: lines}}
 }
 
 // keepsEntries are the invariants whose breach loses no write: a commit index that falls removes no entry, and an entry that is applied

@@ -248,7 +248,8 @@ func TestFailedTests(t *testing.T) {
 			if len(a.Deviations) > 0 {
 				rule = a.Deviations[0].Rule
 			}
-			if says := fmt.Sprint(a.Headline, a.Detail, a.Unknown, a.Steps); a.State != c.state || rule != c.rule || !strings.Contains(says, c.says) {
+			says := fmt.Sprint(a.Headline, a.Detail, a.Unknown, a.Steps)
+			if a.State != c.state || rule != c.rule || !strings.Contains(says, c.says) {
 				t.Errorf("%s by the rule %q: %s", a.State, rule, says)
 			}
 			if a := answerOnTest(t, output, model.TestRun{Outcome: model.TestPassed}); a.State != model.Fine {
