@@ -48,6 +48,38 @@ func TestBreachStays(t *testing.T) {
 	})
 }
 
+// Each risk is reported, and the same run without it breaks nothing.
+func TestRisks(t *testing.T) {
+	for _, risk := range paperraft.Risks() {
+		t.Run(string(risk.Rule), func(t *testing.T) {
+			if r := analyze(t, "risk-legal", ordinary.RunPlain(risk.Bug, false).Files()); listViolations(r) != nil {
+				t.Errorf("the legal twin breaks %v: %s", listViolations(r), r.Answer.Headline)
+			}
+
+			r := analyze(t, "risk-broken", ordinary.RunPlain(risk.Bug, true).Files())
+			if !slices.Contains(paperraft.ListBreaches(r), risk.Invariant) || ordinary.FindOtherBlame(r.Answer, risk.Bug) != "" {
+				t.Errorf("%s, but got %v:\n%s", risk.Mistake, paperraft.ListBreaches(r), render(t, r, "screen"))
+			}
+		})
+	}
+}
+
+// The legal twins of the risks break no invariant under any conditions and placements either.
+func TestLegalTwinHasNoBreach(t *testing.T) {
+	risks := paperraft.Risks()
+	forSeeds(t, "twin", auditSeeds.list(), func(t *testing.T, seed uint64) {
+		run := simulateBug(t, risks[seed%uint64(len(risks))].Bug, false, seed)
+		if r := analyze(t, fmt.Sprint("twin-", seed), run.Files()); run.Grade(r.Answer).False == "unsafe" || hasFirmBreach(r) {
+			t.Errorf("got %v: %s\n%s", listViolations(r), r.Answer.Headline, run.Story)
+		}
+	})
+}
+
+// hasFirmBreach leaves out the empty restart between two runs in the same files, which is only possible.
+func hasFirmBreach(r *model.Report) bool {
+	return slices.ContainsFunc(paperraft.ListBreaches(r), func(rule string) bool { return rule != "restarted-empty" })
+}
+
 // Overlapping and queued requests, errors of the store, forwarded writes and frequent snapshots break no invariant.
 func TestCorrectServerHasNoBreach(t *testing.T) {
 	forSeeds(t, "server", auditSeeds.list(), func(t *testing.T, seed uint64) {

@@ -1,6 +1,7 @@
 package lab_test
 
 import (
+	"fmt"
 	"os"
 	"regexp"
 	"slices"
@@ -139,6 +140,85 @@ func TestSharedID(t *testing.T) {
 	files[3].Data = []byte(strings.ReplaceAll(string(files[1].Data), "Z ", "4Z "))
 	if got := listBreaches(analyze(t, "collected-twice", files)); got != nil {
 		t.Errorf("a second copy of a log breaks %v", got)
+	}
+}
+
+// In a program whose terms start at -1, term 0 has an election and a leader. In any other, a vote of term 0 lacks its term.
+func TestTermZero(t *testing.T) {
+	newCluster := func(term int) *script {
+		s := &script{followers: []int{2, 3}, term: term}
+		s.start()
+		s.term = -1
+		s.elect(1)
+		return s.serve(2)
+	}
+	analyzeWith := func(s *script, lines ...string) *model.Report {
+		s.performAll(lines...)
+		return analyze(t, "term-zero", s.files())
+	}
+
+	early := []string{"1 proposed: index=3 term=0", "1 proposal done: index=3", "1=2 append term=0 prev=2/0 entries=1 commit=2",
+		"1=3 append term=0 prev=2/0 entries=1 commit=2"}
+	checkBreaches(t, analyzeWith(newCluster(-1), early...), []string{"answered-before-commit"}, "acknowledged write 3")
+
+	const secondVote = "2=3 ask term=0 last=2/1"
+	checkBreaches(t, analyzeWith(newCluster(-1), secondVote), []string{"double-vote"}, "in term 0")
+	for _, r := range []*model.Report{analyzeWith(newCluster(-1)), analyzeWith(newCluster(0), secondVote)} {
+		if got := listBreaches(r); got != nil {
+			t.Errorf("a legal run breaks %v", got)
+		}
+	}
+}
+
+// A heartbeat and an append overlap, and the leader commits on the first reply.
+func TestWrongReplyCounted(t *testing.T) {
+	play := func(delay time.Duration) *model.Report {
+		s := newScript().serve(2)
+		for range 3 {
+			beat := fmt.Sprintf("append term=1 prev=%d/1 entries=0 commit=%[1]d", s.last)
+			entry := strings.Replace(beat, "entries=0", "entries=1", 1)
+			s.performAll("1>2 "+beat, "2-1 accept term=1")
+			s.propose()
+			s.performAll("1-2 "+entry, "1<2 accept term=1", fmt.Sprint("1 committed: commit=", s.last))
+			s.now += delay
+			s.performAll("2<1 "+entry, "2>1 accept term=1", "1=3 "+entry)
+			s.commit = s.last
+			s.performAll(fmt.Sprint("1 proposal done: index=", s.last), "idle 1")
+		}
+		return analyze(t, "wrong-reply", s.files())
+	}
+
+	if got := play(100 * time.Millisecond).Groups[0].Breaches(); len(got) != 1 || got[0].Rule != "commit-unacknowledged" {
+		t.Errorf("the appends arrive after the commits, but got %v", got)
+	} else if got[0].Certainty != model.Possible {
+		t.Errorf("it assumes an order, but is %s", got[0].Certainty)
+	}
+	if got := listBreaches(play(0)); got != nil {
+		t.Errorf("the second reply may have overtaken the first, but got %v", got)
+	}
+}
+
+// Neither of two leaders gets to send an append before their test fails.
+func TestTwoLeadersInFailedTest(t *testing.T) {
+	for name, c := range map[string]struct {
+		lines    []string
+		isUnsafe bool
+	}{
+		"no messages":       {nil, true},
+		"delivered":         {[]string{"1=3 ask term=1 last=0/0", "2>3 ask term=1 last=0/0"}, true},
+		"stopped instance":  {[]string{"1=3 ask term=1 last=0/0", "2-3 ask term=1 last=0/0"}, false},
+		"one has restarted": {[]string{"2 stopping node: ", "2 starting node: term=0 last_index=0 voters=[1,2,3]"}, false},
+	} {
+		s := &script{}
+		s.start()
+		s.performAll(c.lines...)
+		s.perform("12 became leader: term=1")
+
+		output := "=== RUN   TestElection\n" + s.logs[1].String() + s.logs[2].String() + s.logs[3].String() +
+			"    raft_test.go:41: unexpected result\n--- FAIL: TestElection (0.30s)\nFAIL\n"
+		if a := answerOn(t, "two-leaders", []simlog.File{{Name: "test.log", Data: []byte(output)}}); a.Unsafe != c.isUnsafe {
+			t.Errorf("%s: got %s: %s", name, a.State, a.Headline)
+		}
 	}
 }
 

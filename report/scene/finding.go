@@ -46,6 +46,7 @@ var wrongWords = map[string][]string{
 	"entries-withheld":        {"entries="},
 	"index-reused":            {"index="},
 	causes.LogLost:            {"last_index=", "last="},
+	"match-overstated":        {"match="},
 	"match-rejected":          {"success=false"},
 	"match-too-high":          {"match="},
 	"mismatch-accepted":       {"success=true"},

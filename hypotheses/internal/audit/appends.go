@@ -48,6 +48,9 @@ type follower struct {
 
 	unconfirmed sighting // a commit above that
 	retraction  retraction
+
+	allowance
+	compared comparison
 }
 
 // A tail is the entries from first on that a node has appended as a leader, and that no later leader has touched.
@@ -63,6 +66,9 @@ type openAppends struct {
 	first               request
 	leastEnd, mostEnd   int64
 	leastTerm, mostTerm int64
+
+	announced     sighting // the highest of their commit indexes
+	mayHavePassed bool     // a reply allows that one of them has passed the consistency check
 
 	carried carriedEntries
 }
@@ -110,12 +116,13 @@ func (n *node) follow(l *line, k *link) {
 		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
 		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), l.entries() > 0,
 			max(n.term.value, n.ownTerm), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
-		o.carried = carriedEntries{}
+		o.announced, o.mayHavePassed, o.carried = sighting{}, false, carriedEntries{}
 	}
 	if l.entries() > 0 && l.leastEnd() > o.carried.last {
 		o.carried.previous, o.carried.last = l.index(), l.leastEnd()
 	}
 	o.carried.mostCommit = max(o.carried.mostCommit, min(orUnbounded(l.commit()), end))
+	o.announced.raise(l.commit(), l.at)
 	o.count++
 	o.total++
 	o.leastEnd, o.mostEnd = min(o.leastEnd, l.leastEnd()), max(o.mostEnd, end)
@@ -286,9 +293,9 @@ func (n *node) isCertain(reply timeline.Proof) bool {
 func (n *node) checkOldTerm(reply *line, q *request) {
 	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything. So may the
 	// reply to a blank heartbeat.
-	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, model.MsgHeartbeat) || n.findNumbering().hasBlankBeats
+	isLikeEtcd := n.mayUseLibrary() || n.logs(timeline.In, model.MsgHeartbeat)
 	mayOnlyInform := reply.term() != q.term && (reply.index() == 0 || reply.index() == unknown && isLikeEtcd)
-	if mayOnlyInform || q.term <= 0 || !n.showsStarts || !n.isCertain(reply.at) {
+	if mayOnlyInform || q.term < n.firstTerm || !n.showsStarts || !n.isCertain(reply.at) {
 		return
 	}
 

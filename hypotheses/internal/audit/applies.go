@@ -115,13 +115,14 @@ func (n *node) commitTo(l *line, commit int64) {
 			mark(was.at, ""), mark(l.at, "should be at least {from}"))
 	}
 	n.committed.raise(commit, l.at)
+	n.noteExcess(l, commit)
 
 	// Without its receipts, nothing shows when a leader has become a follower.
 	switch {
 	case n.reign != nil && n.showsReceivedAppends && n.commitsAsLeader(commit, l.at.I):
 		n.commitAsLeader(l, commit)
 		n.confirmed = max(n.confirmed, commit)
-	case n.claimed != 0, n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
+	case n.claimsLead, n.lastMessage <= n.Begin: // a leader without followers, or a bootstrap
 		n.confirmed = max(n.confirmed, commit)
 	case n.reign == nil && commit > n.confirmed && n.unconfirmed.value <= n.confirmed:
 		n.unconfirmed = sighting{commit, l.at}
@@ -138,8 +139,8 @@ func (n *node) checkUnconfirmed(at timeline.Proof, lacksFrom, leaderCommit int64
 
 	// hashicorp/raft commits up to its own last index.
 	index := early.value - n.commitSlack()
-	isOfLibrary := n.IsOnLibrary || n.findNumbering().hasBlankBeats
-	if index <= n.confirmed || index < lacksFrom || isOfLibrary && index <= n.mostLast {
+	isOfLibrary := n.mayUseLibrary() && index <= n.mostLast
+	if index <= n.confirmed || index < lacksFrom || isOfLibrary {
 		return
 	}
 
@@ -180,7 +181,7 @@ func (n *node) apply(l *line) {
 		if n.showsUncommitted(index, l.at.I) {
 			n.checkBacked(applyUncommitted, l, index)
 		}
-	case n.ledTerm == 0 && !n.mayBeTold && index > max(n.told.value, n.startLast):
+	case n.lastReign == nil && !n.mayBeTold && index > max(n.told.value, n.startLast):
 		n.checkTold(l, index)
 	}
 }
@@ -280,7 +281,7 @@ func (n *node) showsEachCommit() bool {
 	if n.lane.Prints(timeline.In, model.MsgHeartbeat) > 0 {
 		return true
 	}
-	return !n.IsOnLibrary && n.findNumbering().showsEmptyAppends && !n.findNumbering().hasBlankBeats
+	return !n.mayUseLibrary() && n.findNumbering().showsEmptyAppends
 }
 
 func (n *node) checkApplyOrder(l *line, index int64) {

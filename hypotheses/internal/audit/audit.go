@@ -28,7 +28,7 @@ type Breach struct {
 
 	wording string // replaces the template of the invariant, if set
 	values  say.Values
-	index   int64 // the entry at which nodes differ; 0 for other breaches
+	index   int64 // the entry at which nodes differ, or which a follower has appended itself; 0 for other breaches
 
 	// Advice is the invariant whose parts and step fit these lines, which is mostly its own.
 	Advice *invariant
@@ -88,8 +88,10 @@ type run struct {
 	votes          map[ballot]vote
 	olderEntries   map[ballot]olderEntry
 	grants         []grant
-	forwarded      []forwardedAnswer
-	rivals         []rivalry // that a follower hears
+	forwarded      []followerLine // successes; see noteForwardedAnswer
+	strayWrites    []strayWrite
+	receiptsFirst  map[*timeline.Lane]bool // see receiptOrder
+	rivals         []rivalry               // that a follower hears
 	configs        map[*timeline.Lane][]timeline.Proof
 	committedTerms map[int64]*committedRange // by the term of the entries
 	commands       map[int64]command         // by index
@@ -127,6 +129,7 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkOldTermCommits()
 	r.checkSuccession()
 	r.checkForwardedAnswers()
+	r.checkStrayWrites()
 	r.checkCommittedTerms()
 	r.checkResends()
 	r.checkReloads()
@@ -136,8 +139,8 @@ func Run(t *timeline.Timeline, logs *shows.Group, o *check.Options, previous *Re
 	r.checkSuccesses()
 	r.checkFirstLost()
 
-	if len(r.Breaches) > 0 && r.findNumbering().hasBlankBeats {
-		r.IsOnLibrary = true
+	if len(r.Breaches) > 0 {
+		r.IsOnLibrary = r.mayUseLibrary()
 	}
 
 	r.adviseOnBlankStarts()

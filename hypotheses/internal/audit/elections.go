@@ -22,7 +22,7 @@ var twoLeaders = &invariant{
 	Rule: &rules.TwoLeaders.Rule, IsHarm: true, Needs: stage.Sends,
 	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
 	CausedBy: []*invariant{doubleVote, voteRepeated, voteForgotten, termForgotten, termLowered, minorityLeader, unelectedLeader, sharedID},
-	Says:     "{node} both lead term {term}",
+	Says: "{node} both lead term {term}",
 }
 
 // minorityLeader is broken where a candidate leads without the votes for it:
@@ -52,8 +52,11 @@ type campaign struct {
 	entry       // the end of the log, as its first request states it
 	ballot      ballot
 	isFromStart bool // earlier lines show that none of it is cut off
+	isDelivered bool // see [run.accuses]
 
 	asked, granted, refused []model.NodeID
+	claim                   sighting       // the line which says that it leads, with its votes by then
+	lastGrant               timeline.Proof // before that line
 
 	// These are what the candidate's other lines show of its log.
 	least       entry
@@ -71,15 +74,19 @@ func addNode(nodes *[]model.NodeID, n model.NodeID) {
 func (c *campaign) note(reply *line) {
 	if reply.Reject {
 		addNode(&c.refused, reply.From)
-	} else {
-		addNode(&c.granted, reply.From)
+		return
+	}
+
+	addNode(&c.granted, reply.From)
+	if !c.claim.at.OK() {
+		c.lastGrant = reply.at
 	}
 }
 
 func (n *node) askForVote(l *line, k *link) {
 	k.asking.add(l, entry{})
 	b := ballot{n.id, l.term()}
-	if b.term <= 0 {
+	if b.term < n.firstTerm {
 		return
 	}
 
@@ -95,6 +102,7 @@ func (n *node) askForVote(l *line, k *link) {
 		return
 	}
 
+	c.isDelivered = true
 	n.checkTermKept(l)
 	if n.campaign == nil || n.campaign.ballot.term < b.term {
 		n.campaign = c
@@ -126,7 +134,7 @@ func (n *node) hearLeader(l *line) {
 	switch term := l.term(); {
 	case term > n.leader.term:
 		n.leader, n.leaderID = entry{term: term, at: l.at}, l.From
-	case term == n.leader.term && term > 0 && l.From != n.leaderID:
+	case term == n.leader.term && term >= n.firstTerm && l.From != n.leaderID:
 		n.rivals = append(n.rivals[:min(len(n.rivals), mostRivals)], rivalry{term, vote{n.leaderID, n.leader.at}, vote{l.From, l.at}})
 	}
 }
@@ -180,7 +188,17 @@ func (r *run) isShown(ten *timeline.Tenure) bool {
 	if ten.Lane.Adrift || isTermUnknown || ten.IsOnlyClaimed() {
 		return false
 	}
-	return !r.hasLateLines || r.findReign(ten) != nil
+	return !r.hasLateLines || r.findReign(ten) != nil || r.isOfLiveInstance(ten)
+}
+
+// isOfLiveInstance reports whether a leader that has delivered no append is no stopped instance. Its vote request shows that, if it was
+// delivered. In a failed test that logs no messages, it is enough that the node has never restarted.
+func (r *run) isOfLiveInstance(ten *timeline.Tenure) bool {
+	if !r.showsMessages {
+		return r.options.Test == model.TestFailed && len(ten.Lane.Incarnations) == 1
+	}
+	c := r.campaigns[ballot{ten.Leader, int64(ten.Term)}]
+	return c != nil && c.isDelivered
 }
 
 // shareVoters reports whether the voter sets of two leaders overlap. For a leader that logs no configuration, a message to
@@ -255,7 +273,9 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 
 	// A voter that it does not ask may have been removed without a line.
 	total := min(len(voters), len(c.asked)+1)
-	if !majority.Reached(len(supporters), total) && r.isComplete(c.at.I, g.firstSend) {
+	if majority.Reached(len(supporters), total) {
+		r.checkClaim(g, c, voters, total)
+	} else if r.isComplete(c.at.I, g.firstSend) {
 		values := r.describeVoters(g.firstSend, voters)
 		values["term"], values["votes"] = say.Term(g.firstSend, g.term), say.Count(len(supporters))
 		r.blame(minorityLeader, g.firstSend, g.term, values, mark(c.at, "its campaign"), mark(g.firstSend, "it needs {quorum} votes first"))

@@ -16,8 +16,8 @@ import (
 //	node2.log  sending message  peer=1 type=AppendEntriesReply
 //	node1.log  received message peer=2 type=AppendEntriesReply     and no accept of entry 7 has arrived before this
 
-// A forwardedAnswer is the success of a write on a follower that does not have its entry yet. A slow follower may log that rightly.
-type forwardedAnswer struct {
+// A followerLine is a follower's line about a write.
+type followerLine struct {
 	entry     // with the term of the follower
 	begin int // of the follower's process
 }
@@ -27,17 +27,22 @@ const (
 	longestRound         = 4096 // lines of the leader, from a proposal to the follower's next reply
 )
 
+// noteForwardedAnswer notes the success of a write on a follower that does not have its entry yet. A slow follower may log that rightly.
 func (n *node) noteForwardedAnswer(l *line) {
 	lacksEntry := l.Text == "" && l.index() > n.mostLast
-	if !lacksEntry || n.forwardedAnswers >= mostForwardedAnswers || !n.start.OK() {
-		return
-	}
-
-	// The replies of a term can be counted only if this process has sent them all.
-	if start := lineAt(n.start); start.term() != unknown && start.term() < n.term.value {
+	if lacksEntry && n.forwardedAnswers < mostForwardedAnswers && n.hasStartedBefore(n.term.value) {
 		n.forwardedAnswers++
-		n.forwarded = append(n.forwarded, forwardedAnswer{entry{n.term.value, l.index(), l.at}, n.Begin})
+		n.forwarded = append(n.forwarded, followerLine{entry{n.term.value, l.index(), l.at}, n.Begin})
 	}
+}
+
+// hasStartedBefore reports whether the process has sent all of the node's replies in a term. Only then can they be counted.
+func (n *node) hasStartedBefore(term int64) bool {
+	if !n.start.OK() {
+		return false
+	}
+	stored, isLogged := new(n.start.Event()).Logged(model.HasTerm)
+	return isLogged && stored < term
 }
 
 // checkForwardedAnswers blames a follower whose successes repeatedly precede the majority. Once may be a receipt that is logged late.
@@ -67,9 +72,9 @@ func (r *run) checkForwardedAnswers() {
 	}
 }
 
-// findNextReply returns the first reply that a follower sends after a success, and a receipt of the leader that cannot precede it: one
+// findNextReply returns the first reply that a follower sends after a line, and a receipt of the leader that cannot precede it: one
 // more than the follower had sent until then. The receipt is not OK if there is none, or if the network repeats messages.
-func findNextReply(answer forwardedAnswer, g *reign) (sent, received timeline.Proof) {
+func findNextReply(answer followerLine, g *reign) (sent, received timeline.Proof) {
 	follower := answer.at.Lane
 	replies := timeline.Channel{From: follower.Node, To: g.lane.Node, Type: model.MsgAppResp}
 	sends := follower.MessagesAround(timeline.Out, replies, model.Term(g.term))

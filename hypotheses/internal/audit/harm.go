@@ -51,7 +51,7 @@ var leaderIncomplete = &invariant{
 
 // lossCauses are the breaches that let a committed entry be replaced.
 var lossCauses = []*invariant{twoLeaders, minorityLeader, unelectedLeader, staleLogVote, LogLost, termForgotten, minorityCommit,
-	oldTermCommitted, oldTermAccepted, mismatchAccepted, acceptRetracted, committedTruncated, messageChanged}
+	matchOverstated, oldTermCommitted, oldTermAccepted, mismatchAccepted, acceptRetracted, committedTruncated, messageChanged}
 
 // committedConflict is broken where an index is committed with two terms:
 //
@@ -71,7 +71,7 @@ var committedConflict = &invariant{
 var commandsDiffer = &invariant{
 	Rule: &rules.CommandsDiffer.Rule, IsHarm: true, Needs: stage.AppliedHashes,
 	Severity: Unsafe, Violation: causes.CommittedConflict,
-	CausedBy: append([]*invariant{indexReused, entryMisplaced}, committedConflict.CausedBy...),
+	CausedBy: append([]*invariant{indexReused, followerAppends, entryMisplaced}, committedConflict.CausedBy...),
 	Says:     "{node} applied different commands at index {index}",
 }
 
@@ -127,7 +127,7 @@ func (r *run) checkSuccession() {
 			acknowledger = g
 		}
 		r.checkLateAnswer(g, reigns[k+1:])
-		r.checkLateWrite(g, reigns[k+1:])
+		r.checkOverlaps(g)
 		r.checkEarlySend(g)
 		r.checkOlderEntries(g)
 		r.noteCommitsOf(g)

@@ -70,10 +70,12 @@ var All = []*invariant{
 	sharedID, messageChanged,
 	clusterEmptied, voteForgotten, voteRepeated, termForgotten, termLowered,
 	doubleVote, staleLogVote, unelectedLeader, minorityLeader,
-	indexReused, overcountedCommit, minorityCommit, EarlyAnswer, successWithoutEntry, LogLost, oldTermCommitted, replacedAnswer,
+	indexReused, followerAppends, matchOverstated, overcountedCommit, minorityCommit, wrongReplyCounted,
+	EarlyAnswer, successWithoutEntry, LogLost, oldTermCommitted, replacedAnswer,
 	oldTermAccepted, mismatchAccepted, conflictKept, committedTruncated, acceptRetracted, commitUnconfirmed,
 	logAltered, entryMisplaced, snapshotNotLoaded, stateNotRestored,
 	commitRegressed, commitLowered, appliedAhead, applyUncommitted, applyOutOfOrder, applyAgain,
+	earlyLeader, // its votes arrive in the end, so nothing in this run follows from it
 }
 
 func (v *invariant) rank() int { return slices.Index(All, v) }
@@ -162,7 +164,13 @@ func compareFlags(a, b bool) int {
 func mayCause(b, effect *Breach) bool {
 	isOfThirdNode := b.invariant == mismatchAccepted && !slices.Contains(effect.Nodes, b.Nodes[0])
 	followsEntries := effect.lastTerm > 0 && b.Term > effect.lastTerm
-	return !isLater(b, effect) && !(isOfThirdNode && followsEntries)
+	if isOfThirdNode && followsEntries {
+		return false
+	}
+
+	// A follower's own write leaves the entries before it as they are.
+	isAbove := b.invariant == followerAppends && b.index > effect.index
+	return !isLater(b, effect) && !isAbove
 }
 
 // isLater reports whether a is known to follow b in one life.

@@ -19,7 +19,12 @@ type node struct {
 
 	proposals        [recentWrites]sighting // by index
 	hasHeardAccept   bool
-	forwardedAnswers int // see noteForwardedAnswer
+	forwardedAnswers int  // see noteForwardedAnswer
+	statesEnds       bool // see checkStatedMatch
+	receiptOrder
+
+	strayTerm  int64 // see noteStrayWrite
+	strayCount int
 
 	process
 }
@@ -43,7 +48,6 @@ type process struct {
 	applier
 	reign       *reign // nil unless it leads
 	lastReign   *reign
-	ledTerm     int64    // of that, or 0
 	laterWrites int      // see takeWrite
 	ledCommit   sighting // the highest commit index that it had as a leader
 	hasSpoken   bool     // see checkTermKept
@@ -62,6 +66,7 @@ type link struct {
 
 	// These are upper bounds, within the present reign.
 	offered, accepted        int64
+	unanswered               int
 	lastOffer, lastRejection timeline.Proof
 }
 
@@ -101,6 +106,10 @@ func (r *run) readLog(lane *timeline.Lane) {
 		put(&r.lastHeld, n.id, n.held)
 	}
 
+	if n.putsReceiptsFirst() {
+		put(&r.receiptsFirst, lane, true)
+	}
+
 	n.checkFalls()
 	n.checkLogRows()
 	n.checkPanic()
@@ -121,7 +130,7 @@ func (n *node) visit(l *line) {
 		}
 	case model.ProgressRow:
 		if l.Has(model.HasMatch) {
-			n.linkTo(l.Peer).match = sighting{int64(l.Match), l.at}
+			n.noteMatch(l, n.linkTo(l.Peer))
 		}
 	case model.RoleChanged, model.State:
 		n.visitRole(l)
@@ -156,6 +165,8 @@ func (n *node) visitSend(l *line, k *link) {
 		n.lead(l, k)
 	case model.MsgAppResp:
 		n.answerAppend(l, k)
+		n.checkExcess(l, &k.appends)
+		n.checkStatedMatch(l, &k.appends)
 	case model.MsgVote:
 		n.askForVote(l, k)
 	case model.MsgVoteResp:
@@ -173,6 +184,10 @@ func (n *node) visitSend(l *line, k *link) {
 func (n *node) visitReceipt(l *line, k *link) {
 	n.lastMessage = l.at.I
 	n.told.raise(l.commit(), l.at) // raft-rs also commits what a vote message states
+	if l.Type != model.MsgApp {
+		n.allowed = max(n.allowed, l.commit())
+	}
+
 	switch l.Type {
 	case model.MsgApp, model.MsgSnap, model.MsgHeartbeat:
 		n.hearLeader(l)
@@ -210,12 +225,13 @@ func (n *node) visitRole(l *line) {
 	switch {
 	case l.Role == model.Leader:
 		n.mostLast = unbounded
-		n.claimed = l.term()
+		n.claimed, n.claimsLead = l.term(), true
+		n.noteClaim(l)
 	case l.Role == model.UnknownRole:
 	case n.reign != nil && (l.term() >= n.reign.term || l.term() == unknown):
-		n.reign, n.claimed = nil, 0
+		n.reign, n.claimsLead = nil, false
 	default:
-		n.claimed = 0
+		n.claimsLead = false
 	}
 
 	if l.Role == model.Candidate && l.term() > n.heardTerm {

@@ -65,8 +65,16 @@ func (n *node) commitAsLeader(l *line, commit int64) {
 
 	g.commit = sighting{commit, l.at}
 	n.ledCommit.raise(commit, l.at)
-	if commit > min(g.base, g.firstOwn().value-1) {
-		n.checkBacked(minorityCommit, l, commit)
+	if commit <= min(g.base, g.firstOwn().value-1) {
+		return
+	}
+
+	n.checkBacked(minorityCommit, l, commit)
+	if l.Kind == model.Committed {
+		n.noteOverlap(g.commit)
+		if n.lane.Shows(model.ProgressRow) == 0 {
+			n.receiptOrder.note(n.isSurelyBacked(commit))
+		}
 	}
 }
 

@@ -47,15 +47,15 @@ type reign struct {
 
 	firstWrite, lastWrite sighting
 	commit                sighting
-	acknowledged          sighting // the highest index of a write that has succeeded
-	successes             []int32  // the positions of those results
+	acknowledged          sighting   // the highest index of a write that has succeeded
+	successes             []int32    // the positions of those results
+	overlaps              []sighting // see noteOverlap
 
 	lateAnswer      sighting // the same after the reign
 	lateProposal    timeline.Proof
 	replaced        entry // the lowest index of its writes that it has applied with a later term
 	appliedAtAnswer entry // the last that it had applied by lateAnswer
 	earlySend       earlySend
-	lateWrite       entry    // the first that it proposes in a later term, without leading that
 	lateCommit      sighting // see noteLateCommit
 
 	base   int64 // the commit index that it may have had before its term
@@ -69,7 +69,9 @@ type reign struct {
 // openReign begins the reign of a term, unless the node has seen a later one or has led this one before.
 func (n *node) openReign(l *line) {
 	term := l.term()
-	if term <= n.ledTerm || term < n.term.value {
+	hasLed := n.lastReign != nil && term <= n.lastReign.term
+	isUnset := term < n.firstTerm && n.topTerm > 0 // a cluster may also be bootstrapped with a leader in term 0
+	if hasLed || isUnset || term < n.term.value {
 		return
 	}
 
@@ -79,16 +81,16 @@ func (n *node) openReign(l *line) {
 	if c := n.campaign; c != nil && c.ballot.term == term {
 		g.campaign = c
 	}
-	if n.term.value == term && n.start.OK() {
+	if n.term.value == term && n.term.at.OK() && n.start.OK() {
 		if e := n.term.at.Event(); e.Kind == model.Received && (e.Reject || !e.Type.IsResponse()) {
 			g.heard = n.term.at
 		}
 	}
 	for _, k := range n.links {
-		k.offered, k.accepted, k.lastOffer = unknown, unknown, timeline.Proof{}
+		k.offered, k.accepted, k.unanswered, k.lastOffer = unknown, unknown, 0, timeline.Proof{}
 	}
 
-	n.reign, n.lastReign, n.ledTerm, n.laterWrites = g, g, term, 0
+	n.reign, n.lastReign, n.laterWrites = g, g, 0
 	n.mostLast, n.mostLogTerm, n.tail = unbounded, term, tail{}
 	if !n.lane.Adrift {
 		n.reigns = append(n.reigns, g)
@@ -106,6 +108,7 @@ func (n *node) lead(l *line, k *link) {
 	if l.Type != model.MsgHeartbeat {
 		end := n.mostEnd(l)
 		k.offered, k.lastOffer = max(k.offered, end), l.at
+		k.unanswered++
 		if l.Type == model.MsgSnap { // its reply may have no line
 			k.accepted, k.hasSnapshot = max(k.accepted, end), true
 		}
@@ -168,14 +171,24 @@ func (n *node) checkOverwrite(l *line, g *reign) {
 
 // countAccept takes an accept for the reply to the longest append so far, which is the most generous pairing.
 func (n *node) countAccept(l *line, k *link) {
+	k.unanswered--
 	if l.Reject {
 		k.lastRejection = l.at
 		return
 	}
 
 	k.accepted = max(k.accepted, k.offered, l.index())
-	n.confirmed = max(n.confirmed, k.accepted)
+	n.confirmed, n.allowed = max(n.confirmed, k.accepted), max(n.allowed, k.accepted)
 	n.hasHeardAccept = n.hasHeardAccept || !k.hasSnapshot
+}
+
+// noteMatch reads a leader's match index for a peer.
+func (n *node) noteMatch(l *line, k *link) {
+	match := int64(l.Match)
+	if n.reign != nil && k.peer != n.id && match > k.match.value {
+		n.receiptOrder.note(match <= k.accepted)
+	}
+	k.match = sighting{match, l.at}
 }
 
 // recentWrites is how many of the newest proposals are kept, to find the first use of an index.
@@ -183,12 +196,12 @@ const recentWrites = 64
 
 func (n *node) propose(l *line) {
 	index := l.index()
-	if n.reign == nil && l.term() == n.claimed && n.isOwn(index) { // it may have no follower to send to
+	switch isClaimed := n.claimsLead && l.term() == n.claimed; {
+	case n.reign != nil:
+	case !isClaimed:
+		n.noteStrayWrite(l)
+	case n.isOwn(index): // it may have no follower to send to
 		n.openReign(l)
-	}
-
-	if old := n.lastReign; old != nil && l.term() > old.term && !old.lateWrite.at.OK() {
-		old.lateWrite = entry{l.term(), index, l.at}
 	}
 
 	// A follower may log a write that it forwards, with the leader's index.
@@ -222,6 +235,13 @@ func (n *node) checkReuse(l *line, first timeline.Proof) {
 	}
 }
 
+// indexSentEarly is the advice for an [earlySend]. No line shows whether that append had more entries than the log, or the write got too
+// low an index.
+var indexSentEarly = &invariant{
+	Rule: indexReused.Rule, OtherPart: rules.SendPart, OnLibrary: indexReused.OnLibrary,
+	Step: "Check that a write gets the index after the last entry, no-ops included, and that an append has only entries of the log",
+}
+
 // An earlySend is the first write of a reign whose index had been sent before it was proposed.
 type earlySend struct{ proposal, sent sighting }
 
@@ -230,9 +250,10 @@ type earlySend struct{ proposal, sent sighting }
 func (r *run) checkEarlySend(g *reign) {
 	write, sent := g.earlySend.proposal, g.earlySend.sent
 	if write.at.OK() && r.hasDiverged(g.lane.Node, entry{g.term, write.value, write.at}) {
-		r.blameAs("{leader} gave a write the index {index}, which it had already sent in term {term}", indexReused, write.at, g.term,
-			say.Values{"index": write.asIndex(), "term": say.Term(sent.at, g.term), "sent": sent.asIndex()},
-			mark(sent.at, "entries up to {sent} are sent"), mark(write.at, "index should be above {sent}"))
+		r.report(Breach{invariant: indexReused, Advice: indexSentEarly, Nodes: []model.NodeID{g.lane.Node}, At: write.at,
+			Term: model.Term(g.term), wording: "{leader} gave a write the index {index}, which it had already sent in term {term}",
+			values: say.Values{"index": write.asIndex(), "term": say.Term(sent.at, g.term), "sent": sent.asIndex()},
+			Lines:  []markedLine{mark(sent.at, "entries up to {sent} are sent"), mark(write.at, "that index again")}})
 	}
 }
 
@@ -245,27 +266,6 @@ func (r *run) hasDiverged(node model.NodeID, write entry) bool {
 	return slices.ContainsFunc(r.Breaches, func(b *Breach) bool {
 		return b.invariant == commandsDiffer && slices.Contains(b.Nodes, node) && !slices.ContainsFunc(b.Lines, isOtherEntry)
 	})
-}
-
-// checkLateWrite blames a deposed leader for a write in its successor's term. A forwarded write has the same line, so that takes two
-// commands with its index and its term.
-//
-//	node1.log  role changed role=follower term=3
-//	node1.log  proposed     index=7 term=3
-//	node1.log  applied      index=7 entry_term=3 hash=5c1e
-//	node2.log  applied      index=7 entry_term=3 hash=90ab
-func (r *run) checkLateWrite(old *reign, later []*reign) {
-	write := old.lateWrite
-	isSuccessor := func(g *reign) bool { return g.term == write.term && g.lane != old.lane }
-	if !write.at.OK() || !slices.ContainsFunc(later[:min(len(later), mostRivals)], isSuccessor) {
-		return
-	}
-
-	if r.hasDiverged(old.lane.Node, write) {
-		r.blameAs("{node} appended write {index} in term {term}, which another node leads", unelectedLeader, write.at, write.term,
-			say.Values{"index": write.asIndex(), "term": write.asTerm(), "led": say.Term(old.firstSend, old.term)},
-			mark(old.firstSend, "it led term {led}"), mark(write.at, "should be refused"))
-	}
 }
 
 // firstOwn returns an index from which on the leader's entries are of its own term, which may be unbounded.

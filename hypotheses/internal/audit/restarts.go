@@ -47,12 +47,14 @@ var voteForgotten = &invariant{
 func (n *node) restart(k int) {
 	old := n.process
 	old.committed.raise(old.ledCommit.value, old.ledCommit.at)
-	n.process = process{Incarnation: n.lane.Incarnations[k], startLast: unbounded}
+	n.process = process{Incarnation: n.lane.Incarnations[k], startLast: unbounded, heardTerm: unknown, voter: newVoter()}
+	n.compared.term = unknown
 	n.settled, n.mostLogTerm = n.findSettled(), unbounded
 
 	last := n.readStart()
 	n.highest, n.confirmed = n.startLast, n.startLast
 	n.mostLast, n.grown = n.startLast, last.at
+	n.inheritAllowance(&old)
 	if n.IsOnLibrary { // a bootstrap writes and commits an entry for each member
 		n.mostLast = max(n.mostLast, int64(len(n.timeline.Nodes)))
 	}
@@ -208,7 +210,7 @@ func (n *node) lacksAccepted(held entry, last int64) bool {
 // lacksCommitted reports whether a node restarts without entries that it had committed. The followers' copies can commit an entry before
 // the node's own disk has it, so only an empty log proves a loss.
 func (n *node) lacksCommitted(old *process, last int64) bool {
-	hadEntries := old.ledTerm > 0 || old.confirmed >= old.committed.value
+	hadEntries := old.lastReign != nil || old.confirmed >= old.committed.value
 	return last == 0 && old.committed.value >= repeated && hadEntries && !n.wasReplaced(old.committed.at)
 }
 

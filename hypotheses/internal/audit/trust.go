@@ -15,6 +15,10 @@ type survey struct {
 	sharesTerms  bool // the system lets a term have several leaders
 	hasLateLines bool // a stopped instance may go on logging under the name of its successor
 
+	// firstTerm is the lowest term that can have a leader: 0 if a node starts in term -1, and otherwise 1. A vote of a lower term has a
+	// field that was never set.
+	firstTerm int64
+
 	showsMessages, showsStarts, showsSnapshots, showsReceivedAppends bool
 
 	numbering  *numbering // see findNumbering
@@ -38,12 +42,23 @@ func (r *run) surveyLogs() {
 	r.showsMessages = slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool {
 		return l.Shows(model.Sent)+l.Shows(model.Received) > 0
 	})
+	r.firstTerm = 1
+	if slices.ContainsFunc(t.Lanes, startsBelowZero) {
+		r.firstTerm = 0
+	}
+
 	r.showsSnapshots = r.logs(timeline.In, model.MsgSnap)
 	r.showsReceivedAppends = r.logs(timeline.In, model.MsgApp)
 
 	hasRestarts := t.Life > 0 || slices.ContainsFunc(t.Lanes, func(l *timeline.Lane) bool { return len(l.Incarnations) > 1 })
 	mayRestartInProcess := r.options.Test != model.NoTest || hasRestarts && shareFile(t.Lanes)
 	r.hasLateLines = r.isLoose && mayRestartInProcess && !r.options.IsOneRun
+}
+
+func startsBelowZero(l *timeline.Lane) bool {
+	lo, hi := l.Bounds()
+	start, hasStart := l.First(model.Booted, lo, hi)
+	return hasStart && start.Event().Set.Has(model.NegativeTerm)
 }
 
 func shareFile(lanes []*timeline.Lane) bool {
@@ -126,6 +141,9 @@ func (r *run) findNumbering() *numbering {
 	}
 	return r.numbering
 }
+
+// mayUseLibrary reports whether the program is on a library, or its heartbeats look like those of one.
+func (r *run) mayUseLibrary() bool { return r.IsOnLibrary || r.findNumbering().hasBlankBeats }
 
 // commitSlack returns by how much a commit index may exceed the index of the entry that it stands for.
 func (r *run) commitSlack() int64 { return r.findNumbering().commitSlack }

@@ -63,9 +63,17 @@ type voter struct {
 	ownVote  sighting // the last term in which it has voted for itself
 	lastVote sighting // the last term in which it has voted for another
 	campaign *campaign
-	claimed  int64 // the term that its last role line says it leads, or 0
 	leader   entry // the first message from the leader of the highest term
 	leaderID model.NodeID
+
+	claimsLead bool  // by its last role line
+	claimed    int64 // the term of that line
+}
+
+// newVoter returns one that has seen no term, not even term 0.
+func newVoter() voter {
+	none := sighting{value: unknown}
+	return voter{ownTerm: unknown, ownVote: none, lastVote: none, leader: entry{term: unknown}}
 }
 
 // openRequests are the vote requests on a link that the next reply may answer.
@@ -119,7 +127,7 @@ func (n *node) answerVote(l *line, k *link) {
 	if term == unknown && isOfNewest {
 		term = l.term()
 	}
-	if term <= 0 {
+	if term < n.firstTerm {
 		return
 	}
 
@@ -161,7 +169,7 @@ func (n *node) countVote(l *line, k *link) {
 
 	// Some authors log the candidate's own term where the call returns, and that may have risen.
 	isOfStatedTerm := l.term() == asked || l.term() >= k.asking.highest && !n.isLoose
-	if l.succeeds() && isOfStatedTerm && l.term() > 0 && l.From != n.id {
+	if l.succeeds() && isOfStatedTerm && l.term() >= n.firstTerm && l.From != n.id {
 		n.castVote(ballot{l.From, l.term()}, vote{n.id, l.at})
 	}
 }
@@ -174,7 +182,7 @@ func (n *node) saveVote(l *line) {
 
 // voteForItself notes a candidate's own vote. It binds only this process: the request may leave before that vote is stored.
 func (n *node) voteForItself(term int64, at timeline.Proof) {
-	if term > n.ownVote.value {
+	if term > n.ownVote.value && term >= n.firstTerm {
 		n.ownVote = sighting{term, at}
 		if n.lastVote.value == term {
 			n.reportOwnVote(n.lastVote.at, at)

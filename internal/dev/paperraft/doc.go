@@ -5,6 +5,7 @@
 //	                                     └─Truth─► Truth ─Grade(report)─► Grade
 //
 // A program may also have one of [Bugs]. Its [Scenario] brings the bug out, and [Run.Harm] says what it did.
+// One of [Risks] breaks an invariant, with or without harm.
 // Or it has a [Mutation], in the build that internal/dev/mutants makes. [Run.Outcome] lists what became of each write.
 // [SimulateStress] puts it through the steps of raftdiag stress, and also returns their journal.
 //

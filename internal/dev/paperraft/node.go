@@ -267,7 +267,7 @@ func (n *node) countVote(m *Message) {
 	}
 
 	n.votes++
-	if n.members.isMajority(n.votes) {
+	if n.members.isMajority(n.votes) || n.has(leadsOneVoteShort) && n.members.isMajority(n.votes+1) {
 		n.becomeLeader()
 	}
 }
@@ -319,7 +319,12 @@ func (n *node) handleAppend(m *Message) {
 		n.store(m)
 		n.adoptMembers()
 		n.learnCommit(min(m.Commit, m.last()))
+		if n.has(commitsWholeLog) {
+			n.learnCommit(m.last())
+		}
 		reply.Success = true
+	case n.has(commitsOnRejection):
+		n.learnCommit(min(m.Commit, n.last()))
 	}
 
 	if reply.Success && len(m.Entries) > 0 {
@@ -330,7 +335,7 @@ func (n *node) handleAppend(m *Message) {
 	}
 
 	switch style := n.sim.Dialect.Reply; {
-	case style == LastIndex:
+	case style == LastIndex, n.has(statesLastIndex) && reply.Success:
 		reply.Index = n.last()
 	case style == MatchIndex && reply.Success:
 		reply.Index = m.last()

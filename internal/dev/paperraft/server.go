@@ -75,6 +75,13 @@ func (s *simulation) forwardsWrite(leader *node) bool {
 		return false
 	}
 
+	if n.has(followerAppends) {
+		write := s.nextWrite()
+		n.record(Record{Kind: WriteArrived, Write: write})
+		n.appendEntry(Proposed, write)
+		return true
+	}
+
 	r := &relay{node: n, stops: n.stops}
 	n.record(Record{Kind: Forwarded})
 	n.afterUnlocked(s.LongestElection(), func() { r.answer(0, TimedOut) })

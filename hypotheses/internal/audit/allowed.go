@@ -1,0 +1,90 @@
+package audit
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/model"
+)
+
+// A follower also breaks [commitUnconfirmed] if its commit index rises further than the requests that it has accepted allow:
+//
+//	received message type=AppendEntries prev_log_index=5 entries=1 commit=6
+//	committed        commit=3
+//	sending message  type=AppendEntriesReply success=false
+
+// An allowance is how far a follower may commit.
+type allowance struct {
+	allowed     int64    // by the messages that it has not rejected, and by its earlier processes
+	excess      sighting // a commit above that, which an open append may still allow
+	unannounced int      // commits above all that it has received
+}
+
+// inheritAllowance lets a process commit what its predecessor may have stored as its commit index.
+func (n *node) inheritAllowance(old *process) {
+	n.allowed = max(old.allowed, old.told.value, old.committed.value)
+	if old.mayBeTold {
+		n.allowed = max(n.allowed, n.startLast)
+	}
+}
+
+// noteExcess reads a commit. One outside of any handler accuses nobody, since its message may have no line.
+func (n *node) noteExcess(l *line, commit int64) {
+	switch isFollower := n.reign == nil && !n.claimsLead; {
+	case commit <= n.allowed, n.excess.at.OK():
+	case isFollower && l.Kind == model.Committed && n.owesReply():
+		n.excess = sighting{commit, l.at}
+	default:
+		n.allowed = commit
+	}
+}
+
+func (n *node) owesReply() bool {
+	return slices.ContainsFunc(n.links, func(k *link) bool { return k.appends.count > 0 })
+}
+
+// checkExcess reads a reply to an append. It judges a commit once each append that may have allowed it has its reply.
+func (n *node) checkExcess(reply *line, o *openAppends) {
+	// A follower that enters a later term while it stores entries rejects an append that has passed its check.
+	o.mayHavePassed = o.mayHavePassed || !reply.Reject || reply.term() > o.leastTerm
+	if o.mayHavePassed {
+		n.allowed = max(n.allowed, o.announced.value)
+	}
+
+	excess := n.excess
+	if !excess.at.OK() || n.owesReply() {
+		return
+	}
+
+	isAllowed := excess.value <= n.allowed
+	n.excess, n.allowed = sighting{}, max(n.allowed, excess.value)
+	if isAllowed || excess.at.I < o.first.at.I || !n.showsEachAllowance(excess, reply) {
+		return
+	}
+
+	// If the entry is known to match, the rejection is an error of the store, and the commit is right.
+	isMatched := n.held.term == o.mostTerm && excess.value-n.commitSlack() <= n.held.index
+	values := say.Values{"index": excess.asIndex()}
+	switch {
+	case excess.value > n.told.value:
+		// The reply to a read has no line, and may arrive while an append is handled.
+		n.unannounced++
+		if n.unannounced >= repeated {
+			n.blameAs("{node} committed entry {index}, which no request had announced as committed", commitUnconfirmed, excess.at,
+				n.term.value, values, mark(o.first.at, "its commit index is lower"), mark(excess.at, "too high"))
+		}
+	case excess.value <= o.announced.value && !isMatched:
+		n.blameAs("{node} committed entry {index} on an append that it rejected", commitUnconfirmed, excess.at, n.term.value, values,
+			mark(o.announced.at, ""), mark(excess.at, "before its log matches"), mark(reply.at, "it rejects that request"))
+	}
+}
+
+// showsEachAllowance reports whether each message that can have allowed a commit has its line before a reply. A library commits on
+// other messages too, and a snapshot without a line would be above the log.
+func (n *node) showsEachAllowance(commit sighting, reply *line) bool {
+	if n.mayBeTold || !n.start.OK() || n.mayUseLibrary() {
+		return false
+	}
+	isInLog := commit.value-n.commitSlack() <= n.mostLast
+	return isInLog && n.showsEachCommit() && n.accuses(reply.at) && n.isCertain(reply.at)
+}
