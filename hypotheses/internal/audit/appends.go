@@ -96,6 +96,14 @@ type request struct {
 	tail     tail
 }
 
+// isBlank reports whether the line has only zeros, whatever index the program counts from.
+func (q *request) isBlank() bool {
+	e := q.at.Event()
+	previous, _ := e.Logged(model.HasIndex)
+	commit, _ := e.Logged(model.HasCommit)
+	return previous == 0 && commit == 0 && !q.hasEntries
+}
+
 // follow reads a message from a leader.
 func (n *node) follow(l *line, k *link) {
 	if n.reign != nil && l.From != n.id && (l.term() >= n.reign.term || l.term() == unknown) {
@@ -293,7 +301,7 @@ func (n *node) isCertain(reply timeline.Proof) bool {
 func (n *node) checkOldTerm(reply *line, q *request) {
 	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything. So may the
 	// reply to a blank heartbeat.
-	isLikeEtcd := n.mayUseLibrary() || n.logs(timeline.In, model.MsgHeartbeat)
+	isLikeEtcd := q.isBlank() || n.mayUseLibrary() || n.logs(timeline.In, model.MsgHeartbeat)
 	mayOnlyInform := reply.term() != q.term && (reply.index() == 0 || reply.index() == unknown && isLikeEtcd)
 	if mayOnlyInform || q.term < n.firstTerm || !n.showsStarts || !n.isCertain(reply.at) {
 		return

@@ -22,7 +22,7 @@ var twoLeaders = &invariant{
 	Rule: &rules.TwoLeaders.Rule, IsHarm: true, Needs: stage.Sends,
 	Severity: Unsafe, Violation: causes.TwoLeaders, SuitsAnyLog: true,
 	CausedBy: []*invariant{doubleVote, voteRepeated, voteForgotten, termForgotten, termLowered, minorityLeader, unelectedLeader, sharedID},
-	Says: "{node} both lead term {term}",
+	Says:     "{node} both lead term {term}",
 }
 
 // minorityLeader is broken where a candidate leads without the votes for it:
