@@ -15,7 +15,7 @@ import (
 //	sending message  peer=2 type=AppendEntriesReply term=2
 //	received message peer=1 type=AppendEntries term=1
 //	sending message  peer=1 type=AppendEntriesReply success=true
-var oldTermAccepted = &Invariant{
+var oldTermAccepted = &invariant{
 	Rule: &rules.OldTermAccepted.Rule, OtherPart: rules.StepDownPart, Needs: stage.Sends | stage.Receipts | stage.AppendOutcomes,
 	Says: "{node} accepted AppendEntries of term {old} after it had reached term {reached}",
 }
@@ -25,7 +25,7 @@ var oldTermAccepted = &Invariant{
 //	starting node    term=1 last_index=3
 //	received message type=AppendEntries prev_log_index=9 commit=8
 //	sending message  type=AppendEntriesReply success=true
-var mismatchAccepted = &Invariant{
+var mismatchAccepted = &invariant{
 	Rule: &rules.MismatchAccepted.Rule, Needs: exchanges | stage.AppendTerms | stage.Starts,
 	Says: "{node} accepted an append that does not match its log at index {previous}[[: {log}]]",
 }
@@ -48,6 +48,9 @@ type follower struct {
 
 	unconfirmed sighting // a commit above that
 	retraction  retraction
+
+	allowance
+	compared comparison
 }
 
 // A tail is the entries from first on that a node has appended as a leader, and that no later leader has touched.
@@ -63,6 +66,9 @@ type openAppends struct {
 	first               request
 	leastEnd, mostEnd   int64
 	leastTerm, mostTerm int64
+
+	announced     sighting // the highest of their commit indexes
+	mayHavePassed bool     // a reply allows that one of them has passed the consistency check
 
 	carried carriedEntries
 }
@@ -90,6 +96,14 @@ type request struct {
 	tail     tail
 }
 
+// isBlank reports whether the line has only zeros, whatever index the program counts from.
+func (q *request) isBlank() bool {
+	e := q.at.Event()
+	previous, _ := e.Logged(model.HasIndex)
+	commit, _ := e.Logged(model.HasCommit)
+	return previous == 0 && commit == 0 && !q.hasEntries
+}
+
 // follow reads a message from a leader.
 func (n *node) follow(l *line, k *link) {
 	if n.reign != nil && l.From != n.id && (l.term() >= n.reign.term || l.term() == unknown) {
@@ -110,12 +124,13 @@ func (n *node) follow(l *line, k *link) {
 		o.total, o.leastEnd, o.mostEnd, o.leastTerm, o.mostTerm = 0, unbounded, unknown, unbounded, unknown
 		o.first = request{l.at, l.term(), l.index(), l.logTerm(), l.commit(), l.entries() > 0,
 			max(n.term.value, n.ownTerm), n.usedTerm, sighting{n.mostLast, n.grown}, n.tail}
-		o.carried = carriedEntries{}
+		o.announced, o.mayHavePassed, o.carried = sighting{}, false, carriedEntries{}
 	}
 	if l.entries() > 0 && l.leastEnd() > o.carried.last {
 		o.carried.previous, o.carried.last = l.index(), l.leastEnd()
 	}
 	o.carried.mostCommit = max(o.carried.mostCommit, min(orUnbounded(l.commit()), end))
+	o.announced.raise(l.commit(), l.at)
 	o.count++
 	o.total++
 	o.leastEnd, o.mostEnd = min(o.leastEnd, l.leastEnd()), max(o.mostEnd, end)
@@ -286,9 +301,9 @@ func (n *node) isCertain(reply timeline.Proof) bool {
 func (n *node) checkOldTerm(reply *line, q *request) {
 	// etcd's raft tells a deposed leader of the new term with a response that neither rejects nor acknowledges anything. So may the
 	// reply to a blank heartbeat.
-	isLikeEtcd := n.IsOnLibrary || n.logs(timeline.In, model.MsgHeartbeat) || n.findNumbering().hasBlankBeats
+	isLikeEtcd := q.isBlank() || n.mayUseLibrary() || n.logs(timeline.In, model.MsgHeartbeat)
 	mayOnlyInform := reply.term() != q.term && (reply.index() == 0 || reply.index() == unknown && isLikeEtcd)
-	if mayOnlyInform || q.term <= 0 || !n.showsStarts || !n.isCertain(reply.at) {
+	if mayOnlyInform || q.term < n.firstTerm || !n.showsStarts || !n.isCertain(reply.at) {
 		return
 	}
 

@@ -15,7 +15,7 @@ import (
 //
 //	sending message peer=2 type=RequestVoteReply term=4 granted=true
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
-var doubleVote = &Invariant{
+var doubleVote = &invariant{
 	Rule: &rules.DoubleVote.Rule, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true,
 	Says: "{node} voted for {first} and for {second} in term {term}",
@@ -26,7 +26,7 @@ var doubleVote = &Invariant{
 //	sending message peer=2 type=RequestVoteReply term=4 granted=true
 //	starting node   term=4
 //	sending message peer=3 type=RequestVoteReply term=4 granted=true
-var voteRepeated = &Invariant{
+var voteRepeated = &invariant{
 	Rule: &rules.VoteForgotten.Rule, OtherPart: rules.VotePart, Needs: stage.Votes | stage.Receipts,
 	Severity: Unsafe, Violation: causes.DoubleVote, SuitsAnyLog: true, OnLibrary: checkStorage,
 	Says: "{node} lost its vote in a restart: in term {term} it voted for {first} before the restart and for {second} after it",
@@ -37,10 +37,10 @@ var voteRepeated = &Invariant{
 //	received message peer=1 type=AppendEntries prev_log_index=4 prev_log_term=2     which it accepts
 //	received message peer=3 type=RequestVote last_log_index=6 last_log_term=1
 //	sending message  peer=3 type=RequestVoteReply granted=true
-var staleLogVote = &Invariant{
+var staleLogVote = &invariant{
 	Rule: &rules.StaleLogVote.Rule, OtherPart: rules.AppendPart, Needs: exchanges | stage.VoteLogs,
 	Severity: Unsafe, Violation: causes.StaleLogVote, SuitsAnyLog: true, OnLibrary: checkStorage,
-	CausedBy: []*Invariant{acceptRetracted, committedTruncated},
+	CausedBy: []*invariant{acceptRetracted, committedTruncated},
 	Says: "{node} voted for {candidate}, which gave index {last}[[ of term {last.term}]] as its last entry, " +
 		"although the voter had index {own} of term {own.term}",
 }
@@ -63,9 +63,17 @@ type voter struct {
 	ownVote  sighting // the last term in which it has voted for itself
 	lastVote sighting // the last term in which it has voted for another
 	campaign *campaign
-	claimed  int64 // the term that its last role line says it leads, or 0
 	leader   entry // the first message from the leader of the highest term
 	leaderID model.NodeID
+
+	claimsLead bool  // by its last role line
+	claimed    int64 // the term of that line
+}
+
+// newVoter returns one that has seen no term, not even term 0.
+func newVoter() voter {
+	none := sighting{value: unknown}
+	return voter{ownTerm: unknown, ownVote: none, lastVote: none, leader: entry{term: unknown}}
 }
 
 // openRequests are the vote requests on a link that the next reply may answer.
@@ -119,7 +127,7 @@ func (n *node) answerVote(l *line, k *link) {
 	if term == unknown && isOfNewest {
 		term = l.term()
 	}
-	if term <= 0 {
+	if term < n.firstTerm {
 		return
 	}
 
@@ -161,7 +169,7 @@ func (n *node) countVote(l *line, k *link) {
 
 	// Some authors log the candidate's own term where the call returns, and that may have risen.
 	isOfStatedTerm := l.term() == asked || l.term() >= k.asking.highest && !n.isLoose
-	if l.succeeds() && isOfStatedTerm && l.term() > 0 && l.From != n.id {
+	if l.succeeds() && isOfStatedTerm && l.term() >= n.firstTerm && l.From != n.id {
 		n.castVote(ballot{l.From, l.term()}, vote{n.id, l.at})
 	}
 }
@@ -174,7 +182,7 @@ func (n *node) saveVote(l *line) {
 
 // voteForItself notes a candidate's own vote. It binds only this process: the request may leave before that vote is stored.
 func (n *node) voteForItself(term int64, at timeline.Proof) {
-	if term > n.ownVote.value {
+	if term > n.ownVote.value && term >= n.firstTerm {
 		n.ownVote = sighting{term, at}
 		if n.lastVote.value == term {
 			n.reportOwnVote(n.lastVote.at, at)
@@ -215,9 +223,9 @@ func (n *node) castVote(b ballot, second vote) {
 		broken, restart = voteRepeated, own.Proof(n.Begin)
 	}
 
-	n.report(Breach{Invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term),
+	n.report(Breach{invariant: broken, Nodes: []model.NodeID{b.node}, At: second.at, Term: model.Term(b.term),
 		values: say.Values{"first": say.Node(first.candidate), "second": say.Node(second.candidate), "term": say.Term(second.at, b.term)},
-		Lines: []Mark{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
+		Lines: []markedLine{mark(first.at, "a vote for {first} in term {term}"), mark(restart, "it restarts"),
 			mark(second.at, "a vote for {second} in term {term}")}})
 }
 
