@@ -54,6 +54,9 @@ type Answer struct {
 	Also     []string `json:"also"`     // other problems, which the cause does not explain
 	Unknown  []string `json:"unknown"`  // what the logs do not show
 
+	// UnknownKinds has the kind of each of unknown; absent if all are other; later releases may add kinds.
+	UnknownKinds []UnknownKind `json:"unknown_kinds,omitzero"`
+
 	Since    *string    `json:"since"`    // the time of the first line of the incident, RFC 3339; null if unknown
 	Until    *string    `json:"until"`    // the time of the line that shows its end; null while it lasts, and without timestamps
 	Proof    []Quote    `json:"proof"`    // the evidence, strongest first
@@ -89,6 +92,17 @@ type Answer struct {
 	// Untested is a sentence, set if raftdiag has not been run against the system, or against its commands; in the report's answer only.
 	Untested string `json:"untested,omitempty"`
 }
+
+// An UnknownKind says what the logs do not show.
+type UnknownKind string
+
+// The kinds.
+const (
+	UnknownPoint UnknownKind = "failure-point" // which of several hypotheses holds
+	UnknownRuns  UnknownKind = "earlier-runs"  // the runs of the cluster before the last
+	UnknownLogs  UnknownKind = "missing-logs"  // what the members without a log did
+	UnknownOther UnknownKind = "other"
+)
 
 // A Guess describes the lines that no statement, mapping or built-in format has read.
 type Guess struct {
@@ -156,11 +170,15 @@ type AnswerStep struct {
 
 	// IsFromQuote is set while the answer is built, if the step follows from a quoted line. Advice for the cause then comes second.
 	IsFromQuote bool `json:"-"`
+
+	// IsForHost is set once Says tells that the commands do not fit a pod.
+	IsForHost bool `json:"-"`
 }
 
 // A Heading says what a procedure does, and what it risks.
 type Heading struct {
 	Title    string `json:"title"`              // an imperative sentence, without its condition
+	On       string `json:"on,omitempty"`       // the nodes that the title names, as in the on of a step
 	Destroys string `json:"destroys,omitempty"` // what is lost even if all goes well
 	NotWhen  string `json:"not_when,omitempty"` // when not to do it
 	Keep     string `json:"keep,omitempty"`     // whose data must stay

@@ -1,6 +1,9 @@
 package model
 
-import "slices"
+import (
+	"cmp"
+	"slices"
+)
 
 // A Basis says how the lines of a finding support it.
 type Basis string
@@ -115,14 +118,8 @@ type Findings struct {
 
 	Deviations []Deviation  // all the rules that a program broke, best first
 	Pending    []Obligation // the work that was open when a traced test failed, if nothing explains that
-}
 
-// State returns the state that the symptom shows. It is empty without one.
-func (f *Findings) State() AnswerState {
-	if f.Symptom == nil {
-		return ""
-	}
-	return f.Symptom.State
+	Support Support
 }
 
 // IsFailing reports whether the state is down or impaired.
@@ -143,15 +140,15 @@ func (f *Findings) CauseName() string {
 func (f *Findings) Certainty() Certainty {
 	switch {
 	case f.Cause != nil:
-		return f.Cause.Certainty
+		return f.Cause.Certainty.UpTo(f.Support.AtMost)
 	case f.Symptom != nil:
-		return f.Symptom.Certainty
+		return f.Symptom.Certainty.UpTo(f.Support.AtMost)
 	}
 	return ""
 }
 
 // IsProven reports whether a cause of the catalogue is proven.
-func (f *Findings) IsProven() bool { return f.CauseName() != "" && f.Cause.Certainty == Proven }
+func (f *Findings) IsProven() bool { return f.CauseName() != "" && f.Certainty() == Proven }
 
 // Suspects returns the nodes that a remedy is for: those of the cause, or else those of the symptom.
 func (f *Findings) Suspects() []string {
@@ -159,7 +156,7 @@ func (f *Findings) Suspects() []string {
 	case f.Cause != nil && len(f.Cause.Nodes) > 0:
 		return f.Cause.Nodes
 	case f.Symptom != nil:
-		return f.Symptom.Nodes
+		return f.Nodes()
 	}
 	return nil
 }
@@ -167,15 +164,16 @@ func (f *Findings) Suspects() []string {
 // Lines returns the evidence of the cause and the symptom, strongest first.
 func (f *Findings) Lines() []Quote {
 	var ofCause, ofSymptom []Quote
-	if f.Cause != nil {
-		ofCause = f.Cause.Lines
+	cause := cmp.Or(f.Cause, f.Support.LeftOut)
+	if cause != nil {
+		ofCause = cause.Lines
 	}
 	if f.Symptom != nil {
 		ofSymptom = f.Symptom.Lines
 	}
 
 	switch {
-	case len(ofCause) > 0 && f.Cause.Deviation != nil: // a broken rule has the lines that explain it; the symptom's only show its effect
+	case len(ofCause) > 0 && cause.Deviation != nil: // a broken rule has the lines that explain it; the symptom's only show its effect
 		return ofCause
 	case len(withoutQuoted(ofCause, ofSymptom)) == 0: // the symptom's judge has put them in order
 		return ofSymptom
@@ -191,6 +189,10 @@ func withoutQuoted(lines, quoted []Quote) []Quote {
 
 // Steps returns those of the cause, and then those of the symptom.
 func (f *Findings) Steps() []AnswerStep {
+	if f.Cause == nil && len(f.Support.Checks) > 0 { // the symptom's would ask for the metrics again
+		return f.Support.Checks
+	}
+
 	var steps []AnswerStep
 	if c := f.Cause; c != nil {
 		steps = slices.Clone(c.Steps)

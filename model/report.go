@@ -66,6 +66,8 @@ type Report struct {
 
 	// RoutineNotes are those of Notes that only say how an input was read, and limit no answer. The first screen leaves them out.
 	RoutineNotes []string `json:"-"`
+	// UnreadNotes are those of Notes that count unrecognised lines. They do not limit a fault that other lines show.
+	UnreadNotes []string `json:"-"`
 
 	System   System     `json:"system" schema:"optional"`   // the system that wrote the logs; empty if unknown, or if there are several
 	Harmless []Harmless `json:"harmless" schema:"optional"` // lines that look alarming and are not the cause, the most alarming first
@@ -551,6 +553,9 @@ type Remedy struct {
 	When          string `json:"when,omitempty"`         // the condition in its title
 	Action        string `json:"action,omitempty"`       // the rest of a title that has a condition
 	IsSpecialCase bool   `json:"special_case,omitempty"` // whether another remedy is the usual one
+
+	On        string `json:"-"` // see Heading
+	IsForHost bool   `json:"-"` // see AnswerStep
 }
 
 // Origin returns a clause that states whether the remedy was tested.

@@ -49,7 +49,7 @@ func (s *Source) findRequirement(g *model.Group, e *model.Episode) string {
 
 // adviseAuthor returns the steps that point at the code for the findings of an episode.
 func adviseAuthor(g *model.Group, e *model.Episode, found *model.Findings, library model.System) (steps []model.AnswerStep) {
-	point, cause := found.Symptom.Point, found.CauseName()
+	point, cause := found.Point(), found.CauseName()
 	step := CodeStep(cause, point, library)
 	isDownCause := causes.Has(cause, causes.NodeIsDown)
 	hasJudgesStep := e.Index == nil && e.Remedy != "" && e.MemberPoint == ""

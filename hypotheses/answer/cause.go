@@ -7,16 +7,17 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// LimitCause returns a cause as far as the evidence supports it, or nil. Only the member table says that a node is down, and an unknown
-// state gets no generic cause. c may be nil.
-func LimitCause(g *model.Group, symptom *model.StateFinding, c *model.CauseFinding) *model.CauseFinding {
+// LimitCause returns the cause of some findings as far as the evidence supports it, or nil. Only the member table says that a node is down,
+// and an unknown state gets no generic cause.
+func LimitCause(g *model.Group, found *model.Findings) *model.CauseFinding {
+	c := found.Cause
 	if c == nil {
 		return nil
 	}
 
-	found := &model.Findings{Symptom: symptom, Cause: c}
-	nodes, certainty, says := found.Suspects(), c.Certainty, c.Summary
-	if found.IsFailing() && symptom.Until == nil && causes.Has(c.Rule, causes.NodeIsDown) && mayStillRun(g, nodes) {
+	nodes, certainty, says := found.Suspects(), found.Certainty(), c.Summary
+	lasts := found.IsFailing() && found.Symptom.Until == nil
+	if lasts && causes.Has(c.Rule, causes.NodeIsDown) && mayStillRun(g, nodes) {
 		if !causes.Has(c.Rule, causes.LacksQuorum) {
 			certainty = model.Possible
 		}
@@ -34,11 +35,11 @@ func LimitCause(g *model.Group, symptom *model.StateFinding, c *model.CauseFindi
 
 // isGuess reports whether a cause with this certainty is offered for a state or a stall that the logs do not explain.
 func isGuess(g *model.Group, found *model.Findings, certainty model.Certainty) bool {
-	e, cause := deref(episodeAt(g, found.Symptom.Episode)), found.CauseName()
+	e, cause := deref(episodeAt(g, found.Episode())), found.CauseName()
 
 	switch certainty {
 	case model.Possible:
-		return found.State() == model.Open || found.Symptom.Point == "" && e.Index != nil
+		return found.State() == model.Open || found.Point() == "" && e.Index != nil
 	case model.Likely:
 		hasExited := causes.Has(cause, causes.NodeIsDown) && !mayStillRun(g, found.Suspects())
 		explainsPastOutage := e.FailurePoint != nil && !e.IsOngoing() && !causes.Has(cause, causes.IsConsequence)
@@ -51,7 +52,8 @@ func isGuess(g *model.Group, found *model.Findings, certainty model.Certainty) b
 func IsUnexplainedDelay(found *model.Findings) bool {
 	isGuess := !found.IsProven() && causes.Has(found.CauseName(), causes.MayBeLatency)
 	statesDuration := deref(found.Symptom.Claim).Kind == model.ClaimDuration
-	return statesDuration && (found.CauseName() == "" || isGuess)
+	isMeasured := len(found.Support.Checks) > 0
+	return statesDuration && !isMeasured && (found.CauseName() == "" || isGuess)
 }
 
 // mayStillRun reports whether the member table has any of the nodes as neither down nor stopped.

@@ -49,37 +49,40 @@ func (s *Source) Choose(in Input) *model.Answer {
 	g, found := in.Group, chooseFindings(in)
 	symptom, cause := found.Symptom, deref(found.Cause)
 
-	at := Location{Point: symptom.Point}
+	at := Location{Point: found.Point()}
 	if in.Locate != nil {
 		at = in.Locate(&found)
 	}
 	shown := in.Reading.relate(&found, at)
 
 	server := deref(g.Server)
-	isStartUnknown := server.IsStartUnknown || s.beginsWithLogs(g, symptom)
+	isStartUnknown := server.IsStartUnknown || s.beginsWithLogs(g, &found)
 
 	headline := symptom.Summary
 	if isOfRunner := in.Run != nil && symptom == in.Run.Symptom; !isOfRunner && !in.IsOfIncident {
 		headline = s.sayHeadline(g, &found, at, isStartUnknown)
 	}
 
-	history := symptom.History
+	history, figures := symptom.History, symptom.Detail
 	if found.Cause != nil {
 		history = ""
 	}
+	if found.Support.IsHeuristic && found.Support.IsRefuted { // they describe that cause, and may be misread
+		figures = ""
+	}
 
 	return &model.Answer{
-		State:    symptom.State,
-		Scope:    symptom.Scope,
+		State:    found.State(),
+		Scope:    found.Scope(),
 		Group:    g.Group,
-		Nodes:    orEmpty(symptom.Nodes),
+		Nodes:    orEmpty(found.Nodes()),
 		Unsafe:   symptom.IsUnsafe,
 		Headline: spell(headline, g),
-		Detail:   spell(JoinSentences(history, symptom.Detail, shown.detail), g),
-		Episode:  symptom.Episode,
+		Detail:   spell(JoinSentences(history, figures, shown.detail), g),
+		Episode:  found.Episode(),
 		Claim:    symptom.Claim,
 
-		Since:          symptom.Since,
+		Since:          found.Since(),
 		Until:          symptom.Until,
 		IsStartUnknown: isStartUnknown,
 
@@ -135,10 +138,10 @@ func (s *Source) sayHeadline(g *model.Group, found *model.Findings, at Location,
 	return symptom.Summary
 }
 
-// beginsWithLogs reports whether the incident of a symptom begins with the first line, so that it may be older.
-func (s *Source) beginsWithLogs(g *model.Group, symptom *model.StateFinding) bool {
-	isOfEpisode := g.Server == nil && symptom.Episode != nil && len(g.Ledgers.Pairs) == 0
-	return isOfEpisode && symptom.Since != nil && phrase.ParseTime(symptom.Since).Equal(s.from)
+// beginsWithLogs reports whether the incident of some findings begins with the first line, so that it may be older.
+func (s *Source) beginsWithLogs(g *model.Group, found *model.Findings) bool {
+	isOfEpisode := g.Server == nil && found.Episode() != nil && len(g.Ledgers.Pairs) == 0
+	return isOfEpisode && found.Since() != nil && phrase.ParseTime(found.Since()).Equal(s.from)
 }
 
 // findNodesToRepair returns the nodes of the cause. Without one, H1 and H5 are the leader's.
@@ -147,7 +150,7 @@ func findNodesToRepair(g *model.Group, found *model.Findings) []string {
 		return c.Nodes
 	}
 
-	e, point := episodeAt(g, found.Symptom.Episode), found.Symptom.Point
+	e, point := episodeAt(g, found.Episode()), found.Point()
 	if e != nil && e.Leader != nil && (point == causes.NoBroadcast || point == causes.NoCommitAdvance) {
 		return []string{*e.Leader}
 	}

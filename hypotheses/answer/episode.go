@@ -29,7 +29,7 @@ func (s *Source) FindInEpisode(g *model.Group, index int, h Headline) model.Find
 		return model.Findings{Symptom: symptom, Cause: cause, Limits: limits, Deviations: []model.Deviation{*x.Deviation}}
 	}
 
-	cause := LimitCause(g, symptom, s.findCause(g, e, symptom))
+	cause := LimitCause(g, &model.Findings{Symptom: symptom, Cause: s.findCause(g, e, symptom)})
 	steps := s.adviseOnEpisode(g, e, &model.Findings{Symptom: symptom, Cause: cause})
 	if cause != nil {
 		cause.Steps = steps
@@ -154,6 +154,8 @@ func basisOfCause(g *model.Group, e *model.Episode, c *model.Cause) model.Basis 
 func (s *Source) adviseOnEpisode(g *model.Group, e *model.Episode, found *model.Findings) []model.AnswerStep {
 	var steps []model.AnswerStep
 	switch {
+	case s.IsBeforeRemedies:
+		return nil
 	case e.Mistake != "":
 		steps = []model.AnswerStep{{Says: e.Remedy}}
 	case s.isForAuthor(g, e):

@@ -15,9 +15,9 @@ const MostPossibleCauses = 3
 
 // Observe returns the cause of some findings, or their failure point if they have none, worded as what was observed, with the causes that
 // fit and the check that separates them. It returns their own cause if the catalogue has no such wording. e may be nil.
-func Observe(g *model.Group, e *model.Episode, found *model.Findings, library model.System) *model.CauseFinding {
+func Observe(g *model.Group, e *model.Episode, found *model.Findings, basis model.Basis, library model.System) *model.CauseFinding {
 	symptom, cause := found.Symptom, deref(found.Cause)
-	name := cmp.Or(cause.Rule, symptom.Point)
+	name := cmp.Or(cause.Rule, found.Point())
 	observed := causes.For(name, library).Observed
 	if len(observed.Possible) == 0 {
 		return found.Cause
@@ -41,7 +41,7 @@ func Observe(g *model.Group, e *model.Episode, found *model.Findings, library mo
 	v.What = phrase.SomeNodes(listSenders(e), "each node")
 
 	// The judge's own summary says what was seen of a node. The causes of a link need the sentence, since they refer to its messages.
-	says := fill(observed.Under(symptom.Point), v)
+	says := fill(observed.Under(found.Point()), v)
 	isInHeadline := e != nil && symptom.Summary == ToSentence(e.Summary) && !causes.Has(name, causes.LooksLikeDown|causes.BlamesNetwork)
 	if isInHeadline || says == symptom.Summary {
 		says = ""
@@ -57,7 +57,7 @@ func Observe(g *model.Group, e *model.Episode, found *model.Findings, library mo
 	}
 
 	return &model.CauseFinding{Certainty: found.Certainty(), Possible: observed.Possible, Requirement: cause.Requirement, Steps: steps,
-		Finding: model.Finding{Rule: cause.Rule, Basis: cmp.Or(cause.Basis, model.InferredBasis), Nodes: cause.Nodes, Summary: says, Lines: cause.Lines}}
+		Finding: model.Finding{Rule: cause.Rule, Basis: cmp.Or(basis, model.InferredBasis), Nodes: cause.Nodes, Summary: says, Lines: cause.Lines}}
 }
 
 // BlamesSilentVoters reports whether a cause is that voters are absent, and some of them are only silent. That is likely and not just

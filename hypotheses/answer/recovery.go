@@ -23,7 +23,7 @@ func (about subject) isDatedRecovery(g *model.Group) bool {
 
 // sayRecovery returns the headline of a past incident, as in "No leader for 13 s from 16:01:47 UTC."
 func (s *Source) sayRecovery(g *model.Group, found *model.Findings, isStartUnknown bool) string {
-	key, from, to := "past/incident", phrase.ParseTime(found.Symptom.Since), phrase.ParseTime(found.Symptom.Until)
+	key, from, to := "past/incident", phrase.ParseTime(found.Since()), phrase.ParseTime(found.Symptom.Until)
 	e := subjectOfFindings(found).findIncident(g)
 	hasSpan := e != nil && e.Start != nil && e.End != nil
 	if hasSpan && e.Impact == model.Blocked && sentences["past/"+deref(e.FailurePoint)] != "" {

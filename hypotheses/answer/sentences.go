@@ -73,6 +73,7 @@ var sentences = map[string]string{
 	"unverified":       "These logs show errors, but not whether the cluster is healthy.",
 	"one-warning":      "These logs show one warning, but not whether a retry succeeded.",
 	"other-program":    "These errors are from a program that is not a member, and do not show whether the cluster is healthy.",
+	"truncated":        "The lines of these logs are truncated, and the missing text may show a fault.",
 	"behind":           "{who} {has|have} not caught up yet.",
 	"ceased":           "The errors stopped at {what}, but these logs do not confirm that all nodes recovered.",
 	"no-end":           "These logs show errors, and no recovery after them.",

@@ -12,6 +12,10 @@ import (
 
 // A Source describes the findings of one report, using the extent of its inputs. It does not change the report.
 type Source struct {
+	// IsBeforeRemedies is set while the episodes lack the remedies of their system. Their findings then get no generic steps, which would
+	// precede those.
+	IsBeforeRemedies bool
+
 	report            *model.Report
 	lines             int64     // of the inputs that yielded events
 	logs              int       // the number of those inputs; the segments of one recorder are one

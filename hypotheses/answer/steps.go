@@ -32,7 +32,7 @@ func Advise(g *model.Group, found *model.Findings, own []model.AnswerStep, remed
 	case m == nil && found.IsProven() && len(own) > 0: // nothing is left to decide
 	case m == nil:
 		steps = AskSteps(q)
-	case len(m.Steps) == 0 && (found.IsProven() || symptom.Point != ""): // the catalogue's sentence says where to look
+	case len(m.Steps) == 0 && (found.IsProven() || found.Point() != ""): // the catalogue's sentence says where to look
 		steps = RemedySteps(m)
 	case len(own) > 0 && len(m.Steps) > 0 && isPremature:
 		steps = AskSteps(q)
@@ -165,7 +165,7 @@ func withoutRepeats(steps, earlier []model.AnswerStep) (kept []model.AnswerStep)
 
 // chooseRemedy returns the first remedy of the cause, or without one that of the failure point. The list has the safest first.
 func chooseRemedy(found *model.Findings, list []model.Remedy) *model.Remedy {
-	name := cmp.Or(found.CauseName(), found.Symptom.Point)
+	name := cmp.Or(found.CauseName(), found.Point())
 	if i := slices.IndexFunc(list, func(m model.Remedy) bool { return m.Cause == name && name != "" }); i >= 0 {
 		return &list[i]
 	}

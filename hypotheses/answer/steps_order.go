@@ -1,6 +1,7 @@
 package answer
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
@@ -13,8 +14,8 @@ import (
 func listSteps(g *model.Group, found *model.Findings, at Location) []model.AnswerStep {
 	steps := guardLosses(g, found, chooseSteps(g, found))
 
-	// A guessed cause may be wrong, and a cluster whose errors have stopped may have recovered.
-	if found.Certainty() == model.Possible || hasCeased(found.Symptom) {
+	// A guessed cause or a misread line may be wrong, and a cluster whose errors have stopped may have recovered.
+	if found.Certainty() == model.Possible || found.Support.IsHeuristic || hasCeased(found.Symptom) {
 		steps = WithoutLosses(steps)
 	}
 
@@ -34,7 +35,8 @@ func listSteps(g *model.Group, found *model.Findings, at Location) []model.Answe
 
 	// The steps for causes that the answer does not name come after the one that decides.
 	if at.Step != nil {
-		steps = slices.Concat([]model.AnswerStep{*at.Step}, slices.DeleteFunc(slices.Clone(steps), func(s model.AnswerStep) bool { return s.Says == at.Step.Says }))
+		isSame := func(s model.AnswerStep) bool { return s.Says == at.Step.Says }
+		steps = slices.Concat([]model.AnswerStep{*at.Step}, slices.DeleteFunc(slices.Clone(steps), isSame))
 	}
 	if ask := askToExplain(g, found); ask != "" && len(steps) > 0 {
 		steps = slices.Clone(steps)
@@ -48,6 +50,11 @@ func chooseSteps(g *model.Group, found *model.Findings) []model.AnswerStep {
 	isOfServer := g.Server != nil && (found.Symptom == g.Server.Symptom || found.Cause != nil && found.CauseName() == g.Server.CauseName())
 	if isOfServer {
 		return g.Server.Advice
+	}
+
+	// The steps went with the cause.
+	if e := episodeAt(g, found.Episode()); found.Cause == nil && found.Support.LeftOut != nil && len(found.Steps()) == 0 {
+		return AskSteps(cmp.Or(deref(e).ToDecide, g.ToDecide))
 	}
 	return slices.CompactFunc(found.Steps(), func(a, b model.AnswerStep) bool { return a.Says == b.Says && slices.Equal(a.Run, b.Run) })
 }

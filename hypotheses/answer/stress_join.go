@@ -22,7 +22,7 @@ func joinWithRun(g *model.Group, run, logs *model.Findings) model.Findings {
 	case outcome == model.StressBreach, outcome == model.StressUnfinished: // the runner has observed nothing of its own
 		return *logs
 	case logs.Symptom.IsUnsafe && !run.Symptom.IsUnsafe: // the label UNSAFE needs its reason in the headline
-		return model.Findings{Symptom: logs.Symptom, Cause: logs.Cause, Limits: logs.Limits, Deviations: logs.Deviations,
+		return model.Findings{Symptom: logs.Symptom, Cause: logs.Cause, Limits: logs.Limits, Deviations: logs.Deviations, Support: logs.Support,
 			Others: slices.Concat([]model.Finding{run.Symptom.Finding}, logs.Others)}
 	}
 
@@ -72,7 +72,7 @@ func findCauseOfRun(g *model.Group, logs *model.Findings) *model.CauseFinding {
 	}
 
 	// The logs prove their finding, but not that it is what the clients have seen.
-	certainty := c.Certainty
+	certainty := logs.Certainty()
 	if certainty == model.Proven && c.Basis != model.ObservedBasis {
 		certainty = model.Likely
 	}

@@ -65,8 +65,7 @@ func subjectOfAnswer(a *model.Answer) subject {
 }
 
 func subjectOfFindings(found *model.Findings) subject {
-	symptom := found.Symptom
-	return subject{symptom.State, symptom.Point, symptom.Episode, symptom.Since, found.CauseName() != "" && found.Cause.Summary == ""}
+	return subject{found.State(), found.Point(), found.Episode(), found.Since(), found.CauseName() != "" && found.Cause.Summary == ""}
 }
 
 // FindIncident returns the episode that an answer is about, or nil. For an answer that names none, it is the last one with a beginning.

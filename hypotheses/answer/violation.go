@@ -85,6 +85,7 @@ func (s *Source) ListOutage(g *model.Group) []model.Finding {
 func (s *Source) adviseOnViolation(g *model.Group, v *model.Violation) []model.AnswerStep {
 	code := CodeStep(v.Name, "", LibraryOf(g, s.report.System))
 	switch {
+	case s.IsBeforeRemedies:
 	case g.IsOfTest() && v.Mistake == "" && code != "": // a test has no cluster to repair
 		return []model.AnswerStep{{Says: ToSentence(code)}}
 	case v.Remedy != "":

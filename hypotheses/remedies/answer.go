@@ -27,7 +27,7 @@ func (a Advisor) adviseOnServer(g *model.Group, system model.System) []model.Ans
 	}
 
 	for i := range list {
-		list[i].Cause = cmp.Or(found.CauseName(), found.Symptom.Point, name)
+		list[i].Cause = cmp.Or(found.CauseName(), found.Point(), name)
 		s.fillDataDir(&list[i], found.Lines())
 	}
 
@@ -90,7 +90,7 @@ func needsNoRemedy(g *model.Group, system model.System) bool {
 	isObservation := found.Cause != nil && len(found.Cause.Possible) > 0
 
 	// Its step names the method or the setting.
-	i := found.Symptom.Episode
+	i := found.Episode()
 	isMisuse := system == "openraft" && i != nil && *i < len(g.Episodes) && g.Episodes[*i].Mistake != ""
 
 	return found.IsAllClear() || isObservation || isMisuse
@@ -99,7 +99,7 @@ func needsNoRemedy(g *model.Group, system model.System) bool {
 // findRemedied returns the cause or the failure point whose remedies the findings of a group's servers need, and the nodes to repair.
 func findRemedied(g *model.Group) (name string, nodes []string) {
 	found := g.Server
-	name = cmp.Or(found.CauseName(), found.Symptom.Point)
+	name = cmp.Or(found.CauseName(), found.Point())
 	absent := g.Members.AbsentVoters()
 
 	switch {
@@ -113,16 +113,16 @@ func findRemedied(g *model.Group) (name string, nodes []string) {
 
 // isStuck reports whether no majority of the voters is known to be healthy at the end of the logs.
 func isStuck(g *model.Group, s *scene) bool {
-	symptom, voters := g.Server.Symptom, cmp.Or(countVoters(g), len(g.Voters))
+	found, voters := g.Server, cmp.Or(countVoters(g), len(g.Voters))
 	switch {
 	case voters > 1 && causes.Has(s.cause, causes.StopsNode) && 2*len(s.roles[concerned]) >= voters:
 		return true
 	case s.cause == causes.ForcedNewCluster: // the old members are no longer voters
 		return len(s.roles[others]) > 0 || len(s.roles[remaining]) > 2
-	case symptom.State != model.Down || s.cause == causes.QuotaExceeded: // the leader itself refuses the writes
+	case found.State() != model.Down || s.cause == causes.QuotaExceeded: // the leader itself refuses the writes
 		return false
 	}
-	return symptom.Scope == model.ClusterScope || causes.Has(s.cause, causes.LacksQuorum)
+	return found.Scope() == model.ClusterScope || causes.Has(s.cause, causes.LacksQuorum)
 }
 
 // claims reports whether a group has the findings of servers, and their symptom makes a claim of this kind.

@@ -31,6 +31,6 @@ func setKinds(g *model.Group, system model.System, isTested bool) {
 // isCauseOfServer reports whether g has a server's findings, and those have the first cause of the episode at index i.
 func isCauseOfServer(g *model.Group, i int) bool {
 	found := g.Server
-	isOfEpisode := found != nil && found.Symptom.Episode != nil && *found.Symptom.Episode == i
+	isOfEpisode := found != nil && found.Episode() != nil && *found.Episode() == i
 	return isOfEpisode && found.CauseName() == g.Episodes[i].Causes[0].Name
 }

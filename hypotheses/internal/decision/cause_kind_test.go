@@ -86,7 +86,7 @@ func TestObservationWithoutCause(t *testing.T) {
 		c.episode.FailurePoint = new("no-response")
 		a := &model.Answer{State: model.Down, FailurePoint: c.episode.FailurePoint, Episode: new(0)}
 		g := &model.Group{Episodes: []model.Episode{c.episode}, IsInstrumented: c.system == ""}
-		a = flatten(g, limitByKind(verify.Input{Findings: *facts.FindingsOf(a), Group: g, System: c.system}))
+		a = flatten(g, chooseCause(verify.Input{Findings: *facts.FindingsOf(a), Group: g, System: c.system}))
 
 		if isObserved := len(a.PossibleCauses) > 0; isObserved != c.isObserved {
 			t.Errorf("%s: %+v", name, *a)

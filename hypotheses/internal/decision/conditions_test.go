@@ -117,11 +117,11 @@ var steps = map[string]step{
 		return first.Findings
 	}),
 
-	"limitHeuristic":  answers(func(s *scene) model.Findings { return limitHeuristic(s.found()) }),
-	"withoutCause":    answers(func(s *scene) model.Findings { return withoutCause(s.found()) }),
-	"withoutAllClear": answers(func(s *scene) model.Findings { return withoutAllClear(s.found(), &s.Group) }),
-	"limitByKind": answers(func(s *scene) model.Findings {
-		return limitByKind(verify.Input{Findings: *s.found(), Group: &s.Group, System: s.Report.System})
+	"chooseOnHeuristics": answers(func(s *scene) model.Findings { return chooseOnHeuristics(s.found()) }),
+	"refuteCause":        answers(func(s *scene) model.Findings { return refuteCause(s.found()) }),
+	"chooseOverAllClear": answers(func(s *scene) model.Findings { return chooseOverAllClear(s.found(), &s.Group) }),
+	"chooseCause": answers(func(s *scene) model.Findings {
+		return chooseCause(verify.Input{Findings: *s.found(), Group: &s.Group, System: s.Report.System})
 	}),
 	"verify": func(s *scene) any {
 		o := s.Evidence.Options
@@ -153,7 +153,7 @@ var steps = map[string]step{
 	"hasCauseBesideDamage": ofPair(hasCauseBesideDamage), "isAboutAbsence": ofPair(isAboutAbsence),
 	"missesClaimedNodes": ofPair(missesClaimedNodes), "blamesOnlyClaimedNodes": ofPair(blamesOnlyClaimedNodes),
 
-	"replaceSlowdown": then(replaceSlowdown), "narrowSlowdown": then(narrowSlowdown), "weaken": then(weaken), "seal": then(seal),
+	"replaceSlowdown": then(replaceSlowdown), "narrowSlowdown": then(narrowSlowdown), "doubtCause": then(doubtCause), "seal": then(seal),
 	"recovery": then(recovery),
 
 	"isOvercome": ofLead((*trial).isOvercome), "isRepaired": ofLead((*trial).isRepaired), "touchesFailure": ofLead((*trial).touchesFailure),

@@ -100,7 +100,7 @@ func (dc *Decider) decide(g *model.Group) *model.Answer {
 
 	in.Locate = func(found *model.Findings) answer.Location {
 		// Without a stall in the logs, the rows would describe the last write, which may have met a staged fault.
-		isOnlyObserved := in.Run != nil && found.Symptom == in.Run.Symptom && found.Symptom.Episode == nil
+		isOnlyObserved := in.Run != nil && found.Symptom == in.Run.Symptom && found.Episode() == nil
 		if isOnlyObserved && !isNoStall(found, g) {
 			return answer.Location{}
 		}
@@ -117,7 +117,7 @@ func (dc *Decider) findVerified(g *model.Group) (model.Findings, []model.Claim) 
 	}
 
 	// A test's own output needs no verification.
-	verified, withdrawn := withdrawUnsupported(dc.inputOf(g, found))
+	verified, withdrawn := chooseSupported(dc.inputOf(g, found))
 	if comesAfterPanic(g, &verified) {
 		verified, withdrawn = findInPanic(g, &verified), nil
 	}

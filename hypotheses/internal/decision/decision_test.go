@@ -63,9 +63,9 @@ func TestChecks(t *testing.T) {
 		steps   int
 	}{
 		{"down beside undecided stays", model.Undecided, model.Answer{State: model.Down}, model.Down, 1},
-		{"down beside degraded", model.Degraded, model.Answer{State: model.Down}, model.Impaired, 1},
+		{"down beside degraded", model.Degraded, model.Answer{State: model.Down}, model.Open, 1},
 		{"impaired beside healthy", model.Healthy, model.Answer{State: model.Impaired}, model.Open, 1},
-		{"unsafe beside fault", model.Fault, model.Answer{State: model.Down, Unsafe: true, Cause: new("two-leaders"), Certainty: model.Proven, Steps: wipe}, model.Down, 2},
+		{"unsafe beside fault", model.Fault, model.Answer{State: model.Down, Unsafe: true, Cause: new("two-leaders"), Certainty: model.Proven, Steps: wipe}, model.Open, 2},
 		{"fine beside fault", model.Fault, model.Answer{State: model.Fine}, model.Open, 1},
 		{"fine needs no step", model.Undecided, model.Answer{State: model.Fine}, model.Fine, 0},
 		{"recovered with an end", model.Fault, model.Answer{State: model.Recovered, Since: early, Until: late}, model.Recovered, 0},

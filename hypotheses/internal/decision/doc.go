@@ -9,10 +9,10 @@
 //   - [Weigh] ranks those of server logs, status outputs and stored data by the table precedence (precedence*.go).
 //   - For any other group they come from its breaches, violations, episodes, trace, calls or failed test (find_*.go).
 //
-// Package verify checks their claims against the events, and imports no judge. A finding that says more than its evidence is replaced by
-// a weaker one (weaken.go). [Decider.Fill] then hands them to answer.Choose, with what raftdiag stress observed (stress.go) and the
-// function that gives the rows H1 to H5 (rows.go). Nothing changes that answer. It raises the verdict, from which the exit code and the
-// levels of all CI formats follow (verdict_answer.go).
+// Package verify checks their claims against the events, and imports no judge. A finding that says more than its evidence is left out,
+// and the next one is chosen (supported.go). [Decider.Fill] then hands them to answer.Choose, with what raftdiag stress observed
+// (stress.go) and the function that gives the rows H1 to H5 (rows.go). Nothing changes that answer. It raises the verdict, from which the
+// exit code and the levels of all CI formats follow (verdict_answer.go).
 //
 // This is the highest group of hypotheses/internal. It may import all the others, and none of them may import it.
 //

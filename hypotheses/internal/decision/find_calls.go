@@ -129,7 +129,7 @@ func findSendError(g *model.Group, main *model.Findings) *model.CauseFinding {
 
 	row := causes.For(name, model.System(g.Replay.Contract))
 	says := answer.SayCause(name, row.Title, answer.About(g, nil)) + ` The program keeps printing "` + logtext.Essence(quote.Text) + `".`
-	return &model.CauseFinding{Certainty: model.Likely, Steps: []model.AnswerStep{{Says: cmp.Or(row.Under(main.Symptom.Point).Code, row.Remedy)}},
+	return &model.CauseFinding{Certainty: model.Likely, Steps: []model.AnswerStep{{Says: cmp.Or(row.Under(main.Point()).Code, row.Remedy)}},
 		Finding: model.Finding{Rule: name, Basis: model.ObservedBasis, Summary: says, Lines: []model.Quote{*quote}}}
 }
 

@@ -146,12 +146,12 @@ func (dc *Decider) countEndedIncidents(g *model.Group, found *model.Findings) []
 	}
 
 	var main *model.Episode
-	if i := found.Symptom.Episode; i != nil {
+	if i := found.Episode(); i != nil {
 		main = &g.Episodes[*i]
 	}
 
 	ended := 0
-	if list := answer.ListIncidents(g, found.Symptom.Episode); list != nil {
+	if list := answer.ListIncidents(g, found.Episode()); list != nil {
 		isMain := func(k int) bool { return &g.Episodes[k] == main }
 		ended = len(slices.DeleteFunc(list, func(x model.Incident) bool { return x.Ongoing || slices.ContainsFunc(x.Episodes, isMain) }))
 	} else {

@@ -43,7 +43,12 @@ func findInStacks(g *model.Group, logs *model.Findings) model.Findings {
 			others = append(others, answer.FindingOfDeviation(&d))
 		}
 	}
-	return model.Findings{Symptom: symptom, Cause: cause, Others: others, Limits: limits, Deviations: deviations, Pending: logs.Pending}
+
+	var support model.Support
+	if cause == logs.Cause { // the limits of the logs are not those of the stacks
+		support = logs.Support
+	}
+	return choice(symptom, cause, support, &model.Findings{Others: others, Limits: limits, Deviations: deviations, Pending: logs.Pending})
 }
 
 func newSymptomOfStacks(d *model.Deviation) *model.StateFinding {
@@ -72,7 +77,7 @@ func mergeStacks(g *model.Group, logs *model.Findings, fresh []model.Deviation) 
 	first := &fresh[0]
 
 	// A panic is often the effect of what the trace shows.
-	showsFault := g.Replay.IsExplained() || logs.Symptom.Point != "" || logs.CauseName() != ""
+	showsFault := g.Replay.IsExplained() || logs.Point() != "" || logs.CauseName() != ""
 	isEffect := g.TestRun.Failure.IsPanic && showsFault
 	if logs.Symptom.IsUnsafe || isEffect {
 		first.Explains, first.IsSuspect = false, false

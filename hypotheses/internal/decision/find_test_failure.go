@@ -18,7 +18,7 @@ import (
 // when they end. A stuck write is a fault even then.
 func isStagedStop(g *model.Group, found *model.Findings) bool {
 	hasCrashed := func(m model.MemberAccount) bool { return m.Standing == model.StandingCrashed }
-	isStop := found.Symptom.Point == "" && causes.Has(found.CauseName(), causes.EndsProcess)
+	isStop := found.Point() == "" && causes.Has(found.CauseName(), causes.EndsProcess)
 	return g.Test != "" && isStop && !slices.ContainsFunc(generic.Deref(g.Accounts).Members, hasCrashed)
 }
 
@@ -26,7 +26,7 @@ func isStagedStop(g *model.Group, found *model.Findings) bool {
 func findStagedStop(g *model.Group, stop *model.Findings) model.Findings {
 	fact := model.Finding{Basis: model.InferredBasis, Nodes: stop.Symptom.Nodes, Lines: stop.Lines()}
 	symptom := answer.NewSymptom(answer.Headline{State: model.Open, Says: answer.Say("test-open", phrase.Values{})}, fact)
-	symptom.Scope = stop.Symptom.Scope
+	symptom.Scope = stop.Scope()
 	if len(fact.Nodes) == 0 {
 		return model.Findings{Symptom: symptom, Others: stop.Others}
 	}
@@ -38,7 +38,7 @@ func findStagedStop(g *model.Group, stop *model.Findings) model.Findings {
 // comesAfterPanic reports whether the panic that ended a test precedes the findings of its logs. In a program's exactly read logs it
 // precedes any stall. Other inputs must show no fault.
 func comesAfterPanic(g *model.Group, logs *model.Findings) bool {
-	isUnexplained := logs.State() == model.Open && logs.Symptom.Point == ""
+	isUnexplained := logs.State() == model.Open && logs.Point() == ""
 	return generic.Deref(g.TestRun.Failure).IsPanic && !logs.Symptom.IsUnsafe && (isUnexplained || g.Accounts != nil)
 }
 

@@ -48,6 +48,6 @@ func (dc *Decider) OfIncident(g *model.Group, x *model.Incident) *model.Answer {
 // ofEpisode returns the answer about the main episode of an incident alone: what has happened to the group since then is no part of it.
 func (dc *Decider) ofEpisode(g *model.Group, x *model.Incident, h answer.Headline) *model.Answer {
 	h.Incident = x
-	found := limitByKind(dc.inputOf(g, dc.FindInEpisode(g, x.Episodes[0], h)))
+	found := chooseCause(dc.inputOf(g, dc.FindInEpisode(g, x.Episodes[0], h)))
 	return dc.Choose(answer.Input{Group: g, Logs: found, Locate: func(found *model.Findings) answer.Location { return dc.locate(found, g) }})
 }

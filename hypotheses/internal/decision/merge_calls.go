@@ -47,7 +47,7 @@ func isRefutedByCalls(claim *check.Claim, absent []string, g, logs *model.Group)
 		return len(logs.Members.AbsentVoters()) < len(absent)
 	}
 
-	isOutage := slices.Contains([]string{causes.NoLeader, causes.NoQuorum}, claim.Symptom.Point)
+	isOutage := slices.Contains([]string{causes.NoLeader, causes.NoQuorum}, claim.Point())
 	hasLeader := slices.ContainsFunc(g.Members, func(m model.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	return isOutage && hasLeader
 }

@@ -124,7 +124,7 @@ func preferSymptoms(g *model.Group, j *serverlogs.Result, ends check.Endings, ke
 	hidesCause := hasCause && claim.State() == model.Fine
 	if !hasOwnViolation && !g.Verdict.Worse(symptoms.Verdict) && !hidesCause {
 		ends[g.Group] = []*check.Result{j.End}
-		if claim.Symptom.Episode != nil {
+		if claim.Episode() != nil {
 			j.End.Claim = j.ClaimAfter(len(g.Episodes))
 		}
 	}

@@ -34,7 +34,12 @@ func (dc *Decider) rank(g *model.Group, claims []check.Claim) (best check.Claim,
 	if best.Source == check.Episodes { // their cause is limited already
 		return best, deciding
 	}
-	return withFindings(best, withLimitedCause(&best.Findings, g)), deciding
+
+	cause := answer.LimitCause(g, &best.Findings)
+	if cause == nil && best.Cause != nil {
+		return withFindings(best, withoutCause(&best.Findings)), deciding
+	}
+	return withFindings(best, withCause(&best.Findings, cause)), deciding
 }
 
 // findFirst returns the claim against which the others are weighed, and its index if it is one of them.
@@ -45,7 +50,7 @@ func (dc *Decider) findFirst(g *model.Group, claims []check.Claim) (check.Claim,
 	case i < 0:
 		return check.Claim{Findings: dc.find(g)}, nil
 	case hidesBlockedWrites(&claims[i].Findings, g):
-		return mention(pair{g, check.Claim{Findings: withoutSteps(new(dc.find(g))), Source: check.LogEnd}, claims[i]}), nil
+		return mention(pair{g, check.Claim{Findings: dc.find(g), Source: check.LogEnd}, claims[i]}), nil
 	}
 
 	// Quiet server logs show no commit, but two status outputs may.
@@ -70,7 +75,7 @@ func hidesBlockedWrites(found *model.Findings, g *model.Group) bool {
 
 	isRejecting := generic.Deref(e.FailurePoint) == causes.ProposalDropped
 	hasOtherCause := len(e.Causes) > 0 && e.Causes[0].Name != found.CauseName()
-	isClusterDown := found.State() == model.Down && found.Symptom.Scope == model.ClusterScope
+	isClusterDown := found.State() == model.Down && found.Scope() == model.ClusterScope
 	return isRejecting && hasOtherCause && found.IsFailing() && !isClusterDown
 }
 
@@ -93,7 +98,7 @@ var precedence = []rule{
 	{check.UnknownError, "an unrecognised error forbids an all-clear", isFine, replace, true},
 	{check.UnknownError, "an unrecognised error is all that is known", isUnexplained, replace, true},
 	{check.FatalLine, "a fatal last line says more than lines that decide nothing", isUndecided, replace, true},
-	{check.Sealed, "a line states why members are sealed", hasProven(causes.Sealed), blameNodes, true},
+	{check.Sealed, "a line states why members are sealed", hasProven(causes.Sealed), mention, true},
 	{check.Sealed, "a line proves another cause", hasProvenFault, mention, false},
 	{check.Sealed, "sealed members explain their absence", always, seal, true},
 	{check.NoLeaderStatus, "a later status output outranks an all-clear, and outputs that decide nothing", isClearOrUndecided, replace, true},
@@ -115,7 +120,7 @@ var precedence = []rule{
 	{check.Damage, "damaged data is the only finding", always, replace, true},
 	{check.Unread, "an unread log forbids an all-clear", isHealthy, replace, true},
 	{check.CutLines, "truncated lines forbid an all-clear", isFine, doubtHealth, true},
-	{check.CutLines, "truncated lines may hide the cause", always, weaken, false},
+	{check.CutLines, "truncated lines may hide the cause", always, doubtCause, false},
 }
 
 func findRule(p *pair) *rule {

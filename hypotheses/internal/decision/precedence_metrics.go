@@ -29,7 +29,7 @@ func isSlowdown(p *pair) bool {
 
 	isLed := slices.ContainsFunc(p.group.Members, func(m model.MemberState) bool { return generic.Deref(m.Role) == "leader" })
 	isGuess := a.CauseName() == "" || a.Certainty() == model.Possible
-	isUnlocated := a.State() == model.Open && a.Symptom.Point == ""
+	isUnlocated := a.State() == model.Open && a.Point() == ""
 	isVague := p.best.Source == check.LogEnd && isUnlocated && isGuess
 	isOnlyEvidence := isVague && isLed && c.IsProven()
 	return answer.IsUnexplainedDelay(a) || causes.Has(p.cause(), causes.MayBeLatency) || isOnlyEvidence

@@ -42,7 +42,7 @@ func TestRank(t *testing.T) {
 		{fine, check.UnknownError, unknown, unknown},
 		{"open - likely", check.UnknownError, unknown, unknown},
 		{full, check.UnknownError, unknown, full},
-		{"down sealed proven m1", check.Sealed, sealed, "down sealed proven m2"},
+		{"down sealed proven m1", check.Sealed, sealed, "down sealed proven m1 +also"},
 		{full, check.Sealed, sealed, full + " +also"},
 		{absent, check.Sealed, sealed, "down sealed proven m2"},
 		{fine, check.Sealed, sealed, sealed},

@@ -11,8 +11,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// The results of the rows of precedence. Each takes some findings from the best claim so far and some from the new one. Where both have a
-// part of the symptom, it returns a new symptom, and leaves theirs as they are.
+// The results of the rows of precedence. Each chooses among the findings of the best claim so far and those of the new one. A few state
+// what only both together show, as a finding of their own.
 
 func replace(p pair) check.Claim { return p.claim }
 
@@ -23,39 +23,35 @@ func withFindings(c check.Claim, found model.Findings) check.Claim {
 
 // withOthers returns a claim with other findings beside its symptom.
 func withOthers(c check.Claim, others []model.Finding) check.Claim {
-	return withFindings(c, model.Findings{Symptom: c.Symptom, Cause: c.Cause, Others: others, Limits: c.Limits, Deviations: c.Deviations})
+	return withFindings(c, choice(c.Symptom, c.Cause, c.Support, &model.Findings{Others: others, Limits: c.Limits, Deviations: c.Deviations}))
 }
 
 // withLimits returns a claim with some limits before its own.
 func withLimits(c check.Claim, limits []string) check.Claim {
-	return withFindings(c, model.Findings{Symptom: c.Symptom, Cause: c.Cause, Others: c.Others, Limits: slices.Concat(limits, c.Limits),
-		Deviations: c.Deviations})
+	rest := model.Findings{Others: c.Others, Limits: slices.Concat(limits, c.Limits), Deviations: c.Deviations}
+	return withFindings(c, choice(c.Symptom, c.Cause, c.Support, &rest))
+}
+
+// duringIncident takes the new claim as a part of the incident that the best one shows.
+func duringIncident(p pair, cause *model.CauseFinding) check.Claim {
+	support := model.Support{Incident: cmp.Or(p.best.Support.Incident, p.best.Symptom)}
+	return withFindings(p.claim, choice(p.claim.Symptom, cause, support, &p.claim.Findings))
 }
 
 // explain keeps the symptom, and takes the claim's cause.
-func explain(p pair) check.Claim {
-	c := p.claim.Cause
-	return explainBy(p, c.Summary, c.Certainty)
+func explain(p pair) check.Claim { return explainBy(p, p.claim.Cause) }
+
+func explainBy(p pair, cause *model.CauseFinding) check.Claim {
+	found := choice(p.best.Symptom, cause, model.Support{Incident: p.best.Support.Incident}, &model.Findings{Others: p.best.Others})
+	return check.Claim{Findings: found, Source: p.claim.Source, Data: p.best.Data, IsExit: p.best.IsExit, IsAtStart: p.best.IsAtStart}
 }
 
-func explainBy(p pair, says string, certainty model.Certainty) check.Claim {
-	c := p.claim.Cause
-	cause := &model.CauseFinding{Certainty: certainty, Steps: p.claim.Steps(),
-		Finding: model.Finding{Rule: c.Rule, Basis: c.Basis, Nodes: c.Nodes, Summary: says, Lines: p.claim.Lines()}}
-
-	// The other lines and the steps were for the cause that the logs suggested.
-	symptom, lines := *p.best.Symptom, p.best.Lines()
-	symptom.Lines, symptom.Steps = lines[:min(len(lines), 1)], nil
-
-	return check.Claim{Findings: model.Findings{Symptom: &symptom, Cause: cause, Others: p.best.Others},
-		Source: p.claim.Source, Data: p.best.Data, IsExit: p.best.IsExit, IsAtStart: p.best.IsAtStart}
-}
-
-// blameNodes keeps the cause, and takes the nodes that the claim has for it.
-func blameNodes(p pair) check.Claim {
-	cause := *p.best.Cause
-	cause.Nodes = p.claim.Cause.Nodes
-	return withFindings(p.best, replaced(&p.best.Findings, p.best.Symptom, &cause))
+// explainByLatency keeps the symptom. The cause is only likely, since the metrics do not show what the latency led to.
+func explainByLatency(p pair) check.Claim {
+	slow := &p.claim
+	cause := check.NewCause(slow.CauseName(), slow.Cause.Basis, slow.Symptom.Summary, slow.Suspects(), slow.Lines())
+	cause.Certainty, cause.Steps = model.Likely, slow.Steps()
+	return explainBy(p, cause)
 }
 
 // mention keeps the best claim, and lists the new one among the other findings.
@@ -67,65 +63,58 @@ func mention(p pair) check.Claim {
 	return withOthers(p.best, append(slices.Clip(p.best.Others), f))
 }
 
-// doubtHealth withdraws an all-clear that rests on truncated lines.
+// doubtHealth leaves out an all-clear that rests on truncated lines.
 func doubtHealth(p pair) check.Claim {
-	symptom := *p.best.Symptom
-	symptom.State, symptom.Basis = model.Open, model.InferredBasis
-	symptom.Summary = "The lines of these logs are truncated, and the missing text may show a fault."
-	return weaken(pair{p.group, withFindings(p.best, replaced(&p.best.Findings, &symptom, p.best.Cause)), p.claim})
+	doubt := choice(findDoubt(&p.best.Findings, "truncated", nil, false), nil, model.Support{}, &p.best.Findings)
+	return withLimits(withFindings(p.best, doubt), p.claim.Limits)
 }
 
-// weaken lowers a likely cause to possible, since truncation may have removed the text that contradicts it.
-func weaken(p pair) check.Claim {
-	cause := p.best.Cause
-	if p.cause() != "" && cause.Certainty == model.Likely {
-		cause = withCertainty(cause, model.Possible)
+// doubtCause makes a likely cause only possible, since truncation may have removed the text that contradicts it.
+func doubtCause(p pair) check.Claim {
+	best := p.best
+	if p.cause() != "" && best.Certainty() == model.Likely {
+		best = withFindings(best, atMost(&best.Findings, model.Possible))
 	}
-	return withLimits(withFindings(p.best, replaced(&p.best.Findings, p.best.Symptom, cause)), p.claim.Limits)
+	return withLimits(best, p.claim.Limits)
 }
 
-// seal takes the claim that members are sealed, with the start and the severity of the incident that the logs show.
+// seal takes the claim that members are sealed. The logs may show since when, and that writes fail.
 func seal(p pair) check.Claim {
-	symptom := *p.claim.Symptom
-	if isFailing(&p) {
-		symptom.Since, symptom.Point = p.best.Symptom.Since, p.best.Symptom.Point
+	// Episodes may be down for the same outputs, and the claim has counted the voters in those.
+	isDownByEpisodes := p.best.State() == model.Down && p.best.Source != check.LogEnd
+	if !isFailing(&p) || isDownByEpisodes {
+		return p.claim
 	}
-	if p.best.State() == model.Down && p.best.Source == check.LogEnd {
-		symptom.State = model.Down
-	}
-	return withFindings(p.claim, replaced(&p.claim.Findings, &symptom, p.claim.Cause))
+	return duringIncident(p, p.claim.Cause)
 }
 
+// finishStart finds no incident in logs that end during a start, if a later status output shows a leader.
 func finishStart(p pair) check.Claim {
-	symptom := *p.claim.Symptom
-	symptom.State, symptom.Until, symptom.Summary = model.Fine, nil, "The logs end during startup."
-	return withFindings(p.claim, replaced(&p.claim.Findings, &symptom, nil))
+	led := p.claim.Symptom
+	symptom := check.NewSymptom(model.Fine, model.ObservedBasis, "The logs end during startup.", nil, led.Lines)
+	symptom.Scope, symptom.Detail = model.ClusterScope, led.Detail
+	return withFindings(p.claim, model.Findings{Symptom: symptom})
 }
 
-// recovery ends the incident of the logs, and keeps its cause unless that is a guess.
+// recovery ends the incident of the logs, and says what its cause was unless that is a guess.
 func recovery(p pair) check.Claim {
-	symptom, past, lines := *p.claim.Symptom, p.best.Symptom, p.best.Lines()
-	symptom.Nodes, symptom.Since, symptom.Point, symptom.Episode = past.Nodes, past.Since, past.Point, past.Episode
-	first := lines[:min(len(lines), 1)]
-	symptom.Lines = slices.Concat(first, symptom.Lines)
-
-	var cause *model.CauseFinding
-	if c := p.best.Cause; p.cause() != "" && c.Certainty != model.Possible {
-		cause = &model.CauseFinding{Certainty: c.Certainty, Finding: model.Finding{Rule: c.Rule, Basis: c.Basis, Nodes: c.Nodes,
-			Summary: answer.SayPastCause(p.group, c.Rule, p.best.Suspects()), Lines: first}}
+	past := &p.best
+	if p.cause() == "" || past.Certainty() == model.Possible {
+		return duringIncident(p, nil)
 	}
-	return withFindings(p.claim, replaced(&p.claim.Findings, &symptom, cause))
+
+	lines, says := past.Lines(), answer.SayPastCause(p.group, p.cause(), past.Suspects())
+	cause := check.NewCause(p.cause(), past.Cause.Basis, says, past.Cause.Nodes, lines[:min(len(lines), 1)])
+	cause.Certainty = past.Certainty()
+	return duringIncident(p, cause)
 }
 
 // putRiskFirst takes the claim, and keeps an outage beside it.
 func putRiskFirst(p pair) check.Claim {
-	symptom, outage, others := *p.claim.Symptom, p.best.Symptom, p.claim.Others
-	symptom.Since = cmp.Or(symptom.Since, outage.Since)
-	if outage.State == model.Down {
-		symptom.State, symptom.Scope, symptom.Point = model.Down, outage.Scope, outage.Point
-		others = []model.Finding{outage.Finding}
+	if p.best.State() != model.Down {
+		return p.claim
 	}
-	return withOthers(withFindings(p.claim, replaced(&p.claim.Findings, &symptom, p.claim.Cause)), others)
+	return withOthers(duringIncident(p, p.claim.Cause), []model.Finding{p.best.Symptom.Finding})
 }
 
 // replaceSlowdown takes the claim of the metrics, and keeps the symptom that the logs show beside it.
@@ -143,64 +132,22 @@ func replaceSlowdown(p pair) check.Claim {
 	return withOthers(p.claim, others)
 }
 
-// explainByLatency keeps the symptom. The cause is only likely, since the metrics do not show what the latency led to.
-func explainByLatency(p pair) check.Claim { return explainBy(p, p.claim.Symptom.Summary, model.Likely) }
-
-// narrowSlowdown adds the figures, and drops a guess at a disk that was measured. The claim's nodes are those with a normal disk.
+// narrowSlowdown lists the metrics, and leaves out a guess at a disk that was measured. The claim's nodes are those with a normal disk.
 func narrowSlowdown(p pair) check.Claim {
 	// Beside logs, the metrics have no symptom of their own.
-	figures := generic.Deref(p.claim.Cause).Finding
-	if s := p.claim.Symptom; s != nil {
-		figures = model.Finding{Basis: s.Basis, Nodes: s.Nodes, Summary: answer.JoinSentences(s.Summary, s.Detail), Lines: s.Lines}
+	metrics := generic.Deref(p.claim.Cause).Finding
+	if p.claim.Symptom != nil {
+		metrics = p.claim.Symptom.Finding
 	}
 
-	symptom, cause := *p.best.Symptom, p.best.Cause
-	isUnmeasured := func(n string) bool { return !slices.Contains(figures.Nodes, n) }
-	if nodes := p.best.Suspects(); p.cause() == causes.SlowDisk && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
-		symptom.Certainty, symptom.Lines, symptom.Steps, cause = model.Proven, p.best.Lines(), p.best.Steps(), nil
+	found, nodes := p.best.Findings, p.best.Suspects()
+	isUnmeasured := func(n string) bool { return !slices.Contains(metrics.Nodes, n) }
+	if p.cause() == causes.SlowDisk && len(nodes) > 0 && !slices.ContainsFunc(nodes, isUnmeasured) {
+		found = withoutCause(&found)
 	}
 
-	if len(p.claim.Limits) == 0 {
-		symptom.Claim = nil
-		if cause == nil { // more scrapes would add nothing
-			symptom.Steps = p.claim.Steps()
-		}
-	}
-	return withFindings(p.best, model.Findings{Symptom: &symptom, Cause: cause, Others: append(slices.Clip(p.best.Others), figures), Limits: p.claim.Limits})
-}
-
-// withLimitedCause returns findings with as much of their cause as the member table and the state support.
-func withLimitedCause(found *model.Findings, g *model.Group) model.Findings {
-	cause := answer.LimitCause(g, found.Symptom, found.Cause)
-	if cause != nil || found.Cause == nil {
-		return replaced(found, found.Symptom, cause)
-	}
-
-	// A step that follows from a quoted line does not rest on the cause.
-	symptom, steps := *found.Symptom, found.Steps()
-	symptom.Certainty, symptom.Lines, symptom.Steps = model.Proven, found.Lines(), nil
-	if len(steps) > 0 && steps[0].IsFromQuote {
-		symptom.Steps = steps
-	}
-	return replaced(found, &symptom, nil)
-}
-
-// atEpisode returns findings whose symptom is the episode at an index, which may be nil.
-func atEpisode(found *model.Findings, index *int) model.Findings {
-	symptom := *found.Symptom
-	symptom.Episode = index
-	return replaced(found, &symptom, found.Cause)
-}
-
-// withoutSteps is for the findings of episodes that have no remedies yet. Their steps would precede the system's own.
-func withoutSteps(found *model.Findings) model.Findings {
-	symptom := *found.Symptom
-	symptom.Steps = nil
-	if found.Cause == nil {
-		return replaced(found, &symptom, nil)
-	}
-
-	cause := *found.Cause
-	cause.Steps = nil
-	return replaced(found, &symptom, &cause)
+	support := found.Support
+	support.Checks = p.claim.Steps()
+	rest := model.Findings{Others: append(slices.Clip(found.Others), metrics), Limits: p.claim.Limits}
+	return withFindings(p.best, choice(found.Symptom, found.Cause, support, &rest))
 }

@@ -14,7 +14,7 @@ import (
 
 // rule decides the path that some findings are about. The ruling is empty if the logs have nothing to fill the rows with.
 func (dc *Decider) rule(found *model.Findings, g *model.Group) where.Ruling {
-	point := found.Symptom.Point
+	point := found.Point()
 	e := generic.Deref(answer.StallOf(found, g))
 
 	hasVotes := slices.ContainsFunc(g.Ledgers.Pairs, func(p model.PairRow) bool { return p.Type != "any" })
@@ -45,16 +45,16 @@ func (dc *Decider) rule(found *model.Findings, g *model.Group) where.Ruling {
 // incident, or of the healthy part of the run.
 func isNoStall(found *model.Findings, g *model.Group) bool {
 	e := generic.Deref(answer.StallOf(found, g))
-	hasOwnStall := found.Symptom.Episode != nil && (found.Symptom.Point != "" || answer.FollowsEntry(&e))
+	hasOwnStall := found.Episode() != nil && (found.Point() != "" || answer.FollowsEntry(&e))
 	switch {
 	case hasOwnStall, where.LeadingLoss(found) != nil:
 		return false
 	case found.Symptom.IsUnsafe:
 		return true
-	case found.Symptom.Point != "", found.State() != model.Impaired: // if writes fail, the rows show how far they get
+	case found.Point() != "", found.State() != model.Impaired: // if writes fail, the rows show how far they get
 		return false
 	}
-	return isOfCrash(found, g) || found.Symptom.Episode == nil && isOfBreach(found, g)
+	return isOfCrash(found, g) || found.Episode() == nil && isOfBreach(found, g)
 }
 
 // isOfOtherWrites reports whether the rows of a fault would only count writes that have committed, in a healthy part of the run. If the
@@ -72,7 +72,7 @@ func blamesPart(found *model.Findings, parts ...string) bool {
 }
 
 func isOfCrash(found *model.Findings, g *model.Group) bool {
-	hasExited := found.Symptom.Episode == nil && generic.Deref(g.Stress).Outcome == model.StressExited
+	hasExited := found.Episode() == nil && generic.Deref(g.Stress).Outcome == model.StressExited
 	return hasExited || causes.Has(found.CauseName(), causes.EndsProcess)
 }
 
@@ -90,7 +90,7 @@ func isOfBreach(found *model.Findings, g *model.Group) bool {
 // locate returns the rows of some findings, and the failure point or the open points that those show.
 func (dc *Decider) locate(found *model.Findings, g *model.Group) answer.Location {
 	ruling, e := dc.rule(found, g), generic.Deref(answer.StallOf(found, g))
-	at := answer.Location{Rows: ruling.Rows, Point: found.Symptom.Point}
+	at := answer.Location{Rows: ruling.Rows, Point: found.Point()}
 
 	if len(at.Rows) > 0 && at.Rows[0].IsInapplicable {
 		// One of the five would contradict its row. An outage beside the finding keeps it in its own episode.
@@ -100,10 +100,10 @@ func (dc *Decider) locate(found *model.Findings, g *model.Group) answer.Location
 		return at
 	}
 
-	at.Point, at.Open = decidePoint(found.Symptom, g, &e, ruling)
+	at.Point, at.Open = decidePoint(found, g, &e, ruling)
 	switch {
 	case at.Open == nil:
-	case found.Symptom.Point == "":
+	case found.Point() == "":
 		at.Ask = askForMissing(found, &e)
 		if ask := answer.AskSteps(e.ToDecide); found.CauseName() == "" && len(found.Deviations) == 0 && len(ask) > 0 {
 			at.Step = &ask[0]
@@ -119,10 +119,10 @@ func (dc *Decider) locate(found *model.Findings, g *model.Group) answer.Location
 	return at
 }
 
-// decidePoint returns the failure point of a symptom with the stall e, or the points between which its rows do not decide. At most one
+// decidePoint returns the failure point of findings with the stall e, or the points between which their rows do not decide. At most one
 // of the two is set.
-func decidePoint(symptom *model.StateFinding, g *model.Group, e *model.Episode, ruling where.Ruling) (point string, open []string) {
-	point = symptom.Point
+func decidePoint(found *model.Findings, g *model.Group, e *model.Episode, ruling where.Ruling) (point string, open []string) {
+	point = found.Point()
 	if ruling.Point != nil {
 		point = ruling.Point.Name
 	}
@@ -131,7 +131,7 @@ func decidePoint(symptom *model.StateFinding, g *model.Group, e *model.Episode, 
 	}
 
 	namesAll := len(ruling.Open) == len(ruling.Rows) // that would say nothing
-	followsStuckEntry := symptom.Episode != nil && isStuck(e) && where.HasAppends(g)
+	followsStuckEntry := found.Episode() != nil && isStuck(e) && where.HasAppends(g)
 	if point == "" && (namesAll || !followsStuckEntry) {
 		return "", nil
 	}

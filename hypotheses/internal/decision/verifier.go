@@ -35,12 +35,12 @@ func (v *Verifier) verify(g *model.Group, found model.Findings, data *model.Data
 		in.IsUntested = !h.IsTested() && !h.MayInfer(found.CauseName())
 	}
 
-	verified, withdrawn := withdrawUnsupported(in)
+	verified, withdrawn := chooseSupported(in)
 	if verified.State() == model.Open && found.State() != model.Open { // whose data to keep rests on the state
 		data = nil
 	}
 
-	since := verified.Symptom.Since
+	since := verified.Since()
 	isStartUnknown := h != nil && since != nil && !h.ShowsStateBefore(phrase.DecodeStamp(since))
 	return &model.ServerFindings{Findings: verified, Withdrawn: withdrawn, IsStartUnknown: isStartUnknown, Data: data}
 }

@@ -23,8 +23,14 @@ func Weigh(g *model.Group, results []*check.Result, data stored.Data, v *Verifie
 		claims[i] = *r.Claim
 	}
 
-	best, deciding := New(&model.Report{}).rank(g, claims)
-	episode := generic.Deref(best.Symptom).Episode
+	dc := New(&model.Report{})
+	dc.IsBeforeRemedies = true
+	best, deciding := dc.rank(g, claims)
+
+	var episode *int
+	if best.Symptom != nil {
+		episode = best.Episode()
+	}
 	for _, i := range deciding {
 		episode = recordEpisode(g, results[i], best.State(), episode)
 	}
@@ -32,7 +38,6 @@ func Weigh(g *model.Group, results []*check.Result, data stored.Data, v *Verifie
 		rankAgain(g)
 	}
 
-	found := best.Findings
 	switch {
 	case best.Source == check.LibraryLog: // it is worded for the program's author, and rests on lines that the histories omit
 		v = &Verifier{IsHeuristic: v.IsHeuristic, System: v.System, IsTested: v.IsTested}
@@ -40,11 +45,11 @@ func Weigh(g *model.Group, results []*check.Result, data stored.Data, v *Verifie
 		return // a claim is worded for operators, and a doubt only as an episode
 	case best.Source == check.Episodes && !data.HasDirectories:
 		return
-	case best.Source == check.Episodes:
-		found = withoutSteps(&found)
 	}
 
-	verified := v.verify(g, atEpisode(&found, episode), best.Data)
+	support := best.Support
+	support.Recorded = episode
+	verified := v.verify(g, choice(best.Symptom, best.Cause, support, &best.Findings), best.Data)
 	if verified.Data == nil {
 		verified.Data = data.Recommend(&verified.Findings)
 	}
@@ -65,10 +70,10 @@ func recordEpisode(g *model.Group, r *check.Result, state model.AnswerState, ans
 	i := generic.LastIndex(g.Episodes, func(e model.Episode) bool { return e.IsOngoing() })
 	switch source := r.Claim.Source; {
 	case source <= check.Directories: // it is among the episodes already; a status output may have added causes
-		if k := r.Claim.Symptom.Episode; k != nil {
+		if k := r.Claim.Episode(); k != nil {
 			g.Episodes[*k].Causes = check.PutFirst(g.Episodes[*k].Causes, r.Causes)
 		}
-		return r.Claim.Symptom.Episode
+		return r.Claim.Episode()
 	case source == check.UnknownError: // it says nothing about the path of a write
 		return nil
 	case source == check.Unread:

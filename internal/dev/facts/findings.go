@@ -21,6 +21,7 @@ func FindingsOf(a *model.Answer) *model.Findings {
 		return &model.Findings{Symptom: symptom, Others: others, Limits: a.Unknown, Deviations: a.Deviations}
 	}
 
+	symptom.Certainty = model.Proven // that of the answer is the cause's
 	cause := &model.CauseFinding{Finding: model.Finding{Basis: a.CauseKind.Basis(), Nodes: a.CauseNodes, Summary: a.Because},
 		Certainty: a.Certainty, Possible: a.PossibleCauses, Steps: a.Steps}
 	if a.Cause != nil {

@@ -19,12 +19,6 @@ const modelPath = "github.com/raftdiag/raftdiag/model"
 // chooseFile is the only one that makes an answer. Masking and redaction work on a copy, by reflection.
 const chooseFile = "/hypotheses/answer/choose.go"
 
-// derivingFiles may begin a new finding as a copy of another one.
-var derivingFiles = []string{
-	"/hypotheses/internal/decision/weaken.go",          // the verifier replaces a finding by a weaker one
-	"/hypotheses/internal/decision/precedence_then.go", // two judges each have a part of one symptom
-}
-
 var findingTypes = []string{"Finding", "StateFinding", "CauseFinding", "Findings"}
 
 // Only the file of Choose makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
@@ -46,15 +40,14 @@ func TestAnswerIsMadeOnce(t *testing.T) {
 		for _, file := range p.Syntax {
 			s := sourceFile{p.TypesInfo, file}
 			name := filepath.ToSlash(p.Fset.Position(file.Pos()).Filename)
-			isNamed := func(suffix string) bool { return strings.HasSuffix(name, suffix) }
 
 			for _, at := range s.listAnswerWrites() {
 				made++
-				if !isNamed(chooseFile) {
+				if !strings.HasSuffix(name, chooseFile) {
 					t.Errorf("%s makes or changes an answer (hint: make it a finding, or an input of Choose)", p.Fset.Position(at))
 				}
 			}
-			for _, at := range s.listFindingChanges(slices.ContainsFunc(derivingFiles, isNamed)) {
+			for _, at := range s.listFindingChanges() {
 				t.Errorf("%s changes a finding that another function has made (hint: return a new one)", p.Fset.Position(at))
 			}
 		}
@@ -138,7 +131,7 @@ func (s sourceFile) listAnswerWrites() (writes []token.Pos) {
 }
 
 // listFindingChanges returns the assignments to a finding other than through a local variable that holds a new one.
-func (s sourceFile) listFindingChanges(mayCopy bool) (changes []token.Pos) {
+func (s sourceFile) listFindingChanges() (changes []token.Pos) {
 	isNew := map[types.Object]bool{}
 	for node := range ast.Preorder(s.File) {
 		switch n := node.(type) {
@@ -150,7 +143,7 @@ func (s sourceFile) listFindingChanges(mayCopy bool) (changes []token.Pos) {
 		case *ast.AssignStmt:
 			for i, target := range n.Lhs {
 				if name, ok := target.(*ast.Ident); ok && s.info.Defs[name] != nil {
-					isNew[s.info.Defs[name]] = makesValue(n.Rhs[min(i, len(n.Rhs)-1)], mayCopy)
+					isNew[s.info.Defs[name]] = makesValue(n.Rhs[min(i, len(n.Rhs)-1)])
 				} else if owner, ok := s.findOwner(target, findingTypes...); ok && (owner == nil || !isNew[s.info.Uses[owner]]) {
 					changes = append(changes, target.Pos())
 				}
@@ -160,16 +153,14 @@ func (s sourceFile) listFindingChanges(mayCopy bool) (changes []token.Pos) {
 	return changes
 }
 
-// makesValue reports whether x is a literal or the result of a call, or with mayCopy, the copy of what a pointer points to.
-func makesValue(x ast.Expr, mayCopy bool) bool {
+// makesValue reports whether x is a literal or the result of a call. A copy is neither.
+func makesValue(x ast.Expr) bool {
 	switch x := ast.Unparen(x).(type) {
 	case *ast.CompositeLit, *ast.CallExpr:
 		return true
 	case *ast.UnaryExpr:
 		_, isLiteral := x.X.(*ast.CompositeLit)
 		return isLiteral
-	case *ast.StarExpr:
-		return mayCopy
 	}
 	return false
 }

@@ -124,22 +124,10 @@ func (n Restorer) server(found *model.ServerFindings) {
 		return
 	}
 
-	s := found.Symptom
-	n.statement(&s.Finding)
-	n.texts(&s.Clause, &s.Detail, &s.History)
-	n.claim(s.Claim)
-	n.errorLine(s.UnknownError)
-	each(s.Steps, n.step)
-	each(s.Harmless, n.harmless)
-
-	if c := found.Cause; c != nil {
-		n.statement(&c.Finding)
-		n.lists(&c.Possible)
-		each(c.Steps, n.step)
-		if c.Deviation != nil {
-			n.deviation(c.Deviation)
-		}
-	}
+	n.symptom(found.Symptom)
+	n.symptom(found.Support.Incident)
+	n.cause(found.Cause)
+	n.cause(found.Support.LeftOut)
 
 	n.lists(&found.Limits)
 	n.data(found.Data)
@@ -148,6 +136,32 @@ func (n Restorer) server(found *model.ServerFindings) {
 	each(found.Pending, n.obligation)
 	each(found.Withdrawn, n.claim)
 	each(found.Advice, n.step)
+}
+
+func (n Restorer) symptom(s *model.StateFinding) {
+	if s == nil {
+		return
+	}
+
+	n.statement(&s.Finding)
+	n.texts(&s.Clause, &s.Detail, &s.History)
+	n.claim(s.Claim)
+	n.errorLine(s.UnknownError)
+	each(s.Steps, n.step)
+	each(s.Harmless, n.harmless)
+}
+
+func (n Restorer) cause(c *model.CauseFinding) {
+	if c == nil {
+		return
+	}
+
+	n.statement(&c.Finding)
+	n.lists(&c.Possible)
+	each(c.Steps, n.step)
+	if c.Deviation != nil {
+		n.deviation(c.Deviation)
+	}
 }
 
 func (n Restorer) statement(f *model.Finding) {

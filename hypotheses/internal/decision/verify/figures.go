@@ -11,7 +11,7 @@ import (
 
 // checkSince requires the time to be that of a line about Raft, and to come before the end of the incident.
 func checkSince(in *Input, _ model.Claim) string {
-	since := phrase.DecodeStamp(in.Symptom.Since)
+	since := phrase.DecodeStamp(in.Since())
 	if in.Symptom.Until != nil && phrase.DecodeStamp(in.Symptom.Until) < since {
 		return "the incident ends before that time"
 	}
@@ -19,8 +19,8 @@ func checkSince(in *Input, _ model.Claim) string {
 		return ""
 	}
 
-	if len(in.Symptom.Nodes) == 1 && in.Symptom.Scope == model.NodeScope && in.State() == model.Down {
-		if start := in.Events.findRejoin(in.Symptom.Nodes[0]); start != nil && since < start.From-in.Events.Timeout {
+	if len(in.Nodes()) == 1 && in.Scope() == model.NodeScope && in.State() == model.Down {
+		if start := in.Events.findRejoin(in.Nodes()[0]); start != nil && since < start.From-in.Events.Timeout {
 			return "the node has restarted and found a leader since that time"
 		}
 	}

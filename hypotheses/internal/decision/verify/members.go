@@ -84,7 +84,7 @@ func checkPartition(in *Input, c model.Claim) string {
 
 	failedAt, workedAt := map[[2]string]model.Stamp{}, map[[2]string]model.Stamp{}
 	in.Events.each(func(l *Line) bool {
-		isOfIncident := in.Symptom.Since == nil || l.To >= phrase.DecodeStamp(in.Symptom.Since)
+		isOfIncident := in.Since() == nil || l.To >= phrase.DecodeStamp(in.Since())
 		involvesNodes := slices.Contains(c.Nodes, l.By) || slices.Contains(c.Nodes, l.About)
 		return isOfIncident && l.About != "" && involvesNodes
 	}, func(l *Line) {

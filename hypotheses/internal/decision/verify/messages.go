@@ -18,7 +18,7 @@ func checkFailurePoint(in *Input, _ model.Claim) string {
 		return slices.Contains([]string{model.MsgApp.String(), model.MsgHeartbeat.String(), model.MsgSnap.String()}, p.Type)
 	}
 
-	switch point := in.Symptom.Point; {
+	switch point := in.Point(); {
 	case len(ledgers.Pairs) == 0:
 		return ""
 	case checkStuckEntry(in, point) != "":

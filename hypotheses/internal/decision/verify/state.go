@@ -45,15 +45,15 @@ func checkNoLeader(in *Input, c model.Claim) string {
 
 	missed, led := in.Events.last((*Line).lacksLeader), in.Events.last((*Line).namesLeader)
 	isLed := missed != nil && led != nil && in.Events.follows(led, missed)
-	return unless(in.Symptom.Scope != model.ClusterScope || !isLed, "a later line names a leader")
+	return unless(in.Scope() != model.ClusterScope || !isLed, "a later line names a leader")
 }
 
 func checkRecovered(in *Input, _ model.Claim) string {
 	if len(in.Group.Members.AbsentAfter(phrase.ParseTime(in.Symptom.Until))) > 0 {
 		return "a member is still absent"
 	}
-	hasEnd := in.Symptom.Until != nil || in.Symptom.Since == nil && len(in.Lines()) > 0 // logs without times show an end by a line alone
-	if in.Events == nil || len(in.Events.findQuoted(in.Lines())) < len(in.Lines()) {    // or a status output shows it
+	hasEnd := in.Symptom.Until != nil || in.Since() == nil && len(in.Lines()) > 0    // logs without times show an end by a line alone
+	if in.Events == nil || len(in.Events.findQuoted(in.Lines())) < len(in.Lines()) { // or a status output shows it
 		return unless(hasEnd, "no line shows that the incident ended")
 	}
 	success := in.Events.last((*Line).showsSuccess)
@@ -63,7 +63,7 @@ func checkRecovered(in *Input, _ model.Claim) string {
 		}
 	}
 
-	hasLaterSuccess := success != nil && (in.Symptom.Since == nil || success.To >= phrase.DecodeStamp(in.Symptom.Since))
+	hasLaterSuccess := success != nil && (in.Since() == nil || success.To >= phrase.DecodeStamp(in.Since()))
 	return unless(hasEnd && hasLaterSuccess, "no line shows that the incident ended")
 }
 

@@ -119,16 +119,16 @@ func (in *Input) listClaims() (claims []model.Claim) {
 	add(in.State() == model.Fine, model.ClaimFine)
 	add(in.State() == model.Recovered, model.ClaimRecovered)
 	add(isFailing, model.ClaimVerdict)
-	add(isUnended && in.Events != nil && in.Symptom.Scope == model.ClusterScope, model.ClaimTable)
-	add(isUnended && in.Events != nil && in.Symptom.Claim == nil, model.ClaimReported, in.Symptom.Nodes...)
+	add(isUnended && in.Events != nil && in.Scope() == model.ClusterScope, model.ClaimTable)
+	add(isUnended && in.Events != nil && in.Symptom.Claim == nil, model.ClaimReported, in.Nodes()...)
 	// An open answer without nodes or quotes states only what is unknown, as does one that replaces a withdrawn claim.
-	isOpenAboutNodes := in.State() == model.Open && len(in.Symptom.Nodes) > 0 && len(in.Lines()) > 0 && len(in.Withdrawn) == 0
-	add(isOpenAboutNodes && in.Events != nil && in.Symptom.Claim == nil, model.ClaimReported, in.Symptom.Nodes...)
+	isOpenAboutNodes := in.State() == model.Open && len(in.Nodes()) > 0 && len(in.Lines()) > 0 && len(in.Withdrawn) == 0
+	add(isOpenAboutNodes && in.Events != nil && in.Symptom.Claim == nil, model.ClaimReported, in.Nodes()...)
 	if in.Symptom.Claim != nil {
 		add(true, model.ClaimMember, in.Symptom.Claim.Nodes...)
 	}
 	add(cause != "" && in.State() != model.Fine, model.ClaimMember, suspects...)
-	add(in.Symptom.Point != "", model.ClaimFailurePoint)
+	add(in.Point() != "", model.ClaimFailurePoint)
 	add(lasts && cause == causes.DeadVoters, model.ClaimMajorityDown, suspects...)
 	add(lasts && causes.Has(cause, causes.NodeIsDown), model.ClaimAbsent, suspects...)
 	add(lasts && causes.Has(guess, causes.NodeIsDown), model.ClaimAbsent, blamed...)
@@ -148,7 +148,7 @@ func (in *Input) listClaims() (claims []model.Claim) {
 		add(in.Cause.Basis == model.InferredBasis, model.ClaimInferred)
 		add(isPartition(in.CauseName()) && in.passesHeartbeats(), model.ClaimPartition)
 	}
-	add(in.Symptom.Since != nil, model.ClaimSince)
+	add(in.Since() != nil, model.ClaimSince)
 	return claims
 }
 
@@ -158,7 +158,7 @@ func isPartition(cause string) bool {
 
 // FindEpisode returns the episode that the answer is about, or nil.
 func (in *Input) FindEpisode() *model.Episode {
-	if i := in.Symptom.Episode; i != nil && *i >= 0 && *i < len(in.Group.Episodes) {
+	if i := in.Episode(); i != nil && *i >= 0 && *i < len(in.Group.Episodes) {
 		return &in.Group.Episodes[*i]
 	}
 	return nil
