@@ -79,7 +79,7 @@ func buildWhole(in Input) *Model {
 	}
 
 	if b.Group == nil {
-		b.m.Summary = b.capital(in.Report.Summary)
+		b.m.Summary = answer.Capitalize(in.Report.Summary, b.names)
 		return b.m
 	}
 
@@ -367,7 +367,7 @@ func (b *builder) culprits(e *model.Episode) []int {
 // texts fills in the prose parts of the model.
 func (b *builder) texts() {
 	m := b.m
-	m.Summary = b.capital(b.Group.Summary)
+	m.Summary = answer.Capitalize(b.Group.Summary, b.names)
 	m.Command = b.commandFor(m.Stuck)
 	for _, h := range b.Report.Harmless {
 		m.Harmless = append(m.Harmless, Harmless{h.Kind, h.Times, h.Why, path.Base(h.First.Source) + ":" + number(uint64(h.First.Line))})
@@ -381,7 +381,7 @@ func (b *builder) texts() {
 		return
 	}
 
-	m.Summary, m.Remedy = b.capital(b.main.Summary), b.main.Remedy
+	m.Summary, m.Remedy = answer.Capitalize(b.main.Summary, b.names), b.main.Remedy
 	q := b.main.ToDecide
 	asks := q != nil && q.Run != ""
 	if q != nil {

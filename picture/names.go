@@ -58,16 +58,3 @@ func list(words []string) string {
 	}
 	return strings.Join(words, "")
 }
-
-// capital capitalises a sentence, unless it begins with a node's name.
-func (b *builder) capital(head string) string {
-	for _, n := range b.names {
-		if strings.HasPrefix(head, n) {
-			return head
-		}
-	}
-	if head == "" {
-		return ""
-	}
-	return strings.ToUpper(head[:1]) + head[1:]
-}

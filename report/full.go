@@ -50,7 +50,7 @@ type fullReport struct {
 	procedures []screen.Procedure
 }
 
-// A sentence is a text about one group, in lower case and without its full stop.
+// A sentence is a text about one group, with a capital and without its full stop.
 type sentence struct {
 	group *model.Group
 	text  string
@@ -82,7 +82,7 @@ func (f *fullReport) screenOf(h head, o screen.Options) *screen.Screen {
 
 func (f *fullReport) sentenceOf(text string) sentence {
 	text = text[:min(len(text), maxField)] // the rest is never shown
-	return sentence{f.group, strings.ToLower(strings.TrimSuffix(text, "."))}
+	return sentence{f.group, answer.Capitalize(answer.WithoutStop(text), nil)}
 }
 
 // take reports whether a text is new for the current group, and records it as written.

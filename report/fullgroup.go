@@ -321,10 +321,7 @@ func (f *fullReport) writeMissingEvidence(g *model.Group) {
 		if h.Verdict != model.Unknown {
 			continue
 		}
-		texts = append(texts, h.Missing...)
-		if !slices.ContainsFunc(h.Missing, func(m string) bool { return m != "" && strings.HasSuffix(h.Ask, m) }) {
-			texts = append(texts, h.Ask)
-		}
+		texts = append(append(texts, h.Missing...), h.Ask)
 	}
 
 	if g.Verdict == model.Healthy && !g.Short() {
@@ -525,7 +522,12 @@ func describeNode(n *model.NodeState) string {
 	if more := len(n.Also) - most; more > 0 {
 		also += " and " + phrase.Count(more) + " more"
 	}
-	return strings.TrimPrefix(n.Summary+"; "+also, "; ")
+	return joinClauses(n.Summary, also)
+}
+
+// joinClauses joins those that are not empty.
+func joinClauses(clauses ...string) string {
+	return strings.Join(slices.DeleteFunc(clauses, func(c string) bool { return c == "" }), "; ")
 }
 
 // writeBreaches gives the names of the broken invariants, which explain and --allow take.

@@ -120,7 +120,7 @@ func violationCases(g *model.Group) (cases []testcase) {
 		for _, v := range g.Violations {
 			if v.Name == name {
 				c.result, c.isFound = "skipped", true
-				c.message = strings.TrimPrefix(capText(c.message+"; "+v.Summary), "; ")
+				c.message = capText(joinClauses(c.message, v.Summary))
 			}
 		}
 		cases = append(cases, c)

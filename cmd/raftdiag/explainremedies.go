@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/tested"
 	"github.com/raftdiag/raftdiag/internal/command/lookup"
 	"github.com/raftdiag/raftdiag/model"
@@ -53,7 +54,7 @@ func (p *page) restore() {
 func summary(list []model.Remedy) string {
 	var s strings.Builder
 	for _, r := range list {
-		s.WriteString(strings.TrimSuffix(r.Title, ".") + ". ")
+		s.WriteString(answer.ToSentence(r.Title) + " ")
 	}
 	return s.String()
 }

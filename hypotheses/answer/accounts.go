@@ -113,10 +113,10 @@ func listStanding(g *model.Group, standing model.MemberStanding) (nodes []string
 	return nodes
 }
 
-// A crash is the message with which some members ended, and its sentence with and without that.
+// A crash is the message with which some members ended, and its sentence.
 type crash struct {
-	nodes                 []string
-	message, brief, whole string
+	nodes         []string
+	message, says string
 }
 
 func findCrash(g *model.Group) (c crash) {
@@ -129,12 +129,17 @@ func findCrash(g *model.Group) (c crash) {
 		return c
 	}
 
-	c.brief = fill("{who} crashed.", About(g, c.nodes))
-	c.whole = strings.TrimSuffix(c.brief, ".") + ": " + strings.TrimRight(phrase.Shorten(c.message), ".:")
-	if !strings.HasSuffix(c.whole, "?") {
-		c.whole += "."
-	}
+	v := About(g, c.nodes)
+	v.What = strings.TrimRight(phrase.Shorten(c.message), ".:")
+	c.says = ToSentence(fill("{who} crashed: {what}", v))
 	return c
+}
+
+// isAllOf reports whether an episode states only that these members have crashed.
+func (c crash) isAllOf(e *model.Episode) bool {
+	owed := deref(e.Overdue)
+	areSame := slices.Equal(slices.Sorted(slices.Values(owed.Nodes)), slices.Sorted(slices.Values(c.nodes)))
+	return c.message != "" && owed.What == model.OwedMember && areSame
 }
 
 // isExplainedBy reports whether d, which may be nil, has the message already.
@@ -148,7 +153,7 @@ func ListCrash(g *model.Group, found *model.Findings) []model.Finding {
 	isCause := !found.Symptom.IsUnsafe && slices.ContainsFunc(found.Deviations, func(d model.Deviation) bool { return c.isExplainedBy(&d) })
 	isQuoted := len(lines) > 0 && strings.Contains(lines[0].Text, c.message) // the screen always has that line
 	isListed := slices.ContainsFunc(found.Others, func(f model.Finding) bool { return f.Rule == "panic" && slices.Equal(f.Nodes, c.nodes) })
-	isStated := isCause || isListed || found.Symptom.Summary == c.whole
+	isStated := isCause || isListed || found.Symptom.Summary == c.says
 	if c.message == "" || isStated || isQuoted {
 		return nil
 	}
@@ -159,5 +164,5 @@ func ListCrash(g *model.Group, found *model.Findings) []model.Finding {
 			evidence = append(evidence, e.Line)
 		}
 	}
-	return []model.Finding{{Rule: "panic", Basis: model.ObservedBasis, Nodes: c.nodes, Summary: c.whole, Lines: evidence}}
+	return []model.Finding{{Rule: "panic", Basis: model.ObservedBasis, Nodes: c.nodes, Summary: c.says, Lines: evidence}}
 }

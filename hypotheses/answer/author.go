@@ -21,7 +21,7 @@ func LibraryOf(g *model.Group, system model.System) model.System {
 	if g.Library == model.UnknownSystem && system.IsLibrary() { // only an instrumented group names its library
 		return system
 	}
-	if g.Library == model.UnknownSystem && g.MessageNames != nil {
+	if g.Library == model.UnknownSystem && UsesPaperNames(g) {
 		return causes.OwnRaft
 	}
 	return g.Library

@@ -22,6 +22,7 @@ type Input struct {
 	Run *model.Findings
 
 	Withdrawn []model.Claim // that the verifier has taken out of Logs
+	Gaps      []Gap         // what the logs of the group lack, whatever is found in them
 	Remarks   []string      // sentences that are no findings, such as a count of other incidents
 
 	// Locate follows the write that the chosen findings are about. If it is nil, the answer has no rows.
@@ -71,6 +72,8 @@ func (s *Source) Choose(in Input) *model.Answer {
 		figures = ""
 	}
 
+	unknown, unknownKinds := s.listUnknown(g, &found, in.Gaps)
+
 	return &model.Answer{
 		State:    found.State(),
 		Scope:    found.Scope(),
@@ -101,9 +104,11 @@ func (s *Source) Choose(in Input) *model.Answer {
 		Findings:   listFindings(g, &found, headline),
 		Deviations: found.Deviations,
 		Also:       spellAll(slices.Concat(listSummaries(found.Others), in.Remarks), g),
-		Unknown:    spellAll(found.Limits, g),
 		Withdrawn:  slices.Concat(in.Withdrawn, at.Withdrawn),
 		Pending:    found.Pending,
+
+		Unknown:      spellAll(unknown, g),
+		UnknownKinds: unknownKinds,
 
 		Proof:    orEmpty(shown.lines),
 		Harmless: orEmpty(symptom.Harmless),

@@ -37,9 +37,6 @@ func (s *Source) FindInEpisode(g *model.Group, index int, h Headline) model.Find
 		symptom.Steps, symptom.Requirement = steps, s.findRequirement(g, e)
 	}
 
-	if text := SaySuspects(e); text != "" && symptom.Point == "" && s.isForAuthor(g, e) {
-		limits = append(limits, text)
-	}
 	return model.Findings{Symptom: symptom, Cause: cause, Limits: limits}
 }
 
@@ -49,7 +46,7 @@ func (s *Source) FindSymptom(g *model.Group, index int, h Headline) *model.State
 	x := deref(findUnexplained(g, e))
 	point := cmp.Or(e.MemberPoint, deref(e.FailurePoint))
 
-	lines := AddLines(withErrors(proofOf(g, e), deref(e.Explanation).Errors), x.HistoryLines)
+	lines := AddLines(withErrors(proofOf(e), deref(e.Explanation).Errors), x.HistoryLines)
 	symptom := NewSymptom(h, model.Finding{Rule: point, Basis: basisOfEpisode(g, e), Nodes: InvolvedNodes(e), Lines: lines})
 	symptom.Scope, symptom.Point, symptom.Episode = scopeOf(g, e), point, &index
 	symptom.Since, symptom.Until = e.Start, e.End
@@ -80,7 +77,7 @@ func basisOfEpisode(g *model.Group, e *model.Episode) model.Basis {
 // sayFigures returns the figures of an episode that its headline lacks.
 func (s *Source) sayFigures(g *model.Group, e *model.Episode) string {
 	figures := s.detailOf(g, e)
-	if figures == s.HeadlineOf(g, e) || figures == findCrash(g).brief { // a crash is a finding of its own, with its message
+	if figures == s.HeadlineOf(g, e) || findCrash(g).isAllOf(e) { // a crash is a finding of its own, with its message
 		figures = ""
 	}
 

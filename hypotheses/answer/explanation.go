@@ -18,6 +18,16 @@ func FindingOfDeviation(d *model.Deviation) model.Finding {
 	return model.Finding{Rule: d.Rule, Basis: basis, Nodes: d.Nodes, Summary: SayDeviation(d), Lines: d.Proof}
 }
 
+// FindDeviation returns that of some deviations which a finding states, or nil. A rule may be broken at several places.
+func FindDeviation(deviations []model.Deviation, f model.Finding) *model.Deviation {
+	for i, d := range deviations {
+		if d.Rule == f.Rule && (len(d.Proof) == 0 || isQuoted(f.Lines, d.Proof[0])) {
+			return &deviations[i]
+		}
+	}
+	return nil
+}
+
 // BasisOf returns what a deviation rests on.
 func BasisOf(d *model.Deviation) model.Basis {
 	switch {

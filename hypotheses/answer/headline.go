@@ -70,8 +70,12 @@ func (s *Source) HeadlineOfGroup(g *model.Group, e *model.Episode) Headline {
 	if remaining := s.FindRemainingFault(g, e); remaining != nil {
 		return h.and(s.HeadlineOf(g, remaining))
 	}
-	if crash := findCrash(g); h.Says == crash.brief && !crash.isExplainedBy(deref(e.Explanation).Deviation) {
-		return Headline{State: h.State, Says: crash.whole}
+
+	// A broken rule has the message of the crash already, or adds to the headline.
+	crash, d := findCrash(g), deref(e.Explanation).Deviation
+	isOnlyCrash := crash.isAllOf(e) && e.FailurePoint == nil && e.IsOngoing()
+	if isOnlyCrash && !crash.isExplainedBy(d) && deref(d).Rule != waitsForAll {
+		return Headline{State: h.State, Says: crash.says}
 	}
 	return h
 }

@@ -51,16 +51,10 @@ func spellAll(texts []string, g *model.Group) []string {
 	return spelled
 }
 
-// toSavedStacks keeps a step from asking for a stack dump that a stress run has taken.
-var toSavedStacks = strings.NewReplacer("Take a stack dump", "Read the saved stacks", "take a stack dump", "read the saved stacks")
-
 func spellSteps(steps []model.AnswerStep, g *model.Group) []model.AnswerStep {
 	spelled := make([]model.AnswerStep, len(steps))
 	for i, step := range steps {
 		step.Says, step.Run, step.IsFromQuote = spell(step.Says, g), orEmpty(step.Run), false
-		if len(deref(g.Stress).Stacks) > 0 {
-			step.Says = toSavedStacks.Replace(step.Says)
-		}
 		spelled[i] = step
 	}
 	return spelled

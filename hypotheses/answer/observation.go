@@ -51,7 +51,7 @@ func Observe(g *model.Group, e *model.Episode, found *model.Findings, basis mode
 	if observed.Check != "" {
 		check := fill(observed.Check, v)
 		if g.IsOfTest() && causes.Has(name, causes.IsInjectable) && causes.Has(name, causes.LooksLikeDown|causes.NodeIsDown|causes.LacksQuorum) {
-			check = "Unless the test causes this, " + Uncapitalize(check, nil)
+			check = "Unless the test causes this, " + v.Clause(observed.Check) + "."
 		}
 		steps = []model.AnswerStep{{Says: check}}
 	}

@@ -2,7 +2,6 @@ package answer
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -11,7 +10,7 @@ import (
 const mostProof = 6
 
 // proofOf returns the evidence for an episode, the strongest first.
-func proofOf(g *model.Group, e *model.Episode) []model.Quote {
+func proofOf(e *model.Episode) []model.Quote {
 	list := slices.Clone(deref(e.Overdue).Evidence)
 	if len(e.Causes) > 0 {
 		list = append(list, e.Causes[0].Evidence...)
@@ -56,15 +55,7 @@ func proofOf(g *model.Group, e *model.Episode) []model.Quote {
 		list = []model.Quote{{Source: e.StartAt.Source, Line: e.StartAt.Line, Says: "start of the incident"}}
 	}
 
-	list = selectProof(list)
-	if nodes := InvolvedNodes(e); len(nodes) == 1 && IsNamedByFile(g, nodes[0]) {
-		for i := range list {
-			if rest, ok := strings.CutPrefix(list[i].Says, nodes[0]); ok && strings.IndexAny(rest, " '") == 0 {
-				list[i].Says = "this node" + rest
-			}
-		}
-	}
-	return list
+	return selectProof(list)
 }
 
 // withoutGateNotes returns the lines of a follower without the notes that only name a gate, which the line itself shows.

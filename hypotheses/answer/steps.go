@@ -87,12 +87,18 @@ func confirmingSteps(hasOwn bool, m *model.Remedy, q *model.Question) []model.An
 	return append(first, WithCondition(RemedySteps(m), conditionOf(m))...)
 }
 
+// SayPlace returns the sentence that ends a step whose other words do not say where to run it.
+func SayPlace(on string) string { return "Run this on " + on + "." }
+
 // findCheck returns the read-only step with which a remedy begins, as a step of its own, or else the probe.
 func findCheck(m *model.Remedy, q *model.Question) []model.AnswerStep {
 	steps := RemedySteps(m)[1:]
 	var setup []string // a distribution's alias for the client
 	if len(steps) > 1 && len(steps[0].Run) == 1 && strings.HasPrefix(steps[0].Run[0], "alias ") {
-		setup, steps[1].On = steps[0].Run, cmp.Or(steps[1].On, steps[0].On)
+		setup = steps[0].Run
+		if on := steps[0].On; on != nil && steps[1].On == nil {
+			steps[1].On, steps[1].Says = on, JoinSentences(steps[1].Says, SayPlace(*on))
+		}
 		steps = steps[1:]
 	}
 	if len(steps) == 0 || !steps[0].ReadOnly {
@@ -212,9 +218,9 @@ func RemedySteps(m *model.Remedy) []model.AnswerStep {
 		head.When = new(m.When)
 	}
 
-	for _, risk := range [][2]string{{"destroys", m.Destroys}, {"not-when", m.NotWhen}, {"keep", m.Keep}} {
+	for _, risk := range [][2]string{{"this destroys ", m.Destroys}, {"do not do this if ", m.NotWhen}, {"keep ", m.Keep}} {
 		if risk[1] != "" {
-			head.Says += " " + Say(risk[0], phrase.Values{What: strings.TrimSuffix(risk[1], ".")})
+			head.Says += " " + ToSentence(risk[0]+risk[1])
 		}
 	}
 
@@ -224,8 +230,8 @@ func RemedySteps(m *model.Remedy) []model.AnswerStep {
 		head.Says += " (" + ToSentence(origin) + ")"
 	}
 	if len(m.Steps) > 0 || m.Destroys != "" {
-		head.Heading = &model.Heading{Title: title, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep, Versions: m.Versions,
-			Origin: origin, Source: m.Source}
+		head.Heading = &model.Heading{Title: title, On: m.On, Destroys: m.Destroys, NotWhen: m.NotWhen, Keep: m.Keep,
+			Versions: m.Versions, Origin: origin, Source: m.Source}
 	}
 
 	steps := []model.AnswerStep{head}
@@ -239,7 +245,7 @@ func RemedySteps(m *model.Remedy) []model.AnswerStep {
 			step.On = new(s.On)
 		}
 		if s.Destroys != "" {
-			step.Says += " " + Say("destroys", phrase.Values{What: s.Destroys})
+			step.Says += " " + ToSentence("this destroys "+s.Destroys)
 		}
 		steps = append(steps, step)
 	}

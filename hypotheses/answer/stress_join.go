@@ -135,11 +135,18 @@ func concernsFailedNode(g *model.Group, logs *model.Findings) bool {
 
 // listApart returns the symptom of some logs and its cause, as far as the cause of the run, which may be nil, does not say the same.
 func listApart(logs *model.Findings, cause *model.CauseFinding) (apart []model.Finding) {
-	for _, f := range []model.Finding{logs.Symptom.Finding, deref(logs.Cause).Finding} {
-		if f.Summary != "" && f.Summary != deref(cause).Summary {
+	add := func(f model.Finding, d *model.Deviation) {
+		switch {
+		case f.Summary == "", f.Summary == deref(cause).Summary:
+		case d != nil: // beside the headline, it needs its own line of code
+			apart = append(apart, FindingOfDeviation(d))
+		default:
 			apart = append(apart, f)
 		}
 	}
+
+	add(logs.Symptom.Finding, FindDeviation(logs.Deviations, logs.Symptom.Finding))
+	add(deref(logs.Cause).Finding, deref(logs.Cause).Deviation)
 	return apart
 }
 

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"unicode"
-	"unicode/utf8"
 
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -38,48 +36,10 @@ func SayCause(name, title string, v phrase.Values) string {
 
 // fill fills in a sentence. A node's own name keeps its case at the beginning.
 func fill(template string, v phrase.Values) string {
-	text := v.Fill(template)
-	if len(v.Nodes) > 0 && strings.HasPrefix(text, v.Nodes[0]) && strings.HasPrefix(v.Who, v.Nodes[0]) {
-		return text
+	if len(v.Nodes) > 0 && strings.HasPrefix(v.Who, v.Nodes[0]) {
+		return Capitalize(v.Fill(template), v.Nodes[:1])
 	}
-	return capitalize(text)
-}
-
-// ToSentence gives a clause its capital and its full stop. A first word that is no plain
-// word may be a name, and keeps its case.
-func ToSentence(clause string) string {
-	clause = strings.TrimSpace(clause)
-	if clause == "" {
-		return ""
-	}
-	if first, _, _ := strings.Cut(clause, " "); isPlainWord(strings.TrimRight(first, ",:")) {
-		clause = capitalize(clause)
-	}
-	if !strings.ContainsAny(clause[len(clause)-1:], ".?!") {
-		clause += "."
-	}
-	return clause
-}
-
-func isPlainWord(word string) bool {
-	return !strings.ContainsFunc(word, func(r rune) bool { return !unicode.IsLower(r) })
-}
-
-func capitalize(text string) string {
-	first, size := utf8.DecodeRuneInString(text)
-	if first == utf8.RuneError {
-		return text
-	}
-	return string(unicode.ToUpper(first)) + text[size:]
-}
-
-// Uncapitalize lowers the first letter of a sentence that begins with a plain word.
-func Uncapitalize(text string, names []string) string {
-	first, _, _ := strings.Cut(text, " ")
-	if first == "" || slices.Contains(names, first) || !isPlainWord(strings.TrimRight(first[1:], ",.")) {
-		return text
-	}
-	return strings.ToLower(text[:1]) + text[1:]
+	return Capitalize(v.Fill(template), nil)
 }
 
 // SayDeviation describes a deviation in one sentence, with its location and its count.
@@ -94,7 +54,7 @@ func SayDeviation(d *model.Deviation) string {
 	if len(facts) == 0 {
 		return d.Summary
 	}
-	return fmt.Sprintf("%s (%s).", strings.TrimSuffix(d.Summary, "."), strings.Join(facts, ", "))
+	return fmt.Sprintf("%s (%s).", WithoutStop(d.Summary), strings.Join(facts, ", "))
 }
 
 // SayPastCause returns the sentence for a cause in the past tense.

@@ -3,7 +3,6 @@ package remedies
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -102,23 +101,17 @@ func (a Advisor) addRemedies(g *model.Group, e *model.Episode) {
 	add := func(cause string, nodes []string, evidence []model.Quote) (found bool) {
 		s := a.newScene(g, e.System, cause, addDamaged(g, cause, findConcerned(g, cause, nodes)))
 		c.AllDamaged, c.Quoted = s.isAllDamaged(), joinQuotes(evidence)
+		s.mayHaveQuorum = e.FailurePoint == nil && !showsAbsentMajority(g) && (g.Server == nil || !isStuck(g, s))
+		s.mayBeRunning = cause == causes.NodeDown && slices.ContainsFunc(e.Causes, func(o model.Cause) bool {
+			return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)
+		})
+
 		list := withoutUnmet(a.fillRemedies(s, c), s)
-		if e.FailurePoint == nil && !showsAbsentMajority(g) && (g.Server == nil || !isStuck(g, s)) {
-			list = withoutQuorumLoss(list, cause)
-		}
 		if s.isGuessed || isDamageUnproven(g, e, cause) {
 			list = slices.DeleteFunc(list, func(r model.Remedy) bool { return r.Destroys != "" })
 		}
 
 		for _, r := range list {
-			if cause == causes.NodeDown && slices.ContainsFunc(e.Causes, func(o model.Cause) bool {
-				return causes.Has(o.Name, causes.LooksLikeDown) && containsAll(o.Nodes, nodes)
-			}) {
-				if r.When == "" {
-					r.When, r.Action = "it is not running", answer.Uncapitalize(r.Title, nil)
-					r.Title = "If " + r.When + ": " + r.Action
-				}
-			}
 			if !slices.ContainsFunc(e.Remedies, func(o model.Remedy) bool { return o.Title == r.Title }) {
 				e.Remedies = append(e.Remedies, r)
 			}
@@ -249,11 +242,10 @@ func countVoters(g *model.Group) int {
 
 // summarize describes a remedy in one or two sentences, starting with what it destroys.
 func summarize(r model.Remedy) string {
-	s := strings.TrimSuffix(r.Title, ".") + "."
 	if r.Destroys != "" {
-		s = "Loses " + strings.TrimSuffix(r.Destroys, ".") + ". " + s
+		return answer.ToSentence("loses "+r.Destroys) + " " + answer.ToSentence(r.Title)
 	}
-	return s
+	return answer.ToSentence(r.Title)
 }
 
 // systemOfGroup returns the system that wrote most of the group's inputs.

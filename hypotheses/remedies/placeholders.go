@@ -25,7 +25,9 @@ var (
 // fillRemedy returns r with its placeholders replaced by the scene's nodes and values.
 func (s *scene) fillRemedy(r systems.Remedy) model.Remedy {
 	fill := func(text string) string { return s.fillProse(text, s.roles[concerned]) }
-	out := model.Remedy{Cause: s.cause, Title: fill(r.Title), If: fill(r.If), Destroys: fill(r.Destroys), NotWhen: fill(r.NotWhen), Keep: fill(r.Keep),
+	r.Title = s.chooseTitle(&r)
+	out := model.Remedy{Cause: s.cause, Title: fill(r.Title), On: fill(roleWord.FindString(r.Title)), If: fill(r.If),
+		Destroys: fill(r.Destroys), NotWhen: fill(r.NotWhen), Keep: fill(r.Keep),
 		Versions: r.Versions, Source: r.Source, Tried: strings.Join(r.Tried, ", "), Steps: []model.RemedyStep{}}
 	if when, action, isSpecialCase := r.SplitTitle(); when != "" {
 		out.When, out.Action, out.IsSpecialCase = fill(when), fill(action), isSpecialCase

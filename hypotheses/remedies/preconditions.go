@@ -7,11 +7,12 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/systems"
 )
 
 // A remedy is chosen by the name of a cause. This file checks what its steps assume against the rest of the evidence.
 
-// quorumPurpose removes the purpose with which the packs end the title of a start.
+// quorumPurpose removes the purpose with which the packs end the template for the title of a start.
 var quorumPurpose = strings.NewReplacer(" to restore a quorum", "", " to restore a majority of the voters", "")
 
 // showsAbsentMajority reports whether the member table lacks a quorum. Without a list of the voters, a table of one or two
@@ -20,14 +21,16 @@ func showsAbsentMajority(g *model.Group) bool {
 	return g.Members.LacksQuorum() && (countVoters(g) > 0 || g.Members.CountVoters() > 2)
 }
 
-// withoutQuorumLoss adapts the remedies of a cause to logs that do not show a lost quorum: a start does not claim to
-// restore one, and no forced recovery is offered.
-func withoutQuorumLoss(list []model.Remedy, cause string) []model.Remedy {
-	for i := range list {
-		list[i].Title, list[i].Action = quorumPurpose.Replace(list[i].Title), quorumPurpose.Replace(list[i].Action)
+// chooseTitle returns the template of a remedy's title that assumes no more than the scene shows.
+func (s *scene) chooseTitle(r *systems.Remedy) string {
+	title := r.Title
+	if s.mayHaveQuorum {
+		title = quorumPurpose.Replace(title)
 	}
-	assumesLoss := causes.Has(cause, causes.LacksQuorum|causes.NamesObservers)
-	return slices.DeleteFunc(list, func(r model.Remedy) bool { return assumesLoss && r.Destroys != "" })
+	if when, _, _ := r.SplitTitle(); when == "" && s.mayBeRunning {
+		title = "If it is not running: " + answer.Uncapitalize(title, nil)
+	}
+	return title
 }
 
 // withoutUnmet removes the remedies for missing nodes whose assumptions the member table or the answer contradicts.
@@ -37,6 +40,10 @@ func withoutUnmet(list []model.Remedy, s *scene) []model.Remedy {
 	isComplete := g.Members.CountVoters() >= max(countVoters(g), 3) // see showsAbsentMajority
 	if causes.Has(s.cause, causes.NamesObservers) && len(nodes) == 0 && isComplete && !slices.ContainsFunc(g.Members, mayBeDown) {
 		return nil // there is no voter to start, and none is lost
+	}
+
+	if s.mayHaveQuorum && causes.Has(s.cause, causes.LacksQuorum|causes.NamesObservers) { // no forced recovery is offered
+		return slices.DeleteFunc(list, func(r model.Remedy) bool { return r.Destroys != "" })
 	}
 
 	// A node that has just logged a fatal error still has its machine and its disk, and removing a member takes a leader.

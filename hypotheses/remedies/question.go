@@ -136,7 +136,7 @@ func askForLogs(g *model.Group, system model.System) string {
 
 	for _, f := range g.Hypotheses {
 		if f.Verdict == model.Unknown && f.Ask != "" {
-			return strings.ToUpper(f.Ask[:1]) + f.Ask[1:]
+			return answer.Capitalize(f.Ask, nil)
 		}
 	}
 	return ""

@@ -40,6 +40,9 @@ type scene struct {
 	settings   systems.Settings
 	dataFolder string
 	isGuessed  bool // the names come from heuristic parsing, so no command gets them
+
+	mayHaveQuorum bool // the logs do not show that it is lost
+	mayBeRunning  bool // another cause makes the nodes look down
 }
 
 // newScene finds the roles for a cause that concerns these nodes.

@@ -40,6 +40,7 @@ var rules = map[string]rule{
 	"model.KnownBug.*":              fixed,
 	"model.WithoutRaft.*":           fixed,
 	"model.AnswerStep.*":            advice,
+	"model.Answer.UnknownKinds":     fixed,
 	"model.Heading.Origin":          fixed,
 	"model.Heading.Source":          fixed,
 	"model.Heading.Versions":        fixed,

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/internal/input/logtext"
@@ -143,8 +144,9 @@ func (b *builder) addEvidence(q model.Quote) {
 
 	r := b.rows[k]
 	r.IsEvidence, r.IsOffending = true, r.IsOffending || q.IsDecisive
-	if !strings.Contains(r.Caption+r.Text, q.Says) {
-		r.Caption = strings.TrimPrefix(r.Caption+"; "+q.Says, "; ")
+	if !answer.IsExcerpt(q.Says, r.Text) && !slices.Contains(r.captions, q.Says) {
+		r.captions = append(r.captions, q.Says)
+		r.Caption = strings.Join(r.captions, "; ")
 	}
 }
 

@@ -45,6 +45,8 @@ type row struct {
 	isBetween bool
 	isChange  bool // addProcesses has added it, without the lines around it
 
+	captions []string // of the findings' quotes of its line
+
 	other timeline.Proof // the line of a message in its peer's log, if it has one
 }
 

@@ -15,11 +15,13 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		Group  = model.Group
 	)
 	deviating := func(d model.Deviation) Answer {
-		d.Summary = "Node 2 sent twice."
-		return Answer{Deviations: []model.Deviation{{}, d}, Also: []string{answer.SayDeviation(&d)}}
+		d.Rule, d.Summary = "sent-twice", "Node 2 sent twice."
+		other := model.Finding{Role: model.OtherRole, Rule: d.Rule, Basis: model.ProvenBasis, Summary: d.Summary}
+		return Answer{Deviations: []model.Deviation{{}, d}, Findings: []model.Finding{other}, Also: []string{d.Summary}}
 	}
-	severalRuns := Group{Notes: []model.Note{{Name: answer.SeveralRuns, Summary: "it is so"}}}
-	missing, unlogged := []string{"The log of node 3 is missing."}, Group{Nodes: []model.NodeState{{Node: "3"}}}
+	lacking := func(kind model.UnknownKind, rows ...model.HypothesisRow) Answer {
+		return Answer{Unknown: []string{"It is so."}, UnknownKinds: []model.UnknownKind{kind}, Hypotheses: rows}
+	}
 
 	for name, c := range map[string]struct {
 		a     Answer
@@ -27,7 +29,7 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		stays bool
 	}{
 		"slowdown":          {g: Group{Latency: &model.Latency{Slowdown: &model.Slowdown{}}}},
-		"several runs":      {a: Answer{Unknown: []string{"It is so."}}, g: severalRuns},
+		"several runs":      {a: lacking(model.UnknownRuns)},
 		"other incident":    {a: Answer{Also: []string{"Node 2 crashed."}}, stays: true},
 		"harmless":          {a: deviating(model.Deviation{})},
 		"rule of safety":    {a: deviating(model.Deviation{Must: true}), stays: true},
@@ -36,8 +38,8 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		"other cause":       {a: deviating(model.Deviation{Explains: true}), stays: true},
 		"suspect":           {a: deviating(model.Deviation{IsSuspect: true}), stays: true},
 		"hang":              {a: deviating(model.Deviation{Stacks: []model.Stack{{}}}), stays: true},
-		"stall, and no log": {a: Answer{Unknown: missing}, g: unlogged, stays: true},
-		"crash, and no log": {a: Answer{Unknown: missing, Hypotheses: []model.HypothesisRow{{IsInapplicable: true}}}, g: unlogged},
+		"stall, and no log": {a: lacking(model.UnknownLogs), stays: true},
+		"crash, and no log": {a: lacking(model.UnknownLogs, model.HypothesisRow{IsInapplicable: true})},
 	} {
 		c.a.State = model.Down
 		down := layOut(&c.a, &c.g)

@@ -122,7 +122,7 @@ func Quote(q model.Quote, dir string) Evidence {
 	x := Evidence{Source: q.Source, File: strings.TrimPrefix(q.Source, dir), Line: q.Line, Text: logtext.Essence(ShownText(q))}
 	x.Text = escapedStack.ReplaceAllString(x.Text, "")
 	x.Text, x.IsDecisive = renameHeld(q, x.Text), q.IsDecisive
-	if !strings.Contains(x.Text, strings.TrimSuffix(q.Says, "...")) {
+	if !answer.IsExcerpt(q.Says, x.Text) {
 		x.Note = q.Says
 	}
 	return x

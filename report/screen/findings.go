@@ -14,14 +14,11 @@ const mostFindings = 3
 func (b *builder) addOtherFindings(s *Screen) {
 	a := b.answer
 	for _, f := range b.listFirstOthers(s) {
-		s.Notes = append(s.Notes, Note{Kind: AlsoNote, Text: b.locateSummary(f.Summary), Line: b.quoteFinding(s, f)})
+		s.Notes = append(s.Notes, Note{Kind: AlsoNote, Text: f.Summary, Line: b.quoteFinding(s, f)})
 	}
 
 	// A report of an older release does not say which of these are facts.
-	isUnclassified := len(a.Findings) == 0
-	for _, text := range a.Also {
-		s.addNote(isUnclassified && !b.isAside(s, text), AlsoNote, b.locateSummary(text))
-	}
+	s.addNote(len(a.Findings) == 0, AlsoNote, a.Also...)
 
 	deviations, kind := b.otherDeviations()
 	for _, d := range deviations {
@@ -34,11 +31,10 @@ func (b *builder) listFirstOthers(s *Screen) (others []model.Finding) {
 	room := mostFindings
 	for _, f := range b.answer.Findings {
 		isFact := f.Basis != model.InferredBasis && f.Summary != ""
-		isOfStep := b.showsStep() && f.Summary == b.group.Stress.Summary // the line on the step has it
 		switch {
 		case f.Role == model.CauseRole, b.locatesRun(f):
 			room--
-		case f.Role == model.OtherRole && isFact && !isOfStep && !b.isAside(s, f.Summary):
+		case f.Role == model.OtherRole && isFact && !b.isAside(s, f):
 			others = append(others, f)
 		}
 	}
@@ -50,22 +46,22 @@ func (b *builder) locatesRun(f model.Finding) bool {
 	return b.group.Stress != nil && f.Role == model.OtherRole && f.Rule != "" && f.Rule == deref(b.answer.FailurePoint)
 }
 
-// isAside reports whether a summary would only distract from a fault: its deviation neither risks safety nor may have caused a failure.
-func (b *builder) isAside(s *Screen, summary string) bool {
-	return s.Label.isFault() && slices.ContainsFunc(b.answer.Deviations, func(d model.Deviation) bool {
-		isBreach := d.Must || d.IsInvariant || d.Unsafe
-		mayBeFault := d.Explains || d.IsSuspect || len(d.Stacks) > 0
-		return !isBreach && !mayBeFault && b.locateSummary(summary) == answer.SayDeviation(&d)
-	})
-}
-
-// locateSummary adds the line of code and the count to the summary of one of the answer's deviations. Other texts stay as they are.
-func (b *builder) locateSummary(summary string) string {
-	list := b.answer.Deviations
-	if i := slices.IndexFunc(list, func(d model.Deviation) bool { return d.Summary == summary }); i >= 0 {
-		return answer.SayDeviation(&list[i])
+// isAside reports whether a finding would only distract from a fault: the line on the step has it, or its deviation neither risks safety
+// nor may have caused a failure.
+func (b *builder) isAside(s *Screen, f model.Finding) bool {
+	isOfRunner := f.Rule == "" && f.Basis == model.ObservedBasis
+	if isOfRunner && b.showsStep() {
+		return !isOfRun(b.answer, b.group.Stress)
 	}
-	return summary
+
+	d := answer.FindDeviation(b.answer.Deviations, f)
+	if d == nil || !s.Label.isFault() {
+		return false
+	}
+
+	isBreach := d.Must || d.IsInvariant || d.Unsafe
+	mayBeFault := d.Explains || d.IsSuspect || len(d.Stacks) > 0
+	return !isBreach && !mayBeFault
 }
 
 // quoteFinding returns the line that shows a finding best. It returns nil if there is none, or if the evidence has it.

@@ -75,7 +75,7 @@ func describeRecovery(a *model.Answer) string {
 	if a.Certainty != model.Proven || a.Because == "" || len(a.PossibleCauses) > 0 {
 		return Summary(a)
 	}
-	return strings.TrimSuffix(a.Headline, ".") + ": " + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
+	return answer.WithoutStop(a.Headline) + ": " + answer.Uncapitalize(a.Because, slices.Concat(a.Nodes, a.CauseNodes))
 }
 
 // describeWhen returns the sentence on the period that the answer is about. It may be empty.

@@ -2,7 +2,6 @@ package screen
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -35,7 +34,7 @@ func (b *builder) describeEarlier() (texts []string) {
 func (b *builder) describeHistoryRow(row *model.HistoryRow) string {
 	text := phrase.Count(row.Count) + " " + answer.NameEvents(row.Kind, row.Count)
 	if row.Says != "" {
-		text = strings.TrimSuffix(row.Says, ".")
+		text = answer.WithoutStop(row.Says)
 		if row.Certainty != model.Proven {
 			text += " (likely)"
 		}

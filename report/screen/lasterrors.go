@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -126,7 +127,7 @@ func mergeError(list []Evidence, x Evidence) bool {
 	if isSame(list[i]) || shapeOf(list[i].Text) != shapeOf(x.Text) {
 		list[i].Line, list[i].Text = x.Line, x.Text
 	}
-	if strings.Contains(x.Text, strings.TrimSuffix(list[i].Note, "...")) {
+	if answer.IsExcerpt(list[i].Note, x.Text) {
 		list[i].Note = ""
 	}
 	return true

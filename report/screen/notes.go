@@ -100,8 +100,8 @@ func (b *builder) addNotes(s *Screen) {
 	b.addOtherFindings(s)
 	s.addNote(false, GroupsNote, b.countGroups())
 
-	for _, text := range a.Unknown {
-		s.addNote(b.limitsAnswer(s, text), CaveatNote, text)
+	for i, text := range a.Unknown {
+		s.addNote(text != answer.CommitsUnknown && b.limitsAnswer(s, i), CaveatNote, text)
 	}
 	b.addUnknownError(s)
 
@@ -140,21 +140,18 @@ func (b *builder) addData(s *Screen) {
 	}
 }
 
-// limitsAnswer reports whether one of the things that the logs do not show could change what the screen says.
-func (b *builder) limitsAnswer(s *Screen, unknown string) bool {
-	g := b.group
-	isOfEarlierRuns := func(n model.Note) bool {
-		return n.Name == answer.SeveralRuns && answer.ToSentence(n.Summary) == unknown
+// limitsAnswer reports whether the thing at index i of those that the logs do not show could change what the screen says.
+func (b *builder) limitsAnswer(s *Screen, i int) bool {
+	if i >= len(b.answer.UnknownKinds) {
+		return true
 	}
 
-	switch {
-	case unknown == answer.CommitsUnknown:
-		return false
-	case unknown == answer.SaySuspects(b.episode): // the rows mark them
+	switch b.answer.UnknownKinds[i] {
+	case model.UnknownPoint: // the rows mark them
 		return !s.IsOfRows
-	case unknown == answer.Say("logs-missing", answer.About(g, answer.NodesWithoutLog(g))): // a breach or a crash rests on present lines
+	case model.UnknownLogs: // a breach or a crash rests on present lines
 		return !s.Label.isFault() || !b.answer.IsNoStall() && !b.isOfBreach()
-	case slices.ContainsFunc(g.Notes, isOfEarlierRuns):
+	case model.UnknownRuns:
 		return !s.Label.isFault()
 	}
 	return true
@@ -226,10 +223,10 @@ func (b *builder) isAskedAbout(h model.Harmless) bool {
 
 // describeHarmless explains why a kind of line is harmless, and when it is not.
 func describeHarmless(h model.Harmless) string {
-	why := answer.Uncapitalize(strings.TrimSuffix(h.Why, "."), nil)
+	why := answer.Uncapitalize(answer.WithoutStop(h.Why), nil)
 	text := fmt.Sprintf(`"%s" (%s %s): %s.`, h.Kind, phrase.Count(h.Times), phrase.Plural(int(h.Times), "time", "times"), why)
 	if h.Unless != "" {
-		text += " Investigate if " + strings.TrimSuffix(h.Unless, ".") + "."
+		text += " Investigate if " + answer.WithoutStop(h.Unless) + "."
 	}
 	return text
 }

@@ -27,6 +27,7 @@ type Procedure struct {
 
 	of            int    // how many procedures the answer has
 	action        string // the title without its condition
+	on            string // the nodes that the title names
 	isConditional bool
 	isBackup      bool
 }
@@ -56,9 +57,6 @@ func Procedures(steps []model.AnswerStep) []Procedure {
 		if !hasHeadings && i > 0 { // no procedure is marked, so all that follows a destructive step stays with it
 			isPart = deref(s.When) == deref(steps[i-1].When) && (s.When != nil || list[len(list)-1].IsDestructive)
 		}
-		if on := deref(s.On); on != "" && len(s.Run) > 0 && !strings.Contains(text, on) {
-			text += " Run this on " + on + "."
-		}
 
 		if isPart && len(list) > 0 {
 			p := &list[len(list)-1]
@@ -71,7 +69,7 @@ func Procedures(steps []model.AnswerStep) []Procedure {
 			isBackup: s.IsBackup}
 		if h := s.Heading; h != nil {
 			p.Title, p.Destroys, p.NotWhen, p.Keep = h.Title, h.Destroys, h.NotWhen, h.Keep
-			p.Versions, p.Origin, p.Source = h.Versions, h.Origin, h.Source
+			p.Versions, p.Origin, p.Source, p.on = h.Versions, h.Origin, h.Source, h.On
 		}
 
 		p.action, p.isConditional = p.Title, s.When != nil
@@ -91,7 +89,7 @@ func Procedures(steps []model.AnswerStep) []Procedure {
 func (p *Procedure) Pointer() Pointer {
 	text := p.Title
 	if p.Destroys != "" {
-		text += " Loses " + strings.TrimSuffix(p.Destroys, ".") + "."
+		text += " Loses " + answer.WithoutStop(p.Destroys) + "."
 	}
 	return Pointer{p.Number, p.of, text, p.IsDestructive}
 }
@@ -109,7 +107,7 @@ func (p *Procedure) Caution() string {
 	if p.NotWhen == "" {
 		return ""
 	}
-	return "Do not do this if " + strings.TrimSuffix(p.NotWhen, ".") + "."
+	return "Do not do this if " + answer.WithoutStop(p.NotWhen) + "."
 }
 
 // Commands returns all commands of a procedure that needs no remarks between them: one action, on the nodes that the
@@ -120,7 +118,8 @@ func (p *Procedure) Commands() []string {
 	}
 	for i, s := range p.Steps {
 		mustBeCheck := i > 0
-		if len(s.Run) == 0 || s.ReadOnly != mustBeCheck || !strings.Contains(p.Title, s.On) {
+		needsPlace := s.On != "" && s.On != p.on
+		if len(s.Run) == 0 || s.ReadOnly != mustBeCheck || needsPlace {
 			return nil
 		}
 	}
@@ -131,7 +130,7 @@ func (p *Procedure) Commands() []string {
 func (p *Procedure) Lines() []string {
 	head := p.Pointer().Text + " " + p.Caution()
 	if p.Keep != "" {
-		head = strings.TrimSpace(head) + " Keep " + strings.TrimSuffix(p.Keep, ".") + "."
+		head = strings.TrimSpace(head) + " Keep " + answer.WithoutStop(p.Keep) + "."
 	}
 
 	lines := []string{strings.TrimSpace(head)}

@@ -1,6 +1,6 @@
 # Every failure point, cause and impossible state that a report can name, one row each. internal/catalog/causes/doc.go explains the keys.
 # A name that reports have used is never changed. Run go generate ./systems after an edit.
-# Placeholders such as {Step} and {transport} are the terms of a library: see internal/catalog/causes/library.go.
+# Placeholders such as {Step}, {MsgApp} and {transport} are the terms of a library: see internal/catalog/causes/library.go.
 
 # Failure points, in the order in which a proposal passes them.
 
@@ -14,8 +14,8 @@
   needs:
     - the proposal where it is made (Proposing entry of N bytes, Proposed entry at index N)
     - its refusal, with the reason
-    - MsgProp, sent and received
-  ask: log proposals with their outcome, and MsgProp on both sides
+    - "{MsgProp}, sent and received"
+  ask: log proposals with their outcome, and {MsgProp} on both sides
   remedy: "Propose on the leader, and let the client retry: Raft does not resend a proposal."
   rule: Only the leader appends proposals, and Raft does not resend one that is dropped. The client must retry (Raft paper, section 8).
 
@@ -28,7 +28,7 @@
     point.
   needs:
     - "role, term and leader of every node (HAS_READY ...: raft_state=, term=, leader=)"
-    - MsgVote and MsgVoteResp, sent and received
+    - "{MsgVote} and {MsgVoteResp}, sent and received"
     - the voters
   ask: log role, term and leader with every Ready, and vote messages both ways, on a majority of the voters
   traits: [names-observers]
@@ -46,7 +46,7 @@
     response to an earlier one. Heartbeats, and empty appends that are not probes, do not exclude this. A higher next index
     proves nothing: in Replicate it advances when the message is created.
   needs:
-    - "the leader's outgoing MsgApp (Outgoing messages ..., Message i: type=MsgAppend)"
+    - "the leader's outgoing {MsgApp} (Outgoing messages ..., Message i: type=MsgAppend)"
     - Progress rows with matched, next_idx, state and paused
     - EXTRACTING with immediate_msgs and entries
   ask: log the leader's outgoing messages and its Progress rows
@@ -55,8 +55,8 @@
     Check the leader's replication code: that it runs for every member, after each proposal, and sends the entries from nextIndex
     on, or a snapshot.
   rule: >-
-    A leader sends its new entries to every follower (Raft paper, section 5.3). With a library, the application must send every
-    message of Ready.
+    A leader sends its new entries to every follower (Raft paper, section 5.3).[[ With a library, the application must send every
+    message of Ready.]]
   library_code: >-
     Check that the leader's {Ready loop} runs after each proposal, and that every message of {Ready.Messages} reaches the transport.
   own_loop:
@@ -98,8 +98,8 @@
   ask: log the follower's outgoing messages, and its {Ready loop}
   remedy: Check the path from the follower's receive handler to its outgoing transport.
   rule: >-
-    A follower responds to every append, even one that it rejects (Raft paper, figure 2). With a library, the application must pass
-    it to {Step} and send every message of Ready.
+    A follower responds to every append, even one that it rejects (Raft paper, figure 2).[[ With a library, the application must pass
+    it to {Step} and send every message of Ready.]]
   observed:
     says: "{Node} [{receives|receive}|received] messages and [{shows|show}|showed] no reaction."
     says_at: {no-response: ""}
@@ -129,10 +129,10 @@
     or its match index does not move. Rejections that move the next index back are normal repair. If no match index is logged, this
     holds if the leader resends accepted entries. Learners do not count.
   needs:
-    - received MsgAppResp on the leader, with index and reject
+    - received {MsgAppResp} on the leader, with index and reject
     - Progress rows with matched
     - the voters ({ConfState}, newRaft, switched to configuration)
-  ask: log the voters, and the index and reject of received MsgAppResp
+  ask: log the voters, and the index and reject of received {MsgAppResp}
   traits: [names-observers]
   remedy: Follow the leader's newest append to a voter that is behind, from its entries to the response and the match index after it.
   rule: An entry commits once the leader knows that a majority of the voters has stored it (Raft paper, section 5.3).
@@ -280,9 +280,9 @@
   doc: A follower sends MsgProp and the leader's log does not show it arrive.
   traits: [is-injectable]
   says: Forwarded proposals [do|did] not reach the leader.
-  remedy: Check the link from that follower to the leader; Raft does not resend MsgProp, so the client must.
+  remedy: Check the link from that follower to the leader; Raft does not resend {MsgProp}, so the client must.
   code: >-
-    Check that the follower's MsgProp is passed to the transport, and to {Step} on the leader. Raft does not resend it, so clients
+    Check that the follower's {MsgProp} is passed to the transport, and to {Step} on the leader. Raft does not resend it, so clients
     must retry.
   own_loop:
     code: *no-delivery-own-loop
@@ -429,7 +429,7 @@
   doc: The follower's Progress is in Probe and paused, although no append is outstanding.
   traits: [is-of-leader]
   says: The leader [has|had] paused its Progress of {node}.
-  remedy: Check that MsgAppResp and MsgHeartbeatResp are passed to {Step}, and that {ReportUnreachable} is not called repeatedly.
+  remedy: Check that {MsgAppResp} and {MsgHeartbeatResp} are passed to {Step}, and that {ReportUnreachable} is not called repeatedly.
   own_loop:
     remedy: &progress-paused-own-loop Check that {transport} returns each response or error unchanged.
 
@@ -837,18 +837,20 @@
     was given.
   library_code: Check that {log} on that follower returns the entries and terms that it was given.
   rule: >-
-    Raft section 5.3; figure 2, Rules for Servers, Leaders (lower nextIndex and retry). With a library: check the terms and indexes
-    that your storage returns.
+    Raft section 5.3; figure 2, Rules for Servers, Leaders (lower nextIndex and retry).[[ With a library: check the terms and indexes
+    that your storage returns.]]
 
 - name: stale-answer
   under: [no-quorum]
   title: responses do not cover the entry
   doc: Responses carry an index below the append's last entry, or an old term.
   says: The responses of {node} [do|did] not cover the entry.
-  remedy: Check the index that the follower puts in MsgAppResp. It must be the append's last entry, not the commit index or the previous entry.
+  remedy: >-
+    Check the index that the follower puts in {MsgAppResp}. It must be the append's last entry, not the commit index or the previous
+    entry.
   rule: >-
-    Raft section 5.3; figure 2, Rules for Servers, Leaders (matchIndex comes from the request that succeeded). With a library: check
-    your transport.
+    Raft section 5.3; figure 2, Rules for Servers, Leaders (matchIndex comes from the request that succeeded).[[ With a library: check
+    your transport.]]
 
 - name: progress-uninitialised
   under: [no-quorum]
@@ -856,7 +858,7 @@
   doc: The response arrives, and the follower's Progress is unchanged or missing.
   traits: [is-inferred, is-of-leader]
   says: The leader [does|did] not process the responses of {node}.
-  remedy: Check that MsgAppResp reaches {Step} with the correct `from`, and that the node is in the configuration.
+  remedy: Check that {MsgAppResp} reaches {Step} with the correct `from`, and that the node is in the configuration.
   observed:
     says: The responses of {node} [arrive|arrived], but the leader's match index [does|did] not advance.
     possible: [they are not passed to Raft, they are changed on the way to it, Raft returns an error]
@@ -949,7 +951,7 @@
   doc: The leader's last_index fell, or stays below a follower's match.
   says: The leader's log lost entries during its own term.
   remedy: "The leader's storage loses entries: append them before {Advance}, and look for an in-memory log that is rebuilt for each Ready."
-  rule: "Raft section 5.3; figure 3, Leader Append-Only. With a library: check your storage."
+  rule: "Raft section 5.3; figure 3, Leader Append-Only.[[ With a library: check your storage.]]"
   at:
     apply-stalled:
       code: *store-before-advance
@@ -1330,12 +1332,12 @@
   says: Two nodes led in the same term.
   remedy: "Stop writes. Nodes voted twice or share an ID: compare the HardState and voters of all nodes before you restart any."
   code: Check that each node has its own ID, that it saves its vote before it responds, and that a candidate counts only votes of its own term.
-  rule: "Raft section 5.2; figure 3, Election Safety. With a library: check your storage of HardState, and your node IDs."
+  rule: "Raft section 5.2; figure 3, Election Safety.[[ With a library: check your storage of HardState, and your node IDs.]]"
   own_loop:
     remedy: >-
       Check that every node has its own {id}, that only one configuration is passed to {bootstrap}, and that {stable} is durable.
     rule: >-
-      Raft section 5.2; figure 3, Election Safety. With a library: check {stable}, and your node IDs.
+      Raft section 5.2; figure 3, Election Safety.[[ With a library: check {stable}, and your node IDs.]]
 
 - name: committed-conflict
   class: violation
@@ -1350,8 +1352,8 @@
     Check that no node votes twice in a term, that conflicting entries are replaced, and that any node that restarted kept its log and
     its vote.
   rule: >-
-    Raft section 5.4; figure 3, State Machine Safety; figure 2, RequestVote RPC, step 2. With a library: your storage must replace
-    conflicting entries.
+    Raft section 5.4; figure 3, State Machine Safety; figure 2, RequestVote RPC, step 2.[[ With a library: your storage must replace
+    conflicting entries.]]
 
 - name: double-vote
   class: violation
@@ -1361,13 +1363,13 @@
   says: "{Node} voted for two candidates in the same term."
   remedy: "The vote was not on disk when it was sent, or was lost at a restart: save HardState before sending."
   rule: >-
-    Raft section 5.2; figure 2, State (votedFor is persistent) and RequestVote RPC, step 2. With a library: your Ready loop must
-    store HardState before it sends.
+    Raft section 5.2; figure 2, State (votedFor is persistent) and RequestVote RPC, step 2.[[ With a library: your Ready loop must
+    store HardState before it sends.]]
   own_loop:
     remedy: *hardstate-unpersisted-own-loop
     rule: >-
-      Raft section 5.2; figure 2, State (votedFor is persistent) and RequestVote RPC, step 2. With a library: {stable} must be
-      durable.
+      Raft section 5.2; figure 2, State (votedFor is persistent) and RequestVote RPC, step 2.[[ With a library: {stable} must be
+      durable.]]
 
 - name: stale-log-vote
   class: violation
@@ -1378,7 +1380,7 @@
   remedy: >-
     In RequestVote, grant only if the candidate's lastLogTerm is higher than the term of the last entry, or equal with a
     lastLogIndex that is at least as high. Otherwise a new leader can overwrite committed entries.
-  rule: Raft section 5.4.1; figure 2, RequestVote RPC, step 2. A library does this itself.
+  rule: Raft section 5.4.1; figure 2, RequestVote RPC, step 2.[[ A library does this itself.]]
 
 - name: vote-forgotten
   class: violation
@@ -1389,10 +1391,10 @@
   remedy: >-
     Persist votedFor before responding to RequestVote, and load it at startup. Otherwise the node can vote twice in one term.
   rule: >-
-    Raft section 5.2; figure 2, State (votedFor is persistent). With a library: your Ready loop must store HardState before it sends.
+    Raft section 5.2; figure 2, State (votedFor is persistent).[[ With a library: your Ready loop must store HardState before it sends.]]
   own_loop:
     rule: >-
-      Raft section 5.2; figure 2, State (votedFor is persistent). With a library: {stable} must be durable.
+      Raft section 5.2; figure 2, State (votedFor is persistent).[[ With a library: {stable} must be durable.]]
 
 - name: committed-truncated
   class: violation
@@ -1403,7 +1405,7 @@
   remedy: >-
     In AppendEntries, truncate only from an entry whose term conflicts with the leader's. A delayed or repeated request must not
     shorten the log.
-  rule: Raft section 5.3; figure 2, AppendEntries RPC, step 3. A library does this itself.
+  rule: Raft section 5.3; figure 2, AppendEntries RPC, step 3.[[ A library does this itself.]]
 
 - name: minority-commit
   class: violation
@@ -1449,7 +1451,7 @@
   remedy: >-
     Advance commitIndex only to an entry whose term is currentTerm; older entries are committed with it. Otherwise a later leader
     may replace what was committed.
-  rule: Raft section 5.4.2; figure 2, Rules for Servers, Leaders, last rule. A library does this itself.
+  rule: Raft section 5.4.2; figure 2, Rules for Servers, Leaders, last rule.[[ A library does this itself.]]
 
 - name: stale-match
   class: violation
@@ -1460,8 +1462,8 @@
     Drop responses whose term is not currentTerm, and responses to requests of an older term: the follower may have replaced those
     entries. Otherwise entries commit that no majority has.
   rule: >-
-    Raft section 5.1; figure 2, State (matchIndex is reset after each election). With a library: your transport must not change a
-    message's term.
+    Raft section 5.1; figure 2, State (matchIndex is reset after each election).[[ With a library: your transport must not change a
+    message's term.]]
 
 - name: term-regressed
   class: violation
@@ -1470,11 +1472,11 @@
   says: The term of {node} decreased.
   remedy: HardState was lost. Stop the node before it votes twice.
   code: Check that the term is saved before any message with it is sent, that it is loaded at startup, and that no message lowers it.
-  rule: "Raft section 5.1; figure 2, State (currentTerm is persistent and only rises). With a library: check your storage of HardState."
+  rule: "Raft section 5.1; figure 2, State (currentTerm is persistent and only rises).[[ With a library: check your storage of HardState.]]"
   own_loop:
     remedy: *hardstate-unpersisted-own-loop
     rule: >-
-      Raft section 5.1; figure 2, State (currentTerm is persistent and only rises). With a library: check {stable}.
+      Raft section 5.1; figure 2, State (currentTerm is persistent and only rises).[[ With a library: check {stable}.]]
 
 - name: commit-regressed
   class: violation
@@ -1500,7 +1502,7 @@
   remedy: >-
     Check what lowers the next index, such as a stale rejection, or code that modifies a library's Progress from outside. It must be
     at least match + 1.
-  rule: Raft section 5.3; figure 2, State (nextIndex and matchIndex). A library keeps both itself.
+  rule: Raft section 5.3; figure 2, State (nextIndex and matchIndex).[[ A library keeps both itself.]]
   own_loop:
     remedy: *progress-paused-own-loop
 
@@ -1514,8 +1516,8 @@
     Check that the commit index is saved before entries are applied, and that the applied index at startup is not above the stored
     commit index.
   rule: >-
-    Raft section 5.3; figure 2, Rules for Servers, All Servers. With a library: check the applied index that you give it at the
-    start.
+    Raft section 5.3; figure 2, Rules for Servers, All Servers.[[ With a library: check the applied index that you give it at the
+    start.]]
 
 - name: applied-out-of-order
   class: violation
@@ -1527,8 +1529,8 @@
     Apply entries in order, from lastApplied + 1 to commitIndex, in one place only. If two threads each apply a range, hold a lock
     or let one thread apply.
   rule: >-
-    Raft section 5.3; figure 2, Rules for Servers, All Servers. With a library: your Ready loop must apply each committed entry
-    once, in order.
+    Raft section 5.3; figure 2, Rules for Servers, All Servers.[[ With a library: your Ready loop must apply each committed entry
+    once, in order.]]
   own_loop:
     rule: Raft section 5.3; figure 2, Rules for Servers, All Servers.
 

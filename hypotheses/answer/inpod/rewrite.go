@@ -99,11 +99,23 @@ func (w *rewriter) isForHost(commands []string) bool {
 }
 
 // addHostNote returns the title of a procedure that isForHost.
-func (w *rewriter) addHostNote(title string) string {
-	if w.isStatic() || strings.HasSuffix(title, hostNote) {
-		return title
+func addHostNote(title string) string {
+	return answer.JoinSentences(answer.ToSentence(title), hostNote)
+}
+
+// noteHost returns the first step of a procedure that isForHost, with the note that says so.
+func (w *rewriter) noteHost(head model.AnswerStep) model.AnswerStep {
+	if w.isStatic() || head.IsForHost {
+		return head
 	}
-	return strings.TrimSuffix(title, ".") + ". " + hostNote
+
+	head.Says, head.IsForHost = addHostNote(head.Says), true
+	if head.Heading != nil {
+		heading := *head.Heading
+		heading.Title = addHostNote(heading.Title)
+		head.Heading = &heading
+	}
+	return head
 }
 
 // isObsolete reports whether a command prepares what kubectl exec does, or collects what has been collected.
@@ -122,12 +134,7 @@ func (w *rewriter) rewriteAnswer(steps []model.AnswerStep) []model.AnswerStep {
 		procedure := slices.Clone(steps[:n])
 		steps = steps[n:]
 		if w.isForHost(commands) {
-			if head := &procedure[0]; head.Heading != nil {
-				heading := *head.Heading
-				heading.Title = w.addHostNote(heading.Title)
-				head.Heading = &heading
-			}
-			procedure[0].Says = w.addHostNote(procedure[0].Says)
+			procedure[0] = w.noteHost(procedure[0])
 			out = append(out, procedure...)
 			continue
 		}
@@ -170,9 +177,13 @@ func (w *rewriter) rewriteRemedy(m *model.Remedy) {
 	}
 
 	if w.isForHost(commands) {
-		m.Title = w.addHostNote(m.Title)
+		if w.isStatic() || m.IsForHost {
+			return
+		}
+
+		m.Title, m.IsForHost = addHostNote(m.Title), true
 		if m.Action != "" {
-			m.Action = w.addHostNote(m.Action)
+			m.Action = addHostNote(m.Action)
 		}
 		return
 	}

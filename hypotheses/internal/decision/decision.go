@@ -95,7 +95,7 @@ func (dc *Decider) decide(g *model.Group) *model.Answer {
 	case g.Stress != nil:
 		in.Run = new(findInRun(g, &in.Logs))
 	case g.Server == nil:
-		in.Remarks = dc.countEndedIncidents(g, &in.Logs)
+		in.Gaps, in.Remarks = dc.listGaps(g, &in.Logs), dc.countEndedIncidents(g, &in.Logs)
 	}
 
 	in.Locate = func(found *model.Findings) answer.Location {

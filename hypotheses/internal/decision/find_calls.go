@@ -2,10 +2,8 @@ package decision
 
 import (
 	"cmp"
-	"fmt"
 	"path"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/decision/verify"
@@ -86,14 +84,18 @@ func listLimitsOfCalls(g *model.Group, main *model.Findings) (limits []string) {
 func sayMissingCalls(r *model.Replay) string {
 	switch {
 	case r.Cut != nil && r.IsAtLimit:
-		return fmt.Sprintf("The trace reached its size limit (RAFTDIAG_TRACE_MIB) at %s:%d; later calls are missing.",
-			path.Base(r.Cut.Source), r.Cut.Line)
+		return "The trace reached its size limit (RAFTDIAG_TRACE_MIB) at " + namePlace(r.Cut.Source, r.Cut.Line) + "; later calls are missing."
 	case r.Cut != nil:
-		return fmt.Sprintf("The trace is cut at %s:%d; later calls were not judged.", path.Base(r.Cut.Source), r.Cut.Line)
+		return "The trace is cut at " + namePlace(r.Cut.Source, r.Cut.Line) + "; later calls were not judged."
 	case r.IsIncomplete:
 		return "The trace has only a part of the run, so the rules that need its start were skipped."
 	}
 	return ""
+}
+
+// namePlace returns FILE:LINE, without the directory.
+func namePlace(file string, line int64) string {
+	return model.Position{Source: path.Base(file), Line: line}.String()
 }
 
 // isLossUntraced reports whether a symptom is that messages go missing between a Ready and a peer's Step, of which the calls into
@@ -192,7 +194,7 @@ func sayOtherNodes(d *model.Deviation) string {
 	if len(others) == 0 || d.Rule == answer.MessageLost { // its summary names all links
 		return sayCertainty(d)
 	}
-	return strings.TrimSpace("Also seen on " + phrase.Nodes(others) + ". " + sayCertainty(d))
+	return answer.JoinSentences("Also seen on "+phrase.Nodes(others)+".", sayCertainty(d))
 }
 
 // hasSuspect reports whether the first of some deviations is one that a correct program can show too, as when its test cuts a link.

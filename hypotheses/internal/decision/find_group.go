@@ -40,7 +40,7 @@ func (dc *Decider) findInGroup(g *model.Group) model.Findings {
 
 	// A broken invariant fails the run, so it must not be the finding for which the screen has no room.
 	others := slices.Concat(listUnusedBreach(g, first, &main), answer.ListCrash(g, &main), main.Others, dc.listOthers(g, first.episode, &main))
-	limits := slices.Concat(listLimitsOfTest(g, first, &main), main.Limits, dc.listLimits(g, first.episode))
+	limits := slices.Concat(listLimitsOfTest(g, first, &main), main.Limits)
 	return model.Findings{Symptom: main.Symptom, Cause: main.Cause, Others: selectOthers(others, main.Symptom), Limits: limits,
 		Deviations: withBreaches(main.Deviations, g.Breaches())}
 }
@@ -168,19 +168,23 @@ func (dc *Decider) countEndedIncidents(g *model.Group, found *model.Findings) []
 	return []string{answer.Say("other-incidents", phrase.Values{Count: int64(ended)})}
 }
 
-// listLimits returns the parts of a run that the logs lack or mix. main is the episode that leads, and may be nil.
-func (dc *Decider) listLimits(g *model.Group, main *model.Episode) (limits []string) {
+// listGaps returns the parts of a run that the logs lack or mix. found are the findings of its messages and traces.
+func (dc *Decider) listGaps(g *model.Group, found *model.Findings) (gaps []answer.Gap) {
+	// A call that may explain the failure, or the panic that ended a test, needs no other log.
+	if g.Replay.IsExplained() || hasSuspect(generic.Deref(g.Replay).Deviations) || generic.Deref(g.TestRun.Failure).IsPanic {
+		return nil
+	}
+
 	for _, n := range g.Notes {
 		if n.Name == answer.SeveralRuns {
-			limits = append(limits, answer.ToSentence(n.Summary))
+			gaps = append(gaps, answer.Gap{Kind: model.UnknownRuns, Says: answer.ToSentence(n.Summary)})
 		}
 	}
 
 	// A member that was added under a wrong ID does not exist, so it has no log to ask for.
-	// The folder of a stress run has the log of each node that was started.
-	missing := answer.NodesWithoutLog(g)
-	if len(missing) == 0 || generic.Deref(main).Mistake == "wrong-member-id" || g.Stress != nil {
-		return limits
+	missing, i := answer.NodesWithoutLog(g), found.Episode()
+	if len(missing) == 0 || i != nil && g.Episodes[*i].Mistake == "wrong-member-id" {
+		return gaps
 	}
 
 	hasUnreadLog := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.UnreadLog != "" && slices.Contains(missing, n.Node) })
@@ -189,7 +193,7 @@ func (dc *Decider) listLimits(g *model.Group, main *model.Episode) (limits []str
 		return in.Node == nil && (in.Unknown > 0 || slices.ContainsFunc(missing, isNamedAfter))
 	})
 	if hasUnreadLog || hasAnonymousLog || g.IsOfTest() { // a test's output covers every node
-		return append(limits, answer.Say("unattributed", answer.About(g, missing)))
+		return append(gaps, answer.Gap{Kind: model.UnknownOther, Says: answer.Say("unattributed", answer.About(g, missing))})
 	}
-	return append(limits, answer.Say("logs-missing", answer.About(g, missing)))
+	return append(gaps, answer.Gap{Kind: model.UnknownLogs, Says: answer.Say("logs-missing", answer.About(g, missing))})
 }

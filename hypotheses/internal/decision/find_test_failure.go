@@ -1,8 +1,6 @@
 package decision
 
 import (
-	"fmt"
-	"path"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -47,9 +45,9 @@ func findInPanic(g *model.Group, logs *model.Findings) model.Findings {
 	f := g.TestRun.Failure
 	says := "The program panicked."
 	if at := f.Location; at != nil && at.Function == "" { // Rust names no function without a backtrace
-		says = fmt.Sprintf("The program panicked at %s:%d.", path.Base(at.File), at.Line)
+		says = "The program panicked at " + namePlace(at.File, int64(at.Line)) + "."
 	} else if at != nil {
-		says = fmt.Sprintf("The program panicked in %s, at %s:%d.", at.Function, path.Base(at.File), at.Line)
+		says = "The program panicked in " + at.Function + ", at " + namePlace(at.File, int64(at.Line)) + "."
 	}
 
 	var others []model.Finding

@@ -2,11 +2,11 @@ package decision
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -92,8 +92,7 @@ func episodeHeadline(g *model.Group, e *model.Episode) string {
 	}
 
 	if lacking := votersWithoutEntry(e); e.Index != nil && len(lacking) > 0 {
-		return fmt.Sprintf("entry %d does not commit: %s %s not acknowledge it", *e.Index, phrase.Nodes(lacking),
-			phrase.Plural(len(lacking), "does", "do"))
+		return phrase.Values{Nodes: lacking}.Fill("an entry does not commit: {node} {does|do} not acknowledge it")
 	}
 	return "writes do not commit; the logs do not show where they stop"
 }
@@ -183,7 +182,8 @@ func causeWords(g *model.Group, c *model.Cause, lasts bool) string {
 
 	switch {
 	case c.Name == causes.DeadVoters && n > 0 && len(g.Voters) >= n:
-		return fmt.Sprintf("%d of %d voters %s down", n, len(g.Voters), is)
+		text, _ := say.Clause("{} of {} voters {} down", say.Count(n), say.Count(len(g.Voters)), say.Words(say.Phrase(is))).Text()
+		return text
 	case c.Name == causes.NodeDown && n > 0:
 		return phrase.Nodes(c.Nodes) + " " + is + " down"
 	}

@@ -2,7 +2,6 @@ package decision
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/statuses"
@@ -32,7 +31,7 @@ func MergeStatuses(g *model.Group, found *statuses.Findings, hasLogs bool) {
 	activity := ""
 	switch {
 	case found.Commits != nil:
-		activity = fmt.Sprintf("the commit index rises from %d to %d between two outputs", found.Commits.From, found.Commits.To)
+		activity = "the commit index rises between two outputs" // the note has the figures, with their lines
 	case hasBlockedWrites(g):
 	case found.Idle != nil:
 		g.Notes = append(g.Notes, *found.Idle)

@@ -7,8 +7,10 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 const (
@@ -128,5 +130,8 @@ func sayLastWrite(g *model.Group) string {
 	if age < longWait { // a test that fails at once was not waiting for Raft
 		return ""
 	}
-	return "The last write was committed " + phrase.Duration(age) + " before the failure."
+
+	// The failure is no line of a node.
+	text, _ := say.Clause("The last write was committed {} before the failure.", say.Elapsed(timeline.Proof{}, timeline.Proof{}, age)).Text()
+	return text
 }

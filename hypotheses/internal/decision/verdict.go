@@ -1,12 +1,11 @@
 package decision
 
 import (
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -26,7 +25,7 @@ func sumUp(g *model.Group, activity string, gaps []check.CoverageGap) {
 	SetVerdict(g)
 	check.Describe(g, activity, gaps)
 	if list := g.Breaches(); len(list) > 0 && len(g.Violations)+len(g.Episodes) == 0 {
-		g.Summary = answer.Uncapitalize(strings.TrimSuffix(list[0].Summary, "."), list[0].Nodes)
+		g.Summary = list[0].Summary
 	}
 }
 
@@ -62,7 +61,8 @@ func LeaveUndecided(g *model.Group, doubt *check.Result) {
 // SumUpRest updates a group from which some findings were removed.
 func SumUpRest(g *model.Group, removed int) {
 	g.Accounts = nil // they may be about a removed finding
-	sumUpAgain(g, fmt.Sprintf("no fault in this time range; findings outside it: %d", removed), "confirmed only outside this time range")
+	summary, _ := say.Clause("no fault in this time range; findings outside it: {}", say.Count(removed)).Text()
+	sumUpAgain(g, summary, "confirmed only outside this time range")
 }
 
 // sumUpAgain is SumUpRest with the summary if no finding is left, and the reason for which a hypothesis is then no longer confirmed.
@@ -107,7 +107,7 @@ func SetReportVerdict(r *model.Report, unattributed int64) {
 		r.Summary = worst.Summary
 	case unattributed > 0:
 		r.Verdict = new(model.Undecided)
-		r.Summary = fmt.Sprintf("%d events name no node, so no write can be traced", unattributed)
+		r.Summary, _ = say.Clause("{} events name no node, so no write can be traced", say.Count(int(unattributed))).Text()
 	case r.Verdict == nil:
 		r.Summary = "no Raft events found"
 	}

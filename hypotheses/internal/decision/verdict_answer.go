@@ -2,7 +2,6 @@ package decision
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/model"
@@ -53,7 +52,7 @@ func raiseVerdicts(r *model.Report) {
 
 		// Without an episode or a violation, the headline would say that all is well.
 		if len(g.Episodes)+len(g.Violations) == 0 {
-			g.Headline = answer.Uncapitalize(strings.TrimSuffix(g.Answer.Headline, "."), g.Answer.Nodes)
+			g.Headline = g.Answer.Headline
 		}
 		g.VerdictOfFindings, g.Verdict = g.Verdict, least
 	}

@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -60,14 +61,27 @@ var parts = []struct{ placeholder, hashicorp, dragonboat, openraft, other string
 	{"{notify}", "the send to Config.NotifyCh", "the RaftEventListener", "the task that watches Raft::metrics", "the leadership callback"},
 }
 
-// Fill fills in the placeholders for the terms of a library, which may be unknown. It leaves those of phrase.Values.
+var (
+	// messageType matches the placeholder for a type of message, such as {MsgApp}.
+	messageType = regexp.MustCompile(`\{Msg\w+\}`)
+
+	// libraryPart matches the part of a rule that is only for the users of a library.
+	libraryPart = regexp.MustCompile(`\[\[(.*)\]\]`)
+)
+
+// Fill fills in the placeholders for the terms and the messages of a library, which may be unknown. It leaves those of phrase.Values.
 func Fill(text string, library model.System) string {
-	if library == model.RaftRs {
-		text = InRaftRsNames(text)
-	}
 	if !strings.Contains(text, "{") {
 		return text
 	}
+
+	names := msgname.Names{Library: library, IsHandWritten: library == OwnRaft}
+	text = messageType.ReplaceAllStringFunc(text, func(placeholder string) string {
+		if t, ok := model.MessageTypeByName(strings.Trim(placeholder, "{}")); ok {
+			return names.Of(t)
+		}
+		return placeholder
+	})
 
 	for _, t := range etcdTerms {
 		term := strings.Trim(t.placeholder, "{}")
@@ -122,9 +136,6 @@ var Rows = func() []Row {
 	return rows
 }()
 
-// libraryClause is the last sentence of a rule, where that is for the users of a library.
-var libraryClause = regexp.MustCompile(` (With a library|A library).*$`)
-
 // over returns v with the texts that it lacks taken from other.
 func (v Variant) over(other Variant) Variant {
 	v.Says, v.Ask, v.Rule = cmp.Or(v.Says, other.Says), cmp.Or(v.Ask, other.Ask), cmp.Or(v.Rule, other.Rule)
@@ -158,10 +169,14 @@ func (r Row) wordFor(library model.System) Row {
 	pick := func(texts ...string) string { return Fill(cmp.Or(texts...), library) }
 	r.Title, r.Says, r.Ask = pick(r.Title), pick(own.Says, rust.Says, r.Says), pick(own.Ask, rust.Ask, r.Ask)
 	r.Remedy, r.Code = pick(own.Remedy, rust.Remedy, r.Remedy), pick(own.Code, rust.Code, r.Code)
-	r.Rule, r.Needs, r.At = pick(own.Rule, rust.Rule, r.Rule), slices.Clone(r.Needs), maps.Clone(r.At)
+	r.Needs, r.At = slices.Clone(r.Needs), maps.Clone(r.At)
+
+	forLibrary := "$1"
 	if library == OwnRaft {
-		r.Rule = libraryClause.ReplaceAllString(r.Rule, "")
+		forLibrary = ""
 	}
+	r.Rule = pick(libraryPart.ReplaceAllString(cmp.Or(own.Rule, rust.Rule, r.Rule), forLibrary))
+
 	for i, need := range r.Needs {
 		r.Needs[i] = pick(need)
 	}

@@ -36,14 +36,14 @@ var Rules = []*rule.Rule{
 		Title: "the leader does not send the snapshot that a follower needs",
 		Step:  "Check that {transport} sends snapshots as well as entries",
 		ByLibrary: onEtcd(
-			"Send MsgSnap like every other message of Ready.Messages, and call ReportSnapshot when the transfer ends"),
+			"Send {MsgSnap} like every other message of Ready.Messages, and call ReportSnapshot when the transfer ends"),
 	},
 	{
 		Name:  "snapshot-not-received",
 		Title: "a snapshot is sent and does not arrive",
 		Step:  "Check how {transport} sends a snapshot: a size limit, a timeout or an ignored error",
 		ByLibrary: onEtcd(
-			"Check the path of MsgSnap to the follower's Step for a size limit, a timeout or a filter. " +
+			"Check the path of {MsgSnap} to the follower's Step for a size limit, a timeout or a filter. " +
 				"Call ReportSnapshot after every transfer, with SnapshotFailure if it failed"),
 	},
 	{
@@ -67,7 +67,7 @@ var Rules = []*rule.Rule{
 		Title: "the library is not told that a snapshot transfer has ended",
 		Step:  "Report the end of each snapshot transfer to the library",
 		ByLibrary: onEtcd(
-			"Call ReportSnapshot when the transfer ends, and check that the follower's MsgAppResp reaches the leader's Step"),
+			"Call ReportSnapshot when the transfer ends, and check that the follower's {MsgAppResp} reaches the leader's Step"),
 	},
 	{
 		Name:  "snapshot-not-acknowledged",
@@ -152,7 +152,7 @@ var Rules = []*rule.Rule{
 		Step: "Check that {transport} delivers entries and snapshots to this node, and that {log} and {snapshots} of the leader can " +
 			"read them",
 		ByLibrary: onEtcd(
-			"Check that the transport delivers MsgApp and MsgSnap to this node, and that its Ready loop stores them"),
+			"Check that the transport delivers {MsgApp} and {MsgSnap} to this node, and that its Ready loop stores them"),
 	},
 	{
 		Name:  "state-not-durable",

@@ -227,6 +227,7 @@ func (q Query) hasShown(a *model.Answer, line model.Quote) bool {
 	message, _, _ = strings.Cut(message, ", raft_id") // the logger's context
 
 	isProof := slices.ContainsFunc(a.Proof, func(p model.Quote) bool { return p.Position() == line.Position() })
-	isInDeviation := slices.ContainsFunc(a.Deviations, func(d model.Deviation) bool { return strings.Contains(d.Summary, message) })
+	hasMessage := func(p model.Quote) bool { return strings.Contains(p.Text, message) }
+	isInDeviation := slices.ContainsFunc(a.Deviations, func(d model.Deviation) bool { return slices.ContainsFunc(d.Proof, hasMessage) })
 	return isProof || message != "" && (isInDeviation || q.Test.Failure != nil && strings.Contains(q.Test.Failure.Message, message))
 }

@@ -2,7 +2,6 @@ package watch
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -64,7 +63,8 @@ func summarize(a *model.Answer) string {
 	}
 
 	text := screen.Summary(a)
-	if !d.Explains && !strings.Contains(strings.ToLower(text), strings.ToLower(d.Summary)) {
+	isStated := slices.ContainsFunc(a.Findings, func(f model.Finding) bool { return f.Role != model.OtherRole && f.Rule == d.Rule })
+	if !d.Explains && !isStated {
 		text += " Suspect: " + d.Summary
 	}
 	return text + describePlace(d)

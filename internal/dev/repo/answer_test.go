@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"golang.org/x/tools/go/packages"
@@ -21,22 +22,30 @@ const chooseFile = "/hypotheses/answer/choose.go"
 
 var findingTypes = []string{"Finding", "StateFinding", "CauseFinding", "Findings"}
 
-// Only the file of Choose makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
-func TestAnswerIsMadeOnce(t *testing.T) {
+// loadSource returns the packages of the product, with their types.
+func loadSource(t *testing.T) []*packages.Package {
+	t.Helper()
 	sweep.OnlyFull(t)
-	config := &packages.Config{Mode: packages.NeedName | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo,
-		BuildFlags: []string{"-pgo=off"}}
-	list, err := packages.Load(config, "github.com/raftdiag/raftdiag/...")
+
+	list, err := loadModule()
 	if err != nil || packages.PrintErrors(list) > 0 {
 		t.Fatal("load the packages:", err)
 	}
 
-	made := 0
-	for _, p := range list {
-		if strings.Contains(p.PkgPath, "/internal/dev/") { // graders and test tables write the answers that they expect
-			continue
-		}
+	// Graders and test tables write the answers that they expect, and read the sentences of others.
+	return slices.DeleteFunc(slices.Clone(list), func(p *packages.Package) bool { return strings.Contains(p.PkgPath, "/internal/dev/") })
+}
 
+var loadModule = sync.OnceValues(func() ([]*packages.Package, error) {
+	config := &packages.Config{Mode: packages.NeedName | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo,
+		BuildFlags: []string{"-pgo=off"}}
+	return packages.Load(config, "github.com/raftdiag/raftdiag/...")
+})
+
+// Only the file of Choose makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
+func TestAnswerIsMadeOnce(t *testing.T) {
+	made := 0
+	for _, p := range loadSource(t) {
 		for _, file := range p.Syntax {
 			s := sourceFile{p.TypesInfo, file}
 			name := filepath.ToSlash(p.Fset.Position(file.Pos()).Filename)

@@ -174,7 +174,7 @@ func (n Restorer) step(s *model.AnswerStep) {
 	n.texts(&s.Says, s.On, s.When)
 	n.lists(&s.Run)
 	if h := s.Heading; h != nil {
-		n.texts(&h.Title, &h.Destroys, &h.NotWhen, &h.Keep)
+		n.texts(&h.Title, &h.On, &h.Destroys, &h.NotWhen, &h.Keep)
 	}
 }
 
@@ -218,7 +218,7 @@ func (n Restorer) episode(e *model.Episode) {
 	})
 
 	each(e.Remedies, func(r *model.Remedy) {
-		n.texts(&r.Title, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
+		n.texts(&r.Title, &r.On, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
 		each(r.Steps, func(s *model.RemedyStep) { n.texts(&s.Run, &s.Does, &s.Destroys, &s.On, &s.Place) })
 	})
 }

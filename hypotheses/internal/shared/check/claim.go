@@ -2,7 +2,6 @@ package check
 
 import (
 	"cmp"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -68,7 +67,7 @@ func DescribeCause(name string, basis model.Basis, certainty model.Certainty, no
 // NewClaim returns the result that claims f about the end of the logs.
 func NewClaim(source ClaimSource, f model.Findings) *Result {
 	symptom, cause := generic.Deref(f.Symptom), generic.Deref(f.Cause)
-	r := &Result{Claim: &Claim{Findings: f, Source: source}, Says: strings.TrimSuffix(cmp.Or(symptom.Summary, cause.Summary), ".")}
+	r := &Result{Claim: &Claim{Findings: f, Source: source}, Says: cmp.Or(symptom.Summary, cause.Summary)}
 	if symptom.State == model.Impaired {
 		r.State = Impaired
 	}

@@ -3,8 +3,8 @@ package check
 import (
 	"cmp"
 	"slices"
-	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -171,5 +171,5 @@ func (r *Result) RuleOutAll(why string) {
 
 // Ask sets what would decide the result, such as "give the log of node 2".
 func (r *Result) Ask(ask string) {
-	r.Remedy, r.ToDecide = "to narrow this down, "+ask, &model.Question{Logs: strings.ToUpper(ask[:1]) + ask[1:]}
+	r.Remedy, r.ToDecide = "to narrow this down, "+ask, &model.Question{Logs: answer.Capitalize(ask, nil)}
 }

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/input/godump"
 	"github.com/raftdiag/raftdiag/internal/input/stacks"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
@@ -75,7 +76,7 @@ func describeGoHolder(all []*godump.Goroutine) string {
 
 	for _, d := range stacks.Explain(&model.TestFailure{}, testfail.Hang, &godump.Reader{Goroutines: all}, program) {
 		if d.Location != nil && d.Certainty != model.Possible {
-			return fmt.Sprintf("%s: %s", formatPlace(*d.Location), strings.TrimSuffix(d.Summary, "."))
+			return fmt.Sprintf("%s: %s", formatPlace(*d.Location), answer.WithoutStop(d.Summary))
 		}
 	}
 	return ""

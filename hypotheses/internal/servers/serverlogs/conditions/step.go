@@ -2,7 +2,9 @@ package conditions
 
 import (
 	"slices"
+	"strings"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/servers/serverlogs/history"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
@@ -30,6 +32,9 @@ func (v *view) listSteps(m systems.Meaning, x values) []model.AnswerStep {
 	isOfOneMember := len(x.nodes) == 1 && x.nodes[0] != thisNode && x.nodes[0] != everyNode && !v.isWitness(x.nodes[0])
 	if isOfOneMember && len(step.Run) > 0 && !x.isFromPeers {
 		step.On = &x.nodes[0]
+		if template := strings.ToLower(first.Says); !strings.Contains(template, "{node}") {
+			step.Says = answer.JoinSentences(step.Says, answer.SayPlace(x.nodes[0]))
+		}
 	}
 	return []model.AnswerStep{step}
 }
