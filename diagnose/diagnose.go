@@ -269,6 +269,7 @@ func (l *Logs) addInputs(r *model.Report, o Options) *model.Report {
 	r.Inputs = append(append(r.Inputs, l.Inputs...), l.PassedOver...)
 	nameWriters(r)
 	r.Notes, r.RoutineNotes = append(r.Notes, l.Notes...), append(r.RoutineNotes, l.RoutineNotes...)
+	r.UnreadNotes = append(r.UnreadNotes, l.UnreadNotes...)
 	r.Notes = append(r.Notes, l.testNotes(l.Test(o.Test))...)
 	if names := l.Timelines.Names; len(names) > 0 {
 		nodenames.Restorer(names).Report(r)

@@ -69,6 +69,8 @@ type Result struct {
 	Notes []string
 	// RoutineNotes are those of Notes that only say how an input was read, with no line of a log lost.
 	RoutineNotes []string
+	// UnreadNotes are those of Notes that count the unrecognised lines of an input.
+	UnreadNotes []string
 
 	disjoint []disjointNote
 	all      []*source // in the order of the inputs

@@ -351,6 +351,7 @@ func (r *Result) addNotes(s *source, in model.Input) {
 	if s.coverage != nil && s.coverage.countDoubtful(s.system()) > s.events && !r.isVerified(s) {
 		add("%s: %s with Raft terms %s not recognised%s (hint: raftdiag formats %s lists them)", s.name, count(s.coverage.Missed, "line"),
 			verb(s.coverage.Missed, "is", "are"), s.quoteCommonShape(), shell.Files(s.name))
+		r.UnreadNotes = append(r.UnreadNotes, r.Notes[len(r.Notes)-1])
 	}
 	if s.stamped == 0 && (s.held == nil || len(s.outputs) == 0) { // a data directory has no time
 		add("no timestamps were recognised in %s, so its events are undated", s.name)

@@ -64,6 +64,29 @@ func TestOnlyANoteThatLimitsTheAnswerIsShown(t *testing.T) {
 	}
 }
 
+func TestUnreadLinesDoNotLimitAFact(t *testing.T) {
+	unread := []string{"a.log: 38 lines are not recognised"}
+	r := &model.Report{Notes: unread, UnreadNotes: unread}
+
+	for _, c := range []struct {
+		state   model.AnswerState
+		basis   model.Basis
+		isShown bool
+	}{
+		{model.Down, model.ObservedBasis, false},
+		{model.Impaired, model.ProvenBasis, false},
+		{model.Down, model.InferredBasis, true},
+		{model.Fine, model.ProvenBasis, true},
+		{model.Open, model.ObservedBasis, true},
+	} {
+		a := &model.Answer{State: c.state, Findings: []model.Finding{{Role: model.SymptomRole, Basis: c.basis}}}
+		s := screen.Of(answer.NewSource(r), r, a, nil, screen.Options{})
+		if len(s.Notes) == 1 != c.isShown || len(s.Notes)+len(s.Details) != 1 {
+			t.Errorf("%s, %s: got %v, and %v for the full report", c.state, c.basis, s.Notes, s.Details)
+		}
+	}
+}
+
 func TestUnrecognisedErrorIsShownIfNothingElseIsKnown(t *testing.T) {
 	for because, isShown := range map[string]bool{"": true, "Its disk is full.": false} {
 		s := layOut(&model.Answer{State: model.Down, Because: because, Certainty: model.Proven,

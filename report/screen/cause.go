@@ -22,7 +22,7 @@ func Summary(a *model.Answer) string {
 func (b *builder) describeCause(s *Screen) string {
 	a := b.answer
 	areVotersProvenDead := deref(a.Cause) == causes.DeadVoters && a.Certainty == model.Proven
-	if !hasOwnCause(a) || b.withholdsCause() || areVotersProvenDead && b.namesCauseNodes(s) {
+	if !hasOwnCause(a) || isCauseWithheld(a) || areVotersProvenDead && b.namesCauseNodes(s) {
 		return ""
 	}
 	return labelCause(a)
@@ -30,11 +30,6 @@ func (b *builder) describeCause(s *Screen) string {
 
 // hasOwnCause reports whether an answer has a cause that its headline does not state.
 func hasOwnCause(a *model.Answer) bool { return a.Because != "" && a.Because != a.Headline }
-
-// withholdsCause is isCauseWithheld, except for a known mistake on a library: recordings confirm its pattern, and the next step is its own.
-func (b *builder) withholdsCause() bool {
-	return isCauseWithheld(b.answer) && deref(b.episode).Mistake == ""
-}
 
 // isCauseWithheld reports whether the cause is only a guess, and so left to the full report: the single possible cause of a state that is
 // not known, or one that is inferred for a program whose failure point is not.

@@ -84,15 +84,3 @@ func TestCrashHasNoUndecidedHypotheses(t *testing.T) {
 		}
 	}
 }
-
-func TestKnownMistakeKeepsItsInferredCause(t *testing.T) {
-	for mistake, isShown := range map[string]bool{"": false, "metrics-borrowed": true} {
-		a := &model.Answer{State: model.Down, Headline: "Writes wait.", Because: "A borrow is held.", Certainty: model.Likely, Episode: new(0),
-			Hypotheses: []model.HypothesisRow{{ID: "H1"}},
-			Findings:   []model.Finding{{Role: model.SymptomRole}, {Role: model.CauseRole, Basis: model.InferredBasis}}}
-		s := layOut(a, &model.Group{Episodes: []model.Episode{{Mistake: mistake}}})
-		if strings.Contains(s.Summary(), "borrow") != isShown {
-			t.Errorf("with the mistake %q: got %q", mistake, s.Summary())
-		}
-	}
-}

@@ -78,7 +78,7 @@ func (b *builder) addNotes(s *Screen) {
 	s.Notes, s.Details = []Note{}, []Note{}
 	b.addStressNotes(s)
 
-	if hasOwnCause(a) && b.withholdsCause() {
+	if hasOwnCause(a) && isCauseWithheld(a) {
 		s.addNote(false, CaveatNote, labelCause(a))
 	}
 	b.addData(s)
@@ -116,10 +116,22 @@ func (b *builder) addNotes(s *Screen) {
 		s.addNote(b.isAskedAbout(h), HarmlessNote, describeHarmless(h))
 	}
 
-	shown := slices.IndexFunc(b.report.Notes, func(text string) bool { return !slices.Contains(b.report.RoutineNotes, text) })
+	shown := slices.IndexFunc(b.report.Notes, func(text string) bool { return b.isLimitedBy(s, text) })
 	for i, text := range b.report.Notes {
 		s.addNote(i == shown, InputNote, text)
 	}
+}
+
+// isLimitedBy reports whether a note on the inputs may change what the screen says.
+func (b *builder) isLimitedBy(s *Screen, note string) bool {
+	if !slices.Contains(b.report.UnreadNotes, note) {
+		return !slices.Contains(b.report.RoutineNotes, note)
+	}
+
+	// No further line undoes a fault that is a fact. The proof of an absence has allowed for unread lines.
+	findings := b.answer.Findings
+	isFact := len(findings) > 0 && findings[0].Basis != model.InferredBasis
+	return !s.Label.isFault() || !isFact
 }
 
 // addData says whose data to keep, if that is at risk or a repair depends on it.

@@ -85,15 +85,15 @@ func (b *builder) addFailedStep(s *Screen) {
 	}
 	s.addNote(false, WritesNote, fmt.Sprintf("Clients saw %s succeed in this run.", phrase.CountOf(run.Acknowledged, "write")))
 
-	// Where the logs name a cause, the clients' errors are its consequence.
-	isOnlyLead := len(b.answer.Deviations) == 0
+	// Where the logs name a cause, or the stacks a blocked call, the clients' errors are its consequence.
+	namesCall := slices.ContainsFunc(run.Stacks, func(s model.StressStacks) bool { return s.Blocked != "" })
+	isOnlyLead := len(b.answer.Deviations) == 0 && !namesCall
 	for i, line := range slices.Collect(strings.Lines(strings.TrimSpace(run.Output))) {
 		displacesNetwork := run.MayNeedHost && i >= mostClientsOfStart
 		s.addNote(isOnlyLead && !displacesNetwork, ClientOutputNote, shortenClientOutput(strings.TrimSpace(line)))
 	}
 
 	if len(run.Stacks) > 0 {
-		namesCall := slices.ContainsFunc(run.Stacks, func(s model.StressStacks) bool { return s.Blocked != "" })
 		s.addNote(namesCall, StacksNote, describeStacks(run.Stacks))
 	}
 	s.addNote(true, NamesNote, b.describeNames())

@@ -40,9 +40,6 @@ func (dc *Decider) findInBreach(g *model.Group, v *model.Violation) model.Findin
 	}
 
 	if v == nil {
-		if harm.Certainty == "" {
-			symptom.Detail = "That puts writes at risk. No line shows that one was lost."
-		}
 		return model.Findings{Symptom: symptom, Cause: cause, Deviations: []model.Deviation{blamed}}
 	}
 

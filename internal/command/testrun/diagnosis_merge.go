@@ -57,7 +57,7 @@ func (d *Diagnosis) merge() *model.Report {
 		}
 
 		all.Inputs, all.Harmless = append(all.Inputs, r.Inputs...), append(all.Harmless, r.Harmless...)
-		all.RoutineNotes = append(all.RoutineNotes, r.RoutineNotes...)
+		all.RoutineNotes, all.UnreadNotes = append(all.RoutineNotes, r.RoutineNotes...), append(all.UnreadNotes, r.UnreadNotes...)
 		note(run.note)
 		for _, n := range r.Notes {
 			note(n)

@@ -15,7 +15,7 @@ type Restorer model.NodeNames
 // Report restores the names in r and in its groups.
 func (n Restorer) Report(r *model.Report) {
 	n.texts(&r.Summary, &r.Headline)
-	n.lists(&r.Notes, &r.RoutineNotes)
+	n.lists(&r.Notes, &r.RoutineNotes, &r.UnreadNotes)
 	n.answer(r.Answer)
 	each(r.Groups, n.Group)
 	each(r.Harmless, n.harmless)
