@@ -85,7 +85,7 @@ func buildWhole(in Input) *Model {
 
 	b.m.Group = b.Group.Group
 	if r := b.Group.Replay; r != nil && r.Scene != nil && len(r.Deviations) > 0 {
-		b.m.Deviation = &Deviation{r.Deviations[0].Node, r.Deviations[0].Summary, r.Scene}
+		b.m.Deviation = &brokenStep{r.Deviations[0].Node, r.Deviations[0].Summary, r.Scene}
 	}
 
 	b.main = answer.ShownEpisode(b.answer, b.Group)

@@ -13,8 +13,8 @@ type TimedWrite struct {
 	Sequence  *sequence.Diagram // of this write alone, with its times
 }
 
-// Latency is the plot of the writes' times.
-type Latency struct {
+// A latencyPlot has the writes' times.
+type latencyPlot struct {
 	Points []LatencyPoint `json:"points"`
 	Since  *int64         `json:"since"` // when a slowdown began; null without one
 }
@@ -34,7 +34,7 @@ func (b *builder) latency() {
 		return
 	}
 
-	plot := &Latency{}
+	plot := &latencyPlot{}
 	for _, w := range b.Writes {
 		b.quoteSequence(w.Sequence)
 		plot.Points = append(plot.Points, LatencyPoint{b.at(w.Start), b.at(w.From), b.at(w.To), w.IsOutlier, w.Sequence})

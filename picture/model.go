@@ -33,12 +33,12 @@ type Model struct {
 	// Proof has an element for each line of its evidence, in the same order.
 	Screen *screen.Screen `json:"screen"`
 
-	Deviation *Deviation    `json:"deviation,omitempty"` // nil unless a replay has found one
+	Deviation *brokenStep   `json:"deviation,omitempty"` // nil unless a replay has found one
 	Scenes    []model.Scene `json:"scenes,omitzero"`     // of the findings in logs, the main one first
 
 	Sequence  *sequence.Diagram `json:"sequence,omitempty"` // of the write that the answer is about; may be nil
 	Incidents []Incident        `json:"incidents,omitzero"` // one for each row of Screen.Incidents
-	Latency   *Latency          `json:"latency,omitempty"`  // nil unless the logs time their writes
+	Latency   *latencyPlot      `json:"latency,omitempty"`  // nil unless the logs time their writes
 
 	Decide *Question `json:"decide"` // what would decide an open verdict; null if it is decided
 
@@ -70,8 +70,8 @@ type CountScale struct {
 	Length int64 `json:"length"` // of one count
 }
 
-// A Deviation is the step at which a hand-written Raft broke a rule.
-type Deviation struct {
+// A brokenStep is the step at which a hand-written Raft broke a rule.
+type brokenStep struct {
 	Node    string       `json:"node"` // empty for a panic
 	Summary string       `json:"summary"`
 	Scene   *model.Scene `json:"scene"`

@@ -23,10 +23,10 @@ type Topic uint8
 
 // The topics.
 const (
-	Elections Topic = 1 << iota
+	electionTopic Topic = 1 << iota
 	Replication
 	Commits
-	Trouble
+	errorTopic
 	Nodes
 )
 
@@ -40,8 +40,8 @@ type topicStyle struct {
 
 // topics is in order of precedence: an event is drawn in the style of its first topic.
 var topics = []topicStyle{
-	{Trouble, "errors", "✗", bad},
-	{Elections, "elections", "●", warn},
+	{errorTopic, "errors", "✗", bad},
+	{electionTopic, "elections", "●", warn},
 	{Commits, "commits", "=", good},
 	{Replication, "replication", "·", place},
 	{Nodes, "nodes", "+", strong},
@@ -55,7 +55,7 @@ func TopicNames() []string {
 // TopicByName finds a topic by its name.
 func TopicByName(name string) (Topic, bool) {
 	if name == "trouble" { // the former name of errors
-		return Trouble, true
+		return errorTopic, true
 	}
 	for _, t := range topics {
 		if t.name == name {

@@ -45,7 +45,7 @@ func (n *columnNode) describeEvent(e *model.Event, fate func(model.Position) mod
 	case model.Stopped:
 		add(Nodes, "stops%s", reasonSuffix(e))
 	case model.Panicked:
-		add(Nodes|Trouble, "panics%s", reasonSuffix(e))
+		add(Nodes|errorTopic, "panics%s", reasonSuffix(e))
 	case model.State, model.Ready, model.HardStateSaved, model.RoleChanged, model.LogRow:
 		out = n.describeState(e)
 	case model.Sent:
@@ -65,7 +65,7 @@ func (n *columnNode) describeEvent(e *model.Event, fate func(model.Position) mod
 			peer = e.Peer
 		}
 		s := n.describeMessage(e, arrow, peer, true, "")
-		add(s.topics|Trouble, "%s %s%s", s.text, failed, reasonSuffix(e))
+		add(s.topics|errorTopic, "%s %s%s", s.text, failed, reasonSuffix(e))
 	case model.Appended:
 		if last := max(e.Index, e.Last); last > 0 {
 			add(Replication, "appends up to %d", last)
@@ -75,13 +75,13 @@ func (n *columnNode) describeEvent(e *model.Event, fate func(model.Position) mod
 			add(Replication, "proposes %d", e.Index)
 		}
 	case model.ProposalDropped:
-		add(Replication|Trouble, "drops a proposal%s", reasonSuffix(e))
+		add(Replication|errorTopic, "drops a proposal%s", reasonSuffix(e))
 	case model.ProposalTimedOut:
 		text := "proposal times out"
 		if e.Has(model.HasIndex) {
 			text += fmt.Sprintf(" at %d", e.Index)
 		}
-		add(Commits|Trouble, "%s%s", text, reasonSuffix(e))
+		add(Commits|errorTopic, "%s%s", text, reasonSuffix(e))
 	case model.Committed:
 		out = n.describeCommit(max(e.Last, e.Commit), false)
 	case model.EntryCommitted:
@@ -102,17 +102,17 @@ func (n *columnNode) describeEvent(e *model.Event, fate func(model.Position) mod
 	case model.SnapshotInstalled:
 		add(Replication, "installs snapshot %d", e.Index)
 	case model.Misconfigured:
-		add(Nodes|Trouble, "is misconfigured%s", reasonSuffix(e))
+		add(Nodes|errorTopic, "is misconfigured%s", reasonSuffix(e))
 	case model.Slow:
-		add(Trouble, "slow, %s%s", formatDuration(e.Duration), reasonSuffix(e))
+		add(errorTopic, "slow, %s%s", formatDuration(e.Duration), reasonSuffix(e))
 	case model.StorageFailed:
-		add(Replication|Trouble, "storage error%s", reasonSuffix(e))
+		add(Replication|errorTopic, "storage error%s", reasonSuffix(e))
 	case model.ApplyFailed:
-		add(Commits|Trouble, "apply error%s", reasonSuffix(e))
+		add(Commits|errorTopic, "apply error%s", reasonSuffix(e))
 	case model.Garbled:
-		add(Trouble, "malformed line%s", reasonSuffix(e))
+		add(errorTopic, "malformed line%s", reasonSuffix(e))
 	case model.RuleBroken:
-		add(Trouble, "violation%s", reasonSuffix(e))
+		add(errorTopic, "violation%s", reasonSuffix(e))
 	}
 	return out
 }
@@ -154,7 +154,7 @@ func (n *columnNode) describeState(e *model.Event) []statement {
 				text += fmt.Sprintf(", term %d", term)
 			}
 		}
-		out = append(out, statement{topics: Elections, text: text, isRoleChange: true})
+		out = append(out, statement{topics: electionTopic, text: text, isRoleChange: true})
 	}
 
 	if e.Has(model.HasVote) && e.Vote != 0 && e.Vote != n.vote {
@@ -162,7 +162,7 @@ func (n *columnNode) describeState(e *model.Event) []statement {
 		if e.Vote == n.id {
 			who = "itself"
 		}
-		out = append(out, statement{topics: Elections, text: fmt.Sprintf("votes for %s, term %d", who, n.term)})
+		out = append(out, statement{topics: electionTopic, text: fmt.Sprintf("votes for %s, term %d", who, n.term)})
 	}
 
 	if e.Has(model.HasVote) {
@@ -184,7 +184,7 @@ func (n *columnNode) describeCommit(to model.Index, sample bool) []statement {
 		return []statement{{topics: Commits, text: fmt.Sprintf("commit %d", to)}}
 	case to < was && sample:
 		n.commit = to
-		return []statement{{topics: Commits | Trouble, text: fmt.Sprintf("commit decreases from %d to %d", was, to)}}
+		return []statement{{topics: Commits | errorTopic, text: fmt.Sprintf("commit decreases from %d to %d", was, to)}}
 	}
 	return nil
 }
@@ -234,7 +234,7 @@ func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.No
 			s.text += fmt.Sprintf(" %d", e.Snapshot)
 		}
 	case model.MsgVote, model.MsgPreVote, model.MsgVoteResp, model.MsgPreVoteResp:
-		s.topics, term = Elections, e.Has(model.HasTerm)
+		s.topics, term = electionTopic, e.Has(model.HasTerm)
 		s.text = map[model.MessageType]string{
 			model.MsgVote: "vote request", model.MsgPreVote: "pre-vote request",
 			model.MsgVoteResp:    answer("vote", "vote rejected"),
@@ -243,7 +243,7 @@ func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.No
 	case model.MsgProp:
 		s.text, term = "proposal", false
 	case model.MsgTimeoutNow, model.MsgTransferLeader:
-		s.topics, s.text = Elections, e.Type.String()
+		s.topics, s.text = electionTopic, e.Type.String()
 	default:
 		s.text = "message"
 		if e.Has(model.HasType) {
@@ -261,14 +261,14 @@ func (n *columnNode) describeMessage(e *model.Event, arrow string, peer model.No
 	if f != "" {
 		word, _, _ := describeFate(f)
 		s.text += " " + word
-		s.topics |= Trouble
+		s.topics |= errorTopic
 	}
 	return s
 }
 
 // signTopics gives the topics of signs beyond those implied by their Mood.
 var signTopics = map[model.Sign]Topic{
-	model.QuorumLost: Elections, model.NoLeaderKnown: Elections, model.TransferFailed: Elections,
+	model.QuorumLost: electionTopic, model.NoLeaderKnown: electionTopic, model.TransferFailed: electionTopic,
 	model.ContactLost: Replication, model.SendDropped: Replication, model.AppendSlow: Replication,
 	model.EntriesLost: Replication, model.LogRecovered: Replication,
 	model.AppendRefused: Replication, model.LogConflict: Replication,
@@ -288,9 +288,9 @@ func sayingTopics(s *model.Saying) Topic {
 
 	switch s.Mood {
 	case model.Ruling:
-		t |= Elections
+		t |= electionTopic
 	case model.Ailing:
-		t |= Trouble
+		t |= errorTopic
 	}
 
 	t = cmp.Or(t, Nodes)

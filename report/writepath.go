@@ -71,8 +71,8 @@ type WriteStep int
 
 // The steps, in order.
 const (
-	StepSent WriteStep = iota
-	StepReceived
+	stepSent WriteStep = iota
+	stepReceived
 	StepAnswered
 	StepAcknowledged // the leader received the response
 	StepCommitted
@@ -192,12 +192,12 @@ func (w *WritePath) chooseLeaders(all []model.ProposalPath, stall *model.Episode
 }
 
 // gateSteps are the steps at which the gates of a follower are passed.
-var gateSteps = map[string]WriteStep{"sent": StepSent, "received": StepReceived, "answered": StepAnswered, "heard": StepAcknowledged}
+var gateSteps = map[string]WriteStep{"sent": stepSent, "received": stepReceived, "answered": StepAnswered, "heard": StepAcknowledged}
 
 // entryStops are the stops that the fates of an entry's messages show.
 var entryStops = map[model.EntryStop]WriteStop{
-	model.AppendNotSent:   {Step: StepSent, Reason: StopNotSent},
-	model.AppendLost:      {Step: StepReceived, Reason: StopLost},
+	model.AppendNotSent:   {Step: stepSent, Reason: StopNotSent},
+	model.AppendLost:      {Step: stepReceived, Reason: StopLost},
 	model.AppendRejected:  {Step: StepAnswered, Reason: StopRejected},
 	model.ResponseNotSent: {Step: StepAnswered, Reason: StopNotSent},
 	model.ResponseLost:    {Step: StepAcknowledged, Reason: StopLost},
@@ -222,7 +222,7 @@ func newWriteNode(p *model.EntryProgress, leaders []model.ProposalPath, isReplac
 		return n
 	}
 
-	milestones := map[WriteStep]*model.Milestone{StepSent: p.Sent, StepReceived: p.Received, StepAcknowledged: p.Acknowledged,
+	milestones := map[WriteStep]*model.Milestone{stepSent: p.Sent, stepReceived: p.Received, StepAcknowledged: p.Acknowledged,
 		StepCommitted: p.Committed, StepApplied: p.Applied}
 	for step, m := range milestones {
 		n.Steps[step] = nil

@@ -220,7 +220,7 @@ func newPathTable(w *WritePath) *pathTable {
 func compareNames(a, b string) int { return cmp.Or(cmp.Compare(len(a), len(b)), cmp.Compare(a, b)) }
 
 // isOwn reports whether a step is logged by the node that it leads to, and not by the leader.
-func (s WriteStep) isOwn() bool { return s != StepSent && s != StepAcknowledged }
+func (s WriteStep) isOwn() bool { return s != stepSent && s != StepAcknowledged }
 
 // timeOf returns when a node passed a step, on the leader's clock, or NoStamp.
 func (n *WriteNode) timeOf(step WriteStep) model.Stamp {
@@ -316,7 +316,7 @@ func (t *pathTable) listCells(n *WriteNode) []span {
 			cell = styled(t.stopTone(), "never")
 		case n.Steps[step] != nil:
 			cell = styled(normal, t.formatStep(n, step))
-		case n.IsLeader && step == StepSent:
+		case n.IsLeader && step == stepSent:
 			cell = styled(faint, "(leader)")
 		case n.IsLeader && step < StepCommitted:
 			cell = styled(faint, "")
@@ -379,11 +379,11 @@ func describeTraffic(n *WriteNode) string {
 	switch step := n.Stop.Step; {
 	case n.Stop.Reason == StopRejected && x.Rejections > 0:
 		return phrase.Count(x.Rejections) + " rejected"
-	case step == StepSent && x.AppendsHeld > 0:
+	case step == stepSent && x.AppendsHeld > 0:
 		return phrase.Count(x.AppendsHeld) + " created, not sent"
 	case step == StepAnswered && x.ResponsesHeld > 0:
 		return phrase.Count(x.ResponsesHeld) + " created, not sent"
-	case step == StepReceived:
+	case step == stepReceived:
 		return describeArrivals(x.AppendsReceived, x.AppendsSent, x.AppendsHeld)
 	case step == StepAcknowledged:
 		return describeArrivals(x.ResponsesReceived, x.ResponsesSent, x.ResponsesHeld)

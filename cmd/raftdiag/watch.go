@@ -309,7 +309,7 @@ func (s *watchReporter) printNotices(u watch.Update) {
 		once(note, "%s", note)
 	}
 
-	if u.Look == nil {
+	if !u.IsDiagnosed() {
 		return
 	}
 
@@ -344,12 +344,12 @@ func (s *watchReporter) result(u watch.Update) error {
 
 	unknown := (*library.GroupError)(nil)
 	switch {
-	case u.Look != nil && errors.As(u.Err, &unknown):
+	case u.IsDiagnosed() && errors.As(u.Err, &unknown):
 		return checkGroups(s.groups, unknown.Groups)
-	case u.Look == nil || u.Report == nil || u.Report.Verdict == nil:
+	case !u.IsDiagnosed() || u.Report == nil || u.Report.Verdict == nil:
 		return analysis.NoEventError()
 	case s.until == "":
-		return exit.With(verdictCode(new(u.Look.Verdict())))
+		return exit.With(verdictCode(new(u.Verdict())))
 	case s.until == string(model.Healthy) && s.reached:
 		return nil
 	case s.until == string(model.Healthy):

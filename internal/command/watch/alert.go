@@ -160,7 +160,7 @@ type alerter struct {
 }
 
 // observe records the newest answer. silence is nil unless all logs have stopped.
-func (t *alerter) observe(a *model.Answer, silence *Incident, now time.Time) {
+func (t *alerter) observe(a *model.Answer, silence *incident, now time.Time) {
 	names := screen.WithHexIDs(nil, t.report)
 	next := &Alert{State: a.State, Summary: names.Replace(summarize(a)), Answer: a, point: tracedPoint(t.report, a)}
 	if silence != nil && a.State != model.Down {

@@ -33,9 +33,9 @@ func TestAlerts(t *testing.T) {
 			word, times, _ := strings.Cut(word, "*")
 			word, isSilent := strings.CutPrefix(word, "!")
 			state, cause, _ := strings.Cut(word, "/")
-			var silence *Incident
+			var silence *incident
 			if isSilent {
-				silence = &Incident{}
+				silence = &incident{}
 			}
 			n := 1
 			_, _ = fmt.Sscan(times, &n)

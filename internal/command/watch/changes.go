@@ -10,21 +10,21 @@ import (
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
-// A News is the type of a [Change].
-type News string
+// A changeKind is the type of a [Change].
+type changeKind string
 
 // The types of changes, in the order in which they occur.
 const (
-	Opened    News = "begins"
-	Explained News = "cause"     // its cause became known or changed
-	Ended     News = "ended"     // it is over
-	Withdrawn News = "withdrawn" // later lines show that it did not happen
+	Opened    changeKind = "begins"
+	Explained changeKind = "cause"     // its cause became known or changed
+	Ended     changeKind = "ended"     // it is over
+	Withdrawn changeKind = "withdrawn" // later lines show that it did not happen
 )
 
 // A Change is a transition of one incident.
 type Change struct {
-	News
-	Incident
+	News changeKind
+	incident
 }
 
 // settle is how long a finding must be stable before it is announced: the logs of different nodes arrive at different times,
@@ -41,18 +41,18 @@ const settleEarly = 10 * time.Second
 const settleVague = 30 * time.Second
 
 // endedRecently reports whether the incident ended moments ago, so that it may still be ongoing.
-func (x *Incident) endedRecently() bool {
+func (x *incident) endedRecently() bool {
 	return !x.seen.IsZero() && x.seen.Add(x.quiet).Sub(x.End) < settleEnd
 }
 
 // isUnproven reports whether the lines do not show yet what an incident means for writes, as in the first seconds of a lost link.
-func (x *Incident) isUnproven() bool {
+func (x *incident) isUnproven() bool {
 	return x.Verdict == model.Undecided && !(x.isListed && x.label == screen.Down) ||
 		x.Verdict == model.Degraded && x.label == screen.Unknown
 }
 
 // saysSameAs ignores the sentence if both name the same source line, since a trace's counts and durations change with each diagnosis.
-func (x *Incident) saysSameAs(o *Incident) bool {
+func (x *incident) saysSameAs(o *incident) bool {
 	if x.State { // its sentence may count lost writes
 		return true
 	}
@@ -63,7 +63,7 @@ func (x *Incident) saysSameAs(o *Incident) bool {
 }
 
 // isOver reports whether the incident has ended. A violation never does.
-func (x *Incident) isOver() bool { return !x.Open && !x.State }
+func (x *incident) isOver() bool { return !x.Open && !x.State }
 
 // An incidentTracker remembers which incidents have been announced.
 type incidentTracker struct {
@@ -80,14 +80,14 @@ type incidentTracker struct {
 
 // A trackedIncident is an incident as last diagnosed and as last announced.
 type trackedIncident struct {
-	Incident
-	announced *Incident // nil until then
+	incident
+	announced *incident // nil until then
 	since     time.Time // when it last changed
 	past      bool      // it was over before the watch began
 }
 
 // observe records the incidents of a report. end is the time of the newest line.
-func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
+func (l *incidentTracker) observe(found []incident, end, now time.Time) {
 	// A pipe may begin with a backlog. As long as log time advances faster than wall time, the watch has not begun.
 	hasAnnounced := slices.ContainsFunc(l.entries, func(e *trackedIncident) bool { return e.announced != nil })
 	if l.began && !hasAnnounced && end.Sub(l.end) > 2*now.Sub(l.at)+3*time.Second {
@@ -100,7 +100,7 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 	for i, x := range found {
 		e := matched[i]
 		if e == nil {
-			e = &trackedIncident{Incident: x, since: now, past: !l.began && x.isOver() && !x.endedRecently()}
+			e = &trackedIncident{incident: x, since: now, past: !l.began && x.isOver() && !x.endedRecently()}
 			if e.past {
 				l.past++
 			}
@@ -114,7 +114,7 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 			continue
 		}
 
-		x.keepCause(&e.Incident)
+		x.keepCause(&e.incident)
 		if (x.mayVanish || l.hasLostStart(e)) && e.Start.Before(x.Start) {
 			x.Start = e.Start
 		}
@@ -126,14 +126,14 @@ func (l *incidentTracker) observe(found []Incident, end, now time.Time) {
 		}
 
 		e.past = e.past && !x.Open
-		e.Incident = x
+		e.incident = x
 		kept = append(kept, e)
 	}
 
 	var summaries []*trackedIncident
 	for _, e := range rest { // no longer found
 		isAwaited := e.announced != nil && e.announced.Open && !e.past
-		switch isMerged := e.isListed && slices.ContainsFunc(found, func(x Incident) bool { return e.isSameAs(&x) && !x.Start.After(e.Start) }); {
+		switch isMerged := e.isListed && slices.ContainsFunc(found, func(x incident) bool { return e.isSameAs(&x) && !x.Start.After(e.Start) }); {
 		case isMerged && !l.hasLostStart(e) && e.isWithinAnnounced(kept):
 		case isAwaited:
 			l.noteVanished(e, found, now)
@@ -158,16 +158,16 @@ func (l *incidentTracker) hasLostStart(e *trackedIncident) bool {
 // isWithinAnnounced reports whether e is now a part of another incident, whose end is still to be announced.
 func (e *trackedIncident) isWithinAnnounced(others []*trackedIncident) bool {
 	return slices.ContainsFunc(others, func(o *trackedIncident) bool {
-		return o.announced != nil && o.announced.Open && e.isSameAs(&o.Incident) && !e.Verdict.Worse(o.Verdict)
+		return o.announced != nil && o.announced.Open && e.isSameAs(&o.incident) && !e.Verdict.Worse(o.Verdict)
 	})
 }
 
 // noteVanished records that an announced incident is no longer found. It is withdrawn unless it is known to have happened: its lines
 // have been dropped, or messages showed it, and it was too brief to count once it was over. It has then ended with the first
 // all-clear, or with the next incident.
-func (l *incidentTracker) noteVanished(e *trackedIncident, found []Incident, now time.Time) {
+func (l *incidentTracker) noteVanished(e *trackedIncident, found []incident, now time.Time) {
 	hasHappened := e.mayVanish || l.hasLostStart(e) || e.isListed && e.label != screen.Unknown
-	hasSuccessor := slices.ContainsFunc(found, func(x Incident) bool { return x.isListed && x.Start.After(e.Start) })
+	hasSuccessor := slices.ContainsFunc(found, func(x incident) bool { return x.isListed && x.Start.After(e.Start) })
 
 	switch {
 	case e.Verdict == "", hasHappened && e.isOver():
@@ -180,11 +180,11 @@ func (l *incidentTracker) noteVanished(e *trackedIncident, found []Incident, now
 }
 
 // list returns the incidents of the newest diagnosis, and those that are remembered.
-func (l *incidentTracker) list() []Incident {
-	out := []Incident{}
+func (l *incidentTracker) list() []incident {
+	out := []incident{}
 	for _, e := range l.entries {
 		if e.Verdict != "" {
-			out = append(out, e.Incident)
+			out = append(out, e.incident)
 		}
 	}
 	return out
@@ -192,7 +192,7 @@ func (l *incidentTracker) list() []Incident {
 
 // match returns the entry of each found incident, or nil, and the entries that were not found. Those that begin together are
 // matched first, because a long incident, such as repeated changes of leader, overlaps several others.
-func (l *incidentTracker) match(found []Incident) (matched, rest []*trackedIncident) {
+func (l *incidentTracker) match(found []incident) (matched, rest []*trackedIncident) {
 	matched, rest = make([]*trackedIncident, len(found)), slices.Clone(l.entries)
 	for _, needsSameStart := range []bool{true, false} {
 		for i := range found {
@@ -244,18 +244,18 @@ func (l *incidentTracker) takeChanges(now time.Time, final bool) []Change {
 		}
 
 		if e.announced == nil || e.Open && !e.announced.Open {
-			out = append(out, Change{Opened, e.Incident})
+			out = append(out, Change{Opened, e.incident})
 		} else if e.hasNewCause() && !(over && e.announced.Open) { // the line on its end has the cause
-			out = append(out, Change{Explained, e.Incident})
+			out = append(out, Change{Explained, e.incident})
 		}
 
-		announced := e.Incident
+		announced := e.incident
 		if e.announced != nil {
 			announced.also = cmp.Or(announced.also, e.announced.also)
 		}
 
 		if over && (e.announced == nil || e.announced.Open) {
-			out = append(out, Change{Ended, e.Incident})
+			out = append(out, Change{Ended, e.incident})
 		} else if !e.State && (e.announced == nil || e.announced.Open) {
 			announced.Open = true // its end has not been announced yet
 		} else if e.announced != nil {

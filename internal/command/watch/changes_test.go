@@ -75,13 +75,13 @@ func TestOldLines(t *testing.T) {
 	}
 }
 
-func parse(t *testing.T, look string, start time.Time) []Incident {
+func parse(t *testing.T, look string, start time.Time) []incident {
 	t.Helper()
-	var out []Incident
+	var out []incident
 	for _, word := range strings.Fields(look) {
 		cause, span, _ := strings.Cut(word, ":")
 		from, to, _ := strings.Cut(span, "-")
-		x := Incident{Groups: []string{"g"}, Cause: cause, What: cause, Verdict: model.Fault, Open: to == "", Start: after(t, start, from)}
+		x := incident{Groups: []string{"g"}, Cause: cause, What: cause, Verdict: model.Fault, Open: to == "", Start: after(t, start, from)}
 		if cause == "disk-full" {
 			x.stated = "The disk was full."
 		}
@@ -109,9 +109,9 @@ func TestIncidentInRing(t *testing.T) {
 	start := time.Unix(1000, 0)
 	for second := range 30 {
 		now := start.Add(time.Duration(second) * time.Second)
-		var found []Incident
+		var found []incident
 		if second < 10 {
-			found = []Incident{{Groups: []string{""}, Verdict: model.Fault, What: now.String(), Start: now, Open: true,
+			found = []incident{{Groups: []string{""}, Verdict: model.Fault, What: now.String(), Start: now, Open: true,
 				place: "kv.go:7", mayVanish: true}}
 		}
 

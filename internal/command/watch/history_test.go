@@ -123,13 +123,13 @@ func TestDroppedLines(t *testing.T) {
 // An outage that messages have shown did happen, even if it is too brief to be in the report once it is over.
 func TestBriefOutageIsNotWithdrawn(t *testing.T) {
 	var l incidentTracker
-	var got []News
+	var got []changeKind
 	start := time.Unix(1000, 0)
 	for second := range 20 {
 		now := start.Add(time.Duration(second) * time.Second)
-		var found []Incident
+		var found []incident
 		if second < 4 {
-			found = []Incident{{Groups: []string{""}, Verdict: "fault", Start: start, Open: true, label: "DOWN", isListed: true}}
+			found = []incident{{Groups: []string{""}, Verdict: "fault", Start: start, Open: true, label: "DOWN", isListed: true}}
 		}
 
 		l.isAllClear = found == nil

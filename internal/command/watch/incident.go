@@ -12,8 +12,8 @@ import (
 	"github.com/raftdiag/raftdiag/report/screen"
 )
 
-// An Incident is a period in which a cluster had a problem, or a state that Raft does not allow.
-type Incident struct {
+// An incident is a period in which a cluster had a problem, or a state that Raft does not allow.
+type incident struct {
 	Groups  []string // the Raft groups that it concerns
 	Verdict model.RunVerdict
 	What    string   // in one or two sentences
@@ -47,11 +47,11 @@ type Incident struct {
 
 // listIncidents returns the incidents of a report, earliest first. A problem shared by many groups
 // is one incident.
-func listIncidents(r *model.Report) []Incident {
+func listIncidents(r *model.Report) []incident {
 	r = redact.ShownReport(r)
 
-	var out []Incident
-	add := func(g *model.Group, x Incident) {
+	var out []incident
+	add := func(g *model.Group, x incident) {
 		group := g.Group
 		x.Groups, x.library = []string{group}, g.Library
 		for i := range out {
@@ -123,12 +123,12 @@ func listIncidents(r *model.Report) []Incident {
 		}
 	}
 
-	slices.SortStableFunc(out, func(a, b Incident) int { return a.Start.Compare(b.Start) })
+	slices.SortStableFunc(out, func(a, b incident) int { return a.Start.Compare(b.Start) })
 	return out
 }
 
 // incidentsOfEpisodes returns the incidents that a group lists, and one for each of its other episodes.
-func incidentsOfEpisodes(source *answer.Source, r *model.Report, g *model.Group, main *model.Episode) (out []Incident) {
+func incidentsOfEpisodes(source *answer.Source, r *model.Report, g *model.Group, main *model.Episode) (out []incident) {
 	listed := map[int]*model.Incident{}
 	for i := range g.Incidents {
 		for _, k := range g.Incidents[i].Episodes {
@@ -177,7 +177,7 @@ func incidentsOfEpisodes(source *answer.Source, r *model.Report, g *model.Group,
 }
 
 // takeListed gives the incident of a main episode the times and the state of all its episodes.
-func (x *Incident) takeListed(whole *model.Incident) {
+func (x *incident) takeListed(whole *model.Incident) {
 	x.Start, x.End, x.isListed = phrase.ParseTime(whole.Start), phrase.ParseTime(whole.End), true
 	x.label, x.after = screen.LabelOfState(whole.State), screen.Recovered
 	if whole.FailurePoint != nil {
@@ -201,8 +201,8 @@ func isSubset(some, all []string) bool {
 }
 
 // incidentOfEpisode converts an episode to an incident, worded as in its answer a.
-func incidentOfEpisode(e *model.Episode, a *model.Answer) Incident {
-	x := Incident{Verdict: e.Verdict(), What: summarize(a), Do: answer.FirstCommand(a), Start: phrase.ParseTime(e.Start),
+func incidentOfEpisode(e *model.Episode, a *model.Answer) incident {
+	x := incident{Verdict: e.Verdict(), What: summarize(a), Do: answer.FirstCommand(a), Start: phrase.ParseTime(e.Start),
 		End: phrase.ParseTime(e.End), Open: e.Ongoing, place: placeOf(a), shorter: abridge(a)}
 	if e.StartAt != nil {
 		x.Proof = *e.StartAt
@@ -213,8 +213,8 @@ func incidentOfEpisode(e *model.Episode, a *model.Answer) Incident {
 	return x
 }
 
-func incidentOfDeviation(g *model.Group, d *model.Deviation) Incident {
-	x := Incident{Verdict: g.Verdict, What: summarize(g.Answer), Open: true, isMain: true, place: placeOf(g.Answer), mayVanish: true,
+func incidentOfDeviation(g *model.Group, d *model.Deviation) incident {
+	x := incident{Verdict: g.Verdict, What: summarize(g.Answer), Open: true, isMain: true, place: placeOf(g.Answer), mayVanish: true,
 		shorter: abridge(g.Answer)}
 	x.takeCause(g, g.Answer)
 	if len(d.Proof) > 0 {
@@ -224,8 +224,8 @@ func incidentOfDeviation(g *model.Group, d *model.Deviation) Incident {
 	return x
 }
 
-func incidentOfViolation(v *model.Violation, a *model.Answer) Incident {
-	x := Incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true, label: screen.LabelOf(a)}
+func incidentOfViolation(v *model.Violation, a *model.Answer) incident {
+	x := incident{Verdict: v.Verdict(), What: a.Headline, Cause: v.Name, Nodes: v.Nodes, State: true, label: screen.LabelOf(a)}
 	if len(v.Evidence) > 0 {
 		q := &v.Evidence[0]
 		x.setEvidence(q)
@@ -236,19 +236,19 @@ func incidentOfViolation(v *model.Violation, a *model.Answer) Incident {
 }
 
 // takeAnswer gives an incident the label and the next step of its group's first screen.
-func (x *Incident) takeAnswer(s *screen.Screen) {
+func (x *incident) takeAnswer(s *screen.Screen) {
 	x.label = s.Label
 	if s.Next != nil && x.Do == "" {
 		x.next = answer.Uncapitalize(s.Next.Title, nil)
 	}
 }
 
-func (x *Incident) setEvidence(q *model.Quote) {
+func (x *incident) setEvidence(q *model.Quote) {
 	x.Proof, x.Quote = model.Where{Source: q.Source, Line: q.Line}, screen.ShownText(*q)
 }
 
 // takeCause gives an incident the cause of its answer.
-func (x *Incident) takeCause(g *model.Group, a *model.Answer) {
+func (x *incident) takeCause(g *model.Group, a *model.Answer) {
 	if a.Cause == nil {
 		return
 	}
@@ -265,7 +265,7 @@ func (x *Incident) takeCause(g *model.Group, a *model.Answer) {
 }
 
 // keepCause restores the proven cause from before if the newer lines show only its symptoms.
-func (x *Incident) keepCause(before *Incident) {
+func (x *incident) keepCause(before *incident) {
 	areSameNodesDown := causes.Has(x.Cause, causes.EndsProcess|causes.LooksLikeDown) && isSubset(x.Nodes, before.Nodes)
 	isSymptom := x.Cause == "" || causes.Has(x.Cause, causes.IsConsequence) || areSameNodesDown
 	if before.stated == "" || x.stated != "" || !isSymptom || x.isListed && x.label != before.label {
@@ -279,10 +279,10 @@ func (x *Incident) keepCause(before *Incident) {
 }
 
 // lacksEvidence reports whether no line shows the incident, because too little was recognised.
-func (x *Incident) lacksEvidence() bool { return x.Start.IsZero() && x.Proof.Source == "" }
+func (x *incident) lacksEvidence() bool { return x.Start.IsZero() && x.Proof.Source == "" }
 
 // isSameInOtherGroup reports whether two incidents are the same problem in different groups.
-func (x *Incident) isSameInOtherGroup(o *Incident) bool {
+func (x *incident) isSameInOtherGroup(o *incident) bool {
 	if x.Verdict != o.Verdict || x.Open != o.Open || x.State != o.State || x.Cause != o.Cause || len(x.Nodes) != len(o.Nodes) {
 		return false
 	}
@@ -290,7 +290,7 @@ func (x *Incident) isSameInOtherGroup(o *Incident) bool {
 }
 
 // isOneFault reports whether two episodes have one cause at the same nodes and time.
-func (x *Incident) isOneFault(o *Incident) bool {
+func (x *incident) isOneFault(o *incident) bool {
 	if x.Cause == "" || x.Cause != o.Cause || x.State || o.State || x.isListed && slices.Equal(x.Groups, o.Groups) {
 		return false
 	}
@@ -305,18 +305,18 @@ const startupTime = 5 * time.Second
 const timeTolerance = 2 * time.Second
 
 // overlaps reports whether two incidents overlap in time, or nearly.
-func (x *Incident) overlaps(o *Incident) bool {
+func (x *incident) overlaps(o *incident) bool {
 	if x.Start.IsZero() || o.Start.IsZero() {
 		return x.Start.IsZero() && o.Start.IsZero()
 	}
-	before := func(a, b *Incident) bool {
+	before := func(a, b *incident) bool {
 		return !a.Open && !a.End.IsZero() && a.End.Add(timeTolerance).Before(b.Start)
 	}
 	return !before(x, o) && !before(o, x)
 }
 
 // isSameAs reports whether a later diagnosis found the same incident.
-func (x *Incident) isSameAs(o *Incident) bool {
+func (x *incident) isSameAs(o *incident) bool {
 	shared := slices.ContainsFunc(x.Groups, func(g string) bool { return slices.Contains(o.Groups, g) })
 	isSameKind := x.State == o.State && (!x.State || x.Cause == o.Cause)
 
@@ -326,4 +326,4 @@ func (x *Incident) isSameAs(o *Incident) bool {
 }
 
 // beginsWith reports whether two incidents begin at the same time, or nearly.
-func (x *Incident) beginsWith(o *Incident) bool { return x.Start.Sub(o.Start).Abs() <= timeTolerance }
+func (x *incident) beginsWith(o *incident) bool { return x.Start.Sub(o.Start).Abs() <= timeTolerance }

@@ -9,7 +9,7 @@ import (
 
 // canReadKeys reports whether a screen that shows u may read the keyboard. Until lines arrive, the program that feeds the
 // pipe may be prompting for a password.
-func canReadKeys(u Update) bool { return keyboardPath != "" && u.Look != nil && u.Held > 0 }
+func canReadKeys(u Update) bool { return keyboardPath != "" && u.diagnosis != nil && u.Held > 0 }
 
 // Quit is closed when the user presses q.
 func (s *Screen) Quit() <-chan struct{} { return s.quit }

@@ -127,7 +127,7 @@ const labelSilent screen.Label = "SILENT"
 
 // formatLabel returns the state during the incident, in the words of the first screen. For an incident that another package
 // has built, that follows from the verdict.
-func (x *Incident) formatLabel() screen.Label {
+func (x *incident) formatLabel() screen.Label {
 	byVerdict := map[model.RunVerdict]screen.Label{
 		model.Unsafe: screen.Unsafe, model.Fault: screen.Down, model.Degraded: screen.Impaired, model.Healthy: screen.OK,
 	}
@@ -136,7 +136,7 @@ func (x *Incident) formatLabel() screen.Label {
 
 // formatEvidence returns the position of the line that proves the incident, or its message if
 // it came from standard input.
-func (x *Incident) formatEvidence() string {
+func (x *incident) formatEvidence() string {
 	switch {
 	case x.Proof.Source == "":
 		return ""
@@ -147,7 +147,7 @@ func (x *Incident) formatEvidence() string {
 }
 
 // formatGroups names the affected groups, if the logs name them.
-func (x *Incident) formatGroups() string {
+func (x *incident) formatGroups() string {
 	switch {
 	case len(x.Groups) > 1:
 		return fmt.Sprintf("%d groups: ", len(x.Groups))

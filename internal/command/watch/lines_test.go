@@ -3,7 +3,7 @@ package watch
 import "testing"
 
 func TestWrapped(t *testing.T) {
-	c := Change{Opened, Incident{What: "Node etcd-1 cannot reach its peers at kube-system/etcd-2.",
+	c := Change{Opened, incident{What: "Node etcd-1 cannot reach its peers at kube-system/etcd-2.",
 		Do: "etcdctl endpoint status --cluster -w table"}}
 	const want = `no time in the logs  UNKNOWN    begins:
   Node etcd-1 cannot reach its peers at

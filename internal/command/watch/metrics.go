@@ -52,7 +52,7 @@ func (s *Server) writeMetrics(w http.ResponseWriter) {
 		m.beginMetric("raftdiag_last_line_timestamp_seconds", "gauge", "Arrival time of the newest line at the last analysis.")
 		m.addSample(u.Newest.Unix())
 	}
-	if u.Look != nil && u.Report != nil {
+	if u.diagnosis != nil && u.Report != nil {
 		m.addLatencies(u.Report)
 	}
 	w.Header().Set("Content-Type", "text/plain; version=0.0.4; charset=utf-8")

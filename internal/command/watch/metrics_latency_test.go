@@ -14,7 +14,7 @@ func TestLatencyMetrics(t *testing.T) {
 	l := &model.Latency{Median: 20 * time.Millisecond, P99: 420 * time.Millisecond, Slowdown: &model.Slowdown{},
 		Nodes: []model.StepLatency{{Step: model.FollowerStep, Node: "2", Median: 1500 * time.Microsecond, P99: time.Second}}}
 	s := newServer(&net.TCPAddr{IP: net.IPv4(127, 0, 0, 1)}, "127.0.0.1")
-	s.Show(Update{Look: &Look{Report: &model.Report{Groups: []model.Group{{Group: "a", Latency: l}, {Group: "untimed"}}}}})
+	s.Show(Update{diagnosis: &diagnosis{Report: &model.Report{Groups: []model.Group{{Group: "a", Latency: l}, {Group: "untimed"}}}}})
 
 	w := httptest.NewRecorder()
 	s.writeMetrics(w)

@@ -33,7 +33,7 @@ func TestSummaryNamesSourceLine(t *testing.T) {
 func TestLongLineKeepsSourceLine(t *testing.T) {
 	long := strings.Repeat("Writes are stuck. ", 12)
 	for place, end := range map[string]string{"": "...", "node.go:12": "... node.go:12."} {
-		line := Change{Opened, Incident{What: long + "At node.go:12.", place: place}}.String()
+		line := Change{Opened, incident{What: long + "At node.go:12.", place: place}}.String()
 		if ansi.StringWidth(line) != lineWidth || !strings.HasSuffix(line, end) {
 			t.Errorf("got %q, want %d columns that end with %q", line, lineWidth, end)
 		}

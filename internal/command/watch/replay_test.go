@@ -110,7 +110,7 @@ func changesOf(t *testing.T, dir string) (news []Change) {
 // checkShowsAnswer checks that the live view and the lines of an update with news have the label and the headline of its answer.
 func checkShowsAnswer(t *testing.T, u Update) {
 	t.Helper()
-	if len(u.News) == 0 || !u.Look.hasVerdict() {
+	if len(u.News) == 0 || !u.diagnosis.hasVerdict() {
 		return
 	}
 

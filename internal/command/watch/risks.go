@@ -13,20 +13,20 @@ import (
 
 // A risk is a broken invariant without harm. It is announced once, and is never open.
 type risk struct {
-	Incident
+	incident
 	since       time.Time // when it was first found
 	isAnnounced bool
 }
 
 // listRisks returns an incident for each invariant that puts some groups of a report at risk.
-func listRisks(r *model.Report) (list []Incident) {
+func listRisks(r *model.Report) (list []incident) {
 	if !slices.ContainsFunc(r.Groups, func(g model.Group) bool { return slices.ContainsFunc(g.Breaches(), answer.IsRisk) }) {
 		return nil
 	}
 
 	for _, g := range redact.ShownReport(r).Groups {
 		for _, d := range g.Breaches() {
-			k := slices.IndexFunc(list, func(x Incident) bool { return x.Cause == d.Rule })
+			k := slices.IndexFunc(list, func(x incident) bool { return x.Cause == d.Rule })
 			switch {
 			case !answer.IsRisk(d):
 			case k >= 0:
@@ -39,8 +39,8 @@ func listRisks(r *model.Report) (list []Incident) {
 	return list
 }
 
-func incidentOfRisk(group string, d *model.Deviation) Incident {
-	x := Incident{Groups: []string{group}, Verdict: model.Degraded, What: d.Summary, Cause: d.Rule, Nodes: d.Nodes, State: true,
+func incidentOfRisk(group string, d *model.Deviation) incident {
+	x := incident{Groups: []string{group}, Verdict: model.Degraded, What: d.Summary, Cause: d.Rule, Nodes: d.Nodes, State: true,
 		label: screen.Impaired, next: answer.Uncapitalize(d.NextStep, nil)}
 	if answer.IsFirmBreach(*d) {
 		x.Verdict = model.Fault
@@ -57,7 +57,7 @@ func incidentOfRisk(group string, d *model.Deviation) Incident {
 }
 
 // Verdict returns that of the look's report, which must have one, or that of a risk if it is worse.
-func (l *Look) Verdict() model.RunVerdict {
+func (l *diagnosis) Verdict() model.RunVerdict {
 	worst := *l.Report.Verdict
 	if l.risks == nil {
 		return worst
@@ -72,13 +72,13 @@ func (l *Look) Verdict() model.RunVerdict {
 }
 
 // observeRisks records the risks of the newest report. One that vanishes before it is announced came from logs that were out of step.
-func (l *incidentTracker) observeRisks(found []Incident, now time.Time) {
+func (l *incidentTracker) observeRisks(found []incident, now time.Time) {
 	l.risks = slices.DeleteFunc(l.risks, func(known *risk) bool {
-		return !known.isAnnounced && !slices.ContainsFunc(found, func(x Incident) bool { return x.Cause == known.Cause })
+		return !known.isAnnounced && !slices.ContainsFunc(found, func(x incident) bool { return x.Cause == known.Cause })
 	})
 	for _, x := range found {
 		if !slices.ContainsFunc(l.risks, func(known *risk) bool { return known.Cause == x.Cause }) {
-			l.risks = append(l.risks, &risk{Incident: x, since: now})
+			l.risks = append(l.risks, &risk{incident: x, since: now})
 		}
 	}
 }
@@ -88,7 +88,7 @@ func (l *incidentTracker) takeRisks(now time.Time, final bool) (news []Change) {
 	for _, r := range l.risks {
 		if !r.isAnnounced && (final || now.Sub(r.since) >= settle) {
 			r.isAnnounced = true
-			news = append(news, Change{Opened, r.Incident})
+			news = append(news, Change{Opened, r.incident})
 		}
 	}
 	return news

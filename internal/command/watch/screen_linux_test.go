@@ -21,7 +21,7 @@ const childVariable = "RAFTDIAG_TEST_SCREEN"
 func TestScreenOnTerminal(t *testing.T) {
 	if os.Getenv(childVariable) != "" {
 		s := OpenScreen(os.Stdout, false, "a note")
-		s.Show(Update{Look: &Look{Held: 1}})
+		s.Show(Update{diagnosis: &diagnosis{Held: 1}})
 		<-s.Quit()
 		s.Close()
 		s.Close()

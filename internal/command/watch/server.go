@@ -109,7 +109,7 @@ func (s *Server) Exposes() string {
 func (s *Server) Show(u Update) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if u.Look != nil && u.Picture != nil && u.Look != s.update.Look {
+	if u.diagnosis != nil && u.Picture != nil && u.diagnosis != s.update.diagnosis {
 		s.version++
 	}
 	if u.Alert != nil {

@@ -17,7 +17,7 @@ func TestRequests(t *testing.T) {
 	open := newServer(&net.TCPAddr{IP: net.IPv4zero, Port: 8080}, "logs.example")
 	r := &model.Report{Verdict: new(model.Healthy)}
 	for _, s := range []*Server{local, open} {
-		s.Show(Update{Look: &Look{Report: r, Picture: picture.Build(picture.Input{Report: r})}})
+		s.Show(Update{diagnosis: &diagnosis{Report: r, Picture: picture.Build(picture.Input{Report: r})}})
 	}
 	for _, c := range []struct {
 		server            *Server
@@ -83,9 +83,9 @@ func TestVersion(t *testing.T) {
 	seen := map[string]bool{}
 	for range 2 {
 		r := &model.Report{Verdict: &verdict}
-		l := &Look{Report: r, Picture: picture.Build(picture.Input{Report: r})}
+		l := &diagnosis{Report: r, Picture: picture.Build(picture.Input{Report: r})}
 		for range 2 {
-			s.Show(Update{Look: l})
+			s.Show(Update{diagnosis: l})
 			_, v := get("/version")
 			seen[v] = true
 		}

@@ -14,7 +14,7 @@ import (
 // It learns only while the cluster is healthy, because many servers log steadily during an outage and nothing when idle.
 type silenceDetector struct {
 	last   time.Time // when lines last arrived
-	silent *Incident // nil while lines come as usual
+	silent *incident // nil while lines come as usual
 
 	arrivals int              // in one healthy period, up to usualArrivals
 	longest  [2]time.Duration // gap between arrivals, in the current period of gapMemory and the one before
@@ -60,7 +60,7 @@ func (p *silenceDetector) check(now, end time.Time) []Change {
 		*p = silenceDetector{last: p.last} // learn the arrival rate again
 		return []Change{{Ended, x}}
 	case p.silent == nil && p.arrivals == usualArrivals && quiet > max(minSilence, usualTimes*usual):
-		p.silent = &Incident{Verdict: model.Undecided, label: labelSilent, Start: end, Open: true, seen: end,
+		p.silent = &incident{Verdict: model.Undecided, label: labelSilent, Start: end, Open: true, seen: end,
 			What: fmt.Sprintf("All logs have stopped, after a line at least every %s. "+
 				"Check whether every node is down, or log delivery has failed.", phrase.Duration(max(usual, time.Second)))}
 		return []Change{{Opened, *p.silent}}

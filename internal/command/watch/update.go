@@ -12,24 +12,27 @@ import (
 
 // An Update is passed to the callback of [Run] after a diagnosis, or when changes are due.
 type Update struct {
-	*Look
+	*diagnosis
 	News    []Change
 	Alert   *Alert           // nil unless the answer has changed
 	Past    int              // incidents that were over before the watch began
 	Errors  map[string]error // of inputs that cannot be read
 	Settled bool             // no change is waiting to be announced
 	Newest  time.Time        // when lines last arrived
-	Silent  *Incident        // all logs have stopped; nil while lines come as usual
+	Silent  *incident        // all logs have stopped; nil while lines come as usual
 	Calm    bool             // Healthy for 10 seconds, or Healthy at the end of the input
 	Final   bool             // no update follows
 
-	incidents []Incident // those of Report, and the summaries of older ones; nil in an update that another package has built
+	incidents []incident // those of Report, and the summaries of older ones; nil in an update that another package has built
 }
+
+// IsDiagnosed reports whether any lines have been judged. Report and Err may be read only then.
+func (u Update) IsDiagnosed() bool { return u.diagnosis != nil }
 
 // Healthy reports whether no incident is open at the end of the logs, as far as
 // they show it.
 func (u Update) Healthy() bool {
-	if !u.Look.hasVerdict() || !u.Settled || u.Silent != nil {
+	if !u.diagnosis.hasVerdict() || !u.Settled || u.Silent != nil {
 		return false
 	}
 	if a := u.Report.Answer; a != nil && (a.State == model.Down || a.State == model.Impaired && len(a.Members.AbsentVoters()) > 0) {
@@ -43,7 +46,7 @@ func (u Update) Healthy() bool {
 	}
 
 	return len(campaigningNodes(u.Report)) == 0 && !slices.ContainsFunc(listIncidents(u.Report),
-		func(x Incident) bool { return x.Open || x.State })
+		func(x incident) bool { return x.Open || x.State })
 }
 
 // campaigningNodes returns the nodes whose newest lines show them campaigning. They have no leader,
@@ -69,7 +72,7 @@ func (u Update) Notes() []string {
 		out = append(out, "waiting: "+text)
 	}
 
-	if u.Look != nil && u.Report != nil {
+	if u.diagnosis != nil && u.Report != nil {
 		if i := slices.IndexFunc(u.Report.Notes, parser.IsAboutUnusedMapping); i >= 0 {
 			out = append(out, "warning: "+u.Report.Notes[i])
 		}

@@ -80,14 +80,14 @@ func (v *view) rowsLeft() int { return v.height - 1 - len(v.lines) }
 // renderScreen returns the lines of a screen: at most height.
 func renderScreen(u Update, notes []string, now time.Time, width, height int, color bool) []string {
 	v := &view{width: max(width, 1), height: max(height, 1), color: color, ascii: logtext.NeedsASCII(os.Getenv)}
-	if u.Look == nil || u.Report == nil || u.Report.Verdict == nil {
+	if u.diagnosis == nil || u.Report == nil || u.Report.Verdict == nil {
 		v.addLine(v.styled(strong, "raftdiag watch"))
-		if u.Look == nil {
+		if u.diagnosis == nil {
 			v.addLine("Reading the logs")
 		} else {
 			v.addLine("No line recognised yet")
 		}
-		if u.Look != nil && u.Err != nil && !errors.Is(u.Err, diagnose.ErrNothingRead) {
+		if u.diagnosis != nil && u.Err != nil && !errors.Is(u.Err, diagnose.ErrNothingRead) {
 			v.addLine(v.styled(normal, "%v", u.Err))
 		}
 	} else {
@@ -119,7 +119,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		list = listIncidents(r)
 	}
 
-	var open, over []Incident
+	var open, over []incident
 	for _, x := range list {
 		if x.Open || x.State {
 			open = append(open, x)
@@ -128,7 +128,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 		}
 	}
 
-	slices.SortStableFunc(open, func(a, b Incident) int {
+	slices.SortStableFunc(open, func(a, b incident) int {
 		switch {
 		case a.Verdict.Worse(b.Verdict):
 			return -1
@@ -153,7 +153,7 @@ func (v *view) writeDiagnosis(u Update, now time.Time) {
 
 	v.writeAnswer(u, a, g, now)
 
-	open = slices.DeleteFunc(open, func(x Incident) bool { return x.isMain && slices.Contains(x.Groups, a.Group) })
+	open = slices.DeleteFunc(open, func(x incident) bool { return x.isMain && slices.Contains(x.Groups, a.Group) })
 	if len(open) > 0 && v.rowsLeft() > 2 {
 		v.addLine()
 		v.addLine(v.styled(strong, "Other open incidents"))
@@ -236,7 +236,7 @@ func (v *view) wrap(text string, n int) []string {
 }
 
 // formatIncidentDuration returns the duration of a finished incident with a comma, or "".
-func formatIncidentDuration(x *Incident) string {
+func formatIncidentDuration(x *incident) string {
 	if x.Start.IsZero() || !x.End.After(x.Start) {
 		return ""
 	}
@@ -244,7 +244,7 @@ func formatIncidentDuration(x *Incident) string {
 }
 
 // writeIncident writes an open incident with its next step and evidence.
-func (v *view) writeIncident(x *Incident, end time.Time) {
+func (v *view) writeIncident(x *incident, end time.Time) {
 	if v.rowsLeft() < 1 {
 		return
 	}

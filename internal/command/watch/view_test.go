@@ -22,7 +22,7 @@ func updateOn(t *testing.T, fixture string) Update {
 	if w.look.Err != nil {
 		t.Fatal(w.look.Err)
 	}
-	return Update{Look: w.look, Settled: true}
+	return Update{diagnosis: w.look, Settled: true}
 }
 
 // Even a narrow terminal shows the leader, the nodes that are down, and the incident with its evidence. The output never
@@ -41,11 +41,11 @@ func TestView(t *testing.T) {
 				}
 			}
 			text := ansi.Strip(strings.Join(lines, "\n"))
-			if size[1] <= 10 || u.Look == nil {
+			if size[1] <= 10 || u.diagnosis == nil {
 				continue
 			}
 			want := []string{"OK"}
-			if u.Look == stuck.Look {
+			if u.diagnosis == stuck.diagnosis {
 				want = []string{"DOWN", "node2.log:"}
 				if size[1] > 16 {
 					want = append(want, "2 of 3 voters are down", "nodes 1 and 3 are down", "H4 quorum", "Next step:")
@@ -97,7 +97,7 @@ func TestUntestedMemberIsNotListedDown(t *testing.T) {
 func TestOtherOpenIncident(t *testing.T) {
 	u := updateOn(t, "two-of-three-dead")
 	const command = "etcdctl endpoint status --cluster -w table"
-	u.incidents = []Incident{{Groups: []string{"orders"}, Verdict: model.Degraded, Open: true, What: "Node 2 lags.", Do: command,
+	u.incidents = []incident{{Groups: []string{"orders"}, Verdict: model.Degraded, Open: true, What: "Node 2 lags.", Do: command,
 		Start: newestLineTime(u.Report).Add(-time.Minute), Proof: model.Where{Source: "node2.log", Line: 7}}}
 
 	for width, step := range map[int]string{80: command, 50: "(too long for this screen; see raftdiag analyze)"} {

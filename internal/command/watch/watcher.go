@@ -34,8 +34,8 @@ type Options struct {
 	AddSourceLines func(*model.Report)
 }
 
-// A Look is the immutable result of one diagnosis.
-type Look struct {
+// A diagnosis is the immutable result of judging the buffered lines once.
+type diagnosis struct {
 	Report  *model.Report
 	Picture *picture.Model // nil unless Options ask for it
 	Err     error          // why there is no report, or no verdict in it
@@ -47,7 +47,7 @@ type Look struct {
 	quiet time.Duration // for how long no line had arrived; see quiet.go
 
 	lacksStart bool        // the ongoing incident is older than the buffered lines
-	risks      *[]Incident // which Report no longer has; a slice would make a Look incomparable
+	risks      *[]incident // which Report no longer has; a slice would make a diagnosis incomparable
 }
 
 const (
@@ -60,7 +60,7 @@ const (
 	minGap      = time.Second      // between diagnoses
 )
 
-func (l *Look) hasVerdict() bool { return l != nil && l.Report != nil && l.Report.Verdict != nil }
+func (l *diagnosis) hasVerdict() bool { return l != nil && l.Report != nil && l.Report.Verdict != nil }
 
 // A watcher is the state of Run.
 type watcher struct {
@@ -68,7 +68,7 @@ type watcher struct {
 	files        *fileSet
 	incidents    incidentTracker
 	alerts       alerter
-	look         *Look
+	look         *diagnosis
 	dirty        bool      // lines have arrived since the newest diagnosis
 	next         time.Time // the earliest time for the next diagnosis
 	silence      silenceDetector
@@ -89,7 +89,7 @@ func Run(ctx context.Context, o Options, show func(Update) bool) Update {
 	w.dirty, w.silence.last = true, w.files.lastWriteTime()
 	var (
 		tick       = time.NewTicker(readEvery)
-		looks      = make(chan *Look, 1)
+		looks      = make(chan *diagnosis, 1)
 		busy       = false
 		begun      = time.Now()
 		isCaughtUp = !slices.ContainsFunc(w.files.parts, func(p *logFile) bool { return p.pipe })
@@ -183,7 +183,7 @@ func (w *watcher) finalUpdate(judge bool) Update {
 }
 
 // updateAfter records a diagnosis and returns the update for it.
-func (w *watcher) updateAfter(l *Look, now time.Time) Update {
+func (w *watcher) updateAfter(l *diagnosis, now time.Time) Update {
 	w.recordDiagnosis(l, now)
 	return w.currentUpdate(w.incidents.takeChanges(now, false), now, false)
 }
@@ -203,7 +203,7 @@ func (w *watcher) dueUpdate(now time.Time) (u Update, isDue bool) {
 }
 
 func (w *watcher) currentUpdate(news []Change, now time.Time, final bool) Update {
-	u := Update{Look: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
+	u := Update{diagnosis: w.look, News: news, Past: w.incidents.past, Errors: w.files.readErrors(), Settled: !w.incidents.hasPending(),
 		Newest: w.silence.last, Silent: w.silence.silent, Final: final, incidents: w.incidents.list()}
 	if w.look.hasVerdict() && w.look.Report.Answer != nil {
 		w.alerts.report = w.look.Report
@@ -229,7 +229,7 @@ func (w *watcher) isStable(now time.Time) bool {
 	return !w.healthySince.IsZero() && now.Sub(w.healthySince) >= settleEnd
 }
 
-func (w *watcher) recordDiagnosis(l *Look, now time.Time) {
+func (w *watcher) recordDiagnosis(l *diagnosis, now time.Time) {
 	waited := l.Took - l.cost // for a CPU, which is as good as a pause
 	w.next = now.Add(max(minGap, idleTimes*l.cost-waited))
 	if errors.Is(l.Err, context.Canceled) {
@@ -266,8 +266,8 @@ func (w *watcher) checkSilence(now time.Time) []Change {
 }
 
 // runDiagnosis parses and diagnoses the buffered logs on one CPU. quiet is the time since their last line, or 0.
-func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet time.Duration) *Look {
-	l := &Look{At: time.Now(), quiet: quiet}
+func (w *watcher) runDiagnosis(ctx context.Context, held []parser.Held, quiet time.Duration) *diagnosis {
+	l := &diagnosis{At: time.Now(), quiet: quiet}
 	usedBefore := cpuTime()
 	for _, h := range held {
 		l.Held += h.Size
