@@ -153,8 +153,8 @@ func TestHungNodeIsNotAskedForSavedStacks(t *testing.T) {
 	dumped := journal.Record{Kind: journal.Dumped, Time: s.clock(), Nodes: []string{"node2"}}
 	end := journal.Record{Kind: journal.Ended, Time: s.clock(), Outcome: model.StressNoWrites}
 
-	expectStory(t, append(s.files(), formatJournal(t, dumped, end)), "read the saved stacks of that node")
-	expectStory(t, append(s.files(), formatJournal(t, end)), "take a stack dump of that node")
+	expectStory(t, append(s.files(), formatJournal(t, dumped, end)), "read a stack dump of that node")
+	expectStory(t, append(s.files(), formatJournal(t, end)), "read a stack dump of that node")
 }
 
 // The statement of a send that has worked is not near the code that hangs later.

@@ -110,12 +110,12 @@
     rule: A follower responds to every append, even one that it rejects (Raft paper, figure 2).
     observed: &step-error-own-loop
       check: >-
-        On {node}, log when {transport} passes each request to the library, and the response. If no response follows, take a stack dump.
+        On {node}, log when {transport} passes each request to the library, and the response. If no response follows, read a stack dump.
   own_raft:
     observed:
       possible: &step-error-own-raft [the handler is not called, it returns early or blocks, its reply is not sent]
       check: &step-error-check-own-raft >-
-        On {node}, log the start and the end of the handler. If it never ends, take a stack dump. If it does, check the send path.
+        On {node}, log the start and the end of the handler. If it never ends, read a stack dump. If it does, check the send path.
     ask: log each reply that a follower sends
     code: &no-response-own-raft >-
       Check that the AppendEntries handler replies on every path, with entries too, and holds no lock across a blocking call.
@@ -378,7 +378,7 @@
   own_loop:
     observed:
       possible: ["no node calls {bootstrap}", "{log} loses the configuration", the Raft loop is blocked]
-      check: Log the configuration of {node} after each start. If it has voters, take a stack dump to see where Raft is blocked.
+      check: Log the configuration of {node} after each start. If it has voters, read a stack dump to see where Raft is blocked.
     remedy: *empty-voters-own-loop
     code_at:
       no-leader: *empty-voters-own-loop
@@ -475,7 +475,7 @@
     apply-stalled:
       code: Call Advance once for every Ready, after its entries are stored; in raft-rs also advance_apply().
   own_loop:
-    remedy: &ready-not-drained-own-loop Take a stack dump of that node, and look for a blocked call of {log}, {apply} or {notify}.
+    remedy: &ready-not-drained-own-loop Read a stack dump of that node, and look for a blocked call of {log}, {apply} or {notify}.
     code_at:
       apply-stalled: *ready-not-drained-own-loop
   rust:
@@ -514,7 +514,7 @@
   doc: The leader accepts proposals, but logs no Ready after them.
   traits: [may-be-latency, rests-on-silence]
   says: The leader's Raft loop [is|was] stuck.
-  remedy: Take a stack dump of the leader; look for a blocked append, a lock, or an apply in the Ready loop.
+  remedy: Read a stack dump of the leader; look for a blocked append, a lock, or an apply in the Ready loop.
   observed:
     says: The leader's Raft loop stopped logging.
     possible: &loop-stalled-possible [it is blocked in storage or the state machine, it waits for a lock or a channel, it has exited]
@@ -723,7 +723,7 @@
   own_loop:
     observed: *step-error-own-loop
     remedy: &log-mismatch-own-loop >-
-      Check that {transport} passes every request to the library and returns its response. Then take a stack dump of that node,
+      Check that {transport} passes every request to the library and returns its response. Then read a stack dump of that node,
       and look for a blocked call of {log} or {restore}.
   own_raft:
     remedy: >-
@@ -811,14 +811,14 @@
   doc: Messages are received and no Ready follows.
   traits: [is-inferred]
   says: The Raft loop of {node} [is|was] stuck.
-  remedy: Take a stack dump of that node; look for a blocked append, a lock, or an apply in the Ready loop.
+  remedy: Read a stack dump of that node; look for a blocked append, a lock, or an apply in the Ready loop.
   observed:
     says: The Raft loop of {node} stopped logging.
     possible: *loop-stalled-possible
   own_loop:
     remedy: *ready-not-drained-own-loop
   own_raft:
-    remedy: Take a stack dump of that node, and look for a handler that waits for a lock, a channel or its storage.
+    remedy: Read a stack dump of that node, and look for a handler that waits for a lock, a channel or its storage.
 
 # H4: no quorum.
 
@@ -981,10 +981,10 @@
   doc: The commit index is ahead, and the applied index is stuck.
   says: The state machine of {node} [does|did] not apply committed entries.
   step:
-    says: Take a stack dump of {node}, and look for the thread that applies entries.
+    says: Read a stack dump of {node}, and look for the thread that applies entries.
   remedy: Check the state machine for a held lock, a failing entry that is retried forever, or a full channel.
   code: >-
-    Take a stack dump, and look at the code that applies committed entries: a lock that is held twice, a channel that nobody reads,
+    Read a stack dump, and look at the code that applies committed entries: a lock that is held twice, a channel that nobody reads,
     or a signal that is never sent.
 
 - name: slow-apply
@@ -996,7 +996,7 @@
   step: *leader-flapping-step
   remedy: Find the slow entries; batch them or move the work out of the apply loop.
   code: &slow-apply-code >-
-    Take a stack dump or a profile of the program, and look for a storage or state machine call that blocks the Raft loop.
+    Read a stack dump or a profile of the program, and look for a storage or state machine call that blocks the Raft loop.
 
 - name: waiter-not-notified
   under: [apply-stalled]

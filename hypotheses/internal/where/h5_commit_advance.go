@@ -61,7 +61,7 @@ func (e *Entry) doubtCommit(p *Path) {
 	case len(e.Places) > 1 && !e.hadTimeToCommit() && e.isLeaderHung():
 		p.leaveOpen(timeline.Committed, timeline.Committed,
 			"the leader keeps logging, but sends no heartbeat or other message after a majority acknowledged the entry")
-		p.ask = "take a stack dump of the leader, and look for what blocks the loop that sends its messages"
+		p.ask = "read a stack dump of the leader, and look for what blocks the loop that sends its messages"
 
 	case len(e.Places) > 1 && !e.hadTimeToCommit(): // the only voter has had the whole stall
 		p.leaveOpen(timeline.Committed, timeline.Committed,

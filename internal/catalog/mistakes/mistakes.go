@@ -57,10 +57,10 @@ var Rules = []*rule.Rule{
 		Name:  "snapshot-not-restored",
 		Title: "the state machine does not load a snapshot",
 		Step: "Check {restore}: it must read the format that the snapshot was written in, and return. " +
-			"If it blocks, take a stack dump and look for a lock that is taken twice",
+			"If it blocks, read a stack dump and look for a lock that is taken twice",
 		ByLibrary: onEtcd(
 			"Check the code that loads Ready.Snapshot into the state machine. If it blocks, " +
-				"take a stack dump and look for a lock or a channel"),
+				"read a stack dump and look for a lock or a channel"),
 	},
 	{
 		Name:  "snapshot-not-reported",
@@ -134,16 +134,16 @@ var Rules = []*rule.Rule{
 	{
 		Name:  "leader-never-appends",
 		Title: "a new leader never appends its first entry",
-		Step:  "Take a stack dump of the leader, and check that {notify} does not block",
+		Step:  "Read a stack dump of the leader, and check that {notify} does not block",
 		ByLibrary: onEtcd(
-			"Take a stack dump of the leader, and check that its Ready loop still runs after SoftState changes"),
+			"Read a stack dump of the leader, and check that its Ready loop still runs after SoftState changes"),
 	},
 	{
 		Name:  "apply-pending",
 		Title: "a committed entry is not applied",
 		Step:  "Check {apply} for this entry: an error that is retried, a lock that is taken twice, or a channel that nobody reads",
 		ByLibrary: onEtcd(
-			"Take a stack dump, and look at the code that applies Ready.CommittedEntries: a lock that is taken twice, " +
+			"Read a stack dump, and look at the code that applies Ready.CommittedEntries: a lock that is taken twice, " +
 				"or a channel that nobody reads"),
 	},
 	{

@@ -14,7 +14,7 @@ import (
 
 // steps has the next step for each thing that is owed, if no rule explains why.
 var steps = map[model.Owed]string{
-	model.OwedLeader:         "follow one vote request from its candidate to each reply; if there is none, take a stack dump of a node",
+	model.OwedLeader:         "follow one vote request from its candidate to each reply; if there is none, read a stack dump of a node",
 	model.OwedSteadyLeader:   "compare the time between a new leader's heartbeats, as a follower receives them, with its election timeout",
 	model.OwedRedirect:       "make clients retry on the leader, or make followers forward writes to it",
 	model.OwedEntry:          "find where the quoted error is returned, between the arrival of a write and its append to the log",

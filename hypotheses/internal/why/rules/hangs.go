@@ -167,8 +167,8 @@ var LoopBlocked = &Rule{
 	InLogs: &LogTest{Explains: AnyStep, Needs: stage.Sends | stage.Receipts, Find: forEachVoter(findBlockedLoop), Part: HangPart,
 		NeedsReturn: true,
 		Says:        "{Node} kept receiving requests, and stopped sending anything{after}",
-		Step:        "Take a stack dump of that node, and look for a lock that is never released, or a channel that nobody reads",
-		OnLibrary: "Take a stack dump of that node, and look for what blocks the loop that drives the library: " +
+		Step:        "Read a stack dump of that node, and look for a lock that is never released, or a channel that nobody reads",
+		OnLibrary: "Read a stack dump of that node, and look for what blocks the loop that drives the library: " +
 			"applying, a lock, a channel, or a step of that loop that was skipped"},
 }
 
@@ -227,7 +227,7 @@ func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 		return f.in(HangPart, ApplyPart)
 	}
 	if s.HasReadyLoop {
-		f.OnLibrary = "Check that every path of the Ready loop calls {advance()}. Then take a stack dump, and look for what blocks that loop"
+		f.OnLibrary = "Check that every path of the Ready loop calls {advance()}. Then read a stack dump, and look for what blocks that loop"
 	}
 	return f.in(HangPart, LockPart)
 }

@@ -269,7 +269,7 @@ func (s *Symptom) findHang(c *Claim) *Claim {
 		return nil
 	}
 
-	f.Step = "Take a stack dump of that node, and look for an endless loop or a wait in the handler of the quoted message"
+	f.Step = "Read a stack dump of that node, and look for an endless loop or a wait in the handler of the quoted message"
 	f.Says = "{Node} did not act on a reply, and has taken no message since"
 	return &Claim{Rule: LoopBlocked, Finding: f.in(HangPart, c.Parts[0])}
 }
