@@ -83,7 +83,8 @@ func drawn(t *testing.T, c *report.Columns, o report.Options) string {
 func TestColumns(t *testing.T) {
 	golden(t, "testdata/columns-100.txt", []byte(drawn(t, columnsOf(0), report.Options{Width: 100})))
 	golden(t, "testdata/columns-color.txt", []byte(drawn(t, columnsOf(0), report.Options{Width: 80, Color: true})))
-	golden(t, "testdata/columns-trouble-ascii.txt", []byte(drawn(t, columnsOf(report.ErrorTopic|report.ElectionTopic), report.Options{Width: 60, ASCII: true})))
+	golden(t, "testdata/columns-trouble-ascii.txt",
+		[]byte(drawn(t, columnsOf(report.ErrorTopic|report.ElectionTopic), report.Options{Width: 60, ASCII: true})))
 	for width := 40; width <= 200; width += 10 {
 		for l := range strings.Lines(drawn(t, columnsOf(0), report.Options{Width: width})) {
 			if n := lipgloss.Width(strings.TrimSuffix(l, "\n")); n > width {

@@ -29,8 +29,8 @@ func LimitCause(g *model.Group, found *model.Findings) *model.CauseFinding {
 	if causes.Has(c.Rule, causes.IsGeneric) && isGuess(g, found, certainty) {
 		return nil
 	}
-	return &model.CauseFinding{Certainty: certainty, Possible: c.Possible, Requirement: c.Requirement, Steps: c.Steps, Deviation: c.Deviation,
-		Finding: model.Finding{Rule: c.Rule, Basis: c.Basis, Nodes: c.Nodes, Summary: says, Lines: c.Lines}}
+	return &model.CauseFinding{Certainty: certainty, Possible: c.Possible, Requirement: c.Requirement, Steps: c.Steps,
+		Deviation: c.Deviation, Finding: model.Finding{Rule: c.Rule, Basis: c.Basis, Nodes: c.Nodes, Summary: says, Lines: c.Lines}}
 }
 
 // isGuess reports whether a cause with this certainty is offered for a state or a stall that the logs do not explain.

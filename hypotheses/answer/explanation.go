@@ -64,8 +64,8 @@ func withErrors(lines, errors []model.Quote) []model.Quote {
 	return slices.Insert(slices.Clone(lines), min(1, len(lines)), errors...)
 }
 
-// findUnexplained returns the explanation of an episode if that has no broken rule, and its cause is no more than a guess or an observation.
-// Otherwise it returns nil.
+// findUnexplained returns the explanation of an episode if that has no broken rule, and its cause is no more than a guess or an
+// observation. Otherwise it returns nil.
 func findUnexplained(g *model.Group, e *model.Episode) *model.Explanation {
 	x, c := e.Explanation, firstCause(e)
 	switch {

@@ -50,14 +50,16 @@ func Observe(g *model.Group, e *model.Episode, found *model.Findings, basis mode
 	steps := cause.Steps
 	if observed.Check != "" {
 		check := fill(observed.Check, v)
-		if g.IsOfTest() && causes.Has(name, causes.IsInjectable) && causes.Has(name, causes.LooksLikeDown|causes.NodeIsDown|causes.LacksQuorum) {
+		isAbsence := causes.Has(name, causes.LooksLikeDown|causes.NodeIsDown|causes.LacksQuorum)
+		if g.IsOfTest() && causes.Has(name, causes.IsInjectable) && isAbsence {
 			check = "Unless the test causes this, " + v.Clause(observed.Check) + "."
 		}
 		steps = []model.AnswerStep{{Says: check}}
 	}
 
 	return &model.CauseFinding{Certainty: found.Certainty(), Possible: observed.Possible, Requirement: cause.Requirement, Steps: steps,
-		Finding: model.Finding{Rule: cause.Rule, Basis: cmp.Or(basis, model.InferredBasis), Nodes: cause.Nodes, Summary: says, Lines: cause.Lines}}
+		Finding: model.Finding{Rule: cause.Rule, Basis: cmp.Or(basis, model.InferredBasis), Nodes: cause.Nodes, Summary: says,
+			Lines: cause.Lines}}
 }
 
 // BlamesSilentVoters reports whether a cause is that voters are absent, and some of them are only silent. That is likely and not just

@@ -12,9 +12,10 @@ const mostProof = 6
 // proofOf returns the evidence for an episode, the strongest first.
 func proofOf(e *model.Episode) []model.Quote {
 	list := slices.Clone(deref(e.Overdue).Evidence)
+	isConfirmed := func(f model.HypothesisResult) bool { return f.Verdict == model.Confirmed }
 	if len(e.Causes) > 0 {
 		list = append(list, e.Causes[0].Evidence...)
-	} else if i := slices.IndexFunc(e.Hypotheses, func(f model.HypothesisResult) bool { return f.Verdict == model.Confirmed }); i >= 0 && list == nil {
+	} else if i := slices.IndexFunc(e.Hypotheses, isConfirmed); i >= 0 && list == nil {
 		list = withoutGateNotes(e.Hypotheses[i].Evidence)
 	}
 

@@ -22,8 +22,8 @@ func joinWithRun(g *model.Group, run, logs *model.Findings) model.Findings {
 	case outcome == model.StressBreach, outcome == model.StressUnfinished: // the runner has observed nothing of its own
 		return *logs
 	case logs.Symptom.IsUnsafe && !run.Symptom.IsUnsafe: // the label UNSAFE needs its reason in the headline
-		return model.Findings{Symptom: logs.Symptom, Cause: logs.Cause, Limits: logs.Limits, Deviations: logs.Deviations, Support: logs.Support,
-			Others: slices.Concat([]model.Finding{run.Symptom.Finding}, logs.Others)}
+		return model.Findings{Symptom: logs.Symptom, Cause: logs.Cause, Limits: logs.Limits, Deviations: logs.Deviations,
+			Support: logs.Support, Others: slices.Concat([]model.Finding{run.Symptom.Finding}, logs.Others)}
 	}
 
 	// The runner's own cause is a crash that the journal quotes, or the history of a lost write.

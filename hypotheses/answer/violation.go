@@ -45,7 +45,8 @@ func (s *Source) FindInViolation(g *model.Group, v *model.Violation, state model
 	led := causeOfExplanation(&x, nil)
 	led.Rule = v.Name
 	if v.Unsafe {
-		led.Certainty, led.Lines, led.Steps = model.Proven, AddLines(selectProof(v.Evidence), led.Lines), slices.Concat(led.Steps, cause.Steps)
+		led.Certainty, led.Lines = model.Proven, AddLines(selectProof(v.Evidence), led.Lines)
+		led.Steps = slices.Concat(led.Steps, cause.Steps)
 	}
 	return model.Findings{Symptom: symptom, Cause: led, Others: others, Deviations: []model.Deviation{*d}}
 }

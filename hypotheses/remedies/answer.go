@@ -20,7 +20,8 @@ func (a Advisor) adviseOnServer(g *model.Group, system model.System) []model.Ans
 
 	name, nodes := findRemedied(g)
 	s := a.newScene(g, system, name, addDamaged(g, name, findConcerned(g, name, nodes)))
-	c := Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s), AllDamaged: s.isAllDamaged(), Quoted: joinQuotes(found.Lines())}
+	c := Cluster{System: system, Voters: countVoters(g), Stuck: isStuck(g, s), AllDamaged: s.isAllDamaged(),
+		Quoted: joinQuotes(found.Lines())}
 	s.mayHaveQuorum = !c.Stuck && !showsAbsentMajority(g)
 	list := withoutUnmet(a.fillRemedies(s, c), s)
 

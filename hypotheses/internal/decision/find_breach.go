@@ -24,7 +24,8 @@ func (dc *Decider) findInBreach(g *model.Group, v *model.Violation) model.Findin
 	}
 
 	symptom := answer.NewSymptom(answer.HeadlineOfDeviation(harm, dc.StateOfGroup(g)),
-		model.Finding{Rule: harm.Rule, Basis: answer.BasisOf(harm), Nodes: harm.Nodes, Lines: answer.AddLines(harm.Proof, history.HistoryLines)})
+		model.Finding{Rule: harm.Rule, Basis: answer.BasisOf(harm), Nodes: harm.Nodes,
+			Lines: answer.AddLines(harm.Proof, history.HistoryLines)})
 	if at := keyLines(origin); len(at) > 0 && at[len(at)-1].Time != "" {
 		symptom.Since = new(at[len(at)-1].Time)
 	}

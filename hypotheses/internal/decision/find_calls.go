@@ -54,7 +54,8 @@ func (dc *Decider) findMainInCalls(g *model.Group) (main model.Findings, unused 
 		main = undecided("The trace is cut, and shows no fault up to there.",
 			model.AnswerStep{Says: "Check that the disk has room, record again, and pass the files unchanged."})
 	case dc.failsWithoutStall(g):
-		main = findUnexplainedFailure(g, "No call into "+r.Contract+" explains the failure.", answer.JoinSentences(sayCommonApplied(g), sayLastWrite(g)))
+		main = findUnexplainedFailure(g, "No call into "+r.Contract+" explains the failure.",
+			answer.JoinSentences(sayCommonApplied(g), sayLastWrite(g)))
 	case g.TestRun.Outcome == model.TestPassed && (len(g.Members.AbsentVoters()) > 0 || g.Verdict == model.Undecided):
 		main = undecided("The trace shows no safety violation.") // it stopped its nodes, or never let them run
 	default:
@@ -84,7 +85,8 @@ func listLimitsOfCalls(g *model.Group, main *model.Findings) (limits []string) {
 func sayMissingCalls(r *model.Replay) string {
 	switch {
 	case r.Cut != nil && r.IsAtLimit:
-		return "The trace reached its size limit (RAFTDIAG_TRACE_MIB) at " + namePlace(r.Cut.Source, r.Cut.Line) + "; later calls are missing."
+		return "The trace reached its size limit (RAFTDIAG_TRACE_MIB) at " + namePlace(r.Cut.Source, r.Cut.Line) +
+			"; later calls are missing."
 	case r.Cut != nil:
 		return "The trace is cut at " + namePlace(r.Cut.Source, r.Cut.Line) + "; later calls were not judged."
 	case r.IsIncomplete:

@@ -39,7 +39,8 @@ func (dc *Decider) findInGroup(g *model.Group) model.Findings {
 	main := dc.findInLead(g, first)
 
 	// A broken invariant fails the run, so it must not be the finding for which the screen has no room.
-	others := slices.Concat(listUnusedBreach(g, first, &main), answer.ListCrash(g, &main), main.Others, dc.listOthers(g, first.episode, &main))
+	others := slices.Concat(listUnusedBreach(g, first, &main), answer.ListCrash(g, &main), main.Others,
+		dc.listOthers(g, first.episode, &main))
 	limits := slices.Concat(listLimitsOfTest(g, first, &main), main.Limits)
 	return model.Findings{Symptom: main.Symptom, Cause: main.Cause, Others: selectOthers(others, main.Symptom), Limits: limits,
 		Deviations: withBreaches(main.Deviations, g.Breaches())}
@@ -81,7 +82,8 @@ func (dc *Decider) listOthers(g *model.Group, main *model.Episode, found *model.
 			others = append(others, model.Finding{Rule: n.Name, Basis: model.InferredBasis, Lines: n.Evidence,
 				Summary: "Hint: " + n.Summary + ". Check that heartbeats reset the election timer."})
 		case n.Name == answer.RestartedEmpty:
-			others = append(others, model.Finding{Rule: n.Name, Basis: model.ObservedBasis, Summary: answer.ToSentence(n.Summary), Lines: n.Evidence})
+			others = append(others, model.Finding{Rule: n.Name, Basis: model.ObservedBasis,
+				Summary: answer.ToSentence(n.Summary), Lines: n.Evidence})
 		}
 	}
 
@@ -187,7 +189,9 @@ func (dc *Decider) listGaps(g *model.Group, found *model.Findings) (gaps []answe
 		return gaps
 	}
 
-	hasUnreadLog := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool { return n.UnreadLog != "" && slices.Contains(missing, n.Node) })
+	hasUnreadLog := slices.ContainsFunc(g.Nodes, func(n model.NodeState) bool {
+		return n.UnreadLog != "" && slices.Contains(missing, n.Node)
+	})
 	hasAnonymousLog := slices.ContainsFunc(dc.report.Inputs, func(in model.Input) bool {
 		isNamedAfter := func(node string) bool { return logpath.IsNamedAfter(in.Source, node) }
 		return in.Node == nil && (in.Unknown > 0 || slices.ContainsFunc(missing, isNamedAfter))

@@ -14,7 +14,8 @@ func (dc *Decider) listIncidents(g *model.Group, a *model.Answer) []model.Incide
 	for i := range list {
 		x := &list[i]
 		own := a
-		if isAnswered := a.Episode != nil && *a.Episode == x.Episodes[0]; !x.Ongoing || !isAnswered || answer.IsAllClear(a) || g.Stress != nil {
+		isAnswered := x.Ongoing && a.Episode != nil && *a.Episode == x.Episodes[0]
+		if !isAnswered || answer.IsAllClear(a) || g.Stress != nil {
 			own = dc.ofEpisode(g, x, dc.HeadlineDuring(g, &g.Episodes[x.Episodes[0]]))
 		}
 

@@ -23,7 +23,8 @@ func withFindings(c check.Claim, found model.Findings) check.Claim {
 
 // withOthers returns a claim with other findings beside its symptom.
 func withOthers(c check.Claim, others []model.Finding) check.Claim {
-	return withFindings(c, choice(c.Symptom, c.Cause, c.Support, &model.Findings{Others: others, Limits: c.Limits, Deviations: c.Deviations}))
+	rest := model.Findings{Others: others, Limits: c.Limits, Deviations: c.Deviations}
+	return withFindings(c, choice(c.Symptom, c.Cause, c.Support, &rest))
 }
 
 // withLimits returns a claim with some limits before its own.

@@ -68,7 +68,8 @@ func isOfOtherWrites(ruling where.Ruling, found *model.Findings, e *model.Episod
 
 // blamesPart reports whether the first deviation of some findings is in one of some parts of a program.
 func blamesPart(found *model.Findings, parts ...string) bool {
-	return len(found.Deviations) > 0 && slices.ContainsFunc(found.Deviations[0].Parts, func(p string) bool { return slices.Contains(parts, p) })
+	isNamed := func(part string) bool { return slices.Contains(parts, part) }
+	return len(found.Deviations) > 0 && slices.ContainsFunc(found.Deviations[0].Parts, isNamed)
 }
 
 func isOfCrash(found *model.Findings, g *model.Group) bool {

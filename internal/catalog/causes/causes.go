@@ -20,7 +20,7 @@ type Row struct {
 	Remedy       string `yaml:"remedy" required:"true"` // for any system
 	RemediesOf   string `yaml:"remedies_of"`            // the cause whose remedies apply where no pack has one for this
 	Code         string `yaml:"code"`                   // where a program's author should look, if Remedy is for operators
-	LibraryCode  string `yaml:"library_code"`           // replaces Code in a program on a library, if the code that it names is the library's
+	LibraryCode  string `yaml:"library_code"`           // replaces Code on a library, if that names the library's own code
 	Rule         string `yaml:"rule"`                   // the rule of the Raft paper that is at stake; [[ ]] is only for a library
 
 	Observed Observation `yaml:"observed"` // for a cause that the lines suggest and do not show
