@@ -189,7 +189,7 @@ func withoutQuoted(lines, quoted []Quote) []Quote {
 
 // Steps returns those of the cause, and then those of the symptom.
 func (f *Findings) Steps() []AnswerStep {
-	if f.Cause == nil && len(f.Support.Checks) > 0 { // the symptom's would ask for the metrics again
+	if f.Cause == nil && len(f.Support.Checks) > 0 {
 		return f.Support.Checks
 	}
 

@@ -22,7 +22,7 @@ type Support struct {
 	// Recorded is the index of the episode under which the findings were entered after their judge had returned them.
 	Recorded *int
 
-	// Checks are what is left to look at, if metrics show that no disk and no link is slow.
+	// Checks are the steps without a cause, if other evidence rules out the symptom's own: normal metrics, or lines that may be misread.
 	Checks []AnswerStep
 }
 
