@@ -22,6 +22,7 @@ type Input struct {
 	Run *model.Findings
 
 	Withdrawn []model.Claim // that the verifier has taken out of Logs
+	Gaps      []Gap         // what the logs of the group lack, whatever is found in them
 	Remarks   []string      // sentences that are no findings, such as a count of other incidents
 
 	// Locate follows the write that the chosen findings are about. If it is nil, the answer has no rows.
@@ -49,37 +50,42 @@ func (s *Source) Choose(in Input) *model.Answer {
 	g, found := in.Group, chooseFindings(in)
 	symptom, cause := found.Symptom, deref(found.Cause)
 
-	at := Location{Point: symptom.Point}
+	at := Location{Point: found.Point()}
 	if in.Locate != nil {
 		at = in.Locate(&found)
 	}
 	shown := in.Reading.relate(&found, at)
 
 	server := deref(g.Server)
-	isStartUnknown := server.IsStartUnknown || s.beginsWithLogs(g, symptom)
+	isStartUnknown := server.IsStartUnknown || s.beginsWithLogs(g, &found)
 
 	headline := symptom.Summary
 	if isOfRunner := in.Run != nil && symptom == in.Run.Symptom; !isOfRunner && !in.IsOfIncident {
 		headline = s.sayHeadline(g, &found, at, isStartUnknown)
 	}
 
-	history := symptom.History
+	history, figures := symptom.History, symptom.Detail
 	if found.Cause != nil {
 		history = ""
 	}
+	if found.Support.IsHeuristic && found.Support.IsRefuted { // they describe that cause, and may be misread
+		figures = ""
+	}
+
+	unknown, unknownKinds := s.listUnknown(g, &found, in.Gaps)
 
 	return &model.Answer{
-		State:    symptom.State,
-		Scope:    symptom.Scope,
+		State:    found.State(),
+		Scope:    found.Scope(),
 		Group:    g.Group,
-		Nodes:    orEmpty(symptom.Nodes),
+		Nodes:    orEmpty(found.Nodes()),
 		Unsafe:   symptom.IsUnsafe,
 		Headline: spell(headline, g),
-		Detail:   spell(JoinSentences(history, symptom.Detail, shown.detail), g),
-		Episode:  symptom.Episode,
+		Detail:   spell(JoinSentences(history, figures, shown.detail), g),
+		Episode:  found.Episode(),
 		Claim:    symptom.Claim,
 
-		Since:          symptom.Since,
+		Since:          found.Since(),
 		Until:          symptom.Until,
 		IsStartUnknown: isStartUnknown,
 
@@ -98,9 +104,11 @@ func (s *Source) Choose(in Input) *model.Answer {
 		Findings:   listFindings(g, &found, headline),
 		Deviations: found.Deviations,
 		Also:       spellAll(slices.Concat(listSummaries(found.Others), in.Remarks), g),
-		Unknown:    spellAll(found.Limits, g),
 		Withdrawn:  slices.Concat(in.Withdrawn, at.Withdrawn),
 		Pending:    found.Pending,
+
+		Unknown:      spellAll(unknown, g),
+		UnknownKinds: unknownKinds,
 
 		Proof:    orEmpty(shown.lines),
 		Harmless: orEmpty(symptom.Harmless),
@@ -135,10 +143,10 @@ func (s *Source) sayHeadline(g *model.Group, found *model.Findings, at Location,
 	return symptom.Summary
 }
 
-// beginsWithLogs reports whether the incident of a symptom begins with the first line, so that it may be older.
-func (s *Source) beginsWithLogs(g *model.Group, symptom *model.StateFinding) bool {
-	isOfEpisode := g.Server == nil && symptom.Episode != nil && len(g.Ledgers.Pairs) == 0
-	return isOfEpisode && symptom.Since != nil && phrase.ParseTime(symptom.Since).Equal(s.from)
+// beginsWithLogs reports whether the incident of some findings begins with the first line, so that it may be older.
+func (s *Source) beginsWithLogs(g *model.Group, found *model.Findings) bool {
+	isOfEpisode := g.Server == nil && found.Episode() != nil && len(g.Ledgers.Pairs) == 0
+	return isOfEpisode && found.Since() != nil && phrase.ParseTime(found.Since()).Equal(s.from)
 }
 
 // findNodesToRepair returns the nodes of the cause. Without one, H1 and H5 are the leader's.
@@ -147,7 +155,7 @@ func findNodesToRepair(g *model.Group, found *model.Findings) []string {
 		return c.Nodes
 	}
 
-	e, point := episodeAt(g, found.Symptom.Episode), found.Symptom.Point
+	e, point := episodeAt(g, found.Episode()), found.Point()
 	if e != nil && e.Leader != nil && (point == causes.NoBroadcast || point == causes.NoCommitAdvance) {
 		return []string{*e.Leader}
 	}

@@ -23,7 +23,7 @@ func joinWithRun(g *model.Group, run, logs *model.Findings) model.Findings {
 		return *logs
 	case logs.Symptom.IsUnsafe && !run.Symptom.IsUnsafe: // the label UNSAFE needs its reason in the headline
 		return model.Findings{Symptom: logs.Symptom, Cause: logs.Cause, Limits: logs.Limits, Deviations: logs.Deviations,
-			Others: slices.Concat([]model.Finding{run.Symptom.Finding}, logs.Others)}
+			Support: logs.Support, Others: slices.Concat([]model.Finding{run.Symptom.Finding}, logs.Others)}
 	}
 
 	// The runner's own cause is a crash that the journal quotes, or the history of a lost write.
@@ -73,7 +73,7 @@ func findCauseOfRun(g *model.Group, logs *model.Findings) *model.CauseFinding {
 	}
 
 	// The logs prove their finding, but not that it is what the clients have seen.
-	certainty := c.Certainty
+	certainty := logs.Certainty()
 	if certainty == model.Proven && c.Basis != model.ObservedBasis {
 		certainty = model.Likely
 	}
@@ -136,11 +136,18 @@ func concernsFailedNode(g *model.Group, logs *model.Findings) bool {
 
 // listApart returns the symptom of some logs and its cause, as far as the cause of the run, which may be nil, does not say the same.
 func listApart(logs *model.Findings, cause *model.CauseFinding) (apart []model.Finding) {
-	for _, f := range []model.Finding{logs.Symptom.Finding, deref(logs.Cause).Finding} {
-		if f.Summary != "" && f.Summary != deref(cause).Summary {
+	add := func(f model.Finding, d *model.Deviation) {
+		switch {
+		case f.Summary == "", f.Summary == deref(cause).Summary:
+		case d != nil: // beside the headline, it needs its own line of code
+			apart = append(apart, FindingOfDeviation(d))
+		default:
 			apart = append(apart, f)
 		}
 	}
+
+	add(logs.Symptom.Finding, FindDeviation(logs.Deviations, logs.Symptom.Finding))
+	add(deref(logs.Cause).Finding, deref(logs.Cause).Deviation)
 	return apart
 }
 

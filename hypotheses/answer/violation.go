@@ -45,7 +45,8 @@ func (s *Source) FindInViolation(g *model.Group, v *model.Violation, state model
 	led := causeOfExplanation(&x, nil)
 	led.Rule = v.Name
 	if v.Unsafe {
-		led.Certainty, led.Lines, led.Steps = model.Proven, AddLines(selectProof(v.Evidence), led.Lines), slices.Concat(led.Steps, cause.Steps)
+		led.Certainty, led.Lines = model.Proven, AddLines(selectProof(v.Evidence), led.Lines)
+		led.Steps = slices.Concat(led.Steps, cause.Steps)
 	}
 	return model.Findings{Symptom: symptom, Cause: led, Others: others, Deviations: []model.Deviation{*d}}
 }
@@ -85,6 +86,7 @@ func (s *Source) ListOutage(g *model.Group) []model.Finding {
 func (s *Source) adviseOnViolation(g *model.Group, v *model.Violation) []model.AnswerStep {
 	code := CodeStep(v.Name, "", LibraryOf(g, s.report.System))
 	switch {
+	case s.IsBeforeRemedies:
 	case g.IsOfTest() && v.Mistake == "" && code != "": // a test has no cluster to repair
 		return []model.AnswerStep{{Says: ToSentence(code)}}
 	case v.Remedy != "":

@@ -15,11 +15,13 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		Group  = model.Group
 	)
 	deviating := func(d model.Deviation) Answer {
-		d.Summary = "Node 2 sent twice."
-		return Answer{Deviations: []model.Deviation{{}, d}, Also: []string{answer.SayDeviation(&d)}}
+		d.Rule, d.Summary = "sent-twice", "Node 2 sent twice."
+		other := model.Finding{Role: model.OtherRole, Rule: d.Rule, Basis: model.ProvenBasis, Summary: d.Summary}
+		return Answer{Deviations: []model.Deviation{{}, d}, Findings: []model.Finding{other}, Also: []string{d.Summary}}
 	}
-	severalRuns := Group{Notes: []model.Note{{Name: answer.SeveralRuns, Summary: "it is so"}}}
-	missing, unlogged := []string{"The log of node 3 is missing."}, Group{Nodes: []model.NodeState{{Node: "3"}}}
+	lacking := func(kind model.UnknownKind, rows ...model.HypothesisRow) Answer {
+		return Answer{Unknown: []string{"It is so."}, UnknownKinds: []model.UnknownKind{kind}, Hypotheses: rows}
+	}
 
 	for name, c := range map[string]struct {
 		a     Answer
@@ -27,7 +29,7 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		stays bool
 	}{
 		"slowdown":          {g: Group{Latency: &model.Latency{Slowdown: &model.Slowdown{}}}},
-		"several runs":      {a: Answer{Unknown: []string{"It is so."}}, g: severalRuns},
+		"several runs":      {a: lacking(model.UnknownRuns)},
 		"other incident":    {a: Answer{Also: []string{"Node 2 crashed."}}, stays: true},
 		"harmless":          {a: deviating(model.Deviation{})},
 		"rule of safety":    {a: deviating(model.Deviation{Must: true}), stays: true},
@@ -36,8 +38,8 @@ func TestAsidesLeaveAFault(t *testing.T) {
 		"other cause":       {a: deviating(model.Deviation{Explains: true}), stays: true},
 		"suspect":           {a: deviating(model.Deviation{IsSuspect: true}), stays: true},
 		"hang":              {a: deviating(model.Deviation{Stacks: []model.Stack{{}}}), stays: true},
-		"stall, and no log": {a: Answer{Unknown: missing}, g: unlogged, stays: true},
-		"crash, and no log": {a: Answer{Unknown: missing, Hypotheses: []model.HypothesisRow{{IsInapplicable: true}}}, g: unlogged},
+		"stall, and no log": {a: lacking(model.UnknownLogs), stays: true},
+		"crash, and no log": {a: lacking(model.UnknownLogs, model.HypothesisRow{IsInapplicable: true})},
 	} {
 		c.a.State = model.Down
 		down := layOut(&c.a, &c.g)
@@ -59,6 +61,29 @@ func TestOnlyANoteThatLimitsTheAnswerIsShown(t *testing.T) {
 	s := screen.Of(answer.NewSource(r), r, &model.Answer{State: model.Down}, nil, screen.Options{})
 	if !slices.Equal(textsOf(s.Notes), []string{lost}) || !slices.Equal(textsOf(s.Details), []string{routine}) {
 		t.Errorf("got %v, and %v for the full report", s.Notes, s.Details)
+	}
+}
+
+func TestUnreadLinesDoNotLimitAFact(t *testing.T) {
+	unread := []string{"a.log: 38 lines are not recognised"}
+	r := &model.Report{Notes: unread, UnreadNotes: unread}
+
+	for _, c := range []struct {
+		state   model.AnswerState
+		basis   model.Basis
+		isShown bool
+	}{
+		{model.Down, model.ObservedBasis, false},
+		{model.Impaired, model.ProvenBasis, false},
+		{model.Down, model.InferredBasis, true},
+		{model.Fine, model.ProvenBasis, true},
+		{model.Open, model.ObservedBasis, true},
+	} {
+		a := &model.Answer{State: c.state, Findings: []model.Finding{{Role: model.SymptomRole, Basis: c.basis}}}
+		s := screen.Of(answer.NewSource(r), r, a, nil, screen.Options{})
+		if len(s.Notes) == 1 != c.isShown || len(s.Notes)+len(s.Details) != 1 {
+			t.Errorf("%s, %s: got %v, and %v for the full report", c.state, c.basis, s.Notes, s.Details)
+		}
 	}
 }
 

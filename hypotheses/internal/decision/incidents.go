@@ -14,7 +14,8 @@ func (dc *Decider) listIncidents(g *model.Group, a *model.Answer) []model.Incide
 	for i := range list {
 		x := &list[i]
 		own := a
-		if isAnswered := a.Episode != nil && *a.Episode == x.Episodes[0]; !x.Ongoing || !isAnswered || answer.IsAllClear(a) || g.Stress != nil {
+		isAnswered := x.Ongoing && a.Episode != nil && *a.Episode == x.Episodes[0]
+		if !isAnswered || answer.IsAllClear(a) || g.Stress != nil {
 			own = dc.ofEpisode(g, x, dc.HeadlineDuring(g, &g.Episodes[x.Episodes[0]]))
 		}
 
@@ -48,6 +49,6 @@ func (dc *Decider) OfIncident(g *model.Group, x *model.Incident) *model.Answer {
 // ofEpisode returns the answer about the main episode of an incident alone: what has happened to the group since then is no part of it.
 func (dc *Decider) ofEpisode(g *model.Group, x *model.Incident, h answer.Headline) *model.Answer {
 	h.Incident = x
-	found := limitByKind(dc.inputOf(g, dc.FindInEpisode(g, x.Episodes[0], h)))
+	found := chooseCause(dc.inputOf(g, dc.FindInEpisode(g, x.Episodes[0], h)))
 	return dc.Choose(answer.Input{Group: g, Logs: found, Locate: func(found *model.Findings) answer.Location { return dc.locate(found, g) }})
 }

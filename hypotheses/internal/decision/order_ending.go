@@ -7,8 +7,10 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 const (
@@ -115,7 +117,8 @@ func findOverdueWork(g *model.Group) *model.StateFinding {
 	if o == nil || g.Verdict == model.Healthy {
 		return nil
 	}
-	return answer.NewSymptom(answer.Headline{State: answer.StateOfWait(g), Says: o.Summary}, model.Finding{Basis: model.AbsentBasis, Nodes: o.Nodes})
+	return answer.NewSymptom(answer.Headline{State: answer.StateOfWait(g), Says: o.Summary},
+		model.Finding{Basis: model.AbsentBasis, Nodes: o.Nodes})
 }
 
 // sayLastWrite says how far a cluster had got whose failure nothing explains.
@@ -128,5 +131,8 @@ func sayLastWrite(g *model.Group) string {
 	if age < longWait { // a test that fails at once was not waiting for Raft
 		return ""
 	}
-	return "The last write was committed " + phrase.Duration(age) + " before the failure."
+
+	// The failure is no line of a node.
+	text, _ := say.Clause("The last write was committed {} before the failure.", say.Elapsed(timeline.Proof{}, timeline.Proof{}, age)).Text()
+	return text
 }

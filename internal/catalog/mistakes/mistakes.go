@@ -36,14 +36,14 @@ var Rules = []*rule.Rule{
 		Title: "the leader does not send the snapshot that a follower needs",
 		Step:  "Check that {transport} sends snapshots as well as entries",
 		ByLibrary: onEtcd(
-			"Send MsgSnap like every other message of Ready.Messages, and call ReportSnapshot when the transfer ends"),
+			"Send {MsgSnap} like every other message of Ready.Messages, and call ReportSnapshot when the transfer ends"),
 	},
 	{
 		Name:  "snapshot-not-received",
 		Title: "a snapshot is sent and does not arrive",
 		Step:  "Check how {transport} sends a snapshot: a size limit, a timeout or an ignored error",
 		ByLibrary: onEtcd(
-			"Check the path of MsgSnap to the follower's Step for a size limit, a timeout or a filter. " +
+			"Check the path of {MsgSnap} to the follower's Step for a size limit, a timeout or a filter. " +
 				"Call ReportSnapshot after every transfer, with SnapshotFailure if it failed"),
 	},
 	{
@@ -57,17 +57,17 @@ var Rules = []*rule.Rule{
 		Name:  "snapshot-not-restored",
 		Title: "the state machine does not load a snapshot",
 		Step: "Check {restore}: it must read the format that the snapshot was written in, and return. " +
-			"If it blocks, take a stack dump and look for a lock that is taken twice",
+			"If it blocks, read a stack dump and look for a lock that is taken twice",
 		ByLibrary: onEtcd(
 			"Check the code that loads Ready.Snapshot into the state machine. If it blocks, " +
-				"take a stack dump and look for a lock or a channel"),
+				"read a stack dump and look for a lock or a channel"),
 	},
 	{
 		Name:  "snapshot-not-reported",
 		Title: "the library is not told that a snapshot transfer has ended",
 		Step:  "Report the end of each snapshot transfer to the library",
 		ByLibrary: onEtcd(
-			"Call ReportSnapshot when the transfer ends, and check that the follower's MsgAppResp reaches the leader's Step"),
+			"Call ReportSnapshot when the transfer ends, and check that the follower's {MsgAppResp} reaches the leader's Step"),
 	},
 	{
 		Name:  "snapshot-not-acknowledged",
@@ -134,16 +134,16 @@ var Rules = []*rule.Rule{
 	{
 		Name:  "leader-never-appends",
 		Title: "a new leader never appends its first entry",
-		Step:  "Take a stack dump of the leader, and check that {notify} does not block",
+		Step:  "Read a stack dump of the leader, and check that {notify} does not block",
 		ByLibrary: onEtcd(
-			"Take a stack dump of the leader, and check that its Ready loop still runs after SoftState changes"),
+			"Read a stack dump of the leader, and check that its Ready loop still runs after SoftState changes"),
 	},
 	{
 		Name:  "apply-pending",
 		Title: "a committed entry is not applied",
 		Step:  "Check {apply} for this entry: an error that is retried, a lock that is taken twice, or a channel that nobody reads",
 		ByLibrary: onEtcd(
-			"Take a stack dump, and look at the code that applies Ready.CommittedEntries: a lock that is taken twice, " +
+			"Read a stack dump, and look at the code that applies Ready.CommittedEntries: a lock that is taken twice, " +
 				"or a channel that nobody reads"),
 	},
 	{
@@ -152,7 +152,7 @@ var Rules = []*rule.Rule{
 		Step: "Check that {transport} delivers entries and snapshots to this node, and that {log} and {snapshots} of the leader can " +
 			"read them",
 		ByLibrary: onEtcd(
-			"Check that the transport delivers MsgApp and MsgSnap to this node, and that its Ready loop stores them"),
+			"Check that the transport delivers {MsgApp} and {MsgSnap} to this node, and that its Ready loop stores them"),
 	},
 	{
 		Name:  "state-not-durable",

@@ -2,7 +2,6 @@ package watch
 
 import (
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
@@ -64,7 +63,8 @@ func summarize(a *model.Answer) string {
 	}
 
 	text := screen.Summary(a)
-	if !d.Explains && !strings.Contains(strings.ToLower(text), strings.ToLower(d.Summary)) {
+	isStated := slices.ContainsFunc(a.Findings, func(f model.Finding) bool { return f.Role != model.OtherRole && f.Rule == d.Rule })
+	if !d.Explains && !isStated {
 		text += " Suspect: " + d.Summary
 	}
 	return text + describePlace(d)
@@ -160,7 +160,7 @@ type alerter struct {
 }
 
 // observe records the newest answer. silence is nil unless all logs have stopped.
-func (t *alerter) observe(a *model.Answer, silence *Incident, now time.Time) {
+func (t *alerter) observe(a *model.Answer, silence *incident, now time.Time) {
 	names := screen.WithHexIDs(nil, t.report)
 	next := &Alert{State: a.State, Summary: names.Replace(summarize(a)), Answer: a, point: tracedPoint(t.report, a)}
 	if silence != nil && a.State != model.Down {

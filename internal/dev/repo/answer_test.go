@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 
 	"golang.org/x/tools/go/packages"
@@ -19,42 +20,43 @@ const modelPath = "github.com/raftdiag/raftdiag/model"
 // chooseFile is the only one that makes an answer. Masking and redaction work on a copy, by reflection.
 const chooseFile = "/hypotheses/answer/choose.go"
 
-// derivingFiles may begin a new finding as a copy of another one.
-var derivingFiles = []string{
-	"/hypotheses/internal/decision/weaken.go",          // the verifier replaces a finding by a weaker one
-	"/hypotheses/internal/decision/precedence_then.go", // two judges each have a part of one symptom
-}
-
 var findingTypes = []string{"Finding", "StateFinding", "CauseFinding", "Findings"}
 
-// Only the file of Choose makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
-func TestAnswerIsMadeOnce(t *testing.T) {
+// loadSource returns the packages of the product, with their types.
+func loadSource(t *testing.T) []*packages.Package {
+	t.Helper()
 	sweep.OnlyFull(t)
-	config := &packages.Config{Mode: packages.NeedName | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo,
-		BuildFlags: []string{"-pgo=off"}}
-	list, err := packages.Load(config, "github.com/raftdiag/raftdiag/...")
+
+	list, err := loadModule()
 	if err != nil || packages.PrintErrors(list) > 0 {
 		t.Fatal("load the packages:", err)
 	}
 
-	made := 0
-	for _, p := range list {
-		if strings.Contains(p.PkgPath, "/internal/dev/") { // graders and test tables write the answers that they expect
-			continue
-		}
+	// Graders and test tables write the answers that they expect, and read the sentences of others.
+	return slices.DeleteFunc(slices.Clone(list), func(p *packages.Package) bool { return strings.Contains(p.PkgPath, "/internal/dev/") })
+}
 
+var loadModule = sync.OnceValues(func() ([]*packages.Package, error) {
+	config := &packages.Config{Mode: packages.NeedName | packages.NeedSyntax | packages.NeedTypes | packages.NeedTypesInfo,
+		BuildFlags: []string{"-pgo=off"}}
+	return packages.Load(config, "github.com/raftdiag/raftdiag/...")
+})
+
+// Only the file of Choose makes an answer or assigns to one. A function assigns only to a finding that it has made itself.
+func TestAnswerIsMadeOnce(t *testing.T) {
+	made := 0
+	for _, p := range loadSource(t) {
 		for _, file := range p.Syntax {
 			s := sourceFile{p.TypesInfo, file}
 			name := filepath.ToSlash(p.Fset.Position(file.Pos()).Filename)
-			isNamed := func(suffix string) bool { return strings.HasSuffix(name, suffix) }
 
 			for _, at := range s.listAnswerWrites() {
 				made++
-				if !isNamed(chooseFile) {
+				if !strings.HasSuffix(name, chooseFile) {
 					t.Errorf("%s makes or changes an answer (hint: make it a finding, or an input of Choose)", p.Fset.Position(at))
 				}
 			}
-			for _, at := range s.listFindingChanges(slices.ContainsFunc(derivingFiles, isNamed)) {
+			for _, at := range s.listFindingChanges() {
 				t.Errorf("%s changes a finding that another function has made (hint: return a new one)", p.Fset.Position(at))
 			}
 		}
@@ -138,7 +140,7 @@ func (s sourceFile) listAnswerWrites() (writes []token.Pos) {
 }
 
 // listFindingChanges returns the assignments to a finding other than through a local variable that holds a new one.
-func (s sourceFile) listFindingChanges(mayCopy bool) (changes []token.Pos) {
+func (s sourceFile) listFindingChanges() (changes []token.Pos) {
 	isNew := map[types.Object]bool{}
 	for node := range ast.Preorder(s.File) {
 		switch n := node.(type) {
@@ -150,7 +152,7 @@ func (s sourceFile) listFindingChanges(mayCopy bool) (changes []token.Pos) {
 		case *ast.AssignStmt:
 			for i, target := range n.Lhs {
 				if name, ok := target.(*ast.Ident); ok && s.info.Defs[name] != nil {
-					isNew[s.info.Defs[name]] = makesValue(n.Rhs[min(i, len(n.Rhs)-1)], mayCopy)
+					isNew[s.info.Defs[name]] = makesValue(n.Rhs[min(i, len(n.Rhs)-1)])
 				} else if owner, ok := s.findOwner(target, findingTypes...); ok && (owner == nil || !isNew[s.info.Uses[owner]]) {
 					changes = append(changes, target.Pos())
 				}
@@ -160,16 +162,14 @@ func (s sourceFile) listFindingChanges(mayCopy bool) (changes []token.Pos) {
 	return changes
 }
 
-// makesValue reports whether x is a literal or the result of a call, or with mayCopy, the copy of what a pointer points to.
-func makesValue(x ast.Expr, mayCopy bool) bool {
+// makesValue reports whether x is a literal or the result of a call. A copy is neither.
+func makesValue(x ast.Expr) bool {
 	switch x := ast.Unparen(x).(type) {
 	case *ast.CompositeLit, *ast.CallExpr:
 		return true
 	case *ast.UnaryExpr:
 		_, isLiteral := x.X.(*ast.CompositeLit)
 		return isLiteral
-	case *ast.StarExpr:
-		return mayCopy
 	}
 	return false
 }

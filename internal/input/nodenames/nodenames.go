@@ -15,7 +15,7 @@ type Restorer model.NodeNames
 // Report restores the names in r and in its groups.
 func (n Restorer) Report(r *model.Report) {
 	n.texts(&r.Summary, &r.Headline)
-	n.lists(&r.Notes, &r.RoutineNotes)
+	n.lists(&r.Notes, &r.RoutineNotes, &r.UnreadNotes)
 	n.answer(r.Answer)
 	each(r.Groups, n.Group)
 	each(r.Harmless, n.harmless)
@@ -124,22 +124,10 @@ func (n Restorer) server(found *model.ServerFindings) {
 		return
 	}
 
-	s := found.Symptom
-	n.statement(&s.Finding)
-	n.texts(&s.Clause, &s.Detail, &s.History)
-	n.claim(s.Claim)
-	n.errorLine(s.UnknownError)
-	each(s.Steps, n.step)
-	each(s.Harmless, n.harmless)
-
-	if c := found.Cause; c != nil {
-		n.statement(&c.Finding)
-		n.lists(&c.Possible)
-		each(c.Steps, n.step)
-		if c.Deviation != nil {
-			n.deviation(c.Deviation)
-		}
-	}
+	n.symptom(found.Symptom)
+	n.symptom(found.Support.Incident)
+	n.cause(found.Cause)
+	n.cause(found.Support.LeftOut)
 
 	n.lists(&found.Limits)
 	n.data(found.Data)
@@ -148,6 +136,32 @@ func (n Restorer) server(found *model.ServerFindings) {
 	each(found.Pending, n.obligation)
 	each(found.Withdrawn, n.claim)
 	each(found.Advice, n.step)
+}
+
+func (n Restorer) symptom(s *model.StateFinding) {
+	if s == nil {
+		return
+	}
+
+	n.statement(&s.Finding)
+	n.texts(&s.Clause, &s.Detail, &s.History)
+	n.claim(s.Claim)
+	n.errorLine(s.UnknownError)
+	each(s.Steps, n.step)
+	each(s.Harmless, n.harmless)
+}
+
+func (n Restorer) cause(c *model.CauseFinding) {
+	if c == nil {
+		return
+	}
+
+	n.statement(&c.Finding)
+	n.lists(&c.Possible)
+	each(c.Steps, n.step)
+	if c.Deviation != nil {
+		n.deviation(c.Deviation)
+	}
 }
 
 func (n Restorer) statement(f *model.Finding) {
@@ -160,7 +174,7 @@ func (n Restorer) step(s *model.AnswerStep) {
 	n.texts(&s.Says, s.On, s.When)
 	n.lists(&s.Run)
 	if h := s.Heading; h != nil {
-		n.texts(&h.Title, &h.Destroys, &h.NotWhen, &h.Keep)
+		n.texts(&h.Title, &h.On, &h.Destroys, &h.NotWhen, &h.Keep)
 	}
 }
 
@@ -204,7 +218,7 @@ func (n Restorer) episode(e *model.Episode) {
 	})
 
 	each(e.Remedies, func(r *model.Remedy) {
-		n.texts(&r.Title, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
+		n.texts(&r.Title, &r.On, &r.Destroys, &r.NotWhen, &r.Keep, &r.If, &r.When)
 		each(r.Steps, func(s *model.RemedyStep) { n.texts(&s.Run, &s.Does, &s.Destroys, &s.On, &s.Place) })
 	})
 }
