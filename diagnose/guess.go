@@ -38,7 +38,6 @@ func (l *Logs) findGuess() *guess {
 			g.sources = append(g.sources, in.Source)
 		}
 		g.Guessed, g.GuessedWrites = g.Guessed+stats.Guessed, g.GuessedWrites+stats.GuessedWrites
-		g.GuessedAppends, g.HasProposals = g.GuessedAppends|stats.GuessedAppends, g.HasProposals || stats.HasProposals
 		g.GuessedLines += cmp.Or(stats.GuessedLines, stats.Guessed) // the scan of an older release has only the events
 		g.exact += in.Events - stats.Guessed
 
@@ -60,7 +59,6 @@ func (l *Logs) findGuess() *guess {
 
 // findProblem returns the test that the guess fails, as a clause, or the empty string.
 func (g *guess) findProblem(r *model.Report) string {
-	hidesWrites := g.GuessedAppends != 0 && !g.GuessedAppends.Has(model.HasEntries) && !g.HasProposals
 	switch {
 	case g.unreadLog != "":
 		return fmt.Sprintf("no line of %s was read, although many look like Raft messages", g.unreadLog)
@@ -68,8 +66,6 @@ func (g *guess) findProblem(r *model.Report) string {
 		return g.contradiction
 	case len(r.Groups) == 1 && hasSpareNode(r.Groups[0].Nodes, len(g.sources)):
 		return fmt.Sprintf("%d logs give %d nodes, so some number or name is probably taken for a node", len(g.sources), len(g.sources)+1)
-	case hidesWrites && *r.Verdict == model.Healthy:
-		return "no line was read as a write or as the entries of an append, so a stuck cluster would look idle"
 	}
 	return ""
 }

@@ -101,7 +101,7 @@ func nameFate(p *model.Passage) string {
 
 func (in *ExchangeInput) describeMessage(p *model.Passage) ExchangeMessage {
 	e := sendOrReceive(p)
-	why := strings.ReplaceAll(p.Why, e.Type.String(), answer.NameLine(in.Group, e.Type, e.OfSnapshot))
+	why := p.Why
 	if p.Ambiguous && why == "" {
 		why = "equal messages on this link may be mistaken for it"
 	}

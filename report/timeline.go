@@ -9,7 +9,6 @@ import (
 
 	"github.com/charmbracelet/lipgloss"
 
-	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/base/text/termtext"
 	"github.com/raftdiag/raftdiag/model"
@@ -239,8 +238,7 @@ func (p *page) writePassage(x *model.Passage, g *model.Group, messages int, day 
 		gap = 2
 	}
 	if x.Why != "" {
-		why := strings.ReplaceAll(x.Why, e.Type.String(), answer.NameLine(g, e.Type, e.OfSnapshot))
-		line = append(line, withLeadingSpaces(gap, styled(faint, why)))
+		line = append(line, withLeadingSpaces(gap, styled(faint, x.Why)))
 		gap = 2
 	}
 

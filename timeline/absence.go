@@ -3,6 +3,7 @@ package timeline
 import (
 	"cmp"
 	"fmt"
+	"time"
 
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -19,15 +20,17 @@ type Expectation struct {
 	Log      *Lane // nil if the node has none
 	From, To int   // the positions [From, To) at which it would be
 
-	// IsOverdue is set if that part begins before the line was due, and lasts for the whole wait. Only the caller can measure that,
-	// since a wait is rounds, a timeout, or the time until a later line.
-	IsOverdue bool
+	// A part that runs to the end of a log which may be cut must last for the patience, or for Wait if that is set and shorter.
+	Wait time.Duration
+
+	// IsEarly is set if the caller needs a longer wait, and that has not passed. It can only withhold the proof.
+	IsEarly bool
 }
 
 // A Doubt is why a missing line proves nothing.
 type Doubt uint8
 
-// The doubts, in the order in which they are tested.
+// The doubts.
 const (
 	NoDoubt     Doubt = iota
 	NoLog             // the node's log is missing
@@ -93,17 +96,20 @@ func (t *Timeline) ProveAbsence(e Expectation, p Patience) AbsenceProof {
 		return AbsenceProof{doubt: NoStatement}
 	case !e.isDue():
 		return AbsenceProof{doubt: NotDue}
-	case !e.IsOverdue:
+	case e.IsEarly:
 		return AbsenceProof{doubt: Uncovered}
 	case t.mayLackLine(&e, shown, p):
 		return AbsenceProof{doubt: LacksLines}
 	}
 
-	if at := t.findInterruption(&e, p); at.OK() {
+	// An exit ends the log too, and says more than that.
+	switch at := t.findInterruption(&e, p); {
+	case at.OK():
 		return AbsenceProof{doubt: Interrupted, interruption: at}
-	}
-	if shown == assumed {
-		return AbsenceProof{isProven: true, assumes: e.Line.Assumption()}
+	case !t.coversWait(&e, p):
+		return AbsenceProof{doubt: Uncovered}
+	case shown == assumed:
+		return AbsenceProof{isProven: true, assumes: e.Line.Assumption(p.Names)}
 	}
 	return AbsenceProof{isProven: true}
 }
@@ -168,7 +174,7 @@ func (t *Timeline) findInterruption(e *Expectation, p Patience) (first Interrupt
 			break
 		}
 
-		end := t.findExit(l, lo, hi, p)
+		end := t.findExit(e, lo, hi, p)
 		if !end.OK() && hi < e.To && hi < l.hi {
 			end.Proof = Proof{l, hi}
 		}
@@ -189,7 +195,8 @@ func (t *Timeline) findInterruption(e *Expectation, p Patience) (first Interrupt
 
 // findExit returns the first uncaught error or stop of a node in [lo, hi). The teardown of a test, or of the whole cluster, is none:
 // it only ends the logs.
-func (t *Timeline) findExit(l *Lane, lo, hi int, p Patience) (found Interruption) {
+func (t *Timeline) findExit(e *Expectation, lo, hi int, p Patience) (found Interruption) {
+	l := e.Log
 	if crash, ok := l.First(model.Panicked, lo, hi); ok {
 		found, hi = Interruption{crash, true}, crash.I
 	}
@@ -199,10 +206,35 @@ func (t *Timeline) findExit(l *Lane, lo, hi int, p Patience) (found Interruption
 		found, hi = Interruption{Proof: stop}, stop.I
 	}
 
-	if p.FindUncaught != nil {
-		if before := p.FindUncaught(l, lo, hi); before.OK() {
-			return Interruption{before, true}
-		}
+	if before := e.findUncaught(lo, hi, p); before.OK() {
+		return Interruption{before, true}
 	}
 	return found
+}
+
+// findUncaught returns the last event before the first uncaught error in [lo, hi) that can have skipped the step. A client's handler
+// on a node that does not lead takes no step of Raft, so its error can skip only the lines of that write:
+//
+//	proposal failed  error="KeyError: leader"
+//	Traceback (most recent call last): ...
+func (e *Expectation) findUncaught(lo, hi int, p Patience) Proof {
+	// The search ends with the wait, since a later error has skipped nothing.
+	for from := lo; p.FindUncaught != nil && from < hi; {
+		before := p.FindUncaught(e.Log, from, hi)
+		if !before.OK() || e.Line.isOfWrites() || !before.isRefusal() {
+			return before
+		}
+		if e.Log.Overdue(p, lo, before.I) {
+			break
+		}
+		from = before.I + 1
+	}
+	return Proof{}
+}
+
+// isRefusal reports whether a line is the failure of a write on a node that does not lead.
+func (p Proof) isRefusal() bool {
+	role, _ := p.Lane.RoleAt(p.I + 1)
+	hasFailed := p.Kind() == model.ProposalDropped || p.Kind() == model.Replied && p.Event().Text != ""
+	return hasFailed && role.Role != model.Leader
 }

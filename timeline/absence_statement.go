@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -20,11 +21,6 @@ func SendLine(mt model.MessageType) Statement { return Statement{kind: model.Sen
 // ReceiptLine returns the statement that logs a type of message as it is received.
 func ReceiptLine(mt model.MessageType) Statement { return Statement{kind: model.Received, mtype: mt} }
 
-// HandOverLine returns the statement that logs a type of message as it is handed to the transport.
-func HandOverLine(mt model.MessageType) Statement {
-	return Statement{kind: model.HandedOver, mtype: mt}
-}
-
 // LineOf returns the statement for a kind of event. That of Sent or Received stands for a message of any type.
 func LineOf(k model.Kind) Statement {
 	return Statement{kind: k, isAny: k == model.Sent || k == model.Received}
@@ -37,6 +33,12 @@ func (s Statement) isOfMessages() bool {
 	return s.kind == model.Sent || s.kind == model.Received || s.kind == model.HandedOver
 }
 
+// isOfWrites reports whether a client's handler may log the statement.
+func (s Statement) isOfWrites() bool {
+	isForward := s.isOfMessages() && s.mtype == model.MsgProp
+	return isForward || s.kind == model.Proposing || s.kind == model.Proposed || s.kind == model.Replied
+}
+
 func (s Statement) direction() Direction {
 	if s.kind == model.Sent {
 		return Out
@@ -45,8 +47,8 @@ func (s Statement) direction() Direction {
 }
 
 // Assumption says that the program logs each such line, as a clause.
-func (s Statement) Assumption() string {
-	message := s.mtype.String()
+func (s Statement) Assumption(names msgname.Names) string {
+	message := names.Of(s.mtype)
 	if s.isAny {
 		message = "message"
 	}
@@ -70,6 +72,8 @@ func (s Statement) Assumption() string {
 
 // A Reading is what the reader knows of a group's logs beyond their events.
 type Reading struct {
+	Names msgname.Names // of the program's messages, for the sentences
+
 	InfersTypes  bool // a log that shows some message types may be assumed to show all
 	InfersStages bool // each type has its own statements, and a log that shows one for votes or on another node may be assumed to show it
 

@@ -27,7 +27,7 @@ func (a *ApplyStall) Expectation() Expectation {
 	l := a.CommitBy.Lane
 	commit, _ := l.CommitAt(a.To + 1)
 	return Expectation{Line: LineOf(model.Applied), Count: int(max(commit, a.Commit) - a.Applied), Due: a.CommitBy,
-		Log: l, From: a.CommitBy.I, To: a.To + 1, IsOverdue: true}
+		Log: l, From: a.CommitBy.I, To: a.To + 1}
 }
 
 // ApplyStall returns the apply stall that lasts to the end of the lane, or else the first one. It checks Raft's applied
@@ -263,8 +263,15 @@ func (l *Lane) ClientsWait(a ApplyStall) bool {
 	return false
 }
 
+// ExpectReplies returns the replies that are missing from a wait on, which [Lane.Untold] has found.
+func ExpectReplies(wait Proof) Expectation {
+	l := wait.Lane
+	count := l.Count(model.Waiting, wait.I, l.hi) - l.Count(model.Replied, wait.I, l.hi)
+	return Expectation{Line: LineOf(model.Replied), Count: count, Due: wait, Log: l, From: wait.I, To: l.hi}
+}
+
 // Untold finds a client that got no reply for longer than the patience although its entry was applied on this node. It
-// returns the client's wait or timeout, and the apply.
+// returns the client's wait or timeout, and the apply. A wait counts only with the proof of [ExpectReplies].
 func (l *Lane) Untold(p Patience) (wait, applied Proof, ok bool) {
 	if l.kinds[model.Waiting] == 0 && l.kinds[model.ProposalTimedOut] == 0 {
 		return

@@ -105,8 +105,7 @@ func (l *Lane) newVacancy(from, to int, open bool) (Vacancy, bool) {
 
 	v.Rounds = max(v.Campaigns, v.Terms)
 	idle := countBetween(l.rounds[idleRound], from, to)
-	if open && v.Campaigns > 0 && l.Count(model.Ready,
-		from, to)+l.Count(model.Sent, from, to) == 0 {
+	if open && v.Campaigns > 0 && l.Count(model.Ready, from, to)+l.Count(model.Sent, from, to) == 0 {
 		v.Rounds = max(v.Rounds, idle/timeoutFactor) // its campaigns do not show, since nothing leaves its loop
 	}
 
@@ -270,7 +269,7 @@ func (l *Lane) FailuresTo(peer model.NodeID, lo, hi int) (Proof, bool) {
 	return Proof{l, int(list[len(list)-1])}, true
 }
 
-// ShowsIn reports whether the lane logs received messages of any type. If so, a message that it does not log did not arrive.
+// ShowsIn reports whether the lane logs received messages of any type.
 func (l *Lane) ShowsIn() bool { return l.messageTypes(In) != 0 }
 
 // Heard reports whether the lane received a message of one of the types from a

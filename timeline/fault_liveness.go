@@ -295,8 +295,7 @@ type CommitLag struct {
 // Expectation returns the follower's commit that is missing.
 func (lag *CommitLag) Expectation() Expectation {
 	f := lag.Receipt.Lane
-	return Expectation{Line: LineOf(model.Committed), Count: lag.Messages, Due: lag.Committed, Log: f, From: lag.first, To: f.hi,
-		IsOverdue: true}
+	return Expectation{Line: LineOf(model.Committed), Count: lag.Messages, Due: lag.Committed, Log: f, From: lag.first, To: f.hi}
 }
 
 // CommitLag finds whether a follower's lane ends with such a lag in a tenure.

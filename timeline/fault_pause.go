@@ -7,8 +7,8 @@ import (
 	"github.com/raftdiag/raftdiag/model"
 )
 
-// A Gap is a period in which a node logs nothing.
-type Gap struct {
+// A pauseGap is a period in which a node logs nothing.
+type pauseGap struct {
 	Last    int // the last position before the gap
 	Silence time.Duration
 	Witness Proof // a row of a lane that waited meanwhile
@@ -18,25 +18,25 @@ type Gap struct {
 // Pause reports whether the lane's longest silence without a restart was a process pause: a leader kept running beyond the
 // patience and received nothing from the node for about as long. That leader may have stepped down meanwhile. Timestamps are
 // compared only within a lane.
-func (t *Timeline) Pause(l *Lane, p Patience) (Gap, bool) {
+func (t *Timeline) Pause(l *Lane, p Patience) (pauseGap, bool) {
 	key := memoKey{topic: topicPause, lane: l, rounds: p.Rounds}
-	gap := remember(&t.memo, key, l.Len(), func() Gap { return t.findPause(l, p.Rounds) })
+	gap := remember(&t.memo, key, l.Len(), func() pauseGap { return t.findPause(l, p.Rounds) })
 	return gap, gap.Witness.OK()
 }
 
-// findPause returns the zero Gap if there is no pause.
-func (t *Timeline) findPause(l *Lane, rounds int) Gap {
+// findPause returns the zero pauseGap if there is no pause.
+func (t *Timeline) findPause(l *Lane, rounds int) pauseGap {
 	best := l.silence
 	// A pause is far longer than the average interval between lines.
 	n := l.hi - l.lo
 	if n < 16 || best.Silence < 20*l.elapsed(l.lo, l.hi)/time.Duration(n) {
-		return Gap{}
+		return pauseGap{}
 	}
 
 	// A node that has sent nothing since it started waits for an election, or for a leader that backs off after its downtime.
 	started := max(l.lo, l.Incarnations[l.incarnationAt(best.Last)].Begin)
 	if l.Shows(model.Sent) > 0 && l.Count(model.Sent, started, best.Last+1) == 0 {
-		return Gap{}
+		return pauseGap{}
 	}
 
 	// Recurring silences are the normal rhythm of an isolated node.
@@ -48,7 +48,7 @@ func (t *Timeline) findPause(l *Lane, rounds int) Gap {
 	}
 
 	if alike > rounds {
-		return Gap{}
+		return pauseGap{}
 	}
 	if successor := t.findSuccessorDuring(l, best); successor.OK() {
 		best.Witness = successor
@@ -91,7 +91,7 @@ func (t *Timeline) findPause(l *Lane, rounds int) Gap {
 			}
 		}
 	}
-	return Gap{}
+	return pauseGap{}
 }
 
 // hearsLeaderSoonAfter reports whether a message of a tenure's leader is among the first rows after position i.
@@ -107,7 +107,7 @@ const electionBeats = 10
 
 // findSuccessorDuring returns the start of the next tenure, if l's node led until a gap of an election timeout or more, and
 // had been replaced when it resumed.
-func (t *Timeline) findSuccessorDuring(l *Lane, gap Gap) Proof {
+func (t *Timeline) findSuccessorDuring(l *Lane, gap pauseGap) Proof {
 	all := t.Tenures()
 	k := slices.IndexFunc(all, func(ten *Tenure) bool { return ten.Lane == l && ten.Begin <= gap.Last && gap.Last < ten.End })
 	if k < 0 || k+1 == len(all) || all[k].Ended != "term" {

@@ -31,8 +31,7 @@ type Unsent struct {
 
 // Expectation returns the appends that are missing.
 func (u *Unsent) Expectation() Expectation {
-	return Expectation{Line: SendLine(model.MsgApp), Count: u.Proposals, Due: u.First, Log: u.Tenure.Lane, From: u.First.I, To: u.end,
-		IsOverdue: true}
+	return Expectation{Line: SendLine(model.MsgApp), Count: u.Proposals, Due: u.First, Log: u.Tenure.Lane, From: u.First.I, To: u.end}
 }
 
 // Unsent returns the periods in which the leader sent no append for its proposals, in order. It returns nil if the lane

@@ -20,9 +20,9 @@ type scan struct {
 	peers    []peerRows
 	failures map[model.NodeID][]int32 // SendFailed rows, by receiver
 	lastTerm model.Term
-	handed   typeSet // message types that are handed over one by one
-	rejected [2]bool // by direction: some MsgAppResp is a rejection
-	silence  Gap     // the longest between two rows of one incarnation
+	handed   typeSet  // message types that are handed over one by one
+	rejected [2]bool  // by direction: some MsgAppResp is a rejection
+	silence  pauseGap // the longest between two rows of one incarnation
 	group    groupLogging
 
 	hasLoggedMessages   bool     // some message comes from a log, and not from a tracer

@@ -65,7 +65,7 @@ func (l *Lane) walk() {
 
 		r := l.rec(i)
 		if w.then != 0 && r.time != 0 && time.Duration(r.time-w.then) > l.silence.Silence {
-			l.silence = Gap{Last: i - 1, Silence: time.Duration(r.time - w.then)}
+			l.silence = pauseGap{Last: i - 1, Silence: time.Duration(r.time - w.then)}
 		}
 
 		w.then = r.time

@@ -17,7 +17,7 @@ import (
 //
 // Invariant: a stage that is passed implies the earlier ones, unless the appends are logged without their entries.
 type Ledger struct {
-	Stages [NumGates]Stage // from Sent to Matched
+	Stages [NumGates]ledgerStage // from Sent to Matched
 	Match  Match
 
 	// Stopped shows that the voter's process had ended by its first unanswered append.
@@ -30,8 +30,8 @@ type Ledger struct {
 	hasHeartbeatAppends bool           // appends without entries serve as heartbeats, so a count of all appends decides nothing
 }
 
-// A Stage is one row of a [Ledger].
-type Stage struct {
+// A ledgerStage is one row of a [Ledger].
+type ledgerStage struct {
 	Count    int  // of the appends with entries that the voter lacks, those that have a line at this stage
 	IsPassed bool // one of them got through within the patience, as this line or a later one shows
 	IsLate   bool // one got through only after the patience
@@ -51,19 +51,19 @@ type Stage struct {
 }
 
 // IsBroken reports whether no exchange passes the stage within the patience.
-func (s *Stage) IsBroken() bool { return s.IsTrusted && !s.IsPassed }
+func (s *ledgerStage) IsBroken() bool { return s.IsTrusted && !s.IsPassed }
 
-func passedStage(by Proof, note string, args ...any) Stage {
-	return Stage{IsPassed: true, By: by, Note: by.Lane.Sprintf(note, args...)}
+func passedStage(by Proof, note string, args ...any) ledgerStage {
+	return ledgerStage{IsPassed: true, By: by, Note: by.Lane.Sprintf(note, args...)}
 }
 
 // brokenStage returns a break that lines show. One that rests on a missing line comes from [linkView.missedStage].
-func brokenStage(by Proof, note string, args ...any) Stage {
-	return Stage{IsTrusted: true, By: by, Note: by.Lane.Sprintf(note, args...)}
+func brokenStage(by Proof, note string, args ...any) ledgerStage {
+	return ledgerStage{IsTrusted: true, By: by, Note: by.Lane.Sprintf(note, args...)}
 }
 
-func untrustedStage(missing, note string, args ...any) Stage {
-	s := Stage{Missing: missing, Note: fmt.Sprintf(note, args...)}
+func untrustedStage(missing, note string, args ...any) ledgerStage {
+	s := ledgerStage{Missing: missing, Note: fmt.Sprintf(note, args...)}
 	if missing != "" {
 		s.Ask = "log " + missing
 	}
@@ -71,7 +71,7 @@ func untrustedStage(missing, note string, args ...any) Stage {
 }
 
 // asking replaces the step of a stage with one that concerns node n.
-func (s Stage) asking(n model.NodeID, ask string) Stage {
+func (s ledgerStage) asking(n model.NodeID, ask string) ledgerStage {
 	s.Ask, s.AskOf = ask, n
 	return s
 }
@@ -94,7 +94,7 @@ type linkView struct {
 	all     []exchange        // see listExchanges
 	counted []exchange        // those that concern the entry; see selectExchanges
 	lines   [NumGates][]int32 // their sorted positions, by stage
-	counts  [NumGates]int     // see Stage.Count
+	counts  [NumGates]int     // see ledgerStage.Count
 
 	// mayHideAccept is set if a response that is left out as an echo may be an accept, because its flag is not logged.
 	mayHideAccept bool

@@ -1,6 +1,7 @@
 package timeline
 
 import (
+	"fmt"
 	"slices"
 	"sort"
 	"time"
@@ -27,7 +28,7 @@ func (v *linkView) weighDelay() {
 
 // findDelay returns the stage at which the entry was delayed, or the first at which it may have been. It returns Committed if the
 // voter was in time.
-func (v *linkView) findDelay() (Gate, Stage) {
+func (v *linkView) findDelay() (Gate, ledgerStage) {
 	p, s, stages := &v.p, v.s, &v.ledger.Stages
 	heard := v.firstAccept(Heard)
 	if heard != absent && v.l.Rounds(s.From, int(heard)) < v.pat.Rounds {
@@ -68,7 +69,7 @@ func (v *linkView) findDelay() (Gate, Stage) {
 
 	stage := v.lacksLog(p.Node)
 	if v.f != nil {
-		stage.Missing += " with the time and index of every append and response"
+		stage.Missing = fmt.Sprintf("node %s's log with the time and index of every append and response", p.Node)
 		stage.Ask = "on {node}, log the time and index of every append and response"
 	}
 	stage.Note = "the logs do not show where it was delayed"
@@ -116,7 +117,7 @@ func (v *linkView) firstAccept(g Gate) int32 {
 
 // findUncountedAccept looks for a sign that the leader long ignored the accept at position heard. Incoming messages wait for the
 // next iteration of the loop, so that takes several Progress rows.
-func (v *linkView) findUncountedAccept(heard int) (Gate, Stage) {
+func (v *linkView) findUncountedAccept(heard int) (Gate, ledgerStage) {
 	var below []int32
 	for _, i := range positionsIn(v.l.progressRows(v.p.Node), heard, v.hi) {
 		if r := v.l.rec(int(i)); r.has(model.HasMatch) && model.Index(r.a) >= v.s.Index {
@@ -138,15 +139,15 @@ func (v *linkView) findUncountedAccept(heard int) (Gate, Stage) {
 		return Matched, brokenStage(v.match.Resent,
 			"its acknowledgement arrived, but the leader kept resending the accepted entries for a long time")
 	}
-	return Committed, Stage{}
+	return Committed, ledgerStage{}
 }
 
 // findLateSend reports whether the first of sends was created late, or was long held back from the transport.
-func (v *linkView) findLateSend(sends []int32) (stage Stage, isLate bool) {
+func (v *linkView) findLateSend(sends []int32) (stage ledgerStage, isLate bool) {
 	from, first := v.s.From, int(sends[0])
 	stage = v.missedStage(awaited{broken: brokenStage(Proof{v.l, first}, "the leader sent it late"),
 		Expectation: Expectation{Line: SendLine(model.MsgApp), Count: v.countExpectedAppends(first), Due: Proof{v.l, from},
-			Log: v.l, From: from, To: first, IsOverdue: v.l.Rounds(from, first) >= v.pat.Rounds}})
+			Log: v.l, From: from, To: first, IsEarly: v.l.Rounds(from, first) < v.pat.Rounds}})
 	if stage.IsBroken() {
 		return stage, true
 	}
@@ -157,7 +158,7 @@ func (v *linkView) findLateSend(sends []int32) (stage Stage, isLate bool) {
 		before, over = positionsIn(sends, v.lo, int(handed)), int(handed)
 	}
 	if len(held) == 0 || len(held) < len(before) || v.l.Rounds(from, over) < v.pat.Rounds {
-		return Stage{}, false
+		return ledgerStage{}, false
 	}
 	stage = v.missedHandOver(Proof{v.l, first}, over, len(held), "it was created but not handed to the transport for a long time")
 	return stage, stage.IsBroken()
@@ -165,7 +166,7 @@ func (v *linkView) findLateSend(sends []int32) (stage Stage, isLate bool) {
 
 // findDelayBetweenLogs locates the delay of an append that was sent in time, given the voter's receipt and accept. heard is where
 // the leader receives an accept, or absent, and end where it stops waiting.
-func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Gate, Stage) {
+func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Gate, ledgerStage) {
 	p, n := &v.p, v.p.Node
 	head, receipt, accept := Proof{v.l, int(sends[0])}, p.Receipt.I, p.Reply.I
 
@@ -207,7 +208,7 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 		owed := len(positionsIn(v.f.Receives(v.there()), receipt, reply))
 		return Answered, v.missedStage(awaited{broken: brokenStage(p.Receipt, "node %s received it but responded late", n),
 			Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: owed, Due: p.Receipt, Log: v.f, From: receipt, To: accept,
-				IsOverdue: v.respondsLate(receipt, reply)}})
+				IsEarly: !v.respondsLate(receipt, reply)}})
 
 	case isRepeated && isUnheard:
 		return Heard, brokenStage(p.Reply, "node %s responded, but the leader kept resending it", n)
@@ -216,14 +217,12 @@ func (v *linkView) findDelayBetweenLogs(sends []int32, heard int32, end int) (Ga
 	case lostThere >= v.pat.Rounds:
 		lo, _ := v.t.expectedReceiveRange(v.leader, n, head.I, head.I)
 		return Received, v.missedStage(awaited{broken: brokenStage(head, "%d messages to node %s did not arrive", lostThere, n),
-			Expectation: Expectation{Line: ReceiptLine(model.MsgApp), Count: lostThere, Due: head, Log: v.f, From: lo, To: receipt,
-				IsOverdue: true}})
+			Expectation: Expectation{Line: ReceiptLine(model.MsgApp), Count: lostThere, Due: head, Log: v.f, From: lo, To: receipt}})
 	case lostBack >= v.pat.Rounds:
 		return Heard, v.missedStage(awaited{broken: brokenStage(p.Reply, "%d responses from node %s did not arrive", lostBack, n),
-			Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: lostBack, Due: head, Log: v.l, From: head.I, To: end,
-				IsOverdue: true}})
+			Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: lostBack, Due: head, Log: v.l, From: head.I, To: end}})
 	}
-	return Received, Stage{}
+	return Received, ledgerStage{}
 }
 
 // listShort returns the accepts at a stage, before position end, whose index is too low for their append.
@@ -247,7 +246,7 @@ func (v *linkView) missesFirst(sends []int32) bool {
 	lost := positionsIn(sends, v.lo, max(int(sends[0])+1, int(v.sendOf(int32(v.p.Receipt.I)))))
 	lo, _ := v.t.expectedReceiveRange(v.leader, v.p.Node, int(sends[0]), int(lost[len(lost)-1]))
 	return v.isProven(Expectation{Line: ReceiptLine(model.MsgApp), Count: len(lost), Due: Proof{v.l, int(sends[0])},
-		Log: v.f, From: lo, To: v.p.Receipt.I, IsOverdue: true})
+		Log: v.f, From: lo, To: v.p.Receipt.I})
 }
 
 // isOvertaken reports whether at least Patience.Rounds messages of c were sent after position send but received before

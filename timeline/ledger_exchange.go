@@ -8,7 +8,7 @@ import (
 
 // An exchange is one append or snapshot, and how far it got: sent, received, responded to, response received.
 //
-// Any of its lines may be missing, since the message was lost or the line is not logged. Only [Stage.IsTrusted] tells which.
+// Any of its lines may be missing, since the message was lost or the line is not logged. Only [ledgerStage.IsTrusted] tells which.
 type exchange struct {
 	request *record // as it was sent, or else as it was received; nil if only a response is logged
 	reply   *record // that response

@@ -114,7 +114,8 @@ func (l *Lane) handOver(i int, pat Patience) Answer {
 // ExpectHandOver returns what is missing for count messages that [Lane.HeldBack] has found, from the first one up to position end.
 func ExpectHandOver(first Proof, end, count int) Expectation {
 	l := first.Lane
-	return Expectation{Line: HandOverLine(l.rec(first.I).mtype), Count: count, Due: first, Log: l, From: first.I, To: end, IsOverdue: true}
+	line := Statement{kind: model.HandedOver, mtype: l.rec(first.I).mtype}
+	return Expectation{Line: line, Count: count, Due: first, Log: l, From: first.I, To: end}
 }
 
 // countHandOvers counts the lines of the transport in [lo, hi) that may be about a message of c.

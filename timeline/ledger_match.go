@@ -227,7 +227,7 @@ func (v *linkView) trustLastRow(rows []int32, accepts []acknowledgement, total i
 	}
 
 	proof := v.t.ProveAbsence(Expectation{Line: LineOf(model.ProgressRow), Count: total, Due: Proof{v.l, m.At},
-		Log: v.l, From: m.At, To: v.hi, IsOverdue: v.l.Passed(v.pat, 1, m.At, v.hi)}, v.pat)
+		Log: v.l, From: m.At, To: v.hi, IsEarly: !v.l.Passed(v.pat, 1, m.At, v.hi)}, v.pat)
 	if !proof.OK() {
 		return
 	}
@@ -351,7 +351,7 @@ func (v *linkView) endsWithRejection() bool {
 }
 
 // weighMatch returns the stage Matched of a voter whose match index is not known to cover the entry.
-func (v *linkView) weighMatch() Stage {
+func (v *linkView) weighMatch() ledgerStage {
 	m, n := v.match, v.p.Node
 	switch {
 	case m.Resent.OK() && v.endsWithRejection():
@@ -380,7 +380,7 @@ func (v *linkView) weighMatch() Stage {
 
 	stage := v.missedStage(awaited{what: "an accept", broken: unmatched,
 		Expectation: Expectation{Line: ReceiptLine(model.MsgAppResp), Count: len(v.lines[Sent]),
-			Due: Proof{v.l, v.s.From}, Log: v.l, From: v.s.From, To: v.hi, IsOverdue: true}})
+			Due: Proof{v.l, v.s.From}, Log: v.l, From: v.s.From, To: v.hi}})
 	if stage.Absence.Doubt() == NoStatement {
 		return v.lacksStatement(Heard)
 	}
@@ -408,7 +408,7 @@ func (v *linkView) mayAcknowledgeEntry() bool {
 }
 
 // weighOwnMatch returns the stage Matched of the leader itself, which it passes by storing the entry.
-func (v *linkView) weighOwnMatch() Stage {
+func (v *linkView) weighOwnMatch() ledgerStage {
 	l, s := v.l, v.s
 	v.match.At = s.From
 	if l == nil {

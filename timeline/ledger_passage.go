@@ -11,7 +11,7 @@ import (
 // message has left, and messages that come too late to be of use.
 
 // weighPassage returns a stage at which some counted exchanges have a line.
-func (v *linkView) weighPassage(g Gate) Stage {
+func (v *linkView) weighPassage(g Gate) ledgerStage {
 	switch g {
 	case Sent:
 		return v.weighSends()
@@ -28,7 +28,7 @@ func (v *linkView) weighPassage(g Gate) Stage {
 }
 
 // describeHeard returns the stage Heard by its best line: the newest accept, or else the newest response.
-func (v *linkView) describeHeard() Stage {
+func (v *linkView) describeHeard() ledgerStage {
 	heard := v.lines[Heard]
 	for _, i := range slices.Backward(heard) {
 		if r := v.l.rec(int(i)); r.accepts(v.p.HeadLast) && r.mayHaveTerm(v.term) {
@@ -61,9 +61,9 @@ func (v *linkView) findHandedOver(l *Lane, created []int32) (first int32, held [
 }
 
 // weighHeld returns the stage Sent or Answered if none of its messages is seen to be handed to the transport.
-func (v *linkView) weighHeld(g Gate, held []int32, subject string) Stage {
+func (v *linkView) weighHeld(g Gate, held []int32, subject string) ledgerStage {
 	l, created := v.laneAt(g), v.lines[g]
-	missing := fmt.Sprintf("lines of node %s that show %s being handed to the transport", l.Node, stageLines[g].mt)
+	missing := fmt.Sprintf("lines of node %s that show %s being handed to the transport", l.Node, v.nameAt(g))
 	const ask = "log each send to the transport on {node}"
 
 	lo, hi := int(created[0]), l.hi
@@ -83,12 +83,12 @@ func (v *linkView) weighHeld(g Gate, held []int32, subject string) Stage {
 }
 
 // missedHandOver returns the stage of count messages that are created from a line on, and not handed to the transport before position end.
-func (v *linkView) missedHandOver(first Proof, end, count int, note string, args ...any) Stage {
+func (v *linkView) missedHandOver(first Proof, end, count int, note string, args ...any) ledgerStage {
 	return v.missedStage(awaited{what: "its send", broken: brokenStage(first, note, args...),
 		Expectation: ExpectHandOver(first, end, count)})
 }
 
-func (v *linkView) weighSends() Stage {
+func (v *linkView) weighSends() ledgerStage {
 	first, held := v.findHandedOver(v.l, v.lines[Sent])
 	if first == absent {
 		return v.weighHeld(Sent, held, "it")
@@ -96,7 +96,7 @@ func (v *linkView) weighSends() Stage {
 	return passedStage(v.p.Head, "the leader sent it")
 }
 
-func (v *linkView) weighResponses() Stage {
+func (v *linkView) weighResponses() ledgerStage {
 	n, responses := v.p.Node, v.lines[Answered]
 
 	// An accept says more than the rejections before it.
@@ -128,7 +128,7 @@ func (v *linkView) weighResponses() Stage {
 
 // weighBlockedResponse reports whether the voter's response comes too late, or cannot have left. A Ready loop logs a response when
 // it is created, so without hand-over lines only later activity shows whether it was sent.
-func (v *linkView) weighBlockedResponse(reply Proof) (stage Stage, isBlocked bool) {
+func (v *linkView) weighBlockedResponse(reply Proof) (stage ledgerStage, isBlocked bool) {
 	if !v.p.Receipt.OK() {
 		return stage, false
 	}
@@ -159,8 +159,7 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage Stage, isBlocked boo
 	return v.missedStage(awaited{what: "its Raft loop's later activity",
 		broken: brokenStage(reply, "its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive",
 			unprocessed),
-		Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: unprocessed, Due: v.p.Receipt, Log: v.f, From: receipt, To: v.f.hi,
-			IsOverdue: true}}), true
+		Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: unprocessed, Due: v.p.Receipt, Log: v.f, From: receipt, To: v.f.hi}}), true
 }
 
 // findUnstoredRow returns the voter's newest row if it shows unpersisted entries: since the receipt, the stored log ends below
@@ -246,9 +245,8 @@ func (v *linkView) followPausedProbe() {
 
 	first := Proof{v.f, int(responses[0])}
 	unheard := v.missedStage(awaited{what: "their arrival",
-		broken: brokenStage(Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses)),
-		Expectation: Expectation{Line: ReceiptLine(back.Type), Count: len(responses), Due: first, Log: v.l, From: v.lo, To: v.hi,
-			IsOverdue: true}})
+		broken:      brokenStage(Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses)),
+		Expectation: Expectation{Line: ReceiptLine(back.Type), Count: len(responses), Due: first, Log: v.l, From: v.lo, To: v.hi}})
 	if !unheard.IsBroken() {
 		return
 	}

@@ -113,7 +113,7 @@ func (t *Timeline) Place(s *Stall, n model.NodeID, pat Patience) Place {
 	return p
 }
 
-func (s *Stage) mark() Mark {
+func (s *ledgerStage) mark() Mark {
 	m := Mark{Proof: s.By, Why: s.Note, Missing: s.Missing, Late: s.IsLate, Absence: s.Absence}
 	if s.IsPassed {
 		m.Answer = Yes

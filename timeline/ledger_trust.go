@@ -33,8 +33,11 @@ var stageLines = [NumGates]struct {
 	Heard:    {In, model.MsgAppResp, "received"},
 }
 
+// nameAt returns the program's name for the message of a stage.
+func (v *linkView) nameAt(g Gate) string { return v.pat.Names.Of(stageLines[g].mt) }
+
 // weighAbsence returns a stage at which no counted exchange has a line.
-func (v *linkView) weighAbsence(g Gate) Stage {
+func (v *linkView) weighAbsence(g Gate) ledgerStage {
 	if g == Received {
 		if stage, ok := v.findOtherSignOfDelivery(); ok {
 			return stage
@@ -84,14 +87,14 @@ func (v *linkView) weighAbsence(g Gate) Stage {
 // An awaited is a line that a stage lacks, with what to say of it.
 type awaited struct {
 	Expectation
-	what   string // names the line
-	broken Stage  // if its absence is proven
-	open   Stage  // if it is not due, or not yet overdue
+	what   string      // names the line
+	broken ledgerStage // if its absence is proven
+	open   ledgerStage // if it is not due, or not yet overdue
 }
 
 // missedStage returns the stage that a missing line breaks, or why that proves nothing.
-func (v *linkView) missedStage(x awaited) (stage Stage) {
-	x.Term = v.term
+func (v *linkView) missedStage(x awaited) (stage ledgerStage) {
+	x.Term, x.IsEarly = v.term, x.IsEarly || x.open.Note != ""
 	proof := v.t.ProveAbsence(x.Expectation, v.pat)
 	switch at := proof.Interruption(); {
 	case proof.OK():
@@ -104,6 +107,8 @@ func (v *linkView) missedStage(x awaited) (stage Stage) {
 		stage.By = at.Proof
 	case x.open.Note != "":
 		stage = x.open
+	case proof.Doubt() == Uncovered:
+		stage = v.endsTooSoon(x.Log.Node, "no line shows %s, but node %s's log does not cover the wait", x.what, x.Log.Node)
 	default:
 		stage = untrustedStage("", "no line shows %s", x.what)
 	}
@@ -118,10 +123,11 @@ func (v *linkView) isProven(e Expectation) bool {
 }
 
 // doubtFields reports whether there are lines at a stage that may be those of the entry, although their fields do not say so.
-func (v *linkView) doubtFields(g Gate) (stage Stage, isDoubtful bool) {
+func (v *linkView) doubtFields(g Gate) (stage ledgerStage, isDoubtful bool) {
 	n := v.p.Node
 	if v.mayHideAccept && (g == Sent || g == Heard) {
-		return untrustedStage("the field reject of each MsgAppResp", "the logs do not show whether node %s accepts or rejects", n), true
+		return untrustedStage("the field reject of each "+v.nameAt(Answered),
+			"the logs do not show whether node %s accepts or rejects", n), true
 	}
 
 	unplaced, ambiguous := 0, 0
@@ -150,10 +156,10 @@ func (v *linkView) doubtFields(g Gate) (stage Stage, isDoubtful bool) {
 	case unplaced == 0 || g > Sent && 2*unplaced < before:
 		return stage, false
 	case g == Received:
-		return untrustedStage("the previous index of each received MsgApp",
+		return untrustedStage("the previous index of each received "+v.nameAt(Received),
 			"node %s received appends, but its log does not show their index", n), true
 	}
-	return untrustedStage("the index of each MsgAppResp", "node %s sends responses, which may be those to other appends", n), true
+	return untrustedStage("the index of each "+v.nameAt(Answered), "node %s sends responses, which may be those to other appends", n), true
 }
 
 // isUnplaced reports whether an exchange without a send has a line at a stage during the stall, and no index to place it by.
@@ -187,7 +193,7 @@ func (v *linkView) doubtUncounted() {
 
 	if len(v.lines[Answered])+len(v.lines[Heard]) == 0 {
 		if stages[Received].IsPassed && v.mayIgnoreHeartbeats() {
-			stages[Sent] = untrustedStage("the number of entries of each MsgApp",
+			stages[Sent] = untrustedStage("the number of entries of each "+v.nameAt(Sent),
 				"the logs do not show the number of entries of the appends, and node %s did not respond to all earlier ones either", v.p.Node)
 		}
 		return
@@ -196,7 +202,7 @@ func (v *linkView) doubtUncounted() {
 	for g := Sent; g <= Heard; g++ {
 		isComplete := g > Sent && len(v.lines[g])+v.pat.Rounds > len(v.lines[g-1]) && len(v.lines[g-1]) >= v.pat.Rounds
 		if stages[g].IsPassed && !isComplete && (g > Sent || len(v.lines[Heard]) > 0) {
-			stages[g] = untrustedStage("the number of entries of each MsgApp",
+			stages[g] = untrustedStage("the number of entries of each "+v.nameAt(Sent),
 				"the logs do not show the number of entries of the appends that node %s responds to", v.p.Node)
 		}
 	}
@@ -206,8 +212,8 @@ func (v *linkView) doubtUncounted() {
 // acknowledged them in a line that is missing, and then nothing shows that the leader sent it the entry.
 func (v *linkView) doubtCatchUp() {
 	stages := &v.ledger.Stages
-	isOpen := func(s Stage) bool { return !s.IsPassed && !s.IsTrusted }
-	if !v.p.Head.OK() || !isOpen(stages[Heard]) || slices.ContainsFunc(stages[Sent:Heard], func(s Stage) bool { return s.IsBroken() }) {
+	isOpen := func(s ledgerStage) bool { return !s.IsPassed && !s.IsTrusted }
+	if !v.p.Head.OK() || !isOpen(stages[Heard]) || slices.ContainsFunc(stages[Sent:Heard], func(s ledgerStage) bool { return s.IsBroken() }) {
 		return
 	}
 	if slices.ContainsFunc(v.counted, func(x exchange) bool { return x.sent != absent && v.mayReachAbove(&x, v.s.Index-1) }) {
@@ -219,7 +225,7 @@ func (v *linkView) doubtCatchUp() {
 	}
 }
 
-func (v *linkView) lacksLog(n model.NodeID) Stage {
+func (v *linkView) lacksLog(n model.NodeID) ledgerStage {
 	if n == v.leader && v.l == nil && v.t.Lane(n) != nil {
 		return v.endsTooSoon(n, "the leader's log does not show the entry")
 	}
@@ -232,27 +238,27 @@ func (v *linkView) lacksLog(n model.NodeID) Stage {
 }
 
 // lacksStatement returns a stage whose messages its lane does not show, or not with their peer.
-func (v *linkView) lacksStatement(g Gate) Stage {
-	l, line := v.laneAt(g), stageLines[g]
-	missing := fmt.Sprintf("lines of node %s that show %s %s", l.Node, line.verb, line.mt)
+func (v *linkView) lacksStatement(g Gate) ledgerStage {
+	l, line, name := v.laneAt(g), stageLines[g], v.nameAt(g)
+	missing := fmt.Sprintf("lines of node %s that show %s %s", l.Node, line.verb, name)
 	if l.hidesPeer(line.d, line.mt) {
-		return untrustedStage(missing, "node %s logs %s %s without its peer", l.Node, line.verb, line.mt).
-			asking(l.Node, fmt.Sprintf("on {node}, log the sender and the recipient of each %s %s", line.verb, line.mt))
+		return untrustedStage(missing, "node %s logs %s %s without its peer", l.Node, line.verb, name).
+			asking(l.Node, fmt.Sprintf("on {node}, log the sender and the recipient of each %s %s", line.verb, name))
 	}
 
 	note := "node %s's log shows no %s %s at all"
 	if l.Prints(line.d, line.mt) > 0 {
 		note = "node %s's log may not show each %s %s"
 	}
-	return untrustedStage(missing, note, l.Node, line.verb, line.mt).
-		asking(l.Node, fmt.Sprintf("on {node}, log each %s %s", line.verb, line.mt))
+	return untrustedStage(missing, note, l.Node, line.verb, name).
+		asking(l.Node, fmt.Sprintf("on {node}, log each %s %s", line.verb, name))
 }
 
-func (v *linkView) endsTooSoon(n model.NodeID, note string, args ...any) Stage {
+func (v *linkView) endsTooSoon(n model.NodeID, note string, args ...any) ledgerStage {
 	return untrustedStage(fmt.Sprintf("more of node %s's log", n), note, args...).asking(n, "add more of the {log|logs} of {node}")
 }
 
-func (v *linkView) lacksLines(l *Lane, what string) Stage {
+func (v *linkView) lacksLines(l *Lane, what string) ledgerStage {
 	return untrustedStage(fmt.Sprintf("the lines missing from node %s's log", l.Node),
 		"so many lines are known to be missing from node %s's log that %s may be among them", l.Node, what).
 		asking(l.Node, "add the lines that are missing from the {log|logs} of {node}, and turn off any sampling")
@@ -270,8 +276,6 @@ func (v *linkView) awaitSend() awaited {
 			asking(v.leader, "add the earlier part of the log of {node}")
 	case v.until > v.hi && (!v.isDeposedAfter(s.From) || v.mayHaveSteppedDown()):
 		x.open = untrustedStage("", "node %s lost its leadership before the append was due", v.leader)
-	default:
-		x.IsOverdue = true
 	}
 
 	by := x.Due
@@ -355,7 +359,7 @@ func (v *linkView) showsEntryCreation() bool {
 
 // findOtherSignOfDelivery looks for lines other than a receipt that show whether the append arrived: the voter's log has grown,
 // another node got it, or the leader's transport reports an error with no later sign of life from the voter.
-func (v *linkView) findOtherSignOfDelivery() (stage Stage, ok bool) {
+func (v *linkView) findOtherSignOfDelivery() (stage ledgerStage, ok bool) {
 	p := &v.p
 	if by := v.findLogGrowth(); by.OK() {
 		return passedStage(by, "node %s's log grew to cover it", p.Node), true
@@ -426,7 +430,7 @@ func (v *linkView) awaitReceipt() awaited {
 	}
 
 	// Undelivered heartbeats that follow the head count as missing receipts too.
-	x.IsOverdue, x.Count = true, len(v.lines[Sent])
+	x.Count = len(v.lines[Sent])
 	beats := v.t.Pair(Channel{v.leader, n, model.MsgHeartbeat})
 	k, _ := slices.BinarySearch(beats.Sends, int32(v.p.Head.I))
 	for ; k < len(beats.Sends) && int(beats.Sends[k]) < v.hi && beats.ReceiveOf[k] < 0; k++ {
@@ -578,9 +582,9 @@ func (v *linkView) awaitResponse() awaited {
 	case isStale && v.rejectsInLaterTerm(receipt.I):
 		x.open = untrustedStage("", "node %s is in a later term, and rejects the appends of term %d", n, v.term)
 	case isStale:
-		x.IsOverdue, x.broken = true, brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
+		x.broken = brokenStage(receipt, "node %s is in a later term and does not respond to an append of term %d", n, v.term)
 	default:
-		x.IsOverdue, x.broken = true, brokenStage(receipt, "node %s received it and kept running, but sent no response", n)
+		x.broken = brokenStage(receipt, "node %s received it and kept running, but sent no response", n)
 	}
 	return x
 }
@@ -632,8 +636,6 @@ func (v *linkView) awaitHearing() awaited {
 		x.open = v.endsTooSoon(v.leader, "the leader's log ends too soon after the append")
 	case v.ledger.Stages[Answered].IsPassed && !v.leaderLogCoversResponse():
 		x.open = v.endsTooSoon(v.leader, "node %s's log may end before the response could arrive", v.leader)
-	default:
-		x.IsOverdue = true
 	}
 	return x
 }

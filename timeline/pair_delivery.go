@@ -48,7 +48,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	}
 
 	if !vague {
-		if len(lost) > 0 && (t.isLinkLossy(c, len(lost), len(covered)) || t.mayBeLogLoss(c, lost)) {
+		if len(lost) > 0 && (t.isLinkLossy(c, len(lost), len(covered)) || !t.proveLost(c, lost).OK()) {
 			return nil
 		}
 		return lost
@@ -67,7 +67,7 @@ func (t *Timeline) LostSends(c Channel) []Proof {
 	}
 
 	lost = covered[len(covered)-n:]
-	if t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || t.mayBeLogLoss(c, lost) {
+	if t.isLinkLossy(c, n, len(covered)) || t.lineLossExplains(p.To, n, len(covered)) || !t.proveLost(c, lost).OK() {
 		return nil
 	}
 	return lost
@@ -117,10 +117,11 @@ func inGaps(list []gap, i int32) bool {
 	return slices.ContainsFunc(list, func(g gap) bool { return i > g.after && i < g.before })
 }
 
-// mayBeLogLoss reports whether the receiver's log drops enough lines around sends to explain their missing receipts.
-func (t *Timeline) mayBeLogLoss(c Channel, sends []Proof) bool {
+// proveLost decides whether it counts that the receiver logs none of some sends.
+func (t *Timeline) proveLost(c Channel, sends []Proof) AbsenceProof {
 	lo, hi := t.expectedReceiveRange(c.From, c.To, sends[0].I, sends[len(sends)-1].I)
-	return len(sends) < t.leastBeyondLoss(t.Lane(c.To), lo, hi)
+	e := Expectation{Line: ReceiptLine(c.Type), Count: len(sends), Due: sends[0], Log: t.Lane(c.To), From: lo, To: hi}
+	return t.ProveAbsence(e, DefaultPatience)
 }
 
 // isLinkLossy reports whether other message types between the two nodes are missing at the same

@@ -66,6 +66,10 @@ const (
 	sendNotShown
 	othersArrived
 	othersWereSent
+	handOverNotShown
+	receiptNotShown
+	receiverLacksLines
+	receiverInterrupted
 )
 
 // explain describes the reason for the fate of a message on channel c. l is the sender's lane.
@@ -90,7 +94,7 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 	case noReceiverLog:
 		return b + "'s log was not provided"
 	case receiverPrintsNone:
-		return b + "'s log shows no received " + c.Type.String()
+		return b + "'s log shows no received message of this type"
 	case fewerArrived:
 		return "fewer messages with this header arrived than were sent"
 	case ambiguousHeader:
@@ -120,7 +124,7 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 	case noSenderLog:
 		return a + "'s log was not provided"
 	case senderPrintsNone:
-		return a + "'s log shows no sent " + c.Type.String()
+		return a + "'s log shows no sent message of this type"
 	case moreArrived:
 		return "it was received more often than " + a + "'s log shows it sent"
 	case sendNotShown:
@@ -129,6 +133,14 @@ func (v messageFate) explain(c Channel, l *Lane, lanes []*Lane) string {
 		return "messages with other fields arrived instead; it may have changed in transit"
 	case othersWereSent:
 		return "messages with other fields were sent instead; it may have changed in transit"
+	case handOverNotShown:
+		return "no line shows it being handed to the transport"
+	case receiptNotShown:
+		return "no line shows that " + b + " received it"
+	case receiverLacksLines:
+		return "no line shows that " + b + " received it, but its log lacks lines there"
+	case receiverInterrupted:
+		return "no line shows that " + b + " received it before it exited or restarted"
 	}
 	return ""
 }
@@ -143,6 +155,7 @@ type directedLink struct {
 	newest    [3]int32   // positions of the last three delivered sends, newest first, or -1
 	memory    [8]*Pairing
 	heard     int  // position in from of the first paired message from b, or -1
+	lastHeard int  // position in to of its last message from a, or of its first line
 	continues bool // to continues for the patience after its last message from a
 
 	tracesReceipts bool // to has every message that b received while it was traced
@@ -214,6 +227,7 @@ func (t *Timeline) pairLink(a, b model.NodeID) *directedLink {
 		lastHeard = r.to.lo
 	}
 
+	r.lastHeard = lastHeard
 	r.continues = r.to.Rounds(lastHeard, r.to.hi) >= DefaultPatience.Rounds
 	return r
 }
@@ -297,11 +311,12 @@ func (r *directedLink) decideFates(p *Pairing) (sends, receives []messageFate) {
 	if open {
 		r.decideUnpairedFates(p, sends)
 		doubtReplaced(p, sends, receives)
+		r.proveFates(p, sends)
 	}
 	return sends, receives
 }
 
-// decideUnpairedFates sets the fates of the sends that have no receive.
+// decideUnpairedFates sets the fates of the sends that have no receive. Those that rest on a missing line still need their proof.
 func (r *directedLink) decideUnpairedFates(p *Pairing, sends []messageFate) {
 	mt := p.Channel.Type
 	strays := r.findMisdelivered(p)

@@ -16,10 +16,31 @@ type missingLines struct {
 	shown []int32 // their positions; set only if there are gaps
 	gaps  []gap
 	holes []gap // gaps with enough consecutive missing lines to suggest that a section of the log is missing
+
+	gapEnds, holeEnds gapEnds
 }
 
 // A gap locates a missing line between two positions of a lane.
 type gap struct{ after, before int32 }
+
+// gapEnds are the two ends of some gaps, each sorted. The fates ask for the gaps around every run of lost messages.
+type gapEnds struct{ afters, befores []int32 }
+
+func sortEnds(gaps []gap) (x gapEnds) {
+	for _, g := range gaps {
+		x.afters, x.befores = append(x.afters, g.after), append(x.befores, g.before)
+	}
+	slices.Sort(x.afters)
+	slices.Sort(x.befores)
+	return x
+}
+
+// countTouching counts the gaps that neither end before position lo nor begin after hi.
+func (x gapEnds) countTouching(lo, hi int) int {
+	begun := sort.Search(len(x.afters), func(k int) bool { return int(x.afters[k]) > hi })
+	ended := sort.Search(len(x.befores), func(k int) bool { return int(x.befores[k]) >= lo })
+	return max(begun-ended, 0)
+}
 
 // lossesOf finds the lines that a lane lacks.
 func (t *Timeline) lossesOf(l *Lane) *missingLines {
@@ -78,6 +99,7 @@ func (t *Timeline) lossesOf(l *Lane) *missingLines {
 		}
 		slices.Sort(x.shown)
 		x.findHoles()
+		x.gapEnds, x.holeEnds = sortEnds(x.gaps), sortEnds(x.holes)
 	}
 
 	t.mu.Lock()
@@ -109,7 +131,7 @@ func (x *missingLines) findHoles() {
 
 // overlapsHole reports whether a missing section overlaps the range from lo to hi.
 func (x *missingLines) overlapsHole(lo, hi int) bool {
-	return slices.ContainsFunc(x.holes, func(g gap) bool { return int(g.before) > lo && int(g.after) < hi })
+	return x.holeEnds.countTouching(lo+1, hi-1) > 0
 }
 
 // lossSample is the minimum sample size for estimating the rate of lost lines.
@@ -148,12 +170,7 @@ func (t *Timeline) leastBeyondLoss(l *Lane, lo, hi int) int {
 		hi = l.hi
 	}
 
-	missing := 0
-	for _, g := range x.gaps {
-		if int(g.before) >= lo && int(g.after) <= hi {
-			missing++
-		}
-	}
+	missing := x.gapEnds.countTouching(lo, hi)
 	return runBeyondChance(missing, missing+b-a, 1e-4)
 }
 

@@ -72,7 +72,7 @@ func (r *run) isComplete(from int, needs timeline.Proof) bool {
 	p := r.patience
 	p.MayBeSampled = r.mayBeSampled(l)
 	for _, kind := range [...]model.Kind{model.Sent, model.Received} {
-		e := timeline.Expectation{Line: timeline.LineOf(kind), Due: needs, Log: l, From: from, To: needs.I, IsOverdue: true}
+		e := timeline.Expectation{Line: timeline.LineOf(kind), Due: needs, Log: l, From: from, To: needs.I}
 		if !r.timeline.ProveAbsence(e, p).OK() {
 			put(&r.incomplete, l, true)
 			return false

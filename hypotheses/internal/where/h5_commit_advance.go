@@ -92,7 +92,7 @@ func (e *Entry) ProveUncommitted() (proof timeline.AbsenceProof, isShown bool) {
 		return proof, true
 	}
 	return e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(model.Committed), Count: s.Rounds, Due: l.Proof(at),
-		Log: l, From: at, To: s.To, IsOverdue: true}, e.Patience), false
+		Log: l, From: at, To: s.To}, e.Patience), false
 }
 
 // isLeaderHung reports whether the leader's log goes on without any message.
@@ -104,7 +104,7 @@ func (e *Entry) isLeaderHung() bool {
 
 	hang, isHung := e.Timeline.Hang(l, e.Patience)
 	return isHung && e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(model.Sent), Due: hang.Last,
-		Log: l, From: hang.Last.I, To: e.Stall.To, IsOverdue: hang.Witness.Lane == l}, e.Patience).OK()
+		Log: l, From: hang.Last.I, To: e.Stall.To, IsEarly: hang.Witness.Lane != l}, e.Patience).OK()
 }
 
 const (

@@ -238,7 +238,11 @@ func (in *input) findWaitingClients(lanes []*timeline.Lane) []*span {
 
 	r := in.newSpan(check.Down, waiters[0], termAt(waiters[0]), found[0].summary, found...)
 	r.Index, r.waiters = in.reportIndex(waiters[0].Event().Index), waiters
-	return one(in.confirm(r, catalogue.ApplyStalled))
+	r = in.confirm(r, catalogue.ApplyStalled)
+	if waiters[0].Kind() == model.ProposalTimedOut { // that line states it
+		return one(r)
+	}
+	return in.restOn(r, in.prove(timeline.ExpectReplies(waiters[0])), "the reply to a client whose entry has been applied")
 }
 
 // answersOthers reports whether a node tells many clients of their success after one has got no reply. The account of writes then decides

@@ -25,7 +25,7 @@ func (in *input) prove(e timeline.Expectation, alternatives ...timeline.Statemen
 // expectAfter returns count lines that a line of the same log has made due, and that are overdue at the end of that log.
 func expectAfter(due timeline.Proof, line timeline.Statement, count int) timeline.Expectation {
 	_, hi := due.Lane.Bounds()
-	return timeline.Expectation{Line: line, Count: count, Due: due, Log: due.Lane, From: due.I, To: hi, IsOverdue: true}
+	return timeline.Expectation{Line: line, Count: count, Due: due, Log: due.Lane, From: due.I, To: hi}
 }
 
 // restOn returns a span that rests on a missing line, with the proof. what completes "no line shows".

@@ -2,6 +2,7 @@ package logs
 
 import (
 	"fmt"
+	"time"
 
 	"go.etcd.io/raft/v3/quorum"
 
@@ -51,7 +52,9 @@ func (in *input) findIdleVoters() []*span {
 	summary := fmt.Sprintf("none of %d nodes has campaigned or heard from a leader since it started", max(len(who), len(voters.All())))
 	r := in.confirm(in.newSpan(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
 
-	proof := in.prove(expectAfter(boot, timeline.LineOf(model.State), 1), timeline.LineOf(model.RoleChanged), timeline.SendLine(model.MsgVote))
+	e := expectAfter(boot, timeline.LineOf(model.State), 1)
+	e.To = waited.I
+	proof := in.prove(e, timeline.LineOf(model.RoleChanged), timeline.SendLine(model.MsgVote))
 	return in.restOn(r, proof, "a campaign or a leader")
 }
 
@@ -93,7 +96,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 
 	lo, hi := other.Bounds()
 	e := timeline.Expectation{Line: timeline.ReceiptLine(request.Type), Count: len(l.Sends(request)), Due: t.Ask,
-		Log: other, From: lo, To: hi, IsOverdue: true}
+		Log: other, From: lo, To: hi, Wait: time.Duration(t.Ask.Time() - l.StampNear(v.From))}
 
 	// Under an earlier leader, a log without any receipt would have had some.
 	showsReceipts := other.ShowsIn() && (t.HearsVotes || l.ShowsIn())

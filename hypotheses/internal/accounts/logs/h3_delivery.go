@@ -520,7 +520,7 @@ func countLossRuns(sends []pairedSend) (runs int) {
 
 // proveUnreceived decides whether it counts that the receiver of a channel logs none of count messages, which are sent from a line on.
 func (in *input) proveUnreceived(pr *timeline.Pairing, due timeline.Proof, count int) timeline.AbsenceProof {
-	e := timeline.Expectation{Line: timeline.ReceiptLine(pr.Channel.Type), Count: count, Due: due, Log: pr.To, IsOverdue: true}
+	e := timeline.Expectation{Line: timeline.ReceiptLine(pr.Channel.Type), Count: count, Due: due, Log: pr.To}
 	if pr.To != nil {
 		e.From, e.To = pr.To.Bounds()
 		if due.Lane == pr.From {

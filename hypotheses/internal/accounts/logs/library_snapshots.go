@@ -348,7 +348,7 @@ func (x transfer) judgeLost(sent, progress timeline.Proof, isPaused bool) *span 
 	since, hasLaterLines := f.PlaceAt(sent.Time())
 	_, hi := f.Bounds()
 	proof := x.prove(timeline.Expectation{Line: timeline.ReceiptLine(model.MsgSnap), Due: sent, Log: f, From: since, To: hi,
-		IsOverdue: hasLaterLines && x.isOverdue(f.Proof(since))})
+		IsEarly: !hasLaterLines || !x.isOverdue(f.Proof(since))})
 	if !proof.OK() {
 		return nil
 	}

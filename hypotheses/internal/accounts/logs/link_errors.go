@@ -93,7 +93,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 
 	if ready, ok := l.Unlisted(v.From, v.To, in.patience); ok {
 		if l.Shows(model.Sent) == 0 {
-			in.assume(timeline.SendLine(model.MsgVote).Assumption(), ready)
+			in.assume(timeline.SendLine(model.MsgVote).Assumption(in.shows.Names()), ready)
 		}
 		return cause{causes.DroppedBeforeSend, who, fmt.Sprintf("each Ready of node %s has persisted messages, and none is sent", l.Node),
 			in.quoteUnlisted(ready)}, true

@@ -118,7 +118,7 @@ func (in *input) proveAbsenceKind(a *absence, f *timeline.Lane) timeline.Absence
 
 	since := cmp.Or(a.hang, f.Proof(max(lo, in.timeline.CutAt(a.First, 0)[a.Node]-1)))
 	return in.prove(timeline.Expectation{Line: timeline.LineOf(model.Sent), Count: a.Requests, Due: findRequestAfter(since, a.Tenure),
-		Term: a.Tenure.Term, Log: f, From: since.I, To: hi, IsOverdue: true})
+		Term: a.Tenure.Term, Log: f, From: since.I, To: hi})
 }
 
 // proveUnheard decides whether it counts that the leader logs no response during an absence.

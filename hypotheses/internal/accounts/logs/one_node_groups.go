@@ -35,7 +35,7 @@ func (in *input) findOneNodeGroups() []*span {
 	assumes := ""
 	if len(alone) == 0 {
 		alone = in.findLoneProposers()
-		assumes = timeline.SendLine(model.MsgApp).Assumption()
+		assumes = timeline.SendLine(model.MsgApp).Assumption(in.shows.Names())
 	}
 
 	who := generic.SortedKeys(alone)

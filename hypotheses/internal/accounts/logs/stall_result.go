@@ -98,7 +98,7 @@ func (c *stalledEntry) findAssumption() string {
 	l, isOfCommit := c.Stall.Tenure.Lane, c.ruling.Point == catalogue.NoCommitAdvance
 	switch {
 	case c.Stall.Unlogged && c.point == catalogue.NoCommitAdvance:
-		return timeline.LineOf(model.Committed).Assumption()
+		return timeline.LineOf(model.Committed).Assumption(c.in.shows.Names())
 	case isOfCommit && logsOnlyTransport(l):
 		return "the leader passes each response that it logs to Raft"
 	case isOfCommit && c.in.shows.HasEachStep() && l.Shows(model.ProgressRow) == 0:

@@ -116,7 +116,7 @@ func (j *Judge) ListRefuted(e *model.Episode) (names []string) {
 		for _, q := range cause.Evidence {
 			l := s.All.Find(func(l *recent.Line) bool { return l.Proof.Position() == q.Position() })
 			f.Lines = append(f.Lines, rules.Mark{Line: l})
-			if l != nil && slices.Contains(cause.Nodes, l.Node.String()) {
+			if l != nil && slices.Contains(cause.Nodes, nameOf(l.Node)) {
 				f.Site, f.Nodes = l, []model.NodeID{l.Node}
 			}
 		}
@@ -230,7 +230,7 @@ func (j *Judge) newSymptom(e *model.Episode, v *model.Violation) *rules.Symptom 
 	for _, n := range j.voters {
 		isLeader := s.Reign != nil && n == s.Reign.Leader
 		isOfAll := len(involved) == 0 || s.IsDown && (len(e.Followers) == 0 || !s.HasLeader())
-		if isOfAll || !isLeader && slices.Contains(involved, n.String()) {
+		if isOfAll || !isLeader && slices.Contains(involved, nameOf(n)) {
 			s.Followers = append(s.Followers, n)
 		}
 	}
@@ -280,14 +280,18 @@ const mostProof = 4
 // report puts a finding into words.
 func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model.Deviation {
 	names := formatIDs(f.Nodes)
-	values := rule.Values{"Leader": phrase.Plural(len(names), "Leader ", "Leaders ") + phrase.List(names)}
-	for name, value := range f.Values.Render() {
-		values[name] = value
+	values := f.Values.Render()
+	switch {
+	case values["Leader"] != nil:
+	case len(names) == 1:
+		values["Leader"] = "Leader " + names[0]
+	default:
+		values["Leader"] = "Leaders " + phrase.List(names)
 	}
 
 	// A count of lines is that of the kept ones. One with a total is of voters.
-	if count, isTally := values["count"].(int); isTally && values["total"] == nil && s.Since < s.KeptSince {
-		values["count"] = "at least " + phrase.Count(count)
+	if _, isTally := values["count"].(int); isTally && values["total"] == nil && s.Since < s.KeptSince {
+		values["count"] = fill("at least {}", f.Values["count"])
 	}
 
 	worded, facts := r.ForLogs(s, f), rule.Facts{Library: s.Library, Nodes: names, Values: values}

@@ -17,9 +17,9 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// A Failure judges the logs of a failed test. A test partitions and stops nodes on purpose, so it counts only what the connected nodes
+// A failedTest judges the logs of a failed test. A test partitions and stops nodes on purpose, so it counts only what the connected nodes
 // owed (failure_owed.go) in the last period in which the links did not change (failure_period.go).
-type Failure struct {
+type failedTest struct {
 	*Judge
 	period
 
@@ -32,14 +32,14 @@ type Failure struct {
 }
 
 // Failure returns nil unless the logs are those of a failed test, and show both ends of its messages. j may be nil.
-func (j *Judge) Failure() *Failure {
+func (j *Judge) Failure() *failedTest {
 	if j == nil {
 		return nil
 	}
 	return j.failure
 }
 
-func (j *Judge) newFailure() *Failure {
+func (j *Judge) newFailure() *failedTest {
 	if j.options.Test != model.TestFailed || !j.hasRules || j.t.Resolution() > longestDelivery {
 		return nil
 	}
@@ -48,7 +48,7 @@ func (j *Judge) newFailure() *Failure {
 		return nil
 	}
 
-	f := &Failure{Judge: j, period: j.findLastPeriod(log)}
+	f := &failedTest{Judge: j, period: j.findLastPeriod(log)}
 	f.kind, _ = testfail.Classify(j.options.Failure)
 	f.log = log.Among(f.connected, f.end)
 
@@ -70,10 +70,10 @@ func (j *Judge) newFailure() *Failure {
 
 // patience is the least wait that counts. The test has given up, so nothing gets its usual grace; but a test that fails at once leaves
 // work in flight, which takes a few heartbeats.
-func (f *Failure) patience() time.Duration { return max(2*longestDelivery, graceBeats*f.log.Beat) }
+func (f *failedTest) patience() time.Duration { return max(2*longestDelivery, graceBeats*f.log.Beat) }
 
 // Begin returns the line at which the last period begins. It is not OK if no leader precedes that, so that the period is the whole run.
-func (f *Failure) Begin() timeline.Proof {
+func (f *failedTest) Begin() timeline.Proof {
 	if !slices.ContainsFunc(f.t.Leaders(), func(c timeline.Claim) bool { return c.By.OK() && f.align(c.By) <= f.begin }) {
 		return timeline.Proof{}
 	}
@@ -82,7 +82,7 @@ func (f *Failure) Begin() timeline.Proof {
 
 // Concerns reports whether an episode can be why the test failed, and is not merely a fault that the test has injected.
 // nodes are those that owe something in it, and canBeStaged says that stopped nodes or cut links can give its lines.
-func (f *Failure) Concerns(e *model.Episode, nodes []model.NodeID, canBeStaged bool) bool {
+func (f *failedTest) Concerns(e *model.Episode, nodes []model.NodeID, canBeStaged bool) bool {
 	cause := ""
 	if len(e.Causes) > 0 {
 		cause = e.Causes[0].Name
@@ -90,12 +90,12 @@ func (f *Failure) Concerns(e *model.Episode, nodes []model.NodeID, canBeStaged b
 	isCrash := e.Overdue != nil && causes.Has(cause, causes.NodeIsDown)
 	isOwnError := cause != "" && e.Causes[0].Kind == model.StatedCause && !causes.Has(cause, causes.IsInjectable)
 	isOfElections := generic.Deref(e.FailurePoint) == causes.NoLeader
-	isOfReign := f.reign != nil && generic.Deref(e.Leader) == f.reign.Leader.String() && int64(generic.Deref(e.Term)) == f.reign.Term
+	isOfReign := f.reign != nil && generic.Deref(e.Leader) == nameOf(f.reign.Leader) && int64(generic.Deref(e.Term)) == f.reign.Term
 
 	switch {
 	case !e.IsOngoing():
 		return false
-	case f.debt != nil && e.Summary == f.debt.says, isCrash, isOwnError, e.Mistake != "":
+	case f.isDebt(e), isCrash, isOwnError, e.Mistake != "":
 		return true
 	case !f.kind.MayBeWait():
 		return false
@@ -120,18 +120,26 @@ func (f *Failure) Concerns(e *model.Episode, nodes []model.NodeID, canBeStaged b
 	return f.debt == nil && f.beginsInPeriod(e) && !blamesLinks(cause)
 }
 
+// isDebt reports whether an episode is the span of what the connected nodes owe.
+func (f *failedTest) isDebt(e *model.Episode) bool {
+	if f.debt == nil || e.Overdue == nil || e.Overdue.What != f.debt.owed {
+		return false
+	}
+	return slices.ContainsFunc(e.Overdue.Evidence, func(q model.Quote) bool { return q.Position() == f.debt.lines[0].Position() })
+}
+
 // blamesLinks reports whether a cause is a lost message or a missing node. The other causes that a test can inject are about elections.
 func blamesLinks(cause string) bool {
 	return causes.Has(cause, causes.IsInjectable) &&
 		!slices.Contains([]string{causes.LeaderFlapping, causes.ElectionStorm, causes.SplitVote, causes.DisruptiveNode}, cause)
 }
 
-func (f *Failure) beginsInPeriod(e *model.Episode) bool {
+func (f *failedTest) beginsInPeriod(e *model.Episode) bool {
 	return time.Duration(phrase.DecodeStamp(e.Start)) >= timeOf(f.first.Proof)-longestDelivery
 }
 
 // narrow limits the symptom of a stall to the last period and, if they are a majority, to the connected nodes. f may be nil.
-func (f *Failure) narrow(s *rules.Symptom) {
+func (f *failedTest) narrow(s *rules.Symptom) {
 	hasCrashed := func(l *timeline.Lane) bool { return findCrash(l).OK() } // no test injects a panic
 	if f == nil || s.Steps&rules.Safe != 0 || slices.ContainsFunc(f.t.Lanes, hasCrashed) {
 		return

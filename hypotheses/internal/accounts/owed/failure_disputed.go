@@ -1,8 +1,7 @@
 package owed
 
 import (
-	"fmt"
-
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
@@ -16,14 +15,14 @@ import (
 //	apply error: server 3 apply out of order, expected index 2, got 10
 
 // Disputes reports whether the statements contradict the line of a test that reports a violation. f may be nil.
-func (f *Failure) Disputes(report timeline.Proof) bool {
+func (f *failedTest) Disputes(report timeline.Proof) bool {
 	return f != nil && report.OK() && f.disputed == report
 }
 
 // findDispute sets f.disputed, and returns what the statements show instead, or nil. An "applied" line may mean only a
 // hand-over, so a run of them in order does not refute the test. A snapshot or a stopped instance must account for the gap
 // that it has seen.
-func (f *Failure) findDispute(log *recent.Log) *overdue {
+func (f *failedTest) findDispute(log *recent.Log) *overdue {
 	for _, lane := range f.t.Lanes {
 		lo, hi := lane.Bounds()
 		for _, report := range lane.All(model.RuleBroken, lo, hi) {
@@ -57,15 +56,17 @@ func disputeOrder(own recent.Lines, index int64) *overdue {
 		return nil
 	}
 
-	switch n := applied.Node; {
+	n, entry := applied.Node, say.Index(applied.Proof, index)
+	switch {
 	case previous != nil && previous.Index == index-1 && start != nil && timeOf(applied.Proof) < timeOf(start.Proof):
 		return &overdue{owed: model.OwedMember, outcome: model.WriteNotShown,
-			says:  fmt.Sprintf("node %s applied entry %d in order, before its restart; the test has checked it after the restart", n, index),
+			says:  newClause("node {} applied entry {} in order, before its restart; the test has checked it after the restart", say.ID(n), entry),
 			step:  "check that the test ignores what a stopped instance has handed over, and that a node hands over nothing once it is stopped",
 			lines: []mark{{applied.Proof, "its time precedes the start"}, {start.Proof, ""}}}
 	case snapshot != nil && snapshot.Index == index-1:
 		return &overdue{owed: model.OwedMember, nodes: []model.NodeID{n},
-			says:  fmt.Sprintf("node %s applied entry %d right after its snapshot at %d, but its service lacks that snapshot", n, index, index-1),
+			says: newClause("node {} applied entry {} right after its snapshot at {}, but its service lacks that snapshot",
+				say.ID(n), entry, say.Index(snapshot.Proof, snapshot.Index)),
 			step:  "check that a snapshot's data is saved with its index, is sent with that index, and is restored to the service at a restart",
 			lines: []mark{{applied.Proof, "the entry after the snapshot"}, {snapshot.Proof, ""}}}
 	}

@@ -1,13 +1,12 @@
 package owed
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/testfail"
 	"github.com/raftdiag/raftdiag/model"
 )
@@ -16,10 +15,10 @@ import (
 
 // findDeposedLeader finds a connected leader that is replaced although no link changes. A loaded machine does that to any program, so it
 // counts only if a campaign breaks a rule, or if it happens again and again.
-func (f *Failure) findDeposedLeader() *overdue {
+func (f *failedTest) findDeposedLeader() *overdue {
 	if ask, r := rules.FindUnprovoked(f.log, f.begin); ask != nil && f.mayBeHarmedBy(ask, r) {
 		return &overdue{owed: model.OwedSteadyLeader, lines: []mark{{ask.Proof, "it deposes the leader"}},
-			says: fmt.Sprintf("node %s deposed leader %s without need", ask.Node, r.Leader)}
+			says: newClause("node {} deposed leader {} without need", say.ID(ask.Node), say.ID(r.Leader))}
 	}
 
 	// The first leader of the period replaces none.
@@ -34,13 +33,12 @@ func (f *Failure) findDeposedLeader() *overdue {
 		return nil
 	}
 	return &overdue{owed: model.OwedSteadyLeader, lines: []mark{{first.Proof, "the first of those leaders"}, {last.Proof, "the last"}},
-		says: fmt.Sprintf("%s are connected, and had %d leaders in %s", phrase.Nodes(formatIDs(f.connected)), len(reigns),
-			phrase.Duration(f.end-first.At))}
+		says: newClause("{} are connected, and had {} leaders in {}", f.sayConnected(), say.Count(len(reigns)), f.timeToEnd(first))}
 }
 
 // mayBeHarmedBy reports whether the test can have failed on the campaign that ends a reign: it has interrupted a write, or the test is
 // about leadership, as it says or as it writes nothing. A later write that commits shows that the test went on.
-func (f *Failure) mayBeHarmedBy(ask *recent.Line, r *recent.Reign) bool {
+func (f *failedTest) mayBeHarmedBy(ask *recent.Line, r *recent.Reign) bool {
 	commit := f.log.CommitAt(ask.At)
 	isPending := r.Lines.Of(model.Proposed).Any(func(l *recent.Line) bool { return l.Index > commit })
 	isAboutLeaders := f.kind == testfail.UnstableTerms || !f.hasWrites()
@@ -48,11 +46,11 @@ func (f *Failure) mayBeHarmedBy(ask *recent.Line, r *recent.Reign) bool {
 }
 
 // hasWrites reports whether any line shows a write. A program that logs no proposals still shows their entries.
-func (f *Failure) hasWrites() bool {
+func (f *failedTest) hasWrites() bool {
 	return len(f.log.All.Of(model.Proposing, model.Proposed)) > 0 || f.log.All.Any((*recent.Line).HasEntries)
 }
 
-func (f *Failure) commitsWriteAfter(l *recent.Line) bool {
+func (f *failedTest) commitsWriteAfter(l *recent.Line) bool {
 	commit := f.log.CommitAt(f.end)
 	return slices.ContainsFunc(f.log.All.Since(l.At).Of(model.Proposed), func(write *recent.Line) bool {
 		return write.Index != recent.Unknown && write.Index <= commit

@@ -2,21 +2,21 @@ package owed
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
 	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // A test often waits for a single write, or only for a leader. The usual accounts need a series of writes.
 
 // findDebt returns the first thing that a connected majority owes at the failure, or nil.
-func (f *Failure) findDebt() *overdue {
+func (f *failedTest) findDebt() *overdue {
 	switch {
 	case f.reign == nil:
 		return cmp.Or(f.findMissingLeader(), f.findBriefLeaders(), f.findUncommitted(f.log.LastReign()))
@@ -27,7 +27,7 @@ func (f *Failure) findDebt() *overdue {
 }
 
 // findMissingLeader allows a whole grace, since a correct election may take several timeouts.
-func (f *Failure) findMissingLeader() *overdue {
+func (f *failedTest) findMissingLeader() *overdue {
 	from := f.first
 	if r := f.log.LastReign(); r != nil && r.Lines.Last().At > from.At {
 		from = r.Lines.Last()
@@ -37,14 +37,22 @@ func (f *Failure) findMissingLeader() *overdue {
 		return nil
 	}
 
-	return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
-		says: fmt.Sprintf("%s are a majority, and elected no leader in %s",
-			phrase.Nodes(formatIDs(f.connected)), phrase.Duration(f.end-from.At)),
+	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
+		says:  newClause("{} are a majority, and elected no leader in {}", f.sayConnected(), f.timeToEnd(from)),
 		lines: []mark{{from.Proof, "they have no leader from here on"}}}
+	lanes := generic.Filter(f.t.Lanes, func(l *timeline.Lane) bool { return f.has(l.Node) })
+	return d.restOn(f.proveNoLead(from.Proof, lanes, graceBeats), newClause("a leader of {}", f.sayConnected()))
+}
+
+func (f *failedTest) sayConnected() say.Value { return say.Nodes(f.connected) }
+
+// timeToEnd returns the time from a line to the failure.
+func (f *failedTest) timeToEnd(from *recent.Line) say.Value {
+	return say.Elapsed(from.Proof, f.log.All.Last().Proof, f.end-from.At)
 }
 
 // findBriefLeaders finds leaders that follow one another, while writes arrive and none commits.
-func (f *Failure) findBriefLeaders() *overdue {
+func (f *failedTest) findBriefLeaders() *overdue {
 	since := f.begin
 	if _, committed := recent.Committed(f.log.All); committed != nil {
 		since = max(since, committed.At)
@@ -59,15 +67,15 @@ func (f *Failure) findBriefLeaders() *overdue {
 		return nil
 	}
 
-	return &overdue{outcome: model.WriteOverdue, owed: model.OwedSteadyLeader, point: catalogue.NoLeader,
-		says: fmt.Sprintf("%s are a majority, and %d leaders in a row committed no write",
-			phrase.Nodes(formatIDs(f.connected)), len(reigns)),
+	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedSteadyLeader, point: catalogue.NoLeader,
+		says:  newClause("{} are a majority, and {} leaders in a row committed no write", f.sayConnected(), say.Count(len(reigns))),
 		lines: []mark{{writes[0].Proof, "no commit follows"}, {reigns[len(reigns)-1].Lines[0].Proof, "the last of those leaders"}}}
+	return d.restOn(f.proveNoCommit(writes[0].Proof, len(writes)), newClause("a commit under the last {} leaders", say.Count(len(reigns))))
 }
 
 // findUncommitted finds an entry of the last leader's term that has waited while the commit index stood still. r may be nil. Followers
 // that cannot use its appends often depose it just before the test gives up, and that does not end the stall.
-func (f *Failure) findUncommitted(r *recent.Reign) *overdue {
+func (f *failedTest) findUncommitted(r *recent.Reign) *overdue {
 	if r == nil {
 		return nil
 	}
@@ -82,13 +90,16 @@ func (f *Failure) findUncommitted(r *recent.Reign) *overdue {
 	if entry == nil || due < f.begin || commit > f.log.CommitAt(due) || !entry.Proof.Lane.WouldShowCommit(entry.Proof.I) {
 		return nil
 	}
-	return &overdue{outcome: model.WriteOverdue, owed: model.OwedCommit, lines: []mark{{entry.Proof, "no commit follows"}},
-		says: fmt.Sprintf("leader %s reaches a majority, and has not committed entry %d in %s", r.Leader,
-			f.t.Logged(model.Index(entry.Index)), phrase.Duration(end-max(f.begin, entry.At)))}
+
+	index, wait := say.Index(entry.Proof, entry.Index), say.Elapsed(entry.Proof, r.Lines.Last().Proof, end-max(f.begin, entry.At))
+	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedCommit, lines: []mark{{entry.Proof, "no commit follows"}},
+		says: newClause("leader {} reaches a majority, and has not committed entry {} in {}", say.ID(r.Leader), index, wait)}
+	proof := f.proveAfter(entry.Proof, entry.Proof.Lane, 1, model.Committed, model.Applied, model.Received)
+	return d.restOn(proof, newClause("that leader {} commits entry {}", say.ID(r.Leader), index))
 }
 
 // findLaggards finds the connected nodes that stay behind a committed write in the same way.
-func (f *Failure) findLaggards() (first *overdue) {
+func (f *failedTest) findLaggards() (first *overdue) {
 	// An empty entry or a change of membership may have no line when it is applied, so the goal is a client's write.
 	lines := f.reign.Lines.Until(f.end - f.patience())
 	commit, _ := recent.Committed(lines)
@@ -99,19 +110,15 @@ func (f *Failure) findLaggards() (first *overdue) {
 	for _, n := range f.connected {
 		d := f.findLag(n, write)
 		first = cmp.Or(first, d)
-		if d != nil && d.says == first.says {
+		if d != nil && d.saysSameAs(first) {
 			first.nodes = append(first.nodes, n)
 		}
-	}
-
-	if first != nil {
-		first.says = phrase.Values{Nodes: formatIDs(first.nodes)}.Fill(first.says)
 	}
 	return first
 }
 
-// findLag returns what a node owes, with a template for its sentence, or nil. write is a committed index, or Unknown.
-func (f *Failure) findLag(n model.NodeID, write int64) *overdue {
+// findLag returns what a node owes, or nil. write is a committed index, or Unknown.
+func (f *failedTest) findLag(n model.NodeID, write int64) *overdue {
 	own, due := f.log.Of(n), f.end-f.patience()
 	appends := own.Since(max(f.begin, f.reign.Start())).Received(model.MsgApp).With(f.reign.Leader)
 
@@ -120,7 +127,7 @@ func (f *Failure) findLag(n model.NodeID, write int64) *overdue {
 	heldBefore, _ := recent.Held(own.Since(f.reign.Start()).Until(due))
 	if len(rejected.Since(due)) >= repeated && rejected[0].At < due && held == heldBefore {
 		return &overdue{owed: model.OwedMember,
-			says:  fmt.Sprintf("{node} {keeps|keep} rejecting the appends of leader %s", f.reign.Leader),
+			says:  newClause("{node} {keeps|keep} rejecting the appends of leader {}", say.ID(f.reign.Leader)),
 			lines: []mark{{rejected[0].Reply.Proof, "the first rejection"}, {rejected.Last().Reply.Proof, "the last"}}}
 	}
 
@@ -136,11 +143,13 @@ func (f *Failure) findLag(n model.NodeID, write int64) *overdue {
 	wouldShowCommit := logsApplies || slices.ContainsFunc(f.t.Lanes, commitsAsFollower)
 	switch {
 	case commit < write && told != nil && wouldShowCommit:
-		return &overdue{owed: model.OwedFollowerCommit, lines: []mark{{told.Proof, "no commit follows"}},
-			says: fmt.Sprintf("{node} {has|have} entry %d, and {does|do} not follow the leader's commit", f.t.Logged(model.Index(write)))}
+		d := &overdue{owed: model.OwedFollowerCommit, lines: []mark{{told.Proof, "no commit follows"}},
+			says: newClause("{node} {has|have} entry {}, and {does|do} not follow the leader's commit", say.Index(told.Proof, write))}
+		return d.restOn(f.proveAfter(told.Proof, told.Proof.Lane, 1, model.Committed, model.Applied), newClause(uncommitted))
 	case commit >= write && logsApplies && own.Of(model.Applied).Highest(recent.IndexOf) < write:
-		return &overdue{owed: model.OwedApply, lines: []mark{{committed.Proof, "not applied"}},
-			says: fmt.Sprintf("{node} {does|do} not apply committed entry %d", f.t.Logged(model.Index(write)))}
+		d := &overdue{owed: model.OwedApply, lines: []mark{{committed.Proof, "not applied"}},
+			says: newClause("{node} {does|do} not apply committed entry {}", say.Index(committed.Proof, write))}
+		return d.restOn(f.proveAfter(committed.Proof, committed.Proof.Lane, 1, model.Applied), newClause(unapplied))
 	}
 	return nil
 }

@@ -2,12 +2,11 @@ package owed
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/audit"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/input/journal"
 	"github.com/raftdiag/raftdiag/model"
@@ -20,8 +19,8 @@ import (
 // A moment is the first event of one kind in a history.
 type moment struct {
 	timeline.Proof
-	says  string // a predicate, such as "restarted"
-	count int    // of its kind
+	says  say.Value // a predicate, such as "restarted"
+	count int       // of its kind
 }
 
 // ExplainHarm returns the history of the nodes that a breach without a cause is about, and its measurement. j may be nil.
@@ -58,7 +57,7 @@ func (j *Judge) ExplainRun() *model.Explanation {
 
 	switch w := j.writes; {
 	case run.Acknowledged == 0 && w.Stage == model.ToCommit && w.Succeeded > 0:
-		x.History = phrase.CountOf(w.Succeeded, "write") + " committed, and no client saw a success."
+		x.History = fill("{} committed, and no client saw a success.", countOf(w.Succeeded, "write", "writes"))
 	case run.Outcome == model.StressNoWrites && len(run.Successes) > 0:
 		j.addUnseenSuccesses(x)
 	case run.Outcome == model.StressBehind:
@@ -83,7 +82,7 @@ func (j *Judge) addUnseenSuccesses(x *model.Explanation) {
 			continue
 		}
 
-		x.History = fmt.Sprintf("Node %s logged %s as done in that time.", lane.Node, phrase.CountOf(len(done), "proposal"))
+		x.History = fill("Node {} logged {} proposals as done in that time.", say.ID(lane.Node), say.Count(len(done)))
 		x.HistoryLines = j.quote([]mark{{done[len(done)-1], "no client saw a success"}})
 		x.NextStep = "Follow a write from the quoted statement to its client, and find where the reply waits or is lost."
 		return
@@ -97,7 +96,7 @@ func (j *Judge) addRemovals(x *model.Explanation) {
 		return
 	}
 
-	x.History = fmt.Sprintf("The cluster has removed %s from its members.", phrase.NodeIDs(removed))
+	x.History = fill("The cluster has removed {} from its members.", say.Nodes(removed))
 	x.HistoryLines = j.quote([]mark{{j.config.At, "the final voters"}})
 	x.NextStep = "Find the code that removes a member, such as after failed calls. A node that returns must stay one, or be added again."
 }
@@ -146,7 +145,7 @@ func findLastRight(lane *timeline.Lane, end int, most model.Index) (since string
 	if highest == 0 {
 		return "", from
 	}
-	return lane.Sprintf("since it first applied entry %d", highest), from
+	return fill("since it first applied entry {}", say.Index(lane.Proof(from), int64(highest))), from
 }
 
 // addHistory adds a sentence and its lines for the events of a lane in [from, to), if there are any.
@@ -164,33 +163,37 @@ func (j *Judge) addHistory(x *model.Explanation, lane *timeline.Lane, from, to i
 	var lines []mark
 	for _, m := range moments {
 		if m.count > 1 {
-			m.says += fmt.Sprintf(" (the first of %d)", m.count)
+			m.says = say.Clause("{} (the first of {})", m.says, say.Count(m.count))
 		}
-		clauses, lines = append(clauses, m.says), append(lines, mark{m.Proof, ""})
+		clauses, lines = append(clauses, fill("{}", m.says)), append(lines, mark{m.Proof, ""})
 	}
 
 	if first, last := lane.Position(from), lane.Position(to-1); first.Source == last.Source {
 		if own := j.findCommonError(first.Source, first.Line, last.Line); own != nil {
 			clauses = append(clauses, "logged the quoted error")
-			x.HistoryLines = append(x.HistoryLines, own.quoteCounted(""))
+			x.HistoryLines = append(x.HistoryLines, own.quoteCounted("{}"))
 		}
 	}
 	if len(clauses) == 0 {
 		return
 	}
 
-	sentence := fmt.Sprintf("Node %s %s.", lane.Node, phrase.List(clauses))
+	node, events := say.ID(lane.Node), say.Words(say.Phrase(phrase.List(clauses)))
+	sentence := fill("Node {} {}.", node, events)
 	if since != "" {
-		sentence = fmt.Sprintf("History of node %s %s: it %s.", lane.Node, since, phrase.List(clauses))
+		sentence = fill("History of node {} {}: it {}.", node, say.Words(say.Phrase(since)), events)
 	}
-	x.History = strings.TrimSpace(x.History + " " + sentence)
+	if x.History != "" {
+		x.History += " "
+	}
+	x.History += sentence
 	x.HistoryLines = append(x.HistoryLines, j.quote(lines)...)
 }
 
 // note counts an event, and keeps the words of the earliest.
-func (m *moment) note(at timeline.Proof, says string, args ...any) {
+func (m *moment) note(at timeline.Proof, says say.Phrase, values ...say.Value) {
 	if m.count == 0 || at.I < m.I {
-		m.Proof, m.says = at, at.Lane.Sprintf(says, args...)
+		m.Proof, m.says = at, say.Clause(says, values...)
 	}
 	m.count++
 }
@@ -203,7 +206,7 @@ func findRestarts(lane *timeline.Lane, from, to int) (m moment) {
 
 		at := lane.Proof(process.Begin)
 		if start := at.Event(); start.Has(model.HasLast) {
-			m.note(at, "restarted with last index %d", at.Logged(start.Last))
+			m.note(at, "restarted with last index {}", say.Index(at, int64(start.Last)))
 		} else {
 			m.note(at, "restarted")
 		}
@@ -226,7 +229,7 @@ func listReceipts(lane *timeline.Lane, t model.MessageType, from, to int) (list 
 func findSnapshots(lane *timeline.Lane, from, to int) (m moment) {
 	for _, at := range listReceipts(lane, model.MsgSnap, from, to) {
 		if index := at.Event().Snapshot; index > 0 {
-			m.note(at, "received a snapshot at %d", index)
+			m.note(at, "received a snapshot at {}", say.Index(at, int64(index)))
 		} else {
 			m.note(at, "received a snapshot")
 		}
@@ -253,7 +256,8 @@ func findTruncations(lane *timeline.Lane, from, to int) (m moment) {
 
 		if appends := generic.Filter(listReceipts(lane, model.MsgApp, ten.End, to), overlaps); len(appends) > 0 && commit < own {
 			first := slices.MinFunc(appends, func(a, b timeline.Proof) int { return a.I - b.I })
-			m.note(first, "got entries of term %d while its own entry %d was uncommitted", first.Event().Term, own)
+			m.note(first, "got entries of term {} while its own entry {} was uncommitted",
+				say.Term(first, int64(first.Event().Term)), say.Index(proposed, int64(own)))
 		}
 	}
 	return m
@@ -262,11 +266,12 @@ func findTruncations(lane *timeline.Lane, from, to int) (m moment) {
 // findRoleChanges finds the beginnings and the ends of a node's leaderships. Its other roles change nothing in its log.
 func findRoleChanges(lane *timeline.Lane, from, to int) (m moment) {
 	for _, ten := range lane.Tenures() {
+		term := say.Term(lane.Proof(ten.Begin), int64(ten.Term))
 		if from < ten.Begin && ten.Begin < to {
-			m.note(lane.Proof(ten.Begin), "became the leader of term %d", ten.Term)
+			m.note(lane.Proof(ten.Begin), "became the leader of term {}", term)
 		}
 		if wasKilled := lane.RestartBetween(ten.End-1, min(ten.End, to-1)); from < ten.End && ten.End < to && !wasKilled {
-			m.note(lane.Proof(ten.End), "stopped leading term %d", ten.Term)
+			m.note(lane.Proof(ten.End), "stopped leading term {}", term)
 		}
 	}
 	return m

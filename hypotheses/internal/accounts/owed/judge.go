@@ -37,8 +37,8 @@ type Judge struct {
 	demand      model.Kind // of the first line of a write
 	writes      model.WriteAccount
 	lastSuccess timeline.Proof
-	unserved    *overdue // what is owed for the newest writes, or nil
-	failure     *Failure // see [Judge.Failure]
+	unserved    *overdue    // what is owed for the newest writes, or nil
+	failure     *failedTest // see [Judge.Failure]
 
 	commit      model.Index    // the highest of any node
 	committed   timeline.Proof // the first line that shows it

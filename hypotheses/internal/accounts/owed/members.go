@@ -1,12 +1,11 @@
 package owed
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -19,7 +18,7 @@ func (j *Judge) Members(table model.Members) (accounts []model.MemberAccount, sp
 	var owed []*overdue
 	for i, n := range j.t.Nodes {
 		standing, d := j.findStanding(n, table[i].Status)
-		accounts = append(accounts, model.MemberAccount{Name: n.String(), Standing: standing})
+		accounts = append(accounts, model.MemberAccount{Name: nameOf(n), Standing: standing})
 		if standing == model.StandingCrashed {
 			accounts[i].Crash = d.lines[0].Event().Text
 		}
@@ -28,7 +27,7 @@ func (j *Judge) Members(table model.Members) (accounts []model.MemberAccount, sp
 		}
 
 		// Nodes with the same fault share one finding.
-		k := slices.IndexFunc(owed, func(o *overdue) bool { return o.says == d.says })
+		k := slices.IndexFunc(owed, d.saysSameAs)
 		if k < 0 {
 			k, owed = len(owed), append(owed, d)
 		}
@@ -36,7 +35,6 @@ func (j *Judge) Members(table model.Members) (accounts []model.MemberAccount, sp
 	}
 
 	for _, d := range owed {
-		d.says = phrase.Values{Nodes: formatIDs(d.nodes)}.Fill(d.says)
 		isRunning := func(n model.NodeID) bool { return !slices.Contains(d.nodes, n) }
 		if d.cause == causes.NodeDown && !j.isQuorum(isRunning) {
 			d.outcome, d.point, d.cause = model.WriteFailed, catalogue.NoQuorum, causes.DeadVoters
@@ -52,7 +50,7 @@ func (j *Judge) isListed(n model.NodeID) bool {
 
 func (j *Judge) isRemoved(n model.NodeID) bool { return !j.isListed(n) && j.wasMember(n) }
 
-// findStanding returns where a node stands and, if that is a fault, what it owes. The sentence of that is a template for its nodes.
+// findStanding returns where a node stands and, if that is a fault, what it owes.
 func (j *Judge) findStanding(n model.NodeID, status model.MemberStatus) (model.MemberStanding, *overdue) {
 	l, ten := j.t.Lane(n), j.lastingTenure()
 	isListed := j.isListed(n)
@@ -61,7 +59,7 @@ func (j *Judge) findStanding(n model.NodeID, status model.MemberStatus) (model.M
 	}
 
 	if crash := findCrash(l); crash.OK() {
-		return model.StandingCrashed, &overdue{owed: model.OwedMember, cause: causes.NodeDown, says: "{node} crashed",
+		return model.StandingCrashed, &overdue{owed: model.OwedMember, cause: causes.NodeDown, says: newClause("{node} crashed"),
 			lines: []mark{{crash, ""}}, step: "fix the error in the quoted line before starting the node again"}
 	}
 
@@ -70,8 +68,8 @@ func (j *Judge) findStanding(n model.NodeID, status model.MemberStatus) (model.M
 		return model.StandingStopped, nil
 	case ten != nil && !isListed && j.waitsToJoin(l, ten):
 		return model.StandingOutside, &overdue{owed: model.OwedMember, cause: causes.NotAVoter,
-			says:  "{node} {runs|run} outside the configuration of leader " + ten.Leader.String(),
-			lines: []mark{{l.Proof(startOf(l)), "no leader contacts it after this start"}, {j.config.At, "the leader's voters"}},
+			says:  newClause("{node} {runs|run} outside the configuration of leader {}", say.ID(ten.Leader)),
+			lines: []mark{{l.Proof(startOf(l)), "no line shows a leader contacting it after this start"}, {j.config.At, "the leader's voters"}},
 			step:  "check that each node is added to the cluster, that the error of that call is handled, and that the change is applied"}
 	case ten != nil && isListed:
 		if d := j.findSilence(n, ten, status); d != nil {
@@ -142,11 +140,12 @@ func (j *Judge) findSilence(n model.NodeID, ten *timeline.Tenure, status model.M
 		return nil
 	}
 
-	d := &overdue{owed: model.OwedMember, says: fmt.Sprintf("leader %s no longer hears from {node}", ten.Leader),
+	leader := say.ID(ten.Leader)
+	d := &overdue{owed: model.OwedMember, says: newClause("leader {} no longer hears from {node}", leader),
 		lines: []mark{{heard, "the last message from it"}},
 		step:  "check that the node runs and is not paused or blocked, then that the leader still sends to it and reconnects"}
 	if !heard.OK() {
-		d.says = fmt.Sprintf("leader %s hears nothing from {node}", ten.Leader)
+		d.says = newClause("leader {} hears nothing from {node}", leader)
 		d.lines = []mark{{l.Proof(ten.Begin), "it leads from here on"}}
 	}
 	if own != nil {
@@ -156,7 +155,7 @@ func (j *Judge) findSilence(n model.NodeID, ten *timeline.Tenure, status model.M
 	// Its silence is measured against the messages of the others, so as many of its own are missing.
 	from := l.Proof(max(heard.I, ten.Begin))
 	missing := l.Count(model.Received, from.I, ten.End) / max(len(j.voters)-1, 1)
-	return d.restOn(j.proveAfter(from, l, model.Received, missing), fmt.Sprintf("a message from {node} to leader %s", ten.Leader))
+	return d.restOn(j.proveAfter(from, l, missing, model.Received), newClause("a message from {node} to leader {}", leader))
 }
 
 // FindUnloggedLeader returns the first line that shows a node to be or to hear the newest leader, if that leader's log is missing. What an

@@ -2,9 +2,9 @@ package owed
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -13,7 +13,11 @@ import (
 // A running member is stalled if one of its indexes stands still below the leader's for a grace, while it hears from that leader.
 // How far it is behind does not matter: one that moves is catching up.
 
-const unapplied = "that {node} {applies|apply} the committed entries"
+// These complete "no line shows".
+const (
+	uncommitted = "that {node} {commits|commit} the leader's entries"
+	unapplied   = "that {node} {applies|apply} the committed entries"
+)
 
 // findProgress returns where a running node stands. ten is the lasting tenure, and may be nil.
 func (j *Judge) findProgress(f *timeline.Lane, ten *timeline.Tenure) (model.MemberStanding, *overdue) {
@@ -72,12 +76,13 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 		return nil
 	}
 
-	stall := func(owed model.Owed, has model.Index, says string, last mark) *overdue {
+	stall := func(owed model.Owed, has model.Index, says say.Phrase, last mark) *overdue {
 		first := l.Reaches(l.CommitAt, has+1)
 		if !first.OK() || first.I < ten.Begin {
 			first = l.Proof(ten.Begin)
 		}
-		return &overdue{owed: owed, says: says, lines: []mark{{first, fmt.Sprintf("node %s does not follow from here on", f.Node)}, last}}
+		return &overdue{owed: owed, says: newClause(says),
+			lines: []mark{{first, fill("node {} does not follow from here on", say.ID(f.Node))}, last}}
 	}
 
 	// Some programs log commits only on the leader, so it takes more than a missing line.
@@ -102,11 +107,11 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 		return stall(model.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"})
 	case isCommitStill && showsCommits:
 		return stall(model.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"}).
-			restOn(j.proveAfter(receipts[0], f, model.Committed, int(goal-commit)), "that {node} {commits|commit} the leader's entries")
+			restOn(j.proveAfter(receipts[0], f, int(goal-commit), model.Committed), newClause(uncommitted))
 	case showsApplies:
 		d := stall(model.OwedApply, applied, "{node} {does|do} not apply committed entries", mark{committed, "not applied"})
 		d.step = adviseOnApply(f)
-		return d.restOn(j.proveAfter(cmp.Or(committed, receipts[0]), f, model.Applied, int(goal-applied)), unapplied)
+		return d.restOn(j.proveAfter(cmp.Or(committed, receipts[0]), f, int(goal-applied), model.Applied), newClause(unapplied))
 	}
 	return nil
 }
@@ -131,9 +136,9 @@ func (j *Judge) findUnapplied(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	for _, peer := range j.t.Lanes {
 		shown := peer.Reaches(peer.AppliedAt, applied+1)
 		if shown.OK() && shown.Event().Kind == model.Applied && shown.Event().Index <= committed.Event().Commit && !leadsAt(shown) {
-			d := &overdue{owed: model.OwedApply, says: "{node} {does|do} not apply committed entries", step: adviseOnApply(f),
-				lines: []mark{{committed, "not applied"}, {shown, fmt.Sprintf("node %s applies it", peer.Node)}}}
-			return d.restOn(j.proveAfter(committed, f, model.Applied, int(committed.Event().Commit-applied)), unapplied)
+			d := &overdue{owed: model.OwedApply, says: newClause("{node} {does|do} not apply committed entries"), step: adviseOnApply(f),
+				lines: []mark{{committed, "not applied"}, {shown, fill("node {} applies it", say.ID(peer.Node))}}}
+			return d.restOn(j.proveAfter(committed, f, int(committed.Event().Commit-applied), model.Applied), newClause(unapplied))
 		}
 	}
 	return nil

@@ -2,15 +2,13 @@ package owed
 
 import (
 	"cmp"
-	"fmt"
 	"regexp"
 	"slices"
-	"strings"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -123,10 +121,11 @@ func stopsWrites(s *rules.Symptom, n model.NodeID) bool {
 
 // advise returns the next step for an error on the failing path.
 func (e *ownError) advise(s *rules.Symptom) string {
+	node := say.ID(e.node)
 	if s.IsOnLibrary {
-		return fmt.Sprintf("Find where the quoted error arises on node %s. If the library logs it, look at what your code returns to it.", e.node)
+		return fill("Find where the quoted error arises on node {}. If the library logs it, look at what your code returns to it.", node)
 	}
-	return fmt.Sprintf("Find where the quoted error arises on node %s.", e.node)
+	return fill("Find where the quoted error arises on node {}.", node)
 }
 
 // The ranks of errors, by how much they say.
@@ -357,25 +356,27 @@ func (e *ownError) quote() []model.Quote {
 		return nil
 	}
 
-	q := e.line
-	q.Says, q.IsDecisive = "begins with the symptom", true
+	when := say.Phrase("begins with the symptom")
 	if e.isLast {
-		q.Says = "its log ends with this line"
+		when = "its log ends with this line"
 	} else if e.isOlder {
-		q.Says = "also logged before the symptom"
+		when = "also logged before the symptom"
 	}
-	if e.count > 1 {
-		q.Says += ", at least " + phrase.Times(e.count)
-	}
+
+	q := e.quoteCounted(when + ", {}")
+	q.Says = cmp.Or(q.Says, string(when))
 	return []model.Quote{q}
 }
 
-// quoteCounted returns the line with its count, and with a phrase for where that was taken, which may be empty.
-func (e *ownError) quoteCounted(where string) model.Quote {
+// quoteCounted returns the line. If it repeats, the caption is a template for how often.
+func (e *ownError) quoteCounted(caption say.Phrase) model.Quote {
 	q := e.line
 	q.IsDecisive = true
-	if e.count > 1 {
-		q.Says = strings.TrimSpace("at least " + phrase.Times(e.count) + " " + where)
+	switch {
+	case e.count == 2:
+		q.Says = fill(caption, say.Words("at least twice"))
+	case e.count > 2:
+		q.Says = fill(caption, say.Clause("at least {} times", say.Count(e.count)))
 	}
 	return q
 }
@@ -417,7 +418,7 @@ func (j *Judge) quoteLastingError() []model.Quote {
 	if most == nil {
 		return nil
 	}
-	return []model.Quote{most.quoteCounted("at the end of its log")}
+	return []model.Quote{most.quoteCounted("{} at the end of its log")}
 }
 
 // findCommonError returns the first of the most frequent errors in some lines, or nil. Those of a missing peer or leader do not count.

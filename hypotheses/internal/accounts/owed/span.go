@@ -38,16 +38,16 @@ type Span struct {
 
 // describe returns the open span of something that is owed.
 func (j *Judge) describe(d *overdue) Span {
-	start := d.lines[0]
-	r := &check.Result{State: check.Impaired, Says: d.says, Absence: d.absence, Remedy: cmp.Or(d.step, steps[d.owed]),
+	start, says := d.lines[0], d.says.about(d.nodes)
+	r := &check.Result{State: check.Impaired, Says: says, Absence: d.absence, Remedy: cmp.Or(d.step, steps[d.owed]),
 		From: check.Moment{Time: phrase.Stamp(start.Lane.StampNear(start.I)), Line: locate(start.Proof)}}
 	if ten := j.lastTenure(); ten != nil && d.point != catalogue.NoLeader {
-		r.Leader, r.Term = new(ten.Leader.String()), new(uint64(ten.Term))
+		r.Leader, r.Term = new(nameOf(ten.Leader)), new(uint64(ten.Term))
 	}
 
 	proof := j.quote(d.lines)
 	if d.cause != "" {
-		r.Causes = []model.Cause{{Name: d.cause, Nodes: formatIDs(d.nodes), Summary: d.says, Evidence: proof,
+		r.Causes = []model.Cause{{Name: d.cause, Nodes: formatIDs(d.nodes), Summary: says, Evidence: proof,
 			Remedy: cmp.Or(d.step, causes.Get(d.cause).Remedy), Kind: model.StatedCause}}
 	}
 
@@ -105,7 +105,7 @@ func (j *Judge) quote(lines []mark) []model.Quote {
 func formatIDs(nodes []model.NodeID) []string {
 	names := make([]string, len(nodes))
 	for i, n := range nodes {
-		names[i] = n.String()
+		names[i] = nameOf(n)
 	}
 
 	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })

@@ -18,12 +18,13 @@ type overdue struct {
 	cause   string                // set if the lines state one
 	isPast  bool                  // the cluster has recovered since, and has had no write to show that
 
-	says  string
+	says  clause
 	step  string         // empty for the usual one
 	nodes []model.NodeID // that owe it
 	lines []mark         // the first is where it begins
 
 	absence timeline.AbsenceProof // set if it rests on a missing line
+	exited  *timeline.Lane        // the node whose exit or error has voided that proof, or nil
 }
 
 // A mark is a line with what it shows.

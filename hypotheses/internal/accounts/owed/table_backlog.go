@@ -2,9 +2,9 @@ package owed
 
 import (
 	"cmp"
-	"fmt"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -41,11 +41,11 @@ func (j *Judge) findTrailingCommit() *overdue {
 		if committed.I < next.I || rounds > 1 || !j.isAcceptedEarly(l, index, created.I, next.I, rounds+1) {
 			return nil
 		}
-		lines = []mark{{created, fmt.Sprint("entry ", index)}, {next, "the next entry"}, {committed, "only now"}}
+		lines = []mark{{created, fill("entry {}", say.Index(created, int64(index)))}, {next, "the next entry"}, {committed, "only now"}}
 	}
 
 	return &overdue{outcome: model.WriteDegraded, owed: model.OwedCommit, nodes: []model.NodeID{ten.Leader}, lines: lines,
-		says: fmt.Sprintf("leader %s commits each entry only when the next write arrives", ten.Leader)}
+		says: newClause("leader {} commits each entry only when the next write arrives", say.ID(ten.Leader))}
 }
 
 // isAcceptedEarly reports whether a majority's accepts of an entry reach the leader after position from, and at least some rounds before
@@ -111,7 +111,7 @@ func sampleBacklog(ten *timeline.Tenure, oldest timeline.Proof, interval time.Du
 		return nil
 	}
 	return &overdue{outcome: model.WriteDegraded, owed: model.OwedCommit, nodes: []model.NodeID{ten.Leader},
-		says: fmt.Sprintf("leader %s commits more slowly than writes arrive: its backlog has grown from %d to %d entries",
-			ten.Leader, backlogs[samples-1], backlogs[0]),
+		says: newClause("leader {} commits more slowly than writes arrive: its backlog has grown from {} to {} entries",
+			say.ID(ten.Leader), say.Count(int(backlogs[samples-1])), say.Count(int(backlogs[0]))),
 		lines: []mark{{l.Proof(first), "the backlog grows from here on"}, {oldest, "the oldest entry that still waits"}}}
 }

@@ -1,12 +1,12 @@
 package owed
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/recent"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -116,9 +116,9 @@ func (j *Judge) findNoLeader() *overdue {
 	}
 
 	last := j.later(j.findLastLead(), j.committed)
-	demand, what := j.listAfter(last, model.Proposing), "writes arrive"
+	demand, what := j.listAfter(last, model.Proposing), say.Words("writes arrive")
 	if !j.isLasting(demand) && last.OK() && j.logsHeartbeats() {
-		demand, what = j.listCampaignsAfter(last), "vote requests are sent"
+		demand, what = j.listCampaignsAfter(last), say.Words("vote requests are sent")
 	}
 	if !j.isLasting(demand) {
 		return j.findSilentLeader(last)
@@ -134,35 +134,26 @@ func (j *Judge) findNoLeader() *overdue {
 		return nil
 	}
 
-	// A leader whose followers have stopped may log its failed sends in other words, and their logs cannot show what it sent.
-	if _, leads := demand[0].Lane.LeadsAtEnd(); leads && !j.isQuorum(isRunning) {
-		return nil
-	}
-
-	wait := j.align(demand[len(demand)-1]) - j.align(demand[0])
 	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader,
-		says:  fmt.Sprintf("no node acts as the leader, while %s %s over %s", phrase.Count(len(demand)), what, phrase.Duration(wait)),
+		says: newClause("no node acts as the leader, while {} {} over {}",
+			say.Count(len(demand)), what, j.timeBetween(demand[0], demand[len(demand)-1])),
 		lines: []mark{{demand[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 
-	proof := j.proveNoLead(demand)
+	proof := j.proveNoLead(demand[0], j.t.Lanes, len(demand))
 	if proof.Doubt() == timeline.NoStatement {
 		return nil
 	}
-	return d.restOn(proof, "a leader since the quoted line")
+	return d.restOn(proof, newClause("a leader at work since the quoted line"))
 }
 
-// proveNoLead decides whether it counts that no node logs a leader's message or role while some writes or campaigns go on. One proof is
-// enough, since a leader would send to that node too. A node that has exited leads nobody.
-func (j *Judge) proveNoLead(demand []timeline.Proof) (proof timeline.AbsenceProof) {
-	for _, l := range j.t.Lanes {
-		if proof = j.proveAfter(demand[0], l, model.Sent, len(demand)); proof.Doubt() == timeline.NoStatement {
-			proof = j.proveAfter(demand[0], l, model.RoleChanged, 1)
-		}
-		if proof.OK() {
-			break
-		}
-	}
-	return proof
+// proveNoLead decides whether it counts that some nodes log none of count exchanges with a leader after a line, or else no role. One proof
+// is enough, since a leader would send to that node too. The log of a node that still leads gives none: its sends may fail in other words.
+func (j *Judge) proveNoLead(due timeline.Proof, lanes []*timeline.Lane, count int) timeline.AbsenceProof {
+	others := generic.Filter(lanes, func(l *timeline.Lane) bool {
+		_, leads := l.LeadsAtEnd()
+		return !leads
+	})
+	return j.proveOnAny(due, others, count, model.Sent, model.RoleChanged)
 }
 
 // findSilentLeader finds a leader that takes writes long after its last message, although it used to send heartbeats, and that no other
@@ -185,10 +176,10 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 	}
 
 	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, point: catalogue.NoLeader, nodes: []model.NodeID{ten.Leader},
-		says:  fmt.Sprintf("leader %s has stopped sending, and no other node has been elected", ten.Leader),
+		says:  newClause("leader {} has stopped sending, and no other node has been elected", say.ID(ten.Leader)),
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 	beats := int(silence / l.HeartbeatInterval())
-	return d.restOn(j.proveAfter(last, l, model.Sent, beats), fmt.Sprintf("a message from leader %s since the quoted line", ten.Leader))
+	return d.restOn(j.proveAfter(last, l, beats, model.Sent), newClause("a message from leader {} since the quoted line", say.ID(ten.Leader)))
 }
 
 // listCampaignsAfter returns the vote requests of the node that sends the most after a line.
@@ -239,10 +230,11 @@ func (j *Judge) findFruitlessLeaders() *overdue {
 	}
 
 	last := later[len(later)-1]
-	return &overdue{outcome: model.WriteOverdue, owed: model.OwedSteadyLeader, point: catalogue.NoLeader,
-		says: fmt.Sprintf("%s have arrived since the last commit, and %s been elected", phrase.CountOf(len(writes), "write"),
-			phrase.CountOf(len(later), "leader")+phrase.Plural(len(later), " has", " have")),
+	leaders := countOf(len(later), "leader has", "leaders have")
+	d := &overdue{outcome: model.WriteOverdue, owed: model.OwedSteadyLeader, point: catalogue.NoLeader,
+		says:  newClause("{} have arrived since the last commit, and {} been elected", sayWrites(writes), leaders),
 		lines: []mark{{writes[0], "no commit follows"}, {last.Lane.Proof(last.Begin), "the last of those leaders"}}}
+	return d.restOn(j.proveNoCommit(writes[0], len(writes)), newClause("the commit of the last {}", sayWrites(writes)))
 }
 
 // ServesAllWrites reports whether writes are logged, each has committed, and a leader has been at work within the last few election

@@ -1,11 +1,10 @@
 package owed
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -32,11 +31,15 @@ func (j *Judge) findErrorsAfterEnd() *overdue {
 		return nil
 	}
 
-	end, _ := j.shows.EndAfter(last)
 	return &overdue{outcome: model.WriteNotShown, owed: model.OwedLeader, lines: []mark{{last, "its last statement"}},
 		step: "read the errors after the quoted line, and check that the other nodes run",
-		says: fmt.Sprintf("leader %s logs errors and no Raft message for the last %s", ten.Leader,
-			phrase.Duration(time.Duration(end)-timeOf(last)))}
+		says: newClause("leader {} logs errors and no Raft message for the last {}", say.ID(ten.Leader), j.timeAfter(last))}
+}
+
+// timeAfter returns the time from a line to the last one of its file, which may be no event.
+func (j *Judge) timeAfter(p timeline.Proof) say.Value {
+	end, _ := j.shows.EndAfter(p)
+	return say.Elapsed(p, p, time.Duration(end)-timeOf(p))
 }
 
 // findEndOfHeartbeats finds heartbeats that end long before the program's own lines do. The nodes may campaign without a statement for
@@ -64,11 +67,9 @@ func (j *Judge) findEndOfHeartbeats() *overdue {
 		}
 	}
 
-	end, _ := j.shows.EndAfter(last)
-	silence := phrase.Duration(time.Duration(end) - timeOf(last))
 	return &overdue{outcome: model.WriteNotShown, owed: model.OwedLeader, lines: []mark{{last, "the last statement"}},
 		step: `log each RequestVote and its reply, "role changed" and "stopping node", and run it again`,
-		says: fmt.Sprintf("heartbeats end %s before the logs do, and no later line shows a leader", silence)}
+		says: newClause("heartbeats end {} before the logs do, and no later line shows a leader", j.timeAfter(last))}
 }
 
 // findEntriesAfterLastCommit finds entries without an index that keep arriving after the last commit. They are stuck writes, unless the
@@ -92,8 +93,8 @@ func (j *Judge) findEntriesAfterLastCommit() *overdue {
 			return &overdue{outcome: model.WriteNotShown, owed: model.OwedCommit,
 				lines: []mark{{entries[0], "no commit follows"}, {committed, "the last commit"}},
 				step:  "log each write where it arrives, and prev_log_index of each AppendEntries",
-				says: fmt.Sprintf("entries keep arriving at node %s for %s after the last commit", l.Node,
-					phrase.Duration(timeOf(entries[len(entries)-1])-timeOf(entries[0])))}
+				says: newClause("entries keep arriving at node {} for {} after the last commit", say.ID(l.Node),
+					j.timeBetween(entries[0], entries[len(entries)-1]))}
 		}
 	}
 	return nil

@@ -1,12 +1,11 @@
 package owed
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
-	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/catalog/errclass"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -44,7 +43,7 @@ func (j *Judge) findUnserved() *overdue {
 	case j.isLasting(unexplained):
 		return &overdue{outcome: model.WriteNotShown, owed: model.OwedResult, lines: []mark{{unexplained[0], "its entry has committed"}},
 			step: "check whether the state machine should return this error",
-			says: fmt.Sprintf("the last %s committed, and each returned an error", phrase.CountOf(len(unexplained), "write"))}
+			says: newClause("the last {} committed, and each returned an error", sayWrites(unexplained))}
 	case keepsFailing && !waitsAfterFailures:
 		return j.limitToCoverage(j.describeFailures(failed, writes), unserved)
 	case waiting != nil:
@@ -53,7 +52,7 @@ func (j *Judge) findUnserved() *overdue {
 		return j.limitToCoverage(j.describeRefusals(refused), unserved)
 	case len(failed) >= repeated && len(writes) >= repeated:
 		d := &overdue{outcome: model.WriteNotShown, owed: model.OwedCommit, lines: []mark{{failed[0], "no write succeeds after this"}},
-			says: fmt.Sprintf("the last %d writes failed, too briefly to count as an outage", len(failed)),
+			says: newClause("the last {} failed, too briefly to count as an outage", sayWrites(failed)),
 			step: "read the quoted error, and add more of the logs"}
 		return j.limitToCoverage(d, unserved)
 	}
@@ -116,12 +115,12 @@ func (j *Judge) findTimeoutsDespiteCommits() (first timeline.Proof) {
 
 // describeFailures says at which step writes fail. writes are those since the last success.
 func (j *Judge) describeFailures(failed, writes []timeline.Proof) *overdue {
-	first, count := failed[0], phrase.CountOf(len(failed), "write")
+	first, count := failed[0], sayWrites(failed)
 	d := &overdue{outcome: model.WriteFailed, nodes: nodesOf(failed),
 		lines: []mark{{first, "no write succeeds after this"}, {failed[len(failed)-1], ""}}}
-	verb := "failed"
+	verb := say.Words("failed")
 	if !slices.ContainsFunc(failed, func(p timeline.Proof) bool { return !isTimeout(p) }) {
-		verb = "timed out"
+		verb = say.Words("timed out")
 	}
 
 	begin := first
@@ -132,25 +131,34 @@ func (j *Judge) describeFailures(failed, writes []timeline.Proof) *overdue {
 	switch ten := j.lastingTenure(); {
 	case len(j.t.Leaders()) == 0:
 		d.owed, d.nodes = model.OwedLeader, nil
-		d.says = fmt.Sprintf("%s %s, and no line shows a leader", count, verb)
+		d.says = newClause("{} {}, and no line shows a leader", count, verb)
 	case ten != nil && j.isBefore(ten.Lane.Proof(ten.Begin), first) && j.isBefore(failed[(len(failed)-1)/2], j.committed):
 		d.owed = model.OwedResult
-		d.says = fmt.Sprintf("%s in a row %s, although leader %s commits entries", count, verb, ten.Leader)
+		d.says = newClause("{} in a row {}, although leader {} commits entries", count, verb, say.ID(ten.Leader))
 	case ten != nil && !slices.ContainsFunc(failed, isTimeout) && !ten.Lane.Uncommitted(ten.End) && !j.logsAfter(begin, model.Proposed):
 		d.owed, d.point = model.OwedEntry, catalogue.ProposalDropped
 		d.cause = errclass.Of(first.Event().Text).InStorage
-		d.says = fmt.Sprintf("%s in a row failed on %s, and none became an entry", count, phrase.NodeIDs(d.nodes))
+		d.says = newClause("{} in a row failed on {}", count, say.Nodes(d.nodes))
+		if j.proveAfter(begin, ten.Lane, len(failed), model.Proposed, model.Sent, model.Committed).OK() {
+			d.says = d.says.followedBy(newClause(", and none became an entry"))
+		}
 	default:
 		d.owed, d.nodes = model.OwedCommit, nil
-		d.says = fmt.Sprintf("%s in a row %s", count, verb)
+		d.says = newClause("{} in a row {}", count, verb)
 		if j.writes.Refused > 0 { // the other nodes may have refused more
-			d.says += " on " + phrase.NodeIDs(nodesOf(failed))
+			d.says = d.says.followedBy(newClause(" on {}", say.Nodes(nodesOf(failed))))
 		}
-		if j.committed.OK() && j.isBefore(j.committed, first) {
-			d.says += fmt.Sprintf(", and the commit index stays at %d", j.committed.Logged(j.commit))
+		if j.committed.OK() && j.isBefore(j.committed, first) && j.proveNoCommit(begin, len(failed)).OK() {
+			d.says = d.says.followedBy(newClause(", and the commit index stays at {}", say.Index(j.committed, int64(j.commit))))
 		}
 	}
 	return d
+}
+
+// proveNoCommit decides whether it counts that no node commits any of count writes after a line.
+func (j *Judge) proveNoCommit(due timeline.Proof, count int) timeline.AbsenceProof {
+	// A program that shows no commit at all would still show the accepts that precede one.
+	return j.proveOnAny(due, j.t.Lanes, count, model.Committed, model.Applied, model.Received)
 }
 
 // describeRefusals tells clients that do not find a working leader from clients that have none to find.
@@ -160,8 +168,7 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 		led := slices.DeleteFunc(slices.Clone(refused), func(p timeline.Proof) bool { return j.isBefore(p, elected) })
 		if j.isLasting(led) && j.align(led[len(led)-1])-j.align(active) < j.grace {
 			return &overdue{outcome: model.WriteRefused, owed: model.OwedRedirect, nodes: nodesOf(led),
-				says: fmt.Sprintf("%s refused the last %s, while node %s is the leader",
-					phrase.NodeIDs(nodesOf(led)), phrase.CountOf(len(led), "write"), ten.Leader),
+				says:  newClause("{} refused the last {}, while node {} is the leader", say.Nodes(nodesOf(led)), sayWrites(led), say.ID(ten.Leader)),
 				lines: []mark{{led[0], "no write succeeds after this"}, {led[len(led)-1], ""}}}
 		}
 	}
@@ -169,15 +176,15 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 	last := refused[len(refused)-1]
 	return &overdue{outcome: model.WriteFailed, owed: model.OwedLeader,
 		lines: []mark{{refused[0], "no write succeeds after this"}, {last, ""}},
-		says: fmt.Sprintf("clients have found no leader: %s in a row %s refused", phrase.CountOf(len(refused), "write"),
-			phrase.Plural(len(refused), "was", "were"))}
+		says:  newClause("clients have found no leader: {} refused", countOf(len(refused), "write in a row was", "writes in a row were"))}
 }
 
 // findWaiting returns what is owed for the writes since the last success that have had no result for longer than the grace.
 func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue {
 	if len(j.t.Leaders()) == 0 && j.logs(model.Committed) && j.isLasting(writes) && j.writes.Stage != model.ToResult {
-		return &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, lines: []mark{{writes[0], "no commit follows"}},
-			says: fmt.Sprintf("none of %s has committed, and no line shows a leader", phrase.CountOf(len(writes), "write"))}
+		d := &overdue{outcome: model.WriteOverdue, owed: model.OwedLeader, lines: []mark{{writes[0], "no commit follows"}},
+			says: newClause("none of {} has committed, and no line shows a leader", sayWrites(writes))}
+		return d.restOn(j.proveNoCommit(writes[0], len(writes)), newClause("a leader, or the commit of any of {}", sayWrites(writes)))
 	}
 
 	// Up to its commit, the ledger times a write. A follower may refuse one without a line.
@@ -195,8 +202,8 @@ func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue 
 	}
 
 	// A program that logs no failure may have rejected a write or two, and a leader's own entry has no client.
-	wait, least, outcome := j.grace, repeated, model.WriteOverdue
-	due := j.placeBeforeEnd(l, max(wait, usual))
+	least, outcome := repeated, model.WriteOverdue
+	due := j.placeBeforeEnd(l, max(j.grace, usual))
 	if j.logsFailures() && j.demand == model.Proposing && !l.Uncommitted(due) {
 		least = 1
 	}
@@ -204,18 +211,19 @@ func (j *Judge) findWaiting(writes []timeline.Proof, results []result) *overdue 
 	// Several writes that have waited for a part of the grace are no outage yet, and no success either.
 	waiting := listCommittedBefore(due)
 	if len(waiting) < least {
-		wait, least, outcome = j.grace/4, repeated, model.WriteNotShown
-		waiting = listCommittedBefore(j.placeBeforeEnd(l, max(wait, usual)))
+		least, outcome = repeated, model.WriteNotShown
+		waiting = listCommittedBefore(j.placeBeforeEnd(l, max(j.grace/4, usual)))
 	}
 	if len(waiting) < least {
 		return nil
 	}
 
+	newest, end := waiting[len(waiting)-1], l.Proof(j.endOf(l)-1)
 	d := &overdue{outcome: outcome, owed: model.OwedResult, nodes: []model.NodeID{ten.Leader},
-		says: fmt.Sprintf("%s %s had no result for over %s, although leader %s commits entries", phrase.CountOf(len(waiting), "write"),
-			phrase.Plural(len(waiting), "has", "have"), phrase.Duration(wait), ten.Leader),
+		says: newClause("{} had no result for at least {}, although leader {} commits entries",
+			countOf(len(waiting), "write has", "writes have"), say.Elapsed(newest, end, timeOf(end)-timeOf(newest)), say.ID(ten.Leader)),
 		lines: []mark{{waiting[0], "no write succeeds after this"}, {j.lastSuccess, "the last success"}}}
-	return d.restOn(j.proveAfter(waiting[0], l, model.Replied, len(waiting)), "the result of the last "+phrase.CountOf(len(waiting), "write"))
+	return d.restOn(j.proveAfter(waiting[0], l, len(waiting), model.Replied), newClause("the result of the last {}", sayWrites(waiting)))
 }
 
 func (j *Judge) logsFailures() bool { return j.writes.Failed+j.writes.Refused+j.writes.Rejected > 0 }
@@ -243,15 +251,16 @@ func (j *Judge) limitToCoverage(d *overdue, unserved []timeline.Proof) *overdue 
 
 	switch {
 	case hasFailed && (isElectedSince || isCommittedSince):
-		d.says = fmt.Sprintf("leader %s has a quorum, but no write has succeeded since %d in a row failed", ten.Leader, len(unserved))
+		d.says = newClause("leader {} has a quorum, but no write has succeeded since {} in a row failed",
+			say.ID(ten.Leader), say.Count(len(unserved)))
 		d.step = "make a write, and analyze the logs again"
 		hasLasted := j.isBefore(last, ten.Lane.Proof(j.placeBeforeEnd(ten.Lane, j.grace))) // this leader may fail as well
 		d.isPast = hasLasted && len(j.listAfter(last, j.demand)) < repeated
 	case hasWorkingLeader, j.seesAllVoters() && (j.coversLeader() || len(j.t.Leaders()) == 0) && j.coversQuorum(first):
 		return d
 	default:
-		d.says = fmt.Sprintf("the last %s on %s did not succeed, and these logs do not show whether others do",
-			phrase.CountOf(len(unserved), "write"), phrase.NodeIDs(nodesOf(unserved)))
+		d.says = newClause("the last {} on {} did not succeed, and these logs do not show whether others do",
+			sayWrites(unserved), say.Nodes(nodesOf(unserved)))
 		d.step = "add the logs of all nodes, up to the same time"
 	}
 	d.outcome, d.owed, d.point = model.WriteNotShown, model.OwedCommit, nil

@@ -1,9 +1,8 @@
 package owed
 
 import (
-	"fmt"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
@@ -25,7 +24,7 @@ func (j *Judge) listPastFailures() (spans []Span) {
 			continue
 		case j.isLasting(failed):
 			d := &overdue{outcome: model.WriteFailed, owed: model.OwedSuccess, nodes: nodesOf(failed),
-				says:  fmt.Sprintf("%d writes in a row failed on %s", len(failed), phrase.NodeIDs(nodesOf(failed))),
+				says:  newClause("{} in a row failed on {}", sayWrites(failed), say.Nodes(nodesOf(failed))),
 				lines: []mark{{failed[0], "the first failure"}, {r.Proof, "the next success"}}}
 			s := j.describe(d)
 			s.To, s.Leader, s.Term = check.Moment{Time: phrase.Stamp(r.Lane.StampNear(r.I)), Line: locate(r.Proof)}, nil, nil

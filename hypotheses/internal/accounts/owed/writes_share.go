@@ -1,9 +1,9 @@
 package owed
 
 import (
-	"fmt"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -78,15 +78,18 @@ func (j *Judge) findFailingShare() *overdue {
 		return nil
 	}
 
+	share := say.Clause("{} of the last {} writes", say.Count(len(lost)), say.Count(total))
 	d := &overdue{outcome: model.WriteDegraded, owed: model.OwedSuccess, nodes: nodesOf(lost),
 		lines: []mark{{j.findFirstFailure(ten, lost[0]), ""}, {lost[len(lost)-1], ""}},
-		says:  fmt.Sprintf("%d of the last %d writes failed, although leader %s commits entries", len(lost), total, ten.Leader)}
-	if len(withOutcome(results, model.WriteOverdue)) > 0 {
-		d.says = fmt.Sprintf("%d of the last %d writes did not succeed, although leader %s commits entries", len(lost), total, ten.Leader)
-	}
-	if !j.logsFailures() || !j.seesAllVoters() {
+		says:  newClause("{} failed, although leader {} commits entries", share, say.ID(ten.Leader))}
+
+	switch unanswered := withOutcome(results, model.WriteOverdue); {
+	case !j.logsFailures() || !j.seesAllVoters():
 		d.outcome, d.step = model.WriteNotShown, `log "proposal failed" for each write that fails, and pass the logs of all nodes`
-		d.says = fmt.Sprintf("no line shows a success for %d of the last %d writes", len(lost), total)
+		d.says = newClause("no line shows a success for {}", share)
+	case len(unanswered) > 0:
+		d.says = newClause("{} did not succeed, although leader {} commits entries", share, say.ID(ten.Leader))
+		return d.restOn(j.proveAfter(unanswered[0], l, len(unanswered), model.Replied), newClause("a success for {}", share))
 	}
 	return d
 }

@@ -42,9 +42,13 @@ func TestOnlyPossibleNumbersAreKnown(t *testing.T) {
 
 // The rules for logs get each number and each node of a sentence from this package.
 func TestRulesFormatNothing(t *testing.T) {
-	allowed := []string{"phrase.List", "phrase.ParseTime", "phrase.DecodeStamp"} // of names of fields, and of the journal's times
+	allowed := []string{"phrase.List", "phrase.ParseTime", "phrase.DecodeStamp", "phrase.Stamp"} // of names, and of times in fields
 
-	for _, dir := range []string{"../../audit", "../../why/rules"} {
+	for _, dir := range []string{
+		"../../accounts/owed",
+		"../../audit",
+		"../../why/rules",
+	} {
 		files, _ := filepath.Glob(filepath.Join(dir, "*.go"))
 		if len(files) == 0 {
 			t.Fatalf("%s has no source", dir)

@@ -29,9 +29,12 @@ func (log *Log) ProveAbsence(n model.NodeID, line timeline.Statement, count int,
 		first = own[0]
 	}
 
-	e.Due, e.Log = due.Proof, last.Proof.Lane
+	e.Due, e.Log, e.IsEarly = due.Proof, last.Proof.Lane, first == nil
 	if first != nil {
-		e.From, e.To, e.IsOverdue = first.Proof.I, last.Proof.I+1, true
+		e.From, e.To = first.Proof.I, last.Proof.I+1
+	}
+	if until != nil {
+		e.Wait = until.At - due.At
 	}
 	return log.timeline.ProveAbsence(e, log.patience)
 }

@@ -2,6 +2,7 @@ package replay
 
 import (
 	"slices"
+	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/model"
@@ -23,7 +24,8 @@ var owedLines = map[*rules.Rule]timeline.Statement{
 // proveUnmet decides whether it counts that no line has met an obligation up to now.
 func (r *replay) proveUnmet(d *deviation) timeline.AbsenceProof {
 	t := r.lives[slices.IndexFunc(r.lives, func(t *timeline.Timeline) bool { return slices.Contains(t.Lanes, d.at.Lane) })]
-	e := timeline.Expectation{Line: owedLines[d.rule], Due: d.at.Proof, Log: t.Lane(d.node.id), IsOverdue: r.now > d.due}
+	e := timeline.Expectation{Line: owedLines[d.rule], Due: d.at.Proof, Log: t.Lane(d.node.id), IsEarly: r.now <= d.due}
+	e.Wait = max(time.Duration(d.due-d.time), time.Nanosecond)
 	if e.Log != nil {
 		e.From, _ = e.Log.PlaceAt(r.start + model.Stamp(d.time))
 		e.To, _ = e.Log.PlaceAt(r.start + model.Stamp(r.now))
