@@ -146,7 +146,6 @@ func TestBadGuessIsWithdrawn(t *testing.T) {
 
 	for problem, log := range map[string]string{
 		"3 logs give 4 nodes": guessed(`(node=1 type=AppendEntries) peer=3 (.* entries=0)`, "$1 peer=7 $2"),
-		"would look idle":     rewrite(newPaperLog(), "sending message", "send", "received message", "recv", withoutWrites, ""),
 		"many look like": guessed(`(node=(\d)) type=AppendEntries\w* peer=(\d) (term=\d).*`, "$1 type=blip peer=$3 $4",
 			`.*node=1 (type=Req|[^t]|term).*\n`, ""),
 		"contradict": guessed(`"send" (node=\d type=AppendEntries )`, `"recv!" $1`, `"recv" (node=\d type=AppendEntries )`, `"send" $1`, "!", ""),
@@ -158,6 +157,14 @@ func TestBadGuessIsWithdrawn(t *testing.T) {
 		if a.Guess == nil || a.Guess.Problem == "" || *r.Verdict != model.Undecided || len(a.OpenPoints)+len(a.Members) > 0 || a.FailurePoint != nil {
 			t.Errorf("%s: got the verdict %v and the answer %+v", problem, *r.Verdict, a)
 		}
+	}
+}
+
+// If no line shows a write or the entries of an append, a stuck cluster looks idle.
+func TestGuessWithoutWritesIsNotIdle(t *testing.T) {
+	log := rewrite(newPaperLog().stall(4, false), "sending message", "send", "received message", "recv", withoutWrites, "")
+	if r, screen := readByNode(t, log, ""); *r.Verdict == model.Healthy {
+		t.Errorf("got an all-clear:\n%s", screen)
 	}
 }
 

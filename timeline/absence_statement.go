@@ -85,6 +85,7 @@ type Reading struct {
 	IsTrace bool
 	Hidden  []model.Kind
 
+	IsOfTest      bool // nodes that log to one file run in one process
 	MapsProposals bool // a mapping says that the program has a line for each write
 	MayBeSampled  bool // a sampler may have dropped lines, and nothing shows where
 
@@ -172,9 +173,13 @@ func (t *Timeline) writeCoverage(l *Lane, p Patience) coverage {
 		return notLogged
 	}
 
+	// An append of a stuck entry has the same previous index as an empty one.
+	differsFromHeartbeat := func(i int32) bool {
+		r := l.rec(int(i))
+		return r.has(model.HasEntries) || p.HasHeartbeatType && r.has(model.HasIndex)
+	}
 	for _, positions := range [...]*traffic{Out: &l.sends, In: &l.receives}[d].all() {
-		last := l.rec(int(positions[len(positions)-1]))
-		if last.mtype == model.MsgApp && (last.has(model.HasEntries) || last.has(model.HasIndex)) {
+		if l.rec(int(positions[0])).mtype == model.MsgApp && slices.ContainsFunc(positions, differsFromHeartbeat) {
 			return min(assumed, l.messageCoverage(d, model.MsgApp, p))
 		}
 	}

@@ -16,8 +16,9 @@ func (t *Timeline) coversWait(e *Expectation, p Patience) bool {
 		return false
 	}
 
-	// The log has a line after that part, or is known not to be cut.
-	if e.To < whole.hi || whole.GoesOn || p.Complete || p.Whole {
+	hasLaterLine := e.To < whole.hi || whole.GoesOn
+	outlastsTerm := e.Term != 0 && l.Term() > e.Term
+	if hasLaterLine || outlastsTerm || p.Complete || p.Whole {
 		return true
 	}
 
@@ -27,10 +28,10 @@ func (t *Timeline) coversWait(e *Expectation, p Patience) bool {
 	}
 
 	start, end := l.StampNear(from), t.findEndOfLog(l, p)
-	if due, isKnown := t.timeOnClockOf(l, e.Due); isKnown {
-		if end < due {
-			return false
-		}
+	switch due, areRelated := t.timeOnClockOf(l, e.Due); {
+	case areRelated && end < due:
+		return false
+	case areRelated, due != model.NoStamp && e.From < l.hi: // the caller has placed that line before a line of this log
 		start = min(start, due)
 	}
 
@@ -55,7 +56,8 @@ func (t *Timeline) beginsLate(e *Expectation) bool {
 	return isKnown && e.Due.Lane != e.Log && whole.StampNear(whole.lo) > due
 }
 
-// timeOnClockOf returns the time of any node's line by the clock of l. It reports false without times, and if nothing relates the clocks.
+// timeOnClockOf returns the time of any node's line by the clock of l. It reports false without times, and if nothing
+// relates the clocks, which are then taken to agree.
 func (t *Timeline) timeOnClockOf(l *Lane, line Proof) (model.Stamp, bool) {
 	at := line.Lane.StampNear(line.I)
 	switch {
@@ -68,10 +70,10 @@ func (t *Timeline) timeOnClockOf(l *Lane, line Proof) (model.Stamp, bool) {
 	return at + model.Stamp(t.offsetAt(line, l)), l.Heard(line.Lane.Node, model.MsgApp)
 }
 
-// findEndOfLog returns the last time that a node's log covers. An idle node writes nothing, but is traced for as long as its process is.
+// findEndOfLog returns the last time that a node's log covers. An idle node writes nothing, but its process may go on.
 func (t *Timeline) findEndOfLog(l *Lane, p Patience) model.Stamp {
 	end := l.StampNear(l.hi - 1)
-	if !p.IsTrace && l.Tracer() == "" {
+	if !p.IsTrace && !p.IsOfTest && l.Tracer() == "" {
 		return end
 	}
 

@@ -3,7 +3,6 @@ package decision
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
@@ -18,9 +17,9 @@ import (
 type owedJudge interface {
 	DescribeReach() string
 	HasRules() bool
-	ExplainPast(*model.Episode) *model.Deviation
+	ExplainPast(*model.Episode) (d *model.Deviation, says string)
 	ListRefuted(*model.Episode) []string
-	Explain(*model.Episode, *model.Violation) (x *model.Explanation, replaced []string)
+	Explain(*model.Episode, *model.Violation) (x *model.Explanation, says string, replaced []string)
 }
 
 // noteAccounts gives a group the verdict of its accounts. If nothing is owed, it notes how far the logs follow a write.
@@ -51,9 +50,9 @@ func addExplanation(g *model.Group, j owedJudge) {
 	switch {
 	case e == nil:
 	case !e.IsOngoing():
-		if d := j.ExplainPast(copyOf(e)); d != nil {
+		if d, says := j.ExplainPast(copyOf(e)); d != nil {
 			e.Explanation = &model.Explanation{Deviation: d}
-			e.Causes, e.Remedy = listCauses(g, e, d, nil)
+			e.Causes, e.Remedy = listCauses(g, e, d, says, nil)
 		}
 		e = nil
 	case answer.OngoingStateOf(g, e) == model.Open:
@@ -71,7 +70,7 @@ func addExplanation(g *model.Group, j owedJudge) {
 		violation = cmp.Or(v, &g.Violations[0])
 	}
 
-	x, replaced := j.Explain(copyOf(e), copyOf(violation))
+	x, says, replaced := j.Explain(copyOf(e), copyOf(violation))
 	d := generic.Deref(x).Deviation
 	hasOtherCause := e != nil && d != nil && generic.Deref(d.Cause) != generic.Deref(v).Name
 	switch {
@@ -85,7 +84,7 @@ func addExplanation(g *model.Group, j owedJudge) {
 		e.Explanation = x
 	default:
 		e.Explanation = x
-		e.Causes, e.Remedy = listCauses(g, e, d, replaced)
+		e.Causes, e.Remedy = listCauses(g, e, d, says, replaced)
 	}
 }
 
@@ -113,8 +112,8 @@ func isWhyVotersAreDown(d *model.Deviation, e *model.Episode) bool {
 }
 
 // listCauses returns the causes of an episode whose rules have been tested, and its remedy. The broken rule d comes first, and leaves no
-// guess. Without one, only the guesses remain that no tested rule replaces.
-func listCauses(g *model.Group, e *model.Episode, d *model.Deviation, replaced []string) ([]model.Cause, string) {
+// guess. Without one, only the guesses remain that no tested rule replaces. says is d as a clause.
+func listCauses(g *model.Group, e *model.Episode, d *model.Deviation, says string, replaced []string) ([]model.Cause, string) {
 	kept, remedy := keepCauses(e, func(c model.Cause) bool {
 		isGuess := answer.KindOf(g, e, &c) == model.InferredCause && !causes.Has(c.Name, causes.NodeIsDown)
 		if d == nil {
@@ -137,7 +136,7 @@ func listCauses(g *model.Group, e *model.Episode, d *model.Deviation, replaced [
 		nodes = involved
 	}
 	return check.PutFirst(kept, []model.Cause{{Name: *d.Cause, Nodes: nodes, Evidence: d.Proof, Kind: model.ProvenCause,
-		Summary: answer.Uncapitalize(strings.TrimSuffix(d.Summary, "."), d.Nodes), Remedy: d.NextStep}}), d.NextStep
+		Summary: says, Remedy: d.NextStep}}), d.NextStep
 }
 
 // keepCauses returns some of the causes of an episode, and the remedy that goes with them.

@@ -17,6 +17,7 @@ type owedScene struct {
 	IsOfLoop    bool
 	Reach       string
 	Explanation *model.Explanation
+	Clause      string
 	Replaced    []string
 	Refuted     []string
 	Answer      model.Answer
@@ -29,10 +30,10 @@ func (s *owedScene) ListRefuted(*model.Episode) []string { return s.Refuted }
 func (s *owedScene) HasRules() bool        { return !s.IsOfLoop }
 func (s *owedScene) DescribeReach() string { return s.Reach }
 
-func (s *owedScene) ExplainPast(*model.Episode) *model.Deviation { return nil }
+func (s *owedScene) ExplainPast(*model.Episode) (*model.Deviation, string) { return nil, "" }
 
-func (s *owedScene) Explain(*model.Episode, *model.Violation) (*model.Explanation, []string) {
-	return s.Explanation, s.Replaced
+func (s *owedScene) Explain(*model.Episode, *model.Violation) (*model.Explanation, string, []string) {
+	return s.Explanation, s.Clause, s.Replaced
 }
 
 func TestOwedConditions(t *testing.T) {

@@ -29,7 +29,7 @@ func (in *input) findUnprovenIdleness() []*span {
 	}
 	last := findLastCommit(l)
 	if !last.OK() {
-		return nil
+		return in.findHiddenWrites(l)
 	}
 
 	// A log without times may go on for any time in lines that were not read.
@@ -50,6 +50,19 @@ func (in *input) findUnprovenIdleness() []*span {
 		r.Says = "commits have ended, and these logs do not show whether writes are waiting"
 		r.Ask("log each write where it arrives, and the entries of each append")
 	}
+	return one(r)
+}
+
+// findHiddenWrites prevents an all-clear for a log that shows no commit, if it would show no write either.
+func (in *input) findHiddenWrites(l *timeline.Lane) []*span {
+	lo, _ := l.Bounds()
+	proof := in.prove(expectAfter(l.Proof(lo), timeline.WriteLine(), in.patience.Rounds))
+	if proof.Doubt() != timeline.NoStatement {
+		return nil
+	}
+
+	r := in.newUnproven(l.End(), proof, "a write, the entries of an append, or a commit", catalogue.Points)
+	r.Ask("log each write where it arrives, and the entries of each append")
 	return one(r)
 }
 

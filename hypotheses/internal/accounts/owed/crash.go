@@ -12,7 +12,7 @@ import (
 )
 
 // explainCrash puts the claim that a node has crashed into words.
-func (j *Judge) explainCrash(c *rules.Claim, s *rules.Symptom) *model.Explanation {
+func (j *Judge) explainCrash(c *rules.Claim, s *rules.Symptom) (x *model.Explanation, says string) {
 	line := c.Lines[0].Line
 
 	// The parser follows a stack only among statements.
@@ -26,7 +26,9 @@ func (j *Judge) explainCrash(c *rules.Claim, s *rules.Symptom) *model.Explanatio
 			"write it under a temporary name and rename it. Never take it for an empty state"
 		c.OnLibrary = c.Step
 	}
-	return &model.Explanation{Deviation: j.report(c.Rule, c.Finding, s)}
+
+	d, says := j.report(c.Rule, c.Finding, s)
+	return &model.Explanation{Deviation: d}, says
 }
 
 // isStartingAfterKill reports whether a stress run has killed and started a node since the last statement before its crash.

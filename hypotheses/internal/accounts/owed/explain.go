@@ -2,7 +2,10 @@ package owed
 
 import (
 	"cmp"
+	"maps"
+	"regexp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
@@ -16,15 +19,16 @@ import (
 )
 
 // Explain tests the rules of the step at which an ongoing episode stops, and those that lead to a violation. Either may be nil, and so may
-// x. replaced lists the guessed causes whose rules have been tested.
-func (j *Judge) Explain(e *model.Episode, v *model.Violation) (x *model.Explanation, replaced []string) {
+// x. says is its deviation as a clause, and replaced lists the guessed causes whose rules have been tested.
+func (j *Judge) Explain(e *model.Episode, v *model.Violation) (x *model.Explanation, says string, replaced []string) {
 	if !j.hasRules {
-		return j.explainByErrors(e), nil
+		x, says = j.explainByErrors(e)
+		return x, says, nil
 	}
 
 	s := j.newSymptom(e, v)
 	if len(s.All) == 0 {
-		return nil, nil
+		return nil, "", nil
 	}
 
 	var lacking stage.Facts
@@ -46,16 +50,15 @@ func (j *Judge) Explain(e *model.Episode, v *model.Violation) (x *model.Explanat
 			replaced = append(replaced, test.Replaces)
 		}
 		if c := s.Test(r); c != nil && !j.areStopped(c.Finding.Nodes) {
-			if c.Rule == rules.Panic { // the errors around it are lines of its own stack
-				return j.explainCrash(c, s), replaced
-			}
-			return j.explainByClaim(c, s), replaced
+			x, says = j.explainByClaim(c, s)
+			return x, says, replaced
 		}
 	}
 
 	own := j.findOwnError(s, nil)
 	if own != nil && own.isCrash {
-		return &model.Explanation{Deviation: j.report(rules.Panic, own.blame(), s), Errors: own.quote()}, replaced
+		d, says := j.report(rules.Panic, own.blame(), s)
+		return &model.Explanation{Deviation: d, Errors: own.quote()}, says, replaced
 	}
 
 	x = &model.Explanation{Errors: own.quote(), Missing: lacking.List()}
@@ -66,14 +69,19 @@ func (j *Judge) Explain(e *model.Episode, v *model.Violation) (x *model.Explanat
 		j.addHistoryOfMember(x, s.Followers)
 	}
 	if own == nil && lacking == 0 && x.History == "" {
-		return nil, replaced
+		return nil, "", replaced
 	}
-	return x, replaced
+	return x, "", replaced
 }
 
 // explainByClaim returns a broken rule with the program's own error. One on the failing path says more than lines without a wrong value.
-func (j *Judge) explainByClaim(c *rules.Claim, s *rules.Symptom) *model.Explanation {
-	d, own := j.report(c.Rule, c.Finding, s), j.findOwnError(s, c.Finding)
+func (j *Judge) explainByClaim(c *rules.Claim, s *rules.Symptom) (x *model.Explanation, says string) {
+	if c.Rule == rules.Panic { // the errors around it are lines of its own stack
+		return j.explainCrash(c, s)
+	}
+
+	d, says := j.report(c.Rule, c.Finding, s)
+	own := j.findOwnError(s, c.Finding)
 
 	hasWrongValue := slices.ContainsFunc(c.Lines, func(m rules.Mark) bool { return m.IsDecisive })
 	if own != nil && own.isOnPath && !hasWrongValue {
@@ -81,13 +89,13 @@ func (j *Judge) explainByClaim(c *rules.Claim, s *rules.Symptom) *model.Explanat
 			d.Proof[i].IsDecisive = false
 		}
 	}
-	return &model.Explanation{Deviation: d, Errors: own.quote(), Assumes: c.Finding.Absence.Assumes()}
+	return &model.Explanation{Deviation: d, Errors: own.quote(), Assumes: c.Finding.Absence.Assumes()}, says
 }
 
-// ExplainPast returns the deviation that made an episode last, if it has ended within the newest lines, or else nil.
-func (j *Judge) ExplainPast(e *model.Episode) *model.Deviation {
+// ExplainPast returns the deviation that made an episode last, if it has ended within the newest lines, or else nil. says is its clause.
+func (j *Judge) ExplainPast(e *model.Episode) (d *model.Deviation, says string) {
 	if !j.hasRules || e.EndAt == nil {
-		return nil
+		return nil, ""
 	}
 
 	s := j.newSymptom(e, nil)
@@ -100,7 +108,7 @@ func (j *Judge) ExplainPast(e *model.Episode) *model.Deviation {
 			return j.report(c.Rule, c.Finding, s)
 		}
 	}
-	return nil
+	return nil, ""
 }
 
 // ListRefuted returns those causes of an ongoing episode whose premises do not hold.
@@ -277,17 +285,10 @@ func findOmittedStart(log *recent.Log, e *model.Episode) time.Duration {
 // mostProof is how many lines a deviation quotes.
 const mostProof = 4
 
-// report puts a finding into words.
-func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model.Deviation {
-	names := formatIDs(f.Nodes)
-	values := f.Values.Render()
-	switch {
-	case values["Leader"] != nil:
-	case len(names) == 1:
-		values["Leader"] = "Leader " + names[0]
-	default:
-		values["Leader"] = "Leaders " + phrase.List(names)
-	}
+// report puts a finding into words. says is its summary as a clause.
+func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) (d *model.Deviation, says string) {
+	names, values := formatIDs(f.Nodes), f.Values.Render()
+	values["Leader"] = nameLeaders("Leader", names)
 
 	// A count of lines is that of the kept ones. One with a total is of voters.
 	if _, isTally := values["count"].(int); isTally && values["total"] == nil && s.Since < s.KeptSince {
@@ -295,7 +296,7 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model
 	}
 
 	worded, facts := r.ForLogs(s, f), rule.Facts{Library: s.Library, Nodes: names, Values: values}
-	d := &model.Deviation{Rule: r.Name, Nodes: names, Must: r.IsMust, Count: max(1, f.Count), Explains: true, Certainty: model.Likely,
+	d = &model.Deviation{Rule: r.Name, Nodes: names, Must: r.IsMust, Count: max(1, f.Count), Explains: true, Certainty: model.Likely,
 		Basis: f.FindBasis(), Summary: worded.Describe(facts), NextStep: facts.Fill(worded.NextStep(s.Library))}
 	if len(names) > 0 {
 		d.Node = names[0]
@@ -323,7 +324,28 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) *model
 		d.Location = LocateStatement(f.Site.Proof, j.options.Text)
 		d.IsNear = d.Location != nil
 	}
-	return d
+	return d, toClause(worded.Says, facts)
+}
+
+func nameLeaders(word string, names []string) string {
+	if len(names) != 1 {
+		word += "s"
+	}
+	return word + " " + phrase.List(names)
+}
+
+// firstWord is a word or a hole that has a capital only because it begins a template.
+var firstWord = regexp.MustCompile(`^\{?[A-Z][a-z]*[ ,}]`)
+
+// toClause fills the template of a sentence for use inside another one.
+func toClause(template string, facts rule.Facts) string {
+	facts.Values = maps.Clone(facts.Values)
+	if strings.HasPrefix(template, "{Leader}") {
+		facts.Values["Leader"] = nameLeaders("leader", facts.Nodes)
+	} else {
+		template = firstWord.ReplaceAllStringFunc(template, strings.ToLower)
+	}
+	return facts.Fill(template)
 }
 
 // quoteFinding returns the lines of a finding. Unless one has a wrong value, the decisive one is that nearest to the faulty code.

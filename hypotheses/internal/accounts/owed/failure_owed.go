@@ -44,7 +44,9 @@ func (f *failedTest) findMissingLeader() *overdue {
 	return d.restOn(f.proveNoLead(from.Proof, lanes, graceBeats), newClause("a leader of {}", f.sayConnected()))
 }
 
-func (f *failedTest) sayConnected() say.Value { return say.Nodes(f.connected) }
+func (f *failedTest) sayConnected() say.Value {
+	return say.Nodes(slices.SortedFunc(slices.Values(f.connected), compareNodes))
+}
 
 // timeToEnd returns the time from a line to the failure.
 func (f *failedTest) timeToEnd(from *recent.Line) say.Value {

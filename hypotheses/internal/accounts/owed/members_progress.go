@@ -111,7 +111,8 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	case showsApplies:
 		d := stall(model.OwedApply, applied, "{node} {does|do} not apply committed entries", mark{committed, "not applied"})
 		d.step = adviseOnApply(f)
-		return d.restOn(j.proveAfter(cmp.Or(committed, receipts[0]), f, int(goal-applied), model.Applied), newClause(unapplied))
+		due := cmp.Or(f.Reaches(f.CommitAt, applied+1), receipts[0])
+		return d.restOn(j.proveAfter(due, f, int(goal-applied), model.Applied), newClause(unapplied))
 	}
 	return nil
 }

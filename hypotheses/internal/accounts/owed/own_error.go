@@ -76,15 +76,15 @@ func (j *Judge) findOwnError(s *rules.Symptom, f *rules.Finding) (best *ownError
 
 // explainByErrors returns an explanation that rests only on the program's own errors, or nil. It serves the logs of a library's helper,
 // whose rules the checks of that library test. Those of a Ready loop also read its crashes and its other errors. e may be nil.
-func (j *Judge) explainByErrors(e *model.Episode) *model.Explanation {
+func (j *Judge) explainByErrors(e *model.Episode) (x *model.Explanation, says string) {
 	if e == nil || j.options.Test != model.NoTest {
-		return nil
+		return nil, ""
 	}
 
 	// With several groups, an error may be about another. The screen still quotes the crash with which a log ends.
 	hasOwnChecks := j.shows.IsOnReadyLibrary()
 	if hasOwnChecks && j.t.Group != "" {
-		return nil
+		return nil, ""
 	}
 
 	s := j.newSymptom(e, nil)
@@ -96,11 +96,11 @@ func (j *Judge) explainByErrors(e *model.Episode) *model.Explanation {
 
 	switch own := j.findOwnError(s, nil); {
 	case own != nil && own.rank() >= lastWords:
-		return &model.Explanation{Errors: own.quote()}
+		return &model.Explanation{Errors: own.quote()}, ""
 	case own != nil && own.isOnPath && !hasOwnChecks:
-		return &model.Explanation{Errors: own.quote(), NextStep: own.advise(s)}
+		return &model.Explanation{Errors: own.quote(), NextStep: own.advise(s)}, ""
 	}
-	return nil
+	return nil, ""
 }
 
 // reachesSymptom reports whether more than its time ties an error to a symptom. A warning counts only on a node that the symptom is

@@ -101,13 +101,17 @@ func (j *Judge) quote(lines []mark) []model.Quote {
 	return quotes
 }
 
-// formatIDs returns the names of some nodes, numbers in their numeric order.
+// formatIDs returns the names of some nodes, in their order.
 func formatIDs(nodes []model.NodeID) []string {
 	names := make([]string, len(nodes))
-	for i, n := range nodes {
+	for i, n := range slices.SortedFunc(slices.Values(nodes), compareNodes) {
 		names[i] = nameOf(n)
 	}
-
-	slices.SortFunc(names, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return names
+}
+
+// compareNodes orders nodes by their names, and numbers by their values.
+func compareNodes(m, n model.NodeID) int {
+	a, b := nameOf(m), nameOf(n)
+	return cmp.Or(len(a)-len(b), cmp.Compare(a, b))
 }

@@ -106,7 +106,8 @@ func (g *Group) Patience() timeline.Patience {
 }
 
 func (g *Group) reading() timeline.Reading {
-	r := timeline.Reading{Names: g.Names(), IsTrace: g.HasEachStep(), Unread: g.options.UnreadLines, MapsProposals: g.options.MapsProposals}
+	r := timeline.Reading{Names: g.Names(), IsTrace: g.HasEachStep(), IsOfTest: g.options.Test != model.NoTest,
+		Unread: g.options.UnreadLines, MapsProposals: g.options.MapsProposals}
 
 	hasOnlyBuiltInRules := len(g.options.Packs) == 0 // a user's pack may read some messages and not others
 	r.InfersTypes = hasOnlyBuiltInRules && !g.Any(func(log Log) bool { return log.IsSelective })

@@ -1,6 +1,7 @@
 package rules
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -234,8 +235,9 @@ func findUnusedWins(s *Symptom) *Finding {
 
 	c := unused[len(unused)-1]
 	values := say.Values{"count": say.Count(len(c.grants) + 1), "total": s.sayVoters(), "term": termOf(c.ask)}
+	until := cmp.Or(c.end, s.Of(c.ask.Node).Last())
 	f := blame(c.grants.Last(), len(unused), values, mark(c.ask, ""), mark(c.grants.Last(), "a majority, with its own vote"),
-		mark(c.end, "it has not led")).given(s.ProveAbsence(c.ask.Node, timeline.LineOf(model.Sent), len(unused), c.grants.Last(), c.end))
+		mark(c.end, "it has not led")).given(s.ProveAbsence(c.ask.Node, timeline.LineOf(model.Sent), len(unused), c.grants.Last(), until))
 	if f == nil {
 		return nil
 	}

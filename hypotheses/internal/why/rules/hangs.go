@@ -210,7 +210,7 @@ func findBlockedLoop(s *Symptom, n model.NodeID) *Finding {
 
 	f := blame(last, len(requests), say.Values{"after": say.Words("")},
 		mark(last, "its last message"), mark(requests.Last(), "it still receives")).
-		given(s.ProveAbsence(n, timeline.LineOf(model.Sent), len(requests), requests[0], nil))
+		given(s.ProveAbsence(n, timeline.LineOf(model.Sent), len(requests), requests[0], requests.Last()))
 	if f == nil {
 		return nil
 	}

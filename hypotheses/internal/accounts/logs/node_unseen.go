@@ -1,0 +1,46 @@
+package logs
+
+import (
+	"slices"
+
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/model"
+	"github.com/raftdiag/raftdiag/timeline"
+)
+
+// findUnseenVoter prevents an all-clear for guessed logs in which a voter takes no part in the last leader's term. The sends to a dead
+// node may fail in words that were not read, so no request is seen to go unanswered.
+func (in *input) findUnseenVoter() []*span {
+	ten := in.lastTenure()
+	if ten == nil || ten.Lane == nil || in.test != model.NoTest || !in.shows.IsAllGuessed() {
+		return nil
+	}
+	if !ten.Lane.Passed(in.patience, idlePatience, ten.Begin, ten.End) {
+		return nil
+	}
+
+	for _, l := range in.timeline.Lanes {
+		_, hasExited := l.Exit()
+		isLeftBehind := l.Term() > 0 && l.Term() < ten.Term && !hasExited
+		if !isLeftBehind || !slices.Contains(in.allVoters().All(), l.Node) || hearsInTenure(ten, l.Node) {
+			continue
+		}
+
+		says, _ := say.Clause("no line shows node {} in the term of leader {}", say.ID(l.Node), say.ID(ten.Leader)).Text()
+		r := in.newSpan(check.Open, ten.Lane.Proof(ten.Begin), ten.Term, says)
+		r.SuspectAny(catalogue.Points, in.quote(l.End(), "its last recognised line"), "check that this node runs, and that its log is complete")
+		return one(r)
+	}
+	return nil
+}
+
+func hearsInTenure(ten *timeline.Tenure, n model.NodeID) bool {
+	for _, receipts := range ten.Lane.MessagesWith(timeline.In, n) {
+		if len(receipts) > 0 && int(receipts[len(receipts)-1]) > ten.Begin {
+			return true
+		}
+	}
+	return false
+}
