@@ -168,6 +168,23 @@ func TestGuessWithoutWritesIsNotIdle(t *testing.T) {
 	}
 }
 
+// The old leader's log ends, and the new one logs nothing for its sends to it.
+func TestGuessWithUnseenVoterIsNotOK(t *testing.T) {
+	l := newPaperLog()
+	l.elect(2, 2, 3)
+	before := l.Len()
+	for range 5 {
+		l.write()
+		l.beat(5)
+	}
+
+	later := regexp.MustCompile(`.* (node|peer)=1 .*\n`).ReplaceAllString(l.String()[before:], "")
+	log := strings.NewReplacer("sending message", "send", "received message", "recv").Replace(l.String()[:before] + later)
+	if r, screen := readByNode(t, log, ""); r.Answer.State == model.Fine {
+		t.Errorf("got an all-clear:\n%s", screen)
+	}
+}
+
 // A crash is no guess.
 func TestBadGuessKeepsACrash(t *testing.T) {
 	log := rewrite(newPaperLog().stall(4, false), "sending message", "send", "received message", "recv",

@@ -80,7 +80,7 @@ func TestTestedRulesReplaceGuesses(t *testing.T) {
 		e := &model.Episode{FailurePoint: new(causes.NoLeader), Remedy: "first",
 			Causes: []model.Cause{{Name: causes.SplitVote, Remedy: "first"}, {Name: causes.ElectionStorm, Remedy: "second"}}}
 
-		kept, remedy := listCauses(&model.Group{}, e, c.broken, c.replaced)
+		kept, remedy := listCauses(&model.Group{}, e, c.broken, "", c.replaced)
 		isWanted := slices.EqualFunc(kept, c.want, func(got model.Cause, want string) bool { return got.Name == want })
 		if !isWanted || remedy != c.remedy {
 			t.Errorf("with %v tested: got %v and %q, want %v and %q", c.replaced, kept, remedy, c.want, c.remedy)

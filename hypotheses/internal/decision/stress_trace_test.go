@@ -91,7 +91,7 @@ func TestTermMismatchNamesMember(t *testing.T) {
 		{causes.TermMismatch, model.Episode{Overdue: member}, "1"},
 		{causes.Rejected, model.Episode{Impact: model.NoImpact, Overdue: member}, "1"},
 	} {
-		list, _ := listCauses(&model.Group{}, &c.episode, &model.Deviation{Cause: &c.cause, Nodes: []string{"1"}}, nil)
+		list, _ := listCauses(&model.Group{}, &c.episode, &model.Deviation{Cause: &c.cause, Nodes: []string{"1"}}, "", nil)
 		if list[0].Nodes[0] != c.want {
 			t.Errorf("%s of %+v: got node %s", c.cause, c.episode, list[0].Nodes)
 		}

@@ -1,8 +1,6 @@
 package logs
 
 import (
-	"slices"
-
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
@@ -21,10 +19,11 @@ func (in *input) findUnseenVoter() []*span {
 		return nil
 	}
 
+	voters := in.allVoters()
 	for _, l := range in.timeline.Lanes {
 		_, hasExited := l.Exit()
 		isLeftBehind := l.Term() > 0 && l.Term() < ten.Term && !hasExited
-		if !isLeftBehind || !slices.Contains(in.allVoters().All(), l.Node) || hearsInTenure(ten, l.Node) {
+		if !isLeftBehind || !voters.Has(l.Node) || hearsInTenure(ten, l.Node) {
 			continue
 		}
 
