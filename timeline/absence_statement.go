@@ -142,7 +142,8 @@ func (t *Timeline) isFirstOfItsType(l *Lane, s Statement, p Patience) bool {
 
 	isOfElection := !replicationTypes.has(s.mtype) && len(t.Leaders()) == 0
 	isFirstCampaign := s.mtype == model.MsgVote && l.BeginsWithBoot()
-	return p.IsTrace || isOfElection && d == Out && (isFirstCampaign || p.InfersTypes && l.group.types[Out] != 0)
+	logsOtherTypes := p.InfersTypes && l.group.types[Out] != 0
+	return p.IsTrace || isOfElection && d == Out && (isFirstCampaign || logsOtherTypes)
 }
 
 // directionCoverage returns whether a log would show a message of any type in one direction.
@@ -194,7 +195,8 @@ func (t *Timeline) kindCoverage(l *Lane, k model.Kind, p Patience) coverage {
 	}
 
 	// Nothing has been committed or applied in a cluster that has never worked, so no line is a precedent.
-	isFirst := (k == model.Committed || k == model.Applied) && (l.IsRaftlog() || p.InfersTypes && l.BeginsWithBoot())
+	isOfProgress := k == model.Committed || k == model.Applied
+	isFirst := isOfProgress && (l.IsRaftlog() || p.InfersTypes && l.BeginsWithBoot())
 
 	switch {
 	case shows(l):

@@ -40,13 +40,15 @@ func TestProveAbsence(t *testing.T) {
 		"nothing is due":  {script: earlier + due + later, change: func(e *Expectation, _ *Patience) { e.Due = Proof{} }, want: NotDue},
 		"in another term": {script: earlier + due + later, change: func(e *Expectation, _ *Patience) { e.Term = 2 }, want: NotDue},
 		"not yet overdue": {script: earlier + due + later, change: func(e *Expectation, _ *Patience) { e.IsEarly = true }, want: Uncovered},
-		"a sampler":       {script: earlier + due + later, change: func(_ *Expectation, p *Patience) { p.MayBeSampled = true }, want: LacksLines},
+		"a sampler": {script: earlier + due + later, want: LacksLines,
+			change: func(_ *Expectation, p *Patience) { p.MayBeSampled = true }},
 		"a statement that misses replies": {script: earlier + due + later, want: NoStatement,
 			change: func(_ *Expectation, p *Patience) { p.Untrusted = p.Untrusted.With(Answered) }},
 		"a statement for any reply": {script: "2 0 boot term=1;" + due + later, assumes: true,
 			change: func(_ *Expectation, p *Patience) { p.Generic = p.Generic.With(Answered) }},
 
-		"a cut line there":   {script: earlier + due + later, change: unread(UnreadLines{Lines: 1, Last: 6, IsDamaged: true}), want: LacksLines},
+		"a cut line there": {script: earlier + due + later, want: LacksLines,
+			change: unread(UnreadLines{Lines: 1, Last: 6, IsDamaged: true})},
 		"a cut line before":  {script: earlier + due + later, change: unread(UnreadLines{Lines: 1, Last: 2, IsDamaged: true})},
 		"another kind there": {script: earlier + due + later, change: unread(UnreadLines{Lines: 1, Last: 6})},
 

@@ -159,7 +159,8 @@ func (v *linkView) weighBlockedResponse(reply Proof) (stage ledgerStage, isBlock
 	return v.missedStage(awaited{what: "its Raft loop's later activity",
 		broken: brokenStage(reply, "its Raft loop logs nothing after creating the response, while %d more messages from the leader arrive",
 			unprocessed),
-		Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: unprocessed, Due: v.p.Receipt, Log: v.f, From: receipt, To: v.f.hi}}), true
+		Expectation: Expectation{Line: SendLine(model.MsgAppResp), Count: unprocessed, Due: v.p.Receipt,
+			Log: v.f, From: receipt, To: v.f.hi}}), true
 }
 
 // findUnstoredRow returns the voter's newest row if it shows unpersisted entries: since the receipt, the stored log ends below
@@ -245,7 +246,8 @@ func (v *linkView) followPausedProbe() {
 
 	first := Proof{v.f, int(responses[0])}
 	unheard := v.missedStage(awaited{what: "their arrival",
-		broken:      brokenStage(Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe", len(responses)),
+		broken: brokenStage(Proof{}, "none of its %d heartbeat responses arrived, so the leader does not repeat its probe",
+			len(responses)),
 		Expectation: Expectation{Line: ReceiptLine(back.Type), Count: len(responses), Due: first, Log: v.l, From: v.lo, To: v.hi}})
 	if !unheard.IsBroken() {
 		return
@@ -258,7 +260,8 @@ func (v *linkView) followPausedProbe() {
 
 	stages[Received] = passedStage(Proof{}, "node %s receives the leader's heartbeats", n)
 	if len(held) > 0 {
-		stages[Answered] = v.missedHandOver(held[0], v.f.hi, len(held), "its heartbeat responses are created but never handed to the transport")
+		stages[Answered] = v.missedHandOver(held[0], v.f.hi, len(held),
+			"its heartbeat responses are created but never handed to the transport")
 		return
 	}
 

@@ -213,7 +213,8 @@ func (v *linkView) doubtUncounted() {
 func (v *linkView) doubtCatchUp() {
 	stages := &v.ledger.Stages
 	isOpen := func(s ledgerStage) bool { return !s.IsPassed && !s.IsTrusted }
-	if !v.p.Head.OK() || !isOpen(stages[Heard]) || slices.ContainsFunc(stages[Sent:Heard], func(s ledgerStage) bool { return s.IsBroken() }) {
+	breaksEarlier := slices.ContainsFunc(stages[Sent:Heard], func(s ledgerStage) bool { return s.IsBroken() })
+	if !v.p.Head.OK() || !isOpen(stages[Heard]) || breaksEarlier {
 		return
 	}
 	if slices.ContainsFunc(v.counted, func(x exchange) bool { return x.sent != absent && v.mayReachAbove(&x, v.s.Index-1) }) {
@@ -423,7 +424,8 @@ func (v *linkView) findLogGrowth() Proof {
 
 func (v *linkView) awaitReceipt() awaited {
 	n := v.p.Node
-	x := awaited{what: "its arrival", Expectation: Expectation{Line: ReceiptLine(model.MsgApp), Due: cmp.Or(v.p.Head, v.s.Receipt), Log: v.f}}
+	x := awaited{what: "its arrival",
+		Expectation: Expectation{Line: ReceiptLine(model.MsgApp), Due: cmp.Or(v.p.Head, v.s.Receipt), Log: v.f}}
 	if why := v.explainShortLog(); why != "" {
 		x.open = v.endsTooSoon(n, "%s", why)
 		return x

@@ -220,17 +220,21 @@ func TestStartedNodeIsNotDown(t *testing.T) {
 	}
 }
 
-// The leader's sends fail in lines that are no statements, and the logs of its followers have ended.
+// The leader's sends fail in lines that are no statements, or without any line, and the logs of its followers have ended.
 func TestStoppedFollowersProveNoMissingLeader(t *testing.T) {
-	s := newScript("role changed").serve(4)
-	for range 12 {
-		s.now += time.Second
-		s.log(1, "proposing", "")
-		s.print(1, "ERROR connection refused by peer 2")
-	}
+	for _, logsErrors := range []bool{true, false} {
+		s := newScript("role changed").serve(4)
+		for range 12 {
+			s.now += time.Second
+			s.log(1, "proposing", "")
+			if logsErrors {
+				s.print(1, "ERROR connection refused by peer 2")
+			}
+		}
 
-	a := analyze(t, "stopped-followers", s.files()).Answer
-	if a.State == model.Fine || a.FailurePoint != nil && *a.FailurePoint == "no-leader" {
-		t.Errorf("got %s: %s %s", a.State, a.Headline, a.Detail)
+		a := analyze(t, "stopped-followers", s.files()).Answer
+		if a.State == model.Fine || a.FailurePoint != nil && *a.FailurePoint == "no-leader" {
+			t.Errorf("with errors %t: got %s: %s %s", logsErrors, a.State, a.Headline, a.Detail)
+		}
 	}
 }

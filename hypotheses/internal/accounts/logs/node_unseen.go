@@ -4,6 +4,7 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/shows"
 	"github.com/raftdiag/raftdiag/model"
 	"github.com/raftdiag/raftdiag/timeline"
 )
@@ -12,10 +13,13 @@ import (
 // node may fail in words that were not read, so no request is seen to go unanswered.
 func (in *input) findUnseenVoter() []*span {
 	ten := in.lastTenure()
-	if ten == nil || ten.Lane == nil || in.test != model.NoTest || !in.shows.IsAllGuessed() {
+	isGuessed := in.shows.Any(func(log shows.Log) bool { return !log.IsExact })
+	if ten == nil || ten.Lane == nil || in.test != model.NoTest || !isGuessed {
 		return nil
 	}
-	if !ten.Lane.Passed(in.patience, idlePatience, ten.Begin, ten.End) {
+
+	// The others' messages measure the wait, since these logs may have neither times nor heartbeats.
+	if ten.Lane.Count(model.Received, ten.Begin, ten.End) < idlePatience*in.patience.Rounds*len(in.timeline.Lanes[1:]) {
 		return nil
 	}
 
@@ -29,7 +33,7 @@ func (in *input) findUnseenVoter() []*span {
 
 		says, _ := say.Clause("no line shows node {} in the term of leader {}", say.ID(l.Node), say.ID(ten.Leader)).Text()
 		r := in.newSpan(check.Open, ten.Lane.Proof(ten.Begin), ten.Term, says)
-		r.SuspectAny(catalogue.Points, in.quote(l.End(), "its last recognised line"), "check that this node runs, and that its log is complete")
+		r.SuspectAny(catalogue.Points, in.quote(l.End(), "its last recognised line"), "check that this node runs, and add its whole log")
 		return one(r)
 	}
 	return nil

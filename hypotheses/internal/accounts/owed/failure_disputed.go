@@ -60,7 +60,8 @@ func disputeOrder(own recent.Lines, index int64) *overdue {
 	switch {
 	case previous != nil && previous.Index == index-1 && start != nil && timeOf(applied.Proof) < timeOf(start.Proof):
 		return &overdue{owed: model.OwedMember, outcome: model.WriteNotShown,
-			says:  newClause("node {} applied entry {} in order, before its restart; the test has checked it after the restart", say.ID(n), entry),
+			says: newClause("node {} applied entry {} in order, before its restart; the test has checked it after the restart",
+				say.ID(n), entry),
 			step:  "check that the test ignores what a stopped instance has handed over, and that a node hands over nothing once it is stopped",
 			lines: []mark{{applied.Proof, "its time precedes the start"}, {start.Proof, ""}}}
 	case snapshot != nil && snapshot.Index == index-1:

@@ -69,7 +69,7 @@ func (j *Judge) findStanding(n model.NodeID, status model.MemberStatus) (model.M
 	case ten != nil && !isListed && j.waitsToJoin(l, ten):
 		return model.StandingOutside, &overdue{owed: model.OwedMember, cause: causes.NotAVoter,
 			says:  newClause("{node} {runs|run} outside the configuration of leader {}", say.ID(ten.Leader)),
-			lines: []mark{{l.Proof(startOf(l)), "no line shows a leader contacting it after this start"}, {j.config.At, "the leader's voters"}},
+			lines: []mark{{l.Proof(startOf(l)), "no leader's message follows this start"}, {j.config.At, "the leader's voters"}},
 			step:  "check that each node is added to the cluster, that the error of that call is handled, and that the change is applied"}
 	case ten != nil && isListed:
 		if d := j.findSilence(n, ten, status); d != nil {

@@ -97,6 +97,7 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	showsApplies := leaderApplied >= goal && l.Shows(model.Applied) >= repeated
 	showsCommits := slices.ContainsFunc(j.t.Lanes, commitsAsFollower) || showsApplies && l.Shows(model.Committed) > 0
 
+	const commitsNothing = "{node} {does|do} not commit the leader's entries"
 	isCommitStill := commit < goal && committed.I < due
 	newest := receipts[len(receipts)-1]
 	match, isKnown := ten.Match(f.Node)
@@ -104,9 +105,9 @@ func (j *Judge) findStall(f *timeline.Lane, ten *timeline.Tenure) *overdue {
 	case isCommitStill && lacksEntries && (showsCommits || showsApplies):
 		return stall(model.OwedMember, match, "{node} {hears|hear} from the leader, and {does|do} not catch up", mark{newest, ""})
 	case isCommitStill && isUntold: // the appends' own values show it
-		return stall(model.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"})
+		return stall(model.OwedFollowerCommit, commit, commitsNothing, mark{newest, "no commit follows"})
 	case isCommitStill && showsCommits:
-		return stall(model.OwedFollowerCommit, commit, "{node} {does|do} not commit the leader's entries", mark{newest, "no commit follows"}).
+		return stall(model.OwedFollowerCommit, commit, commitsNothing, mark{newest, "no commit follows"}).
 			restOn(j.proveAfter(receipts[0], f, int(goal-commit), model.Committed), newClause(uncommitted))
 	case showsApplies:
 		d := stall(model.OwedApply, applied, "{node} {does|do} not apply committed entries", mark{committed, "not applied"})

@@ -179,7 +179,8 @@ func (j *Judge) findSilentLeader(last timeline.Proof) *overdue {
 		says:  newClause("leader {} has stopped sending, and no other node has been elected", say.ID(ten.Leader)),
 		lines: []mark{{writes[0], "no leader from here on"}, {last, "the last sign of a leader"}}}
 	beats := int(silence / l.HeartbeatInterval())
-	return d.restOn(j.proveAfter(last, l, beats, model.Sent), newClause("a message from leader {} since the quoted line", say.ID(ten.Leader)))
+	proof := j.proveAfter(last, l, beats, model.Sent)
+	return d.restOn(proof, newClause("a message from leader {} since the quoted line", say.ID(ten.Leader)))
 }
 
 // listCampaignsAfter returns the vote requests of the node that sends the most after a line.

@@ -168,7 +168,8 @@ func (j *Judge) describeRefusals(refused []timeline.Proof) *overdue {
 		led := slices.DeleteFunc(slices.Clone(refused), func(p timeline.Proof) bool { return j.isBefore(p, elected) })
 		if j.isLasting(led) && j.align(led[len(led)-1])-j.align(active) < j.grace {
 			return &overdue{outcome: model.WriteRefused, owed: model.OwedRedirect, nodes: nodesOf(led),
-				says:  newClause("{} refused the last {}, while node {} is the leader", say.Nodes(nodesOf(led)), sayWrites(led), say.ID(ten.Leader)),
+				says: newClause("{} refused the last {}, while node {} is the leader",
+					say.Nodes(nodesOf(led)), sayWrites(led), say.ID(ten.Leader)),
 				lines: []mark{{led[0], "no write succeeds after this"}, {led[len(led)-1], ""}}}
 		}
 	}
