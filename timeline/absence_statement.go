@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
 	"github.com/raftdiag/raftdiag/model"
 )
 
@@ -20,11 +21,6 @@ func SendLine(mt model.MessageType) Statement { return Statement{kind: model.Sen
 // ReceiptLine returns the statement that logs a type of message as it is received.
 func ReceiptLine(mt model.MessageType) Statement { return Statement{kind: model.Received, mtype: mt} }
 
-// HandOverLine returns the statement that logs a type of message as it is handed to the transport.
-func HandOverLine(mt model.MessageType) Statement {
-	return Statement{kind: model.HandedOver, mtype: mt}
-}
-
 // LineOf returns the statement for a kind of event. That of Sent or Received stands for a message of any type.
 func LineOf(k model.Kind) Statement {
 	return Statement{kind: k, isAny: k == model.Sent || k == model.Received}
@@ -37,6 +33,12 @@ func (s Statement) isOfMessages() bool {
 	return s.kind == model.Sent || s.kind == model.Received || s.kind == model.HandedOver
 }
 
+// isOfWrites reports whether a client's handler may log the statement.
+func (s Statement) isOfWrites() bool {
+	isForward := s.isOfMessages() && s.mtype == model.MsgProp
+	return isForward || s.kind == model.Proposing || s.kind == model.Proposed || s.kind == model.Replied
+}
+
 func (s Statement) direction() Direction {
 	if s.kind == model.Sent {
 		return Out
@@ -45,8 +47,8 @@ func (s Statement) direction() Direction {
 }
 
 // Assumption says that the program logs each such line, as a clause.
-func (s Statement) Assumption() string {
-	message := s.mtype.String()
+func (s Statement) Assumption(names msgname.Names) string {
+	message := names.Of(s.mtype)
 	if s.isAny {
 		message = "message"
 	}
@@ -70,6 +72,8 @@ func (s Statement) Assumption() string {
 
 // A Reading is what the reader knows of a group's logs beyond their events.
 type Reading struct {
+	Names msgname.Names // of the program's messages, for the sentences
+
 	InfersTypes  bool // a log that shows some message types may be assumed to show all
 	InfersStages bool // each type has its own statements, and a log that shows one for votes or on another node may be assumed to show it
 
@@ -81,6 +85,7 @@ type Reading struct {
 	IsTrace bool
 	Hidden  []model.Kind
 
+	IsOfTest      bool // nodes that log to one file run in one process
 	MapsProposals bool // a mapping says that the program has a line for each write
 	MayBeSampled  bool // a sampler may have dropped lines, and nothing shows where
 
@@ -137,7 +142,8 @@ func (t *Timeline) isFirstOfItsType(l *Lane, s Statement, p Patience) bool {
 
 	isOfElection := !replicationTypes.has(s.mtype) && len(t.Leaders()) == 0
 	isFirstCampaign := s.mtype == model.MsgVote && l.BeginsWithBoot()
-	return p.IsTrace || isOfElection && d == Out && (isFirstCampaign || p.InfersTypes && l.group.types[Out] != 0)
+	logsOtherTypes := p.InfersTypes && l.group.types[Out] != 0
+	return p.IsTrace || isOfElection && d == Out && (isFirstCampaign || logsOtherTypes)
 }
 
 // directionCoverage returns whether a log would show a message of any type in one direction.
@@ -168,9 +174,13 @@ func (t *Timeline) writeCoverage(l *Lane, p Patience) coverage {
 		return notLogged
 	}
 
+	// An append of a stuck entry has the same previous index as an empty one.
+	differsFromHeartbeat := func(i int32) bool {
+		r := l.rec(int(i))
+		return r.has(model.HasEntries) || p.HasHeartbeatType && r.has(model.HasIndex)
+	}
 	for _, positions := range [...]*traffic{Out: &l.sends, In: &l.receives}[d].all() {
-		last := l.rec(int(positions[len(positions)-1]))
-		if last.mtype == model.MsgApp && (last.has(model.HasEntries) || last.has(model.HasIndex)) {
+		if l.rec(int(positions[0])).mtype == model.MsgApp && slices.ContainsFunc(positions, differsFromHeartbeat) {
 			return min(assumed, l.messageCoverage(d, model.MsgApp, p))
 		}
 	}
@@ -185,7 +195,8 @@ func (t *Timeline) kindCoverage(l *Lane, k model.Kind, p Patience) coverage {
 	}
 
 	// Nothing has been committed or applied in a cluster that has never worked, so no line is a precedent.
-	isFirst := (k == model.Committed || k == model.Applied) && (l.IsRaftlog() || p.InfersTypes && l.BeginsWithBoot())
+	isOfProgress := k == model.Committed || k == model.Applied
+	isFirst := isOfProgress && (l.IsRaftlog() || p.InfersTypes && l.BeginsWithBoot())
 
 	switch {
 	case shows(l):

@@ -80,8 +80,8 @@ func (s *Source) Choose(in Input) *model.Answer {
 		Group:    g.Group,
 		Nodes:    orEmpty(found.Nodes()),
 		Unsafe:   symptom.IsUnsafe,
-		Headline: spell(headline, g),
-		Detail:   spell(JoinSentences(history, figures, shown.detail), g),
+		Headline: headline,
+		Detail:   JoinSentences(history, figures, shown.detail),
 		Episode:  found.Episode(),
 		Claim:    symptom.Claim,
 
@@ -97,22 +97,22 @@ func (s *Source) Choose(in Input) *model.Answer {
 		CauseNodes:     orEmpty(findNodesToRepair(g, &found)),
 		CauseKind:      kindOfCause(&cause),
 		Certainty:      found.Certainty(),
-		Because:        spell(cause.Summary, g),
+		Because:        cause.Summary,
 		PossibleCauses: cause.Possible,
-		Rule:           spell(cmp.Or(cause.Requirement, symptom.Requirement), g),
+		Rule:           cmp.Or(cause.Requirement, symptom.Requirement),
 
 		Findings:   listFindings(g, &found, headline),
 		Deviations: found.Deviations,
-		Also:       spellAll(slices.Concat(listSummaries(found.Others), in.Remarks), g),
+		Also:       orEmpty(slices.Concat(listSummaries(found.Others), in.Remarks)),
 		Withdrawn:  slices.Concat(in.Withdrawn, at.Withdrawn),
 		Pending:    found.Pending,
 
-		Unknown:      spellAll(unknown, g),
+		Unknown:      orEmpty(unknown),
 		UnknownKinds: unknownKinds,
 
 		Proof:    orEmpty(shown.lines),
 		Harmless: orEmpty(symptom.Harmless),
-		Steps:    spellSteps(shown.arrange(listSteps(g, &found, at)), g),
+		Steps:    publish(shown.arrange(listSteps(g, &found, at))),
 
 		TestFailure:  g.TestRun.Failure,
 		Guess:        in.Reading.Guess,
@@ -174,7 +174,7 @@ func kindOfCause(c *model.CauseFinding) model.CauseKind {
 // listFindings returns the findings with their roles.
 func listFindings(g *model.Group, found *model.Findings, headline string) (list []model.Finding) {
 	add := func(role model.FindingRole, f model.Finding, rule, summary string) {
-		list = append(list, model.Finding{Role: role, Rule: rule, Basis: f.Basis, Nodes: orEmpty(f.Nodes), Summary: spell(summary, g),
+		list = append(list, model.Finding{Role: role, Rule: rule, Basis: f.Basis, Nodes: orEmpty(f.Nodes), Summary: summary,
 			Lines: orEmpty(f.Lines)})
 	}
 
@@ -186,6 +186,16 @@ func listFindings(g *model.Group, found *model.Findings, headline string) (list 
 		add(model.OtherRole, f, f.Rule, f.Summary)
 	}
 	return list
+}
+
+// publish returns steps as a report has them: with a list of commands, and without the mark that only served to order them.
+func publish(steps []model.AnswerStep) []model.AnswerStep {
+	published := make([]model.AnswerStep, len(steps))
+	for i, step := range steps {
+		step.Run, step.IsFromQuote = orEmpty(step.Run), false
+		published[i] = step
+	}
+	return published
 }
 
 func listSummaries(findings []model.Finding) (sentences []string) {

@@ -1,7 +1,6 @@
 package answer
 
 import (
-	"regexp"
 	"strings"
 
 	"github.com/raftdiag/raftdiag/internal/catalog/msgname"
@@ -28,8 +27,6 @@ func UsesPaperNames(g *model.Group) bool {
 	return msgname.OfGroup(g).AreOfPaper()
 }
 
-var messageType = regexp.MustCompile(`\bMsg[A-Za-z]+`)
-
 // MessageNames are what a program calls the messages that replicate its log.
 type MessageNames struct{ Append, Response, Responses, Snapshot string }
 
@@ -41,36 +38,4 @@ func NameMessages(g *model.Group) MessageNames {
 		names.Responses = "replies"
 	}
 	return names
-}
-
-func spellAll(texts []string, g *model.Group) []string {
-	spelled := make([]string, len(texts))
-	for i, text := range texts {
-		spelled[i] = spell(text, g)
-	}
-	return spelled
-}
-
-func spellSteps(steps []model.AnswerStep, g *model.Group) []model.AnswerStep {
-	spelled := make([]model.AnswerStep, len(steps))
-	for i, step := range steps {
-		step.Says, step.Run, step.IsFromQuote = spell(step.Says, g), orEmpty(step.Run), false
-		spelled[i] = step
-	}
-	return spelled
-}
-
-// spell gives the message types in a sentence the names of the group's library. The judges of logs use those of etcd's raft.
-func spell(text string, g *model.Group) string {
-	// The first test is only for speed: a report may have thousands of groups.
-	if !strings.Contains(text, "Msg") || !uses(g, model.RaftRs) && !UsesPaperNames(g) {
-		return text
-	}
-
-	return messageType.ReplaceAllStringFunc(text, func(name string) string {
-		if t, ok := model.MessageTypeByName(name); ok && name == t.String() {
-			return NameMessage(g, t)
-		}
-		return name
-	})
 }

@@ -100,7 +100,7 @@ func (e *Entry) ProveUncommitted() (proof timeline.AbsenceProof, isShown bool) {
 // of the stall.
 func (e *Entry) proveMissing(kind model.Kind, count int, due timeline.Proof) timeline.AbsenceProof {
 	return e.Timeline.ProveAbsence(timeline.Expectation{Line: timeline.LineOf(kind), Count: count, Due: due,
-		Log: due.Lane, From: due.I, To: e.Stall.To, IsOverdue: true}, e.Patience)
+		Log: due.Lane, From: due.I, To: e.Stall.To}, e.Patience)
 }
 
 // isLeaderHung reports whether the leader's log goes on without any message.

@@ -24,7 +24,7 @@ func (in *input) prove(e timeline.Expectation, alternatives ...timeline.Statemen
 
 // expectIn returns count lines that due has made due, and that are overdue at the end of the positions [from, to) of a log.
 func expectIn(log *timeline.Lane, from, to int, due timeline.Proof, line timeline.Statement, count int) timeline.Expectation {
-	return timeline.Expectation{Line: line, Count: count, Due: due, Log: log, From: from, To: to, IsOverdue: true}
+	return timeline.Expectation{Line: line, Count: count, Due: due, Log: log, From: from, To: to}
 }
 
 // expectUntil is expectIn for the log that has the due line, from there to position end.

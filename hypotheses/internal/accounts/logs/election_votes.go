@@ -1,6 +1,8 @@
 package logs
 
 import (
+	"time"
+
 	"go.etcd.io/raft/v3/quorum"
 
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
@@ -48,7 +50,9 @@ func (in *input) findIdleVoters() []*span {
 	summary := say.Format("none of {} nodes has campaigned or heard from a leader since it started", say.Count(len(who)))
 	r := in.confirm(in.newSpan(check.Down, boot, termAt(waited), summary, found...), catalogue.NoLeader)
 
-	proof := in.prove(expectAfter(boot, timeline.LineOf(model.State), 1), timeline.LineOf(model.RoleChanged), timeline.SendLine(model.MsgVote))
+	e := expectAfter(boot, timeline.LineOf(model.State), 1)
+	e.To = waited.I
+	proof := in.prove(e, timeline.LineOf(model.RoleChanged), timeline.SendLine(model.MsgVote))
 	return in.restOn(r, proof, "a campaign or a leader")
 }
 
@@ -90,6 +94,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 
 	lo, hi := other.Bounds()
 	e := expectIn(other, lo, hi, t.Ask, timeline.ReceiptLine(request.Type), len(l.Sends(request)))
+	e.Wait = time.Duration(t.Ask.Time() - l.StampNear(v.From))
 
 	// Under an earlier leader, a log without any receipt would have had some.
 	showsReceipts := other.ShowsIn() && (t.HearsVotes || l.ShowsIn())

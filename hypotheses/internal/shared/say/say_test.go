@@ -50,6 +50,7 @@ func TestRulesFormatNothing(t *testing.T) {
 
 	for _, dir := range []string{
 		"../../accounts/logs",
+		"../../accounts/owed",
 		"../../audit",
 		"../../where",
 		"../../why/contract",

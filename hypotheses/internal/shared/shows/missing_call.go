@@ -21,7 +21,7 @@ type MissingCall struct {
 // A timeline has only the last calls of a long trace. For an earlier call, its first line stands in.
 func (m MissingCall) Prove(lives []*timeline.Timeline) timeline.AbsenceProof {
 	t := m.findLife(lives)
-	e := timeline.Expectation{Line: timeline.LineOf(model.Called), Count: m.Count, Log: t.Lane(m.Node), IsOverdue: true}
+	e := timeline.Expectation{Line: timeline.LineOf(model.Called), Count: m.Count, Log: t.Lane(m.Node)}
 	if e.Log != nil {
 		e.From, _ = e.Log.PlaceAt(m.Due.Time)
 		e.To, _ = e.Log.PlaceAt(m.Until)

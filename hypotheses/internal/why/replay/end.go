@@ -158,7 +158,7 @@ func (x *ending) findIdleLeader() *Unfinished {
 
 	u := x.waits(FirstAppend, x.leader, 0, won)
 	for _, other := range x.Lanes { // a blocked leader may log nothing more, while the others still wait for their first message
-		late := Unfinished{Work: FirstAppend, Nodes: []model.NodeID{l.Node}, Since: won, Until: other.End(), IsOverdue: true}
+		late := Unfinished{Work: FirstAppend, Nodes: []model.NodeID{l.Node}, Since: won, Until: other.End()}
 		isWaiting := other.Shows(model.Received)+other.Shows(model.Sent) == 0 && late.age() >= x.patience.Clock
 		if u == nil && x.leader.isUp && isWaiting {
 			u = &late
