@@ -18,10 +18,6 @@ func NameLine(g *model.Group, t model.MessageType, isOfSnapshot bool) string {
 	return NameMessage(g, t)
 }
 
-func uses(g *model.Group, library model.System) bool {
-	return g != nil && (g.Library == library || deref(g.Replay).Contract == string(library))
-}
-
 // UsesPaperNames reports whether the program of a group names its messages as the Raft paper does.
 func UsesPaperNames(g *model.Group) bool {
 	return msgname.OfGroup(g).AreOfPaper()
