@@ -220,21 +220,20 @@ func TestStartedNodeIsNotDown(t *testing.T) {
 	}
 }
 
-// The leader's sends fail in lines that are no statements, or without any line, and the logs of its followers have ended.
+// The leader's sends fail in lines that are no statements, and the logs of its followers have ended. After a refused connection, no
+// log's sends are trusted. After an exception, only the end of those logs withholds the proof.
 func TestStoppedFollowersProveNoMissingLeader(t *testing.T) {
-	for _, logsErrors := range []bool{true, false} {
+	for _, failure := range []string{"ERROR connection refused by peer 2", "ERROR uncaught TypeError: bad argument"} {
 		s := newScript("role changed").serve(4)
 		for range 12 {
 			s.now += time.Second
 			s.log(1, "proposing", "")
-			if logsErrors {
-				s.print(1, "ERROR connection refused by peer 2")
-			}
+			s.print(1, failure)
 		}
 
 		a := analyze(t, "stopped-followers", s.files()).Answer
 		if a.State == model.Fine || a.FailurePoint != nil && *a.FailurePoint == "no-leader" {
-			t.Errorf("with errors %t: got %s: %s %s", logsErrors, a.State, a.Headline, a.Detail)
+			t.Errorf("%s: got %s: %s %s", failure, a.State, a.Headline, a.Detail)
 		}
 	}
 }
