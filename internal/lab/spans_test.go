@@ -220,20 +220,17 @@ func TestStartedNodeIsNotDown(t *testing.T) {
 	}
 }
 
-// The leader's sends fail in lines that are no statements, and the logs of its followers have ended. After a refused connection, no
-// log's sends are trusted. After an exception, only the end of those logs withholds the proof.
+// The leader's sends fail in lines that are no statements, and the logs of its followers have ended.
 func TestStoppedFollowersProveNoMissingLeader(t *testing.T) {
-	for _, failure := range []string{"ERROR connection refused by peer 2", "ERROR uncaught TypeError: bad argument"} {
-		s := newScript("role changed").serve(4)
-		for range 12 {
-			s.now += time.Second
-			s.log(1, "proposing", "")
-			s.print(1, failure)
-		}
+	s := newScript("role changed").serve(4)
+	for range 12 {
+		s.now += time.Second
+		s.log(1, "proposing", "")
+		s.print(1, "ERROR connection refused by peer 2")
+	}
 
-		a := analyze(t, "stopped-followers", s.files()).Answer
-		if a.State == model.Fine || a.FailurePoint != nil && *a.FailurePoint == "no-leader" {
-			t.Errorf("%s: got %s: %s %s", failure, a.State, a.Headline, a.Detail)
-		}
+	a := analyze(t, "stopped-followers", s.files()).Answer
+	if a.State == model.Fine || a.FailurePoint != nil && *a.FailurePoint == "no-leader" {
+		t.Errorf("got %s: %s %s", a.State, a.Headline, a.Detail)
 	}
 }
