@@ -4,6 +4,8 @@ package model
 type Accounts struct {
 	Writes  WriteAccount    `json:"writes"`  // the writes of the last run of the cluster
 	Members []MemberAccount `json:"members"` // each process that logs, and each node that a line names
+
+	IdleBasis Basis `json:"-"` // from the proof that no write waits; set if the newest writes are NoWrite
 }
 
 // A WriteAccount counts writes by their outcome; each attempt of a client counts as one.

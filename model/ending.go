@@ -20,6 +20,8 @@ type Obligation struct {
 	Age     float64        `json:"age"`     // seconds for which it had been open
 	Summary string         `json:"summary"` // a sentence that includes the age
 	Proof   []Quote        `json:"proof"`   // the line that opened it
+
+	Basis Basis `json:"-"` // from the proof that no line has met it
 }
 
 // An ObligationKind is the step that an obligation waits for.

@@ -597,6 +597,8 @@ type Note struct {
 	Name     string  `json:"name"`     // its name
 	Summary  string  `json:"summary"`  // the details of this case
 	Evidence []Quote `json:"evidence"` // the lines that show it
+
+	Basis Basis `json:"-"` // set if an answer may list it as a finding
 }
 
 // Ledgers are the message counts, elections, membership and clock offsets of a group.

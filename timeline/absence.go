@@ -53,7 +53,16 @@ type AbsenceProof struct {
 // OK reports whether the absence is proven.
 func (a AbsenceProof) OK() bool { return a.isProven }
 
-// Doubt returns why it is not.
+// Basis returns that of a finding which rests on the missing line. Nothing else gives a finding the basis absent, which
+// TestOnlyProofMakesAbsent in internal/dev/repo checks.
+func (a AbsenceProof) Basis() model.Basis {
+	if a.isProven {
+		return model.AbsentBasis
+	}
+	return model.InferredBasis
+}
+
+// Doubt returns why the absence is not proven.
 func (a AbsenceProof) Doubt() Doubt { return a.doubt }
 
 // Assumes returns what the program must log for the proof to hold. It is empty if the node's own log shows that.

@@ -90,6 +90,9 @@ func TestProveAbsence(t *testing.T) {
 		if got.Doubt() != c.want || got.OK() != (c.want == NoDoubt) || got.Interruption().OK() != (c.want == Interrupted) {
 			t.Errorf("%s: got %+v, want the doubt %d", name, got, c.want)
 		}
+		if (got.Basis() == model.AbsentBasis) != got.OK() {
+			t.Errorf("%s: its basis is %s", name, got.Basis())
+		}
 		if (got.Assumes() != "") != c.assumes {
 			t.Errorf("%s: it assumes %q", name, got.Assumes())
 		}
@@ -97,7 +100,7 @@ func TestProveAbsence(t *testing.T) {
 }
 
 func TestZeroProofProvesNothing(t *testing.T) {
-	if (AbsenceProof{}).OK() {
+	if zero := (AbsenceProof{}); zero.OK() || zero.Basis() != model.InferredBasis {
 		t.Error("a proof that nothing has made holds")
 	}
 }

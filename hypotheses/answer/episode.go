@@ -142,7 +142,7 @@ func (s *Source) findCause(g *model.Group, e *model.Episode, symptom *model.Stat
 func basisOfCause(g *model.Group, e *model.Episode, c *model.Cause) model.Basis {
 	kind := KindOf(g, e, c)
 	if kind == model.ProvenCause && e.Basis == model.AbsentBasis {
-		return model.AbsentBasis
+		return e.Basis
 	}
 	return kind.Basis()
 }

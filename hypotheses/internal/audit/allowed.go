@@ -62,6 +62,11 @@ func (n *node) checkExcess(reply *line, o *openAppends) {
 		return
 	}
 
+	noAllowance := n.proveComplete(n.Begin, reply.at)
+	if !noAllowance.OK() {
+		return
+	}
+
 	// If the entry is known to match, the rejection is an error of the store, and the commit is right.
 	isMatched := n.held.term == o.mostTerm && excess.value-n.commitSlack() <= n.held.index
 	values := say.Values{"index": excess.asIndex()}
@@ -70,21 +75,23 @@ func (n *node) checkExcess(reply *line, o *openAppends) {
 		// The reply to a read has no line, and may arrive while an append is handled.
 		n.unannounced++
 		if n.unannounced >= repeated {
-			n.blameAs("{node} committed entry {index}, which no request had announced as committed", commitUnconfirmed, excess.at,
-				n.term.value, values, mark(o.first.at, "its commit index is lower"), mark(excess.at, "too high"))
+			b := newBreach(commitUnconfirmed, excess.at, n.term.value, values,
+				mark(o.first.at, "its commit index is lower"), mark(excess.at, "too high"))
+			n.report(b.saying("{node} committed entry {index}, which no request had announced as committed").given(noAllowance))
 		}
 	case excess.value <= o.announced.value && !isMatched:
-		n.blameAs("{node} committed entry {index} on an append that it rejected", commitUnconfirmed, excess.at, n.term.value, values,
+		b := newBreach(commitUnconfirmed, excess.at, n.term.value, values,
 			mark(o.announced.at, ""), mark(excess.at, "before its log matches"), mark(reply.at, "it rejects that request"))
+		n.report(b.saying("{node} committed entry {index} on an append that it rejected").given(noAllowance))
 	}
 }
 
-// showsEachAllowance reports whether each message that can have allowed a commit has its line before a reply. A library commits on
+// showsEachAllowance reports whether only the appends before a reply can have allowed a commit. A library commits on
 // other messages too, and a snapshot without a line would be above the log.
 func (n *node) showsEachAllowance(commit sighting, reply *line) bool {
 	if n.mayBeTold || !n.start.OK() || n.mayUseLibrary() {
 		return false
 	}
 	isInLog := commit.value-n.commitSlack() <= n.mostLast
-	return isInLog && n.showsEachCommit() && n.accuses(reply.at) && n.isCertain(reply.at)
+	return isInLog && n.showsEachCommit() && n.accuses(reply.at) && n.isPaired(reply.at)
 }

@@ -28,8 +28,7 @@ var commitLowered = &invariant{
 //	received message type=AppendEntries term=3 prev_log_index=16 entries=1 commit=17
 var commitUnconfirmed = &invariant{
 	Rule: &rules.CommitUnconfirmed.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Commits | stage.AppendCommits | stage.Starts,
-	Basis: model.AbsentBasis,
-	Says:  "{node} committed entry {index}, but a leader had confirmed its log only up to {confirmed}",
+	Says: "{node} committed entry {index}, but a leader had confirmed its log only up to {confirmed}",
 }
 
 // conflictKept is broken where a follower applies its own older entry in place of one that it has accepted:
@@ -49,7 +48,6 @@ var conflictKept = &invariant{
 var applyUncommitted = &invariant{
 	Rule: &rules.ApplyUncommitted.Rule, OtherPart: rules.CommitPart, Needs: exchanges | stage.Applies | stage.AppendCommits,
 	OnLibrary: checkApply,
-	Basis:     model.AbsentBasis,
 	Says:      "{node} applied entry {index} when its leader had announced commit index {commit}",
 }
 
@@ -145,9 +143,13 @@ func (n *node) checkUnconfirmed(at timeline.Proof, lacksFrom, leaderCommit int64
 	}
 
 	n.unconfirmed = sighting{}
-	if !n.hasOpenAppends() && n.lane.Prints(timeline.Out, model.MsgAppResp) > 0 && n.isComplete(n.Begin, at) {
-		n.blame(commitUnconfirmed, early.at, n.term.value, say.Values{"index": early.asIndex(), "confirmed": say.Index(at, n.confirmed)},
-			mark(early.at, "should be at most {confirmed}"), mark(at, "it lacks the leader's entry {index}"))
+	if n.hasOpenAppends() || n.lane.Prints(timeline.Out, model.MsgAppResp) == 0 {
+		return
+	}
+	if noAppend := n.proveComplete(n.Begin, at); noAppend.OK() {
+		values := say.Values{"index": early.asIndex(), "confirmed": say.Index(at, n.confirmed)}
+		n.report(newBreach(commitUnconfirmed, early.at, n.term.value, values,
+			mark(early.at, "should be at most {confirmed}"), mark(at, "it lacks the leader's entry {index}")).given(noAppend))
 	}
 }
 
@@ -254,10 +256,12 @@ func (r *run) checkOlderEntries(g *reign) {
 			"first": first.asIndex()}
 		applied := mark(x.applied.at, "entry_term should be {term}")
 		if x.earlyCommit.OK() {
-			r.blameAs("{node} committed its own entry {index} of term {old} on an append that ends before it",
-				commitUnconfirmed, x.earlyCommit, g.term, values,
+			lo, _ := lane.Bounds()
+			b := newBreach(commitUnconfirmed, x.earlyCommit, g.term, values,
 				mark(x.earlyCommit, "no append so far both reaches and commits entry {index}"), applied,
 				mark(x.held.at, "only now does it accept that entry"))
+			r.report(b.saying("{node} committed its own entry {index} of term {old} on an append that ends before it").
+				given(r.proveNoMessage(lo, x.earlyCommit)))
 		} else {
 			r.blame(conflictKept, x.applied.at, g.term, values,
 				mark(x.held.at, "it accepts entries up to {held}"), mark(first.at, "term {term} has its own from index {first} on"), applied)
@@ -269,9 +273,13 @@ func (r *run) checkOlderEntries(g *reign) {
 // its log too.
 func (n *node) checkTold(l *line, index int64) {
 	isReceived := n.told.at.OK() && n.mostLast != unbounded && index <= n.mostLast
-	if isReceived && n.held.at.OK() && n.showsEachCommit() && n.isCertain(n.held.at) {
-		n.blame(applyUncommitted, l.at, n.term.value, say.Values{"index": l.field(model.HasIndex), "commit": n.told.asIndex()},
-			mark(n.told.at, "the highest commit index so far"), mark(l.at, "not committed yet"))
+	isComparable := isReceived && n.held.at.OK() && n.showsEachCommit()
+	if !isComparable || !n.isPaired(n.held.at) {
+		return
+	}
+	if noCommit := n.proveComplete(n.Begin, l.at); noCommit.OK() {
+		n.report(newBreach(applyUncommitted, l.at, n.term.value, say.Values{"index": l.field(model.HasIndex), "commit": n.told.asIndex()},
+			mark(n.told.at, "the highest commit index so far"), mark(l.at, "not committed yet")).given(noCommit))
 	}
 }
 

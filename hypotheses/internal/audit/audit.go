@@ -225,13 +225,30 @@ func (b *Breach) quote(at timeline.Proof, says string) {
 
 // blame reports a breach of the node that logged at.
 func (r *run) blame(broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) {
-	r.blameAs("", broken, at, term, values, lines...)
+	r.report(newBreach(broken, at, term, values, lines...))
 }
 
 // blameAs is blame with another wording than that of the invariant.
 func (r *run) blameAs(wording string, broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) {
-	r.report(Breach{invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Lines: lines,
-		wording: wording, values: values})
+	r.report(newBreach(broken, at, term, values, lines...).saying(wording))
+}
+
+// newBreach returns a breach of the node that logged at.
+func newBreach(broken *invariant, at timeline.Proof, term int64, values say.Values, lines ...markedLine) Breach {
+	return Breach{invariant: broken, Nodes: []model.NodeID{at.Lane.Node}, At: at, Term: model.Term(max(term, 0)), Lines: lines,
+		values: values}
+}
+
+// saying returns b with another wording than that of its invariant.
+func (b Breach) saying(wording string) Breach {
+	b.wording = wording
+	return b
+}
+
+// given returns b as a breach that rests on a missing line.
+func (b Breach) given(absence timeline.AbsenceProof) Breach {
+	b.Basis = absence.Basis()
+	return b
 }
 
 // put sets a key of a map that is allocated on demand, since an input may have thousands of idle groups.

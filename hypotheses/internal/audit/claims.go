@@ -15,9 +15,8 @@ import (
 //	role changed     role=leader term=3
 //	received message peer=3 type=RequestVoteReply term=3 granted=true
 var earlyLeader = &invariant{
-	Rule:  &rules.MinorityLeader.Rule,
-	Basis: model.AbsentBasis,
-	Says:  minorityLeader.Says,
+	Rule: &rules.MinorityLeader.Rule,
+	Says: minorityLeader.Says,
 }
 
 // noteClaim reads a line which says that the node leads. One with another term than the campaign's may be about another election.
@@ -57,12 +56,16 @@ func (r *run) checkClaim(g *reign, c *campaign, voters []model.NodeID, total int
 	}
 
 	// A library's observer reports a role at any later time.
-	if r.mayUseLibrary() || !r.isComplete(c.at.I, claim.at) {
+	if r.mayUseLibrary() {
+		return
+	}
+	noVote := r.proveComplete(c.at.I, claim.at)
+	if !noVote.OK() {
 		return
 	}
 
 	values := r.describeVoters(claim.at, voters)
 	values["term"], values["votes"] = say.Term(claim.at, g.term), say.Count(int(claim.value))
-	r.blame(earlyLeader, claim.at, g.term, values, mark(c.at, "its campaign"), mark(c.lastGrant, "the last vote before it"),
-		mark(claim.at, "it needs {quorum} votes first"))
+	r.report(newBreach(earlyLeader, claim.at, g.term, values, mark(c.at, "its campaign"), mark(c.lastGrant, "the last vote before it"),
+		mark(claim.at, "it needs {quorum} votes first")).given(noVote))
 }

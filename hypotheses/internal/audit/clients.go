@@ -25,7 +25,6 @@ var EarlyAnswer = &invariant{
 	},
 	OtherPart: rules.CommitPart, Needs: exchanges | stage.ResultIndexes | stage.DeclaredVoters,
 	OnLibrary: "Answer the client when its entry is applied, and not when the library has taken the proposal",
-	Basis:     model.AbsentBasis,
 	Says:      "{leader} acknowledged write {index} when only {copies} of {voters} voters had accepted it",
 }
 

@@ -32,8 +32,7 @@ var twoLeaders = &invariant{
 var minorityLeader = &invariant{
 	Rule: &rules.MinorityLeader.Rule, Needs: stage.Votes | stage.Sends | stage.Receipts | stage.DeclaredVoters,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
-	Basis: model.AbsentBasis,
-	Says:  "{node} acted as the leader of term {term} with {votes} of {voters} votes",
+	Says: "{node} acted as the leader of term {term} with {votes} of {voters} votes",
 }
 
 // unelectedLeader is broken where a node leads a term that it has only heard of:
@@ -43,8 +42,7 @@ var minorityLeader = &invariant{
 var unelectedLeader = &invariant{
 	Rule: &rules.UnelectedLeader.Rule, OtherPart: rules.CampaignPart, Needs: minorityLeader.Needs,
 	Severity: Unsafe, Violation: causes.MinorityLeader,
-	Basis: model.AbsentBasis,
-	Says:  "{node} acted as the leader of term {term} without campaigning for it",
+	Says: "{node} acted as the leader of term {term} without campaigning for it",
 }
 
 // A campaign is a node's attempt to win one term.
@@ -218,7 +216,13 @@ func (r *run) shareVoters(a, b *timeline.Tenure) bool {
 	return reaches(a, b) || reaches(b, a)
 }
 
-func (r *run) blameUnelected(g *reign) {
+// checkUnelected blames a leader that has only heard of its term, if its log would have shown a campaign.
+func (r *run) checkUnelected(g *reign) {
+	noCampaign := r.proveComplete(g.heard.I, g.firstSend)
+	if !noCampaign.OK() {
+		return
+	}
+
 	b := Breach{invariant: unelectedLeader, Nodes: []model.NodeID{g.lane.Node}, At: g.firstSend, Term: model.Term(g.term),
 		values: say.Values{"term": say.Term(g.firstSend, g.term)},
 		Lines:  []markedLine{mark(g.heard, "it learns of term {term}"), mark(g.firstSend, "it leads that term")}}
@@ -229,7 +233,7 @@ func (r *run) blameUnelected(g *reign) {
 		b.step = "Stop the heartbeat timer and the replication tasks on every path that steps down, " +
 			"and check the role under the lock before building a request (Raft figure 2, rules for all servers)."
 	}
-	r.report(b)
+	r.report(b.given(noCampaign))
 }
 
 // checkElections checks that each leader has won its term.
@@ -248,8 +252,8 @@ func (r *run) checkElections() {
 		voters := r.fewestVoters(leads)
 		switch c := r.campaigns[ballot{g.lane.Node, g.term}]; {
 		case len(voters) < 2:
-		case c == nil && g.heard.OK() && !r.hasAnyVote(g, voters) && r.isComplete(g.heard.I, leads):
-			r.blameUnelected(g)
+		case c == nil && g.heard.OK() && !r.hasAnyVote(g, voters):
+			r.checkUnelected(g)
 		case c != nil && c.isFromStart && c.at.I < leads.I:
 			r.checkVoteCount(g, c, voters)
 		}
@@ -275,10 +279,11 @@ func (r *run) checkVoteCount(g *reign, c *campaign, voters []model.NodeID) {
 	total := min(len(voters), len(c.asked)+1)
 	if majority.Reached(len(supporters), total) {
 		r.checkClaim(g, c, voters, total)
-	} else if r.isComplete(c.at.I, g.firstSend) {
+	} else if noVote := r.proveComplete(c.at.I, g.firstSend); noVote.OK() {
 		values := r.describeVoters(g.firstSend, voters)
 		values["term"], values["votes"] = say.Term(g.firstSend, g.term), say.Count(len(supporters))
-		r.blame(minorityLeader, g.firstSend, g.term, values, mark(c.at, "its campaign"), mark(g.firstSend, "it needs {quorum} votes first"))
+		r.report(newBreach(minorityLeader, g.firstSend, g.term, values,
+			mark(c.at, "its campaign"), mark(g.firstSend, "it needs {quorum} votes first")).given(noVote))
 	}
 }
 

@@ -59,15 +59,18 @@ func (r *run) checkForwardedAnswers() {
 		if !received.OK() || !r.lacksMajority(g, answer.index, received) {
 			continue
 		}
-		if !r.isComplete(g.begin, received) || !r.isComplete(answer.begin, sent) {
+		noAccept := r.proveComplete(g.begin, received)
+		if !noAccept.OK() || !r.isComplete(answer.begin, sent) {
 			continue
 		}
 
 		early[follower]++
 		if early[follower] >= repeated {
-			r.blameAs("follower {follower} acknowledged write {index} before leader {leader} had heard a majority accept it",
-				EarlyAnswer, answer.at, g.term, say.Values{"follower": say.ID(follower), "leader": say.ID(g.lane.Node), "index": answer.asIndex()},
+			values := say.Values{"follower": say.ID(follower), "leader": say.ID(g.lane.Node), "index": answer.asIndex()}
+			b := newBreach(EarlyAnswer, answer.at, g.term, values,
 				mark(answer.at, "too early"), mark(sent, "its next reply"), mark(received, "no majority before this"))
+			r.report(b.saying("follower {follower} acknowledged write {index} before leader {leader} had heard a majority accept it").
+				given(noAccept))
 		}
 	}
 }

@@ -38,7 +38,7 @@ type invariant struct {
 
 	// Says is the clause for a breach, as a template of package say. {node} and {leader} are the nodes that break the invariant.
 	Says  string
-	Basis model.Basis // of a breach; proven if it is empty
+	Basis model.Basis // of a breach that rests on no missing line; proven if it is empty
 
 	Step      string // replaces that of the rule, if set
 	OnLibrary string // the step for a program on a library; checkSetup if empty

@@ -27,7 +27,6 @@ var minorityCommit = &invariant{
 	Severity: Unsafe, Violation: causes.MinorityCommit, SuitsAnyLog: true,
 	CausedBy: []*invariant{messageChanged, overcountedCommit},
 	Step:     "Set matchIndex to prevLogIndex + len(entries) of the request that succeeded, and commit only what a majority matches",
-	Basis:    model.AbsentBasis,
 	Says:     "{leader} committed entry {index} when only {copies} of {voters} voters had accepted it",
 }
 
@@ -39,7 +38,6 @@ var minorityCommit = &invariant{
 var overcountedCommit = &invariant{
 	Rule: &rules.CommitUnacknowledged.Rule, OtherPart: rules.ProgressPart, Needs: exchanges | stage.AppendCommits | stage.DeclaredVoters,
 	CausedBy: []*invariant{messageChanged},
-	Basis:    model.AbsentBasis,
 	Says:     "{leader} had the match index {match} for {peer} before any accept of entry {index}",
 }
 
@@ -126,7 +124,7 @@ func (n *node) checkBacked(broken *invariant, l *line, index int64) {
 			lacking = k.lastOffer
 		}
 	}
-	if len(voters) > 0 && !majority.Reached(copies, len(voters)) && n.isComplete(g.begin, l.at) {
+	if len(voters) > 0 && !majority.Reached(copies, len(voters)) {
 		n.reportUnbacked(broken, l, index, copies, declared, lacking)
 	}
 }
@@ -138,7 +136,13 @@ func (n *node) noteCommitAhead(l *line, index int64) {
 	}
 }
 
+// reportUnbacked blames a leader for an index without a majority, if its log would have shown another accept.
 func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies int, voters []model.NodeID, lacking timeline.Proof) {
+	noAccept := n.proveComplete(n.reign.begin, l.at)
+	if !noAccept.OK() {
+		return
+	}
+
 	values := n.describeVoters(l.at, voters)
 	values["index"], values["copies"] = say.Index(l.at, index), say.Count(copies)
 
@@ -166,13 +170,13 @@ func (n *node) reportUnbacked(broken *invariant, l *line, index int64, copies in
 	if broken == applyUncommitted {
 		wording = "{leader} applied entry {index} when only {copies} of {voters} voters had accepted it"
 	}
-	n.blameAs(wording, broken, l.at, n.reign.term, values, lines...)
+	n.report(newBreach(broken, l.at, n.reign.term, values, lines...).saying(wording).given(noAccept))
 
 	isCounted := broken == minorityCommit && majority.Reached(n.countMatches(index), len(voters))
 	if k := n.findHighMatch(index); isCounted && k != nil {
 		values["match"], values["peer"] = k.match.asIndex(), say.Node(k.peer)
-		n.blame(overcountedCommit, k.match.at, n.reign.term, values,
-			mark(k.match.at, "too high"), mark(l.at, "it counts that copy"))
+		n.report(newBreach(overcountedCommit, k.match.at, n.reign.term, values,
+			mark(k.match.at, "too high"), mark(l.at, "it counts that copy")).given(noAccept))
 	}
 }
 
@@ -204,8 +208,11 @@ func (n *node) noteLateCommit(l *line) {
 	}
 
 	isUnbacked := index > max(n.confirmed, n.told.value) && !n.mayBeTold
-	if isUnbacked && n.showsAccepts() && n.isComplete(g.begin, l.at) {
-		g.lateCommit = n.committed
+	if !isUnbacked || !n.showsAccepts() {
+		return
+	}
+	if proof := n.proveComplete(g.begin, l.at); proof.OK() {
+		g.lateCommit, g.noLateAccept = n.committed, proof
 	}
 }
 
@@ -214,9 +221,10 @@ func (n *node) noteLateCommit(l *line) {
 func (r *run) checkLateCommit(old, later entry) {
 	for _, g := range r.reigns {
 		if commit := g.lateCommit; g.term == old.term && commit.value >= later.index && r.IsOfProgram {
-			r.blameAs("{node} was deposed, and then committed its entry {index} although no follower had accepted it",
-				minorityCommit, commit.at, g.term, say.Values{"index": commit.asIndex()},
+			b := newBreach(minorityCommit, commit.at, g.term, say.Values{"index": commit.asIndex()},
 				mark(g.lastWrite.at, "its last write"), mark(commit.at, "no accept has arrived"))
+			r.report(b.saying("{node} was deposed, and then committed its entry {index} although no follower had accepted it").
+				given(g.noLateAccept))
 		}
 	}
 }

@@ -56,7 +56,8 @@ type reign struct {
 	replaced        entry // the lowest index of its writes that it has applied with a later term
 	appliedAtAnswer entry // the last that it had applied by lateAnswer
 	earlySend       earlySend
-	lateCommit      sighting // see noteLateCommit
+	lateCommit      sighting              // see noteLateCommit
+	noLateAccept    timeline.AbsenceProof // for that commit
 
 	base   int64 // the commit index that it may have had before its term
 	backed int64 // the highest index that is known to need no further check

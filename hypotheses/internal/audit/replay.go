@@ -49,6 +49,7 @@ func (r *run) checkBlindReplay(applied *line) {
 	}
 
 	r.report(Breach{invariant: applyUncommitted, Nodes: []model.NodeID{lane.Node}, At: applied.at,
+		Basis:   r.proveNoMessage(lane.Incarnations[0].Begin, applied.at).Basis(),
 		wording: "{node} applied entry {index} at a restart, before any message[[, although its commit index had been {commit}]]",
 		values:  say.Values{"index": applied.field(model.HasIndex), "commit": say.Field(told.at, model.HasCommit)},
 		Lines: []markedLine{mark(told.at, "its highest commit index"), mark(start, "it restarts"),

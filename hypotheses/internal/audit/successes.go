@@ -6,8 +6,10 @@ import (
 	"sort"
 	"time"
 
+	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/generic"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
+	"github.com/raftdiag/raftdiag/internal/base/majority"
 	"github.com/raftdiag/raftdiag/internal/base/text/phrase"
 	"github.com/raftdiag/raftdiag/internal/catalog/rule"
 	"github.com/raftdiag/raftdiag/internal/catalog/stage"
@@ -30,8 +32,7 @@ var successWithoutEntry = &invariant{
 		Paper: "section 5.3",
 	},
 	Needs: stage.AppendIndexes, OnLibrary: EarlyAnswer.OnLibrary,
-	Basis: model.AbsentBasis,
-	Says:  "a write through {node} succeeded when no log had an entry for it: it needs at least index {needed}",
+	Says: "a write through {node} succeeded when no log had an entry for it: it needs at least index {needed}",
 }
 
 // lateLine is by how long a thread may log an append after it has sent it, on a busy machine.
@@ -73,8 +74,7 @@ func (r *run) checkSuccesses() {
 	}
 
 	r.checkUnheardSuccess()
-	from, until, ok := r.findCoveredTime()
-	if !ok {
+	if !r.findNumbering().showsEntries || !r.areOnClockOfRun() {
 		return
 	}
 
@@ -85,10 +85,11 @@ func (r *run) checkSuccesses() {
 	for _, write := range j.Successes {
 		commit := committed.by(write.Began - slack)
 		index := max(commit.value-r.commitSlack(), needed.by(write.Began).value, unknown) + 1
-		isCovered := from < write.Began && write.Ended+slack < until
-		if highest := created.by(write.Ended + slack); index > highest.value && isCovered && highest.at.OK() {
-			r.blameSuccess(write, highest, index)
-			return
+		if highest := created.by(write.Ended + slack); index > highest.value && highest.at.OK() {
+			if noEntry := r.proveNoEntry(highest.at, write.Began, write.Ended+slack); noEntry.OK() {
+				r.blameSuccess(write, highest, index, noEntry)
+				return
+			}
 		}
 		if len(needed) == 0 || index > needed[len(needed)-1].value {
 			needed = append(needed, rise{write.Ended, sighting{value: index}})
@@ -96,33 +97,46 @@ func (r *run) checkSuccesses() {
 	}
 }
 
-// findCoveredTime returns the period in which a majority's logs are complete and on the run's clock. One of them has each committed entry.
-func (r *run) findCoveredTime() (from, until model.Stamp, ok bool) {
-	j := r.options.Journal
-	isTrace := r.shows.HasEachCall() || r.shows.HasEachStep()
-	if !r.findNumbering().showsEntries || !isTrace && r.findSampling().dropsLines() || r.shows.Patience().Untrusted != 0 {
-		return 0, 0, false
-	}
+// areOnClockOfRun reports whether the stress run has written all logs, so that their times can be compared with its journal's.
+func (r *run) areOnClockOfRun() bool {
+	return !slices.ContainsFunc(r.timeline.Lanes, func(l *timeline.Lane) bool {
+		return l.Len() > 0 && r.options.Journal.FindLane(r.timeline, journal.LogBeside(l.End().Position().Source)) != l
+	})
+}
 
-	var begins, ends []model.Stamp
+// proveNoEntry decides whether it counts that no message has an entry after the newest one, up to the end of a write. That takes the
+// logs of a majority, since one of those has each committed entry.
+func (r *run) proveNoEntry(newest timeline.Proof, began, ended model.Stamp) timeline.AbsenceProof {
+	var proofs []timeline.AbsenceProof
 	for _, l := range r.timeline.Lanes {
 		if l.Len() == 0 {
 			continue
 		}
-		if j.FindLane(r.timeline, journal.LogBeside(l.End().Position().Source)) != l {
-			return 0, 0, false
-		}
+
 		lo, _ := l.Bounds()
-		begins, ends = append(begins, l.StampNear(lo)), append(ends, l.End().Time())
+		spansWrite := l.StampNear(lo) < began && ended < l.End().Time()
+		e := timeline.Expectation{Due: newest, Log: l, IsEarly: !spansWrite}
+		e.From, _ = l.PlaceAt(newest.Time())
+		e.To, _ = l.PlaceAt(ended)
+
+		// An entry shows at either end of its append, so a program need not log both.
+		kinds := generic.Filter([]model.Kind{model.Sent, model.Received}, func(k model.Kind) bool { return l.Shows(k) > 0 })
+		if proof := r.proveEach(e, r.patienceOfStress(), kinds...); proof.OK() {
+			proofs = append(proofs, proof)
+		}
 	}
 
-	majority := len(j.Nodes)/2 + 1
-	if len(ends) < majority {
-		return 0, 0, false
+	if !majority.Reached(len(proofs), len(r.options.Journal.Nodes)) {
+		return timeline.AbsenceProof{}
 	}
-	slices.Sort(begins)
-	slices.Sort(ends)
-	return begins[majority-1], ends[len(ends)-majority], true
+	return proofs[0]
+}
+
+// patienceOfStress returns the patience for logs that a stress run has written itself. Only the program can have dropped their lines.
+func (r *run) patienceOfStress() timeline.Patience {
+	p, isTrace := r.patience, r.shows.HasEachCall() || r.shows.HasEachStep()
+	p.MayBeSampled = !isTrace && r.findSampling().dropsLines()
+	return p
 }
 
 // listRises returns when the highest index that can exist rises, and when the commit index does.
@@ -172,7 +186,7 @@ func (r *run) mostIndex(l *line) int64 {
 	return max(l.commit(), l.last())
 }
 
-func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed int64) {
+func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed int64, noEntry timeline.AbsenceProof) {
 	lane := r.options.Journal.FindLane(r.timeline, write.Log)
 	if lane == nil {
 		return
@@ -193,7 +207,7 @@ func (r *run) blameSuccess(write model.StressSuccess, highest sighting, needed i
 	w := clientWrite{runLogs{r.timeline, r.options.Journal}, "that write", lane, write.Began, write.Ended}
 	b.Lines = []markedLine{mark(highest.at, "the newest entry in any log is {newest}"), w.quoteFirst(w.list(model.Proposing)),
 		mark(done, "the success")}
-	r.report(b)
+	r.report(b.given(noEntry))
 }
 
 // findSuccess returns the last success that a node logs in a period, if there is one.
@@ -231,9 +245,13 @@ func (r *run) checkUnheardSuccess() {
 
 	// A follower may forward the write by other means than Raft's messages.
 	leads := func(t *timeline.Tenure) bool { return t.Begin <= arrival.I && done.I < t.End }
-	if slices.ContainsFunc(lane.Tenures(), leads) {
-		r.blameAs("{leader} acknowledged the first lost write before it had received any message since its arrival",
-			successWithoutEntry, done, 0, nil,
-			mark(arrival, "the write"), mark(done, "no follower can have accepted it"))
+	if !slices.ContainsFunc(lane.Tenures(), leads) {
+		return
+	}
+
+	e := timeline.Expectation{Line: timeline.LineOf(model.Received), Due: done, Log: lane, From: arrival.I, To: done.I}
+	if unheard := r.timeline.ProveAbsence(e, r.patienceOfStress()); unheard.OK() {
+		b := newBreach(successWithoutEntry, done, 0, nil, mark(arrival, "the write"), mark(done, "no follower can have accepted it"))
+		r.report(b.saying("{leader} acknowledged the first lost write before it had received any message since its arrival").given(unheard))
 	}
 }

@@ -24,7 +24,7 @@ type survey struct {
 	numbering  *numbering // see findNumbering
 	sampling   *sampling  // see findSampling
 	patience   timeline.Patience
-	incomplete map[*timeline.Lane]bool // see isComplete
+	incomplete map[*timeline.Lane]bool // see proveComplete
 }
 
 func (r *run) surveyLogs() {
@@ -76,24 +76,42 @@ func (r *run) accuses(sent timeline.Proof) bool {
 	return !r.hasLateLines || r.timeline.IsReceived(sent)
 }
 
-// isComplete reports whether it is proven that no message lacks its line between a position of a log and the line that needs one. The
-// first failure settles it for the rest of that log, since each proof may take a pass over the log.
+// isComplete reports whether [run.proveComplete] holds, as a premise of a breach that logged values show.
 func (r *run) isComplete(from int, needs timeline.Proof) bool {
-	l := needs.Lane
-	if r.incomplete[l] {
-		return false
+	return r.proveComplete(from, needs).OK()
+}
+
+// proveComplete is [run.proveNoMessage] for a check that may run at each line. The first failure settles it for the rest of that log,
+// since each proof may take a pass over the log.
+func (r *run) proveComplete(from int, needs timeline.Proof) timeline.AbsenceProof {
+	if r.incomplete[needs.Lane] {
+		return timeline.AbsenceProof{}
 	}
 
+	proof := r.proveNoMessage(from, needs)
+	if !proof.OK() {
+		put(&r.incomplete, needs.Lane, true)
+	}
+	return proof
+}
+
+// proveNoMessage decides whether it counts that no line shows a message between a position of a log and the line that needs one.
+func (r *run) proveNoMessage(from int, needs timeline.Proof) timeline.AbsenceProof {
 	p := r.patience
-	p.MayBeSampled = r.mayBeSampled(l)
-	for _, kind := range [...]model.Kind{model.Sent, model.Received} {
-		e := timeline.Expectation{Line: timeline.LineOf(kind), Due: needs, Log: l, From: from, To: needs.I}
-		if !r.timeline.ProveAbsence(e, p).OK() {
-			put(&r.incomplete, l, true)
-			return false
+	p.MayBeSampled = r.mayBeSampled(needs.Lane)
+	return r.proveEach(timeline.Expectation{Due: needs, Log: needs.Lane, From: from, To: needs.I}, p, model.Sent, model.Received)
+}
+
+// proveEach returns the proof that lines of all of some kinds are missing, or else the first that fails.
+func (r *run) proveEach(e timeline.Expectation, p timeline.Patience, kinds ...model.Kind) (proof timeline.AbsenceProof) {
+	for _, kind := range kinds {
+		e.Line = timeline.LineOf(kind)
+		proof = r.timeline.ProveAbsence(e, p)
+		if !proof.OK() {
+			break
 		}
 	}
-	return true
+	return proof
 }
 
 // A numbering is how a program counts its entries.

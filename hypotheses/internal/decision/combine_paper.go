@@ -11,7 +11,6 @@ import (
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/replay"
 	"github.com/raftdiag/raftdiag/internal/catalog/causes"
 	"github.com/raftdiag/raftdiag/model"
-	"github.com/raftdiag/raftdiag/timeline"
 )
 
 // "Paper" stands for a hand-written Raft, whose trace package replay checks against the rules of the Raft paper. Two judges read
@@ -47,7 +46,7 @@ func combinePaperTest(ev *Evidence) model.Group {
 	}
 	if stall := ev.addReplay(&g); stall != nil {
 		e := check.NewEpisode(stall)
-		e.Basis = findBasisOfReplay(stall)
+		e.Basis = ev.Paper.StallBasis
 		g.Episodes = slices.Insert(g.Episodes, 0, e)
 	}
 	ev.sumUp(&g)
@@ -101,7 +100,8 @@ func (s paperStaging) Expects(e *model.Episode, origin check.Origin) bool {
 func noteStagedStall(g *model.Group, stalls []model.Episode, ending testEnding) {
 	if i := slices.IndexFunc(stalls, func(e model.Episode) bool { return !ending.HasHealed(&e) }); i >= 0 && len(g.Episodes) == 0 {
 		g.Verdict = model.Undecided
-		g.Notes = append(g.Notes, model.Note{Name: answer.StalledAtEnd, Summary: stalls[i].Summary, Evidence: []model.Quote{}})
+		stall := &stalls[i]
+		g.Notes = append(g.Notes, model.Note{Name: answer.StalledAtEnd, Summary: stall.Summary, Evidence: []model.Quote{}, Basis: stall.Basis})
 	}
 }
 
@@ -141,16 +141,4 @@ func isOutsideRaft(e model.Episode) bool {
 	cause := e.Causes[0].Name
 	isOfApplication := causes.Has(cause, causes.IsOfIdentity|causes.StopsNode) || cause == causes.WaiterNotNotified
 	return isOfApplication || where.OngoingPoint(&e) == catalogue.NoDelivery
-}
-
-// findBasisOfReplay returns the basis of the incident that a broken rule causes. A rule that rests on no missing line is broken by
-// traced values.
-func findBasisOfReplay(stall *check.Result) model.Basis {
-	switch {
-	case stall.Absence.OK():
-		return model.AbsentBasis
-	case stall.Absence.Doubt() != timeline.NoDoubt:
-		return model.InferredBasis
-	}
-	return model.ProvenBasis
 }

@@ -50,7 +50,7 @@ func basisOfHealth(g *model.Group, state model.AnswerState) model.Basis {
 	case state != model.Fine:
 		return model.InferredBasis
 	case g.Accounts != nil && g.Accounts.Writes.Newest == model.NoWrite:
-		return model.AbsentBasis
+		return g.Accounts.IdleBasis
 	case answer.ShowsCommit(g), answer.HasNote(g, "nothing-waits"):
 		return model.ProvenBasis
 	}

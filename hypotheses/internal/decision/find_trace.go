@@ -171,7 +171,7 @@ func findUnexplainedFailure(g *model.Group, headline, detail string) model.Findi
 	step := "Check what the trace does not show: the state machine, the contents of commands and snapshots, and the test's own expectations."
 	if i := slices.IndexFunc(g.Notes, func(n model.Note) bool { return n.Name == answer.StalledAtEnd }); i >= 0 {
 		stall := &g.Notes[i]
-		others = []model.Finding{{Basis: model.AbsentBasis, Summary: "At the end of the trace, " + stall.Summary + ".", Lines: stall.Evidence}}
+		others = []model.Finding{{Basis: stall.Basis, Summary: "At the end of the trace, " + stall.Summary + ".", Lines: stall.Evidence}}
 		step = "Check whether the test leaves a majority running and connected, and allows for a change of leader. Then check the transport."
 	}
 

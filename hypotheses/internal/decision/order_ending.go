@@ -117,8 +117,7 @@ func findOverdueWork(g *model.Group) *model.StateFinding {
 	if o == nil || g.Verdict == model.Healthy {
 		return nil
 	}
-	return answer.NewSymptom(answer.Headline{State: answer.StateOfWait(g), Says: o.Summary},
-		model.Finding{Basis: model.AbsentBasis, Nodes: o.Nodes})
+	return answer.NewSymptom(answer.Headline{State: answer.StateOfWait(g), Says: o.Summary}, model.Finding{Basis: o.Basis, Nodes: o.Nodes})
 }
 
 // sayLastWrite says how far a cluster had got whose failure nothing explains.

@@ -26,6 +26,9 @@ func (in *input) balance(a *model.Accounts, table model.Members, incidents []inc
 	if j := in.options.Journal; j != nil && j.Outcome == model.StressNoWrites && !final.Writes.Newest.IsOutage() {
 		final.Writes.Newest = model.WriteFailed
 	}
+	if final.Writes.Newest == model.NoWrite {
+		final.IdleBasis = in.proveIdle(in.findLogOfWrites()).Basis()
+	}
 
 	for i, n := range in.timeline.Nodes {
 		final.Members[i].Standing = in.findStanding(open, n, a.Members[i].Standing, table[i].Status)

@@ -94,7 +94,7 @@ func (s *span) findBasis() model.Basis {
 	case s.violation != nil, s.isBreach:
 		return model.ProvenBasis
 	case s.Absence.OK():
-		return model.AbsentBasis
+		return s.Absence.Basis()
 	case len(s.entries) > 0:
 		return s.entries[0].findBasis()
 	case s.outcome == model.WriteFailed, s.outcome == model.WriteRefused, s.outcome == model.WriteDegraded, s.isStated():
@@ -125,7 +125,7 @@ func (c *stalledEntry) findBasis() model.Basis {
 		return model.InferredBasis
 	case c.point == catalogue.NoCommitAdvance:
 		if proof, _ := c.ProveUncommitted(); proof.OK() {
-			return model.AbsentBasis
+			return proof.Basis()
 		}
 		return model.ProvenBasis
 	}
@@ -134,7 +134,7 @@ func (c *stalledEntry) findBasis() model.Basis {
 	for _, p := range c.blocked {
 		switch m := p.Marks[p.Stop]; {
 		case m.Absence.OK():
-			return model.AbsentBasis
+			return m.Absence.Basis()
 		case !m.Proof.OK() || !slices.Contains(statingKinds, m.Proof.Kind()):
 			found = model.ProvenBasis
 		}

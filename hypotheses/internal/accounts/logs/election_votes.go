@@ -122,7 +122,7 @@ func (in *input) voteCause(v *timeline.Vacancy, t *timeline.Tally, n model.NodeI
 			in.quote(held[0], heldCaption)}, true
 	}
 
-	if ready, ok := other.Unlisted(lo, hi, in.patience); ok && !l.Heard(n, response.Type) {
+	if ready, ok := other.Unlisted(lo, hi, in.patience); ok && !l.Heard(n, response.Type) && in.areUnsent(ready, hi, response.Type) {
 		return in.unlistedCause(causes.AnswerNotSent, ready), true
 	}
 
@@ -152,6 +152,13 @@ func (in *input) areHeldBack(held []timeline.Proof, end int) bool {
 	}
 	proof := in.prove(timeline.ExpectHandOver(held[0], end, len(held)))
 	in.assume(proof.Assumes(), held[0])
+	return proof.OK()
+}
+
+// areUnsent reports whether the persisted messages that a Ready and the later ones count are proven not to be sent before position end.
+func (in *input) areUnsent(ready timeline.Proof, end int, t model.MessageType) bool {
+	proof := in.prove(expectUntil(ready, end, timeline.SendLine(t), in.patience.Rounds))
+	in.assume(proof.Assumes(), ready)
 	return proof.OK()
 }
 

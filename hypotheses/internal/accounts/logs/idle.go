@@ -1,6 +1,7 @@
 package logs
 
 import (
+	"cmp"
 	"sort"
 	"time"
 
@@ -38,8 +39,8 @@ func (in *input) findUnprovenIdleness() []*span {
 		return nil
 	}
 
-	// A write that waits keeps being sent, or is followed by others. An exit is a span of its member.
-	proof := in.prove(expectAfter(last, timeline.WriteLine(), in.patience.Rounds))
+	// An exit is a span of its member.
+	proof := in.proveIdle(l)
 	hidesWrites := proof.Doubt() == timeline.NoStatement && hasEnded
 	if !hidesWrites && proof.Doubt() != timeline.LacksLines && !proof.Interruption().IsError {
 		return nil
@@ -55,8 +56,7 @@ func (in *input) findUnprovenIdleness() []*span {
 
 // findHiddenWrites prevents an all-clear for a log that shows no commit, if it would show no write either.
 func (in *input) findHiddenWrites(l *timeline.Lane) []*span {
-	lo, _ := l.Bounds()
-	proof := in.prove(expectAfter(l.Proof(lo), timeline.WriteLine(), in.patience.Rounds))
+	proof := in.proveIdle(l)
 	if proof.Doubt() != timeline.NoStatement {
 		return nil
 	}
@@ -64,6 +64,17 @@ func (in *input) findHiddenWrites(l *timeline.Lane) []*span {
 	r := in.newUnproven(l.End(), proof, "a write, the entries of an append, or a commit", catalogue.Points)
 	r.Ask("log each write where it arrives, and the entries of each append")
 	return one(r)
+}
+
+// proveIdle decides whether it counts that a log shows no write since its last commit, or else since its start. l may be nil.
+func (in *input) proveIdle(l *timeline.Lane) timeline.AbsenceProof {
+	if l == nil {
+		return timeline.AbsenceProof{}
+	}
+
+	// A write that waits keeps being sent, or is followed by others.
+	lo, _ := l.Bounds()
+	return in.prove(expectAfter(cmp.Or(findLastCommit(l), l.Proof(lo)), timeline.WriteLine(), in.patience.Rounds))
 }
 
 // findLogOfWrites returns the log that would show a waiting write: the newest leader's, or else the one that goes on longest. It is nil

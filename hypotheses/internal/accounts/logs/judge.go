@@ -144,7 +144,9 @@ func (f *Findings) noteStaged(in *input, incidents []incident) {
 	}
 	for _, x := range incidents {
 		if s := x.lead(); s.IsOngoing() && s.affectsWrites() {
-			f.StagedStalls = append(f.StagedStalls, check.NewEpisode(&s.Result))
+			stall := check.NewEpisode(&s.Result)
+			stall.Basis = s.findBasis()
+			f.StagedStalls = append(f.StagedStalls, stall)
 		}
 	}
 }

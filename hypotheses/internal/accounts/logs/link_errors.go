@@ -90,10 +90,7 @@ func (in *input) unsentVoteCause(v timeline.Vacancy) (cause, bool) {
 		return cause{}, false // messages do travel in this program
 	}
 
-	if ready, ok := l.Unlisted(v.From, v.To, in.patience); ok {
-		if l.Shows(model.Sent) == 0 {
-			in.assume(timeline.SendLine(model.MsgVote).Assumption(in.shows.Names()), ready)
-		}
+	if ready, ok := l.Unlisted(v.From, v.To, in.patience); ok && in.areUnsent(ready, v.To, model.MsgVote) {
 		return in.unlistedCause(causes.DroppedBeforeSend, ready), true
 	}
 

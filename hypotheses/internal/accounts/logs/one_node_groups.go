@@ -31,10 +31,9 @@ func (in *input) findOneNodeGroups() []*span {
 		}
 	}
 
-	assumes := ""
+	var unsent timeline.AbsenceProof
 	if len(alone) == 0 {
-		alone = in.findLoneProposers()
-		assumes = timeline.SendLine(model.MsgApp).Assumption(in.shows.Names())
+		alone, unsent = in.findLoneProposers()
 	}
 
 	who := generic.SortedKeys(alone)
@@ -51,18 +50,19 @@ func (in *input) findOneNodeGroups() []*span {
 	says := say.Format("{} each lead without knowing of the others: every node formed its own cluster", say.Nodes(who))
 	r := in.newSpan(check.Down, at, termAt(at), says,
 		cause{causes.OneNodeGroups, who, "each leads the group with itself as the only voter", lines})
-	r.Assumes = assumes
+	r.Absence, r.Assumes = unsent, unsent.Assumes()
 	return one(in.confirm(r, catalogue.NoLeader))
 }
 
 // findLoneProposers returns the first entry of each node that gives its own proposals an index,
-// in the same term as another, where no node has exchanged a message since it started.
-func (in *input) findLoneProposers() map[model.NodeID]timeline.Proof {
+// in the same term as another, where no node has exchanged a message since it started. Each is proven to have asked for no vote before
+// that entry, and unsent is one of those proofs.
+func (in *input) findLoneProposers() (firsts map[model.NodeID]timeline.Proof, unsent timeline.AbsenceProof) {
 	byTerm := map[model.Term]map[model.NodeID]timeline.Proof{}
 	most := model.Term(0)
 	for _, l := range in.timeline.Lanes {
 		if !in.patience.InfersTypes || !l.BeginsWithBoot() || l.Shows(model.Sent)+l.Shows(model.Received) > 0 {
-			return nil
+			return nil, timeline.AbsenceProof{}
 		}
 
 		lo, hi := l.Bounds()
@@ -70,6 +70,12 @@ func (in *input) findLoneProposers() map[model.NodeID]timeline.Proof {
 		if !ok || p.Event().Index == 0 || p.Event().Term == 0 {
 			continue
 		}
+
+		proof := in.prove(expectIn(l, lo, p.I, p, timeline.SendLine(model.MsgVote), 1))
+		if !proof.OK() {
+			continue
+		}
+		unsent = proof
 
 		term := p.Event().Term
 		if byTerm[term] == nil {
@@ -81,5 +87,5 @@ func (in *input) findLoneProposers() map[model.NodeID]timeline.Proof {
 			most = term
 		}
 	}
-	return byTerm[most]
+	return byTerm[most], unsent
 }

@@ -314,9 +314,6 @@ func (j *Judge) report(r *rules.Rule, f *rules.Finding, s *rules.Symptom) (d *mo
 	}
 
 	d.Proof = j.quoteFinding(f, f.Evidence(s, worded.Says))
-	if f.Absence.OK() {
-		d.Basis = model.AbsentBasis
-	}
 
 	if f.Frame != nil {
 		d.Location = f.Frame

@@ -33,9 +33,10 @@ func (m MissingCall) Prove(lives []*timeline.Timeline) timeline.AbsenceProof {
 		e.Due = l.Proof(min(i, l.End().I))
 	}
 
-	// The trace says for how long each node ran, so a lane that ends early is of a node that fell silent.
+	// The trace says for how long each node ran, so a lane that ends early is of a node that fell silent. Where a gap has
+	// ended the trace, a call must be overdue before that.
 	p := timeline.DefaultPatience
-	p.IsTrace, p.Whole = true, true
+	p.IsTrace, p.Whole = true, m.Due.Instance.Cluster.Gap == nil
 	return t.ProveAbsence(e, p)
 }
 

@@ -43,9 +43,10 @@ func (o *obligation) sayAge() say.Value {
 
 // describe returns o for the nodes on which its call is proven to be missing, and false if there are none.
 func (o *obligation) describe(library model.System, lives []*timeline.Timeline, text lineText) (owed check.Owed, isOwed bool) {
+	var basis model.Basis
 	for _, m := range o.missing {
-		if m.Prove(lives).OK() {
-			owed.Touched = append(owed.Touched, m.Node)
+		if proof := m.Prove(lives); proof.OK() {
+			owed.Touched, basis = append(owed.Touched, m.Node), proof.Basis()
 		}
 	}
 
@@ -55,7 +56,7 @@ func (o *obligation) describe(library model.System, lives []*timeline.Timeline, 
 
 	owed.Since, owed.IsOverdue = o.Time, o.isOverdue
 	owed.Obligation = model.Obligation{Kind: o.kind, Nodes: w.Nodes, Age: o.age.Seconds(), Summary: w.Sentence(),
-		Proof: quoteCalls([]*call{o.call}, text)}
+		Proof: quoteCalls([]*call{o.call}, text), Basis: basis}
 	return owed, len(owed.Touched) > 0
 }
 

@@ -227,10 +227,10 @@ func (d *deviation) findBasis(lives []*timeline.Timeline) model.Basis {
 	_, hasError := d.values["error"]
 	isInStacks := slices.Contains([]string{loopBlocked.Name, callbackBlocked.Name, notifyUnread.Name}, d.rule.Name)
 
-	switch isOmission := d.missing.Due != nil; {
-	case isOmission && d.missing.Prove(lives).OK():
-		return model.AbsentBasis
-	case isOmission, d.level == hint:
+	switch {
+	case d.missing.Due != nil:
+		return d.missing.Prove(lives).Basis()
+	case d.level == hint:
 		return model.InferredBasis
 	case d.at.Panic != "", hasError, isInStacks:
 		return model.ObservedBasis

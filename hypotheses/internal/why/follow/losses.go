@@ -79,25 +79,29 @@ func (r *Result) findLosses(lives []*timeline.Timeline, o check.Options) (losses
 		side sideOfSend
 	}
 	var places []place
-	byPlace := map[place][]lost{}
+	byPlace, proofs := map[place][]lost{}, map[place]timeline.AbsenceProof{}
 
 	for _, link := range slices.SortedFunc(maps.Keys(byLink), compareLinks) {
 		for _, kind := range typesByImportance {
 			chosen := r.chooseEnd(byLink[link], kind, o.Test)
-			if len(chosen) == 0 || !r.findMissingStep(chosen).Prove(lives).OK() {
+			if len(chosen) == 0 {
+				continue
+			}
+			unstepped := r.findMissingStep(chosen).Prove(lives)
+			if !unstepped.OK() {
 				continue
 			}
 
 			at := place{kind, chosen[0].site, chosen[0].fate, r.sideOf(chosen[0])}
 			if byPlace[at] == nil {
-				places = append(places, at)
+				places, proofs[at] = append(places, at), unstepped
 			}
 			byPlace[at] = append(byPlace[at], chosen...)
 		}
 	}
 
 	for _, at := range places {
-		losses = append(losses, r.newLoss(o, byPlace[at], at.side))
+		losses = append(losses, r.newLoss(o, byPlace[at], at.side, proofs[at]))
 	}
 
 	// The loss of an append, a snapshot or their response explains better why a follower is behind.
@@ -273,7 +277,7 @@ func findBlockage(onLink []lost, m lost) end {
 	return e
 }
 
-func (r *Result) newLoss(o check.Options, all []lost, side sideOfSend) Loss {
+func (r *Result) newLoss(o check.Options, all []lost, side sideOfSend, unstepped timeline.AbsenceProof) Loss {
 	m := all[0]
 	l := Loss{Type: m.Type, Side: side, IsInTest: strings.HasSuffix(m.site.File, "_test.go"), IsExact: m.fate != lastSeen}
 
@@ -318,7 +322,7 @@ func (r *Result) newLoss(o check.Options, all []lost, side sideOfSend) Loss {
 		w.Template += ". Decoding a message failed " + withError
 	}
 
-	d := newDeviation(MessageLost, model.AbsentBasis, nodes, &m.site.Location, w)
+	d := newDeviation(MessageLost, unstepped.Basis(), nodes, &m.site.Location, w)
 	d.Count = total
 	d.IsNear = m.fate == lastSeen
 	if kind := m.Type; pointOf(kind, side) != nil {
@@ -437,13 +441,14 @@ func (r *Result) findLastErrors(lives []*timeline.Timeline, o check.Options) (fo
 	for _, sender := range slices.Sorted(maps.Keys(bySender)) {
 		m := bySender[sender]
 		advance := shows.MissingCall{Node: sender, Due: m.last, Until: r.nodes[sender].End}
-		if !advance.Prove(lives).OK() {
+		unadvanced := advance.Prove(lives)
+		if !unadvanced.OK() {
 			continue
 		}
 
 		w := say.Wording{Template: "{Node} left its last Ready unfinished " + withError, Nodes: say.NodeNames(sender),
 			Values: say.Values{"error": say.RecordedText(m.record.Call, m.err.Text)}}
-		d := newDeviation(MessageLost, model.AbsentBasis, []nodeID{sender}, &m.site.Location, w)
+		d := newDeviation(MessageLost, unadvanced.Basis(), []nodeID{sender}, &m.site.Location, w)
 		d.NextStep = "Fix the cause of this error. A Ready that is not finished stops its node."
 		d.IsSuspect = true
 		addCondition(&d, m.site)

@@ -9,7 +9,7 @@ import (
 	"github.com/raftdiag/raftdiag/timeline"
 )
 
-// owedLines has the line that meets each obligation.
+// owedLines has the line that each rule of omission lacks.
 var owedLines = map[*rules.Rule]timeline.Statement{
 	rules.NoCampaign:    timeline.SendLine(model.MsgVote),
 	rules.NoVoteRequest: timeline.SendLine(model.MsgVote),
@@ -19,16 +19,25 @@ var owedLines = map[*rules.Rule]timeline.Statement{
 	rules.NoCommit:      timeline.LineOf(model.Committed),
 	rules.NoApply:       timeline.LineOf(model.Applied),
 	rules.NoInstall:     timeline.LineOf(model.Applied),
+
+	rules.SilentLeader:     timeline.SendLine(model.MsgApp),
+	rules.CommitNotLearned: timeline.LineOf(model.Committed),
 }
 
-// proveUnmet decides whether it counts that no line has met an obligation up to now.
+// owesLine reports whether d rests on a line that its node has not logged.
+func (d *deviation) owesLine() bool { return owedLines[d.rule] != timeline.Statement{} }
+
+// proveUnmet decides whether it counts that the node of d has not logged the line that it owes up to now.
 func (r *replay) proveUnmet(d *deviation) timeline.AbsenceProof {
 	t := r.lives[slices.IndexFunc(r.lives, func(t *timeline.Timeline) bool { return slices.Contains(t.Lanes, d.at.Lane) })]
-	e := timeline.Expectation{Line: owedLines[d.rule], Due: d.at.Proof, Log: t.Lane(d.node.id), IsEarly: r.now <= d.due}
+	e := timeline.Expectation{Line: owedLines[d.rule], Due: d.at.Proof, Log: t.Lane(d.node.id), IsEarly: d.isCutOff || r.now <= d.due}
 	e.Wait = max(time.Duration(d.due-d.time), time.Nanosecond)
 	if e.Log != nil {
 		e.From, _ = e.Log.PlaceAt(r.start + model.Stamp(d.time))
 		e.To, _ = e.Log.PlaceAt(r.start + model.Stamp(r.now))
+	}
+	if e.Log == d.at.Lane { // a silence is noticed only when it ends
+		e.From = min(e.From, d.at.I)
 	}
 
 	p := timeline.DefaultPatience

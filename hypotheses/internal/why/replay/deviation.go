@@ -52,7 +52,7 @@ type deviation struct {
 	lastLine     line
 
 	// Inputs of the ranking.
-	absence    timeline.AbsenceProof // of the line that would have met an obligation
+	absence    timeline.AbsenceProof // of the line that it owes, if any
 	violation  certainty
 	isCutOff   bool        // the node stopped before the patience ran out
 	damage     span        // the entries that it put at risk
@@ -127,6 +127,10 @@ func (r *replay) keep(d *deviation) *deviation {
 	if r.found == nil {
 		r.found = map[*rules.Rule][]*deviation{}
 		r.groups = map[groupKey]*group{}
+	}
+
+	if d.owesLine() {
+		d.absence = r.proveUnmet(d)
 	}
 
 	key := groupKey{rule: d.rule}
@@ -230,7 +234,6 @@ func (r *replay) abandonObligations(n *node) {
 }
 
 func (r *replay) recordUnmet(n *node, d deviation) {
-	d.absence = r.proveUnmet(&d)
 	if d.rule == rules.NoResponse {
 		r.recordBlocked(n, d)
 		return
@@ -275,6 +278,7 @@ func (r *replay) recordBlocked(n *node, d deviation) *deviation {
 	n.blocked.until = r.now
 	n.blocked.elapsed, n.blocked.lastLine = r.now-d.time, r.line
 	n.blocked.isCutOff = r.now <= d.due
+	n.blocked.absence = r.proveUnmet(n.blocked)
 	return n.blocked
 }
 

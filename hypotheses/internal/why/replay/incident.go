@@ -37,7 +37,7 @@ func newIncident(d *model.Deviation, clause string) *check.Result {
 func (r *replay) describeStall(x ranked, d *model.Deviation, w *watcher) *check.Result {
 	incident := newIncident(d, r.wordGroup(x.deviation).Clause())
 	point := x.rule.Point
-	incident.Absence, incident.Assumes = x.absence, r.assumption(x.deviation)
+	incident.Assumes = r.assumption(x.deviation)
 	isAboutVotes := x.request != nil && !x.request.changesLog()
 	if x.stall == rules.NoLeader && (point == nil || isAboutVotes) {
 		point = catalogue.NoLeader

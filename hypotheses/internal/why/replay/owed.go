@@ -33,7 +33,7 @@ func (r *replay) describeEnding(p *progress) *model.Ending {
 	}
 	add := func(kind model.ObligationKind, d *deviation, w say.Wording) {
 		end.Pending = append(end.Pending, model.Obligation{Kind: kind, Nodes: []string{d.node.name()}, Age: d.elapsed.Seconds(),
-			Summary: w.Sentence(), Proof: r.quoteProof(d)})
+			Summary: w.Sentence(), Proof: r.quoteProof(d), Basis: r.proveUnmet(d).Basis()})
 	}
 
 	// A node that the test has stopped or cut off owes nothing.

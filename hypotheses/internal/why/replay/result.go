@@ -24,7 +24,8 @@ type Result struct {
 	Violations []model.Violation
 	Roles      map[string]model.Role // at the end of the trace, by node
 	// Stall is the incident that the first deviation causes. It is nil for damage and for a panic.
-	Stall *check.Result
+	Stall      *check.Result
+	StallBasis model.Basis // that of its deviation
 	// Ending is set for a failed test.
 	Ending Ending
 }
@@ -71,7 +72,7 @@ func (result *Result) addFailure(r *replay) {
 		result.Agreed = uint64(max(r.logged(r.findAgreed(all, p)), 0))
 		if d := r.findStuckWrite(all); d != nil {
 			x := ranked{deviation: d, effect: d, stall: rules.StuckWrite}
-			result.Stall = r.describeStall(x, new(r.report(x)), r.watch(d))
+			result.Stall, result.StallBasis = r.describeStall(x, new(r.report(x)), r.watch(d)), r.findBasis(d)
 		}
 	}
 
@@ -136,7 +137,7 @@ func (result *Result) addHeadline(r *replay, x ranked, d *model.Deviation) {
 	w := r.watch(x.deviation)
 	result.Scene = &w.Scene
 	if x.stall != 0 {
-		result.Stall = r.describeStall(x, d, w)
+		result.Stall, result.StallBasis = r.describeStall(x, d, w), d.Basis
 	}
 }
 
@@ -173,8 +174,8 @@ func (r *replay) findBasis(d *deviation) model.Basis {
 	switch {
 	case mayBeLegal && !r.isViolation(d):
 		return model.InferredBasis
-	case d.rule.IsOmission || owedLines[d.rule] != (timeline.Statement{}):
-		return model.AbsentBasis
+	case d.rule.IsOmission || d.owesLine():
+		return d.absence.Basis()
 	}
 	return model.ProvenBasis
 }

@@ -63,7 +63,7 @@ func (f *Finding) supportedBy(absence timeline.AbsenceProof) *Finding {
 // FindBasis returns how the lines of a finding support it.
 func (f *Finding) FindBasis() model.Basis {
 	if f.Absence.OK() {
-		return model.AbsentBasis
+		return f.Absence.Basis()
 	}
 	return cmp.Or(f.Basis, model.ProvenBasis)
 }
