@@ -143,7 +143,14 @@ func (t *Timeline) isFirstOfItsType(l *Lane, s Statement, p Patience) bool {
 	isOfElection := !replicationTypes.has(s.mtype) && len(t.Leaders()) == 0
 	isFirstCampaign := s.mtype == model.MsgVote && l.BeginsWithBoot()
 	logsOtherTypes := p.InfersTypes && l.group.types[Out] != 0
-	return p.IsTrace || isOfElection && d == Out && (isFirstCampaign || logsOtherTypes)
+	mayLogSends := isFirstCampaign || logsOtherTypes || l.countsPersisted()
+	return p.IsTrace || isOfElection && d == Out && mayLogSends
+}
+
+// countsPersisted reports whether the lane's Ready rows count the persisted messages, as those of a loop that lists its messages do.
+func (l *Lane) countsPersisted() bool {
+	rows := l.byKind[model.Ready]
+	return len(rows) > 0 && l.rec(int(rows[0])).has(model.HasPersisted)
 }
 
 // directionCoverage returns whether a log would show a message of any type in one direction.

@@ -99,6 +99,22 @@ func TestProveAbsence(t *testing.T) {
 	}
 }
 
+// No line of a cluster that has never elected a leader is a precedent for a vote request.
+func TestProveFirstVoteRequest(t *testing.T) {
+	for script, want := range map[string]bool{
+		"1 0 ready immediate=0 persisted=2; 1 9 ready immediate=0 persisted=2": true,
+		"1 0 boot term=1; 1 9 proposing":                                       true,
+		"1 0 ready; 1 9 ready":                                                 false,
+	} {
+		life := buildScript(t, script)
+		l := life.Lane(1)
+		got := life.ProveAbsence(Expectation{Line: SendLine(model.MsgVote), Due: l.Proof(l.lo), Log: l, From: l.lo, To: l.hi}, DefaultPatience)
+		if got.OK() != want || (got.Assumes() != "") != want {
+			t.Errorf("%s: got %+v", script, got)
+		}
+	}
+}
+
 func TestZeroProofProvesNothing(t *testing.T) {
 	if zero := (AbsenceProof{}); zero.OK() || zero.Basis() != model.InferredBasis {
 		t.Error("a proof that nothing has made holds")
