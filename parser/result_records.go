@@ -27,8 +27,6 @@ type RecordStats struct {
 	// Guessed counts their events, and GuessedWrites the messages and proposals among those.
 	Guessed, GuessedWrites int64       `json:",omitempty"`
 	GuessedMessages        int64       `json:",omitempty"` // the messages alone
-	GuessedAppends         model.Field `json:",omitempty"` // the fields that any guessed append has
-	HasProposals           bool        `json:",omitempty"` // guessed or not
 
 	// IsStated is set if the log has documented statements, and those outrank all guesses, even if it has no message.
 	IsStated bool `json:",omitempty"`
@@ -83,7 +81,7 @@ func (s *RecordStats) addMessage(it *item.Item) {
 func (s *RecordStats) addStatement(it *item.Item) {
 	e, shape := &it.Event, it.Shape
 	isProposal := e.Kind == model.Proposing || e.Kind == model.Proposed || e.Type == model.MsgProp
-	s.HasProposals, s.HasOtherKeys = s.HasProposals || isProposal, s.HasOtherKeys || shape.HasOtherKeys
+	s.HasOtherKeys = s.HasOtherKeys || shape.HasOtherKeys
 	if shape.IsDocumented || shape.IsWhole || shape.IsMapped || shape.IsAdditional {
 		return
 	}
@@ -96,9 +94,6 @@ func (s *RecordStats) addStatement(it *item.Item) {
 	s.Guessed++
 	if shape.IsMessage || isProposal {
 		s.GuessedWrites++
-	}
-	if shape.IsMessage && e.Type == model.MsgApp {
-		s.GuessedAppends |= e.Set
 	}
 }
 

@@ -22,7 +22,7 @@ func (in *input) findUncovered(spans []*span) []*span {
 	// The others have harmless explanations too, and a member that is missing is one.
 	return firstOf(in.findRepeatedWarnings, in.findEarlyStall, in.findOverdueWork, in.findUncommitted, in.findUnservedClients,
 		in.listOddValues, in.findTooLittleRead, in.findRisingTerms, in.findTroubledEnding, in.findOutlastedEntry, in.findIdleChange,
-		in.findPendingWork, in.findUnprovenIdleness, in.findUnseenVoter)
+		in.findPendingWork, in.findUnprovenIdleness)
 }
 
 // listOddValues returns a span for each value that a correct program seldom logs.

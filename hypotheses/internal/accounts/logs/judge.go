@@ -49,6 +49,7 @@ func Judge(lives []*timeline.Timeline, o check.Options) *Findings {
 		spans := in.listSpans()
 		if in == last {
 			spans = append(spans, found.readMembers(in)...)
+			spans = append(spans, in.enter(model.WritesAccount, in.findUnseenVoter(found.Members, spans))...)
 		} else {
 			spans = last.endEarlierRun(spans)
 		}

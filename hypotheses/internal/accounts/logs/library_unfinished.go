@@ -48,9 +48,7 @@ func (in *input) findOverdueWork() []*span {
 
 	proof := in.quoteUnfinished(u)
 	r := in.newMistake(fault.mistake, fault.cause, u.Nodes, u.Since, proof, u.Says)
-	if u.Until.Lane != u.Since.Lane {
-		r.Assumes = "its process is running and its log is complete"
-	}
+	r.Absence = u.Absence
 	if fault.point != nil {
 		r.State = check.Down
 		r.RuleOutAll("writes fail at another point: " + fault.point.Title)

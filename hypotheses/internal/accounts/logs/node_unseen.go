@@ -1,6 +1,9 @@
 package logs
 
 import (
+	"slices"
+	"time"
+
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/catalogue"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/say"
@@ -11,7 +14,12 @@ import (
 
 // findUnseenVoter prevents an all-clear for guessed logs in which a voter takes no part in the last leader's term. The sends to a dead
 // node may fail in words that were not read, so no request is seen to go unanswered.
-func (in *input) findUnseenVoter() []*span {
+func (in *input) findUnseenVoter(table model.Members, spans []*span) []*span {
+	isRuledOut := len(in.violations) > 0 || slices.ContainsFunc(spans, (*span).IsOngoing) || len(table.AbsentAfter(time.Time{})) > 0
+	if isRuledOut { // by a finding that says more
+		return nil
+	}
+
 	ten := in.lastTenure()
 	isGuessed := in.shows.Any(func(log shows.Log) bool { return !log.IsExact })
 	if ten == nil || ten.Lane == nil || in.test != model.NoTest || !isGuessed {
@@ -31,7 +39,7 @@ func (in *input) findUnseenVoter() []*span {
 			continue
 		}
 
-		says, _ := say.Clause("no line shows node {} in the term of leader {}", say.ID(l.Node), say.ID(ten.Leader)).Text()
+		says := say.Format("no line shows node {} in the term of leader {}", say.ID(l.Node), say.ID(ten.Leader))
 		r := in.newSpan(check.Open, ten.Lane.Proof(ten.Begin), ten.Term, says)
 		r.SuspectAny(catalogue.Points, in.quote(l.End(), "its last recognised line"), "check that this node runs, and add its whole log")
 		return one(r)

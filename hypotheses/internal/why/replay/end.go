@@ -44,7 +44,18 @@ type Unfinished struct {
 	Says      string
 	Since     timeline.Proof // when it became due, or last advanced
 	Until     timeline.Proof // the last line that shows time passing
-	IsOverdue bool           // it has outlasted the patience
+	IsOverdue bool           // it has outlasted the patience, and is proven not to be done
+
+	Absence timeline.AbsenceProof // of the line that would show it done
+}
+
+// doneLines has the line that shows each kind of waiting work to be done.
+var doneLines = map[Work]timeline.Statement{
+	FirstAppend:     timeline.LineOf(model.Appended),
+	Apply:           timeline.LineOf(model.Applied),
+	Commit:          timeline.LineOf(model.Committed),
+	pendingProposal: timeline.LineOf(model.Committed),
+	CatchUp:         timeline.ReceiptLine(model.MsgAppResp),
 }
 
 func (u *Unfinished) age() time.Duration { return time.Duration(u.Until.Time() - u.Since.Time()) }
@@ -112,8 +123,18 @@ func (x *ending) waits(w Work, n *node, i index, since ...timeline.Proof) *Unfin
 		return nil
 	}
 
-	u.IsOverdue = x.patience.Complete || u.age() >= time.Duration(x.patience.Rounds)*roundWait
+	x.prove(u)
 	return u
+}
+
+// prove decides whether it counts that no line shows some work done.
+func (x *ending) prove(u *Unfinished) {
+	l, p := u.Since.Lane, x.patience
+	p.IsTrace = l.Tracer() != "" // a tracer records each step of its library
+
+	u.Absence = x.ProveAbsence(timeline.Expectation{Line: doneLines[u.Work], Due: u.Since, Log: l, From: u.Since.I, To: l.End().I + 1,
+		Wait: leastWait}, p)
+	u.IsOverdue = u.Absence.OK() && (p.Complete || u.age() >= time.Duration(p.Rounds)*roundWait)
 }
 
 // usualLatency returns the median time from appending an entry to committing and applying it, on the slowest node.
@@ -151,8 +172,7 @@ func (x *ending) findIdleLeader() *Unfinished {
 		work += l.Count(k, won.I, x.tenure.End)
 	}
 
-	// A log that never shows an append proves nothing by lacking one. A tracer records them all.
-	if work > 0 || l.Shows(model.Appended) == 0 && l.Tracer() == "" {
+	if work > 0 {
 		return nil
 	}
 
@@ -162,10 +182,24 @@ func (x *ending) findIdleLeader() *Unfinished {
 		isWaiting := other.Shows(model.Received)+other.Shows(model.Sent) == 0 && late.age() >= x.patience.Clock
 		if u == nil && x.leader.isUp && isWaiting {
 			u = &late
+			x.prove(u)
 		}
 	}
-	return u.say("leader {id} won term {term}, and has appended and sent nothing for at least {took}",
+	return u.sayWait("leader {id} won term {term}, and has appended and sent nothing for at least {took}",
+		"leader {id} won term {term}, and no line shows that it appended or sent anything",
 		say.Values{"term": say.Term(won, int64(x.tenure.Term))})
+}
+
+// sayWait is say with one template for work that is proven not to be done, and one for the rest. It returns nil if the log never has the
+// line that is missing.
+func (u *Unfinished) sayWait(proven, unproven string, further say.Values) *Unfinished {
+	switch {
+	case u == nil, u.Absence.Doubt() == timeline.NoStatement:
+		return nil
+	case u.Absence.OK():
+		return u.say(proven, further)
+	}
+	return u.say(unproven, further)
 }
 
 // say sets the summary of u, which may be nil. Besides the further values, the template may have its nodes, its entry and its age.
@@ -186,8 +220,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 	due := map[index][]model.NodeID{}
 	for _, n := range x.nodes {
 		l := n.lanes[0]
-		isLogged := l.Shows(model.Applied) > 0 || l.Tracer() != ""
-		if n.commit <= n.applied || !isLogged {
+		if n.commit <= n.applied {
 			continue
 		}
 
@@ -198,8 +231,13 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 		}
 
 		i := p.Event().Index
+		u := x.waits(Apply, n, i, p, n.appliedAt.Proof)
+		if u == nil || u.Absence.Doubt() == timeline.NoStatement {
+			continue
+		}
+
 		due[i] = append(due[i], n.id)
-		if u := x.waits(Apply, n, i, p, n.appliedAt.Proof); u != nil && (oldest == nil || u.age() > oldest.age()) {
+		if oldest == nil || u.age() > oldest.age() {
 			oldest = u
 		}
 	}
@@ -209,10 +247,8 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 	}
 
 	oldest.Nodes = due[oldest.Index]
-	// A logger may drop one node's line. It is unlikely to drop the same line on several, and a tracer drops none.
-	mayBeLostLine := len(oldest.Nodes) == 1 && oldest.Since.Lane.Tracer() == ""
-	oldest.IsOverdue = oldest.IsOverdue && !mayBeLostLine
-	return oldest.say("entry {index} is committed, but {node} {has|have} not applied it for at least {took}", nil)
+	return oldest.sayWait("entry {index} is committed, but {node} {has|have} not applied it for at least {took}",
+		"entry {index} is committed, but no line shows that {node} applied it", nil)
 }
 
 // isCommand reports whether a committed entry is a client's. Programs skip other entries without logging an apply.
@@ -247,7 +283,8 @@ func (x *ending) findUncommitted() *Unfinished {
 	}
 
 	u := x.waits(Commit, n, i, appended, n.commitAt.Proof, l.Proof(x.tenure.Begin))
-	return u.say("entry {index} of leader {id} has not committed for at least {took}", nil)
+	return u.sayWait("entry {index} of leader {id} has not committed for at least {took}",
+		"no line shows that entry {index} of leader {id} committed", nil)
 }
 
 // findVacancy looks for a trace that ends without a leader. That is undecidable if a log is missing or the cluster is
@@ -312,7 +349,8 @@ func (x *ending) findProposal() *Unfinished {
 
 		if dropped < len(waiting) {
 			if u := x.waits(pendingProposal, n, 0, waiting[dropped]); u != nil {
-				return u.say("a proposal on {node} has been neither committed nor rejected for at least {took}", nil)
+				return u.sayWait("a proposal on {node} has been neither committed nor rejected for at least {took}",
+					"no line shows that a proposal on {node} was committed or rejected", nil)
 			}
 		}
 	}
@@ -339,11 +377,12 @@ func (x *ending) findStraggler() *Unfinished {
 
 		advanced := l.Proof(x.tenure.MatchedAt(n.id, match))
 		if u := x.waits(CatchUp, n, match+1, l.Proof(since), advanced, l.Reaches(l.CommitAt, match+1)); u != nil {
+			const unproven = "{node} responds to leader {leader}, but no line shows that it has the committed entries"
 			leader := say.Values{"leader": say.ID(l.Node)}
 			if match == 0 { // no line shows an entry that it has
-				return u.say("{node} responds to leader {leader}, but has lacked committed entries for at least {took}", leader)
+				return u.sayWait("{node} responds to leader {leader}, but has lacked committed entries for at least {took}", unproven, leader)
 			}
-			return u.say("{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", leader)
+			return u.sayWait("{node} responds to leader {leader}, but has lacked committed entry {index} for at least {took}", unproven, leader)
 		}
 	}
 	return nil
