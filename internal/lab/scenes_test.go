@@ -81,11 +81,12 @@ func (s *script) serveSlowly(writes int, second, third time.Duration) *script {
 		}
 		s.now += second
 		s.deliver(2, 1, "type=AppendEntriesReply term=1 success=true")
-		s.commitTo(s.last)
+		s.commitOn(s.last, 1)
 		s.log(1, "proposal done", "index=%d", s.last)
 		s.now += third
 		s.deliver(3, 1, "type=AppendEntriesReply term=1 success=true")
 		s.idle(1)
+		s.commitOn(s.last, s.followers...)
 	}
 	return s
 }

@@ -97,9 +97,11 @@ func (s *script) replicate(match int) {
 	}
 }
 
-func (s *script) commitTo(index int) {
+func (s *script) commitTo(index int) { s.commitOn(index, append([]int{1}, s.followers...)...) }
+
+func (s *script) commitOn(index int, nodes ...int) {
 	s.commit = index
-	for _, n := range append([]int{1}, s.followers...) {
+	for _, n := range nodes {
 		s.log(n, "committed", "commit=%d", index)
 		s.log(n, "applied", "index=%d", index)
 	}

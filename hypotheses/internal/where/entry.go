@@ -69,7 +69,7 @@ func (e *Entry) Describe(p *timeline.Place) model.Place {
 	mark := p.Marks[p.Stop]
 	out.Gate = p.Stop.String()
 	out.Summary = mark.Why
-	out.IsSendUnseen = e.isSendUnseen(p)
+	out.IsSendUnseen = e.IsSendUnseen(p)
 	switch {
 	case p.Down.OK():
 		out.Status, out.Summary = "down", p.DownWhy

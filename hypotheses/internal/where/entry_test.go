@@ -79,9 +79,9 @@ func TestEntry(t *testing.T) {
 		"DownVoters":      func(s *staged) any { return len(s.Entry.DownVoters()) },
 		"StoppedAt":       func(s *staged) any { return len(s.Entry.StoppedAt(timeline.Matched)) },
 		"GhostVoters":     func(s *staged) any { return len(s.Entry.GhostVoters()) },
-		"PendingWhy":      func(s *staged) any { return where.PendingWhy(&s.Entry, timeline.Sent) },
-		"EveryoneMatches": func(s *staged) any { return where.EveryoneMatches(&s.Entry) },
-		"IsSendUnseen":    func(s *staged) any { return where.IsSendUnseen(&s.Entry, &s.Entry.Places[1]) },
+		"PendingWhy":      func(s *staged) any { return s.Entry.PendingWhy(timeline.Sent) },
+		"EveryoneMatches": func(s *staged) any { return s.Entry.EveryoneMatches() },
+		"IsSendUnseen":    func(s *staged) any { return s.Entry.IsSendUnseen(&s.Entry.Places[1]) },
 	}, map[string]any{
 		"yes": timeline.Yes, "no": timeline.No,
 		"received": timeline.Received, "heard": timeline.Heard, "matched": timeline.Matched, "committed": timeline.Committed,

@@ -61,7 +61,7 @@ func (e *Entry) followMessages(p *Path) {
 			p.gates[g] = failed
 		default:
 			p.gates[g] = unknown
-			p.why = cmp.Or(p.why, e.pendingWhy(g))
+			p.why = cmp.Or(p.why, e.PendingWhy(g))
 		}
 	}
 
@@ -106,8 +106,8 @@ func (e *Entry) allowForStoppedVoters(p *Path) {
 	}
 }
 
-// pendingWhy says why the lines do not show whether a voter passes gate g.
-func (e *Entry) pendingWhy(g timeline.Gate) string {
+// PendingWhy says why the lines do not show whether a voter passes gate g.
+func (e *Entry) PendingWhy(g timeline.Gate) string {
 	for _, p := range e.Places {
 		if m := p.Marks[g]; e.Answer(&p, g) == timeline.CannotSay && m.Why != "" {
 			return m.Why

@@ -149,7 +149,7 @@ func (e *Entry) mayCountLearners() bool {
 	}
 
 	mayLackVoters := e.Voters.From == "seen" && !e.Stall.Tenure.Lane.BeginsWithBoot()
-	return mayLackVoters || !e.everyoneMatches() && !e.areInitialVoters()
+	return mayLackVoters || !e.EveryoneMatches() && !e.areInitialVoters()
 }
 
 // findEarliestStop returns the first gate up to Matched by which the entry has stopped for two nodes. With the leader, they may be
@@ -185,7 +185,7 @@ func (e *Entry) areInitialVoters() bool {
 	return hasAskedAll && l.BeginsWithBoot()
 }
 
-func (e *Entry) everyoneMatches() bool {
+func (e *Entry) EveryoneMatches() bool {
 	return !slices.ContainsFunc(e.Places, func(p timeline.Place) bool { return !p.Leader && p.Marks[timeline.Matched].Answer != timeline.Yes })
 }
 

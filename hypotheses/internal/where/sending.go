@@ -12,9 +12,9 @@ import (
 // A message in a Ready has been created, not sent. If it does not arrive, only a line between the two ends tells whether the
 // sender dropped it (H1 for an append, H2 for a response) or it was lost on its way (H3).
 
-// isSendUnseen reports whether the message that a voter misses comes from a log that lists each Ready, and neither a hand-over
+// IsSendUnseen reports whether the message that a voter misses comes from a log that lists each Ready, and neither a hand-over
 // to the transport nor an error of it. A log without Readys is taken at its word where it calls a message sent.
-func (e *Entry) isSendUnseen(p *timeline.Place) bool {
+func (e *Entry) IsSendUnseen(p *timeline.Place) bool {
 	sender := e.Stall.Tenure.Lane
 	to := p.Node
 	if p.Stop == timeline.Heard {

@@ -49,10 +49,6 @@ func (j *Judge) ExplainRun() *model.Explanation {
 	}
 
 	x := &model.Explanation{}
-	for _, m := range audit.QuoteRun(j.t, run) {
-		x.HistoryLines = append(x.HistoryLines, j.quote([]mark{{m.At, m.Says}})...)
-	}
-
 	if run.FirstLost != nil {
 		j.addHistoryOfLoss(x, run.FirstLost)
 	} else if run.EndsInStall() || run.Outcome == model.StressUnreliable {
@@ -66,6 +62,11 @@ func (j *Judge) ExplainRun() *model.Explanation {
 		j.addUnseenSuccesses(x)
 	case run.Outcome == model.StressBehind:
 		j.addRemovals(x)
+	}
+
+	// The lines of the history come first, since its sentence refers to them and a screen has room for few.
+	for _, m := range audit.QuoteRun(j.t, run) {
+		x.HistoryLines = append(x.HistoryLines, j.quote([]mark{{m.At, m.Says}})...)
 	}
 
 	if x.History == "" && x.HistoryLines == nil && x.Errors == nil {

@@ -1,7 +1,0 @@
-package where
-
-var (
-	PendingWhy      = (*Entry).pendingWhy
-	EveryoneMatches = (*Entry).everyoneMatches
-	IsSendUnseen    = (*Entry).isSendUnseen
-)
