@@ -49,6 +49,26 @@ func TestIdleNeedsProof(t *testing.T) {
 	}
 }
 
+func TestBasisOfIdle(t *testing.T) {
+	quiet := newPaperLog()
+	quiet.beat(200)
+	const writes = `.*"(proposed|proposal done|proposing)".*\n`
+
+	for want, log := range map[model.Basis]string{
+		model.AbsentBasis: documented(quiet, writes, ""),
+		model.InferredBasis: `time=2026-01-01T10:00:00Z msg="starting node" node=1 term=0 last_index=0 voters=[1]
+			time=2026-01-01T10:00:01Z msg="role changed" node=1 role=leader term=1`,
+	} {
+		r, err := diagnose.Read(t.Context(), []string{"-"}, diagnose.Options{Stdin: strings.NewReader(strings.ReplaceAll(log, "\t", "") + "\n")})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if a := r.Answer; !strings.Contains(a.Headline, "looks idle") || a.Findings[0].Basis != want {
+			t.Errorf("want %s, got %+v", want, a.Findings)
+		}
+	}
+}
+
 func TestMistypedRuleIsNoAllClear(t *testing.T) {
 	log := inOwnWords(newPaperLog().idle(false))
 	for mapping, want := range map[string]model.AnswerState{

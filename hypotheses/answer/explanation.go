@@ -30,12 +30,15 @@ func FindDeviation(deviations []model.Deviation, f model.Finding) *model.Deviati
 
 // BasisOf returns what a deviation rests on.
 func BasisOf(d *model.Deviation) model.Basis {
+	// The way in which the run ended can establish a breach, or a hint about calls. It cannot prove that another rule's line is missing.
+	isEstablished := d.Explains && (d.IsInvariant || d.Level != "")
+
 	switch {
 	case d.Rule == "panic", d.Rule == testfail.DataRace.Name: // the runtime reports these itself
 		return model.ObservedBasis
 	case d.IsSuspect && !d.Explains:
 		return model.InferredBasis
-	case d.Explains && d.Basis == model.InferredBasis: // the way in which the run ended has established it
+	case isEstablished && d.Basis == model.InferredBasis:
 		return model.ProvenBasis
 	}
 	return cmp.Or(d.Basis, model.ProvenBasis)

@@ -33,10 +33,9 @@ func (m MissingCall) Prove(lives []*timeline.Timeline) timeline.AbsenceProof {
 		e.Due = l.Proof(min(i, l.End().I))
 	}
 
-	// The trace says for how long each node ran, so a lane that ends early is of a node that fell silent. Where a gap has
-	// ended the trace, a call must be overdue before that.
+	// The trace says for how long each node ran, so a lane that ends early is of a node that fell silent.
 	p := timeline.DefaultPatience
-	p.IsTrace, p.Whole = true, m.Due.Instance.Cluster.Gap == nil
+	p.IsTrace, p.Whole = true, true
 	return t.ProveAbsence(e, p)
 }
 

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/raftdiag/raftdiag/hypotheses/answer"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/shared/check"
 	"github.com/raftdiag/raftdiag/hypotheses/internal/why/rules"
 	"github.com/raftdiag/raftdiag/model"
@@ -29,6 +30,35 @@ func TestOwedAtFailure(t *testing.T) {
 		}
 		if !slices.Equal(got, want) {
 			t.Errorf("%s: got %v, want %v", script, got, want)
+		}
+	}
+}
+
+// An omission has the basis absent only once its line is proven to be overdue.
+func TestBasisOfOmission(t *testing.T) {
+	const stored = "running; propose 1 2/1; replicate 1 2 1 1/1 2\n"
+
+	for _, c := range []struct {
+		script, rule string
+		want         model.Basis
+	}{
+		{stored + "5 times: wait 300ms; heartbeat 1 3 1 1/1 1", "no-commit", model.AbsentBasis},
+		{stored + "wait 300ms; heartbeat 1 3 1 1/1 1", "no-commit", model.InferredBasis},
+		{"ahead\n6 times: wait 300ms; heartbeat 1 2 1 3/1 3", "commit-not-learned", model.AbsentBasis},
+		{"ahead\n4 times: wait 50ms; heartbeat 1 2 1 3/1 3", "commit-not-learned", model.InferredBasis},
+		{"running; wait 300ms; save 2 2 2", "late-heartbeat", model.AbsentBasis},
+	} {
+		r := newReplay(splitRuns(buildScript(t, c.script), model.TestFailed)[0], check.Options{})
+		r.run(nil)
+
+		found := r.listDeviations()
+		i := slices.IndexFunc(found, func(d *deviation) bool { return d.rule.Name == c.rule })
+		if i < 0 {
+			t.Errorf("%s: want %s", c.script, c.rule)
+			continue
+		}
+		if d := r.report(ranked{deviation: found[i], effect: found[i], explains: true}); answer.BasisOf(&d) != c.want {
+			t.Errorf("%s: got %s, want %s", c.script, answer.BasisOf(&d), c.want)
 		}
 	}
 }

@@ -170,9 +170,8 @@ func (result *Result) addViolation(r *replay, d *deviation) {
 
 // findBasis returns how the lines of a deviation support it.
 func (r *replay) findBasis(d *deviation) model.Basis {
-	mayBeLegal := r.isIncomplete || d.mayBeUnlogged() || r.assumption(d) != ""
 	switch {
-	case mayBeLegal && !r.isViolation(d):
+	case r.isIncomplete && !r.isViolation(d):
 		return model.InferredBasis
 	case d.rule.IsOmission || d.owesLine():
 		return d.absence.Basis()
