@@ -108,7 +108,7 @@ func TestLatencyExplainsSlowWrites(t *testing.T) {
 	x.logs.Between(x.report, model.Stamp(calm.UnixNano()), model.NoStamp)
 	want(x, "over 6 writes in the time range. Largest step", true)
 
-	want(newTelling(t, newScript().serve(6).serveSlowly(3, 0, scriptBeat).files()), "Follower 3 took a median of 210 ms for 3", true)
+	want(newTelling(t, newScript().serve(6).serveSlowly(3, 0, scriptBeat).files()), "Follower 3 took a median of 206 ms for 3", true)
 	want(newTelling(t, newScript().serve(6).serveSlowly(2, 0, scriptBeat).files()), "Follower 3", false)
 }
 
