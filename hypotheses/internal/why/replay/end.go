@@ -185,18 +185,24 @@ func (x *ending) findIdleLeader() *Unfinished {
 			x.prove(u)
 		}
 	}
+
+	if u == nil || u.mayBeUnlogged() {
+		return nil
+	}
 	return u.sayWait("leader {id} won term {term}, and has appended and sent nothing for at least {took}",
 		"leader {id} won term {term}, and no line shows that it appended or sent anything",
 		say.Values{"term": say.Term(won, int64(x.tenure.Term))})
 }
 
-// sayWait is say with one template for work that is proven not to be done, and one for the rest. It returns nil if the log never has the
-// line that is missing.
+// mayBeUnlogged reports whether the log has no precedent for the missing line. Many programs log neither their appends nor their applies.
+func (u *Unfinished) mayBeUnlogged() bool {
+	isAssumed := u.Absence.Assumes() != "" && u.Since.Lane.Tracer() == ""
+	return isAssumed || u.Absence.Doubt() == timeline.NoStatement
+}
+
+// sayWait is say with one template for work that is proven not to be done, and one for the rest.
 func (u *Unfinished) sayWait(proven, unproven string, further say.Values) *Unfinished {
-	switch {
-	case u == nil, u.Absence.Doubt() == timeline.NoStatement:
-		return nil
-	case u.Absence.OK():
+	if u != nil && u.Absence.OK() {
 		return u.say(proven, further)
 	}
 	return u.say(unproven, further)
@@ -232,7 +238,7 @@ func (x *ending) findUnapplied() (oldest *Unfinished) {
 
 		i := p.Event().Index
 		u := x.waits(Apply, n, i, p, n.appliedAt.Proof)
-		if u == nil || u.Absence.Doubt() == timeline.NoStatement {
+		if u == nil || u.mayBeUnlogged() {
 			continue
 		}
 
